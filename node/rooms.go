@@ -229,14 +229,10 @@ func (n *Node) openDirectory() (err error) {
 		return fmt.Errorf("directory: %w", err)
 	}
 	n.partners, err = partner.Open(partner.Config{
-		Self:    f.ID.Balai(),
-		Guard:   f.Guard(),
+		Base:    f.Base(),
 		Cases:   n.cases,
 		Letters: n.letters,
 		Blobs:   f.DB,
-		Clock:   f.Clock,
-		Zone:    f.Zone,
-		NewID:   folder.NewID,
 	})
 	return inRoom("partners", err)
 }
@@ -272,17 +268,10 @@ func (n *Node) openProposals() (err error) {
 func (n *Node) openOutreach() (err error) {
 	f := n.folder
 	n.outreach, err = outreach.New(outreach.Config{
-		Self:    f.ID.Balai(),
-		Store:   f.DB,
-		Gate:    f.Gate(),
-		Trail:   f.Trail(),
+		Base:    f.Base(),
 		Cases:   n.cases,
 		Courier: n.courier,
 		Members: n.member.Codes,
-		Shred:   f.DB.Shred,
-		Clock:   f.Clock,
-		Zone:    f.Zone,
-		NewID:   folder.NewID,
 	})
 	n.doors.add(api.OutreachCalls(n.outreach), trips.Pages(n.outreach))
 	return inRoom("outreach", err)
@@ -291,15 +280,9 @@ func (n *Node) openOutreach() (err error) {
 func (n *Node) openWorkshop() (err error) {
 	f := n.folder
 	n.workshop, err = workshop.New(workshop.Config{
-		Self:    f.ID.Balai(),
-		Guard:   f.Guard(),
+		Base:    f.Base(),
 		Cases:   n.cases,
 		Courier: n.courier,
-		Shred:   f.DB.Shred,
-		NewID:   folder.NewID,
-		Clock:   f.Clock,
-		Zone:    f.Zone,
-		Log:     f.Log,
 	})
 	if err != nil {
 		return err
@@ -314,15 +297,10 @@ func (n *Node) openDistrict() (err error) {
 	n.directory.AddSource(n.listInstitutions)
 	f := n.folder
 	n.district, err = district.Open(district.Config{
-		Self:     f.ID.Balai(),
-		Guard:    f.Guard(),
+		Base:     f.Base(),
 		Accounts: n.accounts,
 		Cases:    n.cases,
 		Partners: n.partners,
-		Shred:    f.DB.Shred,
-		Clock:    f.Clock,
-		Zone:     f.Zone,
-		NewID:    folder.NewID,
 	})
 	return inRoom("district", err)
 }
@@ -349,19 +327,12 @@ func (n *Node) listInstitutions(r *directory.Registers) error {
 func (n *Node) openRequests() (err error) {
 	f := n.folder
 	n.requests, err = request.New(request.Config{
-		Store:   f.DB,
-		Gate:    f.Gate(),
-		Trail:   f.Trail(),
-		Port:    n.public,
-		Self:    f.ID.Balai(),
-		Cases:   n.cases,
-		Courier: n.courier,
-		Balai:   n.directory.All,
-		Shred:   f.DB.Shred,
-		Clock:   f.Clock,
-		Zone:    f.Zone,
-		Log:     f.Log,
-		Poll:    2 * f.Config.Tuning.GossipInterval,
+		Base:      f.Base(),
+		Port:      n.public,
+		Cases:     n.cases,
+		Courier:   n.courier,
+		Poll:      2 * f.Config.Tuning.GossipInterval,
+		Directory: n.directory.All,
 	})
 	return inRoom("requests", err)
 }
@@ -369,12 +340,9 @@ func (n *Node) openRequests() (err error) {
 func (n *Node) openCounter() (err error) {
 	f := n.folder
 	n.counter, err = counter.New(counter.Config{
-		Guard:    f.Guard(),
+		Base:     f.Base(),
 		Cases:    n.cases,
 		Requests: n.requests,
-		Shred:    f.DB.Shred,
-		Clock:    f.Clock,
-		Zone:     f.Zone,
 	})
 	return inRoom("counter", err)
 }

@@ -8,16 +8,19 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/counter"
+	"serasi/node/room"
 )
 
 func (w *world) newCounter() *counter.Service {
 	svc, err := counter.New(counter.Config{
-		Guard:    casework.Guard{Store: w.disk, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.disk, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+			Zone:  time.UTC,
+			Clock: w.clock.now,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Cases:    w.cases,
 		Requests: w.conf.Requests,
-		Shred:    func(context.Context, ...string) error { return nil },
-		Clock:    w.clock.now,
-		Zone:     time.UTC,
 	})
 	if err != nil {
 		w.t.Fatal(err)

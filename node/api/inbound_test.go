@@ -7,19 +7,22 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/district"
+	"serasi/node/room"
 )
 
 func (w *world) newDistrict() *district.Register {
 	register, err := district.Open(district.Config{
-		Self:     "SRK",
-		Guard:    casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail},
+			Balai: "SRK",
+			Zone:  time.UTC,
+			Clock: w.clock.now,
+			NewID: w.disk.newID,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Accounts: w.accounts.Accounts,
 		Cases:    w.cases,
 		Partners: w.conf.Partners,
-		Shred:    func(context.Context, ...string) error { return nil },
-		Clock:    w.clock.now,
-		Zone:     time.UTC,
-		NewID:    w.disk.newID,
 	})
 	if err != nil {
 		w.t.Fatal(err)

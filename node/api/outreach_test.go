@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/outreach"
+	"serasi/node/room"
 )
 
 func newTripID() string { return fmt.Sprintf("%.16x", rand.Text()) }
@@ -29,17 +30,17 @@ func (w *world) newOutreach() *outreach.Service {
 		w.t.Fatal(err)
 	}
 	s, err := outreach.New(outreach.Config{
-		Self:    "SRK",
-		Store:   w.store,
-		Gate:    access.Gate{Clock: w.clock.now},
-		Trail:   access.Trail{Clock: w.clock.now},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Balai: "SRK",
+			Zone:  time.UTC,
+			Clock: w.clock.now,
+			NewID: newTripID,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Cases:   w.cases,
 		Courier: post,
 		Members: nobody,
-		Shred:   func(context.Context, ...string) error { return nil },
-		Clock:   w.clock.now,
-		Zone:    time.UTC,
-		NewID:   newTripID,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/partner"
+	"serasi/node/room"
 )
 
 // rooms are the real directory and register of partners, on the test's store.
@@ -30,7 +31,15 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 		w.t.Fatal(err)
 	}
 	partners, err := partner.Open(partner.Config{
-		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail}, Blobs: w.disk, Cases: exporter{}, Clock: w.clock.now, Zone: time.UTC, NewID: w.disk.newID,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail},
+			Balai: "SRK",
+			Zone:  time.UTC,
+			Clock: w.clock.now,
+			NewID: w.disk.newID,
+		},
+		Blobs: w.disk,
+		Cases: exporter{},
 	})
 	if err != nil {
 		w.t.Fatal(err)

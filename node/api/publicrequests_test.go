@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/courier"
 	asking "serasi/node/request"
+	"serasi/node/room"
 )
 
 type fakePort struct{}
@@ -29,17 +30,17 @@ func (w *world) newRequests() *asking.Service {
 		w.t.Fatal(err)
 	}
 	s, err := asking.New(asking.Config{
-		Store:   w.store,
-		Gate:    access.Gate{Clock: w.clock.now},
-		Trail:   access.Trail{Clock: w.clock.now},
-		Port:    fakePort{},
-		Self:    "SRK",
-		Cases:   w.cases,
-		Courier: post,
-		Balai:   w.conf.Directory.All,
-		Shred:   func(context.Context, ...string) error { return nil },
-		Clock:   w.clock.now,
-		Zone:    time.UTC,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Balai: "SRK",
+			Zone:  time.UTC,
+			Clock: w.clock.now,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
+		Port:      fakePort{},
+		Cases:     w.cases,
+		Courier:   post,
+		Directory: w.conf.Directory.All,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/directory"
+	"serasi/node/room"
 	"serasi/node/workshop"
 )
 
@@ -26,14 +27,16 @@ func (w *world) newWorkshop() *workshop.Service {
 		w.t.Fatal(err)
 	}
 	s, err := workshop.New(workshop.Config{
-		Self:    "SRK",
-		Guard:   casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Balai: "SRK",
+			Zone:  time.UTC,
+			Clock: w.clock.now,
+			NewID: w.disk.newID,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Cases:   w.cases,
 		Courier: post,
-		Shred:   func(context.Context, ...string) error { return nil },
-		NewID:   w.disk.newID,
-		Clock:   w.clock.now,
-		Zone:    time.UTC,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -15,9 +15,9 @@ import (
 // request and copies nothing, so what was said stays under the rules of the request.
 type Requests interface {
 	// AppointmentsIn returns the unanswered requests with an appointment on a day that by may read.
-	AppointmentsIn(tx casework.Tx, by casework.Actor, day casework.Day) ([]request.PublicRequest, error)
+	AppointmentsIn(tx *casework.Reader, by casework.Actor, day casework.Day) ([]request.PublicRequest, error)
 	// CameIn ends a request as served.
-	CameIn(tx casework.Tx, by casework.Actor, id request.ID, opened casework.CaseID) error
+	CameIn(tx *casework.Reader, by casework.Actor, id request.ID, opened casework.CaseID) error
 }
 
 // An ExpectedVisitor has an appointment today and no number yet.
@@ -28,12 +28,12 @@ type ExpectedVisitor struct {
 }
 
 // expected leaves out whoever has a ticket, unless that ended because they were not there.
-func (svc *Service) expected(tx casework.Tx, by casework.Actor) ([]request.PublicRequest, error) {
-	list, err := svc.cfg.Requests.AppointmentsIn(tx, by, svc.today())
+func (svc *Service) expected(tx *casework.Reader, by casework.Actor) ([]request.PublicRequest, error) {
+	list, err := svc.cfg.Requests.AppointmentsIn(tx, by, svc.cfg.Today())
 	if err != nil || len(list) == 0 {
 		return nil, err
 	}
-	tickets, err := rowsWithPrefix[Ticket](tx, table.Tickets, string(svc.today()))
+	tickets, err := rowsWithPrefix[Ticket](tx, table.Tickets, string(svc.cfg.Today()))
 	for _, t := range tickets {
 		if t.Appointment.IsZero() || t.State == Left {
 			continue
@@ -54,7 +54,7 @@ func (svc *Service) hourOf(r request.PublicRequest) time.Time {
 
 // Expected returns today's appointments that have no number yet, the earliest first.
 func (svc *Service) Expected(ctx context.Context, by casework.Actor) (visitors []ExpectedVisitor, err error) {
-	err = svc.view(ctx, by, func(tx casework.Tx) error {
+	err = svc.peek(ctx, by, func(tx *casework.Reader) error {
 		list, err := svc.expected(tx, by)
 		for _, r := range list {
 			visitors = append(visitors, ExpectedVisitor{Request: r.ID, Number: r.Number, At: svc.hourOf(r)})
@@ -67,7 +67,7 @@ func (svc *Service) Expected(ctx context.Context, by casework.Actor) (visitors [
 // ArriveByAppointment gives an expected visitor a number at the first open desk in the field of the
 // request, or else at the first open desk. The error is NotFound for anybody who is not expected.
 func (svc *Service) ArriveByAppointment(ctx context.Context, by casework.Actor, id request.ID) (t Ticket, err error) {
-	err = svc.cfg.Change(ctx, by, access.ServeCounter, "appointment", func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, "appointment", func(tx *casework.Reader) error {
 		list, err := svc.expected(tx, by)
 		if err != nil {
 			return err
@@ -85,20 +85,20 @@ func (svc *Service) ArriveByAppointment(ctx context.Context, by casework.Actor, 
 			return err
 		}
 		t = Ticket{
-			Day:         svc.today(),
+			Day:         svc.cfg.Today(),
 			State:       Waiting,
 			Urgency:     casework.NotUrgent,
 			Priority:    r.Said.Age == "older",
 			Appointment: svc.hourOf(r),
 			Came:        svc.now(),
 		}
-		return svc.issue(tx, by, &t, desk, visitorRow{Request: id})
+		return svc.issueWithLine(tx, by, &t, desk, visitorRow{Request: id})
 	})
 	return t, err
 }
 
 // requestOf returns the request behind a ticket. It is zero once that is answered, or if by may not read it.
-func (svc *Service) requestOf(tx casework.Tx, by casework.Actor, t Ticket, row visitorRow) (r request.PublicRequest, err error) {
+func (svc *Service) requestOf(tx *casework.Reader, by casework.Actor, t Ticket, row visitorRow) (r request.PublicRequest, err error) {
 	if row.Request == "" {
 		return r, nil
 	}
@@ -109,7 +109,7 @@ func (svc *Service) requestOf(tx casework.Tx, by casework.Actor, t Ticket, row v
 
 // answerRequest ends the request of a visit that settled it. After any other end the request goes on
 // waiting. So do a complaint, which needs a written answer, and additions, which the ticket does not show.
-func (svc *Service) answerRequest(tx casework.Tx, by casework.Actor, t Ticket, row visitorRow) error {
+func (svc *Service) answerRequest(tx *casework.Reader, by casework.Actor, t Ticket, row visitorRow) error {
 	r, err := svc.requestOf(tx, by, t, row)
 	if err != nil || r.ID == "" || r.Complaint || len(r.Added) > 0 || t.State != Informed && t.State != Served {
 		return err

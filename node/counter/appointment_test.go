@@ -11,11 +11,11 @@ import (
 // bookedRequests stands in for package request. node/web tries appointments with the real one.
 type bookedRequests []request.PublicRequest
 
-func (b *bookedRequests) AppointmentsIn(casework.Tx, casework.Actor, casework.Day) ([]request.PublicRequest, error) {
+func (b *bookedRequests) AppointmentsIn(*casework.Reader, casework.Actor, casework.Day) ([]request.PublicRequest, error) {
 	return *b, nil
 }
 
-func (b *bookedRequests) CameIn(casework.Tx, casework.Actor, request.ID, casework.CaseID) error {
+func (b *bookedRequests) CameIn(*casework.Reader, casework.Actor, request.ID, casework.CaseID) error {
 	*b = nil
 	return nil
 }

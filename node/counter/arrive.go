@@ -39,7 +39,7 @@ func (svc *Service) checkArrival(a Arrival) error {
 		return slices.Contains(casework.Secrecies, casework.Secrecy(s))
 	})
 	f.ID("case", string(a.Case))
-	if !a.Appointment.IsZero() && casework.DayOf(a.Appointment.In(svc.cfg.Zone)) != svc.today() {
+	if !a.Appointment.IsZero() && casework.DayOf(a.Appointment.In(svc.cfg.Zone)) != svc.cfg.Today() {
 		f.Addf("appointment", "is not today")
 	}
 	return casework.Faulty(f...)
@@ -58,7 +58,7 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 	var known casework.Card
 	var desk Desk
 	var goesOn bool
-	err = svc.view(ctx, by, func(tx casework.Tx) (err error) {
+	err = svc.peek(ctx, by, func(tx *casework.Reader) (err error) {
 		if desk, err = openDesk(tx, a.Desk); err == nil && a.Case != "" {
 			known, goesOn, err = svc.knownCase(tx, by, a)
 		}
@@ -70,7 +70,7 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 	youngest, _, _ := strings.Cut(cmp.Or(a.Years(), known.Age), "-")
 	years, _ := strconv.Atoi(youngest) // 0 if nobody knows
 	t = Ticket{
-		Day:         svc.today(),
+		Day:         svc.cfg.Today(),
 		Desk:        desk.Letter,
 		State:       a.State,
 		Urgency:     a.Urgency,
@@ -82,39 +82,59 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 	if !goesOn && (a.Urgency == casework.Within24h || len(a.Secrecy) > 0) {
 		_, err = svc.openCase(ctx, by, t, row, a.Secrecy, func(tx casework.Tx, opened casework.CaseID) error {
 			inCase, err := svc.moveIntoCase(tx, by, row, opened)
-			return errors.Join(err, svc.issue(tx, by, &t, desk, inCase))
+			return errors.Join(err, svc.issueWithLine(tx, by, &t, desk, inCase))
 		})
 		return t, err
 	}
-	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, "ticket", func(tx *casework.Reader) error {
 		if goesOn {
-			m := caseload.Message{Text: row.noteText(), Urgency: a.Urgency, Confidential: true}
-			if _, err := svc.cfg.Cases.TellWorkerIn(tx, by, a.Case, m); err != nil {
+			if _, err := svc.tellWorker(tx, by, a.Case, row.noteText(), a.Urgency); err != nil {
 				return err
 			}
 			row = visitorRow{Case: a.Case}
 		}
-		return svc.issue(tx, by, &t, desk, row)
+		err := svc.issue(tx, by, &t, desk, row)
+		tx.Line.What = t.ID.auditWords()
+		return err
 	})
-	return t, svc.cfg.Deny(ctx, by.Did(access.ServeCounter, "ticket"), err)
+	return t, err
+}
+
+// tellWorker leaves a note in a case that goes on, and tells its worker that the person is here.
+func (svc *Service) tellWorker(
+	tx *casework.Reader, by casework.Actor, id casework.CaseID, text string, urgency casework.Urgency,
+) (casework.Card, error) {
+	if _, err := findCase(tx, id); err != nil {
+		return casework.Card{}, err
+	}
+	return svc.cfg.Cases.TellWorkerIn(tx, by, id, caseload.Message{Text: text, Urgency: urgency, Confidential: true})
 }
 
 // knownCase reports whether a visit can go on in a.Case. That case must be in each secrecy group of
 // the visit, because colleagues read its notes, confidential ones too, without a further grant.
-func (svc *Service) knownCase(tx casework.Tx, by casework.Actor, a Arrival) (card casework.Card, goesOn bool, err error) {
-	if card, err = svc.cfg.Cases.FindCard(tx, by, a.Case); err != nil {
+func (svc *Service) knownCase(tx *casework.Reader, by casework.Actor, a Arrival) (card casework.Card, goesOn bool, err error) {
+	c, err := findCase(tx, a.Case)
+	if err != nil {
 		return card, false, err
 	}
-	c, err := casework.CaseOf(tx, a.Case)
+	card, err = svc.cfg.Cases.FindCard(tx, by, a.Case)
 	lacksGroup := slices.ContainsFunc(a.Secrecy, func(g casework.Secrecy) bool { return !slices.Contains(c.Secrecy, g) })
 	return card, !lacksGroup && c.State != casework.Closed && c.State != casework.HandedOver, err
 }
 
-// issue gives t the next number of a desk, and writes and counts it.
-func (svc *Service) issue(tx casework.Tx, by casework.Actor, t *Ticket, desk Desk, row visitorRow) error {
+// issueWithLine is issue inside a use case whose own line is about something else.
+func (svc *Service) issueWithLine(tx casework.Tx, by casework.Actor, t *Ticket, desk Desk, row visitorRow) error {
 	if err := svc.cfg.Gate.Check(tx, by, access.ServeCounter, nil); err != nil {
 		return err
 	}
+	if err := svc.issue(tx, by, t, desk, row); err != nil {
+		return err
+	}
+	return svc.cfg.Record(tx, by.Did(access.ServeCounter, t.ID.auditWords()))
+}
+
+// issue gives t the next number of a desk, and writes and counts it.
+func (svc *Service) issue(tx casework.Tx, by casework.Actor, t *Ticket, desk Desk, row visitorRow) error {
 	prefix := string(t.Day) + "-" + desk.Letter
 	n, err := nextNumber(tx, prefix)
 	if err != nil {
@@ -134,13 +154,7 @@ func (svc *Service) issue(tx casework.Tx, by casework.Actor, t *Ticket, desk Des
 	if row.Request == "" { // a request from home is counted by its own room
 		figures = append(figures, desk.Bidang.AskedFigure())
 	}
-	return errors.Join(
-		err,
-		saveTicket(tx, *t),
-		saveVisitor(tx, t.ID, row),
-		care.CountInMonth(tx, t.Day, 1, figures...),
-		svc.cfg.Record(tx, by.Did(access.ServeCounter, t.ID.auditWords())),
-	)
+	return errors.Join(err, saveTicket(tx, *t), saveVisitor(tx, t.ID, row), care.CountInMonth(tx, t.Day, 1, figures...))
 }
 
 // nextNumber follows the stored tickets, so a clock that is set back a day repeats no number.

@@ -6,6 +6,7 @@
 package counter
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -15,16 +16,14 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // Config is what a Service needs. All of it is required.
 type Config struct {
-	casework.Guard
+	room.Base
 	Cases    *caseload.Cases
 	Requests Requests
-	Shred    func(ctx context.Context, owners ...string) error // destroys the keys and rows of owners
-	Clock    func() time.Time
-	Zone     *time.Location // of the balai: numbers begin anew at its midnight
 }
 
 // Service holds the use cases of the counter. All methods may be called concurrently.
@@ -37,16 +36,7 @@ type Service struct {
 
 // New returns the counter of a balai.
 func New(cfg Config) (*Service, error) {
-	err := casework.Lacking("counter", map[string]bool{
-		"Store":    cfg.Store == nil,
-		"Gate":     cfg.Gate == nil,
-		"Trail":    cfg.Trail == nil,
-		"Cases":    cfg.Cases == nil,
-		"Requests": cfg.Requests == nil,
-		"Shred":    cfg.Shred == nil,
-		"Clock":    cfg.Clock == nil,
-		"Zone":     cfg.Zone == nil,
-	})
+	err := casework.Lacking("counter", map[string]bool{"Cases": cfg.Cases == nil, "Requests": cfg.Requests == nil})
 	if err != nil {
 		return nil, err
 	}
@@ -55,19 +45,26 @@ func New(cfg Config) (*Service, error) {
 
 func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
-func (svc *Service) today() casework.Day { return casework.DayOf(svc.now().In(svc.cfg.Zone)) }
-
-// view runs f for whoever serves the counter, or may do one of the other actions. It records only
-// a refusal, so f must read nothing about a person.
-func (svc *Service) view(ctx context.Context, by casework.Actor, f func(casework.Tx) error, others ...casework.Action) error {
-	return svc.cfg.Deny(ctx, by.Did(access.ServeCounter, "queue"), svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+// peek runs f for whoever serves the counter, or may do one of the other actions. It records only
+// a refusal, so f must give out nothing about a person.
+func (svc *Service) peek(ctx context.Context, by casework.Actor, f func(*casework.Reader) error, others ...casework.Action) error {
+	return svc.cfg.ForReading().Peek(ctx, by, access.ServeCounter, "queue", func(tx *casework.Reader) (err error) {
 		for _, act := range append(others, access.ServeCounter) {
-			if err = (access.Gate{}).CheckRead(tx, by, act, nil); err == nil {
+			if err = tx.May(act, nil); err == nil {
 				return f(tx)
 			}
 		}
 		return err
-	}))
+	})
+}
+
+// findCase opens a case that whoever asks may find. Any other is like one that does not exist.
+func findCase(tx *casework.Reader, id casework.CaseID) (casework.Case, error) {
+	c, found, err := tx.Listed(casework.Find, id)
+	if err == nil && !found {
+		err = cmp.Or(tx.May(casework.Find, nil), casework.NotFound.Because("there is no such case, or it needs a grant that you do not have"))
+	}
+	return c, err
 }
 
 func put(tx casework.Tx, t table.Name, id string, row any) error {

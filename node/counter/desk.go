@@ -108,7 +108,7 @@ func deskOf(tx casework.Tx, t Ticket) (Desk, error) {
 
 // Desks returns the desks, closed ones too.
 func (svc *Service) Desks(ctx context.Context, by casework.Actor) (l DeskList, err error) {
-	err = svc.view(ctx, by, func(tx casework.Tx) error {
+	err = svc.peek(ctx, by, func(tx *casework.Reader) error {
 		l, err = loadDesks(tx)
 		return err
 	}, casework.SetUp)
@@ -121,7 +121,7 @@ func (svc *Service) SetDesk(ctx context.Context, by casework.Actor, version uint
 		return l, err
 	}
 	d.Bidang = d.Bidang.OrDefault()
-	err = svc.cfg.Change(ctx, by, casework.SetUp, "desk "+d.Letter, func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, casework.SetUp, "desk "+d.Letter, func(tx *casework.Reader) error {
 		if l, err = loadDesks(tx); err != nil {
 			return err
 		}

@@ -3,7 +3,6 @@ package counter
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -27,7 +26,7 @@ type TicketFile struct {
 	To      string          `json:"to,omitempty"`
 }
 
-func (svc *Service) fileFor(tx casework.Tx, by casework.Actor, t Ticket) (TicketFile, error) {
+func (svc *Service) fileFor(tx *casework.Reader, by casework.Actor, t Ticket) (TicketFile, error) {
 	f := TicketFile{Ticket: t}
 	row, err := loadVisitor(tx, t.ID)
 	if err != nil {
@@ -43,43 +42,28 @@ func (svc *Service) fileFor(tx casework.Tx, by casework.Actor, t Ticket) (Ticket
 	if row.Need != "" {
 		f.Visitor = &row.Visitor
 	}
-	if f.Case, err = svc.caseIfAllowed(tx, by, casework.ReadCase, row.Case); err != nil {
+	if f.Case, err = caseIfAllowed(tx, casework.ReadCase, row.Case); err != nil {
 		return f, err
 	}
 	if row.Request == "" && f.Case == row.Case || row.EndedBy == by.User {
 		f.Answer, f.To = row.Answer, row.To
 	}
-	f.Earlier, err = svc.caseIfAllowed(tx, by, casework.Find, row.Earlier)
+	f.Earlier, err = caseIfAllowed(tx, casework.Find, row.Earlier)
 	return f, err
 }
 
-// caseIfAllowed returns id if by may do act to that case, and otherwise "".
-func (svc *Service) caseIfAllowed(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) (casework.CaseID, error) {
+// caseIfAllowed returns id if act may be done to that case, and otherwise "".
+func caseIfAllowed(tx *casework.Reader, act casework.Action, id casework.CaseID) (casework.CaseID, error) {
 	if id == "" {
 		return "", nil
 	}
-	c, err := casework.CaseOf(tx, id)
-	if err == nil {
-		err = svc.cfg.Gate.Check(tx, by, act, &c)
-	}
-	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Forbidden) {
-		return "", nil
-	}
-	return id, err
-}
-
-// auditedView is view for what visitors said: the read is recorded before it returns.
-func (svc *Service) auditedView(ctx context.Context, by casework.Actor, what string, f func(casework.Tx) error) error {
-	if err := svc.view(ctx, by, f); err != nil {
-		return err
-	}
-	line := by.Did(access.ServeCounter, "read "+what)
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, line) })
+	c, _, err := tx.Listed(act, id)
+	return c.ID, err
 }
 
 // Ticket returns one visit.
 func (svc *Service) Ticket(ctx context.Context, by casework.Actor, id TicketID) (f TicketFile, err error) {
-	err = svc.auditedView(ctx, by, id.auditWords(), func(tx casework.Tx) error {
+	err = svc.cfg.ForReading().Read(ctx, by, access.ServeCounter, "read "+id.auditWords(), func(tx *casework.Reader) error {
 		t, err := loadTicket(tx, id)
 		if err == nil {
 			f, err = svc.fileFor(tx, by, t)
@@ -109,7 +93,7 @@ func (svc *Service) matching(tx casework.Tx, q Query) (list []Ticket, counts map
 	if err := casework.Faulty(f...); err != nil {
 		return nil, nil, err
 	}
-	list, err = rowsWithPrefix[Ticket](tx, table.Tickets, string(cmp.Or(q.Day, svc.today())))
+	list, err = rowsWithPrefix[Ticket](tx, table.Tickets, string(cmp.Or(q.Day, svc.cfg.Today())))
 	list = slices.DeleteFunc(list, func(t Ticket) bool { return q.Desk != "" && t.Desk != q.Desk })
 	counts = map[State]int{}
 	for _, t := range list {
@@ -121,7 +105,7 @@ func (svc *Service) matching(tx casework.Tx, q Query) (list []Ticket, counts map
 
 // Tickets returns a page of visits, and how many visits of that day and desk are in each state.
 func (svc *Service) Tickets(ctx context.Context, by casework.Actor, q Query) (page casework.Page[TicketFile], counts map[State]int, err error) {
-	err = svc.auditedView(ctx, by, "tickets", func(tx casework.Tx) error {
+	err = svc.cfg.ForReading().Read(ctx, by, access.ServeCounter, "read tickets", func(tx *casework.Reader) error {
 		var list []Ticket
 		if list, counts, err = svc.matching(tx, q); err != nil {
 			return err
@@ -157,7 +141,7 @@ func (svc *Service) TicketTable(ctx context.Context, by casework.Actor, q Query,
 		}
 		return at.In(svc.cfg.Zone).Format("15:04")
 	}
-	err := svc.view(ctx, by, func(tx casework.Tx) error {
+	err := svc.peek(ctx, by, func(tx *casework.Reader) error {
 		desks, err := loadDesks(tx)
 		if err != nil {
 			return err

@@ -77,7 +77,7 @@ func (svc *Service) Month(ctx context.Context, by casework.Actor, month string) 
 	if !casework.Day(month + "-01").Valid() {
 		return nil, casework.Faulty(casework.Fault{Field: "month", Words: "is not a month such as 2026-11"})
 	}
-	err = svc.view(ctx, by, func(tx casework.Tx) error {
+	err = svc.peek(ctx, by, func(tx *casework.Reader) error {
 		desks, err = rowsWithPrefix[DeskMonth](tx, table.DeskMonths, month)
 		return err
 	}, casework.ReadReport)

@@ -37,7 +37,7 @@ func (svc *Service) queues(tx casework.Tx) (queues []DeskQueue, err error) {
 	if err != nil {
 		return nil, err
 	}
-	open, err := rowsWithPrefix[Ticket](tx, table.OpenTickets, string(svc.today()))
+	open, err := rowsWithPrefix[Ticket](tx, table.OpenTickets, string(svc.cfg.Today()))
 	now := svc.now()
 	slices.SortStableFunc(open, func(a, b Ticket) int {
 		return cmp.Or(b.Called.Compare(a.Called), a.rank(now)-b.rank(now), a.Came.Compare(b.Came))
@@ -60,7 +60,7 @@ func (svc *Service) queues(tx casework.Tx) (queues []DeskQueue, err error) {
 
 // Queues returns today's queue of each desk that is open or still has visitors.
 func (svc *Service) Queues(ctx context.Context, by casework.Actor) (queues []DeskQueue, err error) {
-	err = svc.view(ctx, by, func(tx casework.Tx) error {
+	err = svc.peek(ctx, by, func(tx *casework.Reader) error {
 		queues, err = svc.queues(tx)
 		return err
 	})
@@ -72,7 +72,7 @@ func (svc *Service) CallNext(ctx context.Context, by casework.Actor, desk string
 	if !isDeskLetter(desk) {
 		return t, casework.Faulty(casework.Fault{Field: "desk", Words: "must be one letter from A to Z"})
 	}
-	err = svc.cfg.Change(ctx, by, access.ServeCounter, "desk "+desk, func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, "desk "+desk, func(tx *casework.Reader) error {
 		queues, err := svc.queues(tx)
 		if err != nil {
 			return err
@@ -92,7 +92,7 @@ func (svc *Service) CallNext(ctx context.Context, by casework.Actor, desk string
 
 // Call calls one number: out of turn, or once more.
 func (svc *Service) Call(ctx context.Context, by casework.Actor, id TicketID) (Ticket, error) {
-	return svc.changeOpenTicket(ctx, by, id, func(tx casework.Tx, t *Ticket) error { return svc.call(tx, by, t) })
+	return svc.changeOpenTicket(ctx, by, id, func(tx *casework.Reader, t *Ticket) error { return svc.call(tx, by, t) })
 }
 
 func (svc *Service) call(tx casework.Tx, by casework.Actor, t *Ticket) error {

@@ -18,7 +18,7 @@ func (svc *Service) Register(
 ) (opened caseload.Registered, err error) {
 	var t Ticket
 	var row visitorRow
-	err = svc.view(ctx, by, func(tx casework.Tx) error {
+	err = svc.peek(ctx, by, func(tx *casework.Reader) error {
 		t, row, err = loadWithoutCase(tx, id)
 		return err
 	})
@@ -45,7 +45,7 @@ func (svc *Service) RegisterAs(
 func (svc *Service) Attach(
 	ctx context.Context, by casework.Actor, id TicketID, c casework.CaseID, text string,
 ) (card casework.Card, err error) {
-	err = svc.cfg.Change(ctx, by, access.ServeCounter, id.auditWords(), func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, id.auditWords(), func(tx *casework.Reader) error {
 		t, row, err := loadWithoutCase(tx, id)
 		if err != nil {
 			return err
@@ -53,8 +53,7 @@ func (svc *Service) Attach(
 		if text == "" {
 			text = visitorRow{Visitor: row.Visitor}.noteText()
 		}
-		m := caseload.Message{Text: text, Urgency: t.Urgency, Confidential: true}
-		if card, err = svc.cfg.Cases.TellWorkerIn(tx, by, c, m); err != nil {
+		if card, err = svc.tellWorker(tx, by, c, text, t.Urgency); err != nil {
 			return err
 		}
 		return svc.link(tx, by, id, c)
@@ -100,6 +99,7 @@ func (svc *Service) moveIntoCase(tx casework.Tx, by casework.Actor, row visitorR
 }
 
 // noteInCase adds the end of a visit to its case, unless that is gone or takes no more notes.
+// Whoever ends the visit need not be allowed to know of the case, and learns nothing of it.
 func (svc *Service) noteInCase(tx casework.Tx, by casework.Actor, row visitorRow) error {
 	if row.Case == "" {
 		return nil
@@ -125,7 +125,7 @@ func (svc *Service) openCase(
 		return none, err
 	}
 	desk, _ := desks.Desk(t.Desk)
-	intakeForm, _ := forms.Current(library, forms.Intake, svc.now().In(svc.cfg.Zone))
+	intakeForm, _ := forms.Current(library, forms.Intake, svc.cfg.Now())
 	r := caseload.Registration{
 		Intake: casework.Intake{
 			Again:   row.Earlier,

@@ -48,11 +48,11 @@ func (svc *Service) Announcements() (list []Announcement, next <-chan struct{}, 
 	svc.mu.Lock()
 	next = svc.nextCall // before the read, so that no call falls between the two
 	svc.mu.Unlock()
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+	err = svc.cfg.Plain(func(tx casework.Tx) error {
 		_, err := get(tx, table.Settings, announcementsRow, &list)
 		return err
 	})
-	isOld := func(a Announcement) bool { return casework.DayOf(a.At.In(svc.cfg.Zone)) != svc.today() }
+	isOld := func(a Announcement) bool { return casework.DayOf(a.At.In(svc.cfg.Zone)) != svc.cfg.Today() }
 	return slices.DeleteFunc(list, isOld), next, err
 }
 

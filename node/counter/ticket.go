@@ -102,9 +102,9 @@ func (id TicketID) auditWords() string { return "ticket " + ticketShape.FindStri
 
 // changeOpenTicket runs f on a ticket that has not ended, and saves it.
 func (svc *Service) changeOpenTicket(
-	ctx context.Context, by casework.Actor, id TicketID, f func(casework.Tx, *Ticket) error,
+	ctx context.Context, by casework.Actor, id TicketID, f func(*casework.Reader, *Ticket) error,
 ) (t Ticket, err error) {
-	err = svc.cfg.Change(ctx, by, access.ServeCounter, id.auditWords(), func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, id.auditWords(), func(tx *casework.Reader) error {
 		if t, err = loadTicket(tx, id); err != nil {
 			return err
 		}
@@ -148,7 +148,7 @@ func (svc *Service) End(ctx context.Context, by casework.Actor, id TicketID, e T
 	if err := casework.Faulty(e.check()...); err != nil {
 		return Ticket{}, err
 	}
-	return svc.changeOpenTicket(ctx, by, id, func(tx casework.Tx, t *Ticket) error {
+	return svc.changeOpenTicket(ctx, by, id, func(tx *casework.Reader, t *Ticket) error {
 		row, err := loadVisitor(tx, id)
 		if err != nil {
 			return err
@@ -177,7 +177,7 @@ func (svc *Service) finish(tx casework.Tx, t *Ticket, end State) error {
 // Move lets a visitor wait at another desk, or again at the same one. The visitor keeps the number,
 // and the place that the time of arrival gives.
 func (svc *Service) Move(ctx context.Context, by casework.Actor, id TicketID, desk string) (Ticket, error) {
-	return svc.changeOpenTicket(ctx, by, id, func(tx casework.Tx, t *Ticket) error {
+	return svc.changeOpenTicket(ctx, by, id, func(tx *casework.Reader, t *Ticket) error {
 		d, err := openDesk(tx, desk)
 		if err != nil {
 			return err
@@ -189,7 +189,7 @@ func (svc *Service) Move(ctx context.Context, by casework.Actor, id TicketID, de
 
 // checkIsOfToday keeps an old ticket out of the queue: somebody else holds its number today.
 func (svc *Service) checkIsOfToday(t Ticket) error {
-	if t.Day != svc.today() {
+	if t.Day != svc.cfg.Today() {
 		return casework.Conflict.Because("number %s is of another day; end it and give a new one", t.Number)
 	}
 	return nil

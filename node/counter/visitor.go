@@ -107,7 +107,7 @@ func saveVisitor(tx casework.Tx, id TicketID, row visitorRow) error {
 // Sweep destroys the ended visits from before last month. Their sums stay. It goes by whole months
 // because each shredding rewrites all keys of the store.
 func (svc *Service) Sweep(ctx context.Context) error {
-	firstKept := casework.Day(monthOf(svc.today()) + "-01").Months(-1)
+	firstKept := casework.Day(monthOf(svc.cfg.Today()) + "-01").Months(-1)
 	var old []Ticket
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		old, err = rowsBetween[Ticket](tx, table.Tickets, "", string(firstKept))

@@ -15,7 +15,7 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
-	"serasi/node/room"
+	"serasi/node/room/roomtest"
 	"serasi/node/waits"
 )
 
@@ -59,13 +59,12 @@ func (caseTrail) OfCase(casework.CaseID, string, int) ([]casework.Line, string, 
 func newWorld(t *testing.T) *world {
 	w := &world{t: t, ctx: t.Context(), now: time.Date(2026, 11, 30, 9, 0, 0, 0, wib), store: &caseworktest.Store{}}
 	clock := func() time.Time { return w.now }
-	trail := caseTrail{access.Trail{Clock: clock}}
+	base := roomtest.Base("SRK", w.store, clock)
+	base.Trail = caseTrail{access.Trail{Clock: clock}}
 	var ids atomic.Uint64
+	base.NewID = func() string { return fmt.Sprintf("%08x%024x", ids.Add(1), ids.Add(1)) }
 	w.cases = must(caseload.New(caseload.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail},
-			Clock: clock, NewID: func() string { return fmt.Sprintf("%08x%024x", ids.Add(1), ids.Add(1)) }, Balai: "SRK", Zone: wib,
-		},
+		Base:  base,
 		Index: noIndex{},
 		Blobs: struct{ caseload.Blobs }{},
 		Tell: func(_ casework.Tx, _ casework.Case, n access.Notice, _ casework.UserID) error {
@@ -75,17 +74,7 @@ func newWorld(t *testing.T) *world {
 	}))
 	w.waits = waits.Over(w.cases)
 	w.store.Wrote = w.waits.Wrote
-	w.Service = must(counter.New(counter.Config{
-		Guard:    casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail},
-		Cases:    w.cases,
-		Requests: &w.requests,
-		Shred: func(_ context.Context, owners ...string) error {
-			w.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
-			return nil
-		},
-		Clock: clock,
-		Zone:  wib,
-	}))
+	w.Service = must(counter.New(counter.Config{Base: base, Cases: w.cases, Requests: &w.requests}))
 	for _, a := range []casework.Actor{clerk, worker, supervisor, head} {
 		w.is(nil, w.store.Update(w.ctx, func(tx casework.Tx) error {
 			return tx.Put(table.Users, casework.NodeOwner, string(a.User), casework.User{ID: a.User, Name: a.Name, Roles: a.Roles})

@@ -59,7 +59,7 @@ func (r Role) check() error {
 
 // Accounts returns the accounts of a partner, by name.
 func (r *Register) Accounts(_ context.Context, by casework.Actor, code casework.BalaiCode) (list []PartnerAccount, err error) {
-	err = r.cfg.Store.View(func(tx casework.Tx) error {
+	err = r.cfg.Plain(func(tx casework.Tx) error {
 		_, missing := partner.Load(tx, code)
 		all, err := r.agents.All(tx)
 		for _, u := range all {
@@ -67,19 +67,16 @@ func (r *Register) Accounts(_ context.Context, by casework.Actor, code casework.
 				list = append(list, accountOf(u))
 			}
 		}
-		return cmp.Or(access.Gate{Clock: r.cfg.Clock}.CheckRead(tx, by, access.KeepPartnerAccounts, nil), missing, err)
+		return cmp.Or(r.cfg.ForReading().Gate.Check(tx, by, access.KeepPartnerAccounts, nil), missing, err)
 	})
 	slices.SortFunc(list, func(a, b PartnerAccount) int { return cmp.Compare(a.Name, b.Name) })
 	return unlessFailed(list, err)
 }
 
 func (r *Register) keepAccount(ctx context.Context, by casework.Actor, what string, f func(casework.Tx) (PartnerAccount, error)) (a PartnerAccount, err error) {
-	err = r.audited(ctx, by.Did(access.KeepPartnerAccounts, what), func(tx casework.Tx, line *casework.Line) error {
-		if err := r.cfg.Gate.Check(tx, by, access.KeepPartnerAccounts, nil); err != nil {
-			return err
-		}
+	err = r.cfg.Write(ctx, by, access.KeepPartnerAccounts, what, func(tx *casework.Reader) error {
 		a, err = f(tx)
-		line.Why = "account " + string(a.ID)
+		tx.Line.Why = "account " + string(a.ID)
 		return err
 	})
 	return unlessFailed(a, err)
@@ -142,11 +139,40 @@ func (a Agent) May(right Right) bool {
 	return a.actor.User != "" && a.Role.May(right) && (right != MayCount || a.Partner.Kind == "lks")
 }
 
+var errNoRight = casework.Forbidden.Because("your role may not do this")
+
 func (a Agent) need(right Right) error {
 	if !a.May(right) {
-		return casework.Forbidden.Because("your role may not do this")
+		return errNoRight
 	}
 	return nil
+}
+
+// agentGate stands in for the gate of the staff. It asks for one right, and opens no case.
+type agentGate struct {
+	agent Agent
+	right Right
+}
+
+func (g agentGate) Check(_ casework.Tx, _ casework.Actor, _ casework.Action, c *casework.Case) error {
+	if c != nil {
+		return errNoRight
+	}
+	return g.agent.need(g.right)
+}
+
+// read runs f for an agent who has a right, and records that.
+func (d *Desk) read(ctx context.Context, a Agent, right Right, what string, f func(*casework.Reader) error) error {
+	return d.guard(a, right).Read(ctx, a.actor, partnerReads, what, f)
+}
+
+// write is read for a change.
+func (d *Desk) write(ctx context.Context, a Agent, right Right, what string, f func(*casework.Reader) error) error {
+	return d.guard(a, right).Write(ctx, a.actor, partnerWrites, what, f)
+}
+
+func (d *Desk) guard(a Agent, right Right) casework.Guard {
+	return casework.Guard{Store: d.cfg.Store, Gate: agentGate{a, right}, Trail: d.cfg.Trail}
 }
 
 // MayAdvance reports whether the agent may take a referral from s to its next state.
@@ -164,7 +190,7 @@ func (d *Desk) Agent(ctx context.Context, cookie string) (Agent, error) {
 	}
 	by.Via = "partner"
 	a := Agent{Name: by.Name, Role: roleOf(by.Roles), actor: by}
-	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = d.cfg.Plain(func(tx casework.Tx) (err error) {
 		if a.Partner, err = partner.Load(tx, casework.BalaiCode(by.Unit)); a.Partner.Ended {
 			return casework.Unknown.Because("this account does not exist or is disabled")
 		}

@@ -74,9 +74,9 @@ type Day struct {
 
 // Day returns a page of the agent's referrals, and all that waits for them.
 func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
-	err = d.auditedView(ctx, a.actor.Did(partnerReads, ofReferral), func(tx casework.Tx) error {
+	err = d.read(ctx, a, MayDraft, ofReferral, func(tx *casework.Reader) error {
 		cards, err := allCards(tx)
-		if err := cmp.Or(a.need(MayDraft), err); err != nil {
+		if err != nil {
 			return err
 		}
 		cards = slices.DeleteFunc(cards, func(k Card) bool { return !a.sees(k) })
@@ -120,30 +120,29 @@ func (d *Desk) waitsFor(a Agent, k Card, r InboundReferral) bool {
 		return k.Writer == a.actor.User
 	}
 	if r.State == Declined { // the person still needs help from somebody
-		return d.dayOf(k.Changed).Until(d.today()) <= newsDays
+		return d.dayOf(k.Changed).Until(d.cfg.Today()) <= newsDays
 	}
 	visit := r.NextVisit()
 	return a.MayAdvance(r.State) || r.Asked() != nil ||
-		a.May(MayVisit) && visit != "" && d.today().Until(visit) <= visitMargin
+		a.May(MayVisit) && visit != "" && d.cfg.Today().Until(visit) <= visitMargin
 }
 
-// with runs f on a referral that the agent may see, with an audit line.
-func (d *Desk) with(ctx context.Context, a Agent, line casework.Line, id ID, f func(casework.Tx, *record) error) error {
-	return d.audited(ctx, line, func(tx casework.Tx, line *casework.Line) error {
-		rec, err := d.load(tx, id)
-		if err := cmp.Or(a.need(MayDraft), err); err != nil {
-			return err
-		}
-		if !d.visible(a, rec) {
-			return errNoReferral
-		}
-		line.Case, line.Why = rec.Case, string(id)
-		return f(tx, rec)
-	})
+// open returns a referral that the agent may see, and names it in the trail.
+func (d *Desk) open(tx *casework.Reader, a Agent, id ID) (*record, error) {
+	rec, err := d.load(tx, id)
+	if err != nil || !d.visible(a, rec) {
+		return nil, cmp.Or(err, errNoReferral)
+	}
+	tx.Line.Case, tx.Line.Why = rec.Case, string(id)
+	return rec, nil
 }
 
 func (d *Desk) change(ctx context.Context, a Agent, id ID, what string, f func(casework.Tx, *record) error) error {
-	return d.with(ctx, a, a.actor.Did(partnerWrites, what), id, func(tx casework.Tx, rec *record) error {
+	return d.write(ctx, a, MayDraft, what, func(tx *casework.Reader) error {
+		rec, err := d.open(tx, a, id)
+		if err != nil {
+			return err
+		}
 		if err := f(tx, rec); err != nil {
 			return err
 		}
@@ -153,9 +152,12 @@ func (d *Desk) change(ctx context.Context, a Agent, id ID, what string, f func(c
 
 // Get returns one referral.
 func (d *Desk) Get(ctx context.Context, a Agent, id ID) (out InboundReferral, err error) {
-	err = d.with(ctx, a, a.actor.Did(partnerReads, ofReferral), id, func(_ casework.Tx, rec *record) error {
-		out = rec.shownToPartner()
-		return nil
+	err = d.read(ctx, a, MayDraft, ofReferral, func(tx *casework.Reader) error {
+		rec, err := d.open(tx, a, id)
+		if err == nil {
+			out = rec.shownToPartner()
+		}
+		return err
 	})
 	return unlessFailed(out, err)
 }
@@ -171,17 +173,17 @@ func (d *Desk) Draft(ctx context.Context, a Agent, id ID, in ReferralText, submi
 		if rec.file.ReferralText, rec.Discreet = in, len(in.Secrecy) > 0; submit {
 			d.step(a, rec, Checking, "")
 		}
-		return casework.Faulty(in.check(d.today())...)
+		return casework.Faulty(in.check(d.cfg.Today())...)
 	}
 	if id != "" {
 		return id, d.change(ctx, a, id, ofReferral, write)
 	}
 	rec := &record{Card: Card{ID: ID(d.cfg.NewID()), Partner: a.Partner.Code, State: Draft, Writer: a.actor.User}}
-	return rec.ID, d.audited(ctx, a.actor.Did(partnerWrites, ofReferral), func(tx casework.Tx, line *casework.Line) error {
-		if err := cmp.Or(a.need(MayDraft), write(tx, rec), checkRoom(tx, rec.Partner)); err != nil {
+	return rec.ID, d.write(ctx, a, MayDraft, ofReferral, func(tx *casework.Reader) error {
+		if err := cmp.Or(write(tx, rec), checkRoom(tx, rec.Partner)); err != nil {
 			return err
 		}
-		line.Why = string(rec.ID)
+		tx.Line.Why = string(rec.ID)
 		return d.save(tx, rec)
 	})
 }
@@ -250,7 +252,7 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 func (d *Desk) Write(ctx context.Context, a Agent, id ID, text string) error {
 	return d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
 		rec.markUnread(d.now())
-		return d.addMessage(tx, rec, "", PartnerMessage{By: a.Name, Text: text})
+		return d.addMessage(casework.AsNode(tx), rec, "", PartnerMessage{By: a.Name, Text: text})
 	})
 }
 
@@ -277,7 +279,7 @@ func (d *Desk) Visit(ctx context.Context, a Agent, id ID, v care.Visit) error {
 		rec.markUnread(d.now())
 		// The record has no field for an author from outside, and older nodes must be able to read it.
 		v.Condition += fmt.Sprintf("\n(%s, %s)", a.Name, a.Partner.Name)
-		return cmp.Or(casework.Faulty(f...), d.cfg.Cases.AddOutsideVisit(tx, rec.Case, v))
+		return cmp.Or(casework.Faulty(f...), d.cfg.Cases.AddOutsideVisit(casework.AsNode(tx), rec.Case, v))
 	})
 }
 
@@ -294,43 +296,41 @@ func letterOf(o referral.Outside) Letter {
 	return Letter{o.ID, o.Number, o.Initials, o.Letter.Reason, o.Letter.Wanted, o.Due, answer}
 }
 
-func (d *Desk) withLetter(ctx context.Context, a Agent, line casework.Line, id casework.HandoffID, f func(casework.Tx, referral.Outside) error) error {
-	return d.audited(ctx, line, func(tx casework.Tx, line *casework.Line) error {
-		o, found, err := d.cfg.Partners.OpenLetterTo(tx, a.Partner, id)
-		if err := cmp.Or(a.need(MayReply), err); err != nil {
-			return err
-		}
-		if !found {
-			return errNoReferral
-		}
-		line.Case, line.Handoff = o.Case, o.ID
-		return f(tx, o)
-	})
+// openLetter returns a letter that the agent's partner may read, and names it in the trail.
+func (d *Desk) openLetter(tx *casework.Reader, a Agent, id casework.HandoffID) (referral.Outside, error) {
+	o, found, err := d.cfg.Partners.OpenLetterTo(tx, a.Partner, id)
+	if !found {
+		return o, cmp.Or(err, errNoReferral)
+	}
+	tx.Line.Case, tx.Line.Handoff = o.Case, o.ID
+	return o, nil
 }
 
 // Letter returns one referral of the balai to the agent's partner.
-func (d *Desk) Letter(ctx context.Context, a Agent, id casework.HandoffID) (l Letter, err error) {
-	err = d.withLetter(ctx, a, a.actor.Did(partnerReads, "letter to a partner"), id, func(_ casework.Tx, o referral.Outside) error {
-		l = letterOf(o)
-		return nil
+func (d *Desk) Letter(ctx context.Context, a Agent, id casework.HandoffID) (Letter, error) {
+	var o referral.Outside
+	err := d.read(ctx, a, MayReply, "letter to a partner", func(tx *casework.Reader) (err error) {
+		o, err = d.openLetter(tx, a, id)
+		return err
 	})
-	return unlessFailed(l, err)
+	return unlessFailed(letterOf(o), err)
 }
 
 // Reply answers such a referral in the agent's name.
 func (d *Desk) Reply(ctx context.Context, a Agent, id casework.HandoffID, in referral.Reply) error {
 	in.Signed = a.Name
-	return d.withLetter(ctx, a, a.actor.Did(partnerWrites, "answer of a partner"), id, func(tx casework.Tx, o referral.Outside) error {
+	return d.write(ctx, a, MayReply, "answer of a partner", func(tx *casework.Reader) error {
+		o, err := d.openLetter(tx, a, id)
+		if err != nil {
+			return err
+		}
 		return d.cfg.Partners.FileReply(tx, o, in)
 	})
 }
 
 // SetPlaces tells all balai how many places the agent's LKS has free today.
 func (d *Desk) SetPlaces(ctx context.Context, a Agent, in partner.FreePlaces) error {
-	return d.audited(ctx, a.actor.Did(partnerWrites, "places"), func(tx casework.Tx, _ *casework.Line) error {
-		if err := a.need(MayCount); err != nil {
-			return err
-		}
+	return d.write(ctx, a, MayCount, "places", func(tx *casework.Reader) error {
 		return d.cfg.Partners.FilePlaces(tx, a.Partner.Code, in)
 	})
 }

@@ -21,38 +21,48 @@ type Register struct{ *room }
 // Desk returns the use cases of the partners.
 func (r *Register) Desk() *Desk { return &Desk{r.room} }
 
-// shownTo is a referral as by may see it. Once it is a case, only readers of that case see more
-// than its number. The error is errNoReferral if by may not know of it.
-func (r *Register) shownTo(tx casework.Tx, by casework.Actor, rec *record) (out InboundReferral, err error) {
-	c := casework.Case{Secrecy: rec.Secrecy}
+// shownTo is a referral as the reader may see it. Once it is a case, only readers of that case see more
+// than its number. The error is errNoReferral if they may not know of it.
+func (r *Register) shownTo(tx *casework.Reader, rec *record) (out InboundReferral, err error) {
+	c, found := casework.Case{Secrecy: rec.Secrecy}, false
 	if rec.Case != "" {
-		c, err = casework.CaseOf(tx, rec.Case)
+		c, found, err = tx.Listed(casework.Find, rec.Case)
+	} else if rec.State != Accepted { // else its case was erased
+		err = tx.May(casework.Find, &c)
+		found = err == nil
 	}
-	by.Token = "" // the caller has checked its scope
-	err = cmp.Or(err, r.cfg.Gate.Check(tx, by, casework.Find, &c))
-	erased := rec.State == Accepted && rec.Case == ""
-	if rec.Sent.IsZero() || erased || errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
+	if err != nil && !errors.Is(err, casework.Forbidden) {
+		return out, err
+	}
+	if !found || rec.Sent.IsZero() {
 		return out, errNoReferral
 	}
-	out = rec.shown(rec.Case == "" || r.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil)
+	whole := rec.Case == "" || tx.May(casework.ReadCase, &c) == nil
+	out = rec.shown(whole)
 	out.Case, out.CaseNumber = c.ID, c.Number
-	if _, refused := casework.Sees(tx, r.cfg.Gate, by, c); rec.Case == "" || refused == nil {
+	if whole || c.State == casework.HandedOver && tx.May(casework.FollowUp, &c) == nil {
 		out.Progress = rec.progress // whoever handed the case over still tells the sender
 		out.Recalled, out.Arrivals = rec.Recalled, rec.Arrivals
 		out.Owed, out.Due = rec.Owed(rec.progress, r.cfg.Zone)
 	}
-	return out, err
+	return out, nil
 }
 
-func (r *Register) mayRead(tx casework.Tx, by casework.Actor) error {
-	return access.Gate{Clock: r.cfg.Clock}.CheckRead(tx, by, access.AnswerRequests, nil)
+// scopedOnce asks a token only for the scope of the use case, not for that of each look at a case in it.
+type scopedOnce struct{ casework.Gate }
+
+func (g scopedOnce) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
+	if c != nil {
+		by.Token = ""
+	}
+	return g.Gate.Check(tx, by, act, c)
 }
 
 // List returns what partners sent: first what the balai owes them, by its date, then the newest.
 func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page InboundReferrals, err error) {
-	err = r.auditedView(ctx, by.Did(access.AnswerRequests, ofReferral), func(tx casework.Tx) error {
+	err = r.cfg.ForReading().Read(ctx, by, access.AnswerRequests, ofReferral, func(tx *casework.Reader) error {
 		cards, err := allCards(tx)
-		if err := cmp.Or(r.mayRead(tx, by), err); err != nil {
+		if err != nil {
 			return err
 		}
 		var all []InboundReferral
@@ -66,7 +76,7 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 					return err
 				}
 			}
-			if one, err := r.shownTo(tx, by, rec); err == nil {
+			if one, err := r.shownTo(tx, rec); err == nil {
 				all = append(all, one)
 			} else if !errors.Is(err, errNoReferral) {
 				return err
@@ -74,7 +84,7 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 		}
 		page, err = q.page(all, RegisterFilters)
 		for i, one := range page.Items {
-			if page.Items[i], err = r.listLine(tx, by, one.ID); err != nil {
+			if page.Items[i], err = r.listLine(tx, one.ID); err != nil {
 				break
 			}
 		}
@@ -84,25 +94,25 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 }
 
 // listLine leaves out the details, because the audit trail names a case only when its referral is opened.
-func (r *Register) listLine(tx casework.Tx, by casework.Actor, id ID) (InboundReferral, error) {
+func (r *Register) listLine(tx *casework.Reader, id ID) (InboundReferral, error) {
 	rec, err := r.load(tx, id)
 	if err != nil {
 		return InboundReferral{}, err
 	}
-	one, err := r.shownTo(tx, by, rec)
+	one, err := r.shownTo(tx, rec)
 	one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps = "", "", "", nil, nil, nil
 	return one, err
 }
 
 // Get returns one referral.
 func (r *Register) Get(ctx context.Context, by casework.Actor, id ID) (out InboundReferral, err error) {
-	err = r.audited(ctx, by.Did(access.AnswerRequests, ofReferral), func(tx casework.Tx, line *casework.Line) error {
+	err = r.cfg.ForReading().Read(ctx, by, access.AnswerRequests, ofReferral, func(tx *casework.Reader) error {
 		rec, err := r.load(tx, id)
-		if err := cmp.Or(r.mayRead(tx, by), err); err != nil {
+		if err != nil {
 			return err
 		}
-		line.Case, line.Why = rec.Case, string(id)
-		out, err = r.shownTo(tx, by, rec)
+		tx.Line.Case, tx.Line.Why = rec.Case, string(id)
+		out, err = r.shownTo(tx, rec)
 		return err
 	})
 	return unlessFailed(out, err)
@@ -117,11 +127,11 @@ type PaperReferral struct {
 
 // Enter registers what came on paper. One letter may name several people, so a number may repeat.
 func (r *Register) Enter(ctx context.Context, by casework.Actor, in PaperReferral) (out InboundReferral, err error) {
-	err = r.cfg.Change(ctx, by, access.AnswerRequests, ofReferral, func(tx casework.Tx) error {
-		f, at := in.check(r.today()), r.now()
-		if f.Day("day", in.Day); in.Day.Valid() && in.Day > r.today() {
+	err = r.cfg.Write(ctx, by, access.AnswerRequests, ofReferral, func(tx *casework.Reader) error {
+		f, at := in.check(r.cfg.Today()), r.now()
+		if f.Day("day", in.Day); in.Day.Valid() && in.Day > r.cfg.Today() {
 			f.Addf("day", "is in the future")
-		} else if in.Day.Valid() && in.Day < r.today() {
+		} else if in.Day.Valid() && in.Day < r.cfg.Today() {
 			at = in.Day.In(r.cfg.Zone).Add(12 * time.Hour).UTC()
 		}
 		rec := &record{Card: Card{ID: ID(r.cfg.NewID()), Partner: in.Partner}}
@@ -143,13 +153,17 @@ func (r *Register) Enter(ctx context.Context, by casework.Actor, in PaperReferra
 }
 
 // change runs f on a referral that by may know of, and whose case, if there is one, by may follow.
-func (r *Register) change(ctx context.Context, by casework.Actor, id ID, what string, f func(casework.Tx, *record) error) (out InboundReferral, err error) {
-	err = r.audited(ctx, by.Did(access.AnswerRequests, what), func(tx casework.Tx, line *casework.Line) error {
+func (r *Register) change(
+	ctx context.Context, by casework.Actor, id ID, what string, f func(*casework.Reader, *record) error,
+) (out InboundReferral, err error) {
+	guard := r.cfg.Guard
+	guard.Gate = scopedOnce{guard.Gate}
+	err = guard.Write(ctx, by, access.AnswerRequests, what, func(tx *casework.Reader) error {
 		rec, err := r.load(tx, id)
-		if err := cmp.Or(r.cfg.Gate.Check(tx, by, access.AnswerRequests, nil), err); err != nil {
+		if err != nil {
 			return err
 		}
-		if out, err = r.shownTo(tx, by, rec); err != nil {
+		if out, err = r.shownTo(tx, rec); err != nil {
 			return err
 		}
 		if out.Veiled && out.Owed == "" {
@@ -161,11 +175,11 @@ func (r *Register) change(ctx context.Context, by casework.Actor, id ID, what st
 		if err := r.save(tx, rec); err != nil {
 			return err
 		}
-		line.Case, line.Why = rec.Case, string(id)
+		tx.Line.Case, tx.Line.Why = rec.Case, string(id)
 		if rec, err = r.complete(tx, rec.Card); err != nil {
 			return err
 		}
-		if out, err = r.shownTo(tx, by, rec); errors.Is(err, errNoReferral) { // by has just made it secret
+		if out, err = r.shownTo(tx, rec); errors.Is(err, errNoReferral) { // by has just made it secret
 			out, err = rec.shown(false), nil
 		}
 		return err
@@ -194,12 +208,12 @@ func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in Refe
 	if err := casework.Faulty(f...); err != nil {
 		return InboundReferral{}, err
 	}
-	return r.change(ctx, by, id, "answer to a partner", func(tx casework.Tx, rec *record) error {
+	return r.change(ctx, by, id, "answer to a partner", func(tx *casework.Reader, rec *record) error {
 		if rec.State != Sent {
 			return errDecided
 		}
 		rec.file.Secrecy = slices.Compact(slices.Sorted(slices.Values(append(rec.file.Secrecy, in.Secrecy...))))
-		number := fmt.Sprintf("J-%.6s/%s/%.4s", strings.ToUpper(r.cfg.NewID()), r.cfg.Self, r.today())
+		number := fmt.Sprintf("J-%.6s/%s/%.4s", strings.ToUpper(r.cfg.NewID()), r.cfg.Balai, r.cfg.Today())
 		rec.file.Answer = &ReferralAnswer{Number: number, Text: in.Text, By: by.Name, At: r.now()}
 		rec.State, rec.Answered = Declined, r.now()
 		rec.markRead(in.Seen)
@@ -222,7 +236,7 @@ var sources = map[string]string{
 }
 
 // takeIn gives a referral its case, and copies into that case all that was written.
-func (r *Register) takeIn(tx casework.Tx, by casework.Actor, rec *record, known casework.CaseID) error {
+func (r *Register) takeIn(tx *casework.Reader, by casework.Actor, rec *record, known casework.CaseID) error {
 	c, err := r.caseToJoin(tx, by, rec, known)
 	if err == nil && c.ID == "" {
 		c, err = r.cfg.Cases.OpenFrom(tx, by, casework.Intake{
@@ -249,14 +263,17 @@ func (r *Register) takeIn(tx casework.Tx, by casework.Actor, rec *record, known 
 }
 
 // caseToJoin returns the known case if it is open and as secret as the referral, else none.
-func (r *Register) caseToJoin(tx casework.Tx, by casework.Actor, rec *record, known casework.CaseID) (none casework.Case, _ error) {
+func (r *Register) caseToJoin(tx *casework.Reader, by casework.Actor, rec *record, known casework.CaseID) (none casework.Case, _ error) {
 	if known == "" {
 		return none, nil
 	}
-	c, err := casework.CaseOf(tx, known)
+	c, found, err := tx.Listed(casework.Find, known)
+	if !found || r.cfg.Gate.Check(tx, by, casework.Find, nil) != nil { // for this a token must also read
+		return none, cmp.Or(err, casework.NotFound.Because("there is no such case, or it needs a grant that you do not have"))
+	}
 	lessSecret := slices.ContainsFunc(rec.file.Secrecy, func(g casework.Secrecy) bool { return !slices.Contains(c.Secrecy, g) })
-	if err != nil || c.State != casework.Open || lessSecret || r.cfg.Gate.Check(tx, by, casework.Find, &c) != nil {
-		return none, err // OpenFrom refuses a case that by may not find as one that does not exist
+	if c.State != casework.Open || lessSecret {
+		return none, nil
 	}
 	return c, r.cfg.Gate.Check(tx, by, casework.WriteCase, &c)
 }
@@ -277,7 +294,7 @@ func (r *Register) recordConsent(tx casework.Tx, by casework.Actor, rec *record,
 		return err
 	}
 	rec.Consent = "" // a former one may have been withdrawn
-	to := rec.Outsider(r.cfg.Self, rec.sender.Name)
+	to := rec.Outsider(r.cfg.Balai, rec.sender.Name)
 	if err := r.cfg.Cases.AddConsentIn(tx, by, c.ID, to.Consent(givenBy, "spoken")); err != nil {
 		return err
 	}
@@ -297,7 +314,7 @@ func (r *Register) Consent(ctx context.Context, by casework.Actor, id ID, in Ref
 	if err := casework.Faulty(f...); err != nil {
 		return InboundReferral{}, err
 	}
-	return r.change(ctx, by, id, "consents", func(tx casework.Tx, rec *record) error {
+	return r.change(ctx, by, id, "consents", func(tx *casework.Reader, rec *record) error {
 		if in.Agrees == "" && rec.State == Accepted {
 			return casework.Faulty(casework.Fault{Field: "agrees", Words: "is missing"})
 		}
@@ -324,7 +341,7 @@ func (r *Register) Write(ctx context.Context, by casework.Actor, id ID, in NewPa
 	if err := m.check(); err != nil {
 		return InboundReferral{}, err
 	}
-	return r.change(ctx, by, id, ofMessage, func(tx casework.Tx, rec *record) error {
+	return r.change(ctx, by, id, ofMessage, func(tx *casework.Reader, rec *record) error {
 		rec.markRead(in.Seen)
 		return r.addMessage(tx, rec, by.User, m)
 	})
@@ -339,7 +356,7 @@ type ReferralReading struct {
 
 // Settle says that the reading or the news which the balai owed is done.
 func (r *Register) Settle(ctx context.Context, by casework.Actor, id ID, in ReferralReading) (InboundReferral, error) {
-	return r.change(ctx, by, id, ofReferral, func(_ casework.Tx, rec *record) error {
+	return r.change(ctx, by, id, ofReferral, func(_ *casework.Reader, rec *record) error {
 		switch owed, _ := rec.Owed(rec.progress, r.cfg.Zone); owed {
 		case OwesAnswer:
 			return casework.Conflict.Because("this referral has no answer yet")

@@ -2,7 +2,6 @@ package district
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"time"
 
@@ -13,19 +12,15 @@ import (
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
+	rooms "serasi/node/room"
 )
 
 // Config is what the room needs. All of it is required.
 type Config struct {
-	Self casework.BalaiCode
-	casework.Guard
+	rooms.Base
 	Accounts *access.Accounts // of the staff; those of partners take their settings from it
 	Cases    *caseload.Cases
 	Partners *partner.Register
-	Shred    func(ctx context.Context, owners ...string) error
-	Clock    func() time.Time
-	Zone     *time.Location
-	NewID    func() string
 }
 
 // room is what Register and Desk share.
@@ -37,15 +32,9 @@ type room struct {
 // Open returns the side of the staff; Register.Desk returns that of the partners.
 func Open(cfg Config) (*Register, error) {
 	if err := casework.Lacking("district", map[string]bool{
-		"Self":     !casework.IsBalai(cfg.Self),
-		"Guard":    cfg.Store == nil || cfg.Gate == nil || cfg.Trail == nil,
 		"Accounts": cfg.Accounts == nil,
 		"Cases":    cfg.Cases == nil,
 		"Partners": cfg.Partners == nil,
-		"Shred":    cfg.Shred == nil,
-		"Clock":    cfg.Clock == nil,
-		"Zone":     cfg.Zone == nil,
-		"NewID":    cfg.NewID == nil,
 	}); err != nil {
 		return nil, err
 	}
@@ -53,8 +42,7 @@ func Open(cfg Config) (*Register, error) {
 	return &Register{&room{cfg, agents}}, err
 }
 
-func (r *room) now() time.Time      { return r.cfg.Clock().UTC().Round(0) }
-func (r *room) today() casework.Day { return r.dayOf(r.now()) }
+func (r *room) now() time.Time { return r.cfg.Clock().UTC().Round(0) }
 
 func (r *room) dayOf(t time.Time) casework.Day { return casework.DayOf(t.In(r.cfg.Zone)) }
 
@@ -91,7 +79,7 @@ func (r *room) complete(tx casework.Tx, k Card) (rec *record, err error) {
 	if _, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &rec.file); err != nil || k.Consent == "" {
 		return rec, err
 	}
-	rec.progress, err = r.cfg.Cases.ProgressFor(tx, k.Case, k.Outsider(r.cfg.Self, ""))
+	rec.progress, err = r.cfg.Cases.ProgressFor(tx, k.Case, k.Outsider(r.cfg.Balai, ""))
 	return rec, err
 }
 
@@ -118,7 +106,7 @@ func (r *room) send(tx casework.Tx, rec *record, at time.Time) error {
 	f.Need("number", rec.file.Number, maxNumber)
 	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
 	rec.State, rec.Sent, rec.Due = Sent, at, at.Add(term)
-	return cmp.Or(err, casework.Faulty(f...), care.CountInMonth(tx, r.today(), 1, rec.file.Bidang.AskedFigure()))
+	return cmp.Or(err, casework.Faulty(f...), care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure()))
 }
 
 // partnerHears reports whether the partner may know more than that the referral was received.
@@ -173,23 +161,6 @@ func (r *room) noteMessage(tx casework.Tx, rec *record, by casework.UserID, m Pa
 		lead = "Pesan kepada "
 	}
 	return r.cfg.Cases.AddSenderNote(tx, by, rec.Case, rec.sender.Name, lead+rec.sender.Name+": "+m.Text)
-}
-
-// audited runs f in a transaction with its audit line; a refusal is recorded too.
-func (r *room) audited(ctx context.Context, line casework.Line, f func(casework.Tx, *casework.Line) error) error {
-	err := r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := f(tx, &line); err != nil {
-			return err
-		}
-		return r.cfg.Record(tx, line)
-	})
-	return r.cfg.Deny(ctx, line, err)
-}
-
-// auditedView reads without holding the store's one writer, and then records that.
-func (r *room) auditedView(ctx context.Context, line casework.Line, f func(casework.Tx) error) error {
-	err := r.cfg.Store.View(f)
-	return r.audited(ctx, line, func(casework.Tx, *casework.Line) error { return err })
 }
 
 // A Query asks for a page of referrals.

@@ -17,6 +17,7 @@ import (
 	"serasi/node/district"
 	"serasi/node/partner"
 	"serasi/node/room"
+	"serasi/node/room/roomtest"
 	"serasi/node/waits"
 )
 
@@ -92,7 +93,8 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	w := &world{t: t, now: time.Date(2026, 3, 2, 3, 0, 0, 0, time.UTC), store: &caseworktest.Store{}}
 	clock := func() time.Time { return w.now }
 	newID := func() string { w.ids++; return fmt.Sprintf("%06x%026x", w.ids, w.ids) }
-	guard := casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail{}}
+	base := roomtest.Base("SRK", w.store, clock)
+	base.Trail, base.Zone, base.NewID = trail{}, time.UTC, newID
 	w.accounts = must(access.New(access.Config{Store: w.store, Clock: clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	must(w.accounts.ClaimFirst(ctx, must(w.accounts.FirstCode(ctx)), "admin", password))
 	w.cases = must(caseload.New(caseload.Config{
@@ -104,13 +106,8 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	}))
 	w.waits = waits.Over(w.cases)
 	w.store.Wrote = w.waits.Wrote
-	w.partners = must(partner.Open(partner.Config{
-		Self: "SRK", Guard: guard, Cases: w.cases, Clock: clock, Zone: time.UTC, NewID: newID,
-	}))
-	w.cfg = district.Config{
-		Self: "SRK", Guard: guard, Accounts: w.accounts, Cases: w.cases, Partners: w.partners, Shred: w.shred,
-		Clock: clock, Zone: time.UTC, NewID: newID,
-	}
+	w.partners = must(partner.Open(partner.Config{Base: base, Cases: w.cases}))
+	w.cfg = district.Config{Base: base, Accounts: w.accounts, Cases: w.cases, Partners: w.partners}
 	w.Register = must(district.Open(w.cfg))
 	for _, a := range []casework.Actor{worker, supervisor, head} {
 		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}

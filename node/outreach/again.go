@@ -114,7 +114,7 @@ func (s *Service) receiveReturn(tx casework.Tx, from casework.BalaiCode, back li
 	if restored, err := s.post.Restored(tx); err != nil || restored.IsZero() {
 		return err
 	}
-	t, err := s.tripOf(tx, listUpdate(back), s.cfg.Self)
+	t, err := s.tripOf(tx, listUpdate(back), s.cfg.Balai)
 	if err != nil || t.Erased {
 		return err
 	}
@@ -135,7 +135,7 @@ func (s *Service) receiveReturn(tx casework.Tx, from casework.BalaiCode, back li
 }
 
 func (s *Service) takeOwnPlan(t *tripRow, from casework.BalaiCode, u listUpdate) error {
-	if t.Host != s.cfg.Self || !slices.Contains(u.Plan.Invited, from) {
+	if t.Host != s.cfg.Balai || !slices.Contains(u.Plan.Invited, from) {
 		return errBadUpdate
 	}
 	if t.Kind != "" && !u.Planned.After(t.Planned) && containsAll(t.Invited, u.Plan.Invited) {
@@ -148,7 +148,7 @@ func (s *Service) takeOwnPlan(t *tripRow, from casework.BalaiCode, u listUpdate)
 
 // takeOwnLine counts as a change, because a third balai may not have heard of the line.
 func (s *Service) takeOwnLine(tx casework.Tx, t *tripRow, line lineUpdate) error {
-	self := s.cfg.Self
+	self := s.cfg.Balai
 	p, err := s.rowFor(tx, *t, self, line)
 	lost := p.Need == "" && line.Facts != nil
 	later := line.Marked.After(p.Marked[self]) || line.Taken && p.Change == 0

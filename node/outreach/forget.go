@@ -27,6 +27,52 @@ func (s *Service) Keepers() []room.Keeper {
 	}}
 }
 
+// Sweep destroys the lists that were kept for KeepDays. Plans, reports and counts stay.
+func (s *Service) Sweep(ctx context.Context) error {
+	var all, due []tripRow
+	var keys []string
+	isDue := func(t tripRow) bool {
+		return t.Key != "" && t.Closed != "" && t.Waiting == 0 && t.Closed.Plus(KeepDays) <= s.cfg.Today()
+	}
+	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
+		all, err = casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
+		return err
+	})
+	if err != nil || !slices.ContainsFunc(all, isDue) {
+		return err
+	}
+	// Nothing is written under the key of a trip that is marked, so marking comes first.
+	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		for _, seen := range all {
+			if !isDue(seen) {
+				continue
+			}
+			t, err := loadTrip(tx, seen.ID)
+			if err == nil && isDue(t) {
+				t.Erased = true
+				due, keys, err = append(due, t), append(keys, t.Key), t.put(tx)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil || len(due) == 0 {
+		return err
+	}
+	if err := s.cfg.Shred(ctx, keys...); err != nil {
+		return err
+	}
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		for _, t := range due {
+			t.Key = ""
+			err = errors.Join(err, t.put(tx))
+		}
+		return err
+	})
+}
+
 // forgetLine keeps the line, which counts. If it only bears the same name it loses only its
 // words: it may be a namesake who waits.
 func forgetLine(tx casework.Tx, cases []casework.CaseID, r room.Row) error {

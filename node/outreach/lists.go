@@ -82,10 +82,11 @@ func pageOf[T viewable](all []T, views []string, q Query) (page casework.Page[T]
 	return page, counts, err
 }
 
-// look gives out what f has read only once the audit line is durable.
-func look[T any](ctx context.Context, s *Service, by casework.Actor, what string, f func(casework.Tx, *T) error) (T, error) {
+// read gives out what f has found only once the audit line is durable. A token that may only read is enough.
+func read[T any](ctx context.Context, s *Service, by casework.Actor, what string, f func(*casework.Reader, *T) error) (T, error) {
 	var found, nothing T
-	if err := s.reads.Look(ctx, by, access.Outreach, what, func(tx casework.Tx) error { return f(tx, &found) }); err != nil {
+	err := s.cfg.ForReading().Read(ctx, by, access.Outreach, what, func(r *casework.Reader) error { return f(r, &found) })
+	if err != nil {
 		return nothing, err
 	}
 	return found, nil
@@ -93,8 +94,8 @@ func look[T any](ctx context.Context, s *Service, by casework.Actor, what string
 
 // Trips lists the trips of this balai, and those to which it was invited.
 func (s *Service) Trips(ctx context.Context, by casework.Actor, q Query) (TripList, error) {
-	return look(ctx, s, by, "read trips", func(tx casework.Tx, list *TripList) error {
-		all, err := casework.RowsOf[Trip](tx, table.Trips, casework.NodeOwner)
+	return read(ctx, s, by, "read trips", func(r *casework.Reader, list *TripList) error {
+		all, err := casework.RowsOf[Trip](r, table.Trips, casework.NodeOwner)
 		if err != nil {
 			return err
 		}
@@ -105,8 +106,8 @@ func (s *Service) Trips(ctx context.Context, by casework.Actor, q Query) (TripLi
 
 // Trip returns one trip without its people.
 func (s *Service) Trip(ctx context.Context, by casework.Actor, id string) (Trip, error) {
-	return look(ctx, s, by, auditWords("read trip", id), func(tx casework.Tx, trip *Trip) error {
-		t, err := loadTrip(tx, id)
+	return read(ctx, s, by, auditWords("read trip", id), func(r *casework.Reader, trip *Trip) error {
+		t, err := loadTrip(r, id)
 		*trip = t.Trip
 		return err
 	})
@@ -114,12 +115,12 @@ func (s *Service) Trip(ctx context.Context, by casework.Actor, id string) (Trip,
 
 // People lists who was met on a trip that is open to by.
 func (s *Service) People(ctx context.Context, by casework.Actor, id string, q Query) (PeopleList, error) {
-	return look(ctx, s, by, auditWords("read people met", id), func(tx casework.Tx, list *PeopleList) error {
-		t, err := loadTripFor(tx, by, id)
+	return read(ctx, s, by, auditWords("read people met", id), func(r *casework.Reader, list *PeopleList) error {
+		t, err := loadTripFor(r, by, id)
 		if err != nil {
 			return err
 		}
-		rows, err := t.people(tx)
+		rows, err := t.people(r)
 		if err != nil {
 			return err
 		}
@@ -129,7 +130,7 @@ func (s *Service) People(ctx context.Context, by casework.Actor, id string, q Qu
 		}
 		list.Page, list.Counts, err = pageOf(all, PeopleViews, q)
 		for i := 0; err == nil && i < len(list.Items); i++ {
-			list.Items[i], err = s.shown(tx, by, list.Items[i])
+			list.Items[i], err = shown(r, list.Items[i])
 		}
 		return err
 	})
@@ -138,25 +139,26 @@ func (s *Service) People(ctx context.Context, by casework.Actor, id string, q Qu
 // Person returns one line of a list, and its trip.
 func (s *Service) Person(ctx context.Context, by casework.Actor, id, number string) (Trip, PersonMet, error) {
 	var t tripRow
-	p, err := look(ctx, s, by, auditWords("read people met", id), func(tx casework.Tx, p *PersonMet) (err error) {
-		if t, err = loadTripFor(tx, by, id); err != nil {
+	p, err := read(ctx, s, by, auditWords("read people met", id), func(r *casework.Reader, p *PersonMet) (err error) {
+		if t, err = loadTripFor(r, by, id); err != nil {
 			return err
 		}
-		row, err := t.person(tx, number)
+		row, err := t.person(r, number)
 		if err == nil {
-			*p, err = s.shown(tx, by, row.PersonMet)
+			*p, err = shown(r, row.PersonMet)
 		}
 		return err
 	})
 	return t.Trip, p, err
 }
 
-func (s *Service) shown(tx casework.Tx, by casework.Actor, p PersonMet) (PersonMet, error) {
-	p = p.told()
-	if p.Case == "" {
+// shown names the case of a line only to whoever may read it. To all others a secret case, an erased
+// one and none look the same.
+func shown(r *casework.Reader, p PersonMet) (PersonMet, error) {
+	if p = p.told(); p.Case == "" {
 		return p, nil
 	}
-	c, _, err := s.cfg.Cases.ReadableCase(tx, by, p.Case)
+	c, _, err := r.Listed(casework.ReadCase, p.Case)
 	p.Case, p.CaseNumber = c.ID, c.Number
 	return p, err
 }

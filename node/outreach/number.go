@@ -50,7 +50,7 @@ func (s *Service) nextNumber(tx casework.Tx, t *tripRow) (string, error) {
 	count := cmp.Or(t.Series.Last, t.Written)
 	for range maxWritten {
 		count = count%maxWritten + 1
-		plain := fmt.Sprintf("%s-%03d", s.cfg.Self, count)
+		plain := fmt.Sprintf("%s-%03d", s.cfg.Balai, count)
 		if taken, err := t.linesCounted(tx, plain); err != nil {
 			return "", err
 		} else if len(taken) > 0 {

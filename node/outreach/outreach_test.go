@@ -18,6 +18,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/outreach"
+	"serasi/node/room/roomtest"
 )
 
 type code = casework.BalaiCode
@@ -88,21 +89,9 @@ func (d *disaster) newBalai(self code) *balai {
 		Incarnations: func() map[code]string { return map[code]string{"SRK": "1", "MGL": "1"} },
 	})
 	d.is(err, nil)
-	b.Service, err = outreach.New(outreach.Config{
-		Self:    self,
-		Store:   &b.store,
-		Trail:   access.Trail{Clock: clock},
-		Cases:   &caseload.Cases{},
-		Courier: b.courier,
-		Members: members,
-		Clock:   clock,
-		Zone:    time.UTC,
-		NewID:   d.newID,
-		Shred: func(_ context.Context, owners ...string) error {
-			b.store.Drop(func(k caseworktest.Key) bool { return slices.Contains(owners, k.Owner) })
-			return nil
-		},
-	})
+	base := roomtest.Base(self, &b.store, clock)
+	base.Zone, base.NewID = time.UTC, d.newID
+	b.Service, err = outreach.New(outreach.Config{Base: base, Cases: &caseload.Cases{}, Courier: b.courier, Members: members})
 	d.is(err, nil)
 	return b
 }

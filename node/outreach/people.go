@@ -145,10 +145,10 @@ func (t tripRow) person(tx casework.Tx, number string) (p personRow, err error) 
 }
 
 func (s *Service) putPerson(tx casework.Tx, t *tripRow, p personRow, taken bool) error {
-	if p.mark(s.cfg.Self, taken, s.laterThan(p.Marked[s.cfg.Self])); taken && t.Closed != "" {
+	if p.mark(s.cfg.Balai, taken, s.laterThan(p.Marked[s.cfg.Balai])); taken && t.Closed != "" {
 		p.strip()
 	}
-	return t.putChanged(tx, p.settled(s.cfg.Self))
+	return t.putChanged(tx, p.settled(s.cfg.Balai))
 }
 
 // putChanged stores a line of which the other balai must hear.
@@ -212,7 +212,7 @@ func (s *Service) SetHelped(ctx context.Context, by casework.Actor, id, number s
 			p.Helper = by.User
 		case p.Helper == by.User:
 			p.Helper = ""
-		case slices.Contains(p.TakenBy, s.cfg.Self):
+		case slices.Contains(p.TakenBy, s.cfg.Balai):
 			p.Helper = ""
 			p.strip()
 		}
@@ -260,7 +260,7 @@ func (s *Service) OpenCase(
 		}
 		p.Case = opened[0].Case.ID
 		line := by.Did(access.Outreach, auditWords("person helped", id))
-		return errors.Join(s.putPerson(tx, &t, p, true), s.save(tx, &t), s.writes.Record(tx, line))
+		return errors.Join(s.putPerson(tx, &t, p, true), s.save(tx, &t), s.cfg.Record(tx, line))
 	}
 	opened, err := s.cfg.Cases.Forms().RegisterWith(ctx, by, s.registration(t, p, in), link)
 	if err != nil {

@@ -95,7 +95,7 @@ func (t *tripRow) noteChange() {
 
 func (s *Service) share(tx casework.Tx, t *tripRow, people []personRow) error {
 	for _, code := range t.allBalai() {
-		if code != s.cfg.Self && !slices.ContainsFunc(t.Shares, func(x TripShare) bool { return x.Balai == code }) {
+		if code != s.cfg.Balai && !slices.ContainsFunc(t.Shares, func(x TripShare) bool { return x.Balai == code }) {
 			t.Shares = append(t.Shares, TripShare{Balai: code})
 		}
 	}
@@ -124,7 +124,7 @@ func (s *Service) share(tx casework.Tx, t *tripRow, people []personRow) error {
 // would write them over what it has erased.
 func (s *Service) updateSince(t tripRow, people []personRow, known uint64) (u listUpdate, upTo uint64) {
 	u.Trip, u.Tags = t.ID, true
-	if t.Host == s.cfg.Self {
+	if t.Host == s.cfg.Balai {
 		t.Team = nil
 		u.Plan, u.Planned = &t.TripPlan, t.Planned
 	}
@@ -137,7 +137,7 @@ func (s *Service) updateSince(t tripRow, people []personRow, known uint64) (u li
 	news := slices.DeleteFunc(slices.Clone(people), func(p personRow) bool { return p.Change <= known || p.Displaced })
 	slices.SortFunc(news, func(a, b personRow) int { return cmp.Compare(due(a), due(b)) })
 	for _, p := range news {
-		line := lineOf(p, s.cfg.Self)
+		line := lineOf(p, s.cfg.Balai)
 		if p.First != 0 && p.First <= known {
 			line.Initials, line.Facts = "", nil
 		}
@@ -189,7 +189,7 @@ func (s *Service) receive(tx casework.Tx, from casework.BalaiCode, u listUpdate)
 		return err
 	}
 	if u.Plan != nil {
-		if from != t.Host || !slices.Contains(u.Plan.Invited, s.cfg.Self) {
+		if from != t.Host || !slices.Contains(u.Plan.Invited, s.cfg.Balai) {
 			return errBadUpdate
 		}
 		if err := t.takePlan(u); err != nil {
@@ -313,5 +313,5 @@ func (s *Service) receiveLine(tx casework.Tx, t tripRow, from casework.BalaiCode
 	}
 	p.mark(from, line.Taken, line.Marked)
 	p.Bare = p.Bare || line.Bare
-	return tx.Put(table.TripPeople, t.Key, p.Number, p.settled(s.cfg.Self))
+	return tx.Put(table.TripPeople, t.Key, p.Number, p.settled(s.cfg.Balai))
 }

@@ -130,14 +130,14 @@ func (s *Service) change(
 	ctx context.Context, by casework.Actor, id, what string, f func(casework.Tx, *tripRow) error,
 ) (Trip, error) {
 	var t tripRow
-	err := s.writes.Change(ctx, by, access.Outreach, auditWords(what, id), func(tx casework.Tx) (err error) {
-		if t, err = loadTripFor(tx, by, id); err != nil {
+	err := s.cfg.Write(ctx, by, access.Outreach, auditWords(what, id), func(r *casework.Reader) (err error) {
+		if t, err = loadTripFor(r, by, id); err != nil {
 			return err
 		}
-		if err := f(tx, &t); err != nil {
+		if err := f(r, &t); err != nil {
 			return err
 		}
-		return s.save(tx, &t)
+		return s.save(r, &t)
 	})
 	if err != nil {
 		return Trip{}, err
@@ -161,7 +161,7 @@ func (s *Service) save(tx casework.Tx, t *tripRow) error {
 	}
 	t.Met, t.Waiting, t.Urgent, t.Since = len(people), 0, false, time.Time{}
 	for _, p := range people {
-		if p.writer() == s.cfg.Self && p.Waits() {
+		if p.writer() == s.cfg.Balai && p.Waits() {
 			t.Waiting, t.Urgent, t.Since = t.Waiting+1, t.Urgent || p.Urgent, cmp.Or(t.Since, p.At)
 			if p.At.Before(t.Since) {
 				t.Since = p.At
@@ -176,14 +176,13 @@ func (s *Service) save(tx casework.Tx, t *tripRow) error {
 
 // Plan adds a trip.
 func (s *Service) Plan(ctx context.Context, by casework.Actor, p TripPlan) (Trip, error) {
-	t := tripRow{Trip: Trip{ID: s.cfg.NewID(), Host: s.cfg.Self, By: by.User}, Key: s.cfg.NewID()}
-	err := s.writes.Change(ctx, by, access.Outreach, auditWords("trip", t.ID), func(tx casework.Tx) error {
-		restored, err := s.post.Restored(tx)
-		t.Series.Life = restored
-		if err := cmp.Or(err, s.setPlan(tx, by, &t, p)); err != nil {
+	t := tripRow{Trip: Trip{ID: s.cfg.NewID(), Host: s.cfg.Balai, By: by.User}, Key: s.cfg.NewID()}
+	err := s.cfg.Write(ctx, by, access.Outreach, auditWords("trip", t.ID), func(r *casework.Reader) (err error) {
+		t.Series.Life, err = s.post.Restored(r)
+		if err := cmp.Or(err, s.setPlan(r, by, &t, p)); err != nil {
 			return err
 		}
-		return s.save(tx, &t)
+		return s.save(r, &t)
 	})
 	if err != nil {
 		return Trip{}, err
@@ -197,7 +196,7 @@ func (s *Service) Replan(ctx context.Context, by casework.Actor, id string, vers
 		return Trip{}, casework.Faulty(f...)
 	}
 	return s.change(ctx, by, id, "trip", func(tx casework.Tx, t *tripRow) error {
-		if t.Host != s.cfg.Self {
+		if t.Host != s.cfg.Balai {
 			team := p.Team
 			p = t.TripPlan
 			p.Team = team
@@ -235,7 +234,7 @@ func (s *Service) setPlan(tx casework.Tx, by casework.Actor, t *tripRow, p TripP
 	if !containsAll(append(s.OtherBalai(), t.Invited...), p.Invited) {
 		f.Addf("invited", "is not another balai with a node")
 	}
-	if t.TripPlan = p; t.Host == s.cfg.Self {
+	if t.TripPlan = p; t.Host == s.cfg.Balai {
 		t.Planned = s.laterThan(t.Planned)
 	}
 	t.Version++
@@ -250,7 +249,7 @@ func containsAll(list, wanted []casework.BalaiCode) bool {
 // OtherBalai are those that can be invited.
 func (s *Service) OtherBalai() []casework.BalaiCode {
 	all := slices.Sorted(slices.Values(s.cfg.Members()))
-	return slices.DeleteFunc(all, func(code casework.BalaiCode) bool { return code == s.cfg.Self })
+	return slices.DeleteFunc(all, func(code casework.BalaiCode) bool { return code == s.cfg.Balai })
 }
 
 // Close ends this balai's part in a trip. It refuses while somebody whom this balai met still waits.
@@ -268,10 +267,10 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id string, r Tri
 		case r.Cancelled && t.Began != "":
 			f.Addf("cancelled", "is not possible: the team has met people")
 		}
-		if t.TripReport, t.Closed = r, s.today(); r.Cancelled {
+		if t.TripReport, t.Closed = r, s.cfg.Today(); r.Cancelled {
 			return casework.Faulty(f...)
 		}
-		takenHere := func(p *personRow) bool { return slices.Contains(p.TakenBy, s.cfg.Self) }
+		takenHere := func(p *personRow) bool { return slices.Contains(p.TakenBy, s.cfg.Balai) }
 		return cmp.Or(s.countInMonth(t, 0), t.dropNames(tx, takenHere))
 	})
 }
@@ -280,13 +279,13 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id string, r Tri
 // the last day of the trip.
 func (s *Service) countInMonth(t *tripRow, people int) error {
 	first := t.Day
-	if t.Host != s.cfg.Self { // the day may have begun in the zone of the host
+	if t.Host != s.cfg.Balai { // the day may have begun in the zone of the host
 		first = first.Plus(-1)
 	}
-	if s.today() < first {
+	if s.cfg.Today() < first {
 		return casework.Conflict.Because("this trip has not begun; change its day first")
 	}
-	t.countMet(s.today(), people)
+	t.countMet(s.cfg.Today(), people)
 	return nil
 }
 

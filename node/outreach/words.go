@@ -46,7 +46,7 @@ func (s *Service) DropOldWords(ctx context.Context) error {
 	unsettled := func(tx casework.Tx, t tripRow) ([]personRow, error) {
 		people, err := t.people(tx)
 		return slices.DeleteFunc(people, func(p personRow) bool {
-			now := p.settled(s.cfg.Self)
+			now := p.settled(s.cfg.Balai)
 			return now.Bare == p.Bare && now.Where == p.Where
 		}), err
 	}
@@ -69,7 +69,7 @@ func (s *Service) DropOldWords(ctx context.Context) error {
 			}
 			people, err := unsettled(tx, t)
 			for _, p := range people {
-				if p = p.settled(s.cfg.Self); p.Waits() { // its mark was taken back, so other balai show it too
+				if p = p.settled(s.cfg.Balai); p.Waits() { // its mark was taken back, so other balai show it too
 					err = errors.Join(err, t.putChanged(tx, p))
 				} else {
 					err = errors.Join(err, tx.Put(table.TripPeople, t.Key, p.Number, p))

@@ -79,7 +79,7 @@ const ofScan = "scan of an agreement"
 
 // AddScan keeps a PDF or a picture of at most 25 MiB with a partner.
 func (r *Register) AddScan(ctx context.Context, by casework.Actor, code casework.BalaiCode, title string, content io.Reader) (s AgreementScan, err error) {
-	if err := r.cfg.Look(ctx, by, casework.SetUp, ofScan, func(tx casework.Tx) error { // before the upload
+	if err := r.cfg.Read(ctx, by, casework.SetUp, ofScan, func(tx *casework.Reader) error { // before the upload
 		_, err := Load(tx, code)
 		return err
 	}); err != nil {
@@ -103,7 +103,7 @@ func (r *Register) AddScan(ctx context.Context, by casework.Actor, code casework
 	if s.ID, s.Size, _, err = r.cfg.Blobs.PutBlob(ctx, casework.NodeOwner, body); err != nil {
 		return s, err
 	}
-	err = r.cfg.Change(ctx, by, casework.SetUp, ofScan, func(tx casework.Tx) error {
+	err = r.cfg.Write(ctx, by, casework.SetUp, ofScan, func(tx *casework.Reader) error {
 		p, err := Load(tx, code)
 		if s.Size > casework.MaxDocument {
 			f.Addf("file", "is larger than 25 MiB")
@@ -143,7 +143,7 @@ func (r *Register) OpenScan(ctx context.Context, by casework.Actor, code casewor
 
 // DropScan removes a scan.
 func (r *Register) DropScan(ctx context.Context, by casework.Actor, code casework.BalaiCode, id string) error {
-	err := r.cfg.Change(ctx, by, casework.SetUp, ofScan, func(tx casework.Tx) error {
+	err := r.cfg.Write(ctx, by, casework.SetUp, ofScan, func(tx *casework.Reader) error {
 		p, err := Load(tx, code)
 		if _, missing := p.scan(id); cmp.Or(err, missing) != nil {
 			return cmp.Or(err, missing)

@@ -1,12 +1,11 @@
 package partner
 
 import (
-	"time"
-
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/room"
 )
 
 // Cases give the file of a case and the consents in it.
@@ -28,27 +27,8 @@ type Letters interface {
 
 // Config is what a Register needs. All is required but Letters and Blobs.
 type Config struct {
-	Self casework.BalaiCode
-	casework.Guard
+	room.Base
 	Cases   Cases
-	Letters Letters // nil: none are written
-	Clock   func() time.Time
-	Zone    *time.Location // of the balai: days begin there
-	NewID   func() string  // a new random id: 32 hex digits of 128 bits
-
-	Blobs caseload.Blobs // nil: no scans are kept
-}
-
-// Check returns all that is wrong with c.
-func (c Config) Check() error {
-	return casework.Lacking("partner", map[string]bool{
-		"Store": c.Store == nil,
-		"Cases": c.Cases == nil,
-		"Gate":  c.Gate == nil,
-		"Trail": c.Trail == nil,
-		"Clock": c.Clock == nil,
-		"Zone":  c.Zone == nil,
-		"NewID": c.NewID == nil,
-		"Self":  !casework.IsBalai(c.Self),
-	})
+	Letters Letters        // nil: none are written
+	Blobs   caseload.Blobs // nil: no scans are kept
 }

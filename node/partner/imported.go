@@ -35,7 +35,7 @@ func CodesInUse(tx casework.Tx) (map[casework.BalaiCode]bool, error) {
 	for _, r := range referrals {
 		used[r.To] = true
 	}
-	return used, cmp.Or(err, tx.All(table.Consents, func(_, _ string, decode func(any) error) (bool, error) {
+	return used, cmp.Or(err, casework.AsNode(tx).All(table.Consents, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Consent
 		err := decode(&c)
 		used[c.Recipient], used[casework.BalaiCode(c.Partner)] = true, true

@@ -37,14 +37,16 @@ type indexRow struct {
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict if the
 // case is not open here.
 func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
-	line := by.Did(casework.Offer, toPartner)
-	line.Case = id
-	err = r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		o, err = r.Send(tx, by, id, in)
+	if in, err = r.checked(in); err != nil {
+		return o, err
+	}
+	err = r.cfg.WriteCase(ctx, by, casework.Offer, toPartner, id, func(tx *casework.Reader, c casework.Case) error {
+		o, err = r.send(tx, by, c, in)
+		tx.Line.Person, tx.Line.Handoff = "", o.ID
 		return err
 	})
 	if err != nil {
-		return referral.Outside{}, r.cfg.Deny(ctx, line, err)
+		return referral.Outside{}, err
 	}
 	return o, nil
 }
@@ -52,20 +54,29 @@ func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.Cas
 // toPartner is what the audit trail calls a letter to a partner.
 const toPartner = "letter to a partner"
 
-// Send is Refer inside the caller's transaction. The caller audits a refusal.
+// Send is Refer inside a use case that has opened the case. The caller audits a refusal.
 func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
-	in.Basis = cmp.Or(in.Basis, casework.ByConsent)
-	in.AnswerBy = cmp.Or(in.AnswerBy, r.today().Plus(answerDays))
-	if err := casework.Faulty(in.Check()...); err != nil {
-		return o, err
-	}
+	in, faulty := r.checked(in)
 	c, err := casework.CaseOf(tx, id)
-	if err != nil {
+	if err := cmp.Or(faulty, err, r.cfg.Gate.Check(tx, by, casework.Offer, &c)); err != nil {
 		return o, err
 	}
-	if err := r.cfg.Gate.Check(tx, by, casework.Offer, &c); err != nil {
+	if o, err = r.send(tx, by, c, in); err != nil {
 		return o, err
 	}
+	line := by.Did(casework.Offer, toPartner)
+	line.Case, line.Handoff = id, o.ID
+	return o, r.cfg.Record(tx, line)
+}
+
+// checked fills in what a letter may leave out.
+func (r *Register) checked(in referral.NewOutside) (referral.NewOutside, error) {
+	in.Basis = cmp.Or(in.Basis, casework.ByConsent)
+	in.AnswerBy = cmp.Or(in.AnswerBy, r.cfg.Today().Plus(answerDays))
+	return in, casework.Faulty(in.Check()...)
+}
+
+func (r *Register) send(tx casework.Tx, by casework.Actor, c casework.Case, in referral.NewOutside) (o referral.Outside, err error) {
 	if c.State != casework.Open {
 		return o, casework.Conflict.Because("case %s is %s", c.Number, c.State)
 	}
@@ -73,7 +84,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	if err != nil {
 		return o, err
 	}
-	release, err := standing.MayLeave(tx, id, standing.Partner(r.cfg.Self, p.Code, p.Name, in.Basis), r.now())
+	release, err := standing.MayLeave(tx, c.ID, standing.Partner(r.cfg.Balai, p.Code, p.Name, in.Basis), r.now())
 	if err != nil {
 		return o, err
 	}
@@ -84,7 +95,7 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 	code := newCode()
 	o = referral.Outside{
 		ID:       casework.HandoffID(r.cfg.NewID()),
-		Case:     id,
+		Case:     c.ID,
 		Number:   c.Number,
 		Partner:  p.Code,
 		Name:     p.Name,
@@ -95,38 +106,37 @@ func (r *Register) Send(tx casework.Tx, by casework.Actor, id casework.CaseID, i
 		By:       by.User,
 		At:       r.now(),
 		Due:      in.AnswerBy,
-		Warnings: p.Warnings(r.today()),
+		Warnings: p.Warnings(r.cfg.Today()),
 		Version:  1,
 	}
-	line := by.Did(casework.Offer, toPartner)
-	line.Case, line.Handoff = id, o.ID
 	if err := tx.Put(table.ReplyCodes, casework.NodeOwner, hashOf(code), string(o.ID)); err != nil {
 		return o, fmt.Errorf("keep a reply code: %w", err)
 	}
-	counted := care.CountInMonth(tx, r.today(), 1, in.Bidang.ReferredFigure())
-	if err := errors.Join(counted, putOutside(tx, o), r.cfg.Record(tx, line)); err != nil || r.cfg.Letters == nil {
+	counted := care.CountInMonth(tx, r.cfg.Today(), 1, in.Bidang.ReferredFigure())
+	if err := errors.Join(counted, putOutside(tx, o)); err != nil || r.cfg.Letters == nil {
 		return o, err
 	}
 	err = r.cfg.Letters.ToPartner(tx, by, o, p.Address)
 	if kind, _ := casework.Explain(err); err != nil && kind == casework.Internal {
 		return o, fmt.Errorf("write the letter to a partner: %w", err)
 	}
-	letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, id)
-	signed := func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }
-	if err != nil || slices.ContainsFunc(letters, signed) {
+	if signed, err := isSigned(tx, o); err != nil || signed {
 		return o, err
 	}
 	o.SignedLater = true // others check it first, or it lacks something
 	return o, putOutside(tx, o)
 }
 
+func isSigned(tx casework.Tx, o referral.Outside) (bool, error) {
+	letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, o.Case)
+	return slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }), err
+}
+
 // Outside returns one referral. It audits the read before it returns.
 func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.HandoffID) (o referral.Outside, err error) {
-	line := by.Did(casework.ReadCase, toPartner)
-	line.Handoff = id
-	err = r.audited(ctx, &line, func(tx casework.Tx) error {
+	err = r.cfg.ReadVia(ctx, by, casework.ReadCase, toPartner, func(tx *casework.Reader) error {
 		var whole bool
-		o, whole, err = r.load(tx, by, &line, id)
+		o, whole, err = openOutside(tx, casework.ReadCase, id)
 		o = withVisibleText(o, whole)
 		return err
 	})
@@ -145,32 +155,41 @@ func withVisibleText(o referral.Outside, whole bool) referral.Outside {
 	return o
 }
 
-// load returns a referral that by may see, and whether by may see all of it.
-func (r *Register) load(tx casework.Tx, by casework.Actor, line *casework.Line, id casework.HandoffID) (o referral.Outside, whole bool, err error) {
+// openOutside opens a referral for act, and reports whether the reader may see all of it.
+func openOutside(tx *casework.Reader, act casework.Action, id casework.HandoffID) (o referral.Outside, whole bool, err error) {
+	tx.Line.Handoff = id
 	m, err := indexRowOf(tx, id)
 	if err != nil {
 		return o, false, err
 	}
-	line.Case = m.Case
-	c, err := casework.CaseOf(tx, m.Case)
+	c, whole, err := seenCase(tx, m.Case)
+	if err == nil && c.ID == "" {
+		c, err = tx.CaseBehind(casework.ReadCase, m.Case, errNoLetter) // for the words of the refusal
+	}
+	if tx.Line.Case = m.Case; err == nil && act != casework.ReadCase {
+		err = tx.May(act, &c)
+	}
 	if err != nil {
 		return o, false, err
-	}
-	if whole, err = casework.Sees(tx, r.cfg.Gate, by, c); err != nil {
-		return o, false, err
-	}
-	if line.Act != string(casework.ReadCase) {
-		if err := r.cfg.Gate.Check(tx, by, casework.Action(line.Act), &c); err != nil {
-			return o, false, err
-		}
 	}
 	o, err = loadOutside(tx, m.Case, id)
 	return o, whole, err
 }
 
+// seenCase opens a case that the reader reads whole, or follows up after a handover. Any other is zero.
+func seenCase(tx *casework.Reader, id casework.CaseID) (c casework.Case, whole bool, err error) {
+	if c, whole, err = tx.Listed(casework.ReadCase, id); whole || err != nil {
+		return c, whole, err
+	}
+	if c, _, err = tx.Listed(casework.FollowUp, id); c.State != casework.HandedOver {
+		c = casework.Case{}
+	}
+	return c, false, err
+}
+
 // withOverdue sets whether o is overdue today.
 func (r *Register) withOverdue(o referral.Outside) referral.Outside {
-	o.Overdue = o.State == referral.OutsideSent && o.Due != "" && o.Due < r.today()
+	o.Overdue = o.State == referral.OutsideSent && o.Due != "" && o.Due < r.cfg.Today()
 	return o
 }
 
@@ -189,8 +208,8 @@ func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.O
 		return page, err
 	}
 	var all []referral.Outside
-	err = r.cfg.Store.View(func(tx casework.Tx) error {
-		if err := r.mayLook(tx, by); err != nil {
+	err = r.cfg.ReadVia(ctx, by, casework.ReadCase, toPartner, func(tx *casework.Reader) error {
+		if err := tx.May(r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
 		return tx.Each(table.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
@@ -201,19 +220,15 @@ func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.O
 			if q.Case != "" && m.Case != q.Case || q.Partner != "" && m.To != q.Partner {
 				return true, nil
 			}
-			o, err := r.visible(tx, by, m, casework.HandoffID(id))
+			o, err := r.visible(tx, m, casework.HandoffID(id))
 			if err == nil && o.ID != "" && matchesState(q.State, o) {
 				all = append(all, o)
 			}
 			return true, err
 		})
 	})
-	line := by.Did(casework.ReadCase, toPartner)
-	if err == nil {
-		err = r.cfg.Store.Update(ctx, func(tx casework.Tx) error { return r.cfg.Record(tx, line) })
-	}
 	if err != nil {
-		return page, r.cfg.Deny(ctx, line, err)
+		return page, err
 	}
 	key := func(o referral.Outside) listing.Key {
 		return listing.By.First(o.Overdue).Newest(o.At).Text(string(o.ID))
@@ -223,15 +238,8 @@ func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.O
 
 // visible returns a referral as a list shows it, or none if by may not read its
 // case.
-func (r *Register) visible(tx casework.Tx, by casework.Actor, m indexRow, id casework.HandoffID) (referral.Outside, error) {
-	var c casework.Case
-	found, err := tx.Get(table.Cases, string(m.Case), string(m.Case), &c)
-	if err != nil || !found {
-		return referral.Outside{}, err
-	}
-	if _, err := casework.Sees(tx, r.cfg.Gate, by, c); errors.Is(err, casework.Forbidden) {
-		return referral.Outside{}, nil
-	} else if err != nil {
+func (r *Register) visible(tx *casework.Reader, m indexRow, id casework.HandoffID) (referral.Outside, error) {
+	if c, _, err := seenCase(tx, m.Case); c.ID == "" {
 		return referral.Outside{}, err
 	}
 	o, err := loadOutside(tx, m.Case, id)
@@ -304,11 +312,9 @@ func (r *Register) Recall(ctx context.Context, by casework.Actor, id casework.Ha
 }
 
 func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id casework.HandoffID, what string, f func(casework.Tx, *referral.Outside) error) (o referral.Outside, err error) {
-	line := by.Did(casework.PrepareOffer, what)
-	line.Handoff = id
-	err = r.audited(ctx, &line, func(tx casework.Tx) error {
+	err = r.cfg.WriteVia(ctx, by, casework.PrepareOffer, what, func(tx *casework.Reader) error {
 		var whole bool
-		if o, whole, err = r.load(tx, by, &line, id); err != nil {
+		if o, whole, err = openOutside(tx, casework.PrepareOffer, id); err != nil {
 			return err
 		}
 		if err := f(tx, &o); err != nil {
@@ -325,13 +331,16 @@ func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id case
 	return r.withOverdue(o), nil
 }
 
+// errNoLetter is also the answer about the letter of a case that is secret to the reader.
+var errNoLetter = casework.NotFound.Because("there is no such letter")
+
 func indexRowOf(tx casework.Tx, id casework.HandoffID) (m indexRow, err error) {
 	found, err := tx.Get(table.OutsideIndex, casework.NodeOwner, string(id), &m)
 	if err != nil {
 		return m, fmt.Errorf("read where letter %s lies: %w", id, err)
 	}
 	if !found {
-		return m, casework.NotFound.Because("there is no such letter")
+		return m, errNoLetter
 	}
 	return m, nil
 }
@@ -342,7 +351,7 @@ func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (o r
 		return o, fmt.Errorf("read letter %s: %w", id, err)
 	}
 	if !found {
-		return o, casework.NotFound.Because("there is no such letter")
+		return o, errNoLetter
 	}
 	return o, nil
 }

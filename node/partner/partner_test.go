@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
+	"serasi/node/room"
 )
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -73,11 +74,17 @@ func open(t *testing.T) *world {
 	t.Helper()
 	w := &world{t: t, store: &caseworktest.Store{}, now: start}
 	r, err := partner.Open(partner.Config{
-		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate{}, Trail: trail{&w.lines}}, Cases: cases{}, Clock: func() time.Time { return w.now }, Zone: time.UTC,
-		NewID: func() string {
-			w.ids++
-			return strings.Repeat("0", 30) + string("0123456789abcdef"[w.ids/16]) + string("0123456789abcdef"[w.ids%16])
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: gate{}, Trail: trail{&w.lines}},
+			Balai: "SRK",
+			Zone:  time.UTC,
+			Clock: func() time.Time { return w.now },
+			NewID: func() string {
+				w.ids++
+				return strings.Repeat("0", 30) + string("0123456789abcdef"[w.ids/16]) + string("0123456789abcdef"[w.ids%16])
+			},
 		},
+		Cases: cases{},
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -30,7 +30,7 @@ func (p FreePlaces) check() (f casework.Checker) {
 
 // SetPlaces notes the places of an LKS as of today.
 func (r *Register) SetPlaces(ctx context.Context, by casework.Actor, code casework.BalaiCode, in FreePlaces) error {
-	return r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
+	return r.cfg.Write(ctx, by, casework.SetUp, "partner", func(tx *casework.Reader) error {
 		return r.FilePlaces(tx, code, in)
 	})
 }
@@ -44,7 +44,7 @@ func (r *Register) FilePlaces(tx casework.Tx, code casework.BalaiCode, in FreePl
 	if p.Kind != "lks" {
 		return casework.Conflict.Because("only an LKS lists free places")
 	}
-	in.Day = r.today()
+	in.Day = r.cfg.Today()
 	p.Places = in
 	return putPartner(tx, p)
 }
@@ -52,7 +52,7 @@ func (r *Register) FilePlaces(tx casework.Tx, code casework.BalaiCode, in FreePl
 // Institutions returns the LKS for the directory of all balai. Those with the most free places
 // come first, because the directory cuts a long list.
 func (r *Register) Institutions() (list []Partner, err error) {
-	err = r.cfg.Store.View(func(tx casework.Tx) error {
+	err = r.cfg.Plain(func(tx casework.Tx) error {
 		list, err = casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
 		return err
 	})

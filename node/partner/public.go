@@ -12,7 +12,6 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
-	"serasi/node/letter"
 )
 
 // wrongCode is the answer to every code that opens nothing, whatever the cause,
@@ -34,7 +33,7 @@ func (r *Register) Note(_ context.Context, source, code string) (n referral.Outs
 		o, err := r.byCode(tx, source, code)
 		if err == nil {
 			n = referral.OutsideNote{
-				From:     r.cfg.Self,
+				From:     r.cfg.Balai,
 				To:       o.Name,
 				At:       o.At,
 				Due:      o.Due,
@@ -52,13 +51,16 @@ func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral
 		return err
 	}
 	line := casework.Actor{Via: "partner"}.Did("partner answers", "answer of a partner")
-	return r.audited(ctx, &line, func(tx casework.Tx) error {
+	return r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		o, err := r.byCode(tx, source, code)
 		if err != nil {
 			return err
 		}
 		line.Case, line.Handoff = o.Case, o.ID
-		return r.FileReply(tx, o, in)
+		if err := r.FileReply(tx, o, in); err != nil {
+			return err
+		}
+		return r.cfg.Record(tx, line)
 	})
 }
 
@@ -103,6 +105,7 @@ func (r *Register) OpenLetterTo(tx casework.Tx, p Partner, id casework.HandoffID
 	if _, err := tx.Get(table.OutsideIndex, casework.NodeOwner, string(id), &m); err != nil || !m.isOpenTo(p) {
 		return none, false, err
 	}
+	tx = casework.AsNode(tx) // no gate knows a partner: the person's consent decides
 	o, err := loadOutside(tx, m.Case, id)
 	if errors.Is(err, casework.NotFound) { // erased
 		return none, false, nil
@@ -116,13 +119,14 @@ func (r *Register) OpenLetterTo(tx casework.Tx, p Partner, id casework.HandoffID
 }
 
 func (r *Register) partnerMayRead(tx casework.Tx, o referral.Outside) (bool, error) {
-	release, may, err := r.cfg.Cases.MayRead(tx, o.Case, standing.Partner(r.cfg.Self, o.Partner, o.Name, casework.ByConsent).IsNamedIn)
+	release, may, err := r.cfg.Cases.MayRead(tx, o.Case, standing.Partner(r.cfg.Balai, o.Partner, o.Name, casework.ByConsent).IsNamedIn)
 	if !may || release.Case().State == casework.HandedOver {
 		return false, err
 	}
-	letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, o.Case)
-	signed := func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }
-	return err == nil && (!o.SignedLater || slices.ContainsFunc(letters, signed)), err
+	if !o.SignedLater {
+		return true, nil
+	}
+	return isSigned(tx, o)
 }
 
 // byCode finds the letter that waits under a code, and counts those that are
@@ -142,7 +146,7 @@ func (r *Register) byCode(tx casework.Tx, source, code string) (o referral.Outsi
 func findByCode(tx casework.Tx, code string) (o referral.Outside, err error) {
 	tidied, ok := normalizeCode(code)
 	if !ok {
-		return o, casework.NotFound.Because("there is no such letter")
+		return o, errNoLetter
 	}
 	var id string
 	found, err := tx.Get(table.ReplyCodes, casework.NodeOwner, hashOf(tidied), &id)
@@ -150,7 +154,7 @@ func findByCode(tx casework.Tx, code string) (o referral.Outside, err error) {
 		return o, fmt.Errorf("look up a reply code: %w", err)
 	}
 	if !found {
-		return o, casework.NotFound.Because("there is no such letter")
+		return o, errNoLetter
 	}
 	m, err := indexRowOf(tx, casework.HandoffID(id))
 	if err != nil {

@@ -20,7 +20,7 @@ type Register struct {
 
 // Open returns the register of this balai.
 func Open(cfg Config) (*Register, error) {
-	if err := cfg.Check(); err != nil {
+	if err := casework.Lacking("partner", map[string]bool{"Cases": cfg.Cases == nil}); err != nil {
 		return nil, err
 	}
 	return &Register{cfg: cfg, tries: newGuessLimiter()}, nil
@@ -28,26 +28,13 @@ func Open(cfg Config) (*Register, error) {
 
 func (r *Register) now() time.Time { return r.cfg.Clock().UTC().Round(0) }
 
-func (r *Register) today() casework.Day { return casework.DayOf(r.now().In(r.cfg.Zone)) }
-
-// audited runs f in a transaction with its audit line; a refusal is recorded too.
-func (r *Register) audited(ctx context.Context, line *casework.Line, f func(casework.Tx) error) error {
-	err := r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := f(tx); err != nil {
-			return err
-		}
-		return r.cfg.Record(tx, *line)
-	})
-	return r.cfg.Deny(ctx, *line, err)
-}
-
 // Add registers a partner and gives it a code.
 func (r *Register) Add(ctx context.Context, by casework.Actor, in Details) (p Partner, err error) {
 	in = in.withRegionCodes()
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return Partner{}, err
 	}
-	err = r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
+	err = r.cfg.Write(ctx, by, casework.SetUp, "partner", func(tx *casework.Reader) error {
 		p, err = addPartner(tx, in, r.now())
 		return err
 	})
@@ -78,7 +65,7 @@ func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return Partner{}, err
 	}
-	err := r.cfg.Change(ctx, by, casework.SetUp, "partner", func(tx casework.Tx) error {
+	err := r.cfg.Write(ctx, by, casework.SetUp, "partner", func(tx *casework.Reader) error {
 		now, err := Load(tx, code)
 		if err != nil {
 			return err
@@ -98,14 +85,14 @@ func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.
 
 // Partner returns one partner with what speaks against it today.
 func (r *Register) Partner(_ context.Context, by casework.Actor, code casework.BalaiCode) (p Partner, warnings []string, err error) {
-	err = r.cfg.Store.View(func(tx casework.Tx) error {
-		if err := r.mayLook(tx, by); err != nil {
+	err = r.cfg.Plain(func(tx casework.Tx) error {
+		if err := r.cfg.Gate.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
 		p, err = Load(tx, code)
 		return err
 	})
-	return p, p.Warnings(r.today()), err
+	return p, p.Warnings(r.cfg.Today()), err
 }
 
 // Partners returns the partners whose name, kind, services or region contain a
@@ -115,8 +102,8 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 		return nil, casework.Faulty(casework.Fault{Field: "q", Words: faults[0].Words})
 	}
 	text = strings.ToLower(strings.TrimSpace(text))
-	err = r.cfg.Store.View(func(tx casework.Tx) error {
-		if err := r.mayLook(tx, by); err != nil {
+	err = r.cfg.Plain(func(tx casework.Tx) error {
+		if err := r.cfg.Gate.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
 		list, err = casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
@@ -132,13 +119,13 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 	return list, err
 }
 
-// mayLook admits whoever keeps the register or may find cases. It is not open to all, because
+// rightToLook admits whoever keeps the register or may find cases. It is not open to all, because
 // it names contact persons.
-func (r *Register) mayLook(tx casework.Tx, by casework.Actor) error {
+func (r *Register) rightToLook(tx casework.Tx, by casework.Actor) casework.Action {
 	if r.cfg.Gate.Check(tx, by, casework.SetUp, nil) == nil {
-		return nil
+		return casework.SetUp
 	}
-	return r.cfg.Gate.Check(tx, by, casework.Find, nil)
+	return casework.Find
 }
 
 // Load reads a partner and asks no permission. The error is NotFound.

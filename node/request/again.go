@@ -95,7 +95,7 @@ func (s *Service) markUnheard(r *record) (err error) {
 		return nil
 	}
 	if r.Unheard = true; r.Answered.IsZero() && r.To == "" {
-		err = r.waitAtLatest(s.now())
+		err = r.waitAtLatest(s.cfg.Now())
 	}
 	return cmp.Or(err, r.save())
 }

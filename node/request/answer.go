@@ -12,44 +12,38 @@ import (
 	"serasi/node/report"
 )
 
-// change applies a step of staff in a transaction of its own.
+// change applies a step of staff to a request that they may read.
 func (s *Service) change(
-	ctx context.Context, by casework.Actor, id ID, version uint64, what string, step func(*record) error,
+	ctx context.Context, by casework.Actor, id ID, version uint64, what string, step func(*casework.Reader, *record) error,
 ) (out PublicRequest, err error) {
-	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
-		out, err = s.changeIn(tx, by, id, version, what, step)
+	err = s.cfg.Write(ctx, by, access.AnswerRequests, what, func(tx *casework.Reader) error {
+		r, err := s.loadFor(tx, by, id)
+		if err != nil {
+			return err
+		}
+		if err := r.takeStep(version, func() error { return step(tx, r) }); err != nil {
+			return err
+		}
+		tx.Line.Why, tx.Line.Case = id.Number(), r.Case
+		out, err = s.forStaff(r)
 		return err
 	})
 	if err != nil {
-		return PublicRequest{}, s.guard.Deny(ctx, by.Did(access.AnswerRequests, what), err)
+		return PublicRequest{}, err
 	}
 	return out, nil
 }
 
-// changeIn insists on the version, so that nobody answers without having seen an addition or a withdrawal.
-func (s *Service) changeIn(
-	tx casework.Tx, by casework.Actor, id ID, version uint64, what string, step func(*record) error,
-) (none PublicRequest, _ error) {
-	if err := s.cfg.Gate.Check(tx, by, access.AnswerRequests, nil); err != nil {
-		return none, err
-	}
-	r, err := s.loadFor(tx, by, id)
-	if err != nil {
-		return none, err
-	}
+// takeStep insists on the version, so that nobody answers without having seen an addition or a withdrawal.
+func (r *record) takeStep(version uint64, step func() error) error {
 	if r.Version != version {
-		return none, casework.Conflict.Because("the request has changed meanwhile; read it again")
+		return casework.Conflict.Because("the request has changed meanwhile; read it again")
 	}
-	if err := step(r); err != nil {
-		return none, err
+	if err := step(); err != nil {
+		return err
 	}
 	r.Unread = false
-	line := by.Did(access.AnswerRequests, what)
-	line.Why, line.Case = id.Number(), r.Case
-	if err := cmp.Or(r.save(), s.guard.Record(tx, line)); err != nil {
-		return none, err
-	}
-	return s.forStaff(r)
+	return r.save()
 }
 
 // An IssuedCode is shown once. The node keeps only its hash.
@@ -61,15 +55,17 @@ type IssuedCode struct {
 
 // TakeDown stores a request that came by telephone, by letter or from another system.
 func (s *Service) TakeDown(ctx context.Context, by casework.Actor, in Submission) (IssuedCode, error) {
-	return s.issue(ctx, by, in, func(*record) error { return casework.Faulty(in.check()...) })
+	return s.issue(ctx, by, in, func(*casework.Reader, *record) error { return casework.Faulty(in.check()...) })
 }
 
-func (s *Service) issue(ctx context.Context, by casework.Actor, in Submission, also func(*record) error) (out IssuedCode, err error) {
+func (s *Service) issue(
+	ctx context.Context, by casework.Actor, in Submission, also func(*casework.Reader, *record) error,
+) (out IssuedCode, err error) {
 	code := codeFrom(rand.Text())
-	err = s.guard.Change(ctx, by, access.AnswerRequests, "request code", func(tx casework.Tx) error {
+	err = s.cfg.Write(ctx, by, access.AnswerRequests, "request code", func(tx *casework.Reader) error {
 		r, err := s.begin(tx, code, in)
 		out = IssuedCode{r.ID, r.ID.Number(), spell(code)}
-		return cmp.Or(err, also(r), r.save())
+		return cmp.Or(err, also(tx, r), r.save())
 	})
 	if err != nil {
 		return IssuedCode{}, err
@@ -90,11 +86,11 @@ func (s *Service) Reply(ctx context.Context, by casework.Actor, id ID, version u
 	var f casework.Checker
 	a := in.Appointment
 	f.Within("appointment", a.check())
-	if f == nil && a.Day != "" && (a.Day < s.today() || a.Day > s.today().Plus(maxAhead)) {
+	if f == nil && a.Day != "" && (a.Day < s.cfg.Today() || a.Day > s.cfg.Today().Plus(maxAhead)) {
 		f.Addf("appointment.day", "must lie within the next %d days", maxAhead)
 	}
 	f.Prose("text", in.Text, MaxMessage, a == Appointment{})
-	return s.change(ctx, by, id, version, "request reply", func(r *record) error {
+	return s.change(ctx, by, id, version, "request reply", func(_ *casework.Reader, r *record) error {
 		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text), s.fileInCase(r, by)); err != nil || a.Day == "" {
 			return err
 		}
@@ -115,7 +111,7 @@ func (s *Service) addReply(r *record, text string) error {
 	}
 	r.Invited = r.Invited || r.Case == ""
 	if text != "" {
-		r.Replies = newest(append(r.Replies, DatedText{s.now(), text, r.Case != ""}))
+		r.Replies = newest(append(r.Replies, DatedText{s.cfg.Now(), text, r.Case != ""}))
 	}
 	if r.Case == "" { // after an erasure the code may still show the appointments of another balai
 		return s.releaseTakenFrom(r)
@@ -136,7 +132,7 @@ type RequestEnding struct {
 
 // Close answers a request, or says that what the asker added or withdrew since has been seen.
 func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version uint64, in RequestEnding) (PublicRequest, error) {
-	return s.change(ctx, by, id, version, "request closed", func(r *record) error {
+	return s.change(ctx, by, id, version, "request closed", func(tx *casework.Reader, r *record) error {
 		var f casework.Checker
 		f.OneOf("outcome", in.Outcome, Outcomes...)
 		newComplaint := r.Complaint && !r.Counted && in.Outcome != Spam
@@ -147,14 +143,14 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 		if f != nil {
 			return casework.Faulty(f...)
 		}
-		err := cmp.Or(s.joinKnown(r, by, in.Known), s.showOutcome(r, in))
+		err := cmp.Or(s.joinKnown(tx, r, by, in.Known), s.showOutcome(r, in))
 		if in.Answer != "" {
 			err = cmp.Or(err, s.addReply(r, in.Answer))
 		}
 		switch {
 		case newComplaint:
 			r.Counted = true
-			err = cmp.Or(err, report.FileAnswered(r.tx, by.User, id.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.now()))
+			err = cmp.Or(err, report.FileAnswered(r.tx, by.User, id.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.cfg.Now()))
 		case in.Outcome == Spam:
 			err = cmp.Or(err, r.hold(Appointment{}))
 			r.Invited, r.Unfiled, r.SaidUnfiled = false, 0, false
@@ -171,17 +167,16 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 }
 
 // joinKnown ties r to a case that by may read. Any other case is refused like one that does not exist.
-func (s *Service) joinKnown(r *record, by casework.Actor, id casework.CaseID) error {
+func (s *Service) joinKnown(tx *casework.Reader, r *record, by casework.Actor, id casework.CaseID) error {
 	switch {
 	case id == "":
 		return nil
 	case r.Complaint || r.Case != "":
 		return errNotMovable
-	}
-	r.Case, r.SaidUnfiled = id, true
-	if _, err := casework.CaseOf(r.tx, id); err != nil || !s.mayRead(r.tx, by, r.storedCard) {
+	case !s.readsCase(tx, by, id):
 		return ErrUnknownCase
 	}
+	r.Case, r.SaidUnfiled = id, true
 	return s.takeBack(r)
 }
 
@@ -192,7 +187,7 @@ func (s *Service) waitForLead(r *record, by casework.Actor) error {
 		return err
 	}
 	r.ForLead = true
-	return r.waitFrom(s.now())
+	return r.waitFrom(s.cfg.Now())
 }
 
 // ErrUnknownCase is the fault of RequestEnding.Known.
@@ -206,9 +201,9 @@ func (s *Service) showOutcome(r *record, in RequestEnding) error {
 	case r.Unnamed || r.Case != "" || r.To != "" || r.Complaint:
 		return errMayNotTell
 	case in.Outcome == Served:
-		r.Agreed = caseload.Progress{Served: cmp.Or(r.Agreed.Served, s.today())}
+		r.Agreed = caseload.Progress{Served: cmp.Or(r.Agreed.Served, s.cfg.Today())}
 	case in.Outcome == Referred:
-		r.Agreed = caseload.Progress{Referred: cmp.Or(r.Agreed.Referred, s.today())}
+		r.Agreed = caseload.Progress{Referred: cmp.Or(r.Agreed.Referred, s.cfg.Today())}
 	}
 	return nil
 }
@@ -218,6 +213,6 @@ func (s *Service) finish(r *record, outcome string) error {
 		r.Outcome = BecameCase
 	}
 	r.ForLead = false
-	r.markAnswered(s.now())
-	return r.takeUp(s.today())
+	r.markAnswered(s.cfg.Now())
+	return r.takeUp(s.cfg.Today())
 }

@@ -88,7 +88,7 @@ func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHour
 	if h.Places < 1 || h.Places > maxPlaces {
 		f.Addf("places", "must be 1 to %d places", maxPlaces)
 	}
-	return h, s.guard.Change(ctx, by, casework.SetUp, "booking hours", func(tx casework.Tx) error {
+	return h, s.cfg.Write(ctx, by, casework.SetUp, "booking hours", func(tx *casework.Reader) error {
 		return cmp.Or(casework.Faulty(f...), tx.Put(table.Settings, casework.NodeOwner, hoursRow, h))
 	})
 }
@@ -100,7 +100,7 @@ func (s *Service) freeAppointments(tx casework.Tx, invited bool) (free []Appoint
 		hours.Places -= hours.Places / 2
 	}
 	calendar, err2 := caseload.CalendarOf(tx)
-	day := s.today()
+	day := s.cfg.Today()
 	for range bookingDays {
 		day = calendar.After(day.Plus(1), 0)
 		for _, clock := range hours.Times {
@@ -146,7 +146,7 @@ func (r *record) hold(next Appointment) error {
 
 // AppointmentsIn returns the unanswered requests with an appointment on a day that by may read, the
 // earliest first. The answer of another balai ends no appointment here. The caller writes the audit line.
-func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework.Day) (list []PublicRequest, err error) {
+func (s *Service) AppointmentsIn(tx *casework.Reader, by casework.Actor, day casework.Day) (list []PublicRequest, err error) {
 	var all []ID
 	err = tx.Each(table.Appointments, casework.NodeOwner, string(day), func(key string, decode func(any) error) (bool, error) {
 		var ids []ID
@@ -174,7 +174,7 @@ func (s *Service) AppointmentsIn(tx casework.Tx, by casework.Actor, day casework
 
 // CameIn ends a request whose asker came to the counter. The case may be empty. The caller writes
 // the audit line.
-func (s *Service) CameIn(tx casework.Tx, by casework.Actor, id ID, opened casework.CaseID) error {
+func (s *Service) CameIn(tx *casework.Reader, by casework.Actor, id ID, opened casework.CaseID) error {
 	r, err := s.loadFor(tx, by, id)
 	if err != nil || r.Withdrawn || r.Unread || r.ForLead || r.Complaint || r.To != "" { // these go on waiting for somebody to read them
 		return err

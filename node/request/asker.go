@@ -58,13 +58,13 @@ func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission)
 // begin returns a new request that a code opens, also with an error. The caller saves it.
 func (s *Service) begin(tx casework.Tx, code string, in Submission) (*record, error) {
 	r := &record{tx: tx}
-	r.Card = Card{ID: ID(hexDigest(rand.Text())), Complaint: in.Complaint, At: s.now()}
+	r.Card = Card{ID: ID(hexDigest(rand.Text())), Complaint: in.Complaint, At: s.cfg.Now()}
 	r.CodeHash, r.Said = hexDigest(code), in
 	return r, cmp.Or(r.waitFrom(r.At), tx.Put(table.RequestCodes, casework.NodeOwner, r.CodeHash, r.ID))
 }
 
 func (s *Service) recordAsker(r *record, act casework.Action) error {
-	return s.guard.Record(r.tx, casework.Actor{Via: "public"}.Did(act, r.ID.Number()))
+	return s.cfg.Record(r.tx, casework.Actor{Via: "public"}.Did(act, r.ID.Number()))
 }
 
 // Follow returns what a code shows. It writes nothing. The error is Invalid for a code that opens nothing.
@@ -106,7 +106,7 @@ func (s *Service) newsOf(r *record) (News, error) {
 	followsCaseHere := r.Case != "" && n.Progress != (caseload.Progress{})
 	if other := cmp.Or(r.To, r.TakenFrom); other != "" && !followsCaseHere {
 		heard := r.Heard
-		if heard.Progress != (caseload.Progress{}) && s.now().After(r.HeardAt.Add(newsLasts)) {
+		if heard.Progress != (caseload.Progress{}) && s.cfg.Now().After(r.HeardAt.Add(newsLasts)) {
 			heard = News{}
 		}
 		if !r.HidesTo || heard.Progress != (caseload.Progress{}) {
@@ -114,7 +114,7 @@ func (s *Service) newsOf(r *record) (News, error) {
 			n = heard
 		}
 	}
-	oldest := s.now().AddDate(0, 0, -replyDays)
+	oldest := s.cfg.Now().AddDate(0, 0, -replyDays)
 	n.Replies = slices.DeleteFunc(n.Replies, func(t DatedText) bool { return !r.Complaint && t.At.Before(oldest) })
 	return n, err
 }
@@ -139,7 +139,7 @@ func (n News) permittedReplies() []DatedText {
 }
 
 func (s *Service) outsider(r *record) caseload.Outsider {
-	return caseload.Outsider{Key: string(s.cfg.Self) + " " + r.ID.Number(), Name: cmp.Or(r.usableContent().Said.Asker, "Pemegang kode")}
+	return caseload.Outsider{Key: string(s.cfg.Balai) + " " + r.ID.Number(), Name: cmp.Or(r.usableContent().Said.Asker, "Pemegang kode")}
 }
 
 var errTooManyChanges = casework.TooMany.Because("nothing more can be added to this request; please call the balai")
@@ -173,14 +173,14 @@ func (s *Service) Add(ctx context.Context, code, text string) error {
 		var f casework.Checker
 		f.Prose("text", text, MaxMessage, true)
 		switch n := len(r.Added); {
-		case n > 0 && r.Added[n-1].Text == text && casework.DayOf(r.Added[n-1].At.In(s.cfg.Zone)) == s.today():
+		case n > 0 && r.Added[n-1].Text == text && casework.DayOf(r.Added[n-1].At.In(s.cfg.Zone)) == s.cfg.Today():
 			return errRepeated
 		case r.Additions >= maxAdded:
 			return errTooManyChanges
 		case f != nil:
 			return casework.Faulty(f...)
 		}
-		r.addText(DatedText{At: s.now(), Text: text})
+		r.addText(DatedText{At: s.cfg.Now(), Text: text})
 		r.Additions++
 		return nil
 	})

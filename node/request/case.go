@@ -48,7 +48,11 @@ func (s *Service) OpenCase(
 		return none, err
 	}
 	link := func(tx casework.Tx, opened []caseload.Registered) error {
-		_, err := s.changeIn(tx, by, id, version, "request became case", func(r *record) error {
+		r, err := load(tx, id)
+		if err := cmp.Or(s.cfg.Gate.Check(tx, by, access.AnswerRequests, nil), err); err != nil {
+			return err
+		}
+		err = r.takeStep(version, func() error {
 			if r.Complaint || r.Case != "" {
 				return errNotMovable
 			}
@@ -60,10 +64,13 @@ func (s *Service) OpenCase(
 			}
 			return s.addConsent(r, by, in.Consent)
 		})
-		if err == nil { // a consent has changed its version
-			opened[0].Case, err = casework.CaseOf(tx, opened[0].Case.ID)
+		if err != nil {
+			return err
 		}
-		return err
+		line := by.Did(access.AnswerRequests, "request became case")
+		line.Why, line.Case = id.Number(), r.Case
+		opened[0].Case, err = casework.CaseOf(tx, r.Case) // a consent has changed its version
+		return cmp.Or(err, s.cfg.Record(tx, line))
 	}
 	opened, err := s.cfg.Cases.Forms().RegisterWith(ctx, by, in.registration(seen.Said), link)
 	if err != nil {
@@ -174,7 +181,7 @@ func (s *Service) addConsent(r *record, by casework.Actor, in NewsConsent) error
 
 // Agree records later that the asker may follow the case. A secret case still shows nothing.
 func (s *Service) Agree(ctx context.Context, by casework.Actor, id ID, version uint64, in NewsConsent) (PublicRequest, error) {
-	return s.change(ctx, by, id, version, "request consent", func(r *record) error { return s.addConsent(r, by, in) })
+	return s.change(ctx, by, id, version, "request consent", func(_ *casework.Reader, r *record) error { return s.addConsent(r, by, in) })
 }
 
 // A CodeOrder asks for a code to a case that did not begin as a request.
@@ -187,11 +194,15 @@ type CodeOrder struct {
 func (s *Service) GiveCode(ctx context.Context, by casework.Actor, id casework.CaseID, in CodeOrder) (IssuedCode, error) {
 	var f casework.Checker
 	f.Need("holder", in.Holder, MaxLine)
-	return s.issue(ctx, by, Submission{Asker: in.Holder}, func(r *record) error {
+	return s.issue(ctx, by, Submission{Asker: in.Holder}, func(tx *casework.Reader, r *record) error {
 		r.Case, r.Counted = id, true
 		if err := cmp.Or(access.NotSuspended(r.tx), casework.Faulty(f...)); err != nil {
 			return err
 		}
+		if _, err := tx.Case(casework.WriteCase, id); err != nil {
+			return err
+		}
+		tx.Line.Case, tx.Line.Person = "", "" // the line of the consent names them
 		return cmp.Or(s.addConsent(r, by, in.NewsConsent), s.finish(r, BecameCase))
 	})
 }

@@ -142,7 +142,7 @@ func TestTheCounterClosesNothingUnread(t *testing.T) {
 	b := newWorld(t).bks
 	b.is(b.Add(ctx, b.ask(father), "jangan telepon"), nil)
 	id := b.list(desk)[0].ID
-	b.is(b.store.Update(ctx, func(tx casework.Tx) error { return b.CameIn(tx, desk, id, "") }), nil)
+	b.atCounter(func(tx *casework.Reader) error { return b.CameIn(tx, desk, id, "") })
 	b.equal(b.errands(desk), "[home request]")
 }
 

@@ -20,7 +20,7 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 	return PublicRequest{
 		Card:      r.Card,
 		Number:    r.ID.Number(),
-		State:     r.state(s.now()),
+		State:     r.state(s.cfg.Now()),
 		Said:      shown.Said,
 		Added:     shown.Added,
 		Replies:   shown.Replies,
@@ -30,27 +30,12 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 	}, cmp.Or(err1, err2, err3)
 }
 
-// look runs read for whoever answers requests, and records line before it returns.
-func (s *Service) look(ctx context.Context, by casework.Actor, line *casework.Line, read func(casework.Tx) error) error {
-	err := s.cfg.Store.View(func(tx casework.Tx) error {
-		if err := s.cfg.Gate.CheckRead(tx, by, access.AnswerRequests, nil); err != nil {
-			return err
-		}
-		return read(tx)
-	})
-	if err != nil {
-		return s.guard.Deny(ctx, *line, err)
-	}
-	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.guard.Record(tx, *line) })
-}
-
 // Get returns one request. The error is Forbidden or NotFound.
 func (s *Service) Get(ctx context.Context, by casework.Actor, id ID) (out PublicRequest, err error) {
-	line := by.Did(access.AnswerRequests, "public request")
-	err = s.look(ctx, by, &line, func(tx casework.Tx) error {
+	err = s.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "public request", func(tx *casework.Reader) error {
 		r, err := s.loadFor(tx, by, id)
 		if err == nil {
-			line.Why, line.Case = id.Number(), r.Case
+			tx.Line.Why, tx.Line.Case = id.Number(), r.Case
 			out, err = s.forStaff(r)
 		}
 		return err
@@ -81,7 +66,7 @@ type PublicRequests struct {
 func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out PublicRequests, err error) {
 	var f casework.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
-	err = s.look(ctx, by, new(by.Did(access.AnswerRequests, "public requests")), func(tx casework.Tx) error {
+	err = s.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "public requests", func(tx *casework.Reader) error {
 		cards, counts, err := s.matches(tx, by, q)
 		page, bad := listing.Cut(cards, func(c storedCard) listing.Key { return c.sortKey(q.State) }, q.Cursor, cmp.Or(q.Limit, 50))
 		out.Counts, out.Next = counts, page.Next
@@ -105,10 +90,10 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out Pub
 }
 
 // matches returns the requests that fit q.
-func (s *Service) matches(tx casework.Tx, by casework.Actor, q Query) (fitting []storedCard, counts map[string]int, err error) {
+func (s *Service) matches(tx *casework.Reader, by casework.Actor, q Query) (fitting []storedCard, counts map[string]int, err error) {
 	cards, err := allCards(tx)
 	counts = map[string]int{}
-	now, codeHash := s.now(), hexDigest(normalizeCode(q.Number))
+	now, codeHash := s.cfg.Now(), hexDigest(normalizeCode(q.Number))
 	for _, c := range cards {
 		named := strings.Contains(c.ID.Number(), strings.ToUpper(q.Number)) || c.CodeHash == codeHash
 		if !named || q.Network != "" && q.Network != c.Network || c.Deleting || !s.mayRead(tx, by, c) {

@@ -50,12 +50,12 @@ type Destination struct {
 
 // Destinations returns where a request about a place can go, the balai for that place first.
 func (s *Service) Destinations(ctx context.Context, by casework.Actor, place string) ([]Destination, error) {
-	all, err := s.cfg.Balai(ctx, by)
+	all, err := s.cfg.Directory(ctx, by)
 	best := s.balaiFor(all, place)
 	var near, far []Destination
 	for _, c := range all {
 		switch {
-		case !c.Connected || c.Profile.Code == s.cfg.Self:
+		case !c.Connected || c.Profile.Code == s.cfg.Balai:
 		case c.Profile.Code == best:
 			near = append(near, Destination{c.Profile.Code, c.Profile.Name, true})
 		default:
@@ -70,7 +70,7 @@ func (s *Service) Destinations(ctx context.Context, by casework.Actor, place str
 func (s *Service) balaiFor(all []directory.Candidate, place string) (best casework.BalaiCode) {
 	region, narrowest := casework.RegionCode(place), 0
 	for _, c := range all {
-		seat, self := cmp.Or(c.Profile.Region, c.Region), c.Profile.Code == s.cfg.Self
+		seat, self := cmp.Or(c.Profile.Region, c.Region), c.Profile.Code == s.cfg.Balai
 		province, _, _ := strings.Cut(seat, ".")
 		for _, area := range append([]string{seat, province}, c.Profile.Areas...) {
 			fits := area != "" && casework.IsRegion(region) && strings.HasPrefix(region, area)
@@ -93,8 +93,8 @@ type RequestPassing struct {
 func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version uint64, in RequestPassing) (PublicRequest, error) {
 	var f casework.Checker
 	in.Bidang.Check(&f)
-	all, err := s.cfg.Balai(ctx, by)
-	return s.change(ctx, by, id, version, "request passed", func(r *record) error {
+	all, err := s.cfg.Directory(ctx, by)
+	return s.change(ctx, by, id, version, "request passed", func(_ *casework.Reader, r *record) error {
 		if r.Complaint || r.Case != "" {
 			return errNotMovable
 		}
@@ -110,7 +110,7 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
 			err = cmp.Or(err, r.hold(Appointment{}))
 		}
-		return cmp.Or(err, casework.Faulty(f...), s.send(r, false), r.takeUp(s.today()), r.waitFrom(s.now().Add(storedWithin)))
+		return cmp.Or(err, casework.Faulty(f...), s.send(r, false), r.takeUp(s.cfg.Today()), r.waitFrom(s.cfg.Now().Add(storedWithin)))
 	})
 }
 
@@ -171,9 +171,9 @@ func (s *Service) sendRecall(r *record, to casework.BalaiCode, quiet bool) error
 func (s *Service) announceChange(r *record) error {
 	r.ForLead = false
 	if r.To != "" && s.send(r, false) == nil {
-		return r.waitAtLatest(s.now().Add(storedWithin))
+		return r.waitAtLatest(s.cfg.Now().Add(storedWithin))
 	}
-	return r.waitAtLatest(s.now())
+	return r.waitAtLatest(s.cfg.Now())
 }
 
 func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
@@ -187,12 +187,12 @@ func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 		return err
 	case outcome == courier.Delivered:
 		if r.Delivered.IsZero() {
-			r.Delivered = s.now()
+			r.Delivered = s.cfg.Now()
 		}
 		err = r.waitFrom(r.Delivered.In(s.cfg.Zone).Add(answeredWithin))
 	default:
 		r.Bounced, r.To, r.Gone = r.To, "", outcome == courier.Gone
-		err = r.waitAtLatest(s.now())
+		err = r.waitAtLatest(s.cfg.Now())
 	}
 	return cmp.Or(err, r.save())
 }
@@ -226,7 +226,7 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 			return cmp.Or(err, errTooMany) // its key is about to be shredded; the sender tries again
 		}
 		r = &record{tx: tx}
-		r.Card, r.Ref, r.Said = Card{ID: id, At: s.now(), From: from, Bidang: in.Bidang}, in.Ref, in.Said
+		r.Card, r.Ref, r.Said = Card{ID: id, At: s.cfg.Now(), From: from, Bidang: in.Bidang}, in.Ref, in.Said
 		err = cmp.Or(r.admit(sender{Network: hexDigest(string(from))}), s.recordAsker(r, "public asks"))
 	}
 	if err != nil {

@@ -43,11 +43,11 @@ func TestWhoeverBookedHereIsExpectedHere(t *testing.T) {
 	b.srk.openCase(request.CaseFromRequest{})
 	b.pass(4 * day)
 	b.equal(len(must(b.List(ctx, desk, request.Query{Number: code})).Items), 1)
-	b.is(b.store.View(func(tx casework.Tx) error {
+	b.atCounter(func(tx *casework.Reader) error {
 		list, err := b.AppointmentsIn(tx, desk, friday.Day)
 		b.equal(len(list) == 1 && list[0].Said.Name == "", true)
 		return err
-	}), nil)
+	})
 	b.pass(day)
 	b.equal(b.list(desk), "[]")
 }

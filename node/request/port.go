@@ -54,7 +54,7 @@ func (s *Service) SwitchPort(ctx context.Context, by casework.Actor, on bool) (P
 	if on {
 		what = "public port on"
 	}
-	err := s.guard.Change(ctx, by, access.OpenPublicPort, what, func(tx casework.Tx) error {
+	err := s.cfg.Write(ctx, by, access.OpenPublicPort, what, func(tx *casework.Reader) error {
 		if on && !s.cfg.Port.Configured() {
 			return casework.Conflict.Because("the IT administrator must first give the setting public an address")
 		}
@@ -74,7 +74,7 @@ func (s *Service) ApplySwitch() error {
 	s.switching.Lock()
 	defer s.switching.Unlock()
 	var on bool
-	if err := s.cfg.Store.View(func(tx casework.Tx) (err error) { on, err = switchedOn(tx); return err }); err != nil {
+	if err := s.cfg.Plain(func(tx casework.Tx) (err error) { on, err = switchedOn(tx); return err }); err != nil {
 		return err
 	}
 	return s.cfg.Port.Listen(on && s.cfg.Port.Configured())

@@ -86,7 +86,7 @@ func load(tx casework.Tx, id ID) (*record, error) {
 		}
 		return r, err
 	}
-	if _, err := casework.CaseOf(tx, r.Case); !errors.Is(err, casework.NotFound) {
+	if gone, err := caseIsGone(tx, r.Case); !gone {
 		return r, err
 	}
 	r.forgetCase()

@@ -81,7 +81,7 @@ func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark re
 	body.News, err = s.newsOf(r)
 	body.Replies = newest(body.Replies)
 	if body.Progress != (caseload.Progress{}) {
-		body.At = s.today().In(s.cfg.Zone)
+		body.At = s.cfg.Today().In(s.cfg.Zone)
 	}
 	text, err2 := json.Marshal(body)
 	m = courier.Message{To: r.From, Kind: kindNews, About: string(id), Owner: string(id), Body: body, Replaces: true}
@@ -96,18 +96,18 @@ func (s *Service) receiveNews(tx casework.Tx, from casework.BalaiCode, in relaye
 	if r.Erased && r.To == "" { // news must not bring back what was erased
 		return nil
 	}
-	if r.Heard, r.HeardAt = in.News, in.At; in.At.After(s.now()) {
-		r.HeardAt = s.now()
+	if r.Heard, r.HeardAt = in.News, in.At; in.At.After(s.cfg.Now()) {
+		r.HeardAt = s.cfg.Now()
 	}
 	if !in.Answered || r.To == "" {
 		return r.save()
 	}
-	r.Outcome, r.AnsweredThere = Passed, cmp.Or(r.AnsweredThere, s.now())
+	r.Outcome, r.AnsweredThere = Passed, cmp.Or(r.AnsweredThere, s.cfg.Now())
 	if behind := r.Changes - in.Changes; behind >= 0 { // below zero after this node was restored
 		r.Unanswered = min(r.Unanswered, behind)
 	}
 	if in.Changes == r.Changes && r.Answered.IsZero() {
-		r.markAnswered(s.now())
+		r.markAnswered(s.cfg.Now())
 	}
 	return r.save()
 }

@@ -153,9 +153,9 @@ func TestAnAppointmentIsGivenOnce(t *testing.T) {
 	}
 	b.is(b.Withdraw(ctx, one), nil)
 	b.is(b.Book(ctx, other, tuesday), nil)
-	b.is(b.store.Update(ctx, func(tx casework.Tx) error {
+	b.atCounter(func(tx *casework.Reader) error {
 		return b.CameIn(tx, desk, must(b.AppointmentsIn(tx, desk, tuesday.Day))[0].ID, "")
-	}), nil)
+	})
 	b.equal(b.errands(desk), "[home withdrawn]")
 }
 

@@ -25,7 +25,7 @@ func (s *Service) Run(ctx context.Context) {
 			return
 		case <-poll.C:
 		}
-		if err := s.Relay(ctx); err != nil && ctx.Err() == nil && s.cfg.Log != nil {
+		if err := s.Relay(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Warn("public requests could not be relayed", "err", err)
 		}
 	}
@@ -84,7 +84,7 @@ func (s *Service) expiredCards() (expired []storedCard, err error) {
 // isExpired reports whether the time of a request is over. A code that follows a case with consent
 // stays until that case has ended as long ago.
 func (s *Service) isExpired(tx casework.Tx, c storedCard) (bool, error) {
-	oldest := s.today().Plus(-KeepDays)
+	oldest := s.cfg.Today().Plus(-KeepDays)
 	if c.Deleting || c.Answered.IsZero() || casework.DayOf(c.Answered.In(s.cfg.Zone)) > oldest {
 		return c.Deleting, nil
 	}
@@ -98,7 +98,7 @@ func (s *Service) isExpired(tx casework.Tx, c storedCard) (bool, error) {
 		r.HeardAt.After(oldest.In(s.cfg.Zone)) { // a line that is down must not end the code
 		p = r.Heard.Progress
 	}
-	return p.Accepted == "" || cmp.Or(p.Left, p.Referred, s.today()) <= oldest, err
+	return p.Accepted == "" || cmp.Or(p.Left, p.Referred, s.cfg.Today()) <= oldest, err
 }
 
 // retire makes a request unreachable, unless it has changed since c was read.

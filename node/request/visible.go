@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -11,25 +12,44 @@ import (
 // who answer complaints read it. A request that became a case is as closed as the confidential notes of
 // that case. One that another balai answered may have become a secret case there, so it shows only
 // while staff here have something to do. So does one whose case was erased.
-func (s *Service) mayRead(tx casework.Tx, by casework.Actor, c storedCard) bool {
+func (s *Service) mayRead(tx *casework.Reader, by casework.Actor, c storedCard) bool {
 	open := c.Answered.IsZero()
 	switch {
 	case c.Complaint:
-		return s.cfg.Gate.CheckRead(tx, by, casework.WriteReport, nil) == nil
+		return s.cfg.ForReading().Gate.Check(tx, by, casework.WriteReport, nil) == nil
 	case c.Case != "":
-		opened, err := casework.CaseOf(tx, c.Case)
-		if err != nil {
-			return errors.Is(err, casework.NotFound) && open
+		if s.readsCase(tx, by, c.Case) {
+			return true
 		}
-		_, err = casework.Sees(tx, s.cfg.Gate, by, opened)
-		return err == nil && s.cfg.Gate.MaySee(tx, by, opened, casework.Secret, "") == nil
+		gone, _ := caseIsGone(tx, c.Case) // what cannot be read stays closed
+		return gone && open
 	case c.Erased && !open:
 		return false
 	}
-	return c.AnsweredThere.IsZero() || open && c.state(s.now()) != Passed || c.Appointment.Day >= s.today()
+	return c.AnsweredThere.IsZero() || open && c.state(s.cfg.Now()) != Passed || c.Appointment.Day >= s.cfg.Today()
 }
 
-func (s *Service) loadFor(tx casework.Tx, by casework.Actor, id ID) (*record, error) {
+// readsCase opens a case if by reads its confidential notes, or follows it up after a handover.
+func (s *Service) readsCase(tx *casework.Reader, by casework.Actor, id casework.CaseID) bool {
+	c, ok, _ := tx.Listed(casework.ReadCase, id) // what cannot be read stays closed
+	if !ok {
+		c, _, _ = tx.Listed(casework.FollowUp, id)
+		ok = c.State == casework.HandedOver
+	}
+	return ok && access.Gate{Clock: s.cfg.Clock}.MaySee(tx, by, c, casework.Secret, "") == nil
+}
+
+// caseIsGone tells an erased case from one that is closed to the reader: new words in its request
+// must still reach somebody.
+func caseIsGone(tx casework.Tx, id casework.CaseID) (bool, error) {
+	_, err := casework.CaseOf(casework.AsNode(tx), id)
+	if errors.Is(err, casework.NotFound) {
+		return true, nil
+	}
+	return false, err
+}
+
+func (s *Service) loadFor(tx *casework.Reader, by casework.Actor, id ID) (*record, error) {
 	r, err := load(tx, id)
 	if err == nil && !s.mayRead(tx, by, r.storedCard) {
 		return nil, errNoRequest

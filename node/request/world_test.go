@@ -19,6 +19,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/request"
 	"serasi/node/room"
+	"serasi/node/room/roomtest"
 	"serasi/node/waits"
 )
 
@@ -124,9 +125,8 @@ func (b *balai) startWithoutIndex(self casework.BalaiCode) {
 		},
 	}))
 	b.Service = must(request.New(request.Config{
-		Self: self, Store: b.store, Gate: gate, Trail: access.Trail{Clock: clock}, Port: struct{ request.Port }{},
-		Cases: b.cases, Courier: b.post, Clock: clock, Zone: wib, Shred: b.shred,
-		Balai: func(context.Context, casework.Actor) ([]directory.Candidate, error) {
+		Base: roomtest.Base(self, b.store, clock), Port: struct{ request.Port }{}, Cases: b.cases, Courier: b.post,
+		Directory: func(context.Context, casework.Actor) ([]directory.Candidate, error) {
 			return []directory.Candidate{
 				{Profile: directory.Profile{Code: "SRK", Areas: []string{"73"}}, Connected: true},
 				{Profile: directory.Profile{Code: "GWA"}, Region: "73.06", Connected: true},
@@ -136,6 +136,12 @@ func (b *balai) startWithoutIndex(self casework.BalaiCode) {
 	for _, a := range []casework.Actor{worker, colleague, desk, supervisor, head} {
 		b.put(table.Users, string(a.User), map[string]any{"id": a.User, "roles": a.Roles, "password": "x"})
 	}
+}
+
+// atCounter runs f as a use case of the counter does.
+func (b *balai) atCounter(f func(*casework.Reader) error) {
+	base := roomtest.Base("", b.store, func() time.Time { return b.now })
+	b.is(base.Write(ctx, desk, access.ServeCounter, "ticket", f), nil)
 }
 
 func (b *balai) shred(_ context.Context, owners ...string) error {

@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/district"
 	"serasi/node/partner"
+	"serasi/node/room"
 	"serasi/node/web"
 )
 
@@ -24,15 +25,17 @@ func (w *world) newDistrict() *district.Register {
 	accounts, err := access.New(access.Config{Store: w.shelf, Clock: w.clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}})
 	w.ok(err)
 	register, err := district.Open(district.Config{
-		Self:     "SRK",
-		Guard:    casework.Guard{Store: w.shelf, Gate: w.gate, Trail: access.Trail{Clock: w.clock}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.shelf, Gate: w.gate, Trail: access.Trail{Clock: w.clock}},
+			Balai: "SRK",
+			Zone:  wib,
+			Clock: w.clock,
+			NewID: w.newID,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Accounts: accounts,
 		Cases:    w.load,
 		Partners: w.partners,
-		Shred:    func(context.Context, ...string) error { return nil },
-		Clock:    w.clock,
-		Zone:     wib,
-		NewID:    w.newID,
 	})
 	w.ok(err)
 	return register

@@ -15,6 +15,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/report"
 	"serasi/node/request"
+	"serasi/node/room"
 	"serasi/node/web"
 )
 
@@ -24,12 +25,14 @@ const firstTicket = "2026-11-22-A001"
 
 func (r *rooms) newCounter(requests *request.Service) *counter.Service {
 	svc, err := counter.New(counter.Config{
-		Guard:    casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}},
+			Zone:  wib,
+			Clock: r.clock,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Cases:    r.load,
 		Requests: requests,
-		Shred:    func(context.Context, ...string) error { return nil },
-		Clock:    r.clock,
-		Zone:     wib,
 	})
 	r.ok(err)
 	return svc

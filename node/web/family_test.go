@@ -28,17 +28,17 @@ func (w *world) newOutreach() *outreach.Service {
 		w.t.Fatal(err)
 	}
 	s, err := outreach.New(outreach.Config{
-		Self:    "SRK",
-		Store:   w.shelf,
-		Gate:    access.Gate{Clock: w.clock},
-		Trail:   access.Trail{Clock: w.clock},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.shelf, Gate: access.Gate{Clock: w.clock}, Trail: access.Trail{Clock: w.clock}},
+			Balai: "SRK",
+			Zone:  wib,
+			Clock: w.clock,
+			NewID: w.newID,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Cases:   w.load,
 		Courier: post,
 		Members: nobody,
-		Shred:   func(context.Context, ...string) error { return nil },
-		Clock:   w.clock,
-		Zone:    wib,
-		NewID:   w.newID,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/request"
+	"serasi/node/room"
 )
 
 type fakePort struct{}
@@ -26,17 +27,17 @@ func (r *rooms) newRequests() *request.Service {
 	})
 	r.ok(err)
 	s, err := request.New(request.Config{
-		Store:   r.shelf,
-		Gate:    access.Gate{Clock: r.clock},
-		Trail:   noTrail{},
-		Port:    fakePort{},
-		Self:    "SRK",
-		Cases:   r.load,
-		Courier: post,
-		Balai:   r.directory.All,
-		Shred:   func(context.Context, ...string) error { return nil },
-		Clock:   r.clock,
-		Zone:    wib,
+		Base: room.Base{
+			Guard: casework.Guard{Store: r.shelf, Gate: access.Gate{Clock: r.clock}, Trail: noTrail{}},
+			Balai: "SRK",
+			Zone:  wib,
+			Clock: r.clock,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
+		Port:      fakePort{},
+		Cases:     r.load,
+		Courier:   post,
+		Directory: r.directory.All,
 	})
 	r.ok(err)
 	return s

@@ -71,7 +71,15 @@ func newRooms(t *testing.T) *rooms {
 	})
 	r.ok(err)
 	r.partners, err = partner.Open(partner.Config{
-		Self: "SRK", Guard: guard, Cases: r.load, Letters: r.letters, Clock: r.clock, Zone: wib, NewID: r.newID,
+		Base: room.Base{
+			Guard: guard,
+			Balai: "SRK",
+			Zone:  wib,
+			Clock: r.clock,
+			NewID: r.newID,
+		},
+		Cases:   r.load,
+		Letters: r.letters,
 	})
 	r.ok(err)
 	r.directory, err = directory.Open(directory.Config{

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/directory"
+	"serasi/node/room"
 	"serasi/node/workshop"
 )
 
@@ -28,14 +29,16 @@ func (r *rooms) newWorkshop() *workshop.Service {
 	})
 	r.ok(err)
 	s, err := workshop.New(workshop.Config{
-		Self:    "SRK",
-		Guard:   casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
+			Balai: "SRK",
+			Zone:  wib,
+			Clock: r.clock,
+			NewID: r.newID,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
 		Cases:   r.load,
 		Courier: post,
-		Shred:   func(context.Context, ...string) error { return nil },
-		NewID:   r.newID,
-		Clock:   r.clock,
-		Zone:    wib,
 	})
 	r.ok(err)
 	others := r.shelf.Wrote

@@ -121,6 +121,6 @@ func (s *Service) stopForgotten(tx casework.Tx, o Order) error {
 }
 
 func (s *Service) stop(tx casework.Tx, o Order, why string) error {
-	o.Data, o.Stopped, o.Version = o.Data.AtStep(care.Cancelled, s.today()), why, o.Version+1
+	o.Data, o.Stopped, o.Version = o.Data.AtStep(care.Cancelled, s.cfg.Today()), why, o.Version+1
 	return errors.Join(putOrder(tx, o), s.cfg.Record(tx, nodeLine()))
 }

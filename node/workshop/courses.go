@@ -63,34 +63,29 @@ type CourseView struct {
 	Participants []CourseParticipant `json:"participants,omitempty" doc:"Of one course: those whom you may know by name"`
 }
 
-func (s *Service) courseView(c Course, seats []seat) CourseView {
-	v := CourseView{Course: c, Phase: c.phase(s.today())}
-	for _, x := range seats {
-		if x.isTaken() {
-			v.Taken++
-		}
-	}
+func (s *Service) courseView(c Course, taken int) CourseView {
+	v := CourseView{Course: c, Phase: c.phase(s.cfg.Today()), Taken: taken}
 	if v.Phase != Over {
 		v.Free = max(0, c.Places-v.Taken)
 	}
 	return v
 }
 
-func loadCourse(tx casework.Tx, id care.ID) (c Course, seats []seat, err error) {
+func loadCourse(tx casework.Tx, id care.ID) (c Course, taken int, err error) {
 	if !casework.IsID(string(id)) {
-		return c, nil, errNoRecord
+		return c, 0, errNoRecord
 	}
 	if found, err := tx.Get(table.Courses, casework.NodeOwner, string(id), &c); err != nil || !found {
-		return c, nil, cmp.Or(err, errNoRecord)
+		return c, 0, cmp.Or(err, errNoRecord)
 	}
-	seats, err = seatsOf(tx, id)
-	return c, seats, err
+	taken, err = takenPlaces(tx, id)
+	return c, taken, err
 }
 
 // AddCourse opens a course.
 func (s *Service) AddCourse(ctx context.Context, by casework.Actor, in CourseDetails) (v CourseView, err error) {
-	err = s.cfg.Change(ctx, by, access.RunCourses, "course", func(tx casework.Tx) error {
-		v = s.courseView(Course{care.ID(s.cfg.NewID()), 1, in}, nil)
+	err = s.cfg.Write(ctx, by, access.RunCourses, "course", func(tx *casework.Reader) error {
+		v = s.courseView(Course{care.ID(s.cfg.NewID()), 1, in}, 0)
 		return putCourse(tx, v)
 	})
 	return v, err
@@ -100,15 +95,15 @@ func (s *Service) AddCourse(ctx context.Context, by casework.Actor, in CourseDet
 func (s *Service) ChangeCourse(
 	ctx context.Context, by casework.Actor, id care.ID, version uint64, in CourseDetails,
 ) (v CourseView, err error) {
-	err = s.cfg.Change(ctx, by, access.RunCourses, "course", func(tx casework.Tx) error {
-		was, seats, err := loadCourse(tx, id)
+	err = s.cfg.Write(ctx, by, access.RunCourses, "course", func(tx *casework.Reader) error {
+		was, taken, err := loadCourse(tx, id)
 		if err != nil {
 			return err
 		}
 		if was.Version != version {
 			return casework.Stale(was.CourseDetails, in)
 		}
-		v = s.courseView(Course{id, version + 1, in}, seats)
+		v = s.courseView(Course{id, version + 1, in}, taken)
 		return putCourse(tx, v)
 	})
 	return v, err
@@ -141,7 +136,7 @@ type CourseList struct {
 
 // Courses returns the courses in the phase q.Show, or without one all that are not over.
 func (s *Service) Courses(_ context.Context, by casework.Actor, q Query) (list CourseList, err error) {
-	err = s.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = s.cfg.Plain(func(tx casework.Tx) (err error) {
 		var f casework.Checker
 		f.OneOfOrEmpty("show", q.Show, Phases...)
 		if err = cmp.Or(s.gate.CheckRead(tx, by, access.RunCourses, nil), casework.Faulty(f...)); err == nil {
@@ -158,13 +153,13 @@ func (s *Service) courses(tx casework.Tx, q Query) (CourseList, error) {
 	counts := map[string]int{}
 	all, err := casework.RowsOf[Course](tx, table.Courses, casework.NodeOwner)
 	cut, bad := listing.Cut(slices.DeleteFunc(all, func(c Course) bool {
-		phase := c.phase(s.today())
+		phase := c.phase(s.cfg.Today())
 		counts[phase]++
 		return phase != q.Show && (q.Show != "" || phase == Over)
 	}), Course.sortKey, q.Cursor, q.Limit)
 	page, unread := listing.Map(cut, func(c Course) (CourseView, error) {
-		seats, err := seatsOf(tx, c.ID)
-		return s.courseView(c, seats), err
+		taken, err := takenPlaces(tx, c.ID)
+		return s.courseView(c, taken), err
 	})
 	return CourseList{Items: page.Items, Next: page.Next, Counts: counts}, cmp.Or(err, bad, unread)
 }

@@ -1,10 +1,12 @@
 package workshop
 
 import (
+	"cmp"
 	"maps"
 	"sync"
 	"sync/atomic"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -49,7 +51,7 @@ func (s *Service) loadIndex(tx casework.Tx) error {
 	if s.index.loaded.Load() {
 		return nil
 	}
-	err := tx.All(table.Provisions, func(owner, id string, _ func(any) error) (bool, error) {
+	err := casework.AsNode(tx).All(table.Provisions, func(owner, id string, _ func(any) error) (bool, error) {
 		s.Wrote(table.Provisions, owner, id)
 		return true, nil
 	})
@@ -87,19 +89,24 @@ type job struct {
 
 // jobs returns the devices that are awaited or were done lately. seen is s.changes before
 // tx began.
-func (s *Service) jobs(tx casework.Tx, seen uint64) (list []job, err error) {
+func (s *Service) jobs(tx casework.Tx, seen uint64, wanted caseFilter) (list []job, err error) {
 	if err := s.loadIndex(tx); err != nil {
 		return nil, err
 	}
-	oldest := s.today().Plus(-keepDays)
+	oldest := s.cfg.Today().Plus(-keepDays)
 	for id := range s.index.listedCases() {
+		if ok, err := wanted(id); err != nil {
+			return nil, err
+		} else if !ok {
+			continue
+		}
 		c, all, err := provisionsOf(tx, id)
 		if err != nil {
 			return nil, err
 		}
 		before := len(list)
 		for _, r := range all {
-			if r.Data.IsAwaited() || r.Data.Kind == care.ProvisionAid && r.Balai == s.cfg.Self && r.Data.Since >= oldest {
+			if r.Data.IsAwaited() || r.Data.Kind == care.ProvisionAid && r.Balai == s.cfg.Balai && r.Data.Since >= oldest {
 				list = append(list, s.jobOfCase(c, r))
 			}
 		}
@@ -112,12 +119,12 @@ func (s *Service) jobs(tx casework.Tx, seen uint64) (list []job, err error) {
 }
 
 func (s *Service) jobOfCase(c casework.Case, r provision) job {
-	r.Data.Order = OrderOf(r, s.cfg.Self)
+	r.Data.Order = OrderOf(r, s.cfg.Balai)
 	return job{provision: r, of: &c}
 }
 
-// findJob answers for a case that is secret to by as for a device that does not exist.
-func (s *Service) findJob(tx casework.Tx, by casework.Actor, id care.ID) (job, error) {
+// findJob answers for a case that is secret to the reader as for a device that does not exist.
+func (s *Service) findJob(tx *casework.Reader, id care.ID) (job, error) {
 	if !casework.IsID(string(id)) {
 		return job{}, errNoRecord
 	}
@@ -131,10 +138,12 @@ func (s *Service) findJob(tx casework.Tx, by casework.Actor, id care.ID) (job, e
 	if owner == "" {
 		return job{}, errNoRecord
 	}
+	if _, ok, err := tx.Listed(access.RunWorkshop, owner); !ok {
+		return job{}, cmp.Or(err, errNoRecord)
+	}
 	c, r, err := provisionOf(tx, owner, id)
-	j := s.jobOfCase(c, r)
-	if err == nil && (r.Data.Kind != care.ProvisionAid || !s.sees(tx, by, j)) {
+	if err == nil && r.Data.Kind != care.ProvisionAid {
 		err = errNoRecord
 	}
-	return j, err
+	return s.jobOfCase(c, r), err
 }

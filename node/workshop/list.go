@@ -42,10 +42,6 @@ func Reference(r care.Record[care.Provision]) string {
 	return "AB-" + strings.ToUpper(id[max(0, len(id)-6):])
 }
 
-func (s *Service) sees(tx casework.Tx, by casework.Actor, j job) bool {
-	return j.of == nil || !j.of.NeedsGrant() || s.gate.CheckRead(tx, by, access.RunWorkshop, j.of) == nil
-}
-
 func (s *Service) device(tx casework.Tx, by casework.Actor, j job, promises Promises) (d Device, err error) {
 	p := j.Data
 	d = Device{
@@ -58,7 +54,7 @@ func (s *Service) device(tx casework.Tx, by casework.Actor, j job, promises Prom
 		Work:      p.Work,
 		Due:       promises.Due(p),
 	}
-	d.Made, d.Late = p.DayOf(care.Made), p.IsAwaited() && d.Due < s.today()
+	d.Made, d.Late = p.DayOf(care.Made), p.IsAwaited() && d.Due < s.cfg.Today()
 	if !p.IsAwaited() {
 		d.Ended = p.Since
 	}
@@ -76,8 +72,8 @@ func (s *Service) device(tx casework.Tx, by casework.Actor, j job, promises Prom
 
 // Device returns one device. The error is Forbidden or NotFound.
 func (s *Service) Device(ctx context.Context, by casework.Actor, id care.ID) (d Device, err error) {
-	err = s.read(ctx, by, access.RunWorkshop, "workshop", func(tx casework.Tx) error {
-		j, err := s.findJob(tx, by, id)
+	err = s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *casework.Reader) error {
+		j, err := s.findJob(tx, id)
 		if err != nil {
 			return err
 		}
@@ -137,7 +133,7 @@ func (j job) sortKey() listing.Key {
 func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (DeviceList, error) {
 	list, seen := DeviceList{Counts: map[string]int{}}, s.changes.Load()
 	q.Show = cmp.Or(q.Show, Awaited)
-	err := s.read(ctx, by, access.RunWorkshop, "workshop", func(tx casework.Tx) error {
+	err := s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *casework.Reader) error {
 		var f casework.Checker
 		filters := []string{care.Cancelled, Awaited, Late, ForOthers, Elsewhere}
 		f.OneOf("show", q.Show, slices.Concat(care.DeviceSteps, filters, care.Devices)...)
@@ -145,14 +141,13 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (DeviceL
 		if err := cmp.Or(err, casework.Faulty(f...)); err != nil {
 			return err
 		}
-		jobs, err := s.jobs(tx, seen)
+		jobs, err := s.jobs(tx, seen, openFor(tx, access.RunWorkshop))
 		if err != nil {
 			return err
 		}
-		jobs = slices.DeleteFunc(jobs, func(j job) bool { return !s.sees(tx, by, j) })
 		var shown []job
 		for _, j := range jobs {
-			for _, filter := range j.filters(promises, s.today()) {
+			for _, filter := range j.filters(promises, s.cfg.Today()) {
 				if list.Counts[filter]++; filter == q.Show {
 					shown = append(shown, j)
 				}

@@ -58,11 +58,11 @@ type OrderRequest struct {
 
 // Order asks the workshop of another balai to make a device, and withdraws an order elsewhere.
 func (s *Service) Order(ctx context.Context, by casework.Actor, id care.ID, version uint64, in OrderRequest) (d Device, err error) {
-	if err := s.cfg.Store.View(s.loadIndex); err != nil {
+	if err := s.cfg.Plain(s.loadIndex); err != nil {
 		return d, err
 	}
-	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
-		j, err := s.jobToChange(tx, by, id, version)
+	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *casework.Reader) error {
+		j, err := s.jobToChange(tx, id, version)
 		switch {
 		case err != nil:
 			return err
@@ -71,7 +71,7 @@ func (s *Service) Order(ctx context.Context, by casework.Actor, id care.ID, vers
 		case !j.Data.IsAwaited():
 			return errEnded
 		}
-		line.Case, line.What = j.Case, "device order"
+		tx.Line.Case, tx.Line.What = j.Case, "device order"
 		j.Data.Work.Measures = *cmp.Or(in.Measures, &j.Data.Work.Measures)
 		d, err = s.placeOrder(tx, by, j, in.To)
 		return err
@@ -94,7 +94,7 @@ func (s *Service) placeOrder(tx casework.Tx, by casework.Actor, j job, to casewo
 		*order = care.DeviceOrder{ID: s.cfg.NewID(), Balai: to, State: Queued}
 		work.Promised, work.Appointment, work.Hour = "", "", ""
 	}
-	if to == s.cfg.Self {
+	if to == s.cfg.Balai {
 		*order = care.DeviceOrder{}
 		return s.save(tx, by, &j)
 	}
@@ -264,7 +264,7 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 	p.Asked, p.Work, p.Order.State = p.DayOf(care.Asked), m.Work, Taken
 	switch m.State {
 	case care.HandedOver:
-		p.Order.State, p.Work.Made = Sent, cmp.Or(p.Work.Made, s.today())
+		p.Order.State, p.Work.Made = Sent, cmp.Or(p.Work.Made, s.cfg.Today())
 	case care.Cancelled:
 		p.Order.State, p.Work.Made, p.Work.Fitted, p.Work.Promised = Declined, "", "", ""
 	}
@@ -277,6 +277,6 @@ func (s *Service) receiveProgress(tx casework.Tx, from casework.BalaiCode, m pro
 // followWork gives a device that is awaited the state that its work shows.
 func (s *Service) followWork(p *care.Provision) {
 	if p.State, p.Since = care.Asked, p.Asked; p.Work.Made != "" {
-		p.State, p.Since = care.Made, min(p.Work.Made, s.today())
+		p.State, p.Since = care.Made, min(p.Work.Made, s.cfg.Today())
 	}
 }

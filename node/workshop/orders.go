@@ -36,7 +36,7 @@ type Order struct {
 
 // after returns the time of a change: now, and in any case later than the last one.
 func (s *Service) after(last time.Time) time.Time {
-	if now := s.now().UTC(); now.After(last) {
+	if now := s.cfg.Now().UTC(); now.After(last) {
 		return now
 	}
 	return last.Add(time.Nanosecond)
@@ -149,7 +149,7 @@ func (s *Service) receiveOrder(tx casework.Tx, from casework.BalaiCode, m orderM
 // takeWithdrawal forgets the person even if the order has ended here: the case may have been erased.
 func (s *Service) takeWithdrawal(tx casework.Tx, o Order) error {
 	if o.Data.IsAwaited() {
-		o.Data = o.Data.AtStep(care.Cancelled, s.today())
+		o.Data = o.Data.AtStep(care.Cancelled, s.cfg.Today())
 	}
 	o.forgetPerson()
 	o.Data.Work.Note, o.Stopped, o.Version = "Ditarik oleh "+string(o.Balai), "", o.Version+1
@@ -164,11 +164,11 @@ func (s *Service) newOrder(tx casework.Tx, from casework.BalaiCode, m orderMessa
 	if err != nil {
 		return o, err
 	}
-	days, today := promises.DaysFor(m.Device), s.today()
+	days, today := promises.DaysFor(m.Device), s.cfg.Today()
 	if days == 0 {
 		return o, errOrderRefused
 	}
-	o.ID, o.Balai, o.Written, o.AgeBand, o.Sex = orderID(from, m.Order), from, s.now().UTC(), m.AgeBand, m.Sex
+	o.ID, o.Balai, o.Written, o.AgeBand, o.Sex = orderID(from, m.Order), from, s.cfg.Now().UTC(), m.AgeBand, m.Sex
 	o.Data = care.Provision{
 		Kind:  care.ProvisionAid,
 		Item:  itemOf(m.Device),
@@ -244,7 +244,7 @@ func (s *Service) Keepers() []room.Keeper {
 		var old []string
 		err := s.cfg.Store.View(func(tx casework.Tx) error {
 			return eachOrder(tx, func(o Order) {
-				if !o.Data.IsAwaited() && o.Data.Since.Plus(keepDays) < s.today() {
+				if !o.Data.IsAwaited() && o.Data.Since.Plus(keepDays) < s.cfg.Today() {
 					old = append(old, string(o.ID))
 				}
 			})

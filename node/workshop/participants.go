@@ -36,13 +36,21 @@ type seat struct {
 // its reader may not name, so only a reader of all other cases can tell that one is secret.
 func (x seat) isTaken() bool { return x.Data.State == Attending && x.of.State != casework.Closed }
 
-func seatsOf(tx casework.Tx, course care.ID) (seats []seat, err error) {
+func takenPlaces(tx casework.Tx, course care.ID) (int, error) {
+	seats, err := seatsOf(casework.AsNode(tx), course, everyCase)
+	return len(slices.DeleteFunc(seats, func(x seat) bool { return !x.isTaken() })), err
+}
+
+func seatsOf(tx casework.Tx, course care.ID, wanted caseFilter) (seats []seat, err error) {
 	prefix := string(course) + "/"
 	err = tx.Each(table.Enrolments, casework.NodeOwner, prefix, func(id string, decode func(any) error) (bool, error) {
 		row, same := strings.CutPrefix(id, prefix)
 		var owner casework.CaseID
 		if err := decode(&owner); err != nil || !same {
 			return false, err
+		}
+		if ok, err := wanted(owner); !ok {
+			return true, err
 		}
 		c, r, err := provisionOf(tx, owner, care.ID(row))
 		if errors.Is(err, casework.NotFound) {
@@ -54,9 +62,13 @@ func seatsOf(tx casework.Tx, course care.ID) (seats []seat, err error) {
 	return seats, err
 }
 
-func (s *Service) classList(tx casework.Tx, by casework.Actor, id care.ID) (CourseView, error) {
-	c, seats, err := loadCourse(tx, id)
-	v := s.courseView(c, seats)
+func (s *Service) classList(tx *casework.Reader, by casework.Actor, id care.ID) (CourseView, error) {
+	c, taken, err := loadCourse(tx, id)
+	if err != nil {
+		return CourseView{}, err
+	}
+	v := s.courseView(c, taken)
+	seats, err := seatsOf(tx, id, openFor(tx, casework.ReadCase, access.Assist))
 	for _, x := range seats {
 		who, err := s.recipient(tx, by, x.of)
 		if err != nil {
@@ -73,7 +85,7 @@ func (s *Service) classList(tx casework.Tx, by casework.Actor, id care.ID) (Cour
 
 // Course returns a course with its class list.
 func (s *Service) Course(ctx context.Context, by casework.Actor, id care.ID) (v CourseView, err error) {
-	err = s.read(ctx, by, access.RunCourses, "course", func(tx casework.Tx) (err error) {
+	err = s.cfg.ForReading().Read(ctx, by, access.RunCourses, "course", func(tx *casework.Reader) (err error) {
 		v, err = s.classList(tx, by, id)
 		return err
 	})
@@ -101,21 +113,21 @@ type Participation struct {
 func (s *Service) SetParticipant(
 	ctx context.Context, by casework.Actor, id casework.CaseID, course care.ID, in Participation,
 ) (v CourseView, err error) {
-	state, day := cmp.Or(in.State, Attending), cmp.Or(in.Day, s.today())
-	err = s.write(ctx, by, access.RunCourses, func(tx casework.Tx, line *casework.Line) error {
-		line.Case = id
-		if _, err := s.caseToAddTo(tx, by, id); err != nil {
+	state, day := cmp.Or(in.State, Attending), cmp.Or(in.Day, s.cfg.Today())
+	err = s.cfg.Write(ctx, by, access.RunCourses, "provision", func(tx *casework.Reader) error {
+		if _, err := openToAdd(tx, id); err != nil {
 			return err
 		}
-		c, seats, err := loadCourse(tx, course)
+		c, taken, err := loadCourse(tx, course)
+		seats, unread := seatsOf(tx, c.ID, func(of casework.CaseID) (bool, error) { return of == id, nil })
 		x, enrolled := casework.First(seats, func(x seat) bool { return x.Case == id })
 		var f casework.Checker
 		f.OneOf("state", state, care.ProvisionStates(care.ProvisionTraining)...)
 		s.checkPast(&f, day, x.Data.Asked)
-		if err := cmp.Or(casework.Faulty(f...), err); err != nil {
+		if err := cmp.Or(casework.Faulty(f...), err, unread); err != nil {
 			return err
 		}
-		if state == Attending && !x.isTaken() && s.courseView(c, seats).Free == 0 {
+		if state == Attending && !x.isTaken() && s.courseView(c, taken).Free == 0 {
 			return casework.Conflict.Because("this course has no free place")
 		}
 		if !enrolled {

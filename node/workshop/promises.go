@@ -50,7 +50,7 @@ func (p Promises) Due(d care.Provision) casework.Day {
 
 // Promises returns what the workshop makes.
 func (s *Service) Promises(_ context.Context, by casework.Actor) (p Promises, err error) {
-	err = s.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = s.cfg.Plain(func(tx casework.Tx) (err error) {
 		if err = s.gate.Check(tx, by, casework.ReadStatus, nil); err == nil {
 			p, err = PromisesOf(tx)
 		}
@@ -62,7 +62,7 @@ func (s *Service) Promises(_ context.Context, by casework.Actor) (p Promises, er
 // SetPromises replaces the promises that by saw at version.
 func (s *Service) SetPromises(ctx context.Context, by casework.Actor, version uint64, p Promises) (Promises, error) {
 	p.Version = version + 1
-	return p, s.cfg.Change(ctx, by, casework.SetUp, "workshop", func(tx casework.Tx) error {
+	return p, s.cfg.Write(ctx, by, casework.SetUp, "workshop", func(tx *casework.Reader) error {
 		var f casework.Checker
 		for i, promise := range p.Items[:min(len(p.Items), len(care.Devices)+1)] { // one more is sure to be a fault
 			at := casework.Indexed("items", i)
@@ -98,7 +98,7 @@ type description struct {
 
 // Describe fills in the waiting lists and the courses for the directory.
 func (s *Service) Describe(r *directory.Registers) error {
-	d := &description{changes: s.changes.Load(), minute: s.now().Truncate(time.Minute)}
+	d := &description{changes: s.changes.Load(), minute: s.cfg.Now().Truncate(time.Minute)}
 	if last := s.described.Load(); last != nil && last.changes == d.changes && last.minute.Equal(d.minute) {
 		r.Workshop, r.Courses = last.Workshop, last.Courses
 		return nil
@@ -123,7 +123,7 @@ func (s *Service) queues(tx casework.Tx, seen uint64) (list []directory.Workshop
 	if err != nil || len(promises.Items) == 0 {
 		return nil, err
 	}
-	jobs, err := s.jobs(tx, seen)
+	jobs, err := s.jobs(tx, seen, everyCase)
 	waited, took := map[string][]int{}, map[string][]int{}
 	for _, j := range jobs {
 		p := j.Data
@@ -134,7 +134,7 @@ func (s *Service) queues(tx casework.Tx, seen uint64) (list []directory.Workshop
 		switch {
 		case j.of != nil && (standing.Secret(*j.of) || IsOpen(p.Order) || p.Order.State == Sent):
 		case p.IsAwaited():
-			waited[device] = append(waited[device], began.Until(s.today()))
+			waited[device] = append(waited[device], began.Until(s.cfg.Today()))
 		case p.State == care.HandedOver:
 			took[device] = append(took[device], began.Until(p.Since))
 		}

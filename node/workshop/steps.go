@@ -25,13 +25,12 @@ func itemOf(device string) string { return strings.ReplaceAll(device, "_", " ") 
 
 // Ask adds a device to a case that by works with.
 func (s *Service) Ask(ctx context.Context, by casework.Actor, id casework.CaseID, in DeviceRequest) (d Device, err error) {
-	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
-		line.Case = id
-		c, err := s.caseToAddTo(tx, by, id)
+	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *casework.Reader) error {
+		c, err := openToAdd(tx, id)
 		if err != nil {
 			return err
 		}
-		day := cmp.Or(in.Day, s.today())
+		day := cmp.Or(in.Day, s.cfg.Today())
 		j := job{of: &c, provision: provision{Case: id, Data: care.Provision{
 			Kind:  care.ProvisionAid,
 			Item:  itemOf(in.Device),
@@ -52,7 +51,7 @@ func (s *Service) Ask(ctx context.Context, by casework.Actor, id casework.CaseID
 		if d, err = s.save(tx, by, &j); err != nil || in.To == "" {
 			return err
 		}
-		line.What = "device order"
+		tx.Line.What = "device order"
 		d, err = s.placeOrder(tx, by, j, in.To)
 		return err
 	})
@@ -78,7 +77,7 @@ func (s *Service) apply(p care.Provision, in DeviceChange) (_ care.Provision, f 
 		for _, step := range steps[:max(0, slices.Index(steps, in.Step))] {
 			before = max(before, p.DayOf(step))
 		}
-		day := cmp.Or(in.Day, s.today())
+		day := cmp.Or(in.Day, s.cfg.Today())
 		s.checkPast(&f, day, before)
 		if len(f) == 0 {
 			p = p.AtStep(in.Step, day)
@@ -105,15 +104,15 @@ func (s *Service) apply(p care.Provision, in DeviceChange) (_ care.Provision, f 
 // Change records what became of a device that by saw at version. If another balai ordered
 // it, that balai hears of it.
 func (s *Service) Change(ctx context.Context, by casework.Actor, id care.ID, version uint64, in DeviceChange) (d Device, err error) {
-	if err := s.cfg.Store.View(s.loadIndex); err != nil {
+	if err := s.cfg.Plain(s.loadIndex); err != nil {
 		return d, err
 	}
-	err = s.write(ctx, by, access.RunWorkshop, func(tx casework.Tx, line *casework.Line) error {
-		j, err := s.jobToChange(tx, by, id, version)
+	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *casework.Reader) error {
+		j, err := s.jobToChange(tx, id, version)
 		if err != nil {
 			return err
 		}
-		line.Case = j.Case
+		tx.Line.Case = j.Case
 		if j.of == nil && !j.Data.IsAwaited() {
 			return errEnded
 		}
@@ -141,8 +140,8 @@ func (s *Service) Change(ctx context.Context, by casework.Actor, id care.ID, ver
 
 var errEnded = casework.Conflict.Because("this device is no longer awaited")
 
-func (s *Service) jobToChange(tx casework.Tx, by casework.Actor, id care.ID, version uint64) (job, error) {
-	j, err := s.findJob(tx, by, id)
+func (s *Service) jobToChange(tx *casework.Reader, id care.ID, version uint64) (job, error) {
+	j, err := s.findJob(tx, id)
 	if err == nil && j.Version != version {
 		err = casework.Conflict.Because("someone else changed this meanwhile")
 	}

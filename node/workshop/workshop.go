@@ -8,11 +8,8 @@ package workshop
 
 import (
 	"cmp"
-	"context"
 	"errors"
-	"log/slog"
 	"sync/atomic"
-	"time"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
@@ -20,20 +17,14 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/room"
 )
 
-// Config is what a Service needs. All but Log is required.
+// Config is what a Service needs. All of it is required.
 type Config struct {
-	Self casework.BalaiCode
-	casework.Guard
+	room.Base
 	Cases   *caseload.Cases
 	Courier *courier.Courier
-	Shred   func(ctx context.Context, owners ...string) error
-	NewID   func() string
-	Clock   func() time.Time
-	Zone    *time.Location
-	Log     *slog.Logger // nil: discard
-
 }
 
 // A Service is the workshop and the courses of one balai. All methods may be called
@@ -49,20 +40,10 @@ type Service struct {
 
 // New returns the service and registers its messages with the courier.
 func New(cfg Config) (*Service, error) {
-	err := casework.Lacking("workshop", map[string]bool{
-		"Self":    !casework.IsBalai(cfg.Self),
-		"Guard":   cfg.Store == nil || cfg.Gate == nil || cfg.Trail == nil,
-		"Cases":   cfg.Cases == nil,
-		"Courier": cfg.Courier == nil,
-		"Shred":   cfg.Shred == nil,
-		"NewID":   cfg.NewID == nil,
-		"Clock":   cfg.Clock == nil,
-		"Zone":    cfg.Zone == nil,
-	})
+	err := casework.Lacking("workshop", map[string]bool{"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil})
 	if err != nil {
 		return nil, err
 	}
-	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	s := &Service{cfg: cfg, gate: access.Gate{Clock: cfg.Clock}}
 	s.index.cases = map[care.ID]casework.CaseID{}
 	s.index.owners, s.index.listed = map[casework.CaseID]bool{}, map[casework.CaseID]uint64{}
@@ -73,51 +54,36 @@ func New(cfg Config) (*Service, error) {
 	return s, nil
 }
 
-func (s *Service) now() time.Time      { return s.cfg.Clock().In(s.cfg.Zone) }
-func (s *Service) today() casework.Day { return casework.DayOf(s.now()) }
-
 // A provision is the record of a device or a training in its case.
 type provision = care.Record[care.Provision]
 
 var errNoRecord = casework.NotFound.Because("there is no such record")
 
-// read runs f if by may read what act is about, and then writes the audit line.
-func (s *Service) read(ctx context.Context, by casework.Actor, act casework.Action, what string, f func(casework.Tx) error) error {
-	guard := s.cfg.Guard
-	guard.Gate = readingGate{s.gate}
-	return guard.Look(ctx, by, act, what, f)
-}
-
-type readingGate struct{ access.Gate }
-
-func (g readingGate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	return g.CheckRead(tx, by, act, c)
-}
-
-// write is Guard.Change for a use case that names the case of its audit line itself.
-func (s *Service) write(
-	ctx context.Context, by casework.Actor, act casework.Action, f func(casework.Tx, *casework.Line) error,
-) error {
-	line := by.Did(act, "provision")
-	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := s.gate.Check(tx, by, act, nil); err != nil {
-			return err
-		}
-		if err := f(tx, &line); err != nil {
-			return err
-		}
-		return s.cfg.Record(tx, line)
-	})
-	return s.cfg.Deny(ctx, line, err)
-}
-
-// caseToAddTo returns a case if by works with it, as its social worker or in its team.
-func (s *Service) caseToAddTo(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, error) {
-	c, err := casework.CaseOf(tx, id)
-	if err != nil || s.gate.Check(tx, by, access.Assist, &c) == nil {
-		return c, err
+// openToAdd opens a case if the reader works with it, as its social worker or in its team.
+func openToAdd(tx *casework.Reader, id casework.CaseID) (casework.Case, error) {
+	c, assists, err := tx.Listed(access.Assist, id)
+	if err == nil && !assists {
+		c, err = tx.Case(casework.AddToCase, id)
 	}
-	return c, s.gate.Check(tx, by, casework.AddToCase, &c)
+	tx.Line.Case, tx.Line.Person = id, ""
+	return c, err
+}
+
+// A caseFilter says whether the provisions of a case are to be read.
+type caseFilter func(casework.CaseID) (bool, error)
+
+func everyCase(casework.CaseID) (bool, error) { return true, nil }
+
+// openFor opens each case to which the reader may do one of some acts.
+func openFor(tx *casework.Reader, acts ...casework.Action) caseFilter {
+	return func(id casework.CaseID) (bool, error) {
+		for _, act := range acts {
+			if _, ok, err := tx.Listed(act, id); ok || err != nil {
+				return ok, err
+			}
+		}
+		return false, nil
+	}
 }
 
 // provisionsOf returns the current provisions of a case, and none if it was erased or
@@ -157,13 +123,13 @@ func (s *Service) recipient(tx casework.Tx, by casework.Actor, c casework.Case) 
 	p, err := caseload.PersonForTeam(tx, s.gate, by, c)
 	r := s.anonymous(p)
 	if s.gate.MayName(tx, by, &c) {
-		r.Case, r.Number, r.Name, r.Age = c.ID, c.Number, p.Name(), casework.Card{}.Known(p, s.now()).Age
+		r.Case, r.Number, r.Name, r.Age = c.ID, c.Number, p.Name(), casework.Card{}.Known(p, s.cfg.Now()).Age
 	}
 	return r, err
 }
 
 func (s *Service) anonymous(p casework.Person) Recipient {
-	r := Recipient{Age: p.AgeBand(s.now())}
+	r := Recipient{Age: p.AgeBand(s.cfg.Now())}
 	if sex := p.Value(casework.ClaimSex); sex == "L" || sex == "P" {
 		r.Sex = sex
 	}
@@ -175,9 +141,9 @@ func (s *Service) checkPast(f *casework.Checker, day, first casework.Day) {
 	switch {
 	case !day.Valid():
 		f.NeedDay("day", day)
-	case day > s.today():
+	case day > s.cfg.Today():
 		f.Addf("day", "must not be after today")
-	case day < min(first, s.today()): // a balai further east may be a day ahead
+	case day < min(first, s.cfg.Today()): // a balai further east may be a day ahead
 		f.Addf("day", "is before the step that came before")
 	}
 }

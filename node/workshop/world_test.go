@@ -18,6 +18,7 @@ import (
 	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/room"
+	"serasi/node/room/roomtest"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 )
@@ -86,7 +87,8 @@ func (w *world) newID() string {
 
 func (w *world) newBalai(self casework.BalaiCode) *balai {
 	b, gate := &balai{world: w}, access.Gate{Clock: w.clock}
-	b.cfg = workshop.Config{Self: self, NewID: w.newID, Clock: w.clock, Zone: time.UTC, Shred: b.shred}
+	b.cfg = workshop.Config{Base: roomtest.Base(self, &b.store, w.clock)}
+	b.cfg.NewID, b.cfg.Zone, b.cfg.Shred = w.newID, time.UTC, b.shred
 	store := caseworktest.NoScans(&b.store, table.WorkOrders, table.Provisions)
 	b.cfg.Guard = casework.Guard{Store: store, Gate: gate, Trail: trail{}}
 	b.cfg.Cases = must(caseload.New(caseload.Config{
@@ -128,7 +130,7 @@ func (b *balai) tell(ctx context.Context, to casework.BalaiCode, text []byte) er
 	if there == nil {
 		return casework.Invalid
 	}
-	_, err := there.cfg.Courier.Hear(ctx, b.cfg.Self, text)
+	_, err := there.cfg.Courier.Hear(ctx, b.cfg.Balai, text)
 	return err
 }
 
