@@ -169,11 +169,8 @@ func (n *Node) openLetters() (err error) {
 func (n *Node) openReports() (err error) {
 	f := n.folder
 	n.reports, err = report.New(report.Config{
-		Guard:    f.Guard(),
+		Base:     f.Base(),
 		Spread:   exchange.WriteSheets,
-		Clock:    f.Clock,
-		Balai:    f.ID.Balai(),
-		Zone:     f.Zone,
 		Calendar: caseload.CalendarOf,
 		Tell:     n.accounts.Tell,
 	})
@@ -187,20 +184,14 @@ func (n *Node) openReports() (err error) {
 	}
 	n.waits.ShareCases(listener)
 	n.exchange, err = exchange.New(exchange.Config{
-		Guard:   f.Guard(),
+		Base:    f.Base(),
 		Cases:   n.cases,
 		Files:   f.DB,
 		Doubles: f.CaseConfig(n.index).Index.Doubles,
 		Forget:  n.index.Remove,
-		Shred:   f.DB.Shred,
 		Copy:    n.cases.Export,
 		Report:  n.reports.Get,
 		Served:  n.reports.Served,
-		Clock:   f.Clock,
-		NewID:   folder.NewID,
-		Balai:   f.ID.Balai(),
-		Zone:    f.Zone,
-		Log:     f.Log,
 	})
 	return inRoom("exchange", err)
 }
@@ -210,17 +201,12 @@ func (n *Node) openReports() (err error) {
 func (n *Node) openDirectory() (err error) {
 	f := n.folder
 	conf := directory.Config{
-		Self:    f.ID.Balai(),
-		Guard:   f.Guard(),
+		Base:    f.Base(),
 		Files:   n.cases,
 		Gossip:  n.member.Gossip,
 		Members: n.member.Codes,
 		Older:   n.member.RunsEarlierRelease,
 		Tell:    n.member.Tell,
-		NewID:   folder.NewID,
-		Clock:   f.Clock,
-		Zone:    f.Zone,
-		Log:     f.Log,
 	}
 	if every := f.Config.Tuning.GossipInterval; every > 0 {
 		conf.Poll = 5 * every
@@ -254,13 +240,9 @@ func (n *Node) openPrivacy() (err error) {
 
 func (n *Node) openProposals() (err error) {
 	n.proposals, err = programme.New(programme.Config{
-		Guard:   n.folder.Guard(),
+		Base:    n.folder.Base(),
 		Cases:   n.cases,
 		Letters: n.letters,
-		Balai:   n.folder.ID.Balai(),
-		Clock:   n.folder.Clock,
-		Zone:    n.folder.Zone,
-		NewID:   folder.NewID,
 	})
 	return inRoom("programmes", err)
 }

@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"strings"
 	"sync"
@@ -12,6 +13,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/exchange"
+	"serasi/node/room"
 )
 
 // newImports returns the real use cases of imports, which run until the test ends.
@@ -19,9 +21,17 @@ func newImports(t testing.TB, w *world) *exchange.Service {
 	t.Helper()
 	months := newReports(t, w.store, w.clock)
 	desk, err := exchange.New(exchange.Config{
-		Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}}, Cases: w.cases, Files: w.disk,
-		Doubles: func(casework.Person, int) []caseload.Match { return nil }, Forget: func(casework.CaseID) {},
-		Shred: func(context.Context, ...string) error { return nil }, Copy: w.cases.Export, Report: months.Get, Served: months.Served, Clock: w.clock.now, NewID: w.disk.newID, Balai: "SRK", Zone: time.UTC,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+			Shred: func(context.Context, ...string) error { return nil }, Clock: w.clock.now, NewID: w.disk.newID, Balai: "SRK", Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
+		},
+		Cases:   w.cases,
+		Files:   w.disk,
+		Doubles: func(casework.Person, int) []caseload.Match { return nil },
+		Forget:  func(casework.CaseID) {},
+		Copy:    w.cases.Export,
+		Report:  months.Get,
+		Served:  months.Served,
 	})
 	if err != nil {
 		t.Fatal(err)

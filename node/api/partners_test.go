@@ -3,6 +3,7 @@ package api_test
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"strings"
 	"testing"
 	"time"
@@ -23,9 +24,14 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 	w.t.Helper()
 	trail, gate := access.Trail{Clock: w.clock.now}, access.Gate{Clock: w.clock.now}
 	dir, err := directory.Open(directory.Config{
-		Self: "SRK", Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail}, Files: exporter{}, Clock: w.clock.now,
-		Gossip: func() directory.Gossip { return nil }, Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "BTR"} },
-		Tell: func(context.Context, casework.BalaiCode, []byte) error { return errors.New("away") }, NewID: w.disk.newID,
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail},
+			Balai: "SRK", Clock: w.clock.now, NewID: w.disk.newID, Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
+		},
+		Files:   exporter{},
+		Gossip:  func() directory.Gossip { return nil },
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "BTR"} },
+		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return errors.New("away") },
 	})
 	if err != nil {
 		w.t.Fatal(err)

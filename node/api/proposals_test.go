@@ -7,18 +7,18 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/programme"
+	"serasi/node/room"
 )
 
 func newProposals(t testing.TB, w *world) *programme.Service {
 	t.Helper()
 	proposals, err := programme.New(programme.Config{
-		Guard:   casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+			Balai: "SRK", Clock: w.clock.now, Zone: time.UTC, NewID: w.disk.newID,
+		},
 		Cases:   w.cases,
 		Letters: w.conf.Letters,
-		Balai:   "SRK",
-		Clock:   w.clock.now,
-		Zone:    time.UTC,
-		NewID:   w.disk.newID,
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -11,12 +11,17 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/exchange"
 	"serasi/node/report"
+	"serasi/node/room"
 )
 
 func newReports(t testing.TB, store *caseworktest.Store, c *clock) *report.Service {
 	t.Helper()
 	desk, err := report.New(report.Config{
-		Guard: casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}}, Spread: exchange.WriteSheets, Clock: c.now, Balai: "MGL", Zone: time.UTC,
+		Base: room.Base{
+			Guard: casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}},
+			Clock: c.now, Balai: "MGL", Zone: time.UTC,
+		},
+		Spread:   exchange.WriteSheets,
 		Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
 	if err != nil {

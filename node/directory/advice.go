@@ -16,7 +16,7 @@ import (
 // called before, in the order of their names. It includes merged units whose successor is
 // unknown, because old papers name them.
 func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, error) {
-	err := d.cfg.Store.View(func(tx casework.Tx) error { return d.cfg.Gate.Check(tx, by, casework.ReadStatus, nil) })
+	err := d.cfg.Plain(func(tx casework.Tx) error { return d.cfg.Gate.Check(tx, by, casework.ReadStatus, nil) })
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func (d *Directory) candidates() ([]Candidate, error) {
 		code := c.Profile.Code
 		switch p, said := d.profileOf(kept, code); {
 		case code == "":
-		case code == d.cfg.Self && own.saysSomething():
+		case code == d.cfg.Balai && own.saysSomething():
 			all[i].Profile, all[i].Described = own, true
 		case said:
 			all[i].Profile, all[i].Described = p, true
@@ -101,15 +101,8 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	var b caseload.Bundle
 	var before []referral.Handoff
 	var person standing.Standing
-	err = d.audited(ctx, by, casework.PrepareOffer, "where it could go", id, func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err != nil {
-			return err
-		}
-		if err := d.cfg.Gate.Check(tx, by, casework.ReadCase, &c); err != nil { // the letter quotes the file
-			return err
-		}
-		if b, err = d.fileToAskWith(tx, id); err != nil {
+	err = d.cfg.ReadCase(ctx, by, casework.PrepareOffer, "where it could go", id, func(tx *casework.Reader, c casework.Case) error {
+		if b, err = d.fileToAskWith(tx, c); err != nil {
 			return err
 		}
 		if person, err = standing.Of(tx, id); err != nil {
@@ -127,7 +120,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	if refused {
 		a.After, a.Wish.Advised = last.ID, last.Redirect
 	}
-	all = slices.DeleteFunc(all, func(c Candidate) bool { return c.Profile.Code == d.cfg.Self })
+	all = slices.DeleteFunc(all, func(c Candidate) bool { return c.Profile.Code == d.cfg.Balai })
 	a.Choices = rank(a.Wish, all, now)
 	if i := slices.IndexFunc(a.Choices, func(c Choice) bool { return refused && c.Code == last.To }); i >= 0 { // the balai that has just declined is asked last
 		said := a.Choices[i]

@@ -1,16 +1,15 @@
 package directory
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"log/slog"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/room"
 )
 
 // An Entry is a profile as it travels: signed by its owner, the highest version
@@ -38,10 +37,9 @@ type Files interface {
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Older, Zone, Log and Poll is required.
+// Config is what a Directory needs. All but Older and Poll is required.
 type Config struct {
-	Self casework.BalaiCode
-	casework.Guard
+	room.Base
 	Files Files
 	// Gossip returns the way to the others, or nil while this node has none.
 	Gossip func() Gossip
@@ -51,37 +49,20 @@ type Config struct {
 	Older func(casework.BalaiCode) bool
 	// Tell gives another balai's node a question or an answer, over a connection
 	// that only the two can read. An error means: try again.
-	Tell  func(ctx context.Context, to casework.BalaiCode, text []byte) error
-	NewID func() string // a new random id: 32 hex digits of 128 bits
-	Clock func() time.Time
-	Zone  *time.Location // of the balai: people grow older at its midnight; nil: UTC
-	Log   *slog.Logger   // nil: discard
-	Poll  time.Duration  // how often gossip is looked through; 0: 15 s
+	Tell func(ctx context.Context, to casework.BalaiCode, text []byte) error
+	Poll time.Duration // how often gossip is looked through; 0: 15 s
 }
 
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	errs := []error{casework.Lacking("directory", map[string]bool{
-		"Store":   c.Store == nil,
 		"Files":   c.Files == nil,
-		"Gate":    c.Gate == nil,
-		"Trail":   c.Trail == nil,
 		"Gossip":  c.Gossip == nil,
 		"Members": c.Members == nil,
 		"Tell":    c.Tell == nil,
-		"NewID":   c.NewID == nil,
-		"Clock":   c.Clock == nil,
-		"Self":    !casework.IsBalai(c.Self),
 	})}
 	if c.Poll < 0 {
 		errs = append(errs, errors.New("directory: Poll is negative"))
 	}
 	return errors.Join(errs...)
-}
-
-func (c Config) withDefaults() Config {
-	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
-	c.Zone = cmp.Or(c.Zone, time.UTC)
-	c.Poll = cmp.Or(c.Poll, 15*time.Second)
-	return c
 }

@@ -148,7 +148,7 @@ func (d *Directory) markDelivered(ctx context.Context, l outgoing) error {
 				return err
 			}
 			q.Told = d.now()
-			return put(tx, table.HeardInquiries, casework.NodeOwner, l.ID, q)
+			return tx.Put(table.HeardInquiries, casework.NodeOwner, l.ID, q)
 		}
 		return d.updateAsked(tx, l.ID, l.to, func(a *Asked, row *openInquiry) {
 			a.Arrived = d.now()
@@ -177,10 +177,10 @@ func (d *Directory) updateAsked(tx casework.Tx, id string, balai casework.BalaiC
 		return nil
 	}
 	f(&q.Asked[i], &row)
-	if err := put(tx, table.Inquiries, string(row.Case), id, q); err != nil {
+	if err := tx.Put(table.Inquiries, string(row.Case), id, q); err != nil {
 		return err
 	}
-	return put(tx, table.InquiryIndex, casework.NodeOwner, id, row)
+	return tx.Put(table.InquiryIndex, casework.NodeOwner, id, row)
 }
 
 // Hear keeps what another balai asks or answers. from is proven by its
@@ -225,7 +225,7 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 		if open >= maxHeard {
 			return casework.TooMany.Because("too many questions of this balai wait here")
 		}
-		return put(tx, table.HeardInquiries, casework.NodeOwner, m.ID, HeardInquiry{
+		return tx.Put(table.HeardInquiries, casework.NodeOwner, m.ID, HeardInquiry{
 			ID:       m.ID,
 			From:     from,
 			Question: *m.Question,

@@ -2,6 +2,7 @@ package directory
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -35,7 +36,8 @@ func Open(cfg Config) (*Directory, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
 	}
-	d := &Directory{cfg: cfg.withDefaults(), bell: make(chan struct{}, 1)}
+	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
+	d := &Directory{cfg: cfg, bell: make(chan struct{}, 1)}
 	d.AddSource(d.fillSiteChecks)
 	return d, nil
 }
@@ -101,7 +103,7 @@ func (d *Directory) Exchange(ctx context.Context) error {
 
 // publish spreads this balai's profile if the others have another one.
 func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
-	published := slices.ContainsFunc(heard, func(e Entry) bool { return e.Owner == d.cfg.Self })
+	published := slices.ContainsFunc(heard, func(e Entry) bool { return e.Owner == d.cfg.Balai })
 	if !own.saysSomething() && !published {
 		return nil
 	}
@@ -110,7 +112,7 @@ func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
 		return fmt.Errorf("encode the profile: %w", err)
 	}
 	for _, e := range heard {
-		if e.Owner == d.cfg.Self && bytes.Equal(e.Body, body) {
+		if e.Owner == d.cfg.Balai && bytes.Equal(e.Body, body) {
 			return nil
 		}
 	}
@@ -129,7 +131,7 @@ func (d *Directory) Known() ([]Entry, error) {
 
 func (d *Directory) storedEntries() (kept map[casework.BalaiCode]Entry, err error) {
 	kept = map[casework.BalaiCode]Entry{}
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
+	err = d.cfg.Plain(func(tx casework.Tx) error {
 		entries, err := casework.RowsOf[Entry](tx, table.Directory, casework.NodeOwner)
 		for _, e := range entries {
 			kept[e.Owner] = e
@@ -159,8 +161,8 @@ func (d *Directory) loadOwnProfile(tx casework.Tx, readAwaited awaitedReader) (p
 		return p, fmt.Errorf("read the own profile: %w", err)
 	}
 	if !found {
-		p = Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)}
-		if s, ok := sentraOf(d.cfg.Self); ok {
+		p = Profile{Code: d.cfg.Balai, Name: nameOf(d.cfg.Balai)}
+		if s, ok := sentraOf(d.cfg.Balai); ok {
 			p.Region = s.Region
 		}
 	}
@@ -178,7 +180,7 @@ func (d *Directory) Profile(_ context.Context, _ casework.Actor) (Profile, error
 // The others hear of it by themselves. If the places changed they count as
 // counted now, unless p says when. Where beds are registered, they give the places.
 func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version uint64, p Profile) (Profile, error) {
-	p.Code, p.Region, p.Areas = d.cfg.Self, casework.RegionCode(p.Region), expandAreas(p.Areas)
+	p.Code, p.Region, p.Areas = d.cfg.Balai, casework.RegionCode(p.Region), expandAreas(p.Areas)
 	p.Registers = Registers{}
 	for i, a := range p.Areas {
 		p.Areas[i] = casework.RegionCode(a)
@@ -187,7 +189,7 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 		return Profile{}, err
 	}
 	readAwaited := d.awaitedBeforeUpdate()
-	err := d.cfg.Change(ctx, by, casework.SetUp, "profile of the balai", func(tx casework.Tx) error {
+	err := d.cfg.Write(ctx, by, casework.SetUp, "profile of the balai", func(tx *casework.Reader) error {
 		now, err := d.loadOwnProfile(tx, readAwaited)
 		if err != nil {
 			return err
@@ -206,7 +208,7 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 		}
 		p = p.Renamed(now, d.now())
 		p.Version, p.Updated = now.Version+1, d.now()
-		return put(tx, table.Settings, casework.NodeOwner, profileRow, p)
+		return tx.Put(table.Settings, casework.NodeOwner, profileRow, p)
 	})
 	if err != nil {
 		return Profile{}, err

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -19,6 +20,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
+	"serasi/node/room"
 )
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -99,14 +101,16 @@ func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 	t.Helper()
 	b := &balai{store: &caseworktest.Store{}, lines: &[]casework.Line{}, now: start}
 	d, err := directory.Open(directory.Config{
-		Guard: casework.Guard{Store: caseworktest.NoScans(b.store, table.Handoffs), Gate: gate{}, Trail: trail{b.lines}},
-		Self:  self, Files: files{}, Gossip: func() directory.Gossip { return ear{s, self} },
+		Base: room.Base{
+			Guard: casework.Guard{Store: caseworktest.NoScans(b.store, table.Handoffs), Gate: gate{}, Trail: trail{b.lines}},
+			Balai: self, Clock: func() time.Time { return b.now }, NewID: func() string { b.ids++; return fmt.Sprintf("%032x", b.ids) }, Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
+		},
+		Files:   files{},
+		Gossip:  func() directory.Gossip { return ear{s, self} },
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "QQQ"} },
-		Clock:   func() time.Time { return b.now },
 		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
 			return s.tell(ctx, self, to, text)
 		},
-		NewID: func() string { b.ids++; return fmt.Sprintf("%032x", b.ids) },
 	})
 	if err != nil {
 		t.Fatal(err)

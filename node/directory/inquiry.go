@@ -25,37 +25,13 @@ type openInquiry struct {
 	Unread   []casework.BalaiCode `json:"unread,omitempty"` // who answered since By last looked
 }
 
-// audited runs f in a transaction if by may do act on the case, or in general if id is empty,
-// with its audit line; a refusal is recorded too.
-func (d *Directory) audited(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.CaseID, f func(casework.Tx) error) error {
-	line := by.Did(act, what)
-	line.Case = id
-	return d.cfg.Deny(ctx, line, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		var c *casework.Case
-		if id != "" {
-			found, err := casework.CaseOf(tx, id)
-			if err != nil {
-				return err
-			}
-			c = &found
-		}
-		if err := d.cfg.Gate.Check(tx, by, act, c); err != nil {
-			return err
-		}
-		if err := f(tx); err != nil {
-			return err
-		}
-		return d.cfg.Record(tx, line)
-	}))
-}
-
 // AskAround asks several balai whether they have a place for somebody, without
 // saying who it is. The question leaves by itself, now or when they can be
 // reached.
 //
 // The error is Invalid, NotFound or Forbidden.
 func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casework.CaseID, to []casework.BalaiCode) (q Inquiry, err error) {
-	faults := checkAsked(d.cfg.Self, to)
+	faults := checkAsked(d.cfg.Balai, to)
 	members := d.cfg.Members()
 	for _, b := range to {
 		if !slices.Contains(members, b) {
@@ -65,18 +41,15 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 	if err := casework.Faulty(faults...); err != nil {
 		return q, err
 	}
-	err = d.audited(ctx, by, casework.PrepareOffer, "question without a name", id, func(tx casework.Tx) error {
-		b, err := d.fileToAskWith(tx, id)
+	err = d.cfg.WriteCase(ctx, by, casework.PrepareOffer, "question without a name", id, func(tx *casework.Reader, c casework.Case) error {
+		b, err := d.fileToAskWith(tx, c)
 		if err != nil {
-			return err
-		}
-		if err := d.cfg.Gate.Check(tx, by, casework.ReadCase, &b.Case); err != nil {
 			return err
 		}
 		q = Inquiry{
 			ID:       d.cfg.NewID(),
 			Case:     id,
-			Question: questionOf(b, d.now().In(d.cfg.Zone)),
+			Question: questionOf(b, d.cfg.Now()),
 			At:       d.now(),
 			By:       by.User,
 		}
@@ -84,8 +57,8 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 			q.Asked = append(q.Asked, Asked{Balai: one})
 		}
 		return errors.Join(
-			put(tx, table.Inquiries, string(id), q.ID, q),
-			put(tx, table.InquiryIndex, casework.NodeOwner, q.ID, openInquiry{
+			tx.Put(table.Inquiries, string(id), q.ID, q),
+			tx.Put(table.InquiryIndex, casework.NodeOwner, q.ID, openInquiry{
 				Case:     id,
 				By:       by.User,
 				Waits:    to,
@@ -100,18 +73,19 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 	return q, nil
 }
 
-// fileToAskWith returns the file of a case, unless nothing of it may go to any balai.
-func (d *Directory) fileToAskWith(tx casework.Tx, id casework.CaseID) (caseload.Bundle, error) {
-	release, err := standing.MayLeave(tx, id, standing.Balai("", ""), d.now())
-	if err != nil {
+// fileToAskWith returns the file of a case, unless nothing of it may go to any balai. Whoever asks
+// must be allowed to read it, because a question or a letter quotes it.
+func (d *Directory) fileToAskWith(r *casework.Reader, c casework.Case) (caseload.Bundle, error) {
+	release, err := standing.MayLeave(r, c.ID, standing.Balai("", ""), d.now())
+	if err := cmp.Or(r.May(casework.ReadCase, &c), err); err != nil {
 		return caseload.Bundle{}, err
 	}
-	return d.cfg.Files.Export(tx, release)
+	return d.cfg.Files.Export(r, release)
 }
 
 // Inquiries returns what was asked about a case, newest first, with the answers.
 func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casework.CaseID) (list []Inquiry, err error) {
-	err = d.audited(ctx, by, casework.ReadCase, "questions without a name", id, func(tx casework.Tx) (err error) {
+	err = d.cfg.WriteCase(ctx, by, casework.ReadCase, "questions without a name", id, func(tx *casework.Reader, _ casework.Case) (err error) {
 		if list, err = casework.RowsOf[Inquiry](tx, table.Inquiries, id); err != nil {
 			return err
 		}
@@ -134,12 +108,12 @@ func markRead(tx casework.Tx, id string) error {
 		return err
 	}
 	row.Unread = nil
-	return put(tx, table.InquiryIndex, casework.NodeOwner, id, row)
+	return tx.Put(table.InquiryIndex, casework.NodeOwner, id, row)
 }
 
 // Heard returns what other balai ask, those without an answer first.
 func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInquiry, err error) {
-	err = d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = d.cfg.Plain(func(tx casework.Tx) (err error) {
 		if err := d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil); err != nil {
 			return err
 		}
@@ -162,7 +136,7 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 	if err := casework.Faulty(a.Check()...); err != nil {
 		return q, err
 	}
-	err = d.audited(ctx, by, casework.PrepareAnswer, "question without a name", "", func(tx casework.Tx) error {
+	err = d.cfg.Write(ctx, by, casework.PrepareAnswer, "question without a name", func(tx *casework.Reader) error {
 		found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, id, &q)
 		switch {
 		case err != nil:
@@ -172,20 +146,13 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 		}
 		a.At = d.now()
 		q.Answer, q.By, q.Told = &a, by.User, time.Time{}
-		return put(tx, table.HeardInquiries, casework.NodeOwner, id, q)
+		return tx.Put(table.HeardInquiries, casework.NodeOwner, id, q)
 	})
 	if err != nil {
 		return HeardInquiry{}, err
 	}
 	d.ring()
 	return q, nil
-}
-
-func put(tx casework.Tx, t table.Name, owner, id string, v any) error {
-	if err := tx.Put(t, owner, id, v); err != nil {
-		return fmt.Errorf("write %s: %w", t, err)
-	}
-	return nil
 }
 
 // Keepers look after what points to the case of a question.

@@ -17,7 +17,7 @@ import (
 // beds. Then places that somebody typed are not used.
 func (d *Directory) CountsBeds() (counts bool, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		_, counts, err = d.withBeds(tx, Profile{Code: d.cfg.Self, Name: nameOf(d.cfg.Self)}, d.awaitedResidents)
+		_, counts, err = d.withBeds(tx, Profile{Code: d.cfg.Balai, Name: nameOf(d.cfg.Balai)}, d.awaitedResidents)
 		return err
 	})
 	return counts, err
@@ -30,19 +30,7 @@ func (d *Directory) withBeds(tx casework.Tx, p Profile, readAwaited awaitedReade
 	if err != nil || len(houses) == 0 {
 		return p, false, err
 	}
-	taken := map[care.ID]bool{}
-	err = tx.Each(table.Beds, casework.NodeOwner, "", func(bed string, decode func(any) error) (bool, error) {
-		var use caseload.BedUse
-		if err := decode(&use); err != nil {
-			return false, err
-		}
-		_, err := casework.CaseOf(tx, use.Case)
-		if errors.Is(err, casework.NotFound) { // erased, so the bed is free
-			return true, nil
-		}
-		taken[care.ID(bed)] = true
-		return true, err
-	})
+	taken, err := takenBeds(tx)
 	if err != nil {
 		return p, false, fmt.Errorf("read which beds are taken: %w", err)
 	}
@@ -62,6 +50,24 @@ func (d *Directory) withBeds(tx casework.Tx, p Profile, readAwaited awaitedReade
 		return p, false, nil
 	}
 	return with, true, nil
+}
+
+// takenBeds tells which beds somebody has, whoever that is.
+func takenBeds(tx casework.Tx) (map[care.ID]bool, error) {
+	taken := map[care.ID]bool{}
+	err := tx.Each(table.Beds, casework.NodeOwner, "", func(bed string, decode func(any) error) (bool, error) {
+		var use caseload.BedUse
+		if err := decode(&use); err != nil {
+			return false, err
+		}
+		_, err := casework.CaseOf(casework.AsNode(tx), use.Case)
+		if errors.Is(err, casework.NotFound) { // erased, so the bed is free
+			return true, nil
+		}
+		taken[care.ID(bed)] = true
+		return true, err
+	})
+	return taken, err
 }
 
 func placesOf(h care.House, taken map[care.ID]bool) Places {

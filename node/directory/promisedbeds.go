@@ -78,7 +78,7 @@ func (d *Directory) needsBed(tx casework.Tx, p *bedPromise) (bool, error) {
 	}
 	stays, staysErr := casework.RowsOf[care.Record[care.Stay]](tx, table.Stays, p.caseID)
 	housed := slices.ContainsFunc(stays, func(s care.Record[care.Stay]) bool {
-		return s.Balai == d.cfg.Self && (s.Data.Until == "" || !s.Written.Before(p.offered))
+		return s.Balai == d.cfg.Balai && (s.Data.Until == "" || !s.Written.Before(p.offered))
 	})
 	return !housed, cmp.Or(err, staysErr)
 }

@@ -57,7 +57,7 @@ func (d *Directory) Sites(ctx context.Context, by casework.Actor, show string) (
 	if err := cmp.Or(casework.Faulty(f...), err); err != nil {
 		return list, err
 	}
-	soon := casework.DayOf(d.now().In(d.cfg.Zone)).Plus(SiteNoticeDays)
+	soon := d.cfg.Today().Plus(SiteNoticeDays)
 	for _, c := range p.AllSites() {
 		under := []string{everySite}
 		if c.Day == "" || c.Due() <= soon {

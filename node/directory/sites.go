@@ -98,8 +98,8 @@ func (r SiteReport) check(today casework.Day) error {
 // CheckSite keeps the yearly check of a site, for the public and for other balai.
 func (d *Directory) CheckSite(ctx context.Context, by casework.Actor, r SiteReport) (SiteCheck, error) {
 	c := SiteCheck{ID: d.cfg.NewID(), SiteReport: r}
-	return c, d.cfg.Change(ctx, by, casework.SetUp, "site check", func(tx casework.Tx) error {
-		if err := r.check(casework.DayOf(d.now().In(d.cfg.Zone))); err != nil {
+	return c, d.cfg.Write(ctx, by, casework.SetUp, "site check", func(tx *casework.Reader) error {
+		if err := r.check(d.cfg.Today()); err != nil {
 			return err
 		}
 		all, err := casework.RowsOf[SiteCheck](tx, table.SiteChecks, casework.NodeOwner)
@@ -115,7 +115,7 @@ func (d *Directory) CheckSite(ctx context.Context, by casework.Actor, r SiteRepo
 		if err != nil {
 			return err
 		}
-		return put(tx, table.SiteChecks, casework.NodeOwner, c.ID, c)
+		return tx.Put(table.SiteChecks, casework.NodeOwner, c.ID, c)
 	})
 }
 
@@ -126,7 +126,7 @@ func (r SiteReport) IsOf(site string) bool {
 
 // DropSiteCheck removes the check of a site that the balai has given up.
 func (d *Directory) DropSiteCheck(ctx context.Context, by casework.Actor, id string) error {
-	return d.cfg.Change(ctx, by, casework.SetUp, "site check", func(tx casework.Tx) error {
+	return d.cfg.Write(ctx, by, casework.SetUp, "site check", func(tx *casework.Reader) error {
 		if found, err := tx.Get(table.SiteChecks, casework.NodeOwner, id, &SiteCheck{}); err != nil || !found {
 			return cmp.Or(err, casework.NotFound.Because("there is no such record"))
 		}
@@ -135,7 +135,7 @@ func (d *Directory) DropSiteCheck(ctx context.Context, by casework.Actor, id str
 }
 
 func (d *Directory) fillSiteChecks(r *Registers) error {
-	return d.cfg.Store.View(func(tx casework.Tx) (err error) {
+	return d.cfg.Plain(func(tx casework.Tx) (err error) {
 		r.SiteChecks, err = casework.RowsOf[SiteCheck](tx, table.SiteChecks, casework.NodeOwner)
 		slices.SortFunc(r.SiteChecks, func(a, b SiteCheck) int { return cmp.Compare(a.Site, b.Site) })
 		return err

@@ -49,34 +49,24 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		return Archive{}, casework.Faulty(casework.Fault{Field: "kind", Words: "must be whole or subject"})
 	}
 	var b caseload.Bundle
-	line := by.Did(casework.Export, "archive "+kind)
-	line.Case = id
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		c, err := casework.CaseOf(tx, id)
-		if err != nil {
+	err := svc.cfg.ReadVia(ctx, by, casework.Export, "archive "+kind, func(r *casework.Reader) error {
+		if err := openToTake(r, by, id, kind); err != nil {
 			return err
 		}
-		if err := svc.mayTake(tx, by, c, kind); err != nil {
-			return err
-		}
-		release, err := svc.releaseArchive(tx, by, id, kind)
+		release, err := svc.releaseArchive(r, by, id, kind)
 		if err == nil {
-			b, err = svc.cfg.Copy(tx, release)
+			b, err = svc.cfg.Copy(r, release)
 		}
 		return err
 	})
 	if err != nil {
-		return Archive{}, svc.cfg.Deny(ctx, line, err)
-	}
-	b.Filled.Answers = granted(by, b)
-	line.Person = b.Person.ID
-	if err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.cfg.Record(tx, line) }); err != nil {
 		return Archive{}, err
 	}
+	b.Filled.Answers = granted(by, b)
 	if kind == SubjectCopy {
 		b = b.ForSubject()
 	}
-	at := svc.now().In(svc.cfg.Zone)
+	at := svc.cfg.Now()
 	return Archive{
 		Name: fmt.Sprintf("kasus-%s-%s.zip", b.Case.Number, at.Format("20060102")), Media: "application/zip",
 		Write: func(w io.Writer) error { return svc.pack(w, b, kind, at) },

@@ -162,9 +162,17 @@ func TestArchiveIsAnExport(t *testing.T) {
 	granted, unproven := head, head
 	granted.Grants = []casework.Secrecy{casework.SecretHIV}
 	unproven.StepUp, unproven.Grants = false, granted.Grants
-	for name, by := range map[string]casework.Actor{"no grant": head, "no step-up": unproven, "worker": worker, "supervisor": chief, "admin it": admin} {
+	for name, by := range map[string]casework.Actor{"no step-up": unproven, "worker": worker} {
 		if _, err := w.desk.Archive(t.Context(), by, c.ID, exchange.WholeCase); !isKind(err, casework.Forbidden) {
 			t.Errorf("%s: %v", name, err)
+		}
+	}
+	for name, by := range map[string]casework.Actor{"no grant": head, "supervisor": chief, "admin it": admin, "dpo": actor("f", casework.DPO)} {
+		for _, kind := range []string{exchange.WholeCase, exchange.SubjectCopy} {
+			_, unknown := w.desk.Archive(t.Context(), by, casework.CaseID(w.id()), kind)
+			if _, err := w.desk.Archive(t.Context(), by, c.ID, kind); !isKind(err, casework.NotFound) || err.Error() != unknown.Error() {
+				t.Errorf("%s can tell a secret case from an unknown one: %v, %v", name, err, unknown)
+			}
 		}
 	}
 	if _, err := w.desk.Archive(t.Context(), granted, c.ID, "all"); !isKind(err, casework.Invalid) {
@@ -189,7 +197,7 @@ func TestArchiveIsAnExport(t *testing.T) {
 			return true, err
 		})
 	}))
-	if done != 1 || denied != 5 {
+	if done != 1 || denied != 6 {
 		t.Errorf("%d lines of exports and %d of denials", done, denied)
 	}
 }

@@ -3,7 +3,6 @@ package exchange
 import (
 	"context"
 	"io"
-	"log/slog"
 	"sync"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
 	"serasi/node/report"
+	"serasi/node/room"
 )
 
 // Cases are the use cases on cases that an exchange needs. caseload.Cases is
@@ -42,44 +42,30 @@ type Files interface {
 	OpenBlob(owner, name string) (io.ReadCloser, error)
 }
 
-// Config is what a Service needs. All but Log is required.
+// Config is what a Service needs. All of it is required.
 type Config struct {
-	casework.Guard
+	room.Base
 	Cases   Cases
 	Files   Files
 	Doubles func(p casework.Person, limit int) []caseload.Match          // who may be registered as p already
 	Forget  func(casework.CaseID)                                        // takes a case out of the index
-	Shred   func(ctx context.Context, owners ...string) error            // erases owners for good
 	Copy    func(casework.Tx, standing.Release) (caseload.Bundle, error) // all that is kept of a case
 	// Report returns the report of a month, as outsiders may see it if outside, and Served whom it
 	// counts. Both return the errors of report.Service.
 	Report func(ctx context.Context, by casework.Actor, month report.Month, outside bool) (report.Report, error)
 	Served func(casework.Tx, report.Month) ([]casework.CaseID, error)
-	Clock  func() time.Time
-	NewID  func() string
-	Balai  casework.BalaiCode
-	Zone   *time.Location
-	Log    *slog.Logger // nil: discard
 }
 
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("exchange", map[string]bool{
-		"Store":   c.Store == nil,
-		"Gate":    c.Gate == nil,
-		"Trail":   c.Trail == nil,
 		"Cases":   c.Cases == nil,
 		"Files":   c.Files == nil,
 		"Doubles": c.Doubles == nil,
 		"Forget":  c.Forget == nil,
-		"Shred":   c.Shred == nil,
 		"Copy":    c.Copy == nil,
 		"Report":  c.Report == nil,
 		"Served":  c.Served == nil,
-		"Clock":   c.Clock == nil,
-		"NewID":   c.NewID == nil,
-		"Zone":    c.Zone == nil,
-		"Balai":   !casework.IsBalai(c.Balai),
 	})
 }
 
@@ -100,9 +86,6 @@ type Service struct {
 func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
-	}
-	if c.Log == nil {
-		c.Log = slog.New(slog.DiscardHandler)
 	}
 	return &Service{cfg: c, bell: make(chan struct{}, 1), step: make(chan struct{})}, nil
 }

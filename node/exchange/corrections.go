@@ -23,7 +23,7 @@ func checkKind(kind string) error {
 // Template returns an empty workbook for a kind of import. Its columns are text, so that no NIK is rounded, and a
 // second sheet says what they take. The error is Invalid or Forbidden.
 func (svc *Service) Template(ctx context.Context, by casework.Actor, kind string, l casework.Language) (report.File, error) {
-	err := svc.cfg.Look(ctx, by, casework.PrepareImport, "imports", func(casework.Tx) error { return checkKind(kind) })
+	err := svc.cfg.Read(ctx, by, casework.PrepareImport, "imports", func(*casework.Reader) error { return checkKind(kind) })
 	if err != nil {
 		return report.File{}, err
 	}
@@ -59,7 +59,7 @@ func (u Upload) HasCorrections() bool {
 func (svc *Service) Corrections(ctx context.Context, by casework.Actor, id ImportID, l casework.Language) (report.File, error) {
 	var u Upload
 	var rows []ImportRow
-	err := svc.cfg.Look(ctx, by, casework.PrepareImport, "import rows", func(tx casework.Tx) (err error) {
+	err := svc.cfg.Read(ctx, by, casework.PrepareImport, "import rows", func(tx *casework.Reader) (err error) {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}

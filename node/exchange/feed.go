@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -160,53 +159,41 @@ func (svc *Service) feedValues(ctx context.Context, by casework.Actor, month rep
 func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o FeedOrder) ([]FeedPerson, error) {
 	what := "register " + string(o.Month)
 	out, lines := []FeedPerson{}, []casework.Line(nil)
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		if err := svc.cfg.Gate.Check(tx, by, casework.FeedRegister, nil); err != nil {
-			return err
-		}
-		ids, err := svc.cfg.Served(tx, o.Month)
-		if err != nil {
-			return err
-		}
-		line := by.Did(casework.FeedRegister, what)
-		line.Why = o.Basis + ": " + o.Reason
-		lines = append(lines, line)
+	err := svc.cfg.Read(ctx, by, casework.FeedRegister, what, func(r *casework.Reader) error {
+		r.Line.Why = o.Basis + ": " + o.Reason
+		ids, err := svc.cfg.Served(r, o.Month)
 		for _, id := range ids {
-			p, err := svc.feedPerson(tx, by, id, what, &lines)
-			switch {
-			case errors.Is(err, casework.Forbidden), errors.Is(err, casework.NotFound): // it stays here, or was erased
-			case err != nil:
+			b, leaves, err := svc.fileForRegister(r, id)
+			if err != nil {
 				return err
-			default:
-				out = append(out, p)
+			}
+			if leaves {
+				line := by.Did(casework.Export, what)
+				line.Case, line.Person = id, b.Case.Person
+				out, lines = append(out, svc.feedPersonOf(b)), append(lines, line)
 			}
 		}
-		return nil
+		return err
 	})
-	if err == nil {
-		err = report.RecordAll(ctx, svc.cfg.Guard, lines)
+	if err != nil {
+		return nil, err
 	}
-	return out, svc.cfg.Deny(ctx, by.Did(casework.FeedRegister, what), err)
+	return out, report.RecordAll(ctx, svc.cfg.Guard, lines)
 }
 
-// feedPerson reads one row and adds its audit line to lines.
-func (svc *Service) feedPerson(tx casework.Tx, by casework.Actor, id casework.CaseID, what string, lines *[]casework.Line) (out FeedPerson, err error) {
-	c, err := casework.CaseOf(tx, id)
-	if err != nil {
-		return out, err
+// fileForRegister returns the file of a case, unless it stays here or was erased.
+func (svc *Service) fileForRegister(r *casework.Reader, id casework.CaseID) (b caseload.Bundle, leaves bool, err error) {
+	if _, listed, err := r.Listed(casework.Export, id); !listed {
+		return b, false, err
 	}
-	release, err := standing.MayLeave(tx, id, standing.Register(), svc.now())
-	if err := cmp.Or(svc.cfg.Gate.Check(tx, by, casework.Export, &c), err); err != nil {
-		return out, err
+	release, err := standing.MayLeave(r, id, standing.Register(), svc.now())
+	if errors.Is(err, casework.Forbidden) {
+		return b, false, nil
 	}
-	b, err := svc.cfg.Copy(tx, release)
-	if err != nil {
-		return out, err
+	if err == nil {
+		b, err = svc.cfg.Copy(r, release)
 	}
-	line := by.Did(casework.Export, what)
-	line.Case, line.Person = id, c.Person
-	*lines = append(*lines, line)
-	return svc.feedPersonOf(b), nil
+	return b, err == nil, err
 }
 
 func (svc *Service) feedPersonOf(b caseload.Bundle) FeedPerson {

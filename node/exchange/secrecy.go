@@ -9,7 +9,7 @@ import (
 
 // may reports whether by may do act with a case. A case that cannot be read allows nothing.
 func (svc *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) bool {
-	c, err := casework.CaseOf(tx, id)
+	c, err := casework.CaseOf(casework.AsNode(tx), id)
 	return err == nil && svc.cfg.Gate.Check(tx, by, act, &c) == nil
 }
 

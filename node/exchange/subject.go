@@ -10,19 +10,22 @@ import (
 	"serasi/node/casework/table"
 )
 
-// mayTake says whether by may take an archive of c out of the balai.
-func (svc *Service) mayTake(tx casework.Tx, by casework.Actor, c casework.Case, kind string) error {
-	err := svc.cfg.Gate.Check(tx, by, casework.Export, &c)
-	if !errors.Is(err, casework.Forbidden) || kind != SubjectCopy || !slices.Contains(by.Roles, casework.DPO) {
-		return err
+// openToTake opens a case if by may take an archive of it out of the balai.
+func openToTake(r *casework.Reader, by casework.Actor, id casework.CaseID, kind string) error {
+	_, refused := r.Case(casework.Export, id)
+	hidden := errors.Is(refused, casework.NotFound)
+	if !hidden && !errors.Is(refused, casework.Forbidden) || kind != SubjectCopy || !slices.Contains(by.Roles, casework.DPO) {
+		return refused
 	}
-	if svc.cfg.Gate.Check(tx, by, casework.KeepPrivacy, &c) != nil {
-		return err
+	c, err := r.Case(casework.KeepPrivacy, id)
+	if err != nil {
+		return refused
 	}
-	asked, readErr := copyAsked(tx, c.ID)
-	switch {
-	case readErr != nil:
-		return readErr
+	switch asked, err := copyAsked(r, id); {
+	case err != nil:
+		return err
+	case !asked && hidden: // only its request tells the officer of a secret case
+		return refused
 	case !asked:
 		return casework.Forbidden.Because("nobody has asked for a copy of this case; write the request down first")
 	case !c.OpensTo(by.Grants):

@@ -71,12 +71,12 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 	}
 	// Check the permission before reading any of the file.
 	var taught taughtWords
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := svc.cfg.Peek(ctx, by, casework.PrepareImport, "upload", func(tx *casework.Reader) (err error) {
 		taught, err = loadTaught(tx)
-		return cmp.Or(svc.cfg.Gate.Check(tx, by, casework.PrepareImport, nil), err, checkKind(kind))
+		return cmp.Or(tx.May(casework.PrepareImport, nil), err, checkKind(kind))
 	})
 	if err != nil {
-		return Upload{}, svc.cfg.Deny(ctx, by.Did(casework.PrepareImport, "upload"), err)
+		return Upload{}, err
 	}
 	content, err := io.ReadAll(io.LimitReader(r, MaxFile+1))
 	switch {
@@ -100,10 +100,9 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 	u.Headings, u.Targets, u.Format, u.Sheets, u.Rows = t.headings, t.targets, t.format, t.sheets, t.dataRows()
 	setAside(u, t.rows)
 	u.judgeColumns(t.rows)
-	if err := svc.putRows(ctx, u.ID, t, folder); err != nil {
-		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
+	if err = svc.putRows(ctx, u.ID, t, folder); err == nil {
+		err = svc.cfg.Write(ctx, by, casework.PrepareImport, "upload", func(tx *casework.Reader) error { return svc.save(tx, &u) })
 	}
-	err = svc.cfg.Change(ctx, by, casework.PrepareImport, "upload", func(tx casework.Tx) error { return svc.save(tx, &u) })
 	if err != nil {
 		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
 	}
@@ -160,7 +159,7 @@ func (u Upload) expires() bool {
 // sweep throws away what was uploaded long ago and never run.
 func (svc *Service) sweep(ctx context.Context) error {
 	var all []Upload
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := svc.cfg.Plain(func(tx casework.Tx) (err error) {
 		all, err = svc.allUploads(tx)
 		return err
 	})
@@ -204,7 +203,7 @@ func (svc *Service) allUploads(tx casework.Tx) (out []Upload, err error) {
 
 // Uploads returns all imports, newest first.
 func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []Upload, err error) {
-	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "imports", func(tx casework.Tx) (err error) {
+	err = svc.cfg.Read(ctx, by, casework.PrepareImport, "imports", func(tx *casework.Reader) (err error) {
 		out, err = svc.allUploads(tx)
 		return err
 	})
@@ -217,7 +216,7 @@ func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []Uploa
 // Get returns one import as it stands. If the node works on it, Get waits for a
 // moment for it to end, so that a short one needs no second look.
 func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, patience time.Duration) (u Upload, err error) {
-	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "import", func(tx casework.Tx) (err error) {
+	err = svc.cfg.Read(ctx, by, casework.PrepareImport, "import", func(tx *casework.Reader) (err error) {
 		u, err = svc.load(tx, id)
 		return err
 	})
@@ -230,7 +229,7 @@ func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, pat
 		svc.mu.Lock()
 		step := svc.step
 		svc.mu.Unlock()
-		if err := svc.cfg.Store.View(func(tx casework.Tx) (err error) { u, err = svc.load(tx, id); return err }); err != nil || !u.Working() {
+		if err := svc.cfg.Plain(func(tx casework.Tx) (err error) { u, err = svc.load(tx, id); return err }); err != nil || !u.Working() {
 			return u, err
 		}
 		select {
@@ -262,7 +261,7 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 	if err := casework.Faulty(faults...); err != nil {
 		return page, err
 	}
-	err = svc.cfg.Look(ctx, by, casework.PrepareImport, "import rows", func(tx casework.Tx) error {
+	err = svc.cfg.Read(ctx, by, casework.PrepareImport, "import rows", func(tx *casework.Reader) error {
 		u, err := svc.load(tx, id)
 		if err != nil {
 			return err
@@ -290,7 +289,7 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 // startWork takes an import from one of some states to another, for somebody who
 // may do act, and wakes the work.
 func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casework.Action, what string, id ImportID, version uint64, from []string, set func(casework.Tx, *Upload) error) (u Upload, err error) {
-	err = svc.cfg.Change(ctx, by, act, what, func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, act, what, func(tx *casework.Reader) error {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}
@@ -322,7 +321,7 @@ func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casewo
 func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, version uint64, m Mapping) (Upload, error) {
 	from := []string{ImportMapping, ImportChecked}
 	return svc.startWork(ctx, by, casework.PrepareImport, "map import", id, version, from, func(tx casework.Tx, u *Upload) error {
-		if err := casework.Faulty(m.Check(*u, casework.Listed(svc.now().In(svc.cfg.Zone)))...); err != nil {
+		if err := casework.Faulty(m.Check(*u, casework.Listed(svc.cfg.Now()))...); err != nil {
 			return err
 		}
 		if err := svc.mayCheckAgain(tx, by, *u); err != nil {
@@ -365,7 +364,7 @@ func (svc *Service) Undo(ctx context.Context, by casework.Actor, id ImportID, ve
 // Discard throws an import away, with all that was uploaded. Cases that it
 // opened stay, and can no longer be taken back together.
 func (svc *Service) Discard(ctx context.Context, by casework.Actor, id ImportID, version uint64) error {
-	err := svc.cfg.Change(ctx, by, casework.PrepareImport, "discard import", func(tx casework.Tx) error {
+	err := svc.cfg.Write(ctx, by, casework.PrepareImport, "discard import", func(tx *casework.Reader) error {
 		u, err := svc.load(tx, id)
 		switch {
 		case err != nil:

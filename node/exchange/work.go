@@ -96,7 +96,7 @@ func (svc *Service) rows(tx casework.Tx, id ImportID, from, n int, f func(Import
 }
 
 func (svc *Service) reader(u Upload) *tableReader {
-	return newTableReader(u, svc.now().In(svc.cfg.Zone))
+	return newTableReader(u, svc.cfg.Now())
 }
 
 // saveProgress writes rows and how far the work is, in one transaction.

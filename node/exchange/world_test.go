@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"log/slog"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -75,7 +76,14 @@ func newWorld(t *testing.T) *world {
 	w.must(err)
 	w.must(w.cases.Rebuild(t.Context(), nil))
 	w.conf = exchange.Config{
-		Guard: casework.Guard{Store: caseworktest.NoScans(w.db, table.Imports), Gate: access.Gate{}, Trail: trail}, Cases: w.cases, Files: w.db, Doubles: w.index.Doubles, Forget: w.index.forget, Shred: w.db.Shred,
+		Base: room.Base{
+			Guard: casework.Guard{Store: caseworktest.NoScans(w.db, table.Imports), Gate: access.Gate{}, Trail: trail},
+			Shred: w.db.Shred, Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.now.Location(), Log: slog.New(slog.DiscardHandler),
+		},
+		Cases:   w.cases,
+		Files:   w.db,
+		Doubles: w.index.Doubles,
+		Forget:  w.index.forget,
 		Report: func(_ context.Context, _ casework.Actor, _ report.Month, outside bool) (report.Report, error) {
 			if !outside {
 				return report.Report{}, errors.New("what leaves the balai hides nothing")
@@ -83,7 +91,7 @@ func newWorld(t *testing.T) *world {
 			return w.report, nil
 		},
 		Served: func(casework.Tx, report.Month) ([]casework.CaseID, error) { return w.served, nil },
-		Copy:   w.cases.Export, Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.now.Location(),
+		Copy:   w.cases.Export,
 	}
 	w.desk, err = exchange.New(w.conf)
 	w.must(err)

@@ -3,7 +3,6 @@ package programme
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -39,28 +38,19 @@ type AnnexPerson struct {
 	Decile     string `json:"decile,omitempty" doc:"Of DTSEN; not for identity papers"`
 }
 
-// named returns the letter and the people that may be named now. It refuses whoever may not do act to
-// all of them, because a part of the list would pass for the whole.
-func (s *Service) named(
-	tx casework.Tx, by casework.Actor, act casework.Action, b Batch, members []member,
-) (card letter.Filing, named []member, err error) {
-	if _, err := tx.Get(table.LetterCards, casework.NodeOwner, b.ID, &card); err != nil {
-		return card, nil, err
+// printable reports whether the reader may print the list of names.
+func (s *Service) printable(r *casework.Reader, b Batch, filed *letter.Card) (_ bool, err error) {
+	if filed == nil || !isValid(filed.Filing) {
+		return false, nil
 	}
-	for _, m := range members {
-		release, obstacle, err := s.release(tx, b, m)
-		if m.release = release; err == nil && obstacle == "" && m.State == Sent {
-			named, err = append(named, m), s.cfg.Gate.Check(tx, by, act, &m.c)
-		}
-		if err != nil {
-			return card, nil, err
-		}
+	if b.Cases, err = s.nameable(r, b, Sent); err != nil {
+		return false, err
 	}
-	if !card.State.Final() || card.Revoked || len(named) == 0 {
-		return card, nil, casework.Conflict.Because("this proposal has no valid letter, or nobody who may be named")
-	}
-	return card, named, nil
+	allowed, err := b.members(r, casework.PrepareOffer)
+	return len(allowed) > 0 && len(allowed) == len(b.Cases), err
 }
+
+func isValid(card letter.Filing) bool { return card.State.Final() && !card.Revoked }
 
 // Annex returns the list of names to print. It is made from the cases as they are now, and each case
 // gets a line in the audit trail.
@@ -68,35 +58,54 @@ func (s *Service) Annex(ctx context.Context, by casework.Actor, id string) (Prop
 	return s.annex(ctx, by, casework.PrepareOffer, id)
 }
 
+// annex refuses whoever may not do act to all who are named, because a part of the list would pass for the whole.
 func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Action, id string) (a ProposalAnnex, err error) {
-	line := by.Did(act, ofAnnex)
-	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		b, members, err := s.load(tx, by, id)
-		if err := cmp.Or(s.cfg.Gate.Check(tx, by, casework.Find, nil), err); err != nil {
+	err = s.cfg.ReadVia(ctx, by, act, ofAnnex, func(r *casework.Reader) error {
+		b, _, err := load(r, id)
+		if err := cmp.Or(r.May(casework.Find, nil), err); err != nil {
 			return err
 		}
-		card, named, err := s.named(tx, by, act, b, members)
+		var card letter.Filing
+		_, cardErr := r.Get(table.LetterCards, casework.NodeOwner, b.ID, &card)
+		named, err := s.nameable(r, b, Sent)
+		if err := cmp.Or(cardErr, err); err != nil {
+			return err
+		}
 		a = ProposalAnnex{Letter: card.Number, Programme: Title(b.Programme), Secret: b.Secret}
-		for _, m := range named {
-			person, readErr := s.annexPerson(tx, by, m)
+		for _, id := range named {
+			person, err := s.annexPerson(r, by, act, b, id)
+			if err != nil {
+				return err
+			}
 			double := func(p AnnexPerson) bool { return p.NIK != "" && p.NIK == person.NIK && p.Name == person.Name }
 			if !slices.ContainsFunc(a.People, double) {
 				a.People = append(a.People, person)
 			}
-			err = errors.Join(err, readErr, s.recordFor(tx, line, m.c))
 		}
-		return err
+		if !isValid(card) || len(named) == 0 {
+			return casework.Conflict.Because("this proposal has no valid letter, or nobody who may be named")
+		}
+		return nil
 	})
 	if err != nil {
-		return ProposalAnnex{}, s.cfg.Deny(ctx, line, err)
+		return ProposalAnnex{}, err
 	}
 	return a, nil
 }
 
-func (s *Service) annexPerson(tx casework.Tx, by casework.Actor, m member) (AnnexPerson, error) {
-	p, err := casework.PersonFor(tx, s.cfg.Gate, by, m.release.Case())
+func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, act casework.Action, b Batch, id casework.CaseID) (AnnexPerson, error) {
+	c, err := openCase(r, act, id)
+	if err != nil {
+		return AnnexPerson{}, err
+	}
+	n, readErr := b.nomination(r, id)
+	release, _, err := s.release(r, b, n)
+	if err := cmp.Or(readErr, err); err != nil {
+		return AnnexPerson{}, err
+	}
+	p, err := casework.PersonFor(r, s.cfg.Gate, by, release.Case())
 	out := AnnexPerson{
-		Number:     m.c.Number,
+		Number:     c.Number,
 		Name:       p.Name(),
 		NIK:        p.Value(casework.ClaimNIK),
 		KK:         p.Value(casework.ClaimKK),
@@ -105,11 +114,11 @@ func (s *Service) annexPerson(tx casework.Tx, by casework.Actor, m member) (Anne
 		Born:       p.Value(casework.ClaimBorn),
 		Address:    cmp.Or(p.Value(casework.ClaimAddress), casework.Place(p.Value(casework.ClaimRegion))),
 	}
-	if err != nil || slices.Contains(care.CivilKinds, m.Programme) {
+	if err != nil || slices.Contains(care.CivilKinds, b.Programme) {
 		out.Mother = p.Value(casework.ClaimMother)
 		return out, err
 	}
-	known, err := caseload.OutcomesOf(tx, m.Case, "DTSEN")
+	known, err := caseload.OutcomesOf(r, id, "DTSEN")
 	var newest casework.Day
 	for _, o := range known {
 		if o.Decile > 0 && o.Day >= newest {

@@ -34,18 +34,18 @@ func (in ProposalAnswer) check() error {
 // Answer writes an answer into the case of each person, or takes them off a draft. A draft without
 // people is deleted.
 func (s *Service) Answer(ctx context.Context, by casework.Actor, id string, in ProposalAnswer) error {
-	in.Day = cmp.Or(in.Day, s.today())
-	err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cmp.Or(s.cfg.Gate.Check(tx, by, casework.Find, nil), in.check()); err != nil {
+	in.Day = cmp.Or(in.Day, s.cfg.Today())
+	return s.cfg.WriteVia(ctx, by, casework.AddToCase, ofProposal, func(tx *casework.Reader) error {
+		if err := cmp.Or(tx.May(casework.Find, nil), in.check()); err != nil {
 			return err
 		}
-		b, members, err := s.load(tx, by, id)
+		b, members, err := load(tx, id)
 		if err != nil {
 			return err
 		}
 		for _, of := range in.Cases {
 			m, found := casework.First(members, func(m member) bool { return m.Case == of })
-			if !found || !s.may(tx, by, casework.ReadCase, m.c) { // one refusal for both: it must not tell who is listed
+			if !found { // one refusal for both: it must not tell who is listed
 				return casework.Forbidden.Because("this case is not in the proposal, or you may not read it")
 			}
 			if err := s.answerOne(tx, by, &b, m, in); err != nil {
@@ -54,27 +54,27 @@ func (s *Service) Answer(ctx context.Context, by casework.Actor, id string, in P
 		}
 		return nil
 	})
-	return s.cfg.Deny(ctx, by.Did(casework.AddToCase, ofProposal), err)
 }
 
-func (s *Service) answerOne(tx casework.Tx, by casework.Actor, b *Batch, m member, in ProposalAnswer) error {
+func (s *Service) answerOne(tx *casework.Reader, by casework.Actor, b *Batch, m member, in ProposalAnswer) error {
 	act := casework.AddToCase
-	if !s.may(tx, by, act, m.c) {
+	if tx.May(act, &m.c) != nil {
 		act = casework.PrepareOffer // the head answers for what the head signs
 	}
 	state, _, err := m.Standing(tx)
-	if err := cmp.Or(err, s.cfg.Gate.Check(tx, by, act, &m.c)); err != nil {
+	if err := cmp.Or(err, tx.May(act, &m.c)); err != nil {
 		return err
 	}
-	line := by.Did(act, ofProposal)
+	line := by.Did(act, ofProposal) // for what leaves no outcome in the case
+	line.Case, line.Person = m.Case, m.c.Person
 	outcome := caseload.Outcome{Programme: b.Programme, State: caseload.OutcomeNone, Day: in.Day, Source: b.Office}
 	switch withdraws := in.Answer == Withdrawn; {
 	case withdraws && state == Draft:
 		b.Cases = slices.DeleteFunc(b.Cases, func(id casework.CaseID) bool { return id == m.Case })
-		return cmp.Or(tx.Delete(table.Nominees, string(m.Case), b.ID), b.save(tx), s.recordFor(tx, line, m.c))
+		return cmp.Or(tx.Delete(table.Nominees, string(m.Case), b.ID), b.save(tx), s.cfg.Record(tx, line))
 	case withdraws && state == LeftOut:
 		m.State = Withdrawn
-		return cmp.Or(m.save(tx), s.recordFor(tx, line, m.c))
+		return cmp.Or(m.save(tx), s.cfg.Record(tx, line))
 	case state != Sent:
 		return casework.Conflict.Because("%s does not wait for an answer to this proposal", m.c.Number)
 	case in.Day < m.Sent:

@@ -58,20 +58,20 @@ func checkOwnLists(l OwnLists) error {
 
 // Lists returns what the balai added. It names nobody, so all staff may read it.
 func (s *Service) Lists(ctx context.Context, by casework.Actor) (l OwnLists, err error) {
-	err = s.cfg.Store.View(func(tx casework.Tx) error {
-		if err := s.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
+	err = s.cfg.Peek(ctx, by, casework.ReadStatus, ofLists, func(r *casework.Reader) error {
+		if err := r.May(casework.ReadStatus, nil); err != nil {
 			return err
 		}
-		_, err := tx.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &l)
+		_, err := r.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &l)
 		return err
 	})
-	return l, s.cfg.Deny(ctx, by.Did(casework.ReadStatus, ofLists), err)
+	return l, err
 }
 
 // SetLists replaces the lists that were read at version.
 func (s *Service) SetLists(ctx context.Context, by casework.Actor, version uint64, l OwnLists) (OwnLists, error) {
 	l.Version = version + 1
-	return l, s.cfg.Change(ctx, by, casework.SetUp, ofLists, func(tx casework.Tx) error {
+	return l, s.cfg.Write(ctx, by, casework.SetUp, ofLists, func(tx *casework.Reader) error {
 		var was OwnLists
 		_, err := tx.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &was)
 		if err := cmp.Or(err, checkOwnLists(l)); err != nil {

@@ -92,7 +92,7 @@ func TestASecretCaseStandsOnNoList(t *testing.T) {
 	granted.Grants = casework.Secrecies
 	card := must(w.Sign(ctx, granted, secret.ID, secret.Version, programme.ProposalSigning{})).Letter
 	w.equal([]any{card.Nature, card.To, len(must(w.letters.List(ctx, budi, letter.Query{})).Items)}, "[secret - 1]")
-	w.is(second(w.letters.Get(ctx, budi, card.ID)), casework.Forbidden)
+	w.is(second(w.letters.Get(ctx, budi, card.ID)), casework.NotFound)
 }
 
 func TestNoNamesLeaveBeforeACheckedLetterIsSigned(t *testing.T) {
@@ -174,4 +174,19 @@ func TestOtherCasesOfThePersonCountToo(t *testing.T) {
 	w.put(table.Limits, secret.ID, string(secret.ID), struct{}{})
 	w.equal(casework.Indonesian.Words(must(w.Get(ctx, ani, p.ID)).People[0].Obstacle),
 		"orang ini meminta pemakaian datanya dibatasi; tanyakan kepada kepala balai")
+}
+
+func TestASecretCaseIsProposedLikeAnUnknownOne(t *testing.T) {
+	w := newWorld(t)
+	own, secret := w.agreed(budi, w.open(budi, "Joko")), w.agreed(ani, w.open(ani, "Rina", "16"))
+	refusal := second(w.propose(budi, "PKH", own, secret))
+	w.is(refusal, casework.NotFound)
+	w.equal(second(w.propose(budi, "PKH", own, casework.CaseID(strings.Repeat("f", 32)))), refusal.Error())
+	w.equal(w.linesOf("proposal"), "[denied]")
+
+	p := w.sign(must(w.propose(budi, "PKH", own, w.agreed(budi, w.open(budi, "Siti"))))[0])
+	w.printed(p)
+	w.is(second(w.Annex(t.Context(), ani, p.ID)), casework.Forbidden)
+	w.equal(w.linesOf("proposal"), "[denied done in a case done in a case done]")
+	w.equal(w.linesOf("proposal annex"), "[done in a case done in a case denied]")
 }

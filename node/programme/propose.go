@@ -63,9 +63,9 @@ func checkCases(f *casework.Checker, ids []casework.CaseID) {
 // gets a proposal of its own. It returns the proposals that the people are in.
 func (s *Service) Propose(ctx context.Context, by casework.Actor, in NewProposal) (out []Proposal, err error) {
 	in.Basis = cmp.Or(in.Basis, casework.ByConsent)
-	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = s.cfg.WriteVia(ctx, by, casework.PrepareOffer, ofProposal, func(tx *casework.Reader) error {
 		own, err := caseload.OwnProgrammes(tx)
-		if err := cmp.Or(s.cfg.Gate.Check(tx, by, casework.Find, nil), err, in.check(own)); err != nil {
+		if err := cmp.Or(tx.May(casework.Find, nil), err, in.check(own)); err != nil {
 			return err
 		}
 		batches, err := s.nominateAll(tx, by, in)
@@ -76,12 +76,12 @@ func (s *Service) Propose(ctx context.Context, by casework.Actor, in NewProposal
 		return err
 	})
 	if err != nil {
-		return nil, s.cfg.Deny(ctx, by.Did(casework.PrepareOffer, ofProposal), err)
+		return nil, err
 	}
 	return out, nil
 }
 
-func (s *Service) nominateAll(tx casework.Tx, by casework.Actor, in NewProposal) (used []*Batch, err error) {
+func (s *Service) nominateAll(tx *casework.Reader, by casework.Actor, in NewProposal) (used []*Batch, err error) {
 	office, err := partner.ForReferral(tx, in.Partner)
 	if err != nil {
 		return nil, err
@@ -93,12 +93,12 @@ func (s *Service) nominateAll(tx casework.Tx, by casework.Actor, in NewProposal)
 	hasRoom := func(b *Batch) bool { return !b.Secret && b.Programme == in.Programme && len(b.Cases) < MaxPeople }
 	var faults casework.Checker
 	for _, id := range in.Cases {
-		c, err := casework.CaseOf(tx, id)
+		c, err := openCase(tx, casework.PrepareOffer, id)
 		if err != nil {
 			return nil, err
 		}
 		person, err := standing.Of(tx, id)
-		if err := cmp.Or(err, s.cfg.Gate.Check(tx, by, casework.PrepareOffer, &c)); err != nil {
+		if err != nil {
 			return nil, err
 		}
 		b, found := casework.First(batches, hasRoom)
@@ -173,7 +173,7 @@ func (s *Service) nominate(
 		By:        by.User,
 		At:        s.cfg.Clock(),
 	}
-	if obstacle, err = s.obstacle(tx, *b, member{Nomination: n, c: c}); err != nil || obstacle != "" {
+	if _, obstacle, err = s.release(tx, *b, n); err != nil || obstacle != "" {
 		return obstacle, err
 	}
 	earlier, err := casework.RowsOf[Nomination](tx, table.Nominees, c.ID)
@@ -184,7 +184,7 @@ func (s *Service) nominate(
 		}
 	}
 	b.Cases = append(b.Cases, c.ID)
-	return "", errors.Join(err, n.save(tx), b.save(tx), s.recordFor(tx, by.Did(casework.PrepareOffer, ofProposal), c))
+	return "", errors.Join(err, n.save(tx), b.save(tx))
 }
 
 // A ProposalSigning is what the head decides about a draft.
@@ -195,19 +195,19 @@ type ProposalSigning struct {
 // Sign makes the letter of a draft that was read at version. Whoever must not be named any more is left
 // out, and their worker is told. If nobody remains, the proposal ends without a letter.
 func (s *Service) Sign(ctx context.Context, by casework.Actor, id string, version uint64, in ProposalSigning) (p Proposal, err error) {
-	err = s.cfg.Change(ctx, by, casework.Offer, ofProposal, func(tx casework.Tx) error {
-		b, members, err := s.load(tx, by, id)
+	err = s.cfg.Write(ctx, by, casework.Offer, ofProposal, func(tx *casework.Reader) error {
+		b, _, err := load(tx, id)
 		if err != nil {
 			return err
 		}
 		if b.State != Draft || b.Version != version {
 			return casework.Conflict.Because("this proposal has changed since you saw it; look at it again")
 		}
-		b.State, b.Due = Sent, cmp.Or(in.Due, s.today().Plus(AnswerDays))
-		if !b.Due.Valid() || b.Due < s.today() || b.Due > s.today().Plus(366) {
+		b.State, b.Due = Sent, cmp.Or(in.Due, s.cfg.Today().Plus(AnswerDays))
+		if !b.Due.Valid() || b.Due < s.cfg.Today() || b.Due > s.cfg.Today().Plus(366) {
 			return casework.Faulty(casework.Fault{Field: "due", Words: "must be a day within the next year"})
 		}
-		if err := cmp.Or(s.send(tx, by, b, members), b.save(tx)); err != nil {
+		if err := cmp.Or(s.send(tx, by, b), b.save(tx)); err != nil {
 			return err
 		}
 		p, err = s.view(tx, by, b)
@@ -219,22 +219,18 @@ func (s *Service) Sign(ctx context.Context, by casework.Actor, id string, versio
 	return p, nil
 }
 
-func (s *Service) send(tx casework.Tx, by casework.Actor, b Batch, members []member) error {
-	var named []member
-	for _, m := range members {
-		obstacle, err := s.obstacle(tx, b, m)
-		if obstacle == "" {
-			named = append(named, m)
-		} else {
-			m.State = LeftOut
-			err = m.save(tx)
-		}
-		if err != nil {
-			return err
-		}
+func (s *Service) send(tx *casework.Reader, by casework.Actor, b Batch) error {
+	ids, err := s.nameable(tx, b, Draft)
+	if err := cmp.Or(err, b.leaveOut(tx, ids)); err != nil || len(ids) == 0 {
+		return err
 	}
-	if len(named) == 0 {
-		return nil
+	b.Cases = ids
+	named, err := b.members(tx, casework.Offer)
+	if err != nil {
+		return err
+	}
+	if len(named) < len(ids) {
+		return casework.Forbidden.Because("this case needs a grant that you do not have")
 	}
 	card, err := s.writeLetter(tx, by, b, named)
 	if err != nil {
@@ -252,7 +248,7 @@ func (s *Service) send(tx casework.Tx, by casework.Actor, b Batch, members []mem
 		for _, o := range earlier {
 			m.Earlier = append(m.Earlier, o.ID)
 		}
-		m.State, m.Sent, m.Due = Sent, s.today(), b.Due
+		m.State, m.Sent, m.Due = Sent, s.cfg.Today(), b.Due
 		proposed := caseload.Outcome{Programme: b.Programme, State: caseload.OutcomeProposed, Day: m.Sent, Source: source}
 		_, _, err = s.cfg.Cases.EnterOutcome(tx, by, casework.Offer, m.Case, proposed)
 		if err := cmp.Or(err, m.save(tx)); err != nil {

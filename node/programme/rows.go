@@ -2,7 +2,6 @@ package programme
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"time"
 
@@ -85,67 +84,95 @@ func (b *Batch) save(tx casework.Tx) error {
 	return tx.Put(table.Proposals, casework.NodeOwner, b.ID, b)
 }
 
+// nomination returns the row of a case that is open in tx. It is zero if the case was erased.
+func (b Batch) nomination(tx casework.Tx, id casework.CaseID) (n Nomination, err error) {
+	_, err = tx.Get(table.Nominees, string(id), b.ID, &n)
+	return n, err
+}
+
 // A member is a nomination with its case.
 type member struct {
 	Nomination
-	c       casework.Case
-	release standing.Release // of those who are named
+	c casework.Case
 }
 
-// members leaves out those who were erased.
-func (b Batch) members(tx casework.Tx) (all []member, err error) {
+// members opens those to whose case the reader may do act.
+func (b Batch) members(r *casework.Reader, act casework.Action) (all []member, err error) {
 	for _, id := range b.Cases {
-		var m member
-		if m.c, err = casework.CaseOf(tx, id); errors.Is(err, casework.NotFound) {
-			continue
-		}
-		if err == nil {
-			_, err = tx.Get(table.Nominees, string(id), b.ID, &m.Nomination)
+		c, listed, err := r.Listed(act, id)
+		if listed {
+			m := member{c: c}
+			m.Nomination, err = b.nomination(r, id)
+			all = append(all, m)
 		}
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, m)
 	}
 	return all, nil
 }
 
-// load treats a secret proposal as absent for whoever may not read its case.
-func (s *Service) load(tx casework.Tx, by casework.Actor, id string) (b Batch, members []member, err error) {
-	found, err := tx.Get(table.Proposals, casework.NodeOwner, id, &b)
+// load returns a proposal with those whose case the reader may read. A secret one is absent for all others.
+func load(r *casework.Reader, id string) (b Batch, members []member, err error) {
+	found, err := r.Get(table.Proposals, casework.NodeOwner, id, &b)
 	if err == nil {
-		members, err = b.members(tx)
+		members, err = b.members(r, casework.ReadCase)
 	}
-	if err == nil && (!found || b.Secret && (len(members) == 0 || !s.may(tx, by, casework.ReadCase, members[0].c))) {
+	if err == nil && (!found || b.Secret && len(members) == 0) {
 		err = casework.NotFound.Because("there is no such proposal")
 	}
 	return b, members, err
 }
 
-func (s *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, c casework.Case) bool {
-	return s.cfg.Gate.Check(tx, by, act, &c) == nil
+// nameable returns the cases in a state that may be named to the office now. A letter covers them
+// all, so the answer must not depend on who asks. It opens none of them.
+func (s *Service) nameable(tx casework.Tx, b Batch, state string) (ids []casework.CaseID, err error) {
+	tx = casework.AsNode(tx)
+	for _, id := range b.Cases {
+		n, err := b.nomination(tx, id)
+		if err == nil && n.State == state {
+			var obstacle string
+			if _, obstacle, err = s.release(tx, b, n); obstacle == "" {
+				ids = append(ids, id)
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return ids, nil
 }
 
-// obstacle says why a person must not be named to the office now, or returns "". It is asked when the
+// leaveOut marks all but the named, also those who have become secret to whoever signs.
+func (b Batch) leaveOut(tx casework.Tx, named []casework.CaseID) error {
+	for _, id := range b.Cases {
+		n, err := b.nomination(casework.AsNode(tx), id)
+		if err == nil && n.State == Draft && !slices.Contains(named, id) {
+			n.State = LeftOut
+			err = n.save(tx)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// release says why a person must not be named to the office now, unless they may. It is asked when the
 // person is proposed, when the head signs, and each time the list is printed.
-func (s *Service) obstacle(tx casework.Tx, b Batch, m member) (string, error) {
-	_, obstacle, err := s.release(tx, b, m)
-	return obstacle, err
-}
-
-func (s *Service) release(tx casework.Tx, b Batch, m member) (r standing.Release, obstacle string, err error) {
-	person, err := standing.Of(tx, m.c.ID)
+func (s *Service) release(tx casework.Tx, b Batch, n Nomination) (r standing.Release, obstacle string, err error) {
+	person, err := standing.Of(tx, n.Case)
 	if err != nil {
 		return r, "", err
 	}
-	inCare := slices.Contains([]casework.State{casework.Open, casework.OnOffer, casework.Closed}, m.c.State)
+	inCare := slices.Contains([]casework.State{casework.Open, casework.OnOffer, casework.Closed}, person.Case.State)
 	switch {
-	case !inCare, m.c.Reason == "meninggal dunia":
+	case !inCare, person.Case.Reason == "meninggal dunia":
 		return r, "the person is no longer with this balai", nil
 	case person.Secret && !b.Secret && !person.Restricted:
 		return r, "a secret case needs a proposal of its own", nil
 	}
-	r, err = standing.MayLeave(tx, m.c.ID, standing.Office(s.cfg.Balai, b.Partner, b.Office, m.Basis), s.cfg.Clock())
+	r, err = standing.MayLeave(tx, n.Case, standing.Office(s.cfg.Balai, b.Partner, b.Office, n.Basis), s.cfg.Clock())
 	switch standing.ObstacleIn(err) {
 	case standing.Restricted:
 		_, words := casework.Explain(err)

@@ -7,11 +7,10 @@
 package programme
 
 import (
-	"time"
-
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/letter"
+	"serasi/node/room"
 )
 
 // Words of the audit trail. They are stored: add, never rename.
@@ -23,13 +22,9 @@ const (
 
 // Config is what a Service needs. All of it is required.
 type Config struct {
-	casework.Guard
+	room.Base
 	Cases   *caseload.Cases
 	Letters *letter.Service
-	Balai   casework.BalaiCode
-	Clock   func() time.Time
-	Zone    *time.Location
-	NewID   func() string
 }
 
 // Service holds the use cases. Its methods may be called concurrently.
@@ -38,22 +33,17 @@ type Service struct{ cfg Config }
 // New returns the use cases, or says what c lacks.
 func New(c Config) (*Service, error) {
 	return &Service{c}, casework.Lacking("programme", map[string]bool{
-		"Store":   c.Store == nil,
-		"Gate":    c.Gate == nil,
-		"Trail":   c.Trail == nil,
 		"Cases":   c.Cases == nil,
 		"Letters": c.Letters == nil,
-		"Balai":   c.Balai == "",
-		"Clock":   c.Clock == nil,
-		"Zone":    c.Zone == nil,
-		"NewID":   c.NewID == nil,
 	})
 }
 
-func (s *Service) today() casework.Day { return casework.DayOf(s.cfg.Clock().In(s.cfg.Zone)) }
-
-// recordFor writes a line that the person finds in the access log of their case.
-func (s *Service) recordFor(tx casework.Tx, line casework.Line, c casework.Case) error {
-	line.Case, line.Person = c.ID, c.Person
-	return s.cfg.Record(tx, line)
+// openCase opens one of several cases, with a line that the person finds in their access log. A refusal
+// is about the proposal, and must not stand in the log of whoever came first.
+func openCase(r *casework.Reader, act casework.Action, id casework.CaseID) (casework.Case, error) {
+	c, err := r.Case(act, id)
+	if err != nil {
+		r.Line.Case, r.Line.Person = "", ""
+	}
+	return c, err
 }

@@ -53,7 +53,7 @@ func (p Proposal) Count(states ...string) (n int) {
 	return n
 }
 
-func (s *Service) view(tx casework.Tx, by casework.Actor, b Batch) (Proposal, error) {
+func (s *Service) view(tx *casework.Reader, by casework.Actor, b Batch) (Proposal, error) {
 	p := Proposal{
 		ID:        b.ID,
 		Programme: b.Programme,
@@ -66,30 +66,30 @@ func (s *Service) view(tx casework.Tx, by casework.Actor, b Batch) (Proposal, er
 		People:    []Nominee{},
 		Version:   b.Version,
 	}
-	members, err := b.members(tx)
-	if err != nil {
+	members, err := b.members(tx, casework.ReadCase)
+	if err != nil || b.Secret && len(members) == 0 {
 		return p, err
 	}
 	for _, m := range members {
-		if s.may(tx, by, casework.ReadCase, m.c) {
-			nominee, err := s.nominee(tx, by, b, m)
-			if err != nil {
-				return p, err
-			}
-			p.People = append(p.People, nominee)
+		nominee, err := s.nominee(tx, by, b, m)
+		if err != nil {
+			return p, err
 		}
+		p.People = append(p.People, nominee)
 	}
 	if b.State == Sent && p.Count(Sent) == 0 {
 		p.State = Done
-	} else if b.State == Sent && b.Due < s.today() {
+	} else if b.State == Sent && b.Due < s.cfg.Today() {
 		p.State = Overdue
 	}
 	var filed letter.Filing
 	if found, err := tx.Get(table.LetterCards, casework.NodeOwner, b.ID, &filed); err != nil || !found {
 		return p, err
 	}
-	card, err := s.cfg.Letters.CardFor(tx, by, filed)
-	p.Letter = &card
+	p.Letter = &letter.Card{Filing: filed, To: letter.NotTold}
+	if tx.Admit(casework.Find, b.ID, nil, nil) == nil { // the letter names nobody, and has a key of its own
+		*p.Letter, err = s.cfg.Letters.CardFor(tx, by, filed)
+	}
 	return p, err
 }
 
@@ -108,21 +108,21 @@ func (s *Service) nominee(tx casework.Tx, by casework.Actor, b Batch, m member) 
 		Source:   answer.Source,
 	}
 	if err == nil && state == m.State && state != Withdrawn {
-		n.Obstacle, err = s.obstacle(tx, b, m)
+		_, n.Obstacle, err = s.release(tx, b, m.Nomination)
 	}
 	return n, errors.Join(personErr, err)
 }
 
 // Get returns one proposal. The error is NotFound or Forbidden.
 func (s *Service) Get(ctx context.Context, by casework.Actor, id string) (p Proposal, err error) {
-	err = s.cfg.Look(ctx, by, casework.Find, ofProposal, func(tx casework.Tx) error {
-		b, members, err := s.load(tx, by, id)
-		if err != nil {
-			return err
+	err = s.cfg.Read(ctx, by, casework.Find, ofProposal, func(tx *casework.Reader) error {
+		b, _, err := load(tx, id)
+		if err == nil {
+			p, err = s.view(tx, by, b)
 		}
-		p, err = s.view(tx, by, b)
-		_, _, refusal := s.named(tx, by, casework.PrepareOffer, b, members)
-		p.Printable = refusal == nil
+		if err == nil {
+			p.Printable, err = s.printable(tx, b, p.Letter)
+		}
 		return err
 	})
 	if err != nil {
@@ -152,7 +152,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (Proposa
 	out := ProposalList{Counts: map[string]int{}}
 	var f casework.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
-	err := s.cfg.Look(ctx, by, casework.Find, ofProposal, func(tx casework.Tx) error {
+	err := s.cfg.Read(ctx, by, casework.Find, ofProposal, func(tx *casework.Reader) error {
 		all, err := casework.RowsOf[Batch](tx, table.Proposals, casework.NodeOwner)
 		for _, b := range all {
 			if q.Programme != "" && b.Programme != q.Programme {

@@ -87,8 +87,14 @@ func newWorld(t *testing.T) *world {
 	}))
 	w.waits = waits.Over(w.cases)
 	w.store.Wrote = w.waits.Wrote
-	conf := programme.Config{Guard: guard, Cases: w.cases, Letters: w.letters, Clock: clock, Zone: time.UTC, NewID: newID}
-	conf.Balai = "SRK"
+	conf := programme.Config{
+		Base: room.Base{
+			Guard: guard,
+			Clock: clock, Zone: time.UTC, NewID: newID, Balai: "SRK",
+		},
+		Cases:   w.cases,
+		Letters: w.letters,
+	}
 	w.Service = must(programme.New(conf))
 	w.put(table.Partners, "", dinsos, partner.Partner{Code: dinsos, Details: partner.Details{Name: "Dinsos", Kind: "dinsos"}})
 	for _, a := range []casework.Actor{head, ani, budi} {
@@ -164,4 +170,21 @@ func (w *world) file(id casework.CaseID) (b caseload.Bundle) {
 		return err
 	}), nil)
 	return b
+}
+
+// linesOf returns the outcomes of the audit lines about something.
+func (w *world) linesOf(what string) (outcomes []string) {
+	w.is(w.store.View(func(tx casework.Tx) error {
+		lines, err := casework.RowsOf[casework.Line](tx, table.Audit, casework.NodeOwner)
+		for _, l := range lines {
+			if l.Case != "" {
+				l.Outcome += " in a case"
+			}
+			if l.What == what {
+				outcomes = append(outcomes, l.Outcome)
+			}
+		}
+		return err
+	}), nil)
+	return outcomes
 }

@@ -2,7 +2,6 @@ package report
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -23,13 +22,13 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return out, err
 	}
-	err := svc.cfg.Look(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx casework.Tx) error {
+	err := svc.cfg.Read(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx *casework.Reader) error {
 		l, err := svc.listed(ctx, tx, by, month, code)
 		if err != nil {
 			return err
 		}
 		if len(l.things) == 0 {
-			return svc.cards(tx, by, l, cursor, &out)
+			return svc.cards(tx, l, cursor, &out)
 		}
 		page, err := listing.CutSorted(l.things, func(t Thing) string { return t.Kind + t.ID }, cursor, pageSize)
 		if out.Total, out.Next = len(l.things), page.Next; err == nil {
@@ -44,7 +43,7 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 }
 
 // cards puts a page of the cases of l into out.
-func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, cursor string, out *Behind) error {
+func (svc *Service) cards(r *casework.Reader, l list, cursor string, out *Behind) error {
 	places := make([]int, len(l.cases))
 	for i := range places {
 		places[i] = i
@@ -52,15 +51,19 @@ func (svc *Service) cards(tx casework.Tx, by casework.Actor, l list, cursor stri
 	page, err := listing.CutSorted(places, func(i int) string { return string(l.cases[i]) }, cursor, pageSize)
 	out.Total, out.Next = len(places), page.Next
 	for _, i := range page.Items {
-		card, err := svc.card(tx, by, l.cases[i])
-		if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
-			out.Hidden++
-			continue
-		}
+		c, found, err := r.Listed(casework.Find, l.cases[i])
 		if err != nil {
 			return err
 		}
-		one := Counted{Card: card}
+		if !found {
+			out.Hidden++
+			continue
+		}
+		p, err := casework.PersonOf(r, c)
+		if err != nil {
+			return err
+		}
+		one := Counted{Card: casework.CardOf(c, p, r.May(casework.ReadCase, &c) == nil, svc.cfg.Now())}
 		if i < len(l.values) {
 			one.Value = new(l.values[i])
 		}
@@ -120,26 +123,4 @@ func (svc *Service) Served(tx casework.Tx, month Month) ([]casework.CaseID, erro
 	all := slices.Concat(s.Cases["open"], s.Cases["in"])
 	slices.Sort(all)
 	return slices.Compact(all), nil
-}
-
-// caseOf reads a case and its person. The error is NotFound if there is none.
-func caseOf(tx casework.Tx, id casework.CaseID) (c casework.Case, p casework.Person, err error) {
-	if c, err = casework.CaseOf(tx, id); err != nil {
-		return c, p, err
-	}
-	p, err = casework.PersonOf(tx, c)
-	return c, p, err
-}
-
-// card returns the card of a case as by may see it.
-func (svc *Service) card(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Card, error) {
-	c, p, err := caseOf(tx, id)
-	if err != nil {
-		return casework.Card{}, err
-	}
-	if err := svc.cfg.Gate.Check(tx, by, casework.Find, &c); err != nil {
-		return casework.Card{}, err
-	}
-	full := svc.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
-	return casework.CardOf(c, p, full, svc.now().In(svc.cfg.Zone)), nil
 }

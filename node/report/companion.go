@@ -21,7 +21,7 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 	if user == by.User {
 		act, out.Name = access.ReportOwnWork, by.Name
 	}
-	err := svc.cfg.Look(ctx, by, act, "companion "+string(month), func(tx casework.Tx) error {
+	err := svc.cfg.Read(ctx, by, act, "companion "+string(month), func(tx *casework.Reader) error {
 		var did map[string]float64
 		err := svc.counting(ctx, tx, month, func(s *session) error {
 			did = s.period(month).workOf(s.cases, user)
@@ -128,7 +128,7 @@ func (svc *Service) Tell(ctx context.Context, by casework.Actor, month Month, wo
 	if err := casework.Faulty(e.Check()...); err != nil {
 		return err
 	}
-	return svc.cfg.Change(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx casework.Tx) error {
-		return putRow(tx, table.ReportEntries, companionRow(month, by.User), e)
+	return svc.cfg.Write(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx *casework.Reader) error {
+		return tx.Put(table.ReportEntries, casework.NodeOwner, companionRow(month, by.User), e)
 	})
 }

@@ -24,7 +24,7 @@ func (svc *Service) Compare(ctx context.Context, by casework.Actor, month Month)
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return c, err
 	}
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, string(month), func(tx casework.Tx) error {
+	err = svc.cfg.Read(ctx, by, casework.ReadReport, string(month), func(tx *casework.Reader) error {
 		list, err := svc.reports(ctx, tx, month, TrendMonths)
 		if err != nil {
 			return err

@@ -19,13 +19,13 @@ func (svc *Service) Complain(ctx context.Context, by casework.Actor, in NewCompl
 	if err := casework.Faulty(in.Check(svc.now())...); err != nil {
 		return c, err
 	}
-	err = svc.cfg.Change(ctx, by, casework.Register, "complaint", func(tx casework.Tx) error {
-		id, err := nextID(tx, table.Complaints, strconv.Itoa(svc.now().In(svc.cfg.Zone).Year())+"-")
+	err = svc.cfg.Write(ctx, by, casework.Register, "complaint", func(tx *casework.Reader) error {
+		id, err := nextID(tx, table.Complaints, strconv.Itoa(svc.cfg.Now().Year())+"-")
 		if err != nil {
 			return err
 		}
 		c = Complaint{ID: id, NewComplaint: in, By: by.User, Version: 1}
-		return putRow(tx, table.Complaints, id, c)
+		return tx.Put(table.Complaints, casework.NodeOwner, id, c)
 	})
 	return c, err
 }
@@ -35,7 +35,7 @@ func (svc *Service) Complain(ctx context.Context, by casework.Actor, in NewCompl
 //
 // The error is Invalid or Forbidden.
 func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool, cursor string) (out casework.Page[Complaint], err error) {
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaints", func(tx casework.Tx) (err error) {
+	err = svc.cfg.Read(ctx, by, casework.ReadReport, "complaints", func(tx *casework.Reader) (err error) {
 		out.Items, err = casework.RowsOf[Complaint](tx, table.Complaints, casework.NodeOwner)
 		return err
 	})
@@ -48,7 +48,7 @@ func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool
 
 // Complaint returns one complaint.
 func (svc *Service) Complaint(ctx context.Context, by casework.Actor, id string) (c Complaint, err error) {
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, "complaint "+id, func(tx casework.Tx) (err error) {
+	err = svc.cfg.Read(ctx, by, casework.ReadReport, "complaint "+id, func(tx *casework.Reader) (err error) {
 		c, err = rowOf[Complaint](tx, table.Complaints, id)
 		return err
 	})
@@ -63,7 +63,7 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id s
 	if err := casework.Faulty(checkAnswer(words)...); err != nil {
 		return c, err
 	}
-	err = svc.cfg.Change(ctx, by, casework.WriteReport, "complaint "+id, func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, casework.WriteReport, "complaint "+id, func(tx *casework.Reader) error {
 		was, err := rowOf[Complaint](tx, table.Complaints, id)
 		if err != nil {
 			return err
@@ -76,7 +76,7 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by casework.Actor, id s
 		if was.Version != version {
 			return casework.Stale(was, c)
 		}
-		return putRow(tx, table.Complaints, id, c)
+		return tx.Put(table.Complaints, casework.NodeOwner, id, c)
 	})
 	return c, err
 }
@@ -88,7 +88,7 @@ func FileAnswered(tx casework.Tx, by casework.UserID, number, topic string, came
 	if err != nil {
 		return err
 	}
-	return putRow(tx, table.Complaints, id, Complaint{
+	return tx.Put(table.Complaints, casework.NodeOwner, id, Complaint{
 		ID:           id,
 		NewComplaint: NewComplaint{At: came, Way: "lainnya", Topic: topic, Words: number},
 		By:           by,
@@ -119,7 +119,7 @@ func (svc *Service) Keepers() []room.Keeper {
 					return err
 				}
 				c.From, c.Reach, c.Words, c.Answer, c.Version = "", "", erasedWords, erasedWords, c.Version+1
-				return putRow(tx, table.Complaints, r.ID, c)
+				return tx.Put(table.Complaints, casework.NodeOwner, r.ID, c)
 			})
 		},
 	}}

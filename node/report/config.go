@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/follow"
 	"serasi/node/casework/referral"
+	"serasi/node/room"
 )
 
 // Spread writes worksheets as a file: format is csv or xlsx.
@@ -16,11 +17,8 @@ type Spread func(w io.Writer, format string, sheets []Worksheet) error
 
 // Config is what a Service needs. All but Tell is required.
 type Config struct {
-	casework.Guard
+	room.Base
 	Spread Spread
-	Clock  func() time.Time
-	Balai  casework.BalaiCode
-	Zone   *time.Location // of the balai: where its months begin
 
 	// Calendar returns the working days and deadlines of the balai.
 	Calendar func(casework.Tx) (care.Calendar, error)
@@ -31,14 +29,8 @@ type Config struct {
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("report", map[string]bool{
-		"Store":    c.Store == nil,
-		"Gate":     c.Gate == nil,
-		"Trail":    c.Trail == nil,
 		"Spread":   c.Spread == nil,
-		"Clock":    c.Clock == nil,
-		"Zone":     c.Zone == nil,
 		"Calendar": c.Calendar == nil,
-		"Balai":    !casework.IsBalai(c.Balai),
 	})
 }
 

@@ -22,7 +22,7 @@ func (svc *Service) Entries(ctx context.Context, by casework.Actor, month Month)
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return e, err
 	}
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, "entries "+string(month), func(tx casework.Tx) (err error) {
+	err = svc.cfg.Read(ctx, by, casework.ReadReport, "entries "+string(month), func(tx *casework.Reader) (err error) {
 		e, err = entriesOf(tx, month)
 		return err
 	})
@@ -52,7 +52,7 @@ func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64
 		return Entries{}, err
 	}
 	var e Entries
-	err := svc.cfg.Change(ctx, by, casework.WriteReport, "entries "+string(in.Month), func(tx casework.Tx) error {
+	err := svc.cfg.Write(ctx, by, casework.WriteReport, "entries "+string(in.Month), func(tx *casework.Reader) error {
 		was, err := entriesOf(tx, in.Month)
 		if err != nil {
 			return err
@@ -73,7 +73,7 @@ func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64
 			return nil
 		}
 		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
-		return putRow(tx, table.ReportEntries, string(in.Month), e)
+		return tx.Put(table.ReportEntries, casework.NodeOwner, string(in.Month), e)
 	})
 	if err != nil {
 		return Entries{}, err

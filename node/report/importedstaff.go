@@ -15,7 +15,7 @@ func EnterStaff(tx casework.Tx, in NewStaff, now time.Time) (id string, err erro
 	if id, err = nextID(tx, table.Staff, "P"); err != nil {
 		return "", err
 	}
-	return id, putRow(tx, table.Staff, id, Staff{ID: id, NewStaff: in, Version: 1, Changed: now})
+	return id, tx.Put(table.Staff, casework.NodeOwner, id, Staff{ID: id, NewStaff: in, Version: 1, Changed: now})
 }
 
 // WithdrawStaff removes whom EnterStaff added. The error is Conflict if the entry was changed since.

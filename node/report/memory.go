@@ -51,11 +51,13 @@ func (svc *Service) newMemory() *memory { return &memory{zone: svc.cfg.Zone, bal
 
 // usualHorizon is the first month that memory covers until somebody asks for an earlier one.
 func (svc *Service) usualHorizon() monthNumber {
-	return numberOfMonth(svc.now().In(svc.cfg.Zone)) - keptMonths
+	return numberOfMonth(svc.cfg.Now()) - keptMonths
 }
 
 // counting runs f with a session that can count earliest and all later months, as tx shows them or newer.
+// A figure counts all cases, whoever asks. The cases behind it are ids, which the gate has yet to open.
 func (svc *Service) counting(ctx context.Context, tx casework.Tx, earliest Month, f func(*session) error) error {
+	tx = casework.AsNode(tx)
 	calendar, err := svc.cfg.Calendar(tx)
 	if err != nil {
 		return err
@@ -83,7 +85,7 @@ func (m *memory) forget() {
 // Prepare reads and counts what the list of months needs, so that whoever asks next need not wait.
 func (svc *Service) Prepare(ctx context.Context) error {
 	return svc.cfg.Store.View(func(tx casework.Tx) error {
-		_, err := svc.reports(ctx, tx, MonthOf(svc.now().In(svc.cfg.Zone)), MaxMonths)
+		_, err := svc.reports(ctx, tx, MonthOf(svc.cfg.Now()), MaxMonths)
 		return err
 	})
 }

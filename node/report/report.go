@@ -198,7 +198,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, wha
 	if err := casework.Faulty(month.Check()...); err != nil {
 		return r, err
 	}
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
+	err = svc.cfg.Read(ctx, by, casework.ReadReport, what, func(tx *casework.Reader) error {
 		list, err := svc.reports(ctx, tx, month, 1)
 		if err != nil {
 			return err
@@ -227,14 +227,14 @@ func signedOrLive(now sum, was *snapshot) Report {
 // anything happened here. Zero stands for the month that is running.
 func (svc *Service) Months(ctx context.Context, by casework.Actor, last Month) ([]MonthLine, error) {
 	if last == "" {
-		last = MonthOf(svc.now().In(svc.cfg.Zone))
+		last = MonthOf(svc.cfg.Now())
 	}
 	if err := casework.Faulty(last.Check()...); err != nil {
 		return nil, err
 	}
 	var out []MonthLine
 	shown := 1
-	err := svc.cfg.Look(ctx, by, casework.ReadReport, "months", func(tx casework.Tx) error {
+	err := svc.cfg.Read(ctx, by, casework.ReadReport, "months", func(tx *casework.Reader) error {
 		list, err := svc.reports(ctx, tx, last, MaxMonths)
 		if err != nil {
 			return err

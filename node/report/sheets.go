@@ -135,6 +135,8 @@ func flowSheet(r Report, l casework.Language, w, columns []string) Worksheet {
 	return flows
 }
 
+var errNoneToExport = casework.Forbidden.Because("there is no such case, or it needs a grant that you do not have")
+
 // People returns the list behind a figure as a file with names and NIK, the NIK
 // as text. It is an export of every case in it: each asks the gate for it and
 // has its line in the trail. Cases that by may not export are left out.
@@ -156,7 +158,7 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 	sheet := Worksheet{Title: h["words"][7], Columns: h["people"]}
 	what := "export list " + string(month) + " " + code
 	var lines []casework.Line
-	err := svc.cfg.Look(ctx, by, casework.ReadReport, what, func(tx casework.Tx) error {
+	err := svc.cfg.Read(ctx, by, casework.ReadReport, what, func(tx *casework.Reader) error {
 		behind, err := svc.listed(ctx, tx, by, month, code)
 		if err != nil {
 			return err
@@ -172,7 +174,8 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 			switch {
 			case errors.Is(err, casework.Forbidden):
 				refused = err
-			case errors.Is(err, casework.NotFound):
+			case errors.Is(err, casework.NotFound): // secret or erased; an empty file would pass for an empty list
+				refused = cmp.Or(refused, errNoneToExport)
 			case err != nil:
 				return err
 			default:
@@ -206,13 +209,19 @@ func thingRows(tx casework.Tx, things []Thing) (rows [][]Cell, err error) {
 }
 
 // exported reads one row of People and adds its audit line to lines.
-func (svc *Service) exported(tx casework.Tx, by casework.Actor, id casework.CaseID, l casework.Language, lines *[]casework.Line) ([]Cell, error) {
-	c, p, err := caseOf(tx, id)
+func (svc *Service) exported(r *casework.Reader, by casework.Actor, id casework.CaseID, l casework.Language, lines *[]casework.Line) ([]Cell, error) {
+	c, listed, err := r.Listed(casework.Export, id)
+	if err == nil && !listed { // only the reason is wanted: the line of the list names no case
+		list := r.Line
+		_, err = r.Case(casework.Export, id)
+		r.Line = list
+	}
 	if err != nil {
 		return nil, err
 	}
-	_, refused := standing.MayLeave(tx, id, standing.CarriedOut(), svc.now())
-	if err := cmp.Or(svc.cfg.Gate.Check(tx, by, casework.Export, &c), refused); err != nil {
+	p, err := casework.PersonOf(r, c)
+	_, refused := standing.MayLeave(r, id, standing.CarriedOut(), svc.now())
+	if err := cmp.Or(err, refused); err != nil {
 		return nil, err
 	}
 	line := by.Did(casework.Export, "list of a report")

@@ -42,8 +42,8 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, ha
 	}
 	var now sum
 	what := "sign " + string(month)
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := svc.cfg.Gate.Check(tx, by, casework.SignReport, nil); err != nil {
+	err := svc.cfg.Peek(ctx, by, casework.SignReport, what, func(tx *casework.Reader) (err error) {
+		if err := tx.May(casework.SignReport, nil); err != nil {
 			return err
 		}
 		return svc.counting(ctx, tx, month, func(s *session) error {
@@ -52,14 +52,14 @@ func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, ha
 		})
 	})
 	if err != nil {
-		return Report{}, svc.cfg.Deny(ctx, by.Did(casework.SignReport, what), err)
+		return Report{}, err
 	}
 	if !now.report.Over {
 		return Report{}, casework.Conflict.Because("the month %s has not ended yet; it can be signed from its last midnight on", month)
 	}
 	s := snapshot{Report: now.report, peopleLists: now.peopleLists, Movers: now.movers}
 	s.Signature = Signature{By: by.User, Name: by.Name, At: svc.now(), Hash: now.report.Hash}
-	err = svc.cfg.Change(ctx, by, casework.SignReport, what, func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, casework.SignReport, what, func(tx *casework.Reader) error {
 		if was, err := snapshotOf(tx, month); err != nil {
 			return err
 		} else if was != nil {

@@ -11,8 +11,6 @@ import (
 	"serasi/node/casework/table"
 )
 
-func (svc *Service) today() casework.Day { return casework.DayOf(svc.now().In(svc.cfg.Zone)) }
-
 // rowOf reads a row of one of the registers. The error is NotFound if there is none.
 func rowOf[T any](tx casework.Tx, t table.Name, id string) (v T, err error) {
 	found, err := tx.Get(t, casework.NodeOwner, id, &v)
@@ -23,13 +21,6 @@ func rowOf[T any](tx casework.Tx, t table.Name, id string) (v T, err error) {
 		return v, casework.NotFound.Because("there is no such entry")
 	}
 	return v, nil
-}
-
-func putRow(tx casework.Tx, t table.Name, id string, v any) error {
-	if err := tx.Put(t, casework.NodeOwner, id, v); err != nil {
-		return fmt.Errorf("write %s: %w", t, err)
-	}
-	return nil
 }
 
 // nextID counts up from the last row of a register; prefix sorts before it.
@@ -52,14 +43,14 @@ func nextID(tx casework.Tx, t table.Name, prefix string) (string, error) {
 //
 // The error is Forbidden.
 func (svc *Service) Staff(ctx context.Context, by casework.Actor, gone bool) (out []Staff, err error) {
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
+	err = svc.cfg.Read(ctx, by, casework.ReadReport, "staff", func(tx *casework.Reader) (err error) {
 		out, err = casework.RowsOf[Staff](tx, table.Staff, casework.NodeOwner)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	today := svc.today()
+	today := svc.cfg.Today()
 	out = slices.DeleteFunc(out, func(s Staff) bool { return !gone && s.Until != "" && s.Until < today })
 	slices.SortFunc(out, func(a, b Staff) int {
 		return cmp.Or(cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)), cmp.Compare(a.ID, b.ID))
@@ -69,7 +60,7 @@ func (svc *Service) Staff(ctx context.Context, by casework.Actor, gone bool) (ou
 
 // OneOfStaff returns one row of the register of staff.
 func (svc *Service) OneOfStaff(ctx context.Context, by casework.Actor, id string) (s Staff, err error) {
-	err = svc.cfg.Look(ctx, by, casework.ReadReport, "staff", func(tx casework.Tx) (err error) {
+	err = svc.cfg.Read(ctx, by, casework.ReadReport, "staff", func(tx *casework.Reader) (err error) {
 		s, err = rowOf[Staff](tx, table.Staff, id)
 		return err
 	})
@@ -81,13 +72,13 @@ func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in NewStaff
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
-	err = svc.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, casework.WriteReport, "staff", func(tx *casework.Reader) error {
 		id, err := nextID(tx, table.Staff, "P")
 		if err != nil {
 			return err
 		}
 		s = Staff{ID: id, NewStaff: in, Version: 1, Changed: svc.now()}
-		return putRow(tx, table.Staff, id, s)
+		return tx.Put(table.Staff, casework.NodeOwner, id, s)
 	})
 	return s, err
 }
@@ -100,7 +91,7 @@ func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id strin
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
-	err = svc.cfg.Change(ctx, by, casework.WriteReport, "staff", func(tx casework.Tx) error {
+	err = svc.cfg.Write(ctx, by, casework.WriteReport, "staff", func(tx *casework.Reader) error {
 		was, err := rowOf[Staff](tx, table.Staff, id)
 		if err != nil {
 			return err
@@ -109,7 +100,7 @@ func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id strin
 		if was.Version != version {
 			return casework.Stale(was, s)
 		}
-		return putRow(tx, table.Staff, id, s)
+		return tx.Put(table.Staff, casework.NodeOwner, id, s)
 	})
 	return s, err
 }

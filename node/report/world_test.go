@@ -87,11 +87,11 @@ func newWorld(t testing.TB) *world {
 func (w *world) newService(store casework.Store) *report.Service {
 	clock := func() time.Time { return w.now }
 	svc, err := report.New(report.Config{
-		Guard:    casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: clock}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: clock}},
+			Clock: clock, Balai: "SRK", Zone: w.zone,
+		},
 		Spread:   spread,
-		Clock:    clock,
-		Balai:    "SRK",
-		Zone:     w.zone,
 		Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
 	w.must(err)

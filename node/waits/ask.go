@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"hash/fnv"
 	"maps"
@@ -52,7 +51,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 		return page, err
 	}
 	private := false
-	err = x.cfg.Store.View(func(tx casework.Tx) error {
+	err = x.look(ctx, by, func(tx *casework.Reader) error {
 		list, err := x.candidates(tx, by, q)
 		if err != nil {
 			return err
@@ -103,22 +102,20 @@ func (x *Index) lostRows() bool {
 }
 
 // candidates returns what q asks for, as far as names and roles tell.
-func (x *Index) candidates(tx casework.Tx, by casework.Actor, q ErrandQuery) (list []candidate, err error) {
+func (x *Index) candidates(tx *casework.Reader, by casework.Actor, q ErrandQuery) (list []candidate, err error) {
 	switch {
 	case q.Case != "":
-		c, err := casework.CaseOf(tx, q.Case)
-		if err != nil {
-			return nil, err
+		_, refused := tx.Case(casework.ReadCase, q.Case)
+		if refused != nil {
+			if _, entrusts, err := tx.Listed(casework.Entrust, q.Case); !entrusts {
+				return nil, cmp.Or(err, refused)
+			}
 		}
 		duty, err := access.DutyOf(tx)
 		if err != nil {
 			return nil, err
 		}
-		list = x.inCase(q.Case, duty)
-		if refused := x.cfg.Gate.Check(tx, by, casework.ReadCase, &c); refused != nil {
-			if !errors.Is(refused, casework.Forbidden) || x.cfg.Gate.Check(tx, by, casework.Entrust, &c) != nil {
-				return nil, refused
-			}
+		if list = x.inCase(q.Case, duty); refused != nil {
 			list = slices.DeleteFunc(list, func(f candidate) bool { return !lacksWorker(f.Kind) })
 		}
 	case q.Kind == ToClass:
@@ -163,7 +160,7 @@ func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error)
 	if len(list) == 0 {
 		return 0, nil
 	}
-	err = x.cfg.Store.View(func(tx casework.Tx) error {
+	err = x.cfg.Plain(func(tx casework.Tx) error {
 		list, err = x.shown(tx, by, list)
 		return err
 	})
@@ -326,7 +323,7 @@ func (x *Index) temporaryRoles(by casework.Actor, now time.Time) (roles []casewo
 	}
 	var s letter.Settings
 	var d access.Duty
-	err := x.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err := x.cfg.Plain(func(tx casework.Tx) (err error) {
 		if _, err = tx.Get(table.Settings, casework.NodeOwner, letter.SettingsRow, &s); err == nil {
 			d, err = access.DutyOf(tx)
 		}

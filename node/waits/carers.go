@@ -35,8 +35,8 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 	var knows casework.UserID
 	kind := ""
 	order := map[casework.UserID]int{} // first whoever knows the person, then whoever can sign in, then social workers
-	err = x.cfg.Store.View(func(tx casework.Tx) error {
-		if knows, kind, err = x.workerAndCluster(tx, by, id); err != nil {
+	err = x.look(ctx, by, func(tx *casework.Reader) error {
+		if knows, kind, err = workerAndCluster(tx, id); err != nil {
 			return err
 		}
 		users, err := access.StaffOf(tx)
@@ -75,25 +75,26 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 }
 
 // workerAndCluster returns who knows the person of a handoff, and of what kind their case is.
-func (x *Index) workerAndCluster(tx casework.Tx, by casework.Actor, id casework.HandoffID) (knows casework.UserID, kind string, err error) {
+func workerAndCluster(tx *casework.Reader, id casework.HandoffID) (knows casework.UserID, kind string, err error) {
 	var rec referral.Stored
 	found, err := tx.Get(table.Handoffs, casework.NodeOwner, string(id), &rec)
 	if err != nil {
 		return "", "", err
 	}
+	missing := casework.NotFound.Because("there is no such handoff")
 	if !found {
-		return "", "", casework.NotFound.Because("there is no such handoff")
+		return "", "", missing
 	}
 	if rec.Case != "" {
-		c, err := casework.CaseOf(tx, rec.Case)
-		if err == nil {
-			_, err = casework.Sees(tx, x.cfg.Gate, by, c)
+		c, follows, err := tx.Listed(casework.FollowUp, rec.Case)
+		if err == nil && (!follows || c.State != casework.HandedOver) {
+			c, err = tx.CaseBehind(casework.ReadCase, rec.Case, missing)
 		}
 		return cmp.Or(rec.Worker, c.Lead), c.Cluster, err
 	}
-	c, err := referral.Unseen(tx, id)
+	c, err := referral.Unseen(casework.AsNode(tx), id)
 	if err == nil {
-		err = x.cfg.Gate.Check(tx, by, casework.PrepareAnswer, c)
+		err = tx.Admit(casework.PrepareAnswer, rec.Held, c, missing)
 	}
 	if err != nil {
 		return "", "", err

@@ -68,7 +68,7 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 		return day, err
 	}
 	errands, news := x.forWhom(by), x.newsFor(by)
-	err = x.cfg.Store.View(func(tx casework.Tx) error {
+	err = x.look(ctx, by, func(tx *casework.Reader) error {
 		if errands, day.Partial, err = x.shownToToken(tx, by, errands); err != nil {
 			return err
 		}
@@ -82,7 +82,7 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 		if day.News, err = x.shownNews(tx, by, news); err != nil {
 			return err
 		}
-		if isChief(by) && x.cfg.Gate.Check(tx, by, casework.Find, nil) == nil {
+		if isChief(by) && tx.May(casework.Find, nil) == nil {
 			day.Workers = x.workloads(by)
 			day.Beds, err = x.countBeds(tx)
 		}
@@ -99,7 +99,7 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 }
 
 // sections divides a sorted list.
-func (x *Index) sections(tx casework.Tx, by casework.Actor, list []candidate) ([]DaySection, error) {
+func (x *Index) sections(tx *casework.Reader, by casework.Actor, list []candidate) ([]DaySection, error) {
 	now, groups := x.cfg.Clock().In(x.cfg.Zone), map[string][]candidate{}
 	for _, f := range list {
 		name := sectionOf(f.Errand, by, now)

@@ -76,8 +76,20 @@ func TestWhoIsOnDuty(t *testing.T) {
 	if list := b.asks(casework.Supervisor); len(list) != 0 {
 		t.Errorf("the supervisor of another unit, without a grant, reads %+v", list)
 	}
-	if _, err := b.Told(t.Context(), casework.Actor{User: user(casework.Supervisor), Roles: []casework.Role{casework.Supervisor}}, "c1"); !errors.Is(err, casework.Forbidden) {
-		t.Errorf("who did not bring it asks who was told: %v", err)
+	stranger := casework.Actor{User: user(casework.Supervisor), Roles: []casework.Role{casework.Supervisor}}
+	var refusals []string
+	for _, id := range []casework.CaseID{"c1", "unknown"} {
+		if list, err := b.Told(t.Context(), stranger, id); list != nil || err != nil {
+			t.Errorf("who did not bring %s asks who was told: %v, %v", id, list, err)
+		}
+		_, err := b.Errands(t.Context(), stranger, waits.ErrandQuery{Case: id})
+		if !errors.Is(err, casework.NotFound) {
+			t.Fatalf("a stranger asks what waits in %s: %v", id, err)
+		}
+		refusals = append(refusals, err.Error())
+	}
+	if refusals[0] != refusals[1] {
+		t.Errorf("a secret case can be told from an unknown one: %q", refusals)
 	}
 	b.open("c3", func(c *casework.Case) {
 		c.Lead, c.By, c.Secrecy = "", user(casework.Supervisor), []casework.Secrecy{casework.SecretHIV}

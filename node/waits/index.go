@@ -14,9 +14,7 @@ import (
 
 // Config is what an Index needs. Log and Shares may be left out.
 type Config struct {
-	Store casework.Store
-	Gate  casework.Gate
-	Trail casework.Trail
+	casework.Guard
 	Clock func() time.Time
 	Zone  *time.Location
 	Balai casework.BalaiCode
@@ -141,7 +139,8 @@ func Over(cases *caseload.Cases) *Index {
 	x := &Index{}
 	s := cases.UseWaits(x)
 	x.cfg = Config{
-		Store: s.Store, Gate: s.Gate, Trail: s.Trail, Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
+		Guard: casework.Guard{Store: s.Store, Gate: s.Gate, Trail: s.Trail},
+		Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
 		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards, Progress: cases.ProgressFor,
 	}
 	return x

@@ -9,6 +9,23 @@ import (
 	"serasi/node/casework/forms"
 )
 
+var errLooked = errors.New("waits: the look is over")
+
+// look gives f a Reader, and records nothing. Everybody has a page of the day, even those for whom
+// nothing waits that the gate could be asked about, and pages leave out what is refused here. Whoever
+// shows a name calls recordRead.
+func (x *Index) look(ctx context.Context, by casework.Actor, f func(*casework.Reader) error) (err error) {
+	by.StepUp = true // as in shown
+	ended := x.cfg.Peek(ctx, by, casework.Find, ofErrands, func(r *casework.Reader) error {
+		err = f(r)
+		return errLooked
+	})
+	if !errors.Is(ended, errLooked) {
+		return ended
+	}
+	return err
+}
+
 // shownToToken is shown, and reports whether the scopes of a token hide some of what waits
 // for its owner. Such a list must not pass for complete.
 func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, hides bool, err error) {
@@ -26,7 +43,7 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out 
 	by.StepUp = true // one more proof is asked for when it is done
 	for _, f := range list {
 		if f.due != nil && x.cfg.Shows != nil {
-			if may, err := x.cfg.Shows(tx, by, *f.due); err != nil {
+			if may, err := x.cfg.Shows(casework.AsNode(tx), by, *f.due); err != nil {
 				return nil, err
 			} else if !may {
 				continue
@@ -41,6 +58,7 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out 
 		case !errors.Is(err, casework.Forbidden):
 			return nil, err
 		case lacksWorker(f.Kind) && x.cfg.Gate.Check(tx, by, casework.Entrust, f.on.asCase()) == nil:
+			f.For.May = casework.Entrust
 			f.veiled, f.Secret, f.Path = true, len(f.on.secrecy) > 0, "/kasus/"+string(f.on.id)+"/piket"
 			out = append(out, f)
 		case f.For.Still:
@@ -75,18 +93,21 @@ func (x *Index) may(tx casework.Tx, by casework.Actor, f candidate) error {
 }
 
 // withPerson adds the case number and the name of the person, as far as by may know.
-func (x *Index) withPerson(tx casework.Tx, by casework.Actor, f candidate) (Errand, error) {
+func (x *Index) withPerson(tx *casework.Reader, by casework.Actor, f candidate) (Errand, error) {
 	if f.on.id == "" {
 		return f.Errand, nil
 	}
-	c, err := casework.CaseOf(tx, f.on.id)
-	if errors.Is(err, casework.NotFound) { // erased a moment ago
-		return f.Errand, nil
+	c, reads, err := tx.Listed(casework.ReadCase, f.on.id)
+	known := reads
+	if err == nil && !reads { // what let by know of the errand opens its case
+		if f.For.May == casework.ReadCase {
+			f.For.May = casework.FollowUp
+		}
+		c, known, err = tx.Listed(f.For.May, f.on.id)
 	}
-	if err != nil {
+	if !known { // erased or closed to by a moment ago
 		return f.Errand, err
 	}
-	reads := x.cfg.Gate.Check(tx, by, casework.ReadCase, &c) == nil
 	if f.Name != "" && !reads { // the initials of a handoff
 		return f.Errand, nil
 	}
@@ -117,7 +138,7 @@ func (x *Index) withPerson(tx casework.Tx, by casework.Actor, f candidate) (Erra
 	return f.Errand, nil
 }
 
-func (x *Index) withPersons(tx casework.Tx, by casework.Actor, list []candidate) (out []Errand, err error) {
+func (x *Index) withPersons(tx *casework.Reader, by casework.Actor, list []candidate) (out []Errand, err error) {
 	for _, f := range list {
 		e, err := x.withPerson(tx, by, f)
 		if err != nil {
@@ -131,8 +152,9 @@ func (x *Index) withPersons(tx casework.Tx, by casework.Actor, list []candidate)
 // isPrivate reports whether f is about a person, so that the audit trail must record the read.
 func (f candidate) isPrivate() bool { return f.on.id != "" || f.Handoff != "" }
 
+// ofErrands is a word of the audit trail.
+const ofErrands = "errands"
+
 func (x *Index) recordRead(ctx context.Context, by casework.Actor) error {
-	return x.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		return x.cfg.Trail.Record(tx, by.Did(casework.Find, "errands"))
-	})
+	return x.cfg.Store.Update(ctx, func(tx casework.Tx) error { return x.cfg.Record(tx, by.Did(casework.Find, ofErrands)) })
 }

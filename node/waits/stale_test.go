@@ -15,7 +15,7 @@ func TestStaleDuringAReadIsNotLost(t *testing.T) {
 	var index *waits.Index
 	reads := 0
 	index = waits.New(waits.Config{
-		Store: &caseworktest.Store{},
+		Guard: casework.Guard{Store: &caseworktest.Store{}},
 		Clock: func() time.Time { return now },
 		Zone:  time.UTC,
 		Dues:  func(casework.Tx) (func(casework.Case) ([]care.Due, error), error) { return nil, nil },

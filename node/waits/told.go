@@ -3,6 +3,7 @@ package waits
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,13 +28,13 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 		return nil, nil
 	}
 	i := slices.IndexFunc(t.waits, func(w Wait) bool { return lacksWorker(w.Kind) })
-	err = x.cfg.Store.View(func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err == nil && (c.By == "" || c.By != by.User) {
-			err = x.cfg.Gate.Check(tx, by, casework.ReadCase, &c)
-		}
-		if err != nil {
-			return err
+	err = x.look(ctx, by, func(tx *casework.Reader) error {
+		if t.on.by == "" || t.on.by != by.User {
+			if _, err := tx.Case(casework.ReadCase, id); errors.Is(err, casework.NotFound) {
+				return nil // as for a case that the index does not know
+			} else if err != nil {
+				return err
+			}
 		}
 		duty, err := access.DutyOf(tx)
 		if err != nil {

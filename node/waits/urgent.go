@@ -21,7 +21,7 @@ func (x *Index) UrgentMarks(ctx context.Context, by casework.Actor) (marks []str
 	for i, f := range list {
 		list[i].at = f.urgentMark() // before shown strips what tells secret cases apart
 	}
-	err = x.cfg.Store.View(func(tx casework.Tx) error {
+	err = x.cfg.Plain(func(tx casework.Tx) error {
 		list, err = x.shown(tx, by, list)
 		return err
 	})

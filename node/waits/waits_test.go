@@ -42,7 +42,8 @@ func (b *balai) Record(casework.Tx, casework.Line) error { b.lines++; return nil
 func newBalai(t *testing.T) *balai {
 	b := &balai{t: t, store: &caseworktest.Store{}, now: now}
 	b.Index = waits.New(waits.Config{
-		Store: b.store, Gate: access.Gate{Clock: func() time.Time { return b.now }}, Trail: b, Clock: func() time.Time { return b.now }, Zone: time.UTC, Balai: "SRK",
+		Guard: casework.Guard{Store: b.store, Gate: access.Gate{Clock: func() time.Time { return b.now }}, Trail: b},
+		Clock: func() time.Time { return b.now }, Zone: time.UTC, Balai: "SRK",
 		Cards: func(_ context.Context, _ casework.Actor, ids []casework.CaseID) ([]casework.Card, error) {
 			return cardsOf(ids), nil
 		},

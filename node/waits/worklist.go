@@ -3,7 +3,6 @@ package waits
 import (
 	"cmp"
 	"context"
-	"errors"
 	"math"
 	"slices"
 	"sort"
@@ -233,13 +232,14 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 		return nil, err
 	}
 	lines := make([]CaseLine, 0, len(cards))
-	err := x.cfg.Store.View(func(tx casework.Tx) error {
+	err := x.look(ctx, by, func(tx *casework.Reader) error {
 		for _, card := range cards {
-			c, err := casework.CaseOf(tx, card.ID)
-			if errors.Is(err, casework.NotFound) { // erased a moment ago
-				continue
-			} else if err != nil {
+			c, listed, err := tx.Listed(casework.Find, card.ID)
+			if err != nil {
 				return err
+			}
+			if !listed { // erased or made secret a moment ago
+				continue
 			}
 			line := CaseLine{Card: card, Urgency: listedUrgency(c)}
 			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
@@ -248,7 +248,7 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 				} else if line.Next != nil { // a task may tell the secret, too
 					line.Next.Words, line.Next.Where = "", ""
 				}
-				if c.State != casework.Closed && x.cfg.Gate.Check(tx, by, casework.Assign, &c) == nil {
+				if c.State != casework.Closed && tx.May(casework.Assign, &c) == nil {
 					line.Version = c.Version
 				}
 			}

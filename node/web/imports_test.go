@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"context"
+	"log/slog"
 	"testing"
 
 	"serasi/node/access"
@@ -9,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
+	"serasi/node/room"
 	"serasi/node/web"
 )
 
@@ -16,19 +18,17 @@ func TestAnImportShowsItsProgressByItself(t *testing.T) {
 	t.Parallel()
 	r := newRooms(t)
 	idle, err := exchange.New(exchange.Config{
-		Guard:   casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
+			Shred: func(context.Context, ...string) error { return nil }, Clock: r.clock, NewID: r.newID, Balai: "SRK", Zone: wib, Log: slog.New(slog.DiscardHandler),
+		},
 		Cases:   r.load,
 		Files:   pile{},
 		Doubles: func(casework.Person, int) []caseload.Match { return nil },
 		Forget:  func(casework.CaseID) {},
-		Shred:   func(context.Context, ...string) error { return nil },
 		Copy:    r.load.Export,
 		Report:  r.reports.Get,
 		Served:  r.reports.Served,
-		Clock:   r.clock,
-		NewID:   r.newID,
-		Balai:   "SRK",
-		Zone:    wib,
 	})
 	r.ok(err)
 	w, id := newWorld(t, func(c *web.Config) { c.Imports = idle }), r.newID()

@@ -6,17 +6,17 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/programme"
+	"serasi/node/room"
 )
 
 func (r *rooms) newProposals() *programme.Service {
 	proposals, err := programme.New(programme.Config{
-		Guard:   casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
+		Base: room.Base{
+			Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: access.Trail{Clock: r.clock}},
+			Balai: "SRK", Clock: r.clock, Zone: wib, NewID: r.newID,
+		},
 		Cases:   r.load,
 		Letters: r.letters,
-		Balai:   "SRK",
-		Clock:   r.clock,
-		Zone:    wib,
-		NewID:   r.newID,
 	})
 	r.ok(err)
 	return proposals

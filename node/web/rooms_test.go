@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"log/slog"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -67,7 +68,12 @@ func newRooms(t *testing.T) *rooms {
 	r.openLetters(guard)
 	var err error
 	r.reports, err = report.New(report.Config{
-		Guard: guard, Spread: exchange.WriteSheets, Clock: r.clock, Balai: "SRK", Zone: wib, Calendar: caseload.CalendarOf,
+		Base: room.Base{
+			Guard: guard,
+			Clock: r.clock, Balai: "SRK", Zone: wib,
+		},
+		Spread:   exchange.WriteSheets,
+		Calendar: caseload.CalendarOf,
 	})
 	r.ok(err)
 	r.partners, err = partner.Open(partner.Config{
@@ -83,15 +89,15 @@ func newRooms(t *testing.T) *rooms {
 	})
 	r.ok(err)
 	r.directory, err = directory.Open(directory.Config{
-		Self:    "SRK",
-		Guard:   guard,
+		Base: room.Base{
+			Guard: guard,
+			Balai: "SRK", NewID: r.newID, Clock: r.clock, Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
+		},
 		Files:   r.load,
 		Gossip:  func() directory.Gossip { return nil },
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
 		Older:   func(code casework.BalaiCode) bool { return code == "GWA" },
 		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return nil },
-		NewID:   r.newID,
-		Clock:   r.clock,
 	})
 	r.ok(err)
 	account := casework.User{ID: ani.User, Name: "Ani Pekerja", Roles: ani.Roles}
