@@ -61,6 +61,9 @@ func TestASecretVisitLooksLikeAnyOtherWithACase(t *testing.T) {
 	file := must(w.Ticket(w.ctx, granted, secret))
 	w.equal(file.To, "Klinik VCT")
 	w.is(casework.NotFound, errorOf(w.Arrive(w.ctx, clerk, counter.Arrival{Visitor: darmi, Case: file.Case})))
+	waiting := w.arrive(counter.Arrival{Visitor: darmi}).ID
+	attach := func(id casework.CaseID) error { return errorOf(w.Attach(w.ctx, clerk, waiting, id, "")) }
+	w.equal(attach(file.Case), attach("ffffffffffffffffffffffffffffffff").Error())
 }
 
 func TestAKnownPersonGetsNoSecondCase(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/district"
 	"serasi/node/room"
@@ -123,4 +124,31 @@ func TestNoNewsUntilDoublesCanBeFound(t *testing.T) {
 
 func (w *world) erase(id casework.CaseID) {
 	w.is(nil, w.shred(ctx, append(must(room.KeepersOf(w).Erase(ctx, w.store, []casework.CaseID{id}, nil)), string(id))...))
+}
+
+func TestASecretCaseAndItsLetterAreLikeUnknownOnes(t *testing.T) {
+	w, signer := newWorld(t), head
+	signer.StepUp = true
+	granted := signer
+	granted.Grants = casework.Secrecies
+	secret := must(w.Decide(ctx, worker, w.send(district.ReferralText{}), district.ReferralDecision{Accept: true, Secrecy: casework.Secrecies[:1]}))
+	c := must(w.Get(ctx, granted, secret.ID)).Case
+	in := referral.NewOutside{Partner: "M00001", Reason: "a", Wanted: "b", Basis: casework.ByPublicTask, BasisWhy: "c"}
+	letter, waiting := must(w.partners.Refer(ctx, granted, c, in)).ID, w.send(district.ReferralText{})
+	answers := func(c casework.CaseID, letter casework.HandoffID) string {
+		all := []error{
+			errorOf(w.partners.Refer(ctx, signer, c, in)),
+			errorOf(w.partners.Outside(ctx, signer, letter)),
+			errorOf(w.partners.Recall(ctx, supervisor, letter, "salah")),
+			errorOf(w.Decide(ctx, supervisor, waiting, district.ReferralDecision{Accept: true, Known: c})),
+		}
+		for _, err := range all {
+			w.is(casework.NotFound, err)
+		}
+		return fmt.Sprint(all)
+	}
+	const unknown = "ffffffffffffffffffffffffffffffff"
+	if got, want := answers(c, letter), answers(unknown, unknown); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
 }

@@ -200,3 +200,14 @@ func TestNothingTiesAComplaintToARequest(t *testing.T) {
 	b.equal(len(must(b.List(ctx, supervisor, request.Query{Network: r.Network})).Items), 1)
 	b.is(errOf(b.Ask(ctx, "192.0.2.1", "", complaint)), casework.TooMany) // both kinds share one allowance
 }
+
+func TestACodeForASecretCaseIsRefusedAsForAnUnknownOne(t *testing.T) {
+	b := newWorld(t).bks
+	b.ask(father)
+	secret := b.openCase(request.CaseFromRequest{Secrecy: casework.Secrecies[:1]})
+	give := func(id casework.CaseID) error {
+		return errOf(b.GiveCode(ctx, supervisor, id, request.CodeOrder{Holder: "adik", NewsConsent: agreed}))
+	}
+	b.is(give(secret.ID), casework.NotFound)
+	b.equal(give(secret.ID), give("ffffffffffffffffffffffffffffffff"))
+}

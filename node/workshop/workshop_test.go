@@ -69,7 +69,10 @@ func TestTheListBetraysNoNameAndNoSecretCase(t *testing.T) {
 	b.ask(b.open("Suparno"), "")
 	seen := func() string { return fmt.Sprint(b.list(therapist), b.list(head), b.described(), b.errands(therapist)) }
 	before := seen()
-	secret := b.ask(b.open("Wulan", casework.Secrecies[0]), "")
+	wulan := b.open("Wulan", casework.Secrecies[0])
+	secret := b.ask(wulan, "")
+	b.want("not found", refusal(b.Ask(b.ctx, therapist, wulan.ID, workshop.DeviceRequest{})))
+	b.want("not found", refusal(b.SetParticipant(b.ctx, head, wulan.ID, "", workshop.Participation{})))
 	b.want(before, seen())
 	b.want("not found", refusal(b.Device(b.ctx, head, secret)))
 	b.want("not found", refusal(b.Change(b.ctx, therapist, secret, 9, workshop.DeviceChange{})))
