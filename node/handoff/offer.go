@@ -53,7 +53,9 @@ func (svc *Service) Offer(ctx context.Context, by casework.Actor, o referral.New
 }
 
 // offer is Offer with more to write in its transaction.
-func (svc *Service) offer(ctx context.Context, by casework.Actor, o referral.NewOffer, also func(*casework.Reader, []referral.Handoff) error) ([]referral.Handoff, error) {
+func (svc *Service) offer(
+	ctx context.Context, by casework.Actor, o referral.NewOffer, also func(*casework.Reader, []referral.Handoff) error,
+) ([]referral.Handoff, error) {
 	o = o.WithDefaults()
 	var err error
 	if o.To, err = svc.successorOf(o.To); err != nil {

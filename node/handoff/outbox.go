@@ -2,6 +2,7 @@ package handoff
 
 import (
 	"fmt"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -84,21 +85,9 @@ func putOut(tx casework.Tx, r outRow) error {
 
 // pendingOf returns the rows that have not ended and that want is true of, in
 // order.
-func pendingOf(tx casework.Tx, want func(outRow) bool) (rows []outRow, err error) {
-	err = tx.Each(table.Outbox, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var r outRow
-		if err := decode(&r); err != nil {
-			return false, err
-		}
-		if want(r) {
-			rows = append(rows, r)
-		}
-		return true, nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read the outbox: %w", err)
-	}
-	return rows, nil
+func pendingOf(tx casework.Tx, want func(outRow) bool) ([]outRow, error) {
+	rows, err := casework.RowsOf[outRow](tx, table.Outbox, casework.NodeOwner)
+	return slices.DeleteFunc(rows, func(r outRow) bool { return !want(r) }), err
 }
 
 func loadOut(tx casework.Tx, id string) (r outRow, waits bool, err error) {

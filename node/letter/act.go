@@ -111,7 +111,7 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 		if err != nil {
 			return err
 		}
-		if err := svc.may(f.tx, by, f, act); err != nil {
+		if err := svc.may(by, f, act); err != nil {
 			return err
 		}
 		if version != f.l.Version {
@@ -139,24 +139,24 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 
 // may says whether by may do act to the letter of f. The author does not check, the
 // coordinator initials, and the head or a delegate signs.
-func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act Act) error {
+func (svc *Service) may(by casework.Actor, f *file, act Act) error {
 	switch act {
 	case Sign:
-		err := svc.maySign(tx, by, f)
+		err := svc.maySign(by, f)
 		if err == nil && f.c != nil {
-			_, err = standing.MayLeave(tx, f.c.ID, standing.CarriedOut(), svc.cfg.Clock())
+			_, err = standing.MayLeave(f.tx, f.c.ID, standing.CarriedOut(), svc.cfg.Clock())
 		}
 		return err
 	case Revoke:
-		return svc.maySign(tx, by, f)
+		return svc.maySign(by, f)
 	case Initial:
 		if f.c == nil {
-			return svc.cfg.Gate.Check(tx, by, casework.SetUp, nil)
+			return svc.cfg.Gate.Check(f.tx, by, casework.SetUp, nil)
 		}
 		if err := svc.mayRead(by, f); err != nil {
 			return err
 		}
-		return svc.cfg.Gate.Check(tx, by, casework.Assign, f.c)
+		return svc.cfg.Gate.Check(f.tx, by, casework.Assign, f.c)
 	case Check:
 		if by.User == f.l.By {
 			return casework.Forbidden.Because("someone else checks what you wrote")
@@ -166,11 +166,11 @@ func (svc *Service) may(tx casework.Tx, by casework.Actor, f *file, act Act) err
 }
 
 // maySign lets the head sign, and whoever a delegation names today.
-func (svc *Service) maySign(tx casework.Tx, by casework.Actor, f *file) error {
+func (svc *Service) maySign(by casework.Actor, f *file) error {
 	if err := svc.mayRead(by, f); err != nil {
 		return err
 	}
-	s, err := svc.settings(tx)
+	s, err := svc.settings(f.tx)
 	if err != nil {
 		return err
 	}
@@ -181,9 +181,9 @@ func (svc *Service) maySign(tx casework.Tx, by casework.Actor, f *file) error {
 	case acts:
 		return nil
 	case f.c == nil:
-		return svc.cfg.Gate.Check(tx, by, casework.Answer, nil)
+		return svc.cfg.Gate.Check(f.tx, by, casework.Answer, nil)
 	}
-	return svc.cfg.Gate.Check(tx, by, casework.Offer, f.c)
+	return svc.cfg.Gate.Check(f.tx, by, casework.Offer, f.c)
 }
 
 // stepUpError is a refusal that signing in again would lift.
@@ -223,7 +223,7 @@ func (svc *Service) view(f *file, by casework.Actor) View {
 		return v
 	}
 	for _, act := range Acts() {
-		if act.Fits(f.l) && allowed(svc.may(f.tx, by, f, act)) {
+		if act.Fits(f.l) && allowed(svc.may(by, f, act)) {
 			v.Actions = append(v.Actions, act)
 		}
 	}

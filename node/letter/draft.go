@@ -244,17 +244,8 @@ func (svc *Service) Edit(ctx context.Context, by casework.Actor, id ID, version 
 }
 
 func (svc *Service) patch(f *file, l *Letter, p Patch) error {
-	for _, s := range []struct {
-		to   *string
-		from *string
-	}{{&l.Subject, p.Subject}, {&l.Enclosures, p.Enclosures}, {&l.Class, p.Class}} {
-		if s.from != nil {
-			*s.to = *s.from
-		}
-	}
-	if p.To != nil {
-		l.To = *p.To
-	}
+	l.Subject, l.Enclosures = *cmp.Or(p.Subject, &l.Subject), *cmp.Or(p.Enclosures, &l.Enclosures)
+	l.Class, l.To = *cmp.Or(p.Class, &l.Class), *cmp.Or(p.To, &l.To)
 	if p.Copies != nil {
 		l.Copies = slices.Clone(*p.Copies)
 	}

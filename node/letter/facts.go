@@ -2,6 +2,7 @@ package letter
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -45,12 +46,7 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 		return f, err
 	}
 	svc.ofCase(f, *c, p)
-	for _, read := range []func(casework.Tx, casework.Actor, *casework.Case, facts) error{svc.ofConsents, svc.ofPapers, svc.ofCare, svc.ofReport} {
-		if err := read(tx, by, c, f); err != nil {
-			return f, err
-		}
-	}
-	return f, nil
+	return f, errors.Join(svc.ofConsents(tx, c, f), svc.ofPapers(tx, c, f), svc.ofCare(tx, c, f), svc.ofReport(tx, by, c, f))
 }
 
 var sexWords = map[string]string{"L": "Laki-laki", "P": "Perempuan"}
@@ -255,7 +251,7 @@ func answering(act string) string {
 	return act
 }
 
-func (svc *Service) ofConsents(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
+func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, f facts) error {
 	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, c.ID)
 	if err != nil {
 		return err
@@ -299,7 +295,7 @@ var paperWords = map[string]string{
 
 // ofPapers lists the kinds of the documents, not their titles, which may say
 // anything.
-func (svc *Service) ofPapers(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
+func (svc *Service) ofPapers(tx casework.Tx, c *casework.Case, f facts) error {
 	list, err := casework.RowsOf[casework.Document](tx, table.Documents, c.ID)
 	if err != nil {
 		return err
@@ -319,7 +315,7 @@ func (svc *Service) ofPapers(tx casework.Tx, _ casework.Actor, c *casework.Case,
 }
 
 // ofCare takes the conference, the services and the end of the case.
-func (svc *Service) ofCare(tx casework.Tx, _ casework.Actor, c *casework.Case, f facts) error {
+func (svc *Service) ofCare(tx casework.Tx, c *casework.Case, f facts) error {
 	meetings, err := newest[care.Conference](tx, table.Conferences, c.ID)
 	if err != nil {
 		return err
