@@ -56,7 +56,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 		return casework.Note{}, err
 	}
 	by.OnlyAdds = true
-	err := cs.write(ctx, auditEntry{by, casework.AddToCase, ofNotes}, id, func(f *caseTx) error {
+	err := cs.write(ctx, by, casework.AddToCase, ofNotes, id, func(f *caseTx) error {
 		how, err := cs.addition(f.c, n.Addendum)
 		if err != nil {
 			return err
@@ -105,14 +105,14 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
-	return zeroOnError(cs.addDocument(ctx, auditEntry{by, casework.AddToCase, ofDocuments}, id, d, r))
+	return zeroOnError(cs.addDocument(ctx, by, id, d, r))
 }
 
-func (cs *Cases) addDocument(ctx context.Context, what auditEntry, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
-	d.ID, d.Case, d.At, d.By, d.Balai = casework.DocumentID(cs.cfg.NewID()), id, cs.now(), what.by.User, cs.cfg.Balai
+func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
+	d.ID, d.Case, d.At, d.By, d.Balai = casework.DocumentID(cs.cfg.NewID()), id, cs.now(), by.User, cs.cfg.Balai
 	d.Size, d.Digest = 0, ""
 	// What cannot be added must not be received either: ask before the upload.
-	if err := cs.mayAdd(ctx, what, id, d.Addendum); err != nil {
+	if err := cs.mayAdd(ctx, by, id, d.Addendum); err != nil {
 		return d, err
 	}
 	body := bufio.NewReaderSize(&repeatsError{r: r}, 32<<10)
@@ -127,7 +127,7 @@ func (cs *Cases) addDocument(ctx context.Context, what auditEntry, id casework.C
 	if d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(id), &cappedReader{r: body, left: casework.MaxDocument}); err != nil {
 		return d, err
 	}
-	err = cs.write(ctx, what, id, func(f *caseTx) error {
+	err = cs.write(ctx, by, casework.AddToCase, ofDocuments, id, func(f *caseTx) error {
 		how, err := cs.addition(f.c, d.Addendum)
 		if err != nil {
 			return err
@@ -146,19 +146,14 @@ func (cs *Cases) addDocument(ctx context.Context, what auditEntry, id casework.C
 	return d, err
 }
 
-func (cs *Cases) mayAdd(ctx context.Context, d auditEntry, id casework.CaseID, addendum bool) error {
-	err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err != nil {
-			return err
+func (cs *Cases) mayAdd(ctx context.Context, by casework.Actor, id casework.CaseID, addendum bool) error {
+	return cs.cfg.Peek(ctx, by, casework.AddToCase, ofDocuments, func(r *casework.Reader) error {
+		c, err := r.Case(casework.AddToCase, id)
+		if err == nil {
+			_, err = cs.addition(c, addendum)
 		}
-		if err := cs.gate.Check(tx, d.by, d.act, &c); err != nil {
-			return err
-		}
-		_, err = cs.addition(c, addendum)
 		return err
 	})
-	return cs.denied(ctx, d, id, err)
 }
 
 // repeatsError goes on failing once r has failed. Peek uses an error up, and a document that broke
@@ -244,11 +239,16 @@ func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Consent{}, err
 	}
-	act, err := cs.consentAct(by, id, c)
-	if err != nil {
-		return casework.Consent{}, err
-	}
-	err = cs.write(ctx, auditEntry{by, act, ofConsents}, id, func(f *caseTx) error {
+	err := cs.cfg.WriteVia(ctx, by, casework.WriteCase, ofConsents, func(r *casework.Reader) error {
+		act := casework.WriteCase
+		if c.Scope == casework.ForSharing && c.Recipient != "" && cs.mayOnly(r, by, casework.Offer, id) {
+			act, r.Line.Act = casework.Offer, string(casework.Offer)
+		}
+		was, err := r.Case(act, id)
+		if err != nil {
+			return err
+		}
+		f := cs.caseIn(r, was, by.User)
 		how, err := cs.addition(f.c, true)
 		if err != nil {
 			return err
@@ -268,24 +268,12 @@ func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.
 	return zeroOnError(c, err)
 }
 
-// consentAct returns the permission that by needs to record c.
-func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Consent) (act casework.Action, err error) {
-	act = casework.WriteCase
-	if c.Scope != casework.ForSharing || c.Recipient == "" {
-		return act, nil
-	}
-	err = cs.cfg.Store.View(func(tx casework.Tx) error {
-		now, err := casework.CaseOf(tx, id)
-		if err != nil {
-			return err
-		}
-		writes := cs.gate.Check(tx, by, casework.WriteCase, &now)
-		if errors.Is(writes, casework.Forbidden) && cs.gate.Check(tx, withStepUp(by), casework.Offer, &now) == nil {
-			act = casework.Offer
-		}
-		return nil
-	})
-	return act, err
+// mayOnly reports whether by may not write a case, but could do act to it after a fresh proof. It
+// only chooses what the gate is asked, which then tells of a case that cannot be read.
+func (cs *Cases) mayOnly(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) bool {
+	c, err := casework.CaseOf(casework.AsNode(tx), id)
+	return err == nil && errors.Is(cs.gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
+		cs.gate.Check(tx, withStepUp(by), act, &c) == nil
 }
 
 // WithdrawConsent ends a consent now. It is possible in every state of a case, also after it was
@@ -294,7 +282,7 @@ func (cs *Cases) consentAct(by casework.Actor, id casework.CaseID, c casework.Co
 // else from the lead, who gets a task.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {
 	var c casework.Consent
-	err := cs.write(ctx, auditEntry{by, casework.WriteCase, ofConsents}, id, func(f *caseTx) error {
+	err := cs.write(ctx, by, casework.WriteCase, ofConsents, id, func(f *caseTx) error {
 		found, err := f.tx.Get(table.Consents, string(id), string(consent), &c)
 		switch {
 		case err != nil:

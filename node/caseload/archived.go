@@ -90,9 +90,8 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 	}
 	history := Legacy{Stage: c.Stage, Ended: c.Ended, Reason: c.Reason}
 	history.Note = "Diimpor dari arsip kasus " + old.Number + ". Persetujuan berbagi data perlu diminta lagi."
-	entry := auditEntry{by, casework.Import, ofImport}
-	err := cmp.Or(f.writeLegacyHistory(history, c.Opened), f.saveNew(), cs.record(tx, entry, c.ID, c.Person))
-	return *c, Mark{Case: c.Revision, Person: f.own.Version}, err
+	err := cmp.Or(f.writeLegacyHistory(history, c.Opened), f.saveNew())
+	return *c, Mark{Case: c.Revision, Person: f.own.Version}, cmp.Or(err, cs.record(tx, by, casework.Import, ofImport, *c))
 }
 
 func (f *caseTx) mergeArchived(b Bundle) error {

@@ -96,67 +96,34 @@ const briefNotes = 25
 
 func (a Assistance) gate() access.Gate { return access.Gate{Clock: a.cs.cfg.Clock} }
 
-// checkRole refuses whoever assists with no case at all.
-func (a Assistance) checkRole(tx casework.Tx, by casework.Actor) error {
-	return a.gate().CheckRead(tx, by, access.Assist, &casework.Case{Lead: by.User})
-}
-
-// open returns a case that by may see the brief of. That ends when the case does.
-func (a Assistance) open(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Case, error) {
-	c, err := casework.CaseOf(tx, id)
-	if err == nil {
-		err = a.gate().CheckRead(tx, by, access.Assist, &c)
-	}
-	if err == nil && c.State == casework.Closed {
-		err = casework.Forbidden.Because("case %s is closed", c.Number)
-	}
-	return c, err
-}
-
-// look runs read on a consistent copy, and records it before anything is given out.
-func (a Assistance) look(ctx context.Context, line *casework.Line, read func(casework.Tx) error) error {
-	guard := a.cs.cfg.Guard
-	if err := guard.Store.View(read); err != nil {
-		return guard.Deny(ctx, *line, err)
-	}
-	return guard.Store.Update(ctx, func(tx casework.Tx) error { return guard.Record(tx, *line) })
+// assists refuses whoever assists with no case at all.
+func assists(r *casework.Reader, by casework.Actor) error {
+	return r.May(access.Assist, &casework.Case{Lead: by.User})
 }
 
 // People returns whom by helps or leads now, by name. The error is Forbidden.
-func (a Assistance) People(ctx context.Context, by casework.Actor) (list []Assisted, err error) {
-	line := by.Did(access.Assist, ofList)
-	err = a.look(ctx, &line, func(tx casework.Tx) (err error) {
-		list, err = a.people(tx, by)
+func (a Assistance) People(ctx context.Context, by casework.Actor) ([]Assisted, error) {
+	list := []Assisted{}
+	err := a.cs.cfg.ForReading().ReadVia(ctx, by, access.Assist, ofList, func(r *casework.Reader) error {
+		if err := assists(r, by); err != nil {
+			return err
+		}
+		ids, err := a.casesOf(r, by)
+		for _, id := range ids {
+			c, ok, err := r.Listed(access.Assist, id)
+			if ok && c.State != casework.Closed {
+				var brief Brief
+				brief, err = a.outline(r, by, c)
+				list = append(list, brief.Assisted)
+			}
+			if err != nil {
+				return err
+			}
+		}
 		return err
 	})
-	return zeroOnError(list, err)
-}
-
-func (a Assistance) people(tx casework.Tx, by casework.Actor) ([]Assisted, error) {
-	if err := a.checkRole(tx, by); err != nil {
-		return nil, err
-	}
-	ids, err := a.casesOf(tx, by)
-	if err != nil {
-		return nil, err
-	}
-	list := []Assisted{}
-	for _, id := range ids {
-		c, err := a.open(tx, by, id)
-		if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		brief, err := a.outline(tx, by, c)
-		if err != nil {
-			return nil, err
-		}
-		list = append(list, brief.Assisted)
-	}
 	slices.SortStableFunc(list, func(x, y Assisted) int { return cmp.Compare(x.Name, y.Name) })
-	return list, nil
+	return zeroOnError(list, err)
 }
 
 // casesOf returns the cases in whose team by is, and the open ones that by leads.
@@ -207,11 +174,9 @@ func isOwnTask(by casework.Actor, d care.Due) bool { return d.For == by.User && 
 func (a Assistance) Brief(
 	ctx context.Context, by casework.Actor, id casework.CaseID, lang casework.Language, cursor string,
 ) (b Brief, err error) {
-	line := auditEntry{by, access.Assist, ofCase}.line(id, "")
-	err = a.look(ctx, &line, func(tx casework.Tx) error {
-		c, err := a.open(tx, by, id)
-		if err != nil {
-			return err
+	err = a.cs.cfg.ForReading().ReadCase(ctx, by, access.Assist, ofCase, id, func(tx *casework.Reader, c casework.Case) (err error) {
+		if c.State == casework.Closed { // helping ends when the case does
+			return casework.Forbidden.Because("case %s is closed", c.Number)
 		}
 		if b, err = a.outline(tx, by, c); err != nil {
 			return err
@@ -223,7 +188,7 @@ func (a Assistance) Brief(
 			return err
 		}
 		worker, err := accountOf(tx, c.Lead)
-		line.Person, b.Worker = c.Person, worker.Name
+		b.Worker = worker.Name
 		return cmp.Or(err, b.addNotes(tx, by, cursor))
 	})
 	return zeroOnError(b, err)
@@ -263,7 +228,7 @@ func briefNote(n casework.Note, author string, reader casework.Actor) BriefNote 
 // to another balai it is an addendum. The errors are those of Cases.AddNote.
 func (a Assistance) AddNote(ctx context.Context, by casework.Actor, id casework.CaseID, in OwnNote) (BriefNote, error) {
 	var n casework.Note
-	err := a.cs.write(ctx, auditEntry{by, access.Assist, ofNotes}, id, func(f *caseTx) (err error) {
+	err := a.cs.write(ctx, by, access.Assist, ofNotes, id, func(f *caseTx) (err error) {
 		n, err = f.addOwnNote(by, in)
 		return err
 	})
@@ -324,7 +289,7 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 
 // FinishTask says that a task of by is done. The error is NotFound if by has no such open task.
 func (a Assistance) FinishTask(ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID) error {
-	return a.cs.write(ctx, auditEntry{by, access.Assist, ofTask}, id, func(f *caseTx) error {
+	return a.cs.write(ctx, by, access.Assist, ofTask, id, func(f *caseTx) error {
 		dues, err := a.cs.Care().duesOf(f.tx, by, f.c)
 		if err != nil {
 			return err

@@ -155,7 +155,11 @@ func TestTheNarrowViewEnds(t *testing.T) {
 			w.change(t, change)
 		}
 		_, err := w.Assistance().Brief(ctx, nurse, w.c.ID, casework.English, "")
-		kind(t, err, casework.Forbidden)
+		want := casework.Forbidden
+		if name == "secret" {
+			want = casework.NotFound
+		}
+		kind(t, err, want)
 		_, err = w.Assistance().AddNote(ctx, nurse, w.c.ID, caseload.OwnNote{Text: "x"})
 		if people := surely(w.Assistance().People(ctx, nurse)); err == nil || len(people) > 0 {
 			t.Errorf("%s: a note: %v; listed: %v", name, err, people)

@@ -147,7 +147,7 @@ type recordSheet[T care.Checked] struct {
 // Add writes a new record.
 func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseID, data T) (care.Record[T], error) {
 	var r care.Record[T]
-	err := s.cs.write(ctx, auditEntry{by, s.act, s.what}, id, func(f *caseTx) error {
+	err := s.cs.write(ctx, by, s.act, s.what, id, func(f *caseTx) error {
 		if err := s.open(f.c); err != nil {
 			return err
 		}
@@ -177,7 +177,7 @@ func (s *recordSheet[T]) check(f *caseTx, data *T) error {
 // Edit changes a record of this balai.
 func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID, version uint64, data T) (care.Record[T], error) {
 	var r care.Record[T]
-	err := s.cs.write(ctx, auditEntry{by, s.act, s.what}, id, func(f *caseTx) error {
+	err := s.cs.write(ctx, by, s.act, s.what, id, func(f *caseTx) error {
 		if err := s.open(f.c); err != nil {
 			return err
 		}
@@ -207,16 +207,11 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casewor
 
 // List returns the records of a case, newest first.
 func (s *recordSheet[T]) List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]care.Record[T], error) {
-	var list []care.Record[T]
-	err := s.cs.read(ctx, auditEntry{by, casework.ReadCase, string(s.table)}, id, func(tx casework.Tx, _ casework.Case) (err error) {
-		list, err = records[T](tx, s.table, id)
-		return err
+	return read(ctx, s.cs, by, string(s.table), id, func(r *casework.Reader, _ casework.Case) ([]care.Record[T], error) {
+		list, err := records[T](r, s.table, id)
+		slices.Reverse(list)
+		return list, err
 	})
-	if err != nil {
-		return nil, err
-	}
-	slices.Reverse(list)
-	return list, nil
 }
 
 // newRecord makes a record of data, written now by the user of f.

@@ -242,9 +242,6 @@ func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 			t.Errorf("%s: %q, want %q", row.name, got, row.want)
 		}
 	}
-	if n, err := k.Late(ctx, worker); err != nil || n != 1 {
-		t.Errorf("%d late: %v", n, err)
-	}
 
 	var all []string // page by page
 	for cursor := ""; ; {

@@ -36,15 +36,18 @@ func (cs *Cases) AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, er
 
 // Calendar returns the calendar of this balai for whoever works here.
 func (k *Care) Calendar(_ context.Context, by casework.Actor) (care.Calendar, error) {
-	var c care.Calendar
-	err := k.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := k.cs.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
-			return err
+	return setting(k.cs, by, CalendarOf)
+}
+
+// setting reads what says nothing of a person, for anybody who works here. It leaves no line.
+func setting[T any](cs *Cases, by casework.Actor, read func(casework.Tx) (T, error)) (v T, err error) {
+	err = cs.cfg.Plain(func(tx casework.Tx) (err error) {
+		if err = cs.gate.Check(tx, by, casework.ReadStatus, nil); err == nil {
+			v, err = read(tx)
 		}
-		c, err = CalendarOf(tx)
 		return err
 	})
-	return c, err
+	return v, err
 }
 
 // SetCalendar replaces the calendar that the caller saw at version. It needs
@@ -54,7 +57,7 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 		return care.Calendar{}, err
 	}
 	c = c.Sorted()
-	err := k.cs.cfg.Change(ctx, by, casework.SetUp, ofCalendar, func(tx casework.Tx) error {
+	err := k.cs.cfg.Write(ctx, by, casework.SetUp, ofCalendar, func(tx *casework.Reader) error {
 		was, err := CalendarOf(tx)
 		if err != nil {
 			return err

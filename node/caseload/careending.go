@@ -14,7 +14,7 @@ import (
 //
 // The error is Invalid with all that is missing, else those of Cases.Close.
 func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, d care.Discharge) (casework.Case, error) {
-	return k.cs.change(ctx, auditEntry{by, casework.WriteCase, ofClosing}, id, version, k.cs.editable, func(f *caseTx) error {
+	return k.cs.change(ctx, by, ofClosing, id, version, k.cs.editable, func(f *caseTx) error {
 		all, err := records[care.Plan](f.tx, table.Plans, id)
 		faults, also := f.tryEventDay(d.Day)
 		if err := errors.Join(err, also); err != nil {
@@ -44,7 +44,7 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return casework.Case{}, err
 	}
-	return k.cs.change(ctx, auditEntry{by, casework.WriteCase, ofClosing}, id, version, k.cs.editable, func(f *caseTx) error {
+	return k.cs.change(ctx, by, ofClosing, id, version, k.cs.editable, func(f *caseTx) error {
 		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(in.Day)); err != nil {
 			return err
 		}

@@ -69,7 +69,7 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 	if !ok {
 		return out, casework.Invalid.Because("there is no such part of a case; there are: %s", casework.Joined(slices.Sorted(maps.Keys(careParts))))
 	}
-	err := k.cs.read(ctx, auditEntry{by, casework.ReadCase, name}, id, func(tx casework.Tx, c casework.Case) (err error) {
+	err := k.cs.cfg.ReadCase(ctx, by, casework.ReadCase, name, id, func(tx *casework.Reader, c casework.Case) (err error) {
 		out.Case, out.Today, out.Here = c, k.cs.cfg.Today(), k.cs.cfg.Balai
 		if out.Person, err = casework.PersonFor(tx, k.cs.gate, by, c); err != nil {
 			return err

@@ -43,7 +43,7 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 	if err := casework.Faulty(h.Check()...); err != nil {
 		return care.House{}, err
 	}
-	err := k.cs.cfg.Change(ctx, by, casework.SetUp, ofHouse, func(tx casework.Tx) error {
+	err := k.cs.cfg.Write(ctx, by, casework.SetUp, ofHouse, func(tx *casework.Reader) error {
 		var was care.House
 		if h.ID == "" {
 			h.ID, version = care.ID(k.cs.cfg.NewID()), 0
@@ -100,41 +100,37 @@ func (k *Care) beds(tx casework.Tx, was care.House, list []care.Bed) ([]care.Bed
 // may not find, only that the bed is taken. Whoever reads no cases at all sees only that for every
 // bed: one bed without a name among named ones would reveal a secret case. A name, and anything of
 // a secret case, is only for whoever may read the case.
-func (k *Care) Board(ctx context.Context, by casework.Actor) ([]care.HouseView, error) {
-	var out []care.HouseView
-	err := k.cs.cfg.Look(ctx, by, casework.Find, ofBoard, func(tx casework.Tx) error {
-		list, err := readHouses(tx)
-		if err != nil {
-			return err
-		}
-		for _, h := range list {
-			beds := make([]care.BedView, len(h.Beds))
-			for i, b := range h.Beds {
-				if beds[i], err = k.bed(tx, by, b); err != nil {
-					return err
-				}
-			}
-			out = append(out, care.CountHouse(h, beds))
-		}
-		return nil
+func (k *Care) Board(ctx context.Context, by casework.Actor) (houses []care.HouseView, err error) {
+	err = k.cs.cfg.Read(ctx, by, casework.Find, ofBoard, func(r *casework.Reader) (err error) {
+		houses, err = k.board(r, by)
+		return err
 	})
-	return zeroOnError(out, err)
+	return zeroOnError(houses, err)
 }
 
-func (k *Care) bed(tx casework.Tx, by casework.Actor, b care.Bed) (care.BedView, error) {
+func (k *Care) board(r *casework.Reader, by casework.Actor) (out []care.HouseView, err error) {
+	list, err := readHouses(r)
+	for _, h := range list {
+		beds := make([]care.BedView, len(h.Beds))
+		for i, b := range h.Beds {
+			if beds[i], err = k.bed(r, by, b); err != nil {
+				return nil, err
+			}
+		}
+		out = append(out, care.CountHouse(h, beds))
+	}
+	return out, err
+}
+
+func (k *Care) bed(tx *casework.Reader, by casework.Actor, b care.Bed) (care.BedView, error) {
 	v := care.BedView{Bed: b}
 	var use BedUse
 	found, err := tx.Get(table.Beds, casework.NodeOwner, string(b.ID), &use)
 	if err != nil || !found {
 		return v, err
 	}
-	v.Taken = true
-	c, err := casework.CaseOf(tx, use.Case)
-	if errors.Is(err, casework.NotFound) {
-		v.Taken = false // the case was erased, and its stay with it
-		return v, nil
-	}
-	if err != nil || !k.cs.readsCases(tx, by) || k.cs.gate.Check(tx, by, casework.Find, &c) != nil {
+	c, ok, err := tx.Listed(casework.Find, use.Case)
+	if v.Taken = ok || !caseErased(tx, use.Case); !ok || !k.cs.readsCases(tx, by) {
 		return v, err
 	}
 	card, err := k.cs.cardFor(tx, by, c)

@@ -72,7 +72,7 @@ func (k *Care) editPlan(
 	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, edit func(*caseTx, *care.Plan) error,
 ) (care.Record[care.Plan], error) {
 	var r care.Record[care.Plan]
-	err := k.cs.write(ctx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
+	err := k.cs.write(ctx, by, casework.WriteCase, ofPlan, id, func(f *caseTx) error {
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}
@@ -136,7 +136,7 @@ func unapproved(p care.Plan) care.Plan {
 // lacks, Conflict if there is no draft, else those of Cases.Edit.
 func (k *Care) ApprovePlan(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64) (care.Record[care.Plan], error) {
 	var r care.Record[care.Plan]
-	err := k.cs.write(ctx, auditEntry{by, casework.Assign, ofApproval}, id, func(f *caseTx) error {
+	err := k.cs.write(ctx, by, casework.Assign, ofApproval, id, func(f *caseTx) error {
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}
@@ -169,7 +169,7 @@ func (k *Care) EndGoal(
 	if err := casework.Faulty(said.Check()...); err != nil {
 		return r, err
 	}
-	err := k.cs.write(ctx, auditEntry{by, casework.WriteCase, ofPlan}, id, func(f *caseTx) error {
+	err := k.cs.write(ctx, by, casework.WriteCase, ofPlan, id, func(f *caseTx) error {
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}

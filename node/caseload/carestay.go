@@ -98,7 +98,7 @@ func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.Case
 
 // stay runs do with the stay under way here, or nil.
 func (k *Care) stay(ctx context.Context, by casework.Actor, id casework.CaseID, do func(*caseTx, *care.Record[care.Stay]) error) error {
-	return k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofStay}, id, func(f *caseTx) error {
+	return k.cs.write(ctx, by, casework.AddToCase, ofStay, id, func(f *caseTx) error {
 		if err := k.cs.checkInCare(f.c); err != nil {
 			return err
 		}

@@ -28,7 +28,7 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 	if err := casework.Faulty(t.Check()...); err != nil {
 		return r, err
 	}
-	err := k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofTask}, id, func(f *caseTx) error {
+	err := k.cs.write(ctx, by, casework.AddToCase, ofTask, id, func(f *caseTx) error {
 		if err := tasksOpen(f.c); err != nil {
 			return err
 		}
@@ -50,7 +50,7 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 	if err := checkWords("result", result); err != nil {
 		return r, err
 	}
-	err := k.cs.write(ctx, auditEntry{by, casework.AddToCase, ofTask}, id, func(f *caseTx) (err error) {
+	err := k.cs.write(ctx, by, casework.AddToCase, ofTask, id, func(f *caseTx) (err error) {
 		r, err = k.finishTask(f, by, task, result)
 		return err
 	})
@@ -184,74 +184,56 @@ func (k *Care) TasksAndCounts(
 	if err := errors.Join(err, casework.Faulty(q.Check()...)); err != nil {
 		return page, counts, err
 	}
-	d := auditEntry{by, casework.Find, ofTasks}
-	list, err := k.due(ctx, by, care.TaskQuery{Whose: q.Whose, Within: q.Within})
-	if err != nil {
-		return page, counts, k.cs.denied(ctx, d, "", err)
-	}
-	list, counts = narrowTasks(list, q)
-	if page, err = listing.Cut(list, care.Due.SortKey, q.Cursor, limit); err != nil {
-		return page, TaskCounts{}, err
-	}
-	return page, counts, k.cs.recordSearch(ctx, d, nil)
-}
-
-// Late returns how much is overdue for by, for a figure on the first page. It
-// names no case.
-func (k *Care) Late(ctx context.Context, by casework.Actor) (int, error) {
-	list, err := k.due(ctx, by, care.TaskQuery{Whose: care.TasksMine, Late: true})
-	if errors.Is(err, casework.Forbidden) {
-		return 0, nil
-	}
-	return len(list), err
-}
-
-// due returns what q asks for and by may read.
-func (k *Care) due(ctx context.Context, by casework.Actor, q care.TaskQuery) ([]care.Due, error) {
-	of := by.User
+	of, today := by.User, k.cs.cfg.Today()
 	if q.Whose == care.TasksAll || q.Whose == care.TasksUnit {
 		of = ""
 	}
 	list, err := k.cs.waits.Dues(ctx, of)
 	if err != nil {
-		return nil, err
+		return page, counts, err
 	}
-	today := k.cs.cfg.Today()
-	list = slices.DeleteFunc(list, func(d care.Due) bool { return !k.wants(by, q, d, today) })
-	var out []care.Due
-	err = k.cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := k.cs.gate.Check(tx, by, casework.Find, nil); err != nil {
+	list = slices.DeleteFunc(list, func(d care.Due) bool { return !inScope(by, q, d, today) })
+	err = k.cs.cfg.Read(ctx, by, casework.Find, ofTasks, func(r *casework.Reader) (err error) {
+		if list, err = k.namedDues(r, by, list, today); err != nil {
 			return err
 		}
-		names := map[casework.CaseID]string{} // "": not to be shown
-		for _, d := range list {
-			name, seen := names[d.Case]
-			if !seen {
-				var err error
-				if name, err = k.nameFor(tx, by, d.Case); err != nil {
-					return err
-				}
-				names[d.Case] = name
-			}
-			if name == "" {
-				continue
-			}
-			if may, err := k.cs.maySeeDue(tx, by, d); err != nil {
-				return err
-			} else if may {
-				d.Name, d.Late = name, max(0, d.Due.Until(today))
-				out = append(out, d)
-			}
-		}
-		return nil
+		list, counts = narrowTasks(list, q)
+		page, err = listing.Cut(list, care.Due.SortKey, q.Cursor, limit)
+		return err
 	})
-	return out, err
+	if err != nil {
+		return casework.Page[care.Due]{}, TaskCounts{}, err
+	}
+	return page, counts, nil
 }
 
-func (k *Care) wants(by casework.Actor, q care.TaskQuery, d care.Due, today casework.Day) bool {
-	switch {
-	case q.Late && d.Due >= today,
-		q.Within > 0 && d.Due > today.Plus(q.Within):
+// namedDues returns those of list that by may read, each with the name of its person.
+func (k *Care) namedDues(r *casework.Reader, by casework.Actor, list []care.Due, today casework.Day) (out []care.Due, err error) {
+	names := map[casework.CaseID]string{} // "": not to be shown
+	for _, d := range list {
+		name, seen := names[d.Case]
+		if !seen {
+			if name, err = nameOfReadable(r, d.Case); err != nil {
+				return nil, err
+			}
+			names[d.Case] = name
+		}
+		if name == "" {
+			continue
+		}
+		if may, err := k.cs.maySeeDue(r, by, d); err != nil {
+			return nil, err
+		} else if may {
+			d.Name, d.Late = name, max(0, d.Due.Until(today))
+			out = append(out, d)
+		}
+	}
+	return out, nil
+}
+
+// inScope applies the filters Whose and Within of q.
+func inScope(by casework.Actor, q care.TaskQuery, d care.Due, today casework.Day) bool {
+	if q.Within > 0 && d.Due > today.Plus(q.Within) {
 		return false
 	}
 	switch q.Whose {
@@ -264,15 +246,12 @@ func (k *Care) wants(by casework.Actor, q care.TaskQuery, d care.Due, today case
 	}
 }
 
-// nameFor returns who a case is about, or "" if by may not read it.
-func (k *Care) nameFor(tx casework.Tx, by casework.Actor, id casework.CaseID) (string, error) {
-	c, err := casework.CaseOf(tx, id)
-	if errors.Is(err, casework.NotFound) {
-		return "", nil
-	}
-	if err != nil || k.cs.gate.Check(tx, by, casework.ReadCase, &c) != nil {
+// nameOfReadable returns who a case is about, or "" if whoever asks may not read it.
+func nameOfReadable(r *casework.Reader, id casework.CaseID) (string, error) {
+	c, ok, err := r.Listed(casework.ReadCase, id)
+	if !ok {
 		return "", err
 	}
-	p, err := casework.PersonOf(tx, c)
+	p, err := casework.PersonOf(r, c)
 	return p.Name(), err
 }

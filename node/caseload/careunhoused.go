@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/casework"
@@ -17,10 +16,6 @@ const maxUnhoused = 20
 // BoardAndUnhoused returns what Board returns, and who may need a bed among the cases that by may
 // read, the most pressing first. It is one line in the trail.
 func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board care.Board, err error) {
-	if board.Items, err = k.Board(ctx, by); err != nil || len(board.Items) == 0 {
-		board.Items = []care.HouseView{} // REST sends an empty list, not null
-		return board, err
-	}
 	dues, err := k.cs.waits.Dues(ctx, "")
 	if err != nil {
 		return care.Board{}, err
@@ -29,7 +24,11 @@ func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board c
 	rank := func(d care.Due) int { return slices.Index(care.BedReasons, d.BedReason(today)) }
 	dues = slices.DeleteFunc(dues, func(d care.Due) bool { return rank(d) < 0 })
 	slices.SortFunc(dues, func(a, b care.Due) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Number, b.Number)) })
-	err = k.cs.cfg.Store.View(func(tx casework.Tx) error {
+	err = k.cs.cfg.Read(ctx, by, casework.Find, ofBoard, func(tx *casework.Reader) (err error) {
+		if board.Items, err = k.board(tx, by); err != nil || len(board.Items) == 0 {
+			board.Items = []care.HouseView{} // REST sends an empty list, not null
+			return err
+		}
 		seen := map[casework.CaseID]bool{}
 		for _, d := range dues {
 			if seen[d.Case] || len(board.Unhoused) == maxUnhoused {
@@ -51,12 +50,9 @@ func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board c
 }
 
 // unhoused returns the person of a case, or nil if by may not read it or the person has had a bed here.
-func (k *Care) unhoused(tx casework.Tx, by casework.Actor, id casework.CaseID) (*care.Unhoused, error) {
-	c, err := casework.CaseOf(tx, id)
-	if errors.Is(err, casework.NotFound) {
-		return nil, nil
-	}
-	if err != nil || !k.cs.readsCases(tx, by) || k.cs.gate.Check(tx, by, casework.ReadCase, &c) != nil {
+func (k *Care) unhoused(tx *casework.Reader, by casework.Actor, id casework.CaseID) (*care.Unhoused, error) {
+	c, ok, err := tx.Listed(casework.ReadCase, id)
+	if !ok || !k.cs.readsCases(tx, by) {
 		return nil, err
 	}
 	stays, err := records[care.Stay](tx, table.Stays, id)

@@ -33,13 +33,6 @@ const (
 	ofSecrecy   = "secrecy"
 )
 
-// An auditEntry is who does what, as the gate judges it and the trail records it.
-type auditEntry struct {
-	by   casework.Actor
-	act  casework.Action
-	what string
-}
-
 // caseTx is one case inside one transaction.
 type caseTx struct {
 	*Cases
@@ -110,7 +103,7 @@ func (cs *Cases) writeIn(tx casework.Tx, by casework.Actor, act casework.Action,
 	if err := f(cs.caseIn(tx, c, by.User)); err != nil {
 		return err
 	}
-	return cs.record(tx, auditEntry{by, act, what}, id, c.Person)
+	return cs.record(tx, by, act, what, c)
 }
 
 func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) error {
@@ -188,65 +181,37 @@ func (f *caseTx) step(s casework.Step) error {
 	return put(f.tx, table.Steps, f.c.ID, s.ID, f.withChanges(s))
 }
 
-// write runs f on a case as one use case: gate, change, audit line.
-func (cs *Cases) write(ctx context.Context, d auditEntry, id casework.CaseID, f func(*caseTx) error) error {
-	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		fl, err := cs.loadCase(tx, id, d.by.User)
-		if err != nil {
-			return err
-		}
-		if err := cs.gate.Check(tx, d.by, d.act, &fl.c); err != nil {
-			return err
-		}
-		if err := f(fl); err != nil {
-			return err
-		}
-		return cs.record(tx, d, id, fl.c.Person)
+// write is Guard.WriteCase for a change of the case itself.
+func (cs *Cases) write(ctx context.Context, by casework.Actor, act casework.Action, what string, id casework.CaseID, f func(*caseTx) error) error {
+	return cs.cfg.WriteCase(ctx, by, act, what, id, func(r *casework.Reader, c casework.Case) error { return f(cs.caseIn(r, c, by.User)) })
+}
+
+// read returns what f makes of a case that by may read, once the line is durable.
+func read[T any](
+	ctx context.Context, cs *Cases, by casework.Actor, what string, id casework.CaseID, f func(*casework.Reader, casework.Case) (T, error),
+) (v T, err error) {
+	err = cs.cfg.ReadCase(ctx, by, casework.ReadCase, what, id, func(r *casework.Reader, c casework.Case) (err error) {
+		v, err = f(r, c)
+		return err
 	})
-	return cs.denied(ctx, d, id, err)
+	return zeroOnError(v, err)
 }
 
-// read runs f on a case, then records that it was read. What f found may be given out only if read
-// returns nil, which means that the audit line is durable. The two are apart so that reading never
-// holds the store's one writer.
-func (cs *Cases) read(ctx context.Context, d auditEntry, id casework.CaseID, f func(casework.Tx, casework.Case) error) error {
-	return cs.readPart(ctx, d, id, "", f)
-}
-
-// readPart is read whose line names a document.
-func (cs *Cases) readPart(ctx context.Context, d auditEntry, id casework.CaseID, doc casework.DocumentID, f func(casework.Tx, casework.Case) error) error {
-	var who casework.PersonID
-	err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err != nil {
+// peek is Guard.Peek for an act on no case in particular.
+func (cs *Cases) peek(ctx context.Context, by casework.Actor, act casework.Action, what string, f func(*casework.Reader) error) error {
+	return cs.cfg.Peek(ctx, by, act, what, func(r *casework.Reader) error {
+		if err := r.May(act, nil); err != nil {
 			return err
 		}
-		who = c.Person
-		if err := cs.gate.Check(tx, d.by, d.act, &c); err != nil {
-			return err
-		}
-		return f(tx, c)
+		return f(r)
 	})
-	if err != nil {
-		return cs.denied(ctx, d, id, err)
-	}
-	line := d.line(id, who)
-	line.Document = doc
-	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return cs.cfg.Record(tx, line) })
 }
 
-func (cs *Cases) record(tx casework.Tx, d auditEntry, id casework.CaseID, who casework.PersonID) error {
-	return cs.cfg.Record(tx, d.line(id, who))
-}
-
-func (d auditEntry) line(id casework.CaseID, who casework.PersonID) casework.Line {
-	line := d.by.Did(d.act, d.what)
-	line.Case, line.Person = id, who
-	return line
-}
-
-func (cs *Cases) denied(ctx context.Context, d auditEntry, id casework.CaseID, err error) error {
-	return cs.cfg.Deny(ctx, d.line(id, ""), err)
+// record writes a line about c beside that of the use case, which may be another room's.
+func (cs *Cases) record(tx casework.Tx, by casework.Actor, act casework.Action, what string, c casework.Case) error {
+	line := by.Did(act, what)
+	line.Case, line.Person = c.ID, c.Person
+	return cs.cfg.Record(tx, line)
 }
 
 // zeroOnError ends a use case. After an error the caller must not get v: it was not

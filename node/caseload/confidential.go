@@ -9,12 +9,8 @@ import (
 
 // notesFor are the notes of a case as by may read them. A confidential note that by may not read
 // is listed without its text: a gap nobody can see would mislead whoever decides about the case.
-func (cs *Cases) notesFor(tx casework.Tx, by casework.Actor, id casework.CaseID) ([]casework.Note, error) {
-	list, err := casework.RowsOf[casework.Note](tx, table.Notes, id)
-	if err != nil {
-		return nil, err
-	}
-	c, err := casework.CaseOf(tx, id)
+func (cs *Cases) notesFor(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Note, error) {
+	list, err := casework.RowsOf[casework.Note](tx, table.Notes, c.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -45,44 +46,41 @@ func (m Message) check() (faults casework.Checker) {
 // The error is Invalid, NotFound, Forbidden, or Conflict if nobody here works with the case any
 // more: then a new episode begins.
 func (cs *Cases) TellWorker(ctx context.Context, by casework.Actor, id casework.CaseID, m Message) (card casework.Card, err error) {
-	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		card, err = cs.TellWorkerIn(tx, by, id, m)
+	err = cs.cfg.WriteVia(ctx, by, casework.Register, ofCase, func(r *casework.Reader) error {
+		c, shown, err := cs.tellWorker(r, by, id, m)
+		card, r.Line.Case, r.Line.Person = shown, c.ID, c.Person
 		return err
 	})
-	if err != nil {
-		return casework.Card{}, cs.denied(ctx, auditEntry{by, casework.Register, ofCase}, "", err)
-	}
-	return card, nil
+	return zeroOnError(card, err)
 }
 
 // TellWorkerIn is TellWorker inside the caller's transaction. The caller audits a refusal.
-func (cs *Cases) TellWorkerIn(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) (card casework.Card, err error) {
-	if err := casework.Faulty(m.check()...); err != nil {
-		return card, err
-	}
-	if err := cs.gate.Check(tx, by, casework.Register, nil); err != nil {
-		return card, err
-	}
-	c, err := cs.findableCase(tx, by, id)
+func (cs *Cases) TellWorkerIn(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) (casework.Card, error) {
+	c, card, err := cs.tellWorker(tx, by, id, m)
 	if err != nil {
 		return card, err
 	}
+	return card, cs.record(tx, by, casework.Register, ofCase, c)
+}
+
+func (cs *Cases) tellWorker(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) (c casework.Case, card casework.Card, err error) {
+	if err := cmp.Or(casework.Faulty(m.check()...), cs.gate.Check(tx, by, casework.Register, nil)); err != nil {
+		return c, card, err
+	}
+	if c, err = cs.findableCase(tx, by, id); err != nil {
+		return c, card, err
+	}
 	if c.State == casework.Closed || c.State == casework.HandedOver {
-		return card, casework.Conflict.Because("nobody here works with this case any more; open a new episode")
+		return c, card, casework.Conflict.Because("nobody here works with this case any more; open a new episode")
 	}
 	if card, err = cs.cardFor(tx, by, c); err != nil {
-		return card, err
+		return c, card, err
 	}
-	if err := cs.keepMessage(tx, by, by, id, m); err != nil {
-		return card, err
+	if err := cs.keepMessage(tx, by, by, id, m); err != nil || cs.cfg.Tell == nil {
+		return c, card, err
 	}
-	if cs.cfg.Tell != nil {
-		n := access.Notice{Kind: access.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
-		if err := cs.cfg.Tell(tx, c, n, by.User); err != nil {
-			return card, err
-		}
-	}
-	return card, cs.record(tx, auditEntry{by, casework.Register, ofCase}, id, c.Person)
+	n := access.Notice{Kind: access.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
+	return c, card, cs.cfg.Tell(tx, c, n, by.User)
 }
 
 // FindCard returns the card of a case. The error is NotFound also if by may not find it.
@@ -120,5 +118,5 @@ func (cs *Cases) keepMessage(tx casework.Tx, by, auditedAs casework.Actor, id ca
 	if err := put(tx, table.Notes, id, string(n.ID), n); err != nil {
 		return err
 	}
-	return errors.Join(f.save(true), cs.record(tx, auditEntry{auditedAs, casework.Register, ofNotes}, id, f.c.Person))
+	return errors.Join(f.save(true), cs.record(tx, auditedAs, casework.Register, ofNotes, f.c))
 }

@@ -93,8 +93,8 @@ func (cs *Cases) applyLedgerMove(tx casework.Tx, id casework.CaseID, t custodyMo
 }
 
 func (cs *Cases) recordCustody(tx casework.Tx, c casework.Case, t custodyMove) error {
-	line := auditEntry{casework.Actor{Via: "node"}, casework.Action(t.step.What), ofCustody}.line(c.ID, c.Person)
-	line.Handoff = t.handoff
+	line := casework.Actor{Via: "node"}.Did(casework.Action(t.step.What), ofCustody)
+	line.Case, line.Person, line.Handoff = c.ID, c.Person, t.handoff
 	return cs.cfg.Record(tx, line)
 }
 

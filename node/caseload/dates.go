@@ -134,7 +134,7 @@ func (cs *Cases) day(at time.Time) casework.Day { return casework.DayOf(at.In(cs
 // steps would not follow one another any more, NotFound if there is no such step of
 // this balai.
 func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, step string, day casework.Day) (casework.Case, error) {
-	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofDay}, id, version, cs.editableOrClosed, func(f *caseTx) error {
+	return cs.change(ctx, by, ofDay, id, version, cs.editableOrClosed, func(f *caseTx) error {
 		p, err := casework.PersonOf(f.tx, f.c)
 		if err != nil {
 			return err

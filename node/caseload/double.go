@@ -36,28 +36,20 @@ const ofDoubles = "doubles"
 // them, the likeliest first. It is asked before a case is opened and changes nothing; the look is
 // recorded as a search.
 func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casework.Claim) ([]Double, error) {
-	d := auditEntry{by, casework.Find, ofDoubles}
 	claims, _ = casework.ResolveRegions(claims)
 	faults := append(casework.CheckClaims("claims", cs.stampClaims(claims, by.User, cs.now())), casework.CheckBirths("claims", claims, cs.cfg.Today())...)
 	if err := casework.Faulty(faults...); err != nil {
 		return nil, err
 	}
 	var out []Double
-	var unseen []casework.Case
-	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := cs.gate.Check(tx, by, casework.Find, nil); err != nil {
-			return err
-		}
+	err := cs.search(ctx, by, ofDoubles, "", func(r *casework.Reader) (_ []casework.Case, err error) {
 		matches := cs.cfg.Index.Doubles(casework.Person{Claims: claims}, 4*maxDoubles)
-		if out, err = cs.visibleDoubles(tx, by, matches); err == nil {
-			unseen, err = cs.hiddenMatches(tx, by, matches)
+		if out, err = cs.visibleDoubles(r, by, matches); err != nil {
+			return nil, err
 		}
-		return err
+		return cs.hiddenMatches(r, by, matches)
 	})
-	if err != nil {
-		return nil, cs.denied(ctx, d, "", err)
-	}
-	return out[:min(len(out), maxDoubles)], cs.recordSearch(ctx, d, unseen)
+	return zeroOnError(out[:min(len(out), maxDoubles)], err)
 }
 
 // visibleDoubles makes doubles of the matches that by may find.
@@ -123,12 +115,9 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 // those nobody has decided about, the likeliest first, then those decided to be of others. Cases
 // of the very same person record are not doubles.
 func (cs *Cases) Doubles(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Double, error) {
-	var out []Double
-	err := cs.read(ctx, auditEntry{by, casework.ReadCase, ofDoubles}, id, func(tx casework.Tx, c casework.Case) (err error) {
-		out, err = cs.doublesOf(tx, by, c)
-		return err
+	return read(ctx, cs, by, ofDoubles, id, func(r *casework.Reader, c casework.Case) ([]Double, error) {
+		return cs.doublesOf(r, by, c)
 	})
-	return zeroOnError(out, err)
 }
 
 func (cs *Cases) doublesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]Double, error) {
@@ -245,17 +234,15 @@ var verdictRank = map[casework.Verdict]int{casework.SameOne: 0, casework.Undecid
 func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casework.CaseID, j casework.Judgement) (casework.PairDecision, error) {
 	var out casework.PairDecision
 	j.By, j.At = by.User, cs.now()
-	err := cs.write(ctx, auditEntry{by, casework.WriteCase, ofDoubles}, id, func(f *caseTx) error {
+	err := cs.write(ctx, by, casework.WriteCase, ofDoubles, id, func(f *caseTx) error {
 		if err := casework.Faulty(j.Check()...); err != nil {
 			return err
 		}
-		second, err := casework.CaseOf(f.tx, other)
-		if err != nil {
-			return err
-		}
+		var second casework.Case
+		var err error
 		if f.c.NeedsGrant() {
 			second, err = cs.findableCase(f.tx, by, other)
-		} else {
+		} else if second, err = cs.permitted(f.tx, by, casework.Find, other); err == nil {
 			_, err = casework.Sees(f.tx, cs.gate, by, second)
 		}
 		if err != nil {

@@ -51,14 +51,17 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 	if size > draftSize {
 		return casework.Invalid.Because("this is more than a draft keeps")
 	}
+	if _, err := cs.Draft(ctx, by, form, id); err != nil {
+		return err
+	}
 	mine, err := cs.Drafts(ctx, by)
 	if err != nil {
 		return err
 	}
 	d := Draft{Form: form, Case: id, By: by.User, At: cs.now(), Fields: fields}
-	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.mayDraft(tx, by, id, form); err != nil {
-			return err
+	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if id != "" && caseErased(tx, id) { // a moment ago
+			return errNoCase
 		}
 		for _, old := range mine[min(len(mine), maxDrafts-1):] {
 			if old.IsVisit() && !d.IsVisit() {
@@ -70,32 +73,35 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		}
 		return put(tx, table.Drafts, id, draftRow(by.User, form), d)
 	})
-	return cs.denied(ctx, auditEntry{by, casework.ReadCase, ofCase}, id, err)
 }
 
-// Draft returns what by was typing into a form; it is empty if nothing is kept.
-func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (d Draft, err error) {
-	err = cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := cs.mayDraft(tx, by, id, form); err != nil {
+// Draft returns what by was typing into a form; it is empty if nothing is kept. People keep drafts
+// about the cases they may read, and go on with what they began: it holds their own words only.
+func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (Draft, error) {
+	d, begun, err := cs.ownDraft(by, form, id)
+	switch {
+	case err == nil && !begun && id != "":
+		return Draft{}, cs.cfg.Peek(ctx, by, casework.ReadCase, ofCase, func(r *casework.Reader) error {
+			_, err := r.Case(casework.ReadCase, id)
 			return err
-		}
-		found, err := tx.Get(table.Drafts, string(id), draftRow(by.User, form), &d)
-		if err == nil && found && !d.IsVisit() && casework.Since(cs.now(), d.At) > draftAge {
-			d = Draft{}
-		}
+		})
+	case err != nil || !d.IsVisit() && casework.Since(cs.now(), d.At) > draftAge:
+		return Draft{}, err
+	}
+	return d, nil
+}
+
+func (cs *Cases) ownDraft(by casework.Actor, form string, id casework.CaseID) (d Draft, found bool, err error) {
+	err = cs.cfg.Store.View(func(tx casework.Tx) (err error) {
+		found, err = tx.Get(table.Drafts, string(id), draftRow(by.User, form), &d)
 		return err
 	})
-	return d, cs.denied(ctx, auditEntry{by, casework.ReadCase, ofCase}, id, err)
+	return d, found, err
 }
 
 // DropDraft forgets what by was typing into a form; a missing draft is no error.
 func (cs *Cases) DropDraft(ctx context.Context, by casework.Actor, form string, id casework.CaseID) error {
-	var there bool
-	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		there, err = tx.Get(table.Drafts, string(id), draftRow(by.User, form), &Draft{})
-		return err
-	})
-	if err != nil || !there {
+	if _, there, err := cs.ownDraft(by, form, id); err != nil || !there {
 		return err
 	}
 	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
@@ -192,19 +198,3 @@ func (cs *Cases) eachDraft(f func(owner, id string, d Draft)) error {
 }
 
 func draftRow(by casework.UserID, form string) string { return string(by) + " " + form }
-
-// mayDraft lets people keep drafts about the cases they may read, and go on with what
-// they began: it holds their own words only.
-func (cs *Cases) mayDraft(tx casework.Tx, by casework.Actor, id casework.CaseID, form string) error {
-	if id == "" {
-		return nil
-	}
-	if begun, err := tx.Get(table.Drafts, string(id), draftRow(by.User, form), &Draft{}); begun || err != nil {
-		return err
-	}
-	c, err := casework.CaseOf(tx, id)
-	if err != nil {
-		return err
-	}
-	return cs.gate.Check(tx, by, casework.ReadCase, &c)
-}

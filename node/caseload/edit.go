@@ -26,73 +26,74 @@ import (
 // grants secrecy may put a case into a group. Nobody else may take it out, because more people
 // then find it; that needs a reason and nothing else in p, and works on a closed case too. All
 // else needs the right to write.
-func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, p casework.Patch) (casework.Case, error) {
-	d, open := auditEntry{by, casework.WriteCase, ofCase}, cs.editable
+func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, p casework.Patch) (c casework.Case, err error) {
+	act, open := casework.WriteCase, cs.editable
 	if p.Assigns() && !p.Writes() {
-		d.act, open = casework.Assign, assignable
+		act, open = casework.Assign, assignable
 	}
-	if p.Secrecy != nil {
-		classes, err := cs.needsSecrecyRight(by, id, p)
-		if err != nil {
-			return casework.Case{}, err
-		}
-		if classes {
-			d.act, d.what, open = casework.GrantSecrecy, ofSecrecy, cs.editableOrClosed
-		}
-	}
-	return cs.change(ctx, d, id, version, open, func(f *caseTx) error {
-		if p.Assigns() && p.Writes() {
-			if err := f.gate.Check(f.tx, by, casework.Assign, &f.was); err != nil {
-				return err
-			}
-		}
-		assessed, err := forms.AssessedGroups(f.tx, id)
-		if err != nil {
+	err = cs.cfg.WriteVia(ctx, by, act, ofCase, func(r *casework.Reader) error {
+		if classes, err := cs.needsSecrecyRight(r, by, id, p); err != nil {
 			return err
+		} else if classes {
+			act, open, r.Line = casework.GrantSecrecy, cs.editableOrClosed, by.Did(casework.GrantSecrecy, ofSecrecy)
 		}
-		f.was.Assessed, f.c.Assessed = assessed, assessed
-		f.c = p.Apply(f.c)
-		if err := f.checkSecrecyEdit(d, p); err != nil || reflect.DeepEqual(f.c, f.was) {
-			return err
+		was, err := r.Case(act, id)
+		if err == nil {
+			c, err = cs.caseIn(r, was, by.User).changeAtVersion(version, open, func(f *caseTx) error { return f.edit(by, act, p) })
 		}
-		if err := f.checkNewLead(); err != nil {
-			return err
-		}
-		if err := casework.Faulty(f.c.Check(f.knownCodes())...); err != nil {
-			return err
-		}
-		return f.step(casework.Step{What: casework.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
+		return err
 	})
+	return zeroOnError(c, err)
+}
+
+// edit applies p for somebody who has passed the gate for act.
+func (f *caseTx) edit(by casework.Actor, act casework.Action, p casework.Patch) error {
+	if p.Assigns() && p.Writes() {
+		if err := f.gate.Check(f.tx, by, casework.Assign, &f.was); err != nil {
+			return err
+		}
+	}
+	assessed, err := forms.AssessedGroups(f.tx, f.c.ID)
+	if err != nil {
+		return err
+	}
+	f.was.Assessed, f.c.Assessed = assessed, assessed
+	f.c = p.Apply(f.c)
+	if err := f.checkSecrecyEdit(act, p); err != nil || reflect.DeepEqual(f.c, f.was) {
+		return err
+	}
+	if err := f.checkNewLead(); err != nil {
+		return err
+	}
+	if err := casework.Faulty(f.c.Check(f.knownCodes())...); err != nil {
+		return err
+	}
+	return f.step(casework.Step{What: casework.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
 }
 
 // needsSecrecyRight reports whether p needs the right to grant secrecy: it takes the case out of a group, or
 // is about the groups alone and by may not write the case.
-func (cs *Cases) needsSecrecyRight(by casework.Actor, id casework.CaseID, p casework.Patch) (yes bool, err error) {
-	err = cs.cfg.Store.View(func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err == nil {
-			c.Assessed, err = forms.AssessedGroups(tx, id)
-		}
-		if err != nil || p.Loosens(c) {
-			yes = err == nil
-			return err
-		}
-		yes = p.OnlySecrecy() && errors.Is(cs.gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
-			cs.gate.Check(tx, withStepUp(by), casework.GrantSecrecy, &c) == nil
-		return nil
-	})
-	return yes, err
+func (cs *Cases) needsSecrecyRight(tx casework.Tx, by casework.Actor, id casework.CaseID, p casework.Patch) (bool, error) {
+	if p.Secrecy == nil {
+		return false, nil
+	}
+	tx = casework.AsNode(tx)
+	c, err := casework.CaseOf(tx, id)
+	if err == nil {
+		c.Assessed, err = forms.AssessedGroups(tx, id)
+	}
+	return err == nil && (p.Loosens(c) || p.OnlySecrecy() && cs.mayOnly(tx, by, casework.GrantSecrecy, id)), err
 }
 
 // checkSecrecyEdit checks an edit that decides about secrecy groups: a caller who passed the gate for that
 // may change nothing else, and must say why more people may see the case.
-func (f *caseTx) checkSecrecyEdit(d auditEntry, p casework.Patch) error {
+func (f *caseTx) checkSecrecyEdit(act casework.Action, p casework.Patch) error {
 	rest := f.c
 	rest.Secrecy, rest.Cleared = f.was.Secrecy, f.was.Cleared
 	switch loosens := p.Loosens(f.was); {
-	case d.act != casework.GrantSecrecy && !loosens:
+	case act != casework.GrantSecrecy && !loosens:
 		return nil
-	case d.act != casework.GrantSecrecy || !reflect.DeepEqual(rest, f.was): // or the case has changed since
+	case act != casework.GrantSecrecy || !reflect.DeepEqual(rest, f.was):
 		return casework.Conflict.Because("take the case out of its secrecy group by itself, then change the rest")
 	case !loosens && len(f.c.Undecided()) == 0:
 		return nil
@@ -141,32 +142,33 @@ func (f *caseTx) knownCodes() casework.Known {
 	}
 }
 
-// change runs f on a case that is open for it and that nobody has changed since
-// version. What f makes of the case is stored; nothing is, if nothing changed.
-func (cs *Cases) change(ctx context.Context, d auditEntry, id casework.CaseID, version uint64, open func(casework.Case) error, f func(*caseTx) error) (casework.Case, error) {
-	var c casework.Case
-	err := cs.write(ctx, d, id, func(fl *caseTx) error {
-		if err := open(fl.c); err != nil {
-			return err
-		}
-		err := fl.changeAtVersion(version, f)
-		c = fl.c
+// change is the use case of changeAtVersion, for whoever may write the case.
+func (cs *Cases) change(
+	ctx context.Context, by casework.Actor, what string, id casework.CaseID, version uint64, open func(casework.Case) error, do func(*caseTx) error,
+) (c casework.Case, err error) {
+	err = cs.write(ctx, by, casework.WriteCase, what, id, func(f *caseTx) (err error) {
+		c, err = f.changeAtVersion(version, open, do)
 		return err
 	})
 	return zeroOnError(c, err)
 }
 
-// changeAtVersion runs do and stores the case if it stands at version. Otherwise the caller
-// is shown both: what is stored and what it would have made of what it saw.
-func (f *caseTx) changeAtVersion(version uint64, do func(*caseTx) error) error {
+// changeAtVersion runs do on a case that is open for it, and stores what has changed if the case
+// stands at version. Otherwise the caller is shown both: what is stored and what it would have
+// made of what it saw.
+func (f *caseTx) changeAtVersion(version uint64, open func(casework.Case) error, do func(*caseTx) error) (casework.Case, error) {
 	stale := f.c.Version != version
-	if err := do(f); err != nil {
-		return err
+	err := open(f.c)
+	if err == nil {
+		err = do(f)
 	}
-	if stale {
-		return casework.Stale(f.was, f.c)
+	if err == nil && stale {
+		err = casework.Stale(f.was, f.c)
 	}
-	return f.save(false)
+	if err == nil {
+		err = f.save(false)
+	}
+	return f.c, err
 }
 
 // AddClaims adds what somebody said or showed about the person of a case.
@@ -187,7 +189,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 	if err := casework.Faulty(faults...); err != nil {
 		return p, nil, err
 	}
-	err := cs.write(ctx, auditEntry{by, casework.WriteCase, ofClaims}, id, func(f *caseTx) (err error) {
+	err := cs.write(ctx, by, casework.WriteCase, ofClaims, id, func(f *caseTx) (err error) {
 		if err := cs.editable(f.c); err != nil {
 			return err
 		}
@@ -215,7 +217,7 @@ func (cs *Cases) MoveStage(ctx context.Context, by casework.Actor, id casework.C
 	if err := checkWords("reason", why); err != nil {
 		return casework.Case{}, err
 	}
-	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofStage}, id, version, cs.editable, func(f *caseTx) error {
+	return cs.change(ctx, by, ofStage, id, version, cs.editable, func(f *caseTx) error {
 		if err := f.setEventDay(day); err != nil {
 			return err
 		}
@@ -263,7 +265,7 @@ func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseI
 	if !slices.Contains(casework.Endings, reason) {
 		return casework.Case{}, casework.Faulty(casework.Fault{Field: "reason", Words: "is not in the list of endings"})
 	}
-	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofClosing}, id, version, cs.editable, func(f *caseTx) error {
+	return cs.change(ctx, by, ofClosing, id, version, cs.editable, func(f *caseTx) error {
 		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(day)); err != nil {
 			return err
 		}
@@ -293,7 +295,7 @@ func (f *caseTx) end(reason string) error {
 // every earlier one can follow. The errors are those of Edit; Conflict also if
 // the case is not closed.
 func (cs *Cases) Reopen(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (casework.Case, error) {
-	return cs.change(ctx, auditEntry{by, casework.WriteCase, ofReopening}, id, version, cs.reopenable, func(f *caseTx) (err error) {
+	return cs.change(ctx, by, ofReopening, id, version, cs.reopenable, func(f *caseTx) (err error) {
 		if err := f.setEventDay(day); err != nil {
 			return err
 		}

@@ -27,16 +27,12 @@ func (cs *Cases) Forms() *Forms { return &Forms{cs} }
 
 // Library returns every form this node knows: those of the program and those of
 // this balai, with their former versions. It holds no case.
-func (fs *Forms) Library(ctx context.Context, by casework.Actor) ([]forms.Form, error) {
-	var out []forms.Form
-	err := fs.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := fs.cs.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
-			return err
-		}
-		out, err = library(tx)
+func (fs *Forms) Library(ctx context.Context, by casework.Actor) (all []forms.Form, err error) {
+	err = fs.cs.peek(ctx, by, casework.ReadStatus, ofForms, func(r *casework.Reader) (err error) {
+		all, err = library(r)
 		return err
 	})
-	return out, fs.cs.denied(ctx, auditEntry{by, casework.ReadStatus, ofForms}, "", err)
+	return all, err
 }
 
 func codesOf(forms []forms.Form) string {
@@ -64,7 +60,7 @@ func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form
 	if err := casework.Faulty(form.CheckUnnumbered()...); err != nil {
 		return forms.Form{}, err
 	}
-	err := fs.cs.cfg.Change(ctx, by, casework.SetUp, ofForms, func(tx casework.Tx) error {
+	err := fs.cs.cfg.Write(ctx, by, casework.SetUp, ofForms, func(tx *casework.Reader) error {
 		if err := numberForm(tx, &form); err != nil {
 			return err
 		}
@@ -81,10 +77,7 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 		return forms.Preview{}, err
 	}
 	out := forms.Preview{From: form.From, Title: form.Title}
-	err := fs.cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := fs.cs.gate.Check(tx, by, casework.SetUp, nil); err != nil {
-			return err
-		}
+	err := fs.cs.peek(ctx, by, casework.SetUp, ofForms, func(tx *casework.Reader) error {
 		if err := numberForm(tx, &form); err != nil {
 			return err
 		}
@@ -98,7 +91,7 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 		}
 		return nil
 	})
-	return zeroOnError(out, fs.cs.denied(ctx, auditEntry{by, casework.SetUp, ofForms}, "", err))
+	return zeroOnError(out, err)
 }
 
 // numberForm gives a form without a version the next one, and refuses any other than that.
@@ -126,7 +119,7 @@ func numberForm(tx casework.Tx, form *forms.Form) error {
 // Sheets returns the forms of a case, newest first, and which may be begun.
 func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.CaseID) (forms.CaseForms, error) {
 	var out forms.CaseForms
-	err := fs.cs.read(ctx, auditEntry{by, casework.ReadCase, ofSheets}, id, func(tx casework.Tx, c casework.Case) error {
+	err := fs.cs.cfg.ReadCase(ctx, by, casework.ReadCase, ofSheets, id, func(tx *casework.Reader, c casework.Case) error {
 		all, err := library(tx)
 		if err != nil {
 			return err
@@ -181,7 +174,7 @@ func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
 // NotFound.
 func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseID, code string) (forms.Sheet, error) {
 	var s forms.Sheet
-	err := fs.cs.write(ctx, auditEntry{by, casework.AddToCase, ofSheets}, id, func(f *caseTx) error {
+	err := fs.cs.write(ctx, by, casework.AddToCase, ofSheets, id, func(f *caseTx) error {
 		if err := fs.cs.checkInCare(f.c); err != nil {
 			return err
 		}

@@ -19,12 +19,9 @@ import (
 //
 // The error is NotFound or Forbidden.
 func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
-	var view forms.SheetView
-	err := fs.cs.read(ctx, auditEntry{by, casework.ReadCase, ofAnswers}, id, func(tx casework.Tx, c casework.Case) (err error) {
-		view, err = fs.view(tx, by, c, sheet)
-		return err
+	return read(ctx, fs.cs, by, ofAnswers, id, func(r *casework.Reader, c casework.Case) (forms.SheetView, error) {
+		return fs.view(r, by, c, sheet)
 	})
-	return zeroOnError(view, err)
 }
 
 func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet forms.SheetID) (forms.SheetView, error) {
@@ -137,7 +134,7 @@ func (fs *Forms) Save(
 	ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID, section string, version uint64, values forms.Values,
 ) (forms.Answer, error) {
 	var a forms.Answer
-	err := fs.cs.write(ctx, auditEntry{by, casework.AddToCase, ofAnswers}, id, func(f *caseTx) error {
+	err := fs.cs.write(ctx, by, casework.AddToCase, ofAnswers, id, func(f *caseTx) error {
 		s, form, err := sheetOf(f.tx, id, sheet)
 		if err == nil {
 			err = fs.writable(f.c, s)
@@ -215,7 +212,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 	if err := casework.Faulty(g.Check()...); err != nil {
 		return s, err
 	}
-	err := fs.cs.write(ctx, auditEntry{by, act, ofSignature}, id, func(f *caseTx) error {
+	err := fs.cs.write(ctx, by, act, ofSignature, id, func(f *caseTx) error {
 		var form forms.Form
 		var err error
 		if s, form, err = sheetOf(f.tx, id, sheet); err == nil {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
@@ -199,5 +201,53 @@ func TestUnknownCase(t *testing.T) {
 				t.Error("something was written")
 			}
 		})
+	}
+}
+
+func TestASecretCaseIsAnsweredAsAnUnknownOne(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	d.conf.Gate = access.Gate{Clock: d.now}
+	d.Cases = surely(caseload.New(d.conf))
+	lead := worker
+	lead.User = id[casework.UserID]("2")
+	in := casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask}
+	secretIn := in
+	secretIn.Secrecy = []casework.Secrecy{casework.SecretHIV}
+	secret, _, _, err := d.Open(ctx, lead, secretIn)
+	ok(t, err)
+	own := opened(t, d)
+
+	calls := map[string]func(casework.Case) error{
+		"GiveWorker": func(c casework.Case) error { return d.GiveWorker(ctx, worker, c.ID, worker.User) },
+		"TellWorker": func(c casework.Case) error { _, err := d.TellWorker(ctx, worker, c.ID, caseload.Message{}); return err },
+		"SaveDraft":  func(c casework.Case) error { return d.SaveDraft(ctx, worker, "note", c.ID, nil) },
+		"Relate": func(c casework.Case) error {
+			return d.Relate(ctx, worker, own.ID, caseload.Relation{Other: c.ID, Kind: "parent"})
+		},
+		"Judge": func(c casework.Case) error {
+			_, err := d.Judge(ctx, worker, own.ID, c.ID, casework.Judgement{Verdict: casework.Different, Why: "lain orang"})
+			return err
+		},
+		"Edit, secrecy": func(c casework.Case) error {
+			_, err := d.Edit(ctx, worker, c.ID, c.Version, casework.Patch{Secrecy: &[]casework.Secrecy{}})
+			return err
+		},
+		"Open, again": func(c casework.Case) error {
+			in.Again = c.ID
+			_, _, _, err := d.Open(ctx, worker, in)
+			return err
+		},
+		"Brief": func(c casework.Case) error { _, err := d.Assistance().Brief(ctx, worker, c.ID, "", ""); return err },
+	}
+	for name, u := range useCases() {
+		if name != "Open" && name != "List" {
+			calls[name] = func(c casework.Case) error { _, err := u.call(d, c); return err }
+		}
+	}
+	for name, call := range calls {
+		got, want := call(secret), call(casework.Case{ID: id[casework.CaseID]("0")})
+		if !errors.Is(got, casework.NotFound) || !errors.Is(want, casework.NotFound) || got.Error() != want.Error() {
+			t.Errorf("%s: of a secret case %v, of an unknown one %v", name, got, want)
+		}
 	}
 }

@@ -40,11 +40,22 @@ func (cs *Cases) hiddenMatches(tx casework.Tx, by casework.Actor, matches []Matc
 	return list, nil
 }
 
-// recordSearch records a search, and notifies the leads of the cases that it hid from by. The trail
-// of by must not name those cases: people read their own lines.
-func (cs *Cases) recordSearch(ctx context.Context, d auditEntry, unseen []casework.Case) error {
-	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		return errors.Join(cs.record(tx, d, "", ""), cs.notifyOfSearch(tx, d.by, unseen, ""))
+// search is Guard.Read for a find that returns the cases which it hid from by. Their leads are told
+// in the commit of the line, so that it takes no longer if there are any. The trail of by must not
+// name those cases: people read their own lines. Of text it keeps a digest.
+func (cs *Cases) search(ctx context.Context, by casework.Actor, what, text string, find func(*casework.Reader) ([]casework.Case, error)) error {
+	var unseen []casework.Case
+	if err := cs.peek(ctx, by, casework.Find, what, func(r *casework.Reader) (err error) {
+		unseen, err = find(r)
+		return err
+	}); err != nil {
+		return err
+	}
+	return cs.cfg.Write(ctx, by, casework.Find, what, func(r *casework.Reader) (err error) {
+		if text != "" {
+			r.Line.What, err = cs.searchDigest(r, text)
+		}
+		return errors.Join(err, cs.notifyOfSearch(r, by, unseen, ""))
 	})
 }
 
@@ -65,7 +76,7 @@ func (cs *Cases) notifyOfSearch(tx casework.Tx, by casework.Actor, unseen []case
 
 // hiddenSearchHits returns the cases hidden from by that a search clearly means: the whole name or a number
 // matches. Their leads should not get a notice for each search for a first name.
-func (cs *Cases) hiddenSearchHits(by casework.Actor, text string) (unseen []casework.Case, err error) {
+func (cs *Cases) hiddenSearchHits(tx casework.Tx, by casework.Actor, text string) (meant []casework.Case, err error) {
 	if text == "" || len(by.Lacks()) == 0 {
 		return nil, nil
 	}
@@ -77,25 +88,20 @@ func (cs *Cases) hiddenSearchHits(by casework.Actor, text string) (unseen []case
 			matches = append(matches, Match{Case: id})
 		}
 	}
-	err = cs.cfg.Store.View(func(tx casework.Tx) error {
-		unseen, err = cs.hiddenMatches(tx, by, matches)
-		if err != nil || len(number) < shortestNumber {
-			return err
+	unseen, err := cs.hiddenMatches(tx, by, matches)
+	if err != nil || len(number) < shortestNumber {
+		return unseen, err
+	}
+	for _, c := range unseen {
+		p, err := casework.PersonOf(casework.AsNode(tx), c)
+		if err != nil {
+			return nil, err
 		}
-		kept := unseen[:0]
-		for _, c := range unseen {
-			p, err := casework.PersonOf(tx, c)
-			if err != nil {
-				return err
-			}
-			if slices.ContainsFunc(casework.EntryOf(c, p).Numbers, func(n string) bool { return digits(n) == number }) {
-				kept = append(kept, c)
-			}
+		if slices.ContainsFunc(casework.EntryOf(c, p).Numbers, func(n string) bool { return digits(n) == number }) {
+			meant = append(meant, c)
 		}
-		unseen = kept
-		return nil
-	})
-	return unseen, err
+	}
+	return meant, nil
 }
 
 // shortestNumber is the fewest digits that identify a person in a search: as many as in a case

@@ -14,8 +14,7 @@ func (cs *Cases) Hide(tx casework.Tx, id casework.CaseID) error {
 		return err
 	}
 	f.c.Hidden = true
-	x := auditEntry{casework.Actor{Via: "node"}, casework.GrantSecrecy, ofSecrecy}
-	return errors.Join(f.save(false), cs.record(tx, x, id, f.c.Person))
+	return errors.Join(f.save(false), cs.record(tx, casework.Actor{Via: "node"}, casework.GrantSecrecy, ofSecrecy, f.c))
 }
 
 // AskLeadToCall gives the lead a task to tell a balai that its node could not be told to hide a case.

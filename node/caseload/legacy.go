@@ -72,7 +72,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err := f.writeLegacyHistory(l, in.At); err != nil {
 		return f.c, Mark{}, err
 	}
-	err = cs.record(tx, auditEntry{by, casework.Import, ofImport}, f.c.ID, p.ID)
+	err = cs.record(tx, by, casework.Import, ofImport, f.c)
 	return f.c, Mark{Case: f.c.Revision, Person: p.Version}, err
 }
 
@@ -169,5 +169,5 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 		}
 	}
 	tx.After(func() { cs.waits.Changed(id) })
-	return "", cs.record(tx, auditEntry{by, casework.Import, ofImport + " undone"}, id, c.Person)
+	return "", cs.record(tx, by, casework.Import, ofImport+" undone", c)
 }

@@ -18,63 +18,44 @@ import (
 // shorter than the limit and still have a next one.
 //
 // The search terms go to the audit trail as a keyed digest only.
-func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) (casework.Page[casework.Card], error) {
-	var page casework.Page[casework.Card]
-	d := auditEntry{by, casework.Find, ofList}
-	if err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		if !cs.readsCases(tx, by) { // by leads no secret case, and a short page would reveal one
+func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) (page casework.Page[casework.Card], err error) {
+	err = cs.search(ctx, by, ofList, q.Text, func(r *casework.Reader) ([]casework.Case, error) {
+		if !cs.readsCases(r, by) { // by leads no secret case, and a short page would reveal one
 			q.Hide = by.Lacks()
 		}
-		return cs.gate.Check(tx, by, casework.Find, nil)
-	}); err != nil {
-		return page, cs.denied(ctx, d, "", err)
-	}
-	ids, next, err := cs.ids(&q)
-	if err != nil {
-		return page, err
-	}
-	if q.Text != "" {
-		if d.what, err = cs.searchDigest(ctx, q.Text); err != nil {
-			return page, err
+		page.Partial = !cs.isReady()
+		ids, next, err := cs.ids(r, q)
+		if err != nil {
+			return nil, err
 		}
-	}
-	cards, err := cs.cards(by, q, ids)
-	if err != nil {
-		return page, err
-	}
-	unseen, err := cs.hiddenSearchHits(by, q.Text)
-	if err != nil {
-		return page, err
-	}
-	if err := cs.recordSearch(ctx, d, unseen); err != nil {
-		return page, err
-	}
-	return casework.Page[casework.Card]{Items: cards, Next: next, Partial: !cs.isReady()}, nil
+		if page.Items, err = cs.cards(r, by, q, ids); err != nil {
+			return nil, err
+		}
+		page.Next = next
+		return cs.hiddenSearchHits(r, by, q.Text)
+	})
+	return zeroOnError(page, err)
 }
 
 // Cards returns the cards of those cases among ids that by may find, and records that by listed
 // cases. The error is Forbidden for whoever may find no case.
-func (cs *Cases) Cards(ctx context.Context, by casework.Actor, ids []casework.CaseID) ([]casework.Card, error) {
-	d := auditEntry{by, casework.Find, ofList}
-	err := cs.cfg.Store.View(func(tx casework.Tx) error { return cs.gate.Check(tx, by, casework.Find, nil) })
-	if err != nil {
-		return nil, cs.denied(ctx, d, "", err)
-	}
-	if err := cs.recordSearch(ctx, d, nil); err != nil {
-		return nil, err
-	}
-	return cs.cards(by, casework.Query{}, ids)
+func (cs *Cases) Cards(ctx context.Context, by casework.Actor, ids []casework.CaseID) (cards []casework.Card, err error) {
+	err = cs.cfg.Read(ctx, by, casework.Find, ofList, func(r *casework.Reader) (err error) {
+		cards, err = cs.cards(r, by, casework.Query{}, ids)
+		return err
+	})
+	return zeroOnError(cards, err)
 }
 
-// ids asks the index for one page of ids, and sets the default limit in q.
-func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
+// ids asks the index for one page of ids.
+func (cs *Cases) ids(tx casework.Tx, q casework.Query) ([]casework.CaseID, string, error) {
 	limit, err := listing.Limit(q.Limit)
 	if err != nil {
 		return nil, "", err
 	}
 	q.Limit = limit
 	if q.Text == "" {
-		ids, next, err := cs.cfg.Index.List(*q)
+		ids, next, err := cs.cfg.Index.List(q)
 		if errors.Is(err, casework.Invalid) { // the index refuses only cursors, and names no field
 			err = listing.ErrCursor
 		}
@@ -89,38 +70,24 @@ func (cs *Cases) ids(q *casework.Query) ([]casework.CaseID, string, error) {
 			Words: "does not go with a search: use more words",
 		})
 	}
-	return cs.findWithSenderNumber(*q)
+	return cs.findWithSenderNumber(tx, q)
 }
 
 // cards reads the cards of ids, as by may see them.
-func (cs *Cases) cards(by casework.Actor, q casework.Query, ids []casework.CaseID) ([]casework.Card, error) {
+func (cs *Cases) cards(r *casework.Reader, by casework.Actor, q casework.Query, ids []casework.CaseID) ([]casework.Card, error) {
 	out := make([]casework.Card, 0, len(ids))
-	err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		for _, id := range ids {
-			c, err := casework.CaseOf(tx, id)
-			if errors.Is(err, casework.NotFound) {
-				continue // erased since the index was asked
-			}
-			if err != nil {
-				return err
-			}
-			if !q.Wants(c) {
-				continue
-			}
-			if err := cs.gate.Check(tx, by, casework.Find, &c); errors.Is(err, casework.Forbidden) {
-				continue
-			} else if err != nil {
-				return err
-			}
-			card, err := cs.cardFor(tx, by, c)
-			if err != nil {
-				return err
-			}
+	for _, id := range ids {
+		c, ok, err := r.Listed(casework.Find, id)
+		if ok && q.Wants(c) {
+			var card casework.Card
+			card, err = cs.cardFor(r, by, c)
 			out = append(out, card)
 		}
-		return nil
-	})
-	return out, err
+		if err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
 }
 
 // searchKeyID is the row of Settings with the key that search terms are
@@ -129,24 +96,12 @@ const searchKeyID = "caseload search key"
 
 // searchDigest returns what the trail keeps of a search: enough to see that the
 // same words were looked for again, and not the words.
-func (cs *Cases) searchDigest(ctx context.Context, text string) (string, error) {
+func (cs *Cases) searchDigest(tx casework.Tx, text string) (string, error) {
 	var key string
-	get := func(tx casework.Tx) (bool, error) {
-		return tx.Get(table.Settings, casework.NodeOwner, searchKeyID, &key)
-	}
-	var found bool
-	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		found, err = get(tx)
-		return err
-	})
+	found, err := tx.Get(table.Settings, casework.NodeOwner, searchKeyID, &key)
 	if err == nil && !found {
-		err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-			if found, err := get(tx); found || err != nil {
-				return err
-			}
-			key = cs.cfg.NewID() + cs.cfg.NewID()
-			return put(tx, table.Settings, casework.NodeOwner, searchKeyID, key)
-		})
+		key = cs.cfg.NewID() + cs.cfg.NewID()
+		err = put(tx, table.Settings, casework.NodeOwner, searchKeyID, key)
 	}
 	if err != nil {
 		return "", fmt.Errorf("digest the search terms: %w", err)

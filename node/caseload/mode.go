@@ -33,7 +33,7 @@ func (f *caseTx) defaultMode() (err error) {
 
 // BalaiMode is ModeOfBalai in a view of its own. Anybody may know it.
 func (cs *Cases) BalaiMode() (mode casework.Mode, err error) {
-	err = cs.cfg.Store.View(func(tx casework.Tx) error {
+	err = cs.cfg.Plain(func(tx casework.Tx) error {
 		mode, err = ModeOfBalai(tx)
 		return err
 	})

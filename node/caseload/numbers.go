@@ -125,7 +125,7 @@ func (f *caseTx) countStates(was, is casework.State) error {
 // names no case and needs no permission.
 func (cs *Cases) States() (map[casework.State]int, error) {
 	out := map[casework.State]int{}
-	err := cs.cfg.Store.View(func(tx casework.Tx) error {
+	err := cs.cfg.Plain(func(tx casework.Tx) error {
 		n, err := readCounters(tx)
 		if err != nil {
 			return err

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"crypto/aes"
 	"crypto/cipher"
@@ -72,18 +73,12 @@ func (row offlineRow) rule() (OfflineRule, error) {
 }
 
 // Offline returns the rule of the balai to anybody who works there.
-func (a Assistance) Offline(_ context.Context, by casework.Actor) (rule OfflineRule, err error) {
-	err = a.cs.cfg.Store.View(func(tx casework.Tx) error {
-		if err := a.cs.gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
-			return err
-		}
-		row, err := readOfflineRow(tx)
-		if err == nil {
-			rule, err = row.rule()
-		}
-		return err
-	})
-	return rule, err
+func (a Assistance) Offline(_ context.Context, by casework.Actor) (OfflineRule, error) {
+	row, err := setting(a.cs, by, readOfflineRow)
+	if err != nil {
+		return OfflineRule{}, err
+	}
+	return row.rule()
 }
 
 // AllowOffline sets the rule. Only the kepala balai may.
@@ -92,7 +87,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by casework.Actor, allowed
 	if allowed {
 		what = "on"
 	}
-	err = a.cs.cfg.Change(ctx, by, access.AllowOffline, what, func(tx casework.Tx) error {
+	err = a.cs.cfg.Write(ctx, by, access.AllowOffline, what, func(tx *casework.Reader) error {
 		row, err := readOfflineRow(tx)
 		if err != nil {
 			return err
@@ -118,16 +113,14 @@ func (a Assistance) AllowOffline(ctx context.Context, by casework.Actor, allowed
 // The error is Forbidden, or Invalid if it was not sealed for this node and this account.
 func (a Assistance) ReceiveVisit(ctx context.Context, by casework.Actor, sealed string) (VisitReceipt, error) {
 	var row offlineRow
-	entry := auditEntry{by, access.Assist, ofNotes}
-	err := a.cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if err := a.gate().Check(tx, by, access.Assist, &casework.Case{Lead: by.User}); err != nil {
-			return err
+	err := a.cs.cfg.Peek(ctx, by, access.Assist, ofNotes, func(r *casework.Reader) (err error) {
+		if err = assists(r, by); err == nil {
+			row, err = readOfflineRow(r)
 		}
-		row, err = readOfflineRow(tx)
 		return err
 	})
 	if err != nil {
-		return VisitReceipt{}, a.cs.denied(ctx, entry, "", err)
+		return VisitReceipt{}, err
 	}
 	visit, id, err := unsealVisit(row.Private, by.User, sealed)
 	if err != nil {
@@ -137,20 +130,18 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by casework.Actor, sealed 
 		})
 	}
 	if to := a.CaseNumbered(by, visit.Who); to != "" {
-		receipt, err := a.receiveOnce(ctx, id, true, func(tx casework.Tx) error {
-			return a.fileVisit(tx, entry, to, visit)
-		})
+		receipt, err := a.receiveOnce(ctx, by, id, true, func(r *casework.Reader) error { return a.fileVisit(r, by, to, visit) })
 		if kind, _ := casework.Explain(err); err == nil || kind == casework.Internal {
 			return receipt, err
 		}
 	}
-	return a.receiveOnce(ctx, id, false, func(tx casework.Tx) error {
+	return a.receiveOnce(ctx, by, id, false, func(r *casework.Reader) error {
 		d := Draft{Form: UnfiledVisit + id, By: by.User, At: a.cs.now(), Fields: map[string][]string{
 			"who":  {visit.Who},
 			"day":  {string(casework.DayOf(visit.At.In(a.cs.cfg.Zone)))},
 			"text": {visit.Text},
 		}}
-		return errors.Join(put(tx, table.Drafts, "", draftRow(by.User, d.Form), d), a.cs.record(tx, entry, "", ""))
+		return cmp.Or(assists(r, by), put(r, table.Drafts, "", draftRow(by.User, d.Form), d))
 	})
 }
 
@@ -160,9 +151,9 @@ func (a Assistance) CaseNumbered(by casework.Actor, number string) (found casewo
 		return ""
 	}
 	ids := a.cs.cfg.Index.Find(casework.Query{Text: number, Limit: maxLimit})
-	_ = a.cs.cfg.Store.View(func(tx casework.Tx) error { // a case that cannot be read is not found
+	_ = a.cs.cfg.Plain(func(tx casework.Tx) error { // a case that cannot be read is not found
 		for _, id := range ids {
-			c, err := casework.CaseOf(tx, id)
+			c, err := casework.CaseOf(casework.AsNode(tx), id)
 			if err == nil && strings.EqualFold(c.Number, number) && a.gate().CheckRead(tx, by, access.Assist, &c) == nil {
 				found = id
 			}
@@ -180,37 +171,39 @@ func (f *caseTx) takesLateVisit(n OwnNote) bool {
 		f.day(n.At) <= f.day(f.c.Ended) && f.now.Before(f.c.Ended.AddDate(0, 0, lateVisitDays))
 }
 
+// errReceived ends a transaction without a line: nothing was done.
+var errReceived = errors.New("the visit was received before")
+
 // receiveOnce runs keep in one transaction with the receipt, unless there is a receipt.
-func (a Assistance) receiveOnce(ctx context.Context, id string, filed bool, keep func(casework.Tx) error) (VisitReceipt, error) {
-	var receipt VisitReceipt
-	err := a.cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if found, err := tx.Get(table.VisitReceipts, casework.NodeOwner, id, &receipt); found || err != nil {
-			return err
+func (a Assistance) receiveOnce(
+	ctx context.Context, by casework.Actor, id string, filed bool, keep func(*casework.Reader) error,
+) (receipt VisitReceipt, err error) {
+	err = a.cs.cfg.WriteVia(ctx, by, access.Assist, ofNotes, func(r *casework.Reader) error {
+		if found, err := r.Get(table.VisitReceipts, casework.NodeOwner, id, &receipt); found || err != nil {
+			return cmp.Or(err, errReceived)
 		}
-		if err := keep(tx); err != nil {
+		if err := keep(r); err != nil {
 			return err
 		}
 		receipt.Filed = filed
-		return tx.Put(table.VisitReceipts, casework.NodeOwner, id, receipt)
+		return r.Put(table.VisitReceipts, casework.NodeOwner, id, receipt)
 	})
+	if errors.Is(err, errReceived) {
+		err = nil
+	}
 	return zeroOnError(receipt, err)
 }
 
-func (a Assistance) fileVisit(tx casework.Tx, entry auditEntry, id casework.CaseID, visit fieldVisit) error {
-	f, err := a.cs.loadCase(tx, id, entry.by.User)
+func (a Assistance) fileVisit(r *casework.Reader, by casework.Actor, id casework.CaseID, visit fieldVisit) error {
+	c, err := r.Case(access.Assist, id)
 	if err != nil {
 		return err
 	}
-	if err := a.gate().Check(tx, entry.by, entry.act, &f.c); err != nil {
-		return err
-	}
-	if f.day(visit.At) < f.day(f.c.Opened) {
+	if a.cs.day(visit.At) < a.cs.day(c.Opened) {
 		return casework.Invalid.Because("the clock of the telephone was wrong")
 	}
-	if _, err := f.addOwnNote(entry.by, OwnNote{Kind: "visit", Text: visit.Text, At: visit.At}); err != nil {
-		return err
-	}
-	return a.cs.record(tx, entry, id, f.c.Person)
+	_, err = a.cs.caseIn(r, c, by.User).addOwnNote(by, OwnNote{Kind: "visit", Text: visit.Text, At: visit.At})
+	return err
 }
 
 // unsealVisit opens a visit and returns the id that it is received under.

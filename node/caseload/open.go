@@ -33,28 +33,36 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, casework.Person{}, nil, err
 	}
-	doubles, unseen := cs.doubleWarnings(by, in)
+	doubles, unseen, err := cs.doubleWarnings(ctx, by, in)
+	if err != nil {
+		return casework.Case{}, casework.Person{}, nil, err
+	}
+	var f *caseTx
 	var p casework.Person
-	f := &caseTx{Cases: cs, by: by.User, c: cs.newCase(by, in), now: now}
-	d := auditEntry{by, casework.Register, ofCase}
-	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.gate.Check(tx, by, casework.Register, nil); err != nil {
-			return err
+	err = cs.cfg.WriteVia(ctx, by, casework.Register, ofCase, func(r *casework.Reader) (err error) {
+		if f, p, err = cs.openCase(r, by, in, now, unseen); err == nil {
+			r.Line.Case, r.Line.Person = f.c.ID, p.ID
 		}
-		f.tx = tx
-		var err error
-		if p, err = f.enrol(by, in); err != nil {
-			return err
-		}
-		if err := errors.Join(f.defaultMode(), f.saveNew()); err != nil {
-			return err
-		}
-		return errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.notifyOfSearch(tx, by, unseen, f.c.ID))
+		return err
 	})
 	if err != nil {
-		return casework.Case{}, casework.Person{}, nil, cs.denied(ctx, d, "", err)
+		return casework.Case{}, casework.Person{}, nil, err
 	}
 	return f.c, p, slices.Concat(casework.Doubts(f.c, p, now.In(cs.cfg.Zone)), casework.UnclearPlace(unclear), doubles), nil
+}
+
+// openCase asks the gate, writes the case of an intake, and tells the leads of the cases that may be
+// of the same person and are hidden from by.
+func (cs *Cases) openCase(
+	tx casework.Tx, by casework.Actor, in casework.Intake, now time.Time, unseen []casework.Case,
+) (f *caseTx, p casework.Person, err error) {
+	if f, err = cs.beginCase(tx, by, cs.newCase(by, in), now); err == nil {
+		p, err = f.enrol(by, in)
+	}
+	if err != nil {
+		return nil, p, err
+	}
+	return f, p, cmp.Or(f.defaultMode(), f.saveNew(), cs.notifyOfSearch(tx, by, unseen, f.c.ID))
 }
 
 // stampClaims says who wrote the claims down, when and where. What is typed at the
@@ -169,7 +177,7 @@ func (f *caseTx) tellAgain(by casework.Actor, former casework.Case) error {
 	if !former.Covers(f.c) {
 		return nil
 	}
-	if err := f.record(f.tx, auditEntry{by, casework.Register, ofEpisode}, former.ID, former.Person); err != nil || f.cfg.Tell == nil {
+	if err := f.record(f.tx, by, casework.Register, ofEpisode, former); err != nil || f.cfg.Tell == nil {
 		return err
 	}
 	return f.cfg.Tell(f.tx, former, access.Notice{
@@ -223,22 +231,31 @@ func (cs *Cases) Entrust(tx casework.Tx, by casework.UserID, id casework.CaseID,
 // The error is Conflict if somebody looks after it by now, Invalid with the field
 // "worker", Forbidden or NotFound, or that of Edit if the case is closed or elsewhere.
 func (cs *Cases) GiveWorker(ctx context.Context, by casework.Actor, id casework.CaseID, worker casework.UserID) error {
-	return cs.write(ctx, auditEntry{by, casework.Entrust, ofCase}, id, func(f *caseTx) error {
-		has, faults, err := casework.MayWork(f.tx, "lead", f.c.Lead, true)
+	return cs.cfg.WriteVia(ctx, by, casework.Entrust, ofCase, func(r *casework.Reader) error {
+		c, err := r.Case(casework.Entrust, id)
+		if errors.Is(err, casework.Forbidden) { // secrecy does not narrow this right, but whoever lacks it must not learn of the case
+			if _, secret := r.Case(casework.Find, id); errors.Is(secret, casework.NotFound) {
+				return secret
+			}
+		}
+		if err != nil {
+			return err
+		}
+		has, faults, err := casework.MayWork(r, "lead", c.Lead, true)
 		switch {
 		case err != nil:
 			return err
-		case f.c.Lead != worker && has.ID != "" && len(faults) == 0:
+		case c.Lead != worker && has.ID != "" && len(faults) == 0:
 			return casework.Conflict.Because("somebody looks after this case already")
 		}
-		u, _, err := casework.MayWork(f.tx, "worker", worker, true)
+		u, _, err := casework.MayWork(r, "worker", worker, true)
 		if err != nil {
 			return err
 		}
 		if u.ID == "" {
 			return casework.Faulty(casework.Fault{Field: "worker", Words: "is not the account of a colleague"})
 		}
-		return cs.Entrust(f.tx, by.User, id, worker)
+		return cs.Entrust(r, by.User, id, worker)
 	})
 }
 
@@ -262,35 +279,34 @@ func (f *caseTx) saveNew() error {
 }
 
 // doubleWarnings asks the index who the person of an intake may be already. It tells of those
-// whom by may find, and returns the cases of the others.
-func (cs *Cases) doubleWarnings(by casework.Actor, in casework.Intake) (told []casework.Warning, unseen []casework.Case) {
+// whom by may find, and returns the cases of the others. The error is only Forbidden: doubles that
+// cannot be read keep nobody out.
+func (cs *Cases) doubleWarnings(ctx context.Context, by casework.Actor, in casework.Intake) (told []casework.Warning, unseen []casework.Case, err error) {
 	if !cs.isReady() {
-		if in.Again != "" {
-			return nil, nil
+		if in.Again == "" {
+			told = []casework.Warning{{Code: "double", Words: "the search index is still being built; look for an earlier registration later"}}
 		}
-		return []casework.Warning{{
-			Code:  "double",
-			Words: "the search index is still being built; look for an earlier registration later",
-		}}, nil
+		return told, nil, nil
 	}
 	// Ask for more than maxDoubles, because by may not find some of them.
 	matches := cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles)
 	if len(matches) == 0 {
-		return nil, nil
+		return nil, nil, nil
 	}
 	var may []casework.CaseID
-	err := cs.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if may, err = cs.findableMatches(tx, by, matches, maxDoubles); err != nil {
-			return err
+	err = cs.peek(ctx, by, casework.Register, ofCase, func(r *casework.Reader) (err error) {
+		if may, err = cs.findableMatches(r, by, matches, maxDoubles); err == nil {
+			unseen, err = cs.hiddenMatches(r, by, matches)
 		}
-		unseen, err = cs.hiddenMatches(tx, by, matches)
 		return err
 	})
-	if err != nil {
+	if errors.Is(err, casework.Forbidden) {
+		return nil, nil, err
+	} else if err != nil {
 		cs.cfg.Log.Warn("possible doubles could not be read", "err", err)
 	}
-	if len(may) == 0 || in.Again != "" {
-		return nil, unseen
+	if len(may) > 0 && in.Again == "" {
+		told = []casework.Warning{{Code: "double", Words: "this person may be registered here already", Cases: may}}
 	}
-	return []casework.Warning{{Code: "double", Words: "this person may be registered here already", Cases: may}}, unseen
+	return told, unseen, nil
 }

@@ -204,7 +204,7 @@ func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.Cas
 	return errors.Join(
 		put(tx, table.Consents, id, string(c.ID), c),
 		f.save(true),
-		cs.record(tx, auditEntry{by, casework.WriteCase, ofConsents}, id, f.c.Person),
+		cs.record(tx, by, casework.WriteCase, ofConsents, f.c),
 	)
 }
 

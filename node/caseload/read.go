@@ -24,12 +24,8 @@ const maxLimit = 100
 // where it went, when, and whom to call. The error is NotFound or Forbidden.
 func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID) (Overview, error) {
 	var o Overview
-	d, err := cs.readOrFollowUp(by, id, ofCase)
-	if err != nil {
-		return o, err
-	}
-	err = cs.read(ctx, d, id, func(tx casework.Tx, c casework.Case) (err error) {
-		if err := cs.fillOutline(tx, by, c, &o); err != nil || d.act == casework.FollowUp {
+	err := cs.readOrFollowUp(ctx, by, ofCase, id, func(tx casework.Tx, c casework.Case, whole bool) (err error) {
+		if err := cs.fillOutline(tx, by, c, &o); err != nil || !whole {
 			return err
 		}
 		o.Case, o.Initials = c, ""
@@ -74,19 +70,21 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 
 // readOrFollowUp is how by looks at a case: by reading it, or, if another balai has it and
 // it is not open to them, by following up what is left.
-func (cs *Cases) readOrFollowUp(by casework.Actor, id casework.CaseID, what string) (auditEntry, error) {
-	d := auditEntry{by, casework.ReadCase, what}
-	err := cs.cfg.Store.View(func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err != nil || c.State != casework.HandedOver {
-			return err
+func (cs *Cases) readOrFollowUp(
+	ctx context.Context, by casework.Actor, what string, id casework.CaseID, f func(tx casework.Tx, c casework.Case, whole bool) error,
+) error {
+	return cs.cfg.ReadVia(ctx, by, casework.ReadCase, what, func(r *casework.Reader) error {
+		c, refused := r.Case(casework.ReadCase, id)
+		if refused == nil {
+			return f(r, c, true)
 		}
-		if whole, err := casework.Sees(tx, cs.gate, by, c); err == nil && !whole {
-			d.act = casework.FollowUp
+		c, ok, err := r.Listed(casework.FollowUp, id)
+		if !ok || c.State != casework.HandedOver || !errors.Is(refused, casework.Forbidden) {
+			return cmp.Or(err, refused)
 		}
-		return nil
+		r.Line.Act, r.Line.Person = string(casework.FollowUp), c.Person
+		return f(r, c, false)
 	})
-	return d, err
 }
 
 // fillOutline puts into o how a case stands and what by may do with it, and nothing
@@ -119,19 +117,17 @@ func withStepUp(by casework.Actor) casework.Actor {
 // Notes returns a page of the notes of a case, newest first. Of a case that was handed over it
 // returns only the addenda written here, without their text but with the balai that received them.
 func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Note], error) {
-	d, err := cs.readOrFollowUp(by, id, ofNotes)
-	if err != nil {
-		return casework.Page[casework.Note]{}, err
-	}
 	key := func(n casework.Note) listing.Key { return newestFirst(n.At, string(n.ID)) }
-	return pageOf(ctx, cs, d, id, cursor, limit, key, func(tx casework.Tx) ([]casework.Note, error) {
-		list, err := cs.notesFor(tx, by, id)
-		if d.act == casework.FollowUp {
-			list = slices.DeleteFunc(list, func(n casework.Note) bool { return !n.Addendum || n.Balai != cs.cfg.Balai })
-			for i, n := range list {
-				list[i] = n.Veiled()
+	return pageOf(cursor, limit, key, func() (list []casework.Note, err error) {
+		err = cs.readOrFollowUp(ctx, by, ofNotes, id, func(tx casework.Tx, c casework.Case, whole bool) (err error) {
+			if list, err = cs.notesFor(tx, by, c); !whole {
+				list = slices.DeleteFunc(list, func(n casework.Note) bool { return !n.Addendum || n.Balai != cs.cfg.Balai })
+				for i, n := range list {
+					list[i] = n.Veiled()
+				}
 			}
-		}
+			return err
+		})
 		return list, err
 	})
 }
@@ -139,8 +135,10 @@ func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseI
 // Documents returns a page of the documents of a case, newest first.
 func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Document], error) {
 	key := func(d casework.Document) listing.Key { return newestFirst(d.At, string(d.ID)) }
-	return pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofDocuments}, id, cursor, limit, key, func(tx casework.Tx) ([]casework.Document, error) {
-		return casework.RowsOf[casework.Document](tx, table.Documents, id)
+	return pageOf(cursor, limit, key, func() ([]casework.Document, error) {
+		return read(ctx, cs, by, ofDocuments, id, func(tx *casework.Reader, _ casework.Case) ([]casework.Document, error) {
+			return casework.RowsOf[casework.Document](tx, table.Documents, id)
+		})
 	})
 }
 
@@ -149,13 +147,9 @@ func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.C
 // withdrawn.
 func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.Consent, error) {
 	var list []casework.Consent
-	d, err := cs.readOrFollowUp(by, id, ofConsents)
-	if err != nil {
-		return nil, err
-	}
-	err = cs.read(ctx, d, id, func(tx casework.Tx, _ casework.Case) (err error) {
+	err := cs.readOrFollowUp(ctx, by, ofConsents, id, func(tx casework.Tx, _ casework.Case, whole bool) (err error) {
 		list, err = casework.RowsOf[casework.Consent](tx, table.Consents, id)
-		if d.act == casework.FollowUp {
+		if !whole {
 			list = slices.DeleteFunc(list, func(c casework.Consent) bool { return c.Scope != casework.ForSharing })
 			for i, c := range list {
 				list[i] = c.Outline()
@@ -172,13 +166,13 @@ func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.Ca
 
 // OpenDocument returns a document and its content, which the caller closes.
 func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casework.CaseID, doc casework.DocumentID) (casework.Document, io.ReadCloser, error) {
-	var d casework.Document
-	err := cs.readPart(ctx, auditEntry{by, casework.ReadCase, ofContent}, id, doc, func(tx casework.Tx, _ casework.Case) error {
-		found, err := tx.Get(table.Documents, string(id), string(doc), &d)
+	d, err := read(ctx, cs, by, ofContent, id, func(r *casework.Reader, _ casework.Case) (d casework.Document, err error) {
+		r.Line.Document = doc
+		found, err := r.Get(table.Documents, string(id), string(doc), &d)
 		if err == nil && !found {
 			err = casework.NotFound.Because("there is no such document")
 		}
-		return err
+		return d, err
 	})
 	if err != nil {
 		return casework.Document{}, nil, err
@@ -206,9 +200,11 @@ func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.Cas
 		return casework.Page[Moment]{}, casework.Faulty(casework.Fault{Field: "kind", Words: "is not in the list"})
 	}
 	key := func(m placedMoment) listing.Key { return m.key }
-	placed, err := pageOf(ctx, cs, auditEntry{by, casework.ReadCase, ofTimeline}, id, cursor, limit, key, func(tx casework.Tx) ([]placedMoment, error) {
-		all, err := cs.moments(tx, by, id)
-		return slices.DeleteFunc(all, func(m placedMoment) bool { return kind != "" && m.Kind() != kind }), err
+	placed, err := pageOf(cursor, limit, key, func() ([]placedMoment, error) {
+		return read(ctx, cs, by, ofTimeline, id, func(tx *casework.Reader, c casework.Case) ([]placedMoment, error) {
+			all, err := cs.moments(tx, by, c)
+			return slices.DeleteFunc(all, func(m placedMoment) bool { return kind != "" && m.Kind() != kind }), err
+		})
 	})
 	if err != nil {
 		return casework.Page[Moment]{}, err
@@ -216,14 +212,15 @@ func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.Cas
 	return listing.Map(placed, func(m placedMoment) (Moment, error) { return m.Moment, nil })
 }
 
-func (cs *Cases) moments(tx casework.Tx, by casework.Actor, id casework.CaseID) ([]placedMoment, error) {
+func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]placedMoment, error) {
+	id := c.ID
 	var out []placedMoment
 	add := func(id string, m Moment) { out = append(out, placedMoment{m, newestFirst(m.At, id)}) }
 	steps, err1 := casework.RowsOf[casework.Step](tx, table.Steps, id)
 	for _, s := range steps {
 		add(s.ID, Moment{At: s.At, Step: &s})
 	}
-	notes, err2 := cs.notesFor(tx, by, id)
+	notes, err2 := cs.notesFor(tx, by, c)
 	for _, n := range notes {
 		add(string(n.ID), Moment{At: n.At, Note: &n})
 	}
@@ -274,7 +271,7 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 	if err != nil {
 		return page, err
 	}
-	err = cs.read(ctx, auditEntry{by, casework.ReadAudit, ofTrail}, id, func(casework.Tx, casework.Case) error { return nil })
+	err = cs.cfg.ReadCase(ctx, by, casework.ReadAudit, ofTrail, id, func(*casework.Reader, casework.Case) error { return nil })
 	if err != nil {
 		return page, err
 	}
@@ -290,18 +287,12 @@ type placedMoment struct {
 
 func newestFirst(at time.Time, id string) listing.Key { return listing.By.Newest(at).TextDown(id) }
 
-// pageOf reads one page of the rows of a case.
-func pageOf[T any](
-	ctx context.Context, cs *Cases, d auditEntry, id casework.CaseID, cursor string, limit int, key func(T) listing.Key, all func(casework.Tx) ([]T, error),
-) (page casework.Page[T], err error) {
+// pageOf returns one page of all. A wrong limit is refused before anything is read.
+func pageOf[T any](cursor string, limit int, key func(T) listing.Key, all func() ([]T, error)) (page casework.Page[T], err error) {
 	if limit, err = listing.Limit(limit); err != nil {
 		return page, err
 	}
-	var list []T
-	err = cs.read(ctx, d, id, func(tx casework.Tx, _ casework.Case) (err error) {
-		list, err = all(tx)
-		return err
-	})
+	list, err := all()
 	if err != nil {
 		return page, err
 	}

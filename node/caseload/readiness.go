@@ -14,7 +14,7 @@ import (
 // may follow. The error is NotFound or Forbidden.
 func (fs *Forms) Readiness(ctx context.Context, by casework.Actor, id casework.CaseID) (forms.Readiness, error) {
 	var out forms.Readiness
-	err := fs.cs.read(ctx, auditEntry{by, casework.ReadCase, ofReadiness}, id, func(tx casework.Tx, c casework.Case) error {
+	err := fs.cs.cfg.ReadCase(ctx, by, casework.ReadCase, ofReadiness, id, func(tx *casework.Reader, c casework.Case) error {
 		reached, err := fs.cs.milestones(tx, c)
 		if err != nil {
 			return err

@@ -106,7 +106,8 @@ func (fs *Forms) Register(ctx context.Context, by casework.Actor, r Registration
 }
 
 // RegisterWith is Register with more to write in its transaction, such as the end of the ticket or
-// request that the cases come from. If also fails, no case is opened.
+// request that the cases come from. If also fails, no case is opened. It gets a Reader in which
+// the new cases are open.
 func (fs *Forms) RegisterWith(
 	ctx context.Context, by casework.Actor, r Registration, also func(casework.Tx, []Registered) error,
 ) ([]Registered, error) {
@@ -134,43 +135,41 @@ func (fs *Forms) RegisterWith(
 	intakes := r.Intakes()
 	doubles, unseen := make([][]casework.Warning, len(intakes)), make([][]casework.Case, len(intakes))
 	for i, in := range intakes {
-		doubles[i], unseen[i] = cs.doubleWarnings(by, in)
+		var err error
+		if doubles[i], unseen[i], err = cs.doubleWarnings(ctx, by, in); err != nil {
+			return nil, err
+		}
 	}
 	var out []Registered
-	d := auditEntry{by, casework.Register, ofCase}
-	err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := cs.gate.Check(tx, by, casework.Register, nil); err != nil {
-			return err
-		}
+	err := cs.cfg.WriteVia(ctx, by, casework.Register, ofCase, func(tx *casework.Reader) error {
 		form, err := fs.intakeForm(tx, r)
 		if err != nil {
-			return err
+			return cmp.Or(tx.May(casework.Register, nil), err)
 		}
-		out = nil
 		for i, in := range intakes {
-			f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: now}
-			p, err := f.enrol(by, in)
+			f, p, err := cs.openCase(tx, by, in, now, unseen[i])
+			if err == nil {
+				err = f.intake(form, r.Answers)
+			}
+			if err == nil && i < len(intakes)-1 { // the last has the line of the use case
+				err = cs.record(tx, by, casework.Register, ofCase, f.c)
+			}
 			if err != nil {
-				return err
-			}
-			if err := errors.Join(f.defaultMode(), f.saveNew()); err != nil {
-				return err
-			}
-			if err := f.intake(form, r.Answers); err != nil {
-				return err
-			}
-			if err := errors.Join(cs.record(tx, d, f.c.ID, p.ID), cs.notifyOfSearch(tx, by, unseen[i], f.c.ID)); err != nil {
 				return err
 			}
 			out = append(out, Registered{Case: f.c, Person: p})
 		}
-		if err := also(tx, out); err != nil || !r.endsWithInformation() {
+		if err := also(tx, out); err != nil {
 			return err
 		}
-		return cs.settleWithInformation(tx, by, out)
+		last := out[len(out)-1].Case
+		if tx.Line.Case, tx.Line.Person = last.ID, last.Person; r.endsWithInformation() {
+			return cs.settleWithInformation(tx, by, out)
+		}
+		return nil
 	})
 	if err != nil {
-		return nil, cs.denied(ctx, d, "", err)
+		return nil, err
 	}
 	for i := range out {
 		out[i].Warnings = slices.Concat(

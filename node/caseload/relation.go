@@ -77,28 +77,24 @@ func putRelation(tx casework.Tx, id casework.CaseID, r Relation) error {
 func (cs *Cases) changeRelation(
 	ctx context.Context, by casework.Actor, id, otherID casework.CaseID, change func(casework.Tx) error,
 ) error {
-	entry := auditEntry{by, casework.WriteCase, ofRelations}
-	return cs.denied(ctx, entry, id, cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, id)
-		if err != nil {
+	return cs.cfg.WriteCase(ctx, by, casework.WriteCase, ofRelations, id, func(r *casework.Reader, c casework.Case) error {
+		if err := cs.checkInCareOrClosed(c); err != nil {
 			return err
 		}
-		if err := cmp.Or(cs.gate.Check(tx, by, casework.WriteCase, &c), cs.checkInCareOrClosed(c)); err != nil {
-			return err
-		}
-		other, readable, err := cs.ReadableCase(tx, by, otherID)
+		other, readable, err := r.Listed(casework.ReadCase, otherID)
 		switch {
 		case err != nil:
 			return err
 		case !readable:
-			return casework.NotFound.Because("there is no such case")
+			return errNoCase
 		case other.Person == c.Person:
 			return casework.Faulty(casework.Fault{Field: "other", Words: "is a case of the same person"})
 		}
 		// The line names the person and no case: readers of a case see its trail, and
 		// would learn from it that there is a relation.
-		return errors.Join(change(tx), cs.record(tx, entry, "", c.Person))
-	}))
+		r.Line.Case = ""
+		return change(r)
+	})
 }
 
 // ReadableCase returns a case if by may read it. A forbidden case and a missing one give the
@@ -110,12 +106,9 @@ func (cs *Cases) ReadableCase(tx casework.Tx, by casework.Actor, id casework.Cas
 // Relatives returns the relations of a person from all of their cases and joined records, as far
 // as by may read both ends.
 func (cs *Cases) Relatives(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Relative, error) {
-	var list []Relative
-	err := cs.read(ctx, auditEntry{by, casework.ReadCase, ofCase}, id, func(tx casework.Tx, c casework.Case) (err error) {
-		list, err = cs.relatives(tx, by, c)
-		return err
+	return read(ctx, cs, by, ofCase, id, func(r *casework.Reader, c casework.Case) ([]Relative, error) {
+		return cs.relatives(r, by, c)
 	})
-	return zeroOnError(list, err)
 }
 
 func (cs *Cases) relatives(tx casework.Tx, by casework.Actor, c casework.Case) (list []Relative, err error) {

@@ -80,19 +80,17 @@ func senderNumbersOf(tx casework.Tx, id casework.CaseID) ([]string, error) {
 }
 
 // findWithSenderNumber puts the cases that came under the number q.Text before what the index finds.
-func (cs *Cases) findWithSenderNumber(q casework.Query) (ids []casework.CaseID, next string, err error) {
+func (cs *Cases) findWithSenderNumber(tx casework.Tx, q casework.Query) (ids []casework.CaseID, next string, err error) {
 	if !strings.ContainsAny(q.Text, "0123456789") {
 		return cs.cfg.Index.Find(q), "", nil
 	}
 	key := senderKey(q.Text)
-	err = cs.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.Each(table.SenderNumbers, casework.NodeOwner, key, func(row string, _ func(any) error) (bool, error) {
-			id, same := strings.CutPrefix(row, key)
-			if same {
-				ids = append(ids, casework.CaseID(id))
-			}
-			return same && len(ids) < q.Limit, nil
-		})
+	err = tx.Each(table.SenderNumbers, casework.NodeOwner, key, func(row string, _ func(any) error) (bool, error) {
+		id, same := strings.CutPrefix(row, key)
+		if same {
+			ids = append(ids, casework.CaseID(id))
+		}
+		return same && len(ids) < q.Limit, nil
 	})
 	// The list is not cut to the limit: a secret case would then show as a missing last line.
 	return union(ids, cs.cfg.Index.Find(q)), "", err
@@ -114,8 +112,7 @@ func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake,
 	if err := cmp.Or(err, refused, casework.Faulty(faults...)); err != nil {
 		return casework.Case{}, err
 	}
-	p, err := f.enrol(by, in)
-	if err == nil {
+	if _, err = f.enrol(by, in); err == nil {
 		err = f.saveNew()
 	}
 	if err != nil {
@@ -126,7 +123,7 @@ func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake,
 	return f.c, errors.Join(
 		err,
 		f.intake(form, answers),
-		cs.record(tx, auditEntry{by, casework.Register, ofCase}, f.c.ID, p.ID),
+		cs.record(tx, by, casework.Register, ofCase, f.c),
 		cs.notifyOfSearch(tx, by, unseen, f.c.ID),
 	)
 }

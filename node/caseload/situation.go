@@ -41,9 +41,8 @@ func (cs *Cases) Situation(
 	ctx context.Context, by casework.Actor, id casework.CaseID, lang casework.Language,
 ) (Situation, error) {
 	var s Situation
-	entry := auditEntry{by, casework.ReadCase, ofTimeline}
-	err := cs.read(ctx, entry, id, func(tx casework.Tx, c casework.Case) error {
-		moments, err := cs.moments(tx, by, id)
+	err := cs.cfg.ReadCase(ctx, by, casework.ReadCase, ofTimeline, id, func(tx *casework.Reader, c casework.Case) error {
+		moments, err := cs.moments(tx, by, c)
 		if err != nil {
 			return err
 		}

@@ -45,11 +45,8 @@ func (a Assistance) overdueVisits(tx casework.Tx) ([]Draft, error) {
 
 // OverdueVisits returns the visits that nobody has filed for UnfiledDays. Only the head may ask.
 func (a Assistance) OverdueVisits(ctx context.Context, by casework.Actor) ([]OverdueVisit, error) {
-	list, line := []OverdueVisit{}, by.Did(access.AllowOffline, ofList)
-	err := a.look(ctx, &line, func(tx casework.Tx) error {
-		if err := a.gate().CheckRead(tx, by, access.AllowOffline, nil); err != nil {
-			return err
-		}
+	list := []OverdueVisit{}
+	err := a.cs.cfg.ForReading().Read(ctx, by, access.AllowOffline, ofList, func(tx *casework.Reader) error {
 		visits, err := a.overdueVisits(tx)
 		for _, d := range visits {
 			holder, err := accountOf(tx, d.By)
@@ -66,7 +63,7 @@ func (a Assistance) OverdueVisits(ctx context.Context, by casework.Actor) ([]Ove
 // PassVisit gives an overdue visit to a social worker or a supervisor, who then reads and files it.
 // The error is Invalid with the field "to", NotFound or Forbidden.
 func (a Assistance) PassVisit(ctx context.Context, by casework.Actor, id string, to casework.UserID) error {
-	return a.cs.cfg.Change(ctx, by, access.AllowOffline, ofNotes, func(tx casework.Tx) error {
+	return a.cs.cfg.Write(ctx, by, access.AllowOffline, ofNotes, func(tx *casework.Reader) error {
 		nobody := casework.Faulty(casework.Fault{Field: "to", Words: "is missing"})
 		if !casework.IsID(string(to)) {
 			return nobody

@@ -55,7 +55,7 @@ func New(guard casework.Guard, build func(context.Context) (Ground, error)) *Mod
 // IsOn reports whether the mode is switched on. A switch that cannot be read is off.
 func (m *Mode) IsOn() bool {
 	var s Setting
-	err := m.guard.Store.View(func(tx casework.Tx) error {
+	err := m.guard.Plain(func(tx casework.Tx) error {
 		_, err := tx.Get(table.Settings, casework.NodeOwner, settingRow, &s)
 		return err
 	})
@@ -64,7 +64,7 @@ func (m *Mode) IsOn() bool {
 
 // Setting returns the switch to anybody who works here.
 func (m *Mode) Setting(_ context.Context, by casework.Actor) (Setting, error) {
-	err := m.guard.Store.View(func(tx casework.Tx) error { return m.guard.Gate.Check(tx, by, casework.ReadStatus, nil) })
+	err := m.guard.Plain(func(tx casework.Tx) error { return m.guard.Gate.Check(tx, by, casework.ReadStatus, nil) })
 	return Setting{On: err == nil && m.IsOn()}, err
 }
 
@@ -74,7 +74,7 @@ func (m *Mode) Switch(ctx context.Context, by casework.Actor, s Setting) (Settin
 	if s.On {
 		what = "on"
 	}
-	err := m.guard.Change(ctx, by, access.RunTraining, what, func(tx casework.Tx) error {
+	err := m.guard.Write(ctx, by, access.RunTraining, what, func(tx *casework.Reader) error {
 		return tx.Put(table.Settings, casework.NodeOwner, settingRow, s)
 	})
 	if err != nil || s.On {
@@ -85,7 +85,7 @@ func (m *Mode) Switch(ctx context.Context, by casework.Actor, s Setting) (Settin
 
 // Reset destroys all that was practised. The next trainee finds the invented people as they began.
 func (m *Mode) Reset(ctx context.Context, by casework.Actor) error {
-	if err := m.guard.Change(ctx, by, access.RunTraining, "reset", func(casework.Tx) error { return nil }); err != nil {
+	if err := m.guard.Write(ctx, by, access.RunTraining, "reset", func(*casework.Reader) error { return nil }); err != nil {
 		return err
 	}
 	return m.destroyGround()
