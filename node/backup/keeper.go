@@ -274,7 +274,7 @@ func (k *Keeper) backUp(ctx context.Context, recipient string, line casework.Lin
 	_, proven := lastBackups(k.folder)
 	recipients, key := recipient, ""
 	if casework.Elapsed(k.folder.Clock(), proven) >= proveEvery {
-		extra, identity, err := store.TestKey(recipient)
+		extra, identity, err := store.TrialKey(recipient)
 		if err != nil {
 			return err
 		}

@@ -189,8 +189,8 @@ func (f Facts) Unable() bool {
 func (d Disk) hangs() bool { return d.Hanging > 2*time.Second }
 
 // Ready reports whether the node does all of its work now: its own cases, and
-// its part in the federation. Unlike a checkup it does not wait whether a fault
-// lasts.
+// its part in the federation. A fault counts at once, whereas a checkup
+// reports only one that lasts.
 func (f Facts) Ready() bool {
 	if slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Odd }) {
 		return false

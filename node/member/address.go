@@ -54,7 +54,7 @@ func (m *Member) Relocate(ctx context.Context, by casework.Actor, address string
 		c.useAddress(before, func(*folder.Identity) {})
 		return out, err
 	}
-	c.reopen("others dial it at another address now") // keepAddress then tells the ledger, if need be
+	c.reopen("others dial it at another address now") // stayReachable then tells the ledger, if need be
 	return c.membershipSoFar(), nil
 }
 
@@ -123,10 +123,10 @@ func (a *addressState) facts(at string) *health.Address {
 	return facts
 }
 
-// keepAddress makes sure that other balai find this node while it runs. An address
+// stayReachable makes sure that other balai find this node while it runs. An address
 // counts once another balai has reached the node there. If that fails, the machine has
 // moved or somebody mistyped, and the node tries the addresses it seems to have now.
-func (c *Connection) keepAddress() {
+func (c *Connection) stayReachable() {
 	for unsure := 0; ; {
 		sure := c.settleAddress()
 		told, err := c.tellAddress(c.done)

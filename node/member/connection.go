@@ -66,7 +66,7 @@ func (m *Member) connect(id folder.Identity) error {
 		if id.Renew {
 			c.renew()
 		}
-		c.keepAddress()
+		c.stayReachable()
 	})
 	m.conn.Store(c)
 	m.ledger.arrive(c.ledger)

@@ -27,7 +27,7 @@ type wayState struct {
 	closed atomic.Bool // nobody can dial it
 	offer  atomic.Pointer[link.Offer]
 
-	// Only keepAddress uses these.
+	// Only stayReachable uses these.
 	failed   bool          // most who were asked in the last survey did not reach it
 	partly   bool          // somebody did not
 	surveyed time.Time     // when that survey ended, for durations

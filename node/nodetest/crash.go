@@ -162,7 +162,7 @@ func (l *life) freeze() {
 	tick := time.NewTicker(5 * time.Millisecond)
 	defer tick.Stop()
 	for deadline := time.Now().Add(quit()); ; <-tick.C {
-		if l.left, l.err = l.copyQuiet(); l.left != "" || l.err != nil {
+		if l.left, l.err = l.copyIfUnchanged(); l.left != "" || l.err != nil {
 			return
 		}
 		if time.Now().After(deadline) {
@@ -172,8 +172,8 @@ func (l *life) freeze() {
 	}
 }
 
-// copyQuiet copies the folder if nobody writes to it; else it returns nothing.
-func (l *life) copyQuiet() (string, error) {
+// copyIfUnchanged copies the folder if nobody writes to it; else it returns nothing.
+func (l *life) copyIfUnchanged() (string, error) {
 	before, err := look(l.b.Dir)
 	if err != nil || before == nil {
 		return "", err

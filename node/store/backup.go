@@ -115,14 +115,14 @@ func (db *DB) Backup(ctx context.Context, w io.Writer, recipients string) (Backu
 // CheckRecipients returns Invalid if backups for them could not be made, or not be
 // tested.
 func CheckRecipients(recipients string) error {
-	_, _, err := TestKey(recipients)
+	_, _, err := TrialKey(recipients)
 	return err
 }
 
-// TestKey makes a key pair by which a backup for recipients can be tested, too: both
+// TrialKey makes a key pair by which a backup for recipients can be tested, too: both
 // must be of one kind, and only the attempt tells. The error is Invalid if there is no
 // such kind.
-func TestKey(recipients string) (recipient, identity string, err error) {
+func TrialKey(recipients string) (recipient, identity string, err error) {
 	to, err := parseRecipients(recipients)
 	if err != nil {
 		return "", "", err

@@ -353,7 +353,7 @@ func TestRecipientsAreTriedAtTheDoor(t *testing.T) {
 		if !tt.fine {
 			continue
 		}
-		extra, _, err := store.TestKey(tt.recipients)
+		extra, _, err := store.TrialKey(tt.recipients)
 		if err == nil {
 			_, err = db.Backup(t.Context(), io.Discard, tt.recipients+"\n"+extra)
 		}

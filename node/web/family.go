@@ -140,7 +140,7 @@ func (v *visit) showRelatives(form *ui.Form) error {
 		}
 		readable := slices.DeleteFunc(page.Items, func(c casework.Card) bool { return c.Initials || c.ID == f.Case.ID })
 		for _, c := range firstItems(readable, frontFamily) {
-			found = append(found, ui.Option{Value: string(c.ID), Label: c.Name, Hint: v.cardWords(c)})
+			found = append(found, ui.Option{Value: string(c.ID), Label: c.Name, Hint: v.cardSummary(c)})
 		}
 	}
 	return v.show(ui.PageProps{Title: v.t("family.relatives"), Lead: v.t("family.about"), Form: form}, relativesBody(v, f, form, found))

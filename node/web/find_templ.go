@@ -591,7 +591,7 @@ func caseCard(v *visit, c casework.Card, more ...string) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Line(cardName(c), ui.LineProps{Href: cardPath(c), What: v.cardWords(c), When: strings.Join(more, " ")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var25), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Line(cardName(c), ui.LineProps{Href: cardPath(c), What: v.cardSummary(c), When: strings.Join(more, " ")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var25), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -36,7 +36,7 @@ func (v *visit) lawsPage() error {
 	return v.show(ui.PageProps{Title: v.t("help.laws")}, lawsBody(v, laws))
 }
 
-// lawDay is a day in words, or the year where no more is sure.
+// lawDay writes the date of a law in words. If only its year is known, that stands alone.
 func (v *visit) lawDay(day string) string {
 	if letter.IsDay(day) {
 		return v.day(casework.Day(day))

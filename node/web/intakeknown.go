@@ -104,8 +104,8 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	return strings.Join(text, "\n")
 }
 
-// cardWords tell a case and its person from others.
-func (v *visit) cardWords(c casework.Card) string {
+// cardSummary tells a case and its person from others.
+func (v *visit) cardSummary(c casework.Card) string {
 	return words.Dotted(c.Number, v.ageAndSex(c), v.comesFrom(c), v.stageName(c.Stage))
 }
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 )
 
-// ErrMalformed is all that is said about bytes that do not decode.
+// ErrMalformed is the error for any bytes that do not decode. It does not say where they fail.
 var ErrMalformed = errors.New("ledger: malformed bytes")
 
 // The codec is fixed-order and big-endian, with a length before whatever varies,

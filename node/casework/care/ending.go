@@ -104,7 +104,7 @@ func (s Settlement) Check() []casework.Fault {
 	return f
 }
 
-// Record is s as the record of termination that every ended case has.
+// Record makes a record of termination from s, because every ended case needs one.
 func (s Settlement) Record() Discharge {
 	return Discharge{
 		Reason:      casework.EndedHere,
