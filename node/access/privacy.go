@@ -141,6 +141,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return Restriction{}, err
 	}
+	by.TakesBack = true
 	r := Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
 	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx *casework.Reader, c casework.Case) error {
 		var was Restriction

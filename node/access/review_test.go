@@ -155,3 +155,11 @@ func TestTheOnlyAdminOfABackupCanBeShutOut(t *testing.T) {
 	_, err = h.FirstLink(t.Context())
 	wants(t, "one more admin from the machine", err, casework.Conflict)
 }
+
+func TestAStopDoesNotWaitForTheReview(t *testing.T) {
+	o := newOffice(t)
+	suspend(o.house, o.clock.now())
+	_, err := o.Restrict(t.Context(), o.head, o.c.ID, access.NewRestriction{Why: "diminta"})
+	wants(t, "a restriction", err, "")
+	wants(t, "lifting it", o.Lift(t.Context(), o.head, o.c.ID), casework.Forbidden)
+}

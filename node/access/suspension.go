@@ -168,11 +168,11 @@ var goesOn = map[casework.Action]bool{
 // checkSuspension narrows what the gate would allow. byException says that only a place in a team,
 // duty or an emergency allows it; of those, the narrow view of a team goes on, for the day's care.
 func checkSuspension(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case, byException bool) error {
-	hides := act == casework.GrantSecrecy && c != nil // whoever went into hiding since must not wait
+	hides := act == casework.GrantSecrecy && c != nil // whoever went into hiding since must not wait, nor a "stop"
 	switch {
 	case tx == nil:
 		return nil
-	case !goesOn[act] && !hides, byException && act != Assist:
+	case !goesOn[act] && !hides && !by.TakesBack, byException && act != Assist:
 		return NotSuspended(tx)
 	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User:
 		return nil

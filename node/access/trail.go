@@ -61,14 +61,14 @@ func (t Trail) Record(tx casework.Tx, line casework.Line) error {
 // CopyOfRow lets the store keep the head decoded: nearly every update reads it.
 func (h trailHead) CopyOfRow() any { return h }
 
-// index files a line under its case. A denied line may name a case that never
-// was; it is not filed, because the first row of an owner makes a key for it,
+// index files a line under its case. A denied line, or a look at the trail, may name a case that
+// never was; it is not filed, because the first row of an owner makes a key for it,
 // and guessing ids must not make keys.
 func (t Trail) index(tx casework.Tx, line casework.Line) error {
 	if line.Case == "" {
 		return nil
 	}
-	if line.Outcome != casework.Done {
+	if line.Outcome != casework.Done || line.Act == string(casework.ReadAudit) {
 		found, err := casework.AsNode(tx).Get(table.Cases, string(line.Case), string(line.Case), new(struct{}))
 		if err != nil || !found {
 			return err

@@ -39,8 +39,8 @@ func TestNobodyGetsIn(t *testing.T) {
 			})
 		}
 	}
-	if public != 15 {
-		t.Errorf("%d calls ask nobody who they are; first-admin, sign-in, tokens, openapi, healthz, readyz, metrics, verify, two of the second factor, two of replies and three of links are 15", public)
+	if public != 16 {
+		t.Errorf("%d calls ask nobody who they are; first-admin, sign-in, tokens, openapi, healthz, readyz, metrics, verify, two of the second factor, two of replies, three of links, and the links of a review, which ask for the data folder, are 16", public)
 	}
 	if after := w.state(); after != before {
 		t.Errorf("somebody unknown changed something: %s, was %s", after, before)

@@ -3,7 +3,16 @@ package casework
 import (
 	"context"
 	"errors"
+	"fmt"
 )
+
+// A Guard runs use cases: the gate before them, their line in the trail with
+// them. What is refused is in the trail too.
+type Guard struct {
+	Store Store
+	Gate  Gate
+	Trail Trail
+}
 
 // Read runs f on a consistent copy, if by may do act to no case in particular, then records it.
 // What f found may be given out only if Read returns nil, which means that the line is durable.
@@ -117,6 +126,9 @@ func (g Guard) recordAll(tx Tx, r *Reader) error {
 
 // refuse records a refusal, also one that whoever asked takes for a missing case.
 func (g Guard) refuse(ctx context.Context, r *Reader, err error) error {
+	if r.refused.Case != "" { // not one that was opened before it
+		r.Line.Case, r.Line.Person = r.refused.Case, r.refused.Person
+	}
 	if r.hid != nil && errors.Is(err, NotFound) {
 		if failed := g.Deny(ctx, r.Line, r.hid); !errors.Is(failed, Forbidden) {
 			return failed
@@ -124,4 +136,36 @@ func (g Guard) refuse(ctx context.Context, r *Reader, err error) error {
 		return err
 	}
 	return g.Deny(ctx, r.Line, err)
+}
+
+// Record writes a line in the transaction of what it tells of.
+func (g Guard) Record(tx Tx, line Line) error {
+	if err := g.Trail.Record(tx, line); err != nil {
+		return fmt.Errorf("write the audit line: %w", err)
+	}
+	return nil
+}
+
+// Deny returns err. If it is a refusal of the gate, which undid the transaction
+// it happened in, line is in the trail as denied before that. If it cannot be,
+// the error says so, and nothing else may be answered.
+func (g Guard) Deny(ctx context.Context, line Line, err error) error {
+	if !errors.Is(err, Forbidden) {
+		return err
+	}
+	_, line.Why = Explain(err)
+	if failed := g.Refused(ctx, line); failed != nil {
+		return failed
+	}
+	return err
+}
+
+// Refused records line as denied in a transaction of its own. It is durable before Refused
+// returns, even if ctx has ended: a caller must not escape the audit trail by disconnecting.
+func (g Guard) Refused(ctx context.Context, line Line) error {
+	line.Outcome = Denied
+	if err := g.Store.Update(context.WithoutCancel(ctx), func(tx Tx) error { return g.Record(tx, line) }); err != nil {
+		return fmt.Errorf("record a denial: %w", err)
+	}
+	return nil
 }

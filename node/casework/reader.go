@@ -21,6 +21,7 @@ type Reader struct {
 	by      Actor
 	open    map[string]bool // by owner
 	further []Line          // of the cases after the first
+	refused Line            // the case that was refused last
 	passed  bool            // the gate has said yes
 	hid     error           // the refusal that was answered as NotFound
 }
@@ -49,9 +50,7 @@ func (r *Reader) CaseBehind(act Action, id CaseID, missing error) (Case, error) 
 		return Case{}, err
 	}
 	if err := r.Admit(act, string(id), &c, missing); err != nil {
-		if r.Line.Case == "" {
-			r.Line.Case = id
-		}
+		r.refused = Line{Case: id, Person: c.Person}
 		return Case{}, err
 	}
 	switch named := func(l Line) bool { return l.Case == id }; {
@@ -88,6 +87,17 @@ func (r *Reader) Listed(act Action, id CaseID) (c Case, ok bool, err error) {
 		c = Case{}
 	}
 	return c, ok, err
+}
+
+// Seen is Listed for a case that the reader reads whole, or follows up after a handover. Any other is zero.
+func (r *Reader) Seen(id CaseID) (c Case, whole bool, err error) {
+	if c, whole, err = r.Listed(ReadCase, id); whole || err != nil {
+		return c, whole, err
+	}
+	if c, _, err = r.Listed(FollowUp, id); c.State != HandedOver {
+		c = Case{}
+	}
+	return c, false, err
 }
 
 // EachListed is Listed for all cases, in no order.

@@ -37,9 +37,9 @@ func TestWhatIsDoneOrRefusedIsInTheTrail(t *testing.T) {
 	head := casework.Actor{User: "h", Name: "Kepala", Roles: []casework.Role{casework.Head}, Via: "api", Token: "t1"}
 	worker := casework.Actor{User: "w", Roles: []casework.Role{casework.Worker}}
 	ran := 0
-	for name, run := range map[string]func(context.Context, casework.Actor, casework.Action, string, func(casework.Tx) error) error{"change": g.Change, "look": g.Look} {
+	for name, run := range map[string]func(context.Context, casework.Actor, casework.Action, string, func(*casework.Reader) error) error{"write": g.Write, "read": g.Read} {
 		trail.lines, trail.err, ran = nil, nil, 0
-		f := func(casework.Tx) error { ran++; return nil }
+		f := func(*casework.Reader) error { ran++; return nil }
 		if err := run(t.Context(), head, casework.SetUp, "profile", f); err != nil || ran != 1 {
 			t.Errorf("%s: %v, ran %d times", name, err, ran)
 		}

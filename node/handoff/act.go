@@ -82,6 +82,7 @@ func (svc *Service) act(
 	if err := svc.waitUntilPulled(ctx, id); err != nil {
 		return referral.Handoff{}, err
 	}
+	by.TakesBack = a == ledger.Withdraw || a == ledger.Cancel || a == ledger.ConfirmCancel
 	var out referral.Handoff
 	end := svc.cfg.Step(id, "decide "+act)
 	err := svc.cfg.WriteVia(ctx, by, gate, act, func(r *casework.Reader) error {

@@ -162,7 +162,7 @@ func openOutside(tx *casework.Reader, act casework.Action, id casework.HandoffID
 	if err != nil {
 		return o, false, err
 	}
-	c, whole, err := seenCase(tx, m.Case)
+	c, whole, err := tx.Seen(m.Case)
 	if err == nil && c.ID == "" {
 		c, err = tx.CaseBehind(casework.ReadCase, m.Case, errNoLetter) // for the words of the refusal
 	}
@@ -174,17 +174,6 @@ func openOutside(tx *casework.Reader, act casework.Action, id casework.HandoffID
 	}
 	o, err = loadOutside(tx, m.Case, id)
 	return o, whole, err
-}
-
-// seenCase opens a case that the reader reads whole, or follows up after a handover. Any other is zero.
-func seenCase(tx *casework.Reader, id casework.CaseID) (c casework.Case, whole bool, err error) {
-	if c, whole, err = tx.Listed(casework.ReadCase, id); whole || err != nil {
-		return c, whole, err
-	}
-	if c, _, err = tx.Listed(casework.FollowUp, id); c.State != casework.HandedOver {
-		c = casework.Case{}
-	}
-	return c, false, err
 }
 
 // withOverdue sets whether o is overdue today.
@@ -239,7 +228,7 @@ func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.O
 // visible returns a referral as a list shows it, or none if by may not read its
 // case.
 func (r *Register) visible(tx *casework.Reader, m indexRow, id casework.HandoffID) (referral.Outside, error) {
-	if c, _, err := seenCase(tx, m.Case); c.ID == "" {
+	if c, _, err := tx.Seen(m.Case); c.ID == "" {
 		return referral.Outside{}, err
 	}
 	o, err := loadOutside(tx, m.Case, id)
@@ -299,6 +288,7 @@ func (r *Register) Recall(ctx context.Context, by casework.Actor, id casework.Ha
 	if err := casework.Faulty(referral.Aside{Text: why}.Check()...); err != nil {
 		return referral.Outside{}, err
 	}
+	by.TakesBack = true
 	return r.changeOutside(ctx, by, id, "recall a letter to a partner", func(tx casework.Tx, o *referral.Outside) error {
 		if o.State != referral.OutsideSent {
 			return casework.Conflict.Because("it was answered already")

@@ -94,7 +94,7 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 }
 
 func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, act casework.Action, b Batch, id casework.CaseID) (AnnexPerson, error) {
-	c, err := openCase(r, act, id)
+	c, err := r.Case(act, id)
 	if err != nil {
 		return AnnexPerson{}, err
 	}

@@ -37,13 +37,3 @@ func New(c Config) (*Service, error) {
 		"Letters": c.Letters == nil,
 	})
 }
-
-// openCase opens one of several cases, with a line that the person finds in their access log. A refusal
-// is about the proposal, and must not stand in the log of whoever came first.
-func openCase(r *casework.Reader, act casework.Action, id casework.CaseID) (casework.Case, error) {
-	c, err := r.Case(act, id)
-	if err != nil {
-		r.Line.Case, r.Line.Person = "", ""
-	}
-	return c, err
-}

@@ -31,12 +31,8 @@ func (s *Service) mayRead(tx *casework.Reader, by casework.Actor, c storedCard) 
 
 // readsCase opens a case if by reads its confidential notes, or follows it up after a handover.
 func (s *Service) readsCase(tx *casework.Reader, by casework.Actor, id casework.CaseID) bool {
-	c, ok, _ := tx.Listed(casework.ReadCase, id) // what cannot be read stays closed
-	if !ok {
-		c, _, _ = tx.Listed(casework.FollowUp, id)
-		ok = c.State == casework.HandedOver
-	}
-	return ok && access.Gate{Clock: s.cfg.Clock}.MaySee(tx, by, c, casework.Secret, "") == nil
+	c, _, _ := tx.Seen(id) // what cannot be read stays closed
+	return c.ID != "" && access.Gate{Clock: s.cfg.Clock}.MaySee(tx, by, c, casework.Secret, "") == nil
 }
 
 // caseIsGone tells an erased case from one that is closed to the reader: new words in its request

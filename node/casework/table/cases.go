@@ -2,9 +2,9 @@ package table
 
 // Why rows stay behind when their case is handed over.
 const (
-	ofThisBalai = "it is about the work and the staff of this balai"
-	ofOthers    = "it tells of other cases of this balai"
-	notApproved = "nobody has approved it yet"
+	aboutThisBalai = "it is about the work and the staff of this balai"
+	aboutOthers    = "it tells of other cases of this balai"
+	notApproved    = "nobody has approved it yet"
 )
 
 // The file of a case. A comment says what the id of a row is, unless the row has its own.
@@ -41,19 +41,19 @@ var (
 
 // What a balai keeps about a case for itself.
 var (
-	Stubs        = ofCase("stubs", "caseload.Stub", ofThisBalai)
-	CaseHandoffs = ofCase("case handoffs", "caseload.HandoffLink", ofThisBalai) // HandoffID
-	Teams        = ofCase("teams", "access.TeamMember", ofThisBalai)            // UserID
-	BreakGlass   = ofCase("glass", "access.Glass", ofThisBalai)
-	Requests     = ofCase("requests", "access.SubjectRequest", ofThisBalai)
+	Stubs        = ofCase("stubs", "caseload.Stub", aboutThisBalai)
+	CaseHandoffs = ofCase("case handoffs", "caseload.HandoffLink", aboutThisBalai) // HandoffID
+	Teams        = ofCase("teams", "access.TeamMember", aboutThisBalai)            // UserID
+	BreakGlass   = ofCase("glass", "access.Glass", aboutThisBalai)
+	Requests     = ofCase("requests", "access.SubjectRequest", aboutThisBalai)
 	Limits       = ofCase("limits", "access.Restriction", "a restricted case does not leave") // CaseID
-	Holds        = ofCase("holds", "access.Hold", ofThisBalai)                                // CaseID
-	AuditByCase  = ofCase("audit by case", "struct{}", ofThisBalai)                           // that of the line in Audit
-	Inquiries    = ofCase("inquiries", "directory.Inquiry", ofThisBalai)
-	Outsides     = ofCase("outsides", "referral.Outside", ofThisBalai)
-	Nominees     = ofCase("nominees", "caseload.Nomination", ofThisBalai)           // of the proposal
-	Decisions    = ofCase("decisions", "casework.PairDecision", ofOthers, searched) // CaseID of another that may be of the same person
-	Relations    = ofCase("relations", "caseload.Relation", ofOthers, searched)     // the other CaseID; each end has a row
+	Holds        = ofCase("holds", "access.Hold", aboutThisBalai)                             // CaseID
+	AuditByCase  = ofCase("audit by case", "struct{}", aboutThisBalai)                        // that of the line in Audit
+	Inquiries    = ofCase("inquiries", "directory.Inquiry", aboutThisBalai)
+	Outsides     = ofCase("outsides", "referral.Outside", aboutThisBalai)
+	Nominees     = ofCase("nominees", "caseload.Nomination", aboutThisBalai)           // of the proposal
+	Decisions    = ofCase("decisions", "casework.PairDecision", aboutOthers, searched) // CaseID of another that may be of the same person
+	Relations    = ofCase("relations", "caseload.Relation", aboutOthers, searched)     // the other CaseID; each end has a row
 
 	// These two lie under the key of the handoff as long as its case is not here.
 	Prepared       = ofCase("prepared", "referral.Prepared", notApproved)

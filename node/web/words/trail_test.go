@@ -11,7 +11,7 @@ import (
 // trailWords are where the rooms say what somebody did to a case, and to what part.
 var trailWords = map[string]*regexp.Regexp{
 	"act.":     regexp.MustCompile(`\bAction = "([a-z ]+)"`),
-	"actwhat.": regexp.MustCompile(`\b(?:of|Part)[A-Z]\w* += "([a-z ]+)"|\bwhat: +"([a-z ]+)"|\bDid\([^,()]+, "([a-z ]+)"\)|\bonCase\(ctx, by, [\w.]+, "([a-z ]+)"`),
+	"actwhat.": regexp.MustCompile(`\b(?:of|Part)[A-Z]\w* += "([a-z ]+)"|\bwhat: +"([a-z ]+)"|\bDid\([^,()]+, "([a-z ]+)"\)|\b(?:onCase|(?:Read|Write)(?:Case|Via))\(ctx, by, [\w.]+, "([a-z ]+)"`),
 }
 
 // TestTheTrailIsInWords finds what the audit trail of a case may hold and a page
