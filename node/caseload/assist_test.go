@@ -51,7 +51,7 @@ func surely[T any](v T, err error) T {
 
 func newCareTeam(t testing.TB) *careTeam {
 	w := &careTeam{desk: newDesk(t, "SRK", wib), staff: map[casework.Role]casework.Actor{}}
-	w.conf.Gate, w.conf.Trail = access.Gate{Clock: w.now}, access.CaseTrail{Trail: access.Trail{Clock: w.now}, Store: w.store}
+	w.conf.Gate, w.conf.Trail = access.Gate{Clock: w.now}, access.Trail{Clock: w.now}
 	w.Cases = surely(caseload.New(w.conf))
 	waits.Over(w.Cases)
 	w.accounts = surely(access.New(access.Config{Store: w.store, Clock: w.now, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))

@@ -41,72 +41,22 @@ type Care struct {
 
 // Care returns the use cases of care on the cases of cs.
 func (cs *Cases) Care() *Care {
-	k := &Care{cs: cs}
-	k.Members = cs.memberSheet()
-	k.Conferences = &recordSheet[care.Conference]{
-		cs:    cs,
-		table: table.Conferences,
-		what:  ofConference,
-		act:   casework.WriteCase,
-		open:  cs.checkInCare,
-		validate: func(f *caseTx, x *care.Conference) ([]casework.Fault, error) {
-			return f.futureDayFaults("day", x.Day), nil
-		},
-	}
-	k.Services = &recordSheet[care.Service]{
-		cs:       cs,
-		table:    table.Services,
-		what:     ofService,
-		act:      casework.AddToCase,
-		open:     cs.checkInCare,
-		validate: validateService,
-	}
-	k.Provisions = &recordSheet[care.Provision]{
-		cs:       cs,
-		table:    table.Provisions,
-		what:     ofProvision,
-		act:      casework.AddToCase,
-		open:     cs.checkInCare,
-		validate: validateProvision,
-		preserve: func(was care.Provision, x *care.Provision) { *x = x.Keeping(was) },
-	}
-	k.Incidents = &recordSheet[care.Incident]{
-		cs:    cs,
-		table: table.CareIncidents,
-		what:  ofIncident,
-		act:   casework.AddToCase,
-		open:  cs.checkInCare,
-		validate: func(f *caseTx, x *care.Incident) ([]casework.Fault, error) {
-			return f.futureDayFaults("day", x.Day), nil
-		},
-	}
-	k.Civil = &recordSheet[care.CivilPaper]{
-		cs:    cs,
-		table: table.CivilPapers,
-		what:  ofCivil,
-		act:   casework.AddToCase,
-		open:  cs.checkInCare,
-		validate: func(f *caseTx, x *care.CivilPaper) ([]casework.Fault, error) {
-			return f.futureDayFaults("since", x.Since), nil
-		},
-	}
-	k.Programmes = &recordSheet[care.Programme]{
-		cs:       cs,
-		table:    table.Programmes,
-		what:     ofProgramme,
-		act:      casework.AddToCase,
-		open:     cs.checkInCare,
-		validate: validateProgramme,
-	}
-	k.Visits = &recordSheet[care.Visit]{
-		cs:       cs,
-		table:    table.Visits,
-		what:     ofVisit,
-		act:      casework.AddToCase,
-		open:     cs.checkInCareOrClosed,
-		validate: func(f *caseTx, x *care.Visit) ([]casework.Fault, error) { return f.futureDayFaults("day", x.Day), nil },
-	}
-	return k
+	conferences := newSheet(cs, table.Conferences, ofConference, dated("day", func(x *care.Conference) casework.Day { return x.Day }))
+	conferences.act = casework.WriteCase
+	provisions := newSheet(cs, table.Provisions, ofProvision, validateProvision)
+	provisions.preserve = func(was care.Provision, x *care.Provision) { *x = x.Keeping(was) }
+	visits := newSheet(cs, table.Visits, ofVisit, dated("day", func(x *care.Visit) casework.Day { return x.Day }))
+	visits.open = cs.checkInCareOrClosed
+	return &Care{cs, care.Sheets{
+		Members:     cs.memberSheet(),
+		Conferences: conferences,
+		Services:    newSheet(cs, table.Services, ofService, validateService),
+		Provisions:  provisions,
+		Incidents:   newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) casework.Day { return x.Day })),
+		Civil:       newSheet(cs, table.CivilPapers, ofCivil, dated("since", func(x *care.CivilPaper) casework.Day { return x.Since })),
+		Programmes:  newSheet(cs, table.Programmes, ofProgramme, validateProgramme),
+		Visits:      visits,
+	}}
 }
 
 // Kept returns the kinds of record that are written one by one.
@@ -142,6 +92,16 @@ type recordSheet[T care.Checked] struct {
 
 	// followsCustody lets the balai that has the case change what another one wrote.
 	followsCustody bool
+}
+
+// newSheet is for records that whoever adds to a case writes while its person is in care.
+func newSheet[T care.Checked](cs *Cases, t table.Name, what string, validate func(*caseTx, *T) ([]casework.Fault, error)) *recordSheet[T] {
+	return &recordSheet[T]{cs: cs, table: t, what: what, act: casework.AddToCase, open: cs.checkInCare, validate: validate}
+}
+
+// dated validates a record of something that has happened.
+func dated[T any](field string, day func(*T) casework.Day) func(*caseTx, *T) ([]casework.Fault, error) {
+	return func(f *caseTx, x *T) ([]casework.Fault, error) { return f.futureDayFaults(field, day(x)), nil }
 }
 
 // Add writes a new record.

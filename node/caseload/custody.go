@@ -266,13 +266,19 @@ func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.Handoff
 			}
 		},
 	}
-	if _, err := f.applyMove(t); err != nil {
-		return f.c, err
+	err = f.receive(t)
+	return f.c, err
+}
+
+// receive applies a move that makes this balai responsible.
+func (f *caseTx) receive(t custodyMove) error {
+	if done, err := f.applyMove(t); err != nil || !done {
+		return err
 	}
-	if err := tx.Delete(table.Stubs, string(id), string(id)); err != nil {
-		return f.c, fmt.Errorf("drop the stub of case %s: %w", id, err)
+	if err := f.tx.Delete(table.Stubs, string(f.c.ID), string(f.c.ID)); err != nil {
+		return fmt.Errorf("drop the stub of case %s: %w", f.c.ID, err)
 	}
-	return f.c, cs.recordCustody(tx, f.c, t)
+	return f.recordCustody(f.tx, f.c, t)
 }
 
 // TakeBack makes a case that went elsewhere editable again, as it was left
@@ -298,14 +304,8 @@ func (cs *Cases) TakeBack(tx casework.Tx, id casework.CaseID, h casework.Handoff
 			c.Secrecy, c.Hidden = c.Groups(), false // the reason is lost, so the head decides anew
 		},
 	}
-	done, err := f.applyMove(t)
-	if err != nil || !done {
-		return f.c, err
-	}
-	if err := tx.Delete(table.Stubs, string(id), string(id)); err != nil {
-		return f.c, fmt.Errorf("drop the stub of case %s: %w", id, err)
-	}
-	return f.c, cs.recordCustody(tx, f.c, t)
+	err = f.receive(t)
+	return f.c, err
 }
 
 // Release ends the arrival of a case that was not received: the transfer was

@@ -9,17 +9,9 @@ import (
 var readMembers = recordReader(table.Members, func(c *care.Care) *[]care.Record[care.HouseholdMember] { return &c.Members })
 
 func (cs *Cases) memberSheet() care.Sheet[care.HouseholdMember] {
-	return &recordSheet[care.HouseholdMember]{
-		cs:    cs,
-		table: table.Members,
-		what:  care.PartMembers,
-		act:   casework.AddToCase,
-		open:  cs.checkInCare,
-		validate: func(f *caseTx, m *care.HouseholdMember) ([]casework.Fault, error) {
-			return f.futureDayFaults("since", m.Since), nil
-		},
-		followsCustody: true,
-	}
+	s := newSheet(cs, table.Members, care.PartMembers, dated("since", func(m *care.HouseholdMember) casework.Day { return m.Since }))
+	s.followsCustody = true
+	return s
 }
 
 // members takes the newer version of each member that comes with a case. While this balai is
