@@ -159,7 +159,7 @@ func TestTheOnlyAdminOfABackupCanBeShutOut(t *testing.T) {
 func TestAStopDoesNotWaitForTheReview(t *testing.T) {
 	o := newOffice(t)
 	suspend(o.house, o.clock.now())
-	_, err := o.Restrict(t.Context(), o.head, o.c.ID, access.NewRestriction{Why: "diminta"})
+	_, err := o.Restrict(t.Context(), o.head, o.c.ID, access.NewRestriction{Why: "diminta oleh walinya"})
 	wants(t, "a restriction", err, "")
 	wants(t, "lifting it", o.Lift(t.Context(), o.head, o.c.ID), casework.Forbidden)
 }

@@ -98,6 +98,10 @@ func (w *world) theCase(state casework.State, shared ...casework.BalaiCode) case
 	id := casework.CaseID(strings.Repeat("c", 32))
 	err := w.store.Update(context.Background(), func(tx casework.Tx) error {
 		err := tx.Put(table.Cases, string(id), string(id), casework.Case{ID: id, Number: "SRK-2026-00001", State: state, Lead: worker.User})
+		old, _ := casework.RowsOf[casework.Consent](tx, table.Consents, id) // of the call before
+		for _, c := range old {
+			err = errors.Join(err, tx.Delete(table.Consents, string(id), string(c.Recipient)))
+		}
 		for _, to := range shared {
 			consent := casework.Consent{Scope: casework.ForSharing, Recipient: to, At: start.Add(-time.Hour)}
 			err = errors.Join(err, tx.Put(table.Consents, string(id), string(to), consent))
