@@ -38,7 +38,10 @@ func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (referral.Pr
 		return p, err
 	}
 	if givesConsent(f) {
-		if err := v.recordConsent(f, about[0], p.To, v.t("refer.purpose")); err != nil {
+		if p.Version == version { // another version may name somebody else than the page did
+			err = v.recordConsent(f, about[0], p.To, v.t("refer.purpose"))
+		}
+		if err != nil {
 			return p, err
 		}
 		return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, version)
