@@ -55,7 +55,7 @@ var gates = map[ledger.Act]casework.Action{
 // Nothing happens unless all of this holds:
 //
 //   - act is a step that people take (else Invalid)
-//   - the ledger of this node has not diverged, and was heard since a restore (else Unavailable)
+//   - the ledger of this node has not diverged and, unless act takes back, was heard since a restore (else Unavailable)
 //   - the handoff is known here, and not secret to by (else NotFound)
 //   - by has the right that gates names for the step (else Forbidden)
 //   - for an answer or a departure, the person has not said "stop" (else Forbidden or Invalid)
@@ -76,13 +76,14 @@ func (svc *Service) act(
 	if !ok || !mine {
 		return referral.Handoff{}, casework.Invalid.Because("there is no such step of a handoff")
 	}
-	if err := svc.writable(); err != nil {
+	by.TakesBack = a == ledger.Withdraw || a == ledger.Cancel || a == ledger.ConfirmCancel
+	// A restored node catches up by itself, so what takes back can wait in the outbox. A diverged one may never send it.
+	if err := svc.writable(); err != nil && (!by.TakesBack || svc.diverged.Load()) {
 		return referral.Handoff{}, err
 	}
 	if err := svc.waitUntilPulled(ctx, id); err != nil {
 		return referral.Handoff{}, err
 	}
-	by.TakesBack = a == ledger.Withdraw || a == ledger.Cancel || a == ledger.ConfirmCancel
 	var out referral.Handoff
 	end := svc.cfg.Step(id, "decide "+act)
 	err := svc.cfg.WriteVia(ctx, by, gate, act, func(r *casework.Reader) error {
@@ -127,7 +128,7 @@ func (svc *Service) waitUntilPulled(ctx context.Context, id casework.HandoffID) 
 			return err
 		}
 		h, _, err := svc.ledgerHandoff(rec.id())
-		if err != nil || h.Head == rec.Head || !pause(give, nil, pullPoll) {
+		if err != nil || h.Head == rec.Head || svc.writable() != nil || !pause(give, nil, pullPoll) {
 			return ctx.Err()
 		}
 	}
@@ -149,6 +150,9 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 		Prev: rec.Head, By: by.User, Staff: staffPseudonym(rec.Salt, by.User), Held: rec.Held,
 	}
 	switch {
+	case busy && waiting.act() != a && svc.restored.Load(): // to drop that step here would only seem to end it
+		return casework.Unavailable.Because(
+			"this node was restored and does not know yet whether the last step was sent; telephone the other balai, and take it back when the node has caught up")
 	case a == ledger.Withdraw && rec.Stage == stageQueued && rec.Box == referral.Out:
 		return svc.withdrawQueued(tx, rec, row, in)
 	case busy && waiting.act() == a:

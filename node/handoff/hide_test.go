@@ -84,6 +84,42 @@ func TestHidingOutlivesARestoreOfTheBalaiBefore(t *testing.T) {
 	})
 }
 
+func TestHidingOutlivesARestoreOfTheSecretEnd(t *testing.T) {
+	for _, when := range []string{"before the arrival", "before the secrecy", "before it was queued", "before it was delivered"} {
+		t.Run("backup "+when, func(t *testing.T) {
+			w := found(t, 42, "MGL", "SRK", "GWA")
+			mgl, srk := w.balai["MGL"], w.balai["SRK"]
+			id := mgl.open("SRK")
+			saved := map[string]backup{"before the arrival": srk.backup()}
+			h, there := mgl.moves(id, srk)
+			w.settled()
+			saved["before the secrecy"] = srk.backup()
+			srk.cable(false)
+			secretIsLost := when == "before the arrival" || when == "before the secrecy"
+			srk.makeSecret(there)
+			saved["before it was queued"] = srk.backup()
+			srk.wantError(srk.desk.FollowStanding(t.Context()), nil)
+			saved["before it was delivered"] = srk.backup()
+			if secretIsLost { // else the disk is lost before MGL has heard
+				srk.cable(true)
+				wait.For(t, "the case to be hidden", func() bool { srk.follows(); return mgl.isHidden(id) })
+			} else if mgl.isHidden(id) {
+				t.Fatal("MGL has heard without a line")
+			}
+
+			srk.restore(saved[when])
+			srk.cable(true)
+			srk.reconciled()
+			wait.For(t, "the file", func() bool { return srk.get(h).Packet == "here" })
+			srk.wantError(srk.post.Watch(t.Context()), nil)
+			wait.For(t, "the case to be hidden after the restore", func() bool { srk.follows(); return mgl.isHidden(id) })
+			if c := srk.theCase(srk.get(h).Case); !secretIsLost && !c.NeedsGrant() {
+				t.Error("the restored balai shows the case without a grant")
+			}
+		})
+	}
+}
+
 func TestAnOlderBalaiIsTelephonedAndTheChainGoesOn(t *testing.T) {
 	all, ids := chain(t)
 	newer := all[1].post

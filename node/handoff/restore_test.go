@@ -225,6 +225,51 @@ func TestRestoredNodeWaitsForTheLedger(t *testing.T) {
 	w.settled()
 }
 
+func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
+	w := found(t, 43, "MGL", "SRK", "GWA")
+	mgl, srk := w.balai["MGL"], w.balai["SRK"]
+	var offers [3]casework.HandoffID
+	for i := range offers {
+		offers[i] = mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(offers[i], "offered")
+	}
+	quiet, asked, gone := offers[0], offers[1], offers[2]
+	w.settled()
+	mgl.cable(false)
+	unsure := mgl.offer(letter("SRK", mgl.open("SRK")))
+	saved := mgl.backup()
+	mgl.cable(true)
+	srk.sees(unsure, "offered")
+	srk.act(asked, "ask", referral.Said{Text: "Kapan berangkat?"})
+	srk.takes(gone)
+	srk.act(gone, "receive", referral.Said{})
+	mgl.sees(gone, "received")
+	w.settled()
+
+	mgl.cable(false)
+	mgl.restore(saved)
+	why := referral.Said{Reason: "persetujuan ditarik"}
+	for _, h := range offers {
+		mgl.act(h, "withdraw", why)
+	}
+	if _, err := mgl.desk.Act(t.Context(), head, unsure, "withdraw", why); err == nil || !strings.Contains(err.Error(), "telephone") {
+		t.Errorf("an offer that the lost disk may have sent seems withdrawn: %v", err)
+	}
+	mgl.cable(true)
+	mgl.reconciled()
+	mgl.sees(unsure, "offered")
+	for _, h := range []casework.HandoffID{quiet, asked} {
+		srk.sees(h, "withdrawn")
+		if c := mgl.theCase(mgl.sees(h, "withdrawn").Case); c.State != casework.Open {
+			t.Errorf("the case of a withdrawn offer is %s", c.State)
+		}
+	}
+	wait.For(t, "the withdrawal that came too late to end", func() bool { return mgl.get(gone).Pending == "" })
+	if h := mgl.get(gone); h.Stage != "received" || mgl.theCase(h.Case).State != casework.HandedOver {
+		t.Errorf("the handover after the backup is %s", h.Stage)
+	}
+}
+
 // A machine is put back to a day before its last sealing key. Files that come for it are
 // sealed to that: it makes another as soon as it is level, and does not wait for the next
 // housekeeping.

@@ -202,7 +202,8 @@ func (svc *Service) behind() (bool, error) {
 // writable refuses new handoffs while the ledger here cannot be trusted.
 func (svc *Service) writable() error {
 	if svc.diverged.Load() {
-		return casework.Unavailable.Because("the ledger of this node contradicts what it showed before; no handoff is possible until that is resolved")
+		return casework.Unavailable.Because(
+			"the ledger of this node contradicts what it showed before; no handoff is possible until that is resolved; to stop one, telephone the other balai")
 	}
 	if svc.restored.Load() {
 		return casework.Unavailable.Because("this node was restored and is still catching up with the ledger")
