@@ -78,7 +78,7 @@ func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (P
 	if !may {
 		return Progress{}, err
 	}
-	return zeroOnError(cs.progressOf(casework.AsNode(tx), r.Case()))
+	return zeroOnError(cs.progressOf(casework.AsNode(tx), r))
 }
 
 // isNamedIn does not count a consent that an officer gave in the person's place: news is never urgent.
@@ -150,7 +150,8 @@ func (cs *Cases) strongDoubles(tx casework.Tx, c casework.Case) (ids []casework.
 	return ids, true, nil
 }
 
-func (cs *Cases) progressOf(tx casework.Tx, c casework.Case) (Progress, error) {
+func (cs *Cases) progressOf(tx casework.Tx, release standing.Release) (Progress, error) {
+	c := release.Case()
 	services, err1 := records[care.Service](tx, table.Services, c.ID)
 	stays, err2 := records[care.Stay](tx, table.Stays, c.ID)
 	stubs, err3 := casework.RowsOf[Stub](tx, table.Stubs, c.ID)

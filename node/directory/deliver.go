@@ -34,7 +34,8 @@ type message struct {
 
 // An outgoing is a message on its way.
 type outgoing struct {
-	to casework.BalaiCode
+	to      casework.BalaiCode
+	release standing.Release
 	message
 }
 
@@ -72,7 +73,7 @@ func (d *Directory) Deliver(ctx context.Context) error {
 	}
 	away := map[casework.BalaiCode]bool{}
 	for _, l := range letters {
-		if away[l.to] {
+		if away[l.to] || !l.release.Reaches(l.to) {
 			continue
 		}
 		text, err := json.Marshal(l.message)
@@ -102,9 +103,9 @@ func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error)
 			var q openInquiry
 			err := decode(&q)
 			for _, to := range q.Waits {
-				switch _, refused := standing.MayLeave(tx, q.Case, standing.Balai(to, ""), d.now()); {
+				switch release, refused := standing.MayLeave(tx, q.Case, standing.Balai(to, ""), d.now()); {
 				case refused == nil:
-					out = append(out, outgoing{to, message{ID: id, Question: &q.Question}})
+					out = append(out, outgoing{to, release, message{ID: id, Question: &q.Question}})
 				case standing.ObstacleIn(refused) == 0 && !errors.Is(refused, casework.NotFound):
 					return false, refused
 				}
@@ -120,7 +121,7 @@ func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error)
 			case q.At.Add(keepHeard).Before(d.now()):
 				old = append(old, q.ID)
 			case q.Answer != nil && q.Told.IsZero():
-				out = append(out, outgoing{q.From, message{ID: q.ID, Answer: q.Answer}})
+				out = append(out, outgoing{q.From, standing.NothingOfAPerson(), message{ID: q.ID, Answer: q.Answer}})
 			}
 		}
 		return err

@@ -24,8 +24,23 @@ var ways = map[string]string{
 // A use case gets its rows from a casework.Reader. The files in testdata/asnode list each function
 // that takes another way, under a comment that says why.
 func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
+	wantCallersListed(t, ways, filepath.Join("testdata", "asnode", "*.txt"))
+}
+
+// These make a standing.Release, or a recipient, that no restriction and no consent can stop.
+func TestWhatLeavesUnaskedIsListed(t *testing.T) {
+	wantCallersListed(t, map[string]string{
+		"serasi/node/casework/standing.NothingOfAPerson": "nobody",
+		"serasi/node/casework/standing.WithoutCase":      "nocase",
+		"serasi/node/casework/standing.Custodian":        "custodian",
+		"serasi/node/casework/standing.ThePerson":        "person",
+	}, filepath.Join("testdata", "unasked.txt"))
+}
+
+func wantCallersListed(t *testing.T, ways map[string]string, lists string) {
+	t.Helper()
 	listed := map[string]bool{}
-	files, _ := filepath.Glob(filepath.Join("testdata", "asnode", "*.txt")) // without them, all is unlisted
+	files, _ := filepath.Glob(lists) // without them, all is unlisted
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {

@@ -283,6 +283,7 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 		return r, "", nil
 	}
 	var w message
+	release := standing.WithoutCase() // the words of every other step answer that balai, or end something
 	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
 		if r.act() == ledger.Receive {
 			rec, err := needRecord(tx, r.Handoff)
@@ -293,7 +294,7 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 		if r.Offer != nil || r.act() == ledger.Answer {
 			rec, err := needRecord(tx, r.Handoff)
 			if err == nil {
-				err = s.mayGoOn(tx, rec)
+				release, err = s.mayGoOn(tx, rec)
 			}
 			if err != nil {
 				return err
@@ -311,7 +312,7 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 	if err != nil || r.stored() {
 		return r, "", err
 	}
-	cmd, waits, err := s.command(&r, w)
+	cmd, waits, err := s.command(&r, w, release)
 	if err != nil || waits != "" {
 		return r, waits, err
 	}
@@ -354,7 +355,7 @@ func (s *sender) storeBytes(tx casework.Tx, r outRow) error {
 
 // command makes the command of a row, with its payload sealed to the key that
 // is in force now.
-func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
+func (s *sender) command(r *outRow, w message, release standing.Release) (ledger.Command, string, error) {
 	cmd := ledger.Command{ID: s.cfg.NewTimedID(), Act: r.act(), Prev: r.Prev, Staff: r.Staff, Minute: s.now().Unix() / 60}
 	switch self := ledger.MemberOf(ledger.NodeID(s.cfg.Balai)); {
 	case r.Anchor != nil:
@@ -372,6 +373,9 @@ func (s *sender) command(r *outRow, w message) (ledger.Command, string, error) {
 	if r.Receipt {
 		cmd.Body = &ledger.StepBody{}
 		return s.atCurrentHead(cmd)
+	}
+	if !release.Reaches(r.To) {
+		return cmd, "", errors.New("handoff: the step was not released for this balai")
 	}
 	var text any = w
 	part := r.Act

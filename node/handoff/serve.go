@@ -62,7 +62,7 @@ func (svc *Service) readyPart(ctx context.Context, caller casework.BalaiCode, na
 		return sealedFile{}, err
 	}
 	if part == partPacket && !rec.ended() {
-		err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.mayGoOn(tx, rec) })
+		err := svc.cfg.Store.View(func(tx casework.Tx) error { _, err := svc.mayGoOn(tx, rec); return err })
 		if standing.ObstacleIn(err) != 0 {
 			return sealedFile{}, casework.Unavailable.Because("this file may not be sent any more")
 		}

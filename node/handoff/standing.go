@@ -24,11 +24,11 @@ func (svc *Service) mayLeave(tx casework.Tx, rec record) (standing.Release, erro
 }
 
 // mayGoOn is mayLeave for the summary and the words of an offer. A restored node may have no case for it.
-func (svc *Service) mayGoOn(tx casework.Tx, rec record) (err error) {
-	if rec.Case != "" {
-		_, err = svc.mayLeave(tx, rec)
+func (svc *Service) mayGoOn(tx casework.Tx, rec record) (standing.Release, error) {
+	if rec.Case == "" {
+		return standing.WithoutCase(), nil
 	}
-	return err
+	return svc.mayLeave(tx, rec)
 }
 
 // toCustodian releases a case for the balai that mayFetch has found to answer for it.

@@ -31,7 +31,7 @@ func (svc *Service) mayTake(tx casework.Tx, rec record, a ledger.Act) error {
 	if a != ledger.Answer && a != ledger.Depart {
 		return nil
 	}
-	err := svc.mayGoOn(tx, rec)
+	_, err := svc.mayGoOn(tx, rec)
 	if standing.ObstacleIn(err) == standing.NoConsent && a == ledger.Depart { // it has only run out
 		return nil
 	}

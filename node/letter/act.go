@@ -127,7 +127,11 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 		svc.addStep(f, by, act, words)
 		switch act {
 		case Sign:
-			return svc.sign(f, by)
+			release, err := svc.release(f, standing.CarriedOut())
+			if err != nil {
+				return err
+			}
+			return svc.sign(f, by, release)
 		case Revoke:
 			return svc.revoke(f, words)
 		case Deliver:
@@ -143,8 +147,8 @@ func (svc *Service) may(by casework.Actor, f *file, act Act) error {
 	switch act {
 	case Sign:
 		err := svc.maySign(by, f)
-		if err == nil && f.c != nil {
-			_, err = standing.MayLeave(f.tx, f.c.ID, standing.CarriedOut(), svc.cfg.Clock())
+		if err == nil {
+			_, err = svc.release(f, standing.CarriedOut())
 		}
 		return err
 	case Revoke:
@@ -163,6 +167,14 @@ func (svc *Service) may(by casework.Actor, f *file, act Act) error {
 		}
 	}
 	return svc.mayPrepare(by, f)
+}
+
+// release asks whether the letter of f may leave.
+func (svc *Service) release(f *file, to standing.Recipient) (standing.Release, error) {
+	if f.c == nil {
+		return standing.WithoutCase(), nil
+	}
+	return standing.MayLeave(f.tx, f.c.ID, to, svc.cfg.Clock())
 }
 
 // maySign lets the head sign, and whoever a delegation names today.

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
 
@@ -41,6 +42,24 @@ func TestOneSignatureForActAndLetter(t *testing.T) {
 	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return w.Along(tx, head, asked, "ask", referral.Said{}) }))
 	if page, err := w.List(t.Context(), head, letter.Query{Handoff: asked.ID}); err != nil || len(page.Items) != 0 {
 		t.Errorf("a question has letters: %+v, %v", page, err)
+	}
+}
+
+func TestARestrictionLetsOnlyTheRecordOfAnArrivalBeSigned(t *testing.T) {
+	w := newWorld(t)
+	c := w.newCase("Sari Contoh")
+	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Limits, string(c.ID), string(c.ID), struct{}{}) }))
+	h := w.offered(c, referral.In, "offered")
+	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error {
+		w.kind(w.Along(tx, head, h, "accept", referral.Said{}), casework.Forbidden)
+		return nil // as the act, which need not wait
+	}))
+	if page, err := w.List(t.Context(), head, letter.Query{Handoff: h.ID}); err != nil || len(page.Items) != 1 || page.Items[0].State != letter.Draft {
+		t.Errorf("an answer about a restricted case: %+v, %v", page, err)
+	}
+	record := referral.Said{Form: map[string]string{"time": "10.00", "place": "Magelang", "handedBy": "Budi", "receivedBy": "Pekerja Uji"}}
+	if v := w.along(worker, w.offered(c, referral.In, "departed"), "receive", record); v.Letter.State != letter.Signed {
+		t.Errorf("the record of the arrival is %s", v.Letter.State)
 	}
 }
 

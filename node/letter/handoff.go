@@ -1,11 +1,13 @@
 package letter
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 )
 
 // Along writes the letter that an act on a handoff calls for, with what was said with
@@ -63,7 +65,7 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b draftRequest) err
 	f.nameIn(&line)
 	s, err := svc.settings(tx)
 	if err == nil && !slices.Contains(s.Checked, b.in.Kind) {
-		if err = svc.signNow(f, by); err == nil {
+		if err = svc.signNow(f, by, *b.h); err == nil {
 			line.Why = string(Sign)
 		}
 	}
@@ -74,14 +76,19 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b draftRequest) err
 }
 
 // signNow signs a draft without check and initials: by has read what it says.
-func (svc *Service) signNow(f *file, by casework.Actor) error {
-	if err := svc.checkComplete(f, Sign); err != nil {
+func (svc *Service) signNow(f *file, by casework.Actor, h referral.Handoff) error {
+	to := standing.CarriedOut()
+	if f.l.Kind == HandoverLetter { // whatever the person has said since, that balai must learn that they are here
+		to = standing.Custodian(h.From)
+	}
+	release, err := svc.release(f, to)
+	if err := cmp.Or(err, svc.checkComplete(f, Sign)); err != nil {
 		return err
 	}
 	signed := *f // a refusal leaves the draft as it is
 	signed.l.State = Signed
 	svc.addStep(&signed, by, Sign, "")
-	if err := svc.sign(&signed, by); err != nil {
+	if err := svc.sign(&signed, by, release); err != nil {
 		return err
 	}
 	return signed.save()

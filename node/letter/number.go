@@ -3,11 +3,13 @@ package letter
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -64,7 +66,10 @@ func (svc *Service) putLookup(tx casework.Tx, key, to string) error {
 
 // sign gives the letter its number, letterhead, signature block and seal, all in
 // the transaction it is signed in.
-func (svc *Service) sign(f *file, by casework.Actor) error {
+func (svc *Service) sign(f *file, by casework.Actor, release standing.Release) error {
+	if !release.Covers(cmp.Or(f.c, &casework.Case{}).ID) {
+		return errors.New("letter: it was not released")
+	}
 	s, err := svc.settings(f.tx)
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 )
 
 // proposalKey names the part that only the letter of a proposal has.
@@ -71,7 +72,7 @@ func (svc *Service) ForProposal(tx casework.Tx, by casework.Actor, p Proposal) (
 	if !slices.Contains(settings.Checked, ReferralLetter) {
 		f.l.State = Signed
 		svc.addStep(f, by, Sign, "")
-		if err := svc.sign(f, by); err != nil {
+		if err := svc.sign(f, by, standing.NothingOfAPerson()); err != nil {
 			return Card{}, err
 		}
 	}

@@ -112,21 +112,22 @@ func (r *Register) OpenLetterTo(tx casework.Tx, p Partner, id casework.HandoffID
 	} else if err != nil {
 		return none, false, err
 	}
-	if readable, err := r.partnerMayRead(tx, o); !readable {
+	release, may, err := r.cfg.Cases.MayRead(tx, o.Case, standing.Partner(r.cfg.Balai, o.Partner, o.Name, casework.ByConsent).IsNamedIn)
+	if !may {
 		return none, false, err
 	}
-	return r.withOverdue(o), true, nil
+	return r.forPartner(tx, release, o)
 }
 
-func (r *Register) partnerMayRead(tx casework.Tx, o referral.Outside) (bool, error) {
-	release, may, err := r.cfg.Cases.MayRead(tx, o.Case, standing.Partner(r.cfg.Balai, o.Partner, o.Name, casework.ByConsent).IsNamedIn)
-	if !may || release.Case().State == casework.HandedOver {
-		return false, err
+// forPartner returns o once it is signed, and while this balai has the case.
+func (r *Register) forPartner(tx casework.Tx, release standing.Release, o referral.Outside) (none referral.Outside, found bool, err error) {
+	if found = release.Covers(o.Case) && release.Case().State != casework.HandedOver; found && o.SignedLater {
+		found, err = isSigned(tx, o)
 	}
-	if !o.SignedLater {
-		return true, nil
+	if !found {
+		return none, false, err
 	}
-	return isSigned(tx, o)
+	return r.withOverdue(o), true, err
 }
 
 // byCode finds the letter that waits under a code, and counts those that are

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -73,7 +74,13 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		}
 		a = ProposalAnnex{Letter: card.Number, Programme: Title(b.Programme), Secret: b.Secret}
 		for _, id := range named {
-			person, err := s.annexPerson(r, by, act, b, id)
+			_, refused := r.Case(act, id)
+			n, readErr := b.nomination(r, id)
+			release, _, err := s.release(r, b, n)
+			if err := cmp.Or(refused, readErr, err); err != nil {
+				return err
+			}
+			person, err := s.annexPerson(r, by, b, release)
 			if err != nil {
 				return err
 			}
@@ -93,17 +100,9 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 	return a, nil
 }
 
-func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, act casework.Action, b Batch, id casework.CaseID) (AnnexPerson, error) {
-	c, err := r.Case(act, id)
-	if err != nil {
-		return AnnexPerson{}, err
-	}
-	n, readErr := b.nomination(r, id)
-	release, _, err := s.release(r, b, n)
-	if err := cmp.Or(readErr, err); err != nil {
-		return AnnexPerson{}, err
-	}
-	p, err := casework.PersonFor(r, s.cfg.Gate, by, release.Case())
+func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, b Batch, release standing.Release) (AnnexPerson, error) {
+	c := release.Case()
+	p, err := casework.PersonFor(r, s.cfg.Gate, by, c)
 	out := AnnexPerson{
 		Number:     c.Number,
 		Name:       p.Name(),
@@ -118,7 +117,7 @@ func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, act casewor
 		out.Mother = p.Value(casework.ClaimMother)
 		return out, err
 	}
-	known, err := caseload.OutcomesOf(r, id, "DTSEN")
+	known, err := caseload.OutcomesOf(r, c.ID, "DTSEN")
 	var newest casework.Day
 	for _, o := range known {
 		if o.Decile > 0 && o.Day >= newest {

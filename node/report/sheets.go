@@ -210,7 +210,7 @@ func thingRows(tx casework.Tx, things []Thing) (rows [][]Cell, err error) {
 
 // exported reads one row of People and adds its audit line to lines.
 func (svc *Service) exported(r *casework.Reader, by casework.Actor, id casework.CaseID, l casework.Language, lines *[]casework.Line) ([]Cell, error) {
-	c, listed, err := r.Listed(casework.Export, id)
+	_, listed, err := r.Listed(casework.Export, id)
 	if err == nil && !listed { // only the reason is wanted: the line of the list names no case
 		list := r.Line
 		_, err = r.Case(casework.Export, id)
@@ -219,14 +219,19 @@ func (svc *Service) exported(r *casework.Reader, by casework.Actor, id casework.
 	if err != nil {
 		return nil, err
 	}
-	p, err := casework.PersonOf(r, c)
-	_, refused := standing.MayLeave(r, id, standing.CarriedOut(), svc.now())
-	if err := cmp.Or(err, refused); err != nil {
+	release, err := standing.MayLeave(r, id, standing.CarriedOut(), svc.now())
+	if err != nil {
 		return nil, err
 	}
 	line := by.Did(casework.Export, "list of a report")
-	line.Case, line.Person = id, p.ID
+	line.Case, line.Person = id, release.Case().Person
 	*lines = append(*lines, line)
+	return svc.personRow(r, release, l)
+}
+
+func (svc *Service) personRow(tx casework.Tx, release standing.Release, l casework.Language) ([]Cell, error) {
+	c := release.Case()
+	p, err := casework.PersonOf(tx, c)
 	var categories []string
 	for _, code := range c.PPKS {
 		categories = append(categories, GroupName(l, ByPPKS, code))
@@ -236,7 +241,7 @@ func (svc *Service) exported(r *casework.Reader, by casework.Actor, id casework.
 		text(c.Number), text(p.Name()), text(p.Value(casework.ClaimNIK)), text(p.Value(casework.ClaimSex)), text(p.Value(casework.ClaimBorn)),
 		text(GroupName(l, ByCluster, c.Cluster)), text(strings.Join(categories, "; ")), text(strconv.Itoa(int(c.Stage))),
 		text(c.Opened.In(svc.cfg.Zone).Format(time.DateOnly)),
-	}, nil
+	}, err
 }
 
 // RecordAll writes the audit lines of a list of people, in commits so small that other writers need

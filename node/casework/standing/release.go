@@ -21,10 +21,14 @@ func NothingOfAPerson() Release { return Release{made: true} }
 
 // WithoutCase releases what lies in no case of this balai, so that nobody's standing is known here:
 // a request from home, the list of a trip, the answer to another balai's order or offer.
+// A test lists who claims this, or NothingOfAPerson.
 func WithoutCase() Release { return Release{made: true} }
 
 // Case is the case that is released, or the zero Case.
 func (r Release) Case() casework.Case { return r.c }
+
+// Covers reports whether r was made for a case or, if id is empty, for none.
+func (r Release) Covers(id casework.CaseID) bool { return r.made && r.c.ID == id }
 
 // Reaches reports whether r lets something go to a balai.
 func (r Release) Reaches(to casework.BalaiCode) bool {
