@@ -50,9 +50,29 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 		return p.Tell(tx, Notice{Kind: NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
 	})
 	if err == nil {
-		err = p.view(by, p.mayErase, func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
+		e, _, err = p.showTraces(ctx, by, e.ID)
 	}
 	return unlessFailed(e, err)
+}
+
+// showTraces returns an erasure with its traces, and notes which they are: no other will be erased.
+// news reports whether there is one that was not noted before.
+func (p *Privacy) showTraces(ctx context.Context, by casework.Actor, id string) (e Erasure, news bool, err error) {
+	err = p.view(by, p.mayErase, func(tx casework.Tx) (err error) {
+		if e, err = getErasure(tx, id); err != nil {
+			return err
+		}
+		return p.addTraces(tx, by, &e)
+	})
+	for _, t := range e.Traces {
+		if !t.Waits && !slices.Contains(e.Shown, t.ID) {
+			e.Shown, news = append(e.Shown, t.ID), true
+		}
+	}
+	if err == nil && news {
+		err = p.changeErasure(ctx, by, id, "shown", func(stored *Erasure) { stored.Shown = e.Shown })
+	}
+	return e, news, err
 }
 
 // addTraces is for those who decide an erasure. It searches anew, for a row may have come since.
@@ -129,8 +149,13 @@ func putErasure(tx casework.Tx, e Erasure) error {
 // the day the certificate names. If it fails half-way, it is done by the next
 // FinishErasures. The error is Conflict, NotFound or Forbidden.
 func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id string) (Erasure, error) {
-	var e Erasure
-	err := p.guard.WriteVia(ctx, by, casework.Erase, "confirmed", func(r *casework.Reader) (err error) {
+	e, news, err := p.showTraces(ctx, by, id)
+	if news && err == nil {
+		return Erasure{}, casework.Conflict.Because("something that bears this name has come since this was asked; look at the erasure again, then confirm")
+	} else if err != nil && !errors.Is(err, casework.Forbidden) { // a refusal comes again below, with its line
+		return Erasure{}, err
+	}
+	err = p.guard.WriteVia(ctx, by, casework.Erase, "confirmed", func(r *casework.Reader) (err error) {
 		r.Line.Why = "erasure " + id
 		if err := p.mayErase(r, by); err != nil {
 			return err
@@ -167,7 +192,8 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 // finishErasure erases what two people decided. It may be done again.
 func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error) {
 	ctx = context.WithoutCancel(ctx) // an erasure must not stop half-way
-	owners, err := p.cfg.Keepers().Erase(ctx, p.store, e.Cases, e.Spared)
+	stays := func(trace string) bool { return !slices.Contains(e.Shown, trace) || slices.Contains(e.Spared, trace) }
+	owners, err := p.cfg.Keepers().Erase(ctx, p.store, e.Cases, stays)
 	if err != nil {
 		return e, fmt.Errorf("erase what lies beside the cases: %w", err)
 	}
@@ -182,7 +208,7 @@ func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error)
 		p.cfg.Forget(id) // an index being built may have read it before
 	}
 	err = p.store.Update(ctx, func(tx casework.Tx) error {
-		e.Done, e.Spared = p.clock().UTC(), nil
+		e.Done, e.Shown, e.Spared = p.clock().UTC(), nil, nil
 		e.Gone = e.Done.Add(BackupsKept)
 		line := casework.Line{
 			Via:     "node",
@@ -215,7 +241,7 @@ func (p *Privacy) FinishErasures(ctx context.Context) error {
 
 // DropErasure takes back what was asked and not confirmed. It needs the right to erase.
 func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string) error {
-	return p.changeErasure(ctx, by, id, "dropped", func(e *Erasure) { e.Dropped, e.Spared = p.clock().UTC(), nil })
+	return p.changeErasure(ctx, by, id, "dropped", func(e *Erasure) { e.Dropped, e.Shown, e.Spared = p.clock().UTC(), nil, nil })
 }
 
 func (p *Privacy) changeErasure(ctx context.Context, by casework.Actor, id, what string, change func(*Erasure)) error {

@@ -147,7 +147,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 		var was Restriction
 		found, err := tx.Get(table.Limits, string(id), string(id), &was)
 		if err != nil || found {
-			if r = was; !readsWhy(by, c) {
+			if r = was; !readsWhy(by, c) || NotSuspended(tx) != nil {
 				r.Why = ""
 			}
 			return err

@@ -181,7 +181,8 @@ type Erasure struct {
 	Dropped   time.Time         `json:"dropped,omitzero"` // taken back before it was confirmed
 
 	Traces []room.Trace `json:"traces,omitempty" doc:"While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared"`
-	Spared []string     `json:"spared,omitempty" doc:"Ids of traces"`
+	Shown  []string     `json:"shown,omitempty" doc:"Ids of the traces that may be erased. Confirming gets 409 once if another has come"`
+	Spared []string     `json:"spared,omitempty" doc:"Ids of those that stay"`
 }
 
 // SparedTraces are those that an erasure leaves alone.

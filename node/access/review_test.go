@@ -157,7 +157,7 @@ func TestTheOnlyAdminOfABackupCanBeShutOut(t *testing.T) {
 }
 
 func TestAStopDoesNotWaitForTheReview(t *testing.T) {
-	o := newOffice(t)
+	o := newOffice(t, casework.SecretHIV)
 	suspend(o.house, o.clock.now())
 	_, err := o.Restrict(t.Context(), o.head, o.c.ID, access.NewRestriction{Why: "diminta oleh walinya"})
 	wants(t, "a restriction", err, "")

@@ -174,7 +174,7 @@ func checkSuspension(tx casework.Tx, by casework.Actor, act casework.Action, c *
 		return nil
 	case !goesOn[act] && !hides && !by.TakesBack, byException && act != Assist:
 		return NotSuspended(tx)
-	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User:
+	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User, by.TakesBack && act == casework.KeepPrivacy: // a restriction stops all else
 		return nil
 	}
 	return checkSuspendedSecret(tx, *c)

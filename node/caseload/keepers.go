@@ -4,6 +4,8 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
+	"unicode"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -29,9 +31,11 @@ func (cs *Cases) Keepers() []room.Keeper {
 // aboutDraft does not know the fields of a form, so each may be anything.
 func aboutDraft(_ casework.Tx, d Draft, r *room.Row) error {
 	typed := slices.Concat(slices.Collect(maps.Values(d.Fields))...)
-	r.Links, r.NIKs, r.Day = append(typed, d.Form), typed, casework.DayOf(d.At)
+	text := strings.Join(typed, " ")
+	r.Links, r.Day = []string{d.Form, text}, casework.DayOf(d.At)
+	r.NIKs = slices.Concat(typed, strings.FieldsFunc(text, func(c rune) bool { return !unicode.IsDigit(c) }))
 	if d.Case == "" {
-		r.Names, r.Numbers = typed, d.Fields["who"]
+		r.Text, r.Numbers = text, d.Fields["who"]
 	}
 	return nil
 }

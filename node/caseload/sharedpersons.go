@@ -103,11 +103,19 @@ func splitPerson(tx casework.Tx, first casework.CaseID, who casework.PersonID, h
 	}
 	for _, e := range all {
 		p := all.PersonOf(e.Case.ID)
+		lend := func(known casework.Person) {
+			lent := identityFor(e.Case, p, known)
+			p.Claims, e.Own.Claims = append(p.Claims, lent...), slices.Concat(e.Own.Claims, lent)
+		}
 		for _, other := range all { // as a new episode gets it today
 			if e.Case.Covers(other.Case) && (other.Case.Opened.Before(e.Case.Opened) || other.Case.Lead == e.Case.Lead) {
-				lent := identityFor(e.Case, p, other.Own)
-				p.Claims, e.Own.Claims = append(p.Claims, lent...), slices.Concat(e.Own.Claims, lent)
+				lend(other.Own)
 			}
+		}
+		if !hasName(p) { // it was opened under the name that was known then, and must not become nobody's
+			lend(casework.Person{Claims: slices.DeleteFunc(slices.Clone(shared.Claims), func(c casework.Claim) bool {
+				return c.Kind == casework.ClaimAlias || c.At.After(e.Case.Opened)
+			})})
 		}
 		err = errors.Join(err, put(tx, table.Persons, e.Case.ID, string(who), e.Own), put(tx, table.Cases, e.Case.ID, string(e.Case.ID), e.Case))
 	}
@@ -146,6 +154,7 @@ func guessCase(cases []casework.Case, by casework.UserID, at time.Time, came boo
 		narrow(func(c casework.Case) bool { return c.NumberThere != "" || c.Epoch > 0 })
 	} else {
 		narrow(func(c casework.Case) bool { return c.Clock || !at.Before(c.Opened) })
+		narrow(func(c casework.Case) bool { return c.Ended.IsZero() || !at.After(c.Ended) })
 		narrow(func(c casework.Case) bool { return by == c.By && at.Equal(c.Opened) })
 		narrow(func(c casework.Case) bool {
 			return by != "" && (by == c.Lead || by == c.By) && !slices.ContainsFunc(cases, func(o casework.Case) bool {

@@ -40,6 +40,8 @@ func TestOldClaimsGoToTheirCases(t *testing.T) {
 	arrived.NumberThere = "MGL-2026-00001"
 	undecided := oldCase("b", "ani", 10)
 	undecided.PPKS = []string{"16"}
+	ended := oldCase("a", "ani", 0)
+	ended.State, ended.Ended = casework.Closed, day(5)
 	for title, tt := range map[string]struct {
 		cases  []casework.Case
 		claims []casework.Claim
@@ -59,6 +61,16 @@ func TestOldClaimsGoToTheirCases(t *testing.T) {
 			[]casework.Case{oldCase("a", "ani", 0, tppo), oldCase("b", "ani", 10)},
 			[]casework.Claim{oldClaim(name, "first", "ani", 0), oldClaim(name, "typed", "ani", 10), oldClaim(alias, "doubt", "ani", 11)},
 			[]string{"first", "typed", "doubt"}, []string{"typed"},
+		},
+		"the author's other case had ended": {
+			[]casework.Case{ended, oldCase("b", "budi", 10, tppo)},
+			[]casework.Claim{oldClaim(name, "first", "ani", 0), oldClaim(casework.ClaimAddress, "hideout", "ani", 11)},
+			[]string{"first"}, []string{"first", "hideout"},
+		},
+		"no name was typed after a secret one": {
+			[]casework.Case{oldCase("a", "ani", 0, tppo), oldCase("b", "budi", 10)},
+			[]casework.Claim{oldClaim(name, "first", "ani", 0), oldClaim(alias, "cover", "ani", 1), oldClaim(casework.ClaimAddress, "hideout", "ani", 2)},
+			[]string{"first", "cover", "hideout", "first"}, []string{"first"},
 		},
 		"both are secret": {
 			[]casework.Case{oldCase("a", "ani", 0, tppo), oldCase("b", "budi", 10, tppo)},

@@ -1,6 +1,7 @@
 package casework
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -50,7 +51,7 @@ func (r *Reader) CaseBehind(act Action, id CaseID, missing error) (Case, error) 
 		return Case{}, err
 	}
 	if err := r.Admit(act, string(id), &c, missing); err != nil {
-		r.refused = Line{Case: id, Person: c.Person}
+		r.refused, r.Line.Case = Line{Case: id, Person: c.Person}, cmp.Or(r.Line.Case, id) // a lesser act may open it yet
 		return Case{}, err
 	}
 	switch named := func(l Line) bool { return l.Case == id }; {

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/handoff"
+	"serasi/node/store"
 )
 
 const (
@@ -43,6 +44,14 @@ func (f *Folder) NoticeCopy() error {
 				"and access is suspended until its review: serasi review links")
 			_, err := f.Trail().Suspend(tx, access.AfterCopy, f.Trail().LastAt(tx))
 			if err := errors.Join(err, handoff.MarkCopied(tx)); err != nil {
+				return err
+			}
+		}
+		var restored store.Restored
+		if found, err := tx.Get(table.Settings, casework.NodeOwner, store.RestoredID, &restored); err != nil {
+			return err
+		} else if found && !restored.At.IsZero() && access.NotSuspended(tx) == nil { // a restore was cut short
+			if _, err := f.Trail().Suspend(tx, access.AfterBackup, f.Trail().LastAt(tx)); err != nil {
 				return err
 			}
 		}

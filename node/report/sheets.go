@@ -212,9 +212,8 @@ func thingRows(tx casework.Tx, things []Thing) (rows [][]Cell, err error) {
 func (svc *Service) exported(r *casework.Reader, by casework.Actor, id casework.CaseID, l casework.Language, lines *[]casework.Line) ([]Cell, error) {
 	_, listed, err := r.Listed(casework.Export, id)
 	if err == nil && !listed { // only the reason is wanted: the line of the list names no case
-		list := r.Line
-		_, err = r.Case(casework.Export, id)
-		r.Line = list
+		probe := *r
+		_, err = probe.Case(casework.Export, id)
 	}
 	if err != nil {
 		return nil, err

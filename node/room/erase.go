@@ -84,10 +84,10 @@ func (ks Keepers) Traces(tx casework.Tx, cases []casework.CaseID, spared []strin
 	return list, err
 }
 
-// Erase takes the person of some cases out of all rows beside them, but for the spared traces. It
+// Erase takes the person of some cases out of all rows beside them, but for the traces that stay. It
 // returns the owners of further keys, which the caller must destroy with those of the cases. It may
 // be called again.
-func (ks Keepers) Erase(ctx context.Context, store casework.Store, cases []casework.CaseID, spared []string) (keys []string, err error) {
+func (ks Keepers) Erase(ctx context.Context, store casework.Store, cases []casework.CaseID, stays func(trace string) bool) (keys []string, err error) {
 	var who Who
 	var found []find
 	err = store.View(func(tx casework.Tx) (err error) {
@@ -99,7 +99,7 @@ func (ks Keepers) Erase(ctx context.Context, store casework.Store, cases []casew
 	}
 	due := make([][]Row, len(ks))
 	for _, f := range found {
-		if f.Waits || !f.sure && slices.Contains(spared, ks.idOf(f)) {
+		if f.Waits || !f.sure && stays != nil && stays(ks.idOf(f)) {
 			continue
 		}
 		if f.Key != "" {

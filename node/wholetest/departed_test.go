@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -67,6 +68,14 @@ func TestWhoAnswersAndFollowsUp(t *testing.T) {
 				}
 			}
 		}
+	}
+	var looks casework.Page[casework.Line]
+	from.Must("supervisor", http.MethodGet, "/cases/"+string(left.ID), nil, nil)
+	from.Must("head", http.MethodGet, "/audit?limit=5&case="+string(left.ID), nil, &looks)
+	if !slices.ContainsFunc(looks.Items, func(l casework.Line) bool {
+		return l.Role == casework.Supervisor && l.Act == string(casework.FollowUp) && l.What == "case" && l.Outcome == casework.Done
+	}) {
+		t.Errorf("a look after the handover is not in the trail of the case: %+v", looks.Items)
 	}
 	c.Check()
 }

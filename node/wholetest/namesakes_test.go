@@ -52,6 +52,10 @@ func TestTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
 	if !strings.Contains(page, `value="`+ids[namesakes]+`" checked`) || !strings.Contains(page, hers) || !strings.Contains(page, waiting) || strings.Contains(page, rare) {
 		t.Errorf("the second person sees: %s", page)
 	}
+	complain("baru datang", true)
+	if status, text := w.once(dpo, "belum-dilihat", http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusConflict {
+		t.Fatalf("confirm what nobody has seen: %d %s", status, text)
+	}
 	if status, text := w.once(dpo, "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
 		t.Fatalf("confirm: %d %s", status, text)
 	}
@@ -64,7 +68,7 @@ func TestTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
 			t.Errorf("%+v", one)
 		}
 	}
-	if _, page := w.send(worker, worker.browser, "", http.MethodGet, "/kasus/baru", "", ""); len(left.Items) != 3 || strings.Contains(page, rare) {
+	if _, page := w.send(worker, worker.browser, "", http.MethodGet, "/kasus/baru", "", ""); len(left.Items) != 4 || strings.Contains(page, rare) {
 		t.Errorf("%d complaints are left, or the draft is", len(left.Items))
 	}
 }

@@ -105,6 +105,9 @@ func (w waysIn) waitsForReview(what string, err error) {
 	said := err != nil && strings.Contains(err.Error(), "memeriksa sistemnya")
 	if errors.As(err, &p) {
 		said = strings.Contains(p.Detail, "two people have checked") || len(p.Errors) == 1 && strings.Contains(p.Errors[0].Message, "try again tomorrow")
+		if strings.HasSuffix(what, "grant") && what != "a new grant" { // one that is suspended is none, so the case is like an unknown one
+			said = p.Status == http.StatusNotFound
+		}
 	}
 	if !said {
 		w.t.Errorf("%s does not wait for the review: %v", what, err)

@@ -223,7 +223,7 @@ func TestASecretOfferIsForThoseWithTheGrant(t *testing.T) {
 		if one := listed(by); one.ID != "" {
 			t.Errorf("the %s finds %+v", by, one)
 		}
-		refused(t, mgl.Do(by, http.MethodGet, at, nil, nil), http.StatusForbidden, "")
+		refused(t, mgl.Do(by, http.MethodGet, at, nil, nil), http.StatusNotFound, "")
 	}
 	refused(t, mgl.Do("head", http.MethodGet, at, nil, nil), http.StatusForbidden, "")
 	refused(t, mgl.TryAct(h.ID, "accept", nil), http.StatusForbidden, "")
@@ -268,7 +268,7 @@ func TestASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
 	if text := string(waits.Items[0]); !strings.Contains(text, `"24h"`) || !strings.Contains(text, `"W."`) || strings.Contains(text, "HIV") || len(nodetest.Leaks(waits.Items[0], words()...)) > 0 {
 		t.Errorf("whoever is on duty reads %s", text)
 	}
-	refused(t, srk.Do(duty, http.MethodGet, at, nil, nil), http.StatusForbidden, "")
+	refused(t, srk.Do(duty, http.MethodGet, at, nil, nil), http.StatusNotFound, "")
 	srk.Must(duty, http.MethodPost, at+"/worker", map[string]any{"worker": jaga}, nil)
 	srk.Must(duty, http.MethodGet, at, nil, nil)
 	for _, by := range []string{"supervisor", "desk", "worker"} {
