@@ -1349,7 +1349,8 @@ type Erasure struct {
 	Gone      time.Time `json:"gone,omitzero"` // When the last backup that holds it has aged out
 	Dropped   time.Time `json:"dropped,omitzero"`
 	Traces    []Trace   `json:"traces,omitempty"` // While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared
-	Spared    []string  `json:"spared,omitempty"` // Ids of traces
+	Shown     []string  `json:"shown,omitempty"`  // Ids of the traces that may be erased. Confirming gets 409 once if another has come
+	Spared    []string  `json:"spared,omitempty"` // Ids of those that stay
 }
 
 // Errand is the schema Errand of the OpenAPI document.

@@ -227,7 +227,7 @@ func TestASecretOfferIsForThoseWithTheGrant(t *testing.T) {
 	}
 	refused(t, mgl.Do("head", http.MethodGet, at, nil, nil), http.StatusForbidden, "")
 	refused(t, mgl.TryAct(h.ID, "accept", nil), http.StatusForbidden, "")
-	refused(t, mgl.Do("worker", http.MethodPost, "/letters", map[string]any{"kind": "answer", "handoff": h.ID}, nil), http.StatusForbidden, "")
+	refused(t, mgl.Do("worker", http.MethodPost, "/letters", map[string]any{"kind": "answer", "handoff": h.ID}, nil), http.StatusNotFound, "")
 	let(mgl, casework.SecretHIV)
 	if got := mgl.Handoff(h.ID); got.Summary == nil || got.Summary.Reason != canaries["reason"] {
 		t.Errorf("with the grant the head reads %+v", got.Summary)
@@ -272,7 +272,7 @@ func TestASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
 	srk.Must(duty, http.MethodPost, at+"/worker", map[string]any{"worker": jaga}, nil)
 	srk.Must(duty, http.MethodGet, at, nil, nil)
 	for _, by := range []string{"supervisor", "desk", "worker"} {
-		refused(t, srk.Do(by, http.MethodGet, at, nil, nil), http.StatusForbidden, "")
+		refused(t, srk.Do(by, http.MethodGet, at, nil, nil), http.StatusNotFound, "")
 	}
 }
 
