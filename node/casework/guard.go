@@ -126,7 +126,7 @@ func (g Guard) recordAll(tx Tx, r *Reader) error {
 
 // refuse records a refusal, also one that whoever asked takes for a missing case.
 func (g Guard) refuse(ctx context.Context, r *Reader, err error) error {
-	if r.refused.Case != "" { // not one that was opened before it
+	if r.refused.Case != "" && r.Line.Case != "" { // not one that was opened before it
 		r.Line.Case, r.Line.Person = r.refused.Case, r.refused.Person
 	}
 	if r.hid != nil && errors.Is(err, NotFound) {

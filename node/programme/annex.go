@@ -74,7 +74,7 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		}
 		a = ProposalAnnex{Letter: card.Number, Programme: Title(b.Programme), Secret: b.Secret}
 		for _, id := range named {
-			_, refused := r.Case(act, id)
+			_, refused := openCase(r, act, id)
 			n, readErr := b.nomination(r, id)
 			release, _, err := s.release(r, b, n)
 			if err := cmp.Or(refused, readErr, err); err != nil {

@@ -93,7 +93,7 @@ func (s *Service) nominateAll(tx *casework.Reader, by casework.Actor, in NewProp
 	hasRoom := func(b *Batch) bool { return !b.Secret && b.Programme == in.Programme && len(b.Cases) < MaxPeople }
 	var faults casework.Checker
 	for _, id := range in.Cases {
-		c, err := tx.Case(casework.PrepareOffer, id)
+		c, err := openCase(tx, casework.PrepareOffer, id)
 		if err != nil {
 			return nil, err
 		}

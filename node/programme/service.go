@@ -37,3 +37,12 @@ func New(c Config) (*Service, error) {
 		"Letters": c.Letters == nil,
 	})
 }
+
+// openCase opens one of several cases. A refusal is about the proposal, and its line names no case.
+func openCase(r *casework.Reader, act casework.Action, id casework.CaseID) (casework.Case, error) {
+	c, err := r.Case(act, id)
+	if err != nil {
+		r.Line.Case, r.Line.Person = "", ""
+	}
+	return c, err
+}
