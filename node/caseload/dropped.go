@@ -94,15 +94,16 @@ func fillIn(wording string, row any) (words string, whole bool) {
 	whole = true
 	words = placeholder.ReplaceAllStringFunc(wording, func(field string) string {
 		field = strings.Trim(field, "{}")
-		for _, v := range valuesAt(row, field) {
-			value := fmt.Sprint(v)
-			if at, err := time.Parse(time.RFC3339, value); err == nil {
-				return at.UTC().Format(timeInWords)
-			}
-			return cmp.Or(codeWords[field][value], value)
+		values := valuesAt(row, field)
+		if len(values) == 0 {
+			whole = false
+			return ""
 		}
-		whole = false
-		return ""
+		value := fmt.Sprint(values[0])
+		if at, err := time.Parse(time.RFC3339, value); err == nil {
+			return at.UTC().Format(timeInWords)
+		}
+		return cmp.Or(codeWords[field][value], value)
 	})
 	return strings.Join(strings.FieldsFunc(words, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }), " "), whole
 }

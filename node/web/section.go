@@ -19,6 +19,9 @@ type Section struct{ adds []func(*Site) }
 // Page adds a page for people who are signed in. The pattern is one of http.ServeMux with a
 // method; Route says what the rest is.
 func (c *Section) Page(pattern string, p func(Visit) error, calls string, right casework.Action, or ...casework.Action) {
+	if right == noRight {
+		panic("the page " + pattern + " of a room names no right")
+	}
 	serve := func(v *visit) error {
 		return p(Visit{Ctx: v.ctx, By: v.by, Lang: v.display.Lang, Balai: v.cfg.Balai, v: v})
 	}

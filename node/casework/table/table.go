@@ -107,9 +107,16 @@ func ofCase(name Name, row, stays string, more ...func(*Table)) Name {
 	return declare(Table{Name: name, Row: row, Owner: Case, Holds: TheCase, Stays: stays}, more...)
 }
 
-// ofSomebody declares rows with words about a person that lie beside the cases.
+// forGood is the alternative to a term.
+const forGood = -1
+
+// ofSomebody declares rows with words about a person that lie beside the cases. What belongs to a
+// case needs a table of its own, which says whether it travels.
 func ofSomebody(name Name, row string, owner Owner, days int, more ...func(*Table)) Name {
-	return declare(Table{Name: name, Row: row, Owner: owner, Holds: Somebody, Days: days, Searched: true}, more...)
+	if days == 0 || owner != Node && owner != Own {
+		panic("table " + name + " needs a term, and the key of the node or one of its own")
+	}
+	return declare(Table{Name: name, Row: row, Owner: owner, Holds: Somebody, Days: max(days, 0), Searched: true}, more...)
 }
 
 // ofNobody declares rows of the node that hold no word about a person.

@@ -19,7 +19,7 @@ var trailWords = map[string]*regexp.Regexp{
 func TestTheTrailIsInWords(t *testing.T) {
 	id, _ := catalogue(t, "id")
 	found := 0
-	for _, room := range []string{"casework", "casework/*", "caseload", "letter", "handoff", "partner", "district", "directory", "access", "exchange"} {
+	for _, room := range []string{"*", "casework/*"} {
 		files, err := filepath.Glob("../../" + room + "/*.go")
 		if err != nil || len(files) == 0 {
 			t.Fatal(room, err)

@@ -1,0 +1,52 @@
+package floortest_test
+
+import (
+	"go/ast"
+	"go/types"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// A file that no keeper names is swept away after a day.
+func TestWhoeverStoresAFileNamesIt(t *testing.T) {
+	stores, names := map[string]bool{}, map[string]bool{}
+	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
+		room, _, _ := strings.Cut(in, ".")
+		switch {
+		case used.Name() == "PutBlob":
+			stores[room] = true
+		case used.Name() == "Files" && used.Pkg().Path() == "serasi/node/room":
+			names[room] = true
+		}
+	})
+	for room := range stores {
+		if !names[room] {
+			t.Errorf("%s stores files, and has no keeper with Files", room)
+		}
+	}
+	if len(stores) < 3 {
+		t.Errorf("only %v store files", stores)
+	}
+}
+
+// Whoever adds a table must say whether somebody can wait in it, or they would wait unseen.
+func TestEachTableWaitsOrIsQuiet(t *testing.T) {
+	text, err := os.ReadFile("testdata/quiet.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	src, read := typed(t), map[string]bool{}
+	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
+		if in == "waits" && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
+			read[used.Name()] = true
+		}
+	})
+	quiet := strings.Split(string(text), "\n")
+	for name := range src.tableNames() {
+		if read[name] == slices.Contains(quiet, name) {
+			t.Errorf("table.%s must be either in a list of node/waits, or in testdata/quiet.txt", name)
+		}
+	}
+}
