@@ -104,6 +104,9 @@ func TestReleasesSideBySide(t *testing.T) {
 func (t testimony) forgetLeft() {
 	left := map[string]bool{} // balai and id of the case
 	for question, answer := range t {
+		if refusal, _ := answer.(string); strings.HasPrefix(refusal, "this case was handed over to ") { // it names no balai any more
+			t[question] = "this case was handed over to another balai"
+		}
 		file, _ := answer.(map[string]any)
 		if c, _ := file["case"].(map[string]any); c["state"] == "handed over" {
 			left[question] = true

@@ -25,6 +25,8 @@ func (w *world) guarded(id string) {
 	}, &incident)
 	closed := w.srk.Open("Gani Contoh", nil)
 	w.srk.Close(closed)
+	w.srk.Must("head", "POST", "/complaints", map[string]any{"at": now.Add(-time.Hour), "way": "surat", "topic": "layanan", "from": "Gani Contoh", "words": "atap bocor"}, nil)
+	w.srk.Upload("Nama;L/P\nGani Contoh;L\nGANI CONTOH;L\n")
 	w.srk.Must("head", "POST", "/cases/"+string(closed.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &erasure)
 	w.srk.Must("head", "POST", "/grants", map[string]any{"user": head, "group": "HIV", "until": now.AddDate(0, 1, 0), "why": "mendampingi pengobatan"}, nil)
 	w.srk.Must("head", "PUT", "/duty", access.Duty{Users: []casework.UserID{casework.UserID(head)}}, nil)
@@ -88,6 +90,7 @@ var privacyPages = []pageRow{
 	{name: "rights of a person", as: "dpo", path: "/kasus/{case}/privasi", says: "Catat permintaan"},
 	{name: "erasure", as: "dpo", path: "/privasi/hapus/{erasure}", says: "Sahkan dan hapus sekarang"},
 	{name: "erasure, of who asked", as: "head", path: "/privasi/hapus/{erasure}", says: "tidak boleh Anda sendiri"},
+	{name: "erasure, its namesakes", as: "head", path: "/privasi/hapus/{erasure}", says: "Mana yang tentang orang lain?"},
 	{name: "incident, new", as: "dpo", path: "/privasi/insiden/baru", says: "Catat insiden"},
 	{name: "incident, new, wrong", as: "dpo", path: "/privasi/insiden/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "incident", as: "dpo", path: "/privasi/insiden/{incident}", says: "mungkin terdampak"},
