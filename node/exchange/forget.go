@@ -19,7 +19,7 @@ const struck = "this row was about somebody who is erased; if it was somebody el
 func (svc *Service) Keepers() []room.Keeper {
 	return []room.Keeper{{
 		Table:  table.ImportRows,
-		Label:  casework.Label{ID: "Baris dari tabel yang diunggah", EN: "A row of an uploaded table"},
+		Label:  casework.Label{ID: "Tabel yang diunggah, baris", EN: "An uploaded table, row"},
 		Sweep:  svc.sweep,
 		Search: svc.searchRows,
 		Erase: func(ctx context.Context, _ room.Who, rows []room.Row) error {

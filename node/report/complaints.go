@@ -106,7 +106,7 @@ const erasedWords = "[…]"
 func (svc *Service) Keepers() []room.Keeper {
 	return []room.Keeper{{
 		Table: table.Complaints,
-		Label: casework.Label{ID: "Pengaduan", EN: "A complaint"},
+		Label: casework.Label{ID: "Pengaduan", EN: "Complaint"},
 		Search: room.Each(table.Complaints, func(_ casework.Tx, c Complaint, r *room.Row) error {
 			r.Text = strings.Join([]string{c.From, c.Words, c.Answer}, " ")
 			r.Number, r.Day, r.Waits = c.ID, casework.DayOf(c.At.In(svc.cfg.Zone)), c.Answered.IsZero()
