@@ -39,7 +39,7 @@ func TestASecretCaseMakesNoDifference(t *testing.T) {
 
 // restless are the places that tell of the machine and its lines, and can differ between any two runs.
 var restless = patternsOf("log.*, metrics.*, footprint.*, health.*, ledger*, federation.*, membership.*, listMembers.*, directory.*, advice.*, " +
-	"getPublicPort.address, ownProfile.version, nodeStatus.clock*, nodeStatus.codes, nodeStatus.degraded*, nodeStatus.disk*, " +
+	"custody.asOf, getPublicPort.address, ownProfile.version, nodeStatus.clock*, nodeStatus.codes, nodeStatus.degraded*, nodeStatus.disk*, " +
 	"nodeStatus.federation*, nodeStatus.lamp*, nodeStatus.ledger*, nodeStatus.raft*, nodeStatus.reached")
 
 // A reading is one address as one reader gets it, by names that are the same in both worlds.
