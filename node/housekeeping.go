@@ -91,7 +91,9 @@ func (h housekeeper) run(ctx context.Context) {
 func (h housekeeper) destroyOld(ctx context.Context) {
 	for {
 		rest := 10 * time.Second
-		if h.member.LedgerBearsClockOut() && h.found.indexed.Load() { // a request stays while its case goes on
+		if !h.found.indexed.Load() { // a request stays while its case goes on, and the index tells
+			rest = 100 * time.Millisecond
+		} else if h.member.LedgerBearsClockOut() {
 			rest = orphanAge
 			h.report(ctx, "orphaned files could not be swept", h.sweep())
 			h.report(ctx, "not all that was kept long enough could be destroyed", h.keepers.Sweep(ctx))
