@@ -21,6 +21,10 @@ var ways = map[string]string{
 	"(serasi/node/casework.Guard).Peek":   "peek",
 }
 
+// waysOfUseCases counts the listed functions that run while somebody asks. A new room may add work
+// in the background, such as its sweep, and none of these.
+const waysOfUseCases = 91
+
 // A use case gets its rows from a casework.Reader. The files in testdata/asnode list each function
 // that takes another way, under a comment that says why.
 func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
@@ -67,10 +71,17 @@ func wantCallersListed(t *testing.T, ways map[string]string, lists string) {
 		}
 		listed[line] = true
 	})
+	ofUseCases := 0
 	for line, seen := range listed {
 		if !seen {
 			t.Errorf("take it out: %s", line)
 		}
+		if !strings.HasPrefix(line, "store ") || strings.HasSuffix(line, " with an actor") {
+			ofUseCases++
+		}
+	}
+	if ofUseCases != waysOfUseCases {
+		t.Errorf("use cases go around the gate in %d places, and did in %d: that number may only be lowered", ofUseCases, waysOfUseCases)
 	}
 }
 
