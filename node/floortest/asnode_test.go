@@ -28,7 +28,15 @@ const waysOfUseCases = 91
 // A use case gets its rows from a casework.Reader. The files in testdata/asnode list each function
 // that takes another way, under a comment that says why.
 func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
-	wantCallersListed(t, ways, filepath.Join("testdata", "asnode", "*.txt"))
+	ofUseCases := 0
+	for line := range wantCallersListed(t, ways, filepath.Join("testdata", "asnode", "*.txt")) {
+		if !strings.HasPrefix(line, "store ") || strings.HasSuffix(line, " with an actor") {
+			ofUseCases++
+		}
+	}
+	if ofUseCases != waysOfUseCases {
+		t.Errorf("use cases go around the gate in %d places, and did in %d: that number may only be lowered", ofUseCases, waysOfUseCases)
+	}
 }
 
 // These make a standing.Release, or a recipient, that no restriction and no consent can stop.
@@ -41,7 +49,7 @@ func TestWhatLeavesUnaskedIsListed(t *testing.T) {
 	}, filepath.Join("testdata", "unasked.txt"))
 }
 
-func wantCallersListed(t *testing.T, ways map[string]string, lists string) {
+func wantCallersListed(t *testing.T, ways map[string]string, lists string) map[string]bool {
 	t.Helper()
 	listed := map[string]bool{}
 	files, _ := filepath.Glob(lists) // without them, all is unlisted
@@ -71,18 +79,12 @@ func wantCallersListed(t *testing.T, ways map[string]string, lists string) {
 		}
 		listed[line] = true
 	})
-	ofUseCases := 0
 	for line, seen := range listed {
 		if !seen {
 			t.Errorf("take it out: %s", line)
 		}
-		if !strings.HasPrefix(line, "store ") || strings.HasSuffix(line, " with an actor") {
-			ofUseCases++
-		}
 	}
-	if ofUseCases != waysOfUseCases {
-		t.Errorf("use cases go around the gate in %d places, and did in %d: that number may only be lowered", ofUseCases, waysOfUseCases)
-	}
+	return listed
 }
 
 func (s *source) takesActor(decl ast.Decl) bool {
