@@ -466,7 +466,16 @@ var restless = []incident{
 	{
 		name: "a leader goes again and again", told: []string{"group.elections"},
 		happens: func(s *scene) {
-			for s.at = s.Of("BKS"); s.at.Checkup().Group.Elections < 3; {
+			s.at = s.Of("BKS")
+			tooFew := func() (yes bool) { // a node that has just started may say nothing of the group yet
+				s.WaitFor("BKS to know its group", func() bool {
+					g := s.at.Checkup().Group
+					yes = g != nil && g.Elections < 3
+					return g != nil
+				})
+				return yes
+			}
+			for tooFew() {
 				was := s.Leader()
 				was.Stop()
 				s.Leader() // another one
