@@ -25,47 +25,52 @@ const maxLimit = 100
 func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID) (Overview, error) {
 	var o Overview
 	err := cs.readOrFollowUp(ctx, by, ofCase, id, func(tx casework.Tx, c casework.Case, whole bool) (err error) {
-		if err := cs.fillOutline(tx, by, c, &o); err != nil || !whole {
-			return err
-		}
-		o.Case, o.Initials = c, ""
-		if cs.gate.MaySee(tx, by, c, casework.Specific, "") == nil { // the class of the section that tells it
-			if o.Case.Assessed, err = forms.AssessedGroups(tx, id); err != nil {
-				return err
-			}
-		}
-		if err := cs.ledgerAllows(c); err != nil && c.State == casework.Open {
-			_, o.Held = casework.Explain(err)
-		}
-		if o.Person, err = casework.PersonFor(tx, cs.gate, by, c); err != nil {
-			return err
-		}
-		if o.Also, err = cs.relatedCards(tx, by, c); err != nil {
-			return err
-		}
-		if o.SenderNumbers, err = senderNumbersOf(tx, id); err != nil {
-			return err
-		}
-		if o.Likely, err = cs.countLikelyDoubles(tx, by, c); err != nil {
-			return err
-		}
-		for _, part := range []struct {
-			t table.Name
-			n *int
-		}{{table.Notes, &o.Notes}, {table.Documents, &o.Documents}, {table.Consents, &o.Consents}} {
-			if *part.n, err = count(tx, part.t, id); err != nil {
-				return err
-			}
-		}
-		steps, err := casework.RowsOf[casework.Step](tx, table.Steps, id)
-		if err != nil {
-			return err
-		}
-		o.Beneficiary = casework.Beneficiary(steps)
-		o.Agreed, err = agreed(tx, id, cs.now())
+		o, err = cs.overview(tx, by, c, whole)
 		return err
 	})
 	return zeroOnError(o, err)
+}
+
+func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, whole bool) (o Overview, err error) {
+	if err := cs.fillOutline(tx, by, c, &o); err != nil || !whole {
+		return o, err
+	}
+	o.Case, o.Initials = c, ""
+	if cs.gate.MaySee(tx, by, c, casework.Specific, "") == nil { // the class of the section that tells it
+		if o.Case.Assessed, err = forms.AssessedGroups(tx, c.ID); err != nil {
+			return o, err
+		}
+	}
+	if err := cs.ledgerAllows(c); err != nil && c.State == casework.Open {
+		_, o.Held = casework.Explain(err)
+	}
+	if o.Person, err = casework.PersonFor(tx, cs.gate, by, c); err != nil {
+		return o, err
+	}
+	if o.Also, err = cs.relatedCards(tx, by, c); err != nil {
+		return o, err
+	}
+	if o.SenderNumbers, err = senderNumbersOf(tx, c.ID); err != nil {
+		return o, err
+	}
+	if o.Likely, err = cs.countLikelyDoubles(tx, by, c); err != nil {
+		return o, err
+	}
+	for _, part := range []struct {
+		t table.Name
+		n *int
+	}{{table.Notes, &o.Notes}, {table.Documents, &o.Documents}, {table.Consents, &o.Consents}} {
+		if *part.n, err = count(tx, part.t, c.ID); err != nil {
+			return o, err
+		}
+	}
+	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, c.ID)
+	if err != nil {
+		return o, err
+	}
+	o.Beneficiary = casework.Beneficiary(steps)
+	o.Agreed, err = agreed(tx, c.ID, cs.now())
+	return o, err
 }
 
 // readOrFollowUp is how by looks at a case: by reading it, or, if another balai has it and

@@ -9,7 +9,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
-	"serasi/node/casework/table"
 )
 
 // A Situation gathers what somebody needs to take up a case. Other use cases give each
@@ -18,11 +17,9 @@ type Situation struct {
 	Reached  map[casework.Milestone]bool
 	Moments  []Moment   // the whole history, newest first
 	Dues     []care.Due // the soonest first
-	Bed      string     // house, room and bed in words
 	Contacts []Contact
 	Readers  []casework.UserID // the colleagues whom a note may be for
 
-	Members   []care.Record[care.HouseholdMember]
 	Relatives []Relative
 }
 
@@ -59,19 +56,10 @@ func (cs *Cases) Situation(
 		if s.Contacts, err = cs.contacts(tx, by, c, lang); err != nil {
 			return err
 		}
-		if s.Members, err = records[care.HouseholdMember](tx, table.Members, id); err != nil {
-			return err
-		}
 		if s.Relatives, err = cs.relatives(tx, by, c); err != nil {
 			return err
 		}
-		if s.Readers, err = cs.otherReaders(tx, by, c, false); err != nil {
-			return err
-		}
-		stays, err := records[care.Stay](tx, table.Stays, id)
-		if stay, found := care.CurrentStay(stays, cs.cfg.Balai); found {
-			s.Bed = stay.Data.Place
-		}
+		s.Readers, err = cs.otherReaders(tx, by, c, false)
 		return err
 	})
 	return zeroOnError(s, err)

@@ -17,7 +17,7 @@ var partFiles = map[string]string{
 	"offline.js":   "/aset/app-offline.e9ab55f87073.js",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
-	"person.css":   "/aset/app-person.aa2d75932949.css",
+	"person.css":   "/aset/app-person.6da7341c6a46.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",

@@ -23,13 +23,6 @@ func (s *Site) careRoutes() {
 	s.page("POST /kalender", (*visit).saveCalendar, "setCalendar", casework.SetUp)
 }
 
-// carePages are the pages that lead to each other, in the order of the work. The
-// page of the case leads to the others.
-var carePages = []struct{ path, words string }{
-	{"rencana", "care.plan"}, {"layanan", "care.services"}, {"konferensi", "care.conferences"}, {"tugas", "care.tasks"}, {"hunian", "care.stay"},
-	{"terminasi", "care.ending"},
-}
-
 // casePath is the address of a page under a case.
 func casePath(id casework.CaseID, rest string) string {
 	if rest == "" {
@@ -92,15 +85,6 @@ func (v *visit) dayOf(t time.Time) casework.Day {
 	return casework.DayOf(t.In(v.cfg.Zone))
 }
 
-// careChips lead back to the case and to its other pages about care.
-func (v *visit) careChips(id casework.CaseID, here string) []ui.NavItem {
-	chips := []ui.NavItem{{Href: casePath(id, ""), Label: v.t("care.overview")}}
-	for _, p := range carePages {
-		chips = append(chips, ui.NavItem{Href: casePath(id, p.path), Label: v.t(p.words), Current: p.path == here})
-	}
-	return chips
-}
-
 // writerOf names the colleague who wrote a record, or the balai that it came from.
 func (v *visit) writerOf(file care.File, balai casework.BalaiCode, by casework.UserID) string {
 	if balai != file.Here {
@@ -119,4 +103,12 @@ func (v *visit) filterChip(name, value, label string) ui.NavItem {
 	}
 	to := url.URL{Path: v.r.URL.Path, RawQuery: query.Encode()}
 	return ui.NavItem{Href: to.String(), Label: label, Current: v.query(name) == value}
+}
+
+// countNote is a count behind a heading. Nothing is not counted.
+func countNote(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return numeral(n)
 }

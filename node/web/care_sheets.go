@@ -177,9 +177,23 @@ const (
 		addCivilPaper editCivilPaper addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit`
 )
 
+// sheetPlaces say where in a tab the records of a kind are listed.
+var sheetPlaces = map[string]string{
+	"adminduk": "berkas#adminduk",
+}
+
+// sheetAt is the kind of record whose forms are under path.
+func sheetAt(path string) careSheet {
+	return sheets[slices.IndexFunc(sheets, func(k careSheet) bool { return k.path == path })]
+}
+
 func (s *Site) sheetRoutes(k careSheet) {
 	at := "/kasus/{id}/" + k.path
-	s.page("GET "+at, func(v *visit) error { return v.recordsPage(k) }, recordLists, casework.ReadCase)
+	if place, inTab := sheetPlaces[k.path]; inTab {
+		s.leadsTo("GET "+at, place, recordLists, casework.ReadCase)
+	} else {
+		s.page("GET "+at, func(v *visit) error { return v.recordsPage(k) }, recordLists, casework.ReadCase)
+	}
 	s.page("GET "+at+"/baru", func(v *visit) error { return v.recordPage(k, nil, nil) }, OnlyForm, casework.WriteCase, casework.AddToCase)
 	s.page("POST "+at+"/baru", func(v *visit) error { return v.saveRecord(k) }, recordWrites, casework.WriteCase, casework.AddToCase)
 	s.page("GET "+at+"/{row}", func(v *visit) error { return v.recordPage(k, nil, nil) }, OnlyForm, casework.WriteCase, casework.AddToCase)
@@ -263,7 +277,7 @@ func (v *visit) saveRecord(k careSheet) error {
 	if err := k.save(v, row, v.version(), f); err != nil {
 		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) })
 	}
-	return v.done(f, casePath(v.caseID(), k.path), v.t("care.saved"))
+	return v.done(f, casePath(v.caseID(), tabOf(k.path)), v.t("care.saved"))
 }
 
 // careFormProps are what a form about care is made of.

@@ -11,7 +11,6 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -20,7 +19,6 @@ import (
 const (
 	frontNotes       = 4
 	frontEvents      = 8
-	frontDocuments   = 6
 	frontTasks       = 4
 	frontNeedLetters = 120
 )
@@ -35,15 +33,15 @@ func (v *visit) casePage() error {
 		if err != nil {
 			return err
 		}
-		return v.show(ui.PageProps{Title: v.t("casefile.title"), Head: f.Initials}, goneBody(v, f, late.Items))
+		return v.show(ui.PageProps{Title: v.t("casefile.title"), OwnHead: true}, goneBody(v, f, late.Items))
 	}
-	if q := v.r.URL.Query(); q.Has("jenis") || q.Has("dari") || q.Has("semua") {
+	if v.asksForHistory() {
 		return v.historyPage(f)
 	}
-	if f.Situation, err = v.cfg.Cases.Situation(v.ctx, v.by, v.caseID(), v.display.Lang); err != nil {
+	if f, err = v.fileWithWaits(); err != nil {
 		return err
 	}
-	if f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID()}); err != nil {
+	if f.Situation, err = v.cfg.Cases.Situation(v.ctx, v.by, v.caseID(), v.display.Lang); err != nil {
 		return err
 	}
 	if f.short, err = v.shortPathOf(f); err != nil {
@@ -52,6 +50,11 @@ func (v *visit) casePage() error {
 	note := v.form(noteDraft(""), v.caseID())
 	note.Action = v.casePath("catatan")
 	return v.show(ui.PageProps{Title: v.t("casefile.title"), OwnHead: true}, caseBody(v, f, note))
+}
+
+func (v *visit) asksForHistory() bool {
+	q := v.r.URL.Query()
+	return v.r.URL.Path == v.casePath() && (q.Has("jenis") || q.Has("dari") || q.Has("semua"))
 }
 
 // fileWithSituation reads the case of this visit, and how it stands.
@@ -67,38 +70,6 @@ func (f caseFile) mayEdit() bool { return f.Can(casework.WriteCase) && f.Editabl
 
 func (f caseFile) mayAdd() bool {
 	return f.Can(casework.AddToCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
-}
-
-func (v *visit) personHead(f caseFile) ui.PersonProps {
-	var sex, age, lead string
-	if code := f.Person.Value(casework.ClaimSex); code != "" {
-		sex = v.code("sex", code)
-	}
-	if born, known := f.Person.Born(); known {
-		age = v.ageWords(born)
-	}
-	if name := f.who[f.Case.Lead]; name != "" {
-		lead = v.t("front.lead", "name", name)
-	}
-	about := []string{cmp.Or(v.householdWords(f), withCapital(joinNonEmpty(sex, age))), excerpt(f.Case.Need, frontNeedLetters)}
-	if language := f.Person.Value(casework.ClaimLanguage); language != "" {
-		about = append(about, v.t("front.speaks", "language", language))
-	}
-	if f.Person.Unborn {
-		about = append(about, v.t("casefile.unborn"))
-	}
-	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(f.Person.Initials()))
-	head := ui.PersonProps{
-		Initials: string(firstItems(initials, 2)),
-		About:    words.Sentences(about...),
-		Care:     f.Case.Alert,
-		Details:  words.Dotted(f.Case.Number, f.Bed, lead),
-	}
-	if f.Can(casework.PrepareOffer) && f.Editable() {
-		head.Acts = []ui.Act{ui.GoTo(v.casePath("rujuk"), v.t("casefile.refer"))}
-	}
-	head.Acts = append(head.Acts, ui.GoTo("#alat", v.t("front.tools")))
-	return head
 }
 
 func firstItems[T any](list []T, n int) []T { return list[:min(n, len(list))] }
@@ -227,14 +198,6 @@ func carriedNoteFields(note *ui.Form) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(note.Values)), func(name string) bool {
 		return note.Value(name) == "" || slices.Contains([]string{"text", "kind", "for", "addendum"}, name)
 	})
-}
-
-func (v *visit) identitySummary(f caseFile) string {
-	summary := v.n("front.facts", len(v.identity(f)))
-	if f.Person.Value(casework.ClaimNIK) == "" {
-		return joinNonEmpty(summary, v.t("front.nonik"))
-	}
-	return summary
 }
 
 func (v *visit) beneficiaryStatus(f caseFile) string {

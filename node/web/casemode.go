@@ -12,18 +12,17 @@ import (
 type shortPath struct {
 	steps       []string // ids of their words
 	assesses    bool     // a rapid assessment comes before the referral
-	hiddenParts []string // of caseParts
+	hiddenParts []string // tabs, as long as they are empty
 }
 
 var shortPaths = map[casework.Mode]*shortPath{
 	casework.SRP: {
 		steps:       []string{"path.register", "path.inform", "path.done"},
-		hiddenParts: []string{"asesmen", "rencana", "konferensi", "pascalayanan", "layanan", "hunian", "alat"},
+		hiddenParts: []string{"rencana", "layanan"},
 	},
 	casework.SEP: {
-		steps:       []string{"path.register", "path.assess", "path.help", "path.done"},
-		assesses:    true,
-		hiddenParts: []string{"asesmen", "rencana", "konferensi", "pascalayanan"},
+		steps:    []string{"path.register", "path.assess", "path.help", "path.done"},
+		assesses: true,
 	},
 }
 

@@ -41,25 +41,26 @@ func (v *visit) casePath(parts ...string) string {
 
 // caseFile is a case as its pages show it, with the names of its authors.
 type caseFile struct {
-	caseload.Overview
+	caseload.Frame
 	caseload.Situation // only on pages that read it
 
 	who map[casework.UserID]string
 	all []casework.Colleague
 
-	waits waits.Errands // on the first page of the case only
-	short *shortPath    // likewise; nil: all seven stages
+	waits waits.Errands // see fileWithWaits
+	short *shortPath    // on the first page of the case only; nil: all seven stages
 }
 
 // file reads the case of this visit.
 func (v *visit) file() (caseFile, error) {
-	o, err := v.cfg.Cases.Get(v.ctx, v.by, v.caseID())
+	o, err := v.cfg.Cases.Frame(v.ctx, v.by, v.caseID())
 	if err != nil {
 		return caseFile{}, err
 	}
 	v.nameCase(o.Case, o.Person, o.Initials)
-	f := caseFile{Overview: o}
+	f := caseFile{Frame: o}
 	f.who, f.all = v.people()
+	v.framed = &f
 	return f, nil
 }
 
@@ -71,17 +72,6 @@ func (v *visit) nameCase(c casework.Case, p casework.Person, initials string) {
 		parts = append(parts, v.ageWords(b))
 	}
 	v.whose, v.alert = strings.Join(parts, " · "), c.Alert
-}
-
-// nameCaseOfPage has a page under a case say whose it is, if its handler did not have to
-// read the file. The page for emergency access must not reveal the name yet.
-func (v *visit) nameCaseOfPage(p ui.PageProps) {
-	if v.whose == "" && p.Number == "" && strings.Contains(v.route, " /kasus/{id}/") && !strings.HasSuffix(v.route, "/darurat") {
-		v.aboutCase(v.caseID())
-	}
-	if p.Print { // a paper goes to people outside the balai
-		v.alert = ""
-	}
 }
 
 // aboutCase has the page say whose file a case is, to whoever may read it.
@@ -103,30 +93,6 @@ func (v *visit) author(f caseFile, by casework.UserID, balai casework.BalaiCode)
 		return balaiWords(balai)
 	}
 	return f.who[by]
-}
-
-// caseParts are the pages of a case, in the order of the work.
-var caseParts = []struct {
-	words string // "casefile.parts." and this
-	paths []string
-}{
-	{"work", []string{"asesmen", "rencana", "layanan", "konferensi", "terminasi", "pascalayanan"}},
-	{"life", []string{"tugas", "hunian", "kejadian", "alat", "adminduk", "program"}},
-	{"papers", []string{"formulir", "surat", "dokumen", "persetujuan", "klaim", "ganda"}},
-	{"who", []string{"anggota", "kerabat", "tim", "akses", "kode", "privasi", "arsip"}},
-}
-
-// partLinks are those of paths that f's reader may open.
-func (v *visit) partLinks(f caseFile, paths []string) (out []ui.NavItem) {
-	for _, part := range paths {
-		if part == "arsip" && !v.may(casework.SignReport) {
-			continue // only a kepala balai may take a case out
-		}
-		if path := v.casePath(part); v.opensUnder(f, path) && !f.short.hides(part) {
-			out = append(out, ui.NavItem{Href: path, Label: v.t("casefile.part." + part)})
-		}
-	}
-	return out
 }
 
 // facts are what the case says of itself.
@@ -259,7 +225,7 @@ func (v *visit) editCase() error {
 	if v.isSecretToVisitor(c) {
 		return v.done(form, "/", v.t("classes.hidden"))
 	}
-	return v.done(form, v.casePath(), v.t("casefile.edited"))
+	return v.done(form, v.casePath("berkas"), v.t("casefile.edited"))
 }
 
 // labelled names the fields of a stale edit as the form does.

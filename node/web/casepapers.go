@@ -10,11 +10,15 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/letter"
 	"serasi/node/web/ui"
 )
 
 func (s *Site) paperRoutes() {
-	s.page("GET /kasus/{id}/dokumen", (*visit).documentsPage, "listDocuments", casework.ReadCase)
+	s.page("GET /kasus/{id}/berkas", (*visit).papersPage, "getCase listDocuments listLetters listCivilPapers", casework.ReadCase)
+	s.leadsTo("GET /kasus/{id}/dokumen", "berkas#dokumen", "listDocuments", casework.ReadCase)
+	s.leadsTo("GET /kasus/{id}/surat", "berkas#surat", "listLetters", casework.ReadCase)
 	s.upload("POST /kasus/{id}/dokumen", (*visit).addDocument, "addDocument", casework.AddToCase)
 	s.upload("GET /kasus/{id}/dokumen/{doc}", (*visit).openDocument, "getDocument", casework.ReadCase)
 }
@@ -22,19 +26,45 @@ func (s *Site) paperRoutes() {
 // documentsPerPage is small, because the node decodes a picture for each thumbnail.
 const documentsPerPage = 12
 
-func (v *visit) documentsPage() error { return v.showDocuments(v.plain()) }
+// casePapers is what the tab Berkas shows.
+type casePapers struct {
+	documents casework.Page[casework.Document]
+	letters   casework.Page[letter.Card]
+	welfare   care.File
+}
 
-func (v *visit) showDocuments(form *ui.Form) error {
+func (v *visit) papersPage() error { return v.showPapers(v.plain()) }
+
+func (v *visit) showPapers(form *ui.Form) error {
 	f, err := v.file()
 	if err != nil {
 		return err
 	}
-	page, err := v.cfg.Cases.Documents(v.ctx, v.by, v.caseID(), v.query("dari"), documentsPerPage)
-	if err != nil {
+	var p casePapers
+	if p.documents, err = v.cfg.Cases.Documents(v.ctx, v.by, v.caseID(), v.query("dari"), documentsPerPage); err != nil {
 		return err
 	}
-	form.Action = v.r.URL.RequestURI()
-	return v.show(ui.PageProps{Title: v.t("casefile.part.dokumen"), Form: form}, documentsBody(v, form, f, page))
+	if v.may(casework.Find) {
+		if p.letters, _, err = v.cfg.Letters.ListAndCount(v.ctx, v.by, letter.Query{Case: v.caseID(), Limit: perPage}); err != nil {
+			return err
+		}
+	}
+	if p.welfare, err = v.carePart(care.PartWelfare); err != nil {
+		return err
+	}
+	form.Action = v.casePath("dokumen")
+	if v.query("kamera") != "" {
+		form.Action += "?kamera=1"
+	}
+	return v.show(ui.PageProps{Title: v.t("tab.papers"), OwnHead: true, Form: form}, papersBody(v, form, f, p))
+}
+
+// archiveLink is for the kepala balai, who alone may take a case out.
+func (v *visit) archiveLink(f caseFile) []ui.NavItem {
+	if path := v.casePath("arsip"); v.may(casework.SignReport) && v.opensUnder(f, path) {
+		return []ui.NavItem{{Href: path, Label: v.t("casefile.part.arsip")}}
+	}
+	return nil
 }
 
 func (v *visit) addDocument() error {
@@ -50,12 +80,12 @@ func (v *visit) addDocument() error {
 				form.Faults[i].Field = "file"
 			}
 		}
-		return v.showDocuments(form)
+		return v.showPapers(form)
 	}
 	if err != nil {
 		return err
 	}
-	return v.done(nil, v.casePath("dokumen"), v.t("casefile.document.added"))
+	return v.done(nil, v.casePath("berkas"), v.t("casefile.document.added"))
 }
 
 // documentPolicy is the policy of a document that opens by itself, whoever sent it:
@@ -146,8 +176,8 @@ func documentDigests(list []casework.Document) (facts []ui.Fact) {
 func (v *visit) documentSources() []ui.NavItem {
 	camera := v.query("kamera") != ""
 	return []ui.NavItem{
-		{Href: v.casePath("dokumen") + "#tambah", Label: v.t("doc.choose"), Current: !camera},
-		{Href: v.casePath("dokumen") + "?kamera=1#tambah", Label: v.t("doc.camera"), Current: camera},
+		{Href: v.casePath("berkas") + "?kamera=#tambah", Label: v.t("doc.choose"), Current: !camera},
+		{Href: v.casePath("berkas") + "?kamera=1#tambah", Label: v.t("doc.camera"), Current: camera},
 	}
 }
 

@@ -190,10 +190,6 @@ func relativesBody(v *visit, f caseFile, form *ui.Form, found []ui.Option) templ
 		ctx = templ.ClearChildren(ctx)
 		shown, chips := narrowFamily(v, f.Relatives, func(r caseload.Relative) casework.Day { return r.Until })
 		page, next := pageOf(v, shown, func(r caseload.Relative) string { return string(r.Other) })
-		templ_7745c5c3_Err = ui.Back("/kasus/"+string(f.Case.ID), v.t("family.back")).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
 		templ_7745c5c3_Err = ui.Filters(v.t("family.relatives"), chips).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -377,7 +373,7 @@ func relativesBody(v *visit, f caseFile, form *ui.Form, found []ui.Option) templ
 					var templ_7745c5c3_Var15 string
 					templ_7745c5c3_Var15, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("family.nobody"))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `family.templ`, Line: 81, Col: 29}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `family.templ`, Line: 80, Col: 29}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var15))
 					if templ_7745c5c3_Err != nil {
@@ -439,10 +435,6 @@ func householdBody(v *visit, k careSheet, file care.File, rows []careRow, chips 
 			return nil
 		})
 		templ_7745c5c3_Err = ui.Head(v.t("care.members"), v.t("care.members.lead")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		templ_7745c5c3_Err = ui.Back(v.casePath(), v.t("family.back")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -17,7 +17,6 @@ import (
 
 func (s *Site) letterRoutes() {
 	s.page("GET /surat", (*visit).lettersPage, "listLetters", casework.Find)
-	s.page("GET /kasus/{id}/surat", (*visit).caseLettersPage, "listLetters", casework.Find)
 	s.page("POST /surat", (*visit).beginLetter, "beginLetter", casework.PrepareOffer, casework.PrepareAnswer)
 	s.page("GET /surat/baru", (*visit).newLetterPage, OnlyForm, casework.PrepareOffer, casework.PrepareAnswer)
 	s.page("GET /surat/agenda", (*visit).letterRegisterPage, "letterRegister", casework.Find)
@@ -72,13 +71,10 @@ func (v *visit) lettersPage() error {
 		return err
 	}
 	if q.Case != "" {
-		v.aboutCase(q.Case)
+		v.showInCase(q.Case, "surat")
 	}
 	return v.show(ui.PageProps{Title: v.t("letter.title"), Form: f, OwnHead: true}, lettersBody(v, f, q, page, counts))
 }
-
-// caseLettersPage leads from a case to its letters.
-func (v *visit) caseLettersPage() error { return v.to("/surat?kasus=" + string(v.caseID())) }
 
 // letterChips narrow the list to the letters that still wait for somebody.
 func (v *visit) letterChips(q letter.Query, counts map[letter.State]int) []ui.NavItem {
@@ -126,6 +122,7 @@ func (v *visit) newLetterPage() error {
 	f.Action = "/surat"
 	f.Set("kasus", v.query("kasus"))
 	f.Set("rujukan", v.query("rujukan"))
+	v.showInCase(casework.CaseID(v.query("kasus")), "surat")
 	return v.show(ui.PageProps{Title: v.t("letter.new"), Form: f}, newLetterBody(v, f))
 }
 

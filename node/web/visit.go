@@ -43,6 +43,9 @@ type visit struct {
 	alert   string // what must be known at once about that person
 	sent    *sentFile
 
+	framed   *caseFile // the case of this page, once it is read
+	casePart string    // see showInCase
+
 	drawnAt time.Time // all lines of a page count from this one moment
 }
 
@@ -256,8 +259,11 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 		p.Here = v.r.URL.Path
 	}
 	var inner, page bytes.Buffer // the fields tell their labels to the summary above them
-	v.nameCaseOfPage(p)
+	frame := v.frame(p)
 	ctx := ui.WithSubject(v.ctx, strings.TrimPrefix(v.whose, p.Head+" · "), v.alert) // the head of a case is the name
+	if frame != nil {
+		p.Frame, p.OwnHead, ctx = frame, p.OwnHead || v.isTab(), ui.InFrame(v.ctx)
+	}
 	if number := caseNumberInWhose.FindStringSubmatch(v.whose); number != nil && !strings.Contains(p.Title, number[1]) {
 		p.Title, p.Head = words.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
 	}

@@ -49,3 +49,6 @@ func (a Act) WithKey(key string) Act {
 	a.key = key
 	return a
 }
+
+// LeadsTo reports whether a is a link to the page at path.
+func (a Act) LeadsTo(path string) bool { return a.href == path }

@@ -15,12 +15,13 @@ import (
 
 // PageProps is what the frame around a page shows.
 type PageProps struct {
-	Title   string // of the page; never holds anything about a person
-	Head    string // the h1, if it is another one: here a name may stand
-	Lead    string // the sentence below the h1
-	OwnHead bool   // the body draws the h1, with Head or Person
-	Balai   string // name of the balai
-	User    string // name of the signed-in user, or ""
+	Title   string          // of the page; never holds anything about a person
+	Head    string          // the h1, if it is another one: here a name may stand
+	Lead    string          // the sentence below the h1
+	Frame   templ.Component // stands above the page and draws the h1; see InFrame
+	OwnHead bool            // the body draws the h1, with Head or Person
+	Balai   string          // name of the balai
+	User    string          // name of the signed-in user, or ""
 	Nav     []NavItem
 	Form    *Form // whose errors stand above the page
 	Flash   string
@@ -144,3 +145,10 @@ func subjectOf(ctx context.Context) subject {
 	s, _ := ctx.Value(subjectKey{}).(subject)
 	return s
 }
+
+type frameKey struct{}
+
+// InFrame has the Head of a page stand below the h1 of a PageProps.Frame, which says whose file it is.
+func InFrame(ctx context.Context) context.Context { return context.WithValue(ctx, frameKey{}, true) }
+
+func inFrame(ctx context.Context) bool { return ctx.Value(frameKey{}) != nil }

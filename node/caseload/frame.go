@@ -1,0 +1,65 @@
+package caseload
+
+import (
+	"context"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// A Frame is what stands around every page of a case.
+type Frame struct {
+	Overview
+	Bed     string // house, room and bed in words
+	Members []care.Record[care.HouseholdMember]
+	Counts  Counts
+}
+
+// Counts say how much each tab of a case holds.
+type Counts struct{ Plan, Services, People, Papers, Privacy int }
+
+// Frame is Get with what the head and the tabs of a case show besides. The error is NotFound or Forbidden.
+func (cs *Cases) Frame(ctx context.Context, by casework.Actor, id casework.CaseID) (Frame, error) {
+	var f Frame
+	err := cs.readOrFollowUp(ctx, by, ofCase, id, func(tx casework.Tx, c casework.Case, whole bool) (err error) {
+		if f.Overview, err = cs.overview(tx, by, c, whole); err != nil || !whole {
+			return err
+		}
+		stays, err := records[care.Stay](tx, table.Stays, id)
+		if err != nil {
+			return err
+		}
+		if stay, found := care.CurrentStay(stays, cs.cfg.Balai); found {
+			f.Bed = stay.Data.Place
+		}
+		if f.Members, err = records[care.HouseholdMember](tx, table.Members, id); err != nil {
+			return err
+		}
+		f.Counts, err = cs.counts(tx, by, c)
+		return err
+	})
+	return zeroOnError(f, err)
+}
+
+// counts has only rows that every reader of the case is shown: a number must not tell of a hidden one.
+func (cs *Cases) counts(tx casework.Tx, by casework.Actor, c casework.Case) (n Counts, err error) {
+	for sum, tables := range map[*int][]table.Name{
+		&n.Plan:     {table.FormSheets, table.Plans, table.Conferences, table.Visits},
+		&n.Services: {table.Services, table.Provisions, table.Programmes, table.CareIncidents},
+		&n.People:   {table.Members},
+		&n.Papers:   {table.Documents, table.Letters, table.CivilPapers},
+		&n.Privacy:  {table.Consents},
+	} {
+		for _, t := range tables {
+			rows, err := count(tx, t, c.ID)
+			if err != nil {
+				return n, err
+			}
+			*sum += rows
+		}
+	}
+	relatives, err := cs.relatives(tx, by, c)
+	n.People += len(relatives)
+	return n, err
+}
