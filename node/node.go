@@ -111,6 +111,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	if n.folder, err = folder.Open(cfg, n.fail); err != nil {
 		return nil, err
 	}
+	n.folder.Facts = new(room.Facts)
 	n.member = member.New(n.folder)
 	n.public = port.NewPublic(n.folder, n.people)
 	for _, step := range []func() error{
@@ -130,6 +131,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openRequests,
 		n.openCounter,
 		n.gatherKeepers,
+		n.gatherAnswers,
 		n.openAlerts,
 		n.openMonitor,
 		n.openTraining,

@@ -83,6 +83,7 @@ func (n *Node) openCases() (err error) {
 		AlertWays:    access.AlertWays{Mail: f.Config.Alerts.Relay != "", Phone: f.Config.Alerts.Gateway != ""},
 		Issuer:       "SERASI " + string(f.ID.Code),
 		Log:          f.Log,
+		Facts:        f.Facts,
 	})
 	if err != nil {
 		return fmt.Errorf("accounts: %w", err)
@@ -385,6 +386,12 @@ func (n *Node) gatherKeepers() error {
 	n.keepers = room.KeepersOf(n.cases, n.courier, n.handoffs, n.letters, n.outreach, n.reports, n.exchange,
 		n.directory, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
 	return n.keepers.Check(table.All())
+}
+
+// gatherAnswers refuses to start while a room has left a fact unanswered.
+func (n *Node) gatherAnswers() error {
+	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.exchange,
+		n.directory, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
 }
 
 func (n *Node) housekeeper() housekeeper {

@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // Config is what Accounts needs.
@@ -26,6 +27,7 @@ type Config struct {
 	Issuer       string       // shown beside the code in an authenticator app; zero: SERASI
 	AlertWays    AlertWays    // what the operator has set up
 	Log          *slog.Logger // nil: nothing is logged
+	Facts        *room.Facts  // hear of a closed account; may be nil
 }
 
 // Check returns all that is wrong with c.
@@ -53,6 +55,7 @@ type Accounts struct {
 	demand    []casework.Role // see Config.SecondFactor
 	alertWays AlertWays
 	log       *slog.Logger
+	facts     *room.Facts
 	trail     Trail
 	gate      Gate
 	guard     casework.Guard
@@ -78,6 +81,7 @@ func New(c Config) (*Accounts, error) {
 		trail: trail, gate: gate, guard: casework.Guard{Store: c.Store, Gate: gate, Trail: trail},
 		passwords: newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
 		alertWays: c.AlertWays,
+		facts:     c.Facts,
 		throttle:  throttle{tries: map[string]tries{}},
 	}, nil
 }
@@ -153,6 +157,19 @@ func getAccount(tx casework.Tx, id casework.UserID) (account, error) {
 
 func putAccount(tx casework.Tx, row account) error {
 	return putRow(tx, table.Users, string(row.ID), row)
+}
+
+// saveAccount is putAccount for a change that may close the account: then all rooms hear of it.
+func saveAccount(facts *room.Facts, tx casework.Tx, row account) error {
+	was, err := getAccount(tx, row.ID)
+	if err = cmp.Or(err, putAccount(tx, row)); err != nil || was.Disabled || !row.Disabled {
+		return err
+	}
+	apart, ofPartner := tx.(partnerTx)
+	if ofPartner {
+		tx = apart.tx
+	}
+	return room.Raise(facts, tx, room.ClosedAccount{User: row.ID, OfPartner: ofPartner})
 }
 
 // eachAccount calls f for each account until it returns false.

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // An Entrance is one thing that lets somebody in, as the review after a restore shows it. It names
@@ -40,6 +41,7 @@ func CodeEntrance(kind string, t table.Name, hash, what string, since time.Time)
 
 // entranceList gathers the entrances of one set of accounts: the staff's, or the partners'.
 type entranceList struct {
+	facts    *room.Facts
 	by       casework.Actor
 	now      time.Time
 	prefix   string                        // of the kinds
@@ -63,8 +65,8 @@ func (l *entranceList) add(kind string, of casework.UserID, key, what string, si
 
 func (p *Privacy) entrances(tx casework.Tx, by casework.Actor, s suspension) ([]Entrance, error) {
 	now, tx := p.clock().UTC(), casework.AsNode(tx)
-	staff := entranceList{by: by, now: now, within: func(tx casework.Tx) casework.Tx { return tx }}
-	partners := entranceList{now: now, prefix: "partner-", within: func(tx casework.Tx) casework.Tx { return partnerTx{tx} }}
+	staff := entranceList{facts: p.facts, by: by, now: now, within: func(tx casework.Tx) casework.Tx { return tx }}
+	partners := entranceList{facts: p.facts, now: now, prefix: "partner-", within: func(tx casework.Tx) casework.Tx { return partnerTx{tx} }}
 	err := errors.Join(
 		staff.addAccounts(tx), staff.addTokens(tx, s), staff.addGrants(tx), staff.addDuty(tx), staff.addTeams(tx),
 		partners.addAccounts(partnerTx{tx}),
@@ -88,11 +90,11 @@ func (l *entranceList) addAccounts(tx casework.Tx) error {
 			return true
 		}
 		l.accounts[row.ID] = row
-		l.add("account", row.ID, row.Login, row.Unit, row.Created, shutOut(row.ID, func(row *account) {
+		l.add("account", row.ID, row.Login, row.Unit, row.Created, l.shutOut(row.ID, func(row *account) {
 			row.Disabled, row.Left = true, l.now
 		}))
 		if row.Password != "" {
-			l.add("password", row.ID, row.Login, "", time.Time{}, shutOut(row.ID, func(row *account) {
+			l.add("password", row.ID, row.Login, "", time.Time{}, l.shutOut(row.ID, func(row *account) {
 				row.Password, row.Unclaimed, row.HadPassword = "", true, true
 			}))
 		}
@@ -108,7 +110,7 @@ func (l *entranceList) addAccounts(tx casework.Tx) error {
 }
 
 // shutOut changes an account, and ends its sessions, its tokens and its link.
-func shutOut(id casework.UserID, change func(*account)) func(casework.Tx) error {
+func (l *entranceList) shutOut(id casework.UserID, change func(*account)) func(casework.Tx) error {
 	return func(tx casework.Tx) error {
 		row, err := getAccount(tx, id)
 		if err != nil {
@@ -117,9 +119,9 @@ func shutOut(id casework.UserID, change func(*account)) func(casework.Tx) error 
 		change(&row)
 		row.Era, row.Version = row.Era+1, row.Version+1
 		if _, ofPartner := tx.(partnerTx); ofPartner { // they have no tokens
-			return putAccount(tx, row)
+			return saveAccount(l.facts, tx, row)
 		}
-		return errors.Join(putAccount(tx, row), revokeAll(tx, id))
+		return errors.Join(saveAccount(l.facts, tx, row), revokeAll(tx, id))
 	}
 }
 

@@ -27,6 +27,7 @@ func (a *Accounts) ForPartners() (*PartnerAccounts, error) {
 		AtOnce: 1,
 		Issuer: a.issuer + " mitra",
 		Log:    a.log,
+		Facts:  a.facts,
 	})
 	if err != nil {
 		return nil, err
@@ -57,7 +58,7 @@ func (p *PartnerAccounts) Change(tx casework.Tx, id casework.UserID, c UserPatch
 		return casework.User{}, err
 	}
 	row.User, row.Era = patchedUser(row.User, c), row.Era+1
-	return row.User, putAccount(partnerTx{tx}, row)
+	return row.User, saveAccount(p.accounts.facts, partnerTx{tx}, row)
 }
 
 // Link returns a link by which the owner of an account chooses a password.

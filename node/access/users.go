@@ -177,7 +177,7 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 			row.Era, row.Left = row.Era+1, a.clock().UTC()
 		}
 		row.User, out = next, next
-		if err := putAccount(tx, row); err != nil {
+		if err := saveAccount(a.facts, tx, row); err != nil {
 			return id, err
 		}
 		return id, adminLeft(tx)

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // calendarRow is where the balai's calendar lies in Settings.
@@ -70,7 +71,7 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 			return err
 		}
 		tx.After(k.cs.waits.Stale)
-		return nil
+		return room.Raise(k.cs.cfg.Facts, tx, room.ChangedCalendar{Was: was, Now: c})
 	})
 	return zeroOnError(c, err)
 }

@@ -107,7 +107,12 @@ func New(c Config) (*Cases, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Cases{cfg: c, gate: gate, waits: noWaits{}, decoding: make(chan struct{}, 1)}, nil
+	cs := &Cases{cfg: c, gate: gate, waits: noWaits{}, decoding: make(chan struct{}, 1)}
+	if c.Facts != nil {
+		return cs, nil
+	}
+	cs.cfg.Facts = new(room.Facts) // no other room is open
+	return cs, cs.cfg.Facts.Reach(cs)
 }
 
 // now is the time that goes into rows: in UTC, without a monotonic reading.

@@ -154,12 +154,16 @@ func (f *caseTx) save(touched bool) error {
 	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), &f.c); err != nil {
 		return err
 	}
+	was := f.was
 	f.was = f.c
 	all, err := f.episodes()
 	for _, e := range all { // the others gain or lose the claims of this one
 		f.indexAfterCommit(casework.EntryOf(e.Case, all.PersonOf(e.Case.ID)))
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return f.raiseFacts(was)
 }
 
 // indexAfterCommit tells the index, once the transaction is durable.

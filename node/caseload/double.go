@@ -252,8 +252,10 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 			return casework.Conflict.Because("both cases are of one person record already")
 		}
 		f.tx.After(func() { cs.waits.Changed(id); cs.waits.Changed(other) }) // it may have been due
-		out, err = f.judge(second, j)
-		return err
+		if out, err = f.judge(second, j); err != nil {
+			return err
+		}
+		return f.raiseVerdict(second, out)
 	})
 	return zeroOnError(out, err)
 }

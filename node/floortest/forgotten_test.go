@@ -50,3 +50,26 @@ func TestEachTableWaitsOrIsQuiet(t *testing.T) {
 		}
 	}
 }
+
+// A room that the node does not tell of a death would go on asking for the dead.
+func TestEveryRoomAnswersTheFacts(t *testing.T) {
+	rooms, told := map[string]bool{}, map[string]bool{}
+	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
+		room, _, _ := strings.Cut(in, ".")
+		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/room" && room != "folder" && !strings.HasPrefix(room, "room") {
+			rooms[room] = true
+		}
+		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.Node.gatherAnswers" {
+			name, _, _ := strings.Cut(strings.TrimPrefix(field.Type().String(), "*serasi/node/"), ".")
+			told[name] = true
+		}
+	})
+	for room := range rooms {
+		if !told[room] {
+			t.Errorf("%s has a room.Base, and is missing from gatherAnswers in node/rooms.go", room)
+		}
+	}
+	if len(rooms) < 10 {
+		t.Errorf("only %v are rooms", rooms)
+	}
+}

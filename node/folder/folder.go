@@ -21,6 +21,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/handoff"
+	"serasi/node/room"
 	"serasi/node/store"
 	"serasi/node/vault"
 )
@@ -32,6 +33,7 @@ type Folder struct {
 	Log    *slog.Logger // never nil
 	Vault  *vault.Vault
 	DB     *store.DB
+	Facts  *room.Facts // set by the node, which has the rooms that answer
 
 	// ID is the identity at the time of opening; Identity reads the current one.
 	// Create leaves ID and Zone empty.

@@ -44,7 +44,7 @@ func (s *Service) printable(r *casework.Reader, b Batch, filed *letter.Card) (_ 
 	if filed == nil || !isValid(filed.Filing) {
 		return false, nil
 	}
-	if b.Cases, err = s.nameable(r, b, Sent); err != nil {
+	if b.Cases, _, err = s.nameable(r, b, Sent); err != nil {
 		return false, err
 	}
 	allowed, err := b.members(r, casework.PrepareOffer)
@@ -68,7 +68,7 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		}
 		var card letter.Filing
 		_, cardErr := r.Get(table.LetterCards, casework.NodeOwner, b.ID, &card)
-		named, err := s.nameable(r, b, Sent)
+		named, _, err := s.nameable(r, b, Sent)
 		if err := cmp.Or(cardErr, err); err != nil {
 			return err
 		}

@@ -220,8 +220,12 @@ func (s *Service) Sign(ctx context.Context, by casework.Actor, id string, versio
 }
 
 func (s *Service) send(tx *casework.Reader, by casework.Actor, b Batch) error {
-	ids, err := s.nameable(tx, b, Draft)
-	if err := cmp.Or(err, b.leaveOut(tx, ids)); err != nil || len(ids) == 0 {
+	ids, others, err := s.nameable(tx, b, Draft)
+	for _, n := range others { // also those who have become secret to whoever signs
+		n.State = LeftOut
+		err = errors.Join(err, n.save(tx))
+	}
+	if err != nil || len(ids) == 0 {
 		return err
 	}
 	b.Cases = ids

@@ -124,9 +124,9 @@ func load(r *casework.Reader, id string) (b Batch, members []member, err error) 
 	return b, members, err
 }
 
-// nameable returns the cases in a state that may be named to the office now. A letter covers them
-// all, so the answer must not depend on who asks. It opens none of them.
-func (s *Service) nameable(tx casework.Tx, b Batch, state string) (ids []casework.CaseID, err error) {
+// nameable returns the cases in a state that may be named to the office now, and the others in that
+// state. A letter covers them all, so the answer must not depend on who asks. It opens none of them.
+func (s *Service) nameable(tx casework.Tx, b Batch, state string) (ids []casework.CaseID, others []Nomination, err error) {
 	tx = casework.AsNode(tx)
 	for _, id := range b.Cases {
 		n, err := b.nomination(tx, id)
@@ -134,28 +134,15 @@ func (s *Service) nameable(tx casework.Tx, b Batch, state string) (ids []casewor
 			var obstacle string
 			if _, obstacle, err = s.release(tx, b, n); obstacle == "" {
 				ids = append(ids, id)
+			} else {
+				others = append(others, n)
 			}
 		}
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
-	return ids, nil
-}
-
-// leaveOut marks all but the named, also those who have become secret to whoever signs.
-func (b Batch) leaveOut(tx casework.Tx, named []casework.CaseID) error {
-	for _, id := range b.Cases {
-		n, err := b.nomination(casework.AsNode(tx), id)
-		if err == nil && n.State == Draft && !slices.Contains(named, id) {
-			n.State = LeftOut
-			err = n.save(tx)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	return ids, others, nil
 }
 
 // release says why a person must not be named to the office now, unless they may. It is asked when the

@@ -18,6 +18,7 @@ type Base struct {
 	// Shred destroys keys, and with them all rows and files under them.
 	Shred func(ctx context.Context, owners ...string) error
 	Log   *slog.Logger
+	Facts *Facts // for Raise
 }
 
 // Now is the time at the balai.

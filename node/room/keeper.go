@@ -1,7 +1,7 @@
 // Package room is what every room gets from the node, its Base, and what it owes.
 // The declaration of a table says what has to be
 // done for its rows, and a Keeper how its room does it. Erasure, retention and the sweep of files
-// follow from the two, so no room is named in them.
+// follow from the two, so no room is named in them. Each room also answers the facts in facts.go.
 package room
 
 import (

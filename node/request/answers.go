@@ -1,0 +1,15 @@
+package request
+
+import "serasi/node/room"
+
+// Answers say what follows here from each fact.
+func (*Service) Answers() room.Answers {
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("a code shows the case as it is"),
+		Handover:        room.Nothing[room.Handover]("a code shows the case as it is"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("a code shows the case as it is"),
+		Joined:          room.Nothing[room.Joined]("a request belongs to one case"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("a request waits for roles"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("free times are worked out when they are offered"),
+	}
+}
