@@ -20,6 +20,7 @@ var casePages = []pageRow{
 	{name: "draft, gone", as: "worker", path: "/draf?nama=catatan&kasus={case}", says: "Draf ini sudah tidak ada"},
 	{name: "claims", as: "worker", path: "/kasus/{case}/klaim", says: "Keterangan identitas"},
 	{name: "claims, wrong", as: "worker", path: "/kasus/{case}/klaim", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
+	{name: "papers", as: "worker", path: "/kasus/{case}/berkas", says: "Sidik berkas"},
 	{name: "documents", as: "worker", path: "/kasus/{case}/dokumen", says: "Sidik berkas"},
 	{name: "documents, none", as: "worker", path: "/kasus/{frozen}/dokumen", says: "Belum ada dokumen"},
 	{name: "consent", as: "worker", path: "/kasus/{case}/persetujuan", says: "Catat persetujuan"},

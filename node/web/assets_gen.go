@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.5c945b5ac60c.css"
+	styleFile  = "/aset/app.3222836925ac.css"
 	scriptFile = "/aset/app.02625e7ca512.js"
 )
 

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"slices"
@@ -277,7 +278,7 @@ func (v *visit) saveRecord(k careSheet) error {
 	if err := k.save(v, row, v.version(), f); err != nil {
 		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) })
 	}
-	return v.done(f, casePath(v.caseID(), tabOf(k.path)), v.t("care.saved"))
+	return v.done(f, casePath(v.caseID(), cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))
 }
 
 // careFormProps are what a form about care is made of.

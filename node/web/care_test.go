@@ -162,15 +162,16 @@ func TestEverySheetOnPages(t *testing.T) {
 	} {
 		t.Run(path, func(t *testing.T) {
 			w := newCareWorld(t)
-			if a := w.ask(w.at + "/" + path); !a.has(`class="empty"`) {
-				t.Error("an empty list says nothing")
+			list := w.ask(w.at + "/" + path)
+			if !list.has(`href="` + w.at + "/" + path + `/baru`) {
+				t.Error("an empty list offers no way on")
 			}
 			w.ask(w.at + "/" + path + "/baru")
 			bad := w.post(w.at + "/" + path + "/baru")
 			if bad.StatusCode != http.StatusUnprocessableEntity || !bad.has(`href="#f-`+row.fault+`"`) {
 				t.Fatalf("an empty form: %d\n%s", bad.StatusCode, bad.body)
 			}
-			a := w.send(w.at+"/"+path+"/baru", w.at+"/"+path, row.fields...)
+			a := w.send(w.at+"/"+path+"/baru", list.Request.URL.Path, row.fields...)
 			if !a.has(row.shown) {
 				t.Fatalf("%q is not in the list: %s", row.shown, a.body)
 			}
@@ -185,7 +186,7 @@ func TestEverySheetOnPages(t *testing.T) {
 				}
 			}
 			again := append([]string{"_versi", form.seen()}, row.fields...)
-			w.send(edit[1], w.at+"/"+path, again...)
+			w.send(edit[1], list.Request.URL.Path, again...)
 			stale := w.post(edit[1], again...)
 			if stale.StatusCode != http.StatusConflict {
 				t.Errorf("a stale correction: %d", stale.StatusCode)

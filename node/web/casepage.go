@@ -103,7 +103,7 @@ func (v *visit) facts(f caseFile) []ui.Fact {
 		{Label: v.t("casefile.register"), Value: c.Register},
 		{Label: v.t("inbound.number"), Value: casework.Joined(f.SenderNumbers)},
 		{Label: v.t("casefile.status"), Value: v.beneficiaryStatus(f)},
-		{Label: v.t("dates.came"), Body: dayOfLife(v, c.Opened, c.Clock), Change: v.datePath(f, "")},
+		v.cameFact(f),
 		{Label: v.t("field.urgency"), Value: v.code("urgency", string(c.Urgency))},
 		{Label: v.t("field.need"), Value: c.Need},
 		{Label: v.t("field.cluster"), Value: v.groups(report.ByCluster, c.Cluster)},
@@ -117,6 +117,10 @@ func (v *visit) facts(f caseFile) []ui.Fact {
 		{Label: v.t("casefile.there", "balai", string(c.From)), Value: c.NumberThere},
 	}
 	return slices.DeleteFunc(facts, func(x ui.Fact) bool { return x.Value == "" && x.Body == nil })
+}
+
+func (v *visit) cameFact(f caseFile) ui.Fact {
+	return ui.Fact{Label: v.t("dates.came"), Body: dayOfLife(v, f.Case.Opened, f.Case.Clock), Change: v.datePath(f, "")}
 }
 
 // identity is what is known of the person, and how sure it is.
@@ -225,7 +229,7 @@ func (v *visit) editCase() error {
 	if v.isSecretToVisitor(c) {
 		return v.done(form, "/", v.t("classes.hidden"))
 	}
-	return v.done(form, v.casePath("berkas"), v.t("casefile.edited"))
+	return v.done(form, v.casePath(), v.t("casefile.edited"))
 }
 
 // labelled names the fields of a stale edit as the form does.

@@ -36,7 +36,7 @@ func newCaseWorld(t *testing.T, claims ...casework.Claim) *careWorld {
 func TestACaseOnItsPage(t *testing.T) {
 	w := newCaseWorld(t)
 	a := w.ask(w.at)
-	for _, s := range []string{"Siti &lt;b&gt;Contoh&lt;/b&gt;", "SRK-2026-00001", "Darurat: 24 jam", "Lakukan asesmen cepat", w.at + "/formulir/F2", "Calon penerima manfaat"} {
+	for _, s := range []string{"Siti &lt;b&gt;Contoh&lt;/b&gt;", "SRK-2026-00001", "Darurat: 24 jam", "Lakukan asesmen cepat", w.at + "/formulir/F2"} {
 		if !a.has(s) {
 			t.Errorf("the page lacks %q", s)
 		}
@@ -48,7 +48,7 @@ func TestACaseOnItsPage(t *testing.T) {
 	if !a.has("Belum ada catatan. Mulai dengan asesmen.") {
 		t.Error("an empty history says nothing")
 	}
-	for _, part := range []string{"catatan", "asesmen", "persetujuan", "dokumen", "klaim", "formulir"} {
+	for _, part := range []string{"catatan", "rencana", "layanan", "orang", "berkas", "privasi"} {
 		if !a.has(`href="` + w.at + "/" + part + `"`) {
 			t.Errorf("no way to %s", part)
 		}
@@ -166,7 +166,7 @@ func TestDaysOnTheirPages(t *testing.T) {
 	if a := w.post(w.at+"/tahap", stage...); a.StatusCode != http.StatusUnprocessableEntity || !a.has(`href="#f-day"`) {
 		t.Fatalf("a stage before the person came: %d", a.StatusCode)
 	}
-	if a := w.ask(w.at); !a.has(w.at + `/tanggal"`) {
+	if a := w.ask(w.at + "/berkas"); !a.has(w.at + `/tanggal"`) {
 		t.Error("the page does not lead to where the day is corrected")
 	}
 	a := w.ask(w.at + "/tanggal")
@@ -176,8 +176,9 @@ func TestDaysOnTheirPages(t *testing.T) {
 	w.send(w.at+"/tanggal", w.at, append([]string{"_versi", a.seen()}, day("19")...)...)
 	stage[1] = w.ask(w.at + "/tahap").seen()
 	w.send(w.at+"/tahap", w.at, stage...)
+	w.see(w.ask(w.at+"/berkas"), "19 November 2026")
 	a = w.ask(w.at)
-	for _, s := range []string{"19 November 2026", "20 November 2026", "Dicatat 22 November 2026"} {
+	for _, s := range []string{"20 November 2026", "Dicatat 22 November 2026"} {
 		if !a.has(s) {
 			t.Errorf("the page lacks %q", s)
 		}
@@ -280,12 +281,12 @@ func TestConsentOnItsPage(t *testing.T) {
 	}
 	w.send(w.at+"/persetujuan", w.at+"/persetujuan", "scope", "processing", "recipient", "MGL", "purpose", "layanan", "how", "written", "givenBy", "person")
 	for _, to := range []casework.Stage{casework.Agreement, casework.Assessment} {
-		if a = w.ask(w.at); !a.has("Calon penerima manfaat") {
+		if a = w.ask(w.at + "/berkas"); !a.has("Calon penerima manfaat") {
 			t.Error("the person is a beneficiary before the month counts them")
 		}
 		w.send(w.at+"/tahap", w.at, "_versi", w.ask(w.at+"/tahap").seen(), "stage", fmt.Sprint(to), "reason", "sudah dinilai Dinsos")
 	}
-	if a = w.ask(w.at); !a.has("Penerima manfaat (PM)") {
+	if a = w.ask(w.at + "/berkas"); !a.has("Penerima manfaat (PM)") {
 		t.Error("served with an agreement, the person is no beneficiary")
 	}
 	end := regexp.MustCompile(`href="(/kasus/[^"]*/tarik)"`).FindStringSubmatch(w.ask(w.at + "/persetujuan").body)

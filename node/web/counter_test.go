@@ -206,7 +206,7 @@ func TestADeskIsAddedOnItsPage(t *testing.T) {
 func TestTheModeDecidesTheSteps(t *testing.T) {
 	for mode, want := range map[casework.Mode]struct{ shown, hidden string }{
 		casework.SRP: {"Informasi dan rujukan|Rujuk, atau selesaikan", `/formulir/F2|/layanan"|/rencana"`},
-		casework.SEP: {`Bantuan darurat|/formulir/F2|/layanan"`, `/rencana"|Kesepakatan</b>`},
+		casework.SEP: {`Bantuan darurat|/formulir/F2|/layanan"`, `Kesepakatan</b>`},
 		casework.OSS: {`/formulir/F2|/rencana"|Kesepakatan</b>`, "Langkah layanan"},
 	} {
 		w := newStrictWorld(t, ani)

@@ -211,7 +211,7 @@ func TestAnIntakeOnItsPage(t *testing.T) {
 	if err != nil || len(list.Sheets) != 1 {
 		t.Fatalf("sheets of the new case: %d, %v", len(list.Sheets), err)
 	}
-	page := w.ask(w.caseOf("Rahmat"))
+	page := w.ask(w.caseOf("Rahmat") + "/berkas")
 	for _, s := range []string{"Rahmat", "pengakuan", "2014–2017", "perkiraan", "kursi roda"} {
 		if !page.has(s) {
 			t.Errorf("the new case lacks %q", s)

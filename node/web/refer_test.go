@@ -73,7 +73,7 @@ func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 	a := w.get(at)
 	for _, s := range []string{
 		`value="MGL" checked`, `value="` + string(referral.Referral) + `" checked`, "kontraktur &lt;kedua&gt; tungkai", "GWA sudah ditanya dan menyarankan MGL. bengkel kursi roda ada di sana",
-		`<p class="whose">Paimin · SRK-2026-00001 · 81 sampai 82 tahun</p>`, ">fisioterapi<", ">kursi roda<", ">K1: asesmen cepat<",
+		"<h1>Paimin</h1>", ">fisioterapi<", ">kursi roda<", ">K1: asesmen cepat<",
 	} {
 		if !a.has(s) {
 			t.Errorf("the letter lacks %q\n%s", s, a.body)
