@@ -2,6 +2,7 @@ package node
 
 import (
 	"encoding/hex"
+	"errors"
 	"fmt"
 
 	"serasi/node/access"
@@ -10,6 +11,7 @@ import (
 	"serasi/node/backup"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
 	"serasi/node/courier"
@@ -385,7 +387,7 @@ func (n *Node) gatherKeepers() error {
 	n.once = once.New(n.folder.DB, n.folder.Clock, nil)
 	n.keepers = room.KeepersOf(n.cases, n.courier, n.handoffs, n.letters, n.outreach, n.reports, n.exchange,
 		n.directory, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
-	return n.keepers.Check(table.All())
+	return errors.Join(n.keepers.Check(table.All()), care.CheckKinds(table.All()))
 }
 
 // gatherAnswers refuses to start while a room has left a fact unanswered.

@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 )
@@ -126,7 +125,5 @@ func (b Bundle) withoutAccounts() Bundle {
 			g.By, g.Name = "", cmp.Or(g.Name, string(archiveOrigin)) // a signature needs one of the two
 		})
 	})
-	out.Care.Plans = clearedCopy(out.Care.Plans, func(r *care.Record[care.Plan]) { r.Data.ApprovedBy = "" })
-	out.Care.Tasks = clearedCopy(out.Care.Tasks, func(r *care.Record[care.Task]) { r.Data.DoneBy = "" })
 	return out
 }

@@ -37,10 +37,20 @@ const BundleFormat = 1
 type Mark struct {
 	Case   uint64 `json:"case"`   // Case.Revision
 	Person uint64 `json:"person"` // Person.Version
+
+	Records uint64 `json:"records,omitempty"` // sum of the versions in Care.More, whichever room wrote them
 }
 
 // Mark returns the mark of what b holds.
-func (b Bundle) Mark() Mark { return Mark{Case: b.Case.Revision, Person: b.Person.Version} }
+func (b Bundle) Mark() Mark {
+	mark := Mark{Case: b.Case.Revision, Person: b.Person.Version}
+	for _, list := range (care.Care{More: b.Care.More}).All() {
+		for _, r := range list {
+			mark.Records += r.Version
+		}
+	}
+	return mark
+}
 
 // An Arrival says how a bundle came, and under which names its parts already
 // lie in the store here.

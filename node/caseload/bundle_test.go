@@ -99,11 +99,15 @@ func FuzzCare(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Add(raw)
+	f.Add([]byte(`{"more":{"inquiries":[{"data":{"remind":["x"]}},null],"other":1}}`))
 	f.Add([]byte(`{"stays":[{"data":{"away":[{}]}}]}`))
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		var c care.Care
 		if json.Unmarshal(raw, &c) != nil || len(c.Check()) > 0 {
 			return
+		}
+		if n := c.WithoutAccounts().Rows(); n != c.Rows() {
+			t.Fatalf("%d of %d records are in the copy", n, c.Rows())
 		}
 		for _, r := range c.Stays {
 			if !casework.IsID(string(r.ID)) || r.Data.Until != "" && r.Data.Until < r.Data.From {

@@ -89,9 +89,6 @@ type recordSheet[T care.Checked] struct {
 	open     func(casework.Case) error
 	validate func(f *caseTx, x *T) ([]casework.Fault, error) // what Check cannot know; may complete x
 	preserve func(was T, x *T)                               // what an edit does not take away; nil: nothing
-
-	// followsCustody lets the balai that has the case change what another one wrote.
-	followsCustody bool
 }
 
 // newSheet is for records that whoever adds to a case writes while its person is in care.
@@ -110,9 +107,6 @@ func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework
 	err := s.cs.write(ctx, by, s.act, s.what, id, func(f *caseTx) error {
 		if err := s.open(f.c); err != nil {
 			return err
-		}
-		if s.followsCustody {
-			r.Balai = s.cs.cfg.Balai
 		}
 		if s.preserve != nil {
 			s.preserve(r.Data, &data) // clears what only the node may write
@@ -150,9 +144,6 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casewor
 		}
 		if f.c.State == casework.OnOffer && r.Handoff != f.c.Handoff {
 			return casework.Frozen.Because("this stays as it was offered; write a new record, which follows the case")
-		}
-		if s.followsCustody {
-			r.Balai = s.cs.cfg.Balai
 		}
 		if s.preserve != nil {
 			s.preserve(r.Data, &data)
@@ -207,6 +198,9 @@ func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
 
 // updateRecord writes data over r, which the caller saw at version.
 func updateRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
+	if care.KindOf(t).FollowsCustody {
+		r.Balai = f.cfg.Balai
+	}
 	if r.Balai != f.cfg.Balai {
 		return casework.Conflict.Because("this was written at %s; only that balai changes it", r.Balai)
 	}
@@ -220,11 +214,26 @@ func updateRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uin
 
 // records reads the records of a case in one table, oldest first.
 func records[T any](tx casework.Tx, t table.Name, id casework.CaseID) ([]care.Record[T], error) {
-	list, err := casework.RowsOf[care.Record[T]](tx, t, id)
-	slices.SortStableFunc(list, func(a, b care.Record[T]) int {
-		return cmp.Or(a.Written.Compare(b.Written), cmp.Compare(a.ID, b.ID))
-	})
-	return list, err
+	return care.RecordsOf[T](tx, t, id)
+}
+
+// SaveRecord writes a record for another room, which has opened the case and checked the data. r is
+// new if it has no ID, and else as it was read. The file counts as changed, and a record that is
+// written during a transfer follows it.
+func SaveRecord[T any](cs *Cases, tx casework.Tx, by casework.UserID, t table.Name, r care.Record[T]) (care.Record[T], error) {
+	f, err := cs.loadCase(tx, r.Case, by)
+	if err != nil {
+		return r, err
+	}
+	if err := cs.checkInCareOrClosed(f.c); err != nil {
+		return r, err
+	}
+	if r.ID == "" {
+		r = newRecord(f, r.Data)
+		return r, saveRecord(f, t, r)
+	}
+	err = updateRecord(f, t, &r, r.Version, r.Data)
+	return r, err
 }
 
 // validateService checks what a service event rests on: a line of the approved

@@ -3,7 +3,6 @@ package caseload
 import (
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -13,59 +12,27 @@ import (
 )
 
 // careParts says what is read with each part.
-var careParts = map[string][]func(tx casework.Tx, id casework.CaseID, into *care.Care) error{
-	care.PartPlan:       {readPlans, readConferences},
-	care.PartServices:   {readPlans, readServices, readProvisions},
-	care.PartConference: {readConferences},
-	care.PartTasks:      {readTasks},
-	care.PartStay:       {readStays},
-	care.PartMembers:    {readMembers},
-	care.PartEnding:     {readPlans, readDischarges, readVisits},
-	care.PartWelfare:    {readIncidents, readCivil, readProgrammes},
+var careParts = map[string][]table.Name{
+	care.PartPlan:       {table.Plans, table.Conferences},
+	care.PartServices:   {table.Plans, table.Services, table.Provisions},
+	care.PartConference: {table.Conferences},
+	care.PartTasks:      {table.Tasks},
+	care.PartStay:       {table.Stays},
+	care.PartMembers:    {table.Members},
+	care.PartEnding:     {table.Plans, table.Discharges, table.Visits},
+	care.PartWelfare:    {table.CareIncidents, table.CivilPapers, table.Programmes},
 }
 
-// recordReader reads the records of one table into where they belong.
-func recordReader[T any](t table.Name, where func(*care.Care) *[]care.Record[T]) func(casework.Tx, casework.CaseID, *care.Care) error {
-	return func(tx casework.Tx, id casework.CaseID, into *care.Care) (err error) {
-		*where(into), err = records[T](tx, t, id)
-		return err
-	}
-}
-
-var (
-	readConferences = recordReader(table.Conferences, func(c *care.Care) *[]care.Record[care.Conference] { return &c.Conferences })
-	readPlans       = recordReader(table.Plans, func(c *care.Care) *[]care.Record[care.Plan] { return &c.Plans })
-	readServices    = recordReader(table.Services, func(c *care.Care) *[]care.Record[care.Service] { return &c.Services })
-	readProvisions  = recordReader(table.Provisions, func(c *care.Care) *[]care.Record[care.Provision] { return &c.Provisions })
-	readTasks       = recordReader(table.Tasks, func(c *care.Care) *[]care.Record[care.Task] { return &c.Tasks })
-	readStays       = recordReader(table.Stays, func(c *care.Care) *[]care.Record[care.Stay] { return &c.Stays })
-	readDischarges  = recordReader(table.Discharges, func(c *care.Care) *[]care.Record[care.Discharge] { return &c.Discharges })
-	readVisits      = recordReader(table.Visits, func(c *care.Care) *[]care.Record[care.Visit] { return &c.Visits })
-	readIncidents   = recordReader(table.CareIncidents, func(c *care.Care) *[]care.Record[care.Incident] { return &c.Incidents })
-	readCivil       = recordReader(table.CivilPapers, func(c *care.Care) *[]care.Record[care.CivilPaper] { return &c.Civil })
-	readProgrammes  = recordReader(table.Programmes, func(c *care.Care) *[]care.Record[care.Programme] { return &c.Programmes })
-)
-
-// careOf returns all records of care of a case, oldest first. It is for rooms
-// that have asked the gate: packets, letters, the monthly report.
+// careOf returns the records of a case that have a field of Care, oldest first.
 func careOf(tx casework.Tx, id casework.CaseID) (care.Care, error) {
-	var c care.Care
-	for _, read := range []func(casework.Tx, casework.CaseID, *care.Care) error{
-		readConferences, readPlans, readServices, readProvisions, readTasks, readStays, readDischarges, readVisits, readIncidents, readCivil, readProgrammes,
-		readMembers,
-	} {
-		if err := read(tx, id, &c); err != nil {
-			return c, fmt.Errorf("read the care of case %s: %w", id, err)
-		}
-	}
-	return c, nil
+	return care.Read(tx, id, care.Fields()...)
 }
 
 // File returns one part of the care of a case, as its page shows it. The error
 // is NotFound or Forbidden, or Invalid if there is no such part.
 func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, name string) (care.File, error) {
 	var out care.File
-	reads, ok := careParts[name]
+	tables, ok := careParts[name]
 	if !ok {
 		return out, casework.Invalid.Because("there is no such part of a case; there are: %s", casework.Joined(slices.Sorted(maps.Keys(careParts))))
 	}
@@ -74,10 +41,8 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 		if out.Person, err = casework.PersonFor(tx, k.cs.gate, by, c); err != nil {
 			return err
 		}
-		for _, read := range reads {
-			if err := read(tx, id, &out.Care); err != nil {
-				return err
-			}
+		if out.Care, err = care.Read(tx, id, tables...); err != nil {
+			return err
 		}
 		out.Plan = care.PlanOf(out.Care.Plans)
 		out.Write = k.writable(tx, by, c, name)

@@ -1,65 +1,42 @@
 package caseload
 
 import (
-	"slices"
-
+	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/table"
 )
 
-// care adds the records of care that came with a case. A stay elsewhere takes
-// no bed here.
+// care adds the records that came with a case. A stay elsewhere takes no bed here.
 func (m *merger) care(c care.Care) error {
-	c.Tasks = slices.Clone(c.Tasks)
-	for i := range c.Tasks {
-		c.Tasks[i].Data.For = "" // nobody there has an account here
-	}
-	c.Plans = slices.Clone(c.Plans)
-	for i, r := range c.Plans {
-		goals := slices.Clone(r.Data.Goals)
-		for j := range goals {
-			goals[j].Lead = ""
-		}
-		c.Plans[i].Data.Goals = goals
-	}
-	for _, part := range []func() error{
-		func() error { return mergeRecords(m, table.Conferences, c.Conferences) },
-		func() error { return mergeRecords(m, table.Plans, c.Plans) },
-		func() error { return mergeRecords(m, table.Services, c.Services) },
-		func() error { return mergeRecords(m, table.Provisions, c.Provisions) },
-		func() error { return mergeRecords(m, table.Tasks, c.Tasks) },
-		func() error { return mergeRecords(m, table.Stays, c.Stays) },
-		func() error { return mergeRecords(m, table.Discharges, c.Discharges) },
-		func() error { return mergeRecords(m, table.Visits, c.Visits) },
-		func() error { return mergeRecords(m, table.CareIncidents, c.Incidents) },
-		func() error { return m.members(c.Members) },
-		func() error { return mergeRecords(m, table.CivilPapers, c.Civil) },
-		func() error { return mergeRecords(m, table.Programmes, c.Programmes) },
-	} {
-		if err := part(); err != nil {
-			return err
+	for kind, list := range c.AtAnotherBalai().All() {
+		for _, r := range list {
+			r.Case, r.Balai = m.c.ID, m.origin(r.Balai)
+			var have care.Record[struct{}]
+			found, err := m.tx.Get(kind.Table, string(m.c.ID), string(r.ID), &have)
+			if err != nil {
+				return err
+			}
+			if found && (have.Version >= r.Version || !m.mayChange(kind, have, r)) {
+				continue
+			}
+			m.added = true
+			if err := put(m.tx, kind.Table, m.c.ID, string(r.ID), r); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
-// mergeRecords adds the records that are new here. A record that the sender
-// wrote itself may have grown since it last came; any other stays as it is.
-func mergeRecords[T any](m *merger, t table.Name, list []care.Record[T]) error {
-	for _, r := range list {
-		r.Case, r.Balai = m.c.ID, m.origin(r.Balai)
-		var have care.Record[T]
-		found, err := m.tx.Get(t, string(m.c.ID), string(r.ID), &have)
-		switch {
-		case err != nil:
-			return err
-		case found && (have.Balai != m.from || r.Balai != m.from || have.Version >= r.Version):
-			continue
-		}
-		m.added = true
-		if err := put(m.tx, t, m.c.ID, string(r.ID), r); err != nil {
-			return err
-		}
+// mayChange reports whether the sender may replace a record that is here. It may if it wrote both.
+// What follows custody it also changes while the case is not ours, and by an addendum of the
+// transfer that brought the case, unless somebody here has written since.
+func (m *merger) mayChange(kind care.Kind, have care.Record[struct{}], r care.Record[care.Checked]) bool {
+	switch {
+	case kind.FollowsCustody && (m.was.State == casework.HandedOver || m.was.State == casework.Arriving):
+		return true
+	case r.Balai != m.from:
+		return false
 	}
-	return nil
+	addendum := r.Handoff != "" && r.Handoff == m.was.Handoff && m.from == m.was.From
+	return have.Balai == m.from || kind.FollowsCustody && addendum && have.Balai != m.cfg.Balai
 }

@@ -136,10 +136,8 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 	if d.Consents, err = casework.RowsOf[casework.Consent](tx, table.Consents, c.ID); err != nil {
 		return nil, err
 	}
-	for _, read := range []func(casework.Tx, casework.CaseID, *care.Care) error{readTasks, readPlans, readConferences, readDischarges, readVisits} {
-		if err := read(tx, c.ID, &d.Care); err != nil {
-			return nil, err
-		}
+	if d.Care, err = care.Read(tx, c.ID, table.Tasks, table.Plans, table.Conferences, table.Discharges, table.Visits); err != nil {
+		return nil, err
 	}
 	known, err := cs.likelyDoubles(tx, c)
 	if err != nil {

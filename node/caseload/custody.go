@@ -116,11 +116,11 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 	if err := f.c.Editable(); err != nil {
 		return f.c, err
 	}
-	p, err := casework.PersonOf(tx, f.c)
+	now, err := cs.MarkOf(tx, id)
 	if err != nil {
 		return f.c, err
 	}
-	if mark != (Mark{Case: f.c.Revision, Person: p.Version}) {
+	if mark != now {
 		return f.c, casework.Conflict.Because("case %s has changed since it was packed; offer it again", f.c.Number)
 	}
 	if err := cs.indexForTravel(tx, f.c); err != nil {

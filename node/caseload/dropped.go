@@ -12,15 +12,26 @@ import (
 	"unicode"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 )
 
 // Dropped names the parts of b that a node of 0.1.0 drops and that cannot travel as words, because
 // they would tell every reader of the history of a secret. Whoever offers the case is told.
-func (b Bundle) Dropped() []string {
+func (b Bundle) Dropped() (parts []string) {
 	if len(b.Case.Cleared) > 0 {
-		return []string{"cleared"}
+		parts = append(parts, "cleared")
 	}
-	return nil
+	for _, list := range b.Care.All() {
+		if slices.ContainsFunc(list, isPrivate) {
+			return append(parts, "private")
+		}
+	}
+	return parts
+}
+
+func isPrivate(r care.Record[care.Checked]) bool {
+	data, may := r.Data.(care.Private)
+	return may && data.Private()
 }
 
 // droppedLead begins a text that says what a node of 0.1.0 has no field for.
@@ -61,8 +72,34 @@ var codeWords = map[string]map[string]string{
 
 var placeholder = regexp.MustCompile(`\{[\w.]+\}`)
 
-// droppedInWords returns the lines of wordings for b, in texts that fit a note or a step.
-func (b Bundle) droppedInWords() (texts []string) {
+// droppedInWords returns what older nodes drop of b, in texts that fit a note or a step. Each further
+// table has texts of its own, so that a node which knows only some of them keeps the words of the rest.
+func (b Bundle) droppedInWords() []string {
+	texts := inTexts(b.droppedFields())
+	for kind, list := range (care.Care{More: b.Care.More}).All() {
+		var lines []string
+		for _, r := range slices.DeleteFunc(list, isPrivate) {
+			lines = append(lines, kind.Title+": "+oneLine(r.Data.(care.Worded).InWords()))
+		}
+		texts = append(texts, inTexts(lines)...)
+	}
+	return texts
+}
+
+func inTexts(lines []string) (texts []string) {
+	for _, whole := range lines {
+		for line := range slices.Chunk([]rune(whole), casework.MaxText/2) {
+			if texts == nil || len(texts[len(texts)-1])+len(line) >= casework.MaxText {
+				texts = append(texts, droppedLead)
+			}
+			texts[len(texts)-1] += "\n" + string(line)
+		}
+	}
+	return texts
+}
+
+// droppedFields returns the lines of wordings for b.
+func (b Bundle) droppedFields() (lines []string) {
 	var file any
 	text, _ := json.Marshal(Bundle{Care: b.Care, Steps: b.Steps}) // rows that were read as JSON can be written
 	_ = json.Unmarshal(text, &file)
@@ -78,15 +115,10 @@ func (b Bundle) droppedInWords() (texts []string) {
 				continue
 			}
 			head, _ := fillIn(w.head, row)
-			for line := range slices.Chunk([]rune(head+": "+strings.Join(parts, "; ")), casework.MaxText/2) {
-				if texts == nil || len(texts[len(texts)-1])+len(line) >= casework.MaxText {
-					texts = append(texts, droppedLead)
-				}
-				texts[len(texts)-1] += "\n" + string(line)
-			}
+			lines = append(lines, head+": "+strings.Join(parts, "; "))
 		}
 	}
-	return texts
+	return lines
 }
 
 // fillIn puts the fields of a row into a wording, on one line. whole is false if one is missing.
@@ -105,7 +137,11 @@ func fillIn(wording string, row any) (words string, whole bool) {
 		}
 		return cmp.Or(codeWords[field][value], value)
 	})
-	return strings.Join(strings.FieldsFunc(words, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }), " "), whole
+	return oneLine(words), whole
+}
+
+func oneLine(words string) string {
+	return strings.Join(strings.FieldsFunc(words, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }), " ")
 }
 
 // valuesAt returns what decoded JSON has at a path, through all lists on the way.

@@ -34,6 +34,8 @@ var dropped = map[string]string{
 	"care.members.balai": "about the row", "care.members.written": "about the row",
 	"care.members.handoff": "about the row", "care.members.version": "about the row",
 
+	"care.more": "each record says itself: care.Worded",
+
 	"keepsAlert":      "about the packet, not the person",
 	"notes.corrected": "never stored",
 	"notes.went":      "never stored",

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -47,7 +48,7 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Filled, err = filledForms(tx, id); err != nil {
 		return b, err
 	}
-	if b.Care, err = careOf(tx, id); err != nil {
+	if b.Care, err = care.Read(tx, id, table.OfRecords()...); err != nil {
 		return b, err
 	}
 	b.Letters, err = signedLetters(tx, id)
@@ -76,8 +77,8 @@ func (cs *Cases) Addenda(tx casework.Tx, r standing.Release, of Owed) (Addenda, 
 		a.Notes = slices.DeleteFunc(b.Notes, func(n casework.Note) bool { return n.Handoff == "" })
 		a.Consents = slices.DeleteFunc(b.Consents, func(c casework.Consent) bool { return c.Handoff == "" })
 		a.Filled, a.Care = b.Filled.Addenda(), b.Care.Addenda()
-		a.Notes = append(a.Notes, a.droppedAsNotes(b)...)
 	}
+	a.Notes = append(a.Notes, a.droppedAsNotes(b)...)
 	a.Documents = slices.DeleteFunc(b.Documents, func(d casework.Document) bool {
 		switch {
 		case d.Handoff == of.Handoff && d.Balai == cs.cfg.Balai:

@@ -211,32 +211,20 @@ func formOf(b caseload.Bundle, ref forms.Ref) (forms.Form, bool) {
 	return forms.BuiltInByRef(ref)
 }
 
-var careNames = []struct{ key, title string }{
-	{"plans", "Rencana layanan"}, {"services", "Layanan"}, {"provisions", "Alat bantu dan vokasional"}, {"conferences", "Pembahasan kasus"},
-	{"tasks", "Tugas"}, {"stays", "Hunian"}, {"incidents", "Kejadian khusus"}, {"civil", "Adminduk"}, {"programmes", "Program"},
-	{"discharges", "Terminasi"}, {"visits", "Pascalayanan"}, {"members", "Anggota keluarga atau komunitas"},
-}
-
-// careParts shows the records of care field by field, as they are kept: new
-// fields appear by themselves, under their own names.
-func careParts(care care.Care) (out []part, err error) {
-	raw, err := json.Marshal(care)
-	if err != nil {
-		return nil, fmt.Errorf("records of care: %w", err)
-	}
-	var all map[string][]struct {
-		Written time.Time      `json:"written"`
-		Balai   string         `json:"balai"`
-		Data    map[string]any `json:"data"`
-	}
-	if err := json.Unmarshal(raw, &all); err != nil {
-		return nil, fmt.Errorf("records of care: %w", err)
-	}
-	for _, kind := range careNames {
-		p := part{Title: kind.title}
-		for _, r := range all[kind.key] {
-			l := list{Title: r.Written.Format("02-01-2006") + ", " + r.Balai}
-			flatten(&l.Facts, "", r.Data)
+// careParts shows each record in its own words, or else field by field as it is kept: new fields
+// appear by themselves, under their own names.
+func careParts(records care.Care) (out []part, err error) {
+	for kind, rows := range records.All() {
+		p := part{Title: kind.Title}
+		for _, r := range rows {
+			l := list{Title: r.Written.Format("02-01-2006") + ", " + string(r.Balai)}
+			var fields any
+			if data, worded := r.Data.(care.Worded); worded {
+				fields = map[string]any{"words": data.InWords()}
+			} else if raw, err := json.Marshal(r.Data); err != nil || json.Unmarshal(raw, &fields) != nil {
+				return nil, fmt.Errorf("a record of %s does not become JSON", kind.Table)
+			}
+			flatten(&l.Facts, "", fields)
 			p.Lists = append(p.Lists, l)
 		}
 		out = append(out, p)

@@ -34,6 +34,22 @@ func TestRowsHaveTheirDeclaredType(t *testing.T) {
 	}
 }
 
+// A record that is put past caseload.SaveRecord would not follow a case that is on its way.
+func TestOnlyCaseloadWritesRecordsThatTravel(t *testing.T) {
+	src := typed(t)
+	tables := src.tableNames()
+	src.eachNode(func(n ast.Node, in string, _ ast.Decl) {
+		call, ok := n.(*ast.CallExpr)
+		if !ok || len(call.Args) == 0 || !strings.HasSuffix(types.ExprString(call.Fun), ".Put") || strings.HasPrefix(in, "caseload.") {
+			return
+		}
+		const marksAnOrder = "workshop.Service.withdrawUnwanted" // also in a case that has left, where nothing follows
+		if name := tables[strings.TrimPrefix(types.ExprString(call.Args[0]), "table.")]; name != "" && name.Table().Records() && in != marksAnOrder {
+			t.Errorf("%s writes %q by itself: use caseload.SaveRecord", in, name)
+		}
+	})
+}
+
 // tableNames gives the stored name of each variable of package table.
 func (s *source) tableNames() map[string]table.Name {
 	names := map[string]table.Name{}

@@ -80,7 +80,7 @@ type Goal struct {
 	Component string          `json:"component"`
 	Activity  string          `json:"activity"`
 	Base      string          `json:"base"`
-	Lead      casework.UserID `json:"lead,omitempty"` // who is responsible; "": the lead of the case
+	Lead      casework.UserID `json:"lead,omitempty" account:"local"` // who is responsible; "": the lead of the case
 	Partner   string          `json:"partner,omitempty"`
 	From      casework.Day    `json:"from"`
 	Until     casework.Day    `json:"until"`
@@ -124,7 +124,7 @@ type Plan struct {
 	Conference ID              `json:"conference,omitempty"` // the case conference it rests on
 	Goals      []Goal          `json:"goals"`
 	Approved   time.Time       `json:"approved,omitzero"`
-	ApprovedBy casework.UserID `json:"approvedBy,omitempty"`
+	ApprovedBy casework.UserID `json:"approvedBy,omitempty" account:"author"`
 }
 
 // Check returns what is wrong with p. A draft may have no goals yet.

@@ -2,9 +2,12 @@ package care
 
 import (
 	"context"
+	"encoding/json"
+	"iter"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // ID names one record of care. It is an ID like the others.
@@ -67,6 +70,9 @@ type Care struct {
 	Programmes  []Record[Programme]  `json:"programmes,omitempty"`
 
 	Members []Record[HouseholdMember] `json:"members,omitempty"`
+
+	// More has the records of each further table that travels, as a list. See Travels.
+	More map[table.Name]json.RawMessage `json:"more,omitempty" hidden:"true"`
 }
 
 // The parts of care that are read together. They stand in the audit trail:
@@ -94,42 +100,48 @@ type File struct {
 	Decide error              `json:"-"`    // why the reader cannot approve a plan now, or nil
 }
 
-// Rows returns how many records c holds.
-func (c Care) Rows() int {
-	return len(c.Conferences) + len(c.Plans) + len(c.Services) + len(c.Provisions) + len(c.Tasks) + len(c.Stays) + len(c.Discharges) +
-		len(c.Visits) + len(c.Incidents) + len(c.Civil) + len(c.Members) + len(c.Programmes)
-}
-
-// Addenda returns the records that were written while a transfer was under way.
-func (c Care) Addenda() Care {
-	return Care{
-		Conferences: addenda(c.Conferences),
-		Plans:       addenda(c.Plans),
-		Services:    addenda(c.Services),
-		Provisions:  addenda(c.Provisions),
-		Tasks:       addenda(c.Tasks),
-		Stays:       addenda(c.Stays),
-		Discharges:  addenda(c.Discharges),
-		Visits:      addenda(c.Visits),
-		Incidents:   addenda(c.Incidents),
-		Members:     addenda(c.Members),
-		Civil:       addenda(c.Civil),
-		Programmes:  addenda(c.Programmes),
+// All gives the records of c by kind. It leaves out tables that this program does not know, and
+// lists that do not decode, which Check refuses.
+func (c Care) All() iter.Seq2[Kind, []Record[Checked]] {
+	return func(yield func(Kind, []Record[Checked]) bool) {
+		for _, k := range kinds {
+			if list, err := k.get(&c); err == nil && len(list) > 0 && !yield(k.Kind, list) {
+				return
+			}
+		}
 	}
 }
 
-func addenda[T any](list []Record[T]) (out []Record[T]) {
-	for _, r := range list {
-		if r.Handoff != "" {
-			out = append(out, r)
+// changed returns the records that change keeps, as it leaves them.
+func (c Care) changed(change func(*Record[Checked]) (keep bool)) (out Care) {
+	for k, list := range c.All() {
+		kept := list[:0]
+		for _, r := range list {
+			if change(&r) {
+				kept = append(kept, r)
+			}
 		}
+		_ = kindOf(k.Table).set(&out, kept) // what was read as JSON can be written
 	}
 	return out
 }
 
+// Rows returns how many records c holds.
+func (c Care) Rows() (n int) {
+	for _, list := range c.All() {
+		n += len(list)
+	}
+	return n
+}
+
+// Addenda returns the records that were written while a transfer was under way.
+func (c Care) Addenda() Care {
+	return c.changed(func(r *Record[Checked]) bool { return r.Handoff != "" })
+}
+
 // IsZero reports whether c holds nothing, so that a case without care is
 // written as before there was any.
-func (c Care) IsZero() bool { return c.Rows() == 0 }
+func (c Care) IsZero() bool { return len(c.More) == 0 && c.Rows() == 0 }
 
 // Check returns what is wrong with c, which another balai made.
 func (c Care) Check() []casework.Fault {
@@ -138,54 +150,21 @@ func (c Care) Check() []casework.Fault {
 		f.Addf("care", "has %d records; at most %d are possible", n, casework.MaxRows)
 		return f
 	}
-	checkRecords(&f, "care.conferences", c.Conferences)
-	checkRecords(&f, "care.plans", c.Plans)
-	checkRecords(&f, "care.services", c.Services)
-	checkRecords(&f, "care.provisions", c.Provisions)
-	checkRecords(&f, "care.tasks", c.Tasks)
-	checkRecords(&f, "care.stays", c.Stays)
-	checkRecords(&f, "care.discharges", c.Discharges)
-	checkRecords(&f, "care.visits", c.Visits)
-	checkRecords(&f, "care.incidents", c.Incidents)
-	checkRecords(&f, "care.members", c.Members)
-	checkRecords(&f, "care.civil", c.Civil)
-	checkRecords(&f, "care.programmes", c.Programmes)
-	return f
-}
-
-func checkRecords[T Checked](f *casework.Checker, field string, list []Record[T]) {
-	for i, r := range list {
-		at := casework.Indexed(field, i)
-		f.Row(field, i, string(r.ID), r.Balai, nil)
-		f.Within(at+".data", r.Data.Check())
-		if r.Written.IsZero() {
-			f.Addf(at+".written", "is missing")
+	for _, k := range kinds {
+		field := "care." + k.path
+		list, err := k.get(&c)
+		if err != nil {
+			f.Addf(field, "is not a list of records")
+			continue
+		}
+		for i, r := range list {
+			at := casework.Indexed(field, i)
+			f.Row(field, i, string(r.ID), r.Balai, nil)
+			f.Within(at+".data", r.Data.Check())
+			if r.Written.IsZero() {
+				f.Addf(at+".written", "is missing")
+			}
 		}
 	}
-}
-
-func withoutAuthors[T any](list []Record[T]) []Record[T] {
-	list = append([]Record[T](nil), list...)
-	for i := range list {
-		list[i].By = ""
-	}
-	return list
-}
-
-// WithoutAuthors returns a copy of c that does not say who wrote each record.
-func (c Care) WithoutAuthors() Care {
-	return Care{
-		Conferences: withoutAuthors(c.Conferences),
-		Plans:       withoutAuthors(c.Plans),
-		Services:    withoutAuthors(c.Services),
-		Provisions:  withoutAuthors(c.Provisions),
-		Tasks:       withoutAuthors(c.Tasks),
-		Stays:       withoutAuthors(c.Stays),
-		Discharges:  withoutAuthors(c.Discharges),
-		Visits:      withoutAuthors(c.Visits),
-		Incidents:   withoutAuthors(c.Incidents),
-		Members:     withoutAuthors(c.Members),
-		Civil:       withoutAuthors(c.Civil),
-		Programmes:  withoutAuthors(c.Programmes),
-	}
+	return f
 }

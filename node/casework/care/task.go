@@ -39,11 +39,11 @@ type Task struct {
 	What   string          `json:"what,omitempty"` // in words; empty for a derived task
 	Kind   string          `json:"kind,omitempty"` // one of DueKinds; "": DueTask
 	Due    casework.Day    `json:"due"`
-	At     string          `json:"at,omitempty"`    // time of day at the balai, as 15:04; "": any time
-	Place  string          `json:"place,omitempty"` // where it happens, in words
-	For    casework.UserID `json:"for,omitempty"`   // who does it; "": the lead of the case
+	At     string          `json:"at,omitempty"`                  // time of day at the balai, as 15:04; "": any time
+	Place  string          `json:"place,omitempty"`               // where it happens, in words
+	For    casework.UserID `json:"for,omitempty" account:"local"` // who does it; "": the lead of the case
 	Done   time.Time       `json:"done,omitzero"`
-	DoneBy casework.UserID `json:"doneBy,omitempty"`
+	DoneBy casework.UserID `json:"doneBy,omitempty" account:"author"`
 	Result string          `json:"result,omitempty"`
 }
 

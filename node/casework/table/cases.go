@@ -9,21 +9,21 @@ const (
 
 // The file of a case. A comment says what the id of a row is, unless the row has its own.
 var (
-	Cases       = ofCase("cases", "casework.Case", travels)
-	Persons     = ofCase("persons", "casework.Person", travels) // PersonID; the claims that were written down with this case
-	Steps       = ofCase("steps", "caseload.stepRow", travels)
-	Notes       = ofCase("notes", "casework.Note", travels)
-	Documents   = ofCase("documents", "casework.Document", travels, withFiles)
-	Consents    = ofCase("consents", "casework.Consent", travels)
-	FormsThere  = ofCase("case forms", "forms.Form", travels) // Ref of a form of another balai
-	FormSheets  = ofCase("form sheets", "forms.Sheet", travels)
-	FormAnswers = ofCase("form answers", "forms.Answer", travels) // sheet, section and version; rows are only added
+	Cases       = ofCase("cases", "casework.Case", travels, ownPlace)
+	Persons     = ofCase("persons", "casework.Person", travels, ownPlace) // PersonID; the claims that were written down with this case
+	Steps       = ofCase("steps", "caseload.stepRow", travels, ownPlace)
+	Notes       = ofCase("notes", "casework.Note", travels, ownPlace)
+	Documents   = ofCase("documents", "casework.Document", travels, ownPlace, withFiles)
+	Consents    = ofCase("consents", "casework.Consent", travels, ownPlace)
+	FormsThere  = ofCase("case forms", "forms.Form", travels, ownPlace) // Ref of a form of another balai
+	FormSheets  = ofCase("form sheets", "forms.Sheet", travels, ownPlace)
+	FormAnswers = ofCase("form answers", "forms.Answer", travels, ownPlace) // sheet, section and version; rows are only added
 
 	// Letters travel once they are signed. Before there is a case, each has a key of its own.
-	Letters = ofCase("letters", "letter.Letter", travels, searched)
+	Letters = ofCase("letters", "letter.Letter", travels, ownPlace, searched)
 )
 
-// The records of care.
+// The records of care. Each row is a care.Record of the type that is named: see care.Travels.
 var (
 	Conferences   = ofCase("conferences", "care.Conference", travels)
 	Plans         = ofCase("plans", "care.Plan", travels)

@@ -48,6 +48,7 @@ type Table struct {
 
 	Searched bool // an erasure must find rows that the keys of the erased cases do not reach
 	Files    bool // rows name files, which would otherwise be swept away as orphans
+	OwnPlace bool // rows travel in a part of the file that is made for them, and are no care.Record
 }
 
 // OfPartners stands before the tables of accounts for those of partners.
@@ -87,6 +88,19 @@ func (t Name) Admits(owner string) error {
 
 // Travels reports whether the rows go with a case to another balai, and into the person's copy.
 func (t Table) Travels() bool { return t.Holds == TheCase && t.Stays == "" }
+
+// Records reports whether the rows travel as records of care, for which the declaration is enough.
+func (t Table) Records() bool { return t.Travels() && !t.OwnPlace }
+
+// OfRecords are the names of all such tables.
+func OfRecords() (names []Name) {
+	for name, t := range declared {
+		if t.Records() {
+			names = append(names, name)
+		}
+	}
+	return names
+}
 
 func declare(t Table, more ...func(*Table)) Name {
 	if declared[t.Name] != nil {
@@ -129,3 +143,4 @@ func ownedBy(o Owner) func(*Table)  { return func(t *Table) { t.Owner = o } }
 func keptFor(days int) func(*Table) { return func(t *Table) { t.Days = days } }
 func searched(t *Table)             { t.Searched = true }
 func withFiles(t *Table)            { t.Files = true }
+func ownPlace(t *Table)             { t.OwnPlace = true }
