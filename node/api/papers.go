@@ -112,7 +112,7 @@ type consentInput struct {
 	Recipient string    `json:"recipient,omitempty" doc:"Code of the balai, for sharing"`
 	Partner   string    `json:"partner,omitempty" doc:"For sharing with one that runs no node: a hospital, an LKS"`
 	Purpose   string    `json:"purpose"`
-	How       string    `json:"how" doc:"written, spoken, thumbprint, guardian or video"`
+	How       string    `json:"how" doc:"written, spoken, signs, thumbprint, guardian or video"`
 	GivenBy   string    `json:"givenBy" doc:"person, guardian, family or officer"`
 	Name      string    `json:"name,omitempty" doc:"Who gave it, if that is not the person"`
 	Witness   string    `json:"witness,omitempty"`

@@ -227,7 +227,7 @@ func (cs *Cases) ConsentOnce(ctx context.Context, by casework.Actor, id casework
 }
 
 func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.CaseID, c casework.Consent, once bool) (casework.Consent, error) {
-	now := cs.now()
+	now, c := cs.now(), withStoredWay(c)
 	c.ID, c.Case, c.By, c.Balai = casework.ConsentID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai
 	if c.At.IsZero() {
 		c.At = now

@@ -27,7 +27,7 @@ type Outsider struct {
 const progressPrefix = "Kabar saja: "
 
 // Consent is the consent that lets o hear how a case goes. Record it with AddConsent or
-// AddConsentIn. GivenBy is one of casework.ConsentGivers, and how one of casework.ConsentWays.
+// AddConsentIn. GivenBy is one of casework.ConsentGivers, and how one of AllWays.
 func (o Outsider) Consent(givenBy, how string) casework.Consent {
 	name := []rune(o.Name)
 	return casework.Consent{
@@ -192,6 +192,7 @@ func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.Cas
 	if err != nil {
 		return err
 	}
+	c = withStoredWay(c)
 	c.ID, c.Case, c.By, c.Balai, c.At = casework.ConsentID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai, f.now
 	c.Handoff = f.outgoingTransfer()
 	if err := cmp.Or(casework.Faulty(c.Check()...), cs.checkInCareOrClosed(f.c)); err != nil {

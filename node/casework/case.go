@@ -349,6 +349,7 @@ func (c Consent) Outline() Consent {
 		Recipient: c.Recipient,
 		Partner:   c.Partner,
 		How:       c.How,
+		Means:     c.Means,
 		GivenBy:   c.GivenBy,
 		At:        c.At,
 		Until:     c.Until,

@@ -836,7 +836,7 @@ type Consent struct {
 type ConsentInput struct {
 	At        time.Time `json:"at,omitzero"`        // When it was given; without it: now
 	GivenBy   string    `json:"givenBy,omitempty"`  // person, guardian, family or officer
-	How       string    `json:"how,omitempty"`      // written, spoken, thumbprint, guardian or video
+	How       string    `json:"how,omitempty"`      // written, spoken, signs, thumbprint, guardian or video
 	Language  string    `json:"language,omitempty"` // It was explained in
 	Means     string    `json:"means,omitempty"`    // speech, signs, braille, pictures or companion
 	Name      string    `json:"name,omitempty"`     // Who gave it, if that is not the person
@@ -1961,38 +1961,40 @@ type ImportWorker struct {
 
 // InboundReferral is the schema InboundReferral of the OpenAPI document.
 type InboundReferral struct {
-	ID          string           `json:"id"`
-	Partner     string           `json:"partner"`
-	PartnerName string           `json:"partnerName"`
-	State       string           `json:"state"` // sent, accepted, declined or withdrawn
-	Sent        time.Time        `json:"sent,omitzero"`
-	Paper       bool             `json:"paper,omitempty"`  // Staff entered it
-	Number      string           `json:"number,omitempty"` // The partner's own; needed to send it
-	Name        string           `json:"name,omitempty"`
-	Born        string           `json:"born,omitempty"` // 2015-08-17, 2015-08 or 2015
-	Sex         string           `json:"sex,omitempty"`  // L or P
-	Nik         string           `json:"nik,omitempty"`
-	Address     string           `json:"address,omitempty"`
-	Phone       string           `json:"phone,omitempty"`
-	Need        string           `json:"need,omitempty"`   // Required
-	Bidang      string           `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
-	Urgency     string           `json:"urgency,omitempty"`
-	Secrecy     []string         `json:"secrecy,omitempty"`
-	Recommends  bool             `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
-	Agrees      string           `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
-	Steps       []ChainStep      `json:"steps,omitempty"`
-	Messages    []PartnerMessage `json:"messages,omitempty"`
-	Answer      *ReferralAnswer  `json:"answer,omitempty"`
-	Visits      []Visit          `json:"visits,omitempty"`  // Those of the partner
-	Veiled      bool             `json:"veiled,omitempty"`  // You may not read it, or it was deleted: only its number is given
-	Progress    Progress         `json:"progress,omitzero"` // What the partner may hear
-	Hears       bool             `json:"hears,omitempty"`   // The partner sees more than that it was received
-	Case        string           `json:"case,omitempty"`
-	Recalled    bool             `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
-	Arrivals    int              `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
-	CaseNumber  string           `json:"caseNumber,omitempty"`
-	Owed        string           `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
-	Due         time.Time        `json:"due,omitzero"`   // By when
+	ID             string           `json:"id"`
+	Partner        string           `json:"partner"`
+	PartnerName    string           `json:"partnerName"`
+	State          string           `json:"state"` // sent, accepted, declined or withdrawn
+	Sent           time.Time        `json:"sent,omitzero"`
+	Paper          bool             `json:"paper,omitempty"`  // Staff entered it
+	Number         string           `json:"number,omitempty"` // The partner's own; needed to send it
+	Name           string           `json:"name,omitempty"`
+	Born           string           `json:"born,omitempty"` // 2015-08-17, 2015-08 or 2015
+	Sex            string           `json:"sex,omitempty"`  // L or P
+	Nik            string           `json:"nik,omitempty"`
+	Address        string           `json:"address,omitempty"`
+	Phone          string           `json:"phone,omitempty"`
+	Need           string           `json:"need,omitempty"`   // Required
+	Bidang         string           `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Urgency        string           `json:"urgency,omitempty"`
+	Secrecy        []string         `json:"secrecy,omitempty"`
+	Recommends     bool             `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
+	Agrees         string           `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
+	AgreesHow      string           `json:"agreesHow,omitempty"`  // How, by the partner's word; as for other consents
+	Steps          []ChainStep      `json:"steps,omitempty"`
+	Messages       []PartnerMessage `json:"messages,omitempty"`
+	Answer         *ReferralAnswer  `json:"answer,omitempty"`
+	RefusalConsent ReferralConsent  `json:"refusalConsent,omitzero"` // Who agreed that the partner hears of a refusal, and how
+	Visits         []Visit          `json:"visits,omitempty"`        // Those of the partner
+	Veiled         bool             `json:"veiled,omitempty"`        // You may not read it, or it was deleted: only its number is given
+	Progress       Progress         `json:"progress,omitzero"`       // What the partner may hear
+	Hears          bool             `json:"hears,omitempty"`         // The partner sees more than that it was received
+	Case           string           `json:"case,omitempty"`
+	Recalled       bool             `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
+	Arrivals       int              `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
+	CaseNumber     string           `json:"caseNumber,omitempty"`
+	Owed           string           `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
+	Due            time.Time        `json:"due,omitzero"`   // By when
 }
 
 // InboundReferrals is the schema InboundReferrals of the OpenAPI document.
@@ -3341,10 +3343,11 @@ type PairDecision struct {
 // PaperReferral is the schema PaperReferral of the OpenAPI document.
 type PaperReferral struct {
 	Address    string   `json:"address,omitempty"`
-	Agrees     string   `json:"agrees,omitempty"` // Who agreed, by the partner's word, that it hears back: person or guardian
-	Bidang     string   `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
-	Born       string   `json:"born,omitempty"`   // 2015-08-17, 2015-08 or 2015
-	Day        string   `json:"day,omitempty"`    // When it came; without it: today
+	Agrees     string   `json:"agrees,omitempty"`    // Who agreed, by the partner's word, that it hears back: person or guardian
+	AgreesHow  string   `json:"agreesHow,omitempty"` // How, by the partner's word; as for other consents
+	Bidang     string   `json:"bidang,omitempty"`    // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Born       string   `json:"born,omitempty"`      // 2015-08-17, 2015-08 or 2015
+	Day        string   `json:"day,omitempty"`       // When it came; without it: today
 	Name       string   `json:"name,omitempty"`
 	Need       string   `json:"need,omitempty"` // Required
 	Nik        string   `json:"nik,omitempty"`
@@ -3735,13 +3738,14 @@ type PublicRequest struct {
 	ID          string      `json:"id"`
 	Complaint   bool        `json:"complaint,omitempty"`
 	Bidang      string      `json:"bidang,omitempty"`
-	At          time.Time   `json:"at"`                 // When it came
-	WaitsFrom   time.Time   `json:"waitsFrom,omitzero"` // From when it waits for staff here
-	Due         time.Time   `json:"due,omitzero"`       // From when it waits for the head too
-	Answered    time.Time   `json:"answered,omitzero"`  // Absent again once the asker adds or withdraws
-	Outcome     string      `json:"outcome,omitempty"`  // served, referred, closed, spam, case, or passed if another balai answered
-	AgreedBy    string      `json:"agreedBy,omitempty"` // Who agreed that the asker sees an outcome without a case
-	Recalled    bool        `json:"recalled,omitempty"` // The balai that passed it here has taken it back
+	At          time.Time   `json:"at"`                  // When it came
+	WaitsFrom   time.Time   `json:"waitsFrom,omitzero"`  // From when it waits for staff here
+	Due         time.Time   `json:"due,omitzero"`        // From when it waits for the head too
+	Answered    time.Time   `json:"answered,omitzero"`   // Absent again once the asker adds or withdraws
+	Outcome     string      `json:"outcome,omitempty"`   // served, referred, closed, spam, case, or passed if another balai answered
+	AgreedBy    string      `json:"agreedBy,omitempty"`  // Who agreed that the asker sees an outcome without a case
+	AgreedHow   string      `json:"agreedHow,omitempty"` // How they said so, if that was noted
+	Recalled    bool        `json:"recalled,omitempty"`  // The balai that passed it here has taken it back
 	Withdrawn   bool        `json:"withdrawn,omitempty"`
 	Appointment Appointment `json:"appointment,omitzero"`
 	Case        string      `json:"case,omitempty"`
@@ -4024,17 +4028,19 @@ type ReferralAnswer struct {
 
 // ReferralConsent is the schema ReferralConsent of the OpenAPI document.
 type ReferralConsent struct {
-	Agrees string `json:"agrees,omitempty"` // person or guardian. Empty withdraws the consent to tell of a refusal
+	Agrees    string `json:"agrees,omitempty"`    // person or guardian. Empty withdraws the consent to tell of a refusal
+	AgreesHow string `json:"agreesHow,omitempty"` // As for other consents; without it: spoken
 }
 
 // ReferralDecision is the schema ReferralDecision of the OpenAPI document.
 type ReferralDecision struct {
-	Accept  bool     `json:"accept"`
-	Agrees  string   `json:"agrees,omitempty"`  // Who agreed that the partner hears back: person or guardian. Without it the partner sees only that the referral was received
-	Known   string   `json:"known,omitempty"`   // A case of the same person here: the referral joins it or, if it has ended, begins a new episode
-	Secrecy []string `json:"secrecy,omitempty"` // Groups beside those that the partner named
-	Seen    int      `json:"seen,omitempty"`    // The field arrivals as you read it; what came later stays unread
-	Text    string   `json:"text,omitempty"`    // What happens next; a refusal needs its reason and advice
+	Accept    bool     `json:"accept"`
+	Agrees    string   `json:"agrees,omitempty"`    // Who agreed that the partner hears back: person or guardian. Without it the partner sees only that the referral was received
+	AgreesHow string   `json:"agreesHow,omitempty"` // As for other consents; without it: spoken
+	Known     string   `json:"known,omitempty"`     // A case of the same person here: the referral joins it or, if it has ended, begins a new episode
+	Secrecy   []string `json:"secrecy,omitempty"`   // Groups beside those that the partner named
+	Seen      int      `json:"seen,omitempty"`      // The field arrivals as you read it; what came later stays unread
+	Text      string   `json:"text,omitempty"`      // What happens next; a refusal needs its reason and advice
 }
 
 // ReferralReading is the schema ReferralReading of the OpenAPI document.
@@ -4173,11 +4179,12 @@ type ReportSignature struct {
 
 // RequestEnding is the schema RequestEnding of the OpenAPI document.
 type RequestEnding struct {
-	AgreedBy string `json:"agreedBy,omitempty"` // person or guardian, if the asker may see the outcome; else an earlier consent ends
-	Answer   string `json:"answer,omitempty"`   // For whoever holds the code; a complaint needs one
-	Bidang   string `json:"bidang,omitempty"`
-	Known    string `json:"known,omitempty"` // The case that the person has already; the request is hidden and erased with it
-	Outcome  string `json:"outcome"`         // served, referred, closed or spam
+	AgreedBy  string `json:"agreedBy,omitempty"`  // person or guardian, if the asker may see the outcome; else an earlier consent ends
+	AgreedHow string `json:"agreedHow,omitempty"` // As for other consents
+	Answer    string `json:"answer,omitempty"`    // For whoever holds the code; a complaint needs one
+	Bidang    string `json:"bidang,omitempty"`
+	Known     string `json:"known,omitempty"` // The case that the person has already; the request is hidden and erased with it
+	Outcome   string `json:"outcome"`         // served, referred, closed or spam
 }
 
 // RequestPassing is the schema RequestPassing of the OpenAPI document.

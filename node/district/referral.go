@@ -69,10 +69,11 @@ type ReferralText struct {
 	Secrecy    []casework.Secrecy `json:"secrecy,omitempty"`
 	Recommends bool               `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
 	Agrees     string             `json:"agrees,omitempty" doc:"Who agreed, by the partner's word, that it hears back: person or guardian"`
+	AgreesHow  string             `json:"agreesHow,omitempty" doc:"How, by the partner's word; as for other consents"`
 }
 
 // ConsentGivers are who can agree that a partner hears back. A relative cannot: the person may be hiding from them.
-var ConsentGivers = []string{"person", "guardian"}
+var ConsentGivers = caseload.NewsGivers
 
 // claims are what t says of the person. The source of each is the name of its field.
 func (t ReferralText) claims() []casework.Claim {
@@ -97,7 +98,7 @@ func (t ReferralText) check(today casework.Day) (f casework.Checker) {
 	}
 	f.Prose("need", t.Need, MaxText, true)
 	t.Bidang.Check(&f)
-	f.OneOfOrEmpty("agrees", t.Agrees, ConsentGivers...)
+	ReferralConsent{t.Agrees, t.AgreesHow}.check(&f)
 	return append(f, checkUrgencyAndSecrecy(t.urgency(), t.Secrecy)...)
 }
 
@@ -145,6 +146,7 @@ type ReferralFile struct {
 	Steps    []ChainStep      `json:"steps,omitempty"`
 	Messages []PartnerMessage `json:"messages,omitempty"`
 	Answer   *ReferralAnswer  `json:"answer,omitempty"`
+	Refusal  ReferralConsent  `json:"refusalConsent,omitzero" doc:"Who agreed that the partner hears of a refusal, and how"`
 	Visits   []care.Visit     `json:"visits,omitempty" doc:"Those of the partner"`
 }
 

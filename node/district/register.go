@@ -189,12 +189,13 @@ func (r *Register) change(
 
 // A ReferralDecision is the balai's answer to a referral.
 type ReferralDecision struct {
-	Accept  bool               `json:"accept"`
-	Text    string             `json:"text,omitempty" doc:"What happens next; a refusal needs its reason and advice"`
-	Agrees  string             `json:"agrees,omitempty" doc:"Who agreed that the partner hears back: person or guardian. Without it the partner sees only that the referral was received"`
-	Known   casework.CaseID    `json:"known,omitempty" doc:"A case of the same person here: the referral joins it or, if it has ended, begins a new episode"`
-	Secrecy []casework.Secrecy `json:"secrecy,omitempty" doc:"Groups beside those that the partner named"`
-	Seen    int                `json:"seen,omitempty" doc:"The field arrivals as you read it; what came later stays unread"`
+	Accept    bool               `json:"accept"`
+	Text      string             `json:"text,omitempty" doc:"What happens next; a refusal needs its reason and advice"`
+	Agrees    string             `json:"agrees,omitempty" doc:"Who agreed that the partner hears back: person or guardian. Without it the partner sees only that the referral was received"`
+	AgreesHow string             `json:"agreesHow,omitempty" doc:"As for other consents; without it: spoken"`
+	Known     casework.CaseID    `json:"known,omitempty" doc:"A case of the same person here: the referral joins it or, if it has ended, begins a new episode"`
+	Secrecy   []casework.Secrecy `json:"secrecy,omitempty" doc:"Groups beside those that the partner named"`
+	Seen      int                `json:"seen,omitempty" doc:"The field arrivals as you read it; what came later stays unread"`
 }
 
 var errDecided = casework.Conflict.Because("this referral was answered or withdrawn already")
@@ -202,7 +203,8 @@ var errDecided = casework.Conflict.Because("this referral was answered or withdr
 // Decide accepts or declines a referral. To accept it opens a case with all that the partner wrote.
 func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in ReferralDecision) (InboundReferral, error) {
 	f := casework.Checker(checkUrgencyAndSecrecy(casework.NotUrgent, in.Secrecy))
-	f.OneOfOrEmpty("agrees", in.Agrees, ConsentGivers...)
+	consent := ReferralConsent{in.Agrees, in.AgreesHow}
+	consent.check(&f)
 	f.Prose("text", in.Text, MaxText, !in.Accept)
 	f.ID("known", string(in.Known))
 	if err := casework.Faulty(f...); err != nil {
@@ -223,7 +225,7 @@ func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in Refe
 				return err
 			}
 		}
-		return r.recordConsent(tx, by, rec, in.Agrees)
+		return r.recordConsent(tx, by, rec, consent)
 	})
 }
 
@@ -280,13 +282,13 @@ func (r *Register) caseToJoin(tx *casework.Reader, by casework.Actor, rec *recor
 
 // recordConsent lets the partner hear of this one referral. A case has one consent for each partner,
 // so that one withdrawal ends all news to it.
-func (r *Register) recordConsent(tx casework.Tx, by casework.Actor, rec *record, givenBy string) error {
-	if givenBy == "" || len(rec.file.Secrecy) > 0 {
-		rec.Tells = false
+func (r *Register) recordConsent(tx casework.Tx, by casework.Actor, rec *record, in ReferralConsent) error {
+	if in.Agrees == "" || len(rec.file.Secrecy) > 0 {
+		rec.Tells, rec.file.Refusal = false, ReferralConsent{}
 		return nil
 	}
 	if rec.Case == "" { // a refusal has no case, so by must be able to write in one of their own
-		rec.Tells = true
+		rec.Tells, rec.file.Refusal = true, in
 		return r.cfg.Gate.Check(tx, by, casework.WriteCase, &casework.Case{Lead: by.User, Unit: by.Unit})
 	}
 	c, err := casework.CaseOf(tx, rec.Case)
@@ -295,7 +297,7 @@ func (r *Register) recordConsent(tx casework.Tx, by casework.Actor, rec *record,
 	}
 	rec.Consent = "" // a former one may have been withdrawn
 	to := rec.Outsider(r.cfg.Balai, rec.sender.Name)
-	if err := r.cfg.Cases.AddConsentIn(tx, by, c.ID, to.Consent(givenBy, "spoken")); err != nil {
+	if err := r.cfg.Cases.AddConsentIn(tx, by, c.ID, to.Consent(in.Agrees, cmp.Or(in.AgreesHow, "spoken"))); err != nil {
 		return err
 	}
 	rec.Consent, err = r.cfg.Cases.ProgressConsent(tx, c.ID, to)
@@ -304,13 +306,19 @@ func (r *Register) recordConsent(tx casework.Tx, by casework.Actor, rec *record,
 
 // A ReferralConsent says who agrees that the partner hears back.
 type ReferralConsent struct {
-	Agrees string `json:"agrees,omitempty" doc:"person or guardian. Empty withdraws the consent to tell of a refusal"`
+	Agrees    string `json:"agrees,omitempty" doc:"person or guardian. Empty withdraws the consent to tell of a refusal"`
+	AgreesHow string `json:"agreesHow,omitempty" doc:"As for other consents; without it: spoken"`
+}
+
+func (c ReferralConsent) check(f *casework.Checker) {
+	f.OneOfOrEmpty("agrees", c.Agrees, ConsentGivers...)
+	f.OneOfOrEmpty("agreesHow", c.AgreesHow, caseload.AllWays...)
 }
 
 // Consent records a consent that came after the answer. That of a case is withdrawn like its other consents.
 func (r *Register) Consent(ctx context.Context, by casework.Actor, id ID, in ReferralConsent) (InboundReferral, error) {
 	var f casework.Checker
-	f.OneOfOrEmpty("agrees", in.Agrees, ConsentGivers...)
+	in.check(&f)
 	if err := casework.Faulty(f...); err != nil {
 		return InboundReferral{}, err
 	}
@@ -324,7 +332,7 @@ func (r *Register) Consent(ctx context.Context, by casework.Actor, id ID, in Ref
 		if rec.Recalled {
 			return errDecided
 		}
-		return r.recordConsent(tx, by, rec, in.Agrees)
+		return r.recordConsent(tx, by, rec, in)
 	})
 }
 

@@ -20,7 +20,7 @@ func TestAReferralFitsOneScreenAndItsLetterOneSheet(t *testing.T) {
 	p := open(t, srk)
 	p.signIn("head")
 	p.visit("/kasus/" + string(c.ID) + "/rujuk")
-	p.see("Siapa yang menyetujui", "Perlu latihan berjalan")
+	p.see("Yang menjawab", "Perlu latihan berjalan")
 	p.endsAbove(900, "main button.main")
 
 	const sheetWidth, sheetHeight = 658, 1016 // pixels of A4 inside the margins of a letter

@@ -84,6 +84,7 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.submit()
 	p.see("2 Kesepakatan", "Minta persetujuan untuk dilayani")
 	p.click("Catat persetujuan")
+	p.pick("scope", "processing")
 	p.fill("purpose", "layanan di balai")
 	p.pick("givenBy", "guardian")
 	p.pick("how", "thumbprint")

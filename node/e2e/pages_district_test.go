@@ -152,6 +152,7 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	worker.click("Sutinah")
 	worker.fill("text", "Datanglah Senin pagi.")
 	worker.pick("agrees", "person")
+	worker.pick("agreesHow", "spoken")
 	worker.click("Terima dan buka kasus")
 	worker.click("Buka kasus")
 	worker.see("17/PKS/XII")

@@ -77,7 +77,8 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	worker.click("Lansia")
 	worker.see("0800 0000 0142")
 	worker.fill("name", "Daeng Contoh")
-	worker.fill("consent.givenBy", "person")
+	worker.pick("consent.givenBy", "person")
+	worker.pick("consent.how", "spoken")
 	worker.click("Buka kasus")
 	worker.see("Daeng Contoh", "sering jatuh")
 	var house care.House

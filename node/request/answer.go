@@ -123,11 +123,12 @@ func newest[T any](all []T) []T { return all[max(len(all)-maxReplies, 0):] }
 
 // A RequestEnding says how a request ended without a new case.
 type RequestEnding struct {
-	Outcome  string          `json:"outcome" doc:"served, referred, closed or spam"`
-	Answer   string          `json:"answer,omitempty" doc:"For whoever holds the code; a complaint needs one"`
-	AgreedBy string          `json:"agreedBy,omitempty" doc:"person or guardian, if the asker may see the outcome; else an earlier consent ends"`
-	Known    casework.CaseID `json:"known,omitempty" doc:"The case that the person has already; the request is hidden and erased with it"`
-	Bidang   referral.Bidang `json:"bidang,omitempty"`
+	Outcome   string          `json:"outcome" doc:"served, referred, closed or spam"`
+	Answer    string          `json:"answer,omitempty" doc:"For whoever holds the code; a complaint needs one"`
+	AgreedBy  string          `json:"agreedBy,omitempty" doc:"person or guardian, if the asker may see the outcome; else an earlier consent ends"`
+	AgreedHow string          `json:"agreedHow,omitempty" doc:"As for other consents"`
+	Known     casework.CaseID `json:"known,omitempty" doc:"The case that the person has already; the request is hidden and erased with it"`
+	Bidang    referral.Bidang `json:"bidang,omitempty"`
 }
 
 // Close answers a request, or says that what the asker added or withdrew since has been seen.
@@ -139,6 +140,7 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 		f.Prose("answer", in.Answer, MaxMessage, newComplaint && !r.Withdrawn)
 		in.Bidang.Check(&f)
 		f.OneOfOrEmpty("agreedBy", in.AgreedBy, ConsentGivers...)
+		f.OneOfOrEmpty("agreedHow", in.AgreedHow, caseload.AllWays...)
 		f.ID("known", string(in.Known))
 		if f != nil {
 			return casework.Faulty(f...)
@@ -195,9 +197,9 @@ var ErrUnknownCase = casework.Faulty(casework.Fault{Field: "known", Words: "is n
 
 // showOutcome lets the code show an outcome without a case. Of a case only its own consents tell.
 func (s *Service) showOutcome(r *record, in RequestEnding) error {
-	switch r.AgreedBy = in.AgreedBy; {
+	switch r.AgreedBy, r.AgreedHow = in.AgreedBy, in.AgreedHow; {
 	case in.AgreedBy == "" || in.Outcome == Spam:
-		r.AgreedBy, r.Agreed = "", caseload.Progress{}
+		r.AgreedBy, r.AgreedHow, r.Agreed = "", "", caseload.Progress{}
 	case r.Unnamed || r.Case != "" || r.To != "" || r.Complaint:
 		return errMayNotTell
 	case in.Outcome == Served:

@@ -14,7 +14,7 @@ import (
 )
 
 // ConsentGivers may agree that an asker hears of a case. A relative may not: the asker often is one.
-var ConsentGivers = []string{"person", "guardian"}
+var ConsentGivers = caseload.NewsGivers
 
 // A NewsConsent lets the holder of a code follow a case. It is withdrawn like any other consent.
 type NewsConsent struct {
@@ -56,7 +56,7 @@ func (s *Service) OpenCase(
 			if r.Complaint || r.Case != "" {
 				return errNotMovable
 			}
-			r.Case, r.AgreedBy, r.Bidang = opened[0].Case.ID, "", cmp.Or(in.Bidang, r.Bidang)
+			r.Case, r.AgreedBy, r.AgreedHow, r.Bidang = opened[0].Case.ID, "", "", cmp.Or(in.Bidang, r.Bidang)
 			r.Unfiled, r.SaidUnfiled = 0, false
 			err := cmp.Or(s.takeBack(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
 			if err != nil || in.Consent == (NewsConsent{}) {
@@ -161,7 +161,7 @@ func (s *Service) fileInCase(r *record, by casework.Actor) error {
 
 func (c NewsConsent) check() (f casework.Checker) {
 	f.OneOf("givenBy", c.GivenBy, ConsentGivers...)
-	f.OneOfOrEmpty("how", c.How, casework.ConsentWays...)
+	f.OneOfOrEmpty("how", c.How, caseload.AllWays...)
 	return f
 }
 

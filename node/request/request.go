@@ -89,6 +89,7 @@ type Card struct {
 	Answered    time.Time          `json:"answered,omitzero" doc:"Absent again once the asker adds or withdraws"`
 	Outcome     string             `json:"outcome,omitempty" doc:"served, referred, closed, spam, case, or passed if another balai answered"`
 	AgreedBy    string             `json:"agreedBy,omitempty" doc:"Who agreed that the asker sees an outcome without a case"`
+	AgreedHow   string             `json:"agreedHow,omitempty" doc:"How they said so, if that was noted"`
 	Recalled    bool               `json:"recalled,omitempty" doc:"The balai that passed it here has taken it back"`
 	Withdrawn   bool               `json:"withdrawn,omitempty"`
 	Appointment Appointment        `json:"appointment,omitzero"`

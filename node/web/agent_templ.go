@@ -506,7 +506,7 @@ func agentReferralFormBody(v *visit, f *ui.Form) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Picks(f, "agrees", v.t("agent.agrees"), v.agreesOptions(), ui.FieldProps{Hint: v.t("agent.agrees.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = askConsent(v, f, v.toTellPartner(v.t("agent.agrees")).withHint(v.t("agent.agrees.hint")).orLater()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/report"
@@ -96,7 +97,7 @@ func (v *visit) consentWords(c casework.Consent) string {
 	if to := string(c.Recipient) + c.Partner; to != "" {
 		parts = append(parts, v.t("consent.to", "balai", to))
 	}
-	parts = append(parts, c.Purpose, words.Code(v.ctx, "consent.how", c.How))
+	parts = append(parts, c.Purpose, v.code("consent.way", caseload.WayOf(c)))
 	if !c.Withdrawn.IsZero() {
 		parts = append(parts, v.t("consent.withdrawn", "date", words.Date(v.ctx, c.Withdrawn)))
 	} else if !c.Valid(v.now()) {

@@ -24,7 +24,9 @@ const consentText = "UU 27/2022, naskah 1"
 
 func (v *visit) consentPage() error {
 	form := v.form("persetujuan", v.caseID())
-	form.Set("scope", casework.ForProcessing)
+	if scope := v.query("hal"); scope != "" {
+		form.Set("scope", scope)
+	}
 	form.Set("text", consentText)
 	if to := v.query("untuk"); to != "" { // also over a draft: it was chosen just now
 		form.Values.Set("recipient", to)
@@ -146,7 +148,7 @@ func (v *visit) consentTitle(c casework.Consent) string {
 
 func (v *visit) consentLine(f caseFile, c casework.Consent) ui.LineProps {
 	line := ui.LineProps{
-		What:     words.Dotted(c.Purpose, v.code("consent.givenby", c.GivenBy)+", "+v.code("consent.how", c.How)),
+		What:     words.Dotted(c.Purpose, v.givenWords(c.GivenBy, caseload.WayOf(c))),
 		When:     words.ShortDate(v.ctx, c.At),
 		WhenNote: v.author(f, c.By, c.Balai),
 	}

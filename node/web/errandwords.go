@@ -28,7 +28,7 @@ func errandPath(e waits.Errand) string {
 // duePages are the pages of a case on which the tasks that the node made get done.
 var duePages = map[string]string{
 	care.DueStage:   "",
-	care.DueConsent: "/persetujuan",
+	care.DueConsent: "/persetujuan?hal=" + casework.ForProcessing,
 	care.DueDouble:  "/ganda",
 	care.DueGoal:    "/rencana",
 	care.DueReview:  "/rencana",

@@ -80,13 +80,13 @@ func TestStaffAnswerRequestsOnTheirPages(t *testing.T) {
 	family.see(family.get("/status"), "pukul 09.30", "bawa KTP", "Ya, saya datang")
 	staff.post("/permintaan/sampah", "shown", strings.TrimPrefix(at, "/permintaan/")+" 2")
 	staff.see(staff.get("/permintaan?lihat=answered"), "Sampah")
-	staff.post(at, "_versi", "3", "buat", "tutup", "outcome", "referred", "agreedBy", "person")
+	staff.post(at, "_versi", "3", "buat", "tutup", "outcome", "referred", "agreedBy", "person", "agreedHow", "spoken")
 	family.see(family.get("/status"), "Sudah dirujuk")
 
 	c := staff.open("normal", named("Paimin"))
 	staff.post(at, "_versi", "4", "buat", "tutup", "outcome", "closed", "known", c.Number)
 	staff.see(staff.get(at), "Lihat kasusnya")
-	staff.see(staff.post("/kasus/"+string(c.ID)+"/kode", "holder", "adik", "givenBy", "person"), "Simpan kode ini")
+	staff.see(staff.post("/kasus/"+string(c.ID)+"/kode", "holder", "adik", "givenBy", "person", "how", "spoken"), "Simpan kode ini")
 	if a := staff.post("/permintaan/pengaturan", "port", "on"); a.StatusCode != http.StatusForbidden {
 		t.Errorf("a caseworker at the switch: %d", a.StatusCode)
 	}

@@ -109,7 +109,6 @@ func (v *visit) showInbound(f *ui.Form) error {
 			known = append(known, ui.Option{Value: string(d.Card.ID), Label: label})
 		}
 	}
-	f.Set("agrees", "") // the partner's word is shown, and is no consent by itself
 	f.Set("known", "")
 	lead := words.Dotted(v.inboundAbout(r), r.PartnerName, r.Number)
 	page := ui.PageProps{Title: v.t("inbound.title"), Head: v.inboundName(r), Lead: lead, Form: f}
@@ -119,6 +118,9 @@ func (v *visit) showInbound(f *ui.Form) error {
 func (v *visit) actOnInbound() (err error) {
 	f, register := v.plain(), v.cfg.District
 	seen, _ := strconv.Atoi(f.Value("seen")) // a wrong count marks nothing as read
+	if err := wholeConsent(f, "agrees", "agreesHow"); err != nil {
+		return v.showFaults(f, err, v.showInbound)
+	}
 	var r district.InboundReferral
 	switch do := f.Value("buat"); do {
 	case "terima", "tolak":
@@ -218,6 +220,11 @@ func lastRound(r district.InboundReferral) (steps []district.ChainStep, returned
 	return r.Steps, returned
 }
 
-func (v *visit) agreesOptions() []ui.Option {
-	return append(v.options("inbound.agrees", district.ConsentGivers...), ui.Option{Label: v.t("inbound.agrees.none")})
+func (v *visit) toTellPartner(name string) consentQuestion {
+	return v.toTell(name).in("agrees", "agreesHow")
+}
+
+// partnersWord is shown beside the question, and is no consent by itself.
+func (v *visit) partnersWord(r district.InboundReferral) string {
+	return v.t("inbound.agrees.hint", "who", cmp.Or(v.givenWords(r.Agrees, r.AgreesHow), v.t("consent.notyet")))
 }

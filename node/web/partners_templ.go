@@ -728,7 +728,7 @@ func outsideFormBody(v *visit, f *ui.Form, all []partner.Partner) templ.Componen
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = consentFields(v, f, words.T(ctx, "outside.consent"), words.T(ctx, "outside.consent.hint")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentFields(v, f, "", words.T(ctx, "outside.consent.hint")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -265,8 +265,7 @@ func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 				return templ_7745c5c3_Err
 			}
 			if lacks {
-				question := words.T(ctx, "refer.noconsent", "balai", cmp.Or(p.Partner, balaiWords(p.To)))
-				templ_7745c5c3_Err = consentFields(v, f, question, words.T(ctx, "consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentFields(v, f, cmp.Or(p.Partner, balaiWords(p.To)), words.T(ctx, "consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

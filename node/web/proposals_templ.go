@@ -406,7 +406,7 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
-							templ_7745c5c3_Err = consentFields(v, f, v.t("proposal.consent"), v.t("proposal.consent.hint")).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = consentFields(v, f, "", v.t("proposal.consent.hint")).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}

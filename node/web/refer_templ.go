@@ -299,7 +299,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if !r.consented(f) {
-				templ_7745c5c3_Err = consentQuestions(v, f, words.T(ctx, "refer.consent.who"), "").Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = askConsent(v, f, v.toShareFile("")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -334,7 +334,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = consentFields(v, f, words.T(ctx, "refer.consent.who"), "").Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = consentFields(v, f, "", "").Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -968,7 +968,7 @@ func referReviewBody(v *visit, f *ui.Form, o referral.NewOffer, seen caseload.Ov
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = consentFields(v, f, words.T(ctx, "refer.noconsent", "balai", to.Name), words.T(ctx, "consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentFields(v, f, to.Name, words.T(ctx, "consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -1016,7 +1016,7 @@ func referReviewBody(v *visit, f *ui.Form, o referral.NewOffer, seen caseload.Ov
 // consentFields ask for what the sending rests on, where it is missing.
 //
 //go:noinline
-func consentFields(v *visit, f *ui.Form, label, hint string) templ.Component {
+func consentFields(v *visit, f *ui.Form, to, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1033,41 +1033,11 @@ func consentFields(v *visit, f *ui.Form, label, hint string) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = consentQuestions(v, f, label, hint).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = askConsent(v, f, v.toShareFile(to).withHint(hint)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		templ_7745c5c3_Err = otherBasis(f).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		return nil
-	})
-}
-
-//go:noinline
-func consentQuestions(v *visit, f *ui.Form, label, hint string) templ.Component {
-	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
-		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
-		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
-			return templ_7745c5c3_CtxErr
-		}
-		templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
-		if !templ_7745c5c3_IsBuffer {
-			defer func() {
-				templ_7745c5c3_BufErr := templruntime.ReleaseBuffer(templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err == nil {
-					templ_7745c5c3_Err = templ_7745c5c3_BufErr
-				}
-			}()
-		}
-		ctx = templ.InitializeContext(ctx)
-		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Radios(f, "givenBy", label, v.wordOptions("refer.givenby.", casework.ConsentGivers), ui.FieldProps{Inline: true, Hint: hint}).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		templ_7745c5c3_Err = ui.Radios(f, "how", words.T(ctx, "refer.how"), v.wordOptions("refer.how.", casework.ConsentWays), ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1094,7 +1064,7 @@ func otherBasis(f *ui.Form) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		open := f.Value("basis")+f.Value("witness")+f.Fault("witness")+f.Fault("basis") != ""
-		templ_7745c5c3_Var42 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
+		templ_7745c5c3_Var41 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
 			if !templ_7745c5c3_IsBuffer {
@@ -1116,7 +1086,7 @@ func otherBasis(f *ui.Form) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Fold(words.T(ctx, "refer.basis.other"), ui.FoldProps{Open: open}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var42), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Fold(words.T(ctx, "refer.basis.other"), ui.FoldProps{Open: open}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var41), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

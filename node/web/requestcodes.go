@@ -36,6 +36,9 @@ func (v *visit) showCaseCode(f *ui.Form) error {
 
 func (v *visit) giveCaseCode() error {
 	f := v.plain()
+	if err := wholeConsent(f, "givenBy", "how"); err != nil {
+		return v.showFaults(f, err, v.showCaseCode)
+	}
 	issued, err := v.cfg.Requests.GiveCode(v.ctx, v.by, v.caseID(), ui.Read[request.CodeOrder](f))
 	if err != nil {
 		return v.showFaults(f, err, v.showCaseCode)

@@ -127,8 +127,9 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 	f.Set("urgency", string(casework.NotUrgent))
 	f.Set("bidang", string(r.Bidang))
 	f.Set("closeBidang", string(r.Bidang))
-	f.Set("agreedBy", r.AgreedBy)
-	f.Set("consent.how", "spoken")
+	if r.AgreedBy != "" { // or closing once more would withdraw it
+		ui.Fill(f, r.Card, "agreedBy", "agreedHow")
+	}
 	page := ui.PageProps{
 		Title: v.t("requests.one", "number", r.Number),
 		Head:  v.publicRequestTitle(r),
@@ -153,7 +154,7 @@ func (v *visit) publicRequestFacts(r request.PublicRequest) []ui.Fact {
 	}
 	f.add(label, v.appointmentWords(r.Appointment))
 	f.bidang(v, r.Bidang)
-	f.add(v.t("requests.agreed"), v.code("consent.givenby", r.AgreedBy))
+	f.add(v.t("requests.agreed"), v.givenWords(r.AgreedBy, r.AgreedHow))
 	f.at(v.t("requests.state.answered"), r.Answered)
 	return f
 }
@@ -189,6 +190,10 @@ func clockAsTyped(text string) string {
 func (v *visit) actOnPublicRequest() (err error) {
 	f, id, requests := v.plain(), request.ID(v.part("request")), v.cfg.Requests
 	step, next := f.Value("buat"), requestsPath
+	err = cmp.Or(wholeConsent(f, "givenBy", "how"), wholeConsent(f, "consent.givenBy", "consent.how"), wholeConsent(f, "agreedBy", "agreedHow"))
+	if err != nil {
+		return v.showRefusedStep(f, err)
+	}
 	switch step {
 	case "kasus":
 		return v.openCaseFromRequest(f, id)
