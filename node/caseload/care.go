@@ -45,6 +45,11 @@ func (cs *Cases) Care() *Care {
 	conferences.act = casework.WriteCase
 	provisions := newSheet(cs, table.Provisions, ofProvision, validateProvision)
 	provisions.preserve = func(was care.Provision, x *care.Provision) { *x = x.Keeping(was) }
+	provisions.current = care.CurrentProvisions
+	civil := newSheet(cs, table.CivilPapers, ofCivil, dated("since", func(x *care.CivilPaper) casework.Day { return x.Since }))
+	civil.current = care.CurrentPapers
+	programmes := newSheet(cs, table.Programmes, ofProgramme, validateProgramme)
+	programmes.current = care.CurrentProgrammes
 	visits := newSheet(cs, table.Visits, ofVisit, dated("day", func(x *care.Visit) casework.Day { return x.Day }))
 	visits.open = cs.checkInCareOrClosed
 	return &Care{cs, care.Sheets{
@@ -53,8 +58,8 @@ func (cs *Cases) Care() *Care {
 		Services:    newSheet(cs, table.Services, ofService, validateService),
 		Provisions:  provisions,
 		Incidents:   newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) casework.Day { return x.Day })),
-		Civil:       newSheet(cs, table.CivilPapers, ofCivil, dated("since", func(x *care.CivilPaper) casework.Day { return x.Since })),
-		Programmes:  newSheet(cs, table.Programmes, ofProgramme, validateProgramme),
+		Civil:       civil,
+		Programmes:  programmes,
 		Visits:      visits,
 	}}
 }
@@ -89,6 +94,9 @@ type recordSheet[T care.Checked] struct {
 	open     func(casework.Case) error
 	validate func(f *caseTx, x *T) ([]casework.Fault, error) // what Check cannot know; may complete x
 	preserve func(was T, x *T)                               // what an edit does not take away; nil: nothing
+
+	// current is set for records of a state, which a later record follows. It leaves out those that were followed.
+	current func([]care.Record[T]) []care.Record[T]
 }
 
 // newSheet is for records that whoever adds to a case writes while its person is in care.
@@ -128,7 +136,7 @@ func (s *recordSheet[T]) check(f *caseTx, data *T) error {
 	return casework.Faulty(append((*data).Check(), list...)...)
 }
 
-// Edit changes a record of this balai.
+// Edit changes a record of this balai, or finishes one of another.
 func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID, version uint64, data T) (care.Record[T], error) {
 	var r care.Record[T]
 	err := s.cs.write(ctx, by, s.act, s.what, id, func(f *caseTx) error {
@@ -150,6 +158,9 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casewor
 		}
 		if err := s.check(f, &data); err != nil {
 			return err
+		}
+		if r.Balai != s.cs.cfg.Balai {
+			return s.changeInherited(f, &r, version, data)
 		}
 		return updateRecord(f, s.table, &r, version, data)
 	})

@@ -19,7 +19,7 @@ var careParts = map[string][]table.Name{
 	care.PartTasks:      {table.Tasks},
 	care.PartStay:       {table.Stays},
 	care.PartMembers:    {table.Members},
-	care.PartEnding:     {table.Plans, table.Discharges, table.Visits},
+	care.PartEnding:     {table.Plans, table.Discharges, table.Visits, table.Tasks, table.Provisions, table.CivilPapers, table.Programmes},
 	care.PartWelfare:    {table.CareIncidents, table.CivilPapers, table.Programmes},
 }
 

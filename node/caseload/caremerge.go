@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"serasi/node/casework"
 	"serasi/node/casework/care"
 )
 
@@ -10,13 +9,15 @@ func (m *merger) care(c care.Care) error {
 	for kind, list := range c.AtAnotherBalai().All() {
 		for _, r := range list {
 			r.Case, r.Balai = m.c.ID, m.origin(r.Balai)
-			var have care.Record[struct{}]
-			found, err := m.tx.Get(kind.Table, string(m.c.ID), string(r.ID), &have)
+			have, found, err := kind.Stored(m.tx, m.c.ID, r.ID)
 			if err != nil {
 				return err
 			}
-			if found && (have.Version >= r.Version || !m.mayChange(kind, have, r)) {
-				continue
+			if found {
+				var changed bool
+				if r, changed = m.joinCopies(kind, have, r); !changed {
+					continue
+				}
 			}
 			m.added = true
 			if err := put(m.tx, kind.Table, m.c.ID, string(r.ID), r); err != nil {
@@ -30,9 +31,9 @@ func (m *merger) care(c care.Care) error {
 // mayChange reports whether the sender may replace a record that is here. It may if it wrote both.
 // What follows custody it also changes while the case is not ours, and by an addendum of the
 // transfer that brought the case, unless somebody here has written since.
-func (m *merger) mayChange(kind care.Kind, have care.Record[struct{}], r care.Record[care.Checked]) bool {
+func (m *merger) mayChange(kind care.Kind, have, r care.Record[care.Checked]) bool {
 	switch {
-	case kind.FollowsCustody && (m.was.State == casework.HandedOver || m.was.State == casework.Arriving):
+	case kind.FollowsCustody && m.comesBack():
 		return true
 	case r.Balai != m.from:
 		return false

@@ -161,7 +161,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by casework.Actor, id casework.C
 
 // EndGoal says how far a goal of the plan in force was reached. It changes no
 // other word of the plan and needs no new approval. The error is Conflict if
-// the plan in force is another balai's: make a version of one's own first.
+// another balai wrote the plan and has given the goal its result.
 func (k *Care) EndGoal(
 	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, goal care.ID, said care.GoalResult,
 ) (care.Record[care.Plan], error) {
@@ -186,13 +186,14 @@ func (k *Care) EndGoal(
 		if !ok {
 			return casework.NotFound.Because("there is no such goal in the plan")
 		}
-		if err := updateRecord(f, table.Plans, &r, version, p); err != nil {
+		if err := endRecord(f, table.Plans, &r, version, p, goal); err != nil {
 			return err
 		}
 		// The draft was copied before this was known.
-		if d := v.Draft; d != nil && d.Balai == f.cfg.Balai {
-			if p, ok := withGoalResult(d.Data, goal, said); ok {
-				return updateRecord(f, table.Plans, d, d.Version, p)
+		if d := v.Draft; d != nil {
+			if g, ok := d.Data.Goal(goal); ok && care.MayJudge(*d, g, f.cfg.Balai) {
+				p, _ := withGoalResult(d.Data, goal, said)
+				return endRecord(f, table.Plans, d, d.Version, p, goal)
 			}
 		}
 		return nil

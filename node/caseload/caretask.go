@@ -72,9 +72,8 @@ func (k *Care) finishTask(f *caseTx, by casework.Actor, task care.ID, result str
 	case !r.Data.Done.IsZero():
 		return r, nil
 	}
-	r.Data.Done, r.Data.DoneBy, r.Data.Result = f.now, by.User, result
-	r.By, r.Version = by.User, r.Version+1
-	return r, saveRecord(f, table.Tasks, r)
+	err = endRecord(f, table.Tasks, &r, r.Version, r.Data.EndedAs(care.Task{Done: f.now, DoneBy: by.User, Result: result}), "")
+	return r, err
 }
 
 // autoTask makes the record of a task that the node derived from the case and that is open now.

@@ -137,6 +137,9 @@ func (f *caseTx) save(touched bool) error {
 	if err := f.vacate(); err != nil {
 		return err
 	}
+	if err := f.endStaysElsewhere(); err != nil {
+		return err
+	}
 	if err := f.countStates(f.was.State, f.c.State); err != nil {
 		return err
 	}

@@ -52,7 +52,7 @@ func TestEveryTravellingFieldIsDecided(t *testing.T) {
 	}
 	known, unused := strings.Fields(string(kept)), maps.Clone(dropped)
 	for _, path := range append(fieldsOf(reflect.TypeFor[caseload.Bundle](), "file", nil), fieldsOf(reflect.TypeFor[caseload.Addenda](), "addenda", nil)...) {
-		decided := slices.Contains(known, path)
+		decided := slices.Contains(known, path) || strings.Contains(path, ".ends.") // who entered an end; the end itself is in the data
 		_, field, _ := strings.Cut(path, ".")
 		for part := range dropped {
 			if !slices.Contains(known, path) && strings.HasPrefix(field+".", part+".") {

@@ -309,7 +309,7 @@ func goalPath(file care.File, g care.Goal) string {
 // goalLine offers to note a result only for the plan in force.
 func (v *visit) goalLine(file care.File, r *care.Record[care.Plan], g care.Goal) ui.LineProps {
 	line := ui.LineProps{Note: g.Problem, What: words.Code(v.ctx, "care.component", g.Component) + ": " + g.Activity}
-	if file.Write == nil && file.Plan.Current == r && r.Balai == file.Here {
+	if file.Write == nil && file.Plan.Current == r && care.MayJudge(*r, g, file.Here) {
 		line.Act = ui.GoTo(goalPath(file, g)+"/hasil", v.t("care.goal.result"))
 	}
 	return line

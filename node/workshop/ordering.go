@@ -17,11 +17,11 @@ import (
 
 // The states of a care.DeviceOrder, beside courier.Unsupported, courier.Expired and courier.Gone.
 const (
-	Queued    = "queued"
-	Taken     = "taken"
+	Queued    = care.OrderQueued
+	Taken     = care.OrderTaken
 	Sent      = "sent" // the device is on its way to the balai that ordered it
 	Declined  = "declined"
-	Withdrawn = "withdrawn"
+	Withdrawn = care.OrderWithdrawn
 )
 
 // IsOpen reports whether the other workshop has the work, or is about to get it.

@@ -41,6 +41,8 @@ type kind struct {
 	get  func(*Care) ([]Record[Checked], error)
 	set  func(*Care, []Record[Checked]) error
 	read func(casework.Tx, casework.CaseID, *Care) error
+
+	copies copies
 }
 
 // kinds are in the order of an archive. Only init functions add to them.
@@ -72,6 +74,7 @@ func inField[T Checked](path string, k Kind, field func(*Care) *[]Record[T]) kin
 			*field(c), err = RecordsOf[T](tx, k.Table, id)
 			return err
 		},
+		copies: copiesOf[T]{},
 	}
 }
 
@@ -90,6 +93,8 @@ func Travels[T Worded](k Kind) {
 			return retyped[Checked](list), err
 		},
 		set: func(c *Care, list []Record[Checked]) error { return setMore(c, k.Table, list) },
+
+		copies: copiesOf[T]{},
 	})
 }
 
@@ -106,7 +111,7 @@ func setMore[T any](c *Care, t table.Name, list []Record[T]) (err error) {
 
 func retyped[To, From any](list []Record[From]) (out []Record[To]) {
 	for _, r := range list {
-		out = append(out, Record[To]{r.ID, r.Case, r.By, r.Balai, r.Written, r.Handoff, r.Version, any(r.Data).(To)})
+		out = append(out, Record[To]{r.ID, r.Case, r.By, r.Balai, r.Written, r.Handoff, r.Version, any(r.Data).(To), r.Ends})
 	}
 	return out
 }

@@ -14,7 +14,8 @@ import (
 type ID string
 
 // A Record is one entry that a balai keeps of a case beside its notes: who
-// wrote it, where, and what it says. Only the balai that wrote it changes it.
+// wrote it, where, and what it says. Only the balai that wrote it changes its words; the balai that
+// has the case can end it (see Lasting).
 type Record[T any] struct {
 	ID      ID                 `json:"id"`
 	Case    casework.CaseID    `json:"case"`
@@ -24,6 +25,7 @@ type Record[T any] struct {
 	Handoff casework.HandoffID `json:"handoff,omitempty"` // the transfer under way when it was last written, if any: then it is an addendum
 	Version uint64             `json:"version"`           // grows by one with each change; the ETag
 	Data    T                  `json:"data"`
+	Ends    []End              `json:"ends,omitempty" doc:"Where and when a later balai entered an end in it"`
 }
 
 // Checked is a record that can list its own faults.
@@ -36,7 +38,8 @@ type Checked interface{ Check() []casework.Fault }
 type Sheet[T Checked] interface {
 	// Add writes a new record.
 	Add(ctx context.Context, by casework.Actor, id casework.CaseID, data T) (Record[T], error)
-	// Edit changes a record of this balai that the caller saw at version.
+	// Edit changes a record that the caller saw at version. One of another balai
+	// only takes its end, or is followed by a new record, which is returned.
 	Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row ID, version uint64, data T) (Record[T], error)
 	// List returns the records of a case, newest first.
 	List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Record[T], error)
@@ -83,7 +86,7 @@ const (
 	PartConference = "conferences"
 	PartTasks      = "tasks"
 	PartStay       = "stay"
-	PartEnding     = "ending"  // discharge, visits, and the plan whose goals it judges
+	PartEnding     = "ending"  // discharge, visits, the plan whose goals it judges, and what else may be unfinished
 	PartWelfare    = "welfare" // incidents, civil papers and programmes
 )
 
@@ -161,6 +164,7 @@ func (c Care) Check() []casework.Fault {
 			at := casework.Indexed(field, i)
 			f.Row(field, i, string(r.ID), r.Balai, nil)
 			f.Within(at+".data", r.Data.Check())
+			checkEnds(&f, at+".ends", r.Ends)
 			if r.Written.IsZero() {
 				f.Addf(at+".written", "is missing")
 			}
