@@ -28,6 +28,7 @@ var nothingToEnd = map[table.Name]string{
 	table.Services:    "a service that was given",
 	table.Discharges:  "the record of an end",
 	table.Visits:      "a visit that took place",
+	loans:             "travels in the tests of this package only",
 }
 
 // An openRecord is something that one balai begins and the next has to end.
