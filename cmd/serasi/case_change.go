@@ -30,6 +30,7 @@ func (a *app) caseStage() *cobra.Command {
 	}
 	cmd.Flags().IntVar(&in.Stage, "stage", 0, "1-7")
 	cmd.Flags().StringVar(&in.Why, "why", "", a.t("alasan; dari tahap 3 bila belum ada persetujuan", "why; from stage 3 on if there is no consent"))
+	cmd.Flags().BoolVar(&in.Back, "back", false, a.t("kembali, juga ke tahap yang sudah dilewati kasus dengan sendirinya", "go back, also to a stage that the case has left by itself"))
 	return cmd
 }
 

@@ -50,8 +50,12 @@ func (a *API) caseRoutes() {
 			return claimed{person, orEmpty(warnings)}, err
 		}))
 
-	r.post("/cases/{id}/stage", "moveStage", casework.WriteCase, ifMatch, caseETag).does("Take a case to another of the seven stages",
+	r.post("/cases/{id}/stage", "moveStage", casework.WriteCase, ifMatch, caseETag).does(
+		"Take a case to another of the seven stages; one that its work has taken there or further stays where it is",
 		withBody(func(c call, b stageInBody) (casework.Case, error) {
+			if b.Back {
+				return cases.MoveBack(c, c.by, c.caseID(), c.version, casework.Stage(b.Stage), b.Why, b.Day)
+			}
 			return cases.MoveStage(c, c.by, c.caseID(), c.version, casework.Stage(b.Stage), b.Why, b.Day)
 		}))
 	r.post("/cases/{id}/close", "closeCase", casework.WriteCase, ifMatch, caseETag).does("End a case",
@@ -196,6 +200,7 @@ type claimsInBody struct {
 type stageInBody struct {
 	Stage int    `json:"stage" minimum:"1" maximum:"7"`
 	Why   string `json:"why,omitempty" maxLength:"20000" doc:"Kept with the step; from stage 3 on, why there can be no consent"`
+	Back  bool   `json:"back,omitempty" doc:"Go back, also to a stage that the case has left by itself"`
 	OnDay
 }
 

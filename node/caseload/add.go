@@ -259,7 +259,7 @@ func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.
 				return err
 			}
 		}
-		c.Handoff = how.under
+		c.Handoff, f.newConsent = how.under, c.ID
 		if err := put(f.tx, table.Consents, id, string(c.ID), c); err != nil {
 			return err
 		}

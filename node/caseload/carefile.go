@@ -47,6 +47,9 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 		out.Plan = care.PlanOf(out.Care.Plans)
 		out.Write = k.writable(tx, by, c, name)
 		out.Decide = errors.Join(k.cs.gate.Check(tx, by, casework.Assign, &c), k.cs.editable(c))
+		if name == care.PartPlan && out.Write == nil {
+			out.Proposed, err = k.proposedGoals(tx, by, c, out.Plan)
+		}
 		if name == care.PartTasks {
 			out.Dues, err = k.duesOf(tx, by, c)
 		}

@@ -17,18 +17,20 @@ import (
 // EditPlan sets what the draft says beside its goals. The errors are those of
 // Cases.Edit.
 func (k *Care) EditPlan(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, h care.PlanHead) (care.Record[care.Plan], error) {
-	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error {
-		p.WithPerson, p.WithFamily, p.Conference = h.WithPerson, h.WithFamily, h.Conference
-		if h.Conference == "" {
-			return nil
-		}
-		var have struct{}
-		found, err := f.tx.Get(table.Conferences, string(id), string(h.Conference), &have)
-		if err == nil && !found {
-			err = casework.Faulty(casework.Fault{Field: "conference", Words: "is not a conference of this case"})
-		}
-		return err
-	})
+	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error { return f.setPlanHead(p, h) })
+}
+
+func (f *caseTx) setPlanHead(p *care.Plan, h care.PlanHead) error {
+	p.WithPerson, p.WithFamily, p.Conference = h.WithPerson, h.WithFamily, h.Conference
+	if h.Conference == "" {
+		return nil
+	}
+	var have struct{}
+	found, err := f.tx.Get(table.Conferences, string(f.c.ID), string(h.Conference), &have)
+	if err == nil && !found {
+		err = casework.Faulty(casework.Fault{Field: "conference", Words: "is not a conference of this case"})
+	}
+	return err
 }
 
 // PutGoal adds a goal to the draft, or changes the one with its id. The errors

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,6 +45,8 @@ type caseTx struct {
 	at  time.Time        // when the recorded event happened; zero: now
 	n   *counters        // as they shall be; nil: not looked at
 	own *casework.Person // the row under the case as written in this transaction; nil: as stored
+
+	newConsent casework.ConsentID // written in this transaction: its row has only the time when it was given
 }
 
 func (cs *Cases) caseIn(tx casework.Tx, c casework.Case, by casework.UserID) *caseTx {
@@ -132,6 +135,11 @@ func (f *caseTx) save(touched bool) error {
 	if changed {
 		f.c.Version++
 	}
+	if touched {
+		if err := f.followWork(); err != nil {
+			return err
+		}
+	}
 	f.c.Revision++
 	f.c.Changed = f.now
 	if err := f.vacate(); err != nil {
@@ -184,6 +192,12 @@ func (f *caseTx) step(s casework.Step) error {
 		s.Clock = f.clockIsWrong()
 	} else {
 		s.Written = f.now
+	}
+	if s.Dated() && !f.at.IsZero() {
+		rows, err := f.datedSteps()
+		if err := cmp.Or(err, f.giveWay(rows, f.at, nil)); err != nil {
+			return err
+		}
 	}
 	return put(f.tx, table.Steps, f.c.ID, s.ID, f.withChanges(s))
 }

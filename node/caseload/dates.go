@@ -97,19 +97,14 @@ func (f *caseTx) setLedgerTime(at time.Time) error {
 }
 
 // lastStepTime is when the case came to the point at which it stands, if that was after from.
-// What a clock that ran ahead has written does not count.
+// What a clock that ran ahead has written does not count, nor does a move that followed the work.
 func (f *caseTx) lastStepTime(from time.Time) (time.Time, error) {
 	last := from
 	if last.After(f.now) {
 		last = time.Time{}
 	}
-	steps, err := casework.RowsOf[casework.Step](f.tx, table.Steps, f.c.ID)
-	for _, s := range steps {
-		if s.Dated() && s.Balai == f.cfg.Balai && s.At.After(last) && !s.At.After(f.now) {
-			last = s.At
-		}
-	}
-	return last, err
+	rows, err := f.datedSteps()
+	return lastByHand(rows, last, f.now), err
 }
 
 // clockIsWrong reports whether the node's clock is known to be wrong.
@@ -144,6 +139,9 @@ func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.Case
 			faults = beforeBirthFaults("day", day, p)
 		}
 		if err := casework.Faulty(faults...); err != nil {
+			return err
+		}
+		if err := f.giveWayToDay(step, day); err != nil {
 			return err
 		}
 		all, err := casework.RowsOf[casework.Step](f.tx, table.Steps, id)

@@ -206,41 +206,6 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 	return p, casework.Doubts(c, p, cs.cfg.Now()), nil
 }
 
-// MoveStage takes a case to another of the seven stages. What a stage must have before it is left
-// is in casework.Missing. why is kept with the step; it stands in for what can be impossible, such as
-// the agreement of somebody who cannot be reached. It happened on day; "" is today, here and
-// below.
-//
-// The errors are those of Edit; Conflict also if the stages do not follow one
-// another, or with what is missing (see forms.LacksOf).
-func (cs *Cases) MoveStage(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, to casework.Stage, why string, day casework.Day) (casework.Case, error) {
-	if err := checkWords("reason", why); err != nil {
-		return casework.Case{}, err
-	}
-	return cs.change(ctx, by, ofStage, id, version, cs.editable, func(f *caseTx) error {
-		if err := f.setEventDay(day); err != nil {
-			return err
-		}
-		next, err := f.c.Advance(to)
-		if err != nil {
-			return err
-		}
-		reached, err := cs.milestones(f.tx, f.c)
-		if err != nil {
-			return err
-		}
-		missing := casework.Missing(f.c, to, func(m casework.Milestone) bool { return reached[m] })
-		if err := casework.Unready(missing, why); err != nil {
-			return err
-		}
-		if next.Stage == f.c.Stage {
-			return nil
-		}
-		f.c = next
-		return f.step(casework.Step{What: casework.WasMoved, Words: why})
-	})
-}
-
 // checkWords checks a reason that may be empty.
 func checkWords(field, words string) error {
 	if words == "" {
@@ -251,14 +216,9 @@ func checkWords(field, words string) error {
 	return casework.Faulty(faults...)
 }
 
-// agreed reports whether a consent to processing holds.
-func agreed(tx casework.Tx, id casework.CaseID, at time.Time) (bool, error) {
-	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
-	return slices.ContainsFunc(list, func(c casework.Consent) bool { return c.Scope == casework.ForProcessing && c.Valid(at) }), err
-}
-
 // Close ends a case with one of casework.Endings. "dirujuk" is for a case with
-// a referral that has ended: a transfer closes the case here by itself.
+// a referral that has ended: a transfer closes the case here by itself. It happened
+// on day; "" is today, here and below.
 //
 // The errors are those of Edit.
 func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, reason string, day casework.Day) (casework.Case, error) {

@@ -108,6 +108,8 @@ func TestStages(t *testing.T) {
 	ok(t, err)
 	_, err = d.WithdrawConsent(ctx, worker, c.ID, consent.ID)
 	ok(t, err)
+	c, err = d.MoveBack(ctx, worker, c.ID, c.Version, casework.Agreement, "", "")
+	ok(t, err)
 	_, err = d.MoveStage(ctx, worker, c.ID, c.Version, casework.Assessment, "", "")
 	kind(t, err, casework.Conflict) // withdrawn again
 	c, err = d.MoveStage(ctx, worker, c.ID, c.Version, casework.Assessment, "wali tidak dapat dihubungi", "")

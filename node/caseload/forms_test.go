@@ -255,9 +255,11 @@ func TestReadiness(t *testing.T) {
 		t.Fatalf("a new case: %+v", r)
 	}
 	complete(t, d, c.ID, forms.Rapid)
-	if r = ready(); len(r.Ways[0].Missing) != 0 || !slices.Contains(r.Reached, casework.RapidAssessed) {
+	if r = ready(); r.Stage != casework.Agreement || !slices.Contains(r.Reached, casework.RapidAssessed) {
 		t.Fatalf("after the rapid assessment: %+v", r)
 	}
+	_, err := d.MoveBack(ctx, worker, c.ID, c.Version, casework.Access, "", "")
+	ok(t, err)
 	// The decision is not to serve: a new rapid assessment says so.
 	library := d.Forms()
 	s, err := library.Begin(ctx, worker, c.ID, forms.Rapid)

@@ -25,11 +25,15 @@ func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseI
 }
 
 func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet forms.SheetID) (forms.SheetView, error) {
-	var v forms.SheetView
 	s, form, err := sheetOf(tx, c.ID, sheet)
 	if err != nil {
-		return v, err
+		return forms.SheetView{}, err
 	}
+	return fs.viewOf(tx, by, c, s, form)
+}
+
+func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Form) (forms.SheetView, error) {
+	var v forms.SheetView
 	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return v, err
@@ -39,13 +43,9 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 		return v, err
 	}
 	latest := forms.Latest(all, s.ID)
-	v = forms.SheetView{
-		Sheet:   s,
-		Form:    form,
-		Open:    s.Ended().IsZero() && fs.writable(c, s) == nil,
-		Domains: form.DomainsOf(latest),
-	}
+	v = forms.SheetView{Sheet: s, Form: form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil}
 	v.Form.Sections = askedOf(form, c, p, fs.cs.cfg.Now(), latest)
+	v.Domains = v.Form.DomainsOf(latest)
 	for _, g := range s.Signatures {
 		if g.Profession != forms.SocialWorker {
 			v.Team++
@@ -83,12 +83,17 @@ func sectionView(form forms.Form, section forms.Section, a forms.Answer, answere
 
 // askedOf are the sections asked of a case, and those answered while the case had other
 // categories: what was written does not go away with a category.
-func askedOf(form forms.Form, c casework.Case, p casework.Person, at time.Time, latest map[string]forms.Answer) []forms.Section {
-	asked := form.Asked(forms.TraitsOf(c, p, at))
-	return slices.DeleteFunc(slices.Clone(form.Sections), func(s forms.Section) bool {
-		_, answered := latest[s.Key]
-		return !answered && !slices.ContainsFunc(asked, func(a forms.Section) bool { return a.Key == s.Key })
-	})
+func askedOf(form forms.Form, c casework.Case, p casework.Person, at time.Time, latest map[string]forms.Answer) (sections []forms.Section) {
+	traits := forms.TraitsOf(c, p, at)
+	asked := form.Asked(traits)
+	for _, s := range form.Sections {
+		answer, answered := latest[s.Key]
+		fits := slices.ContainsFunc(asked, func(a forms.Section) bool { return a.Key == s.Key })
+		if s = s.Asking(traits, answer.Values); len(s.Fields) > 0 && (fits || answered) {
+			sections = append(sections, s)
+		}
+	}
+	return sections
 }
 
 // maySee returns nil if by may see a section, by its definition or as its

@@ -36,6 +36,9 @@ var dropped = map[string]string{
 
 	"care.more": "each record says itself: care.Worded",
 
+	"filled.forms.goals":                "only proposes: no answer is lost",
+	"filled.forms.sections.fields.only": "that node asks everybody: no answer is lost",
+
 	"keepsAlert":      "about the packet, not the person",
 	"notes.corrected": "never stored",
 	"notes.went":      "never stored",

@@ -22,6 +22,7 @@ import (
 type stepRow struct {
 	casework.Step
 	Changes []string `json:"changes,omitempty"` // one line for each field, in Indonesian as all of the file
+	ByWork  bool     `json:"byWork,omitempty"`  // a move that followed the work, and that nobody has asked for since
 }
 
 const alertLabel = "Harus segera diketahui"

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"fmt"
 
 	"serasi/node/casework"
@@ -22,6 +23,14 @@ func ModeOfBalai(tx casework.Tx) (casework.Mode, error) {
 		return "", fmt.Errorf("read the mode of the balai: %w", err)
 	}
 	return profile.Mode, nil
+}
+
+// ModeOfCase is the mode in which c is served at a balai that has declared ofBalai.
+func ModeOfCase(c casework.Case, ofBalai casework.Mode) casework.Mode {
+	if c.From != "" && c.Mode != casework.OSS { // the sender's mode came with the file
+		return ofBalai
+	}
+	return cmp.Or(c.Mode, ofBalai)
 }
 
 func (f *caseTx) defaultMode() (err error) {

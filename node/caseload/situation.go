@@ -14,7 +14,7 @@ import (
 // A Situation gathers what somebody needs to take up a case. Other use cases give each
 // part by itself; this one needs a single transaction and a single audit line.
 type Situation struct {
-	Reached  map[casework.Milestone]bool
+	Course
 	Moments  []Moment   // the whole history, newest first
 	Dues     []care.Due // the soonest first
 	Contacts []Contact
@@ -47,7 +47,7 @@ func (cs *Cases) Situation(
 		for _, m := range moments {
 			s.Moments = append(s.Moments, m.Moment)
 		}
-		if s.Reached, err = cs.milestones(tx, c); err != nil {
+		if s.Course, err = cs.courseOf(tx, c); err != nil {
 			return err
 		}
 		if s.Dues, err = cs.Care().duesOf(tx, by, c); err != nil {

@@ -79,6 +79,7 @@ type Advice struct {
 	Reason   string   `json:"reason,omitempty"`
 	Wanted   string   `json:"wanted,omitempty"`
 	Given    string   `json:"given,omitempty"`
+	Health   string   `json:"health,omitempty"` // From the assessments
 	After    string   `json:"after,omitempty"`
 	Warnings []string `json:"warnings,omitempty"`
 }
@@ -184,6 +185,13 @@ type AnswerInquiryInput struct {
 	Answer string `json:"answer"`         // place, waiting list or no
 	From   string `json:"from,omitempty"` // Day from which there is a place: 2006-01-02
 	Text   string `json:"text,omitempty"` // Conditions, or advice
+}
+
+// Applies is the schema Applies of the OpenAPI document.
+type Applies struct {
+	Sex   string `json:"sex,omitempty"`   // L or P
+	From  int    `json:"from,omitempty"`  // Who may be this old or older, in years
+	Under int    `json:"under,omitempty"` // Who may be younger than this
 }
 
 // Appointment is the schema Appointment of the OpenAPI document.
@@ -492,17 +500,19 @@ type Care struct {
 	Civil       []RecordCivilPaper      `json:"civil,omitempty"`
 	Programmes  []RecordProgramme       `json:"programmes,omitempty"`
 	Members     []RecordHouseholdMember `json:"members,omitempty"`
+	More        map[string][]byte       `json:"more,omitempty"`
 }
 
 // CareFile is the schema CareFile of the OpenAPI document.
 type CareFile struct {
-	Case   Case     `json:"case"`
-	Person Person   `json:"person"`
-	Plan   PlanView `json:"plan"`
-	Care   Care     `json:"care"`
-	Dues   []Due    `json:"dues,omitempty"`
-	Today  string   `json:"today"`
-	Here   string   `json:"here"`
+	Case     Case     `json:"case"`
+	Person   Person   `json:"person"`
+	Plan     PlanView `json:"plan"`
+	Care     Care     `json:"care"`
+	Dues     []Due    `json:"dues,omitempty"`
+	Today    string   `json:"today"`
+	Here     string   `json:"here"`
+	Proposed []Goal   `json:"proposed,omitempty"` // With the plan: goals that the assessments call for, and that it does not have
 }
 
 // CareMoment is the schema CareMoment of the OpenAPI document.
@@ -1309,6 +1319,13 @@ type Effect struct {
 	Handoffs int      `json:"handoffs,omitempty"` // Handoffs with it that are not over
 }
 
+// End is the schema End of the OpenAPI document.
+type End struct {
+	Balai string    `json:"balai"`
+	At    time.Time `json:"at"`
+	Goal  string    `json:"goal,omitempty"` // In a plan: the goal that got its result
+}
+
 // Entrance is the schema Entrance of the OpenAPI document.
 type Entrance struct {
 	ID    string    `json:"id"`              // Its kind, a colon, and more
@@ -1355,7 +1372,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
 	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
@@ -1458,6 +1475,7 @@ type Field struct {
 	Min      *float64 `json:"min,omitempty"`
 	Max      *float64 `json:"max,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
+	Only     Applies  `json:"only,omitzero"`
 	When     *When    `json:"when,omitempty"`
 	Fields   []Field  `json:"fields,omitempty"`
 }
@@ -1547,6 +1565,7 @@ type Form struct {
 	Lists    map[string][]Option `json:"lists,omitempty"`
 	Sections []Section           `json:"sections"`
 	Scores   []Score             `json:"scores,omitempty"`
+	Goals    []ProposedGoal      `json:"goals,omitempty"`
 }
 
 // FormAnswer is the schema FormAnswer of the OpenAPI document.
@@ -2678,8 +2697,9 @@ type MapImportInput struct {
 
 // Mark is the schema Mark of the OpenAPI document.
 type Mark struct {
-	Case   uint64 `json:"case"`
-	Person uint64 `json:"person"`
+	Case    uint64 `json:"case"`
+	Person  uint64 `json:"person"`
+	Records uint64 `json:"records,omitempty"`
 }
 
 // Matter is the schema Matter of the OpenAPI document.
@@ -2825,7 +2845,8 @@ type MotionTerms struct {
 
 // MoveStageInput is the schema StageInBody of the OpenAPI document.
 type MoveStageInput struct {
-	Day   string `json:"day,omitempty"` // 2006-01-02, when it happened; without it: today
+	Back  bool   `json:"back,omitempty"` // Go back, also to a stage that the case has left by itself
+	Day   string `json:"day,omitempty"`  // 2006-01-02, when it happened; without it: today
 	Stage int    `json:"stage"`
 	Why   string `json:"why,omitempty"` // Kept with the step; from stage 3 on, why there can be no consent
 }
@@ -3710,6 +3731,17 @@ type ProposalSigning struct {
 	Due string `json:"due,omitempty"` // When the answer is due; left out: in 30 days
 }
 
+// ProposedGoal is the schema ProposedGoal of the OpenAPI document.
+type ProposedGoal struct {
+	Section   string   `json:"section"`
+	Field     string   `json:"field"`
+	Is        []string `json:"is,omitempty"` // The answers that call for it; left out: any answer
+	Problem   string   `json:"problem"`
+	Aim       string   `json:"aim"`
+	Component string   `json:"component"` // K1, K2, K3, K4a, K4b, K4c, K5, K6 or K7
+	Activity  string   `json:"activity"`
+}
+
 // Provision is the schema Provision of the OpenAPI document.
 type Provision struct {
 	Kind      string      `json:"kind"`
@@ -3835,6 +3867,7 @@ type Readiness struct {
 	Agreed  bool          `json:"agreed"`
 	Reached []string      `json:"reached"`
 	Ways    []ReadinessTo `json:"ways"`
+	Next    string        `json:"next,omitempty"` // The work that takes the case on by itself: one of the milestones, or review
 }
 
 // ReadinessTo is the schema ReadinessTo of the OpenAPI document.
@@ -3872,6 +3905,7 @@ type RecordCivilPaper struct {
 	Handoff string     `json:"handoff,omitempty"`
 	Version uint64     `json:"version"`
 	Data    CivilPaper `json:"data"`
+	Ends    []End      `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordConference is the schema RecordConference of the OpenAPI document.
@@ -3884,6 +3918,7 @@ type RecordConference struct {
 	Handoff string     `json:"handoff,omitempty"`
 	Version uint64     `json:"version"`
 	Data    Conference `json:"data"`
+	Ends    []End      `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordDischarge is the schema RecordDischarge of the OpenAPI document.
@@ -3896,6 +3931,7 @@ type RecordDischarge struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Discharge `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordHouseholdMember is the schema RecordHouseholdMember of the OpenAPI document.
@@ -3908,6 +3944,7 @@ type RecordHouseholdMember struct {
 	Handoff string          `json:"handoff,omitempty"`
 	Version uint64          `json:"version"`
 	Data    HouseholdMember `json:"data"`
+	Ends    []End           `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordIncident is the schema RecordIncident of the OpenAPI document.
@@ -3920,6 +3957,7 @@ type RecordIncident struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Incident  `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordPlan is the schema RecordPlan of the OpenAPI document.
@@ -3932,6 +3970,7 @@ type RecordPlan struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Plan      `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordProgramme is the schema RecordProgramme of the OpenAPI document.
@@ -3944,6 +3983,7 @@ type RecordProgramme struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Programme `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordProvision is the schema RecordProvision of the OpenAPI document.
@@ -3956,6 +3996,7 @@ type RecordProvision struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Provision `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordService is the schema RecordService of the OpenAPI document.
@@ -3968,6 +4009,7 @@ type RecordService struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Service   `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordStay is the schema RecordStay of the OpenAPI document.
@@ -3980,6 +4022,7 @@ type RecordStay struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Stay      `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordTask is the schema RecordTask of the OpenAPI document.
@@ -3992,6 +4035,7 @@ type RecordTask struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Task      `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecordVisit is the schema RecordVisit of the OpenAPI document.
@@ -4004,6 +4048,7 @@ type RecordVisit struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Visit     `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
 // RecoveryCodes is the schema RecoveryCodes of the OpenAPI document.

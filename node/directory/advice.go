@@ -105,6 +105,9 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		if b, err = d.fileToAskWith(tx, c); err != nil {
 			return err
 		}
+		if gate, ok := d.cfg.Gate.(caseload.Gate); ok && gate.MaySee(tx, by, c, casework.Specific, "") == nil {
+			a.Health = clip(b.Filled.Health(), referral.MaxLetter)
+		}
 		if person, err = standing.Of(tx, id); err != nil {
 			return err
 		}
@@ -112,7 +115,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		return err
 	})
 	if err != nil {
-		return a, err
+		return Advice{}, err
 	}
 	now := d.now()
 	a.Wish = wishOf(b, now.In(d.cfg.Zone))

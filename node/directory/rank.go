@@ -59,6 +59,7 @@ type Advice struct {
 	Reason string `json:"reason,omitempty"`
 	Wanted string `json:"wanted,omitempty"`
 	Given  string `json:"given,omitempty"`
+	Health string `json:"health,omitempty" doc:"From the assessments"`
 	// After is the handoff that came to nothing, if the case was not offered since:
 	// its letter is the one to go on from.
 	After casework.HandoffID `json:"after,omitempty"`

@@ -83,7 +83,7 @@ var floors = map[string][]string{
 	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
 	"node/casework/follow":       {"node/casework"},
-	"node/casework/forms":        {"node/casework"},
+	"node/casework/forms":        {"node/casework", "node/casework/care"},
 	"node/casework/listing":      {"node/casework"},
 	"node/casework/lists":        {},
 	"node/casework/referral":     {"node/casework"},

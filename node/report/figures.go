@@ -108,6 +108,10 @@ func (f Figure) Same(g Figure) bool {
 	return f.Known == g.Known && f.Value == g.Value && f.Text == g.Text
 }
 
+// isNothing reports whether f is empty or 0. A figure that nobody entered becomes 0 when the balai
+// begins to keep its records, and that corrects nothing.
+func (f Figure) isNothing() bool { return f.Value == 0 && f.Text == "" }
+
 // String writes the value of f as a program may read it, "" if it is not known.
 func (f Figure) String() string {
 	switch {

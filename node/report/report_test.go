@@ -284,7 +284,7 @@ func TestSignedReportIsFrozen(t *testing.T) {
 	if c, err = w.cases.Edit(t.Context(), worker, c.ID, c.Version, casework.Patch{Cluster: &cluster, Need: &sex}); err != nil {
 		t.Fatal(err)
 	}
-	_, err = w.desk.Enter(t.Context(), chief, 0, report.Entries{Month: "2026-01", Values: map[string]string{"budget": "12"}})
+	_, err = w.desk.Enter(t.Context(), chief, 0, report.Entries{Month: "2026-01", Values: map[string]string{"budget": "12", "violence": "0"}}) // empty to 0 corrects nothing
 	w.must(err)
 	now := w.get("2026-01")
 	if now.Hash != signed.Hash || now.Figure("budget").Known {
@@ -303,7 +303,7 @@ func TestSignedReportIsFrozen(t *testing.T) {
 	if c := said["cluster/rentan/closing"]; c.Gone != 1 {
 		t.Errorf("no correction where it was: %+v", now.Corrections)
 	}
-	if len(said) != 5 {
+	if now.Figure("violence").Known || len(said) != 5 {
 		t.Errorf("%d corrections: %+v", len(said), now.Corrections)
 	}
 	if b, err := w.desk.Behind(t.Context(), head, "2026-01", "cluster/rentan/in", ""); err != nil || b.Total != 1 {

@@ -111,7 +111,7 @@ func corrections(now sum, was snapshot) []Correction {
 		if old.List {
 			added, gone = now.since(was.peopleLists, f.Code)
 		}
-		if !f.Same(old) || added+gone > 0 {
+		if !f.Same(old) && !(f.isNothing() && old.isNothing()) || added+gone > 0 {
 			out = append(out, Correction{Code: f.Code, Was: old.String(), Now: f.String(), Added: added, Gone: gone})
 		}
 	}

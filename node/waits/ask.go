@@ -238,6 +238,11 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 	if w := ofClasses(len(x.unclassed)); w.Count > 0 && slices.ContainsFunc(w.For.Roles, func(r casework.Role) bool { return slices.Contains(by.Roles, r) }) {
 		list = append(list, candidate{Wait: w})
 	}
+	if slices.Contains(by.Roles, casework.Head) {
+		for _, w := range x.ofMonths(now) {
+			list = append(list, candidate{Wait: w})
+		}
+	}
 	seen := map[*entry]bool{}
 	for _, a := range asked {
 		for t := range x.whom[a] {

@@ -153,7 +153,7 @@ func sectionOfKind(kind string) string {
 	switch kind {
 	case NoWorker, WorkerLeft:
 		return SectionUnassigned
-	case ToSign, ToApprove, LetterWaits + string(letter.Checking), LetterWaits + string(letter.Initials),
+	case ToSign, ToApprove, MonthToSign, LetterWaits + string(letter.Checking), LetterWaits + string(letter.Initials),
 		LetterWaits + string(letter.Signing):
 		return SectionSign
 	case ToAnswer, Answered, Travels, Serves, Troubled, ToStop, ToAnswerAround, JourneyOut, JourneyIn, ToHandOver, ToReconcile, ToTelephone:

@@ -59,7 +59,7 @@ func TestWhoIsOnDuty(t *testing.T) {
 	b.put(table.Prepared, "c4", "x", referral.Prepared{ // urgent as well, and waits for longer
 		ID: "x", State: referral.PreparedWaiting, Case: "c4", By: user(casework.Worker), Changed: now.Add(-10 * time.Hour), What: referral.NewPrepared{Offer: &referral.NewOffer{}},
 	})
-	for r, n := range map[casework.Role]int{casework.Worker: 2, casework.Head: 3} {
+	for r, n := range map[casework.Role]int{casework.Worker: 2, casework.Head: 4} { // the head also has last month to sign
 		list := b.asks(r)
 		if len(list) != n {
 			t.Fatalf("the %s has %+v", r, list)

@@ -51,6 +51,9 @@ type Index struct {
 
 	unclassed map[*entry]struct{} // cases whose secrecy the head has yet to decide about
 
+	signed    []string  // the months whose report is signed, in order
+	firstCase time.Time // when the first case was opened
+
 	lost int // rows that could not be read
 }
 
@@ -173,7 +176,7 @@ var caseTables = map[table.Name]bool{
 // Wrote says that a row was written or removed.
 func (x *Index) Wrote(t table.Name, owner, id string) {
 	_, byItself := standaloneTables[t]
-	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises
+	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == signedReports
 	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {
 		return
 	}

@@ -50,8 +50,10 @@ func (x *Index) readAll(ctx context.Context) error {
 		return nil
 	}
 	staff := Staff{}
-	err := x.cfg.Store.View(func(tx casework.Tx) error {
-		if err := readStaff(tx, staff); err != nil {
+	var signed []string
+	err := x.cfg.Store.View(func(tx casework.Tx) (err error) {
+		signed, err = signedMonths(tx)
+		if err := errors.Join(err, readStaff(tx, staff)); err != nil {
 			return err
 		}
 		read, err := x.reader(tx, staff)
@@ -111,7 +113,7 @@ func (x *Index) readAll(ctx context.Context) error {
 		x.put(r, t)
 	}
 	x.sortCases()
-	x.staff, x.lost = staff, lost
+	x.staff, x.lost, x.signed = staff, lost, signed
 	return nil
 }
 
@@ -232,6 +234,7 @@ func (r *reader) reread(at row) (t *entry, on casework.CaseID, err error) {
 
 // ofCase reads all that waits in a case.
 func (r *reader) ofCase(c casework.Case) (*entry, error) {
+	r.noteOpening(c.Opened)
 	var err error
 	if c.Assessed, err = forms.AssessedGroups(r.tx, c.ID); err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/report"
 	"serasi/node/waits"
 	"serasi/node/web/words"
 )
@@ -63,6 +64,8 @@ func (v *visit) errandWhat(e waits.Errand) string {
 	switch {
 	case e.Kind == waits.IsDue && e.Words != "":
 		return words.Stored(v.ctx, e.Words)
+	case e.Kind == waits.MonthToSign:
+		return v.t("month.sign", "month", monthName(v.ctx, report.Month(e.Words)))
 	case e.Stage != 0:
 		return v.t("today.stage", "stage", v.stageName(e.Stage))
 	case words.Has(v.ctx, "today.what."+e.Kind):
@@ -89,7 +92,7 @@ func (v *visit) errandDetail(e waits.Errand) string {
 		detail = v.n("classes.count", e.Count)
 	case e.Reason != "":
 		detail = words.Reason(v.ctx, e.Reason)
-	case e.Kind == waits.IsDue:
+	case e.Kind == waits.IsDue, e.Kind == waits.MonthToSign:
 		detail = ""
 	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
 		detail = v.t("today.by", "who", e.Words)

@@ -99,6 +99,7 @@ func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 	f.Set("reason", a.Reason)
 	f.Set("wanted", a.Wanted)
 	f.Set("given", a.Given)
+	f.Set("health", a.Health)
 	f.Set("kind", string(referral.Transfer))
 	if a.Wish.Residential {
 		f.Set("residential", "1")

@@ -101,6 +101,8 @@ type File struct {
 	Here   casework.BalaiCode `json:"here"` // this balai: records of others are only read
 	Write  error              `json:"-"`    // why the reader cannot change this part now, or nil
 	Decide error              `json:"-"`    // why the reader cannot approve a plan now, or nil
+
+	Proposed []Goal `json:"proposed,omitempty" doc:"With the plan: goals that the assessments call for, and that it does not have"`
 }
 
 // All gives the records of c by kind. It leaves out tables that this program does not know, and

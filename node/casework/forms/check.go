@@ -51,6 +51,7 @@ func (f Form) Check() []casework.Fault {
 	for i, s := range f.Scores {
 		out.Within(casework.Indexed("scores", i), s.check(f))
 	}
+	f.checkGoals(&out)
 	return out
 }
 
@@ -102,6 +103,7 @@ func (f Field) check(form Form, before []Field) []casework.Fault {
 	if f.Kind == FieldScale && (f.Min == nil || f.Max == nil || *f.Max-*f.Min > 20) {
 		out.Addf("max", "and min are needed for a scale, at most 20 apart")
 	}
+	out.Within("only", f.Only.check())
 	f.checkOptions(&out, form)
 	f.checkColumns(&out, form)
 	return out
@@ -119,7 +121,7 @@ func (f Field) checkColumns(out *casework.Checker, form Form) {
 		return
 	}
 	for i, column := range f.Fields {
-		if column.Kind == FieldRows || column.Kind == FieldScore {
+		if column.Kind == FieldRows || column.Kind == FieldScore || column.Only != (Applies{}) {
 			out.Addf(casework.Indexed("fields", i)+".kind", "is not for a question of a row")
 			continue
 		}

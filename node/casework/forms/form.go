@@ -28,6 +28,7 @@ type Form struct {
 	Lists    map[string][]Option `json:"lists,omitempty"` // code lists that several fields share
 	Sections []Section           `json:"sections"`
 	Scores   []Score             `json:"scores,omitempty"`
+	Goals    []ProposedGoal      `json:"goals,omitempty"` // what its answers propose for the plan
 }
 
 // A Ref names one version of one form for ever: "F3/1", or "F3/2@MGL" for
@@ -94,6 +95,7 @@ type Field struct {
 	Min      *float64       `json:"min,omitempty"`
 	Max      *float64       `json:"max,omitempty"`
 	Unit     string         `json:"unit,omitempty"`   // kg, cm, Rp: the same in both languages
+	Only     Applies        `json:"only,omitzero"`    // zero: it can apply to everybody
 	When     *When          `json:"when,omitempty"`   // nil: always; in a row it asks of the same row
 	Fields   []Field        `json:"fields,omitempty"` // of FieldRows: the questions of each row; none of them has rows
 }
@@ -185,13 +187,14 @@ type Traits struct {
 	Clusters, PPKS []string
 	Ragam          bool
 	Secrecy        []casework.Secrecy
-	Youngest       int // in years
-	Oldest         int // 0: the age is not known
+	Sex            string // L, P, or "" if it is not known
+	Youngest       int    // in years
+	Oldest         int    // 0: the age is not known
 }
 
 // TraitsOf returns what a form may ask of a case and its person on the day of at.
 func TraitsOf(c casework.Case, p casework.Person, at time.Time) Traits {
-	f := Traits{PPKS: c.PPKS, Ragam: len(c.Ragam) > 0, Secrecy: c.Secrecy}
+	f := Traits{PPKS: c.PPKS, Ragam: len(c.Ragam) > 0, Secrecy: c.Secrecy, Sex: p.Value(casework.ClaimSex)}
 	if c.Cluster != "" {
 		f.Clusters = []string{c.Cluster}
 	}

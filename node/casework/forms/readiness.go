@@ -10,6 +10,7 @@ type Readiness struct {
 	Agreed  bool                 `json:"agreed"`  // there is an agreement
 	Reached []casework.Milestone `json:"reached"`
 	Ways    []ReadinessTo        `json:"ways"`
+	Next    casework.Milestone   `json:"next,omitempty" doc:"The work that takes the case on by itself: one of the milestones, or review"`
 }
 
 // ReadinessTo is one stage that may follow.
@@ -17,6 +18,10 @@ type ReadinessTo struct {
 	Stage   casework.Stage  `json:"stage"`
 	Missing []casework.Need `json:"missing"`
 }
+
+// Reviewed is reached when a plan was looked at after its first service, which begins stage 6.
+// Whoever moves a case by hand needs no review.
+const Reviewed casework.Milestone = "review"
 
 // Milestones are all of them, in the order of the stages.
 var Milestones = []casework.Milestone{

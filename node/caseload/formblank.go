@@ -1,0 +1,35 @@
+package caseload
+
+import (
+	"context"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+)
+
+// Newest returns the newest sheet of a form. If the case has none, it returns the form as it would be
+// begun today, with its code in place of an id: looking at the questions writes nothing.
+//
+// The error is NotFound or Forbidden.
+func (fs *Forms) Newest(ctx context.Context, by casework.Actor, id casework.CaseID, code string) (forms.SheetView, error) {
+	return read(ctx, fs.cs, by, ofAnswers, id, func(r *casework.Reader, c casework.Case) (forms.SheetView, error) {
+		f := fs.cs.caseIn(r, c, by.User)
+		last, err := f.lastSheet(code)
+		if err != nil {
+			return forms.SheetView{}, err
+		}
+		if last.ID != "" {
+			return fs.view(r, by, c, last.ID)
+		}
+		all, err := library(r)
+		if err != nil {
+			return forms.SheetView{}, err
+		}
+		form, known := forms.Current(all, code, fs.cs.cfg.Now())
+		if !known {
+			return forms.SheetView{}, casework.NotFound.Because("there is no such form of this case")
+		}
+		blank := forms.Sheet{ID: forms.SheetID(code), Case: id, Form: form.Ref(), Balai: f.cfg.Balai, Handoff: f.outgoingTransfer()}
+		return fs.viewOf(r, by, c, blank, form)
+	})
+}

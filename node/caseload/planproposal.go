@@ -1,0 +1,91 @@
+package caseload
+
+import (
+	"context"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+// proposedMonths is how long a proposed goal is worked on.
+const proposedMonths = 3
+
+// proposedGoals are the goals that the newest sheet of each form calls for, as far as by may read its
+// answers, and that the plan does not have yet.
+func (k *Care) proposedGoals(tx casework.Tx, by casework.Actor, c casework.Case, plan care.PlanView) (goals []care.Goal, err error) {
+	proposals, err := k.cs.Forms().proposals(tx, by, c)
+	if err != nil || len(proposals) == 0 {
+		return nil, err
+	}
+	stays, err := records[care.Stay](tx, table.Stays, c.ID)
+	base, today := "keluarga", k.cs.cfg.Today()
+	if _, housed := care.CurrentStay(stays, k.cs.cfg.Balai); housed {
+		base = "residensial"
+	}
+	var planned []care.Goal
+	if plan.Draft != nil {
+		planned = plan.Draft.Data.Goals
+	} else if plan.Current != nil {
+		planned = plan.Current.Data.Goals
+	}
+	for _, p := range proposals {
+		// A worker may have reworded the aim or the problem, but hardly both.
+		same := func(g care.Goal) bool { return g.Aim == p.Aim || g.Problem == p.Problem && g.Component == p.Component }
+		if !slices.ContainsFunc(planned, same) && !slices.ContainsFunc(goals, same) {
+			goals = append(goals, care.Goal{
+				Problem: p.Problem, Aim: p.Aim, Component: p.Component, Activity: p.Activity,
+				Base: base, From: today, Until: today.Months(proposedMonths),
+			})
+		}
+	}
+	return goals, err
+}
+
+func (fs *Forms) proposals(tx casework.Tx, by casework.Actor, c casework.Case) (all []forms.ProposedGoal, err error) {
+	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, c.ID)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(sheets, forms.CompareSheets)
+	seen := map[string]bool{}
+	for _, s := range sheets {
+		code, _, _, _ := s.Form.Split()
+		if seen[code] {
+			continue
+		}
+		seen[code] = true
+		view, err := fs.view(tx, by, c, s.ID)
+		if err != nil {
+			return nil, err
+		}
+		readable := map[string]forms.Answer{}
+		for _, section := range view.Sections {
+			if section.Answer != nil {
+				readable[section.Key] = *section.Answer
+			}
+		}
+		all = append(all, view.Form.ProposedGoals(readable)...)
+	}
+	return all, nil
+}
+
+// SendPlan adds goals to the draft and says with whom it was made, so that it waits for its approval.
+// It is PutGoal and EditPlan in one step, and saves nothing unless the draft can be approved then.
+func (k *Care) SendPlan(
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, h care.PlanHead, goals []care.Goal,
+) (care.Record[care.Plan], error) {
+	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error {
+		p.Goals = slices.Clone(p.Goals)
+		for _, g := range goals {
+			g.ID = care.ID(f.cfg.NewID())
+			p.Goals = append(p.Goals, g)
+		}
+		if err := f.setPlanHead(p, h); err != nil {
+			return err
+		}
+		return casework.Faulty(p.ToApprove()...)
+	})
+}
