@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -38,7 +39,7 @@ func houseOfBed(tx casework.Tx, bed care.ID) (care.House, care.Bed, error) {
 // PutHouse adds a house, or changes the one with its id that the caller saw at
 // version. Beds without an id are new ones. It needs the right to set up the
 // balai. The error is Invalid, Stale, Forbidden, NotFound, or Conflict if a bed
-// that is left out is taken.
+// that is left out is taken. It is Invalid if the house would no longer suit somebody who lives in it.
 func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, h care.House) (care.House, error) {
 	if err := casework.Faulty(h.Check()...); err != nil {
 		return care.House{}, err
@@ -57,10 +58,43 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 		if err != nil {
 			return err
 		}
+		if err := k.checkResidents(tx, was, h); err != nil {
+			return err
+		}
 		h.Beds, h.Version = beds, was.Version+1
 		return put(tx, table.Houses, casework.NodeOwner, string(h.ID), h)
 	})
 	return zeroOnError(h, err)
+}
+
+// checkResidents names the beds of those whom a house suits as it was, and not as it is to be.
+func (k *Care) checkResidents(tx casework.Tx, was, h care.House) error {
+	var beds []string
+	tx, now := casework.AsNode(tx), k.cs.cfg.Now()
+	for _, b := range was.Beds {
+		var use BedUse
+		if found, err := tx.Get(table.Beds, casework.NodeOwner, string(b.ID), &use); err != nil {
+			return err
+		} else if !found || caseErased(tx, use.Case) {
+			continue
+		}
+		c, err := casework.CaseOf(tx, use.Case)
+		if err != nil {
+			return err
+		}
+		p, err := casework.PersonOf(tx, c)
+		if err != nil {
+			return err
+		}
+		if len(h.Suits(p, now)) > len(was.Suits(p, now)) {
+			beds = append(beds, strings.TrimSpace(b.Room+" "+b.Name))
+		}
+	}
+	var f casework.Checker
+	if len(beds) > 0 {
+		f.Addf("beds", "are taken by people whom the house would no longer suit; move them first: %s", strings.Join(beds, ", "))
+	}
+	return casework.Faulty(f...)
 }
 
 // beds gives new beds their id, and refuses to lose one that is taken.

@@ -183,6 +183,9 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 			})
 		}
 	}
+	if err := checkNights(f.tx, r, "from"); err != nil {
+		return r, err
+	}
 	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), BedUse{f.c.ID, r.ID}); err != nil {
 		return r, err
 	}

@@ -158,7 +158,7 @@ func (cs *Cases) maySeeDue(tx casework.Tx, by casework.Actor, d care.Due) (bool,
 	if !asksForDouble(d) {
 		return true, nil
 	}
-	c, err := casework.CaseOf(casework.AsNode(tx), d.Case)
+	c, err := casework.CaseOf(tx, d.Case)
 	if err != nil {
 		return false, err
 	}

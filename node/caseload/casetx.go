@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/table"
 )
 
@@ -112,6 +113,9 @@ func (cs *Cases) writeIn(tx casework.Tx, by casework.Actor, act casework.Action,
 func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) error {
 	if err := tx.Put(t, string(owner), id, v); err != nil {
 		return fmt.Errorf("write %s: %w", t, err)
+	}
+	if stay, ok := v.(care.Record[care.Stay]); ok {
+		return noteNights(tx, stay)
 	}
 	return nil
 }

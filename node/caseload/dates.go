@@ -246,6 +246,9 @@ func (f *caseTx) redateEnding(was, day casework.Day) error {
 	for _, r := range stays {
 		if r.Balai == f.cfg.Balai && r.Data.Until == was && r.Data.Left != "pindah kamar" {
 			r.Data.Until, r.Version = max(day, r.Data.From), r.Version+1
+			if err := checkNights(f.tx, r, "day"); err != nil && day > was {
+				return err
+			}
 			if err := put(f.tx, table.Stays, f.c.ID, string(r.ID), r); err != nil {
 				return err
 			}

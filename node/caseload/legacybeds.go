@@ -35,7 +35,10 @@ func (f *caseTx) admitToHouse(id care.ID) (note string, err error) {
 	if err != nil || len(vacant) == 0 || len(h.Suits(*f.own, f.now.In(f.cfg.Zone))) > 0 {
 		return "Perlu dilihat: di wismanya tidak ada lagi tempat tidur yang sesuai.", err
 	}
-	_, err = f.admit(care.Admission{Bed: vacant[0], From: f.day(f.c.Opened)})
+	free, err := freeSince(f.tx, vacant[0])
+	if err == nil {
+		_, err = f.admit(care.Admission{Bed: vacant[0], From: max(free, f.day(f.c.Opened))})
+	}
 	return "Tempat tidur dipilih oleh impor; pindahkan bila tidak sesuai.", err
 }
 

@@ -29,8 +29,9 @@ var (
 	ImportedArchives = ofNobody("imported archives", "casework.CaseID")    // the case in the archive; outlives an erasure
 	VisitReceipts    = ofNobody("visit receipts", "caseload.VisitReceipt") // hash of a sealed visit
 	Houses           = ofNobody("houses", "care.House")
-	Beds             = ofNobody("beds", "caseload.BedUse") // a bed that is taken
-	Forms            = ofNobody("forms", "forms.Form")     // Ref of a form of this balai
+	Beds             = ofNobody("beds", "caseload.BedUse")          // a bed that is taken
+	BedNights        = ofNobody("bed nights", "caseload.bedNights") // bed/stay
+	Forms            = ofNobody("forms", "forms.Form")              // Ref of a form of this balai
 	Proposals        = ofNobody("proposals", "programme.Batch")
 	Imports          = ofNobody("imports", "exchange.Upload")
 	Trips            = ofNobody("trips", "outreach.tripRow")
