@@ -115,6 +115,7 @@ type tab struct {
 	checker bool // axe-core comes with every page
 
 	mu       sync.Mutex // guards all below
+	asked    int        // how often a page asked before it was left
 	wrong    []string   // errors of the console
 	requests []string   // addresses asked for since the last reset
 	bytes    float64    // on the wire since the last reset
@@ -212,6 +213,11 @@ func (p *tab) listen(ev any) {
 	case *inspector.EventTargetCrashed:
 		p.crashed.Store(true)
 		p.close()
+	case *page.EventJavascriptDialogOpening: // "Leave this page?"
+		p.asked++
+		go func() {
+			_, _ = chromedp.Call(p.ctx, page.HandleJavaScriptDialog, page.HandleJavaScriptDialogParams{Accept: true})
+		}() // else the test waits in vain
 	case *runtime.EventExceptionThrown:
 		p.wrong = append(p.wrong, ev.ExceptionDetails.Text)
 	case *log.EventEntryAdded:

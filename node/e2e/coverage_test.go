@@ -16,6 +16,7 @@ var unseen = map[string]string{
 	"/aliran":                 "a stream",
 	"/layar/berikut":          "a stream",
 	"/layar/suara/{kata}":     "a sound",
+	"/lapangan/peramban":      "words for a script",
 	"/lapangan/pekerja.js":    "a script",
 	"/masuk/ulang":            "asked for five minutes after signing in; node/web waits with a clock of its own",
 	"/surat/agenda.csv":       "a download",

@@ -5,7 +5,7 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile  = "/aset/app.3222836925ac.css"
-	scriptFile = "/aset/app.02625e7ca512.js"
+	scriptFile = "/aset/app.262dfd832ad7.js"
 )
 
 // partFiles are the addresses of what only some pages load.
@@ -15,7 +15,7 @@ var partFiles = map[string]string{
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",
-	"offline.js":   "/aset/app-offline.e9ab55f87073.js",
+	"offline.js":   "/aset/app-offline.09348cb71086.js",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
 	"person.css":   "/aset/app-person.6da7341c6a46.css",

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	_ "embed"
+	"encoding/json"
 	"io"
 	"slices"
 	"strings"
@@ -21,6 +22,7 @@ func (s *Site) fieldVisitRoutes() {
 	s.page("POST /lapangan", (*visit).addFieldVisit, "addOwnNote", access.Assist, access.AllowOffline)
 	s.page("GET /lapangan/luring", (*visit).offlinePage, OnlyForm, noRight)
 	s.open("GET /lapangan/pekerja.js", (*visit).offlineWorker, onlyAsset)
+	s.page("GET /lapangan/peramban", (*visit).visitsOfBrowser, onlyAsset, noRight)
 	s.page("POST /lapangan/kirim", (*visit).receiveSealedVisit, "sendSealedVisit", access.Assist)
 	s.page("POST /lapangan/izin", (*visit).allowOffline, "setOfflineRule", access.AllowOffline)
 	s.page("POST /lapangan/alihkan", (*visit).passVisit, "passVisit", access.AllowOffline)
@@ -148,7 +150,7 @@ func (v *visit) passVisit() error {
 	return v.done(nil, fieldVisitPath, v.t("offline.passed"))
 }
 
-// offlinePage is the form that a telephone stores. It names nobody, not even its reader.
+// offlinePage is the form that a telephone stores. It names nobody, and its writer by initials only.
 func (v *visit) offlinePage() error {
 	state, err := v.fieldState()
 	if err != nil {
@@ -158,9 +160,27 @@ func (v *visit) offlinePage() error {
 		return casework.Forbidden.Because("this balai does not let your telephone keep visits")
 	}
 	f := v.plain()
+	writer := casework.Person{Claims: []casework.Claim{{Kind: casework.ClaimName, Value: v.by.Name}}}.Initials()
 	f.Action, v.by = fieldVisitPath, casework.Actor{}
-	props := ui.PageProps{Title: v.t("offline.title"), Lead: v.t("offline.lead")}
+	props := ui.PageProps{Title: v.t("offline.title"), Lead: v.t("offline.lead") + " " + v.t("offline.writer", "initials", writer)}
 	return v.show(props, offlineBody(v, f, state.OfflineProps))
+}
+
+// visitsOfBrowser lets any page load the script that sends visits, if its browser keeps some.
+func (v *visit) visitsOfBrowser() error {
+	p := ui.OfflineProps{User: string(v.by.User), TrainingCookie: v.trainingCookie()}
+	if v.may(access.Assist) {
+		rule, err := v.cfg.Cases.Assistance().Offline(v.ctx, v.by)
+		if err != nil {
+			return err
+		}
+		p.Key = rule.Key
+	}
+	data := p.Data(v.ctx)
+	data["src"] = partFiles["offline.js"]
+	v.w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(v.w).Encode(data) // fails only if the reader has gone
+	return nil
 }
 
 //go:embed offlineworker.js

@@ -269,6 +269,9 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	}
 	if v.signedIn() {
 		p.User, p.Live, p.Nav = v.by.Name, true, v.nav()
+		if !v.cfg.Practice { // the script would touch what this browser keeps for the real balai
+			p.Account = string(v.by.User)
+		}
 		if flash, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "flash"); err == nil {
 			p.Flash = flash
 		}

@@ -105,6 +105,22 @@ if (body.dataset.live && window.EventSource) {
   addEventListener('pageshow', e => { if (e.persisted) open(); });
 }
 
+// Visits without network: any page looks after those that wait here, and after the form that is stored.
+const me = body.dataset.user, shelf = 'serasi-visits';
+if (me) {
+  document.querySelector('.menu form').addEventListener('submit', e => setTimeout(() => {
+    if (!e.defaultPrevented && localStorage.writer) { localStorage.writer = '-'; window.caches?.delete(shelf); }
+  }));
+  (async () => {
+    const last = localStorage.writer, waiting = Object.keys(localStorage).some(name => name.startsWith('visit '));
+    if (document.querySelector('[data-visits]') || !waiting && (last === me || !last && !await window.caches?.has(shelf))) return;
+    const {src, ...data} = await (await fetch('/lapangan/peramban')).json(), box = document.createElement('div');
+    Object.assign(box.dataset, data);
+    document.querySelector('main').prepend(box);
+    body.append(Object.assign(document.createElement('script'), {src}));
+  })().catch(() => {}); // the next page tries again
+}
+
 // A text is copied by one press, where the browser lets pages do so.
 for (const copy of document.querySelectorAll('[data-copy]')) {
   copy.hidden = !navigator.clipboard;

@@ -22,6 +22,7 @@ type PageProps struct {
 	OwnHead bool            // the body draws the h1, with Head or Person
 	Balai   string          // name of the balai
 	User    string          // name of the signed-in user, or ""
+	Account string          // id of that user, unless they practise
 	Nav     []NavItem
 	Form    *Form // whose errors stand above the page
 	Flash   string

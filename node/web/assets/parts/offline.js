@@ -1,11 +1,14 @@
 // Visits without network. Each is sealed to the node's public key before it is stored, and removed
 // when the node has confirmed it. The node takes a seal once, so sending again is always safe.
 const box = document.querySelector('[data-visits]'), data = box.dataset;
-const status = box.firstElementChild, form = box.querySelector('form');
+const form = box.querySelector('form'), signedIn = document.body.dataset.user;
+const status = Object.assign(document.createElement('div'), {className: 'notice noprint', role: 'status', hidden: true});
+status.append(document.createElement('p'));
+box.prepend(status);
 const home = '/lapangan', shelf = 'serasi-visits', prefix = `visit ${data.visits} `;
 
 const bytes = text => new TextEncoder().encode(text);
-const kept = () => Object.keys(localStorage).filter(name => name.startsWith(prefix));
+const stored = start => Object.keys(localStorage).filter(name => name.startsWith(start)), kept = () => stored(prefix);
 // The stored form and old tabs belong to the real balai, also while this browser is in training.
 const inTraining = () => document.cookie.includes(data.cookie + '=');
 
@@ -55,7 +58,7 @@ async function sendAll() {
 }
 
 function report(refusal) {
-  const counts = [[data.kept, kept().length], [data.sent, sent], [data.unfiled, unfiled]];
+  const counts = [[data.kept, kept().length], [data.sent, sent], [data.unfiled, unfiled], [data.others, stored('visit ').length - kept().length]];
   const lines = counts.filter(count => count[1]).map(count => `${count[0]} ${count[1]}.`);
   if (refusal) lines.push(refusal === 401 ? data.signin : data.refused);
   if (lines.length) say(lines.join(' '), unfiled || refusal === 401);
@@ -82,6 +85,7 @@ if (data.seal && form && crypto.subtle) form.addEventListener('submit', async e 
   e.preventDefault();
   status.scrollIntoView({block: 'center'});
   if (inTraining()) return say(data.training);
+  if ((localStorage.writer ?? data.visits) !== data.visits) return say(data.left); // this tab outlived its writer's sign-in
   const who = form.elements.who.value.trim(), text = form.elements.text.value.trim();
   if (!who || !text) return say(data.missing);
   if (sealing) return;
@@ -101,8 +105,29 @@ if (data.seal && form && crypto.subtle) form.addEventListener('submit', async e 
   sendAll();
 });
 
-if (!data.seal) tearDown();
-else if ('keep' in data) setUp().then(() => data.ready, () => data.unable).then(words => status.hidden && say(words));
+// Nothing is kept before it is sealed, so a reload would lose what is typed.
+if (data.seal && form && crypto.subtle) addEventListener('beforeunload', e => form.elements.text.value.trim() && e.preventDefault());
+
+let warned = false;
+document.querySelector('.menu form')?.addEventListener('submit', e => {
+  if (warned || !kept().length) return;
+  e.preventDefault();
+  warned = true;
+  document.querySelector('.menu').open = false;
+  say(`${data.kept} ${kept().length}. ${data.signout}`);
+  status.scrollIntoView({block: 'center'});
+});
+
+// The stored form writes for one account. It goes when another signs in here.
+async function takeOver() {
+  const page = await (await window.caches?.match(home, {ignoreVary: true}))?.text();
+  if (!data.seal || page && !page.includes(`data-visits="${data.visits}"`)) await tearDown();
+  if (data.seal || localStorage.writer && localStorage.writer !== data.visits) localStorage.writer = data.visits;
+  else localStorage.removeItem('writer');
+  if (data.seal && 'keep' in data) setUp().then(() => data.ready, () => data.unable).then(words => status.hidden && say(words));
+}
+
+if (signedIn) takeOver();
 addEventListener('online', sendAll);
 setInterval(() => kept().length && sendAll(), 60000);
 sendAll();
