@@ -231,7 +231,6 @@ func (n *Node) openPrivacy() (err error) {
 		Accounts: n.accounts,
 		Shred:    n.folder.DB.Shred,
 		Zone:     n.folder.Zone,
-		Codes:    []func(casework.Tx) ([]access.Entrance, error){partner.Entrances, request.Entrances},
 		Keepers:  func() room.Keepers { return n.keepers },
 		Forget: func(id casework.CaseID) { // what memory holds of a case goes before its key
 			n.index.Remove(id)

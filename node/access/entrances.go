@@ -26,17 +26,35 @@ type Entrance struct {
 }
 
 // EntranceKinds are the kinds of an Entrance, in the order of the list.
-var EntranceKinds = []string{
-	"account", "password", "token", "link", "grant", "duty", "team", "closed-teams",
-	"partner-account", "partner-password", "partner-link", "reply-code", "request-code",
-}
-
-// CodeEntrance is the Entrance of a code, which ends with the row by which its hash is found.
-func CodeEntrance(kind string, t table.Name, hash, what string, since time.Time) Entrance {
-	return Entrance{
-		ID: kind + ":" + hash[:min(len(hash), 16)], Kind: kind, What: what, Since: since,
-		End: func(tx casework.Tx) error { return tx.Delete(t, casework.NodeOwner, hash) },
+var EntranceKinds = func() []string {
+	kinds := []string{"account", "password", "token", "link", "grant", "duty", "team", "closed-teams", "partner-account", "partner-password", "partner-link"}
+	for _, t := range table.All() {
+		if t.Codes != "" {
+			kinds = append(kinds, t.Codes)
+		}
 	}
+	return kinds
+}()
+
+// codeEntrances lists the codes of one table that still open something. Each ends with its row.
+func codeEntrances(tx casework.Tx, k room.Keeper) (list []Entrance, err error) {
+	kind := k.Table.Table().Codes
+	err = tx.Each(k.Table, casework.NodeOwner, "", func(hash string, decode func(any) error) (bool, error) {
+		var id string
+		if err := decode(&id); err != nil {
+			return false, err
+		}
+		what, made, err := k.Opens(tx, id)
+		if errors.Is(err, casework.NotFound) {
+			return true, nil
+		}
+		list = append(list, Entrance{
+			ID: kind + ":" + hash[:min(len(hash), 16)], Kind: kind, What: what, Since: made,
+			End: func(tx casework.Tx) error { return tx.Delete(k.Table, casework.NodeOwner, hash) },
+		})
+		return true, err
+	})
+	return list, err
 }
 
 // entranceList gathers the entrances of one set of accounts: the staff's, or the partners'.
@@ -72,9 +90,11 @@ func (p *Privacy) entrances(tx casework.Tx, by casework.Actor, s suspension) ([]
 		partners.addAccounts(partnerTx{tx}),
 	)
 	list := slices.Concat(staff.list, partners.list)
-	for _, ofRoom := range p.cfg.Codes {
-		codes, failed := ofRoom(tx)
-		list, err = append(list, codes...), errors.Join(err, failed)
+	for _, k := range p.cfg.Keepers() {
+		if k.Opens != nil {
+			codes, failed := codeEntrances(tx, k)
+			list, err = append(list, codes...), errors.Join(err, failed)
+		}
 	}
 	slices.SortStableFunc(list, func(x, y Entrance) int {
 		return cmp.Or(slices.Index(EntranceKinds, x.Kind)-slices.Index(EntranceKinds, y.Kind), cmp.Compare(x.Who, y.Who), y.Since.Compare(x.Since))

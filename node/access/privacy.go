@@ -11,15 +11,13 @@ import (
 	"serasi/node/room"
 )
 
-// PrivacyConfig is what Privacy needs. All but Keepers and Codes is required.
+// PrivacyConfig is what Privacy needs. All but Keepers is required.
 type PrivacyConfig struct {
 	Accounts *Accounts
 	// Shred erases cases for good, with their keys.
 	Shred func(ctx context.Context, owners ...string) error
-	// Keepers find what is kept of a person beside their cases. nil: there is nothing.
+	// Keepers find what is kept of a person beside their cases, and the codes that rooms gave out. nil: there is nothing.
 	Keepers func() room.Keepers
-	// Codes list the codes that rooms above this one give out, for the review after a restore.
-	Codes []func(casework.Tx) ([]Entrance, error)
 	// Forget takes a case out of the search index.
 	Forget func(id casework.CaseID)
 	Zone   *time.Location // of the balai: days begin at its midnight

@@ -1,11 +1,13 @@
 package access
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // A "no" is a row like any other, and goes back with the disk. So a node that comes back from a backup or a
@@ -120,9 +122,21 @@ func refuseIfSuspended(tx casework.Tx, words string) error {
 	return err
 }
 
-// AdmitCode refuses a code that is right, but was made before access was suspended. The error is
-// Invalid with the field "code".
-func AdmitCode(tx casework.Tx, made time.Time) error {
+// OpenCode returns the id of what the hash of a code opens, in the table of a keeper. The error is
+// NotFound if that is nothing. A code that is right, but was made before access was suspended, gets
+// its id and an error that is Invalid with the field "code".
+func OpenCode(tx casework.Tx, k room.Keeper, hash string) (id string, err error) {
+	if found, err := tx.Get(k.Table, casework.NodeOwner, hash, &id); err != nil || !found {
+		return "", cmp.Or(err, casework.NotFound.Because("there is no such record"))
+	}
+	_, made, err := k.Opens(tx, id)
+	if err != nil {
+		return "", err
+	}
+	return id, admitCode(tx, made)
+}
+
+func admitCode(tx casework.Tx, made time.Time) error {
 	s, on, err := suspensionOf(tx)
 	if on && !made.After(s.Since) {
 		return casework.Faulty(casework.Fault{

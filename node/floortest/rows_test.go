@@ -50,6 +50,21 @@ func TestOnlyCaseloadWritesRecordsThatTravel(t *testing.T) {
 	})
 }
 
+// A room that looked a code up by itself would let it in while a restored node waits for its review.
+func TestOnlyAccessOpensACode(t *testing.T) {
+	src := typed(t)
+	tables := src.tableNames()
+	src.eachCall(func(call *ast.CallExpr) {
+		fun := types.ExprString(call.Fun)
+		for _, arg := range call.Args {
+			name := tables[strings.TrimPrefix(types.ExprString(arg), "table.")]
+			if name != "" && name.Table().Codes != "" && !strings.HasSuffix(fun, ".Put") && !strings.HasSuffix(fun, ".Delete") {
+				t.Errorf("%s reads %q by itself: use access.OpenCode", src.fset.Position(call.Pos()), name)
+			}
+		}
+	})
+}
+
 // tableNames gives the stored name of each variable of package table.
 func (s *source) tableNames() map[string]table.Name {
 	names := map[string]table.Name{}

@@ -157,9 +157,9 @@ func (r *Register) DropScan(ctx context.Context, by casework.Actor, code casewor
 	return r.cfg.Blobs.DropBlob(id)
 }
 
-// Keepers look after the scans of agreements.
+// Keepers look after reply codes, and the scans of agreements.
 func (*Register) Keepers() []room.Keeper {
-	return []room.Keeper{{Table: table.Partners, Files: func(tx casework.Tx, keep func(string)) error {
+	return []room.Keeper{replyCodes, {Table: table.Partners, Files: func(tx casework.Tx, keep func(string)) error {
 		all, err := casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
 		for _, p := range all {
 			for _, s := range p.Scans {

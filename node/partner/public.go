@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"serasi/node/access"
@@ -137,11 +136,11 @@ func (r *Register) byCode(tx casework.Tx, source, code string) (o referral.Outsi
 		return o, casework.TooMany.Because("too many wrong codes; try again in an hour")
 	}
 	o, err = findByCode(tx, code)
-	if errors.Is(err, casework.NotFound) || err == nil && o.State != referral.OutsideSent && o.State != referral.OutsideAnswered {
+	if errors.Is(err, casework.NotFound) {
 		r.tries.wrong(source, r.now())
 		return referral.Outside{}, wrongCode()
 	}
-	return o, cmp.Or(err, access.AdmitCode(tx, o.At))
+	return o, err
 }
 
 func findByCode(tx casework.Tx, code string) (o referral.Outside, err error) {
@@ -149,13 +148,9 @@ func findByCode(tx casework.Tx, code string) (o referral.Outside, err error) {
 	if !ok {
 		return o, errNoLetter
 	}
-	var id string
-	found, err := tx.Get(table.ReplyCodes, casework.NodeOwner, hashOf(tidied), &id)
+	id, err := access.OpenCode(tx, replyCodes, hashOf(tidied))
 	if err != nil {
-		return o, fmt.Errorf("look up a reply code: %w", err)
-	}
-	if !found {
-		return o, errNoLetter
+		return o, err
 	}
 	m, err := indexRowOf(tx, casework.HandoffID(id))
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -43,8 +44,10 @@ func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission)
 			return err
 		}
 		code = codeFrom(secret, nonce, fmt.Sprintf("%#v", in))
-		if _, err := loadByCode(tx, code); !errors.Is(err, casework.Invalid) {
-			return cmp.Or(err, errRepeated)
+		if id, err := access.OpenCode(tx, requestCodes, hexDigest(code)); id != "" {
+			return errRepeated
+		} else if !errors.Is(err, casework.NotFound) {
+			return err
 		}
 		r, err := s.begin(tx, code, in)
 		return cmp.Or(err, r.admit(senderAt(secret, address)), r.save(), s.recordAsker(r, "public asks"))

@@ -1,12 +1,10 @@
 package request
 
 import (
-	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base32"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -50,14 +48,4 @@ func nodeSecret(tx casework.Tx) (secret string, err error) {
 	}
 	secret = rand.Text()
 	return secret, tx.Put(table.Settings, casework.NodeOwner, row, secret)
-}
-
-func loadByCode(tx casework.Tx, code string) (*record, error) {
-	var id ID
-	_, failed := tx.Get(table.RequestCodes, casework.NodeOwner, hexDigest(normalizeCode(code)), &id)
-	r, err := load(tx, id)
-	if errors.Is(err, casework.NotFound) {
-		err = errWrongCode
-	}
-	return r, cmp.Or(failed, err)
 }

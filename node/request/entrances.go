@@ -2,36 +2,31 @@ package request
 
 import (
 	"errors"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
-// Entrances lists the codes of requests and of cases, for the review after a restore.
-func Entrances(tx casework.Tx) (list []access.Entrance, err error) {
-	err = tx.Each(table.RequestCodes, casework.NodeOwner, "", func(hash string, decode func(any) error) (bool, error) {
-		var id ID
-		if err := decode(&id); err != nil {
-			return false, err
-		}
-		r, err := load(tx, id)
-		if errors.Is(err, casework.NotFound) { // its code opens nothing
-			return true, nil
-		} else if err != nil {
-			return false, err
-		}
-		list = append(list, access.CodeEntrance("request-code", table.RequestCodes, hash, id.Number(), r.At))
-		return true, nil
-	})
-	return list, err
-}
-
-// openByCode is loadByCode for whoever shows the code.
-func openByCode(tx casework.Tx, code string) (*record, error) {
-	r, err := loadByCode(tx, code)
+// requestCodes keeps the codes of requests and of cases.
+var requestCodes = room.Keeper{Table: table.RequestCodes, Opens: func(tx casework.Tx, id string) (string, time.Time, error) {
+	r, err := load(tx, ID(id))
 	if err != nil {
-		return r, err
+		return "", time.Time{}, err
 	}
-	return r, access.AdmitCode(tx, r.At)
+	return r.ID.Number(), r.At, nil
+}}
+
+// openByCode returns the request of whoever shows its code.
+func openByCode(tx casework.Tx, code string) (*record, error) {
+	id, err := access.OpenCode(tx, requestCodes, hexDigest(normalizeCode(code)))
+	if errors.Is(err, casework.NotFound) {
+		err = errWrongCode
+	}
+	if err != nil {
+		return nil, err
+	}
+	return load(tx, ID(id))
 }

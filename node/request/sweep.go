@@ -118,7 +118,7 @@ func retire(tx casework.Tx, c storedCard) (bool, error) {
 // Keepers look after what was asked. An erasure leaves the card for its usual time: a code that
 // stopped working at once would tell of it.
 func (s *Service) Keepers() []room.Keeper {
-	return []room.Keeper{{
+	return []room.Keeper{requestCodes, {
 		Table: table.PublicRequests,
 		Label: casework.Label{ID: "Permintaan dari rumah", EN: "A request from home"},
 		Sweep: s.Sweep,

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -34,6 +35,9 @@ type Keeper struct {
 	Mend func(ctx context.Context) error
 	// Files names the files that rows still need. A table with files needs it.
 	Files func(tx casework.Tx, keep func(name string)) error
+	// Opens says of the thing that a code opens how staff know it, and when the code was made. The
+	// error is NotFound if the code opens nothing any more. A table of codes needs it.
+	Opens func(tx casework.Tx, id string) (what string, made time.Time, err error)
 }
 
 // A Row is one row of a searched table.
@@ -94,6 +98,7 @@ func (ks Keepers) Check(tables []table.Table) (err error) {
 		agree("Search", t.Searched, func(k Keeper) bool { return k.Search != nil })
 		agree("Sweep", t.Days > 0, func(k Keeper) bool { return k.Sweep != nil })
 		agree("Files", t.Files, func(k Keeper) bool { return k.Files != nil })
+		agree("Opens", t.Codes != "", func(k Keeper) bool { return k.Opens != nil })
 	}
 	return err
 }

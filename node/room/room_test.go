@@ -48,10 +48,10 @@ func TestOneRuleForTheSamePerson(t *testing.T) {
 }
 
 func TestWhatATableAsksForMustBeDone(t *testing.T) {
-	loans := []table.Table{{Name: "loans", Searched: true, Days: 30, Files: true}, {Name: "shelves"}}
+	loans := []table.Table{{Name: "loans", Searched: true, Days: 30, Files: true}, {Name: "shelves", Codes: "shelf-code"}}
 	sweep := func(context.Context) error { return nil }
 	err := room.Keepers{{Table: "shelves", Sweep: sweep}}.Check(loans)
-	for _, want := range []string{`"loans" needs a keeper with Search`, `"loans" needs a keeper with Sweep`, `"loans" needs a keeper with Files`, `"shelves" has a keeper with Sweep`} {
+	for _, want := range []string{`"loans" needs a keeper with Search`, `"loans" needs a keeper with Sweep`, `"loans" needs a keeper with Files`, `"shelves" has a keeper with Sweep`, `"shelves" needs a keeper with Opens`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %s", err, want)
 		}

@@ -58,14 +58,14 @@ var (
 	DeskMonths  = ofNobody("desk months", "counter.DeskMonth")
 
 	RequestCards    = ofNobody("request cards", "request.storedCard")
-	RequestCodes    = ofNobody("request codes", "request.ID")           // hash of a code
-	RequestLoads    = ofNobody("request loads", "int")                  // keyed hash of a network
-	RelayedRequests = ofNobody("relayed requests", "request.relayMark") // of a request that another balai passed here
-	Appointments    = ofNobody("appointments", "[]request.ID")          // day and time
+	RequestCodes    = ofCodes("request codes", "request.ID", "request-code") // hash of a code
+	RequestLoads    = ofNobody("request loads", "int")                       // keyed hash of a network
+	RelayedRequests = ofNobody("relayed requests", "request.relayMark")      // of a request that another balai passed here
+	Appointments    = ofNobody("appointments", "[]request.ID")               // day and time
 
 	Partners             = ofNobody("partners", "partner.Partner", withFiles)
-	OutsideIndex         = ofNobody("outside index", "partner.indexRow") // HandoffID
-	ReplyCodes           = ofNobody("reply codes", "string")             // hash of a reply code
+	OutsideIndex         = ofNobody("outside index", "partner.indexRow")  // HandoffID
+	ReplyCodes           = ofCodes("reply codes", "string", "reply-code") // hash of a reply code
 	PartnerReferralCards = ofNobody("partner referral cards", "district.Card")
 	SenderNumbers        = ofNobody("sender numbers", "casework.CaseID", searched) // hash of a sender's number, and the case
 )

@@ -49,6 +49,8 @@ type Table struct {
 	Searched bool // an erasure must find rows that the keys of the erased cases do not reach
 	Files    bool // rows name files, which would otherwise be swept away as orphans
 	OwnPlace bool // rows travel in a part of the file that is made for them, and are no care.Record
+
+	Codes string // its rows find what the hash of a code opens; the kind under which a review after a restore lists them
 }
 
 // OfPartners stands before the tables of accounts for those of partners.
@@ -136,6 +138,11 @@ func ofSomebody(name Name, row string, owner Owner, days int, more ...func(*Tabl
 // ofNobody declares rows of the node that hold no word about a person.
 func ofNobody(name Name, row string, more ...func(*Table)) Name {
 	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing}, more...)
+}
+
+// ofCodes declares the table by which a room finds what a code opens. Only access.OpenCode reads it.
+func ofCodes(name Name, row, kind string) Name {
+	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing, Codes: kind})
 }
 
 func holds(h Content) func(*Table)  { return func(t *Table) { t.Holds = h } }
