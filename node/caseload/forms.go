@@ -160,7 +160,7 @@ func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, forms.SheetCard{Sheet: s, Title: f.Title, Ended: s.Ended()})
+		out = append(out, forms.SheetCard{Sheet: s, Title: f.Title, Ended: s.Ended(), ToSign: f.Signed})
 	}
 	return out, nil
 }

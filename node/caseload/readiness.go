@@ -2,10 +2,13 @@ package caseload
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // A Course says how far the work of a case has come.
@@ -18,6 +21,8 @@ type Course struct {
 	// belongs to, which is ahead of the case while that cannot follow its work.
 	Next   casework.Milestone
 	NextOf casework.Stage
+	// OpenGoals are the goals of the plan in force that have no result yet.
+	OpenGoals []care.Goal
 }
 
 func (cs *Cases) courseOf(tx casework.Tx, c casework.Case) (Course, error) {
@@ -32,6 +37,13 @@ func (cs *Cases) courseOf(tx casework.Tx, c casework.Case) (Course, error) {
 		course.Reached[m], course.Days[m] = found, first.at
 	}
 	course.Days[casework.Served] = course.Days[servedByPlan]
+	plans, err := records[care.Plan](tx, table.Plans, c.ID)
+	if err != nil {
+		return Course{}, err
+	}
+	if plan := care.PlanOf(plans).Current; plan != nil {
+		course.OpenGoals = slices.DeleteFunc(slices.Clone(plan.Data.Goals), func(g care.Goal) bool { return g.Outcome != "" })
+	}
 	ends, lacks, err := f.stagesAhead(w)
 	course.Next, course.NextOf = lacks, c.Stage+casework.Stage(len(ends))
 	return course, err

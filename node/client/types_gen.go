@@ -4463,9 +4463,10 @@ type SharedMemo struct {
 
 // SheetCard is the schema SheetCard of the OpenAPI document.
 type SheetCard struct {
-	Sheet FormSheet `json:"sheet"`
-	Title Label     `json:"title"`
-	Ended time.Time `json:"ended,omitzero"`
+	Sheet  FormSheet `json:"sheet"`
+	Title  Label     `json:"title"`
+	Ended  time.Time `json:"ended,omitzero"`
+	ToSign bool      `json:"toSign,omitempty"` // Its form ends with a signature
 }
 
 // SheetView is the schema SheetView of the OpenAPI document.

@@ -27,9 +27,11 @@ func (w *world) serve(name string) {
 		"day": "2026-01-06", "component": "K4a", "activity": "fisioterapi", "base": "residensial", "goal": goal.ID, "amount": 1, "unit": "sesi", "provider": "Terapis",
 	}, nil)
 	b.Must("worker", http.MethodPost, at+"/tasks", map[string]any{"what": "Telepon Dinsos", "due": "2026-01-09"}, nil)
+	var conference care.Record[care.Conference]
 	b.Must("worker", http.MethodPost, at+"/conferences", map[string]any{
 		"day": "2026-01-04", "topic": "Rencana tiga bulan", "people": []map[string]string{{"role": "psikolog", "name": "Contoh"}}, "decisions": "Tiga bulan di balai, lalu keluarga",
-	}, nil)
+	}, &conference)
+	w.ids["conference"] = string(conference.ID)
 	var house care.House
 	b.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Melati", "beds": []map[string]any{{"room": "A", "name": "1"}, {"room": "A", "name": "2"}}}, &house)
 	b.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": house.Beds[0].ID, "from": "2026-01-05"}, nil)
@@ -52,12 +54,13 @@ var carePages = []pageRow{
 	{name: "service, wrong", as: "worker", path: "/kasus/{served}/layanan/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "aids, none", as: "worker", path: "/kasus/{bare}/alat", says: "Belum ada alat bantu"},
 	{name: "conferences", as: "worker", path: "/kasus/{served}/konferensi", says: "Tiga bulan di balai"},
-	{name: "conference", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Peserta"},
+	{name: "conference", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Siapa yang hadir?"},
+	{name: "conference to change", as: "worker", path: "/kasus/{served}/konferensi/{conference}", says: "Ubah pembahasan kasus"},
 	{name: "conference, wrong", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "incident", as: "worker", path: "/kasus/{served}/kejadian/baru", says: "Kronologi"},
 	{name: "civil papers, none", as: "worker", path: "/kasus/{served}/adminduk", says: "Belum ada pengurusan"},
 	{name: "programmes, none", as: "worker", path: "/kasus/{served}/program", says: "Belum diperiksa"},
-	{name: "visits, none", as: "worker", path: "/kasus/{served}/pascalayanan", says: "Belum ada kunjungan"},
+	{name: "visits, none", as: "worker", path: "/kasus/{served}/pascalayanan", says: "bulan ke-3 dan ke-6"},
 	{name: "tasks of a case", as: "worker", path: "/kasus/{served}/tugas", says: "Telepon Dinsos"},
 	{name: "task, wrong", as: "worker", path: "/kasus/{served}/tugas", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "tasks", as: "worker", path: "/tugas", says: "Telepon Dinsos"},
@@ -131,9 +134,9 @@ func servedInTheBrowser(t *testing.T, script bool) {
 	worker.fill("base", "residensial")
 	today(worker, "until")
 	worker.submit()
-	worker.see("Rancangan rencana versi 1", "Menunggu persetujuan")
+	worker.see("Rancangan rencana versi 1", "belum dikirim")
 	worker.press("Disusun bersama PM")
-	worker.click("Simpan")
+	worker.click("Kirim ke supervisor")
 
 	head.visit(at + "/rencana")
 	head.click("Setujui rencana")

@@ -28,7 +28,7 @@ func (d *day) emergency() {
 	p.submit()
 	p.proveAgain()
 	p.see("selama 30 menit", "Gina Contoh")
-	if p.says("Pindah tahap") {
+	if p.says("Perbaiki tahap") {
 		d.Error("who opened it in an emergency may change it")
 	}
 	for _, login := range []string{"worker", "supervisor", "head"} {

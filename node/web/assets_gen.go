@@ -16,6 +16,7 @@ var partFiles = map[string]string{
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",
 	"offline.js":   "/aset/app-offline.09348cb71086.js",
+	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
 	"person.css":   "/aset/app-person.6da7341c6a46.css",

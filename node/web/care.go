@@ -15,6 +15,7 @@ func (s *Site) careRoutes() {
 	for _, sheet := range sheets {
 		s.sheetRoutes(sheet)
 	}
+	s.conferenceRoutes()
 	s.planRoutes()
 	s.taskRoutes()
 	s.stayRoutes()

@@ -2,8 +2,13 @@ package web
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
 	"net/http"
+	"slices"
 	"strconv"
+
+	"github.com/a-h/templ"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -34,8 +39,8 @@ var resultInputs = []careInput{
 
 func (s *Site) planRoutes() {
 	at := "/kasus/{id}/rencana"
-	s.page("GET "+at, (*visit).planPage, "getPlan", casework.ReadCase)
-	s.page("POST "+at, (*visit).savePlan, "editPlan", casework.WriteCase)
+	s.page("GET "+at, func(v *visit) error { return v.showPlanTab(v.plain()) }, "getPlan listSheets listConferences getEnding", casework.ReadCase)
+	s.page("POST "+at, (*visit).savePlan, "editPlan addGoal", casework.WriteCase)
 	s.page("POST "+at+"/setujui", (*visit).approvePlan, "approvePlan", casework.Assign)
 	s.page("GET "+at+"/tujuan", func(v *visit) error { return v.goalPage(nil, nil) }, "getPlan", casework.WriteCase)
 	s.page("POST "+at+"/tujuan", (*visit).saveGoal, "addGoal editGoal", casework.WriteCase)
@@ -58,42 +63,71 @@ func baseVersion(p care.PlanView) uint64 {
 	return 0
 }
 
-func (v *visit) planPage() error { return v.planAgain(v.plain()) }
-
-func (v *visit) planAgain(f *ui.Form) error {
-	file, err := v.carePart(care.PartPlan)
-	if err != nil {
-		return err
-	}
+// planForm is the form that sends a plan to be approved.
+func (v *visit) planForm(file care.File, f *ui.Form) *ui.Form {
+	f.Action = v.casePath("rencana")
 	if r := planBase(file.Plan); r != nil && !f.Bad() {
-		ui.Fill(f, r.Data, "withPerson", "withFamily", "conference")
+		ui.Fill(f, r.Data, "withPerson", "withFamily")
 	}
-	return v.show(ui.PageProps{Title: v.t("care.plan"), Form: f, OwnHead: true}, planBody(v, file, f))
+	return f
 }
 
-// conferenceOptions are the conferences a plan may rest on.
-func (v *visit) conferenceOptions(file care.File) []ui.Option {
-	out := []ui.Option{{Label: v.t("casefile.notsaid")}}
-	for _, r := range file.Care.Conferences {
-		out = append(out, ui.Option{Value: string(r.ID), Label: v.day(r.Data.Day) + " · " + r.Data.Topic})
+// hasPlanToSend reports whether there are goals, written or proposed, that no approval covers.
+func hasPlanToSend(file care.File) bool {
+	draft := file.Plan.Draft
+	return file.Write == nil && (draft != nil && len(draft.Data.Goals) > 0 || len(file.Proposed) > 0)
+}
+
+// planInPlace is nil while there is nothing to send: then the first goal must be written.
+func (v *visit) planInPlace() (templ.Component, error) {
+	file, err := v.carePart(care.PartPlan)
+	if err != nil || !hasPlanToSend(file) {
+		return nil, err
 	}
-	return out
+	return sendPlanForm(v, file, v.planForm(file, v.plain()), true), nil
+}
+
+func (v *visit) proposalOptions(file care.File) (options []ui.Option) {
+	for _, g := range file.Proposed {
+		options = append(options, ui.Option{Value: g.Aim, Label: g.Aim, Hint: words.Dotted(g.Problem, withCapital(g.Activity))})
+	}
+	return options
 }
 
 func (v *visit) savePlan() error {
 	f := v.plain()
+	if f.Value("kirim") != "" {
+		return v.sendPlan(f)
+	}
 	_, err := v.cfg.Care.EditPlan(v.ctx, v.by, v.caseID(), v.version(), ui.Read[care.PlanHead](f))
 	if err != nil {
-		return v.showFaults(f, err, v.planAgain)
+		return v.showFaults(f, err, v.showPlanTab)
 	}
 	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.saved"))
+}
+
+// sendPlan lets the plan rest on the last conference, and takes the proposed goals that were ticked.
+func (v *visit) sendPlan(f *ui.Form) error {
+	file, err := v.carePart(care.PartPlan)
+	if err != nil {
+		return err
+	}
+	head := ui.Read[care.PlanHead](f, "withPerson", "withFamily")
+	if n := len(file.Care.Conferences); n > 0 {
+		head.Conference = file.Care.Conferences[n-1].ID
+	}
+	goals := slices.DeleteFunc(file.Proposed, func(g care.Goal) bool { return !f.Has("goals", g.Aim) })
+	if _, err := v.cfg.Care.SendPlan(v.ctx, v.by, v.caseID(), v.version(), head, goals); err != nil {
+		return v.showFaults(f, err, v.showPlanTab)
+	}
+	return v.done(nil, v.casePath(), v.t("plan.sent"))
 }
 
 func (v *visit) approvePlan() error {
 	f := v.plain()
 	_, err := v.cfg.Care.ApprovePlan(v.ctx, v.by, v.caseID(), v.version())
 	if err != nil {
-		return v.showFaults(f, err, v.planAgain)
+		return v.showFaults(f, err, v.showPlanTab)
 	}
 	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.plan.approved.told"))
 }
@@ -136,12 +170,21 @@ func (v *visit) goalPage(f *ui.Form, both []difference) error {
 			fillCare(f, goalInputs, g)
 		}
 	} else if fresh {
+		if i := slices.IndexFunc(file.Proposed, func(g care.Goal) bool { return proposalKey(g) == v.query("usul") }); i >= 0 {
+			fillCare(f, goalInputs, file.Proposed[i])
+		}
 		v.fillToday(f, goalInputs)
 	}
 	if !fresh && both == nil {
 		p.version = v.version()
 	}
 	return v.careForm(p)
+}
+
+// proposalKey names a proposed goal in an address, where the history of a shared computer keeps it.
+func proposalKey(g care.Goal) string {
+	sum := sha256.Sum256([]byte(g.Aim))
+	return hex.EncodeToString(sum[:4])
 }
 
 func (v *visit) saveGoal() error {
@@ -245,38 +288,28 @@ func (v *visit) money(n int64) string {
 	return words.Of(v.ctx).Rupiah(n)
 }
 
-// planFacts say what a plan is beside its goals.
-func (v *visit) planFacts(r *care.Record[care.Plan], file care.File) []ui.Fact {
+// planDetails say what a plan is beside its goals.
+func (v *visit) planDetails(r *care.Record[care.Plan], file care.File) string {
 	p := r.Data
 	agreed := v.t("care.plan.with.nobody")
 	switch {
 	case p.WithPerson && p.WithFamily:
-		agreed = v.t("care.plan.with.both")
+		agreed = v.t("plan.with.both")
 	case p.WithPerson:
-		agreed = v.t("care.plan.with.person")
+		agreed = v.t("plan.with.person")
 	case p.WithFamily:
-		agreed = v.t("care.plan.with.family")
+		agreed = v.t("plan.with.family")
 	}
-	facts := []ui.Fact{{Label: v.t("care.plan.with"), Value: agreed}}
+	details := []string{agreed}
 	for _, c := range file.Care.Conferences {
 		if c.ID == p.Conference {
-			facts = append(facts, ui.Fact{
-				Label: v.t("care.plan.conference"),
-				Value: v.day(c.Data.Day) + " · " + c.Data.Topic,
-			})
+			details = append(details, v.t("plan.conference", "day", v.day(c.Data.Day)))
 		}
 	}
 	if !p.Approved.IsZero() {
-		by := v.nameOf(p.ApprovedBy)
-		if r.Balai != file.Here {
-			by = string(r.Balai)
-		}
-		facts = append(facts, ui.Fact{
-			Label: v.t("care.plan.approved"),
-			Value: words.Date(v.ctx, p.Approved.In(v.cfg.Zone)) + " · " + by,
-		})
+		details = append(details, v.t("plan.approved", "day", v.day(v.dayOf(p.Approved)), "who", v.writerOf(file, r.Balai, p.ApprovedBy)))
 	}
-	return facts
+	return words.Sentences(details...)
 }
 
 func numeral(n int) string { return strconv.Itoa(n) }

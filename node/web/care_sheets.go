@@ -92,14 +92,6 @@ var sheets = []careSheet{
 		{name: "remark", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.Provision] { return s.Provisions }, func(c care.Care) []care.Record[care.Provision] { return c.Provisions }),
 
-	sheetOf("konferensi", "conferences", care.PartConference, []careInput{
-		{name: "day", kind: inDay, shown: true},
-		{name: "place", kind: inLine, optional: true, shown: true},
-		{name: "topic", kind: inLine, optional: true, shown: true, names: true, beside: true},
-		{name: "people", kind: inPeople},
-		{name: "decisions", kind: inText, shown: true},
-	}, func(s care.Sheets) care.Sheet[care.Conference] { return s.Conferences }, func(c care.Care) []care.Record[care.Conference] { return c.Conferences }),
-
 	sheetOf("kejadian", "incidents", care.PartWelfare, []careInput{
 		{name: "day", kind: inDay, shown: true},
 		{
@@ -180,7 +172,9 @@ const (
 
 // sheetPlaces say where in a tab the records of a kind are listed.
 var sheetPlaces = map[string]string{
-	"adminduk": "berkas#adminduk",
+	"konferensi":   "rencana#konferensi",
+	"pascalayanan": "rencana#pascalayanan",
+	"adminduk":     "berkas#adminduk",
 }
 
 // sheetAt is the kind of record whose forms are under path.

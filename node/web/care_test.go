@@ -78,7 +78,7 @@ func goalFields(version string) []string {
 func TestAPlanOnPages(t *testing.T) {
 	w := newCareWorld(t)
 	a := w.ask(w.at + "/rencana")
-	if !a.has("Asesmen dulu") || !a.has(w.at+"/asesmen") {
+	if !a.has("Asesmen dulu") || !a.has(w.at+"/formulir/F3") {
 		t.Error("without a plan the page does not lead to the assessment")
 	}
 	if strings.Count(a.body, "Siti &lt;b&gt;Contoh&lt;/b&gt;") != 1 {
@@ -154,7 +154,6 @@ func TestEverySheetOnPages(t *testing.T) {
 	}{
 		"layanan":      {append(day("day"), "component", "K1", "activity", "nutrisi <i>pagi</i>", "base", "residensial", "amount", "2"), "nutrisi &lt;i&gt;pagi", "component"},
 		"alat":         {append(day("since"), "kind", "alat bantu", "item", "kursi roda", "state", "diminta"), "kursi roda", "item"},
-		"konferensi":   {append(day("day"), "people.0.name", "Dr. Contoh", "people.0.role", "psikolog", "decisions", "tiga bulan"), "tiga bulan", "decisions"},
 		"kejadian":     {append(day("day"), "kind", "sakit", "account", "demam tinggi"), "demam tinggi", "account"},
 		"adminduk":     {append(day("since"), "kind", "nik", "state", "direkam", "office", "Dukcapil Wonosobo"), "Dukcapil Wonosobo", "kind"},
 		"program":      {append(day("seen"), "code", "PKH", "state", "diusulkan", "decile", "2"), "Diusulkan", "code"},
@@ -162,6 +161,10 @@ func TestEverySheetOnPages(t *testing.T) {
 	} {
 		t.Run(path, func(t *testing.T) {
 			w := newCareWorld(t)
+			if path == "pascalayanan" {
+				_, err := w.load.Close(t.Context(), ani, w.c.ID, w.c.Version, "reunifikasi", "")
+				w.ok(err)
+			}
 			list := w.ask(w.at + "/" + path)
 			if !list.has(`href="` + w.at + "/" + path + `/baru`) {
 				t.Error("an empty list offers no way on")

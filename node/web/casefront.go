@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -85,38 +85,6 @@ func excerpt(text string, letters int) string {
 func withCapital(text string) string {
 	_, size := utf8.DecodeRuneInString(text)
 	return strings.ToUpper(text[:size]) + text[size:]
-}
-
-// stageLine gives each stage the day on which the case last entered it. A case that ended early
-// has skipped the stages between.
-func (v *visit) stageLine(f caseFile) (line []ui.Stage) {
-	entered, furthest := map[casework.Stage]time.Time{}, casework.Access
-	if f.Case.From == "" {
-		entered[casework.Access] = f.Case.Opened
-	}
-	for _, m := range slices.Backward(f.momentsOf("step")) {
-		s := m.Step
-		if s.What == casework.WasOpened || s.What == casework.WasMoved || s.What == casework.WasClosed {
-			entered[s.Stage] = s.At
-		}
-		if s.Stage != casework.Termination {
-			furthest = max(furthest, s.Stage)
-		}
-	}
-	for s := casework.Access; s <= casework.Termination; s++ {
-		stage := ui.Stage{Name: v.shortStageName(s), Skipped: f.Case.Stage == casework.Termination && s > furthest}
-		if at, known := entered[s]; known && s == f.Case.Stage {
-			stage.Note = v.t("front.since", "day", words.ShortDate(v.ctx, at))
-		} else if s < f.Case.Stage {
-			stage.Note = words.ShortDate(v.ctx, at)
-		}
-		line = append(line, stage)
-	}
-	return line
-}
-
-func (v *visit) shortStageName(s casework.Stage) string {
-	return v.t("front.stage." + strconv.Itoa(int(s)))
 }
 
 // A journeyStop is one place on the way of a person.
@@ -217,7 +185,7 @@ func (v *visit) caseChanges(f caseFile) (links []ui.NavItem) {
 	}
 	ended := c.State == casework.Closed || c.State == casework.HandedOver
 	registers := f.Can(casework.AddToCase) && v.may(casework.Register) && c.State != casework.Arriving
-	mother := !ended && f.Person.Value(casework.ClaimSex) == "P"
+	mother := !ended && f.Person.Value(casework.ClaimSex) == "P" && forms.Childbearing.To(forms.TraitsOf(c, f.Person, v.now()))
 	loosens := v.may(casework.GrantSecrecy) && (c.State == casework.Open || c.State == casework.Closed)
 	add(f.mayEdit(), v.casePath("tahap"), v.t("casefile.stage"))
 	add(f.mayEdit(), v.casePath("ubah"), v.t("front.edit"))

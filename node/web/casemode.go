@@ -1,9 +1,9 @@
 package web
 
 import (
-	"cmp"
 	"slices"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -33,10 +33,7 @@ func (v *visit) shortPathOf(f caseFile) (*shortPath, error) {
 		return nil, nil
 	}
 	ofBalai, err := v.cfg.Cases.BalaiMode()
-	mode := cmp.Or(c.Mode, ofBalai)
-	if c.From != "" && mode != casework.OSS { // the sender's mode came with the file
-		mode = ofBalai
-	}
+	mode := caseload.ModeOfCase(c, ofBalai)
 	if mode == casework.SRP && f.Bed != "" {
 		mode = casework.SEP
 	}

@@ -1,8 +1,12 @@
 package web
 
 import (
+	"context"
+	"io"
 	"slices"
 	"strings"
+
+	"github.com/a-h/templ"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -20,23 +24,49 @@ type caseTodo struct {
 	tagKind, tag string // how the deadline stands
 	href, button string // no href if the reader cannot do it
 	needs        []casework.Need
+
+	// form, if set, draws what href leads to, so that it unfolds in place. It gives nil for a form
+	// that is too long for that.
+	form      func() (templ.Component, error)
+	press     ui.Act       // does it at once, in place of href
+	otherWays []ui.NavItem // for when it cannot be done, or something else is due
 }
 
 func (t caseTodo) act() ui.Act {
-	if t.href == "" {
+	switch {
+	case t.href == "":
 		return ui.Act{}
+	case !t.press.IsZero():
+		return t.press.Filled()
 	}
 	return ui.GoTo(t.href, t.button).Filled()
 }
 
-// caseTodos picks the next step, and returns what else waits. First comes what holds the case up,
-// then a task that is due, then the work of the stage, then later tasks. A case that cannot be
-// edited has no next step: its notice says why.
+// caseNextStep draws the next step, with its form if that is short.
+func caseNextStep(v *visit, f caseFile, next caseTodo) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) (err error) {
+		var form templ.Component
+		if next.form != nil && next.href != "" {
+			if form, err = next.form(); err != nil {
+				return err
+			}
+		}
+		return nextStep(v, f, next, form).Render(ctx, w)
+	})
+}
+
+// caseTodos picks the next step, and returns what else waits. First comes what is urgent or waits
+// for the reader, then a task that is due, then the work of the stage, then what waits for others
+// and later tasks. A case that cannot be edited has no next step: its notice says why.
 func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
-	var pressing, later, messages []caseTodo
+	var pressing, ofOthers, later, messages []caseTodo
 	for _, e := range f.waits.Items {
-		if !strings.HasPrefix(e.Kind, waits.IsDue) && e.Kind != waits.Resting && e.Kind != waits.HalfTyped {
+		switch {
+		case strings.HasPrefix(e.Kind, waits.IsDue), e.Kind == waits.Resting, e.Kind == waits.HalfTyped:
+		case e.Urgency != "" || v.isWaitedFor(e) || e.Kind == waits.ToApprove && f.Next == casework.PlanApproved:
 			pressing = append(pressing, v.errandTodo(f, e))
+		default:
+			ofOthers = append(ofOthers, v.errandTodo(f, e))
 		}
 	}
 	notes := f.momentsOf("note")
@@ -51,16 +81,25 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 			later = append(later, v.dueTodo(f, d))
 		}
 	}
-	later = firstItems(later, frontTasks)
+	later = append(ofOthers, firstItems(later, frontTasks)...)
 	if !f.Editable() {
 		return next, slices.Concat(messages, pressing, later)
 	}
-	// Services go on for months, so their stages do not ask to be left while tasks remain.
-	if f.Case.Stage < casework.Implementation || len(pressing)+len(later) == 0 {
+	if _, sent := f.planErrand(); !sent || f.Next != casework.PlanApproved {
 		pressing = append(pressing, v.stageTodo(f))
 	}
 	all := append(pressing, later...)
 	return all[0], append(messages, all[1:]...)
+}
+
+// planErrand is the errand to approve the plan, if that waits for somebody.
+func (f caseFile) planErrand() (waits.Errand, bool) {
+	return casework.First(f.waits.Items, func(e waits.Errand) bool { return e.Kind == waits.ToApprove })
+}
+
+func (v *visit) isWaitedFor(e waits.Errand) bool {
+	hasRole := func(r casework.Role) bool { return slices.Contains(v.by.Roles, r) }
+	return slices.Contains(e.Users, v.by.User) || slices.ContainsFunc(e.Roles, hasRole)
 }
 
 func asksToRead(d care.Due, notes []caseload.Moment) bool {
@@ -83,8 +122,7 @@ func (v *visit) errandTodo(f caseFile, e waits.Errand) caseTodo {
 	if who := joinNonEmpty(names...); who != "" {
 		todo.detail = words.Dotted(todo.detail, v.t("front.waitsfor", "who", who))
 	}
-	hasRole := func(r casework.Role) bool { return slices.Contains(v.by.Roles, r) }
-	if slices.Contains(e.Users, v.by.User) || slices.ContainsFunc(e.Roles, hasRole) {
+	if v.isWaitedFor(e) {
 		todo.button = v.errandAct(e)
 	}
 	if todo.tag, _ = v.errandWhen(e); v.isLate(e) {
@@ -92,6 +130,9 @@ func (v *visit) errandTodo(f caseFile, e waits.Errand) caseTodo {
 	}
 	if path := errandPath(e); v.opensUnder(f, path) && path != v.casePath() {
 		todo.href = path
+	}
+	if sheet, isForm := strings.CutPrefix(todo.href, v.casePath("formulir")+"/"); isForm && f.mayAdd() && !strings.ContainsAny(sheet, "/?#") {
+		todo.form = func() (templ.Component, error) { return v.shortSheet(f, sheet) }
 	}
 	return todo
 }
@@ -105,36 +146,92 @@ func (v *visit) dueTodo(f caseFile, d care.Due) caseTodo {
 	if f.Can(casework.AddToCase) {
 		todo.href = duePage(d)
 	}
+	switch {
+	case !f.mayEdit():
+	case d.Kind == care.DueConsent:
+		todo.button, todo.form = v.t("next.open.agreement"), v.agreementInPlace
+	case d.Kind == care.DueReview:
+		todo.button, todo.form = v.t("next.open.review"), func() (templ.Component, error) { return v.conferenceInPlace(f) }
+	}
 	todo.tagKind, todo.tag = v.lateness(d)
 	return todo
 }
 
-// stageTodo is the first thing that the stage lacks, or else the way out of the stage.
+// stageTodo is the work that takes the case on.
 func (v *visit) stageTodo(f caseFile) caseTodo {
 	if f.refersNext() {
 		return v.referTodo(f)
 	}
-	stage := f.Case.Stage
+	todo := v.workTodo(f)
 	// The decision to serve is assumed, so it is listed only where somebody decided otherwise.
 	assumed := func(m casework.Milestone) bool { return m == casework.ToBeServed && f.Reached[m] }
-	todo := caseTodo{needs: casework.Missing(f.Case, stage+1, assumed)}
-	switch i := slices.IndexFunc(todo.needs, func(n casework.Need) bool { return !f.Reached[n.Of] }); {
-	case i >= 0:
-		need := todo.needs[i]
-		todo.what, todo.href = v.t("front.do."+string(need.Of)), v.needHref(need)
-		todo.button = v.t("front.open." + strings.TrimSuffix(need.Page, "/"+forms.Rapid))
-	case stage >= casework.Monitoring:
-		todo.what, todo.href, todo.button = v.t("front.end"), v.casePath("terminasi"), v.t("front.open.terminasi")
-	default:
-		todo.what = v.t("front.advance", "stage", v.shortStageName(stage+1))
-		todo.href, todo.button = v.casePath("tahap"), v.t("casefile.stage")
+	if !f.Reached[f.Next] && f.NextOf == f.Case.Stage {
+		todo.needs = casework.Missing(f.Case, min(f.Case.Stage+1, casework.Termination), assumed)
 	}
 	if i := slices.IndexFunc(f.Dues, func(d care.Due) bool { return d.Kind == care.DueStage }); i >= 0 {
 		todo.day = v.t("front.deadline", "day", words.ShortDate(v.ctx, f.Dues[i].Due.In(v.cfg.Zone)))
 		todo.tagKind, todo.tag = v.lateness(f.Dues[i])
 	}
 	if !f.mayEdit() {
-		todo.href = ""
+		todo.href, todo.otherWays = "", nil
+	}
+	return todo
+}
+
+func (v *visit) workTodo(f caseFile) caseTodo {
+	switch {
+	case f.Case.Stage == casework.Termination:
+		return caseTodo{what: v.t("next.reopened"), href: v.casePath("tahap"), button: v.t("casefile.stage")}
+	case f.NextOf >= casework.Implementation && f.Next != casework.Agreed:
+		return v.serviceTodo(f)
+	}
+	todo := caseTodo{what: v.t("front.do." + string(f.Next)), button: v.t("next.open." + string(f.Next))}
+	withReason := []ui.NavItem{{Href: v.casePath("tahap"), Label: v.t("next.impossible")}}
+	switch f.Next {
+	case casework.RapidAssessed:
+		v.leadToForm(f, &todo, forms.Rapid)
+	case casework.Assessed, casework.FourDomains:
+		v.leadToForm(f, &todo, forms.Assessment)
+	case casework.ToBeServed:
+		todo.href = v.casePath("rujuk")
+		todo.otherWays = []ui.NavItem{
+			{Href: v.casePath("selesai"), Label: v.t("care.settle")}, {Href: v.casePath("rencana") + "#formulir", Label: v.t("next.decide")},
+		}
+	case casework.Agreed:
+		todo.href, todo.form, todo.otherWays = v.casePath("persetujuan"), v.agreementInPlace, withReason
+	case casework.Conferred:
+		todo.href, todo.otherWays = v.casePath("konferensi", "baru"), withReason
+		todo.form = func() (templ.Component, error) { return v.conferenceInPlace(f) }
+	case casework.TeamHeard:
+		todo.href, todo.otherWays = v.casePath("asesmen"), withReason
+	default:
+		todo.href, todo.form = v.casePath("rencana", "tujuan"), v.planInPlace
+	}
+	if f.Reached[f.Next] { // the case was taken back, and the work is to be done anew
+		todo.detail, todo.otherWays = v.t("next.anew"), []ui.NavItem{{Href: v.casePath("tahap"), Label: v.t("next.asitis")}}
+	}
+	return todo
+}
+
+// leadToForm has todo open the questions of a form. One that is signed already is begun again.
+func (v *visit) leadToForm(f caseFile, todo *caseTodo, code string) {
+	todo.href = v.casePath("formulir", code)
+	if f.Reached[f.Next] || f.Next == casework.FourDomains {
+		todo.press = ui.PostTo(v.casePath("formulir"), todo.button, "form", code)
+	}
+}
+
+// serviceTodo is the next service, as long as a goal of the plan is open, and then the end.
+func (v *visit) serviceTodo(f caseFile) caseTodo {
+	if f.Reached[casework.PlanApproved] && len(f.OpenGoals) == 0 {
+		return caseTodo{what: v.t("front.end"), href: v.casePath("terminasi"), button: v.t("next.open.end")}
+	}
+	todo := caseTodo{what: v.t("front.do.service"), href: v.casePath("layanan", "baru"), button: v.t("next.open.service")}
+	if !f.Days[casework.Served].IsZero() {
+		todo.what, todo.otherWays = v.t("next.service"), []ui.NavItem{{Href: v.casePath("konferensi", "baru"), Label: v.t("next.open.review")}}
+	}
+	if f.Case.Stage == casework.Monitoring {
+		todo.otherWays = append(todo.otherWays, ui.NavItem{Href: v.casePath("terminasi"), Label: v.t("front.end")})
 	}
 	return todo
 }

@@ -34,7 +34,11 @@ func (v *visit) moveStage() error {
 	if err != nil {
 		to = 0 // the use case says which there are
 	}
-	_, err = v.cfg.Cases.MoveStage(v.ctx, v.by, v.caseID(), v.version(), casework.Stage(to), longText(form, "reason"), casework.Day(form.Date("day")))
+	move := v.cfg.Cases.MoveStage
+	if seen, err := strconv.ParseUint(form.Value("dari"), 10, 8); err == nil && to < seen {
+		move = v.cfg.Cases.MoveBack
+	}
+	_, err = move(v.ctx, v.by, v.caseID(), v.version(), casework.Stage(to), longText(form, "reason"), casework.Day(form.Date("day")))
 	if forms.LacksOf(err) != nil {
 		form.Words = v.say(err)
 		return v.showStage(form)
@@ -67,6 +71,9 @@ func (v *visit) stageName(s casework.Stage) string { return v.t("stage." + strco
 // needHref is where a need of a case is met, if that page is there.
 func (v *visit) needHref(n casework.Need) string {
 	path := v.casePath(n.Page)
+	if n.Of == casework.Conferred {
+		path += "/baru"
+	}
 	if _, found := v.routeOf(path); found {
 		return path
 	}

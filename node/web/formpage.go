@@ -14,77 +14,63 @@ import (
 )
 
 func (s *Site) formRoutes() {
-	s.page("GET /kasus/{id}/formulir", (*visit).sheetsPage, "listSheets", casework.ReadCase)
+	s.leadsTo("GET /kasus/{id}/formulir", "rencana#formulir", "listSheets", casework.ReadCase)
 	s.page("POST /kasus/{id}/formulir", (*visit).beginSheet, "beginSheet", casework.AddToCase)
 	s.page("GET /kasus/{id}/formulir/{sheet}", (*visit).sheetPage, "getSheet", casework.ReadCase)
 	s.page("GET /kasus/{id}/formulir/{sheet}/{section}", (*visit).sectionPage, "getSheet", casework.ReadCase)
 	s.page("POST /kasus/{id}/formulir/{sheet}/{section}", (*visit).saveSection, "saveSection", casework.AddToCase)
 	s.page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet, "signSheet", casework.AddToCase)
-	s.page("GET /kasus/{id}/asesmen", (*visit).assessmentPage, "listSheets", casework.ReadCase)
+	s.page("GET /kasus/{id}/asesmen", func(v *visit) error { return v.formOf(forms.Assessment) }, "listSheets", casework.ReadCase)
 	s.page("GET /formulir", (*visit).libraryPage, "listForms", casework.ReadStatus)
 	s.menu(70, "/formulir", "form.nav", forThoseWho(casework.SetUp))
 	s.page("POST /formulir", (*visit).putForm, "putForm previewForm", casework.SetUp)
 	s.page("GET /formulir/{code}/{version}", (*visit).downloadForm, "listForms", casework.ReadStatus)
 }
 
-func (v *visit) sheetsPage() error { return v.showSheets(v.plain(), "") }
-
-// assessmentPage leads to the assessment of the case, or offers to begin it.
-func (v *visit) assessmentPage() error { return v.formOf(forms.Assessment) }
-
-// formOf leads to the newest sheet of a form, if it is still open, else shows
-// what there is of that form.
+// formOf leads to the newest sheet of a form. If there is none, it shows the first questions.
 func (v *visit) formOf(code string) error {
-	list, err := v.cfg.Forms.Sheets(v.ctx, v.by, v.caseID())
-	if err != nil {
+	view, err := v.cfg.Forms.Newest(v.ctx, v.by, v.caseID(), code)
+	switch {
+	case err != nil:
 		return err
+	case isBegun(view):
+		return v.to(v.casePath("formulir", string(view.Sheet.ID)))
+	case !view.Open || !v.may(casework.AddToCase):
+		return v.to(v.casePath("rencana") + "#formulir")
 	}
-	for _, s := range list.Sheets {
-		if c, _, _, _ := s.Sheet.Form.Split(); c == code && s.Ended.IsZero() {
-			return v.to(v.casePath("formulir", string(s.Sheet.ID)))
-		}
-	}
-	return v.showSheets(v.plain(), code)
+	return v.openSection(view, slices.IndexFunc(view.Sections, func(s forms.SectionView) bool { return !s.Hidden }))
 }
 
-// showSheets lists the forms of the case, of one code or all.
-func (v *visit) showSheets(form *ui.Form, code string) error {
-	f, err := v.file()
-	if err != nil {
-		return err
+// isBegun reports whether a sheet is stored. Until then its address has the code of its form.
+func isBegun(view forms.SheetView) bool { return casework.IsID(string(view.Sheet.ID)) }
+
+// sheetView reads a sheet by its id, or the newest one of a form by its code.
+func (v *visit) sheetView(name string) (forms.SheetView, error) {
+	if casework.IsID(name) {
+		return v.cfg.Forms.Sheet(v.ctx, v.by, v.caseID(), forms.SheetID(name))
 	}
-	list, err := v.cfg.Forms.Sheets(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	title := v.t("casefile.part.formulir")
-	if code != "" {
-		list = onlyCode(list, code)
-		for _, o := range list.Offered {
-			title = o.Title.In(v.display.Lang)
-		}
-	}
-	form.Action = v.casePath("formulir")
-	return v.show(ui.PageProps{Title: title, Form: form}, sheetsBody(v, form, f, list))
+	return v.cfg.Forms.Newest(v.ctx, v.by, v.caseID(), name)
 }
 
-func onlyCode(list forms.CaseForms, code string) forms.CaseForms {
-	list.Sheets = slices.DeleteFunc(list.Sheets, func(s forms.SheetCard) bool {
-		c, _, _, _ := s.Sheet.Form.Split()
-		return c != code
-	})
-	list.Offered = slices.DeleteFunc(list.Offered, func(o forms.Card) bool { return o.Code != code })
-	return list
+// beginByAddress begins the form whose code the address has in place of a sheet, and goes on as if
+// the address named that sheet.
+func (v *visit) beginByAddress() error {
+	if casework.IsID(v.part("sheet")) {
+		return nil
+	}
+	view, err := v.sheetView(v.part("sheet"))
+	if err == nil && !isBegun(view) {
+		view.Sheet, err = v.cfg.Forms.Begin(v.ctx, v.by, v.caseID(), v.part("sheet"))
+	}
+	v.r.SetPathValue("sheet", string(view.Sheet.ID))
+	return err
 }
 
 func (v *visit) beginSheet() error {
 	form := v.plain()
 	s, err := v.cfg.Forms.Begin(v.ctx, v.by, v.caseID(), form.Value("form"))
-	if v.markFaults(form, err) {
-		return v.showSheets(form, "")
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showPlanTab)
 	}
 	return v.to(v.casePath("formulir", string(s.ID)))
 }
@@ -108,7 +94,13 @@ func (v *visit) sheetPage() error {
 
 func (v *visit) signSheet() error {
 	form := v.plain()
-	g := forms.Signature{Profession: form.Value("profession"), Name: form.Trim("name")}
+	if err := v.beginByAddress(); err != nil {
+		return err
+	}
+	return v.signAs(form, forms.Signature{Profession: form.Value("profession"), Name: form.Trim("name")})
+}
+
+func (v *visit) signAs(form *ui.Form, g forms.Signature) error {
 	s, err := v.cfg.Forms.Sign(v.ctx, v.by, v.caseID(), v.sheetID(), g)
 	if errors.Is(err, casework.Invalid) {
 		view, failed := v.cfg.Forms.Sheet(v.ctx, v.by, v.caseID(), v.sheetID())
@@ -124,11 +116,10 @@ func (v *visit) signSheet() error {
 	if err != nil {
 		return err
 	}
-	told := v.t("form.signed.team")
-	if !s.Ended().IsZero() && g.Profession == forms.SocialWorker {
-		told = v.t("form.signed")
+	if g.Profession == forms.SocialWorker {
+		return v.done(nil, v.casePath(), v.t("form.signed"))
 	}
-	return v.done(nil, v.casePath("formulir", string(s.ID)), told)
+	return v.done(nil, v.casePath("formulir", string(s.ID)), v.t("form.signed.team"))
 }
 
 func (v *visit) fieldName(form forms.Form, field string) string {
@@ -143,7 +134,7 @@ func (v *visit) fieldName(form forms.Form, field string) string {
 
 // sectionOf finds the section that the address names.
 func (v *visit) sectionOf() (forms.SheetView, int, error) {
-	view, err := v.cfg.Forms.Sheet(v.ctx, v.by, v.caseID(), v.sheetID())
+	view, err := v.sheetView(v.part("sheet"))
 	if err != nil {
 		return view, 0, err
 	}
@@ -178,6 +169,9 @@ func (v *visit) saveSection() error {
 	if reshaped, err := v.reshape(form); reshaped {
 		return err
 	}
+	if err := v.beginByAddress(); err != nil {
+		return err
+	}
 	s := view.Form.Sections[i]
 	_, err = v.cfg.Forms.Save(v.ctx, v.by, v.caseID(), v.sheetID(), s.Key, v.version(), answersOf(form, "", s))
 	if both, ok := casework.BothVersions(err); ok {
@@ -199,16 +193,26 @@ func (v *visit) saveSection() error {
 	if err != nil {
 		return err
 	}
-	next := v.casePath("formulir", string(view.Sheet.ID))
-	if form.Value("lanjut") != "" {
-		for j := i + 1; j < len(view.Sections); j++ {
-			if !view.Sections[j].Hidden {
-				next = v.sectionPath(view, j)
-				break
-			}
+	view.Sheet.ID = v.sheetID()
+	return v.afterSection(view, i, form)
+}
+
+// afterSection leads from a section that was saved to the next one, and from the last one to the case.
+func (v *visit) afterSection(view forms.SheetView, i int, form *ui.Form) error {
+	next, following := v.casePath("formulir", string(view.Sheet.ID)), sectionAfter(view, i)
+	switch {
+	case form.Value("lanjut") == "":
+	case form.Value("lanjut") == andSign:
+		if err := v.cfg.Cases.DropDraft(v.ctx, v.by, form.Draft, form.Case); err != nil {
+			return err
 		}
+		return v.signAs(ui.NewForm(nil), forms.Signature{Profession: forms.SocialWorker})
+	case following != noSection:
+		next = v.sectionPath(view, following)
+	case !view.Form.Signed:
+		next = v.casePath()
 	}
-	return v.done(form, next, v.t("form.saved", "section", s.Title.In(v.display.Lang)))
+	return v.done(form, next, v.t("form.saved", "section", view.Form.Sections[i].Title.In(v.display.Lang)))
 }
 
 // differing are the answers that two people gave differently.
@@ -342,17 +346,12 @@ func (v *visit) choicesOf(form forms.Form, f forms.Field, now []string) (out []u
 	return append(out, ui.Option{Value: casework.NotYet, Label: v.t("claim.unknown")})
 }
 
-// hintOf is what stands under a label: the hint of the form, and when the
-// question is asked. Without script all are shown.
+// hintOf is what stands under a label: the hint of the form, and when the question is asked, unless
+// it shows only then.
 func (v *visit) hintOf(form forms.Form, s forms.Section, f forms.Field) string {
-	parts := []string{}
-	if f.When != nil {
-		on, _ := s.Field(f.When.Field)
-		var values []string
-		for _, is := range f.When.Is {
-			values = append(values, v.answerWords(form, forms.Field{Kind: on.Kind, Options: on.Options, List: on.List}, []string{is}))
-		}
-		parts = append(parts, v.t("form.when", "question", on.Label.In(v.display.Lang), "answer", strings.Join(values, " / ")))
+	var parts []string
+	if f.When != nil && conditionNumber(s, f) == 0 {
+		parts = append(parts, v.conditionWords(form, s, f))
 	}
 	if hint := f.Hint.In(v.display.Lang); hint != "" {
 		parts = append(parts, hint)

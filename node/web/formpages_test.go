@@ -27,8 +27,8 @@ func (w *careWorld) begun(code string) string {
 func TestAnAssessmentOnItsPages(t *testing.T) {
 	w := newCaseWorld(t, casework.Claim{Kind: casework.ClaimBorn, Value: "2015", Standing: casework.Estimated})
 	a := w.ask(w.at + "/asesmen")
-	if !a.has("Asesmen komprehensif") || !a.has("Belum ada formulir yang diisi") {
-		t.Error("before there is one, the page does not offer to begin")
+	if !a.has("Asesmen komprehensif") || !a.has(`action="`+w.at+`/formulir/F3/biologis"`) {
+		t.Error("before there is one, the page does not ask the first questions")
 	}
 	sheet := w.begun("F3")
 	if a = w.ask(w.at + "/asesmen"); a.Request.URL.Path != sheet {
@@ -114,7 +114,7 @@ func TestARapidAssessmentIsSigned(t *testing.T) {
 	if a := w.ask(sheet); !a.has("Tanda tangani sebagai pekerja sosial") {
 		t.Error("a whole form cannot be signed")
 	}
-	w.send(sheet+"/tanda-tangan", sheet, "profession", forms.SocialWorker)
+	w.send(sheet+"/tanda-tangan", w.at, "profession", forms.SocialWorker)
 	w.send(sheet+"/tanda-tangan", sheet, "profession", "perawat", "name", "Ns. Wulan <b>")
 	a := w.ask(sheet)
 	for _, s := range []string{"Sudah ditandatangani", "Ani Pekerja", "Ns. Wulan &lt;b&gt;"} {

@@ -78,7 +78,7 @@ func TestRowsOnTheirPage(t *testing.T) {
 	press("_hapus", "orang.9")
 	press("_hapus", "orang")
 
-	w.send(sheet+"/tanda-tangan", sheet, "profession", forms.SocialWorker)
+	w.send(sheet+"/tanda-tangan", w.at, "profession", forms.SocialWorker)
 	if a = w.ask(at); !a.has("Anggota keluarga 1") || !a.has("Nama: Budi · Penghasilan: 1500000 Rp · Penghasilan per: Bulan · Peran: Wali") {
 		t.Errorf("the signed rows cannot be read\n%s", a.body)
 	}

@@ -1,8 +1,11 @@
 package web
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
+
+	"github.com/a-h/templ"
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
@@ -35,27 +38,76 @@ func (v *visit) showSheet(status int, s foldedSheet) (err error) {
 	return v.write(status, page, sheetBody(v, s))
 }
 
-// openSection shows a sheet with one section open, holding its draft or else its answers.
+// openSection shows a sheet with one section open.
 func (v *visit) openSection(view forms.SheetView, i int) error {
 	s := foldedSheet{SheetView: view, current: i}
 	if i != noSection {
-		s.answers = v.sectionForm(view, i)
-		if a := view.Sections[i].Answer; a != nil {
-			if !s.answers.Found {
-				fillSection(s.answers, "", view.Form.Sections[i], a.Values)
-			}
-			s.answers.SetVersion(a.Version)
-		}
-		s.answers.SetVersion(0)
+		s.answers = v.filledSectionForm(view, i)
 	}
 	return v.showSheet(http.StatusOK, s)
 }
 
-// sectionForm keeps a draft for each section.
-func (v *visit) sectionForm(view forms.SheetView, i int) *ui.Form {
-	form := v.form("f-"+string(view.Sheet.ID)[:8]+"-"+view.Sections[i].Key, v.caseID())
-	form.Action = v.sectionPath(view, i)
+// shortSheet are the questions of a sheet, named by its id or code, if it is open and has only one
+// section. Else it is nil.
+func (v *visit) shortSheet(f caseFile, name string) (templ.Component, error) {
+	view, err := v.sheetView(name)
+	if err != nil || !view.Open || len(view.Sections) != 1 || view.Sections[0].Hidden {
+		return nil, err
+	}
+	s := foldedSheet{SheetView: view, file: f, answers: v.filledSectionForm(view, 0)}
+	return sectionQuestions(v, s, view.Form.Sections[0]), nil
+}
+
+// filledSectionForm holds the draft of a section, or else its answers.
+func (v *visit) filledSectionForm(view forms.SheetView, i int) *ui.Form {
+	form := v.sectionForm(view, i)
+	if a := view.Sections[i].Answer; a != nil {
+		if !form.Found {
+			fillSection(form, "", view.Form.Sections[i], a.Values)
+		}
+		form.SetVersion(a.Version)
+	}
+	form.SetVersion(0)
 	return form
+}
+
+// sectionForm keeps a draft for each section. What was typed before the sheet was begun stays under
+// the code of its form.
+func (v *visit) sectionForm(view forms.SheetView, i int) *ui.Form {
+	sheet, key := cmp.Or(v.part("sheet"), string(view.Sheet.ID)), view.Sections[i].Key
+	name := sheet
+	if casework.IsID(sheet) {
+		name = sheet[:8]
+	}
+	form := v.form("f-"+name+"-"+key, v.caseID())
+	form.Action = v.casePath("formulir", sheet, key)
+	return form
+}
+
+// sectionAfter is the next section that the reader may see.
+func sectionAfter(view forms.SheetView, i int) int {
+	for i++; i < len(view.Sections); i++ {
+		if !view.Sections[i].Hidden {
+			return i
+		}
+	}
+	return noSection
+}
+
+// andSign is the value of the button that saves the last section and signs the sheet.
+const andSign = "tanda-tangan"
+
+// onwardButton saves the open section and goes on: to the next one, to the signature, or to the case.
+func (v *visit) onwardButton(s foldedSheet) ui.Act {
+	lacks := nextSection(s.SheetView)
+	switch {
+	case sectionAfter(s.SheetView, s.current) != noSection:
+	case !s.Form.Signed:
+		return ui.Press("lanjut", "1", v.t("plan.form.finish"))
+	case s.file.Can(casework.WriteCase) && (lacks == noSection || lacks == s.current):
+		return ui.Press("lanjut", andSign, v.t("plan.form.sign"))
+	}
+	return ui.Press("lanjut", "1", v.t("form.next"))
 }
 
 func (v *visit) sectionPath(view forms.SheetView, i int) string {

@@ -460,7 +460,7 @@ func sectionQuestions(v *visit, s foldedSheet, section forms.Section) templ.Comp
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Button(ui.Press("lanjut", "1", v.t("form.next")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Button(v.onwardButton(s).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -807,7 +807,7 @@ func afterSheet(v *visit, s foldedSheet) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Stop(ui.Later, v.t("front.advance", "stage", v.shortStageName(s.Form.Stage+1)), "").Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Stop(ui.Later, v.t("line.then", "stage", v.shortStageName(s.Form.Stage+1)), "").Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -98,6 +98,8 @@ type SheetCard struct {
 	Sheet Sheet          `json:"sheet"`
 	Title casework.Label `json:"title"`
 	Ended time.Time      `json:"ended,omitzero"`
+
+	ToSign bool `json:"toSign,omitempty" doc:"Its form ends with a signature"`
 }
 
 // Check returns what is wrong with s, which another balai made.

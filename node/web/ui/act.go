@@ -26,6 +26,9 @@ func PostTo(action, label string, pairs ...string) Act {
 // Press sends the form that it stands in, with name=value unless name is empty.
 func Press(name, value, label string) Act { return Act{name: name, value: value, label: label} }
 
+// IsZero reports whether a is no act, and so draws no button.
+func (a Act) IsZero() bool { return a.label == "" }
+
 // Filled marks the one act of a form or panel that most people want.
 func (a Act) Filled() Act {
 	a.filled = true

@@ -176,6 +176,7 @@ type Option struct {
 	Value string
 	Label string
 	Hint  string
+	shows string // see Showing
 }
 
 // choiceID is the id of the nth choice; the first has the id of the field, so

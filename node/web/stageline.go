@@ -1,0 +1,67 @@
+package web
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// namedWork is the work that each stage is known by once it is done.
+var namedWork = map[casework.Stage]casework.Milestone{
+	casework.Access:         casework.RapidAssessed,
+	casework.Agreement:      casework.Agreed,
+	casework.Assessment:     casework.Assessed,
+	casework.Planning:       casework.PlanApproved,
+	casework.Implementation: casework.Served,
+}
+
+// stageLine names for each stage the work that moved the case. A case that ended early has skipped
+// the stages between.
+func (v *visit) stageLine(f caseFile) (line []ui.Stage) {
+	entered, furthest := map[casework.Stage]time.Time{}, casework.Access
+	if f.Case.From == "" {
+		entered[casework.Access] = f.Case.Opened
+	}
+	for _, m := range slices.Backward(f.momentsOf("step")) {
+		s := m.Step
+		if s.What == casework.WasOpened || s.What == casework.WasMoved || s.What == casework.WasClosed {
+			entered[s.Stage] = s.At
+		}
+		if s.Stage != casework.Termination {
+			furthest = max(furthest, s.Stage)
+		}
+	}
+	for s := casework.Access; s <= casework.Termination; s++ {
+		stage := ui.Stage{Name: v.shortStageName(s), Skipped: f.Case.Stage == casework.Termination && s > furthest}
+		if !stage.Skipped || s == f.Case.Stage {
+			stage.Note = v.stageNote(f, s, entered[s])
+		}
+		line = append(line, stage)
+	}
+	return line
+}
+
+func (v *visit) stageNote(f caseFile, s casework.Stage, entered time.Time) string {
+	worked, number := f.Days[namedWork[s]], strconv.Itoa(int(s))
+	switch now := f.Case.Stage; {
+	case s > now:
+		return v.t("line.ahead." + number)
+	case !worked.IsZero() && (s < now || s == casework.Implementation):
+		return v.t("line.work."+number, "day", words.ShortDate(v.ctx, worked))
+	case entered.IsZero():
+		return ""
+	case s == now:
+		return v.t("front.since", "day", words.ShortDate(v.ctx, entered))
+	case s == casework.Access:
+		return v.t("line.registered", "day", words.ShortDate(v.ctx, entered))
+	}
+	return words.ShortDate(v.ctx, entered) // it was moved on by hand
+}
+
+func (v *visit) shortStageName(s casework.Stage) string {
+	return v.t("front.stage." + strconv.Itoa(int(s)))
+}
