@@ -16,7 +16,7 @@ import (
 func (a *app) caseVerb() *cobra.Command {
 	return a.group("case", a.t("Kasus di balai ini", "Cases of this balai"),
 		a.caseOpen(), a.caseHere(), a.caseShow(), a.caseFind(), a.caseList(), a.caseNote(), a.caseNotes(), a.caseDocument(), a.caseConsent(), a.caseClaim(),
-		a.caseStage(), a.caseAssign(), a.caseGoal(), a.caseRefer(), a.caseSettle(), a.caseClose(), a.caseCustody())
+		a.caseStage(), a.caseAssign(), a.caseGoal(), a.caseRefer(), a.caseSettle(), a.caseClose(), a.caseDeath(), a.caseCustody())
 }
 
 // caseID finds a case by its id, its number, or the whole name of its person if nobody
@@ -81,6 +81,9 @@ func (a *app) showOverview(o client.Overview, err error) error {
 		"PPKS", strings.Join(o.Case.PPKS, ", "), a.t("Dari balai", "From balai"), o.Case.From, a.t("Ke balai", "To balai"), o.Case.To,
 		a.t("Serah terima", "Handoff"), o.Case.Handoff, a.t("Dibuka", "Opened"), when(o.Case.Opened),
 		a.t("Catatan, dokumen, persetujuan", "Notes, documents, consents"), fmt.Sprintf("%d, %d, %d", o.Notes, o.Documents, o.Consents),
+	}
+	if o.Case.Died != "" {
+		facts = append(facts, a.t("Meninggal dunia", "Died"), o.Case.Died)
 	}
 	for _, cl := range o.Person.Claims {
 		cl.Value = yesNo(cl.Kind == "region", node.Place(cl.Value), cl.Value)

@@ -34,6 +34,7 @@ var asking = map[string]struct {
 	"case note":   {casework.AddToCase, "{c} --text makan"},
 	"case claim":  {casework.WriteCase, "{c} --claim alias=Jo"},
 	"case stage":  {casework.WriteCase, "{c} --stage 2"},
+	"case death":  {casework.WriteCase, "{x} --day 2026-01-05"},
 	"case close":  {casework.WriteCase, "{x} --reason meninggal~dunia"},
 	"case assign": {casework.Assign, "{c} --unit satu"},
 

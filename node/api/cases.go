@@ -62,10 +62,11 @@ func (a *API) caseRoutes() {
 		withBody(func(c call, b closeInBody) (casework.Case, error) {
 			return cases.Close(c, c.by, c.caseID(), c.version, b.Reason, b.Day)
 		}))
-	r.post("/cases/{id}/reopen", "reopenCase", casework.WriteCase, ifMatch, caseETag).does("Open a closed case again",
+	r.post("/cases/{id}/reopen", "reopenCase", casework.WriteCase, ifMatch, caseETag).does("Open a closed case again; if a death closed it, that is taken back",
 		withBody(func(c call, b *OnDay) (casework.Case, error) {
 			return cases.Reopen(c, c.by, c.caseID(), c.version, orZero(b).Day)
 		}))
+	deathRoutes(r, cases)
 	r.post("/cases/{id}/dates", "redateCase", casework.WriteCase, ifMatch, caseETag).does(
 		"Correct the day on which a step of a case happened, or on which the person came",
 		withBody(func(c call, b redateInBody) (casework.Case, error) {

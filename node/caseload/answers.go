@@ -1,15 +1,30 @@
 package caseload
 
-import "serasi/node/room"
+import (
+	"errors"
+
+	"serasi/node/casework"
+	"serasi/node/room"
+)
 
 // Answers say what follows here from each fact.
-func (*Cases) Answers() room.Answers {
+func (cs *Cases) Answers() room.Answers {
 	return room.Answers{
-		Death:           room.Nothing[room.Death]("the case that is closed frees its bed"),
-		Handover:        room.Nothing[room.Handover]("the case frees its bed as it is saved"),
-		ClosedCase:      room.Nothing[room.ClosedCase]("the case frees its bed as it is saved"),
-		Joined:          room.Nothing[room.Joined]("nothing is moved, so that it can be taken back"),
+		Death:           room.Follows(cs.answerDeath),
+		Handover:        room.Follows(cs.answerHandover),
+		ClosedCase:      room.Follows(cs.answerClosedCase),
+		Joined:          room.Follows(cs.answerJoined),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits asks the chiefs for a new worker"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("what is due is worked out from the calendar as it is"),
 	}
+}
+
+func (cs *Cases) answerHandover(tx casework.Tx, h room.Handover) error {
+	f := cs.caseIn(tx, h.Case, "")
+	return errors.Join(f.dropAsksWhichGoesOn(), f.askForThoseWhoStay())
+}
+
+// answerClosedCase has no bed to free: vacate has done that.
+func (cs *Cases) answerClosedCase(tx casework.Tx, closed room.ClosedCase) error {
+	return cs.caseIn(tx, closed.Case, "").dropAsksWhichGoesOn()
 }

@@ -204,7 +204,10 @@ func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
 	if err := put(f.tx, t, f.c.ID, string(r.ID), r); err != nil {
 		return err
 	}
-	return f.save(true)
+	if err := f.save(true); err != nil {
+		return err
+	}
+	return f.noticeDeathInRecord(r.Data)
 }
 
 // updateRecord writes data over r, which the caller saw at version.

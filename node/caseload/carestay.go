@@ -189,7 +189,11 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), BedUse{f.c.ID, r.ID}); err != nil {
 		return r, err
 	}
-	return r, saveRecord(f, table.Stays, r)
+	if err := saveRecord(f, table.Stays, r); err != nil {
+		return r, err
+	}
+	err = f.fitStay(&r)
+	return r, err
 }
 
 // caseErased reports whether a case was erased, and its stay with it.

@@ -56,6 +56,7 @@ var wordings = []struct {
 		"dijanjikan {workshop.promised}", "janji temu {workshop.appointment}", "pukul {workshop.hour}", "catatan {workshop.note}",
 		"dipesan di {order.balai}", "pesanan {order.state}",
 	}},
+	{"care.visits.data", "Kunjungan pascalayanan {day}", []string{"meninggal {died}"}},
 	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
 	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "{clock}"}},
 }

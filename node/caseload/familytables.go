@@ -42,9 +42,11 @@ func (cs *Cases) RelativesTable(
 ) (listing.Table, error) {
 	list, err := cs.Relatives(ctx, by, id)
 	t := listing.New("kerabat", lang, "Kasus|Hubungan|Sejak|Sampai", "Case|Relation|From|Until")
-	for _, r := range list {
-		if InFamilyView(view, r.Until, cs.cfg.Today()) {
-			t.Rows = append(t.Rows, []string{r.Card.Number, kinWord(r.Kind, lang), string(r.From), string(r.Until)})
+	for _, relative := range list {
+		for _, r := range relative.Relations() {
+			if InFamilyView(view, r.Until, cs.cfg.Today()) {
+				t.Rows = append(t.Rows, []string{relative.Card.Number, kinWord(r.Kind, lang), string(r.From), string(r.Until)})
+			}
 		}
 	}
 	return t, err

@@ -43,6 +43,7 @@ var dropped = map[string]string{
 	"notes.corrected": "never stored",
 	"notes.went":      "never stored",
 	"notes.for":       "names an account, which means nothing at another balai",
+	"case.died":       "never taken over: the case of somebody who has died does not leave",
 	"case.clock":      "never taken over: each balai opens the case on its own day",
 }
 

@@ -22,6 +22,7 @@ func (cs *Cases) Keepers() []room.Keeper {
 			Sweep:  func(ctx context.Context) error { _, err := cs.SweepDrafts(ctx); return err },
 		},
 		{Table: table.BedNights, Mend: cs.noteEarlierNights},
+		{Table: table.Deaths, Mend: cs.raiseOldFacts},
 		{Table: table.Documents, Files: documentFiles},
 		room.PointingTo(table.Decisions, func(d casework.PairDecision) []casework.CaseID { return d.Cases[:] }),
 		room.PointingTo(table.Relations, func(r Relation) []casework.CaseID { return []casework.CaseID{r.Other} }),

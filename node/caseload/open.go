@@ -164,10 +164,13 @@ func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Per
 	return casework.PersonFor(f.tx, f.gate, by, f.c)
 }
 
+// whyNewEpisode is the reason of a verdict that the node wrote as a case was opened.
+const whyNewEpisode = "episode baru"
+
 // enrolBeside makes a record of its own for a person who is registered here.
 func (f *caseTx) enrolBeside(in casework.Intake, former casework.Case) (casework.Person, error) {
 	p := f.newPerson(casework.PersonID(f.cfg.NewID()), in.Claims)
-	_, err := f.judge(former, casework.Judgement{Verdict: casework.SameOne, Why: "episode baru", By: f.by, At: f.now})
+	_, err := f.judge(former, casework.Judgement{Verdict: casework.SameOne, Why: whyNewEpisode, By: f.by, At: f.now})
 	return p, errors.Join(err, f.putPerson(p))
 }
 

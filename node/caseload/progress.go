@@ -175,7 +175,7 @@ func (cs *Cases) progressOf(tx casework.Tx, release standing.Release) (Progress,
 	case c.State == casework.Closed && c.Reason == casework.EndedReferred:
 		p.Referred = cs.day(c.Ended)
 	case c.State == casework.Closed:
-		p.Left, p.Aftercare = cs.day(c.Ended), care.NeedsAftercare(c.Reason)
+		p.Left, p.Aftercare = cs.day(c.Ended), care.NeedsAftercare(c.Reason) && c.Died == ""
 		if c.Reason == casework.EndedHere {
 			served(p.Left)
 		}

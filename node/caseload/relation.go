@@ -25,6 +25,10 @@ var oppositeKinds = map[string]string{
 	"household": "member", "member": "household",
 }
 
+// besideKin holds the kinds that two people can be to each other beside their kinship, with what ends
+// the id of such a row. So a grandmother can be a guardian too, but not a sister.
+var besideKin = map[string]string{"guardian": " care", "ward": " care", "household": " home", "member": " home"}
+
 // A Relation says what the person of another case is to the person of this one.
 //
 // Only whoever may read both cases learns of it. It therefore changes neither case, has no limit
@@ -36,14 +40,34 @@ type Relation struct {
 	Until casework.Day    `json:"until,omitempty"`
 }
 
-// A Relative is a relation with the card of the other case.
+func (r Relation) holdsOn(day casework.Day) bool { return r.Until == "" || day < r.Until }
+
+func (r Relation) rowID() string { return string(r.Other) + besideKin[r.Kind] }
+
+// How a relative stands.
+const (
+	RelativeHere       = "here"
+	RelativeDied       = "died"
+	RelativeHandedOver = "handed over" // Card.To says where, if the reader may know
+	RelativeClosed     = "closed"
+)
+
+// A Relative is all that the person of another case is to this one, with the card of that case. The
+// embedded Relation is the one that lasts longest.
 type Relative struct {
 	Relation
-	Case casework.CaseID `json:"case" doc:"The case of this person in which it was noted, perhaps an earlier one"`
-	Card casework.Card   `json:"card"`
+	Also   []Relation      `json:"also,omitempty" doc:"What else they are to this person, such as guardian"`
+	Case   casework.CaseID `json:"case" doc:"The case of this person in which it was noted, perhaps an earlier one"`
+	Card   casework.Card   `json:"card"`
+	Stands string          `json:"stands" enum:"here,died,handed over,closed"`
+	Since  casework.Day    `json:"since,omitempty" doc:"When they died, were handed over, or their case was closed"`
+	Doubt  string          `json:"doubt,omitempty" doc:"age: their ages do not fit this relation"`
 }
 
-// Relate notes a relation at both ends, in place of an earlier one between these cases.
+// Relations returns the first relation and the others.
+func (r Relative) Relations() []Relation { return append([]Relation{r.Relation}, r.Also...) }
+
+// Relate notes a relation at both ends. It takes the place of an earlier one that cannot hold beside it.
 func (cs *Cases) Relate(ctx context.Context, by casework.Actor, id casework.CaseID, r Relation) error {
 	var f casework.Checker
 	f.Need("other", string(r.Other), casework.MaxValue)
@@ -55,45 +79,60 @@ func (cs *Cases) Relate(ctx context.Context, by casework.Actor, id casework.Case
 	if err := casework.Faulty(f...); err != nil {
 		return err
 	}
-	return cs.changeRelation(ctx, by, id, r.Other, func(tx casework.Tx) error { return putRelation(tx, id, r) })
+	return cs.changeRelation(ctx, by, id, r.Other, func(tx casework.Tx, c, other casework.Case) error {
+		own, err := cs.relatedCards(tx, by, c)
+		if other.Person == c.Person || hasCard(own, other.ID) {
+			return casework.Faulty(casework.Fault{Field: "other", Words: "is a case of the same person"})
+		}
+		return errors.Join(err, makeRoomForKin(tx, id, r.Other), putRelation(tx, id, r))
+	})
 }
 
-// Unrelate removes a relation that was a mistake.
+// makeRoomForKin moves a guardian or a household out of the row for kinship, where earlier releases kept all.
+func makeRoomForKin(tx casework.Tx, id, other casework.CaseID) error {
+	var old Relation
+	if _, err := tx.Get(table.Relations, string(id), string(other), &old); err != nil || besideKin[old.Kind] == "" {
+		return err
+	}
+	return errors.Join(deleteRelation(tx, id, other, ""), putRelation(tx, id, old))
+}
+
+// Unrelate removes all relations between two cases, which were a mistake.
 func (cs *Cases) Unrelate(ctx context.Context, by casework.Actor, id, other casework.CaseID) error {
-	return cs.changeRelation(ctx, by, id, other, func(tx casework.Tx) error {
-		return errors.Join(
-			tx.Delete(table.Relations, string(id), string(other)),
-			tx.Delete(table.Relations, string(other), string(id)),
-		)
+	return cs.changeRelation(ctx, by, id, other, func(tx casework.Tx, _, _ casework.Case) error {
+		err := deleteRelation(tx, id, other, "")
+		for _, end := range besideKin {
+			err = errors.Join(err, deleteRelation(tx, id, other, end))
+		}
+		return err
 	})
+}
+
+func deleteRelation(tx casework.Tx, id, other casework.CaseID, end string) error {
+	return errors.Join(tx.Delete(table.Relations, string(id), string(other)+end), tx.Delete(table.Relations, string(other), string(id)+end))
 }
 
 func putRelation(tx casework.Tx, id casework.CaseID, r Relation) error {
 	back := r
 	back.Other, back.Kind = id, cmp.Or(oppositeKinds[r.Kind], r.Kind)
-	return errors.Join(put(tx, table.Relations, id, string(r.Other), r), put(tx, table.Relations, r.Other, string(id), back))
+	return errors.Join(put(tx, table.Relations, id, r.rowID(), r), put(tx, table.Relations, r.Other, back.rowID(), back))
 }
 
 func (cs *Cases) changeRelation(
-	ctx context.Context, by casework.Actor, id, otherID casework.CaseID, change func(casework.Tx) error,
+	ctx context.Context, by casework.Actor, id, otherID casework.CaseID, change func(tx casework.Tx, c, other casework.Case) error,
 ) error {
 	return cs.cfg.WriteCase(ctx, by, casework.WriteCase, ofRelations, id, func(r *casework.Reader, c casework.Case) error {
 		if err := cs.checkInCareOrClosed(c); err != nil {
 			return err
 		}
-		other, readable, err := r.Listed(casework.ReadCase, otherID)
-		switch {
-		case err != nil:
-			return err
-		case !readable:
-			return errNoCase
-		case other.Person == c.Person:
-			return casework.Faulty(casework.Fault{Field: "other", Words: "is a case of the same person"})
+		other, _, err := r.Seen(otherID)
+		if other.ID == "" {
+			return cmp.Or(err, errNoCase)
 		}
 		// The line names the person and no case: readers of a case see its trail, and
 		// would learn from it that there is a relation.
 		r.Line.Case = ""
-		return change(r)
+		return change(r, c, other)
 	})
 }
 
@@ -103,51 +142,104 @@ func (cs *Cases) ReadableCase(tx casework.Tx, by casework.Actor, id casework.Cas
 	return cs.listed(tx, by, casework.ReadCase, id)
 }
 
+// seenCase is ReadableCase, and also returns a case that by follows up after a handover.
+func (cs *Cases) seenCase(tx casework.Tx, by casework.Actor, id casework.CaseID) (c casework.Case, seen bool, err error) {
+	if c, seen, err = cs.ReadableCase(tx, by, id); seen || err != nil {
+		return c, seen, err
+	}
+	c, seen, err = cs.listed(tx, by, casework.FollowUp, id)
+	return c, seen && c.State == casework.HandedOver, err
+}
+
 // Relatives returns the relations of a person from all of their cases and joined records, as far
-// as by may read both ends.
-func (cs *Cases) Relatives(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Relative, error) {
-	return read(ctx, cs, by, ofCase, id, func(r *casework.Reader, c casework.Case) ([]Relative, error) {
-		return cs.relatives(r, by, c)
+// as by may read both ends or follow them up. A relative who died or left stays in the list.
+func (cs *Cases) Relatives(ctx context.Context, by casework.Actor, id casework.CaseID) (list []Relative, err error) {
+	err = cs.readOrFollowUp(ctx, by, ofCase, id, func(tx casework.Tx, c casework.Case, _ bool) (err error) {
+		list, err = cs.relatives(tx, by, c)
+		return err
 	})
+	return zeroOnError(list, err)
+}
+
+func hasCard(cards []casework.Card, id casework.CaseID) bool {
+	return slices.ContainsFunc(cards, func(c casework.Card) bool { return c.ID == id })
 }
 
 func (cs *Cases) relatives(tx casework.Tx, by casework.Actor, c casework.Case) (list []Relative, err error) {
-	episodes, err := cs.relatedCards(tx, by, c)
+	own, err := cs.relatedCards(tx, by, c)
 	if err != nil {
 		return nil, err
 	}
-	for _, episode := range append(episodes, casework.Card{ID: c.ID}) {
-		if episode.Initials {
+	own = slices.Insert(own, 0, casework.Card{ID: c.ID})
+	for _, episode := range own {
+		if episode.Shut || episode.Initials && episode.State != casework.HandedOver {
 			continue // by may find that case, but not read it
 		}
-		more, err := cs.relativesNotedIn(tx, by, episode.ID)
+		rows, err := casework.RowsOf[Relation](tx, table.Relations, episode.ID)
 		if err != nil {
 			return nil, err
 		}
-		list = append(list, more...)
+		for _, r := range rows {
+			if i := slices.IndexFunc(list, func(have Relative) bool { return have.Other == r.Other }); i >= 0 {
+				list[i].add(r)
+			} else if !hasCard(own, r.Other) { // else the two were joined since
+				list = append(list, Relative{Relation: r, Case: episode.ID})
+			}
+		}
 	}
+	for i := range list {
+		if err := cs.describe(tx, by, c, &list[i]); err != nil {
+			return nil, err
+		}
+	}
+	list = slices.DeleteFunc(list, func(r Relative) bool { return r.Stands == "" })
 	slices.SortStableFunc(list, func(a, b Relative) int {
-		byKind := slices.Index(RelationKinds, a.Kind) - slices.Index(RelationKinds, b.Kind)
-		return cmp.Or(byKind, cmp.Compare(a.Card.Number, b.Card.Number))
+		return cmp.Or(a.compare(b.Relation), cmp.Compare(a.Card.Number, b.Card.Number))
 	})
 	return list, nil
 }
 
-func (cs *Cases) relativesNotedIn(tx casework.Tx, by casework.Actor, id casework.CaseID) (list []Relative, err error) {
-	rows, err := casework.RowsOf[Relation](tx, table.Relations, id)
-	for _, r := range rows {
-		other, readable, err := cs.ReadableCase(tx, by, r.Other)
-		if err != nil {
-			return nil, err
-		}
-		if !readable {
-			continue
-		}
-		card, err := cs.cardFor(tx, by, other)
-		if err != nil {
-			return nil, err
-		}
-		list = append(list, Relative{r, id, card})
+func (r Relation) compare(other Relation) int {
+	return slices.Index(RelationKinds, r.Kind) - slices.Index(RelationKinds, other.Kind)
+}
+
+func (r *Relative) add(more Relation) {
+	all := r.Relations()
+	if slices.ContainsFunc(all, func(have Relation) bool { return have.Kind == more.Kind }) {
+		return
 	}
-	return list, err
+	all = append(all, more)
+	slices.SortStableFunc(all, func(a, b Relation) int {
+		return cmp.Or(cmp.Compare(cmp.Or(b.Until, "~"), cmp.Or(a.Until, "~")), a.compare(b)) // "~" sorts behind each day
+	})
+	r.Relation, r.Also = all[0], all[1:]
+}
+
+// describe says who a relative of the person of c is and how they stand, if by may know.
+func (cs *Cases) describe(tx casework.Tx, by casework.Actor, c casework.Case, r *Relative) error {
+	other, seen, err := cs.seenCase(tx, by, r.Other)
+	if !seen {
+		return err
+	}
+	if r.Card, err = cs.cardFor(tx, by, other); err != nil {
+		return err
+	}
+	later, err := cs.relatedCards(tx, by, other)
+	isBack := slices.ContainsFunc(later, func(c casework.Card) bool { return !c.Initials && isInCare(casework.Case{State: c.State}) })
+	switch {
+	case err != nil:
+		return err
+	case other.Died != "":
+		r.Stands, r.Since = RelativeDied, other.Died
+	case other.State == casework.HandedOver && !isBack:
+		r.Stands, r.Since = RelativeHandedOver, cs.day(cmp.Or(other.Ended, other.Changed))
+	case other.State == casework.Closed && !isBack:
+		r.Stands, r.Since = RelativeClosed, cs.day(other.Ended)
+	default:
+		r.Stands = RelativeHere
+	}
+	if c.State != casework.HandedOver && other.State != casework.HandedOver { // else the births are no longer ours to read
+		r.Doubt, err = cs.doubtAbout(tx, c, other, r.Relations())
+	}
+	return err
 }

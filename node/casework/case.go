@@ -164,7 +164,8 @@ type Case struct {
 	Opened      time.Time `json:"opened"`
 	Clock       bool      `json:"clock,omitempty" doc:"Opened is of a clock that was off: see whether the day is right"`
 	Ended       time.Time `json:"ended,omitzero"`
-	Reason      string    `json:"reason,omitempty"`  // code of why it ended
+	Reason      string    `json:"reason,omitempty"` // code of why it ended
+	Died        Day       `json:"died,omitempty" doc:"The day on which the person died, in whichever of their cases it was written down"`
 	Epoch       uint64    `json:"epoch"`             // custody epoch of the ledger as last pulled; 0 before the first offer
 	Handoff     HandoffID `json:"handoff,omitempty"` // the transfer that froze it, brought it or took it away
 	From        BalaiCode `json:"from,omitempty"`    // balai it was received from

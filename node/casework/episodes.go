@@ -161,7 +161,20 @@ func (all Episodes) Decisions(tx Tx, known func(Case) bool) (newest []PairDecisi
 
 // CasesWithSecret returns c, the other episodes of its person, and those of all records that were
 // joined to theirs. It asks no gate: the caller must not show them, nor how many they are.
-func CasesWithSecret(tx Tx, c Case) ([]Case, error) {
+func CasesWithSecret(tx Tx, c Case) ([]Case, error) { return casesOfPerson(tx, c, nil) }
+
+// OwnCases is CasesWithSecret as far as it may show in c: it has no case that is more secret, and no
+// record that only such a case has joined. It asks no gate.
+func (c Case) OwnCases(tx Tx) ([]Case, error) {
+	return casesOfPerson(tx, c, func(other Case) bool { return other.ID == c.ID || c.Covers(other) })
+}
+
+// Among reports whether c is one of some cases.
+func (c Case) Among(cases []Case) bool {
+	return slices.ContainsFunc(cases, func(one Case) bool { return one.ID == c.ID })
+}
+
+func casesOfPerson(tx Tx, c Case, known func(Case) bool) ([]Case, error) {
 	cases, tx := []Case{c}, AsNode(tx)
 	for records := []Case{c}; len(records) > 0; records = records[1:] {
 		all, err := EpisodesWithSecret(tx, records[0])
@@ -169,11 +182,11 @@ func CasesWithSecret(tx Tx, c Case) ([]Case, error) {
 			return nil, err
 		}
 		for _, e := range all {
-			if e.Case.ID != records[0].ID {
+			if e.Case.ID != records[0].ID && (known == nil || known(e.Case)) {
 				cases = append(cases, e.Case)
 			}
 		}
-		decisions, err := all.Decisions(tx, nil)
+		decisions, err := all.Decisions(tx, known)
 		if err != nil {
 			return nil, err
 		}

@@ -235,6 +235,18 @@ func (c *Client) RedateCase(ctx context.Context, id string, version uint64, in R
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/dates", IfMatch: ETag(version), Body: in})
 }
 
+// RecordDeath calls POST /api/v1/cases/{id}/death.
+// Say that the person has died, or correct the day; it holds in all of their cases.
+func (c *Client) RecordDeath(ctx context.Context, id string, in DeathReport) (Case, error) {
+	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/death", Body: in})
+}
+
+// TakeBackDeath calls POST /api/v1/cases/{id}/death/take-back.
+// Take back a death that was entered by mistake.
+func (c *Client) TakeBackDeath(ctx context.Context, id string, in TakeBackDeathInput) (Case, error) {
+	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/death/take-back", Body: in})
+}
+
 // AskDevice calls POST /api/v1/cases/{id}/devices.
 // Put a device on the list.
 func (c *Client) AskDevice(ctx context.Context, id string, in DeviceRequest) (Device, error) {
@@ -536,7 +548,7 @@ func (c *Client) Unrelate(ctx context.Context, id string, other string) error {
 }
 
 // ReopenCase calls POST /api/v1/cases/{id}/reopen.
-// Open a closed case again.
+// Open a closed case again; if a death closed it, that is taken back.
 func (c *Client) ReopenCase(ctx context.Context, id string, version uint64, in OnDay) (Case, error) {
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/reopen", IfMatch: ETag(version), Body: in})
 }

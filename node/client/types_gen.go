@@ -573,6 +573,7 @@ type Case struct {
 	Clock       bool      `json:"clock,omitempty"` // Opened is of a clock that was off: see whether the day is right
 	Ended       time.Time `json:"ended,omitzero"`
 	Reason      string    `json:"reason,omitempty"`
+	Died        string    `json:"died,omitempty"` // The day on which the person died, in whichever of their cases it was written down
 	Epoch       uint64    `json:"epoch"`
 	Handoff     string    `json:"handoff,omitempty"`
 	From        string    `json:"from,omitempty"`
@@ -1054,6 +1055,12 @@ type Deadlines struct {
 	Consent    int `json:"consent"`
 }
 
+// DeathReport is the schema DeathReport of the OpenAPI document.
+type DeathReport struct {
+	Day  string `json:"day"`            // On which the person died
+	Note string `json:"note,omitempty"` // Where, and who told it. It stays in this case
+}
+
 // DecideInput is the schema DecideInBody of the OpenAPI document.
 type DecideInput struct {
 	Send bool `json:"send"` // false: drop it, and undo what was done here because of it
@@ -1372,7 +1379,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, death close, death tell, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
 	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
 	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
@@ -1802,6 +1809,7 @@ type Handoff struct {
 	Planned      time.Time     `json:"planned,omitzero"`      // When the person is to set out
 	Arrived      time.Time     `json:"arrived,omitzero"`      // When the person arrived; custody moves only with receive
 	Stopped      time.Time     `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
+	Died         bool          `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time     `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
 }
 
@@ -4143,20 +4151,24 @@ type RegistrationInput struct {
 
 // Relation is the schema Relation of the OpenAPI document.
 type Relation struct {
-	From  string `json:"from,omitempty"`
-	Kind  string `json:"kind"`
 	Other string `json:"other"`
+	Kind  string `json:"kind"`
+	From  string `json:"from,omitempty"`
 	Until string `json:"until,omitempty"`
 }
 
 // Relative is the schema Relative of the OpenAPI document.
 type Relative struct {
-	Other string `json:"other"`
-	Kind  string `json:"kind"`
-	From  string `json:"from,omitempty"`
-	Until string `json:"until,omitempty"`
-	Case  string `json:"case"` // The case of this person in which it was noted, perhaps an earlier one
-	Card  Card   `json:"card"`
+	Other  string     `json:"other"`
+	Kind   string     `json:"kind"`
+	From   string     `json:"from,omitempty"`
+	Until  string     `json:"until,omitempty"`
+	Also   []Relation `json:"also,omitempty"` // What else they are to this person, such as guardian
+	Case   string     `json:"case"`           // The case of this person in which it was noted, perhaps an earlier one
+	Card   Card       `json:"card"`
+	Stands string     `json:"stands"`
+	Since  string     `json:"since,omitempty"` // When they died, were handed over, or their case was closed
+	Doubt  string     `json:"doubt,omitempty"` // age: their ages do not fit this relation
 }
 
 // RelocateInput is the schema RelocateInBody of the OpenAPI document.
@@ -4696,6 +4708,11 @@ type Summary struct {
 	Secrecy  *[]string `json:"secrecy,omitempty"` // Secrecy groups of the case; left out by older programs
 }
 
+// TakeBackDeathInput is the schema TakeBackDeathInBody of the OpenAPI document.
+type TakeBackDeathInput struct {
+	Why string `json:"why"` // How the mistake came about
+}
+
 // Task is the schema Task of the OpenAPI document.
 type Task struct {
 	What   string    `json:"what,omitempty"`
@@ -5016,6 +5033,7 @@ type Visit struct {
 	Work      string `json:"work,omitempty"`
 	Problems  string `json:"problems,omitempty"`
 	Next      string `json:"next,omitempty"`
+	Died      string `json:"died,omitempty"` // The person has died on this day
 }
 
 // VisitReceipt is the schema VisitReceipt of the OpenAPI document.

@@ -13,7 +13,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// A person's stop ends an offer that is under way: the node withdraws it, or asks to cancel it. Once
+// A person's stop, or their death, ends an offer that is under way: the node withdraws it, or asks to cancel it. Once
 // the person has set out or a service has begun, only people can end it. So from the acceptance on
 // the other balai is told, and both heads have an errand until the handoff has ended.
 
@@ -24,6 +24,7 @@ type stopMessage struct {
 	Handoff    casework.HandoffID `json:"handoff"`
 	Stopped    bool               `json:"stopped,omitempty"`
 	Restricted bool               `json:"restricted,omitempty"`
+	Died       bool               `json:"died,omitempty"`
 }
 
 // mayTake refuses the steps that bring an offer further, once the person has said "stop".
@@ -77,7 +78,7 @@ func (svc *Service) followStop(tx casework.Tx, rec record) error {
 	if stop == nil {
 		return err
 	}
-	rec.Stop, rec.StopAt = *stop, rec.place()
+	rec.Stop, rec.StopAt, rec.Died = *stop, rec.place(), *stop == standing.Died
 	rec.setStopped(*stop != 0, svc.now())
 	if err := errors.Join(putRecord(tx, rec), svc.sendStop(tx, rec)); err != nil || *stop == 0 {
 		return err
@@ -98,6 +99,8 @@ func (svc *Service) followStop(tx casework.Tx, rec record) error {
 	said := referral.Said{Reason: "persetujuan ditarik"}
 	if *stop == standing.Restricted { // every member reads the code, and only the other end the text
 		said = referral.Said{Reason: "lainnya", Text: restrictedWords}
+	} else if *stop == standing.Died {
+		said = referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}
 	}
 	if err := svc.queueAct(tx, theNode, rec, act, said); err != nil {
 		return err
@@ -127,7 +130,7 @@ func (svc *Service) sendStop(tx casework.Tx, rec record) error {
 	}
 	return svc.tell(tx, courier.Message{
 		To: rec.To, Kind: kindStop, About: "stop of " + string(rec.ID), Ref: string(rec.ID), Replaces: true,
-		Body: stopMessage{rec.ID, rec.Stop != 0, rec.Stop == standing.Restricted},
+		Body: stopMessage{rec.ID, rec.Stop != 0, rec.Stop == standing.Restricted, rec.Died},
 	})
 }
 
@@ -161,6 +164,7 @@ func (svc *Service) receiveStop(tx casework.Tx, from casework.BalaiCode, m stopM
 	if rec.Stop = 0; m.Restricted {
 		rec.Stop = standing.Restricted
 	}
+	rec.Died = m.Stopped && m.Died
 	rec.setStopped(m.Stopped, svc.now())
 	if was != m.Restricted { // said again, it does not undo what was decided here since
 		err = svc.passRestriction(tx, rec)

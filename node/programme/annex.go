@@ -73,20 +73,25 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 			return err
 		}
 		a = ProposalAnnex{Letter: card.Number, Programme: Title(b.Programme), Secret: b.Secret}
+		listed := map[casework.CaseID]bool{} // with all other cases of these people
 		for _, id := range named {
-			_, refused := openCase(r, act, id)
+			c, refused := openCase(r, act, id)
 			n, readErr := b.nomination(r, id)
 			release, _, err := s.release(r, b, n)
 			if err := cmp.Or(refused, readErr, err); err != nil {
 				return err
 			}
 			person, err := s.annexPerson(r, by, b, release)
-			if err != nil {
+			same, also := c.OwnCases(r)
+			if err := cmp.Or(err, also); err != nil {
 				return err
 			}
 			double := func(p AnnexPerson) bool { return p.NIK != "" && p.NIK == person.NIK && p.Name == person.Name }
-			if !slices.ContainsFunc(a.People, double) {
+			if !listed[id] && !slices.ContainsFunc(a.People, double) {
 				a.People = append(a.People, person)
+			}
+			for _, one := range same {
+				listed[one.ID] = true
 			}
 		}
 		if !isValid(card) || len(named) == 0 {

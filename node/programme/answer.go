@@ -3,12 +3,10 @@ package programme
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strings"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 )
 
 // A ProposalAnswer ends the wait of some people of a proposal.
@@ -70,8 +68,7 @@ func (s *Service) answerOne(tx *casework.Reader, by casework.Actor, b *Batch, m 
 	outcome := caseload.Outcome{Programme: b.Programme, State: caseload.OutcomeNone, Day: in.Day, Source: b.Office}
 	switch withdraws := in.Answer == Withdrawn; {
 	case withdraws && state == Draft:
-		b.Cases = slices.DeleteFunc(b.Cases, func(id casework.CaseID) bool { return id == m.Case })
-		return cmp.Or(tx.Delete(table.Nominees, string(m.Case), b.ID), b.save(tx), s.cfg.Record(tx, line))
+		return cmp.Or(b.remove(tx, m.Case), s.cfg.Record(tx, line))
 	case withdraws && state == LeftOut:
 		m.State = Withdrawn
 		return cmp.Or(m.save(tx), s.cfg.Record(tx, line))

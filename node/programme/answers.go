@@ -1,15 +1,110 @@
 package programme
 
-import "serasi/node/room"
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
 
 // Answers say what follows here from each fact.
 func (*Service) Answers() room.Answers {
 	return room.Answers{
-		Death:           room.Nothing[room.Death]("who may be named is asked at each signature and each printing"),
-		Handover:        room.Nothing[room.Handover]("who may be named is asked at each signature and each printing"),
+		Death:           room.Follows(answerDeath),
+		Handover:        room.Follows(func(tx casework.Tx, h room.Handover) error { return leaveDrafts(tx, h.Case.ID) }),
 		ClosedCase:      room.Nothing[room.ClosedCase]("offices often answer after the person has gone home"),
-		Joined:          room.Nothing[room.Joined]("who may be named is asked at each signature and each printing"),
+		Joined:          room.Follows(answerJoined),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives a proposal to the chiefs when its worker has left"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("the term stands in the letter"),
 	}
+}
+
+// answerDeath takes the person off all drafts. A signed list is printed without them, and waits asks
+// the head to tell the office.
+func answerDeath(tx casework.Tx, d room.Death) error {
+	if d.Case.Died == "" {
+		return nil
+	}
+	return leaveDrafts(tx, d.Case.ID)
+}
+
+func leaveDrafts(tx casework.Tx, id casework.CaseID) error {
+	all, err := casework.RowsOf[Nomination](tx, table.Nominees, id)
+	for _, n := range all {
+		if n.State == Draft {
+			err = errors.Join(err, n.leaveDraft(tx))
+		}
+	}
+	return err
+}
+
+func (n Nomination) leaveDraft(tx casework.Tx) error {
+	var b Batch
+	if found, err := tx.Get(table.Proposals, casework.NodeOwner, n.Proposal, &b); err != nil || !found {
+		return err
+	}
+	return b.remove(tx, n.Case)
+}
+
+// remove takes a case off a draft. A draft without people is deleted.
+func (b *Batch) remove(tx casework.Tx, id casework.CaseID) error {
+	b.Cases = slices.DeleteFunc(b.Cases, func(one casework.CaseID) bool { return one == id })
+	return cmp.Or(tx.Delete(table.Nominees, string(id), b.ID), b.save(tx))
+}
+
+// answerJoined leaves one person one proposal for each programme: the one that is signed, else the
+// first.
+func answerJoined(tx casework.Tx, j room.Joined) error {
+	cases, err := casework.CasesWithSecret(tx, j.Cases[0])
+	if err != nil || j.Apart {
+		return err
+	}
+	var open []member
+	for _, c := range cases {
+		all, also := casework.RowsOf[Nomination](tx, table.Nominees, c.ID)
+		err = errors.Join(err, also)
+		for _, n := range all {
+			state, _, also := n.Standing(tx)
+			if err = errors.Join(err, also); c.State != casework.HandedOver && (state == Draft || state == Sent) {
+				open = append(open, member{n, c})
+			}
+		}
+	}
+	slices.SortStableFunc(open, func(a, b member) int { // "sent" sorts behind "draft"
+		return cmp.Or(cmp.Compare(b.State, a.State), a.At.Compare(b.At), cmp.Compare(a.c.Number, b.c.Number))
+	})
+	sameProgramme := func(a, b member) bool { return a.Programme == b.Programme }
+	return errors.Join(err, room.Doubles(tx, open, func(m member) casework.Case { return m.c }, sameProgramme, func(m, kept member) error {
+		if m.State == Draft {
+			return m.leaveDraft(tx)
+		}
+		if m.Proposal != kept.Proposal { // a second letter has to be answered or withdrawn by people
+			return nil
+		}
+		m.State = Withdrawn
+		return m.save(tx)
+	}))
+}
+
+// proposedOtherwise reports whether the person of c waits for a programme in another case that the
+// reader may read.
+func proposedOtherwise(r *casework.Reader, c casework.Case, programme string) (bool, error) {
+	all, err := c.OwnCases(r)
+	if err != nil {
+		return false, err
+	}
+	for _, other := range all[1:] {
+		if _, readable, err := r.Listed(casework.ReadCase, other.ID); err != nil {
+			return false, err
+		} else if !readable || other.Died != "" {
+			continue
+		}
+		if pending, err := Pending(r, other.ID, programme); err != nil || pending {
+			return pending, err
+		}
+	}
+	return false, nil
 }

@@ -157,9 +157,12 @@ func putSharedDrafts(tx casework.Tx, in NewProposal, drafts []*Batch) error {
 }
 
 func (s *Service) nominate(
-	tx casework.Tx, by casework.Actor, b *Batch, c casework.Case, in NewProposal,
+	tx *casework.Reader, by casework.Actor, b *Batch, c casework.Case, in NewProposal,
 ) (obstacle string, err error) {
 	if pending, err := Pending(tx, c.ID, b.Programme); err != nil || pending {
+		return "a proposal for this programme is under way", err
+	}
+	if pending, err := proposedOtherwise(tx, c, b.Programme); err != nil || pending {
 		return "a proposal for this programme is under way", err
 	}
 	n := Nomination{

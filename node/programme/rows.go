@@ -154,7 +154,9 @@ func (s *Service) release(tx casework.Tx, b Batch, n Nomination) (r standing.Rel
 	}
 	inCare := slices.Contains([]casework.State{casework.Open, casework.OnOffer, casework.Closed}, person.Case.State)
 	switch {
-	case !inCare, person.Case.Reason == "meninggal dunia":
+	case person.Case.Died != "":
+		return r, "the person has died", nil
+	case !inCare:
 		return r, "the person is no longer with this balai", nil
 	case person.Secret && !b.Secret && !person.Restricted:
 		return r, "a secret case needs a proposal of its own", nil

@@ -217,7 +217,9 @@ func (k *marker) provisions() {
 func (k *marker) aftercareDue() {
 	if k.c.State == casework.Closed && care.NeedsAftercare(k.c.Reason) {
 		for _, n := range care.AftercareMonths {
-			k.add("aftercare.due", k.month(k.c.Ended)+monthNumber(n))
+			if k.c.Died == "" || casework.DayOf(k.c.Ended.In(k.zone)).Months(n) < k.c.Died {
+				k.add("aftercare.due", k.month(k.c.Ended)+monthNumber(n))
+			}
 		}
 	}
 }

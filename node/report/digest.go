@@ -53,7 +53,7 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	k.markCasework()
 	k.markCare()
 	k.markWork()
-	d := &digest{id: c.ID, others: k.others, person: k.p.ID, marks: slices.Clone(k.marks)}
+	d := &digest{id: c.ID, others: k.others, person: k.one, marks: slices.Clone(k.marks)}
 	if len(k.spans) > 0 {
 		d.served = k.servedPerson()
 	}

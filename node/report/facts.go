@@ -19,6 +19,7 @@ type caseFacts struct {
 	care  careRecords
 
 	others      []casework.CaseID // the other episodes of the person
+	one         casework.PersonID // the same in all records that were joined
 	functioning []measure         // social functioning as assessed, oldest first
 }
 
@@ -56,6 +57,9 @@ func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casewor
 	corrected := casework.Corrections(f.notes)
 	f.notes = slices.DeleteFunc(f.notes, func(n casework.Note) bool { return corrected[n.ID] != "" })
 	slices.SortStableFunc(f.steps, func(a, b casework.Step) int { return a.At.Compare(b.At) })
+	if err := f.findJoined(tx, keeps); err != nil {
+		return err
+	}
 	again := first != f.c.ID
 	if !again && keeps[table.Decisions] {
 		if again, err = bornJoined(tx, all, known, f.p); err != nil {
@@ -68,6 +72,32 @@ func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casewor
 	}
 	f.functioning, err = measures(tx, f.c.ID)
 	return err
+}
+
+// findJoined lets records that were joined count as one person. A secret case counts with an ordinary
+// one, and does not make two ordinary ones into one: the figure would tell of it.
+func (f *caseFacts) findJoined(tx casework.Tx, keeps map[table.Name]bool) error {
+	if f.one = f.p.ID; !keeps[table.Decisions] {
+		return nil
+	}
+	all, err := casework.CasesWithSecret(tx, f.c)
+	episodes := len(f.others)
+	for _, c := range all {
+		if c.Person != f.c.Person {
+			f.others = append(f.others, c.ID)
+		}
+	}
+	if err != nil || len(f.others) == episodes {
+		return err
+	}
+	known, err := f.c.OwnCases(tx)
+	if err != nil {
+		return err
+	}
+	f.one = slices.MinFunc(known, func(a, b casework.Case) int {
+		return cmp.Or(len(a.Groups())-len(b.Groups()), cmp.Compare(a.Person, b.Person))
+	}).Person
+	return nil
 }
 
 // Codes of how somebody comes in and why somebody leaves.

@@ -3,9 +3,9 @@ package request
 import "serasi/node/room"
 
 // Answers say what follows here from each fact.
-func (*Service) Answers() room.Answers {
+func (s *Service) Answers() room.Answers {
 	return room.Answers{
-		Death:           room.Nothing[room.Death]("a code shows the case as it is"),
+		Death:           room.Follows(s.answerDeath),
 		Handover:        room.Nothing[room.Handover]("a code shows the case as it is"),
 		ClosedCase:      room.Nothing[room.ClosedCase]("a code shows the case as it is"),
 		Joined:          room.Nothing[room.Joined]("a request belongs to one case"),

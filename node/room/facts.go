@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -19,7 +20,8 @@ import (
 // Nothing asks for the dead or proposes them for aid, what was ordered ends also at other balai, and
 // whoever depended on them gets a worker's attention. No case may learn in which other one it was written.
 type Death struct {
-	Case casework.Case // Died is the day, and empty once the death is taken back
+	Case  casework.Case // Died is the day, and empty once the death is taken back
+	Noted time.Time     // when it became known here: what was arranged later was meant for the dead
 }
 
 // Handover says that another balai answers for a case from now on.

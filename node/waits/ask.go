@@ -263,7 +263,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 					list = append(list, candidate{Wait: x.task(d), on: t.on, due: &t.dues[i]})
 				}
 			}
-			if t.isCase && t.on.lead == by.User && t.on.state == casework.Open && casework.Since(now, t.on.changed) > restsAfter {
+			if t.isCase && t.on.lead == by.User && t.on.state == casework.Open && !t.on.died && casework.Since(now, t.on.changed) > restsAfter {
 				list = append(list, candidate{
 					Wait: Wait{
 						Errand: Errand{Kind: Resting, Case: t.on.id, Since: t.on.changed},

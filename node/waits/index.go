@@ -100,6 +100,7 @@ type subject struct {
 	secrecy []casework.Secrecy
 	state   casework.State
 	changed time.Time
+	died    bool
 }
 
 func subjectOf(c casework.Case) subject {
@@ -112,6 +113,7 @@ func subjectOf(c casework.Case) subject {
 		secrecy: c.Groups(),
 		state:   c.State,
 		changed: c.Changed,
+		died:    c.Died != "",
 	}
 }
 

@@ -55,6 +55,10 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 	if !h.Stopped.IsZero() {
 		stop := e
 		stop.Kind, stop.Since, stop.Due = ToStop, h.Stopped, h.Stopped.Add(within)
+		if h.Died { // and no other step is asked for
+			stop.Kind, stop.Urgency = ToTellOfDeath, ""
+			return append(list, Wait{Errand: stop, For: heads})
+		}
 		list = append(list, Wait{Errand: stop, For: heads})
 	}
 	if e.Urgency == casework.Within24h && undelivered(h) {

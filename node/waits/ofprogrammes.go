@@ -49,7 +49,7 @@ func (r *reader) ofNomination(t *entry, n programme.Nomination) ([]Wait, error) 
 			return stop, err
 		}
 		e.Kind, e.Due = ProposalSilent, n.Due.Plus(1).In(r.cfg.Zone).Add(-time.Minute)
-	case state == programme.LeftOut:
+	case state == programme.LeftOut && c.Died == "":
 		e.Kind = ProposalLeftOut
 	}
 	if e.Kind == "" {

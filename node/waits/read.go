@@ -249,6 +249,11 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		}
 		return t, nil
 	}
+	if c.Died != "" {
+		t.waits = r.ofDeath(c)
+		t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())
+		return t, nil
+	}
 	f := CaseFile{Case: c, Since: c.Opened, Balai: r.cfg.Balai}
 	if f.Plans, err = casework.RowsOf[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
 		return nil, err

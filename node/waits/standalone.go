@@ -77,7 +77,8 @@ func rowsAlone[T any](of func(T) []Wait) rowReader {
 // ofRow reads a row of standaloneTables; nil if nothing waits because of it.
 func (r *reader) ofRow(at row, decode func(any) error) (t *entry, err error) {
 	t = &entry{at: at}
-	if t.waits, err = standaloneTables[at.table].read(r, t, decode); err != nil || len(t.waits)+len(t.news) == 0 && !t.followsCase {
+	t.waits, err = standaloneTables[at.table].read(r, t, decode)
+	if t.silenceIfDead(); err != nil || len(t.waits)+len(t.news) == 0 && !t.followsCase {
 		return nil, err
 	}
 	return t, nil

@@ -42,6 +42,10 @@ func (v *visit) endPage(f *ui.Form, both []difference) error {
 	version := file.Case.Version
 	if f == nil {
 		f = v.form("care ending", v.caseID())
+		if file.Case.Died != "" {
+			f.Set("reason", care.EndedByDeath)
+			f.SetDate("day", string(file.Case.Died))
+		}
 	} else if both == nil {
 		version = v.version()
 	}

@@ -159,6 +159,7 @@ var sheets = []careSheet{
 		{name: "work", kind: inLine, optional: true, beside: true},
 		{name: "problems", kind: inText, optional: true},
 		{name: "next", kind: inText, optional: true},
+		{name: "died", kind: inDay, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.Visit] { return s.Visits }, func(c care.Care) []care.Record[care.Visit] { return c.Visits }),
 }
 

@@ -24,7 +24,7 @@ type caseTab struct {
 // caseTabs are in the order of the work. A page that none of them names belongs to the first.
 var caseTabs = []caseTab{
 	{"", "summary", nil, func(caseFile) int { return 0 }},
-	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "terminasi", "pascalayanan"}, func(f caseFile) int { return f.Counts.Plan }},
+	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
 	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat"}, func(f caseFile) int { return f.Counts.Services }},
 	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan"}, func(f caseFile) int { return f.Counts.People }},
 	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f caseFile) int { return f.Counts.Papers }},
@@ -164,7 +164,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 	if f.mayAdd() {
 		head.Acts = append(head.Acts, ui.GoTo(v.casePath("kejadian", "baru"), v.t("front.incident")))
 	}
-	if f.Can(casework.PrepareOffer) && f.Editable() {
+	if f.Can(casework.PrepareOffer) && f.Editable() && f.Case.Died == "" {
 		head.Acts = append(head.Acts, ui.GoTo(v.casePath("rujuk"), v.t("casefile.refer")))
 	}
 	head.Acts = slices.DeleteFunc(head.Acts, func(a ui.Act) bool { return a.LeadsTo(v.r.URL.Path) })

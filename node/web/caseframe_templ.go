@@ -48,7 +48,7 @@ func caseFrame(v *visit, f caseFile, tabs []ui.Tab) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if f.Case.Urgency != casework.NotUrgent && f.Case.Urgency != "" && f.Case.State != casework.Closed && f.Initials == "" {
+			if f.Case.Urgency != casework.NotUrgent && f.Case.Urgency != "" && f.Case.State != casework.Closed && f.Case.Died == "" && f.Initials == "" {
 				templ_7745c5c3_Err = ui.Tag(ui.Bad, v.code("urgency", string(f.Case.Urgency))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -102,6 +102,10 @@ func caseNotices(v *visit, f caseFile) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
+		templ_7745c5c3_Err = deathNotice(v, f).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
 		templ_7745c5c3_Err = caseState(v, f).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err

@@ -82,10 +82,10 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 		}
 	}
 	later = append(ofOthers, firstItems(later, frontTasks)...)
-	if !f.Editable() {
+	if !f.Editable() || f.Case.Died != "" && len(pressing) == 0 {
 		return next, slices.Concat(messages, pressing, later)
 	}
-	if _, sent := f.planErrand(); !sent || f.Next != casework.PlanApproved {
+	if _, sent := f.planErrand(); f.Case.Died == "" && (!sent || f.Next != casework.PlanApproved) {
 		pressing = append(pressing, v.stageTodo(f))
 	}
 	all := append(pressing, later...)

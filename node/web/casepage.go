@@ -25,6 +25,7 @@ func (s *Site) caseRoutes() {
 	s.page("GET /kasus/{id}/tahap", (*visit).stagePage, "readiness", casework.ReadCase)
 	s.page("POST /kasus/{id}/tahap", (*visit).moveStage, "moveStage closeCase reopenCase", casework.WriteCase)
 	s.page("POST /kasus/{id}/kesepakatan", (*visit).saveAgreement, "addConsent", casework.WriteCase)
+	s.deathRoutes()
 	s.page("GET /kasus/{id}/tanggal", (*visit).datePage, "getCase", casework.ReadCase, casework.FollowUp)
 	s.page("POST /kasus/{id}/tanggal", (*visit).redate, "redateCase", casework.WriteCase)
 	s.page("GET /kasus/{id}/catatan", (*visit).notePage, OnlyForm, casework.AddToCase)

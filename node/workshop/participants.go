@@ -12,10 +12,14 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // Attending is the state of a training that has no result yet.
 const Attending = "mengikuti"
+
+// stopped is the one result that needs no course that has begun.
+const stopped = "berhenti"
 
 // A CourseParticipant is one line of a class list.
 type CourseParticipant struct {
@@ -37,8 +41,13 @@ type seat struct {
 func (x seat) isTaken() bool { return x.Data.State == Attending && x.of.State != casework.Closed }
 
 func takenPlaces(tx casework.Tx, course care.ID) (int, error) {
+	seats, err := takenSeats(tx, course)
+	return len(seats), err
+}
+
+func takenSeats(tx casework.Tx, course care.ID) ([]seat, error) {
 	seats, err := seatsOf(casework.AsNode(tx), course, everyCase)
-	return len(slices.DeleteFunc(seats, func(x seat) bool { return !x.isTaken() })), err
+	return slices.DeleteFunc(seats, func(x seat) bool { return !x.isTaken() }), err
 }
 
 func seatsOf(tx casework.Tx, course care.ID, wanted caseFilter) (seats []seat, err error) {
@@ -109,13 +118,14 @@ type Participation struct {
 }
 
 // SetParticipant gives the person of a case that by works with a place in a course, or
-// records their result. The error is Conflict if the course has no free place.
+// records their result. The error is Conflict if the course has no free place, or cannot have that result.
 func (s *Service) SetParticipant(
 	ctx context.Context, by casework.Actor, id casework.CaseID, course care.ID, in Participation,
 ) (v CourseView, err error) {
 	state, day := cmp.Or(in.State, Attending), cmp.Or(in.Day, s.cfg.Today())
 	err = s.cfg.Write(ctx, by, access.RunCourses, "provision", func(tx *casework.Reader) error {
-		if _, err := openToAdd(tx, id); err != nil {
+		of, err := openToAdd(tx, id)
+		if err != nil {
 			return err
 		}
 		c, taken, err := loadCourse(tx, course)
@@ -127,8 +137,8 @@ func (s *Service) SetParticipant(
 		if err := cmp.Or(casework.Faulty(f...), err, unread); err != nil {
 			return err
 		}
-		if state == Attending && !x.isTaken() && s.courseView(c, taken).Free == 0 {
-			return casework.Conflict.Because("this course has no free place")
+		if err := c.allows(x, state, day, taken); err != nil {
+			return err
 		}
 		if !enrolled {
 			x.Case, x.Data = id, care.Provision{Kind: care.ProvisionTraining, Item: c.Name, Asked: day, Course: course}
@@ -142,8 +152,52 @@ func (s *Service) SetParticipant(
 		if err := tx.Put(table.Enrolments, casework.NodeOwner, string(course+"/"+x.ID), id); err != nil {
 			return err
 		}
+		if state == Attending {
+			if err := s.keepOnePlace(tx, of, course); err != nil {
+				return err
+			}
+		}
 		v, err = s.classList(tx, by, course)
 		return err
 	})
 	return v, err
+}
+
+// allows returns why a seat, which may be new, cannot come to a state on a day, or nil. Whoever was
+// forgotten is enrolled with a day on which the course still ran.
+func (c Course) allows(x seat, state string, day casework.Day, taken int) error {
+	switch {
+	case state == Attending && !x.isTaken() && (c.phase(day) == Over || taken >= c.Places):
+		return casework.Conflict.Because("this course has no free place")
+	case state == Attending:
+		return nil
+	case x.ID == "":
+		return casework.Conflict.Because("this person is not enrolled in the course; enrol them first, with the day on which they began")
+	case state == stopped:
+		return nil
+	case c.Cancelled && (x.Data.State == Attending || x.Data.State == stopped):
+		return casework.Conflict.Because("this course was cancelled, so nobody has finished it")
+	case day < c.From:
+		return casework.Conflict.Because("the course had not begun on that day, so it has no result yet")
+	}
+	return nil
+}
+
+// keepOnePlace refuses a second place for one person. The place of a secret case refuses nobody who may
+// not know of it: it is freed instead.
+func (s *Service) keepOnePlace(tx *casework.Reader, c casework.Case, course care.ID) error {
+	all, err := casework.CasesWithSecret(tx, c)
+	if err != nil || len(all) == 1 {
+		return err
+	}
+	known, err1 := c.OwnCases(tx)
+	seats, err2 := takenSeats(tx, course)
+	seats = slices.DeleteFunc(seats, func(x seat) bool { return !x.of.Among(all[1:]) })
+	switch err := cmp.Or(err1, err2); {
+	case err != nil || len(seats) == 0:
+		return err
+	case slices.ContainsFunc(seats, func(x seat) bool { return x.of.Among(known) }):
+		return casework.Conflict.Because("this person has a place in the course already, in another of their cases")
+	}
+	return room.Raise(s.cfg.Facts, tx, room.Joined{Cases: [2]casework.Case{c, seats[0].of}})
 }

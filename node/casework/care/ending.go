@@ -2,6 +2,12 @@ package care
 
 import "serasi/node/casework"
 
+// How a case and a stay end when the person dies. The words are stored.
+const (
+	EndedByDeath = "meninggal dunia"
+	LeftByDeath  = "meninggal"
+)
+
 // VisitWays are how somebody was met after the end of the service.
 var VisitWays = []string{"kunjungan", "telepon", "pesan", "lewat mitra"}
 
@@ -63,7 +69,7 @@ func (d Discharge) Check() []casework.Fault {
 // isPlannedEnding reports whether somebody knew that the case would end. Whoever dies or runs away leaves
 // goals open and takes no papers along.
 func isPlannedEnding(reason string) bool {
-	return reason != "meninggal dunia" && reason != "meninggalkan balai tanpa izin"
+	return reason != EndedByDeath && reason != "meninggalkan balai tanpa izin"
 }
 
 // ToClose returns what is missing before a case with plan, which may be nil,
@@ -125,6 +131,7 @@ type Visit struct {
 	Work      string       `json:"work,omitempty"` // school or work
 	Problems  string       `json:"problems,omitempty"`
 	Next      string       `json:"next,omitempty"` // what follows
+	Died      casework.Day `json:"died,omitempty" doc:"The person has died on this day"`
 }
 
 // Check returns what is wrong with v.
@@ -140,5 +147,6 @@ func (v Visit) Check() []casework.Fault {
 	f.Text("work", v.Work, casework.MaxValue)
 	f.Text("problems", v.Problems, casework.MaxText)
 	f.Text("next", v.Next, casework.MaxText)
+	f.Day("died", v.Died)
 	return f
 }

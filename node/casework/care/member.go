@@ -70,10 +70,12 @@ func HouseholdOn(day casework.Day, ppks []string, members []Record[HouseholdMemb
 		main, _ := casework.CategoryOf(ppks[0])
 		units = append(units, main.Unit)
 	}
+	var counted []HouseholdMember
 	for _, r := range members {
-		if !r.Data.BelongsOn(day) {
+		if !r.Data.BelongsOn(day) || slices.ContainsFunc(counted, r.Data.isSameAs) {
 			continue
 		}
+		counted = append(counted, r.Data)
 		people += max(r.Data.Persons, 1)
 		if r.Data.Role == roleResident {
 			units = append(units, ForCommunity)

@@ -126,6 +126,9 @@ func (d Dossier) Dues(c Calendar) []Due {
 			})
 		}
 	}
+	if d.Case.Died != "" { // the tasks that are still open were written since
+		return b.list
+	}
 	switch d.Case.State {
 	case casework.Open, casework.OnOffer:
 		b.stage()

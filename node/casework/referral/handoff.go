@@ -82,6 +82,7 @@ type Handoff struct {
 	Planned      time.Time     `json:"planned,omitzero" doc:"When the person is to set out"`
 	Arrived      time.Time     `json:"arrived,omitzero" doc:"When the person arrived; custody moves only with receive"`
 	Stopped      time.Time     `json:"stopped,omitzero" doc:"Since when a restriction or a withdrawn consent stands against it"`
+	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 }
 

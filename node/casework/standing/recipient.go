@@ -52,6 +52,12 @@ func Office(self, code casework.BalaiCode, name string, basis casework.Basis) Re
 	return to
 }
 
+// isAskedForHelp reports whether the recipient is to do something for the person. A note may still
+// tell another balai of a death.
+func (to Recipient) isAskedForHelp() bool {
+	return to.kind == toPartner || to.kind == toOffice || to.kind == toBalai && to.basis != ""
+}
+
 // IsNamedIn reports whether a consent is about this recipient.
 func (to Recipient) IsNamedIn(c casework.Consent) bool { return to.named != nil && to.named(c) }
 

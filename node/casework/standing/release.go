@@ -59,10 +59,11 @@ const (
 	Withdrawn           // the consent
 	NoConsent
 	IsSecret
+	Died
 )
 
-// IsStop reports whether the person has said "stop", which also ends what is under way.
-func (o Obstacle) IsStop() bool { return o == Restricted || o == Withdrawn }
+// IsStop reports whether the person has said "stop" or has died, which also ends what is under way.
+func (o Obstacle) IsStop() bool { return o == Restricted || o == Withdrawn || o == Died }
 
 // LacksConsent reports whether a new consent would remove o.
 func (o Obstacle) LacksConsent() bool { return o == Withdrawn || o == NoConsent }
@@ -82,8 +83,8 @@ func ObstacleIn(err error) Obstacle {
 
 // MayLeave says whether something of a case may go to a recipient now. The caller has asked the gate.
 //
-// The error is NotFound, Invalid with the field "basis" if a consent is missing, or Forbidden. The
-// last two have an Obstacle.
+// The error is NotFound, Invalid with the field "basis" if a consent is missing, Forbidden, or
+// Conflict after a death. The last three have an Obstacle.
 func MayLeave(tx casework.Tx, id casework.CaseID, to Recipient, now time.Time) (Release, error) {
 	s, err := Of(tx, id)
 	if err != nil {
@@ -117,6 +118,8 @@ func (s Standing) refusalFor(to Recipient, now time.Time) error {
 		return refusal{casework.Forbidden.Because("the use of this case is restricted, as the person asked; lift that first"), Restricted}
 	case s.Restricted:
 		return refusal{casework.Forbidden.Because("the person asked to restrict the use of their data; ask the head"), Restricted}
+	case s.Case.Died != "" && to.isAskedForHelp():
+		return refusal{casework.Conflict.Because("this person has died; if that is a mistake, take it back first"), Died}
 	case to.kind == toRegister && s.Secret:
 		return errSecret
 	case to.basis != casework.ByConsent && to.kind != toOffice:

@@ -47,6 +47,7 @@ var (
 	BreakGlass   = ofCase("glass", "access.Glass", aboutThisBalai)
 	Requests     = ofCase("requests", "access.SubjectRequest", aboutThisBalai)
 	Limits       = ofCase("limits", "access.Restriction", "a restricted case does not leave") // CaseID
+	Deaths       = ofCase("deaths", "caseload.deathRow", aboutThisBalai)                      // CaseID
 	Holds        = ofCase("holds", "access.Hold", aboutThisBalai)                             // CaseID
 	AuditByCase  = ofCase("audit by case", "struct{}", aboutThisBalai)                        // that of the line in Audit
 	Inquiries    = ofCase("inquiries", "directory.Inquiry", aboutThisBalai)

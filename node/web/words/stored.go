@@ -2,6 +2,7 @@ package words
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"serasi/node/casework"
@@ -44,7 +45,7 @@ func Stored(ctx context.Context, text string) string {
 }
 
 func storedInEnglish(text string) string {
-	for _, phrase := range storedPhrases {
+	for _, phrase := range slices.Concat(storedPhrases, phrasesOfFacts) {
 		before, after, open := strings.Cut(phrase[0], "*")
 		rest, begins := strings.CutPrefix(text, before)
 		if middle, ends := strings.CutSuffix(rest, after); begins && ends && open == (middle != "") {

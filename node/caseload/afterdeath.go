@@ -1,0 +1,118 @@
+package caseload
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// endedByDeath is the result of a task that a death has ended.
+const endedByDeath = "Dibatalkan: meninggal dunia"
+
+// answerDeath ends the tasks and the stay of one case, or brings back what can be.
+func (cs *Cases) answerDeath(tx casework.Tx, d room.Death) error {
+	if err := cs.spreadDeath(tx, d); err != nil {
+		return err
+	}
+	f, err := cs.loadCase(tx, d.Case.ID, "")
+	if err != nil {
+		return err
+	}
+	if f.c.Died == "" {
+		return f.undoDeath()
+	}
+	if f.c.State == casework.HandedOver {
+		return errors.Join(f.askToTellCustodian(), f.askForDependants())
+	}
+	return errors.Join(f.endTasks(d.Noted), f.endStay(f.c.Died, care.LeftByDeath), f.askForDependants())
+}
+
+// endTasks spares what was written down after the death, such as the burial.
+func (f *caseTx) endTasks(noted time.Time) error {
+	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
+	for _, r := range tasks {
+		if r.Data.Done.IsZero() && !r.Written.After(noted) && !followsDeath(r) {
+			r.Data.Done, r.Data.Result, r.Version = f.now, endedByDeath, r.Version+1
+			err = errors.Join(err, saveRecord(f, table.Tasks, r))
+		}
+	}
+	return err
+}
+
+func followsDeath(r care.Record[care.Task]) bool {
+	return r.By == "" && (r.Data.What == askForThoseLeft || r.Data.What == askToTellBalai)
+}
+
+// endStay frees the bed of the case, if it has one, on a day or as soon after it as it was taken.
+func (f *caseTx) endStay(day casework.Day, why string) error {
+	r, err := f.stayNow()
+	if err != nil || r == nil {
+		return err
+	}
+	if err := f.leave(r, max(day, r.Data.From), why); !errors.Is(err, casework.Invalid) {
+		return err
+	}
+	return nil // the clock is behind the stay; the bed is freed with the end of the case
+}
+
+// askToTellCustodian is for a case that another balai has. The task goes into a case that is as secret.
+func (f *caseTx) askToTellCustodian() error {
+	all, err := casework.CasesWithSecret(f.tx, f.c)
+	here, found := casework.First(all, func(c casework.Case) bool { return c.State != casework.HandedOver && f.knows(c, f.c) })
+	if !found {
+		return err
+	}
+	return f.askIn(here.ID, askToTellBalai, askToTellBalai)
+}
+
+// undoDeath removes all that says in this case that the person has died.
+func (f *caseTx) undoDeath() error {
+	if err := f.tx.Delete(table.Deaths, string(f.c.ID), string(f.c.ID)); err != nil {
+		return err
+	}
+	if isClosedByDeath(f.c) {
+		f.c.State, f.c.Ended, f.c.Reason = casework.Open, time.Time{}, ""
+		if err := cmp.Or(f.step(casework.Step{What: casework.WasReopened}), f.save(false)); err != nil {
+			return err
+		}
+	}
+	if err := errors.Join(f.reviveTasks(), f.strikeDeathFromRecords(), f.dropAsksForDependants()); err != nil || f.c.State == casework.HandedOver {
+		return err
+	}
+	return errors.Join(f.dropAsk(f.c, askAfterMistake), f.ask(askAfterMistake, askAfterMistake))
+}
+
+func (f *caseTx) reviveTasks() error {
+	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
+	for _, r := range tasks {
+		switch {
+		case followsDeath(r):
+			err = errors.Join(err, f.tx.Delete(table.Tasks, string(f.c.ID), string(r.ID)), f.save(true))
+		case r.Data.Result == endedByDeath && r.Data.DoneBy == "" && r.Data.What != askToConfirm:
+			r.Data.Done, r.Data.Result, r.Version = time.Time{}, "", r.Version+1
+			err = errors.Join(err, saveRecord(f, table.Tasks, r))
+		}
+	}
+	return err
+}
+
+func (f *caseTx) strikeDeathFromRecords() error {
+	stays, err1 := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	visits, err2 := records[care.Visit](f.tx, table.Visits, f.c.ID)
+	err := cmp.Or(err1, err2)
+	for _, r := range slices.DeleteFunc(stays, func(r care.Record[care.Stay]) bool { return r.Data.Left != care.LeftByDeath }) {
+		r.Data.Left, r.Version = "lainnya", r.Version+1
+		err = errors.Join(err, saveRecord(f, table.Stays, r))
+	}
+	for _, r := range slices.DeleteFunc(visits, func(r care.Record[care.Visit]) bool { return r.Data.Died == "" }) {
+		r.Data.Died, r.Version = "", r.Version+1
+		err = errors.Join(err, saveRecord(f, table.Visits, r))
+	}
+	return err
+}

@@ -1,0 +1,241 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// A death is a fact about the person. Case.Died holds its day in each of their cases, so no reader has
+// to look into another one, which may be secret.
+
+const ofDeath = "death" // in the audit trail
+
+// deathRow is a row of Deaths. It marks a case in which the death was written down, so that it stays
+// with the right person if joined records are parted.
+type deathRow struct {
+	Noted time.Time `json:"noted"`
+}
+
+// A DeathReport says that the person of a case has died.
+type DeathReport struct {
+	Day  casework.Day `json:"day" doc:"On which the person died"`
+	Note string       `json:"note,omitempty" doc:"Where, and who told it. It stays in this case"`
+}
+
+var errDied = casework.Conflict.Because("this person has died; if that is a mistake, take it back first")
+
+// RecordDeath says that the person of a case has died, or corrects the day. The case may be closed or
+// on offer. An open one stays open, and its worker is asked to end it.
+//
+// The error is Invalid with the fields, Conflict or Frozen if another balai answers for the case,
+// Forbidden or NotFound.
+func (cs *Cases) RecordDeath(ctx context.Context, by casework.Actor, id casework.CaseID, in DeathReport) (c casework.Case, err error) {
+	err = cs.write(ctx, by, casework.WriteCase, ofDeath, id, func(f *caseTx) error {
+		p, err := casework.PersonOf(f.tx, f.c)
+		if err := cmp.Or(err, cs.checkInCareOrClosed(f.c)); err != nil {
+			return err
+		}
+		faults := casework.Checker(f.deathDayFaults("day", in.Day, p))
+		faults.Text("note", in.Note, casework.MaxValue)
+		if err := casework.Faulty(faults...); err != nil {
+			return err
+		}
+		if f.c.Died != in.Day || in.Note != "" {
+			err = f.writeHistory("Meninggal dunia pada " + in.Day.In(time.UTC).Format("02-01-2006") + ". " + in.Note)
+		}
+		if err == nil {
+			err = f.noteDeath(in.Day, f.now)
+		}
+		c = f.c
+		return err
+	})
+	return zeroOnError(c, err)
+}
+
+// writeHistory adds a line to the file, which is Indonesian.
+func (f *caseTx) writeHistory(line string) error {
+	return cmp.Or(f.step(casework.Step{What: casework.WasEdited, Words: strings.TrimSpace(line)}), f.save(true))
+}
+
+func (f *caseTx) deathDayFaults(field string, day casework.Day, p casework.Person) []casework.Fault {
+	if faults := dayFaults(f, field, day); len(faults) > 0 {
+		return faults
+	}
+	return beforeBirthFaults(field, day, p)
+}
+
+// TakeBackDeath says that the person of a case is alive after all. Their cases that were closed by the
+// death are open again, and what it ended goes on as far as it can. A second call changes nothing.
+//
+// The errors are those of RecordDeath.
+func (cs *Cases) TakeBackDeath(ctx context.Context, by casework.Actor, id casework.CaseID, why string) (c casework.Case, err error) {
+	err = cs.write(ctx, by, casework.WriteCase, ofDeath, id, func(f *caseTx) error {
+		var faults casework.Checker
+		faults.Need("why", why, casework.MaxValue)
+		err := cmp.Or(cs.checkInCareOrClosed(f.c), casework.Faulty(faults...))
+		if err == nil && f.c.Died != "" {
+			err = cmp.Or(f.writeHistory("Catatan kematian ditarik: "+why), f.raiseDeath("", f.now))
+		}
+		c = f.c
+		return err
+	})
+	return zeroOnError(c, err)
+}
+
+// noteDeath is for a death that somebody has written down in this case.
+func (f *caseTx) noteDeath(day casework.Day, noted time.Time) error {
+	if err := put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), deathRow{noted}); err != nil || f.c.Died == day {
+		return err
+	}
+	if f.c.Died != "" { // only the day is corrected, which ends nothing more
+		noted = time.Time{}
+	}
+	return f.raiseDeath(day, noted)
+}
+
+// raiseDeath sets the day of death, or takes it away, and tells all rooms.
+func (f *caseTx) raiseDeath(day casework.Day, noted time.Time) error {
+	if err := f.setDied(day); err != nil {
+		return err
+	}
+	return raise(f, room.Death{Case: f.c, Noted: noted})
+}
+
+// setDied leaves the version as it is: whoever frees the bed and then closes the case is not refused.
+func (f *caseTx) setDied(day casework.Day) error {
+	f.was.Died, f.c.Died = day, day
+	return f.save(true)
+}
+
+// noticeDeathInCase finds a death in what was just saved: in the reason of closing, or in another case
+// of the person that was there before this one.
+func (f *caseTx) noticeDeathInCase(was casework.Case) error {
+	switch closedBy, wasClosedBy := isClosedByDeath(f.c), isClosedByDeath(was); {
+	case closedBy && !wasClosedBy:
+		return f.noteDeath(cmp.Or(f.c.Died, f.day(f.c.Ended)), f.now)
+	case closedBy && f.c.Died == f.day(was.Ended) && !f.c.Ended.Equal(was.Ended):
+		return f.noteDeath(f.day(f.c.Ended), f.now)
+	case wasClosedBy && !closedBy && f.by != "":
+		return f.raiseDeath("", f.now)
+	case was.State != 0:
+		return nil
+	}
+	if last, err := f.tx.Last(table.Decisions, string(f.c.ID)); err != nil || last == "" && f.own != nil && len(f.own.Cases) == 1 {
+		return err // most people have one case, and an import must not read more
+	}
+	all, err := casework.CasesWithSecret(f.tx, f.c)
+	if dead, found := casework.First(all, hasDied); found {
+		return f.raiseDeath(dead.Died, f.now)
+	}
+	return err
+}
+
+func hasDied(c casework.Case) bool { return c.Died != "" }
+
+func isClosedByDeath(c casework.Case) bool {
+	return c.State == casework.Closed && c.Reason == care.EndedByDeath
+}
+
+// noticeDeathInRecord finds a death in a record that was just saved, and refuses new aid for the dead.
+func (f *caseTx) noticeDeathInRecord(data any) error {
+	switch x := data.(type) {
+	case care.Stay:
+		if x.Left == care.LeftByDeath && f.by != "" {
+			return f.noteDeath(cmp.Or(f.c.Died, x.Until), f.now)
+		}
+	case care.Provision:
+		if f.c.Died != "" && f.by != "" && x.IsUnderWay() {
+			return errDied
+		}
+	case care.Incident:
+		if x.Kind == care.LeftByDeath {
+			return f.askToConfirmDeath(x.Day)
+		}
+	case care.Visit:
+		return f.noticeDeathInVisit(x)
+	}
+	return nil
+}
+
+func (f *caseTx) noticeDeathInVisit(v care.Visit) error {
+	if v.Died == "" {
+		return nil
+	}
+	if f.by == "" { // of a partner
+		return f.askToConfirmDeath(v.Died)
+	}
+	p, err := casework.PersonOf(f.tx, f.c)
+	if err := cmp.Or(err, casework.Faulty(f.deathDayFaults("died", v.Died, p)...)); err != nil {
+		return err
+	}
+	return f.noteDeath(v.Died, f.now)
+}
+
+// askToConfirmDeath is for a report that may be about somebody else in the household, or that comes from
+// outside.
+func (f *caseTx) askToConfirmDeath(day casework.Day) error {
+	if f.c.Died != "" {
+		return nil
+	}
+	return f.ask(askToConfirm+string(day), askToConfirm)
+}
+
+// spreadDeath brings the day of death of one case into all others of the person.
+func (cs *Cases) spreadDeath(tx casework.Tx, d room.Death) error {
+	all, err := casework.CasesWithSecret(tx, d.Case)
+	if err != nil {
+		return err
+	}
+	var changed []casework.Case
+	for _, c := range all[1:] {
+		if c.Died == d.Case.Died {
+			continue
+		}
+		f, err := cs.loadCase(tx, c.ID, "")
+		if err != nil {
+			return err
+		}
+		if err := errors.Join(f.setDied(d.Case.Died), f.recordAsNode(ofDeath)); err != nil {
+			return err
+		}
+		changed = append(changed, f.c)
+	}
+	for _, c := range changed { // only now, or each would spread it again
+		if err := room.Raise(cs.cfg.Facts, tx, room.Death{Case: c, Noted: d.Noted}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// followVerdictInDeath gives a death to a record that was joined, and takes it from one that was parted.
+func (cs *Cases) followVerdictInDeath(tx casework.Tx, id casework.CaseID) error {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return err
+	}
+	all, err := casework.CasesWithSecret(tx, f.c)
+	if err != nil {
+		return err
+	}
+	var day casework.Day
+	for _, c := range all {
+		if written, err := tx.Get(table.Deaths, string(c.ID), string(c.ID), new(deathRow)); err != nil {
+			return err
+		} else if written {
+			day = cmp.Or(day, c.Died)
+		}
+	}
+	if day == f.c.Died {
+		return nil
+	}
+	return errors.Join(f.raiseDeath(day, f.now), f.recordAsNode(ofDeath))
+}

@@ -1,0 +1,119 @@
+package caseload
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// answerJoined leaves one person one bed, and asks which of two cases goes on. It moves nothing.
+func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
+	for _, c := range j.Cases {
+		if err := cs.followVerdictInDeath(tx, c.ID); err != nil {
+			return err
+		}
+	}
+	f, err := cs.loadCase(tx, j.Cases[0].ID, "")
+	if err != nil {
+		return err
+	}
+	all, err := casework.CasesWithSecret(tx, f.c)
+	switch {
+	case err != nil:
+		return err
+	case !j.Cases[1].Among(all):
+		others, err := casework.CasesWithSecret(tx, j.Cases[1])
+		return errors.Join(err, f.dropAsksBetween(all, others))
+	case j.Apart || f.c.Died != "": // a third record may still join them
+		return nil
+	}
+	return errors.Join(cs.leaveOneBed(tx, all), f.askWhichGoesOn(all))
+}
+
+// leaveOneBed keeps the bed that was taken last.
+func (cs *Cases) leaveOneBed(tx casework.Tx, all []casework.Case) error {
+	type sleeper struct {
+		*caseTx
+		from casework.Day
+	}
+	var list []sleeper
+	for _, c := range all {
+		f, err := cs.loadCase(tx, c.ID, "")
+		if err != nil {
+			return err
+		}
+		if stay, err := f.stayNow(); err != nil {
+			return err
+		} else if stay != nil {
+			list = append(list, sleeper{f, stay.Data.From})
+		}
+	}
+	slices.SortStableFunc(list, func(a, b sleeper) int {
+		return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(a.c.Number, b.c.Number))
+	})
+	return room.Doubles(tx, list, func(s sleeper) casework.Case { return s.c }, func(_, _ sleeper) bool { return true }, func(s, kept sleeper) error {
+		return errors.Join(s.endStay(kept.from, "pindah kamar"), s.ask("second bed "+s.cfg.NewID(), askWhereSleeps), s.recordAsNode(ofStay))
+	})
+}
+
+// askWhichGoesOn asks in the newer of two open cases, or in the one that is more secret.
+func (f *caseTx) askWhichGoesOn(all []casework.Case) error {
+	open := slices.DeleteFunc(slices.Clone(all), func(c casework.Case) bool { return !isInCare(c) })
+	slices.SortFunc(open, func(a, b casework.Case) int { return cmp.Compare(a.Number, b.Number) })
+	wereJoined := func(a, b casework.Case) bool { return a.Person != b.Person }
+	return room.Doubles(f.tx, open, func(c casework.Case) casework.Case { return c }, wereJoined, func(c, first casework.Case) error {
+		return f.askIn(c.ID, twoCases(first), fmt.Sprintf(askWhichGoesOn, first.Number))
+	})
+}
+
+func twoCases(other casework.Case) string { return "also " + other.Handle }
+
+func (f *caseTx) dropAsksBetween(these, those []casework.Case) (err error) {
+	for _, a := range these {
+		for _, b := range those {
+			err = errors.Join(err, f.dropAsk(a, twoCases(b)), f.dropAsk(b, twoCases(a)))
+		}
+	}
+	return err
+}
+
+// dropAsksWhichGoesOn is for a case that has ended here: that answers the question.
+func (f *caseTx) dropAsksWhichGoesOn() error {
+	all, err := casework.CasesWithSecret(f.tx, f.c)
+	if err != nil {
+		return err
+	}
+	return f.dropAsksBetween(all[:1], all[1:])
+}
+
+// fitStay holds a stay that has just begun against the person's death and their other cases. The bed
+// of a secret case refuses nobody who may not know of it: it is freed instead.
+func (f *caseTx) fitStay(r *care.Record[care.Stay]) error {
+	if f.c.Died != "" {
+		if r.Data.From > f.c.Died {
+			return errDied
+		}
+		return f.leave(r, f.c.Died, care.LeftByDeath) // it was entered late
+	}
+	all, err := casework.CasesWithSecret(f.tx, f.c)
+	if err != nil || len(all) == 1 {
+		return err
+	}
+	taken, err := casework.RowsOf[BedUse](f.tx, table.Beds, casework.NodeOwner)
+	housed := slices.DeleteFunc(all[1:], func(c casework.Case) bool {
+		return !slices.ContainsFunc(taken, func(b BedUse) bool { return b.Case == c.ID })
+	})
+	switch {
+	case err != nil || len(housed) == 0:
+		return err
+	case slices.ContainsFunc(housed, func(c casework.Case) bool { return f.knows(f.c, c) }):
+		return casework.Conflict.Because("this person has a bed already, in another of their cases")
+	}
+	return raise(f, room.Joined{Cases: [2]casework.Case{f.c, housed[0]}})
+}

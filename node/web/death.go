@@ -1,0 +1,70 @@
+package web
+
+import (
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+)
+
+func (s *Site) deathRoutes() {
+	s.page("GET /kasus/{id}/kematian", (*visit).deathPage, "getCase", casework.ReadCase)
+	s.page("POST /kasus/{id}/kematian", (*visit).saveDeath, "recordDeath takeBackDeath", casework.WriteCase)
+}
+
+// mayRecordDeath reports whether this balai answers for the person, and the reader for the case.
+func (f caseFile) mayRecordDeath() bool {
+	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Arriving
+}
+
+func (v *visit) deathPage() error { return v.showDeath(v.plain()) }
+
+func (v *visit) showDeath(form *ui.Form) error {
+	f, err := v.file()
+	if err != nil {
+		return err
+	}
+	title := v.t("death.record")
+	if f.Case.Died != "" {
+		title = v.t("death.after")
+	}
+	if !form.Values.Has("day.y") {
+		form.SetDate("day", string(f.Case.Died))
+	}
+	return v.show(ui.PageProps{Title: title, Form: form}, deathBody(v, form, f))
+}
+
+func (v *visit) saveDeath() (err error) {
+	form := v.plain()
+	next, said := v.casePath("kematian"), v.t("death.saved")
+	if form.Values.Has("why") {
+		next, said = v.casePath(), v.t("death.undone")
+		_, err = v.cfg.Cases.TakeBackDeath(v.ctx, v.by, v.caseID(), form.Trim("why"))
+	} else {
+		_, err = v.cfg.Cases.RecordDeath(v.ctx, v.by, v.caseID(), caseload.DeathReport{Day: casework.Day(form.Date("day")), Note: form.Trim("note")})
+	}
+	if err != nil {
+		return v.showFaults(form, err, v.showDeath)
+	}
+	return v.done(nil, next, said)
+}
+
+// whoStays returns the relatives who stay at this balai if the person of a case is handed over. The page
+// works without them.
+func (v *visit) whoStays(id casework.CaseID) []caseload.Relative {
+	list, err := v.cfg.Cases.StayBehind(v.ctx, v.by, id)
+	if err != nil {
+		v.cfg.Log.Warn("a page cannot say who stays behind", "request", v.id, "err", err)
+	}
+	return list
+}
+
+// kinWords say all that a relative is to the person, and how old they are.
+func (v *visit) kinWords(r caseload.Relative) string {
+	var parts []string
+	for _, one := range r.Relations() {
+		if caseload.InFamilyView("present", one.Until, v.thisDay()) {
+			parts = append(parts, v.t("family.kind."+one.Kind))
+		}
+	}
+	return joinNonEmpty(append(parts, v.yearsOld(r.Card.Age))...)
+}
