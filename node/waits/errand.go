@@ -56,7 +56,7 @@ const (
 
 // An Errand is one thing that waits for somebody, for the page of the day.
 type Errand struct {
-	Kind    string             `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, death close, death tell, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind"`
+	Kind    string             `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind"`
 	Words   string             `json:"words,omitempty" doc:"More about it, as somebody wrote it"`
 	Reason  string             `json:"reason,omitempty" doc:"Coded reason of an offer that came to nothing"`
 	Case    casework.CaseID    `json:"case,omitempty" doc:"Where it leads, if it is about a case"`

@@ -247,6 +247,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		if len(t.dues) == 0 && !t.unclassed {
 			return nil, nil
 		}
+		t.waits = r.ofLeftOver(c, t.dues)
 		return t, nil
 	}
 	if c.Died != "" {
