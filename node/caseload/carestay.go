@@ -261,5 +261,5 @@ func (f *caseTx) vacate() error {
 	if err := f.tx.Delete(table.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
-	return put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
+	return put(f.tx, table.Stays, f.c.ID, string(r.ID), *r)
 }

@@ -128,6 +128,13 @@ func (d *days) play(t *rapid.T) {
 				d.went(d.handOver(id))
 			}
 		},
+		"correct the day of closing": func() {
+			for _, s := range rows[casework.Step](d.balai, table.Steps, id) {
+				if s.What == casework.WasClosed {
+					d.went(errorOf(d.cases.Redate(ctx, d.lead(id), id, d.get(id).Version, s.ID, day)))
+				}
+			}
+		},
 		"close": func() { d.went(d.close(id, "tujuan tercapai", day)) },
 		"die": func() {
 			d.dies(id, rapid.SampledFrom([]func() error{

@@ -155,3 +155,21 @@ func TestAResultNeedsACourseThatBeganAndAParticipant(t *testing.T) {
 	b.is(casework.Conflict, set(id, "lulus", ""))
 	b.is(nil, errors.Join(set(id, "berhenti", ""), set(forgotten, "bekerja", "")))
 }
+
+func TestABedThatAClosingFreedKeepsItsNights(t *testing.T) {
+	b := newBalai(t)
+	yatmi, wartini := b.open(ani, "Yatmi", "1970"), b.open(ani, "Wartini", "1970")
+	b.is(nil, b.admit(yatmi, 0, b.day(0)))
+	b.pass(10)
+	b.is(nil, b.close(yatmi, "tujuan tercapai", ""))
+	b.is(casework.Invalid, b.admit(wartini, 0, b.day(-5)))
+}
+
+func TestTheTasksOfAClosedCaseOutliveTheAccountOfItsWorker(t *testing.T) {
+	d := newDays(t)
+	id := d.open(budi, "Dodi", "2015")
+	d.is(nil, errors.Join(d.close(id, "reunifikasi", ""), d.addTask(id, "Antar rapor")))
+	d.want("0", len(d.errands(supervisor)))
+	d.closeAccount(budi)
+	d.want("left over Antar rapor", d.errands(supervisor)[0].Kind, d.errands(supervisor)[0].Words)
+}
