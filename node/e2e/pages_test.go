@@ -18,6 +18,7 @@ func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages, professionPages,
 		homePages,
+		deathPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

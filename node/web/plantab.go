@@ -82,5 +82,5 @@ func (v *visit) sheetLine(t planTab, s forms.SheetCard) ui.LineProps {
 // expectsVisits reports whether the person is, or will be, visited after the end.
 func (t planTab) expectsVisits() bool {
 	c := t.file.Case
-	return c.State != casework.Closed || care.NeedsAftercare(c.Reason)
+	return c.Died == "" && (c.State != casework.Closed || care.NeedsAftercare(c.Reason))
 }
