@@ -57,7 +57,7 @@ func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
 	p.signIn("rudianto")
 	await("tertahan di peramban ini sampai ia masuk lagi: 1")
 	p.visit("/lapangan")
-	p.waitFor("his own form", "await caches.match('/lapangan')")
+	p.waitFor("his own form", "!!await caches.match('/lapangan')")
 	p.must("localStorage.writer = 'a colleague, in another tab'", nil)
 	write("Atas nama siapa?")
 	await("milik akun yang sudah keluar")

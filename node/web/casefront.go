@@ -186,12 +186,10 @@ func (v *visit) caseChanges(f caseFile) (links []ui.NavItem) {
 	ended := c.State == casework.Closed || c.State == casework.HandedOver
 	registers := f.Can(casework.AddToCase) && v.may(casework.Register) && c.State != casework.Arriving
 	mother := !ended && f.Person.Value(casework.ClaimSex) == "P" && forms.Childbearing.To(forms.TraitsOf(c, f.Person, v.now()))
-	loosens := v.may(casework.GrantSecrecy) && (c.State == casework.Open || c.State == casework.Closed)
 	add(f.mayEdit(), v.casePath("tahap"), v.t("casefile.stage"))
 	add(f.mayEdit(), v.casePath("ubah"), v.t("front.edit"))
 	add(f.Can(casework.Assign) && !ended, v.casePath("tugaskan"), v.t("casefile.assign"))
 	add(f.mayEdit() && c.Stage < casework.Implementation, v.casePath("selesai"), v.t("care.settle"))
-	add(loosens && c.NeedsGrant(), v.casePath("rahasia"), v.t("loosen.title"))
 	add(registers && ended, "/kasus/baru?lagi="+string(c.ID), v.t("casefile.newepisode"))
 	add(registers && mother, "/kasus/baru?ibu="+string(c.ID), v.t("casefile.newborn"))
 	return links

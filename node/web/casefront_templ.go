@@ -506,7 +506,8 @@ func latestHistory(v *visit, f caseFile) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		notes, events := f.momentsOf("note"), f.events()
+		notes := f.momentsOf("note")
+		story, events := f.latestStory()
 		templ_7745c5c3_Var20 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -519,8 +520,8 @@ func latestHistory(v *visit, f caseFile) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if len(notes) > 0 {
-				templ_7745c5c3_Err = caseStory(v, f, firstItems(notes, frontNotes)).Render(ctx, templ_7745c5c3_Buffer)
+			if len(story) > 0 {
+				templ_7745c5c3_Err = caseStory(v, f, story).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

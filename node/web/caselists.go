@@ -76,21 +76,6 @@ func (v *visit) professions(codes []string) (out []ui.Option) {
 	return out
 }
 
-// stepTitle says what became of a case.
-func (v *visit) stepTitle(s casework.Step) string {
-	title := words.Code(v.ctx, "step", s.What)
-	switch s.What {
-	case casework.WasMoved:
-		title += ": " + v.stageName(s.Stage)
-	case casework.FormSigned:
-		title += ": " + s.Words
-	}
-	if s.Other != "" {
-		title += " (" + string(s.Other) + ")"
-	}
-	return title
-}
-
 // consentWords is a consent in one line.
 func (v *visit) consentWords(c casework.Consent) string {
 	parts := []string{words.Code(v.ctx, "consent.scope", c.Scope)}

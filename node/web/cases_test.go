@@ -151,7 +151,7 @@ func TestStagesOnPages(t *testing.T) {
 		t.Fatalf("an unready case: %d\n%s", refused.StatusCode, refused.body)
 	}
 	w.send(w.at+"/tahap", w.at, "_versi", a.seen(), "stage", "2", "reason", "sudah dinilai Dinsos")
-	if a = w.ask(w.at); !a.has("2 Kesepakatan") || !a.has("sudah dinilai Dinsos") {
+	if a = w.ask(w.at); !a.has("Memasuki tahap Kesepakatan") || !a.has("sudah dinilai Dinsos") {
 		t.Error("the new stage or its reason is not shown")
 	}
 	if a = w.post(w.at+"/tahap", "_versi", "2", "stage", "x"); a.StatusCode != http.StatusUnprocessableEntity {
@@ -184,7 +184,7 @@ func TestDaysOnTheirPages(t *testing.T) {
 		}
 	}
 	step := regexp.MustCompile(`/tanggal\?langkah=[0-9a-f]{32}`).FindString(a.body)
-	if a = w.ask(w.at + step); !a.has("2 Kesepakatan") || !a.has(`value="20"`) {
+	if a = w.ask(w.at + step); !a.has("Memasuki tahap Kesepakatan") || !a.has(`value="20"`) {
 		t.Error("the page does not say which day of which step it corrects")
 	}
 }

@@ -2,9 +2,11 @@ package web
 
 import (
 	"slices"
+	"strings"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -21,6 +23,12 @@ func (v *visit) historyPage(f caseFile) error {
 	if err != nil {
 		return err
 	}
+	if slices.ContainsFunc(page.Items, func(m caseload.Moment) bool { return m.Step != nil && m.Step.What == casework.FormSigned }) {
+		sheets, err := v.cfg.Cases.History(v.ctx, v.by, v.caseID(), "form", "", 100) // they have the titles
+		if f.Moments = sheets.Items; err != nil {
+			return err
+		}
+	}
 	return v.show(ui.PageProps{Title: v.t("casefile.history")}, historyBody(v, f, page))
 }
 
@@ -35,11 +43,6 @@ func (v *visit) historyFilters() (chips []ui.NavItem) {
 
 func (f caseFile) momentsOf(kind string) []caseload.Moment {
 	return slices.DeleteFunc(slices.Clone(f.Moments), func(m caseload.Moment) bool { return m.Kind() != kind })
-}
-
-// events are all moments but the notes.
-func (f caseFile) events() []caseload.Moment {
-	return slices.DeleteFunc(slices.Clone(f.Moments), func(m caseload.Moment) bool { return m.Note != nil })
 }
 
 func (v *visit) notesSummary(notes []caseload.Moment) string {
@@ -62,7 +65,7 @@ type storyEvent struct{ title, href, text, who string }
 func (v *visit) storyEventOf(f caseFile, m caseload.Moment) (e storyEvent) {
 	switch {
 	case m.Step != nil:
-		e.title, e.who = v.stepTitle(*m.Step), v.author(f, m.Step.By, m.Step.Balai)
+		e.title, e.who = v.stepTitle(f, *m.Step), v.author(f, m.Step.By, m.Step.Balai)
 		if m.Step.What != casework.FormSigned {
 			e.text = v.display.Lang.Words(m.Step.Words)
 		}
@@ -74,7 +77,7 @@ func (v *visit) storyEventOf(f caseFile, m caseload.Moment) (e storyEvent) {
 		e.text = v.consentWords(*m.Consent)
 	case m.Handoff != nil:
 		h := m.Handoff
-		e.title, e.who = v.code("casefile.handoff", string(h.Kind)), string(h.From)+" → "+string(h.To)
+		e.title, e.who = v.code("casefile.handoff", string(h.Kind)), v.t("story.between", "from", spokenBalai(h.From), "to", spokenBalai(h.To))
 		e.text = words.Dotted(v.t("handoff.stage."+h.Stage), words.Reason(v.ctx, h.Reason))
 		e.href = "/rujukan/" + string(h.ID)
 	case m.Sheet != nil:
@@ -90,6 +93,50 @@ func (v *visit) storyEventOf(f caseFile, m caseload.Moment) (e storyEvent) {
 		e.title, e.text, e.who = v.careTitle(*m.Care), m.Care.Words, v.author(f, m.Care.By, m.Care.Balai)
 	}
 	return e
+}
+
+// stepTitle tells a step so that it reads the same at every balai.
+func (v *visit) stepTitle(f caseFile, s casework.Step) string {
+	switch s.What {
+	case casework.WasMoved:
+		return v.t("story.stage", "stage", v.shortStageName(s.Stage))
+	case casework.FormSigned:
+		for _, m := range f.Moments {
+			if m.Sheet != nil && strings.HasPrefix(string(m.Sheet.Sheet.Form), s.Words+"/") {
+				return v.t("story.signed", "form", m.Sheet.Title.In(v.display.Lang))
+			}
+		}
+	}
+	if id := "story.with." + s.What; s.Other != "" && words.Has(v.ctx, id) {
+		return v.t(id, "here", spokenBalai(s.Balai), "other", spokenBalai(s.Other))
+	}
+	return words.Code(v.ctx, "step", s.What)
+}
+
+// turns reports whether a moment changes the story so much that it stands among the notes.
+func turns(m caseload.Moment) bool {
+	if m.Step != nil {
+		return slices.Contains([]string{casework.WasReceived, casework.WentAway, casework.WentBack, casework.WasClosed, casework.WasReopened}, m.Step.What)
+	}
+	return m.Care != nil && m.Care.What == care.MomentIncident
+}
+
+// latestStory is the newest notes with the turns between them, and apart from these all else that happened.
+func (f caseFile) latestStory() (story, rest []caseload.Moment) {
+	notes, others := 0, 0
+	for _, m := range f.Moments {
+		switch {
+		case m.Note != nil:
+			if notes++; notes <= frontNotes {
+				story = append(story, m)
+			}
+		case turns(m) && notes < frontNotes && others < frontNotes:
+			story, others = append(story, m), others+1
+		default:
+			rest = append(rest, m)
+		}
+	}
+	return story, rest
 }
 
 func (v *visit) noteByline(f caseFile, n casework.Note) string {

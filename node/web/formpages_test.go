@@ -128,7 +128,7 @@ func TestARapidAssessmentIsSigned(t *testing.T) {
 	if a = w.post(sheet+"/kesehatan", "_versi", "1", "sadar", "bingung"); a.StatusCode != http.StatusConflict {
 		t.Errorf("a signed section is written: %d", a.StatusCode)
 	}
-	if a = w.ask(w.at); a.has("Lakukan asesmen cepat") || !a.has("Formulir ditandatangani: F2") {
+	if a = w.ask(w.at); a.has("Lakukan asesmen cepat") || !a.has("Asesmen cepat sudah ditandatangani") {
 		t.Error("the case does not know of its rapid assessment")
 	}
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"errors"
 	"net/http"
 	"strconv"
 	"strings"
@@ -25,7 +26,7 @@ func (s *Site) privacyRoutes() {
 	s.page("GET /privasi/insiden/{incident}", (*visit).incidentPage, "listIncidents listAffected", casework.KeepPrivacy)
 	s.page("POST /privasi/insiden/{incident}", (*visit).changeIncident, "changeIncident", casework.KeepPrivacy)
 	s.page("GET /privasi/insiden/{incident}/daftar", (*visit).affectedList, "listAffected", casework.KeepPrivacy)
-	s.page("GET /kasus/{id}/privasi", (*visit).casePrivacyPage, "getRestriction listRequests", casework.ReadCase, casework.KeepPrivacy)
+	s.page("GET /kasus/{id}/privasi", (*visit).casePrivacyPage, "getRestriction listRequests listConsents", casework.ReadCase, casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/permintaan", (*visit).askRequest, "askRequest", casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/batasi", (*visit).restrict, "restrictCase", casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/cabut", (*visit).lift, "liftRestriction", casework.KeepPrivacy)
@@ -114,18 +115,36 @@ func (v *visit) answerRequest() error {
 
 func (v *visit) casePrivacyPage() error { return v.showCasePrivacy(v.plain()) }
 
-func (v *visit) showCasePrivacy(f *ui.Form) error {
-	r, found, err := v.cfg.People.Restriction(v.ctx, v.by, v.caseID())
-	if err != nil {
+// casePrivacy is what the tab Privasi shows.
+type casePrivacy struct {
+	restriction access.Restriction
+	restricted  bool
+	hold        access.Hold
+
+	reads    bool // else the visitor keeps the rights of a person whose file is closed to them
+	file     caseFile
+	consents []casework.Consent
+}
+
+func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
+	var p casePrivacy
+	if p.restriction, p.restricted, err = v.cfg.People.Restriction(v.ctx, v.by, v.caseID()); err != nil {
 		return err
 	}
-	var h access.Hold
 	if v.may(casework.KeepPrivacy) {
-		if h, _, err = v.cfg.People.Held(v.ctx, v.by, v.caseID()); err != nil {
+		if p.hold, _, err = v.cfg.People.Held(v.ctx, v.by, v.caseID()); err != nil {
 			return err
 		}
 	}
-	return v.show(ui.PageProps{Title: v.t("privacy.case"), Form: f}, casePrivacyBody(v, f, r, found, h))
+	if v.may(casework.ReadCase) {
+		if p.file, err = v.file(); err == nil {
+			p.consents, err = v.cfg.Cases.Consents(v.ctx, v.by, v.caseID())
+		}
+		if p.reads = err == nil; !p.reads && !errors.Is(err, casework.Forbidden) && !errors.Is(err, casework.NotFound) {
+			return err
+		}
+	}
+	return v.show(ui.PageProps{Title: v.t("tab.privacy"), OwnHead: p.reads, Form: f}, casePrivacyBody(v, f, p))
 }
 
 // toPrivacy leads back to the page of a case, or shows it again if the form must be
