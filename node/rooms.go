@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/alert"
@@ -209,6 +210,7 @@ func (n *Node) openDirectory() (err error) {
 		Gossip:  n.member.Gossip,
 		Members: n.member.Codes,
 		Older:   n.member.RunsEarlierRelease,
+		Silent:  func() map[casework.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
 		Tell:    n.member.Tell,
 	}
 	if every := f.Config.Tuning.GossipInterval; every > 0 {

@@ -132,6 +132,7 @@ type HandoffFilters struct {
 	Case  hexID  `query:"case"`
 	Group hexID  `query:"group" doc:"Of one collective handoff"`
 	Staff hexID  `query:"staff" doc:"Who here sees to it"`
+	Order string `query:"order" enum:"urgency" doc:"urgency: what is urgent first, then by deadline; without it: newest first"`
 }
 
 type handoffsQuery struct {

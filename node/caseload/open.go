@@ -25,7 +25,7 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 	if in.At.IsZero() {
 		in.At = now
 	}
-	var unclear bool
+	var unclear string
 	in.Claims, unclear = casework.ResolveRegions(in.Claims)
 	in.Claims = cs.stampClaims(in.Claims, by.User, now)
 	faults := append(in.Check(casework.Listed(in.At.In(cs.cfg.Zone))), futureTimeFaults(in.At, now)...)

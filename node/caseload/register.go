@@ -116,10 +116,10 @@ func (fs *Forms) RegisterWith(
 	if r.At.IsZero() {
 		r.At = now
 	}
-	var unclear bool // of what all have in common
+	var unclear string // of what all have in common
 	r.Claims, unclear = casework.ResolveRegions(r.Claims)
 	r.Claims = cs.stampClaims(r.Claims, by.User, now)
-	unclearOf := make([]bool, len(r.People))
+	unclearOf := make([]string, len(r.People))
 	for i := range r.People {
 		r.People[i].Claims, unclearOf[i] = casework.ResolveRegions(r.People[i].Claims)
 		r.People[i].Claims = cs.stampClaims(r.People[i].Claims, by.User, now)
@@ -173,7 +173,7 @@ func (fs *Forms) RegisterWith(
 	}
 	for i := range out {
 		out[i].Warnings = slices.Concat(
-			casework.Doubts(out[i].Case, out[i].Person, now.In(cs.cfg.Zone)), casework.UnclearPlace(unclear || unclearOf[i]), doubles[i],
+			casework.Doubts(out[i].Case, out[i].Person, now.In(cs.cfg.Zone)), casework.UnclearPlace(cmp.Or(unclearOf[i], unclear)), doubles[i],
 		)
 		if out[i].Case.Lead == by.User {
 			continue

@@ -2,6 +2,7 @@ package casework
 
 import (
 	_ "embed"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -94,14 +95,6 @@ func RegionCode(text string) string {
 	return text
 }
 
-// shortNames are what people call some places, by their keys.
-var shortNames = map[string]string{
-	"solo":       "surakarta",
-	"jogja":      "yogyakarta",
-	"yogya":      "yogyakarta",
-	"jogjakarta": "yogyakarta",
-}
-
 // nobodyKnows is what people write for a place that they do not know.
 var nobodyKnows = []string{"tidak tahu", "tidak diketahui", "belum tahu", "belum diketahui", "-", "?"}
 
@@ -109,11 +102,11 @@ var nobodyKnows = []string{"tidak tahu", "tidak diketahui", "belum tahu", "belum
 const UnclearPlaceWords = "the place of origin fits no region or several: it was kept under the domicile as it was written; add the kabupaten or kota once it is known"
 
 // ResolveRegions returns claims with the regions that their text means. A place that matches no region,
-// or several, must not block an intake: it is kept as it was written, in the domicile, and unclear
-// is true.
-func ResolveRegions(claims []Claim) (out []Claim, unclear bool) {
+// or several, must not block an intake: it is kept as it was written, in the domicile, and is
+// returned as unclear. A village is kept there too, and gets the region that was written after it.
+func ResolveRegions(claims []Claim) (out []Claim, unclear string) {
 	out = slices.Clone(claims)
-	for i := range out {
+	for i := range claims {
 		c := &out[i]
 		if c.Kind != ClaimRegion || c.Value == "" || c.Value == NotYet {
 			continue
@@ -125,24 +118,32 @@ func ResolveRegions(claims []Claim) (out []Claim, unclear bool) {
 		if c.Value = RegionCode(c.Value); IsRegion(c.Value) {
 			continue
 		}
-		unclear = true
-		home := slices.IndexFunc(out, func(o Claim) bool { return o.Kind == ClaimDomicile && o.Value != "" && o.Value != NotYet })
-		if home < 0 {
-			c.Kind = ClaimDomicile
-			continue
+		region := *c
+		if around, known := regionAround(c.Value); known {
+			region.Value = around.Code
+		} else {
+			region.Value, unclear = NotYet, c.Value
 		}
-		out[home].Value += ", " + c.Value
-		c.Value = NotYet
+		if home := slices.IndexFunc(out, func(o Claim) bool { return o.Kind == ClaimDomicile && o.Value != "" && o.Value != NotYet }); home >= 0 {
+			out[home].Value += ", " + c.Value
+			*c = region
+		} else if c.Kind = ClaimDomicile; region.Value != NotYet {
+			out = append(out, region)
+		}
 	}
 	return out, unclear
 }
 
 // UnclearPlace is the warning about a place that ResolveRegions found unclear.
-func UnclearPlace(unclear bool) []Warning {
-	if !unclear {
+func UnclearPlace(unclear string) []Warning {
+	if unclear == "" {
 		return nil
 	}
-	return []Warning{{Field: "region", Code: "region", Words: UnclearPlaceWords}}
+	words := UnclearPlaceWords
+	if found := regionsNamed(unclear); len(found) > 0 {
+		words = fmt.Sprintf("the place of origin was kept under the domicile, because it may be one of several; add which it is: %s", choicesOf(found))
+	}
+	return []Warning{{Field: "region", Code: "region", Words: words}}
 }
 
 // regionsNamed finds what people may mean: kabupaten and kota first, then
@@ -150,11 +151,14 @@ func UnclearPlace(unclear bool) []Warning {
 func regionsNamed(text string) []Region {
 	name, around, within := strings.Cut(text, ",")
 	key, far := regionKey(name), regionKey(around)
-	if long := shortNames[key]; long != "" {
-		key = long
-	}
 	if key == "" {
 		return nil
+	}
+	if spoken := spokenRegions()[far]; len(spoken) == 1 {
+		far = spoken[0].key
+	}
+	if spoken := spokenRegions()[key]; spoken != nil && (!within || liesWithin(spoken[0], far)) {
+		return spoken
 	}
 	for _, size := range []int{5, 2, 8} {
 		var found []Region
@@ -198,11 +202,7 @@ func (f *Checker) Region(field, text string) {
 		f.Addf(field, "is no region that is known here; write the kabupaten or kota, such as Kota Surakarta, or its code")
 		return
 	}
-	names := make([]string, min(len(found), 6))
-	for i := range names {
-		names[i] = Place(found[i].Code)
-	}
-	f.Addf(field, "may be one of several; write which: %s", strings.Join(names, "; "))
+	f.Addf(field, "may be one of several; write which: %s", choicesOf(found))
 }
 
 // dotted writes 337204 as 33.72.04.

@@ -58,19 +58,33 @@ func TestPlacesAsTheyAreWritten(t *testing.T) {
 		region, domicile string
 		unclear          bool
 	}{
-		"known":              {[]casework.Claim{region("Solo")}, "33.72", "", false},
-		"several":            {[]casework.Claim{region("Bekasi")}, "", "Bekasi", true},
-		"none":               {[]casework.Claim{region("Solo Raya")}, "", "Solo Raya", true},
-		"beside a domicile":  {[]casework.Claim{region("Bekasi"), home}, casework.NotYet, "Jl. Mawar 3, Bekasi", true},
-		"not known":          {[]casework.Claim{region("tidak tahu")}, casework.NotYet, "", false},
-		"nothing was said":   {[]casework.Claim{home}, "", "Jl. Mawar 3", false},
-		"a code, as it came": {[]casework.Claim{region("33.72.01")}, "33.72.01", "", false},
+		"known":                      {[]casework.Claim{region("Solo")}, "33.72", "", false},
+		"several":                    {[]casework.Claim{region("Bekasi")}, "", "Bekasi", true},
+		"none":                       {[]casework.Claim{region("Manahan")}, "", "Manahan", true},
+		"the capital":                {[]casework.Claim{region("Jakarta")}, "31", "", false},
+		"its short name":             {[]casework.Claim{region("DKI Jakarta")}, "31", "", false},
+		"a town's short name around": {[]casework.Claim{region("Banjarsari, Solo")}, "33.72.05", "", false},
+		"a kelurahan":                {[]casework.Claim{region("Manahan, Banjarsari, Solo")}, "33.72.05", "Manahan, Banjarsari, Solo", false},
+		"and a domicile":             {[]casework.Claim{region("Manahan, Surakarta"), home}, "33.72", "Jl. Mawar 3, Manahan, Surakarta", false},
+		"beside a domicile":          {[]casework.Claim{region("Bekasi"), home}, casework.NotYet, "Jl. Mawar 3, Bekasi", true},
+		"not known":                  {[]casework.Claim{region("tidak tahu")}, casework.NotYet, "", false},
+		"nothing was said":           {[]casework.Claim{home}, "", "Jl. Mawar 3", false},
+		"a code, as it came":         {[]casework.Claim{region("33.72.01")}, "33.72.01", "", false},
 	} {
 		claims, unclear := casework.ResolveRegions(tt.claims)
 		p := casework.Person{Claims: claims}
 		at := func(kind casework.ClaimKind) string { c, _ := p.Current(kind); return c.Value }
-		if at(casework.ClaimRegion) != tt.region || at(casework.ClaimDomicile) != tt.domicile || unclear != tt.unclear {
+		if at(casework.ClaimRegion) != tt.region || at(casework.ClaimDomicile) != tt.domicile || (unclear != "") != tt.unclear {
 			t.Errorf("%s: %+v, unclear %v", name, claims, unclear)
 		}
+	}
+}
+
+func TestAnAreaOffersItsRegions(t *testing.T) {
+	_, unclear := casework.ResolveRegions([]casework.Claim{{Kind: casework.ClaimRegion, Value: "Soloraya"}})
+	const want = "tambahkan yang mana: Kota Surakarta; Kabupaten Boyolali; Kabupaten Klaten; Kabupaten Sukoharjo; Kabupaten Wonogiri; " +
+		"Kabupaten Karanganyar; Kabupaten Sragen"
+	if got := casework.Indonesian.Words(casework.UnclearPlace(unclear)[0].Words); !strings.HasSuffix(got, want) {
+		t.Errorf("the warning is %q", got)
 	}
 }

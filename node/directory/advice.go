@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -123,7 +124,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	if refused {
 		a.After, a.Wish.Advised = last.ID, last.Redirect
 	}
-	all = slices.DeleteFunc(all, func(c Candidate) bool { return c.Profile.Code == d.cfg.Balai })
+	all, a.Wish.From = d.othersAmong(all)
 	a.Choices = rank(a.Wish, all, now)
 	if i := slices.IndexFunc(a.Choices, func(c Choice) bool { return refused && c.Code == last.To }); i >= 0 { // the balai that has just declined is asked last
 		said := a.Choices[i]
@@ -135,9 +136,32 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 			a.Choices[i].Drops = b.Dropped()
 		}
 	}
+	var saidNo casework.BalaiCode
+	if refused {
+		saidNo = last.To
+	}
+	best, because := propose(a.Choices, a.Wish, saidNo)
+	a.Proposed, a.Because = best.Code, because
 	a.Reason, a.Wanted, a.Given = offerTextOf(b)
 	a.Warnings = a.Wish.Competence()
 	return a, nil
+}
+
+// othersAmong returns the other balai, each with whether its node answers, and the region of this one.
+func (d *Directory) othersAmong(all []Candidate) (others []Candidate, here string) {
+	var silent map[casework.BalaiCode]time.Time
+	if d.cfg.Silent != nil {
+		silent = d.cfg.Silent()
+	}
+	for _, c := range all {
+		if c.Profile.Code == d.cfg.Balai {
+			here = cmp.Or(c.Profile.Region, c.Region)
+			continue
+		}
+		c.heard, c.silent = silent[c.Profile.Code]
+		others = append(others, c)
+	}
+	return others, here
 }
 
 func sentraOf(code casework.BalaiCode) (Sentra, bool) {

@@ -37,7 +37,7 @@ type Files interface {
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Older and Poll is required.
+// Config is what a Directory needs. All but Older, Silent and Poll is required.
 type Config struct {
 	room.Base
 	Files Files
@@ -47,6 +47,8 @@ type Config struct {
 	Members func() []casework.BalaiCode
 	// Older reports whether the node of a balai runs an earlier release.
 	Older func(casework.BalaiCode) bool
+	// Silent returns the balai whose nodes nobody reaches now, and when each was last heard.
+	Silent func() map[casework.BalaiCode]time.Time
 	// Tell gives another balai's node a question or an answer, over a connection
 	// that only the two can read. An error means: try again.
 	Tell func(ctx context.Context, to casework.BalaiCode, text []byte) error

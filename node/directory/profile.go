@@ -58,6 +58,7 @@ type Profile struct {
 	Capabilities []string  `json:"capabilities,omitempty"` // e.g. alat_bantu:kursi_roda
 	Places       []Places  `json:"places,omitempty"`
 	PlacesAt     time.Time `json:"placesAt,omitzero"` // the day and hour the places were counted
+	Address      string    `json:"address,omitempty"` // street and number, for whoever brings a person
 	Opening      string    `json:"opening,omitempty"`
 	Phone        string    `json:"phone,omitempty"` // of the officer on duty
 	Asks         string    `json:"asks,omitempty"`  // papers and conditions, shown before anything is sent
@@ -88,6 +89,7 @@ func (p Profile) Check() []casework.Fault {
 	}
 	f.Need("name", p.Name, casework.MaxValue)
 	f.OneOfOrEmpty("mode", string(p.Mode), casework.StringsOf(casework.SRP, casework.SEP, casework.OSS)...)
+	f.Text("address", p.Address, casework.MaxValue)
 	f.Text("opening", p.Opening, casework.MaxValue)
 	f.Text("phone", p.Phone, casework.MaxValue)
 	f.Prose("asks", p.Asks, referral.MaxLetter, false)

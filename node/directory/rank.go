@@ -24,6 +24,7 @@ type Wish struct {
 	Residential  bool
 	Urgency      casework.Urgency
 	Advised      casework.BalaiCode // by the balai that was asked before; empty: none was
+	From         string             // the region of this balai
 }
 
 // A Choice is one balai as a destination, with the reasons that put it where it
@@ -46,6 +47,10 @@ type Choice struct {
 	Opening   string             `json:"opening,omitempty"`
 	Asks      string             `json:"asks,omitempty"`
 
+	Distance int       `json:"distance,omitempty" doc:"From this balai in a straight line, in km, roughly"`
+	Silent   bool      `json:"silent,omitempty" doc:"Its node does not answer now: an offer waits until it does"`
+	Heard    time.Time `json:"heard,omitzero" doc:"When a silent node was last heard"`
+
 	Workshop []WorkshopQueue `json:"workshop,omitempty" doc:"Its lists for what the person waits for, or else all its lists"`
 	Drops    []string        `json:"drops,omitempty" doc:"Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared"`
 	Courses  []OpenCourse    `json:"courses,omitempty" doc:"Those with a free place, if the plan asks for training"`
@@ -55,6 +60,10 @@ type Choice struct {
 type Advice struct {
 	Wish    Wish     `json:"-"`
 	Choices []Choice `json:"choices"`
+	// Proposed is the balai that a page may choose in advance, and Because the reason that sets it
+	// apart from the next. Without such a reason none is proposed.
+	Proposed casework.BalaiCode `json:"proposed,omitempty"`
+	Because  string             `json:"because,omitempty"`
 	// Reason and Wanted are what the file already says, to begin the letter with.
 	Reason string `json:"reason,omitempty"`
 	Wanted string `json:"wanted,omitempty"`
@@ -76,6 +85,9 @@ type Candidate struct {
 	Described bool
 	Former    []Unit // what it was called before, and what was merged into it
 	Gone      bool   // it was merged, and into which balai is not known
+
+	silent bool
+	heard  time.Time
 }
 
 // Called reports whether all words of text are in what c is or was called, its
@@ -97,7 +109,8 @@ func (c Candidate) Called(text string) bool {
 	return true
 }
 
-// rank orders candidates by how well they fit a wish: by service, by place, by where they are.
+// rank orders candidates by how well they fit a wish: by service, by place, by where they are,
+// and of equals the nearer first.
 // A balai without a node comes last.
 func rank(w Wish, all []Candidate, now time.Time) []Choice {
 	out := make([]Choice, 0, len(all))
@@ -105,7 +118,7 @@ func rank(w Wish, all []Candidate, now time.Time) []Choice {
 		out = append(out, c.judge(w, now))
 	}
 	slices.SortStableFunc(out, func(a, b Choice) int {
-		return cmp.Or(-compareBool(a.Connected, b.Connected), -cmp.Compare(a.Score, b.Score), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(-compareBool(a.Connected, b.Connected), -cmp.Compare(a.Score, b.Score), cmp.Compare(a.Distance, b.Distance), cmp.Compare(a.Name, b.Name))
 	})
 	return out
 }
@@ -140,6 +153,9 @@ func (c Candidate) judge(w Wish, now time.Time) Choice {
 	if w.Advised != "" && w.Advised == p.Code {
 		v.yes(20, "the balai that was asked before advises it")
 	}
+	if v.Silent, v.Heard = c.silent, c.heard; c.silent {
+		v.no(3, "its node does not answer now")
+	}
 	if !c.Connected {
 		v.no(0, "it has no node yet: send a letter, or call")
 	}
@@ -151,6 +167,7 @@ func (c Candidate) judge(w Wish, now time.Time) Choice {
 		v.no(0, "it has not said yet what it does")
 	}
 	c.judgeWhere(&v, w)
+	c.judgeDistance(&v, w)
 	return v.Choice
 }
 
@@ -233,6 +250,38 @@ func (c Candidate) judgeWhere(v *verdict, w Wish) {
 	case len(at) >= 2 && at[:1] == province[:1]: // codes of provinces go by islands
 		v.yes(1, "stands in the same part of the country")
 	}
+}
+
+// judgeDistance counts a long journey against a balai, unless it brings the person nearer home.
+func (c Candidate) judgeDistance(v *verdict, w Wish) {
+	at := cmp.Or(c.Profile.Region, c.Region)
+	v.Distance = kilometres(w.From, at)
+	if homeward := kilometres(w.Region, at) < kilometres(w.Region, w.From); v.Distance >= farAway && !homeward {
+		v.no(4, "is far from here")
+	}
+}
+
+// propose returns the balai that stands out among choices, best first, and what sets it apart.
+// refused has just said no.
+func propose(choices []Choice, w Wish, refused casework.BalaiCode) (best Choice, because string) {
+	open := slices.DeleteFunc(slices.Clone(choices), func(c Choice) bool { return !c.Connected || c.Code == refused })
+	agreed := slices.DeleteFunc(slices.Clone(open), func(c Choice) bool { return !c.Consent })
+	advised := slices.IndexFunc(open, func(c Choice) bool { return c.Code == w.Advised })
+	switch {
+	case advised >= 0:
+		best, because = open[advised], "the balai that was asked before advises it"
+	case len(agreed) == 1 && refused == "":
+		best, because = agreed[0], "the person has agreed to this balai"
+	case len(open) == 1:
+		best, because = open[0], "no other balai can be asked"
+	case len(open) > 1 && open[0].Score > open[1].Score:
+		best = open[0]
+		because, _ = casework.First(best.Why, func(why string) bool { return !slices.Contains(open[1].Why, why) })
+	}
+	if because == "" || best.Silent {
+		return Choice{}, ""
+	}
+	return best, because
 }
 
 func common(a, b []string) (both []string) {
@@ -325,14 +374,14 @@ func offerTextOf(b caseload.Bundle) (reason, wanted, given string) {
 	var why, what, done []string
 	for _, g := range plan.Goals {
 		if g.Outcome == "tercapai" {
-			done = append(done, g.Component+": "+g.Activity)
+			done = append(done, g.Activity)
 			continue
 		}
 		why = append(why, g.Problem)
-		what = append(what, g.Component+": "+g.Activity+" ("+g.Aim+")")
+		what = append(what, g.Activity+" ("+g.Aim+")")
 	}
 	for _, s := range b.Care.Services {
-		line := s.Data.Component + ": " + s.Data.Activity
+		line := s.Data.Activity
 		if !slices.Contains(done, line) && len(done) < 20 {
 			done = append(done, line)
 		}

@@ -1,6 +1,9 @@
 package handoff
 
 import (
+	"cmp"
+	"fmt"
+	"math"
 	"time"
 
 	"serasi/node/casework"
@@ -19,7 +22,8 @@ type listEntry struct {
 	caseID             casework.CaseID
 	staff              casework.UserID
 	group, stage, turn string
-	deadline           time.Time
+	held               string
+	created, deadline  time.Time
 	journey            referral.NoteKind
 	ended, differs     bool
 }
@@ -35,6 +39,8 @@ func (r record) listEntry() *listEntry {
 		group:    r.Group,
 		stage:    r.Stage,
 		turn:     r.Turn(),
+		held:     r.Held,
+		created:  r.Created,
 		deadline: r.Deadline,
 		ended:    r.ended(),
 		journey:  r.JourneyState(),
@@ -45,7 +51,32 @@ func (r record) listEntry() *listEntry {
 // listEntries returns the entries that a query asks for. All readers share them, so the caller asks
 // the gate about each.
 func (svc *Service) listEntries(tx casework.Tx, f referral.HandoffQuery, now time.Time) ([]*listEntry, error) {
-	return svc.listed.Select(casework.AsNode(tx), table.Handoffs, record.listEntry, func(e *listEntry) bool { return e.fits(f, now) })
+	tx = casework.AsNode(tx)
+	list, err := svc.listed.Select(tx, table.Handoffs, record.listEntry, func(e *listEntry) bool { return e.fits(f, now) })
+	if err != nil || f.Order != referral.ByUrgency {
+		return list, err
+	}
+	sorted := make([]*listEntry, len(list))
+	for i, e := range list {
+		var p referral.Told
+		if !e.ended { // what has ended is urgent no more
+			if _, err := tx.Get(table.Correspondence, e.held, string(e.id), &p); err != nil {
+				return nil, fmt.Errorf("read how urgent handoff %s is: %w", e.id, err)
+			}
+		}
+		sorted[i] = e.byUrgency(cmp.Or(p.Summary, &referral.Summary{}).Urgency)
+	}
+	return sorted, nil
+}
+
+// byUrgency returns a copy of e that sorts as an errand does.
+func (e listEntry) byUrgency(u casework.Urgency) *listEntry {
+	due := int64(math.MaxInt64)
+	if !e.deadline.IsZero() && !e.ended {
+		due = e.deadline.Unix()
+	}
+	e.sortKey = listing.By.Least(int64(u.Rank())).Least(due).Least(e.created.Unix()).Text(string(e.id))
+	return &e
 }
 
 func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {

@@ -57,7 +57,7 @@ func checkQuery(f referral.HandoffQuery) error {
 	return casework.Faulty(faults...)
 }
 
-// List returns the handoffs that by may read, newest first, with a glance of whom
+// List returns the handoffs that by may read, in the order of the query, with a glance of whom
 // they are about and without what was said in them.
 func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.HandoffQuery) (page casework.Page[referral.Handoff], err error) {
 	limit, err := listing.Limit(f.Limit)

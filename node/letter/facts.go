@@ -329,7 +329,7 @@ func (svc *Service) ofCare(tx casework.Tx, c *casework.Case, f facts) error {
 	}
 	var given []string
 	for _, s := range services {
-		if line := s.Data.Component + " " + s.Data.Activity; !slices.Contains(given, line) && len(given) < 20 {
+		if line := s.Data.Activity; !slices.Contains(given, line) && len(given) < 20 {
 			given = append(given, line)
 		}
 	}

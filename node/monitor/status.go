@@ -116,6 +116,18 @@ func (m *Monitor) Checkup(context.Context) health.Checkup {
 	return checkup
 }
 
+// Silent returns the balai whose nodes nobody reaches now, and when each was last heard.
+func (m *Monitor) Silent() map[casework.BalaiCode]time.Time {
+	_, checkup := m.examine()
+	silent := map[casework.BalaiCode]time.Time{}
+	for _, c := range checkup.Balais {
+		if c.Lamp == health.CutOff {
+			silent[c.Balai] = c.Heard
+		}
+	}
+	return silent
+}
+
 // Footprint is what the node has used since it started.
 func (m *Monitor) Footprint(ctx context.Context, by casework.Actor) (f health.Footprint, err error) {
 	if err := m.Folder.Allow(ctx, by, casework.ManageNode); err != nil {

@@ -159,9 +159,23 @@ func (a birth) compare(b birth) (points float32, why reasons) {
 }
 
 // oneDigitOfYear reports whether two exact days of different years differ in one digit as they are
-// typed: the commonest typing error.
+// typed, or by two neighbours that changed places: the commonest typing errors.
 func (a birth) oneDigitOfYear(b birth) bool {
-	return a.first == a.last && b.first == b.last && oneDigitApart(a.first, b.first)
+	if a.first == a.last && b.first == b.last {
+		return oneDigitApart(a.first, b.first)
+	}
+	return a.yearSwappedWith(b)
+}
+
+// yearSwappedWith is for births of which one is known by its year only. One wrong digit says nothing
+// then, because a fifth of all years are that near.
+func (a birth) yearSwappedWith(b birth) bool {
+	const nineYears, slack = 3287, 2 * longYear // swapping two digits moves a number by a multiple of nine
+	if apart := a.apart(b) + slack; a.last-a.first > longYear || b.last-b.first > longYear || apart < nineYears || apart%nineYears > slack+longYear {
+		return false
+	}
+	p, q := typedDay(a.first)/10_000, typedDay(b.first)/10_000
+	return p/100 == q/100 && p%10 == q/10%10 && q%10 == p/10%10
 }
 
 func oneDigitApart(a, b int32) bool {
@@ -169,13 +183,15 @@ func oneDigitApart(a, b int32) bool {
 	if (int64(max(a-b, b-a))*400+slack)%cycle > 2*slack {
 		return false // not whole years apart, which saves asking the calendar
 	}
-	others := 0
-	for p, q := typedDay(a), typedDay(b); p != q; p, q = p/10, q/10 {
-		if p%10 != q%10 {
-			others++
-		}
+	p, q := typedDay(a), typedDay(b)
+	if p == q {
+		return false
 	}
-	return others == 1
+	for p%10 == q%10 {
+		p, q = p/10, q/10
+	}
+	swapped := p/100 == q/100 && p%10 == q/10%10 && q%10 == p/10%10
+	return p/10 == q/10 || swapped
 }
 
 // typedDay returns a day as the number yyyymmdd.

@@ -19,8 +19,8 @@ func (t *entry) traits() caseTraits {
 		urgency:  t.urgency,
 		offered:  t.on.state == casework.OnOffer,
 		resident: t.bed != "",
-		child:    t.on.cluster == "anak",
-		elderly:  t.on.cluster == "lansia",
+		child:    t.on.cluster == "anak" || t.age.child,
+		elderly:  t.on.cluster == "lansia" || t.age.elderly,
 	}
 }
 

@@ -156,7 +156,8 @@ func sectionOfKind(kind string) string {
 	case ToSign, ToApprove, MonthToSign, LetterWaits + string(letter.Checking), LetterWaits + string(letter.Initials),
 		LetterWaits + string(letter.Signing):
 		return SectionSign
-	case ToAnswer, Answered, Travels, Serves, Troubled, ToStop, ToAnswerAround, JourneyOut, JourneyIn, ToHandOver, ToReconcile, ToTelephone:
+	case ToAnswer, Answered, Travels, Serves, Troubled, ToStop, ToAnswerAround, JourneyOut, JourneyIn, ToHandOver, ToReconcile, ToTelephone,
+		ToArrange, BedAhead:
 		return SectionHandoffs
 	}
 	if strings.HasPrefix(kind, Ended) {

@@ -86,6 +86,7 @@ type entry struct {
 	// Of an open case, for lists and counts.
 	urgency  casework.Urgency // see listedUrgency
 	bed      care.ID
+	age      ageGroup // Index.mu guards it
 	firstDue deadline // of its own waits and tasks
 	nextDue  deadline // see nextDueOf; Index.mu guards it
 }

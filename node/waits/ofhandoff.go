@@ -15,6 +15,12 @@ const (
 	ToReconcile = "reconcile"   // paper and program disagree
 )
 
+// The kinds of errands after an offer was accepted that asks for a bed.
+const (
+	ToArrange = "journey"   // the sender has yet to plan the journey
+	BedAhead  = "bed ahead" // the receiver gets a bed ready
+)
+
 // ToTelephone is an emergency offer that has not reached the other balai after telephoneAfter.
 const ToTelephone = "telephone"
 
@@ -26,6 +32,7 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 	if h.Box == referral.Out {
 		e.Balai = h.To
 	}
+	e.NeedsBed = h.Box == referral.In && h.Residential && h.Ended.IsZero()
 	if s := h.Summary; s != nil {
 		e.Name, e.Number, e.Urgency = s.Initials, s.Number, urgent(s.Urgency)
 	}
@@ -105,7 +112,10 @@ func nextErrandKind(h referral.Handoff) string {
 	}
 	residential := h.Kind == referral.Transfer && h.Residential
 	if h.Box == referral.Out {
-		if h.Stage == "asked" || h.Stage == "reported" || h.Stage == "accepted" && residential { // the person has to set out
+		switch {
+		case h.Stage == "accepted" && residential:
+			return ToArrange
+		case h.Stage == "asked" || h.Stage == "reported":
 			return Answered
 		}
 		return ""
@@ -119,9 +129,10 @@ func nextErrandKind(h referral.Handoff) string {
 		switch {
 		case h.Kind == referral.Referral:
 			return Serves
-		case !residential:
-			return Travels
+		case residential:
+			return BedAhead
 		}
+		return Travels
 	case "in-service", "on-hold":
 		return Serves
 	}

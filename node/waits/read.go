@@ -289,6 +289,9 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	}
 	f.Houses = house != ""
 	t.waits, t.urgency, t.bed = ofCase(f, r.staff), listedUrgency(c), f.bed()
+	if t.age, err = r.ageGroupOf(c); err != nil {
+		return nil, err
+	}
 	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err

@@ -18,6 +18,8 @@ type tally struct {
 
 	sorted      bool      // false while all cases are being loaded
 	asOf, until time.Time // when the order holds; a zero until: no wait has yet to begin
+
+	agedOn casework.Day // when the age groups were last looked at
 }
 
 // A caseKind holds all that the roles and grants of a reader are compared with. The gate gives one

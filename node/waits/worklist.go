@@ -153,6 +153,7 @@ func (x *Index) eachSighting(by casework.Actor, f func(sighting, caseOrder)) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.reorderAt(now)
+	x.regroupByAge(now)
 	for k, groups := range x.tally.cases {
 		if !x.allows(by, casework.Find, k) {
 			continue

@@ -138,7 +138,7 @@ func (v *visit) dueWords(d care.Due) string {
 	case care.DueGoal:
 		return v.t("care.due.goal.of", "activity", d.What)
 	case care.DueFeedback:
-		return v.t("care.due.feedback.of", "n", numeral(d.Step), "balai", d.What)
+		return v.t("care.due.feedback.of", "n", numeral(d.Step), "balai", balaiName(casework.BalaiCode(d.What)))
 	case care.DueAftercare:
 		return v.t("care.due.aftercare.of", "n", numeral(d.Step))
 	}

@@ -98,7 +98,7 @@ func (v *visit) collective() error {
 	o := v.offerOf(f)
 	o.Cases = ui.Chosen[casework.CaseID](f, "cases")
 	setGrounds(f, &o)
-	if faults := o.WithDefaults().Check(v.cfg.Balai); v.markGroundFaults(f, casework.Faulty(faults...)) {
+	if faults := v.offerFaults(f, o); v.markGroundFaults(f, casework.Faulty(faults...)) {
 		return v.showCollective(f)
 	}
 	if v.may(casework.Offer) {
@@ -125,5 +125,5 @@ func (v *visit) collective() error {
 	if err != nil {
 		return err
 	}
-	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
+	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
 }

@@ -46,7 +46,7 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 	f.Set("areas", strings.Join(areaNames(p.Areas), ", "))
 	isStandard := func(code string) bool { return slices.Contains(directory.StandardCapabilities(), code) }
 	f.Set("otherCapabilities", strings.Join(slices.DeleteFunc(slices.Clone(p.Capabilities), isStandard), ", "))
-	ui.Fill(f, p, "name", "mode", "capabilities", "clusters", "components", "opening", "phone", "asks", "places")
+	ui.Fill(f, p, "name", "mode", "capabilities", "clusters", "components", "address", "opening", "phone", "asks", "places")
 	for i, b := range p.Places {
 		at := "places." + strconv.Itoa(i) + "."
 		f.Set(at+"total", strconv.Itoa(b.Total))
@@ -79,7 +79,7 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 
 func (v *visit) saveProfile() error {
 	f := v.form("direktori", "")
-	p := ui.Read[directory.Profile](f, "name", "mode", "region", "clusters", "components", "opening", "phone", "asks")
+	p := ui.Read[directory.Profile](f, "name", "mode", "region", "clusters", "components", "address", "opening", "phone", "asks")
 	p.Areas = splitList(f.Value("areas"), ",;\n")
 	p.Capabilities = splitList(strings.Join(f.Values["capabilities"], ",")+","+f.Value("otherCapabilities"), ",;\n ")
 	p.Sites = splitList(f.Value("sites"), "\n")
@@ -153,7 +153,7 @@ func areaNames(codes []string) (names []string) {
 func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	var f facts
 	p := c.Profile
-	f.add(v.t("directory.location"), c.Location)
+	f.add(v.t("directory.location"), joinNonEmpty(p.Address, c.Location))
 	f.add(v.t("field.mode"), v.code("mode", string(p.Mode)))
 	f.add(v.t("directory.phone"), p.Phone)
 	f.add(v.t("directory.opening"), p.Opening)

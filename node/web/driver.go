@@ -51,7 +51,8 @@ func (v *visit) driverPage() error {
 	sheet.passenger.add(v.t("f7.number"), seen.Case.Number)
 
 	to := balaiIn(all, h.To)
-	sheet.destination.add(v.t("refer.to"), joinNonEmpty(to.Profile.Name, to.Location))
+	sheet.destination.add(v.t("refer.to"), to.Profile.Name)
+	sheet.destination.add(v.t("directory.address"), joinNonEmpty(to.Profile.Address, to.Location))
 	sheet.destination.add(v.t("directory.phone"), to.Profile.Phone)
 	sheet.destination.add(v.t("directory.opening"), to.Profile.Opening)
 	if h.Kind == referral.Transfer {

@@ -37,6 +37,9 @@ var duePages = map[string]string{
 
 // errandActPath is where the button of an errand leads.
 func errandActPath(e waits.Errand) string {
+	if e.Kind == waits.BedAhead {
+		return "/hunian"
+	}
 	kind, isDue := strings.CutPrefix(e.Kind, waits.IsDue+" ")
 	if page, known := duePages[kind]; isDue && known && e.Case != "" {
 		return "/kasus/" + string(e.Case) + page
@@ -76,8 +79,7 @@ func (v *visit) errandWhat(e waits.Errand) string {
 
 // spokenBalai is a balai as colleagues call it: "Satria" for "Sentra Satria (BTR)".
 func spokenBalai(code casework.BalaiCode) string {
-	name, _, _ := strings.Cut(balaiWords(code), " (")
-	return strings.TrimPrefix(strings.TrimPrefix(name, "Sentra "), "Terpadu ")
+	return strings.TrimPrefix(strings.TrimPrefix(balaiName(code), "Sentra "), "Terpadu ")
 }
 
 // errandDetail is what errandWhat leaves out.
@@ -96,6 +98,9 @@ func (v *visit) errandDetail(e waits.Errand) string {
 		detail = ""
 	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
 		detail = v.t("today.by", "who", e.Words)
+	}
+	if e.NeedsBed && e.Kind != waits.BedAhead {
+		detail = words.Dotted(detail, v.t("handoff.bed.asked"))
 	}
 	if e.Kind == waits.ToTelephone && e.Balai != "" {
 		if phone := v.cfg.Directory.Phone(e.Balai); phone != "" {

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // steps are the acts of the ledger by their word in the address, in the order
@@ -171,8 +172,13 @@ func (v *visit) stepPage() error {
 
 func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	p := ui.PageProps{Title: v.t("handoff.step." + s.Slug), Form: f}
-	p.Lead = v.t("handoff.with", "balai", balaiWords(otherBalai(h)))
+	p.Lead = words.Dotted(v.t("handoff.with", "balai", balaiWords(otherBalai(h))), v.bedWords(h.Kind, h.Residential))
 	v.whose = v.handoffSubject(h)
+	for i, x := range f.Faults {
+		if x.Field == "form.time" {
+			f.Faults[i].Field = "clock"
+		}
+	}
 	var balai []ui.Option
 	if s.Act == "redirect" || s.Slug == "teruskan" {
 		balai = v.connectedOptions(h.From, h.To)
@@ -193,6 +199,9 @@ func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
 		if day, err := time.ParseInLocation(time.DateOnly, f.Date("expected"), v.cfg.Zone); err == nil {
 			in.Expected = day
 		}
+	}
+	if s.Act == "receive" {
+		v.setRecordTime(f)
 	}
 	if s.Act == "receive" || s.Act == "depart" {
 		in.Day = casework.Day(f.Date("day"))
@@ -234,7 +243,7 @@ func (v *visit) step() error {
 		if err != nil {
 			return err
 		}
-		return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
+		return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
 	}
 	_, err = v.cfg.Handoffs.Act(v.ctx, v.by, h.ID, s.Act, v.readStep(f, s))
 	if v.markFaults(f, err) {
@@ -268,7 +277,7 @@ func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
 	if err == nil && !v.may(casework.Offer) {
 		var p referral.Prepared
 		if p, err = v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true}); err == nil {
-			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
+			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
 		}
 	} else if err == nil {
 		var made []referral.Handoff

@@ -84,15 +84,14 @@ func (v *visit) timeOrNothing(t time.Time) string {
 
 // handoffLead is the line below the heading of a handoff.
 func (v *visit) handoffLead(h referral.Handoff) string {
-	parts := []string{v.handoffSubject(h), v.t("handoff.kind." + string(h.Kind))}
-	if h.Residential {
-		parts = append(parts, v.t("handoff.fact.residential"))
-	}
-	return words.Dotted(parts...)
+	return words.Dotted(v.handoffSubject(h), v.t("handoff.kind."+string(h.Kind)), v.bedWords(h.Kind, h.Residential))
 }
 
 // placeFor says whether this balai has a bed for the person of an offer, and how sure that is.
 func (v *visit) placeFor(h handoffView) (sentence, doubt string) {
+	if h.Kind == referral.Transfer && !h.Residential {
+		return v.t("answer.nobed"), ""
+	}
 	if len(h.own.Places) == 0 || h.Kind != referral.Transfer {
 		return v.t("answer.question"), ""
 	}
@@ -109,7 +108,7 @@ func (v *visit) placeFor(h handoffView) (sentence, doubt string) {
 
 func (v *visit) stepLabel(s stepLink) string {
 	if s.Prepare {
-		return v.t("handoff.prepare", "step", v.t("handoff.step."+s.Slug))
+		return v.t("handoff.propose." + s.Slug)
 	}
 	return v.t("handoff.step." + s.Slug)
 }
@@ -134,7 +133,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	case h.CameToNothing() && h.Aside.IsZero() && h.Case != "" && v.may(casework.PrepareOffer):
 		next = ui.GoTo(casePath+"/rujuk", v.t("handoff.other"))
 		if h.Redirect != "" {
-			next = ui.GoTo(casePath+"/rujuk", v.t("handoff.again", "balai", string(h.Redirect)))
+			next = ui.GoTo(casePath+"/rujuk", v.t("handoff.again", "balai", balaiName(h.Redirect)))
 		}
 	case len(steps) > 0 && !steps[0].givesUp():
 		next, steps = v.stepAct(h, steps[0]), steps[1:]

@@ -61,6 +61,9 @@ func (v *visit) handoffQuery() (q referral.HandoffQuery, part string) {
 		}
 	}
 	q.State = cmp.Or(v.query("keadaan"), q.State)
+	if q.State != "ended" {
+		q.Order = referral.ByUrgency
+	}
 	q.Staff = casework.UserID(v.query("oleh"))
 	switch due := v.query("tenggat"); due {
 	case "":

@@ -451,7 +451,7 @@ func handoffLine(v *visit, h referral.Handoff, staff []casework.Colleague) templ
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = ui.Soft(words.Dotted(words.T(ctx, "handoff.kind."+string(h.Kind)), nameOf(staff, h.Staff))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Soft(words.Dotted(words.T(ctx, "handoff.kind."+string(h.Kind)), v.bedWords(h.Kind, h.Residential), nameOf(staff, h.Staff))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -707,6 +707,7 @@ func groupBody(v *visit, list []referral.Handoff) templ.Component {
 			templ_7745c5c3_Err = ui.FactList([]ui.Fact{
 				{Label: words.T(ctx, "f7.reason"), Value: s.Reason},
 				{Label: words.T(ctx, "f7.wanted"), Value: s.Wanted},
+				{Label: words.T(ctx, "refer.kind"), Value: words.Dotted(v.code("handoff.kind", string(list[0].Kind)), v.bedWords(list[0].Kind, list[0].Residential))},
 			}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -756,7 +757,7 @@ func groupBody(v *visit, list []referral.Handoff) templ.Component {
 						var templ_7745c5c3_Var31 string
 						templ_7745c5c3_Var31, templ_7745c5c3_Err = templruntime.NewAttributeExpression(templ.SafeURL("/rujukan/" + string(h.ID))).ResolveURL(ctx)
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `handoffs.templ`, Line: 148, Col: 56}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `handoffs.templ`, Line: 149, Col: 56}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var31)
 						if templ_7745c5c3_Err != nil {
@@ -769,7 +770,7 @@ func groupBody(v *visit, list []referral.Handoff) templ.Component {
 						var templ_7745c5c3_Var32 string
 						templ_7745c5c3_Var32, templ_7745c5c3_Err = templ.JoinStringErrs(v.handoffSubject(h))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `handoffs.templ`, Line: 148, Col: 80}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `handoffs.templ`, Line: 149, Col: 80}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var32))
 						if templ_7745c5c3_Err != nil {
@@ -823,7 +824,7 @@ func groupBody(v *visit, list []referral.Handoff) templ.Component {
 							var templ_7745c5c3_Var35 string
 							templ_7745c5c3_Var35, templ_7745c5c3_Err = templ.JoinStringErrs(words.Reason(ctx, h.Reason))
 							if templ_7745c5c3_Err != nil {
-								return templ.Error{Err: templ_7745c5c3_Err, FileName: `handoffs.templ`, Line: 155, Col: 35}
+								return templ.Error{Err: templ_7745c5c3_Err, FileName: `handoffs.templ`, Line: 156, Col: 35}
 							}
 							_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var35))
 							if templ_7745c5c3_Err != nil {

@@ -81,6 +81,12 @@ func balaiWords(code casework.BalaiCode) string {
 	return string(code)
 }
 
+// balaiName is a balai in a sentence.
+func balaiName(code casework.BalaiCode) string {
+	name, _, _ := strings.Cut(balaiWords(code), " (")
+	return name
+}
+
 // handoffFacts are the state of a handoff.
 func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []ui.Fact {
 	var f facts
@@ -94,9 +100,7 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 	if h.Conditional {
 		f.add(v.t("handoff.fact.conditional"), v.t("handoff.yes"))
 	}
-	if h.Residential {
-		f.add(v.t("handoff.fact.residential"), v.t("handoff.yes"))
-	}
+	f.bed(v, h.Kind, h.Residential)
 	if h.Reason != "" {
 		f.add(v.t("handoff.why"), words.Reason(v.ctx, h.Reason))
 	}
@@ -166,9 +170,7 @@ func (v *visit) reviewFacts(o referral.NewOffer, seen caseload.Overview, to dire
 	f.add(v.t("f7.initials"), seen.Person.Initials())
 	f.add(v.t("f7.number"), seen.Case.Number)
 	f.add(v.t("refer.kind"), v.t("handoff.kind."+string(o.Kind)))
-	if o.Residential {
-		f.add(v.t("handoff.fact.residential"), v.t("handoff.yes"))
-	}
+	f.bed(v, o.Kind, o.Residential)
 	f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
 	f.bidang(v, o.Bidang)
 	if o.Kind == referral.Transfer {
@@ -204,9 +206,7 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		}
 		f.link(v.t("handoff.fact.case"), v.t("handoff.case.open"), "/kasus/"+string(p.Case))
 		f.add(v.t("refer.kind"), v.t("handoff.kind."+string(o.Kind)))
-		if o.Residential {
-			f.add(v.t("handoff.fact.residential"), v.t("handoff.yes"))
-		}
+		f.bed(v, o.Kind, o.Residential)
 		f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
 		f.bidang(v, o.Bidang)
 		basis(o.Basis, o.BasisWhy)
@@ -221,7 +221,7 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		f.link(v.t("handoff.one"), v.t("handoff.open"), "/rujukan/"+string(w.Handoff))
 		f.add(v.t("handoff.why"), words.Reason(v.ctx, w.Said.Reason))
 		f.prose(v.t("handoff.text"), w.Said.Text)
-		f.add(v.t("handoff.fact.redirect"), string(w.Said.Redirect))
+		f.add(v.t("handoff.fact.redirect"), balaiWords(w.Said.Redirect))
 		f.at(v.t("handoff.fact.expected"), w.Said.Expected)
 		f = append(f, v.recordFacts(w.Said.Form)...)
 	}
@@ -283,7 +283,7 @@ func (v *visit) seenToByOptions(staff []casework.Colleague) []ui.Option {
 func (v *visit) offerState(c casework.Case) string {
 	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, c.Handoff)
 	if err == nil && (h.Stage == "accepted" || h.Stage == "departed") {
-		return v.t("casefile.frozen.accepted", "balai", string(h.To))
+		return v.t("casefile.frozen.accepted", "balai", balaiName(h.To))
 	}
 	return v.t("casefile.frozen")
 }

@@ -1,6 +1,9 @@
 package web
 
 import (
+	"cmp"
+	"time"
+
 	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -13,7 +16,9 @@ const arrivedWell = "Baik, tanpa keluhan"
 // fillRecord begins the handover record with what is known: time, place and receiver, and
 // what the sender wrote at the departure. Only the receiver can tell the condition.
 func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
-	f.Set("form.time", words.Time(v.ctx, v.now()))
+	came := cmp.Or(h.Arrived, v.now()).In(v.cfg.Zone)
+	f.SetDate("day", came.Format(time.DateOnly))
+	f.Set("clock", came.Format("15.04"))
 	f.Set("form.place", v.cfg.Name)
 	f.Set("form.receivedBy", v.by.Name)
 	f.Set("form.condition", h.LastNote(referral.NoteArrived).Text)
@@ -31,6 +36,15 @@ func departureRecord(h referral.Handoff) map[string]string {
 		}
 	}
 	return nil
+}
+
+// setRecordTime writes the day and the hour of an arrival into its record. If either cannot be read
+// the record lacks its time, and is refused at these fields.
+func (v *visit) setRecordTime(f *ui.Form) {
+	day := cmp.Or(f.Date("day"), string(v.dayOf(v.now())))
+	if at, err := time.ParseInLocation("2006-01-02 15:04", day+" "+typedTimeOfDay(f.Trim("clock")), v.cfg.Zone); err == nil {
+		f.Values.Set("form.time", words.Time(v.ctx, at))
+	}
 }
 
 // recordOf reads the handover record from a form.

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/letter"
 	"serasi/node/programme"
+	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -216,13 +217,15 @@ func (v *visit) proposePeople() error {
 		return v.showFaults(f, err, v.proposalForm)
 	}
 	made, err := v.cfg.Proposals.Propose(v.ctx, v.by, in)
-	switch {
-	case err != nil:
+	if err != nil {
 		return v.showFaults(f, err, v.proposalForm)
-	case len(made) > 1:
-		return v.done(nil, "/usulan?keadaan=draft", v.t("proposal.made"))
 	}
-	return v.done(nil, "/usulan/"+made[0].ID, v.t("proposal.made"))
+	at := "/usulan/" + made[0].ID
+	notice := v.savedFor(v.t("proposal.made"), waits.ProposalToSign, at)
+	if len(made) > 1 {
+		at = "/usulan?keadaan=draft"
+	}
+	return v.done(nil, at, notice)
 }
 
 // recordProposalConsent is for one person only: nobody consents for a list.

@@ -62,17 +62,12 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 	if err != nil {
 		return err
 	}
-	if h.Redirect != "" {
-		f.Set("to", string(h.Redirect))
-	}
 	f.Set("kind", string(h.Kind))
-	if h.Residential {
-		f.Set("residential", "1")
-	}
+	f.Set(bedField, bedAnswer(h.Residential))
 	if s := h.Summary; s != nil {
 		reason := s.Reason
 		if h.Redirect != "" {
-			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, h.To, h.Redirect, h.Advised()))
+			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, balaiName(h.To), balaiName(h.Redirect), h.Advised()))
 		}
 		if len([]rune(reason)) > referral.MaxLetter {
 			reason = s.Reason
@@ -101,18 +96,8 @@ func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 	f.Set("given", a.Given)
 	f.Set("health", a.Health)
 	f.Set("kind", string(referral.Transfer))
-	if a.Wish.Residential {
-		f.Set("residential", "1")
-	}
-	for _, c := range a.Choices {
-		if c.Connected && c.Consent && a.After == "" { // after a refusal the consent is for the balai that refused
-			f.Set("to", string(c.Code))
-		}
-	}
-	for _, c := range a.Choices {
-		if c.Connected {
-			f.Set("to", string(c.Code))
-		}
+	if a.Proposed != "" {
+		f.Set("to", string(a.Proposed))
 	}
 	c, err := v.cfg.Care.Calendar(v.ctx, v.by)
 	f.Set("answerIn", strconv.Itoa(int(c.AnswerIn(a.Wish.Urgency, v.dayOf(v.now())).Hours()/24)))
@@ -127,6 +112,7 @@ func (v *visit) fillPrepared(f *ui.Form, id string) error {
 	}
 	if o := p.What.Offer; o != nil {
 		restorePrepared(f, p, *o, offerFields...)
+		f.Values.Set(bedField, bedAnswer(o.Residential))
 		f.Values.Set("answerIn", strconv.Itoa(int(o.AnswerIn.Hours()/24)))
 	}
 	return nil
@@ -155,7 +141,7 @@ func (v *visit) refer() error {
 	if givesConsent(f) {
 		f.Values.Set("basis", "")
 	}
-	if v.markFaults(f, casework.Faulty(v.offerOf(f).WithDefaults().Check(v.cfg.Balai)...)) {
+	if v.markFaults(f, casework.Faulty(v.offerFaults(f, v.offerOf(f))...)) {
 		return again(f)
 	}
 	if f.Value("buat") == "kirim" {
@@ -185,14 +171,14 @@ func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 	days, _ := strconv.Atoi(f.Value("answerIn"))
 	o := ui.Read[referral.NewOffer](f, offerFields...)
 	o.Cases, o.AnswerIn = []casework.CaseID{v.caseID()}, time.Duration(days)*24*time.Hour
-	o.Residential = o.Residential && o.Kind == referral.Transfer
+	o.Residential = f.Value(bedField) == bedAnswer(true) && o.Kind == referral.Transfer
 	return o
 }
 
 // referReviewPage shows what will be sent, and what is missing for it.
 func (v *visit) referReviewPage() error {
 	f := v.form(referDraft, v.caseID())
-	if f.Value("to") == "" {
+	if f.Value("to") == "" || len(bedFaults(f)) > 0 {
 		return v.to("/kasus/" + string(v.caseID()) + "/rujuk")
 	}
 	return v.showReferReview(f)
@@ -229,7 +215,7 @@ func (v *visit) referReview() error {
 			kept.Values[name] = values
 		}
 	}
-	if kept.Value("to") == "" {
+	if kept.Value("to") == "" || len(bedFaults(kept)) > 0 {
 		return v.to("/kasus/" + string(v.caseID()) + "/rujuk")
 	}
 	return v.sendOffer(kept, v.showReferReview)
@@ -258,7 +244,7 @@ func (v *visit) sendOffer(f *ui.Form, again func(*ui.Form) error) error {
 	if err != nil {
 		return show(err)
 	}
-	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
+	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
 }
 
 // prepare asks the head for what stands in a form: once more, if it came back from there.

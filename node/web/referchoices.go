@@ -48,7 +48,9 @@ func (r referView) consented(f *ui.Form) bool {
 // free places beside them says already.
 func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
 	for i, text := range slices.Concat(c.Why, c.But) {
-		if !strings.Contains(text, "free place") {
+		if strings.Contains(text, "does not answer") {
+			reasons = append(reasons, ui.Reason{Text: v.silenceWords(c), Against: true})
+		} else if !strings.Contains(text, "free place") {
 			reasons = append(reasons, ui.Reason{Text: v.shortReason(text), Against: i >= len(c.Why)})
 		}
 	}
@@ -59,6 +61,40 @@ func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
 		reasons = append(reasons, ui.Reason{Text: v.t("refer.consented.short")})
 	}
 	return append(reasons, v.registerReasons(c)...)
+}
+
+// proposalWords say why a balai is chosen before anybody has chosen, as long as it is.
+func (v *visit) proposalWords(r referView) string {
+	if r.chosen < 0 || r.connected[r.chosen].Code != r.Proposed {
+		return ""
+	}
+	why := v.display.Lang.Words(r.Because)
+	if strings.Contains(r.Because, ": ") { // it ends in codes
+		why = v.shortReason(r.Because)
+	}
+	return v.t("refer.proposed", "balai", r.connected[r.chosen].Name, "why", why)
+}
+
+// whereWords say in which town a balai is, and how far that is from here.
+func (v *visit) whereWords(c directory.Choice) string {
+	if c.Distance == 0 {
+		return shortTown(c.Location)
+	}
+	return joinNonEmpty(shortTown(c.Location), v.t("refer.distance", "km", words.Of(v.ctx).Int(c.Distance)))
+}
+
+func (v *visit) silenceWords(c directory.Choice) string {
+	if c.Heard.IsZero() {
+		return v.t("refer.silent")
+	}
+	return v.t("refer.silent.since", "when", v.nearMoment(c.Heard))
+}
+
+func (v *visit) silenceAdvice(c directory.Choice) string {
+	if c.Phone == "" {
+		return v.t("refer.silent.more")
+	}
+	return v.t("refer.silent.more") + " " + v.t("directory.phone") + ": " + c.Phone
 }
 
 // shortReason says a reason of directory.Choice in two or three words, so that a balai takes
@@ -104,10 +140,16 @@ func letterGist(f *ui.Form) string {
 // letterFold hides the fields of the letter only if it is complete and whoever signs will read it.
 func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
 	unread := v.signsAtOnce(f) && letterGist(f) == ""
-	if f.Trim("reason") == "" || f.Trim("wanted") == "" || f.Bad() || f.Value("siapan") != "" || unread {
+	if f.Trim("reason") == "" || f.Trim("wanted") == "" || faultsInLetter(f) || f.Value("siapan") != "" || unread {
 		return ui.FoldProps{Open: true}
 	}
 	return ui.FoldProps{Note: v.t("refer.letter.filled", "kind", v.code("handoff.kind", f.Value("kind")))}
+}
+
+// faultsInLetter reports whether something is wrong beside the choices that stand above the letter.
+func faultsInLetter(f *ui.Form) bool {
+	unanswered := func(x casework.Fault) bool { return x.Field == "to" || x.Field == bedField && f.Value(bedField) == "" }
+	return f.Words != "" || len(slices.DeleteFunc(slices.Clone(f.Faults), unanswered)) > 0
 }
 
 // sendLabel says what the main button of a letter does.

@@ -124,7 +124,7 @@ func (v *visit) referOutside() error {
 	} else if err == nil {
 		var p referral.Prepared
 		if p, err = v.prepare(f, referral.NewPrepared{Outside: &o, Case: v.caseID()}); err == nil {
-			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.t("prepared.asked"))
+			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
 		}
 	}
 	return v.showConsentFaults(f, err, "outside.consent.ask", v.showOutsideForm)

@@ -118,7 +118,7 @@ func TestAMonthStandsBesideTheMonthsBefore(t *testing.T) {
 	w.serve("Tini", "1970")
 	a := w.get("/laporan/2026-11")
 	w.see(a, "+ 1", "= 4", "September 3, Oktober 3, November 4", "Belum lengkap", "/isian?bab=balai")
-	if n := strings.Count(a.body, `role="rowheader"`); n != len(report.Indicators()) {
+	if n := strings.Count(a.body, `<th scope="row"`); n != len(report.Indicators()) {
 		t.Errorf("the chapters hold %d figures", n)
 	}
 	if n := strings.Count(w.get("/laporan/2026-11?semua=1").body, `class="fold" open`); n != 8 {

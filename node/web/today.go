@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -154,6 +155,26 @@ func (v *visit) mildCheckup() health.Checkup {
 		return health.Checkup{}
 	}
 	return c
+}
+
+// checkupKind is green only if nothing ails.
+func checkupKind(c health.Checkup) string {
+	if len(c.Ailments) > 0 {
+		return ui.Wait
+	}
+	return ui.Good
+}
+
+var balaiCodes = regexp.MustCompile(`\b[A-Z][A-Z0-9]{2,7}\b`)
+
+// withBalaiNames calls the other balai in a finding of the node by their names.
+func withBalaiNames(c health.Checkup, text string) string {
+	return balaiCodes.ReplaceAllStringFunc(text, func(code string) string {
+		if slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return string(b.Balai) == code }) {
+			return balaiName(casework.BalaiCode(code))
+		}
+		return code
+	})
 }
 
 // atCounter reports whether the visitor registers people and opens no case.

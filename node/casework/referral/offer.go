@@ -268,7 +268,10 @@ func (s Said) checkRecord(f *casework.Checker, act string, residential bool) {
 	}
 }
 
-// A HandoffQuery asks for a page of handoffs, newest first.
+// ByUrgency is the order of the page of the day: what is urgent first, then by deadline.
+const ByUrgency = "urgency"
+
+// A HandoffQuery asks for a page of handoffs.
 type HandoffQuery struct {
 	Box    Box                // empty: both
 	State  string             // empty: all; open, ended, Ours, Theirs, or the name of a stage
@@ -278,6 +281,7 @@ type HandoffQuery struct {
 	Staff  casework.UserID    // assigned to; empty: anybody
 	Late   bool               // only what is past its deadline
 	Within int                // only what has its deadline within so many days, or past it; 0: all
+	Order  string             // empty: newest first; ByUrgency
 	Cursor string             // Next of the page before
 	Limit  int                // 1 to 100; 0: 50
 }

@@ -1,0 +1,49 @@
+package waits
+
+import (
+	"time"
+
+	"serasi/node/casework"
+)
+
+// The ages at which a child becomes an adult (UU 35/2014), and an adult elderly (UU 13/1998).
+const adultAge, elderlyAge = 18, 60
+
+// An ageGroup puts a person among the children or the elderly by their birth, whatever cluster
+// their case is in.
+type ageGroup struct {
+	born           casework.Born // zero: not known
+	child, elderly bool
+}
+
+func (a ageGroup) at(now time.Time) ageGroup {
+	if !a.born.First.IsZero() {
+		youngest, oldest := a.born.Age(now)
+		a.child, a.elderly = oldest < adultAge, youngest >= elderlyAge
+	}
+	return a
+}
+
+func (r *reader) ageGroupOf(c casework.Case) (ageGroup, error) {
+	p, err := casework.PersonOf(r.tx, c)
+	born, known := p.Born()
+	if !known {
+		return ageGroup{}, err
+	}
+	return ageGroup{born: born}.at(r.cfg.Clock().In(r.cfg.Zone)), err
+}
+
+// regroupByAge moves those whose birthday has changed their group, once a day. The caller holds x.mu.
+func (x *Index) regroupByAge(now time.Time) {
+	now = now.In(x.cfg.Zone)
+	if today := casework.DayOf(now); today != x.tally.agedOn {
+		x.tally.agedOn = today
+		for _, t := range x.things {
+			if age := t.age.at(now); t.isOpenCase() && (age.child != t.age.child || age.elderly != t.age.elderly) {
+				x.tally.remove(t)
+				t.age = age
+				x.tally.add(t)
+			}
+		}
+	}
+}
