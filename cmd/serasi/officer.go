@@ -136,7 +136,7 @@ func (a *app) officerSign() *cobra.Command {
 	var officer, pass, out string
 	cmd := &cobra.Command{
 		Use: "sign MOTION", Args: cobra.ExactArgs(1),
-		Short: a.t("Tandatangani berkas keputusan dari simpul lain", "Sign the file of a motion from another node"),
+		Short: a.t("Tanda tangani berkas keputusan dari simpul lain", "Sign the file of a motion from another node"),
 		RunE: func(_ *cobra.Command, args []string) error {
 			var m node.Motion
 			if err := readJSON(args[0], &m); err != nil {

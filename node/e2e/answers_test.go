@@ -103,6 +103,7 @@ func (d *day) tenAtOnce() {
 		from.pick("cases", string(id))
 	}
 	from.fill("to", d.there.Code)
+	from.pick("residential", "0")
 	from.fill("reason", "asrama kebanjiran")
 	from.fill("wanted", "tempat tinggal sementara")
 	from.fill("basis", "vital interest")

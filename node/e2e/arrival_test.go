@@ -30,7 +30,7 @@ func TestAnArrivalWithARecordTakesTwoClicks(t *testing.T) {
 	from, to := open(t, srk), open(t, mgl).withoutScript()
 	from.signIn("head")
 	from.visit("/kasus/" + string(h.Case))
-	from.see("Diterima MGL, menunggu serah terima")
+	from.see("Diterima Sentra Antasena, menunggu serah terima")
 	from.visit("/rujukan/" + string(h.ID) + "/berangkat")
 	from.fill("form.handedBy", "Budi, pekerja sosial")
 	from.fill("form.belongings", "satu koper")

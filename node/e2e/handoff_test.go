@@ -31,7 +31,7 @@ func (w *world) handOn(id string) {
 }
 
 // Where need and consent are known, a social worker and the head hand a person over with
-// four clicks in all, signed letter included. The answer takes two and the arrival two,
+// five clicks in all, bed and signed letter included. The answer takes two and the arrival two,
 // and then the person has a worker. Nobody types anything.
 func TestHandoffInFewClicks(t *testing.T) {
 	inTwoWays(t, "without script", true, handoffInFewClicks)
@@ -56,12 +56,13 @@ func handoffInFewClicks(t *testing.T, script bool) {
 	worker.clicks = 0
 	worker.click("Rujuk")
 	worker.endsAbove(900, "main button.main")
+	worker.pick("residential", "0")
 	worker.submit()
 	worker.see("Kepala balai akan memutuskan", "kursi roda")
 	from.signIn("head")
 	from.fromToday(2, worker.where(), from.submit)
 	from.see("Ditandatangani")
-	if clicks := worker.clicks + from.clicks; clicks != 4 {
+	if clicks := worker.clicks + from.clicks; clicks != 5 {
 		t.Errorf("handing over took %d clicks", clicks)
 	}
 	id := from.part(2)
@@ -166,13 +167,13 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 		worker.see("Kepala balai akan memutuskan", "pemeriksaan tulang")
 		return worker.clicks
 	}
-	balai := prepare("Ani Contoh", func() {})
+	balai := prepare("Ani Contoh", func() { worker.pick("residential", "0") })
 	head.fromToday(2, worker.where(), head.submit)
 	head.see("Ditandatangani")
 	hospital := prepare("Siti Contoh", func() {
 		worker.click("Rujuk ke mitra dengan surat")
 	})
-	if balai > 5 || hospital > balai+1 { // the best balai and the only partner are chosen already
+	if balai > 6 || hospital > balai { // the only balai and the only partner are chosen already
 		t.Errorf("to a balai with %d clicks, to a hospital with %d", balai, hospital)
 	}
 	worker.see("RSUD Moewardi")
@@ -197,6 +198,8 @@ func TestPreparedForTheHead(t *testing.T) {
 	worker.signIn("worker")
 	head.signIn("head")
 	worker.visit("/kasus/" + string(ani.ID) + "/rujuk")
+	worker.pick("to", "MGL")
+	worker.pick("residential", "0")
 	worker.fill("wanted", "kursi roda")
 	worker.submit()
 	worker.see("Belum ada persetujuan untuk balai itu") // who met the person is asked, and not the head

@@ -7,7 +7,7 @@ var referralPages = []pageRow{
 	{name: "handoffs, forbidden", as: "admin", path: "/rujukan", says: "Tidak diizinkan"},
 	{name: "handoff sent", as: "head", path: "/rujukan/{handoff}", says: "Tarik kembali"},
 	{name: "handoff to answer", as: "head", at: "mgl", path: "/rujukan/{handoff}", says: "Terima"},
-	{name: "handoff of a worker", as: "worker", at: "mgl", path: "/rujukan/{handoff}", says: "Siapkan: Terima"},
+	{name: "handoff of a worker", as: "worker", at: "mgl", path: "/rujukan/{handoff}", says: "Usulkan diterima"},
 	{name: "decline", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Alasan"},
 	{name: "decline, no reason", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "waiting list", as: "head", at: "mgl", path: "/rujukan/{handoff}/daftar-tunggu", says: "Perkiraan ada tempat"},
@@ -18,7 +18,7 @@ var referralPages = []pageRow{
 	{name: "refer, no reason", as: "head", path: "/kasus/{case}/rujuk", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("reason", ""); p.submit() }},
 	{name: "review", as: "head", path: "/kasus/{case}/rujuk", says: "Kirim rujukan", do: func(p *tab) { p.fill("wanted", "kursi roda"); p.review() }},
 	{name: "review again", as: "head", path: "/kasus/{case}/rujuk/tinjau", says: "Balai tujuan"},
-	{name: "handoff prepared", as: "head", path: "/rujukan/disiapkan/{prepared}", says: "Tandatangani dan kirim"},
+	{name: "handoff prepared", as: "head", path: "/rujukan/disiapkan/{prepared}", says: "Tanda tangani dan kirim"},
 	{name: "handoff prepared, of the worker", as: "worker", path: "/rujukan/disiapkan/{prepared}", says: "Menunggu persetujuan kepala"},
 	{name: "collective", as: "head", path: "/rujukan/kolektif", says: "Satu surat untuk beberapa orang"},
 	{name: "collective, nobody", as: "head", path: "/rujukan/kolektif", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
@@ -46,5 +46,6 @@ var referralPages = []pageRow{
 
 // review presses the button that shows a letter before it is sent, in either language.
 func (p *tab) review() {
+	p.pick("residential", "1")
 	p.leave(func() { p.hit(`document.querySelector('main button[value=tinjau]')`, "review") })
 }

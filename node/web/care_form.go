@@ -286,7 +286,7 @@ func (v *visit) recordLine(k careSheet, file care.File, r careRow) (title string
 		}
 	}
 	line.What, line.WhenNote = strings.Join(details, " · "), v.writerOf(file, r.balai, r.by)
-	if r.balai == file.Here && file.Write == nil {
+	if k.inputsOf(file, r) != nil {
 		line.Act = ui.GoTo(casePath(file.Case.ID, k.path+"/"+string(r.id)), v.t("ui.change")).About(title + ", " + line.Note)
 	}
 	return title, line

@@ -272,7 +272,7 @@ func (v *visit) saveResult() error {
 	if err != nil {
 		return v.showFaultsOrConflict(f, err, v.resultPage)
 	}
-	return v.done(f, casePath(v.caseID(), "rencana"), v.t("care.saved"))
+	return v.done(f, v.afterSaving("rencana"), v.t("care.saved"))
 }
 
 // span writes from when until when.

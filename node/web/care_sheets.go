@@ -28,6 +28,7 @@ type careRow struct {
 	balai   casework.BalaiCode
 	by      casework.UserID
 	written time.Time
+	handoff casework.HandoffID
 	data    any
 }
 
@@ -38,7 +39,7 @@ func sheetOf[T care.Checked](
 		path: path, name: name, part: part, inputs: inputs,
 		rows: func(c care.Care) (out []careRow) {
 			for _, r := range slices.Backward(of(c)) {
-				out = append(out, careRow{r.ID, r.Version, r.Balai, r.By, r.Written, r.Data})
+				out = append(out, careRow{r.ID, r.Version, r.Balai, r.By, r.Written, r.Handoff, r.Data})
 			}
 			return out
 		},
@@ -50,7 +51,7 @@ func sheetOf[T care.Checked](
 			sheet := pick(v.cfg.Care.Kept())
 			if row == "" {
 				_, err = sheet.Add(v.ctx, v.by, v.caseID(), data)
-			} else {
+			} else if data, err = withStoredWords(v, sheet, name, row, data); err == nil {
 				_, err = sheet.Edit(v.ctx, v.by, v.caseID(), row, version, data)
 			}
 			return err
@@ -221,7 +222,7 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 	if row == "" && v.r.Method == http.MethodGet && errors.Is(file.Write, casework.Forbidden) {
 		return v.to(v.casePath(k.path)) // a task leads here, and whoever only reads the case follows it, too
 	}
-	title := v.t("care." + k.name + ".new")
+	title, head := v.t("care."+k.name+".new"), ""
 	var version uint64
 	if f == nil {
 		f = v.form("care "+k.name+" "+string(row), v.caseID())
@@ -232,6 +233,12 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 		i := slices.IndexFunc(all, func(r careRow) bool { return r.id == row })
 		if i < 0 {
 			return casework.NotFound.Because("there is no such record")
+		}
+		if k.inputs = k.inputsOf(file, all[i]); k.inputs == nil {
+			return cmp.Or(file.Write, casework.Conflict.Because("this record cannot be changed any more; write a new one"))
+		}
+		if all[i].balai != file.Here && k.part != care.PartMembers {
+			head = "care.inherited"
 		}
 		if v.r.Method == http.MethodGet {
 			fillCare(f, k.inputs, all[i].data)
@@ -245,6 +252,7 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 	}
 	return v.careForm(careFormProps{
 		title:     title,
+		head:      head,
 		file:      file,
 		f:         f,
 		inputs:    k.inputs,
@@ -273,7 +281,7 @@ func (v *visit) saveRecord(k careSheet) error {
 	if err := k.save(v, row, v.version(), f); err != nil {
 		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) })
 	}
-	return v.done(f, casePath(v.caseID(), cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))
+	return v.done(f, v.afterSaving(cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))
 }
 
 // careFormProps are what a form about care is made of.
@@ -295,6 +303,9 @@ type careFormProps struct {
 func (v *visit) careForm(p careFormProps) error {
 	if !p.bare && p.file.Write != nil {
 		return p.file.Write // offer no form that cannot be saved
+	}
+	if v.comesFromEnding() {
+		p.f.Action += fromEnding
 	}
 	page := ui.PageProps{Title: p.title, Form: p.f}
 	if p.both != nil {

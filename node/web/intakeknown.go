@@ -49,8 +49,7 @@ func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
 	if err != nil {
 		return err
 	}
-	who, _ := v.people()
-	told := v.t("counter.told", "who", cmp.Or(who[card.Lead], v.t("counter.told.chiefs")), "number", card.Number)
+	told := v.t("counter.told", "who", cmp.Or(nameOf(v.colleagues(), card.Lead), v.t("counter.told.chiefs")), "number", card.Number)
 	if m.Text != "" {
 		return v.done(form, "/kasus", told+" "+v.t("counter.told.note"))
 	}

@@ -72,8 +72,8 @@ func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 	w.putHandoff(was)
 	a := w.get(at)
 	for _, s := range []string{
-		`value="MGL" checked`, `value="` + string(referral.Referral) + `" checked`, "kontraktur &lt;kedua&gt; tungkai", "GWA sudah ditanya dan menyarankan MGL. bengkel kursi roda ada di sana",
-		"<h1>Paimin</h1>", ">fisioterapi<", ">kursi roda<", ">K1: asesmen cepat<",
+		`value="MGL" checked`, `value="` + string(referral.Referral) + `" checked`, "kontraktur &lt;kedua&gt; tungkai", "Sentra Gau Mabaji sudah ditanya dan menyarankan Sentra Antasena. bengkel kursi roda ada di sana",
+		"<h1>Paimin</h1>", ">fisioterapi<", ">kursi roda<", ">asesmen cepat<",
 	} {
 		if !a.has(s) {
 			t.Errorf("the letter lacks %q\n%s", s, a.body)
@@ -103,7 +103,7 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 	if a := w.get(at); a.has("dasar.") || !a.has("SRK-2026-00002") {
 		t.Fatal("before anybody is chosen, the page asks for a basis")
 	}
-	letter := []string{"to", "MGL", "kind", string(referral.Transfer), "reason", "penuh", "wanted", "tempat", "answerIn", "7", "cases", consented}
+	letter := []string{"to", "MGL", "kind", string(referral.Transfer), "reason", "penuh", "wanted", "tempat", "residential", "1", "answerIn", "7", "cases", consented}
 	with := func(more ...string) answer {
 		return w.post(at, append(append([]string{}, letter...), more...)...)
 	}
@@ -133,9 +133,17 @@ func TestReferringIsOnePage(t *testing.T) {
 	w.hearOf("BKS", "Sentra Abadi")
 	at := "/kasus/" + string(w.open(casework.NotUrgent).ID) + "/rujuk"
 	send := func(more ...string) answer {
-		return w.post(at, append(more, "to", "MGL", "kind", "transfer", "reason", "lumpuh", "wanted", "terapi")...)
+		return w.post(at, append(more, "to", "MGL", "kind", "transfer", "reason", "lumpuh", "wanted", "terapi", "residential", "1")...)
 	}
-	w.see(w.get(at), `value="BKS" checked`, "2. Sentra Antasena", "<b>2</b> tempat kosong", "lebih dari 24 jam")
+	first := w.get(at)
+	w.see(first, "1. Sentra Antasena", "sekitar 70 km", "2. Sentra Abadi", "sekitar 450 km", "<b>2</b> tempat kosong", "lebih dari 24 jam")
+	for _, value := range []string{"MGL", "BKS", "1", "0"} {
+		if first.has(`value="` + value + `" checked`) {
+			t.Errorf("%s is chosen for no reason", value)
+		}
+	}
+	w.see(send("residential", ""), "apakah ia perlu tempat tidur")
+	w.see(send("kind", "referral"), "hanya untuk pindah tanggung jawab")
 	w.see(send("buat", "kirim"), "Belum ada persetujuan untuk balai itu")
 	if a := send("buat", "kirim", "givenBy", "person", "how", "spoken", "reason", ""); a.has("persetujuan sudah ada") {
 		t.Error("a letter with a fault has recorded a consent")
@@ -147,8 +155,8 @@ func TestReferringIsOnePage(t *testing.T) {
 	if w.see(w.get(at), `value="person" checked`); w.get(at + "?ke=BKS").has(`value="person" checked`) {
 		t.Error("a consent for one balai is ticked for another")
 	}
-	if send("buat", "kirim", "givenBy", "person", "how", "spoken"); d.prepared.Offer == nil || !d.prepared.Ask {
+	if send("buat", "kirim", "givenBy", "person", "how", "spoken"); d.prepared.Offer == nil || !d.prepared.Ask || !d.prepared.Offer.Residential {
 		t.Errorf("prepared %+v", d.prepared)
 	}
-	w.see(w.get(at), `value="MGL" checked`, "sudah ada untuk Sentra Antasena")
+	w.see(w.get(at), `value="MGL" checked`, "sudah ada untuk Sentra Antasena", "Sentra Antasena sudah dipilih: PM sudah menyetujui balai ini.")
 }

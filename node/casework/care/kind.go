@@ -52,7 +52,7 @@ var kinds = []kind{
 	inField("provisions", Kind{Table: table.Provisions, Title: "Alat bantu dan vokasional"}, func(c *Care) *[]Record[Provision] { return &c.Provisions }),
 	inField("conferences", Kind{Table: table.Conferences, Title: "Pembahasan kasus"}, func(c *Care) *[]Record[Conference] { return &c.Conferences }),
 	inField("tasks", Kind{Table: table.Tasks, Title: "Tugas"}, func(c *Care) *[]Record[Task] { return &c.Tasks }),
-	inField("stays", Kind{Table: table.Stays, Title: "Hunian"}, func(c *Care) *[]Record[Stay] { return &c.Stays }),
+	inField("stays", Kind{Table: table.Stays, Title: "Asrama"}, func(c *Care) *[]Record[Stay] { return &c.Stays }),
 	inField("incidents", Kind{Table: table.CareIncidents, Title: "Kejadian khusus"}, func(c *Care) *[]Record[Incident] { return &c.Incidents }),
 	inField("civil", Kind{Table: table.CivilPapers, Title: "Adminduk"}, func(c *Care) *[]Record[CivilPaper] { return &c.Civil }),
 	inField("programmes", Kind{Table: table.Programmes, Title: "Program"}, func(c *Care) *[]Record[Programme] { return &c.Programmes }),
