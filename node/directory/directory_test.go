@@ -293,7 +293,11 @@ func TestSuggest(t *testing.T) {
 	if first.Code != "SRK" || !first.Consent || first.Free != 2 || first.Stale || len(first.Why) < 4 {
 		t.Errorf("first %+v", first)
 	}
-	if a.Reason != "tidak dapat berjalan" || !strings.Contains(a.Wanted, "kursi roda") || len(a.Warnings) != 1 {
+	if gowa, _ := casework.First(a.Choices, func(c directory.Choice) bool { return c.Code == "GWA" }); a.Proposed != "SRK" ||
+		first.Distance != 70 || gowa.Distance != 1050 || !slices.Contains(gowa.But, "is far from here") {
+		t.Errorf("%s is proposed, %d km away; Gowa is %+v", a.Proposed, first.Distance, gowa)
+	}
+	if strings.Contains(a.Wanted, "K7") || a.Reason != "tidak dapat berjalan" || !strings.Contains(a.Wanted, "kursi roda") || len(a.Warnings) != 1 {
 		t.Errorf("letter %+v", a)
 	}
 	for _, c := range a.Choices {

@@ -75,7 +75,7 @@ var carePages = []pageRow{
 	{name: "visit after the end", as: "worker", path: "/kasus/{served}/pascalayanan/baru", says: "Catat kunjungan"},
 	{name: "another bed", as: "worker", path: "/kasus/{served}/hunian/pindah", says: "Pindah tempat tidur"},
 	{name: "return", as: "worker", path: "/kasus/{served}/hunian/kembali", says: "Catat kembali"},
-	{name: "end of a stay", as: "worker", path: "/kasus/{served}/hunian/keluar", says: "Akhiri hunian"},
+	{name: "end of a stay", as: "worker", path: "/kasus/{served}/hunian/keluar", says: "Keluar dari asrama"},
 	{name: "houses", as: "worker", path: "/hunian", says: "1 terisi, 1 kosong"},
 	{name: "house", as: "head", path: "/hunian/asrama/{house}", says: "Ubah asrama"},
 	{name: "house, wrong", as: "head", path: "/hunian/asrama", says: "Ada yang perlu diperbaiki", do: (*tab).submit},

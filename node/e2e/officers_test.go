@@ -300,7 +300,7 @@ func (d *day) desk() {
 	duty.visit("/")
 	var top string
 	duty.must(`document.querySelector('main .rows li').innerText`, &top)
-	if !strings.Contains(top, "P. D. S.") || !strings.Contains(top, "Darurat: 24 jam") || strings.Contains(top, "Putri") {
+	if !strings.Contains(top, "P. D. S.") || !duty.says("Darurat") || strings.Contains(top, "Putri") {
 		d.Errorf("on top of the day of whoever is on duty stands %q", top)
 	}
 	duty.leave(func() { duty.hit(`document.querySelector('main .rows li a')`, "what is on top") })

@@ -163,7 +163,7 @@ func TestHandoffPages(t *testing.T) {
 	}{
 		"list":      {"/rujukan", []string{"Perlu jawaban", "dari Magelang", "Dikirim", "1 hari lagi", "Rujukan ke Sentra Antasena (MGL)", "S. R., perempuan"}, []string{"Needs our answer", "from Magelang", "Offered", "1 day left"}, "kursi"},
 		"ended":     {"/rujukan?bagian=selesai", []string{"Belum ada rujukan yang selesai"}, []string{"No handoff has ended yet"}, "dari Magelang"},
-		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Siapkan: Alihkan"}, []string{"Accept", "Prepare: Redirect", "Reason for the handoff"}, "<roda>"},
+		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Usulkan balai lain"}, []string{"Accept", "Propose another balai", "Reason for the handoff"}, "<roda>"},
 		"balai":     {"/rujukan/" + hid, []string{"Sentra Antasena (MGL)"}, []string{"Sentra Antasena (MGL)"}, "Disarankan ke balai"},
 		"group":     {"/rujukan/kelompok/" + group, []string{"Jawaban untuk tiap orang", "S. R."}, []string{"Answer for each person"}, "<roda>"},
 		"decline":   {"/rujukan/" + hid + "/tolak", []string{"Tidak sesuai kapabilitas", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},

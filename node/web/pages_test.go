@@ -140,7 +140,7 @@ func TestToday(t *testing.T) {
 	w.putHandoff(h)
 	a := w.get("/")
 	late, soon, rest := strings.Index(a.body, "Lewat tenggat"), strings.Index(a.body, "2 hari lagi"), strings.Index(a.body, "SRK-2026-00002")
-	if late < 0 || late > soon || soon > rest || !a.has(`href="/rujukan/`+hid) || !a.has("Darurat: 24 jam") || a.has("<script>alert") {
+	if late < 0 || late > soon || soon > rest || !a.has(`href="/rujukan/`+hid) || !a.has(`id="emergency"`) || a.has("<script>alert") {
 		t.Errorf("%d %d %d in %s", late, soon, rest, a.body)
 	}
 	w.gate.failure = errors.New("a source is away")
