@@ -151,7 +151,7 @@ func (c Candidate) judge(w Wish, now time.Time) Choice {
 		Phone: p.Phone, Opening: p.Opening, Asks: p.Asks, PlacesAt: p.PlacesAt,
 	}}
 	if w.Advised != "" && w.Advised == p.Code {
-		v.yes(20, "the balai that was asked before advises it")
+		v.yes(24, "the balai that was asked before advises it")
 	}
 	if v.Silent, v.Heard = c.silent, c.heard; c.silent {
 		v.no(3, "its node does not answer now")

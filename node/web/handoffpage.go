@@ -89,12 +89,16 @@ func (v *visit) handoffLead(h referral.Handoff) string {
 
 // placeFor says whether this balai has a bed for the person of an offer, and how sure that is.
 func (v *visit) placeFor(h handoffView) (sentence, doubt string) {
+	if h.Kind == referral.Transfer && len(h.own.Places) > 0 {
+		sentence, doubt = v.freeBedsFor(h)
+	}
 	if h.Kind == referral.Transfer && !h.Residential {
-		return v.t("answer.nobed"), ""
+		return v.t("answer.nobed"), words.Dotted(sentence, doubt)
 	}
-	if len(h.own.Places) == 0 || h.Kind != referral.Transfer {
-		return v.t("answer.question"), ""
-	}
+	return cmp.Or(sentence, v.t("answer.question")), doubt
+}
+
+func (v *visit) freeBedsFor(h handoffView) (sentence, doubt string) {
 	free, sure := h.own.FreeForBand(h.Summary.Sex, h.Summary.AgeBand)
 	who := cmp.Or(v.sexAndBand(*h.Summary), v.t("answer.somebody"))
 	switch doubt = v.staleWords(h.own); {

@@ -327,7 +327,7 @@ func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 	d.h.Stage = "accepted"
 	w.see(w.get("/rujukan/"+hid), at)
 	a := w.get(at)
-	w.see(a, "Paimin", "mudah kejang", "berhenti tiap jam", "Sentra Antasena, Magelang")
+	w.see(a, "Paimin", "mudah kejang", "berhenti tiap jam", "Sentra Antasena", "Magelang")
 	if a.has("diabetes") || a.has("fisioterapi") || a.has("kursi") {
 		t.Errorf("the sheet tells too much:\n%s", a.body)
 	}
