@@ -352,7 +352,7 @@ func TestWhoComesIsWrittenDownAsSaid(t *testing.T) {
 	if a.StatusCode != http.StatusUnprocessableEntity || !a.has(`name="tua"`) || !a.has("lebih dari 110 tahun") {
 		t.Fatalf("born in 1890: %d", a.StatusCode)
 	}
-	if a = w.post("/kasus/baru", append(form, "tua", "1")...); a.StatusCode != http.StatusOK || !a.has("disimpan apa adanya di domisili") {
+	if a = w.post("/kasus/baru", append(form, "tua", "1")...); a.StatusCode != http.StatusOK || !a.has("tambahkan yang mana: Kabupaten Bekasi; Kota Bekasi") {
 		t.Errorf("a place that is two: %d\n%s", a.StatusCode, a.body)
 	}
 	form[len(form)-1] = "2062"
