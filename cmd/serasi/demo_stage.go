@@ -299,7 +299,10 @@ func (s *stage) record(zone, place, handedBy, receivedBy, condition, belongings,
 	}}
 }
 
-// stageTo takes a case to one of the seven stages.
-func (s *stage) stageTo(balai, id string, stage int) {
-	s.fail(moveStage(s.ctx, s.writer(balai, worker), id, client.MoveStageInput{Stage: stage}))
+// isAtStage fails unless its work has taken a case to a stage.
+func (s *stage) isAtStage(balai, id string, stage int) {
+	o, err := s.as(balai, worker).GetCase(s.ctx, id)
+	if s.fail(err); err == nil && int(o.Case.Stage) != stage {
+		s.fail(fmt.Errorf("case %s is at stage %d, not %d", o.Case.Number, o.Case.Stage, stage))
+	}
 }

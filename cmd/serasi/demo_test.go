@@ -261,7 +261,15 @@ func lookAround(t *testing.T, f demoFile) {
 		if login == "peksos" && (scheduled == 0 || !strings.Contains(first, `class="news"`)) {
 			t.Errorf("the day of %s lacks its schedule or its news", login)
 		}
-		if waits := strings.Count(first, "<h3>"); waits < 2 || waits > 6 {
+		month := strings.Contains(first, "Tanda tangani laporan ")
+		if month != (login == "kepala") {
+			t.Errorf("last month waits for %s: %t", login, month)
+		}
+		waits := strings.Count(first, "<h3>")
+		if month { // every head has it until the month is signed
+			waits--
+		}
+		if waits < 2 || waits > 6 {
 			t.Errorf("%d things wait for %s:\n%s", waits, login, regexp.MustCompile(`(?s)<h3>.*?</h3>`).FindAllString(first, -1))
 		}
 		_, menu, _ := strings.Cut(first, "<nav")

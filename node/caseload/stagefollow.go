@@ -98,6 +98,11 @@ func (f *caseTx) followWork() error {
 	if f.was.State != casework.Open || f.c.Stage >= casework.Monitoring || f.editable(f.c) != nil {
 		return nil
 	}
+	if f.c.Stage > casework.Access { // spares reading all the work of a case that cannot move
+		if consents, err := agreed(f.tx, f.c.ID, f.now); err != nil || !consents {
+			return err
+		}
+	}
 	w, err := f.work()
 	if err != nil {
 		return err

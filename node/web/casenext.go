@@ -73,6 +73,7 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 	for _, d := range f.Dues {
 		switch {
 		case d.Kind == care.DueStage, asksToRead(d, firstItems(notes, frontNotes)): // the page shows these elsewhere
+		case d.Kind == care.DueConsent && d.Due > v.thisDay() && f.Next == casework.Agreed: // it is the work of the stage
 		case asksToRead(d, notes):
 			messages = append(messages, v.dueTodo(f, d))
 		case d.Due <= v.thisDay():
