@@ -46,8 +46,8 @@ func (a *API) counterRoutes() {
 			return c.takeAway(desks.TicketTable(c, c.by, into[counter.Query](q), c.lang))
 		}))
 	r.get("/tickets/{ticket}", "getTicket", access.ServeCounter).does("One visit, with what the visitor said", passID(desks.Ticket))
-	r.post("/tickets/{ticket}/call", "callTicket", access.ServeCounter).does("Call a number out of turn, or once more", passID(desks.Call))
-	r.post("/tickets/{ticket}/move", "moveTicket", access.ServeCounter).does("Let the visitor wait at another desk",
+	r.post("/tickets/{ticket}/call", "callTicket", access.ServeCounter).does("Call a number out of turn, once more, or after a missed call", passID(desks.Call))
+	r.post("/tickets/{ticket}/move", "moveTicket", access.ServeCounter).does("Let the visitor wait at another desk, or again after a missed call",
 		withBody(func(c call, b deskChoice) (counter.Ticket, error) { return desks.Move(c, c.by, c.ticketID(), b.Desk) }))
 	r.post("/tickets/{ticket}/end", "endTicket", access.ServeCounter).does("Say how the visit ended", passIDBody(desks.End))
 	r.post("/tickets/{ticket}/register", "registerVisitor", access.ServeCounter, created).does("Open a case from all that the visitor said",

@@ -69,9 +69,9 @@ func (r *Registration) AnswerIfAsked(form forms.Form, section, field, answer str
 	r.Answers[section][field] = []string{answer}
 }
 
-// endsWithInformation reports whether the first decision of form F1 leaves nothing to do. An urgent
+// EndsWithInformation reports whether the first decision of form F1 leaves nothing to do. An urgent
 // case stays open all the same, until a worker has looked at it.
-func (r Registration) endsWithInformation() bool {
+func (r Registration) EndsWithInformation() bool {
 	return r.Answers["putusan"].One("putusan") == "informasi" && r.Urgency == casework.NotUrgent
 }
 
@@ -163,7 +163,7 @@ func (fs *Forms) RegisterWith(
 			return err
 		}
 		last := out[len(out)-1].Case
-		if tx.Line.Case, tx.Line.Person = last.ID, last.Person; r.endsWithInformation() {
+		if tx.Line.Case, tx.Line.Person = last.ID, last.Person; r.EndsWithInformation() {
 			return cs.settleWithInformation(tx, by, out)
 		}
 		return nil

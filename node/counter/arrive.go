@@ -47,6 +47,7 @@ func (svc *Service) checkArrival(a Arrival) error {
 
 // Arrive gives a visitor a number. An emergency also opens a case, so that it reaches whoever is on
 // duty and outlives the visit. So does a secret matter, because only a case can keep it secret.
+// Somebody of a known case who has a number today keeps it.
 //
 // The error is Invalid with the fields, Forbidden, NotFound for a.Case, or Conflict if the desk has
 // no number left.
@@ -67,14 +68,12 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 	if err != nil {
 		return t, err
 	}
-	youngest, _, _ := strings.Cut(cmp.Or(a.Years(), known.Age), "-")
-	years, _ := strconv.Atoi(youngest) // 0 if nobody knows
 	t = Ticket{
 		Day:         svc.cfg.Today(),
 		Desk:        desk.Letter,
 		State:       a.State,
 		Urgency:     a.Urgency,
-		Priority:    a.Disabled || years >= olderFrom,
+		Priority:    a.Disabled || isOlder(cmp.Or(a.Years(), known.Age)),
 		Appointment: a.Appointment.UTC(),
 		Came:        svc.now(),
 	}
@@ -93,11 +92,18 @@ func (svc *Service) Arrive(ctx context.Context, by casework.Actor, a Arrival) (t
 			}
 			row = visitorRow{Case: a.Case}
 		}
-		err := svc.issue(tx, by, &t, desk, row)
+		err := svc.issueOnce(tx, by, &t, desk, row)
 		tx.Line.What = t.ID.auditWords()
 		return err
 	})
 	return t, err
+}
+
+// isOlder reads an age such as 74 or 58-62.
+func isOlder(age string) bool {
+	youngest, _, _ := strings.Cut(age, "-")
+	years, _ := strconv.Atoi(youngest) // 0 if nobody knows
+	return years >= olderFrom
 }
 
 // tellWorker leaves a note in a case that goes on, and tells its worker that the person is here.
@@ -127,7 +133,7 @@ func (svc *Service) issueWithLine(tx casework.Tx, by casework.Actor, t *Ticket, 
 	if err := svc.cfg.Gate.Check(tx, by, access.ServeCounter, nil); err != nil {
 		return err
 	}
-	if err := svc.issue(tx, by, t, desk, row); err != nil {
+	if err := svc.issueOnce(tx, by, t, desk, row); err != nil {
 		return err
 	}
 	return svc.cfg.Record(tx, by.Did(access.ServeCounter, t.ID.auditWords()))

@@ -32,11 +32,11 @@ type DeskTimes struct {
 	Seconds int `json:"seconds" doc:"Of all together"`
 }
 
-func (d *DeskTimes) add(from, until, due time.Time) {
-	d.Count++
-	d.Seconds += int(casework.Since(until, from).Seconds())
+func (d *DeskTimes) add(n int, from, until, due time.Time) {
+	d.Count += n
+	d.Seconds += n * int(casework.Since(until, from).Seconds())
 	if !until.After(due) {
-		d.Within++
+		d.Within += n
 	}
 }
 
@@ -45,8 +45,9 @@ func (d DeskTimes) MeanMinutes() int { return (d.Seconds/max(d.Count, 1) + 30) /
 
 func monthOf(day casework.Day) string { return string(day[:len("2006-01")]) }
 
-// countEnd adds an ended ticket to the month of its desk, and to the monthly report.
-func countEnd(tx casework.Tx, t Ticket) error {
+// countEnd adds an ended ticket to the month of its desk, and to the monthly report. With n = -1 it
+// takes that back.
+func countEnd(tx casework.Tx, t Ticket, n int) error {
 	desk, err := deskOf(tx, t)
 	if err != nil {
 		return err
@@ -56,20 +57,22 @@ func countEnd(tx casework.Tx, t Ticket) error {
 		return err
 	}
 	m.Letter, m.Name = desk.Letter, desk.Name
-	m.Ends[t.State]++
+	if m.Ends[t.State] += n; m.Ends[t.State] == 0 {
+		delete(m.Ends, t.State)
+	}
 	// An end that somebody entered the next day says nothing about how long the visit took.
 	endIsTimely := t.State != Left && casework.Since(t.Ended, t.Came) < 12*time.Hour
 	if !t.Queued.IsZero() && (endIsTimely || !t.Called.IsZero()) {
-		m.Waiting.add(t.Queued, cmp.Or(t.Called, t.Ended), t.Due)
+		m.Waiting.add(n, t.Queued, cmp.Or(t.Called, t.Ended), t.Due)
 	}
 	if endIsTimely && !t.Called.IsZero() {
-		m.Serving.add(t.Called, t.Ended, t.Called.Add(time.Duration(desk.ServeMinutes)*time.Minute))
+		m.Serving.add(n, t.Called, t.Ended, t.Called.Add(time.Duration(desk.ServeMinutes)*time.Minute))
 	}
 	figures := []string{visitsFigure + "." + string(t.State)}
 	if t.State == Referred {
 		figures = append(figures, desk.Bidang.ReferredFigure())
 	}
-	return errors.Join(put(tx, table.DeskMonths, id, m), care.CountInMonth(tx, t.Day, 1, figures...))
+	return errors.Join(put(tx, table.DeskMonths, id, m), care.CountInMonth(tx, t.Day, n, figures...))
 }
 
 // Month returns the sums of each desk at which a visit of a month, such as 2026-11, has ended.

@@ -47,7 +47,7 @@ func (svc *Service) queues(tx casework.Tx) (queues []DeskQueue, err error) {
 		for _, t := range open {
 			if t.Desk == d.Letter && t.State == Called {
 				q.Called = append(q.Called, t)
-			} else if t.Desk == d.Letter {
+			} else if t.Desk == d.Letter && t.State == Waiting {
 				q.Waiting = append(q.Waiting, t)
 			}
 		}
@@ -90,14 +90,15 @@ func (svc *Service) CallNext(ctx context.Context, by casework.Actor, desk string
 	return t, err
 }
 
-// Call calls one number: out of turn, or once more.
+// Call calls one number: out of turn, once more, or after it missed its call. If a colleague has the
+// visitor already, CalledBy goes on naming that colleague.
 func (svc *Service) Call(ctx context.Context, by casework.Actor, id TicketID) (Ticket, error) {
 	return svc.changeOpenTicket(ctx, by, id, func(tx *casework.Reader, t *Ticket) error { return svc.call(tx, by, t) })
 }
 
 func (svc *Service) call(tx casework.Tx, by casework.Actor, t *Ticket) error {
 	desk, err := deskOf(tx, *t)
-	if err := cmp.Or(err, svc.checkIsOfToday(*t)); err != nil {
+	if err := cmp.Or(err, svc.checkIsOfToday(*t), undoMiss(tx, t)); err != nil {
 		return err
 	}
 	if t.State == Waiting {

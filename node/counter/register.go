@@ -86,7 +86,7 @@ func (svc *Service) link(tx casework.Tx, by casework.Actor, id TicketID, c casew
 	if row, err = svc.moveIntoCase(tx, by, row, c); err != nil {
 		return err
 	}
-	if t.HasCase = true; t.State == Called {
+	if t.HasCase, t.FollowUp = true, false; t.State == Called {
 		err = svc.finish(tx, &t, Registered)
 	}
 	return errors.Join(err, saveVisitor(tx, id, row), saveTicket(tx, t))

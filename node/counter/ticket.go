@@ -1,6 +1,7 @@
 package counter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,10 +59,14 @@ type Ticket struct {
 	Called      time.Time        `json:"called,omitzero"`
 	CalledBy    casework.UserID  `json:"calledBy,omitempty"`
 	Ended       time.Time        `json:"ended,omitzero"`
+	FollowUp    bool             `json:"followUp,omitempty" doc:"It was urgent and missed its call. End it again to say what was done"`
 }
 
 // Open reports whether the visit is not over yet.
 func (t Ticket) Open() bool { return t.State == Waiting || t.State == Called }
+
+// isUnsettled reports whether somebody has yet to do something about t.
+func (t Ticket) isUnsettled() bool { return t.Open() || t.FollowUp }
 
 // Overlong is when t has waited twice as long as the standard allows.
 func (t Ticket) Overlong() time.Time { return t.Due.Add(casework.Since(t.Due, t.Queued)) }
@@ -86,12 +91,12 @@ func loadTicket(tx casework.Tx, id TicketID) (t Ticket, err error) {
 	return t, err
 }
 
-// saveTicket keeps a copy of open tickets in a table of their own, so that the queue reads no history.
+// saveTicket keeps a copy of unsettled tickets in a table of their own, so that the queue reads no history.
 func saveTicket(tx casework.Tx, t Ticket) error {
 	if err := put(tx, table.Tickets, string(t.ID), t); err != nil {
 		return err
 	}
-	if t.Open() {
+	if t.isUnsettled() {
 		return put(tx, table.OpenTickets, string(t.ID), t)
 	}
 	return tx.Delete(table.OpenTickets, casework.NodeOwner, string(t.ID))
@@ -100,7 +105,8 @@ func saveTicket(tx casework.Tx, t Ticket) error {
 // auditWords name a ticket in the audit trail. Anything else that came as an id stays out of it.
 func (id TicketID) auditWords() string { return "ticket " + ticketShape.FindString(string(id)) }
 
-// changeOpenTicket runs f on a ticket that has not ended, and saves it.
+// changeOpenTicket runs f on a ticket that has not ended, and saves it. A missed call is no end yet
+// for somebody who comes back on the same day, or whose matter was urgent.
 func (svc *Service) changeOpenTicket(
 	ctx context.Context, by casework.Actor, id TicketID, f func(*casework.Reader, *Ticket) error,
 ) (t Ticket, err error) {
@@ -108,7 +114,7 @@ func (svc *Service) changeOpenTicket(
 		if t, err = loadTicket(tx, id); err != nil {
 			return err
 		}
-		if !t.Open() {
+		if !t.isUnsettled() && (t.State != Left || t.Day != svc.cfg.Today()) {
 			return casework.Conflict.Because("the visit of number %s has ended already", t.Number)
 		}
 		if err := f(tx, &t); err != nil {
@@ -143,7 +149,8 @@ func (e TicketEnd) check() (f casework.Checker) {
 	return f
 }
 
-// End ends a visit and counts it in the month in which the visitor came.
+// End ends a visit and counts it in the month in which the visitor came. An urgent visitor who missed
+// the call stays on the pages of the day until the visit is ended once more, with what was done.
 func (svc *Service) End(ctx context.Context, by casework.Actor, id TicketID, e TicketEnd) (Ticket, error) {
 	if err := casework.Faulty(e.check()...); err != nil {
 		return Ticket{}, err
@@ -153,10 +160,15 @@ func (svc *Service) End(ctx context.Context, by casework.Actor, id TicketID, e T
 		if err != nil {
 			return err
 		}
+		again := t.State == Left
+		if again && e.State == Left && casework.Visible(e.Answer) == "" {
+			return casework.Faulty(casework.Fault{Field: "answer", Words: "is missing"})
+		}
 		row.Answer, row.To, row.EndedBy = e.Answer, e.To, by.User
-		if err := svc.finish(tx, t, e.State); err != nil {
+		if err := cmp.Or(undoMiss(tx, t), svc.finish(tx, t, e.State)); err != nil {
 			return err
 		}
+		t.FollowUp = e.State == Left && !again && t.Urgency != casework.NotUrgent
 		if e.Rating > 0 {
 			if err := report.CountRating(tx, t.Day, e.Rating); err != nil {
 				return err
@@ -168,18 +180,28 @@ func (svc *Service) End(ctx context.Context, by casework.Actor, id TicketID, e T
 
 func (svc *Service) finish(tx casework.Tx, t *Ticket, end State) error {
 	t.State, t.Ended = end, svc.now()
-	if err := countEnd(tx, *t); err != nil {
+	if err := countEnd(tx, *t, 1); err != nil {
 		return fmt.Errorf("count ticket %s: %w", t.ID, err)
 	}
 	return nil
 }
 
-// Move lets a visitor wait at another desk, or again at the same one. The visitor keeps the number,
-// and the place that the time of arrival gives.
+// undoMiss takes back the end of a visitor who missed the call, so that the visit counts once.
+func undoMiss(tx casework.Tx, t *Ticket) error {
+	if t.State != Left {
+		return nil
+	}
+	err := countEnd(tx, *t, -1)
+	t.State, t.Ended, t.FollowUp = Waiting, time.Time{}, false
+	return err
+}
+
+// Move lets a visitor wait at another desk, or again at the same one, also after a missed call. The
+// visitor keeps the number, and the place that the time of arrival gives.
 func (svc *Service) Move(ctx context.Context, by casework.Actor, id TicketID, desk string) (Ticket, error) {
 	return svc.changeOpenTicket(ctx, by, id, func(tx *casework.Reader, t *Ticket) error {
 		d, err := openDesk(tx, desk)
-		if err != nil {
+		if err := cmp.Or(err, undoMiss(tx, t)); err != nil {
 			return err
 		}
 		t.enqueue(d, svc.now())

@@ -113,7 +113,7 @@ func (svc *Service) Sweep(ctx context.Context) error {
 		old, err = rowsBetween[Ticket](tx, table.Tickets, "", string(firstKept))
 		return err
 	})
-	if old = slices.DeleteFunc(old, Ticket.Open); err != nil || len(old) == 0 {
+	if old = slices.DeleteFunc(old, Ticket.isUnsettled); err != nil || len(old) == 0 {
 		return err
 	}
 	owners := make([]string, len(old))
@@ -145,4 +145,10 @@ func (svc *Service) Keepers() []room.Keeper {
 			return err
 		}),
 	}}
+}
+
+// CaseOfVisit returns the case that a visit has, or "". It is for the index of waits, which shows it to nobody.
+func CaseOfVisit(tx casework.Tx, id TicketID) (casework.CaseID, error) {
+	row, err := loadVisitor(tx, id)
+	return row.Case, err
 }

@@ -1,6 +1,8 @@
 package waits
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"serasi/node/access"
@@ -12,7 +14,34 @@ import (
 const (
 	VisitorWaits = "visitor"       // somebody in the queue is urgent, or has waited longer than the standard
 	VisitUnended = "visit unended" // somebody was called, and nobody has said how the visit ended
+	VisitorLeft  = "visitor left"  // somebody urgent missed the call, and nobody has gone after them
 )
+
+func (r *reader) ofTicket(_ *entry, t counter.Ticket) (list []Wait, err error) {
+	if list = ofTicket(t, r.staff); t.State == counter.Waiting && t.HasCase {
+		of, err := counter.CaseOfVisit(r.tx, t.ID)
+		for i := range list {
+			list[i].visitOf = of
+		}
+		return list, err
+	}
+	return list, nil
+}
+
+// foldVisits leaves out the number of an urgent visitor whom another row of the list names already.
+func foldVisits(list []candidate) []candidate {
+	named := map[casework.CaseID]int{} // how pressing that row is, from 1
+	for _, f := range list {
+		if f.Urgency != "" && (f.Kind == NoWorker || f.Kind == ToKnow+access.NoticeHere || f.Stage == casework.Access) {
+			of := cmp.Or(f.on.id, f.visitOf)
+			named[of] = max(named[of], casework.NotUrgent.Rank()-f.Urgency.Rank())
+		}
+	}
+	return slices.DeleteFunc(list, func(f candidate) bool {
+		return f.Kind == VisitorWaits && f.Urgency != "" && f.visitOf != "" &&
+			named[f.visitOf] >= casework.NotUrgent.Rank()-f.Urgency.Rank()
+	})
+}
 
 // ofTicket returns for whom a visitor waits. A wait within the standard is shown by the queue alone.
 func ofTicket(t counter.Ticket, staff Staff) []Wait {
@@ -24,6 +53,9 @@ func ofTicket(t counter.Ticket, staff Staff) []Wait {
 	}
 	forRoles := func(roles ...casework.Role) For { return For{Roles: roles, May: access.ServeCounter} }
 	everybody := forRoles(casework.FrontDesk, OnDuty, casework.Supervisor, casework.Head)
+	if t.FollowUp {
+		e.Kind, e.Since, e.Due = VisitorLeft, t.Ended, t.Came.Add(t.Urgency.Term())
+	}
 	if e.Urgency != "" {
 		return []Wait{{Errand: e, For: everybody}}
 	}

@@ -146,5 +146,5 @@ func ofNotice(n access.Notice, staff Staff) []Wait {
 	if n.Kind == access.NoticeHere {
 		e.Due, e.Urgency = n.At.Add(atCounter), urgent(n.Urgency)
 	}
-	return []Wait{{Errand: e, For: For{Users: []casework.UserID{n.To}}}}
+	return []Wait{{Errand: e, For: For{Users: []casework.UserID{n.To}}, visitOf: n.Case}}
 }

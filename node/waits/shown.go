@@ -30,11 +30,12 @@ func (x *Index) look(ctx context.Context, by casework.Actor, f func(*casework.Re
 // for its owner. Such a list must not pass for complete.
 func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, hides bool, err error) {
 	if out, err = x.shown(tx, by, list); err != nil || by.Token == "" || len(out) == len(list) {
-		return out, false, err
+		return foldVisits(out), false, err
 	}
 	by.Token = ""
 	all, err := x.shown(tx, by, list)
-	return out, len(all) > len(out), err
+	hides = len(all) > len(out)
+	return foldVisits(out), hides, err
 }
 
 // shown leaves out what by may not know of, and strips the details where they may only know that

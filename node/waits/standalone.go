@@ -23,7 +23,7 @@ var standaloneTables = map[table.Name]standalone{
 	table.Proposals:            {read: rowsBy((*reader).ofProposal)},
 	table.RequestCards:         {read: rowsBy((*reader).ofPublicRequest)},
 	table.InquiryIndex:         {read: rowsBy((*reader).ofEcho)},
-	table.OpenTickets:          {read: rowsWithStaff(ofTicket)},
+	table.OpenTickets:          {read: rowsBy((*reader).ofTicket)},
 	table.Complaints:           {read: rowsWithStaff(ofComplaint)},
 	table.Imports:              {read: rowsWithStaff(ofUpload)},
 	table.Incidents:            {read: rowsWithStaff(ofBreach)},

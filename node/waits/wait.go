@@ -13,6 +13,8 @@ type Wait struct {
 	For   For
 	From  time.Time // it waits from then on; zero: already
 	Until time.Time // and no longer than that; zero: until it is done
+
+	visitOf casework.CaseID // whose person is at the counter; never shown, see foldVisits
 }
 
 // For says who is waited for.

@@ -15,7 +15,7 @@ import (
 
 func (s *Site) counterRoutes() {
 	s.page("GET /loket", (*visit).counterPage, "listQueues", access.ServeCounter)
-	s.page("POST /loket", (*visit).admitVisitor, "giveTicket searchCases", access.ServeCounter)
+	s.page("POST /loket", (*visit).admitVisitor, "giveTicket searchCases register", access.ServeCounter)
 	s.page("POST /loket/panggil", (*visit).callNextVisitor, "callNext", access.ServeCounter)
 	s.page("POST /loket/janji", (*visit).admitExpectedVisitor, "listExpectedVisitors giveAppointmentTicket", access.ServeCounter)
 	s.page("GET /loket/nomor", (*visit).ticketsPage, "listTickets ticketTable", access.ServeCounter)
@@ -70,6 +70,9 @@ func (v *visit) showCounter(f *ui.Form) (err error) {
 	f.Set("urgency", string(casework.NotUrgent))
 	f.Set("case", "")
 	page := ui.PageProps{Title: v.t("counter.title"), Head: v.t("intake.head"), Lead: v.t("counter.intro"), Form: f}
+	if !v.atCounter() {
+		page.Lead = v.t("intake.intro")
+	}
 	return v.show(page, counterBody(v, f, c))
 }
 
@@ -96,9 +99,10 @@ func (v *visit) admitVisitor() error {
 	if f.Trim("age") != "" {
 		a.Age = new(numberOrInvalid(f, "age"))
 	}
-	if f.Value("lengkap") != "" {
-		return v.showIntakeOfArrival(a)
+	if f.Value("lengkap")+f.Value("daftar") != "" {
+		return v.intakeOfArrival(f, a)
 	}
+	asked := v.now()
 	t, err := v.cfg.Counter.Arrive(v.ctx, v.by, a)
 	if err != nil {
 		return v.showFaults(f, err, v.showCounter)
@@ -106,6 +110,9 @@ func (v *visit) admitVisitor() error {
 	told := ""
 	if t.HasCase {
 		told = v.t("counter.incase.told")
+	}
+	if t.Came.Before(asked) {
+		told = words.Sentences(v.t("counter.held", "number", t.Number), told)
 	}
 	if !t.Open() {
 		return v.done(nil, "/loket", v.endedWords(t)+" "+told)
@@ -192,6 +199,7 @@ func (v *visit) knownVisitorOptions(cards []casework.Card) (options []ui.Option)
 func (v *visit) counterLinks() []ui.NavItem {
 	return []ui.NavItem{
 		{Href: "/loket/nomor", Label: v.t("counter.list")},
+		{Href: "/loket/nomor?keadaan=left", Label: v.t("counter.missed")},
 		{Href: "/loket/bulan", Label: v.t("counter.month")},
 		{Href: "/loket/meja", Label: v.t("counter.desks")},
 	}

@@ -24,6 +24,14 @@ type ticketView struct {
 	mode    casework.Mode
 }
 
+// openDesk is the letter of the visitor's desk, or "" for the first open one if that has closed.
+func (t ticketView) openDesk() string {
+	if t.desk.Closed {
+		return ""
+	}
+	return t.Desk
+}
+
 func (v *visit) ticketPage() error { return v.showTicket(v.plain()) }
 
 func (v *visit) showTicket(f *ui.Form) (err error) {
@@ -91,7 +99,7 @@ func (v *visit) ticketAct() (err error) {
 	switch {
 	case err != nil:
 		return v.showFaults(f, err, v.showTicket)
-	case t.Open(), t.State == counter.Referred: // the slip now says where to go
+	case t.Open(), t.FollowUp, t.State == counter.Referred: // the slip now says where to go
 		return v.to(ticketPath(t))
 	}
 	return v.done(nil, "/loket", v.endedWords(t))

@@ -55,7 +55,7 @@ func findBody(v *visit, list caseList) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if v.may(casework.Register) {
-				templ_7745c5c3_Err = ui.LinkButton("/kasus/baru", v.t("find.new")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.LinkButton("/loket", v.t("find.new")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

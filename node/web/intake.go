@@ -12,12 +12,13 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/counter"
 	"serasi/node/web/ui"
 )
 
 func (s *Site) intakeRoutes() {
 	s.page("GET /kasus/baru", (*visit).intakePage, OnlyForm, casework.Register)
-	s.page("POST /kasus/baru", (*visit).intake, "register findDoubles announce registerVisitor attachVisitor", casework.Register)
+	s.page("POST /kasus/baru", (*visit).intake, "register findDoubles announce giveTicket registerVisitor attachVisitor", casework.Register)
 	s.page("GET /kasus/terdaftar", (*visit).registeredPage, "getCase", casework.Register)
 }
 
@@ -34,6 +35,9 @@ func (v *visit) intakePage() error {
 	form := v.form(v.intakeDraftName(), "")
 	if v.intakeTicket() != "" {
 		return v.showIntakeOfTicket(form)
+	}
+	if !form.Found && v.query("lengkap")+v.query("lagi")+v.query("ibu") == "" { // somebody new begins at the one form
+		return v.to("/loket")
 	}
 	setIntakeDefaults(form)
 	if v.query("lengkap") != "" {
@@ -78,8 +82,9 @@ func (v *visit) intakeForm() (forms.Form, error) {
 
 // intake looks for doubles before it opens anything: it shows the people who may be
 // registered already, and the reader decides.
-func (v *visit) intake() error {
-	form := v.form(v.intakeDraftName(), "")
+func (v *visit) intake() error { return v.intakeOf(v.form(v.intakeDraftName(), "")) }
+
+func (v *visit) intakeOf(form *ui.Form) error {
 	if reshaped, err := v.reshape(form); reshaped {
 		return err
 	}
@@ -138,7 +143,7 @@ func (v *visit) intake() error {
 			return v.showIntake(form, suspects)
 		}
 	}
-	list, err := v.registerIntake(r)
+	list, ticket, err := v.registerIntake(form, r)
 	if v.markFaults(form, err) {
 		v.renameFaults(form)
 		return v.showIntake(form, nil)
@@ -146,7 +151,7 @@ func (v *visit) intake() error {
 	if err != nil {
 		return err
 	}
-	return v.registered(form, list)
+	return v.registered(form, list, ticket)
 }
 
 // describesNobody reports whether the form says nothing at all about the person.
@@ -358,11 +363,13 @@ type openedCase struct {
 	// Of the first; those who came together are alike in it.
 	Secret bool     `json:"secret,omitempty"`
 	Told   []string `json:"told,omitempty"` // names
+
+	Ticket counter.Ticket `json:"ticket,omitzero"` // with which they wait
 }
 
 // registered leads to the page that tells what was opened. What it shows is
 // kept with the session: a reload shows it again, an address would give it away.
-func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
+func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket counter.Ticket) error {
 	var told []openedCase
 	for _, one := range list {
 		e := openedCase{
@@ -377,7 +384,7 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered) error {
 			e.Doubts = append(e.Doubts, w.Words)
 		}
 		if len(told) == 0 {
-			e.Secret = one.Case.NeedsGrant()
+			e.Secret, e.Ticket = one.Case.NeedsGrant(), ticket
 			for _, c := range one.Told {
 				e.Told = append(e.Told, c.Name+" ("+roleWords(v, c.Roles)+")")
 			}

@@ -45,17 +45,21 @@ func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
 	if !group {
 		m.Text = v.intakeText(form, def)
 	}
-	card, err := v.tellWorker(id, m)
+	card, ticket, err := v.tellWorker(form, id, m)
 	if err != nil {
 		return err
 	}
 	told := v.t("counter.told", "who", cmp.Or(nameOf(v.colleagues(), card.Lead), v.t("counter.told.chiefs")), "number", card.Number)
+	next := "/kasus"
+	if ticket.ID != "" {
+		next, told = ticketPath(ticket), told+" "+v.t("counter.numbered", "number", ticket.Number)
+	}
 	if m.Text != "" {
-		return v.done(form, "/kasus", told+" "+v.t("counter.told.note"))
+		return v.done(form, next, told+" "+v.t("counter.told.note"))
 	}
 	v.stored = true
 	if !group { // from the list of cases: a draft of the intake is about somebody else
-		return v.done(nil, "/kasus", told)
+		return v.done(nil, next, told)
 	}
 	form.Values.Del("sini")
 	form.Values.Set("_draf", intakeDraft)

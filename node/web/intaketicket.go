@@ -3,6 +3,7 @@ package web
 import (
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 
 	"serasi/node/caseload"
@@ -35,46 +36,93 @@ func (v *visit) showIntakeOfTicket(form *ui.Form) error {
 	if t.Visitor == nil || t.Request != "" {
 		return v.to(ticketPath(t.Ticket))
 	}
-	return v.showIntakeWith(form, counter.Arrival{Visitor: *t.Visitor, Urgency: t.Urgency, Desk: t.Desk, Case: t.Earlier})
-}
-
-// showIntakeOfArrival leads from the form of the counter to the full form, without a number. That
-// form looks for the person again, and offers all ways on with somebody who is known.
-func (v *visit) showIntakeOfArrival(a counter.Arrival) error {
-	form := ui.NewForm(url.Values{"age": {v.plain().Value("age")}, "secrecy": stringsIn(a.Secrecy)})
-	form.Action, form.Draft, a.Case = "/kasus/baru", intakeDraft, ""
-	return v.showIntakeWith(form, a)
-}
-
-func (v *visit) showIntakeWith(form *ui.Form, a counter.Arrival) error {
-	desks, err := v.cfg.Counter.Desks(v.ctx, v.by)
-	if err != nil {
+	form.Set("_lagi", string(t.Earlier))
+	if err := v.fillIntake(form, counter.Arrival{Visitor: *t.Visitor, Urgency: t.Urgency, Desk: t.Desk}, true); err != nil {
 		return err
 	}
-	desk, _ := desks.Desk(a.Desk)
-	ui.Fill(form, a, "name", "sex", "need", "alert", "urgency")
-	form.Set("age", a.Years())
-	form.Set("f1.penerimaan.loket", desk.Name)
-	if a.BroughtBy != "" {
-		form.Set(broughtByField, a.BroughtBy)
-	}
-	form.Set("_lagi", string(a.Case))
-	setIntakeDefaults(form)
 	return v.showIntake(form, nil)
 }
 
-// registerIntake also gives the visit at the counter its case, if there is a visit.
-func (v *visit) registerIntake(r caseload.Registration) ([]caseload.Registered, error) {
-	if id := v.intakeTicket(); id != "" {
-		return v.cfg.Counter.RegisterAs(v.ctx, v.by, id, r)
+// Fields of an intake that began at the counter. They say where the person waits afterwards.
+const (
+	fieldDesk     = "_meja"
+	fieldDisabled = "_dahulukan"
+)
+
+// intakeOfArrival goes on from the form of the counter: it opens the case, or shows the full form.
+// The full form looks for the person again, and offers all ways on with somebody who is known.
+func (v *visit) intakeOfArrival(typed *ui.Form, a counter.Arrival) error {
+	form := ui.NewForm(url.Values{"age": {typed.Value("age")}, "secrecy": stringsIn(a.Secrecy)})
+	form.Action = "/kasus/baru"
+	form.Set(fieldDesk, a.Desk)
+	form.Set(fieldDisabled, typed.Value("disabled"))
+	full := typed.Value("lengkap") != ""
+	if err := v.fillIntake(form, a, full); err != nil {
+		return err
 	}
-	return v.cfg.Forms.Register(v.ctx, v.by, r)
+	if full {
+		form.Draft = intakeDraft
+		return v.showIntake(form, nil)
+	}
+	if a.Case != "" {
+		cards, err := v.cfg.Cases.Cards(v.ctx, v.by, []casework.CaseID{a.Case})
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(cards, active) {
+			form.Set("sini", string(a.Case))
+		} else {
+			form.Set("lanjut", string(a.Case))
+		}
+	}
+	return v.intakeOf(form)
+}
+
+// fillIntake puts what a visitor said into an intake. The desk is an answer of the full form only.
+func (v *visit) fillIntake(form *ui.Form, a counter.Arrival, full bool) error {
+	ui.Fill(form, a, "name", "sex", "need", "alert", "urgency")
+	form.Set("age", a.Years())
+	if a.BroughtBy != "" {
+		form.Set(broughtByField, a.BroughtBy)
+	}
+	setIntakeDefaults(form)
+	if !full {
+		return nil
+	}
+	desks, err := v.cfg.Counter.Desks(v.ctx, v.by)
+	desk, _ := desks.Desk(a.Desk)
+	form.Set("f1.penerimaan.loket", desk.Name)
+	return err
+}
+
+// seatOf says where the person of an intake waits, if they stand at the counter and have no number yet.
+func (v *visit) seatOf(form *ui.Form) (seat counter.Seat, waits bool) {
+	seat = counter.Seat{Desk: form.Value(fieldDesk), Disabled: form.Value(fieldDisabled) != ""}
+	return seat, v.intakeTicket() == "" && (v.atCounter() || seat.Desk != "")
+}
+
+// registerIntake also gives the visit at the counter its case, or the new case its place in the queue.
+func (v *visit) registerIntake(form *ui.Form, r caseload.Registration) (list []caseload.Registered, t counter.Ticket, err error) {
+	if seat, waits := v.seatOf(form); waits {
+		return v.cfg.Counter.RegisterSeated(v.ctx, v.by, seat, r)
+	}
+	if id := v.intakeTicket(); id != "" {
+		list, err = v.cfg.Counter.RegisterAs(v.ctx, v.by, id, r)
+	} else {
+		list, err = v.cfg.Forms.Register(v.ctx, v.by, r)
+	}
+	return list, t, err
 }
 
 // tellWorker leaves the visit alone without a text: the known person is then one of a group.
-func (v *visit) tellWorker(c casework.CaseID, m caseload.Message) (casework.Card, error) {
-	if id := v.intakeTicket(); id != "" && m.Text != "" {
-		return v.cfg.Counter.Attach(v.ctx, v.by, id, c, m.Text)
+func (v *visit) tellWorker(form *ui.Form, c casework.CaseID, m caseload.Message) (card casework.Card, t counter.Ticket, err error) {
+	if seat, waits := v.seatOf(form); waits && v.atCounter() {
+		return v.cfg.Counter.AnnounceSeated(v.ctx, v.by, seat, c, m)
 	}
-	return v.cfg.Cases.TellWorker(v.ctx, v.by, c, m)
+	if id := v.intakeTicket(); id != "" && m.Text != "" {
+		card, err = v.cfg.Counter.Attach(v.ctx, v.by, id, c, m.Text)
+	} else {
+		card, err = v.cfg.Cases.TellWorker(v.ctx, v.by, c, m)
+	}
+	return card, t, err
 }
