@@ -21,6 +21,7 @@ type PartnerAccount struct {
 	NewPartnerAccount
 	Disabled  bool                `json:"disabled,omitempty"`
 	Unclaimed bool                `json:"unclaimed,omitempty" doc:"Its owner has yet to choose a password"`
+	Waiting   int                 `json:"waiting,omitempty" doc:"Unsent referrals whose next step only this account can take. Of one just closed: those that it leaves"`
 	Link      *access.AccountLink `json:"link,omitempty" doc:"Shown this once. Its code is typed into /meja/awal at the public port"`
 }
 
@@ -61,12 +62,8 @@ func (r Role) check() error {
 func (r *Register) Accounts(_ context.Context, by casework.Actor, code casework.BalaiCode) (list []PartnerAccount, err error) {
 	err = r.cfg.Plain(func(tx casework.Tx) error {
 		_, missing := partner.Load(tx, code)
-		all, err := r.agents.All(tx)
-		for _, u := range all {
-			if u.Unit == string(code) {
-				list = append(list, accountOf(u))
-			}
-		}
+		var err error
+		list, err = r.accountsWithWaiting(tx, code)
 		return cmp.Or(r.cfg.ForReading().Gate.Check(tx, by, access.KeepPartnerAccounts, nil), missing, err)
 	})
 	slices.SortFunc(list, func(a, b PartnerAccount) int { return cmp.Compare(a.Name, b.Name) })
@@ -90,7 +87,8 @@ func (r *Register) AddAccount(ctx context.Context, by casework.Actor, code casew
 		if err := cmp.Or(missing, in.Role.check(), err); err != nil {
 			return PartnerAccount{}, err
 		}
-		return r.withLink(tx, u.ID)
+		a, err := r.withLink(tx, u.ID)
+		return a, cmp.Or(err, r.passStepsOn(tx))
 	})
 }
 
@@ -108,7 +106,8 @@ func (r *Register) withLink(tx casework.Tx, id casework.UserID) (PartnerAccount,
 	return a, err
 }
 
-// ChangeAccount changes, closes or reopens an account. Its sessions end at once.
+// ChangeAccount changes, closes or reopens an account. Its sessions end at once, and its steps go to
+// whoever is left.
 func (r *Register) ChangeAccount(ctx context.Context, by casework.Actor, id casework.UserID, in PartnerAccountChange) (PartnerAccount, error) {
 	return r.keepAccount(ctx, by, "partner account", func(tx casework.Tx) (PartnerAccount, error) {
 		patch := access.UserPatch{Disabled: &in.Disabled}
@@ -119,7 +118,12 @@ func (r *Register) ChangeAccount(ctx context.Context, by casework.Actor, id case
 			patch.Roles = new(in.Role.stored())
 		}
 		u, err := r.agents.Change(tx, id, patch)
-		return accountOf(u), err
+		if err != nil {
+			return PartnerAccount{}, err
+		}
+		a := accountOf(u)
+		a.Waiting, err = r.waitingFor(tx, a)
+		return a, cmp.Or(err, r.passStepsOn(tx))
 	})
 }
 

@@ -27,7 +27,7 @@ func (a Agent) sees(k Card) bool {
 	switch {
 	case k.Partner != a.Partner.Code, k.Shredded && k.Sent.IsZero():
 		return false
-	case k.Writer == a.actor.User, a.May(MaySign):
+	case k.Writer == a.actor.User, a.May(MaySign), slices.Contains(k.StandIns, a.ID()):
 		return true
 	case k.Discreet:
 		return k.State != Draft && a.MayAdvance(k.State)
@@ -38,6 +38,7 @@ func (a Agent) sees(k Card) bool {
 // shownToPartner is the only view of a referral that leaves the Desk.
 func (rec *record) shownToPartner() InboundReferral {
 	out := rec.shown(rec.partnerHears())
+	out.edits, out.standIns, out.stranded = rec.Edits, rec.StandIns, rec.Stranded
 	if out.Paper {
 		out.ReferralText = ReferralText{Number: out.Number, Name: out.Name}
 	}
@@ -117,13 +118,13 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 
 func (d *Desk) waitsFor(a Agent, k Card, r InboundReferral) bool {
 	if r.State == Draft {
-		return k.Writer == a.actor.User
+		return k.Writer == a.actor.User || a.StandsIn(r)
 	}
 	if r.State == Declined { // the person still needs help from somebody
 		return d.dayOf(k.Changed).Until(d.cfg.Today()) <= newsDays
 	}
 	visit := r.NextVisit()
-	return a.MayAdvance(r.State) || r.Asked() != nil ||
+	return a.MayTakeStep(r) || r.Asked() != nil ||
 		a.May(MayVisit) && visit != "" && d.cfg.Today().Until(visit) <= visitMargin
 }
 
@@ -164,11 +165,18 @@ func (d *Desk) Get(ctx context.Context, a Agent, id ID) (out InboundReferral, er
 
 var errMoved = casework.Conflict.Because("this referral is at another step by now; open it again")
 
-// Draft writes a new referral or, with an id, changes a draft. Submit passes it on to be checked.
-func (d *Desk) Draft(ctx context.Context, a Agent, id ID, in ReferralText, submit bool) (ID, error) {
+// Draft writes a new referral or, with an id, changes the draft that the agent saw at version. Submit
+// passes it on to be checked. The error is Conflict with both texts if a colleague has changed it since.
+func (d *Desk) Draft(ctx context.Context, a Agent, id ID, version int, in ReferralText, submit bool) (ID, error) {
 	write := func(_ casework.Tx, rec *record) error {
 		if rec.State != Draft {
 			return errMoved
+		}
+		if id != "" {
+			if rec.Edits != version {
+				return casework.Stale(rec.file.ReferralText, in)
+			}
+			rec.Edits++
 		}
 		if rec.file.ReferralText, rec.Discreet = in, len(in.Secrecy) > 0; submit {
 			d.step(a, rec, Checking, "")
@@ -200,7 +208,10 @@ func (d *Desk) takeStep(ctx context.Context, a Agent, id ID, seen int, f func(ca
 		if !rec.State.Unsent() || len(rec.file.Steps) != seen {
 			return errMoved
 		}
-		return cmp.Or(a.need(chainRights[rec.State]), f(tx, rec))
+		if !a.MayTakeStep(rec.shownToPartner()) {
+			return errNoRight
+		}
+		return f(tx, rec)
 	})
 }
 
@@ -231,7 +242,7 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 	return d.change(ctx, a, id, "withdrawal of a referral", func(_ casework.Tx, rec *record) error {
 		switch rec.shownToPartner().State {
 		case Draft:
-			if rec.Shredded = true; rec.Writer == a.actor.User {
+			if rec.Shredded = true; rec.Writer == a.actor.User || slices.Contains(rec.StandIns, a.ID()) {
 				return nil
 			}
 		case Sent, Received:

@@ -27,11 +27,11 @@ func TestTheChainOfAPartner(t *testing.T) {
 	w := newWorld(t)
 	desk, volunteer := w.Desk(), w.agent(district.Facilitator)
 	back, section := w.agent(district.BackOffice), w.agent(district.SectionHead)
-	id := must(desk.Draft(ctx, volunteer, "", district.ReferralText{Need: "kursi"}, true))
+	id := must(desk.Draft(ctx, volunteer, "", 0, district.ReferralText{Need: "kursi"}, true))
 	w.is(casework.Forbidden, desk.Advance(ctx, volunteer, id, 1, ""))
-	w.is(casework.Conflict, errorOf(desk.Draft(ctx, volunteer, id, district.ReferralText{Need: "lain"}, false)))
+	w.is(casework.Conflict, errorOf(desk.Draft(ctx, volunteer, id, 0, district.ReferralText{Need: "lain"}, false)))
 	w.is(nil, desk.Return(ctx, back, id, 1, "kursi apa?"))
-	must(desk.Draft(ctx, volunteer, id, district.ReferralText{Need: "kursi roda"}, true))
+	must(desk.Draft(ctx, volunteer, id, 0, district.ReferralText{Need: "kursi roda"}, true))
 	w.is(casework.Conflict, desk.Advance(ctx, back, id, 1, "")) // not the text that they saw
 	w.is(nil, desk.Advance(ctx, back, id, 3, ""))
 	w.is(casework.Forbidden, desk.Advance(ctx, back, id, 4, ""))
@@ -231,7 +231,7 @@ func TestAnAccountCannotFillTheDisk(t *testing.T) {
 	w := newWorld(t)
 	var err error
 	for range 201 {
-		_, err = w.Desk().Draft(ctx, w.manager, "", district.ReferralText{Need: "x"}, false)
+		_, err = w.Desk().Draft(ctx, w.manager, "", 0, district.ReferralText{Need: "x"}, false)
 	}
 	w.is(casework.TooMany, err)
 	w.now = w.now.AddDate(0, 0, 91)
@@ -247,7 +247,7 @@ func TestAReferralCountsInItsField(t *testing.T) {
 	w.send(district.ReferralText{Bidang: "jaminan"})
 	paper := district.ReferralText{Number: "9", Need: "tongkat"}
 	must(w.Enter(ctx, clerk, district.PaperReferral{Partner: "M00001", ReferralText: paper}))
-	must(w.Desk().Draft(ctx, w.manager, "", paper, true))
+	must(w.Desk().Draft(ctx, w.manager, "", 0, paper, true))
 	w.is(nil, w.store.View(func(tx casework.Tx) error {
 		counts, err := care.MonthCounts(tx, "2026-03")
 		for _, bidang := range []referral.Bidang{"jaminan", "rehabilitasi"} {

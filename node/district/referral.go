@@ -173,6 +173,10 @@ type Card struct {
 	Unread   time.Time          `json:"unread,omitzero"`    // since when something of the partner waits to be read
 	Asked    casework.Day       `json:"asked,omitempty"`    // until when the balai waits for the answer to a question
 	Shredded bool               `json:"shredded,omitempty"` // the file is gone, or about to go
+
+	Edits    int               `json:"edits,omitempty"`    // how often its draft was changed: the version of the text
+	StandIns []casework.UserID `json:"standIns,omitempty"` // take the next step, because nobody whose step it is can sign in
+	Stranded bool              `json:"stranded,omitempty"` // nobody at the partner can take the next step
 }
 
 // Outsider is the partner of a card as consents name it.
@@ -253,7 +257,17 @@ type InboundReferral struct {
 	CaseNumber string            `json:"caseNumber,omitempty"`
 	Owed       string            `json:"owed,omitempty" doc:"What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)"`
 	Due        time.Time         `json:"due,omitzero" doc:"By when"`
+
+	edits    int
+	standIns []casework.UserID
+	stranded bool
 }
+
+// Version is what Desk.Draft needs to change the text.
+func (r InboundReferral) Version() int { return r.edits }
+
+// Stranded reports whether nobody at the partner can take the next step.
+func (r InboundReferral) Stranded() bool { return r.stranded }
 
 // Stage is the state, or for an accepted person how far they are: served, referred or left.
 func (r InboundReferral) Stage() (stage string, day casework.Day) {

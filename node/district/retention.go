@@ -79,6 +79,7 @@ func (r *Register) Keepers() []rooms.Keeper {
 		Table: table.PartnerReferrals,
 		Label: casework.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
 		Sweep: r.Sweep,
+		Mend:  func(ctx context.Context) error { return r.cfg.Store.Update(ctx, r.passStepsOn) },
 		Search: func(tx casework.Tx, see func(rooms.Row)) error {
 			cards, err := allCards(tx)
 			for _, k := range cards {

@@ -97,7 +97,9 @@ func (r *room) save(tx casework.Tx, rec *record) error {
 		return putCard(tx, rec.Card)
 	}
 	rec.Number, rec.Urgency, rec.Secrecy = rec.file.Number, rec.file.urgency(), rec.file.Secrecy
-	return errors.Join(putCard(tx, rec.Card), tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file))
+	office, err := r.officeOf(tx, rec.Partner)
+	rec.StandIns, rec.Stranded = office.standIns(rec.Card)
+	return errors.Join(err, putCard(tx, rec.Card), tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file))
 }
 
 // send puts a referral before the balai, with the time that the balai has for its answer.

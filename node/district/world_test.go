@@ -141,7 +141,7 @@ func (w *world) agent(role district.Role) district.Agent {
 // send takes a referral of Wagiman through the whole chain.
 func (w *world) send(in district.ReferralText) district.ID {
 	in.Name, in.Need = "Wagiman", "kursi roda"
-	id := must(w.Desk().Draft(ctx, w.manager, "", in, true))
+	id := must(w.Desk().Draft(ctx, w.manager, "", 0, in, true))
 	for step := 1; step <= 3; step++ {
 		w.is(nil, w.Desk().Advance(ctx, w.manager, id, step, "421/PKS/III"))
 	}

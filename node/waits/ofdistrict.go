@@ -17,11 +17,15 @@ const (
 	OwedToPartner     = "inbound "      // followed by what is owed: answer, reading, news or refusal
 	AccreditationEnds = "accreditation" // of a partner
 	AgreementEnds     = "agreement"     // with a partner, and no later one follows it
+	PartnerStranded   = "stranded"      // a referral waits at a partner where nobody can take its next step
 )
 
 // ofInbound returns who owes something to the partner that sent a referral. Supervisors answer it.
 // The head is asked too on its last day, and in an emergency at once, with whoever is on duty.
 func (r *reader) ofInbound(t *entry, k district.Card) ([]Wait, error) {
+	if k.Stranded && !k.Shredded {
+		return r.ofStranded(k)
+	}
 	if k.Shredded || k.Sent.IsZero() {
 		return nil, nil
 	}
@@ -58,6 +62,16 @@ func (r *reader) ofInbound(t *entry, k district.Card) ([]Wait, error) {
 		list[0].From = k.Asked.Plus(1).In(r.cfg.Zone)
 	}
 	return list, nil
+}
+
+// ofStranded asks those who keep the accounts of partners. It says nothing of the referral but its urgency.
+func (r *reader) ofStranded(k district.Card) ([]Wait, error) {
+	p, err := partner.Load(r.tx, k.Partner)
+	if err != nil || p.Ended {
+		return nil, err
+	}
+	e := Errand{Kind: PartnerStranded, Words: p.Name, Path: "/mitra/" + string(p.Code) + "/akun", Since: k.Changed, Urgency: urgent(k.Urgency)}
+	return []Wait{{Errand: e, For: For{Roles: chiefs, May: access.KeepPartnerAccounts}}}, nil
 }
 
 // ofPartner reminds of an accreditation or agreement from 60 days before its end to 30 days after it.

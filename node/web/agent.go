@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"strconv"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -133,20 +134,65 @@ func (v *agentVisit) referralForm() error {
 		}
 		ui.Fill(f, r.ReferralText)
 		f.SetDate("born", r.Born)
+		f.Set("_versi", strconv.Itoa(r.Version()))
 	}
 	return v.showReferralForm(f)
 }
 
-func (v *agentVisit) showReferralForm(f *ui.Form) error {
+func (v *agentVisit) showReferralForm(f *ui.Form) error { return v.showReferralFormBeside(f, nil) }
+
+func (v *agentVisit) showReferralFormBeside(f *ui.Form, both []difference) error {
 	page := ui.PageProps{Title: v.t("agent.new"), Head: v.t("agent.new.head"), Lead: v.t("agent.new.lead"), Form: f}
-	return v.showInFrame(page, agentReferralFormBody(v.visit, f))
+	return v.showInFrame(page, agentReferralFormBody(v.visit, f, both))
+}
+
+// showStaleDraft puts what a colleague saved beside what was typed. A field that was left empty gets
+// the colleague's answer, so that saving once more does not wipe it.
+func (v *agentVisit) showStaleDraft(f *ui.Form) error {
+	r, err := v.desk.Get(v.ctx, v.agent, v.inboundID())
+	if err != nil {
+		return err
+	}
+	theirs := ui.NewForm(nil)
+	ui.Fill(theirs, r.ReferralText)
+	theirs.SetDate("born", r.Born)
+	var both []difference
+	for _, field := range []struct{ name, label, codes string }{
+		{"name", "agent.name", ""}, {"need", "inbound.need", ""}, {"urgency", "field.urgency", "urgency"},
+		{"born", "inbound.born", ""}, {"sex", "claim.sex", "sex"}, {"address", "partner.address", ""}, {"phone", "claim.phone", ""},
+		{"agrees", "agent.agrees", "consent.givenby"}, {"number", "agent.number", ""}, {"nik", "claim.nik", ""},
+		{"bidang", "field.bidang", "bidang"}, {"secrecy", "field.secrecy", "secrecy"},
+	} {
+		said := func(f *ui.Form) string {
+			values := ui.Chosen[string](f, field.name)
+			if field.codes != "" {
+				values = v.codes(field.codes, values)
+			}
+			return cmp.Or(f.Date(field.name), strings.Join(values, ", "))
+		}
+		if said(theirs) != said(f) {
+			both = append(both, difference{v.t(field.label), cmp.Or(said(theirs), "–"), cmp.Or(said(f), "–")})
+		}
+	}
+	for name, values := range theirs.Values {
+		if f.Trim(name) == "" {
+			f.Values[name] = values
+		}
+	}
+	f.Values.Set("_versi", strconv.Itoa(r.Version()))
+	f.Words = v.t("agent.stale")
+	return v.showReferralFormBeside(f, both)
 }
 
 func (v *agentVisit) saveReferral() error {
 	f := v.plain()
 	in := ui.Read[district.ReferralText](f)
 	in.Born = f.Date("born")
-	id, err := v.desk.Draft(v.ctx, v.agent, v.inboundID(), in, f.Value("buat") == "ajukan")
+	version, _ := strconv.Atoi(f.Value("_versi")) // the use case refuses a wrong one
+	id, err := v.desk.Draft(v.ctx, v.agent, v.inboundID(), version, in, f.Value("buat") == "ajukan")
+	if _, stale := casework.BothVersions(err); stale {
+		return v.showStaleDraft(f)
+	}
 	return v.finish(f, err, v.showReferralForm, agentPath(id), v.t("inbound.done"))
 }
 
@@ -160,7 +206,11 @@ func (v *agentVisit) showReferral(f *ui.Form) error {
 	f.Set("number", r.Number)
 	lead := words.Dotted(v.inboundAbout(r), cmp.Or(r.Number, v.t("agent.unnumbered")))
 	page := ui.PageProps{Title: v.t("agent.list"), Head: v.inboundName(r), Lead: lead, Form: f}
-	return v.showInFrame(page, agentReferralBody(v, f, r))
+	balai, err := v.cfg.Directory.Profile(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
+	return v.showInFrame(page, agentReferralBody(v, f, r, balai.Phone))
 }
 
 func (v *agentVisit) actOnReferral() (err error) {

@@ -134,6 +134,9 @@ func (v *visit) keepPartnerAccount() (err error) {
 	if err != nil {
 		return v.showFaults(f, err, v.showPartnerAccounts)
 	}
+	if account.Disabled && account.Waiting > 0 {
+		return v.done(nil, v.r.URL.Path, v.n("partner.accounts.left", account.Waiting))
+	}
 	if account.Link == nil {
 		return v.done(nil, v.r.URL.Path, v.t("partner.saved"))
 	}
