@@ -25,6 +25,7 @@ const (
 	NoticeAsked    = "asked after" // somebody who may not know of a case looked for its person; About: the case they opened
 	NoticeHere     = "here"        // the person of a case is at the counter
 	NoticeReport   = "report"      // the report of a month was signed; About: the month
+	NoticeClosed   = "closed day"  // somebody is expected on a Day that was closed since; About: the page of the appointment
 )
 
 // A Notice tells one user that something happened that they must know of. It
@@ -40,6 +41,7 @@ type Notice struct {
 	By     string          `json:"by,omitempty"`     // who did it
 
 	Urgency casework.Urgency `json:"urgency,omitempty"` // of somebody at the counter
+	Day     casework.Day     `json:"day,omitempty"`     // that was closed
 }
 
 // maxNotices is how many of one account are kept; the oldest go.

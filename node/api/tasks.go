@@ -1,6 +1,8 @@
 package api
 
 import (
+	"strings"
+
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/waits"
@@ -33,8 +35,36 @@ func (a *API) taskRoutes() {
 		passActor(records.Calendar))
 	r.put("/calendar", "setCalendar", casework.SetUp, ifMatch, calendarETag).does("Replace holidays and deadlines",
 		withBody(func(c call, b calendarInBody) (care.Calendar, error) {
-			return records.SetCalendar(c, c.by, c.version, into[care.Calendar](b))
+			return a.setCalendar(c, into[care.Calendar](b))
 		}))
+	r.get("/calendar/booked", "listBooked", casework.SetUp).does("Who is expected on some days: askers, tasks with a time, fittings and courses",
+		withParams(func(c call, q bookedQuery) ([]care.Booking, error) {
+			var days []casework.Day
+			for day := range strings.FieldsFuncSeq(q.Days, func(r rune) bool { return r == ',' }) {
+				days = append(days, casework.Day(day))
+			}
+			list, err := a.cfg.Waits.Booked(c, c.by, days)
+			return append([]care.Booking{}, list...), err
+		}))
+}
+
+// setCalendar asks who is booked first, because the change calls their appointments off.
+func (a *API) setCalendar(c call, next care.Calendar) (care.Calendar, error) {
+	var booked []care.Booking
+	if was, err := a.cfg.Care.Calendar(c, c.by); err == nil && next.Check() == nil { // else SetCalendar says what is wrong
+		if booked, err = a.cfg.Waits.BookedIfClosed(c, c.by, was, next); err != nil {
+			return care.Calendar{}, err
+		}
+	}
+	saved, err := a.cfg.Care.SetCalendar(c, c.by, c.version, next)
+	if err == nil {
+		saved.Booked = booked
+	}
+	return saved, err
+}
+
+type bookedQuery struct {
+	Days string `query:"days" maxLength:"4000" doc:"Such as 2026-12-30,2026-12-31"`
 }
 
 func (a *API) listTasks(c call, q tasksQuery) (page casework.Page[care.Due], err error) {

@@ -14,8 +14,8 @@ func (cs *Cases) Answers() room.Answers {
 		Handover:        room.Follows(cs.answerHandover),
 		ClosedCase:      room.Follows(cs.answerClosedCase),
 		Joined:          room.Follows(cs.answerJoined),
-		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits asks the chiefs for a new worker"),
-		ChangedCalendar: room.Nothing[room.ChangedCalendar]("what is due is worked out from the calendar as it is"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives their tasks to the lead, and asks the chiefs for a new lead"),
+		ChangedCalendar: room.Follows(cs.tellOfClosedDays),
 	}
 }
 

@@ -3,8 +3,10 @@ package caseload
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -37,7 +39,17 @@ func (cs *Cases) AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, er
 
 // Calendar returns the calendar of this balai for whoever works here.
 func (k *Care) Calendar(_ context.Context, by casework.Actor) (care.Calendar, error) {
-	return setting(k.cs, by, CalendarOf)
+	c, err := setting(k.cs, by, CalendarOf)
+	return zeroOnError(k.withExpected(c), err)
+}
+
+// withExpected adds the holidays that are expected this year, and in the next once its decree is due.
+func (k *Care) withExpected(c care.Calendar) care.Calendar {
+	year := k.cs.cfg.Now().Year()
+	if c.ExpectedHolidays = c.Expected(year); k.cs.cfg.Now().Month() >= care.DecreeDueFrom {
+		c.ExpectedHolidays = append(c.ExpectedHolidays, c.Expected(year+1)...)
+	}
+	return c
 }
 
 // setting reads what says nothing of a person, for anybody who works here. It leaves no line.
@@ -57,7 +69,7 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 	if err := casework.Faulty(c.Check()...); err != nil {
 		return care.Calendar{}, err
 	}
-	c = c.Sorted()
+	c = care.Calendar{Holidays: c.Holidays, Deadlines: c.Deadlines}.Sorted()
 	err := k.cs.cfg.Write(ctx, by, casework.SetUp, ofCalendar, func(tx *casework.Reader) error {
 		was, err := CalendarOf(tx)
 		if err != nil {
@@ -73,5 +85,33 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 		tx.After(k.cs.waits.Stale)
 		return room.Raise(k.cs.cfg.Facts, tx, room.ChangedCalendar{Was: was, Now: c})
 	})
-	return zeroOnError(c, err)
+	return zeroOnError(k.withExpected(c), err)
+}
+
+// tellOfClosedDays tells those whose task has a time on a day that is closed now, and the lead of its case.
+func (cs *Cases) tellOfClosedDays(tx casework.Tx, changed room.ChangedCalendar) error {
+	days := changed.Now.ClosedSince(changed.Was, cs.cfg.Today())
+	if days == nil {
+		return nil
+	}
+	var met []care.Record[care.Task]
+	err := tx.All(table.Tasks, func(_, _ string, decode func(any) error) (bool, error) {
+		var r care.Record[care.Task]
+		err := decode(&r)
+		if r.Data.Done.IsZero() && r.Data.At != "" && slices.Contains(days, r.Data.Due) {
+			met = append(met, r)
+		}
+		return true, err
+	})
+	for _, r := range met {
+		c, err := casework.CaseOf(tx, r.Case)
+		if err == nil && tasksOpen(c) == nil {
+			n := access.Notice{Case: c.ID, Number: c.Number, Day: r.Data.Due, About: "/kasus/" + string(c.ID) + "/tugas"}
+			err = access.TellOfClosedDay(tx, cs.now(), n, []casework.UserID{r.Data.For, c.Lead})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return err
 }

@@ -42,7 +42,7 @@ func (r *record) takeStep(version uint64, step func() error) error {
 	if err := step(); err != nil {
 		return err
 	}
-	r.Unread = false
+	r.Unread, r.ToCall = false, false
 	return r.save()
 }
 
@@ -77,6 +77,8 @@ func (s *Service) issue(
 type WriteBack struct {
 	Text        string      `json:"text,omitempty" doc:"Never say whether or where the person is known"`
 	Appointment Appointment `json:"appointment,omitzero"`
+	Cancel      bool        `json:"cancel,omitempty" doc:"Call off the appointment that it has; the code says so"`
+	Strict      bool        `json:"strict,omitempty" doc:"Refuse an appointment that would get a warning"`
 }
 
 // Reply writes to the asker. With an appointment the request rests until then; without, it goes on waiting.
@@ -86,18 +88,41 @@ func (s *Service) Reply(ctx context.Context, by casework.Actor, id ID, version u
 	var f casework.Checker
 	a := in.Appointment
 	f.Within("appointment", a.check())
-	if f == nil && a.Day != "" && (a.Day < s.cfg.Today() || a.Day > s.cfg.Today().Plus(maxAhead)) {
-		f.Addf("appointment.day", "must lie within the next %d days", maxAhead)
+	if f == nil && a.Day != "" {
+		s.checkAhead(&f, a)
 	}
-	f.Prose("text", in.Text, MaxMessage, a == Appointment{})
-	return s.change(ctx, by, id, version, "request reply", func(_ *casework.Reader, r *record) error {
-		if err := cmp.Or(casework.Faulty(f...), s.addReply(r, in.Text), s.fileInCase(r, by)); err != nil || a.Day == "" {
-			return err
+	f.Prose("text", in.Text, MaxMessage, a == Appointment{} && !in.Cancel)
+	var doubts []casework.Warning
+	out, err := s.change(ctx, by, id, version, "request reply", func(_ *casework.Reader, r *record) (err error) {
+		if err = casework.Faulty(f...); err == nil && (in.Text != "" || a.Day != "") {
+			err = cmp.Or(s.addReply(r, in.Text), s.fileInCase(r, by))
 		}
-		err := r.hold(a)
-		r.MeetsOfCase = r.Case != ""
-		return cmp.Or(err, r.waitFrom(a.in(s.cfg.Zone)))
+		switch {
+		case err != nil:
+			return err
+		case a.Day != "":
+			doubts, err = s.appoint(r, a, in.Strict)
+		case in.Cancel && r.Answered.IsZero():
+			err = cmp.Or(r.callOff(), r.waitAtLatest(s.cfg.Now()))
+		case in.Cancel:
+			err = r.callOff()
+		}
+		return err
 	})
+	if err == nil {
+		out.Warnings = doubts
+	}
+	return out, err
+}
+
+func (s *Service) appoint(r *record, a Appointment, strict bool) ([]casework.Warning, error) {
+	doubts, err := r.doubtsAbout(a)
+	if err == nil && strict && doubts != nil {
+		return nil, Doubted{doubts}
+	}
+	err = cmp.Or(err, r.hold(a))
+	r.MeetsOfCase = r.Case != ""
+	return doubts, cmp.Or(err, r.waitFrom(a.in(s.cfg.Zone)))
 }
 
 // maxAhead is how many days an appointment may keep a request off everybody's page.
@@ -129,6 +154,7 @@ type RequestEnding struct {
 	AgreedHow string          `json:"agreedHow,omitempty" doc:"As for other consents"`
 	Known     casework.CaseID `json:"known,omitempty" doc:"The case that the person has already; the request is hidden and erased with it"`
 	Bidang    referral.Bidang `json:"bidang,omitempty"`
+	Cancel    bool            `json:"cancel,omitempty" doc:"Call off its appointment too; otherwise that stays"`
 }
 
 // Close answers a request, or says that what the asker added or withdrew since has been seen.
@@ -148,6 +174,9 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 		err := cmp.Or(s.joinKnown(tx, r, by, in.Known), s.showOutcome(r, in))
 		if in.Answer != "" {
 			err = cmp.Or(err, s.addReply(r, in.Answer))
+		}
+		if in.Cancel {
+			err = cmp.Or(err, r.callOff())
 		}
 		switch {
 		case newComplaint:

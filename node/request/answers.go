@@ -10,6 +10,6 @@ func (s *Service) Answers() room.Answers {
 		ClosedCase:      room.Nothing[room.ClosedCase]("a code shows the case as it is"),
 		Joined:          room.Nothing[room.Joined]("a request belongs to one case"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("a request waits for roles"),
-		ChangedCalendar: room.Nothing[room.ChangedCalendar]("free times are worked out when they are offered"),
+		ChangedCalendar: room.Follows(s.cancelOnClosedDays),
 	}
 }

@@ -50,6 +50,8 @@ func checkClock(f *casework.Checker, field, clock string) {
 type BookingHours struct {
 	Times  []string `json:"times,omitempty" doc:"Such as 09:00; without any, only staff give appointments"`
 	Places int      `json:"places" doc:"Appointments at one time"`
+
+	Cancelled []string `json:"cancelled,omitempty" doc:"After a change: the numbers of the requests whose hour it removed"`
 }
 
 const (
@@ -76,7 +78,7 @@ func (s *Service) Hours(ctx context.Context, by casework.Actor) (h BookingHours,
 	return h, err
 }
 
-// SetHours changes what askers can book. Appointments that were made stay.
+// SetHours changes what askers can book. Appointments at an hour that it removes are called off.
 func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHours) (BookingHours, error) {
 	var f casework.Checker
 	if h.Times = slices.Compact(slices.Sorted(slices.Values(h.Times))); len(h.Times) > maxTimes {
@@ -88,9 +90,29 @@ func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHour
 	if h.Places < 1 || h.Places > maxPlaces {
 		f.Addf("places", "must be 1 to %d places", maxPlaces)
 	}
-	return h, s.cfg.Write(ctx, by, casework.SetUp, "booking hours", func(tx *casework.Reader) error {
-		return cmp.Or(casework.Faulty(f...), tx.Put(table.Settings, casework.NodeOwner, hoursRow, h))
+	h.Cancelled = nil
+	err := s.cfg.Write(ctx, by, casework.SetUp, "booking hours", func(tx *casework.Reader) error {
+		was, err := hoursOf(tx)
+		if err := cmp.Or(err, casework.Faulty(f...), tx.Put(table.Settings, casework.NodeOwner, hoursRow, h)); err != nil {
+			return err
+		}
+		cards, err := s.cancelAll(tx, func(a Appointment) bool { return h.Removes(was, a) })
+		for _, c := range cards {
+			if s.mayRead(tx, by, c) {
+				h.Cancelled = append(h.Cancelled, c.ID.Number())
+			}
+		}
+		return err
 	})
+	if err != nil {
+		return BookingHours{}, err
+	}
+	return h, nil
+}
+
+// Removes reports whether a is at an hour that was had, and h has not.
+func (h BookingHours) Removes(was BookingHours, a Appointment) bool {
+	return slices.Contains(was.Times, a.Time) && !slices.Contains(h.Times, a.Time)
 }
 
 // freeAppointments keeps half of the places for askers to whom staff have written, so that strangers cannot take all.
@@ -140,7 +162,7 @@ func (r *record) hold(next Appointment) error {
 			return err
 		}
 	}
-	r.Appointment, r.MeetsOfCase = next, false
+	r.Appointment, r.MeetsOfCase, r.Cancelled, r.ToCall = next, false, Appointment{}, false
 	return nil
 }
 

@@ -124,12 +124,12 @@ func (s *Service) newsOf(r *record) (News, error) {
 
 // ownNews is what this balai may tell. A consent that was given at another balai does not count for it.
 func (s *Service) ownNews(r *record) (n News, err error) {
-	n = News{Appointment: r.Appointment, Replies: r.Replies, Progress: r.Agreed}
+	n = News{Appointment: r.Appointment, Cancelled: r.Cancelled, Replies: r.Replies, Progress: r.Agreed}
 	if r.Case != "" {
 		n.Progress, err = s.cfg.Cases.ProgressFor(r.tx, r.Case, s.outsider(r))
 	}
 	if r.MeetsOfCase && n.Progress == (caseload.Progress{}) {
-		n.Appointment = Appointment{}
+		n.Appointment, n.Cancelled = Appointment{}, Appointment{}
 	}
 	n.Replies = n.permittedReplies()
 	return n, err

@@ -38,6 +38,9 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id ID) (out Public
 			tx.Line.Why, tx.Line.Case = id.Number(), r.Case
 			out, err = s.forStaff(r)
 		}
+		if err == nil && out.MayReply && !out.Complaint {
+			out.Free, err = s.freeAppointments(tx, true)
+		}
 		return err
 	})
 	if err != nil {

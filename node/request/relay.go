@@ -113,7 +113,7 @@ func (s *Service) receiveNews(tx casework.Tx, from casework.BalaiCode, in relaye
 }
 
 func (n News) check() casework.Checker {
-	f, p := slices.Concat(n.Appointment.check(), checkTexts(n.Replies, maxReplies)), n.Progress
+	f, p := slices.Concat(n.Appointment.check(), n.Cancelled.check(), checkTexts(n.Replies, maxReplies)), n.Progress
 	for _, day := range []casework.Day{p.Accepted, p.Served, p.Housed, p.Referred, p.Left} {
 		f.Day("progress", day)
 	}

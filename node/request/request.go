@@ -93,6 +93,8 @@ type Card struct {
 	Recalled    bool               `json:"recalled,omitempty" doc:"The balai that passed it here has taken it back"`
 	Withdrawn   bool               `json:"withdrawn,omitempty"`
 	Appointment Appointment        `json:"appointment,omitzero"`
+	Cancelled   Appointment        `json:"cancelled,omitzero" doc:"The appointment that the balai called off, until there is another"`
+	ToCall      bool               `json:"toCall,omitempty" doc:"Its day or hour was closed, and nobody has told the asker yet"`
 	Case        casework.CaseID    `json:"case,omitempty"`
 	From        casework.BalaiCode `json:"from,omitempty" doc:"The balai that passed it here"`
 	To          casework.BalaiCode `json:"to,omitempty" doc:"The balai that it was passed to"`
@@ -137,12 +139,16 @@ type PublicRequest struct {
 	Confirmed bool        `json:"confirmed,omitempty" doc:"The asker will come to the appointment"`
 	MayReply  bool        `json:"mayReply" doc:"A reply or an appointment would reach the asker"`
 	Alike     int         `json:"alike,omitempty" doc:"Other unanswered requests from the same network"`
+
+	Free     []Appointment      `json:"free,omitempty" doc:"Of one request: the times that still have a place"`
+	Warnings []casework.Warning `json:"warnings,omitempty" doc:"After a reply: its appointment is on a closed day, outside working hours, or full"`
 }
 
 // News is what a balai tells the holder of a code.
 type News struct {
 	Balai       casework.BalaiCode `json:"balai,omitempty"` // that has the request now, if it is another one
 	Appointment Appointment        `json:"appointment,omitzero"`
+	Cancelled   Appointment        `json:"cancelled,omitzero"` // called off by the balai
 	Replies     []DatedText        `json:"replies,omitempty"`
 	Progress    caseload.Progress  `json:"progress,omitzero"`
 }

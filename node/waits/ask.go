@@ -243,6 +243,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 			list = append(list, candidate{Wait: w})
 		}
 	}
+	list = append(list, x.ofDecree(by, now)...)
 	seen := map[*entry]bool{}
 	for _, a := range asked {
 		for t := range x.whom[a] {

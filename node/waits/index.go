@@ -49,6 +49,8 @@ type Index struct {
 	staff  Staff
 	tally  tally
 
+	calendar care.Calendar // a change of it makes the index stale
+
 	unclassed map[*entry]struct{} // cases whose secrecy the head has yet to decide about
 
 	signed    []string  // the months whose report is signed, in order
@@ -75,6 +77,7 @@ type entry struct {
 	at     row
 	isCase bool // it is the row of a case itself
 
+	inherits    bool // some of its dues were those of somebody who has left
 	followsCase bool // it is kept while nothing waits, to be read again with its case
 
 	unclassed bool    // see isUnclassed

@@ -15,7 +15,8 @@ const (
 	RequestWithdrawn = "home withdrawn"
 	RequestPassed    = "home passed" // the other balai has not answered it
 	RequestComplains = "home complaint"
-	ManyRequests     = "home many" // Words holds their number
+	RequestCancelled = "home cancelled" // its day or hour was closed: somebody rings the asker up
+	ManyRequests     = "home many"      // Words holds their number
 )
 
 func (r *reader) ofPublicRequest(t *entry, q request.Card) ([]Wait, error) {
@@ -33,6 +34,8 @@ func ofPublicRequest(q request.Card, c *casework.Case, staff Staff) (list []Wait
 	switch {
 	case q.Complaint:
 		e.Kind = RequestComplains
+	case q.ToCall:
+		e.Kind = RequestCancelled
 	case q.To != "":
 		e.Kind, e.Balai = RequestPassed, q.To
 	case q.Withdrawn:

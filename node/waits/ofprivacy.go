@@ -143,6 +143,9 @@ func ofNotice(n access.Notice, staff Staff) []Wait {
 		return nil
 	}
 	e := Errand{Kind: ToKnow + n.Kind, Number: n.Number, Words: n.By, Path: "/pemberitahuan", Since: n.At}
+	if n.Day != "" {
+		e.Due = n.Day.In(time.UTC) // the morning of that day, anywhere in Indonesia
+	}
 	if n.Kind == access.NoticeHere {
 		e.Due, e.Urgency = n.At.Add(atCounter), urgent(n.Urgency)
 	}

@@ -51,7 +51,11 @@ func (x *Index) readAll(ctx context.Context) error {
 	}
 	staff := Staff{}
 	var signed []string
+	var calendar care.Calendar
 	err := x.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if calendar, err = caseload.CalendarOf(tx); err != nil {
+			return err
+		}
 		signed, err = signedMonths(tx)
 		if err := errors.Join(err, readStaff(tx, staff)); err != nil {
 			return err
@@ -113,7 +117,7 @@ func (x *Index) readAll(ctx context.Context) error {
 		x.put(r, t)
 	}
 	x.sortCases()
-	x.staff, x.lost, x.signed = staff, lost, signed
+	x.staff, x.lost, x.signed, x.calendar = staff, lost, signed, calendar
 	return nil
 }
 
@@ -181,7 +185,8 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 		return nil, nil
 	}
 	for r, t := range x.things {
-		if !t.isCase || t.on.lead != "" && !same(was[t.on.lead], staff[t.on.lead]) {
+		left := slices.ContainsFunc(t.dues, func(d care.Due) bool { return staff[d.For].Disabled })
+		if !t.isCase || t.inherits || left || t.on.lead != "" && !same(was[t.on.lead], staff[t.on.lead]) {
 			moved = append(moved, r)
 		}
 	}
@@ -243,6 +248,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	if t.dues, err = r.dues(c); err != nil {
 		return nil, err
 	}
+	t.inherits = r.staff.passDuesOn(t.dues, c.Lead)
 	if c.State == casework.HandedOver || c.State == casework.Closed {
 		if len(t.dues) == 0 && !t.unclassed {
 			return nil, nil

@@ -21,7 +21,7 @@ func (s *Site) careRoutes() {
 	s.stayRoutes()
 	s.endRoutes()
 	s.page("GET /kalender", (*visit).calendarPage, "getCalendar", casework.ReadStatus)
-	s.page("POST /kalender", (*visit).saveCalendar, "setCalendar", casework.SetUp)
+	s.page("POST /kalender", (*visit).saveCalendar, "setCalendar listBooked", casework.SetUp)
 }
 
 // casePath is the address of a page under a case.

@@ -192,6 +192,9 @@ func (v *visit) calendarAgain(f *ui.Form, both []difference) error {
 	version := c.Version
 	if f == nil {
 		f = v.form("care calendar", "")
+		if v.query("perkiraan") != "" { // to be corrected by the decree
+			f.Values.Set("holidays", holidayLines(slices.Concat(c.Holidays, c.ExpectedHolidays)))
+		}
 		f.Set("holidays", holidayLines(c.Holidays))
 		for name, n := range map[string]int{
 			"access": c.Deadlines.Access, "agreement": c.Deadlines.Agreement, "assessment": c.Deadlines.Assessment,
@@ -225,6 +228,11 @@ func (v *visit) saveCalendar() error {
 	}
 	slices.SortFunc(faults, func(a, b casework.Fault) int { return strings.Compare(a.Field, b.Field) })
 	err := casework.Faulty(faults...)
+	if err == nil && len(c.Check()) == 0 {
+		if asked, err := v.askBeforeClosingDays(f, c); asked || err != nil {
+			return err
+		}
+	}
 	if err == nil {
 		_, err = v.cfg.Care.SetCalendar(v.ctx, v.by, v.version(), c)
 	}

@@ -281,6 +281,10 @@ func calendarBody(v *visit, c care.Calendar, f *ui.Form, version uint64, both []
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
+				templ_7745c5c3_Err = expectedHolidays(v, c.ExpectedHolidays).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
 				return nil
 			})
 			templ_7745c5c3_Err = ui.Notice(ui.Wait, words.T(ctx, "care.calendar.unknown", "year", strconv.Itoa(year))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)

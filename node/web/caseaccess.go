@@ -277,6 +277,8 @@ func (v *visit) noticePath(n access.Notice) string {
 		return "/kasus/" + string(n.Case) + "/ganda"
 	case n.Kind == access.NoticeIncident:
 		return "/privasi/insiden/" + n.About
+	case n.Kind == access.NoticeClosed:
+		return n.About
 	case n.Kind == access.NoticeReport:
 		return "/laporan/" + n.About
 	case n.Kind == access.NoticeLetter:

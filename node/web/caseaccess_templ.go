@@ -893,7 +893,7 @@ func noticesBody(v *visit, page []access.Notice, next string) templ.Component {
 					for _, n := range page {
 						templ_7745c5c3_Err = ui.Line(words.Dotted(v.code("errand", "notice "+n.Kind), n.Number), ui.LineProps{
 							Href:     v.noticePath(n),
-							What:     words.Dotted(n.By, words.Advice(ctx, "notice "+n.Kind)),
+							What:     words.Dotted(n.By, v.day(n.Day), words.Advice(ctx, "notice "+n.Kind)),
 							When:     words.ShortDate(ctx, n.At),
 							WhenNote: words.Of(ctx).Clock(n.At),
 							Act:      ui.PostTo("/pemberitahuan", v.t("notice.drop"), "id", n.ID),

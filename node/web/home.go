@@ -197,6 +197,8 @@ func (v *visit) statusAnswer(st request.Status) (head, lead string) {
 		return v.t("home.is.served"), since(p.Served)
 	case v.appointmentAhead(st):
 		return v.t("home.is.expected", "when", v.appointmentWords(st.Appointment)), v.t("home.is.expected.more", "balai", balai)
+	case v.isAhead(st.Cancelled):
+		return v.t("home.is.cancelled", "when", v.appointmentWords(st.Cancelled)), v.t("home.is.cancelled.more")
 	case p.Accepted != "":
 		return v.t("home.is.accepted"), since(p.Accepted)
 	case st.Complaint && len(st.Replies) > 0:

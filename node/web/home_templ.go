@@ -1063,7 +1063,7 @@ func askerForms(v *visit, f *ui.Form, st request.Status) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Fold(v.t(title), ui.FoldProps{Open: f.Value("buat") == "janji"}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var42), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Fold(v.t(title), ui.FoldProps{Open: f.Value("buat") == "janji" || v.isAhead(st.Cancelled)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var42), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -44,6 +44,9 @@ func (v *visit) savePublicPort() (err error) {
 		for clock := range strings.FieldsSeq(strings.ReplaceAll(f.Value("times"), ",", " ")) {
 			hours.Times = append(hours.Times, clockAsTyped(clock))
 		}
+		if asked, err := v.askBeforeRemovingHours(f, hours); asked || err != nil {
+			return err
+		}
 		_, err = v.cfg.Requests.SetHours(v.ctx, v.by, hours)
 	}
 	if err != nil {

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"errors"
+	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
@@ -126,6 +127,9 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 	f.Set("name", r.Said.PersonName())
 	f.Set("urgency", string(casework.NotUrgent))
 	f.Set("bidang", string(r.Bidang))
+	if v.r.Method == http.MethodGet {
+		f.Set("cancel", "1")
+	}
 	f.Set("closeBidang", string(r.Bidang))
 	if r.AgreedBy != "" { // or closing once more would withdraw it
 		ui.Fill(f, r.Card, "agreedBy", "agreedHow")
@@ -198,8 +202,9 @@ func (v *visit) actOnPublicRequest() (err error) {
 	case "kasus":
 		return v.openCaseFromRequest(f, id)
 	case "balas":
-		at := request.Appointment{Day: casework.Day(f.Date("appointment.day")), Time: clockAsTyped(f.Trim("appointment.time"))}
-		_, err = requests.Reply(v.ctx, v.by, id, v.version(), request.WriteBack{Text: f.Trim("text"), Appointment: at})
+		err, next = v.replyToAsker(f, id), f.Action
+	case "batal":
+		_, err = requests.Reply(v.ctx, v.by, id, v.version(), request.WriteBack{Text: f.Trim("why"), Cancel: true})
 		next = f.Action
 	case "teruskan":
 		_, err = requests.Pass(v.ctx, v.by, id, v.version(), ui.Read[request.RequestPassing](f))

@@ -133,6 +133,9 @@ func (v *visit) changeDevice() (err error) {
 	}
 	if f.Value("cara") == "janji" {
 		in.Appointment, in.Promised = new(casework.Day(f.Date("appointment"))), new(casework.Day(f.Date("promised")))
+		if err := v.doubtsFitting(f, id, *in.Appointment, in.Hour); err != nil {
+			return v.showFaults(f, err, v.showDevice)
+		}
 	}
 	var d workshop.Device
 	if f.Value("cara") == "pesan" {

@@ -25,7 +25,7 @@ func (s *Service) Answers() room.Answers {
 		ClosedCase:      room.Nothing[room.ClosedCase]("a place is free with its case, and people go home while their wheelchair is made"),
 		Joined:          room.Follows(s.answerJoined),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives a device to whoever else makes them"),
-		ChangedCalendar: room.Nothing[room.ChangedCalendar]("a fitting may be on any day that both have agreed on"),
+		ChangedCalendar: room.Follows(s.tellOfClosedDays),
 	}
 }
 

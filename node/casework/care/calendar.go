@@ -2,6 +2,7 @@ package care
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -10,9 +11,9 @@ import (
 )
 
 // HolidayKinds are the days on which nobody works beside the weekend.
-var HolidayKinds = []string{national, "cuti bersama", "libur balai"}
+var HolidayKinds = []string{national, jointLeave, "libur balai"}
 
-const national = "libur nasional"
+const national, jointLeave = "libur nasional", "cuti bersama"
 
 // maxHolidays is how many a calendar may hold: more than fifty years of them.
 const maxHolidays = 2000
@@ -38,11 +39,25 @@ type Deadlines struct {
 
 // A Calendar is when a balai works and how fast. It belongs to the balai and
 // is kept by it; the list of holidays is decided anew each year. The days that never
-// move are holidays whether or not the list names them.
+// move are holidays whether or not the list names them, and so are those that are Expected.
 type Calendar struct {
 	Holidays  []Holiday `json:"holidays"`
 	Deadlines Deadlines `json:"deadlines"`
 	Version   uint64    `json:"version"`
+
+	// These are never stored.
+	ExpectedHolidays []Holiday `json:"expected,omitempty" doc:"They count as holidays until the decree of their year is entered"`
+	Booked           []Booking `json:"booked,omitempty" doc:"After a change: who was expected on the days that it closed. They or their workers are told"`
+}
+
+// A Booking is somebody who is expected on a day, as one reader may know it.
+type Booking struct {
+	Kind   string       `json:"kind" doc:"request, task, fitting or course"`
+	Day    casework.Day `json:"day"`
+	Time   string       `json:"time,omitempty" doc:"Such as 09:00"`
+	Name   string       `json:"name,omitempty" doc:"Of the person or the course"`
+	Number string       `json:"number,omitempty" doc:"Of the request or the case"`
+	Path   string       `json:"path,omitempty" doc:"Its page; absent if you may know only that somebody is expected"`
 }
 
 // DefaultCalendar is what a balai starts with: the national holidays and joint
@@ -121,7 +136,24 @@ func (c Calendar) Holiday(d casework.Day) (Holiday, bool) {
 	if h, there := casework.First(c.Holidays, func(h Holiday) bool { return h.Day == d }); there {
 		return h, true
 	}
-	return yearlyOn(d)
+	if h, there := yearlyOn(d); there {
+		return h, true
+	}
+	return casework.First(c.expected(d.In(time.UTC).Year()), func(h Holiday) bool { return h.Day == d })
+}
+
+// bookedAhead is how many days ahead anybody is taken to be booked.
+const bookedAhead = 2 * 366
+
+// ClosedSince returns the days from today on that are holidays in c, and were none in was.
+func (c Calendar) ClosedSince(was Calendar, today casework.Day) (days []casework.Day) {
+	for i := range bookedAhead {
+		_, is := c.Holiday(today.Plus(i))
+		if _, before := was.Holiday(today.Plus(i)); is && !before {
+			days = append(days, today.Plus(i))
+		}
+	}
+	return days
 }
 
 // Works reports whether d is a working day.
@@ -165,9 +197,10 @@ func (c Calendar) Between(from, until casework.Day) int {
 // national holiday of it that moves. A balai may have noted its own anniversary,
 // or New Year, long before the decree is out.
 func (c Calendar) Knows(year int) bool {
+	prefix := strconv.Itoa(year) + "-"
 	return slices.ContainsFunc(c.Holidays, func(h Holiday) bool {
-		_, fixed := yearlyOn(h.Day)
-		return h.Kind == national && !fixed && h.Day.In(time.UTC).Year() == year
+		monthAndDay, ofYear := strings.CutPrefix(string(h.Day), prefix)
+		return ofYear && h.Kind == national && yearly[monthAndDay] == ""
 	})
 }
 
@@ -192,9 +225,9 @@ func (c Calendar) AnswerIn(u casework.Urgency, today casework.Day) time.Duration
 
 const oneDay = 24 * time.Hour
 
-// listFrom is the month from which on the list of the next year is asked for. The
+// DecreeDueFrom is the month from which on the list of the next year is asked for. The
 // decree is out by then, and there are two months left to enter it.
-const listFrom = time.November
+const DecreeDueFrom = time.November
 
 // Missing returns the year whose list of holidays somebody should enter on the
 // day today: this one, or from November on the next; 0 if none is missing.
@@ -205,7 +238,7 @@ func (c Calendar) Missing(today casework.Day) int {
 		return 0
 	case !c.Knows(t.Year()):
 		return t.Year()
-	case t.Month() >= listFrom && !c.Knows(t.Year()+1):
+	case t.Month() >= DecreeDueFrom && !c.Knows(t.Year()+1):
 		return t.Year() + 1
 	}
 	return 0

@@ -30,7 +30,8 @@ func TestWorkingDays(t *testing.T) {
 		{"over Christmas", "2026-12-23", 1, "2026-12-28"},
 		{"over New Year, whose list is not entered", "2026-12-31", 1, "2027-01-04"},
 		{"over 17 August of such a year", "2027-08-16", 1, "2027-08-18"},
-		{"onto 29 February", "2028-02-28", 1, "2028-02-29"},
+		{"over the week in which Idulfitri is expected", "2027-03-08", 0, "2027-03-15"},
+		{"onto 29 February", "2036-02-28", 1, "2036-02-29"},
 	} {
 		if got := c.After(row.from, row.n); got != row.want {
 			t.Errorf("%s: %s, want %s", row.name, got, row.want)
@@ -60,7 +61,7 @@ func TestAnswersWaitForWorkingDays(t *testing.T) {
 		{"from a Saturday", casework.NotUrgent, "2026-03-07", 7},
 		{"before Idulfitri", casework.NotUrgent, "2026-03-17", 14},
 		{"before Christmas", casework.NotUrgent, "2026-12-22", 9},
-		{"before New Year, whose list is not entered", casework.NotUrgent, "2026-12-31", 8},
+		{"before New Year, whose list is not entered", casework.NotUrgent, "2026-12-31", 11},
 		{"within three days, before Idulfitri", casework.Within3d, "2026-03-17", 3},
 		{"within a day, before Idulfitri", casework.Within24h, "2026-03-17", 1},
 	} {
@@ -76,7 +77,7 @@ func TestAnswersWaitForWorkingDays(t *testing.T) {
 	}
 }
 
-// Before the list of a year is entered, only its fixed holidays hold. From then
+// Before the list of a year is entered, its fixed and its expected holidays hold. From then
 // on the list alone says who works when.
 func TestTheListOfAYear(t *testing.T) {
 	balai, moving := "libur balai", "libur nasional"

@@ -1,0 +1,66 @@
+package request
+
+import (
+	"cmp"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// callOff frees the appointment of r, and lets the code say so to whoever could see the appointment.
+func (r *record) callOff() error {
+	was, ofCase := r.Appointment, r.MeetsOfCase
+	if was.Day == "" {
+		return nil
+	}
+	err := r.hold(Appointment{})
+	r.Cancelled, r.MeetsOfCase = was, ofCase
+	return err
+}
+
+func (s *Service) cancelOnClosedDays(tx casework.Tx, changed room.ChangedCalendar) error {
+	days := changed.Now.ClosedSince(changed.Was, s.cfg.Today())
+	_, err := s.cancelAll(tx, func(a Appointment) bool { return slices.Contains(days, a.Day) })
+	return err
+}
+
+// cancelAll calls off the appointments ahead that closed picks. Few askers look at their code again, so
+// each request also waits for staff to ring up.
+func (s *Service) cancelAll(tx casework.Tx, closed func(Appointment) bool) (cards []storedCard, err error) {
+	var all []ID
+	err = tx.Each(table.Appointments, casework.NodeOwner, string(s.cfg.Today()), func(key string, decode func(any) error) (bool, error) {
+		var ids []ID
+		err := decode(&ids)
+		if a := ParseAppointment(key); closed(a) && a.in(s.cfg.Zone).After(s.cfg.Now()) {
+			all = append(all, ids...)
+		}
+		return true, err
+	})
+	for _, id := range all {
+		r, err := load(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		err = cmp.Or(r.callOff(), r.waitAtLatest(s.cfg.Now()))
+		if at := r.Cancelled.in(s.cfg.Zone); at.Before(r.Due) {
+			r.Due = at
+		}
+		r.ToCall = true
+		if err := cmp.Or(err, r.save()); err != nil {
+			return nil, err
+		}
+		cards = append(cards, r.storedCard)
+	}
+	return cards, err
+}
+
+// Cards returns the cards of all requests. The caller decides who may know of each.
+func Cards(tx casework.Tx) (cards []Card, err error) {
+	stored, err := allCards(tx)
+	for _, c := range stored {
+		cards = append(cards, c.Card)
+	}
+	return cards, err
+}

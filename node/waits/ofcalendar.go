@@ -1,0 +1,155 @@
+package waits
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/request"
+	"serasi/node/workshop"
+)
+
+// DecreeMissing is the kind of the errand to enter the holidays of a year. Words holds the year.
+const DecreeMissing = "decree"
+
+// ofDecree asks the head for the holidays of a year that are only expected so far. Index.mu is held.
+func (x *Index) ofDecree(by casework.Actor, now time.Time) []candidate {
+	if !slices.Contains(by.Roles, casework.Head) {
+		return nil
+	}
+	year := x.calendar.Missing(casework.DayOf(now.In(x.cfg.Zone)))
+	if year == 0 {
+		return nil
+	}
+	e := Errand{Kind: DecreeMissing, Words: strconv.Itoa(year), Path: "/kalender"}
+	return []candidate{{Wait: Wait{Errand: e, For: For{May: casework.SetUp}}}}
+}
+
+// passDuesOn gives the lead of a case what was due for colleagues who have left, and reports whether there was any.
+func (s Staff) passDuesOn(dues []care.Due, lead casework.UserID) (passed bool) {
+	for i, d := range dues {
+		if s[d.For].Disabled {
+			dues[i].For, passed = lead, true
+		}
+	}
+	return passed
+}
+
+// The kinds of a care.Booking.
+const (
+	bookedRequest = "request"
+	bookedTask    = "task"
+	bookedFitting = "fitting"
+	bookedCourse  = "course"
+)
+
+// Booked returns who is expected on some days, in the order of their times, for somebody who may close
+// those days. It shows of a case what Errands shows.
+func (x *Index) Booked(ctx context.Context, by casework.Actor, days []casework.Day) (list []care.Booking, err error) {
+	var f casework.Checker
+	for _, day := range days {
+		f.NeedDay("days", day)
+	}
+	if err := x.Refresh(ctx); err != nil {
+		return nil, err
+	}
+	err = x.cfg.Read(ctx, by, casework.SetUp, "calendar", func(tx *casework.Reader) error {
+		ofCases, err1 := x.bookedInCases(tx, by, days)
+		askers, err2 := x.bookedAskers(tx, days)
+		courses, err3 := casework.RowsOf[workshop.Course](tx, table.Courses, casework.NodeOwner)
+		list = append(ofCases, askers...)
+		for _, c := range courses {
+			if day := c.ClosedOn(days); day != "" {
+				list = append(list, care.Booking{Kind: bookedCourse, Day: day, Name: c.Name, Path: "/kursus/" + string(c.ID)})
+			}
+		}
+		return cmp.Or(casework.Faulty(f...), err1, err2, err3)
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(list, func(a, b care.Booking) int {
+		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Time, b.Time), cmp.Compare(a.Path, b.Path))
+	})
+	return list, nil
+}
+
+// BookedIfClosed is Booked for the days that a change of the calendar would close.
+func (x *Index) BookedIfClosed(ctx context.Context, by casework.Actor, was, next care.Calendar) ([]care.Booking, error) {
+	days := next.ClosedSince(was, casework.DayOf(x.cfg.Clock().In(x.cfg.Zone)))
+	if days == nil {
+		return nil, nil
+	}
+	return x.Booked(ctx, by, days)
+}
+
+func (x *Index) bookedInCases(tx *casework.Reader, by casework.Actor, days []casework.Day) (list []care.Booking, err error) {
+	shown, err := x.shown(tx, by, x.appointmentsOn(days))
+	if err != nil {
+		return nil, err
+	}
+	errands, err := x.withPersons(tx, by, shown)
+	for _, e := range errands {
+		b := care.Booking{Kind: bookedTask, Day: casework.DayOf(e.Due), Name: e.Name, Number: e.Number}
+		if e.Kind == DeviceAppointment {
+			b.Kind = bookedFitting
+		}
+		if !e.At.IsZero() {
+			b.Time = e.At.Format("15:04")
+		}
+		if !e.Secret {
+			b.Path = e.Path
+		}
+		list = append(list, b)
+	}
+	return list, err
+}
+
+// appointmentsOn returns the fittings, and the tasks that have a time.
+func (x *Index) appointmentsOn(days []casework.Day) (list []candidate) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for _, t := range x.things {
+		for i, d := range t.dues {
+			if d.At != "" && slices.Contains(days, d.Due) {
+				list = append(list, candidate{Wait: x.task(d), on: t.on, due: &t.dues[i]})
+			}
+		}
+		for _, w := range t.waits {
+			if w.Kind == DeviceAppointment && slices.Contains(days, casework.DayOf(w.Due)) {
+				list = append(list, candidate{Wait: w, on: t.on})
+			}
+		}
+	}
+	return list
+}
+
+// bookedAskers reads the cards, because an answered request keeps its appointment and waits for nobody.
+func (x *Index) bookedAskers(tx *casework.Reader, days []casework.Day) (list []care.Booking, err error) {
+	if tx.May(access.AnswerRequests, nil) != nil {
+		return nil, nil
+	}
+	cards, err := request.Cards(tx)
+	now := x.cfg.Clock().In(x.cfg.Zone).Format("2006-01-02 15:04")
+	for _, q := range cards {
+		a := q.Appointment
+		if !slices.Contains(days, a.Day) || a.Key() <= now {
+			continue
+		}
+		if q.Case != "" {
+			if _, reads, err := tx.Listed(casework.ReadCase, q.Case); err != nil {
+				return nil, err
+			} else if !reads {
+				continue
+			}
+		}
+		list = append(list, care.Booking{Kind: bookedRequest, Day: a.Day, Time: a.Time, Number: q.ID.Number(), Path: "/permintaan/" + string(q.ID)})
+	}
+	return list, err
+}
