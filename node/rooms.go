@@ -339,6 +339,8 @@ func (n *Node) openAlerts() (err error) {
 		Store:      n.folder.DB,
 		Recipients: n.accounts.AlertRecipients,
 		Urgent:     n.waits.UrgentMarks,
+		Emergency:  n.waits.EmergencyWaits,
+		Failing:    n.accounts.NoteFailingAlerts,
 		Clock:      n.folder.Clock,
 		Log:        n.folder.Log,
 		Every:      n.folder.Config.Tuning.AlertEvery,

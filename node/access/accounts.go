@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -54,6 +55,7 @@ type Accounts struct {
 	issuer    string
 	demand    []casework.Role // see Config.SecondFactor
 	alertWays AlertWays
+	failing   sync.Map // AlertWays with one way: the []casework.UserID whose last message failed
 	log       *slog.Logger
 	facts     *room.Facts
 	trail     Trail

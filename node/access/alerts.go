@@ -25,6 +25,7 @@ type AlertWays struct {
 type Alerts struct {
 	Address AlertAddress `json:"address"`
 	Ways    AlertWays    `json:"ways" doc:"What the operator has set up"`
+	Failing AlertWays    `json:"failing,omitzero" doc:"The ways in which the last message to you did not leave"`
 }
 
 // An AlertRecipient is an account in use that has an AlertAddress.
@@ -63,7 +64,7 @@ func (a *Accounts) Alerts(_ context.Context, by casework.Actor) (Alerts, error) 
 		return Alerts{}, casework.Unknown.Because("sign in first")
 	}
 	row, err := a.account(by.User)
-	return Alerts{Address: row.Alerts, Ways: a.alertWays}, err
+	return Alerts{Address: row.Alerts, Ways: a.alertWays, Failing: a.failingFor(by.User)}, err
 }
 
 // SetAlerts replaces the address of by's own account. The error is Invalid, or Forbidden without

@@ -13,6 +13,8 @@ import (
 // a case waits for a worker, whatever it is about, and give it one.
 type Duty struct {
 	Users []casework.UserID `json:"users" doc:"Ids of accounts"`
+
+	Unreached []Unreached `json:"unreached,omitempty" doc:"Those of them whom an alert may not reach; the node sets it"`
 }
 
 // dutyRow is the id of the one Duty among the Settings.
@@ -28,7 +30,7 @@ func DutyOf(tx casework.Tx) (d Duty, err error) {
 
 // Put writes who is on duty.
 func (d Duty) Put(tx casework.Tx) error {
-	return putRow(tx, table.Settings, dutyRow, d)
+	return putRow(tx, table.Settings, dutyRow, Duty{Users: d.Users})
 }
 
 // maxDuty is how many may be on duty at once.
@@ -43,6 +45,9 @@ func (a *Accounts) Duty(_ context.Context, by casework.Actor) (d Duty, err error
 		}
 		here, err := activeAccounts(tx, func(row account) bool { return slices.Contains(d.Users, row.ID) })
 		d.Users = slices.DeleteFunc(d.Users, func(id casework.UserID) bool { return !slices.Contains(here, id) })
+		if err == nil {
+			d.Unreached, err = a.unreached(tx, d.Users)
+		}
 		return err
 	})
 	return d, err
@@ -66,6 +71,9 @@ func (a *Accounts) SetDuty(ctx context.Context, by casework.Actor, d Duty) (Duty
 			if !slices.Contains(able, id) || slices.Contains(d.Users[:i], id) {
 				return fault("holds somebody twice, or who does not work with cases here")
 			}
+		}
+		if d.Unreached, err = a.unreached(tx, d.Users); err != nil {
+			return err
 		}
 		return d.Put(tx)
 	})

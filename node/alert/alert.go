@@ -28,6 +28,8 @@ type Config struct {
 	Store      casework.Store
 	Recipients func() ([]access.AlertRecipient, error)
 	Urgent     func(context.Context, casework.Actor) (marks []string, err error)
+	Emergency  func(context.Context, casework.Actor) (bool, error) // one waits that nobody has taken up
+	Failing    func(way access.AlertWays, users []casework.UserID) // hears after each round whose messages fail
 	Clock      func() time.Time
 	Log        *slog.Logger
 	Every      time.Duration  // between two rounds; 0: 30 seconds
@@ -40,6 +42,10 @@ const (
 	longestRest = 10
 	// failureShown is how long the admin sees a failure after the last try: it may have been at night.
 	failureShown = 72 * time.Hour
+	// While an emergency waits, people are told again after firstRepeat. Each pause is twice as long as
+	// the one before, up to four hours.
+	firstRepeat   = 15 * time.Minute
+	mostDoublings = 4
 )
 
 // A Sender sends messages in one way. Each runs by itself, so a silent relay delays no call.
@@ -47,6 +53,7 @@ type Sender struct {
 	Setting string // the name of the setting that switches it on
 
 	cfg     Config
+	way     access.AlertWays
 	address func(access.AlertAddress) string
 	send    func(context.Context, message) error
 	cause   atomic.Value // string
@@ -60,6 +67,9 @@ type Sender struct {
 type record struct {
 	To    string   `json:"to"`
 	Marks []string `json:"marks,omitempty"`
+
+	At      time.Time `json:"at,omitzero"` // of the last message
+	Repeats int       `json:"repeats,omitempty"`
 }
 
 // A failure is a message that has not left.
@@ -77,11 +87,11 @@ func Senders(c Config) (all []*Sender, err error) {
 	}
 	if c.Relay != "" {
 		mail := func(a access.AlertAddress) string { return a.Mail }
-		all = append(all, &Sender{Setting: "mail-relay", cfg: c, address: mail, send: c.sendMail})
+		all = append(all, &Sender{Setting: "mail-relay", cfg: c, way: access.AlertWays{Mail: true}, address: mail, send: c.sendMail})
 	}
 	if c.Gateway != "" {
 		phone := func(a access.AlertAddress) string { return a.Phone }
-		all = append(all, &Sender{Setting: "call-gateway", cfg: c, address: phone, send: c.sendCall})
+		all = append(all, &Sender{Setting: "call-gateway", cfg: c, way: access.AlertWays{Phone: true}, address: phone, send: c.sendCall})
 	}
 	return all, nil
 }
@@ -136,10 +146,11 @@ func (s *Sender) Round(ctx context.Context) error {
 		cause = max(cause, f.cause) // any of them, but the same in each round
 	}
 	s.cause.Store(cause)
+	s.cfg.Failing(s.way, slices.Collect(maps.Keys(s.failed)))
 	return errors.Join(err, s.save(ctx))
 }
 
-// tell sends p a message if something new waits. A new address gets a test message, so that a
+// tell sends p a message if something new waits, or an emergency still does. A new address gets a test message, so that a
 // mistake shows before anything is urgent.
 func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) error {
 	marks, err := s.cfg.Urgent(ctx, p.Actor)
@@ -152,17 +163,26 @@ func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) e
 		_, told := slices.BinarySearch(was.Marks, mark)
 		return !told || was.To != to
 	}
-	now := record{To: to, Marks: marks}
-	urgent, words := slices.ContainsFunc(marks, untold), trialWords
+	now, words, repeats := was, trialWords, 0
+	now.Marks = marks
+	urgent := slices.ContainsFunc(marks, untold)
 	if urgent {
 		words = urgentWords
+	} else if len(marks) > 0 && casework.Since(s.cfg.Clock(), was.At) >= firstRepeat<<min(was.Repeats, mostDoublings) {
+		if urgent, err = s.cfg.Emergency(ctx, p.Actor); err != nil {
+			return err
+		}
+		words, repeats = againWords, was.Repeats+1
 	}
-	if !urgent && was.To == to {
+	switch {
+	case !urgent && was.To == to:
 		s.stopTrying(p.Actor.User)
-	} else if !s.try(ctx, p, to, words) {
-		now = record{To: was.To, Marks: slices.DeleteFunc(marks, untold)}
+	case s.try(ctx, p, to, words):
+		now.To, now.At, now.Repeats = to, s.cfg.Clock(), repeats
+	default:
+		now.Marks = slices.DeleteFunc(marks, untold)
 	}
-	if now.To != was.To || !slices.Equal(now.Marks, was.Marks) {
+	if now.To != was.To || !now.At.Equal(was.At) || !slices.Equal(now.Marks, was.Marks) {
 		s.told[p.Actor.User], s.unsaved = now, true
 	}
 	return nil

@@ -28,6 +28,8 @@ type balai struct {
 	sender     *alert.Sender
 	person     access.AlertRecipient
 	marks      []string
+	emergency  bool
+	failing    []casework.UserID
 	now        time.Time
 	disk       error
 	secretFile string
@@ -51,6 +53,8 @@ func newBalai(t *testing.T, way string) *balai {
 		Store:      &caseworktest.Store{Fail: func() error { return b.disk }},
 		Recipients: func() ([]access.AlertRecipient, error) { return []access.AlertRecipient{b.person}, nil },
 		Urgent:     func(context.Context, casework.Actor) ([]string, error) { return slices.Clone(b.marks), nil },
+		Emergency:  func(context.Context, casework.Actor) (bool, error) { return b.emergency, nil },
+		Failing:    func(_ access.AlertWays, users []casework.UserID) { b.failing = users },
 		Clock:      func() time.Time { return b.now },
 		Log:        slog.New(slog.NewTextHandler(&b.log, nil)),
 		Roots:      x509.NewCertPool(),
@@ -125,6 +129,30 @@ func TestEachThingIsToldOnce(t *testing.T) {
 			b.expect("", "e")
 		})
 	}
+}
+
+func TestAnEmergencyIsToldAgainWhileItWaits(t *testing.T) {
+	b := newBalai(t, "gateway")
+	b.emergency = true
+	b.expect(urgent, "a")
+	for _, minutes := range []time.Duration{15, 30, 60, 120, 240, 240} {
+		b.now = b.now.Add((minutes - 1) * time.Minute)
+		b.expect("", "a")
+		b.restart()
+		b.now = b.now.Add(time.Minute)
+		b.expect("masih menunggu", "a")
+	}
+	b.now = b.now.Add(5 * time.Hour)
+	b.down.Store(true)
+	if b.expect("", "a"); !slices.Equal(b.failing, []casework.UserID{"u1"}) {
+		t.Errorf("the calls to %v fail", b.failing)
+	}
+	b.down.Store(false)
+	if b.expect("masih menunggu", "a"); len(b.failing) > 0 {
+		t.Errorf("the calls to %v still fail", b.failing)
+	}
+	b.emergency, b.now = false, b.now.Add(5*time.Hour)
+	b.expect("", "a")
 }
 
 func TestWhatWasDoneMeanwhileIsNotTold(t *testing.T) {

@@ -32,6 +32,10 @@ var (
 		ID: "Ada hal mendesak yang menunggu Anda di SERASI",
 		EN: "Something urgent waits for you in SERASI",
 	}
+	againWords = casework.Label{
+		ID: "Hal darurat masih menunggu Anda di SERASI",
+		EN: "An emergency still waits for you in SERASI",
+	}
 	trialWords = casework.Label{
 		ID: "Pesan uji: SERASI akan mengabari Anda di sini",
 		EN: "Test message: SERASI will alert you here",

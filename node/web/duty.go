@@ -37,13 +37,28 @@ func (v *visit) showDuty(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
+	d, err := v.cfg.People.Duty(v.ctx, v.by)
+	if err != nil {
+		return err
+	}
 	var who []ui.Option
 	for _, c := range list {
 		if (access.Gate{}).Rule(casework.Actor{User: c.ID, Roles: c.Roles}, casework.Entrust, access.OnDuty) == nil {
 			who = append(who, ui.Option{Value: string(c.ID), Label: c.Name, Hint: roleWords(v, c.Roles)})
 		}
 	}
-	return v.show(ui.PageProps{Title: v.t("duty.title"), Lead: v.t("duty.what"), Form: f}, dutyBody(v, f, who, names))
+	return v.show(ui.PageProps{Title: v.t("duty.title"), Lead: v.t("duty.what"), Form: f}, dutyBody(v, f, who, names, v.unreachedWords(d, names)))
+}
+
+// unreachedWords say who on duty would not be called, and why.
+func (v *visit) unreachedWords(d access.Duty, names map[casework.UserID]string) (lines []string) {
+	for _, u := range d.Unreached {
+		if u.Why == access.NoWay {
+			return []string{v.t("duty.noway")}
+		}
+		lines = append(lines, v.t("duty.unreached."+u.Why, "name", names[u.User]))
+	}
+	return lines
 }
 
 func (v *visit) setDuty() error {

@@ -1,0 +1,55 @@
+package access
+
+import (
+	"slices"
+
+	"serasi/node/casework"
+)
+
+// Why somebody would not hear that something urgent waits.
+const (
+	NoWay     = "no way"     // the operator has set up neither mail nor calls
+	NoAddress = "no address" // for a way that is set up
+	MailFails = "mail fails"
+	CallFails = "call fails"
+)
+
+// An Unreached is somebody on duty whom an alert may not reach. It gives no address.
+type Unreached struct {
+	User casework.UserID `json:"user"`
+	Why  string          `json:"why" doc:"no way (none is set up), no address, mail fails or call fails"`
+}
+
+// NoteFailingAlerts keeps in memory whose last message in one way did not leave.
+func (a *Accounts) NoteFailingAlerts(way AlertWays, users []casework.UserID) {
+	a.failing.Store(way, users)
+}
+
+func (a *Accounts) failingFor(id casework.UserID) AlertWays {
+	fails := func(way AlertWays) bool {
+		kept, _ := a.failing.Load(way)
+		users, _ := kept.([]casework.UserID)
+		return slices.Contains(users, id)
+	}
+	return AlertWays{Mail: fails(AlertWays{Mail: true}), Phone: fails(AlertWays{Phone: true})}
+}
+
+func (a *Accounts) unreached(tx casework.Tx, users []casework.UserID) (list []Unreached, err error) {
+	for _, id := range users {
+		row, err := getAccount(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		add := func(is bool, why string) {
+			if is {
+				list = append(list, Unreached{id, why})
+			}
+		}
+		ways, failing := a.alertWays, a.failingFor(id)
+		add(ways == AlertWays{}, NoWay)
+		add(ways != AlertWays{} && !(ways.Mail && row.Alerts.Mail != "" || ways.Phone && row.Alerts.Phone != ""), NoAddress)
+		add(failing.Mail, MailFails)
+		add(failing.Phone, CallFails)
+	}
+	return list, nil
+}

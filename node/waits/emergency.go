@@ -1,0 +1,29 @@
+package waits
+
+import (
+	"context"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/district"
+)
+
+// untaken are the kinds of errand that end as soon as somebody takes the person on. Other urgent ones
+// last while the work is done, and calling again about those would teach people to ignore the calls.
+var untaken = []string{NoWorker, WorkerLeft, VisitorWaits, VisitorLeft, ToAnswer, ToSign, OwedToPartner + district.OwesAnswer, PartnerStranded}
+
+// EmergencyWaits reports whether the page of by has an emergency that nobody has taken up. Like
+// UrgentMarks it records no read.
+func (x *Index) EmergencyWaits(ctx context.Context, by casework.Actor) (bool, error) {
+	if err := x.Refresh(ctx); err != nil {
+		return false, err
+	}
+	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool {
+		return f.Urgency != casework.Within24h || !slices.Contains(untaken, f.Kind)
+	})
+	err := x.cfg.Plain(func(tx casework.Tx) (err error) {
+		list, err = x.shown(tx, by, list)
+		return err
+	})
+	return len(list) > 0, err
+}
