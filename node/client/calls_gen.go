@@ -85,6 +85,12 @@ func (c *Client) SetCalendar(ctx context.Context, version uint64, in SetCalendar
 	return call[Calendar](ctx, c, Request{Method: "PUT", Path: "/api/v1/calendar", IfMatch: ETag(version), Body: in})
 }
 
+// ListBooked calls GET /api/v1/calendar/booked.
+// Who is expected on some days: askers, tasks with a time, fittings and courses.
+func (c *Client) ListBooked(ctx context.Context, q ListBookedQuery) (Page[Booking], error) {
+	return call[Page[Booking]](ctx, c, Request{Method: "GET", Path: "/api/v1/calendar/booked", Query: values(q)})
+}
+
 // ListCases calls GET /api/v1/cases.
 // Cases, newest change first; q finds by number (names belong in POST /cases/search).
 func (c *Client) ListCases(ctx context.Context, q ListCasesQuery) (Page[Card], error) {
@@ -2090,7 +2096,7 @@ func (c *Client) AttachVisitor(ctx context.Context, ticket string, in VisitorCas
 }
 
 // CallTicket calls POST /api/v1/tickets/{ticket}/call.
-// Call a number out of turn, or once more.
+// Call a number out of turn, once more, or after a missed call.
 func (c *Client) CallTicket(ctx context.Context, ticket string) (Ticket, error) {
 	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets/" + segment(ticket) + "/call"})
 }
@@ -2102,7 +2108,7 @@ func (c *Client) EndTicket(ctx context.Context, ticket string, in TicketEnd) (Ti
 }
 
 // MoveTicket calls POST /api/v1/tickets/{ticket}/move.
-// Let the visitor wait at another desk.
+// Let the visitor wait at another desk, or again after a missed call.
 func (c *Client) MoveTicket(ctx context.Context, ticket string, in DeskChoice) (Ticket, error) {
 	return call[Ticket](ctx, c, Request{Method: "POST", Path: "/api/v1/tickets/" + segment(ticket) + "/move", Body: in})
 }

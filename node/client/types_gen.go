@@ -144,7 +144,8 @@ type AlertWays struct {
 // Alerts is the schema Alerts of the OpenAPI document.
 type Alerts struct {
 	Address AlertAddress `json:"address"`
-	Ways    AlertWays    `json:"ways"` // What the operator has set up
+	Ways    AlertWays    `json:"ways"`             // What the operator has set up
+	Failing AlertWays    `json:"failing,omitzero"` // The ways in which the last message to you did not leave
 }
 
 // Alone is the schema Alone of the OpenAPI document.
@@ -363,10 +364,21 @@ type BehindLinkInput struct {
 	Code string `json:"code"` // Of the link
 }
 
+// Booking is the schema Booking of the OpenAPI document.
+type Booking struct {
+	Kind   string `json:"kind"` // request, task, fitting or course
+	Day    string `json:"day"`
+	Time   string `json:"time,omitempty"`   // Such as 09:00
+	Name   string `json:"name,omitempty"`   // Of the person or the course
+	Number string `json:"number,omitempty"` // Of the request or the case
+	Path   string `json:"path,omitempty"`   // Its page; absent if you may know only that somebody is expected
+}
+
 // BookingHours is the schema BookingHours of the OpenAPI document.
 type BookingHours struct {
-	Times  []string `json:"times,omitempty"` // Such as 09:00; without any, only staff give appointments
-	Places int      `json:"places"`          // Appointments at one time
+	Times     []string `json:"times,omitempty"`     // Such as 09:00; without any, only staff give appointments
+	Places    int      `json:"places"`              // Appointments at one time
+	Cancelled []string `json:"cancelled,omitempty"` // After a change: the numbers of the requests whose hour it removed
 }
 
 // Breach is the schema Breach of the OpenAPI document.
@@ -462,6 +474,8 @@ type Calendar struct {
 	Holidays  []Holiday `json:"holidays"`
 	Deadlines Deadlines `json:"deadlines"`
 	Version   uint64    `json:"version"`
+	Expected  []Holiday `json:"expected,omitempty"` // They count as holidays until the decree of their year is entered
+	Booked    []Booking `json:"booked,omitempty"`   // After a change: who was expected on the days that it closed. They or their workers are told
 }
 
 // Card is the schema Card of the OpenAPI document.
@@ -1306,7 +1320,8 @@ type Due struct {
 
 // Duty is the schema Duty of the OpenAPI document.
 type Duty struct {
-	Users []string `json:"users"` // Ids of accounts
+	Users     []string    `json:"users"`               // Ids of accounts
+	Unreached []Unreached `json:"unreached,omitempty"` // Those of them whom an alert may not reach; the node sets it
 }
 
 // EditReportEntriesInput is the schema EnterInBody of the OpenAPI document.
@@ -2414,6 +2429,11 @@ type ListBehindFigureQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
 }
 
+// ListBookedQuery is the query of [Client.ListBooked].
+type ListBookedQuery struct {
+	Days string `url:"days"` // Such as 2026-12-30,2026-12-31
+}
+
 // ListCasesQuery is the query of [Client.ListCases].
 type ListCasesQuery struct {
 	Q      string `url:"q"` // For numbers; it stands in the address. Names: POST /cases/search
@@ -3130,6 +3150,7 @@ type Notice struct {
 	About   string    `json:"about,omitempty"`
 	By      string    `json:"by,omitempty"`
 	Urgency string    `json:"urgency,omitempty"`
+	Day     string    `json:"day,omitempty"`
 }
 
 // Numbering is the schema Numbering of the OpenAPI document.
@@ -3436,6 +3457,7 @@ type PartnerAccount struct {
 	Role      string       `json:"role"` // fasilitator, front office, back office, staf, kepala bidang or manajer
 	Disabled  bool         `json:"disabled,omitempty"`
 	Unclaimed bool         `json:"unclaimed,omitempty"` // Its owner has yet to choose a password
+	Waiting   int          `json:"waiting,omitempty"`   // Unsent referrals whose next step only this account can take. Of one just closed: those that it leaves
 	Link      *AccountLink `json:"link,omitempty"`      // Shown this once. Its code is typed into /meja/awal at the public port
 }
 
@@ -3775,35 +3797,39 @@ type PublicPort struct {
 
 // PublicRequest is the schema PublicRequest of the OpenAPI document.
 type PublicRequest struct {
-	ID          string      `json:"id"`
-	Complaint   bool        `json:"complaint,omitempty"`
-	Bidang      string      `json:"bidang,omitempty"`
-	At          time.Time   `json:"at"`                  // When it came
-	WaitsFrom   time.Time   `json:"waitsFrom,omitzero"`  // From when it waits for staff here
-	Due         time.Time   `json:"due,omitzero"`        // From when it waits for the head too
-	Answered    time.Time   `json:"answered,omitzero"`   // Absent again once the asker adds or withdraws
-	Outcome     string      `json:"outcome,omitempty"`   // served, referred, closed, spam, case, or passed if another balai answered
-	AgreedBy    string      `json:"agreedBy,omitempty"`  // Who agreed that the asker sees an outcome without a case
-	AgreedHow   string      `json:"agreedHow,omitempty"` // How they said so, if that was noted
-	Recalled    bool        `json:"recalled,omitempty"`  // The balai that passed it here has taken it back
-	Withdrawn   bool        `json:"withdrawn,omitempty"`
-	Appointment Appointment `json:"appointment,omitzero"`
-	Case        string      `json:"case,omitempty"`
-	From        string      `json:"from,omitempty"`    // The balai that passed it here
-	To          string      `json:"to,omitempty"`      // The balai that it was passed to
-	Bounced     string      `json:"bounced,omitempty"` // The balai whose node did not take it
-	Gone        bool        `json:"gone,omitempty"`    // The balai in bounced is no member any more
-	Unheard     bool        `json:"unheard,omitempty"` // The balai that passed it here has lost it, or is no member any more: the code shows nothing from here
-	Network     string      `json:"network,omitempty"` // Equal for unanswered requests from one network
-	Version     uint64      `json:"version"`
-	Number      string      `json:"number"`
-	State       string      `json:"state"` // waiting, appointments, passed or answered
-	Said        Submission  `json:"said"`
-	Added       []DatedText `json:"added,omitempty"`
-	Replies     []DatedText `json:"replies,omitempty"`
-	Confirmed   bool        `json:"confirmed,omitempty"` // The asker will come to the appointment
-	MayReply    bool        `json:"mayReply"`            // A reply or an appointment would reach the asker
-	Alike       int         `json:"alike,omitempty"`     // Other unanswered requests from the same network
+	ID          string        `json:"id"`
+	Complaint   bool          `json:"complaint,omitempty"`
+	Bidang      string        `json:"bidang,omitempty"`
+	At          time.Time     `json:"at"`                  // When it came
+	WaitsFrom   time.Time     `json:"waitsFrom,omitzero"`  // From when it waits for staff here
+	Due         time.Time     `json:"due,omitzero"`        // From when it waits for the head too
+	Answered    time.Time     `json:"answered,omitzero"`   // Absent again once the asker adds or withdraws
+	Outcome     string        `json:"outcome,omitempty"`   // served, referred, closed, spam, case, or passed if another balai answered
+	AgreedBy    string        `json:"agreedBy,omitempty"`  // Who agreed that the asker sees an outcome without a case
+	AgreedHow   string        `json:"agreedHow,omitempty"` // How they said so, if that was noted
+	Recalled    bool          `json:"recalled,omitempty"`  // The balai that passed it here has taken it back
+	Withdrawn   bool          `json:"withdrawn,omitempty"`
+	Appointment Appointment   `json:"appointment,omitzero"`
+	Cancelled   Appointment   `json:"cancelled,omitzero"` // The appointment that the balai called off, until there is another
+	ToCall      bool          `json:"toCall,omitempty"`   // Its day or hour was closed, and nobody has told the asker yet
+	Case        string        `json:"case,omitempty"`
+	From        string        `json:"from,omitempty"`    // The balai that passed it here
+	To          string        `json:"to,omitempty"`      // The balai that it was passed to
+	Bounced     string        `json:"bounced,omitempty"` // The balai whose node did not take it
+	Gone        bool          `json:"gone,omitempty"`    // The balai in bounced is no member any more
+	Unheard     bool          `json:"unheard,omitempty"` // The balai that passed it here has lost it, or is no member any more: the code shows nothing from here
+	Network     string        `json:"network,omitempty"` // Equal for unanswered requests from one network
+	Version     uint64        `json:"version"`
+	Number      string        `json:"number"`
+	State       string        `json:"state"` // waiting, appointments, passed or answered
+	Said        Submission    `json:"said"`
+	Added       []DatedText   `json:"added,omitempty"`
+	Replies     []DatedText   `json:"replies,omitempty"`
+	Confirmed   bool          `json:"confirmed,omitempty"` // The asker will come to the appointment
+	MayReply    bool          `json:"mayReply"`            // A reply or an appointment would reach the asker
+	Alike       int           `json:"alike,omitempty"`     // Other unanswered requests from the same network
+	Free        []Appointment `json:"free,omitempty"`      // Of one request: the times that still have a place
+	Warnings    []Warning     `json:"warnings,omitempty"`  // After a reply: its appointment is on a closed day, outside working hours, or full
 }
 
 // PublicRequests is the schema PublicRequests of the OpenAPI document.
@@ -4240,8 +4266,9 @@ type RequestEnding struct {
 	AgreedHow string `json:"agreedHow,omitempty"` // As for other consents
 	Answer    string `json:"answer,omitempty"`    // For whoever holds the code; a complaint needs one
 	Bidang    string `json:"bidang,omitempty"`
-	Known     string `json:"known,omitempty"` // The case that the person has already; the request is hidden and erased with it
-	Outcome   string `json:"outcome"`         // served, referred, closed or spam
+	Cancel    bool   `json:"cancel,omitempty"` // Call off its appointment too; otherwise that stays
+	Known     string `json:"known,omitempty"`  // The case that the person has already; the request is hidden and erased with it
+	Outcome   string `json:"outcome"`          // served, referred, closed or spam
 }
 
 // RequestPassing is the schema RequestPassing of the OpenAPI document.
@@ -4786,6 +4813,7 @@ type Ticket struct {
 	Called      time.Time `json:"called,omitzero"`
 	CalledBy    string    `json:"calledBy,omitempty"`
 	Ended       time.Time `json:"ended,omitzero"`
+	FollowUp    bool      `json:"followUp,omitempty"` // It was urgent and missed its call. End it again to say what was done
 }
 
 // TicketEnd is the schema TicketEnd of the OpenAPI document.
@@ -4813,10 +4841,11 @@ type TicketFile struct {
 	Called      time.Time `json:"called,omitzero"`
 	CalledBy    string    `json:"calledBy,omitempty"`
 	Ended       time.Time `json:"ended,omitzero"`
-	Visitor     *Visitor  `json:"visitor,omitempty"` // Until the visit has a case
-	Case        string    `json:"case,omitempty"`    // If you may read it
-	Earlier     string    `json:"earlier,omitempty"` // An ended case of the same person
-	Request     string    `json:"request,omitempty"` // The unanswered request that booked the appointment
+	FollowUp    bool      `json:"followUp,omitempty"` // It was urgent and missed its call. End it again to say what was done
+	Visitor     *Visitor  `json:"visitor,omitempty"`  // Until the visit has a case
+	Case        string    `json:"case,omitempty"`     // If you may read it
+	Earlier     string    `json:"earlier,omitempty"`  // An ended case of the same person
+	Request     string    `json:"request,omitempty"`  // The unanswered request that booked the appointment
 	Answer      string    `json:"answer,omitempty"`
 	To          string    `json:"to,omitempty"`
 }
@@ -4948,6 +4977,12 @@ type Unhoused struct {
 	Reason string `json:"reason"`
 	Admit  bool   `json:"admit,omitempty"` // You may give this person a bed
 	Bed    string `json:"bed,omitempty"`   // A free bed that is known to suit
+}
+
+// Unreached is the schema Unreached of the OpenAPI document.
+type Unreached struct {
+	User string `json:"user"`
+	Why  string `json:"why"` // no way (none is set up), no address, mail fails or call fails
 }
 
 // Upload is the schema Upload of the OpenAPI document.
@@ -5150,5 +5185,7 @@ type WorkshopQueue struct {
 // WriteBack is the schema WriteBack of the OpenAPI document.
 type WriteBack struct {
 	Appointment Appointment `json:"appointment,omitzero"`
-	Text        string      `json:"text,omitempty"` // Never say whether or where the person is known
+	Cancel      bool        `json:"cancel,omitempty"` // Call off the appointment that it has; the code says so
+	Strict      bool        `json:"strict,omitempty"` // Refuse an appointment that would get a warning
+	Text        string      `json:"text,omitempty"`   // Never say whether or where the person is known
 }
