@@ -45,7 +45,7 @@ func TestTheCounterOnTheCommandLine(t *testing.T) {
 	c := b.As("supervisor")
 	asked, err := c.TakeDownPublicRequest(t.Context(), client.Submission{Need: "kursi roda"})
 	if err == nil {
-		_, err = c.ReplyToPublicRequest(t.Context(), asked.ID, 1, client.WriteBack{Appointment: client.Appointment{Day: id[:10], Time: "10:00"}})
+		_, err = c.ReplyToPublicRequest(t.Context(), asked.ID, 1, client.WriteBack{Appointment: client.Appointment{Day: id[:10], Time: "23:59"}})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ var demoVisitors = []struct {
 	{"Darmi", "A", "Karet tongkat aus, minta diganti.", "served", 74},
 	{"Yusuf", "C", "Kapan kursus servis ponsel dibuka?", "informed", 23},
 	{"Warsiti", "E", "Kartu BPJS tidak aktif lagi.", "informed", 51},
+	{"Sumini", "A", "Menanyakan kursi roda untuk ibunya.", "left", 48},
 	{"Hartono", "A", "Kaki palsunya longgar.", "called", 45},
 	{"Nuraini", "A", "Menanyakan terapi wicara untuk anaknya.", "waiting", 33},
 	{"Mbah Karto", "A", "Perlu alat bantu dengar.", "waiting", 81},

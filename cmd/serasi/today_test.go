@@ -13,6 +13,7 @@ func TestTodayTellsWhatWaits(t *testing.T) {
 	inEmptyFolder(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	b, other := c.Of("SRK"), c.Of("MGL")
+	b.EnterDecree()
 	as := func(login string, args ...string) string {
 		var out, said bytes.Buffer
 		args = append([]string{"--no-input", "--url", b.URL(), "--token-file", tokenOf(t, b, login)}, args...)

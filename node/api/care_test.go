@@ -136,6 +136,8 @@ func everyCareCall(w *world, do doer) {
 	body := `{"holidays":[{"day":"2026-03-03","name":"Hari jadi","kind":"libur balai"}],"deadlines":{"access":1,"agreement":3,"assessment":14,"planning":7,"review":30,"consent":3}}`
 	do(w, "budi", "PUT", base+"/calendar", body, 403, ifMatch(cal.Header().Get("ETag")))
 	do(w, "sari", "PUT", base+"/calendar", body, 200, ifMatch(cal.Header().Get("ETag")))
+	do(w, "sari", "GET", base+"/calendar/booked?days=2026-03-03,2026-03-04", "", 200)
+	do(w, "sari", "GET", base+"/calendar/booked?days=besok", "", 422)
 	do(w, "sari", "PUT", base+"/calendar", body, 409, ifMatch(cal.Header().Get("ETag")))
 }
 

@@ -128,7 +128,9 @@ func (w *world) callAll() (numbers []string) {
 
 func (w *world) errands(by casework.Actor) (kinds []string) {
 	for _, e := range must(w.waits.Errands(w.ctx, by, waits.ErrandQuery{})).Items {
-		kinds = append(kinds, e.Kind)
+		if e.Kind != waits.DecreeMissing { // it is the end of November
+			kinds = append(kinds, e.Kind)
+		}
 	}
 	return kinds
 }

@@ -179,6 +179,7 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 	worker.see("RSUD Moewardi")
 	head.fromToday(2, worker.where(), head.submit)
 	head.see("Cetak dan serahkan", "RSUD Moewardi", "pemeriksaan tulang")
+	srk.EnterDecree()
 	head.visit("/")
 	head.see("Tidak ada yang menunggu")
 	worker.visit("/")

@@ -48,7 +48,6 @@ func TestAnOlderPersonWalksIn(t *testing.T) {
 		desk.fill(field, typed)
 		desk.clicks++ // into the field
 	}
-	desk.pick("sex", "P")
 	desk.click("Beri nomor antrean")
 	desk.see("A 02", "Didahulukan", "Giliran berikutnya")
 	if desk.clicks > 6 {

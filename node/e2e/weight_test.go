@@ -169,7 +169,7 @@ func TestBudgets(t *testing.T) {
 	of := srk.Open("Ani Contoh", nil)
 	p := open(t, srk)
 	p.signIn("worker")
-	for _, path := range []string{"/", "/kasus", "/kasus/baru", "/kasus/" + string(of.ID)} {
+	for _, path := range []string{"/", "/kasus", "/loket", "/kasus/" + string(of.ID)} {
 		p.cold()
 		p.visit(path)
 		asked, bytes := p.counted()

@@ -30,6 +30,7 @@ var now = time.Date(2026, 3, 4, 3, 0, 0, 0, time.UTC)
 
 // balai is an index over a store in memory, with one account of each role.
 type balai struct {
+	dues []care.Due // of each case
 	*waits.Index
 	t     *testing.T
 	store *caseworktest.Store
@@ -48,7 +49,7 @@ func newBalai(t *testing.T) *balai {
 			return cardsOf(ids), nil
 		},
 		Dues: func(casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
-			return func(casework.Case) ([]care.Due, error) { return nil, nil }, nil
+			return func(casework.Case) ([]care.Due, error) { return slices.Clone(b.dues), nil }, nil
 		},
 	})
 	b.store.Wrote = b.Wrote

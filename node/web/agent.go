@@ -160,7 +160,7 @@ func (v *agentVisit) showStaleDraft(f *ui.Form) error {
 	for _, field := range []struct{ name, label, codes string }{
 		{"name", "agent.name", ""}, {"need", "inbound.need", ""}, {"urgency", "field.urgency", "urgency"},
 		{"born", "inbound.born", ""}, {"sex", "claim.sex", "sex"}, {"address", "partner.address", ""}, {"phone", "claim.phone", ""},
-		{"agrees", "agent.agrees", "consent.givenby"}, {"number", "agent.number", ""}, {"nik", "claim.nik", ""},
+		{"agrees", "agent.agrees", "agent.agreed"}, {"number", "agent.number", ""}, {"nik", "claim.nik", ""},
 		{"bidang", "field.bidang", "bidang"}, {"secrecy", "field.secrecy", "secrecy"},
 	} {
 		said := func(f *ui.Form) string {

@@ -20,7 +20,7 @@ func TestAFormHasWordsForASessionThatEnded(t *testing.T) {
 
 func TestTheCounterBeginsWithASearch(t *testing.T) {
 	w := newStrictWorld(t, actor(0xa4, "Loket", casework.FrontDesk))
-	w.see(w.get("/"), `type="search"`, "Daftarkan orang baru")
+	w.see(w.get("/"), `type="search"`, "Buka loket")
 }
 
 // Three days are longer than the one working day that an ordinary case has at the door.

@@ -88,6 +88,9 @@ func (s *Service) apply(p care.Provision, in DeviceChange) (_ care.Provision, f 
 	w.Promised = *cmp.Or(in.Promised, &w.Promised)
 	w.Measures, w.Note = *cmp.Or(in.Measures, &w.Measures), *cmp.Or(in.Note, &w.Note)
 	if in.Appointment != nil {
+		if day := *in.Appointment; day != w.Appointment && day.Valid() && day < s.cfg.Today() {
+			f.Addf("appointment", "is over already")
+		}
 		w.Appointment, w.Hour = *in.Appointment, strings.Replace(in.Hour, ".", ":", 1)
 	}
 	if in.Hour != "" && (in.Appointment == nil || w.Appointment == "") {

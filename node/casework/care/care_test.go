@@ -31,7 +31,7 @@ func TestWorkingDays(t *testing.T) {
 		{"over New Year, whose list is not entered", "2026-12-31", 1, "2027-01-04"},
 		{"over 17 August of such a year", "2027-08-16", 1, "2027-08-18"},
 		{"over the week in which Idulfitri is expected", "2027-03-08", 0, "2027-03-15"},
-		{"onto 29 February", "2036-02-28", 1, "2036-02-29"},
+		{"onto 29 February", "2024-02-28", 1, "2024-02-29"},
 	} {
 		if got := c.After(row.from, row.n); got != row.want {
 			t.Errorf("%s: %s, want %s", row.name, got, row.want)
