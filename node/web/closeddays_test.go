@@ -57,6 +57,7 @@ func TestStaffAreAskedAboutAClosedDay(t *testing.T) {
 	w.see(w.post(page, "_versi", "3", "buat", "balas", "free", "2026-11-24 09:00"), "Selasa, 24 November")
 	w.seeNone(w.post(page, "_versi", "4", "buat", "batal"), "Batalkan juga")
 
+	w.become(ani)
 	task := []string{"what", "antar", "due.d", "29", "due.m", "11", "due.y", "2026", "at", "9.00"}
 	tasks := "/kasus/" + string(w.open(casework.NotUrgent, named("Paimin")).ID) + "/tugas"
 	if w.see(w.post(tasks, task...), "tutup pada hari itu", `name="tetap"`); w.shelf.Holds(table.Tasks, "antar") {

@@ -69,11 +69,14 @@ func (v *visit) showCounter(f *ui.Form) (err error) {
 	f.Set("desk", c.mine.Desk.Letter)
 	f.Set("urgency", string(casework.NotUrgent))
 	f.Set("case", "")
-	page := ui.PageProps{Title: v.t("counter.title"), Head: v.t("intake.head"), Lead: v.t("counter.intro"), Form: f}
-	if !v.atCounter() {
-		page.Lead = v.t("intake.intro")
+	return v.show(ui.PageProps{Title: v.t("counter.title"), OwnHead: true, Form: f}, counterBody(v, f, c))
+}
+
+func (v *visit) counterLead() string {
+	if v.atCounter() {
+		return v.t("counter.intro")
 	}
-	return v.show(page, counterBody(v, f, c))
+	return v.t("intake.intro")
 }
 
 // ownDesk is the letter of the desk that was last chosen in this browser.
@@ -198,8 +201,6 @@ func (v *visit) knownVisitorOptions(cards []casework.Card) (options []ui.Option)
 // counterLinks lead to the other pages of the counter.
 func (v *visit) counterLinks() []ui.NavItem {
 	return []ui.NavItem{
-		{Href: "/loket/nomor", Label: v.t("counter.list")},
-		{Href: "/loket/nomor?keadaan=left", Label: v.t("counter.missed")},
 		{Href: "/loket/bulan", Label: v.t("counter.month")},
 		{Href: "/loket/meja", Label: v.t("counter.desks")},
 	}
