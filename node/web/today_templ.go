@@ -146,7 +146,7 @@ func todayBody(v *visit, day waits.Day) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.NextStep(v.t("today.counter"), v.t("intake.head"), ui.GoTo("/loket", v.t("counter.open")).Filled(), ui.GoTo("/kasus/baru", v.t("find.new"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(v.t("today.counter"), v.t("intake.head"), ui.GoTo("/loket", v.t("counter.open")).Filled()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
