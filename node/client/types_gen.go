@@ -76,6 +76,8 @@ type Admitted struct {
 // Advice is the schema Advice of the OpenAPI document.
 type Advice struct {
 	Choices  []Choice `json:"choices"`
+	Proposed string   `json:"proposed,omitempty"`
+	Because  string   `json:"because,omitempty"`
 	Reason   string   `json:"reason,omitempty"`
 	Wanted   string   `json:"wanted,omitempty"`
 	Given    string   `json:"given,omitempty"`
@@ -688,6 +690,9 @@ type Choice struct {
 	Phone     string          `json:"phone,omitempty"`
 	Opening   string          `json:"opening,omitempty"`
 	Asks      string          `json:"asks,omitempty"`
+	Distance  int             `json:"distance,omitempty"` // From this balai in a straight line, in km, roughly
+	Silent    bool            `json:"silent,omitempty"`   // Its node does not answer now: an offer waits until it does
+	Heard     time.Time       `json:"heard,omitzero"`     // When a silent node was last heard
 	Workshop  []WorkshopQueue `json:"workshop,omitempty"` // Its lists for what the person waits for, or else all its lists
 	Drops     []string        `json:"drops,omitempty"`    // Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
 	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place, if the plan asks for training
@@ -1394,29 +1399,30 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind    string    `json:"kind"`              // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, death close, death tell, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
-	Words   string    `json:"words,omitempty"`   // More about it, as somebody wrote it
-	Reason  string    `json:"reason,omitempty"`  // Coded reason of an offer that came to nothing
-	Case    string    `json:"case,omitempty"`    // Where it leads, if it is about a case
-	Number  string    `json:"number,omitempty"`  // Of the case
-	Name    string    `json:"name,omitempty"`    // Of the person, as you may see it
-	Age     string    `json:"age,omitempty"`     // Of the person, if you may read the case: 34, 9-11
-	Handoff string    `json:"handoff,omitempty"` // Where it leads, if it is about a handoff
-	Balai   string    `json:"balai,omitempty"`   // The other end
-	Path    string    `json:"path,omitempty"`    // The page it leads to, if elsewhere
-	Due     time.Time `json:"due,omitzero"`      // Deadline
-	At      time.Time `json:"at,omitzero"`       // When a task is to happen, if it has a time of day
-	Where   string    `json:"where,omitempty"`   // Where a task is to happen
-	Stage   uint8     `json:"stage,omitempty"`   // The stage that is to be finished
-	Version uint64    `json:"version,omitempty"` // Of a case without a worker, unless it is secret
-	Unit    string    `json:"unit,omitempty"`    // Of such a case
-	Since   time.Time `json:"since,omitzero"`    // Since when it waits
-	Urgency string    `json:"urgency,omitempty"` // 24h or 3d, if it is urgent
-	Groups  []string  `json:"groups,omitempty"`  // Secrecy groups that somebody has to decide about
-	Users   []string  `json:"users,omitempty"`   // Who is waited for, in the list of one case
-	Roles   []string  `json:"roles,omitempty"`   // Or whoever has one of these roles
-	Count   int       `json:"count,omitempty"`   // How many cases it is about, if it is about several: ask for this kind to have each
-	Secret  bool      `json:"secret,omitempty"`  // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
+	Kind     string    `json:"kind"`               // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Words    string    `json:"words,omitempty"`    // More about it, as somebody wrote it
+	Reason   string    `json:"reason,omitempty"`   // Coded reason of an offer that came to nothing
+	Case     string    `json:"case,omitempty"`     // Where it leads, if it is about a case
+	Number   string    `json:"number,omitempty"`   // Of the case
+	Name     string    `json:"name,omitempty"`     // Of the person, as you may see it
+	Age      string    `json:"age,omitempty"`      // Of the person, if you may read the case: 34, 9-11
+	Handoff  string    `json:"handoff,omitempty"`  // Where it leads, if it is about a handoff
+	Balai    string    `json:"balai,omitempty"`    // The other end
+	Path     string    `json:"path,omitempty"`     // The page it leads to, if elsewhere
+	Due      time.Time `json:"due,omitzero"`       // Deadline
+	At       time.Time `json:"at,omitzero"`        // When a task is to happen, if it has a time of day
+	Where    string    `json:"where,omitempty"`    // Where a task is to happen
+	Stage    uint8     `json:"stage,omitempty"`    // The stage that is to be finished
+	Version  uint64    `json:"version,omitempty"`  // Of a case without a worker, unless it is secret
+	Unit     string    `json:"unit,omitempty"`     // Of such a case
+	Since    time.Time `json:"since,omitzero"`     // Since when it waits
+	Urgency  string    `json:"urgency,omitempty"`  // 24h or 3d, if it is urgent
+	Groups   []string  `json:"groups,omitempty"`   // Secrecy groups that somebody has to decide about
+	Users    []string  `json:"users,omitempty"`    // Who is waited for, in the list of one case
+	Roles    []string  `json:"roles,omitempty"`    // Or whoever has one of these roles
+	Count    int       `json:"count,omitempty"`    // How many cases it is about, if it is about several: ask for this kind to have each
+	Secret   bool      `json:"secret,omitempty"`   // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
+	NeedsBed bool      `json:"needsBed,omitempty"` // The offer of another balai asks for a bed here
 }
 
 // Errands is the schema Errands of the OpenAPI document.
@@ -2497,6 +2503,7 @@ type ListHandoffsQuery struct {
 	Case   string `url:"case"`
 	Group  string `url:"group"`  // Of one collective handoff
 	Staff  string `url:"staff"`  // Who here sees to it
+	Order  string `url:"order"`  // urgency: what is urgent first, then by deadline; without it: newest first
 	Late   bool   `url:"late"`   // Only what is past its deadline
 	Within string `url:"within"` // Only what has its deadline within so many days, or past it
 	Cursor string `url:"cursor"` // next of the page before
@@ -3676,6 +3683,7 @@ type Profile struct {
 	Capabilities []string  `json:"capabilities,omitempty"`
 	Places       []Places  `json:"places,omitempty"`
 	PlacesAt     time.Time `json:"placesAt,omitzero"`
+	Address      string    `json:"address,omitempty"`
 	Opening      string    `json:"opening,omitempty"`
 	Phone        string    `json:"phone,omitempty"`
 	Asks         string    `json:"asks,omitempty"`

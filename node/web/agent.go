@@ -160,12 +160,14 @@ func (v *agentVisit) showStaleDraft(f *ui.Form) error {
 	for _, field := range []struct{ name, label, codes string }{
 		{"name", "agent.name", ""}, {"need", "inbound.need", ""}, {"urgency", "field.urgency", "urgency"},
 		{"born", "inbound.born", ""}, {"sex", "claim.sex", "sex"}, {"address", "partner.address", ""}, {"phone", "claim.phone", ""},
-		{"agrees", "agent.agrees", "agent.agreed"}, {"number", "agent.number", ""}, {"nik", "claim.nik", ""},
+		{"agrees", "agent.agrees", ""}, {"number", "agent.number", ""}, {"nik", "claim.nik", ""},
 		{"bidang", "field.bidang", "bidang"}, {"secrecy", "field.secrecy", "secrecy"},
 	} {
 		said := func(f *ui.Form) string {
 			values := ui.Chosen[string](f, field.name)
-			if field.codes != "" {
+			if field.name == "agrees" {
+				values = v.codes("agent.agreed", values)
+			} else if field.codes != "" {
 				values = v.codes(field.codes, values)
 			}
 			return cmp.Or(f.Date(field.name), strings.Join(values, ", "))
