@@ -31,7 +31,10 @@ type dependant struct {
 // dependants returns those who were noted in this case, secret ones too.
 func (f *caseTx) dependants() (list []dependant, err error) {
 	rows, err := casework.RowsOf[Relation](f.tx, table.Relations, f.c.ID)
-	for _, r := range rows {
+	// A guardian who is a grandmother too is missed as the guardian.
+	wards := slices.DeleteFunc(slices.Clone(rows), func(r Relation) bool { return r.Kind != "ward" })
+	others := slices.DeleteFunc(rows, func(r Relation) bool { return r.Kind == "ward" })
+	for _, r := range slices.Concat(wards, others) {
 		if carerWords[r.Kind] == "" || !r.holdsOn(cmp.Or(f.c.Died, f.day(f.now))) {
 			continue
 		}

@@ -192,7 +192,9 @@ func (cs *Cases) relatives(tx casework.Tx, by casework.Actor, c casework.Case) (
 			return nil, err
 		}
 	}
-	list = slices.DeleteFunc(list, func(r Relative) bool { return r.Stands == "" })
+	if list = slices.DeleteFunc(list, func(r Relative) bool { return r.Stands == "" }); len(list) == 0 {
+		return nil, nil // as without any relation
+	}
 	slices.SortStableFunc(list, func(a, b Relative) int {
 		return cmp.Or(a.compare(b.Relation), cmp.Compare(a.Card.Number, b.Card.Number))
 	})

@@ -37,14 +37,14 @@ func TestAGuardianDiesAndItWasAMistake(t *testing.T) {
 	p.see("Meninggal dunia pada", "Tutup kasus")
 	p.shootBoth("sesudah-kematian")
 	p.visit("/")
-	p.see("Meninggal dunia: tutup kasusnya", "meninggal dunia. Pastikan siapa yang mengurusnya sekarang")
+	p.see("Meninggal dunia: tutup kasusnya", "Walinya meninggal dunia. Pastikan siapa yang mengurusnya sekarang")
 	p.shootBoth("hari-ini-kematian")
 	p.visit("/kasus/" + surti)
 	p.shootBoth("kasus-kematian")
 
 	p.click("perbaiki catatan ini")
 	p.fill("why", "Tertukar dengan tetangganya")
-	p.press("Tarik catatan kematian")
+	p.click("Tarik catatan kematian")
 	p.see("Catatan kematiannya sudah ditarik", "Periksa tempat tidur")
 	c.Check()
 }

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"strings"
+
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
@@ -63,7 +65,7 @@ func (v *visit) kinWords(r caseload.Relative) string {
 	var parts []string
 	for _, one := range r.Relations() {
 		if caseload.InFamilyView("present", one.Until, v.thisDay()) {
-			parts = append(parts, v.t("family.kind."+one.Kind))
+			parts = append(parts, strings.ToLower(v.t("family.kind."+one.Kind)))
 		}
 	}
 	return joinNonEmpty(append(parts, v.yearsOld(r.Card.Age))...)
