@@ -217,6 +217,7 @@ func everyCaseCall(w *world, do doer) {
 	do(w, "budi", "POST", at+"/close", `{"reason":"tujuan tercapai"}`, 200, ifMatch(`"4"`))
 	do(w, "budi", "POST", at+"/reopen", "", 200, ifMatch(`"5"`))
 	do(w, "budi", "POST", at+"/dates", `{"day":"2026-02-20"}`, 200, ifMatch(`"6"`))
+	do(w, "budi", "GET", at+"/household/doubts", "", 200)
 	do(w, "budi", "POST", at+"/death", `{"day":"2026-02-21","note":"di rumah"}`, 200)
 	do(w, "budi", "POST", at+"/death/take-back", `{"why":"salah orang"}`, 200)
 	do(w, "head", "POST", at+"/worker", `{"worker":"`+string(w.users["budi"].ID)+`"}`, 204)

@@ -10,7 +10,11 @@ import (
 func (a *API) familyRoutes() {
 	r, cases := a.chapter("care"), a.cfg.Cases
 	recordRoutes(r, a.cfg.Care.Kept().Members, "members", "HouseholdMember", casework.AddToCase, "a member of the household or community")
-	r.get("/cases/{id}/relations", "listRelatives", casework.ReadCase).does("Registered people related to this one, if you may read their cases",
+	r.get("/cases/{id}/household/doubts", "listHouseholdDoubts", casework.ReadCase).does("Members who seem to be there twice, or a second head",
+		noInput(func(c call) (casework.Page[caseload.MemberDoubt], error) {
+			return onePage(cases.HouseholdDoubts(c, c.by, c.caseID()))
+		}))
+	r.get("/cases/{id}/relations", "listRelatives", casework.ReadCase).does("Registered people related to this one, if you may read their cases or follow them up",
 		noInput(func(c call) (casework.Page[caseload.Relative], error) {
 			return onePage(cases.Relatives(c, c.by, c.caseID()))
 		}))

@@ -148,8 +148,8 @@ func isClosedByDeath(c casework.Case) bool {
 func (f *caseTx) noticeDeathInRecord(data any) error {
 	switch x := data.(type) {
 	case care.Stay:
-		if x.Left == care.LeftByDeath && f.by != "" {
-			return f.noteDeath(cmp.Or(f.c.Died, x.Until), f.now)
+		if x.Left == care.LeftByDeath && f.c.Died == "" { // else the death has ended the stay
+			return f.noteDeath(x.Until, f.now)
 		}
 	case care.Provision:
 		if f.c.Died != "" && f.by != "" && x.IsUnderWay() {

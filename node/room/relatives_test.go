@@ -121,6 +121,7 @@ func TestADeathFollowsAJoiningAndLeavesWithIt(t *testing.T) {
 	dead, alive := b.open(ani, "Rukmini Astuti", "1975"), b.busy("Rukmini Astutik")
 	b.is(nil, errors.Join(b.die(dead, b.day(0)), b.judge(alive, dead, casework.SameOne)))
 	b.want("[death close] 0", b.asked(alive), b.placesTaken())
+	b.is(nil, b.admit(alive, 1, b.day(0))) // entered late, and no second report of the death
 	b.is(nil, b.judge(dead, alive, casework.Different))
 	b.want("2026-03-03 1", b.get(dead).Died+b.get(alive).Died, b.placesTaken())
 }

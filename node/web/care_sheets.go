@@ -278,7 +278,11 @@ func (v *visit) fillToday(f *ui.Form, inputs []careInput) {
 func (v *visit) saveRecord(k careSheet) error {
 	row := care.ID(v.part("row"))
 	f := v.form("care "+k.name+" "+string(row), v.caseID())
-	if err := k.save(v, row, v.version(), f); err != nil {
+	err := v.askIfSureOfMember(k, row, f)
+	if err == nil {
+		err = k.save(v, row, v.version(), f)
+	}
+	if err != nil {
 		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) })
 	}
 	return v.done(f, v.afterSaving(cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))

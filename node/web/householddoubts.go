@@ -1,0 +1,33 @@
+package web
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web/ui"
+)
+
+// askIfSureOfMember returns a fault at the field "sure" for a second head, or somebody who is there
+// already, until that is ticked. All other faults are left to the use case.
+func (v *visit) askIfSureOfMember(k careSheet, row care.ID, f *ui.Form) error {
+	if k.part != care.PartMembers || f.Value("sure") != "" {
+		return nil
+	}
+	m, unread := readCare[care.HouseholdMember](f, k.inputs)
+	list, refused := v.cfg.Care.Kept().Members.List(v.ctx, v.by, v.caseID())
+	if unread != nil || refused != nil || len(m.Check()) > 0 {
+		return nil
+	}
+	var others []care.HouseholdMember
+	for _, r := range list {
+		if r.ID != row {
+			others = append(others, r.Data)
+		}
+	}
+	switch m.DoubtAmong(others) {
+	case care.DoubtTwice:
+		return casework.Faulty(casework.Fault{Field: "sure", Words: "must be ticked, because the household has somebody of this name and year already"})
+	case care.DoubtSecondHead:
+		return casework.Faulty(casework.Fault{Field: "sure", Words: "must be ticked, because the household has a head already"})
+	}
+	return nil
+}
