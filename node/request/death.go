@@ -8,7 +8,7 @@ import (
 	"serasi/node/room"
 )
 
-// answerDeath frees the appointments about a case, so that no code sends for the dead. Their requests
+// answerDeath calls off the appointments about a case, so that no code sends for the dead. Their requests
 // and codes stay: the family may still write.
 func (s *Service) answerDeath(tx casework.Tx, d room.Death) error {
 	if d.Case.Died == "" {
@@ -27,7 +27,7 @@ func (s *Service) answerDeath(tx casework.Tx, d room.Death) error {
 		case failed != nil:
 			err = errors.Join(err, failed)
 		case r.Case == d.Case.ID:
-			err = errors.Join(err, s.cancelAppointments(r), r.save())
+			err = errors.Join(err, r.callOff(), s.sendRecall(r, r.TakenFrom, false), r.save())
 		}
 	}
 	return err

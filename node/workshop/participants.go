@@ -183,6 +183,15 @@ func (c Course) allows(x seat, state string, day casework.Day, taken int) error 
 	return nil
 }
 
+// Results returns the states that a participant can be given today, the usual one first.
+func (v CourseView) Results() []string {
+	if v.Phase == Planned || v.Cancelled {
+		return []string{stopped, Attending}
+	}
+	states := care.ProvisionStates(care.ProvisionTraining)
+	return slices.Concat(states[1:], states[:1])
+}
+
 // keepOnePlace refuses a second place for one person. The place of a secret case refuses nobody who may
 // not know of it: it is freed instead.
 func (s *Service) keepOnePlace(tx *casework.Reader, c casework.Case, course care.ID) error {
