@@ -361,6 +361,12 @@ func (c *Client) EndHold(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/hold"}, nil)
 }
 
+// ListHouseholdDoubts calls GET /api/v1/cases/{id}/household/doubts.
+// Members who seem to be there twice, or a second head.
+func (c *Client) ListHouseholdDoubts(ctx context.Context, id string) (Page[MemberDoubt], error) {
+	return call[Page[MemberDoubt]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/household/doubts"})
+}
+
 // ListCaseIncidents calls GET /api/v1/cases/{id}/incidents.
 // List: something out of the ordinary (kejadian khusus); newest first.
 func (c *Client) ListCaseIncidents(ctx context.Context, id string) (Page[RecordIncident], error) {
@@ -530,7 +536,7 @@ func (c *Client) OfferReferral(ctx context.Context, id string, in Terms) (Handof
 }
 
 // ListRelatives calls GET /api/v1/cases/{id}/relations.
-// Registered people related to this one, if you may read their cases.
+// Registered people related to this one, if you may read their cases or follow them up.
 func (c *Client) ListRelatives(ctx context.Context, id string) (Page[Relative], error) {
 	return call[Page[Relative]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/relations"})
 }

@@ -2778,6 +2778,12 @@ type Member struct {
 	NoCases   bool      `json:"noCases,omitempty"`   // It only carries and votes
 }
 
+// MemberDoubt is the schema MemberDoubt of the OpenAPI document.
+type MemberDoubt struct {
+	Member string `json:"member"`
+	Doubt  string `json:"doubt"`
+}
+
 // MemberKey is the schema MemberKey of the OpenAPI document.
 type MemberKey struct {
 	Use         string    `json:"use"` // sign, tls or seal
