@@ -20,11 +20,12 @@ type Reader struct {
 	tx      Tx
 	gate    Gate
 	by      Actor
-	open    map[string]bool // by owner
-	further []Line          // of the cases after the first
-	refused Line            // the case that was refused last
-	passed  bool            // the gate has said yes
-	hid     error           // the refusal that was answered as NotFound
+	open    map[string]bool  // by owner
+	found   map[string]*Case // opened only to Find, by owner
+	further []Line           // of the cases after the first
+	refused Line             // the case that was refused last
+	passed  bool             // the gate has said yes
+	hid     error            // the refusal that was answered as NotFound
 }
 
 var errNoCase = NotFound.Because("there is no such case, or it needs a grant that you do not have")
@@ -73,7 +74,7 @@ func (r *Reader) Admit(act Action, owner string, c *Case, missing error) error {
 		return missing
 	}
 	if err == nil {
-		r.opens(owner)
+		r.opensFor(act, owner, c)
 	}
 	return err
 }
@@ -118,11 +119,23 @@ func (r *Reader) EachListed(act Action, f func(Case) error) error {
 func (r *Reader) lists(act Action, c *Case) (bool, error) {
 	err := r.May(act, c)
 	if err == nil {
-		r.opens(string(c.ID))
+		r.opensFor(act, string(c.ID), c)
 	} else if errors.Is(err, Forbidden) {
 		return false, nil
 	}
 	return err == nil, err
+}
+
+// opensFor opens the rows of an owner. Finding a case opens only what its card needs.
+func (r *Reader) opensFor(act Action, owner string, c *Case) {
+	if act != Find || c == nil {
+		r.opens(owner)
+		return
+	}
+	if r.found == nil {
+		r.found = map[string]*Case{}
+	}
+	r.found[owner] = new(*c)
 }
 
 func (r *Reader) opens(owner string) {
@@ -143,7 +156,17 @@ func AsNode(tx Tx) Tx {
 }
 
 func (r *Reader) gives(t table.Name, owner string) error {
-	if d := t.Table(); d != nil && (d.Holds == table.TheCase && !r.open[owner] || d.Holds == table.Somebody && !r.passed) {
+	d := t.Table()
+	if c := r.found[owner]; c != nil && d != nil && d.Holds == table.TheCase && !r.open[owner] {
+		if d.OnCard {
+			return nil
+		}
+		if _, err := Sees(r.tx, r.gate, r.by, *c); err != nil {
+			return fmt.Errorf("table %q is not declared onCard, and the gate lets only find the case", t)
+		}
+		r.opens(owner)
+	}
+	if d != nil && (d.Holds == table.TheCase && !r.open[owner] || d.Holds == table.Somebody && !r.passed) {
 		return fmt.Errorf("table %q was read without the gate", t)
 	}
 	return nil
@@ -181,9 +204,10 @@ func (r *Reader) Last(t table.Name, owner string) (string, error) {
 	return r.tx.Last(t, owner)
 }
 
-// Put is that of Tx. Whoever writes a new case has it open.
+// Put is that of Tx. Whoever writes a new case has it open, and so has whoever adds to one that they
+// found: saving it takes all its rows.
 func (r *Reader) Put(t table.Name, owner, id string, v any) error {
-	if t == table.Cases {
+	if t == table.Cases || r.found[owner] != nil {
 		r.opens(owner)
 	}
 	return r.tx.Put(t, owner, id, v)

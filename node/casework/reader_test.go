@@ -88,3 +88,20 @@ func TestEachOpenedCaseHasItsLine(t *testing.T) {
 		t.Errorf("%v, %d listed, %+v", err, listed, trail.lines)
 	}
 }
+
+func TestWhoMayOnlyFindGetsOnlyTheCard(t *testing.T) {
+	g, _, supervisor := guarded(t)
+	read := func(by casework.Actor, name table.Name) error {
+		return g.ReadCase(t.Context(), by, casework.Find, "", "plain", func(r *casework.Reader, _ casework.Case) error {
+			_, err := r.Last(name, "plain")
+			return err
+		})
+	}
+	desk := casework.Actor{User: "d", Roles: []casework.Role{casework.FrontDesk}}
+	if err := errors.Join(read(desk, table.Persons), read(supervisor, table.Notes)); err != nil {
+		t.Error(err)
+	}
+	if err := read(desk, table.Notes); err == nil || !strings.Contains(err.Error(), "the gate") {
+		t.Errorf("the front desk reads notes: %v", err)
+	}
+}

@@ -9,8 +9,8 @@ const (
 
 // The file of a case. A comment says what the id of a row is, unless the row has its own.
 var (
-	Cases       = ofCase("cases", "casework.Case", travels, ownPlace)
-	Persons     = ofCase("persons", "casework.Person", travels, ownPlace) // PersonID; the claims that were written down with this case
+	Cases       = ofCase("cases", "casework.Case", travels, ownPlace, onCard)
+	Persons     = ofCase("persons", "casework.Person", travels, ownPlace, onCard) // PersonID; the claims that were written down with this case
 	Steps       = ofCase("steps", "caseload.stepRow", travels, ownPlace)
 	Notes       = ofCase("notes", "casework.Note", travels, ownPlace)
 	Documents   = ofCase("documents", "casework.Document", travels, ownPlace, withFiles)
@@ -30,7 +30,7 @@ var (
 	Services      = ofCase("services", "care.Service", travels)
 	Provisions    = ofCase("provisions", "care.Provision", travels)
 	Tasks         = ofCase("tasks", "care.Task", travels)
-	Stays         = ofCase("stays", "care.Stay", travels)
+	Stays         = ofCase("stays", "care.Stay", travels, onCard) // the board of beds
 	Discharges    = ofCase("discharges", "care.Discharge", travels)
 	Visits        = ofCase("visits", "care.Visit", travels)
 	CareIncidents = ofCase("care incidents", "care.Incident", travels)

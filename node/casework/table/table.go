@@ -49,6 +49,7 @@ type Table struct {
 	Searched bool // an erasure must find rows that the keys of the erased cases do not reach
 	Files    bool // rows name files, which would otherwise be swept away as orphans
 	OwnPlace bool // rows travel in a part of the file that is made for them, and are no care.Record
+	OnCard   bool // whoever may only find the case gets the rows, for its card on a list
 
 	Codes string // its rows find what the hash of a code opens; the kind under which a review after a restore lists them
 }
@@ -150,4 +151,5 @@ func ownedBy(o Owner) func(*Table)  { return func(t *Table) { t.Owner = o } }
 func keptFor(days int) func(*Table) { return func(t *Table) { t.Days = days } }
 func searched(t *Table)             { t.Searched = true }
 func withFiles(t *Table)            { t.Files = true }
+func onCard(t *Table)               { t.OnCard = true }
 func ownPlace(t *Table)             { t.OwnPlace = true }
