@@ -83,6 +83,12 @@ func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 	if err := checkSuspension(tx, by, act, c, byException); err != nil {
 		return err
 	}
+	if by.TakesBack && by.Suspended && tx != nil { // a suspended grant opens nothing, but still lets stop
+		var err error
+		if by.Grants, err = GroupsGranted(tx, by.User, g.now()); err != nil {
+			return err
+		}
+	}
 	return secrecy(by, act, c)
 }
 

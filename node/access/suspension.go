@@ -188,7 +188,7 @@ func checkSuspension(tx casework.Tx, by casework.Actor, act casework.Action, c *
 		return nil
 	case !goesOn[act] && !hides && !by.TakesBack, byException && act != Assist:
 		return NotSuspended(tx)
-	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User, by.TakesBack && act == casework.KeepPrivacy: // a restriction stops all else
+	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User, by.TakesBack:
 		return nil
 	}
 	return checkSuspendedSecret(tx, *c)
@@ -208,6 +208,12 @@ func checkSuspendedSecret(tx casework.Tx, c casework.Case) error {
 		return nil
 	}
 	return casework.Forbidden.Because(suspendedAct)
+}
+
+// ClosedForReview reports whether c, which may be nil, is secret and waits for the review. A use case
+// that takes something back is let in all the same, and must then give nothing of the case out.
+func ClosedForReview(tx casework.Tx, c *casework.Case) bool {
+	return c != nil && c.NeedsGrant() && checkSuspendedSecret(tx, *c) != nil
 }
 
 // A SecretCase is all that its lead sees of a secret case while access is suspended.

@@ -9,6 +9,7 @@ import (
 	"mime"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
@@ -282,7 +283,10 @@ func (cs *Cases) mayOnly(tx casework.Tx, by casework.Actor, act casework.Action,
 // else from the lead, who gets a task.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {
 	var c casework.Consent
+	var closed bool
+	by.TakesBack = true
 	err := cs.write(ctx, by, casework.WriteCase, ofConsents, id, func(f *caseTx) error {
+		closed = access.ClosedForReview(f.tx, &f.c)
 		found, err := f.tx.Get(table.Consents, string(id), string(consent), &c)
 		switch {
 		case err != nil:
@@ -307,5 +311,8 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 		}
 		return f.save(true)
 	})
+	if closed {
+		c = casework.Consent{ID: c.ID, Case: c.Case, Withdrawn: c.Withdrawn}
+	}
 	return zeroOnError(c, err)
 }

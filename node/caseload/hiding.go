@@ -6,14 +6,17 @@ import (
 	"serasi/node/casework"
 )
 
-// Hide makes a case that was handed over need every grant, because its person has gone into hiding
-// at another balai. It stays so until the case comes back. A second call changes nothing.
+// Hide makes a case need every grant, because another balai knows that its person has gone into hiding.
+// One that was handed over stays so until it comes back, and any other until the head decides. A
+// second call changes nothing.
 func (cs *Cases) Hide(tx casework.Tx, id casework.CaseID) error {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil || f.c.Hidden {
 		return err
 	}
-	f.c.Hidden = true
+	if f.c.Hidden = true; f.c.State != casework.HandedOver {
+		f.c.Secrecy, f.c.Hidden = f.c.Groups(), false
+	}
 	return errors.Join(f.save(false), cs.record(tx, casework.Actor{Via: "node"}, casework.GrantSecrecy, ofSecrecy, f.c))
 }
 

@@ -55,10 +55,10 @@ var gates = map[ledger.Act]casework.Action{
 // Nothing happens unless all of this holds:
 //
 //   - act is a step that people take (else Invalid)
-//   - the ledger of this node has not diverged and, unless act takes back, was heard since a restore (else Unavailable)
+//   - unless act takes back, the ledger of this node has not diverged and was heard since a restore (else Unavailable)
 //   - the handoff is known here, and not secret to by (else NotFound)
 //   - by has the right that gates names for the step (else Forbidden)
-//   - for an answer or a departure, the person has not said "stop" (else Forbidden or Invalid)
+//   - unless the step only ends or protects, the person has not said "stop" (else Forbidden or Invalid)
 //   - no other step of the handoff waits in the outbox, unless this one takes back (else Conflict)
 //   - the table of moves allows the step to this balai now (else Conflict)
 //   - for a receive, the file is not known to be lost (else Conflict)
@@ -76,9 +76,9 @@ func (svc *Service) act(
 	if !ok || !mine {
 		return referral.Handoff{}, casework.Invalid.Because("there is no such step of a handoff")
 	}
-	by.TakesBack = a == ledger.Withdraw || a == ledger.Cancel || a == ledger.ConfirmCancel
-	// A restored node catches up by itself, so what takes back can wait in the outbox. A diverged one may never send it.
-	if err := svc.writable(); err != nil && (!by.TakesBack || svc.diverged.Load()) {
+	reader := by
+	by.TakesBack = takesBack(a)
+	if err := svc.writable(); err != nil && !by.TakesBack { // that waits in the outbox
 		return referral.Handoff{}, err
 	}
 	if err := svc.waitUntilPulled(ctx, id); err != nil {
@@ -94,7 +94,7 @@ func (svc *Service) act(
 		if err := svc.open(r, by, gate, rec); err != nil {
 			return err
 		}
-		if err := svc.mayTake(r, rec, a); err != nil {
+		if err := svc.mayTake(r, rec, a, strings.TrimSpace(in.Text) != ""); err != nil {
 			return err
 		}
 		if err := svc.queueAct(r, by, rec, a, in); err != nil {
@@ -106,7 +106,11 @@ func (svc *Service) act(
 		if out, err = svc.view(r, by, id); err != nil {
 			return err
 		}
-		return svc.writeLetter(r, by, out, act, in)
+		if err := svc.writeLetter(r, by, out, act, in); err != nil || !by.TakesBack {
+			return err
+		}
+		out, err = svc.viewAfterTakingBack(r, reader, rec)
+		return err
 	})
 	end(err)
 	if err != nil {
@@ -150,9 +154,10 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 		Prev: rec.Head, By: by.User, Staff: staffPseudonym(rec.Salt, by.User), Held: rec.Held,
 	}
 	switch {
-	case busy && waiting.act() != a && svc.restored.Load(): // to drop that step here would only seem to end it
-		return casework.Unavailable.Because(
-			"this node was restored and does not know yet whether the last step was sent; telephone the other balai, and take it back when the node has caught up")
+	case busy && waiting.act() == a && waiting.State == Undecided && takesBack(a): // to say it again decides it
+		waiting.State = Pending
+		tx.After(svc.outbox.kick)
+		return putOut(tx, waiting)
 	case a == ledger.Withdraw && rec.Stage == stageQueued && rec.Box == referral.Out:
 		return svc.withdrawQueued(tx, rec, row, in)
 	case busy && waiting.act() == a:
@@ -167,7 +172,7 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 	if err := casework.Faulty(in.Check(a.String(), rec.Handoff)...); err != nil {
 		return err
 	}
-	if busy && waiting.mayWaitForEver() {
+	if busy && waiting.mayWaitForEver() && !svc.restored.Load() { // else see dropTakenBack
 		if err := svc.reject(tx, waiting, "taken back before it was sent"); err != nil {
 			return err
 		}
@@ -254,14 +259,14 @@ func (svc *Service) withdrawQueued(tx casework.Tx, rec record, row outRow, in re
 	if err := casework.Faulty(in.Check(ledger.Withdraw.String(), rec.Handoff)...); err != nil {
 		return err
 	}
-	for _, r := range rows {
+	for _, r := range slices.Backward(rows) {
 		switch {
 		case r.act() == ledger.Withdraw:
 			return casework.Conflict.Because("this is on its way to the ledger already")
-		case r.Offer != nil && !r.stored():
-			return svc.reject(tx, r, "withdrawn before it was sent")
-		case r.Offer != nil:
+		case r.Offer != nil && r.stored():
 			row.Prev = r.proposal().Hash()
+		case r.Offer != nil && !svc.restored.Load(): // else see dropTakenBack
+			return svc.reject(tx, r, "withdrawn before it was sent")
 		}
 	}
 	if row.Step, err = stepOf(in, ledger.Withdraw, rec, message{}); err != nil {

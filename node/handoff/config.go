@@ -86,7 +86,7 @@ type Cases interface {
 	// AnswerIn returns how long another balai has to answer an offer that is made
 	// now of a case so urgent, if the letter does not say it.
 	AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, error)
-	// Hide makes a case that was handed over need every grant.
+	// Hide makes a case need every grant.
 	Hide(tx casework.Tx, id casework.CaseID) error
 	// AskLeadToCall has a balai told by telephone what its node did not hear.
 	AskLeadToCall(tx casework.Tx, id casework.CaseID, balai casework.BalaiCode) error

@@ -3,6 +3,7 @@ package handoff
 import (
 	"bytes"
 	"crypto/hpke"
+	"errors"
 	"io"
 
 	"serasi/node/caseload"
@@ -90,3 +91,10 @@ func ReadPacket(packet []byte) (b caseload.Bundle, contents map[casework.Documen
 
 // WordsFor is what a person reads of a refusal of the ledger.
 func WordsFor(why ledger.Reason) string { return wordsFor(why) }
+
+// Unsign puts the step of a handoff that waits back to before the sender came to it.
+func Unsign(tx casework.Tx, id casework.HandoffID) error {
+	r, _, err := pendingAct(tx, id)
+	r.forget()
+	return errors.Join(err, putOut(tx, r))
+}

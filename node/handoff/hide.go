@@ -146,3 +146,43 @@ func (svc *Service) hadCase(tx casework.Tx, balai casework.BalaiCode, c casework
 	})
 	return had, err
 }
+
+// The balai that has the case may be restored from before the secrecy. Then only the one before
+// still knows of it, and says so.
+const kindStillHidden courier.Kind = "still hidden"
+
+type stillHiddenMessage struct {
+	Handoff casework.HandoffID `json:"handoff"`
+}
+
+// hiddenSince reports whether rec took a case away that is hidden here now.
+func hiddenSince(tx casework.Tx, rec record) bool {
+	if rec.Box != referral.Out || rec.Stage != ledger.Received.String() {
+		return false
+	}
+	c, err := casework.CaseOf(tx, rec.Case)
+	return err == nil && c.Hidden
+}
+
+// receiveStillHidden makes a case secret again if this balai does not remember that it had it hidden.
+func (svc *Service) receiveStillHidden(tx casework.Tx, from casework.BalaiCode, m stillHiddenMessage) error {
+	if err := svc.writable(); err != nil {
+		return err
+	}
+	if !casework.IsID(string(m.Handoff)) {
+		return casework.Invalid.Because("this is not the id of a handoff")
+	}
+	rec, found, err := loadRecord(tx, m.Handoff)
+	switch {
+	case err != nil:
+		return err
+	case !found || rec.Box != referral.In || rec.From != from || rec.Stage != ledger.Received.String():
+		return casework.NotFound.Because("there is no such handoff of this balai")
+	case rec.Case == "" || rec.Erased || rec.HiddenAt != nil: // a file that comes again brings the secrecy
+		return nil
+	}
+	if remembered, err := svc.hidingToTell(tx, rec); remembered || err != nil {
+		return err
+	}
+	return svc.cfg.Cases.Hide(tx, rec.Case)
+}

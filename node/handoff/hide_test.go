@@ -110,11 +110,20 @@ func TestHidingOutlivesARestoreOfTheSecretEnd(t *testing.T) {
 			srk.restore(saved[when])
 			srk.cable(true)
 			srk.reconciled()
-			wait.For(t, "the file", func() bool { return srk.get(h).Packet == "here" })
+			wait.For(t, "the file", func() bool { return srk.get(h).Case != "" })
+			if when == "before the arrival" && !srk.theCase(srk.get(h).Case).NeedsGrant() {
+				t.Error("the file has come again without its secrecy")
+			}
+			mgl.wantError(mgl.post.Watch(t.Context()), nil)
+			mgl.follows()
 			srk.wantError(srk.post.Watch(t.Context()), nil)
 			wait.For(t, "the case to be hidden after the restore", func() bool { srk.follows(); return mgl.isHidden(id) })
-			if c := srk.theCase(srk.get(h).Case); !secretIsLost && !c.NeedsGrant() {
-				t.Error("the restored balai shows the case without a grant")
+			want := []casework.Secrecy{casework.SecretTPPO}
+			if secretIsLost {
+				want = casework.Secrecies
+			}
+			if got := srk.theCase(srk.get(h).Case).Secrecy; len(got) != len(want) {
+				t.Errorf("the restored balai has the case in %v, want %v", got, want)
 			}
 		})
 	}

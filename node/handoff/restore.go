@@ -50,16 +50,15 @@ func (svc *Service) holdRestored() error {
 		return err
 	}
 	return svc.cfg.Store.Update(context.Background(), func(tx casework.Tx) error {
-		if since.Old.IsZero() {
-			if since.Old, err = lastOpened(tx); err != nil {
-				return err
-			}
-			if err := tx.Put(table.Settings, casework.NodeOwner, restoredRow, since); err != nil {
-				return err
-			}
-		}
-		if svc.old = since.Old; since.Copied {
+		if svc.old = since.Old; !since.Old.IsZero() { // started again: what waits now was said since
 			return nil
+		}
+		if since.Old, err = lastOpened(tx); err != nil {
+			return err
+		}
+		svc.old = since.Old
+		if err := tx.Put(table.Settings, casework.NodeOwner, restoredRow, since); err != nil || since.Copied {
+			return err
 		}
 		rows, err := pendingOf(tx, func(r outRow) bool { return r.State == Pending })
 		for i := 0; err == nil && i < len(rows); i++ {
@@ -121,6 +120,9 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 				return err
 			}
 			report.Astray = append(report.Astray, s.id)
+		}
+		if err := svc.dropTakenBack(tx); err != nil {
+			return err
 		}
 		if err := svc.alignAfterRestore(tx, theirs); err != nil {
 			return err

@@ -1,6 +1,7 @@
 package handoff_test
 
 import (
+	"errors"
 	"maps"
 	"strings"
 	"testing"
@@ -237,7 +238,14 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 	w.settled()
 	mgl.cable(false)
 	unsure := mgl.offer(letter("SRK", mgl.open("SRK")))
+	unsent := mgl.offer(letter("SRK", mgl.open("SRK")))
 	saved := mgl.backup()
+	mgl.stop()
+	mgl.write(func(tx casework.Tx) error { // the disk is lost before it sends this one
+		last, err := tx.Last(table.Outbox, casework.NodeOwner)
+		return errors.Join(err, tx.Delete(table.Outbox, casework.NodeOwner, last))
+	})
+	mgl.start()
 	mgl.cable(true)
 	srk.sees(unsure, "offered")
 	srk.act(asked, "ask", referral.Said{Text: "Kapan berangkat?"})
@@ -252,13 +260,20 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 	for _, h := range offers {
 		mgl.act(h, "withdraw", why)
 	}
-	if _, err := mgl.desk.Act(t.Context(), head, unsure, "withdraw", why); err == nil || !strings.Contains(err.Error(), "telephone") {
-		t.Errorf("an offer that the lost disk may have sent seems withdrawn: %v", err)
+	for _, h := range []casework.HandoffID{unsure, unsent} {
+		mgl.act(h, "withdraw", why)
+		if h := mgl.get(h); h.Pending != "withdraw" || !strings.Contains(h.Trouble, "telephone") {
+			t.Errorf("an offer that the lost disk may have sent seems withdrawn: %+v", h)
+		}
 	}
+	mgl.stop()
+	mgl.start()
 	mgl.cable(true)
 	mgl.reconciled()
-	mgl.sees(unsure, "offered")
-	for _, h := range []casework.HandoffID{quiet, asked} {
+	if h := mgl.sees(unsent, "rejected"); h.Pending != "" || h.Trouble != "" || mgl.theCase(h.Case).State != casework.Open {
+		t.Errorf("the offer that was never sent is %+v", h)
+	}
+	for _, h := range []casework.HandoffID{quiet, asked, unsure} {
 		srk.sees(h, "withdrawn")
 		if c := mgl.theCase(mgl.sees(h, "withdrawn").Case); c.State != casework.Open {
 			t.Errorf("the case of a withdrawn offer is %s", c.State)

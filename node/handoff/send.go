@@ -283,31 +283,32 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 		return r, "", nil
 	}
 	var w message
-	release := standing.WithoutCase() // the words of every other step answer that balai, or end something
+	var release standing.Release
+	var stop error
 	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if r.act() == ledger.Receive {
-			rec, err := needRecord(tx, r.Handoff)
-			if err != nil || rec.Packet != packetHere {
-				return errors.Join(errNotHere, err)
-			}
+		if r.Handoff == "" || r.Receipt {
+			return nil
 		}
-		if r.Offer != nil || r.act() == ledger.Answer {
-			rec, err := needRecord(tx, r.Handoff)
-			if err == nil {
-				release, err = s.mayGoOn(tx, rec)
-			}
-			if err != nil {
-				return err
-			}
+		rec, err := needRecord(tx, r.Handoff)
+		if r.act() == ledger.Receive && (err != nil || rec.Packet != packetHere) {
+			return errors.Join(errNotHere, err)
+		}
+		if err != nil {
+			return err
+		}
+		if release, stop = s.releaseStep(tx, rec, r.act(), r.HasWord); stop != nil {
+			return stop
 		}
 		w, err = loadMessage(tx, r)
 		return err
 	})
-	switch {
+	switch stopped := errors.Is(stop, casework.Forbidden) || errors.Is(stop, casework.Invalid); {
 	case errors.Is(err, errNotHere):
 		return r, "the file is still on its way here", nil
-	case standing.ObstacleIn(err) != 0:
+	case stopped && (r.Offer != nil || r.act() == ledger.Answer):
 		return r, "this may not leave any more; the offer is being withdrawn, or needs a new consent", nil
+	case stopped:
+		return r, "", errors.Join(errTaken, s.giveUpStopped(ctx, r))
 	}
 	if err != nil || r.stored() {
 		return r, "", err
@@ -325,6 +326,16 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.storeBytes(tx, r) })
 	s.cfg.Point("outbox.stored")
 	return r, "", err
+}
+
+// giveUpStopped ends a step that a restriction has overtaken, or no other could follow it.
+func (s *sender) giveUpStopped(ctx context.Context, r outRow) error {
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if _, waiting, err := loadOut(tx, r.ID); !waiting {
+			return err
+		}
+		return errors.Join(s.reject(tx, r, "the person asked to restrict the use of their data; ask the head"), s.tellRefused(tx, r))
+	})
 }
 
 var errNotHere = errors.New("handoff: the packet is not here")

@@ -61,14 +61,41 @@ func (svc *Service) readyPart(ctx context.Context, caller casework.BalaiCode, na
 	if err != nil {
 		return sealedFile{}, err
 	}
-	if part == partPacket && !rec.ended() {
-		err := svc.cfg.Store.View(func(tx casework.Tx) error { _, err := svc.mayGoOn(tx, rec); return err })
-		if standing.ObstacleIn(err) != 0 {
-			return sealedFile{}, casework.Unavailable.Because("this file may not be sent any more")
+	var release standing.Release
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		release, err = svc.releasePart(tx, rec, part, caller)
+		return err
+	})
+	if err != nil {
+		return sealedFile{}, err
+	}
+	return svc.sealedPart(ctx, release, rec, part, key)
+}
+
+// releasePart asks whether a part may leave now, for a balai that mayFetch has let in.
+func (svc *Service) releasePart(tx casework.Tx, rec record, part string, to casework.BalaiCode) (standing.Release, error) {
+	if part == partPacket && rec.Stage != ledger.Received.String() {
+		waiting, _, also := pendingAct(tx, rec.ID)
+		release, err := svc.mayGoOn(tx, rec)
+		if standing.ObstacleIn(err) != 0 || waiting.State == Pending && waiting.act() == ledger.Withdraw {
+			return standing.Release{}, casework.Unavailable.Because("this file may not be sent any more")
 		}
-		if err != nil {
-			return sealedFile{}, err
-		}
+		return release, errors.Join(err, also)
+	}
+	release, err := svc.toCustodian(tx, rec.Case, to)
+	switch {
+	case errors.Is(err, casework.NotFound): // lost or erased, which plainPart tells
+		return standing.WithoutCase(), nil
+	case part == partPacket && release.Case().Hidden: // it is from before the secrecy; that balai then asks for the copy, which has it
+		return standing.Release{}, ErrLost
+	}
+	return release, err
+}
+
+// sealedPart returns a part as it was sealed before, or seals it.
+func (svc *Service) sealedPart(ctx context.Context, release standing.Release, rec record, part string, key recipient) (sealedFile, error) {
+	if !release.Reaches(key.code) {
+		return sealedFile{}, errors.New("handoff: the part was not released for this balai")
 	}
 	if ready, ok := rec.Ready[part]; ok && ready.Key == ledger.KeyIDOf(key.seal).String() {
 		if content, err := svc.cfg.Files.Packet(ready.Name); err == nil {
@@ -280,6 +307,9 @@ func (svc *Service) plainCopy(rec record, to casework.BalaiCode) (func(io.Writer
 		release, err := svc.toCustodian(tx, id, to)
 		if err == nil {
 			b, err = svc.cfg.Cases.Export(tx, release)
+		}
+		if b.Case.Hidden { // earlier releases know only the groups
+			b.Case.Secrecy = b.Case.Groups()
 		}
 		return err
 	})

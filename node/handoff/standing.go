@@ -131,6 +131,7 @@ func (svc *Service) joinStandings() {
 	svc.standings = svc.cfg.Courier.Join("stops", openStandings{svc})
 	courier.Handle(svc.standings, kindStop, courier.Handler[stopMessage]{Receive: svc.receiveStop, Done: svc.stopDone})
 	courier.Handle(svc.standings, kindHide, courier.Handler[hideMessage]{Receive: svc.receiveHide, Done: svc.hideDone})
+	courier.Handle(svc.standings, kindStillHidden, courier.Handler[stillHiddenMessage]{Receive: svc.receiveStillHidden})
 }
 
 func (svc openStandings) Open(tx casework.Tx) (open []courier.Thing, err error) {
@@ -138,7 +139,7 @@ func (svc openStandings) Open(tx casework.Tx) (open []courier.Thing, err error) 
 		for _, to := range r.HiddenAt {
 			open = append(open, courier.Thing{With: to, ID: string(r.ID)})
 		}
-		if r.leaving() && r.Stop != 0 {
+		if r.leaving() && r.Stop != 0 || hiddenSince(tx, r) {
 			open = append(open, courier.Thing{With: r.To, ID: string(r.ID)})
 		}
 		return true, nil
@@ -155,6 +156,8 @@ func (svc openStandings) Repeat(tx casework.Tx, t courier.Thing) error {
 		return svc.sendStop(tx, rec)
 	case slices.Contains(rec.HiddenAt, t.With):
 		return svc.sendHide(tx, rec, t.With, false)
+	case hiddenSince(tx, rec):
+		return svc.tell(tx, courier.Message{To: rec.To, Kind: kindStillHidden, About: "secrecy of " + t.ID, Body: stillHiddenMessage{rec.ID}})
 	}
 	return nil
 }

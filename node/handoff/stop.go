@@ -27,27 +27,52 @@ type stopMessage struct {
 	Died       bool               `json:"died,omitempty"`
 }
 
-// mayTake refuses the steps that bring an offer further, once the person has said "stop".
-func (svc *Service) mayTake(tx casework.Tx, rec record, a ledger.Act) error {
-	if a != ledger.Answer && a != ledger.Depart {
-		return nil
+// mayTake refuses a step that may not leave, because the person has said "stop".
+func (svc *Service) mayTake(tx casework.Tx, rec record, a ledger.Act, worded bool) error {
+	if a != ledger.Depart {
+		_, err := svc.releaseStep(tx, rec, a, worded)
+		return err
 	}
 	_, err := svc.mayGoOn(tx, rec)
-	if standing.ObstacleIn(err) == standing.NoConsent && a == ledger.Depart { // it has only run out
+	if standing.ObstacleIn(err) == standing.NoConsent { // it has only run out
 		return nil
 	}
 	return err
 }
 
-// yieldsTo reports whether a may be taken while r waits in the outbox: taking back is never refused.
-func (r outRow) yieldsTo(a ledger.Act) bool {
-	return a != r.act() && (a == ledger.Withdraw || a == ledger.Cancel || a == ledger.ConfirmCancel && r.mayWaitForEver())
+// releaseStep asks whether a step may leave now. Each that is not named here asks.
+func (svc *Service) releaseStep(tx casework.Tx, rec record, a ledger.Act, worded bool) (standing.Release, error) {
+	switch a {
+	case ledger.Offer, ledger.Answer:
+		return svc.mayGoOn(tx, rec)
+	case ledger.Withdraw, ledger.Cancel, ledger.ConfirmCancel, ledger.Decline, ledger.Redirect, ledger.Depart, ledger.Receive:
+		return endsOrProtects(), nil
+	case ledger.Hold, ledger.Report, ledger.Close: // a service has no other end, and needs no words for it
+		if !worded {
+			return endsOrProtects(), nil
+		}
+		release, err := svc.mayReply(tx, rec)
+		if errors.Is(err, casework.Forbidden) {
+			err = casework.Faulty(casework.Fault{Field: "text", Words: "must stay empty, because the person asked to restrict the use of their data"})
+		}
+		return release, err
+	}
+	return svc.mayReply(tx, rec)
 }
 
-// mayWaitForEver reports whether r was never sent, and is a step that a stop holds back: an answer,
-// or a receive that waits for the file.
-func (r outRow) mayWaitForEver() bool {
-	return !r.stored() && (r.act() == ledger.Answer || r.act() == ledger.Receive)
+// endsOrProtects releases a step that a stop must not hold back. A departure was asked for when it
+// was taken: its list of medicines follows somebody who is on the road.
+func endsOrProtects() standing.Release { return standing.WithoutCase() }
+
+// mayReply asks for what needs no consent. Without a case, this balai knows only what the source has told it.
+func (svc *Service) mayReply(tx casework.Tx, rec record) (standing.Release, error) {
+	switch {
+	case rec.Case != "" && !rec.Erased:
+		return standing.MayLeave(tx, rec.Case, standing.Balai(rec.other(), ""), svc.now())
+	case rec.Stop == standing.Restricted:
+		return standing.Release{}, casework.Forbidden.Because("the person asked to restrict the use of their data; ask the head")
+	}
+	return standing.WithoutCase(), nil
 }
 
 // place changes with each step of r.

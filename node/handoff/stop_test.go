@@ -2,6 +2,7 @@ package handoff_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"serasi/node/casework"
@@ -155,6 +156,56 @@ func TestTakingBackDoesNotWaitForTheStepBefore(t *testing.T) {
 	srk.sees(h, "cancelling")
 }
 
+func TestUnderARestrictionAServiceOnlyEnds(t *testing.T) {
+	w := found(t, 44, "MGL", "SRK", "GWA")
+	mgl, srk := w.balai["MGL"], w.balai["SRK"]
+	id := mgl.open("SRK")
+	offer := letter("SRK", id)
+	offer.Kind, offer.Residential = referral.Referral, false
+	h := mgl.offer(offer)
+	srk.sees(h, "offered")
+	srk.act(h, "accept", referral.Said{})
+	mgl.sees(h, "accepted")
+	srk.sees(h, "accepted")
+	mgl.restrict(id)
+	mgl.follows()
+	_, err := srk.desk.Act(t.Context(), head, h, "start", referral.Said{})
+	srk.wantError(err, casework.Forbidden)
+	_, err = srk.desk.Act(t.Context(), head, h, "report", referral.Said{Reason: "selesai", Text: "Hasil asesmen"})
+	srk.wantError(err, casework.Invalid)
+	srk.act(h, "report", referral.Said{Reason: "tidak dapat dilayani"})
+	mgl.sees(h, "reported")
+	mgl.act(h, "close", referral.Said{})
+	srk.sees(h, "closed")
+}
+
+func TestARestrictionOvertakesAStepThatWaits(t *testing.T) {
+	w := found(t, 45, "MGL", "SRK", "GWA")
+	mgl, srk := w.balai["MGL"], w.balai["SRK"]
+	id := mgl.open("SRK")
+	offer := letter("SRK", id)
+	offer.Kind, offer.Residential = referral.Referral, false
+	h := mgl.offer(offer)
+	srk.sees(h, "offered")
+	srk.act(h, "accept", referral.Said{})
+	srk.sees(h, "accepted")
+	srk.act(h, "report", referral.Said{Reason: "selesai"})
+	mgl.sees(h, "reported")
+	w.settled()
+	mgl.cable(false)
+	mgl.act(h, "close", referral.Said{Text: "Ia kini tinggal di Selo"})
+	mgl.stop()
+	mgl.write(func(tx casework.Tx) error { return handoff.Unsign(tx, h) })
+	mgl.restrict(id)
+	mgl.start()
+	mgl.cable(true)
+	wait.For(t, "the step to be given up", func() bool { return mgl.get(h).Pending == "" })
+	mgl.act(h, "close", referral.Said{})
+	if talk := fmt.Sprint(srk.sees(h, "closed").Talk); strings.Contains(talk, "Selo") {
+		t.Errorf("the words have left: %s", talk)
+	}
+}
+
 func TestAStopHoldsBackANoteThatWaits(t *testing.T) {
 	mgl, srk, h := offeredTransfer(t)
 	_, err := mgl.desk.AddNote(t.Context(), head, h, differsNote)
@@ -175,12 +226,12 @@ func FuzzStopAndHide(f *testing.F) {
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h, there := mgl.moves(id, srk)
-		for _, kind := range []string{"handoff stop", "hide case"} {
+		for _, kind := range []string{"handoff stop", "hide case", "still hidden"} {
 			text := fmt.Appendf(nil, `{"courier":%q,"kind":%q,"body":{"handoff":%q,"handle":%q,%s}}`, newID(), kind, h, mgl.theCase(id).Handle, fields)
 			_, _ = mgl.post.Hear(t.Context(), "GWA", text) // all are refused or ignored
 			_, _ = srk.post.Hear(t.Context(), "GWA", text)
 		}
-		if mgl.isHidden(id) || srk.isHidden(there) || srk.isRestricted(there) || !srk.get(h).Stopped.IsZero() {
+		if mgl.isHidden(id) || srk.theCase(there).NeedsGrant() || srk.isRestricted(there) || !srk.get(h).Stopped.IsZero() {
 			t.Error("a stranger to the case was believed")
 		}
 	})

@@ -631,8 +631,12 @@ func TestDivergedLedgerStopsEverything(t *testing.T) {
 	if err := mgl.desk.Editable(casework.Case{Epoch: 1}); !errors.Is(err, casework.Unavailable) {
 		t.Errorf("editing goes on: %v", err)
 	}
-	if _, err := mgl.desk.Act(t.Context(), head, h, "withdraw", referral.Said{Reason: "salah kirim"}); !errors.Is(err, casework.Unavailable) {
+	if _, err := mgl.desk.Act(t.Context(), head, h, "answer", referral.Said{Text: "Besok"}); !errors.Is(err, casework.Unavailable) {
 		t.Errorf("acting goes on: %v", err)
+	}
+	back, err := mgl.desk.Act(t.Context(), head, h, "withdraw", referral.Said{Reason: "salah kirim"})
+	if err != nil || back.Pending != "withdraw" || !strings.Contains(back.Trouble, "telephone") {
+		t.Errorf("taking back is refused, or seems to have worked: %+v, %v", back, err)
 	}
 }
 

@@ -273,7 +273,9 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (
 		return h, err
 	}
 	if busy {
-		h.Pending = waiting.Act
+		if h.Pending = waiting.Act; takesBack(waiting.act()) && svc.writable() != nil {
+			h.Trouble = inWords(errNotSentYet)
+		}
 	}
 	svc.fetchMu.Lock()
 	if p, ok := svc.fetched[rec.ID]; ok && h.Packet == packetFetching {
@@ -286,7 +288,7 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (
 		acts = []ledger.Act{ledger.Withdraw}
 	default:
 		acts = slices.DeleteFunc(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Balai)), func(a ledger.Act) bool {
-			return busy && !waiting.yieldsTo(a) || svc.mayTake(tx, rec, a) != nil
+			return busy && !waiting.yieldsTo(a) || svc.mayTake(tx, rec, a, false) != nil
 		})
 	}
 	mayLayAside := svc.orphaned(rec) || rec.needsFollowUp()

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
@@ -313,6 +314,9 @@ func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id case
 		o.Version++
 		err = putOutside(tx, o)
 		o = withVisibleText(o, whole)
+		if c, failed := casework.CaseOf(tx, o.Case); failed != nil || access.ClosedForReview(tx, &c) {
+			o = referral.Outside{ID: o.ID, State: o.State, Version: o.Version}
+		}
 		return err
 	})
 	if err != nil {
