@@ -38,15 +38,34 @@ func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery string)
 	if err != nil {
 		return nil, err
 	}
-	return f.open(nil, func() error {
-		if err := f.suspend(ctx, info.Made); err != nil {
-			return fmt.Errorf("suspend access: %w", err)
-		}
-		if err := f.skipNumbers(ctx); err != nil {
-			return fmt.Errorf("skip numbers that may have been given: %w", err)
-		}
-		return nil
+	return f.open(nil, func() error { return f.finishRestore(ctx, info.Made) })
+}
+
+// finishRestore suspends access last, so that the next start can tell whether it got through.
+func (f *Folder) finishRestore(ctx context.Context, made time.Time) error {
+	if err := f.skipNumbers(ctx); err != nil {
+		return fmt.Errorf("skip numbers that may have been given: %w", err)
+	}
+	if err := f.suspend(ctx, made); err != nil {
+		return fmt.Errorf("suspend access: %w", err)
+	}
+	return nil
+}
+
+// finishCutRestore is for a store that was restored, has accounts, and is not suspended at its first start.
+func (f *Folder) finishCutRestore() error {
+	var restored store.Restored
+	var cut bool
+	err := f.DB.View(func(tx casework.Tx) error {
+		_, err := tx.Get(table.Settings, casework.NodeOwner, store.RestoredID, &restored)
+		account, also := tx.Last(table.Users, casework.NodeOwner)
+		cut = !restored.At.IsZero() && account != "" && access.NotSuspended(tx) == nil
+		return errors.Join(err, also)
 	})
+	if err != nil || !cut {
+		return err
+	}
+	return f.finishRestore(context.Background(), restored.Backup)
 }
 
 // suspend also forgets the old disk. Else the first start would find a copy, and replace the links.

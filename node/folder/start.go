@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/handoff"
-	"serasi/node/store"
 )
 
 const (
@@ -25,6 +24,9 @@ const (
 // in a folder tells a move from last night's copy. A disk that was carried over is no copy.
 // A disk that was set back as a whole looks unchanged: only the ledger shows it.
 func (f *Folder) NoticeCopy() error {
+	if err := f.finishCutRestore(); err != nil {
+		return fmt.Errorf("finish a restore that was cut short: %w", err)
+	}
 	mark := f.Config.Tuning.System.Disk
 	if mark == nil {
 		mark = f.DB.Birthmark
@@ -44,14 +46,6 @@ func (f *Folder) NoticeCopy() error {
 				"and access is suspended until its review: serasi review links")
 			_, err := f.Trail().Suspend(tx, access.AfterCopy, f.Trail().LastAt(tx))
 			if err := errors.Join(err, handoff.MarkCopied(tx)); err != nil {
-				return err
-			}
-		}
-		var restored store.Restored
-		if found, err := tx.Get(table.Settings, casework.NodeOwner, store.RestoredID, &restored); err != nil {
-			return err
-		} else if found && !restored.At.IsZero() && access.NotSuspended(tx) == nil { // a restore was cut short
-			if _, err := f.Trail().Suspend(tx, access.AfterBackup, f.Trail().LastAt(tx)); err != nil {
 				return err
 			}
 		}
