@@ -355,7 +355,6 @@ func (n *Node) openMonitor() error {
 		Folder:   n.folder,
 		Member:   n.member,
 		Index:    n.index,
-		Cases:    n.cases,
 		Handoffs: n.handoffs,
 		Courier:  n.courier,
 		Alerts:   n.alerts,

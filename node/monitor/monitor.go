@@ -13,7 +13,6 @@ import (
 
 	"serasi/node/alert"
 	"serasi/node/backup"
-	"serasi/node/caseload"
 	"serasi/node/courier"
 	"serasi/node/folder"
 	"serasi/node/handoff"
@@ -31,7 +30,6 @@ type Monitor struct {
 	Folder   *folder.Folder
 	Member   *member.Member
 	Index    *search.Index
-	Cases    *caseload.Cases
 	Handoffs *handoff.Service
 	Courier  *courier.Courier
 	Alerts   []*alert.Sender

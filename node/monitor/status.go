@@ -34,16 +34,8 @@ func (m *Monitor) Status(ctx context.Context) (api.Status, error) {
 		return s, fmt.Errorf("status of the handoffs: %w", err)
 	}
 	s.Outbox = api.OutboxStatus{Pending: handoffs.Pending, Oldest: handoffs.Oldest}
-	states, err := m.Cases.States()
-	if err != nil {
-		return s, fmt.Errorf("count the cases: %w", err)
-	}
-	total := 0
-	for _, count := range states {
-		total += count
-	}
 	s.Cases, _ = m.ordinaryCases()
-	s.Indexed = m.Index.Len() >= total
+	s.Indexed = m.Indexed()
 	facts, checkup := m.examine()
 	m.raftStatus(facts, &s)
 	s.Disk = api.DiskStatus{Free: facts.Disk.Free, Total: facts.Disk.Total, Node: uint64(m.Folder.DB.Stats().FileBytes)}

@@ -93,6 +93,7 @@ func TestAnLKSAcrossTwoBalai(t *testing.T) {
 	srk.Must("head", http.MethodPost, "/cases/"+sent.Case+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7"}, &e)
 	w := &bench{t: t, b: srk}
 	w.once(w.enter("dpo", casework.DPO, access.SameBalai), "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", "")
+	wait.For(t, "the status to say that the index is whole, without the erased case", func() bool { s, err := srk.Status(); return err == nil && s.Indexed })
 	content, err := srk.As("worker").GetPartnerScan(t.Context(), "M00001", scan.ID)
 	if err != nil {
 		t.Fatal(err)
