@@ -1,11 +1,13 @@
 package caseload_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/room"
 )
 
 func TestDraftsAreOnesOwn(t *testing.T) {
@@ -115,5 +117,33 @@ func TestDraftsDoNotTravel(t *testing.T) {
 	ok(t, err)
 	if o.Case.Revision != c.Revision {
 		t.Errorf("a draft changed the revision from %d to %d", c.Revision, o.Case.Revision)
+	}
+}
+
+// A draft in somebody else's case goes only for the NIK: a name there may be a namesake's.
+func TestAnErasureFindsTheNIKInTheTextOfADraft(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	erased := opened(t, d, named("Siti Aminah"), casework.Claim{Kind: casework.ClaimNIK, Value: "3372045708900001"})
+	other := opened(t, d, named("Budi"))
+	drafts := []struct {
+		of    casework.CaseID
+		text  string
+		stays bool
+	}{
+		{"", "ibunya, NIK 3372045708900001, ikut datang", false},
+		{other.ID, "ibunya (NIK:3372045708900001) ikut datang", false},
+		{other.ID, "33.7204.570890.0001", false},
+		{other.ID, "ibunya, NIK 3372046203010002, ikut datang", true},
+		{other.ID, "Siti Aminah ikut datang", true},
+	}
+	for i, draft := range drafts {
+		ok(t, d.SaveDraft(ctx, worker, fmt.Sprint("form", i), draft.of, map[string][]string{"text": {draft.text}}))
+	}
+	_, err := room.Keepers(d.Keepers()).Erase(ctx, d.store, []casework.CaseID{erased.ID}, nil)
+	ok(t, err)
+	for i, draft := range drafts {
+		if got, err := d.Draft(ctx, worker, fmt.Sprint("form", i), draft.of); err != nil || len(got.Fields) > 0 != draft.stays {
+			t.Errorf("%q: left is %v, %v", draft.text, got.Fields, err)
+		}
 	}
 }

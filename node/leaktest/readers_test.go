@@ -215,26 +215,42 @@ func (r round) search(by *account) {
 	}
 }
 
-// ask makes the calls that are no GET and only read.
-func (r round) ask(by *account) {
-	post := func(name, id, body string) {
-		got := by.post(pathHole.ReplaceAllString(r.w.document.call(name).path, id), body)
-		if r.note(by, name, got); got.ok() {
-			r.w.answered.Store(name, name)
-		}
-	}
-	for _, id := range r.w.cases[by.balai.Code] {
-		if !r.w.sideCases[id] {
-			post("archiveCase", id, `{"kind":"whole"}`)
-			post("archiveCase", id, `{"kind":"subject"}`)
-		}
-	}
-	month := r.w.common.knows["month"]
+// A post is a call that is no GET and only reads.
+type post struct{ call, id, body string }
+
+func (w *world) send(by *account, p post) answer {
+	return by.post(pathHole.ReplaceAllString(w.document.call(p.call).path, p.id), p.body)
+}
+
+func archivesOf(id string) []post {
+	return []post{{"archiveCase", id, `{"kind":"whole"}`}, {"archiveCase", id, `{"kind":"subject"}`}}
+}
+
+// exports are the lists of names of the month.
+func (w *world) exports() (all []post) {
+	month := w.common.knows["month"]
 	for _, format := range []string{"csv", "xlsx"} {
-		post("exportBehindFigure", month, `{"figure":"in","format":"`+format+`"}`)
+		all = append(all, post{"exportBehindFigure", month, `{"figure":"in","format":"` + format + `"}`})
 	}
 	for _, format := range []string{"csv", "json"} {
-		post("feedRegister", month, `{"people":true,"format":"`+format+`","basis":"Permensos 3/2021","reason":"diminta Pusdatin"}`)
+		all = append(all, post{"feedRegister", month, `{"people":true,"format":"` + format + `","basis":"Permensos 3/2021","reason":"diminta Pusdatin"}`})
+	}
+	return all
+}
+
+// ask takes out the archive of each case, and the exports.
+func (r round) ask(by *account) {
+	var posts []post
+	for _, id := range r.w.cases[by.balai.Code] {
+		if !r.w.sideCases[id] {
+			posts = append(posts, archivesOf(id)...)
+		}
+	}
+	for _, p := range append(posts, r.w.exports()...) {
+		got := r.w.send(by, p)
+		if r.note(by, p.call, got); got.ok() {
+			r.w.answered.Store(p.call, p.call)
+		}
 	}
 }
 
