@@ -44,7 +44,7 @@ func (d *demo) hireProfessions(ctx context.Context) error {
 				return err
 			}
 		}
-		return nil
+		return d.beginOwnPart(ctx, p.role, u.ID)
 	}))
 }
 

@@ -183,7 +183,7 @@ func (l *entranceList) addTeams(tx casework.Tx) error {
 	leave := func(user casework.UserID, ids ...casework.CaseID) func(casework.Tx) error {
 		return func(tx casework.Tx) (err error) {
 			for _, id := range ids {
-				err = errors.Join(err, leaveTeam(tx, user, id))
+				err = errors.Join(err, leaveTeam(tx, user, id, l.now))
 			}
 			return err
 		}

@@ -31,6 +31,7 @@ type TeamMember struct {
 	By    casework.UserID `json:"by"`
 	// Narrow stays whatever role the account gets later, because one admin IT can change roles alone.
 	Narrow bool `json:"narrow,omitempty" doc:"Sees what the profession needs, and not the file"`
+	Guest  bool `json:"guest,omitempty" doc:"Only until she has answered what she was asked"`
 }
 
 // Holds reports whether m helps at that time.
@@ -105,7 +106,7 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) && !slices.Contains(row.Roles, casework.Role(m.As)) {
 			return casework.Faulty(casework.Fault{Field: "as", Words: "is not the profession of this account"})
 		}
-		if err := indexMember(tx, m.User, id, true); err != nil {
+		if err := errors.Join(keepPastMember(tx, m.User, id, now), indexMember(tx, m.User, id, true)); err != nil {
 			return err
 		}
 		if err := tx.Put(table.Teams, string(id), string(m.User), m); err != nil {
@@ -122,10 +123,10 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 // DropMember takes somebody out of the team of a case; a second call changes nothing.
 func (a *Accounts) DropMember(ctx context.Context, by casework.Actor, id casework.CaseID, user casework.UserID) error {
 	return a.guard.WriteCase(ctx, by, casework.Assign, "team", id, func(tx *casework.Reader, _ casework.Case) error {
-		return leaveTeam(tx, user, id)
+		return leaveTeam(tx, user, id, a.clock())
 	})
 }
 
-func leaveTeam(tx casework.Tx, user casework.UserID, id casework.CaseID) error {
-	return errors.Join(tx.Delete(table.Teams, string(id), string(user)), indexMember(tx, user, id, false))
+func leaveTeam(tx casework.Tx, user casework.UserID, id casework.CaseID, now time.Time) error {
+	return errors.Join(keepPastMember(tx, user, id, now), tx.Delete(table.Teams, string(id), string(user)), indexMember(tx, user, id, false))
 }

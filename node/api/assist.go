@@ -26,6 +26,9 @@ func (a *API) assistRoutes() {
 	r.post("/assisted/{id}/tasks/{row}/done", "finishOwnTask", access.Assist).does("Say that a task of one's own is done",
 		noInput(func(c call) (noContent, error) { return done(assistance.FinishTask(c, c.by, c.caseID(), c.row())) }))
 
+	a.medicineRoutes()
+	a.ownPartRoutes()
+
 	r.get("/offline", "getOfflineRule", casework.ReadStatus).does("Whether telephones may keep visits, and the key to seal them to",
 		passActor(assistance.Offline))
 	r.put("/offline", "setOfflineRule", access.AllowOffline).does("Allow or forbid that telephones keep visits",

@@ -31,6 +31,7 @@ func everyProfessionCall(w *world, do doer) {
 	do(w, "head", "PUT", base+"/training", `{"on":true}`, 200)
 	do(w, "desk", "GET", base+"/training", "", 200)
 	do(w, "head", "POST", base+"/training/reset", "", 204)
+	everyOwnPartCall(w, do, c)
 	everyDispatchCall(w, do, c)
 }
 

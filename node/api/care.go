@@ -96,6 +96,7 @@ type planGoal struct {
 	Partner   string `json:"partner,omitempty"`
 	From      string `json:"from" doc:"2006-01-02"`
 	Until     string `json:"until" doc:"2006-01-02"`
+	Sessions  int    `json:"sessions,omitempty" doc:"How often its service is planned"`
 	Cost      int64  `json:"cost,omitempty" doc:"Whole rupiah"`
 	Funds     string `json:"funds,omitempty"`
 }

@@ -122,6 +122,9 @@ func (b Bundle) withoutAccounts() Bundle {
 	out.Notes = clearedCopy(b.Notes, func(n *casework.Note) { n.By, n.For = "", "" })
 	out.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) {
 		s.By, s.Signatures = "", clearedCopy(s.Signatures, func(g *forms.Signature) {
+			if g.Name != "" && g.Signer == "" && g.Name != string(archiveOrigin) {
+				g.TypedBy = cmp.Or(g.TypedBy, string(g.Balai))
+			}
 			g.By, g.Name = "", cmp.Or(g.Name, string(archiveOrigin)) // a signature needs one of the two
 		})
 	})

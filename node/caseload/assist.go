@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 )
@@ -31,21 +32,26 @@ type Assisted struct {
 	As     casework.Role   `json:"as,omitempty" doc:"The profession of the reader in this team"`
 	Alert  string          `json:"alert,omitempty"`
 	Where  string          `json:"where,omitempty" doc:"The bed or the address, for professions that go there"`
+	Away   *care.Absence   `json:"away,omitempty" doc:"The person is not in that bed now"`
 	Tasks  []BriefTask     `json:"tasks,omitempty" doc:"Of the reader, the soonest first"`
 }
 
 // A Brief is all that a profession sees of a case.
 type Brief struct {
 	Assisted
-	Initials string      `json:"initials"`
-	Sex      string      `json:"sex,omitempty"`
-	Language string      `json:"language,omitempty"`
-	Phone    string      `json:"phone,omitempty"`
-	Worker   string      `json:"worker,omitempty" doc:"Name of the social worker who leads the case"`
-	Facts    []BriefFact `json:"facts,omitempty"`
-	Goals    []BriefGoal `json:"goals,omitempty"`
-	Notes    []BriefNote `json:"notes,omitempty" doc:"Newest first, 25 a page"`
-	Next     string      `json:"next,omitempty" doc:"Cursor of older notes"`
+	Initials string          `json:"initials"`
+	Sex      string          `json:"sex,omitempty"`
+	Language string          `json:"language,omitempty"`
+	Phone    string          `json:"phone,omitempty"`
+	Worker   string          `json:"worker,omitempty" doc:"Name of the social worker who leads the case"`
+	Need     string          `json:"need,omitempty" doc:"Why the person is here; for psychologists, nurses and therapists"`
+	Requests []forms.Request `json:"requests,omitempty" doc:"Sections that the reader is asked for"`
+	Planned  bool            `json:"planned,omitempty" doc:"A plan is approved, so sessions can be recorded"`
+	Sessions []BriefSession  `json:"sessions,omitempty" doc:"The newest 12 of the reader's profession"`
+	Facts    []BriefFact     `json:"facts,omitempty"`
+	Goals    []BriefGoal     `json:"goals,omitempty"`
+	Notes    []BriefNote     `json:"notes,omitempty" doc:"Newest first, 25 a page"`
+	Next     string          `json:"next,omitempty" doc:"Cursor of older notes"`
 }
 
 // A BriefFact is one answer of an assessment.
@@ -59,6 +65,11 @@ type BriefGoal struct {
 	Aim      string       `json:"aim"`
 	Activity string       `json:"activity"`
 	Until    casework.Day `json:"until"`
+
+	ID         care.ID `json:"id,omitempty"`
+	Sessions   int     `json:"sessions,omitempty" doc:"How many are planned"`
+	Given      int     `json:"given,omitempty"`
+	GivenToday bool    `json:"givenToday,omitempty"`
 }
 
 // A BriefTask is something that the reader has to do.
@@ -152,7 +163,10 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 	b.Age = casework.Card{}.Known(p, a.cs.cfg.Now()).Age
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(casework.ClaimSex), p.Value(casework.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
-		b.Where = stay.Data.Place
+		b.Where, b.Away = stay.Data.Place, stay.Data.NowAway()
+	}
+	if needsToKnow[as].confidential {
+		b.Need = c.Need
 	}
 	if needsToKnow[as].address {
 		b.Where = cmp.Or(p.Value(casework.ClaimDomicile), p.Value(casework.ClaimAddress))
@@ -184,7 +198,7 @@ func (a Assistance) Brief(
 		if b.Facts, err = needsToKnow[b.As].findings(tx, c, lang); err != nil {
 			return err
 		}
-		if b.Goals, err = needsToKnow[b.As].goals(tx, by, id); err != nil {
+		if err := cmp.Or(a.addWork(tx, by, &b), a.cs.Forms().addRequests(tx, by, c, &b)); err != nil {
 			return err
 		}
 		worker, err := accountOf(tx, c.Lead)

@@ -31,6 +31,7 @@ import (
 type careTeam struct {
 	*desk
 	accounts *access.Accounts
+	waits    *waits.Index
 	c        casework.Case
 	staff    map[casework.Role]casework.Actor
 }
@@ -53,7 +54,8 @@ func newCareTeam(t testing.TB) *careTeam {
 	w := &careTeam{desk: newDesk(t, "SRK", wib), staff: map[casework.Role]casework.Actor{}}
 	w.conf.Gate, w.conf.Trail = access.Gate{Clock: w.now}, access.Trail{Clock: w.now}
 	w.Cases = surely(caseload.New(w.conf))
-	waits.Over(w.Cases)
+	w.waits = waits.Over(w.Cases)
+	w.store.Wrote = w.waits.Wrote
 	w.accounts = surely(access.New(access.Config{Store: w.store, Clock: w.now, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	for i, role := range append([]casework.Role{casework.Worker, casework.AdminIT}, assistants...) {
 		in := access.NewUser{Login: fmt.Sprint("user", i), Name: "Uji", Roles: []casework.Role{role}, Password: "kuda laut makan pisang"}
@@ -106,9 +108,9 @@ func TestEachProfessionSeesOnlyWhatItNeeds(t *testing.T) {
 		surely(w.Assistance().AddNote(ctx, w.staff[role], w.c.ID, caseload.OwnNote{Text: "#" + string(role)}))
 	}
 	for role, want := range map[casework.Role]string{
-		access.Psychologist: "#psikolog #psikologis",
-		access.Nurse:        "#biologis #pengasuh #perawat",
-		access.Therapist:    "#terapis",
+		access.Psychologist: "#need #psikolog #psikologis",
+		access.Nurse:        "#biologis #need #pengasuh #perawat",
+		access.Therapist:    "#need #terapis",
 		access.Carer:        "#message #pengasuh",
 		access.Instructor:   "#aim #instruktur",
 		access.Companion:    "#address #pendamping",

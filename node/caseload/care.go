@@ -254,11 +254,15 @@ func SaveRecord[T any](cs *Cases, tx casework.Tx, by casework.UserID, t table.Na
 // plan, or an emergency.
 func validateService(f *caseTx, x *care.Service) ([]casework.Fault, error) {
 	list := f.futureDayFaults("day", x.Day)
-	if x.Goal != "" {
+	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	if x.Goal != "" && err == nil {
+		if plan := care.PlanOf(all).Current; plan != nil { // what the goal says need not be typed again
+			g, _ := plan.Data.Goal(x.Goal)
+			x.Component, x.Activity, x.Base = cmp.Or(x.Component, g.Component), cmp.Or(x.Activity, g.Activity), cmp.Or(x.Base, g.Base)
+		}
 		more, err := f.inPlan("goal", x.Goal)
 		return append(list, more...), err
 	}
-	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	if err == nil && care.PlanOf(all).Current == nil && x.Component != care.Emergency {
 		list = append(list, casework.Fault{
 			Field: "component",

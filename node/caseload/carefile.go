@@ -14,7 +14,7 @@ import (
 // careParts says what is read with each part.
 var careParts = map[string][]table.Name{
 	care.PartPlan:       {table.Plans, table.Conferences},
-	care.PartServices:   {table.Plans, table.Services, table.Provisions},
+	care.PartServices:   {table.Plans, table.Services, table.Provisions, table.Stays, table.Programmes, table.CareIncidents},
 	care.PartConference: {table.Conferences},
 	care.PartTasks:      {table.Tasks},
 	care.PartStay:       {table.Stays},

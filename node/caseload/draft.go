@@ -2,12 +2,14 @@ package caseload
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
@@ -83,6 +85,9 @@ func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id c
 	case err == nil && !begun && id != "":
 		return Draft{}, cs.cfg.Peek(ctx, by, casework.ReadCase, ofCase, func(r *casework.Reader) error {
 			_, err := r.Case(casework.ReadCase, id)
+			if errors.Is(err, casework.Forbidden) && strings.HasPrefix(form, "f-") { // a section that a colleague is asked for
+				_, err = r.Case(access.Assist, id)
+			}
 			return err
 		})
 	case err != nil || !d.IsVisit() && casework.Since(cs.now(), d.At) > draftAge:

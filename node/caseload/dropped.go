@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
 )
 
 // Dropped names the parts of b that a node of 0.1.0 drops and that cannot travel as words, because
@@ -49,7 +50,7 @@ var wordings = []struct {
 		"{name}", "{role}", "jenis kelamin {sex}", "lahir {born}", "{persons} orang", "kebutuhan {need}", "sejak {since}", "tidak lagi sejak {until}",
 	}},
 	{"care.discharges.data", "Terminasi, menuju {destination}", []string{"tanggal {day}"}},
-	{"care.plans.data.goals", "Tujuan {aim}", []string{"{kind}"}},
+	{"care.plans.data.goals", "Tujuan {aim}", []string{"{kind}", "{sessions} kali"}},
 	{"care.programmes.data", "Program {code}, dilihat {seen}", []string{"{name}"}},
 	{"care.provisions.data", "Alat bantu atau kursus {item}", []string{
 		"diukur {workshop.measured}", "ukuran {workshop.measures}", "dibuat {workshop.made}", "dicoba {workshop.fitted}",
@@ -58,6 +59,7 @@ var wordings = []struct {
 	}},
 	{"care.visits.data", "Kunjungan pascalayanan {day}", []string{"meninggal {died}"}},
 	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
+	{"filled.sheets.signatures", "Tanda tangan {profession} {name} {at}", []string{"nama diketik oleh {typedBy}", "sebagai {role}"}},
 	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "{clock}"}},
 }
 
@@ -102,7 +104,7 @@ func inTexts(lines []string) (texts []string) {
 // droppedFields returns the lines of wordings for b.
 func (b Bundle) droppedFields() (lines []string) {
 	var file any
-	text, _ := json.Marshal(Bundle{Care: b.Care, Steps: b.Steps}) // rows that were read as JSON can be written
+	text, _ := json.Marshal(Bundle{Care: b.Care, Steps: b.Steps, Filled: forms.FilledForms{Sheets: b.Filled.Sheets}}) // rows that were read as JSON can be written
 	_ = json.Unmarshal(text, &file)
 	for _, w := range wordings {
 		for _, row := range valuesAt(file, w.rows) {
@@ -172,7 +174,7 @@ func idOfWords(c casework.Case, at time.Time, words string) string {
 
 // droppedAsNotes is for addenda, which have no history: it says what 0.1.0 drops of their care.
 func (a Addenda) droppedAsNotes(of Bundle) (notes []casework.Note) {
-	for i, text := range (Bundle{Care: a.Care}).droppedInWords() {
+	for i, text := range (Bundle{Care: a.Care, Filled: a.Filled}).droppedInWords() {
 		at := of.Case.Changed.Add(time.Duration(i))
 		notes = append(notes, casework.Note{
 			ID: casework.NoteID(idOfWords(of.Case, at, text)), Case: of.Case.ID, At: at, Written: at, Balai: of.Balai,
@@ -190,6 +192,6 @@ func (b Bundle) ownSteps() []casework.Step {
 
 // ownNotes is ownSteps for addenda.
 func (a Addenda) ownNotes() []casework.Note {
-	texts := Bundle{Care: a.Care}.droppedInWords()
+	texts := Bundle{Care: a.Care, Filled: a.Filled}.droppedInWords()
 	return slices.DeleteFunc(slices.Clone(a.Notes), func(n casework.Note) bool { return n.By == "" && slices.Contains(texts, n.Text) })
 }

@@ -160,6 +160,9 @@ func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
 		if err != nil {
 			return nil, err
 		}
+		if s, err = withSigners(tx, s); err != nil {
+			return nil, err
+		}
 		out = append(out, forms.SheetCard{Sheet: s, Title: f.Title, Ended: s.Ended(), ToSign: f.Signed})
 	}
 	return out, nil

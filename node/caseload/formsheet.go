@@ -29,6 +29,9 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 	if err != nil {
 		return forms.SheetView{}, err
 	}
+	if s, err = withSigners(tx, s); err != nil {
+		return forms.SheetView{}, err
+	}
 	return fs.viewOf(tx, by, c, s, form)
 }
 
@@ -63,7 +66,8 @@ func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s fo
 		}
 		v.Sections = append(v.Sections, one)
 	}
-	return v, nil
+	v.Requests, err = requestsOn(tx, v)
+	return v, err
 }
 
 func sectionView(form forms.Form, section forms.Section, a forms.Answer, answered bool) forms.SectionView {
@@ -214,6 +218,9 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 	if g.Profession == forms.SocialWorker {
 		act, g.Name = casework.WriteCase, ""
 	}
+	if g.Signer, g.TypedBy = by.Name, ""; g.Name != "" {
+		g.Signer, g.TypedBy = "", by.Name
+	}
 	if err := casework.Faulty(g.Check()...); err != nil {
 		return s, err
 	}
@@ -227,7 +234,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 			return err
 		}
 		if slices.ContainsFunc(s.Signatures, func(have forms.Signature) bool {
-			return have.Profession == g.Profession && (g.Profession == forms.SocialWorker || have.By == g.By && have.Name == g.Name)
+			return have.Profession == g.Profession && (g.Profession == forms.SocialWorker || have.By == g.By && have.Name == g.Name && have.Section == "")
 		}) {
 			return nil
 		}
@@ -235,16 +242,15 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 			if err := f.checkComplete(s, form); err != nil {
 				return err
 			}
+			if err := f.endRequests(func(r forms.Request) bool { return r.Sheet == s.ID }, forms.RequestWithdrawn, ""); err != nil {
+				return err
+			}
 			if err := f.step(casework.Step{What: casework.FormSigned, Words: form.Code}); err != nil {
 				return err
 			}
 		}
 		g.At = f.now
-		s.Signatures = append(s.Signatures, g)
-		if err := put(f.tx, table.FormSheets, id, string(s.ID), s); err != nil {
-			return err
-		}
-		return f.save(true)
+		return f.addSignature(&s, g)
 	})
 	return zeroOnError(s, err)
 }

@@ -39,6 +39,10 @@ var dropped = map[string]string{
 	"filled.forms.goals":                "only proposes: no answer is lost",
 	"filled.forms.sections.fields.only": "that node asks everybody: no answer is lost",
 
+	"filled.sheets.signatures.signer":  "that node names the balai, as it always did",
+	"filled.sheets.signatures.section": "its key can tell of a secret; that node shows that she has signed",
+	"filled.sheets.signatures.version": "of that section",
+
 	"keepsAlert":      "about the packet, not the person",
 	"notes.corrected": "never stored",
 	"notes.went":      "never stored",

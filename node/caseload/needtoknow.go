@@ -19,7 +19,7 @@ type needToKnow struct {
 	components   []string        // of the plan, whose goals it works on
 	notesOf      []casework.Role // colleagues whose notes it reads
 	bed, address bool
-	confidential bool // its notes are about health
+	confidential bool // its notes are about health, and it reads why the person is here
 }
 
 const (
@@ -116,17 +116,9 @@ func (n needToKnow) findings(tx casework.Tx, c casework.Case, lang casework.Lang
 	return list, nil
 }
 
-// goals are the open goals of the approved plan, without the problem that each is about.
-func (n needToKnow) goals(tx casework.Tx, by casework.Actor, id casework.CaseID) (list []BriefGoal, err error) {
-	plans, err := records[care.Plan](tx, table.Plans, id)
-	if plan := care.PlanOf(plans).Current; plan != nil {
-		for _, g := range plan.Data.Goals {
-			if g.Outcome == "" && (g.Lead == by.User || slices.Contains(n.components, g.Component)) {
-				list = append(list, BriefGoal{Aim: g.Aim, Activity: g.Activity, Until: g.Until})
-			}
-		}
-	}
-	return list, err
+// worksOn reports whether a goal is one of the profession, or of by in person.
+func (n needToKnow) worksOn(by casework.Actor, g care.Goal) bool {
+	return g.Lead == by.User || slices.Contains(n.components, g.Component)
 }
 
 // reads reports whether by may read a note. A social worker can type any profession into a note,

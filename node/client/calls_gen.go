@@ -43,6 +43,42 @@ func (c *Client) AddOwnNote(ctx context.Context, id string, in OwnNote) (BriefNo
 	return call[BriefNote](ctx, c, Request{Method: "POST", Path: "/api/v1/assisted/" + segment(id) + "/notes", Body: in})
 }
 
+// GetAskedSection calls GET /api/v1/assisted/{id}/sections/{row}.
+// The section that you are asked for; row is the request.
+func (c *Client) GetAskedSection(ctx context.Context, id string, row string) (AskedSection, error) {
+	return call[AskedSection](ctx, c, Request{Method: "GET", Path: "/api/v1/assisted/" + segment(id) + "/sections/" + segment(row)})
+}
+
+// SaveAskedSection calls PUT /api/v1/assisted/{id}/sections/{row}.
+// Answer that section.
+func (c *Client) SaveAskedSection(ctx context.Context, id string, row string, version uint64, in AskedAnswers) (FormAnswer, error) {
+	return call[FormAnswer](ctx, c, Request{Method: "PUT", Path: "/api/v1/assisted/" + segment(id) + "/sections/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
+// DeclineAskedSection calls POST /api/v1/assisted/{id}/sections/{row}/decline.
+// Give the request back; the worker is told.
+func (c *Client) DeclineAskedSection(ctx context.Context, id string, row string, in SectionRefusal) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/assisted/" + segment(id) + "/sections/" + segment(row) + "/decline", Body: in}, nil)
+}
+
+// SignAskedSection calls POST /api/v1/assisted/{id}/sections/{row}/signature.
+// Sign that section as you saw it; the worker is told.
+func (c *Client) SignAskedSection(ctx context.Context, id string, row string, version uint64) (FormSignature, error) {
+	return call[FormSignature](ctx, c, Request{Method: "POST", Path: "/api/v1/assisted/" + segment(id) + "/sections/" + segment(row) + "/signature", IfMatch: ETag(version)})
+}
+
+// RecordSession calls POST /api/v1/assisted/{id}/sessions.
+// Record a service from its goal, once a day unless you say again.
+func (c *Client) RecordSession(ctx context.Context, id string, in ServiceSession) (BriefSession, error) {
+	return call[BriefSession](ctx, c, Request{Method: "POST", Path: "/api/v1/assisted/" + segment(id) + "/sessions", Body: in})
+}
+
+// TakeBackSession calls DELETE /api/v1/assisted/{id}/sessions/{row}.
+// Take back a service that you wrote today or yesterday.
+func (c *Client) TakeBackSession(ctx context.Context, id string, row string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/assisted/" + segment(id) + "/sessions/" + segment(row)}, nil)
+}
+
 // FinishOwnTask calls POST /api/v1/assisted/{id}/tasks/{row}/done.
 // Say that a task of one's own is done.
 func (c *Client) FinishOwnTask(ctx context.Context, id string, row string) error {
@@ -125,6 +161,12 @@ func (c *Client) EditCase(ctx context.Context, id string, version uint64, in Pat
 // Where a case could go, best first, with the reasons, and what the letter may begin with.
 func (c *Client) Advice(ctx context.Context, id string) (Advice, error) {
 	return call[Advice](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/advice"})
+}
+
+// SetAllergies calls PUT /api/v1/cases/{id}/allergies.
+// Say what the person does not bear; the ETag is the step, "0" if nobody has asked.
+func (c *Client) SetAllergies(ctx context.Context, id string, version uint64, in AllergyInput) (RecordAllergies, error) {
+	return call[RecordAllergies](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/allergies", IfMatch: ETag(version), Body: in})
 }
 
 // ArchiveCase calls POST /api/v1/cases/{id}/archive.
@@ -283,6 +325,12 @@ func (c *Client) GetDocument(ctx context.Context, id string, document string) (i
 	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/documents/" + segment(document)})
 }
 
+// WriteDose calls POST /api/v1/cases/{id}/doses.
+// Say what became of a dose; 409 if a colleague has.
+func (c *Client) WriteDose(ctx context.Context, id string, in NewDose) (DoseSlot, error) {
+	return call[DoseSlot](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/doses", Body: in})
+}
+
 // ListDoubles calls GET /api/v1/cases/{id}/doubles.
 // Cases that may be of the same person, with what was decided about each.
 func (c *Client) ListDoubles(ctx context.Context, id string) (Page[Double], error) {
@@ -323,6 +371,12 @@ func (c *Client) BeginSheet(ctx context.Context, id string, in BeginSheetInput) 
 // A form as it was filled in, with its questions and scores.
 func (c *Client) GetSheet(ctx context.Context, id string, sheet string) (SheetView, error) {
 	return call[SheetView](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/forms/" + segment(sheet)})
+}
+
+// AskForSection calls POST /api/v1/cases/{id}/forms/{sheet}/requests.
+// Ask a colleague to fill in a section and to sign it.
+func (c *Client) AskForSection(ctx context.Context, id string, sheet string, in NewSectionRequest) (SectionRequest, error) {
+	return call[SectionRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/forms/" + segment(sheet) + "/requests", Body: in})
 }
 
 // SaveSection calls PUT /api/v1/cases/{id}/forms/{sheet}/sections/{section}.
@@ -401,6 +455,36 @@ func (c *Client) AskAround(ctx context.Context, id string, in AskAroundInput) (I
 // What the person is told about who saw their file: day by day, in which role and for what, without names.
 func (c *Client) ListLooks(ctx context.Context, id string) (Page[Look], error) {
 	return call[Page[Look]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/looks"})
+}
+
+// GetMedicines calls GET /api/v1/cases/{id}/medicines.
+// The medicines that you may know of, and the doses of a day.
+func (c *Client) GetMedicines(ctx context.Context, id string, q GetMedicinesQuery) (MedicineChart, error) {
+	return call[MedicineChart](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/medicines", Query: values(q)})
+}
+
+// AddMedicine calls POST /api/v1/cases/{id}/medicines.
+// Put a medicine on the list (a nurse of the team, or the lead).
+func (c *Client) AddMedicine(ctx context.Context, id string, in NewPrescription) (RecordMedicine, error) {
+	return call[RecordMedicine](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/medicines", Body: in})
+}
+
+// ChangeMedicine calls PUT /api/v1/cases/{id}/medicines/{row}.
+// Change a medicine; row is its line, and the ETag its step.
+func (c *Client) ChangeMedicine(ctx context.Context, id string, row string, version uint64, in NewPrescription) (RecordMedicine, error) {
+	return call[RecordMedicine](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/medicines/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
+// ContinueMedicine calls POST /api/v1/cases/{id}/medicines/{row}/continue.
+// Go on with a medicine that came from another balai.
+func (c *Client) ContinueMedicine(ctx context.Context, id string, row string, version uint64) (RecordMedicine, error) {
+	return call[RecordMedicine](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/medicines/" + segment(row) + "/continue", IfMatch: ETag(version)})
+}
+
+// StopMedicine calls POST /api/v1/cases/{id}/medicines/{row}/stop.
+// Stop a medicine, whichever balai began it.
+func (c *Client) StopMedicine(ctx context.Context, id string, row string, version uint64, in MedicineStop) (RecordMedicine, error) {
+	return call[RecordMedicine](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/medicines/" + segment(row) + "/stop", IfMatch: ETag(version), Body: in})
 }
 
 // ListHouseholdMembers calls GET /api/v1/cases/{id}/members.
@@ -593,6 +677,12 @@ func (c *Client) RestrictCase(ctx context.Context, id string, in NewRestriction)
 // Let offers and exports of a case be made again.
 func (c *Client) LiftRestriction(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/restriction"}, nil)
+}
+
+// WithdrawSectionRequest calls DELETE /api/v1/cases/{id}/section-requests/{row}.
+// Ask the colleague no more.
+func (c *Client) WithdrawSectionRequest(ctx context.Context, id string, row string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/section-requests/" + segment(row)}, nil)
 }
 
 // ListServices calls GET /api/v1/cases/{id}/services.

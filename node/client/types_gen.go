@@ -150,6 +150,17 @@ type Alerts struct {
 	Failing AlertWays    `json:"failing,omitzero"` // The ways in which the last message to you did not leave
 }
 
+// Allergies is the schema Allergies of the OpenAPI document.
+type Allergies struct {
+	To   string `json:"to,omitempty"` // Empty: it was asked, and there are none
+	Step uint64 `json:"step"`
+}
+
+// AllergyInput is the schema AllergyInput of the OpenAPI document.
+type AllergyInput struct {
+	To string `json:"to,omitempty"` // Left out: there are none
+}
+
 // Alone is the schema Alone of the OpenAPI document.
 type Alone struct {
 	Days  int    `json:"days"`  // 3650 at most
@@ -245,6 +256,19 @@ type Asked struct {
 	Answer  *PlaceAnswer `json:"answer,omitempty"`
 }
 
+// AskedAnswers is the schema AskedAnswers of the OpenAPI document.
+type AskedAnswers struct {
+	Values map[string][]string `json:"values"` // By the key of the field, a list even of one
+}
+
+// AskedSection is the schema AskedSection of the OpenAPI document.
+type AskedSection struct {
+	Request SectionRequest `json:"request"`
+	Asker   string         `json:"asker,omitempty"` // Name of the colleague who asks
+	Form    Form           `json:"form"`            // With that section only
+	Section SectionView    `json:"section"`
+}
+
 // AssignCaseInput is the schema AssignInBody of the OpenAPI document.
 type AssignCaseInput struct {
 	Lead *string `json:"lead,omitempty"` // Id of the account that has the case
@@ -266,6 +290,7 @@ type Assisted struct {
 	As     string      `json:"as,omitempty"` // The profession of the reader in this team
 	Alert  string      `json:"alert,omitempty"`
 	Where  string      `json:"where,omitempty"` // The bed or the address, for professions that go there
+	Away   *Absence    `json:"away,omitempty"`  // The person is not in that bed now
 	Tasks  []BriefTask `json:"tasks,omitempty"` // Of the reader, the soonest first
 }
 
@@ -420,23 +445,28 @@ type Breakdown struct {
 
 // Brief is the schema Brief of the OpenAPI document.
 type Brief struct {
-	Case     string      `json:"case"`
-	Number   string      `json:"number"`
-	Name     string      `json:"name"`
-	Age      string      `json:"age,omitempty"`
-	As       string      `json:"as,omitempty"` // The profession of the reader in this team
-	Alert    string      `json:"alert,omitempty"`
-	Where    string      `json:"where,omitempty"` // The bed or the address, for professions that go there
-	Tasks    []BriefTask `json:"tasks,omitempty"` // Of the reader, the soonest first
-	Initials string      `json:"initials"`
-	Sex      string      `json:"sex,omitempty"`
-	Language string      `json:"language,omitempty"`
-	Phone    string      `json:"phone,omitempty"`
-	Worker   string      `json:"worker,omitempty"` // Name of the social worker who leads the case
-	Facts    []BriefFact `json:"facts,omitempty"`
-	Goals    []BriefGoal `json:"goals,omitempty"`
-	Notes    []BriefNote `json:"notes,omitempty"` // Newest first, 25 a page
-	Next     string      `json:"next,omitempty"`  // Cursor of older notes
+	Case     string           `json:"case"`
+	Number   string           `json:"number"`
+	Name     string           `json:"name"`
+	Age      string           `json:"age,omitempty"`
+	As       string           `json:"as,omitempty"` // The profession of the reader in this team
+	Alert    string           `json:"alert,omitempty"`
+	Where    string           `json:"where,omitempty"` // The bed or the address, for professions that go there
+	Away     *Absence         `json:"away,omitempty"`  // The person is not in that bed now
+	Tasks    []BriefTask      `json:"tasks,omitempty"` // Of the reader, the soonest first
+	Initials string           `json:"initials"`
+	Sex      string           `json:"sex,omitempty"`
+	Language string           `json:"language,omitempty"`
+	Phone    string           `json:"phone,omitempty"`
+	Worker   string           `json:"worker,omitempty"`   // Name of the social worker who leads the case
+	Need     string           `json:"need,omitempty"`     // Why the person is here; for psychologists, nurses and therapists
+	Requests []SectionRequest `json:"requests,omitempty"` // Sections that the reader is asked for
+	Planned  bool             `json:"planned,omitempty"`  // A plan is approved, so sessions can be recorded
+	Sessions []BriefSession   `json:"sessions,omitempty"` // The newest 12 of the reader's profession
+	Facts    []BriefFact      `json:"facts,omitempty"`
+	Goals    []BriefGoal      `json:"goals,omitempty"`
+	Notes    []BriefNote      `json:"notes,omitempty"` // Newest first, 25 a page
+	Next     string           `json:"next,omitempty"`  // Cursor of older notes
 }
 
 // BriefFact is the schema BriefFact of the OpenAPI document.
@@ -447,9 +477,13 @@ type BriefFact struct {
 
 // BriefGoal is the schema BriefGoal of the OpenAPI document.
 type BriefGoal struct {
-	Aim      string `json:"aim"`
-	Activity string `json:"activity"`
-	Until    string `json:"until"`
+	Aim        string `json:"aim"`
+	Activity   string `json:"activity"`
+	Until      string `json:"until"`
+	ID         string `json:"id,omitempty"`
+	Sessions   int    `json:"sessions,omitempty"` // How many are planned
+	Given      int    `json:"given,omitempty"`
+	GivenToday bool   `json:"givenToday,omitempty"`
 }
 
 // BriefNote is the schema BriefNote of the OpenAPI document.
@@ -460,6 +494,19 @@ type BriefNote struct {
 	Text   string    `json:"text"`
 	Author string    `json:"author,omitempty"`
 	Own    bool      `json:"own,omitempty"`
+}
+
+// BriefSession is the schema BriefSession of the OpenAPI document.
+type BriefSession struct {
+	ID       string `json:"id"`
+	Goal     string `json:"goal,omitempty"`
+	Activity string `json:"activity"`
+	Day      string `json:"day"`
+	Minutes  int    `json:"minutes,omitempty"`
+	Remark   string `json:"remark,omitempty"`
+	Author   string `json:"author,omitempty"`
+	Own      bool   `json:"own,omitempty"`
+	Fresh    bool   `json:"fresh,omitempty"` // You may still take it back
 }
 
 // BriefTask is the schema BriefTask of the OpenAPI document.
@@ -651,6 +698,12 @@ type ChainStep struct {
 	By   string    `json:"by"` // A name
 	At   time.Time `json:"at"`
 	Why  string    `json:"why,omitempty"` // Set if it was sent back to its writer
+}
+
+// ChartRow is the schema ChartRow of the OpenAPI document.
+type ChartRow struct {
+	Medicine Medicine   `json:"medicine"`
+	Slots    []DoseSlot `json:"slots,omitempty"` // By time
 }
 
 // Checkup is the schema Checkup of the OpenAPI document.
@@ -1290,6 +1343,15 @@ type Document struct {
 	Handoff  string    `json:"handoff,omitempty"`
 }
 
+// DoseSlot is the schema DoseSlot of the OpenAPI document.
+type DoseSlot struct {
+	Time    string        `json:"time"`
+	At      time.Time     `json:"at"`
+	State   string        `json:"state"`             // taken, refused or withheld; else later, due, late, missed, away, before (the medicine was listed), or slip (it is due no more)
+	Version uint64        `json:"version"`           // What a correction names
+	Written []WrittenDose `json:"written,omitempty"` // Oldest first; the last counts
+}
+
 // Double is the schema Double of the OpenAPI document.
 type Double struct {
 	Card     Card         `json:"card"`
@@ -1654,6 +1716,11 @@ type FormSignature struct {
 	Profession string    `json:"profession"`
 	At         time.Time `json:"at"`
 	Balai      string    `json:"balai"`
+	Signer     string    `json:"signer,omitempty"`  // Name of the account that signed for itself
+	TypedBy    string    `json:"typedBy,omitempty"` // Who typed name; of another balai perhaps only its code. The person named has not signed here
+	Role       string    `json:"role,omitempty"`    // Of the signer, where the list of professions has no word for it
+	Section    string    `json:"section,omitempty"` // The one section that was signed; absent: the sheet
+	Version    uint64    `json:"version,omitempty"` // Of the answer to that section
 }
 
 // FormerName is the schema FormerName of the OpenAPI document.
@@ -1681,6 +1748,11 @@ type GetBriefQuery struct {
 // GetImportTemplateQuery is the query of [Client.GetImportTemplate].
 type GetImportTemplateQuery struct {
 	Kind string `url:"kind"`
+}
+
+// GetMedicinesQuery is the query of [Client.GetMedicines].
+type GetMedicinesQuery struct {
+	Day string `url:"day"` // 2006-01-02; without it: today
 }
 
 // GetReportQuery is the query of [Client.GetReport].
@@ -1744,6 +1816,7 @@ type Goal struct {
 	Partner   string `json:"partner,omitempty"`
 	From      string `json:"from"`
 	Until     string `json:"until"`
+	Sessions  int    `json:"sessions,omitempty"` // How often its service is planned
 	Cost      int64  `json:"cost,omitempty"`
 	Funds     string `json:"funds,omitempty"`
 	Outcome   string `json:"outcome,omitempty"`
@@ -2744,6 +2817,37 @@ type Matter struct {
 	Terms *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign: what it would bring
 }
 
+// Medicine is the schema Medicine of the OpenAPI document.
+type Medicine struct {
+	Name       string   `json:"name"`            // With its strength: Metformin 500 mg
+	Dose       string   `json:"dose"`            // How much at a time, and how: 1 tablet, after a meal
+	Times      []string `json:"times,omitempty"` // Times of day such as 07:00; none: only when needed
+	Prescriber string   `json:"prescriber"`
+	From       string   `json:"from,omitempty"`    // First day; without it: today
+	Until      string   `json:"until,omitempty"`   // Last day; without it: until it is stopped
+	Secrecy    string   `json:"secrecy,omitempty"` // The group that it would give away; the node sets it for the names that it knows
+	Line       string   `json:"line"`
+	Step       uint64   `json:"step"`
+	Stopped    string   `json:"stopped,omitempty"` // Why it is not taken any more
+}
+
+// MedicineChart is the schema MedicineChart of the OpenAPI document.
+type MedicineChart struct {
+	Day       string           `json:"day"`
+	Rows      []ChartRow       `json:"rows,omitempty"`      // What is taken on that day
+	List      []RecordMedicine `json:"list,omitempty"`      // The step of each medicine that counts, also of those that have ended
+	Brought   []string         `json:"brought,omitempty"`   // Lines from another balai: go on with each, or stop it
+	Open      []OpenDose       `json:"open,omitempty"`      // What is asked for now, of today and yesterday
+	Allergies *RecordAllergies `json:"allergies,omitempty"` // Absent: nobody has asked
+	Keeps     bool             `json:"keeps,omitempty"`     // You may change the list and write doses now
+	InPart    bool             `json:"inPart,omitempty"`    // You would not see a medicine whose grant you lack; this does not say that there is one
+}
+
+// MedicineStop is the schema MedicineStop of the OpenAPI document.
+type MedicineStop struct {
+	Why string `json:"why"` // Who decided it, and why
+}
+
 // Meeting is the schema Meeting of the OpenAPI document.
 type Meeting struct {
 	Age    string `json:"age,omitempty"`    // In years, roughly
@@ -2924,6 +3028,16 @@ type NewComplaint struct {
 	Words string    `json:"words"`
 }
 
+// NewDose is the schema NewDose of the OpenAPI document.
+type NewDose struct {
+	Corrects uint64 `json:"corrects,omitempty"` // The version of the slot, to write over what stands there
+	Day      string `json:"day,omitempty"`      // Without it: today
+	Medicine string `json:"medicine"`           // Its line
+	Outcome  string `json:"outcome"`            // slip takes back what was written
+	Remark   string `json:"remark,omitempty"`
+	Time     string `json:"time,omitempty"` // When it was due; without it: now, of a medicine for when it is needed
+}
+
 // NewErasure is the schema NewErasure of the OpenAPI document.
 type NewErasure struct {
 	Letter string `json:"letter"` // Number of the letter or minutes that decide it
@@ -3030,6 +3144,18 @@ type NewPrepared struct {
 	Ask     bool        `json:"ask,omitempty"`
 }
 
+// NewPrescription is the schema NewPrescription of the OpenAPI document.
+type NewPrescription struct {
+	DespiteAllergy bool     `json:"despiteAllergy,omitempty"` // The prescriber knows that the allergies name this medicine
+	Dose           string   `json:"dose"`                     // How much at a time, and how: 1 tablet, after a meal
+	From           string   `json:"from,omitempty"`           // First day; without it: today
+	Name           string   `json:"name"`                     // With its strength: Metformin 500 mg
+	Prescriber     string   `json:"prescriber"`
+	Secrecy        string   `json:"secrecy,omitempty"` // The group that it would give away; the node sets it for the names that it knows
+	Times          []string `json:"times,omitempty"`   // Times of day such as 07:00; none: only when needed
+	Until          string   `json:"until,omitempty"`   // Last day; without it: until it is stopped
+}
+
 // NewProposal is the schema NewProposal of the OpenAPI document.
 type NewProposal struct {
 	Basis     string   `json:"basis,omitempty"`    // Left out: consent. A secret case always needs consent
@@ -3042,6 +3168,14 @@ type NewProposal struct {
 // NewRestriction is the schema NewRestriction of the OpenAPI document.
 type NewRestriction struct {
 	Why string `json:"why"` // At least 10 characters
+}
+
+// NewSectionRequest is the schema NewSectionRequest of the OpenAPI document.
+type NewSectionRequest struct {
+	Due      string `json:"due,omitempty"`      // Without it: in three working days
+	Question string `json:"question,omitempty"` // What you want to know
+	Section  string `json:"section"`            // Its key
+	To       string `json:"to"`                 // An account of a profession: psikolog, perawat, terapis, pengasuh, instruktur or pendamping
 }
 
 // NewStaff is the schema NewStaff of the OpenAPI document.
@@ -3243,6 +3377,12 @@ type OpenCourse struct {
 	Until  string `json:"until"`
 	Places int    `json:"places"`
 	Free   int    `json:"free"`
+}
+
+// OpenDose is the schema OpenDose of the OpenAPI document.
+type OpenDose struct {
+	At        time.Time `json:"at"`
+	Medicines int       `json:"medicines"`
 }
 
 // OpenMotion is the schema OpenMotion of the OpenAPI document.
@@ -3604,7 +3744,8 @@ type PlanGoal struct {
 	Lead      string `json:"lead,omitempty"` // Id of the account that is responsible; without it: the lead of the case
 	Partner   string `json:"partner,omitempty"`
 	Problem   string `json:"problem"`
-	Until     string `json:"until"` // 2006-01-02
+	Sessions  int    `json:"sessions,omitempty"` // How often its service is planned
+	Until     string `json:"until"`              // 2006-01-02
 }
 
 // PlanHead is the schema PlanHead of the OpenAPI document.
@@ -3943,6 +4084,19 @@ type RecallOutsideInput struct {
 	Text string `json:"text"` // Why
 }
 
+// RecordAllergies is the schema RecordAllergies of the OpenAPI document.
+type RecordAllergies struct {
+	ID      string    `json:"id"`
+	Case    string    `json:"case"`
+	By      string    `json:"by,omitempty"`
+	Balai   string    `json:"balai"`
+	Written time.Time `json:"written"`
+	Handoff string    `json:"handoff,omitempty"`
+	Version uint64    `json:"version"`
+	Data    Allergies `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
+}
+
 // RecordCivilPaper is the schema RecordCivilPaper of the OpenAPI document.
 type RecordCivilPaper struct {
 	ID      string     `json:"id"`
@@ -4005,6 +4159,19 @@ type RecordIncident struct {
 	Handoff string    `json:"handoff,omitempty"`
 	Version uint64    `json:"version"`
 	Data    Incident  `json:"data"`
+	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
+}
+
+// RecordMedicine is the schema RecordMedicine of the OpenAPI document.
+type RecordMedicine struct {
+	ID      string    `json:"id"`
+	Case    string    `json:"case"`
+	By      string    `json:"by,omitempty"`
+	Balai   string    `json:"balai"`
+	Written time.Time `json:"written"`
+	Handoff string    `json:"handoff,omitempty"`
+	Version uint64    `json:"version"`
+	Data    Medicine  `json:"data"`
 	Ends    []End     `json:"ends,omitempty"` // Where and when a later balai entered an end in it
 }
 
@@ -4459,6 +4626,29 @@ type Section struct {
 	Fields  []Field `json:"fields"`
 }
 
+// SectionRefusal is the schema SectionRefusal of the OpenAPI document.
+type SectionRefusal struct {
+	Why string `json:"why"`
+}
+
+// SectionRequest is the schema SectionRequest of the OpenAPI document.
+type SectionRequest struct {
+	ID       string    `json:"id"`
+	Case     string    `json:"case"`
+	Sheet    string    `json:"sheet"`
+	Section  string    `json:"section"`
+	Title    Label     `json:"title"` // Of the section
+	To       string    `json:"to"`
+	As       string    `json:"as"`
+	Question string    `json:"question,omitempty"`
+	Due      string    `json:"due"`
+	By       string    `json:"by"`
+	At       time.Time `json:"at"`
+	Outcome  string    `json:"outcome,omitempty"` // signed, declined or withdrawn; absent while it is open
+	Why      string    `json:"why,omitempty"`     // It was declined
+	Ended    time.Time `json:"ended,omitzero"`
+}
+
 // SectionView is the schema SectionView of the OpenAPI document.
 type SectionView struct {
 	Key     string      `json:"key"`
@@ -4481,6 +4671,17 @@ type Service struct {
 	Amount    int    `json:"amount,omitempty"`
 	Unit      string `json:"unit,omitempty"`
 	Remark    string `json:"remark,omitempty"`
+}
+
+// ServiceSession is the schema ServiceSession of the OpenAPI document.
+type ServiceSession struct {
+	Activity string `json:"activity,omitempty"` // Only for a session of a profession that serves no goal
+	Again    bool   `json:"again,omitempty"`    // It is a further one on the same day
+	Corrects string `json:"corrects,omitempty"` // A session of one's own that this one replaces
+	Day      string `json:"day,omitempty"`      // Without it: today
+	Goal     string `json:"goal,omitempty"`     // Of the plan in force
+	Minutes  int    `json:"minutes,omitempty"`
+	Remark   string `json:"remark,omitempty"` // How it went; all who read the case read this
 }
 
 // SetCalendarInput is the schema CalendarInBody of the OpenAPI document.
@@ -4524,13 +4725,14 @@ type SheetCard struct {
 
 // SheetView is the schema SheetView of the OpenAPI document.
 type SheetView struct {
-	Sheet    FormSheet     `json:"sheet"`
-	Form     Form          `json:"form"`
-	Sections []SectionView `json:"sections"`
-	Open     bool          `json:"open"`
-	Team     int           `json:"team,omitempty"`
-	Domains  int           `json:"domains"`
-	Ready    bool          `json:"ready,omitempty"`
+	Sheet    FormSheet        `json:"sheet"`
+	Form     Form             `json:"form"`
+	Sections []SectionView    `json:"sections"`
+	Open     bool             `json:"open"`
+	Team     int              `json:"team,omitempty"`
+	Domains  int              `json:"domains"`
+	Ready    bool             `json:"ready,omitempty"`
+	Requests []SectionRequest `json:"requests,omitempty"` // Colleagues who were asked for a section, oldest first
 }
 
 // SignInInput is the schema SignInInBody of the OpenAPI document.
@@ -4775,6 +4977,7 @@ type TeamMember struct {
 	Until  time.Time `json:"until,omitzero"`
 	By     string    `json:"by"`
 	Narrow bool      `json:"narrow,omitempty"` // Sees what the profession needs, and not the file
+	Guest  bool      `json:"guest,omitempty"`  // Only until she has answered what she was asked
 }
 
 // TellCompanionReportInput is the schema TellInBody of the OpenAPI document.
@@ -5202,4 +5405,17 @@ type WriteBack struct {
 	Cancel      bool        `json:"cancel,omitempty"` // Call off the appointment that it has; the code says so
 	Strict      bool        `json:"strict,omitempty"` // Refuse an appointment that would get a warning
 	Text        string      `json:"text,omitempty"`   // Never say whether or where the person is known
+}
+
+// WrittenDose is the schema WrittenDose of the OpenAPI document.
+type WrittenDose struct {
+	Medicine string    `json:"medicine"`
+	What     string    `json:"what"`
+	Time     string    `json:"time"`
+	Outcome  string    `json:"outcome"`
+	Remark   string    `json:"remark,omitempty"`
+	Step     uint64    `json:"step"`
+	At       time.Time `json:"at"`
+	By       string    `json:"by,omitempty"`
+	Balai    string    `json:"balai"`
 }

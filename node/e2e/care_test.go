@@ -49,7 +49,7 @@ var carePages = []pageRow{
 	{name: "goal to change", as: "worker", path: "/kasus/{served}/rencana/tujuan/{goal}", says: "Ubah tujuan"},
 	{name: "result of a goal", as: "worker", path: "/kasus/{served}/rencana/tujuan/{goal}/hasil", says: "Catat hasil"},
 	{name: "services", as: "worker", path: "/kasus/{served}/layanan", says: "fisioterapi"},
-	{name: "services, none", as: "worker", path: "/kasus/{case}/layanan", says: "Belum ada layanan"},
+	{name: "services, none", as: "worker", path: "/kasus/{case}/layanan", says: "Belum ada rencana yang disetujui"},
 	{name: "service", as: "worker", path: "/kasus/{served}/layanan/baru", says: "Kegiatan"},
 	{name: "service, wrong", as: "worker", path: "/kasus/{served}/layanan/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "aids, none", as: "worker", path: "/kasus/{bare}/alat", says: "Belum ada alat bantu"},

@@ -24,10 +24,11 @@ var professionPages = []pageRow{
 }
 
 // joinTeam hires somebody of a profession and gives them a task in a case.
-func joinTeam(b *nodetest.Balai, login string, role casework.Role, id casework.CaseID) {
+func joinTeam(b *nodetest.Balai, login string, role casework.Role, id casework.CaseID) casework.UserID {
 	user, at := b.Hire(login, role), "/cases/"+string(id)
 	b.Must("head", "POST", at+"/team", access.NewTeamMember{User: user, As: string(role)}, nil)
 	b.Must("worker", "POST", at+"/tasks", map[string]any{"what": "Tengok", "for": user, "due": time.Now().AddDate(0, 0, 9).Format(time.DateOnly)}, nil)
+	return user
 }
 
 // allThatIsStored is the text of everything that the scripts keep in a browser.

@@ -16,7 +16,7 @@ type pageRow struct {
 // light and in both languages. Add yours to the list of its subject.
 func everyRow() []pageRow {
 	return slices.Concat(
-		counterPages, professionPages,
+		counterPages, professionPages, colleaguePages,
 		homePages,
 		deathPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,

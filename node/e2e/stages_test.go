@@ -149,12 +149,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	p.atStage("Implementasi")
 	p.shootBoth("service")
 	p.next("Catat layanan pertama")
-	p.answer(func() {
-		p.fill("component", "K6")
-		p.fill("activity", "pengurusan dokumen")
-		p.fill("base", "keluarga")
-	}) // SERVICE
-	p.submit()
+	p.click("Catat pengurusan")
 	p.visit(at)
 	p.click("Tinjau rencana bersama tim")
 	p.fill("decision.0.what", "Rencana diteruskan")

@@ -40,7 +40,7 @@ func buildWorld(t testing.TB) *world {
 	w.queueVisitors()
 	w.fillWorkshop(string(ani.ID))
 	w.guarded(string(ani.ID))
-	joinTeam(w.srk, "nurse", "perawat", ani.ID)
+	nurse := joinTeam(w.srk, "nurse", "perawat", ani.ID)
 	away := w.srk.Open("Eko Contoh", nil)
 	h := w.srk.Offer(away.ID, "MGL", nil)
 	w.mgl.WaitStage(h.ID, "offered")
@@ -49,6 +49,7 @@ func buildWorld(t testing.TB) *world {
 	w.ids["frozen"], w.ids["handoff"] = string(away.ID), string(h.ID)
 	w.goOnTrip()
 	w.serve("Fitri Contoh")
+	w.nurseServed(nurse)
 	w.lists()
 	return w
 }

@@ -63,6 +63,7 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		return Archive{}, err
 	}
 	b.Filled.Answers = granted(by, b)
+	b.Care = b.Care.WithoutMedicines(func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) && b.Case.Lead != by.User })
 	if kind == SubjectCopy {
 		b = b.ForSubject()
 	}

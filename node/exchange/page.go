@@ -197,6 +197,9 @@ func formParts(b caseload.Bundle, at time.Time) (out []part) {
 			}
 			p.Lists = append(p.Lists, l)
 		}
+		if len(sheet.Signatures) > 0 {
+			p.Lists = append(p.Lists, signatureList(sheet, at))
+		}
 		out = append(out, p)
 	}
 	return out
@@ -270,4 +273,17 @@ var fieldNames = map[string]string{
 	"companion": "pendamping", "consent": "persetujuan", "decile": "desil", "funds": "sumber dana", "given": "diberikan",
 	"noAfter": "tanpa pascalayanan", "results": "hasil", "step": "langkah", "where": "tempat", "words": "uraian",
 	"month": "bulan", "for": "untuk", "by": "oleh", "sex": "jenis kelamin", "born": "lahir", "need": "kebutuhan", "persons": "jumlah jiwa",
+}
+
+// signatureList tells a name that somebody typed from a signature.
+func signatureList(sheet forms.Sheet, at time.Time) list {
+	l := list{Title: "Tanda tangan"}
+	for _, g := range sheet.Signatures {
+		said := cmp.Or(g.Signer, string(g.Balai))
+		if g.Signer == "" && g.Name != "" {
+			said = g.Name + " (tidak menandatangani sendiri: nama diketik oleh " + cmp.Or(g.TypedBy, "petugas "+string(g.Balai)) + ")"
+		}
+		l.Facts = append(l.Facts, [2]string{cmp.Or(string(g.Role), g.Profession), said + ", " + moment(g.At, at)})
+	}
+	return l
 }

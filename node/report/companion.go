@@ -62,11 +62,17 @@ func checkCompanion(month Month, user casework.UserID) error {
 func (p period) workOf(cases []*digest, user casework.UserID) map[string]float64 {
 	did := map[string]float64{}
 	for _, d := range cases {
+		accompanied := 0.0 // once, as lead or in the team
 		for _, m := range d.marks {
-			if m.kind == worked && m.countsIn(p.number) && m.about == string(user) {
+			switch {
+			case m.kind != worked || !m.countsIn(p.number) || m.about != string(user):
+			case m.code == "led":
+				accompanied = 1
+			default:
 				did[m.code] += m.value
 			}
 		}
+		did["led"] += accompanied
 	}
 	return did
 }
@@ -78,6 +84,13 @@ func (k *marker) markWork() {
 		led.last = k.month(k.c.Ended)
 	}
 	k.put(led)
+	for _, m := range k.team {
+		helped := led
+		if helped.about, helped.first = string(m.User), k.month(m.Since); !m.Until.IsZero() {
+			helped.last = min(led.last, k.month(m.Until))
+		}
+		k.put(helped)
+	}
 	for _, n := range k.notes {
 		k.work(noteCodes[n.Kind], k.month(n.At), n.By)
 	}

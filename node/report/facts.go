@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
@@ -17,6 +18,7 @@ type caseFacts struct {
 	notes []casework.Note
 	spans []span
 	care  careRecords
+	team  []access.TeamMember // also who has left it
 
 	others      []casework.CaseID // the other episodes of the person
 	one         casework.PersonID // the same in all records that were joined
@@ -53,6 +55,12 @@ func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casewor
 	}
 	if f.notes, err = casework.RowsOf[casework.Note](tx, table.Notes, f.c.ID); err != nil {
 		return err
+	}
+	for _, t := range []table.Name{table.Teams, table.PastTeams} {
+		members, err := casework.RowsOf[access.TeamMember](tx, t, f.c.ID)
+		if f.team = append(f.team, members...); err != nil {
+			return err
+		}
 	}
 	corrected := casework.Corrections(f.notes)
 	f.notes = slices.DeleteFunc(f.notes, func(n casework.Note) bool { return corrected[n.ID] != "" })

@@ -19,7 +19,7 @@ import (
 
 // caseTables are all tables that a digest is made of. A table that is missing here would leave
 // reports stale.
-var caseTables = append([]table.Name{table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers}, careTables...)
+var caseTables = append([]table.Name{table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers, table.Teams, table.PastTeams}, careTables...)
 
 // memory is what a Service keeps between requests. Whoever asks holds the lock while counting, so
 // those who ask at the same time wait and find the month counted.

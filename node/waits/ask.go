@@ -259,6 +259,9 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 					list = append(list, candidate{Wait: w, on: t.on})
 				}
 			}
+			for _, w := range t.rounds.waitsFor(by.User, now) {
+				list = append(list, candidate{Wait: w, on: t.on})
+			}
 			for i, d := range t.dues {
 				if d.For == by.User && d.Due <= soon {
 					list = append(list, candidate{Wait: x.task(d), on: t.on, due: &t.dues[i]})

@@ -80,6 +80,9 @@ type entry struct {
 	inherits    bool // some of its dues were those of somebody who has left
 	followsCase bool // it is kept while nothing waits, to be read again with its case
 
+	followsStaff bool    // it is read again whenever an account changes
+	rounds       *rounds // of an open case with medicines
+
 	unclassed bool    // see isUnclassed
 	on        subject // the case it is about
 	waits     []Wait
@@ -177,6 +180,11 @@ var caseTables = map[table.Name]bool{
 	table.CaseHandoffs: true,
 	table.Prepared:     true,
 	table.Outsides:     true,
+
+	table.Teams:           true,
+	table.SectionRequests: true,
+	table.Medicines:       true,
+	table.Rounds:          true,
 }
 
 // Wrote says that a row was written or removed.
@@ -301,6 +309,9 @@ func (t *entry) each(f func(addressee)) {
 		if d.For != "" && d.For != t.on.lead {
 			f(addressee{user: d.For})
 		}
+	}
+	for _, u := range t.rounds.keepers() {
+		f(addressee{user: u})
 	}
 	for _, w := range slices.Concat(t.waits, t.news) {
 		for _, u := range w.For.Users {

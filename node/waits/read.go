@@ -186,7 +186,7 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 	}
 	for r, t := range x.things {
 		left := slices.ContainsFunc(t.dues, func(d care.Due) bool { return staff[d.For].Disabled })
-		if !t.isCase || t.inherits || left || t.on.lead != "" && !same(was[t.on.lead], staff[t.on.lead]) {
+		if !t.isCase || t.inherits || t.followsStaff || left || t.on.lead != "" && !same(was[t.on.lead], staff[t.on.lead]) {
 			moved = append(moved, r)
 		}
 	}
@@ -296,6 +296,9 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	f.Houses = house != ""
 	t.waits, t.urgency, t.bed = ofCase(f, r.staff), listedUrgency(c), f.bed()
 	if t.age, err = r.ageGroupOf(c); err != nil {
+		return nil, err
+	}
+	if err := r.addTeamWork(t, c, f.Since); err != nil {
 		return nil, err
 	}
 	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 )
@@ -113,6 +115,11 @@ func (x *Index) withPerson(tx *casework.Reader, by casework.Actor, f candidate) 
 		return f.Errand, nil
 	}
 	f.Number = c.Number
+	if !reads && f.For.May == access.Assist {
+		p, err := caseload.PersonForTeam(tx, access.Gate{Clock: x.cfg.Clock}, by, c)
+		f.Name = p.Name()
+		return f.Errand, err
+	}
 	if reads || f.veiled {
 		p, err := casework.PersonOf(tx, c)
 		if err == nil && reads && len(p.Cases) > 1 { // another episode may be closed to the reader

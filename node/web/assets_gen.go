@@ -13,6 +13,7 @@ var partFiles = map[string]string{
 	"beds.css":     "/aset/app-beds.ba54433fc5bb.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
+	"doses.css":    "/aset/app-doses.3506ccefd2a8.css",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",
 	"offline.js":   "/aset/app-offline.09348cb71086.js",

@@ -25,6 +25,7 @@ func (s *Site) assistRoutes() {
 	s.page("GET /dampingan/{id}", (*visit).briefPage, "getBrief", access.Assist)
 	s.page("POST /dampingan/{id}", (*visit).addOwnNote, "addOwnNote", access.Assist)
 	s.page("POST /dampingan/{id}/tugas/{row}", (*visit).finishOwnTask, "finishOwnTask", access.Assist)
+	s.ownPartRoutes()
 	s.page("GET /ekspedisi", (*visit).dispatchPage, "listDispatches listDispatchesCSV", casework.KeepLetters)
 	s.page("POST /ekspedisi", (*visit).noteDispatch, "noteDispatch", casework.KeepLetters)
 	s.menu(15, assistedPath, "assist.nav", (*visit).onlyAssists)
@@ -118,10 +119,34 @@ func (v *visit) assistedPage() error {
 
 func (v *visit) briefPage() error { return v.showBrief(v.plain()) }
 
+// ownPart is what a profession does beside its notes.
+type ownPart struct {
+	session   *ui.Form
+	medicines *medicineDay // nil: not of a nurse
+}
+
+// whereabouts is the bed or the address, or where somebody is who is not in their bed.
+func (v *visit) whereabouts(p caseload.Assisted) string {
+	if p.Away != nil {
+		return v.t("assist.away", "where", v.absence(*p.Away), "bed", p.Where)
+	}
+	return p.Where
+}
+
 func (v *visit) showBrief(f *ui.Form) error {
-	b, err := v.cfg.Cases.Assistance().Brief(v.ctx, v.by, v.caseID(), v.display.Lang, v.query("dari"))
+	b, err := v.readBrief()
 	if err != nil {
 		return err
+	}
+	part, sent := ownPart{session: v.sessionFormOf(f, b.Sessions)}, f
+	if part.session == f {
+		f = ui.NewForm(nil)
+		f.Action = briefPath(b.Case)
+	}
+	if b.As == access.Nurse {
+		if part.medicines, err = v.medicinesIfAllowed(); err != nil {
+			return err
+		}
 	}
 	for _, n := range b.Notes {
 		if n.Own && string(n.ID) == v.query("perbaiki") {
@@ -129,26 +154,30 @@ func (v *visit) showBrief(f *ui.Form) error {
 		}
 	}
 	f.Set("kind", cmp.Or(f.Value("kind"), caseload.OwnNoteKinds[0]))
-	props := ui.PageProps{Title: words.Dotted(v.t("assist.nav"), b.Number), OwnHead: true, Form: f}
-	return v.show(props, briefBody(v, f, b))
+	props := ui.PageProps{Title: words.Dotted(v.t("assist.nav"), b.Number), OwnHead: true, Form: sent, Frame: briefFrame(v, b)}
+	return v.show(props, briefBody(v, f, b, part))
 }
 
 func (v *visit) briefHead(b caseload.Brief) ui.PersonProps {
-	p := ui.PersonProps{
-		Initials: strings.NewReplacer(".", "", " ", "").Replace(b.Initials),
-		About:    v.yearsOld(b.Age),
-		Care:     b.Alert,
-		Details:  words.Dotted(b.Number, b.Where),
-	}
+	var sex, lead string
 	if b.Sex != "" {
-		p.About = words.Dotted(p.About, v.code("sex", b.Sex))
+		sex = v.code("sex", b.Sex)
 	}
-	return p
+	if b.Worker != "" {
+		lead = v.t("front.lead", "name", b.Worker)
+	}
+	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(b.Initials))
+	return ui.PersonProps{
+		Initials: string(firstItems(initials, 2)),
+		About:    words.Sentences(withCapital(joinNonEmpty(sex, v.yearsOld(b.Age))), excerpt(b.Need, frontNeedLetters)),
+		Care:     b.Alert,
+		Details:  words.Dotted(b.Number, v.whereabouts(b.Assisted), lead),
+	}
 }
 
 func (v *visit) briefFacts(b caseload.Brief) []ui.Fact {
 	facts := []ui.Fact{
-		{Label: v.t("role.pekerja sosial"), Value: b.Worker},
+		{Label: v.t("assist.need"), Value: b.Need},
 		{Label: v.t("assist.language"), Value: b.Language},
 		{Label: v.t("assist.phone"), Value: b.Phone},
 	}

@@ -28,6 +28,7 @@ var goalInputs = []careInput{
 	{name: "partner", kind: inLine, optional: true, beside: true},
 	{name: "from", kind: inDay},
 	{name: "until", kind: inDay, beside: true},
+	{name: "sessions", kind: inNumber, optional: true, unfolded: true},
 	{name: "cost", kind: inNumber, optional: true},
 	{name: "funds", kind: inLine, optional: true, beside: true},
 }

@@ -65,9 +65,9 @@ var sheets = []careSheet{
 
 	sheetOf("layanan", "services", care.PartServices, []careInput{
 		{name: "day", kind: inDay, shown: true},
+		{name: "goal", kind: inGoal, label: "service.goal", optional: true, unfolded: true},
 		{name: "component", kind: inPick, list: "component", codes: care.Components, shown: true},
 		{name: "activity", kind: inLine, shown: true, names: true, beside: true},
-		{name: "goal", kind: inGoal, optional: true, unfolded: true},
 		{name: "base", kind: inPick, list: "base", codes: care.Bases, shown: true},
 		{name: "amount", kind: inNumber, optional: true},
 		{name: "unit", kind: inLine, optional: true, beside: true},
@@ -148,7 +148,7 @@ var sheets = []careSheet{
 		{name: "seen", kind: inDay, shown: true},
 		{name: "source", kind: inLine, optional: true, shown: true},
 		{name: "number", kind: inLine, optional: true},
-		{name: "decile", kind: inNumber, optional: true, beside: true},
+		{name: "decile", kind: inNumber, optional: true, shown: true, beside: true},
 	}, func(s care.Sheets) care.Sheet[care.Programme] { return s.Programmes }, func(c care.Care) []care.Record[care.Programme] { return c.Programmes }),
 
 	sheetOf("pascalayanan", "visits", care.PartEnding, []careInput{
@@ -177,6 +177,10 @@ var sheetPlaces = map[string]string{
 	"konferensi":   "rencana#konferensi",
 	"pascalayanan": "rencana#pascalayanan",
 	"adminduk":     "berkas#adminduk",
+	"layanan":      "layanan#diberikan",
+	"alat":         "layanan#alat",
+	"program":      "layanan#program",
+	"kejadian":     "layanan#kejadian",
 }
 
 // sheetAt is the kind of record whose forms are under path.
@@ -186,7 +190,9 @@ func sheetAt(path string) careSheet {
 
 func (s *Site) sheetRoutes(k careSheet) {
 	at := "/kasus/{id}/" + k.path
-	if place, inTab := sheetPlaces[k.path]; inTab {
+	if k.path == "layanan" {
+		s.page("GET "+at, (*visit).servicesTabPage, recordLists+" getMedicines", casework.ReadCase)
+	} else if place, inTab := sheetPlaces[k.path]; inTab {
 		s.leadsTo("GET "+at, place, recordLists, casework.ReadCase)
 	} else {
 		s.page("GET "+at, func(v *visit) error { return v.recordsPage(k) }, recordLists, casework.ReadCase)

@@ -25,7 +25,7 @@ type caseTab struct {
 var caseTabs = []caseTab{
 	{"", "summary", nil, func(caseFile) int { return 0 }},
 	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
-	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat"}, func(f caseFile) int { return f.Counts.Services }},
+	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f caseFile) int { return f.Counts.Services }},
 	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan"}, func(f caseFile) int { return f.Counts.People }},
 	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f caseFile) int { return f.Counts.Papers }},
 	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia"}, func(f caseFile) int { return f.Counts.Privacy }},
@@ -75,6 +75,9 @@ func (v *visit) showInCase(id casework.CaseID, page string) {
 // frame returns the frame of the case that this page is about. It is nil for any other page, for a
 // paper, and for a visitor who may not read the case.
 func (v *visit) frame(p ui.PageProps) templ.Component {
+	if p.Frame != nil {
+		return p.Frame
+	}
 	page := v.casePart
 	if _, route, _ := strings.Cut(v.route, " "); strings.HasPrefix(route, "/kasus/{id}") {
 		page, _ = pageUnderCase(route)

@@ -132,6 +132,10 @@ func (v *visit) errandTodo(f caseFile, e waits.Errand) caseTodo {
 	if path := errandPath(e); v.opensUnder(f, path) && path != v.casePath() {
 		todo.href = path
 	}
+	if e.Kind == waits.ToFillSection && !v.isWaitedFor(e) { // its page is hers alone
+		todo.what, todo.href = v.t("ask.waiting", "name", joinNonEmpty(names...)), v.casePath("asesmen")
+		todo.detail = ""
+	}
 	if sheet, isForm := strings.CutPrefix(todo.href, v.casePath("formulir")+"/"); isForm && f.mayAdd() && !strings.ContainsAny(sheet, "/?#") {
 		todo.form = func() (templ.Component, error) { return v.shortSheet(f, sheet) }
 	}
@@ -204,7 +208,8 @@ func (v *visit) workTodo(f caseFile) caseTodo {
 		todo.href, todo.otherWays = v.casePath("konferensi", "baru"), withReason
 		todo.form = func() (templ.Component, error) { return v.conferenceInPlace(f) }
 	case casework.TeamHeard:
-		todo.href, todo.otherWays = v.casePath("asesmen"), withReason
+		todo.otherWays = withReason
+		v.colleagueTodo(f, &todo)
 	default:
 		todo.href, todo.form = v.casePath("rencana", "tujuan"), v.planInPlace
 	}
@@ -227,7 +232,7 @@ func (v *visit) serviceTodo(f caseFile) caseTodo {
 	if f.Reached[casework.PlanApproved] && len(f.OpenGoals) == 0 {
 		return caseTodo{what: v.t("front.end"), href: v.casePath("terminasi"), button: v.t("next.open.end")}
 	}
-	todo := caseTodo{what: v.t("front.do.service"), href: v.casePath("layanan", "baru"), button: v.t("next.open.service")}
+	todo := caseTodo{what: v.t("front.do.service"), href: v.casePath("layanan") + "#tujuan", button: v.t("next.open.service")}
 	if !f.Days[casework.Served].IsZero() {
 		todo.what, todo.otherWays = v.t("next.service"), []ui.NavItem{{Href: v.casePath("konferensi", "baru"), Label: v.t("next.open.review")}}
 	}

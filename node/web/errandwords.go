@@ -69,6 +69,10 @@ func (v *visit) errandWhat(e waits.Errand) string {
 		return words.Stored(v.ctx, e.Words)
 	case e.Kind == waits.MonthToSign:
 		return v.t("month.sign", "month", monthName(v.ctx, report.Month(e.Words)))
+	case e.Kind == waits.ToGiveDose:
+		return v.t("dose.errand", "time", v.hourAndMinute(e.At))
+	case strings.HasPrefix(e.Kind, "section "):
+		return v.t("ask.errand."+e.Kind, "name", e.Words)
 	case e.Stage != 0:
 		return v.t("today.stage", "stage", v.stageName(e.Stage))
 	case words.Has(v.ctx, "today.what."+e.Kind):
@@ -94,7 +98,7 @@ func (v *visit) errandDetail(e waits.Errand) string {
 		detail = v.n("classes.count", e.Count)
 	case e.Reason != "":
 		detail = words.Reason(v.ctx, e.Reason)
-	case e.Kind == waits.IsDue, e.Kind == waits.MonthToSign:
+	case e.Kind == waits.IsDue, e.Kind == waits.MonthToSign, strings.HasPrefix(e.Kind, "section "):
 		detail = ""
 	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
 		detail = v.t("today.by", "who", e.Words)

@@ -20,7 +20,7 @@ func (s *Site) formRoutes() {
 	s.page("GET /kasus/{id}/formulir/{sheet}/{section}", (*visit).sectionPage, "getSheet", casework.ReadCase)
 	s.page("POST /kasus/{id}/formulir/{sheet}/{section}", (*visit).saveSection, "saveSection", casework.AddToCase)
 	s.page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet, "signSheet", casework.AddToCase)
-	s.page("GET /kasus/{id}/asesmen", func(v *visit) error { return v.formOf(forms.Assessment) }, "listSheets", casework.ReadCase)
+	s.page("GET /kasus/{id}/asesmen", (*visit).assessmentPage, "listSheets", casework.ReadCase)
 	s.page("GET /formulir", (*visit).libraryPage, "listForms", casework.ReadStatus)
 	s.menu(70, "/formulir", "form.nav", forThoseWho(casework.SetUp))
 	s.page("POST /formulir", (*visit).putForm, "putForm previewForm", casework.SetUp)
@@ -86,7 +86,7 @@ func (v *visit) sheetPage() error {
 	if err != nil {
 		return err
 	}
-	if v.query("semua") != "" {
+	if v.query("semua")+v.query("minta") != "" {
 		return v.openSection(view, noSection)
 	}
 	return v.openSection(view, nextSection(view))

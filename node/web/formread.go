@@ -1,21 +1,14 @@
 package web
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
 
-	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/report"
 	"serasi/node/web/ui"
 )
-
-// signer names who stands for a sheet.
-func signer(g forms.Signature, who map[casework.UserID]string) string {
-	return cmp.Or(g.Name, who[g.By], string(g.Balai))
-}
 
 // sheetTakesTeam reports whether members of the team may sign a sheet: while it
 // is open, and after the social worker has ended it.

@@ -23,6 +23,7 @@ type foldedSheet struct {
 	current   int
 	answers   *ui.Form // of the current section
 	signature *ui.Form
+	request   *ui.Form // that asks a colleague for a section, if it was sent
 	conflicts []difference
 }
 
@@ -33,6 +34,9 @@ func (v *visit) showSheet(status int, s foldedSheet) (err error) {
 	page := ui.PageProps{Title: s.Form.Title.In(v.display.Lang), Form: s.signature}
 	if s.signature == nil {
 		s.signature, page.Form = ui.NewForm(nil), s.answers
+	}
+	if s.request != nil {
+		page.Form = s.request
 	}
 	s.signature.Action = v.casePath("formulir", string(s.Sheet.ID), "tanda-tangan")
 	return v.write(status, page, sheetBody(v, s))
@@ -166,6 +170,7 @@ func (v *visit) sectionFold(s foldedSheet, i int) ui.FoldProps {
 	if a := section.Answer; a != nil {
 		fold.Note = joinNonEmpty(fold.Note, v.author(s.file, a.By, a.Balai), words.ShortDate(v.ctx, a.At))
 	}
+	fold.Note = joinNonEmpty(fold.Note, v.colleagueNote(s, section))
 	if section.Hidden {
 		fold.Note = v.t("form.hidden")
 	}

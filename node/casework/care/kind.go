@@ -60,6 +60,9 @@ var kinds = []kind{
 	inField("visits", Kind{Table: table.Visits, Title: "Pascalayanan"}, func(c *Care) *[]Record[Visit] { return &c.Visits }),
 	inField("members", Kind{Table: table.Members, Title: "Anggota keluarga atau komunitas", FollowsCustody: true},
 		func(c *Care) *[]Record[HouseholdMember] { return &c.Members }),
+	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat"}),
+	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi"}),
+	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat"}),
 }
 
 // inField is a kind that has a field of Care, where earlier releases look for it.
@@ -80,8 +83,11 @@ func inField[T Checked](path string, k Kind, field func(*Care) *[]Record[T]) kin
 
 // Travels names the type of the records of a table that is declared to travel. The room that keeps
 // the table calls it in an init function; without that the node does not start.
-func Travels[T Worded](k Kind) {
-	kinds = append(kinds, kind{
+func Travels[T Worded](k Kind) { kinds = append(kinds, inMore[T](k)) }
+
+// inMore is a kind that earlier releases do not know.
+func inMore[T Worded](k Kind) kind {
+	return kind{
 		Kind: k,
 		data: reflect.TypeFor[T](),
 		path: "more." + string(k.Table),
@@ -95,7 +101,7 @@ func Travels[T Worded](k Kind) {
 		set: func(c *Care, list []Record[Checked]) error { return setMore(c, k.Table, list) },
 
 		copies: copiesOf[T]{},
-	})
+	}
 }
 
 func setMore[T any](c *Care, t table.Name, list []Record[T]) (err error) {

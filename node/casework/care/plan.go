@@ -25,8 +25,9 @@ var (
 
 // Limits of a plan and a conference.
 const (
-	maxGoals  = 60
-	MaxPeople = 60
+	maxGoals    = 60
+	maxSessions = 999
+	MaxPeople   = 60
 )
 
 // Emergency is the component that may be given before there is a plan.
@@ -84,6 +85,7 @@ type Goal struct {
 	Partner   string          `json:"partner,omitempty"`
 	From      casework.Day    `json:"from"`
 	Until     casework.Day    `json:"until"`
+	Sessions  int             `json:"sessions,omitempty" doc:"How often its service is planned"`
 	Cost      int64           `json:"cost,omitempty"` // whole rupiah
 	Funds     string          `json:"funds,omitempty"`
 	Outcome   string          `json:"outcome,omitempty"` // one of Outcomes, once it is known
@@ -106,6 +108,9 @@ func (g Goal) Check() []casework.Fault {
 	f.NeedDay("from", g.From)
 	f.NeedDay("until", g.Until)
 	f.InOrder("until", g.From, g.Until)
+	if g.Sessions < 0 || g.Sessions > maxSessions {
+		f.Addf("sessions", "must be 1 to %d", maxSessions)
+	}
 	if g.Cost < 0 || g.Cost > 1_000_000_000_000 {
 		f.Addf("cost", "must be 0 to 1,000,000,000,000 rupiah")
 	}

@@ -35,6 +35,21 @@ type Signature struct {
 	Profession string             `json:"profession"`
 	At         time.Time          `json:"at"`
 	Balai      casework.BalaiCode `json:"balai"`
+
+	Signer  string        `json:"signer,omitempty" doc:"Name of the account that signed for itself"`
+	TypedBy string        `json:"typedBy,omitempty" doc:"Who typed name; of another balai perhaps only its code. The person named has not signed here"`
+	Role    casework.Role `json:"role,omitempty" doc:"Of the signer, where the list of professions has no word for it"`
+	Section string        `json:"section,omitempty" doc:"The one section that was signed; absent: the sheet"`
+	Version uint64        `json:"version,omitempty" doc:"Of the answer to that section"`
+}
+
+// SignatureOf begins the signature of a role. Earlier releases refuse a file with a profession that is
+// not among Signers, so a carer signs as one who accompanies.
+func SignatureOf(as casework.Role) Signature {
+	if slices.Contains(Signers, string(as)) {
+		return Signature{Profession: string(as)}
+	}
+	return Signature{Profession: "pendamping", Role: as}
 }
 
 // SocialWorker is the one of Signers whose signature ends a sheet.
@@ -81,6 +96,7 @@ type SheetView struct {
 	Team     int           `json:"team,omitempty"`  // signatures of other professions
 	Domains  int           `json:"domains"`         // domains of an assessment that are filled in
 	Ready    bool          `json:"ready,omitempty"` // nothing that must be answered is missing
+	Requests []Request     `json:"requests,omitempty" doc:"Colleagues who were asked for a section, oldest first"`
 }
 
 // SectionView is one section of a sheet.
@@ -129,6 +145,10 @@ func (g Signature) Check() []casework.Fault {
 	var f casework.Checker
 	f.OneOf("profession", g.Profession, Signers...)
 	f.Text("name", g.Name, casework.MaxValue)
+	f.Text("signer", g.Signer, casework.MaxValue)
+	f.Text("typedBy", g.TypedBy, casework.MaxValue)
+	f.Text("role", string(g.Role), casework.MaxValue)
+	f.Text("section", g.Section, casework.MaxValue)
 	if g.Name == "" && g.Profession != SocialWorker && g.By == "" {
 		f.Addf("name", "is missing")
 	}

@@ -61,3 +61,12 @@ var (
 	Correspondence = ofCase("parcels", "handoff.correspondence, handoff.message", "each end of a handoff keeps its own",
 		ownedBy(Varies), keptFor(90), searched)
 )
+
+// What colleagues of other professions keep.
+var (
+	Medicines       = ofCase("medicines", "care.Medicine", travels)  // rows are only added
+	Allergies       = ofCase("allergies", "care.Allergies", travels) // rows are only added
+	Rounds          = ofCase("rounds", "care.Round", travels)        // the id begins with the day
+	SectionRequests = ofCase("section requests", "forms.Request", aboutThisBalai)
+	PastTeams       = ofCase("past teams", "access.TeamMember", aboutThisBalai) // UserID, and since when
+)

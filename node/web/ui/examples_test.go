@@ -24,7 +24,7 @@ func show(title string, parts ...templ.Component) example {
 func text(s string) templ.Component { return templ.Raw(templ.EscapeString(s)) }
 
 func examples(f *ui.Form) []example {
-	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples())
+	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(), doseExamples())
 }
 
 func pageExamples(f *ui.Form) []example {
@@ -182,6 +182,29 @@ func pictureExamples() []example {
 		show("Wall",
 			ui.Slip("Sentra Soeharso", "A 14", "Loket 1", "23 Des 2026, 10.05"),
 			ui.Wall([]ui.Call{{Number: "A 14", Place: "Loket 1"}, {Number: "B 07", Place: "Ruang 2"}}, "10.20"),
+		),
+	}
+}
+
+func doseExamples() []example {
+	columns := []ui.DoseColumn{{Label: "Pagi 07.00"}, {Label: "Siang 12.00", Now: true}}
+	due := ui.Dose{Word: "Waktunya", About: "Metformin, 12.00", Acts: []ui.Act{ui.PostTo("#", "Catat diminum").Filled()}}
+	return []example{
+		show("Goal",
+			with(ui.Group("Tujuan", ui.GroupProps{}), with(ui.Lines(),
+				ui.Goal("Berjalan sendiri", ui.GoalProps{What: "Fisioterapi", Count: "4 dari 12", Given: 4, Planned: 12, Today: true, Act: ui.PostTo("#", "Catat")}),
+			)),
+		),
+		show("Doses",
+			ui.Doses("Obat hari ini", "Obat", columns, []ui.DoseRow{
+				{Name: "Metformin 500 mg", Note: "1 tablet", Cells: [][]ui.Dose{{{Kind: ui.Good, Word: "Diminum", Note: "07.10"}}, {due}}},
+				{Name: "Amlodipin 10 mg", Note: "1 tablet", Cells: [][]ui.Dose{{{Kind: ui.Bad, Word: "Tidak mau"}}, nil}},
+			}),
+		),
+		show("Beds",
+			with(ui.SectionAt("tempat", "Tempat tidur"),
+				with(ui.Beds(), ui.Bed(ui.BedReserved, "C2", "Tempatnya", "#")),
+				with(ui.News(), ui.SideLine("Penyangga kaki", "#", "Sedang dibuat", ui.GoTo("#", "Ubah")))),
 		),
 	}
 }

@@ -1,0 +1,29 @@
+package api_test
+
+import "serasi/node/casework"
+
+func everyOwnPartCall(w *world, do doer, c casework.Case) {
+	at, own := base+"/cases/"+string(c.ID), base+"/assisted/"+string(c.ID)
+	const metformin = `{"name":"Metformin","dose":"1 tablet","prescriber":"dr. Laksmi"`
+	var made struct{ ID string }
+	do(w, "budi", "POST", at+"/medicines", metformin+`,"times":["07:00"]}`, 201).into(&made)
+	line := at + "/medicines/" + made.ID
+	do(w, "budi", "PUT", line, metformin+"}", 200, ifMatch(`"1"`))
+	do(w, "budi", "POST", line+"/continue", "", 200, ifMatch(`"2"`))
+	do(w, "budi", "POST", at+"/doses", `{"medicine":"`+made.ID+`","outcome":"taken"}`, 200)
+	do(w, "budi", "POST", line+"/stop", `{"why":"sembuh"}`, 200, ifMatch(`"2"`))
+	do(w, "budi", "PUT", at+"/allergies", `{"to":"udang"}`, 200, ifMatch(`"0"`))
+	do(w, "budi", "GET", at+"/medicines", "", 200)
+
+	// The tests of whole nodes have the accounts and the plan that let these succeed.
+	do(w, "budi", "POST", own+"/sessions", `{"activity":"latihan"}`, 409)
+	do(w, "budi", "DELETE", own+"/sessions/"+made.ID, "", 404)
+	w.do("budi", "POST", at+"/forms", `{"form":"F3"}`).want(201).into(&made)
+	do(w, "budi", "POST", at+"/forms/"+made.ID+"/requests", `{"section":"psikologis","to":"`+string(w.users["desk"].ID)+`"}`, 422)
+	do(w, "budi", "DELETE", at+"/section-requests/"+made.ID, "", 404)
+	section := own + "/sections/" + made.ID
+	do(w, "budi", "GET", section, "", 404)
+	do(w, "budi", "PUT", section, `{"values":{}}`, 404, ifMatch(`"0"`))
+	do(w, "budi", "POST", section+"/signature", "", 404, ifMatch(`"0"`))
+	do(w, "budi", "POST", section+"/decline", `{"why":"cuti"}`, 404)
+}

@@ -1,0 +1,298 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// Words of the audit trail. They are stored: add, never rename.
+const (
+	ofMedicines = "medicines"
+	ofDose      = "dose"
+)
+
+// Medicines holds the use cases on what a person takes. The nurses of the team and the lead of the case
+// keep the list, and read all of it. Other readers of the case need to work with health, and for a
+// medicine that gives a secret away its grant. No other profession reads it.
+type Medicines struct{ cs *Cases }
+
+// Medicines returns the use cases of medicines on the cases of cs.
+func (cs *Cases) Medicines() Medicines { return Medicines{cs} }
+
+// A MedicineChart is the list of medicines, and the doses of one day.
+type MedicineChart struct {
+	Day       casework.Day                 `json:"day"`
+	Rows      []care.ChartRow              `json:"rows,omitempty" doc:"What is taken on that day"`
+	List      []care.Record[care.Medicine] `json:"list,omitempty" doc:"The step of each medicine that counts, also of those that have ended"`
+	Brought   []care.ID                    `json:"brought,omitempty" doc:"Lines from another balai: go on with each, or stop it"`
+	Open      []care.OpenDose              `json:"open,omitempty" doc:"What is asked for now, of today and yesterday"`
+	Allergies *care.Record[care.Allergies] `json:"allergies,omitempty" doc:"Absent: nobody has asked"`
+	Keeps     bool                         `json:"keeps,omitempty" doc:"You may change the list and write doses now"`
+	InPart    bool                         `json:"inPart,omitempty" doc:"You would not see a medicine whose grant you lack; this does not say that there is one"`
+}
+
+// A NewPrescription is what a nurse writes on the list.
+type NewPrescription struct {
+	care.Prescription
+	DespiteAllergy bool `json:"despiteAllergy,omitempty" doc:"The prescriber knows that the allergies name this medicine"`
+}
+
+// MedicationOf reads the medicines of a case with the doses from one day to another. It is for those who have asked the gate.
+func MedicationOf(tx casework.Tx, c casework.Case, here casework.BalaiCode, zone *time.Location, from, until casework.Day) (care.Medication, error) {
+	m := care.Medication{Zone: zone, Gone: c.Died != "" || c.State != casework.Open && c.State != casework.OnOffer}
+	steps, err := casework.RowsOf[care.Record[care.Medicine]](tx, table.Medicines, c.ID)
+	if len(steps) == 0 || err != nil {
+		return m, err
+	}
+	m.Lines = care.MedicineLines(steps)
+	stays, err := records[care.Stay](tx, table.Stays, c.ID)
+	if err != nil {
+		return m, err
+	}
+	if stay, found := care.CurrentStay(stays, here); found {
+		m.Away = stay.Data.Away
+	}
+	err = tx.Each(table.Rounds, string(c.ID), care.RoundPrefix(from), func(id string, decode func(any) error) (bool, error) {
+		if id >= care.RoundPrefix(until.Plus(1)) {
+			return false, nil
+		}
+		var r care.Record[care.Round]
+		err := decode(&r)
+		m.Rounds = append(m.Rounds, r)
+		return true, err
+	})
+	return m, err
+}
+
+func (cs *Cases) medication(tx casework.Tx, c casework.Case, from, until casework.Day) (care.Medication, error) {
+	return MedicationOf(tx, c, cs.cfg.Balai, cs.cfg.Zone, from, until)
+}
+
+// keepsMedicines returns nil if by is a nurse of the team of c, or its lead.
+func keepsMedicines(tx casework.Tx, by casework.Actor, c casework.Case) error {
+	as, err := access.ProfessionIn(tx, by, c.ID)
+	if err == nil && as != access.Nurse && by.User != c.Lead {
+		return casework.Forbidden.Because("medicines are kept by the nurses of the team and by the lead of the case")
+	}
+	return err
+}
+
+// Chart returns the medicines of a case that by may know of, with the doses of a day; "" is today.
+// The error is Invalid for the day, NotFound or Forbidden.
+func (ms Medicines) Chart(ctx context.Context, by casework.Actor, id casework.CaseID, day casework.Day) (chart MedicineChart, err error) {
+	var faults casework.Checker
+	if faults.Day("day", day); len(faults) > 0 {
+		return chart, casework.Faulty(faults...)
+	}
+	act := access.Assist
+	if (access.Gate{}).Ever(by, casework.ReadCase) {
+		act = casework.ReadCase
+	}
+	err = ms.cs.cfg.ForReading().ReadVia(ctx, by, act, ofMedicines, func(r *casework.Reader) error {
+		c, err := r.Case(act, id)
+		reads := err == nil && act == casework.ReadCase
+		if errors.Is(err, casework.Forbidden) && act == casework.ReadCase { // a worker who is the nurse of this team
+			c, err = r.Case(access.Assist, id)
+		}
+		if err == nil {
+			chart, err = ms.chart(r, by, c, reads, cmp.Or(day, ms.cs.cfg.Today()))
+		}
+		return err
+	})
+	return zeroOnError(chart, err)
+}
+
+func (ms Medicines) chart(r *casework.Reader, by casework.Actor, c casework.Case, reads bool, day casework.Day) (chart MedicineChart, err error) {
+	refused := keepsMedicines(r, by, c)
+	if refused == nil && reads { // by may read the case in an emergency only
+		refused = r.May(access.Assist, &c)
+	}
+	switch {
+	case !reads && c.State == casework.Closed:
+		err = casework.Forbidden.Because("case %s is closed", c.Number)
+	case !reads:
+		err = refused
+	case refused != nil:
+		if err = ms.cs.gate.MaySee(r, by, c, casework.Specific, ""); errors.Is(err, casework.Forbidden) {
+			return MedicineChart{Day: day, InPart: true}, nil
+		}
+	}
+	if err != nil {
+		return chart, err
+	}
+	today, now := ms.cs.cfg.Today(), ms.cs.now()
+	m, err1 := ms.cs.medication(r, c, day, day)
+	near, err2 := ms.cs.medication(r, c, today.Plus(-1), today)
+	allergies, err3 := records[care.Allergies](r, table.Allergies, c.ID)
+	if err := errors.Join(err1, err2, err3); err != nil {
+		return chart, err
+	}
+	if refused != nil {
+		m.Lines = slices.DeleteFunc(m.Lines, func(line care.MedicineLine) bool {
+			return line.Tells(func(g casework.Secrecy) bool { return ms.cs.gate.MaySee(r, by, c, casework.Secret, g) != nil })
+		})
+		near.Lines = m.Lines
+	}
+	chart = MedicineChart{
+		Day: day, Rows: m.Chart(day, now), Open: near.Open(now), Allergies: care.LatestAllergies(allergies),
+		Keeps: refused == nil && ms.cs.checkInCare(c) == nil, InPart: refused != nil && by.User != c.Lead,
+	}
+	for _, line := range m.Lines {
+		chart.List = append(chart.List, line.Now())
+	}
+	for _, r := range m.Brought(ms.cs.cfg.Balai, today) {
+		chart.Brought = append(chart.Brought, r.Data.Line)
+	}
+	return chart, nil
+}
+
+// keep runs a change by somebody who keeps the list, with the doses of a day.
+func (ms Medicines) keep(
+	ctx context.Context, by casework.Actor, what string, id casework.CaseID, day casework.Day, change func(*caseTx, care.Medication) error,
+) error {
+	return ms.cs.write(ctx, by, access.Assist, what, id, func(f *caseTx) error {
+		if err := cmp.Or(keepsMedicines(f.tx, by, f.c), ms.cs.checkInCare(f.c)); err != nil {
+			return err
+		}
+		m, err := ms.cs.medication(f.tx, f.c, day, day)
+		if err != nil {
+			return err
+		}
+		return change(f, m)
+	})
+}
+
+// Add puts a medicine on the list. The error is Invalid with the fields, also if it is on the list
+// already or the allergies name it; else NotFound, Forbidden, or Conflict if the case has ended.
+func (ms Medicines) Add(ctx context.Context, by casework.Actor, id casework.CaseID, in NewPrescription) (r care.Record[care.Medicine], err error) {
+	err = ms.keep(ctx, by, ofMedicines, id, ms.cs.cfg.Today(), func(f *caseTx, m care.Medication) error {
+		if f.c.Died != "" {
+			return casework.Conflict.Because("the person has died; nothing more is put on the list of medicines")
+		}
+		r = newRecord(f, care.Medicine{Step: 1})
+		r.Data.Line = r.ID
+		if r.Data.Prescription, err = f.prescribe(m, care.Medicine{}, in); err != nil {
+			return err
+		}
+		return saveRecord(f, table.Medicines, r)
+	})
+	return zeroOnError(r, err)
+}
+
+// Change writes the next step of a medicine that the caller saw at a step. The errors are those of Add, and Stale.
+func (ms Medicines) Change(
+	ctx context.Context, by casework.Actor, id casework.CaseID, line care.ID, step uint64, in NewPrescription,
+) (care.Record[care.Medicine], error) {
+	return ms.nextStep(ctx, by, id, line, step, func(f *caseTx, m care.Medication, x *care.Medicine) (err error) {
+		x.Prescription, err = f.prescribe(m, *x, in)
+		x.Stopped = ""
+		return err
+	})
+}
+
+// Continue says that this balai goes on with a medicine that came with the person, as it is.
+func (ms Medicines) Continue(ctx context.Context, by casework.Actor, id casework.CaseID, line care.ID, step uint64) (care.Record[care.Medicine], error) {
+	return ms.nextStep(ctx, by, id, line, step, func(*caseTx, care.Medication, *care.Medicine) error { return nil })
+}
+
+// Stop ends a medicine, whichever balai began it. Nothing of it is due from now on.
+func (ms Medicines) Stop(
+	ctx context.Context, by casework.Actor, id casework.CaseID, line care.ID, step uint64, why string,
+) (care.Record[care.Medicine], error) {
+	return ms.nextStep(ctx, by, id, line, step, func(_ *caseTx, _ care.Medication, x *care.Medicine) error {
+		var faults casework.Checker
+		x.Stopped = strings.TrimSpace(why)
+		faults.Need("why", x.Stopped, casework.MaxValue)
+		return casework.Faulty(faults...)
+	})
+}
+
+var errNoMedicine = casework.NotFound.Because("there is no such medicine on the list")
+
+func lineOf(m care.Medication, id care.ID) (care.MedicineLine, bool) {
+	return casework.First(m.Lines, func(l care.MedicineLine) bool { return l.Now().Data.Line == id })
+}
+
+func (ms Medicines) nextStep(
+	ctx context.Context, by casework.Actor, id casework.CaseID, line care.ID, step uint64, edit func(*caseTx, care.Medication, *care.Medicine) error,
+) (r care.Record[care.Medicine], err error) {
+	err = ms.keep(ctx, by, ofMedicines, id, ms.cs.cfg.Today(), func(f *caseTx, m care.Medication) error {
+		steps, found := lineOf(m, line)
+		if !found {
+			return errNoMedicine
+		}
+		r = steps.Now()
+		next := r.Data
+		switch err := edit(f, m, &next); {
+		case err != nil:
+			return err
+		case r.Balai == f.cfg.Balai && reflect.DeepEqual(next, r.Data):
+			return nil
+		case step != r.Data.Step:
+			return casework.Stale(r.Data, next)
+		}
+		next.Step++
+		r = newRecord(f, next)
+		return saveRecord(f, table.Medicines, r)
+	})
+	return zeroOnError(r, err)
+}
+
+// prescribe completes and checks what is to stand in place of was, which is zero for a new medicine.
+func (f *caseTx) prescribe(m care.Medication, was care.Medicine, in NewPrescription) (care.Prescription, error) {
+	p, today := in.Prescription, f.day(f.now)
+	p.Name, p.From = strings.TrimSpace(p.Name), cmp.Or(p.From, was.From, today)
+	p.Times = slices.Compact(slices.Sorted(slices.Values(p.Times)))
+	p.Secrecy = cmp.Or(p.Secrecy, care.SecrecyOfMedicine(p.Name), was.Secrecy)
+	faults := casework.Checker(p.Check())
+	for _, line := range m.Lines {
+		other := line.Now().Data
+		sameTime := len(p.Times)+len(other.Times) == 0 || slices.ContainsFunc(p.Times, func(t string) bool { return slices.Contains(other.Times, t) })
+		sameDays := !other.EndedBefore(max(today, p.From)) && (p.Until == "" || other.From <= p.Until)
+		if other.Line != was.Line && strings.EqualFold(other.Name, p.Name) && sameTime && sameDays {
+			faults.Addf("name", "is on the list already for that time; change that line")
+			break
+		}
+	}
+	allergies, err := records[care.Allergies](f.tx, table.Allergies, f.c.ID)
+	isNew := p.Name != was.Name || was.Stopped != ""
+	if a := care.LatestAllergies(allergies); a != nil && a.Data.Name(p.Name) && isNew && !in.DespiteAllergy {
+		faults.Addf("despiteAllergy", "the allergies of this person name this medicine; ask the prescriber first")
+	}
+	return p, cmp.Or(err, casework.Faulty(faults...))
+}
+
+// SetAllergies writes what the person does not bear; "" says that there is nothing. step is what the
+// caller saw, 0 if nobody had asked. The errors are those of Change.
+func (ms Medicines) SetAllergies(
+	ctx context.Context, by casework.Actor, id casework.CaseID, step uint64, to string,
+) (r care.Record[care.Allergies], err error) {
+	next := care.Allergies{To: strings.TrimSpace(to), Step: step + 1}
+	err = ms.keep(ctx, by, ofMedicines, id, ms.cs.cfg.Today(), func(f *caseTx, _ care.Medication) error {
+		all, err := records[care.Allergies](f.tx, table.Allergies, id)
+		if err := cmp.Or(err, casework.Faulty(next.Check()...)); err != nil {
+			return err
+		}
+		if last := care.LatestAllergies(all); last != nil {
+			if r = *last; r.Data.To == next.To {
+				return nil
+			}
+		}
+		if step != r.Data.Step {
+			return casework.Stale(r.Data, next)
+		}
+		r = newRecord(f, next)
+		return saveRecord(f, table.Allergies, r)
+	})
+	return zeroOnError(r, err)
+}

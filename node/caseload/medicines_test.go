@@ -1,0 +1,196 @@
+package caseload_test
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/waits"
+)
+
+// hire makes an account, and puts it into the team unless as is empty.
+func (w *careTeam) hire(login string, role casework.Role, as string) casework.Actor {
+	in := access.NewUser{Login: login, Name: "Uji " + login, Roles: []casework.Role{role}, Password: "kuda laut makan pisang"}
+	by := surely(w.accounts.Actor(surely(w.accounts.Create(ctx, teamAdmin, in)).ID, "web"))
+	if as != "" {
+		surely(w.accounts.AddMember(ctx, teamHead, w.c.ID, access.NewTeamMember{User: by.User, As: as}))
+	}
+	return by
+}
+
+// clock sets the time of day, some days after the first.
+func (w *careTeam) clock(days, hour, minute int) {
+	w.at(time.Date(2026, 3, 2+days, hour, minute, 0, 0, wib))
+}
+
+func prescription(name string, times ...string) caseload.NewPrescription {
+	return caseload.NewPrescription{Prescription: care.Prescription{Name: name, Dose: "1 tablet", Times: times, Prescriber: "dr. Laksmi"}}
+}
+
+func (w *careTeam) prescribe(name string, times ...string) care.ID {
+	return surely(w.Medicines().Add(ctx, w.staff[access.Nurse], w.c.ID, prescription(name, times...))).Data.Line
+}
+
+// chart says today's doses as somebody sees them.
+func (w *careTeam) chart(by casework.Actor) string {
+	var rows []string
+	for _, r := range surely(w.Medicines().Chart(ctx, by, w.c.ID, "")).Rows {
+		row := r.Medicine.Name
+		for _, s := range r.Slots {
+			row += " " + s.Time + " " + s.State
+		}
+		rows = append(rows, row)
+	}
+	return strings.Join(rows, "; ")
+}
+
+// errands says what of some kinds waits for somebody.
+func (w *careTeam) errands(by casework.Actor, prefix string) string {
+	var said []string
+	for _, e := range surely(w.waits.Errands(ctx, by, waits.ErrandQuery{})).Items {
+		if strings.HasPrefix(e.Kind, prefix) {
+			if said = append(said, e.Kind); !e.At.IsZero() {
+				said = append(said, e.At.Format("15:04"), e.Name)
+			}
+		}
+	}
+	return strings.Join(said, " ")
+}
+
+func same(t *testing.T, got, want string) {
+	t.Helper()
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestADoseIsGivenOnceAndASlipIsCorrected(t *testing.T) {
+	w := newCareTeam(t)
+	nurses := []casework.Actor{w.staff[access.Nurse], w.hire("yanti", access.Nurse, "perawat")}
+	line := w.prescribe("Metformin", "19:00", "06:00", "12:00")
+	same(t, w.chart(nurses[0]), "Metformin 06:00 before 12:00 later 19:00 later")
+	dose := caseload.NewDose{Medicine: line, Time: "12:00", Outcome: care.DoseTaken}
+	_, err := w.Medicines().WriteDose(ctx, nurses[0], w.c.ID, dose)
+	kind(t, err, casework.Invalid)
+
+	w.clock(0, 11, 30)
+	same(t, w.errands(nurses[1], "dose"), "dose 12:00 Siti Aminah")
+	same(t, w.errands(w.staff[casework.Worker], "dose")+w.errands(w.staff[access.Carer], "dose"), "")
+	var wg sync.WaitGroup
+	refusals := make([]error, 4)
+	for i := range refusals {
+		wg.Go(func() { _, refusals[i] = w.Medicines().WriteDose(ctx, nurses[i%2], w.c.ID, dose) })
+	}
+	wg.Wait()
+	slot := surely(w.Medicines().Chart(ctx, nurses[0], w.c.ID, "")).Rows[0].Slots[1]
+	if told := slices.DeleteFunc(refusals, func(err error) bool { return !errors.Is(err, casework.Conflict) }); len(slot.Written) != 1 || len(told) != 2 {
+		t.Fatalf("two nurses clicked twice: %+v, and %d were told", slot, len(told))
+	}
+	same(t, w.errands(nurses[1], "dose"), "")
+
+	dose.Outcome, dose.Corrects = care.DoseSlip, slot.Version
+	surely(w.Medicines().WriteDose(ctx, nurses[1], w.c.ID, dose))
+	same(t, w.errands(nurses[0], "dose"), "dose 12:00 Siti Aminah")
+	dose.Outcome, dose.Corrects = care.DoseRefused, 0
+	if slot = surely(w.Medicines().WriteDose(ctx, nurses[0], w.c.ID, dose)); len(slot.Written) != 3 {
+		t.Errorf("a correction lost what was written: %+v", slot)
+	}
+	w.clock(1, 0, 30) // no row was written since
+	same(t, w.errands(nurses[0], "dose"), "dose 19:00 Siti Aminah")
+	w.clock(1, 7, 30)
+	same(t, w.errands(nurses[0], "dose"), "dose 06:00 Siti Aminah")
+	same(t, w.chart(nurses[0]), "Metformin 06:00 late 12:00 later 19:00 later")
+}
+
+func TestAChangeOfTheListGivesNoDoseTwice(t *testing.T) {
+	w := newCareTeam(t)
+	nurse, ms := w.staff[access.Nurse], w.Medicines()
+	line, needed := w.prescribe("Amlodipin", "08:00", "19:00"), w.prescribe("Parasetamol")
+	surely(ms.WriteDose(ctx, nurse, w.c.ID, caseload.NewDose{Medicine: line, Time: "08:00", Outcome: care.DoseTaken}))
+	for _, minute := range []int{1, 20, 50} {
+		w.clock(0, 8, minute)
+		surely(ms.WriteDose(ctx, nurse, w.c.ID, caseload.NewDose{Medicine: needed, Outcome: care.DoseTaken}))
+	}
+	surely(ms.Change(ctx, nurse, w.c.ID, line, 1, prescription("Amlodipin", "09:00", "19:00")))
+	same(t, w.chart(nurse), "Amlodipin 08:00 taken 19:00 later; Parasetamol 08:01 taken 08:50 taken")
+	_, err := ms.Stop(ctx, nurse, w.c.ID, line, 1, "dr. Laksmi")
+	kind(t, err, casework.Conflict)
+	_, err = ms.Add(ctx, nurse, w.c.ID, prescription("amlodipin", "19:00"))
+	kind(t, err, casework.Invalid)
+	surely(ms.Stop(ctx, nurse, w.c.ID, line, 2, "dr. Laksmi"))
+	w.clock(0, 19, 0)
+	same(t, w.errands(nurse, "dose"), "")
+	_, err = ms.WriteDose(ctx, nurse, w.c.ID, caseload.NewDose{Medicine: line, Time: "19:00", Outcome: care.DoseTaken})
+	kind(t, err, casework.Invalid)
+
+	surely(ms.SetAllergies(ctx, nurse, w.c.ID, 0, "Udang, amoksisilin"))
+	_, err = ms.SetAllergies(ctx, w.staff[casework.Worker], w.c.ID, 0, "")
+	kind(t, err, casework.Conflict)
+	in := prescription("Amoksisilin 500 mg", "19:00")
+	_, err = ms.Add(ctx, nurse, w.c.ID, in)
+	kind(t, err, casework.Invalid)
+	in.DespiteAllergy = true
+	surely(ms.Add(ctx, nurse, w.c.ID, in))
+}
+
+func TestWhoReadsAMedicine(t *testing.T) {
+	w := newCareTeam(t)
+	w.prescribe("Metformin")
+	w.clock(0, 8, 1)
+	tld := w.prescribe("TLD (tenofovir)", "08:00")
+	w.clock(0, 8, 2)
+	w.prescribe("Methadone sirup")
+	surely(w.Medicines().WriteDose(ctx, w.staff[access.Nurse], w.c.ID, caseload.NewDose{Medicine: tld, Time: "08:00", Outcome: care.DoseTaken}))
+	granted := teamHead
+	granted.Grants = []casework.Secrecy{casework.SecretHIV}
+	const all = "Metformin; TLD (tenofovir) 08:00 taken; Methadone sirup"
+	same(t, w.chart(w.staff[access.Nurse]), all)
+	same(t, w.chart(w.staff[casework.Worker]), all)
+	same(t, w.chart(teamHead), "Metformin")
+	same(t, w.chart(granted), "Metformin; TLD (tenofovir) 08:00 taken")
+	same(t, w.chart(w.hire("guru", casework.Worker, "instruktur")), "")
+	for _, role := range slices.DeleteFunc(slices.Clone(assistants), func(r casework.Role) bool { return r == access.Nurse }) {
+		_, err := w.Medicines().Chart(ctx, w.staff[role], w.c.ID, "")
+		kind(t, err, casework.Forbidden)
+		_, err = w.Medicines().Add(ctx, w.staff[role], w.c.ID, prescription("Vitamin"))
+		kind(t, err, casework.Forbidden)
+	}
+	_, err := w.Medicines().Chart(ctx, w.hire("lain", access.Nurse, ""), w.c.ID, "")
+	kind(t, err, casework.Forbidden)
+
+	b := w.export(t, w.c.ID).InWords()
+	out := string(surely(json.Marshal(b.Care.WithoutMedicines(func(casework.Secrecy) bool { return true }))))
+	if history := fmt.Sprint(b.Steps, b.Notes); strings.Contains(out+history, "TLD") || strings.Contains(history, "Metformin") || !strings.Contains(out, "Metformin") {
+		t.Errorf("without the grant the records are %s, and the history is %s", out, history)
+	}
+}
+
+func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
+	w := newCareTeam(t)
+	nurse, lead := w.staff[access.Nurse], w.staff[casework.Worker]
+	w.prescribe("Metformin", "08:00")
+	house := surely(w.Care().PutHouse(ctx, teamHead, 0, care.House{Name: "Cempaka", Beds: []care.Bed{{Name: "C2"}}}))
+	surely(w.Care().Admit(ctx, lead, w.c.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-03-02"}))
+	surely(w.Care().GoAway(ctx, lead, w.c.ID, 1, care.Absence{Kind: "rumah sakit", From: "2026-03-02"}))
+	if people := surely(w.Assistance().People(ctx, nurse)); people[0].Away == nil || people[0].Away.Kind != "rumah sakit" {
+		t.Errorf("the nurse looks for her in %+v", people[0])
+	}
+	same(t, w.errands(nurse, "dose"), "")
+	surely(w.Care().ComeBack(ctx, lead, w.c.ID, 2, "2026-03-02"))
+	same(t, w.errands(nurse, "dose"), "dose 08:00 Siti Aminah")
+
+	ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, nurse.User))
+	same(t, w.errands(lead, "dose"), "dose 08:00 Siti Aminah")
+	surely(w.Close(ctx, lead, w.c.ID, surely(w.Get(ctx, lead, w.c.ID)).Case.Version, "meninggal dunia", ""))
+	same(t, w.errands(lead, "dose"), "")
+	same(t, w.chart(lead), "Metformin 08:00 away")
+}

@@ -1,0 +1,179 @@
+package care
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"serasi/node/casework"
+)
+
+// maxTimes is how often a day a medicine can be due.
+const maxTimes = 6
+
+// A Prescription says what somebody takes, and when.
+type Prescription struct {
+	Name       string           `json:"name" doc:"With its strength: Metformin 500 mg"`
+	Dose       string           `json:"dose" doc:"How much at a time, and how: 1 tablet, after a meal"`
+	Times      []string         `json:"times,omitempty" doc:"Times of day such as 07:00; none: only when needed"`
+	Prescriber string           `json:"prescriber"`
+	From       casework.Day     `json:"from,omitempty" doc:"First day; without it: today"`
+	Until      casework.Day     `json:"until,omitempty" doc:"Last day; without it: until it is stopped"`
+	Secrecy    casework.Secrecy `json:"secrecy,omitempty" doc:"The group that it would give away; the node sets it for the names that it knows"`
+}
+
+// Check returns what is wrong with p.
+func (p Prescription) Check() []casework.Fault {
+	var f casework.Checker
+	f.Need("name", p.Name, casework.MaxValue)
+	f.Need("dose", p.Dose, casework.MaxValue)
+	if len(p.Times) > maxTimes {
+		f.Addf("times", "has %d entries; at most %d are possible", len(p.Times), maxTimes)
+	} else if slices.ContainsFunc(p.Times, func(t string) bool { return !isTimeOfDay(t) }) {
+		f.Addf("times", "must be a time of day such as 09:30")
+	}
+	f.Need("prescriber", p.Prescriber, casework.MaxValue)
+	f.NeedDay("from", p.From)
+	f.Day("until", p.Until)
+	f.InOrder("until", p.From, p.Until)
+	f.OneOfOrEmpty("secrecy", string(p.Secrecy), casework.StringsOf(casework.Secrecies...)...)
+	return f
+}
+
+// A Medicine is one step of one line of the list of medicines. Rows are only added: so the balai that
+// has the person can change or stop what another one wrote, and what was given stays readable.
+type Medicine struct {
+	Prescription
+	Line    ID     `json:"line"` // the id of the first step
+	Step    uint64 `json:"step"` // 1, 2, ...; the highest counts
+	Stopped string `json:"stopped,omitempty" doc:"Why it is not taken any more"`
+}
+
+// Check returns what is wrong with m.
+func (m Medicine) Check() []casework.Fault {
+	f := casework.Checker(m.Prescription.Check())
+	f.NeedID("line", string(m.Line))
+	f.Text("stopped", m.Stopped, casework.MaxValue)
+	return f
+}
+
+// TakenOn reports whether m is taken on a day.
+func (m Medicine) TakenOn(day casework.Day) bool { return m.From <= day && !m.EndedBefore(day) }
+
+// EndedBefore reports whether m was stopped, or its last day lies before day.
+func (m Medicine) EndedBefore(day casework.Day) bool {
+	return m.Stopped != "" || m.Until != "" && m.Until < day
+}
+
+// A MedicineLine is the steps of one medicine, oldest first. It is never empty.
+type MedicineLine []Record[Medicine]
+
+// Now returns the step that counts.
+func (l MedicineLine) Now() Record[Medicine] { return l[len(l)-1] }
+
+// Tells reports whether any step of l gives away a group of which the reader must not know.
+func (l MedicineLine) Tells(closed func(casework.Secrecy) bool) bool {
+	return slices.ContainsFunc(l, func(r Record[Medicine]) bool { return r.Data.Secrecy != "" && closed(r.Data.Secrecy) })
+}
+
+// WithoutMedicines returns a copy of c that lacks the medicines of some secrecy groups, and their doses.
+func (c Care) WithoutMedicines(closed func(casework.Secrecy) bool) Care {
+	hidden := map[ID]bool{}
+	for _, list := range c.All() {
+		for _, r := range list {
+			if m, is := r.Data.(Medicine); is && m.Secrecy != "" && closed(m.Secrecy) {
+				hidden[m.Line] = true
+			}
+		}
+	}
+	return c.changed(func(r *Record[Checked]) bool {
+		switch data := r.Data.(type) {
+		case Medicine:
+			return !hidden[data.Line]
+		case Round:
+			data.Doses = slices.DeleteFunc(data.Doses, func(d Dose) bool { return hidden[d.Medicine] })
+			r.Data = data
+			return len(data.Doses) > 0
+		}
+		return true
+	})
+}
+
+// MedicineLines sorts steps into their lines, in the order in which these were begun.
+func MedicineLines(steps []Record[Medicine]) (lines []MedicineLine) {
+	steps = slices.Clone(steps)
+	slices.SortFunc(steps, func(a, b Record[Medicine]) int {
+		return cmp.Or(cmp.Compare(a.Data.Step, b.Data.Step), a.Written.Compare(b.Written), cmp.Compare(a.Data.Name, b.Data.Name), cmp.Compare(a.ID, b.ID))
+	})
+	place := map[ID]int{}
+	for _, r := range steps {
+		if _, known := place[r.Data.Line]; !known {
+			place[r.Data.Line], lines = len(lines), append(lines, nil)
+		}
+		lines[place[r.Data.Line]] = append(lines[place[r.Data.Line]], r)
+	}
+	return lines
+}
+
+// tellingNames are how the names of medicines begin that give a secret away, in Indonesian and in English.
+var tellingNames = map[casework.Secrecy][]string{
+	casework.SecretHIV: {
+		"abacavir", "abakavir", "aluvia", "antiretro", "atazanavir", "darunavir", "dolutegravir", "duviral", "efavirenz", "emtri",
+		"lamivudin", "lopinavir", "neviral", "nevirapin", "raltegravir", "rilpivirin", "ritonavir", "tenofovir", "zidovudin",
+	},
+	casework.SecretNAPZA: {"buprenor", "disulfiram", "metadon", "methadon", "naltre", "subokson", "suboxon", "subutex"},
+}
+
+// tellingLetters are the abbreviations of antiretroviral therapy.
+var tellingLetters = []string{"arv", "tld", "tle", "dtg", "efv", "nvp", "azt", "tdf"}
+
+// SecrecyOfMedicine returns the secrecy group that the name of a medicine gives away, or "".
+func SecrecyOfMedicine(name string) casework.Secrecy {
+	for _, word := range wordsOf(name) {
+		if slices.Contains(tellingLetters, word) {
+			return casework.SecretHIV
+		}
+		for group, names := range tellingNames {
+			if slices.ContainsFunc(names, func(n string) bool { return strings.HasPrefix(word, n) }) {
+				return group
+			}
+		}
+	}
+	return ""
+}
+
+func wordsOf(s string) []string {
+	return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !unicode.IsLetter(r) })
+}
+
+// Allergies are what somebody does not bear. Rows are only added, and the highest step counts.
+type Allergies struct {
+	To   string `json:"to,omitempty" doc:"Empty: it was asked, and there are none"`
+	Step uint64 `json:"step"`
+}
+
+// Check returns what is wrong with a.
+func (a Allergies) Check() []casework.Fault {
+	var f casework.Checker
+	f.Text("to", a.To, casework.MaxValue)
+	return f
+}
+
+// Name reports whether a has a word of the name of a medicine. It knows nothing of related substances.
+func (a Allergies) Name(medicine string) bool {
+	const shortest = 4 // not mg or ml
+	known := wordsOf(a.To)
+	return slices.ContainsFunc(wordsOf(medicine), func(w string) bool { return len(w) >= shortest && slices.Contains(known, w) })
+}
+
+// LatestAllergies returns the record that counts, or nil if nobody has asked.
+func LatestAllergies(all []Record[Allergies]) *Record[Allergies] {
+	if len(all) == 0 {
+		return nil
+	}
+	last := slices.MaxFunc(all, func(a, b Record[Allergies]) int {
+		return cmp.Or(cmp.Compare(a.Data.Step, b.Data.Step), a.Written.Compare(b.Written))
+	})
+	return &last
+}
