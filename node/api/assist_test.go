@@ -33,6 +33,7 @@ func everyProfessionCall(w *world, do doer) {
 	do(w, "head", "POST", base+"/training/reset", "", 204)
 	everyOwnPartCall(w, do, c)
 	everyDispatchCall(w, do, c)
+	everyDangerCall(w, do)
 }
 
 func everyDispatchCall(w *world, do doer, c casework.Case) {

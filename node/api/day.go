@@ -16,6 +16,6 @@ func (a *API) dayRoutes() {
 }
 
 type worklistQuery struct {
-	Filter string `query:"filter" enum:"all,mine,urgent,unassigned,late,offered,resident,children,elderly"`
+	Filter string `query:"filter" enum:"all,mine,danger,urgent,unassigned,late,offered,resident,children,elderly"`
 	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 }

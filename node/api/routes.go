@@ -32,6 +32,7 @@ func (a *API) addRoutes() {
 	a.taskRoutes()
 	a.dayRoutes()
 	a.assistRoutes()
+	a.dangerRoutes()
 	a.trainingRoutes()
 	a.stayRoutes()
 	a.workshopRoutes()

@@ -69,7 +69,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 		if err := f.tellColleague(by, n); err != nil {
 			return err
 		}
-		if err := put(f.tx, table.Notes, id, string(n.ID), n); err != nil {
+		if err := errors.Join(put(f.tx, table.Notes, id, string(n.ID), n), f.noteWritten(n)); err != nil {
 			return err
 		}
 		return f.save(true)

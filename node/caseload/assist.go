@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
@@ -34,6 +35,8 @@ type Assisted struct {
 	Where  string          `json:"where,omitempty" doc:"The bed or the address, for professions that go there"`
 	Away   *care.Absence   `json:"away,omitempty" doc:"The person is not in that bed now"`
 	Tasks  []BriefTask     `json:"tasks,omitempty" doc:"Of the reader, the soonest first"`
+
+	Danger danger.Mark `json:"danger,omitzero"`
 }
 
 // A Brief is all that a profession sees of a case.
@@ -96,7 +99,7 @@ type OwnNote struct {
 	Kind       string          `json:"kind,omitempty" doc:"progress, visit or incident; without it: progress"`
 	Text       string          `json:"text"`
 	At         time.Time       `json:"at,omitzero" doc:"When it happened; without it: now"`
-	TellWorker bool            `json:"tellWorker,omitempty" doc:"The social worker gets a task to read it, as for every incident"`
+	TellWorker bool            `json:"tellWorker,omitempty" doc:"The social worker gets a task to read it. An incident waits for them anyway"`
 	Corrects   casework.NoteID `json:"corrects,omitempty" doc:"A note of one's own that this one replaces"`
 }
 
@@ -160,6 +163,9 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 		return b, err
 	}
 	b.Assisted = Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), As: as, Alert: c.Alert}
+	if b.Danger, err = a.cs.markOf(tx, by, c, access.Assist); err != nil {
+		return b, err
+	}
 	b.Age = casework.Card{}.Known(p, a.cs.cfg.Now()).Age
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(casework.ClaimSex), p.Value(casework.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
@@ -274,6 +280,9 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 		Balai:        f.cfg.Balai,
 		Kind:         cmp.Or(in.Kind, "progress"),
 		Text:         in.Text,
+		Event:        corrected.Event,
+		Place:        corrected.Place,
+		Activity:     corrected.Activity,
 		Profession:   string(as),
 		Confidential: needsToKnow[as].confidential,
 		Corrects:     in.Corrects,
@@ -289,13 +298,13 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 	if err := cmp.Or(casework.Faulty(faults...), mayCorrect(f.tx, &n)); err != nil {
 		return n, err
 	}
-	if (in.TellWorker || n.Kind == "incident") && by.User != f.c.Lead {
+	if in.TellWorker && n.Kind != incidentNote && by.User != f.c.Lead {
 		// A task for nobody in particular is for whoever leads the case, now or next.
 		if err := f.addTaskToRead(by, n); err != nil {
 			return n, err
 		}
 	}
-	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+	if err := errors.Join(put(f.tx, table.Notes, f.c.ID, string(n.ID), n), f.noteWritten(n)); err != nil {
 		return n, err
 	}
 	return n, f.save(true)

@@ -169,11 +169,11 @@ func TestTheNarrowViewEnds(t *testing.T) {
 	}
 }
 
-func TestAnIncidentIsATaskOfTheWorkerAlone(t *testing.T) {
+func TestAMessageIsATaskOfTheWorkerAlone(t *testing.T) {
 	w := newCareTeam(t)
 	a, carer := w.Assistance(), w.staff[access.Carer]
 	w.change(t, func(c *casework.Case) { c.Lead = "" }) // it must reach whoever leads the case next
-	note := surely(a.AddNote(ctx, carer, w.c.ID, caseload.OwnNote{Kind: "incident", Text: "Jatuh"}))
+	note := surely(a.AddNote(ctx, carer, w.c.ID, caseload.OwnNote{TellWorker: true, Text: "Minta bertemu"}))
 	w.change(t, func(c *casework.Case) { c.Lead = w.staff[casework.Worker].User })
 	kind(t, a.FinishTask(ctx, carer, w.c.ID, care.ID(note.ID)), casework.NotFound)
 	ok(t, a.FinishTask(ctx, w.staff[casework.Worker], w.c.ID, care.ID(note.ID)))

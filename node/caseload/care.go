@@ -57,7 +57,7 @@ func (cs *Cases) Care() *Care {
 		Conferences: conferences,
 		Services:    newSheet(cs, table.Services, ofService, validateService),
 		Provisions:  provisions,
-		Incidents:   newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) casework.Day { return x.Day })),
+		Incidents:   cs.incidentSheet(),
 		Civil:       civil,
 		Programmes:  programmes,
 		Visits:      visits,
@@ -94,6 +94,7 @@ type recordSheet[T care.Checked] struct {
 	open     func(casework.Case) error
 	validate func(f *caseTx, x *T) ([]casework.Fault, error) // what Check cannot know; may complete x
 	preserve func(was T, x *T)                               // what an edit does not take away; nil: nothing
+	added    func(*caseTx, care.Record[T]) error             // what follows from a new record; nil: nothing
 
 	// current is set for records of a state, which a later record follows. It leaves out those that were followed.
 	current func([]care.Record[T]) []care.Record[T]
@@ -123,6 +124,11 @@ func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework
 			return err
 		}
 		r = newRecord(f, data)
+		if s.added != nil {
+			if err := s.added(f, r); err != nil {
+				return err
+			}
+		}
 		return saveRecord(f, s.table, r)
 	})
 	return zeroOnError(r, err)

@@ -400,7 +400,7 @@ func TestFrozenCasesKeepTheirCare(t *testing.T) {
 
 	// What was written meanwhile follows the packet, once, and nothing else does.
 	a := d.addenda(t, c.ID, h)
-	if n := a.Care.Rows(); n != 2 || a.Care.Services[0].ID != after.ID {
+	if n := a.Care.Rows(); n != 3 || a.Care.Services[0].ID != after.ID { // the incident, and that it waits
 		t.Fatalf("%d records follow: %+v", n, a.Care)
 	}
 	d.follow(t, c.ID, h, there, arrived.ID)

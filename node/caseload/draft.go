@@ -61,7 +61,7 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		return err
 	}
 	d := Draft{Form: form, Case: id, By: by.User, At: cs.now(), Fields: fields}
-	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if id != "" && caseErased(tx, id) { // a moment ago
 			return errNoCase
 		}
@@ -75,6 +75,10 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		}
 		return put(tx, table.Drafts, id, draftRow(by.User, form), d)
 	})
+	if err != nil {
+		return err
+	}
+	return cs.raiseFromDraft(ctx, by, d)
 }
 
 // Draft returns what by was typing into a form; it is empty if nothing is kept. People keep drafts

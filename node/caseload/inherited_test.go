@@ -31,6 +31,7 @@ var nothingToEnd = map[table.Name]string{
 	table.Services:    "a service that was given",
 	table.Discharges:  "the record of an end",
 	table.Visits:      "a visit that took place",
+	table.Dangers:     "only added; TestTheMarkArrivesAlsoThroughAnOlderNode lowers a mark that came",
 	loans:             "travels in the tests of this package only",
 }
 
@@ -218,6 +219,8 @@ func moved(t *testing.T, from, to *desk, id casework.CaseID, h casework.HandoffI
 func sendLate(t *testing.T, from, to *desk, id, there casework.CaseID, file caseload.Bundle) {
 	t.Helper()
 	var tables map[string][]map[string]any
+	more := file.Care.More
+	file.Care.More = nil
 	raw, err := json.Marshal(file.Care)
 	ok(t, err)
 	ok(t, json.Unmarshal(raw, &tables))
@@ -234,7 +237,7 @@ func sendLate(t *testing.T, from, to *desk, id, there casework.CaseID, file case
 		late, err = from.Addenda(tx, caseworktest.Release(tx, id), caseload.Owed{Handoff: h1, Since: start})
 		return err
 	}))
-	late.Care = care.Care{}
+	late.Care = care.Care{More: more}
 	ok(t, json.Unmarshal(raw, &late.Care))
 	ok(t, to.store.Update(ctx, func(tx casework.Tx) error { return to.Attach(tx, there, from.conf.Balai, late, nil) }))
 }

@@ -36,6 +36,9 @@ var dropped = map[string]string{
 
 	"care.more": "each record says itself: care.Worded",
 
+	"filled.forms.sections.fields.danger": "each sign that a rule has found says itself: Bundle.WithSigns",
+	"filled.forms.scores.danger":          "likewise",
+
 	"filled.forms.goals":                "only proposes: no answer is lost",
 	"filled.forms.sections.fields.only": "that node asks everybody: no answer is lost",
 

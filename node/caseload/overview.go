@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/standing"
 )
 
@@ -20,6 +21,8 @@ type Overview struct {
 	Initials  string          `json:"initials,omitempty" doc:"Of the person, instead of all else about them: the case was handed over"`
 	Also      []casework.Card `json:"also,omitempty"` // other cases of the same person, and of persons joined to it
 	Likely    int             `json:"likely,omitempty" doc:"For a case from another balai: how many here are likely of the same person and not decided about"`
+
+	Danger danger.Mark `json:"danger,omitzero"`
 
 	SenderNumbers []string `json:"senderNumbers,omitempty" doc:"Under which an SLRT or another office sent the person"`
 

@@ -47,6 +47,9 @@ func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, wh
 	if o.Person, err = casework.PersonFor(tx, cs.gate, by, c); err != nil {
 		return o, err
 	}
+	if o.Danger, err = cs.markOf(tx, by, c, casework.ReadCase); err != nil {
+		return o, err
+	}
 	if o.Also, err = cs.relatedCards(tx, by, c); err != nil {
 		return o, err
 	}

@@ -277,6 +277,24 @@ func (c *Client) Custody(ctx context.Context, id string, q CustodyQuery) (Custod
 	return call[Custody](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/custody", Query: values(q)})
 }
 
+// GetDanger calls GET /api/v1/cases/{id}/danger.
+// The mark of danger on the person, who knows of it, and the safety plan; also for the team and whoever is on duty.
+func (c *Client) GetDanger(ctx context.Context, id string) (DangerView, error) {
+	return call[DangerView](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/danger"})
+}
+
+// KnowDanger calls POST /api/v1/cases/{id}/danger/known.
+// Say that you know of these signs.
+func (c *Client) KnowDanger(ctx context.Context, id string, in KnownSigns) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/danger/known", Body: in}, nil)
+}
+
+// LowerDanger calls POST /api/v1/cases/{id}/danger/lower.
+// Take signs off the person, with a reason (supervisor or head); the answer is what is left.
+func (c *Client) LowerDanger(ctx context.Context, id string, in DangerLowering) (DangerMark, error) {
+	return call[DangerMark](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/danger/lower", Body: in})
+}
+
 // RedateCase calls POST /api/v1/cases/{id}/dates.
 // Correct the day on which a step of a case happened, or on which the person came.
 func (c *Client) RedateCase(ctx context.Context, id string, version uint64, in RedateCaseInput) (Case, error) {
@@ -419,6 +437,24 @@ func (c *Client) EndHold(ctx context.Context, id string) error {
 // Members who seem to be there twice, or a second head.
 func (c *Client) ListHouseholdDoubts(ctx context.Context, id string) (Page[MemberDoubt], error) {
 	return call[Page[MemberDoubt]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/household/doubts"})
+}
+
+// ListIncidentReports calls GET /api/v1/cases/{id}/incident-reports.
+// All incidents of a case, also those written as notes or into the register; what is still open first.
+func (c *Client) ListIncidentReports(ctx context.Context, id string) (Page[ReportedIncident], error) {
+	return call[Page[ReportedIncident]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/incident-reports"})
+}
+
+// ReportIncident calls POST /api/v1/cases/{id}/incident-reports.
+// Report an incident, whatever your profession; it waits for the social worker and the supervisor.
+func (c *Client) ReportIncident(ctx context.Context, id string, in IncidentReport) (ReportedIncident, error) {
+	return call[ReportedIncident](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/incident-reports", Body: in})
+}
+
+// HandleIncident calls POST /api/v1/cases/{id}/incident-reports/{row}/handling.
+// Say what was done about an incident, and what is still to do.
+func (c *Client) HandleIncident(ctx context.Context, id string, row string, in IncidentHandling) (ReportedIncident, error) {
+	return call[ReportedIncident](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/incident-reports/" + segment(row) + "/handling", Body: in})
 }
 
 // ListCaseIncidents calls GET /api/v1/cases/{id}/incidents.

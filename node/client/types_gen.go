@@ -292,6 +292,7 @@ type Assisted struct {
 	Where  string      `json:"where,omitempty"` // The bed or the address, for professions that go there
 	Away   *Absence    `json:"away,omitempty"`  // The person is not in that bed now
 	Tasks  []BriefTask `json:"tasks,omitempty"` // Of the reader, the soonest first
+	Danger DangerMark  `json:"danger,omitzero"`
 }
 
 // AttachScanInput is the schema AttachScanInBody of the OpenAPI document.
@@ -454,6 +455,7 @@ type Brief struct {
 	Where    string           `json:"where,omitempty"` // The bed or the address, for professions that go there
 	Away     *Absence         `json:"away,omitempty"`  // The person is not in that bed now
 	Tasks    []BriefTask      `json:"tasks,omitempty"` // Of the reader, the soonest first
+	Danger   DangerMark       `json:"danger,omitzero"`
 	Initials string           `json:"initials"`
 	Sex      string           `json:"sex,omitempty"`
 	Language string           `json:"language,omitempty"`
@@ -664,11 +666,12 @@ type CaseFromRequest struct {
 
 // CaseLine is the schema CaseLine of the OpenAPI document.
 type CaseLine struct {
-	Card    Card    `json:"card"`
-	Urgency string  `json:"urgency,omitempty"` // 24h or 3d, while the person waits for first help
-	Need    string  `json:"need,omitempty"`    // Never of a secret case: others may see the screen
-	Next    *Errand `json:"next,omitempty"`    // What is due first
-	Version uint64  `json:"version,omitempty"` // Of the case, if you may give it to somebody
+	Card    Card     `json:"card"`
+	Urgency string   `json:"urgency,omitempty"` // 24h or 3d, while the person waits for first help
+	Need    string   `json:"need,omitempty"`    // Never of a secret case: others may see the screen
+	Next    *Errand  `json:"next,omitempty"`    // What is due first
+	Version uint64   `json:"version,omitempty"` // Of the case, if you may give it to somebody
+	Dangers []string `json:"dangers,omitempty"` // What is feared for the person
 }
 
 // CellFault is the schema CellFault of the OpenAPI document.
@@ -1077,6 +1080,77 @@ type CustodyQuery struct {
 	Consistency string `url:"consistency"`
 }
 
+// DangerLowered is the schema DangerLowered of the OpenAPI document.
+type DangerLowered struct {
+	Kinds  []string  `json:"kinds"`
+	Reason string    `json:"reason"`
+	Words  string    `json:"words"`
+	At     time.Time `json:"at"`
+	By     string    `json:"by,omitempty"`
+	Balai  string    `json:"balai"`
+}
+
+// DangerLowering is the schema DangerLowering of the OpenAPI document.
+type DangerLowering struct {
+	Reason string   `json:"reason"` // assessment: a new one is signed. slip: it was written by mistake
+	Signs  []string `json:"signs"`  // Ids of the signs. One that has come since stays
+	Words  string   `json:"words"`  // Why, for whoever reads the case
+}
+
+// DangerMark is the schema DangerMark of the OpenAPI document.
+type DangerMark struct {
+	Signs    []DangerSign `json:"signs,omitempty"`  // Newest first
+	Planned  time.Time    `json:"planned,omitzero"` // When this balai made a safety plan, if it is not older than the newest sign
+	Told     []DangerTold `json:"told,omitempty"`   // Who must know of it
+	Unread   bool         `json:"unread,omitempty"` // You are among them, and have not said that you know
+	MayLower bool         `json:"mayLower,omitempty"`
+}
+
+// DangerRule is the schema DangerRule of the OpenAPI document.
+type DangerRule struct {
+	Kind    string   `json:"kind"`              // suicide plan, suicide attempt, suicidal thoughts, medical, threat, violence, harm, protection, incident or other
+	Is      []string `json:"is,omitempty"`      // Codes of a question that is answered from a list; yes or no
+	AtLeast *float64 `json:"atLeast,omitempty"` // Of a number, a scale or a score
+	AtMost  *float64 `json:"atMost,omitempty"`
+}
+
+// DangerSign is the schema DangerSign of the OpenAPI document.
+type DangerSign struct {
+	ID       string    `json:"id"`   // The same at every balai
+	Kind     string    `json:"kind"` // suicide plan, suicide attempt, suicidal thoughts, medical, threat, violence, harm, protection, incident or other
+	Since    time.Time `json:"since"`
+	By       string    `json:"by,omitempty"`
+	Balai    string    `json:"balai"`
+	Form     Label     `json:"form,omitzero"`   // Title of the form that was answered
+	Sheet    string    `json:"sheet,omitempty"` // Of that answer, if it is in this case
+	Section  string    `json:"section,omitempty"`
+	Incident string    `json:"incident,omitempty"` // Its id, if it is in this case
+	Draft    bool      `json:"draft,omitempty"`    // The answer was typed, and not saved
+	Episode  bool      `json:"episode,omitempty"`  // It was written in another case of the person
+	Secrecy  string    `json:"secrecy,omitempty"`  // The group whose grant its section needs
+}
+
+// DangerTold is the schema DangerTold of the OpenAPI document.
+type DangerTold struct {
+	User  string    `json:"user"`
+	Name  string    `json:"name"`
+	As    string    `json:"as"`             // Their role, their part in the team, or duty
+	Knows time.Time `json:"knows,omitzero"` // Since when they know all its signs
+}
+
+// DangerView is the schema DangerView of the OpenAPI document.
+type DangerView struct {
+	Case    string          `json:"case"`
+	Number  string          `json:"number"`
+	Name    string          `json:"name"` // Initials, for whoever is only on duty
+	Bed     string          `json:"bed,omitempty"`
+	Worker  string          `json:"worker,omitempty"` // Name of the social worker who leads the case
+	Reads   bool            `json:"reads,omitempty"`  // You may read the case
+	Mark    DangerMark      `json:"mark"`
+	Plan    []BriefFact     `json:"plan,omitempty"`    // What the newest safety plan says, for the team
+	Lowered []DangerLowered `json:"lowered,omitempty"` // In this case, newest first, for whoever reads it
+}
+
 // DataVersions is the schema DataVersions of the OpenAPI document.
 type DataVersions struct {
 	Ledger int `json:"ledger,omitempty"` // In force in the federation
@@ -1461,7 +1535,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind     string    `json:"kind"`               // answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind     string    `json:"kind"`               // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words    string    `json:"words,omitempty"`    // More about it, as somebody wrote it
 	Reason   string    `json:"reason,omitempty"`   // Coded reason of an offer that came to nothing
 	Case     string    `json:"case,omitempty"`     // Where it leads, if it is about a case
@@ -1485,6 +1559,7 @@ type Errand struct {
 	Count    int       `json:"count,omitempty"`    // How many cases it is about, if it is about several: ask for this kind to have each
 	Secret   bool      `json:"secret,omitempty"`   // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
 	NeedsBed bool      `json:"needsBed,omitempty"` // The offer of another balai asks for a bed here
+	Dangers  []string  `json:"dangers,omitempty"`  // What is feared for the person
 }
 
 // Errands is the schema Errands of the OpenAPI document.
@@ -1555,19 +1630,20 @@ type FeedRegisterInput struct {
 
 // Field is the schema Field of the OpenAPI document.
 type Field struct {
-	Key      string   `json:"key"`
-	Label    Label    `json:"label"`
-	Hint     Label    `json:"hint,omitzero"`
-	Kind     string   `json:"kind"`
-	Options  []Option `json:"options,omitempty"`
-	List     string   `json:"list,omitempty"`
-	Required bool     `json:"required,omitempty"`
-	Min      *float64 `json:"min,omitempty"`
-	Max      *float64 `json:"max,omitempty"`
-	Unit     string   `json:"unit,omitempty"`
-	Only     Applies  `json:"only,omitzero"`
-	When     *When    `json:"when,omitempty"`
-	Fields   []Field  `json:"fields,omitempty"`
+	Key      string       `json:"key"`
+	Label    Label        `json:"label"`
+	Hint     Label        `json:"hint,omitzero"`
+	Kind     string       `json:"kind"`
+	Options  []Option     `json:"options,omitempty"`
+	List     string       `json:"list,omitempty"`
+	Required bool         `json:"required,omitempty"`
+	Min      *float64     `json:"min,omitempty"`
+	Max      *float64     `json:"max,omitempty"`
+	Unit     string       `json:"unit,omitempty"`
+	Only     Applies      `json:"only,omitzero"`
+	When     *When        `json:"when,omitempty"`
+	Fields   []Field      `json:"fields,omitempty"`
+	Danger   []DangerRule `json:"danger,omitempty"` // The answers that mark the person as in danger
 }
 
 // Figure is the schema Figure of the OpenAPI document.
@@ -2135,6 +2211,34 @@ type Incident struct {
 	Told    string `json:"told,omitempty"`
 }
 
+// IncidentHandled is the schema IncidentHandled of the OpenAPI document.
+type IncidentHandled struct {
+	Done  string    `json:"done"`
+	Next  string    `json:"next,omitempty"` // Becomes a task of the lead
+	Due   string    `json:"due,omitempty"`  // Of that task; without it: tomorrow
+	At    time.Time `json:"at"`
+	By    string    `json:"by,omitempty"`
+	Balai string    `json:"balai"`
+	Task  string    `json:"task,omitempty"` // While what follows is not done
+}
+
+// IncidentHandling is the schema IncidentHandling of the OpenAPI document.
+type IncidentHandling struct {
+	Done string `json:"done"`
+	Due  string `json:"due,omitempty"`  // Of that task; without it: tomorrow
+	Next string `json:"next,omitempty"` // Becomes a task of the lead
+}
+
+// IncidentReport is the schema IncidentReport of the OpenAPI document.
+type IncidentReport struct {
+	Account string    `json:"account"`        // What happened
+	At      time.Time `json:"at,omitzero"`    // Without it: now
+	Done    string    `json:"done,omitempty"` // What was done at once, and who was told
+	Event   string    `json:"event"`          // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
+	Place   string    `json:"place,omitempty"`
+	Serious bool      `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
+}
+
 // Inquiry is the schema Inquiry of the OpenAPI document.
 type Inquiry struct {
 	ID       string    `json:"id"`
@@ -2246,6 +2350,11 @@ type KnownPartner struct {
 	Version    uint64          `json:"version"`
 	Changed    time.Time       `json:"changed"`
 	Warnings   []string        `json:"warnings,omitempty"` // What speaks against it today; never a block
+}
+
+// KnownSigns is the schema KnownSigns of the OpenAPI document.
+type KnownSigns struct {
+	Signs []string `json:"signs"` // Their ids
 }
 
 // Label is the schema Label of the OpenAPI document.
@@ -3482,20 +3591,21 @@ type OverdueVisit struct {
 
 // Overview is the schema Overview of the OpenAPI document.
 type Overview struct {
-	Case          Case     `json:"case"`
-	Person        Person   `json:"person"`
-	Notes         int      `json:"notes"`
-	Documents     int      `json:"documents"`
-	Consents      int      `json:"consents"`
-	Stub          *Stub    `json:"stub,omitempty"`
-	Initials      string   `json:"initials,omitempty"` // Of the person, instead of all else about them: the case was handed over
-	Also          []Card   `json:"also,omitempty"`
-	Likely        int      `json:"likely,omitempty"`        // For a case from another balai: how many here are likely of the same person and not decided about
-	SenderNumbers []string `json:"senderNumbers,omitempty"` // Under which an SLRT or another office sent the person
-	Held          string   `json:"held,omitempty"`          // Why only addenda are possible now, though the case is open here
-	May           []string `json:"may,omitempty"`
-	Agreed        bool     `json:"agreed"`
-	Beneficiary   bool     `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
+	Case          Case       `json:"case"`
+	Person        Person     `json:"person"`
+	Notes         int        `json:"notes"`
+	Documents     int        `json:"documents"`
+	Consents      int        `json:"consents"`
+	Stub          *Stub      `json:"stub,omitempty"`
+	Initials      string     `json:"initials,omitempty"` // Of the person, instead of all else about them: the case was handed over
+	Also          []Card     `json:"also,omitempty"`
+	Likely        int        `json:"likely,omitempty"` // For a case from another balai: how many here are likely of the same person and not decided about
+	Danger        DangerMark `json:"danger,omitzero"`
+	SenderNumbers []string   `json:"senderNumbers,omitempty"` // Under which an SLRT or another office sent the person
+	Held          string     `json:"held,omitempty"`          // Why only addenda are possible now, though the case is open here
+	May           []string   `json:"may,omitempty"`
+	Agreed        bool       `json:"agreed"`
+	Beneficiary   bool       `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
 }
 
 // OwnLaw is the schema OwnLaw of the OpenAPI document.
@@ -3520,7 +3630,7 @@ type OwnNote struct {
 	At         time.Time `json:"at,omitzero"`          // When it happened; without it: now
 	Corrects   string    `json:"corrects,omitempty"`   // A note of one's own that this one replaces
 	Kind       string    `json:"kind,omitempty"`       // progress, visit or incident; without it: progress
-	TellWorker bool      `json:"tellWorker,omitempty"` // The social worker gets a task to read it, as for every incident
+	TellWorker bool      `json:"tellWorker,omitempty"` // The social worker gets a task to read it. An incident waits for them anyway
 	Text       string    `json:"text"`
 }
 
@@ -4441,6 +4551,25 @@ type ReportSignature struct {
 	Hash string    `json:"hash"`
 }
 
+// ReportedIncident is the schema ReportedIncident of the OpenAPI document.
+type ReportedIncident struct {
+	ID         string           `json:"id"`
+	Event      string           `json:"event"`       // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
+	Account    string           `json:"account"`     // What happened
+	At         time.Time        `json:"at,omitzero"` // Without it: now
+	Place      string           `json:"place,omitempty"`
+	Done       string           `json:"done,omitempty"`    // What was done at once, and who was told
+	Serious    bool             `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
+	Day        string           `json:"day"`               // Of an entry of the register only this is known, and at is missing
+	By         string           `json:"by,omitempty"`
+	Profession string           `json:"profession,omitempty"`
+	Balai      string           `json:"balai"`
+	Hidden     bool             `json:"hidden,omitempty"` // Its words are confidential, and not for you
+	Note       string           `json:"note,omitempty"`   // Its newest wording; missing: it is an entry of the register
+	Waits      bool             `json:"waits,omitempty"`  // Nobody has seen to it yet
+	Handling   *IncidentHandled `json:"handling,omitempty"`
+}
+
 // RequestEnding is the schema RequestEnding of the OpenAPI document.
 type RequestEnding struct {
 	AgreedBy  string `json:"agreedBy,omitempty"`  // person or guardian, if the asker may see the outcome; else an earlier consent ends
@@ -4562,12 +4691,13 @@ type SaveSectionInput struct {
 
 // Score is the schema Score of the OpenAPI document.
 type Score struct {
-	Key     string   `json:"key"`
-	Title   Label    `json:"title"`
-	Section string   `json:"section"`
-	Fields  []string `json:"fields"`
-	How     string   `json:"how"`
-	Bands   []Band   `json:"bands,omitempty"`
+	Key     string       `json:"key"`
+	Title   Label        `json:"title"`
+	Section string       `json:"section"`
+	Fields  []string     `json:"fields"`
+	How     string       `json:"how"`
+	Bands   []Band       `json:"bands,omitempty"`
+	Danger  []DangerRule `json:"danger,omitempty"` // The values that mark the person as in danger
 }
 
 // SealedVisit is the schema SealedVisit of the OpenAPI document.
@@ -4949,6 +5079,7 @@ type Summary struct {
 	Pages    int       `json:"pages,omitempty"`
 	Bytes    int64     `json:"bytes,omitempty"`
 	Secrecy  *[]string `json:"secrecy,omitempty"` // Secrecy groups of the case; left out by older programs
+	Dangers  []string  `json:"dangers,omitempty"` // What is feared for the person, as it stands now
 }
 
 // TakeBackDeathInput is the schema TakeBackDeathInBody of the OpenAPI document.

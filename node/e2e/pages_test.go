@@ -19,6 +19,7 @@ func everyRow() []pageRow {
 		counterPages, professionPages, colleaguePages,
 		homePages,
 		deathPages,
+		dangerPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

@@ -82,6 +82,7 @@ var floors = map[string][]string{
 	"node/room/roomtest":         {"node/access", "node/casework", "node/casework/caseworktest"},
 	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
+	"node/casework/danger":       {"node/casework"},
 	"node/casework/follow":       {"node/casework"},
 	"node/casework/forms":        {"node/casework", "node/casework/care"},
 	"node/casework/listing":      {"node/casework"},
@@ -130,6 +131,7 @@ var forDoors = []string{
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
 	"node/casework/listing",
+	"node/casework/danger",
 	"node/casework/follow",
 	"node/casework/standing",
 	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",

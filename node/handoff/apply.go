@@ -203,7 +203,7 @@ func (svc *Service) storeMessage(tx casework.Tx, rec record, s pulledEvent, own 
 		}
 		p.Talk = append(p.Talk, s.message.remark(by, s.Time))
 	case s.summary != nil:
-		sum := clipSummary(*s.summary)
+		sum := clipSummary(s.summary.FromWords())
 		p.Summary = &sum
 	case s.closed:
 		p.Talk = append(p.Talk, referral.Remark{Act: s.Act.String(), By: by, At: s.Time.Time(), Text: unread})

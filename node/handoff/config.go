@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
@@ -88,6 +89,8 @@ type Cases interface {
 	AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, error)
 	// Hide makes a case need every grant.
 	Hide(tx casework.Tx, id casework.CaseID) error
+	// TakeSigns puts on a case the signs of danger that came after its file.
+	TakeSigns(tx casework.Tx, id casework.CaseID, signs []danger.Sign) error
 	// AskLeadToCall has a balai told by telephone what its node did not hear.
 	AskLeadToCall(tx casework.Tx, id casework.CaseID, balai casework.BalaiCode) error
 }

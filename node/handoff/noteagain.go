@@ -34,6 +34,7 @@ func (svc *Service) joinCourier() {
 	courier.Handle(svc.post, kindNote, courier.Handler[noteMessage]{Receive: svc.receiveNote, Done: svc.recordDelivery, Stalled: stalled})
 	courier.Handle(svc.post, kindNoteAgain, courier.Handler[noteAgain]{Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone, Stalled: stalled})
 	svc.cfg.Courier.Join("addenda", openAddenda{svc})
+	svc.joinDangers()
 }
 
 // noteID is empty for a note that an earlier release wrote or stored.

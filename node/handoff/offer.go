@@ -13,6 +13,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/replication/ledger"
@@ -194,6 +195,8 @@ type draft struct {
 	mark  caseload.Mark
 	drops []string  // not stored: not all who read a handoff may read its case
 	due   time.Time // when the other balai should have answered, as the letter says it
+
+	danger *referral.DangerNews // nil: the person has no mark
 }
 
 // draft packs one case. No row refers to the packet yet.
@@ -212,6 +215,9 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		if err == nil {
 			b, err = svc.cfg.Cases.Export(r, release)
 		}
+		if err == nil {
+			b, dr.danger, err = svc.withMark(r, b)
+		}
 		return err
 	})
 	if err != nil {
@@ -223,7 +229,10 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
 	dr.sum.Bidang = o.Bidang
-	if err := checkPayloadSize(dr.sum); err != nil {
+	if dr.danger != nil {
+		dr.sum.Dangers = danger.KindsOf(dr.danger.Signs)
+	}
+	if err := checkPayloadSize(dr.sum.InWords()); err != nil {
 		return dr, err
 	}
 	dr.rec = record{Stored: referral.Stored{Handoff: referral.Handoff{
@@ -340,7 +349,7 @@ func (svc *Service) queueOffer(r *casework.Reader, by casework.Actor, o referral
 	}
 	row.Staff = staffPseudonym(rec.Salt, by.User)
 	return errors.Join(putRecord(r, *rec), putCorrespondence(r, *rec, correspondence{
-		Told:  referral.Told{Summary: &dr.sum},
+		Told:  referral.Told{Summary: &dr.sum, Danger: dr.danger},
 		Terms: &alone,
 	}), svc.enqueue(r, &row))
 }

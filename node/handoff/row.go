@@ -106,6 +106,8 @@ type correspondence struct {
 	Terms   *referral.NewOffer     `json:"terms,omitempty"` // source: the offer as it was made
 	Notes   []referral.HandoffNote `json:"notes,omitempty"`
 	NoteIDs []string               `json:"noteIds,omitempty"` // by the index in Notes: see noteID
+
+	DangerTaken bool `json:"dangerTaken,omitempty"` // destination: the case has the signs of Danger
 }
 
 func (r record) id() ledger.ID {

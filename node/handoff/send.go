@@ -432,7 +432,7 @@ func (s *sender) summaryOf(r outRow) (sum referral.Summary, err error) {
 		if p.Summary == nil {
 			return fmt.Errorf("handoff %s has no summary", r.Handoff)
 		}
-		sum = *p.Summary
+		sum = p.Summary.InWords()
 		return nil
 	})
 	return sum, err

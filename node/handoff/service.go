@@ -27,6 +27,7 @@ type Service struct {
 	outbox    *sender
 	post      *courier.Post
 	standings *courier.Post
+	dangers   *courier.Post
 	listed    follow.Extracts[record, listEntry]
 
 	arrivals     chan struct{} // rings when there may be a packet to fetch

@@ -70,14 +70,16 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 		for _, rec := range list {
 			stop, err1 := svc.stopToFollow(tx, rec)
 			hide, err2 := svc.hidingToTell(tx, rec)
-			if failed = errors.Join(failed, err1, err2); stop != nil || hide {
+			marked, err3 := svc.dangerIsDue(tx, rec)
+			if failed = errors.Join(failed, err1, err2, err3); stop != nil || hide || marked {
 				due = append(due, rec.ID)
 			}
 		}
 		return err
 	})
 	for _, id := range due {
-		failed = errors.Join(failed, svc.withRecord(ctx, id, svc.followStop), svc.withRecord(ctx, id, svc.tellHiding))
+		failed = errors.Join(failed, svc.withRecord(ctx, id, svc.followStop), svc.withRecord(ctx, id, svc.tellHiding),
+			svc.withRecord(ctx, id, svc.followDanger))
 	}
 	if err = errors.Join(err, failed); err == nil {
 		svc.standingSeen, svc.standingBegun = now, true
@@ -90,13 +92,13 @@ func (svc *Service) touched(tx casework.Tx) (list []record, err error) {
 	ids, cases, stops := map[casework.HandoffID]bool{}, map[string]bool{}, map[string]bool{}
 	known := svc.standingSeen.Written(tx, table.Handoffs, func(_, id string) { ids[casework.HandoffID(id)] = true }) &&
 		svc.standingSeen.Written(tx, table.Cases, func(owner, _ string) { cases[owner] = true })
-	for _, t := range []table.Name{table.Limits, table.Consents, table.Decisions} {
+	for _, t := range []table.Name{table.Limits, table.Consents, table.Decisions, table.FormAnswers, table.Dangers} {
 		known = known && svc.standingSeen.Written(tx, t, func(owner, _ string) { stops[owner] = true })
 	}
 	if !known {
 		return recordsWhere(tx, func(r record) bool { return r.Case != "" && !r.Erased })
 	}
-	for id := range stops { // a stop counts for all cases of its person
+	for id := range stops { // a stop, like a mark of danger, counts for all cases of its person
 		c, err := casework.CaseOf(tx, casework.CaseID(id))
 		if errors.Is(err, casework.NotFound) {
 			continue

@@ -119,7 +119,7 @@ func (svc *Service) listItem(r *casework.Reader, by casework.Actor, rec record, 
 	case s == outline:
 		h.Summary = p.Summary.Left()
 	default:
-		h.Summary = p.Summary.Glance()
+		h.Summary = p.Current().Glance()
 	}
 	return h, err
 }
@@ -248,7 +248,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	if err != nil {
 		return h, err
 	}
-	h.Talk, h.Summary = p.Talk, p.Summary
+	h.Talk, h.Summary = p.Talk, p.Current()
 	h.Notes, h.MayNote = p.Notes, svc.possibleNotes(tx, by, rec, p)
 	switch s, err := svc.visibilityOf(tx, by, rec); {
 	case err != nil && !errors.Is(err, casework.Forbidden):

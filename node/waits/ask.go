@@ -14,6 +14,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -32,6 +33,10 @@ type candidate struct {
 	Wait
 	on  subject
 	due *care.Due // of a task
+
+	watch  *watch        // of a marked case; shown makes the errand
+	inCase bool          // it is asked what the mark waits for, and not what it asks of the reader
+	signs  []danger.Sign // those that the reader sees
 
 	veiled bool   // by may know the initials and no more
 	at     string // where it stands in the list; see place
@@ -59,6 +64,7 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 		if list, page.Partial, err = x.shownToToken(tx, by, list); err != nil {
 			return err
 		}
+		list = slices.DeleteFunc(list, func(f candidate) bool { return q.Kind != "" && f.Kind != q.Kind }) // a mark has its kind only now
 		if now := x.cfg.Clock().In(x.cfg.Zone); q.Section != "" {
 			list = slices.DeleteFunc(list, func(f candidate) bool { return sectionOf(f.Errand, by, now) != q.Section })
 		}
@@ -124,7 +130,7 @@ func (x *Index) candidates(tx *casework.Reader, by casework.Actor, q ErrandQuery
 		list = x.forWhom(by)
 	}
 	if q.Kind != "" {
-		list = slices.DeleteFunc(list, func(f candidate) bool { return f.Kind != q.Kind })
+		list = slices.DeleteFunc(list, func(f candidate) bool { return f.Kind != q.Kind && f.watch == nil })
 	}
 	return list, nil
 }
@@ -212,7 +218,7 @@ func addresseesOf(by casework.Actor) []addressee {
 	for _, r := range by.Roles {
 		asked = append(asked, addressee{role: r})
 		if r == casework.Supervisor {
-			asked = append(asked, addressee{role: r, unit: "unit " + by.Unit})
+			asked = append(asked, addressee{role: r, unit: "unit " + by.Unit}, addressee{role: anySupervisor})
 		}
 	}
 	return asked
@@ -251,6 +257,9 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 				continue
 			}
 			seen[t] = true
+			if t.watch != nil && t.addresses(Wait{For: t.watch.who}, asked) {
+				list = append(list, candidate{on: t.on, watch: t.watch})
+			}
 			for _, w := range t.waits {
 				if w.From.After(now) || !w.Until.IsZero() && !w.Until.After(now) || w.For.Not == by.User && by.User != "" {
 					continue
@@ -293,6 +302,9 @@ func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []candidate) 
 		t := x.things[r]
 		if t == nil || r.table == table.Drafts {
 			continue
+		}
+		if t.watch != nil {
+			list = append(list, candidate{on: t.on, watch: t.watch, inCase: true})
 		}
 		waits := t.waits
 		if t.unclassed {

@@ -31,7 +31,7 @@ const (
 )
 
 var sectionOrder = []string{
-	SectionEmergency, SectionUrgent, SectionLate, SectionToday, SectionSoon, SectionUndated,
+	SectionDanger, SectionEmergency, SectionUrgent, SectionLate, SectionToday, SectionSoon, SectionUndated,
 	SectionUnassigned, SectionDeclined, SectionSign, SectionHandoffs, SectionOther, SectionResting,
 }
 
@@ -133,6 +133,8 @@ func sectionOf(e Errand, by casework.Actor, now time.Time) string {
 	switch {
 	case e.Kind == Resting:
 		return SectionResting
+	case e.isAlarm():
+		return SectionDanger
 	case e.Urgency == casework.Within24h:
 		return SectionEmergency
 	case e.Urgency == casework.Within3d:

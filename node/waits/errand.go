@@ -2,9 +2,11 @@ package waits
 
 import (
 	"fmt"
+	"strconv"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 )
 
 // The kinds of an Errand. The words stand in the catalogue of the pages as
@@ -56,7 +58,7 @@ const (
 
 // An Errand is one thing that waits for somebody, for the page of the day.
 type Errand struct {
-	Kind    string             `json:"kind" doc:"answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind"`
+	Kind    string             `json:"kind" doc:"safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind"`
 	Words   string             `json:"words,omitempty" doc:"More about it, as somebody wrote it"`
 	Reason  string             `json:"reason,omitempty" doc:"Coded reason of an offer that came to nothing"`
 	Case    casework.CaseID    `json:"case,omitempty" doc:"Where it leads, if it is about a case"`
@@ -80,7 +82,8 @@ type Errand struct {
 	Count   int                `json:"count,omitempty" doc:"How many cases it is about, if it is about several: ask for this kind to have each"`
 	Secret  bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker"`
 
-	NeedsBed bool `json:"needsBed,omitempty" doc:"The offer of another balai asks for a bed here"`
+	NeedsBed bool          `json:"needsBed,omitempty" doc:"The offer of another balai asks for a bed here"`
+	Dangers  []danger.Kind `json:"dangers,omitempty" doc:"What is feared for the person"`
 }
 
 // An ErrandQuery asks for a page of what waits for somebody.
@@ -109,7 +112,11 @@ func (e Errand) Place() string {
 	} else if !e.At.IsZero() {
 		due = e.At.Unix()
 	}
-	return fmt.Sprintf("%d%016x%016x", e.Urgency.Rank(), max(due, 0), max(e.Since.Unix(), 0))
+	rank := strconv.Itoa(e.Urgency.Rank())
+	if e.isAlarm() {
+		rank = "!" // before every digit
+	}
+	return fmt.Sprintf("%s%016x%016x", rank, max(due, 0), max(e.Since.Unix(), 0))
 }
 
 // News is what an open page is told.

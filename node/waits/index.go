@@ -52,6 +52,7 @@ type Index struct {
 	calendar care.Calendar // a change of it makes the index stale
 
 	unclassed map[*entry]struct{} // cases whose secrecy the head has yet to decide about
+	marked    map[*entry]struct{} // open cases with a sign of danger
 
 	signed    []string  // the months whose report is signed, in order
 	firstCase time.Time // when the first case was opened
@@ -88,6 +89,7 @@ type entry struct {
 	waits     []Wait
 	dues      []care.Due
 	news      []Wait
+	watch     *watch // nil: the case has no sign of danger
 
 	// Of an open case, for lists and counts.
 	urgency  casework.Urgency // see listedUrgency
@@ -185,6 +187,8 @@ var caseTables = map[table.Name]bool{
 	table.SectionRequests: true,
 	table.Medicines:       true,
 	table.Rounds:          true,
+	table.Decisions:       true,
+	table.DangerReadings:  true,
 }
 
 // Wrote says that a row was written or removed.
@@ -259,6 +263,7 @@ func (x *Index) put(r row, t *entry) {
 	if old := x.things[r]; old != nil {
 		delete(x.things, r)
 		delete(x.unclassed, old)
+		delete(x.marked, old)
 		if old.isOpenCase() {
 			x.tally.remove(old)
 		}
@@ -281,6 +286,9 @@ func (x *Index) put(r row, t *entry) {
 	if t.isOpenCase() {
 		t.nextDue = x.nextDueOf(t)
 		x.tally.add(t)
+	}
+	if t.watch != nil {
+		x.marked[t] = struct{}{}
 	}
 	if t.unclassed {
 		x.unclassed[t] = struct{}{}
@@ -313,7 +321,11 @@ func (t *entry) each(f func(addressee)) {
 	for _, u := range t.rounds.keepers() {
 		f(addressee{user: u})
 	}
-	for _, w := range slices.Concat(t.waits, t.news) {
+	all := slices.Concat(t.waits, t.news)
+	if t.watch != nil {
+		all = append(all, Wait{For: t.watch.who})
+	}
+	for _, w := range all {
 		for _, u := range w.For.Users {
 			f(addressee{user: u})
 		}

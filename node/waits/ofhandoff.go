@@ -35,6 +35,9 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 	e.NeedsBed = h.Box == referral.In && h.Residential && h.Ended.IsZero()
 	if s := h.Summary; s != nil {
 		e.Name, e.Number, e.Urgency = s.Initials, s.Number, urgent(s.Urgency)
+		if here == nil { // a case has a row of its own for that
+			e.Dangers = s.Dangers
+		}
 	}
 	who := For{Roles: workers, May: casework.PrepareAnswer}
 	if here != nil {

@@ -20,6 +20,11 @@ type notedHandoff struct {
 // week, because nobody tells the node of the call.
 func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 	list, err := r.ofHandoff(t, h.Handoff)
+	if err == nil && h.Ended.IsZero() {
+		var more []Wait
+		more, err = r.ofHandoffDanger(t, h.ID)
+		list = append(list, more...)
+	}
 	if err != nil || h.Unheard.IsZero() {
 		return list, err
 	}

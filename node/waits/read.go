@@ -111,7 +111,7 @@ func (x *Index) readAll(ctx context.Context) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.things, x.whom, x.about = make(map[row]*entry, len(found)), map[addressee]map[*entry]struct{}{}, map[casework.CaseID]map[row]struct{}{}
-	x.unclassed = map[*entry]struct{}{}
+	x.unclassed, x.marked = map[*entry]struct{}{}, map[*entry]struct{}{}
 	x.tally = tally{cases: map[caseKind]map[caseTraits]*caseGroup{}, beds: map[care.ID]int{}}
 	for r, t := range found {
 		x.put(r, t)
@@ -148,7 +148,11 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 			}
 			fresh[r] = t
 			if r.table == table.Cases {
-				todo = slices.AppendSeq(todo, maps.Keys(x.about[casework.CaseID(r.id)]))
+				kin, err := read.kinOf(casework.CaseID(r.id))
+				if err != nil {
+					return err
+				}
+				todo = slices.AppendSeq(append(todo, kin...), maps.Keys(x.about[casework.CaseID(r.id)]))
 			} else if on != "" {
 				todo = append(todo, rowOf(on))
 			}
@@ -301,6 +305,9 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	if err := r.addTeamWork(t, c, f.Since); err != nil {
 		return nil, err
 	}
+	if err := r.readDanger(t, c); err != nil {
+		return nil, err
+	}
 	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err
@@ -335,7 +342,7 @@ func (r *reader) handoff(id casework.HandoffID) (h referral.Handoff, found bool,
 	}
 	var p referral.Told
 	_, err = r.tx.Get(table.Correspondence, rec.Held, string(id), &p)
-	rec.Summary, rec.Talk = p.Summary, p.Talk
+	rec.Summary, rec.Talk = p.Current(), p.Talk
 	return rec.Handoff, true, err
 }
 

@@ -44,7 +44,7 @@ func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate
 // something waits.
 func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, err error) {
 	by.StepUp = true // one more proof is asked for when it is done
-	for _, f := range list {
+	for _, f := range x.withMarks(tx, by, list) {
 		if f.due != nil && x.cfg.Shows != nil {
 			if may, err := x.cfg.Shows(casework.AsNode(tx), by, *f.due); err != nil {
 				return nil, err

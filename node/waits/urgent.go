@@ -17,7 +17,7 @@ func (x *Index) UrgentMarks(ctx context.Context, by casework.Actor) (marks []str
 	if err := x.Refresh(ctx); err != nil {
 		return nil, err
 	}
-	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool { return f.Urgency == "" || f.Kind == Unfinished })
+	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool { return f.Urgency == "" && f.watch == nil || f.Kind == Unfinished })
 	for i, f := range list {
 		list[i].at = f.urgentMark() // before shown strips what tells secret cases apart
 	}
@@ -26,6 +26,9 @@ func (x *Index) UrgentMarks(ctx context.Context, by casework.Actor) (marks []str
 		return err
 	})
 	for _, f := range list {
+		if f.watch != nil { // each new sign calls once
+			f.at = candidate{Wait: Wait{Errand: Errand{Kind: InDanger, Path: f.signs[0].ID}}, on: f.on}.urgentMark()
+		}
 		if f.Urgency != "" {
 			marks = append(marks, f.at)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/standing"
 )
@@ -43,9 +44,12 @@ type CaseLine struct {
 	Need    string           `json:"need,omitempty" doc:"Never of a secret case: others may see the screen"`
 	Next    *Errand          `json:"next,omitempty" doc:"What is due first"`
 	Version uint64           `json:"version,omitempty" doc:"Of the case, if you may give it to somebody"`
+	Dangers []danger.Kind    `json:"dangers,omitempty" doc:"What is feared for the person"`
 }
 
 const worklistLines = 25
+
+const dangerFilter = "danger"
 
 // caseFilters are in the order of the page. A filter that asks what a card does not show passes
 // only cases that the reader may read.
@@ -55,6 +59,7 @@ var caseFilters = []struct {
 }{
 	{"all", func(sighting) bool { return true }},
 	{"mine", func(s sighting) bool { return s.mine }},
+	{dangerFilter, func(s sighting) bool { return s.marked }},
 	{"urgent", func(s sighting) bool { return s.urgency != "" }},
 	{"unassigned", func(s sighting) bool { return s.unassigned }},
 	{"late", func(s sighting) bool { return s.late }},
@@ -68,6 +73,8 @@ var caseFilters = []struct {
 type sighting struct {
 	caseTraits
 	reads, mine, unassigned, late bool
+
+	marked bool // these cases have other sightings too, and pass only dangerFilter
 }
 
 // A listPlace is where a case stands in a Worklist.
@@ -110,14 +117,19 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 	if err := x.Refresh(ctx); err != nil {
 		return Worklist{}, err
 	}
+	var marks map[casework.CaseID][]danger.Kind
+	if err := x.cfg.Plain(func(tx casework.Tx) error { marks = x.markedFor(tx, by); return nil }); err != nil {
+		return Worklist{}, err
+	}
 	var page []listPlace
-	x.eachSighting(by, func(s sighting, order caseOrder) {
-		for i, f := range caseFilters {
-			if f.passes(s) {
+	x.eachSighting(by, marks, func(s sighting, order caseOrder) {
+		passes := func(i int) bool { return caseFilters[i].passes(s) && s.marked == (caseFilters[i].name == dangerFilter) }
+		for i := range caseFilters {
+			if passes(i) {
 				list.Filters[i].Count += len(order.cases)
 			}
 		}
-		if !caseFilters[chosen].passes(s) {
+		if !passes(chosen) {
 			return
 		}
 		before := sort.Search(len(order.cases), func(i int) bool { return after == listing.By || order.place(order.cases[i]).sortKey() > after })
@@ -148,12 +160,13 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 }
 
 // eachSighting calls f, with x.mu held, for sorted lists that together hold the open cases that by may find.
-func (x *Index) eachSighting(by casework.Actor, f func(sighting, caseOrder)) {
+func (x *Index) eachSighting(by casework.Actor, marks map[casework.CaseID][]danger.Kind, f func(sighting, caseOrder)) {
 	now := x.cfg.Clock()
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.reorderAt(now)
 	x.regroupByAge(now)
+	f(sighting{marked: true}, x.markedOrder(marks))
 	for k, groups := range x.tally.cases {
 		if !x.allows(by, casework.Find, k) {
 			continue
@@ -234,6 +247,7 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 	}
 	lines := make([]CaseLine, 0, len(cards))
 	err := x.look(ctx, by, func(tx *casework.Reader) error {
+		marks := x.markedFor(tx, by)
 		for _, card := range cards {
 			c, listed, err := tx.Listed(casework.Find, card.ID)
 			if err != nil {
@@ -242,7 +256,7 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 			if !listed { // erased or made secret a moment ago
 				continue
 			}
-			line := CaseLine{Card: card, Urgency: listedUrgency(c)}
+			line := CaseLine{Card: card, Urgency: listedUrgency(c), Dangers: marks[c.ID]}
 			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
 				if line.Next = x.nextIn(c.ID); !standing.Secret(c) {
 					line.Need = c.Need

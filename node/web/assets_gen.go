@@ -10,6 +10,7 @@ const (
 
 // partFiles are the addresses of what only some pages load.
 var partFiles = map[string]string{
+	"alarm.css":    "/aset/app-alarm.ea02fc31f316.css",
 	"beds.css":     "/aset/app-beds.ba54433fc5bb.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",

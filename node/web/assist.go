@@ -172,6 +172,7 @@ func (v *visit) briefHead(b caseload.Brief) ui.PersonProps {
 		About:    words.Sentences(withCapital(joinNonEmpty(sex, v.yearsOld(b.Age))), excerpt(b.Need, frontNeedLetters)),
 		Care:     b.Alert,
 		Details:  words.Dotted(b.Number, v.whereabouts(b.Assisted), lead),
+		Acts:     slices.DeleteFunc([]ui.Act{ui.GoTo(ownIncidentPath(b.Case), v.t("front.incident"))}, func(a ui.Act) bool { return a.LeadsTo(v.r.URL.Path) }),
 	}
 }
 
@@ -188,7 +189,7 @@ func (v *visit) briefFacts(b caseload.Brief) []ui.Fact {
 }
 
 func (v *visit) ownNoteKinds() (options []ui.Option) {
-	for _, kind := range caseload.OwnNoteKinds {
+	for _, kind := range v.withoutIncident(caseload.OwnNoteKinds) {
 		options = append(options, ui.Option{Value: kind, Label: v.code("assist.kind", kind)})
 	}
 	return options

@@ -93,23 +93,6 @@ var sheets = []careSheet{
 		{name: "remark", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.Provision] { return s.Provisions }, func(c care.Care) []care.Record[care.Provision] { return c.Provisions }),
 
-	sheetOf("kejadian", "incidents", care.PartWelfare, []careInput{
-		{name: "day", kind: inDay, shown: true},
-		{
-			name:  "kind",
-			kind:  inPick,
-			label: "incident.kind",
-			list:  "incident",
-			codes: care.IncidentKinds,
-			shown: true,
-			names: true,
-		},
-		{name: "place", kind: inLine, optional: true},
-		{name: "account", kind: inText, shown: true},
-		{name: "done", kind: inText, optional: true, shown: true},
-		{name: "told", kind: inLine, optional: true},
-	}, func(s care.Sheets) care.Sheet[care.Incident] { return s.Incidents }, func(c care.Care) []care.Record[care.Incident] { return c.Incidents }),
-
 	sheetOf("adminduk", "civil", care.PartWelfare, []careInput{
 		{
 			name:  "kind",
@@ -166,9 +149,9 @@ var sheets = []careSheet{
 
 // The calls that do what the pages of the sheets do.
 const (
-	recordLists = `listConferences listServices listProvisions listCaseIncidents listCivilPapers listHouseholdMembers
+	recordLists = `listConferences listServices listProvisions listCivilPapers listHouseholdMembers
 		listProgrammes listVisits`
-	recordWrites = `addConference editConference addService editService addProvision editProvision addCaseIncident editCaseIncident
+	recordWrites = `addConference editConference addService editService addProvision editProvision
 		addCivilPaper editCivilPaper addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit`
 )
 

@@ -154,7 +154,6 @@ func TestEverySheetOnPages(t *testing.T) {
 	}{
 		"layanan":      {append(day("day"), "component", "K1", "activity", "nutrisi <i>pagi</i>", "base", "residensial", "amount", "2"), "nutrisi &lt;i&gt;pagi", "component"},
 		"alat":         {append(day("since"), "kind", "alat bantu", "item", "kursi roda", "state", "diminta"), "kursi roda", "item"},
-		"kejadian":     {append(day("day"), "kind", "sakit", "account", "demam tinggi"), "demam tinggi", "account"},
 		"adminduk":     {append(day("since"), "kind", "nik", "state", "direkam", "office", "Dukcapil Wonosobo"), "Dukcapil Wonosobo", "kind"},
 		"program":      {append(day("seen"), "code", "PKH", "state", "diusulkan", "decile", "2"), "Diusulkan", "code"},
 		"pascalayanan": {append(day("day"), "way", "telepon", "condition", "sehat, sekolah"), "sehat, sekolah", "condition"},

@@ -83,6 +83,9 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 		}
 	}
 	later = append(ofOthers, firstItems(later, frontTasks)...)
+	if !f.Editable() && len(f.waits.Items) > 0 && f.waits.Items[0].Kind == waits.ToProtect { // safety waits for no handoff
+		next, pressing = pressing[0], pressing[1:]
+	}
 	if !f.Editable() || f.Case.Died != "" && len(pressing) == 0 {
 		return next, slices.Concat(messages, pressing, later)
 	}

@@ -1140,9 +1140,11 @@ func noteBody(v *visit, form *ui.Form, f caseFile) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Select(form, "event", words.T(ctx, "casefile.note.event"), v.noteEvents(), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
-					if templ_7745c5c3_Err != nil {
-						return templ_7745c5c3_Err
+					if form.Value("kind") == "incident" {
+						templ_7745c5c3_Err = ui.Select(form, "event", words.T(ctx, "casefile.note.event"), v.noteEvents(), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
 					}
 					return nil
 				})

@@ -237,7 +237,7 @@ func (v *visit) moment(form *ui.Form, name string) (time.Time, error) {
 }
 
 func (v *visit) noteKinds() []ui.Option {
-	return v.options("note", casework.NoteKinds...)
+	return v.options("note", v.withoutIncident(casework.NoteKinds)...)
 }
 
 func (v *visit) noteEvents() []ui.Option {

@@ -2,6 +2,7 @@ package web
 
 import (
 	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -43,7 +44,7 @@ func (v *visit) driverPage() error {
 	if standing.Secret(seen.Case) { // a driver has no grant, and any free text may tell the secret
 		sheet.alert = v.t("driver.ask")
 	} else {
-		sheet.alert = seen.Case.Alert
+		sheet.alert = strings.TrimSpace(v.driverAdvice(h.Summary.Dangers) + " " + seen.Case.Alert)
 		sheet.passenger.add(v.t("driver.name"), joinNonEmpty(seen.Person.Name(), v.sexAndBand(*h.Summary)))
 		sheet.passenger.prose(v.t("f7.journey"), h.Summary.Journey)
 		sheet.passenger.prose(v.t("f8.belongings"), departureRecord(h)["belongings"])

@@ -88,6 +88,9 @@ func spokenBalai(code casework.BalaiCode) string {
 
 // errandDetail is what errandWhat leaves out.
 func (v *visit) errandDetail(e waits.Errand) string {
+	if detail := v.dangerDetail(e); detail != "" {
+		return detail
+	}
 	detail := e.Words
 	switch {
 	case e.Secret && e.Name != "": // whoever reads this gives the case a worker, and needs no grant

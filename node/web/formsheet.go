@@ -7,6 +7,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
@@ -79,11 +80,7 @@ func (v *visit) filledSectionForm(view forms.SheetView, i int) *ui.Form {
 // the code of its form.
 func (v *visit) sectionForm(view forms.SheetView, i int) *ui.Form {
 	sheet, key := cmp.Or(v.part("sheet"), string(view.Sheet.ID)), view.Sections[i].Key
-	name := sheet
-	if casework.IsID(sheet) {
-		name = sheet[:8]
-	}
-	form := v.form("f-"+name+"-"+key, v.caseID())
+	form := v.form(caseload.SectionDraft(sheet, key), v.caseID())
 	form.Action = v.casePath("formulir", sheet, key)
 	return form
 }

@@ -23,6 +23,7 @@ func (s *Site) addRoutes() {
 	s.caseAccessRoutes()
 	s.dutyRoutes()
 	s.assistRoutes()
+	s.dangerRoutes()
 	s.fieldVisitRoutes()
 	s.trainingRoutes()
 	s.privacyRoutes()

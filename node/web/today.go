@@ -98,7 +98,7 @@ func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string,
 	if title = v.errandWhat(e); e.Name != "" {
 		title, p.What = e.Name, words.Dotted(title, p.What)
 	}
-	if e.Case != "" && e.Name != "" && !strings.HasSuffix(e.Path, "/piket") { // whoever is on duty may not open the case
+	if e.Case != "" && e.Name != "" && !strings.HasSuffix(e.Path, "/piket") && e.Kind != waits.InDanger && e.Kind != waits.IncidentOpen { // whoever is on duty may not open the case
 		p.Href = "/kasus/" + string(e.Case)
 	}
 	if w, found := suggestedWorker(e, workers); found {

@@ -482,7 +482,12 @@ func errandSection(v *visit, s waits.DaySection, workers []waits.Carer) templ.Co
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						if s.Name != waits.SectionEmergency && s.Name != waits.SectionUrgent {
+						if len(e.Dangers) > 0 {
+							templ_7745c5c3_Err = ui.Warning(v.dangerWords(e.Dangers)).Render(ctx, templ_7745c5c3_Buffer)
+							if templ_7745c5c3_Err != nil {
+								return templ_7745c5c3_Err
+							}
+						} else if s.Name != waits.SectionEmergency && s.Name != waits.SectionUrgent {
 							templ_7745c5c3_Err = urgencyTag(e.Urgency).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err

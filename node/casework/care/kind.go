@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/table"
 )
 
@@ -63,6 +64,7 @@ var kinds = []kind{
 	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat"}),
 	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi"}),
 	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat"}),
+	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian"}),
 }
 
 // inField is a kind that has a field of Care, where earlier releases look for it.

@@ -106,6 +106,7 @@ func (f Field) check(form Form, before []Field) []casework.Fault {
 	out.Within("only", f.Only.check())
 	f.checkOptions(&out, form)
 	f.checkColumns(&out, form)
+	f.checkDangers(&out, form)
 	return out
 }
 
@@ -147,6 +148,7 @@ func (s Score) check(f Form) []casework.Fault {
 	checkKey(&out, "key", s.Key)
 	checkLabel(&out, "title", s.Title, true)
 	out.OneOf("how", string(s.How), string(Sum), string(Mean), string(Percent), string(Worst))
+	checkDangers(&out, s.Danger, nil)
 	section, ok := f.Section(s.Section)
 	if !ok {
 		out.Addf("section", "is not a section of this form")

@@ -98,6 +98,8 @@ type Field struct {
 	Only     Applies        `json:"only,omitzero"`    // zero: it can apply to everybody
 	When     *When          `json:"when,omitempty"`   // nil: always; in a row it asks of the same row
 	Fields   []Field        `json:"fields,omitempty"` // of FieldRows: the questions of each row; none of them has rows
+
+	Danger []DangerRule `json:"danger,omitempty" doc:"The answers that mark the person as in danger"`
 }
 
 // When makes a field depend on another one of its section, which comes before.

@@ -48,7 +48,7 @@ func TestTheFormsOfTheProgram(t *testing.T) {
 			t.Errorf("%s does not name its form", f.Ref())
 		}
 	}
-	if want := []string{"F1", "F1", "F2", "F3", "F4", "F9"}; !slices.Equal(codes, want) {
+	if want := []string{"F1", "F1", "F2", "F3", "F4", "F9", "RK"}; !slices.Equal(codes, want) {
 		t.Errorf("forms %v, want %v", codes, want)
 	}
 }

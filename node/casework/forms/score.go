@@ -16,6 +16,8 @@ type Score struct {
 	Fields  []string       `json:"fields"`
 	How     ScoreHow       `json:"how"`
 	Bands   []Band         `json:"bands,omitempty"` // from low to high
+
+	Danger []DangerRule `json:"danger,omitempty" doc:"The values that mark the person as in danger"`
 }
 
 // ScoreHow is how a Score is worked out.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/table"
 )
 
@@ -160,6 +161,7 @@ type Summary struct {
 	Bytes    int64            `json:"bytes,omitempty"`   // size of the packet
 
 	Secrecy *[]casework.Secrecy `json:"secrecy,omitempty" doc:"Secrecy groups of the case; left out by older programs"`
+	Dangers []danger.Kind       `json:"dangers,omitempty" doc:"What is feared for the person, as it stands now"`
 }
 
 // Groups are the secrecy groups whose grant it takes to read s: those of the case.
@@ -181,6 +183,7 @@ func (s Summary) Glance() *Summary {
 		Urgency:  s.Urgency,
 		Basis:    s.Basis,
 		Number:   s.Number,
+		Dangers:  s.Dangers,
 	}
 }
 
@@ -215,6 +218,9 @@ type Stored struct {
 type Told struct {
 	Summary *Summary `json:"summary,omitempty"`
 	Talk    []Remark `json:"talk,omitempty"`
+
+	Danger        *DangerNews `json:"danger,omitempty"`
+	DangerUnheard bool        `json:"dangerUnheard,omitempty"` // source: the destination does not have it yet
 }
 
 // Unseen stands in for the case of a handoff that has none here yet, so that its

@@ -34,6 +34,7 @@ var (
 	Discharges    = ofCase("discharges", "care.Discharge", travels)
 	Visits        = ofCase("visits", "care.Visit", travels)
 	CareIncidents = ofCase("care incidents", "care.Incident", travels)
+	Dangers       = ofCase("dangers", "danger.Entry", travels)
 	CivilPapers   = ofCase("civil papers", "care.CivilPaper", travels)
 	Programmes    = ofCase("programmes", "care.Programme", travels)
 	Members       = ofCase("household members", "care.HouseholdMember", travels)
@@ -55,6 +56,8 @@ var (
 	Nominees     = ofCase("nominees", "caseload.Nomination", aboutThisBalai)           // of the proposal
 	Decisions    = ofCase("decisions", "casework.PairDecision", aboutOthers, searched) // CaseID of another that may be of the same person
 	Relations    = ofCase("relations", "caseload.Relation", aboutOthers, searched)     // the other CaseID; each end has a row
+
+	DangerReadings = ofCase("danger readings", "danger.Reading", aboutThisBalai) // UserID
 
 	// These two lie under the key of the handoff as long as its case is not here.
 	Prepared       = ofCase("prepared", "referral.Prepared", notApproved)

@@ -61,6 +61,12 @@ func pageExamples(f *ui.Form) []example {
 			ui.Warning("Kejang bila demam."), ui.Refusal("peran Anda tidak boleh melakukan ini"),
 			ui.FieldError("Pilih satu balai."), ui.Saved("Tersimpan 10.19"), ui.Empty("Belum ada catatan."),
 		),
+		show("Somebody in danger",
+			with(ui.Alarm("Bahaya: punya rencana bunuh diri. Jangan ditinggal sendiri.", ui.AlarmProps{
+				ToldLabel: "Yang diberi tahu", Act: ui.PostTo("#", "Saya sudah tahu"),
+				Told: []ui.AlarmReader{{Who: "Maria, supervisor", State: "sudah tahu, 09.44", Knows: true}, {Who: "Joko, piket", State: "belum membaca"}},
+			}), ui.Hint("Sejak hari ini 09.40, dari asesmen cepat.")),
+		),
 		show("Training, and visits without network",
 			ui.PracticeBanner(), ui.OfflineVisits(ui.OfflineProps{}),
 		),

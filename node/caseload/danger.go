@@ -1,0 +1,316 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+)
+
+// Words of the audit trail for the mark of danger. They are stored: add, never rename.
+const (
+	ofDanger        = "danger"
+	ofDangerKnown   = "danger known"
+	ofDangerLowered = "danger lowered"
+)
+
+// A DangerView is the mark of a person with what it takes to act on it.
+type DangerView struct {
+	Case    casework.CaseID  `json:"case"`
+	Number  string           `json:"number"`
+	Name    string           `json:"name" doc:"Initials, for whoever is only on duty"`
+	Bed     string           `json:"bed,omitempty"`
+	Worker  string           `json:"worker,omitempty" doc:"Name of the social worker who leads the case"`
+	Reads   bool             `json:"reads,omitempty" doc:"You may read the case"`
+	Mark    danger.Mark      `json:"mark"`
+	Plan    []BriefFact      `json:"plan,omitempty" doc:"What the newest safety plan says, for the team"`
+	Lowered []danger.Lowered `json:"lowered,omitempty" doc:"In this case, newest first, for whoever reads it"`
+}
+
+var errNoMark = casework.NotFound.Because("this person has no mark of danger that you may know of")
+
+// Danger returns the mark of the person of a case, to whoever reads the case, helps with it, or is on
+// duty. The error is Forbidden or NotFound; the latter also for those on duty if there is no mark.
+func (cs *Cases) Danger(ctx context.Context, by casework.Actor, id casework.CaseID, lang casework.Language) (v DangerView, err error) {
+	err = cs.cfg.ForReading().ReadVia(ctx, by, casework.ReadCase, ofDanger, func(r *casework.Reader) error {
+		c, act, err := openForDanger(r, by, id, reaches...)
+		if err != nil {
+			return err
+		}
+		file, err := DangersOf(r, c, act, cs.cfg.Balai)
+		if err != nil {
+			return err
+		}
+		if v.Mark, err = cs.markFor(r, by, file); err != nil {
+			return err
+		}
+		if OnlyWatches(act) && !v.Mark.Stands() {
+			return errNoMark
+		}
+		p, err1 := PersonForTeam(r, cs.Assistance().gate(), by, c)
+		stays, err2 := records[care.Stay](r, table.Stays, id)
+		worker, err3 := accountOf(r, c.Lead)
+		stay, _ := care.CurrentStay(stays, cs.cfg.Balai)
+		v.Case, v.Number, v.Name, v.Bed, v.Worker = id, c.Number, p.Initials(), stay.Data.Place, worker.Name
+		if !OnlyWatches(act) {
+			v.Name, v.Reads = p.Name(), act == casework.ReadCase
+		}
+		if !OnlyWatches(act) && v.Mark.Stands() {
+			v.Plan = file.planFacts(lang)
+		}
+		if v.Reads {
+			v.Lowered = cs.loweredIn(r, by, file)
+		}
+		return errors.Join(err1, err2, err3)
+	})
+	return zeroOnError(v, err)
+}
+
+// openForDanger opens a case by the first of some rights that whoever asks has.
+func openForDanger(r *casework.Reader, by casework.Actor, id casework.CaseID, acts ...casework.Action) (casework.Case, casework.Action, error) {
+	chosen := acts[0]
+	for _, act := range acts {
+		c, ok, err := r.Listed(act, id)
+		if err != nil {
+			return c, act, err
+		}
+		if ok && reachesMark(act, by, c) && (act == casework.ReadCase || !hasEnded(c)) {
+			chosen = act
+			break
+		}
+	}
+	r.Line.Act = string(chosen)
+	c, err := r.Case(chosen, id)
+	return c, chosen, err
+}
+
+// markOf is the mark of a case that act has opened.
+func (cs *Cases) markOf(tx casework.Tx, by casework.Actor, c casework.Case, act casework.Action) (danger.Mark, error) {
+	file, err := DangersOf(tx, c, act, cs.cfg.Balai)
+	if err != nil {
+		return danger.Mark{}, err
+	}
+	return cs.markFor(tx, by, file)
+}
+
+func (cs *Cases) markFor(tx casework.Tx, by casework.Actor, file DangerFile) (m danger.Mark, err error) {
+	if m = file.For(tx, cs.gate, by); !m.Stands() {
+		return m, nil
+	}
+	m.MayLower = cs.checkInCare(file.Case) == nil && cs.gate.Check(tx, withStepUp(by), casework.Assign, &file.Case) == nil
+	m.Told, err = cs.toldOf(tx, file, m)
+	m.Unread = file.KnownTo(by.User, m.Signs).IsZero() && slices.ContainsFunc(m.Told, func(t danger.Told) bool { return t.User == by.User })
+	return m, err
+}
+
+// toldOf lists those on whose first page the mark stands, as far as they see the signs of m.
+func (cs *Cases) toldOf(tx casework.Tx, file DangerFile, m danger.Mark) (list []danger.Told, err error) {
+	staff, err1 := access.StaffOf(tx)
+	duty, err2 := access.DutyOf(tx)
+	team, err3 := casework.RowsOf[access.TeamMember](tx, table.Teams, file.Case.ID)
+	grants, err4 := casework.RowsOf[access.Grant](tx, table.Grants, casework.NodeOwner)
+	order := map[casework.UserID]int{}
+	for _, u := range staff {
+		member, _ := casework.First(team, func(t access.TeamMember) bool { return t.User == u.ID && t.Holds(cs.now()) })
+		parts := []string{member.As, string(casework.Worker), string(casework.Supervisor), danger.OnDuty, string(casework.Head)}
+		part := slices.Index([]bool{
+			member.User != "" && u.ID != file.Case.Lead,
+			u.ID == file.Case.Lead,
+			slices.Contains(u.Roles, casework.Supervisor) && (u.Unit == file.Case.Unit || file.Case.Unit == ""),
+			slices.Contains(duty.Users, u.ID),
+			slices.Contains(u.Roles, casework.Head),
+		}, true)
+		if part < 0 || u.Disabled || !u.SignsIn {
+			continue
+		}
+		who := casework.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}
+		for _, g := range grants {
+			if g.User == u.ID && g.Holds(cs.now()) {
+				who.Grants = append(who.Grants, g.Group)
+			}
+		}
+		shared := slices.DeleteFunc(file.For(tx, cs.gate, who).Signs, func(s danger.Sign) bool { return !m.Has(s.ID) })
+		if len(shared) > 0 {
+			order[u.ID] = cmp.Or(part, len(parts))
+			list = append(list, danger.Told{User: u.ID, Name: u.Name, As: parts[part], Knows: file.KnownTo(u.ID, shared)})
+		}
+	}
+	slices.SortFunc(list, func(a, b danger.Told) int {
+		return cmp.Or(order[a.User]-order[b.User], strings.Compare(a.Name, b.Name), cmp.Compare(a.User, b.User))
+	})
+	return list, errors.Join(err1, err2, err3, err4)
+}
+
+// planFacts are the answers of the newest safety plan, without its secret sections.
+func (d DangerFile) planFacts(lang casework.Language) (facts []BriefFact) {
+	var plan watchedSheet
+	for _, s := range d.episodes[0].sheets {
+		if s.isSafetyPlan() && (plan.ID == "" || forms.CompareSheets(s.Sheet, plan.Sheet) < 0) {
+			plan = s
+		}
+	}
+	for _, section := range plan.form.Sections {
+		versions := plan.answers[section.Key]
+		if versions == nil || section.Secrecy != "" || versions[len(versions)-1].Secrecy != "" {
+			continue
+		}
+		for _, field := range section.Fields {
+			if text := plan.form.Read(field, versions[len(versions)-1].Values, lang); text != "" {
+				facts = append(facts, BriefFact{Label: field.Label.In(lang), Value: text})
+			}
+		}
+	}
+	return facts
+}
+
+func (cs *Cases) loweredIn(tx casework.Tx, by casework.Actor, file DangerFile) (list []danger.Lowered) {
+	for _, r := range slices.Backward(file.episodes[0].entries) {
+		l := r.Data.Lowered
+		if l == nil || r.Data.Secrecy != "" && cs.gate.MaySee(tx, by, file.Case, casework.Secret, r.Data.Secrecy) != nil {
+			continue
+		}
+		var signs []danger.Sign
+		for _, e := range file.episodes {
+			signs = append(signs, slices.DeleteFunc(slices.Clone(e.signs), func(s danger.Sign) bool { return !slices.Contains(l.Signs, s.ID) })...)
+		}
+		kinds := append([]danger.Kind{}, danger.KindsOf(signs)...)
+		list = append(list, danger.Lowered{Kinds: kinds, Reason: l.Reason, Words: l.Words, At: r.Written, By: r.By, Balai: r.Balai})
+	}
+	return list
+}
+
+// KnowDanger notes that by knows of these signs. One that has come since stays unread, and one that no
+// longer stands is passed over. The error is Forbidden or NotFound.
+func (cs *Cases) KnowDanger(ctx context.Context, by casework.Actor, id casework.CaseID, signs []string) error {
+	return cs.cfg.WriteVia(ctx, by, access.Assist, ofDangerKnown, func(r *casework.Reader) error {
+		c, act, err := openForDanger(r, by, id, access.Assist, casework.Assign, casework.Entrust, casework.PrepareAnswer)
+		if err != nil {
+			return err
+		}
+		file, err := DangersOf(r, c, act, cs.cfg.Balai)
+		if err != nil {
+			return err
+		}
+		was, _ := casework.First(file.readings, func(r danger.Reading) bool { return r.User == by.User })
+		now := danger.Reading{User: by.User, Signs: map[string]time.Time{}}
+		for _, s := range file.For(r, cs.gate, by).Signs {
+			if slices.Contains(signs, s.ID) {
+				now.Signs[s.ID] = cs.now()
+			}
+		}
+		if len(now.Signs) == 0 {
+			return nil
+		}
+		maps.Copy(now.Signs, was.Signs)
+		return put(r, table.DangerReadings, id, string(by.User), now)
+	})
+}
+
+// withoutToken is by for a question of what they may know, once their token was asked for its scope.
+func withoutToken(by casework.Actor) casework.Actor {
+	by.Token = ""
+	return by
+}
+
+// LowerDanger takes signs off a person, which only a supervisor or the head may. It returns what is left.
+//
+// The error is Invalid with the fields, Conflict if a sign stands no longer or the case is not in the care
+// of this balai, Frozen, Forbidden or NotFound.
+func (cs *Cases) LowerDanger(ctx context.Context, by casework.Actor, id casework.CaseID, l danger.Lowering) (m danger.Mark, err error) {
+	err = cs.cfg.WriteCase(ctx, by, casework.Assign, ofDangerLowered, id, func(r *casework.Reader, c casework.Case) error {
+		if err := cmp.Or(cs.checkInCare(c), casework.Faulty(l.Check()...)); err != nil {
+			return err
+		}
+		file, err := DangersOf(r, c, casework.Assign, cs.cfg.Balai)
+		if err != nil {
+			return err
+		}
+		chosen := slices.DeleteFunc(file.seenBy(r, cs.gate, by), func(s seenSign) bool { return !slices.Contains(l.Signs, s.ID) })
+		if len(chosen) != len(slices.Compact(slices.Sorted(slices.Values(l.Signs)))) {
+			return casework.Conflict.Because("the mark has changed meanwhile; look at it again")
+		}
+		if l.Reason == danger.Reassessed && !file.assessedAfter(chosen[len(chosen)-1].Sign) {
+			return casework.Faulty(casework.Fault{Field: "reason", Words: "needs a new assessment that is signed; have one made first"})
+		}
+		if err := cs.writeLowering(r, by, file, chosen, l); err != nil {
+			return err
+		}
+		m, err = cs.markOf(r, by, c, casework.Assign)
+		return err
+	})
+	return zeroOnError(m, err)
+}
+
+// assessedAfter reports whether another form that looks for danger was signed in the case since a sign.
+func (d DangerFile) assessedAfter(s danger.Sign) bool {
+	return slices.ContainsFunc(d.episodes[0].sheets, func(sheet watchedSheet) bool {
+		return !sheet.isSafetyPlan() && string(sheet.ID) != s.Sheet && !sheet.Ended().Before(s.Since)
+	})
+}
+
+// writeLowering writes what is secret apart: under the secret episode, and with the group of the section.
+func (cs *Cases) writeLowering(r *casework.Reader, by casework.Actor, file DangerFile, signs []seenSign, l danger.Lowering) error {
+	type place struct {
+		id    casework.CaseID
+		group casework.Secrecy
+	}
+	ids := map[place][]string{}
+	for _, s := range signs {
+		at := place{file.Case.ID, s.Secrecy}
+		if !isOrdinary(s.in) {
+			at.id = s.in.ID
+		}
+		ids[at] = append(ids[at], s.ID)
+		for _, e := range file.episodes {
+			if saved, is := casework.First(e.signs, func(saved danger.Sign) bool { return typedID(saved.ID) == s.ID }); is {
+				ids[at] = append(ids[at], saved.ID)
+			}
+		}
+	}
+	for at, list := range ids {
+		c, err := r.Case(casework.Assign, at.id)
+		if err != nil {
+			return err
+		}
+		f, entry := cs.caseIn(r, c, by.User), danger.Entry{Lowered: &danger.Lowering{Signs: list, Reason: l.Reason, Words: l.Words}, Secrecy: at.group}
+		if err := saveRecord(f, table.Dangers, newRecord(f, entry)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// raisedRecord has an id that follows from the sign, so that a sign is kept once however it comes.
+func raisedRecord(c casework.CaseID, s danger.Sign) care.Record[danger.Entry] {
+	return care.Record[danger.Entry]{
+		ID: care.ID(signID("raised", s.ID)), Case: c, By: s.By, Balai: s.Balai, Written: s.Since, Version: 1, Data: danger.Entry{Raised: &s},
+	}
+}
+
+// raise keeps a sign that no saved answer tells, and reports whether it is new. The caller saves the case.
+func (f *caseTx) raise(s danger.Sign) (bool, error) {
+	r := raisedRecord(f.c.ID, s)
+	if found, err := f.tx.Get(table.Dangers, string(f.c.ID), string(r.ID), new(struct{})); found || err != nil {
+		return false, err
+	}
+	r.Handoff = f.transferUnderWay()
+	return true, put(f.tx, table.Dangers, f.c.ID, string(r.ID), r)
+}
+
+// transferUnderWay is outgoingTransfer for what both ends of a transfer may write.
+func (f *caseTx) transferUnderWay() casework.HandoffID {
+	if f.c.State == casework.Arriving {
+		return f.c.Handoff
+	}
+	return f.outgoingTransfer()
+}

@@ -1,0 +1,247 @@
+package caseload
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/table"
+)
+
+// A DangerFile holds the signs of danger in all cases of one person, seen from one of them. It is not
+// for showing: For says what one reader may know.
+type DangerFile struct {
+	Case    casework.Case
+	Planned time.Time // of the newest safety plan that this balai made in that case
+
+	planner  casework.UserID
+	episodes []episodeSigns // that of the case first
+	readings []danger.Reading
+}
+
+type episodeSigns struct {
+	of      casework.Case
+	signs   []danger.Sign
+	entries []care.Record[danger.Entry]
+	sheets  []watchedSheet
+}
+
+// isOrdinary reports whether what c says of its person may be shown with any other case of theirs.
+func isOrdinary(c casework.Case) bool { return (casework.Case{}).Covers(c) }
+
+// DangersOf reads the danger file of a case. With a Reader, act is what opened that case: the mark is on
+// the person, so the same right shows the signs of their ordinary episodes. A secret episode is read only
+// for whoever may read it.
+func DangersOf(tx casework.Tx, c casework.Case, act casework.Action, here casework.BalaiCode) (DangerFile, error) {
+	file := DangerFile{Case: c}
+	all, err := casework.CasesWithSecret(tx, c)
+	if err != nil {
+		return file, err
+	}
+	for _, other := range all {
+		opened := true
+		switch r, asks := tx.(*casework.Reader); {
+		case !asks || other.ID == c.ID:
+		case isOrdinary(other):
+			err = r.Admit(act, string(other.ID), &c, errNoCase)
+		default:
+			_, opened, err = r.Listed(casework.ReadCase, other.ID)
+		}
+		if opened && err == nil {
+			err = file.read(tx, other)
+		}
+		if err != nil {
+			return file, err
+		}
+	}
+	for _, s := range file.episodes[0].sheets {
+		if at, by := s.madeAt(here); s.isSafetyPlan() && at.After(file.Planned) {
+			file.Planned, file.planner = at, by
+		}
+	}
+	if file.HasSigns() {
+		file.readings, err = casework.RowsOf[danger.Reading](tx, table.DangerReadings, c.ID)
+	}
+	return file, err
+}
+
+func (d *DangerFile) read(tx casework.Tx, c casework.Case) error {
+	sheets, err1 := watchedSheets(tx, c.ID)
+	entries, err2 := care.RecordsOf[danger.Entry](tx, table.Dangers, c.ID)
+	e := episodeSigns{of: c, signs: signsOfSheets(sheets), entries: entries, sheets: sheets}
+	for _, r := range entries {
+		if s := r.Data.Raised; s != nil && !slices.ContainsFunc(e.signs, func(has danger.Sign) bool { return has.ID == s.ID }) {
+			e.signs = append(e.signs, *s)
+		}
+	}
+	d.episodes = append(d.episodes, e)
+	return errors.Join(err1, err2)
+}
+
+// HasSigns reports whether anybody could see a mark.
+func (d DangerFile) HasSigns() bool {
+	return slices.ContainsFunc(d.episodes, func(e episodeSigns) bool { return len(e.standing([]episodeSigns{e})) > 0 })
+}
+
+// Lean is d without the answers, for whoever keeps it in memory.
+func (d DangerFile) Lean() DangerFile {
+	d.episodes = clearedCopy(d.episodes, func(e *episodeSigns) { e.sheets = nil })
+	return d
+}
+
+// standing returns the signs of e that none of some episodes has lowered. An answer that was typed and
+// then saved is one sign, and keeps the id by which people already know it.
+func (e episodeSigns) standing(among []episodeSigns) (signs []danger.Sign) {
+	lowered := map[string]bool{}
+	for _, other := range among {
+		for _, r := range other.entries {
+			if l := r.Data.Lowered; l != nil {
+				for _, id := range l.Signs {
+					lowered[id] = true
+				}
+			}
+		}
+	}
+	signs = slices.DeleteFunc(slices.Clone(e.signs), func(s danger.Sign) bool { return lowered[s.ID] })
+	for _, saved := range slices.Clone(signs) {
+		if i := slices.IndexFunc(signs, func(s danger.Sign) bool { return s.ID == typedID(saved.ID) }); i >= 0 {
+			signs[i].Draft = false
+			signs = slices.DeleteFunc(signs, func(s danger.Sign) bool { return s.ID == saved.ID })
+		}
+	}
+	return signs
+}
+
+// A seenSign is a sign with the case in which it stands.
+type seenSign struct {
+	danger.Sign
+	in casework.Case
+}
+
+// signs returns what stands, newest first, for a reader who reads some secret episodes and secret sections.
+// What is hidden from them neither raises nor lowers anything.
+func (d DangerFile) signs(episode func(casework.Case) bool, section func(casework.Case, casework.Secrecy) bool) (list []seenSign) {
+	seen := slices.DeleteFunc(slices.Clone(d.episodes), func(e episodeSigns) bool {
+		return e.of.ID != d.Case.ID && !isOrdinary(e.of) && !episode(e.of)
+	})
+	for _, e := range seen {
+		for _, s := range e.standing(seen) {
+			if s.Secrecy != "" && !section(e.of, s.Secrecy) || slices.ContainsFunc(list, func(has seenSign) bool { return has.ID == s.ID }) {
+				continue
+			}
+			if e.of.ID != d.Case.ID {
+				s.Episode = true
+				s = s.Bare()
+			}
+			list = append(list, seenSign{s, e.of})
+		}
+	}
+	slices.SortFunc(list, func(a, b seenSign) int { return cmp.Or(b.Since.Compare(a.Since), cmp.Compare(a.ID, b.ID)) })
+	return list
+}
+
+func plainSigns(list []seenSign) (signs []danger.Sign) {
+	for _, s := range list {
+		signs = append(signs, s.Sign)
+	}
+	return signs
+}
+
+// Travelling returns the signs that another balai is told of with the case: none of another secret
+// episode, and those of a secret section only if the whole case needs that grant.
+func (d DangerFile) Travelling() []danger.Sign {
+	never := func(casework.Case) bool { return false }
+	covered := func(of casework.Case, g casework.Secrecy) bool {
+		return of.ID == d.Case.ID && of.Covers(casework.Case{Secrecy: []casework.Secrecy{g}})
+	}
+	return clearedCopy(plainSigns(d.signs(never, covered)), func(s *danger.Sign) { *s = s.Bare() })
+}
+
+// reaches are the rights by which somebody may know of a mark, the widest first.
+var reaches = []casework.Action{casework.ReadCase, access.Assist, casework.Entrust, casework.PrepareAnswer}
+
+// OnlyWatches reports whether a right shows no more of a marked person than initials, bed and what is feared.
+func OnlyWatches(act casework.Action) bool {
+	return act == casework.Entrust || act == casework.PrepareAnswer
+}
+
+// reachesMark narrows the rights that show no file. Whoever is on duty must act at night for people whose
+// files they do not read, and so must each supervisor while a case is in no unit. Neither learns anything
+// of a secret case.
+func reachesMark(act casework.Action, by casework.Actor, c casework.Case) bool {
+	if act == casework.PrepareAnswer && (c.Unit != "" || !slices.Contains(by.Roles, casework.Supervisor)) {
+		return false
+	}
+	return !OnlyWatches(act) || isOrdinary(c)
+}
+
+// Reach returns the right by which somebody may know of the mark of c, or "".
+func Reach(tx casework.Tx, gate casework.Gate, by casework.Actor, c casework.Case) casework.Action {
+	by = withStepUp(withoutToken(by))
+	act, _ := casework.First(reaches, func(act casework.Action) bool { return reachesMark(act, by, c) && gate.Check(tx, by, act, &c) == nil })
+	return act
+}
+
+func (d DangerFile) seenBy(tx casework.Tx, gate Gate, by casework.Actor) []seenSign {
+	reach := Reach(tx, gate, by, d.Case)
+	if reach == "" {
+		return nil
+	}
+	by = withoutToken(by)
+	reads := func(c casework.Case) bool { return gate.Check(tx, by, casework.ReadCase, &c) == nil }
+	list := d.signs(reads, func(c casework.Case, g casework.Secrecy) bool {
+		return reads(c) && gate.MaySee(tx, by, c, casework.Secret, g) == nil
+	})
+	if reach != casework.ReadCase {
+		list = clearedCopy(list, func(s *seenSign) { s.Sheet, s.Section, s.Incident = "", "", "" })
+	}
+	return list
+}
+
+// For returns the mark as by may know it, without who was told. The caller asks a token for its scope.
+// Nothing asks for somebody who has died, or whose case has ended.
+func (d DangerFile) For(tx casework.Tx, gate Gate, by casework.Actor) (m danger.Mark) {
+	if isOver(d.Case) || !d.HasSigns() {
+		return m
+	}
+	if m.Signs = plainSigns(d.seenBy(tx, gate, by)); m.Stands() && !d.Planned.Before(m.Signs[0].Since) {
+		m.Planned = d.Planned
+	}
+	return m
+}
+
+func hasEnded(c casework.Case) bool {
+	return c.State == casework.Closed || c.State == casework.HandedOver
+}
+
+func isOver(c casework.Case) bool { return hasEnded(c) || c.Died != "" }
+
+// KnownTo returns since when a user knows all of some signs; zero: not yet. Whoever wrote one knows it, and
+// so does whoever has seen to its incident or made the safety plan since.
+func (d DangerFile) KnownTo(user casework.UserID, signs []danger.Sign) (since time.Time) {
+	reading, _ := casework.First(d.readings, func(r danger.Reading) bool { return r.User == user })
+	for _, s := range signs {
+		at := reading.Signs[s.ID]
+		switch handling, _ := handlingOf(d.episodes[0].entries, s.Incident); {
+		case s.By == user:
+			at = s.Since
+		case !at.IsZero():
+		case handling.By == user:
+			at = handling.Written
+		case d.planner == user && !d.Planned.Before(s.Since):
+			at = d.Planned
+		}
+		if at.IsZero() {
+			return time.Time{}
+		}
+		if at.After(since) {
+			since = at
+		}
+	}
+	return since
+}

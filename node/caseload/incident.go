@@ -1,0 +1,302 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/table"
+)
+
+// An incident is kept as a note of that kind, which every profession can write, an older node can read and
+// its writer can correct. The register of earlier releases is read with the notes, and what is written
+// to it has the same effects.
+
+// An IncidentReport is what somebody of any profession says of an incident.
+type IncidentReport struct {
+	Event   string    `json:"event" doc:"sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya"`
+	Account string    `json:"account" doc:"What happened"`
+	At      time.Time `json:"at,omitzero" doc:"Without it: now"`
+	Place   string    `json:"place,omitempty"`
+	Done    string    `json:"done,omitempty" doc:"What was done at once, and who was told"`
+	Serious bool      `json:"serious,omitempty" doc:"It marks the person as in danger. Violence and somebody who has gone missing always do"`
+}
+
+// A ReportedIncident is one incident, whoever wrote it and in whichever way.
+type ReportedIncident struct {
+	ID string `json:"id"`
+	IncidentReport
+	Day        casework.Day       `json:"day" doc:"Of an entry of the register only this is known, and at is missing"`
+	By         casework.UserID    `json:"by,omitempty"`
+	Profession string             `json:"profession,omitempty"`
+	Balai      casework.BalaiCode `json:"balai"`
+	Hidden     bool               `json:"hidden,omitempty" doc:"Its words are confidential, and not for you"`
+	Note       casework.NoteID    `json:"note,omitempty" doc:"Its newest wording; missing: it is an entry of the register"`
+	Waits      bool               `json:"waits,omitempty" doc:"Nobody has seen to it yet"`
+	Handling   *IncidentHandled   `json:"handling,omitempty"`
+}
+
+// IncidentHandling says what was done about an incident, and what is still to do.
+type IncidentHandling struct {
+	Done string       `json:"done"`
+	Next string       `json:"next,omitempty" doc:"Becomes a task of the lead"`
+	Due  casework.Day `json:"due,omitempty" doc:"Of that task; without it: tomorrow"`
+}
+
+// IncidentHandled is a handling that has happened.
+type IncidentHandled struct {
+	IncidentHandling
+	At    time.Time          `json:"at"`
+	By    casework.UserID    `json:"by,omitempty"`
+	Balai casework.BalaiCode `json:"balai"`
+	Task  care.ID            `json:"task,omitempty" doc:"While what follows is not done"`
+}
+
+// IsOpen reports whether anything is left to do about i.
+func (i ReportedIncident) IsOpen() bool { return i.Waits || i.Handling != nil && i.Handling.Task != "" }
+
+const (
+	incidentNote = "incident"
+	deathEvent   = "meninggal"
+)
+
+var seriousEvents = []string{"kekerasan", "meninggalkan balai"}
+
+// ReportIncident writes an incident, for whoever adds to the case or helps with it. It waits for the
+// social worker and the supervisor as an emergency. The errors are those of AddNote, but never Frozen.
+func (cs *Cases) ReportIncident(ctx context.Context, by casework.Actor, id casework.CaseID, in IncidentReport) (ReportedIncident, error) {
+	var n casework.Note
+	var waits bool
+	by.OnlyAdds = true
+	err := cs.cfg.WriteVia(ctx, by, casework.AddToCase, ofIncident, func(r *casework.Reader) error {
+		c, _, err := openForDanger(r, by, id, casework.AddToCase, access.Assist)
+		if err != nil {
+			return err
+		}
+		f := cs.caseIn(r, c, by.User)
+		waits = !isOver(c)
+		as, err1 := access.ProfessionIn(r, by, id)
+		how, err2 := cs.addition(c, true)
+		n = casework.Note{
+			ID: casework.NoteID(cs.cfg.NewID()), Case: id, At: cmp.Or(in.At, f.now), Written: f.now, By: by.User, Balai: cs.cfg.Balai,
+			Kind: incidentNote, Event: in.Event, Text: in.Account, Place: in.Place, Activity: in.Done,
+			Profession: string(as), Confidential: needsToKnow[as].confidential,
+			Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch, Version: 1,
+		}
+		if err := cmp.Or(err1, err2, casework.Faulty(append(in.check(), futureTimeFaults(n.At, f.now)...)...)); err != nil {
+			return err
+		}
+		return errors.Join(put(r, table.Notes, id, string(n.ID), n), f.incidentWaits(string(n.ID), in.Event, in.Serious), f.save(true))
+	})
+	out := incidentOfNote(n)
+	out.Day, out.Waits, out.Serious = casework.DayOf(n.At.In(cs.cfg.Zone)), waits, isSerious(in.Event, in.Serious)
+	return zeroOnError(out, err)
+}
+
+func (in IncidentReport) check() []casework.Fault {
+	var f casework.Checker
+	f.OneOf("event", in.Event, casework.NoteEvents...)
+	f.Need("account", in.Account, casework.MaxText)
+	f.Text("place", in.Place, casework.MaxValue)
+	f.Text("done", in.Done, casework.MaxValue)
+	return f
+}
+
+// isSerious reports whether an incident marks its person. The dead need no watch.
+func isSerious(event string, said bool) bool {
+	return event != deathEvent && (said || slices.Contains(seriousEvents, event))
+}
+
+// noteWritten gives a note of an incident its effects. A correction is the same incident.
+func (f *caseTx) noteWritten(n casework.Note) error {
+	if n.Kind != incidentNote {
+		return nil
+	}
+	notes, err := casework.RowsOf[casework.Note](f.tx, table.Notes, f.c.ID)
+	if err != nil {
+		return err
+	}
+	return f.incidentWaits(string(firstWording(notes, n)), n.Event, false)
+}
+
+// firstWording is the id of the note that n corrects, through all corrections.
+func firstWording(notes []casework.Note, n casework.Note) casework.NoteID {
+	for range len(notes) { // notes from elsewhere could correct each other in a circle
+		older, found := casework.First(notes, func(old casework.Note) bool { return old.ID == n.Corrects })
+		if !found {
+			break
+		}
+		n = older
+	}
+	return n.ID
+}
+
+// incidentWaits has an incident wait for somebody, and marks the person if it is serious. The caller saves the case.
+func (f *caseTx) incidentWaits(id, event string, serious bool) error {
+	r := newRecord(f, danger.Entry{Reported: id})
+	r.ID, r.Handoff = care.ID(signID("reported", id)), f.transferUnderWay()
+	found, err := f.tx.Get(table.Dangers, string(f.c.ID), string(r.ID), new(struct{}))
+	if err == nil && !found {
+		err = put(f.tx, table.Dangers, f.c.ID, string(r.ID), r)
+	}
+	if err == nil && isSerious(event, serious) {
+		_, err = f.raise(danger.Sign{ID: signID("incident", id), Kind: danger.Incident, Since: f.now, By: f.by, Balai: f.cfg.Balai, Incident: id})
+	}
+	return err
+}
+
+// incidentSheet is the register of incidents.
+func (cs *Cases) incidentSheet() *recordSheet[care.Incident] {
+	s := newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) casework.Day { return x.Day }))
+	s.added = func(f *caseTx, r care.Record[care.Incident]) error {
+		return f.incidentWaits(string(r.ID), r.Data.Kind, false)
+	}
+	return s
+}
+
+// WaitingIncidents returns the entries of the incidents in the case of d that nobody has seen to.
+func (d DangerFile) WaitingIncidents() (list []care.Record[danger.Entry]) {
+	for _, r := range d.episodes[0].entries {
+		if _, handled := handlingOf(d.episodes[0].entries, r.Data.Reported); r.Data.Reported != "" && !handled && !isOver(d.Case) {
+			list = append(list, r)
+		}
+	}
+	return list
+}
+
+func handlingOf(entries []care.Record[danger.Entry], incident string) (care.Record[danger.Entry], bool) {
+	return casework.First(entries, func(r care.Record[danger.Entry]) bool {
+		return r.Data.Handled != nil && r.Data.Handled.Incident == incident
+	})
+}
+
+// Incidents returns all incidents of a case: first those with something left to do, and the newest
+// first. The error is NotFound or Forbidden.
+func (cs *Cases) Incidents(ctx context.Context, by casework.Actor, id casework.CaseID) ([]ReportedIncident, error) {
+	return read(ctx, cs, by, string(table.CareIncidents), id, func(r *casework.Reader, c casework.Case) ([]ReportedIncident, error) {
+		return cs.incidentsFor(r, by, c)
+	})
+}
+
+func incidentOfNote(n casework.Note) ReportedIncident {
+	return ReportedIncident{
+		ID: string(n.ID), Note: n.ID, By: n.By, Profession: n.Profession, Balai: n.Balai, Hidden: n.Hidden,
+		IncidentReport: IncidentReport{Event: n.Event, Account: n.Text, At: n.At, Place: n.Place, Done: n.Activity},
+	}
+}
+
+func (cs *Cases) incidentsFor(tx casework.Tx, by casework.Actor, c casework.Case) ([]ReportedIncident, error) {
+	notes, err1 := cs.notesFor(tx, by, c)
+	register, err2 := records[care.Incident](tx, table.CareIncidents, c.ID)
+	entries, err3 := records[danger.Entry](tx, table.Dangers, c.ID)
+	tasks, err4 := records[care.Task](tx, table.Tasks, c.ID)
+	list := []ReportedIncident{}
+	for _, n := range notes {
+		first := string(firstWording(notes, n))
+		reported := slices.ContainsFunc(entries, func(r care.Record[danger.Entry]) bool { return r.Data.Reported == first })
+		if n.Corrected == "" && (n.Kind == incidentNote || reported) {
+			i := incidentOfNote(n)
+			i.ID, i.Day = first, casework.DayOf(n.At.In(cs.cfg.Zone))
+			list = append(list, i)
+		}
+	}
+	for _, r := range register {
+		d := r.Data
+		report := IncidentReport{Event: d.Kind, Account: d.Account, Place: d.Place, Done: casework.Visible(d.Done + "\n" + d.Told)}
+		list = append(list, ReportedIncident{ID: string(r.ID), IncidentReport: report, Day: d.Day, By: r.By, Balai: r.Balai})
+	}
+	for i := range list {
+		list[i].follow(entries, tasks, isOver(c))
+	}
+	rank := func(i ReportedIncident) int { return slices.Index([]bool{i.Waits, i.IsOpen(), true}, true) }
+	slices.SortFunc(list, func(a, b ReportedIncident) int {
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(b.Day, a.Day), b.At.Compare(a.At), cmp.Compare(a.ID, b.ID))
+	})
+	return list, errors.Join(err1, err2, err3, err4)
+}
+
+// follow adds what became of i.
+func (i *ReportedIncident) follow(entries []care.Record[danger.Entry], tasks []care.Record[care.Task], ended bool) {
+	r, handled := handlingOf(entries, i.ID)
+	for _, e := range entries {
+		i.Waits = i.Waits || e.Data.Reported == i.ID && !handled && !ended
+		i.Serious = i.Serious || e.Data.Raised != nil && e.Data.Raised.ID == signID("incident", i.ID)
+	}
+	if !handled {
+		return
+	}
+	i.Handling = &IncidentHandled{At: r.Written, By: r.By, Balai: r.Balai}
+	if !i.Hidden {
+		i.Handling.Done = r.Data.Handled.Done
+	}
+	if t, found := casework.First(tasks, func(t care.Record[care.Task]) bool { return string(t.ID) == r.Data.Handled.Task }); found {
+		if i.Handling.Next, i.Handling.Due = t.Data.What, t.Data.Due; t.Data.Done.IsZero() && !ended {
+			i.Handling.Task = t.ID
+		}
+	}
+}
+
+// HandleIncident says what was done about an incident, which then waits no longer. A mark stays.
+//
+// The error is Invalid with the fields, Conflict if somebody has seen to it already or the case has
+// ended, Forbidden or NotFound.
+func (cs *Cases) HandleIncident(
+	ctx context.Context, by casework.Actor, id casework.CaseID, incident string, in IncidentHandling,
+) (out ReportedIncident, err error) {
+	err = cs.write(ctx, by, casework.AddToCase, ofIncident, id, func(f *caseTx) error {
+		find := func() (found bool, err error) {
+			all, err := cs.incidentsFor(f.tx, by, f.c)
+			out, found = casework.First(all, func(i ReportedIncident) bool { return i.ID == incident })
+			return found, err
+		}
+		found, err := find()
+		_, closed := cs.addition(f.c, true)
+		switch {
+		case cmp.Or(err, closed) != nil:
+			return cmp.Or(err, closed)
+		case !found:
+			return casework.NotFound.Because("there is no such record")
+		case out.Hidden:
+			return casework.Forbidden.Because("this part of the case is for those who work with it")
+		case out.Handling != nil:
+			return casework.Conflict.Because("somebody has seen to this incident already")
+		}
+		if err := f.handle(out, in); err != nil {
+			return err
+		}
+		_, err = find()
+		return err
+	})
+	return zeroOnError(out, err)
+}
+
+func (f *caseTx) handle(i ReportedIncident, in IncidentHandling) error {
+	var faults casework.Checker
+	faults.Need("done", in.Done, casework.MaxText)
+	faults.Text("next", in.Next, casework.MaxValue)
+	if faults.Day("due", in.Due); len(faults) == 0 && in.Due != "" && in.Due < f.day(f.now) {
+		faults.Addf("due", "is on a day that has passed")
+	}
+	var n casework.Note
+	_, err := f.tx.Get(table.Notes, string(f.c.ID), i.ID, &n)
+	if err := cmp.Or(err, casework.Faulty(faults...)); err != nil {
+		return err
+	}
+	handled := danger.Handled{Incident: i.ID, Done: in.Done, Private: n.Confidential}
+	if casework.Visible(in.Next) != "" {
+		task := newRecord(f, care.Task{What: in.Next, Due: cmp.Or(in.Due, f.day(f.now).Plus(1))})
+		handled.Task, task.Handoff = string(task.ID), f.transferUnderWay()
+		if err := put(f.tx, table.Tasks, f.c.ID, string(task.ID), task); err != nil {
+			return err
+		}
+	}
+	r := newRecord(f, danger.Entry{Handled: &handled})
+	r.Handoff = f.transferUnderWay()
+	return saveRecord(f, table.Dangers, r)
+}

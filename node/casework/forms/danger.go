@@ -1,0 +1,140 @@
+package forms
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"serasi/node/casework"
+	"serasi/node/casework/danger"
+)
+
+// SafetyPlan is the code of the form that follows a mark of danger. The program's own begins with
+// version 2: an older node knows only first versions, and hands on the questions of all others.
+const SafetyPlan = "RK"
+
+// A DangerRule names the dangerous answers to a question, or the dangerous values of a score.
+type DangerRule struct {
+	Kind    danger.Kind `json:"kind" doc:"suicide plan, suicide attempt, suicidal thoughts, medical, threat, violence, harm, protection, incident or other"`
+	Is      []string    `json:"is,omitempty" doc:"Codes of a question that is answered from a list; yes or no"`
+	AtLeast *float64    `json:"atLeast,omitempty" doc:"Of a number, a scale or a score"`
+	AtMost  *float64    `json:"atMost,omitempty"`
+}
+
+func (r DangerRule) fitsNumber(n float64) bool {
+	return (r.AtLeast != nil || r.AtMost != nil) && (r.AtLeast == nil || n >= *r.AtLeast) && (r.AtMost == nil || n <= *r.AtMost)
+}
+
+func (r DangerRule) fits(answer string) bool {
+	n, err := strconv.ParseFloat(answer, 64)
+	return slices.Contains(r.Is, answer) || err == nil && r.fitsNumber(n)
+}
+
+// checkDangers checks the rules of a question that takes these codes, or numbers if there are none.
+func checkDangers(out *casework.Checker, rules []DangerRule, codes []string) {
+	if len(rules) > casework.MaxCodes {
+		out.Addf("danger", "must be 1 to %d", casework.MaxCodes)
+		return
+	}
+	for i, r := range rules {
+		at := casework.Indexed("danger", i)
+		out.OneOf(at+".kind", string(r.Kind), casework.StringsOf(danger.Kinds...)...)
+		switch bounded := r.AtLeast != nil || r.AtMost != nil; {
+		case codes != nil && (bounded || len(r.Is) == 0):
+			out.Addf(at+".is", "must name the dangerous answers, without atLeast and atMost")
+		case codes == nil && (!bounded || len(r.Is) > 0):
+			out.Addf(at+".atLeast", "or atMost must say which numbers are dangerous, without is")
+		case r.AtLeast != nil && r.AtMost != nil && *r.AtLeast > *r.AtMost:
+			out.Addf(at+".atMost", "is less than atLeast")
+		}
+		for j, code := range r.Is {
+			if codes != nil {
+				out.OneOf(casework.Indexed(at+".is", j), code, codes...)
+			}
+		}
+	}
+}
+
+func (f Field) checkDangers(out *casework.Checker, form Form) {
+	switch f.Kind {
+	case FieldYesNo:
+		checkDangers(out, f.Danger, []string{Yes, No})
+	case FieldChoice, FieldMulti, FieldScore:
+		codes := []string{}
+		for _, o := range form.options(f) {
+			codes = append(codes, o.Code)
+		}
+		checkDangers(out, f.Danger, codes)
+	case FieldNumber, FieldScale:
+		checkDangers(out, f.Danger, nil)
+	default:
+		if len(f.Danger) > 0 {
+			out.Addf("danger", "are not for this kind of field")
+		}
+	}
+}
+
+// DangerRules are those of one section, by the key of the question. A column has the key of its field,
+// a dot and its own; a score has a hash sign before its key.
+type DangerRules map[string][]DangerRule
+
+// DangerRules returns the rules of f by section. A balai's version that names none has those of the
+// program's form of its code: it may be older than the rules, or have lost them at an older node.
+func (f Form) DangerRules() map[string]DangerRules {
+	all := map[string]DangerRules{}
+	add := func(section, key string, rules []DangerRule) {
+		if len(rules) == 0 {
+			return
+		}
+		if all[section] == nil {
+			all[section] = DangerRules{}
+		}
+		all[section][key] = rules
+	}
+	for _, s := range f.Sections {
+		for _, field := range s.Fields {
+			add(s.Key, field.Key, field.Danger)
+			for _, column := range field.Fields {
+				add(s.Key, field.Key+"."+column.Key, column.Danger)
+			}
+		}
+	}
+	for _, score := range f.Scores {
+		add(score.Section, "#"+score.Key, score.Danger)
+	}
+	if len(all) == 0 && f.Balai != "" {
+		for _, ours := range builtInForms() {
+			if ours.Code == f.Code {
+				maps.Copy(all, ours.DangerRules())
+			}
+		}
+	}
+	return all
+}
+
+// A Danger is a dangerous answer: to which question, by its key in DangerRules, and of what kind.
+type Danger struct {
+	Question string
+	Kind     danger.Kind
+}
+
+// Dangers returns what is dangerous among the answers to a section of f, each once and in no order.
+func (f Form) Dangers(section string, rules DangerRules, v Values) (found []Danger) {
+	add := func(question string, fits func(DangerRule) bool) {
+		for _, r := range rules[question] {
+			if d := (Danger{question, r.Kind}); fits(r) && !slices.Contains(found, d) {
+				found = append(found, d)
+			}
+		}
+	}
+	for key, answers := range v {
+		if field, _, column, inRow := cellOf(key); inRow {
+			key = field + "." + column
+		}
+		add(key, func(r DangerRule) bool { return slices.ContainsFunc(answers, r.fits) })
+	}
+	for _, score := range f.ScoresOf(section, v) {
+		add("#"+score.Key, func(r DangerRule) bool { return score.Known && r.fitsNumber(score.Value) })
+	}
+	return found
+}

@@ -1,0 +1,226 @@
+package handoff
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/courier"
+)
+
+// An offer and its file say how the person stood when they were packed, and addenda follow only later. A
+// mark of danger cannot wait for them: whoever fetches and receives the person must know. So it goes
+// by itself whenever it changes. If it does not arrive, as at an older node, people are asked to telephone.
+
+const kindDanger courier.Kind = "danger"
+
+type dangerMessage struct {
+	referral.DangerNews
+	Handoff casework.HandoffID `json:"handoff"`
+}
+
+// withMark puts the mark of the person into the file of a case, and returns its signs.
+func (svc *Service) withMark(r *casework.Reader, b caseload.Bundle) (caseload.Bundle, *referral.DangerNews, error) {
+	file, err := caseload.DangersOf(r, b.Case, casework.Offer, svc.cfg.Balai)
+	signs := file.Travelling()
+	if err != nil || len(signs) == 0 {
+		return b, nil, err
+	}
+	b, err = b.WithSigns(signs)
+	return b, &referral.DangerNews{Signs: signs}, err
+}
+
+// watchesPerson reports whether the other end of r must hear of a mark.
+func (r record) watchesPerson() bool {
+	return r.Box == referral.Out && r.Case != "" && !r.Erased && r.Held != "" && !r.ended() && r.Stage != stageRejected
+}
+
+// dangerToTell returns the news that the destination of rec lacks, or nil.
+func (svc *Service) dangerToTell(tx casework.Tx, rec record) (*referral.DangerNews, error) {
+	if !rec.watchesPerson() {
+		return nil, nil
+	}
+	release, err := svc.mayLeave(tx, rec)
+	if standing.ObstacleIn(err) != 0 || errors.Is(err, casework.NotFound) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil || p.hasUntoldSecret(release.Case()) || p.Summary == nil { // those who read the offer need no grant for it
+		return nil, err
+	}
+	file, err := caseload.DangersOf(tx, release.Case(), "", svc.cfg.Balai)
+	if err != nil {
+		return nil, err
+	}
+	news, told := referral.DangerNews{Signs: file.Travelling(), At: svc.now()}, referral.DangerNews{}
+	if p.Danger != nil {
+		told = *p.Danger
+	}
+	if slices.EqualFunc(news.Signs, told.Signs, func(a, b danger.Sign) bool { return a.ID == b.ID }) {
+		return nil, nil
+	}
+	if !news.At.After(told.At) {
+		news.At = told.At.Add(time.Millisecond)
+	}
+	return &news, nil
+}
+
+// dangerToTake returns the signs that came for a case whose file is still on its way or has just come.
+func dangerToTake(tx casework.Tx, rec record) ([]danger.Sign, error) {
+	if rec.Box != referral.In || rec.Kind != referral.Transfer || rec.Case == "" || rec.Erased || rec.Held == "" {
+		return nil, nil
+	}
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil || p.Danger == nil || p.DangerTaken {
+		return nil, err
+	}
+	return p.Danger.Signs, nil
+}
+
+func (svc *Service) dangerIsDue(tx casework.Tx, rec record) (bool, error) {
+	news, err1 := svc.dangerToTell(tx, rec)
+	signs, err2 := dangerToTake(tx, rec)
+	return news != nil || len(signs) > 0, errors.Join(err1, err2)
+}
+
+// followDanger tells the destination of a mark that has changed. At the destination it puts such a mark on the case.
+func (svc *Service) followDanger(tx casework.Tx, rec record) error {
+	news, err1 := svc.dangerToTell(tx, rec)
+	signs, err2 := dangerToTake(tx, rec)
+	if err := errors.Join(err1, err2); err != nil || news == nil && len(signs) == 0 {
+		return err
+	}
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil {
+		return err
+	}
+	if news != nil {
+		p.Danger, p.DangerUnheard = news, len(news.Signs) > 0
+		return errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec), svc.sendDanger(tx, rec, *news))
+	}
+	if err := svc.cfg.Cases.TakeSigns(tx, rec.Case, signs); errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) {
+		return nil // the case is looked at again when its file has come
+	} else if err != nil {
+		return err
+	}
+	p.DangerTaken = true
+	return putCorrespondence(tx, rec, p)
+}
+
+func (svc *Service) sendDanger(tx casework.Tx, rec record, news referral.DangerNews) error {
+	release, err := svc.mayLeave(tx, rec)
+	if standing.ObstacleIn(err) != 0 {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	err = svc.dangers.Send(tx, release, courier.Message{
+		To: rec.To, Kind: kindDanger, About: "danger of " + string(rec.ID), Owner: rec.Held, Ref: dangerRef(rec, news), Body: dangerMessage{news, rec.ID},
+	})
+	if errors.Is(err, casework.Invalid) { // that balai is no member any more
+		return nil
+	}
+	return err
+}
+
+func dangerRef(rec record, news referral.DangerNews) string {
+	return fmt.Sprint(rec.ID, " ", news.At.UnixNano())
+}
+
+// dangerDone notes that the other balai has the newest news. Until then people are asked to telephone.
+func (svc *Service) dangerDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	id, _, _ := strings.Cut(m.Ref, " ")
+	rec, found, err := loadRecord(tx, casework.HandoffID(id))
+	if !found || rec.Erased || outcome != courier.Delivered {
+		return err
+	}
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil || !p.DangerUnheard || dangerRef(rec, *p.Danger) != m.Ref {
+		return err
+	}
+	p.DangerUnheard = false
+	return errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec))
+}
+
+func (svc *Service) receiveDanger(tx casework.Tx, from casework.BalaiCode, m dangerMessage) error {
+	bad := func(s danger.Sign) bool { return len(s.Check()) > 0 }
+	if !casework.IsID(string(m.Handoff)) || len(m.Signs) > casework.MaxRows || slices.ContainsFunc(m.Signs, bad) {
+		return errNoteNotNow
+	}
+	notYet := casework.Unavailable.Because("there is no such handoff")
+	rec, found, err := loadRecord(tx, m.Handoff)
+	switch {
+	case err != nil || rec.Erased:
+		return err
+	case !found: // the news may overtake the ledger
+		return notYet
+	case rec.Box != referral.In || from != rec.From:
+		return errNoteNotNow
+	}
+	p, err := loadCorrespondence(tx, rec)
+	switch {
+	case err != nil || p.Danger != nil && !m.At.After(p.Danger.At):
+		return err
+	case !rec.keepsNotes(p) && !rec.ended():
+		return notYet
+	case !rec.keepsNotes(p):
+		return nil
+	}
+	if rec.Case != "" { // an older program erased cases without marking their handoffs
+		if _, err := casework.CaseOf(tx, rec.Case); errors.Is(err, casework.NotFound) {
+			return nil
+		}
+	}
+	p.Danger, p.DangerTaken = &referral.DangerNews{At: m.At}, false
+	for _, s := range m.Signs {
+		p.Danger.Signs = append(p.Danger.Signs, s.Bare())
+	}
+	return errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec), svc.followDanger(tx, rec))
+}
+
+// openDangers are the marks of people whom this balai has offered to another.
+type openDangers struct{ *Service }
+
+func (svc *Service) joinDangers() {
+	svc.dangers = svc.cfg.Courier.Join("marks", openDangers{svc})
+	courier.Handle(svc.dangers, kindDanger, courier.Handler[dangerMessage]{Receive: svc.receiveDanger, Done: svc.dangerDone})
+}
+
+func (svc openDangers) Open(tx casework.Tx) (open []courier.Thing, err error) {
+	err = eachRecord(tx, func(r record) (bool, error) {
+		if !r.watchesPerson() {
+			return true, nil
+		}
+		p, err := loadCorrespondence(tx, r)
+		if p.Danger != nil && !p.Danger.At.IsZero() {
+			open = append(open, courier.Thing{With: r.To, ID: string(r.ID)})
+		}
+		return true, err
+	})
+	return open, err
+}
+
+func (svc openDangers) Repeat(tx casework.Tx, t courier.Thing) error {
+	rec, err := needRecord(tx, casework.HandoffID(t.ID))
+	if err != nil || !rec.watchesPerson() {
+		return err
+	}
+	p, err1 := loadCorrespondence(tx, rec)
+	c, err2 := casework.CaseOf(tx, rec.Case)
+	if errors.Is(err2, casework.NotFound) || p.Danger == nil || p.hasUntoldSecret(c) {
+		return err1
+	}
+	return errors.Join(err1, err2, svc.sendDanger(tx, rec, *p.Danger))
+}
+
+// End has nothing to do: a balai that has left expects nobody.
+func (openDangers) End(casework.Tx, courier.Thing) error { return nil }

@@ -1,0 +1,234 @@
+package waits
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+)
+
+// The kinds of errands about danger.
+const (
+	ToProtect     = "safety"         // somebody is in danger, and has no safety plan
+	InDanger      = "danger"         // the reader has not said that they know of it
+	DangerComes   = "danger comes"   // somebody in danger is expected from another balai, and their file is not here yet
+	DangerUnheard = "danger unheard" // the balai to which somebody is offered has not heard of their mark
+	ToReassess    = "danger review"  // a mark has stood for a week since its safety plan
+	IncidentOpen  = "incident"       // nobody has seen to an incident
+)
+
+// SectionDanger comes before all other sections of a Day.
+const SectionDanger = "danger"
+
+// anySupervisor stands among the roles of a watch for the supervisors of all units.
+const anySupervisor casework.Role = "any supervisor"
+
+// planWithin is how long somebody in danger may wait for a safety plan.
+const planWithin = 4 * time.Hour
+
+// isAlarm reports whether e stands above everything else.
+func (e Errand) isAlarm() bool {
+	return len(e.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen}, e.Kind)
+}
+
+// A watch is what a marked case asks, and of whom. Each reader sees other signs, so what waits for
+// them is decided when they ask.
+type watch struct {
+	file caseload.DangerFile
+	who  For
+}
+
+// readDanger adds the mark and the incidents of an open case to its entry.
+func (r *reader) readDanger(t *entry, c casework.Case) error {
+	file, err := caseload.DangersOf(r.tx, c, "", r.cfg.Balai)
+	if err != nil {
+		return err
+	}
+	for _, e := range file.WaitingIncidents() {
+		t.waits = append(t.waits, ofIncident(c, e.Data.Reported, r.staff[e.By].Name, e.Written, r.staff))
+	}
+	if !file.HasSigns() {
+		return nil
+	}
+	team, err := casework.RowsOf[access.TeamMember](r.tx, table.Teams, c.ID)
+	t.watch = &watch{file: file.Lean(), who: For{Users: []casework.UserID{c.Lead}, Roles: append(slices.Clone(chiefs), OnDuty)}}
+	if c.Unit == "" {
+		t.watch.who.Roles = append(t.watch.who.Roles, anySupervisor)
+	}
+	for _, m := range team {
+		t.watch.who.Users = append(t.watch.who.Users, m.User)
+	}
+	t.watch.who.Users = slices.DeleteFunc(t.watch.who.Users, func(u casework.UserID) bool { return u == "" })
+	return err
+}
+
+// ofIncident has an incident wait for the worker and the supervisor. The head hears of it if the case has no worker.
+func ofIncident(c casework.Case, id, reporter string, since time.Time, staff Staff) Wait {
+	e := Errand{
+		Kind: IncidentOpen, Words: reporter, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/kejadian/" + id,
+		Since: since, Due: since.Add(atOnce), Urgency: casework.Within24h,
+	}
+	if !staff.Works(c.Lead) {
+		return Wait{Errand: e, For: For{Roles: chiefs, May: casework.ReadCase}}
+	}
+	return Wait{Errand: e, For: For{Users: []casework.UserID{c.Lead}, Roles: []casework.Role{casework.Supervisor}, May: casework.ReadCase}}
+}
+
+// ofHandoffDanger returns what a mark asks in a handoff: a call to a balai that has not heard of it, and
+// attention for somebody who is expected and has no case here to carry the mark. Nobody tells the node
+// that either is done, so each waits for a day.
+func (r *reader) ofHandoffDanger(t *entry, id casework.HandoffID) ([]Wait, error) {
+	var rec referral.Stored
+	var told referral.Told
+	if _, err := r.tx.Get(table.Handoffs, casework.NodeOwner, string(id), &rec); err != nil {
+		return nil, err
+	}
+	_, err := r.tx.Get(table.Correspondence, rec.Held, string(id), &told)
+	s := told.Current()
+	if err != nil || s == nil || len(s.Dangers) == 0 {
+		return nil, err
+	}
+	e := Errand{Handoff: id, Balai: rec.From, Name: s.Initials, Dangers: s.Dangers, Urgency: casework.Within24h, Since: rec.Ticks.Answered}
+	if told.Danger != nil && told.Danger.At.After(e.Since) {
+		e.Since = told.Danger.At
+	}
+	switch {
+	case told.DangerUnheard:
+		e.Kind, e.Balai, e.Since = DangerUnheard, rec.To, told.Danger.At
+		who := For{Users: r.staff.active(t.on.lead), Roles: chiefs, May: casework.ReadCase}
+		return []Wait{{Errand: e, For: who, From: e.Since.Add(telephoneAfter), Until: e.Since.Add(within)}}, nil
+	case t.on.id == "" && rec.Box == referral.In && (rec.Stage == "accepted" || rec.Stage == "departed"):
+		e.Kind = DangerComes
+		who := For{Users: r.staff.active(rec.Worker, rec.Staff), Roles: append(slices.Clone(chiefs), OnDuty), May: casework.PrepareAnswer}
+		return []Wait{{Errand: e, For: who, Until: e.Since.Add(within)}}, nil
+	}
+	return nil, nil
+}
+
+// gate is the gate that also judges the parts of a case.
+func (x *Index) gate() caseload.Gate {
+	if gate, ok := x.cfg.Gate.(caseload.Gate); ok {
+		return gate
+	}
+	return access.Gate{Clock: x.cfg.Clock}
+}
+
+// ofMark returns what a mark asks of by, if anything. inCase asks what it waits for, whoever can do it.
+func (x *Index) ofMark(tx casework.Tx, by casework.Actor, f candidate) (_ candidate, waits bool) {
+	file, c := f.watch.file, f.watch.file.Case
+	m := file.For(tx, x.gate(), by)
+	if !m.Stands() {
+		return f, false
+	}
+	newest, at := m.Signs[0], "/kasus/"+string(c.ID)
+	reach := caseload.Reach(tx, x.cfg.Gate, by, c)
+	f.Errand = Errand{Case: c.ID, Number: c.Number, Dangers: m.Kinds(), Since: newest.Since, Urgency: casework.Within24h, Path: at}
+	f.For.May, f.veiled, f.signs = reach, caseload.OnlyWatches(reach), m.Signs
+	answers := f.inCase || by.User == c.Lead || reach == casework.ReadCase && slices.Contains(by.Roles, casework.Supervisor)
+	switch review := m.Planned.Add(week); {
+	case answers && m.Planned.IsZero() && c.State != casework.Arriving:
+		f.Kind, f.Path, f.Due = ToProtect, at+"/formulir/"+forms.SafetyPlan, newest.Since.Add(planWithin)
+	case !f.inCase && file.KnownTo(by.User, m.Signs).IsZero():
+		if f.Kind = InDanger; reach != casework.ReadCase {
+			f.Path = "/bahaya/" + string(c.ID)
+		}
+	case (f.inCase || reach == casework.ReadCase && isChief(by)) && !m.Planned.IsZero() && !review.After(x.cfg.Clock()):
+		f.Kind, f.Path, f.Urgency, f.Since, f.Due = ToReassess, at+"/bahaya", "", review, review.Add(within)
+	default:
+		return f, false
+	}
+	if f.inCase && f.Kind == ToReassess {
+		f.Roles = chiefs
+	} else if f.inCase {
+		f.Users, f.Roles = slices.DeleteFunc([]casework.UserID{c.Lead}, func(u casework.UserID) bool { return u == "" }), []casework.Role{casework.Supervisor}
+	}
+	return f, true
+}
+
+// withMarks puts in place of each marked case what it asks of by. Those who may not know of a danger
+// do not even hear that something waits.
+func (x *Index) withMarks(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate) {
+	for _, f := range list {
+		waits := true
+		if f.watch != nil {
+			f, waits = x.ofMark(tx, by, f)
+		}
+		if waits && (f.watch == nil && !f.isAlarm() || x.may(tx, by, f) == nil) {
+			out = append(out, f)
+		}
+	}
+	return foldAlarms(out)
+}
+
+// foldAlarms makes one row of a serious incident and the mark that it alone has raised.
+func foldAlarms(list []candidate) []candidate {
+	folded := map[casework.CaseID]bool{}
+	for _, mark := range list {
+		waits := func(s danger.Sign) int {
+			return slices.IndexFunc(list, func(f candidate) bool {
+				return f.Kind == IncidentOpen && f.Path == "/kasus/"+string(mark.Case)+"/kejadian/"+s.Incident
+			})
+		}
+		if mark.watch == nil || slices.ContainsFunc(mark.signs, func(s danger.Sign) bool { return waits(s) < 0 }) {
+			continue
+		}
+		folded[mark.Case] = true
+		for _, s := range mark.signs {
+			list[waits(s)].Dangers = mark.Dangers
+		}
+	}
+	return slices.DeleteFunc(list, func(f candidate) bool { return f.watch != nil && folded[f.Case] })
+}
+
+// kinOf returns the rows of the other cases of a person, which show the signs of this one.
+func (r *reader) kinOf(id casework.CaseID) (rows []row, err error) {
+	var c casework.Case
+	if found, err := r.tx.Get(table.Cases, string(id), string(id), &c); err != nil || !found {
+		for t := range r.marked { // an erased case no longer says whose it was
+			rows = append(rows, t.at)
+		}
+		return rows, err
+	}
+	all, err := casework.CasesWithSecret(r.tx, c)
+	for _, other := range all {
+		rows = append(rows, rowOf(other.ID))
+	}
+	return rows, err
+}
+
+// markedFor returns the marks that by sees in the cases that they read.
+func (x *Index) markedFor(tx casework.Tx, by casework.Actor) map[casework.CaseID][]danger.Kind {
+	x.mu.Lock()
+	files := make([]caseload.DangerFile, 0, len(x.marked))
+	for t := range x.marked {
+		files = append(files, t.watch.file)
+	}
+	x.mu.Unlock()
+	marks := map[casework.CaseID][]danger.Kind{}
+	for _, file := range files {
+		if caseload.Reach(tx, x.cfg.Gate, by, file.Case) != casework.ReadCase {
+			continue
+		}
+		if m := file.For(tx, x.gate(), by); m.Stands() {
+			marks[file.Case.ID] = m.Kinds()
+		}
+	}
+	return marks
+}
+
+// markedOrder lists the open cases among marks.
+func (x *Index) markedOrder(marks map[casework.CaseID][]danger.Kind) caseOrder {
+	order := caseOrder{byDeadline: true}
+	for t := range x.marked {
+		if marks[t.on.id] != nil {
+			order.insert(t)
+		}
+	}
+	return order
+}
