@@ -42,7 +42,7 @@ func (w *world) serve(name string) {
 var carePages = []pageRow{
 	{name: "plan", as: "worker", path: "/kasus/{served}/rencana", says: "berjalan 10 meter"},
 	{name: "plan, none", as: "worker", path: "/kasus/{case}/rencana", says: "Asesmen dulu"},
-	{name: "plan, on offer", as: "worker", path: "/kasus/{frozen}/rencana", says: "Saat ini hanya bisa dibaca"},
+	{name: "plan, on offer", as: "worker", path: "/kasus/{frozen}/rencana", says: "Isi kasus dibekukan"},
 	{name: "plan, forbidden", as: "admin", path: "/kasus/{served}/rencana", says: "Tidak diizinkan"},
 	{name: "goal", as: "worker", path: "/kasus/{served}/rencana/tujuan", says: "Tujuan terukur"},
 	{name: "goal, wrong", as: "worker", path: "/kasus/{served}/rencana/tujuan", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
@@ -120,9 +120,9 @@ func servedInTheBrowser(t *testing.T, script bool) {
 	worker.fill("activity", "makan malam")
 	worker.fill("base", "residensial")
 	worker.submit()
-	worker.see("makan malam", "Tersimpan.")
+	worker.see("Makan malam", "Tersimpan.")
 
-	worker.click("Rencana layanan")
+	worker.click("Asesmen dan rencana")
 	worker.see("Asesmen dulu")
 	worker.click("Tambah tujuan")
 	worker.submit()
@@ -156,13 +156,14 @@ func servedInTheBrowser(t *testing.T, script bool) {
 	worker.submit()
 	worker.see("Melati, A, 1")
 
-	worker.click("Terminasi")
+	worker.click("Asesmen dan rencana")
+	worker.click("Akhiri kasus")
 	worker.see("1 tujuan belum ada hasilnya")
 	worker.click("berjalan 10 meter")
 	worker.fill("outcome", "tercapai")
 	worker.submit()
 	worker.see("Tercapai")
-	worker.click("Terminasi")
+	worker.click("Akhiri kasus")
 	worker.fill("reason", "reunifikasi")
 	worker.fill("outcome", "tercapai")
 	worker.fill("destination", "rumah nenek")

@@ -147,10 +147,9 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 
 	p.visit(at)
 	p.atStage("Implementasi")
-	p.shootBoth("service")
 	p.next("Catat layanan pertama")
+	p.shootBoth("service")
 	p.click("Catat pengurusan")
-	p.visit(at)
 	p.click("Tinjau rencana bersama tim")
 	p.fill("decision.0.what", "Rencana diteruskan")
 	p.click("Simpan pembahasan")

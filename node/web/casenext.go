@@ -8,6 +8,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -29,7 +30,8 @@ type caseTodo struct {
 	// that is too long for that.
 	form      func() (templ.Component, error)
 	press     ui.Act       // does it at once, in place of href
-	otherWays []ui.NavItem // for when it cannot be done, or something else is due
+	otherWays []ui.NavItem // for when it cannot be done
+	besides   []ui.NavItem // what else may be due
 }
 
 func (t caseTodo) act() ui.Act {
@@ -181,7 +183,7 @@ func (v *visit) stageTodo(f caseFile) caseTodo {
 		todo.tagKind, todo.tag = v.lateness(f.Dues[i])
 	}
 	if !f.mayEdit() {
-		todo.href, todo.otherWays = "", nil
+		todo.href, todo.otherWays, todo.besides = "", nil, nil
 	}
 	return todo
 }
@@ -236,11 +238,26 @@ func (v *visit) serviceTodo(f caseFile) caseTodo {
 		return caseTodo{what: v.t("front.end"), href: v.casePath("terminasi"), button: v.t("next.open.end")}
 	}
 	todo := caseTodo{what: v.t("front.do.service"), href: v.casePath("layanan") + "#tujuan", button: v.t("next.open.service")}
-	if !f.Days[casework.Served].IsZero() {
-		todo.what, todo.otherWays = v.t("next.service"), []ui.NavItem{{Href: v.casePath("konferensi", "baru"), Label: v.t("next.open.review")}}
+	if todo.form = v.servicesInPlace; !f.Days[casework.Served].IsZero() {
+		todo.what, todo.besides = v.t("next.service"), []ui.NavItem{{Href: v.casePath("konferensi", "baru"), Label: v.t("next.open.review")}}
 	}
 	if f.Case.Stage == casework.Monitoring {
-		todo.otherWays = append(todo.otherWays, ui.NavItem{Href: v.casePath("terminasi"), Label: v.t("front.end")})
+		todo.besides = append(todo.besides, ui.NavItem{Href: v.casePath("terminasi"), Label: v.t("front.end")})
 	}
 	return todo
+}
+
+// servicesInPlace are the open goals, each with the one click that records its service.
+func (v *visit) servicesInPlace() (templ.Component, error) {
+	file, err := v.carePart(care.PartServices)
+	if err != nil || file.Write != nil || file.Plan.Current == nil || !v.may(access.Assist) {
+		return nil, err
+	}
+	work := sessionWork{records: true, thenToCase: true}
+	for _, g := range file.Plan.Current.Data.Goals {
+		if g.Outcome == "" {
+			work.goals = append(work.goals, caseload.BriefGoalOf(g, file.Care.Services, file.Today))
+		}
+	}
+	return nextServices(v, work), nil
 }

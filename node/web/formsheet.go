@@ -105,6 +105,7 @@ func (v *visit) onwardButton(s foldedSheet) ui.Act {
 	case sectionAfter(s.SheetView, s.current) != noSection:
 	case !s.Form.Signed:
 		return ui.Press("lanjut", "1", v.t("plan.form.finish"))
+	case slices.ContainsFunc(s.Requests, forms.Request.IsOpen): // the signature would end what a colleague was asked
 	case s.file.Can(casework.WriteCase) && (lacks == noSection || lacks == s.current):
 		return ui.Press("lanjut", andSign, v.t("plan.form.sign"))
 	}

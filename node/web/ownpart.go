@@ -73,6 +73,8 @@ type sessionWork struct {
 	form    *ui.Form
 	records bool // the visitor may record a session
 	free    bool // also one that serves no goal
+
+	thenToCase bool // the click is the next step of the case, and leads back there
 }
 
 // sessionFormOf returns sent if it is the form of a session. Else it is a new one, for today or for the
@@ -117,6 +119,8 @@ func (v *visit) goalWithBeads(w sessionWork, g caseload.BriefGoal) (string, ui.G
 	}
 	if g.GivenToday {
 		p.Note = v.t("session.today")
+	} else if w.thenToCase {
+		p.Act = ui.PostTo(v.ownPath("sesi"), label, "goal", string(g.ID), "ke", "kasus")
 	} else if w.records {
 		p.Act = ui.PostTo(v.ownPath("sesi"), label, "goal", string(g.ID))
 	}
@@ -172,6 +176,8 @@ func (v *visit) recordSession() error {
 		return v.showFaults(f, err, v.showServices)
 	case !s.Own:
 		return v.done(nil, v.ownHome("tujuan"), v.t("session.already"))
+	case f.Value("ke") == "kasus":
+		return v.done(nil, v.casePath(), v.t("session.saved", "day", v.day(s.Day)))
 	}
 	return v.done(nil, v.ownHome("tujuan"), v.t("session.saved", "day", v.day(s.Day)))
 }
