@@ -64,6 +64,9 @@ func (d *demo) askFromHome(ctx context.Context) error {
 	if _, err := c.ReplyToPublicRequest(ctx, r.ID, r.Version, reply); err != nil {
 		return err
 	}
+	if err := d.daughterAsks(ctx); err != nil {
+		return err
+	}
 	d.state.HomeCode = issued.Code
 	return d.save()
 }

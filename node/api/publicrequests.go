@@ -3,11 +3,12 @@ package api
 import (
 	"serasi/node/access"
 	"serasi/node/casework"
+
+	asking "serasi/node/request"
 )
 
-import asking "serasi/node/request"
-
 func (a *API) publicRequestRoutes() {
+	a.circleRoutes()
 	r, requests := a.chapter("public"), a.cfg.Requests
 	r.get("/public-port", "getPublicPort", casework.ReadStatus).does("Whether families and partners can reach this balai, and where",
 		passActor(requests.PublicPort))

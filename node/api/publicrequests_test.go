@@ -66,4 +66,12 @@ func everyPublicRequestCall(w *world, do doer) {
 	var r asking.PublicRequest
 	do(w, "budi", "GET", at, "", 200).into(&r)
 	do(w, "budi", "POST", base+"/cases/"+string(r.Case)+"/codes", `{"holder":"adik","givenBy":"person"}`, 201)
+
+	people := base + "/cases/" + string(r.Case) + "/people"
+	var aunt struct{ ID string }
+	do(w, "budi", "POST", people, `{"name":"Bude Sri"}`, 201).into(&aunt)
+	do(w, "budi", "PUT", people+"/"+aunt.ID, `{"name":"Bude Sri","phone":"0800"}`, 200, ifMatch(`"1"`))
+	do(w, "budi", "POST", people+"/"+aunt.ID+"/answer", `{"answer":"health","givenBy":"person","how":"signs"}`, 200)
+	do(w, "budi", "POST", people+"/"+aunt.ID+"/code", "", 201)
+	do(w, "budi", "GET", people, "", 200)
 }

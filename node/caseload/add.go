@@ -2,6 +2,7 @@ package caseload
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -296,20 +297,7 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 		case !c.Withdrawn.IsZero():
 			return nil
 		}
-		c.Withdrawn = f.now
-		if c.At.After(f.now) { // the clock of a PC at the desk may have been ahead
-			c.Withdrawn = c.At
-		}
-		if f.c.Handoff != "" {
-			c.Handoff = f.c.Handoff
-		}
-		if err := put(f.tx, table.Consents, id, string(consent), c); err != nil {
-			return err
-		}
-		if err := f.tellOfWithdrawal(c); err != nil {
-			return err
-		}
-		return f.save(true)
+		return cmp.Or(f.withdraw(&c), f.save(true))
 	})
 	if closed {
 		c = casework.Consent{ID: c.ID, Case: c.Case, Withdrawn: c.Withdrawn}

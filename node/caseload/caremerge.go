@@ -19,6 +19,11 @@ func (m *merger) care(c care.Care) error {
 					continue
 				}
 			}
+			if s, ok := r.Data.(care.Someone); ok {
+				if err := indexNumbers(m.tx, m.c.ID, s); err != nil {
+					return err
+				}
+			}
 			m.added = true
 			if err := put(m.tx, kind.Table, m.c.ID, string(r.ID), r); err != nil {
 				return err

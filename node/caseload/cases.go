@@ -93,6 +93,7 @@ type Cases struct {
 	fresh   map[casework.CaseID]struct{} // changed while Rebuild runs; nil otherwise
 
 	waits Waits
+	doors sync.Map // of Door, by ByRequest and ByReferral
 
 	decoding chan struct{} // full while Thumbnail has a picture in memory
 }

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 
 	"serasi/node/casework"
@@ -60,6 +61,7 @@ func (cs *Cases) counts(tx casework.Tx, by casework.Actor, c casework.Case) (n C
 		}
 	}
 	relatives, err := cs.relatives(tx, by, c)
-	n.People += len(relatives)
-	return n, err
+	around, also := cs.countPeople(tx, by, c)
+	n.People += len(relatives) + around
+	return n, cmp.Or(err, also)
 }

@@ -32,6 +32,7 @@ var nothingToEnd = map[table.Name]string{
 	table.Discharges:  "the record of an end",
 	table.Visits:      "a visit that took place",
 	table.Dangers:     "only added; TestTheMarkArrivesAlsoThroughAnOlderNode lowers a mark that came",
+	table.Circle:      "people, about whom the next balai asks and writes itself",
 	loans:             "travels in the tests of this package only",
 }
 

@@ -68,8 +68,8 @@ type Progress struct {
 }
 
 // ProgressFor is the only way by which news of a case reaches an outsider. It returns the zero
-// Progress, without an error, if the case is secret, restricted, erased or unknown, or if no consent
-// for this outsider holds now. Callers ask at each look and keep no copy, so that a withdrawal works at once.
+// Progress, without an error, if the case is secret, restricted, erased or unknown, if the outsider is
+// barred, or if no consent for them holds now. Callers ask at each look and keep no copy, so that a withdrawal works at once.
 func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (Progress, error) {
 	if consent, err := cs.ProgressConsent(tx, id, to); err != nil || consent == "" { // spares the search for doubles
 		return Progress{}, err
@@ -78,7 +78,11 @@ func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (P
 	if !may {
 		return Progress{}, err
 	}
-	return zeroOnError(cs.progressOf(casework.AsNode(tx), r))
+	tx = casework.AsNode(tx)
+	if barred, err := cs.isBarred(tx, r.Case(), to); barred || err != nil {
+		return Progress{}, err
+	}
+	return zeroOnError(cs.progressOf(tx, r))
 }
 
 // isNamedIn does not count a consent that an officer gave in the person's place: news is never urgent.
@@ -192,14 +196,13 @@ func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.Cas
 	if err != nil {
 		return err
 	}
-	c = withStoredWay(c)
-	c.ID, c.Case, c.By, c.Balai, c.At = casework.ConsentID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai, f.now
-	c.Handoff = f.outgoingTransfer()
+	c = f.stampConsent(c)
 	if err := cmp.Or(casework.Faulty(c.Check()...), cs.checkInCareOrClosed(f.c)); err != nil {
 		return err
 	}
 	if to, ok := outsiderOf(c); ok {
-		if first, err := cs.ProgressConsent(tx, id, to); err != nil || first != "" {
+		first, err := cs.ProgressConsent(tx, id, to)
+		if err := cmp.Or(err, f.noteAgreed(to)); err != nil || first != "" {
 			return err
 		}
 	}

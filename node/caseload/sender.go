@@ -81,7 +81,7 @@ func senderNumbersOf(tx casework.Tx, id casework.CaseID) ([]string, error) {
 
 // findWithSenderNumber puts the cases that came under the number q.Text before what the index finds.
 func (cs *Cases) findWithSenderNumber(tx casework.Tx, q casework.Query) (ids []casework.CaseID, next string, err error) {
-	if !strings.ContainsAny(q.Text, "0123456789") {
+	if !strings.ContainsAny(q.Text, "0123456789") && !strings.HasPrefix(FoldNumber(q.Text), "P-") { // that of a request may be all letters
 		return cs.cfg.Index.Find(q), "", nil
 	}
 	key := senderKey(q.Text)

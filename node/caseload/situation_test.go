@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/caseload"
+	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 )
 
@@ -24,13 +24,17 @@ func TestContactsRespectWhatPeopleAskedFor(t *testing.T) {
 		_, err = d.Forms().Save(ctx, worker, c.ID, sheet.ID, section, 0, values)
 		ok(t, err)
 	}
-	s, err := d.Situation(ctx, worker, c.ID, "en")
+	circle, err := d.Circle(ctx, worker, c.ID, "en")
 	ok(t, err)
-	want := []caseload.Contact{
+	var got []care.SomeoneDetails
+	for _, a := range circle.People {
+		got = append(got, a.SomeoneDetails)
+	}
+	want := []care.SomeoneDetails{
 		{Name: "Darto", Guardian: true, Barred: true},
 		{Name: "Endang", Relation: "Mother", Phone: "0800 2"},
 	}
-	if !slices.Equal(s.Contacts, want) {
-		t.Errorf("contacts %+v", s.Contacts)
+	if !slices.Equal(got, want) {
+		t.Errorf("contacts %+v", got)
 	}
 }

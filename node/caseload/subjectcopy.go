@@ -25,6 +25,7 @@ func (b Bundle) ForSubject() Bundle {
 	b.Consents = clearedCopy(b.Consents, func(c *casework.Consent) { c.By = "" })
 	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) { s.By, s.Signatures = "", nil })
 	b.Filled.Answers = clearedCopy(b.Filled.Answers, func(a *forms.Answer) { a.By = "" })
+	b = b.withoutReporters()
 	b.Care = b.Care.WithoutAccounts()
 	b.Letters = clearedCopy(b.Letters, func(l *letter.Letter) { l.By, l.Steps = "", nil })
 	return b

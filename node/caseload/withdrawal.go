@@ -13,6 +13,21 @@ import (
 // consent that was withdrawn (UU 27/2022 art. 40: three times 24 hours).
 const withdrawalDays = 3
 
+// withdraw ends c now. The caller saves the case.
+func (f *caseTx) withdraw(c *casework.Consent) error {
+	c.Withdrawn = f.now
+	if c.At.After(f.now) { // the clock of a PC at the desk may have been ahead
+		c.Withdrawn = c.At
+	}
+	if f.c.Handoff != "" {
+		c.Handoff = f.c.Handoff
+	}
+	if err := put(f.tx, table.Consents, f.c.ID, string(c.ID), *c); err != nil {
+		return err
+	}
+	return f.tellOfWithdrawal(*c)
+}
+
 // tellOfWithdrawal sees to it that whoever got data under c is told. On the way
 // to the same balai the withdrawal goes along as an addendum.
 func (f *caseTx) tellOfWithdrawal(c casework.Consent) error {

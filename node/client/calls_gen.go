@@ -565,6 +565,36 @@ func (c *Client) ReferOutside(ctx context.Context, id string, in NewOutside) (Ou
 	return call[Outside](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/outside", Body: in})
 }
 
+// GetCircle calls GET /api/v1/cases/{id}/people.
+// The people around the person, and what each may hear.
+func (c *Client) GetCircle(ctx context.Context, id string) (Circle, error) {
+	return call[Circle](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/people"})
+}
+
+// AddSomeone calls POST /api/v1/cases/{id}/people.
+// Add somebody to them.
+func (c *Client) AddSomeone(ctx context.Context, id string, in SomeoneDetails) (Around, error) {
+	return call[Around](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/people", Body: in})
+}
+
+// ChangeSomeone calls PUT /api/v1/cases/{id}/people/{row}.
+// Correct, bar or remove one of them.
+func (c *Client) ChangeSomeone(ctx context.Context, id string, row string, version uint64, in SomeoneDetails) (Around, error) {
+	return call[Around](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/people/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
+// RecordNewsAnswer calls POST /api/v1/cases/{id}/people/{row}/answer.
+// Record whether the person lets them hear.
+func (c *Client) RecordNewsAnswer(ctx context.Context, id string, row string, in NewsAnswer) (Around, error) {
+	return call[Around](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/people/" + segment(row) + "/answer", Body: in})
+}
+
+// GiveCodeToSomeone calls POST /api/v1/cases/{id}/people/{row}/code.
+// Make a code for one who may hear, in place of any earlier one.
+func (c *Client) GiveCodeToSomeone(ctx context.Context, id string, row string) (IssuedCode, error) {
+	return call[IssuedCode](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/people/" + segment(row) + "/code"})
+}
+
 // GetPlan calls GET /api/v1/cases/{id}/plan.
 // The plan in force, the draft, and older versions; the ETag is what an edit names.
 func (c *Client) GetPlan(ctx context.Context, id string) (CareFile, error) {

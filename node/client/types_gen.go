@@ -219,6 +219,34 @@ type ArchiveCaseInput struct {
 	Kind string `json:"kind"` // whole, or subject: the copy for the person it is about
 }
 
+// Around is the schema Around of the OpenAPI document.
+type Around struct {
+	ID       string    `json:"id"`
+	Version  uint64    `json:"version"` // 0 as long as only the intake form or a consent names them
+	Name     string    `json:"name,omitempty"`
+	Relation string    `json:"relation,omitempty"` // To the person, in words
+	Phone    string    `json:"phone,omitempty"`    // Or another way to reach them
+	Note     string    `json:"note,omitempty"`
+	Guardian bool      `json:"guardian,omitempty"`
+	Barred   bool      `json:"barred,omitempty"`   // Must not be contacted, and hears nothing
+	Unnamed  bool      `json:"unnamed,omitempty"`  // Reported the person, who must not learn who it was
+	Removed  bool      `json:"removed,omitempty"`  // Was added by mistake, or has nothing to do with the person any more
+	Came     string    `json:"came,omitempty"`     // request, referral, code or intake; absent if added by hand
+	Reporter bool      `json:"reporter,omitempty"` // The intake form names them as who reported
+	ByForm   bool      `json:"byForm,omitempty"`   // It is the intake form that bars them or keeps them unnamed
+	Office   string    `json:"office,omitempty"`   // The partner for which they referred
+	Number   string    `json:"number,omitempty"`   // Of their request or referral, as they know it
+	Ref      string    `json:"ref,omitempty"`      // The id of that, while this balai has it
+	Asked    time.Time `json:"asked,omitzero"`     // When they asked or referred
+	Hears    string    `json:"hears,omitempty"`    // progress, health or nothing; absent until the person has answered
+	Answered time.Time `json:"answered,omitzero"`
+	Consent  string    `json:"consent,omitempty"`  // The one that holds
+	AgreedAt string    `json:"agreedAt,omitempty"` // It was given at this other balai, and opens nothing here
+	Follows  bool      `json:"follows,omitempty"`  // They have a code or a desk at which this balai's news shows
+	Waits    bool      `json:"waits,omitempty"`    // They wait for news, and the person has not been asked
+	MayAsk   bool      `json:"mayAsk,omitempty"`   // The person can be asked about them now
+}
+
 // Arrival is the schema Arrival of the OpenAPI document.
 type Arrival struct {
 	Age         *int      `json:"age,omitempty"`        // In years, roughly
@@ -752,6 +780,13 @@ type Choice struct {
 	Workshop  []WorkshopQueue `json:"workshop,omitempty"` // Its lists for what the person waits for, or else all its lists
 	Drops     []string        `json:"drops,omitempty"`    // Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
 	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place, if the plan asks for training
+}
+
+// Circle is the schema Circle of the OpenAPI document.
+type Circle struct {
+	People []Around `json:"people"`
+	Silent string   `json:"silent,omitempty"` // Why the person is not asked: secret, restricted or died
+	Hidden bool     `json:"hidden,omitempty"` // Your part in the team does not include the family
 }
 
 // CivilPaper is the schema CivilPaper of the OpenAPI document.
@@ -3330,6 +3365,13 @@ type NewcomerInput struct {
 	Unborn bool         `json:"unborn,omitempty"`
 }
 
+// NewsAnswer is the schema NewsAnswer of the OpenAPI document.
+type NewsAnswer struct {
+	Answer  string `json:"answer"`  // progress: the place and the stage. health: that too, but only from staff
+	GivenBy string `json:"givenBy"` // person or guardian
+	How     string `json:"how"`     // spoken, signs, thumbprint, written or video
+}
+
 // NewsConsent is the schema NewsConsent of the OpenAPI document.
 type NewsConsent struct {
 	GivenBy string `json:"givenBy"`       // person or guardian
@@ -4062,46 +4104,48 @@ type PublicPort struct {
 
 // PublicRequest is the schema PublicRequest of the OpenAPI document.
 type PublicRequest struct {
-	ID          string        `json:"id"`
-	Complaint   bool          `json:"complaint,omitempty"`
-	Bidang      string        `json:"bidang,omitempty"`
-	At          time.Time     `json:"at"`                  // When it came
-	WaitsFrom   time.Time     `json:"waitsFrom,omitzero"`  // From when it waits for staff here
-	Due         time.Time     `json:"due,omitzero"`        // From when it waits for the head too
-	Answered    time.Time     `json:"answered,omitzero"`   // Absent again once the asker adds or withdraws
-	Outcome     string        `json:"outcome,omitempty"`   // served, referred, closed, spam, case, or passed if another balai answered
-	AgreedBy    string        `json:"agreedBy,omitempty"`  // Who agreed that the asker sees an outcome without a case
-	AgreedHow   string        `json:"agreedHow,omitempty"` // How they said so, if that was noted
-	Recalled    bool          `json:"recalled,omitempty"`  // The balai that passed it here has taken it back
-	Withdrawn   bool          `json:"withdrawn,omitempty"`
-	Appointment Appointment   `json:"appointment,omitzero"`
-	Cancelled   Appointment   `json:"cancelled,omitzero"` // The appointment that the balai called off, until there is another
-	ToCall      bool          `json:"toCall,omitempty"`   // Its day or hour was closed, and nobody has told the asker yet
-	Case        string        `json:"case,omitempty"`
-	From        string        `json:"from,omitempty"`    // The balai that passed it here
-	To          string        `json:"to,omitempty"`      // The balai that it was passed to
-	Bounced     string        `json:"bounced,omitempty"` // The balai whose node did not take it
-	Gone        bool          `json:"gone,omitempty"`    // The balai in bounced is no member any more
-	Unheard     bool          `json:"unheard,omitempty"` // The balai that passed it here has lost it, or is no member any more: the code shows nothing from here
-	Network     string        `json:"network,omitempty"` // Equal for unanswered requests from one network
-	Version     uint64        `json:"version"`
-	Number      string        `json:"number"`
-	State       string        `json:"state"` // waiting, appointments, passed or answered
-	Said        Submission    `json:"said"`
-	Added       []DatedText   `json:"added,omitempty"`
-	Replies     []DatedText   `json:"replies,omitempty"`
-	Confirmed   bool          `json:"confirmed,omitempty"` // The asker will come to the appointment
-	MayReply    bool          `json:"mayReply"`            // A reply or an appointment would reach the asker
-	Alike       int           `json:"alike,omitempty"`     // Other unanswered requests from the same network
-	Free        []Appointment `json:"free,omitempty"`      // Of one request: the times that still have a place
-	Warnings    []Warning     `json:"warnings,omitempty"`  // After a reply: its appointment is on a closed day, outside working hours, or full
+	ID           string        `json:"id"`
+	Complaint    bool          `json:"complaint,omitempty"`
+	Bidang       string        `json:"bidang,omitempty"`
+	At           time.Time     `json:"at"`                  // When it came
+	WaitsFrom    time.Time     `json:"waitsFrom,omitzero"`  // From when it waits for staff here
+	Due          time.Time     `json:"due,omitzero"`        // From when it waits for the head too
+	Answered     time.Time     `json:"answered,omitzero"`   // Absent again once the asker adds or withdraws
+	Outcome      string        `json:"outcome,omitempty"`   // served, referred, closed, spam, case, or passed if another balai answered
+	AgreedBy     string        `json:"agreedBy,omitempty"`  // Who agreed that the asker sees an outcome without a case
+	AgreedHow    string        `json:"agreedHow,omitempty"` // How they said so, if that was noted
+	Recalled     bool          `json:"recalled,omitempty"`  // The balai that passed it here has taken it back
+	Withdrawn    bool          `json:"withdrawn,omitempty"`
+	Appointment  Appointment   `json:"appointment,omitzero"`
+	Cancelled    Appointment   `json:"cancelled,omitzero"` // The appointment that the balai called off, until there is another
+	ToCall       bool          `json:"toCall,omitempty"`   // Its day or hour was closed, and nobody has told the asker yet
+	Case         string        `json:"case,omitempty"`
+	From         string        `json:"from,omitempty"`    // The balai that passed it here
+	To           string        `json:"to,omitempty"`      // The balai that it was passed to
+	Bounced      string        `json:"bounced,omitempty"` // The balai whose node did not take it
+	Gone         bool          `json:"gone,omitempty"`    // The balai in bounced is no member any more
+	Unheard      bool          `json:"unheard,omitempty"` // The balai that passed it here has lost it, or is no member any more: the code shows nothing from here
+	Network      string        `json:"network,omitempty"` // Equal for unanswered requests from one network
+	Version      uint64        `json:"version"`
+	Number       string        `json:"number"`
+	State        string        `json:"state"` // waiting, appointments, passed or answered
+	Said         Submission    `json:"said"`
+	Added        []DatedText   `json:"added,omitempty"`
+	Replies      []DatedText   `json:"replies,omitempty"`
+	Confirmed    bool          `json:"confirmed,omitempty"`    // The asker will come to the appointment
+	MayReply     bool          `json:"mayReply"`               // A reply or an appointment would reach the asker
+	Alike        int           `json:"alike,omitempty"`        // Other unanswered requests from the same network
+	AskersNumber string        `json:"askersNumber,omitempty"` // The number that the asker was given; another one if the request was passed here
+	Free         []Appointment `json:"free,omitempty"`         // Of one request: the times that still have a place
+	Warnings     []Warning     `json:"warnings,omitempty"`     // After a reply: its appointment is on a closed day, outside working hours, or full
 }
 
 // PublicRequests is the schema PublicRequests of the OpenAPI document.
 type PublicRequests struct {
 	Items  []PublicRequest `json:"items"`
 	Next   string          `json:"next,omitempty"`
-	Counts map[string]int  `json:"counts"` // By state; a waiting request with an appointment counts in both
+	Counts map[string]int  `json:"counts"`           // By state; a waiting request with an appointment counts in both
+	WentTo string          `json:"wentTo,omitempty"` // If a whole number finds nothing here: the balai to which that request was passed
 }
 
 // Question is the schema Question of the OpenAPI document.
@@ -4926,6 +4970,18 @@ type SiteReport struct {
 	Findings []SiteFinding `json:"findings"` // Each item of access and environment, and the rooms that there are
 	Remark   string        `json:"remark,omitempty"`
 	Site     string        `json:"site"` // Its name; a report replaces the one of the same name
+}
+
+// SomeoneDetails is the schema SomeoneDetails of the OpenAPI document.
+type SomeoneDetails struct {
+	Barred   bool   `json:"barred,omitempty"` // Must not be contacted, and hears nothing
+	Guardian bool   `json:"guardian,omitempty"`
+	Name     string `json:"name,omitempty"`
+	Note     string `json:"note,omitempty"`
+	Phone    string `json:"phone,omitempty"`    // Or another way to reach them
+	Relation string `json:"relation,omitempty"` // To the person, in words
+	Removed  bool   `json:"removed,omitempty"`  // Was added by mistake, or has nothing to do with the person any more
+	Unnamed  bool   `json:"unnamed,omitempty"`  // Reported the person, who must not learn who it was
 }
 
 // SparedTraces is the schema SparedTraces of the OpenAPI document.

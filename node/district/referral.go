@@ -177,6 +177,7 @@ type Card struct {
 	Edits    int               `json:"edits,omitempty"`    // how often its draft was changed: the version of the text
 	StandIns []casework.UserID `json:"standIns,omitempty"` // take the next step, because nobody whose step it is can sign in
 	Stranded bool              `json:"stranded,omitempty"` // nobody at the partner can take the next step
+	Introduced bool `json:"introduced,omitempty"` // its case knows who referred
 }
 
 // Outsider is the partner of a card as consents name it.

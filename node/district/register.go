@@ -261,7 +261,10 @@ func (r *Register) takeIn(tx *casework.Reader, by casework.Actor, rec *record, k
 	for _, m := range rec.file.Messages {
 		err = cmp.Or(err, r.noteMessage(tx, rec, by.User, m))
 	}
-	return cmp.Or(err, caseload.IndexSenderNumber(tx, c.ID, rec.Number))
+	if err == nil {
+		rec.Introduced, err = r.cfg.Cases.Introduce(tx, by.User, c.ID, r.referrer(rec))
+	}
+	return err
 }
 
 // caseToJoin returns the known case if it is open and as secret as the referral, else none.
@@ -279,6 +282,9 @@ func (r *Register) caseToJoin(tx *casework.Reader, by casework.Actor, rec *recor
 	}
 	return c, r.cfg.Gate.Check(tx, by, casework.WriteCase, &c)
 }
+
+// mayShowNews is false of a referral that no consent opens to its partner.
+func (k Card) mayShowNews() bool { return !k.Shredded && !k.Recalled && len(k.Secrecy) == 0 }
 
 // recordConsent lets the partner hear of this one referral. A case has one consent for each partner,
 // so that one withdrawal ends all news to it.

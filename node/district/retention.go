@@ -22,6 +22,9 @@ const (
 
 // Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
 func (r *Register) Sweep(ctx context.Context) error {
+	if err := r.introduceEarlierReferrers(ctx); err != nil { // before their files go
+		return err
+	}
 	var ids []string
 	err := r.cfg.Store.View(func(tx casework.Tx) error {
 		cards, err := allCards(tx)

@@ -38,6 +38,7 @@ func Open(cfg Config) (*Register, error) {
 	}); err != nil {
 		return nil, err
 	}
+	cfg.Cases.UseDoor(care.ByReferral, door{})
 	agents, err := cfg.Accounts.ForPartners()
 	return &Register{&room{cfg, agents}}, err
 }

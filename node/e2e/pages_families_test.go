@@ -1,7 +1,7 @@
 package e2e_test
 
 var familyPages = []pageRow{
-	{name: "members", as: "worker", path: "/kasus/{case}/anggota", says: "Tambah anggota"},
+	{name: "members", as: "worker", path: "/kasus/{case}/anggota", says: "Keluarga dan yang merujuk"},
 	{name: "member, new", as: "worker", path: "/kasus/{case}/anggota/baru", says: "Tahun lahir"},
 	{name: "relatives", as: "worker", path: "/kasus/{case}/kerabat", says: "Simpan hubungan", do: func(p *tab) {
 		p.fill("q", "Budi")

@@ -190,10 +190,13 @@ func (s *Service) Close(ctx context.Context, by casework.Actor, id ID, version u
 		if err != nil {
 			return err
 		}
-		if err := cmp.Or(s.fileInCase(r, by), s.finish(r, in.Outcome)); err != nil || in.Known == "" || in.Outcome == Spam {
+		if err := cmp.Or(s.fileInCase(r, by), s.finish(r, in.Outcome)); err != nil || in.Known == "" {
 			return err
 		}
-		return s.waitForLead(r, by)
+		if r.Introduced = in.Outcome == Spam; r.Introduced { // nobody is asked about its sender, later neither
+			return nil
+		}
+		return cmp.Or(s.introduce(r, by), s.waitForLead(r, by))
 	})
 }
 

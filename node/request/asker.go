@@ -125,7 +125,7 @@ func (s *Service) newsOf(r *record) (News, error) {
 // ownNews is what this balai may tell. A consent that was given at another balai does not count for it.
 func (s *Service) ownNews(r *record) (n News, err error) {
 	n = News{Appointment: r.Appointment, Cancelled: r.Cancelled, Replies: r.Replies, Progress: r.Agreed}
-	if r.Case != "" {
+	if r.Case != "" && !r.Replaced {
 		n.Progress, err = s.cfg.Cases.ProgressFor(r.tx, r.Case, s.outsider(r))
 	}
 	if r.MeetsOfCase && n.Progress == (caseload.Progress{}) {
@@ -142,7 +142,10 @@ func (n News) permittedReplies() []DatedText {
 }
 
 func (s *Service) outsider(r *record) caseload.Outsider {
-	return caseload.Outsider{Key: string(s.cfg.Balai) + " " + r.ID.Number(), Name: cmp.Or(r.usableContent().Said.Asker, "Pemegang kode")}
+	return caseload.Outsider{
+		Key:  cmp.Or(r.Holder, string(s.cfg.Balai)+" "+r.ID.Number()),
+		Name: cmp.Or(r.usableContent().Said.Asker, caseload.NamelessHolder),
+	}
 }
 
 var errTooManyChanges = casework.TooMany.Because("nothing more can be added to this request; please call the balai")

@@ -58,7 +58,7 @@ func (s *Service) OpenCase(
 			}
 			r.Case, r.AgreedBy, r.AgreedHow, r.Bidang = opened[0].Case.ID, "", "", cmp.Or(in.Bidang, r.Bidang)
 			r.Unfiled, r.SaidUnfiled = 0, false
-			err := cmp.Or(s.takeBack(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.finish(r, BecameCase))
+			err := cmp.Or(s.takeBack(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.introduce(r, by), s.finish(r, BecameCase))
 			if err != nil || in.Consent == (NewsConsent{}) {
 				return err
 			}
@@ -203,6 +203,6 @@ func (s *Service) GiveCode(ctx context.Context, by casework.Actor, id casework.C
 			return err
 		}
 		tx.Line.Case, tx.Line.Person = "", "" // the line of the consent names them
-		return cmp.Or(s.addConsent(r, by, in.NewsConsent), s.finish(r, BecameCase))
+		return cmp.Or(s.introduce(r, by), s.addConsent(r, by, in.NewsConsent), s.finish(r, BecameCase))
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/room"
@@ -41,6 +42,7 @@ func New(cfg Config) (*Service, error) {
 		return nil, err
 	}
 	s := &Service{cfg: cfg}
+	cfg.Cases.UseDoor(care.ByRequest, door{})
 	s.post = cfg.Courier.Join("requests", openRequests{s})
 	courier.Handle(s.post, kindPassed, courier.Handler[passed]{Receive: s.receivePassed, Done: s.passDone})
 	courier.Handle(s.post, kindCheck, courier.Handler[check]{Receive: s.receiveCheck, Done: s.checkDone})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/access"
@@ -18,15 +17,16 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 	news, err2 := s.ownNews(r)
 	alike, err3 := loadOf(r.tx, r.Network)
 	return PublicRequest{
-		Card:      r.Card,
-		Number:    r.ID.Number(),
-		State:     r.state(s.cfg.Now()),
-		Said:      shown.Said,
-		Added:     shown.Added,
-		Replies:   shown.Replies,
-		Confirmed: r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
-		MayReply:  r.To == "" && !r.Recalled && !r.Unheard && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
-		Alike:     max(alike-1, 0),
+		Card:         r.Card,
+		Number:       r.ID.Number(),
+		AskersNumber: r.askersNumber(),
+		State:        r.state(s.cfg.Now()),
+		Said:         shown.Said,
+		Added:        shown.Added,
+		Replies:      shown.Replies,
+		Confirmed:    r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
+		MayReply:     r.To == "" && !r.Recalled && !r.Unheard && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
+		Alike:        max(alike-1, 0),
 	}, cmp.Or(err1, err2, err3)
 }
 
@@ -52,7 +52,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id ID) (out Public
 // A Query asks for a page of requests. An empty field does not filter.
 type Query struct {
 	State   string // one of States
-	Number  string // a part of a number, or a whole code
+	Number  string // a part of any number that it has had, or a whole code
 	Network string
 	Cursor  string
 	Limit   int // 0: 50
@@ -60,9 +60,10 @@ type Query struct {
 
 // PublicRequests is a page of the list.
 type PublicRequests struct {
-	Items  []PublicRequest `json:"items"`
-	Next   string          `json:"next,omitempty"`
-	Counts map[string]int  `json:"counts" doc:"By state; a waiting request with an appointment counts in both"`
+	Items  []PublicRequest    `json:"items"`
+	Next   string             `json:"next,omitempty"`
+	Counts map[string]int     `json:"counts" doc:"By state; a waiting request with an appointment counts in both"`
+	WentTo casework.BalaiCode `json:"wentTo,omitempty" doc:"If a whole number finds nothing here: the balai to which that request was passed"`
 }
 
 // List returns a page: what is due first, and of the answered the newest.
@@ -70,7 +71,11 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out Pub
 	var f casework.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
 	err = s.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "public requests", func(tx *casework.Reader) error {
-		cards, counts, err := s.matches(tx, by, q)
+		all, err := allCards(tx)
+		cards, counts := s.matches(tx, by, all, q)
+		if len(counts) == 0 {
+			out.WentTo = s.wentTo(all, q.Number)
+		}
 		page, bad := listing.Cut(cards, func(c storedCard) listing.Key { return c.sortKey(q.State) }, q.Cursor, cmp.Or(q.Limit, 50))
 		out.Counts, out.Next = counts, page.Next
 		for _, c := range page.Items {
@@ -93,12 +98,11 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out Pub
 }
 
 // matches returns the requests that fit q.
-func (s *Service) matches(tx *casework.Reader, by casework.Actor, q Query) (fitting []storedCard, counts map[string]int, err error) {
-	cards, err := allCards(tx)
+func (s *Service) matches(tx *casework.Reader, by casework.Actor, cards []storedCard, q Query) (fitting []storedCard, counts map[string]int) {
 	counts = map[string]int{}
 	now, codeHash := s.cfg.Now(), hexDigest(normalizeCode(q.Number))
 	for _, c := range cards {
-		named := strings.Contains(c.ID.Number(), strings.ToUpper(q.Number)) || c.CodeHash == codeHash
+		named := q.Number == "" || s.hasNumber(c, q.Number) || c.CodeHash == codeHash
 		if !named || q.Network != "" && q.Network != c.Network || c.Deleting || !s.mayRead(tx, by, c) {
 			continue
 		}
@@ -113,7 +117,7 @@ func (s *Service) matches(tx *casework.Reader, by casework.Actor, q Query) (fitt
 			fitting = append(fitting, c)
 		}
 	}
-	return fitting, counts, err
+	return fitting, counts
 }
 
 // sortKey puts what one network sent in bulk behind all others that wait.

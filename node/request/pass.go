@@ -31,6 +31,7 @@ const (
 type passed struct {
 	askerPart
 	Ref       ID              `json:"ref"`
+	First     ID              `json:"first,omitempty"` // its id where the asker wrote, if it was passed before
 	Bidang    referral.Bidang `json:"bidang,omitempty"`
 	Changes   int             `json:"changes,omitempty"`
 	Withdrawn bool            `json:"withdrawn,omitempty"`
@@ -118,6 +119,7 @@ func (s *Service) send(r *record, again bool) error {
 	body := passed{
 		askerPart: r.usableContent().askerPart,
 		Ref:       r.ID,
+		First:     cmp.Or(r.First, r.Ref),
 		Bidang:    r.Bidang,
 		Changes:   r.Changes,
 		Withdrawn: r.Withdrawn,
@@ -198,7 +200,7 @@ func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 }
 
 func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in passed) error {
-	id := ID(hexDigest(string(from), string(in.Ref))) // so that no balai can name the request of another
+	id := passedID(from, in.Ref)
 	r, err := load(tx, id)
 	if in.Recalled {
 		if err != nil {
@@ -211,6 +213,7 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 	}
 	f := slices.Concat(in.Said.check(), in.ComesTo.check(), checkTexts(in.Added, maxReplies))
 	f.NeedID("ref", string(in.Ref))
+	f.ID("first", string(in.First))
 	in.Bidang.Check(&f)
 	if err := casework.Faulty(f...); err != nil || in.Said.Complaint {
 		return cmp.Or(err, errNotMovable)
@@ -226,6 +229,7 @@ func (s *Service) receivePassed(tx casework.Tx, from casework.BalaiCode, in pass
 			return cmp.Or(err, errTooMany) // its key is about to be shredded; the sender tries again
 		}
 		r = &record{tx: tx}
+		r.First = in.First
 		r.Card, r.Ref, r.Said = Card{ID: id, At: s.cfg.Now(), From: from, Bidang: in.Bidang}, in.Ref, in.Said
 		err = cmp.Or(r.admit(sender{Network: hexDigest(string(from))}), s.recordAsker(r, "public asks"))
 	}

@@ -16,6 +16,7 @@ type storedCard struct {
 	Card
 	CodeHash string `json:"codeHash,omitempty"`
 	Ref      ID     `json:"ref,omitempty"`      // its ID at the balai From
+	First    ID     `json:"first,omitempty"`    // and at the balai that the asker wrote to, if that is yet another
 	Changes  int    `json:"changes,omitempty"`  // made by the asker
 	Crowded  bool   `json:"crowded,omitempty"`  // its network had sent several, so only staff book for it
 	Counted  bool   `json:"counted,omitempty"`  // in the monthly report
@@ -36,6 +37,10 @@ type storedCard struct {
 	AnsweredThere time.Time          `json:"answeredThere,omitzero"` // when another balai first answered; never cleared
 	TakenFrom     casework.BalaiCode `json:"takenFrom,omitempty"`    // had it until it became a case here; the code still shows its news
 	QuietRecall   bool               `json:"quietRecall,omitempty"`  // the asker must not notice that the balai From took it back
+
+	Introduced bool   `json:"introduced,omitempty"` // its case knows who asked
+	Holder     string `json:"holder,omitempty"`     // how consents name the holder, if they stood around the person before they got this code
+	Replaced   bool   `json:"replaced,omitempty"`   // the holder got a new code, so this one shows nothing of the case
 
 	ForLead bool        `json:"forLead,omitempty"` // finished with a known case, and waits only so that its lead reads it
 	Erased  bool        `json:"erased,omitempty"`  // it had a case that is gone; never cleared

@@ -140,6 +140,8 @@ type PublicRequest struct {
 	MayReply  bool        `json:"mayReply" doc:"A reply or an appointment would reach the asker"`
 	Alike     int         `json:"alike,omitempty" doc:"Other unanswered requests from the same network"`
 
+	AskersNumber string `json:"askersNumber,omitempty" doc:"The number that the asker was given; another one if the request was passed here"`
+
 	Free     []Appointment      `json:"free,omitempty" doc:"Of one request: the times that still have a place"`
 	Warnings []casework.Warning `json:"warnings,omitempty" doc:"After a reply: its appointment is on a closed day, outside working hours, or full"`
 }

@@ -33,6 +33,9 @@ func (s *Service) Run(ctx context.Context) {
 
 // Sweep shreds the requests whose time is over. A card goes last, so that a crash leaves no key behind.
 func (s *Service) Sweep(ctx context.Context) error {
+	if err := s.introduceEarlierAskers(ctx); err != nil { // before their requests go
+		return err
+	}
 	expired, err := s.expiredCards()
 	if err != nil || expired == nil {
 		return err

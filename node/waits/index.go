@@ -28,6 +28,8 @@ type Config struct {
 	Cards func(ctx context.Context, by casework.Actor, ids []casework.CaseID) ([]casework.Card, error)
 	// Progress says what a partner may hear of a case.
 	Progress func(casework.Tx, casework.CaseID, caseload.Outsider) (caseload.Progress, error)
+	// Unasked lists who waits for news of a case while the person has not been asked. nil: nobody.
+	Unasked func(casework.Tx, casework.Case) ([]caseload.Around, error)
 	// Shares runs f on several cores, each with a view and a share of the owners
 	// of its own. nil: one view has all.
 	Shares func(f func(tx casework.Tx, mine func(owner string) bool) error) error
@@ -156,6 +158,7 @@ func Over(cases *caseload.Cases) *Index {
 		Guard: casework.Guard{Store: s.Store, Gate: s.Gate, Trail: s.Trail},
 		Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
 		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards, Progress: cases.ProgressFor,
+		Unasked: cases.Unasked,
 	}
 	return x
 }
@@ -173,6 +176,7 @@ var caseTables = map[table.Name]bool{
 	table.Steps:        true,
 	table.Tasks:        true,
 	table.Plans:        true,
+	table.Circle:       true,
 	table.Consents:     true,
 	table.Limits:       true,
 	table.Conferences:  true,

@@ -308,6 +308,11 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	if err := r.readDanger(t, c); err != nil {
 		return nil, err
 	}
+	unasked, err := r.ofUnasked(c)
+	if err != nil {
+		return nil, err
+	}
+	t.waits = append(t.waits, unasked...)
 	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err

@@ -164,6 +164,7 @@ var sheetPlaces = map[string]string{
 	"alat":         "layanan#alat",
 	"program":      "layanan#program",
 	"kejadian":     "layanan#kejadian",
+	"anggota":      "orang#anggota",
 }
 
 // sheetAt is the kind of record whose forms are under path.
@@ -175,6 +176,8 @@ func (s *Site) sheetRoutes(k careSheet) {
 	at := "/kasus/{id}/" + k.path
 	if k.path == "layanan" {
 		s.page("GET "+at, (*visit).servicesTabPage, recordLists+" getMedicines", casework.ReadCase)
+	} else if k.part == care.PartMembers { // its address also gives the table
+		s.page("GET "+at, (*visit).householdPage, "listHouseholdMembers listHouseholdMembersCSV", casework.ReadCase)
 	} else if place, inTab := sheetPlaces[k.path]; inTab {
 		s.leadsTo("GET "+at, place, recordLists, casework.ReadCase)
 	} else {
@@ -191,9 +194,6 @@ func (v *visit) recordsPage(k careSheet) error {
 	file, err := v.carePart(k.part)
 	if err != nil {
 		return err
-	}
-	if k.part == care.PartMembers {
-		return v.showHousehold(k, file)
 	}
 	all := k.rows(file.Care)
 	page, next := pageOf(v, all, func(r careRow) string { return string(r.id) })

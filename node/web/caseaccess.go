@@ -15,7 +15,7 @@ import (
 func (s *Site) caseAccessRoutes() {
 	s.page("GET /kasus/{id}/akses", (*visit).looksPage, "listLooks audit", casework.ReadAudit)
 	s.page("GET /kasus/{id}/akses/cetak", (*visit).looksPaper, "listLooks", casework.ReadAudit)
-	s.page("GET /kasus/{id}/tim", (*visit).teamPage, "listTeam", casework.ReadCase)
+	s.leadsTo("GET /kasus/{id}/tim", "orang#tim", "listTeam", casework.ReadCase)
 	s.page("POST /kasus/{id}/tim", (*visit).addMember, "addMember", casework.Assign)
 	s.page("POST /kasus/{id}/tim/keluar", (*visit).dropMember, "dropMember", casework.Assign)
 	s.page("GET /kasus/{id}/darurat", (*visit).glassPage, OnlyForm, casework.BreakGlass)
@@ -96,21 +96,6 @@ func (v *visit) colleagueOptions(list []casework.Colleague) []ui.Option {
 	return out
 }
 
-func (v *visit) teamPage() error { return v.showTeam(v.plain()) }
-
-func (v *visit) showTeam(f *ui.Form) error {
-	team, err := v.cfg.People.Team(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	names, list, err := v.allNames()
-	if err != nil {
-		return err
-	}
-	f.Action = "/kasus/" + v.part("id") + "/tim"
-	return v.show(ui.PageProps{Title: v.t("team.title"), Form: f}, teamBody(v, f, team, names, v.colleagueOptions(list)))
-}
-
 // dayIn reads a date field that may be empty. What is no day comes back as a
 // moment long past, to be refused by the use case that asks for a later one.
 func (v *visit) dayIn(f *ui.Form, name string) time.Time {
@@ -131,16 +116,16 @@ func (v *visit) addMember() error {
 		User: casework.UserID(f.Value("user")), As: f.Value("as"), Until: v.dayIn(f, "until"),
 	})
 	if err != nil {
-		return v.showFaults(f, err, v.showTeam)
+		return v.showFaults(f, err, v.circleWith(teamForm, ""))
 	}
-	return v.done(nil, "/kasus/"+v.part("id")+"/tim", v.t("team.added"))
+	return v.done(nil, v.casePath("orang"), v.t("team.added"))
 }
 
 func (v *visit) dropMember() error {
 	if err := v.cfg.People.DropMember(v.ctx, v.by, v.caseID(), casework.UserID(v.plain().Value("user"))); err != nil {
 		return err
 	}
-	return v.done(nil, "/kasus/"+v.part("id")+"/tim", v.t("team.dropped"))
+	return v.done(nil, v.casePath("orang"), v.t("team.dropped"))
 }
 
 // glassPage asks why somebody must see a case that is not theirs.
@@ -314,17 +299,6 @@ func (v *visit) glassPath(kind casework.Kind) string {
 
 func (v *visit) partOptions() []ui.Option {
 	return withBlank(v.t("team.choose"), v.options("teampart", access.TeamParts...))
-}
-
-func (v *visit) teamLine(m access.TeamMember) ui.LineProps {
-	line := ui.LineProps{What: v.code("teampart", m.As), WhenNote: v.t("team.open")}
-	if !m.Until.IsZero() {
-		line.WhenNote = v.t("front.until", "day", words.Date(v.ctx, m.Until))
-	}
-	if v.may(casework.Assign) {
-		line.Act = ui.PostTo(v.casePath("tim", "keluar"), v.t("team.drop.do"), "user", string(m.User))
-	}
-	return line
 }
 
 func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {

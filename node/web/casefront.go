@@ -8,7 +8,6 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/web/ui"
@@ -131,22 +130,6 @@ func (v *visit) journey(f caseFile) []journeyStop {
 		return append(stops, left)
 	}
 	return append(stops, here)
-}
-
-func (v *visit) contactLine(c caseload.Contact) ui.NewsProps {
-	line := ui.NewsProps{Note: c.Relation}
-	switch {
-	case c.Guardian:
-		line.Note = joinNonEmpty(c.Relation, v.t("front.guardian"))
-	case c.Reporter:
-		line.Note = joinNonEmpty(c.Relation, v.t("front.reporter"))
-	}
-	line.End = c.Phone
-	number := strings.NewReplacer(" ", "", "-", "", "(", "", ")", "").Replace(c.Phone)
-	if number != "" && strings.Trim(number, "+0123456789") == "" {
-		line.EndHref = "tel:" + number
-	}
-	return line
 }
 
 // readerOptions are the colleagues whom a note may be for.

@@ -78,11 +78,11 @@ func (v *visit) professions(codes []string) (out []ui.Option) {
 
 // consentWords is a consent in one line.
 func (v *visit) consentWords(c casework.Consent) string {
-	parts := []string{words.Code(v.ctx, "consent.scope", c.Scope)}
-	if to := string(c.Recipient) + c.Partner; to != "" {
-		parts = append(parts, v.t("consent.to", "balai", to))
+	parts := []string{v.consentTitle(c)}
+	if _, news := caseload.ProgressRecipient(c); !news { // its title says the purpose
+		parts = append(parts, c.Purpose)
 	}
-	parts = append(parts, c.Purpose, v.code("consent.way", caseload.WayOf(c)))
+	parts = append(parts, v.code("consent.way", caseload.WayOf(c)))
 	if !c.Withdrawn.IsZero() {
 		parts = append(parts, v.t("consent.withdrawn", "date", words.Date(v.ctx, c.Withdrawn)))
 	} else if !c.Valid(v.now()) {

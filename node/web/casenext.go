@@ -65,6 +65,8 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 	for _, e := range f.waits.Items {
 		switch {
 		case strings.HasPrefix(e.Kind, waits.IsDue), e.Kind == waits.Resting, e.Kind == waits.HalfTyped:
+		case e.Kind == waits.AskForFamily, e.Kind == waits.AskForPartner: // somebody too ill to answer must not hold up the case
+			ofOthers = append(ofOthers, v.errandTodo(f, e))
 		case e.Urgency != "" || v.isWaitedFor(e) || e.Kind == waits.ToApprove && f.Next == casework.PlanApproved:
 			pressing = append(pressing, v.errandTodo(f, e))
 		default:

@@ -137,7 +137,7 @@ func (v *visit) meansOptions() []ui.Option {
 
 func (v *visit) consentTitle(c casework.Consent) string {
 	if name, ok := caseload.ProgressRecipient(c); ok {
-		return v.t("consent.progress", "name", name)
+		return v.t("consent.hears."+caseload.HeardUnder(c), "name", name)
 	}
 	title := v.code("consent.scope", c.Scope)
 	if to := cmp.Or(v.partnerName(partner.ConsentAt(v.cfg.Balai, c).Recipient), string(c.Recipient), c.Partner); to != "" {

@@ -2,8 +2,9 @@ package web
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
-	"strconv"
+	"strings"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -11,10 +12,11 @@ import (
 	"serasi/node/web/ui"
 )
 
-// frontFamily is how many members, and how many relatives, the first page of a case shows.
-const frontFamily = 6
+// mostFoundRelatives is how many cases a search for a relative offers.
+const mostFoundRelatives = 6
 
 func (s *Site) familyRoutes() {
+	s.circleRoutes()
 	s.page("GET /kasus/{id}/kerabat", (*visit).relativesPage, "listRelatives listRelativesCSV", casework.ReadCase)
 	s.page("POST /kasus/{id}/kerabat", (*visit).relate, "relate unrelate searchCases", casework.WriteCase, casework.ReadCase)
 }
@@ -34,24 +36,35 @@ var memberSheet = sheetOf("anggota", "members", care.PartMembers,
 	func(c care.Care) []care.Record[care.HouseholdMember] { return c.Members },
 )
 
-func (v *visit) showHousehold(k careSheet, file care.File) error {
+// householdPage leads to the tab, unless the list is to be taken away.
+func (v *visit) householdPage() error {
 	if v.wantsTable() {
 		return v.takeAway(v.cfg.Cases.MembersTable(v.ctx, v.by, v.caseID(), v.query("lihat"), v.display.Lang))
 	}
-	rows, chips := narrowFamily(v, k.rows(file.Care), func(r careRow) casework.Day { return r.data.(care.HouseholdMember).Until })
-	slices.Reverse(rows) // in the order in which they were added
-	return v.show(ui.PageProps{Title: v.t("care.members"), OwnHead: true}, householdBody(v, k, file, rows, chips))
+	return v.to(address(v.casePath("orang"), v.r.URL.Query()) + "#anggota")
 }
 
-// narrowFamily returns the members or relatives of the chosen view, and the chips of all views.
-func narrowFamily[T any](v *visit, all []T, until func(T) casework.Day) (shown []T, chips []ui.NavItem) {
+func (v *visit) membersTablePath() string {
+	return address(v.casePath("anggota"), url.Values{"bentuk": {"csv"}, "lihat": v.r.URL.Query()["lihat"]})
+}
+
+// householdRows returns the members of the chosen view in the order in which they were added, and
+// the chips of all views once somebody has left.
+func (v *visit) householdRows(file care.File) (shown []careRow, chips []ui.NavItem) {
+	all := memberSheet.rows(file.Care)
+	slices.Reverse(all)
 	for _, view := range append([]string{""}, caseload.FamilyViews...) {
-		list := slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !caseload.InFamilyView(view, until(x), v.thisDay()) })
+		list := slices.DeleteFunc(slices.Clone(all), func(r careRow) bool {
+			return !caseload.InFamilyView(view, r.data.(care.HouseholdMember).Until, v.thisDay())
+		})
 		chip := v.filterChip("lihat", view, v.t("family.view."+cmp.Or(view, "all")))
-		if chip.Count = len(list); chip.Current {
+		if chip.Count, chip.Href = len(list), v.casePath("orang")+"?lihat="+view+"#anggota"; chip.Current {
 			shown = list
 		}
 		chips = append(chips, chip)
+	}
+	if chips[len(chips)-1].Count == 0 && v.query("lihat") == "" {
+		chips = nil
 	}
 	return shown, chips
 }
@@ -68,27 +81,8 @@ func (v *visit) householdWords(f caseFile) string {
 	}
 }
 
-func (v *visit) presentMembers(f caseFile) (list []care.HouseholdMember) {
-	for _, r := range f.Members {
-		if r.Data.BelongsOn(v.thisDay()) {
-			list = append(list, r.Data)
-		}
-	}
-	return list
-}
-
-func (v *visit) memberLine(m care.HouseholdMember) ui.NewsProps {
-	line := ui.NewsProps{Note: v.code("care.member", m.Role)}
-	if m.Persons > 1 {
-		line.End = v.n("family.people", m.Persons)
-	} else if m.Born != 0 {
-		line.End = v.t("family.born", "year", strconv.Itoa(m.Born))
-	}
-	return line
-}
-
-func (v *visit) relationWords(r caseload.Relative) string {
-	parts := []string{v.t("family.kind." + r.Kind)}
+func (v *visit) relationWords(r caseload.Relation) string {
+	parts := []string{strings.ToLower(v.t("family.kind." + r.Kind))}
 	if r.From != "" {
 		parts = append(parts, v.t("front.since", "day", v.day(r.From)))
 	}
@@ -102,48 +96,76 @@ func (f caseFile) mayRelate() bool {
 	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Arriving
 }
 
-func (v *visit) relativeLine(f caseFile, r caseload.Relative) ui.LineProps {
-	line := ui.LineProps{
-		Href:     "/kasus/" + string(r.Other),
-		Note:     v.ageAndSex(r.Card),
-		What:     v.relationWords(r),
-		WhenNote: r.Card.Number,
+func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps {
+	var kinds []string
+	for _, one := range r.Relations() {
+		kinds = append(kinds, v.relationWords(one))
 	}
-	if r.Case != f.Case.ID {
-		line.Act = ui.GoTo(casePath(r.Case, "kerabat"), v.t("family.elsewhere")).About(r.Card.Name)
-	} else if f.mayRelate() {
-		line.Act = ui.PostTo(v.casePath("kerabat"), v.t("family.unrelate"), "hapus", string(r.Other)).About(r.Card.Name)
+	line := ui.SomeoneProps{
+		Href:  "/kasus/" + string(r.Other),
+		Is:    joinNonEmpty(append(kinds, v.yearsOld(r.Card.Age))...),
+		About: v.howRelativeStands(r),
+	}
+	switch {
+	case v.isLostGuardian(c, r):
+		line.Hears, line.HearsNote, line.Kind = v.t("circle.noguardian"), v.t("circle.noguardian.more"), ui.Wait
+		if c.mayChange() {
+			line.Act = ui.GoTo(v.casePath("orang")+"?"+addingForm+"=1#"+addingForm, v.t("circle.noguardian.go"))
+		}
+		return line
+	case r.Doubt != "":
+		line.Hears, line.HearsNote, line.Kind = v.t("circle.doubt"), v.t("circle.doubt.more"), ui.Wait
+	}
+	if r.Case != c.Case.ID {
+		line.Act = ui.GoTo(casePath(r.Case, "orang"), v.t("family.elsewhere"))
+	} else if c.mayRelate() {
+		line.Act = ui.PostTo(v.casePath("kerabat"), v.t("family.unrelate"), "hapus", string(r.Other))
 	}
 	return line
 }
 
+func (v *visit) howRelativeStands(r caseload.Relative) string {
+	if r.Stands == caseload.RelativeHandedOver && r.Card.To != "" {
+		return v.t("circle.relative.at", "day", v.day(r.Since), "balai", spokenBalai(r.Card.To))
+	}
+	return v.t("circle.stands."+r.Stands, "day", v.day(r.Since), "number", r.Card.Number)
+}
+
+// isLostGuardian reports whether r was the guardian until they died or left, and nobody else is.
+func (v *visit) isLostGuardian(c circleView, r caseload.Relative) bool {
+	guardsOn := func(r caseload.Relative, day casework.Day) bool {
+		return slices.ContainsFunc(r.Relations(), func(x caseload.Relation) bool { return x.Kind == "guardian" && (x.Until == "" || x.Until >= day) })
+	}
+	gone := func(r caseload.Relative) bool {
+		return r.Stands == caseload.RelativeDied || r.Stands == caseload.RelativeHandedOver
+	}
+	return gone(r) && guardsOn(r, r.Since) && c.Case.State != casework.Closed &&
+		!slices.ContainsFunc(c.Relatives, func(other caseload.Relative) bool { return !gone(other) && guardsOn(other, v.thisDay().Plus(1)) }) &&
+		!slices.ContainsFunc(c.People, func(a caseload.Around) bool { return a.Guardian && !a.Barred && !strings.EqualFold(a.Name, r.Card.Name) })
+}
+
+// relativesPage leads to the tab, unless the list is to be taken away.
 func (v *visit) relativesPage() error {
 	if v.wantsTable() {
 		return v.takeAway(v.cfg.Cases.RelativesTable(v.ctx, v.by, v.caseID(), v.query("lihat"), v.display.Lang))
 	}
-	return v.showRelatives(v.plain())
+	return v.to(v.casePath("orang") + "#keluarga")
 }
 
-func (v *visit) showRelatives(form *ui.Form) error {
-	f, err := v.file()
-	if err != nil {
-		return err
+// possibleRelatives are the cases that the search in a form finds.
+func (v *visit) possibleRelatives(form *ui.Form) (found []ui.Option, _ error) {
+	if form.Trim("q") == "" {
+		return nil, nil
 	}
-	if f.Relatives, err = v.cfg.Cases.Relatives(v.ctx, v.by, v.caseID()); err != nil {
-		return err
+	page, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{Text: form.Trim("q")})
+	if err != nil && !v.markFaults(form, err) {
+		return nil, err
 	}
-	var found []ui.Option
-	if text := form.Trim("q"); text != "" {
-		page, err := v.cfg.Cases.List(v.ctx, v.by, casework.Query{Text: text})
-		if err != nil && !v.markFaults(form, err) {
-			return err
-		}
-		readable := slices.DeleteFunc(page.Items, func(c casework.Card) bool { return c.Initials || c.ID == f.Case.ID })
-		for _, c := range firstItems(readable, frontFamily) {
-			found = append(found, ui.Option{Value: string(c.ID), Label: c.Name, Hint: v.cardSummary(c)})
-		}
+	readable := slices.DeleteFunc(page.Items, func(c casework.Card) bool { return c.Initials || c.ID == v.caseID() })
+	for _, c := range firstItems(readable, mostFoundRelatives) {
+		found = append(found, ui.Option{Value: string(c.ID), Label: c.Name, Hint: v.cardSummary(c)})
 	}
-	return v.show(ui.PageProps{Title: v.t("family.relatives"), Lead: v.t("family.about"), Form: form}, relativesBody(v, f, form, found))
+	return found, nil
 }
 
 func (v *visit) relate() (err error) {
@@ -152,12 +174,22 @@ func (v *visit) relate() (err error) {
 	case form.Values.Has("hapus"):
 		err = v.cfg.Cases.Unrelate(v.ctx, v.by, v.caseID(), casework.CaseID(form.Value("hapus")))
 	case form.Values.Has("kind"):
-		err = v.cfg.Cases.Relate(v.ctx, v.by, v.caseID(), ui.Read[caseload.Relation](form))
+		err = v.relateIfSure(form)
 	default: // a search
-		return v.showRelatives(form)
+		return v.showCircle(relatingForm, "", form)
 	}
 	if err != nil {
-		return v.showFaults(form, err, v.showRelatives)
+		return v.showFaults(form, err, v.circleWith(relatingForm, ""))
 	}
-	return v.done(nil, v.casePath("kerabat"), v.t("care.saved"))
+	return v.done(nil, v.casePath("orang"), v.t("care.saved"))
+}
+
+// relateIfSure asks once more about a relation that the ages speak against.
+func (v *visit) relateIfSure(form *ui.Form) error {
+	r := ui.Read[caseload.Relation](form)
+	doubt, err := v.cfg.Cases.DoubtOfRelation(v.ctx, v.by, v.caseID(), r)
+	if err == nil && doubt != "" && form.Value("sure") == "" {
+		return casework.Faulty(casework.Fault{Field: "sure", Words: "must be ticked, because their ages do not fit this relation"})
+	}
+	return v.cfg.Cases.Relate(v.ctx, v.by, v.caseID(), r) // it refuses whatever the question did
 }

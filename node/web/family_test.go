@@ -84,7 +84,7 @@ func TestAHouseholdShowsItsMembers(t *testing.T) {
 	add("name", "Darmo", "role", "head")
 	add("name", "Wati", "role", "child", "born", "2019")
 	add("name", "Pindah", "role", "child", "until.d", "22", "until.m", "11", "until.y", "2026")
-	w.see(w.get(at), "Keluarga, 2 jiwa", "Wati", "lahir 2019")
+	w.see(w.get(at+"/orang"), "Keluarga, 2 jiwa", "Wati", "2019")
 	w.see(w.get(at+"/anggota?lihat=former"), "Pindah", "Sekarang <b>2</b>", "Dahulu <b>1</b>", "bentuk=csv")
 	add("name", "Rumah sebelah", "role", "resident", "persons", "7")
 	w.see(w.get(at), "Komunitas, 9 jiwa")
@@ -108,8 +108,8 @@ func TestARelationShowsOnlyToWhoeverReadsBothCases(t *testing.T) {
 	}
 	before, at := withoutGrant(), "/kasus/"+string(mother)+"/kerabat"
 	w.see(w.post(at, "q", "bagus"), string(son))
-	w.see(w.post(at, "other", string(son), "kind", "child"), "Bagus", "Anaknya")
-	w.see(w.get("/kasus/"+string(son)), "Marni", "Orang tuanya")
+	w.see(w.post(at, "other", string(son), "kind", "child"), "Bagus", "anaknya")
+	w.see(w.get("/kasus/"+string(son)+"/orang"), "Marni", "orang tuanya")
 	if after := withoutGrant(); !reflect.DeepEqual(before, after) {
 		t.Errorf("a hidden relation changed\n%+v\nto\n%+v", before, after)
 	}
@@ -125,7 +125,7 @@ func TestARelationShowsOnlyToWhoeverReadsBothCases(t *testing.T) {
 	_, err := w.load.Judge(t.Context(), ani, mother, double, casework.Judgement{Verdict: casework.SameOne})
 	w.ok(err)
 	w.see(w.get("/kasus/"+string(double)+"/kerabat"), "Bagus")
-	if w.post(at, "hapus", string(son)).has("Bagus") || w.get("/kasus/"+string(son)).has("Marni") {
+	if w.post(at, "hapus", string(son)).has("Bagus") || w.get("/kasus/"+string(son)+"/orang").has("Marni") {
 		t.Error("a removed relation is still shown")
 	}
 }

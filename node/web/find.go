@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/request"
 	"serasi/node/waits"
 	"serasi/node/web/ui"
 )
@@ -41,6 +42,8 @@ type caseList struct {
 	empty   string // what stands there if it has no case
 	who     map[casework.UserID]string
 	staff   []casework.Colleague
+
+	requests request.PublicRequests // with the number that was searched for
 }
 
 // workers are the colleagues who can lead a case.
@@ -106,6 +109,9 @@ func (v *visit) readFoundCases(list *caseList) error {
 	list.Next, list.Partial, list.chips = page.Next, page.Partial, v.findChips(q)
 	if list.caption, list.empty = v.t("find.caption.newest"), v.t("find.empty"); q.Text != "" {
 		list.caption = v.t("find.caption.best")
+	}
+	if list.requests, err = v.requestsWithNumber(q.Text); err != nil {
+		return err
 	}
 	list.Items, err = v.cfg.Waits.Lines(v.ctx, v.by, page.Items)
 	return err

@@ -174,13 +174,3 @@ func (v *visit) sectionFold(s foldedSheet, i int) ui.FoldProps {
 	}
 	return fold
 }
-
-// familyPath leads to where the family of the person is written down.
-func (v *visit) familyPath(f caseFile) string {
-	for _, m := range f.momentsOf("form") {
-		if code, _, balai, _ := m.Sheet.Sheet.Form.Split(); code == forms.Intake && balai == "" && m.Sheet.Ended.IsZero() {
-			return v.casePath("formulir", string(m.Sheet.Sheet.ID), "keluarga")
-		}
-	}
-	return v.casePath("formulir", forms.Intake)
-}

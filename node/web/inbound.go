@@ -163,6 +163,9 @@ func (v *visit) inboundAbout(r district.InboundReferral) string {
 func (v *visit) inboundStage(r district.InboundReferral) (station int, label string) {
 	stage, _ := r.Stage()
 	stations := map[string]int{"sent": 1, "received": 1, "accepted": 2, "served": 3, "referred": 5, "left": 5}
+	if stage == "served" && r.Progress.Housed != "" {
+		return stations[stage], v.t("home.is.housed")
+	}
 	return stations[stage], v.code("inbound.stage", stage)
 }
 

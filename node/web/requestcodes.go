@@ -17,31 +17,10 @@ func (v *visit) takeDown() error {
 	if err != nil {
 		return v.showFaults(f, err, v.showTakeDown)
 	}
-	return v.showIssuedCode(issued)
+	return v.showIssuedCode(issued, ui.NavItem{Href: requestsPath + "/" + string(issued.ID), Label: v.t("requests.one", "number", issued.Number)})
 }
 
-func (v *visit) showIssuedCode(issued request.IssuedCode) error {
+func (v *visit) showIssuedCode(issued request.IssuedCode, back ui.NavItem) error {
 	v.fresh = true
-	return v.show(ui.PageProps{Title: v.t("requests.code"), Lead: v.t("requests.code.once")}, issuedCodeBody(v, issued))
-}
-
-func (v *visit) caseCodePage() error { return v.showCaseCode(v.plain()) }
-
-func (v *visit) showCaseCode(f *ui.Form) error {
-	if _, err := v.file(); err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("requests.code"), Lead: v.t("requests.code.lead"), Form: f}, caseCodeBody(v, f))
-}
-
-func (v *visit) giveCaseCode() error {
-	f := v.plain()
-	if err := wholeConsent(f, "givenBy", "how"); err != nil {
-		return v.showFaults(f, err, v.showCaseCode)
-	}
-	issued, err := v.cfg.Requests.GiveCode(v.ctx, v.by, v.caseID(), ui.Read[request.CodeOrder](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showCaseCode)
-	}
-	return v.showIssuedCode(issued)
+	return v.show(ui.PageProps{Title: v.t("requests.code"), Lead: v.t("requests.code.once")}, issuedCodeBody(v, issued, back))
 }

@@ -28,8 +28,6 @@ func (s *Site) publicRequestRoutes() {
 	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort setBookingHours", access.OpenPublicPort, casework.SetUp)
 	s.page("GET /permintaan/{request}", (*visit).publicRequestPage, "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
-	s.page("GET /kasus/{id}/kode", (*visit).caseCodePage, OnlyForm, casework.WriteCase)
-	s.page("POST /kasus/{id}/kode", (*visit).giveCaseCode, "giveCaseCode", access.AnswerRequests)
 	s.menu(52, requestsPath, "requests.menu", nil)
 }
 
@@ -45,7 +43,11 @@ func (v *visit) publicRequestsPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("requests.title"), OwnHead: true}, publicRequestsBody(v, q, page))
+	cases, err := v.casesWithRequestNumber(q.Number)
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("requests.title"), OwnHead: true}, publicRequestsBody(v, q, page, cases))
 }
 
 func (v *visit) publicRequestChips(q request.Query, counts map[string]int) (chips []ui.NavItem) {
@@ -91,7 +93,7 @@ func (v *visit) publicRequestLine(r request.PublicRequest) ui.LineProps {
 	}
 	return ui.LineProps{
 		Href:     requestsPath + "/" + string(r.ID),
-		Note:     words.Dotted(r.Said.Place, r.Number),
+		Note:     words.Dotted(r.Said.Place, v.requestNumbers(r)),
 		What:     string(need),
 		When:     v.publicRequestState(r),
 		WhenNote: v.t("today.from", "when", v.nearMoment(r.At)),
@@ -137,7 +139,7 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 	page := ui.PageProps{
 		Title: v.t("requests.one", "number", r.Number),
 		Head:  v.publicRequestTitle(r),
-		Lead:  words.Dotted(r.Said.Place, r.Number, v.publicRequestState(r)),
+		Lead:  words.Dotted(r.Said.Place, v.requestNumbers(r), v.publicRequestState(r)),
 		Form:  f,
 	}
 	return v.show(page, publicRequestBody(v, f, r, others))

@@ -65,6 +65,7 @@ var kinds = []kind{
 	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi"}),
 	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat"}),
 	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian"}),
+	inMore[Someone](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
 }
 
 // inField is a kind that has a field of Care, where earlier releases look for it.

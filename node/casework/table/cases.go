@@ -37,6 +37,7 @@ var (
 	Dangers       = ofCase("dangers", "danger.Entry", travels)
 	CivilPapers   = ofCase("civil papers", "care.CivilPaper", travels)
 	Programmes    = ofCase("programmes", "care.Programme", travels)
+	Circle        = ofCase("circle", "care.Someone", travels)
 	Members       = ofCase("household members", "care.HouseholdMember", travels)
 )
 

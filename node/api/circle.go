@@ -1,0 +1,29 @@
+package api
+
+import (
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	asking "serasi/node/request"
+)
+
+func (a *API) circleRoutes() {
+	r, cases := a.chapter("care"), a.cfg.Cases
+	row := func(c call) care.ID { return care.ID(c.param("row")) }
+	version := etag(func(x caseload.Around) uint64 { return x.Version })
+	r.get("/cases/{id}/people", "getCircle", casework.ReadCase).does("The people around the person, and what each may hear",
+		noInput(func(c call) (caseload.Circle, error) { return cases.Circle(c, c.by, c.caseID(), c.lang) }))
+	r.post("/cases/{id}/people", "addSomeone", casework.WriteCase, created, version).does("Add somebody to them", passIDBody(cases.AddSomeone))
+	r.put("/cases/{id}/people/{row}", "changeSomeone", casework.WriteCase, ifMatch, version).does("Correct, bar or remove one of them",
+		withBody(func(c call, b care.SomeoneDetails) (caseload.Around, error) {
+			return cases.ChangeSomeone(c, c.by, c.caseID(), row(c), c.version, b)
+		}))
+	r.post("/cases/{id}/people/{row}/answer", "recordNewsAnswer", casework.WriteCase, version).does("Record whether the person lets them hear",
+		withBody(func(c call, b caseload.NewsAnswer) (caseload.Around, error) {
+			return cases.RecordAnswer(c, c.by, c.caseID(), row(c), b)
+		}))
+	r.post("/cases/{id}/people/{row}/code", "giveCodeToSomeone", access.AnswerRequests, created, shownOnce).does(
+		"Make a code for one who may hear, in place of any earlier one",
+		noInput(func(c call) (asking.IssuedCode, error) { return a.cfg.Requests.GiveCodeTo(c, c.by, c.caseID(), row(c)) }))
+}
