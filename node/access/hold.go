@@ -48,3 +48,12 @@ func (p *Privacy) Held(ctx context.Context, by casework.Actor, id casework.CaseI
 	}
 	return h, found, nil
 }
+
+// InCare reports whether the person of a case is still served here or on the way, so that it cannot be erased yet.
+func (p *Privacy) InCare(ctx context.Context, by casework.Actor, id casework.CaseID) (served bool, err error) {
+	err = p.guard.ReadCase(ctx, by, casework.KeepPrivacy, "hold", id, func(_ *casework.Reader, c casework.Case) error {
+		served = c.State != casework.Closed && c.State != casework.HandedOver
+		return nil
+	})
+	return served, err
+}

@@ -21,7 +21,7 @@ func TestAReferralFitsOneScreenAndItsLetterOneSheet(t *testing.T) {
 	p.signIn("head")
 	p.visit("/kasus/" + string(c.ID) + "/rujuk")
 	p.see("Yang menjawab", "Perlu latihan berjalan")
-	p.endsAbove(900, "main button.main")
+	p.endsAbove(1200, "main button.main") // three balai, the bed and the consent
 
 	const sheetWidth, sheetHeight = 658, 1016 // pixels of A4 inside the margins of a letter
 	p.width(sheetWidth)

@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"os"
@@ -20,9 +21,9 @@ const offersScript = `(window.offers = {
 		const answer = await fetch(path), html = (answer.headers.get('content-type') || '').includes('html');
 		const page = new DOMParser().parseFromString(html ? await answer.text() : '', 'text/html');
 		const buttons = [...page.querySelectorAll('main form[method=post] button:not([type=button])')];
-		const key = b => b.form.getAttribute('action') + ' ' + b.name + '=' + b.value + ' ' + b.textContent.trim();
+		const key = b => (b.form.getAttribute('action') || path) + ' ' + b.name + '=' + b.value + ' ' + b.textContent.trim();
 		const links = [...page.querySelectorAll('main a[href^="/"]')].map(a => a.getAttribute('href').split('#')[0]);
-		return {status: answer.status, says: page.querySelector('main')?.textContent.slice(-300), links, forms: buttons.map(key), buttons};
+		return {status: answer.status, says: page.querySelector('main')?.textContent.slice(-400), links, forms: buttons.map(key), buttons};
 	},
 	async send(path, key) {
 		const {forms, buttons} = await this.read(path), button = buttons[forms.indexOf(key)], now = new Date(Date.now() - 864e5);
@@ -37,7 +38,7 @@ const offersScript = `(window.offers = {
 			else if (e.type === 'text' || e.type === 'textarea') e.value = part ?? (e.inputMode === 'numeric' ? '1' : 'Isian untuk uji coba ini');
 		}
 		const fields = new FormData(button.form, button);
-		const answer = await fetch(button.getAttribute('formaction') || button.form.getAttribute('action'),
+		const answer = await fetch(button.getAttribute('formaction') || button.form.getAttribute('action') || path,
 			{method: 'POST', body: button.form.enctype.includes('multipart') ? fields : new URLSearchParams(fields)});
 		const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
 		return {status: answer.status, says: page.querySelector('main')?.textContent.slice(-300)};
@@ -68,14 +69,15 @@ type walker struct {
 
 // pages returns the forms of all pages of a case, and of those that they lead to.
 func (w walker) pages(id casework.CaseID) (forms [][2]string) {
-	front := "/kasus/" + string(id)
-	seen, from := map[string]bool{front: true}, map[string]string{}
-	for todo := []string{front}; len(todo) > 0; todo = todo[1:] {
+	// Each role has its own way in, and may be refused the others.
+	entrances := []string{"/kasus/" + string(id), "/kasus/" + string(id) + "/privasi", "/dampingan/" + string(id)}
+	seen, from := map[string]bool{entrances[0]: true}, map[string]string{}
+	for todo := entrances; len(todo) > 0; todo = todo[1:] {
 		var page offered
 		path := todo[0]
 		w.must("offers.read("+quote(path)+")", &page)
 		if page.refused() {
-			if key := "link " + anID.ReplaceAllString(path, "*"); path != front && !w.tried[key] {
+			if key := "link " + anID.ReplaceAllString(path, "*"); from[path] != "" && !w.tried[key] {
 				w.tried[key] = true
 				w.t.Errorf("%s leads to %s, which answers %d: %s", from[path], path, page.Status, page.Says)
 			}
@@ -134,8 +136,11 @@ func TestNoPageOffersWhatMustBeRefused(t *testing.T) {
 		b.Must("head", http.MethodPost, "/cases/"+string(id)+"/team", access.NewTeamMember{User: nurses[b], As: "perawat"}, nil)
 		return id
 	}
+	var people byte
 	opened := func() casework.CaseID {
-		id := withNurse(srk.Balai, srk.open("Paimin Contoh"))
+		people++ // no two have a like name, or a form of the walk would join them
+		name := strings.Map(func(r rune) rune { return 'a' + r%26 }, fmt.Sprintf("%x", sha256.Sum256([]byte{people}))[:12])
+		id := withNurse(srk.Balai, srk.open(name))
 		at := "/cases/" + string(id)
 		(&world{srk: srk.Balai, ids: map[string]string{}}).fileOf(string(id))
 		srk.Must("worker", http.MethodPost, at+"/incidents", map[string]any{"day": daysFromNow(-1), "kind": "sakit", "account": "demam"}, nil)
@@ -173,7 +178,7 @@ func TestNoPageOffersWhatMustBeRefused(t *testing.T) {
 	for r, role := range []string{"worker", "supervisor", "head", "nurse", "desk", "dpo"} {
 		tabs := map[*nodetest.Balai]*tab{}
 		for i, s := range states {
-			if !wait.Proof() && (i+r)%3 != 0 && os.Getenv("ALLROLES") == "" { // by turns: each state gets two roles
+			if !wait.Proof() && r < 3 && i%3 != r && os.Getenv("ALLROLES") == "" { // the three roles with many pages take turns
 				continue
 			}
 			if tabs[s.at] == nil {
@@ -188,7 +193,7 @@ func TestNoPageOffersWhatMustBeRefused(t *testing.T) {
 				p.t = t
 				w := walker{p, s.at, s.fresh, map[string]bool{}}
 				w.walk()
-				if role == "worker" && s.name == "open" && len(w.tried) < 20 {
+				if least := map[string]int{"worker": 20, "nurse": 1, "dpo": 2}[role]; s.name == "open" && len(w.tried) < least {
 					t.Errorf("the walk met only %d forms", len(w.tried))
 				}
 			})

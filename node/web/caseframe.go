@@ -133,7 +133,7 @@ func (v *visit) tabs(f caseFile, current string) (tabs []ui.Tab) {
 	for _, t := range caseTabs {
 		tab := ui.Tab{Href: casePath(f.Case.ID, t.path), Label: v.t("tab." + t.words), Count: t.count(f), Waits: waiting[t.path], Current: t.path == current}
 		gone := f.Initials != "" && t.path != "" && t.path != "privasi"
-		if tab.Current || !gone && (tab.Count+tab.Waits > 0 || !short.hides(t.path)) {
+		if !gone && (tab.Current || tab.Count+tab.Waits > 0 || !short.hides(t.path)) {
 			tabs = append(tabs, tab)
 		}
 	}
@@ -164,7 +164,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 		about = append(about, v.t("casefile.unborn"))
 	}
 	head.About, head.Care, head.Details = words.Sentences(about...), f.Case.Alert, words.Dotted(f.Case.Number, f.Bed, lead)
-	if f.mayAdd() {
+	if f.mayAdd() && f.Case.State != casework.Arriving {
 		head.Acts = append(head.Acts, ui.GoTo(v.casePath("kejadian", "baru"), v.t("front.incident")))
 	}
 	if f.Can(casework.PrepareOffer) && f.Editable() && f.Case.Died == "" {

@@ -236,7 +236,20 @@ func (v *visit) archivePage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("archive.title")}, archiveBody(v, o))
+	_, restricted, err := v.cfg.People.Restriction(v.ctx, v.by, v.caseID())
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("archive.title")}, archiveBody(v, o, restricted))
+}
+
+// archiveKinds leaves a person who has restricted their data only their own copy.
+func (v *visit) archiveKinds(restricted bool) []ui.Option {
+	own := ui.Option{Value: exchange.SubjectCopy, Label: v.t("archive.subject"), Hint: v.t("archive.subject.hint")}
+	if restricted {
+		return []ui.Option{own}
+	}
+	return []ui.Option{{Value: exchange.WholeCase, Label: v.t("archive.whole"), Hint: v.t("archive.whole.hint")}, own}
 }
 
 func (v *visit) archive() error {

@@ -1524,7 +1524,7 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func archiveBody(v *visit, o caseload.Overview) templ.Component {
+func archiveBody(v *visit, o caseload.Overview, restricted bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1559,6 +1559,13 @@ func archiveBody(v *visit, o caseload.Overview) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		f := archiveForm(o.Case.ID)
+		if restricted {
+			f.Values.Set("kind", exchange.SubjectCopy)
+			templ_7745c5c3_Err = ui.Hint(words.T(ctx, "archive.restricted")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		templ_7745c5c3_Var67 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -1571,10 +1578,7 @@ func archiveBody(v *visit, o caseload.Overview) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Radios(f, "kind", words.T(ctx, "archive.kind"), []ui.Option{
-				{Value: exchange.WholeCase, Label: words.T(ctx, "archive.whole"), Hint: words.T(ctx, "archive.whole.hint")},
-				{Value: exchange.SubjectCopy, Label: words.T(ctx, "archive.subject"), Hint: words.T(ctx, "archive.subject.hint")},
-			}, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Radios(f, "kind", words.T(ctx, "archive.kind"), v.archiveKinds(restricted), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -120,6 +120,7 @@ type casePrivacy struct {
 	restriction access.Restriction
 	restricted  bool
 	hold        access.Hold
+	inCare      bool
 
 	reads    bool // else the visitor keeps the rights of a person whose file is closed to them
 	file     caseFile
@@ -133,6 +134,9 @@ func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
 	}
 	if v.may(casework.KeepPrivacy) {
 		if p.hold, _, err = v.cfg.People.Held(v.ctx, v.by, v.caseID()); err != nil {
+			return err
+		}
+		if p.inCare, err = v.cfg.People.InCare(v.ctx, v.by, v.caseID()); err != nil {
 			return err
 		}
 	}

@@ -136,6 +136,13 @@ type proposalChoices struct {
 	one             care.File
 }
 
+// mayPropose reports whether the person of the case of this page can be proposed now.
+func (v *visit) mayPropose() bool {
+	f, err := v.fileWithWaits()
+	served := f.Case.State == casework.Open || f.Case.State == casework.OnOffer
+	return err == nil && served && f.Can(casework.PrepareOffer) && f.Case.Died == ""
+}
+
 func (v *visit) newProposalPage() error { return v.proposalForm(v.plain()) }
 
 func (v *visit) proposalForm(f *ui.Form) error {
