@@ -11,7 +11,7 @@ import (
 	"serasi/node/nodetest"
 )
 
-func TestAReferralFitsOneScreenAndItsLetterOneSheet(t *testing.T) {
+func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	srk := nodetest.Shared(t).Of("SRK")

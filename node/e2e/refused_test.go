@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"net/http"
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -178,7 +177,7 @@ func TestNoPageOffersWhatMustBeRefused(t *testing.T) {
 	for r, role := range []string{"worker", "supervisor", "head", "nurse", "desk", "dpo"} {
 		tabs := map[*nodetest.Balai]*tab{}
 		for i, s := range states {
-			if !wait.Proof() && r < 3 && i%3 != r && os.Getenv("ALLROLES") == "" { // the three roles with many pages take turns
+			if !wait.Proof() && r < 3 && i%3 != r { // the three roles with many pages take turns
 				continue
 			}
 			if tabs[s.at] == nil {
