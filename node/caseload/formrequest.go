@@ -215,8 +215,10 @@ func (fs *Forms) askedOfHer(tx casework.Tx, by casework.Actor, c casework.Case, 
 		return a, err
 	}
 	a.section, _ = a.form.Section(a.Section)
+	p, failed := casework.PersonOf(tx, c)
 	a.answer, err = latestAnswer(tx, a.sheet, a.Section)
-	return a, cmp.Or(err, fs.stillOpen(c, a.sheet), fs.maySee(tx, by, c, a.section, a.answer))
+	a.section = a.section.Asking(forms.TraitsOf(c, p, fs.cs.cfg.Now()), a.answer.Values)
+	return a, cmp.Or(failed, err, fs.stillOpen(c, a.sheet), fs.maySee(tx, by, c, a.section, a.answer))
 }
 
 // AskedSection returns the section that by is asked for. The error is NotFound, Forbidden, Frozen or Conflict.

@@ -178,9 +178,11 @@ func (v *visit) briefHead(b caseload.Brief) ui.PersonProps {
 
 func (v *visit) briefFacts(b caseload.Brief) []ui.Fact {
 	facts := []ui.Fact{
-		{Label: v.t("assist.need"), Value: b.Need},
 		{Label: v.t("assist.language"), Value: b.Language},
 		{Label: v.t("assist.phone"), Value: b.Phone},
+	}
+	if excerpt(b.Need, frontNeedLetters) != b.Need { // the head has only its beginning
+		facts = append(facts, ui.Fact{Label: v.t("assist.need"), Value: b.Need})
 	}
 	for _, f := range b.Facts {
 		facts = append(facts, ui.Fact{Label: f.Label, Value: f.Value})
