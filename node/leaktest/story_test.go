@@ -21,7 +21,7 @@ type step struct {
 	mayFail          bool
 }
 
-var stepForm = regexp.MustCompile(`^(?:([\w@]+): )?(\w+)(\([\w ]+\))?([^{]*?)( \{.*\})?(?: -> (.*))?( \?)?$`)
+var stepForm = regexp.MustCompile(`^(?:([\w@]+): )?(\w+)(\([\w ]+\))?([^{]*?)( \{.*\})?(?: -> (.*?))?( \?)?$`)
 
 // readStory returns the steps of each chapter.
 func readStory(t *testing.T) map[string][]step {

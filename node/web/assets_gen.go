@@ -11,11 +11,11 @@ const (
 // partFiles are the addresses of what only some pages load.
 var partFiles = map[string]string{
 	"alarm.css":    "/aset/app-alarm.ea02fc31f316.css",
-	"beds.css":     "/aset/app-beds.ba54433fc5bb.css",
+	"beds.css":     "/aset/app-beds.908527884132.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"circle.css":   "/aset/app-circle.6294119e3cb9.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
-	"doses.css":    "/aset/app-doses.3506ccefd2a8.css",
+	"doses.css":    "/aset/app-doses.77c71bce2c8d.css",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",
 	"offline.js":   "/aset/app-offline.09348cb71086.js",
