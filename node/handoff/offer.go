@@ -216,6 +216,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 			b, err = svc.cfg.Cases.Export(r, release)
 		}
 		if err == nil {
+			dr.mark = b.Mark() // of what is stored: the signs below are added only for the way
 			b, dr.danger, err = svc.withMark(r, b)
 		}
 		return err
@@ -224,7 +225,6 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		return dr, err
 	}
 	now := svc.now()
-	dr.mark = b.Mark()
 	dr.sum = b.Summary(now.In(svc.cfg.Zone))
 	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
