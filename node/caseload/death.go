@@ -155,10 +155,6 @@ func (f *caseTx) noticeDeathInRecord(data any) error {
 		if f.c.Died != "" && f.by != "" && x.IsUnderWay() {
 			return errDied
 		}
-	case care.Incident:
-		if x.Kind == care.LeftByDeath {
-			return f.askToConfirmDeath(x.Day)
-		}
 	case care.Visit:
 		return f.noticeDeathInVisit(x)
 	}
@@ -170,7 +166,7 @@ func (f *caseTx) noticeDeathInVisit(v care.Visit) error {
 		return nil
 	}
 	if f.by == "" { // of a partner
-		return f.askToConfirmDeath(v.Died)
+		return f.askToConfirmDeath(string(v.Died))
 	}
 	p, err := casework.PersonOf(f.tx, f.c)
 	if err := cmp.Or(err, casework.Faulty(f.deathDayFaults("died", v.Died, p)...)); err != nil {
@@ -181,11 +177,11 @@ func (f *caseTx) noticeDeathInVisit(v care.Visit) error {
 
 // askToConfirmDeath is for a report that may be about somebody else in the household, or that comes from
 // outside.
-func (f *caseTx) askToConfirmDeath(day casework.Day) error {
+func (f *caseTx) askToConfirmDeath(report string) error {
 	if f.c.Died != "" {
 		return nil
 	}
-	return f.ask(askToConfirm+string(day), askToConfirm)
+	return f.ask(askToConfirm+report, askToConfirm)
 }
 
 // spreadDeath brings the day of death of one case into all others of the person.

@@ -145,6 +145,9 @@ func (f *caseTx) incidentWaits(id, event string, serious bool) error {
 	if err == nil && !found {
 		err = put(f.tx, table.Dangers, f.c.ID, string(r.ID), r)
 	}
+	if err == nil && event == deathEvent {
+		err = f.askToConfirmDeath(id)
+	}
 	if err == nil && isSerious(event, serious) {
 		_, err = f.raise(danger.Sign{ID: signID("incident", id), Kind: danger.Incident, Since: f.now, By: f.by, Balai: f.cfg.Balai, Incident: id})
 	}

@@ -210,3 +210,18 @@ func TestAnsweringTwiceDoesNoHarm(t *testing.T) {
 		t.Errorf("the second answers wrote %s", after)
 	}
 }
+
+func TestAnIncidentOfADeathAsksTheWorker(t *testing.T) {
+	b := newBalai(t)
+	for _, inRegister := range []bool{false, true} {
+		id := b.open(ani, "Tuminem Harjo", "1950")
+		if inRegister {
+			must(b.care.Incidents.Add(ctx, ani, id, care.Incident{Day: b.day(0), Kind: "meninggal", Account: "wafat saat tidur"}))
+		} else {
+			must(b.cases.ReportIncident(ctx, ani, id, caseload.IncidentReport{Event: "meninggal", Account: "wafat saat tidur"}))
+		}
+		b.want("Ada laporan kematian. Pastikan, lalu catat bila ia sendiri yang meninggal", b.get(id).Died, b.asked(id)[0])
+		b.is(nil, b.die(id, b.day(0)))
+		b.want("[death close]", b.asked(id))
+	}
+}
