@@ -243,15 +243,6 @@ func (v *visit) archivePage() error {
 	return v.show(ui.PageProps{Title: v.t("archive.title")}, archiveBody(v, o, restricted))
 }
 
-// archiveKinds leaves a person who has restricted their data only their own copy.
-func (v *visit) archiveKinds(restricted bool) []ui.Option {
-	own := ui.Option{Value: exchange.SubjectCopy, Label: v.t("archive.subject"), Hint: v.t("archive.subject.hint")}
-	if restricted {
-		return []ui.Option{own}
-	}
-	return []ui.Option{{Value: exchange.WholeCase, Label: v.t("archive.whole"), Hint: v.t("archive.whole.hint")}, own}
-}
-
 func (v *visit) archive() error {
 	a, err := v.cfg.Imports.Archive(v.ctx, v.by, v.caseID(), v.plain().Value("kind"))
 	if err != nil {
