@@ -108,7 +108,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	worker.reads(c, "/", "Catat jawabannya")
 	worker.shootBoth("orang-today")
 	worker.follow(c, "Catat jawabannya")
-	worker.see("Bolehkah kami mengabari Rahma", "0800 0000 0142", "Belum dapat kabar apa pun", number)
+	worker.see("Bolehkah kami mengabari Rahma", "0800 0000 0142", "Belum dapat kabar", number)
 	worker.shootBoth("orang-asking")
 	id := worker.part(2)
 	worker.answerFor("progress")

@@ -13,7 +13,7 @@ var partFiles = map[string]string{
 	"alarm.css":    "/aset/app-alarm.ea02fc31f316.css",
 	"beds.css":     "/aset/app-beds.908527884132.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
-	"circle.css":   "/aset/app-circle.6294119e3cb9.css",
+	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
 	"doses.css":    "/aset/app-doses.77c71bce2c8d.css",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
