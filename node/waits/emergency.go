@@ -10,7 +10,10 @@ import (
 
 // untaken are the kinds of errand that end as soon as somebody takes the person on. Other urgent ones
 // last while the work is done, and calling again about those would teach people to ignore the calls.
-var untaken = []string{NoWorker, WorkerLeft, VisitorWaits, VisitorLeft, ToAnswer, ToSign, OwedToPartner + district.OwesAnswer, PartnerStranded}
+var untaken = []string{
+	NoWorker, WorkerLeft, VisitorWaits, VisitorLeft, ToAnswer, ToSign, OwedToPartner + district.OwesAnswer, PartnerStranded,
+	InDanger, IncidentOpen,
+}
 
 // EmergencyWaits reports whether the page of by has an emergency that nobody has taken up. Like
 // UrgentMarks it records no read.
