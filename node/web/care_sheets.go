@@ -163,7 +163,6 @@ var sheetPlaces = map[string]string{
 	"layanan":      "layanan#diberikan",
 	"alat":         "layanan#alat",
 	"program":      "layanan#program",
-	"kejadian":     "layanan#kejadian",
 	"anggota":      "orang#anggota",
 }
 

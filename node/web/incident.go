@@ -59,7 +59,7 @@ func (v *visit) showIncidentForm(form *ui.Form) error {
 		if err != nil {
 			return err
 		}
-		v.whose = words.Dotted(b.Name, b.Number)
+		props.Title, props.Head, props.Frame = words.Dotted(props.Title, b.Number), props.Title, briefFrame(v, b)
 		return v.show(props, incidentFormBody(v, form, briefPath(b.Case)))
 	}
 	f, err := v.file()

@@ -1,0 +1,54 @@
+package waits_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/waits"
+)
+
+// toldOfDanger gives the handoff h1 news of a mark.
+func (b *balai) toldOfDanger(unheard bool, groups ...casework.Secrecy) {
+	groups = append([]casework.Secrecy{}, groups...)
+	b.put(table.Correspondence, "h1", "h1", referral.Told{
+		Summary:       &referral.Summary{Initials: "S. A.", Secrecy: &groups},
+		Danger:        &referral.DangerNews{Signs: []danger.Sign{{Kind: danger.SuicidePlan}}, At: now},
+		DangerUnheard: unheard,
+	})
+	b.Stale()
+}
+
+func TestAMarkThatHasNotArrivedAsksForACall(t *testing.T) {
+	b := newBalai(t)
+	b.open("c1")
+	b.handoff(referral.Out, referral.Transfer, "accepted", true)
+	calls := func() bool { return slices.Contains(b.told()[casework.Worker], waits.DangerUnheard) }
+	if b.toldOfDanger(true); calls() {
+		t.Error("the message had no time to arrive")
+	}
+	if b.now = now.Add(16 * time.Minute); !calls() || b.asks(casework.Worker)[0].Kind != waits.DangerUnheard {
+		t.Errorf("the worker is asked for %v", b.told()[casework.Worker])
+	}
+	if b.toldOfDanger(false); calls() {
+		t.Error("the other balai has heard")
+	}
+}
+
+func TestSomebodyInDangerIsExpectedBeforeTheirFile(t *testing.T) {
+	b := newBalai(t)
+	b.handoff(referral.In, referral.Transfer, "accepted", true)
+	if b.toldOfDanger(false); b.asks(casework.Supervisor)[0].Kind != waits.DangerComes {
+		t.Errorf("told: %v", b.told())
+	}
+	b.toldOfDanger(false, casework.SecretHIV)
+	for _, e := range b.asks(casework.Head) {
+		if e.Kind == waits.DangerComes || e.Dangers != nil {
+			t.Errorf("a head without the grant learns %+v", e)
+		}
+	}
+}
