@@ -14,9 +14,20 @@ func (d *demo) showDanger(ctx context.Context) error {
 	lead := d.as(code, worker)
 	answer := func(form, section string, values map[string][]string) error {
 		sheet, err := lead.BeginSheet(ctx, id, client.BeginSheetInput{Form: form})
-		if err == nil {
-			_, err = lead.SaveSection(ctx, id, sheet.ID, section, 0, client.SaveSectionInput{Values: values})
+		if err != nil {
+			return err
 		}
+		view, err := lead.GetSheet(ctx, id, sheet.ID)
+		if err != nil {
+			return err
+		}
+		var version uint64 // a sheet begins with the answers of the one before
+		for _, s := range view.Sections {
+			if s.Key == section && s.Answer != nil {
+				version = s.Answer.Version
+			}
+		}
+		_, err = lead.SaveSection(ctx, id, sheet.ID, section, version, client.SaveSectionInput{Values: values})
 		return err
 	}
 	fall, err := lead.ReportIncident(ctx, id, client.IncidentReport{
