@@ -12,7 +12,7 @@ import (
 // last while the work is done, and calling again about those would teach people to ignore the calls.
 var untaken = []string{
 	NoWorker, WorkerLeft, VisitorWaits, VisitorLeft, ToAnswer, ToSign, OwedToPartner + district.OwesAnswer, PartnerStranded,
-	InDanger, IncidentOpen,
+	ToProtect, InDanger, IncidentOpen,
 }
 
 // EmergencyWaits reports whether the page of by has an emergency that nobody has taken up. Like
@@ -21,12 +21,11 @@ func (x *Index) EmergencyWaits(ctx context.Context, by casework.Actor) (bool, er
 	if err := x.Refresh(ctx); err != nil {
 		return false, err
 	}
-	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool {
-		return f.Urgency != casework.Within24h || !slices.Contains(untaken, f.Kind)
-	})
+	calls := func(f candidate) bool { return f.Urgency == casework.Within24h && slices.Contains(untaken, f.Kind) }
+	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool { return f.watch == nil && !calls(f) }) // shown gives a watch its kind
 	err := x.cfg.Plain(func(tx casework.Tx) (err error) {
 		list, err = x.shown(tx, by, list)
 		return err
 	})
-	return len(list) > 0, err
+	return slices.ContainsFunc(list, calls), err
 }
