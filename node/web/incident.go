@@ -168,6 +168,7 @@ func (v *visit) incidentByline(i caseload.ReportedIncident) string {
 func (v *visit) incidentCorrection(f caseFile, i caseload.ReportedIncident) string {
 	switch {
 	case !f.mayAdd() || i.Balai != v.cfg.Balai:
+	case i.Note == "" && f.Case.State != casework.Open: // it stays as it was offered
 	case i.Note == "":
 		return v.casePath("kejadian", i.ID) + "?ubah=1"
 	case i.By == v.by.User:
