@@ -115,7 +115,8 @@ func TestWordsStandInForFieldsAndNeverBesideThem(t *testing.T) {
 // must be able to read every row that words are made of.
 func TestWordsReachNoNewReaders(t *testing.T) {
 	for _, path := range caseload.WordedFields() {
-		if !strings.HasPrefix(path, "care.") && !strings.HasPrefix(path, "steps.") {
+		// Of a form, sections may be hidden, and who signed it never is.
+		if !strings.HasPrefix(path, "care.") && !strings.HasPrefix(path, "steps.") && !strings.HasPrefix(path, "filled.sheets.signatures.") {
 			t.Errorf("%s is not of the rows that every reader of a case reads", path)
 		}
 	}

@@ -26,10 +26,10 @@ var dangerPages = []pageRow{
 // endanger gives the world somebody with a serious incident.
 func (w *world) endanger() {
 	id := w.srk.Open("Gita Contoh", nil).ID
-	var team []access.TeamMember
+	var team casework.Page[access.TeamMember]
 	var incident struct{ ID string }
 	w.srk.Must("head", "GET", "/cases/"+w.ids["case"]+"/team", nil, &team)
-	nurse, _ := casework.First(team, func(m access.TeamMember) bool { return m.As == "perawat" })
+	nurse, _ := casework.First(team.Items, func(m access.TeamMember) bool { return m.As == "perawat" })
 	w.srk.Must("head", "POST", "/cases/"+string(id)+"/team", access.NewTeamMember{User: nurse.User, As: nurse.As}, nil)
 	w.srk.Must("worker", "POST", "/cases/"+string(id)+"/incident-reports", map[string]string{"event": "kekerasan", "account": "Dipukul tamunya."}, &incident)
 	w.ids["endangered"], w.ids["reported"] = string(id), incident.ID

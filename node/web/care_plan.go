@@ -107,14 +107,17 @@ func (v *visit) savePlan() error {
 	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.saved"))
 }
 
-// sendPlan lets the plan rest on the last conference, and takes the proposed goals that were ticked.
+// sendPlan lets the plan rest on the last conference unless it names one, and takes the proposed goals that were ticked.
 func (v *visit) sendPlan(f *ui.Form) error {
 	file, err := v.carePart(care.PartPlan)
 	if err != nil {
 		return err
 	}
 	head := ui.Read[care.PlanHead](f, "withPerson", "withFamily")
-	if n := len(file.Care.Conferences); n > 0 {
+	if draft := file.Plan.Draft; draft != nil {
+		head.Conference = draft.Data.Conference
+	}
+	if n := len(file.Care.Conferences); n > 0 && head.Conference == "" {
 		head.Conference = file.Care.Conferences[n-1].ID
 	}
 	goals := slices.DeleteFunc(file.Proposed, func(g care.Goal) bool { return !f.Has("goals", g.Aim) })

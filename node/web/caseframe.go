@@ -126,14 +126,10 @@ func (v *visit) tabs(f caseFile, current string) (tabs []ui.Tab) {
 			waiting[tabOf(page)]++
 		}
 	}
-	short, err := v.shortPathOf(f)
-	if err != nil {
-		v.cfg.Log.Warn("the mode of the balai could not be read", "request", v.id, "err", err)
-	}
 	for _, t := range caseTabs {
 		tab := ui.Tab{Href: casePath(f.Case.ID, t.path), Label: v.t("tab." + t.words), Count: t.count(f), Waits: waiting[t.path], Current: t.path == current}
 		gone := f.Initials != "" && t.path != "" && t.path != "privasi"
-		if !gone && (tab.Current || tab.Count+tab.Waits > 0 || !short.hides(t.path)) {
+		if !gone {
 			tabs = append(tabs, tab)
 		}
 	}

@@ -1,8 +1,6 @@
 package web
 
 import (
-	"slices"
-
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
@@ -10,15 +8,13 @@ import (
 
 // A shortPath is what the page of a case shows in a mode that does not walk all of ATENSI.
 type shortPath struct {
-	steps       []string // ids of their words
-	assesses    bool     // a rapid assessment comes before the referral
-	hiddenParts []string // tabs, as long as they are empty
+	steps    []string // ids of their words
+	assesses bool     // a rapid assessment comes before the referral
 }
 
 var shortPaths = map[casework.Mode]*shortPath{
 	casework.SRP: {
-		steps:       []string{"path.register", "path.inform", "path.done"},
-		hiddenParts: []string{"rencana", "layanan"},
+		steps: []string{"path.register", "path.inform", "path.done"},
 	},
 	casework.SEP: {
 		steps:    []string{"path.register", "path.assess", "path.help", "path.done"},
@@ -39,8 +35,6 @@ func (v *visit) shortPathOf(f caseFile) (*shortPath, error) {
 	}
 	return shortPaths[mode], err
 }
-
-func (p *shortPath) hides(part string) bool { return p != nil && slices.Contains(p.hiddenParts, part) }
 
 // refersNext reports whether all that the mode does before a referral is done.
 func (f caseFile) refersNext() bool {

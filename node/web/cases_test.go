@@ -73,7 +73,7 @@ func TestACaseOnItsPage(t *testing.T) {
 		t.Errorf("a case that is not there: %d", a.StatusCode)
 	}
 	w.english()
-	if a = w.ask(w.at); !a.has("Prospective beneficiary") || !a.has("Do the rapid assessment") || a.has("Calon penerima") {
+	if a = w.ask(w.at); !a.has("Assessment and plan") || !a.has("Do the rapid assessment") || a.has("Ringkasan") {
 		t.Error("the English page speaks Indonesian")
 	}
 	w.gate.may = func(act casework.Action) bool { return act != casework.ReadCase }

@@ -205,7 +205,7 @@ func TestADeskIsAddedOnItsPage(t *testing.T) {
 
 func TestTheModeDecidesTheSteps(t *testing.T) {
 	for mode, want := range map[casework.Mode]struct{ shown, hidden string }{
-		casework.SRP: {"Informasi dan rujukan|Rujuk, atau selesaikan", `/formulir/F2|/layanan"|/rencana"`},
+		casework.SRP: {`Informasi dan rujukan|Rujuk, atau selesaikan|/rencana"`, `/formulir/F2|Kesepakatan</b>`},
 		casework.SEP: {`Bantuan darurat|/formulir/F2|/layanan"`, `Kesepakatan</b>`},
 		casework.OSS: {`/formulir/F2|/rencana"|Kesepakatan</b>`, "Langkah layanan"},
 	} {
@@ -224,7 +224,7 @@ func TestTheModeDecidesTheSteps(t *testing.T) {
 		w.seeNone(w.get(page), strings.Split(want.hidden, "|")...)
 
 		w.advance(c, casework.Agreement)
-		w.see(w.get(page), `/rencana"`) // work that has begun is never hidden
+		w.see(w.get(page), "Kesepakatan</b>") // work that has begun is never hidden
 
 		c.Mode, c.From = casework.SRP, "MGL" // the sender's mode does not count here
 		w.put(table.Cases, string(c.ID), string(c.ID), c)
