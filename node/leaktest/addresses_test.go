@@ -88,6 +88,7 @@ func (w *world) staffAtlas() *atlas {
 	for _, thing := range []string{"/reports/$month", "/reports/$month/companions/$lead", "/counter/months/$month"} {
 		a.addThing(rest + w.common.expand(thing))
 	}
+	a.add(rest+w.common.expand("/calendar/booked?days=$today,$later"), "listBooked")
 	return a
 }
 
@@ -95,7 +96,7 @@ func (a *atlas) clone() *atlas {
 	return &atlas{w: a.w, addresses: slices.Clone(a.addresses), known: maps.Clone(a.known)}
 }
 
-var ofACase = patternsOf("/kasus/*, /dampingan/*")
+var ofACase = patternsOf("/kasus/*, /dampingan/*, /bahaya/*")
 
 // addCase adds all that takes the id of a case and no other.
 func (a *atlas) addCase(id string, pages []string) {
@@ -254,18 +255,21 @@ func idsOf(items []any) (ids []string) {
 	return ids
 }
 
-// explore has the lead, the head and the admin, who may see everything between them, fill an atlas. They
-// open each route once, and again only if it has led somewhere or is a list.
+// explore has the lead, the head, the admin and a colleague, who may see everything between them, fill an atlas.
+// They open each route once, and again only if it has led somewhere or is a list.
 func (w *world) explore(b *nodetest.Balai, a *atlas) {
 	pages := w.staffRoutes()
 	for _, id := range w.cases[b.Code] {
 		a.addCase(id, pages)
 	}
 	for _, link := range w.links {
+		if strings.HasPrefix(link, rest) {
+			a.addThing(link)
+		}
 		a.addPage(link)
 	}
-	lead, head, admin := w.writers[at("lead", b)], w.writers[at("head", b)], w.writers[at("admin", b)]
-	for _, by := range []*account{lead, head, admin} {
+	lead, head, admin, colleague := w.writers[at("lead", b)], w.writers[at("head", b)], w.writers[at("admin", b)], w.writers["colleague"]
+	for _, by := range []*account{lead, head, admin, colleague} {
 		by.openBrowser()
 	}
 	for i := 0; i < len(a.addresses); i++ {
@@ -281,6 +285,9 @@ func (w *world) explore(b *nodetest.Balai, a *atlas) {
 		}
 		if !ok {
 			ok = w.allowed().open(admin, a, at).ok()
+		}
+		if !ok && b == colleague.balai && ofTheTeam.match(at.route) {
+			ok = w.allowed().open(colleague, a, at).ok()
 		}
 		if ok {
 			a.leads[at.route] = leads || len(a.addresses) > had

@@ -48,10 +48,13 @@ type round struct {
 	fate func(p *person, by *account, seen string) string // "" if they may see it, or it is not asked in this round
 }
 
-// note looks for markers in an answer.
+// note looks for markers in an answer, and at the public port also for a mark of danger.
 func (r round) note(by *account, seen string, got answer) {
 	if got.status >= http.StatusInternalServerError || got.status == http.StatusTooManyRequests {
 		r.w.t.Errorf("%s by %s: %d %.200s", seen, by.name, got.status, got.body)
+	}
+	if strings.HasSuffix(by.name, "@public") && dangersIn(got.body) != nil {
+		r.w.t.Errorf("%s by %s tells of danger: %q", seen, by.name, dangersIn(got.body))
 	}
 	for _, m := range append(r.w.markers.in(got.body), r.w.markers.in(fmt.Append(nil, got.header))...) {
 		r.saw(by, seen, m)
@@ -110,6 +113,12 @@ func (r round) open(by *account, a *atlas, at address) (got answer) {
 // nearTheCases are the roles to whom the permission table shows anything of cases or their privacy at large.
 var nearTheCases = patternsOf("worker*, supervisor*, head*, desk*, dpo*, auditor*")
 
+// The story puts these readers into the team of each case, and there they read all that is made for a team.
+var (
+	inTheTeam = patternsOf("worker, psikolog, perawat, pendamping")
+	ofTheTeam = patternsOf("/dampingan*, /bahaya/*, listAssisted*, getBrief, getAskedSection, getMedicines, getDanger")
+)
+
 // hasTurn shares out the addresses, by nothing that differs from run to run. PROOF=1 only adds to a
 // reader's share. Then every role opens every list and all of one secret person, and a role near the
 // cases the single things of every fate, with or without NIK.
@@ -132,7 +141,7 @@ func hasTurn(by *account, at address) bool {
 		oneIn *= 2
 	}
 	switch {
-	case byLot(lot, oneIn):
+	case byLot(lot, oneIn), inTheTeam.match(by.name) && ofTheTeam.match(at.route):
 		return true
 	case !proof():
 		return false

@@ -73,7 +73,7 @@ func differencesOf(worlds [2]map[reading]answer, pages []web.Route) *hits {
 		if one.written == "frame" { // it is the same on every page
 			one.seen, asItsCall = "any page", false
 		}
-		if !asItsCall && !restless.match(one.seen+"."+one.written) {
+		if (!asItsCall || one.written == "danger") && !restless.match(one.seen+"."+one.written) {
 			differences.add(one)
 		}
 	}
@@ -160,6 +160,9 @@ func factsOf(route string, got answer) facts {
 	f := facts{{"status", fmt.Sprint(got.status)}: 1}
 	if route == "listCases" {
 		f[[2]string{"numbers", fmt.Sprint(slices.Sorted(slices.Values(caseNumber.FindAllString(string(got.body), -1))))}]++
+	}
+	for _, words := range dangersIn(got.body) { // a place of their own, so that no line about errands excuses them
+		f[[2]string{"danger", words}]++
 	}
 	var body any
 	switch {

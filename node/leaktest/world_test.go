@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/web"
@@ -35,7 +36,7 @@ type world struct {
 	markers   markers
 	caseOf    map[string]*person  // by the id of a case at either balai
 	ownerOf   map[string]*person  // by any id that an answer about them had first
-	links     []string            // pages that the story names, because no link leads there
+	links     []string            // pages and calls that the story names, because no link leads there
 	cases     map[string][]string // by balai, as they were opened
 	sideCases map[string]bool     // those that a ticket, a trip or the like has opened beside the main one
 	filled    map[string]bool     // calls that succeeded, and the text fields that they had
@@ -78,6 +79,8 @@ func newWorld(t *testing.T) *world {
 	w.writers["stranger"] = w.reader("stranger")
 	w.common.knows["dismissed"] = string(w.cluster.Of(home).Hire("dismissed", casework.Supervisor))
 	w.dismissed = signIn(t, "dismissed", w.cluster.Of(home), "dismissed")
+	w.common.knows["colleague"] = string(w.cluster.Of(home).Hire("colleague", access.Psychologist))
+	w.writers["colleague"] = signIn(t, "colleague", w.cluster.Of(home), "colleague")
 	w.tell(w.common, "the balai")
 	w.stopIfFailed()
 	w.writers["partner"] = visitor(t, "partner@public", w.cluster.Of(home), w.cluster.Of(home).PublicURL())
