@@ -138,7 +138,11 @@ func readWorld(t *testing.T, withAbsentees bool) (map[reading]answer, []web.Rout
 		}
 		by.openBrowser()
 		for _, at := range a.addresses {
-			keep(at.route, at.url, by.get(at.url))
+			got := by.get(at.url)
+			keep(at.route, at.url, got)
+			if to := got.header.Get("Location"); to != "" && !strings.Contains(to, "/masuk") {
+				keep(at.route, at.url+" and then", by.get("/tampilan")) // what a redirect has to say stands on the next page
+			}
 		}
 		for _, one := range posts {
 			keep(one.call, one.id+one.body, w.send(by, one))
