@@ -52,7 +52,7 @@ func careOf(tx casework.Tx, keeps map[table.Name]bool, id casework.CaseID) (c ca
 
 var careTables = []table.Name{
 	table.Plans, table.Conferences, table.Services, table.Provisions, table.Stays, table.Visits, table.CareIncidents,
-	table.CivilPapers, table.Programmes, table.Members, table.FormSheets, table.Decisions,
+	table.CivilPapers, table.Programmes, table.Members, table.FormSheets, table.Decisions, table.Dangers,
 }
 
 // hasRows reports whether this balai keeps a kind of record. Where it keeps none, a figure is not
@@ -91,6 +91,7 @@ func (p period) countCases(t tallies, m *memory, beds []Thing) {
 		table.Programmes:    {"programme.proposed", "programme.received"},
 		table.Visits:        {"aftercare.due", "aftercare.done"},
 		table.CareIncidents: {"violence"},
+		table.Dangers:       {"violence"}, // each incident that is a note has a row there
 	} {
 		t.begin(m.keeps[name], codes...)
 	}
@@ -145,10 +146,7 @@ func (k *marker) markCare() {
 		k.person(programmeCodes[r.Data.State], monthOfDay(r.Data.Seen))
 	}
 	for _, r := range k.care.incidents {
-		k.add("incidents", monthOfDay(r.Data.Day))
-		if r.Data.Kind == "kekerasan" {
-			k.add("violence", monthOfDay(r.Data.Day))
-		}
+		k.incident(r.Data.Kind, monthOfDay(r.Data.Day))
 	}
 	for _, r := range k.care.civil {
 		if r.Data.Kind == "nik" {

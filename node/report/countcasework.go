@@ -23,8 +23,16 @@ func (k *marker) markCasework() {
 		case "conference":
 			k.add("conferences", k.month(n.At))
 		case "incident":
-			k.add("incidents", k.month(n.At))
+			k.incident(n.Event, k.month(n.At))
 		}
+	}
+}
+
+// incident counts one, be it a note or a row of the register.
+func (k *marker) incident(event string, in monthNumber) {
+	k.add("incidents", in)
+	if event == "kekerasan" {
+		k.add("violence", in)
 	}
 }
 
