@@ -232,15 +232,19 @@ func (a *app) publicHours() (cmd *cobra.Command) {
 				hours.Places = in.Places
 			}
 			if err == nil && (times || places) {
+				hours.CallOff = in.CallOff
 				hours, err = c.SetBookingHours(ctx, hours)
 			}
 			if err != nil {
 				return err
 			}
-			return a.facts(hours, a.t("Jam", "Times"), strings.Join(hours.Times, " "), a.t("Tempat", "Places"), number(hours.Places))
+			return a.facts(hours, a.t("Jam", "Times"), strings.Join(hours.Times, " "), a.t("Tempat", "Places"), number(hours.Places),
+				a.t("Janji yang tetap pada jam lama", "Still booked at a removed hour"), strings.Join(hours.Kept, " "),
+				a.t("Janji yang dibatalkan", "Called off"), strings.Join(hours.Cancelled, " "))
 		})
 	cmd.Flags().StringSliceVar(&in.Times, "times", nil, a.t("mis. 09:00,14:00", "such as 09:00,14:00"))
 	cmd.Flags().IntVar(&in.Places, "places", 0, a.t("orang pada jam yang sama", "people at the same time"))
+	cmd.Flags().BoolVar(&in.CallOff, "call-off", false, a.t("batalkan janji pada jam yang dihapus", "call off the appointments at removed hours"))
 	return cmd
 }
 

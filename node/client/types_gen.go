@@ -434,7 +434,9 @@ type Booking struct {
 type BookingHours struct {
 	Times     []string `json:"times,omitempty"`     // Such as 09:00; without any, only staff give appointments
 	Places    int      `json:"places"`              // Appointments at one time
-	Cancelled []string `json:"cancelled,omitempty"` // After a change: the numbers of the requests whose hour it removed
+	CallOff   bool     `json:"callOff,omitempty"`   // With a change: call off the appointments at the hours that it removes. Else they stay
+	Kept      []string `json:"kept,omitempty"`      // After a change: the numbers of the requests whose appointment stays at a removed hour
+	Cancelled []string `json:"cancelled,omitempty"` // After a change with callOff: the numbers of the requests whose appointment it called off
 }
 
 // Breach is the schema Breach of the OpenAPI document.
@@ -2268,10 +2270,11 @@ type IncidentHandling struct {
 type IncidentReport struct {
 	Account string    `json:"account"`        // What happened
 	At      time.Time `json:"at,omitzero"`    // Without it: now
-	Done    string    `json:"done,omitempty"` // What was done at once, and who was told
+	Done    string    `json:"done,omitempty"` // What was done at once
 	Event   string    `json:"event"`          // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
 	Place   string    `json:"place,omitempty"`
 	Serious bool      `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
+	Told    string    `json:"told,omitempty"`    // Who was told. Answers have it at the end of done
 }
 
 // Inquiry is the schema Inquiry of the OpenAPI document.
@@ -4602,7 +4605,8 @@ type ReportedIncident struct {
 	Account    string           `json:"account"`     // What happened
 	At         time.Time        `json:"at,omitzero"` // Without it: now
 	Place      string           `json:"place,omitempty"`
-	Done       string           `json:"done,omitempty"`    // What was done at once, and who was told
+	Done       string           `json:"done,omitempty"`    // What was done at once
+	Told       string           `json:"told,omitempty"`    // Who was told. Answers have it at the end of done
 	Serious    bool             `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
 	Day        string           `json:"day"`               // Of an entry of the register only this is known, and at is missing
 	By         string           `json:"by,omitempty"`

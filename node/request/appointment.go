@@ -51,7 +51,9 @@ type BookingHours struct {
 	Times  []string `json:"times,omitempty" doc:"Such as 09:00; without any, only staff give appointments"`
 	Places int      `json:"places" doc:"Appointments at one time"`
 
-	Cancelled []string `json:"cancelled,omitempty" doc:"After a change: the numbers of the requests whose hour it removed"`
+	CallOff   bool     `json:"callOff,omitempty" doc:"With a change: call off the appointments at the hours that it removes. Else they stay"`
+	Kept      []string `json:"kept,omitempty" doc:"After a change: the numbers of the requests whose appointment stays at a removed hour"`
+	Cancelled []string `json:"cancelled,omitempty" doc:"After a change with callOff: the numbers of the requests whose appointment it called off"`
 }
 
 const (
@@ -78,7 +80,7 @@ func (s *Service) Hours(ctx context.Context, by casework.Actor) (h BookingHours,
 	return h, err
 }
 
-// SetHours changes what askers can book. Appointments at an hour that it removes are called off.
+// SetHours changes what askers can book. Appointments at an hour that it removes stay, unless h says CallOff.
 func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHours) (BookingHours, error) {
 	var f casework.Checker
 	if h.Times = slices.Compact(slices.Sorted(slices.Values(h.Times))); len(h.Times) > maxTimes {
@@ -90,19 +92,27 @@ func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHour
 	if h.Places < 1 || h.Places > maxPlaces {
 		f.Addf("places", "must be 1 to %d places", maxPlaces)
 	}
-	h.Cancelled = nil
+	callOff := h.CallOff
+	h = BookingHours{Times: h.Times, Places: h.Places}
 	err := s.cfg.Write(ctx, by, casework.SetUp, "booking hours", func(tx *casework.Reader) error {
 		was, err := hoursOf(tx)
 		if err := cmp.Or(err, casework.Faulty(f...), tx.Put(table.Settings, casework.NodeOwner, hoursRow, h)); err != nil {
 			return err
 		}
-		cards, err := s.cancelAll(tx, func(a Appointment) bool { return h.Removes(was, a) })
-		for _, c := range cards {
-			if s.mayRead(tx, by, c) {
-				h.Cancelled = append(h.Cancelled, c.ID.Number())
+		booked, err := s.bookedAhead(tx, func(a Appointment) bool { return h.Removes(was, a) })
+		if err != nil {
+			return err
+		}
+		for _, r := range booked {
+			if s.mayRead(tx, by, r.storedCard) {
+				h.Kept = append(h.Kept, r.ID.Number())
 			}
 		}
-		return err
+		if !callOff {
+			return nil
+		}
+		h.Kept, h.Cancelled = nil, h.Kept
+		return s.cancelAll(booked)
 	})
 	if err != nil {
 		return BookingHours{}, err

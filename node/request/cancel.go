@@ -22,13 +22,15 @@ func (r *record) callOff() error {
 
 func (s *Service) cancelOnClosedDays(tx casework.Tx, changed room.ChangedCalendar) error {
 	days := changed.Now.ClosedSince(changed.Was, s.cfg.Today())
-	_, err := s.cancelAll(tx, func(a Appointment) bool { return slices.Contains(days, a.Day) })
-	return err
+	booked, err := s.bookedAhead(tx, func(a Appointment) bool { return slices.Contains(days, a.Day) })
+	if err != nil {
+		return err
+	}
+	return s.cancelAll(booked)
 }
 
-// cancelAll calls off the appointments ahead that closed picks. Few askers look at their code again, so
-// each request also waits for staff to ring up.
-func (s *Service) cancelAll(tx casework.Tx, closed func(Appointment) bool) (cards []storedCard, err error) {
+// bookedAhead returns the requests with an appointment that is still to come, and that closed picks.
+func (s *Service) bookedAhead(tx casework.Tx, closed func(Appointment) bool) (booked []*record, err error) {
 	var all []ID
 	err = tx.Each(table.Appointments, casework.NodeOwner, string(s.cfg.Today()), func(key string, decode func(any) error) (bool, error) {
 		var ids []ID
@@ -43,17 +45,25 @@ func (s *Service) cancelAll(tx casework.Tx, closed func(Appointment) bool) (card
 		if err != nil {
 			return nil, err
 		}
-		err = cmp.Or(r.callOff(), r.waitAtLatest(s.cfg.Now()))
+		booked = append(booked, r)
+	}
+	return booked, err
+}
+
+// cancelAll calls off the appointments of some requests. Few askers look at their code again, so
+// each request also waits for staff to ring up.
+func (s *Service) cancelAll(booked []*record) error {
+	for _, r := range booked {
+		err := cmp.Or(r.callOff(), r.waitAtLatest(s.cfg.Now()))
 		if at := r.Cancelled.in(s.cfg.Zone); at.Before(r.Due) {
 			r.Due = at
 		}
 		r.ToCall = true
 		if err := cmp.Or(err, r.save()); err != nil {
-			return nil, err
+			return err
 		}
-		cards = append(cards, r.storedCard)
 	}
-	return cards, err
+	return nil
 }
 
 // Cards returns the cards of all requests. The caller decides who may know of each.

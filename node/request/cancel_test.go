@@ -36,13 +36,24 @@ func TestWhoIsBookedOnADayThatClosesIsTold(t *testing.T) {
 	w.equal([]any{must(w.bks.Follow(code)).Cancelled, w.gwa.errands(desk)}, "[{Day: Time:} []]")
 }
 
-func TestARemovedHourCallsItsAppointmentsOff(t *testing.T) {
+func TestARemovedHourKeepsItsAppointments(t *testing.T) {
+	b := newWorld(t).bks
+	code, at := b.ask(father), request.ParseAppointment("2026-11-03 14:00")
+	b.is(b.Book(ctx, code, at), nil)
+	hours := must(b.SetHours(ctx, head, request.BookingHours{Times: []string{"09:00"}, Places: 1}))
+	st := must(b.Follow(code))
+	b.equal([]any{hours.Kept, len(hours.Cancelled), st.Appointment, b.list(desk)[0].ToCall}, []any{[]string{st.Number}, 0, at, false})
+	b.equal(must(b.Hours(ctx, head)).Kept, "[]")
+}
+
+func TestARemovedHourCallsItsAppointmentsOffIfAsked(t *testing.T) {
 	b := newWorld(t).bks
 	code, at := b.ask(father), request.ParseAppointment("2026-11-03 14:00")
 	b.is(b.Book(ctx, code, at), nil)
 	b.equal(must(b.SetHours(ctx, head, request.BookingHours{Times: []string{"09:00", "14:00"}, Places: 1})).Cancelled, "[]")
-	hours := must(b.SetHours(ctx, head, request.BookingHours{Times: []string{"09:00"}, Places: 1}))
+	hours := must(b.SetHours(ctx, head, request.BookingHours{Times: []string{"09:00"}, Places: 1, CallOff: true}))
 	st := must(b.Follow(code))
+	b.equal([]any{hours.Kept, must(b.Hours(ctx, head)).CallOff}, "[[] false]")
 	b.equal([]any{hours.Cancelled, st.Cancelled, b.errands(desk)}, []any{[]string{st.Number}, at, []string{waits.RequestCancelled}})
 	b.equal(must(b.Hours(ctx, head)).Cancelled, "[]")
 	b.is(b.Book(ctx, code, st.Free[0]), nil)

@@ -47,6 +47,7 @@ func (v *visit) savePublicPort() (err error) {
 		if asked, err := v.askBeforeRemovingHours(f, hours); asked || err != nil {
 			return err
 		}
+		hours.CallOff = f.Value(fieldAnyway) != "" // the reader has seen who is booked
 		_, err = v.cfg.Requests.SetHours(v.ctx, v.by, hours)
 	}
 	if err != nil {
