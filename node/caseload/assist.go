@@ -283,6 +283,8 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 		Event:        corrected.Event,
 		Place:        corrected.Place,
 		Activity:     corrected.Activity,
+		Response:     corrected.Response,
+		FollowUp:     corrected.FollowUp,
 		Profession:   string(as),
 		Confidential: needsToKnow[as].confidential,
 		Corrects:     in.Corrects,

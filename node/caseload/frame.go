@@ -47,7 +47,7 @@ func (cs *Cases) Frame(ctx context.Context, by casework.Actor, id casework.CaseI
 func (cs *Cases) counts(tx casework.Tx, by casework.Actor, c casework.Case) (n Counts, err error) {
 	for sum, tables := range map[*int][]table.Name{
 		&n.Plan:     {table.FormSheets, table.Plans, table.Conferences, table.Visits},
-		&n.Services: {table.Services, table.Provisions, table.Programmes, table.CareIncidents},
+		&n.Services: {table.Services, table.Provisions, table.Programmes},
 		&n.People:   {table.Members},
 		&n.Papers:   {table.Documents, table.Letters, table.CivilPapers},
 		&n.Privacy:  {table.Consents},
@@ -63,5 +63,7 @@ func (cs *Cases) counts(tx casework.Tx, by casework.Actor, c casework.Case) (n C
 	relatives, err := cs.relatives(tx, by, c)
 	around, also := cs.countPeople(tx, by, c)
 	n.People += len(relatives) + around
-	return n, cmp.Or(err, also)
+	incidents, unread := cs.incidentsFor(tx, by, c)
+	n.Services += len(incidents)
+	return n, cmp.Or(err, also, unread)
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/access"
@@ -24,7 +25,8 @@ type IncidentReport struct {
 	Account string    `json:"account" doc:"What happened"`
 	At      time.Time `json:"at,omitzero" doc:"Without it: now"`
 	Place   string    `json:"place,omitempty"`
-	Done    string    `json:"done,omitempty" doc:"What was done at once, and who was told"`
+	Done    string    `json:"done,omitempty" doc:"What was done at once"`
+	Told    string    `json:"told,omitempty" doc:"Who was told. Answers have it at the end of done"`
 	Serious bool      `json:"serious,omitempty" doc:"It marks the person as in danger. Violence and somebody who has gone missing always do"`
 }
 
@@ -85,10 +87,11 @@ func (cs *Cases) ReportIncident(ctx context.Context, by casework.Actor, id casew
 		how, err2 := cs.addition(c, true)
 		n = casework.Note{
 			ID: casework.NoteID(cs.cfg.NewID()), Case: id, At: cmp.Or(in.At, f.now), Written: f.now, By: by.User, Balai: cs.cfg.Balai,
-			Kind: incidentNote, Event: in.Event, Text: in.Account, Place: in.Place, Activity: in.Done,
+			Kind: incidentNote, Event: in.Event, Text: in.Account, Place: in.Place,
 			Profession: string(as), Confidential: needsToKnow[as].confidential,
 			Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch, Version: 1,
 		}
+		n.Activity, n.FollowUp, n.Response = in.doneInNote()
 		if err := cmp.Or(err1, err2, casework.Faulty(append(in.check(), futureTimeFaults(n.At, f.now)...)...)); err != nil {
 			return err
 		}
@@ -104,8 +107,41 @@ func (in IncidentReport) check() []casework.Fault {
 	f.OneOf("event", in.Event, casework.NoteEvents...)
 	f.Need("account", in.Account, casework.MaxText)
 	f.Text("place", in.Place, casework.MaxValue)
-	f.Text("done", in.Done, casework.MaxValue)
+	f.Text("done", in.Done, casework.MaxText)
+	f.Text("told", in.Told, casework.MaxValue)
 	return f
+}
+
+// doneBelow is the activity of a note whose long texts say what was done. It is stored: never change it.
+const doneBelow = "Tindakan: lihat tindak lanjut"
+
+// doneInNote spreads what was done over the fields of a note. Every node takes only one short line as
+// its activity, so more than that goes into the long texts.
+func (in IncidentReport) doneInNote() (activity, followUp, response string) {
+	fits := func(text string, limit int) bool {
+		var f casework.Checker
+		f.Text("done", text, limit)
+		return len(f) == 0
+	}
+	if line := joinFilled(", ", in.Done, in.Told); fits(line, casework.MaxValue) {
+		return line, "", ""
+	}
+	if text := joinFilled("\n", in.Done, in.Told); fits(text, casework.MaxText) {
+		return doneBelow, text, ""
+	}
+	return doneBelow, in.Done, in.Told
+}
+
+// doneIn reads what doneInNote wrote.
+func doneIn(n casework.Note) string {
+	if n.Activity != doneBelow {
+		return n.Activity
+	}
+	return joinFilled("\n", n.FollowUp, n.Response)
+}
+
+func joinFilled(between string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), between)
 }
 
 // isSerious reports whether an incident marks its person. The dead need no watch.
@@ -154,15 +190,6 @@ func (f *caseTx) incidentWaits(id, event string, serious bool) error {
 	return err
 }
 
-// incidentSheet is the register of incidents.
-func (cs *Cases) incidentSheet() *recordSheet[care.Incident] {
-	s := newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) casework.Day { return x.Day }))
-	s.added = func(f *caseTx, r care.Record[care.Incident]) error {
-		return f.incidentWaits(string(r.ID), r.Data.Kind, false)
-	}
-	return s
-}
-
 // WaitingIncidents returns the entries of the incidents in the case of d that nobody has seen to.
 func (d DangerFile) WaitingIncidents() (list []care.Record[danger.Entry]) {
 	for _, r := range d.episodes[0].entries {
@@ -190,7 +217,7 @@ func (cs *Cases) Incidents(ctx context.Context, by casework.Actor, id casework.C
 func incidentOfNote(n casework.Note) ReportedIncident {
 	return ReportedIncident{
 		ID: string(n.ID), Note: n.ID, By: n.By, Profession: n.Profession, Balai: n.Balai, Hidden: n.Hidden,
-		IncidentReport: IncidentReport{Event: n.Event, Account: n.Text, At: n.At, Place: n.Place, Done: n.Activity},
+		IncidentReport: IncidentReport{Event: n.Event, Account: n.Text, At: n.At, Place: n.Place, Done: doneIn(n)},
 	}
 }
 

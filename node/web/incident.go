@@ -74,8 +74,8 @@ func (v *visit) showIncidentForm(form *ui.Form) error {
 
 func (v *visit) reportIncident() error {
 	form := v.incidentForm()
-	in := ui.Read[caseload.IncidentReport](form, "place", "serious")
-	in.Event, in.Account, in.Done = form.Value("kind"), longText(form, "account"), joinNonEmpty(form.Trim("done"), form.Trim("told"))
+	in := ui.Read[caseload.IncidentReport](form, "place", "told", "serious")
+	in.Event, in.Account, in.Done = form.Value("kind"), longText(form, "account"), longText(form, "done")
 	var i caseload.ReportedIncident
 	var err error
 	if in.At, err = v.moment(form, "day"); err == nil {

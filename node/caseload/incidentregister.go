@@ -1,0 +1,49 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+)
+
+// incidentRegister is the register of incidents, for the programs that know no other.
+type incidentRegister struct{ *recordSheet[care.Incident] }
+
+func (cs *Cases) incidentSheet() incidentRegister {
+	s := newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) casework.Day { return x.Day }))
+	s.added = func(f *caseTx, r care.Record[care.Incident]) error {
+		return f.incidentWaits(string(r.ID), r.Data.Kind, false)
+	}
+	return incidentRegister{s}
+}
+
+// List returns the rows of the register and, in their shape, the notes of incidents that by may read; newest first.
+func (s incidentRegister) List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]care.Record[care.Incident], error) {
+	return read(ctx, s.cs, by, string(s.table), id, func(r *casework.Reader, c casework.Case) ([]care.Record[care.Incident], error) {
+		list, err1 := records[care.Incident](r, s.table, id)
+		notes, err2 := s.cs.notesFor(r, by, c)
+		for _, n := range notes {
+			if n.Kind == incidentNote && n.Corrected == "" && !n.Hidden {
+				list = append(list, s.rowOf(n, firstWording(notes, n)))
+			}
+		}
+		slices.Reverse(list)
+		slices.SortStableFunc(list, func(a, b care.Record[care.Incident]) int { return b.Written.Compare(a.Written) })
+		return list, cmp.Or(err1, err2)
+	})
+}
+
+// rowOf has the id of the first wording, so that a program does not take a correction for another incident.
+func (s incidentRegister) rowOf(n casework.Note, first casework.NoteID) care.Record[care.Incident] {
+	i := care.Incident{Day: casework.DayOf(n.At.In(s.cs.cfg.Zone)), Kind: n.Event, Place: n.Place, Account: n.Text, Done: doneIn(n)}
+	if !slices.Contains(care.IncidentKinds, i.Kind) {
+		i.Kind = "lainnya"
+	}
+	return care.Record[care.Incident]{
+		ID: care.ID(first), Case: n.Case, By: n.By, Balai: n.Balai, Written: n.Written, Handoff: n.Handoff, Version: n.Version, Data: i,
+	}
+}
