@@ -26,7 +26,14 @@ func (a *app) caseStage() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "stage CASE", Short: a.t("Pindahkan ke tahap lain", "Move to another stage"), Args: cobra.ExactArgs(1),
 		PreRunE: func(*cobra.Command, []string) error { return inRange("--stage", in.Stage, 1, 7) },
-		RunE:    editCase(a, &in, (*client.Client).MoveStage),
+		RunE: editCase(a, &in, func(c *client.Client, ctx context.Context, id string, version uint64, in client.MoveStageInput) (client.Case, error) {
+			now, err := c.MoveStage(ctx, id, version, in)
+			if err == nil && int(now.Stage) > in.Stage {
+				a.tell(a.t("Kasus tetap di tahap %d: pekerjaan Anda sudah membawanya ke sana. Untuk kembali, tambahkan --back.",
+					"The case stays at stage %d: your work has taken it there. To go back, add --back."), now.Stage)
+			}
+			return now, err
+		}),
 	}
 	cmd.Flags().IntVar(&in.Stage, "stage", 0, "1-7")
 	cmd.Flags().StringVar(&in.Why, "why", "", a.t("alasan; dari tahap 3 bila belum ada persetujuan", "why; from stage 3 on if there is no consent"))

@@ -51,7 +51,7 @@ func (a *API) caseRoutes() {
 		}))
 
 	r.post("/cases/{id}/stage", "moveStage", casework.WriteCase, ifMatch, caseETag).does(
-		"Take a case to another of the seven stages; one that its work has taken there or further stays where it is",
+		"Take a case to another of the seven stages; one that is there, or that your own work has taken further, stays where it is",
 		withBody(func(c call, b stageInBody) (casework.Case, error) {
 			if b.Back {
 				return cases.MoveBack(c, c.by, c.caseID(), c.version, casework.Stage(b.Stage), b.Why, b.Day)

@@ -177,6 +177,47 @@ func TestAProgramThatMovesTheStageItselfIsNotRefused(t *testing.T) {
 	s.stands(casework.Assessment, casework.Assessed)
 }
 
+func TestOnlyOwnWorkMakesAnEarlierStageAConfirmation(t *testing.T) {
+	for _, tt := range []struct {
+		name      string
+		by        casework.Actor
+		approved  bool // by the supervisor, which moves the case to stage 5
+		to, stays casework.Stage
+	}{
+		{"own work", worker, false, casework.Agreement, casework.Planning},
+		{"own work, from the beginning", worker, false, casework.Access, casework.Planning},
+		{"a colleague's work", supervisor, false, casework.Assessment, casework.Assessment},
+		{"partly a colleague's work", worker, true, casework.Assessment, casework.Assessment},
+		{"where a colleague's work took it", worker, true, casework.Implementation, casework.Implementation},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			s := staged(t, february(10))
+			s.agree(time.Time{})
+			assessed(t, s.desk, s.ID)
+			ok(t, s.confer("psikolog"))
+			if tt.approved {
+				s.approvePlan()
+			}
+			for try := range 3 {
+				s.at(s.now().Add(time.Minute))
+				c, err := s.MoveStage(ctx, tt.by, s.ID, s.Version, tt.to, "dari kertas", "")
+				if s.Case = c; err != nil || c.Stage != tt.stays {
+					t.Fatalf("try %d: at %d, %v", try, c.Stage, err)
+				}
+			}
+		})
+	}
+}
+
+func TestTheStageOfACaseCanAlwaysBeAskedFor(t *testing.T) {
+	s := staged(t, time.Time{})
+	s.note("rapid assessment", time.Time{})
+	c, err := s.MoveStage(ctx, worker, s.ID, s.Version, casework.Assessment, "tidak sadar, walinya dicari", "")
+	ok(t, err)
+	_, err = s.MoveStage(ctx, worker, s.ID, c.Version, casework.Assessment, "", "") // still without a consent
+	ok(t, err)
+}
+
 func TestACaseThatWentBackWaitsForNewWork(t *testing.T) {
 	s := staged(t, time.Time{})
 	s.agree(time.Time{})

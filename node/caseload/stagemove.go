@@ -13,19 +13,30 @@ import (
 // is in casework.Missing. why is kept with the step; it stands in for what can be impossible, such as
 // the agreement of somebody who cannot be reached. It happened on day; "" is today.
 //
-// A case that its work has taken to that stage or beyond stays where it is, and the move that it
-// made gets why and day: the caller may not know that it has moved. See MoveBack.
+// A case that stands at that stage, or that the caller's own work has taken beyond it, stays where it
+// is, and the move that it made gets why and day: the caller may not know that it has moved. From
+// where anything else has taken it, it goes back. See MoveBack.
 //
 // The errors are those of Edit; Conflict also if the stages do not follow one
 // another, or with what is missing (see forms.LacksOf).
 func (cs *Cases) MoveStage(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, to casework.Stage, why string, day casework.Day) (casework.Case, error) {
 	return cs.changeStage(ctx, by, id, version, why, day, func(f *caseTx, rows []stepRow) error {
 		byWork := slices.DeleteFunc(slices.Clone(rows), func(r stepRow) bool { return !r.ByWork })
-		if n := len(byWork); n > 0 && byWork[n-1].Stage == f.c.Stage && to >= byWork[0].Stage-1 && to <= f.c.Stage {
+		if to <= f.c.Stage && f.ownWorkLedOn(byWork, to) {
 			return f.confirmMoves(byWork, to, why)
 		}
 		return f.moveByHand(to, why)
 	})
+}
+
+// ownWorkLedOn reports whether each move from a stage to that of the case followed the work of the caller.
+func (f *caseTx) ownWorkLedOn(byWork []stepRow, from casework.Stage) bool {
+	for stage := f.c.Stage; stage > from; stage-- {
+		if !slices.ContainsFunc(byWork, func(r stepRow) bool { return r.Stage == stage && r.By == f.by }) {
+			return false
+		}
+	}
+	return true
 }
 
 // MoveBack is MoveStage for a caller who knows where the case stands and wants it at an earlier
@@ -56,14 +67,14 @@ func (cs *Cases) changeStage(
 
 func (f *caseTx) moveByHand(to casework.Stage, why string) error {
 	next, err := f.c.Advance(to)
-	if err != nil {
+	if err != nil || to == f.c.Stage {
 		return err
 	}
 	w, err := f.work()
 	if err != nil {
 		return err
 	}
-	if err := casework.Unready(casework.Missing(f.c, to, w.has), why); err != nil || next.Stage == f.c.Stage {
+	if err := casework.Unready(casework.Missing(f.c, to, w.has), why); err != nil {
 		return err
 	}
 	f.c = next

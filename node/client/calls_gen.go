@@ -776,7 +776,7 @@ func (c *Client) SettleCase(ctx context.Context, id string, version uint64, in S
 }
 
 // MoveStage calls POST /api/v1/cases/{id}/stage.
-// Take a case to another of the seven stages; one that its work has taken there or further stays where it is.
+// Take a case to another of the seven stages; one that is there, or that your own work has taken further, stays where it is.
 func (c *Client) MoveStage(ctx context.Context, id string, version uint64, in MoveStageInput) (Case, error) {
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/stage", IfMatch: ETag(version), Body: in})
 }
