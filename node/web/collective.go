@@ -1,10 +1,15 @@
 package web
 
 import (
+	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
@@ -28,7 +33,44 @@ func (v *visit) showCollective(f *ui.Form) error {
 	for _, c := range page.Items {
 		options = append(options, ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number})
 	}
-	return v.show(ui.PageProps{Title: v.t("collective.title"), Form: f}, collectiveBody(v, f, options, askedForGround(f, options)))
+	parted := v.partingsOf(referral.HandoffKind(f.Value("kind")), ui.Chosen[casework.CaseID](f, "cases"))
+	return v.show(ui.PageProps{Title: v.t("collective.title"), Form: f}, collectiveBody(v, f, options, askedForGround(f, options), parted))
+}
+
+// A parting is somebody of a group, and their relatives who do not travel with it.
+type parting struct {
+	name string
+	stay []caseload.Relative
+}
+
+// partingsOf returns whom the handover of a group would part from whom.
+func (v *visit) partingsOf(kind referral.HandoffKind, group []casework.CaseID) (parted []parting) {
+	if kind != referral.Transfer {
+		return nil
+	}
+	for _, id := range firstItems(group, referral.MaxGroup) {
+		stay := slices.DeleteFunc(v.whoStays(id), func(r caseload.Relative) bool {
+			return slices.Contains(group, r.Other) || slices.Contains(group, r.Card.ID)
+		})
+		if len(stay) == 0 {
+			continue
+		}
+		if o, err := v.cfg.Cases.Get(v.ctx, v.by, id); err == nil { // else the offer says what is wrong with the case
+			parted = append(parted, parting{cmp.Or(o.Initials, o.Person.Name(), o.Case.Number), stay})
+		}
+	}
+	return parted
+}
+
+// markOfPartings changes with who stays, so that another choice of people is asked about again.
+func markOfPartings(parted []parting) string {
+	sum := sha256.New()
+	for _, p := range parted {
+		for _, r := range p.stay {
+			sum.Write([]byte(r.Case + r.Other))
+		}
+	}
+	return fmt.Sprintf("%.8x", sum.Sum(nil))
 }
 
 // Names of the fields that say what the sending of one person rests on.
@@ -99,6 +141,10 @@ func (v *visit) collective() error {
 	o.Cases = ui.Chosen[casework.CaseID](f, "cases")
 	setGrounds(f, &o)
 	if faults := v.offerFaults(f, o); v.markGroundFaults(f, casework.Faulty(faults...)) {
+		return v.showCollective(f)
+	}
+	if parted := v.partingsOf(o.Kind, o.Cases); len(parted) > 0 && f.Value(fieldAnyway) != markOfPartings(parted) {
+		f.Faults = []casework.Fault{{Field: fieldAnyway, Words: v.t("collective.behind.ask")}}
 		return v.showCollective(f)
 	}
 	if v.may(casework.Offer) {
