@@ -135,7 +135,7 @@ func TestASecretCaseGivesWayAndRefusesNobody(t *testing.T) {
 	b.is(casework.Conflict, b.admit(hidden, 0, b.day(0)))
 }
 
-func TestAResultNeedsACourseThatBeganAndAParticipant(t *testing.T) {
+func TestAResultNeedsACourseThatRan(t *testing.T) {
 	b := newBalai(t)
 	id, course := b.open(ani, "Dewi", "2000"), b.addCourse(7, 14)
 	set := func(id casework.CaseID, state string, day casework.Day) error {
@@ -149,11 +149,17 @@ func TestAResultNeedsACourseThatBeganAndAParticipant(t *testing.T) {
 	forgotten := b.open(ani, "Tri", "2001")
 	b.is(casework.Conflict, set(forgotten, "", ""))
 	b.is(nil, errors.Join(set(forgotten, "", "2026-03-09"), set(forgotten, "lulus", "2026-03-16")))
+	atOnce := b.open(ani, "Wulan", "2002")
+	b.is(casework.Conflict, set(atOnce, "lulus", "2026-03-05"))
+	b.is(nil, set(atOnce, "lulus", ""))
+	seat := must(b.cases.Care().Provisions.List(ctx, ani, atOnce))[0].Data
+	b.want("lulus true", seat.State, seat.Asked == must(b.workshop.Course(ctx, supervisor, course)).From)
 
 	v := must(b.workshop.Course(ctx, supervisor, course))
 	v.Cancelled = true
 	must(b.workshop.ChangeCourse(ctx, supervisor, course, v.Version, v.CourseDetails))
 	b.is(casework.Conflict, set(id, "lulus", ""))
+	b.is(casework.Conflict, set(b.open(ani, "Sari", "2003"), "lulus", ""))
 	b.is(nil, errors.Join(set(id, "berhenti", ""), set(forgotten, "bekerja", "")))
 }
 

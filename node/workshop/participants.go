@@ -142,6 +142,9 @@ func (s *Service) SetParticipant(
 		}
 		if !enrolled {
 			x.Case, x.Data = id, care.Provision{Kind: care.ProvisionTraining, Item: c.Name, Asked: day, Course: course}
+			if state != Attending { // whoever has a result took part
+				x.Data.Asked = c.From
+			}
 		}
 		if x.Data.State != state || in.Day != "" {
 			x.Data.State, x.Data.Since = state, day
@@ -152,7 +155,7 @@ func (s *Service) SetParticipant(
 		if err := tx.Put(table.Enrolments, casework.NodeOwner, string(course+"/"+x.ID), id); err != nil {
 			return err
 		}
-		if state == Attending {
+		if state == Attending || !enrolled {
 			if err := s.keepOnePlace(tx, of, course); err != nil {
 				return err
 			}
@@ -164,14 +167,14 @@ func (s *Service) SetParticipant(
 }
 
 // allows returns why a seat, which may be new, cannot come to a state on a day, or nil. Whoever was
-// forgotten is enrolled with a day on which the course still ran.
+// forgotten is enrolled with a day on which the course still ran, or by their result.
 func (c Course) allows(x seat, state string, day casework.Day, taken int) error {
 	switch {
 	case state == Attending && !x.isTaken() && (c.phase(day) == Over || taken >= c.Places):
 		return casework.Conflict.Because("this course has no free place")
 	case state == Attending:
 		return nil
-	case x.ID == "":
+	case x.ID == "" && (c.Cancelled || day < c.From):
 		return casework.Conflict.Because("this person is not enrolled in the course; enrol them first, with the day on which they began")
 	case state == stopped:
 		return nil
