@@ -188,8 +188,8 @@ func (v *visit) caseTasks(f *ui.Form) error {
 func (v *visit) addTask() error {
 	f := v.form("care task", v.caseID())
 	t, err := readCare[care.Task](f, taskInputs)
-	if err == nil && t.At != "" && t.Due >= v.thisDay() { // only then is it an appointment
-		err = v.doubtsDay(f, "due", t.Due, "")
+	if err == nil && t.At != "" { // only then is it an appointment
+		err = v.doubtsDay(f, "due", t.Due, t.At)
 	}
 	if err == nil {
 		_, err = v.cfg.Care.AddTask(v.ctx, v.by, v.caseID(), t)

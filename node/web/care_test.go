@@ -217,8 +217,11 @@ func TestTasksOnPages(t *testing.T) {
 	if a := w.post(w.at+"/tugas", "what", "", "due.d", "1"); a.StatusCode != http.StatusUnprocessableEntity || !a.has(`href="#f-what"`) {
 		t.Fatalf("an empty task: %d", a.StatusCode)
 	}
-	a := w.send(w.at+"/tugas", w.at+"/tugas", "what", "telepon dinsos", "due.d", "20", "due.m", "11", "due.y", "2026",
+	w.now = noon.AddDate(0, 0, -3)
+	w.send(w.at+"/tugas", w.at+"/tugas", "what", "telepon dinsos", "due.d", "20", "due.m", "11", "due.y", "2026",
 		"at", "9.30", "place", "Kantor")
+	w.now = noon
+	a := w.ask(w.at + "/tugas")
 	if !a.has("telepon dinsos") || !a.has("Lewat 2 hari") || !a.has("09.30 WIB, Kantor") {
 		t.Fatalf("a late task: %s", a.body)
 	}

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -83,4 +84,32 @@ func TestTwoAtAPartnerLoseNothingOfOneDraft(t *testing.T) {
 	if body := public.get("/minta").body; !strings.Contains(between(body, "<main", "<h1"), "Sentra") {
 		t.Errorf("the public page begins %s", between(body, "<main", "<h1"))
 	}
+}
+
+func TestStaffBookNothingInThePast(t *testing.T) {
+	w := newStrictWorld(t, ani, desks(&tray{}))
+	c := w.serve("Suparno", "1977")
+	on := func(field, day string, more ...string) []string {
+		return append(more, field+".d", day, field+".m", "11", field+".y", "2026")
+	}
+	w.now = time.Date(2026, 11, 22, 9, 0, 0, 0, wib)
+	tasks := "/kasus/" + string(c.ID) + "/tugas"
+	for _, day := range []string{"22", "20"} {
+		w.see(w.post(tasks, on("due", day, "what", "antar", "at", "7.00", "tetap", "2026-11-"+day)...), "sudah lewat")
+	}
+	if w.shelf.Holds(table.Tasks, "antar") {
+		t.Error("a task is booked for a time that is over")
+	}
+	if w.post(tasks, on("due", "20", "what", "susul")...); !w.shelf.Holds(table.Tasks, "susul") {
+		t.Error("a task without a time cannot be overdue")
+	}
+
+	w.post("/bengkel/baru", "kasus", c.Number, "device", "kursi_roda", "to", "SRK")
+	device := w.linkUnder("/bengkel")
+	fitting := func(day, hour string, more ...string) answer {
+		return w.post(device, on("appointment", day, append(more, "_versi", "1", "cara", "janji", "hour", hour)...)...)
+	}
+	w.see(fitting("22", "07.00"), "sudah lewat")
+	w.see(fitting("29", "10.00"), "tutup pada hari itu", `name="tetap"`)
+	w.see(fitting("29", "10.00", "tetap", "2026-11-29"), "2026, 10:00")
 }

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"serasi/node/access"
@@ -88,10 +89,11 @@ func (s *Service) apply(p care.Provision, in DeviceChange) (_ care.Provision, f 
 	w.Promised = *cmp.Or(in.Promised, &w.Promised)
 	w.Measures, w.Note = *cmp.Or(in.Measures, &w.Measures), *cmp.Or(in.Note, &w.Note)
 	if in.Appointment != nil {
-		if day := *in.Appointment; day != w.Appointment && day.Valid() && day < s.cfg.Today() {
+		day, hour := *in.Appointment, strings.Replace(in.Hour, ".", ":", 1)
+		if (day != w.Appointment || hour != w.Hour) && s.isOver(day, hour) {
 			f.Addf("appointment", "is over already")
 		}
-		w.Appointment, w.Hour = *in.Appointment, strings.Replace(in.Hour, ".", ":", 1)
+		w.Appointment, w.Hour = day, hour
 	}
 	if in.Hour != "" && (in.Appointment == nil || w.Appointment == "") {
 		f.Addf("appointment", "is missing")
@@ -102,6 +104,14 @@ func (s *Service) apply(p care.Provision, in DeviceChange) (_ care.Provision, f 
 	f.InOrder("promised", p.DayOf(care.Asked), w.Promised)
 	f.InOrder("appointment", p.DayOf(care.Asked), w.Appointment)
 	return p, f
+}
+
+// isOver reports whether the time of an appointment has passed. Without an hour it lasts the day.
+func (s *Service) isOver(day casework.Day, hour string) bool {
+	if at, err := time.ParseInLocation("2006-01-02 15:04", string(day)+" "+hour, s.cfg.Zone); err == nil {
+		return at.Before(s.cfg.Now().Truncate(time.Minute))
+	}
+	return day.Valid() && day < s.cfg.Today()
 }
 
 // Change records what became of a device that by saw at version. If another balai ordered

@@ -275,3 +275,16 @@ func TestTheFirstWriteAfterAStartListsNothing(t *testing.T) {
 	w.want("not found", refusal(w.srk.Change(w.ctx, therapist, id, 1, workshop.DeviceChange{})))
 	w.want("not found", refusal(w.mgl.Order(w.ctx, therapist, id, 1, workshop.OrderRequest{})))
 }
+
+func TestNoFittingIsBookedInThePast(t *testing.T) {
+	b := newWorld(t).srk // at 08.00
+	id := b.ask(b.open("Rizal"), "")
+	book := func(day casework.Day, hour string) string {
+		return refusal(b.change(id, workshop.DeviceChange{Appointment: &day, Hour: hour}))
+	}
+	b.pass(1)
+	b.want("invalid appointment invalid appointment", book("2026-03-02", ""), book("2026-03-03", "06.00"))
+	b.want("done done done", book("2026-03-08", "06.00"), book("2026-03-03", ""), book("2026-03-03", "08.00")) // only the page asks about Sunday
+	b.pass(1)
+	b.want("done invalid appointment", book("2026-03-03", "08:00"), book("2026-03-03", "09:00")) // what stays is no booking
+}
