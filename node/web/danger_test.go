@@ -1,0 +1,66 @@
+package web_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+	"serasi/node/web"
+)
+
+func TestTheSafetyPlanUnfoldsFromTheNextStep(t *testing.T) {
+	w := newStrictWorld(t, ani)
+	at := "/kasus/" + string(w.open(casework.NotUrgent, named("Siti")).ID)
+	plan := `action="` + at + "/formulir/" + forms.SafetyPlan + "/"
+	w.seeNone(w.get(at), plan)
+	w.post(at+"/formulir/F2/keselamatan", "_versi", "0", "bunuh_diri", "rencana")
+	w.see(w.get(at), plan, "<textarea")
+}
+
+func TestTheFormOfAnIncidentTakesALongAccountOfWhatWasDone(t *testing.T) {
+	w := newStrictWorld(t, ani)
+	at := "/kasus/" + string(w.open(casework.NotUrgent, named("Siti")).ID)
+	long := strings.Repeat("a", casework.MaxText-len("\nDiantar pulang"))
+	saved := w.post(at+"/kejadian/baru", "kind", "sakit", "account", "Demam", "done", long+"\r\nDiantar pulang", "told", "Pak Lurah")
+	if w.see(saved, long, "Diantar pulang", "Pak Lurah"); strings.HasSuffix(saved.Request.URL.Path, "/baru") {
+		t.Error("the incident is refused")
+	}
+}
+
+func TestPagesSayWhomAnAlertDoesNotReach(t *testing.T) {
+	store, mail := new(caseworktest.Store), access.AlertWays{Mail: true}
+	accounts, err := access.New(access.Config{Store: store, AlertWays: mail})
+	if err != nil {
+		t.Fatal(err)
+	}
+	people, err := access.NewPrivacy(access.PrivacyConfig{
+		Accounts: accounts, Shred: func(context.Context, ...string) error { return nil }, Forget: func(casework.CaseID) {}, Zone: wib,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := newStrictWorld(t, ani, func(c *web.Config) { c.People = people })
+	w.ok(store.Update(t.Context(), func(tx casework.Tx) error {
+		return tx.Put(table.Users, casework.NodeOwner, string(ani.User), casework.User{ID: ani.User, Name: "Ani Pekerja", Roles: ani.Roles})
+	}))
+	w.ok(store.Update(t.Context(), access.Duty{Users: []casework.UserID{ani.User}}.Put))
+	w.see(w.get("/piket"), "Ani Pekerja belum mengisi alamat")
+	w.see(w.get("/akun"), "Anda tidak dikabari")
+
+	_, err = accounts.SetAlerts(t.Context(), ani, access.AlertAddress{Mail: "ani@balai.test"})
+	w.ok(err)
+	w.seeNone(w.get("/piket"), "Tidak semua yang piket")
+	w.seeNone(w.get("/akun"), "Anda tidak dikabari", "gagal terkirim")
+
+	accounts.NoteFailingAlerts(mail, []casework.UserID{ani.User})
+	duty := w.get("/piket")
+	w.see(duty, "Surel terakhir kepada Ani Pekerja gagal")
+	w.seeNone(duty, "ani@balai.test")
+	w.see(w.get("/akun"), "Surel terakhir kepada Anda gagal")
+	w.see(w.get("/akun/kabar"), "Surel terakhir kepada Anda gagal")
+}
