@@ -52,6 +52,9 @@ type Message struct {
 	ID string `json:"-"`
 	// Replaces drops what still waits with the same To, Kind and About, without a call of Done.
 	Replaces bool `json:"-"`
+	// Vital is for what ends something or protects somebody. It is queued however much waits: a death or a
+	// handover must not fail because a line is down. The things that are open bound how many there are.
+	Vital bool `json:"-"`
 }
 
 // Outcome says how a message ended.

@@ -156,6 +156,20 @@ func TestSendIsBounded(t *testing.T) {
 	p.deliver("", "") // nothing of a failed transaction leaves
 }
 
+func TestWhatIsVitalIsQueuedHoweverMuchWaits(t *testing.T) {
+	p := newPair(t)
+	p.must(p.send("SRK", "order", make([]string, 1000)...))
+	if err := p.send("SRK", "order", "a"); !errors.Is(err, casework.TooMany) {
+		t.Fatalf("a full queue: %v", err)
+	}
+	p.must(p.sent.Update(t.Context(), func(tx casework.Tx) error {
+		return p.post.Send(tx, standing.NothingOfAPerson(), courier.Message{To: "SRK", Kind: "order", About: "end", Body: "end", Vital: true})
+	}))
+	if n := p.sent.Count(table.CourierQueue); n != 1001 {
+		t.Errorf("%d messages wait", n)
+	}
+}
+
 func TestOneBalaiCannotFillTheDisk(t *testing.T) {
 	p := newPair(t)
 	var err error

@@ -41,7 +41,7 @@ func (q queued) thing() string {
 // Send queues a message that r releases. It leaves once tx is durable.
 //
 // The error is Invalid if m.To is no other balai with a node (field "to") or the body is
-// too large, and TooMany if too much waits for that balai.
+// too large, and TooMany if too much waits for that balai and m is not vital.
 func (p *Post) Send(tx casework.Tx, r standing.Release, m Message) error {
 	return p.courier.send(tx, r, m)
 }
@@ -63,7 +63,7 @@ func (c *Courier) send(tx casework.Tx, r standing.Release, m Message) error {
 	if len(body) > MaxBody {
 		return casework.Invalid.Because("this is too much for one message to another balai")
 	}
-	row, err := nextRow(tx, m.To) // first, so that it is not the row of a dropped message that is under way
+	row, err := nextRow(tx, m) // first, so that it is not the row of a dropped message that is under way
 	if err == nil && m.Replaces {
 		err = dropReplaced(tx, m)
 	}
@@ -92,8 +92,8 @@ func dropReplaced(tx casework.Tx, m Message) error {
 
 // nextRow returns an id behind all that waits for a balai. It counts, because a clock may
 // go back.
-func nextRow(tx casework.Tx, to casework.BalaiCode) (string, error) {
-	prefix := string(to) + "/"
+func nextRow(tx casework.Tx, m Message) (string, error) {
+	prefix := string(m.To) + "/"
 	var waiting, last uint64
 	err := tx.Each(table.CourierQueue, casework.NodeOwner, prefix, func(id string, _ func(any) error) (_ bool, err error) {
 		serial, same := strings.CutPrefix(id, prefix)
@@ -103,7 +103,7 @@ func nextRow(tx casework.Tx, to casework.BalaiCode) (string, error) {
 		}
 		return same, err
 	})
-	if err == nil && waiting >= maxQueued {
+	if err == nil && waiting >= maxQueued && !m.Vital {
 		err = casework.TooMany.Because("too many messages wait for that balai")
 	}
 	return fmt.Sprintf("%s%016x", prefix, last+1), err

@@ -161,7 +161,7 @@ func (s *Service) cancelAppointments(r *record) error {
 // sendRecall tells a balai, if one is named, that it is no longer asked. It gives no reason.
 func (s *Service) sendRecall(r *record, to casework.BalaiCode, quiet bool) error {
 	body := passed{Ref: r.ID, Recalled: true, Quiet: quiet}
-	m := courier.Message{To: to, Kind: kindPassed, About: string(r.ID), Owner: string(r.ID), Body: body}
+	m := courier.Message{To: to, Kind: kindPassed, About: string(r.ID), Owner: string(r.ID), Body: body, Vital: true}
 	if err := s.post.Send(r.tx, standing.NothingOfAPerson(), m); !errors.Is(err, casework.Invalid) { // Invalid: no such balai
 		return err
 	}

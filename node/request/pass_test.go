@@ -1,6 +1,7 @@
 package request_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -62,4 +63,15 @@ func TestAReminderKeepsTheAppointment(t *testing.T) {
 	b.equal([]any{must(b.Follow(code)).Appointment, b.gwa.errands(desk)}, []any{later, "[home request]"})
 	b.passTo("SRK")
 	b.equal(b.gwa.list(desk)[0].Appointment, request.Appointment{})
+}
+
+func TestAFullQueueDoesNotRefuseARecall(t *testing.T) {
+	b := newWorld(t).bks
+	b.ask(father)
+	b.passTo("GWA")
+	for i := range 1000 {
+		b.put(table.CourierQueue, fmt.Sprintf("GWA/%016x", i), struct{}{})
+	}
+	b.openCase(request.CaseFromRequest{})
+	b.equal(b.store.Count(table.CourierQueue), 1001)
 }

@@ -1,9 +1,11 @@
 package workshop_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
@@ -63,4 +65,19 @@ func TestAWithdrawalForgetsThePersonOfAnEndedOrder(t *testing.T) {
 			w.want("false false []", w.srk.store.Holds(table.WorkOrders, "32 cm"), w.srk.store.Holds(table.WorkOrders, "6-17"), w.srk.errands(therapist))
 		})
 	}
+}
+
+func TestAFullQueueDoesNotRefuseADeath(t *testing.T) {
+	w := newWorld(t)
+	c := w.mgl.open("Rizal")
+	id := w.mgl.ask(c, "SRK")
+	w.settle()
+	must(0, w.mgl.store.Update(w.ctx, func(tx casework.Tx) (err error) {
+		for i := 0; i < 1000 && err == nil; i++ {
+			err = tx.Put(table.CourierQueue, casework.NodeOwner, fmt.Sprintf("SRK/%016x", i), struct{}{})
+		}
+		return err
+	}))
+	must(w.mgl.cfg.Cases.RecordDeath(w.ctx, worker, c.ID, caseload.DeathReport{Day: casework.DayOf(w.now)}))
+	w.want("withdrawn 1001", w.mgl.get(id).Order.State, w.mgl.store.Count(table.CourierQueue))
 }

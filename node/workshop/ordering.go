@@ -167,7 +167,8 @@ func (s *Service) withdraw(tx casework.Tx, o care.DeviceOrder) error {
 }
 
 func (s *Service) tellWithdrawn(tx casework.Tx, to casework.BalaiCode, id string) error {
-	return s.tell(tx, standing.NothingOfAPerson(), courier.Message{To: to, Kind: kindOrder, About: id, Ref: id, Body: orderMessage{Order: id, Withdrawn: true}})
+	m := courier.Message{To: to, Kind: kindOrder, About: id, Ref: id, Body: orderMessage{Order: id, Withdrawn: true}, Vital: true}
+	return s.tell(tx, standing.NothingOfAPerson(), m)
 }
 
 // tell sends news of an order, unless that balai has left the federation.
