@@ -73,6 +73,9 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 	c.Cluster, c.PPKS, c.Ragam, c.Secrecy, c.Assessed = old.Cluster, old.PPKS, old.Ragam, old.Groups(), old.Assessed
 	c.Urgency, c.Basis, c.Source, c.Need, c.Alert = old.Urgency, old.Basis, old.Source, old.Need, old.Alert
 	*c = c.WithSecrecy(casework.Case{}) // only the head of this balai takes a case out of a group
+	if old.Died.Valid() {
+		c.Died = old.Died
+	}
 	if old.State == casework.Closed {
 		c.State, c.Ended, c.Reason = casework.Closed, cmp.Or(old.Ended, f.now), old.Reason
 	}
@@ -90,6 +93,9 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 	history := Legacy{Stage: c.Stage, Ended: c.Ended, Reason: c.Reason}
 	history.Note = "Diimpor dari arsip kasus " + old.Number + ". Persetujuan berbagi data perlu diminta lagi."
 	err := cmp.Or(f.writeLegacyHistory(history, c.Opened), f.saveNew())
+	if err == nil && old.Died.Valid() {
+		err = f.noteDeath(old.Died, f.now)
+	}
 	return *c, Mark{Case: c.Revision, Person: f.own.Version}, cmp.Or(err, cs.record(tx, by, casework.Import, ofImport, *c))
 }
 
@@ -118,7 +124,7 @@ func (f *caseTx) mergeArchived(b Bundle) error {
 
 // withoutAccounts returns b with no row that names an account as its author, signer or reader.
 func (b Bundle) withoutAccounts() Bundle {
-	out := b.ForSubject() // names no authors, but also lacks confidential notes and signatures
+	out := b.withoutAuthors()
 	out.Notes = clearedCopy(b.Notes, func(n *casework.Note) { n.By, n.For = "", "" })
 	out.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) {
 		s.By, s.Signatures = "", clearedCopy(s.Signatures, func(g *forms.Signature) {

@@ -57,6 +57,11 @@ func (cs *Cases) Danger(ctx context.Context, by casework.Actor, id casework.Case
 		if OnlyWatches(act) && !v.Mark.Stands() {
 			return errNoMark
 		}
+		if seen := file.seenBy(r, cs.gate, by); OnlyWatches(act) {
+			veilLine(r, seen)
+		} else if !slices.ContainsFunc(seen, seenSign.isOpen) {
+			r.Line.What = ofCase
+		}
 		p, err1 := PersonForTeam(r, cs.Assistance().gate(), by, c)
 		stays, err2 := records[care.Stay](r, table.Stays, id)
 		worker, err3 := accountOf(r, c.Lead)
@@ -74,6 +79,27 @@ func (cs *Cases) Danger(ctx context.Context, by casework.Actor, id casework.Case
 		return errors.Join(err1, err2, err3)
 	})
 	return zeroOnError(v, err)
+}
+
+// isOpen reports whether every reader of the case may know of s.
+func (s seenSign) isOpen() bool { return !s.apart && !s.ofSecretSection() }
+
+func (s seenSign) ofSecretSection() bool {
+	return s.Secrecy != "" && !slices.Contains(s.in.Groups(), s.Secrecy)
+}
+
+// veilLine keeps the trail of a case from telling its readers of signs that are hidden from them. The line
+// goes under the secret episode. Of a secret section it says only that the case was read.
+func veilLine(r *casework.Reader, signs []seenSign) {
+	if slices.ContainsFunc(signs, seenSign.isOpen) {
+		return
+	}
+	if len(signs) == 0 || slices.ContainsFunc(signs, seenSign.ofSecretSection) {
+		r.Line.Act, r.Line.What = string(casework.ReadCase), ofCase
+	}
+	if s, found := casework.First(signs, func(s seenSign) bool { return s.apart }); found {
+		r.Line.Case, r.Line.Person = s.in.ID, s.in.Person
+	}
 }
 
 // openForDanger opens a case by the first of some rights that whoever asks has.
@@ -201,17 +227,15 @@ func (cs *Cases) KnowDanger(ctx context.Context, by casework.Actor, id casework.
 		if err != nil {
 			return err
 		}
-		was, _ := casework.First(file.readings, func(r danger.Reading) bool { return r.User == by.User })
-		now := danger.Reading{User: by.User, Signs: map[string]time.Time{}}
-		for _, s := range file.For(r, cs.gate, by).Signs {
-			if slices.Contains(signs, s.ID) {
-				now.Signs[s.ID] = cs.now()
-			}
-		}
-		if len(now.Signs) == 0 {
+		known := slices.DeleteFunc(file.seenBy(r, cs.gate, by), func(s seenSign) bool { return isOver(c) || !slices.Contains(signs, s.ID) })
+		if veilLine(r, known); len(known) == 0 {
 			return nil
 		}
-		maps.Copy(now.Signs, was.Signs)
+		now := danger.Reading{User: by.User, Signs: map[string]time.Time{}}
+		for _, s := range known {
+			now.Signs[s.ID] = cs.now()
+		}
+		maps.Copy(now.Signs, file.readingOf(by.User).Signs)
 		return put(r, table.DangerReadings, id, string(by.User), now)
 	})
 }
@@ -242,6 +266,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by casework.Actor, id casework
 		if l.Reason == danger.Reassessed && !file.assessedAfter(chosen[len(chosen)-1].Sign) {
 			return casework.Faulty(casework.Fault{Field: "reason", Words: "needs a new assessment that is signed; have one made first"})
 		}
+		veilLine(r, chosen)
 		if err := cs.writeLowering(r, by, file, chosen, l); err != nil {
 			return err
 		}
@@ -267,7 +292,7 @@ func (cs *Cases) writeLowering(r *casework.Reader, by casework.Actor, file Dange
 	ids := map[place][]string{}
 	for _, s := range signs {
 		at := place{file.Case.ID, s.Secrecy}
-		if !isOrdinary(s.in) {
+		if s.apart {
 			at.id = s.in.ID
 		}
 		ids[at] = append(ids[at], s.ID)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
@@ -29,7 +30,16 @@ func (cs *Cases) raiseFromDraft(ctx context.Context, by casework.Actor, d Draft)
 	if d.Case == "" || !strings.HasPrefix(d.Form, "f-") {
 		return nil
 	}
-	err := cs.write(ctx, by, casework.AddToCase, ofDanger, d.Case, func(f *caseTx) error {
+	// The line has the word of any answer, because the section may be secret.
+	err := cs.cfg.WriteVia(ctx, by, casework.AddToCase, ofAnswers, func(r *casework.Reader) error {
+		c, act, err := openForDanger(r, by, d.Case, casework.AddToCase, access.Assist)
+		f := cs.caseIn(r, c, by.User)
+		if err == nil && act == access.Assist {
+			err = f.checkAskedFor(by, d)
+		}
+		if err != nil {
+			return err
+		}
 		signs, err := f.signsOfDraft(by, d)
 		isNew := false
 		for _, s := range signs {
@@ -48,6 +58,18 @@ func (cs *Cases) raiseFromDraft(ctx context.Context, by casework.Actor, d Draft)
 		return nil // a draft stays its writer's, also if they could no longer save it
 	}
 	return err
+}
+
+// checkAskedFor returns errNoNewSign unless d is of a section that by is asked for.
+func (f *caseTx) checkAskedFor(by casework.Actor, d Draft) error {
+	var b Brief
+	if err := f.Forms().addRequests(f.tx, by, f.c, &b); err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(b.Requests, func(r forms.Request) bool { return SectionDraft(string(r.Sheet), r.Section) == d.Form }) {
+		return errNoNewSign
+	}
+	return nil
 }
 
 // beginForDraft begins the sheet of a draft that names a form by its code, and returns the name that the

@@ -3,6 +3,7 @@ package caseload
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 )
 
@@ -29,6 +31,38 @@ type episodeSigns struct {
 	signs   []danger.Sign
 	entries []care.Record[danger.Entry]
 	sheets  []watchedSheet
+
+	apart   bool            // it is secret, or only a secret case says that it is of this person
+	bridges []casework.Case // the secret cases that say so, if it is ordinary
+}
+
+// showsTo reports whether somebody who reads some cases may know of e.
+func (e episodeSigns) showsTo(reads func(casework.Case) bool) bool {
+	return !e.apart || reads(e.of) && (!isOrdinary(e.of) || slices.ContainsFunc(e.bridges, reads))
+}
+
+// episodesOf returns all cases of the person of c, that one first, without their signs.
+func episodesOf(tx casework.Tx, c casework.Case) (list []episodeSigns, err error) {
+	all, err := casework.CasesWithSecret(tx, c)
+	own := all
+	if err == nil && slices.ContainsFunc(all, func(other casework.Case) bool { return !c.Covers(other) }) {
+		own, err = c.OwnCases(tx)
+	}
+	for _, other := range all {
+		list = append(list, episodeSigns{of: other, apart: other.ID != c.ID && (!isOrdinary(other) || !other.Among(own))})
+	}
+	for _, secret := range slices.DeleteFunc(slices.Clone(all), c.Covers) {
+		wider := c
+		wider.Secrecy = slices.Concat(c.Groups(), secret.WithSecrecy(casework.Case{}).Groups())
+		joined, failed := wider.OwnCases(tx)
+		err = errors.Join(err, failed)
+		for i, e := range list {
+			if e.apart && e.of.Among(joined) {
+				list[i].bridges = append(e.bridges, secret)
+			}
+		}
+	}
+	return list, err
 }
 
 // isOrdinary reports whether what c says of its person may be shown with any other case of theirs.
@@ -36,24 +70,24 @@ func isOrdinary(c casework.Case) bool { return (casework.Case{}).Covers(c) }
 
 // DangersOf reads the danger file of a case. With a Reader, act is what opened that case: the mark is on
 // the person, so the same right shows the signs of their ordinary episodes. A secret episode is read only
-// for whoever may read it.
+// for whoever may read it, and so is a record that only a secret case has joined.
 func DangersOf(tx casework.Tx, c casework.Case, act casework.Action, here casework.BalaiCode) (DangerFile, error) {
 	file := DangerFile{Case: c}
-	all, err := casework.CasesWithSecret(tx, c)
+	all, err := episodesOf(tx, c)
 	if err != nil {
 		return file, err
 	}
-	for _, other := range all {
-		opened := true
+	for _, e := range all {
+		other, opened := e.of, true
 		switch r, asks := tx.(*casework.Reader); {
 		case !asks || other.ID == c.ID:
-		case isOrdinary(other):
+		case !e.apart:
 			err = r.Admit(act, string(other.ID), &c, errNoCase)
 		default:
 			_, opened, err = r.Listed(casework.ReadCase, other.ID)
 		}
 		if opened && err == nil {
-			err = file.read(tx, other)
+			err = file.read(tx, e)
 		}
 		if err != nil {
 			return file, err
@@ -70,10 +104,10 @@ func DangersOf(tx casework.Tx, c casework.Case, act casework.Action, here casewo
 	return file, err
 }
 
-func (d *DangerFile) read(tx casework.Tx, c casework.Case) error {
-	sheets, err1 := watchedSheets(tx, c.ID)
-	entries, err2 := care.RecordsOf[danger.Entry](tx, table.Dangers, c.ID)
-	e := episodeSigns{of: c, signs: signsOfSheets(sheets), entries: entries, sheets: sheets}
+func (d *DangerFile) read(tx casework.Tx, e episodeSigns) error {
+	sheets, err1 := watchedSheets(tx, e.of.ID)
+	entries, err2 := care.RecordsOf[danger.Entry](tx, table.Dangers, e.of.ID)
+	e.signs, e.entries, e.sheets = signsOfSheets(sheets), entries, sheets
 	for _, r := range entries {
 		if s := r.Data.Raised; s != nil && !slices.ContainsFunc(e.signs, func(has danger.Sign) bool { return has.ID == s.ID }) {
 			e.signs = append(e.signs, *s)
@@ -120,15 +154,14 @@ func (e episodeSigns) standing(among []episodeSigns) (signs []danger.Sign) {
 // A seenSign is a sign with the case in which it stands.
 type seenSign struct {
 	danger.Sign
-	in casework.Case
+	in    casework.Case
+	apart bool // as its episode
 }
 
 // signs returns what stands, newest first, for a reader who reads some secret episodes and secret sections.
 // What is hidden from them neither raises nor lowers anything.
 func (d DangerFile) signs(episode func(casework.Case) bool, section func(casework.Case, casework.Secrecy) bool) (list []seenSign) {
-	seen := slices.DeleteFunc(slices.Clone(d.episodes), func(e episodeSigns) bool {
-		return e.of.ID != d.Case.ID && !isOrdinary(e.of) && !episode(e.of)
-	})
+	seen := slices.DeleteFunc(slices.Clone(d.episodes), func(e episodeSigns) bool { return !e.showsTo(episode) })
 	for _, e := range seen {
 		for _, s := range e.standing(seen) {
 			if s.Secrecy != "" && !section(e.of, s.Secrecy) || slices.ContainsFunc(list, func(has seenSign) bool { return has.ID == s.ID }) {
@@ -138,7 +171,7 @@ func (d DangerFile) signs(episode func(casework.Case) bool, section func(casewor
 				s.Episode = true
 				s = s.Bare()
 			}
-			list = append(list, seenSign{s, e.of})
+			list = append(list, seenSign{s, e.of, e.apart})
 		}
 	}
 	slices.SortFunc(list, func(a, b seenSign) int { return cmp.Or(b.Since.Compare(a.Since), cmp.Compare(a.ID, b.ID)) })
@@ -209,10 +242,48 @@ func (d DangerFile) For(tx casework.Tx, gate Gate, by casework.Actor) (m danger.
 	if isOver(d.Case) || !d.HasSigns() {
 		return m
 	}
-	if m.Signs = plainSigns(d.seenBy(tx, gate, by)); m.Stands() && !d.Planned.Before(m.Signs[0].Since) {
+	if m.Signs = plainSigns(d.seenBy(tx, gate, by)); m.Stands() && d.plannedFor(m.Signs...) {
 		m.Planned = d.Planned
 	}
 	return m
+}
+
+// planRow is the row of DangerReadings that has no user: the signs that stood when a safety plan was made.
+// The time of a sign cannot tell that, because an old one may reach the case late.
+const planRow = "plan"
+
+func (d DangerFile) readingOf(user casework.UserID) danger.Reading {
+	reading, _ := casework.First(d.readings, func(r danger.Reading) bool { return r.User == user })
+	return reading
+}
+
+func (d DangerFile) plannedFor(signs ...danger.Sign) bool {
+	stood := d.readingOf("").Signs
+	return !d.Planned.IsZero() && !slices.ContainsFunc(signs, func(s danger.Sign) bool { return stood[s.ID].IsZero() })
+}
+
+// notePlanned keeps which signs stand, if what was just written on a sheet has made a safety plan.
+func (f *caseTx) notePlanned(s forms.Sheet) error {
+	form, err := forms.OfCase(f.tx, f.c.ID, s.Form)
+	if err != nil || form.Code != forms.SafetyPlan {
+		return err
+	}
+	var act casework.Action
+	if r, asks := f.tx.(*casework.Reader); asks {
+		act = casework.Action(r.Line.Act)
+	}
+	file, err := DangersOf(f.tx, f.c, act, f.cfg.Balai)
+	if err != nil || file.Planned.Before(f.now) || !file.HasSigns() {
+		return err
+	}
+	stood := danger.Reading{Signs: map[string]time.Time{}}
+	for _, e := range file.episodes {
+		for _, sign := range e.signs {
+			stood.Signs[sign.ID] = f.now
+		}
+	}
+	maps.Copy(stood.Signs, file.readingOf("").Signs)
+	return put(f.tx, table.DangerReadings, f.c.ID, planRow, stood)
 }
 
 func hasEnded(c casework.Case) bool {
@@ -224,7 +295,7 @@ func isOver(c casework.Case) bool { return hasEnded(c) || c.Died != "" }
 // KnownTo returns since when a user knows all of some signs; zero: not yet. Whoever wrote one knows it, and
 // so does whoever has seen to its incident or made the safety plan since.
 func (d DangerFile) KnownTo(user casework.UserID, signs []danger.Sign) (since time.Time) {
-	reading, _ := casework.First(d.readings, func(r danger.Reading) bool { return r.User == user })
+	reading := d.readingOf(user)
 	for _, s := range signs {
 		at := reading.Signs[s.ID]
 		switch handling, _ := handlingOf(d.episodes[0].entries, s.Incident); {
@@ -233,7 +304,7 @@ func (d DangerFile) KnownTo(user casework.UserID, signs []danger.Sign) (since ti
 		case !at.IsZero():
 		case handling.By == user:
 			at = handling.Written
-		case d.planner == user && !d.Planned.Before(s.Since):
+		case d.planner == user && d.plannedFor(s):
 			at = d.Planned
 		}
 		if at.IsZero() {

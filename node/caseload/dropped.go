@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
 )
 
 // Dropped names the parts of b that a node of 0.1.0 drops and that cannot travel as words, because
@@ -28,6 +29,20 @@ func (b Bundle) Dropped() (parts []string) {
 		}
 	}
 	return parts
+}
+
+// LastPrivateAddendum returns when the newest record was written during a transfer that an older node drops
+// without words; zero: there is none. Doses do not count: they follow the list, which goes on paper.
+func LastPrivateAddendum(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (last time.Time, err error) {
+	written, err := care.Read(tx, id, table.Medicines, table.Allergies, table.Dangers)
+	for _, list := range written.All() {
+		for _, r := range list {
+			if r.Handoff == h && isPrivate(r) && r.Written.After(last) {
+				last = r.Written
+			}
+		}
+	}
+	return last, err
 }
 
 func isPrivate(r care.Record[care.Checked]) bool {

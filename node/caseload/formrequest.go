@@ -301,7 +301,7 @@ func (f *caseTx) addSignature(s *forms.Sheet, g forms.Signature) error {
 		return casework.Conflict.Because("this form has no room for another signature")
 	}
 	s.Signatures = append(s.Signatures, g)
-	if err := put(f.tx, table.FormSheets, f.c.ID, string(s.ID), *s); err != nil {
+	if err := errors.Join(put(f.tx, table.FormSheets, f.c.ID, string(s.ID), *s), f.notePlanned(*s)); err != nil {
 		return err
 	}
 	return f.save(true)

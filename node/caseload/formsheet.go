@@ -196,7 +196,7 @@ func (fs *Forms) answer(
 	case version != was.Version:
 		return was, casework.Stale(was, a)
 	}
-	if err := errors.Join(putAnswer(f.tx, a), f.recordAnswers(form, part.Key, a.Values)); err != nil {
+	if err := errors.Join(putAnswer(f.tx, a), f.recordAnswers(form, part.Key, a.Values), f.notePlanned(s)); err != nil {
 		return a, err
 	}
 	if form.Code == forms.Assessment {

@@ -36,7 +36,7 @@ var loans = table.Inquiries
 
 func init() {
 	loans.Table().Stays = ""
-	care.Travels[loan](care.Kind{Table: loans, Title: "Pinjaman", FollowsCustody: true})
+	care.AddTestKind[loan](care.Kind{Table: loans, Title: "Pinjaman", FollowsCustody: true})
 }
 
 func (d *desk) save(t *testing.T, r care.Record[loan]) care.Record[loan] {

@@ -56,6 +56,9 @@ func MedicationOf(tx casework.Tx, c casework.Case, here casework.BalaiCode, zone
 	}
 	m.Lines = care.MedicineLines(steps)
 	stays, err := records[care.Stay](tx, table.Stays, c.ID)
+	if err == nil {
+		m.Arrived, err = lastArrival(tx, c, here)
+	}
 	if err != nil {
 		return m, err
 	}
@@ -74,14 +77,32 @@ func MedicationOf(tx casework.Tx, c casework.Case, here casework.BalaiCode, zone
 	return m, err
 }
 
+// lastArrival is when the file of c last came to this balai; zero if it never did.
+func lastArrival(tx casework.Tx, c casework.Case, here casework.BalaiCode) (last time.Time, err error) {
+	if c.From == "" {
+		return last, nil
+	}
+	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, c.ID)
+	for _, s := range steps {
+		if at := cmp.Or(s.Written, s.At); s.What == casework.Came && s.Balai == here && at.After(last) {
+			last = at
+		}
+	}
+	return last, err
+}
+
 func (cs *Cases) medication(tx casework.Tx, c casework.Case, from, until casework.Day) (care.Medication, error) {
 	return MedicationOf(tx, c, cs.cfg.Balai, cs.cfg.Zone, from, until)
 }
 
-// keepsMedicines returns nil if by is a nurse of the team of c, or its lead.
+// keepsMedicines returns nil if by is a nurse of the team of c, or its lead. One who is only asked for a section is not.
 func keepsMedicines(tx casework.Tx, by casework.Actor, c casework.Case) error {
+	var m access.TeamMember
 	as, err := access.ProfessionIn(tx, by, c.ID)
-	if err == nil && as != access.Nurse && by.User != c.Lead {
+	if err == nil {
+		_, err = tx.Get(table.Teams, string(c.ID), string(by.User), &m)
+	}
+	if err == nil && (as != access.Nurse || m.Guest) && by.User != c.Lead {
 		return casework.Forbidden.Because("medicines are kept by the nurses of the team and by the lead of the case")
 	}
 	return err
@@ -138,10 +159,9 @@ func (ms Medicines) chart(r *casework.Reader, by casework.Actor, c casework.Case
 		return chart, err
 	}
 	if refused != nil {
-		m.Lines = slices.DeleteFunc(m.Lines, func(line care.MedicineLine) bool {
-			return line.Tells(func(g casework.Secrecy) bool { return ms.cs.gate.MaySee(r, by, c, casework.Secret, g) != nil })
-		})
-		near.Lines = m.Lines
+		closed := func(g casework.Secrecy) bool { return ms.cs.gate.MaySee(r, by, c, casework.Secret, g) != nil }
+		m.Lines = slices.DeleteFunc(m.Lines, func(line care.MedicineLine) bool { return line.Tells(closed) })
+		near.Lines, allergies = m.Lines, care.AllergiesWithout(allergies, closed)
 	}
 	chart = MedicineChart{
 		Day: day, Rows: m.Chart(day, now), Open: near.Open(now), Allergies: care.LatestAllergies(allergies),
@@ -236,7 +256,7 @@ func (ms Medicines) nextStep(
 		switch err := edit(f, m, &next); {
 		case err != nil:
 			return err
-		case r.Balai == f.cfg.Balai && reflect.DeepEqual(next, r.Data):
+		case m.IsOwn(r, f.cfg.Balai) && reflect.DeepEqual(next, r.Data):
 			return nil
 		case step != r.Data.Step:
 			return casework.Stale(r.Data, next)

@@ -14,6 +14,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/table"
 	"serasi/node/waits"
 )
 
@@ -193,4 +194,48 @@ func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
 	surely(w.Close(ctx, lead, w.c.ID, surely(w.Get(ctx, lead, w.c.ID)).Case.Version, "meninggal dunia", ""))
 	same(t, w.errands(lead, "dose"), "")
 	same(t, w.chart(lead), "Metformin 08:00 away")
+}
+
+func TestANurseWhoIsOnlyAskedForASectionKeepsNoMedicines(t *testing.T) {
+	w := newCareTeam(t)
+	w.prescribe("TLD", "08:00")
+	ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, w.staff[access.Nurse].User))
+	guest := w.hire("tamu", access.Nurse, "")
+	surely(w.ask(w.assessment(), "biologis", guest))
+	_, err := w.Medicines().Chart(ctx, guest, w.c.ID, "")
+	kind(t, err, casework.Forbidden)
+	_, err = w.Medicines().Add(ctx, guest, w.c.ID, prescription("Vitamin"))
+	kind(t, err, casework.Forbidden)
+	same(t, w.errands(guest, "dose")+"/"+w.errands(w.staff[casework.Worker], "dose"), "/dose 08:00 Siti Aminah")
+}
+
+func TestAnAllergyGivesNoSecretAway(t *testing.T) {
+	w := newCareTeam(t)
+	nurse := w.staff[access.Nurse]
+	for step, tt := range [][2]string{{"", ""}, {"Nevirapin (ruam), udang; metadon", "udang"}, {"nevirapin", "not asked"}} {
+		surely(w.Medicines().SetAllergies(ctx, nurse, w.c.ID, uint64(step), tt[0]))
+		same(t, surely(w.Medicines().Chart(ctx, nurse, w.c.ID, "")).Allergies.Data.To, tt[0])
+		got := "not asked"
+		if a := surely(w.Medicines().Chart(ctx, teamHead, w.c.ID, "")).Allergies; a != nil {
+			got = a.Data.To
+		}
+		same(t, got, tt[1])
+		out := string(w.export(t, w.c.ID).Care.WithoutMedicines(func(casework.Secrecy) bool { return true }).More[table.Allergies])
+		if strings.Contains(out, "evirapin") || strings.Contains(out, "udang") != (got == "udang") || (out == "") != (got == "not asked") {
+			t.Errorf("of %q an archive has %s", tt[0], out)
+		}
+	}
+}
+
+func TestAfterAReturnOurOwnMedicineIsAskedAbout(t *testing.T) {
+	w := newCareTeam(t)
+	nurse, line := w.staff[access.Nurse], w.prescribe("Metformin")
+	w.clock(30, 8, 0)
+	came := casework.Step{ID: id[string]("a"), Case: w.c.ID, What: casework.Came, At: w.now(), Balai: "SRK", Other: "MGL"}
+	ok(t, w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Steps, string(w.c.ID), came.ID, came) }))
+	w.c = surely(w.Get(ctx, w.staff[casework.Worker], w.c.ID)).Case
+	w.change(t, func(c *casework.Case) { c.From = "MGL" })
+	same(t, w.errands(nurse, "medicines"), "medicines")
+	surely(w.Medicines().Continue(ctx, nurse, w.c.ID, line, 1))
+	same(t, w.errands(nurse, "medicines"), "")
 }

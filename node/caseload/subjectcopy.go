@@ -1,7 +1,10 @@
 package caseload
 
 import (
+	"slices"
+
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/letter"
 )
@@ -10,22 +13,22 @@ import (
 // that are confidential, which tell of others, and without who wrote what, which
 // is not the person's data.
 func (b Bundle) ForSubject() Bundle {
-	notes := make([]casework.Note, 0, len(b.Notes))
-	for _, n := range b.Notes {
-		if !n.Confidential {
-			n.By = ""
-			notes = append(notes, n)
-		}
-	}
-	b.Notes = notes
+	b.Notes = slices.DeleteFunc(slices.Clone(b.Notes), func(n casework.Note) bool { return n.Confidential })
+	b.Care = b.Care.WithoutDangers(danger.Entry.Confidential)
+	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) { s.Signatures = nil })
+	return b.withoutReporters().withoutAuthors()
+}
+
+// withoutAuthors returns b without the accounts that wrote its rows. It leaves no row out.
+func (b Bundle) withoutAuthors() Bundle {
+	b.Notes = clearedCopy(b.Notes, func(n *casework.Note) { n.By = "" })
 	b.Case.By, b.Case.Lead = "", ""
 	b.Person.Claims = clearedCopy(b.Person.Claims, func(c *casework.Claim) { c.By = "" })
 	b.Steps = clearedCopy(b.Steps, func(s *casework.Step) { s.By = "" })
 	b.Documents = clearedCopy(b.Documents, func(d *casework.Document) { d.By = "" })
 	b.Consents = clearedCopy(b.Consents, func(c *casework.Consent) { c.By = "" })
-	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) { s.By, s.Signatures = "", nil })
+	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) { s.By = "" })
 	b.Filled.Answers = clearedCopy(b.Filled.Answers, func(a *forms.Answer) { a.By = "" })
-	b = b.withoutReporters()
 	b.Care = b.Care.WithoutAccounts()
 	b.Letters = clearedCopy(b.Letters, func(l *letter.Letter) { l.By, l.Steps = "", nil })
 	return b

@@ -15,6 +15,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 )
 
@@ -62,8 +63,12 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 	if err != nil {
 		return Archive{}, err
 	}
-	b.Filled.Answers = granted(by, b)
-	b.Care = b.Care.WithoutMedicines(func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) && b.Case.Lead != by.User })
+	// What is of a secrecy group needs its grant, also where the case as a whole does not.
+	closed := func(g casework.Secrecy) bool {
+		return g != "" && !slices.Contains(by.Grants, g) && b.Case.Lead != by.User
+	}
+	b.Filled.Answers = slices.DeleteFunc(b.Filled.Answers, func(a forms.Answer) bool { return closed(a.Secrecy) })
+	b.Care = b.Care.WithoutMedicines(closed).WithoutDangers(func(e danger.Entry) bool { return closed(e.Group()) })
 	if kind == SubjectCopy {
 		b = b.ForSubject()
 	}
@@ -72,14 +77,6 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		Name: fmt.Sprintf("kasus-%s-%s.zip", b.Case.Number, at.Format("20060102")), Media: "application/zip",
 		Write: func(w io.Writer) error { return svc.pack(w, b, kind, at) },
 	}, nil
-}
-
-// granted are the answers that by may take out: those of a secrecy group need its
-// grant, also where the case as a whole does not.
-func granted(by casework.Actor, b caseload.Bundle) []forms.Answer {
-	return slices.DeleteFunc(slices.Clone(b.Filled.Answers), func(a forms.Answer) bool {
-		return a.Secrecy != "" && !slices.Contains(by.Grants, a.Secrecy) && b.Case.Lead != by.User
-	})
 }
 
 // An archivedFile is one file of an archive, in its manifest.

@@ -20,7 +20,7 @@ func (loan) Check() []casework.Fault { return nil }
 // It borrows the name of a table that no test here uses, because only package table declares any.
 func init() {
 	table.Inquiries.Table().Stays = ""
-	care.Travels[loan](care.Kind{Table: table.Inquiries, Title: "Pinjaman"})
+	care.AddTestKind[loan](care.Kind{Table: table.Inquiries, Title: "Pinjaman"})
 }
 
 func TestADeclaredTableIsInBothArchives(t *testing.T) {

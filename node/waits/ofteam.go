@@ -141,7 +141,8 @@ func (r *reader) addTeamWork(t *entry, c casework.Case, since time.Time) error {
 	t.followsStaff = true
 	if len(m.Lines) > 0 && !m.Gone {
 		about := Errand{Case: c.ID, Number: c.Number, Since: since}
-		t.rounds = &rounds{m, about, r.cfg.Balai, team.helping(access.Nurse), c.Lead, c.NeedsGrant()}
+		nurses := slices.DeleteFunc(team.helping(access.Nurse), func(m access.TeamMember) bool { return m.Guest })
+		t.rounds = &rounds{m, about, r.cfg.Balai, nurses, c.Lead, c.NeedsGrant()}
 	}
 	for _, q := range requests {
 		newer := func(o forms.Request) bool {

@@ -95,6 +95,8 @@ type Medication struct {
 	Away   []Absence       // at this balai
 	Gone   bool            // the person has died, or is in the care of this balai no more
 	Zone   *time.Location
+
+	Arrived time.Time // when the person last came from another balai
 }
 
 // A ChartRow is one medicine on one day.
@@ -260,10 +262,16 @@ func (m Medication) Open(now time.Time) (list []OpenDose) {
 	return list
 }
 
-// Brought returns the medicines that another balai wrote last, and that are still taken on a day or later.
+// IsOwn reports whether this balai wrote a step since the person came. What it wrote before they left may
+// have been changed at a node that keeps no medicines.
+func (m Medication) IsOwn(r Record[Medicine], here casework.BalaiCode) bool {
+	return r.Balai == here && !r.Written.Before(m.Arrived)
+}
+
+// Brought returns the medicines whose last step is not our own, and that are still taken on a day or later.
 func (m Medication) Brought(here casework.BalaiCode, day casework.Day) (list []Record[Medicine]) {
 	for _, line := range m.Lines {
-		if r := line.Now(); r.Balai != here && !r.Data.EndedBefore(day) && !m.Gone {
+		if r := line.Now(); !m.IsOwn(r, here) && !r.Data.EndedBefore(day) && !m.Gone {
 			list = append(list, r)
 		}
 	}

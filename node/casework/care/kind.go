@@ -46,7 +46,7 @@ type kind struct {
 	copies copies
 }
 
-// kinds are in the order of an archive. Only init functions add to them.
+// kinds are in the order of an archive. A table that is declared to travel needs a line here, or the node does not start.
 var kinds = []kind{
 	inField("plans", Kind{Table: table.Plans, Title: "Rencana layanan"}, func(c *Care) *[]Record[Plan] { return &c.Plans }),
 	inField("services", Kind{Table: table.Services, Title: "Layanan"}, func(c *Care) *[]Record[Service] { return &c.Services }),
@@ -84,9 +84,8 @@ func inField[T Checked](path string, k Kind, field func(*Care) *[]Record[T]) kin
 	}
 }
 
-// Travels names the type of the records of a table that is declared to travel. The room that keeps
-// the table calls it in an init function; without that the node does not start.
-func Travels[T Worded](k Kind) { kinds = append(kinds, inMore[T](k)) }
+// AddTestKind is a line in kinds for a test of how any table travels. It must be called before records are read.
+func AddTestKind[T Worded](k Kind) { kinds = append(kinds, inMore[T](k)) }
 
 // inMore is a kind that earlier releases do not know.
 func inMore[T Worded](k Kind) kind {
@@ -141,12 +140,12 @@ func CheckKinds(tables []table.Table) (err error) {
 		fault := func(words string) { err = errors.Join(err, fmt.Errorf("table %q %s", t.Name, words)) }
 		switch k := kindOf(t.Name); {
 		case k.data == nil && t.Records():
-			fault("travels, and needs a call of care.Travels")
+			fault("travels, and needs a line in care.kinds")
 		case k.data == nil:
 		case !t.Records() || t.Files:
-			fault("has a call of care.Travels, so it must be declared to travel, and without files")
+			fault("has a line in care.kinds, so it must be declared to travel, and without files")
 		case k.data.String() != t.Row || k.Title == "":
-			fault("needs a title and the type " + t.Row + " in its call of care.Travels")
+			fault("needs a title and the type " + t.Row + " in its line in care.kinds")
 		default:
 			for _, field := range untaggedAccounts(k.data, k.data.String(), nil) {
 				fault(`names an account in ` + field + `: tag it account:"local" or account:"author"`)

@@ -25,7 +25,7 @@ func TestATravellingTableMustBeDescribed(t *testing.T) {
 		t.Error(err)
 	}
 	for _, name := range []table.Name{"loans", "fines", "shelves"} {
-		care.Travels[loan](care.Kind{Table: name, Title: "Pinjaman"})
+		care.AddTestKind[loan](care.Kind{Table: name, Title: "Pinjaman"})
 	}
 	err := care.CheckKinds([]table.Table{
 		{Name: "books", Holds: table.TheCase},
@@ -34,7 +34,7 @@ func TestATravellingTableMustBeDescribed(t *testing.T) {
 		{Name: "shelves", Holds: table.TheCase, Stays: "it is ours"},
 	})
 	for _, want := range []string{
-		`"books" travels, and needs`, `"loans" names an account in care_test.loan.Reminders.For`, `"fines" needs a title and the type`, `"shelves" has a call`,
+		`"books" travels, and needs`, `"loans" names an account in care_test.loan.Reminders.For`, `"fines" needs a title and the type`, `"shelves" has a line`,
 	} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %s", err, want)

@@ -77,20 +77,29 @@ func (l MedicineLine) Tells(closed func(casework.Secrecy) bool) bool {
 	return slices.ContainsFunc(l, func(r Record[Medicine]) bool { return r.Data.Secrecy != "" && closed(r.Data.Secrecy) })
 }
 
-// WithoutMedicines returns a copy of c that lacks the medicines of some secrecy groups, and their doses.
+// WithoutMedicines returns a copy of c that lacks the medicines of some secrecy groups, their doses, and allergies to them.
 func (c Care) WithoutMedicines(closed func(casework.Secrecy) bool) Care {
 	hidden := map[ID]bool{}
+	var allergies []Record[Allergies]
 	for _, list := range c.All() {
 		for _, r := range list {
 			if m, is := r.Data.(Medicine); is && m.Secrecy != "" && closed(m.Secrecy) {
 				hidden[m.Line] = true
 			}
+			if a, is := r.Data.(Allergies); is {
+				allergies = append(allergies, Record[Allergies]{ID: r.ID, Written: r.Written, Data: a})
+			}
 		}
 	}
+	allergies = AllergiesWithout(allergies, closed)
 	return c.changed(func(r *Record[Checked]) bool {
 		switch data := r.Data.(type) {
 		case Medicine:
 			return !hidden[data.Line]
+		case Allergies:
+			shown, kept := casework.First(allergies, func(a Record[Allergies]) bool { return a.ID == r.ID })
+			r.Data = shown.Data
+			return kept
 		case Round:
 			data.Doses = slices.DeleteFunc(data.Doses, func(d Dose) bool { return hidden[d.Medicine] })
 			r.Data = data
@@ -125,8 +134,8 @@ var tellingNames = map[casework.Secrecy][]string{
 	casework.SecretNAPZA: {"buprenor", "disulfiram", "metadon", "methadon", "naltre", "subokson", "suboxon", "subutex"},
 }
 
-// tellingLetters are the abbreviations of antiretroviral therapy.
-var tellingLetters = []string{"arv", "tld", "tle", "dtg", "efv", "nvp", "azt", "tdf"}
+// tellingLetters are the abbreviations of antiretroviral therapy, and of what it treats.
+var tellingLetters = []string{"hiv", "arv", "tld", "tle", "dtg", "efv", "nvp", "azt", "tdf"}
 
 // SecrecyOfMedicine returns the secrecy group that the name of a medicine gives away, or "".
 func SecrecyOfMedicine(name string) casework.Secrecy {
@@ -165,6 +174,29 @@ func (a Allergies) Name(medicine string) bool {
 	const shortest = 4 // not mg or ml
 	known := wordsOf(a.To)
 	return slices.ContainsFunc(wordsOf(medicine), func(w string) bool { return len(w) >= shortest && slices.Contains(known, w) })
+}
+
+// AllergiesWithout returns the records without the items that give away a group of which the reader must not
+// know. A hint that something is left out would tell as much. If nothing is left of the one that counts
+// there are none, as if nobody had asked: nobody must read that the person bears everything.
+func AllergiesWithout(all []Record[Allergies], closed func(casework.Secrecy) bool) (shown []Record[Allergies]) {
+	tells := func(item string) bool {
+		return slices.ContainsFunc(wordsOf(item), func(w string) bool { g := SecrecyOfMedicine(w); return g != "" && closed(g) })
+	}
+	last := LatestAllergies(all)
+	for _, r := range all {
+		if tells(r.Data.To) {
+			items := strings.FieldsFunc(r.Data.To, func(c rune) bool { return c == ',' || c == ';' })
+			r.Data.To = strings.TrimSpace(strings.Join(slices.DeleteFunc(items, tells), ","))
+			if r.Data.To == "" && r.ID == last.ID {
+				return nil
+			} else if r.Data.To == "" {
+				continue
+			}
+		}
+		shown = append(shown, r)
+	}
+	return shown
 }
 
 // LatestAllergies returns the record that counts, or nil if nobody has asked.

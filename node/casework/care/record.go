@@ -74,7 +74,7 @@ type Care struct {
 
 	Members []Record[HouseholdMember] `json:"members,omitempty"`
 
-	// More has the records of each further table that travels, as a list. See Travels.
+	// More has the records of each further table that travels, as a list. See kinds.
 	More map[table.Name]json.RawMessage `json:"more,omitempty" hidden:"true"`
 }
 

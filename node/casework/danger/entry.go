@@ -43,9 +43,18 @@ func (e Entry) Check() []casework.Fault {
 }
 
 // Private reports whether not every reader of the case may read e.
-func (e Entry) Private() bool {
-	return e.Secrecy != "" || e.Raised != nil && e.Raised.Secrecy != "" || e.Handled != nil && e.Handled.Private
+func (e Entry) Private() bool { return e.Group() != "" || e.Confidential() }
+
+// Group returns the secrecy group whose grant e needs, or "".
+func (e Entry) Group() casework.Secrecy {
+	if e.Raised != nil && e.Secrecy == "" {
+		return e.Raised.Secrecy
+	}
+	return e.Secrecy
 }
+
+// Confidential reports whether e tells of a confidential note.
+func (e Entry) Confidential() bool { return e.Handled != nil && e.Handled.Private }
 
 // InWords says e in Indonesian.
 func (e Entry) InWords() string {

@@ -23,7 +23,7 @@ var (
 	Letters = ofCase("letters", "letter.Letter", travels, ownPlace, searched)
 )
 
-// The records of care. Each row is a care.Record of the type that is named: see care.Travels.
+// The records of care. Each row is a care.Record of the type that is named: see care.kinds.
 var (
 	Conferences   = ofCase("conferences", "care.Conference", travels)
 	Plans         = ofCase("plans", "care.Plan", travels)
