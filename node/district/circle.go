@@ -23,7 +23,10 @@ func (door) Shows(tx casework.Tx, ref string) (kept, shows bool, err error) {
 
 // Agreed opens this referral, and keeps open those that the consent before had opened.
 func (door) Agreed(tx casework.Tx, ref string, was, now casework.ConsentID) error {
-	cards, err := allCards(tx)
+	cards, err := cardsByID(tx, []string{ref})
+	if was != "" {
+		cards, err = allCards(tx)
+	}
 	for _, k := range cards {
 		if k.mayShowNews() && (k.ID == ID(ref) || was != "" && k.Consent == was) {
 			k.Consent = now
