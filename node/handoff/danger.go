@@ -42,36 +42,40 @@ func (r record) watchesPerson() bool {
 	return r.Box == referral.Out && r.Case != "" && !r.Erased && r.Held != "" && !r.ended() && r.Stage != stageRejected
 }
 
-// dangerToTell returns the news that the destination of rec lacks, or nil.
-func (svc *Service) dangerToTell(tx casework.Tx, rec record) (*referral.DangerNews, error) {
+// dangerToTell returns the news that the destination of rec lacks, or nil. While it is held it may not be
+// sent, and people decide what to say by telephone.
+func (svc *Service) dangerToTell(tx casework.Tx, rec record) (_ *referral.DangerNews, held bool, err error) {
 	if !rec.watchesPerson() {
-		return nil, nil
+		return nil, false, nil
 	}
-	release, err := svc.mayLeave(tx, rec)
-	if standing.ObstacleIn(err) != 0 || errors.Is(err, casework.NotFound) {
-		return nil, nil
-	} else if err != nil {
-		return nil, err
+	c, err := casework.CaseOf(tx, rec.Case)
+	if errors.Is(err, casework.NotFound) {
+		return nil, false, nil
 	}
-	p, err := loadCorrespondence(tx, rec)
-	if err != nil || p.hasUntoldSecret(release.Case()) || p.Summary == nil { // those who read the offer need no grant for it
-		return nil, err
+	_, refusal := svc.mayLeave(tx, rec)
+	if held = standing.ObstacleIn(refusal) != 0; held {
+		refusal = nil
 	}
-	file, err := caseload.DangersOf(tx, release.Case(), "", svc.cfg.Balai)
+	p, failed := loadCorrespondence(tx, rec)
+	if err := errors.Join(err, refusal, failed); err != nil || p.Summary == nil || held && c.Died != "" {
+		return nil, false, err
+	}
+	held = held || p.hasUntoldSecret(c) // those who read the offer need no grant for it
+	file, err := caseload.DangersOf(tx, c, "", svc.cfg.Balai)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	news, told := referral.DangerNews{Signs: file.Travelling(), At: svc.now()}, referral.DangerNews{}
 	if p.Danger != nil {
 		told = *p.Danger
 	}
-	if slices.EqualFunc(news.Signs, told.Signs, func(a, b danger.Sign) bool { return a.ID == b.ID }) {
-		return nil, nil
+	if slices.EqualFunc(news.Signs, told.Signs, func(a, b danger.Sign) bool { return a.ID == b.ID }) && (held || !p.DangerHeld) {
+		return nil, false, nil
 	}
 	if !news.At.After(told.At) {
 		news.At = told.At.Add(time.Millisecond)
 	}
-	return &news, nil
+	return &news, held, nil
 }
 
 // dangerToTake returns the signs that came for a case whose file is still on its way or has just come.
@@ -87,14 +91,14 @@ func dangerToTake(tx casework.Tx, rec record) ([]danger.Sign, error) {
 }
 
 func (svc *Service) dangerIsDue(tx casework.Tx, rec record) (bool, error) {
-	news, err1 := svc.dangerToTell(tx, rec)
+	news, _, err1 := svc.dangerToTell(tx, rec)
 	signs, err2 := dangerToTake(tx, rec)
 	return news != nil || len(signs) > 0, errors.Join(err1, err2)
 }
 
 // followDanger tells the destination of a mark that has changed. At the destination it puts such a mark on the case.
 func (svc *Service) followDanger(tx casework.Tx, rec record) error {
-	news, err1 := svc.dangerToTell(tx, rec)
+	news, held, err1 := svc.dangerToTell(tx, rec)
 	signs, err2 := dangerToTake(tx, rec)
 	if err := errors.Join(err1, err2); err != nil || news == nil && len(signs) == 0 {
 		return err
@@ -104,8 +108,11 @@ func (svc *Service) followDanger(tx casework.Tx, rec record) error {
 		return err
 	}
 	if news != nil {
-		p.Danger, p.DangerUnheard = news, len(news.Signs) > 0
-		return errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec), svc.sendDanger(tx, rec, *news))
+		p.Danger, p.DangerUnheard, p.DangerHeld = news, len(news.Signs) > 0, held
+		if !held {
+			err = svc.sendDanger(tx, rec, *news)
+		}
+		return errors.Join(err, putCorrespondence(tx, rec, p), putRecord(tx, rec))
 	}
 	if err := svc.cfg.Cases.TakeSigns(tx, rec.Case, signs); errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) {
 		return nil // the case is looked at again when its file has come
@@ -125,6 +132,7 @@ func (svc *Service) sendDanger(tx casework.Tx, rec record, news referral.DangerN
 	}
 	err = svc.dangers.Send(tx, release, courier.Message{
 		To: rec.To, Kind: kindDanger, About: "danger of " + string(rec.ID), Owner: rec.Held, Ref: dangerRef(rec, news), Body: dangerMessage{news, rec.ID},
+		Vital: true,
 	})
 	if errors.Is(err, casework.Invalid) { // that balai is no member any more
 		return nil
@@ -140,14 +148,14 @@ func dangerRef(rec record, news referral.DangerNews) string {
 func (svc *Service) dangerDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
 	id, _, _ := strings.Cut(m.Ref, " ")
 	rec, found, err := loadRecord(tx, casework.HandoffID(id))
-	if !found || rec.Erased || outcome != courier.Delivered {
+	if !found || rec.Erased || outcome != courier.Delivered && outcome != courier.Stopped {
 		return err
 	}
 	p, err := loadCorrespondence(tx, rec)
 	if err != nil || !p.DangerUnheard || dangerRef(rec, *p.Danger) != m.Ref {
 		return err
 	}
-	p.DangerUnheard = false
+	p.DangerUnheard, p.DangerHeld = outcome == courier.Stopped, outcome == courier.Stopped
 	return errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec))
 }
 

@@ -78,7 +78,8 @@ type record struct {
 	Erased   bool                  `json:"erased,omitempty"`   // its person was erased here
 	Salt     string                `json:"salt"`               // of staff pseudonyms
 
-	Unheard time.Time `json:"unheard,omitzero"` // since when the newest note of this balai is known not to have arrived
+	Unheard  time.Time `json:"unheard,omitzero"`  // since when the newest note of this balai is known not to have arrived
+	Withheld time.Time `json:"withheld,omitzero"` // source: see newlyWithheld
 
 	Stop       standing.Obstacle    `json:"stop,omitempty"`       // that was last followed
 	StopAt     string               `json:"stopAt,omitempty"`     // source: its place then
@@ -108,6 +109,7 @@ type correspondence struct {
 	NoteIDs []string               `json:"noteIds,omitempty"` // by the index in Notes: see noteID
 
 	DangerTaken bool `json:"dangerTaken,omitempty"` // destination: the case has the signs of Danger
+	DangerHeld  bool `json:"dangerHeld,omitempty"`  // source: Danger may not leave yet
 }
 
 func (r record) id() ledger.ID {

@@ -71,7 +71,8 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 			stop, err1 := svc.stopToFollow(tx, rec)
 			hide, err2 := svc.hidingToTell(tx, rec)
 			marked, err3 := svc.dangerIsDue(tx, rec)
-			if failed = errors.Join(failed, err1, err2, err3); stop != nil || hide || marked {
+			withheld, err4 := svc.newlyWithheld(tx, rec)
+			if failed = errors.Join(failed, err1, err2, err3, err4); stop != nil || hide || marked || !withheld.IsZero() {
 				due = append(due, rec.ID)
 			}
 		}
@@ -79,7 +80,7 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 	})
 	for _, id := range due {
 		failed = errors.Join(failed, svc.withRecord(ctx, id, svc.followStop), svc.withRecord(ctx, id, svc.tellHiding),
-			svc.withRecord(ctx, id, svc.followDanger))
+			svc.withRecord(ctx, id, svc.followDanger), svc.withRecord(ctx, id, svc.noteWithheld))
 	}
 	if err = errors.Join(err, failed); err == nil {
 		svc.standingSeen, svc.standingBegun = now, true
@@ -169,6 +170,7 @@ func (openStandings) End(casework.Tx, courier.Thing) error { return nil }
 
 // tell queues a message that holds ids only. A balai that is no member any more gets none.
 func (svc *Service) tell(tx casework.Tx, m courier.Message) error {
+	m.Vital = true
 	if err := svc.standings.Send(tx, standing.NothingOfAPerson(), m); !errors.Is(err, casework.Invalid) {
 		return err
 	}

@@ -52,3 +52,16 @@ func TestSomebodyInDangerIsExpectedBeforeTheirFile(t *testing.T) {
 		}
 	}
 }
+
+func TestARecordThatAnOlderNodeDropsAsksForACall(t *testing.T) {
+	b := newBalai(t)
+	b.open("c1")
+	b.put(table.Handoffs, "", "h1", struct {
+		referral.Handoff
+		Withheld time.Time `json:"withheld"`
+	}{referral.Handoff{ID: "h1", Box: referral.Out, Kind: referral.Transfer, Stage: "accepted", Case: "c1"}, now})
+	b.Stale()
+	if told := b.told(); !slices.Contains(told[casework.Worker], waits.RecordUnheard) || slices.Contains(told[casework.Head], waits.RecordUnheard) {
+		t.Errorf("told: %v", told)
+	}
+}

@@ -10,10 +10,15 @@ import (
 // NoteUnheard is the kind of errand for a note on a handoff that has not reached the other balai.
 const NoteUnheard = "note unheard"
 
+// RecordUnheard is the kind of errand for a record, such as a new medicine, that was written after the offer
+// and that the older node of the other balai drops.
+const RecordUnheard = "record unheard"
+
 // notedHandoff is a row of Handoffs.
 type notedHandoff struct {
 	referral.Handoff
-	Unheard time.Time `json:"unheard"`
+	Unheard  time.Time `json:"unheard"`
+	Withheld time.Time `json:"withheld"`
 }
 
 // ofNotedHandoff adds to what waits in a handoff that somebody should telephone. That stays for a
@@ -23,6 +28,11 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 	if err == nil && h.Ended.IsZero() {
 		var more []Wait
 		more, err = r.ofHandoffDanger(t, h.ID)
+		list = append(list, more...)
+	}
+	if err == nil && !h.Withheld.IsZero() {
+		var more []Wait
+		more, err = r.ofWithheld(t, h)
 		list = append(list, more...)
 	}
 	if err != nil || h.Unheard.IsZero() {
@@ -40,4 +50,14 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 		err = r.applyHandoffSecrecy(t, h.ID)
 	}
 	return append(list, Wait{Errand: e, For: who, Until: h.Unheard.Add(week)}), err
+}
+
+// ofWithheld asks the lead, who reads every record of the case.
+func (r *reader) ofWithheld(t *entry, h notedHandoff) ([]Wait, error) {
+	c, err := r.about(t, h.Case)
+	if c == nil || h.CameToNothing() {
+		return nil, err
+	}
+	e := Errand{Kind: RecordUnheard, Handoff: h.ID, Balai: h.To, Since: h.Withheld, Due: h.Withheld.Add(within)}
+	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead), Until: h.Withheld.Add(week)}}, err
 }
