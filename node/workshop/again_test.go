@@ -78,6 +78,7 @@ func TestAFullQueueDoesNotRefuseADeath(t *testing.T) {
 		}
 		return err
 	}))
+	must(0, w.mgl.facts.Reach(w.mgl.Service))
 	must(w.mgl.cfg.Cases.RecordDeath(w.ctx, worker, c.ID, caseload.DeathReport{Day: casework.DayOf(w.now)}))
 	w.want("withdrawn 1001", w.mgl.get(id).Order.State, w.mgl.store.Count(table.CourierQueue))
 }

@@ -52,6 +52,7 @@ type balai struct {
 	cfg   workshop.Config
 	store caseworktest.Store
 	waits *waits.Index
+	facts room.Facts // reach no room until a test says so
 }
 
 type noIndex struct{ caseload.Index }
@@ -94,7 +95,7 @@ func (w *world) newBalai(self casework.BalaiCode) *balai {
 	b.cfg.Cases = must(caseload.New(caseload.Config{
 		Base: room.Base{
 			Guard: casework.Guard{Store: &b.store, Gate: gate, Trail: trail{}},
-			Clock: w.clock, NewID: w.newID, Balai: self, Zone: time.UTC,
+			Clock: w.clock, NewID: w.newID, Balai: self, Zone: time.UTC, Facts: &b.facts,
 		},
 		Index: noIndex{}, Blobs: struct{ caseload.Blobs }{},
 	}))
