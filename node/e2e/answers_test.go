@@ -214,6 +214,9 @@ func (p *tab) takeIn(id casework.HandoffID) {
 	p.visit(at)
 	p.click("Catat serah terima")
 	for _, k := range referral.RecordFields[:referral.RecordNeeded] {
+		if k == "time" { // it follows from the day and the hour
+			continue
+		}
 		var said string
 		p.must("document.getElementsByName('form."+k+"')[0].value", &said)
 		if said == "" {

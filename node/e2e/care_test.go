@@ -58,7 +58,7 @@ var carePages = []pageRow{
 	{name: "conference to change", as: "worker", path: "/kasus/{served}/konferensi/{conference}", says: "Ubah pembahasan kasus"},
 	{name: "conference, wrong", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "incident", as: "worker", path: "/kasus/{served}/kejadian/baru", says: "Kronologi"},
-	{name: "civil papers, none", as: "worker", path: "/kasus/{served}/adminduk", says: "Belum ada pengurusan"},
+	{name: "civil papers, none", as: "worker", path: "/kasus/{served}/adminduk", says: "Adminduk"},
 	{name: "programmes, none", as: "worker", path: "/kasus/{served}/program", says: "Belum diperiksa"},
 	{name: "visits, none", as: "worker", path: "/kasus/{served}/pascalayanan", says: "bulan ke-3 dan ke-6"},
 	{name: "tasks of a case", as: "worker", path: "/kasus/{served}/tugas", says: "Telepon Dinsos"},

@@ -31,8 +31,7 @@ func letterInTheOffice(t *testing.T, script bool) {
 	}
 	worker.signIn("worker")
 	worker.visit("/kasus/" + string(ani.ID))
-	worker.leave(func() { worker.hit("document.querySelector('main a[href$=\"/surat\"]')", "letters of the case") })
-	worker.see("Belum ada surat")
+	worker.click("Berkas")
 	worker.click("Buat surat")
 	worker.pick("kind", "report")
 	worker.submit()

@@ -95,7 +95,7 @@ func (d *day) erased() {
 	head, dpo := d.at(d.here, "head"), d.at(d.here, "dpo")
 	head.visit(at)
 	head.see("Hilda Dihapus")
-	head.click("Hak atas data")
+	head.click("Privasi")
 	head.pick("reason", "masa simpan habis")
 	head.fill("letter", "7/2026")
 	head.click("Minta penghapusan")
@@ -292,7 +292,7 @@ func (d *day) desk() {
 	desk.fill("name", "Putri Datang Sendiri")
 	desk.fill("need", "tempat tidur malam ini")
 	desk.press("Darurat: 24 jam")
-	desk.submit()
+	desk.click("Daftarkan sebagai kasus")
 	if desk.clicks > 3 {
 		d.Errorf("an urgent registration took %d clicks", desk.clicks)
 	}

@@ -15,7 +15,7 @@ var dangerPages = []pageRow{
 	{name: "case in danger", as: "worker", path: "/kasus/{endangered}", says: "belum membaca"},
 	{name: "mark", as: "head", path: "/kasus/{endangered}/bahaya", says: "Mengapa ia ditandai"},
 	{name: "mark, lowered without a reason", as: "head", path: "/kasus/{endangered}/bahaya", says: "Ada yang perlu diperbaiki", do: func(p *tab) {
-		p.click("Cabut sekarang")
+		p.leave(func() { p.hit(`[...document.querySelectorAll('main form button')].pop()`, "the button that lowers") })
 	}},
 	{name: "mark, for the team", as: "nurse", path: "/bahaya/{endangered}", says: "Saya sudah tahu"},
 	{name: "incident to see to", as: "worker", path: "/kasus/{endangered}/kejadian/{reported}", says: "Dipukul tamunya"},

@@ -174,6 +174,6 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	worker.click("Sudah dibaca")
 	worker.see("Tersimpan")
 	worker.visit("/kasus/" + itsCase)
-	worker.click("Pascalayanan")
+	worker.click("Asesmen dan rencana")
 	worker.see("Sudah berjalan ke pasar.")
 }

@@ -1,10 +1,12 @@
 package e2e_test
 
 import (
+	"crypto/tls"
+	"errors"
 	"fmt"
+	"io"
 	"maps"
-	"os"
-	"path/filepath"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -131,14 +133,11 @@ func (l load) assets(t testing.TB) (all float64) {
 		if !strings.Contains(address, "/aset/app") {
 			continue
 		}
-		f, err := os.Stat("../web/static/" + filepath.Base(address) + ".gz")
-		if err != nil {
-			t.Fatal(err)
+		size := packedSize(t, address)
+		if size > mostAsset {
+			t.Errorf("%s has %d bytes", address, size)
 		}
-		if f.Size() > mostAsset {
-			t.Errorf("%s has %d bytes", f.Name(), f.Size())
-		}
-		all += float64(f.Size()) + 680
+		all += float64(size) + 680
 	}
 	if all == 0 {
 		t.Error("no request for the style was seen, so the page was not weighed")
@@ -187,4 +186,24 @@ func TestBudgets(t *testing.T) {
 		}
 		t.Logf("%s, next: %.0f bytes in %d requests", path, bytes, len(asked))
 	}
+}
+
+// packedSize is what a browser without Brotli gets for a style or a script.
+func packedSize(t testing.TB, address string) int {
+	t.Helper()
+	ask, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ask.Header.Set("Accept-Encoding", "gzip")
+	anyCertificate := &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}} // it is the test's own node
+	answer, err := anyCertificate.RoundTrip(ask)
+	if err != nil {
+		t.Fatal(err)
+	}
+	body, err := io.ReadAll(answer.Body)
+	if err := errors.Join(err, answer.Body.Close()); err != nil || answer.StatusCode != http.StatusOK {
+		t.Fatalf("%s: %s, %v", address, answer.Status, err)
+	}
+	return len(body)
 }

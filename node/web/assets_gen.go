@@ -5,7 +5,7 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile  = "/aset/app.3222836925ac.css"
-	scriptFile = "/aset/app.262dfd832ad7.js"
+	scriptFile = "/aset/app.933c29bef43c.js"
 )
 
 // partFiles are the addresses of what only some pages load.
@@ -16,15 +16,17 @@ var partFiles = map[string]string{
 	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
 	"doses.css":    "/aset/app-doses.77c71bce2c8d.css",
+	"keys.js":      "/aset/app-keys.79405f3b1c58.js",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",
 	"offline.js":   "/aset/app-offline.09348cb71086.js",
 	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
-	"person.css":   "/aset/app-person.6da7341c6a46.css",
+	"person.css":   "/aset/app-person.38918fa87603.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
+	"story.css":    "/aset/app-story.1806b1205d97.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":      "/aset/app-wall.50b422aa4576.js",
 }

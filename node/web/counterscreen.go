@@ -32,7 +32,7 @@ func (v *visit) screenPage() error {
 		return err
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_, _ = v.w.Write(ui.LinkParts(page.Bytes(), partFiles)) // fails only if the reader has gone
+	_, _ = v.w.Write(withParts(page.Bytes())) // fails only if the reader has gone
 	return nil
 }
 

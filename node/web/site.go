@@ -129,13 +129,20 @@ func (s *Site) assets() error {
 	server := http.StripPrefix("/aset/", http.FileServerFS(files))
 	s.mux.HandleFunc("GET /aset/{name}", func(w http.ResponseWriter, r *http.Request) {
 		name := r.PathValue("name")
+		var joined []byte
 		if _, err := fs.Stat(files, name); err != nil {
-			visitOf(r).serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
-			return
+			if joined = joinedStyles(files, name); joined == nil {
+				visitOf(r).serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
+				return
+			}
 		}
 		h := w.Header()
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 		h.Set("Vary", "Accept-Encoding")
+		if joined != nil {
+			sendStyles(w, r, joined)
+			return
+		}
 		encoding, suffix := "br", ".br"
 		if !acceptsEncoding(r, encoding) {
 			encoding, suffix = "gzip", ".gz"

@@ -284,7 +284,7 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	}
 	v.drainUpload()
 	v.rememberTextLabels(p.Form)
-	whole := v.numberForms(ui.LinkParts(page.Bytes(), partFiles))
+	whole := v.numberForms(withParts(page.Bytes()))
 	if v.fresh {
 		v.made = whole
 	}

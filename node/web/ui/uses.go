@@ -15,7 +15,8 @@ func uses(part string) templ.Component { return templ.Raw(usesOpen + part + uses
 
 // LinkParts adds to the head of a finished page the files that its components use.
 // addresses has the address of each file by its name, such as "beds.css".
-func LinkParts(page []byte, addresses map[string]string) []byte {
+// joined gives one address for the styles of several parts.
+func LinkParts(page []byte, addresses map[string]string, joined func(parts []string) string) []byte {
 	pieces := bytes.Split(page, []byte(usesOpen))
 	if len(pieces) == 1 {
 		return page
@@ -25,12 +26,16 @@ func LinkParts(page []byte, addresses map[string]string) []byte {
 		part, rest, _ := bytes.Cut(pieces[i], []byte(usesClose))
 		parts, pieces[i] = append(parts, string(part)), rest
 	}
-	slices.Sort(parts)
+	parts = slices.Compact(slices.Sorted(slices.Values(parts)))
 	var links string
-	for _, part := range slices.Compact(parts) {
-		if address, ok := addresses[part+".css"]; ok {
-			links += `<link rel="stylesheet" href="` + address + `">`
-		}
+	switch styled := slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return addresses[part+".css"] == "" }); len(styled) {
+	case 0:
+	case 1:
+		links = `<link rel="stylesheet" href="` + addresses[styled[0]+".css"] + `">`
+	default:
+		links = `<link rel="stylesheet" href="` + joined(styled) + `">`
+	}
+	for _, part := range parts {
 		if address, ok := addresses[part+".js"]; ok {
 			links += `<script src="` + address + `" defer></script>`
 		}

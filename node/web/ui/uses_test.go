@@ -8,10 +8,11 @@ import (
 )
 
 func TestAPageLoadsOnlyThePartsThatItDraws(t *testing.T) {
-	drawn := render(t, with(ui.Page(ui.PageProps{}), ui.Story(), ui.Text("<!--uses beds-->"), ui.Story()))
-	page := string(ui.LinkParts([]byte(drawn), map[string]string{"person.css": "/p.css", "person.js": "/p.js", "beds.css": "/b.css"}))
+	drawn := render(t, with(ui.Page(ui.PageProps{}), ui.Story(), ui.Text("<!--uses beds-->"), ui.Story(), ui.Papers()))
+	page := string(ui.LinkParts([]byte(drawn), map[string]string{"story.css": "/s.css", "story.js": "/p.js", "papers.css": "/a.css", "beds.css": "/b.css"},
+		func(parts []string) string { return "/" + strings.Join(parts, "_") + ".css" }))
 	head, body, _ := strings.Cut(page, "</head>")
-	if strings.Count(head, "/p.css") != 1 || strings.Count(head, "/p.js") != 1 || strings.Contains(head, "/b.css") || strings.Contains(body, "<!--") {
+	if strings.Count(head, "/papers_story.css") != 1 || strings.Contains(head, "/s.css") || strings.Count(head, "/p.js") != 1 || strings.Contains(head, "/b.css") || strings.Contains(body, "<!--") {
 		t.Error(page)
 	}
 }
