@@ -174,10 +174,10 @@ type Card struct {
 	Asked    casework.Day       `json:"asked,omitempty"`    // until when the balai waits for the answer to a question
 	Shredded bool               `json:"shredded,omitempty"` // the file is gone, or about to go
 
-	Edits    int               `json:"edits,omitempty"`    // how often its draft was changed: the version of the text
-	StandIns []casework.UserID `json:"standIns,omitempty"` // take the next step, because nobody whose step it is can sign in
-	Stranded bool              `json:"stranded,omitempty"` // nobody at the partner can take the next step
-	Introduced bool `json:"introduced,omitempty"` // its case knows who referred
+	Edits      int               `json:"edits,omitempty"`      // how often its draft was changed: the version of the text
+	StandIns   []casework.UserID `json:"standIns,omitempty"`   // take the next step, because nobody whose step it is can sign in
+	Stranded   bool              `json:"stranded,omitempty"`   // nobody at the partner can take the next step
+	Introduced bool              `json:"introduced,omitempty"` // its case knows who referred
 }
 
 // Outsider is the partner of a card as consents name it.

@@ -4,13 +4,13 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.3222836925ac.css"
+	styleFile  = "/aset/app.1f1d5c4fa604.css"
 	scriptFile = "/aset/app.933c29bef43c.js"
 )
 
 // partFiles are the addresses of what only some pages load.
 var partFiles = map[string]string{
-	"alarm.css":    "/aset/app-alarm.ea02fc31f316.css",
+	"alarm.css":    "/aset/app-alarm.1b6594d89076.css",
 	"beds.css":     "/aset/app-beds.908527884132.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
@@ -22,8 +22,8 @@ var partFiles = map[string]string{
 	"offline.js":   "/aset/app-offline.09348cb71086.js",
 	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
-	"papers.css":   "/aset/app-papers.5ffd2ff20cef.css",
-	"person.css":   "/aset/app-person.38918fa87603.css",
+	"papers.css":   "/aset/app-papers.817a823154b6.css",
+	"person.css":   "/aset/app-person.8215674d9077.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
 	"story.css":    "/aset/app-story.1806b1205d97.css",

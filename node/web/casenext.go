@@ -80,6 +80,8 @@ func (v *visit) caseTodos(f caseFile) (next caseTodo, others []caseTodo) {
 		case d.Kind == care.DueConsent && d.Due > v.thisDay() && f.Next == casework.Agreed: // it is the work of the stage
 		case asksToRead(d, notes):
 			messages = append(messages, v.dueTodo(f, d))
+		case d.Due <= v.thisDay() && d.For != "" && d.For != v.by.User && d.Late == 0: // it is a colleague's next step
+			ofOthers = append(ofOthers, v.dueTodo(f, d))
 		case d.Due <= v.thisDay():
 			pressing = append(pressing, v.dueTodo(f, d))
 		default:

@@ -141,7 +141,9 @@ func (v *visit) isLostGuardian(c circleView, r caseload.Relative) bool {
 	}
 	return gone(r) && guardsOn(r, r.Since) && c.Case.State != casework.Closed &&
 		!slices.ContainsFunc(c.Relatives, func(other caseload.Relative) bool { return !gone(other) && guardsOn(other, v.thisDay().Plus(1)) }) &&
-		!slices.ContainsFunc(c.People, func(a caseload.Around) bool { return a.Guardian && !a.Barred && !strings.EqualFold(a.Name, r.Card.Name) })
+		!slices.ContainsFunc(c.People, func(a caseload.Around) bool {
+			return a.Guardian && !a.Barred && !strings.EqualFold(a.Name, r.Card.Name)
+		})
 }
 
 // relativesPage leads to the tab, unless the list is to be taken away.
