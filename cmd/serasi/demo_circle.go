@@ -9,12 +9,12 @@ import (
 
 // daughterAsks leaves a daughter who waits to hear of her father, and his sister, who may.
 func (d *demo) daughterAsks(ctx context.Context) error {
-	c := d.as(d.state.Nodes[0].Code, worker)
+	c := d.as(d.state.Nodes[1].Code, worker)
 	issued, err := c.TakeDownPublicRequest(ctx, client.Submission{
 		Need:     "Lumpuh sisi kanan setelah stroke, dan tidak ada yang merawat di rumah.",
 		Age:      "adult",
 		Name:     "Slamet Wiyono",
-		Place:    "Karanganyar",
+		Place:    "Temanggung",
 		Relation: "family",
 		Asker:    "Rahma Wiyono",
 		Reach:    "0800 0000 0111",

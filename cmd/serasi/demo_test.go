@@ -269,6 +269,7 @@ func lookAround(t *testing.T, f demoFile) {
 		if month { // every head has it until the month is signed
 			waits--
 		}
+		waits -= strings.Count(first, ">Isi hari libur dari") // and this while a year lacks its decree
 		if waits < 2 || waits > 6 {
 			t.Errorf("%d things wait for %s:\n%s", waits, login, regexp.MustCompile(`(?s)<h3>.*?</h3>`).FindAllString(first, -1))
 		}
