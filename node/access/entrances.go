@@ -181,7 +181,7 @@ func (l *entranceList) addDuty(tx casework.Tx) error {
 func (l *entranceList) addTeams(tx casework.Tx) error {
 	ended := map[casework.UserID][]casework.CaseID{}
 	leave := func(user casework.UserID, ids ...casework.CaseID) func(casework.Tx) error {
-		return func(tx casework.Tx) (err error) {
+		return func(casework.Tx) (err error) { // not as whoever reviews: they may read none of these cases
 			for _, id := range ids {
 				err = errors.Join(err, leaveTeam(tx, user, id, l.now))
 			}
