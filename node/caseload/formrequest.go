@@ -289,7 +289,7 @@ func (fs *Forms) DeclineAsked(ctx context.Context, by casework.Actor, id casewor
 	faults.Need("why", why, casework.MaxValue)
 	return fs.cs.write(ctx, by, access.Assist, ofSectionRequest, id, func(f *caseTx) error {
 		if _, err := fs.askedOfHer(f.tx, by, f.c, request); err != nil || len(faults) > 0 {
-			return cmp.Or(err, casework.Faulty(faults...))
+			return cmp.Or(casework.Faulty(faults...), err)
 		}
 		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestDeclined, why)
 	})

@@ -280,6 +280,9 @@ func (cs *Cases) HandleIncident(
 	ctx context.Context, by casework.Actor, id casework.CaseID, incident string, in IncidentHandling,
 ) (out ReportedIncident, err error) {
 	err = cs.write(ctx, by, casework.AddToCase, ofIncident, id, func(f *caseTx) error {
+		if err := in.check(f.day(f.now)); err != nil {
+			return err
+		}
 		find := func() (found bool, err error) {
 			all, err := cs.incidentsFor(f.tx, by, f.c)
 			out, found = casework.First(all, func(i ReportedIncident) bool { return i.ID == incident })
@@ -306,16 +309,19 @@ func (cs *Cases) HandleIncident(
 	return zeroOnError(out, err)
 }
 
-func (f *caseTx) handle(i ReportedIncident, in IncidentHandling) error {
+func (in IncidentHandling) check(today casework.Day) error {
 	var faults casework.Checker
 	faults.Need("done", in.Done, casework.MaxText)
 	faults.Text("next", in.Next, casework.MaxValue)
-	if faults.Day("due", in.Due); len(faults) == 0 && in.Due != "" && in.Due < f.day(f.now) {
+	if faults.Day("due", in.Due); len(faults) == 0 && in.Due != "" && in.Due < today {
 		faults.Addf("due", "is on a day that has passed")
 	}
+	return casework.Faulty(faults...)
+}
+
+func (f *caseTx) handle(i ReportedIncident, in IncidentHandling) error {
 	var n casework.Note
-	_, err := f.tx.Get(table.Notes, string(f.c.ID), i.ID, &n)
-	if err := cmp.Or(err, casework.Faulty(faults...)); err != nil {
+	if _, err := f.tx.Get(table.Notes, string(f.c.ID), i.ID, &n); err != nil {
 		return err
 	}
 	handled := danger.Handled{Incident: i.ID, Done: in.Done, Private: n.Confidential}

@@ -59,7 +59,11 @@ func (a Assistance) SessionOf(reader casework.Actor, r care.Record[care.Service]
 func (a Assistance) RecordSession(ctx context.Context, by casework.Actor, id casework.CaseID, in Session) (BriefSession, error) {
 	var r care.Record[care.Service]
 	err := a.cs.write(ctx, by, access.Assist, ofService, id, func(f *caseTx) error {
-		if err := a.cs.checkInCare(f.c); err != nil {
+		var faults casework.Checker
+		faults.Text("activity", in.Activity, casework.MaxValue)
+		faults.Text("remark", in.Remark, casework.MaxText)
+		faults.Day("day", in.Day)
+		if err := cmp.Or(casework.Faulty(faults...), a.cs.checkInCare(f.c)); err != nil {
 			return err
 		}
 		s, err1 := f.serviceOf(by, in)
