@@ -32,6 +32,7 @@ func (w *world) nurseServed(nurse casework.UserID) {
 	var medicine care.Record[care.Medicine]
 	var sheet forms.Sheet
 	var asked forms.Request
+	w.srk.Must("head", "POST", at+"/team", access.NewTeamMember{User: nurse, As: string(access.Nurse)}, nil)
 	w.srk.Must("worker", "POST", at+"/forms", map[string]string{"form": "F3"}, &sheet)
 	w.srk.Must("worker", "POST", at+"/forms/"+string(sheet.ID)+"/requests", caseload.NewSectionRequest{Section: "biologis", To: nurse}, &asked)
 	w.srk.Must("worker", "POST", at+"/medicines", tablet("Metformin 500 mg", "00:00", "12:00", "19:00"), &medicine)

@@ -87,7 +87,7 @@ var privacyPages = []pageRow{
 	{name: "review, wrong", as: "dpo", path: "/privasi/darurat/{case}/{glass}", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "request", as: "dpo", path: "/privasi/permintaan/{case}/{request}", says: "Jawaban kepada peminta"},
 	{name: "request, wrong", as: "dpo", path: "/privasi/permintaan/{case}/{request}", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
-	{name: "rights of a person", as: "dpo", path: "/kasus/{case}/privasi", says: "Catat permintaan"},
+	{name: "rights of a person", as: "dpo", path: "/kasus/{case}/privasi", says: "Ia meminta sesuatu tentang datanya"},
 	{name: "erasure", as: "dpo", path: "/privasi/hapus/{erasure}", says: "Sahkan dan hapus sekarang"},
 	{name: "erasure, of who asked", as: "head", path: "/privasi/hapus/{erasure}", says: "tidak boleh Anda sendiri"},
 	{name: "erasure, its namesakes", as: "head", path: "/privasi/hapus/{erasure}", says: "Mana yang tentang orang lain?"},

@@ -122,9 +122,10 @@ func (svc *Service) followStop(tx casework.Tx, rec record) error {
 		return nil
 	}
 	said := referral.Said{Reason: "persetujuan ditarik"}
-	if *stop == standing.Restricted { // every member reads the code, and only the other end the text
+	switch *stop {
+	case standing.Restricted: // every member reads the code, and only the other end the text
 		said = referral.Said{Reason: "lainnya", Text: restrictedWords}
-	} else if *stop == standing.Died {
+	case standing.Died:
 		said = referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}
 	}
 	if err := svc.queueAct(tx, theNode, rec, act, said); err != nil {

@@ -572,7 +572,7 @@ func subjectRequestForm(v *visit, f *ui.Form, open bool) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Fold(v.t("request.new"), ui.FoldProps{Open: open || path.Base(v.r.URL.Path) == "permintaan"}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var19), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Fold(v.t("privacy.asks"), ui.FoldProps{Open: open || path.Base(v.r.URL.Path) == "permintaan"}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var19), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -141,7 +141,7 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 	w := &bench{t: t, b: b, truth: truthOf(t)}
 	cases := map[access.Relation]casework.CaseID{}
 	for relation, name := range map[access.Relation]string{access.InTeam: "Paimin", access.SameBalai: "Wagiman " + unseenWord} {
-		id := b.Open(name, map[string]any{"need": unseenWord}).ID
+		id := b.Open(name, map[string]any{"need": map[bool]string{true: needWord, false: unseenWord}[relation == access.InTeam]}).ID
 		b.Note(id, "progress", unseenWord)
 		b.Document(id, "medical", unseenWord, unseenWord)
 		b.Claim(id, casework.ClaimMother, unseenWord, casework.Stated, "")
@@ -182,6 +182,9 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 // unseenWord stands in all that no profession may see.
 const unseenWord = "Terlarangsekali"
 
+// needWord is why Paimin is here, which only those in his team read who work with health.
+const needWord = "Sebabnyasekali"
+
 func (w *bench) tableLets(role casework.Role, relation access.Relation, act string) bool {
 	return w.truth[act+"|"+string(relation)+"|true|"+string(role)]
 }
@@ -206,7 +209,8 @@ func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id strin
 	})
 	status, text := w.knock(p, d, id)
 	knowsPaimin := w.tableLets(p.role, access.InTeam, string(access.Assist))
-	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin")
+	knowsWhy := slices.Contains([]casework.Role{access.Psychologist, access.Nurse, access.Therapist}, casework.Role(p.role))
+	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin") || !knowsWhy && strings.Contains(text, needWord)
 	if leaks || !may && status < 300 || status == http.StatusInternalServerError {
 		w.t.Errorf("%s %s by the %s: status %d; the table lets them: %v; leaks: %v", d.method, d.path, p.role, status, may, leaks)
 	}
