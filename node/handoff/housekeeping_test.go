@@ -60,6 +60,9 @@ func TestPacketsAreDropped(t *testing.T) {
 	refused := mgl.offer(letter("SRK", mgl.open("SRK")))
 	taken := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(refused, "offered")
+	if n := mgl.blobCount(); n != 4 { // later the housekeeping of the start may have dropped one
+		t.Fatalf("%d blobs, want two documents and two packets", n)
+	}
 	srk.act(refused, "decline", referral.Said{Reason: "penuh"})
 	srk.sees(taken, "offered")
 	srk.takes(taken)
@@ -67,9 +70,6 @@ func TestPacketsAreDropped(t *testing.T) {
 	mgl.sees(taken, "received")
 	mgl.sees(refused, "declined")
 	w.settled()
-	if n := mgl.blobCount(); n != 4 {
-		t.Fatalf("%d blobs, want two documents and two packets", n)
-	}
 	for _, step := range []struct {
 		wait time.Duration
 		left int
