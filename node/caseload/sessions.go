@@ -60,6 +60,8 @@ func (a Assistance) RecordSession(ctx context.Context, by casework.Actor, id cas
 	var r care.Record[care.Service]
 	err := a.cs.write(ctx, by, access.Assist, ofService, id, func(f *caseTx) error {
 		var faults casework.Checker
+		faults.ID("goal", string(in.Goal))
+		faults.ID("corrects", string(in.Corrects))
 		faults.Text("activity", in.Activity, casework.MaxValue)
 		faults.Text("remark", in.Remark, casework.MaxText)
 		faults.Day("day", in.Day)
