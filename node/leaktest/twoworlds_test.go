@@ -180,6 +180,9 @@ func factsOf(route string, got answer) facts {
 	return f
 }
 
+// fileSize differs by chance: a time in JSON drops its last zeros. What is in each file is compared.
+var fileSize = regexp.MustCompile(`"size": ?\d+`)
+
 var tag = regexp.MustCompile(`<[^>]*>`)
 
 // addFile takes an archive or a workbook file by file, a page text by text, and anything else line by line.
@@ -187,6 +190,9 @@ func (f facts) addFile(content []byte) {
 	if archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content))); err == nil {
 		for _, file := range archive.File {
 			inner, _ := fs.ReadFile(archive, file.Name) // what cannot be read differs from what can
+			if file.Name == "manifest.json" {
+				inner = fileSize.ReplaceAll(inner, nil)
+			}
 			f.addFile(inner)
 		}
 		return
