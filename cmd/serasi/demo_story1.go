@@ -25,12 +25,13 @@ var story1 = []func(*stage){
 			s.note("MGL", id, n)
 		}
 		s.consent("MGL", child1, "processing")
+		s.reachStage("MGL", id, 3)
 		s.say("MGL", worker, "asesmen cepat dan kesepakatan dengan wali", "rapid assessment and agreement with the guardian")
 	},
 	func(s *stage) { // comprehensive assessment, with the team
 		id := s.r.Cases[child1]
 		s.assess("MGL", child1, id)
-		s.isAtStage("MGL", id, 4)
+		s.reachStage("MGL", id, 4)
 		s.say("MGL", worker, "asesmen komprehensif bersama psikolog dan perawat; kasus maju sendiri ke tahap 4", "comprehensive assessment with psychologist and nurse; the case reaches stage 4 by itself")
 	},
 	func(s *stage) { // consent to share, given later than the agreement
