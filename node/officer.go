@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"strings"
 
+	"serasi/node/council"
 	"serasi/node/member"
 	"serasi/node/vault"
 	"serasi/replication/ledger"
@@ -47,6 +48,9 @@ func (o OfficerKey) SignMotion(m Motion) (Signature, error) {
 	officer, sig := o.Sign(m.Bytes)
 	return Signature{Officer: officer, Signature: sig}, nil
 }
+
+// SignText approves a text outside the ledger. The officer must have been shown its body.
+func (o OfficerKey) SignText(t council.Text) council.Approval { return t.Sign(o.key) }
 
 // CheckMotion returns nil if the bytes of m are what its words say: that act, on
 // that balai or case, with those terms. An officer must not sign otherwise: an

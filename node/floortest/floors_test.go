@@ -51,6 +51,7 @@ var floors = map[string][]string{
 	"node/store":              {"node/casework"},
 	"node/vault":              {},
 	"node/trace":              {},
+	"node/council":            {},
 	"federation":              {"federation/link"},
 	"federation/rpc":          {"federation/link", "federation/federationpb"},
 	"federation/link":         {},
@@ -99,7 +100,7 @@ var floors = map[string][]string{
 	},
 	"node/member": {
 		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership",
-		"node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
+		"node/council", "node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
 	},
 	"node/port":   {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once"},
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},

@@ -11,6 +11,7 @@
 //	admission.go   a member invites it and files its request; the newcomer waits
 //	motions.go     officers admit it; later they may suspend or revoke it
 //	signing.go     what an officer checks before signing
+//	council.go     who the officers are, for texts that they sign outside the ledger
 //	connection.go  the admitted node opens port, ledger and gossip
 //	trust.go       each node trusts the keys in the ledger, and cuts off revoked ones
 //	rotate.go      the node replaces a key

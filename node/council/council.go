@@ -1,0 +1,73 @@
+// Package council checks texts that the federation's officers sign outside the ledger.
+//
+// A text counts while k of the officers of today have signed it, so the signature of an officer
+// who was removed since counts no more. What is signed names the federation and a purpose: a
+// signature is worth nothing in another federation, for another purpose, or as a motion.
+package council
+
+import (
+	"crypto/ed25519"
+	"encoding/hex"
+	"fmt"
+	"slices"
+)
+
+// A Council is who decides for a federation, as its ledger says now.
+type Council struct {
+	Federation string   `json:"federation"` // its id, in hex
+	K          int      `json:"k"`          // so many must sign
+	Officers   []string `json:"officers"`   // their public keys, in hex
+}
+
+// A Text is what officers are asked to sign.
+type Text struct {
+	Federation string `json:"federation"`
+	Purpose    string `json:"purpose"` // a constant of the room that asks, such as "release"
+	Body       string `json:"body"`    // lines that the officer is shown
+}
+
+// An Approval is one officer's signature on a text.
+type Approval struct {
+	Officer   string `json:"officer"` // the public key, in hex
+	Signature string `json:"signature"`
+}
+
+// signed is what a key signs. The lengths keep the fields apart whatever they hold.
+func (t Text) signed() []byte {
+	return fmt.Appendf(nil, "SERASI officer text v1\x00%d:%s%d:%s%s", len(t.Federation), t.Federation, len(t.Purpose), t.Purpose, t.Body)
+}
+
+// Sign approves t with the key of an officer.
+func (t Text) Sign(key ed25519.PrivateKey) Approval {
+	return Approval{hex.EncodeToString(key.Public().(ed25519.PublicKey)), hex.EncodeToString(ed25519.Sign(key, t.signed()))}
+}
+
+// Text returns what the officers of c sign for a purpose.
+func (c Council) Text(purpose, body string) Text { return Text{c.Federation, purpose, body} }
+
+// Valid returns those of the approvals that officers of c gave to that body for that purpose:
+// one for each officer, in the order of c.Officers.
+func (c Council) Valid(purpose, body string, approvals []Approval) (valid []Approval) {
+	signed := c.Text(purpose, body).signed()
+	for i, officer := range c.Officers {
+		key, err := hex.DecodeString(officer)
+		if err != nil || len(key) != ed25519.PublicKeySize || officer != hex.EncodeToString(key) || slices.Index(c.Officers, officer) < i {
+			continue
+		}
+		for _, a := range approvals {
+			if a.Officer != officer {
+				continue
+			}
+			if sig, err := hex.DecodeString(a.Signature); err == nil && ed25519.Verify(key, signed, sig) {
+				valid = append(valid, a)
+				break
+			}
+		}
+	}
+	return valid
+}
+
+// Decided reports whether k officers of c have approved that body for that purpose.
+func (c Council) Decided(purpose, body string, approvals []Approval) bool {
+	return c.K > 0 && len(c.Valid(purpose, body, approvals)) >= c.K
+}
