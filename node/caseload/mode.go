@@ -48,3 +48,25 @@ func (cs *Cases) BalaiMode() (mode casework.Mode, err error) {
 	})
 	return mode, err
 }
+
+// Facilities are what a balai has, by what it has entered. They say nothing of any person.
+type Facilities struct {
+	Mode                    casework.Mode
+	Beds, Courses, Outreach bool
+}
+
+// Facilities decide the menu, so they cost no more than a look at the end of three tables.
+func (cs *Cases) Facilities() (has Facilities, err error) {
+	err = cs.cfg.Plain(func(tx casework.Tx) error {
+		for in, kept := range map[table.Name]*bool{table.Houses: &has.Beds, table.Courses: &has.Courses, table.Trips: &has.Outreach} {
+			last, err := tx.Last(in, casework.NodeOwner)
+			if err != nil {
+				return fmt.Errorf("look for %s: %w", in, err)
+			}
+			*kept = last != ""
+		}
+		has.Mode, err = ModeOfBalai(tx)
+		return err
+	})
+	return has, err
+}

@@ -14,6 +14,8 @@ var accountPages = []pageRow{
 		p.submit()
 	}},
 	{name: "account, alerts", as: "worker", path: "/akun/kabar", says: "tanpa nama atau nomor kasus"},
+	{name: "settings", as: "head", path: "/pengaturan", says: "Kop dan nomor surat"},
+	{name: "settings of the admin", as: "admin", path: "/pengaturan", says: "Akun dan peran"},
 	{name: "no review after a restore", as: "head", path: "/pemulihan", says: "Tidak ada pemeriksaan yang menunggu"},
 	{name: "link of a review", path: "/pemulihan/buka", says: "Kode dari tautan"},
 	{name: "second people", as: "head", path: "/penegasan", says: "memerlukan dua orang"},

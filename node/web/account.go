@@ -25,7 +25,6 @@ func (s *Site) accountRoutes() {
 	s.page("GET /akun/token", (*visit).tokenPage, OnlyForm, noRight)
 	s.page("POST /akun/token", (*visit).createToken, "createToken", noRight)
 	s.page("POST /akun/token/cabut", (*visit).revokeToken, "revokeToken", noRight)
-	s.menu(95, "/akun", "account.nav", nil)
 }
 
 // liveTokens are the tokens that still work.

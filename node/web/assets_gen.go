@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.1f1d5c4fa604.css"
+	styleFile  = "/aset/app.6e5b82465365.css"
 	scriptFile = "/aset/app.933c29bef43c.js"
 )
 
@@ -26,6 +26,7 @@ var partFiles = map[string]string{
 	"person.css":   "/aset/app-person.8215674d9077.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
+	"settings.css": "/aset/app-settings.1c4ba39ae316.css",
 	"story.css":    "/aset/app-story.1806b1205d97.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":      "/aset/app-wall.50b422aa4576.js",

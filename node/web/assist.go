@@ -28,9 +28,6 @@ func (s *Site) assistRoutes() {
 	s.ownPartRoutes()
 	s.page("GET /ekspedisi", (*visit).dispatchPage, "listDispatches listDispatchesCSV", casework.KeepLetters)
 	s.page("POST /ekspedisi", (*visit).noteDispatch, "noteDispatch", casework.KeepLetters)
-	s.menu(15, assistedPath, "assist.nav", (*visit).onlyAssists)
-	s.menu(15, dispatchPath, "dispatch.nav", (*visit).onlyDispatches)
-	s.menu(61, "/laporan/saya", "report.mine.nav", (*visit).onlyAssists)
 }
 
 func (v *visit) onlyAssists() bool { return v.may(access.Assist) && !v.may(casework.ReadCase) }

@@ -91,7 +91,6 @@ func (s *Site) stayRoutes() {
 		s.page("POST "+at, func(v *visit) error { return v.saveStay(step) }, "admit moveBed goAway comeBack leave", casework.AddToCase)
 	}
 	s.page("GET /hunian", (*visit).boardPage, "listHouses", casework.Find)
-	s.menu(50, "/hunian", "care.board", nil)
 	s.page("GET /hunian/asrama", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", casework.Find, casework.SetUp)
 	s.page("POST /hunian/asrama", (*visit).saveHouse, "addHouse editHouse", casework.SetUp)
 	s.page("GET /hunian/asrama/{row}", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", casework.Find, casework.SetUp)

@@ -22,7 +22,6 @@ var taskInputs = []careInput{
 
 func (s *Site) taskRoutes() {
 	s.page("GET /tugas", (*visit).tasksPage, "listTasks", casework.Find)
-	s.menu(40, "/tugas", "care.tasks", nil)
 	s.page("GET /kasus/{id}/tugas", func(v *visit) error { return v.caseTasks(nil) }, "getTasks", casework.ReadCase)
 	s.page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", casework.AddToCase)
 	s.page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask, "finishTask", casework.AddToCase)

@@ -27,7 +27,6 @@ func (s *Site) caseAccessRoutes() {
 	s.page("POST /izin/cabut", (*visit).endGrant, "endGrant", casework.GrantSecrecy)
 	s.page("GET /pemberitahuan", (*visit).noticesPage, "listNotices", noRight)
 	s.page("POST /pemberitahuan", (*visit).dropNotice, "dropNotice", noRight)
-	s.menu(85, "/izin", "grant.nav", nil)
 }
 
 // looksPage shows who looked at a case, newest first.

@@ -60,7 +60,6 @@ func (s *Site) consoleRoutes() {
 	s.page("GET /cadangan", (*visit).backupsPage, "backups", casework.ManageNode)
 	s.page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
 	s.page("GET /hijau", (*visit).greenPage, "footprint", casework.ManageNode)
-	s.menu(85, "/simpul", "console.nav", nil)
 }
 
 // showConsole shows a page of the console below the menu of these pages.

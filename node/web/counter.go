@@ -29,8 +29,6 @@ func (s *Site) counterRoutes() {
 	s.withoutSession("GET /layar", (*visit).screenPage, "listAnnouncements")
 	s.withoutSession("GET /layar/berikut", (*visit).nextScreen, "listAnnouncements")
 	s.withoutSession("GET /layar/suara/{kata}", (*visit).screenSound, onlyAsset)
-	s.menu(15, "/loket", "counter.title", (*visit).atCounter)
-	s.menu(51, "/loket", "counter.title", func(v *visit) bool { return v.may(access.ServeCounter) && !v.atCounter() })
 }
 
 // A counterView is what the page of the counter shows around its form.

@@ -11,7 +11,6 @@ import (
 func (s *Site) displayRoutes() {
 	s.open("GET /tampilan", (*visit).lookPage, "getDisplay")
 	s.open("POST /tampilan", (*visit).saveLook, "setDisplay")
-	s.menu(900, "/tampilan", "look.title", nil)
 }
 
 // sharedDisplayCookie was the name of the cookie below at every balai once; it is still

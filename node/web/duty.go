@@ -18,7 +18,6 @@ func (s *Site) dutyRoutes() {
 	s.page("POST /kasus/{id}/piket", (*visit).giveWorker, "giveWorker", casework.Entrust)
 	s.page("GET /rahasia", (*visit).classesPage, "listErrands", noRight)
 	s.page("POST /rahasia", (*visit).classify, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
-	s.menu(84, "/piket", "duty.nav", forThoseWho(casework.SetDuty))
 }
 
 // dutyPage says who is on duty to all who work here.

@@ -17,7 +17,6 @@ func (s *Site) findRoutes() {
 	s.page("POST /kasus", (*visit).find, "searchCases", casework.Find)
 	s.page("GET /kasus/tugaskan", (*visit).findPage, "getWorklist listCases", casework.Assign)
 	s.page("POST /kasus/tugaskan", (*visit).giveCases, "assignCase", casework.Assign)
-	s.menu(20, "/kasus", "find.title", nil)
 }
 
 // find keeps what is looked for with the session: a name must not stand in an

@@ -22,7 +22,6 @@ func (s *Site) formRoutes() {
 	s.page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet, "signSheet", casework.AddToCase)
 	s.page("GET /kasus/{id}/asesmen", (*visit).assessmentPage, "listSheets", casework.ReadCase)
 	s.page("GET /formulir", (*visit).libraryPage, "listForms", casework.ReadStatus)
-	s.menu(70, "/formulir", "form.nav", forThoseWho(casework.SetUp))
 	s.page("POST /formulir", (*visit).putForm, "putForm previewForm", casework.SetUp)
 	s.page("GET /formulir/{code}/{version}", (*visit).downloadForm, "listForms", casework.ReadStatus)
 }

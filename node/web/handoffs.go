@@ -43,7 +43,6 @@ func (s *Site) handoffRoutes() {
 	s.page("GET /antrean", (*visit).queuePage, "outbox", casework.ReadStatus)
 	s.page("POST /antrean", (*visit).queueDecide, "decide", casework.Offer, casework.Answer, casework.Arrive)
 	s.page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", casework.ReadStatus)
-	s.menu(30, "/rujukan", "handoff.title", nil)
 }
 
 // parts of the list, by the word in the address.

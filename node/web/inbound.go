@@ -20,7 +20,6 @@ func (s *Site) inboundRoutes() {
 	s.page("POST /kiriman/baru", (*visit).enterInbound, "enterInbound", access.AnswerRequests)
 	s.page("GET /kiriman/{kiriman}", (*visit).inboundPage, "getInbound", access.AnswerRequests)
 	s.page("POST /kiriman/{kiriman}", (*visit).actOnInbound, "decideInbound consentInbound writeInbound settleInbound", access.AnswerRequests)
-	s.menu(53, "/kiriman", "inbound.menu", nil)
 }
 
 func (v *visit) inboundID() district.ID { return district.ID(v.part("kiriman")) }

@@ -35,7 +35,6 @@ func (s *Site) letterRoutes() {
 	s.open("GET /v", (*visit).verifyPage, OnlyForm)
 	s.open("POST /v", (*visit).verify, "verifyLetter")
 	s.open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
-	s.menu(40, "/surat", "letter.nav", nil)
 }
 
 // letterID is the {surat} of the address.

@@ -24,8 +24,6 @@ func (s *Site) officeRoutes() {
 	s.page("POST /pengaduan/baru", (*visit).complain, "complain", casework.Register)
 	s.page("GET /pengaduan/{aduan}", (*visit).complaintPage, "getComplaint", casework.ReadReport)
 	s.page("POST /pengaduan/{aduan}", (*visit).answerComplaint, "answerComplaint", casework.WriteReport)
-	s.menu(62, "/pengaduan", "complaint.nav", nil)
-	s.menu(62, "/pengaduan/baru", "complaint.new", func(v *visit) bool { return !v.may(casework.ReadReport) && v.may(casework.Register) })
 }
 
 func (v *visit) thisDay() casework.Day { return casework.DayOf(v.now().In(v.cfg.Zone)) }

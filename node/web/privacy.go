@@ -32,7 +32,6 @@ func (s *Site) privacyRoutes() {
 	s.page("POST /kasus/{id}/privasi/cabut", (*visit).lift, "liftRestriction", casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/hapus", (*visit).askErasure, "askErasure", casework.Erase)
 	s.page("POST /kasus/{id}/privasi/simpan", (*visit).hold, "holdCase endHold getHold", casework.KeepPrivacy)
-	s.menu(80, "/privasi", "privacy.nav", nil)
 }
 
 // dueTag says how long is left until due, if it is still to be done.

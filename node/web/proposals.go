@@ -24,7 +24,6 @@ func (s *Site) proposalRoutes() {
 	s.page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", casework.PrepareOffer)
 	s.page("GET /daftar-balai", (*visit).ownListsPage, "getOwnLists", casework.ReadStatus)
 	s.page("POST /daftar-balai", (*visit).changeOwnLists, "setOwnLists", casework.SetUp)
-	s.menu(56, "/usulan", "proposal.nav", forThoseWho(casework.PrepareOffer))
 }
 
 func (v *visit) proposalsPage() error {

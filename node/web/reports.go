@@ -32,8 +32,6 @@ func (s *Site) reportRoutes() {
 	s.page("POST /laporan/{bulan}/tandatangan", (*visit).sign, "signReport", casework.SignReport)
 	s.page("GET /laporan/{bulan}/unduh", (*visit).downloadReport, "downloadReport", casework.ReadReport)
 	s.officeRoutes()
-	s.menu(60, "/laporan", "report.nav", nil)
-	s.menu(61, "/laporan/saya", "report.mine.nav", func(v *visit) bool { return !v.may(casework.ReadReport) && v.may(casework.WriteCase) })
 }
 
 func (v *visit) month() report.Month { return report.Month(v.part("bulan")) }

@@ -28,7 +28,6 @@ func (s *Site) publicRequestRoutes() {
 	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort setBookingHours", access.OpenPublicPort, casework.SetUp)
 	s.page("GET /permintaan/{request}", (*visit).publicRequestPage, "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
-	s.menu(52, requestsPath, "requests.menu", nil)
 }
 
 func (v *visit) publicRequestsPage() error {

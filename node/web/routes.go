@@ -7,6 +7,7 @@ func (s *Site) addRoutes() {
 	s.draftRoutes()
 	s.newsRoutes()
 	s.todayRoutes()
+	s.settingsRoutes()
 	s.findRoutes()
 	s.counterRoutes()
 	s.publicRequestRoutes()

@@ -28,11 +28,6 @@ func (c *Section) Page(pattern string, p func(Visit) error, calls string, right 
 	c.adds = append(c.adds, func(s *Site) { s.page(pattern, serve, calls, right, or...) })
 }
 
-// Menu puts a page into the navigation of those who have its right. Lower orders come first.
-func (c *Section) Menu(order int, href, wordID string) {
-	c.adds = append(c.adds, func(s *Site) { s.menu(order, href, wordID, nil) })
-}
-
 // A Visit is one request for a page of a Section. An error that its handler returns becomes an error page.
 type Visit struct {
 	Ctx   context.Context

@@ -7,13 +7,11 @@ import (
 	"io/fs"
 	"log/slog"
 	"net/http"
-	"slices"
 	"sync"
 	"time"
 
 	"github.com/klauspost/compress/gzhttp"
 
-	"serasi/node/casework"
 	"serasi/node/web/words"
 )
 
@@ -25,7 +23,6 @@ type Site struct {
 	cfg   Config
 	books words.Books
 	mux   *http.ServeMux
-	menus []menu
 	pages map[string]Route // by pattern
 	outer http.Handler
 	ended chan struct{} // closed by Stop
@@ -36,14 +33,6 @@ type Site struct {
 	sendings sync.Map // of forms that are being done, or were just now: user and number to *sending
 	texts    sync.Map // what the fields for text are called: see typed.go
 	end      sync.Once
-}
-
-// menu is a section of the site in the navigation.
-type menu struct {
-	order int
-	href  string
-	words string // id of its label
-	show  func(*visit) bool
 }
 
 // New returns the pages.
@@ -72,7 +61,6 @@ func New(cfg Config) (*Site, error) {
 		return nil, fmt.Errorf("web: %w", err)
 	}
 	s.public.outer = inTurns(s.public.outer)
-	slices.SortStableFunc(s.menus, func(a, b menu) int { return cmp.Compare(a.order, b.order) })
 	return s, nil
 }
 
@@ -107,17 +95,6 @@ func (s *Site) PublicHandler() http.Handler { return s.public.outer }
 // Stop ends the streams to open pages, so that the server can stop; it may be
 // called twice.
 func (s *Site) Stop() { s.end.Do(func() { close(s.ended) }) }
-
-// menu adds a section of the site to the navigation, for the visitors whom show accepts, or
-// for all who have the right of its page if show is nil.
-func (s *Site) menu(order int, href, wordID string, show func(*visit) bool) {
-	s.menus = append(s.menus, menu{order, href, wordID, show})
-}
-
-// forThoseWho is for a menu that is for fewer people than its page.
-func forThoseWho(act casework.Action) func(*visit) bool {
-	return func(v *visit) bool { return v.may(act) }
-}
 
 // assets serves the style and the script. Their names say what is in them, so a
 // browser asks once.

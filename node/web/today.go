@@ -16,7 +16,6 @@ import (
 
 func (s *Site) todayRoutes() {
 	s.page("GET /{$}", (*visit).todayPage, "getDay listErrands", noRight)
-	s.menu(10, "/", "today.title", nil)
 }
 
 // mostErrands is how many errands the page of the day shows at once.

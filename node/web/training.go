@@ -33,9 +33,6 @@ func (s *Site) trainingRoutes() {
 	s.page("GET /latihan", (*visit).trainingPage, "getTraining", casework.ReadStatus)
 	s.page("POST /latihan", (*visit).switchTraining, "switchTraining resetTraining", access.RunTraining)
 	s.page("POST /latihan/peran", (*visit).chooseTrainingRole, onlyPractice, noRight)
-	s.menu(96, trainingPath, "training.nav", func(v *visit) bool {
-		return s.cfg.Practice || v.may(access.RunTraining) || s.cfg.Training.IsOn()
-	})
 }
 
 func (s *Site) trainingCookie() string { return s.cookieName() + "-latihan" }

@@ -24,7 +24,6 @@ func (s *Site) userRoutes() {
 	s.page("POST /pengguna/{id}/token", (*visit).revokeUserToken, "revokeToken", casework.ManageUsers)
 	s.page("GET /penegasan", (*visit).secondsPage, "listSeconds", casework.Confirm)
 	s.page("POST /penegasan/{tegas}", (*visit).answerSecond, "confirmSecond refuseSecond", casework.Confirm)
-	s.menu(90, "/pengguna", "user.nav", nil)
 }
 
 // allRoles are all there are, in the order of the page.

@@ -268,7 +268,8 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 		p.Title, p.Head = words.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
 	}
 	if v.signedIn() {
-		p.User, p.Live, p.Nav = v.by.Name, true, v.nav()
+		p.User, p.Live = v.by.Name, true
+		v.drawMenu(&p)
 		if !v.cfg.Practice { // the script would touch what this browser keeps for the real balai
 			p.Account = string(v.by.User)
 		}
@@ -296,30 +297,6 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 
 // inboxPath is the section of the site that shows how much waits.
 const inboxPath = "/rujukan"
-
-// nav is the navigation as the visitor sees it.
-func (v *visit) nav() (items []ui.NavItem) {
-	here := v.r.URL.Path
-	news, err := v.cfg.News.Now(v.ctx, v.by)
-	if err != nil {
-		v.cfg.Log.Warn("what waits could not be counted", "request", v.id, "err", err)
-	}
-	for _, m := range v.menus {
-		if !v.opens(m.href) || m.show != nil && !m.show(v) {
-			continue
-		}
-		it := ui.NavItem{
-			Href:    m.href,
-			Label:   v.t(m.words),
-			Current: m.href == here || m.href != "/" && strings.HasPrefix(here, m.href+"/"),
-		}
-		if m.href == inboxPath {
-			it.Count = news.Inbox
-		}
-		items = append(items, it)
-	}
-	return items
-}
 
 // to redirects after a form was sent.
 func (v *visit) to(path string) error {

@@ -23,7 +23,6 @@ func (s *Site) workshopRoutes() {
 	s.page("POST /bengkel/baru", (*visit).askDevice, "askDevice", access.RunWorkshop)
 	s.page("GET /bengkel/{row}", (*visit).devicePage, "getDevice", access.RunWorkshop)
 	s.page("POST /bengkel/{row}", (*visit).changeDevice, "changeDevice orderDevice", access.RunWorkshop)
-	s.menu(54, "/bengkel", "workshop.title", nil)
 }
 
 func (v *visit) workshopQuery() workshop.Query {

@@ -30,7 +30,6 @@ func Pages(room *outreach.Service) (s web.Section) {
 	page("POST /penjangkauan/{trip}/tutup", (*visit).closeTrip, "closeTrip")
 	page("GET /penjangkauan/{trip}/orang/{number}", (*visit).personMetPage, "listPeopleMet")
 	page("POST /penjangkauan/{trip}/orang/{number}", (*visit).takePersonOn, "helpPersonMet registerPersonMet")
-	s.Menu(57, "/penjangkauan", "trip.title")
 	return s
 }
 

@@ -128,6 +128,10 @@ func caseExamples(f *ui.Form) []example {
 		show("Route, papers and tools",
 			with(ui.Route(), ui.Stop(ui.Done, "Magelang", "3 Des"), ui.Stop(ui.Now, "Surakarta", ""), ui.Stop(ui.Later, "Pulang", "")),
 			with(ui.Papers(), ui.Paper("Surat sehat", "#", "", "PDF"), with(ui.Paper("Persetujuan", "#", "", "M4A"), ui.Player("Persetujuan", "#"))),
+			ui.Settings([]ui.SettingGroup{{Title: "Balai", Lines: []ui.Setting{
+				{Label: "Asrama", Href: "#", State: "48 tempat tidur"}, {Label: "Piket", Href: "#", State: "Belum ada petugas", Kind: ui.Bad},
+				{Label: "Halaman publik", Href: "#", State: "Dibuka", Kind: ui.Good},
+			}}}),
 			ui.Tabs("Bagian kasus", []ui.Tab{{Href: "#", Label: "Ringkasan", Current: true}, {Href: "#", Label: "Layanan", Count: 3, Waits: 1}}),
 			with(ui.Opens("Tambah tugas", ui.OpensProps{}), ui.Hint("Formulirnya terbuka di sini.")),
 		),

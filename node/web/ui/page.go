@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/url"
-	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -23,8 +22,10 @@ type PageProps struct {
 	Balai   string          // name of the balai
 	User    string          // name of the signed-in user, or ""
 	Account string          // id of that user, unless they practise
-	Nav     []NavItem
-	Form    *Form // whose errors stand above the page
+	Nav     []NavItem       // the top line
+	Own     []NavItem       // what hangs under the name
+	Tabs    []Tab           // the pages beside this one
+	Form    *Form           // whose errors stand above the page
 	Flash   string
 	Look    casework.Display
 	Style   string // address of the style sheet
@@ -47,32 +48,11 @@ type NavItem struct {
 	Label   string
 	Count   int
 	Current bool
+	Live    bool // its count follows the news
 }
 
-// The room for links in the top line, counted in letters.
-const (
-	narrowNavLetters = 20
-	wideNavLetters   = 66
-	navGapLetters    = 3
-)
-
-// navColumnItems is how many folded items fit into one column on a low screen.
-const navColumnItems = 8
-
-// navThatFits returns how many items of the menu fit into a line of so many letters.
-// The account and what follows it are always folded.
-func (p PageProps) navThatFits(letters int) int {
-	for i, item := range p.Nav {
-		if letters -= len(item.Label) + navGapLetters; letters < 0 || item.Href == "/akun" {
-			return i
-		}
-	}
-	return len(p.Nav)
-}
-
-func anyCurrent(list []NavItem) bool {
-	return slices.ContainsFunc(list, func(n NavItem) bool { return n.Current })
-}
+// onTelephone is how many entries of the top line a telephone has room for.
+const onTelephone = 2
 
 // fullTitle is the title of the window. It says first that something is wrong.
 func (p PageProps) fullTitle(wrong string) string {
@@ -111,12 +91,12 @@ func (f *Form) summary(ctx context.Context) (lines []summaryLine) {
 	return lines
 }
 
-// lookHref leads to "Tampilan" and back to a page.
-func lookHref(here string) templ.SafeURL {
+// LookHref leads to "Tampilan" and back to a page.
+func LookHref(here string) string {
 	if here == "" || here == "/tampilan" {
 		return "/tampilan"
 	}
-	return templ.SafeURL("/tampilan?kembali=" + url.QueryEscape(here))
+	return "/tampilan?kembali=" + url.QueryEscape(here)
 }
 
 type leadsKey struct{}

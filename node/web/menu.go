@@ -1,0 +1,139 @@
+package web
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+)
+
+// A menuEntry is a section of the site.
+type menuEntry struct {
+	href  string
+	words string   // id of its label
+	under []string // other addresses that belong to it
+}
+
+var (
+	toToday      = &menuEntry{"/", "today.title", nil}
+	toCounter    = &menuEntry{"/loket", "counter.title", nil}
+	toCases      = &menuEntry{"/kasus", "find.title", []string{"/usulan"}}
+	toInbox      = &menuEntry{inboxPath, "menu.inbox", []string{requestsPath, "/kiriman", "/pengaduan"}}
+	toBeds       = &menuEntry{"/hunian", "care.board", nil}
+	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra"}}
+	toActivities = &menuEntry{"", "menu.activities", []string{"/bengkel", "/kursus", "/penjangkauan"}}
+	toReports    = &menuEntry{"/laporan", "report.nav", nil}
+	toOwnReport  = &menuEntry{"/laporan/saya", "report.mine.nav", nil}
+	toSettings   = &menuEntry{settingsPath, "settings.title", nil}
+	toLetters    = &menuEntry{"/surat", "letter.nav", nil}
+	toDispatch   = &menuEntry{dispatchPath, "letter.nav", nil}
+	toOwnPeople  = &menuEntry{assistedPath, "assist.nav", []string{fieldVisitPath}}
+	toWatch      = &menuEntry{"/simpul", "console.nav", nil}
+	toMembers    = &menuEntry{"/anggota", "console.fellows", nil}
+	toUsers      = &menuEntry{"/pengguna", "user.nav", nil}
+	toPrivacy    = &menuEntry{"/privasi", "privacy.nav", nil}
+)
+
+// mostOnTop is how many entries stand in the top line. What a role has beyond them hangs under one's name.
+const mostOnTop = 6
+
+// menuOf is the menu of a role, the most needed first. Any other page is reached from where its work arises.
+func menuOf(role casework.Role, mode casework.Mode) []*menuEntry {
+	inside := []*menuEntry{toBeds, toOthers}
+	if mode == casework.SRP { // such a balai informs and refers: its day is spent at the door
+		inside = []*menuEntry{toCounter, toOthers}
+	}
+	switch role {
+	case casework.Head:
+		return []*menuEntry{toToday, toCases, toInbox, toOthers, toReports, toSettings, toLetters}
+	case casework.Supervisor:
+		return slices.Concat([]*menuEntry{toToday, toCases, toInbox}, inside, []*menuEntry{toReports, toSettings})
+	case casework.Worker:
+		return slices.Concat([]*menuEntry{toToday, toCases, toInbox}, inside, []*menuEntry{toActivities, toOwnReport})
+	case casework.FrontDesk:
+		return []*menuEntry{toToday, toCounter, toCases, toInbox, toOthers, toOwnReport}
+	case casework.AdminIT:
+		return []*menuEntry{toToday, toWatch, toMembers, toUsers, toSettings}
+	case casework.Auditor, casework.DPO:
+		return []*menuEntry{toToday, toPrivacy, toReports, toInbox}
+	case access.Secretariat:
+		return []*menuEntry{toToday, toDispatch}
+	}
+	return []*menuEntry{toToday, toOwnPeople, toActivities, toOwnReport}
+}
+
+// activities are the pages behind Kegiatan that the balai has and the visitor may open, and the one that is open.
+func (v *visit) activities(has caseload.Facilities) (tabs []ui.Tab) {
+	promises, err := v.cfg.Workshop.Promises(v.ctx, v.by)
+	instructs := slices.Contains(v.by.Roles, access.Instructor) // somebody has to enter the first course
+	for i, kept := range []bool{err == nil && len(promises.Items) > 0, has.Courses || instructs, has.Outreach} {
+		href := toActivities.under[i]
+		if here := v.r.URL.Path == href; (kept || here) && v.opens(href) {
+			tabs = append(tabs, ui.Tab{Href: href, Label: v.t([]string{"workshop.title", "course.title", "trip.title"}[i]), Current: here})
+		}
+	}
+	return tabs
+}
+
+// drawMenu fills in the top line, what hangs under the visitor's name, and the tabs of Kegiatan.
+func (v *visit) drawMenu(p *ui.PageProps) {
+	has, err := v.cfg.Cases.Facilities()
+	if err != nil {
+		v.cfg.Log.Warn("what the balai has could not be read", "request", v.id, "err", err)
+	}
+	activities := v.activities(has)
+	if len(activities) > 1 && slices.ContainsFunc(activities, func(t ui.Tab) bool { return t.Current }) {
+		p.Tabs = activities
+	}
+	var entries []*menuEntry
+	for _, role := range v.by.Roles {
+		for _, e := range menuOf(role, has.Mode) {
+			lacking := e == toBeds && !has.Beds || e == toActivities && len(activities) == 0 || e == toDispatch && !v.onlyDispatches()
+			if !lacking && !slices.Contains(entries, e) && (e == toActivities || v.opens(e.href)) {
+				entries = append(entries, e)
+			}
+		}
+	}
+	items := v.menuItems(entries, activities)
+	onTop := min(len(items), mostOnTop)
+	p.Nav, p.Own = items[:onTop], append(items[onTop:], v.ownMenu(p.Here)...)
+}
+
+// menuItems marks the entry whose address is nearest to that of this page.
+func (v *visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui.NavItem) {
+	nearest, length := -1, 0
+	for i, e := range entries {
+		item := ui.NavItem{Href: e.href, Label: v.t(e.words)}
+		switch e {
+		case toActivities:
+			item.Href = activities[0].Href
+		case toInbox:
+			news, err := v.cfg.News.Now(v.ctx, v.by)
+			if err != nil {
+				v.cfg.Log.Warn("what waits could not be counted", "request", v.id, "err", err)
+			}
+			item.Count, item.Live = news.Inbox, true
+		}
+		for _, path := range append(v.settingsUnder(e), item.Href) {
+			if len(path) > length && (v.r.URL.Path == path || strings.HasPrefix(v.r.URL.Path, path+"/")) {
+				nearest, length = i, len(path)
+			}
+		}
+		items = append(items, item)
+	}
+	if nearest >= 0 {
+		items[nearest].Current = true
+	}
+	return items
+}
+
+func (v *visit) ownMenu(here string) []ui.NavItem {
+	own := []ui.NavItem{{Href: "/akun", Label: v.t("account.nav")}, {Href: ui.LookHref(here), Label: v.t("ui.look")}}
+	if t := v.cfg.Training; t != nil && (v.cfg.Practice || v.may(access.RunTraining) || t.IsOn()) {
+		own = append(own, ui.NavItem{Href: trainingPath, Label: v.t("training.nav")})
+	}
+	return append(own, ui.NavItem{Href: "/bantuan", Label: v.t("ui.help")})
+}
