@@ -293,9 +293,12 @@ func (d *board) merge(e Entry) error {
 	if len(e.Body) > MaxEntry || !d.verify(e.Owner, e.signed(d.topic), e.Sig) {
 		return fmt.Errorf("the entry is not signed by %s", e.Owner)
 	}
+	// What a former key signed with a clock that ran ahead must not outrank all that the new key will sign.
+	was, have := d.of(e.Owner)
+	void := have && e.Version <= was.Version && e.Owner != d.self && !d.verify(e.Owner, was.signed(d.topic), was.Sig)
 	d.mu.Lock()
 	ours, have := d.entries[e.Owner]
-	newer := !have || e.Version > ours.Version
+	newer := !have || e.Version > ours.Version || void && ours.Version == was.Version
 	republish := have && newer && e.Owner == d.self
 	if newer && !republish {
 		e.Body, e.Sig = bytes.Clone(e.Body), bytes.Clone(e.Sig)

@@ -96,3 +96,9 @@ func Pace(members int, every time.Duration) time.Duration {
 	v.members.Store(int32(members))
 	return v.pace(every)
 }
+
+// Pass gives this node alone a statement, signed as its owner would.
+func (g *Gossip) Pass(topic string, e Entry, sign func([]byte) []byte) {
+	e.Sig = sign(e.signed(topic))
+	g.boards.hear(withTopic(topic, e.encode()))
+}

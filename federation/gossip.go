@@ -194,6 +194,8 @@ func (g *Gossip) hear(b []byte) {
 		_ = g.view.hearMissing(b)
 	case b[0] == newsStatement:
 		g.boards.hear(b[1:])
+	case b[0] == newsNotice:
+		g.boards.hearNotice(b[1:])
 	case b[0] == newsDoubt:
 		g.way.doubt()
 	}

@@ -23,7 +23,9 @@ import (
 const directoryTopic = "directory"
 
 const (
-	maxRumour      = 1000 // bytes of a statement that others pass on; a longer one is fetched
+	// Each member passes a rumour on eight times, so only what is hardly longer than a notice of it travels whole.
+	maxRumour      = 200
+	maxPacket      = 4 << 10 // bytes of a statement that its owner sends as a packet; a longer one goes in a comparison
 	comparesAtOnce = 2
 )
 
@@ -35,22 +37,23 @@ const (
 )
 
 // statements are the boards of all topics that this node keeps. A new statement goes from its
-// owner to every member, and each passes a short one on; what is lost that way is found when
-// two members compare.
+// owner to every member, and each tells a few others that it has it. Whoever lacks it compares
+// with one of those.
 type statements struct {
 	self   string
 	view   *view
 	boards map[string]*board // never written after newStatements
 	wake   chan struct{}     // holds at most one token: see unsent
 	urgent atomic.Bool       // compare soon: this node may be known to nobody
-	long   atomic.Bool       // compare soon: there is a new statement that no packet takes
 
-	mu     sync.Mutex      // guards unsent
-	unsent map[string]bool // topics under which this node has said something new
+	mu      sync.Mutex        // guards unsent and noticed
+	unsent  map[string]bool   // topics under which this node has said something new
+	noticed map[string]notice // of statements that this node lacks, by topic and owner
 }
 
 func newStatements(c Config, v *view) *statements {
 	s := &statements{self: c.Port.Self(), view: v, boards: map[string]*board{}, wake: make(chan struct{}, 1), unsent: map[string]bool{}}
+	s.noticed = map[string]notice{}
 	known := map[string][]Entry{WayTopic: nil}
 	maps.Copy(known, c.Statements)
 	known[directoryTopic] = c.Known
@@ -100,11 +103,11 @@ func (s *statements) boardOf(b []byte) (*board, []byte) {
 
 // news passes on a statement that this node did not have.
 func (s *statements) news(topic string, e Entry) {
-	if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(raw) <= maxRumour {
-		s.view.news.QueueBroadcast(&rumour{topic + " " + e.Owner, raw})
-	} else if topic != directoryTopic { // which has its own way
-		s.long.Store(true)
+	raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...)
+	if len(raw) > maxRumour {
+		raw = notice{topic: topic, owner: e.Owner, version: e.Version, holder: s.self}.encode()
 	}
+	s.view.news.QueueBroadcast(&rumour{topic + " " + e.Owner, raw})
 	s.view.ring()
 	if e.Owner != s.self {
 		return
@@ -160,7 +163,7 @@ func (g *Gossip) spreadStatements() {
 		s.mu.Unlock()
 		for _, topic := range topics {
 			e, _ := s.boards[topic].of(g.self)
-			if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(e.Body) <= maxRumour {
+			if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(e.Body) <= maxPacket {
 				for _, p := range g.Peers() {
 					g.tell(p.ID, raw)
 				}
@@ -184,8 +187,14 @@ func (g *Gossip) compareWithAll() {
 	comparing.Wait()
 }
 
-// compareStatements compares with members that have come back or of which nothing is known,
-// a few at a time, and now and then with any.
+// compareEvery is how long a node goes without a comparison that nothing asked for. Each costs a handshake
+// and a line for each member, so a large federation has fewer.
+func (g *Gossip) compareEvery(peers int) time.Duration {
+	return max(g.timing.PushPull, 30*g.timing.Probe) * time.Duration(min(max(1, peers/10), 4))
+}
+
+// compareStatements compares with members that have come back, of which nothing is known or that hold
+// what this node lacks, a few at a time, and now and then with any.
 func (g *Gossip) compareStatements() {
 	alive, compared, last := map[string]bool{}, map[string]time.Time{}, time.Now()
 	for wait := min(g.timing.Rejoin, g.timing.Probe/5); ; wait = jitter(g.timing.Probe) {
@@ -196,9 +205,9 @@ func (g *Gossip) compareStatements() {
 		}
 		peers := g.Peers()
 		rand.Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
-		anyone, alone := time.Since(last) >= max(g.timing.PushPull, 30*g.timing.Probe), !slices.ContainsFunc(peers, func(p Peer) bool { return p.State != Away })
-		way, long := g.boards.urgent.Swap(false), g.boards.long.Swap(false)
-		anyone = anyone || long || alone && (way || time.Since(last) >= 4*g.timing.Rejoin)
+		anyone, alone := time.Since(last) >= g.compareEvery(len(peers)), !slices.ContainsFunc(peers, func(p Peer) bool { return p.State != Away })
+		way, holders := g.boards.urgent.Swap(false), g.boards.holders(g.timing.Probe)
+		anyone = anyone || alone && (way || time.Since(last) >= 4*g.timing.Rejoin)
 		var comparing sync.WaitGroup
 		n := 0
 		for _, p := range peers {
@@ -207,7 +216,7 @@ func (g *Gossip) compareStatements() {
 			if p.Older || !is {
 				again = max(g.timing.PushPull, 30*g.timing.Probe)
 			}
-			due := (is && !alive[p.ID] || !known) && time.Since(compared[p.ID]) >= again || anyone && (is || alone)
+			due := (is && !alive[p.ID] || !known) && time.Since(compared[p.ID]) >= again || anyone && (is || alone) || holders[p.ID]
 			if alive[p.ID] = is && (alive[p.ID] || due); due && n < comparesAtOnce {
 				n++
 				compared[p.ID], last, anyone = time.Now(), time.Now(), anyone && alone

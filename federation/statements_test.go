@@ -2,7 +2,10 @@ package federation_test
 
 import (
 	"slices"
+	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"serasi/federation"
 	"serasi/federation/link"
@@ -76,4 +79,49 @@ func FuzzWay(f *testing.F) {
 			}
 		}
 	})
+}
+
+// A member that the owner does not reach hears from the others that there is news, and fetches it.
+func TestANoticeBringsAStatement(t *testing.T) {
+	all := ports(t, "SOE", "ANT", "GAU")
+	rare := quick
+	rare.PushPull = time.Hour // and so are comparisons
+	for _, n := range all {
+		c := n.config()
+		c.Timing, c.Statements = &rare, map[string][]federation.Entry{"weather": nil}
+		if n.id == "SOE" { // it would tell all itself
+			c.Statements = nil
+		}
+		n.open(t, c)
+		if err := n.gossip.State(federation.WayTopic, []byte("\x01\x00\x00")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	all.allSee(t)
+	for version := range uint64(3) { // the first may come with the comparison after the start
+		body := strings.Repeat("rain", 100+int(version))
+		all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: version + 1, Body: []byte(body)}, all[0].sign)
+		wait.For(t, "GAU to have it from ANT", func() bool { return all[2].hasStatement("SOE", body) })
+	}
+}
+
+// A node that lost its disk and got a new key does not know how high its former life counted.
+func TestWhatAFormerKeySignedOutranksNothing(t *testing.T) {
+	all := ports(t, "SOE", "ANT")
+	var key atomic.Value
+	key.Store("SOE")
+	c := all[1].config()
+	c.Statements = map[string][]federation.Entry{"weather": nil}
+	c.Verify = func(id string, msg, sig []byte) bool { return id == "SOE" && verify(key.Load().(string), msg, sig) }
+	all[1].open(t, c)
+	all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: 1 << 62, Body: []byte("rain")}, all[0].sign)
+	all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: 5, Body: []byte("snow")}, all[0].sign)
+	if !all[1].hasStatement("SOE", "rain") {
+		t.Fatal("an older statement counts")
+	}
+	key.Store("new")
+	all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: 5, Body: []byte("sun")}, (&node{key: keyOf("new")}).sign)
+	if !all[1].hasStatement("SOE", "sun") {
+		t.Error("the statement of the former key stays")
+	}
 }

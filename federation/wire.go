@@ -49,6 +49,7 @@ const (
 const (
 	newsMissing   byte = missingVersion
 	newsStatement byte = 's'
+	newsNotice    byte = 'n' // a member has a statement
 	newsDoubt     byte = '?' // somebody could not dial the receiver
 )
 

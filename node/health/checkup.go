@@ -222,10 +222,10 @@ func (c Checkup) Has(code string) bool {
 // of balai and figures, and nothing about people or cases.
 func (c Checkup) Report(l casework.Language, zone *time.Location) string {
 	said := c.In(l)
-	stamp := func(t time.Time) string { return t.In(zone).Format("2006-01-02 15:04 MST") }
+	when := func(t time.Time) string { return t.In(zone).Format("2006-01-02 15:04 MST") }
 	var b strings.Builder
 	line := func(parts ...string) { b.WriteString(strings.Join(parts, "") + "\n") }
-	line("SERASI ", string(c.Balai), " ", c.Version, " · ", stamp(c.At))
+	line("SERASI ", string(c.Balai), " ", c.Version, " · ", when(c.At))
 	line(said.Title)
 	if c.WayIn != nil && c.WayIn.Closed {
 		line(said.WayIn.Words)
@@ -234,8 +234,8 @@ func (c Checkup) Report(l casework.Language, zone *time.Location) string {
 		line("")
 		line("[", string(a.Severity), "] ", a.Title, " (", a.Code, ")")
 		line("  ", a.Impact)
-		line("  ", a.Evidence, " · ", string(a.By), " ", stamp(a.At))
-		line("  ", l.Words("since"), " ", stamp(a.Since))
+		line("  ", a.Evidence, " · ", string(a.By), " ", when(a.At))
+		line("  ", l.Words("since"), " ", when(a.Since))
 		line("  → ", a.Step)
 		if a.Command != "" {
 			line("    ", a.Command)

@@ -29,6 +29,7 @@ type Facts struct {
 	Group    *Group // nil: not admitted, or the node does not run
 	Work     *Work
 	Backup   *Backup
+	Release  *Release  // nil: this node has no signed release
 	Stranded *Stranded // what a node that does not run was found to need
 }
 
@@ -67,6 +68,7 @@ type Machine struct {
 
 	CertificateLeft       time.Duration // until that of the people's port ends; 0: it has none, or renews its own
 	PublicCertificateLeft time.Duration // 0: the public port is closed, or uses that of the people's port
+	AuthorityLeft         time.Duration // until the balai's own authority ends; 0: it has none
 	CertificateTooLong    bool          // the node's own is for more days than Apple's devices accept
 	CertificateEarly      bool          // the node's own is not valid yet
 }
@@ -170,6 +172,15 @@ type Backup struct {
 
 	Failed, NoRoom bool // the last try failed; for lack of room
 	Damaged        int  // documents that the last backup left out
+
+	Keepers []Keeping
+}
+
+// A Keeping is how far another balai keeps a copy of this one.
+type Keeping struct {
+	Balai  casework.BalaiCode
+	Behind time.Duration // age of the oldest write that it lacks; 0: it has all; negative: it has no whole copy yet
+	Proven time.Duration // since it last proved to have the copy whole; negative: never
 }
 
 // Stranded is what an examination finds of a node that does not run.

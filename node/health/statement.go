@@ -13,28 +13,36 @@ import (
 	"serasi/node/casework"
 )
 
-// A Statement is what a node signs about how it is, for all others to keep. It holds
-// codes and titles of checks, and so nothing of a case.
+// A Statement is what a node signs about how it is, for all others to keep. It holds codes and titles of
+// checks and figures of the machine, and so nothing of a case. All its times are by the clock of that node.
 type Statement struct {
+	Format int                  `json:"v,omitempty" doc:"1; fields may be added within a format"`
 	At     time.Time            `json:"at" doc:"When it was made, by the clock of that node"`
-	Grave  []GraveFinding       `json:"grave,omitempty" doc:"What that node finds grave"`
+	Grave  []StatedFinding      `json:"grave,omitempty" doc:"What that node finds grave"`
+	Mild   []StatedFinding      `json:"mild,omitempty" doc:"What else it finds wrong with itself"`
 	Term   uint64               `json:"term,omitempty" doc:"In which that node leads and finds members astray"`
 	Astray []casework.BalaiCode `json:"astray,omitempty" doc:"Members that do not follow the ledger, as the leader finds"`
+	Vitals *Vitals              `json:"vitals,omitempty" doc:"Its figures"`
+	Days   string               `json:"days,omitempty" doc:"How it found itself on the last 90 days, a letter a day, ending on the day of at"`
 }
 
-// A GraveFinding is a grave ailment as other nodes are told of it.
-type GraveFinding struct {
+// A StatedFinding is an ailment as other nodes are told of it.
+type StatedFinding struct {
 	Code  string             `json:"code" doc:"Of the check; a later program may have more"`
 	About casework.BalaiCode `json:"about,omitempty" doc:"Whom it is about, if not that node"`
 	Title string             `json:"title" doc:"In the words of that node"`
+	Since time.Time          `json:"since,omitzero"`
 }
+
+func (a StatedFinding) same(b StatedFinding) bool { return a.Code == b.Code && a.About == b.About }
 
 // Bounds of a statement. Every later program must keep them, or this one drops what it says.
 const (
-	statementBytes = 8 << 10
-	graveMost      = 16
-	astrayMost     = 128
-	titleBytes     = 160
+	statementFormat = 1
+	statementBytes  = 16 << 10
+	findingsMost    = 16 // of each severity
+	astrayMost      = 128
+	titleBytes      = 160
 )
 
 // settled is how long a finding lasts before others are told: a node that has just
@@ -45,13 +53,20 @@ var checkCode = regexp.MustCompile(`^[a-z][a-z0-9.-]{0,39}$`)
 
 // Statement returns what others should know of a checkup.
 func (h *History) Statement(f Facts, c Checkup) Statement {
-	s := Statement{At: f.Now.UTC().Truncate(time.Second)}
+	s := Statement{Format: statementFormat, At: stamp(f.Now), Vitals: vitalsOf(f)}
 	for _, own := range []bool{true, false} { // if there are too many, what only this node can know comes first
 		for _, a := range c.Ailments {
 			lasts := casework.Elapsed(c.At, a.Since) >= h.patience(&check{after: settled})
 			// What others reported is not passed on: two nodes would keep each other ill.
-			if a.Severity == Grave && lasts && a.Code != peerIll && own == (a.Balai == "") && len(s.Grave) < graveMost {
-				s.Grave = append(s.Grave, GraveFinding{Code: a.Code, About: a.Balai, Title: plain(a.Title)})
+			if !lasts || a.Code == peerIll || own != (a.Balai == "") {
+				continue
+			}
+			x := StatedFinding{Code: a.Code, About: a.Balai, Title: plain(a.Title), Since: stamp(a.Since)}
+			switch {
+			case a.Severity == Grave && len(s.Grave) < findingsMost:
+				s.Grave = append(s.Grave, x)
+			case a.Severity == Mild && own && !slices.Contains(foundByAll, a.Code) && len(s.Mild) < findingsMost:
+				s.Mild = append(s.Mild, x)
 			}
 		}
 	}
@@ -63,12 +78,8 @@ func (h *History) Statement(f Facts, c Checkup) Statement {
 	return s
 }
 
-// Repeats reports whether s need not be told after last: it says the same within an hour. That is
-// by the node's own clock, by which the others judge whether a statement is outdated.
-func (s Statement) Repeats(last Statement) bool {
-	return s.Term == last.Term && slices.Equal(s.Grave, last.Grave) && slices.Equal(s.Astray, last.Astray) &&
-		casework.Elapsed(s.At, last.At) < time.Hour
-}
+// foundByAll are the checks that every node makes of the same thing. If each stated it, one fault would be 41 statements.
+var foundByAll = append([]string{"approvals.pending"}, ofTheFederation...)
 
 // ReadStatement reads what another node signed. It is the word of a stranger: a title
 // becomes one short line that can be printed, and all else must be as we would write it.
@@ -80,20 +91,40 @@ func ReadStatement(body []byte) (Statement, error) {
 	if err := json.Unmarshal(body, &s); err != nil {
 		return Statement{}, fmt.Errorf("a statement of health: %w", err)
 	}
-	_, err := s.At.MarshalJSON() // not all that can be read can be written, and it becomes part of a checkup
-	good := err == nil && len(s.Grave) <= graveMost && len(s.Astray) <= astrayMost
-	for i, g := range s.Grave {
-		s.Grave[i].Title = plain(g.Title)
-		good = good && checkCode.MatchString(g.Code) && (g.About == "" || casework.IsBalai(g.About))
+	good := s.Format <= statementFormat && printable(s.At) && len(s.Astray) <= astrayMost && s.Vitals.tidy() &&
+		len(s.Days) <= DaysKept && strings.Trim(s.Days, dayLetters) == ""
+	for _, found := range [][]StatedFinding{s.Grave, s.Mild} {
+		good = good && len(found) <= findingsMost
+		for i, x := range found {
+			found[i].Title = plain(x.Title)
+			good = good && checkCode.MatchString(x.Code) && (x.About == "" || casework.IsBalai(x.About)) && printable(x.Since)
+		}
 	}
-	for _, code := range s.Astray {
-		good = good && casework.IsBalai(code)
-	}
-	if !good {
+	if !good || !allBalai(s.Astray) {
 		return Statement{}, errors.New("a statement of health is out of bounds")
 	}
 	return s, nil
 }
+
+// DaysKept is for how many days a node remembers how each balai was.
+const DaysKept = 90
+
+// dayLetters say how a day was at its worst: not known, well, something to mend, gravely ill.
+const dayLetters = "-.mG"
+
+func allBalai(codes []casework.BalaiCode) bool {
+	return !slices.ContainsFunc(codes, func(code casework.BalaiCode) bool { return !casework.IsBalai(code) })
+}
+
+// printable reports whether all times can be written again, in any zone: not all that can be read can.
+func printable(times ...time.Time) bool {
+	return !slices.ContainsFunc(times, func(t time.Time) bool {
+		_, err := t.MarshalJSON()
+		return err != nil || !t.IsZero() && (t.Year() < 1900 || t.Year() > 9000)
+	})
+}
+
+func stamp(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }
 
 // plain makes a title one short line. It drops the quotation marks between which it is shown.
 func plain(title string) string {
@@ -111,15 +142,17 @@ func (s *Statement) in(l casework.Language) *Statement {
 		return nil
 	}
 	said := *s
-	said.Grave = slices.Clone(s.Grave)
-	for i, g := range said.Grave {
-		said.Grave[i].Title = l.Words(g.Title)
+	said.Grave, said.Mild = slices.Clone(s.Grave), slices.Clone(s.Mild)
+	for _, found := range [][]StatedFinding{said.Grave, said.Mild} {
+		for i, x := range found {
+			found[i].Title = l.Words(x.Title)
+		}
 	}
 	return &said
 }
 
 // grave is what p says is grave. A node that is silent may be well again, or worse.
-func (p Peer) grave(f Facts) []GraveFinding {
+func (p Peer) grave(f Facts) []StatedFinding {
 	if p.Said == nil || p.Silent(f) {
 		return nil
 	}
@@ -128,7 +161,7 @@ func (p Peer) grave(f Facts) []GraveFinding {
 
 // ill reports whether p finds something grave with itself.
 func (p Peer) ill(f Facts) bool {
-	return slices.ContainsFunc(p.grave(f), func(g GraveFinding) bool { return g.About == "" })
+	return slices.ContainsFunc(p.grave(f), func(g StatedFinding) bool { return g.About == "" })
 }
 
 const peerIll = "peer.ill"

@@ -13,7 +13,7 @@ import (
 )
 
 func says(code string, about casework.BalaiCode, title string) *health.Statement {
-	return &health.Statement{At: noon, Grave: []health.GraveFinding{{Code: code, About: about, Title: title}}}
+	return &health.Statement{At: noon, Grave: []health.StatedFinding{{Code: code, About: about, Title: title}}}
 }
 
 func carriedBy(codes ...casework.BalaiCode) *health.Address {
@@ -43,7 +43,7 @@ func contact(c health.Checkup, code casework.BalaiCode) health.Contact {
 }
 
 // Whatever is grave at one node is told at another, in both languages; what is mild stays there.
-func TestEveryGraveFindingIsToldElsewhere(t *testing.T) {
+func TestEveryStatedFindingIsToldElsewhere(t *testing.T) {
 	for code, spoil := range faulty {
 		there := well()
 		spoil(&there)
@@ -77,7 +77,7 @@ func TestWhatOthersReportIsToldOnce(t *testing.T) {
 	}{
 		"two findings of one node": {func(f *health.Facts) {
 			f.Peers[4].Said = says("disk.full", "", "a")
-			f.Peers[4].Said.Grave = append(f.Peers[4].Said.Grave, health.GraveFinding{Code: "clock.off", Title: "b"})
+			f.Peers[4].Said.Grave = append(f.Peers[4].Said.Grave, health.StatedFinding{Code: "clock.off", Title: "b"})
 		}, []string{"peer.ill", "peer.ill"}},
 		"one finding of two nodes": {func(f *health.Facts) {
 			f.Peers[3].Said, f.Peers[4].Said = says("disk.full", "", "a"), says("disk.full", "", "a")
@@ -197,19 +197,6 @@ func TestAMemberWithoutCasesNeedsNoBackups(t *testing.T) {
 	}
 }
 
-func TestAStatementIsToldWhenItChangesAndHourly(t *testing.T) {
-	last := *says("disk.full", "", "The disk is full")
-	for after, want := range map[time.Duration]bool{59 * time.Minute: true, time.Hour: false, -7 * time.Hour: false} {
-		s := last
-		if s.At = noon.Add(after); s.Repeats(last) != want {
-			t.Errorf("the same after %v repeats it: %v", after, !want)
-		}
-	}
-	if (health.Statement{At: noon}).Repeats(last) {
-		t.Error("that it is well again is not told")
-	}
-}
-
 func TestMessagesThatAreStuckForADayAreGraveUnlessThatBalaiIsOff(t *testing.T) {
 	f := well()
 	f.Work.Messages = map[casework.BalaiCode]time.Duration{"LMP": 25 * time.Hour}
@@ -227,6 +214,8 @@ func FuzzReadStatement(f *testing.F) {
 	f.Add(`{"grave":[{"code":"a","title":"` + strings.Repeat("é", 300) + `"}]}`)
 	f.Add(`{"grave":[{"code":"a\n"},{"code":"a","about":"\u001b"}]}`)
 	f.Add(`{"at":"2026-11-22T05:00:00+24:00"}`)
+	f.Add(string(golden(f)))
+	f.Add(`{"at":"9999-12-31T23:00:00Z","days":"GG","mild":[{"code":"a","title":"\u0007"}],"vitals":{"version":"\u001b","clock":-9223372036854775808}}`)
 	f.Add(`{"grave":[` + strings.Repeat(`{"code":"a"},`, 99) + `{"code":"a"}]}`)
 	f.Fuzz(func(t *testing.T, body string) {
 		s, err := health.ReadStatement([]byte(body))

@@ -37,9 +37,10 @@ type Connection struct {
 	keys      atomic.Pointer[map[string]ed25519.PublicKey] // signing keys of active members, for gossip
 	address   addressState
 	way       wayState
-	versions  sync.Map    // code -> version of its program, as it last said
-	asked     sync.Map    // code -> when refreshVersions last asked it
-	reopening atomic.Bool // the node is about to open again
+	health    atomic.Pointer[map[string]heardHealth] // by code
+	versions  sync.Map                               // code -> version of its program, as it last said
+	asked     sync.Map                               // code -> when refreshVersions last asked it
+	reopening atomic.Bool                            // the node is about to open again
 
 	done    context.Context // ends with close
 	stop    context.CancelFunc

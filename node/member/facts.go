@@ -71,9 +71,8 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Carries:   p.Carries,
 			Older:     p.Older,
 		}
-		// Both times are of its own clock. A node that went back to an earlier release cannot take its word back.
-		if s := said[p.ID]; s != nil && casework.Since(p.Signed, s.At) < 3*time.Hour {
-			x.Said = s
+		if s, has := said[p.ID]; has && s.holds(p.Signed) {
+			x.Said = s.Statement
 		}
 		if !p.LastHeard.IsZero() {
 			x.Gossip = p.Quiet

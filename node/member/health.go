@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/health"
@@ -22,17 +23,42 @@ func (c *Connection) TellHealth(s health.Statement) error {
 	return gossip.State(healthTopic, body)
 }
 
-// healthOfOthers returns what each member last signed about its health. What cannot be
-// read counts as not said.
-func (c *Connection) healthOfOthers() map[string]*health.Statement {
-	all := map[string]*health.Statement{}
-	if gossip := c.gossip.Load(); gossip != nil {
-		for _, e := range gossip.Statements(healthTopic) {
+// heardHealth is a member's statement of health, as it was read when it came.
+type heardHealth struct {
+	*health.Statement // nil: it cannot be read, and counts as not said
+	version           uint64
+	came              time.Time // for durations
+}
+
+// holds reports whether the statement still speaks for a node whose clock last showed signed. A node that went back to
+// an earlier release cannot take its word back. One whose clock was set states that before its next beat comes.
+func (h heardHealth) holds(signed time.Time) bool {
+	const nextBeat = 15 * time.Minute
+	return h.Statement != nil && (signed.IsZero() || time.Since(h.came) < nextBeat || casework.Left(signed, h.At).Abs() < health.StatementHolds)
+}
+
+// healthOfOthers returns what each member last signed about its health.
+func (c *Connection) healthOfOthers() map[string]heardHealth {
+	gossip := c.gossip.Load()
+	if gossip == nil {
+		return nil
+	}
+	var before map[string]heardHealth
+	if last := c.health.Load(); last != nil {
+		before = *last
+	}
+	all := map[string]heardHealth{}
+	for _, e := range gossip.Statements(healthTopic) {
+		h, known := before[e.Owner]
+		if !known || h.version != e.Version {
+			h = heardHealth{version: e.Version, came: time.Now()}
 			if s, err := health.ReadStatement(e.Body); err == nil {
-				all[e.Owner] = &s
+				h.Statement = &s
 			}
 		}
+		all[e.Owner] = h
 	}
+	c.health.Store(&all)
 	return all
 }
 

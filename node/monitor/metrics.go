@@ -2,7 +2,6 @@ package monitor
 
 import (
 	"maps"
-	"time"
 
 	"serasi/federation/link"
 	"serasi/node/casework"
@@ -60,13 +59,6 @@ func one(b bool) float64 {
 	return 0
 }
 
-func longest(ages map[casework.BalaiCode]time.Duration) (seconds float64) {
-	for _, age := range ages {
-		seconds = max(seconds, age.Seconds())
-	}
-	return seconds
-}
-
 // readHandoffs adds the metrics of what waits.
 func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 	handoffs, err := m.Handoffs.Status()
@@ -76,8 +68,8 @@ func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 	w := facts.Work
 	maps.Copy(r.Values, map[health.Metric]float64{
 		health.OutboxPending:  float64(handoffs.Pending),
-		health.OutboxAge:      longest(w.Oldest),
-		health.CourierAge:     longest(w.Messages),
+		health.OutboxAge:      health.Longest(w.Oldest).Seconds(),
+		health.CourierAge:     health.Longest(w.Messages).Seconds(),
 		health.OutboxHeld:     float64(w.Undecided),
 		health.LedgerUnread:   float64(handoffs.Head - min(handoffs.Cursor, handoffs.Head)),
 		health.Packets:        float64(handoffs.Fetching),

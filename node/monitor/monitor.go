@@ -115,13 +115,13 @@ func (m *Monitor) Run(ctx context.Context) {
 	}
 }
 
-// toldHealth is the last statement of health, and the connection over which it went.
+// toldHealth is what was stated so far, and the connection over which it went.
 type toldHealth struct {
-	health.Statement
+	health.Teller
 	conn *member.Connection
 }
 
-// tell signs how the node is for all others, when that changes and hourly.
+// tell signs how the node is for all others, when that is due.
 func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 	conn := m.Member.Connection()
 	if conn == nil {
@@ -130,14 +130,17 @@ func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 	m.mu.Lock()
 	s := m.history.Statement(facts, c)
 	m.mu.Unlock()
-	if conn == told.conn && s.Repeats(told.Statement) {
+	if conn != told.conn {
+		*told = toldHealth{conn: conn}
+	}
+	if !told.Due(facts, s) {
 		return
 	}
 	if err := conn.TellHealth(s); err != nil {
 		m.Folder.Log.Warn("the others are not told yet how this node is", "err", err)
 		return
 	}
-	*told = toldHealth{s, conn}
+	told.Told(facts, s)
 }
 
 // CannotStore reports whether the node could store nothing when it last looked.
