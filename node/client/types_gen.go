@@ -1955,13 +1955,6 @@ type Grant struct {
 	EndedBy string    `json:"endedBy,omitempty"`
 }
 
-// GraveFinding is the schema GraveFinding of the OpenAPI document.
-type GraveFinding struct {
-	Code  string `json:"code"`            // Of the check; a later program may have more
-	About string `json:"about,omitempty"` // Whom it is about, if not that node
-	Title string `json:"title"`           // In the words of that node
-}
-
 // Ground is the schema Ground of the OpenAPI document.
 type Ground struct {
 	Basis string `json:"basis"`
@@ -4535,6 +4528,13 @@ type Relative struct {
 	Doubt  string     `json:"doubt,omitempty"` // age: their ages do not fit this relation
 }
 
+// Release is the schema Release of the OpenAPI document.
+type Release struct {
+	Fetched    string `json:"fetched,omitempty"`    // Newest signed version that lies there whole and checked
+	Installing string `json:"installing,omitempty"` // Version that somebody is installing now
+	Running    string `json:"running,omitempty"`    // Signed version whose checksum the running program has
+}
+
 // RelocateInput is the schema RelocateInBody of the OpenAPI document.
 type RelocateInput struct {
 	Address string `json:"address"` // host:port that other balai dial
@@ -5014,12 +5014,39 @@ type StartSecondFactorInput struct {
 	Password string `json:"password"`
 }
 
+// StatedBackup is the schema StatedBackup of the OpenAPI document.
+type StatedBackup struct {
+	Made    time.Time      `json:"made,omitzero"`   // Of the newest; absent if none was ever made
+	Proven  time.Time      `json:"proven,omitzero"` // When one was last restored for a test
+	Keepers []StatedKeeper `json:"keepers,omitempty"`
+}
+
+// StatedFinding is the schema StatedFinding of the OpenAPI document.
+type StatedFinding struct {
+	Code  string    `json:"code"`            // Of the check; a later program may have more
+	About string    `json:"about,omitempty"` // Whom it is about, if not that node
+	Title string    `json:"title"`           // In the words of that node
+	Since time.Time `json:"since,omitzero"`
+}
+
+// StatedKeeper is the schema StatedKeeper of the OpenAPI document.
+type StatedKeeper struct {
+	Balai  string    `json:"balai"`
+	Whole  bool      `json:"whole,omitempty"` // It has a copy that can be restored
+	Lacks  time.Time `json:"lacks,omitzero"`  // Since when it lacks what was written, if for more than a quarter of an hour
+	Proven time.Time `json:"proven,omitzero"` // When it last proved to have the copy
+}
+
 // Statement is the schema Statement of the OpenAPI document.
 type Statement struct {
-	At     time.Time      `json:"at"`               // When it was made, by the clock of that node
-	Grave  []GraveFinding `json:"grave,omitempty"`  // What that node finds grave
-	Term   uint64         `json:"term,omitempty"`   // In which that node leads and finds members astray
-	Astray []string       `json:"astray,omitempty"` // Members that do not follow the ledger, as the leader finds
+	V      int             `json:"v,omitempty"`      // 1; fields may be added within a format
+	At     time.Time       `json:"at"`               // When it was made, by the clock of that node
+	Grave  []StatedFinding `json:"grave,omitempty"`  // What that node finds grave
+	Mild   []StatedFinding `json:"mild,omitempty"`   // What else it finds wrong with itself
+	Term   uint64          `json:"term,omitempty"`   // In which that node leads and finds members astray
+	Astray []string        `json:"astray,omitempty"` // Members that do not follow the ledger, as the leader finds
+	Vitals *Vitals         `json:"vitals,omitempty"` // Its figures
+	Days   string          `json:"days,omitempty"`   // How it found itself on the last 90 days, a letter a day, ending on the day of at
 }
 
 // Status is the schema Status of the OpenAPI document.
@@ -5508,6 +5535,24 @@ type VisitorCase struct {
 // VisitorSecrecy is the schema VisitorSecrecy of the OpenAPI document.
 type VisitorSecrecy struct {
 	Secrecy []string `json:"secrecy,omitempty"` // Groups of the new case: ABH, NAPZA, HIV, TPPO
+}
+
+// Vitals is the schema Vitals of the OpenAPI document.
+type Vitals struct {
+	Version           string        `json:"version"`                    // Of its program
+	Release           *Release      `json:"release,omitempty"`          // Absent while it has no signed release
+	Event             uint64        `json:"event,omitempty"`            // Last event of the ledger on its disk
+	Closed            bool          `json:"closed,omitempty"`           // Nobody can dial it
+	Carriers          []string      `json:"carriers,omitempty"`         // Members that pass on its connections
+	Backup            *StatedBackup `json:"backup,omitempty"`           // Absent if it keeps no cases
+	Disk              int           `json:"disk,omitempty"`             // Per cent of its disk that are used; 100 while nothing is written
+	FreeMB            uint64        `json:"freeMB,omitempty"`           // Megabytes that are free there
+	Clock             *int64        `json:"clock,omitempty"`            // Seconds that its clock is ahead of the voters'; absent if too few were heard
+	Outbox            time.Time     `json:"outbox,omitzero"`            // Since when the oldest command waits, if for more than a quarter of an hour
+	Courier           time.Time     `json:"courier,omitzero"`           // The same of the oldest message for another balai
+	Certificate       time.Time     `json:"certificate,omitzero"`       // When that of the pages ends; absent if there is none, or the node renews it
+	PublicCertificate time.Time     `json:"publicCertificate,omitzero"` // When that of the public port ends
+	Authority         time.Time     `json:"authority,omitzero"`         // When the balai's own authority ends
 }
 
 // Warning is the schema Warning of the OpenAPI document.
