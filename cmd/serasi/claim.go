@@ -73,7 +73,7 @@ func (a *app) questionOf(field string) string {
 	case "first":
 		return a.t("Kode dari aplikasi", "Code of the app")
 	case "second":
-		return a.t("Kode dari yang menegaskan", "Code of who confirmed it")
+		return a.t("Kode dari yang mengonfirmasi", "Code of who confirmed it")
 	}
 	return a.flagOf(field)
 }
@@ -90,7 +90,7 @@ func (a *app) askForAccount(body *client.ClaimLinkInput, l client.LinkedAccount,
 		body.Name, body.Login = in.name, in.login
 	}
 	if l.Second != "" && body.Second == "" {
-		code, err := a.ask("second", fmt.Sprintf(a.t("Kode dari %s, yang menegaskan akun ini", "Code from %s, who confirmed this account"), l.Second))
+		code, err := a.ask("second", fmt.Sprintf(a.t("Kode dari %s, yang mengonfirmasi akun ini", "Code from %s, who confirmed this account"), l.Second))
 		if err != nil {
 			return err
 		}
@@ -157,7 +157,7 @@ func (a *app) showNewAccount(done client.Admitted) error {
 
 func (a *app) showCodes(codes []string, v any) error {
 	if len(codes) > 0 {
-		a.tell("%s", a.t("Faktor kedua aktif. Simpan kode cadangan ini di tempat aman; masing-masing berlaku sekali:", "The second factor is on. Keep these recovery codes in a safe place; each is good once:"))
+		a.tell("%s", a.t("Kode kedua aktif. Simpan kode cadangan ini di tempat aman; masing-masing berlaku sekali:", "The second factor is on. Keep these recovery codes in a safe place; each is good once:"))
 	}
 	if a.output == "json" {
 		return writeJSON(a.stdout, v)

@@ -23,7 +23,7 @@ func (a *app) erasureAsk() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "ask CASE", Args: cobra.ExactArgs(1),
 		Short: a.t("Orang pertama: minta penghapusan orang dari kasus ini, dengan semua kasusnya di sini", "First person: ask to erase the person of a case, with all their cases here"),
-		Long: a.t("Belum ada yang dihapus. Perintah ini menunjukkan kasus mana saja yang akan hilang; orang kedua menegaskannya dengan akunnya sendiri.",
+		Long: a.t("Belum ada yang dihapus. Perintah ini menunjukkan kasus mana saja yang akan hilang; orang kedua mengonfirmasinya dengan akunnya sendiri.",
 			"Nothing is erased yet. This shows which cases would be gone; a second person confirms it with their own account."),
 		PreRunE: func(*cobra.Command, []string) error {
 			if err := a.need(&in.Reason, "reason", a.t("Alasan", "Reason")); err != nil {
@@ -139,7 +139,7 @@ func (a *app) tellTraces(e client.Erasure) {
 func (a *app) erasureDrop() *cobra.Command {
 	return &cobra.Command{
 		Use:     "drop ERASURE",
-		Short:   a.t("Tarik kembali permintaan yang belum ditegaskan", "Take back a request that nobody confirmed"),
+		Short:   a.t("Tarik kembali permintaan yang belum dikonfirmasi", "Take back a request that nobody confirmed"),
 		Args:    cobra.ExactArgs(1),
 		PreRunE: a.checkErasureRef,
 		RunE: onRecord(a, a.findErasure, func(ctx context.Context, c *client.Client, e client.Erasure) error {

@@ -19,7 +19,7 @@ func (a *app) factorVerb() *cobra.Command {
 	var stepUp bool
 	cmd := &cobra.Command{
 		Use: "second-factor", Aliases: []string{"faktor-kedua"}, Args: cobra.NoArgs,
-		Short: a.t("Aktifkan faktor kedua untuk akun sendiri", "Set up a second factor for your own account"),
+		Short: a.t("Aktifkan kode kedua untuk akun sendiri", "Set up a second factor for your own account"),
 		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) error {
 			password, err := a.askPassword(&l)
 			if err != nil {
@@ -61,6 +61,6 @@ func (a *app) factorVerb() *cobra.Command {
 	}
 	a.loginFlags(cmd, &l)
 	cmd.Flags().StringVar(&first, "first", "", a.t("kode pertama dari aplikasi, untuk rahasia yang terakhir ditampilkan", "first code of the app, for the secret shown last"))
-	cmd.Flags().BoolVar(&stepUp, "step-up", false, a.t("masuk dengan token yang boleh menegaskan (kepala balai)", "sign in with a token that may confirm (kepala balai)"))
+	cmd.Flags().BoolVar(&stepUp, "step-up", false, a.t("masuk dengan token yang boleh mengonfirmasi (kepala balai)", "sign in with a token that may confirm (kepala balai)"))
 	return cmd
 }

@@ -181,7 +181,7 @@ func (a *app) refusal(p *client.Problem) *failure {
 	}
 	switch {
 	case p.StepUp:
-		f.hint = a.t("Masuk lagi untuk menegaskan: serasi sign-in --step-up", "Sign in again to confirm: serasi sign-in --step-up")
+		f.hint = a.t("Masuk lagi untuk mengonfirmasi: serasi sign-in --step-up", "Sign in again to confirm: serasi sign-in --step-up")
 	case p.Current != nil:
 		f.list = append(f.list, a.t("sudah diubah orang lain; lihat lagi lalu ulangi", "someone else changed it; look again, then repeat"))
 	default:

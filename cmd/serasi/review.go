@@ -72,7 +72,7 @@ func (a *app) reviewConfirm() *cobra.Command {
 	var end []string
 	cmd := &cobra.Command{
 		Use: "confirm LINK", Args: cobra.ExactArgs(1),
-		Short: a.t("Akhiri yang tidak boleh kembali, dan tegaskan semua yang lain", "End what must not come back, and confirm all else"),
+		Short: a.t("Akhiri yang tidak boleh kembali, dan konfirmasi semua yang lain", "End what must not come back, and confirm all else"),
 		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) error {
 			state, err := c.ConfirmReview(ctx, client.ReviewAnswer{Code: codeOfLink(args[0]), End: end})
 			if err != nil {

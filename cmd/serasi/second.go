@@ -12,7 +12,7 @@ import (
 
 func (a *app) secondVerb() *cobra.Command {
 	return a.group("second", a.t("Jadi orang kedua untuk yang tidak boleh dilakukan admin IT sendirian", "Be the second person for what an admin IT may not do alone"),
-		a.secondList(), a.secondAnswer("confirm", a.t("Tegaskan: yang meminta boleh melakukannya satu kali", "Confirm: who asked may do it, once")),
+		a.secondList(), a.secondAnswer("confirm", a.t("Konfirmasi: yang meminta boleh melakukannya satu kali", "Confirm: who asked may do it, once")),
 		a.secondAnswer("refuse", a.t("Tolak, atau tarik kembali permintaan sendiri", "Refuse, or take back what you asked")))
 }
 
@@ -77,11 +77,11 @@ func (a *app) secondState(s client.Second) string {
 	case !s.Refused.IsZero():
 		return a.t("ditolak", "refused")
 	case s.Code != "":
-		return a.t("ditegaskan; kode untuk pemiliknya: ", "confirmed; code for its owner: ") + s.Code
+		return a.t("dikonfirmasi; kode untuk pemiliknya: ", "confirmed; code for its owner: ") + s.Code
 	case !s.Used.IsZero():
 		return a.t("sudah dilakukan", "done")
 	case !s.Confirmed.IsZero():
-		return a.t("ditegaskan, boleh dilakukan", "confirmed, may be done")
+		return a.t("dikonfirmasi, boleh dilakukan", "confirmed, may be done")
 	}
 	return a.t("menunggu", "waits")
 }

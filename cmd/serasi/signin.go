@@ -56,7 +56,7 @@ func (a *app) signInVerb() *cobra.Command {
 		}),
 	}
 	a.loginFlags(cmd, &l)
-	cmd.Flags().BoolVar(&stepUp, "step-up", false, a.t("token yang boleh menegaskan (kepala balai)", "a token that may confirm (kepala balai)"))
+	cmd.Flags().BoolVar(&stepUp, "step-up", false, a.t("token yang boleh mengonfirmasi (kepala balai)", "a token that may confirm (kepala balai)"))
 	cmd.Flags().StringVar(&out, "out", "", a.t("simpan token ke berkas ini", "keep the token in this file"))
 	return cmd
 }
@@ -217,7 +217,7 @@ func (a *app) showLink(l client.AccountLink) error {
 		return writeJSON(a.stdout, l)
 	}
 	if l.Second != "" {
-		a.tell(a.t("Orangnya juga memerlukan kode dari %s, yang menegaskannya.", "They need the code of %s, too, who confirmed it."), l.Second)
+		a.tell(a.t("Orangnya juga memerlukan kode dari %s, yang mengonfirmasinya.", "They need the code of %s, too, who confirmed it."), l.Second)
 	}
 	a.tell(a.t("Berlaku satu kali, sampai %s:", "Good once, until %s:"), when(l.Expires))
 	_, err := a.stdout.Write([]byte(l.Address + "\n"))

@@ -24,7 +24,7 @@ func (a *app) userAdd() *cobra.Command {
 	var here, stepUp bool
 	cmd := &cobra.Command{
 		Use: "add LOGIN", Short: a.t("Buat akun", "Make an account"), Args: cobra.ExactArgs(1),
-		Long: a.t("Tanpa sandi, perintah ini memberi tautan: orangnya memilih sendiri sandi dan faktor keduanya. Dengan --here ia melakukannya sekarang, di terminal ini.",
+		Long: a.t("Tanpa sandi, perintah ini memberi tautan: orangnya memilih sendiri sandi dan kode keduanya. Dengan --here ia melakukannya sekarang, di terminal ini.",
 			"Without a password this gives a link by which they choose password and second factor by themselves. With --here they do that now, at this terminal."),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(grants) > 0 {
@@ -82,7 +82,7 @@ func (a *app) userLink() *cobra.Command {
 	var here, stepUp bool
 	cmd := &cobra.Command{
 		Use: "link LOGIN", Args: cobra.ExactArgs(1),
-		Short: a.t("Beri tautan: pemilik akun memilih sandi dan faktor kedua yang baru", "Give a link by which the owner of an account chooses a new password and second factor"),
+		Short: a.t("Beri tautan: pemilik akun memilih sandi dan kode kedua yang baru", "Give a link by which the owner of an account chooses a new password and second factor"),
 		RunE: onRecord(a, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
 			return a.invitePerson(ctx, c, u, here, stepUp)
 		}),
@@ -93,7 +93,7 @@ func (a *app) userLink() *cobra.Command {
 
 func (a *app) hereFlags(cmd *cobra.Command, here, stepUp *bool) {
 	cmd.Flags().BoolVar(here, "here", false, a.t("orangnya ada di sini: ia memilih sandi dan masuk, menggantikan Anda", "they are here: they choose a password and are signed in, in your place"))
-	cmd.Flags().BoolVar(stepUp, "step-up", false, a.t("bersama --here: token yang boleh menegaskan (kepala balai)", "with --here: a token that may confirm (kepala balai)"))
+	cmd.Flags().BoolVar(stepUp, "step-up", false, a.t("bersama --here: token yang boleh mengonfirmasi (kepala balai)", "with --here: a token that may confirm (kepala balai)"))
 }
 
 // invitePerson lets the owner of a new account set it up, here or behind a link.

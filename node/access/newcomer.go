@@ -75,7 +75,7 @@ func needConfirmedOwner(tx casework.Tx, id casework.UserID) error {
 	if err != nil {
 		return err
 	}
-	return secondError{casework.Forbidden.Because("the kepala balai or the data protection officer has to confirm your account first, on the page Penegasan. If it cannot wait, ask a supervisor to add you to the team of the case"), ask}
+	return secondError{casework.Forbidden.Because("the kepala balai or the data protection officer has to confirm your account first, on the page Konfirmasi. If it cannot wait, ask a supervisor to add you to the team of the case"), ask}
 }
 
 // confirmOwner notes that by knows the owner of an account. No admin IT may say so: any of

@@ -22,7 +22,7 @@ type secondError struct {
 func (e secondError) Unwrap() error { return e.error }
 func (e secondError) Second() bool  { return true }
 
-const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another admin IT: on the page Penegasan, or with serasi second confirm. Then do it again"
+const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another admin IT: on the page Konfirmasi, or with serasi second confirm. Then do it again"
 
 // ByTwo runs f in a transaction with its line, if by may manage the node, proved just now who it is,
 // and a second person confirmed what ask says. Until the balai has its first head by may do it

@@ -104,7 +104,7 @@ func (p *tab) look(w *world, row pageRow, lang string) {
 }
 
 // isError reports whether the page is one that tells of an error.
-func (p *tab) isError() bool { return p.says("Nomor kejadian") || p.says("Number of the event") }
+func (p *tab) isError() bool { return p.says("Nomor gangguan") || p.says("Error number") }
 
 // in is the tab as a subtest uses it.
 func (p *tab) in(t testing.TB) *tab {

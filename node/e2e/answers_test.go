@@ -35,7 +35,7 @@ func (d *day) declined() {
 	}
 	from.visit("/kasus/" + string(h.Case))
 	from.see("Rujuk")
-	if from.says("Sedang ditawarkan ke balai lain") {
+	if from.says("Sedang dirujuk ke balai lain") {
 		d.Error("the case is still frozen")
 	}
 }

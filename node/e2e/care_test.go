@@ -42,7 +42,7 @@ func (w *world) serve(name string) {
 var carePages = []pageRow{
 	{name: "plan", as: "worker", path: "/kasus/{served}/rencana", says: "berjalan 10 meter"},
 	{name: "plan, none", as: "worker", path: "/kasus/{case}/rencana", says: "Asesmen dulu"},
-	{name: "plan, on offer", as: "worker", path: "/kasus/{frozen}/rencana", says: "Isi kasus dibekukan"},
+	{name: "plan, on offer", as: "worker", path: "/kasus/{frozen}/rencana", says: "isi kasus tidak dapat diubah"},
 	{name: "plan, forbidden", as: "admin", path: "/kasus/{served}/rencana", says: "Tidak diizinkan"},
 	{name: "goal", as: "worker", path: "/kasus/{served}/rencana/tujuan", says: "Tujuan terukur"},
 	{name: "goal, wrong", as: "worker", path: "/kasus/{served}/rencana/tujuan", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
@@ -74,7 +74,7 @@ var carePages = []pageRow{
 	{name: "programme", as: "worker", path: "/kasus/{served}/program/baru", says: "Catat keikutsertaan"},
 	{name: "visit after the end", as: "worker", path: "/kasus/{served}/pascalayanan/baru", says: "Catat kunjungan"},
 	{name: "another bed", as: "worker", path: "/kasus/{served}/hunian/pindah", says: "Pindah tempat tidur"},
-	{name: "return", as: "worker", path: "/kasus/{served}/hunian/kembali", says: "Catat kembali"},
+	{name: "return", as: "worker", path: "/kasus/{served}/hunian/kembali", says: "Catat sudah kembali"},
 	{name: "end of a stay", as: "worker", path: "/kasus/{served}/hunian/keluar", says: "Keluar dari asrama"},
 	{name: "houses", as: "worker", path: "/hunian", says: "1 terisi, 1 kosong"},
 	{name: "house", as: "head", path: "/hunian/asrama/{house}", says: "Ubah asrama"},
@@ -134,8 +134,8 @@ func servedInTheBrowser(t *testing.T, script bool) {
 	worker.fill("base", "residensial")
 	today(worker, "until")
 	worker.submit()
-	worker.see("Rancangan rencana versi 1", "belum dikirim")
-	worker.press("Disusun bersama PM")
+	worker.see("Draf rencana versi 1", "belum dikirim")
+	worker.press("Disusun bersama penerima manfaat")
 	worker.click("Kirim ke supervisor")
 
 	head.visit(at + "/rencana")

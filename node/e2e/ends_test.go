@@ -30,7 +30,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 		steps             []step
 	}{
 		{"expired", "Ani", "Tidak dijawab Antasena sampai tenggat", body{"answerIn": 3}, nil},
-		{"lapsed", "Budi", "Tidak pernah tiba", body{"arriveIn": 1}, []step{accept}},
+		{"lapsed", "Budi", "Ia tidak tiba di balai tujuan", body{"arriveIn": 1}, []step{accept}},
 		{"declined", "Citra", "Ditolak", nil, []step{{"offered", mgl, "decline", body{"reason": "penuh"}}}},
 		{"cancelled", "Dewi", "Rujukan dibatalkan", nil, []step{
 			accept, {"accepted", srk, "cancel", changed}, {"cancelling", mgl, "confirm-cancel", nil},

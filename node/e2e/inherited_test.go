@@ -101,7 +101,7 @@ func TestACaseThatCameWithEverythingIsEndedThere(t *testing.T) {
 	to.submit()
 	for what, state := range map[string]string{"Kursi roda": care.HandedOver, "Barista": "berhenti", "PKH": "diterima"} {
 		to.click(what + ":")
-		to.see("tulisannya tetap tersimpan")
+		to.see("sebelumnya dan tetap tersimpan")
 		to.fill("state", state)
 		to.submit()
 	}

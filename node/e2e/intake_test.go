@@ -46,7 +46,7 @@ func fromTheDoor(t *testing.T, script bool) {
 	p.fill("name", "Rahmat Contoh")
 	p.fill("age", "10")
 	p.submit()
-	p.see("Mungkin sudah terdaftar", "Tetap baru")
+	p.see("Mungkin sudah terdaftar", "Tetap daftarkan sebagai orang baru")
 	p.click("Buka")
 	p.see("kursi roda", "Lakukan asesmen cepat")
 	p.answersOnFirstScreen()

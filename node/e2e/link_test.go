@@ -69,7 +69,7 @@ func TestAccountByLink(t *testing.T) {
 		p.fill("password", "sebelas ikan di kolam")
 		p.fill("again", "sebelas ikan di kali")
 		p.submit()
-		p.see("berbeda dari kata sandi di atas")
+		p.see("tidak sama dengan kata sandi di atas")
 		p.fill("password", "sebelas ikan di kolam")
 		p.fill("again", "sebelas ikan di kolam")
 		p.fill("first", "000000")

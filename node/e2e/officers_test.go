@@ -42,7 +42,7 @@ func (d *day) emergency() {
 	dpo.click("Kasus dibuka dalam keadaan darurat · " + c.Number)
 	dpo.see("kejang di depan loket", c.Number)
 	dpo.click("Apa yang dibuka")
-	dpo.see("Uji asing", "membuka darurat")
+	dpo.see("Uji asing", "membuka dalam keadaan darurat")
 	dpo.visit("/privasi")
 	dpo.click(c.Number)
 	dpo.pick("verdict", access.Justified)
@@ -65,7 +65,7 @@ func (d *day) merged() {
 	p.visit(at + "/ganda")
 	p.see(two.Number, "tanggal lahir sama")
 	p.click("Gabungkan: orang yang sama")
-	p.see("Tersimpan: orang yang sama")
+	p.see("Sudah dicatat bahwa ini orang yang sama")
 	p.visit(at)
 	p.see("Kasus lain orang ini", two.Number)
 	p.visit(at + "/ganda")
@@ -100,16 +100,16 @@ func (d *day) erased() {
 	head.fill("letter", "7/2026")
 	head.click("Minta penghapusan")
 	head.proveAgain()
-	head.see("menunggu orang kedua")
+	head.see("menunggu konfirmasi orang kedua")
 	head.visit("/privasi")
 	head.click(c.Number)
-	head.see("tidak boleh Anda sendiri")
-	if head.says("Sahkan dan hapus sekarang") {
+	head.see("bukan Anda sendiri")
+	if head.says("Konfirmasi dan hapus sekarang") {
 		d.Error("who asked may confirm")
 	}
 	dpo.visit("/pemberitahuan")
 	dpo.click("Penghapusan menunggu orang kedua · " + c.Number)
-	dpo.click("Sahkan dan hapus sekarang")
+	dpo.click("Konfirmasi dan hapus sekarang")
 	dpo.proveAgain()
 	dpo.see("Surat keterangan penghapusan", "Cadangan terakhir")
 	head.visit(at)
@@ -138,7 +138,7 @@ func (d *day) officer() {
 	dpo.pick("from", "wali")
 	dpo.fill("words", "ingin tahu siapa yang membaca")
 	dpo.click("Catat permintaan")
-	dpo.see("jam 3x24 berjalan")
+	dpo.see("dalam 3x24 jam.")
 	dpo.visit("/privasi")
 	dpo.click(c.Number)
 	dpo.click("Siapa melihat data saya")
@@ -164,7 +164,7 @@ func (d *day) officer() {
 	dpo.date("from", now.AddDate(0, 0, -1))
 	dpo.date("to", now)
 	dpo.submit()
-	dpo.see("jam 3x24 berjalan", c.Number, "Pemberitahuan paling lambat")
+	dpo.see("dalam 3x24 jam.", c.Number, "Pemberitahuan paling lambat")
 	var list string
 	dpo.must(`fetch(location.pathname + '/daftar').then(r => r.text())`, &list)
 	if !strings.Contains(list, c.Number) {
@@ -232,7 +232,7 @@ func (d *day) auditor() {
 	p.visit("/kasus/" + string(c.ID) + "/akses")
 	p.see("Uji head", "membaca")
 	p.visit("/privasi")
-	p.see("Pembukaan darurat", "Penghapusan")
+	p.see("Akses darurat", "Penghapusan")
 	if p.says("Catat insiden") {
 		d.Error("an auditor may note an incident")
 	}
@@ -291,7 +291,7 @@ func (d *day) desk() {
 	}
 	desk.fill("name", "Putri Datang Sendiri")
 	desk.fill("need", "tempat tidur malam ini")
-	desk.press("Darurat: 24 jam")
+	desk.press("Darurat")
 	desk.click("Daftarkan sebagai kasus")
 	if desk.clicks > 3 {
 		d.Errorf("an urgent registration took %d clicks", desk.clicks)

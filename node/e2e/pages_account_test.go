@@ -13,7 +13,7 @@ var accountPages = []pageRow{
 		p.pick("roles", "pekerja sosial")
 		p.submit()
 	}},
-	{name: "account, alerts", as: "worker", path: "/akun/kabar", says: "tanpa nama atau nomor kasus"},
+	{name: "account, alerts", as: "worker", path: "/akun/kabar", says: "Nama dan nomor kasus tidak disebut"},
 	{name: "settings", as: "head", path: "/pengaturan", says: "Kop dan nomor surat"},
 	{name: "settings of the admin", as: "admin", path: "/pengaturan", says: "Akun dan peran"},
 	{name: "no review after a restore", as: "head", path: "/pemulihan", says: "Tidak ada pemeriksaan yang menunggu"},

@@ -232,7 +232,7 @@ func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id casework.CaseID
 	sari.click("Metformin 500 mg")
 	sari.fill("why", "dr. Hadi: gula darah normal")
 	sari.click("Hentikan mulai sekarang")
-	sari.see("Obat yang sudah berhenti")
+	sari.see("Obat yang sudah dihentikan")
 	sari.visit("/")
 	sari.lacks("Periksa obat")
 }

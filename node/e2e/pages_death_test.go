@@ -37,7 +37,7 @@ func TestAGuardianDiesAndItWasAMistake(t *testing.T) {
 	p.see("Meninggal dunia pada", "Tutup kasus")
 	p.shootBoth("sesudah-kematian")
 	p.visit("/")
-	p.see("Meninggal dunia: tutup kasusnya", "Walinya meninggal dunia. Pastikan siapa yang mengurusnya sekarang")
+	p.see("Ia meninggal dunia: tutup kasusnya", "Walinya meninggal dunia. Pastikan siapa yang mengurusnya sekarang")
 	p.shootBoth("hari-ini-kematian")
 	p.visit("/kasus/" + surti)
 	p.shootBoth("kasus-kematian")

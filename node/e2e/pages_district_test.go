@@ -130,7 +130,7 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	volunteer.origin, coordinator.origin = srk.PublicURL(), srk.PublicURL()
 	volunteer.width(360)
 	volunteer.becomeAgent("fasilitator")
-	volunteer.click("Kirim orang")
+	volunteer.click("Rujuk seseorang")
 	volunteer.fill("name", "Sutinah")
 	volunteer.fill("need", "Sulit berjalan setelah jatuh")
 	volunteer.pick("agrees", "person")

@@ -11,7 +11,7 @@ var homePages = []pageRow{
 	{name: "ask from home, empty", at: "public", path: "/minta", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "follow, wrong code", at: "public", path: "/status", says: "periksa tiap hurufnya", do: (*tab).submit},
 	{name: "follow", at: "public", path: "/minta", says: "Simpan kode ini", do: (*tab).sendNeed},
-	{name: "complain from home", at: "public", path: "/adu", says: "Ada keluhan?"},
+	{name: "complain from home", at: "public", path: "/adu", says: "Ingin menyampaikan pengaduan?"},
 	{name: "request by telephone", as: "worker", path: "/permintaan/baru", says: "Simpan kode ini", do: (*tab).sendNeed},
 	{name: "requests from home", as: "worker", path: "/permintaan", says: "Perlu kursi roda."},
 	{name: "request from home", as: "worker", path: "/permintaan", says: "Jadikan kasus", do: func(p *tab) {

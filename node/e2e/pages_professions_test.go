@@ -82,7 +82,7 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 	p.must("dispatchEvent(new Event('online'))", nil)
 	await("Masuklah lagi")
 	p.signIn("rudianto")
-	await("Terkirim dan masuk berkas: 1. Terkirim, orangnya perlu dipilih: 1.")
+	await("Terkirim dan masuk berkas: 1. Terkirim, tetapi orangnya masih perlu dipilih: 1.")
 	p.visit("/lapangan")
 	p.click("Pilih orangnya")
 	p.fill("who", siti.Number)

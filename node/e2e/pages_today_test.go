@@ -15,7 +15,7 @@ var todayPages = []pageRow{
 	{name: "find, to assign", as: "head", path: "/kasus/tugaskan", says: "Pilih sedikitnya satu kasus", do: (*tab).submit},
 	{name: "find", as: "worker", path: "/kasus", says: "Ani Contoh"},
 	{name: "find, filtered", as: "worker", path: "/kasus?tahap=1&milik=1", says: "Hanya kasus saya"},
-	{name: "find, nothing", as: "worker", path: "/kasus?tahap=6&keadaan=closed", says: "Tidak ketemu"},
+	{name: "find, nothing", as: "worker", path: "/kasus?tahap=6&keadaan=closed", says: "Tidak ditemukan. Periksa ejaannya"},
 	{name: "find, by name", as: "worker", path: "/kasus", says: "Hasil pencarian", do: func(p *tab) { p.search("ani contoh") }},
 	{name: "find, forbidden", as: "admin", path: "/kasus", says: "Tidak diizinkan"},
 	{name: "find, no such state", as: "worker", path: "/kasus?keadaan=x", says: "Ada yang perlu diperbaiki"},

@@ -51,7 +51,7 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	worker.see("apakah ia perlu tempat tidur")
 	worker.pick("residential", "1")
 	worker.submit()
-	worker.see("Perlu tempat tidur", "Ada di halaman Hari ini milik")
+	worker.see("Perlu tempat tidur", "sudah muncul di halaman Hari ini milik")
 	head.signIn("head")
 	head.fromToday(2, worker.where(), head.submit)
 	id := head.part(2)

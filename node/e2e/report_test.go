@@ -47,7 +47,7 @@ var reportPages = []pageRow{
 	{name: "behind a figure, none", as: "head", path: "/laporan/2026-01/daftar?angka=budget", says: "Tidak ditemukan"},
 	{name: "figures by hand", as: "head", path: "/laporan/2026-01/isian", says: "Realisasi anggaran"},
 	{name: "figures by hand, wrong", as: "head", path: "/laporan/2026-01/isian", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("values.budget", "banyak"); p.submit() }},
-	{name: "sign", as: "head", path: "/laporan/2026-01/tandatangan", says: "dibekukan"},
+	{name: "sign", as: "head", path: "/laporan/2026-01/tandatangan", says: "tidak berubah lagi"},
 	{name: "sign, running", as: "head", path: "/laporan/{month}/tandatangan", says: "belum dapat ditandatangani"},
 	{name: "own report", as: "worker", path: "/laporan/saya", says: "Kasus didampingi"},
 	{name: "staff, none", as: "head", path: "/pegawai", says: "Belum ada pegawai"},
@@ -78,7 +78,7 @@ var reportPages = []pageRow{
 	{name: "rows, doubles", as: "head", path: "/impor/{import}/baris?keadaan=double", says: "Lihat kasus yang mungkin sama"},
 	{name: "rows, opened", as: "head", path: "/impor/{imported}/baris?keadaan=opened", says: "SRK-"},
 	{name: "rows, none", as: "head", path: "/impor/{import}/baris?keadaan=kept", says: "Tidak ada baris"},
-	{name: "archive", as: "head", path: "/kasus/{case}/arsip", says: "Salinan data PM"},
+	{name: "archive", as: "head", path: "/kasus/{case}/arsip", says: "Salinan untuk penerima manfaat"},
 }
 
 func TestTheMonthIsSigned(t *testing.T) {
@@ -106,7 +106,7 @@ func theMonthIsSigned(t *testing.T, script bool) {
 	head.submit()
 	head.see("Isian laporan tersimpan")
 	head.click("Semua angka untuk dicetak")
-	head.see("83,5 %", "diisi tangan")
+	head.see("83,5 %", "diisi manual")
 	head.click("3 PM masuk")
 	head.see("Gita Rekaan", "Hasan Rekaan", "3 kasus")
 	head.visit("/laporan/2026-01")

@@ -35,11 +35,11 @@ func TestTwoPeopleReviewARestore(t *testing.T) {
 
 	p := open(t, b)
 	p.signIn("worker")
-	p.see("kasus rahasia dan sebagian pekerjaan tertutup")
+	p.see("kasus rahasia dan sebagian pekerjaan ditutup")
 	p.visit("/kasus/" + string(plain.ID))
 	p.see("Ani Contoh")
 	p.visit("/pemulihan")
-	p.see("Simpul tidak tahu apa yang terjadi dari", secret.Number, "Alergi penisilin")
+	p.see("Server tidak tahu apa yang terjadi dari", secret.Number, "Alergi penisilin")
 	look(p, "restore-lead")
 	p.fill("text-"+string(secret.ID), "Sudah minum obat.")
 	p.submit()

@@ -95,7 +95,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	deskThere.reads(c, "/", "Baca dan jawab")
 	for path, field := range map[string]string{"/permintaan": "nomor", "/kasus": "text"} {
 		search(deskThere, path, field)
-		deskThere.see("sering jatuh", "pada pemohon "+number)
+		deskThere.see("sering jatuh", "pemohon mengenalnya sebagai "+number)
 	}
 	deskThere.follow(c, "Baca dan jawab")
 	deskThere.click("Buka kasus")
@@ -150,7 +150,7 @@ func TestAVolunteerHearsBack(t *testing.T) {
 	volunteer, supervisor, worker := open(t, srk), open(t, srk), open(t, srk)
 	volunteer.origin = srk.PublicURL()
 	volunteer.becomeAgent("manajer")
-	volunteer.click("Kirim orang")
+	volunteer.click("Rujuk seseorang")
 	volunteer.fill("name", "Sutinah")
 	volunteer.fill("need", "Sulit berjalan setelah jatuh")
 	volunteer.shootBoth("orang-agent")

@@ -66,7 +66,7 @@ func newAgent(staff, public *world, code, login string, role district.Role) *wor
 	agent := *public
 	agent.newBrowser()
 	link := regexp.MustCompile(`/meja/awal#[\w-]+`).FindString(given.body)
-	agent.see(agent.post("/meja/awal", "link", link, "password", agentPassword, "again", agentPassword), "Kirim orang")
+	agent.see(agent.post("/meja/awal", "link", link, "password", agentPassword, "again", agentPassword), "Rujuk seseorang")
 	return &agent
 }
 

@@ -90,7 +90,7 @@ func TestAPlanOnPages(t *testing.T) {
 		t.Fatalf("a bad goal: %d\n%s", bad.StatusCode, bad.body)
 	}
 	a = w.send(w.at+"/rencana/tujuan", w.at+"/rencana", goalFields(form.seen())...)
-	if !a.has("Rancangan rencana versi 1") || !a.has("Rp1.500.000") || !a.has("22 Desember 2026") {
+	if !a.has("Draf rencana versi 1") || !a.has("Rp1.500.000") || !a.has("22 Desember 2026") {
 		t.Errorf("the draft is not shown: %s", a.body)
 	}
 	refused := w.post(w.at+"/rencana/setujui", "_versi", "1")

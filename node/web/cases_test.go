@@ -36,7 +36,7 @@ func newCaseWorld(t *testing.T, claims ...casework.Claim) *careWorld {
 func TestACaseOnItsPage(t *testing.T) {
 	w := newCaseWorld(t)
 	a := w.ask(w.at)
-	for _, s := range []string{"Siti &lt;b&gt;Contoh&lt;/b&gt;", "SRK-2026-00001", "Darurat: 24 jam", "Lakukan asesmen cepat", w.at + "/formulir/F2"} {
+	for _, s := range []string{"Siti &lt;b&gt;Contoh&lt;/b&gt;", "SRK-2026-00001", "Darurat", "Lakukan asesmen cepat", w.at + "/formulir/F2"} {
 		if !a.has(s) {
 			t.Errorf("the page lacks %q", s)
 		}
@@ -286,7 +286,7 @@ func TestConsentOnItsPage(t *testing.T) {
 		}
 		w.send(w.at+"/tahap", w.at, "_versi", w.ask(w.at+"/tahap").seen(), "stage", fmt.Sprint(to), "reason", "sudah dinilai Dinsos")
 	}
-	if a = w.ask(w.at + "/berkas"); !a.has("Penerima manfaat (PM)") {
+	if a = w.ask(w.at + "/berkas"); !a.has("Penerima manfaat") {
 		t.Error("served with an agreement, the person is no beneficiary")
 	}
 	end := regexp.MustCompile(`href="(/kasus/[^"]*/tarik)"`).FindStringSubmatch(w.ask(w.at + "/persetujuan").body)
@@ -304,7 +304,7 @@ func TestConsentOnItsPage(t *testing.T) {
 func TestACaseThatMayHaveLeftOnItsPages(t *testing.T) {
 	w := newCaseWorld(t)
 	w.gate.held = casework.Frozen.Because("this case is on offer to another balai; write an addendum, which follows the case")
-	if a := w.ask(w.at); !a.has("Untuk sementara hanya catatan susulan") || !a.has("sedang ditawarkan ke balai lain") || a.has(w.at+"/ubah") {
+	if a := w.ask(w.at); !a.has("Untuk sementara hanya bisa menambah catatan susulan") || !a.has("sedang ditawarkan ke balai lain") || a.has(w.at+"/ubah") {
 		t.Error("the page does not say why the case is not edited, or offers to edit it")
 	}
 	if a := w.ask(w.at + "/catatan"); !a.has(`name="addendum"`) {
@@ -329,7 +329,7 @@ func TestAFrozenCaseOnItsPages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if a := w.ask(w.at); !a.has("Isi kasus dibekukan") || a.has(w.at+"/ubah") {
+	if a := w.ask(w.at); !a.has("isi kasus tidak dapat diubah") || a.has(w.at+"/ubah") {
 		t.Error("the page does not say that the case is frozen, or offers to edit it")
 	}
 	if a := w.post(w.at+"/ubah", "_versi", "1", "urgency", "3d", "basis", "consent"); a.StatusCode != http.StatusLocked {

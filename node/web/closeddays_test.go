@@ -41,7 +41,7 @@ func TestStaffAreAskedAboutAClosedDay(t *testing.T) {
 	var requests *request.Service
 	w := newStrictWorld(t, head, func(c *web.Config) { requests = c.Requests })
 	w.see(w.get("/"), "keputusan bersama tiga menteri", "2027")
-	w.see(w.get("/kalender?perkiraan=1"), "baru perkiraan", "2027-03-10; libur nasional; Idulfitri")
+	w.see(w.get("/kalender?perkiraan=1"), "masih perkiraan", "2027-03-10; libur nasional; Idulfitri")
 	asked, err := requests.TakeDown(t.Context(), head, request.Submission{Name: "Karto", Need: "tongkat"})
 	w.ok(err)
 	page := "/permintaan/" + string(asked.ID)

@@ -235,7 +235,7 @@ func TestTheModeDecidesTheSteps(t *testing.T) {
 func TestABalaiDeclaresItsModeAndSeesThatOfOthers(t *testing.T) {
 	w := newStrictWorld(t, head)
 	w.post("/direktori/balai", "_versi", "0", "name", "Sentra Uji", "mode", "SEP")
-	w.see(w.get("/layanan"), "SEP: asesmen")
+	w.see(w.get("/layanan"), "lalu dirujuk (SEP)")
 	heard := directory.Entry{Owner: "MGL", Version: 1, Body: []byte(`{"code":"MGL","name":"Antasena","mode":"SRP","version":1}`)}
 	w.put(table.Directory, casework.NodeOwner, "MGL", heard)
 	w.see(w.get("/direktori"), "SRP")

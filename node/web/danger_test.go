@@ -59,8 +59,8 @@ func TestPagesSayWhomAnAlertDoesNotReach(t *testing.T) {
 
 	accounts.NoteFailingAlerts(mail, []casework.UserID{ani.User})
 	duty := w.get("/piket")
-	w.see(duty, "Surel terakhir kepada Ani Pekerja gagal")
+	w.see(duty, "Email terakhir kepada Ani Pekerja gagal")
 	w.seeNone(duty, "ani@balai.test")
-	w.see(w.get("/akun"), "Surel terakhir kepada Anda gagal")
-	w.see(w.get("/akun/kabar"), "Surel terakhir kepada Anda gagal")
+	w.see(w.get("/akun"), "Email terakhir kepada Anda gagal")
+	w.see(w.get("/akun/kabar"), "Email terakhir kepada Anda gagal")
 }

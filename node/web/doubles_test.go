@@ -13,7 +13,7 @@ func TestPeopleJudgeDoubles(t *testing.T) {
 	claims := []casework.Claim{named("<b>Paimin</b> Kartodikromo"), stated(casework.ClaimBorn, "1944-03-04")}
 	c := w.open(casework.NotUrgent, claims...)
 	at := "/kasus/" + string(c.ID) + "/ganda"
-	if a := w.get(at); !a.has("Tidak ada kasus lain yang mungkin milik orang ini.") {
+	if a := w.get(at); !a.has("Tidak ada kasus lain yang mirip dengan orang ini.") {
 		t.Errorf("without doubles: %s", a.body)
 	}
 	other := w.open(casework.NotUrgent, claims...).ID
@@ -21,7 +21,7 @@ func TestPeopleJudgeDoubles(t *testing.T) {
 		t.Errorf("undecided: %s", a.body)
 	}
 	a := w.post(at, "other", string(other), "verdict", "same", "why_"+string(other), "ibu sama")
-	if a.StatusCode != http.StatusOK || !a.has("Tersimpan: orang yang sama.") {
+	if a.StatusCode != http.StatusOK || !a.has("Sudah dicatat bahwa ini orang yang sama.") {
 		t.Errorf("joined: %d, %s", a.StatusCode, a.body)
 	}
 	if a := w.get(at); !a.has("Batalkan keputusan") || !a.has("ibu sama") || a.has("Gabungkan:") {

@@ -236,14 +236,14 @@ func TestPossibleDoublesAreShownFirst(t *testing.T) {
 	fields := []string{"name", "Rahmat", "urgency", "24h", "basis", "public task", "standing", "stated"}
 	before := len(w.shelf.Rows())
 	a := w.post("/kasus/baru", fields...)
-	if a.StatusCode != http.StatusOK || !a.has("Mungkin sudah terdaftar") || !a.has("Tetap baru") || !a.has(`href="`+w.at+`"`) {
+	if a.StatusCode != http.StatusOK || !a.has("Mungkin sudah terdaftar") || !a.has("Tetap daftarkan sebagai orang baru") || !a.has(`href="`+w.at+`"`) {
 		t.Fatalf("no warning: %d\n%s", a.StatusCode, a.body)
 	}
 	if after := len(w.shelf.Rows()); after != before {
 		t.Error("something was created before a person decided")
 	}
 	again := w.ask("/kasus/baru?lagi=" + string(w.c.ID))
-	if !again.has("Episode baru") {
+	if !again.has("Kasus baru untuk orang") {
 		t.Error("the page does not say that it is a new episode")
 	}
 	if a = w.send("/kasus/baru", "/kasus/terdaftar", append(fields, "ganda", "baru")...); !a.has("SRK-2026-00002") {

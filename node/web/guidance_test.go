@@ -10,7 +10,7 @@ import (
 func TestAChoiceThatIsMissingIsAskedForInWords(t *testing.T) {
 	w := newCaseWorld(t)
 	w.see(w.post(w.at+"/persetujuan", "scope", "sharing"), "Cara ia menjawab: pilih salah satu", "Yang menjawab: pilih salah satu")
-	w.see(w.post(w.at+"/tahap", "_versi", "1"), "tahap: pilih salah satu", "Hanya bila pelayanan berakhir lebih awal")
+	w.see(w.post(w.at+"/tahap", "_versi", "1"), "tahap: pilih salah satu", "Hanya bila layanan berakhir lebih awal")
 }
 
 func TestAFormHasWordsForASessionThatEnded(t *testing.T) {

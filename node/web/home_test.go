@@ -79,7 +79,7 @@ func TestStaffAnswerRequestsOnTheirPages(t *testing.T) {
 		"appointment.day.d", "24", "appointment.day.m", "11", "appointment.day.y", "2026")
 	family.see(family.get("/status"), "pukul 09.30", "bawa KTP", "Ya, saya datang")
 	staff.post("/permintaan/sampah", "shown", strings.TrimPrefix(at, "/permintaan/")+" 2")
-	staff.see(staff.get("/permintaan?lihat=answered"), "Sampah")
+	staff.see(staff.get("/permintaan?lihat=answered"), "Spam")
 	staff.post(at, "_versi", "3", "buat", "tutup", "outcome", "referred", "agreedBy", "person", "agreedHow", "spoken")
 	family.see(family.get("/status"), "Sudah dirujuk")
 
@@ -110,5 +110,5 @@ func TestAnybodyAsksOrComplains(t *testing.T) {
 	}
 	staff.become(head)
 	staff.post(opened(complaint).Request.URL.Path, "_versi", "1", "outcome", "served", "answer", "Kami minta maaf")
-	family.see(family.get("/status"), "Keluhan Anda sudah dijawab", "Kami minta maaf")
+	family.see(family.get("/status"), "Pengaduan Anda sudah dijawab", "Kami minta maaf")
 }

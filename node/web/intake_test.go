@@ -33,7 +33,7 @@ func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
 	w.see(w.get("/kasus/baru"), `value="3372"`)
 	w.see(w.post("/kasus/baru", append(typed, "lengkap", "f1.berkas.", "ppks", "05")...), `name="f1.berkas.ktp"`, `name="ppks"`, `value="Joko"`)
 	a = w.post("/kasus/baru", append(typed, "_lagi", "", "lanjut", string(known.ID))...)
-	w.see(a, "Episode baru", `value="Joko"`, `value="Rahmat"`) // without it the episode would have no name
+	w.see(a, "Kasus baru untuk orang", `value="Joko"`, `value="Rahmat"`) // without it the episode would have no name
 	// A browser sends the empty hidden field along with the button.
 	w.see(w.post("/kasus/baru", append(typed, "_lagi", "", "ini", string(known.ID))...), "SRK-2026-00002")
 	if o, err := w.load.Get(t.Context(), head, known.ID); err != nil || len(o.Also) != 1 {

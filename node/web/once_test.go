@@ -53,7 +53,7 @@ func TestAFormCountsOnce(t *testing.T) {
 	if n := w.notes(); n != 1 {
 		t.Fatalf("five presses made %d notes", n)
 	}
-	if a := w.do(w.request(at, form)); !a.has("tidak dikerjakan dua kali") {
+	if a := w.do(w.request(at, form)); !a.has("tidak disimpan dua kali") {
 		t.Error("who loads the page again is not told")
 	}
 

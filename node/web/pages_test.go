@@ -86,8 +86,8 @@ func TestErrorPages(t *testing.T) {
 		casework.Forbidden:   {http.StatusForbidden, "Tidak diizinkan", "Not permitted", false},
 		casework.NotFound:    {http.StatusNotFound, "Tidak ditemukan", "Not found", false},
 		casework.Conflict:    {http.StatusConflict, "Keadaannya sudah berubah", "Things have changed", false},
-		casework.Frozen:      {http.StatusLocked, "Kasus sedang dibekukan", "The case is frozen", false},
-		casework.TooMany:     {http.StatusTooManyRequests, "Terlalu sering", "Too many tries", false},
+		casework.Frozen:      {http.StatusLocked, "Kasus ini sedang dirujuk", "This case is being referred", false},
+		casework.TooMany:     {http.StatusTooManyRequests, "Terlalu banyak percobaan", "Too many tries", false},
 		casework.Unavailable: {http.StatusServiceUnavailable, "Belum bisa sekarang", "Not possible now", false},
 		casework.Internal:    {http.StatusInternalServerError, "Ada kesalahan pada sistem", "Something went wrong here", true},
 	} {
@@ -178,7 +178,7 @@ func TestFind(t *testing.T) {
 	add("Siti Aminah", casework.Planning, casework.OnOffer, supervisor.User)
 	w.ok(w.load.Rebuild(t.Context(), nil))
 	a := w.get("/kasus?tahap=4&keadaan=on+offer&milik=1")
-	w.see(a, "Wati &lt;b&gt;", "4 Perencanaan layanan", "Sedang ditawarkan", "Darurat: 24 jam", "perempuan")
+	w.see(a, "Wati &lt;b&gt;", "4 Perencanaan layanan", "Sedang dirujuk", "Darurat", "perempuan")
 	w.see(a, `href="/kasus?keadaan=on+offer&amp;milik=1"`)
 	found := func(a answer) int { return strings.Count(a.body, "SRK-2026-") }
 	if rest := w.next(a); found(a) != 25 || found(rest) != 1 || a.has("Aminah") || rest.has("Aminah") {

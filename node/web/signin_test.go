@@ -131,7 +131,7 @@ func TestStepUpDoesWhatWasMeant(t *testing.T) {
 	w := newWorld(t)
 	w.signIn()
 	w.gate.failure = prove{casework.Forbidden.Because("sign in again to confirm this")}
-	if a := w.get("/kasus?tahap=3"); a.Request.URL.Path != "/masuk/ulang" || !a.has("kata sandi diminta sekali lagi") {
+	if a := w.get("/kasus?tahap=3"); a.Request.URL.Path != "/masuk/ulang" || !a.has("memastikan bahwa ini memang Anda") {
 		t.Fatalf("led to %s", a.Request.URL)
 	}
 	if a := w.prove("salah"); a.StatusCode != http.StatusUnprocessableEntity || !a.has(`role="alert"`) {
@@ -156,7 +156,7 @@ func TestTwoPagesAskForThePassword(t *testing.T) {
 	ask := func(text string) (number string) {
 		t.Helper()
 		a := w.post(w.at+"/catatan", "kind", "visit", "text", text)
-		if a.Request.URL.Path != "/masuk/ulang" || !a.has("Melakukan yang baru saja Anda kirim") {
+		if a.Request.URL.Path != "/masuk/ulang" || !a.has("Melanjutkan yang baru saja Anda kirim") {
 			t.Fatalf("led to %s", a.Request.URL)
 		}
 		return a.Request.URL.Query().Get("untuk")

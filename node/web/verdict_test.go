@@ -34,7 +34,7 @@ func TestVerdict(t *testing.T) {
 	send := func(code string) answer {
 		return w.post("/anggota/BKS", "putusan", "revoke", "code", code, "signature", "{}")
 	}
-	if a := send("BKS"); !a.has("Buktikan bahwa ini Anda") {
+	if a := send("BKS"); !a.has("Masukkan kata sandi sekali lagi") {
 		t.Errorf("nobody asks again who it is: %d at %s", a.StatusCode, a.Request.URL)
 	}
 	if a := w.prove("benar"); a.Request.URL.RequestURI() != "/anggota/BKS?putusan=revoke" || !a.has("petugas lain menyusul") {

@@ -67,7 +67,7 @@ func TestADeviceFromItsCaseToAnotherWorkshop(t *testing.T) {
 	device := w.linkUnder("/bengkel")
 	w.see(w.get("/kasus/"+string(c.ID)+"/alat"), device, "/bengkel/baru?kasus="+c.Number)
 	w.see(w.get("/kasus/"+string(c.ID)+"/rujuk"), "4 antre, 5 minggu", "hanya informasi dan rujukan")
-	w.see(w.get("/direktori?balai=MGL"), "4 antre, 5 minggu", "SRP: informasi")
+	w.see(w.get("/direktori?balai=MGL"), "4 antre, 5 minggu", "Informasi dan rujukan (SRP)")
 	w.now = noon.AddDate(0, 0, 62)
 	w.see(w.post(device, "_versi", "1", "step", "diukur"), "Suparno menunggu paling lama: 62 hari", "Lebih lama dari janji")
 	w.see(w.post(device, "_versi", "2", "cara", "janji", "appointment.y", "2027", "appointment.m", "3", "appointment.d", "1",

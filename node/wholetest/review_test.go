@@ -84,7 +84,7 @@ func (w waysIn) tries(public string) map[string]error {
 		"link":            errOf(w.As("").BehindLink(ctx, client.BehindLinkInput{Code: w.link})),
 		"reply-code":      errOf(w.As("").LookUpReply(ctx, client.LookUpReplyInput{Code: w.code})),
 		"request-code":    page("/status", `value="tambah"`, url.Values{"code": {w.request}}),
-		"partner-account": page("/meja/masuk", "Kirim orang", url.Values{"login": {"endah"}, "password": {nodetest.Password}}),
+		"partner-account": page("/meja/masuk", "Rujuk seseorang", url.Values{"login": {"endah"}, "password": {nodetest.Password}}),
 	}
 }
 

@@ -454,7 +454,7 @@ func (w *bench) byTwoPages(admin, head *person) {
 		return m[1]
 	}
 	at := "/pengguna/" + string(all.Items[i].ID) + "/tautan"
-	post(admin, at, "beri=1", "orang kedua harus menegaskan")
+	post(admin, at, "beri=1", "orang kedua harus mengonfirmasi")
 	_, text := w.send(head, head.browser, "", http.MethodGet, "/penegasan", "", "")
 	code := part(`<code>([A-Z2-7-]{19})</code>`, post(head, part(`action="(/penegasan/[0-9a-f]{32})"`, text), "jawab=ya", "boleh melakukannya sekarang"))
 	if _, text := w.send(admin, admin.browser, "", http.MethodGet, "/penegasan", "", ""); strings.Contains(text, code) {
@@ -464,7 +464,7 @@ func (w *bench) byTwoPages(admin, head *person) {
 	owner := &person{browser: &http.Client{Jar: fresh(w.t)}}
 	post(owner, "/awal/buka", "link="+link, "Kode dari ")
 	typed := "password=sepeda+biru+di+kebun&again=sepeda+biru+di+kebun&second=" + link
-	if status, text := w.send(owner, owner.browser, "", http.MethodPost, "/awal", typed, "application/x-www-form-urlencoded"); status != http.StatusUnprocessableEntity || !strings.Contains(text, "bukan kode dari orang yang menegaskan") {
+	if status, text := w.send(owner, owner.browser, "", http.MethodPost, "/awal", typed, "application/x-www-form-urlencoded"); status != http.StatusUnprocessableEntity || !strings.Contains(text, "bukan kode dari orang yang mengonfirmasi") {
 		w.t.Errorf("the link alone opens the account: %d", status)
 	}
 	post(owner, "/awal", "second="+code, "Hari ini")
