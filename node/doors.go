@@ -152,7 +152,7 @@ func route(rest, pages http.Handler) http.Handler {
 	})
 }
 
-// inboxNews tells open pages when the number of waiting handoffs changes.
+// inboxNews tells open pages when the number of things in the inbox changes.
 type inboxNews struct {
 	db    *store.DB
 	waits *waits.Index
@@ -161,7 +161,7 @@ type inboxNews struct {
 // newsEvery is how often Watch counts.
 const newsEvery = 3 * time.Second
 
-// Now returns the number of waiting handoffs. Its mark is that number plus one, so
+// Now returns the number of things in the inbox. Its mark is that number plus one, so
 // that an empty inbox differs from no mark.
 func (n inboxNews) Now(ctx context.Context, by casework.Actor) (waits.News, error) {
 	inbox, err := n.waits.Inbox(ctx, by)

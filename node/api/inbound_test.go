@@ -36,6 +36,9 @@ func everyInboundCall(w *world, do doer) {
 	lks := do(w, "head", "POST", base+"/partners", `{"name":"LKS Kasih","kind":"lks"}`, 201).Header().Get("Location")
 	do(w, "head", "PUT", lks+"/places", `{"total":20,"free":3}`, 204)
 	do(w, "budi", "GET", base+"/partners.csv?q=kasih", "", 200)
+	do(w, "head", "GET", base+"/inbox?view=all", "", 200)
+	do(w, "budi", "POST", base+"/inbox/search", `{"q":"kasih"}`, 200)
+	do(w, "budi", "GET", base+"/sent", "", 200)
 	const scan = "--b\r\nContent-Disposition: form-data; name=title\r\n\r\n12/2026\r\n" +
 		"--b\r\nContent-Disposition: form-data; name=file; filename=a.pdf\r\n\r\n%PDF-1.4\r\n--b--\r\n"
 	do(w, "head", "POST", lks+"/scans", scan, 201, header("Content-Type", "multipart/form-data; boundary=b")).into(&made)

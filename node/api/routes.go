@@ -31,6 +31,7 @@ func (a *API) addRoutes() {
 	a.familyRoutes()
 	a.taskRoutes()
 	a.dayRoutes()
+	a.inboxRoutes()
 	a.assistRoutes()
 	a.dangerRoutes()
 	a.trainingRoutes()

@@ -1399,6 +1399,18 @@ func (c *Client) SettleInbound(ctx context.Context, id string, in ReferralReadin
 	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/settle", Body: in})
 }
 
+// ListInbox calls GET /api/v1/inbox.
+// What came in by any door: what is urgent first, then by deadline.
+func (c *Client) ListInbox(ctx context.Context, q ListInboxQuery) (Items, error) {
+	return call[Items](ctx, c, Request{Method: "GET", Path: "/api/v1/inbox", Query: values(q)})
+}
+
+// SearchInbox calls POST /api/v1/inbox/search.
+// What came in, answered or not, by a name or by the number of any balai or partner; nothing searched for stands in an address.
+func (c *Client) SearchInbox(ctx context.Context, in InboxSearch) (Items, error) {
+	return call[Items](ctx, c, Request{Method: "POST", Path: "/api/v1/inbox/search", Body: in})
+}
+
 // ListIncidents calls GET /api/v1/incidents.
 // All incidents, newest first.
 func (c *Client) ListIncidents(ctx context.Context) (Page[Breach], error) {
@@ -2189,6 +2201,12 @@ func (c *Client) ConfirmSecond(ctx context.Context, second string) (Second, erro
 // Refuse it, or take back what you asked.
 func (c *Client) RefuseSecond(ctx context.Context, second string) (Second, error) {
 	return call[Second](ctx, c, Request{Method: "POST", Path: "/api/v1/seconds/" + segment(second) + "/refuse"})
+}
+
+// ListSent calls GET /api/v1/sent.
+// What was prepared here, or sent to other balai and to partners, in the same order.
+func (c *Client) ListSent(ctx context.Context, q ListSentQuery) (Items, error) {
+	return call[Items](ctx, c, Request{Method: "GET", Path: "/api/v1/sent", Query: values(q)})
 }
 
 // SignIn calls POST /api/v1/sign-in.

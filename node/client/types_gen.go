@@ -2231,6 +2231,12 @@ type InboundReferrals struct {
 	Counts map[string]int    `json:"counts"`         // How many each filter has
 }
 
+// InboxSearch is the schema InboxSearch of the OpenAPI document.
+type InboxSearch struct {
+	Cursor string `json:"cursor,omitempty"` // next of the page before
+	Q      string `json:"q"`
+}
+
 // Incident is the schema Incident of the OpenAPI document.
 type Incident struct {
 	Day     string `json:"day"`
@@ -2341,6 +2347,59 @@ type IssuedCode struct {
 	ID     string `json:"id"`
 	Number string `json:"number"`
 	Code   string `json:"code"`
+}
+
+// Item is the schema Item of the OpenAPI document.
+type Item struct {
+	Kind         string    `json:"kind"`               // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Words        string    `json:"words,omitempty"`    // More about it, as somebody wrote it
+	Reason       string    `json:"reason,omitempty"`   // Coded reason of an offer that came to nothing
+	Case         string    `json:"case,omitempty"`     // Where it leads, if it is about a case
+	Number       string    `json:"number,omitempty"`   // Of the case
+	Name         string    `json:"name,omitempty"`     // Of the person, as you may see it
+	Age          string    `json:"age,omitempty"`      // Of the person, if you may read the case: 34, 9-11
+	Handoff      string    `json:"handoff,omitempty"`  // Where it leads, if it is about a handoff
+	Balai        string    `json:"balai,omitempty"`    // The other end
+	Path         string    `json:"path,omitempty"`     // The page it leads to, if elsewhere
+	Due          time.Time `json:"due,omitzero"`       // Deadline
+	At           time.Time `json:"at,omitzero"`        // When a task is to happen, if it has a time of day
+	Where        string    `json:"where,omitempty"`    // Where a task is to happen
+	Stage        uint8     `json:"stage,omitempty"`    // The stage that is to be finished
+	Version      uint64    `json:"version,omitempty"`  // Of a case without a worker, unless it is secret
+	Unit         string    `json:"unit,omitempty"`     // Of such a case
+	Since        time.Time `json:"since,omitzero"`     // Since when it waits
+	Urgency      string    `json:"urgency,omitempty"`  // 24h or 3d, if it is urgent
+	Groups       []string  `json:"groups,omitempty"`   // Secrecy groups that somebody has to decide about
+	Users        []string  `json:"users,omitempty"`    // Who is waited for, in the list of one case
+	Roles        []string  `json:"roles,omitempty"`    // Or whoever has one of these roles
+	Count        int       `json:"count,omitempty"`    // How many cases it is about, if it is about several: ask for this kind to have each
+	Secret       bool      `json:"secret,omitempty"`   // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
+	NeedsBed     bool      `json:"needsBed,omitempty"` // The offer of another balai asks for a bed here
+	Dangers      []string  `json:"dangers,omitempty"`  // What is feared for the person
+	Type         string    `json:"type"`               // request, complaint, referral, handoff, question, letter or prepared
+	ID           string    `json:"id,omitempty"`       // For the calls of its type; a complaint from the public page is a request
+	Door         string    `json:"door"`
+	State        string    `json:"state"`            // waiting, ongoing or ended
+	Status       string    `json:"status,omitempty"` // The state or stage that the calls of its type give
+	Party        string    `json:"party,omitempty"`  // The partner, the place of a request, or who prepared it
+	Way          string    `json:"way,omitempty"`    // By which a complaint came
+	Topic        string    `json:"topic,omitempty"`  // Of a complaint
+	Sex          string    `json:"sex,omitempty"`
+	Group        string    `json:"group,omitempty"`        // Of a collective handoff
+	Staff        string    `json:"staff,omitempty"`        // Who sees to a handoff
+	Notes        []string  `json:"notes,omitempty"`        // Of a handoff: trouble, pending, unreconciled
+	AskersNumber string    `json:"askersNumber,omitempty"` // The number that the asker was given, if another balai gave it
+	Closed       time.Time `json:"closed,omitzero"`        // When it was answered or ended
+}
+
+// Items is the schema Items of the OpenAPI document.
+type Items struct {
+	Items     []Item         `json:"items"`
+	Next      string         `json:"next,omitempty"`      // Cursor of the next page
+	Counts    map[string]int `json:"counts"`              // Of this view, for each door that you may look at
+	Emergency int            `json:"emergency,omitempty"` // How many on all pages need help within 24 hours
+	WentTo    string         `json:"wentTo,omitempty"`    // If the text is the number of a request that was passed on: the balai that has it
+	Partial   bool           `json:"partial,omitempty"`   // The scopes of your token leave a door out
 }
 
 // JudgeDoubleInput is the schema JudgeInBody of the OpenAPI document.
@@ -2751,6 +2810,14 @@ type ListInboundQuery struct {
 	Limit   *int   `url:"limit"`
 }
 
+// ListInboxQuery is the query of [Client.ListInbox].
+type ListInboxQuery struct {
+	Door   string `url:"door"`   // Without it: all that you may look at
+	View   string `url:"view"`   // Without it: waiting
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
 // ListLettersQuery is the query of [Client.ListLetters].
 type ListLettersQuery struct {
 	Kind    string `url:"kind"`
@@ -2845,6 +2912,14 @@ type ListRelativesCSVQuery struct {
 // ListReportsQuery is the query of [Client.ListReports].
 type ListReportsQuery struct {
 	Last string `url:"last"` // Without it: the month that is running
+}
+
+// ListSentQuery is the query of [Client.ListSent].
+type ListSentQuery struct {
+	Door   string `url:"door"`   // Without it: all that you may look at
+	View   string `url:"view"`   // Without it: waiting
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
 }
 
 // ListSitesCSVQuery is the query of [Client.ListSitesCSV].
@@ -4131,6 +4206,7 @@ type PublicRequest struct {
 	Confirmed    bool          `json:"confirmed,omitempty"`    // The asker will come to the appointment
 	MayReply     bool          `json:"mayReply"`               // A reply or an appointment would reach the asker
 	Alike        int           `json:"alike,omitempty"`        // Other unanswered requests from the same network
+	Crowded      bool          `json:"crowded,omitempty"`      // Its network had sent several before it, so it stands behind the others
 	AskersNumber string        `json:"askersNumber,omitempty"` // The number that the asker was given; another one if the request was passed here
 	Free         []Appointment `json:"free,omitempty"`         // Of one request: the times that still have a place
 	Warnings     []Warning     `json:"warnings,omitempty"`     // After a reply: its appointment is on a closed day, outside working hours, or full

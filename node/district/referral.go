@@ -45,8 +45,10 @@ func (s State) Unsent() bool { return chainRights[s] != "" }
 // MaxText is the most characters of a need, an answer or a message.
 const MaxText = 2000
 
+// MaxNumber is the most characters of the number of a letter.
+const MaxNumber = 60
+
 const (
-	maxNumber   = 60
 	maxEntries  = 100 // steps, messages or visits of one referral
 	maxPending  = 200 // unanswered referrals of one partner
 	newsDays    = 7   // to tell a sender on paper what happened
@@ -89,7 +91,7 @@ func (t ReferralText) claims() []casework.Claim {
 
 // check is as strict as an intake, so that whatever was sent can become a case.
 func (t ReferralText) check(today casework.Day) (f casework.Checker) {
-	f.Text("number", t.Number, maxNumber)
+	f.Text("number", t.Number, MaxNumber)
 	for _, c := range t.claims() {
 		c.Standing = casework.Stated
 		for _, fault := range append(c.Check(), casework.CheckBirths("", []casework.Claim{c}, today)...) {

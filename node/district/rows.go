@@ -106,7 +106,7 @@ func (r *room) save(tx casework.Tx, rec *record) error {
 // send puts a referral before the balai, with the time that the balai has for its answer.
 func (r *room) send(tx casework.Tx, rec *record, at time.Time) error {
 	var f casework.Checker
-	f.Need("number", rec.file.Number, maxNumber)
+	f.Need("number", rec.file.Number, MaxNumber)
 	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
 	rec.State, rec.Sent, rec.Due = Sent, at, at.Add(term)
 	return cmp.Or(err, casework.Faulty(f...), care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure()))
@@ -197,7 +197,7 @@ func (r InboundReferral) matches(filter string) bool {
 func (q Query) page(all []InboundReferral, filters []string) (InboundReferrals, error) {
 	var f casework.Checker
 	f.OneOfOrEmpty("filter", q.Filter, filters...)
-	f.Text("number", q.Number, maxNumber)
+	f.Text("number", q.Number, MaxNumber)
 	out := InboundReferrals{Items: []InboundReferral{}, Counts: map[string]int{}}
 	for _, r := range all {
 		for _, filter := range filters {

@@ -97,7 +97,7 @@ func (d *day) tenAtOnce() {
 		ids = append(ids, d.here.Open(fmt.Sprintf("Orang %c Contoh", 'A'+i), nil).ID)
 	}
 	from, to := d.at(d.here, "head"), d.at(d.there, "head")
-	from.visit("/rujukan")
+	from.visit("/direktori/keluar")
 	from.click("Rujukan kolektif")
 	for _, id := range ids {
 		from.pick("cases", string(id))

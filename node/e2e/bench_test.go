@@ -9,7 +9,7 @@ import (
 )
 
 // deskPages are what is measured.
-var deskPages = []string{"/", "/kasus", "/kasus/{case}", "/loket", "/rujukan?bagian=tunggu"}
+var deskPages = []string{"/", "/kasus", "/kasus/{case}", "/loket", "/kotak"}
 
 // BenchmarkFirstPaint loads pages with an empty cache over 400 kbit/s with 400 ms
 // there and back, on a processor six times as slow, and says when the first words

@@ -10,7 +10,7 @@ import (
 )
 
 var districtPages = []pageRow{
-	{name: "sent by partners", as: "worker", path: "/kiriman", says: "Kiriman mitra"},
+	{name: "sent by partners", as: "worker", path: "/kiriman", says: "Catat surat masuk"},
 	{name: "letter of a partner, wrong", as: "desk", path: "/kiriman/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "letter of a partner", as: "worker", path: "/kiriman/baru", says: "Terima dan buka kasus", do: func(p *tab) {
 		p.fill("partner", "M00001")

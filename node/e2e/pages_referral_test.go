@@ -1,9 +1,12 @@
 package e2e_test
 
 var referralPages = []pageRow{
-	{name: "handoffs", as: "head", path: "/rujukan?bagian=tunggu", says: "Menunggu balai lain"},
-	{name: "handoffs, nothing", as: "head", path: "/rujukan?bagian=selesai", says: "Belum ada rujukan yang selesai"},
-	{name: "handoffs to answer", as: "head", at: "mgl", path: "/rujukan", says: "Perlu jawaban"},
+	{name: "inbox", as: "head", at: "mgl", path: "/kotak", says: "Jawab rujukan"},
+	{name: "inbox, answered", as: "desk", path: "/kotak?lihat=ended", says: "Lihat semua yang menunggu jawaban"},
+	{name: "what was sent", as: "head", path: "/direktori/keluar", says: "Belum dikirim"},
+	{name: "handoffs", as: "head", path: "/rujukan?bagian=tunggu", says: "rujukan keluar masih berjalan"},
+	{name: "handoffs, nothing", as: "head", path: "/rujukan?bagian=selesai", says: "Tidak ada apa-apa"},
+	{name: "handoffs to answer", as: "head", at: "mgl", path: "/rujukan", says: "menunggu jawaban"},
 	{name: "handoffs, forbidden", as: "admin", path: "/rujukan", says: "Tidak diizinkan"},
 	{name: "handoff sent", as: "head", path: "/rujukan/{handoff}", says: "Tarik kembali"},
 	{name: "handoff to answer", as: "head", at: "mgl", path: "/rujukan/{handoff}", says: "Terima"},
@@ -37,7 +40,7 @@ var referralPages = []pageRow{
 	{name: "partner", as: "head", path: "/mitra/baru", says: "Perjanjian kerja sama"},
 	{name: "partner, wrong", as: "head", path: "/mitra/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "letters to partners", as: "worker", path: "/rujukan/luar", says: "RSUD Contoh"},
-	{name: "letters to partners, none", as: "worker", path: "/rujukan/luar?keadaan=closed", says: "Tidak ada surat ke mitra"},
+	{name: "letters to partners, none", as: "worker", path: "/rujukan/luar?keadaan=closed", says: "Tidak ada apa-apa"},
 	{name: "letter sent to a partner", as: "head", path: "/rujukan/luar/{outside}", says: "Kode balasan"},
 	{name: "letter to a partner", as: "head", path: "/kasus/{case}/rujuk/mitra", says: "RSUD Contoh"},
 	{name: "reply", path: "/balas", says: "Kode balasan"},

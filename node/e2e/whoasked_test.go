@@ -93,13 +93,13 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	}
 	deskThere.signIn("desk")
 	deskThere.reads(c, "/", "Baca dan jawab")
-	for path, field := range map[string]string{"/permintaan": "nomor", "/kasus": "text"} {
+	for path, field := range map[string]string{"/kotak": "nomor", "/kasus": "text"} {
 		search(deskThere, path, field)
 		deskThere.see("sering jatuh", "pemohon mengenalnya sebagai "+number)
 	}
 	deskThere.follow(c, "Baca dan jawab")
 	deskThere.click("Buka kasus")
-	search(deskThere, "/permintaan", "nomor")
+	search(deskThere, "/kotak", "nomor")
 	deskThere.see("sudah menjadi kasus")
 	supervisor.signIn("supervisor")
 	supervisor.follow(c, "Tugaskan")
@@ -130,7 +130,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	if family.says("Daeng") || family.says("Melati") {
 		t.Errorf("the page says too much:\n%s", family.text())
 	}
-	search(desk, "/permintaan", "nomor")
+	search(desk, "/kotak", "nomor")
 	desk.see("Sudah diteruskan ke Gau Mabaji")
 
 	worker.visit("/kasus/" + id + "/orang")

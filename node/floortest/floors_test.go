@@ -77,6 +77,7 @@ var floors = map[string][]string{
 	"node/report":    {"node/casework", "node/outreach", "node/access", "node/partner"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},
 	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
+	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
 	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
@@ -124,7 +125,7 @@ func pagesOf(room string) []string {
 var forDoors = []string{
 	"node/casework", "node/membership", "node/once", "node/workshop", "node/outreach", "node/programme",
 	"node/counter",
-	"node/request",
+	"node/request", "node/inbox",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
 	"node/district", "node/letter", "node/partner", "node/report", "node/training", "node/waits",
 }

@@ -119,7 +119,7 @@ var workChecks = []check{
 		known:    working,
 		impact:   "A file that belongs to an accepted handoff is not here yet.",
 		step:     "Telephone the balai that sends it: its node must be on.",
-		page:     "/rujukan",
+		page:     "/kotak?pintu=balai&lihat=all",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Work.Fetching > waitsLong, "A packet does not arrive", fmt.Sprintf("the oldest was accepted %s ago", span(f.Work.Fetching)))
 		},
@@ -131,7 +131,7 @@ var workChecks = []check{
 		known:    working,
 		impact:   "A handoff is past the date of its next step.",
 		step:     "Open the handoffs and telephone the other balai.",
-		page:     "/rujukan",
+		page:     "/direktori/keluar",
 		find: func(f Facts, _ *History) []finding {
 			var parts []string
 			total := 0
@@ -144,7 +144,7 @@ var workChecks = []check{
 	},
 	{
 		code: "answers.overdue", severity: Mild, causes: []string{"clock.off"}, known: working,
-		impact: "Another balai waits for our answer.", step: "Ask the head to answer what waits.", page: "/rujukan",
+		impact: "Another balai waits for our answer.", step: "Ask the head to answer what waits.", page: "/kotak?pintu=balai",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Work.Overdue > 0, "Offers wait for our answer", fmt.Sprintf("%d for two working days or longer", f.Work.Overdue))
 		},

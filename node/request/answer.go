@@ -122,7 +122,7 @@ func (s *Service) appoint(r *record, a Appointment, strict bool) ([]casework.War
 	}
 	err = cmp.Or(err, r.hold(a))
 	r.MeetsOfCase = r.Case != ""
-	return doubts, cmp.Or(err, r.waitFrom(a.in(s.cfg.Zone)))
+	return doubts, cmp.Or(err, r.waitFrom(a.In(s.cfg.Zone)))
 }
 
 // maxAhead is how many days an appointment may keep a request off everybody's page.

@@ -27,7 +27,8 @@ func ParseAppointment(key string) Appointment {
 	return Appointment{casework.Day(day), clock}
 }
 
-func (a Appointment) in(zone *time.Location) time.Time {
+// In is the moment of the appointment.
+func (a Appointment) In(zone *time.Location) time.Time {
 	t, _ := time.ParseInLocation("2006-01-02 15:04", a.Key(), zone) // check has read it
 	return t
 }

@@ -35,7 +35,7 @@ func (s *Service) bookedAhead(tx casework.Tx, closed func(Appointment) bool) (bo
 	err = tx.Each(table.Appointments, casework.NodeOwner, string(s.cfg.Today()), func(key string, decode func(any) error) (bool, error) {
 		var ids []ID
 		err := decode(&ids)
-		if a := ParseAppointment(key); closed(a) && a.in(s.cfg.Zone).After(s.cfg.Now()) {
+		if a := ParseAppointment(key); closed(a) && a.In(s.cfg.Zone).After(s.cfg.Now()) {
 			all = append(all, ids...)
 		}
 		return true, err
@@ -55,7 +55,7 @@ func (s *Service) bookedAhead(tx casework.Tx, closed func(Appointment) bool) (bo
 func (s *Service) cancelAll(booked []*record) error {
 	for _, r := range booked {
 		err := cmp.Or(r.callOff(), r.waitAtLatest(s.cfg.Now()))
-		if at := r.Cancelled.in(s.cfg.Zone); at.Before(r.Due) {
+		if at := r.Cancelled.In(s.cfg.Zone); at.Before(r.Due) {
 			r.Due = at
 		}
 		r.ToCall = true

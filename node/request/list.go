@@ -27,6 +27,7 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 		Confirmed:    r.ComesTo.Day != "" && r.ComesTo == r.Appointment,
 		MayReply:     r.To == "" && !r.Recalled && !r.Unheard && (r.Case == "" && !r.Unnamed || news.Progress != (caseload.Progress{})),
 		Alike:        max(alike-1, 0),
+		Crowded:      r.Crowded,
 	}, cmp.Or(err1, err2, err3)
 }
 
@@ -124,7 +125,7 @@ func (s *Service) matches(tx *casework.Reader, by casework.Actor, cards []stored
 func (c storedCard) sortKey(view string) listing.Key {
 	key := listing.By.First(c.Answered.IsZero()).Newest(c.Answered).First(!c.Crowded || c.From != "").Oldest(c.WaitsFrom)
 	if view == Appointed {
-		key = listing.By.Oldest(c.Appointment.in(time.UTC))
+		key = listing.By.Oldest(c.Appointment.In(time.UTC))
 	}
 	return key.Text(string(c.ID))
 }

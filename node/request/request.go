@@ -139,6 +139,7 @@ type PublicRequest struct {
 	Confirmed bool        `json:"confirmed,omitempty" doc:"The asker will come to the appointment"`
 	MayReply  bool        `json:"mayReply" doc:"A reply or an appointment would reach the asker"`
 	Alike     int         `json:"alike,omitempty" doc:"Other unanswered requests from the same network"`
+	Crowded   bool        `json:"crowded,omitempty" doc:"Its network had sent several before it, so it stands behind the others"`
 
 	AskersNumber string `json:"askersNumber,omitempty" doc:"The number that the asker was given; another one if the request was passed here"`
 

@@ -155,24 +155,6 @@ func ofClass(on subject) Wait {
 // lacksWorker reports whether an errand is that nobody looks after a case.
 func lacksWorker(kind string) bool { return kind == NoWorker || kind == WorkerLeft }
 
-// Inbox returns how many handoffs from other balai wait for by.
-func (x *Index) Inbox(ctx context.Context, by casework.Actor) (n int, err error) {
-	if err := x.Refresh(ctx); err != nil {
-		return 0, err
-	}
-	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool {
-		return f.Handoff == "" || !slices.Contains([]string{ToAnswer, Travels, ToHandOver, Serves}, f.Kind)
-	})
-	if len(list) == 0 {
-		return 0, nil
-	}
-	err = x.cfg.Plain(func(tx casework.Tx) error {
-		list, err = x.shown(tx, by, list)
-		return err
-	})
-	return len(list), err
-}
-
 // Dues returns the tasks of a user in all cases, or of everybody if of is empty.
 func (x *Index) Dues(ctx context.Context, of casework.UserID) (list []care.Due, err error) {
 	if err := x.Refresh(ctx); err != nil {

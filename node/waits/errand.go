@@ -122,5 +122,5 @@ func (e Errand) Place() string {
 // News is what an open page is told.
 type News struct {
 	Mark  uint64 // grows with every change
-	Inbox int    // handoffs that wait for an answer here
+	Inbox int    // what came in and waits: see Index.Inbox
 }

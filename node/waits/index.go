@@ -55,6 +55,7 @@ type Index struct {
 
 	unclassed map[*entry]struct{} // cases whose secrecy the head has yet to decide about
 	marked    map[*entry]struct{} // open cases with a sign of danger
+	cameIn    map[*entry]struct{} // what stands in the inbox
 
 	signed    []string  // the months whose report is signed, in order
 	firstCase time.Time // when the first case was opened
@@ -268,6 +269,7 @@ func (x *Index) put(r row, t *entry) {
 		delete(x.things, r)
 		delete(x.unclassed, old)
 		delete(x.marked, old)
+		delete(x.cameIn, old)
 		if old.isOpenCase() {
 			x.tally.remove(old)
 		}
@@ -293,6 +295,9 @@ func (x *Index) put(r row, t *entry) {
 	}
 	if t.watch != nil {
 		x.marked[t] = struct{}{}
+	}
+	if slices.ContainsFunc(t.waits, Wait.cameIn) {
+		x.cameIn[t] = struct{}{}
 	}
 	if t.unclassed {
 		x.unclassed[t] = struct{}{}

@@ -27,9 +27,8 @@ func (r *reader) ofPublicRequest(t *entry, q request.Card) ([]Wait, error) {
 	return ofPublicRequest(q, c, r.staff), err
 }
 
-// ofPublicRequest lets a request wait for the front desk, and once it is due for the head too. It is
-// never urgent, because a stranger could then make telephones ring at night.
-func ofPublicRequest(q request.Card, c *casework.Case, staff Staff) (list []Wait) {
+// OfRequest is the errand of a request without an answer.
+func OfRequest(q request.Card) Errand {
 	e := Errand{Kind: RequestWaits, Words: q.ID.Number(), Path: "/permintaan/" + string(q.ID), Since: q.At, Due: q.Due}
 	switch {
 	case q.Complaint:
@@ -41,6 +40,13 @@ func ofPublicRequest(q request.Card, c *casework.Case, staff Staff) (list []Wait
 	case q.Withdrawn:
 		e.Kind = RequestWithdrawn
 	}
+	return e
+}
+
+// ofPublicRequest lets a request wait for the front desk, and once it is due for the head too. It is
+// never urgent, because a stranger could then make telephones ring at night.
+func ofPublicRequest(q request.Card, c *casework.Case, staff Staff) (list []Wait) {
+	e := OfRequest(q)
 	switch {
 	case q.Complaint:
 		list = staff.escalate(e, casework.WriteReport, casework.Supervisor, chiefs, q.Due)
@@ -67,7 +73,7 @@ const requestsShownSingly = 3
 func foldRequests(list []candidate) []candidate {
 	kinds := []string{RequestWaits, RequestWithdrawn, RequestPassed, RequestComplains}
 	folds := func(f candidate) bool { return f.on.id == "" && slices.Contains(kinds, f.Kind) }
-	n, many := 0, Errand{Kind: ManyRequests, Path: "/permintaan"}
+	n, many := 0, Errand{Kind: ManyRequests, Path: "/kotak"}
 	for _, f := range list {
 		if folds(f) {
 			if n++; n == 1 || f.Due.Before(many.Due) {

@@ -111,7 +111,7 @@ func (x *Index) readAll(ctx context.Context) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.things, x.whom, x.about = make(map[row]*entry, len(found)), map[addressee]map[*entry]struct{}{}, map[casework.CaseID]map[row]struct{}{}
-	x.unclassed, x.marked = map[*entry]struct{}{}, map[*entry]struct{}{}
+	x.unclassed, x.marked, x.cameIn = map[*entry]struct{}{}, map[*entry]struct{}{}, map[*entry]struct{}{}
 	x.tally = tally{cases: map[caseKind]map[caseTraits]*caseGroup{}, beds: map[care.ID]int{}}
 	for r, t := range found {
 		x.put(r, t)

@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.6e5b82465365.css"
+	styleFile  = "/aset/app.84994c188f24.css"
 	scriptFile = "/aset/app.933c29bef43c.js"
 )
 

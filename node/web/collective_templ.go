@@ -254,10 +254,6 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.Back("/rujukan", words.T(ctx, "handoff.back")).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
 		return nil
 	})
 }

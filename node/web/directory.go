@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/directory"
@@ -21,6 +23,26 @@ func (s *Site) directoryRoutes() {
 	s.page("GET /direktori/lokasi/periksa", (*visit).siteCheckPage, OnlyForm, casework.SetUp)
 	s.page("POST /direktori/lokasi/periksa", (*visit).saveSiteCheck, "checkSite", casework.SetUp)
 	s.page("POST /direktori/lokasi/{row}/hapus", (*visit).dropSiteCheck, "dropSiteCheck", casework.SetUp)
+}
+
+// showAmongOthers shows a page of the section Balai lain under its tabs.
+func (v *visit) showAmongOthers(p ui.PageProps, body templ.Component) error {
+	for _, tab := range []struct {
+		href, label string
+		right       casework.Action
+	}{
+		{"/direktori", "others.directory", casework.ReadStatus},
+		{sentListPath, "inbox.title.out", casework.PrepareAnswer},
+		{questionsPath, "others.questions", casework.PrepareAnswer},
+		{"/mitra", "partner.title", casework.Find},
+		{"/direktori/lks", "others.institutions", casework.ReadStatus},
+		{"/antrean", "queue.title", casework.ReadStatus},
+	} {
+		if v.may(tab.right) {
+			p.Tabs = append(p.Tabs, ui.Tab{Href: tab.href, Label: v.t(tab.label), Current: tab.href == v.r.URL.Path})
+		}
+	}
+	return v.show(p, body)
 }
 
 // emptyRows are how many places more than there are the form has room for.

@@ -44,10 +44,10 @@ func (v *visit) directoryPage() error {
 	d := directoryView{found: filterBalai(all, v.query), chips: v.directoryChips(all)}
 	page := ui.PageProps{Title: v.t("directory.title"), OwnHead: true}
 	if len(d.found) == 1 && v.query("balai")+v.query("cari") != "" {
-		return v.show(page, balaiBody(v, d.found[0]))
+		return v.showAmongOthers(page, balaiBody(v, d.found[0]))
 	}
 	v.arrangeDirectory(&d)
-	return v.show(page, directoryBody(v, v.filterForm("cari", "layanan"), d))
+	return v.showAmongOthers(page, directoryBody(v, v.filterForm("cari", "layanan"), d))
 }
 
 func filterBalai(all []directory.Candidate, query func(string) string) []directory.Candidate {

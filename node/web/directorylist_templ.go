@@ -347,10 +347,6 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.More("/direktori/lks", v.t("institutions.title")).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
 		if v.may(casework.SetUp) {
 			templ_7745c5c3_Err = ui.More("/direktori/balai", words.T(ctx, "directory.own")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
@@ -448,10 +444,6 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				templ_7745c5c3_Err = balaiRegisters(v, c.Profile).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				templ_7745c5c3_Err = ui.Back("/direktori", words.T(ctx, "directory.title")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -662,10 +654,6 @@ func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, ne
 			}
 		}
 		templ_7745c5c3_Err = ui.Pager(v.firstPageURL(), v.pageURL(next)).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		templ_7745c5c3_Err = ui.Back("/direktori", v.t("directory.title")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

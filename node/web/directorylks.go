@@ -51,7 +51,7 @@ func (v *visit) institutionsPage() error {
 	}
 	page, next := pageOf(v, shown, func(i sharedInstitution) string { return string(i.balai.Profile.Code) + i.Name })
 	props := ui.PageProps{Title: v.t("institutions.title"), Head: v.t("institutions.heading"), Lead: v.t("institutions.about")}
-	return v.show(props, institutionsBody(v, chips, page, next))
+	return v.showAmongOthers(props, institutionsBody(v, chips, page, next))
 }
 
 func institutionTable(all []sharedInstitution, lang casework.Language) listing.Table {

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"net/url"
-	"strconv"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/inbox"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -16,14 +16,11 @@ import (
 // Handoffs can also say what would be sent before it is sent.
 type Handoffs interface {
 	referral.Service
-	// CountTurns counts the open handoffs in the list of by, by whose turn it is.
-	CountTurns(by casework.Actor) (map[string]int, error)
 	// Onward is the offer that sends on somebody who was received here.
 	Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward) (referral.NewOffer, error)
 }
 
 func (s *Site) handoffRoutes() {
-	s.page("GET /rujukan", (*visit).handoffsPage, "listHandoffs", casework.PrepareAnswer)
 	s.page("POST /rujukan", (*visit).handoffsBulk, "assignHandoffs readHandoff", casework.PrepareAnswer)
 	s.page("GET /rujukan/kolektif", (*visit).collectivePage, "listCases directory", casework.Find)
 	s.page("POST /rujukan/kolektif", (*visit).collective, "offerGroup prepare", casework.PrepareOffer, casework.Offer)
@@ -45,73 +42,12 @@ func (s *Site) handoffRoutes() {
 	s.page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", casework.ReadStatus)
 }
 
-// parts of the list, by the word in the address.
-var handoffParts = []struct{ word, state string }{
-	{"jawab", referral.Ours}, {"tunggu", referral.Theirs}, {"selesai", "ended"},
-}
-
-// handoffQuery reads the filter of the list.
-func (v *visit) handoffQuery() (q referral.HandoffQuery, part string) {
-	q = referral.HandoffQuery{Limit: perPage, Cursor: v.query("dari"), Other: casework.BalaiCode(v.query("balai"))}
-	part, q.State = handoffParts[0].word, handoffParts[0].state
-	for _, p := range handoffParts {
-		if v.query("bagian") == p.word {
-			part, q.State = p.word, p.state
-		}
-	}
-	q.State = cmp.Or(v.query("keadaan"), q.State)
-	if q.State != "ended" {
-		q.Order = referral.ByUrgency
-	}
-	q.Staff = casework.UserID(v.query("oleh"))
-	switch due := v.query("tenggat"); due {
-	case "":
-	case pastDue:
-		q.Late = true
-	default:
-		days, err := strconv.Atoi(due)
-		if err != nil {
-			days = -1 // refused with the words for a wrong number
-		}
-		q.Within = days
-	}
-	return q, part
-}
-
-func (v *visit) handoffsPage() error {
-	q, part := v.handoffQuery()
-	page, err := v.cfg.Handoffs.List(v.ctx, v.by, q)
-	if err != nil {
-		return err
-	}
-	waiting, err := v.cfg.Handoffs.Preparations(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	f := v.filterForm("bagian", "balai", "keadaan", "tenggat", "oleh")
-	return v.show(ui.PageProps{Title: v.t("handoff.title")}, handoffsBody(v, f, part, page, waiting, v.colleagues()))
-}
-
-// handoffPartChips count what is open. The list is shown even if that fails.
-func (v *visit) handoffPartChips(part string) []ui.NavItem {
-	counts, err := v.cfg.Handoffs.CountTurns(v.by)
-	if err != nil {
-		v.cfg.Log.Warn("the handoffs could not be counted", "request", v.id, "err", err)
-		counts = nil
-	}
-	chips := v.optionChips("bagian", part, v.options("handoff.part", "jawab", "tunggu", "selesai"))
-	for i, p := range handoffParts {
-		chips[i].Count = counts[p.state]
-	}
-	return chips
-}
-
 // handoffsBulk does one thing to all handoffs that were ticked. Nobody accepts
 // or declines in bulk.
 func (v *visit) handoffsBulk() error {
 	f := v.plain()
 	ids := ui.Chosen[casework.HandoffID](f, "h")
-	back := localPath("/rujukan?" + f.Value("asal"))
+	back := localPath(cmp.Or(f.Value("kembali"), "/rujukan?"+f.Value("asal")))
 	if len(ids) == 0 {
 		v.tell(v.t("handoff.bulk.none"))
 		return v.to(back)
@@ -180,8 +116,8 @@ func otherBalai(h referral.Handoff) casework.BalaiCode {
 }
 
 // stageKind is how a stage is shown.
-func stageKind(h referral.Handoff) string {
-	switch h.Stage {
+func stageKind(stage string) string {
+	switch stage {
 	case "accepted", "received", "closed", "in-service", "reported":
 		return ui.Good
 	case "declined", "withdrawn", "expired", "cancelled", "lapsed", "rejected":
@@ -226,21 +162,11 @@ func (v *visit) optionChips(name, chosen string, options []ui.Option) (chips []u
 	return chips
 }
 
-// handoffLineProps says of a handoff in a list where it goes and until when.
-func (v *visit) handoffLineProps(h referral.Handoff) ui.LineProps {
-	line := ui.LineProps{Href: "/rujukan/" + string(h.ID), Note: v.directionWords(h)}
-	if h.Secret {
-		line.Href, line.Act = "", ui.GoTo("/izin", v.t("handoff.secret.grant"))
-	}
-	kind, left := v.deadline(h.Deadline)
-	line.When, line.Late = left, kind == ui.Bad
-	line.WhenNote = words.ShortDate(v.ctx, cmp.Or(h.Deadline, h.Ended))
-	return line
-}
-
-func (v *visit) handoffOptions(list []referral.Handoff) (options []ui.Option) {
-	for _, h := range list {
-		options = append(options, ui.Option{Value: string(h.ID), Label: v.handoffSubject(h) + " " + v.directionWords(h)})
+func (v *visit) handoffOptions(list []inbox.Item) (options []ui.Option) {
+	for _, it := range list {
+		if it.Type == "handoff" {
+			options = append(options, ui.Option{Value: it.ID, Label: words.Dotted(v.itemTitle(it), it.Number, spokenBalai(it.Balai))})
+		}
 	}
 	return options
 }

@@ -46,7 +46,7 @@ func (d *tray) Get(context.Context, casework.Actor, casework.HandoffID) (referra
 }
 
 func (d *tray) List(_ context.Context, _ casework.Actor, q referral.HandoffQuery) (p casework.Page[referral.Handoff], err error) {
-	if q.Group == "" || q.Group == d.h.Group {
+	if d.h.ID != "" && (q.Box == "" || q.Box == d.h.Box) && (q.Group == "" || q.Group == d.h.Group) {
 		p.Items = []referral.Handoff{d.h}
 	}
 	if q.State == "ended" || q.Late || q.Staff != d.h.Staff && q.Staff != "" {
@@ -161,8 +161,9 @@ func TestHandoffPages(t *testing.T) {
 		id, en   []string
 		wouldNot string
 	}{
-		"list":      {"/rujukan", []string{"Perlu jawaban", "dari Magelang", "Dikirim", "1 hari lagi", "Rujukan ke Sentra Antasena (MGL)", "S. R., perempuan"}, []string{"Needs our answer", "from Magelang", "Offered", "1 day left"}, "kursi"},
-		"ended":     {"/rujukan?bagian=selesai", []string{"Belum ada rujukan yang selesai"}, []string{"No handoff has ended yet"}, "dari Magelang"},
+		"list":      {"/rujukan", []string{"1 menunggu jawaban", "Antasena", "Besok", "S. R.", "perempuan"}, []string{"1 waits for an answer", "Tomorrow"}, "kursi"},
+		"sent":      {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena (MGL)", "Menunggu persetujuan kepala"}, []string{"Not sent yet"}, "S. R."},
+		"ended":     {"/kotak?lihat=ended", []string{"Tidak ada apa-apa"}, []string{"There is nothing in this list"}, "S. R."},
 		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Usulkan balai lain"}, []string{"Accept", "Propose another balai", "Reason for the handoff"}, "<roda>"},
 		"balai":     {"/rujukan/" + hid, []string{"Sentra Antasena (MGL)"}, []string{"Sentra Antasena (MGL)"}, "Disarankan ke balai"},
 		"group":     {"/rujukan/kelompok/" + group, []string{"Jawaban untuk tiap orang", "S. R."}, []string{"Answer for each person"}, "<roda>"},
@@ -248,15 +249,14 @@ func TestHandoffSteps(t *testing.T) {
 	}
 }
 
-// TestFilterHandoffs narrows the list by deadline and officer, and takes each
-// filter away again.
+// TestFilterHandoffs narrows the list by deadline and officer, and offers the whole list again.
 func TestFilterHandoffs(t *testing.T) {
 	w := newWorld(t, desks(&tray{h: offered()}))
 	w.signIn()
 	at := "/rujukan?bagian=jawab&oleh=" + hid + "&tenggat="
 	for query, want := range map[string][]string{
-		"/rujukan?tenggat=3": {"dari Magelang", `href="/rujukan"`, "dalam 3 hari, atau sudah lewat"},
-		at + "lewat":         {"Tidak ada rujukan yang cocok", `href="/rujukan?bagian=jawab&amp;oleh=` + hid + `"`, `href="/rujukan?bagian=jawab&amp;tenggat=lewat"`},
+		"/rujukan?tenggat=3": {"S. R.", `href="/kotak?pintu=balai"`, "dalam 3 hari, atau sudah lewat"},
+		at + "lewat":         {"Tidak ada apa-apa", `href="/kotak?pintu=balai"`},
 	} {
 		a := w.get(query)
 		for _, s := range want {

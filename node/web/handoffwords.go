@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -229,52 +228,11 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 	return f
 }
 
-func (v *visit) handoffChips(staff []casework.Colleague) (chips []ui.NavItem) {
-	without := func(name, label string) {
-		chips = append(chips, ui.NavItem{Href: v.urlWithout(name), Label: v.t("handoff.filter.drop", "filter", label)})
-	}
-	if s := v.query("keadaan"); s != "" && v.knows("handoff.stage."+s) {
-		without("keadaan", v.t("handoff.stage."+s))
-	}
-	if b := v.query("balai"); b != "" {
-		without("balai", b)
-	}
-	add := func(name string, options []ui.Option) {
-		value := v.query(name)
-		if value == "" {
-			return
-		}
-		label := value
-		if i := slices.IndexFunc(options, func(o ui.Option) bool { return o.Value == value }); i >= 0 {
-			label = options[i].Label
-		}
-		without(name, label)
-	}
-	add("tenggat", v.dueWithinOptions())
-	add("oleh", v.seenToByOptions(staff))
-	return chips
-}
-
-// pastDue is the word in the address for what is past its deadline.
-const pastDue = "lewat"
-
 // dueWithinOptions are the deadlines that the list may be narrowed to.
 func (v *visit) dueWithinOptions() []ui.Option {
 	out := []ui.Option{{Label: v.t("handoff.all")}, {Value: pastDue, Label: v.t("handoff.deadline.over")}}
 	for _, days := range []int{1, 3, 7} {
 		out = append(out, ui.Option{Value: strconv.Itoa(days), Label: v.n("handoff.deadline.within", days)})
-	}
-	return out
-}
-
-// seenToByOptions are the officers that the list may be narrowed to, the reader
-// first.
-func (v *visit) seenToByOptions(staff []casework.Colleague) []ui.Option {
-	out := []ui.Option{{Label: v.t("handoff.all")}, {Value: string(v.by.User), Label: v.t("handoff.mine")}}
-	for _, c := range staff {
-		if c.ID != v.by.User {
-			out = append(out, ui.Option{Value: string(c.ID), Label: c.Name})
-		}
 	}
 	return out
 }

@@ -105,7 +105,7 @@ func TestAnybodyAsksOrComplains(t *testing.T) {
 		staff.see(opened(family.post("/minta", "need", "tongkat", "asker", "Marni", "relation", relation)), "Marni · "+words)
 	}
 	complaint := family.post("/adu", "topic", "petugas", "need", "dibentak")
-	if staff.get("/permintaan").has("dibentak") {
+	if staff.get("/kotak").has("dibentak") {
 		t.Error("a caseworker reads a complaint")
 	}
 	staff.become(head)

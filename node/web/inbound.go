@@ -15,7 +15,6 @@ import (
 
 // inboundRoutes are the staff's pages about the people whom partners send.
 func (s *Site) inboundRoutes() {
-	s.page("GET /kiriman", (*visit).inboundListPage, "listInbound listInboundCSV", access.AnswerRequests)
 	s.page("GET /kiriman/baru", (*visit).paperInboundPage, OnlyForm, access.AnswerRequests)
 	s.page("POST /kiriman/baru", (*visit).enterInbound, "enterInbound", access.AnswerRequests)
 	s.page("GET /kiriman/{kiriman}", (*visit).inboundPage, "getInbound", access.AnswerRequests)
@@ -47,17 +46,6 @@ func (v *visit) inboundChips(filters []string, counts map[string]int) (chips []u
 	return chips
 }
 
-func (v *visit) inboundListPage() error {
-	if v.wantsTable() {
-		return v.takeAway(v.cfg.District.Table(v.ctx, v.by, v.inboundQuery(), v.display.Lang))
-	}
-	page, err := v.cfg.District.List(v.ctx, v.by, v.inboundQuery())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("inbound.title"), OwnHead: true}, inboundListBody(v, page))
-}
-
 func (v *visit) paperInboundPage() error { return v.showPaperInbound(v.plain()) }
 
 func (v *visit) showPaperInbound(f *ui.Form) error {
@@ -85,7 +73,7 @@ func (v *visit) enterInbound() error {
 		return v.showFaults(f, err, v.showPaperInbound)
 	}
 	if len(r.Secrecy) > 0 { // whoever typed it may lack the grant to open it
-		return v.done(nil, "/kiriman", v.t("inbound.done.secret"))
+		return v.done(nil, inboxPath, v.t("inbound.done.secret"))
 	}
 	return v.done(nil, "/kiriman/"+string(r.ID), v.t("inbound.done"))
 }
@@ -139,7 +127,7 @@ func (v *visit) actOnInbound() (err error) {
 		return v.showFaults(f, err, v.showInbound)
 	}
 	if r.Veiled && r.Case == "" {
-		return v.done(nil, "/kiriman", v.t("inbound.done.secret"))
+		return v.done(nil, inboxPath, v.t("inbound.done.secret"))
 	}
 	return v.done(nil, v.r.URL.Path, v.t("inbound.done"))
 }

@@ -14,7 +14,6 @@ import (
 func (s *Site) inquiryRoutes() {
 	s.page("GET /kasus/{id}/tanya", (*visit).askAroundPage, "listInquiries advice", casework.ReadCase)
 	s.page("POST /kasus/{id}/tanya", (*visit).askAround, "askAround", casework.PrepareOffer)
-	s.page("GET /pertanyaan", (*visit).heardPage, "listHeard", casework.PrepareAnswer)
 	s.page("GET /pertanyaan/{tanya}", (*visit).heardOnePage, "listHeard", casework.PrepareAnswer)
 	s.page("POST /pertanyaan/{tanya}", (*visit).answerHeard, "answerInquiry", casework.PrepareAnswer)
 }
@@ -48,14 +47,6 @@ func (v *visit) askAround() error {
 	return v.done(nil, v.casePath("tanya"), v.t("around.asked"))
 }
 
-func (v *visit) heardPage() error {
-	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("around.heard")}, heardBody(v, list))
-}
-
 // heardOne is one question of another balai.
 func (v *visit) heardOne() (directory.HeardInquiry, error) {
 	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
@@ -79,7 +70,7 @@ func (v *visit) showHeard(f *ui.Form) error {
 	if q.Answer != nil && !f.Bad() {
 		ui.Fill(f, *q.Answer)
 	}
-	return v.show(ui.PageProps{Title: v.t("around.one", "balai", string(q.From)), Form: f}, heardOneBody(v, f, q))
+	return v.show(ui.PageProps{Title: v.t("around.one", "balai", balaiName(q.From)), Form: f}, heardOneBody(v, f, q))
 }
 
 func (v *visit) answerHeard() error {
@@ -88,7 +79,7 @@ func (v *visit) answerHeard() error {
 	if err != nil {
 		return v.showFaults(f, err, v.showHeard)
 	}
-	return v.done(nil, "/pertanyaan", v.t("around.answered"))
+	return v.done(nil, inboxPath, v.t("around.answered"))
 }
 
 // questionFacts are all that a question says.

@@ -5,12 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/referral"
 )
-
-func (*tray) CountTurns(casework.Actor) (map[string]int, error) {
-	return map[string]int{referral.Ours: 1}, nil
-}
 
 func (w *world) addTask(c casework.Case, task care.Task) {
 	w.t.Helper()
@@ -48,7 +43,6 @@ func TestChipsCountOnlyWhatTheirListsShow(t *testing.T) {
 		w.see(w.get("/tugas?milik="+care.TasksAll+"&jenis="+care.DueTask), "balai "+count)
 		w.see(w.get("/surat"), count)
 	}
-	w.see(w.get("/rujukan"), "<b>1</b>")
 }
 
 func TestPhrasesOfTheProgramAreShownInEnglish(t *testing.T) {

@@ -19,7 +19,6 @@ func (s *Site) officeRoutes() {
 	s.page("POST /pegawai/baru", (*visit).addStaff, "addStaff", casework.WriteReport)
 	s.page("GET /pegawai/{pegawai}", (*visit).oneOfStaffPage, "getStaff", casework.ReadReport)
 	s.page("POST /pegawai/{pegawai}", (*visit).changeStaff, "changeStaff", casework.WriteReport)
-	s.page("GET /pengaduan", (*visit).complaintsPage, "listComplaints", casework.ReadReport)
 	s.page("GET /pengaduan/baru", (*visit).newComplaintPage, OnlyForm, casework.Register)
 	s.page("POST /pengaduan/baru", (*visit).complain, "complain", casework.Register)
 	s.page("GET /pengaduan/{aduan}", (*visit).complaintPage, "getComplaint", casework.ReadReport)
@@ -86,28 +85,6 @@ func (v *visit) changeStaff() error {
 	return v.done(nil, "/pegawai", v.t("staff.saved", "name", s.Name))
 }
 
-func (v *visit) complaintsPage() error {
-	open := v.query("keadaan") != "semua"
-	page, err := v.cfg.Reports.Complaints(v.ctx, v.by, open, v.query("dari"))
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("complaint.title"), OwnHead: true}, complaintsBody(v, page))
-}
-
-func (v *visit) complaintLine(c report.Complaint) ui.LineProps {
-	line := ui.LineProps{
-		Href: "/pengaduan/" + c.ID,
-		Note: c.ID,
-		What: joinNonEmpty(words.Date(v.ctx, c.At), words.Code(v.ctx, "complaint.way", c.Way)),
-		When: v.t("complaint.waits"),
-	}
-	if !c.Answered.IsZero() {
-		line.When, line.WhenNote = v.t("complaint.answered.at"), words.Date(v.ctx, c.Answered)
-	}
-	return line
-}
-
 func (v *visit) newComplaintPage() error {
 	f := v.form("pengaduan", "")
 	if f.Date("day") == "" {
@@ -139,7 +116,7 @@ func (v *visit) complain() error {
 	}
 	next := "/pengaduan/" + c.ID
 	if !v.may(casework.ReadReport) {
-		next = "/pengaduan/baru"
+		next = inboxPath
 	}
 	return v.done(f, next, v.t("complaint.saved", "number", c.ID))
 }
@@ -162,7 +139,7 @@ func (v *visit) answerComplaint() error {
 	if err != nil {
 		return v.showFaults(f, err, v.showComplaint)
 	}
-	return v.done(nil, "/pengaduan/"+v.part("aduan"), v.t("complaint.answered"))
+	return v.done(nil, inboxPath, v.t("complaint.answered"))
 }
 
 func (v *visit) complaintFacts(c report.Complaint) []ui.Fact {

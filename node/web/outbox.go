@@ -13,7 +13,7 @@ func (v *visit) queuePage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("queue.title"), Lead: v.t("queue.about")}, queueBody(v, page))
+	return v.showAmongOthers(ui.PageProps{Title: v.t("queue.title"), Lead: v.t("queue.about")}, queueBody(v, page))
 }
 
 // queueNow tries at once what waits.

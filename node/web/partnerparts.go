@@ -25,7 +25,7 @@ func (v *visit) partnerParts(p partner.Partner) (tabs []ui.NavItem) {
 	add(true, at+"/berkas", v.t("partner.scans"), len(p.Scans))
 	add(p.Kind == "lks", at+"/tempat", v.t("partner.places"), p.Places.Free)
 	add(v.may(access.KeepPartnerAccounts), at+"/akun", v.t("partner.accounts"), 0)
-	add(v.may(access.AnswerRequests), "/kiriman?mitra="+string(p.Code), v.t("agent.list"), 0)
+	add(v.may(access.AnswerRequests), inboxPath+"?pintu=partner&lihat=all&mitra="+string(p.Code), v.t("agent.list"), 0)
 	return tabs
 }
 

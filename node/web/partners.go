@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"strings"
 
 	"serasi/node/access"
@@ -27,7 +26,6 @@ func (s *Site) partnerRoutes() {
 	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
 	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount, "addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
 	s.inboundRoutes()
-	s.page("GET /rujukan/luar", (*visit).outsidesPage, "listOutside", casework.Find, casework.SetUp)
 	s.page("GET /rujukan/luar/{id}", (*visit).outsidePage, "getOutside", casework.ReadCase, casework.FollowUp)
 	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)
 	s.page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, OnlyForm, casework.PrepareOffer)
@@ -55,7 +53,7 @@ func (v *visit) partnersPage() error {
 		return err
 	}
 	page, next := pageOf(v, all, func(p partner.Partner) string { return string(p.Code) })
-	return v.show(ui.PageProps{Title: v.t("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), next))
+	return v.showAmongOthers(ui.PageProps{Title: v.t("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), next))
 }
 
 func (v *visit) partnerForm(f *ui.Form, warnings []string) error {
@@ -119,23 +117,6 @@ func (v *visit) changePartner() error {
 		return err
 	}
 	return v.done(nil, "/mitra/"+string(p.Code), v.t("partner.saved"))
-}
-
-func (v *visit) outsidesPage() error {
-	state := cmp.Or(v.query("keadaan"), "open")
-	q := referral.OutsideQuery{State: state, Cursor: v.query("dari"), Limit: perPage}
-	if state == "all" {
-		q.State = ""
-	}
-	page, err := v.cfg.Partners.Outsides(v.ctx, v.by, q)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("outside.title"), Lead: v.t("outside.about")}, outsidesBody(v, state, page))
-}
-
-func (v *visit) outsideOptions() []ui.Option {
-	return v.options("outside.state", "open", "overdue", "answered", "closed", "recalled", "all")
 }
 
 func (v *visit) outsidePage() error { return v.showOutside(v.plain()) }
@@ -262,16 +243,6 @@ func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	}
 	f.prose(v.t("outside.why"), o.Why)
 	return f
-}
-
-func outsideKind(o referral.Outside) string {
-	switch {
-	case o.Overdue, o.State == referral.OutsideRecalled:
-		return ui.Bad
-	case o.State == referral.OutsideSent:
-		return ui.Wait
-	}
-	return ui.Good
 }
 
 func outsideState(o referral.Outside) string {

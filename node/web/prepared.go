@@ -95,7 +95,7 @@ func (v *visit) preparedAct() error {
 	if len(p.Sent) > 0 {
 		return v.done(f, sentPath(p, p.Sent[0]), v.t("prepared.done."+p.State))
 	}
-	return v.done(f, "/rujukan", v.t("prepared.done."+p.State))
+	return v.done(f, sentListPath, v.t("prepared.done."+p.State))
 }
 
 // sentPath is the page of what became of a preparation.

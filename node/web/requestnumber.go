@@ -7,11 +7,11 @@ import (
 )
 
 // requestNumbers has the number that the family reads out too, if another balai gave it.
-func (v *visit) requestNumbers(r request.PublicRequest) string {
-	if r.AskersNumber == r.Number {
-		return r.Number
+func (v *visit) requestNumbers(here, askers string) string {
+	if askers == "" || askers == here {
+		return here
 	}
-	return v.t("requests.numbers", "here", r.Number, "theirs", r.AskersNumber)
+	return v.t("requests.numbers", "here", here, "theirs", askers)
 }
 
 // casesWithRequestNumber finds the case that a request has become, also after the request was deleted.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 
@@ -19,8 +18,6 @@ import (
 const requestsPath = "/permintaan"
 
 func (s *Site) publicRequestRoutes() {
-	s.page("GET /permintaan", (*visit).publicRequestsPage, "listPublicRequests listPublicRequestsCSV", access.AnswerRequests)
-	s.page("POST /permintaan", (*visit).publicRequestsPage, "listPublicRequests listPublicRequestsCSV", access.AnswerRequests) // a search may hold a code
 	s.page("POST /permintaan/sampah", (*visit).closeAsSpam, "closePublicRequest", access.AnswerRequests)
 	s.page("GET /permintaan/baru", (*visit).takeDownPage, OnlyForm, access.AnswerRequests)
 	s.page("POST /permintaan/baru", (*visit).takeDown, "takeDownPublicRequest", access.AnswerRequests)
@@ -28,37 +25,6 @@ func (s *Site) publicRequestRoutes() {
 	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort setBookingHours", access.OpenPublicPort, casework.SetUp)
 	s.page("GET /permintaan/{request}", (*visit).publicRequestPage, "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
-}
-
-func (v *visit) publicRequestsPage() error {
-	q := request.Query{State: v.query("lihat"), Network: v.query("jaringan"), Cursor: v.query("dari"), Limit: perPage}
-	if q.Number = v.plain().Trim("nomor"); q.Number == "" {
-		q.State = cmp.Or(q.State, request.Waiting)
-	}
-	if v.wantsTable() {
-		return v.takeAway(v.cfg.Requests.Table(v.ctx, v.by, q, v.display.Lang))
-	}
-	page, err := v.cfg.Requests.List(v.ctx, v.by, q)
-	if err != nil {
-		return err
-	}
-	cases, err := v.casesWithRequestNumber(q.Number)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("requests.title"), OwnHead: true}, publicRequestsBody(v, q, page, cases))
-}
-
-func (v *visit) publicRequestChips(q request.Query, counts map[string]int) (chips []ui.NavItem) {
-	for _, state := range request.States {
-		chips = append(chips, ui.NavItem{
-			Href:    address(requestsPath, url.Values{"lihat": {state}}),
-			Label:   v.code("requests.state", state),
-			Count:   counts[state],
-			Current: state == q.State,
-		})
-	}
-	return chips
 }
 
 func (v *visit) publicRequestTitle(r request.PublicRequest) string {
@@ -85,21 +51,6 @@ func (v *visit) publicRequestState(r request.PublicRequest) string {
 	return v.t("today.until", "when", v.nearMoment(r.Due))
 }
 
-func (v *visit) publicRequestLine(r request.PublicRequest) ui.LineProps {
-	need := []rune(r.Said.Need)
-	if len(need) > 140 {
-		need = append(need[:140], '…')
-	}
-	return ui.LineProps{
-		Href:     requestsPath + "/" + string(r.ID),
-		Note:     words.Dotted(r.Said.Place, v.requestNumbers(r)),
-		What:     string(need),
-		When:     v.publicRequestState(r),
-		WhenNote: v.t("today.from", "when", v.nearMoment(r.At)),
-		Late:     r.State == request.Waiting && r.Due.Before(v.now()),
-	}
-}
-
 // closeAsSpam closes only what the page showed, as it was then: an honest family may share the network.
 func (v *visit) closeAsSpam() error {
 	for _, shown := range v.r.PostForm["shown"] {
@@ -110,7 +61,7 @@ func (v *visit) closeAsSpam() error {
 			return err
 		}
 	}
-	return v.done(nil, requestsPath, v.t("requests.done.tutup"))
+	return v.done(nil, inboxPath, v.t("requests.done.tutup"))
 }
 
 func (v *visit) publicRequestPage() error { return v.showPublicRequest(v.plain()) }
@@ -138,7 +89,7 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 	page := ui.PageProps{
 		Title: v.t("requests.one", "number", r.Number),
 		Head:  v.publicRequestTitle(r),
-		Lead:  words.Dotted(r.Said.Place, v.requestNumbers(r), v.publicRequestState(r)),
+		Lead:  words.Dotted(r.Said.Place, v.requestNumbers(r.Number, r.AskersNumber), v.publicRequestState(r)),
 		Form:  f,
 	}
 	return v.show(page, publicRequestBody(v, f, r, others))
@@ -194,7 +145,7 @@ func clockAsTyped(text string) string {
 
 func (v *visit) actOnPublicRequest() (err error) {
 	f, id, requests := v.plain(), request.ID(v.part("request")), v.cfg.Requests
-	step, next := f.Value("buat"), requestsPath
+	step, next := f.Value("buat"), inboxPath
 	err = cmp.Or(wholeConsent(f, "givenBy", "how"), wholeConsent(f, "consent.givenBy", "consent.how"), wholeConsent(f, "agreedBy", "agreedHow"))
 	if err != nil {
 		return v.showRefusedStep(f, err)
@@ -255,7 +206,7 @@ func (v *visit) openCaseFromRequest(f *ui.Form, id request.ID) error {
 	if err != nil {
 		return v.showRefusedStep(f, err)
 	}
-	next, told := requestsPath, v.t("requests.done.kasus", "number", opened.Case.Number)
+	next, told := inboxPath, v.t("requests.done.kasus", "number", opened.Case.Number)
 	if opened.Case.Lead == v.by.User {
 		next = "/kasus/" + string(opened.Case.ID)
 	}

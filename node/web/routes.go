@@ -10,6 +10,7 @@ func (s *Site) addRoutes() {
 	s.settingsRoutes()
 	s.findRoutes()
 	s.counterRoutes()
+	s.inboxRoutes()
 	s.publicRequestRoutes()
 	s.caseRoutes()
 	s.handoffRoutes()

@@ -295,9 +295,6 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	return nil
 }
 
-// inboxPath is the section of the site that shows how much waits.
-const inboxPath = "/rujukan"
-
 // to redirects after a form was sent.
 func (v *visit) to(path string) error {
 	v.drainUpload()

@@ -1,0 +1,43 @@
+package api
+
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/inbox"
+)
+
+func (a *API) inboxRoutes() {
+	r := a.chapter("cases")
+	rooms := inbox.Rooms{
+		Requests: a.cfg.Requests, District: a.cfg.District, Reports: a.cfg.Reports, Directory: a.cfg.Directory,
+		Partners: a.cfg.Partners, Handoffs: a.cfg.Handoffs, Waits: a.cfg.Waits,
+	}
+	list := func(box string) func(call, inboxQuery) (inbox.Items, error) {
+		return func(c call, in inboxQuery) (inbox.Items, error) {
+			q := into[inbox.Query](in)
+			q.Box = box
+			return rooms.List(c, c.by, q)
+		}
+	}
+	others := or(casework.PrepareAnswer, casework.ReadReport)
+	r.get("/inbox", "listInbox", access.AnswerRequests, others).does(
+		"What came in by any door: what is urgent first, then by deadline", withParams(list(inbox.In)))
+	r.post("/inbox/search", "searchInbox", access.AnswerRequests, others, readOnly).does(
+		"What came in, answered or not, by a name or by the number of any balai or partner; nothing searched for stands in an address",
+		withBody(func(c call, b inboxSearch) (inbox.Items, error) {
+			return rooms.List(c, c.by, inbox.Query{Text: b.Q, Cursor: b.Cursor})
+		}))
+	r.get("/sent", "listSent", casework.PrepareAnswer, or(casework.Find, casework.SetUp)).does(
+		"What was prepared here, or sent to other balai and to partners, in the same order", withParams(list(inbox.Out)))
+}
+
+type inboxQuery struct {
+	Door string `query:"door" enum:"home,partner,balai,complaint,prepared" doc:"Without it: all that you may look at"`
+	View string `query:"view" enum:"waiting,ongoing,ended,all" doc:"Without it: waiting"`
+	Paging
+}
+
+type inboxSearch struct {
+	Q      string `json:"q" minLength:"1" maxLength:"200"`
+	Cursor string `json:"cursor,omitempty" maxLength:"1000" doc:"next of the page before"`
+}
