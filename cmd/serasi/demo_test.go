@@ -153,6 +153,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 		t.Errorf("BKS alone is carried, and the demo says %q", carried)
 	}
 	lookAround(t, at)
+	readStories(t, at)
 	openPrintedAddresses(t, out.String(), at.Password)
 	_, try, _ := strings.Cut(out.String(), "In a second terminal: ")
 	try, _, _ = strings.Cut(try, "\n")

@@ -49,7 +49,7 @@ func (cs *Cases) RecordDeath(ctx context.Context, by casework.Actor, id casework
 			return err
 		}
 		if f.c.Died != in.Day || in.Note != "" {
-			err = f.writeHistory("Meninggal dunia pada " + in.Day.In(time.UTC).Format("02-01-2006") + ". " + in.Note)
+			err = f.writeHistory(diedLabel + " pada " + in.Day.In(time.UTC).Format("02-01-2006") + ". " + in.Note)
 		}
 		if err == nil {
 			err = f.noteDeath(in.Day, f.now)
@@ -82,7 +82,7 @@ func (cs *Cases) TakeBackDeath(ctx context.Context, by casework.Actor, id casewo
 		faults.Need("why", why, casework.MaxValue)
 		err := cmp.Or(cs.checkInCareOrClosed(f.c), casework.Faulty(faults...))
 		if err == nil && f.c.Died != "" {
-			err = cmp.Or(f.writeHistory("Catatan kematian ditarik: "+why), f.raiseDeath("", f.now))
+			err = cmp.Or(f.writeHistory(deathUndoneLabel+": "+why), f.raiseDeath("", f.now))
 		}
 		c = f.c
 		return err

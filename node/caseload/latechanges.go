@@ -23,9 +23,15 @@ type stepRow struct {
 	casework.Step
 	Changes []string `json:"changes,omitempty"` // one line for each field, in Indonesian as all of the file
 	ByWork  bool     `json:"byWork,omitempty"`  // a move that followed the work, and that nobody has asked for since
+	NewLead bool     `json:"newLead,omitempty"` // an edit that gave the case to somebody
 }
 
-const alertLabel = "Harus segera diketahui"
+// How the lines begin that an edit leaves in the history.
+const (
+	alertLabel       = "Harus segera diketahui"
+	diedLabel        = "Meninggal dunia"
+	deathUndoneLabel = "Catatan kematian ditarik"
+)
 
 var urgencyWords = map[casework.Urgency]string{
 	casework.Within24h: "darurat, 24 jam",
@@ -66,7 +72,7 @@ func (f *caseTx) changedAlert() string {
 
 // withChanges returns the row of a step, with the fields that somebody changed by it.
 func (f *caseTx) withChanges(s casework.Step) stepRow {
-	row := stepRow{Step: s}
+	row := stepRow{Step: s, NewLead: s.What == casework.WasEdited && f.c.Lead != f.was.Lead && f.c.Lead != ""}
 	switch s.What {
 	case casework.WasEdited, casework.WasMoved, casework.WasClosed, casework.WasReopened:
 		before := sharedFields(f.was)
@@ -77,6 +83,26 @@ func (f *caseTx) withChanges(s casework.Step) stepRow {
 		}
 	}
 	return row
+}
+
+// changed names what an edit was about. Of an edit at another balai only its words tell.
+func (r stepRow) changed() (names []string) {
+	if r.What != casework.WasEdited {
+		return nil
+	}
+	if r.NewLead {
+		names = append(names, "Penanggung jawab")
+	}
+	for _, line := range r.Changes {
+		name, _, _ := strings.Cut(line, ":")
+		names = append(names, name)
+	}
+	for _, name := range []string{alertLabel, diedLabel, deathUndoneLabel} {
+		if len(names) == 0 && strings.HasPrefix(r.Words, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // changeNotes returns an addendum for each step by which somebody here changed fields of c.

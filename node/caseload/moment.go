@@ -37,7 +37,13 @@ type Moment struct {
 
 	Letter  *letter.Card            `json:"letter,omitempty"`  // signed here, or come with the case
 	Outside *referral.OutsideMoment `json:"outside,omitempty"` // a referral to a partner that runs no node
+
+	changed []string
 }
+
+// Changed names what the edit of a Step was about, as the file calls it: "Kebutuhan", "Penanggung jawab".
+// It is empty if that is not known.
+func (m Moment) Changed() []string { return m.changed }
 
 // MomentKinds are what a timeline may be narrowed to.
 var MomentKinds = []string{"step", "note", "document", "consent", "handoff", "form", "care", "letter", "partner"}

@@ -224,9 +224,9 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 	id := c.ID
 	var out []placedMoment
 	add := func(id string, m Moment) { out = append(out, placedMoment{m, newestFirst(m.At, id)}) }
-	steps, err1 := casework.RowsOf[casework.Step](tx, table.Steps, id)
+	steps, err1 := casework.RowsOf[stepRow](tx, table.Steps, id)
 	for _, s := range steps {
-		add(s.ID, Moment{At: s.At, Step: &s})
+		add(s.ID, Moment{At: s.At, Step: &s.Step, changed: s.changed()})
 	}
 	notes, err2 := cs.notesFor(tx, by, c)
 	for _, n := range notes {

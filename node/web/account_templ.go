@@ -274,7 +274,7 @@ func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, l := range logins {
-					began := v.t("account.login.began") + " " + words.Time(ctx, l.Began)
+					began := v.t("account.login.began", "time", words.Time(ctx, l.Began))
 					if l.Here {
 						templ_7745c5c3_Err = ui.Line(began, ui.LineProps{Note: v.t("account.login.here")}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
@@ -282,7 +282,7 @@ func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 						}
 					} else {
 						templ_7745c5c3_Err = ui.Line(began, ui.LineProps{
-							What: v.t("account.login.seen") + " " + words.Time(ctx, l.Seen),
+							What: v.t("account.login.seen", "time", words.Time(ctx, l.Seen)),
 							Act:  ui.PostTo("/akun/sesi", v.t("account.login.stop"), "sesi", l.ID),
 						}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {

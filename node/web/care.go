@@ -60,24 +60,6 @@ func (v *visit) readOnly(f care.File) string {
 	return v.t("care.readonly")
 }
 
-// careTitle says what a record of care in the timeline is.
-func (v *visit) careTitle(m care.Moment) string {
-	title := words.Code(v.ctx, "care.moment", m.What)
-	list := map[string]string{
-		care.MomentService:   "component",
-		care.MomentProvision: "provision.state",
-		care.MomentLeft:      "left",
-		care.MomentIncident:  "incident",
-		care.MomentCivil:     "civil.state",
-		care.MomentVisit:     "way",
-		care.MomentEnded:     "reason",
-	}[m.What]
-	if m.State == "" || list == "" {
-		return title
-	}
-	return title + ": " + words.Code(v.ctx, "care."+list, m.State)
-}
-
 // dayOf is the day of t at this balai.
 func (v *visit) dayOf(t time.Time) casework.Day {
 	if t.IsZero() {
@@ -89,7 +71,7 @@ func (v *visit) dayOf(t time.Time) casework.Day {
 // writerOf names the colleague who wrote a record, or the balai that it came from.
 func (v *visit) writerOf(file care.File, balai casework.BalaiCode, by casework.UserID) string {
 	if balai != file.Here {
-		return string(balai)
+		return spokenBalai(balai)
 	}
 	return v.nameOf(by)
 }

@@ -81,7 +81,7 @@ func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 		out = append(out, ui.Option{Label: v.t("care.goal.none")})
 		if f.Plan.Current != nil {
 			for _, g := range f.Plan.Current.Data.Goals {
-				out = append(out, ui.Option{Value: string(g.ID), Label: g.Component + " · " + g.Activity})
+				out = append(out, ui.Option{Value: string(g.ID), Label: words.Dotted(g.Activity, v.code("care.component", g.Component))})
 			}
 		}
 		return out

@@ -303,7 +303,7 @@ func (v *visit) partOptions() []ui.Option {
 func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {
 	line := ui.LineProps{
 		Note:     v.code("secrecy", string(g.Group)),
-		What:     words.Dotted(g.Why, v.t("grant.by")+" "+grantor),
+		What:     words.Dotted(g.Why, v.t("grant.by", "name", grantor)),
 		When:     v.t("grant.holds"),
 		WhenNote: v.t("front.until", "day", words.Date(v.ctx, g.Until)),
 	}

@@ -92,7 +92,7 @@ func (v *visit) aboutCase(id casework.CaseID) {
 // author names who wrote something: somebody here, or the balai it came from.
 func (v *visit) author(f caseFile, by casework.UserID, balai casework.BalaiCode) string {
 	if balai != "" && balai != v.cfg.Balai {
-		return balaiWords(balai)
+		return spokenBalai(balai)
 	}
 	return f.who[by]
 }
@@ -116,7 +116,7 @@ func (v *visit) facts(f caseFile) []ui.Fact {
 		{Label: v.t("field.mode"), Value: string(c.Mode)},
 		{Label: v.t("field.lead"), Value: f.who[c.Lead]},
 		{Label: v.t("field.unit"), Value: c.Unit},
-		{Label: v.t("casefile.there", "balai", string(c.From)), Value: c.NumberThere},
+		{Label: v.t("casefile.there", "balai", spokenBalai(c.From)), Value: c.NumberThere},
 	}
 	return slices.DeleteFunc(facts, func(x ui.Fact) bool { return x.Value == "" && x.Body == nil })
 }

@@ -274,7 +274,7 @@ func TestConsentOnItsPage(t *testing.T) {
 	}
 	a := w.send(w.at+"/persetujuan", w.at+"/persetujuan", "scope", "sharing", "recipient", "MGL", "purpose", "fisioterapi", "how", "thumbprint", "givenBy", "guardian",
 		"name", "Nenek", "witness", "TKSK", "language", "Jawa", "means", "speech", "until.d", "31", "until.m", "12", "until.y", "2026")
-	for _, s := range []string{"kepada MGL", "fisioterapi", "Cap jempol", "saksi TKSK", "sampai 31 Desember 2026", "Berlaku"} {
+	for _, s := range []string{"Berbagi data dengan Antasena", "fisioterapi", "Cap jempol", "saksi TKSK", "sampai 31 Desember 2026", "Berlaku"} {
 		if !a.has(s) {
 			t.Errorf("the list lacks %q", s)
 		}

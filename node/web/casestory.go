@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -66,33 +67,46 @@ func (v *visit) storyEventOf(f caseFile, m caseload.Moment) (e storyEvent) {
 	switch {
 	case m.Step != nil:
 		e.title, e.who = v.stepTitle(f, *m.Step), v.author(f, m.Step.By, m.Step.Balai)
+		e.title = cmp.Or(words.Sentences(v.codes("story.changed", m.Changed())...), e.title)
 		if m.Step.What != casework.FormSigned {
-			e.text = v.display.Lang.Words(m.Step.Words)
+			e.text = words.Stored(v.ctx, v.display.Lang.Words(m.Step.Words))
 		}
 	case m.Document != nil:
-		e.title, e.who = v.t("casefile.document")+": "+m.Document.Title, v.author(f, m.Document.By, m.Document.Balai)
+		e.title, e.who = v.t("story.document", "title", m.Document.Title), v.author(f, m.Document.By, m.Document.Balai)
 		e.href = v.casePath("dokumen", string(m.Document.ID))
 	case m.Consent != nil:
-		e.title, e.who = v.t("casefile.consent"), v.author(f, m.Consent.By, m.Consent.Balai)
+		e.title, e.who = v.t("story.consent"), v.author(f, m.Consent.By, m.Consent.Balai)
 		e.text = v.consentWords(*m.Consent)
 	case m.Handoff != nil:
 		h := m.Handoff
-		e.title, e.who = v.code("casefile.handoff", string(h.Kind)), v.t("story.between", "from", spokenBalai(h.From), "to", spokenBalai(h.To))
+		e.title = v.t("story.handoff."+string(h.Kind), "from", spokenBalai(h.From), "to", spokenBalai(h.To))
 		e.text = words.Dotted(v.t("handoff.stage."+h.Stage), words.Reason(v.ctx, h.Reason))
 		e.href = "/rujukan/" + string(h.ID)
 	case m.Sheet != nil:
 		e.title, e.who = m.Sheet.Title.In(v.display.Lang), v.author(f, m.Sheet.Sheet.By, m.Sheet.Sheet.Balai)
 		e.href = v.casePath("formulir", string(m.Sheet.Sheet.ID))
 	case m.Letter != nil:
-		e.title = v.t("letter.kind."+string(m.Letter.Kind)) + " " + m.Letter.Number
+		e.title = v.t("story.letter."+string(m.Letter.Kind), "number", m.Letter.Number)
 		e.href, e.who = letterPath(m.Letter.ID), v.author(f, m.Letter.By, m.Letter.Balai)
 	case m.Outside != nil:
 		e.title, e.who = v.outsideTitle(*m.Outside), v.author(f, m.Outside.By, "")
 		e.href, e.text = "/rujukan/luar/"+string(m.Outside.ID), v.code("reply.answer", m.Outside.Answer)
 	case m.Care != nil:
-		e.title, e.text, e.who = v.careTitle(*m.Care), m.Care.Words, v.author(f, m.Care.By, m.Care.Balai)
+		e.title, e.who = v.code("care.moment", m.Care.What), v.author(f, m.Care.By, m.Care.Balai)
+		e.text = words.Dotted(v.code("care."+careLists[m.Care.What], m.Care.State), m.Care.Words)
 	}
 	return e
+}
+
+// careLists are the lists from which the state of a moment of care is a word.
+var careLists = map[string]string{
+	care.MomentService:   "component",
+	care.MomentProvision: "provision.state",
+	care.MomentLeft:      "left",
+	care.MomentIncident:  "incident",
+	care.MomentCivil:     "civil.state",
+	care.MomentVisit:     "way",
+	care.MomentEnded:     "reason",
 }
 
 // stepTitle tells a step so that it reads the same at every balai.

@@ -348,7 +348,7 @@ func noteText(v *visit, f caseFile, n casework.Note) templ.Component {
 			}
 		}
 		if n.Went != "" {
-			templ_7745c5c3_Err = ui.Tag(ui.Good, v.t("casefile.went", "balai", string(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Tag(ui.Good, v.t("casefile.went", "balai", spokenBalai(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -139,11 +139,11 @@ func (v *visit) consentTitle(c casework.Consent) string {
 	if name, ok := caseload.ProgressRecipient(c); ok {
 		return v.t("consent.hears."+caseload.HeardUnder(c), "name", name)
 	}
-	title := v.code("consent.scope", c.Scope)
-	if to := cmp.Or(v.partnerName(partner.ConsentAt(v.cfg.Balai, c).Recipient), string(c.Recipient), c.Partner); to != "" {
-		title += " " + v.t("consent.to", "balai", to)
+	to := cmp.Or(v.partnerName(partner.ConsentAt(v.cfg.Balai, c).Recipient), spokenBalai(c.Recipient), c.Partner)
+	if to != "" && c.Scope == casework.ForSharing {
+		return v.t("consent.shared", "to", to)
 	}
-	return title
+	return words.Dotted(v.code("consent.scope", c.Scope), to)
 }
 
 func (v *visit) consentLine(f caseFile, c casework.Consent) ui.LineProps {

@@ -44,11 +44,11 @@ func (v *visit) toAgree() consentQuestion {
 
 // toTell asks whether somebody may hear how the person is. Without a name it is whoever holds the code.
 func (v *visit) toTell(name string) consentQuestion {
-	return consentQuestion{
-		words:  v.t("consent.question.tell", "name", cmp.Or(name, v.t("consent.holder"))),
-		hint:   v.t("consent.onlyyes"),
-		givers: caseload.NewsGivers,
+	q := consentQuestion{words: v.t("consent.question.tell.holder"), hint: v.t("consent.onlyyes"), givers: caseload.NewsGivers}
+	if name != "" {
+		q.words = v.t("consent.question.tell", "name", name)
 	}
+	return q
 }
 
 func (q consentQuestion) withHint(hint string) consentQuestion {

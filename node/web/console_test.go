@@ -204,7 +204,7 @@ func TestConsolePages(t *testing.T) {
 		t.Errorf("the verified chain: %d", a.StatusCode)
 	}
 	w.english()
-	if a := w.get("/simpul"); !a.has("Call that balai") || strings.Contains(a.body, "Yang perlu dilakukan") {
+	if a := w.get("/simpul"); !a.has("Telephone that balai") || strings.Contains(a.body, "Yang perlu dilakukan") {
 		t.Error("the state is not in English")
 	}
 	c.err = casework.Forbidden.Because("no")

@@ -113,5 +113,5 @@ func (v *visit) againstStandard(d counter.DeskTimes) string {
 	if d.Count == 0 {
 		return "–"
 	}
-	return v.t("counter.month.within", "within", d.Within, "all", d.Count, "mean", v.n("counter.minutes", d.MeanMinutes()))
+	return v.n("counter.month.within", d.MeanMinutes(), "within", d.Within, "all", d.Count)
 }

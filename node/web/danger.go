@@ -171,7 +171,7 @@ func (v *visit) signOrigin(s danger.Sign) string {
 
 func (v *visit) nameOrBalai(by casework.UserID, balai casework.BalaiCode) string {
 	if balai != v.cfg.Balai {
-		return balaiWords(balai)
+		return spokenBalai(balai)
 	}
 	return v.nameOf(by)
 }
@@ -223,10 +223,7 @@ func (v *visit) dangerDetail(e waits.Errand) string {
 	case e.Kind == waits.IncidentOpen && e.Words != "":
 		return v.t("incident.by", "who", e.Words)
 	case e.Kind == waits.DangerUnheard:
-		if phone := v.cfg.Directory.Phone(e.Balai); phone != "" {
-			return v.t("today.telephone", "phone", phone)
-		}
-		return v.t("today.telephone.none")
+		return v.callAdvice("danger.call", e.Balai)
 	case e.Kind == waits.InDanger:
 		return danger.Advice(e.Dangers, v.display.Lang)
 	}

@@ -204,7 +204,7 @@ func workerBody(v *visit, f *ui.Form, e waits.Errand, leads []ui.Option) templ.C
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Soft(v.errandWhat(e)+" "+v.t("today.from", "when", words.Time(ctx, e.Since))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Soft(words.Dotted(v.errandWhat(e), v.t("today.from", "when", words.Time(ctx, e.Since)))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -74,7 +74,7 @@ func (v *visit) errandWhat(e waits.Errand) string {
 	case strings.HasPrefix(e.Kind, "section "):
 		return v.t("ask.errand."+e.Kind, "name", e.Words)
 	case e.Stage != 0:
-		return v.t("today.stage", "stage", v.stageName(e.Stage))
+		return v.t("today.stage", "stage", v.shortStageName(e.Stage))
 	case words.Has(v.ctx, "today.what."+e.Kind):
 		return v.t("today.what."+e.Kind, "balai", spokenBalai(e.Balai))
 	}
@@ -110,12 +110,17 @@ func (v *visit) errandDetail(e waits.Errand) string {
 		detail = words.Dotted(detail, v.t("handoff.bed.asked"))
 	}
 	if e.Kind == waits.ToTelephone && e.Balai != "" {
-		if phone := v.cfg.Directory.Phone(e.Balai); phone != "" {
-			return words.Dotted(detail, v.t("today.telephone", "phone", phone))
-		}
-		return words.Dotted(detail, v.t("today.telephone.none"))
+		return words.Dotted(detail, v.callAdvice("today.telephone", e.Balai))
 	}
 	return words.Dotted(detail, words.Advice(v.ctx, e.Kind))
+}
+
+// callAdvice is the text id, which says why to call a balai, and then its number.
+func (v *visit) callAdvice(id string, balai casework.BalaiCode) string {
+	if phone := v.cfg.Directory.Phone(balai); phone != "" {
+		return words.Sentences(v.t(id), v.t("agent.dial", "phone", phone))
+	}
+	return words.Sentences(v.t(id), v.t("today.telephone.none"))
 }
 
 // errandWhen says by when an errand is due: in short, and exactly.

@@ -85,7 +85,7 @@ func TestAHouseholdShowsItsMembers(t *testing.T) {
 	add("name", "Wati", "role", "child", "born", "2019")
 	add("name", "Pindah", "role", "child", "until.d", "22", "until.m", "11", "until.y", "2026")
 	w.see(w.get(at+"/orang"), "Keluarga, 2 jiwa", "Wati", "2019")
-	w.see(w.get(at+"/anggota?lihat=former"), "Pindah", "Sekarang <b>2</b>", "Dahulu <b>1</b>", "bentuk=csv")
+	w.see(w.get(at+"/anggota?lihat=former"), "Pindah", "Sekarang <b>2</b>", "Sebelumnya <b>1</b>", "bentuk=csv")
 	add("name", "Rumah sebelah", "role", "resident", "persons", "7")
 	w.see(w.get(at), "Komunitas, 9 jiwa")
 }

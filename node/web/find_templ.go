@@ -534,7 +534,7 @@ func stateTag(v *visit, c casework.Card) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if c.To != "" {
-				templ_7745c5c3_Err = ui.Soft(v.t("find.to", "balai", string(c.To))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Soft(v.t("find.to", "balai", spokenBalai(c.To))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -444,7 +444,7 @@ func libraryBody(v *visit, form *ui.Form, list []forms.Form, preview *forms.Prev
 				for _, f := range list {
 					templ_7745c5c3_Err = ui.Line(f.Title.In(v.display.Lang), ui.LineProps{
 						Note: string(f.Ref()),
-						What: words.Dotted(v.n("form.sections", len(f.Sections)), v.t("form.from")+" "+v.lawDay(f.From)),
+						What: words.Dotted(v.n("form.sections", len(f.Sections)), v.t("form.from", "day", v.lawDay(f.From))),
 						Act:  ui.GoTo("/formulir/"+string(f.Ref()), v.t("form.download")).About(string(f.Ref())),
 					}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {

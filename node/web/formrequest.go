@@ -69,7 +69,7 @@ func (v *visit) colleagueNote(s foldedSheet, section forms.SectionView) string {
 	}
 	for _, g := range s.Sheet.Signatures {
 		if g.Section == section.Key && section.Answer != nil && g.Version == section.Answer.Version {
-			return v.t("ask.signed", "name", cmp.Or(g.Signer, string(g.Balai)))
+			return v.t("ask.signed", "name", cmp.Or(g.Signer, spokenBalai(g.Balai)))
 		}
 	}
 	return ""
@@ -132,9 +132,9 @@ func (v *visit) askForSection() error {
 func (v *visit) signatureWords(s foldedSheet, g forms.Signature) string {
 	as, when := v.code("staff.profession", cmp.Or(string(g.Role), g.Profession)), words.Time(v.ctx, g.At)
 	if g.TypedBy != "" {
-		return v.t("ask.typed", "name", g.Name, "as", as, "who", g.TypedBy, "when", when)
+		return v.t("ask.typed", "name", g.Name, "profession", as, "who", g.TypedBy, "when", when)
 	}
-	said := words.Dotted(cmp.Or(g.Signer, g.Name, s.file.who[g.By], string(g.Balai)), as, when)
+	said := words.Dotted(cmp.Or(g.Signer, g.Name, s.file.who[g.By], spokenBalai(g.Balai)), as, when)
 	i := slices.IndexFunc(s.Sections, func(section forms.SectionView) bool { return section.Key == g.Section })
 	if i < 0 || s.Sections[i].Hidden {
 		return said

@@ -463,7 +463,7 @@ func sectionQuestions(v *visit, s foldedSheet, section forms.Section) templ.Comp
 					return templ_7745c5c3_Err
 				}
 				if a := s.Sections[s.current].Answer; a != nil {
-					templ_7745c5c3_Err = ui.Saved(v.t("form.last")+" "+words.Time(ctx, a.At)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Saved(v.t("form.last", "time", words.Time(ctx, a.At))).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -76,7 +76,7 @@ func goneBody(v *visit, f caseFile, late []casework.Note) templ.Component {
 							}
 							ctx = templ.InitializeContext(ctx)
 							if n.Went != "" {
-								templ_7745c5c3_Err = ui.Tag(ui.Good, v.t("casefile.went", "balai", string(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
+								templ_7745c5c3_Err = ui.Tag(ui.Good, v.t("casefile.went", "balai", spokenBalai(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}

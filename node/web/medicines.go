@@ -141,7 +141,7 @@ const asNeeded = "perlu"
 
 func (v *visit) timeOptions() (options []ui.Option) {
 	for _, t := range usualTimes {
-		options = append(options, ui.Option{Value: t, Label: v.t("dose.part."+dayParts[partOfDay(t)].name) + " " + spokenTime(t)})
+		options = append(options, ui.Option{Value: t, Label: joinNonEmpty(v.t("dose.part."+dayParts[partOfDay(t)].name), spokenTime(t))})
 	}
 	return append(options, ui.Option{Value: asNeeded, Label: v.t("medicine.asneeded.option")})
 }

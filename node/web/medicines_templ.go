@@ -979,9 +979,9 @@ func doseBody(v *visit, f *ui.Form, m medicineDay, row care.ChartRow, slot care.
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var38 string
-				templ_7745c5c3_Var38, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("dose.beaten.more", "what", v.code("dose.state", last.Outcome), "who", v.doseAuthor(m, last)))
+				templ_7745c5c3_Var38, templ_7745c5c3_Err = templ.JoinStringErrs(words.Sentences(v.t("dose.beaten."+last.Outcome, "who", v.doseAuthor(m, last)), v.t("dose.beaten.more")))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `medicines.templ`, Line: 182, Col: 105}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `medicines.templ`, Line: 182, Col: 112}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var38))
 				if templ_7745c5c3_Err != nil {

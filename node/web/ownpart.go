@@ -102,11 +102,11 @@ const shortActivity = 20
 
 func (v *visit) goalWithBeads(w sessionWork, g caseload.BriefGoal) (string, ui.GoalProps) {
 	p := ui.GoalProps{
-		What:  v.t("session.until", "what", withCapital(g.Activity), "day", words.ShortDate(v.ctx, g.Until.In(v.cfg.Zone))),
+		What:  v.t("session.until", "activity", withCapital(g.Activity), "day", words.ShortDate(v.ctx, g.Until.In(v.cfg.Zone))),
 		Count: v.t("session.given", "n", g.Given), Given: g.Given, Planned: g.Sessions, Today: g.GivenToday,
 	}
 	if name := w.leads[g.ID]; name != "" {
-		p.What = v.t("session.with", "what", withCapital(g.Activity), "name", name, "day", words.ShortDate(v.ctx, g.Until.In(v.cfg.Zone)))
+		p.What = v.t("session.with", "activity", withCapital(g.Activity), "name", name, "day", words.ShortDate(v.ctx, g.Until.In(v.cfg.Zone)))
 	}
 	if g.Sessions > 0 {
 		p.Count = v.t("session.of", "n", g.Given, "all", g.Sessions)

@@ -75,7 +75,7 @@ func (v *visit) requestMatter(r access.SubjectRequest) privacyMatter {
 		kind:    "permintaan",
 		title:   r.Number,
 		href:    "/privasi/permintaan/" + string(r.Case) + "/" + r.ID,
-		what:    v.t("privacy.asks", "who", v.code("subjectasker", r.From), "what", v.code("subjectask", r.Kind)),
+		what:    words.Dotted(v.code("subjectask", r.Kind), v.code("subjectasker", r.From)),
 		act:     v.wordsIf(v.may(casework.KeepPrivacy), "privacy.act.answer"),
 		began:   r.At,
 		due:     r.Due,

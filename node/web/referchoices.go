@@ -94,7 +94,7 @@ func (v *visit) silenceAdvice(c directory.Choice) string {
 	if c.Phone == "" {
 		return v.t("refer.silent.more")
 	}
-	return v.t("refer.silent.more") + " " + v.t("directory.phone") + ": " + c.Phone
+	return words.Sentences(v.t("refer.silent.more"), v.t("directory.phone")+": "+c.Phone)
 }
 
 // shortReason says a reason of directory.Choice in two or three words, so that a balai takes

@@ -114,7 +114,7 @@ func secondGroup(v *visit, title string, list []access.Second) templ.Component {
 							}
 							ctx = templ.InitializeContext(ctx)
 							if s.Asker != "" {
-								templ_7745c5c3_Err = ui.Hint(v.t("second.asker")+" "+s.Asker+", "+words.Time(ctx, s.Asked)).Render(ctx, templ_7745c5c3_Buffer)
+								templ_7745c5c3_Err = ui.Hint(v.t("second.asker", "name", s.Asker, "time", words.Time(ctx, s.Asked))).Render(ctx, templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}

@@ -1091,7 +1091,7 @@ func tokenLines(v *visit, tokens []access.Token, action string) templ.Component 
 					}
 					ctx = templ.InitializeContext(ctx)
 					if !t.Used.IsZero() {
-						templ_7745c5c3_Err = ui.Hint(v.t("token.used")+" "+words.Time(ctx, t.Used)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Hint(v.t("account.login.seen", "time", words.Time(ctx, t.Used))).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -1099,7 +1099,7 @@ func tokenLines(v *visit, tokens []access.Token, action string) templ.Component 
 					return nil
 				})
 				templ_7745c5c3_Err = ui.Line(t.Label, ui.LineProps{
-					Note: v.t("token.expires") + " " + words.Date(ctx, t.Expires.In(v.cfg.Zone)),
+					Note: v.t("token.expires", "day", words.Date(ctx, t.Expires.In(v.cfg.Zone))),
 					What: v.t("token.scopes") + ": " + scopeWords(ctx, t.Scopes),
 					Act:  ui.PostTo(action, v.t("token.revoke"), "token", t.ID),
 				}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var47), templ_7745c5c3_Buffer)

@@ -61,7 +61,7 @@ func (v *visit) workshopPage() error {
 	}
 	var terms []string
 	for _, p := range promises.Items {
-		terms = append(terms, strings.ToLower(v.deviceName(p.Device))+" "+v.n("workshop.days", p.Days))
+		terms = append(terms, strings.ToLower(v.deviceName(p.Device))+" ("+v.n("workshop.days", p.Days)+")")
 	}
 	if len(terms) > 0 {
 		w.lead = v.t("workshop.promises") + ": " + strings.Join(terms, ", ") + "."
@@ -148,7 +148,7 @@ func (v *visit) orderWords(d workshop.Device) string {
 func (v *visit) deviceNews(d workshop.Device) string {
 	news := cmp.Or(d.Note, d.Measures)
 	if d.Appointment != "" {
-		news = v.t("workshop.appointment") + " " + joinNonEmpty(v.briefDay(d.Appointment), d.Hour)
+		news = v.t("workshop.appointment") + ": " + joinNonEmpty(v.briefDay(d.Appointment), d.Hour)
 	}
 	return words.Dotted(v.code("workshop.step", d.Step), v.orderWords(d), news)
 }

@@ -148,7 +148,7 @@ func (v *visit) changeDevice() (err error) {
 	case err != nil:
 		return v.showFaults(f, err, v.showDevice)
 	case f.Value("cara") == "":
-		return v.done(f, "/bengkel", v.t("workshop.noted", "step", strings.ToLower(v.code("workshop.step", d.Step))))
+		return v.done(f, "/bengkel", v.t("workshop.noted."+d.Step))
 	}
 	return v.done(f, devicePath(d), v.t("care.saved"))
 }

@@ -45,7 +45,7 @@ func (v *visit) tripDays(t outreach.Trip) string {
 	if t.LastDay() == t.Day {
 		return v.Day(t.Day)
 	}
-	return v.Day(t.Day) + " " + v.T("front.until", "day", v.Day(t.Until))
+	return v.T("care.span", "from", v.Day(t.Day), "until", v.Day(t.Until))
 }
 
 func (v *visit) tripLine(t outreach.Trip) ui.LineProps {
