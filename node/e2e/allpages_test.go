@@ -171,6 +171,7 @@ func (p *tab) wellSaid(lang string) {
 		p.inIndonesian()
 	}
 	p.saysWhose()
+	p.leadsOn()
 	p.lean()
 	p.wellMade()
 	p.discreet()
@@ -277,6 +278,8 @@ func TestFaultsAreNoticed(t *testing.T) {
 		"a trap":       {"document.querySelector('main input:not([type=hidden])').addEventListener('keydown', e => e.preventDefault())", p.astray},
 		"out of order": {"document.querySelector('main button').tabIndex = 1", p.astray},
 		"not reached":  {"document.querySelector('main button').tabIndex = -1", p.astray},
+		"empty list":   {"document.querySelector('main').insertAdjacentHTML('afterbegin', '<div class=empty></div>')", p.detours},
+		"dead end":     {"document.querySelector('main').innerHTML = '<p class=back><a href=/>x</a></p>'", p.detours},
 		"kept data":    {"sessionStorage.setItem('draft', 'x')", p.traces},
 		"named title":  {"sessionStorage.clear(); document.title = 'Ani Contoh'", p.traces},
 		"named URL":    {"sessionStorage.clear(); history.replaceState(null, '', '/masuk?q=Ani%20Contoh')", p.traces},

@@ -66,7 +66,7 @@ var carePages = []pageRow{
 	{name: "tasks", as: "worker", path: "/tugas", says: "Telepon Dinsos"},
 	{name: "tasks, none", as: "head", path: "/tugas?milik=mine&jenis=aftercare", says: "Tidak ada tugas yang menunggu"},
 	{name: "stay", as: "worker", path: "/kasus/{served}/hunian", says: "Melati, A, 1"},
-	{name: "stay, none", as: "worker", path: "/kasus/{case}/hunian", says: "Belum tinggal di balai"},
+	{name: "stay, none", as: "worker", path: "/kasus/{case}/hunian", says: "tidak tinggal di balai"},
 	{name: "bed", as: "worker", path: "/kasus/{case}/hunian/masuk", says: "Tempat tidur"},
 	{name: "absence, wrong", as: "worker", path: "/kasus/{served}/hunian/pergi", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "civil paper", as: "worker", path: "/kasus/{served}/adminduk/baru", says: "Catat dokumen"},

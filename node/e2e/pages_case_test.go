@@ -18,7 +18,7 @@ var casePages = []pageRow{
 	{name: "note, wrong", as: "worker", path: "/kasus/{case}/catatan", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "note, frozen", as: "worker", path: "/kasus/{frozen}/catatan", says: "catatan susulan"},
 	{name: "draft, gone", as: "worker", path: "/draf?nama=catatan&kasus={case}", says: "Draf ini sudah tidak ada"},
-	{name: "claims", as: "worker", path: "/kasus/{case}/klaim", says: "Keterangan identitas"},
+	{name: "claims", as: "worker", path: "/kasus/{case}/klaim", says: "Tambah keterangan"},
 	{name: "claims, wrong", as: "worker", path: "/kasus/{case}/klaim", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "papers", as: "worker", path: "/kasus/{case}/berkas", says: "Sidik berkas"},
 	{name: "documents", as: "worker", path: "/kasus/{case}/dokumen", says: "Sidik berkas"},

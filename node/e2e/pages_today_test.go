@@ -11,7 +11,7 @@ var todayPages = []pageRow{
 	{name: "today", as: "worker", path: "/", says: "Hari ini"},
 	{name: "today, of admin IT", as: "admin", path: "/", says: "Hari ini"},
 	{name: "today, of the head", as: "head", path: "/", says: "Kasus tiap petugas"},
-	{name: "today, of the counter", as: "desk", path: "/", says: "Siapa yang datang?"},
+	{name: "today, of the counter", as: "desk", path: "/", says: "Buka loket"},
 	{name: "find, to assign", as: "head", path: "/kasus/tugaskan", says: "Pilih sedikitnya satu kasus", do: (*tab).submit},
 	{name: "find", as: "worker", path: "/kasus", says: "Ani Contoh"},
 	{name: "find, filtered", as: "worker", path: "/kasus?tahap=1&milik=1", says: "Hanya kasus saya"},

@@ -22,8 +22,8 @@ import (
 
 const (
 	usualPage = 200
-	// dueSoon is how many days ahead a task stands on the page of the day.
-	dueSoon = 3
+	// DaysAhead is how many days ahead a task stands on the page of the day.
+	DaysAhead = 3
 	// restsAfter is how long a case lies untouched before it is an errand.
 	restsAfter = 14 * 24 * time.Hour
 )
@@ -216,7 +216,7 @@ func (t *entry) addresses(w Wait, asked []addressee) bool {
 // forWhom returns what waits for by now, as far as their name and their roles tell.
 func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 	now := x.cfg.Clock()
-	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(dueSoon)
+	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(DaysAhead)
 	asked := addresseesOf(by)
 	for _, r := range x.temporaryRoles(by, now) {
 		asked = append(asked, addressee{role: r})
@@ -276,7 +276,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 // is nobody else's business.
 func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []candidate) {
 	now := x.cfg.Clock()
-	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(dueSoon)
+	soon := casework.DayOf(now.In(x.cfg.Zone)).Plus(DaysAhead)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	rows := slices.AppendSeq([]row{rowOf(id)}, maps.Keys(x.about[id]))

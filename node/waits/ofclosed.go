@@ -22,7 +22,7 @@ func (r *reader) ofLeftOver(c casework.Case, dues []care.Due) (list []Wait) {
 		w := Wait{
 			Errand: Errand{Kind: LeftOver, Case: c.ID, Number: c.Number, Words: d.What, Path: "/kasus/" + string(c.ID) + "/tugas", Due: r.endOfDay(d.Due)},
 			For:    For{Roles: chiefs, May: casework.ReadCase},
-			From:   d.Due.Plus(-dueSoon).In(r.cfg.Zone),
+			From:   d.Due.Plus(-DaysAhead).In(r.cfg.Zone),
 		}
 		if isVisit {
 			w.Until = r.endOfDay(d.Due.Plus(visitLapsesAfter))

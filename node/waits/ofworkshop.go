@@ -150,9 +150,9 @@ func (r *reader) ofDevice(e Errand, p care.Provision, who For, isNew bool, lead 
 		visit := e
 		visit.Kind, visit.Due = DeviceAppointment, r.endOfDay(day)
 		visit.At, _ = time.ParseInLocation("2006-01-02 15:04", string(day)+" "+p.Work.Hour, r.cfg.Zone) // zero without an hour
-		list = append(list, Wait{Errand: visit, For: wider, From: day.Plus(-dueSoon).In(r.cfg.Zone)})
+		list = append(list, Wait{Errand: visit, For: wider, From: day.Plus(-DaysAhead).In(r.cfg.Zone)})
 	}
-	near := due.Plus(-dueSoon).In(r.cfg.Zone)
+	near := due.Plus(-DaysAhead).In(r.cfg.Zone)
 	if isNew {
 		e.Kind = DeviceAsked
 		list = append(list, Wait{Errand: e, For: who, Until: near})

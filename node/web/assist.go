@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/letter"
-	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -37,9 +36,8 @@ func (v *visit) onlyDispatches() bool {
 
 func briefPath(id casework.CaseID) string { return assistedPath + "/" + string(id) }
 
-// professionDay is the first page of somebody who reads no files.
-type professionDay struct {
-	waits.Day
+// ownDay is what the first page holds for somebody who reads no files.
+type ownDay struct {
 	people  []caseload.Assisted
 	tasks   []ownTask
 	letters []letter.Dispatch
@@ -50,20 +48,15 @@ type ownTask struct {
 	of caseload.Assisted
 }
 
-func (v *visit) showProfessionDay(errands waits.Day) (err error) {
-	day := professionDay{Day: errands}
+func (v *visit) ownDay() (day ownDay, err error) {
 	if v.onlyAssists() {
 		day.people, err = v.cfg.Cases.Assistance().People(v.ctx, v.by)
 	}
 	if v.onlyDispatches() && err == nil {
 		day.letters, err = v.cfg.Letters.Dispatches(v.ctx, v.by)
 	}
-	if err != nil {
-		return err
-	}
 	day.letters, day.tasks = dispatchesThat(day.letters, false), tasksOf(day.people...)
-	props := ui.PageProps{Title: v.t("today.title"), Lead: v.dayLead(errands, len(day.tasks)+len(day.letters))}
-	return v.show(props, professionDayBody(v, day))
+	return day, err
 }
 
 func tasksOf(people ...caseload.Assisted) (list []ownTask) {
@@ -188,7 +181,7 @@ func (v *visit) briefFacts(b caseload.Brief) []ui.Fact {
 }
 
 func (v *visit) ownNoteKinds() (options []ui.Option) {
-	for _, kind := range v.withoutIncident(caseload.OwnNoteKinds) {
+	for _, kind := range v.plainNoteKinds(caseload.OwnNoteKinds) {
 		options = append(options, ui.Option{Value: kind, Label: v.code("assist.kind", kind)})
 	}
 	return options

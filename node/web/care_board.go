@@ -106,7 +106,7 @@ func occupantPath(b care.BedView) string {
 	if b.Name == "" {
 		return ""
 	}
-	return casePath(b.Case, "hunian")
+	return casePath(b.Case, stayPlace)
 }
 
 func (v *visit) sexAndYears(sex, age string) string {

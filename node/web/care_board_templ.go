@@ -381,7 +381,7 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, p := range board.Unhoused[1:] {
-						templ_7745c5c3_Err = ui.NewsItem(p.Name, ui.NewsProps{Href: casePath(p.Case, "hunian"), Note: v.t("care.board.reason." + p.Reason)}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.NewsItem(p.Name, ui.NewsProps{Href: casePath(p.Case, "hunian/masuk"), Note: v.t("care.board.reason." + p.Reason)}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -77,6 +77,6 @@ func TestAResidentialPlanAsksForABed(t *testing.T) {
 	w.ok(err)
 	o.Case.Stage = casework.Implementation // without the assessment that this stage asks for
 	w.put(table.Cases, string(w.c.ID), string(w.c.ID), o.Case)
-	w.send(w.at+"/rencana/setujui", w.at+"/rencana", "_versi", a.seen())
+	w.send(w.at+"/rencana/setujui", w.at, "_versi", a.seen())
 	w.see(w.ask("/hunian"), "Rencananya tinggal di asrama", "Beri tempat tidur")
 }

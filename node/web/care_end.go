@@ -32,12 +32,17 @@ func (s *Site) endRoutes() {
 	s.page("POST /kasus/{id}/selesai", (*visit).settle, "settleCase", casework.WriteCase)
 }
 
-// endPage is the record of termination: the form while the case is open, and
-// what it says afterwards.
+// endingPlace is where a case shows how it ended, and the visits after that.
+const endingPlace = "rencana#terminasi"
+
+// endPage takes the record of termination.
 func (v *visit) endPage(f *ui.Form, both []difference) error {
 	file, err := v.carePart(care.PartEnding)
 	if err != nil {
 		return err
+	}
+	if !v.mayEndCase() {
+		return v.to(v.casePath(endingPlace))
 	}
 	version := file.Case.Version
 	if f == nil {
@@ -68,7 +73,7 @@ func (v *visit) endCase() error {
 	if err != nil {
 		return v.showFaultsOrConflict(f, err, v.endPage)
 	}
-	return v.done(f, casePath(v.caseID(), "terminasi"), v.t("care.ending.done"))
+	return v.done(f, v.casePath(endingPlace), v.t("care.ending.done"))
 }
 
 // settlePage ends a case on the spot, the other main verb beside a handoff.

@@ -133,7 +133,7 @@ func (v *visit) approvePlan() error {
 	if err != nil {
 		return v.showFaults(f, err, v.showPlanTab)
 	}
-	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.plan.approved.told"))
+	return v.done(nil, v.casePath(), v.t("care.plan.approved.told"))
 }
 
 func (v *visit) goalPage(f *ui.Form, both []difference) error {

@@ -403,7 +403,7 @@ func addGoalLink(v *visit, file care.File) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if file.Write == nil {
+		if file.Write == nil && file.Case.Died == "" {
 			templ_7745c5c3_Err = ui.More(v.casePath("rencana", "tujuan"), v.t("care.goal.new")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

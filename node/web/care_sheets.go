@@ -177,26 +177,13 @@ func (s *Site) sheetRoutes(k careSheet) {
 		s.page("GET "+at, (*visit).servicesTabPage, recordLists+" getMedicines", casework.ReadCase)
 	} else if k.part == care.PartMembers { // its address also gives the table
 		s.page("GET "+at, (*visit).householdPage, "listHouseholdMembers listHouseholdMembersCSV", casework.ReadCase)
-	} else if place, inTab := sheetPlaces[k.path]; inTab {
-		s.leadsTo("GET "+at, place, recordLists, casework.ReadCase)
 	} else {
-		s.page("GET "+at, func(v *visit) error { return v.recordsPage(k) }, recordLists, casework.ReadCase)
+		s.leadsTo("GET "+at, sheetPlaces[k.path], recordLists, casework.ReadCase)
 	}
 	s.page("GET "+at+"/baru", func(v *visit) error { return v.recordPage(k, nil, nil) }, OnlyForm, casework.WriteCase, casework.AddToCase)
 	s.page("POST "+at+"/baru", func(v *visit) error { return v.saveRecord(k) }, recordWrites, casework.WriteCase, casework.AddToCase)
 	s.page("GET "+at+"/{row}", func(v *visit) error { return v.recordPage(k, nil, nil) }, OnlyForm, casework.WriteCase, casework.AddToCase)
 	s.page("POST "+at+"/{row}", func(v *visit) error { return v.saveRecord(k) }, recordWrites, casework.WriteCase, casework.AddToCase)
-}
-
-// recordsPage lists the records of a kind, newest first, 25 a page.
-func (v *visit) recordsPage(k careSheet) error {
-	file, err := v.carePart(k.part)
-	if err != nil {
-		return err
-	}
-	all := k.rows(file.Care)
-	page, next := pageOf(v, all, func(r careRow) string { return string(r.id) })
-	return v.show(ui.PageProps{Title: v.t("care." + k.name), OwnHead: true}, recordsBody(v, k, file, page, v.pageURL(next)))
 }
 
 // recordPage is the form of one record, empty or as it is kept. f is what was

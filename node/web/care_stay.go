@@ -83,8 +83,11 @@ var staySteps = []stayStep{
 	}},
 }
 
+// stayPlace is where a case shows the bed and the earlier stays.
+const stayPlace = "layanan#hunian"
+
 func (s *Site) stayRoutes() {
-	s.page("GET /kasus/{id}/hunian", (*visit).stayPage, "getStays", casework.ReadCase)
+	s.leadsTo("GET /kasus/{id}/hunian", stayPlace, "getStays", casework.ReadCase)
 	for _, step := range staySteps {
 		at := "/kasus/{id}/hunian/" + step.path
 		s.page("GET "+at, func(v *visit) error { return v.stayForm(step, nil, nil) }, "getStays", casework.AddToCase)
@@ -95,28 +98,6 @@ func (s *Site) stayRoutes() {
 	s.page("POST /hunian/asrama", (*visit).saveHouse, "addHouse editHouse", casework.SetUp)
 	s.page("GET /hunian/asrama/{row}", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", casework.Find, casework.SetUp)
 	s.page("POST /hunian/asrama/{row}", (*visit).saveHouse, "addHouse editHouse", casework.SetUp)
-}
-
-// stepsFor are the steps that somebody may take from where they are.
-func stepsFor(file care.File) (out []stayStep) {
-	now, living := care.CurrentStay(file.Care.Stays, file.Here)
-	away := living && now.Data.NowAway() != nil
-	for _, s := range staySteps {
-		switch {
-		case s.living != living, s.away && !away, s.path == "pergi" && away:
-		default:
-			out = append(out, s)
-		}
-	}
-	return out
-}
-
-func (v *visit) stayPage() error {
-	file, err := v.carePart(care.PartStay)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("care.stay")}, stayBody(v, file))
 }
 
 func (v *visit) stayForm(step stayStep, f *ui.Form, both []difference) error {
@@ -156,7 +137,7 @@ func (v *visit) saveStay(step stayStep) error {
 	if err != nil {
 		return err
 	}
-	return v.done(f, casePath(v.caseID(), "hunian"), v.t("care.saved"))
+	return v.done(f, v.casePath(stayPlace), v.t("care.saved"))
 }
 
 // bothStays is where somebody lives by what a colleague wrote meanwhile, beside
@@ -373,19 +354,18 @@ func faultsAtField(list []casework.Fault, field string) []casework.Fault {
 	return out
 }
 
-// stayActs are the steps from where somebody is. Giving a bed and noting a return are the usual ones.
-func (v *visit) stayActs(file care.File) (acts []ui.Act) {
-	if file.Write != nil {
-		return nil
-	}
-	for _, s := range stepsFor(file) {
-		act := ui.GoTo(casePath(file.Case.ID, "hunian/"+s.path), v.t("care.stay."+s.words))
-		if !s.living || s.away {
-			act = act.Filled()
+// stayLinks are the steps that somebody may take from where they are.
+func (v *visit) stayLinks(file care.File) (links []ui.NavItem) {
+	now, living := care.CurrentStay(file.Care.Stays, file.Here)
+	away := living && now.Data.NowAway() != nil
+	for _, s := range staySteps {
+		switch {
+		case file.Write != nil, file.Case.Died != "", s.living != living, s.away && !away, s.path == "pergi" && away:
+		default:
+			links = append(links, ui.NavItem{Href: v.casePath("hunian", s.path), Label: v.t("care.stay." + s.words)})
 		}
-		acts = append(acts, act)
 	}
-	return acts
+	return links
 }
 
 // stayPeriod says from when until when a stay lasted, and why it ended.

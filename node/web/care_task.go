@@ -21,13 +21,19 @@ var taskInputs = []careInput{
 }
 
 func (s *Site) taskRoutes() {
-	s.page("GET /tugas", (*visit).tasksPage, "listTasks", casework.Find)
-	s.page("GET /kasus/{id}/tugas", func(v *visit) error { return v.caseTasks(nil) }, "getTasks", casework.ReadCase)
+	s.page("GET /tugas", (*visit).toAllTasks, "listTasks", casework.Find)
+	s.page("GET /kasus/{id}/tugas", func(v *visit) error { return v.caseTasks(v.form("care task", v.caseID())) }, "getTasks", casework.ReadCase)
 	s.page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", casework.AddToCase)
 	s.page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask, "finishTask", casework.AddToCase)
 }
 
-// tasksPage lists what is due, late first.
+func (v *visit) toAllTasks() error {
+	query := v.r.URL.Query()
+	query.Set("bagian", laterPart)
+	return v.to(address("/", query))
+}
+
+// tasksPage is the last part of Hari ini in full: all that is due, late first.
 func (v *visit) tasksPage() error {
 	f := v.filterForm("milik", "terlambat", "jenis")
 	q := care.TaskQuery{
@@ -41,7 +47,7 @@ func (v *visit) tasksPage() error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("care.tasks")}, tasksBody(v, q, page, counts))
+	return v.show(ui.PageProps{Title: v.t("today.tasks.all")}, tasksBody(v, q, page, counts))
 }
 
 // taskChips choose whose tasks are listed. The last one switches "only late" on and off.
@@ -83,7 +89,7 @@ func (v *visit) taskGroups(dues []care.Due) []taskGroup {
 	groups := []taskGroup{
 		{title: v.t("care.tasks.late"), kind: ui.Bad},
 		{title: v.t("care.due.today"), kind: ui.Wait},
-		{title: v.t("care.tasks.later")},
+		{title: v.t("today.part.later")},
 	}
 	for _, d := range dues {
 		g := &groups[1+cmp.Compare(d.Due, v.thisDay())]
@@ -178,9 +184,6 @@ func (v *visit) caseTasks(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	if f == nil {
-		f = v.form("care task", v.caseID())
-	}
 	return v.show(ui.PageProps{Title: v.t("care.tasks"), Form: f}, caseTasksBody(v, file, f))
 }
 
@@ -196,7 +199,7 @@ func (v *visit) addTask() error {
 	if err != nil {
 		return v.showFaults(f, err, v.caseTasks)
 	}
-	return v.done(f, casePath(v.caseID(), "tugas"), v.t("care.saved"))
+	return v.done(f, v.casePath(), v.t("care.saved"))
 }
 
 func (v *visit) finishTask() error {

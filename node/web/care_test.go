@@ -98,8 +98,9 @@ func TestAPlanOnPages(t *testing.T) {
 		t.Errorf("approved without anybody's agreement: %d", refused.StatusCode)
 	}
 	a = w.send(w.at+"/rencana", w.at+"/rencana", "_versi", "1", "withFamily", "1")
-	a = w.send(w.at+"/rencana/setujui", w.at+"/rencana", "_versi", a.seen())
-	if !a.has("Rencana yang berlaku, versi 1") || !a.has("Rencana disetujui.") {
+	a = w.send(w.at+"/rencana/setujui", w.at, "_versi", a.seen())
+	w.see(a, "Rencana disetujui.")
+	if a = w.ask(w.at + "/rencana"); !a.has("Rencana yang berlaku, versi 1") {
 		t.Errorf("approved, but: %s", a.body)
 	}
 	result := regexp.MustCompile(`href="(/kasus/[^"]*/hasil)"`).FindStringSubmatch(a.body)
@@ -218,7 +219,7 @@ func TestTasksOnPages(t *testing.T) {
 		t.Fatalf("an empty task: %d", a.StatusCode)
 	}
 	w.now = noon.AddDate(0, 0, -3)
-	w.send(w.at+"/tugas", w.at+"/tugas", "what", "telepon dinsos", "due.d", "20", "due.m", "11", "due.y", "2026",
+	w.send(w.at+"/tugas", w.at, "what", "telepon dinsos", "due.d", "20", "due.m", "11", "due.y", "2026",
 		"at", "9.30", "place", "Kantor")
 	w.now = noon
 	a := w.ask(w.at + "/tugas")
@@ -256,7 +257,7 @@ func TestPlacesOnPages(t *testing.T) {
 	if !a.has("Manahan, Melati") || !a.has("0 terisi, 2 kosong") || !a.has("Tidak dipakai") {
 		t.Fatalf("the board: %s", a.body)
 	}
-	if a := w.ask(w.at + "/hunian"); !a.has("Belum tinggal di balai") || !a.has("/hunian/masuk") || a.has("/hunian/keluar") {
+	if a := w.ask(w.at + "/hunian"); !a.has("tidak tinggal di balai") || !a.has("/hunian/masuk") || a.has("/hunian/keluar") {
 		t.Error("who has no bed is offered the wrong steps")
 	}
 	form := w.ask(w.at + "/hunian/masuk")
@@ -265,12 +266,12 @@ func TestPlacesOnPages(t *testing.T) {
 		t.Fatalf("%d beds to choose from", len(bed))
 	}
 	date := []string{"from.d", "22", "from.m", "11", "from.y", "2026"}
-	a = w.send(w.at+"/hunian/masuk", w.at+"/hunian", append(date, "bed", bed[0][1], "companion", "1")...)
+	a = w.send(w.at+"/hunian/masuk", w.at+"/layanan", append(date, "bed", bed[0][1], "companion", "1")...)
 	if !a.has("Manahan, Melati, A, 1") || !a.has("/hunian/pergi") || a.has("/hunian/kembali") {
 		t.Fatalf("after admission: %s", a.body)
 	}
 	away := w.ask(w.at + "/hunian/pergi")
-	a = w.send(w.at+"/hunian/pergi", w.at+"/hunian", append(date, "_versi", away.seen(), "kind", "rumah sakit", "where", "RSUD")...)
+	a = w.send(w.at+"/hunian/pergi", w.at+"/layanan", append(date, "_versi", away.seen(), "kind", "rumah sakit", "where", "RSUD")...)
 	if !a.has("Rumah sakit (RSUD)") || !a.has("/hunian/kembali") {
 		t.Errorf("in hospital: %s", a.body)
 	}
@@ -278,9 +279,9 @@ func TestPlacesOnPages(t *testing.T) {
 		t.Errorf("the board shows more or less than it should: %s", a.body)
 	}
 	back := w.ask(w.at + "/hunian/kembali")
-	w.send(w.at+"/hunian/kembali", w.at+"/hunian", "_versi", back.seen(), "day.d", "22", "day.m", "11", "day.y", "2026")
+	w.send(w.at+"/hunian/kembali", w.at+"/layanan", "_versi", back.seen(), "day.d", "22", "day.m", "11", "day.y", "2026")
 	move := w.ask(w.at + "/hunian/pindah")
-	a = w.send(w.at+"/hunian/pindah", w.at+"/hunian", append(date, "_versi", move.seen(), "bed", bed[1][1])...)
+	a = w.send(w.at+"/hunian/pindah", w.at+"/layanan", append(date, "_versi", move.seen(), "bed", bed[1][1])...)
 	if !a.has("Manahan, Melati, B, 1") || !a.has("Pindah kamar") {
 		t.Errorf("after the move: %s", a.body)
 	}
@@ -297,7 +298,7 @@ func TestPlacesOnPages(t *testing.T) {
 		t.Errorf("a bed in use was taken away: %d", a.StatusCode)
 	}
 	leave := w.ask(w.at + "/hunian/keluar")
-	w.send(w.at+"/hunian/keluar", w.at+"/hunian", "_versi", leave.seen(), "left", "keluarga", "day.d", "22", "day.m", "11", "day.y", "2026")
+	w.send(w.at+"/hunian/keluar", w.at+"/layanan", "_versi", leave.seen(), "left", "keluarga", "day.d", "22", "day.m", "11", "day.y", "2026")
 	w.send(house[1], "/hunian", "_versi", edit.seen(), "name", "Melati", "beds", "A / 1")
 }
 
@@ -312,7 +313,7 @@ func TestACaseEndsOnPages(t *testing.T) {
 	if bad.StatusCode != http.StatusUnprocessableEntity || !bad.has(`href="#f-destination"`) || !bad.has(`href="#f-after"`) {
 		t.Fatalf("an incomplete record: %d\n%s", bad.StatusCode, bad.body)
 	}
-	a := w.send(w.at+"/terminasi", w.at+"/terminasi", "_versi", form.seen(), "reason", "reunifikasi", "outcome", "sebagian", "functioning", "3",
+	a := w.send(w.at+"/terminasi", w.at+"/rencana", "_versi", form.seen(), "reason", "reunifikasi", "outcome", "sebagian", "functioning", "3",
 		"destination", "rumah nenek", "papers", "akta\nKIA", "after", "kunjungan TKSK")
 	if !a.has("rumah nenek") || !a.has("akta, KIA") || a.has("<form method=\"post\" action=\"/kasus") {
 		t.Errorf("afterwards: %s", a.body)

@@ -172,7 +172,7 @@ func (v *visit) caseChanges(f caseFile) (links []ui.NavItem) {
 	add(f.mayEdit(), v.casePath("tahap"), v.t("casefile.stage"))
 	add(f.mayEdit(), v.casePath("ubah"), v.t("front.edit"))
 	add(f.Can(casework.Assign) && !ended, v.casePath("tugaskan"), v.t("casefile.assign"))
-	add(f.mayEdit() && c.Stage < casework.Implementation, v.casePath("selesai"), v.t("care.settle"))
+	add(f.mayEdit() && c.Died == "" && c.Stage < casework.Implementation, v.casePath("selesai"), v.t("care.settle"))
 	add(registers && ended, "/kasus/baru?lagi="+string(c.ID), v.t("casefile.newepisode"))
 	add(registers && mother, "/kasus/baru?ibu="+string(c.ID), v.t("casefile.newborn"))
 	return links

@@ -113,7 +113,7 @@ func caseBody(v *visit, f caseFile, note *ui.Form) templ.Component {
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.More(v.casePath("ganda"), v.t("double.compare")).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.More(v.casePath(doublesPlace), v.t("double.compare")).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

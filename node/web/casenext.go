@@ -161,6 +161,8 @@ func (v *visit) dueTodo(f caseFile, d care.Due) caseTodo {
 		todo.href = duePage(d)
 	}
 	switch {
+	case d.Kind == care.DueTask && d.For == v.by.User && f.mayAdd():
+		todo.press = ui.PostTo(v.casePath("tugas", string(d.ID), "selesai"), v.t("today.task.finish"), "kembali", v.casePath())
 	case !f.mayEdit():
 	case d.Kind == care.DueConsent:
 		todo.button, todo.form = v.t("next.open.agreement"), v.agreementInPlace

@@ -16,7 +16,7 @@ import (
 )
 
 func (s *Site) paperRoutes() {
-	s.page("GET /kasus/{id}/berkas", (*visit).papersPage, "getCase listDocuments listLetters listCivilPapers", casework.ReadCase)
+	s.page("GET /kasus/{id}/berkas", (*visit).papersPage, "getCase listDocuments listLetters listCivilPapers listDoubles", casework.ReadCase)
 	s.leadsTo("GET /kasus/{id}/dokumen", "berkas#dokumen", "listDocuments", casework.ReadCase)
 	s.leadsTo("GET /kasus/{id}/surat", "berkas#surat", "listLetters", casework.ReadCase)
 	s.upload("POST /kasus/{id}/dokumen", (*visit).addDocument, "addDocument", casework.AddToCase)
@@ -31,6 +31,7 @@ type casePapers struct {
 	documents casework.Page[casework.Document]
 	letters   casework.Page[letter.Card]
 	welfare   care.File
+	doubles   []caseload.Double
 }
 
 func (v *visit) papersPage() error { return v.showPapers(v.plain()) }
@@ -50,6 +51,9 @@ func (v *visit) showPapers(form *ui.Form) error {
 		}
 	}
 	if p.welfare, err = v.carePart(care.PartWelfare); err != nil {
+		return err
+	}
+	if p.doubles, err = v.cfg.Cases.Doubles(v.ctx, v.by, v.caseID()); err != nil {
 		return err
 	}
 	form.Action = v.casePath("dokumen")

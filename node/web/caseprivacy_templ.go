@@ -342,7 +342,7 @@ func consentsGroup(v *visit, f caseFile, list []casework.Consent) templ.Componen
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed {
+			if f.takesConsent() {
 				templ_7745c5c3_Err = ui.More(v.casePath("persetujuan"), v.t("consent.add")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -195,8 +195,7 @@ func TestClaimsOnTheirPage(t *testing.T) {
 	if bad.StatusCode != http.StatusUnprocessableEntity || !bad.has(`href="#f-value"`) {
 		t.Fatalf("a NIK with letters: %d", bad.StatusCode)
 	}
-	w.send(w.at+"/klaim", w.at+"/klaim", "kind", "nik", "value", "3307014508150003", "standing", "verified", "source", "Dukcapil")
-	a := w.ask(w.at + "/klaim")
+	a := w.send(w.at+"/klaim", w.at+"/berkas", "kind", "nik", "value", "3307014508150003", "standing", "verified", "source", "Dukcapil")
 	if a.has("3307014508150003") || !a.has("0003") || !a.has("terverifikasi Dukcapil") {
 		t.Error("the number is not masked, or its standing is missing")
 	}
@@ -265,21 +264,21 @@ func TestDocumentsOnTheirPage(t *testing.T) {
 
 func TestConsentOnItsPage(t *testing.T) {
 	w := newCaseWorld(t)
-	if a := w.ask(w.at + "/persetujuan"); !a.has("Belum ada persetujuan") {
+	if a := w.ask(w.at + "/privasi"); !a.has("Belum ada persetujuan") {
 		t.Error("an empty list says nothing")
 	}
 	bad := w.post(w.at+"/persetujuan", "scope", "sharing", "purpose", "rujukan", "how", "written", "givenBy", "person")
 	if bad.StatusCode != http.StatusUnprocessableEntity || !bad.has(`href="#f-recipient"`) {
 		t.Fatalf("sharing with nobody: %d", bad.StatusCode)
 	}
-	a := w.send(w.at+"/persetujuan", w.at+"/persetujuan", "scope", "sharing", "recipient", "MGL", "purpose", "fisioterapi", "how", "thumbprint", "givenBy", "guardian",
+	a := w.send(w.at+"/persetujuan", w.at+"/privasi", "scope", "sharing", "recipient", "MGL", "purpose", "fisioterapi", "how", "thumbprint", "givenBy", "guardian",
 		"name", "Nenek", "witness", "TKSK", "language", "Jawa", "means", "speech", "until.d", "31", "until.m", "12", "until.y", "2026")
-	for _, s := range []string{"Berbagi data dengan Antasena", "fisioterapi", "Cap jempol", "saksi TKSK", "sampai 31 Desember 2026", "Berlaku"} {
+	for _, s := range []string{"Berbagi data dengan Antasena", "fisioterapi", "cap jempol", "saksi TKSK", "sampai 31 Desember 2026", "Berlaku"} {
 		if !a.has(s) {
 			t.Errorf("the list lacks %q", s)
 		}
 	}
-	w.send(w.at+"/persetujuan", w.at+"/persetujuan", "scope", "processing", "recipient", "MGL", "purpose", "layanan", "how", "written", "givenBy", "person")
+	w.send(w.at+"/persetujuan", w.at, "scope", "processing", "recipient", "MGL", "purpose", "layanan", "how", "written", "givenBy", "person")
 	for _, to := range []casework.Stage{casework.Agreement, casework.Assessment} {
 		if a = w.ask(w.at + "/berkas"); !a.has("Calon penerima manfaat") {
 			t.Error("the person is a beneficiary before the month counts them")
@@ -289,12 +288,12 @@ func TestConsentOnItsPage(t *testing.T) {
 	if a = w.ask(w.at + "/berkas"); !a.has("Penerima manfaat") {
 		t.Error("served with an agreement, the person is no beneficiary")
 	}
-	end := regexp.MustCompile(`href="(/kasus/[^"]*/tarik)"`).FindStringSubmatch(w.ask(w.at + "/persetujuan").body)
+	end := regexp.MustCompile(`href="(/kasus/[^"]*/tarik)"`).FindStringSubmatch(w.ask(w.at + "/privasi").body)
 	if end == nil {
 		t.Fatal("no way to withdraw")
 	}
 	w.ask(end[1])
-	if a = w.send(end[1], w.at+"/persetujuan"); !a.has("Ditarik") {
+	if a = w.send(end[1], w.at+"/privasi"); !a.has("Ditarik") {
 		t.Error("a withdrawn consent does not say so")
 	}
 }

@@ -119,7 +119,7 @@ func (v *visit) roomOf(file care.File) ([]care.BedView, error) {
 // roommateTile names others by their initials: this page is about one person, and is printed.
 func (v *visit) roommateTile(b care.BedView, id casework.CaseID) (ui.BedState, string, string, string) {
 	if b.Case == id {
-		return ui.BedReserved, b.Bed.Name, v.t("services.hisbed"), v.casePath("hunian")
+		return ui.BedReserved, b.Bed.Name, v.t("services.hisbed"), "/hunian"
 	}
 	b.Name, b.Away, b.OnOffer = "", "", false
 	return v.bedTile(b)

@@ -80,7 +80,7 @@ func (v *visit) needHref(n casework.Need) string {
 	return ""
 }
 
-// claimsPage shows what was said of the person, and takes more of it.
+// claimsPage takes more of what is said of the person.
 func (v *visit) claimsPage() error { return v.showClaims(v.form("klaim", v.caseID())) }
 
 func (v *visit) showClaims(form *ui.Form) error {
@@ -88,7 +88,10 @@ func (v *visit) showClaims(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("casefile.claims"), Form: form}, claimsBody(v, form, f))
+	if !f.mayEdit() && !form.Bad() {
+		return v.to(v.casePath("berkas#orang"))
+	}
+	return v.show(ui.PageProps{Title: v.t("casefile.claims.add"), Lead: v.t("casefile.claims.intro"), Form: form}, claimForm(v, form))
 }
 
 func (v *visit) addClaim() error {
@@ -108,11 +111,7 @@ func (v *visit) addClaim() error {
 	for _, w := range warnings {
 		told = append(told, v.display.Lang.Words(w.Words)+".")
 	}
-	return v.done(form, v.casePath("klaim"), strings.Join(told, " "))
-}
-
-func (v *visit) claimOptions() []ui.Option {
-	return v.options("claim", stringsIn(claimKinds)...)
+	return v.done(form, v.casePath("berkas#orang"), strings.Join(told, " "))
 }
 
 // standingOptions are how sure something can be, the usual one first.
@@ -237,7 +236,7 @@ func (v *visit) moment(form *ui.Form, name string) (time.Time, error) {
 }
 
 func (v *visit) noteKinds() []ui.Option {
-	return v.options("note", v.withoutIncident(casework.NoteKinds)...)
+	return v.options("note", v.plainNoteKinds(casework.NoteKinds)...)
 }
 
 func (v *visit) noteEvents() []ui.Option {

@@ -35,16 +35,22 @@ func (v *visit) consentPage() error {
 	return v.showConsent(form)
 }
 
+// consentPlace is where the consents of a case are listed.
+const consentPlace = "privasi#persetujuan"
+
+func (f caseFile) takesConsent() bool {
+	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
+}
+
 func (v *visit) showConsent(form *ui.Form) error {
 	f, err := v.file()
 	if err != nil {
 		return err
 	}
-	list, err := v.cfg.Cases.Consents(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
+	if !f.takesConsent() && !form.Bad() {
+		return v.to(v.casePath(consentPlace))
 	}
-	return v.show(ui.PageProps{Title: v.t("consent.title"), Form: form}, consentBody(v, form, f, list))
+	return v.show(ui.PageProps{Title: v.t("consent.add"), Lead: v.t("consent.intro"), Form: form}, consentForm(v, form))
 }
 
 func (v *visit) addConsent() error {
@@ -64,7 +70,10 @@ func (v *visit) addConsent() error {
 	if err != nil {
 		return v.showFaults(form, err, v.showConsent)
 	}
-	return v.done(form, v.casePath("persetujuan"), v.t("consent.added"))
+	if c.Scope == casework.ForProcessing { // the work on the case goes on from it
+		return v.done(form, v.casePath(), v.t("consent.added"))
+	}
+	return v.done(form, v.casePath(consentPlace), v.t("consent.added"))
 }
 
 // dayAfter is the end of the day that stands in a field, or zero.
@@ -106,7 +115,7 @@ func (v *visit) withdraw() error {
 	if _, err := v.cfg.Cases.WithdrawConsent(v.ctx, v.by, v.caseID(), casework.ConsentID(v.part("consent"))); err != nil {
 		return err
 	}
-	return v.done(nil, v.casePath("persetujuan"), v.t("consent.withdrawn.done"))
+	return v.done(nil, v.casePath(consentPlace), v.t("consent.withdrawn.done"))
 }
 
 // balaiOptions are the units that a file may be shared with.

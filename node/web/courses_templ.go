@@ -538,7 +538,7 @@ func classList(v *visit, c workshop.CourseView) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else if len(c.Participants) == 0 {
-				templ_7745c5c3_Err = ui.Empty(v.t("course.nobody")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(v.t("course.nobody")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

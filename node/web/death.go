@@ -1,6 +1,7 @@
 package web
 
 import (
+	"slices"
 	"strings"
 
 	"serasi/node/caseload"
@@ -69,4 +70,24 @@ func (v *visit) kinWords(r caseload.Relative) string {
 		}
 	}
 	return joinNonEmpty(append(parts, v.yearsOld(r.Card.Age))...)
+}
+
+// formsForTheLiving are the pages under a case that begin something which a death has made pointless.
+var formsForTheLiving = []string{
+	"rujuk", "rujuk/mitra", "rujuk/tinjau", "selesai", "rencana/tujuan", "hunian/pindah", "hunian/pergi", "hunian/kembali", "hunian/keluar",
+}
+
+// unlessDead has such a page lead to what is left to do. What is posted is still judged by its use case.
+func unlessDead(pattern string, page func(*visit) error) func(*visit) error {
+	if rest, under := strings.CutPrefix(pattern, "GET /kasus/{id}/"); !under || !slices.Contains(formsForTheLiving, rest) {
+		return page
+	}
+	return func(v *visit) error {
+		if v.may(casework.ReadCase) {
+			if f, err := v.file(); err == nil && f.Case.Died != "" {
+				return v.to(v.casePath("kematian"))
+			}
+		}
+		return page(v)
+	}
 }

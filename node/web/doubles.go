@@ -8,19 +8,11 @@ import (
 	"serasi/node/web/ui"
 )
 
+const doublesPlace = "berkas#ganda"
+
 func (s *Site) doubleRoutes() {
-	s.page("GET /kasus/{id}/ganda", (*visit).doublesPage, "listDoubles", casework.ReadCase)
+	s.leadsTo("GET /kasus/{id}/ganda", doublesPlace, "listDoubles", casework.ReadCase)
 	s.page("POST /kasus/{id}/ganda", (*visit).judgeDouble, "judgeDouble", casework.WriteCase)
-}
-
-func (v *visit) doublesPage() error { return v.showDoubles(v.plain()) }
-
-func (v *visit) showDoubles(f *ui.Form) error {
-	list, err := v.cfg.Cases.Doubles(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("double.title"), Form: f}, doublesBody(v, f, v.caseID(), list))
 }
 
 func (v *visit) judgeDouble() error {
@@ -28,9 +20,9 @@ func (v *visit) judgeDouble() error {
 	j := casework.Judgement{Verdict: casework.Verdict(f.Value("verdict")), Why: f.Trim("why_" + f.Value("other"))}
 	_, err := v.cfg.Cases.Judge(v.ctx, v.by, v.caseID(), casework.CaseID(f.Value("other")), j)
 	if err != nil {
-		return v.showFaults(f, err, v.showDoubles)
+		return v.showFaults(f, err, v.showPapers)
 	}
-	return v.done(f, "/kasus/"+string(v.caseID())+"/ganda", v.t("double.done."+string(j.Verdict)))
+	return v.done(f, v.casePath("berkas"), v.t("double.done."+string(j.Verdict)))
 }
 
 // reasons says what speaks for two being one person.
@@ -61,3 +53,6 @@ func (v *visit) verdictWords(d caseload.Double) string {
 	}
 	return v.t("double.maybe")
 }
+
+// isPressing reports whether two cases are likely of one person, and nobody has decided.
+func isPressing(d caseload.Double) bool { return d.Strong && d.Verdict == casework.Undecided }

@@ -13,7 +13,7 @@ func TestPeopleJudgeDoubles(t *testing.T) {
 	claims := []casework.Claim{named("<b>Paimin</b> Kartodikromo"), stated(casework.ClaimBorn, "1944-03-04")}
 	c := w.open(casework.NotUrgent, claims...)
 	at := "/kasus/" + string(c.ID) + "/ganda"
-	if a := w.get(at); !a.has("Tidak ada kasus lain yang mirip dengan orang ini.") {
+	if a := w.get(at); a.StatusCode != http.StatusOK || a.has(`id="ganda"`) {
 		t.Errorf("without doubles: %s", a.body)
 	}
 	other := w.open(casework.NotUrgent, claims...).ID

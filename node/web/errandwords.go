@@ -40,6 +40,9 @@ func errandActPath(e waits.Errand) string {
 	if e.Kind == waits.BedAhead {
 		return "/hunian"
 	}
+	if e.Kind == waits.NoBed && e.Case != "" {
+		return casePath(e.Case, "hunian/masuk")
+	}
 	kind, isDue := strings.CutPrefix(e.Kind, waits.IsDue+" ")
 	if page, known := duePages[kind]; isDue && known && e.Case != "" {
 		return "/kasus/" + string(e.Case) + page

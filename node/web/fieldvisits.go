@@ -49,6 +49,9 @@ func (v *visit) fieldState() (state fieldState, err error) {
 
 // fieldStateOfDay is for the first page, which must open whatever else fails.
 func (v *visit) fieldStateOfDay() fieldState {
+	if !v.may(access.Assist) || v.cfg.Practice {
+		return fieldState{}
+	}
 	state, err := v.fieldState()
 	if err != nil {
 		v.cfg.Log.Warn("the visits from the field could not be read", "request", v.id, "err", err)

@@ -802,7 +802,7 @@ func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ
 					return templ_7745c5c3_Err
 				}
 				if r.Case != "" {
-					templ_7745c5c3_Err = ui.More("/kasus/"+string(r.Case)+"/persetujuan", v.t("consent.withdraw")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.More("/kasus/"+string(r.Case)+"/"+consentPlace, v.t("consent.withdraw")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -210,8 +210,8 @@ func (v *visit) incidentsOfCase(mayAdd bool) templ.Component {
 	})
 }
 
-// withoutIncident are the kinds of note that a form offers. An incident has a form of its own, so only a
-// correction keeps that kind.
-func (v *visit) withoutIncident(kinds []string) []string {
-	return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return kind == "incident" && v.query("perbaiki") == "" })
+// plainNoteKinds are the kinds of note that a form offers. An incident, a conference and a rapid
+// assessment have forms of their own, so only a correction keeps such a kind.
+func (v *visit) plainNoteKinds(kinds []string) []string {
+	return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return kind != "progress" && kind != "visit" && v.query("perbaiki") == "" })
 }

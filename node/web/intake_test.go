@@ -64,7 +64,7 @@ func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
 	}
 	w.become(ani)
 	w.see(w.get("/kasus/"+id), "Kebutuhan: obat habis sejak kemarin", "0812 000", "1950", "Gelandangan")
-	if first := between(w.get("/").body, `id="emergency"`, "</li>"); !strings.Contains(first, "Darurat") {
+	if first := between(w.get("/").body, `class="group urgent"`, "</li>"); !strings.Contains(first, "Darurat") {
 		t.Errorf("on top of the worker's page is %s", first)
 	}
 }

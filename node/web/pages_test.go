@@ -140,7 +140,7 @@ func TestToday(t *testing.T) {
 	w.putHandoff(h)
 	a := w.get("/")
 	late, soon, rest := strings.Index(a.body, "Lewat tenggat"), strings.Index(a.body, "2 hari lagi"), strings.Index(a.body, "SRK-2026-00002")
-	if late < 0 || late > soon || soon > rest || !a.has(`href="/rujukan/`+hid) || !a.has(`id="emergency"`) || a.has("<script>alert") {
+	if late < 0 || late > soon || soon > rest || !a.has(`href="/rujukan/`+hid) || !a.has(`class="group urgent"`) || a.has("<script>alert") {
 		t.Errorf("%d %d %d in %s", late, soon, rest, a.body)
 	}
 	w.gate.failure = errors.New("a source is away")
@@ -151,10 +151,10 @@ func TestToday(t *testing.T) {
 	for range 40 {
 		untouched()
 	}
-	if a = w.get("/"); strings.Count(a.body, "<p>Lama tidak disentuh") != 23 || !a.has(`">Dan 18 lagi.</a>`) {
+	if a = w.get("/"); strings.Count(a.body, "<p>Lama tidak disentuh") != 23 || !a.has(`: lihat 18 lagi</a>`) {
 		t.Errorf("a long day: %d", strings.Count(a.body, "<p>Lama tidak disentuh"))
 	}
-	if a = w.next(a); strings.Count(a.body, "<p>Lama tidak disentuh") != 18 || a.has("lagi.") {
+	if a = w.next(a); strings.Count(a.body, "<p>Lama tidak disentuh") != 18 || a.has(": lihat ") {
 		t.Errorf("the rest of a long day: %d", strings.Count(a.body, "<p>Lama tidak disentuh"))
 	}
 }

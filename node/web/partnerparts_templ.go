@@ -68,7 +68,7 @@ func partnerScansBody(v *visit, f *ui.Form, p partner.Partner) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if len(p.Scans) == 0 {
-			templ_7745c5c3_Err = ui.Empty(v.t("partner.scans.none")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Hint(v.t("partner.scans.none")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -393,7 +393,7 @@ func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []distric
 			return templ_7745c5c3_Err
 		}
 		if len(list) == 0 {
-			templ_7745c5c3_Err = ui.Empty(v.t("partner.accounts.none")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Hint(v.t("partner.accounts.none")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -142,6 +142,12 @@ func (v *visit) mayPropose() bool {
 	return err == nil && served && f.Can(casework.PrepareOffer) && f.Case.Died == ""
 }
 
+// wasProposed keeps a link from leading to an empty list. If that cannot be read, the list will say why.
+func (v *visit) wasProposed(id casework.CaseID) bool {
+	list, err := v.cfg.Proposals.List(v.ctx, v.by, programme.Query{Case: id, Limit: 1})
+	return err != nil || len(list.Items) > 0
+}
+
 func (v *visit) newProposalPage() error { return v.proposalForm(v.plain()) }
 
 func (v *visit) proposalForm(f *ui.Form) error {

@@ -50,7 +50,7 @@ func (s *Site) Routes() (all []Route) {
 
 // page adds a page for people who are signed in. The pattern is one of http.ServeMux with a method.
 func (s *Site) page(pattern string, p func(*visit) error, calls string, right casework.Action, or ...casework.Action) {
-	s.add(pattern, p, calls, routeKind{}, right, or...)
+	s.add(pattern, unlessDead(pattern, p), calls, routeKind{}, right, or...)
 }
 
 // upload adds a page that takes files.

@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/health"
 	"serasi/node/waits"
 	"serasi/node/web/ui"
@@ -15,18 +17,24 @@ import (
 )
 
 func (s *Site) todayRoutes() {
-	s.page("GET /{$}", (*visit).todayPage, "getDay listErrands", noRight)
+	s.page("GET /{$}", (*visit).todayPage, "getDay listErrands listTasks", noRight)
 }
 
 // mostErrands is how many errands the page of the day shows at once.
 const mostErrands = 25
 
-// mostCounts is how many sections have their count on top of the page.
-const mostCounts = 4
+// mostLater is how many tasks of later days it shows.
+const mostLater = 4
+
+// laterPart names the part of the page that holds what can wait. Asked for by itself, it lists all tasks.
+const laterPart = "nanti"
 
 // todayPage shows what waits, what happens today and what is new. If that cannot be read, the
 // page says so, because an empty page must mean that nothing waits.
 func (v *visit) todayPage() error {
+	if v.query("bagian") == laterPart {
+		return v.tasksPage()
+	}
 	if v.query("dari") != "" {
 		return v.showMoreErrands()
 	}
@@ -35,10 +43,67 @@ func (v *visit) todayPage() error {
 		v.cfg.Log.Error("what waits cannot be shown", "request", v.id, "err", err)
 		day.Partial = true
 	}
-	if v.onlyAssists() || v.onlyDispatches() {
-		return v.showProfessionDay(day)
+	own, err := v.ownDay()
+	if err != nil {
+		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("today.title"), OwnHead: true}, todayBody(v, day))
+	later, err := v.laterTasks()
+	if err != nil {
+		v.cfg.Log.Error("later tasks cannot be shown", "request", v.id, "err", err)
+		day.Partial = true
+	}
+	return v.show(ui.PageProps{Title: v.t("today.title"), OwnHead: true}, todayBody(v, day, own, later))
+}
+
+// laterTasks are the visitor's next tasks that are no errands yet.
+func (v *visit) laterTasks() ([]care.Due, error) {
+	if !v.may(casework.ReadCase) || !v.may(casework.Find) {
+		return nil, nil
+	}
+	page, _, err := v.cfg.Care.TasksAndCounts(v.ctx, v.by, care.TaskQuery{Limit: 100})
+	later := slices.DeleteFunc(page.Items, func(d care.Due) bool { return d.Due <= v.thisDay().Plus(waits.DaysAhead) })
+	return firstItems(later, mostLater), err
+}
+
+// splitDay joins the sections of a day under three headings, so that rows fill the first screen.
+func splitDay(day waits.Day) (first, now, later []waits.DaySection) {
+	for _, s := range day.Sections {
+		switch s.Name {
+		case waits.SectionDanger, waits.SectionEmergency, waits.SectionUrgent:
+			first = append(first, s)
+		case waits.SectionSoon, waits.SectionResting:
+			later = append(later, s)
+		default:
+			now = append(now, s)
+		}
+	}
+	return first, now, later
+}
+
+// dailyWork are the pages that the visitor needs now and then, and that may have no place in the menu.
+func (v *visit) dailyWork(day waits.Day, offline bool) (links []ui.NavItem) {
+	add := func(needed bool, href, label string) {
+		if needed && v.opens(href) {
+			links = append(links, ui.NavItem{Href: href, Label: label})
+		}
+	}
+	beds := day.Beds.Taken + day.Beds.Free
+	add(beds > 0, "/hunian", v.t("today.beds.taken", "taken", day.Beds.Taken, "all", beds))
+	add(beds == 0 && (v.atCounter() || v.may(casework.SetUp)), "/hunian", v.t("care.board"))
+	add(!v.atCounter(), "/loket", v.t("counter.open"))
+	add(offline, fieldVisitPath, v.t("today.work.visit"))
+	add(true, "/surat", v.t("letter.nav"))
+	add(v.may(casework.PrepareOffer), "/usulan", v.t("proposal.title"))
+	add(true, "/izin", v.t("grant.title"))
+	add(v.may(casework.Find), "/piket", v.t("today.work.duty"))
+	add(v.may(access.Assist), "/laporan/saya", v.t("report.mine.nav"))
+	add(!v.may(casework.SetUp), "/impor", v.t("import.nav"))
+	if has, err := v.cfg.Cases.Facilities(); err == nil && (v.may(casework.Assign) || v.atCounter()) { // drawMenu logs the error
+		for _, activity := range v.activities(has) {
+			add(true, activity.Href, activity.Label)
+		}
+	}
+	return links
 }
 
 // showMoreErrands shows the rest of a long section.
@@ -74,16 +139,6 @@ func (v *visit) sectionTitle(s waits.DaySection) string {
 	return v.t("today.section." + s.Name)
 }
 
-func sectionKind(s waits.DaySection) string {
-	switch {
-	case s.Items[0].Urgency == casework.Within24h:
-		return ui.Urgent
-	case s.Name == waits.SectionToday || s.Name == waits.SectionSign:
-		return ui.Wait
-	}
-	return ui.Plain
-}
-
 // errandLine names who waits first: that is what a caseworker looks for.
 func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string, p ui.LineProps) {
 	p = ui.LineProps{
@@ -104,8 +159,11 @@ func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string,
 		label := v.t("today.give", "name", w.Name)
 		p.Act = ui.PostTo(givePath, label, "kasus", caseAtVersion(e.Case, e.Version), "lead", string(w.ID), "kembali", "/")
 	}
-	if e.Urgency == casework.Within24h {
-		p.Act = p.Act.Filled()
+	switch e.Urgency { // in one word: the row has its own deadline
+	case casework.Within24h:
+		p.Act, p.TagKind, p.Tag = p.Act.Filled(), ui.Urgent, v.t("today.section.emergency")
+	case casework.Within3d:
+		p.TagKind, p.Tag = ui.Bad, v.t("today.section.urgent")
 	}
 	return title, p
 }
@@ -156,9 +214,12 @@ func (v *visit) mildCheckup() health.Checkup {
 	return c
 }
 
-// checkupKind is green only if nothing ails.
+// checkupKind is red while a balai does not answer, and green only if nothing ails.
 func checkupKind(c health.Checkup) string {
-	if len(c.Ailments) > 0 {
+	switch {
+	case slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return b.Lamp == health.CutOff }):
+		return ui.Bad
+	case len(c.Ailments) > 0:
 		return ui.Wait
 	}
 	return ui.Good

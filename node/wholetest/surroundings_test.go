@@ -64,7 +64,7 @@ func TestOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
 		endsAt(browser.PostForm(balai+"/masuk", url.Values{"login": {"worker"}, "password": {nodetest.Password}}))
 	}
 	for _, balai := range both {
-		if page := endsAt(browser.Get(balai + "/tugas")); page != "/tugas" {
+		if page := endsAt(browser.Get(balai + "/kasus")); page != "/kasus" {
 			t.Errorf("%s leads to %s", balai, page)
 		}
 	}
