@@ -35,6 +35,8 @@ type (
 	System = folder.System
 	Public = folder.Public
 	Alerts = alert.Settings
+	// CallFormat says how a telephone gateway wants a message.
+	CallFormat = alert.Format
 )
 
 // What the commands on a stopped node take and return.

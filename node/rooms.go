@@ -43,6 +43,7 @@ import (
 func (n *Node) openTracer() (err error) {
 	f := n.folder
 	n.tracer, err = trace.New(trace.Config{
+		Roots:    f.Config.Roots,
 		Endpoint: f.Config.Traces,
 		Balai:    string(f.ID.Code),
 		Version:  f.Config.Version,
@@ -335,12 +336,14 @@ func (n *Node) openCounter() (err error) {
 
 func (n *Node) openAlerts() (err error) {
 	n.alerts, err = alert.Senders(alert.Config{
+		Roots:      n.folder.Config.Roots,
 		Settings:   n.folder.Config.Alerts,
 		Store:      n.folder.DB,
 		Recipients: n.accounts.AlertRecipients,
 		Urgent:     n.waits.UrgentMarks,
 		Emergency:  n.waits.EmergencyWaits,
 		Failing:    n.accounts.NoteFailingAlerts,
+		Delivered:  n.accounts.NoteDeliveries,
 		Clock:      n.folder.Clock,
 		Log:        n.folder.Log,
 		Every:      n.folder.Config.Tuning.AlertEvery,
@@ -358,6 +361,7 @@ func (n *Node) openMonitor() error {
 		Handoffs: n.handoffs,
 		Courier:  n.courier,
 		Alerts:   n.alerts,
+		Tracer:   n.tracer,
 		Staff:    n.people,
 		Public:   n.public,
 		Keeper:   n.backups,

@@ -77,6 +77,10 @@ func CheckFiles(cfg Config) error {
 	add("public-certificate", err)
 	_, err = alert.ReadSecret(cfg.Alerts.TokenFile)
 	add("call-token-file", err)
+	if cfg.TrustedAuthority != "" {
+		_, err = cfg.Roots()
+		add("trusted-authority", err)
+	}
 	// A key in a file is there once the node is; other kinds can only be asked
 	// for by the node itself.
 	if source, err := folder.KeySource(cfg); err == nil && source.String() == vault.KindFile {

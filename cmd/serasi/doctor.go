@@ -133,6 +133,13 @@ func (a *app) showCheckup(c node.Checkup) error {
 		line("")
 		line("%s", plainText(c.WayIn.Words))
 	}
+	for _, x := range c.Alerts {
+		if x.Delivered.IsZero() {
+			line(a.t("Lewat %s belum ada kabar yang terkirim.", "No alert has left through %s yet."), plainText(x.Setting))
+		} else {
+			line(a.t("Kabar terakhir lewat %s terkirim %s.", "The last alert through %s left %s."), plainText(x.Setting), when(x.Delivered))
+		}
+	}
 	for _, x := range c.Carried {
 		line(a.t("Diteruskan untuk %s sejak simpul ini hidup: %.1f MB", "Carried for %s since this node started: %.1f MB"), plainText(string(x.Balai)), float64(x.Bytes)/1e6)
 	}

@@ -191,7 +191,11 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 			Gateway:      c.CallGateway,
 			TokenFile:    c.CallTokenFile,
 			SignIn:       c.SignInURL,
+			Ready:        c.CallFormat,
+			Format:       node.CallFormat{Fields: c.CallFields, Body: c.CallBody, Header: c.CallHeader, Success: c.CallSuccess},
 		},
+
+		TrustedAuthority: c.TrustedAuthority,
 	}
 	if c.Rehearsal {
 		cfg.Tuning = node.Rehearsal()

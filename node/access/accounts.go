@@ -56,6 +56,7 @@ type Accounts struct {
 	demand    []casework.Role // see Config.SecondFactor
 	alertWays AlertWays
 	failing   sync.Map // AlertWays with one way: the []casework.UserID whose last message failed
+	delivered sync.Map // the same: the map[casework.UserID]time.Time of the last message that left
 	log       *slog.Logger
 	facts     *room.Facts
 	trail     Trail

@@ -5,6 +5,7 @@ import (
 	"context"
 	"regexp"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 )
@@ -26,6 +27,9 @@ type Alerts struct {
 	Address AlertAddress `json:"address"`
 	Ways    AlertWays    `json:"ways" doc:"What the operator has set up"`
 	Failing AlertWays    `json:"failing,omitzero" doc:"The ways in which the last message to you did not leave"`
+
+	LastMail time.Time `json:"lastMail,omitzero" doc:"When the mail server last took a message to you"`
+	LastCall time.Time `json:"lastCall,omitzero" doc:"When the gateway last took a message to you"`
 }
 
 // An AlertRecipient is an account in use that has an AlertAddress.
@@ -64,7 +68,10 @@ func (a *Accounts) Alerts(_ context.Context, by casework.Actor) (Alerts, error) 
 		return Alerts{}, casework.Unknown.Because("sign in first")
 	}
 	row, err := a.account(by.User)
-	return Alerts{Address: row.Alerts, Ways: a.alertWays, Failing: a.failingFor(by.User)}, err
+	return Alerts{
+		Address: row.Alerts, Ways: a.alertWays, Failing: a.failingFor(by.User),
+		LastMail: a.lastDelivery(AlertWays{Mail: true}, by.User), LastCall: a.lastDelivery(AlertWays{Phone: true}, by.User),
+	}, err
 }
 
 // SetAlerts replaces the address of by's own account. The error is Invalid, or Forbidden without

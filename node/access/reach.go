@@ -2,6 +2,7 @@ package access
 
 import (
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 )
@@ -23,6 +24,17 @@ type Unreached struct {
 // NoteFailingAlerts keeps in memory whose last message in one way did not leave.
 func (a *Accounts) NoteFailingAlerts(way AlertWays, users []casework.UserID) {
 	a.failing.Store(way, users)
+}
+
+// NoteDeliveries keeps in memory when the last message to each person left in one way.
+func (a *Accounts) NoteDeliveries(way AlertWays, last map[casework.UserID]time.Time) {
+	a.delivered.Store(way, last)
+}
+
+func (a *Accounts) lastDelivery(way AlertWays, id casework.UserID) time.Time {
+	kept, _ := a.delivered.Load(way)
+	last, _ := kept.(map[casework.UserID]time.Time)
+	return last[id]
 }
 
 func (a *Accounts) failingFor(id casework.UserID) AlertWays {

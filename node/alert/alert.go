@@ -28,12 +28,13 @@ type Config struct {
 	Store      casework.Store
 	Recipients func() ([]access.AlertRecipient, error)
 	Urgent     func(context.Context, casework.Actor) (marks []string, err error)
-	Emergency  func(context.Context, casework.Actor) (bool, error) // one waits that nobody has taken up
-	Failing    func(way access.AlertWays, users []casework.UserID) // hears after each round whose messages fail
+	Emergency  func(context.Context, casework.Actor) (bool, error)            // one waits that nobody has taken up
+	Failing    func(way access.AlertWays, users []casework.UserID)            // hears after each round whose messages fail
+	Delivered  func(way access.AlertWays, last map[casework.UserID]time.Time) // and when the last one to each person left
 	Clock      func() time.Time
 	Log        *slog.Logger
-	Every      time.Duration  // between two rounds; 0: 30 seconds
-	Roots      *x509.CertPool // nil: those that the machine trusts
+	Every      time.Duration                  // between two rounds; 0: 30 seconds
+	Roots      func() (*x509.CertPool, error) // asked for each message
 }
 
 const (
@@ -56,11 +57,14 @@ type Sender struct {
 	way     access.AlertWays
 	address func(access.AlertAddress) string
 	send    func(context.Context, message) error
+	secret  string       // the file of the password or the token
 	cause   atomic.Value // string
+	last    atomic.Value // time.Time
 
 	told    map[casework.UserID]record // nil before the first round
 	unsaved bool
 	failed  map[casework.UserID]failure
+	refused lockout
 }
 
 // A record is what one person was told and still waits.
@@ -87,11 +91,11 @@ func Senders(c Config) (all []*Sender, err error) {
 	}
 	if c.Relay != "" {
 		mail := func(a access.AlertAddress) string { return a.Mail }
-		all = append(all, &Sender{Setting: "mail-relay", cfg: c, way: access.AlertWays{Mail: true}, address: mail, send: c.sendMail})
+		all = append(all, &Sender{Setting: "mail-relay", cfg: c, way: access.AlertWays{Mail: true}, address: mail, send: c.sendMail, secret: c.PasswordFile})
 	}
 	if c.Gateway != "" {
 		phone := func(a access.AlertAddress) string { return a.Phone }
-		all = append(all, &Sender{Setting: "call-gateway", cfg: c, way: access.AlertWays{Phone: true}, address: phone, send: c.sendCall})
+		all = append(all, &Sender{Setting: "call-gateway", cfg: c, way: access.AlertWays{Phone: true}, address: phone, send: c.sendCall, secret: c.TokenFile})
 	}
 	return all, nil
 }
@@ -100,6 +104,12 @@ func Senders(c Config) (all []*Sender, err error) {
 func (s *Sender) Failure() string {
 	cause, _ := s.cause.Load().(string)
 	return cause
+}
+
+// LastDelivery is when the server last took a message; zero if that is not known.
+func (s *Sender) LastDelivery() time.Time {
+	at, _ := s.last.Load().(time.Time)
+	return at
 }
 
 // Run makes rounds until ctx ends.
@@ -141,13 +151,25 @@ func (s *Sender) Round(ctx context.Context) error {
 	maps.DeleteFunc(s.failed, func(user casework.UserID, f failure) bool {
 		return addresses[user] != f.To || casework.Since(s.cfg.Clock(), f.at) > failureShown
 	})
+	s.publish()
+	return errors.Join(err, s.save(ctx))
+}
+
+// publish tells the monitor and the accounts how the round went.
+func (s *Sender) publish() {
 	cause := ""
 	for _, f := range s.failed {
 		cause = max(cause, f.cause) // any of them, but the same in each round
 	}
 	s.cause.Store(cause)
 	s.cfg.Failing(s.way, slices.Collect(maps.Keys(s.failed)))
-	return errors.Join(err, s.save(ctx))
+	last := map[casework.UserID]time.Time{}
+	for user, r := range s.told {
+		if last[user] = r.At; r.At.After(s.LastDelivery()) {
+			s.last.Store(r.At)
+		}
+	}
+	s.cfg.Delivered(s.way, last)
 }
 
 // tell sends p a message if something new waits, or an emergency still does. A new address gets a test message, so that a
@@ -205,9 +227,7 @@ func (s *Sender) try(ctx context.Context, p access.AlertRecipient, to string, wo
 		f = failure{message: message{ID: rand.Text(), To: to, Language: p.Language, Text: text, subject: subject}}
 	}
 	if f.rest--; f.rest <= 0 {
-		limited, cancel := context.WithTimeout(ctx, sendWithin)
-		defer cancel()
-		err := s.send(limited, f.message)
+		err := s.deliver(ctx, f.message)
 		if err == nil {
 			delete(s.failed, user)
 			return true
@@ -216,9 +236,27 @@ func (s *Sender) try(ctx context.Context, p access.AlertRecipient, to string, wo
 			s.cfg.Log.Warn("an alert has not left", "way", s.Setting, "account", user, "cause", causeOf(err))
 		}
 		f.cause, f.at, f.rest = causeOf(err), s.cfg.Clock(), min(f.tries, longestRest)
+		if s.refused.err != nil { // the lockout does the waiting, and a new secret is tried at once
+			f.rest = 0
+		}
 	}
 	s.failed[user] = f
 	return false
+}
+
+// deliver hands m to the server, unless that has lately refused the same secret.
+func (s *Sender) deliver(ctx context.Context, m message) error {
+	secret := digestOf(s.secret)
+	if s.refused.holds(secret, s.cfg.Clock()) {
+		return s.refused.err
+	}
+	ctx, cancel := context.WithTimeout(ctx, sendWithin)
+	defer cancel()
+	err := s.send(ctx, m)
+	if s.refused = (lockout{}); errors.As(err, new(signInRefusal)) {
+		s.refused = lockout{err, secret, s.cfg.Clock()}
+	}
+	return err
 }
 
 func (s *Sender) rowID() string { return "alerts by " + s.Setting }

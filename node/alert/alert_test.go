@@ -5,12 +5,16 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
+	"fmt"
+	"io"
 	"log/slog"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -30,6 +34,9 @@ type balai struct {
 	marks      []string
 	emergency  bool
 	failing    []casework.UserID
+	delivered  map[casework.UserID]time.Time
+	colleagues []access.AlertRecipient
+	roots      *x509.CertPool
 	now        time.Time
 	disk       error
 	secretFile string
@@ -50,17 +57,21 @@ func newBalai(t *testing.T, way string) *balai {
 			"smtps":   {Relay: "smtps://serasi@" + relay, From: "s@balai.test", PasswordFile: b.secretFile},
 			"gateway": {Gateway: gateway.URL, TokenFile: b.secretFile},
 		}[way],
-		Store:      &caseworktest.Store{Fail: func() error { return b.disk }},
-		Recipients: func() ([]access.AlertRecipient, error) { return []access.AlertRecipient{b.person}, nil },
-		Urgent:     func(context.Context, casework.Actor) ([]string, error) { return slices.Clone(b.marks), nil },
-		Emergency:  func(context.Context, casework.Actor) (bool, error) { return b.emergency, nil },
-		Failing:    func(_ access.AlertWays, users []casework.UserID) { b.failing = users },
-		Clock:      func() time.Time { return b.now },
-		Log:        slog.New(slog.NewTextHandler(&b.log, nil)),
-		Roots:      x509.NewCertPool(),
+		Store: &caseworktest.Store{Fail: func() error { return b.disk }},
+		Recipients: func() ([]access.AlertRecipient, error) {
+			return append([]access.AlertRecipient{b.person}, b.colleagues...), nil
+		},
+		Urgent:    func(context.Context, casework.Actor) ([]string, error) { return slices.Clone(b.marks), nil },
+		Emergency: func(context.Context, casework.Actor) (bool, error) { return b.emergency, nil },
+		Failing:   func(_ access.AlertWays, users []casework.UserID) { b.failing = users },
+		Clock:     func() time.Time { return b.now },
+		Log:       slog.New(slog.NewTextHandler(&b.log, nil)),
+		Roots:     func() (*x509.CertPool, error) { return b.roots, nil },
+		Delivered: func(_ access.AlertWays, last map[casework.UserID]time.Time) { b.delivered = last },
 	}
 	b.cfg.SignIn = "https://serasi.balai.test"
-	b.cfg.Roots.AddCert(gateway.Certificate())
+	b.roots = x509.NewCertPool()
+	b.roots.AddCert(gateway.Certificate())
 	b.restart()
 	return b
 }
@@ -171,7 +182,7 @@ func TestWhatWasDoneMeanwhileIsNotTold(t *testing.T) {
 }
 
 func TestFailuresNameTheCauseAndNobody(t *testing.T) {
-	distrust := func(b *balai) { b.cfg.Roots = x509.NewCertPool(); b.restart() }
+	distrust := func(b *balai) { b.roots = x509.NewCertPool() }
 	for _, c := range []struct {
 		way, cause string
 		spoil      func(*balai)
@@ -180,6 +191,7 @@ func TestFailuresNameTheCauseAndNobody(t *testing.T) {
 		{"smtp", "535", func(b *balai) { b.writeSecret("rahasia-lama") }},
 		{"smtp", "no encryption", func(b *balai) { b.noTLS.Store(true) }},
 		{"smtp", "certificate", distrust},
+		{"smtp", "neither", func(b *balai) { b.mechanisms.Store("XOAUTH2") }},
 		{"smtps", "secret", func(b *balai) { b.writeSecret("") }},
 		{"gateway", "secret", func(b *balai) { b.writeSecret("a\nb") }},
 		{"gateway", "307", func(b *balai) { b.refuses.Store(true) }},
@@ -193,7 +205,7 @@ func TestFailuresNameTheCauseAndNobody(t *testing.T) {
 		if !strings.Contains(cause, c.cause) || casework.Indonesian.Words(cause) == cause {
 			t.Errorf("%s: want %q in both languages, got %q", c.way, c.cause, cause)
 		}
-		for _, private := range []string{"sari", "+628", "rahasia", "PLAIN", "127.0.0.1"} {
+		for _, private := range []string{"sari", "+628", "rahasia", "PLAIN A", "127.0.0.1"} {
 			if strings.Contains(cause+b.log.String(), private) {
 				t.Errorf("%s, %s: %q is told", c.way, c.cause, private)
 			}
@@ -212,6 +224,12 @@ func TestWrongSettings(t *testing.T) {
 		{Relay: "smtp://u@relay.test:25", From: from, SignIn: site}:         "mail-password-file",
 		{Relay: relay, From: from + "\n", SignIn: site}:                     "mail-from",
 		{Relay: relay, From: from}:                                          "sign-in-url",
+		{Ready: "wablas"}:                                                   "call-format",
+		{Ready: "fonnte", Gateway: site, SignIn: site}:                      "call-token-file",
+		{Format: alert.Format{Fields: "to={to}"}}:                           "call-fields",
+		{Format: alert.Format{Fields: "to={nomor}&text={text}"}}:            "call-fields",
+		{Format: alert.Format{Body: "xml"}}:                                 "call-body",
+		{Format: alert.Format{Header: "X-Key: rahasia"}}:                    "call-header",
 		{TokenFile: "token"}:                                                "call-gateway",
 		{Gateway: "http://gateway.test", SignIn: site}:                      "call-gateway",
 		{Gateway: "https://gateway.test/?key=rahasia", SignIn: site}:        "call-gateway",
@@ -222,5 +240,96 @@ func TestWrongSettings(t *testing.T) {
 	}
 	if all, err := alert.Senders(alert.Config{}); len(all) > 0 || err != nil {
 		t.Errorf("without settings: %v, %v", all, err)
+	}
+}
+
+func TestARelayThatOffersOnlyLOGIN(t *testing.T) {
+	b := newBalai(t, "smtp")
+	b.mechanisms.Store("XOAUTH2 LOGIN")
+	b.expect(urgent, "a")
+}
+
+func TestARefusedSecretIsTriedOnceAnHour(t *testing.T) {
+	for _, way := range []string{"smtp", "gateway"} {
+		b := newBalai(t, way)
+		for _, user := range []casework.UserID{"u2", "u3", "u4"} {
+			b.colleagues = append(b.colleagues, access.AlertRecipient{Actor: casework.Actor{User: user}, Address: b.person.Address})
+		}
+		b.writeSecret("rahasia-lama")
+		for _, step := range []struct {
+			minutes time.Duration
+			tries   int32
+		}{{0, 1}, {59, 1}, {1, 2}, {30, 2}} {
+			b.now = b.now.Add(step.minutes * time.Minute)
+			if b.expect("", "a"); b.signIns.Load() != step.tries || len(b.failing) != 4 || !b.sender.LastDelivery().IsZero() {
+				t.Fatalf("%s: %d sign-ins, want %d; failing: %v", way, b.signIns.Load(), step.tries, b.failing)
+			}
+		}
+		b.writeSecret(secret)
+		if err := b.sender.Round(t.Context()); err != nil || len(b.drain()) != 4 || b.sender.Failure() != "" {
+			t.Errorf("%s: the new secret is not used at once: %v, %s", way, err, b.sender.Failure())
+		}
+	}
+}
+
+func TestTheLastDeliveryOutlivesARestartAndAFailure(t *testing.T) {
+	b := newBalai(t, "gateway")
+	b.expect(urgent, "a")
+	sent := b.now
+	b.now = b.now.Add(time.Hour)
+	b.down.Store(true)
+	b.restart()
+	if b.expect("", "a", "b"); !b.sender.LastDelivery().Equal(sent) || !b.delivered["u1"].Equal(sent) {
+		t.Errorf("sent at %v, and it says %v and %v", sent, b.sender.LastDelivery(), b.delivered)
+	}
+}
+
+func TestGatewaysOfOthers(t *testing.T) {
+	own := alert.Format{Fields: "api_key={token}&phone={to}&body={text}", Header: "X-Key: {token}", Success: "data.code=0"}
+	for name, c := range map[string]struct {
+		ready        string
+		format       alert.Format
+		header, body string
+		yes          string
+		no           []string
+	}{
+		"fonnte": {
+			ready: "fonnte", header: "Authorization: " + secret, body: "&target=6280000000001",
+			yes: `{"detail":"success! message in queue","status":true}`,
+			no:  []string{`{"reason":"token invalid","status":false}`, `<html>status=false`, ``, `{"detail":{"status":true}}`},
+		},
+		"by settings": {
+			format: own, header: "X-Key: " + secret, body: `{"api_key":"` + secret + `","body":"` + urgent + `","phone":"+6280000000001"}`,
+			yes: `{"data":{"code":0}}`, no: []string{`{"data":{"code":7}}`, `{"data":0}`},
+		},
+		"a text":  {format: alert.Format{Success: "Sent OK"}, header: "Content-Type: application/json", yes: "1: Sent OK", no: []string{"No credit"}},
+		"no sign": {header: "Authorization: Bearer " + secret, yes: "", no: []string{`{"status":false}`, `{"ok":false}`, `{"status":"error"}`}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBalai(t, "gateway")
+			var answer atomic.Value
+			gateway := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				body, _ := io.ReadAll(r.Body)
+				if name, value, _ := strings.Cut(c.header, ": "); r.Header.Get(name) != value || !strings.Contains(string(body), c.body) {
+					t.Errorf("the gateway got %v %s", r.Header, body)
+				}
+				if answer.Load() == c.yes {
+					b.keep(body)
+				}
+				fmt.Fprint(w, answer.Load())
+			}))
+			defer gateway.Close()
+			b.cfg.Gateway, b.cfg.Ready, b.cfg.Format = gateway.URL, c.ready, c.format
+			for _, no := range c.no {
+				answer.Store(no)
+				b.restart()
+				b.expect("", "a")
+				if cause := b.sender.Failure(); !strings.Contains(cause, "did not take") || casework.Indonesian.Words(cause) == cause {
+					t.Errorf("%q: the failure is %q", no, cause)
+				}
+			}
+			answer.Store(c.yes)
+			b.expect("mendesak", "a")
+		})
 	}
 }

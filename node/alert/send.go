@@ -1,14 +1,11 @@
 package alert
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
-	"net/http"
 	"net/smtp"
 	"net/textproto"
 	"strings"
@@ -17,12 +14,12 @@ import (
 	"serasi/node/casework"
 )
 
-// A message is all that leaves the node. The gateway gets it as JSON.
+// A message is all that leaves the node.
 type message struct {
-	ID       string            `json:"id"` // the same at each try
-	To       string            `json:"to"`
-	Language casework.Language `json:"language"`
-	Text     string            `json:"text"`
+	ID       string // the same at each try
+	To       string
+	Language casework.Language
+	Text     string
 
 	subject string
 }
@@ -45,6 +42,7 @@ var (
 
 var (
 	errNoSecret = errors.New("the file with the secret cannot be used")
+	errNoRoots  = errors.New("the file of trusted-authority cannot be used")
 	errNoTLS    = errors.New("the server offers no encryption")
 )
 
@@ -62,7 +60,8 @@ func causeOf(err error) string {
 	switch {
 	case errors.As(err, &reply):
 		return refusal(reply.Code).Error()
-	case errors.As(err, &refused), errors.Is(err, errNoSecret), errors.Is(err, errNoTLS):
+	case errors.As(err, &refused), errors.As(err, new(signInRefusal)),
+		errors.Is(err, errNoSecret), errors.Is(err, errNoRoots), errors.Is(err, errNoTLS), errors.Is(err, errNoMechanism), errors.Is(err, errNotTaken):
 		return err.Error()
 	case errors.As(err, &certificate):
 		return "this machine does not trust the certificate of the server"
@@ -121,7 +120,11 @@ func (c Config) domain() string { return c.From[strings.LastIndex(c.From, "@")+1
 func (c Config) greetRelay(line net.Conn) (*smtp.Client, error) {
 	relay, _ := parseRelay(c.Relay)
 	host, user := relay.Hostname(), relay.User.Username()
-	secure := &tls.Config{ServerName: host, RootCAs: c.Roots}
+	roots, err := c.Roots()
+	if err != nil {
+		return nil, errNoRoots
+	}
+	secure := &tls.Config{ServerName: host, RootCAs: roots}
 	if relay.Scheme == "smtps" {
 		line = tls.Client(line, secure)
 	}
@@ -147,36 +150,5 @@ func (c Config) greetRelay(line net.Conn) (*smtp.Client, error) {
 	if err != nil {
 		return nil, errNoSecret
 	}
-	return client, client.Auth(smtp.PlainAuth("", user, password, host))
-}
-
-// sendCall posts m to the gateway. It follows no redirect, so the token and the number go only
-// where the operator said.
-func (c Config) sendCall(ctx context.Context, m message) error {
-	token, err := ReadSecret(c.TokenFile)
-	if err != nil {
-		return errNoSecret
-	}
-	body, err := json.Marshal(m)
-	if err != nil {
-		return err
-	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, c.Gateway, bytes.NewReader(body))
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Content-Type", "application/json")
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: c.Roots}, DisableKeepAlives: true}
-	resp, err := transport.RoundTrip(req)
-	if err != nil {
-		return err
-	}
-	_ = resp.Body.Close() // only the status counts
-	if resp.StatusCode/100 != 2 {
-		return refusal(resp.StatusCode)
-	}
-	return nil
+	return client, signIn(client, host, user, password)
 }

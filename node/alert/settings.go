@@ -20,8 +20,11 @@ type Settings struct {
 	From         string // the sender of mails
 	PasswordFile string // of the user at the relay
 	Gateway      string // URL that takes a POST for each call
-	TokenFile    string // bearer token for the gateway
+	TokenFile    string // token for the gateway
 	SignIn       string // URL at which people open the pages
+
+	Ready  string // a ready Format of the gateway: serasi or fonnte; empty: serasi
+	Format        // each part that is set replaces that of the ready one
 }
 
 // Faults returns all that is wrong with s, by the names of the settings. No fault repeats a
@@ -52,7 +55,7 @@ func (s Settings) Faults() (faults []casework.Fault) {
 			fault(at.name, "must be an https:// address without a password or a query; plain http is only for this machine")
 		}
 	}
-	return faults
+	return append(faults, s.formatFaults()...)
 }
 
 // parseServer reads a URL that names a host and has no query, where secrets usually stand.

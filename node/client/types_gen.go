@@ -137,6 +137,13 @@ type AlertAddress struct {
 	Phone string `json:"phone,omitempty"` // 08… or +62…; empty: no call
 }
 
+// AlertWay is the schema AlertWay of the OpenAPI document.
+type AlertWay struct {
+	Setting   string    `json:"setting"`
+	Delivered time.Time `json:"delivered,omitzero"` // When the server last took a message
+	Failing   bool      `json:"failing,omitempty"`  // A message has not left
+}
+
 // AlertWays is the schema AlertWays of the OpenAPI document.
 type AlertWays struct {
 	Mail  bool `json:"mail"`
@@ -145,9 +152,11 @@ type AlertWays struct {
 
 // Alerts is the schema Alerts of the OpenAPI document.
 type Alerts struct {
-	Address AlertAddress `json:"address"`
-	Ways    AlertWays    `json:"ways"`             // What the operator has set up
-	Failing AlertWays    `json:"failing,omitzero"` // The ways in which the last message to you did not leave
+	Address  AlertAddress `json:"address"`
+	Ways     AlertWays    `json:"ways"`              // What the operator has set up
+	Failing  AlertWays    `json:"failing,omitzero"`  // The ways in which the last message to you did not leave
+	LastMail time.Time    `json:"lastMail,omitzero"` // When the mail server last took a message to you
+	LastCall time.Time    `json:"lastCall,omitzero"` // When the gateway last took a message to you
 }
 
 // Allergies is the schema Allergies of the OpenAPI document.
@@ -755,6 +764,7 @@ type Checkup struct {
 	Data       *DataVersions        `json:"data,omitempty"`       // Versions of the ledger and of the store
 	WayIn      *WayIn               `json:"wayIn,omitempty"`      // How this node is reached; absent before admission
 	Carried    []Carried            `json:"carried,omitempty"`    // For whom this node carries, by code
+	Alerts     []AlertWay           `json:"alerts,omitempty"`     // The ways of mail and calls that are set up
 	RoundTrips map[string][]float64 `json:"roundTrips,omitempty"` // Seconds, one figure an hour for a day, oldest first; 0: not measured
 }
 

@@ -51,6 +51,7 @@ var floors = map[string][]string{
 	"node/store":              {"node/casework"},
 	"node/vault":              {},
 	"node/trace":              {},
+	"node/trust":              {},
 	"node/council":            {},
 	"federation":              {"federation/link"},
 	"federation/rpc":          {"federation/link", "federation/federationpb"},
@@ -107,11 +108,11 @@ var floors = map[string][]string{
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
 	"node/monitor": {
 		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/folder", "node/handoff", "node/health", "node/member",
-		"node/port", "node/search", "node/store", "node/vault", "federation/link", "replication", "replication/ledger",
+		"node/port", "node/search", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
 	"node/folder": {
 		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
-		"node/alert", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
+		"node/alert", "node/store", "node/trace", "node/trust", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
 }
 
@@ -147,7 +148,7 @@ var fences = map[string][]string{
 	"github.com/hashicorp/raft":           {"replication", "node/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication"},
 	"github.com/hashicorp/memberlist":     {"federation"},
-	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb"},
+	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace"}, // its exporter takes roots in no other form
 	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb"},
 	"github.com/danielgtaylor/huma/v2":    {"node/api"},
 	"github.com/prometheus/client_golang": {"node/health"},

@@ -1,6 +1,7 @@
 package folder
 
 import (
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -16,6 +17,7 @@ import (
 	"serasi/node/alert"
 	"serasi/node/casework"
 	"serasi/node/trace"
+	"serasi/node/trust"
 	"serasi/node/vault"
 	"serasi/replication"
 )
@@ -56,6 +58,8 @@ type Config struct {
 	Version string              // of the program, for status and metrics
 	Traces  string              // URL of an OpenTelemetry collector (OTLP over gRPC); empty: none
 	Alerts  alert.Settings      // mails and calls about urgent work; zero: none
+
+	TrustedAuthority string // PEM file of an office's own authority, for mail, calls, traces and ACME; empty: none
 
 	Log *slog.Logger // nil: discard
 	// Point is called at each named point where a crash leaves a different state on
@@ -142,6 +146,9 @@ func (c Config) Check() error {
 	faults = append(faults, c.publicFaults()...)
 	return casework.Faulty(append(faults, c.Alerts.Faults()...)...)
 }
+
+// Roots returns whom the node trusts when it dials a server of others.
+func (c Config) Roots() (*x509.CertPool, error) { return trust.Roots(c.TrustedAuthority) }
 
 // IsLoopback reports whether host:port is an address that only this machine reaches.
 func IsLoopback(addr string) bool {

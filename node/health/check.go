@@ -102,6 +102,9 @@ func (h *History) Examine(f Facts) Checkup {
 	if a := f.Address; a != nil {
 		c.WayIn, c.Carried = a.wayIn(), a.Carried
 	}
+	if f.Work != nil {
+		c.Alerts = f.Work.Alerts
+	}
 	if g := f.Group; g != nil {
 		c.Group = &Following{
 			Leader:    g.Leader,

@@ -160,6 +160,7 @@ type Checkup struct {
 	Data      *DataVersions `json:"data,omitempty" doc:"Versions of the ledger and of the store"`
 	WayIn     *WayIn        `json:"wayIn,omitempty" doc:"How this node is reached; absent before admission"`
 	Carried   []Carried     `json:"carried,omitempty" doc:"For whom this node carries, by code"`
+	Alerts    []AlertWay    `json:"alerts,omitempty" doc:"The ways of mail and calls that are set up"`
 
 	RoundTrips map[casework.BalaiCode][]float64 `json:"roundTrips,omitempty" doc:"Seconds, one figure an hour for a day, oldest first; 0: not measured"`
 }

@@ -110,6 +110,7 @@ var faulty = map[string]func(*health.Facts){
 	"alert.unsent": func(f *health.Facts) {
 		f.Work.Unsent = []health.UnsentAlert{{Setting: "mail-relay", Cause: "the server refused with status 550"}}
 	},
+	"traces.unsent":     func(f *health.Facts) { f.Work.Untraced = "this machine does not trust the certificate of the server" },
 	"approvals.pending": func(f *health.Facts) { f.Work.Approvals = 1 },
 	"clock.apart":       func(f *health.Facts) { f.Clock.Known, f.Peers[0].Clock = false, time.Hour },
 	"time.unconfirmed":  func(f *health.Facts) { f.Time = &health.LedgerTime{Leap: 72 * time.Hour} },

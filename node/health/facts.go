@@ -155,7 +155,9 @@ type Work struct {
 	Approvals int                                  // balai that asked to join and are not answered
 	Holidays  int                                  // year whose list of holidays should be entered now; 0: none
 	Unsent    []UnsentAlert
-	Suspended bool // access waits for its review after a restore
+	Alerts    []AlertWay
+	Untraced  string // why the last traces did not arrive
+	Suspended bool   // access waits for its review after a restore
 }
 
 // An UnsentAlert is a mail or a call about urgent work that has not left.

@@ -78,6 +78,7 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 	w := &health.Work{
 		Oldest:    map[casework.BalaiCode]time.Duration{},
 		Undecided: handoffs.Undecided,
+		Untraced:  m.Tracer.Failure(),
 		Unread:    -1,
 		Fetching:  -1,
 		SealKey:   handoffs.KeyAge,
@@ -88,6 +89,7 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 	}
 	w.Messages, _ = m.Courier.Waiting() // the courier logs a queue that cannot be read
 	for _, sender := range m.Alerts {
+		w.Alerts = append(w.Alerts, health.AlertWay{Setting: sender.Setting, Delivered: sender.LastDelivery(), Failing: sender.Failure() != ""})
 		if cause := sender.Failure(); cause != "" {
 			w.Unsent = append(w.Unsent, health.UnsentAlert{Setting: sender.Setting, Cause: cause})
 		}

@@ -21,6 +21,7 @@ import (
 	"serasi/node/port"
 	"serasi/node/search"
 	"serasi/node/store"
+	"serasi/node/trace"
 	"serasi/replication"
 )
 
@@ -33,6 +34,7 @@ type Monitor struct {
 	Handoffs *handoff.Service
 	Courier  *courier.Courier
 	Alerts   []*alert.Sender
+	Tracer   *trace.Tracer
 	Staff    *port.Staff
 	Public   *port.Public
 	Keeper   *backup.Keeper

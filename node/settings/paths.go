@@ -20,6 +20,7 @@ func (s *Settings) pathOf(key string) (path string, set func(string), ok bool) {
 		"certificate-key":    &s.CertificateKey,
 		"mail-password-file": &s.MailPasswordFile,
 		"call-token-file":    &s.CallTokenFile,
+		"trusted-authority":  &s.TrustedAuthority,
 
 		"public-certificate":     &s.PublicCertificate,
 		"public-certificate-key": &s.PublicCertificateKey,

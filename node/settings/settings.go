@@ -34,6 +34,9 @@ type Settings struct {
 
 	MailRelay, MailFrom, MailPasswordFile string
 	CallGateway, CallTokenFile, SignInURL string
+	CallFormat, CallFields, CallBody      string
+	CallHeader, CallSuccess               string
+	TrustedAuthority                      string
 
 	Public, PublicURL, PublicProxy          string
 	PublicCertificate, PublicCertificateKey string
@@ -263,6 +266,44 @@ var keys = []Key{
 		EN:      "file with the token for the telephone gateway",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.CallTokenFile} },
+	},
+	{
+		Name: "call-format",
+		ID:   "format siap pakai untuk gerbang itu: serasi atau fonnte; kosong: serasi",
+		EN:   "ready format of that gateway: serasi or fonnte; empty: serasi",
+		at:   func(s *Settings) value { return text{&s.CallFormat} },
+	},
+	{
+		Name:    "call-fields",
+		ID:      "kolom yang diminta gerbang, mis. phone={digits}&message={text}",
+		EN:      "fields that the gateway wants, such as phone={digits}&message={text}",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.CallFields} },
+	},
+	{
+		Name: "call-body",
+		ID:   "cara kolom itu dikirim: json atau form",
+		EN:   "how those fields are sent: json or form",
+		at:   func(s *Settings) value { return text{&s.CallBody} },
+	},
+	{
+		Name:    "call-header",
+		ID:      "header yang membawa token, mis. X-Api-Key: {token}",
+		EN:      "header that carries the token, such as X-Api-Key: {token}",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.CallHeader} },
+	},
+	{
+		Name: "call-success",
+		ID:   "tanda pesan diterima gerbang: kolom=nilai dalam JSON, atau teks dalam jawabannya",
+		EN:   "sign that the gateway took a message: field=value in JSON, or a text in its answer",
+		at:   func(s *Settings) value { return text{&s.CallSuccess} },
+	},
+	{
+		Name: "trusted-authority",
+		ID:   "berkas PEM otoritas sertifikat milik kantor, untuk email, gerbang, jejak, dan ACME",
+		EN:   "PEM file of the office's own certificate authority, for mail, gateway, traces and ACME",
+		at:   func(s *Settings) value { return text{&s.TrustedAuthority} },
 	},
 	{
 		Name:    "sign-in-url",

@@ -1,6 +1,8 @@
 package store_test
 
 import (
+	"encoding/json"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -17,5 +19,18 @@ func TestARowThatDoesNotFitIsToldWithoutItsText(t *testing.T) {
 	})
 	if err == nil || !strings.Contains(err.Error(), "is no int") || strings.Contains(err.Error(), "Paimin") || strings.Contains(err.Error(), "Sukinah") {
 		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestWhatIsWrittenAsANumberIsRead(t *testing.T) {
+	type row struct {
+		Sum  json.Number
+		Some map[string][]*json.Number
+	}
+	db, _ := fresh(t)
+	want := row{"12345678901234567890.5", map[string][]*json.Number{"a": {new(json.Number("-7"))}}}
+	put(t, db, "notes", "c1", "n1", want)
+	if got, _ := get[row](t, db, "notes", "c1", "n1"); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v", got)
 	}
 }

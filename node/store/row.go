@@ -3,8 +3,10 @@ package store
 import (
 	"crypto/cipher"
 	"encoding/binary"
+	writer "encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 
 	json "github.com/go-json-experiment/json/v1"
 	"github.com/klauspost/compress/zstd"
@@ -206,7 +208,11 @@ func (c *Config) decode(t table.Name, version byte, text []byte, into any) error
 			return fmt.Errorf("store: migrate a row of table %s from schema version %d: %w", t, i+1, err)
 		}
 	}
-	if err := json.Unmarshal(text, into); err != nil {
+	err := json.Unmarshal(text, into)
+	if wrong := (*json.UnmarshalTypeError)(nil); errors.As(err, &wrong) && wrong.Type == reflect.TypeFor[writer.Number]() {
+		err = writer.Unmarshal(text, into) // the one type of the writing library that the other does not know
+	}
+	if err != nil {
 		return fmt.Errorf("store: read a row of table %s into %T: %w", t, into, hideJSON(err))
 	}
 	return nil

@@ -12,6 +12,7 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
+	"crypto/x509"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -23,7 +24,6 @@ import (
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
-	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc"
 	"go.opentelemetry.io/otel/sdk/resource"
 	sdk "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/trace"
@@ -34,6 +34,7 @@ import (
 type Tracer struct {
 	provider *sdk.TracerProvider
 	tracer   trace.Tracer
+	exporter *watchedExporter
 }
 
 // Config names the collector and the node that reports to it.
@@ -41,6 +42,7 @@ type Config struct {
 	Endpoint string // URL of a collector that takes OTLP over gRPC; empty: no traces
 	Balai    string
 	Version  string
+	Roots    func() (*x509.CertPool, error) // for a collector that speaks TLS
 	Log      *slog.Logger
 }
 
@@ -63,10 +65,11 @@ func Check(endpoint string) error {
 
 var errEndpoint = errors.New("must be https://host:port; plain http is only for this machine")
 
-// How long a span may wait in the queue or in transit, how many may wait, and how long
+// How long a span may wait in the queue and in transit, how many may wait, and how long
 // Close waits for the last two batches. An absent collector delays no work.
 const (
-	sendTimeout  = time.Second
+	queueTimeout = time.Second
+	sendTimeout  = 10 * time.Second // connecting counts, over a poor line too
 	maxSpans     = 2048
 	closeTimeout = 4 * time.Second
 )
@@ -81,15 +84,15 @@ func New(c Config) (*Tracer, error) {
 		return nil, fmt.Errorf("endpoint of traces: %w", err)
 	}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { c.Log.Debug("traces are not told", "err", err) }))
-	exporter, err := otlptracegrpc.New(context.Background(), otlptracegrpc.WithEndpointURL(c.Endpoint), otlptracegrpc.WithTimeout(sendTimeout))
+	exporter, err := newExporter(c)
 	if err != nil {
 		return nil, fmt.Errorf("traces: %w", err)
 	}
 	who := resource.NewSchemaless(
 		attribute.String("service.name", "serasi"), attribute.String("service.version", c.Version), attribute.String("service.instance.id", c.Balai))
 	p := sdk.NewTracerProvider(sdk.WithResource(who), sdk.WithIDGenerator(idGenerator{}), sdk.WithSampler(sdk.AlwaysSample()),
-		sdk.WithBatcher(exporter, sdk.WithBatchTimeout(sendTimeout), sdk.WithMaxQueueSize(maxSpans), sdk.WithMaxExportBatchSize(maxSpans)))
-	return &Tracer{provider: p, tracer: p.Tracer("serasi")}, nil
+		sdk.WithBatcher(exporter, sdk.WithBatchTimeout(queueTimeout), sdk.WithMaxQueueSize(maxSpans), sdk.WithMaxExportBatchSize(maxSpans)))
+	return &Tracer{provider: p, tracer: p.Tracer("serasi"), exporter: exporter}, nil
 }
 
 // Close sends the remaining spans, for some seconds at most.
@@ -100,6 +103,7 @@ func (t *Tracer) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	_ = t.provider.Shutdown(ctx) // a failure loses spans only, never work
+	t.exporter.giveUp()
 }
 
 // First is the step of a handoff that is the parent span of all its other steps.

@@ -1,8 +1,11 @@
 package trace_test
 
 import (
+	"crypto/x509"
 	"log/slog"
 	"net"
+	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"go.uber.org/goleak"
@@ -50,4 +53,30 @@ func TestACollectorThatHangs(t *testing.T) {
 	}
 	told.Step("no handoff", "offer")(nil)
 	told.Close()
+}
+
+func TestTracesThatDoNotArriveAreToldOnce(t *testing.T) {
+	collector := httptest.NewUnstartedServer(nil)
+	collector.EnableHTTP2, collector.Config.ErrorLog = true, slog.NewLogLogger(slog.DiscardHandler, 0)
+	collector.StartTLS()
+	defer collector.Close()
+	for cause, trusted := range map[string]bool{"does not trust": false, "does not answer as expected": true} {
+		roots := x509.NewCertPool()
+		if trusted {
+			roots.AddCert(collector.Certificate())
+		}
+		var log strings.Builder
+		told, err := trace.New(trace.Config{
+			Endpoint: collector.URL, Roots: func() (*x509.CertPool, error) { return roots, nil },
+			Log: slog.New(slog.NewTextHandler(&log, nil)),
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		told.Step("00112233445566778899aabbccddeeff", trace.First)(nil)
+		told.Close()
+		if !strings.Contains(told.Failure(), cause) || strings.Count(log.String(), "WARN") != 1 {
+			t.Errorf("want %q, got %q; %s", cause, told.Failure(), &log)
+		}
+	}
 }

@@ -29,5 +29,5 @@ var partFiles = map[string]string{
 	"settings.css": "/aset/app-settings.1c4ba39ae316.css",
 	"story.css":    "/aset/app-story.1806b1205d97.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
-	"wall.js":      "/aset/app-wall.50b422aa4576.js",
+	"wall.js":      "/aset/app-wall.80f5e9816222.js",
 }

@@ -496,9 +496,19 @@ func failingAlerts(v *visit, a access.Alerts) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+		} else if !a.LastMail.IsZero() {
+			templ_7745c5c3_Err = ui.Hint(v.t("alerts.mail.last", "when", v.dayAndTime(a.LastMail))).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		}
 		if a.Failing.Phone {
 			templ_7745c5c3_Err = ui.Warning(v.t("account.alerts.phone.fails")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		} else if !a.LastCall.IsZero() {
+			templ_7745c5c3_Err = ui.Hint(v.t("alerts.phone.last", "when", v.dayAndTime(a.LastCall))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/counter"
+	"serasi/node/health"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -38,6 +39,7 @@ func settingLines() []settingLine {
 		{"staff", "duty.nav", "/piket", casework.SetDuty, (*visit).dutyState},
 		{"staff", "settings.grants", "/izin", casework.Oversee, (*visit).grantsState},
 		{"staff", "offline.rule", fieldVisitPath, access.AllowOffline, (*visit).offlineState},
+		{"staff", "alerts.setting", "/akun/kabar", casework.ManageNode, (*visit).alertsState},
 		{"doors", "counter.title", "/loket/meja", casework.SetUp, (*visit).desksState},
 		{"doors", "settings.public", requestsPath + "/pengaturan", casework.SetUp, (*visit).publicState},
 		{"doors", "settings.partners", "/mitra", casework.SetUp, (*visit).partnersState},
@@ -240,4 +242,18 @@ func (v *visit) backupsState() (ui.Setting, error) {
 		return ui.Setting{State: v.t("settings.none"), Kind: ui.Bad}, err
 	}
 	return ui.Setting{State: v.t("settings.backups.made", "when", words.Time(v.ctx, b.Made))}, err
+}
+
+func (v *visit) alertsState() (ui.Setting, error) {
+	c, err := v.cfg.Console.Checkup(v.ctx, v.by)
+	if len(c.Alerts) == 0 {
+		return ui.Setting{State: v.t("settings.none")}, err
+	}
+	switch last := slices.MaxFunc(c.Alerts, func(a, b health.AlertWay) int { return a.Delivered.Compare(b.Delivered) }).Delivered; {
+	case slices.ContainsFunc(c.Alerts, func(w health.AlertWay) bool { return w.Failing }):
+		return ui.Setting{State: v.t("alerts.failing"), Kind: ui.Bad}, err
+	case !last.IsZero():
+		return ui.Setting{State: v.t("alerts.last", "when", v.dayAndTime(last)), Kind: ui.Good}, err
+	}
+	return ui.Setting{State: v.t("alerts.untried")}, err
 }

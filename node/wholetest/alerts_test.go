@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"log/slog"
 	"net/http"
 	"net/http/cookiejar"
 	"net/http/httptest"
@@ -56,6 +57,11 @@ func TestAnUrgentOfferCausesOneCall(t *testing.T) {
 	}
 	mgl.Must("head", http.MethodPut, "/me/alerts", number, nil)
 	expect(number.Phone, trialCall)
+	c.WaitFor("the delivery to be shown", func() bool {
+		own, err := mgl.As("head").GetAlerts(t.Context())
+		all := mgl.Checkup().Alerts
+		return err == nil && !own.LastCall.IsZero() && own.LastMail.IsZero() && len(all) == 1 && all[0].Delivered.Equal(own.LastCall)
+	})
 
 	down.Store(true)
 	offer("Kanari Contoh", casework.Within24h)
@@ -97,4 +103,17 @@ func saveNumberOnPage(t *testing.T, b *nodetest.Balai, number, says string) {
 	if page := post("/akun/kabar", url.Values{"phone": {number}}); !strings.Contains(page, says) {
 		t.Fatalf("the page does not say %q: %s", says, page)
 	}
+}
+
+func TestTracesThatDoNotArriveAreTold(t *testing.T) {
+	t.Parallel()
+	collector := httptest.NewUnstartedServer(nil)
+	collector.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, 0)
+	collector.StartTLS() // with a certificate that nobody trusts
+	t.Cleanup(collector.Close)
+	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Traces, cfg.Tuning.Patience = collector.URL, time.Millisecond }, "SRK", "MGL")
+	srk := c.Of("SRK")
+	c.Of("MGL").WaitStage(srk.Offer(srk.Open("Ani Contoh", nil).ID, "MGL", nil).ID, "offered")
+	c.WaitFor("the admin to be told", func() bool { return srk.Checkup().Has("traces.unsent") })
+	c.Check()
 }

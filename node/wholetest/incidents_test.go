@@ -565,7 +565,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "backup.incomplete")                                           // in surroundings_test.go
 	covered = append(covered, "courier.old")                                                 // in delivered_test.go
 	covered = append(covered, "access.suspended")                                            // in review_test.go
-	covered = append(covered, "alert.unsent")                                                // in alerts_test.go
+	covered = append(covered, "alert.unsent", "traces.unsent")                               // in alerts_test.go
 	covered = append(covered, "clock.apart", "time.unconfirmed", "time.ahead", "time.stuck") // in time_test.go
 	covered = append(covered, "group.stalled")                                               // in clock_test.go of package replication
 

@@ -1,5 +1,6 @@
-// The call screen: it waits for the next call, shows it and speaks it. It never reloads, because
-// the browser would then want another click before it plays sound.
+// The call screen: it waits for the next call, shows it and speaks it. The page reloads itself
+// until this script has once succeeded, so a television too old for it still shows the numbers.
+// After that it never reloads: the browser would want another click before it plays sound.
 const wall = document.querySelector('.wall');
 const notice = wall.querySelector('[data-lost]'), usualNotice = notice.textContent;
 const soundButton = wall.querySelector('button');
@@ -58,9 +59,17 @@ async function renew(atOnce) {
   }
 }
 
+function stopReloading() {
+  const reload = document.querySelector('meta[http-equiv=refresh]');
+  if (!reload) return;
+  stop(); // taking the element away does not cancel its timer
+  reload.remove();
+}
+
 async function follow() {
-  for (let lost = false; ; await pause(lost ? 3 : .2)) {
-    lost = await renew(lost).then(() => false, () => true);
+  if (!AbortSignal.timeout) return; // the newest thing that this script needs; the node is not to blame
+  for (let lost = false, atOnce = true; ; await pause(lost ? 3 : .2)) {
+    atOnce = lost = await renew(atOnce).then(stopReloading).then(() => false, () => true);
     notice.textContent = lost ? notice.dataset.lost : usualNotice;
   }
 }
