@@ -29,7 +29,7 @@ func TestTodayTellsWhatWaits(t *testing.T) {
 	for _, name := range []string{"Sulastri", "Paimin"} {
 		b.WaitStage(other.Offer(other.Open(name, nil).ID, "SRK", nil).ID, "offered")
 	}
-	for lang, want := range map[string]string{"id": "Jawab rujukan", "en": "Answer a handoff"} {
+	for lang, want := range map[string]string{"id": "Jawab rujukan", "en": "Answer a referral"} {
 		if said := today("head", "--lang", lang); strings.Count(said, want) != 2 || !strings.Contains(said, "MGL") {
 			t.Errorf("in %s the head reads %q", lang, said)
 		}
@@ -37,7 +37,7 @@ func TestTodayTellsWhatWaits(t *testing.T) {
 			t.Errorf("in %s the counter reads %q", lang, said)
 		}
 	}
-	if said := today("head", "--limit", "1", "--lang", "en"); strings.Count(said, "Answer a handoff") != 1 || !strings.Contains(said, "--cursor") {
+	if said := today("head", "--limit", "1", "--lang", "en"); strings.Count(said, "Answer a referral") != 1 || !strings.Contains(said, "--cursor") {
 		t.Errorf("a page of one is %q", said)
 	}
 	if said := as("desk", "--lang", "en", "case", "open", "--name", "Wulan", "--urgency", "24h", "--basis", "vital interest", "--ppks", "16"); !strings.Contains(said, "Told: Uji head") {

@@ -18,7 +18,7 @@ import (
 func TestSay(t *testing.T) {
 	err := casework.Conflict.Because("case %s is %s and cannot become %s", "SRK-2026-00001", casework.OnOffer, casework.Closed)
 	kind, words := casework.Say(casework.Indonesian, err)
-	if kind != casework.Conflict || words != "kasus SRK-2026-00001 berstatus sedang ditawarkan dan tidak dapat menjadi ditutup" {
+	if kind != casework.Conflict || words != "kasus SRK-2026-00001 berstatus sedang dirujuk dan tidak dapat menjadi ditutup" {
 		t.Errorf("%s: %s", kind, words)
 	}
 	if _, words := casework.Say(casework.English, err); words != "case SRK-2026-00001 is on offer and cannot become closed" {

@@ -87,7 +87,7 @@ var answers = []struct {
 	{"", "accepted", "Diterima", func(p *tab) { p.click("Terima") }},
 	{"/tolak", "declined", "Ditolak", func(p *tab) { p.pick("reason", "penuh"); p.submit() }},
 	{"/daftar-tunggu", "waitlisted", "Daftar tunggu", func(p *tab) { p.date("expected", time.Now().AddDate(0, 0, 20)); p.submit() }},
-	{"/tanya", "asked", "Minta keterangan", func(p *tab) { p.fill("text", "apakah memakai kursi roda?"); p.submit() }},
+	{"/tanya", "asked", "Ada pertanyaan", func(p *tab) { p.fill("text", "apakah memakai kursi roda?"); p.submit() }},
 }
 
 // tenAtOnce is one letter for ten people, and an answer for each of them.
@@ -172,7 +172,7 @@ func (d *day) onwardAndBack() {
 	there.fill("basisWhy", "tidak dapat bergerak")
 	there.submit()
 	there.proveAgain()
-	there.see("Rujukan dikirim")
+	there.see("Rujukan Anda sedang dikirim")
 	on := casework.HandoffID(there.part(2))
 	d.beyond.WaitStage(on, "offered")
 	beyond.visit("/rujukan/" + string(on))
@@ -181,13 +181,13 @@ func (d *day) onwardAndBack() {
 	d.there.WaitStage(on, "received")
 
 	beyond.visit("/rujukan/" + string(on))
-	beyond.click("Kembalikan ke asal")
+	beyond.click("Kembalikan ke balai asal")
 	beyond.fill("text", "alat sudah dipasang")
 	beyond.fill("basis", "vital interest")
 	beyond.fill("basisWhy", "pulang ke asrama")
 	beyond.submit()
 	beyond.proveAgain()
-	beyond.see("Rujukan dikirim")
+	beyond.see("Rujukan Anda sedang dikirim")
 	back := casework.HandoffID(beyond.part(2))
 	d.there.WaitStage(back, "offered")
 	there.takeIn(back)

@@ -58,7 +58,7 @@ func handoffInFewClicks(t *testing.T, script bool) {
 	worker.endsAbove(900, "main button.main")
 	worker.pick("residential", "0")
 	worker.submit()
-	worker.see("Kepala balai akan memutuskan", "kursi roda")
+	worker.see("Kepala balai yang akan memutuskan", "kursi roda")
 	from.signIn("head")
 	from.fromToday(2, worker.where(), from.submit)
 	from.see("Ditandatangani")
@@ -164,7 +164,7 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 		worker.pick("givenBy", "person")
 		worker.pick("how", "spoken")
 		worker.click("Minta persetujuan kepala")
-		worker.see("Kepala balai akan memutuskan", "pemeriksaan tulang")
+		worker.see("Kepala balai yang akan memutuskan", "pemeriksaan tulang")
 		return worker.clicks
 	}
 	balai := prepare("Ani Contoh", func() { worker.pick("residential", "0") })
@@ -207,7 +207,7 @@ func TestPreparedForTheHead(t *testing.T) {
 	worker.pick("givenBy", "person")
 	worker.pick("how", "thumbprint")
 	worker.submit()
-	worker.see("Kepala balai akan memutuskan")
+	worker.see("Kepala balai yang akan memutuskan")
 	head.visit("/direktori/keluar")
 	head.click("Rujukan ke Sentra Antasena")
 	head.fill("text", "tulis layanan yang sudah diberikan")

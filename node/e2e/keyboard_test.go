@@ -136,7 +136,7 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	from.see("wheelchair")
 	from.key("Send")
 	from.proveByKey()
-	from.see("Sent. It is in the outbox")
+	from.see("Your referral is on its way")
 	h := casework.HandoffID(from.part(2))
 	mgl.WaitStage(h, "offered")
 

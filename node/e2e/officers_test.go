@@ -291,7 +291,7 @@ func (d *day) desk() {
 	}
 	desk.fill("name", "Putri Datang Sendiri")
 	desk.fill("need", "tempat tidur malam ini")
-	desk.press("Darurat")
+	desk.press("Darurat: 24 jam")
 	desk.click("Daftarkan sebagai kasus")
 	if desk.clicks > 3 {
 		d.Errorf("an urgent registration took %d clicks", desk.clicks)

@@ -371,7 +371,7 @@ func (v *visit) stayLinks(file care.File) (links []ui.NavItem) {
 // stayPeriod says from when until when a stay lasted, and why it ended.
 func (v *visit) stayPeriod(s care.Stay) string {
 	if s.Until == "" {
-		return v.t("care.f.since") + " " + v.day(s.From)
+		return withCapital(v.t("front.since", "day", v.day(s.From)))
 	}
 	return joinNonEmpty(v.span(s.From, s.Until), words.Code(v.ctx, "care.left", s.Left))
 }
@@ -383,9 +383,9 @@ func (v *visit) absence(a care.Absence) string {
 		said += " (" + a.Where + ")"
 	}
 	if a.Until == "" {
-		return v.t("care.absence.since", "what", said, "from", v.day(a.From))
+		return joinNonEmpty(said, v.t("front.since", "day", v.day(a.From)))
 	}
-	return v.t("care.absence.was", "what", said, "from", v.day(a.From), "until", v.day(a.Until))
+	return joinNonEmpty(said, v.span(a.From, a.Until))
 }
 
 func houseName(h care.House) string {

@@ -139,11 +139,11 @@ func (v *visit) dueWords(d care.Due) string {
 	case care.DueTask:
 		return d.What
 	case care.DueStage:
-		return v.t("care.due.stage.of", "stage", v.t("stage."+numeral(d.Step)))
+		return v.t("care.due.stage.of", "stage", v.shortStageName(casework.Stage(d.Step)))
 	case care.DueGoal:
 		return v.t("care.due.goal.of", "activity", d.What)
 	case care.DueFeedback:
-		return v.t("care.due.feedback.of", "n", numeral(d.Step), "balai", balaiName(casework.BalaiCode(d.What)))
+		return v.t("care.due.feedback.of", "n", numeral(d.Step), "balai", balaiWords(casework.BalaiCode(d.What)))
 	case care.DueAftercare:
 		return v.t("care.due.aftercare.of", "n", numeral(d.Step))
 	}

@@ -94,7 +94,7 @@ func TestAPlanOnPages(t *testing.T) {
 		t.Errorf("the draft is not shown: %s", a.body)
 	}
 	refused := w.post(w.at+"/rencana/setujui", "_versi", "1")
-	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.has("harus disepakati dengan PM") {
+	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.has("harus disepakati dengan penerima manfaat") {
 		t.Errorf("approved without anybody's agreement: %d", refused.StatusCode)
 	}
 	a = w.send(w.at+"/rencana", w.at+"/rencana", "_versi", "1", "withFamily", "1")

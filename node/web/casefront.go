@@ -105,7 +105,10 @@ func (v *visit) journey(f caseFile) []journeyStop {
 		}
 	}
 	until := func(end time.Time) string {
-		return strings.TrimSpace(since + " " + v.t("front.until", "day", words.ShortDate(v.ctx, end)))
+		if since == "" {
+			return v.t("front.until", "day", words.ShortDate(v.ctx, end))
+		}
+		return v.t("care.span", "from", since, "until", words.ShortDate(v.ctx, end))
 	}
 	for _, m := range slices.Backward(f.momentsOf("step")) {
 		switch s := m.Step; s.What {

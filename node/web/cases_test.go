@@ -303,7 +303,7 @@ func TestConsentOnItsPage(t *testing.T) {
 func TestACaseThatMayHaveLeftOnItsPages(t *testing.T) {
 	w := newCaseWorld(t)
 	w.gate.held = casework.Frozen.Because("this case is on offer to another balai; write an addendum, which follows the case")
-	if a := w.ask(w.at); !a.has("Untuk sementara hanya bisa menambah catatan susulan") || !a.has("sedang ditawarkan ke balai lain") || a.has(w.at+"/ubah") {
+	if a := w.ask(w.at); !a.has("Untuk sementara hanya bisa menambah catatan susulan") || !a.has("sedang dirujuk ke balai lain") || a.has(w.at+"/ubah") {
 		t.Error("the page does not say why the case is not edited, or offers to edit it")
 	}
 	if a := w.ask(w.at + "/catatan"); !a.has(`name="addendum"`) {

@@ -403,7 +403,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Picks(f, "urgency", v.t("intake.urgency"), v.options("urgency", "normal", "3d", "24h"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Picks(f, "urgency", v.t("intake.urgency"), v.options("urgency.within", "normal", "3d", "24h"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

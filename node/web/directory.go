@@ -8,7 +8,6 @@ import (
 	"github.com/a-h/templ"
 
 	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/directory"
 	"serasi/node/report"
 	"serasi/node/web/ui"
@@ -182,7 +181,7 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	f.prose(v.t("refer.asks"), p.Asks)
 	f.prose(v.t("directory.sites"), strings.Join(p.Sites, "\n"))
 	f.add(v.t("directory.clusters"), v.groups(report.ByCluster, p.Clusters...))
-	f.add(v.t("directory.components"), strings.Join(v.serviceNames(p), "; "))
+	f.add(v.t("directory.components"), strings.Join(v.codes("care.component", p.Components), "; "))
 	f.add(v.t("directory.capabilities"), v.capabilityWords(p.AllCapabilities()))
 	f.add(v.t("directory.areas"), strings.Join(areaNames(p.Areas), ", "))
 	var before, merged []string
@@ -201,13 +200,6 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	return f
 }
 
-func (v *visit) offeredOptions() (out []ui.Option) {
-	for _, k := range care.Components {
-		out = append(out, ui.Option{Value: k, Label: v.t("directory.component." + strings.ToLower(k))})
-	}
-	return out
-}
-
 // capabilityWords are what a balai can do, from the codes that matching goes by.
 func (v *visit) capabilityWords(codes []string) string {
 	var names []string
@@ -216,7 +208,7 @@ func (v *visit) capabilityWords(codes []string) string {
 		if device, ok := strings.CutPrefix(code, directory.MakesDevice); ok {
 			name = strings.ToLower(v.deviceName(device))
 		} else if trade, ok := strings.CutPrefix(code, directory.TeachesTrade); ok {
-			name = v.t("capability.trade", "trade", strings.ToLower(v.code("course.trade", trade)))
+			name = v.t("capability.trade") + ": " + strings.ToLower(v.code("course.trade", trade))
 		}
 		names = append(names, strings.ReplaceAll(name, "_", " "))
 	}
@@ -249,11 +241,4 @@ func (v *visit) registerReasons(c directory.Choice) (reasons []ui.Reason) {
 		reasons = append(reasons, ui.Reason{Text: v.t("course.free", "n", free)})
 	}
 	return reasons
-}
-
-func (v *visit) serviceNames(p directory.Profile) (names []string) {
-	for _, k := range p.Components {
-		names = append(names, v.t("directory.component."+strings.ToLower(k)))
-	}
-	return names
 }

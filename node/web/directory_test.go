@@ -30,7 +30,7 @@ func TestFreePlacesAreAsFreshAsTheyLook(t *testing.T) {
 	save("0")
 	w.now = noon.AddDate(0, 0, 2)
 	w.see(save("1", "capabilities", "vokasional:otomotif", "components", "K7"), "18 dari 100", stale,
-		"vokasional: otomotif", "<dd>K7 Dukungan")
+		"vokasional: otomotif", "<dd>Aksesibilitas")
 	if save("2", "counted", "1").has(stale) {
 		t.Error("places that were counted again look old")
 	}

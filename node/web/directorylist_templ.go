@@ -11,6 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/directory"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -120,7 +121,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 					var templ_7745c5c3_Var6 string
 					templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "directory.top"))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `directorylist.templ`, Line: 24, Col: 39}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `directorylist.templ`, Line: 25, Col: 39}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 					if templ_7745c5c3_Err != nil {
@@ -326,7 +327,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				services := withBlank(words.T(ctx, "handoff.all"), append(v.clusters(), v.offeredOptions()...))
+				services := withBlank(words.T(ctx, "handoff.all"), append(v.clusters(), v.options("care.component", care.Components...)...))
 				templ_7745c5c3_Err = ui.Select(f, "layanan", words.T(ctx, "directory.service"), services, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -563,7 +564,7 @@ func freePlacesPanel(v *visit, p directory.Profile) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Hint(words.T(ctx, "directory.places.at")+" "+words.Time(ctx, p.PlacesAt)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(words.T(ctx, "directory.places.at", "time", words.Time(ctx, p.PlacesAt))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

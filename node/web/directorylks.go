@@ -69,7 +69,7 @@ func institutionTable(all []sharedInstitution, lang casework.Language) listing.T
 func (v *visit) institutionLine(i sharedInstitution) ui.LineProps {
 	grade := v.t("institutions.ungraded")
 	if i.accredited {
-		grade = v.t("partner.grade") + " " + i.Grade
+		grade = v.t("institutions.grade", "grade", i.Grade)
 	} else if i.Grade != "" {
 		grade = v.t("institutions.expired", "day", v.day(i.GradeUntil))
 	}

@@ -130,7 +130,7 @@ func doubleToJudge(v *visit, d caseload.Double) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if d.Decision.Verdict != "" {
-			templ_7745c5c3_Err = ui.Hint(words.Dotted(v.t("double.decided")+" "+words.Time(ctx, d.Decision.At), d.Decision.Why)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Hint(words.Dotted(v.t("double.decided", "time", words.Time(ctx, d.Decision.At)), d.Decision.Why)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

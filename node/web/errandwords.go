@@ -86,7 +86,7 @@ func (v *visit) errandWhat(e waits.Errand) string {
 
 // spokenBalai is a balai as colleagues call it: "Satria" for "Sentra Satria (BTR)".
 func spokenBalai(code casework.BalaiCode) string {
-	return strings.TrimPrefix(strings.TrimPrefix(balaiName(code), "Sentra "), "Terpadu ")
+	return strings.TrimPrefix(strings.TrimPrefix(balaiWords(code), "Sentra "), "Terpadu ")
 }
 
 // errandDetail is what errandWhat leaves out.

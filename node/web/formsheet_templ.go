@@ -286,7 +286,7 @@ func sheetState(v *visit, s foldedSheet) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.MiniStages(s.filled()+1, len(s.Sections), v.t("form.progress", "n", s.filled(), "of", len(s.Sections))+" ").Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.MiniStages(s.filled()+1, len(s.Sections), v.t("form.progress", "n", s.filled(), "of", len(s.Sections))+". ").Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -137,7 +137,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	case h.CameToNothing() && h.Aside.IsZero() && h.Case != "" && v.may(casework.PrepareOffer):
 		next = ui.GoTo(casePath+"/rujuk", v.t("handoff.other"))
 		if h.Redirect != "" {
-			next = ui.GoTo(casePath+"/rujuk", v.t("handoff.again", "balai", balaiName(h.Redirect)))
+			next = ui.GoTo(casePath+"/rujuk", v.t("handoff.again", "balai", balaiWords(h.Redirect)))
 		}
 	case len(steps) > 0 && !steps[0].givesUp():
 		next, steps = v.stepAct(h, steps[0]), steps[1:]

@@ -162,17 +162,17 @@ func TestHandoffPages(t *testing.T) {
 		wouldNot string
 	}{
 		"list":      {"/rujukan", []string{"1 menunggu jawaban", "Antasena", "Besok", "S. R.", "perempuan"}, []string{"1 waits for an answer", "Tomorrow"}, "kursi"},
-		"sent":      {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena (MGL)", "Menunggu persetujuan kepala"}, []string{"Not sent yet"}, "S. R."},
+		"sent":      {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena", "Menunggu persetujuan kepala"}, []string{"Not sent yet"}, "S. R."},
 		"ended":     {"/kotak?lihat=ended", []string{"Tidak ada apa-apa"}, []string{"There is nothing in this list"}, "S. R."},
-		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Usulkan balai lain"}, []string{"Accept", "Propose another balai", "Reason for the handoff"}, "<roda>"},
-		"balai":     {"/rujukan/" + hid, []string{"Sentra Antasena (MGL)"}, []string{"Sentra Antasena (MGL)"}, "Disarankan ke balai"},
+		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Usulkan balai lain"}, []string{"Accept", "Propose another balai", "Reason for the referral"}, "<roda>"},
+		"balai":     {"/rujukan/" + hid, []string{"Sentra Antasena"}, []string{"Sentra Antasena"}, "Disarankan ke balai"},
 		"group":     {"/rujukan/kelompok/" + group, []string{"Jawaban untuk tiap orang", "S. R."}, []string{"Answer for each person"}, "<roda>"},
-		"decline":   {"/rujukan/" + hid + "/tolak", []string{"Tidak sesuai kapabilitas", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
+		"decline":   {"/rujukan/" + hid + "/tolak", []string{"Di luar kemampuan balai", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
 		"print":     {"/rujukan/cetak?h=" + hid, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
 		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"there is no answer from the ledger yet"}, ""},
 		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum tersambung"}, []string{"2 of 5 places free", "Not connected yet"}, ""},
 		"old name":  {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
-		"prepared":  {"/rujukan/disiapkan/" + hid, []string{"Menunggu persetujuan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"}, []string{"Waits for the head"}, "<b>surat"},
+		"prepared":  {"/rujukan/disiapkan/" + hid, []string{"Menunggu persetujuan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"}, []string{"Waiting for the head"}, "<b>surat"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, desks(&tray{h: offered()}))
@@ -216,7 +216,7 @@ func TestHandoffSteps(t *testing.T) {
 	d := &tray{h: offered()}
 	w := newWorld(t, desks(d))
 	w.signIn()
-	if a := w.post("/rujukan/"+hid, "langkah", "terima"); !a.has("Diterima. Jawaban dalam antrean kirim.") || !slices.Equal(d.acts, []string{"accept"}) {
+	if a := w.post("/rujukan/"+hid, "langkah", "terima"); !a.has("Rujukan diterima. Jawaban Anda sedang dikirim.") || !slices.Equal(d.acts, []string{"accept"}) {
 		t.Errorf("%v: %s", d.acts, a.body)
 	}
 	if a := w.post("/rujukan/"+hid, "langkah", "tolak"); a.StatusCode != http.StatusUnprocessableEntity {

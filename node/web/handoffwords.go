@@ -30,7 +30,7 @@ func (v *visit) textLabel(s stepLink) string {
 
 func preparedName(v *visit, p referral.Prepared) string {
 	if p.What.Act != "" {
-		return v.t("prepared.answer", "step", v.code("handoff.act", p.What.Act), "balai", balaiWords(p.To))
+		return v.t("prepared.act."+p.What.Act, "balai", balaiWords(p.To))
 	}
 	return v.t("prepared.offer", "balai", cmp.Or(p.Partner, balaiWords(p.To)))
 }
@@ -70,20 +70,14 @@ func (f *facts) letter(v *visit, reason, wanted, given, health, journey, contact
 	f.add(v.t("f7.contact"), contact)
 }
 
-// balaiWords is a balai by its name, if it is one of the Sentra, and its code.
+// balaiWords is a balai by its name, if it is one of the Sentra, and else its code.
 func balaiWords(code casework.BalaiCode) string {
 	for _, s := range directory.Sentras() {
 		if s.Code == code && code != "" {
-			return s.Name + " (" + string(code) + ")"
+			return s.Name
 		}
 	}
 	return string(code)
-}
-
-// balaiName is a balai in a sentence.
-func balaiName(code casework.BalaiCode) string {
-	name, _, _ := strings.Cut(balaiWords(code), " (")
-	return name
 }
 
 // handoffFacts are the state of a handoff.
@@ -241,7 +235,7 @@ func (v *visit) dueWithinOptions() []ui.Option {
 func (v *visit) offerState(c casework.Case) string {
 	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, c.Handoff)
 	if err == nil && (h.Stage == "accepted" || h.Stage == "departed") {
-		return v.t("casefile.frozen.accepted", "balai", balaiName(h.To))
+		return v.t("casefile.frozen.accepted", "balai", balaiWords(h.To))
 	}
 	return v.t("casefile.frozen")
 }

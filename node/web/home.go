@@ -164,8 +164,7 @@ func (v *visit) plainBalaiName(code casework.BalaiCode) string {
 	if code == "" {
 		return v.cfg.Name
 	}
-	name, _, _ := strings.Cut(balaiWords(code), " (")
-	return name
+	return balaiWords(code)
 }
 
 func (v *visit) appointmentWords(a request.Appointment) string {

@@ -228,7 +228,7 @@ func samples(rows []exchange.ImportRow, i int) string {
 
 func urgencyOptions(ctx context.Context) (out []ui.Option) {
 	for _, u := range []casework.Urgency{casework.Within24h, casework.Within3d, casework.NotUrgent} {
-		out = append(out, ui.Option{Value: string(u), Label: words.Code(ctx, "urgency", string(u))})
+		out = append(out, ui.Option{Value: string(u), Label: words.Code(ctx, "urgency.within", string(u))})
 	}
 	return out
 }

@@ -216,5 +216,9 @@ func (v *visit) toTellPartner(name string) consentQuestion {
 
 // partnersWord is shown beside the question, and is no consent by itself.
 func (v *visit) partnersWord(r district.InboundReferral) string {
-	return v.t("inbound.agrees.hint", "who", cmp.Or(v.givenWords(r.Agrees, r.AgreesHow), v.t("consent.notyet")))
+	said := v.t("inbound.agrees.none")
+	if r.Agrees != "" {
+		said = v.t("inbound.agrees.by", "who", v.givenWords(r.Agrees, r.AgreesHow))
+	}
+	return words.Sentences(said, v.t("inbound.agrees.hint"))
 }

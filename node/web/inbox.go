@@ -240,7 +240,7 @@ func (v *visit) itemTitle(it inbox.Item) string {
 	case it.Secret:
 		return v.t("handoff.secret")
 	case it.Door == inbox.Complaints:
-		return v.t("inbox.complaint", "topic", v.code("complaint.topic", cmp.Or(it.Topic, "lainnya")))
+		return v.t("inbox.complaint." + cmp.Or(it.Topic, "lainnya"))
 	case it.Type == "prepared" && it.Handoff != "":
 		return v.t("inbox.answer", "balai", balaiWords(it.Balai))
 	case it.Type == "prepared":

@@ -52,11 +52,11 @@ func TestEachRoleSeesAndCountsItsOwnInbox(t *testing.T) {
 	w, _ := newFullInbox(t)
 	staff := []string{"Ngatiyem", "Suparno", "Kasmuri"}
 	for role, want := range map[casework.Role][]string{
-		casework.Head:       {"Ngatiyem", "Rahasia: perlu izin", "Suparno", "Kasmuri", "Pengaduan: petugas"},
-		casework.Supervisor: append(slices.Clone(staff), "Pengaduan: petugas"),
+		casework.Head:       {"Ngatiyem", "Rahasia: perlu izin", "Suparno", "Kasmuri", "Pengaduan tentang petugas"},
+		casework.Supervisor: append(slices.Clone(staff), "Pengaduan tentang petugas"),
 		casework.Worker:     staff,
 		casework.FrontDesk:  staff,
-		casework.Auditor:    {"Pengaduan: petugas"},
+		casework.Auditor:    {"Pengaduan tentang petugas"},
 		access.Nurse:        nil,
 	} {
 		who := actor(0xb1, "Orang", role)
@@ -79,7 +79,7 @@ func TestEachRoleSeesAndCountsItsOwnInbox(t *testing.T) {
 func TestTheInboxIsSearchedAndWhatWasAnsweredLeavesIt(t *testing.T) {
 	w, _ := newFullInbox(t)
 	w.see(w.get("/kotak"), "5 menunggu jawaban, 1 darurat", "Mitra <b>3</b>", "dua hari tidak makan", `href="/kiriman/baru"`)
-	for text, want := range map[string]string{"kasm": "Kasmuri", "8/pks": "Ngatiyem", "suparno": "Suparno", "2026-": "Pengaduan: petugas"} {
+	for text, want := range map[string]string{"kasm": "Kasmuri", "8/pks": "Ngatiyem", "suparno": "Suparno", "2026-": "Pengaduan tentang petugas"} {
 		if got := w.post("/kotak", "nomor", text).rows(); !slices.Equal(got, []string{want}) {
 			t.Errorf("%q finds %q", text, got)
 		}

@@ -70,7 +70,7 @@ func (v *visit) showHeard(f *ui.Form) error {
 	if q.Answer != nil && !f.Bad() {
 		ui.Fill(f, *q.Answer)
 	}
-	return v.show(ui.PageProps{Title: v.t("around.one", "balai", balaiName(q.From)), Form: f}, heardOneBody(v, f, q))
+	return v.show(ui.PageProps{Title: v.t("around.one", "balai", balaiWords(q.From)), Form: f}, heardOneBody(v, f, q))
 }
 
 func (v *visit) answerHeard() error {

@@ -154,7 +154,7 @@ func (v *visit) letterPage() error {
 
 // letterName is what a letter is called: its kind, and its number if it has one.
 func (v *visit) letterName(l letter.Letter) string {
-	return strings.TrimSpace(v.t("letter.kind."+string(l.Kind)) + " " + l.Number)
+	return words.Dotted(v.t("letter.kind."+string(l.Kind)), l.Number)
 }
 
 // actOnLetter takes a letter a step on. Faults come back on its page.

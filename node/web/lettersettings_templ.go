@@ -11,7 +11,6 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"strconv"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/letter"
@@ -48,7 +47,7 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 		var templ_7745c5c3_Var2 string
 		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "letter.settings.intro"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `lettersettings.templ`, Line: 15, Col: 43}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `lettersettings.templ`, Line: 14, Col: 43}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var2))
 		if templ_7745c5c3_Err != nil {
@@ -565,7 +564,7 @@ func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, rows 
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = letterSettingsForm(f, s, part, words.T(ctx, "letter.add")+" "+strings.ToLower(title)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var21), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = letterSettingsForm(f, s, part, words.T(ctx, "letter.add."+part)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var21), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -152,7 +152,7 @@ func (v *visit) complaintFacts(c report.Complaint) []ui.Fact {
 	f.add(v.t("complaint.reach"), c.Reach)
 	if !c.Answered.IsZero() {
 		f.at(v.t("complaint.answered.at"), c.Answered)
-		f.add(v.t("complaint.took"), words.Of(v.ctx).Number(c.Hours(), 1)+" "+v.t("report.unit.jam"))
+		f.add(v.t("complaint.took"), v.t("report.adds.hours", "n", words.Of(v.ctx).Number(c.Hours(), 1)))
 	}
 	return f
 }

@@ -185,7 +185,7 @@ func staffLine(v *visit, s report.Staff) templ.Component {
 				}
 			}
 			if s.Until != "" {
-				templ_7745c5c3_Err = ui.Soft(v.t("staff.until")+" "+v.day(s.Until)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Soft(v.t("staff.until")+": "+v.day(s.Until)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

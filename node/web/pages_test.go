@@ -151,11 +151,11 @@ func TestToday(t *testing.T) {
 	for range 40 {
 		untouched()
 	}
-	if a = w.get("/"); strings.Count(a.body, "<p>Lama tidak disentuh") != 23 || !a.has(`: lihat 18 lagi</a>`) {
-		t.Errorf("a long day: %d", strings.Count(a.body, "<p>Lama tidak disentuh"))
+	if a = w.get("/"); strings.Count(a.body, "<p>Lama tidak ditangani") != 23 || !a.has(`: lihat 18 lagi</a>`) {
+		t.Errorf("a long day: %d", strings.Count(a.body, "<p>Lama tidak ditangani"))
 	}
-	if a = w.next(a); strings.Count(a.body, "<p>Lama tidak disentuh") != 18 || a.has(": lihat ") {
-		t.Errorf("the rest of a long day: %d", strings.Count(a.body, "<p>Lama tidak disentuh"))
+	if a = w.next(a); strings.Count(a.body, "<p>Lama tidak ditangani") != 18 || a.has(": lihat ") {
+		t.Errorf("the rest of a long day: %d", strings.Count(a.body, "<p>Lama tidak ditangani"))
 	}
 }
 

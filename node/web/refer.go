@@ -67,7 +67,7 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 	if s := h.Summary; s != nil {
 		reason := s.Reason
 		if h.Redirect != "" {
-			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, balaiName(h.To), balaiName(h.Redirect), h.Advised()))
+			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, balaiWords(h.To), balaiWords(h.Redirect), h.Advised()))
 		}
 		if len([]rune(reason)) > referral.MaxLetter {
 			reason = s.Reason

@@ -158,5 +158,5 @@ func TestReferringIsOnePage(t *testing.T) {
 	if send("buat", "kirim", "givenBy", "person", "how", "spoken"); d.prepared.Offer == nil || !d.prepared.Ask || !d.prepared.Offer.Residential {
 		t.Errorf("prepared %+v", d.prepared)
 	}
-	w.see(w.get(at), `value="MGL" checked`, "sudah ada untuk Sentra Antasena", "Sentra Antasena sudah dipilih: PM sudah menyetujui balai ini.")
+	w.see(w.get(at), `value="MGL" checked`, "sudah ada untuk Sentra Antasena", "Sentra Antasena sudah dipilih: orangnya sudah menyetujui balai ini.")
 }

@@ -143,7 +143,7 @@ func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
 	if f.Trim("reason") == "" || f.Trim("wanted") == "" || faultsInLetter(f) || f.Value("siapan") != "" || unread {
 		return ui.FoldProps{Open: true}
 	}
-	return ui.FoldProps{Note: v.t("refer.letter.filled", "kind", v.code("handoff.kind", f.Value("kind")))}
+	return ui.FoldProps{Note: words.Dotted(v.t("refer.letter.filled"), v.code("handoff.kind", f.Value("kind")))}
 }
 
 // faultsInLetter reports whether something is wrong beside the choices that stand above the letter.

@@ -140,8 +140,8 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 									}()
 								}
 								ctx = templ.InitializeContext(ctx)
-								for i, name := range v.serviceNames(p) {
-									templ_7745c5c3_Err = ui.NewsItem(strings.TrimPrefix(name, p.Components[i]+" "), ui.NewsProps{}).Render(ctx, templ_7745c5c3_Buffer)
+								for _, name := range v.codes("care.component", p.Components) {
+									templ_7745c5c3_Err = ui.NewsItem(name, ui.NewsProps{}).Render(ctx, templ_7745c5c3_Buffer)
 									if templ_7745c5c3_Err != nil {
 										return templ_7745c5c3_Err
 									}

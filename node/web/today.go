@@ -231,7 +231,7 @@ var balaiCodes = regexp.MustCompile(`\b[A-Z][A-Z0-9]{2,7}\b`)
 func withBalaiNames(c health.Checkup, text string) string {
 	return balaiCodes.ReplaceAllStringFunc(text, func(code string) string {
 		if slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return string(b.Balai) == code }) {
-			return balaiName(casework.BalaiCode(code))
+			return balaiWords(casework.BalaiCode(code))
 		}
 		return code
 	})

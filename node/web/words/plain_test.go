@@ -1,44 +1,89 @@
 package words_test
 
 import (
-	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 )
 
-// Caseworkers know no node and no ledger, and urgency has one name.
+// forOperators are the parts of the catalogue that only those read who look after a node.
+var forOperators = []string{"console", "ledgertime", "network", "operator"}
+
+// Caseworkers know no node and no ledger.
 func TestCaseworkersReadNoJargon(t *testing.T) {
-	jargon := regexp.MustCompile(`(?i).*(simpul\b|buku besar|kemendesakan|kegentingan).*`)
-	for _, part := range []string{
-		"care", "case", "casefile", "consent", "counter", "custody", "fail", "find", "forms", "handoff", "help", "intake",
-		"letter", "office", "refer", "today", "ui", "waits",
+	for lang, pattern := range map[string]string{
+		"id": `(?i)simpul(nya)?\b|buku besar|konsensus`, "en": `(?i)\b(nodes?|ledger|consensus)\b`,
 	} {
-		text, err := os.ReadFile("catalogue/" + part + ".id.json")
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, line := range jargon.FindAll(text, -1) {
-			t.Errorf("%s: %s", part, line)
+		jargon := regexp.MustCompile(pattern)
+		texts, files := catalogue(t, lang)
+		for key, forms := range texts {
+			part, _, _ := strings.Cut(filepath.Base(files[key]), ".")
+			if !slices.Contains(forOperators, part) && slices.ContainsFunc(forms, jargon.MatchString) {
+				t.Errorf("%s: %s: %s", files[key], key, forms[0])
+			}
 		}
 	}
 }
 
+// givenUp are the names that things had beside the one they have now.
+var givenUp = map[string]map[string]string{
+	"id": {
+		`hunian|wisma`:                    "asrama",
+		`tandatangan\w*`:                  "tanda tangan, tanda tangani",
+		`tawaran(nya)?|sedang ditawarkan`: "rujukan; a kiriman is what a partner sends",
+		`klien|(?-i:PM)`:                  "penerima manfaat",
+		`(?-i:PJ)`:                        "penanggung jawab",
+		`penyelia`:                        "supervisor",
+		`admin TI|petugas IT`:             "admin IT",
+		`PPDP|(petugas pelindungan|pejabat pelindung|perlindungan) data`: "pejabat pelindungan data",
+		`keluhan anda|(kirim|sampaikan|jawab) keluhan`:                   "pengaduan",
+		`faktor kedua|kode masuk kedua`:                                  "kode kedua",
+		`nama masuk`:                                                     "nama pengguna",
+		`penegasan|(di|men)?t?egaskan`:                                   "konfirmasi",
+		`antrean kirim`:                                                  "belum terkirim",
+		`kemendesakan|kegentingan`:                                       "seberapa mendesak",
+		`kelas kerahasiaan`:                                              "kelompok rahasia",
+		`episode`:                                                        "kasus",
+		`rancangan`:                                                      "draf",
+		`lewat (waktu|batas)|jatuh tempo`:                                "tenggat",
+		`halaman umum`:                                                   "halaman publik",
+		`pembukaan darurat`:                                              "akses darurat",
+		`surel`:                                                          "email",
+		`ponsel`:                                                         "telepon",
+		`(?-i:Lapangan)`:                                                 "Tulis kunjungan",
+		`^alat lain`:                                                     "Alat bantu lain",
+		`(?-i:F[1-9]|K[1-7][abc]?)`:                                      "by its title",
+	},
+	"en": {
+		`handoffs?`:                           "referral; the handover is when the person arrives",
+		`admin IT|IT (administrator|officer)`: "IT admin",
+		`kepala balai`:                        "head of the balai",
+		`front desk`:                          "counter",
+		`after-care`:                          "aftercare",
+		`askers?`:                             "requester",
+		`addend(um|a)`:                        "late note",
+		`outbox`:                              "not sent yet",
+		`episodes?`:                           "case",
+		`clients?`:                            "beneficiary",
+		`(?-i:F[1-9]|K[1-7][abc]?)`:           "by its title",
+	},
+}
+
 func TestOneThingHasOneName(t *testing.T) {
-	files, err := filepath.Glob("catalogue/*.id.json")
-	if err != nil || len(files) == 0 {
-		t.Fatal(files, err)
-	}
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for other, name := range map[string]string{
-			`Hunian`: "Asrama", `\b[Tt]andatangan`: "tanda tangan, in two words", `Lapangan`: "Tulis kunjungan", `"Alat lain`: "Alat bantu lain",
-		} {
-			for _, line := range regexp.MustCompile(`.*": .*`+other+`.*`).FindAll(text, -1) {
-				t.Errorf("%s: %s: it is called %s", file, line, name)
+	for lang, names := range givenUp {
+		texts, files := catalogue(t, lang)
+		for other, name := range names {
+			says := regexp.MustCompile(`(?i)\b(` + other + `)\b`)
+			for key, forms := range texts {
+				// The monthly report has the ministry's own heads of columns.
+				if name == "penerima manfaat" && strings.HasPrefix(key, "report.") {
+					continue
+				}
+				if found := says.FindString(holder.ReplaceAllString(strings.Join(forms, " "), "")); found != "" {
+					t.Errorf("%s: %s says %q: it is called %s", files[key], key, found, name)
+				}
 			}
 		}
 	}
