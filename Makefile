@@ -102,7 +102,7 @@ prove-packages: bin/nfpm-$(NFPM_VER)
 	TZ=Asia/Jayapura $(MAKE) -s -C "$$again/serasi" dist ARCHES=amd64 >/dev/null; \
 	cmp bin/dist/SHA256SUMS "$$again/serasi/bin/dist/SHA256SUMS"; echo 'two builds are the same to the byte'
 
-## screenshots: the pictures of the README's tour, made by the pages themselves
+## screenshots: the pictures of the README's tour and of the handbook, made by the pages themselves
 screenshots: build
 	PROGRAM=$(abspath $(PROGRAM)) SCREENSHOTS=$(CURDIR)/deploy/screenshots $(GO) test -count 1 -timeout 10m -run TestScreenshots serasi/node/e2e
 
@@ -176,7 +176,7 @@ generate:
 
 ## fresh: fail if generated code is not what the generators write
 fresh: generate
-	git diff --exit-code -- '*.pb.go' '*_templ.go' node/web/static node/web/assets_gen.go
+	git diff --exit-code -- '*.pb.go' '*_templ.go' node/web/static node/web/assets_gen.go node/web/handbook
 
 ## vuln: known vulnerabilities in what is called, where the database can be reached.
 ## It is built first: go run hides its exit code, which tells findings from faults.

@@ -52,6 +52,7 @@ func lookAtEveryPage(t *testing.T, lang string) {
 		})
 	}
 	if lang == "id" {
+		t.Run("pictures of the handbook", w.picturesStillHold)
 		t.Run("nobody is led into a refusal", w.ledIntoNoRefusal)
 	}
 }

@@ -18,6 +18,7 @@ func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages, professionPages, colleaguePages,
 		homePages,
+		handbookPages,
 		deathPages,
 		dangerPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,

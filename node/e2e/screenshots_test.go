@@ -63,7 +63,7 @@ func TestScreenshots(t *testing.T) {
 
 type runningDemo struct {
 	Password string
-	Nodes    []struct{ URL string }
+	Nodes    []struct{ URL, Public string }
 	Cases    map[string]string
 }
 

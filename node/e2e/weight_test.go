@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 
 	"serasi/node/nodetest"
+	"serasi/node/web/handbook"
 )
 
 // A load is what the browser asked for since it last left a page.
@@ -33,7 +34,8 @@ type load struct {
 func (l *load) note(ev any) {
 	switch ev := ev.(type) {
 	case *network.EventRequestWillBeSent:
-		if strings.HasPrefix(ev.Request.URL, "data:") {
+		// The pictures of the handbook come lazily, after a page that is whole without them. TestPicturesAreUsedAndSmall weighs them.
+		if strings.HasPrefix(ev.Request.URL, "data:") || strings.Contains(ev.Request.URL, handbook.PicturePath) {
 			return
 		}
 		if ev.Type == network.ResourceTypeDocument && ev.RedirectResponse == nil {

@@ -16,6 +16,7 @@ var partFiles = map[string]string{
 	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
 	"doses.css":    "/aset/app-doses.77c71bce2c8d.css",
+	"howto.css":    "/aset/app-howto.259b8998a210.css",
 	"keys.js":      "/aset/app-keys.79405f3b1c58.js",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
 	"map.css":      "/aset/app-map.f809fd028094.css",

@@ -9,14 +9,10 @@ import (
 )
 
 func (s *Site) helpRoutes() {
-	s.open("GET /bantuan", (*visit).helpPage, onlyHelp)
+	s.handbookRoutes()
 	s.open("GET /bantuan/istilah", (*visit).wordsPage, onlyHelp)
 	s.open("GET /bantuan/dasar", (*visit).lawsPage, onlyHelp)
 	s.open("GET /layanan", (*visit).servicesPage, "ownProfile")
-}
-
-func (v *visit) helpPage() error {
-	return v.show(ui.PageProps{Title: v.t("help.title"), Lead: v.t("help.intro")}, helpBody())
 }
 
 // wordsPage is the glossary, a part at a time. Terms with a definition come first.

@@ -29,6 +29,7 @@ func (s *Site) publicRoutes() {
 
 	// The pages of partners.
 	s.agentRoutes()
+	s.handbookRoutes()
 }
 
 // Limits of the public port.

@@ -253,7 +253,7 @@ var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$|
 
 func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	v.drawnAt, p.Practice = v.cfg.Clock(), v.practises()
-	p.Public = v.isPublic
+	p.Public, p.Help = v.isPublic, v.helpForPage()
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.cfg.Name, styleFile, scriptFile
 	if v.r.Method == http.MethodGet {
 		p.Here = v.r.URL.Path

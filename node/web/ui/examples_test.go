@@ -237,6 +237,10 @@ func doseExamples() []example {
 
 func paperExamples() []example {
 	return []example{
+		show("A task of the handbook",
+			ui.Contents("Pelajari dulu", []ui.NavItem{{Href: "#tugas", Label: "Menutup bulan"}}, true),
+			ui.HowTo("tugas", "Menutup bulan", templ.Raw("<ol><li>Buka <strong>Laporan</strong>.</li><li>Pilih bulan lalu.</li></ol>")),
+		),
 		show("Letter",
 			with(ui.Letter("Surat rujukan", "id"),
 				ui.Letterhead([]string{"KEMENTERIAN SOSIAL"}, "SENTRA CONTOH", "Jalan Contoh 1"), ui.LetterStamp("BATAL"),

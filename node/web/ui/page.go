@@ -34,6 +34,7 @@ type PageProps struct {
 	Live    bool   // listens to news
 	State   string // what the page is about, if it also listens to how the network is
 	Here    string // path of the page, to come back to it
+	Help    string // address of what the handbook says about the page
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
 

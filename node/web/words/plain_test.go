@@ -1,6 +1,7 @@
 package words_test
 
 import (
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -74,6 +75,14 @@ var givenUp = map[string]map[string]string{
 func TestOneThingHasOneName(t *testing.T) {
 	for lang, names := range givenUp {
 		texts, files := catalogue(t, lang)
+		tasks, _ := filepath.Glob("../handbook/" + lang + "/*.md")
+		for _, file := range tasks {
+			raw, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			texts[file], files[file] = []string{regexp.MustCompile(`<!--.*?-->`).ReplaceAllString(string(raw), "")}, "the handbook"
+		}
 		for other, name := range names {
 			says := regexp.MustCompile(`(?i)\b(` + other + `)\b`)
 			for key, forms := range texts {

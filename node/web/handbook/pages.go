@@ -1,0 +1,148 @@
+package handbook
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+)
+
+// tasksOfPages says which task explains a page, by its route. A page without a row has that of the
+// nearest page above it. Of several tasks a reader gets the first that is in their part.
+var tasksOfPages = map[string]string{
+	"/{$}":           "memimpin loket dampingan mulai",
+	"/tugas":         "mulai",
+	"/draf":          "mulai",
+	"/pemberitahuan": "mulai",
+	"/masuk":         "mulai",
+	"/awal":          "mulai",
+	"/akun":          "mulai",
+	"/tampilan":      "mulai",
+	"/tutup":         "mulai",
+	"/latihan":       "mulai",
+
+	"/loket":       "loket tanpa-ktp",
+	"/loket/nomor": "loket",
+	"/loket/meja":  "mengatur-loket",
+	"/loket/bulan": "mengatur-loket",
+	"/layar":       "mengatur-loket",
+	"/kotak":       "kotak-masuk",
+	"/permintaan":  "kotak-masuk",
+	"/kiriman":     "kiriman-mitra",
+	"/pengaduan":   "kotak-masuk",
+
+	"/kasus":                  "kasus",
+	"/kasus/baru":             "tanpa-ktp",
+	"/kasus/terdaftar":        "tanpa-ktp",
+	"/kasus/{id}/klaim":       "tanpa-ktp",
+	"/kasus/{id}/adminduk":    "usulan",
+	"/kasus/{id}/program":     "usulan",
+	"/kasus/{id}/ganda":       "ganda",
+	"/kasus/{id}/asesmen":     "asesmen",
+	"/kasus/{id}/formulir":    "asesmen",
+	"/kasus/{id}/tahap":       "rencana",
+	"/kasus/{id}/rencana":     "rencana",
+	"/kasus/{id}/layanan":     "layanan",
+	"/kasus/{id}/obat":        "obat",
+	"/kasus/{id}/hunian":      "asrama",
+	"/kasus/{id}/orang":       "keluarga",
+	"/kasus/{id}/kerabat":     "keluarga",
+	"/kasus/{id}/anggota":     "keluarga",
+	"/kasus/{id}/persetujuan": "persetujuan",
+	"/kasus/{id}/bahaya":      "bahaya",
+	"/kasus/{id}/kejadian":    "bahaya",
+	"/kasus/{id}/tanya":       "merujuk",
+	"/kasus/{id}/rujuk":       "merujuk",
+	"/kasus/{id}/rujuk/mitra": "merujuk-ke-mitra",
+	"/kasus/{id}/terminasi":   "mengakhiri",
+	"/kasus/{id}/selesai":     "mengakhiri",
+	"/kasus/{id}/kematian":    "meninggal",
+	"/kasus/{id}/rahasia":     "kasus-rahasia",
+	"/kasus/{id}/darurat":     "kasus-rahasia",
+	"/kasus/{id}/privasi":     "hak-data",
+	"/kasus/{id}/akses":       "hak-data",
+	"/kasus/{id}/arsip":       "hak-data",
+	"/kasus/{id}/tugaskan":    "memimpin",
+	"/kasus/{id}/piket":       "memimpin",
+	"/kasus/tugaskan":         "memimpin",
+	"/piket":                  "memimpin",
+	"/bahaya":                 "bahaya",
+	"/hunian":                 "asrama",
+	"/izin":                   "kasus-rahasia",
+	"/rahasia":                "kasus-rahasia",
+
+	"/direktori":              "merujuk",
+	"/rujukan":                "merujuk",
+	"/rujukan/{id}":           "menjawab-rujukan",
+	"/rujukan/kelompok":       "menjawab-rujukan",
+	"/pertanyaan":             "menjawab-rujukan",
+	"/rujukan/{id}/{langkah}": "serah-terima",
+	"/rujukan/pengantar":      "serah-terima",
+	"/rujukan/disiapkan":      "menandatangani",
+	"/rujukan/luar":           "merujuk-ke-mitra",
+	"/surat":                  "menandatangani",
+	"/ekspedisi":              "menandatangani",
+	"/v":                      "menandatangani",
+
+	"/dampingan":               "dampingan",
+	"/dampingan/{id}/obat":     "obat",
+	"/dampingan/{id}/kejadian": "bahaya",
+	"/lapangan":                "kunjungan",
+	"/bengkel":                 "alat-bantu",
+	"/kursus":                  "kursus",
+	"/penjangkauan":            "penjangkauan",
+	"/usulan":                  "usulan",
+	"/daftar-balai":            "usulan",
+
+	"/laporan":               "menutup-bulan",
+	"/pengaturan":            "menyiapkan-balai",
+	"/direktori/balai":       "menyiapkan-balai",
+	"/direktori/lokasi":      "menyiapkan-balai",
+	"/hunian/asrama":         "menyiapkan-balai",
+	"/surat/pengaturan":      "menyiapkan-balai",
+	"/formulir":              "menyiapkan-balai",
+	"/layanan":               "menyiapkan-balai",
+	"/kalender":              "hari-libur",
+	"/permintaan/pengaturan": "mengatur-loket",
+	"/mitra":                 "akun",
+	"/impor":                 "menyiapkan-balai",
+	"/privasi":               "hak-data",
+	"/jejak":                 "hak-data",
+	"/pegawai":               "akun",
+	"/pengguna":              "akun",
+	"/penegasan":             "akun",
+
+	"/antrean":   "gangguan",
+	"/pemulihan": "gangguan",
+	"/simpul":    "gangguan",
+	"/anggota":   "gangguan",
+	"/konsensus": "gangguan",
+	"/cadangan":  "gangguan",
+	"/hijau":     "gangguan",
+
+	"/meja":                             "mitra-kabar",
+	"/meja/masuk":                       "mitra-masuk",
+	"/meja/awal":                        "mitra-masuk",
+	"/meja/akun":                        "mitra-masuk",
+	"/meja/kirim":                       "mitra-mengirim",
+	"/meja/kiriman/{kiriman}":           "mitra-mengirim",
+	"/meja/kiriman/{kiriman}/kunjungan": "mitra-kabar",
+	"/balas":                            "mitra-kabar",
+}
+
+// TaskAt returns the task that explains the page with this route to r, or "". If none of the
+// page's tasks is in r's part, it is the last of them.
+func (r Reader) TaskAt(route string) (task string) {
+	for len(route) > 1 && tasksOfPages[route] == "" {
+		route = path.Dir(route)
+	}
+	for task = range strings.FieldsSeq(tasksOfPages[route]) {
+		if r.Has(task) {
+			break
+		}
+	}
+	return task
+}
+
+// ExplainedRoutes returns the routes that have a row of their own.
+func ExplainedRoutes() []string { return slices.Sorted(maps.Keys(tasksOfPages)) }

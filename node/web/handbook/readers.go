@@ -1,0 +1,87 @@
+package handbook
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+)
+
+// A Reader is a kind of people with a part of the handbook. Parts share tasks.
+type Reader struct {
+	Name  string   // in addresses, and in the catalogue after "handbook.reader."
+	First []string // the tasks to learn first, in their order
+	Later []string // the tasks to look up when they arise
+
+	roles []casework.Role
+}
+
+// Partner is the one reader who is not of the staff. No task of this part leads to another part.
+var Partner = Reader{
+	Name:  "mitra",
+	First: strings.Fields("mitra-masuk mitra-mengirim mitra-kabar"),
+}
+
+// Readers are all parts. Somebody with several roles is the first reader that fits.
+var Readers = []Reader{
+	{
+		Name:  "kepala",
+		First: strings.Fields("memimpin menjawab-rujukan menandatangani menutup-bulan menyiapkan-balai"),
+		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur mengatur-loket akun " +
+			"usulan hak-data mulai gangguan"),
+		roles: []casework.Role{casework.Head, casework.Supervisor},
+	},
+	{
+		Name:  "peksos",
+		First: strings.Fields("mulai tanpa-ktp kasus asesmen rencana layanan bahaya merujuk mengakhiri"),
+		Later: strings.Fields("kotak-masuk kiriman-mitra persetujuan keluarga asrama menjawab-rujukan serah-terima merujuk-ke-mitra " +
+			"menandatangani ganda kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan gangguan"),
+		roles: []casework.Role{casework.Worker},
+	},
+	{
+		Name:  "loket",
+		First: strings.Fields("mulai loket tanpa-ktp kotak-masuk"),
+		Later: strings.Fields("kiriman-mitra gangguan"),
+		roles: []casework.Role{casework.FrontDesk},
+	},
+	{
+		Name:  "profesi",
+		First: strings.Fields("mulai dampingan bahaya"),
+		Later: strings.Fields("obat kunjungan alat-bantu kursus gangguan"),
+		roles: []casework.Role{access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion},
+	},
+	{
+		Name:  "kantor",
+		First: strings.Fields("mulai"),
+		Later: strings.Fields("menandatangani hak-data akun gangguan"),
+		roles: []casework.Role{access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT},
+	},
+	Partner,
+}
+
+// ReaderWith returns the reader who has one of these roles, or a Reader without name and tasks.
+func ReaderWith(roles []casework.Role) Reader {
+	for _, r := range Readers {
+		if slices.ContainsFunc(roles, func(role casework.Role) bool { return slices.Contains(r.roles, role) }) {
+			return r
+		}
+	}
+	return Reader{}
+}
+
+// Tasks are the whole part, in its order.
+func (r Reader) Tasks() []string { return slices.Concat(r.First, r.Later) }
+
+// Has reports whether a task is in this part.
+func (r Reader) Has(task string) bool {
+	return slices.Contains(r.First, task) || slices.Contains(r.Later, task)
+}
+
+// After returns the task to learn after this one, or "".
+func (r Reader) After(task string) string {
+	if i := slices.Index(r.First, task); i >= 0 && i+1 < len(r.First) {
+		return r.First[i+1]
+	}
+	return ""
+}
