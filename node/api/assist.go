@@ -86,7 +86,7 @@ type offlineSwitch struct {
 }
 
 type sealedVisit struct {
-	Sealed string `json:"sealed" doc:"In base64, as deploy/guide/professions.md describes"`
+	Sealed string `json:"sealed" doc:"In base64, as deploy/guide/devices.md describes"`
 }
 
 type dispatchNote struct {

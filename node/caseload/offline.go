@@ -24,7 +24,7 @@ import (
 // A telephone without network seals each visit to a public key of the node, and keeps neither a
 // key that opens it nor a list of people. So the writer names the person inside the seal. Only a case
 // number files a visit by itself: a name may be that of somebody else, whom the writer no longer or
-// not yet sees. deploy/guide/professions.md has the format.
+// not yet sees. deploy/guide/devices.md has the format.
 
 // OfflineRule says whether telephones may keep visits until they have a network.
 type OfflineRule struct {

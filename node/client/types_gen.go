@@ -4836,7 +4836,7 @@ type Score struct {
 
 // SealedVisit is the schema SealedVisit of the OpenAPI document.
 type SealedVisit struct {
-	Sealed string `json:"sealed"` // In base64, as deploy/guide/professions.md describes
+	Sealed string `json:"sealed"` // In base64, as deploy/guide/devices.md describes
 }
 
 // SearchInput is the schema SearchInput of the OpenAPI document.

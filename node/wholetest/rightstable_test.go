@@ -109,11 +109,11 @@ const guideNarrow = `
 - **On duty** is whom the kepala balai or a supervisor names. *Entrust* shows that a case waits for a worker, how urgent it is and the person's initials. It
   needs no grant; whoever is given the case reads it.
 - **The person.** To lead one case of somebody opens no other. A new episode, opened by somebody who may not read the former one, shows what was typed; who leads
-  the former one is told, unless the new one is more secret. [Nothing of a secret episode](cases.md#secret-cases) shows through another.
+  the former one is told, unless the new one is more secret. [Nothing of a secret episode](../../node/web/handbook/en/kasus-rahasia.md) shows through another.
 - **A case that was handed over** ends *read case*. *Follow up* stays: where it went, when, whom to call, the receipt, consents to withdraw. The
   sealed copy opens by *export*, by *break glass*, and to the PPDP for a person who asked for a copy.
 - **Parts of a case** of the class *specific* are not for members of the team who do not work with them, and secret ones need the grant of their group.
-- **The other professions** never read a case. *Assist* gives [a narrow view](professions.md), which ends when the case is closed or handed over.
+- **The other professions** never read a case. *Assist* gives [a narrow view](../../node/web/handbook/en/dampingan.md), which ends when the case is closed or handed over.
 - **Erasure** takes two people, and waits while a court needs the case.
 - **Tokens** do only what their scopes name.
 
