@@ -140,7 +140,7 @@ func servedInTheBrowser(t *testing.T, script bool) {
 
 	head.visit(at + "/rencana")
 	head.click("Setujui rencana")
-	head.see("Rencana yang berlaku, versi 1")
+	head.see("Rencana disetujui.")
 
 	head.visit("/hunian")
 	head.see("Belum ada asrama")

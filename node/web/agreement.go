@@ -27,8 +27,5 @@ func (v *visit) saveAgreement() error {
 	if v.markFaults(form, err) {
 		return v.show(ui.PageProps{Title: v.t("front.do.agreement"), Form: form}, agreementForm(v, form))
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, v.casePath(), v.t("consent.added"))
+	return v.pressed(err, v.casePath(), v.t("consent.added"))
 }

@@ -21,7 +21,7 @@ const (
 
 func (s *Site) assistRoutes() {
 	s.page("GET /dampingan", (*visit).assistedPage, "listAssisted listAssistedCSV", access.Assist)
-	s.page("GET /dampingan/{id}", (*visit).briefPage, "getBrief", access.Assist)
+	s.page("GET /dampingan/{id}", unfilled((*visit).showBrief), "getBrief", access.Assist)
 	s.page("POST /dampingan/{id}", (*visit).addOwnNote, "addOwnNote", access.Assist)
 	s.page("POST /dampingan/{id}/tugas/{row}", (*visit).finishOwnTask, "finishOwnTask", access.Assist)
 	s.ownPartRoutes()
@@ -107,8 +107,6 @@ func (v *visit) assistedPage() error {
 	return v.show(ui.PageProps{Title: v.t("assist.nav")}, assistedBody(v, chips, page, next))
 }
 
-func (v *visit) briefPage() error { return v.showBrief(v.plain()) }
-
 // ownPart is what a profession does beside its notes.
 type ownPart struct {
 	session   *ui.Form
@@ -180,13 +178,6 @@ func (v *visit) briefFacts(b caseload.Brief) []ui.Fact {
 	return slices.DeleteFunc(facts, func(f ui.Fact) bool { return f.Value == "" })
 }
 
-func (v *visit) ownNoteKinds() (options []ui.Option) {
-	for _, kind := range v.plainNoteKinds(caseload.OwnNoteKinds) {
-		options = append(options, ui.Option{Value: kind, Label: v.code("assist.kind", kind)})
-	}
-	return options
-}
-
 func (v *visit) correctionLink(n caseload.BriefNote) []ui.NavItem {
 	if !n.Own {
 		return nil
@@ -200,17 +191,13 @@ func (v *visit) addOwnNote() error {
 	f := v.plain()
 	note := ui.Read[caseload.OwnNote](f, "kind", "tellWorker", "corrects")
 	note.Text = longText(f, "text")
-	if _, err := v.cfg.Cases.Assistance().AddNote(v.ctx, v.by, v.caseID(), note); err != nil {
-		return v.showFaults(f, err, v.showBrief)
-	}
-	return v.done(nil, briefPath(v.caseID()), v.t("assist.saved"))
+	_, err := v.cfg.Cases.Assistance().AddNote(v.ctx, v.by, v.caseID(), note)
+	return v.finish(f, err, v.showBrief, briefPath(v.caseID()), v.t("assist.saved"))
 }
 
 func (v *visit) finishOwnTask() error {
-	if err := v.cfg.Cases.Assistance().FinishTask(v.ctx, v.by, v.caseID(), care.ID(v.part("row"))); err != nil {
-		return err
-	}
-	return v.done(nil, briefPath(v.caseID()), v.t("assist.task.finished"))
+	err := v.cfg.Cases.Assistance().FinishTask(v.ctx, v.by, v.caseID(), care.ID(v.part("row")))
+	return v.pressed(err, briefPath(v.caseID()), v.t("assist.task.finished"))
 }
 
 func dispatchesThat(all []letter.Dispatch, wereSent bool) []letter.Dispatch {
@@ -255,8 +242,6 @@ func (v *visit) showDispatches(f *ui.Form) error {
 
 func (v *visit) noteDispatch() error {
 	f := v.plain()
-	if _, err := v.cfg.Letters.NoteDispatch(v.ctx, v.by, letter.ID(f.Value("surat")), f.Value("note")); err != nil {
-		return v.showFaults(f, err, v.showDispatches)
-	}
-	return v.done(nil, dispatchPath, v.t("dispatch.done"))
+	_, err := v.cfg.Letters.NoteDispatch(v.ctx, v.by, letter.ID(f.Value("surat")), f.Value("note"))
+	return v.finish(f, err, v.showDispatches, dispatchPath, v.t("dispatch.done"))
 }

@@ -68,14 +68,6 @@ func (v *visit) dayOf(t time.Time) casework.Day {
 	return casework.DayOf(t.In(v.cfg.Zone))
 }
 
-// writerOf names the colleague who wrote a record, or the balai that it came from.
-func (v *visit) writerOf(file care.File, balai casework.BalaiCode, by casework.UserID) string {
-	if balai != file.Here {
-		return spokenBalai(balai)
-	}
-	return v.nameOf(by)
-}
-
 // filterChip leads to the first page of this list with one filter changed. An empty value clears it.
 func (v *visit) filterChip(name, value, label string) ui.NavItem {
 	query := v.r.URL.Query()

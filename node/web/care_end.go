@@ -44,21 +44,14 @@ func (v *visit) endPage(f *ui.Form, both []difference) error {
 	if !v.mayEndCase() {
 		return v.to(v.casePath(endingPlace))
 	}
-	version := file.Case.Version
 	if f == nil {
 		f = v.form("care ending", v.caseID())
 		if file.Case.Died != "" {
 			f.Set("reason", care.EndedByDeath)
 			f.SetDate("day", string(file.Case.Died))
 		}
-	} else if both == nil {
-		version = v.version()
 	}
-	p := ui.PageProps{Title: v.t("care.ending"), Form: f}
-	if both != nil {
-		return v.write(409, p, endBody(v, file, f, version, both))
-	}
-	return v.show(p, endBody(v, file, f, version, nil))
+	return v.showEdit(v.t("care.ending"), f, both, endBody(v, file, f, both))
 }
 
 func (v *visit) endCase() error {
@@ -95,15 +88,7 @@ func (v *visit) showSettle(f *ui.Form) error {
 func (v *visit) settle() error {
 	f := v.form("selesai", v.caseID())
 	_, err := v.cfg.Care.Settle(v.ctx, v.by, v.caseID(), v.version(), ui.Read[care.Settlement](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showSettle)
-	}
-	return v.done(f, v.casePath(), v.t("care.settle.done"))
-}
-
-// componentOptions are the components of a service, or none for information.
-func (v *visit) componentOptions() []ui.Option {
-	return withBlank(v.t("care.settle.told"), v.options("care.component", care.Components...))
+	return v.finish(f, err, v.showSettle, v.casePath(), v.t("care.settle.done"))
 }
 
 // openGoals are the goals of the plan in force without a result.
@@ -127,31 +112,17 @@ func dischargeOf(file care.File) *care.Record[care.Discharge] {
 	return nil
 }
 
-func (v *visit) endFacts(r *care.Record[care.Discharge]) []ui.Fact {
+func (v *visit) endFacts(r *care.Record[care.Discharge]) (f facts) {
 	d := r.Data
-	facts := []ui.Fact{
-		{Label: v.t("care.f.reason"), Value: words.Code(v.ctx, "care.reason", d.Reason)},
-		{Label: v.t("care.f.outcome.all"), Value: words.Code(v.ctx, "care.outcome", d.Outcome)},
-	}
-	for _, x := range []struct{ label, value string }{
-		{"results", d.Results}, {"functioning", blankIfZero(d.Functioning)}, {"destination", d.Destination}, {"with", d.With},
+	for _, x := range [][2]string{
+		{"reason", v.code("care.reason", d.Reason)}, {"outcome.all", v.code("care.outcome", d.Outcome)},
+		{"results", d.Results}, {"functioning", countNote(d.Functioning)}, {"destination", d.Destination}, {"with", d.With},
 		{"papers", strings.Join(d.Papers, ", ")}, {"after", d.After}, {"noAfter", d.NoAfter},
 	} {
-		if x.value != "" {
-			facts = append(facts, ui.Fact{Label: v.t("care.f." + x.label), Value: x.value})
-		}
+		f.add(v.t("care.f."+x[0]), x[1])
 	}
-	return append(facts, ui.Fact{
-		Label: v.t("care.by"),
-		Value: v.nameOf(r.By) + " · " + words.Date(v.ctx, r.Written.In(v.cfg.Zone)),
-	})
-}
-
-func blankIfZero(n int) string {
-	if n == 0 {
-		return ""
-	}
-	return strconv.Itoa(n)
+	f.add(v.t("care.by"), words.Dotted(v.nameOf(r.By), v.day(v.dayOf(r.Written))))
+	return f
 }
 
 var calendarInputs = []careInput{
@@ -162,6 +133,12 @@ var calendarInputs = []careInput{
 	{name: "deadlines.planning", kind: inNumber, label: "deadline.planning", beside: true},
 	{name: "deadlines.review", kind: inNumber, label: "deadline.review"},
 	{name: "deadlines.consent", kind: inNumber, label: "deadline.consent", beside: true},
+}
+
+// deadlinesOf are in the order of calendarInputs.
+func deadlinesOf(c *care.Calendar) []*int {
+	d := &c.Deadlines
+	return []*int{&d.Access, &d.Agreement, &d.Assessment, &d.Planning, &d.Review, &d.Consent}
 }
 
 // holidayLines writes the holidays, one a line: day, kind, name.
@@ -194,44 +171,30 @@ func (v *visit) calendarAgain(f *ui.Form, both []difference) error {
 	if err != nil {
 		return err
 	}
-	version := c.Version
 	if f == nil {
 		f = v.form("care calendar", "")
 		if v.query("perkiraan") != "" { // to be corrected by the decree
 			f.Values.Set("holidays", holidayLines(slices.Concat(c.Holidays, c.ExpectedHolidays)))
 		}
 		f.Set("holidays", holidayLines(c.Holidays))
-		for name, n := range map[string]int{
-			"access": c.Deadlines.Access, "agreement": c.Deadlines.Agreement, "assessment": c.Deadlines.Assessment,
-			"planning": c.Deadlines.Planning, "review": c.Deadlines.Review, "consent": c.Deadlines.Consent,
-		} {
-			f.Set("deadlines."+name, strconv.Itoa(n))
+		for i, days := range deadlinesOf(&c) {
+			f.Set(calendarInputs[i+1].name, strconv.Itoa(*days))
 		}
-	} else if both == nil {
-		version = v.version()
 	}
-	p := ui.PageProps{Title: v.t("care.calendar"), Form: f}
-	if both != nil {
-		return v.write(409, p, calendarBody(v, c, f, version, both))
-	}
-	return v.show(p, calendarBody(v, c, f, version, nil))
+	return v.showEdit(v.t("care.calendar"), f, both, calendarBody(v, c, f, both))
 }
 
 func (v *visit) saveCalendar() error {
 	f := v.form("care calendar", "")
 	c := care.Calendar{Holidays: readHolidays(f.Trim("holidays"))}
 	var faults []casework.Fault
-	for name, into := range map[string]*int{
-		"access": &c.Deadlines.Access, "agreement": &c.Deadlines.Agreement, "assessment": &c.Deadlines.Assessment,
-		"planning": &c.Deadlines.Planning, "review": &c.Deadlines.Review, "consent": &c.Deadlines.Consent,
-	} {
-		n, err := strconv.Atoi(f.Trim("deadlines." + name))
-		if err != nil {
-			faults = append(faults, casework.Fault{Field: "deadlines." + name, Words: "is not a number"})
+	for i, days := range deadlinesOf(&c) {
+		name := calendarInputs[i+1].name
+		n, err := strconv.Atoi(f.Trim(name))
+		if *days = n; err != nil {
+			faults = append(faults, casework.Fault{Field: name, Words: "is not a number"})
 		}
-		*into = n
 	}
-	slices.SortFunc(faults, func(a, b casework.Fault) int { return strings.Compare(a.Field, b.Field) })
 	err := casework.Faulty(faults...)
 	if err == nil && len(c.Check()) == 0 {
 		if asked, err := v.askBeforeClosingDays(f, c); asked || err != nil {
@@ -268,9 +231,8 @@ func (v *visit) lineFaults(list []casework.Fault) []casework.Fault {
 
 // deadlineFacts say how fast this balai means to work.
 func (v *visit) deadlineFacts(c care.Calendar) (facts []ui.Fact) {
-	d := c.Deadlines
-	for i, n := range []int{d.Access, d.Agreement, d.Assessment, d.Planning, d.Review, d.Consent} {
-		facts = append(facts, ui.Fact{Label: v.inputLabel(calendarInputs[i+1]), Value: v.n("care.days", n)})
+	for i, days := range deadlinesOf(&c) {
+		facts = append(facts, ui.Fact{Label: v.inputLabel(calendarInputs[i+1]), Value: v.n("care.days", *days)})
 	}
 	return facts
 }

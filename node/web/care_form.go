@@ -285,7 +285,7 @@ func (v *visit) recordLine(k careSheet, file care.File, r careRow) (title string
 			details = append(details, text)
 		}
 	}
-	line.What, line.WhenNote = strings.Join(details, " · "), v.writerOf(file, r.balai, r.by)
+	line.What, line.WhenNote = strings.Join(details, " · "), v.nameOrBalai(r.by, r.balai)
 	if k.inputsOf(file, r) != nil {
 		line.Act = ui.GoTo(casePath(file.Case.ID, k.path+"/"+string(r.id)), v.t("ui.change")).About(title + ", " + line.Note)
 	}

@@ -101,10 +101,7 @@ func (v *visit) savePlan() error {
 		return v.sendPlan(f)
 	}
 	_, err := v.cfg.Care.EditPlan(v.ctx, v.by, v.caseID(), v.version(), ui.Read[care.PlanHead](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showPlanTab)
-	}
-	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.saved"))
+	return v.finish(f, err, v.showPlanTab, casePath(v.caseID(), "rencana"), v.t("care.saved"))
 }
 
 // sendPlan lets the plan rest on the last conference unless it names one, and takes the proposed goals that were ticked.
@@ -130,10 +127,7 @@ func (v *visit) sendPlan(f *ui.Form) error {
 func (v *visit) approvePlan() error {
 	f := v.plain()
 	_, err := v.cfg.Care.ApprovePlan(v.ctx, v.by, v.caseID(), v.version())
-	if err != nil {
-		return v.showFaults(f, err, v.showPlanTab)
-	}
-	return v.done(nil, v.casePath(), v.t("care.plan.approved.told"))
+	return v.finish(f, err, v.showPlanTab, v.casePath(), v.t("care.plan.approved.told"))
 }
 
 func (v *visit) goalPage(f *ui.Form, both []difference) error {
@@ -153,8 +147,6 @@ func (v *visit) goalPage(f *ui.Form, both []difference) error {
 		inputs:    goalInputs,
 		version:   baseVersion(file.Plan),
 		both:      both,
-		back:      "rencana",
-		backTo:    "care.plan",
 		catalogue: true,
 	}
 	if file.Plan.Draft == nil && file.Plan.Current != nil {
@@ -162,11 +154,7 @@ func (v *visit) goalPage(f *ui.Form, both []difference) error {
 	}
 	if row != "" {
 		p.title = v.t("care.goal.edit")
-		var g care.Goal
-		ok := false
-		if r := planBase(file.Plan); r != nil {
-			g, ok = r.Data.Goal(row)
-		}
+		g, ok := cmp.Or(planBase(file.Plan), new(care.Record[care.Plan])).Data.Goal(row)
 		if !ok {
 			return casework.NotFound.Because("there is no such goal in the plan")
 		}
@@ -178,9 +166,6 @@ func (v *visit) goalPage(f *ui.Form, both []difference) error {
 			fillCare(f, goalInputs, file.Proposed[i])
 		}
 		v.fillToday(f, goalInputs)
-	}
-	if !fresh && both == nil {
-		p.version = v.version()
 	}
 	return v.careForm(p)
 }
@@ -199,16 +184,10 @@ func (v *visit) saveGoal() error {
 		g.ID = row
 		_, err = v.cfg.Care.PutGoal(v.ctx, v.by, v.caseID(), v.version(), g)
 	}
-	if v.markFaults(f, err) {
-		return v.goalPage(f, nil)
-	}
 	if _, stale := casework.BothVersions(err); stale {
 		return v.goalPage(f, v.goalPairs(err, g))
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(f, casePath(v.caseID(), "rencana"), v.t("care.saved"))
+	return v.finish(f, err, func(f *ui.Form) error { return v.goalPage(f, nil) }, v.casePath("rencana"), v.t("care.saved"))
 }
 
 // goalPairs is what differs between a goal as it was typed and as it stands in
@@ -229,10 +208,7 @@ func (v *visit) goalPairs(err error, typed care.Goal) []difference {
 
 func (v *visit) dropGoal() error {
 	_, err := v.cfg.Care.DropGoal(v.ctx, v.by, v.caseID(), v.version(), care.ID(v.part("row")))
-	if err != nil {
-		return err
-	}
-	return v.done(nil, casePath(v.caseID(), "rencana"), v.t("care.goal.dropped"))
+	return v.pressed(err, casePath(v.caseID(), "rencana"), v.t("care.goal.dropped"))
 }
 
 func (v *visit) resultPage(f *ui.Form, both []difference) error {
@@ -261,8 +237,6 @@ func (v *visit) resultPage(f *ui.Form, both []difference) error {
 		inputs:  resultInputs,
 		version: file.Plan.Current.Version,
 		both:    both,
-		back:    "rencana",
-		backTo:  "care.plan",
 	})
 }
 
@@ -311,7 +285,7 @@ func (v *visit) planDetails(r *care.Record[care.Plan], file care.File) string {
 		}
 	}
 	if !p.Approved.IsZero() {
-		details = append(details, v.t("plan.approved", "day", v.day(v.dayOf(p.Approved)), "who", v.writerOf(file, r.Balai, p.ApprovedBy)))
+		details = append(details, v.t("plan.approved", "day", v.day(v.dayOf(p.Approved)), "who", v.nameOrBalai(p.ApprovedBy, r.Balai)))
 	}
 	return words.Sentences(details...)
 }

@@ -219,9 +219,6 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 			fillCare(f, k.inputs, all[i].data)
 		}
 		version = all[i].version
-		if v.r.Method == http.MethodPost && both == nil {
-			version = v.version() // the corrected form keeps the version that its writer saw
-		}
 	} else if v.r.Method == http.MethodGet {
 		v.fillToday(f, k.inputs)
 	}
@@ -233,8 +230,6 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 		inputs:    k.inputs,
 		version:   version,
 		both:      both,
-		back:      k.path,
-		backTo:    "care." + k.name,
 		catalogue: k.name == "services",
 	})
 }
@@ -270,25 +265,18 @@ type careFormProps struct {
 	file      care.File
 	f         *ui.Form
 	inputs    []careInput
-	version   uint64
+	version   uint64       // of what is stored now
 	both      []difference // a stale edit: what differs
-	back      string       // page of the case it leads back to
-	backTo    string       // id of that page's name
 	catalogue bool         // show the services to choose from
-	bare      bool         // no case: the frame of the case is left out
 }
 
-// careForm shows a form: 200, 422 with faults, 409 beside another's text.
+// careForm shows a form that can be saved.
 func (v *visit) careForm(p careFormProps) error {
-	if !p.bare && p.file.Write != nil {
-		return p.file.Write // offer no form that cannot be saved
+	if p.file.Write != nil {
+		return p.file.Write
 	}
 	if v.comesFromEnding() {
 		p.f.Action += fromEnding
 	}
-	page := ui.PageProps{Title: p.title, Form: p.f}
-	if p.both != nil {
-		return v.write(http.StatusConflict, page, careFormBody(v, p))
-	}
-	return v.show(page, careFormBody(v, p))
+	return v.showEdit(p.title, p.f, p.both, careFormBody(v, p))
 }

@@ -46,41 +46,32 @@ type onDay struct {
 
 // staySteps are all of them; which are offered follows from where the person is.
 var staySteps = []stayStep{
-	{path: "masuk", words: "admit", inputs: bedInputs, do: func(v *visit, f *ui.Form, in []careInput) error {
-		a, err := readCare[care.Admission](f, in)
+	{path: "masuk", words: "admit", inputs: bedInputs, do: stayChange(func(v *visit, a care.Admission) (any, error) {
+		return v.cfg.Care.Admit(v.ctx, v.by, v.caseID(), a)
+	})},
+	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: stayChange(func(v *visit, a care.Admission) (any, error) {
+		return v.cfg.Care.MoveBed(v.ctx, v.by, v.caseID(), v.version(), a)
+	})},
+	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: stayChange(func(v *visit, a care.Absence) (any, error) {
+		return v.cfg.Care.GoAway(v.ctx, v.by, v.caseID(), v.version(), a)
+	})},
+	{path: "kembali", words: "back", inputs: backInputs, living: true, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
+		return v.cfg.Care.ComeBack(v.ctx, v.by, v.caseID(), v.version(), d.Day)
+	})},
+	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *visit, d onDay) (any, error) {
+		return v.cfg.Care.Leave(v.ctx, v.by, v.caseID(), v.version(), d.Day, d.Left)
+	})},
+}
+
+// stayChange reads the form of a step, and calls its use case.
+func stayChange[T any](call func(*visit, T) (any, error)) func(*visit, *ui.Form, []careInput) error {
+	return func(v *visit, f *ui.Form, inputs []careInput) error {
+		typed, err := readCare[T](f, inputs)
 		if err == nil {
-			_, err = v.cfg.Care.Admit(v.ctx, v.by, v.caseID(), a)
+			_, err = call(v, typed)
 		}
 		return err
-	}},
-	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: func(v *visit, f *ui.Form, in []careInput) error {
-		a, err := readCare[care.Admission](f, in)
-		if err == nil {
-			_, err = v.cfg.Care.MoveBed(v.ctx, v.by, v.caseID(), v.version(), a)
-		}
-		return err
-	}},
-	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: func(v *visit, f *ui.Form, in []careInput) error {
-		a, err := readCare[care.Absence](f, in)
-		if err == nil {
-			_, err = v.cfg.Care.GoAway(v.ctx, v.by, v.caseID(), v.version(), a)
-		}
-		return err
-	}},
-	{path: "kembali", words: "back", inputs: backInputs, living: true, away: true, do: func(v *visit, f *ui.Form, in []careInput) error {
-		d, err := readCare[onDay](f, in)
-		if err == nil {
-			_, err = v.cfg.Care.ComeBack(v.ctx, v.by, v.caseID(), v.version(), d.Day)
-		}
-		return err
-	}},
-	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: func(v *visit, f *ui.Form, in []careInput) error {
-		d, err := readCare[onDay](f, in)
-		if err == nil {
-			_, err = v.cfg.Care.Leave(v.ctx, v.by, v.caseID(), v.version(), d.Day, d.Left)
-		}
-		return err
-	}},
+	}
 }
 
 // stayPlace is where a case shows the bed and the earlier stays.
@@ -106,38 +97,27 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []difference) error {
 		return err
 	}
 	now, _ := care.CurrentStay(file.Care.Stays, file.Here)
-	version := now.Version
 	if f == nil {
 		f = v.form("care stay "+step.path, v.caseID())
 		v.fillToday(f, step.inputs)
-	} else if both == nil {
-		version = v.version()
 	}
 	return v.careForm(careFormProps{
 		title:   v.t("care.stay." + step.words),
 		file:    file,
 		f:       f,
 		inputs:  step.inputs,
-		version: version,
+		version: now.Version,
 		both:    both,
-		back:    "hunian",
-		backTo:  "care.stay",
 	})
 }
 
 func (v *visit) saveStay(step stayStep) error {
 	f := v.form("care stay "+step.path, v.caseID())
 	err := step.do(v, f, step.inputs)
-	if v.markFaults(f, err) {
-		return v.stayForm(step, f, nil)
-	}
 	if both, stale := casework.BothVersions(err); stale {
 		return v.stayForm(step, f, v.bothStays(both))
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(f, v.casePath(stayPlace), v.t("care.saved"))
+	return v.finish(f, err, func(f *ui.Form) error { return v.stayForm(step, f, nil) }, v.casePath(stayPlace), v.t("care.saved"))
 }
 
 // bothStays is where somebody lives by what a colleague wrote meanwhile, beside
@@ -279,15 +259,8 @@ func (v *visit) house() (care.House, error) {
 		return care.House{}, nil
 	}
 	board, err := v.cfg.Care.Board(v.ctx, v.by)
-	if err != nil {
-		return care.House{}, err
-	}
-	for _, h := range board {
-		if h.House.ID == row {
-			return h.House, nil
-		}
-	}
-	return care.House{}, casework.NotFound.Because("there is no such house")
+	h, err := oneOf(board, err, casework.NotFound.Because("there is no such house"), func(h care.HouseView) bool { return h.House.ID == row })
+	return h.House, err
 }
 
 func (v *visit) housePage(f *ui.Form, both []difference) error {
@@ -302,24 +275,12 @@ func (v *visit) housePage(f *ui.Form, both []difference) error {
 	if h.ID != "" {
 		title = v.t("care.house.edit")
 	}
-	version := h.Version
 	if f == nil {
 		f = v.form("care house "+string(h.ID), "")
 		f.Set("beds", bedLines(h.Beds))
 		fillCare(f, houseInputs[:5], h)
-	} else if both == nil {
-		version = v.version()
 	}
-	return v.careForm(careFormProps{
-		title:   title,
-		f:       f,
-		inputs:  houseInputs,
-		version: version,
-		both:    both,
-		back:    "hunian",
-		backTo:  "care.board",
-		bare:    true,
-	})
+	return v.careForm(careFormProps{title: title, f: f, inputs: houseInputs, version: h.Version, both: both})
 }
 
 func (v *visit) saveHouse() error {

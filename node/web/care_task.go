@@ -196,10 +196,7 @@ func (v *visit) addTask() error {
 	if err == nil {
 		_, err = v.cfg.Care.AddTask(v.ctx, v.by, v.caseID(), t)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.caseTasks)
-	}
-	return v.done(f, v.casePath(), v.t("care.saved"))
+	return v.finish(f, err, v.caseTasks, v.casePath(), v.t("care.saved"))
 }
 
 func (v *visit) finishTask() error {

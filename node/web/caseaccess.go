@@ -22,7 +22,7 @@ func (s *Site) caseAccessRoutes() {
 	s.page("POST /kasus/{id}/darurat", (*visit).breakGlass, "breakGlass", casework.BreakGlass)
 	s.page("GET /kasus/{id}/rahasia", (*visit).loosenPage, "getCase", casework.GrantSecrecy)
 	s.page("POST /kasus/{id}/rahasia", (*visit).loosen, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
-	s.page("GET /izin", (*visit).grantsPage, "listGrants", casework.Oversee)
+	s.page("GET /izin", unfilled((*visit).showGrants), "listGrants", casework.Oversee)
 	s.page("POST /izin", (*visit).grant, "createGrant", casework.GrantSecrecy)
 	s.page("POST /izin/cabut", (*visit).endGrant, "endGrant", casework.GrantSecrecy)
 	s.page("GET /pemberitahuan", (*visit).noticesPage, "listNotices", noRight)
@@ -114,17 +114,12 @@ func (v *visit) addMember() error {
 	_, err := v.cfg.People.AddMember(v.ctx, v.by, v.caseID(), access.NewTeamMember{
 		User: casework.UserID(f.Value("user")), As: f.Value("as"), Until: v.dayIn(f, "until"),
 	})
-	if err != nil {
-		return v.showFaults(f, err, v.circleWith(teamForm, ""))
-	}
-	return v.done(nil, v.casePath("orang"), v.t("team.added"))
+	return v.finish(f, err, v.circleWith(teamForm, ""), v.casePath("orang"), v.t("team.added"))
 }
 
 func (v *visit) dropMember() error {
-	if err := v.cfg.People.DropMember(v.ctx, v.by, v.caseID(), casework.UserID(v.plain().Value("user"))); err != nil {
-		return err
-	}
-	return v.done(nil, v.casePath("orang"), v.t("team.dropped"))
+	err := v.cfg.People.DropMember(v.ctx, v.by, v.caseID(), casework.UserID(v.plain().Value("user")))
+	return v.pressed(err, v.casePath("orang"), v.t("team.dropped"))
 }
 
 // glassPage asks why somebody must see a case that is not theirs.
@@ -146,10 +141,7 @@ func (v *visit) breakGlass() error {
 	if errors.Is(err, casework.Conflict) {
 		return v.to("/kasus/" + v.part("id"))
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, "/kasus/"+v.part("id"), v.t("glass.opened"))
+	return v.pressed(err, "/kasus/"+v.part("id"), v.t("glass.opened"))
 }
 
 // loosenPage takes a case out of a secrecy group, so that more people can find it.
@@ -199,8 +191,6 @@ func (v *visit) isSecretToVisitor(c casework.Case) bool {
 	return c.Lead != v.by.User && !c.OpensTo(v.by.Grants)
 }
 
-func (v *visit) grantsPage() error { return v.showGrants(v.plain()) }
-
 func (v *visit) showGrants(f *ui.Form) error {
 	grants, err := v.cfg.People.Grants(v.ctx, v.by)
 	if err != nil {
@@ -221,17 +211,12 @@ func (v *visit) grant() error {
 		in.Until = day.Add(24*time.Hour - time.Second) // to the end of that day
 	}
 	_, err := v.cfg.People.Grant(v.ctx, v.by, in)
-	if err != nil {
-		return v.showFaults(f, err, v.showGrants)
-	}
-	return v.done(nil, "/izin", v.t("grant.made"))
+	return v.finish(f, err, v.showGrants, "/izin", v.t("grant.made"))
 }
 
 func (v *visit) endGrant() error {
-	if err := v.cfg.People.EndGrant(v.ctx, v.by, v.plain().Value("izin")); err != nil {
-		return err
-	}
-	return v.done(nil, "/izin", v.t("grant.ended"))
+	err := v.cfg.People.EndGrant(v.ctx, v.by, v.plain().Value("izin"))
+	return v.pressed(err, "/izin", v.t("grant.ended"))
 }
 
 func (v *visit) noticesPage() error {

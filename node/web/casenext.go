@@ -34,9 +34,9 @@ type caseTodo struct {
 	besides   []ui.NavItem // what else may be due
 }
 
-func (t caseTodo) act() ui.Act {
+func (t caseTodo) act(unfolds bool) ui.Act {
 	switch {
-	case t.href == "":
+	case t.href == "" || unfolds:
 		return ui.Act{}
 	case !t.press.IsZero():
 		return t.press.Filled()

@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"serasi/node/caseload"
@@ -18,7 +17,7 @@ func (s *Site) caseRoutes() {
 	s.page("GET /kasus/{id}", (*visit).casePage, "getCase timeline readiness", casework.ReadCase, casework.FollowUp)
 	s.page("GET /kasus/{id}/ubah", (*visit).editCasePage, "getCase", casework.ReadCase, casework.FollowUp)
 	s.page("POST /kasus/{id}/ubah", (*visit).editCase, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
-	s.page("GET /kasus/{id}/tugaskan", (*visit).assignPage, OnlyForm, casework.Assign)
+	s.page("GET /kasus/{id}/tugaskan", unfilled((*visit).showAssign), OnlyForm, casework.Assign)
 	s.page("POST /kasus/{id}/tugaskan", (*visit).assign, "assignCase", casework.Assign)
 	s.page("GET /kasus/{id}/klaim", (*visit).claimsPage, "getCase", casework.ReadCase, casework.FollowUp)
 	s.page("POST /kasus/{id}/klaim", (*visit).addClaim, "addClaims", casework.WriteCase)
@@ -185,11 +184,11 @@ func (v *visit) editCasePage() error {
 	if !form.Found { // a draft may have unticked everything
 		ui.Fill(form, c, "ppks", "ragam", "secrecy")
 	}
-	return v.showEdit(form, nil)
+	return v.showCaseForm(form, nil)
 }
 
-func (v *visit) showEdit(form *ui.Form, pairs []difference) error {
-	return v.show(ui.PageProps{Title: v.t("casefile.edit"), Form: form}, editCaseBody(v, form, pairs))
+func (v *visit) showCaseForm(form *ui.Form, both []difference) error {
+	return v.showEdit(v.t("casefile.edit"), form, both, editCaseBody(v, form, both))
 }
 
 func (v *visit) editCase() error {
@@ -216,14 +215,11 @@ func (v *visit) editCase() error {
 		if !known {
 			return err
 		}
-		// The reader sees both and decides: what is sent next is against what
-		// is stored now.
-		form.Values.Set("_versi", strconv.FormatUint(current.Version, 10))
-		form.Words = v.say(err)
-		return v.conflict(form, v.t("casefile.edit"), editCaseBody(v, form, v.labelled(differ(both.Current, both.Yours))))
+		rebase(form, current.Version, v.say(err))
+		return v.showCaseForm(form, v.labelled(append([]difference{}, bothTexts(err)...)))
 	}
 	if v.markFaults(form, err) {
-		return v.showEdit(form, nil)
+		return v.showCaseForm(form, nil)
 	}
 	if err != nil {
 		return err
@@ -241,8 +237,6 @@ func (v *visit) labelled(pairs []difference) []difference {
 	}
 	return pairs
 }
-
-func (v *visit) assignPage() error { return v.showAssign(v.plain()) }
 
 func (v *visit) showAssign(form *ui.Form) error {
 	f, err := v.file()
@@ -262,10 +256,7 @@ func (v *visit) assign() error {
 	form := v.plain()
 	lead, unit := casework.UserID(form.Value("lead")), form.Trim("unit")
 	_, err := v.cfg.Cases.Edit(v.ctx, v.by, v.caseID(), v.version(), casework.Patch{Lead: &lead, Unit: &unit})
-	if err != nil {
-		return v.showFaults(form, err, v.showAssign)
-	}
-	return v.done(nil, v.casePath(), v.t("casefile.assigned"))
+	return v.finish(form, err, v.showAssign, v.casePath(), v.t("casefile.assigned"))
 }
 
 // certified names the valid certificates of somebody.
@@ -278,6 +269,15 @@ func (v *visit) certified(s report.Staff) string {
 		return v.t("staff.uncertified")
 	}
 	return strings.Join(names, ", ")
+}
+
+// workerOptions are those whom a case may be given to, of whom one must be chosen.
+func (v *visit) workerOptions() ([]ui.Option, error) {
+	leads, err := v.leads(caseFile{all: v.colleagues()})
+	if err == nil {
+		leads[0].Label = v.t("team.choose")
+	}
+	return leads, err
 }
 
 // leads are those whom a case may be given to. Whoever may read the register of

@@ -16,7 +16,7 @@ import (
 )
 
 func (s *Site) paperRoutes() {
-	s.page("GET /kasus/{id}/berkas", (*visit).papersPage, "getCase listDocuments listLetters listCivilPapers listDoubles", casework.ReadCase)
+	s.page("GET /kasus/{id}/berkas", unfilled((*visit).showPapers), "getCase listDocuments listLetters listCivilPapers listDoubles", casework.ReadCase)
 	s.leadsTo("GET /kasus/{id}/dokumen", "berkas#dokumen", "listDocuments", casework.ReadCase)
 	s.leadsTo("GET /kasus/{id}/surat", "berkas#surat", "listLetters", casework.ReadCase)
 	s.upload("POST /kasus/{id}/dokumen", (*visit).addDocument, "addDocument", casework.AddToCase)
@@ -33,8 +33,6 @@ type casePapers struct {
 	welfare   care.File
 	doubles   []caseload.Double
 }
-
-func (v *visit) papersPage() error { return v.showPapers(v.plain()) }
 
 func (v *visit) showPapers(form *ui.Form) error {
 	f, err := v.file()
@@ -86,10 +84,7 @@ func (v *visit) addDocument() error {
 		}
 		return v.showPapers(form)
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, v.casePath("berkas"), v.t("casefile.document.added"))
+	return v.pressed(err, v.casePath("berkas"), v.t("casefile.document.added"))
 }
 
 // documentPolicy is the policy of a document that opens by itself, whoever sent it:

@@ -43,10 +43,7 @@ func (v *visit) moveStage() error {
 		form.Words = v.say(err)
 		return v.showStage(form)
 	}
-	if err != nil {
-		return v.showFaults(form, err, v.showStage)
-	}
-	return v.done(form, v.casePath(), v.t("casefile.moved"))
+	return v.finish(form, err, v.showStage, v.casePath(), v.t("casefile.moved"))
 }
 
 // stageWays are the stages that may follow, to choose from.
@@ -68,16 +65,12 @@ func (v *visit) stageWays(ready forms.Readiness) (out []ui.Option) {
 
 func (v *visit) stageName(s casework.Stage) string { return v.t("stage." + strconv.Itoa(int(s))) }
 
-// needHref is where a need of a case is met, if that page is there.
+// needHref is where a need of a case is met.
 func (v *visit) needHref(n casework.Need) string {
-	path := v.casePath(n.Page)
 	if n.Of == casework.Conferred {
-		path += "/baru"
+		return v.casePath(n.Page, "baru")
 	}
-	if _, found := v.routeOf(path); found {
-		return path
-	}
-	return ""
+	return v.casePath(n.Page)
 }
 
 // claimsPage takes more of what is said of the person.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strconv"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
@@ -139,10 +138,7 @@ func (v *visit) changeCircle() (err error) {
 	if _, stale := casework.BothVersions(err); stale {
 		return v.showChangedSomeone(f, about, err)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.circleWith(open, about))
-	}
-	return v.done(nil, v.casePath("orang"), v.t(told, "name", v.heardBy(a)))
+	return v.finish(f, err, v.circleWith(open, about), v.casePath("orang"), v.t(told, "name", v.heardBy(a)))
 }
 
 // answerTold says what follows from an answer.
@@ -163,8 +159,7 @@ func (v *visit) showChangedSomeone(f *ui.Form, about care.ID, stale error) error
 	if err != nil || !found {
 		return cmp.Or(err, stale)
 	}
-	f.Words = v.say(stale)
-	f.Values.Set("_versi", strconv.FormatUint(a.Version, 10))
+	rebase(f, a.Version, v.say(stale))
 	for name, set := range map[string]bool{"barred": a.Barred, "unnamed": a.Unnamed} {
 		if set { // a protection is lifted only by somebody who has seen it
 			f.Values.Set(name, "1")

@@ -34,12 +34,8 @@ func (v *visit) colleagues() []casework.Colleague {
 
 // nameOf is what a colleague is called.
 func nameOf(list []casework.Colleague, id casework.UserID) string {
-	for _, c := range list {
-		if c.ID == id {
-			return c.Name
-		}
-	}
-	return ""
+	c, _ := casework.First(list, func(c casework.Colleague) bool { return c.ID == id })
+	return c.Name
 }
 
 // nameOf is what a colleague is called, or "".

@@ -220,7 +220,7 @@ func (v *visit) conferenceLine(file care.File, r care.Record[care.Conference]) (
 		names = append(names, p.Name)
 	}
 	title := cmp.Or(r.Data.Topic, v.day(r.Data.Day))
-	line := ui.LineProps{Note: words.Dotted(r.Data.Place, joinNonEmpty(names...)), WhenNote: v.writerOf(file, r.Balai, r.By)}
+	line := ui.LineProps{Note: words.Dotted(r.Data.Place, joinNonEmpty(names...)), WhenNote: v.nameOrBalai(r.By, r.Balai)}
 	if r.Data.Topic != "" {
 		line.Note = words.Dotted(v.day(r.Data.Day), line.Note)
 	}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -89,7 +90,24 @@ func bothTexts(err error) []difference {
 	return differ(both.Current, both.Yours)
 }
 
-// conflict shows a form again after somebody else was quicker: status 409.
-func (v *visit) conflict(form *ui.Form, title string, body templ.Component) error {
-	return v.write(http.StatusConflict, ui.PageProps{Title: title, Form: form}, body)
+// showEdit shows a form: 200, 422 with faults, or 409 beside what a colleague wrote meanwhile.
+func (v *visit) showEdit(title string, f *ui.Form, both []difference, body templ.Component) error {
+	if both != nil {
+		return v.write(http.StatusConflict, ui.PageProps{Title: title, Form: f}, body)
+	}
+	return v.show(ui.PageProps{Title: title, Form: f}, body)
+}
+
+// editedVersion is the version that such a form carries. One with faults keeps the version that its writer saw.
+func (v *visit) editedVersion(f *ui.Form, both []difference, stored uint64) string {
+	if v.r.Method == http.MethodPost && both == nil {
+		stored = v.version()
+	}
+	return v.formVersion(f, stored)
+}
+
+// rebase is for a stale edit whose writer is shown both versions: what is sent next is against the stored one.
+func rebase(f *ui.Form, stored uint64, why string) {
+	f.Values.Set("_versi", strconv.FormatUint(stored, 10))
+	f.Words = why
 }

@@ -100,22 +100,14 @@ func (v *visit) withdrawPage() error {
 // consent is the one that the address names.
 func (v *visit) consent() (casework.Consent, error) {
 	list, err := v.cfg.Cases.Consents(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return casework.Consent{}, err
-	}
-	for _, c := range list {
-		if string(c.ID) == v.part("consent") {
-			return c, nil
-		}
-	}
-	return casework.Consent{}, casework.NotFound.Because("there is no such consent")
+	return oneOf(list, err, casework.NotFound.Because("there is no such consent"), func(c casework.Consent) bool {
+		return string(c.ID) == v.part("consent")
+	})
 }
 
 func (v *visit) withdraw() error {
-	if _, err := v.cfg.Cases.WithdrawConsent(v.ctx, v.by, v.caseID(), casework.ConsentID(v.part("consent"))); err != nil {
-		return err
-	}
-	return v.done(nil, v.casePath(consentPlace), v.t("consent.withdrawn.done"))
+	_, err := v.cfg.Cases.WithdrawConsent(v.ctx, v.by, v.caseID(), casework.ConsentID(v.part("consent")))
+	return v.pressed(err, v.casePath(consentPlace), v.t("consent.withdrawn.done"))
 }
 
 // balaiOptions are the units that a file may be shared with.

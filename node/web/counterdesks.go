@@ -71,21 +71,13 @@ func (v *visit) saveCounterDesk() error {
 	kind, mark, _ := strings.Cut(d.Place, " ")
 	d.Letter, d.Place = v.part("huruf"), strings.TrimSpace(withCapital(strings.ToLower(kind))+" "+strings.ToUpper(mark))
 	d.WaitMinutes, d.ServeMinutes = numberOrInvalid(f, "waitMinutes"), numberOrInvalid(f, "serveMinutes")
-	for line := range strings.Lines(f.Value("targets")) {
-		if target := strings.TrimSpace(line); target != "" {
-			d.Targets = append(d.Targets, target)
-		}
-	}
+	d.Targets = linesOf(f.Value("targets"))
 	desks, err := v.cfg.Counter.SetDesk(v.ctx, v.by, v.version(), d)
 	if errors.Is(err, casework.Conflict) {
-		f.Words = v.t("counter.desk.stale")
-		f.Values.Set("_versi", strconv.FormatUint(desks.Version, 10))
+		rebase(f, desks.Version, v.t("counter.desk.stale"))
 		return v.showCounterDesk(f)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showCounterDesk)
-	}
-	return v.done(nil, "/loket/meja", v.t("counter.desk.saved"))
+	return v.finish(f, err, v.showCounterDesk, "/loket/meja", v.t("counter.desk.saved"))
 }
 
 func (v *visit) counterMonthPage() error {

@@ -194,17 +194,8 @@ func (v *visit) ticketsPage() error {
 }
 
 func (v *visit) ticketChips(q counter.Query, counts map[counter.State]int) []ui.NavItem {
-	chips := []ui.NavItem{{Href: v.urlWithout("keadaan"), Label: v.t("counter.all"), Current: q.State == ""}}
-	filter := v.r.URL.Query()
-	filter.Del("dari")
-	for _, s := range counter.States {
-		chips[0].Count += counts[s]
-		if filter.Set("keadaan", string(s)); counts[s] > 0 || s == q.State {
-			href := address(v.r.URL.Path, filter)
-			chips = append(chips, ui.NavItem{Href: href, Label: v.ticketState(s), Count: counts[s], Current: s == q.State})
-		}
-	}
-	return chips
+	states := slices.DeleteFunc(slices.Clone(counter.States), func(s counter.State) bool { return counts[s] == 0 && s != q.State })
+	return chipsOf(v, "keadaan", v.t("counter.all"), states, counts, v.ticketState)
 }
 
 func (v *visit) ticketLine(t counter.TicketFile) ui.LineProps {

@@ -33,16 +33,8 @@ func (v *visit) coursesPage() error {
 	if err != nil {
 		return err
 	}
-	open := list.Counts[workshop.Running] + list.Counts[workshop.Planned]
-	chips := []ui.NavItem{{Href: "/kursus", Label: v.t("course.open"), Count: open, Current: q.Show == ""}}
-	for _, phase := range workshop.Phases {
-		chips = append(chips, ui.NavItem{
-			Href:    "/kursus?lihat=" + phase,
-			Label:   v.code("course.phase", phase),
-			Count:   list.Counts[phase],
-			Current: q.Show == phase,
-		})
-	}
+	chips := chipsOf(v, "lihat", v.t("course.open"), workshop.Phases, list.Counts, func(p string) string { return v.code("course.phase", p) })
+	chips[0].Count = list.Counts[workshop.Running] + list.Counts[workshop.Planned]
 	return v.show(ui.PageProps{Title: v.t("course.title"), OwnHead: true}, coursesBody(v, list, chips))
 }
 
@@ -117,10 +109,7 @@ func (v *visit) setParticipant() (err error) {
 	if err == nil {
 		_, err = v.cfg.Workshop.SetParticipant(v.ctx, v.by, id, v.courseID(), ui.Read[workshop.Participation](f))
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showCourse)
-	}
-	return v.done(f, v.r.URL.Path, v.t("care.saved"))
+	return v.finish(f, err, v.showCourse, v.r.URL.Path, v.t("care.saved"))
 }
 
 func (v *visit) courseFormPage() error {
@@ -155,8 +144,5 @@ func (v *visit) saveCourse() (err error) {
 	} else {
 		c, err = v.cfg.Workshop.ChangeCourse(v.ctx, v.by, v.courseID(), v.version(), in)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showCourseForm)
-	}
-	return v.done(f, "/kursus/"+string(c.ID), v.t("care.saved"))
+	return v.finish(f, err, v.showCourseForm, "/kursus/"+string(c.ID), v.t("care.saved"))
 }

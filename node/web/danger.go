@@ -18,7 +18,7 @@ import (
 )
 
 func (s *Site) dangerRoutes() {
-	s.page("GET /kasus/{id}/bahaya", (*visit).dangerPage, "getDanger", casework.ReadCase)
+	s.page("GET /kasus/{id}/bahaya", unfilled((*visit).showDanger), "getDanger", casework.ReadCase)
 	s.page("POST /kasus/{id}/bahaya", (*visit).lowerDanger, "lowerDanger", casework.Assign)
 	s.page("GET /bahaya/{id}", (*visit).dangerNotice, "getDanger", casework.ReadCase, access.Assist, casework.Entrust)
 	s.page("POST /bahaya/{id}", (*visit).knowDanger, "knowDanger", access.Assist, casework.Assign, casework.Entrust)
@@ -27,8 +27,6 @@ func (s *Site) dangerRoutes() {
 
 // dangerPath is the page of a mark for those who do not read the case.
 func dangerPath(id casework.CaseID) string { return "/bahaya/" + string(id) }
-
-func (v *visit) dangerPage() error { return v.showDanger(v.plain()) }
 
 func (v *visit) showDanger(form *ui.Form) error {
 	d, err := v.cfg.Cases.Danger(v.ctx, v.by, v.caseID(), v.display.Lang)
@@ -58,10 +56,8 @@ func (v *visit) dangerNotice() error {
 
 func (v *visit) knowDanger() error {
 	form := v.plain()
-	if err := v.cfg.Cases.KnowDanger(v.ctx, v.by, v.caseID(), strings.Fields(form.Value("signs"))); err != nil {
-		return err
-	}
-	return v.done(nil, localPath(form.Value("kembali")), v.t("danger.known"))
+	err := v.cfg.Cases.KnowDanger(v.ctx, v.by, v.caseID(), strings.Fields(form.Value("signs")))
+	return v.pressed(err, localPath(form.Value("kembali")), v.t("danger.known"))
 }
 
 func (v *visit) lowerDanger() error {

@@ -89,10 +89,7 @@ func (v *visit) findDatedStep(id string) (*casework.Step, error) {
 func (v *visit) redate() error {
 	form := v.plain()
 	_, err := v.cfg.Cases.Redate(v.ctx, v.by, v.caseID(), v.version(), form.Value("langkah"), casework.Day(form.Date("day")))
-	if err != nil {
-		return v.showFaults(form, err, v.showDate)
-	}
-	return v.done(nil, v.casePath(), v.t("dates.done"))
+	return v.finish(form, err, v.showDate, v.casePath(), v.t("dates.done"))
 }
 
 // columnNames are the headings of some columns of an import.

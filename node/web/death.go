@@ -10,7 +10,7 @@ import (
 )
 
 func (s *Site) deathRoutes() {
-	s.page("GET /kasus/{id}/kematian", (*visit).deathPage, "getCase", casework.ReadCase)
+	s.page("GET /kasus/{id}/kematian", unfilled((*visit).showDeath), "getCase", casework.ReadCase)
 	s.page("POST /kasus/{id}/kematian", (*visit).saveDeath, "recordDeath takeBackDeath", casework.WriteCase)
 }
 
@@ -18,8 +18,6 @@ func (s *Site) deathRoutes() {
 func (f caseFile) mayRecordDeath() bool {
 	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Arriving
 }
-
-func (v *visit) deathPage() error { return v.showDeath(v.plain()) }
 
 func (v *visit) showDeath(form *ui.Form) error {
 	f, err := v.file()
@@ -45,10 +43,7 @@ func (v *visit) saveDeath() (err error) {
 	} else {
 		_, err = v.cfg.Cases.RecordDeath(v.ctx, v.by, v.caseID(), caseload.DeathReport{Day: casework.Day(form.Date("day")), Note: form.Trim("note")})
 	}
-	if err != nil {
-		return v.showFaults(form, err, v.showDeath)
-	}
-	return v.done(nil, next, said)
+	return v.finish(form, err, v.showDeath, next, said)
 }
 
 // whoStays returns the relatives who stay at this balai if the person of a case is handed over. The page

@@ -20,10 +20,7 @@
 //
 //	f := v.form("mitra", "") // what was sent, else the draft
 //	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Details](f))
-//	if err != nil {
-//		return v.showFaults(f, err, showForm) // status 422, faults at their fields
-//	}
-//	return v.done(f, "/mitra/"+string(p.Code), v.t("partner.saved"))
+//	return v.finish(f, err, showForm, "/mitra/"+string(p.Code), v.t("partner.saved"))
 //
 // ui.Read and ui.Fill match form fields to JSON names, so a new text, day or check
 // box of a partner needs no Go code here, only a line in partners.templ.

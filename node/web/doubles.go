@@ -19,10 +19,7 @@ func (v *visit) judgeDouble() error {
 	f := v.plain()
 	j := casework.Judgement{Verdict: casework.Verdict(f.Value("verdict")), Why: f.Trim("why_" + f.Value("other"))}
 	_, err := v.cfg.Cases.Judge(v.ctx, v.by, v.caseID(), casework.CaseID(f.Value("other")), j)
-	if err != nil {
-		return v.showFaults(f, err, v.showPapers)
-	}
-	return v.done(f, v.casePath("berkas"), v.t("double.done."+string(j.Verdict)))
+	return v.finish(f, err, v.showPapers, v.casePath("berkas"), v.t("double.done."+string(j.Verdict)))
 }
 
 // reasons says what speaks for two being one person.

@@ -71,8 +71,6 @@ func (v *visit) draftPage() error {
 }
 
 func (v *visit) dropDraft() error {
-	if err := v.cfg.Cases.DropDraft(v.ctx, v.by, v.r.PostForm.Get("_draf"), casework.CaseID(v.r.PostForm.Get("_kasus"))); err != nil {
-		return err
-	}
-	return v.done(nil, "/", v.t("draft.dropped"))
+	err := v.cfg.Cases.DropDraft(v.ctx, v.by, v.r.PostForm.Get("_draf"), casework.CaseID(v.r.PostForm.Get("_kasus")))
+	return v.pressed(err, "/", v.t("draft.dropped"))
 }

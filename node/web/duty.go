@@ -63,10 +63,7 @@ func (v *visit) unreachedWords(d access.Duty, names map[casework.UserID]string) 
 func (v *visit) setDuty() error {
 	f := v.plain()
 	_, err := v.cfg.People.SetDuty(v.ctx, v.by, access.Duty{Users: ui.Chosen[casework.UserID](f, "users")})
-	if err != nil {
-		return v.showFaults(f, err, v.showDuty)
-	}
-	return v.done(nil, "/piket", v.t("duty.done"))
+	return v.finish(f, err, v.showDuty, "/piket", v.t("duty.done"))
 }
 
 // workerPage lets whoever is on duty give a worker to a case that they need not see.
@@ -87,12 +84,10 @@ func (v *visit) showWorker(f *ui.Form) error {
 	}
 	e := page.Items[i]
 	v.whose = words.Dotted(e.Name, e.Number)
-	_, all := v.people()
-	leads, err := v.leads(caseFile{all: all})
+	leads, err := v.workerOptions()
 	if err != nil {
 		return err
 	}
-	leads[0].Label = v.t("team.choose")
 	return v.show(ui.PageProps{Title: v.t("casefile.assign"), Form: f}, workerBody(v, f, e, leads))
 }
 

@@ -180,10 +180,7 @@ func (v *visit) relate() (err error) {
 	default: // a search
 		return v.showCircle(relatingForm, "", form)
 	}
-	if err != nil {
-		return v.showFaults(form, err, v.circleWith(relatingForm, ""))
-	}
-	return v.done(nil, v.casePath("orang"), v.t("care.saved"))
+	return v.finish(form, err, v.circleWith(relatingForm, ""), v.casePath("orang"), v.t("care.saved"))
 }
 
 // relateIfSure asks once more about a relation that the ages speak against.

@@ -137,19 +137,14 @@ func (v *visit) addOverdueVisits(state *fieldState) error {
 	for _, x := range visits {
 		state.overdue = append(state.overdue, ui.Option{Value: x.ID, Label: words.Dotted(x.Holder, words.Time(v.ctx, x.Since))})
 	}
-	_, all := v.people()
-	if state.workers, err = v.leads(caseFile{all: all}); err == nil {
-		state.workers[0].Label = v.t("team.choose")
-	}
+	state.workers, err = v.workerOptions()
 	return err
 }
 
 func (v *visit) passVisit() error {
 	f := v.plain()
-	if err := v.cfg.Cases.Assistance().PassVisit(v.ctx, v.by, f.Value("visit"), casework.UserID(f.Value("to"))); err != nil {
-		return err
-	}
-	return v.done(nil, fieldVisitPath, v.t("offline.passed"))
+	err := v.cfg.Cases.Assistance().PassVisit(v.ctx, v.by, f.Value("visit"), casework.UserID(f.Value("to")))
+	return v.pressed(err, fieldVisitPath, v.t("offline.passed"))
 }
 
 // offlinePage is the form that a telephone stores. It names nobody, and its writer by initials only.

@@ -41,10 +41,7 @@ func (v *visit) putForm() error {
 	if err == nil {
 		def, err = v.cfg.Forms.PutForm(v.ctx, v.by, def)
 	}
-	if err != nil {
-		return v.showFaults(form, err, v.showLibrary)
-	}
-	return v.done(nil, "/formulir", v.t("form.put", "form", string(def.Ref())))
+	return v.finish(form, err, v.showLibrary, "/formulir", v.t("form.put", "form", string(def.Ref())))
 }
 
 // downloadForm sends the JSON of a form, to be changed and put back.

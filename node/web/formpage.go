@@ -179,10 +179,7 @@ func (v *visit) saveSection() error {
 		if !known || !same {
 			return err
 		}
-		// The reader sees both and decides: what is sent next is against what
-		// is stored now.
-		form.Values.Set("_versi", strconv.FormatUint(current.Version, 10))
-		form.Words = v.say(err)
+		rebase(form, current.Version, v.say(err))
 		again.conflicts = v.differing(view.Form, s, current.Values, yours.Values)
 		return v.showSheet(http.StatusConflict, again)
 	}

@@ -206,8 +206,7 @@ func (v *visit) saveAskedSection() error {
 	if both, stale := casework.BothVersions(err); stale {
 		current, _ := both.Current.(forms.Answer)
 		yours, _ := both.Yours.(forms.Answer)
-		f.Values.Set("_versi", strconv.FormatUint(current.Version, 10))
-		f.Words = v.say(err)
+		rebase(f, current.Version, v.say(err))
 		return v.showAsked(http.StatusConflict, a, f, nil, v.differing(a.Form, section, current.Values, yours.Values))
 	}
 	signs := f.Value("tanda") != ""

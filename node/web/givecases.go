@@ -43,11 +43,11 @@ func (v *visit) showGiveCases(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	leads, err := v.leads(caseFile{all: list.staff})
+	leads, err := v.workerOptions()
 	if err != nil {
 		return err
 	}
-	leads[0].Label, f.Action = v.t("team.choose"), v.r.URL.RequestURI()
+	f.Action = v.r.URL.RequestURI()
 	return v.show(ui.PageProps{Title: v.t("find.give"), Form: f}, giveCasesBody(v, f, list, leads))
 }
 

@@ -15,7 +15,7 @@ import (
 )
 
 func (s *Site) importRoutes() {
-	s.page("GET /impor", (*visit).importsPage, "listImports", casework.PrepareImport)
+	s.page("GET /impor", unfilled((*visit).importsForm), "listImports", casework.PrepareImport)
 	s.upload("POST /impor", (*visit).uploadTable, "uploadTable", casework.PrepareImport)
 	s.page("GET /impor/templat", (*visit).importTemplate, "getImportTemplate", casework.PrepareImport)
 	s.page("GET /impor/{impor}/perbaikan", (*visit).importCorrections, "getImportCorrections", casework.PrepareImport)
@@ -37,8 +37,6 @@ func (v *visit) importID() exchange.ImportID { return exchange.ImportID(v.part("
 func importPath(id exchange.ImportID, parts ...string) string {
 	return strings.Join(append([]string{"/impor", string(id)}, parts...), "/")
 }
-
-func (v *visit) importsPage() error { return v.importsForm(v.plain()) }
 
 func (v *visit) importsForm(f *ui.Form) error {
 	list, err := v.cfg.Imports.Uploads(v.ctx, v.by)
@@ -193,10 +191,8 @@ func (v *visit) undoImport() error {
 }
 
 func (v *visit) discardImport() error {
-	if err := v.cfg.Imports.Discard(v.ctx, v.by, v.importID(), v.version()); err != nil {
-		return err
-	}
-	return v.done(nil, "/impor", v.t("import.discarded"))
+	err := v.cfg.Imports.Discard(v.ctx, v.by, v.importID(), v.version())
+	return v.pressed(err, "/impor", v.t("import.discarded"))
 }
 
 func (v *visit) importRowsPage() error {
@@ -212,19 +208,11 @@ func (v *visit) importRowsPage() error {
 }
 
 func (v *visit) importTemplate() error {
-	file, err := v.cfg.Imports.Template(v.ctx, v.by, v.importKind(), words.Lang(v.ctx))
-	if err != nil {
-		return err
-	}
-	return v.send(file)
+	return v.sendMade(v.cfg.Imports.Template(v.ctx, v.by, v.importKind(), words.Lang(v.ctx)))
 }
 
 func (v *visit) importCorrections() error {
-	file, err := v.cfg.Imports.Corrections(v.ctx, v.by, v.importID(), words.Lang(v.ctx))
-	if err != nil {
-		return err
-	}
-	return v.send(file)
+	return v.sendMade(v.cfg.Imports.Corrections(v.ctx, v.by, v.importID(), words.Lang(v.ctx)))
 }
 
 func (v *visit) archivePage() error {

@@ -226,16 +226,7 @@ func samples(rows []exchange.ImportRow, i int) string {
 	return words.Dotted(cells...)
 }
 
-func urgencyOptions(ctx context.Context) (out []ui.Option) {
-	for _, u := range []casework.Urgency{casework.Within24h, casework.Within3d, casework.NotUrgent} {
-		out = append(out, ui.Option{Value: string(u), Label: words.Code(ctx, "urgency.within", string(u))})
-	}
-	return out
-}
-
-func basisOptions(ctx context.Context) (out []ui.Option) {
-	for _, b := range []casework.Basis{casework.ByPublicTask, casework.ByLegalDuty, casework.ByConsent, casework.ByVitalInterest, casework.ByContract, casework.ByLegitimate} {
-		out = append(out, ui.Option{Value: string(b), Label: words.Code(ctx, "import.basis", string(b))})
-	}
-	return out
+// importBases are the legal bases of an import, the likeliest first.
+var importBases = []casework.Basis{
+	casework.ByPublicTask, casework.ByLegalDuty, casework.ByConsent, casework.ByVitalInterest, casework.ByContract, casework.ByLegitimate,
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"net/http"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -55,12 +56,7 @@ func (v *visit) incidentFormPage() error { return v.showIncidentForm(v.incidentF
 func (v *visit) showIncidentForm(form *ui.Form) error {
 	props := ui.PageProps{Title: v.t("front.incident"), Form: form}
 	if v.reportsAsColleague() {
-		b, err := v.cfg.Cases.Assistance().Brief(v.ctx, v.by, v.caseID(), v.display.Lang, "")
-		if err != nil {
-			return err
-		}
-		props.Title, props.Head, props.Frame = words.Dotted(props.Title, b.Number), props.Title, briefFrame(v, b)
-		return v.show(props, incidentFormBody(v, form, briefPath(b.Case)))
+		return v.showOwn(http.StatusOK, props, incidentFormBody(v, form, briefPath(v.caseID())))
 	}
 	f, err := v.file()
 	if err != nil {
@@ -136,10 +132,7 @@ func (v *visit) handleIncident() error {
 	if errors.Is(err, casework.Conflict) { // what was typed stays as a draft
 		return v.done(nil, v.casePath("kejadian", v.part("row")), v.say(err))
 	}
-	if err != nil {
-		return v.showFaults(form, err, v.showReportedIncident)
-	}
-	return v.done(form, v.casePath(), v.t("incident.handled"))
+	return v.finish(form, err, v.showReportedIncident, v.casePath(), v.t("incident.handled"))
 }
 
 func (v *visit) incidentName(i caseload.ReportedIncident) string {

@@ -63,10 +63,8 @@ func (v *visit) announce(form *ui.Form, id casework.CaseID) error {
 	}
 	form.Values.Del("sini")
 	form.Values.Set("_draf", intakeDraft)
-	if err := v.keepDraft(form.Values, "/kasus/baru"); err != nil {
-		return err
-	}
-	return v.done(nil, "/kasus/baru", told+" "+v.t("counter.told.group"))
+	err = v.keepDraft(form.Values, "/kasus/baru")
+	return v.pressed(err, "/kasus/baru", told+" "+v.t("counter.told.group"))
 }
 
 // intakeText is what stands in an intake, a line for each answer and unchecked; "" if

@@ -187,10 +187,7 @@ func (v *visit) addMedicine() error {
 	if err == nil {
 		_, err = v.cfg.Cases.Medicines().Add(v.ctx, v.by, v.caseID(), in)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showMedicines)
-	}
-	return v.done(nil, v.ownPath("obat"), v.t("medicine.added"))
+	return v.finish(f, err, v.showMedicines, v.ownPath("obat"), v.t("medicine.added"))
 }
 
 func (v *visit) setAllergies() error {
@@ -198,14 +195,10 @@ func (v *visit) setAllergies() error {
 	_, err := v.cfg.Cases.Medicines().SetAllergies(v.ctx, v.by, v.caseID(), v.version(), f.Trim("to"))
 	if both, stale := casework.BothVersions(err); stale {
 		now, _ := both.Current.(care.Allergies)
-		f.Values.Set("_versi", strconv.FormatUint(now.Step, 10))
-		f.Words = v.t("medicine.stale")
+		rebase(f, now.Step, v.t("medicine.stale"))
 		return v.showMedicines(f)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showMedicines)
-	}
-	return v.done(nil, v.ownPath("obat"), v.t("care.saved"))
+	return v.finish(f, err, v.showMedicines, v.ownPath("obat"), v.t("care.saved"))
 }
 
 func (v *visit) medicinePage() error { return v.showMedicine(nil) }
@@ -249,12 +242,8 @@ func (v *visit) changeMedicine() (err error) {
 	}
 	if both, stale := casework.BothVersions(err); stale {
 		now, _ := both.Current.(care.Medicine)
-		f.Values.Set("_versi", strconv.FormatUint(now.Step, 10))
-		f.Words = v.t("medicine.stale")
+		rebase(f, now.Step, v.t("medicine.stale"))
 		return v.showMedicine(f)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showMedicine)
-	}
-	return v.done(nil, v.ownPath("obat"), told)
+	return v.finish(f, err, v.showMedicine, v.ownPath("obat"), told)
 }

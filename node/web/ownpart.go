@@ -184,10 +184,7 @@ func (v *visit) recordSession() error {
 
 func (v *visit) takeBackSession() error {
 	err := v.cfg.Cases.Assistance().TakeBackSession(v.ctx, v.by, v.caseID(), care.ID(v.part("row")))
-	if err != nil {
-		return err
-	}
-	return v.done(nil, v.ownHome("tujuan"), v.t("session.undone"))
+	return v.pressed(err, v.ownHome("tujuan"), v.t("session.undone"))
 }
 
 func linkIf(href, label string) []ui.NavItem {

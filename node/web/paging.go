@@ -1,8 +1,10 @@
 package web
 
 import (
+	"cmp"
 	"net/url"
 
+	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/web/ui"
 )
@@ -63,4 +65,24 @@ func address(path string, q url.Values) string {
 		return path
 	}
 	return path + "?" + q.Encode()
+}
+
+// oneOf picks from a list that a room gave, with err, the one that an address names.
+func oneOf[T any](all []T, err, missing error, named func(T) bool) (T, error) {
+	one, found := casework.First(all, named)
+	if !found {
+		err = cmp.Or(err, missing)
+	}
+	return one, err
+}
+
+// chipsOf are the views of a list by one field of its address, behind the view of all.
+func chipsOf[T ~string](v *visit, field, all string, views []T, counts map[T]int, label func(T) string) []ui.NavItem {
+	chips := []ui.NavItem{v.filterChip(field, "", all)}
+	for _, view := range views {
+		chip := v.filterChip(field, string(view), label(view))
+		chip.Count, chips[0].Count = counts[view], chips[0].Count+counts[view]
+		chips = append(chips, chip)
+	}
+	return chips
 }

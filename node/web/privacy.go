@@ -15,18 +15,18 @@ import (
 
 func (s *Site) privacyRoutes() {
 	s.page("GET /privasi", (*visit).privacyPage, "listRequests listErasures listIncidents listEmergencies", casework.Oversee)
-	s.page("GET /privasi/darurat/{case}/{glass}", (*visit).glassReviewPage, "listEmergencies", casework.Oversee)
+	s.page("GET /privasi/darurat/{case}/{glass}", unfilled((*visit).showGlassReview), "listEmergencies", casework.Oversee)
 	s.page("POST /privasi/darurat/{case}/{glass}", (*visit).glassReview, "reviewEmergency", casework.Review)
-	s.page("GET /privasi/permintaan/{case}/{request}", (*visit).requestPage, "listRequests", casework.Oversee)
+	s.page("GET /privasi/permintaan/{case}/{request}", unfilled((*visit).showRequest), "listRequests", casework.Oversee)
 	s.page("POST /privasi/permintaan/{case}/{request}", (*visit).answerRequest, "answerRequest", casework.KeepPrivacy)
 	s.page("GET /privasi/hapus/{erasure}", (*visit).erasurePage, "listErasures", casework.Oversee)
 	s.page("POST /privasi/hapus/{erasure}", (*visit).decideErasure, "confirmErasure spareTraces dropErasure", casework.Erase)
 	s.page("GET /privasi/insiden/baru", (*visit).newIncidentPage, OnlyForm, casework.KeepPrivacy)
 	s.page("POST /privasi/insiden/baru", (*visit).newIncident, "noteIncident", casework.KeepPrivacy)
-	s.page("GET /privasi/insiden/{incident}", (*visit).incidentPage, "listIncidents listAffected", casework.KeepPrivacy)
+	s.page("GET /privasi/insiden/{incident}", unfilled((*visit).showIncident), "listIncidents listAffected", casework.KeepPrivacy)
 	s.page("POST /privasi/insiden/{incident}", (*visit).changeIncident, "changeIncident", casework.KeepPrivacy)
 	s.page("GET /privasi/insiden/{incident}/daftar", (*visit).affectedList, "listAffected", casework.KeepPrivacy)
-	s.page("GET /kasus/{id}/privasi", (*visit).casePrivacyPage, "getRestriction listRequests listConsents", casework.ReadCase, casework.KeepPrivacy)
+	s.page("GET /kasus/{id}/privasi", unfilled((*visit).showCasePrivacy), "getRestriction listRequests listConsents", casework.ReadCase, casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/permintaan", (*visit).askRequest, "askRequest", casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/batasi", (*visit).restrict, "restrictCase", casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/cabut", (*visit).lift, "liftRestriction", casework.KeepPrivacy)
@@ -48,18 +48,10 @@ func (v *visit) dueTag(done bool, due time.Time) (kind, text string) {
 
 func (v *visit) emergency() (access.Glass, error) {
 	all, err := v.cfg.People.Emergencies(v.ctx, v.by)
-	if err != nil {
-		return access.Glass{}, err
-	}
-	for _, g := range all {
-		if string(g.Case) == v.part("case") && g.ID == v.part("glass") {
-			return g, nil
-		}
-	}
-	return access.Glass{}, casework.NotFound.Because("there is no such emergency")
+	return oneOf(all, err, casework.NotFound.Because("there is no such emergency"), func(g access.Glass) bool {
+		return string(g.Case) == v.part("case") && g.ID == v.part("glass")
+	})
 }
-
-func (v *visit) glassReviewPage() error { return v.showGlassReview(v.plain()) }
 
 func (v *visit) showGlassReview(f *ui.Form) error {
 	g, err := v.emergency()
@@ -73,26 +65,15 @@ func (v *visit) glassReview() error {
 	f := v.plain()
 	_, err := v.cfg.People.JudgeEmergency(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("glass"),
 		access.GlassReview{Verdict: f.Value("verdict"), Words: f.Trim("words")})
-	if err != nil {
-		return v.showFaults(f, err, v.showGlassReview)
-	}
-	return v.done(nil, "/privasi", v.t("review.done"))
+	return v.finish(f, err, v.showGlassReview, "/privasi", v.t("review.done"))
 }
 
 func (v *visit) subjectRequest() (access.SubjectRequest, error) {
 	all, err := v.cfg.People.Requests(v.ctx, v.by)
-	if err != nil {
-		return access.SubjectRequest{}, err
-	}
-	for _, r := range all {
-		if string(r.Case) == v.part("case") && r.ID == v.part("request") {
-			return r, nil
-		}
-	}
-	return access.SubjectRequest{}, casework.NotFound.Because("there is no such request")
+	return oneOf(all, err, casework.NotFound.Because("there is no such request"), func(r access.SubjectRequest) bool {
+		return string(r.Case) == v.part("case") && r.ID == v.part("request")
+	})
 }
-
-func (v *visit) requestPage() error { return v.showRequest(v.plain()) }
 
 func (v *visit) showRequest(f *ui.Form) error {
 	r, err := v.subjectRequest()
@@ -106,13 +87,8 @@ func (v *visit) answerRequest() error {
 	f := v.plain()
 	_, err := v.cfg.People.AnswerRequest(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("request"),
 		access.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: f.Trim("answer")})
-	if err != nil {
-		return v.showFaults(f, err, v.showRequest)
-	}
-	return v.done(nil, "/privasi", v.t("request.answered"))
+	return v.finish(f, err, v.showRequest, "/privasi", v.t("request.answered"))
 }
-
-func (v *visit) casePrivacyPage() error { return v.showCasePrivacy(v.plain()) }
 
 // casePrivacy is what the tab Privasi shows.
 type casePrivacy struct {
@@ -195,15 +171,9 @@ func (v *visit) askErasure() error {
 
 func (v *visit) erasure() (access.Erasure, error) {
 	all, err := v.cfg.People.Erasures(v.ctx, v.by)
-	if err != nil {
-		return access.Erasure{}, err
-	}
-	for _, e := range all {
-		if e.ID == v.part("erasure") {
-			return e, nil
-		}
-	}
-	return access.Erasure{}, casework.NotFound.Because("nobody asked for this erasure")
+	return oneOf(all, err, casework.NotFound.Because("nobody asked for this erasure"), func(e access.Erasure) bool {
+		return e.ID == v.part("erasure")
+	})
 }
 
 func (v *visit) erasurePage() error {
@@ -245,10 +215,8 @@ func (v *visit) decideErasure() error {
 			return v.done(nil, v.r.URL.Path, v.t("erase.traces.saved"))
 		}
 	}
-	if _, err := v.cfg.People.ConfirmErasure(v.ctx, v.by, v.part("erasure")); err != nil {
-		return err
-	}
-	return v.done(nil, v.r.URL.Path, v.t("erase.done"))
+	_, err := v.cfg.People.ConfirmErasure(v.ctx, v.by, v.part("erasure"))
+	return v.pressed(err, v.r.URL.Path, v.t("erase.done"))
 }
 
 func (v *visit) newIncidentPage() error { return v.showNewIncident(v.form("insiden", "")) }
@@ -299,13 +267,8 @@ func (v *visit) newIncident() error {
 	in := ui.Read[access.NewBreach](f, "kinds", "how", "measures", "user", "token", "case", "digest")
 	in.Known, in.From, in.To = v.momentIn(f, "known"), v.momentIn(f, "from"), v.endIn(f, "to")
 	i, err := v.cfg.People.NoteIncident(v.ctx, v.by, in)
-	if err != nil {
-		return v.showFaults(f, err, v.showNewIncident)
-	}
-	return v.done(f, "/privasi/insiden/"+i.ID, v.t("incident.made"))
+	return v.finish(f, err, v.showNewIncident, "/privasi/insiden/"+i.ID, v.t("incident.made"))
 }
-
-func (v *visit) incidentPage() error { return v.showIncident(v.plain()) }
 
 func (v *visit) showIncident(f *ui.Form) error {
 	i, affected, err := v.cfg.People.Affected(v.ctx, v.by, v.part("incident"))
@@ -332,10 +295,7 @@ func (v *visit) changeIncident() error {
 		p.Closed = &yes
 	}
 	_, err := v.cfg.People.ChangeIncident(v.ctx, v.by, v.part("incident"), v.version(), p)
-	if err != nil {
-		return v.showFaults(f, err, v.showIncident)
-	}
-	return v.done(nil, v.r.URL.Path, v.t("incident.saved"))
+	return v.finish(f, err, v.showIncident, v.r.URL.Path, v.t("incident.saved"))
 }
 
 // affectedList is the list of those affected as a table for a spreadsheet.

@@ -17,9 +17,9 @@ import (
 
 func (s *Site) proposalRoutes() {
 	s.page("GET /usulan", (*visit).proposalsPage, "listProposals listProposalsCSV", casework.Find)
-	s.page("GET /usulan/baru", (*visit).newProposalPage, OnlyForm, casework.PrepareOffer)
+	s.page("GET /usulan/baru", unfilled((*visit).proposalForm), OnlyForm, casework.PrepareOffer)
 	s.page("POST /usulan/baru", (*visit).proposePeople, "proposePeople", casework.PrepareOffer)
-	s.page("GET /usulan/{usulan}", (*visit).proposalPage, "getProposal", casework.Find)
+	s.page("GET /usulan/{usulan}", unfilled((*visit).showProposal), "getProposal", casework.Find)
 	s.page("POST /usulan/{usulan}", (*visit).actOnProposal, "signProposal answerProposal", casework.Offer, casework.AddToCase, casework.PrepareOffer)
 	s.page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", casework.PrepareOffer)
 	s.page("GET /daftar-balai", (*visit).ownListsPage, "getOwnLists", casework.ReadStatus)
@@ -45,20 +45,7 @@ func (v *visit) proposalsPage() error {
 }
 
 func (v *visit) proposalChips(counts map[string]int) []ui.NavItem {
-	chips := []ui.NavItem{{Href: v.urlWithout("keadaan"), Label: v.t("proposal.all"), Current: v.query("keadaan") == ""}}
-	q := v.r.URL.Query()
-	q.Del("dari")
-	for _, state := range programme.States {
-		q.Set("keadaan", state)
-		chips[0].Count += counts[state]
-		chips = append(chips, ui.NavItem{
-			Href:    address("/usulan", q),
-			Label:   programme.StateName(state, v.display.Lang),
-			Count:   counts[state],
-			Current: v.query("keadaan") == state,
-		})
-	}
-	return chips
+	return chipsOf(v, "keadaan", v.t("proposal.all"), programme.States, counts, func(s string) string { return programme.StateName(s, v.display.Lang) })
 }
 
 // proposalTag returns the arguments of ui.Tag for the state of a proposal or a person.
@@ -148,8 +135,6 @@ func (v *visit) wasProposed(id casework.CaseID) bool {
 	return err != nil || len(list.Items) > 0
 }
 
-func (v *visit) newProposalPage() error { return v.proposalForm(v.plain()) }
-
 func (v *visit) proposalForm(f *ui.Form) error {
 	partners, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
 	if err != nil {
@@ -209,19 +194,12 @@ func (v *visit) knownProgrammes(file care.File) (known facts) {
 	return known
 }
 
-func nominatedCases(f *ui.Form) (ids []casework.CaseID) {
-	for _, id := range f.Values["cases"] {
-		ids = append(ids, casework.CaseID(id))
-	}
-	return ids
-}
-
 func (v *visit) proposePeople() error {
 	f := v.plain()
 	in := programme.NewProposal{
 		Programme: f.Value("programme"),
 		Partner:   casework.BalaiCode(f.Value("partner")),
-		Cases:     nominatedCases(f),
+		Cases:     ui.Chosen[casework.CaseID](f, "cases"),
 	}
 	if !givesConsent(f) {
 		in.Basis, in.BasisWhy = casework.Basis(f.Value("basis")), f.Trim("basisWhy")
@@ -248,8 +226,6 @@ func (v *visit) recordProposalConsent(f *ui.Form, in programme.NewProposal) erro
 	return v.recordConsent(f, in.Cases[0], in.Partner, v.t("proposal.head", "programme", programme.Title(in.Programme)))
 }
 
-func (v *visit) proposalPage() error { return v.showProposal(v.plain()) }
-
 func (v *visit) showProposal(f *ui.Form) error {
 	p, err := v.cfg.Proposals.Get(v.ctx, v.by, v.part("usulan"))
 	if err != nil {
@@ -270,7 +246,7 @@ func (v *visit) actOnProposal() (err error) {
 		_, err = v.cfg.Proposals.Sign(v.ctx, v.by, id, v.version(), programme.ProposalSigning{Due: casework.Day(f.Date("due"))})
 	} else {
 		err = v.cfg.Proposals.Answer(v.ctx, v.by, id, programme.ProposalAnswer{
-			Cases:  nominatedCases(f),
+			Cases:  ui.Chosen[casework.CaseID](f, "cases"),
 			Answer: f.Value("answer"),
 			Day:    casework.Day(f.Date("day")),
 			Remark: f.Trim("remark"),

@@ -154,19 +154,19 @@ func (v *visit) behindPage() error {
 
 func (v *visit) takePeople() error {
 	f := v.plain()
-	file, err := v.cfg.Reports.People(v.ctx, v.by, v.month(), f.Value("angka"), f.Value("bentuk"), v.display.Lang)
-	if err != nil {
-		return err
-	}
-	return v.send(file)
+	return v.sendMade(v.cfg.Reports.People(v.ctx, v.by, v.month(), f.Value("angka"), f.Value("bentuk"), v.display.Lang))
 }
 
 func (v *visit) downloadReport() error {
-	file, err := v.cfg.Reports.Download(v.ctx, v.by, v.month(), v.query("bentuk"), v.query("untuk") == "luar", v.display.Lang)
+	return v.sendMade(v.cfg.Reports.Download(v.ctx, v.by, v.month(), v.query("bentuk"), v.query("untuk") == "luar", v.display.Lang))
+}
+
+// sendMade sends the file that a room made, or returns err.
+func (v *visit) sendMade(f report.File, err error) error {
 	if err != nil {
 		return err
 	}
-	return v.send(file)
+	return v.send(f)
 }
 
 // send gives a file to the browser to keep.
@@ -215,10 +215,7 @@ func (v *visit) saveEntries() error {
 		}
 	}
 	_, err := v.cfg.Reports.Enter(v.ctx, v.by, v.version(), in)
-	if err != nil {
-		return v.showFaults(f, err, v.entriesForm)
-	}
-	return v.done(f, "/laporan/"+string(v.month()), v.t("report.entries.saved"))
+	return v.finish(f, err, v.entriesForm, "/laporan/"+string(v.month()), v.t("report.entries.saved"))
 }
 
 func (v *visit) signPage() error {
@@ -232,10 +229,8 @@ func (v *visit) signPage() error {
 }
 
 func (v *visit) sign() error {
-	if _, err := v.cfg.Reports.Sign(v.ctx, v.by, v.month(), v.plain().Value("hash")); err != nil {
-		return err
-	}
-	return v.done(nil, "/laporan/"+string(v.month()), v.t("report.signed"))
+	_, err := v.cfg.Reports.Sign(v.ctx, v.by, v.month(), v.plain().Value("hash"))
+	return v.pressed(err, "/laporan/"+string(v.month()), v.t("report.signed"))
 }
 
 // missingEntries counts the figures that nobody has entered yet.

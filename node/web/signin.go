@@ -15,7 +15,7 @@ import (
 func (s *Site) signInRoutes() {
 	s.open("GET /masuk", (*visit).signInPage, OnlyForm)
 	s.open("POST /masuk", (*visit).signIn, "signIn")
-	s.open("GET /masuk/pertama", (*visit).firstPage, OnlyForm)
+	s.open("GET /masuk/pertama", unfilled((*visit).showFirst), OnlyForm)
 	s.open("POST /masuk/pertama", (*visit).first, "claimFirst")
 	s.page("GET /masuk/ulang", (*visit).againPage, OnlyForm, noRight)
 	s.page("POST /masuk/ulang", (*visit).again, "createToken", noRight)
@@ -205,8 +205,6 @@ func (v *visit) closedPage() error {
 	v.by = casework.Actor{}
 	return v.show(ui.PageProps{Title: v.t("door.neutral")}, neutralBody(v.now()))
 }
-
-func (v *visit) firstPage() error { return v.showFirst(v.plain()) }
 
 func (v *visit) showFirst(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("door.first"), Lead: v.t("door.first.why"), Form: f}, firstBody(f))

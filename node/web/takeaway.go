@@ -23,9 +23,5 @@ func (v *visit) takeAway(t listing.Table, err error) error {
 	if err != nil {
 		return err
 	}
-	file, err := v.cfg.Imports.TakeAway(v.ctx, v.by, t)
-	if err != nil {
-		return err
-	}
-	return v.send(file)
+	return v.sendMade(v.cfg.Imports.TakeAway(v.ctx, v.by, t))
 }

@@ -167,10 +167,7 @@ func (v *visit) switchTraining() (err error) {
 	default:
 		err = errNoPage
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, trainingPath, v.t("training.done."+step))
+	return v.pressed(err, trainingPath, v.t("training.done."+step))
 }
 
 // chooseTrainingRole enters the training, or leaves it if no role was sent.

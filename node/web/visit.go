@@ -238,6 +238,27 @@ func (v *visit) showFaults(f *ui.Form, err error, show func(*ui.Form) error) err
 	return err
 }
 
+// finish ends the handler of a form: it shows the form again with its faults, or is done.
+func (v *visit) finish(f *ui.Form, err error, show func(*ui.Form) error, path, told string) error {
+	if err != nil {
+		return v.showFaults(f, err, show)
+	}
+	return v.done(f, path, told)
+}
+
+// pressed is finish for a button, which has no fields to mend.
+func (v *visit) pressed(err error, path, told string) error {
+	if err != nil {
+		return err
+	}
+	return v.done(nil, path, told)
+}
+
+// unfilled is the handler of a page whose form starts empty.
+func unfilled(show func(*visit, *ui.Form) error) func(*visit) error {
+	return func(v *visit) error { return show(v, v.plain()) }
+}
+
 // show writes a page: 200, or 422 if its form must be mended.
 func (v *visit) show(p ui.PageProps, body templ.Component) error {
 	status := http.StatusOK

@@ -89,10 +89,7 @@ func (v *visit) askDevice() error {
 	if err == nil {
 		d, err = v.cfg.Workshop.Ask(v.ctx, v.by, id, in)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showAskDevice)
-	}
-	return v.done(f, devicePath(d), v.t("care.saved"))
+	return v.finish(f, err, v.showAskDevice, devicePath(d), v.t("care.saved"))
 }
 
 func (v *visit) devicePage() error { return v.showDevice(v.plain()) }

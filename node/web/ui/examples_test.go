@@ -2,6 +2,7 @@ package ui_test
 
 import (
 	"image"
+	"net/url"
 	"slices"
 	"time"
 
@@ -115,7 +116,8 @@ func listExamples() []example {
 		show("Short forms of other parts",
 			ui.ShortNotice(ui.Wait, "Daftar ini belum lengkap", "Muat ulang halaman ini."),
 			with(ui.Table("Meja", "Meja", "Tempat"), with(ui.Tr(), ui.HeadCell("Meja", "A"), ui.Cell("Tempat", "Loket 1"))),
-			ui.SendForm(ui.NewForm(nil), "Simpan"),
+			with(ui.SendForm(ui.NewForm(nil), "Simpan"), ui.Confirm(ui.NewForm(url.Values{"tua": {"1"}}), "tua", "Ya, usianya benar")),
+			ui.LinesOr("Belum ada tujuan."),
 		),
 		show("Directory",
 			with(ui.Directory(), with(ui.DirectoryGroup("Jawa"),

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"serasi/node/casework"
 )
 
@@ -140,6 +142,15 @@ func (f *Form) describedBy(name, hint string) string {
 		ids = append(ids, fieldID(name)+"-err")
 	}
 	return strings.Join(ids, " ")
+}
+
+// described ties a control to its hint and its fault.
+func (f *Form) described(name string, p FieldProps) templ.Attributes {
+	attributes := attr("aria-describedby", f.describedBy(name, p.Hint))
+	if f.Fault(name) != "" {
+		attributes["aria-invalid"] = "true"
+	}
+	return attributes
 }
 
 // A FieldProps is what a field may have beside its name and its label.

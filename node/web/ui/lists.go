@@ -12,6 +12,25 @@ import (
 // Lines holds Line items, and is absent without any. It stands under an h2, mostly in a Group.
 func Lines() templ.Component { return orElse(templ.NopComponent, lines()) }
 
+// LinesOr is Lines that says what empty says while it has none.
+func LinesOr(empty string) templ.Component { return orElse(Empty(empty), lines()) }
+
+// Story holds StoryEntry items, newest first, and is absent without any.
+func Story() templ.Component { return orElse(templ.NopComponent, story()) }
+
+// Fold hides what few need. It is absent while it holds nothing.
+func Fold(title string, p FoldProps) templ.Component {
+	return orElse(templ.NopComponent, fold(title, p))
+}
+
+// Section is a heading and what belongs to it. Without the latter it is absent.
+func Section(title string) templ.Component { return SectionAt("", title) }
+
+// SectionAt is a Section to which links lead.
+func SectionAt(id, title string) templ.Component {
+	return orElse(templ.NopComponent, section(id, title))
+}
+
 // News holds NewsItem lines: short ones, mostly in the Side. It is absent without any.
 func News() templ.Component { return orElse(templ.NopComponent, news()) }
 

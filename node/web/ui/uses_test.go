@@ -8,7 +8,8 @@ import (
 )
 
 func TestAPageLoadsOnlyThePartsThatItDraws(t *testing.T) {
-	drawn := render(t, with(ui.Page(ui.PageProps{}), ui.Story(), ui.Text("<!--uses beds-->"), ui.Story(), ui.Papers()))
+	story := with(ui.Story(), ui.StoryEntry(noon, "Ratna"))
+	drawn := render(t, with(ui.Page(ui.PageProps{}), story, ui.Text("<!--uses beds-->"), story, ui.Papers()))
 	page := string(ui.LinkParts([]byte(drawn), map[string]string{"story.css": "/s.css", "story.js": "/p.js", "papers.css": "/a.css", "beds.css": "/b.css"},
 		func(parts []string) string { return "/" + strings.Join(parts, "_") + ".css" }))
 	head, body, _ := strings.Cut(page, "</head>")
