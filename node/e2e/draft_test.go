@@ -28,7 +28,7 @@ func TestNothingTypedIsLost(t *testing.T) {
 	p = open(t, b)
 	p.signIn("worker")
 	p.visit(note)
-	p.see("dipulihkan")
+	p.see("sudah dimuat lagi")
 	if got := p.value("text"); got != halfTyped {
 		t.Fatalf("after a restart the form holds %q", got)
 	}

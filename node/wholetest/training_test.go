@@ -50,7 +50,7 @@ func TestTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	w := &bench{t: t, b: b}
 	x := &trainee{bench: w, who: w.enter("admin", casework.AdminIT, access.NoRelation)}
 	x.browse("/latihan/peran", 409, "mati", "role", "kepala balai")
-	x.browse("/latihan", 200, "menyala", "langkah", "on")
+	x.browse("/latihan", 200, "dinyalakan", "langkah", "on")
 	x.browse("/latihan/peran", 404, "", "role", "admin it")
 	realForm, events := x.number, len(b.Events())
 
