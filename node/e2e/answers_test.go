@@ -23,7 +23,7 @@ func (d *day) declined() {
 	to.fill("text", "coba lagi bulan depan")
 	to.submit()
 	to.proveAgain()
-	to.see("Ditolak")
+	to.see("Rujukan ditolak.")
 	if to.clicks > 4 {
 		d.Errorf("declining took %d clicks", to.clicks)
 	}
@@ -198,7 +198,7 @@ func (d *day) onwardAndBack() {
 
 	from := d.at(d.here, "head")
 	from.visit("/kasus/" + string(h.Case))
-	from.see("Sudah diserahkan ke " + d.there.Code)
+	from.see("Sudah diserahkan ke Antasena")
 	beyond.visit("/rujukan/" + string(back))
 	beyond.see("Sudah diserahterimakan")
 }

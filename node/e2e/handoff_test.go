@@ -83,7 +83,7 @@ func handoffInFewClicks(t *testing.T, script bool) {
 		to.endsAbove(900, "main .step")
 		to.click("Terima")
 	})
-	to.see("Diterima")
+	to.see("Rujukan diterima")
 	srk.WaitStage(casework.HandoffID(id), "accepted")
 	from.visit("/rujukan/" + id)
 	from.see("Diterima", "Dijawab")

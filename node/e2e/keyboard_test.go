@@ -129,7 +129,7 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	from.key("Refer")
 	from.reach("the bed", `e.name === 'residential'`)
 	from.do(chromedp.KeyEvent(kb.ArrowDown)) // from "yes" to "no"
-	from.reach("the letter", `e.matches('summary') && e.innerText.includes('The letter is filled in')`)
+	from.reach("the letter", `e.matches('summary') && e.innerText.includes('The letter filled in')`)
 	from.do(chromedp.KeyEvent(kb.Enter))
 	from.keyIn("wanted", "wheelchair")
 	from.key("Review first")
@@ -144,7 +144,7 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	to.key("R. C.")
 	to.key("Accept")
 	to.proveByKey()
-	to.see("Accepted")
+	to.see("The referral is accepted")
 	mgl.WaitStage(h, "accepted")
 	to.visit("/rujukan/" + string(h))
 	to.key("Record the handover")

@@ -226,7 +226,7 @@ func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id casework.CaseID
 	signedIn(t, b, "yanti").lacks("Slamet Contoh")
 	sari := signedIn(t, next, "sari")
 	sari.click("Periksa obat")
-	sari.see("belum diperiksa: 2", "Alergi: Amoksisilin", "dimuntahkan")
+	sari.see("2 obat dari balai sebelumnya belum diperiksa", "Alergi: Amoksisilin", "dimuntahkan")
 	sari.shootBoth("brought")
 	sari.click("Lanjutkan di sini : Dolutegravir")
 	sari.click("Metformin 500 mg")

@@ -11,7 +11,7 @@ var familyPages = []pageRow{
 	{name: "trip, new", as: "worker", path: "/penjangkauan/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "trip", as: "worker", path: "/penjangkauan/{trip}?catat=1", says: "Karto"},
 	{name: "trip, changed", as: "worker", path: "/penjangkauan/{trip}/ubah", says: "Simpan rencana"},
-	{name: "trip, closing", as: "worker", path: "/penjangkauan/{trip}/tutup", says: "1 menunggu"},
+	{name: "trip, closing", as: "worker", path: "/penjangkauan/{trip}/tutup", says: "1 belum ditangani"},
 	{name: "person met", as: "worker", path: "/penjangkauan/{trip}/orang/SRK-001", says: "Daftarkan sebagai kasus"},
 }
 
