@@ -102,3 +102,15 @@ func (g *Gossip) Pass(topic string, e Entry, sign func([]byte) []byte) {
 	e.Sig = sign(e.signed(topic))
 	g.boards.hear(withTopic(topic, e.encode()))
 }
+
+// Rumours is how many messages this node has yet to pass on.
+func (g *Gossip) Rumours() int { return g.view.news.NumQueued() }
+
+// CompareWith compares all statements with a member.
+func (g *Gossip) CompareWith(id string) { g.compareWith(id) }
+
+// CompareEvery is how often a node of a federation of that size compares although nothing asks for it.
+func CompareEvery(p Profile, members int) time.Duration {
+	t, _ := p.Timing()
+	return (&Gossip{timing: t}).compareEvery(members - 1)
+}

@@ -168,6 +168,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.backups.Run(ctx) })
 	all.Go(func() { n.monitor.Run(ctx) })
 	all.Go(func() { n.monitor.ProbeDisk(ctx) })
+	all.Go(func() { n.monitor.KeepDays(ctx) })
 	all.Go(func() { n.runTraining(ctx) })
 	for _, sender := range n.alerts {
 		all.Go(func() { sender.Run(ctx) })

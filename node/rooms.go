@@ -342,6 +342,7 @@ func (n *Node) openAlerts() (err error) {
 		Recipients: n.accounts.AlertRecipients,
 		Urgent:     n.waits.UrgentMarks,
 		Emergency:  n.waits.EmergencyWaits,
+		Wards:      func(by casework.Actor) ([]alert.Ward, error) { return n.monitor.Wards(by) }, // which is built next
 		Failing:    n.accounts.NoteFailingAlerts,
 		Delivered:  n.accounts.NoteDeliveries,
 		Clock:      n.folder.Clock,
@@ -366,6 +367,8 @@ func (n *Node) openMonitor() error {
 		Public:   n.public,
 		Keeper:   n.backups,
 		Meter:    health.NewMeter(),
+		Accounts: n.accounts,
+		Names:    n.directory,
 		Indexed:  n.found.indexed.Load,
 		Damage:   n.found.damage.Load,
 		Fail:     n.fail,

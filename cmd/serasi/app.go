@@ -153,7 +153,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 		a.addressVerb(), a.keysVerb(), a.ledgerVerb(),
 	)
 	under("disasters", a.t("Gangguan dan pemulihan:", "Disasters and recovery:"),
-		a.doctorVerb(), a.supportVerb(), a.offline(a.restoreVerb(), true), a.reviewVerb(),
+		a.doctorVerb(), a.watchVerb(), a.watchingVerb(), a.supportVerb(), a.offline(a.restoreVerb(), true), a.reviewVerb(),
 		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false), a.reassignVerb(), a.timeVerb(),
 	)
 	under("program", a.t("Program ini:", "This program:"), a.demoVerb(), a.benchVerb(), a.versionVerb())

@@ -183,6 +183,9 @@ func (d *demo) prepare(n *demoNode) (node.Config, error) {
 // startWithAdmin starts a node and makes its first account with the console's code.
 func (d *demo) startWithAdmin(ctx context.Context, n *demoNode, made node.Made) error {
 	n.Tokens, n.Users = map[string]string{}, map[string]string{}
+	if err := d.giveAPast(n); err != nil {
+		return err
+	}
 	if err := d.start(ctx, n); err != nil {
 		return err
 	}

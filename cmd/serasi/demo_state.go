@@ -70,7 +70,7 @@ var cast = []demoAccount{
 	{desk, "loket", "desk", []string{"read", "write"}, "front desk", [2]string{"siapa yang datang", "who comes in"}},
 	{"ppdp", "ppdp", "dpo", []string{"read"}, "privacy officer", [2]string{"siapa melihat apa, permintaan, insiden", "who saw what, requests, incidents"}},
 	{"auditor", "auditor", "auditor", []string{"read"}, "auditor", [2]string{"membaca laporan dan jejak", "reads reports and the trail"}},
-	{admin, "admin", "admin", []string{"read", "node", "stepup"}, "IT", [2]string{"simpul dan akun; tidak ada kasus", "the node and the accounts; no case"}},
+	{admin, "admin", "admin", []string{"read", "node", "stepup"}, "IT", [2]string{"/pantau: sebulan keadaan semua balai; akun; tidak ada kasus", "/pantau: a month of all balai; the accounts; no case"}},
 }
 
 const (

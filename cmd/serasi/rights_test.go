@@ -112,6 +112,8 @@ var asking = map[string]struct {
 	"offline-visits show": {casework.ReadStatus, ""},
 	"offline-visits on":   {access.AllowOffline, ""},
 	"offline-visits off":  {access.AllowOffline, ""},
+	"watch":               {access.Watch, ""},
+	"watching":            {access.Watch, ""},
 	"training show":       {casework.ReadStatus, ""},
 	"training on":         {access.RunTraining, ""},
 	"training off":        {access.RunTraining, ""},

@@ -1,6 +1,6 @@
-# A Prometheus that watches one balai's node, on the same machine: /metrics is
-# open on loopback only. For several balai, one of these runs at each and a
-# central one federates or receives by remote write.
+# A Prometheus beside one balai's node, on the same machine: /metrics is open on
+# loopback only. It sees all balai, in the metrics serasi_balai_*: no other node
+# needs to be scraped. Give no target a label "balai".
 global:
   scrape_interval: 30s
 rule_files:

@@ -42,8 +42,8 @@ groups:
         annotations:
           summary: 'The check {{ $labels.code }} tells of a grave cause'
           ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan sebab gawat'
-          langkah: 'serasi doctor; halaman /simpul memperlihatkan sebab, dampak, dan langkah pertama.'
-          runbook: 'serasi doctor; the page /simpul shows cause, impact and first step.'
+          langkah: 'serasi doctor; halaman /pantau memperlihatkan sebab, dampak, dan langkah pertama.'
+          runbook: 'serasi doctor; the page /pantau shows cause, impact and first step.'
       - alert: SerasiHealthWarning
         expr: 'serasi_health_check{severity="warning"} == 1'
         for: 30m
@@ -54,16 +54,6 @@ groups:
           ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan sebab selama setengah jam'
           langkah: 'serasi doctor menyebut langkah pertama; tidak perlu malam ini.'
           runbook: 'serasi doctor names the first step; it can wait until morning.'
-      - alert: SerasiPeerIll
-        expr: 'serasi_peer_finding == 1'
-        for: 2m
-        labels:
-          severity: warning
-        annotations:
-          summary: '{{ $labels.balai }} reports a grave cause: {{ $labels.code }}'
-          ringkasan: '{{ $labels.balai }} melaporkan sebab gawat: {{ $labels.code }}'
-          langkah: 'Telepon balai itu; serasi doctor di sana menyebut langkah pertama.'
-          runbook: 'Telephone that balai; serasi doctor there names the first step.'
       - alert: SerasiNoLeader
         expr: 'serasi_raft_has_leader == 0'
         for: 2m
@@ -388,3 +378,36 @@ groups:
           ringkasan: 'Halaman lebih dari setengah detik (p95)'
           langkah: 'Memori atau disk? serasi doctor.'
           runbook: 'Memory or disk? serasi doctor.'
+  # About every balai, as any one node knows it. Where several nodes are scraped, a fault is still one alert.
+  - name: serasi-federation
+    rules:
+      - alert: SerasiBalaiIll
+        expr: 'max by (balai) (serasi_balai_condition{condition="critical"}) == 1'
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.balai }} is gravely ill'
+          ringkasan: '{{ $labels.balai }} dalam keadaan gawat'
+          langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+          runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+      - alert: SerasiBalaiToMend
+        expr: 'max by (balai, code) (serasi_balai_finding{severity="warning"}) == 1'
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.balai }} has something to mend: {{ $labels.code }}'
+          ringkasan: 'Ada yang perlu diurus di {{ $labels.balai }}: {{ $labels.code }}'
+          langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+          runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+      - alert: SerasiBalaiHandoffsLate
+        expr: 'max by (balai) (serasi_balai_handoffs_late) > 0'
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Handoffs to {{ $labels.balai }} are late'
+          ringkasan: 'Rujukan ke {{ $labels.balai }} telat'
+          langkah: 'Telepon balai itu; /pantau menyebut pengirimnya dan sejak kapan.'
+          runbook: 'Telephone that balai; /pantau says who sent them, and since when.'

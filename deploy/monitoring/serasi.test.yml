@@ -72,8 +72,8 @@ tests:
             exp_annotations:
               summary: 'The check disk.full tells of a grave cause'
               ringkasan: 'Pemeriksaan disk.full menemukan sebab gawat'
-              langkah: 'serasi doctor; halaman /simpul memperlihatkan sebab, dampak, dan langkah pertama.'
-              runbook: 'serasi doctor; the page /simpul shows cause, impact and first step.'
+              langkah: 'serasi doctor; halaman /pantau memperlihatkan sebab, dampak, dan langkah pertama.'
+              runbook: 'serasi doctor; the page /pantau shows cause, impact and first step.'
   - name: 'SerasiHealthCritical is silent'
     interval: 1m
     input_series:
@@ -109,34 +109,6 @@ tests:
     alert_rule_test:
       - eval_time: 45m
         alertname: SerasiHealthWarning
-        exp_alerts: []
-  - name: 'SerasiPeerIll fires'
-    interval: 1m
-    input_series:
-      - series: 'serasi_peer_finding{instance="a",balai="BKS",code="disk.full"}'
-        values: '1x20'
-    alert_rule_test:
-      - eval_time: 10m
-        alertname: SerasiPeerIll
-        exp_alerts:
-          - exp_labels:
-              balai: 'BKS'
-              code: 'disk.full'
-              instance: 'a'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'BKS reports a grave cause: disk.full'
-              ringkasan: 'BKS melaporkan sebab gawat: disk.full'
-              langkah: 'Telepon balai itu; serasi doctor di sana menyebut langkah pertama.'
-              runbook: 'Telephone that balai; serasi doctor there names the first step.'
-  - name: 'SerasiPeerIll is silent'
-    interval: 1m
-    input_series:
-      - series: 'serasi_peer_finding{instance="a",balai="BKS"}'
-        values: '0x20'
-    alert_rule_test:
-      - eval_time: 10m
-        alertname: SerasiPeerIll
         exp_alerts: []
   - name: 'SerasiNoLeader fires'
     interval: 1m
@@ -947,4 +919,95 @@ tests:
     alert_rule_test:
       - eval_time: 40m
         alertname: SerasiPagesSlow
+        exp_alerts: []
+  - name: 'SerasiBalaiIll fires'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_condition{instance="a",balai="MGL",condition="critical"}'
+        values: '1+0x60'
+      - series: 'serasi_balai_condition{instance="b",balai="MGL",condition="critical"}'
+        values: '1+0x60'
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: SerasiBalaiIll
+        exp_alerts:
+          - exp_labels:
+              balai: 'MGL'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'MGL is gravely ill'
+              ringkasan: 'MGL dalam keadaan gawat'
+              langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+              runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+  - name: 'SerasiBalaiIll is silent'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_condition{instance="a",balai="MGL",condition="critical"}'
+        values: '0 1 1 0+0x57'
+      - series: 'serasi_balai_condition{instance="b",balai="MGL",condition="critical"}'
+        values: '0 1 1 0+0x57'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SerasiBalaiIll
+        exp_alerts: []
+  - name: 'SerasiBalaiToMend fires'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_finding{instance="a",balai="MGL",code="backup.old",severity="warning"}'
+        values: '1+0x60'
+      - series: 'serasi_balai_finding{instance="b",balai="MGL",code="backup.old",severity="warning"}'
+        values: '1+0x60'
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: SerasiBalaiToMend
+        exp_alerts:
+          - exp_labels:
+              balai: 'MGL'
+              code: 'backup.old'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'MGL has something to mend: backup.old'
+              ringkasan: 'Ada yang perlu diurus di MGL: backup.old'
+              langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+              runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+  - name: 'SerasiBalaiToMend is silent'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_finding{instance="a",balai="MGL",code="backup.old",severity="warning"}'
+        values: '0 1 1 0+0x57'
+      - series: 'serasi_balai_finding{instance="b",balai="MGL",code="backup.old",severity="warning"}'
+        values: '0 1 1 0+0x57'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SerasiBalaiToMend
+        exp_alerts: []
+  - name: 'SerasiBalaiHandoffsLate fires'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_handoffs_late{instance="a",balai="MGL"}'
+        values: '1+0x60'
+      - series: 'serasi_balai_handoffs_late{instance="b",balai="MGL"}'
+        values: '1+0x60'
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: SerasiBalaiHandoffsLate
+        exp_alerts:
+          - exp_labels:
+              balai: 'MGL'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'Handoffs to MGL are late'
+              ringkasan: 'Rujukan ke MGL telat'
+              langkah: 'Telepon balai itu; /pantau menyebut pengirimnya dan sejak kapan.'
+              runbook: 'Telephone that balai; /pantau says who sent them, and since when.'
+  - name: 'SerasiBalaiHandoffsLate is silent'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_handoffs_late{instance="a",balai="MGL"}'
+        values: '0 1 1 0+0x57'
+      - series: 'serasi_balai_handoffs_late{instance="b",balai="MGL"}'
+        values: '0 1 1 0+0x57'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SerasiBalaiHandoffsLate
         exp_alerts: []

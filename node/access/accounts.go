@@ -109,7 +109,8 @@ type account struct {
 	GivenPassword bool            `json:"givenPassword,omitempty"` // an admin IT typed its password
 	HadPassword   bool            `json:"hadPassword,omitempty"`   // a review voided it: the account is in use all the same
 
-	Alerts AlertAddress `json:"alerts,omitzero"`
+	Alerts  AlertAddress `json:"alerts,omitzero"`
+	Watches *Watching    `json:"watches,omitempty"` // nil: as suits its role
 }
 
 // actor is what a use case may know of a, but for its grants.

@@ -14,11 +14,14 @@ const (
 	Secretariat  casework.Role = "sekretariat"
 )
 
+// Watcher reads how the nodes of all balai are, and nothing else.
+const Watcher casework.Role = "pemantau"
+
 // Roles are all roles that an account may hold.
 var Roles = []casework.Role{
 	casework.Worker, casework.Supervisor, casework.Head, casework.FrontDesk,
 	casework.AdminIT, casework.Auditor, casework.DPO,
-	Psychologist, Nurse, Therapist, Carer, Instructor, Companion, Secretariat,
+	Psychologist, Nurse, Therapist, Carer, Instructor, Companion, Secretariat, Watcher,
 }
 
 // The actions that only rooms above this one ask for. The others are in package casework.
@@ -34,4 +37,5 @@ const (
 	ReportOwnWork       casework.Action = "report own work"       // one's own monthly report
 	AllowOffline        casework.Action = "allow offline"         // decide whether telephones may keep visits
 	RunTraining         casework.Action = "run training"          // switch the training mode, and reset it
+	Watch               casework.Action = "watch"                 // read how the nodes of all balai are, and be told of it
 )

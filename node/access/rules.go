@@ -89,7 +89,7 @@ func roleFaults(roles []casework.Role) []casework.Fault {
 	return faults
 }
 
-func knownRole(r casework.Role) bool { return allow(r, casework.ReadStatus).may }
+func knownRole(r casework.Role) bool { return slices.Contains(Roles, r) }
 
 // textFaults refuses what is too long or would not print.
 func textFaults(field, s string, most int) []casework.Fault {

@@ -176,7 +176,7 @@ var goesOn = map[casework.Action]bool{
 	casework.Register: true, casework.Find: true, ServeCounter: true, AnswerRequests: true, Outreach: true,
 	casework.ReadCase: true, casework.FollowUp: true, casework.AddToCase: true, casework.WriteCase: true, Assist: true,
 	casework.Assign: true, casework.Entrust: true, casework.PrepareAnswer: true, casework.Arrive: true,
-	casework.ReadStatus: true, casework.ManageNode: true, casework.ReadAudit: true,
+	casework.ReadStatus: true, casework.ManageNode: true, casework.ReadAudit: true, Watch: true,
 }
 
 // checkSuspension narrows what the gate would allow. byException says that only a place in a team,

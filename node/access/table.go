@@ -202,6 +202,7 @@ var permissions = map[casework.Action]cells{
 		casework.Supervisor: always, casework.Head: always, Secretariat: always,
 		casework.AdminIT: never,
 	},
+	Watch:        {casework.AdminIT: always, Watcher: always},
 	AllowOffline: {casework.Head: always},
 	RunTraining:  {casework.Supervisor: always, casework.Head: always, casework.AdminIT: always},
 	// An erasure takes two people of these roles; the use case checks that they differ.
@@ -257,6 +258,7 @@ var scopeFor = map[casework.Action]Scope{
 	casework.BreakGlass:    ScopeRead,
 	casework.ReadAudit:     ScopeRead,
 	casework.ReadStatus:    ScopeRead,
+	Watch:                  ScopeRead,
 	ReportOwnWork:          ScopeRead,
 	casework.Oversee:       ScopeRead,
 	casework.Register:      ScopeWrite,

@@ -31,6 +31,7 @@ type Config struct {
 	Emergency  func(context.Context, casework.Actor) (bool, error)            // one waits that nobody has taken up
 	Failing    func(way access.AlertWays, users []casework.UserID)            // hears after each round whose messages fail
 	Delivered  func(way access.AlertWays, last map[casework.UserID]time.Time) // and when the last one to each person left
+	Wards      func(casework.Actor) ([]Ward, error)                           // what a person watches; may be nil
 	Clock      func() time.Time
 	Log        *slog.Logger
 	Every      time.Duration                  // between two rounds; 0: 30 seconds
@@ -74,6 +75,8 @@ type record struct {
 
 	At      time.Time `json:"at,omitzero"` // of the last message
 	Repeats int       `json:"repeats,omitempty"`
+
+	Ill map[string]bool `json:"ill,omitempty"` // the wards that are ill: true once the person was told
 }
 
 // A failure is a message that has not left.
@@ -198,7 +201,7 @@ func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) e
 	}
 	switch {
 	case !urgent && was.To == to:
-		s.stopTrying(p.Actor.User)
+		err = s.tellOfIllness(ctx, p, &now)
 	case s.try(ctx, p, to, words):
 		now.To, now.At, now.Repeats = to, s.cfg.Clock(), repeats
 	default:
@@ -207,7 +210,7 @@ func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) e
 	if now.To != was.To || !now.At.Equal(was.At) || !slices.Equal(now.Marks, was.Marks) {
 		s.told[p.Actor.User], s.unsaved = now, true
 	}
-	return nil
+	return err
 }
 
 // stopTrying keeps a failure for the admin to see, and lets the next message start anew.

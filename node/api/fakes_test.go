@@ -370,6 +370,18 @@ func (s *fakeNode) Backups(context.Context, casework.Actor) (health.Backups, err
 
 func (s *fakeNode) BackUp(context.Context, casework.Actor) error { return nil }
 
+func (s *fakeNode) Watch(context.Context, casework.Actor) (health.Watch, error) {
+	return health.Watch{Balai: "SRK", Today: "2026-11-22", Balais: []health.Watched{}}.Completed(nil, nil), nil
+}
+
+func (s *fakeNode) Watching(context.Context, casework.Actor) (access.Watching, error) {
+	return access.Watching{All: true}, nil
+}
+
+func (s *fakeNode) SetWatching(_ context.Context, _ casework.Actor, w access.Watching) (access.Watching, error) {
+	return w, nil
+}
+
 func (s *fakeNode) Tail(context.Context) []string { return []string{`{"msg":"started"}`} }
 
 func (s *fakeNode) Checkup(context.Context) health.Checkup {

@@ -406,6 +406,9 @@ func everyMachineCall(w *world, do doer) {
 		t.Errorf("chain %s", b.Body)
 	}
 	do(w, "sari", "GET", base+"/node/footprint", "", 200)
+	do(w, "sari", "GET", base+"/watch", "", 200)
+	do(w, "sari", "GET", base+"/me/watching", "", 200)
+	do(w, "sari", "PUT", base+"/me/watching", `{"all":false,"balai":["MGL"]}`, 200)
 	do(w, "sari", "POST", base+"/node/backups", "", 201)
 	if b := do(w, "sari", "GET", base+"/node/backups", "", 200); !strings.Contains(b.Body.String(), "SRK-20261122T020000Z.age") {
 		t.Errorf("backups %s", b.Body)

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/health"
 )
@@ -21,6 +22,15 @@ func (a *API) nodeRoutes() {
 	r.get("/health", "health", casework.ReadStatus, folderToken, checkedHere).does(
 		"What is not as it should be: causes, what caseworkers notice, evidence and the first step",
 		withParams(func(c call, _ AcceptLanguage) (health.Checkup, error) { return node.Checkup(c).In(c.lang), nil }))
+	r.get("/watch", "watch", access.Watch, folderToken).does(
+		"How every balai is, the worst first: faults, first steps, figures and 90 days; and the handoffs that are late by the ledger",
+		withParams(func(c call, _ AcceptLanguage) (health.Watch, error) {
+			w, err := node.Watch(c, c.by)
+			return w.In(c.lang), err
+		}))
+	r.get("/me/watching", "getWatching", access.Watch).does("Of which balai you are told when they fall gravely ill, and are well again",
+		passActor(node.Watching))
+	r.put("/me/watching", "setWatching", access.Watch).does("Choose those balai, with step-up; the messages go where /me/alerts says", passBody(node.SetWatching))
 	r.get("/node/log", "log", casework.ManageNode, folderToken, checkedHere).does(
 		"The last lines of the log, JSON each, oldest first",
 		noInput(func(c call) (logOut, error) { return logOut{orEmpty(node.Tail(c))}, nil }))

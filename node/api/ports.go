@@ -117,6 +117,11 @@ type Node interface {
 	Health(ctx context.Context) Health
 	// Checkup is the whole of what the node knows of its health.
 	Checkup(ctx context.Context) health.Checkup
+	// Watch is the whole federation as the node knows it. Watching says of which balai the caller is told when they
+	// fall gravely ill. All three ask for permission themselves.
+	Watch(ctx context.Context, by casework.Actor) (health.Watch, error)
+	Watching(ctx context.Context, by casework.Actor) (access.Watching, error)
+	SetWatching(ctx context.Context, by casework.Actor, w access.Watching) (access.Watching, error)
 	// Tail returns the last lines of the log, oldest first. They name nobody.
 	Tail(ctx context.Context) []string
 	// VerifyTrail recomputes the chain of the audit trail, and records that it

@@ -1591,6 +1591,18 @@ func (c *Client) SetDisplay(ctx context.Context, in Display) (Display, error) {
 	return call[Display](ctx, c, Request{Method: "PUT", Path: "/api/v1/me/display", Body: in})
 }
 
+// GetWatching calls GET /api/v1/me/watching.
+// Of which balai you are told when they fall gravely ill, and are well again.
+func (c *Client) GetWatching(ctx context.Context) (Watching, error) {
+	return call[Watching](ctx, c, Request{Method: "GET", Path: "/api/v1/me/watching"})
+}
+
+// SetWatching calls PUT /api/v1/me/watching.
+// Choose those balai; the messages go where /me/alerts says.
+func (c *Client) SetWatching(ctx context.Context, in Watching) (Watching, error) {
+	return call[Watching](ctx, c, Request{Method: "PUT", Path: "/api/v1/me/watching", Body: in})
+}
+
 // ListMembers calls GET /api/v1/members.
 // The balai of the federation.
 func (c *Client) ListMembers(ctx context.Context) (Page[Member], error) {
@@ -2459,6 +2471,12 @@ func (c *Client) DropSecondFactor(ctx context.Context, id string) error {
 // Is a letter genuine: by its QR code, its file, or its code; the answer names nobody.
 func (c *Client) VerifyLetter(ctx context.Context, in VerifyLetterInput) (LetterVerdict, error) {
 	return call[LetterVerdict](ctx, c, Request{Method: "POST", Path: "/api/v1/verify", Body: in})
+}
+
+// Watch calls GET /api/v1/watch.
+// How every balai is, the worst first: faults, first steps, figures and 90 days; and the handoffs that are late by the ledger.
+func (c *Client) Watch(ctx context.Context) (Watch, error) {
+	return call[Watch](ctx, c, Request{Method: "GET", Path: "/api/v1/watch"})
 }
 
 // GetWorklist calls GET /api/v1/worklist.

@@ -2463,6 +2463,15 @@ type Label struct {
 	EN string `json:"en"`
 }
 
+// LateHandoffs is the schema LateHandoffs of the OpenAPI document.
+type LateHandoffs struct {
+	From  string    `json:"from"`
+	To    string    `json:"to"`
+	Why   string    `json:"why"` // Not at its destination after an hour; not answered in two working days; past the deadline of its stage
+	Count int       `json:"count"`
+	Since time.Time `json:"since"` // When the oldest was offered or, if overdue, was due; to the hour
+}
+
 // LeaveFederationInput is the schema LeaveFederationInBody of the OpenAPI document.
 type LeaveFederationInput struct {
 	Code string `json:"code"` // Of this balai: whoever types another one is at another node
@@ -5647,6 +5656,49 @@ type Warning struct {
 	Code  string   `json:"code"`
 	Words string   `json:"words"`
 	Cases []string `json:"cases,omitempty"`
+}
+
+// Watch is the schema Watch of the OpenAPI document.
+type Watch struct {
+	Balai      string         `json:"balai"` // Whose node says this
+	At         time.Time      `json:"at"`
+	Title      string         `json:"title"`                // The state in one sentence
+	CutOff     bool           `json:"cutOff,omitempty"`     // This node hears nobody, so it cannot tell how the others are
+	Federation []Ailment      `json:"federation,omitempty"` // What is wrong with all together, and with no single balai
+	Balais     []Watched      `json:"balais"`               // All active members and this balai, the worst first
+	Late       []LateHandoffs `json:"late"`                 // By the ledger, the oldest first
+	Group      *Following     `json:"group,omitempty"`      // The ledger as this node sees it; absent before admission
+	Today      string         `json:"today"`                // In western Indonesian time: the last of each balai's days
+}
+
+// Watched is the schema Watched of the OpenAPI document.
+type Watched struct {
+	Balai     string    `json:"balai"`
+	Name      string    `json:"name"` // Short; its code if it has no other
+	Town      string    `json:"town,omitempty"`
+	Phone     string    `json:"phone,omitempty"` // Of its officer on duty, by the directory
+	Condition string    `json:"condition"`
+	Ailments  []Ailment `json:"ailments"`            // The worst first. Of a balai that is not heard, only that
+	Days      string    `json:"days"`                // The last 90 at their worst, a letter each: - not known, . well, m something to mend, G gravely ill
+	Silent    bool      `json:"silent,omitempty"`    // It is not heard now; its figures are the last that it gave
+	Heard     time.Time `json:"heard,omitzero"`      // When it was last heard
+	RoundTrip float64   `json:"roundTrip,omitempty"` // Seconds to its node and back
+	Voter     bool      `json:"voter,omitempty"`
+	Astray    bool      `json:"astray,omitempty"`   // It does not follow the ledger
+	Event     uint64    `json:"event,omitempty"`    // Last event of the ledger that it is known to have
+	Version   string    `json:"version,omitempty"`  // Of its program
+	Address   string    `json:"address,omitempty"`  // Where it says it can be dialled
+	Closed    bool      `json:"closed,omitempty"`   // Nobody can dial it
+	Carriers  []string  `json:"carriers,omitempty"` // Members that pass on its connections
+	Late      int       `json:"late,omitempty"`     // Handoffs to it that are late
+	Stated    time.Time `json:"stated,omitzero"`    // When it signed its figures, by its own clock
+	Vitals    *Vitals   `json:"vitals,omitempty"`   // Absent if it says nothing of itself yet
+}
+
+// Watching is the schema Watching of the OpenAPI document.
+type Watching struct {
+	All   bool     `json:"all"`             // Every balai, also one that joins later
+	Balai []string `json:"balai,omitempty"` // If not all: these. With none, no such message comes
 }
 
 // WayIn is the schema WayIn of the OpenAPI document.

@@ -8,8 +8,7 @@ import (
 	"serasi/node/nodetest"
 )
 
-// A page of the network follows it without being loaded again: figures are
-// exchanged, and a cause is told and not painted under who reads.
+// The page of all balai says when it is outdated, and is not painted anew under its reader.
 func TestTheConsoleIsLive(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
@@ -17,21 +16,17 @@ func TestTheConsoleIsLive(t *testing.T) {
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	p := open(t, srk)
 	p.signIn("admin")
-	p.visit("/simpul")
+	p.visit("/pantau")
 	p.must("(window.stays = 1)", nil)
-	var was string
-	p.must("document.querySelector('[data-figure=event]').textContent", &was)
-	srk.Offer(srk.Open("Ani Contoh", nil).ID, "MGL", nil)
-	p.waitFor("the figure to move", "document.querySelector('[data-figure=event]').textContent !== '"+was+"'")
 	mgl.Stop()
 	p.waitFor("the cause to be told", "document.getElementById('kabar').textContent.includes('Keadaan jaringan berubah')")
-	p.waitFor("its lamp to change", "document.querySelector('[data-figure=\"lamp.MGL\"] .tag').textContent.includes('putus')")
 	var stays bool
-	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1, .step')].some(n => n.innerText.includes('tidak menjawab'))", &stays); !stays {
+	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1')].some(n => n.innerText.includes('ditolong'))", &stays); !stays {
 		t.Error("the page was loaded or painted again")
 	}
+	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
 	p.click("Muat ulang halaman")
-	p.see("Antasena tidak menjawab")
+	p.see("Simpulnya tidak menjawab")
 	mgl.Start()
 	p.quiet()
 }
@@ -40,9 +35,11 @@ func TestTheConsoleIsLive(t *testing.T) {
 // reloads itself for who asks is looked at in node/web: axe takes it for a page
 // that reloads unasked.
 var networkPages = []pageRow{
-	{name: "console, state", as: "admin", path: "/simpul", says: "Bisa bekerja sendiri"},
-	{name: "console, forbidden", as: "worker", path: "/simpul", says: "Tidak diizinkan"},
-	{name: "console, a balai", as: "admin", path: "/simpul/MGL", says: "Terakhir terdengar"},
+	{name: "watch", as: "admin", path: "/pantau", says: "Rujukan telat"},
+	{name: "watch, forbidden", as: "worker", path: "/pantau", says: "Tidak diizinkan"},
+	{name: "watch, a balai", as: "admin", path: "/pantau/MGL", says: "Terakhir terdengar"},
+	{name: "watch, this node", as: "admin", path: "/pantau/SRK", says: "Waktu prosesor"},
+	{name: "watch, messages", as: "admin", path: "/pantau/kabar", says: "Balai mana yang Anda pantau?"},
 	{name: "console, members", as: "admin", path: "/anggota", says: "Undang balai"},
 	{name: "console, wrong code", as: "admin", path: "/anggota", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "console, invitation", as: "admin", path: "/anggota", says: "Teks hanya tampil sekali", do: func(p *tab) { p.fill("code", "LMP"); p.submit() }},
@@ -52,5 +49,4 @@ var networkPages = []pageRow{
 	{name: "console, trail", as: "admin", path: "/jejak", says: "Verifikasi rantai"},
 	{name: "console, trail verified", as: "admin", path: "/jejak", says: "Rantai jejak utuh", do: (*tab).submit},
 	{name: "console, backups", as: "admin", path: "/cadangan", says: "Belum ada kunci pemulihan"},
-	{name: "console, green", as: "admin", path: "/hijau", says: "Waktu prosesor"},
 }

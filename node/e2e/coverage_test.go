@@ -14,6 +14,9 @@ import (
 // unseen are routes of GET that show no page of their own.
 var unseen = map[string]string{
 	"/aliran":                 "a stream",
+	"/simpul":                 "leads to /pantau",
+	"/simpul/{balai}":         "leads to /pantau",
+	"/hijau":                  "leads to /pantau",
 	"/layar/berikut":          "a stream",
 	"/layar/suara/{kata}":     "a sound",
 	"/lapangan/peramban":      "words for a script",

@@ -108,7 +108,7 @@ var floors = map[string][]string{
 	"node/port":   {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once"},
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
 	"node/monitor": {
-		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/folder", "node/handoff", "node/health", "node/member",
+		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/directory", "node/folder", "node/handoff", "node/health", "node/member",
 		"node/port", "node/search", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
 	"node/folder": {

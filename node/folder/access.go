@@ -39,7 +39,7 @@ func (f *Folder) Record(ctx context.Context, line casework.Line) error {
 // Allow decides about an act that concerns no case, and records a denial before it
 // answers.
 func (f *Folder) Allow(ctx context.Context, by casework.Actor, act casework.Action) error {
-	if by.Via == casework.ViaFolder && (act == casework.ReadStatus || act == casework.ManageNode) {
+	if by.Via == casework.ViaFolder && (act == casework.ReadStatus || act == casework.ManageNode || act == access.Watch) {
 		return nil // REST takes the status token only for calls that change nothing
 	}
 	return f.Guard().Peek(ctx, by, act, "", func(r *casework.Reader) error { return r.May(act, nil) })

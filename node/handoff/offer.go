@@ -176,7 +176,7 @@ func (svc *Service) checkDestination(to casework.BalaiCode) error {
 	if !ok || m.Standing == ledger.Invited || m.Standing == ledger.Requested {
 		return casework.Faulty(casework.Fault{
 			Field: "to",
-			Words: "is not a balai of this federation; the members stand on the page /simpul and in serasi member list",
+			Words: "is not a balai of this federation; the members stand on the page /pantau and in serasi member list",
 		})
 	}
 	if svc.cfg.NoCases != nil && svc.cfg.NoCases(to) {

@@ -124,7 +124,7 @@ var groupChecks = []check{
 		call:     true,
 		impact:   onlyLocal,
 		step:     "Look at the line to the internet: router, credit, provider. If it works, the others are off: telephone them.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			title := "No other balai can be reached from here"
 			if f.majorityLost() { // whether the line or the others are down, only people can find out
@@ -141,7 +141,7 @@ var groupChecks = []check{
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
 		step:     "Telephone that balai: is its node on, is its line up?",
-		page:     "/simpul",
+		page:     "/pantau",
 		find:     silentPeers(true),
 	},
 	{
@@ -152,7 +152,7 @@ var groupChecks = []check{
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
 		step:     "Telephone that balai: is its node on, is its line up?",
-		page:     "/simpul",
+		page:     "/pantau",
 		find:     silentPeers(false),
 	},
 	{
@@ -163,7 +163,7 @@ var groupChecks = []check{
 		call:     true,
 		impact:   "Work at that balai is hindered; handoffs with it may wait.",
 		step:     "Telephone that balai: its own node says what is wrong.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find:     eachPeer(reported),
 	},
 	{
@@ -175,7 +175,7 @@ var groupChecks = []check{
 		call:     true,
 		impact:   "That balai learns of no handoff; if it votes, one voter fewer can be counted on.",
 		step:     "Telephone that balai: is its node on? If so, serasi doctor there says what is wrong.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Astray(f) && !p.Silent(f), fmt.Sprintf("%s does not follow the ledger", p.Code), astrayEvidence(f))
 		}),
@@ -189,7 +189,7 @@ var groupChecks = []check{
 		call:     true,
 		impact:   "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.",
 		step:     "Telephone that balai: its own node says what is wrong.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Degraded && !p.Silent(f),
 				fmt.Sprintf("%s says that it cannot do its work", p.Code),
@@ -204,7 +204,7 @@ var groupChecks = []check{
 		call:     true,
 		impact:   onlyLocal,
 		step:     "Telephone the silent balai and have their nodes started; that is all it takes. Only if they are gone for good do the officers begin anew with what is left: serasi recover.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
@@ -217,7 +217,7 @@ var groupChecks = []check{
 		known:    grouped,
 		impact:   onlyLocal,
 		step:     "Wait for an election; if there is none, look at the voters.",
-		page:     "/konsensus",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Leader == "", "Nobody leads the ledger", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
@@ -230,7 +230,7 @@ var groupChecks = []check{
 		known:    peered,
 		impact:   nothingYet,
 		step:     "Get those voters back before another one fails.",
-		page:     "/konsensus",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			failed, left := spareVoters(f)
 			found := findingIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
@@ -244,7 +244,7 @@ var groupChecks = []check{
 		known:    grouped,
 		impact:   "Handoffs may take some seconds longer.",
 		step:     "Look at the lines and disks of the voters; a shaky line needs the profile wan.",
-		page:     "/konsensus",
+		page:     "/pantau",
 		find: func(_ Facts, h *History) []finding {
 			n := h.Elections()
 			return findingIf(n >= 3, "The leader of the ledger changes often", fmt.Sprintf("%d elections in the last hour", n))
@@ -302,7 +302,7 @@ var groupChecks = []check{
 		known:    peered,
 		impact:   nothingYet,
 		step:     "Tell the officers and that balai at once: its disk or its administrator is not to be trusted.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Odd || p.Forgot,
 				fmt.Sprintf("The history of %s differs from ours", p.Code),
@@ -338,7 +338,7 @@ var groupChecks = []check{
 		causes:   append([]string{"ledger.halted", "version.old", "quorum.lost", "group.leaderless", "disk.stalled", "disk.slow"}, connectionFaults...),
 		impact:   "What others did lately is not shown here yet.",
 		step:     "Wait; the node catches up by itself. Look at its line if the number grows.",
-		page:     "/konsensus",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			behind := f.Group.Lag
 			if f.Group.Newest > f.Group.Event {
@@ -357,7 +357,7 @@ var groupChecks = []check{
 		known:    grouped,
 		impact:   "After 14 days without news only addenda are possible on cases that the ledger knows.",
 		step:     "Get the line to the other balai back.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			old := f.Group.Applied
 			found := findingIf(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
@@ -371,7 +371,7 @@ var groupChecks = []check{
 		known:    grouped,
 		impact:   "Cases that the ledger knows can be read and not yet edited.",
 		step:     "Wait until the node is level with the ledger.",
-		page:     "/konsensus",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Restoring, "Back from a backup and not yet level with the ledger", fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))
 		},

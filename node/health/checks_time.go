@@ -92,7 +92,7 @@ var timeChecks = []check{
 		call:     true,
 		impact:   onlyLocal,
 		step:     "Have the nodes of all voters started, and their clocks set right; another voter then takes over.",
-		page:     "/konsensus",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Time.Stalled, "This node could decide nothing as the leader, and stepped down", "nothing was decided since")
 		},

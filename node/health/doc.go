@@ -2,6 +2,9 @@
 // judges them by a table of checks, finds the root causes, and remembers when each began.
 // Pages, command line, /healthz and metrics all show the same checkup.
 //
+// A node signs a Statement of its checkup for all others. A Watcher joins those of all members with what
+// this node hears of them into a Watch, and keeps their Days.
+//
 // It knows numbers and short fixed words only. Nothing in it names a person, a case or a
 // handoff; the code of a balai is the finest detail. It asks no room and reads no clock:
 // node hands it the facts of a moment.

@@ -16,6 +16,7 @@ import (
 // A Reading is what a node tells Prometheus at one moment.
 type Reading struct {
 	Checkup  Checkup
+	Watch    Watch
 	Values   map[Metric]float64
 	Cases    map[string]int      // state of a case -> how many
 	Handoffs map[HandoffPart]int // open ones of this balai
@@ -253,6 +254,7 @@ func (r reader) Collect(out chan<- prometheus.Metric) {
 		}
 	}
 	collectHealth(now.Checkup, gauge)
+	collectWatch(now.Watch, gauge)
 	collectCarrying(now.Checkup, gauge, count)
 	for state, n := range now.Cases {
 		gauge(cases, float64(n), state)

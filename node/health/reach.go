@@ -136,7 +136,7 @@ var reachChecks = []check{
 		call:     true,
 		impact:   onlyLocal,
 		step:     "Look whether the line here lets the port of that balai out. If it does, telephone them: when their node is restarted, another voter takes over.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			g := f.Group
 			if g.Leader == "" || f.leads() || !g.Unanswered || len(f.Work.Oldest) == 0 {
@@ -158,7 +158,7 @@ var reachChecks = []check{
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
 		step:     "Look whether the line here lets the port of that balai out. If it does, telephone them: serasi doctor there says how their node is reached.",
-		page:     "/simpul",
+		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.unreached(f) && !p.Silent(f),
 				fmt.Sprintf("%s cannot be reached from here", p.Code), fmt.Sprintf("every dial has failed for %s", span(p.Unreached)))

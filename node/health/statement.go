@@ -106,12 +106,6 @@ func ReadStatement(body []byte) (Statement, error) {
 	return s, nil
 }
 
-// DaysKept is for how many days a node remembers how each balai was.
-const DaysKept = 90
-
-// dayLetters say how a day was at its worst: not known, well, something to mend, gravely ill.
-const dayLetters = "-.mG"
-
 func allBalai(codes []casework.BalaiCode) bool {
 	return !slices.ContainsFunc(codes, func(code casework.BalaiCode) bool { return !casework.IsBalai(code) })
 }

@@ -41,6 +41,16 @@ type StatedBackup struct {
 	Keepers []StatedKeeper `json:"keepers,omitempty"`
 }
 
+// Whole returns the keepers that have a copy which can be restored.
+func (b *StatedBackup) Whole() (keepers []casework.BalaiCode) {
+	for _, k := range b.Keepers {
+		if k.Whole {
+			keepers = append(keepers, k.Balai)
+		}
+	}
+	return keepers
+}
+
 // A StatedKeeper is a balai that keeps a copy of another.
 type StatedKeeper struct {
 	Balai  casework.BalaiCode `json:"balai"`

@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -27,10 +28,11 @@ type counted struct {
 	overdue   int            // offers to us, unanswered for two working days
 	stuck     map[string]int // past the deadline of their stage, by stage
 	open      map[health.HandoffPart]int
-	custody   int // cases that are ours by the ledger
-	members   int // active
-	approvals int // balai that asked to join
-	holidays  int // year whose list of holidays should be entered now; 0: none
+	late      []health.LateHandoffs // between all balai, the oldest first
+	custody   int                   // cases that are ours by the ledger
+	members   int                   // active
+	approvals int                   // balai that asked to join
+	holidays  int                   // year whose list of holidays should be entered now; 0: none
 }
 
 // censusEvery is how long a count stays valid while the ledger is unchanged, and
@@ -74,11 +76,13 @@ func (m *Monitor) recount(conn *member.Connection, now time.Time) counted {
 		return err
 	})
 	c.holidays = calendar.Missing(casework.DayOf(now.In(m.Folder.Zone)))
+	unanswered := func(offered time.Time) bool {
+		return calendar.Between(casework.DayOf(offered.In(m.Folder.Zone)), casework.DayOf(now.In(m.Folder.Zone))) > answerWithin
+	}
 	_ = conn.Ledger().View(func(v ledger.View) error { // nothing in it fails
 		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
-			c.handoff(h, m.Folder.ID.Code, now, func(t time.Time) bool {
-				return calendar.Between(casework.DayOf(t.In(m.Folder.Zone)), casework.DayOf(now.In(m.Folder.Zone))) > answerWithin
-			})
+			c.handoff(h, m.Folder.ID.Code, now, unanswered)
+			c.noteIfLate(h, now, unanswered)
 			return true
 		})
 		v.Custodies(func(x ledger.Custody) bool {
@@ -97,6 +101,7 @@ func (m *Monitor) recount(conn *member.Connection, now time.Time) counted {
 		}
 		return nil
 	})
+	slices.SortStableFunc(c.late, func(a, b health.LateHandoffs) int { return a.Since.Compare(b.Since) })
 	return c
 }
 
@@ -118,5 +123,32 @@ func (c *counted) handoff(h ledger.Handoff, self ledger.NodeID, now time.Time, l
 	}
 	if box == referral.In && h.Stage == ledger.Offered && late(h.Offered.Time()) {
 		c.overdue++
+	}
+}
+
+// deliverWithin is how long an offer may take to reach the node of its destination.
+const deliverWithin = time.Hour
+
+// noteIfLate counts a handoff between any two balai that somebody should ask about.
+func (c *counted) noteIfLate(h ledger.Handoff, now time.Time, unanswered func(time.Time) bool) {
+	l := health.LateHandoffs{From: casework.BalaiCode(h.From), To: casework.BalaiCode(h.To), Count: 1, Since: h.Offered.Time()}
+	switch {
+	case h.Stage.Ended():
+		return
+	case h.Stage == ledger.Offered && h.Delivered == 0 && casework.Since(now, l.Since) > deliverWithin:
+		l.Why = health.Undelivered
+	case h.Stage == ledger.Offered && unanswered(l.Since):
+		l.Why = health.Unanswered
+	case h.Deadline != 0 && now.After(h.Deadline.Time()):
+		l.Why, l.Since = health.Overdue, h.Deadline.Time()
+	default:
+		return
+	}
+	l.Since = l.Since.UTC().Truncate(time.Hour)
+	i := slices.IndexFunc(c.late, func(x health.LateHandoffs) bool { return x.From == l.From && x.To == l.To && x.Why == l.Why })
+	if i < 0 {
+		c.late = append(c.late, l)
+	} else if c.late[i].Count++; l.Since.Before(c.late[i].Since) {
+		c.late[i].Since = l.Since
 	}
 }

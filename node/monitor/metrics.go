@@ -14,7 +14,7 @@ import (
 // Reading returns the metrics for Prometheus.
 func (m *Monitor) Reading() health.Reading {
 	facts, checkup := m.examine()
-	r := health.Reading{Checkup: checkup, Values: map[health.Metric]float64{}}
+	r := health.Reading{Checkup: checkup, Watch: m.watch(), Values: map[health.Metric]float64{}}
 	cases, total := m.ordinaryCases()
 	r.Cases = cases
 	st := m.Folder.DB.Stats()

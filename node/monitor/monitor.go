@@ -11,9 +11,11 @@ import (
 	"sync/atomic"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/backup"
 	"serasi/node/courier"
+	"serasi/node/directory"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
@@ -39,6 +41,8 @@ type Monitor struct {
 	Public   *port.Public
 	Keeper   *backup.Keeper
 	Meter    *health.Meter
+	Accounts *access.Accounts
+	Names    *directory.Directory
 	Indexed  func() bool  // every readable case can be found
 	Damage   func() int64 // faults that the last reading of the database found
 	Fail     func(error)  // ends the node
@@ -49,6 +53,7 @@ type Monitor struct {
 
 	mu      sync.Mutex // guards what follows
 	history health.History
+	watcher health.Watcher
 	facts   health.Facts
 	last    health.Checkup
 	at      time.Time // of the last examination; zero before the first
@@ -70,17 +75,21 @@ func (m *Monitor) examine() (health.Facts, health.Checkup) {
 	}
 	m.mu.Unlock()
 	facts, data := m.gather(), m.dataVersions()
+	trusted := m.clockIsBorneOut(facts)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.history.Patience = m.Folder.Config.Tuning.Patience
 	m.facts, m.last, m.at = facts, m.history.Examine(facts), time.Now()
 	m.last.Data = data
+	m.watcher.Patience = m.history.Patience
+	m.watcher.Look(facts, m.last, trusted)
 	return m.facts, m.last
 }
 
 // NoteStart records that the node starts now, so that one which starts again and again is noticed.
 func (m *Monitor) NoteStart() error {
 	m.started = m.Folder.Clock()
+	m.loadDays()
 	return m.Folder.NoteStart(m.started)
 }
 
@@ -131,6 +140,7 @@ func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 	}
 	m.mu.Lock()
 	s := m.history.Statement(facts, c)
+	s.Days = m.watcher.OwnDays(s.At)
 	m.mu.Unlock()
 	if conn != told.conn {
 		*told = toldHealth{conn: conn}

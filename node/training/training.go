@@ -19,8 +19,8 @@ import (
 // Balai is the code of the practice ground, so it stands in each of its case and letter numbers.
 const Balai casework.BalaiCode = "LATIHAN"
 
-// Roles are those that a trainee can take. There is no admin IT: the ground has no node to run.
-var Roles = slices.DeleteFunc(slices.Clone(access.Roles), func(r casework.Role) bool { return r == casework.AdminIT })
+// Roles are those that a trainee can take. There is no admin IT and no watcher: the ground has no node to run.
+var Roles = slices.DeleteFunc(slices.Clone(access.Roles), func(r casework.Role) bool { return r == casework.AdminIT || r == access.Watcher })
 
 // A Ground is an open practice ground.
 type Ground interface {

@@ -4,8 +4,8 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.84994c188f24.css"
-	scriptFile = "/aset/app.933c29bef43c.js"
+	styleFile  = "/aset/app.a8b6d3048f8f.css"
+	scriptFile = "/aset/app.b9d4f750e55f.js"
 )
 
 // partFiles are the addresses of what only some pages load.
@@ -19,7 +19,7 @@ var partFiles = map[string]string{
 	"howto.css":    "/aset/app-howto.259b8998a210.css",
 	"keys.js":      "/aset/app-keys.79405f3b1c58.js",
 	"letter.css":   "/aset/app-letter.71290ddcaaa9.css",
-	"map.css":      "/aset/app-map.f809fd028094.css",
+	"map.css":      "/aset/app-map.b1fd2a48a0ec.css",
 	"offline.js":   "/aset/app-offline.09348cb71086.js",
 	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
@@ -31,4 +31,5 @@ var partFiles = map[string]string{
 	"story.css":    "/aset/app-story.1806b1205d97.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":      "/aset/app-wall.80f5e9816222.js",
+	"watch.css":    "/aset/app-watch.05fe71d19a3a.css",
 }

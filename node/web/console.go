@@ -5,8 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/a-h/templ"
-
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/membership"
@@ -18,6 +17,9 @@ import (
 // about permissions itself.
 type Console interface {
 	Checkup(ctx context.Context, by casework.Actor) (health.Checkup, error)
+	Watch(ctx context.Context, by casework.Actor) (health.Watch, error)
+	Watching(ctx context.Context, by casework.Actor) (access.Watching, error)
+	SetWatching(ctx context.Context, by casework.Actor, w access.Watching) (access.Watching, error)
 	Members(ctx context.Context, by casework.Actor) ([]membership.Member, error)
 	// Invite lets a balai ask to join; the text is shown once. The error is
 	// Invalid for a malformed code.
@@ -43,14 +45,12 @@ type Console interface {
 }
 
 func (s *Site) consoleRoutes() {
-	s.page("GET /simpul", (*visit).statePage, "health nodeStatus", casework.ManageNode)
-	s.page("GET /simpul/{balai}", (*visit).contactPage, "health", casework.ManageNode)
+	s.watchRoutes()
 	s.page("GET /anggota", (*visit).membersPage, "listMembers", casework.ManageNode)
 	s.page("POST /anggota", (*visit).invite, "invite", casework.ManageNode)
 	s.page("GET /anggota/{balai}", (*visit).verdictPage, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
 	s.page("GET /anggota/{balai}/berkas", (*visit).verdictFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
 	s.page("POST /anggota/{balai}", (*visit).judge, "signMotion", casework.ManageNode, casework.LeaveGroup)
-	s.page("GET /konsensus", (*visit).consensusPage, "health", casework.ManageNode)
 	s.page("GET /konsensus/waktu", (*visit).timePage, "ledgerTime", casework.ManageNode)
 	s.page("POST /konsensus/waktu", (*visit).confirmTime, "confirmTime", casework.ManageNode)
 	s.page("GET /konsensus/waktu/berkas", (*visit).setBackFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
@@ -59,36 +59,6 @@ func (s *Site) consoleRoutes() {
 	s.page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode)
 	s.page("GET /cadangan", (*visit).backupsPage, "backups", casework.ManageNode)
 	s.page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
-	s.page("GET /hijau", (*visit).greenPage, "footprint", casework.ManageNode)
-}
-
-// showConsole shows a page of the console below the menu of these pages.
-func (v *visit) showConsole(p ui.PageProps, body templ.Component) error {
-	p.OwnHead = true
-	return v.show(p, consoleFrame(v, p, body))
-}
-
-func (v *visit) consoleMenu() []ui.NavItem {
-	menu := []ui.NavItem{
-		{Href: "/simpul", Label: v.t("console.lamp")},
-		{Href: "/cadangan", Label: v.t("console.backups")},
-		{Href: "/anggota", Label: v.t("console.fellows")},
-		{Href: "/konsensus", Label: v.t("console.group")},
-		{Href: "/jejak", Label: v.t("console.trail")},
-		{Href: "/hijau", Label: v.t("console.green")},
-	}
-	for i, item := range menu {
-		menu[i].Current = strings.HasPrefix(v.r.URL.Path, item.Href)
-	}
-	return menu
-}
-
-// reloads is how often the page loads itself, if its reader asked for that.
-func (v *visit) reloads() int {
-	if v.query("tiap") == "30" {
-		return 30
-	}
-	return 0
 }
 
 // checkup is the state of the node, in the visitor's language.
@@ -132,12 +102,12 @@ func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error 
 	if err != nil {
 		return err
 	}
-	c, err := v.checkup()
+	w, err := v.watch()
 	if err != nil {
 		return err
 	}
-	p := ui.PageProps{Title: v.t("console.fellows"), Lead: v.majorityWords(c.Group), Form: f}
-	return v.showConsole(p, membersBody(v, f, list, v.balaiSites(), invitation))
+	p := ui.PageProps{Title: v.t("console.fellows"), Lead: v.majorityWords(w.Group), Form: f}
+	return v.show(p, membersBody(v, f, list, w, invitation))
 }
 
 // invite shows the invitation on the page itself: it is shown once and kept
@@ -155,23 +125,6 @@ func (v *visit) invite() error {
 	return v.showMembers(f, invitation)
 }
 
-func (v *visit) consensusPage() error {
-	n, err := v.networkView()
-	if err != nil {
-		return err
-	}
-	p := ui.PageProps{Title: v.t("console.group"), Again: v.reloads(), State: stateOf(n.Checkup)}
-	g := n.Group
-	if g == nil {
-		return v.showConsole(p, ui.Empty(v.t("console.alone.now")))
-	}
-	p.Head, p.Lead = v.t("network.undecided"), v.majorityWords(g)
-	if g.Leader != "" && g.Reachable > g.Voters/2 {
-		p.Head, p.Lead = v.t("network.majority"), p.Lead+" "+v.n("console.spare", g.Spare())
-	}
-	return v.showConsole(p, consensusBody(v, n))
-}
-
 func (v *visit) majorityWords(g *health.Following) string {
 	if g == nil {
 		return ""
@@ -183,7 +136,7 @@ func (v *visit) trailPage() error {
 	if _, err := v.cfg.Console.Checkup(v.ctx, v.by); err != nil {
 		return err
 	}
-	return v.showConsole(ui.PageProps{Title: v.t("console.trail"), Head: v.t("network.trail")}, trailBody(v))
+	return v.show(ui.PageProps{Title: v.t("console.trail"), Head: v.t("network.trail")}, trailBody(v))
 }
 
 func (v *visit) verifyTrail() error {
@@ -208,7 +161,7 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if !b.Proven.IsZero() {
 		p.Lead = v.t("console.backup.proven") + ": " + words.Time(v.ctx, b.Proven)
 	}
-	return v.showConsole(p, backupsBody(v, b))
+	return v.show(p, backupsBody(v, b))
 }
 
 func (v *visit) backUp() error {
@@ -220,39 +173,10 @@ func (v *visit) backUp() error {
 	return v.done(nil, "/cadangan", v.t("console.backup.made"))
 }
 
-func (v *visit) greenPage() error {
-	f, err := v.cfg.Console.Footprint(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.showConsole(ui.PageProps{Title: v.t("console.green"), Lead: v.t("console.green.more")}, greenBody(v, f))
-}
-
-// lampKind is the kind of tag of a lamp.
-func lampKind(l health.Lamp) string {
-	return map[health.Lamp]string{health.Healthy: ui.Good, health.Unsure: ui.Wait, health.CutOff: ui.Bad}[l]
-}
-
 // severityKind is the kind of notice of a severity.
 func severityKind(s health.Severity) string {
 	if s == health.Grave {
 		return ui.Bad
 	}
 	return ui.Wait
-}
-
-// inWords is a fixed word of the model in the visitor's language.
-func (v *visit) inWords(word string) string { return v.display.Lang.Words(word) }
-
-// voterPositions says how far each voter has followed the ledger.
-func voterPositions(n networkView) (bars []ui.Bar) {
-	if n.Group.Votes {
-		bars = append(bars, ui.Bar{Label: n.sites.name(n.Balai), Value: int(n.Group.Event)})
-	}
-	for _, b := range n.Balais {
-		if b.Voter && b.Event > 0 {
-			bars = append(bars, ui.Bar{Label: n.sites.name(b.Balai), Value: int(b.Event)})
-		}
-	}
-	return bars
 }

@@ -1,14 +1,12 @@
 package web_test
 
 import (
-	"bufio"
 	"context"
-	"encoding/json"
 	"net/http"
-	"strings"
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/membership"
@@ -17,15 +15,17 @@ import (
 
 // console is a network of three, one of which is silent.
 type console struct {
-	found   health.Checkup
-	backups health.Backups
-	err     error
-	signed  int // on a verdict
-	time    membership.LedgerTime
+	found    health.Checkup
+	watch    health.Watch
+	watching access.Watching
+	backups  health.Backups
+	err      error
+	signed   int // on a verdict
+	time     membership.LedgerTime
 }
 
 func newConsole() *console {
-	return &console{found: health.Checkup{
+	return &console{watch: fortyOne(), found: health.Checkup{
 		Balai: "SRK", Version: "1.0", At: noon, Lamp: health.Unsure, Title: "BKS does not answer",
 		Ailments: []health.Ailment{{
 			Code: "outbox.old", Severity: health.Mild, Balai: "MGL", Title: "Something for MGL does not leave the outbox", Impact: "A handoff that somebody sent has not left yet.",
@@ -106,7 +106,7 @@ func TestRemindersOfANode(t *testing.T) {
 	}}
 	w := newWorld(t, forAdmin(c))
 	w.signIn()
-	if a := w.get("/simpul"); !a.has(">Hari libur 2027 belum diisi") || !a.has(`href="/kalender"`) {
+	if a := w.get("/pantau/SRK"); !a.has(">Hari libur 2027 belum diisi") || !a.has(`href="/kalender"`) {
 		t.Errorf("%d: the page does not say what is due\n%s", a.StatusCode, a.body)
 	}
 }
@@ -130,53 +130,13 @@ func TestBackupsPage(t *testing.T) {
 	}
 }
 
-// An open page is told all figures once, and then what has changed.
-func TestTheNetworkIsStreamed(t *testing.T) {
-	w := newWorld(t, func(cfg *web.Config) { cfg.Console = newConsole() })
-	w.signIn()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.srv.URL+"/aliran?keadaan=1", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	resp, err := w.http.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = resp.Body.Close() }()
-	var told struct {
-		State   string
-		Figures map[string]struct{ T, K string }
-	}
-	for lines := bufio.NewScanner(resp.Body); told.State == "" && lines.Scan(); {
-		if line, is := strings.CutPrefix(lines.Text(), "data: {"); is {
-			if err := json.Unmarshal([]byte("{"+line), &told); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	page := w.get("/simpul")
-	for id, want := range map[string]struct{ T, K string }{"lamp.BKS": {"putus", "bad"}, "trip.MGL": {"12 ms", ""}, "event": {"50 dari 50", ""}} {
-		if told.Figures[id] != want || !page.has(`data-figure="`+id+`"`) {
-			t.Errorf("%s: told %+v", id, told.Figures[id])
-		}
-	}
-	if !page.has(`data-state="` + told.State + `"`) {
-		t.Errorf("the page is not about %q", told.State)
-	}
-}
-
 func TestConsolePages(t *testing.T) {
 	c := newConsole()
 	w := newWorld(t, forAdmin(c))
 	w.signIn()
 	for path, want := range map[string][]string{
-		"/simpul": {"Pangudi Luhur tidak menjawab", "Ada 1 peringatan lain", "Rujukan ke balai itu menunggu", "terakhir terdengar 12 detik lalu, lewat kabar antarbalai", "Telepon balai itu", `href="/konsensus"`, "12 ms",
-			"putus", "sehat", "13 hari", "[warning] BKS tidak menjawab", `action="/antrean/sekarang"`, "Coba sekarang", `class="map atlas" role="img"`, "bukan acuan batas resmi", `<span data-figure="trip.MGL">12 ms<`, "Bekasi, putus", "MGL: sehat", "Salin laporan"},
-		"/simpul/BKS": {"putus", "oleh SRK, lewat kabar antarbalai", "BKS tidak menjawab"},
-		"/konsensus":  {"2 dari 3 pemilih harus hidup", `<rect width="40"`, "Cukup pemilih", "MGL"},
-		"/anggota":    {"aktif", "meminta bergabung", "1 dari 2", "ab12", "Undang balai"},
-		"/jejak":      {"Verifikasi rantai"},
-		"/hijau":      {"12 s", "Ditulis ke disk"},
+		"/anggota": {"aktif", "meminta bergabung", "1 dari 2", "ab12", "Undang balai"},
+		"/jejak":   {"Verifikasi rantai"},
 	} {
 		a := w.get(path)
 		for _, s := range want {
@@ -184,15 +144,6 @@ func TestConsolePages(t *testing.T) {
 				t.Errorf("%s: %d, no %q", path, a.StatusCode, s)
 			}
 		}
-	}
-	if a := w.get("/simpul/XXX"); a.StatusCode != http.StatusNotFound {
-		t.Errorf("a balai that is none: %d", a.StatusCode)
-	}
-	if a := w.get("/simpul"); a.has("http-equiv") {
-		t.Error("the page reloads though nobody asked")
-	}
-	if a := w.get("/simpul?tiap=30"); !a.has(`http-equiv="refresh" content="30"`) {
-		t.Error("the page does not reload as asked")
 	}
 	if a := w.post("/anggota", "code", "lmp"); !a.has("serasi-invitation-1:abc") || !a.has("<svg") {
 		t.Errorf("the invitation is not shown: %d", a.StatusCode)
@@ -203,41 +154,12 @@ func TestConsolePages(t *testing.T) {
 	if a := w.post("/jejak"); !a.has("utuh sampai baris 1.234") {
 		t.Errorf("the verified chain: %d", a.StatusCode)
 	}
-	w.english()
-	if a := w.get("/simpul"); !a.has("Telephone that balai") || strings.Contains(a.body, "Yang perlu dilakukan") {
-		t.Error("the state is not in English")
-	}
 	c.err = casework.Forbidden.Because("no")
-	for _, path := range []string{"/simpul", "/simpul/BKS", "/konsensus", "/anggota", "/jejak", "/hijau"} {
+	for _, path := range []string{"/pantau", "/pantau/BKS", "/pantau/kabar", "/simpul", "/konsensus", "/anggota", "/jejak", "/hijau"} {
 		if a := w.get(path); a.StatusCode != http.StatusForbidden {
 			t.Errorf("%s forbidden: %d", path, a.StatusCode)
 		}
 	}
-}
-
-// The heading of the network is true of the data, and the page goes from the answer to the details.
-func TestTheNetworkAnswersFirst(t *testing.T) {
-	c := newConsole()
-	c.found.Ailments = c.found.Ailments[1:]
-	c.found.Ailments[0].Silent = []health.Silent{{Balai: "BKS", Phone: "0800 0001"}}
-	c.found.Balais[0], c.found.Balais[1] = c.found.Balais[1], c.found.Balais[0]
-	c.found.RoundTrips = map[casework.BalaiCode][]float64{"MGL": {1, 0, 2}}
-	w := newWorld(t, forAdmin(c))
-	w.signIn()
-	inOrder := func(parts ...string) {
-		t.Helper()
-		rest, found := w.get("/simpul").body, false
-		for _, part := range parts {
-			if _, rest, found = strings.Cut(rest, part); !found {
-				t.Fatalf("%q is missing or too early", part)
-			}
-		}
-	}
-	inOrder("<main", `href="/cadangan"`, "<h1>Pangudi Luhur tidak menjawab", "tel:08000001", "<table", "/simpul/BKS", "/simpul/MGL", "M2 10h0M94 2h0")
-	c.found.Ailments = nil
-	inOrder("<h1>Keadaan Pangudi Luhur belum pasti")
-	c.found.Balais[1].Lamp = health.Healthy
-	inOrder("<h1>Semua 3 balai tersambung")
 }
 
 // forAdmin gives the pages a console, and a visitor who sees the links between its pages.
@@ -245,7 +167,7 @@ func forAdmin(c web.Console) func(*web.Config) {
 	return func(cfg *web.Config) {
 		cfg.Console = c
 		cfg.Allowed = func(_ casework.Actor, act casework.Action) bool {
-			return act == casework.ManageNode || act == casework.ReadStatus
+			return act == casework.ManageNode || act == casework.ReadStatus || act == access.Watch
 		}
 	}
 }

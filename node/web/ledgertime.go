@@ -35,7 +35,7 @@ func (v *visit) showTime(f *ui.Form) error {
 		}
 		f.Action = timePath + "/putusan"
 	}
-	return v.showConsole(p, timeBody(v, f, t, x))
+	return v.show(p, timeBody(v, f, t, x))
 }
 
 // confirmTime confirms the time that the page showed, which the clock must still agree with.

@@ -31,7 +31,7 @@ var (
 	toLetters    = &menuEntry{"/surat", "letter.nav", nil}
 	toDispatch   = &menuEntry{dispatchPath, "letter.nav", nil}
 	toOwnPeople  = &menuEntry{assistedPath, "assist.nav", []string{fieldVisitPath}}
-	toWatch      = &menuEntry{"/simpul", "console.nav", nil}
+	toWatch      = &menuEntry{watchPath, "watch.title", []string{"/konsensus", "/jejak"}}
 	toMembers    = &menuEntry{"/anggota", "console.fellows", nil}
 	toUsers      = &menuEntry{"/pengguna", "user.nav", nil}
 	toPrivacy    = &menuEntry{"/privasi", "privacy.nav", nil}
@@ -59,6 +59,8 @@ func menuOf(role casework.Role, mode casework.Mode) []*menuEntry {
 		return []*menuEntry{toToday, toWatch, toMembers, toUsers, toSettings}
 	case casework.Auditor, casework.DPO:
 		return []*menuEntry{toToday, toPrivacy, toReports, toInbox}
+	case access.Watcher:
+		return []*menuEntry{toWatch}
 	case access.Secretariat:
 		return []*menuEntry{toToday, toDispatch}
 	}

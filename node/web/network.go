@@ -2,138 +2,172 @@ package web
 
 import (
 	"cmp"
+	"fmt"
+	"hash/crc32"
+	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/directory"
 	"serasi/node/health"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
-// networkView is a checkup in the visitor's language, with the ill balai first.
-type networkView struct {
+const (
+	watchPath    = "/pantau"
+	watchingPath = watchPath + "/kabar"
+)
+
+func (s *Site) watchRoutes() {
+	s.page("GET "+watchPath, (*visit).watchPage, "watch", access.Watch)
+	s.page("GET "+watchPath+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
+	s.page("GET "+watchingPath, (*visit).watchingPage, "getWatching", access.Watch)
+	s.page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
+	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/" + string(s.cfg.Balai) + "#hijau"} {
+		s.page("GET "+old, func(v *visit) error {
+			if _, err := v.watch(); err != nil {
+				return err
+			}
+			return v.to(watchPath + place + url.PathEscape(v.part("balai")))
+		}, "watch", access.Watch)
+	}
+}
+
+// watch is how all balai are, in the visitor's language.
+func (v *visit) watch() (health.Watch, error) {
+	w, err := v.cfg.Console.Watch(v.ctx, v.by)
+	return w.In(v.display.Lang), err
+}
+
+// onlyWatches reports whether the visitor has no other work here.
+func (v *visit) onlyWatches() bool { return slices.Equal(v.by.Roles, []casework.Role{access.Watcher}) }
+
+// watchProps make a page follow the federation: it says when it is outdated, and reloads itself for a reader who asked.
+func (v *visit) watchProps(w health.Watch) ui.PageProps {
+	p := ui.PageProps{Title: v.t("watch.title"), State: stateOf(w)}
+	if v.query("tiap") == "30" {
+		p.Again = 30
+	}
+	return p
+}
+
+// stateOf names all that is wrong. An open page is told when that changes, and does not move under its reader.
+func stateOf(w health.Watch) string {
+	sum := crc32.NewIEEE()
+	fmt.Fprint(sum, len(w.Federation))
+	for _, b := range w.Balais {
+		fmt.Fprint(sum, b.Balai, b.Condition)
+		for _, a := range b.Ailments {
+			fmt.Fprint(sum, a.Code)
+		}
+	}
+	return fmt.Sprintf("%x", sum.Sum32())
+}
+
+// tellState writes the state if it differs from what was told, and returns it. Whoever may not watch is told nothing.
+func (v *visit) tellState(told string) (string, error) {
+	w, err := v.watch()
+	if err != nil || stateOf(w) == told {
+		return told, nil
+	}
+	_, err = fmt.Fprintf(v.w, "event: state\ndata: %s\n\n", stateOf(w))
+	return stateOf(w), err
+}
+
+func (v *visit) watchPage() error {
+	w, err := v.watch()
+	if err != nil {
+		return err
+	}
+	var counts []string
+	for _, c := range []health.Condition{health.Ill, health.Ailing, health.Unheard, health.Unstated, health.Well} {
+		if n := len(w.Those(c)); n > 0 {
+			counts = append(counts, v.n("watch.count."+string(c), n))
+		}
+	}
+	p := v.watchProps(w)
+	p.OwnHead = true
+	lead := v.t("watch.lead", "all", len(w.Balais), "counts", strings.Join(counts, ", "), "when", words.Time(v.ctx, w.At))
+	return v.show(p, watchBody(v, w, lead))
+}
+
+// watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.
+func (v *visit) watchedPage() error {
+	w, err := v.watch()
+	b, found := w.Of(casework.BalaiCode(v.part("balai")))
+	if err == nil && !found {
+		err = casework.NotFound.Because("there is no such balai")
+	}
+	var own *ownNode
+	if err == nil && b.Balai == w.Balai && v.may(casework.ManageNode) {
+		own = &ownNode{}
+		if own.Checkup, err = v.cfg.Console.Checkup(v.ctx, v.by); err == nil {
+			own.report, own.Checkup = own.Report(v.display.Lang, v.cfg.Zone), own.In(v.display.Lang)
+			own.used, err = v.cfg.Console.Footprint(v.ctx, v.by)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	p := v.watchProps(w)
+	p.Title, p.Head = p.Title+": "+string(b.Balai), v.t("watch.is."+string(b.Condition), "balai", b.Name)
+	p.Lead = words.Dotted(b.Town, string(b.Balai))
+	return v.show(p, watchedBody(v, w, b, own))
+}
+
+type ownNode struct {
 	health.Checkup
-	sites   balaiSites
-	figures map[string]figure
-	report  string // to send to whoever helps
-}
-
-type balaiSite struct{ name, town, region, phone string }
-
-type balaiSites map[casework.BalaiCode]balaiSite
-
-// name is what people call a balai, or else its code.
-func (s balaiSites) name(code casework.BalaiCode) string {
-	return cmp.Or(strings.TrimPrefix(strings.TrimPrefix(s[code].name, "Sentra "), "Terpadu "), string(code))
-}
-
-// note is what stands behind the name.
-func (s balaiSites) note(code casework.BalaiCode) string {
-	if s[code].name == "" {
-		return ""
-	}
-	return strings.TrimPrefix(s[code].town+" · "+string(code), " · ")
-}
-
-// title is that of an ailment, with the name of its balai in place of the code.
-func (s balaiSites) title(a health.Ailment) string {
-	if a.Balai == "" {
-		return a.Title
-	}
-	return strings.Replace(a.Title, string(a.Balai), s.name(a.Balai), 1)
-}
-
-// balaiSites knows each balai as it describes itself, or else by the list of the ministry.
-func (v *visit) balaiSites() balaiSites {
-	sites := balaiSites{}
-	for _, s := range directory.Sentras() {
-		town, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(s.Location, "Kota "), "Kab. "), ",")
-		town, _, _ = strings.Cut(town, " (")
-		sites[s.Code] = balaiSite{name: s.Name, town: town, region: s.Region}
-	}
-	all, err := v.cfg.Directory.All(v.ctx, v.by)
-	if err != nil { // names and pins may then be missing, but the list is complete
-		v.cfg.Log.Warn("the map has no directory", "request", v.id, "err", err)
-	}
-	for _, c := range all {
-		p, s := c.Profile, sites[c.Profile.Code]
-		if p.Region != "" && !strings.HasPrefix(p.Region, s.region) {
-			s.town = ""
-		}
-		sites[p.Code] = balaiSite{name: cmp.Or(p.Name, s.name), town: s.town, region: cmp.Or(p.Region, s.region), phone: p.Phone}
-	}
-	return sites
-}
-
-func (v *visit) networkView() (networkView, error) {
-	c, err := v.cfg.Console.Checkup(v.ctx, v.by)
-	if err != nil {
-		return networkView{}, err
-	}
-	n := networkView{Checkup: c.In(v.display.Lang), sites: v.balaiSites(), report: c.Report(v.display.Lang, v.cfg.Zone)}
-	n.figures = v.figures(n.Checkup)
-	order := []health.Lamp{health.CutOff, health.Unsure, health.Healthy}
-	n.Balais = slices.SortedStableFunc(slices.Values(n.Balais), func(a, b health.Contact) int {
-		return slices.Index(order, a.Lamp) - slices.Index(order, b.Lamp)
-	})
-	return n, nil
-}
-
-// statePage says in its heading how the node and the network are.
-func (v *visit) statePage() error {
-	n, err := v.networkView()
-	if err != nil {
-		return err
-	}
-	p := ui.PageProps{Title: v.t("console.state"), Again: v.reloads(), State: stateOf(n.Checkup)}
-	switch {
-	case len(n.Ailments) > 0:
-		p.Head, p.Lead = n.sites.title(n.Ailments[0]), n.Ailments[0].Impact
-		if more := len(n.Ailments) - 1; more > 0 {
-			p.Lead += " " + v.n("network.more", more)
-		}
-	case len(n.Balais) == 0:
-		p.Head = v.t("network.alone")
-	case n.Balais[0].Lamp != health.Healthy:
-		p.Head, p.Lead = v.t("network.unsure", "balai", n.sites.name(n.Balais[0].Balai)), v.t("network.unsure.more")
-	default:
-		p.Head, p.Lead = v.t("network.well", "all", len(n.Balais)+1), v.t("network.well.more")
-	}
-	return v.showConsole(p, stateBody(v, n))
-}
-
-// contactPage is one balai as this node knows it.
-func (v *visit) contactPage() error {
-	n, err := v.networkView()
-	if err != nil {
-		return err
-	}
-	code := casework.BalaiCode(v.part("balai"))
-	i := slices.IndexFunc(n.Balais, func(x health.Contact) bool { return x.Balai == code })
-	if i < 0 {
-		return casework.NotFound.Because("there is no such balai")
-	}
-	return v.showConsole(ui.PageProps{
-		Title: v.t("console.one") + " " + string(code),
-		Head:  n.sites.name(code),
-		Lead:  n.sites.note(code),
-		Again: v.reloads(),
-		State: stateOf(n.Checkup),
-	}, contactBody(v, n, n.Balais[i]))
+	used   health.Footprint
+	report string // to send to whoever helps
 }
 
 // remedy does the first step itself where one press can, and else leads there.
 func (v *visit) remedy(a health.Ailment) ui.Act {
-	switch page := "/simpul/" + string(a.Balai); {
+	switch page := watchPath + "/" + string(a.Balai); {
+	case !v.may(casework.ManageNode) || a.By != v.cfg.Balai:
 	case a.Code == "outbox.old", a.Code == "packet.waiting":
 		return ui.PostTo("/antrean/sekarang", v.t("queue.now"))
-	case a.Code == "backup.old", a.Code == "backup.failed", a.Code == "backup.unproven":
-		return ui.PostTo("/cadangan", v.t("console.backup.now"))
 	case a.Balai != "" && page != v.r.URL.Path:
 		return ui.GoTo(page, v.t("console.look", "balai", string(a.Balai)))
 	case a.Page != "" && a.Page != v.r.URL.Path:
 		return ui.GoTo(a.Page, v.t("console.go"))
 	}
 	return ui.Act{}
+}
+
+func (v *visit) watchingPage() error { return v.showWatching(v.plain()) }
+
+func (v *visit) showWatching(f *ui.Form) error {
+	w, err := v.watch()
+	chosen, also := v.cfg.Console.Watching(v.ctx, v.by)
+	alerts, too := v.cfg.People.Alerts(v.ctx, v.by)
+	if err = cmp.Or(err, also, too); err != nil {
+		return err
+	}
+	var all []ui.Option
+	for _, b := range w.Balais {
+		if all = append(all, ui.Option{Value: string(b.Balai), Label: words.Dotted(b.Name, b.Town)}); !f.Bad() && slices.Contains(chosen.Balai, b.Balai) {
+			f.Values.Add("balai", string(b.Balai))
+		}
+	}
+	if !f.Bad() {
+		f.Set("all", strconv.FormatBool(chosen.All))
+	}
+	slices.SortFunc(all, func(a, b ui.Option) int { return cmp.Compare(a.Label, b.Label) })
+	return v.show(ui.PageProps{Title: v.t("watch.tell"), Lead: v.t("watch.tell.lead"), Form: f}, watchingBody(v, f, all, alerts))
+}
+
+func (v *visit) saveWatching() error {
+	f := v.plain()
+	chosen := access.Watching{All: f.Has("all", "true")}
+	for _, code := range f.Values["balai"] {
+		chosen.Balai = append(chosen.Balai, casework.BalaiCode(code))
+	}
+	if _, err := v.cfg.Console.SetWatching(v.ctx, v.by, chosen); err != nil {
+		return v.showFaults(f, err, v.showWatching)
+	}
+	return v.done(nil, watchPath, v.t("watch.tell.saved"))
 }

@@ -18,8 +18,9 @@ func (s *Site) newsRoutes() {
 // A stream sends heartbeats to detect dead connections, and ends after a while so that
 // the node checks the session again. The browser reconnects by itself.
 const (
-	beat       = 20 * time.Second
-	streamTime = 30 * time.Minute
+	beat         = 20 * time.Second
+	streamTime   = 30 * time.Minute
+	refreshEvery = 5 * time.Second // of a page that follows the federation
 )
 
 // stream tells an open page how many handoffs wait, and tells a console page the state of
@@ -44,7 +45,7 @@ func (v *visit) stream() error {
 		}
 	}()
 	pace := beat
-	var told map[string]figure
+	told := ""
 	if v.query("keadaan") != "" {
 		pace = refreshEvery
 	}

@@ -32,6 +32,9 @@ const laterPart = "nanti"
 // todayPage shows what waits, what happens today and what is new. If that cannot be read, the
 // page says so, because an empty page must mean that nothing waits.
 func (v *visit) todayPage() error {
+	if v.onlyWatches() {
+		return v.to(watchPath)
+	}
 	if v.query("bagian") == laterPart {
 		return v.tasksPage()
 	}

@@ -92,7 +92,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Link("/simpul", v.t("today.network.open")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Link(watchPath, v.t("today.network.open")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -156,7 +156,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, a := range chores {
-						templ_7745c5c3_Err = ui.Line(withBalaiNames(node, a.Title), ui.LineProps{What: withBalaiNames(node, a.Impact), Act: ui.GoTo(cmp.Or(a.Page, "/simpul"), v.t("today.act.open"))}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Line(withBalaiNames(node, a.Title), ui.LineProps{What: withBalaiNames(node, a.Impact), Act: ui.GoTo(cmp.Or(a.Page, watchPath), v.t("today.act.open"))}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -100,6 +100,7 @@ func saveNumberOnPage(t *testing.T, b *nodetest.Balai, number, says string) {
 		return string(page)
 	}
 	post("/masuk", url.Values{"login": {"admin"}, "password": {nodetest.Password}})
+	post("/pantau/kabar", url.Values{"all": {"false"}}) // these nodes take a restart for an illness
 	if page := post("/akun/kabar", url.Values{"phone": {number}}); !strings.Contains(page, says) {
 		t.Fatalf("the page does not say %q: %s", says, page)
 	}

@@ -72,13 +72,18 @@ func firstPage(t *testing.T, b *nodetest.Balai) string {
 // adminPage signs the admin in and returns the page at a path.
 func adminPage(t *testing.T, b *nodetest.Balai, path string) string {
 	t.Helper()
+	return pageOf(t, b, "admin", path)
+}
+
+func pageOf(t *testing.T, b *nodetest.Balai, login, path string) string {
+	t.Helper()
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	browser := &http.Client{Jar: jar}
 	defer browser.CloseIdleConnections()
-	form := url.Values{"login": {"admin"}, "password": {nodetest.Password}, "_kembali": {path}}
+	form := url.Values{"login": {login}, "password": {nodetest.Password}, "_kembali": {path}}
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, b.URL()+"/masuk", strings.NewReader(form.Encode()))
 	if err != nil {
 		t.Fatal(err)

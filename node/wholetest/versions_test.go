@@ -23,15 +23,16 @@ func TestThePageOfTheNodeShowsAllVersions(t *testing.T) {
 	page := ""
 	for _, code := range []string{"MGL", "GWA"} {
 		c.WaitFor("the version of "+code+" in its row", func() bool {
-			page = adminPage(t, c.Of("SRK"), "/simpul")
+			page = adminPage(t, c.Of("SRK"), "/pantau")
 			rows := regexp.MustCompile(`(?s)<tr.*?</tr>`).FindAllString(page, -1)
 			return slices.ContainsFunc(rows, func(row string) bool {
-				return strings.Contains(row, "/simpul/"+code) && strings.Contains(row, versions[code])
+				return strings.Contains(row, "/pantau/"+code) && strings.Contains(row, versions[code])
 			})
 		})
 	}
+	page = adminPage(t, c.Of("SRK"), "/pantau/SRK")
 	for _, want := range []string{
-		"Simpul ini menjalankan versi " + versions["SRK"],
+		versions["SRK"],
 		fmt.Sprintf("Buku besar: versi %d berlaku, program ini mengenal sampai %d.", ledger.Initial, ledger.Version),
 		fmt.Sprintf("Format data: %d.", store.Format),
 	} {

@@ -73,8 +73,8 @@ func TestAGraveFindingIsKnownToTheOthers(t *testing.T) {
 		return slices.Contains(found.Titles(), "MGL reports “The disk is full: nothing is written”") && contactOf(found, "MGL").Lamp != health.Healthy
 	})
 	title := casework.Indonesian.Words("The disk is full: nothing is written")
-	waitShown(t, c, srk, "/simpul", "melaporkan “"+title+"”")
-	waitShown(t, c, srk, "/simpul/MGL", "Gawat menurut simpulnya", title)
+	waitShown(t, c, srk, "/pantau", "<h1>Antasena perlu segera ditolong", title)
+	waitShown(t, c, srk, "/pantau/MGL", title)
 	waitShown(t, c, srk, "/metrics", metric)
 
 	full.Store(false)
@@ -120,8 +120,9 @@ func TestWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 		s, err := bks.Status()
 		return err == nil && strings.HasSuffix(s.Reached, " SRK.") && !bks.Checkup().Has("address.lost")
 	})
-	waitShown(t, c, bks, "/simpul", "jadi dijangkau lewat SRK.", "Semuanya bergantung pada SRK")
-	waitShown(t, c, srk, "/simpul", "Dijangkau lewat SRK.", "Diteruskan untuk balai lain")
+	waitShown(t, c, bks, "/pantau/BKS", "jadi dijangkau lewat SRK.", "Semuanya bergantung pada SRK")
+	waitShown(t, c, srk, "/pantau", "Lewat Prof. Dr. Soeharso")
+	waitShown(t, c, srk, "/pantau/SRK", "Diteruskan untuk balai lain")
 	if page := string(srk.Page("/metrics")); !strings.Contains(page, `serasi_carried_bytes_total{balai="BKS"} `) || strings.Contains(page, `serasi_carried_bytes_total{balai="BKS"} 0`) {
 		t.Error("the carrier counts no bytes")
 	}

@@ -86,15 +86,8 @@ if (body.dataset.live && window.EventSource) {
       told = n;
     });
     stream.addEventListener('state', e => {
-      const now = JSON.parse(e.data);
-      for (const place of document.querySelectorAll('[data-figure]')) {
-        const f = now.figures[place.dataset.figure], at = place.firstElementChild || place;
-        if (!f) continue;
-        at.textContent = f.t;
-        if (f.k) at.className = 'tag tag-' + f.k;
-      }
-      if (now.state !== body.dataset.state) {
-        body.dataset.state = now.state;
+      if (e.data !== body.dataset.state) {
+        body.dataset.state = e.data;
         news(body.dataset.changed, body.dataset.again);
       }
     });

@@ -14,9 +14,6 @@ type Mark struct {
 	Here  bool // a square: the reader's own balai
 	Faint bool // a small ring
 	Blank bool // not drawn: it only keeps its place in view
-
-	Link    string // Good, Wait or Bad: a line from Here, and a shape for each
-	Summary string // shown when the pointer rests on a mark with a Link
 }
 
 // An atlasView is the part of an outline that holds some marks. It scales the land and not
@@ -91,13 +88,4 @@ func (v atlasView) place(marks []Mark) (placed []placedMark) {
 func (m placedMark) leader() string {
 	gap := m.labelAt.Y - m.At.Y
 	return fmt.Sprintf("M%d %dv%d", m.At.X, m.At.Y, gap-max(-6, min(6, gap)))
-}
-
-// linkTo is the line to m from the mark that is Here, if there is one.
-func linkTo(m placedMark, all []placedMark) string {
-	i := slices.IndexFunc(all, func(m placedMark) bool { return m.Here })
-	if i < 0 {
-		return ""
-	}
-	return fmt.Sprintf("M%d %d %d %d", all[i].At.X, all[i].At.Y, m.At.X, m.At.Y)
 }

@@ -25,7 +25,7 @@ func show(title string, parts ...templ.Component) example {
 func text(s string) templ.Component { return templ.Raw(templ.EscapeString(s)) }
 
 func examples(f *ui.Form) []example {
-	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(), doseExamples())
+	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(), doseExamples(), watchExamples())
 }
 
 func pageExamples(f *ui.Form) []example {
@@ -190,7 +190,6 @@ func pictureExamples() []example {
 			with(ui.Sum([]ui.Term{{Label: "awal", Value: "112"}, {Label: "masuk", Value: "+ 7"}, {Label: "sekarang", Value: "= 119"}}),
 				ui.Trend("Naik dari 112 ke 119", []ui.Bar{{Label: "Nov", Value: 112}, {Label: "Des", Value: 119}})),
 			ui.Bars("Layanan", "Tebal: Desember. Tipis: November.", []ui.Bar{{Label: "Terapi fisik", Value: 31, Last: 24}}),
-			ui.Spark([]float64{20, 26, 22, 40, 24}), text("24 ms"),
 		),
 		show("Bed plan",
 			with(ui.House("Anggrek", "anak", "1 kosong"), with(ui.Room("Kamar 1"),
@@ -201,7 +200,7 @@ func pictureExamples() []example {
 			ui.Atlas("Bekasi di barat", "Pulau rekaan", island, image.Pt(840, 240), []ui.Mark{{At: image.Pt(120, 85), Label: "Bekasi"}}),
 			ui.Atlas("Gowa putus", "Pulau rekaan", island, image.Pt(420, 180), []ui.Mark{
 				{Here: true, At: image.Pt(120, 85), Label: "Di sini"},
-				{Link: ui.Bad, At: image.Pt(300, 100), Label: "Gowa, putus"},
+				{At: image.Pt(300, 100), Label: "Gowa"},
 			}),
 		),
 		show("Queue",
@@ -252,6 +251,22 @@ func paperExamples() []example {
 				ui.SignatureBoxes([]string{"Yang menyerahkan", "Yang menerima"}, "(nama)"),
 				ui.LetterCopies("Tembusan:", []string{"Dinas Sosial"}),
 				with(ui.LetterAnnex("Lampiran"), ui.Text("Hasil asesmen."))),
+		),
+	}
+}
+
+func watchExamples() []example {
+	days := ui.Strip("--.......m.........GGmm.......", "30 hari: 23 sehat, 3 perlu diurus, 2 gawat")
+	return []example{
+		show("Balai that are watched",
+			ui.Watch("Keadaan balai", []string{"Balai", "Disk", "30 hari"}, []ui.WatchRow{
+				{Name: "Efata", Note: "Kupang", Href: "#", Kind: ui.Urgent, Cells: []ui.WatchCell{{Text: "100 %", Kind: ui.Urgent}}, Days: days,
+					Says: "Disk penuh. Tambah ruangnya.", Phone: "0800 1", Dial: "tel:08001"},
+				{Name: "2 sehat", Kind: ui.Good, Cells: []ui.WatchCell{{Text: "63 %", Note: "tertinggi"}}},
+			}, false),
+			ui.Tiles("Balai lainnya", []ui.WatchRow{{Name: "Abiseka", Note: "Langsung", Href: "#", Days: days}, {Name: "Abiyoso", Href: "#", Days: days}}),
+			ui.StripKey("Satu batang satu hari:", [4]string{"sehat", "perlu diurus", "gawat", "tidak diketahui"}),
+			with(ui.Abreast(), with(ui.Section("Rujukan telat"), ui.Hint("Tidak ada.")), with(ui.Section("Versi"), ui.Hint("Semua sama."))),
 		),
 	}
 }

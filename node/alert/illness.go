@@ -1,0 +1,85 @@
+package alert
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+)
+
+// A Ward is something that a person watches: a balai, the line of this node, the ledger.
+type Ward struct {
+	Key        string // stays the same across restarts
+	Name       casework.Label
+	Ill, Known bool // nothing is said of one whose state is not known
+}
+
+// namesMost is how many wards a message names; a gateway may take only a short text.
+const namesMost = 5
+
+var (
+	illWords    = casework.Label{ID: "gangguan gawat pada %s", EN: "a grave fault at %s"}
+	wellWords   = casework.Label{ID: "%s sudah pulih", EN: "well again: %s"}
+	wasIllWords = casework.Label{ID: "%s sempat terganggu dan sudah pulih", EN: "had a grave fault, and is well again: %s"}
+	othersWords = casework.Label{ID: " dan %d lainnya", EN: " and %d more"}
+)
+
+// tellOfIllness sends p one message about all wards that have fallen ill or become well since p was last told.
+// If an illness ended before its message could leave, as that of this node's own line does, one message says both.
+func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *record) error {
+	var wards []Ward
+	if s.cfg.Wards != nil {
+		var err error
+		if wards, err = s.cfg.Wards(p.Actor); err != nil {
+			return err
+		}
+	}
+	ifTold, ifNot, news := map[string]bool{}, map[string]bool{}, map[casework.Label][]string{}
+	for _, w := range wards {
+		told, wasIll := r.Ill[w.Key]
+		name := w.Name.In(p.Language)
+		switch {
+		case !wasIll && !(w.Known && w.Ill):
+			continue
+		case !w.Known || w.Ill && told:
+			ifTold[w.Key] = told
+		case w.Ill:
+			ifTold[w.Key], news[illWords] = true, append(news[illWords], name)
+		case told:
+			news[wellWords] = append(news[wellWords], name)
+		default:
+			news[wasIllWords] = append(news[wasIllWords], name)
+		}
+		ifNot[w.Key] = told
+	}
+	now := ifNot
+	if len(news) == 0 {
+		s.stopTrying(p.Actor.User)
+	} else if text := illnessWords(news, p.Language); s.try(ctx, p, r.To, casework.Label{ID: text, EN: text}) {
+		now = ifTold
+	}
+	if !maps.Equal(now, r.Ill) {
+		r.Ill = now
+		s.told[p.Actor.User], s.unsaved = *r, true
+	}
+	return nil
+}
+
+func illnessWords(news map[casework.Label][]string, l casework.Language) string {
+	var parts []string
+	for _, words := range []casework.Label{illWords, wellWords, wasIllWords} {
+		names := slices.Sorted(slices.Values(news[words]))
+		list := strings.Join(names[:min(len(names), namesMost)], ", ")
+		if len(names) > namesMost {
+			list += fmt.Sprintf(othersWords.In(l), len(names)-namesMost)
+		}
+		if list != "" {
+			parts = append(parts, fmt.Sprintf(words.In(l), list))
+		}
+	}
+	return "SERASI: " + strings.Join(parts, "; ")
+}

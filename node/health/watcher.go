@@ -1,0 +1,189 @@
+package health
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+const (
+	// illAfter is how long a fault lasts, with its breaks left out, before it marks a day or wakes somebody: longer than a restart.
+	illAfter = 2 * time.Minute
+	// wellAfter is how long it must be gone. That doubles with each relapse within a day, up to mostRelapses times.
+	wellAfter    = 10 * time.Minute
+	mostRelapses = 4
+	// longestStep is the most that counts between two looks, whatever the clock says.
+	longestStep = 30 * time.Second
+	// clockTolerance is how wrong the clock of a balai may be for the days that it states to count.
+	clockTolerance = time.Hour
+)
+
+// What can be ill besides a balai. No code of a balai has small letters.
+const (
+	OwnLine    casework.BalaiCode = "line"       // this node hears nobody
+	Federation casework.BalaiCode = "federation" // nothing is decided, or the ledger's time is wrong
+)
+
+// A Watcher follows all balai from one look to the next: it keeps their days, and knows whose illness lasts.
+// One goroutine uses it at a time.
+type Watcher struct {
+	Days     Days
+	Patience time.Duration // as in History
+
+	last     Watch
+	today    dayNumber
+	listened time.Duration // since this node was last deaf
+	wasDeaf  bool
+	ill      map[casework.BalaiCode]*spell
+	ailing   map[casework.BalaiCode]*spell
+	taken    map[casework.BalaiCode]time.Time // the statements whose days are noted
+}
+
+// A spell steadies a fault that comes and goes.
+type spell struct {
+	known, on bool // nothing is known until the fault, or its absence, has lasted
+	bad, good time.Duration
+	relapses  int
+}
+
+func (s *spell) pass(bad bool, step, illAfter, wellAfter time.Duration) {
+	if bad {
+		if s.good = 0; !s.on && s.bad >= illAfter {
+			s.known, s.on = true, true
+			s.relapses++
+		}
+		s.bad += step
+		return
+	}
+	if s.good >= wellAfter<<min(max(0, s.relapses-1), mostRelapses) {
+		s.known, s.on, s.bad = true, false, 0
+	}
+	if s.good += step; s.good > 24*time.Hour {
+		s.relapses = 0
+	}
+}
+
+// Look takes in one checkup. trusted says that the ledger bears the clock of this node out.
+func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
+	step := min(casework.Since(f.Now, cmp.Or(w.last.At, f.Now)), longestStep)
+	if w.listened += step; deaf(f) {
+		w.listened, w.wasDeaf = 0, true
+	}
+	// After a cut the others come back one by one, each within the time for which it may be silent.
+	w.last = judge(f, c, !w.wasDeaf || w.listened > f.silence())
+	w.today = dayNumberOf(f.Now)
+	if k := f.Clock; k != nil && k.Known && k.Ahead.Abs() > clockTolerance {
+		w.today, trusted = dayNumberOf(f.Now.Add(-k.Ahead)), false
+	}
+	if trusted {
+		w.Days.prune(w.today)
+	}
+	if w.ill == nil {
+		w.ill, w.ailing, w.taken = map[casework.BalaiCode]*spell{}, map[casework.BalaiCode]*spell{}, map[casework.BalaiCode]time.Time{}
+	}
+	line := w.pass(w.ill, OwnLine, w.last.CutOff, step)
+	if !w.last.CutOff {
+		w.pass(w.ill, Federation, len(w.last.Federation) > 0 && w.last.Federation[0].Severity == Grave, step)
+	}
+	for _, b := range w.last.Balais {
+		w.follow(b, line, step)
+	}
+	for _, p := range f.Peers {
+		w.takeDays(f, p)
+	}
+	maps.DeleteFunc(w.ill, func(code casework.BalaiCode, _ *spell) bool {
+		_, member := w.last.Of(code)
+		return !member && code != OwnLine && code != Federation
+	})
+}
+
+// pass reports whether the fault is there, and has lasted.
+func (w *Watcher) pass(spells map[casework.BalaiCode]*spell, of casework.BalaiCode, bad bool, step time.Duration) bool {
+	if spells[of] == nil {
+		spells[of] = &spell{}
+	}
+	patience := cmp.Or(w.Patience, wellAfter)
+	spells[of].pass(bad, step, min(illAfter, patience), min(wellAfter, patience))
+	return bad && spells[of].on
+}
+
+// follow notes how b is today. This node's own line is an illness by itself, and not that of its balai too.
+func (w *Watcher) follow(b Watched, lineIsDown bool, step time.Duration) {
+	if b.Condition == Unheard {
+		return
+	}
+	ofTheLine := b.Balai == w.last.Balai && (w.last.CutOff || w.ill[OwnLine].on)
+	grave := slices.ContainsFunc(b.Ailments, func(a Ailment) bool {
+		return a.Severity == Grave && !(ofTheLine && slices.Contains(connectionFaults, a.Code))
+	})
+	ill, ailing := w.pass(w.ill, b.Balai, grave, step), w.pass(w.ailing, b.Balai, b.Condition == Ailing, step)
+	letter := DayUnknown
+	switch {
+	case ill || lineIsDown && b.Balai == w.last.Balai:
+		letter = DayIll
+	case ailing:
+		letter = DayAiling
+	case b.Condition == Well:
+		letter = DayWell
+	}
+	if w.today >= w.Days.latest { // or the clock has gone back
+		w.Days.note(b.Balai, w.today, string(letter))
+	}
+}
+
+// takeDays notes the days that p states, and so those on which this node was off or cut off.
+func (w *Watcher) takeDays(f Facts, p Peer) {
+	s := p.Said
+	if s == nil || s.At.Equal(w.taken[p.Code]) || dayNumberOf(s.At) > w.today ||
+		max(s.Vitals.ahead().Abs(), p.Clock.Abs(), casework.Left(f.Now, s.At)) > clockTolerance {
+		return
+	}
+	w.Days.Note(p.Code, s.At, s.Days)
+	w.taken[p.Code] = s.At
+}
+
+// Watch is the federation as of the last look. Completed makes it fit to be shown.
+func (w *Watcher) Watch() Watch {
+	now := w.last
+	now.Today, now.Balais = w.today.day(), slices.Clone(now.Balais)
+	for i, b := range now.Balais {
+		days := []byte(w.Days.letters(b.Balai, w.today, DaysKept))
+		// Today is never shown better than the balai is now.
+		if letter := map[Condition]byte{Ill: DayIll, Ailing: DayAiling}[b.Condition]; letter != 0 && days[DaysKept-1] != DayIll {
+			days[DaysKept-1] = letter
+		}
+		now.Balais[i].Days = string(days)
+	}
+	return now
+}
+
+// OwnDays are the days of this balai for a statement that is made at a time.
+func (w *Watcher) OwnDays(at time.Time) string {
+	return strings.TrimLeft(w.Days.letters(w.last.Balai, dayNumberOf(at), DaysKept), string(DayUnknown))
+}
+
+// Lasting says of each balai, of OwnLine and of Federation whether it is gravely ill. One of which that is not
+// known yet, as after a start, is absent.
+func (w *Watcher) Lasting() map[casework.BalaiCode]bool {
+	ill := map[casework.BalaiCode]bool{}
+	for code, s := range w.ill {
+		if s.known {
+			ill[code] = s.on
+		}
+	}
+	return ill
+}
+
+// SaveDays gives the days to save, if they have changed since it last did.
+func (w *Watcher) SaveDays() (body []byte, changed bool) {
+	if !w.Days.changed {
+		return nil, false
+	}
+	body, err := w.Days.MarshalJSON()
+	w.Days.changed = false
+	return body, err == nil
+}

@@ -1,0 +1,144 @@
+package monitor
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/alert"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/health"
+)
+
+// DaysFile, in the data folder, holds how each balai was on the last 90 days. It is no row: the others state their
+// days anew, so no backup needs it, and it must not bring the days of a backup back.
+const DaysFile = "days.json"
+
+func (m *Monitor) loadDays() {
+	body, err := os.ReadFile(filepath.Join(m.Folder.Config.Dir, DaysFile))
+	if err == nil {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		err = json.Unmarshal(body, &m.watcher.Days)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		m.Folder.Log.Warn("the past days of the balai cannot be read, and begin anew", "err", err)
+	}
+}
+
+// KeepDays writes the days when they have changed, until ctx ends. It runs by itself, so that a disk which hangs
+// does not keep the node from saying so. A failed write is repeated; the checks of the disk report it.
+func (m *Monitor) KeepDays(ctx context.Context) {
+	tick := time.NewTicker(watchEvery)
+	defer tick.Stop()
+	for unsaved := []byte(nil); ctx.Err() == nil; {
+		select {
+		case <-ctx.Done():
+		case <-tick.C:
+		}
+		m.mu.Lock()
+		if body, changed := m.watcher.SaveDays(); changed {
+			unsaved = body
+		}
+		m.mu.Unlock()
+		if unsaved != nil && folder.ReplaceFile(filepath.Join(m.Folder.Config.Dir, DaysFile), string(unsaved)) == nil {
+			unsaved = nil
+		}
+	}
+}
+
+// clockIsBorneOut reports whether the ledger's time, which no single clock moves, lies within the last day.
+func (m *Monitor) clockIsBorneOut(f health.Facts) bool {
+	conn := m.Member.Connection()
+	return conn != nil && f.Clock.Moved == 0 && casework.Elapsed(f.Now, conn.Ledger().Status().Time.Time()) < 24*time.Hour
+}
+
+// Watch is the whole federation as this node knows it.
+func (m *Monitor) Watch(ctx context.Context, by casework.Actor) (health.Watch, error) {
+	if err := m.Folder.Allow(ctx, by, access.Watch); err != nil {
+		return health.Watch{}, err
+	}
+	return m.watch(), nil
+}
+
+func (m *Monitor) watch() health.Watch {
+	facts, _ := m.examine()
+	plates, err := m.Names.Nameplates()
+	if err != nil { // codes then stand for names
+		m.Folder.Log.Warn("the names of the balai cannot be read", "err", err)
+	}
+	names := map[casework.BalaiCode]health.Nameplate{}
+	for code, plate := range plates {
+		names[code] = health.Nameplate(plate)
+	}
+	late := m.countLedger(facts.Now).late
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.watcher.Watch().Completed(names, late)
+}
+
+// Watching returns of which balai by is told when they fall gravely ill.
+func (m *Monitor) Watching(ctx context.Context, by casework.Actor) (access.Watching, error) {
+	if err := m.Folder.Allow(ctx, by, access.Watch); err != nil {
+		return access.Watching{}, err
+	}
+	return m.Accounts.Watching(by.User, m.Folder.ID.Balai())
+}
+
+// SetWatching replaces that. The error is Invalid for a code that is no member's.
+func (m *Monitor) SetWatching(ctx context.Context, by casework.Actor, w access.Watching) (access.Watching, error) {
+	if err := m.Folder.Allow(ctx, by, access.Watch); err != nil {
+		return access.Watching{}, err
+	}
+	if w.Balai = slices.Compact(slices.Sorted(slices.Values(w.Balai))); w.All {
+		w.Balai = nil
+	}
+	members := m.members()
+	if slices.ContainsFunc(w.Balai, func(code casework.BalaiCode) bool { return !slices.Contains(members, code) }) {
+		return access.Watching{}, casework.Faulty(casework.Fault{Field: "balai", Words: "names a balai that is no member of this federation"})
+	}
+	return w, m.Accounts.SetWatching(ctx, by, w)
+}
+
+func (m *Monitor) members() []casework.BalaiCode {
+	facts, _ := m.examine()
+	codes := []casework.BalaiCode{facts.Balai}
+	for _, p := range facts.Peers {
+		codes = append(codes, p.Code)
+	}
+	return codes
+}
+
+// Wards returns what by watches, for the messages. Whoever watches any balai is also told if this node can no longer
+// see it, and if the ledger of all stands still. Names are the ministry's: no word of another node gets into a message.
+func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
+	here := m.Folder.ID.Balai()
+	watching, err := m.Accounts.Watching(by.User, here)
+	if err != nil || !watching.All && len(watching.Balai) == 0 {
+		return nil, err
+	}
+	names := map[casework.BalaiCode]casework.Label{
+		health.OwnLine:    {ID: "sambungan " + string(here) + " ke balai lain", EN: "the line of " + string(here) + " to the other balai"},
+		health.Federation: {ID: "buku besar bersama", EN: "the ledger of all balai"},
+	}
+	for _, code := range m.members() {
+		if name := folder.BalaiName(code); watching.Has(code) {
+			names[code] = casework.Label{ID: name, EN: name}
+		}
+	}
+	m.mu.Lock()
+	lasting := m.watcher.Lasting()
+	m.mu.Unlock()
+	for code, name := range names {
+		ill, known := lasting[code]
+		wards = append(wards, alert.Ward{Key: string(code), Name: name, Ill: ill, Known: known})
+	}
+	return wards, nil
+}
