@@ -14,7 +14,7 @@ import (
 )
 
 // bytesMoved returns what each node has sent and received so far, with TLS, once none has anything left to pass on.
-func (g group) bytesMoved(t *testing.T) (sent, received []uint64) {
+func (g group) bytesMoved(t testing.TB) (sent, received []uint64) {
 	t.Helper()
 	var last []uint64
 	var since time.Time
@@ -36,10 +36,7 @@ func (g group) bytesMoved(t *testing.T) (sent, received []uint64) {
 
 // Forty-one nodes say nothing but statements. Each states one, alone, so that no two share a packet; then each
 // compares once. A day is eight statements of each, twice what a quiet node makes, and the comparisons of the profile.
-func TestStatementsOfADayAtFortyOneNodes(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+func BenchmarkStatementsOfADay(t *testing.B) {
 	const statementsADay, goal = 8, 1e6
 	body, err := os.ReadFile("../node/health/testdata/statement-1.json") // with every field, and two findings
 	if err != nil {
@@ -103,7 +100,8 @@ func TestStatementsOfADayAtFortyOneNodes(t *testing.T) {
 	measure("each compares", float64(24*time.Hour/federation.CompareEvery(federation.WAN, len(all))), func(i int, n *node) {
 		n.gossip.CompareWith(codes[(i+7)%len(all)])
 	})
-	t.Logf("a day: at most %.0f bytes sent and %.0f received by one node", slices.Max(sent), slices.Max(received))
+	t.ReportMetric(slices.Max(sent), "sent/day")
+	t.ReportMetric(slices.Max(received), "received/day")
 	if max(slices.Max(sent), slices.Max(received)) > goal {
 		t.Error("statements cost more than 1 MB a day")
 	}

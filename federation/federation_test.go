@@ -70,7 +70,7 @@ func verify(id string, msg, sig []byte) bool {
 }
 
 // ports opens ports for codes without any gossip.
-func ports(t *testing.T, codes ...string) group {
+func ports(t testing.TB, codes ...string) group {
 	t.Helper()
 	var all group
 	for _, id := range codes {
@@ -86,7 +86,7 @@ func ports(t *testing.T, codes ...string) group {
 	return all
 }
 
-func (n *node) listen(t *testing.T, overrides string) {
+func (n *node) listen(t testing.TB, overrides string) {
 	t.Helper()
 	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides})
 	if err != nil {
@@ -101,14 +101,14 @@ func (n *node) listen(t *testing.T, overrides string) {
 }
 
 // know makes every node of g know all of g, as voters.
-func (g group) know(t *testing.T) {
+func (g group) know(t testing.TB) {
 	t.Helper()
 	for _, n := range g {
 		n.knows(t, g)
 	}
 }
 
-func (n *node) knows(t *testing.T, g group) {
+func (n *node) knows(t testing.TB, g group) {
 	t.Helper()
 	var peers []link.Peer
 	for _, m := range g {
@@ -128,7 +128,7 @@ func (n *node) config() federation.Config {
 }
 
 // open starts the gossip of n and ends it with the test.
-func (n *node) open(t *testing.T, c federation.Config) {
+func (n *node) open(t testing.TB, c federation.Config) {
 	t.Helper()
 	g, err := federation.Open(c)
 	if err != nil {
@@ -142,7 +142,7 @@ func (n *node) open(t *testing.T, c federation.Config) {
 	})
 }
 
-func (n *node) close(t *testing.T) {
+func (n *node) close(t testing.TB) {
 	t.Helper()
 	if err := n.gossip.Close(); err != nil {
 		t.Errorf("close the gossip of %s: %v", n.id, err)

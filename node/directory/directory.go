@@ -170,9 +170,15 @@ func (d *Directory) loadOwnProfile(tx casework.Tx, readAwaited awaitedReader) (p
 	return p, err
 }
 
-// Profile returns what this balai says of itself. Anybody may know it: it names
-// nobody, and all balai have it.
-func (d *Directory) Profile(_ context.Context, _ casework.Actor) (Profile, error) {
+// Profile returns what this balai says of itself. The public pages show of it to anybody, for it names
+// nobody; an account of the staff needs the right that its doors name.
+func (d *Directory) Profile(ctx context.Context, by casework.Actor) (Profile, error) {
+	if len(by.Roles) > 0 {
+		may := func(r *casework.Reader) error { return r.May(casework.ReadStatus, nil) }
+		if err := d.cfg.Peek(ctx, by, casework.ReadStatus, "profile of the balai", may); err != nil {
+			return Profile{}, err
+		}
+	}
 	return d.ownProfile()
 }
 

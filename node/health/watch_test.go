@@ -226,3 +226,26 @@ func FuzzDays(f *testing.F) {
 		}
 	})
 }
+
+// Nothing is tuned here. A node looks every five seconds, so half a minute is left for the statement to spread.
+func TestAFaultIsStatedInNinetySeconds(t *testing.T) {
+	for _, code := range []string{"disk.low", "disk.full", "backup.failed", "clock.off"} {
+		var there health.History
+		var teller health.Teller
+		var said health.Statement
+		for s := time.Duration(0); s <= 90*time.Second; s += 5 * time.Second {
+			f := well()
+			if f.Local, f.Now = false, noon.Add(s); s > 0 {
+				faulty[code](&f)
+			}
+			if now := there.Statement(f, there.Examine(f)); teller.Due(f, now) {
+				teller.Told(f, now)
+				said = now
+			}
+		}
+		w := newLookout().pass(30*time.Second, func(f *health.Facts) { f.Peers[4].Said = &said })
+		if b := w.Balais[0]; b.Balai != "LMP" || b.Finds(code) == "" {
+			t.Errorf("%s is not known: %+v", code, b)
+		}
+	}
+}

@@ -43,7 +43,7 @@ func disksThatFill(code string, free *atomic.Uint64) func(*node.Config) {
 	}
 }
 
-// With PROOF=1 nothing is tuned, and the log has the figures of deploy/guide/figures.md.
+// With PROOF=1 nothing is tuned, and the log says how long the country would take.
 func TestDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 	t.Parallel()
 	var free atomic.Uint64
@@ -65,10 +65,9 @@ func TestDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 		}
 		c.Leader()
 	}
-	bks, others := c.Of("BKS"), c.Balai[:3]
+	bks, others, began := c.Of("BKS"), c.Balai[:3], time.Now()
 	allKnow := func(what string, is func(health.Watched) bool) {
 		t.Helper()
-		began := time.Now()
 		for _, b := range others {
 			c.WaitFor(b.Code+" to know "+what, func() bool {
 				seen, _ := watchAt(b).Of("BKS")
@@ -79,7 +78,6 @@ func TestDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 	}
 	allKnow("that there is no backup", func(b health.Watched) bool { return b.Condition == health.Ailing && b.Finds("backup.old") != "" })
 	bks.Backup()
-	allKnow("of the backup", func(b health.Watched) bool { return b.Finds("backup.old") == "" && !b.Vitals.Backup.Made.IsZero() })
 
 	folder := filepath.Join(bks.Dir, "backups")
 	if err := errors.Join(os.RemoveAll(folder), os.WriteFile(folder, nil, 0o600)); err != nil {
@@ -88,19 +86,19 @@ func TestDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 	if bks.Do("admin", http.MethodPost, "/node/backups", nil, nil) == nil {
 		t.Fatal("a backup succeeds without its folder")
 	}
-	allKnow("that a backup failed", func(b health.Watched) bool { return b.Finds("backup.failed") != "" })
-
 	free.Store(1e9)
-	allKnow("that the disk fills", func(b health.Watched) bool { return b.Finds("disk.low") == health.Grave && b.Vitals.Disk == 99 })
-	waitShown(t, c, c.Of("GWA"), "/metrics", `serasi_balai_disk_used_ratio{balai="BKS"} 0.99`, `serasi_balai_condition{balai="BKS",condition="critical"} 1`)
-	free.Store(50e9)
-
 	bks.SetClock(4 * time.Minute)
+	began = time.Now()
+	allKnow("that a backup failed", func(b health.Watched) bool { return b.Finds("backup.failed") != "" })
+	allKnow("that the disk fills", func(b health.Watched) bool { return b.Finds("disk.low") == health.Grave && b.Vitals.Disk == 99 })
 	allKnow("that the clock is wrong", func(b health.Watched) bool {
 		return b.Finds("clock.off") == health.Grave && b.Vitals.Clock != nil && *b.Vitals.Clock > 200
 	})
+	waitShown(t, c, c.Of("GWA"), "/metrics", `serasi_balai_disk_used_ratio{balai="BKS"} 0.99`, `serasi_balai_condition{balai="BKS",condition="critical"} 1`)
+
+	free.Store(50e9)
 	bks.SetClock(0)
-	allKnow("that the clock is right again", func(b health.Watched) bool { return b.Finds("clock.", "disk.") == "" })
+	allKnow("that disk and clock are right again", func(b health.Watched) bool { return b.Finds("clock.", "disk.", "backup.old") == "" })
 	if err := os.Remove(folder); err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +124,7 @@ func TestAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	}, "SRK", "MGL", "GWA")
 	gwa := c.Of("GWA")
 	gwa.Hire("pantau", access.Watcher, "read", "stepup")
-	for _, path := range []string{"/node/status", "/health", "/members", "/directory", "/colleagues", "/cases", "/ledger/events"} {
+	for _, path := range []string{"/node/status", "/health", "/members", "/directory", "/directory/own", "/colleagues", "/cases", "/ledger/events"} {
 		if err := gwa.Do("pantau", http.MethodGet, path, nil, nil); !client.IsStatus(err, http.StatusForbidden) {
 			t.Errorf("a watcher reads %s: %v", path, err)
 		}
@@ -191,7 +189,8 @@ func TestLateHandoffsAreSeenByAll(t *testing.T) {
 	if l := w.Late[0]; l.From != "SRK" || l.To != "MGL" || l.Why != health.Undelivered || mgl.Late != 1 || strings.Contains(string(told), string(offer.ID)) {
 		t.Errorf("%s", told)
 	}
-	gwa.SetClock(0)
 	c.Of("MGL").Start()
+	c.WaitFor("the offer to arrive", func() bool { return len(watchAt(gwa).Late) == 0 })
+	gwa.SetClock(0)
 	c.Check()
 }
