@@ -272,7 +272,7 @@ func federationMember(v *visit, x membership.Member, w health.Watch) templ.Compo
 		ctx = templ.ClearChildren(ctx)
 		b, active := w.Of(x.Code)
 		if !active {
-			b.Name = balaiName(x.Code)
+			b.Name = balaiWords(x.Code)
 		}
 		line := ui.LineProps{Note: words.Dotted(b.Town, string(x.Code))}
 		if x.Standing == "active" || x.Standing == "suspended" || x.Standing == "merged" {

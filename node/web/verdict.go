@@ -29,7 +29,7 @@ func (v *visit) verdictPage() error {
 func (v *visit) showVerdict(f *ui.Form, x membership.Motion) error {
 	return v.show(ui.PageProps{
 		Title: v.t("verdict." + x.Act),
-		Head:  v.t("verdict."+x.Act) + ": " + balaiName(x.Code) + " (" + string(x.Code) + ")",
+		Head:  v.t("verdict."+x.Act) + ": " + balaiWords(x.Code) + " (" + string(x.Code) + ")",
 		Lead:  v.t("verdict." + x.Act + ".more"),
 		Form:  f,
 	}, verdictBody(v, f, x))
