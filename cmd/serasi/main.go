@@ -31,6 +31,7 @@ func main() {
 // run is the whole program; it returns the exit code.
 func run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	a := newApp(args, stdin, stdout, stderr)
+	a.stdin.Reset(untilDone{ctx, stdin})
 	root := a.root()
 	root.SetArgs(args)
 	return a.finish(root.ExecuteContext(ctx))

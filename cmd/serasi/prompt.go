@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +13,42 @@ import (
 
 // Every question has a flag that answers it, and --no-input asks none. Secrets
 // come from a file or from stdin, never from the command line.
+
+// await returns what wait does, or at once when ctx ends, which is what Ctrl-C does. No read of
+// stdin can be cancelled, so that one is left to the end of the process.
+func await(ctx context.Context, wait func() ([]byte, error)) ([]byte, error) {
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	var b []byte
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		b, err = wait()
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return b, err
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// untilDone is stdin for all verbs: whatever waits for it ends with ctx.
+type untilDone struct {
+	ctx  context.Context
+	from io.Reader
+}
+
+func (u untilDone) Read(p []byte) (int, error) {
+	b, err := await(u.ctx, func() ([]byte, error) {
+		own := make([]byte, len(p)) // p is the caller's again when ctx ends
+		n, err := u.from.Read(own)
+		return own[:n], err
+	})
+	return copy(p, b), err
+}
 
 // need fills *value by asking, unless its flag did.
 func (a *app) need(value *string, flag, question string) error {
@@ -39,6 +76,9 @@ func (a *app) ask(flag, question string) (string, error) {
 	}
 	if err != nil {
 		a.tell("")
+		if errors.Is(err, context.Canceled) {
+			return "", err
+		}
 		return "", usage("--"+flag, "%s", a.t("wajib diisi; tidak ada yang menjawab", "is needed; nobody answers"))
 	}
 	return strings.TrimRight(line, "\r\n"), nil
@@ -51,6 +91,9 @@ func (a *app) secret(path, flag, question string) ([]byte, error) {
 		return a.askSecret(flag, question)
 	case "-":
 		b, err := io.ReadAll(io.LimitReader(a.stdin, 64<<10))
+		if errors.Is(err, context.Canceled) {
+			return nil, err
+		}
 		if err != nil || len(b) == 0 {
 			return nil, usage("--"+flag, "%s", a.t("stdin kosong", "stdin is empty"))
 		}
@@ -72,8 +115,14 @@ func (a *app) askSecret(flag, question string) ([]byte, error) {
 		line, err := a.ask(flag, question)
 		return []byte(line), err
 	}
+	fd := int(a.typed.Fd())
+	echoing, err := term.GetState(fd)
+	if err != nil {
+		return nil, fmt.Errorf("read from the terminal: %w", err)
+	}
 	a.say("%s: ", question)
-	b, err := term.ReadPassword(int(a.typed.Fd()))
+	b, err := await(a.verb.Context(), func() ([]byte, error) { return term.ReadPassword(fd) })
+	err = errors.Join(err, term.Restore(fd, echoing)) // ReadPassword does it only when it returns
 	a.tell("")
 	if err != nil {
 		return nil, fmt.Errorf("read from the terminal: %w", err)

@@ -137,39 +137,40 @@ type terminal struct {
 	seen int // bytes that were answered
 }
 
-func (d *typist) open(line string) *terminal {
-	d.t.Helper()
+func (d *typist) open(line string) *terminal { return openTerminal(d.t, line, d.shell(line)) }
+
+func openTerminal(t *testing.T, line string, cmd *exec.Cmd) *terminal {
+	t.Helper()
 	keys, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
 	if err != nil {
-		d.t.Fatal(err)
+		t.Fatal(err)
 	}
 	n, err := unix.IoctlGetInt(int(keys.Fd()), unix.TIOCGPTN)
 	if err == nil {
 		err = unix.IoctlSetPointerInt(int(keys.Fd()), unix.TIOCSPTLCK, 0)
 	}
 	if err != nil {
-		d.t.Fatal(err)
+		t.Fatal(err)
 	}
 	screen, err := os.OpenFile(fmt.Sprintf("/dev/pts/%d", n), os.O_RDWR|unix.O_NOCTTY, 0)
 	if err != nil {
-		d.t.Fatal(err)
+		t.Fatal(err)
 	}
-	p := &terminal{t: d.t, line: strings.TrimSpace(line), keys: keys, closed: make(chan struct{})}
-	p.cmd = d.shell(line)
+	p := &terminal{t: t, line: strings.TrimSpace(line), cmd: cmd, keys: keys, closed: make(chan struct{})}
 	p.cmd.Env = append(os.Environ(), "TERM=xterm", "TZ=Asia/Jakarta")
 	p.cmd.Stdin, p.cmd.Stdout, p.cmd.Stderr = screen, screen, screen
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
 	if err := p.cmd.Start(); err != nil {
-		d.t.Fatal(err)
+		t.Fatal(err)
 	}
 	if err := screen.Close(); err != nil {
-		d.t.Fatal(err)
+		t.Fatal(err)
 	}
 	go func() { // ends when the command has closed its terminal
 		defer close(p.closed)
 		_, _ = io.Copy(p, keys)
 	}()
-	d.t.Cleanup(func() {
+	t.Cleanup(func() {
 		_ = p.cmd.Process.Kill() // it has ended, if all went well
 		<-p.closed
 		_ = keys.Close()
