@@ -4,8 +4,9 @@ GO          ?= go
 LINT        := golangci-lint
 LINT_VER    := v2.15.0
 NFPM_VER    := v2.44.0
-VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
-LDFLAGS     := -s -w -X main.version=$(VERSION)
+VERSION     ?= $(shell git describe --tags --always --dirty --abbrev=8 2>/dev/null || echo dev)
+MADE        := $(shell sh deploy/made.sh)
+LDFLAGS     := -s -w -X main.version=$(VERSION) -X main.committed=$(MADE)
 DEMO        ?= demo-data
 PROGRAM     := bin/serasi
 
@@ -57,7 +58,7 @@ proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-pac
 
 ## gate: the part of the proof that every change must pass after lint and test, chosen so that
 ## two slow cores do all three in 45 minutes
-GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$
+GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^rollout$$
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff
 gate: prove-deaths prove-histories
 	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
@@ -190,15 +191,19 @@ clean:
 	rm -rf bin
 
 ## dist: what operators install, in bin/dist: stripped binaries, Debian packages, SBOM, checksums.
-## Two builds of one commit are the same to the byte.
+## RELEASE is the text that officers sign. Two builds of one commit by one version of Go are
+## the same to the byte.
 ARCHES      ?= amd64 arm64
 EPOCH       := $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 DEB_VERSION  = $(shell sh deploy/debian/version)
 dist: bin/nfpm-$(NFPM_VER)
 	rm -rf bin/dist && mkdir -p bin/dist
+	@printf 'SERASI release 1\nversion %s\ncommit %s\nmade %s\ngo %s\n' '$(VERSION)' "$$(git rev-parse HEAD)" '$(MADE)' "$$($(GO) env GOVERSION)" >bin/dist/RELEASE
 	@set -e; for arch in $(ARCHES); do \
-	  GOOS=linux GOARCH=$$arch $(GO) build -buildvcs=false -ldflags '$(LDFLAGS) -X main.installed=yes -buildid=' -o bin/dist/serasi-linux-$$arch ./cmd/serasi; \
+	  GOOS=linux GOARCH=$$arch GOAMD64=v1 GOARM64=v8.0 $(GO) build -buildvcs=false -ldflags '$(LDFLAGS) -X main.installed=yes -buildid=' -o bin/dist/serasi-linux-$$arch ./cmd/serasi; \
 	  ARCH=$$arch DEB_VERSION=$(DEB_VERSION) SOURCE_DATE_EPOCH=$(EPOCH) sh deploy/debian/pack bin/nfpm-$(NFPM_VER) bin/dist/; \
+	  echo build linux/$$arch $$(wc -c <bin/dist/serasi_$(DEB_VERSION)_$$arch.deb) \
+	    $$(sha256sum bin/dist/serasi_$(DEB_VERSION)_$$arch.deb bin/dist/serasi-linux-$$arch | cut -c-64) >>bin/dist/RELEASE; \
 	done
 	$(GO) run -buildvcs=false ./cmd/serasi version --sbom >bin/dist/serasi.cdx.json
 	cd bin/dist && sha256sum * >SHA256SUMS

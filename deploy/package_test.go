@@ -1,14 +1,20 @@
 package deploy_test
 
 import (
+	"bytes"
+	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"serasi/node/upgrade"
 )
 
 // Every file that the package takes along is there, and readable for all however
@@ -16,16 +22,20 @@ import (
 func TestPackageIsWhole(t *testing.T) {
 	conf := parse[struct {
 		Contents []struct {
-			Src, Dst string
-			FileInfo struct{ Mode int } `yaml:"file_info"`
+			Src, Dst, Type string
+			FileInfo       struct{ Mode int } `yaml:"file_info"`
 		}
 		Scripts map[string]string
+		Depends []string
 	}](t, read(t, "debian/nfpm.yaml"))
 	if len(conf.Contents) < 5 || len(conf.Scripts) != 3 {
 		t.Fatalf("%+v", conf)
 	}
+	if !slices.Contains(conf.Depends, "ca-certificates") {
+		t.Error("without roots no mail server, gateway or ACME service is trusted")
+	}
 	for _, c := range conf.Contents {
-		if c.Src == "" {
+		if c.Src == "" || c.Type == "tree" {
 			continue // a folder
 		}
 		if c.FileInfo.Mode != 0o644 && c.FileInfo.Mode != 0o755 {
@@ -37,6 +47,34 @@ func TestPackageIsWhole(t *testing.T) {
 	}
 	for _, path := range conf.Scripts {
 		tool(t, "..", "sh", "-n", path)
+	}
+}
+
+func TestThePackagedGuideHasAllThatItLinksTo(t *testing.T) {
+	packed := filepath.Join(t.TempDir(), "guide")
+	tool(t, "..", "sh", "deploy/debian/guide", packed)
+	checkLinks(t, packed)
+}
+
+// checkLinks follows every link of every page in a folder; none may lead out of it.
+func checkLinks(t *testing.T, folder string) {
+	t.Helper()
+	docs, links := os.DirFS(folder), 0
+	must(t, fs.WalkDir(docs, ".", func(page string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(page) != ".md" {
+			return err
+		}
+		text, err := fs.ReadFile(docs, page)
+		for _, link := range regexp.MustCompile(`\]\(([\w.][\w./-]*\.[a-zA-Z]+)[)#]`).FindAllSubmatch(text, -1) {
+			links++
+			if _, err := fs.Stat(docs, filepath.Join(filepath.Dir(page), string(link[1]))); err != nil {
+				t.Errorf("%s links to %s, which is not in the package", page, link[1])
+			}
+		}
+		return err
+	}))
+	if links < 20 {
+		t.Errorf("only %d links: the search does not look where they are", links)
 	}
 }
 
@@ -87,6 +125,12 @@ func TestPackageKeepsTheData(t *testing.T) {
 	if !strings.Contains(installed("usr/bin/serasi"), "1.0") || installed("usr/lib/systemd/system/serasi.service") == "" {
 		t.Fatal("the first version is not installed")
 	}
+	checkLinks(t, filepath.Join(root, "usr/share/doc/serasi"))
+	deb, err := os.ReadFile(one)
+	must(t, err)
+	if err := upgrade.Unpack(io.Discard, bytes.NewReader(deb), upgrade.Build{Program: upgrade.Checksum([]byte(installed("usr/bin/serasi")))}); err != nil {
+		t.Errorf("serasi upgrade does not find the program in the package: %v", err)
+	}
 	if called, err := os.ReadFile(filepath.Join(box, "called")); err != nil || !regexp.MustCompile(`adduser --system .* serasi`).Match(called) {
 		t.Errorf("no account was made: %s %v", called, err)
 	}
@@ -128,7 +172,7 @@ func pack(t *testing.T, program, version string) string {
 	from := t.TempDir()
 	must(t, os.MkdirAll(filepath.Join(from, "bin", "dist"), 0o755))
 	must(t, os.Link(program, filepath.Join(from, "bin", "dist", "serasi-linux-amd64")))
-	for _, name := range []string{"deploy", "CHANGELOG.md"} {
+	for _, name := range []string{"deploy", "node", "federation", "replication", "README.md", "CHANGELOG.md"} {
 		at, err := filepath.Abs("../" + name)
 		must(t, err)
 		must(t, os.Symlink(at, filepath.Join(from, name)))

@@ -33,6 +33,7 @@ if [ -n "$tag" ] && git rev-parse -q --verify "refs/tags/$tag" >/dev/null; then
     exit 1
 fi
 from=$(git rev-parse HEAD)
+made=$(sh deploy/made.sh)
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 trap 'exit 1' HUP INT TERM
@@ -44,6 +45,7 @@ git archive "$from" | tar -x -C "$scratch/tree"
     find . -name '*.go' -exec sed -E -i.old "s#^([[:space:]]*|import )([A-Za-z0-9_.]+ )?\"serasi/([^\"]*)\"\$#\\1\\2\"$module/\\3\"#" {} +
     sed -i.old "s#^module serasi\$#module $module#" go.mod
     sed -i.old "s#^var released = \"\"#var released = \"$from\"#" cmd/serasi/version.go
+    sed -i.old "s#^var committed = \"\"#var committed = \"$made\"#" cmd/serasi/version.go
     find . -name '*.old' -delete
     gofmt -w cmd deploy federation node replication # imports are in order again
 )

@@ -41,6 +41,7 @@ import (
 	"serasi/node/search"
 	"serasi/node/trace"
 	"serasi/node/training"
+	"serasi/node/upgrade"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 	"serasi/replication"
@@ -71,6 +72,7 @@ type Node struct {
 	requests  *request.Service
 	privacy   *access.Privacy
 	once      *once.Book
+	releases  *upgrade.Service
 	alerts    []*alert.Sender
 	keepers   room.Keepers
 
@@ -133,6 +135,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.gatherKeepers,
 		n.gatherAnswers,
 		n.openAlerts,
+		n.openReleases,
 		n.openMonitor,
 		n.openTraining,
 		n.openMember, // other balai can call from here on
@@ -166,6 +169,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { house.run(ctx) })
 	all.Go(func() { house.destroyOld(ctx) })
 	all.Go(func() { n.backups.Run(ctx) })
+	all.Go(func() { n.releases.Run(ctx) })
 	all.Go(func() { n.monitor.Run(ctx) })
 	all.Go(func() { n.monitor.ProbeDisk(ctx) })
 	all.Go(func() { n.monitor.KeepDays(ctx) })

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // app is one run of the program. One goroutine uses it, except for tell.
@@ -43,6 +44,8 @@ type app struct {
 	rootKey []byte   // passphrase that was typed for it
 
 	movesPorts bool // the node that is made need not have the usual ports
+
+	caller *client.Client // carries the token of whoever asks, once a verb has needed it
 
 	verb  *cobra.Command // what runs
 	began bool           // the command line was understood
@@ -156,7 +159,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 		a.doctorVerb(), a.watchVerb(), a.watchingVerb(), a.supportVerb(), a.offline(a.restoreVerb(), true), a.reviewVerb(),
 		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false), a.reassignVerb(), a.timeVerb(),
 	)
-	under("program", a.t("Program ini:", "This program:"), a.demoVerb(), a.benchVerb(), a.versionVerb())
+	under("program", a.t("Program ini:", "This program:"), a.demoVerb(), a.benchVerb(), a.versionVerb(), a.releaseVerb(), a.upgradeVerb())
 	root.SetHelpCommandGroupID("program")
 	root.SetCompletionCommandGroupID("program")
 }

@@ -118,6 +118,7 @@ func (a *app) signedIn() (*client.Client, error) {
 		return nil, err
 	}
 	c.Token, err = a.bearer()
+	a.caller = c
 	return c, err
 }
 

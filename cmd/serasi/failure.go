@@ -8,8 +8,10 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node"
 	"serasi/node/client"
@@ -65,6 +67,9 @@ func (a *app) finish(err error) int {
 		return exitGood
 	}
 	f := a.explain(err)
+	if f.hint == "" && client.IsStatus(err, http.StatusForbidden) {
+		f.hint = a.whoWasRefused()
+	}
 	if f.words != "" {
 		a.tell("serasi: %s", f.Error())
 	}
@@ -72,6 +77,24 @@ func (a *app) finish(err error) int {
 		a.tell("%s", f.hint)
 	}
 	return f.code
+}
+
+// whoWasRefused names the account behind a refusal: the token in the data folder is of whoever signed in last.
+func (a *app) whoWasRefused() string {
+	if a.caller == nil {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	defer cancel()
+	me, err := a.caller.Me(ctx)
+	if err != nil {
+		return ""
+	}
+	who := plainText(me.Name + " (" + strings.Join(me.Roles, ", ") + ")")
+	if a.tokenFile != "" || os.Getenv("SERASI_TOKEN") != "" {
+		return fmt.Sprintf(a.t("Token ini milik %s.", "This token is that of %s."), who)
+	}
+	return fmt.Sprintf(a.t("Yang sedang masuk: %s. Untuk akun lain: %s", "%s is signed in. For another account: %s"), who, a.command("sign-in", "--login", "LOGIN"))
 }
 
 // explain returns the failure in err, or makes one for an error without an exit code.

@@ -36,6 +36,7 @@ const cheapHashes = "TEST_CHEAP_HASHES"
 // hundred times, and argon2 is slow on purpose.
 func scriptedMain() {
 	cheapenHashes()
+	behindScript()
 	main()
 }
 
@@ -75,12 +76,13 @@ func TestScripts(t *testing.T) {
 			e.Setenv("TMPDIR", e.WorkDir)
 			e.Setenv("GOGC", os.Getenv("GOGC"))
 			e.Setenv("TZ", "Asia/Jakarta")
-			e.Values[trafficKey{}] = &traffic{}
+			e.Values[trafficKey{}], e.Values[testKey{}] = &traffic{}, e.T()
 			return nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exitsWith, "until": until, "value": value, "ports": ports, "spoil": spoil, "admit": admit,
 			"approve": approve, "review": passReview, "before": before, "onetime": onetime, "traffic": keepTraffic, "disk": disk,
+			"dist": makeDist,
 		},
 		Condition: func(name string) (bool, error) {
 			proof := wait.Proof()

@@ -166,6 +166,8 @@ var asking = map[string]struct {
 	"leave":          {casework.LeaveGroup, ""},
 	"member suspend": {casework.ManageNode, "MGL --officer o.key --passphrase-file KEY"},
 
+	"release list": {casework.ReadStatus, ""},
+
 	"review show": {casework.ReadStatus, ""},
 	"status":      {casework.ReadStatus, ""}, "doctor": {casework.ReadStatus, ""}, "outbox": {casework.ReadStatus, ""}, "federation": {casework.ReadStatus, ""},
 	"member list": {casework.ReadStatus, ""}, "member show": {casework.ReadStatus, "MGL"}, "ledger head": {casework.ReadStatus, ""}, "ledger log": {casework.ReadStatus, ""},
@@ -179,6 +181,8 @@ var aside = map[string]string{
 		rejoin restore run version`,
 	"is for everybody, or about oneself":              "today first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,
+
+	"takes a release: see the script release": "release~sign release~withdraw upgrade",
 
 	"is done as handoff accept is": `handoff~answer handoff~ask handoff~cancel handoff~close handoff~confirm-cancel handoff~decline handoff~depart handoff~hold
 		handoff~redirect handoff~report handoff~start handoff~wait handoff~withdraw`,

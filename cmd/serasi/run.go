@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"runtime/debug"
 
 	"github.com/spf13/cobra"
 
@@ -69,6 +70,8 @@ type runner struct {
 	now   nodeSettings
 	level *slog.LevelVar
 	log   *slog.Logger
+
+	trials trials
 }
 
 func (a *app) newRunner(cmd *cobra.Command, now nodeSettings) *runner {
@@ -87,12 +90,20 @@ func levelOf(name string) slog.Level {
 	return map[string]slog.Level{"debug": slog.LevelDebug, "warn": slog.LevelWarn, "error": slog.LevelError}[name] // else info, which is 0
 }
 
-// run keeps a node running until ctx ends. It reopens a node that asks for it, and returns
-// if the node cannot go on.
+// run keeps a node running until ctx ends. It reopens a node that asks for it, lets a new
+// program have its trial, and returns if the node cannot go on.
 func (r *runner) run(ctx context.Context, cfg node.Config) error {
-	for {
+	for due := r.resumeTrial(ctx); ; {
+		if due {
+			if err := r.try(ctx); err != nil || ctx.Err() != nil {
+				return err
+			}
+		}
 		err := r.openAndRun(ctx, &cfg)
-		switch {
+		switch due = errors.Is(err, errTrial); {
+		case due:
+			r.tell(r.t("Simpul mencoba program baru, %s.", "The node tries the new program, %s."), r.trials.last.Version)
+			debug.FreeOSMemory() // this process only watches now
 		case errors.Is(err, node.ErrAgain):
 			r.tell("%s", r.t("Simpul membuka diri lagi; sebabnya di log.", "The node opens again; its log says why."))
 			r.log.Warn("the node is opened again", "why", err)
@@ -114,13 +125,13 @@ func (r *runner) run(ctx context.Context, cfg node.Config) error {
 func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
 	node.KeepWithinMemory()
 	n, err := node.Open(*cfg)
-	if err != nil {
+	if err := r.wentBack(err); err != nil {
 		return err
 	}
 	r.tell(r.t("Simpul %s berjalan di %s; Ctrl-C untuk berhenti.", "Node %s runs at %s; Ctrl-C to stop."), n.Code(), n.URL())
 	r.greet(ctx, n)
 	stop := r.onSIGHUP(func() { r.reload(n, cfg) })
-	err = n.Run(ctx)
+	err = r.runUntilTrial(ctx, n)
 	stop()
 	return errors.Join(err, n.Close())
 }

@@ -175,6 +175,7 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 		PeopleURL:    c.PeopleURL,
 		PeopleProxy:  c.PeopleProxy,
 		Version:      version,
+		Made:         madeAt(),
 		Traces:       c.Traces,
 		Ask:          func() ([]byte, error) { return a.rootPassphrase(c.PassphraseFile) },
 		Public: node.Public{

@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -15,6 +16,24 @@ import (
 // released is the commit of main that a release branch was made from; deploy/release.sh
 // writes it there. A module that was fetched does not know it.
 var released = ""
+
+// committed is the time of the newest commit in this program's history, if the Makefile or
+// deploy/release.sh has said it.
+var committed = ""
+
+// madeAt is the time by which of two programs one is the newer; zero if this one does not know.
+func madeAt() time.Time {
+	text := committed
+	if info, ok := debug.ReadBuildInfo(); ok && text == "" {
+		for _, s := range info.Settings {
+			if s.Key == "vcs.time" {
+				text = s.Value
+			}
+		}
+	}
+	at, _ := time.Parse(time.RFC3339, text)
+	return at
+}
 
 // versionOf is the version of this program: what the Makefile said, else what the go
 // command noted, written as the Makefile would.
@@ -62,14 +81,15 @@ func (a *app) versionVerb() *cobra.Command {
 			}
 			ledger, store := node.KnownVersions()
 			v := struct {
-				Version string `json:"version"`
-				Commit  string `json:"commit,omitempty"`
-				Go      string `json:"go"`
-				System  string `json:"system"`
-				Ledger  int    `json:"ledger"`
-				Store   int    `json:"store"`
-			}{version, builtFrom(), runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, ledger, store}
-			return a.facts(v, "SERASI", v.Version, "Commit", v.Commit, "Go", v.Go, a.t("Sistem", "System"), v.System,
+				Version string    `json:"version"`
+				Commit  string    `json:"commit,omitempty"`
+				Made    time.Time `json:"made,omitzero"`
+				Go      string    `json:"go"`
+				System  string    `json:"system"`
+				Ledger  int       `json:"ledger"`
+				Store   int       `json:"store"`
+			}{version, builtFrom(), madeAt(), runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, ledger, store}
+			return a.facts(v, "SERASI", v.Version, "Commit", v.Commit, a.t("Dibuat", "Made"), when(v.Made), "Go", v.Go, a.t("Sistem", "System"), v.System,
 				a.t("Buku besar sampai versi", "Ledger up to version"), number(v.Ledger), a.t("Format data", "Format of the data"), number(v.Store))
 		},
 	}

@@ -21,10 +21,14 @@ type vote struct {
 	dry                                              bool
 }
 
+func (a *app) officerFlags(cmd *cobra.Command, v *vote) {
+	cmd.Flags().StringVar(&v.officer, "officer", "", a.t("berkas kunci petugas", "file of the officer key"))
+	cmd.Flags().StringVar(&v.pass, "passphrase-file", "", a.t("berkas sandinya; - untuk stdin", "file of its passphrase; - for stdin"))
+}
+
 func (a *app) voteFlags(cmd *cobra.Command, v *vote) {
+	a.officerFlags(cmd, v)
 	f := cmd.Flags()
-	f.StringVar(&v.officer, "officer", "", a.t("berkas kunci petugas", "file of the officer key"))
-	f.StringVar(&v.pass, "passphrase-file", "", a.t("berkas sandinya; - untuk stdin", "file of its passphrase; - for stdin"))
 	f.StringVar(&v.signature, "signature", "", a.t("berkas dari serasi officer sign, di tempat --officer", "file from serasi officer sign, in place of --officer"))
 	f.StringVar(&v.motionOut, "motion-out", "", a.t("tulis yang harus ditandatangani ke berkas, untuk petugas di tempat lain", "write what is to be signed to a file, for officers elsewhere"))
 	a.dryRunFlag(cmd, &v.dry)

@@ -5,6 +5,9 @@ platform: linux
 version: ${DEB_VERSION}
 version_schema: none
 section: net
+# serasi upgrade takes the program out of the package where there is no dpkg, and reads only gzip.
+deb:
+  compression: gzip
 priority: optional
 maintainer: SERASI <serasi@localhost>
 description: |
@@ -14,6 +17,7 @@ description: |
 depends:
   - systemd (>= 252)
   - adduser
+  - ca-certificates
 recommends:
   - systemd-timesyncd | time-daemon
   - ca-certificates
@@ -33,12 +37,9 @@ contents:
     dst: /etc/serasi/serasi.yaml
     type: config|noreplace
     file_info: {mode: 0644}
-  - src: ./deploy/guide/panduan.md
-    dst: /usr/share/doc/serasi/panduan.md
-    file_info: {mode: 0644}
-  - src: ./deploy/guide/guide.md
-    dst: /usr/share/doc/serasi/guide.md
-    file_info: {mode: 0644}
+  - src: ./bin/debian/guide
+    dst: /usr/share/doc/serasi
+    type: tree # with the modes that the script guide gives it
   - src: ./bin/debian/changelog.gz
     dst: /usr/share/doc/serasi/changelog.gz
     file_info: {mode: 0644}

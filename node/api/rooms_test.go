@@ -12,5 +12,6 @@ type addedRoom struct {
 func (w *world) addedRooms() []addedRoom {
 	return []addedRoom{
 		{"outreach", func() api.Calls { return api.OutreachCalls(w.newOutreach()) }, everyOutreachCall},
+		{"releases", func() api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall},
 	}
 }

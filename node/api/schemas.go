@@ -20,6 +20,7 @@ var publishedNames = map[string]string{
 	"care.Board":             "PageHouseView",
 	"care.File":              "CareFile",
 	"care.Moment":            "CareMoment",
+	"council.Approval":       "OfficerApproval",
 	"danger.Lowered":         "DangerLowered",
 	"danger.Lowering":        "DangerLowering",
 	"danger.Mark":            "DangerMark",
@@ -43,6 +44,8 @@ var publishedNames = map[string]string{
 	"letter.Step":            "LetterStep",
 	"letter.Verdict":         "LetterVerdict",
 	"letter.View":            "LetterView",
+	"upgrade.Release":        "ProgramRelease",
+	"upgrade.Releases":       "ProgramReleases",
 	"report.Signature":       "ReportSignature",
 
 	// A type without a name of its own, such as a list, is keyed by the name that it would get.

@@ -2065,6 +2065,24 @@ func (c *Client) Register(ctx context.Context, in RegistrationInput) (Page[Regis
 	return call[Page[Registered]](ctx, c, Request{Method: "POST", Path: "/api/v1/registrations", Body: in})
 }
 
+// ListReleases calls GET /api/v1/releases.
+// New versions of the program: who has signed each, who has fetched it and who runs it.
+func (c *Client) ListReleases(ctx context.Context) (ProgramReleases, error) {
+	return call[ProgramReleases](ctx, c, Request{Method: "GET", Path: "/api/v1/releases"})
+}
+
+// HandInPackage calls POST /api/v1/releases/pieces.
+// Hand in the next piece of a package that an officer has signed.
+func (c *Client) HandInPackage(ctx context.Context, in PackagePiece) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/releases/pieces", Body: in}, nil)
+}
+
+// SignRelease calls POST /api/v1/releases/signatures.
+// Hand in an officer's signature on a release, or on its withdrawal; it goes to all members.
+func (c *Client) SignRelease(ctx context.Context, in ReleaseSignature) (ProgramReleases, error) {
+	return call[ProgramReleases](ctx, c, Request{Method: "POST", Path: "/api/v1/releases/signatures", Body: in})
+}
+
 // Reply calls POST /api/v1/replies.
 // For a partner: answer a letter with its reply code.
 func (c *Client) Reply(ctx context.Context, in ReplyInput) error {

@@ -1028,6 +1028,13 @@ type Correction struct {
 	Gone  int    `json:"gone"`
 }
 
+// Council is the schema Council of the OpenAPI document.
+type Council struct {
+	Federation string   `json:"federation"`
+	K          int      `json:"k"`
+	Officers   []string `json:"officers"`
+}
+
 // Counted is the schema Counted of the OpenAPI document.
 type Counted struct {
 	ID       string    `json:"id"`
@@ -3578,6 +3585,12 @@ type Officer struct {
 	Public string `json:"public"` // Ed25519, hex
 }
 
+// OfficerApproval is the schema OfficerApproval of the OpenAPI document.
+type OfficerApproval struct {
+	Officer   string `json:"officer"`
+	Signature string `json:"signature"`
+}
+
 // Official is the schema Official of the OpenAPI document.
 type Official struct {
 	From   string `json:"from,omitempty"`
@@ -3764,6 +3777,13 @@ type OwnNote struct {
 	Kind       string    `json:"kind,omitempty"`       // progress, visit or incident; without it: progress
 	TellWorker bool      `json:"tellWorker,omitempty"` // The social worker gets a task to read it. An incident waits for them anyway
 	Text       string    `json:"text"`
+}
+
+// PackagePiece is the schema PackagePiece of the OpenAPI document.
+type PackagePiece struct {
+	Data    []byte `json:"data"`    // At most 512 KiB
+	Offset  int64  `json:"offset"`  // At most as many bytes as the node has already
+	Package string `json:"package"` // Its SHA-256, as the manifest has it
 }
 
 // PageHouseView is the schema PageHouseView of the OpenAPI document.
@@ -4079,6 +4099,26 @@ type Profile struct {
 	Updated      time.Time `json:"updated,omitzero"`
 	Version      uint64    `json:"version,omitempty"`
 	Registers    Registers `json:"registers,omitzero"`
+}
+
+// ProgramRelease is the schema ProgramRelease of the OpenAPI document.
+type ProgramRelease struct {
+	Version   string            `json:"version"`
+	Made      time.Time         `json:"made"`
+	State     string            `json:"state"`
+	Text      string            `json:"text"`      // The manifest, which officers sign
+	Approvals []OfficerApproval `json:"approvals"` // Of today's officers
+	Here      map[string]int64  `json:"here"`      // Bytes of its packages at this node, by platform
+	Fetched   []string          `json:"fetched"`   // Members that say they hold the package for their platform
+	Running   []string          `json:"running"`   // Members that say they run it
+}
+
+// ProgramReleases is the schema ProgramReleases of the OpenAPI document.
+type ProgramReleases struct {
+	Council Council          `json:"council"`       // Whose signatures count
+	Version string           `json:"version"`       // Of the program that this node runs
+	Made    time.Time        `json:"made,omitzero"` // Of that program
+	Items   []ProgramRelease `json:"items"`         // The newest first. Only the first that is signed travels
 }
 
 // Programme is the schema Programme of the OpenAPI document.
@@ -4627,7 +4667,16 @@ type Relative struct {
 type Release struct {
 	Fetched    string `json:"fetched,omitempty"`    // Newest signed version that lies there whole and checked
 	Installing string `json:"installing,omitempty"` // Version that somebody is installing now
-	Running    string `json:"running,omitempty"`    // Signed version whose checksum the running program has
+	Running    string `json:"running,omitempty"`    // Its version, if that is a signed release
+	Waits      bool   `json:"waits,omitempty"`      // What it has fetched is newer than what it runs
+	Withdrawn  bool   `json:"withdrawn,omitempty"`  // It runs a release that was withdrawn
+}
+
+// ReleaseSignature is the schema ReleaseSignature of the OpenAPI document.
+type ReleaseSignature struct {
+	Approval OfficerApproval `json:"approval"`
+	Text     string          `json:"text"`               // The manifest
+	Withdraw bool            `json:"withdraw,omitempty"` // It was signed as a withdrawal
 }
 
 // RelocateInput is the schema RelocateInBody of the OpenAPI document.

@@ -7,6 +7,7 @@ package council
 
 import (
 	"crypto/ed25519"
+	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
 	"slices"
@@ -17,6 +18,13 @@ type Council struct {
 	Federation string   `json:"federation"` // its id, in hex
 	K          int      `json:"k"`          // so many must sign
 	Officers   []string `json:"officers"`   // their public keys, in hex
+}
+
+// Fingerprint is what two people compare by telephone to know that they mean the same officers.
+// Machines keep it, so it stays as it is.
+func (c Council) Fingerprint() string {
+	s := sha256.Sum256(fmt.Appendf(nil, "SERASI council v1\x00%q %d %q", c.Federation, c.K, slices.Sorted(slices.Values(c.Officers))))
+	return fmt.Sprintf("%x-%x-%x-%x-%x-%x", s[0:2], s[2:4], s[4:6], s[6:8], s[8:10], s[10:12])
 }
 
 // A Text is what officers are asked to sign.

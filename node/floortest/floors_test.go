@@ -24,13 +24,13 @@ const top = "../.."
 // review. Whoever may import node/casework may import its parts, too.
 var floors = map[string][]string{
 	"cmd/otherday":            {},
-	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "testdata"},
+	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "node/council", "node/upgrade", "testdata"},
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
 	"node/nodetest/release":   {},
 	"node/nodetest/wait":      {},
-	"node/api":                forDoors,
+	"node/api":                append([]string{"node/upgrade"}, forDoors...),
 	"node/membership":         {"node/casework"},
 	"node/once":               {"node/casework"},
 	"node/web":                append([]string{"node/web/handbook", "node/web/ui", "node/web/words"}, forDoors...),
@@ -82,6 +82,8 @@ var floors = map[string][]string{
 	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
 	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
+	"node/upgrade":               {"node/casework", "node/council"},
+	"node/upgrade/upgradetest":   {"node/upgrade"},
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
 	"node/room/roomtest":         {"node/access", "node/casework", "node/casework/caseworktest"},
 	"node/casework/care":         {"node/casework"},

@@ -56,6 +56,7 @@ type Config struct {
 
 	Profile replication.Profile // replication.LAN or replication.WAN
 	Version string              // of the program, for status and metrics
+	Made    time.Time           // of the program's newest commit, by which a release is newer; zero: unknown
 	Traces  string              // URL of an OpenTelemetry collector (OTLP over gRPC); empty: none
 	Alerts  alert.Settings      // mails and calls about urgent work; zero: none
 

@@ -46,28 +46,29 @@ func down(s health.Stranded) func(*health.Facts) {
 
 // faulty breaks one thing at a time, by the code of the check that must tell.
 var faulty = map[string]func(*health.Facts){
-	"node.folder":      down(health.Stranded{Folder: "there is no folder x"}),
-	"node.settings":    down(health.Stranded{Settings: "profile must be lan or wan"}),
-	"node.key":         down(health.Stranded{Key: "root.key cannot be read"}),
-	"node.locked":      down(health.Stranded{Locked: true}),
-	"node.port":        down(health.Stranded{Ports: "used by another program: 127.0.0.1:7000"}),
-	"version.apart":    func(f *health.Facts) { f.Peers[0].Version = "0.9" },
-	"disk.full":        func(f *health.Facts) { f.Disk.Full = true },
-	"disk.low":         func(f *health.Facts) { f.Disk.Free, f.Disk.Total = 1e9, 20e9 },
-	"disk.filling":     func(f *health.Facts) { f.Disk.PerDay = 10e9 },
-	"disk.slow":        func(f *health.Facts) { f.Disk.AppendP99 = time.Second },
-	"disk.stalled":     func(f *health.Facts) { f.Disk.Hanging = 5 * time.Second },
-	"store.stopped":    func(f *health.Facts) { f.Store.Stopped = true },
-	"store.damaged":    func(f *health.Facts) { f.Store.Damaged = 3 },
-	"clock.off":        func(f *health.Facts) { f.Clock.Ahead = -45 * time.Second },
-	"clock.moved":      func(f *health.Facts) { f.Clock.Moved = time.Hour },
-	"memory.low":       func(f *health.Facts) { f.Machine.Available = 1e8 },
-	"process.restarts": func(f *health.Facts) { f.Machine.Starts = 5 },
-	"process.swollen":  func(f *health.Facts) { f.Machine.Goroutines = 1e6 },
-	"key.loose":        func(f *health.Facts) { f.Machine.LoosePlain = true },
-	"certificate.ends": func(f *health.Facts) { f.Machine.CertificateLeft = 20 * 24 * time.Hour },
-	"network.down":     func(f *health.Facts) { f.Machine.NoNetwork = true },
-	"node.waiting":     func(f *health.Facts) { f.Group, f.Peers = nil, nil },
+	"node.folder":       down(health.Stranded{Folder: "there is no folder x"}),
+	"node.settings":     down(health.Stranded{Settings: "profile must be lan or wan"}),
+	"node.key":          down(health.Stranded{Key: "root.key cannot be read"}),
+	"node.locked":       down(health.Stranded{Locked: true}),
+	"node.port":         down(health.Stranded{Ports: "used by another program: 127.0.0.1:7000"}),
+	"version.apart":     func(f *health.Facts) { f.Peers[0].Version = "0.9" },
+	"disk.full":         func(f *health.Facts) { f.Disk.Full = true },
+	"release.withdrawn": func(f *health.Facts) { f.Release = &health.Release{Withdrawn: true} },
+	"disk.low":          func(f *health.Facts) { f.Disk.Free, f.Disk.Total = 1e9, 20e9 },
+	"disk.filling":      func(f *health.Facts) { f.Disk.PerDay = 10e9 },
+	"disk.slow":         func(f *health.Facts) { f.Disk.AppendP99 = time.Second },
+	"disk.stalled":      func(f *health.Facts) { f.Disk.Hanging = 5 * time.Second },
+	"store.stopped":     func(f *health.Facts) { f.Store.Stopped = true },
+	"store.damaged":     func(f *health.Facts) { f.Store.Damaged = 3 },
+	"clock.off":         func(f *health.Facts) { f.Clock.Ahead = -45 * time.Second },
+	"clock.moved":       func(f *health.Facts) { f.Clock.Moved = time.Hour },
+	"memory.low":        func(f *health.Facts) { f.Machine.Available = 1e8 },
+	"process.restarts":  func(f *health.Facts) { f.Machine.Starts = 5 },
+	"process.swollen":   func(f *health.Facts) { f.Machine.Goroutines = 1e6 },
+	"key.loose":         func(f *health.Facts) { f.Machine.LoosePlain = true },
+	"certificate.ends":  func(f *health.Facts) { f.Machine.CertificateLeft = 20 * 24 * time.Hour },
+	"network.down":      func(f *health.Facts) { f.Machine.NoNetwork = true },
+	"node.waiting":      func(f *health.Facts) { f.Group, f.Peers = nil, nil },
 	"member.out": func(f *health.Facts) {
 		for i := range f.Peers {
 			f.Peers[i].Refuses = true
@@ -246,7 +247,9 @@ func TestRemindersAreNoFaults(t *testing.T) {
 	if c := new(health.History).Examine(f); len(c.Reminders) > 0 {
 		t.Fatalf("nothing is due: %+v", c.Reminders)
 	}
-	f.Work.Holidays = 2027
+	f.Release = &health.Release{Fetched: "2.0", Waits: true}
+	told(t, new(health.History).Examine(f).Reminders[0])
+	f.Release, f.Work.Holidays = nil, 2027
 	c := new(health.History).Examine(f)
 	if len(c.Reminders) != 1 || len(c.Ailments) > 0 || c.Lamp != health.Healthy || c.Title != "Everything works." {
 		t.Fatalf("%+v", c)

@@ -5,6 +5,7 @@ import "fmt"
 // reminders look for what somebody should do within weeks. Nothing is wrong yet, so
 // no lamp, exit code or alarm speaks of them.
 var reminders = []check{
+	releaseWaits,
 	{
 		code:     "calendar.missing",
 		severity: Mild,

@@ -31,7 +31,9 @@ type Vitals struct {
 type Release struct {
 	Fetched    string `json:"fetched,omitempty" doc:"Newest signed version that lies there whole and checked"`
 	Installing string `json:"installing,omitempty" doc:"Version that somebody is installing now"`
-	Running    string `json:"running,omitempty" doc:"Signed version whose checksum the running program has"`
+	Running    string `json:"running,omitempty" doc:"Its version, if that is a signed release"`
+	Waits      bool   `json:"waits,omitempty" doc:"What it has fetched is newer than what it runs"`
+	Withdrawn  bool   `json:"withdrawn,omitempty" doc:"It runs a release that was withdrawn"`
 }
 
 // A StatedBackup is what others are told of a node's backups.

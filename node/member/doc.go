@@ -30,6 +30,7 @@
 //	address.go             where others dial this node
 //	way.go                 whether they can, and carrying for those who cannot
 //	statements.go          what each member states of itself, and all keep
+//	releases.go            how new programs get from member to member
 //	peers.go, gossip.go    calls between nodes, and what they tell each other unasked
 //	views.go, impact.go    members, history and the effect of a motion, for people
 //	facts.go               what the health checks know of the federation

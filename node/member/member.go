@@ -40,6 +40,7 @@ type Rooms struct {
 	Directory    *directory.Directory
 	Courier      *courier.Courier
 	Tracer       *trace.Tracer
+	GiveRelease  func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
 	CaseStates   func() (map[casework.State]int, error) // counts the local cases
 	CannotStore  func() bool                            // the disk is full or hangs
 	LedgerFailed func(error)                            // the replicated log stopped for good

@@ -43,6 +43,7 @@ func (m *Monitor) gather() health.Facts {
 	if conn := m.Member.Connection(); conn != nil {
 		conn.AddFacts(handoffs, &f)
 	}
+	f.Release = m.Release()
 	f.Machine = m.machineFacts(f.Peers)
 	f.Backup = m.Keeper.Facts(f.Now)
 	return f

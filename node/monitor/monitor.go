@@ -40,6 +40,7 @@ type Monitor struct {
 	Staff    *port.Staff
 	Public   *port.Public
 	Keeper   *backup.Keeper
+	Release  func() *health.Release
 	Meter    *health.Meter
 	Accounts *access.Accounts
 	Names    *directory.Directory

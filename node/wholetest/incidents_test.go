@@ -563,6 +563,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "certificate.ends")                                            // in certificate_test.go
 	covered = append(covered, "ledger.replaced")                                             // in putback_test.go
 	covered = append(covered, "backup.incomplete")                                           // in surroundings_test.go
+	covered = append(covered, "release.withdrawn")                                           // in release_test.go
 	covered = append(covered, "courier.old")                                                 // in delivered_test.go
 	covered = append(covered, "access.suspended")                                            // in review_test.go
 	covered = append(covered, "alert.unsent", "traces.unsent")                               // in alerts_test.go

@@ -1,0 +1,67 @@
+package api_test
+
+import (
+	"context"
+	"crypto/ed25519"
+	"encoding/json"
+	"io"
+	"log/slog"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/council"
+	"serasi/node/upgrade"
+	"serasi/node/upgrade/upgradetest"
+)
+
+var onlyOfficer = ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+
+// alone is a federation of one balai with one officer.
+type alone struct{ guard casework.Guard }
+
+func (alone) Council() (council.Council, error) {
+	return council.Council{Federation: "f", K: 1, Officers: []string{council.Text{}.Sign(onlyOfficer).Officer}}, nil
+}
+
+func (alone) StateReleases([]byte) error { return nil }
+
+func (alone) StatedReleases() (map[casework.BalaiCode][]byte, []casework.BalaiCode) { return nil, nil }
+
+func (alone) FetchPacket(context.Context, casework.BalaiCode, string, int64, io.Writer, func(int64, [32]byte) error) (int64, error) {
+	return 0, casework.NotFound
+}
+
+func (a alone) Allow(ctx context.Context, by casework.Actor, act casework.Action) error {
+	return a.guard.Peek(ctx, by, act, "", func(r *casework.Reader) error { return r.May(act, nil) })
+}
+
+func (alone) Record(context.Context, casework.Line) error { return nil }
+
+func (w *world) newReleases() *upgrade.Service {
+	a := alone{casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}}
+	return upgrade.New(upgrade.Config{
+		Dir: w.t.TempDir(), Self: "SRK", Version: "v1", Platform: upgradetest.Platform, Members: a, Node: a,
+		Room: func(int64) bool { return true }, Log: slog.New(slog.DiscardHandler),
+	})
+}
+
+func everyReleaseCall(w *world, do doer) {
+	body := func(v any) string {
+		b, _ := json.Marshal(v)
+		return string(b)
+	}
+	text, deb := upgradetest.Release(w.t, "v2", time.Now(), []byte("program"))
+	signature := body(upgrade.ReleaseSignature{Text: text, Approval: council.Text{Federation: "f", Purpose: upgrade.ForRelease, Body: text}.Sign(onlyOfficer)})
+	piece := body(upgrade.PackagePiece{Package: upgrade.Checksum(deb), Data: deb})
+	do(w, "sari", "POST", base+"/releases/pieces", piece, 404)
+	do(w, "budi", "POST", base+"/releases/signatures", signature, 403)
+	do(w, "sari", "POST", base+"/releases/signatures", signature, 200)
+	do(w, "budi", "POST", base+"/releases/pieces", piece, 403)
+	do(w, "sari", "POST", base+"/releases/pieces", piece, 204)
+	var all upgrade.Releases
+	do(w, "budi", "GET", base+"/releases", "", 200).into(&all)
+	if len(all.Items) != 1 || all.Items[0].State != upgrade.Signed || len(all.Items[0].Fetched) != 1 {
+		w.t.Errorf("%+v", all)
+	}
+}

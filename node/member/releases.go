@@ -1,0 +1,59 @@
+package member
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+
+	"serasi/federation"
+	"serasi/federation/rpc"
+	"serasi/node/casework"
+)
+
+// releasesTopic is the topic under which members state which releases they have.
+const releasesTopic = "releases"
+
+// StateReleases signs what this node has of releases, and has gossip spread it.
+func (m *Member) StateReleases(body []byte) error {
+	c, err := m.connected()
+	if err != nil {
+		return err
+	}
+	return c.gossip.Load().State(releasesTopic, body)
+}
+
+// StatedReleases returns what each member last stated about releases, and the others that are heard now.
+func (m *Member) StatedReleases() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode) {
+	c := m.Connection()
+	if c == nil {
+		return nil, nil
+	}
+	stated = map[casework.BalaiCode][]byte{}
+	for _, e := range c.gossip.Load().Statements(releasesTopic) {
+		stated[casework.BalaiCode(e.Owner)] = e.Body
+	}
+	for _, p := range c.peers() {
+		if p.State != federation.Away {
+			heard = append(heard, casework.BalaiCode(p.ID))
+		}
+	}
+	return stated, heard
+}
+
+// releasePackets answers for the pieces of a release, and passes all other names on.
+type releasePackets struct {
+	give   func(to casework.BalaiCode, name string) ([]byte, bool, error)
+	others rpc.Packets
+}
+
+func (r releasePackets) OpenPacket(ctx context.Context, caller, name string) (rpc.Packet, error) {
+	content, ours, err := r.give(casework.BalaiCode(caller), name)
+	if !ours {
+		return r.others.OpenPacket(ctx, caller, name)
+	}
+	return rpc.Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, toPeer(err)
+}
+
+type inMemory struct{ *bytes.Reader }
+
+func (inMemory) Close() error { return nil }

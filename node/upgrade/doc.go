@@ -1,0 +1,12 @@
+// Package upgrade brings a new program to every member, once k officers have signed it.
+//
+//	manifest.go  the text that officers sign: version, commit and checksums
+//	list.go      all such texts with their signatures, which every node keeps and none can forge
+//	service.go   how people sign, withdraw, hand in and look
+//	shelf.go     the packages on this node's disk
+//	travel.go    how list and packages go from member to member
+//	deb.go       the program inside a package
+//
+// Nothing here installs anything: a person does that, with serasi upgrade. All of it is public
+// and comes again from the other members, so it lies in plain files and in no backup.
+package upgrade

@@ -1,0 +1,285 @@
+package upgrade
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"log/slog"
+	"os"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/council"
+)
+
+// Config is what a Service needs.
+type Config struct {
+	Dir      string // the data folder
+	Self     casework.BalaiCode
+	Version  string    // of this program
+	Made     time.Time // of this program; zero if it does not know
+	Platform string
+	Members  Members
+	Node     Node
+	Room     func(bytes int64) bool // whether the disk can spare so much
+	Every    time.Duration          // between two looks at what the others have; 0: ten seconds
+	Hurry    bool                   // all members are on one site, so no line needs to be spared
+	Log      *slog.Logger
+}
+
+// Members is the federation as this room needs it.
+type Members interface {
+	Council() (council.Council, error)
+	// StateReleases signs what this node has, for all others to keep.
+	StateReleases(body []byte) error
+	// StatedReleases returns what each member last stated, and which of them can be asked now.
+	StatedReleases() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode)
+	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
+}
+
+// Node decides who may do what, and keeps the audit trail.
+type Node interface {
+	Allow(ctx context.Context, by casework.Actor, act casework.Action) error
+	Record(ctx context.Context, line casework.Line) error
+}
+
+// A Service keeps the releases of one node. Use it from any goroutine.
+type Service struct {
+	cfg   Config
+	shelf shelf
+	bell  chan struct{} // rings when the others should hear something new
+	trip  trip          // only Run uses it
+
+	mu      sync.Mutex // guards the shelf and all below
+	council council.Council
+	list    list
+	text    []byte                           // the list as it is saved and sent; nil until a council has judged it
+	served  map[casework.BalaiCode]time.Time // when each was last given a piece
+}
+
+// New returns the service of a data folder. It fetches nothing before Run.
+func New(c Config) *Service {
+	c.Every = cmp.Or(max(c.Every, 0), 10*time.Second)
+	s := &Service{cfg: c, shelf: shelfOf(c.Dir), bell: make(chan struct{}, 1), served: map[casework.BalaiCode]time.Time{}}
+	s.trip = trip{read: map[string]bool{}, shunned: map[casework.BalaiCode]bool{}}
+	text, err := os.ReadFile(s.shelf.path(listFile))
+	if err == nil {
+		err = json.Unmarshal(text, &s.list)
+	}
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		c.Log.Warn("the list of releases cannot be read; it comes again from the other members", "err", err)
+	}
+	return s
+}
+
+// take adds entries to the list, and judges it anew if the officers have changed. The caller holds mu.
+func (s *Service) take(more ...entry) error {
+	c, err := s.cfg.Members.Council()
+	if err == nil && c.K == 0 {
+		err = casework.Unavailable.Because("this node has not heard yet who the officers are")
+	}
+	if err != nil || len(more) == 0 && reflect.DeepEqual(c, s.council) {
+		return err
+	}
+	next := merged(c, slices.Concat(s.list, more))
+	text, err := json.Marshal(next)
+	if err != nil {
+		return err
+	}
+	if len(next)+len(s.list) > 0 && !slices.Equal(text, s.text) {
+		if err := s.shelf.saveList(text); err != nil {
+			return err
+		}
+		if err := s.shelf.clear(next.shelved()); err != nil {
+			s.cfg.Log.Warn("an old package stays on the disk", "err", err)
+		}
+		s.ring()
+	}
+	s.council, s.list, s.text = c, next, text
+	return nil
+}
+
+func (s *Service) ring() {
+	select {
+	case s.bell <- struct{}{}:
+	default:
+	}
+}
+
+// Releases are what a node knows of new programs.
+type Releases struct {
+	Council council.Council `json:"council" doc:"Whose signatures count"`
+	Version string          `json:"version" doc:"Of the program that this node runs"`
+	Made    time.Time       `json:"made,omitzero" doc:"Of that program"`
+	Items   []Release       `json:"items" doc:"The newest first. Only the first that is signed travels"`
+}
+
+// A Release is a manifest, what the officers have said of it, and how far it has come.
+type Release struct {
+	Version   string               `json:"version"`
+	Made      time.Time            `json:"made"`
+	State     string               `json:"state" enum:"gathering,signed,withdrawn"`
+	Text      string               `json:"text" doc:"The manifest, which officers sign"`
+	Approvals []council.Approval   `json:"approvals" doc:"Of today's officers"`
+	Here      map[string]int64     `json:"here" doc:"Bytes of its packages at this node, by platform"`
+	Fetched   []casework.BalaiCode `json:"fetched" doc:"Members that say they hold the package for their platform"`
+	Running   []casework.BalaiCode `json:"running" doc:"Members that say they run it"`
+}
+
+// Releases returns what this node knows.
+func (s *Service) Releases(ctx context.Context, by casework.Actor) (Releases, error) {
+	if err := s.cfg.Node.Allow(ctx, by, casework.ReadStatus); err != nil {
+		return Releases{}, err
+	}
+	return s.Known()
+}
+
+// Known is Releases for a caller that has asked for the right itself.
+func (s *Service) Known() (Releases, error) {
+	stocks, _ := s.stocks()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.take(); err != nil {
+		return Releases{}, err
+	}
+	stocks[s.cfg.Self] = s.stock()
+	all := Releases{Council: s.council, Version: s.cfg.Version, Made: s.cfg.Made, Items: []Release{}}
+	for _, e := range s.list {
+		r := Release{
+			Version: e.Version, Made: e.Made, State: e.state, Text: e.Text, Approvals: append([]council.Approval{}, e.Approvals...),
+			Here: map[string]int64{}, Fetched: []casework.BalaiCode{}, Running: []casework.BalaiCode{},
+		}
+		for _, b := range e.Builds {
+			r.Here[b.Platform] = s.shelf.has(b)
+		}
+		for code, has := range stocks {
+			if b, built := e.For(has.Platform); built && has.holds(b) {
+				r.Fetched = append(r.Fetched, code)
+			}
+			if has.Runs == e.Version {
+				r.Running = append(r.Running, code)
+			}
+		}
+		slices.Sort(r.Fetched)
+		slices.Sort(r.Running)
+		all.Items = append(all.Items, r)
+	}
+	return all, nil
+}
+
+// Progress is how far one node is.
+type Progress struct {
+	Fetched   string // version of the current release, if its package for this node is here
+	Waits     bool   // that one is newer than the running program
+	Running   string // version of the running program, if it is a signed release
+	Withdrawn bool   // the running program is a release that was withdrawn
+}
+
+// Progress says how far this node is.
+func (s *Service) Progress() (p Progress) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	current, _ := s.list.current()
+	if b, built := current.For(s.cfg.Platform); built && s.shelf.has(b) == b.Bytes {
+		p.Fetched, p.Waits = current.Version, current.Made.After(s.cfg.Made)
+	}
+	for _, e := range s.list {
+		if e.Version == s.cfg.Version && e.state == Signed {
+			p.Running = e.Version
+		}
+		p.Withdrawn = p.Withdrawn || e.Version == s.cfg.Version && e.state == Withdrawn
+	}
+	p.Withdrawn = p.Withdrawn && p.Running == "" // or it was only a build that differed
+	return p
+}
+
+// A ReleaseSignature is one officer's word on a manifest.
+type ReleaseSignature struct {
+	Text     string           `json:"text" maxLength:"2048" doc:"The manifest"`
+	Withdraw bool             `json:"withdraw,omitempty" doc:"It was signed as a withdrawal"`
+	Approval council.Approval `json:"approval"`
+}
+
+// Sign takes an officer's signature to all members. The node only carries it.
+func (s *Service) Sign(ctx context.Context, by casework.Actor, sig ReleaseSignature) (Releases, error) {
+	if err := s.cfg.Node.Allow(ctx, by, casework.ManageNode); err != nil {
+		return Releases{}, err
+	}
+	if err := s.sign(ctx, by, sig); err != nil {
+		return Releases{}, err
+	}
+	return s.Known()
+}
+
+func (s *Service) sign(ctx context.Context, by casework.Actor, sig ReleaseSignature) error {
+	m, err := ParseManifest(sig.Text)
+	if err != nil {
+		return err
+	}
+	e, line := entry{Text: sig.Text, Approvals: []council.Approval{sig.Approval}}, by.Did("sign release", "")
+	if sig.Withdraw {
+		e, line = entry{Text: sig.Text, Withdrawals: e.Approvals}, by.Did("withdraw release", "")
+	}
+	line.Why = m.Version
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.take(); err != nil {
+		return err
+	}
+	if !e.judge(s.council) {
+		return casework.Faulty(casework.Fault{Field: "approval", Words: "is not that of an officer of this federation on this release"})
+	}
+	next := merged(s.council, slices.Concat(s.list, list{e}))
+	switch i := slices.IndexFunc(next, func(x entry) bool { return x.Text == e.Text }); {
+	case i < 0:
+		return casework.Conflict.Because("officers have signed later releases than %s", m.Version)
+	case next[i].state == Withdrawn && !sig.Withdraw:
+		return casework.Conflict.Because("%s was withdrawn: release a later commit", m.Version)
+	}
+	if err := s.cfg.Node.Record(ctx, line); err != nil {
+		return err
+	}
+	return s.take(e)
+}
+
+// A PackagePiece is the next bytes of a package.
+type PackagePiece struct {
+	Package string `json:"package" maxLength:"64" doc:"Its SHA-256, as the manifest has it"`
+	Offset  int64  `json:"offset" minimum:"0" doc:"At most as many bytes as the node has already"`
+	Data    []byte `json:"data" doc:"At most 512 KiB"`
+}
+
+// HandIn takes a piece of a package that an officer has signed. The package is checked when it is
+// whole, and leaves this node once k officers have signed.
+func (s *Service) HandIn(ctx context.Context, by casework.Actor, p PackagePiece) error {
+	if err := s.cfg.Node.Allow(ctx, by, casework.ManageNode); err != nil {
+		return err
+	}
+	return s.add(p)
+}
+
+func (s *Service) add(p PackagePiece) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.take(); err != nil {
+		return err
+	}
+	b, wanted := s.list.shelved()[p.Package]
+	if !wanted {
+		return casework.NotFound.Because("no release that officers have signed names this package")
+	}
+	if !s.cfg.Room(b.Bytes - s.shelf.has(b)) {
+		return errNoRoom
+	}
+	if p.Offset+int64(len(p.Data)) == b.Bytes {
+		defer s.ring()
+	}
+	return s.shelf.add(b, p.Offset, p.Data)
+}
+
+var errNoRoom = casework.Conflict.Because("the disk of this node has no room for the package")

@@ -1,0 +1,278 @@
+package upgrade
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strconv"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/council"
+)
+
+// A package travels in pieces, each of them a packet with a name of its own. The numbers are on the wire.
+const (
+	pieceBytes = 128 << 10
+	nameDigits = 64 // of a list: its checksum. A handoff has half as many
+	markDigits = 56 // of a piece: so many of the package's checksum, and then the piece's number
+)
+
+const (
+	pieceRest     = 2 * time.Second // at least, so that no line gives more than 64 KiB a second to one member
+	piecePatience = 2 * time.Minute // a line of 32 kbit/s needs a quarter of it
+	servedAtOnce  = 2               // the others wait until those can give it too
+	servedFor     = time.Minute     // so long a member keeps its place after a piece
+)
+
+// A stock is what a member states: short enough for gossip to pass on. Nothing is stated before
+// the first release.
+type stock struct {
+	List     string   `json:"list"`            // checksum of its list
+	Holds    []string `json:"holds,omitempty"` // the packages of the current release that it has whole
+	Platform string   `json:"platform"`
+	Runs     string   `json:"runs"`
+}
+
+func (k stock) holds(b Build) bool { return slices.Contains(k.Holds, b.Package) }
+
+// stock is what this node has. The caller holds mu.
+func (s *Service) stock() stock {
+	k := stock{List: Checksum(s.text), Platform: s.cfg.Platform, Runs: s.cfg.Version}
+	current, _ := s.list.current()
+	for _, b := range current.Builds {
+		if s.shelf.has(b) == b.Bytes {
+			k.Holds = append(k.Holds, b.Package)
+		}
+	}
+	return k
+}
+
+// stocks returns what the members have stated, and in no order those who can be asked.
+func (s *Service) stocks() (map[casework.BalaiCode]stock, []casework.BalaiCode) {
+	stated, heard := s.cfg.Members.StatedReleases()
+	all := map[casework.BalaiCode]stock{}
+	for code, body := range stated {
+		var k stock
+		if json.Unmarshal(body, &k) == nil && len(k.List) == nameDigits {
+			all[code] = k
+		}
+	}
+	rand.Shuffle(len(heard), func(i, j int) { heard[i], heard[j] = heard[j], heard[i] })
+	return all, heard
+}
+
+// A trip is what Run remembers between two looks.
+type trip struct {
+	council council.Council             // under which the lists were read
+	read    map[string]bool             // checksums of lists that add nothing any more
+	source  casework.BalaiCode          // gave the last piece
+	gave    []casework.BalaiCode        // all who gave a piece of the package that is under way
+	shunned map[casework.BalaiCode]bool // gave pieces of a package that was wrong
+	failure string                      // the last one, which is logged once
+}
+
+// Run exchanges the list with the other members, and fetches the current release, until ctx ends.
+func (s *Service) Run(ctx context.Context) {
+	for {
+		began := time.Now()
+		gotPiece, err := s.look(ctx)
+		if err != nil && ctx.Err() == nil && err.Error() != s.trip.failure {
+			s.trip.failure = err.Error()
+			s.cfg.Log.Warn("a release does not arrive", "err", err)
+		}
+		rest, bell := s.cfg.Every, s.bell
+		switch {
+		case gotPiece && s.cfg.Hurry:
+			rest = 0
+		case gotPiece: // as long as the piece took: half of a slow line stays free
+			rest, bell = max(pieceRest, time.Since(began)), nil
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-bell:
+		case <-time.After(rest):
+		}
+	}
+}
+
+// look does what there is to do once, and reports whether a piece has come.
+func (s *Service) look(ctx context.Context) (bool, error) {
+	stocks, heard := s.stocks()
+	s.mu.Lock()
+	if len(stocks)+len(s.list) == 0 {
+		s.mu.Unlock()
+		return false, nil
+	}
+	err := s.take()
+	own, officers := s.stock(), s.council
+	current, _ := s.list.current()
+	s.mu.Unlock()
+	if err != nil {
+		return false, err
+	}
+	if err := s.state(own, stocks[s.cfg.Self]); err != nil {
+		return false, err
+	}
+	// What was dropped may count now, and what is no longer stated need not be remembered.
+	if officers.K != s.trip.council.K || !slices.Equal(officers.Officers, s.trip.council.Officers) || len(s.trip.read) > 1000 {
+		s.trip.council = officers
+		clear(s.trip.read)
+	}
+	s.trip.read[own.List] = true
+	for _, code := range heard {
+		if theirs, stated := stocks[code]; stated && !s.trip.read[theirs.List] {
+			err = s.readList(ctx, code, theirs.List)
+			break // one at a time: most of the others have the same
+		}
+	}
+	b, built := current.For(s.cfg.Platform)
+	if !built || own.holds(b) || !current.Made.After(s.cfg.Made) {
+		return false, err
+	}
+	got, also := s.fetchPiece(ctx, b, slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return !stocks[code].holds(b) }))
+	return got, errors.Join(err, also)
+}
+
+func (s *Service) state(now, before stock) error {
+	if now.List == before.List && now.Runs == before.Runs && now.Platform == before.Platform && slices.Equal(now.Holds, before.Holds) {
+		return nil
+	}
+	body, err := json.Marshal(now)
+	if err != nil {
+		return err
+	}
+	return s.cfg.Members.StateReleases(body)
+}
+
+// fetch returns a packet from offset on, also what came of it before an error.
+func (s *Service) fetch(ctx context.Context, from casework.BalaiCode, name string, offset, most int64) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, piecePatience)
+	defer cancel()
+	var got bytes.Buffer
+	_, err := s.cfg.Members.FetchPacket(ctx, from, name, offset, &got, func(size int64, _ [32]byte) error {
+		if size > most {
+			return fmt.Errorf("%s offers %d bytes where %d are the most", from, size, most)
+		}
+		return nil
+	})
+	return got.Bytes(), err
+}
+
+func (s *Service) readList(ctx context.Context, from casework.BalaiCode, checksum string) error {
+	text, err := s.fetch(ctx, from, checksum, 0, listBytes)
+	if err != nil || Checksum(text) != checksum {
+		return nil // it is away, or has a newer list and will say so; another may have this one
+	}
+	var theirs list
+	if json.Unmarshal(text, &theirs) == nil {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if err := s.take(theirs...); err != nil {
+			return err
+		}
+	}
+	s.trip.read[checksum] = true
+	return nil
+}
+
+// fetchPiece asks one of the holders for the rest of the piece at which the package ends here.
+func (s *Service) fetchPiece(ctx context.Context, b Build, holders []casework.BalaiCode) (bool, error) {
+	t := &s.trip
+	if trusted := slices.DeleteFunc(slices.Clone(holders), func(code casework.BalaiCode) bool { return t.shunned[code] }); len(trusted) > 0 {
+		holders = trusted
+	}
+	if len(holders) == 0 {
+		return false, nil
+	}
+	if !slices.Contains(holders, t.source) {
+		t.source = holders[0]
+	}
+	have := s.shelf.has(b)
+	if !s.cfg.Room(b.Bytes - have) {
+		return false, errNoRoom
+	}
+	from, start := t.source, have-have%pieceBytes
+	data, err := s.fetch(ctx, from, fmt.Sprintf("%s%08x", b.Package[:markDigits], have/pieceBytes), have-start, min(pieceBytes, b.Bytes-start))
+	if err != nil || have+int64(len(data)) != min(start+pieceBytes, b.Bytes) {
+		t.source = "" // busy, away or slow
+	}
+	if len(data) == 0 {
+		return false, nil
+	}
+	if !slices.Contains(t.gave, from) {
+		t.gave = append(t.gave, from)
+	}
+	err = s.add(PackagePiece{b.Package, have, data})
+	switch {
+	case errors.Is(err, ErrChecksum):
+		for _, code := range t.gave {
+			t.shunned[code] = true
+		}
+		err, t.gave, t.source = fmt.Errorf("from %v: %w", t.gave, err), nil, ""
+	case err == nil && have+int64(len(data)) == b.Bytes:
+		s.cfg.Log.Info("a signed release has arrived; serasi upgrade installs it", "package", b.Package)
+		t.gave = nil
+	}
+	return err == nil, err
+}
+
+// Give returns the list or the piece that a member asks for by name. It reports false if the
+// name is none of these. Only the packages of the current release leave.
+func (s *Service) Give(to casework.BalaiCode, name string) (content []byte, ours bool, err error) {
+	if len(name) != nameDigits {
+		return nil, false, nil
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.take() != nil {
+		return nil, false, nil
+	}
+	if name == Checksum(s.text) {
+		return s.text, true, nil
+	}
+	current, _ := s.list.current()
+	for _, b := range current.Builds {
+		n, err := strconv.ParseUint(name[markDigits:], 16, 32)
+		if start := int64(n) * pieceBytes; err == nil && b.Package[:markDigits] == name[:markDigits] && start < b.Bytes && s.shelf.has(b) == b.Bytes {
+			content, err = s.piece(to, b, start)
+			return content, true, err
+		}
+	}
+	return nil, false, nil
+}
+
+// piece reads one piece for a member that has a place, or gets one. The caller holds mu.
+func (s *Service) piece(to casework.BalaiCode, b Build, start int64) ([]byte, error) {
+	for code, at := range s.served {
+		if time.Since(at) > servedFor {
+			delete(s.served, code)
+		}
+	}
+	path := s.shelf.path(b.Package + whole)
+	if _, has := s.served[to]; !has {
+		if len(s.served) >= servedAtOnce {
+			return nil, casework.TooMany.Because("this node gives the release to others now")
+		}
+		if err := checkOrRemove(path, b); err != nil { // the disk may have spoilt it since
+			return nil, err
+		}
+	}
+	piece := make([]byte, min(pieceBytes, b.Bytes-start))
+	if s.served[to] = time.Now(); start+int64(len(piece)) == b.Bytes {
+		delete(s.served, to)
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	_, err = io.ReadFull(io.NewSectionReader(f, start, pieceBytes), piece)
+	return piece, errors.Join(err, f.Close())
+}

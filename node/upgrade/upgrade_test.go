@@ -1,0 +1,414 @@
+package upgrade_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/council"
+	"serasi/node/upgrade"
+	"serasi/node/upgrade/upgradetest"
+)
+
+var past = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+
+func officer(n byte) ed25519.PrivateKey {
+	return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{n}, ed25519.SeedSize))
+}
+
+// A federation joins services in memory. Two of its officers 1, 2 and 3 decide.
+type federation struct {
+	t *testing.T
+
+	mu      sync.Mutex
+	council council.Council
+	nodes   map[casework.BalaiCode]*balai
+	stated  map[casework.BalaiCode][]byte
+	moved   int                                                // bytes of packages
+	line    func(from casework.BalaiCode, piece []byte) []byte // what arrives of a piece
+}
+
+type balai struct {
+	*upgrade.Service
+	f    *federation
+	cfg  upgrade.Config
+	stop func()
+}
+
+func newFederation(t *testing.T) *federation {
+	t.Parallel()
+	f := &federation{t: t, nodes: map[casework.BalaiCode]*balai{}, stated: map[casework.BalaiCode][]byte{}}
+	f.elect(1, 2, 3)
+	return f
+}
+
+func (f *federation) with(do func()) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	do()
+}
+
+func (f *federation) elect(officers ...byte) {
+	c := council.Council{Federation: "f", K: 2}
+	for _, n := range officers {
+		c.Officers = append(c.Officers, council.Text{}.Sign(officer(n)).Officer)
+	}
+	f.with(func() { f.council = c })
+}
+
+func (f *federation) start(code casework.BalaiCode, change ...func(*upgrade.Config)) *balai {
+	b := &balai{f: f}
+	b.cfg = upgrade.Config{
+		Dir: f.t.TempDir(), Self: code, Version: "v0", Made: past, Platform: upgradetest.Platform, Members: b, Node: b,
+		Room: func(int64) bool { return true }, Every: 5 * time.Millisecond, Hurry: true, Log: slog.New(slog.DiscardHandler),
+	}
+	for _, do := range change {
+		do(&b.cfg)
+	}
+	b.Service = upgrade.New(b.cfg)
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	b.stop = func() { cancel(); running.Wait() }
+	f.t.Cleanup(b.stop)
+	f.with(func() { f.nodes[code] = b })
+	running.Go(func() { b.Run(ctx) })
+	return b
+}
+
+func (b *balai) restart() *balai {
+	b.stop()
+	return b.f.start(b.cfg.Self, func(c *upgrade.Config) { c.Dir = b.cfg.Dir })
+}
+
+func (b *balai) Allow(context.Context, casework.Actor, casework.Action) error { return nil }
+func (b *balai) Record(context.Context, casework.Line) error                  { return nil }
+
+func (b *balai) Council() (c council.Council, _ error) {
+	b.f.with(func() { c = b.f.council })
+	return c, nil
+}
+
+func (b *balai) StateReleases(body []byte) error {
+	b.f.with(func() { b.f.stated[b.cfg.Self] = body })
+	return nil
+}
+
+func (b *balai) StatedReleases() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode) {
+	b.f.with(func() { stated, heard = maps.Clone(b.f.stated), slices.Collect(maps.Keys(b.f.nodes)) })
+	return stated, slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return code == b.cfg.Self })
+}
+
+func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+	var other *balai
+	b.f.with(func() { other = b.f.nodes[from] })
+	content, ours, err := other.Give(b.cfg.Self, name)
+	if !ours || err != nil {
+		return 0, errors.Join(casework.NotFound, err)
+	}
+	if err := accept(int64(len(content)), [32]byte{}); err != nil {
+		return 0, err
+	}
+	rest := slices.Clone(content[offset:])
+	b.f.with(func() {
+		if upgrade.Checksum(content) != name { // no list
+			if b.f.line != nil {
+				rest = b.f.line(from, rest)
+			}
+			b.f.moved += len(rest)
+		}
+	})
+	return io.Copy(w, bytes.NewReader(rest))
+}
+
+// A built release has three pieces.
+type built struct {
+	version, text string
+	deb           []byte
+}
+
+func (f *federation) build(n int) built {
+	r := built{version: fmt.Sprint("v", n)}
+	r.text, r.deb = upgradetest.Release(f.t, r.version, past.AddDate(0, 0, n), bytes.Repeat([]byte(r.version), 150_000))
+	return r
+}
+
+func (b *balai) say(n byte, purpose string, r built) error {
+	a := council.Text{Federation: "f", Purpose: purpose, Body: r.text}.Sign(officer(n))
+	_, err := b.Sign(b.f.t.Context(), casework.Actor{}, upgrade.ReleaseSignature{Text: r.text, Withdraw: purpose == upgrade.ForWithdrawal, Approval: a})
+	return err
+}
+
+func (b *balai) handIn(r built, data []byte) error {
+	return b.HandIn(b.f.t.Context(), casework.Actor{}, upgrade.PackagePiece{Package: upgrade.Checksum(r.deb), Data: data})
+}
+
+// release has officers sign r at b, and hands the package in.
+func (b *balai) release(r built, officers ...byte) {
+	b.f.t.Helper()
+	for _, n := range officers {
+		b.f.must(b.say(n, upgrade.ForRelease, r))
+	}
+	b.f.must(b.handIn(r, r.deb))
+}
+
+func (b *balai) of(r built) upgrade.Release {
+	all, err := b.Known()
+	b.f.must(err)
+	if i := slices.IndexFunc(all.Items, func(x upgrade.Release) bool { return x.Text == r.text }); i >= 0 {
+		return all.Items[i]
+	}
+	return upgrade.Release{}
+}
+
+func (b *balai) packages() []string {
+	all, _ := filepath.Glob(filepath.Join(b.cfg.Dir, "releases", "*.[dp]*"))
+	return all
+}
+
+func (b *balai) gives(to casework.BalaiCode, r built) bool {
+	piece, _, _ := b.Give(to, upgrade.Checksum(r.deb)[:56]+"00000000")
+	return len(piece) > 0
+}
+
+func (f *federation) must(err error) {
+	f.t.Helper()
+	if err != nil {
+		f.t.Fatal(err)
+	}
+}
+
+func (f *federation) until(what string, is func() bool) {
+	f.t.Helper()
+	for end := time.Now().Add(time.Minute); !is(); <-time.After(2 * time.Millisecond) {
+		if time.Now().After(end) {
+			f.t.Fatal("gave up waiting until " + what)
+		}
+	}
+}
+
+func (b *balai) fetches(r built) {
+	b.f.t.Helper()
+	b.f.until(fmt.Sprint(b.cfg.Self, " has ", r.version), func() bool { return b.Progress().Fetched == r.version })
+}
+
+func (b *balai) finds(r built, state string) {
+	b.f.t.Helper()
+	b.f.until(fmt.Sprint(b.cfg.Self, " finds ", r.version, " ", state), func() bool { return b.of(r).State == state })
+}
+
+func TestOnlyAFullySignedReleaseTravels(t *testing.T) {
+	f := newFederation(t)
+	srk, mgl, gwa, v1 := f.start("SRK"), f.start("MGL"), f.start("GWA"), f.build(1)
+	srk.release(v1, 1, 1)
+	mgl.finds(v1, upgrade.Gathering)
+	if srk.gives("MGL", v1) || srk.Progress().Fetched != "" {
+		t.Fatal("one officer has set a package off")
+	}
+	f.must(mgl.say(2, upgrade.ForRelease, v1))
+	gwa.fetches(v1)
+	f.until("SRK hears who has it", func() bool { return len(srk.of(v1).Fetched) == 3 })
+
+	v2 := f.build(2)
+	gwa.release(v2, 2, 3)
+	if srk.fetches(v2); len(srk.packages()) != 1 {
+		t.Errorf("the old package stays: %v", srk.packages())
+	}
+	runs := f.start("BTR", func(c *upgrade.Config) { c.Version, c.Made = "v2", past.AddDate(0, 0, 2) })
+	f.until("SRK hears who runs it", func() bool { return slices.Equal(srk.of(v2).Running, []casework.BalaiCode{"BTR"}) })
+	full := f.start("BKS", func(c *upgrade.Config) { c.Room = func(int64) bool { return false } })
+	full.finds(v2, upgrade.Signed)
+	f.start("PLU").fetches(v2)
+	if got := append(runs.packages(), full.packages()...); got != nil {
+		t.Errorf("fetched without need or room: %v", got)
+	}
+}
+
+func TestWhatANodeRefusesOfARelease(t *testing.T) {
+	f := newFederation(t)
+	srk, v1, v2, v3 := f.start("SRK"), f.build(1), f.build(2), f.build(3)
+	srk.release(v2, 1, 2)
+	f.must(srk.say(1, upgrade.ForRelease, v3))
+	asRelease := upgrade.ReleaseSignature{Text: v2.text, Withdraw: true, Approval: srk.of(v2).Approvals[0]}
+	_, turned := srk.Sign(t.Context(), casework.Actor{}, asRelease)
+	for name, tt := range map[string]struct{ got, want error }{
+		"a stranger":                 {srk.say(9, upgrade.ForRelease, v3), casework.Invalid},
+		"a stranger who withdraws":   {srk.say(9, upgrade.ForWithdrawal, v2), casework.Invalid},
+		"an approval as withdrawal":  {turned, casework.Invalid},
+		"no manifest":                {srk.say(1, upgrade.ForRelease, built{text: "hello"}), casework.Invalid},
+		"words for the terminal":     {srk.say(1, upgrade.ForRelease, built{text: v3.text + "also \x1b[2J\n"}), casework.Invalid},
+		"an older release":           {srk.say(1, upgrade.ForRelease, v1), casework.Conflict},
+		"a package that none signed": {srk.handIn(v1, v1.deb), casework.NotFound},
+		"other bytes":                {srk.handIn(v3, v2.deb), upgrade.ErrChecksum},
+		"more bytes":                 {srk.handIn(v3, append(v3.deb, 0)), casework.Conflict},
+		"a gap":                      {srk.HandIn(t.Context(), casework.Actor{}, upgrade.PackagePiece{Package: upgrade.Checksum(v3.deb), Offset: 5}), casework.Conflict},
+	} {
+		if !errors.Is(tt.got, tt.want) {
+			t.Errorf("%s: %v, want %v", name, tt.got, tt.want)
+		}
+	}
+	if len(srk.packages()) != 1 {
+		t.Errorf("something of it was kept: %v", srk.packages())
+	}
+}
+
+func TestARemovedOfficerDoesNotCount(t *testing.T) {
+	f := newFederation(t)
+	srk, v1 := f.start("SRK"), f.build(1)
+	srk.release(v1, 1, 2)
+	f.elect(2, 3, 4)
+	if r := srk.of(v1); r.State != upgrade.Gathering || len(r.Approvals) != 1 || srk.gives("MGL", v1) {
+		t.Fatalf("%+v", r)
+	}
+	mgl := f.start("MGL")
+	f.must(mgl.say(4, upgrade.ForRelease, v1))
+	mgl.fetches(v1)
+}
+
+func TestOneOfficerWithdrawsARelease(t *testing.T) {
+	f := newFederation(t)
+	srk, mgl, v1 := f.start("SRK"), f.start("MGL"), f.build(1)
+	srk.release(v1, 1, 2)
+	mgl.fetches(v1)
+	f.must(mgl.say(3, upgrade.ForWithdrawal, v1))
+	srk.finds(v1, upgrade.Withdrawn)
+	f.with(func() { clear(f.stated) })
+	mgl.stop()
+	if srk = srk.restart(); srk.of(v1).State != upgrade.Withdrawn || srk.packages() != nil || !errors.Is(srk.say(1, upgrade.ForRelease, v1), casework.Conflict) {
+		t.Fatalf("after a restart: %+v, %v", srk.of(v1), srk.packages())
+	}
+	f.elect(1, 2, 4)
+	if r := srk.of(v1); r.State != "" {
+		t.Errorf("it is %s when that officer has left", r.State)
+	}
+	srk.release(v1, 1, 2) // which mends what a stolen key has withdrawn
+	srk.finds(v1, upgrade.Signed)
+}
+
+func TestOneKeyPushesNothingOut(t *testing.T) {
+	f := newFederation(t)
+	srk, signed, gathering := f.start("SRK"), f.build(1), f.build(2)
+	srk.release(signed, 1, 2)
+	srk.release(gathering, 1)
+	for n := 3; n < 23; n++ {
+		f.must(srk.say(3, []string{upgrade.ForRelease, upgrade.ForWithdrawal}[n%2], f.build(n)))
+	}
+	if all, _ := srk.Known(); len(all.Items) != 2+2+4 || srk.Progress().Fetched != "v1" || srk.of(gathering).State != upgrade.Gathering {
+		t.Errorf("%d releases, %q travels", len(all.Items), srk.Progress().Fetched)
+	}
+}
+
+func TestAPackageGoesOnWhereItWasCut(t *testing.T) {
+	f := newFederation(t)
+	v1, left := f.build(1), 200_000
+	f.line = func(_ casework.BalaiCode, piece []byte) []byte {
+		piece = piece[:min(len(piece), 30_001, left)]
+		left -= len(piece)
+		return piece
+	}
+	f.start("SRK").release(v1, 1, 2)
+	mgl := f.start("MGL")
+	f.until("the line is down", func() bool { return mgl.of(v1).Here[upgradetest.Platform] == 200_000 })
+	if mgl = mgl.restart(); mgl.gives("GWA", v1) {
+		t.Error("what is not checked is passed on")
+	}
+	f.with(func() { left = len(v1.deb) })
+	mgl.fetches(v1)
+	f.with(func() {
+		if f.moved != len(v1.deb) {
+			t.Errorf("%d bytes moved for %d", f.moved, len(v1.deb))
+		}
+	})
+}
+
+func TestAWrongPackageIsNeitherKeptNorPassedOn(t *testing.T) {
+	f := newFederation(t)
+	v1, lies := f.build(1), 0
+	f.line = func(from casework.BalaiCode, piece []byte) []byte {
+		if from == "SRK" {
+			lies++
+			piece[0]++
+		}
+		return piece
+	}
+	srk, mgl := f.start("SRK"), f.start("MGL")
+	srk.release(v1, 1, 2)
+	f.until("it has come wrong twice", func() (is bool) { f.with(func() { is = lies > 6 }); return is })
+	if mgl.Progress().Fetched != "" || mgl.gives("GWA", v1) {
+		t.Fatal("a wrong package was kept")
+	}
+	f.start("GWA", func(c *upgrade.Config) { c.Made = past.AddDate(1, 0, 0) }).release(v1, 1, 2)
+	mgl.fetches(v1)
+
+	mgl.stop()
+	f.must(os.WriteFile(mgl.packages()[0], make([]byte, len(v1.deb)), 0o600))
+	if mgl.gives("BTR", v1) || mgl.packages() != nil {
+		t.Error("a package that the disk has spoilt is passed on")
+	}
+}
+
+func TestAReleaseSparesTheLine(t *testing.T) {
+	f := newFederation(t)
+	srk, v1 := f.start("SRK"), f.build(1)
+	srk.release(v1, 1, 2)
+	began := time.Now()
+	mgl := f.start("MGL", func(c *upgrade.Config) { c.Hurry = false })
+	f.until("two pieces have come", func() bool { return mgl.of(v1).Here[upgradetest.Platform] >= 256<<10 })
+	if took := time.Since(began); took < 2*time.Second {
+		t.Errorf("no rest between two pieces: %s", took)
+	}
+	if !srk.gives("GWA", v1) || srk.gives("BTR", v1) || !srk.gives("GWA", v1) {
+		t.Error("it is not given to two members at once")
+	}
+}
+
+func FuzzParseManifest(f *testing.F) {
+	text, _ := upgradetest.Release(f, "v1", past, nil)
+	f.Add(text)
+	f.Add(text + "also later words\n")
+	f.Add(text + text[strings.Index(text, "build"):])
+	f.Fuzz(func(t *testing.T, text string) {
+		m, err := upgrade.ParseManifest(text)
+		if err != nil {
+			return
+		}
+		for _, b := range m.Builds {
+			if first, _ := m.For(b.Platform); first != b || b.Bytes < 1 || b.Bytes > 128<<20 {
+				t.Errorf("%+v", m)
+			}
+		}
+		if strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && (r < ' ' || r > '~') }) {
+			t.Errorf("%q cannot be shown", text)
+		}
+	})
+}
+
+func FuzzUnpack(f *testing.F) {
+	text, deb := upgradetest.Release(f, "v1", past, []byte("program"))
+	m, err := upgrade.ParseManifest(text)
+	if err != nil || upgrade.Unpack(io.Discard, bytes.NewReader(deb), m.Builds[0]) != nil {
+		f.Fatal("the package does not open", err)
+	}
+	_, other := upgradetest.Release(f, "v1", past, []byte("another"))
+	f.Add(deb)
+	f.Add(other)
+	f.Add(deb[:100])
+	f.Fuzz(func(t *testing.T, deb []byte) {
+		var program bytes.Buffer
+		if upgrade.Unpack(&program, bytes.NewReader(deb), m.Builds[0]) == nil && program.String() != "program" {
+			t.Errorf("%q passes", program.String())
+		}
+	})
+}
