@@ -36,6 +36,7 @@ func (n *Node) Routes() []web.Route { return n.doors.site.Routes() }
 // openDoors puts REST and the pages on the staff's port, and the public pages on theirs.
 func (n *Node) openDoors() error {
 	n.folder.WriteToken()
+	n.doors.calls = append(n.doors.calls, api.CertificateCalls(n.people.Certificates))
 	ops := operations{n.monitor, n.backups, n.tail, auditTrail{n.folder}}
 	rest, err := n.restDoor(ops)
 	if err != nil {
@@ -107,6 +108,7 @@ func (n *Node) pagesDoor(ops operations) (*web.Site, error) {
 		Sessions:    n.pageSessions(),
 		Training:    n.training,
 		Practice:    n.ground != nil,
+		Certificate: n.people.Certificates.State,
 		Cases:       n.cases,
 		Forms:       n.cases.Forms(),
 		Counter:     n.counter,

@@ -16,6 +16,7 @@ import (
 	"fmt"
 	"sync"
 
+	"serasi/federation/link"
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/backup"
@@ -107,7 +108,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	if err := cfg.Check(); err != nil {
 		return nil, fmt.Errorf("settings: %w", err)
 	}
-	n = &Node{people: &port.Staff{}, tail: &monitor.LogTail{}, dead: make(chan error, 1)}
+	n = &Node{tail: &monitor.LogTail{}, dead: make(chan error, 1)}
 	n.ground = ground
 	cfg.Log = n.tail.Attach(cfg.Log)
 	if n.folder, err = folder.Open(cfg, n.fail); err != nil {
@@ -115,7 +116,8 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	}
 	n.folder.Facts = new(room.Facts)
 	n.member = member.New(n.folder)
-	n.public = port.NewPublic(n.folder, n.people)
+	n.people = port.NewStaff(n.folder)
+	n.public = port.NewPublic(n.folder, n.people, n.linkPort)
 	for _, step := range []func() error{
 		n.folder.NoticeCopy, // before any room writes
 		n.openTracer,
@@ -195,7 +197,7 @@ func (n *Node) Run(ctx context.Context) error {
 // on the way. Run must have returned, if it was called.
 func (n *Node) Close() error {
 	defer n.tracer.Close()
-	return errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Listen(false), n.member.Close(), n.folder.Close())
+	return errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Close(), n.member.Close(), n.folder.Close())
 }
 
 // fail keeps the first reason why the node cannot go on.
@@ -224,14 +226,15 @@ func withRemedy(err error) error {
 // cfg. With an error nothing changes; the error is Invalid if the certificate is.
 func (n *Node) Adjust(cfg Config) error {
 	if !n.folder.Config.InsecureHTTP {
-		public, err := port.PublicCertificate(cfg.Public)
-		if err != nil {
+		if err := port.CheckPublicFiles(cfg.Public); err != nil {
 			return unusable("public-certificate", err)
 		}
-		if err := n.people.Certify(cfg, n.folder.Clock()); err != nil {
+		if err := n.people.Certificates.Use(cfg); err != nil {
 			return unusable("certificate", err)
 		}
-		n.public.Use(public)
+		if err := n.public.Use(cfg); err != nil {
+			return unusable("public-certificate", err)
+		}
 	}
 	if conn := n.member.Connection(); conn != nil {
 		conn.Ledger().SetBudget(cfg.Tuning.Budget)
@@ -250,10 +253,17 @@ func (n *Node) URL() string { return n.people.URL() }
 // Addr is the address of the port between balai, or "" if the node is not a
 // member yet.
 func (n *Node) Addr() string {
-	if conn := n.member.Connection(); conn != nil {
-		return conn.Port().Addr().String()
+	if between := n.linkPort(); between != nil {
+		return between.Addr().String()
 	}
 	return ""
+}
+
+func (n *Node) linkPort() *link.Port {
+	if conn := n.member.Connection(); conn != nil {
+		return conn.Port()
+	}
+	return nil
 }
 
 // Status is the node as an operator sees it.

@@ -316,6 +316,7 @@ func (n *Node) openRequests() (err error) {
 	n.requests, err = request.New(request.Config{
 		Base:      f.Base(),
 		Port:      n.public,
+		Way:       n.public,
 		Cases:     n.cases,
 		Courier:   n.courier,
 		Poll:      2 * f.Config.Tuning.GossipInterval,

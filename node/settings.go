@@ -73,8 +73,7 @@ func CheckFiles(cfg Config) error {
 	}
 	_, err := alert.ReadSecret(cfg.Alerts.PasswordFile)
 	add("mail-password-file", err)
-	_, err = port.PublicCertificate(cfg.Public)
-	add("public-certificate", err)
+	add("public-certificate", port.CheckPublicFiles(cfg.Public))
 	_, err = alert.ReadSecret(cfg.Alerts.TokenFile)
 	add("call-token-file", err)
 	if cfg.TrustedAuthority != "" {

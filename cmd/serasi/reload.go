@@ -53,6 +53,7 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 	r.level.Set(levelOf(next.LogLevel))
 	cfg.Tuning.Budget, cfg.Tuning.MinFree, cfg.Certificate, cfg.CertKey = fresh.Tuning.Budget, fresh.Tuning.MinFree, fresh.Certificate, fresh.CertKey
 	cfg.NoCarry, cfg.CarryPerDay = fresh.NoCarry, fresh.CarryPerDay
+	cfg.Public.Certificate, cfg.Public.CertKey, cfg.Public.Passes = fresh.Public.Certificate, fresh.Public.CertKey, fresh.Public.Passes
 	if len(live) > 0 {
 		r.tell(r.t("Setelan baru berlaku: %s", "New settings are in force: %s"), strings.Join(live, ", "))
 	}
@@ -65,5 +66,6 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 	// r.now keeps the old values of settings that need a restart, so the next reload names them again.
 	r.now.PerSecond, r.now.Burst, r.now.MinFree, r.now.LogLevel = next.PerSecond, next.Burst, next.MinFree, next.LogLevel
 	r.now.Carry, r.now.CarryPerDay = next.Carry, next.CarryPerDay
+	r.now.PublicCertificate, r.now.PublicCertificateKey, r.now.CarryPublic = next.PublicCertificate, next.PublicCertificateKey, next.CarryPublic
 	r.now.Certificate, r.now.CertificateKey = next.Certificate, next.CertificateKey
 }

@@ -249,12 +249,7 @@ func (a *app) publicHours() (cmd *cobra.Command) {
 }
 
 func (a *app) publicVerb() *cobra.Command {
-	show := func(p client.PublicPort, err error) error {
-		if err != nil {
-			return err
-		}
-		return a.facts(p, a.t("Sakelar", "Switch"), yesNo(p.On, "on", "off"), a.t("Alamat", "Address"), p.Address)
-	}
+	show := a.showPublicPort
 	set := func(on bool) action[[]string] {
 		return func(ctx context.Context, c *client.Client, _ []string) error {
 			return show(c.SwitchPublicPort(ctx, client.PortSwitchBody{On: on}))
@@ -265,5 +260,5 @@ func (a *app) publicVerb() *cobra.Command {
 			func(ctx context.Context, c *client.Client, _ []string) error { return show(c.GetPublicPort(ctx)) }),
 		a.signedInVerb("on", a.t("Buka (kepala balai)", "Open it (the head)"), set(true)),
 		a.signedInVerb("off", a.t("Tutup (kepala balai)", "Close it (the head)"), set(false)),
-		a.publicHours())
+		a.publicRisk(), a.publicHours())
 }

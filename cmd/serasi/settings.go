@@ -184,6 +184,12 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 			Proxies:     c.PublicProxy,
 			Certificate: c.PublicCertificate,
 			CertKey:     c.PublicCertificateKey,
+			ACME:        c.PublicACME,
+			ACMETerms:   c.PublicACMETerms,
+			ACMEMail:    c.PublicACMEMail,
+			Carrier:     c.PublicCarrier,
+			Resolver:    c.PublicResolver,
+			Passes:      c.CarryPublic,
 		},
 		Alerts: node.Alerts{
 			Relay:        c.MailRelay,

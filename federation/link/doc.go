@@ -31,9 +31,11 @@ const (
 	// port answers them itself. Releases that do not carry refuse both.
 	Carry = "serasi-carry/1"
 	Guest = "serasi-guest/1"
+	// Visit waits at a carrier for a stranger who wants the public pages of the caller: see passage.go.
+	Visit = "serasi-visit/1"
 )
 
-var protocols = []string{GRPC, Raft, Gossip, Join, Carry, Guest}
+var protocols = []string{GRPC, Raft, Gossip, Join, Carry, Guest, Visit}
 
 // forStrangers reports whether any key gets in by a protocol.
 func forStrangers(proto string) bool { return proto == Join || proto == Guest }

@@ -78,6 +78,7 @@ type Port struct {
 	routes    routes
 	lines     lines
 	carrier   carrier
+	passages  passages
 	dialled   atomic.Pointer[time.Time] // when a member last dialled this port directly
 	counters  *counters
 	protos    map[string]*protocolListener // never written after Listen
@@ -241,10 +242,12 @@ func (p *Port) take(raw net.Conn, via string) {
 		p.leave(from)
 		switch {
 		case c == nil:
-		case c.proto != Carry && c.proto != Guest:
+		case p.protos[c.proto] != nil:
 			p.protos[c.proto].hand(c)
 		case via != "": // it could go round in circles
 			_ = c.Close()
+		case c.proto == Visit:
+			p.serveWaiting(c)
 		default:
 			p.servePlea(c)
 		}

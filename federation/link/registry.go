@@ -170,7 +170,7 @@ func (r *Registry) Identify(cs tls.ConnectionState) (Peer, error) {
 
 func (r *Registry) identify(cs tls.ConnectionState) (Peer, error) {
 	switch cs.NegotiatedProtocol {
-	case GRPC, Raft, Gossip, Carry:
+	case GRPC, Raft, Gossip, Carry, Visit:
 	default:
 		return Peer{}, fmt.Errorf("protocol %q is not for members: %w", cs.NegotiatedProtocol, ErrStranger)
 	}
@@ -216,7 +216,7 @@ func (r *Registry) admit(c *Conn) error {
 // peer. Hundreds of connections are walked in microseconds.
 func (r *Registry) inbound(peer string) (n int) {
 	for c := range r.conns {
-		if c.inbound && c.peer == peer {
+		if c.inbound && c.peer == peer && c.proto != Visit { // strangers must not use up a member's places
 			n++
 		}
 	}

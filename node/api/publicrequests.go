@@ -14,6 +14,10 @@ func (a *API) publicRequestRoutes() {
 		passActor(requests.PublicPort))
 	r.put("/public-port", "switchPublicPort", access.OpenPublicPort).does("Open or close the public port",
 		withBody(func(c call, b portSwitchBody) (asking.PublicPort, error) { return requests.SwitchPort(c, c.by, b.On) }))
+	r.put("/public-port/risk", "acceptPublicRisk", access.OpenPublicPort).does("Let visitors come through the carrier without a CAA record, or take that back",
+		withBody(func(c call, b publicRiskBody) (asking.PublicPort, error) {
+			return requests.AcceptRisk(c, c.by, b.Words)
+		}))
 	r.get("/booking-hours", "getBookingHours", casework.ReadStatus).does("The appointments that people can book from home",
 		passActor(requests.Hours))
 	r.put("/booking-hours", "setBookingHours", casework.SetUp).does("Change them", passBody(requests.SetHours))
@@ -58,4 +62,8 @@ type publicRequestsQuery struct {
 
 type portSwitchBody struct {
 	On bool `json:"on"`
+}
+
+type publicRiskBody struct {
+	Words string `json:"words" maxLength:"100" doc:"I accept the risk, or: saya menerima risikonya. Empty takes it back"`
 }

@@ -51,6 +51,8 @@ func (w *world) newRequests() *asking.Service {
 func everyPublicRequestCall(w *world, do doer) {
 	do(w, "head", "PUT", base+"/public-port", `{"on":true}`, 200)
 	do(w, "budi", "GET", base+"/public-port", "", 200)
+	do(w, "head", "PUT", base+"/public-port/risk", `{"words":"I accept the risk"}`, 409)
+	do(w, "head", "PUT", base+"/public-port/risk", `{"words":""}`, 200)
 	do(w, "head", "PUT", base+"/booking-hours", `{"times":["09:00"],"places":1}`, 200)
 	do(w, "budi", "GET", base+"/booking-hours", "", 200)
 	var issued asking.IssuedCode

@@ -889,6 +889,24 @@ func (c *Client) GiveWorker(ctx context.Context, id string, in GiveWorkerInput) 
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/worker", Body: in}, nil)
 }
 
+// GetCertificate calls GET /api/v1/certificate.
+// What the staff's port shows, and the authority that telephones install.
+func (c *Client) GetCertificate(ctx context.Context) (StaffCertificate, error) {
+	return call[StaffCertificate](ctx, c, Request{Method: "GET", Path: "/api/v1/certificate"})
+}
+
+// PrepareAuthority calls POST /api/v1/certificate/next.
+// Make a new authority for the node's present names; it is not in force yet.
+func (c *Client) PrepareAuthority(ctx context.Context) (StaffCertificate, error) {
+	return call[StaffCertificate](ctx, c, Request{Method: "POST", Path: "/api/v1/certificate/next"})
+}
+
+// SwitchAuthority calls POST /api/v1/certificate/switch.
+// Put the prepared authority in force.
+func (c *Client) SwitchAuthority(ctx context.Context) (StaffCertificate, error) {
+	return call[StaffCertificate](ctx, c, Request{Method: "POST", Path: "/api/v1/certificate/switch"})
+}
+
 // ListColleagues calls GET /api/v1/colleagues.
 // Who works here.
 func (c *Client) ListColleagues(ctx context.Context) (Page[Colleague], error) {
@@ -2003,6 +2021,12 @@ func (c *Client) GetPublicPort(ctx context.Context) (PublicPort, error) {
 // Open or close the public port.
 func (c *Client) SwitchPublicPort(ctx context.Context, in PortSwitchBody) (PublicPort, error) {
 	return call[PublicPort](ctx, c, Request{Method: "PUT", Path: "/api/v1/public-port", Body: in})
+}
+
+// AcceptPublicRisk calls PUT /api/v1/public-port/risk.
+// Let visitors come through the carrier without a CAA record, or take that back.
+func (c *Client) AcceptPublicRisk(ctx context.Context, in PublicRiskBody) (PublicPort, error) {
+	return call[PublicPort](ctx, c, Request{Method: "PUT", Path: "/api/v1/public-port/risk", Body: in})
 }
 
 // ListPublicRequests calls GET /api/v1/public-requests.

@@ -366,6 +366,15 @@ type Backups struct {
 	Return *Return        `json:"return,omitempty"` // how the node came back from a backup, or from a group that the federation was recovered without; the last time
 }
 
+// BalaiAuthority is the schema BalaiAuthority of the OpenAPI document.
+type BalaiAuthority struct {
+	Name        string    `json:"name"`        // As a telephone lists it
+	Fingerprint string    `json:"fingerprint"` // SHA-256
+	Hosts       []string  `json:"hosts"`       // The only names and addresses for which it can sign
+	Ends        time.Time `json:"ends"`
+	Pem         string    `json:"pem"`
+}
+
 // Band is the schema Band of the OpenAPI document.
 type Band struct {
 	From float64 `json:"from"`
@@ -4225,11 +4234,22 @@ type Provision struct {
 	Continues string      `json:"continues,omitempty"` // The record of the balai that had the case before
 }
 
+// PublicPassage is the schema PublicPassage of the OpenAPI document.
+type PublicPassage struct {
+	Carrier      string `json:"carrier"`
+	State        string `json:"state"`
+	Bound        bool   `json:"bound"`            // A CAA record lets only this node get a certificate for the name
+	Record       string `json:"record,omitempty"` // That record, once the node has an ACME account
+	RiskAccepted bool   `json:"riskAccepted"`     // The head allows the passage without that record
+}
+
 // PublicPort is the schema PublicPort of the OpenAPI document.
 type PublicPort struct {
-	On         bool   `json:"on"`                // The head has switched it on
-	Configured bool   `json:"configured"`        // The setting public names an address
-	Address    string `json:"address,omitempty"` // What people type; absent while nothing listens
+	On         bool           `json:"on"`                  // The head has switched it on
+	Configured bool           `json:"configured"`          // The setting public names an address
+	Address    string         `json:"address,omitempty"`   // What people type; absent while nothing listens
+	Untrusted  bool           `json:"untrusted,omitempty"` // Browsers warn of its certificate
+	Passage    *PublicPassage `json:"passage,omitempty"`   // Present if visitors come through another balai
 }
 
 // PublicRequest is the schema PublicRequest of the OpenAPI document.
@@ -4277,6 +4297,11 @@ type PublicRequests struct {
 	Next   string          `json:"next,omitempty"`
 	Counts map[string]int  `json:"counts"`           // By state; a waiting request with an appointment counts in both
 	WentTo string          `json:"wentTo,omitempty"` // If a whole number finds nothing here: the balai to which that request was passed
+}
+
+// PublicRiskBody is the schema PublicRiskBody of the OpenAPI document.
+type PublicRiskBody struct {
+	Words string `json:"words"` // I accept the risk, or: saya menerima risikonya. Empty takes it back
 }
 
 // Question is the schema Question of the OpenAPI document.
@@ -5149,6 +5174,14 @@ type Staff struct {
 	Certificates []Certificate `json:"certificates,omitempty"`
 	Version      uint64        `json:"version"`
 	Changed      time.Time     `json:"changed"`
+}
+
+// StaffCertificate is the schema StaffCertificate of the OpenAPI document.
+type StaffCertificate struct {
+	Source    string          `json:"source"`
+	Ends      time.Time       `json:"ends,omitzero"`       // Of the certificate in force. One from the authority renews itself
+	Authority *BalaiAuthority `json:"authority,omitempty"` // The authority in force
+	Next      *BalaiAuthority `json:"next,omitempty"`      // The authority that comes into force when the operator changes over
 }
 
 // StartSecondFactorInput is the schema StartFactorInBody of the OpenAPI document.

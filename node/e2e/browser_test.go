@@ -74,7 +74,7 @@ func withBrowser(m *testing.M) {
 		chromedp.Flag("js-flags", "--max-lazy --no-opt --no-maglev --no-flush-bytecode --min-semi-space-size=32"),
 		chromedp.Flag("disable-gpu", true), chromedp.Flag("disable-gpu-rasterization", true))...)
 	defer stop()
-	chromium.alloc = alloc
+	chromium.alloc, chromiumPath = alloc, path
 	runTests(m)
 }
 
@@ -149,7 +149,12 @@ func open(t testing.TB, b *nodetest.Balai) *tab {
 
 func openAt(t testing.TB, origin string) *tab {
 	t.Helper()
-	running := needBrowser(t)
+	return openIn(t, needBrowser(t), origin)
+}
+
+// openIn opens a window in a browser of the caller's choice.
+func openIn(t testing.TB, running context.Context, origin string) *tab {
+	t.Helper()
 	p := &tab{t: t, origin: origin, whole: chromedp.FromContext(running).Browser}
 	place := chromedp.WithNewBrowserContext()
 	if os.Getenv("SCREENSHOTS") == "" { // only a window can be pictured

@@ -19,6 +19,7 @@ var unseen = map[string]string{
 	"/hijau":                  "leads to /pantau",
 	"/layar/berikut":          "a stream",
 	"/layar/suara/{kata}":     "a sound",
+	"/sertifikat/balai.crt":   "a download",
 	"/lapangan/peramban":      "words for a script",
 	"/lapangan/pekerja.js":    "a script",
 	"/masuk/ulang":            "asked for five minutes after signing in; node/web waits with a clock of its own",

@@ -41,6 +41,7 @@ var publicPages = []pageRow{
 		p.fill("first", "000000")
 		p.submit()
 	}},
+	{name: "certificate, none", path: "/sertifikat", says: "Tidak ada yang perlu dipasang"},
 	{name: "quick exit", path: "/tutup", says: "Kembali"},
 	{name: "display", path: "/tampilan", says: "Kontras tinggi"},
 	{name: "help", path: "/bantuan", says: "Pintasan papan ketik"},

@@ -31,6 +31,7 @@ var floors = map[string][]string{
 	"node/nodetest/release":   {},
 	"node/nodetest/wait":      {},
 	"node/api":                append([]string{"node/upgrade"}, forDoors...),
+	"node/nodetest/zone":      {},
 	"node/membership":         {"node/casework"},
 	"node/once":               {"node/casework"},
 	"node/web":                append([]string{"node/web/handbook", "node/web/ui", "node/web/words"}, forDoors...),
@@ -107,7 +108,7 @@ var floors = map[string][]string{
 		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership",
 		"node/council", "node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
 	},
-	"node/port":   {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once"},
+	"node/port":   {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once", "node/request", "node/trust", "federation/link"},
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
 	"node/monitor": {
 		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/directory", "node/folder", "node/handoff", "node/health", "node/member",
@@ -127,6 +128,7 @@ func pagesOf(room string) []string {
 // forDoors are the rooms that REST and the pages may import. None of them
 // reaches the store, the vault or the ledger.
 var forDoors = []string{
+	"node/trust",
 	"node/casework", "node/membership", "node/once", "node/workshop", "node/outreach", "node/programme",
 	"node/counter",
 	"node/request", "node/inbox",
@@ -170,6 +172,8 @@ var fences = map[string][]string{
 	"rsc.io/qr":                           {"node/web/ui", "cmd/serasi"},
 	"github.com/alexedwards/scs/v2":       {"node/access"},
 	"go.opentelemetry.io/otel":            {"node/trace"},
+	"golang.org/x/crypto/acme":            {"node/port"},
+	"github.com/miekg/dns":                {"node/port", "node/nodetest/zone"},
 	"crypto/hpke":                         {"node/handoff"},
 	"github.com/spf13/cobra":              {"cmd/serasi"},
 	"golang.org/x/term":                   {"cmd/serasi"},

@@ -17,6 +17,14 @@ type Public struct {
 	Proxies     string // addresses or networks, with commas, whose X-Forwarded-For counts
 	Certificate string // PEM files; empty: the certificate of the staff's port
 	CertKey     string
+
+	ACME      string // URL of the directory of an authority; empty: no ACME
+	ACMETerms bool   // the operator accepts its terms of service
+	ACMEMail  string
+
+	Carrier  string // the balai that passes visitors on to this port; empty: none
+	Resolver string // host:port that is asked for CAA; empty: the resolvers of this machine
+	Passes   string // entries CODE=name, with commas: whose visitors this node passes on
 }
 
 // TrustedProxies reads p.Proxies. It reports false if an entry is wrong or would trust everybody.
@@ -55,5 +63,5 @@ func (c Config) publicFaults() (f casework.Checker) {
 	if (p.Certificate == "") != (p.CertKey == "") {
 		f.Addf("public-certificate", "goes together with the certificate's other half")
 	}
-	return f
+	return append(f, c.publicWayFaults()...)
 }

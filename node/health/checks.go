@@ -241,14 +241,9 @@ var machineChecks = []check{
 		severity: Mild,
 		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.hasCertificate() },
 		impact:   "From that day on browsers do not open the pages.",
-		step:     "Put a new certificate in the place of the old one, then reload the node.",
+		step:     "Put a new certificate in the place of the old one; the node reads it by itself.",
 		find: func(f Facts, _ *History) []finding {
-			left, title := f.Machine.CertificateLeft, "The certificate of the pages ends soon"
-			if public := f.Machine.PublicCertificateLeft; public != 0 && (left == 0 || public < left) {
-				left, title = public, "The certificate of the public port ends soon"
-			}
-			found := findingIf(left < 30*24*time.Hour, title, fmt.Sprintf("in %s", span(max(left, 0))))
-			return graveIf(left < 48*time.Hour, found) // it needs somebody today, and a week of alarms would be overlooked by then
+			return endingCertificate(*f.Machine)
 		},
 	},
 	{

@@ -111,6 +111,11 @@ var faulty = map[string]func(*health.Facts){
 	"alert.unsent": func(f *health.Facts) {
 		f.Work.Unsent = []health.UnsentAlert{{Setting: "mail-relay", Cause: "the server refused with status 550"}}
 	},
+	"public.untrusted": func(f *health.Facts) { f.Machine.PublicUntrusted = true },
+	"public.unpassed": func(f *health.Facts) {
+		f.Machine.Passage = &health.ClosedPassage{Carrier: "MGL", Unsafe: true, Record: "x. CAA"}
+	},
+	"acme.failed":       func(f *health.Facts) { f.Machine.ACMEFailure = "the authority refused, with the reason caa" },
 	"traces.unsent":     func(f *health.Facts) { f.Work.Untraced = "this machine does not trust the certificate of the server" },
 	"approvals.pending": func(f *health.Facts) { f.Work.Approvals = 1 },
 	"clock.apart":       func(f *health.Facts) { f.Clock.Known, f.Peers[0].Clock = false, time.Hour },
@@ -187,6 +192,23 @@ func TestACertificateIsGraveOnlyAtItsEnd(t *testing.T) {
 		c := (&health.History{}).Examine(f)
 		if c.Lamp != want || c.Has("certificate.ends") != (left < 30*day) {
 			t.Errorf("%v before its end: %s, %v", left, c.Lamp, c.Codes())
+		}
+	}
+}
+
+func TestACertificateThatIsRenewedInTimeIsNotWarnedOf(t *testing.T) {
+	const day = 24 * time.Hour
+	for _, c := range []struct {
+		life, left time.Duration
+		want       health.Severity
+	}{
+		{90 * day, 29 * day, ""}, {90 * day, 17 * day, health.Mild}, {90 * day, day, health.Grave},
+		{6 * day, 40 * time.Hour, ""}, {6 * day, day, health.Mild}, {6 * day, time.Hour, health.Grave}, {6 * day, -day, health.Grave},
+	} {
+		f := well()
+		f.Machine.PublicCertificateLife, f.Machine.PublicCertificateLeft = c.life, c.left
+		if got := new(health.History).Examine(f).Worst(); got != c.want {
+			t.Errorf("%v left of %v: %q, want %q", c.left, c.life, got, c.want)
 		}
 	}
 }

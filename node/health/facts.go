@@ -71,9 +71,19 @@ type Machine struct {
 	AuthorityLeft         time.Duration // until the balai's own authority ends; 0: it has none
 	CertificateTooLong    bool          // the node's own is for more days than Apple's devices accept
 	CertificateEarly      bool          // the node's own is not valid yet
+
+	CertificateLife, PublicCertificateLife time.Duration // from beginning to end; 0: long
+
+	AuthorityWaits  bool           // a new authority is prepared, and not in force
+	Uncovered       string         // a name or address of the staff's port for which the newest authority cannot sign
+	PublicUntrusted bool           // the public port shows a certificate that no visitor's browser trusts
+	ACMEFailure     string         // why the last try gave no account or no certificate
+	Passage         *ClosedPassage // nil: the public port needs no carrier, or visitors come through
 }
 
-func (m Machine) hasCertificate() bool { return m.CertificateLeft != 0 || m.PublicCertificateLeft != 0 }
+func (m Machine) hasCertificate() bool {
+	return m.CertificateLeft != 0 || m.PublicCertificateLeft != 0 || m.AuthorityLeft != 0
+}
 
 // Address is where other balai dial this node.
 type Address struct {

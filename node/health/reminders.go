@@ -27,11 +27,33 @@ var reminders = []check{
 		find:     fewCarriers,
 	},
 	{
+		code:     "certificate.names",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Machine != nil },
+		impact:   "Browsers warn at that address, and visits without network do not work there.",
+		step:     newAuthorityStep,
+		page:     "/sertifikat",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Machine.Uncovered != "", fmt.Sprintf("The authority of the balai cannot sign for %s", f.Machine.Uncovered), "it is limited to the names that the node had when it was made")
+		},
+	},
+	{
+		code:     "certificate.waiting",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Machine != nil },
+		impact:   "Until then the old certificate stays in force, and a telephone that has installed only the new authority still warns.",
+		step:     changeOverStep,
+		page:     "/sertifikat",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Machine.AuthorityWaits, "A new authority of the balai waits for the change-over", "browsers and programs may trust only the old certificate")
+		},
+	},
+	{
 		code:     "certificate.unfit",
 		severity: Mild,
 		known:    func(f Facts) bool { return f.Machine != nil },
 		impact:   "Some browsers do not open the pages, even if they were told to trust it.",
-		step:     "Delete people.crt and people.key in the data folder and restart the node. Browsers and programs must then trust its new certificate.",
+		step:     changeOverStep,
 		find: func(f Facts, _ *History) []finding {
 			if f.Machine.CertificateEarly {
 				return findingIf(true, "The node's own certificate is not valid yet, or the clock is wrong", "it begins in the future")

@@ -213,6 +213,7 @@ func (c *Cluster) stop() {
 func (c *Cluster) newBalai(code string) *Balai {
 	c.T.Helper()
 	b := &Balai{c: c, balaiState: &balaiState{Code: code, Dir: filepath.Join(c.dir, code)}}
+	b.http.Transport = anyCertificate
 	listen, people := FreePort(c.T), FreePort(c.T)
 	if err := os.MkdirAll(b.Dir, 0o700); err != nil {
 		c.T.Fatal(err)

@@ -133,7 +133,7 @@ func (b *Balai) Plant(name string, content []byte) {
 // as /metrics.
 func (b *Balai) Page(path string) []byte {
 	b.c.T.Helper()
-	resp, err := b.http.Get("http://" + b.config.People + path)
+	resp, err := b.http.Get(b.URL() + path)
 	if err != nil {
 		b.c.T.Fatal(err)
 	}

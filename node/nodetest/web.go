@@ -1,7 +1,9 @@
 package nodetest
 
 import (
+	"crypto/tls"
 	"encoding/json"
+	"net/http"
 	"strconv"
 )
 
@@ -10,7 +12,19 @@ import (
 const Password = password
 
 // URL is the address of the balai's pages, without a slash at its end.
-func (b *Balai) URL() string { return "http://" + b.config.People }
+func (b *Balai) URL() string {
+	if b.config.InsecureHTTP {
+		return "http://" + b.config.People
+	}
+	return "https://" + b.config.People
+}
+
+// anyCertificate lets the calls of a test reach a balai for which it has switched InsecureHTTP off.
+var anyCertificate = func() *http.Transport {
+	t := http.DefaultTransport.(*http.Transport).Clone()
+	t.TLSClientConfig = &tls.Config{InsecureSkipVerify: true}
+	return t
+}()
 
 // At is what is sent as an edit of what was seen at a version.
 type At struct {

@@ -1,145 +1,303 @@
 package port
 
 import (
-	"crypto/ecdsa"
-	"crypto/elliptic"
-	"crypto/rand"
+	"cmp"
+	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"crypto/x509/pkix"
-	"encoding/pem"
+	"errors"
 	"fmt"
-	"math/big"
+	"io/fs"
 	"net"
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/trust"
 )
 
 const (
-	certificateMost  = 825 * 24 * time.Hour // Apple's telephones and computers refuse a longer one
-	certificateFor   = 800 * 24 * time.Hour
-	certificateSpare = 30 * 24 * time.Hour // the node renews its own this long before the end
+	authorityRow = "authority"
+	// Programs trust peopleFile. It holds the authority, unless oldKeyFile is there: then the two are the
+	// self-signed certificate of an earlier release.
+	peopleFile = "people.crt"
+	oldKeyFile = "people.key"
+
+	certificateMost = 825 * 24 * time.Hour // Apple's telephones and computers refuse a longer one
 )
 
-// certificate is the one that was configured, or one that the node makes itself: people
-// in the balai's network then compare its fingerprint instead of a name.
-func certificate(cfg folder.Config, now time.Time) (tls.Certificate, error) {
-	if cfg.Certificate != "" {
-		cert, err := tls.LoadX509KeyPair(cfg.Certificate, cfg.CertKey)
+// authorities is one sealed row. So its keys lie under the root key, and come back with a restore.
+type authorities struct {
+	InForce trust.Pair `json:"inForce,omitzero"`
+	Next    trust.Pair `json:"next,omitzero"`
+	Server  trust.Pair `json:"server,omitzero"`
+}
+
+// Certificates choose what the staff's port shows: the files of the settings, else a self-signed
+// certificate that somebody may trust, else a short one from the balai's authority. What is trusted
+// stays until the operator changes over. With plain HTTP they are never opened, and show nothing.
+type Certificates struct {
+	folder   *folder.Folder
+	announce func(*tls.Certificate) error // before it is shown
+	shown    atomic.Pointer[tls.Certificate]
+
+	mu            sync.Mutex // guards what follows
+	files         *pemFiles
+	old           *tls.Certificate // self-signed; nil once the operator has changed over
+	row           authorities
+	inForce, next *trust.Authority
+	server        *tls.Certificate
+	unsaved       bool
+	unreadable    error // why the stored row does not open; it is then not written over
+}
+
+// open reads what the folder holds, and makes what it lacks.
+func (c *Certificates) open(announce func(*tls.Certificate) error) error {
+	f := c.folder
+	c.mu.Lock()
+	c.announce = announce
+	if old, err := tls.LoadX509KeyPair(c.path(peopleFile), c.path(oldKeyFile)); err == nil {
+		c.old = &old
+	}
+	if c.unreadable = f.Setting(authorityRow, &c.row); c.unreadable != nil { // that must keep nobody from the cases
+		f.Log.Error("the authority of the balai cannot be read; browsers will warn", "err", c.unreadable)
+	}
+	c.inForce, _ = trust.OpenAuthority(c.row.InForce) // each is nil if there is none
+	c.next, _ = trust.OpenAuthority(c.row.Next)
+	c.server, _ = c.row.Server.TLS()
+	c.mu.Unlock()
+	return c.Use(f.Config)
+}
+
+func (c *Certificates) path(name string) string { return filepath.Join(c.folder.Config.Dir, name) }
+
+// Use takes the files that cfg names into use, or else the node's own certificate. With an error nothing changes.
+func (c *Certificates) Use(cfg folder.Config) error {
+	files, err := readFiles(cfg.Certificate, cfg.CertKey)
+	if err != nil {
+		return fmt.Errorf("certificate of the people's port: %w", err)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.files = files
+	if err := c.show(); err != nil {
+		return fmt.Errorf("the node's own certificate for the people's port: %w", err)
+	}
+	if err := c.save(context.Background()); err != nil { // refresh tries again
+		c.folder.Log.Error("the authority of the balai is not stored yet", "err", err)
+	}
+	return nil
+}
+
+// refresh reads files that have changed, and renews a certificate from the authority in time.
+func (c *Certificates) refresh(ctx context.Context) (err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.announce == nil {
+		return nil
+	}
+	if c.files != nil {
+		err = c.files.reread()
+	}
+	return errors.Join(err, c.show(), c.save(ctx))
+}
+
+// show puts the right certificate in force. Callers hold mu.
+func (c *Certificates) show() error {
+	cert, err := c.choose(c.folder.Clock())
+	if err != nil || cert == c.shown.Load() {
+		return err
+	}
+	if err := c.announce(cert); err != nil {
+		return err
+	}
+	c.shown.Store(cert)
+	if cert != c.server || c.old != nil {
+		return nil
+	}
+	return os.WriteFile(c.path(peopleFile), []byte(c.inForce.Describe().PEM), 0o644)
+}
+
+func (c *Certificates) choose(now time.Time) (*tls.Certificate, error) {
+	if c.files != nil {
+		return c.files.cert, nil
+	}
+	if c.inForce == nil && c.next == nil {
+		if err := c.prepare(now); err != nil {
+			return nil, err
+		}
+	}
+	if c.old != nil && now.Before(c.old.Leaf.NotAfter) { // after its end nobody trusts it
+		return c.old, nil
+	}
+	if c.inForce == nil {
+		c.promote()
+	}
+	if c.server == nil || !trust.Fresh(c.server.Leaf, now) {
+		pair, err := c.inForce.Issue(now)
 		if err != nil {
-			return cert, fmt.Errorf("certificate of the people's port: %w", err)
+			return nil, err
 		}
-		return cert, nil
-	}
-	certFile, keyFile := filepath.Join(cfg.Dir, "people.crt"), filepath.Join(cfg.Dir, "people.key")
-	cert, err := tls.LoadX509KeyPair(certFile, keyFile)
-	typed := cfg.PeopleHost()
-	if err != nil || !lasts(cert.Leaf, now) || typed != "" && cert.Leaf.VerifyHostname(typed) != nil { // also a damaged one: it must keep nobody from the cases
-		if err = makeCertificate(certFile, keyFile, cfg, now); err == nil {
-			cert, err = tls.LoadX509KeyPair(certFile, keyFile)
+		if c.server, err = pair.TLS(); err != nil {
+			return nil, err
 		}
+		c.row.Server, c.unsaved = pair, true
 	}
-	if err != nil {
-		return cert, fmt.Errorf("the node's own certificate for the people's port: %w", err)
-	}
-	return cert, nil
+	return c.server, nil
 }
 
-// lasts reports whether a certificate need not be renewed yet. One that is too long, or not valid yet, is
-// left to the operator, who is reminded: programs may trust just this one, and the clock may be wrong.
-func lasts(c *x509.Certificate, now time.Time) bool {
-	return c != nil && now.Add(certificateSpare).Before(c.NotAfter)
+// prepare makes the next authority, for the names that the node has now.
+func (c *Certificates) prepare(now time.Time) error {
+	hosts := slices.Concat(typedHosts(c.folder.Config), machineAddresses())
+	if name, err := os.Hostname(); err == nil {
+		hosts = append(hosts, name)
+	}
+	pair, err := trust.NewAuthority(string(c.folder.ID.Code), hosts, now)
+	if err != nil {
+		return err
+	}
+	c.row.Next, c.unsaved = pair, true
+	c.next, err = trust.OpenAuthority(pair)
+	return err
 }
 
-// AddFacts says what the operator must know about the certificates in force.
-func AddFacts(out *health.Machine, staff *Staff, public *Public, now time.Time) {
-	switch cert := staff.cert.Load(); {
-	case cert == nil || cert.Leaf == nil:
-	case staff.own.Load() == nil:
-		out.CertificateLeft = casework.Left(now, cert.Leaf.NotAfter)
-	default:
-		out.CertificateTooLong = cert.Leaf.NotAfter.After(cert.Leaf.NotBefore.Add(certificateMost))
-		out.CertificateEarly = now.Before(cert.Leaf.NotBefore)
-	}
-	if cert := public.cert.Load(); cert != nil && cert.Leaf != nil && public.URL() != "" {
-		out.PublicCertificateLeft = casework.Left(now, cert.Leaf.NotAfter)
-	}
+// promote puts the next authority in force, and drops the key of the last.
+func (c *Certificates) promote() {
+	c.row, c.unsaved = authorities{InForce: c.row.Next}, true
+	c.inForce, c.next, c.server = c.next, nil, nil
 }
 
-func makeCertificate(certFile, keyFile string, cfg folder.Config, now time.Time) error {
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	if err != nil {
-		return err
+func (c *Certificates) save(ctx context.Context) error {
+	if !c.unsaved || c.unreadable != nil {
+		return nil
 	}
-	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 120))
-	if err != nil {
-		return err
-	}
-	names, addresses := ownNames(cfg.People)
-	if typed := cfg.PeopleHost(); net.ParseIP(typed) != nil {
-		addresses = append(addresses, net.ParseIP(typed))
-	} else if typed != "" {
-		names = append(names, typed)
-	}
-	template := &x509.Certificate{
-		SerialNumber:          serial,
-		Subject:               pkix.Name{CommonName: names[0]},
-		DNSNames:              names,
-		IPAddresses:           addresses,
-		NotBefore:             now.Add(-24 * time.Hour),
-		NotAfter:              now.Add(certificateFor - 24*time.Hour),
-		KeyUsage:              x509.KeyUsageDigitalSignature,
-		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
-		BasicConstraintsValid: true,
-		IsCA:                  true,
-	}
-	der, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
-	if err != nil {
-		return err
-	}
-	secret, err := x509.MarshalPKCS8PrivateKey(key)
-	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(keyFile, pem.EncodeToMemory(&pem.Block{
-		Type:  "PRIVATE KEY",
-		Bytes: secret,
-	}), 0o600); err != nil {
-		return err
-	}
-	return os.WriteFile(certFile, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o644)
+	err := c.folder.SaveSetting(ctx, authorityRow, c.row)
+	c.unsaved = err != nil
+	return err
 }
 
-// ownNames are all by which a browser may reach a node that listens on addr: the name
-// of this machine, its addresses, and what addr says.
-func ownNames(addr string) (names []string, addresses []net.IP) {
-	if host, err := os.Hostname(); err == nil && host != "" {
-		names = append(names, host)
+// State says what is in force and what staff should install. It holds nothing that a browser is not shown anyway.
+func (c *Certificates) State() trust.StaffCertificate {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	shown := c.shown.Load()
+	if shown == nil {
+		return trust.StaffCertificate{Source: trust.PlainHTTP}
 	}
-	names = append(names, "localhost")
-	addresses = []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback}
-	host, _, _ := net.SplitHostPort(addr) // it was checked with the settings
-	listens := net.ParseIP(host)
+	s := trust.StaffCertificate{Source: trust.FromAuthority, Ends: shown.Leaf.NotAfter}
 	switch {
-	case listens == nil && host != "" && !slices.Contains(names, host):
-		names = append(names, host)
-	case listens != nil && !listens.IsUnspecified():
-		addresses = append(addresses, listens)
+	case c.files != nil:
+		s.Source = trust.FromFiles
+		return s
+	case shown == c.old:
+		s.Source = trust.SelfSigned
+		s.Next = new(cmp.Or(c.next, c.inForce).Describe())
+		return s
+	case c.next != nil:
+		s.Next = new(c.next.Describe())
 	}
-	found, err := net.InterfaceAddrs()
-	if err != nil {
-		return names, addresses // these will do for this machine
+	s.Authority = new(c.inForce.Describe())
+	return s
+}
+
+// Prepare makes a new authority for the names that the node has now. Staff can install it, and
+// nothing else changes before ChangeOver. The error is Conflict if the node uses none.
+func (c *Certificates) Prepare(ctx context.Context, by casework.Actor) (trust.StaffCertificate, error) {
+	return c.change(ctx, by, "prepare authority", func() error { return c.prepare(c.folder.Clock()) })
+}
+
+// ChangeOver puts the prepared authority in force. Whoever has not installed it gets a warning
+// from then on. The error is Conflict if none is prepared.
+func (c *Certificates) ChangeOver(ctx context.Context, by casework.Actor) (trust.StaffCertificate, error) {
+	return c.change(ctx, by, "change authority", func() error {
+		if c.next == nil && c.old == nil {
+			return casework.Conflict.Because("no new authority is prepared")
+		}
+		if err := os.Remove(c.path(oldKeyFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		if c.old, c.server = nil, nil; c.next != nil {
+			c.promote()
+		}
+		return c.show()
+	})
+}
+
+func (c *Certificates) change(ctx context.Context, by casework.Actor, what casework.Action, do func() error) (trust.StaffCertificate, error) {
+	if err := c.folder.Allow(ctx, by, casework.ManageNode); err != nil {
+		return trust.StaffCertificate{}, err
 	}
-	for _, a := range found {
-		if n, ok := a.(*net.IPNet); ok && n.IP.IsGlobalUnicast() && !slices.ContainsFunc(addresses, n.IP.Equal) {
-			addresses = append(addresses, n.IP)
+	c.mu.Lock()
+	var err error
+	if c.announce == nil || c.files != nil {
+		err = casework.Conflict.Because("the node has no authority of its own while the setting certificate or insecure-http is set")
+	} else if err = do(); err == nil {
+		c.unreadable = nil // the operator has asked for a new one
+		err = errors.Join(c.save(ctx), c.folder.Record(ctx, by.Did(what, "")))
+	}
+	c.mu.Unlock()
+	return c.State(), err
+}
+
+// addFacts says what the operator must know about the staff's certificate.
+func (c *Certificates) addFacts(out *health.Machine, now time.Time) {
+	s := c.State()
+	if s.Source == trust.PlainHTTP {
+		return
+	}
+	leaf := c.shown.Load().Leaf
+	if s.Source != trust.FromAuthority {
+		out.CertificateLeft, out.CertificateLife = casework.Left(now, leaf.NotAfter), lifeOf(leaf)
+	}
+	if s.Source == trust.SelfSigned {
+		out.CertificateTooLong, out.CertificateEarly = lifeOf(leaf) > certificateMost, now.Before(leaf.NotBefore)
+	}
+	if newest := cmp.Or(s.Next, s.Authority); newest != nil {
+		out.AuthorityLeft, out.AuthorityWaits = casework.Left(now, cmp.Or(s.Authority, s.Next).Ends), s.Next != nil
+		out.Uncovered = uncovered(c.folder.Config, newest.Hosts)
+	}
+}
+
+func lifeOf(c *x509.Certificate) time.Duration { return casework.Left(c.NotBefore, c.NotAfter) }
+
+// uncovered returns a name or address by which staff reach the node and that is not among hosts, or "".
+// A machine gains and loses addresses that nobody types, so one of them is enough.
+func uncovered(cfg folder.Config, hosts []string) string {
+	wanted := typedHosts(cfg)
+	if len(wanted) > 0 {
+		wanted = wanted[:1]
+	} else {
+		wanted = machineAddresses()
+	}
+	if cfg.PeopleProxy != "" || len(wanted) == 0 || slices.ContainsFunc(wanted, func(host string) bool { return slices.Contains(hosts, trust.Canonical(host)) }) {
+		return ""
+	}
+	return wanted[0]
+}
+
+// typedHosts are the hosts that the settings name for staff, that of people-url first.
+func typedHosts(cfg folder.Config) (hosts []string) {
+	listens, _, _ := net.SplitHostPort(cfg.People) // it was checked with the settings
+	for _, host := range []string{cfg.PeopleHost(), listens} {
+		if host != "" && !net.ParseIP(host).IsUnspecified() {
+			hosts = append(hosts, host)
 		}
 	}
-	return names, addresses
+	return hosts
+}
+
+func machineAddresses() (hosts []string) {
+	found, _ := net.InterfaceAddrs() // without them the loopback will do
+	for _, a := range found {
+		if n, ok := a.(*net.IPNet); ok && n.IP.IsGlobalUnicast() {
+			hosts = append(hosts, n.IP.String())
+		}
+	}
+	return hosts
 }

@@ -1,16 +1,11 @@
 package port
 
 import (
-	"crypto/tls"
-	"crypto/x509"
-	"errors"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
-	"path/filepath"
 	"testing"
-	"time"
 
 	"serasi/node/folder"
 )
@@ -63,28 +58,5 @@ func TestWhoeverHoldsManyConnectionsLosesTheirOwn(t *testing.T) {
 	}
 	if len(c.conns)+len(c.sources) > 0 {
 		t.Error("closed connections are still counted")
-	}
-}
-
-func TestThePublicPortSpeaksTLSWithItsOwnCertificate(t *testing.T) {
-	dir := t.TempDir()
-	settings := folder.Public{Listen: "127.0.0.1:0", Certificate: filepath.Join(dir, "crt"), CertKey: filepath.Join(dir, "key")}
-	p := &Public{folder: &folder.Folder{Config: folder.Config{Public: settings}}, staff: &Staff{}, Pages: http.NotFoundHandler()}
-	if p.Listen(true) == nil {
-		t.Fatal("it opened without its certificate")
-	}
-	if err := errors.Join(makeCertificate(settings.Certificate, settings.CertKey, p.folder.Config, time.Now()), p.Listen(true)); err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = p.Listen(false) }()
-	roots := x509.NewCertPool()
-	roots.AddCert(p.cert.Load().Leaf)
-	browser := http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true}}
-	resp, err := browser.Get(p.URL())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _ = resp.Body.Close(); resp.TLS == nil || resp.ProtoMajor != 1 {
-		t.Errorf("%s answered with %s", p.URL(), resp.Proto)
 	}
 }

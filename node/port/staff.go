@@ -16,7 +16,6 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"serasi/node/access"
@@ -25,21 +24,23 @@ import (
 	"serasi/node/once"
 )
 
-// Staff serves the pages of staff and REST over HTTPS. Its zero value is a closed port.
+// Staff serves the pages of staff and REST over HTTPS.
 type Staff struct {
+	Certificates *Certificates
+
 	ln     net.Listener
 	http   *http.Server
 	url    string
 	typed  string // the setting people-url
 	file   string // where commands on this machine find the door
-	clock  func() time.Time
 	log    *slog.Logger
 	unused unusedConns
-	cert   atomic.Pointer[tls.Certificate] // in force; nil without HTTPS
-	own    atomic.Pointer[folder.Config]   // with which the certificate in force was made; nil if it is not ours
 	// once remembers what was done, for whoever sends it again.
 	once *once.Book
 }
+
+// NewStaff returns a closed port.
+func NewStaff(f *folder.Folder) *Staff { return &Staff{Certificates: &Certificates{folder: f}} }
 
 // Open binds the port, which takes connections from now on; Run answers them.
 func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onShutdown func()) error {
@@ -47,14 +48,14 @@ func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onSh
 	if err != nil {
 		return fmt.Errorf("open the people's port: %w", err)
 	}
-	p.once, p.file, p.clock, p.log = book, filepath.Join(f.Config.Dir, "people.url"), f.Clock, f.Log
+	p.once, p.file, p.log = book, filepath.Join(f.Config.Dir, "people.url"), f.Log
 	p.typed = strings.TrimSuffix(f.Config.PeopleURL, "/")
 	if f.Config.InsecureHTTP {
 		p.ln, p.url = ln, "http://"+localAddress(ln.Addr())
-		err = p.use(nil)
+		err = p.announce(nil)
 	} else {
 		p.ln, p.url = tls.NewListener(ln, p.tlsConfig()), "https://"+localAddress(ln.Addr())
-		err = p.Certify(f.Config, f.Clock())
+		err = p.Certificates.open(p.announce)
 	}
 	if err != nil {
 		return errors.Join(err, p.ln.Close())
@@ -75,7 +76,7 @@ func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onSh
 // all suites of TLS 1.3 have.
 func (p *Staff) tlsConfig() *tls.Config {
 	return &tls.Config{
-		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return p.cert.Load(), nil },
+		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return p.Certificates.shown.Load(), nil },
 		MinVersion:     tls.VersionTLS12,
 		NextProtos:     []string{"h2", "http/1.1"},
 		CipherSuites: []uint16{
@@ -84,32 +85,6 @@ func (p *Staff) tlsConfig() *tls.Config {
 			tls.TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256, tls.TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256,
 		},
 	}
-}
-
-// Certify takes the certificate that cfg names into use, or the node's own.
-func (p *Staff) Certify(cfg folder.Config, now time.Time) error {
-	cert, err := certificate(cfg, now)
-	if err != nil {
-		return err
-	}
-	if err := p.use(&cert); err != nil {
-		return err
-	}
-	if cfg.Certificate == "" {
-		p.own.Store(&cfg)
-	} else {
-		p.own.Store(nil)
-	}
-	return nil
-}
-
-// renew replaces a certificate of the node's own in time.
-func (p *Staff) renew(now time.Time) error {
-	cfg, cert := p.own.Load(), p.cert.Load()
-	if cfg == nil || cert == nil || lasts(cert.Leaf, now) {
-		return nil
-	}
-	return p.Certify(*cfg, now)
 }
 
 // localAddress is where this machine dials a listener, also one on every address.
@@ -138,19 +113,15 @@ func (p *Staff) Addressed(l access.AccountLink, err error) (access.AccountLink, 
 	return l, nil
 }
 
-// use takes a certificate into use, or none. Commands on this machine find the
-// door and the fingerprint of its certificate in a file: the certificate is made
+// announce tells commands on this machine of the door and the fingerprint of its
+// certificate, if it has one. They find both in a file: the certificate is made
 // out to the name that people type, so that its names would tell them nothing.
-func (p *Staff) use(cert *tls.Certificate) error {
+func (p *Staff) announce(cert *tls.Certificate) error {
 	text := p.url + "\n"
 	if cert != nil {
 		text += fmt.Sprintf("%x\n", sha256.Sum256(cert.Certificate[0]))
 	}
-	if err := folder.ReplaceFile(p.file, text); err != nil {
-		return err
-	}
-	p.cert.Store(cert)
-	return nil
+	return folder.ReplaceFile(p.file, text)
 }
 
 // Run answers until ctx ends, and gives requests under way ten seconds.
@@ -162,17 +133,19 @@ func (p *Staff) Run(ctx context.Context, fail func(error)) {
 			fail(fmt.Errorf("the people's port: %w", err))
 		}
 	}()
-	every := time.NewTicker(time.Hour)
-	defer every.Stop()
-	for ctx.Err() == nil {
+	hourly := time.NewTicker(time.Hour)
+	defer hourly.Stop()
+	var told nag
+	for look := time.Tick(cmp.Or(p.Certificates.folder.Config.Tuning.RetryAtMost, lookEvery)); ctx.Err() == nil; {
 		select {
 		case <-ctx.Done():
-		case <-every.C:
+		case <-look:
+			if err := p.Certificates.refresh(ctx); told.isNew(err) && ctx.Err() == nil {
+				p.log.Warn("the certificate of the people's port was not renewed", "err", err)
+			}
+		case <-hourly.C:
 			if _, err := p.once.Sweep(ctx); err != nil && ctx.Err() == nil {
 				fail(fmt.Errorf("sweep kept answers: %w", err))
-			}
-			if err := p.renew(p.clock()); err != nil { // the old one goes on for weeks
-				p.log.Error("the certificate of the people's port was not renewed", "err", err)
 			}
 		}
 	}

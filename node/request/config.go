@@ -17,6 +17,7 @@ import (
 type Config struct {
 	room.Base
 	Port      Port
+	Way       Way // nil: strangers dial the port itself
 	Cases     *caseload.Cases
 	Courier   *courier.Courier
 	Directory func(context.Context, casework.Actor) ([]directory.Candidate, error)

@@ -23,6 +23,9 @@ type PublicPort struct {
 	On         bool   `json:"on" doc:"The head has switched it on"`
 	Configured bool   `json:"configured" doc:"The setting public names an address"`
 	Address    string `json:"address,omitempty" doc:"What people type; absent while nothing listens"`
+
+	Untrusted bool           `json:"untrusted,omitempty" doc:"Browsers warn of its certificate"`
+	Passage   *PublicPassage `json:"passage,omitempty" doc:"Present if visitors come through another balai"`
 }
 
 const switchRow = "public port"
@@ -39,7 +42,7 @@ func (s *Service) PublicURL() string { return s.cfg.Port.URL() }
 func (s *Service) PublicPort(ctx context.Context, by casework.Actor) (p PublicPort, err error) {
 	err = s.readSettings(ctx, by, func(tx casework.Tx) error {
 		on, err := switchedOn(tx)
-		p = PublicPort{on, s.cfg.Port.Configured(), s.PublicURL()}
+		p = s.describePort(on)
 		return err
 	})
 	return p, err
@@ -66,7 +69,7 @@ func (s *Service) SwitchPort(ctx context.Context, by casework.Actor, on bool) (P
 	if s.ApplySwitch() != nil { // the node logs the cause at its next try
 		return PublicPort{}, casework.Unavailable.Because("the public port cannot be opened; tell the IT administrator")
 	}
-	return PublicPort{on, s.cfg.Port.Configured(), s.PublicURL()}, nil
+	return s.describePort(on), nil
 }
 
 // ApplySwitch puts the port into the state that the head chose.
@@ -74,8 +77,18 @@ func (s *Service) ApplySwitch() error {
 	s.switching.Lock()
 	defer s.switching.Unlock()
 	var on bool
-	if err := s.cfg.Plain(func(tx casework.Tx) (err error) { on, err = switchedOn(tx); return err }); err != nil {
+	var risk string
+	err := s.cfg.Plain(func(tx casework.Tx) (err error) {
+		if on, err = switchedOn(tx); err == nil {
+			_, err = tx.Get(table.Settings, casework.NodeOwner, riskRow, &risk)
+		}
 		return err
+	})
+	if err != nil {
+		return err
+	}
+	if s.cfg.Way != nil {
+		s.cfg.Way.SetAcceptedRisk(risk)
 	}
 	return s.cfg.Port.Listen(on && s.cfg.Port.Configured())
 }

@@ -40,6 +40,10 @@ type Settings struct {
 
 	Public, PublicURL, PublicProxy          string
 	PublicCertificate, PublicCertificateKey string
+	PublicACME, PublicACMEMail              string
+	PublicACMETerms                         bool
+	PublicCarrier, PublicResolver           string
+	CarryPublic                             string
 }
 
 // A Key is one setting by its name: NAME in the file, --NAME on the command
@@ -190,6 +194,44 @@ var keys = []Key{
 		EN:   "key of that certificate",
 		Live: true,
 		at:   func(s *Settings) value { return text{&s.PublicCertificateKey} },
+	},
+	{
+		Name: "public-acme",
+		ID:   "direktori ACME tempat port publik mendapat sertifikatnya; kosong: tanpa ACME",
+		EN:   "ACME directory from which the public port gets its certificate; empty: no ACME",
+		at:   func(s *Settings) value { return text{&s.PublicACME} },
+	},
+	{
+		Name: "public-acme-terms",
+		ID:   "Anda menerima ketentuan layanan otoritas itu",
+		EN:   "you accept the terms of service of that authority",
+		at:   func(s *Settings) value { return boolValue{&s.PublicACMETerms} },
+	},
+	{
+		Name:    "public-acme-mail",
+		ID:      "alamat email untuk akun di otoritas itu; boleh kosong",
+		EN:      "mail address for the account at that authority; optional",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.PublicACMEMail} },
+	},
+	{
+		Name: "public-carrier",
+		ID:   "kode balai yang meneruskan pengunjung ke port publik ini",
+		EN:   "code of the balai that passes visitors on to this public port",
+		at:   func(s *Settings) value { return text{&s.PublicCarrier} },
+	},
+	{
+		Name: "public-resolver",
+		ID:   "server DNS untuk memeriksa catatan CAA, host:port; kosong: milik komputer ini",
+		EN:   "DNS server to ask for the CAA record, host:port; empty: that of this machine",
+		at:   func(s *Settings) value { return text{&s.PublicResolver} },
+	},
+	{
+		Name: "carry-public",
+		ID:   "nama publik balai lain yang diteruskan simpul ini, mis. GWA=layanan.gowa.example",
+		EN:   "public names of other balai that this node passes on, such as GWA=layanan.gowa.example",
+		Live: true,
+		at:   func(s *Settings) value { return text{&s.CarryPublic} },
 	},
 	{
 		Name: "insecure-http",

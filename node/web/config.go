@@ -19,6 +19,7 @@ import (
 	"serasi/node/report"
 	"serasi/node/request"
 	"serasi/node/training"
+	"serasi/node/trust"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 )
@@ -54,6 +55,8 @@ type Config struct {
 
 	Training *training.Mode // nil: there is no training mode
 	Practice bool           // these are the pages of its practice ground
+
+	Certificate func() trust.StaffCertificate // nil: plain HTTP
 
 	// Allowed reports whether somebody may ever do something, so that a page
 	// need not show what would be refused. The use cases decide.

@@ -38,6 +38,10 @@ func (v *visit) savePublicPort() (err error) {
 	f := v.plain()
 	if f.Values.Has("port") {
 		_, err = v.cfg.Requests.SwitchPort(v.ctx, v.by, f.Value("port") == "on")
+	} else if f.Values.Has("words") { // an empty field is a fault, and no withdrawal
+		_, err = v.cfg.Requests.AcceptRisk(v.ctx, v.by, cmp.Or(f.Trim("words"), "?"))
+	} else if f.Values.Has("withdraw") {
+		_, err = v.cfg.Requests.AcceptRisk(v.ctx, v.by, "")
 	} else {
 		var hours request.BookingHours
 		hours.Places, _ = strconv.Atoi(f.Trim("places")) // SetHours refuses 0

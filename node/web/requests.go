@@ -22,7 +22,7 @@ func (s *Site) publicRequestRoutes() {
 	s.page("GET /permintaan/baru", (*visit).takeDownPage, OnlyForm, access.AnswerRequests)
 	s.page("POST /permintaan/baru", (*visit).takeDown, "takeDownPublicRequest", access.AnswerRequests)
 	s.page("GET /permintaan/pengaturan", (*visit).publicPortPage, "getPublicPort getBookingHours", casework.ReadStatus)
-	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort setBookingHours", access.OpenPublicPort, casework.SetUp)
+	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, casework.SetUp)
 	s.page("GET /permintaan/{request}", (*visit).publicRequestPage, "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
 }

@@ -8,6 +8,7 @@ func (s *Site) addRoutes() {
 	s.newsRoutes()
 	s.todayRoutes()
 	s.settingsRoutes()
+	s.certificateRoutes()
 	s.findRoutes()
 	s.counterRoutes()
 	s.inboxRoutes()

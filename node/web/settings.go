@@ -40,6 +40,7 @@ func settingLines() []settingLine {
 		{"staff", "settings.grants", "/izin", casework.Oversee, (*visit).grantsState},
 		{"staff", "offline.rule", fieldVisitPath, access.AllowOffline, (*visit).offlineState},
 		{"staff", "alerts.setting", "/akun/kabar", casework.ManageNode, (*visit).alertsState},
+		{"staff", "trust.setting", certificatePath, casework.ManageNode, (*visit).certificateState},
 		{"doors", "counter.title", "/loket/meja", casework.SetUp, (*visit).desksState},
 		{"doors", "settings.public", requestsPath + "/pengaturan", casework.SetUp, (*visit).publicState},
 		{"doors", "settings.partners", "/mitra", casework.SetUp, (*visit).partnersState},

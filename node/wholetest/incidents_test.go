@@ -560,7 +560,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	}
 	covered = append(covered, "peer.silent", "peer.torn", "peer.odd", "disk.stalled", "ledger.behind", "ledger.halted", "approvals.pending")
 	covered = append(covered, "address.refused", "address.lost")                             // in address_test.go
-	covered = append(covered, "certificate.ends")                                            // in certificate_test.go
+	covered = append(covered, "certificate.ends", "public.untrusted")                        // in certificate_test.go
+	covered = append(covered, "acme.failed", "public.unpassed")                              // in acme_test.go
 	covered = append(covered, "ledger.replaced")                                             // in putback_test.go
 	covered = append(covered, "backup.incomplete")                                           // in surroundings_test.go
 	covered = append(covered, "release.withdrawn")                                           // in release_test.go

@@ -1,0 +1,70 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) certificateVerb() *cobra.Command {
+	var asPEM bool
+	show := &cobra.Command{
+		Use: "show", Args: cobra.NoArgs,
+		Short: a.t("Sertifikat yang berlaku, dan sidik jari otoritas yang dipasang petugas", "The certificate in force, and the fingerprint of the authority that staff install"),
+		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) error {
+			s, err := c.GetCertificate(ctx)
+			if err != nil || !asPEM {
+				return a.showCertificate(s, err)
+			}
+			for _, authority := range []*client.BalaiAuthority{s.Authority, s.Next} {
+				if authority != nil && err == nil {
+					_, err = fmt.Fprint(a.stdout, authority.Pem)
+				}
+			}
+			return err
+		}),
+	}
+	show.Flags().BoolVar(&asPEM, "pem", false, a.t("hanya sertifikat otoritasnya, untuk dipasang", "only the certificates of the authorities, to install"))
+	return a.group("certificate", a.t("Otoritas balai, yang membuat telepon memercayai simpul", "The balai's authority, by which telephones trust the node"),
+		show,
+		a.signedInVerb("new", a.t("Siapkan otoritas baru untuk nama simpul sekarang; belum berlaku", "Prepare a new authority for the node's present names; it is not in force yet"),
+			func(ctx context.Context, c *client.Client, _ []string) error {
+				return a.showCertificate(c.PrepareAuthority(ctx))
+			}),
+		a.signedInVerb("switch", a.t("Berlakukan otoritas yang sudah disiapkan", "Put the prepared authority in force"), a.switchAuthority))
+}
+
+func (a *app) switchAuthority(ctx context.Context, c *client.Client, _ []string) error {
+	s, err := c.GetCertificate(ctx)
+	if err == nil && s.Next != nil {
+		err = a.confirm(a.t("ganti", "switch"), a.t("Peramban dan program yang belum memasang otoritas baru tidak lagi memercayai simpul ini.",
+			"Browsers and programs that have not installed the new authority will no longer trust this node."))
+	}
+	if err != nil {
+		return err
+	}
+	return a.showCertificate(c.SwitchAuthority(ctx))
+}
+
+func (a *app) showCertificate(s client.StaffCertificate, err error) error {
+	if err != nil {
+		return err
+	}
+	facts := []string{a.t("Sumber", "Source"), s.Source, a.t("Berakhir", "Ends"), when(s.Ends)}
+	add := func(label string, authority *client.BalaiAuthority) {
+		if authority != nil {
+			facts = append(facts, label, authority.Name, "SHA-256", authority.Fingerprint, a.t("Untuk", "For"), strings.Join(authority.Hosts, " "))
+		}
+	}
+	add(a.t("Otoritas", "Authority"), s.Authority)
+	add(a.t("Otoritas berikutnya", "Next authority"), s.Next)
+	if err = a.facts(s, facts...); s.Next != nil {
+		a.tell("%s", a.t("Minta petugas memasang otoritas berikutnya dari halaman /sertifikat.", "Have staff install the next authority from the page /sertifikat."))
+		a.next("certificate", "switch")
+	}
+	return err
+}
