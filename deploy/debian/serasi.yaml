@@ -14,6 +14,9 @@ people: 127.0.0.1:8400
 # For families and partners. It stays closed until the head switches it on.
 # public: 0.0.0.0:9400
 # public-url: https://layanan.balai.example
+# Its certificate: by ACME, once you accept the terms of that authority, or from files.
+# public-acme: https://acme-v02.api.letsencrypt.org/directory
+# public-acme-terms: true
 # public-certificate: /etc/serasi/public.crt
 # public-certificate-key: /etc/serasi/public.key
 
