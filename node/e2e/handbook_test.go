@@ -21,7 +21,7 @@ var handbookPages = []pageRow{
 	{name: "handbook of a worker", as: "worker", path: "/bantuan", says: "Untuk pekerja sosial"},
 	{name: "handbook, a task", as: "worker", path: "/bantuan/cara/merujuk", says: "Bagaimana kalau"},
 	{name: "handbook, a task of the head", as: "head", path: "/bantuan/cara/menutup-bulan", says: "Semua panduan"},
-	{name: "handbook of partners", at: "public", path: "/bantuan", says: "Mengirim orang ke balai"},
+	{name: "handbook of partners", at: "public", path: "/bantuan", says: "Merujuk seseorang ke balai"},
 	{name: "handbook, a task of partners", at: "public", path: "/bantuan/cara/mitra-mengirim", says: "Bagaimana kalau"},
 }
 

@@ -114,6 +114,7 @@ var tasksOfPages = map[string]string{
 
 	"/antrean":   "gangguan",
 	"/pemulihan": "gangguan",
+	"/pantau":    "gangguan",
 	"/simpul":    "gangguan",
 	"/anggota":   "gangguan",
 	"/konsensus": "gangguan",
