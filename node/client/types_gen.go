@@ -4690,11 +4690,10 @@ type Relative struct {
 
 // Release is the schema Release of the OpenAPI document.
 type Release struct {
-	Fetched    string `json:"fetched,omitempty"`    // Newest signed version that lies there whole and checked
-	Installing string `json:"installing,omitempty"` // Version that somebody is installing now
-	Running    string `json:"running,omitempty"`    // Its version, if that is a signed release
-	Waits      bool   `json:"waits,omitempty"`      // What it has fetched is newer than what it runs
-	Withdrawn  bool   `json:"withdrawn,omitempty"`  // It runs a release that was withdrawn
+	Fetched   string `json:"fetched,omitempty"`   // Newest signed version that lies there whole and checked
+	Running   string `json:"running,omitempty"`   // Its version, if that is a signed release
+	Waits     bool   `json:"waits,omitempty"`     // What it has fetched is newer than what it runs
+	Withdrawn bool   `json:"withdrawn,omitempty"` // It runs a release that was withdrawn
 }
 
 // ReleaseSignature is the schema ReleaseSignature of the OpenAPI document.

@@ -29,11 +29,10 @@ type Vitals struct {
 
 // A Release says how far a node is with the releases that officers signed.
 type Release struct {
-	Fetched    string `json:"fetched,omitempty" doc:"Newest signed version that lies there whole and checked"`
-	Installing string `json:"installing,omitempty" doc:"Version that somebody is installing now"`
-	Running    string `json:"running,omitempty" doc:"Its version, if that is a signed release"`
-	Waits      bool   `json:"waits,omitempty" doc:"What it has fetched is newer than what it runs"`
-	Withdrawn  bool   `json:"withdrawn,omitempty" doc:"It runs a release that was withdrawn"`
+	Fetched   string `json:"fetched,omitempty" doc:"Newest signed version that lies there whole and checked"`
+	Running   string `json:"running,omitempty" doc:"Its version, if that is a signed release"`
+	Waits     bool   `json:"waits,omitempty" doc:"What it has fetched is newer than what it runs"`
+	Withdrawn bool   `json:"withdrawn,omitempty" doc:"It runs a release that was withdrawn"`
 }
 
 // A StatedBackup is what others are told of a node's backups.
@@ -139,7 +138,7 @@ func (v *Vitals) tidy() bool {
 	}
 	versions := []*string{&v.Version}
 	if r := v.Release; r != nil {
-		versions = append(versions, &r.Fetched, &r.Installing, &r.Running)
+		versions = append(versions, &r.Fetched, &r.Running)
 	}
 	for _, version := range versions {
 		*version = plain((*version)[:min(len(*version), versionBytes)])

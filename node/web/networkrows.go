@@ -216,8 +216,6 @@ func (v *visit) versionGroups(w health.Watch) (title string, groups []balaiGroup
 		switch next {
 		case b.Version, release(b).Running:
 			return v.t("watch.release.running")
-		case release(b).Installing:
-			return v.t("watch.release.installing")
 		case release(b).Fetched:
 			return v.t("watch.release.fetched")
 		}
