@@ -84,7 +84,7 @@ func TestThePackageUpgradesItself(t *testing.T) {
 		t.Error(out)
 	}
 	installed("3.0")
-	if runs := m.sh("readlink /proc/" + m.up() + "/exe; serasi --lang en status | grep Version; ls /var/lib/serasi-upgrade"); !regexp.MustCompile(`^/usr/bin/serasi\nVersion +v3\n`).MatchString(runs) || strings.Contains(runs, ".deb") {
+	if runs := m.sh("readlink /proc/" + m.up() + "/exe; serasi --lang en status 2>&1 | grep Version; ls /var/lib/serasi-upgrade"); !regexp.MustCompile(`^/usr/bin/serasi\nVersion +v3\n`).MatchString(runs) || strings.Contains(runs, ".deb") {
 		t.Errorf("afterwards: %s", runs)
 	}
 	m.sh("grep -q rehearsal /etc/serasi/serasi.yaml && apt-get purge -y serasi && ! test -e /var/lib/serasi-upgrade")
