@@ -41,16 +41,6 @@ func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = assistedLines(v, day.people[:min(len(day.people), perPage)]).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			if max(len(day.people), len(day.tasks)) > perPage {
-				templ_7745c5c3_Err = ui.More(assistedPath, v.t("assist.all")).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-			}
 		}
 		if v.onlyDispatches() {
 			templ_7745c5c3_Err = dispatchLines(v, v.t("dispatch.today"), day.letters[:min(len(day.letters), perPage)]).Render(ctx, templ_7745c5c3_Buffer)

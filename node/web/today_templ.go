@@ -255,6 +255,17 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
+				} else if v.onlyAssists() {
+					templ_7745c5c3_Err = assistedLines(v, own.people[:min(len(own.people), perPage)]).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+					if max(len(own.people), len(own.tasks)) > perPage {
+						templ_7745c5c3_Err = ui.More(assistedPath, v.t("assist.all")).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
+					}
 				}
 				return nil
 			})
