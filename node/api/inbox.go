@@ -23,13 +23,15 @@ func (a *API) inboxRoutes() {
 	r.get("/inbox", "listInbox", access.AnswerRequests, others).does(
 		"What came in by any door: what is urgent first, then by deadline", withParams(list(inbox.In)))
 	r.post("/inbox/search", "searchInbox", access.AnswerRequests, others, readOnly).does(
-		"What came in, answered or not, by a name or by the number of any balai or partner; nothing searched for stands in an address",
+		"The first 100 that came in, answered or not, with a name or with the number of any balai or partner",
 		withBody(func(c call, b inboxSearch) (inbox.Items, error) {
-			return rooms.List(c, c.by, inbox.Query{Text: b.Q, Cursor: b.Cursor})
+			return rooms.List(c, c.by, inbox.Query{Text: b.Q, Limit: mostFoundInInbox})
 		}))
 	r.get("/sent", "listSent", casework.PrepareAnswer, or(casework.Find, casework.SetUp)).does(
 		"What was prepared here, or sent to other balai and to partners, in the same order", withParams(list(inbox.Out)))
 }
+
+const mostFoundInInbox = 100
 
 type inboxQuery struct {
 	Door string `query:"door" enum:"home,partner,balai,complaint,prepared" doc:"Without it: all that you may look at"`
@@ -38,6 +40,5 @@ type inboxQuery struct {
 }
 
 type inboxSearch struct {
-	Q      string `json:"q" minLength:"1" maxLength:"200"`
-	Cursor string `json:"cursor,omitempty" maxLength:"1000" doc:"next of the page before"`
+	Q string `json:"q" minLength:"1" maxLength:"200"`
 }

@@ -29,6 +29,9 @@ func (a *API) letterRoutes() {
 	r.post("/letters/{letter}/acts/{act}", "actOnLetter", casework.Assign, or(casework.PrepareOffer, casework.Offer, casework.PrepareAnswer, casework.Answer, casework.SetUp), ifMatch, letterETag).does(
 		"submit, check, initial, sign, archive, deliver, back, drop or revoke",
 		withParams(func(c call, in actOnLetterIn) (letter.View, error) {
+			if in.Body.Through {
+				return letters.ActThrough(c, c.by, c.letterID(), c.version, letter.Act(in.Act))
+			}
 			return letters.Act(c, c.by, c.letterID(), c.version, letter.Act(in.Act), in.Body.Words)
 		}))
 	r.post("/letters/{letter}/correction", "correctLetter", casework.PrepareOffer, created, letterETag, letterURL).does(
@@ -119,7 +122,8 @@ type letterPatchInput struct {
 type actOnLetterIn struct {
 	Act  string `path:"act" enum:"submit,check,initial,sign,archive,deliver,back,drop,revoke"`
 	Body struct {
-		Words string `json:"words,omitempty" maxLength:"1000" doc:"Why, or to whom; needed for deliver, back, drop and revoke"`
+		Words   string `json:"words,omitempty" maxLength:"1000" doc:"Why, or to whom; needed for deliver, back, drop and revoke"`
+		Through bool   `json:"through,omitempty" doc:"With initial or sign: first the check and the initials that are still missing, if you may give them"`
 	}
 }
 

@@ -22,7 +22,8 @@ type AccountLink struct {
 
 // ActOnLetterInput is the schema ActOnLetterInBody of the OpenAPI document.
 type ActOnLetterInput struct {
-	Words string `json:"words,omitempty"` // Why, or to whom; needed for deliver, back, drop and revoke
+	Through bool   `json:"through,omitempty"` // With initial or sign: first the check and the initials that are still missing, if you may give them
+	Words   string `json:"words,omitempty"`   // Why, or to whom; needed for deliver, back, drop and revoke
 }
 
 // AddClaimsInput is the schema ClaimsInBody of the OpenAPI document.
@@ -2259,8 +2260,7 @@ type InboundReferrals struct {
 
 // InboxSearch is the schema InboxSearch of the OpenAPI document.
 type InboxSearch struct {
-	Cursor string `json:"cursor,omitempty"` // next of the page before
-	Q      string `json:"q"`
+	Q string `json:"q"`
 }
 
 // Incident is the schema Incident of the OpenAPI document.
@@ -2690,6 +2690,7 @@ type LetterView struct {
 	Correct bool           `json:"correct"`
 	Intact  bool           `json:"intact"`
 	QR      string         `json:"qr,omitempty"`
+	Through []string       `json:"through,omitempty"`
 	Verdict *LetterVerdict `json:"verdict,omitempty"`
 }
 

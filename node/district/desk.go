@@ -69,7 +69,6 @@ func (d *Desk) visible(a Agent, rec *record) bool {
 type Day struct {
 	InboundReferrals
 	Todo    []InboundReferral // with a step, an answer or a visit that is up to this agent
-	Awaited []InboundReferral // which the balai has to answer
 	Letters []Letter
 }
 
@@ -96,9 +95,6 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 			r := rec.shownToPartner()
 			if all = append(all, r); d.waitsFor(a, k, r) {
 				day.Todo = append(day.Todo, r)
-			}
-			if r.State == Sent {
-				day.Awaited = append(day.Awaited, r)
 			}
 		}
 		slices.SortStableFunc(day.Todo, func(x, y InboundReferral) int {
@@ -168,7 +164,23 @@ var errMoved = casework.Conflict.Because("this referral is at another step by no
 // Draft writes a new referral or, with an id, changes the draft that the agent saw at version. Submit
 // passes it on to be checked. The error is Conflict with both texts if a colleague has changed it since.
 func (d *Desk) Draft(ctx context.Context, a Agent, id ID, version int, in ReferralText, submit bool) (ID, error) {
-	write := func(_ casework.Tx, rec *record) error {
+	return d.draft(ctx, a, id, version, in, func(_ casework.Tx, rec *record) error {
+		if submit {
+			d.step(a, rec, Checking, "")
+		}
+		return nil
+	})
+}
+
+// DraftAndPassOn is Draft, and then PassOn. Nothing is kept if either fails.
+func (d *Desk) DraftAndPassOn(ctx context.Context, a Agent, id ID, version int, in ReferralText) (ID, error) {
+	return d.draft(ctx, a, id, version, in, func(tx casework.Tx, rec *record) error {
+		return d.advance(tx, a, rec, len(a.StepsFrom(Draft)), "")
+	})
+}
+
+func (d *Desk) draft(ctx context.Context, a Agent, id ID, version int, in ReferralText, then func(casework.Tx, *record) error) (ID, error) {
+	write := func(tx casework.Tx, rec *record) error {
 		if rec.State != Draft {
 			return errMoved
 		}
@@ -178,10 +190,11 @@ func (d *Desk) Draft(ctx context.Context, a Agent, id ID, version int, in Referr
 			}
 			rec.Edits++
 		}
-		if rec.file.ReferralText, rec.Discreet = in, len(in.Secrecy) > 0; submit {
-			d.step(a, rec, Checking, "")
+		rec.file.ReferralText, rec.Discreet = in, len(in.Secrecy) > 0
+		if err := casework.Faulty(in.check(d.cfg.Today())...); err != nil {
+			return err
 		}
-		return casework.Faulty(in.check(d.cfg.Today())...)
+		return then(tx, rec)
 	}
 	if id != "" {
 		return id, d.change(ctx, a, id, ofReferral, write)
@@ -217,13 +230,37 @@ func (d *Desk) takeStep(ctx context.Context, a Agent, id ID, seen int, f func(ca
 
 // Advance takes the next step of the chain. The signature needs the partner's number, and sends the referral.
 func (d *Desk) Advance(ctx context.Context, a Agent, id ID, seen int, number string) error {
+	return d.takeStep(ctx, a, id, seen, func(tx casework.Tx, rec *record) error { return d.advance(tx, a, rec, 1, number) })
+}
+
+// PassOn is Advance for all of Agent.StepsFrom. Each step is recorded.
+func (d *Desk) PassOn(ctx context.Context, a Agent, id ID, seen int, number string) error {
 	return d.takeStep(ctx, a, id, seen, func(tx casework.Tx, rec *record) error {
-		if d.step(a, rec, Chain[slices.Index(Chain, rec.State)+1], ""); rec.State != Sent {
-			return nil
-		}
-		rec.file.Number = cmp.Or(number, rec.file.Number)
-		return d.send(tx, rec, d.now())
+		return d.advance(tx, a, rec, len(a.StepsFrom(rec.State)), number)
 	})
+}
+
+// StepsFrom returns the step of an unsent referral at s, and those in a row after it that are the agent's by role.
+func (a Agent) StepsFrom(s State) []State {
+	steps := []State{s}
+	for _, next := range Chain[slices.Index(Chain, s)+1:] {
+		if !next.Unsent() || !a.MayAdvance(next) {
+			break
+		}
+		steps = append(steps, next)
+	}
+	return steps
+}
+
+func (d *Desk) advance(tx casework.Tx, a Agent, rec *record, steps int, number string) error {
+	for range steps {
+		d.step(a, rec, Chain[slices.Index(Chain, rec.State)+1], "")
+	}
+	if rec.State != Sent {
+		return nil
+	}
+	rec.file.Number = cmp.Or(number, rec.file.Number)
+	return d.send(tx, rec, d.now())
 }
 
 // Return sends a referral back to its writer. The chain then begins again.

@@ -23,6 +23,29 @@ func (w *world) sendHome(id casework.CaseID) {
 	}))
 }
 
+func TestOneClickTakesAllStepsOfOnePerson(t *testing.T) {
+	w := newWorld(t)
+	desk, text := w.Desk(), district.ReferralText{Need: "kursi"}
+	steps := func(id district.ID, state district.State, want int) {
+		t.Helper()
+		if r := must(desk.Get(ctx, w.manager, id)); r.State != state || len(r.Steps) != want {
+			t.Errorf("%s after %d steps, want %s after %d", r.State, len(r.Steps), state, want)
+		}
+	}
+	id := must(desk.DraftAndPassOn(ctx, w.agent(district.Facilitator), "", 0, text))
+	steps(id, district.Checking, 1)
+	w.is(casework.Invalid, desk.PassOn(ctx, w.manager, id, 1, "")) // no number, so no step is kept
+	section := w.agent(district.SectionHead)
+	w.is(nil, desk.PassOn(ctx, section, id, 1, ""))
+	steps(id, district.Signing, 3)
+	w.is(casework.Forbidden, desk.PassOn(ctx, section, id, 3, "1"))
+
+	w.is(casework.Invalid, errorOf(desk.DraftAndPassOn(ctx, w.manager, "", 0, text)))
+	text.Number = "2"
+	steps(must(desk.DraftAndPassOn(ctx, w.manager, "", 0, text)), district.Sent, 4)
+	w.waitsFor("inbound answer", supervisor)
+}
+
 func TestTheChainOfAPartner(t *testing.T) {
 	w := newWorld(t)
 	desk, volunteer := w.Desk(), w.agent(district.Facilitator)

@@ -16,12 +16,13 @@ func (d *day) declined() {
 	to, from := d.at(d.there, "head"), d.at(d.here, "head")
 	at := "/rujukan/" + string(h.ID)
 	to.visit(at)
-	to.clicks = 0
+	to.press("Tolak, dengan saran")
 	to.click("Tolak")
 	to.see("Ada yang perlu diperbaiki") // not without a reason
-	to.pick("reason", "penuh")
-	to.fill("text", "coba lagi bulan depan")
-	to.submit()
+	to.clicks = 1                       // that which opened the answer
+	to.fill("reason", "penuh")
+	to.fill("saran", "coba lagi bulan depan")
+	to.click("Tolak")
 	to.proveAgain()
 	to.see("Rujukan ditolak.")
 	if to.clicks > 4 {
@@ -85,9 +86,12 @@ var answers = []struct {
 	do                func(*tab)
 }{
 	{"", "accepted", "Diterima", func(p *tab) { p.click("Terima") }},
-	{"/tolak", "declined", "Ditolak", func(p *tab) { p.pick("reason", "penuh"); p.submit() }},
+	{"/tolak", "declined", "Ditolak", func(p *tab) { p.fill("reason", "penuh"); p.click("Tolak") }},
 	{"/daftar-tunggu", "waitlisted", "Daftar tunggu", func(p *tab) { p.date("expected", time.Now().AddDate(0, 0, 20)); p.submit() }},
-	{"/tanya", "asked", "Ada pertanyaan", func(p *tab) { p.fill("text", "apakah memakai kursi roda?"); p.submit() }},
+	{"/tanya", "asked", "Ada pertanyaan", func(p *tab) {
+		p.fill("pertanyaan", "apakah memakai kursi roda?")
+		p.leave(func() { p.hit(`document.querySelector(".opens[open] button.main")`, "ask") })
+	}},
 }
 
 // tenAtOnce is one letter for ten people, and an answer for each of them.
@@ -110,10 +114,11 @@ func (d *day) tenAtOnce() {
 	from.fill("basisWhy", "bencana")
 	from.submit()
 	from.proveAgain()
-	from.see("Rujukan kolektif", "asrama kebanjiran")
-	group := from.part(3)
+	from.see("Rujukan kolektif untuk 10 orang")
+	var group string
+	from.must(`new URLSearchParams(location.search).get("kelompok")`, &group)
 	var made []casework.HandoffID
-	from.must(`[...document.querySelectorAll('main tbody th a')].map(a => a.pathname.split('/')[2])`, &made)
+	from.must(`[...document.querySelectorAll('main .rows h3 a')].map(a => a.pathname.split('/')[2])`, &made)
 	if len(made) != len(ids) {
 		d.Fatalf("one letter for %d people makes %d handoffs", len(ids), len(made))
 	}
@@ -122,6 +127,7 @@ func (d *day) tenAtOnce() {
 		d.there.WaitStage(id, "offered")
 		a := answers[min(i/3, len(answers)-1)]
 		to.visit("/rujukan/" + string(id) + a.page)
+		to.see("asrama kebanjiran")
 		a.do(to)
 		to.proveAgain()
 		d.here.WaitStage(id, a.stage)
@@ -131,7 +137,7 @@ func (d *day) tenAtOnce() {
 	for _, p := range []*tab{from, to} {
 		p.visit("/rujukan/kelompok/" + group)
 		var stages []string
-		p.must(`[...document.querySelectorAll('main tbody .tag')].map(e => e.innerText.trim())`, &stages)
+		p.must(`[...document.querySelectorAll('main .rows .tag:first-child')].map(e => e.innerText.trim())`, &stages)
 		got := map[string]int{}
 		for _, s := range stages {
 			got[s]++

@@ -10,7 +10,7 @@ import (
 )
 
 var districtPages = []pageRow{
-	{name: "sent by partners", as: "worker", path: "/kiriman", says: "Catat surat masuk"},
+	{name: "sent by partners", as: "worker", path: "/kiriman", says: "Catat rujukan dari mitra"},
 	{name: "letter of a partner, wrong", as: "desk", path: "/kiriman/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "letter of a partner", as: "worker", path: "/kiriman/baru", says: "Terima dan buka kasus", do: func(p *tab) {
 		p.fill("partner", "M00001")
@@ -19,7 +19,7 @@ var districtPages = []pageRow{
 		p.submit()
 	}},
 	{name: "scans of a partner", as: "head", path: "/mitra/M00001/berkas", says: "Tambah pindaian"},
-	{name: "places of a partner", as: "head", path: "/mitra/M00001/tempat", says: "Kosong hari ini"},
+	{name: "places of a partner", as: "head", path: "/mitra/M00001/tempat", says: "Rujukan dari mitra ini"},
 	{name: "accounts of a partner", as: "head", path: "/mitra/M00001/akun", says: "Buat akun"},
 	{name: "partner's sign-in", at: "public", path: "/meja/masuk", says: "Masuk sebagai mitra"},
 	{name: "partner's desk", at: "public", path: "/meja/masuk", says: "Diminta dari Anda", do: func(p *tab) {
@@ -47,8 +47,6 @@ var districtPages = []pageRow{
 	}},
 	{name: "partner's print", at: "public", path: "/meja/masuk", says: "8/RS", do: func(p *tab) {
 		p.draftAsAgent()
-		p.submit()
-		p.submit()
 		p.fill("number", "8/RS")
 		p.submit()
 		p.visit("/meja/kiriman/" + p.part(3) + "/surat")
@@ -117,7 +115,7 @@ func (p *tab) draftAsAgent() {
 	p.visit("/meja/kirim")
 	p.fill("name", "Wagiman")
 	p.fill("need", "Tongkat")
-	p.submit()
+	p.click("Ajukan untuk diperiksa")
 }
 
 // A volunteer refers a neighbour from a telephone, reads the answer, and visits her once she is home.
@@ -139,8 +137,6 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 
 	coordinator.becomeAgent("manajer")
 	coordinator.click("Periksa")
-	coordinator.click("Sudah saya periksa")
-	coordinator.click("Beri paraf")
 	coordinator.fill("number", "17/PKS/XII")
 	coordinator.click("Tanda tangani dan kirim")
 	id := coordinator.part(3)

@@ -12,20 +12,19 @@ var referralPages = []pageRow{
 	{name: "handoff to answer", as: "head", at: "mgl", path: "/rujukan/{handoff}", says: "Terima"},
 	{name: "handoff of a worker", as: "worker", at: "mgl", path: "/rujukan/{handoff}", says: "Usulkan diterima"},
 	{name: "decline", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Alasan"},
-	{name: "decline, no reason", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
-	{name: "waiting list", as: "head", at: "mgl", path: "/rujukan/{handoff}/daftar-tunggu", says: "Perkiraan ada tempat"},
-	{name: "redirect", as: "head", at: "mgl", path: "/rujukan/{handoff}/alihkan", says: "Balai tujuan"},
+	{name: "decline, no reason", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.click("Tolak") }},
+	{name: "waiting list", as: "head", at: "mgl", path: "/rujukan/{handoff}/daftar-tunggu", says: "Baru ada tempat mulai"},
+	{name: "redirect", as: "head", at: "mgl", path: "/rujukan/{handoff}/alihkan", says: "Saran untuk pengirim"},
 	{name: "step not possible", as: "head", path: "/rujukan/{handoff}/serah-terima", says: "tidak mungkin lagi"},
 	{name: "print handoffs", as: "head", at: "mgl", path: "/rujukan/cetak?h={handoff}", says: "Cetak rujukan"},
 	{name: "refer", as: "head", path: "/kasus/{case}/rujuk", says: "Balai tujuan"},
 	{name: "refer, no reason", as: "head", path: "/kasus/{case}/rujuk", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("reason", ""); p.submit() }},
-	{name: "review", as: "head", path: "/kasus/{case}/rujuk", says: "Kirim rujukan", do: func(p *tab) { p.fill("wanted", "kursi roda"); p.review() }},
 	{name: "review again", as: "head", path: "/kasus/{case}/rujuk/tinjau", says: "Balai tujuan"},
 	{name: "handoff prepared", as: "head", path: "/rujukan/disiapkan/{prepared}", says: "Tanda tangani dan kirim"},
 	{name: "handoff prepared, of the worker", as: "worker", path: "/rujukan/disiapkan/{prepared}", says: "Menunggu persetujuan kepala"},
 	{name: "collective", as: "head", path: "/rujukan/kolektif", says: "Satu surat untuk beberapa orang"},
 	{name: "collective, nobody", as: "head", path: "/rujukan/kolektif", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
-	{name: "collective sent", as: "head", path: "/rujukan/kelompok/{group}", says: "Jawaban untuk tiap orang"},
+	{name: "collective sent", as: "head", path: "/rujukan/kelompok/{group}", says: "Rujukan kolektif untuk"},
 	{name: "outbox", as: "head", path: "/antrean", says: "Belum terkirim"},
 	{name: "outbox, nothing", as: "head", path: "/antrean?keadaan=rejected", says: "Semua sudah terkirim"},
 	{name: "directory", as: "worker", path: "/direktori", says: "balai tersambung"},
@@ -45,10 +44,4 @@ var referralPages = []pageRow{
 	{name: "letter to a partner", as: "head", path: "/kasus/{case}/rujuk/mitra", says: "RSUD Contoh"},
 	{name: "reply", path: "/balas", says: "Kode balasan"},
 	{name: "reply, wrong", path: "/balas", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("code", "ABCD"); p.submit() }},
-}
-
-// review presses the button that shows a letter before it is sent, in either language.
-func (p *tab) review() {
-	p.pick("residential", "1")
-	p.leave(func() { p.hit(`document.querySelector('main button[value=tinjau]')`, "review") })
 }

@@ -154,10 +154,6 @@ func TestAVolunteerHearsBack(t *testing.T) {
 	volunteer.fill("name", "Sutinah")
 	volunteer.fill("need", "Sulit berjalan setelah jatuh")
 	volunteer.shootBoth("orang-agent")
-	volunteer.click("Ajukan untuk diperiksa")
-	for _, step := range []string{"Sudah saya periksa", "Beri paraf"} {
-		volunteer.click(step)
-	}
 	volunteer.fill("number", "17/PKS/XII")
 	volunteer.click("Tanda tangani dan kirim")
 	desk := "/meja/kiriman/" + volunteer.part(3)

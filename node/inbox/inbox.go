@@ -84,8 +84,9 @@ type Query struct {
 
 	Network string             // of requests
 	Partner casework.BalaiCode // of referrals and letters
-	Other   casework.BalaiCode // of handoffs, as are the next three: see referral.HandoffQuery
+	Other   casework.BalaiCode // of handoffs, as are the next four: see referral.HandoffQuery
 	Staff   casework.UserID
+	Group   string
 	Late    bool
 	Within  int
 

@@ -135,7 +135,7 @@ func (r *reading) ofReferral(in district.InboundReferral) Item {
 }
 
 func (r *reading) handoffs(ctx context.Context) ([]Item, error) {
-	q := referral.HandoffQuery{Box: referral.In, Other: r.Other, Staff: r.Staff, Late: r.Late, Within: r.Within, Limit: longestPage}
+	q := referral.HandoffQuery{Box: referral.In, Other: r.Other, Staff: r.Staff, Group: r.Group, Late: r.Late, Within: r.Within, Limit: longestPage}
 	q.State = cmp.Or(r.statusAt(Balai), map[string]string{Waiting: "open", Ongoing: "open"}[r.View])
 	if r.Box == Out {
 		q.Box = referral.Out
@@ -155,7 +155,7 @@ func ofHandoff(h referral.Handoff) Item {
 		e.Balai, waiting = h.To, true
 	}
 	if h.Turn() == referral.Nobody {
-		it.State = Ended
+		it.State, e.Reason = Ended, h.Reason
 	} else if e.NeedsBed = h.Residential; waiting {
 		it.State = Waiting
 	}
@@ -165,7 +165,7 @@ func ofHandoff(h referral.Handoff) Item {
 		}
 	}
 	if e.Path = cmp.Or(e.Path, "/rujukan/"+it.ID); h.Secret {
-		e.Path = "/izin"
+		e.Path, e.Reason, e.NeedsBed = "/izin", "", false
 	}
 	for note, holds := range map[string]bool{"trouble": h.Trouble != "", "pending": h.Pending != "", "unreconciled": !h.Unreconciled.IsZero()} {
 		if holds {
@@ -180,7 +180,7 @@ func ofHandoff(h referral.Handoff) Item {
 func (r *reading) questions(ctx context.Context) (all []Item, err error) {
 	list, err := r.Directory.Heard(ctx, r.by)
 	for _, q := range list {
-		if r.statusAt(Balai) == "" && r.Staff == "" && !r.Late && r.Within == 0 && (r.Other == "" || r.Other == q.From) {
+		if r.statusAt(Balai) == "" && r.Staff == "" && r.Group == "" && !r.Late && r.Within == 0 && (r.Other == "" || r.Other == q.From) {
 			all = append(all, ofQuestion(q))
 		}
 	}

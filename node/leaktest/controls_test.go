@@ -22,7 +22,7 @@ func (w *world) unread() (faults []string) {
 		paths, names = append(paths, path.(string)), append(names, route.(string))
 		return true
 	})
-	missing := []string{"search by listCases", "search by searchCases", "search by findDoubles", "search by /kasus", "archiveCase", "exportBehindFigure", "feedRegister"}
+	missing := []string{"search by listCases", "search by searchCases", "search by searchInbox", "search by findDoubles", "search by /kasus", "archiveCase", "exportBehindFigure", "feedRegister"}
 	for _, c := range w.document.calls {
 		if !c.writes() {
 			missing = append(missing, c.Name)

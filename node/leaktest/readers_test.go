@@ -197,6 +197,7 @@ func (r round) search(by *account) {
 		for seen, find := range map[string]func() answer{
 			"search by listCases":   func() answer { return by.get(rest + "/cases?q=" + word) },
 			"search by searchCases": func() answer { return by.post(rest+"/cases/search", `{"q":"`+word+`"}`) },
+			"search by searchInbox": func() answer { return by.post(rest+"/inbox/search", `{"q":"`+word+`"}`) },
 			"search by findDoubles": func() answer {
 				return by.post(rest+"/doubles", `{"claims":[{"kind":"`+kind+`","value":"`+word+`","standing":"stated"}]}`)
 			},

@@ -106,39 +106,78 @@ func (svc *Service) Act(ctx context.Context, by casework.Actor, id ID, version u
 	if len([]rune(words)) > maxWords {
 		return View{}, casework.Faulty(casework.Fault{Field: "words", Words: "is too long"})
 	}
-	return svc.write(ctx, by, id, string(act), func(f *file) error {
-		next, err := f.l.Take(act)
+	return svc.write(ctx, by, id, string(act), func(f *file) error { return svc.take(f, by, version, act, words) })
+}
+
+// approvals are the steps in which the office agrees to a letter, in their order.
+var approvals = []Act{Check, Initial, Sign}
+
+// ActThrough is Act for the approvals from the one that is next up to last. Each is asked for and recorded by
+// itself, and none is kept if one is refused.
+func (svc *Service) ActThrough(ctx context.Context, by casework.Actor, id ID, version uint64, last Act) (View, error) {
+	until := slices.Index(approvals, last)
+	if until < 0 {
+		return svc.Act(ctx, by, id, version, last, "")
+	}
+	return svc.write(ctx, by, id, string(last), func(f *file) error {
+		for _, act := range approvals[:until] {
+			if !act.Fits(f.l) {
+				continue
+			}
+			if err := svc.take(f, by, version, act, ""); err != nil {
+				return err
+			}
+		}
+		return svc.take(f, by, version, last, "")
+	})
+}
+
+// approvalsOf returns the approvals in a row that by may give now.
+func (svc *Service) approvalsOf(f *file, by casework.Actor) (acts []Act) {
+	for _, act := range approvals {
+		if len(acts) == 0 && !act.Fits(f.l) {
+			continue
+		}
+		if !allowed(svc.may(by, f, act)) {
+			break
+		}
+		acts = append(acts, act)
+	}
+	return acts
+}
+
+func (svc *Service) take(f *file, by casework.Actor, version uint64, act Act, words string) error {
+	next, err := f.l.Take(act)
+	if err != nil {
+		return err
+	}
+	if err := svc.may(by, f, act); err != nil {
+		return err
+	}
+	if version != f.l.Version {
+		return casework.Stale(f.l, next)
+	}
+	if act.NeedsWords() && words == "" {
+		return casework.Faulty(casework.Fault{Field: "words", Words: "is missing"})
+	}
+	if err := svc.checkComplete(f, act); err != nil {
+		return err
+	}
+	f.l = next
+	svc.addStep(f, by, act, words)
+	switch act {
+	case Sign:
+		release, err := svc.release(f, standing.CarriedOut())
 		if err != nil {
 			return err
 		}
-		if err := svc.may(by, f, act); err != nil {
-			return err
-		}
-		if version != f.l.Version {
-			return casework.Stale(f.l, next)
-		}
-		if act.NeedsWords() && words == "" {
-			return casework.Faulty(casework.Fault{Field: "words", Words: "is missing"})
-		}
-		if err := svc.checkComplete(f, act); err != nil {
-			return err
-		}
-		f.l = next
-		svc.addStep(f, by, act, words)
-		switch act {
-		case Sign:
-			release, err := svc.release(f, standing.CarriedOut())
-			if err != nil {
-				return err
-			}
-			return svc.sign(f, by, release)
-		case Revoke:
-			return svc.revoke(f, words)
-		case Deliver:
-			f.l.Delivered = words
-		}
-		return nil
-	})
+		return svc.sign(f, by, release)
+	case Revoke:
+		return svc.revoke(f, words)
+	case Deliver:
+		f.l.Delivered = words
+	}
+	return nil
 }
 
 // may says whether by may do act to the letter of f. The author does not check, the
@@ -239,6 +278,7 @@ func (svc *Service) view(f *file, by casework.Actor) View {
 			v.Actions = append(v.Actions, act)
 		}
 	}
+	v.Through = svc.approvalsOf(f, by)
 	prepares := allowed(svc.mayPrepare(by, f)) && !f.l.IsProposal()
 	v.Edit = prepares && f.l.State == Draft
 	v.Attach = prepares && f.l.State.Final()

@@ -327,6 +327,8 @@ type View struct {
 	Intact  bool   `json:"intact"`       // a signed letter is what was signed
 	QR      string `json:"qr,omitempty"` // text of the QR code of a signed letter
 
+	Through []Act `json:"through,omitempty"` // of check, initial and sign: those in a row that the reader may give at once
+
 	Verdict *Verdict `json:"verdict,omitempty"` // of a letter of another balai: whether its seal is genuine
 }
 

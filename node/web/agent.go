@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -143,7 +144,7 @@ func (v *agentVisit) showReferralForm(f *ui.Form) error { return v.showReferralF
 
 func (v *agentVisit) showReferralFormBeside(f *ui.Form, both []difference) error {
 	page := ui.PageProps{Title: v.t("agent.new"), Head: v.t("agent.new.head"), Lead: v.t("agent.new.lead"), Form: f}
-	return v.showInFrame(page, agentReferralFormBody(v.visit, f, both))
+	return v.showInFrame(page, agentReferralFormBody(v, f, both))
 }
 
 // showStaleDraft puts what a colleague saved beside what was typed. A field that was left empty gets
@@ -186,12 +187,17 @@ func (v *agentVisit) showStaleDraft(f *ui.Form) error {
 	return v.showReferralFormBeside(f, both)
 }
 
-func (v *agentVisit) saveReferral() error {
+func (v *agentVisit) saveReferral() (err error) {
 	f := v.plain()
 	in := ui.Read[district.ReferralText](f)
 	in.Born = f.Date("born")
 	version, _ := strconv.Atoi(f.Value("_versi")) // the use case refuses a wrong one
-	id, err := v.desk.Draft(v.ctx, v.agent, v.inboundID(), version, in, f.Value("buat") == "ajukan")
+	var id district.ID
+	if f.Value("buat") == "teruskan" {
+		id, err = v.desk.DraftAndPassOn(v.ctx, v.agent, v.inboundID(), version, in)
+	} else {
+		id, err = v.desk.Draft(v.ctx, v.agent, v.inboundID(), version, in, f.Value("buat") == "ajukan")
+	}
 	if _, stale := casework.BothVersions(err); stale {
 		return v.showStaleDraft(f)
 	}
@@ -208,11 +214,18 @@ func (v *agentVisit) showReferral(f *ui.Form) error {
 	f.Set("number", r.Number)
 	lead := words.Dotted(v.inboundAbout(r), cmp.Or(r.Number, v.t("agent.unnumbered")))
 	page := ui.PageProps{Title: v.t("agent.list"), Head: v.inboundName(r), Lead: lead, Form: f}
-	balai, err := v.cfg.Directory.Profile(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.showInFrame(page, agentReferralBody(v, f, r, balai.Phone))
+	return v.showInFrame(page, agentReferralBody(v, f, r))
+}
+
+// balaiPhone is "" if the balai has announced none.
+func (v *agentVisit) balaiPhone() string {
+	balai, _ := v.cfg.Directory.Profile(v.ctx, v.by) // the page then leads to where the balai presents itself
+	return balai.Phone
+}
+
+// signs reports whether one click of the agent sends a referral that is at a state.
+func (v *agentVisit) signs(from district.State) bool {
+	return slices.Contains(v.agent.StepsFrom(from), district.Signing)
 }
 
 func (v *agentVisit) actOnReferral() (err error) {
@@ -225,6 +238,8 @@ func (v *agentVisit) actOnReferral() (err error) {
 	switch f.Value("buat") {
 	case "lanjut":
 		err = v.desk.Advance(v.ctx, v.agent, id, seen, f.Trim("number"))
+	case "teruskan":
+		err = v.desk.PassOn(v.ctx, v.agent, id, seen, f.Trim("number"))
 	case "kembalikan":
 		err = v.desk.Return(v.ctx, v.agent, id, seen, f.Trim("why"))
 	case "tarik":
@@ -285,7 +300,7 @@ func (v *agentVisit) showReplyForm(f *ui.Form) error {
 	about.letter(v.visit, l.Reason, l.Wanted, "", "", "", "")
 	about.add(v.t("outside.due"), v.day(l.Due))
 	page := ui.PageProps{Title: v.t("agent.letters"), Lead: words.Dotted(l.Initials, l.Number), Form: f}
-	return v.showInFrame(page, agentReplyBody(v.visit, f, about))
+	return v.showInFrame(page, replyForm(v.visit, f, about, true))
 }
 
 func (v *agentVisit) saveReply() error {
@@ -298,7 +313,7 @@ func (v *agentVisit) placesForm() error { return v.showPlacesForm(v.plain()) }
 
 func (v *agentVisit) showPlacesForm(f *ui.Form) error {
 	page := ui.PageProps{Title: v.t("partner.places"), Lead: v.agent.Partner.Name, Form: f}
-	return v.showInFrame(page, freePlacesForm(v.visit, f, v.agent.Partner.Places, true))
+	return v.showInFrame(page, freePlacesForm(v.visit, f, f.Action, v.agent.Partner.Places, true))
 }
 
 func (v *agentVisit) savePlaces() error {

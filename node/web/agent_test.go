@@ -171,3 +171,14 @@ func TestAPartnersFormIsDoneOnce(t *testing.T) {
 		t.Errorf("in a new session it leads to %s, not %s", again.Request.URL.Path, first)
 	}
 }
+
+func TestAVolunteerWithAnEmergencyGetsTheNumber(t *testing.T) {
+	staff, public := twoPorts(t)
+	p, err := staff.directory.Profile(t.Context(), head)
+	staff.ok(err)
+	p.Phone = "0271 555 010"
+	_, err = staff.directory.SetProfile(t.Context(), head, p.Version, p)
+	staff.ok(err)
+	volunteer := newAgent(staff, public, "M00001", "relawan", district.Facilitator)
+	volunteer.see(volunteer.post("/meja/kirim", "need", "tidak makan", "urgency", "24h", "buat", "teruskan"), `href="tel:0271555010"`, "0271 555 010")
+}

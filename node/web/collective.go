@@ -147,29 +147,12 @@ func (v *visit) collective() error {
 		f.Faults = []casework.Fault{{Field: fieldAnyway, Words: v.t("collective.behind.ask")}}
 		return v.showCollective(f)
 	}
-	if v.may(casework.Offer) {
-		made, err := v.cfg.Handoffs.Offer(v.ctx, v.by, o)
-		if v.markGroundFaults(f, err) {
-			return v.showCollective(f)
-		}
-		if err != nil {
-			return err
-		}
-		path := "/rujukan/" + string(made[0].ID)
-		if made[0].Group != "" {
-			path = "/rujukan/kelompok/" + made[0].Group
-		}
-		return v.done(f, path, v.t("refer.sent"))
+	err := v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true})
+	if errors.Is(err, casework.Conflict) {
+		f.Words = v.say(err)
 	}
-	p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true, Complete: true})
-	if v.markGroundFaults(f, err) {
+	if f.Bad() || v.markGroundFaults(f, err) {
 		return v.showCollective(f)
 	}
-	if errors.Is(err, casework.Conflict) {
-		return v.done(nil, "/rujukan/kolektif", v.say(err))
-	}
-	if err != nil {
-		return err
-	}
-	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
+	return err
 }

@@ -139,11 +139,8 @@ func (v *visit) saveProfile() error {
 		return v.showProfile(f, rows)
 	}
 	_, err := v.cfg.Directory.SetProfile(v.ctx, v.by, v.version(), p)
-	if v.markFaults(f, err) {
-		return v.showProfile(f, rows)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, func(f *ui.Form) error { return v.showProfile(f, rows) })
 	}
 	return v.done(f, "/direktori", v.t("directory.saved"))
 }

@@ -37,7 +37,7 @@ func (v *visit) sitesPage() error {
 			Current: filter == list.Show,
 		})
 	}
-	return v.show(ui.PageProps{Title: v.t("site.title"), Lead: v.t("site.about")}, sitesBody(v, list.Items, chips))
+	return v.showAmongOthers(ui.PageProps{Title: v.t("site.title"), Lead: v.t("site.about")}, sitesBody(v, list.Items, chips))
 }
 
 func (v *visit) siteLine(c directory.SiteCheck) ui.LineProps {

@@ -1,10 +1,13 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/a-h/templ"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -36,6 +39,14 @@ var steps = []struct {
 	{"tarik", "withdraw", false},
 	{"sisihkan", "lay-aside", true},
 }
+
+// answerOf says under which of the three answers to an offer a step stands.
+var answerOf = map[string]string{
+	"terima": "terima", "terima-bersyarat": "terima", "daftar-tunggu": "terima", "tanya": "tanya", "tolak": "tolak", "alihkan": "tolak",
+}
+
+// answerTexts name the text of each answer, because the three stand on one page.
+var answerTexts = map[string]string{"terima": "syarat", "tanya": "pertanyaan", "tolak": "saran"}
 
 // A stepLink is one thing that may be done with a handoff.
 type stepLink struct {
@@ -81,38 +92,6 @@ func (v *visit) handoffSubject(h referral.Handoff) string {
 	return joinNonEmpty(h.Summary.Initials, v.bandWords(h.Summary.AgeBand), v.code("sex", h.Summary.Sex), h.Summary.Number)
 }
 
-// handoffAct does a step that needs no words.
-func (v *visit) handoffAct() error {
-	id := casework.HandoffID(v.part("id"))
-	slug := v.r.PostForm.Get("langkah")
-	act := ""
-	for _, s := range steps {
-		if s.slug == slug && s.plain {
-			act = s.act
-		}
-	}
-	if act == "" {
-		return casework.Invalid.Because("there is no such step of a handoff")
-	}
-	var err error
-	if act == "lay-aside" {
-		_, err = v.cfg.Handoffs.LayAside(v.ctx, v.by, id)
-	} else {
-		var in referral.Said
-		if act == "accept" {
-			in.Worker = casework.UserID(v.r.PostForm.Get("worker"))
-		}
-		_, err = v.cfg.Handoffs.Act(v.ctx, v.by, id, act, in)
-	}
-	if errors.Is(err, casework.Conflict) { // somebody was quicker: the page shows who
-		return v.done(nil, "/rujukan/"+string(id), v.say(err))
-	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, "/rujukan/"+string(id), v.t("handoff.done."+slug))
-}
-
 // carers are those who can look after somebody who comes. The first is proposed in f, if
 // nobody was chosen there.
 func (v *visit) carers(f *ui.Form, id casework.HandoffID) []ui.Option {
@@ -130,17 +109,22 @@ func (v *visit) carers(f *ui.Form, id casework.HandoffID) []ui.Option {
 	return out
 }
 
-// findStep reads which step the address means.
+// findStep reads which step the address means, and for an answer to an offer what was filled in with it.
 func (v *visit) findStep(h referral.Handoff) (stepLink, error) {
-	for _, s := range stepsOf(h) {
-		if s.Slug == v.part("langkah") {
-			return s, nil
-		}
+	f := v.plain()
+	slug := cmp.Or(v.part("langkah"), f.Value("langkah"))
+	switch {
+	case slug == "terima" && f.Date("expected") != "":
+		slug = "daftar-tunggu"
+	case slug == "terima" && f.Trim(answerTexts[slug]) != "":
+		slug = "terima-bersyarat"
+	case slug == "tolak" && f.Value("redirect") != "":
+		slug = "alihkan"
+	case (slug == "kembalikan" || slug == "teruskan") && h.Box == referral.In && h.Stage == "received":
+		return stepLink{Slug: slug, Act: "onward"}, nil
 	}
-	if slug := v.part("langkah"); slug == "kembalikan" || slug == "teruskan" {
-		if h.Box == referral.In && h.Stage == "received" {
-			return stepLink{Slug: slug, Act: "onward"}, nil
-		}
+	if s, can := (handoffView{steps: stepsOf(h)}).step(slug); can {
+		return s, nil
 	}
 	return stepLink{}, casework.Conflict.Because("this step is not possible any more: look at the handoff again")
 }
@@ -163,6 +147,9 @@ func (v *visit) stepPage() error {
 	if err != nil {
 		return err
 	}
+	if answerOf[s.Slug] != "" {
+		return v.to("/rujukan/" + string(h.ID) + "?jawab=" + s.Slug)
+	}
 	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
 	if s.Act == "receive" {
 		v.fillRecord(f, h)
@@ -171,34 +158,35 @@ func (v *visit) stepPage() error {
 }
 
 func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
-	p := ui.PageProps{Title: v.t("handoff.step." + s.Slug), Form: f}
-	p.Lead = words.Dotted(v.t("handoff.with", "balai", balaiWords(otherBalai(h))), v.bedWords(h.Kind, h.Residential))
+	show := func(f *ui.Form) error { return v.showAboutHandoff(f, h, s.Slug, stepBody(v, f, h, s)) }
+	fields := map[string]string{"form.time": "clock"}
+	if answer := answerOf[s.Slug]; answer != "" {
+		fields["text"] = answerTexts[answer]
+		f.Set(fields["text"], f.Value("text"))
+		show = func(f *ui.Form) error { return v.showHandoff(f, h, s.Slug) }
+	}
+	return withFaultsAt(fields, show)(f)
+}
+
+// showAboutHandoff shows the form of a step or of a note.
+func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
 	v.whose = v.handoffSubject(h)
-	for i, x := range f.Faults {
-		if x.Field == "form.time" {
-			f.Faults[i].Field = "clock"
-		}
-	}
-	var balai []ui.Option
-	if s.Act == "redirect" || s.Slug == "teruskan" {
-		balai = v.connectedOptions(h.From, h.To)
-	}
-	return v.show(p, stepBody(v, f, h, s, balai))
+	lead := words.Dotted(v.t("handoff.with", "balai", balaiWords(otherBalai(h))), v.bedWords(h.Kind, h.Residential))
+	return v.show(ui.PageProps{Title: v.t("handoff.step." + slug), Lead: lead, Form: f}, body)
 }
 
 // readStep reads the words of a step.
 func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
 	in := referral.Said{
-		Text:        f.Trim("text"),
+		Text:        cmp.Or(f.Trim(answerTexts[answerOf[s.Slug]]), f.Trim("text")),
 		Reason:      f.Value("reason"),
 		Redirect:    casework.BalaiCode(f.Value("redirect")),
 		Conditional: s.Slug == "terima-bersyarat",
 		Worker:      casework.UserID(f.Value("worker")),
 	}
-	if s.Act == "wait" {
-		if day, err := time.ParseInLocation(time.DateOnly, f.Date("expected"), v.cfg.Zone); err == nil {
-			in.Expected = day
-		}
+	if s.Act == "wait" { // who looks after the person is decided when a place is free
+		in.Worker = ""
+		in.Expected, _ = time.ParseInLocation(time.DateOnly, f.Date("expected"), v.cfg.Zone) // no day is refused as missing
 	}
 	if s.Act == "receive" {
 		v.setRecordTime(f)
@@ -219,43 +207,38 @@ func (v *visit) step() error {
 	if kind, asked := v.askedNote(h); asked {
 		return v.addHandoffNote(h, kind)
 	}
-	s, err := v.findStep(h)
-	if err != nil {
-		return err
-	}
-	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
-	f.Set("text", f.Value(conditionField))
 	at := "/rujukan/" + string(h.ID)
+	s, err := v.findStep(h)
+	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
+	if err == nil {
+		err = v.takeStep(f, h, s)
+	}
+	if errors.Is(err, casework.Conflict) { // somebody was quicker: the page shows who
+		return v.done(nil, at, v.say(err))
+	}
+	return v.showFaults(f, err, func(f *ui.Form) error { return v.showStep(f, h, s) })
+}
+
+func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error) {
 	switch {
 	case s.Act == "onward":
 		return v.onward(f, h, s)
+	case s.Act == "lay-aside":
+		_, err = v.cfg.Handoffs.LayAside(v.ctx, v.by, h.ID)
 	case s.Prepare:
-		p, err := v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{
-			Handoff: h.ID,
-			Act:     s.Act,
-			Said:    v.readStep(f, s),
-			Note:    f.Trim("catatan"),
-			Ask:     true,
-		})
-		if v.markFaults(f, err) {
-			return v.showStep(f, h, s)
-		}
+		f.Set("catatan", f.Value("catatan-"+answerOf[s.Slug]))
+		p, err := v.prepare(f, referral.NewPrepared{Handoff: h.ID, Act: s.Act, Said: v.readStep(f, s)})
 		if err != nil {
 			return err
 		}
-		return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
-	}
-	_, err = v.cfg.Handoffs.Act(v.ctx, v.by, h.ID, s.Act, v.readStep(f, s))
-	if v.markFaults(f, err) {
-		return v.showStep(f, h, s)
-	}
-	if errors.Is(err, casework.Conflict) {
-		return v.done(nil, at, v.say(err))
+		return v.donePrepared(f, p)
+	default:
+		_, err = v.cfg.Handoffs.Act(v.ctx, v.by, h.ID, s.Act, v.readStep(f, s))
 	}
 	if err != nil {
 		return err
 	}
-	return v.done(f, at, v.t("handoff.done."+s.Slug))
+	return v.done(f, "/rujukan/"+string(h.ID), v.t("handoff.done."+s.Slug))
 }
 
 // onward sends on somebody who was received here, in one step: the letter is
@@ -274,21 +257,10 @@ func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
 		in.Reason = r
 	}
 	o, err := v.cfg.Handoffs.Onward(v.ctx, v.by, h.ID, in)
-	if err == nil && !v.may(casework.Offer) {
-		var p referral.Prepared
-		if p, err = v.cfg.Handoffs.Prepare(v.ctx, v.by, referral.NewPrepared{Offer: &o, Ask: true}); err == nil {
-			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
-		}
-	} else if err == nil {
-		var made []referral.Handoff
-		if made, err = v.cfg.Handoffs.Offer(v.ctx, v.by, o); err == nil {
-			return v.done(f, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
-		}
+	if err != nil {
+		return err
 	}
-	if v.markFaults(f, err) {
-		return v.showStep(f, h, s)
-	}
-	return err
+	return v.sendReferral(f, referral.NewPrepared{Offer: &o})
 }
 
 // reasonOptions are the coded reasons of an act.

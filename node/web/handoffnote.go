@@ -9,7 +9,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // noteSlugs are the words by which the notes on a handoff stand among its steps in an address.
@@ -51,10 +50,7 @@ func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) err
 }
 
 func (v *visit) showHandoffNote(f *ui.Form, h referral.Handoff, kind referral.NoteKind) error {
-	p := ui.PageProps{Title: v.t("handoff.step." + noteSlugs[kind]), Form: f}
-	p.Lead = words.Dotted(v.t("handoff.with", "balai", balaiWords(otherBalai(h))), v.bedWords(h.Kind, h.Residential))
-	v.whose = v.handoffSubject(h)
-	return v.show(p, handoffNoteForm(v, f, h, kind))
+	return v.showAboutHandoff(f, h, noteSlugs[kind], handoffNoteForm(v, f, h, kind))
 }
 
 func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err error) {

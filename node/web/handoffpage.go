@@ -8,13 +8,10 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
+	"serasi/node/waits"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
-
-// conditionField holds the text of a conditional acceptance on the page of an offer, where
-// the question has the field "text".
-const conditionField = "syarat"
 
 // maxCarerPicks is how many choices stand beside each other; more become a list.
 const maxCarerPicks = 4
@@ -23,6 +20,7 @@ const maxCarerPicks = 4
 type handoffView struct {
 	referral.Handoff
 	steps []stepLink
+	begun string            // the slug of an answer
 	own   directory.Profile // of this balai, while it has to answer
 }
 
@@ -32,17 +30,24 @@ func (h handoffView) step(slug string) (stepLink, bool) {
 	return casework.First(h.steps, func(s stepLink) bool { return s.Slug == slug })
 }
 
-func (h handoffView) awaitsAnswer() bool {
-	_, can := h.step("terima")
+func (h handoffView) can(slug string) bool {
+	_, can := h.step(slug)
 	return can
 }
+
+func (h handoffView) awaitsAnswer() bool { return h.can("terima") || h.can("tolak") }
 
 func (v *visit) handoffPage() error {
 	read, err := v.cfg.Handoffs.Read(v.ctx, v.by, casework.HandoffID(v.part("id")))
 	if err != nil {
 		return err
 	}
-	h := handoffView{Handoff: read, steps: stepsOf(read)}
+	return v.showHandoff(v.plain(), read, v.query("jawab"))
+}
+
+// showHandoff shows a handoff, and of an offer the answer open that the step begun belongs to.
+func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (err error) {
+	h := handoffView{Handoff: read, steps: stepsOf(read), begun: begun}
 	heading := v.handoffHead(read) + " " + v.directionWords(read)
 	if h.awaitsAnswer() && h.Summary != nil {
 		if h.own, err = v.cfg.Directory.Profile(v.ctx, v.by); err != nil {
@@ -51,7 +56,7 @@ func (v *visit) handoffPage() error {
 		who := cmp.Or(v.sexAndBand(*h.Summary), v.t("answer.somebody"))
 		heading = v.t("answer.heading", "who", who, "balai", townOrCode(h.From))
 	}
-	return v.show(ui.PageProps{Title: v.t("handoff.one"), OwnHead: true}, handoffBody(v, heading, h))
+	return v.show(ui.PageProps{Title: v.t("handoff.one"), OwnHead: true, Form: f}, handoffBody(v, f, heading, h))
 }
 
 func (v *visit) directionWords(h referral.Handoff) string {
@@ -85,6 +90,15 @@ func (v *visit) timeOrNothing(t time.Time) string {
 // handoffLead is the line below the heading of a handoff.
 func (v *visit) handoffLead(h referral.Handoff) string {
 	return words.Dotted(v.handoffSubject(h), v.t("handoff.kind."+string(h.Kind)), v.bedWords(h.Kind, h.Residential))
+}
+
+// answerTitle says by when an offer must be answered.
+func (v *visit) answerTitle(h handoffView) string {
+	if h.Deadline.IsZero() {
+		return v.t("handoff.next")
+	}
+	left, _ := v.errandWhen(waits.Errand{Due: h.Deadline})
+	return words.Dotted(v.t("answer.until", "time", words.Time(v.ctx, h.Deadline)), left)
 }
 
 // placeFor says whether this balai has a bed for the person of an offer, and how sure that is.
@@ -190,20 +204,21 @@ func (v *visit) standingFacts(h referral.Handoff) (f facts) {
 	return f
 }
 
-// A handoffStop is one step on the way of a handoff.
-type handoffStop struct {
-	progress    ui.Progress
-	title, note string
+// A routeStop is one step on the way of a handoff or a letter.
+type routeStop struct {
+	progress           ui.Progress
+	at                 time.Time // zero for what has not happened
+	title, note, words string
 }
 
 // handoffStops returns the steps that have happened, and while h is open those to come.
-func (v *visit) handoffStops(h referral.Handoff) (stops []handoffStop) {
+func (v *visit) handoffStops(h referral.Handoff) (stops []routeStop) {
 	next := ui.Now
 	add := func(title string, at time.Time, happened bool) {
 		if happened || !at.IsZero() {
-			stops = append(stops, handoffStop{ui.Done, title, v.timeOrNothing(at)})
+			stops = append(stops, routeStop{ui.Done, at, title, v.timeOrNothing(at), ""})
 		} else if h.Turn() != referral.Nobody {
-			stops, next = append(stops, handoffStop{next, title, v.t("handoff.way.awaited")}), ui.Later
+			stops, next = append(stops, routeStop{next, at, title, v.t("handoff.way.awaited"), ""}), ui.Later
 		}
 	}
 	// An answer shows that the offer came and was read, even if no receipt says so.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/url"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -28,14 +27,14 @@ func (s *Site) handoffRoutes() {
 	s.page("GET /rujukan/kelompok/{group}", (*visit).groupPage, "listHandoffs", casework.PrepareAnswer)
 	s.page("GET /rujukan/pengantar/{id}", (*visit).driverPage, "getHandoff getCase directory", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
 	s.page("GET /rujukan/{id}", (*visit).handoffPage, "getHandoff custody listCarers", casework.ReadCase, casework.PrepareAnswer)
-	s.page("POST /rujukan/{id}", (*visit).handoffAct, "actOnHandoff layAside", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer)
+	s.page("POST /rujukan/{id}", (*visit).step, "actOnHandoff layAside", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer)
 	s.page("GET /rujukan/{id}/{langkah}", (*visit).stepPage, "getHandoff listCarers", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
 	s.page("POST /rujukan/{id}/{langkah}", (*visit).step, "actOnHandoff addHandoffNote sendOn prepare", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer, casework.PrepareAnswer)
 	s.page("GET /rujukan/disiapkan/{siapan}", (*visit).preparedPage, "getPrepared", casework.PrepareOffer, casework.PrepareAnswer)
 	s.page("POST /rujukan/disiapkan/{siapan}", (*visit).preparedAct, "changePrepared signPrepared returnPrepared dropPrepared", casework.PrepareOffer, casework.PrepareAnswer, casework.Offer, casework.Answer, casework.Arrive)
 	s.page("GET /kasus/{id}/rujuk", (*visit).referPage, "advice directory", casework.PrepareOffer)
-	s.page("POST /kasus/{id}/rujuk", (*visit).refer, OnlyForm, casework.PrepareOffer)
-	s.page("GET /kasus/{id}/rujuk/tinjau", (*visit).referReviewPage, OnlyForm, casework.PrepareOffer)
+	s.page("POST /kasus/{id}/rujuk", (*visit).refer, "offerTransfer offerReferral prepare", casework.PrepareOffer, casework.Offer)
+	s.leadsTo("GET /kasus/{id}/rujuk/tinjau", "rujuk", OnlyForm, casework.PrepareOffer)
 	s.page("POST /kasus/{id}/rujuk/tinjau", (*visit).referReview, "offerTransfer offerReferral prepare", casework.PrepareOffer, casework.Offer)
 	s.page("GET /antrean", (*visit).queuePage, "outbox", casework.ReadStatus)
 	s.page("POST /antrean", (*visit).queueDecide, "decide", casework.Offer, casework.Answer, casework.Arrive)
@@ -89,22 +88,14 @@ func (v *visit) handoffsPrint() error {
 	return v.show(ui.PageProps{Title: v.t("handoff.print.title"), Print: true}, handoffsPrintBody(v, list))
 }
 
-// groupPage shows a collective handoff: one letter, an answer for each.
+// groupPage leads to the handoffs of one collective letter, on whichever side this balai is.
 func (v *visit) groupPage() error {
-	q := referral.HandoffQuery{Group: v.part("group"), Limit: 100}
-	page, err := v.cfg.Handoffs.List(v.ctx, v.by, q)
-	if err != nil {
-		return err
+	page, err := v.cfg.Handoffs.List(v.ctx, v.by, referral.HandoffQuery{Group: v.part("group"), Limit: 1})
+	if err != nil || len(page.Items) == 0 {
+		return cmp.Or(err, casework.NotFound.Because("there is no such handoff"))
 	}
-	if len(page.Items) == 0 {
-		return casework.NotFound.Because("there is no such handoff")
-	}
-	for i, h := range page.Items {
-		if page.Items[i], err = v.cfg.Handoffs.Get(v.ctx, v.by, h.ID); err != nil {
-			return err
-		}
-	}
-	return v.show(ui.PageProps{Title: v.t("handoff.group.title")}, groupBody(v, page.Items))
+	path := map[referral.Box]string{referral.In: inboxPath, referral.Out: sentListPath}[page.Items[0].Box]
+	return v.to(address(path, url.Values{"pintu": {inbox.Balai}, "lihat": {inbox.All}, "kelompok": {v.part("group")}}))
 }
 
 // otherBalai is the balai at the other end.
@@ -116,31 +107,17 @@ func otherBalai(h referral.Handoff) casework.BalaiCode {
 }
 
 // stageKind is how a stage is shown.
-func stageKind(stage string) string {
+func stageKind(stage string, ended bool) string {
 	switch stage {
 	case "accepted", "received", "closed", "in-service", "reported":
 		return ui.Good
 	case "declined", "withdrawn", "expired", "cancelled", "lapsed", "rejected":
 		return ui.Bad
 	}
+	if ended {
+		return ui.Plain
+	}
 	return ui.Wait
-}
-
-// deadline says in words until when something must come.
-func (v *visit) deadline(at time.Time) (kind, said string) {
-	if at.IsZero() {
-		return "", ""
-	}
-	left := casework.Left(v.now(), at)
-	switch {
-	case left < 0:
-		return ui.Bad, v.t("handoff.deadline.over")
-	case left < 24*time.Hour:
-		return ui.Bad, v.n("handoff.deadline.hours", max(1, int(left.Hours())))
-	case left < 3*24*time.Hour:
-		return ui.Wait, v.n("handoff.deadline.days", v.dayOf(v.now()).Until(v.dayOf(at)))
-	}
-	return ui.Plain, v.n("handoff.deadline.days", v.dayOf(v.now()).Until(v.dayOf(at)))
 }
 
 // stageOfOptions are the stages that a list may be narrowed to.

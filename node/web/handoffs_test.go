@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -164,9 +165,9 @@ func TestHandoffPages(t *testing.T) {
 		"list":      {"/rujukan", []string{"1 menunggu jawaban", "Antasena", "Besok", "S. R.", "perempuan"}, []string{"1 waits for an answer", "Tomorrow"}, "kursi"},
 		"sent":      {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena", "Menunggu persetujuan kepala"}, []string{"Not sent yet"}, "S. R."},
 		"ended":     {"/kotak?lihat=ended", []string{"Tidak ada apa-apa"}, []string{"There is nothing in this list"}, "S. R."},
-		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Usulkan balai lain"}, []string{"Accept", "Propose another balai", "Reason for the referral"}, "<roda>"},
+		"one":       {"/rujukan/" + hid, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Tolak, dengan saran"}, []string{"Accept", "Decline, with a suggestion", "Reason for the referral"}, "<roda>"},
 		"balai":     {"/rujukan/" + hid, []string{"Sentra Antasena"}, []string{"Sentra Antasena"}, "Disarankan ke balai"},
-		"group":     {"/rujukan/kelompok/" + group, []string{"Jawaban untuk tiap orang", "S. R."}, []string{"Answer for each person"}, "<roda>"},
+		"group":     {"/rujukan/kelompok/" + group, []string{"Rujukan kolektif untuk 1 orang", "S. R."}, []string{"Collective referral for 1 person"}, "<roda>"},
 		"decline":   {"/rujukan/" + hid + "/tolak", []string{"Di luar kemampuan balai", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
 		"print":     {"/rujukan/cetak?h=" + hid, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
 		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"there is no answer from the ledger yet"}, ""},
@@ -301,13 +302,53 @@ func TestAnOfferIsAnsweredOnItsPage(t *testing.T) {
 	w.ok(err)
 	a := w.get(at)
 	w.see(a, "Terima perempuan, 18-59 tahun dari Magelang?", "1 tempat kosong untuk perempuan", `name="syarat"`)
-	if strings.Index(a.body, `value="terima"`) < strings.Index(a.body, "fisioterapi") {
+	if strings.Index(a.body, at+"/terima") < strings.Index(a.body, "fisioterapi") {
 		t.Error("the button stands above the summary")
 	}
 	d.h.Summary.Sex = "L"
 	w.see(w.get(at), "Tidak ada tempat kosong untuk laki-laki")
 	if w.post(at+"/terima-bersyarat", "syarat", "surat sehat"); !d.said.Conditional || d.said.Text != "surat sehat" {
 		t.Errorf("said %+v", d.said)
+	}
+}
+
+// The three forms of an offer take every step that had a page of its own, and a fault comes back in its form.
+func TestThreeAnswersAreAllSeven(t *testing.T) {
+	d := &tray{h: offered()}
+	d.h.Actions, d.h.Prepares = []string{"accept", "decline", "ask", "wait", "redirect"}, nil
+	w := newWorld(t, desks(d))
+	w.hearOf("GWA", "Sentra Gau Mabaji")
+	w.signIn()
+	const at = "/rujukan/" + hid
+	if a := w.get(at); strings.Count(a.body, `action="`+at) != 3 || a.has(`href="`+at+"/") {
+		t.Errorf("there are not three answers:\n%s", between(a.body, "<main", "</main>"))
+	}
+	day := time.Date(2026, 12, 9, 0, 0, 0, 0, wib)
+	for _, tt := range []struct {
+		form, act string
+		fields    []string
+		want      referral.Said
+	}{
+		{"terima", "accept", []string{"syarat", " "}, referral.Said{}},
+		{"terima", "accept", []string{"syarat", "surat sehat"}, referral.Said{Conditional: true, Text: "surat sehat"}},
+		{"terima", "wait", []string{"worker", hid, "expected.d", "9", "expected.m", "12", "expected.y", "2026"}, referral.Said{Expected: day}},
+		{"tanya", "ask", []string{"pertanyaan", "bisa berjalan?"}, referral.Said{Text: "bisa berjalan?"}},
+		{"tolak", "decline", []string{"reason", "penuh"}, referral.Said{Reason: "penuh"}},
+		{"tolak", "decline", []string{"reason", "berkas", "saran", "lengkapi"}, referral.Said{Reason: "berkas", Text: "lengkapi"}},
+		{"tolak", "redirect", []string{"reason", "penuh", "redirect", "GWA"}, referral.Said{Reason: "penuh", Redirect: "GWA"}},
+		{"terima", "accept", []string{"text", "dari formulir lama"}, referral.Said{Text: "dari formulir lama"}},
+	} {
+		d.acts = nil
+		if w.post(at+"/"+tt.form, tt.fields...); !slices.Equal(d.acts, []string{tt.act}) || !reflect.DeepEqual(d.said, tt.want) {
+			t.Errorf("%s with %q did %v, saying %+v", tt.form, tt.fields, d.acts, d.said)
+		}
+	}
+	w.see(w.post(at+"/tanya"), `href="#f-pertanyaan"`, `class="opens noprint" open`)
+	w.see(w.post(at+"/terima", "syarat", "surat sehat", "expected.y", "2026"), `href="#f-expected`, "surat sehat")
+	for _, old := range []string{"terima-bersyarat", "daftar-tunggu", "tanya", "tolak", "alihkan"} {
+		if a := w.get(at + "/" + old); a.Request.URL.Path != at || !a.has(" open") {
+			t.Errorf("%s leads to %s", old, a.Request.URL)
+		}
 	}
 }
 

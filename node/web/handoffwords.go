@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
@@ -80,7 +79,7 @@ func balaiWords(code casework.BalaiCode) string {
 	return string(code)
 }
 
-// handoffFacts are the state of a handoff.
+// handoffFacts are what few need beside standingFacts.
 func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []ui.Fact {
 	var f facts
 	f.add(v.t("handoff.fact.from"), balaiWords(h.From))
@@ -88,16 +87,10 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 	if h.Case != "" {
 		f.link(v.t("handoff.fact.case"), v.t("handoff.case.open"), "/kasus/"+string(h.Case))
 	}
-	f.at(v.t("handoff.fact.deadline"), h.Deadline)
-	f.at(v.t("handoff.fact.expected"), h.Expected)
 	if h.Conditional {
 		f.add(v.t("handoff.fact.conditional"), v.t("handoff.yes"))
 	}
 	f.bed(v, h.Kind, h.Residential)
-	if h.Reason != "" {
-		f.add(v.t("handoff.why"), words.Reason(v.ctx, h.Reason))
-	}
-	f.add(v.t("handoff.fact.redirect"), balaiWords(h.Redirect))
 	f.add(v.t("handoff.fact.packet"), v.packetWords(h))
 	f.add(v.t("handoff.fact.staff"), nameOf(staff, h.Staff))
 	if h.Group != "" {
@@ -110,7 +103,6 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 		f.link(v.t("handoff.fact.next"), v.t("handoff.open"), "/rujukan/"+string(h.Next))
 	}
 	f.at(v.t("handoff.fact.created"), h.Created)
-	f.at(v.t("handoff.fact.ended"), h.Ended)
 	f.at(v.t("handoff.fact.aside"), h.Aside)
 	return f
 }
@@ -152,30 +144,6 @@ func (v *visit) recordFacts(form map[string]string) []ui.Fact {
 			text = v.asWritten(text)
 		}
 		f.add(v.t("f8."+k), text)
-	}
-	return f
-}
-
-// reviewFacts are what will be sent, each with the way to change it.
-func (v *visit) reviewFacts(o referral.NewOffer, seen caseload.Overview, to directory.Choice) []ui.Fact {
-	var f facts
-	f.add(v.t("refer.to"), to.Name)
-	f.add(v.t("f7.initials"), seen.Person.Initials())
-	f.add(v.t("f7.number"), seen.Case.Number)
-	f.add(v.t("refer.kind"), v.t("handoff.kind."+string(o.Kind)))
-	f.bed(v, o.Kind, o.Residential)
-	f.letter(v, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
-	f.bidang(v, o.Bidang)
-	if o.Kind == referral.Transfer {
-		f.add(v.t("f7.pages"), v.n("f7.pages.n", seen.Documents))
-	}
-	if o.AnswerIn > 0 {
-		f.add(v.t("refer.answerin"), v.n("refer.days", int(o.AnswerIn.Hours()/24)))
-	}
-	for i := range f {
-		if i == 0 || i > 2 {
-			f[i].Change = "/kasus/" + string(v.caseID()) + "/rujuk"
-		}
 	}
 	return f
 }

@@ -210,6 +210,24 @@ func lastRound(r district.InboundReferral) (steps []district.ChainStep, returned
 	return r.Steps, returned
 }
 
+// inboundChain is the way of a referral through the partner's office.
+func (v *visit) inboundChain(r district.InboundReferral) (stops []routeStop) {
+	if r.Paper || r.Veiled {
+		return nil
+	}
+	steps, _ := lastRound(r)
+	for i, state := range district.Chain[:len(district.Chain)-1] {
+		stop := routeStop{progress: ui.Later, title: v.code("inbound.chain", string(state))}
+		if i < len(steps) {
+			stop.progress, stop.note = ui.Done, words.Dotted(steps[i].By, words.ShortDate(v.ctx, steps[i].At))
+		} else if i == len(steps) {
+			stop.progress = ui.Now
+		}
+		stops = append(stops, stop)
+	}
+	return stops
+}
+
 func (v *visit) toTellPartner(name string) consentQuestion {
 	return v.toTell(name).in("agrees", "agreesHow")
 }

@@ -83,7 +83,7 @@ func (v *visit) inboxQuery() inbox.Query {
 		Box:  map[string]string{sentListPath: inbox.Out, questionsPath: inbox.Questions}[v.r.URL.Path],
 		Door: v.query("pintu"), View: v.query("lihat"), Status: v.query("keadaan"), Network: v.query("jaringan"),
 		Partner: casework.BalaiCode(v.query("mitra")), Other: casework.BalaiCode(v.query("balai")), Staff: casework.UserID(v.query("oleh")),
-		Text: cmp.Or(v.plain().Trim("nomor"), v.query("nomor")), Cursor: v.query("dari"), Limit: perPage,
+		Text: cmp.Or(v.plain().Trim("nomor"), v.query("nomor")), Group: v.query("kelompok"), Cursor: v.query("dari"), Limit: perPage,
 	}
 	if due := v.query("tenggat"); due == pastDue {
 		q.Late = true
@@ -158,13 +158,15 @@ func (b boxView) count() (n int) {
 }
 
 func (b boxView) isFiltered() bool {
-	return b.Status+b.Network+string(b.Partner)+string(b.Other)+string(b.Staff) != "" || b.Late || b.Within != 0
+	return b.Status+b.Network+b.Group+string(b.Partner)+string(b.Other)+string(b.Staff) != "" || b.Late || b.Within != 0
 }
 
 func (v *visit) boxHeading(b boxView) string {
 	switch n := b.count(); {
 	case b.Text != "":
 		return v.n("inbox.found", n)
+	case b.Group != "":
+		return v.n("inbox.collective", n)
 	case b.View != inbox.Waiting || n == 0:
 		return v.t("inbox.title." + b.Box)
 	case b.Box == inbox.In && b.Emergency > 0:
@@ -175,7 +177,7 @@ func (v *visit) boxHeading(b boxView) string {
 }
 
 func (v *visit) doorChips(b boxView) []ui.NavItem {
-	if len(b.Counts) < 2 || b.Text != "" {
+	if len(b.Counts) < 2 || b.Text+b.Group != "" {
 		return nil
 	}
 	chips := []ui.NavItem{{Href: v.boxURL("", b.View), Label: v.t("handoff.all"), Current: b.Door == ""}}
@@ -267,6 +269,8 @@ func (v *visit) itemLine(it inbox.Item) (title string, p ui.LineProps) {
 	}
 	if it.NeedsBed {
 		p.What = v.t("handoff.bed.asked")
+	} else if it.Reason != "" {
+		p.What = words.Reason(v.ctx, it.Reason)
 	}
 	if p.When, p.WhenNote = v.errandWhen(it.Errand); it.State == inbox.Ended {
 		p.WhenNote = words.ShortDate(v.ctx, cmp.Or(it.Closed, it.Since))

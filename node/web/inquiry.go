@@ -1,7 +1,7 @@
 package web
 
 import (
-	"slices"
+	"cmp"
 	"strings"
 
 	"serasi/node/casework"
@@ -47,25 +47,13 @@ func (v *visit) askAround() error {
 	return v.done(nil, v.casePath("tanya"), v.t("around.asked"))
 }
 
-// heardOne is one question of another balai.
-func (v *visit) heardOne() (directory.HeardInquiry, error) {
-	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
-	if err != nil {
-		return directory.HeardInquiry{}, err
-	}
-	i := slices.IndexFunc(list, func(q directory.HeardInquiry) bool { return q.ID == v.part("tanya") })
-	if i < 0 {
-		return directory.HeardInquiry{}, errNoPage
-	}
-	return list[i], nil
-}
-
 func (v *visit) heardOnePage() error { return v.showHeard(v.plain()) }
 
 func (v *visit) showHeard(f *ui.Form) error {
-	q, err := v.heardOne()
-	if err != nil {
-		return err
+	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
+	q, found := casework.First(list, func(q directory.HeardInquiry) bool { return q.ID == v.part("tanya") })
+	if !found {
+		return cmp.Or(err, errNoPage)
 	}
 	if q.Answer != nil && !f.Bad() {
 		ui.Fill(f, *q.Answer)
@@ -105,10 +93,6 @@ func (v *visit) placeWords(a directory.PlaceAnswer) string {
 		said += ", " + v.t("around.from", "day", v.day(a.From))
 	}
 	return said
-}
-
-func (v *visit) placeOptions() []ui.Option {
-	return v.options("around.answer", directory.InquiryAnswers...)
 }
 
 func placeKind(a *directory.PlaceAnswer) string {

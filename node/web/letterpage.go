@@ -12,7 +12,11 @@ import (
 	"serasi/node/web/words"
 )
 
-func (v *visit) showLetter(f *ui.Form, got letter.View) error {
+func (v *visit) showLetter(f *ui.Form) error {
+	got, err := v.cfg.Letters.Get(v.ctx, v.by, v.letterID())
+	if err != nil {
+		return err
+	}
 	f.Action = letterPath(got.Letter.ID)
 	page := ui.PageProps{Title: v.letterName(got.Letter), Form: f, Print: true, OwnHead: true}
 	return v.show(page, letterBody(v, f, got, v.carrierOf(got.Letter)))
@@ -51,34 +55,27 @@ func (v *visit) letterHead(l letter.Letter, h referral.Handoff) (heading, lead s
 	return v.t("letter.kind."+string(l.Kind)) + ": " + strings.ToLower(state), lead
 }
 
-// A letterStop is one step on the way of a letter.
-type letterStop struct {
-	progress           ui.Progress
-	at                 time.Time // zero for what has not happened
-	title, note, words string
-}
-
 // letterRoute lists what was done to a letter, then what must still happen.
-func (v *visit) letterRoute(l letter.Letter, h referral.Handoff) (stops []letterStop) {
+func (v *visit) letterRoute(l letter.Letter, h referral.Handoff) (stops []routeStop) {
 	for _, s := range l.Steps {
 		if s.By == "" { // the node wrote these words
 			s.Words = v.display.Lang.Words(s.Words)
 		}
 		note := joinNonEmpty(s.Name, words.Time(v.ctx, s.At))
-		stops = append(stops, letterStop{ui.Done, s.At, v.t("letter.did." + string(s.Act)), note, s.Words})
+		stops = append(stops, routeStop{ui.Done, s.At, v.t("letter.did." + string(s.Act)), note, s.Words})
 	}
 	unsigned := []letter.State{letter.Draft, letter.Checking, letter.Initials, letter.Signing}
 	if at := slices.Index(unsigned, l.State); at >= 0 {
-		stops = append(stops, letterStop{progress: ui.Now, title: v.t("letter.state." + string(l.State))})
+		stops = append(stops, routeStop{progress: ui.Now, title: v.t("letter.state." + string(l.State))})
 		for _, state := range unsigned[at+1:] {
-			stops = append(stops, letterStop{progress: ui.Later, title: v.t("letter.later." + string(state))})
+			stops = append(stops, routeStop{progress: ui.Later, title: v.t("letter.later." + string(state))})
 		}
 		return stops
 	}
 	stops = append(stops, v.carrierStops(h)...)
 	for i, stop := range slices.Backward(stops) {
 		if stop.progress == ui.Done {
-			slices.SortStableFunc(stops[:i+1], func(a, b letterStop) int { return a.at.Compare(b.at) })
+			slices.SortStableFunc(stops[:i+1], func(a, b routeStop) int { return a.at.Compare(b.at) })
 			stops[i].progress = ui.Now
 			break
 		}
@@ -86,17 +83,17 @@ func (v *visit) letterRoute(l letter.Letter, h referral.Handoff) (stops []letter
 	return stops
 }
 
-func (v *visit) carrierStops(h referral.Handoff) (stops []letterStop) {
+func (v *visit) carrierStops(h referral.Handoff) (stops []routeStop) {
 	add := func(at time.Time, title string) {
 		if !at.IsZero() {
-			stops = append(stops, letterStop{progress: ui.Done, at: at, title: title, note: words.Time(v.ctx, at)})
+			stops = append(stops, routeStop{progress: ui.Done, at: at, title: title, note: words.Time(v.ctx, at)})
 		}
 	}
 	add(h.Ticks.Delivered, v.t("letter.way.delivered"))
 	add(h.Ticks.Read, v.t("letter.way.read"))
 	add(h.Ticks.Answered, v.t("letter.way.answered"))
 	if h.ID != "" && h.Ticks.Answered.IsZero() && h.Turn() != referral.Nobody {
-		stop := letterStop{progress: ui.Later, title: v.t("letter.way.answer")}
+		stop := routeStop{progress: ui.Later, title: v.t("letter.way.answer")}
 		if !h.Deadline.IsZero() {
 			stop.note = v.t("letter.way.until", "time", words.Time(v.ctx, h.Deadline))
 		}
@@ -105,19 +102,20 @@ func (v *visit) carrierStops(h referral.Handoff) (stops []letterStop) {
 	return stops
 }
 
-// letterActs are the steps that the reader may take now without giving words.
+// letterActs are the steps that the reader may take now without giving words. Several approvals are one
+// click, and the first of them stays possible alone: somebody else may be meant to sign.
 func (v *visit) letterActs(got letter.View) (acts []ui.Act) {
-	l := got.Letter
+	l, version := got.Letter, strconv.FormatUint(got.Letter.Version, 10)
 	if got.Edit {
 		acts = append(acts, ui.GoTo(letterPath(l.ID)+"/ubah", v.t("letter.edit")))
 	}
-	for _, act := range got.Actions {
-		if act.NeedsWords() {
-			continue
-		}
-		button := ui.PostTo(letterPath(l.ID), v.t("letter.act."+string(act)),
-			"_versi", strconv.FormatUint(l.Version, 10), "act", string(act))
-		if !l.State.Final() {
+	if n := len(got.Through); n > 1 {
+		label := v.t("letter.through." + string(got.Through[0]) + "." + string(got.Through[n-1]))
+		acts = append(acts, ui.PostTo(letterPath(l.ID), label, "_versi", version, "act", string(got.Through[n-1]), "sekaligus", "1").Filled())
+	}
+	for _, act := range slices.DeleteFunc(slices.Clone(got.Actions), letter.Act.NeedsWords) {
+		button := ui.PostTo(letterPath(l.ID), v.t("letter.act."+string(act)), "_versi", version, "act", string(act))
+		if !l.State.Final() && len(got.Through) < 2 {
 			button = button.Filled()
 		}
 		acts = append(acts, button)

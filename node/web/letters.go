@@ -2,12 +2,10 @@ package web
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/letter"
@@ -18,7 +16,7 @@ import (
 func (s *Site) letterRoutes() {
 	s.page("GET /surat", (*visit).lettersPage, "listLetters", casework.Find)
 	s.page("POST /surat", (*visit).beginLetter, "beginLetter", casework.PrepareOffer, casework.PrepareAnswer)
-	s.page("GET /surat/baru", (*visit).newLetterPage, OnlyForm, casework.PrepareOffer, casework.PrepareAnswer)
+	s.page("GET /surat/baru", (*visit).lettersPage, "listLetters", casework.PrepareOffer, casework.PrepareAnswer)
 	s.page("GET /surat/agenda", (*visit).letterRegisterPage, "letterRegister", casework.Find)
 	s.page("GET /surat/agenda.csv", (*visit).letterRegisterCSV, "letterRegisterCSV", casework.Find)
 	s.page("GET /surat/pengaturan", (*visit).letterSettingsPage, "letterSettings", casework.Find)
@@ -43,7 +41,12 @@ func (v *visit) letterID() letter.ID { return letter.ID(v.part("surat")) }
 func letterPath(id letter.ID) string { return "/surat/" + string(id) }
 
 func (v *visit) lettersPage() error {
-	f := v.filterForm("jenis", "keadaan", "tahun", "nomor", "kasus", "rujukan")
+	return v.showLetters(v.filterForm("jenis", "keadaan", "tahun", "nomor", "kasus", "rujukan"))
+}
+
+// showLetters also begins a letter, if the list is that of one case or one handoff.
+func (v *visit) showLetters(f *ui.Form) error {
+	f.Action = "/surat"
 	q := letter.Query{
 		Kind:    letter.Kind(f.Value("jenis")),
 		State:   letter.State(f.Value("keadaan")),
@@ -55,24 +58,19 @@ func (v *visit) lettersPage() error {
 		Limit:   perPage,
 	}
 	page, counts, err := v.cfg.Letters.ListAndCount(v.ctx, v.by, q)
-	if f.Faults = v.faults(err); errors.Is(err, casework.Invalid) {
-		for i := range f.Faults { // the address names the fields in Indonesian
-			f.Faults[i].Field = cmp.Or(map[string]string{
-				"kind":   "jenis",
-				"state":  "keadaan",
-				"year":   "tahun",
-				"number": "nomor",
-			}[f.Faults[i].Field], f.Faults[i].Field)
-		}
-		err = nil
-	}
-	if err != nil {
+	if err != nil && !v.markFaults(f, err) {
 		return err
 	}
 	if q.Case != "" {
 		v.showInCase(q.Case, "surat")
 	}
-	return v.show(ui.PageProps{Title: v.t("letter.title"), Form: f, OwnHead: true}, lettersBody(v, f, q, page, counts))
+	show := func(f *ui.Form) error {
+		return v.show(ui.PageProps{Title: v.t("letter.title"), Form: f}, lettersBody(v, f, q, page, counts))
+	}
+	if err != nil { // the address names the fields in Indonesian
+		show = withFaultsAt(map[string]string{"kind": "jenis", "state": "keadaan", "year": "tahun", "number": "nomor"}, show)
+	}
+	return show(f)
 }
 
 // letterChips narrow the list to the letters that still wait for somebody.
@@ -115,16 +113,6 @@ func letterTag(s letter.State) string {
 	return ui.Plain
 }
 
-// newLetterPage asks which letter is to be written of a case or a handoff.
-func (v *visit) newLetterPage() error {
-	f := v.plain()
-	f.Action = "/surat"
-	f.Set("kasus", v.query("kasus"))
-	f.Set("rujukan", v.query("rujukan"))
-	v.showInCase(casework.CaseID(v.query("kasus")), "surat")
-	return v.show(ui.PageProps{Title: v.t("letter.new"), Form: f}, newLetterBody(v, f))
-}
-
 func (v *visit) beginLetter() error {
 	f := v.plain()
 	got, err := v.cfg.Letters.Begin(v.ctx, v.by, letter.NewLetter{
@@ -132,11 +120,8 @@ func (v *visit) beginLetter() error {
 		Case:    casework.CaseID(f.Value("kasus")),
 		Handoff: casework.HandoffID(f.Value("rujukan")),
 	})
-	if v.markFaults(f, err) {
-		return v.show(ui.PageProps{Title: v.t("letter.new"), Form: f}, newLetterBody(v, f))
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showLetters)
 	}
 	if !got.Edit {
 		return v.to(letterPath(got.Letter.ID))
@@ -144,39 +129,24 @@ func (v *visit) beginLetter() error {
 	return v.to(letterPath(got.Letter.ID) + "/ubah")
 }
 
-func (v *visit) letterPage() error {
-	got, err := v.cfg.Letters.Get(v.ctx, v.by, v.letterID())
-	if err != nil {
-		return err
-	}
-	return v.showLetter(v.plain(), got)
-}
+func (v *visit) letterPage() error { return v.showLetter(v.plain()) }
 
 // letterName is what a letter is called: its kind, and its number if it has one.
 func (v *visit) letterName(l letter.Letter) string {
 	return words.Dotted(v.t("letter.kind."+string(l.Kind)), l.Number)
 }
 
-// actOnLetter takes a letter a step on. Faults come back on its page.
-func (v *visit) actOnLetter() error {
+// actOnLetter takes a letter a step on, or through all approvals up to one. Faults come back on its page.
+func (v *visit) actOnLetter() (err error) {
 	f := v.plain()
 	act := letter.Act(f.Value("act"))
-	_, err := v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), v.version(), act, f.Trim("words-"+string(act)))
-	if errors.Is(err, casework.Invalid) {
-		got, getErr := v.cfg.Letters.Get(v.ctx, v.by, v.letterID())
-		if getErr != nil {
-			return getErr
-		}
-		v.markFaults(f, err)
-		for i, x := range f.Faults {
-			if x.Field == "words" {
-				f.Faults[i].Field = "words-" + string(act)
-			}
-		}
-		return v.showLetter(f, got)
+	if f.Value("sekaligus") != "" {
+		_, err = v.cfg.Letters.ActThrough(v.ctx, v.by, v.letterID(), v.version(), act)
+	} else {
+		_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), v.version(), act, f.Trim("words-"+string(act)))
 	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, withFaultsAt(map[string]string{"words": "words-" + string(act)}, v.showLetter))
 	}
 	return v.done(nil, letterPath(v.letterID()), v.t("letter.done."+string(act)))
 }
@@ -199,7 +169,7 @@ func (v *visit) scanLetter() error {
 	}
 	if v.sent == nil {
 		f.Faults = []casework.Fault{{Field: "file", Words: v.t("letter.scan.none")}}
-		return v.showLetter(f, got)
+		return v.showLetter(f)
 	}
 	if got.Letter.Case == "" {
 		return casework.Conflict.Because("there is no case here yet to keep the scan with")
@@ -209,11 +179,8 @@ func (v *visit) scanLetter() error {
 		Title:    v.letterName(got.Letter),
 		Addendum: true,
 	}, v.sent)
-	if v.markFaults(f, err) {
-		return v.showLetter(f, got)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showLetter)
 	}
 	if _, err := v.cfg.Letters.Attach(v.ctx, v.by, got.Letter.ID, v.version(), doc.ID); err != nil {
 		return err
@@ -294,13 +261,4 @@ func (v *visit) letterRegisterCSV() error {
 		return err
 	}
 	return v.download("text/csv; charset=utf-8", "agenda-surat.csv", []byte(b.String()))
-}
-
-// letterDay writes a stored day in the visitor's language.
-func (v *visit) letterDay(day string) string {
-	t, err := time.ParseInLocation(time.DateOnly, day, v.cfg.Zone)
-	if err != nil {
-		return day
-	}
-	return words.Date(v.ctx, t)
 }

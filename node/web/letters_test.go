@@ -121,7 +121,7 @@ func TestLettersAreListed(t *testing.T) {
 func TestALetterIsWritten(t *testing.T) {
 	w := newOffice(t, ani)
 	id := string(w.c.ID)
-	if a := w.get("/surat/baru?kasus=" + id); !a.has("Surat terminasi") || a.has("Jawaban rujukan") {
+	if a := w.get("/surat/baru?kasus=" + id); !a.has(`name="kind" value="termination"`) || a.has(`name="kind" value="answer"`) {
 		t.Errorf("choice: %s", a.body)
 	}
 	if a := w.post("/surat", "kasus", id); a.StatusCode != http.StatusUnprocessableEntity || !a.has(`role="alert"`) {
@@ -156,6 +156,32 @@ func TestALetterIsWritten(t *testing.T) {
 	}
 	if a = save("lanjut", "1"); a.Request.URL.Path != paper || w.stored(paper).State != letter.Checking {
 		t.Errorf("submitted: %s, %s", a.Request.URL, w.stored(paper).State)
+	}
+}
+
+func TestOnePersonApprovesALetterInOneClick(t *testing.T) {
+	w := newOffice(t, head)
+	v := w.act(ani, w.draft(), letter.Submit)
+	w.see(w.get(pageOf(v)), "Periksa, paraf, dan tanda tangani", "Sudah saya periksa")
+	sign := func(v letter.View) answer {
+		return w.post(pageOf(v), "_versi", fmt.Sprint(v.Letter.Version), "act", "sign", "sekaligus", "1")
+	}
+	w.see(sign(v), "Diperiksa", "Diparaf", "Ditandatangani", "1/SRK/2026")
+
+	own, err := w.letters.Begin(t.Context(), head, letter.NewLetter{Kind: letter.ReportLetter, Case: w.c.ID})
+	w.ok(err)
+	own, err = w.letters.Edit(t.Context(), head, own.Letter.ID, own.Letter.Version, letter.Patch{To: &letter.Addressee{Name: "Dinas Contoh"}})
+	w.ok(err)
+	own = w.act(head, own, letter.Submit)
+	if a := sign(own); a.StatusCode != http.StatusForbidden || w.get(pageOf(own)).has("sekaligus") {
+		t.Errorf("the writer checks and signs her own letter: %d", a.StatusCode)
+	}
+
+	other := w.act(ani, w.draft(), letter.Submit)
+	w.become(actor(0xb2, "Wakil", casework.Supervisor))
+	w.see(w.get(pageOf(other)), "Periksa dan paraf")
+	if a := sign(other); a.StatusCode != http.StatusForbidden || w.stored(pageOf(other)).State != letter.Checking {
+		t.Errorf("a refused signature (%d) leaves the letter at %s", a.StatusCode, w.stored(pageOf(other)).State)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // Parts of the settings page, as the field "bagian" names them.
@@ -60,8 +61,8 @@ func (v *visit) changeLetterSettings() error {
 	if v.markFaults(f, err) {
 		for i, x := range f.Faults {
 			// The new row is the last of its list: its faults belong to the form.
-			if _, field, found := lastField(x.Field); found {
-				f.Faults[i].Field = part + "." + field
+			if path := strings.Split(x.Field, "."); len(path) > 2 { // heads.2.lines.0
+				f.Faults[i].Field = part + "." + path[2]
 			}
 		}
 		return v.showLetterSettings(f)
@@ -70,15 +71,6 @@ func (v *visit) changeLetterSettings() error {
 		return err
 	}
 	return v.done(nil, "/surat/pengaturan", v.t("letter.settings.saved"))
-}
-
-// lastField takes heads.2.lines.0 apart into list, and field: lines.
-func lastField(path string) (list, field string, ok bool) {
-	p := strings.Split(path, ".")
-	if len(p) < 3 {
-		return "", "", false
-	}
-	return p[0], p[2], true
 }
 
 func dropSetting(s *letter.Settings, part string, at int) {
@@ -155,11 +147,11 @@ func (v *visit) spanWords(s letter.Span) string {
 	case s.From == "" && s.Until == "":
 		return v.t("letter.span.always")
 	case s.Until == "":
-		return v.t("letter.span.from", "from", v.letterDay(s.From))
+		return v.t("letter.span.from", "from", v.day(casework.Day(s.From)))
 	case s.From == "":
-		return v.t("letter.span.until", "until", v.letterDay(s.Until))
+		return v.t("letter.span.until", "until", v.day(casework.Day(s.Until)))
 	}
-	return v.t("letter.span.both", "from", v.letterDay(s.From), "until", v.letterDay(s.Until))
+	return v.t("letter.span.both", "from", v.day(casework.Day(s.From)), "until", v.day(casework.Day(s.Until)))
 }
 
 func (v *visit) kindList(kinds []letter.Kind) string {
@@ -169,47 +161,29 @@ func (v *visit) kindList(kinds []letter.Kind) string {
 	return strings.Join(v.codes("letter.kind", stringsIn(kinds)), ", ")
 }
 
-// The rows of each list: what it is, and what more there is to say.
-
-func (v *visit) headRows(s letter.Settings) (rows [][2]string) {
+// settingRows are the rows of each part: what it is, when it holds, and what more there is to say.
+func (v *visit) settingRows(s letter.Settings, people []casework.Colleague) map[string][][2]string {
+	rows := map[string][][2]string{}
+	add := func(part, title string, span letter.Span, more ...string) {
+		rows[part] = append(rows[part], [2]string{title, words.Dotted(v.spanWords(span), joinNonEmpty(more...))})
+	}
 	for _, h := range s.Heads {
-		rows = append(rows, [2]string{strings.Join(h.Lines, " / "), v.spanWords(h.Span) + " · " + joinNonEmpty(h.Place, h.Address, h.Contact)})
+		add(partHead, strings.Join(h.Lines, " / "), h.Span, h.Place, h.Address, h.Contact)
 	}
-	return rows
-}
-
-func (v *visit) officialRows(s letter.Settings) (rows [][2]string) {
 	for _, o := range s.Officials {
-		rows = append(rows, [2]string{o.Name, v.spanWords(o.Span) + " · " + joinNonEmpty(o.Office, o.NIP)})
+		add(partOfficial, o.Name, o.Span, o.Office, o.NIP)
 	}
-	return rows
-}
-
-func (v *visit) delegationRows(s letter.Settings, people []casework.Colleague) (rows [][2]string) {
 	for _, d := range s.Delegations {
-		account := nameOf(people, d.User)
-		rows = append(rows, [2]string{d.Form + " " + d.Office + ": " + d.Name, v.spanWords(d.Span) + " · " + joinNonEmpty(account, d.Under, d.Ground, v.kindList(d.Kinds))})
+		add(partDelegation, d.Form+" "+d.Office+": "+d.Name, d.Span, nameOf(people, d.User), d.Under, d.Ground, v.kindList(d.Kinds))
 	}
-	return rows
-}
-
-func (v *visit) numberingRows(s letter.Settings) (rows [][2]string) {
 	for _, n := range s.Numberings {
-		rows = append(rows, [2]string{n.Pattern, v.spanWords(n.Span) + " · " + joinNonEmpty(n.Register, n.Unit, n.Class, v.kindList(n.Kinds))})
+		add(partNumbering, n.Pattern, n.Span, n.Register, n.Unit, n.Class, v.kindList(n.Kinds))
 	}
-	return rows
-}
-
-func (v *visit) classRows(s letter.Settings) (rows [][2]string) {
 	for _, c := range s.Classes {
-		rows = append(rows, [2]string{joinNonEmpty(c.Code, c.Title), v.spanWords(c.Span)})
+		add(partClass, joinNonEmpty(c.Code, c.Title), c.Span)
 	}
-	return rows
-}
-
-func (v *visit) copyRows(s letter.Settings) (rows [][2]string) {
 	for _, c := range s.Copies {
-		rows = append(rows, [2]string{v.t("letter.kind." + string(c.Kind)), v.spanWords(c.Span) + " · " + strings.Join(c.Lines, "; ")})
+		add(partCopies, v.t("letter.kind."+string(c.Kind)), c.Span, strings.Join(c.Lines, "; "))
 	}
 	return rows
 }

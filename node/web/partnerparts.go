@@ -4,7 +4,6 @@ import (
 	"io"
 	"strconv"
 
-	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/district"
 	"serasi/node/partner"
@@ -13,41 +12,15 @@ import (
 
 func (v *visit) partnerCode() casework.BalaiCode { return casework.BalaiCode(v.part("mitra")) }
 
-// partnerParts are the pages of one partner.
-func (v *visit) partnerParts(p partner.Partner) (tabs []ui.NavItem) {
-	add := func(shown bool, href, label string, count int) {
-		if shown && p.Code != "" {
-			tabs = append(tabs, ui.NavItem{Href: href, Label: label, Count: count, Current: href == v.r.URL.Path})
-		}
-	}
-	at := "/mitra/" + string(p.Code)
-	add(true, at, v.t("partner.data"), 0)
-	add(true, at+"/berkas", v.t("partner.scans"), len(p.Scans))
-	add(p.Kind == "lks", at+"/tempat", v.t("partner.places"), p.Places.Free)
-	add(v.may(access.KeepPartnerAccounts), at+"/akun", v.t("partner.accounts"), 0)
-	add(v.may(access.AnswerRequests), inboxPath+"?pintu=partner&lihat=all&mitra="+string(p.Code), v.t("agent.list"), 0)
-	return tabs
-}
-
-func (v *visit) partnerScansPage() error { return v.showPartnerScans(v.plain()) }
-
-func (v *visit) showPartnerScans(f *ui.Form) error {
-	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("partner.scans"), Head: p.Name, Form: f}, partnerScansBody(v, f, p))
-}
-
 func (v *visit) addPartnerScan() error {
 	f, err := v.plain(), casework.Faulty(casework.Fault{Field: "file", Words: "is missing"})
 	if v.sent != nil {
 		_, err = v.cfg.Partners.AddScan(v.ctx, v.by, v.partnerCode(), f.Trim("title"), v.sent)
 	}
 	if err != nil {
-		return v.showFaults(f, err, v.showPartnerScans)
+		return v.showFaults(f, err, v.showPartner)
 	}
-	return v.done(nil, v.r.URL.Path, v.t("partner.saved"))
+	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
 }
 
 func (v *visit) openPartnerScan() error {
@@ -68,7 +41,7 @@ func (v *visit) dropPartnerScan() error {
 	if err := v.cfg.Partners.DropScan(v.ctx, v.by, v.partnerCode(), v.part("scan")); err != nil {
 		return err
 	}
-	return v.done(nil, "/mitra/"+v.part("mitra")+"/berkas", v.t("partner.saved"))
+	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
 }
 
 // readFreePlaces turns what is no number into one that the use case refuses.
@@ -82,22 +55,12 @@ func readFreePlaces(f *ui.Form) partner.FreePlaces {
 	return partner.FreePlaces{Total: number("total"), Free: number("free")}
 }
 
-func (v *visit) partnerPlacesPage() error { return v.showPartnerPlaces(v.plain()) }
-
-func (v *visit) showPartnerPlaces(f *ui.Form) error {
-	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("partner.places"), Head: p.Name, Form: f}, partnerPlacesBody(v, f, p))
-}
-
 func (v *visit) setPartnerPlaces() error {
 	f := v.plain()
 	if err := v.cfg.Partners.SetPlaces(v.ctx, v.by, v.partnerCode(), readFreePlaces(f)); err != nil {
-		return v.showFaults(f, err, v.showPartnerPlaces)
+		return v.showFaults(f, err, v.showPartner)
 	}
-	return v.done(nil, v.r.URL.Path, v.t("partner.places.saved"))
+	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.places.saved"))
 }
 
 func (v *visit) partnerAccountsPage() error {

@@ -17,11 +17,11 @@ func (s *Site) partnerRoutes() {
 	s.page("POST /mitra/baru", (*visit).addPartner, "addPartner", casework.SetUp)
 	s.page("GET /mitra/{mitra}", (*visit).partnerPage, "getPartner", casework.Find, casework.SetUp)
 	s.page("POST /mitra/{mitra}", (*visit).changePartner, "changePartner", casework.SetUp)
-	s.page("GET /mitra/{mitra}/berkas", (*visit).partnerScansPage, "getPartner", casework.Find, casework.SetUp)
+	s.page("GET /mitra/{mitra}/berkas", (*visit).toPartner, "getPartner", casework.Find, casework.SetUp)
 	s.upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan, "addPartnerScan", casework.SetUp)
 	s.page("GET /mitra/{mitra}/berkas/{scan}", (*visit).openPartnerScan, "getPartnerScan", casework.Find, casework.SetUp)
 	s.page("POST /mitra/{mitra}/berkas/{scan}", (*visit).dropPartnerScan, "dropPartnerScan", casework.SetUp)
-	s.page("GET /mitra/{mitra}/tempat", (*visit).partnerPlacesPage, "getPartner", casework.Find, casework.SetUp)
+	s.page("GET /mitra/{mitra}/tempat", (*visit).toPartner, "getPartner", casework.Find, casework.SetUp)
 	s.page("POST /mitra/{mitra}/tempat", (*visit).setPartnerPlaces, "setPartnerPlaces", casework.SetUp)
 	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
 	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount, "addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
@@ -56,65 +56,57 @@ func (v *visit) partnersPage() error {
 	return v.showAmongOthers(ui.PageProps{Title: v.t("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), next))
 }
 
-func (v *visit) partnerForm(f *ui.Form, warnings []string) error {
+// toPartner leads from the former page of a partner's scans or places to the partner's own.
+func (v *visit) toPartner() error { return v.to("/mitra/" + v.part("mitra")) }
+
+func (v *visit) partnerPage() error { return v.showPartner(v.plain()) }
+
+func (v *visit) newPartnerPage() error { return v.showPartner(v.form("mitra", "")) }
+
+// showPartner shows a partner, or the form for a new one. What was typed into one of its forms stays.
+func (v *visit) showPartner(f *ui.Form) error {
 	all, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
 	if err != nil {
 		return err
 	}
-	var this partner.Partner
 	var others []ui.Option
 	for _, p := range all {
-		if string(p.Code) == v.part("mitra") {
-			this = p
-		} else {
+		if p.Code != v.partnerCode() {
 			others = append(others, ui.Option{Value: string(p.Code), Label: p.Name})
 		}
 	}
-	page := ui.PageProps{Title: v.t("partner.one"), Head: f.Trim("name"), Form: f}
-	return v.show(page, partnerBody(v, f, this, others, warnings))
+	if v.partnerCode() == "" {
+		return v.show(ui.PageProps{Title: v.t("partner.new"), Form: f}, partnerForm(v, f, partner.Partner{}, others))
+	}
+	p, warnings, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
+	if err != nil {
+		return err
+	}
+	if f.Action = "/mitra/" + string(p.Code); !f.Values.Has("_versi") {
+		f.SetVersion(p.Version)
+		f.Set("region", casework.Place(p.Region))
+		if p.Village == "" && strings.Count(p.Region, ".") == 3 { // the name of the place would lose the village
+			p.Village = p.Region
+		}
+		ui.Fill(f, p)
+	}
+	return v.show(ui.PageProps{Title: v.t("partner.one"), Head: p.Name, Form: f}, partnerBody(v, f, p, others, warnings))
 }
-
-func (v *visit) newPartnerPage() error { return v.partnerForm(v.form("mitra", ""), nil) }
-
-// agreementRows is how many agreements the form shows: all that it holds, because saving
-// replaces the whole list, and a blank row.
-func agreementRows(f *ui.Form) int { return rowsOf(f, "agreements", "number") + 1 }
 
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")
 	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Details](f))
-	if v.markFaults(f, err) {
-		return v.partnerForm(f, nil)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showPartner)
 	}
 	return v.done(f, "/mitra/"+string(p.Code), v.t("partner.saved"))
 }
 
-func (v *visit) partnerPage() error {
-	p, warnings, err := v.cfg.Partners.Partner(v.ctx, v.by, casework.BalaiCode(v.part("mitra")))
-	if err != nil {
-		return err
-	}
-	f := v.plain()
-	f.SetVersion(p.Version)
-	f.Set("region", casework.Place(p.Region))
-	if p.Village == "" && strings.Count(p.Region, ".") == 3 { // the name of the place would lose the village
-		p.Village = p.Region
-	}
-	ui.Fill(f, p)
-	return v.partnerForm(f, warnings)
-}
-
 func (v *visit) changePartner() error {
 	f := v.plain()
-	p, err := v.cfg.Partners.Change(v.ctx, v.by, casework.BalaiCode(v.part("mitra")), v.version(), ui.Read[partner.Details](f))
-	if v.markFaults(f, err) {
-		return v.partnerForm(f, nil)
-	}
+	p, err := v.cfg.Partners.Change(v.ctx, v.by, v.partnerCode(), v.version(), ui.Read[partner.Details](f))
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showPartner)
 	}
 	return v.done(nil, "/mitra/"+string(p.Code), v.t("partner.saved"))
 }
@@ -178,29 +170,20 @@ func (v *visit) outsideAct() error {
 // replyPage is for whoever has a letter with a reply code. It shows nothing of
 // the person the letter is about.
 func (v *visit) replyPage() error {
-	return v.show(ui.PageProps{Title: v.t("reply.title")}, replyBody(v, v.plain(), nil, false))
+	return v.show(ui.PageProps{Title: v.t("reply.title")}, replyBody(v, v.plain(), referral.OutsideNote{}, false))
 }
 
 func (v *visit) reply() error {
 	f := v.plain()
 	note, err := v.cfg.Partners.Note(v.ctx, v.source(), f.Value("code"))
 	if err == nil && f.Value("buat") == "jawab" {
-		if err = v.cfg.Partners.ReplyTo(v.ctx, v.source(), f.Value("code"), v.replyOf(f)); err == nil {
-			v.fresh = true
-			return v.show(ui.PageProps{Title: v.t("reply.title")}, replyBody(v, f, &note, true))
-		}
+		err = v.cfg.Partners.ReplyTo(v.ctx, v.source(), f.Value("code"), v.replyOf(f))
+		v.fresh = err == nil
 	}
-	if v.markFaults(f, err) {
-		found := &note
-		if note.To == "" {
-			found = nil
-		}
-		return v.show(ui.PageProps{Title: v.t("reply.title"), Form: f}, replyBody(v, f, found, false))
-	}
-	if err != nil {
+	if err != nil && !v.markFaults(f, err) {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("reply.title")}, replyBody(v, f, &note, false))
+	return v.show(ui.PageProps{Title: v.t("reply.title"), Form: f}, replyBody(v, f, note, v.fresh))
 }
 
 func (v *visit) answerOptions() (out []ui.Option) {
@@ -243,11 +226,4 @@ func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	}
 	f.prose(v.t("outside.why"), o.Why)
 	return f
-}
-
-func outsideState(o referral.Outside) string {
-	if o.Overdue {
-		return "overdue"
-	}
-	return o.State
 }

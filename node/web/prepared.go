@@ -6,16 +6,18 @@ import (
 	"serasi/node/web/ui"
 )
 
-// preparedPage shows what waits for the head.
-func (v *visit) preparedPage() error {
+func (v *visit) preparedPage() error { return v.showPrepared(nil) }
+
+// showPrepared shows what waits for the head, with the form that was sent, or else its draft.
+func (v *visit) showPrepared(f *ui.Form) error {
 	p, err := v.cfg.Handoffs.Prepared(v.ctx, v.by, v.part("siapan"))
 	if err != nil {
 		return err
 	}
-	return v.showPrepared(v.form("siapan-"+p.ID, p.Case), p)
-}
-
-func (v *visit) showPrepared(f *ui.Form, p referral.Prepared) error {
+	if f == nil {
+		f = v.form("siapan-"+p.ID, p.Case)
+	}
+	f.Case = p.Case
 	lacks := p.LacksConsent && len(p.What.About()) == 1 && v.may(casework.Offer)
 	if h, err := v.cfg.Handoffs.Get(v.ctx, v.by, p.What.Handoff); p.What.Handoff != "" && err == nil {
 		v.whose = v.handoffSubject(h)
@@ -78,24 +80,23 @@ func (v *visit) preparedAct() error {
 		return casework.Invalid.Because("there is no such step of a handoff")
 	}
 	f.Case = p.Case // the draft lies under the case, so that it is erased with it
-	if v.markFaults(f, err) {
-		p, err := v.cfg.Handoffs.Prepared(v.ctx, v.by, id)
-		if err != nil {
-			return err
-		}
-		f.Case = p.Case
-		return v.showPrepared(f, p)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showPrepared)
 	}
-	if p.What.Outside != nil && len(p.Sent) > 0 {
+	return v.donePrepared(f, p)
+}
+
+// donePrepared leads on to what has become of a preparation.
+func (v *visit) donePrepared(f *ui.Form, p referral.Prepared) error {
+	switch {
+	case len(p.Sent) > 0 && p.What.Outside != nil:
 		return v.done(f, sentPath(p, p.Sent[0]), v.referralNotice(p.Sent[0]))
-	}
-	if len(p.Sent) > 0 {
+	case len(p.Sent) > 0:
 		return v.done(f, sentPath(p, p.Sent[0]), v.t("prepared.done."+p.State))
+	case p.State == referral.PreparedReturned || p.State == referral.PreparedDropped:
+		return v.done(f, sentListPath, v.t("prepared.done."+p.State))
 	}
-	return v.done(f, sentListPath, v.t("prepared.done."+p.State))
+	return v.done(f, preparedPath(p), v.preparedNotice(p))
 }
 
 // sentPath is the page of what became of a preparation.

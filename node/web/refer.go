@@ -125,39 +125,25 @@ func restorePrepared(f *ui.Form, p referral.Prepared, letter any, names ...strin
 	maps.Copy(f.Values, stored.Values)
 }
 
-// refer sends the letter, or keeps it with the node and leads on to its review.
+// refer sends the letter, or takes it on to the form for a partner.
 func (v *visit) refer() error {
 	f := v.form(referDraft, v.caseID())
-	if f.Value("buat") == "mitra" {
+	switch f.Value("buat") {
+	case "mitra":
 		return v.toOutside(f)
+	case "kirim":
+		return v.sendOffer(f)
 	}
-	again := func(f *ui.Form) error {
-		advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
-		if err != nil {
-			return err
-		}
-		return v.showRefer(f, advice)
-	}
-	if givesConsent(f) {
-		f.Values.Set("basis", "")
-	}
-	if v.markFaults(f, casework.Faulty(v.offerFaults(f, v.offerOf(f))...)) {
-		return again(f)
-	}
-	if f.Value("buat") == "kirim" {
-		return v.sendOffer(f, again)
-	}
-	besides := []string{"answerIn", "siapan", "siapanVersi", "givenBy", "how", "witness", "catatan"}
-	fields := map[string][]string{}
-	for _, name := range append(besides, offerFields...) {
-		if value := f.Value(name); value != "" {
-			fields[name] = []string{value}
-		}
-	}
-	if err := v.cfg.Cases.SaveDraft(v.ctx, v.by, referDraft, v.caseID(), fields); err != nil {
+	return v.showReferAgain(f) // an older form, whose writer wanted to read it once more
+}
+
+func (v *visit) showReferAgain(f *ui.Form) error {
+	advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
+	if err != nil {
 		return err
 	}
-	return v.to("/kasus/" + string(v.caseID()) + "/rujuk/tinjau")
+	f.Action = v.casePath("rujuk")
+	return v.showRefer(f, advice)
 }
 
 // letterFields are the texts of the letter, form F7.
@@ -175,81 +161,72 @@ func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 	return o
 }
 
-// referReviewPage shows what will be sent, and what is missing for it.
-func (v *visit) referReviewPage() error {
-	f := v.form(referDraft, v.caseID())
-	if f.Value("to") == "" || len(bedFaults(f)) > 0 {
-		return v.to("/kasus/" + string(v.caseID()) + "/rujuk")
-	}
-	return v.showReferReview(f)
-}
-
-func (v *visit) showReferReview(f *ui.Form) error {
-	o := v.offerOf(f)
-	seen, err := v.cfg.Cases.Get(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	to := directory.Choice{Code: o.To, Name: string(o.To)}
-	for _, c := range advice.Choices {
-		if c.Code == o.To {
-			to = c
-		}
-	}
-	return v.show(ui.PageProps{Title: v.t("refer.review"), Form: f}, referReviewBody(v, f, o, seen, to, advice.Warnings))
-}
-
-// referReview sends the letter that was reviewed.
+// referReview takes the form of the former page of review, which sent what its draft held.
 func (v *visit) referReview() error {
-	kept := v.form(referDraft, v.caseID())
+	f := v.form(referDraft, v.caseID())
 	d, err := v.cfg.Cases.Draft(v.ctx, v.by, referDraft, v.caseID())
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}
-	for name, values := range d.Fields { // what was reviewed is what is sent
-		if _, typed := kept.Values[name]; !typed {
-			kept.Values[name] = values
-		}
+	for name, values := range d.Fields {
+		f.Set(name, strings.Join(values, ""))
 	}
-	if kept.Value("to") == "" || len(bedFaults(kept)) > 0 {
-		return v.to("/kasus/" + string(v.caseID()) + "/rujuk")
-	}
-	return v.sendOffer(kept, v.showReferReview)
+	return v.sendOffer(f)
 }
 
-// signsAtOnce reports whether the letter in f leaves without waiting for the head.
-func (v *visit) signsAtOnce(f *ui.Form) bool { return v.may(casework.Offer) && f.Value("siapan") == "" }
-
-// sendOffer records a consent if one was given here, and sends the letter; if the visitor
-// may not, it asks the head to. After a fault it calls again.
-func (v *visit) sendOffer(f *ui.Form, again func(*ui.Form) error) error {
-	err := v.consentHere(f, v.caseID(), casework.BalaiCode(f.Value("to")))
-	if err != nil {
-		return v.showFaults(f, err, again)
+// sendOffer records a consent if one was given here, and sends the letter.
+func (v *visit) sendOffer(f *ui.Form) error {
+	if givesConsent(f) {
+		f.Values.Set("basis", "")
 	}
 	o := v.offerOf(f)
-	show := func(err error) error { return v.showConsentFaults(f, err, "consent.ask", again) }
-	if v.signsAtOnce(f) {
-		made, err := v.cfg.Handoffs.Offer(v.ctx, v.by, o)
+	err := casework.Faulty(v.offerFaults(f, o)...) // before a consent is kept for nothing
+	if err == nil {
+		err = v.consentHere(f, v.caseID(), o.To)
+	}
+	if err == nil {
+		err = v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true})
+	}
+	return v.showConsentFaults(f, err, "consent.ask", v.showReferAgain)
+}
+
+// sendReferral signs and sends an offer or a letter to a partner, and leads on to it. Whoever may not sign
+// asks the head to. A head who mends what a colleague prepared signs it with the same click.
+func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
+	signs, mends := v.may(casework.Offer), f.Value("siapan") != ""
+	switch {
+	case signs && mends && !v.by.StepUp: // before the change, which could not be repeated
+		return v.askStepUp()
+	case signs && !mends && what.Outside != nil:
+		sent, err := v.cfg.Partners.Refer(v.ctx, v.by, what.Case, *what.Outside)
 		if err != nil {
-			return show(err)
+			return err
+		}
+		return v.done(f, "/rujukan/luar/"+string(sent.ID), v.referralNotice(sent.ID))
+	case signs && !mends:
+		made, err := v.cfg.Handoffs.Offer(v.ctx, v.by, *what.Offer)
+		if err != nil {
+			return err
+		}
+		if len(what.Offer.Cases) > 1 {
+			return v.done(f, "/rujukan/kelompok/"+made[0].Group, v.t("refer.sent"))
 		}
 		return v.done(f, "/rujukan/"+string(made[0].ID), v.t("refer.sent"))
 	}
-	p, err := v.prepare(f, referral.NewPrepared{Offer: &o})
-	if err != nil {
-		return show(err)
+	p, err := v.prepare(f, what)
+	if err == nil && signs {
+		f.Values.Set("siapanVersi", strconv.FormatUint(p.Version, 10)) // it is changed, whatever comes of the signature
+		p, err = v.cfg.Handoffs.SignPrepared(v.ctx, v.by, p.ID, p.Version)
 	}
-	return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
+	if err != nil {
+		return err
+	}
+	return v.donePrepared(f, p)
 }
 
 // prepare asks the head for what stands in a form: once more, if it came back from there.
 func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared, error) {
-	in.Note, in.Ask, in.Complete = f.Trim("catatan"), true, true
+	in.Note, in.Ask = f.Trim("catatan"), true
 	if id := f.Value("siapan"); id != "" {
 		version, err := strconv.ParseUint(f.Value("siapanVersi"), 10, 64)
 		if err != nil {

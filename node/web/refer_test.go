@@ -116,11 +116,25 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 		t.Fatalf("a basis without words: %d\n%s", a.StatusCode, a.body)
 	}
 	a = with("cases", gone, "dasar."+gone, string(casework.ByVitalInterest), "alasan."+gone, "tidak sadar <b>")
-	if a.Request.URL.Path != "/rujukan/kelompok/"+group {
+	if a.Request.URL.Query().Get("kelompok") != group {
 		t.Fatalf("not sent: %s, %d\n%s", a.Request.URL.Path, a.StatusCode, a.body)
 	}
 	if g := d.offered.Ground(casework.CaseID(gone)); g.Basis != casework.ByVitalInterest || g.Why != "tidak sadar <b>" || d.offered.Ground(d.consented).Basis != casework.ByConsent || len(d.offered.Cases) != 2 {
 		t.Errorf("offered %+v", d.offered)
+	}
+}
+
+func TestTheFormerReviewStillSendsItsDraft(t *testing.T) {
+	d := &tray{}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	id := string(w.open(casework.NotUrgent).ID)
+	w.post("/draf", "_draf", "rujuk", "_kasus", id, "to", "MGL", "kind", "transfer", "reason", "lumpuh", "wanted", "terapi", "residential", "1")
+	if a := w.get("/kasus/" + id + "/rujuk/tinjau"); a.Request.URL.Path != "/kasus/"+id+"/rujuk" {
+		t.Errorf("the review leads to %s", a.Request.URL)
+	}
+	if w.post("/kasus/"+id+"/rujuk/tinjau", "catatan", "mohon"); d.prepared.Offer == nil || d.prepared.Offer.Reason != "lumpuh" || d.prepared.Note != "mohon" {
+		t.Errorf("prepared %+v", d.prepared)
 	}
 }
 
@@ -142,16 +156,16 @@ func TestReferringIsOnePage(t *testing.T) {
 			t.Errorf("%s is chosen for no reason", value)
 		}
 	}
-	w.see(send("residential", ""), "apakah ia perlu tempat tidur")
-	w.see(send("kind", "referral"), "hanya untuk pindah tanggung jawab")
+	w.see(send("buat", "kirim", "residential", ""), "apakah ia perlu tempat tidur")
+	w.see(send("buat", "kirim", "kind", "referral"), "hanya untuk pindah tanggung jawab")
 	w.see(send("buat", "kirim"), "Belum ada persetujuan untuk balai itu")
 	if a := send("buat", "kirim", "givenBy", "person", "how", "spoken", "reason", ""); a.has("persetujuan sudah ada") {
 		t.Error("a letter with a fault has recorded a consent")
 	}
-	if a := send(); a.Request.URL.Path != at+"/tinjau" || d.prepared.Offer != nil {
+	if a := send(); a.Request.URL.Path != at || !a.has("lumpuh") || d.prepared.Offer != nil {
 		t.Fatalf("a form without the button for sending leads to %s", a.Request.URL.Path)
 	}
-	send("buat", "tinjau", "givenBy", "person", "how", "spoken")
+	w.post("/draf", "_draf", "rujuk", "_kasus", strings.Split(at, "/")[2], "to", "MGL", "givenBy", "person", "how", "spoken")
 	if w.see(w.get(at), `value="person" checked`); w.get(at + "?ke=BKS").has(`value="person" checked`) {
 		t.Error("a consent for one balai is ticked for another")
 	}

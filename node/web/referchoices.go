@@ -139,7 +139,7 @@ func letterGist(f *ui.Form) string {
 
 // letterFold hides the fields of the letter only if it is complete and whoever signs will read it.
 func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
-	unread := v.signsAtOnce(f) && letterGist(f) == ""
+	unread := v.may(casework.Offer) && letterGist(f) == ""
 	if f.Trim("reason") == "" || f.Trim("wanted") == "" || faultsInLetter(f) || f.Value("siapan") != "" || unread {
 		return ui.FoldProps{Open: true}
 	}
@@ -152,10 +152,10 @@ func faultsInLetter(f *ui.Form) bool {
 	return f.Words != "" || len(slices.DeleteFunc(slices.Clone(f.Faults), unanswered)) > 0
 }
 
-// sendLabel says what the main button of a letter does.
-func (v *visit) sendLabel(f *ui.Form) string {
-	if v.signsAtOnce(f) {
-		return v.t("refer.send")
+// sendLabel is the label with an id for whoever signs.
+func (v *visit) sendLabel(id string) string {
+	if v.may(casework.Offer) {
+		return v.t(id)
 	}
 	return v.t("prepared.ask")
 }

@@ -115,17 +115,8 @@ func (v *visit) referOutside() error {
 	if err == nil {
 		err = v.consentHere(f, v.caseID(), casework.BalaiCode(f.Value("partner")))
 	}
-	o := ui.Read[referral.NewOutside](f)
-	if err == nil && v.signsAtOnce(f) {
-		var sent referral.Outside
-		if sent, err = v.cfg.Partners.Refer(v.ctx, v.by, v.caseID(), o); err == nil {
-			return v.done(f, "/rujukan/luar/"+string(sent.ID), v.referralNotice(sent.ID))
-		}
-	} else if err == nil {
-		var p referral.Prepared
-		if p, err = v.prepare(f, referral.NewPrepared{Outside: &o, Case: v.caseID()}); err == nil {
-			return v.done(f, "/rujukan/disiapkan/"+p.ID, v.preparedNotice(p))
-		}
+	if o := ui.Read[referral.NewOutside](f); err == nil {
+		err = v.sendReferral(f, referral.NewPrepared{Outside: &o, Case: v.caseID(), Complete: true})
 	}
 	return v.showConsentFaults(f, err, "outside.consent.ask", v.showOutsideForm)
 }

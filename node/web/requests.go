@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/inbox"
 	"serasi/node/request"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -25,30 +26,6 @@ func (s *Site) publicRequestRoutes() {
 	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, casework.SetUp)
 	s.page("GET /permintaan/{request}", (*visit).publicRequestPage, "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
-}
-
-func (v *visit) publicRequestTitle(r request.PublicRequest) string {
-	if r.Complaint {
-		return v.t("requests.complaint")
-	}
-	return cmp.Or(r.Said.PersonName(), v.code("home.age", r.Said.Age), v.t("requests.unnamed"))
-}
-
-// publicRequestState says in a few words where a request stands.
-func (v *visit) publicRequestState(r request.PublicRequest) string {
-	switch {
-	case r.To != "":
-		return v.t("requests.at", "balai", spokenBalai(r.To))
-	case r.State == request.Answered:
-		return v.code("requests.outcome", r.Outcome)
-	case r.Withdrawn:
-		return v.t("requests.withdrawn")
-	case r.Due.Before(v.now()):
-		return v.t("today.late")
-	case r.Appointment.Day != "":
-		return words.ShortDate(v.ctx, r.Appointment.Day.In(v.cfg.Zone)) + ", " + strings.Replace(r.Appointment.Time, ":", ".", 1)
-	}
-	return v.t("today.until", "when", v.nearMoment(r.Due))
 }
 
 // closeAsSpam closes only what the page showed, as it was then: an honest family may share the network.
@@ -86,12 +63,10 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 	if r.AgreedBy != "" { // or closing once more would withdraw it
 		ui.Fill(f, r.Card, "agreedBy", "agreedHow")
 	}
-	page := ui.PageProps{
-		Title: v.t("requests.one", "number", r.Number),
-		Head:  v.publicRequestTitle(r),
-		Lead:  words.Dotted(r.Said.Place, v.requestNumbers(r.Number, r.AskersNumber), v.publicRequestState(r)),
-		Form:  f,
-	}
+	item := inbox.OfRequest(r, v.cfg.Zone)
+	title, line := v.itemLine(item)
+	lead := words.Dotted(r.Said.Place, line.Note, v.itemStatus(item), line.When)
+	page := ui.PageProps{Title: v.t("requests.one", "number", r.Number), Head: title, Lead: lead, Form: f}
 	return v.show(page, publicRequestBody(v, f, r, others))
 }
 

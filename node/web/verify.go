@@ -3,6 +3,7 @@ package web
 import (
 	"io"
 
+	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/web/ui"
 )
@@ -10,8 +11,10 @@ import (
 // maxProof bounds the file of a letter that somebody wants checked, in bytes.
 const maxProof = 500_000
 
-func (v *visit) verifyPage() error {
-	return v.show(ui.PageProps{Title: v.t("letter.verify")}, verifyBody(v, v.plain(), nil))
+func (v *visit) verifyPage() error { return v.showVerify(v.plain()) }
+
+func (v *visit) showVerify(f *ui.Form) error {
+	return v.show(ui.PageProps{Title: v.t("letter.verify"), Form: f}, verifyBody(v, f, nil))
 }
 
 // verifyCode is where a QR code leads: the code in the path, the seal behind it.
@@ -43,11 +46,8 @@ func (v *visit) verify() error {
 func (v *visit) answerProof(f *ui.Form, p letter.Proof) error {
 	f.Action = "/v"
 	verdict, err := v.cfg.Letters.Verify(p)
-	if v.markFaults(f, err) {
-		return v.show(ui.PageProps{Title: v.t("letter.verify"), Form: f}, verifyBody(v, f, nil))
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, v.showVerify)
 	}
 	return v.show(ui.PageProps{Title: v.t("letter.verify")}, verifyBody(v, f, &verdict))
 }
@@ -71,7 +71,7 @@ func (v *visit) verdictFacts(x letter.Verdict) []ui.Fact {
 	}
 	f.add(v.t("letter.number"), x.Number)
 	if x.Date != "" {
-		f.add(v.t("letter.date"), v.letterDay(x.Date))
+		f.add(v.t("letter.date"), v.day(casework.Day(x.Date)))
 	}
 	f.add(v.t("letter.from"), string(x.From))
 	switch x.To {
