@@ -1616,7 +1616,7 @@ func (c *Client) GetWatching(ctx context.Context) (Watching, error) {
 }
 
 // SetWatching calls PUT /api/v1/me/watching.
-// Choose those balai; the messages go where /me/alerts says.
+// Choose those balai, with step-up; the messages go where /me/alerts says.
 func (c *Client) SetWatching(ctx context.Context, in Watching) (Watching, error) {
 	return call[Watching](ctx, c, Request{Method: "PUT", Path: "/api/v1/me/watching", Body: in})
 }
