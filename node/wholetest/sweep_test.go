@@ -168,7 +168,11 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 				}
 			}
 		}
-		if status, _ := w.send(p, p.browser, "", http.MethodGet, "/", "", ""); p.sure != "" && status != http.StatusOK {
+		first := "/"
+		if casework.Role(p.role) == access.Watcher {
+			first = "/pantau"
+		}
+		if status, _ := w.send(p, p.browser, "", http.MethodGet, first, "", ""); p.sure != "" && status != http.StatusOK {
 			t.Errorf("the %s gets %d for the first page, so the refusals prove nothing", p.role, status)
 		}
 	}
