@@ -33,7 +33,7 @@ var givenUp = map[string]map[string]string{
 	"id": {
 		`hunian|wisma`:                    "asrama",
 		`tandatangan\w*`:                  "tanda tangan, tanda tangani",
-		`tawaran(nya)?|sedang ditawarkan`: "rujukan; a kiriman is what a partner sends",
+		`tawaran(nya)?|sedang ditawarkan`: "rujukan",
 		`klien|(?-i:PM)`:                  "penerima manfaat",
 		`(?-i:PJ)`:                        "penanggung jawab",
 		`penyelia`:                        "supervisor",
