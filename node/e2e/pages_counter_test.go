@@ -65,8 +65,8 @@ func TestAnOlderPersonWalksIn(t *testing.T) {
 	screen.quiet()
 
 	b.Stop()
-	screen.waitFor("the notice", `document.body.textContent.includes('terputus')`)
+	screen.waitFor("the notice", `document.body.textContent.includes('Terputus')`)
 	b.Start()
 	b.Must("desk", "POST", "/counter/calls", map[string]any{"desk": "A"}, nil)
-	screen.waitFor("the call after a restart", `spoken === 12 && !document.body.textContent.includes('terputus')`)
+	screen.waitFor("the call after a restart", `spoken === 12 && !document.body.textContent.includes('Terputus')`)
 }

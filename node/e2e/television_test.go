@@ -22,7 +22,7 @@ func TestAnOldTelevisionStillShowsTheCalls(t *testing.T) {
 	b.Must("desk", "POST", "/tickets", map[string]any{"age": 30, "need": "kursus"}, nil)
 	b.Must("desk", "POST", "/counter/calls", map[string]any{"desk": "A"}, nil)
 	old.waitFor("the call, by a reload", `!window.stayed && document.querySelector('h1').textContent.includes('A 01')`)
-	if old.says("terputus") {
+	if old.says("Terputus") {
 		t.Error("the old television blames the node")
 	}
 	// The other page is the older one, so its own reload would have come by now.
