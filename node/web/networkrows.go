@@ -136,7 +136,7 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 		return []ui.WatchCell{backup, disk, clock}
 	}
 	if k := x.Backup; k != nil {
-		backup = ui.WatchCell{Text: cmp.Or(words.ShortDate(v.ctx, k.Proven), v.t("watch.unproven")), Note: v.t("watch.unkept"), Kind: watchKinds[b.Finds("backup.", "keeper.", "keepers.")]}
+		backup = ui.WatchCell{Text: cmp.Or(words.ShortDate(v.ctx, k.Proven), v.t("watch.unproven")), Note: v.t("watch.unkept"), Kind: watchKinds[b.Finds("backup.", "keeper.")]}
 		if k.Made.IsZero() {
 			backup.Text = v.t("watch.never")
 		}
