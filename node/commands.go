@@ -9,6 +9,7 @@ import (
 	"serasi/node/bench"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/keeping"
 	"serasi/node/member"
 	"serasi/node/monitor"
 	"serasi/node/store"
@@ -54,6 +55,17 @@ func Fingerprint(f ledger.Founding) string { return member.Fingerprint(f) }
 func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery, invitation string) (Made, error) {
 	return member.Restore(ctx, cfg, backup, recovery, invitation)
 }
+
+// RestoreNewest builds a node in an empty folder from the newest state that there is. With an invitation
+// it waits until the officers have admitted new keys, and fetches from the balai that keep its copy; a file
+// is then needed only if they have none. Without one it is Restore, but the error is Conflict if the keepers
+// are more than ten minutes ahead of the file. What it has fetched outlives a failure, in FetchedFolder.
+func RestoreNewest(ctx context.Context, cfg Config, r Restoring) (Restored, error) {
+	return keeping.Restore(ctx, cfg, r)
+}
+
+// FetchedFolder is a name in the data folder: see RestoreNewest.
+const FetchedFolder = keeping.FetchedFolder
 
 // Move builds a node from a backup as Restore does, for another federation that
 // invited the balai, because that of the backup is gone.

@@ -19,6 +19,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/keeping"
 	"serasi/node/member"
 	"serasi/node/membership"
 	"serasi/node/programme"
@@ -51,6 +52,10 @@ type (
 	Figure   = bench.Figure
 
 	KeptBackup = backup.File
+	// Restoring says from what RestoreNewest builds a node.
+	Restoring = keeping.Restoring
+	// Restored is what RestoreNewest found.
+	Restored = keeping.Restored
 )
 
 // The types of REST, for programs that call it and need not know the rooms behind it.

@@ -28,6 +28,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/keeping"
 	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/monitor"
@@ -79,6 +80,7 @@ type Node struct {
 
 	doors   doors
 	backups *backup.Keeper
+	keeping *keeping.Service
 	monitor *monitor.Monitor
 	people  *port.Staff
 	public  *port.Public
@@ -171,6 +173,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { house.run(ctx) })
 	all.Go(func() { house.destroyOld(ctx) })
 	all.Go(func() { n.backups.Run(ctx) })
+	all.Go(func() { n.keeping.Run(ctx) })
 	all.Go(func() { n.releases.Run(ctx) })
 	all.Go(func() { n.monitor.Run(ctx) })
 	all.Go(func() { n.monitor.ProbeDisk(ctx) })

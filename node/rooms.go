@@ -22,6 +22,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
+	"serasi/node/keeping"
 	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/monitor"
@@ -356,6 +357,8 @@ func (n *Node) openAlerts() (err error) {
 // openMonitor builds the backups, and the monitor that watches them with all else.
 func (n *Node) openMonitor() error {
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
+	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient)
+	n.doors.calls = append(n.doors.calls, api.KeeperCalls(n.keeping))
 	n.monitor = &monitor.Monitor{
 		Folder:   n.folder,
 		Member:   n.member,
@@ -367,6 +370,7 @@ func (n *Node) openMonitor() error {
 		Staff:    n.people,
 		Public:   n.public,
 		Keeper:   n.backups,
+		Kept:     n.keeping.AddFacts,
 		Release:  n.releaseFacts,
 		Meter:    health.NewMeter(),
 		Accounts: n.accounts,
@@ -386,6 +390,7 @@ func (n *Node) openMember() error {
 		Tracer:       n.tracer,
 		GiveRelease:  n.releases.Give,
 		CaseStates:   n.cases.States,
+		Keep:         n.keeping.Answer,
 		CannotStore:  n.monitor.CannotStore,
 		LedgerFailed: n.monitor.LedgerFailed,
 		Fail:         n.fail,

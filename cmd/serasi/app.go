@@ -148,7 +148,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 	under("node", a.t("Menjalankan simpul:", "Running a node:"),
 		a.offline(a.initVerb(), true), a.runVerb(), a.configVerb(), a.statusVerb(), a.outboxVerb(),
 		a.firstAdminVerb(), a.userVerb(), a.secondVerb(), a.tokenVerb(),
-		a.certificateVerb(), a.publicVerb(), a.offlineVisitsVerb(), a.trainingVerb(), a.recoveryVerb(), a.backupVerb(),
+		a.certificateVerb(), a.publicVerb(), a.offlineVisitsVerb(), a.trainingVerb(), a.recoveryVerb(), a.backupVerb(), a.keeperVerb(),
 	)
 	under("federation", a.t("Federasi:", "The federation:"),
 		a.inviteVerb(), a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.leaveVerb(),

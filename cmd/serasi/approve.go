@@ -39,6 +39,10 @@ func (a *app) ownOfficer() string {
 
 // compareFingerprint makes sure that a human compared the keys of the balai that asks to join.
 func (a *app) compareFingerprint(m node.Motion, v vote) error {
+	if m.Standing != "invited" && m.Standing != "requested" {
+		a.tell(a.t("%s sudah pernah menjadi anggota. Dengan persetujuan ini komputer itu menggantikan simpulnya, dan boleh mengambil salinannya dari balai penyimpan.",
+			"%s has been a member before. With this approval that machine replaces its node, and may fetch its copy from the keepers."), m.Code)
+	}
 	if v.fingerprint != "" {
 		if plainHex(v.fingerprint) != plainHex(m.Content) {
 			return &failure{

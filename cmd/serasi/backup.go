@@ -98,49 +98,6 @@ func (p *progressLine) Write(b []byte) (int, error) {
 
 func (p *progressLine) erase() { _, _ = io.WriteString(p.to, "\r\x1b[K") }
 
-func (a *app) restoreVerb() *cobra.Command {
-	var recovery string
-	var invited func() (string, error)
-	cmd := &cobra.Command{
-		Use: "restore FILE", Args: cobra.ExactArgs(1),
-		Short: a.t("Bangun lagi simpul dari cadangan, sebagai inkarnasi baru", "Build a node from a backup, as a new incarnation"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			f, identity, err := a.openBackup("FILE", args[0], recovery)
-			if err != nil {
-				return err
-			}
-			defer func() { _ = f.Close() }()
-			invitation, err := invited()
-			if err != nil {
-				return err
-			}
-			if err := a.checkEmptyFolder(); err != nil {
-				return err
-			}
-			if a.dry {
-				invitation = "" // to use it would ask for admission
-			}
-			made, err := a.makeNode(cmd, func(cfg node.Config) (node.Made, error) {
-				return node.Restore(cmd.Context(), cfg, f, identity, invitation)
-			})
-			if err != nil {
-				return err
-			}
-			if !a.dry {
-				a.tell("%s", a.t("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
-					"The node first asks the ledger what became of its cases before it edits them."))
-				a.remindOfLostTime()
-			}
-			return a.showMade(made)
-		},
-	}
-	a.settingsFlags(cmd.Flags())
-	cmd.Flags().StringVar(&recovery, "recovery", "", a.t("berkas kunci pemulih", "file of the recovery key"))
-	invited = a.invitationFlag(cmd)
-	a.dryFlag(cmd)
-	return cmd
-}
-
 // openBackup opens a backup and reads the recovery key that goes with it.
 func (a *app) openBackup(name, path, recovery string) (*os.File, string, error) {
 	f, err := os.Open(path)

@@ -31,9 +31,10 @@ type finding struct {
 // it, in a folder that is removed afterwards.
 type fleet struct {
 	*demo
-	seats    int           // voters at most
-	founding time.Duration // from the first node's charter to the last one's approval
-	news     func(finding) // called with each figure as soon as it is measured
+	officer  node.OfficerKey // who alone decides
+	seats    int             // voters at most
+	founding time.Duration   // from the first node's charter to the last one's approval
+	news     func(finding)   // called with each figure as soon as it is measured
 }
 
 // note collects figures and prints them at once: the rest may take long.
@@ -109,6 +110,7 @@ func (f *fleet) federate(ctx context.Context) error {
 		return err
 	}
 	first := f.state.Nodes[0]
+	f.officer = officers[0]
 	cfg, err := f.prepare(first)
 	if err != nil {
 		return err

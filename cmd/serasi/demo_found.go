@@ -60,7 +60,7 @@ func (d *demo) found(ctx context.Context) (err error) {
 	if err := d.admitAll(ctx, officers[:2]); err != nil {
 		return err
 	}
-	if err := d.writeTokens(); err != nil {
+	if err := errors.Join(d.keepEachOther(ctx), d.writeTokens()); err != nil {
 		return err
 	}
 	return d.playTogether(ctx)
@@ -73,17 +73,37 @@ func (d *demo) rotateAndBackUp(ctx context.Context, n *demoNode) error {
 	if _, err := c.RotateKey(ctx, client.RotateKeyInput{Use: "seal"}); err != nil {
 		return err
 	}
-	recipient, identity, err := node.NewRecoveryKey()
+	return d.backUp(ctx, n)
+}
+
+// backUp leaves a backup and its recovery key beside the folder of a node. From then on other balai keep it.
+func (d *demo) backUp(ctx context.Context, n *demoNode) error {
+	recovery, backup, err := d.firstBackup(ctx, n)
+	return errors.Join(err,
+		writeFile(d.folder(n.Code)+".backup", backup, 0o600), writeFile(d.folder(n.Code)+".recovery", []byte(recovery+"\n"), 0o600))
+}
+
+func (d *demo) firstBackup(ctx context.Context, n *demoNode) (recovery string, backup []byte, err error) {
+	recipient, recovery, err := node.NewRecoveryKey()
 	if err != nil {
-		return err
+		return "", nil, err
 	}
-	var backup []byte
 	err = d.withSecondPerson(ctx, n, func() error {
-		backup, err = client.ReadAll(c.Backup(ctx, client.BackupInput{Recipient: recipient}))
+		backup, err = client.ReadAll(d.as(n.Code, admin).Backup(ctx, client.BackupInput{Recipient: recipient}))
 		return err
 	})
-	return errors.Join(err,
-		writeFile(d.folder(n.Code)+".backup", backup, 0o600), writeFile(d.folder(n.Code)+".recovery", []byte(identity+"\n"), 0o600))
+	return recovery, backup, err
+}
+
+// keepEachOther gives the other balai their recovery keys. Each finds its keepers by itself.
+func (d *demo) keepEachOther(ctx context.Context) error {
+	for _, n := range d.state.Nodes[1:] {
+		if err := d.backUp(ctx, n); err != nil {
+			return fmt.Errorf("%s: %w", n.Code, err)
+		}
+	}
+	d.scene(d.state.Nodes[0].Code, head, "%s", d.t("tiap balai menitipkan salinan tersegel pada dua balai lain: /titipan", "each balai has two others keep a sealed copy: /titipan"))
+	return nil
 }
 
 // withSecondPerson does what an admin IT may not do alone: the head confirms it.

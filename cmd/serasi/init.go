@@ -189,6 +189,10 @@ func (a *app) makeNode(cmd *cobra.Command, do func(node.Config) (node.Made, erro
 		if err != nil {
 			left, _ := os.ReadDir(a.dir) // the folder itself may have been there
 			for _, e := range left {
+				if e.Name() == node.FetchedFolder { // the next restore goes on with it
+					a.created = slices.DeleteFunc(a.created, func(path string) bool { return path == a.dir })
+					continue
+				}
 				a.created = append(a.created, a.file(e.Name()))
 			}
 			a.removeCreated()

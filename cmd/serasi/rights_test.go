@@ -114,6 +114,9 @@ var asking = map[string]struct {
 	"offline-visits off":  {access.AllowOffline, ""},
 	"watch":               {access.Watch, ""},
 	"watching":            {access.Watch, ""},
+	"keeper list":         {casework.ReadStatus, ""},
+	"keeper choose":       {access.ChooseKeepers, ""},
+	"keeper give-up":      {access.ChooseKeepers, ""},
 	"training show":       {casework.ReadStatus, ""},
 	"training on":         {access.RunTraining, ""},
 	"training off":        {access.RunTraining, ""},
@@ -179,7 +182,7 @@ var asking = map[string]struct {
 // aside are the other verbs, by why they are not asked here.
 var aside = map[string]string{
 	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
-	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~scale
+	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
 		bench~grow bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",

@@ -94,6 +94,7 @@ type ServerConfig struct {
 	Log     *slog.Logger // nil means none
 
 	Inquiries Inquiries
+	Keeper    Keeper // nil means none
 }
 
 // Check returns all that is wrong with c.
@@ -137,6 +138,9 @@ func Serve(c ServerConfig) (*Server, error) {
 	federationpb.RegisterPacketsServer(s.grpc, &packetServer{packets: c.Packets, log: c.Log})
 	federationpb.RegisterStatusServer(s.grpc, &statusServer{status: c.Status})
 	federationpb.RegisterInquiriesServer(s.grpc, &inquiryServer{inquiries: c.Inquiries, log: c.Log})
+	if c.Keeper != nil {
+		registerKeeper(s.grpc, c.Keeper, c.Log)
+	}
 	ln := c.Port.Listener(link.GRPC)
 	s.wg.Go(func() {
 		if err := s.grpc.Serve(ln); err != nil {

@@ -36,6 +36,7 @@ const (
 	Assist              casework.Action = "assist"                // the narrow view of a case, and notes of one's own
 	ReportOwnWork       casework.Action = "report own work"       // one's own monthly report
 	AllowOffline        casework.Action = "allow offline"         // decide whether telephones may keep visits
+	ChooseKeepers       casework.Action = "choose keepers"        // the balai that keep a copy of this one
 	RunTraining         casework.Action = "run training"          // switch the training mode, and reset it
 	Watch               casework.Action = "watch"                 // read how the nodes of all balai are, and be told of it
 )

@@ -20,13 +20,14 @@ const SuspensionRow = "suspension"
 
 // Why access is suspended. The words are stored.
 const (
-	AfterBackup = "backup" // the node was restored
-	AfterCopy   = "copy"   // its folder is a copy, or its machine was put back
+	AfterBackup  = "backup"  // the node was restored
+	AfterKeepers = "keepers" // it was restored from the balai that kept its copy
+	AfterCopy    = "copy"    // its folder is a copy, or its machine was put back
 )
 
 // A Suspension says for which time a node knows nothing.
 type Suspension struct {
-	Cause string    `json:"cause,omitempty" doc:"backup, or copy"`
+	Cause string    `json:"cause,omitempty" doc:"backup, keepers, or copy"`
 	Known time.Time `json:"known,omitzero" doc:"The node knows nothing of the time from then until since; absent if not even that is known"`
 	Since time.Time `json:"since,omitzero" doc:"When access was suspended"`
 }

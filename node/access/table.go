@@ -202,9 +202,10 @@ var permissions = map[casework.Action]cells{
 		casework.Supervisor: always, casework.Head: always, Secretariat: always,
 		casework.AdminIT: never,
 	},
-	Watch:        {casework.AdminIT: always, Watcher: always},
-	AllowOffline: {casework.Head: always},
-	RunTraining:  {casework.Supervisor: always, casework.Head: always, casework.AdminIT: always},
+	Watch:         {casework.AdminIT: always, Watcher: always},
+	AllowOffline:  {casework.Head: always},
+	ChooseKeepers: {casework.Head: always},
+	RunTraining:   {casework.Supervisor: always, casework.Head: always, casework.AdminIT: always},
 	// An erasure takes two people of these roles; the use case checks that they differ.
 	casework.Erase: {
 		casework.Head: confirmed(balai), casework.DPO: confirmed(balai),
@@ -297,5 +298,6 @@ var scopeFor = map[casework.Action]Scope{
 	Outreach:               ScopeWrite,
 	Assist:                 ScopeWrite,
 	AllowOffline:           ScopeWrite,
+	ChooseKeepers:          ScopeWrite,
 	RunTraining:            ScopeWrite,
 }

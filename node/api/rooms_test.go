@@ -14,5 +14,6 @@ func (w *world) addedRooms() []addedRoom {
 		{"outreach", func() api.Calls { return api.OutreachCalls(w.newOutreach()) }, everyOutreachCall},
 		{"releases", func() api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall},
 		{"certificate", func() api.Calls { return api.CertificateCalls(w.newCertificates()) }, everyCertificateCall},
+		{"keepers", func() api.Calls { return api.KeeperCalls(&keeping{}) }, everyKeeperCall},
 	}
 }

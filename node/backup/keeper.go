@@ -65,7 +65,10 @@ func (k *Keeper) Run(ctx context.Context) {
 	}
 	look := time.NewTicker(backupLook)
 	defer look.Stop()
-	for {
+	for looks := 0; ; looks++ {
+		if to, _ := k.Recipient(); looks == 1 && to != "" { // a start drops the record, and the keepers need one too
+			k.recordHistory(ctx)
+		}
 		if err := k.askAboutKey(ctx); err != nil && ctx.Err() == nil {
 			k.folder.Log.Error("the head could not be asked about the recovery key", "err", err)
 		}
@@ -85,7 +88,7 @@ func (k *Keeper) Backups(ctx context.Context, by casework.Actor) (b health.Backu
 		return b, err
 	}
 	b.Made, b.Proven = lastBackups(k.folder)
-	to, err := k.recipient()
+	to, err := k.Recipient()
 	if err != nil {
 		return b, err
 	}
@@ -112,7 +115,7 @@ func (k *Keeper) BackUp(ctx context.Context, by casework.Actor) error {
 	if err := k.folder.Allow(ctx, by, casework.ManageNode); err != nil {
 		return err
 	}
-	to, err := k.recipient()
+	to, err := k.Recipient()
 	if err == nil && to == "" {
 		err = casework.Conflict.Because("there is no recovery key yet: make one with serasi recovery new, and give its public half to serasi backup")
 	}
@@ -155,7 +158,7 @@ func (k *Keeper) Facts(now time.Time) *health.Backup {
 // remembers the recipient: without one, the next backup is for the same. A second
 // person must confirm a new recipient, because its key opens every case.
 func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string, w io.Writer) error {
-	kept, err := k.recipient()
+	kept, err := k.Recipient()
 	if err = cmp.Or(err, k.folder.Guard().Plain(access.NotSuspended)); err != nil { // a dismissed admin may have that key
 		return err
 	}
@@ -204,7 +207,7 @@ func (k *Keeper) chooseKey(ctx context.Context, by casework.Actor, recipient str
 // askAboutKey asks the head once about a key that admin IT chose alone. The node uses
 // the key until somebody replaces it, because having no backup is worse.
 func (k *Keeper) askAboutKey(ctx context.Context) error {
-	to, err := k.recipient()
+	to, err := k.Recipient()
 	if err != nil || to == "" {
 		return err
 	}
@@ -215,8 +218,8 @@ func (k *Keeper) askAboutKey(ctx context.Context) error {
 	return k.accounts.AskSecond(ctx, access.Second{Act: access.SecondKeyInUse, About: KeyFingerprint(to)})
 }
 
-// recipient returns the public half of the recovery key, or "" if none is set.
-func (k *Keeper) recipient() (to string, err error) {
+// Recipient returns the public half of the recovery key, or "" if none is set.
+func (k *Keeper) Recipient() (to string, err error) {
 	err = k.folder.Setting(recipientID, &to)
 	return to, err
 }
@@ -234,7 +237,7 @@ func (k *Keeper) backUpIfDue(ctx context.Context) error {
 	if err != nil || slices.ContainsFunc(kept, fresh) {
 		return err
 	}
-	to, err := k.recipient()
+	to, err := k.Recipient()
 	if err != nil || to == "" {
 		return err
 	}
@@ -319,9 +322,9 @@ func (k *Keeper) writeBackup(ctx context.Context, path, recipients string) error
 	return os.Rename(path+".part", path)
 }
 
-// save writes a backup that records the history of the ledger, because the federation
+// recordHistory puts the history of the ledger beside the cases, because the federation
 // may be recovered without this node before somebody restores it.
-func (k *Keeper) save(ctx context.Context, w io.Writer, recipients string) error {
+func (k *Keeper) recordHistory(ctx context.Context) {
 	handoffs, err := k.handoffs.Status()
 	conn := k.member.Connection()
 	if conn != nil && err == nil && !handoffs.Restoring { // a returning node keeps its earlier record
@@ -332,6 +335,10 @@ func (k *Keeper) save(ctx context.Context, w io.Writer, recipients string) error
 	if err != nil {
 		k.folder.Log.Warn("the backup does not know the history of the ledger", "err", err)
 	}
+}
+
+func (k *Keeper) save(ctx context.Context, w io.Writer, recipients string) error {
+	k.recordHistory(ctx)
 	info, err := k.folder.DB.Backup(ctx, w, recipients)
 	if err != nil {
 		return err

@@ -1471,6 +1471,24 @@ func (c *Client) Invite(ctx context.Context, in InviteInput) (Invitation, error)
 	return call[Invitation](ctx, c, Request{Method: "POST", Path: "/api/v1/invitations", Body: in})
 }
 
+// ListKeepers calls GET /api/v1/keepers.
+// Who keeps a sealed copy of this balai and how far, and whose copies it keeps.
+func (c *Client) ListKeepers(ctx context.Context) (Keepers, error) {
+	return call[Keepers](ctx, c, Request{Method: "GET", Path: "/api/v1/keepers"})
+}
+
+// ChooseKeepers calls PUT /api/v1/keepers.
+// Choose the keepers, the space for others and the daily budget of documents.
+func (c *Client) ChooseKeepers(ctx context.Context, in KeeperChoice) (Keepers, error) {
+	return call[Keepers](ctx, c, Request{Method: "PUT", Path: "/api/v1/keepers", Body: in})
+}
+
+// GiveUpNewerCopy calls POST /api/v1/keepers/give-up.
+// After a restore from an old file: go on from there, and let the newer work that the keepers have end.
+func (c *Client) GiveUpNewerCopy(ctx context.Context) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/keepers/give-up"}, nil)
+}
+
 // LedgerEvents calls GET /api/v1/ledger/events.
 // The history all balai share, oldest first: ids, balai and digests.
 func (c *Client) LedgerEvents(ctx context.Context, q LedgerEventsQuery) (Events, error) {

@@ -1994,6 +1994,13 @@ type Group struct {
 	Handoffs []Handoff `json:"handoffs"`
 }
 
+// HandedOut is the schema HandedOut of the OpenAPI document.
+type HandedOut struct {
+	Balai string    `json:"balai"`
+	By    string    `json:"by"`
+	At    time.Time `json:"at"`
+}
+
 // Handoff is the schema Handoff of the OpenAPI document.
 type Handoff struct {
 	ID           string        `json:"id"`
@@ -2440,6 +2447,43 @@ type Judgement struct {
 	Why     string    `json:"why,omitempty"`
 	By      string    `json:"by,omitempty"`
 	At      time.Time `json:"at,omitzero"`
+}
+
+// Keeper is the schema Keeper of the OpenAPI document.
+type Keeper struct {
+	Balai      string    `json:"balai"`
+	Until      time.Time `json:"until,omitzero"`      // A restore from there would reach this far; absent while it has no whole copy
+	LacksSince time.Time `json:"lacksSince,omitzero"` // Of the oldest batch that it lacks
+	Proven     time.Time `json:"proven,omitzero"`
+	Documents  int       `json:"documents,omitempty"` // At most so many wait for the daily budget or for room
+	Trouble    string    `json:"trouble,omitempty"`   // silent, full, fails, or newer: it has work that this node lacks
+}
+
+// KeeperChoice is the schema KeeperChoice of the OpenAPI document.
+type KeeperChoice struct {
+	BudgetMB int      `json:"budgetMB,omitempty"` // Documents that go to each keeper in a day; absent: 200
+	Chosen   []string `json:"chosen,omitempty"`   // At most two balai; the node chooses the rest
+	LimitGB  int      `json:"limitGB,omitempty"`  // Space that this node gives each balai that it keeps; absent: 20
+}
+
+// Keepers is the schema Keepers of the OpenAPI document.
+type Keepers struct {
+	Chosen     []string    `json:"chosen,omitempty"`   // At most two balai; the node chooses the rest
+	LimitGB    int         `json:"limitGB,omitempty"`  // Space that this node gives each balai that it keeps; absent: 20
+	BudgetMB   int         `json:"budgetMB,omitempty"` // Documents that go to each keeper in a day; absent: 200
+	Keyed      bool        `json:"keyed"`              // The node knows the recovery key; without it nothing is kept
+	Keepers    []Keeper    `json:"keepers,omitempty"`
+	Candidates []string    `json:"candidates,omitempty"` // Members whose program can keep a copy
+	Kept       []KeptCopy  `json:"kept,omitempty"`
+	HandedOut  []HandedOut `json:"handedOut,omitempty"` // In the whole federation, in the last seven days
+}
+
+// KeptCopy is the schema KeptCopy of the OpenAPI document.
+type KeptCopy struct {
+	Balai  string    `json:"balai"`
+	Bytes  int64     `json:"bytes"`
+	Until  time.Time `json:"until,omitzero"`
+	Ending bool      `json:"ending,omitempty"` // Others keep that balai now, and this copy ends within 35 days
 }
 
 // KnownPartner is the schema KnownPartner of the OpenAPI document.

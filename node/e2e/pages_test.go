@@ -21,6 +21,7 @@ func everyRow() []pageRow {
 		handbookPages,
 		deathPages,
 		dangerPages,
+		keeperPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

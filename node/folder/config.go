@@ -86,6 +86,7 @@ type Tuning struct {
 	Patience       time.Duration // longest wait before the node reports a fault; 0: as each check says
 	RetryAtMost    time.Duration // longest wait between two tries to send a command or to fetch a file
 	AlertEvery     time.Duration // between two looks for urgent work
+	KeepEvery      time.Duration // between two batches for the keepers; negative: the node neither keeps nor is kept
 	AnswerIn       time.Duration // default time to answer an offer
 	ArriveIn       time.Duration // default time from acceptance to receipt
 	NoSecondFactor bool          // nobody must have one to use the pages, unless the balai says so

@@ -7,7 +7,6 @@
 package folder
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -106,12 +105,9 @@ func unlock(cfg Config, doing string) (*Folder, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", doing, err)
 	}
-	return &Folder{
-		Config: cfg,
-		Clock:  cfg.clock(),
-		Log:    cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)),
-		Vault:  keys,
-	}, nil
+	f := Unopened(cfg)
+	f.Vault = keys
+	return f, nil
 }
 
 // open opens the database, and closes it again if the first step on it fails.
@@ -148,6 +144,7 @@ func (f *Folder) storeConfig(fatal func(error)) store.Config {
 		Dir:      f.Config.Dir,
 		Vault:    f.Vault,
 		NoBackup: notInBackup,
+		NotKept:  notKept,
 		Reserve:  onLowDisk,
 		MinFree:  f.Config.Tuning.MinFree,
 		Now:      f.Clock,

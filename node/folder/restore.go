@@ -38,15 +38,15 @@ func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery string)
 	if err != nil {
 		return nil, err
 	}
-	return f.open(nil, func() error { return f.finishRestore(ctx, info.Made) })
+	return f.open(nil, func() error { return f.finishRestore(ctx, access.AfterBackup, info.Made) })
 }
 
 // finishRestore suspends access last, so that the next start can tell whether it got through.
-func (f *Folder) finishRestore(ctx context.Context, made time.Time) error {
+func (f *Folder) finishRestore(ctx context.Context, cause string, made time.Time) error {
 	if err := f.skipNumbers(ctx); err != nil {
 		return fmt.Errorf("skip numbers that may have been given: %w", err)
 	}
-	if err := f.suspend(ctx, made); err != nil {
+	if err := f.suspend(ctx, cause, made); err != nil {
 		return fmt.Errorf("suspend access: %w", err)
 	}
 	return nil
@@ -65,13 +65,13 @@ func (f *Folder) finishCutRestore() error {
 	if err != nil || !cut {
 		return err
 	}
-	return f.finishRestore(context.Background(), restored.Backup)
+	return f.finishRestore(context.Background(), access.AfterBackup, restored.Backup)
 }
 
 // suspend also forgets the old disk. Else the first start would find a copy, and replace the links.
-func (f *Folder) suspend(ctx context.Context, known time.Time) error {
+func (f *Folder) suspend(ctx context.Context, cause string, known time.Time) error {
 	return f.DB.Update(ctx, func(tx casework.Tx) (err error) {
-		f.ReviewCodes, err = f.Trail().Suspend(tx, access.AfterBackup, known)
+		f.ReviewCodes, err = f.Trail().Suspend(tx, cause, known)
 		return errors.Join(err, tx.Delete(table.Settings, casework.NodeOwner, diskID))
 	})
 }

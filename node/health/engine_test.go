@@ -125,8 +125,22 @@ var faulty = map[string]func(*health.Facts){
 	"group.stalled":     func(f *health.Facts) { f.Time = &health.LedgerTime{Stalled: true} },
 	"backup.old":        func(f *health.Facts) { f.Backup.Age = 30 * time.Hour },
 	"backup.failed":     func(f *health.Facts) { f.Backup.Failed = true },
+	"keeper.none":       func(f *health.Facts) { f.Backup.Keeping = keptBy() },
+	"keeper.behind": func(f *health.Facts) {
+		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now.Add(-time.Hour), LacksSince: f.Now.Add(-time.Hour)})
+	},
+	"keeper.fails": func(f *health.Facts) {
+		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Trouble: health.KeeperFails})
+	},
+	"keeper.newer": func(f *health.Facts) {
+		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Trouble: health.KeeperNewer})
+	},
 	"backup.incomplete": func(f *health.Facts) { f.Backup.Damaged = 2 },
 	"backup.unproven":   func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },
+}
+
+func keptBy(keepers ...health.Keeper) *health.KeepingFacts {
+	return &health.KeepingFacts{Keyed: true, Every: time.Minute, Running: time.Hour, Keepers: keepers}
 }
 
 // byHistory are the checks that a single moment cannot break, and by whose

@@ -186,6 +186,7 @@ type Backup struct {
 	Damaged        int  // documents that the last backup left out
 
 	Keepers []Keeping
+	Keeping *KeepingFacts // nil: the node takes no part in keeping
 }
 
 // A Keeping is how far another balai keeps a copy of this one.

@@ -211,20 +211,29 @@ func (m *Member) AwaitAdmission(ctx context.Context) error {
 	if err != nil {
 		return errors.New("this node was never admitted and holds no invitation: make it anew")
 	}
-	self, err := m.id.TLSKey()
-	if err != nil {
+	reply, err := m.awaitOfficers(ctx, inv)
+	if err != nil || reply.State != rpc.JoinAdmitted {
 		return err
 	}
+	return m.admitted(ctx, reply)
+}
+
+// awaitOfficers returns the reply that admits this node, or an empty one when ctx ends.
+func (l *local) awaitOfficers(ctx context.Context, inv rpc.Invitation) (rpc.JoinReply, error) {
+	self, err := l.id.TLSKey()
+	if err != nil {
+		return rpc.JoinReply{}, err
+	}
 	for {
-		reply, err := rpc.Newcomer{Self: self, Invitation: inv, Proxy: proxyOf(m.cfg)}.Progress(ctx)
+		reply, err := rpc.Newcomer{Self: self, Invitation: inv, Proxy: proxyOf(l.cfg)}.Progress(ctx)
 		switch {
 		case err != nil && ctx.Err() == nil:
-			m.log.Info("the inviting balai cannot be asked", "err", err)
+			l.log.Info("the inviting balai cannot be asked", "err", err)
 		case err == nil && reply.State == rpc.JoinAdmitted:
-			return m.admitted(ctx, reply)
+			return reply, nil
 		}
-		if !pause(ctx, m.retryInterval()) {
-			return nil
+		if !pause(ctx, l.retryInterval()) {
+			return rpc.JoinReply{}, nil
 		}
 	}
 }

@@ -180,6 +180,7 @@ func (c *Connection) serve() (err error) {
 		Packets:   releasePackets{c.rooms.GiveRelease, packetService{c.rooms.Handoffs, c.rooms.Tracer}},
 		Status:    statusService{c.ledger, c.clock, c.cfg.Version},
 		Inquiries: inquiryService{c.rooms.Directory, c.rooms.Handoffs, c.rooms.Courier},
+		Keeper:    keeperService(c.rooms.Keep),
 		Log:       c.log,
 	})
 	if err != nil {

@@ -32,6 +32,7 @@
 //	statements.go          what each member states of itself, and all keep
 //	releases.go            how new programs get from member to member
 //	peers.go, gossip.go    calls between nodes, and what they tell each other unasked
+//	keepers.go             calls to the keepers, also of a machine that has no store yet
 //	views.go, impact.go    members, history and the effect of a motion, for people
 //	facts.go               what the health checks know of the federation
 package member

@@ -219,6 +219,11 @@ func askToJoin(
 	if err != nil {
 		return Made{}, err
 	}
+	return fileRequest(ctx, f, id, inv, entry)
+}
+
+// fileRequest is askToJoin for a node that has its entry. It needs no store.
+func fileRequest(ctx context.Context, f *folder.Folder, id *folder.Identity, inv rpc.Invitation, entry ledger.Founding) (Made, error) {
 	self, err := id.TLSKey()
 	if err != nil {
 		return Made{}, err

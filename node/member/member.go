@@ -41,10 +41,11 @@ type Rooms struct {
 	Courier      *courier.Courier
 	Tracer       *trace.Tracer
 	GiveRelease  func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
-	CaseStates   func() (map[casework.State]int, error) // counts the local cases
-	CannotStore  func() bool                            // the disk is full or hangs
-	LedgerFailed func(error)                            // the replicated log stopped for good
-	Fail         func(error)                            // the node cannot go on
+	CaseStates   func() (map[casework.State]int, error)                            // counts the local cases
+	Keep         func(context.Context, casework.BalaiCode, []byte) ([]byte, error) // answers a balai that this one keeps
+	CannotStore  func() bool                                                       // the disk is full or hangs
+	LedgerFailed func(error)                                                       // the replicated log stopped for good
+	Fail         func(error)                                                       // the node cannot go on
 }
 
 // ErrAgain asks whoever runs the node to close it and open it again.

@@ -14,6 +14,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/replication"
+	"serasi/replication/ledger"
 )
 
 // RememberMembers stores the members beside the cases, so that a node restored from
@@ -123,10 +124,7 @@ func askWithNewKeys(
 		return id, made, err
 	}
 	if inv.Code != string(id.Code) || inv.Federation != id.Federation {
-		return id, made, casework.Faulty(casework.Fault{
-			Field: "invitation",
-			Words: fmt.Sprintf("is not for %s in its federation", id.Code),
-		})
+		return id, made, notInvited(id.Code)
 	}
 	next, err = NewIdentity(id.Code, id.Zone, id.Advertise, id.Created)
 	if err != nil {
@@ -135,6 +133,10 @@ func askWithNewKeys(
 	next.Incarnation, next.Overruled = id.Incarnation, id.Overruled
 	made, err = askToJoin(ctx, f, &next, invitation, inv)
 	return next, made, err
+}
+
+func notInvited(code ledger.NodeID) error {
+	return casework.Faulty(casework.Fault{Field: "invitation", Words: fmt.Sprintf("is not for %s in its federation", code)})
 }
 
 // reviewLinks are the links of a folder that was just restored, at the address that its pages will have.

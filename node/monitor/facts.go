@@ -46,6 +46,7 @@ func (m *Monitor) gather() health.Facts {
 	f.Release = m.Release()
 	f.Machine = m.machineFacts(f.Peers)
 	f.Backup = m.Keeper.Facts(f.Now)
+	m.Kept(f.Backup, f.Now)
 	return f
 }
 

@@ -40,6 +40,7 @@ type Monitor struct {
 	Staff    *port.Staff
 	Public   *port.Public
 	Keeper   *backup.Keeper
+	Kept     func(*health.Backup, time.Time) // adds how other balai keep this one
 	Release  func() *health.Release
 	Meter    *health.Meter
 	Accounts *access.Accounts

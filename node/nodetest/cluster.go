@@ -235,7 +235,7 @@ func (c *Cluster) newBalai(code string) *Balai {
 			},
 			PromoteAfter: 100 * time.Millisecond, SwapAfter: time.Hour, WALSegment: 1 << 20, MinFree: 1, LetAnybodyKey: true, NoSecondFactor: true,
 			Password: access.Cost{Time: 1, Memory: 64, Threads: 1}, GossipInterval: 500 * time.Millisecond,
-			RetryAtMost: 500 * time.Millisecond, ClockOffset: func() time.Duration { return time.Duration(b.clockOffset.Load()) },
+			KeepEvery: -1, RetryAtMost: 500 * time.Millisecond, ClockOffset: func() time.Duration { return time.Duration(b.clockOffset.Load()) },
 			System: node.System{Disk: func() (string, error) { return "of " + code, nil }}, // Kill copies the folder, and the node must not notice
 		},
 	}

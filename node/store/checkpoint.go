@@ -67,7 +67,7 @@ func (db *DB) openJournals() error {
 
 // replay applies the commits after stored.
 func (db *DB) replay(stored uint64) error {
-	var all []record
+	var all, readable []record
 	for _, j := range db.journals.pair {
 		info, err := j.f.Stat()
 		if err != nil {
@@ -77,6 +77,7 @@ func (db *DB) replay(stored uint64) error {
 		if err != nil {
 			return err
 		}
+		readable = append(readable, records...)
 		for _, r := range records {
 			if r.seq > stored {
 				all = append(all, r)
@@ -101,6 +102,7 @@ func (db *DB) replay(stored uint64) error {
 		items = append(items, more...)
 	}
 	db.journals.seq, db.journals.movedTo = last, last
+	db.recallChanges(readable, last)
 	if len(items) == 0 {
 		return nil
 	}

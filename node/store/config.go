@@ -62,6 +62,9 @@ type Config struct {
 	// NoBackup reports rows that no backup may hold, such as sealing keys. Give
 	// such a row an owner of its own, so that its data key stays out as well.
 	NoBackup func(t table.Name, owner, id string) bool
+	// NotKept reports rows that a backup holds, and bases and batches do not: those that change all
+	// the time and come again by themselves. It runs on the writer.
+	NotKept func(t table.Name, owner, id string) bool
 	// Reserve reports tables that are written even when the disk has less room
 	// than MinFree: what must be recorded before people may read. nil = none
 	Reserve func(t table.Name) bool
@@ -126,6 +129,9 @@ func (c Config) withDefaults() Config {
 	}
 	if c.NoBackup == nil {
 		c.NoBackup = func(table.Name, string, string) bool { return false }
+	}
+	if c.NotKept == nil {
+		c.NotKept = func(table.Name, string, string) bool { return false }
 	}
 	if c.Reserve == nil {
 		c.Reserve = func(table.Name) bool { return false }

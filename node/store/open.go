@@ -66,6 +66,7 @@ type DB struct {
 	seal      *seal    // the store's own key; not changed once the store is open
 	outdated  bool     // an older program wrote the file last
 	journals  journals // of the writer
+	changes   changes  // of the writer
 	nextKey   uint64   // of the writer: number of the next data key
 	lastGroup int      // how many updates shared the last commit
 	capture   *capture // of the writer: what a running compaction must catch up with
@@ -232,6 +233,7 @@ func (db *DB) load() error {
 	if err := db.loadBallast(); err != nil {
 		return err
 	}
+	db.changes.from.Epoch = db.Stats().KeyEpoch
 	db.compactIfDue()
 	return nil
 }

@@ -12,10 +12,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
-	"filippo.io/age"
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
@@ -46,24 +44,12 @@ func Restore(ctx context.Context, c Config, r io.Reader, identity string) (Backu
 	if err := c.Check(); err != nil {
 		return BackupInfo{}, err
 	}
-	ids, err := age.ParseIdentities(strings.NewReader(identity))
+	opened, err := decrypt(r, identity)
 	if err != nil {
-		return BackupInfo{}, casework.Invalid.Because("the recovery key is not one")
-	}
-	opened, err := age.Decrypt(r, ids...)
-	var wrong *age.NoIdentityMatchError
-	switch {
-	case errors.As(err, &wrong):
-		return BackupInfo{}, casework.Invalid.Because("this backup was made for another recovery key")
-	case err != nil:
-		return BackupInfo{}, casework.Invalid.Because("this is no backup, or its beginning is damaged")
+		return BackupInfo{}, err
 	}
 	s := &restoring{c: c.withDefaults()}
-	info, err := s.run(ctx, opened)
-	if errors.Is(err, errBackup) {
-		err = errors.Join(casework.Invalid.Because("this backup is damaged; take another one"), err)
-	}
-	return info, err
+	return s.run(ctx, opened)
 }
 
 // restoring is a store being built.
@@ -84,22 +70,36 @@ type restoring struct {
 	left int64
 }
 
-func (s *restoring) run(ctx context.Context, r io.Reader) (info BackupInfo, err error) {
+func (s *restoring) run(ctx context.Context, r io.Reader) (BackupInfo, error) {
+	var frames *frameReader
+	info, err := s.build(func() (digest string, err error) {
+		if frames, err = newFrameReader(r); err != nil {
+			return "", err
+		}
+		return s.read(ctx, frames)
+	})
+	if err == nil {
+		info.Bytes = frames.n
+	}
+	return info, err
+}
+
+// build makes a store of what fill puts into it, or leaves nothing.
+func (s *restoring) build(fill func() (digest string, err error)) (info BackupInfo, err error) {
 	lock, err := s.begin()
 	if err != nil {
 		return info, err
 	}
 	defer func() {
+		if errors.Is(err, errBackup) {
+			err = errors.Join(errDamagedBackup(), err)
+		}
 		if err != nil {
 			err = errors.Join(err, s.undo())
 		}
 		err = errors.Join(err, lock.Close())
 	}()
-	frames, err := newFrameReader(r)
-	if err != nil {
-		return info, err
-	}
-	digest, err := s.read(ctx, frames)
+	digest, err := fill()
 	if err != nil {
 		return info, err
 	}
@@ -108,7 +108,7 @@ func (s *restoring) run(ctx context.Context, r io.Reader) (info BackupInfo, err 
 	}
 	return BackupInfo{
 		Node: s.head.Node, Made: s.head.Made, Rows: s.got.Rows, Keys: s.got.Keys,
-		Blobs: s.got.Blobs, Packets: s.got.Packets, Bytes: frames.n, Digest: digest,
+		Blobs: s.got.Blobs, Packets: s.got.Packets, Digest: digest,
 	}, nil
 }
 
@@ -311,6 +311,10 @@ func (s *restoring) takeRow(payload []byte) error {
 	if err := s.tryRow(t, key, value); err != nil {
 		return err
 	}
+	return s.putRow(t, owner, key, value)
+}
+
+func (s *restoring) putRow(t table.Name, owner string, key, value []byte) error {
 	if owner != casework.NodeOwner {
 		if err := s.tx.Bucket(metaBucket).Put(ownedKey(t), []byte{1}); err != nil {
 			return fmt.Errorf("store: restore: %w", err)

@@ -82,6 +82,7 @@ func (db *DB) shred(owners []string) error {
 		return errors.Join(err, db.cfg.Vault.Abandon())
 	}
 	db.history.noteShredded(db.moment+1, owners)
+	db.changes.noteShredded(next, owners)
 	db.publish(db.memory)
 	for _, no := range gone {
 		db.ring.drop(no)

@@ -203,6 +203,7 @@ func (db *DB) flush(g *group) error {
 	}
 	db.journals.seq, db.journals.syncTook = seq, time.Since(began)
 	db.history.noteCommit(db.moment+1, items)
+	db.changes.noteCommit(seq, items, db.notKept)
 	db.publish(g.mem)
 	db.tellWatcher(items)
 	return nil

@@ -51,6 +51,7 @@ type Config struct {
 	Sessions Sessions
 	Handoffs Handoffs
 	Console  Console
+	Keeping  Keeping
 	News     News
 
 	Training *training.Mode // nil: there is no training mode

@@ -9,6 +9,7 @@ func (s *Site) addRoutes() {
 	s.todayRoutes()
 	s.settingsRoutes()
 	s.certificateRoutes()
+	s.keeperRoutes()
 	s.findRoutes()
 	s.counterRoutes()
 	s.inboxRoutes()

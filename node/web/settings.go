@@ -50,6 +50,7 @@ func settingLines() []settingLine {
 		{"data", "form.nav", "/formulir", casework.SetUp, (*visit).formsState},
 		{"data", "import.nav", "/impor", casework.PrepareImport, (*visit).importsState},
 		{"data", "privacy.nav", "/privasi", casework.Oversee, (*visit).privacyState},
+		{"data", "keepers.title", keepersPath, access.ChooseKeepers, (*visit).keepersState},
 		{"data", "console.backups", "/cadangan", casework.ManageNode, (*visit).backupsState},
 	}
 }

@@ -56,7 +56,7 @@ func TestHistories(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		h := newHistory(t, seed)
+		h := newHistory(t, seed, misfortunes == len(fates))
 		defer func() { acts.Add(h.done.Load()); happened.Add(int64(misfortunes)) }()
 		h.unfold(misfortunes)
 	}
@@ -72,7 +72,7 @@ func TestHistories(t *testing.T) {
 	t.Logf("%d acts acknowledged, %d misfortunes", acts.Load(), happened.Load())
 }
 
-func newHistory(t *testing.T, seed uint64) *history {
+func newHistory(t *testing.T, seed uint64, losesDisks bool) *history {
 	t.Helper()
 	h := &history{t: t, begun: time.Now(), seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), computers: map[string]*computer{}}
 	h.voters = []int{5, 3, 1}[seed%3]
@@ -80,6 +80,9 @@ func newHistory(t *testing.T, seed uint64) *history {
 	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *node.Config) {
 		eager(c)
 		behindRouters("BKS")(c)
+		if losesDisks {
+			nodetest.Keeping(historyTick)(c)
+		}
 		c.Tuning.Patience = 5 * time.Second
 		own := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		h.computers[filepath.Base(c.Dir)], c.Tuning.System = own, own.system()
@@ -140,7 +143,9 @@ func (h *history) unfold(n int) {
 		h.open = append(h.open, f.happens(h))
 		h.meanwhile(10 + h.dice.Int64N(60))
 	}
-	h.mend()
+	if h.mend(); all {
+		h.burn()
+	}
 	h.meanwhile(20)
 	end()
 	quiet := time.Now()

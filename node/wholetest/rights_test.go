@@ -62,6 +62,7 @@ var rights = []right{
 	{act: access.Assist, rest: "POST /assisted/{c}/notes", body: `{"text":"sehat"}`, page: "/dampingan/{c}", form: url.Values{"text": {"sehat"}}},
 	{act: access.AllowOffline, none: true, rest: "PUT /offline", body: `{"allowed":false}`, page: "/lapangan/izin", form: url.Values{"allowed": {"no"}}},
 	{act: access.Watch, none: true, rest: "GET /watch", page: "/pantau"},
+	{act: access.ChooseKeepers, none: true, rest: "PUT /keepers", body: `{}`, page: "/titipan", form: url.Values{"limitGB": {"20"}}},
 	{act: access.RunTraining, none: true, rest: "POST /training/reset", page: "/latihan", form: url.Values{"langkah": {"off"}}},
 	{act: access.ReportOwnWork, none: true, rest: "PUT /reports/2026-01/companion", body: `{"words":"hujan"}`, page: "/laporan/saya"},
 	{act: casework.SetDuty, none: true, rest: "PUT /duty", body: `{"users":[]}`, page: "/piket", form: url.Values{"users": {""}}},

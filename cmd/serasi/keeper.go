@@ -1,0 +1,91 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) keeperVerb() *cobra.Command {
+	list := &cobra.Command{
+		Use: "list", Args: cobra.NoArgs,
+		Short: a.t("Siapa menyimpan salinan balai ini dan sampai kapan; salinan siapa disimpan di sini", "Who keeps this balai and how far, and whom it keeps"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c, err := a.signedIn()
+			if err != nil {
+				return err
+			}
+			return a.showKeepers(c.ListKeepers(cmd.Context()))
+		},
+	}
+	giveUp := a.signedInVerb("give-up", a.t("Sesudah pemulihan dari berkas lama: relakan pekerjaan lebih baru yang ada pada penyimpan", "After a restore from an old file: give up the newer work that the keepers have"),
+		func(ctx context.Context, c *client.Client, _ []string) error { return c.GiveUpNewerCopy(ctx) })
+	return a.group("keeper", a.t("Balai lain yang menyimpan salinan tersegel balai ini", "The other balai that keep a sealed copy of this one"), list, a.keeperChoose(), giveUp)
+}
+
+func (a *app) keeperChoose() *cobra.Command {
+	var limit, budget int
+	var byNode bool
+	cmd := &cobra.Command{
+		Use: "choose [BALAI [BALAI]]", Args: cobra.MaximumNArgs(2),
+		Short: a.t("Pilih penyimpan; yang tidak disebut tetap seperti semula", "Choose the keepers; what is not named stays as it is"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, err := a.signedIn()
+			if err != nil {
+				return err
+			}
+			was, err := c.ListKeepers(cmd.Context())
+			if err != nil {
+				return err
+			}
+			in := client.KeeperChoice{Chosen: was.Chosen, LimitGB: cmp.Or(limit, was.LimitGB), BudgetMB: cmp.Or(budget, was.BudgetMB)}
+			if len(args) > 0 || byNode {
+				in.Chosen = strings.Fields(strings.ToUpper(strings.Join(args, " ")))
+			}
+			return a.showKeepers(c.ChooseKeepers(cmd.Context(), in))
+		},
+	}
+	cmd.Flags().BoolVar(&byNode, "any", false, a.t("biar simpul yang memilih", "let the node choose"))
+	cmd.Flags().IntVar(&limit, "limit-gb", 0, a.t("ruang untuk tiap balai yang disimpan di sini", "space for each balai that is kept here"))
+	cmd.Flags().IntVar(&budget, "budget-mb", 0, a.t("dokumen yang dikirim ke tiap penyimpan dalam sehari", "documents that go to each keeper in a day"))
+	return cmd
+}
+
+func (a *app) showKeepers(k client.Keepers, err error) error {
+	if err != nil {
+		return err
+	}
+	ever := func(t time.Time) string { return yesNo(t.IsZero(), "-", when(t)) }
+	troubles := map[string]string{
+		"silent": a.t("tidak menjawab", "does not answer"), "full": a.t("penuh", "is full"),
+		"fails": a.t("gagal membuktikan", "failed the proof"), "newer": a.t("lebih baru dari simpul ini", "has more than this node"),
+	}
+	var rows [][]string
+	for _, keeper := range k.Keepers {
+		note := troubles[keeper.Trouble]
+		if keeper.Documents > 0 && note == "" {
+			note = fmt.Sprintf(a.t("%d dokumen menunggu", "%d documents wait"), keeper.Documents)
+		}
+		rows = append(rows, []string{keeper.Balai, a.t("menyimpan kita", "keeps us"), ever(keeper.Until), ever(keeper.Proven), note})
+	}
+	for _, kept := range k.Kept {
+		rows = append(rows, []string{kept.Balai, a.t("disimpan di sini", "is kept here"), ever(kept.Until), "", fmt.Sprintf("%.1f MB", float64(kept.Bytes)/1e6)})
+	}
+	if err := a.show(k, a.columns("BALAI|PERAN|SAMPAI|TERBUKTI|CATATAN", "BALAI|PART|UNTIL|PROVEN|NOTE"), rows); err != nil {
+		return err
+	}
+	for _, h := range k.HandedOut {
+		a.tell(a.t("%s: %s menyerahkan salinan %s, sesudah persetujuan petugas.", "%s: %s handed out the copy of %s, after the officers approved."), when(h.At), h.By, h.Balai)
+	}
+	if !k.Keyed {
+		a.tell("%s", a.t("Tanpa kunci pemulih tidak ada yang dititipkan.", "Without a recovery key nothing is kept."))
+		a.next("backup", "FILE", "--recipient-file", "recovery.key.pub")
+	}
+	return nil
+}

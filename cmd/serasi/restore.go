@@ -1,0 +1,132 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node"
+)
+
+func (a *app) restoreVerb() *cobra.Command {
+	var recovery string
+	var r node.Restoring
+	var invited func() (string, error)
+	cmd := &cobra.Command{
+		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
+		Short: a.t("Bangun lagi simpul dari balai penyimpan atau dari cadangan, sebagai inkarnasi baru", "Build a node from its keepers or from a backup, as a new incarnation"),
+		Long: a.t(
+			"Dengan --invitation dan tanpa FILE: menunggu persetujuan petugas, lalu mengambil semuanya dari balai penyimpan.\nBila terputus, ulangi perintah yang sama.",
+			"With --invitation and no FILE it waits for the officers, and then fetches all from the keepers.\nIf it is cut short, repeat the same command."),
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if len(args) > 0 {
+				f, err := os.Open(args[0])
+				if err != nil {
+					return usage("FILE", "%s", reason(err))
+				}
+				defer func() { _ = f.Close() }()
+				r.File = f
+			}
+			if r.Invitation, err = invited(); err != nil {
+				return err
+			}
+			if r.File == nil && (r.Invitation == "" || a.dry || r.FileOnly) {
+				return usage("FILE", "%s", a.t("sebutkan cadangan, atau ambil dari balai penyimpan dengan --invitation (tanpa --dry-run)",
+					"name a backup, or fetch from the keepers with --invitation (and no --dry-run)"))
+			}
+			if r.Recovery, err = a.recoveryKey(recovery); err != nil {
+				return err
+			}
+			return a.restore(cmd, r)
+		},
+	}
+	a.settingsFlags(cmd.Flags())
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.t("berkas kunci pemulih", "file of the recovery key"))
+	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.t("pakai FILE walau balai penyimpan punya yang lebih baru", "take FILE although the keepers have newer work"))
+	invited = a.invitationFlag(cmd)
+	a.dryFlag(cmd)
+	return cmd
+}
+
+func (a *app) restore(cmd *cobra.Command, r node.Restoring) error {
+	if err := a.clearCutRestore(); err != nil {
+		return err
+	}
+	if a.dry {
+		r.Invitation, r.FileOnly = "", true // to use it would ask for admission
+	}
+	r.Waiting = func(fingerprint string) {
+		a.tell("%s %s", a.t("Menunggu petugas federasi. Bacakan sidik ini kepada mereka lewat telepon:",
+			"Waiting for the officers. Read this fingerprint to them on the telephone:"), fingerprint)
+	}
+	r.Fetching = func() {
+		a.tell("%s", a.t("Disetujui. Mengambil dari balai penyimpan.", "Approved. Fetching from the keepers."))
+	}
+	var got node.Restored
+	made, err := a.makeNode(cmd, func(cfg node.Config) (_ node.Made, err error) {
+		got, err = node.RestoreNewest(cmd.Context(), cfg, r)
+		return got.Made, err
+	})
+	if err != nil {
+		return err
+	}
+	if !a.dry {
+		a.tellRestored(got)
+	}
+	return a.showMade(made)
+}
+
+// clearCutRestore lets a restore from the keepers go on: a folder with what it fetched and without settings
+// holds no node. Any other folder must be empty.
+func (a *app) clearCutRestore() error {
+	entries, _ := os.ReadDir(a.dir) // checkEmptyFolder says what is wrong
+	has := func(name string) bool {
+		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == name })
+	}
+	if !has(node.FetchedFolder) || has(settingsFile) || has(oldSettingsFile) {
+		return a.checkEmptyFolder()
+	}
+	var err error
+	for _, e := range entries {
+		if e.Name() != node.FetchedFolder {
+			err = errors.Join(err, os.RemoveAll(a.file(e.Name())))
+		}
+	}
+	return err
+}
+
+func (a *app) tellRestored(got node.Restored) {
+	warn := func(format string, args ...any) { a.tell("%s", a.paint(amber, fmt.Sprintf(format, args...))) }
+	for _, s := range got.Sources {
+		switch {
+		case s.False:
+			warn(a.t("%s memberikan sesuatu yang tidak ditandatangani balai ini; itu tidak dipakai. Beri tahu petugas.",
+				"%s gave something that this balai has not signed; it was not used. Tell the officers."), s.Balai)
+		case s.Silent:
+			warn(a.t("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
+		case s.Short:
+			warn(a.t("%s punya lebih sedikit daripada penyimpan lain: simpulnya sempat mati, atau bagian akhirnya ditahan.",
+				"%s has less than the other keeper: it was away, or it holds back the end."), s.Balai)
+		default:
+			a.tell(a.t("%s punya semuanya.", "%s has it all."), s.Balai)
+		}
+	}
+	if got.Lacking > 0 {
+		warn(a.t("%d dokumen belum sampai ke penyimpan, dan hilang.", "%d documents had not reached a keeper, and are lost."), got.Lacking)
+	}
+	a.tell("%s", a.t("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
+		"The node first asks the ledger what became of its cases before it edits them."))
+	if len(got.Sources) > 0 {
+		a.tell(a.t("Semua pekerjaan sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
+			"All work until %s is back. Ask the staff what they wrote after that."), when(got.Until))
+		return
+	}
+	if !got.Newer.IsZero() {
+		warn(a.t("Balai penyimpan punya pekerjaan sampai %s. Simpul ini tidak menimpanya sebelum kepala balai memutuskan: serasi keeper give-up.",
+			"The keepers have work until %s. This node does not replace it before the head decides: serasi keeper give-up."), when(got.Newer))
+	}
+	a.remindOfLostTime()
+}

@@ -1,0 +1,29 @@
+package api_test
+
+import (
+	"context"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/health"
+)
+
+// keeping stands for the room, which needs a data folder and other balai.
+type keeping struct{ choice health.KeeperChoice }
+
+func (k *keeping) Keepers(context.Context, casework.Actor) (health.Keepers, error) {
+	return health.Keepers{KeeperChoice: k.choice, Keyed: true, Keepers: []health.Keeper{{Balai: "GWA", Until: time.Now()}}}, nil
+}
+
+func (k *keeping) ChooseKeepers(ctx context.Context, by casework.Actor, choice health.KeeperChoice) (health.Keepers, error) {
+	k.choice = choice
+	return k.Keepers(ctx, by)
+}
+
+func (k *keeping) GiveUpNewer(context.Context, casework.Actor) error { return nil }
+
+func everyKeeperCall(w *world, do doer) {
+	do(w, "head", "PUT", base+"/keepers", `{"chosen":["GWA"],"budgetMB":50}`, 200)
+	do(w, "head", "GET", base+"/keepers", "", 200)
+	do(w, "head", "POST", base+"/keepers/give-up", "", 204)
+}

@@ -1,0 +1,158 @@
+package health
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// A KeeperChoice is what the head decides about keeping.
+type KeeperChoice struct {
+	Chosen   []casework.BalaiCode `json:"chosen,omitempty" doc:"At most two balai; the node chooses the rest"`
+	LimitGB  int                  `json:"limitGB,omitempty" doc:"Space that this node gives each balai that it keeps; absent: 20"`
+	BudgetMB int                  `json:"budgetMB,omitempty" doc:"Documents that go to each keeper in a day; absent: 200"`
+}
+
+// Keepers says who keeps a sealed copy of this balai, and whose copies it keeps.
+type Keepers struct {
+	KeeperChoice
+	Keyed      bool                 `json:"keyed" doc:"The node knows the recovery key; without it nothing is kept"`
+	Keepers    []Keeper             `json:"keepers,omitempty"`
+	Candidates []casework.BalaiCode `json:"candidates,omitempty" doc:"Members whose program can keep a copy"`
+	Kept       []KeptCopy           `json:"kept,omitempty"`
+	HandedOut  []HandedOut          `json:"handedOut,omitempty" doc:"In the whole federation, in the last seven days"`
+}
+
+// What can be wrong with a keeper.
+const (
+	KeeperSilent = "silent" // it does not answer
+	KeeperFull   = "full"   // it has no more room
+	KeeperFails  = "fails"  // it could not prove that it has the copy
+	KeeperNewer  = "newer"  // it has work that this node lacks, and gets nothing until the head has decided
+)
+
+// A Keeper is another balai that keeps this one's copy.
+type Keeper struct {
+	Balai      casework.BalaiCode `json:"balai"`
+	Until      time.Time          `json:"until,omitzero" doc:"A restore from there would reach this far; absent while it has no whole copy"`
+	LacksSince time.Time          `json:"lacksSince,omitzero" doc:"Of the oldest batch that it lacks"`
+	Proven     time.Time          `json:"proven,omitzero"`
+	Documents  int                `json:"documents,omitempty" doc:"At most so many wait for the daily budget or for room"`
+	Trouble    string             `json:"trouble,omitempty" doc:"silent, full, fails, or newer: it has work that this node lacks"`
+}
+
+// A KeptCopy is what this node keeps for another balai, and cannot read.
+type KeptCopy struct {
+	Balai  casework.BalaiCode `json:"balai"`
+	Bytes  int64              `json:"bytes"`
+	Until  time.Time          `json:"until,omitzero"`
+	Ending bool               `json:"ending,omitempty" doc:"Others keep that balai now, and this copy ends within 35 days"`
+}
+
+// HandedOut says that a keeper gave a balai its copy back.
+type HandedOut struct {
+	Balai casework.BalaiCode `json:"balai"`
+	By    casework.BalaiCode `json:"by"`
+	At    time.Time          `json:"at"`
+}
+
+// KeepingFacts is what the checks know of keeping.
+type KeepingFacts struct {
+	Keyed, Failed  bool
+	Every, Running time.Duration // between batches; since the node started
+	Keepers        []Keeper
+	HandedOut      []HandedOut
+}
+
+// keeperPatience is how many batches may wait before the node says so.
+const keeperPatience = 15
+
+func kept(f Facts) bool { return backedUp(f) && f.Backup.Keeping != nil && f.Backup.Keeping.Keyed }
+
+func (k KeepingFacts) settled() bool { return k.Running > keeperPatience*k.Every }
+
+var keepingChecks = []check{
+	{
+		code:     "keeper.none",
+		severity: Mild,
+		known:    kept,
+		causes:   []string{"disk.full", "store.stopped", "store.damaged"},
+		impact:   "If the disk is lost, only a backup that somebody has copied elsewhere brings the cases back.",
+		step:     "Copy the backups to another machine until another balai keeps this one.",
+		command:  "keeper list",
+		page:     "/titipan",
+		find: func(f Facts, _ *History) []finding {
+			k := f.Backup.Keeping
+			if k.Failed {
+				return findingIf(true, "No other balai keeps a copy of this one", "the copy could not be made; the log of the node has the cause")
+			}
+			return findingIf(k.settled() && len(k.Keepers) == 0, "No other balai keeps a copy of this one", "no other member runs a program that can")
+		},
+	},
+	{
+		code:     "keeper.behind",
+		severity: Mild,
+		known:    kept,
+		causes:   []string{"keeper.newer"},
+		impact:   "If the disk is lost now, that balai cannot give back the latest work.",
+		step:     "Ask that balai whether its node is on and has room, or choose another keeper.",
+		command:  "keeper list",
+		page:     "/titipan",
+		find: func(f Facts, _ *History) (all []finding) {
+			k := f.Backup.Keeping
+			for _, keeper := range k.Keepers {
+				if evidence := behindWords(keeper, f.Now, keeperPatience*k.Every); evidence != "" && k.settled() {
+					all = append(all, finding{title: fmt.Sprintf("The copy at %s is behind", keeper.Balai), evidence: evidence})
+				}
+			}
+			return all
+		},
+	},
+	{
+		code:     "keeper.fails",
+		severity: Mild,
+		known:    kept,
+		impact:   "That balai may not be able to give the copy back.",
+		step:     "What was damaged is sent again. If this stays, have its disk looked at and choose another keeper.",
+		command:  "keeper list",
+		page:     "/titipan",
+		find: func(f Facts, _ *History) (all []finding) {
+			for _, keeper := range f.Backup.Keeping.Keepers {
+				all = append(all, findingIf(keeper.Trouble == KeeperFails, fmt.Sprintf("%s could not prove that it has the copy", keeper.Balai), "what it read is not what it was given")...)
+			}
+			return all
+		},
+	},
+	{
+		code:     "keeper.newer",
+		severity: Grave,
+		known:    kept,
+		impact:   "Work, erasures and withdrawals since the file that this node came from are missing here, and new work is not kept.",
+		step:     "Restore again with an invitation. Or the head gives up what the keepers have.",
+		command:  "restore --recovery FILE --invitation @FILE",
+		page:     "/titipan",
+		find: func(f Facts, _ *History) []finding {
+			keepers := f.Backup.Keeping.Keepers
+			i := slices.IndexFunc(keepers, func(k Keeper) bool { return k.Trouble == KeeperNewer })
+			if i < 0 {
+				return nil
+			}
+			return findingIf(true, "A keeper has work that this node lacks", fmt.Sprintf("%s has it until %s", keepers[i].Balai, keepers[i].Until.Format(time.RFC3339)))
+		},
+	},
+}
+
+func behindWords(k Keeper, now time.Time, patience time.Duration) string {
+	switch {
+	case k.Trouble == KeeperNewer:
+	case k.Trouble == KeeperFull:
+		return "it has no more room"
+	case k.Until.IsZero():
+		return "it has no whole copy yet"
+	case !k.LacksSince.IsZero() && casework.Since(now, k.LacksSince) > patience:
+		return fmt.Sprintf("it lacks the work of %s", span(casework.Since(now, k.LacksSince)))
+	}
+	return ""
+}

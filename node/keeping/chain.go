@@ -1,0 +1,315 @@
+package keeping
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/store"
+)
+
+const (
+	ownFolder = "keeping" // in the data folder: the shelf of what the keepers are to have
+	partsFile = "parts"   // on that shelf: for each part of the base a keyed digest of its text, and its name
+
+	generationEnds = 35 * 24 * time.Hour
+	newBaseAfter   = 28 * 24 * time.Hour // a poor line has a week for it
+	quietTicks     = 15                  // then a batch goes although it is empty, so that a restore can tell quiet from loss
+	pastChains     = 64
+)
+
+// chainRow is in backups and not in what keepers have. So a node that comes from a file knows how far
+// its keepers were then.
+const chainRow = folder.NotKeptRow + "chain"
+
+// A chain is an unbroken run of batches, as the node remembers it.
+type chain struct {
+	position
+	At    store.Point `json:"at"`
+	Base  name        `json:"base"` // link of the newest
+	Begun time.Time   `json:"begun"`
+	Raft  string      `json:"raft"` // the incarnation that cuts it
+
+	Recovery  name   `json:"recovery"`  // of the recipient of the recovery key
+	Recipient string `json:"recipient"` // of pieces
+	Key       name   `json:"key"`       // piece that opens the others
+
+	Past   []position `json:"past,omitempty"`   // where the chains before it ended, the oldest first
+	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and no keeper has said yet that it lacks nothing
+}
+
+// includes reports whether the store has all that a keeper has up to p. hashAt knows the links of this chain.
+func (c chain) includes(p position, hashAt func(n uint64) (name, bool)) bool {
+	known := append(slices.Clone(c.Past), c.position)
+	i := slices.IndexFunc(known, func(k position) bool { return k.Chain == p.Chain })
+	switch {
+	case i < 0:
+		return p.Rank < known[0].Rank
+	case p.N >= known[i].N:
+		return p == known[i]
+	case p.Chain == c.Chain && hashAt != nil: // a machine that was put back may have cut other batches since
+		last, found := hashAt(p.N)
+		return !found || last == p.Last
+	}
+	return true
+}
+
+// A cutter turns the commits of the store into links and pieces on the node's own shelf. One goroutine uses it.
+type cutter struct {
+	folder *folder.Folder
+	shelf  *shelf
+	chain  chain
+	named  map[string]bool // documents of the generation that are not gone
+	cutAt  time.Time       // of this run of the program
+}
+
+func openCutter(f *folder.Folder) (c *cutter, err error) {
+	c = &cutter{folder: f}
+	if c.shelf, err = openShelf(filepath.Join(f.Config.Dir, ownFolder)); err != nil {
+		return nil, err
+	}
+	if err := f.Setting(chainRow, &c.chain); err != nil {
+		return nil, err
+	}
+	if g, l, ok := c.generation(); ok && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String() {
+		c.named = map[string]bool{}
+		for _, p := range g.pieces(l) {
+			if p.document {
+				c.named[p.name.String()] = true
+			}
+		}
+	}
+	return c, nil
+}
+
+func (c *cutter) generation() (g generation, l list, ok bool) {
+	for _, g := range generationsOf(c.shelf.links()) {
+		if g.base.name == c.chain.Base {
+			l, err := c.shelf.listOf(g.base)
+			return g, l, err == nil
+		}
+	}
+	return g, l, false
+}
+
+// cut makes a batch if there is something to say, and a base if one is due. A rank above zero breaks
+// the chain, and the next one has at least that.
+func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, rank uint64) error {
+	if c.named == nil || rank > 0 || c.chain.Recovery != nameOf([]byte(recovery)) {
+		return c.begin(ctx, recovery, rank)
+	}
+	due := casework.Elapsed(c.folder.Clock(), c.chain.Begun) >= newBaseAfter
+	err := c.batch(ctx, due || time.Since(c.cutAt) >= quiet)
+	switch {
+	case errors.Is(err, store.ErrGap):
+		return c.begin(ctx, recovery, 0)
+	case err == nil && due:
+		return c.base(ctx, c.chain)
+	}
+	return err
+}
+
+func (c *cutter) batch(ctx context.Context, evenEmpty bool) error {
+	made := c.folder.Clock()
+	text, cut, changed, err := c.folder.DB.CutBatch(ctx, c.chain.At, c.named)
+	if err != nil || !changed && !evenEmpty {
+		return err
+	}
+	if len(cut.Documents) > documentsABatch {
+		return store.ErrGap
+	}
+	next := c.chain
+	l := link{linkHead: linkHead{Chain: next.Chain, Rank: next.Rank, N: next.N + 1, Made: made.UnixMilli(), Prev: next.Last}, Documents: blobNames(cut.Documents)}
+	if l.Body, err = c.seal(next, text); err != nil {
+		return err
+	}
+	if err := errors.Join(syncPath(c.shelf.path(l.Body)), c.shelf.syncPieces()); err != nil {
+		return err
+	}
+	l = l.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())
+	next.position, next.At = l.position(), cut.At
+	if err := c.commit(ctx, l, next); err != nil {
+		return err
+	}
+	for _, blob := range cut.Documents {
+		c.named[blob] = true
+	}
+	for _, blob := range cut.Dropped {
+		delete(c.named, blob)
+	}
+	return nil
+}
+
+func (c *cutter) seal(in chain, text []byte) (name, error) {
+	sealed, err := c.folder.DB.SealPiece(in.Recipient, text)
+	if err != nil {
+		return name{}, err
+	}
+	return c.shelf.put(sealed)
+}
+
+// commit makes a link count. If only the shelf gets it, the chain breaks, and nobody has seen that link.
+func (c *cutter) commit(ctx context.Context, l link, next chain) error {
+	err := c.shelf.add(record{since: l.made(), link: l})
+	if err == nil {
+		err = c.folder.SaveSetting(context.WithoutCancel(ctx), chainRow, next)
+	}
+	if err != nil {
+		c.named = nil
+		return err
+	}
+	c.chain, c.cutAt = next, time.Now()
+	return nil
+}
+
+func blobNames(blobs []string) []name {
+	all := make([]name, len(blobs))
+	for i, blob := range blobs {
+		_ = all[i].UnmarshalText([]byte(blob)) // the store has checked it
+	}
+	return all
+}
+
+// begin starts a new chain: at first, after a restore, for a new recovery key, and after a gap.
+func (c *cutter) begin(ctx context.Context, recovery string, rank uint64) error {
+	c.named = nil
+	next, id := c.chain, c.folder.ID
+	if next.Chain != 0 {
+		next.Past = append(slices.Clone(next.Past[max(0, len(next.Past)-pastChains):]), next.position)
+	}
+	var random [8]byte
+	_, _ = rand.Read(random[:]) // never fails
+	next.position = position{Chain: binary.BigEndian.Uint64(random[:]) | 1, Rank: max(next.Rank+1, rank)}
+	next.Unsure = next.Unsure || next.Raft != id.Raft.String() && id.Incarnation > 1
+	next.Raft = id.Raft.String()
+	if _, lost := c.shelf.read(next.Key); lost != nil || next.Recovery != nameOf([]byte(recovery)) {
+		recipient, key, err := store.NewPieceKey(recovery)
+		if err != nil {
+			return err
+		}
+		if next.Key, err = c.shelf.put(key); err != nil {
+			return err
+		}
+		next.Recovery, next.Recipient = nameOf([]byte(recovery)), recipient
+	}
+	return c.base(ctx, next)
+}
+
+// base seals only the parts whose text is new. A chain that goes on keeps its Point: the next batch then
+// fits behind the old base as well, for a keeper that does not have the new one yet.
+func (c *cutter) base(ctx context.Context, next chain) error {
+	made, before := c.folder.Clock(), c.sealedParts()
+	l, pairs := list{parts: []name{next.Key}}, []name(nil)
+	cut, err := c.folder.DB.CutBase(ctx, func(text []byte) (err error) {
+		mac := hmac.New(sha256.New, []byte(next.Recipient))
+		mac.Write(text)
+		digest := name(mac.Sum(nil)[:16])
+		part, known := before[digest]
+		if !known || !c.shelf.sound(part) {
+			part, err = c.seal(next, text)
+		}
+		l.parts, pairs = append(l.parts, part), append(pairs, digest, part)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	l.documents = blobNames(cut.Documents)
+	base := link{linkHead: linkHead{Base: true, Chain: next.Chain, Rank: next.Rank, N: next.N, Made: made.UnixMilli(), Prev: next.Last}}
+	if base.Body, err = c.shelf.put(l.encode()); err != nil {
+		return err
+	}
+	if err := os.WriteFile(filepath.Join(c.shelf.dir, partsFile), appendNames(nil, pairs), 0o600); err != nil {
+		return err
+	}
+	base = base.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())
+	if next.Base, next.Begun = base.name, made; next.Chain != c.chain.Chain {
+		next.At = cut.At
+	}
+	if err := c.commit(ctx, base, next); err != nil {
+		return err
+	}
+	// The next batch names again what only one of the two bases has.
+	named := map[string]bool{}
+	for _, blob := range cut.Documents {
+		if c.named == nil || c.named[blob] {
+			named[blob] = true
+		}
+	}
+	c.named = named
+	return nil
+}
+
+// sealedParts are those of the last base. Without the file all are sealed anew.
+func (c *cutter) sealedParts() map[name]name {
+	b, _ := os.ReadFile(filepath.Join(c.shelf.dir, partsFile))
+	pairs, _ := splitNames(b)
+	all := map[name]name{}
+	for i := 0; i+1 < len(pairs); i += 2 {
+		all[pairs[i]] = pairs[i+1]
+	}
+	return all
+}
+
+// tidy leaves the newest generation on the shelf, and for a day the batches before it, which a keeper may still lack.
+func (c *cutter) tidy() error {
+	g, l, ok := c.generation()
+	if !ok {
+		return nil
+	}
+	links, pieces, now := map[name]bool{}, map[string]bool{}, c.folder.Clock()
+	g.mark(l, links, pieces)
+	for _, r := range c.shelf.records {
+		if !r.Base && r.Chain == c.chain.Chain && casework.Since(now, r.since) < unnamedFor {
+			links[r.name], pieces[r.Body.String()] = true, true
+		}
+	}
+	return c.shelf.keepOnly(links, pieces, now)
+}
+
+// An offer is what the keepers are to have. Nobody changes it.
+type offer struct {
+	chain
+	shelf   *shelf // only its files
+	base    link
+	batches []link // of the chain, without a gap; some may be older than the base
+	pieces  []wanted
+}
+
+func (c *cutter) offer() (*offer, bool) {
+	g, l, ok := c.generation()
+	if !ok || g.last().position() != c.chain.position {
+		c.named = nil
+		return nil, false
+	}
+	o := &offer{chain: c.chain, shelf: c.shelf, base: g.base, pieces: g.pieces(l)}
+	for _, r := range c.shelf.records {
+		if !r.Base && r.Chain == c.chain.Chain {
+			o.batches = append(o.batches, r.link)
+		}
+	}
+	return o, true
+}
+
+func (o *offer) batch(n uint64) (link, bool) {
+	if i := slices.IndexFunc(o.batches, func(l link) bool { return l.N == n }); i >= 0 {
+		return o.batches[i], true
+	}
+	return link{}, false
+}
+
+func (o *offer) has(p position) bool {
+	return o.includes(p, func(n uint64) (name, bool) {
+		l, found := o.batch(n)
+		return l.name, found
+	})
+}

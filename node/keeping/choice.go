@@ -1,0 +1,352 @@
+package keeping
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/folder"
+	"serasi/node/health"
+)
+
+const (
+	keepersWanted = 2
+	usualLimitGB  = 20
+	usualBudgetMB = 200
+	replacedAfter = 3 * 24 * time.Hour // of trouble, for a keeper that the head did not choose
+	toldFor       = 7 * 24 * time.Hour // that a copy was handed out
+
+	settingsRow = "keepers"
+	provenRow   = folder.NotKeptRow + "proven"
+	handedRow   = "copies handed out"
+)
+
+// settings are the head's choice, and the keepers in force.
+type settings struct {
+	health.KeeperChoice
+	InForce []casework.BalaiCode `json:"inForce,omitempty"`
+}
+
+func (c settings) limit() int64  { return int64(cmp.Or(c.LimitGB, usualLimitGB)) * 1e9 }
+func (c settings) budget() int64 { return int64(cmp.Or(c.BudgetMB, usualBudgetMB)) * 1e6 }
+
+func (s *Service) settings() (c settings) {
+	_ = s.folder.Setting(settingsRow, &c) // an unreadable store has a check of its own
+	return c
+}
+
+// A statement is what a member says as a keeper. A node of an earlier release says nothing.
+type statement struct {
+	Keeps  []casework.BalaiCode `json:"keeps,omitempty"`
+	Full   bool                 `json:"full,omitempty"`
+	Handed []handed             `json:"handed,omitempty"`
+}
+
+type handed struct {
+	Balai    casework.BalaiCode `json:"balai"`
+	At       time.Time          `json:"at"`
+	Admitted uint64             `json:"admitted"` // the event that allowed it
+}
+
+func (s *Service) statements() map[casework.BalaiCode]statement {
+	all := map[casework.BalaiCode]statement{}
+	for code, body := range s.federation.KeepingStatements() {
+		var said statement
+		if json.Unmarshal(body, &said) == nil {
+			all[code] = said
+		}
+	}
+	return all
+}
+
+func (s *Service) statedKeepersOf(balai casework.BalaiCode) (keepers []casework.BalaiCode) {
+	for code, said := range s.statements() {
+		if code != balai && slices.Contains(said.Keeps, balai) {
+			keepers = append(keepers, code)
+		}
+	}
+	slices.Sort(keepers)
+	return keepers
+}
+
+// state tells the members when this node has something new to say.
+func (s *Service) state() {
+	s.rowMu.Lock()
+	defer s.rowMu.Unlock()
+	said := statement{Full: s.freeRoom() < s.spare(), Handed: s.handedLately()}
+	for _, w := range s.allWards() {
+		if !w.released() {
+			said.Keeps = append(said.Keeps, w.code)
+		}
+	}
+	body, _ := json.Marshal(said) // of words, times and numbers
+	if !bytes.Equal(body, s.stated) && s.federation.StateKeeping(body) == nil {
+		s.stated = body
+	}
+}
+
+func (s *Service) handedLately() (all []handed) {
+	_ = s.folder.Setting(handedRow, &all) // an unreadable store has a check of its own
+	return slices.DeleteFunc(all, func(h handed) bool { return casework.Since(s.folder.Clock(), h.At) > toldFor })
+}
+
+func (s *Service) noteHandedOut(ctx context.Context, balai casework.BalaiCode, admitted uint64) (err error) {
+	s.rowMu.Lock()
+	all := s.handedLately()
+	told := slices.ContainsFunc(all, func(h handed) bool { return h.Balai == balai && h.Admitted == admitted })
+	if !told {
+		all = append(all, handed{balai, s.folder.Clock().UTC().Truncate(time.Second), admitted})
+		line := casework.Line{Name: "SERASI", Via: "node", Act: "hand out copy", Why: string(balai), Outcome: casework.Done}
+		err = errors.Join(s.folder.Record(ctx, line), s.folder.SaveSetting(ctx, handedRow, all))
+	}
+	s.rowMu.Unlock()
+	if !told {
+		s.state()
+	}
+	return err
+}
+
+func (s *Service) provenAt(keeper casework.BalaiCode) time.Time {
+	var all map[casework.BalaiCode]time.Time
+	_ = s.folder.Setting(provenRow, &all) // then it is proven again
+	return all[keeper]
+}
+
+func (s *Service) noteProven(ctx context.Context, keeper casework.BalaiCode) error {
+	s.rowMu.Lock()
+	defer s.rowMu.Unlock()
+	all := map[casework.BalaiCode]time.Time{}
+	if err := s.folder.Setting(provenRow, &all); err != nil {
+		return err
+	}
+	all[keeper] = s.folder.Clock().UTC()
+	return s.folder.SaveSetting(ctx, provenRow, all)
+}
+
+// candidates are the members that can keep this balai, the best first: one that does so already, one with
+// room, one that keeps few. The rest goes by a hash of both codes, so that not all choose the same.
+func (s *Service) candidates() []casework.BalaiCode {
+	self, said := s.folder.ID.Balai(), s.statements()
+	delete(said, self)
+	key := func(code casework.BalaiCode) []byte {
+		lot, st := nameOf([]byte(self+" "+code)), said[code]
+		return append([]byte{flag(!slices.Contains(st.Keeps, self)), flag(st.Full), byte(min(len(st.Keeps), 255))}, lot[:]...) //nolint:gosec // bounded
+	}
+	return slices.SortedFunc(maps.Keys(said), func(a, b casework.BalaiCode) int { return bytes.Compare(key(a), key(b)) })
+}
+
+func flag(set bool) byte {
+	if set {
+		return 1
+	}
+	return 0
+}
+
+// settle returns the keepers: those that the head chose, those in force, and others until there are two.
+func (s *Service) settle(ctx context.Context) ([]casework.BalaiCode, error) {
+	s.rowMu.Lock()
+	defer s.rowMu.Unlock()
+	var c settings
+	if err := s.folder.Setting(settingsRow, &c); err != nil {
+		return nil, err
+	}
+	members := s.federation.Incarnations()
+	var well, ill []casework.BalaiCode
+	for _, code := range slices.Concat(c.InForce, s.candidates()) {
+		if s.hasLongTrouble(code) {
+			ill = append(ill, code)
+		} else {
+			well = append(well, code)
+		}
+	}
+	var keepers []casework.BalaiCode
+	for _, code := range slices.Concat(c.Chosen, well, ill) {
+		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) && (members == nil || members[code] != "") {
+			keepers = append(keepers, code)
+		}
+	}
+	if slices.Equal(keepers, c.InForce) {
+		return keepers, nil
+	}
+	c.InForce = keepers
+	return keepers, s.folder.SaveSetting(ctx, settingsRow, c)
+}
+
+// hasLongTrouble is false while all keepers have trouble: then it is this node's own line.
+func (s *Service) hasLongTrouble(code casework.BalaiCode) (long bool) {
+	othersWork := false
+	for _, l := range s.allLanes() {
+		state := l.state()
+		long = long || l.keeper == code && time.Since(state.worked) > replacedAfter
+		othersWork = othersWork || l.keeper != code && state.trouble == ""
+	}
+	return long && othersWork
+}
+
+// ChooseKeepers sets who keeps this balai, and what keeping may cost it. A former keeper goes on
+// until the new ones have all.
+func (s *Service) ChooseKeepers(ctx context.Context, by casework.Actor, choice health.KeeperChoice) (health.Keepers, error) {
+	s.rowMu.Lock()
+	c, candidates := s.settings(), s.candidates()
+	choice.Chosen = slices.DeleteFunc(slices.Clone(choice.Chosen), func(code casework.BalaiCode) bool { return code == "" })
+	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *casework.Reader) error {
+		if err := cmp.Or(r.May(access.ChooseKeepers, nil), checkChoice(choice, slices.Concat(candidates, c.Chosen))); err != nil {
+			return err
+		}
+		c.KeeperChoice, r.Line.Why = choice, joinCodes(choice.Chosen)
+		return r.Put(table.Settings, casework.NodeOwner, settingsRow, c)
+	})
+	s.rowMu.Unlock()
+	if err == nil {
+		_, err = s.settle(ctx)
+	}
+	ring(s.bell)
+	return s.view(), err
+}
+
+func joinCodes(codes []casework.BalaiCode) string {
+	words := make([]string, len(codes))
+	for i, code := range codes {
+		words[i] = string(code)
+	}
+	return strings.Join(words, ", ")
+}
+
+func checkChoice(c health.KeeperChoice, able []casework.BalaiCode) error {
+	var faults []casework.Fault
+	switch {
+	case len(c.Chosen) > keepersWanted || len(c.Chosen) == keepersWanted && c.Chosen[0] == c.Chosen[1]:
+		faults = append(faults, casework.Fault{Field: "chosen", Words: "must be at most two different balai"})
+	case slices.ContainsFunc(c.Chosen, func(code casework.BalaiCode) bool { return !slices.Contains(able, code) }):
+		faults = append(faults, casework.Fault{Field: "chosen", Words: "must be other members whose program can keep a copy"})
+	}
+	if c.LimitGB < 0 || c.LimitGB > 100_000 {
+		faults = append(faults, casework.Fault{Field: "limitGB", Words: "must be between 1 and 100000"})
+	}
+	if c.BudgetMB < 0 || c.BudgetMB > 100_000 {
+		faults = append(faults, casework.Fault{Field: "budgetMB", Words: "must be between 1 and 100000"})
+	}
+	return casework.Faulty(faults...)
+}
+
+// GiveUpNewer lets a node that came back from an old file go on from there. What its keepers have beyond
+// that file ends with its term. The error is Conflict if they have nothing newer.
+func (s *Service) GiveUpNewer(ctx context.Context, by casework.Actor) error {
+	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *casework.Reader) error {
+		if err := r.May(access.ChooseKeepers, nil); err != nil {
+			return err
+		}
+		if r.Line.Act = "give up newer copy"; !slices.ContainsFunc(s.allLanes(), func(l *lane) bool { return l.state().newer }) {
+			return casework.Conflict.Because("no keeper has anything that this node lacks")
+		}
+		return nil
+	})
+	if err == nil {
+		s.goOn.Store(true)
+		ring(s.bell)
+	}
+	return err
+}
+
+// Keepers says who keeps this balai and how far, and whom it keeps.
+func (s *Service) Keepers(ctx context.Context, by casework.Actor) (health.Keepers, error) {
+	if err := s.folder.Allow(ctx, by, casework.ReadStatus); err != nil {
+		return health.Keepers{}, err
+	}
+	return s.view(), nil
+}
+
+func (s *Service) view() health.Keepers {
+	c := s.settings()
+	recovery, _ := s.recovery() // an unreadable store has a check of its own
+	v := health.Keepers{
+		KeeperChoice: health.KeeperChoice{Chosen: c.Chosen, LimitGB: int(c.limit() / 1e9), BudgetMB: int(c.budget() / 1e6)},
+		Keyed:        recovery != "", Keepers: s.keepers(c), Candidates: slices.Sorted(slices.Values(s.candidates())), HandedOut: s.handedOut(),
+	}
+	for _, w := range s.allWards() {
+		var h holding
+		w.describe(&h)
+		w.mu.Lock()
+		kept := health.KeptCopy{Balai: w.code, Bytes: w.used, Ending: w.released()}
+		w.mu.Unlock()
+		if l, err := decodeLink(h.Whole); err == nil {
+			kept.Until = l.made()
+		}
+		v.Kept = append(v.Kept, kept)
+	}
+	return v
+}
+
+func (s *Service) keepers(c settings) (all []health.Keeper) {
+	o, lanes := s.offer.Load(), s.allLanes()
+	for _, code := range c.InForce {
+		if !slices.ContainsFunc(lanes, func(l *lane) bool { return l.keeper == code }) {
+			all = append(all, health.Keeper{Balai: code})
+		}
+	}
+	for _, l := range lanes {
+		state := l.state()
+		if !state.newer && !slices.Contains(c.InForce, l.keeper) {
+			continue
+		}
+		k := health.Keeper{Balai: l.keeper, Proven: s.provenAt(l.keeper), Documents: state.documents, Trouble: state.trouble}
+		if state.whole.signed != nil {
+			k.Until = state.whole.made()
+		}
+		switch {
+		case state.newer:
+			k.Trouble = health.KeeperNewer
+		case o == nil || k.Until.IsZero() || state.whole.position() == o.position:
+		default:
+			k.LacksSince = o.Begun
+			if next, found := o.batch(state.whole.N + 1); found && state.whole.Chain == o.Chain {
+				k.LacksSince = next.made()
+			}
+		}
+		all = append(all, k)
+	}
+	return all
+}
+
+func (s *Service) handedOut() (all []health.HandedOut) {
+	for keeper, said := range s.statements() {
+		for _, h := range said.Handed[:min(len(said.Handed), 16)] {
+			if casework.IsBalai(h.Balai) && casework.Elapsed(s.folder.Clock().Add(time.Hour), h.At) < toldFor {
+				all = append(all, health.HandedOut{Balai: h.Balai, By: keeper, At: h.At})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b health.HandedOut) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.By, b.By)) })
+	return all
+}
+
+// AddFacts tells the health checks and the statement of health how this balai is kept.
+func (s *Service) AddFacts(b *health.Backup, now time.Time) {
+	recovery, _ := s.recovery() // an unreadable store has a check of its own
+	if s.every < 0 {
+		return
+	}
+	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), HandedOut: s.handedOut()}
+	b.Keeping.Keepers = s.keepers(s.settings())
+	for _, k := range b.Keeping.Keepers {
+		fact := health.Keeping{Balai: k.Balai, Proven: -1}
+		if !k.Proven.IsZero() {
+			fact.Proven = casework.Since(now, k.Proven)
+		}
+		if k.Until.IsZero() || k.Trouble == health.KeeperNewer {
+			fact.Behind = -1
+		} else if !k.LacksSince.IsZero() {
+			fact.Behind = casework.Since(now, k.LacksSince)
+		}
+		b.Keepers = append(b.Keepers, fact)
+	}
+}

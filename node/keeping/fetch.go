@@ -1,0 +1,373 @@
+package keeping
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"slices"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/store"
+)
+
+const (
+	fetchesAtOnce = 8
+	surveyWithin  = 20 * time.Second
+	fetchTries    = 4
+)
+
+// A Source is a keeper as a restore found it.
+type Source struct {
+	Balai  casework.BalaiCode `json:"balai"`
+	Until  time.Time          `json:"until,omitzero"`   // how far its copy reaches; zero if it has no whole one
+	Silent bool               `json:"silent,omitempty"` // it may have more
+	Short  bool               `json:"short,omitempty"`  // the other has more: this one was away, or holds back the end
+	False  bool               `json:"false,omitempty"`  // it gave what the balai has not signed, or lacked what it claimed
+}
+
+// A fetch brings what the keepers have of a balai onto a shelf.
+type fetch struct {
+	line  Line
+	balai casework.BalaiCode
+	shelf *shelf
+	rest  time.Duration // between two tries
+	files string        // a store whose documents need not be fetched; may be empty
+
+	holdings map[casework.BalaiCode]*holding
+
+	mu      sync.Mutex // guards sources
+	sources map[casework.BalaiCode]*Source
+}
+
+// survey asks all members at once what they have.
+func survey(ctx context.Context, line Line, members []casework.BalaiCode) map[casework.BalaiCode]*holding {
+	ctx, cancel := context.WithTimeout(ctx, surveyWithin)
+	defer cancel()
+	var mu sync.Mutex
+	var asking sync.WaitGroup
+	all := map[casework.BalaiCode]*holding{}
+	for _, code := range members {
+		asking.Go(func() {
+			if a, _, err := ask(ctx, line, code, request{Ask: askHolding}, nil); err == nil {
+				mu.Lock()
+				all[code] = a.Holding
+				mu.Unlock()
+			}
+		})
+	}
+	asking.Wait()
+	return all
+}
+
+// vouched returns the signing keys that most of the members who answered have in their ledger. The machine
+// has no ledger yet, and one keeper's word would let it sign a copy of its own making.
+func vouched(holdings map[casework.BalaiCode]*holding) (keys []ed25519.PublicKey) {
+	votes := map[string]map[casework.BalaiCode]bool{}
+	for code, h := range holdings {
+		for _, key := range h.Keys {
+			if votes[string(key)] == nil {
+				votes[string(key)] = map[casework.BalaiCode]bool{}
+			}
+			votes[string(key)][code] = true
+		}
+	}
+	for key, by := range votes {
+		if 2*len(by) > len(holdings) {
+			keys = append(keys, ed25519.PublicKey(key))
+		}
+	}
+	return keys
+}
+
+// find asks until all who are said to keep the balai have given their links, or its patience ends.
+func (f *fetch) find(ctx context.Context, members []casework.BalaiCode, patience time.Duration) (all []link, err error) {
+	f.holdings, f.sources = map[casework.BalaiCode]*holding{}, map[casework.BalaiCode]*Source{}
+	given := map[casework.BalaiCode][][]byte{}
+	for begun := time.Now(); ; {
+		maps.Copy(f.holdings, survey(ctx, f.line, members))
+		waiting := 2*len(f.holdings) <= len(members)
+		for _, code := range f.keepers(members) {
+			if h := f.holdings[code]; given[code] == nil && h != nil && h.Newest != nil {
+				given[code] = f.linksOf(ctx, code)
+			}
+			silent := f.holdings[code] == nil || f.holdings[code].Newest != nil && given[code] == nil
+			f.sources[code], waiting = &Source{Balai: code, Silent: silent}, waiting || silent
+		}
+		if !waiting || time.Since(begun) > patience {
+			break
+		}
+		if err := rest(ctx, f.rest); err != nil {
+			return nil, err
+		}
+	}
+	keys, seen := vouched(f.holdings), map[name]bool{}
+	for code, signed := range given {
+		for _, l := range f.check(f.sources[code], signed, keys) {
+			if !seen[l.name] {
+				all, seen[l.name] = append(all, l), true
+			}
+		}
+	}
+	return all, nil
+}
+
+// keepers are the members that have something of the balai, or of which one says so.
+func (f *fetch) keepers(members []casework.BalaiCode) []casework.BalaiCode {
+	return slices.DeleteFunc(slices.Clone(members), func(member casework.BalaiCode) bool {
+		for code, h := range f.holdings {
+			if code == member && h.Newest != nil || slices.Contains(h.Keepers, member) {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// linksOf returns nil unless it got them all.
+func (f *fetch) linksOf(ctx context.Context, keeper casework.BalaiCode) (all [][]byte) {
+	const most = 256 << 20 // bytes; a month of a batch each second has less
+	for size := 0; size < most; {
+		a, _, err := ask(ctx, f.line, keeper, request{Ask: askLinks, From: int64(len(all))}, nil)
+		if err != nil {
+			return nil
+		}
+		if len(a.Links) == 0 {
+			break
+		}
+		for _, signed := range a.Links {
+			all, size = append(all, signed), size+len(signed)+256
+		}
+	}
+	return all
+}
+
+func (f *fetch) check(from *Source, signed [][]byte, keys []ed25519.PublicKey) (genuine []link) {
+	for _, b := range signed {
+		if l, err := genuineLink(b, f.balai, keys); err == nil {
+			genuine = append(genuine, l)
+		} else {
+			from.False = true
+		}
+	}
+	if all := generationsOf(genuine); len(all) > 0 {
+		from.Until = all[0].last().made()
+	}
+	return genuine
+}
+
+func rest(ctx context.Context, d time.Duration) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(d):
+		return nil
+	}
+}
+
+// errNobodyHas means that all keepers have answered, and none has the piece.
+var errNobodyHas = fmt.Errorf("no keeper has this piece: %w", fs.ErrNotExist)
+
+// best fetches the generation that reaches furthest among those whose pieces the keepers have between them.
+// A batch that nobody has ends its generation.
+func (f *fetch) best(ctx context.Context, links []link) (best generation, l list, err error) {
+	for _, g := range generationsOf(links) {
+		if best.base.signed != nil && g.compare(best) <= 0 {
+			break
+		}
+		its, err := f.rowsOf(ctx, &g)
+		switch {
+		case errors.Is(err, errNobodyHas):
+		case err != nil:
+			return best, l, err
+		case best.base.signed == nil || g.compare(best) > 0:
+			best, l = g, its
+		}
+	}
+	if best.base.signed == nil {
+		return best, l, casework.NotFound.Because("no balai that answers keeps a whole copy of %s; try again when its keepers are on, or restore from a file", f.balai)
+	}
+	for _, source := range f.sources {
+		source.Short = !source.Silent && source.Until.Before(best.last().made())
+	}
+	documents := slices.DeleteFunc(best.pieces(l), func(p wanted) bool { return !p.document || f.inFiles(p.name) })
+	return best, l, f.all(ctx, documents)
+}
+
+func (f *fetch) rowsOf(ctx context.Context, g *generation) (l list, err error) {
+	if err := f.piece(ctx, wanted{name: g.base.Body}); err != nil {
+		return l, err
+	}
+	if l, err = f.shelf.listOf(g.base); err != nil {
+		return l, err
+	}
+	if err := f.all(ctx, slices.DeleteFunc(g.pieces(l), func(p wanted) bool { return p.document })); err != nil {
+		return l, err
+	}
+	if slices.ContainsFunc(l.parts, func(n name) bool { return !f.shelf.has(n) }) {
+		return l, errNobodyHas
+	}
+	if gap := slices.IndexFunc(g.batches, func(b link) bool { return !f.shelf.has(b.Body) }); gap >= 0 {
+		g.batches = g.batches[:gap]
+	}
+	return l, nil
+}
+
+// all fetches the pieces that somebody has.
+func (f *fetch) all(ctx context.Context, pieces []wanted) error {
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	var fetching sync.WaitGroup
+	turns, begun := make(chan struct{}, fetchesAtOnce), map[name]bool{}
+	for _, p := range pieces {
+		if begun[p.name] || ctx.Err() != nil {
+			continue
+		}
+		begun[p.name] = true
+		turns <- struct{}{}
+		fetching.Go(func() {
+			if err := f.piece(ctx, p); err != nil && !errors.Is(err, errNobodyHas) {
+				fail(err)
+			}
+			<-turns
+		})
+	}
+	fetching.Wait()
+	return context.Cause(ctx)
+}
+
+// answering are the keepers to ask for a piece. Each gets its share of the work.
+func (f *fetch) answering(n name) (all []casework.BalaiCode) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
+		if !f.sources[code].Silent {
+			all = append(all, code)
+		}
+	}
+	first := int(n[0]) % max(1, len(all))
+	return slices.Concat(all[first:], all[:first])
+}
+
+func (f *fetch) blame(keeper casework.BalaiCode) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.sources[keeper].False = true
+}
+
+// piece gets one from whoever has it. A keeper that stops answering may have it, so that is an error.
+func (f *fetch) piece(ctx context.Context, p wanted) error {
+	if f.shelf.sound(p.name) {
+		return nil
+	}
+	for tries := 1; ; tries++ {
+		var unknown error
+		for _, keeper := range f.answering(p.name) {
+			switch err := f.from(ctx, keeper, p); {
+			case err == nil:
+				return nil
+			case errors.Is(err, errDamaged), errors.Is(err, errMalformed):
+				f.blame(keeper)
+			case !errors.Is(err, casework.NotFound):
+				unknown = err
+			}
+		}
+		if unknown == nil {
+			return errNobodyHas
+		}
+		if err := rest(ctx, f.rest); err != nil || tries == fetchTries {
+			return errors.Join(unknown, err)
+		}
+	}
+}
+
+// from goes on where an earlier try ended, and begins anew once if what it then has is wrong.
+func (f *fetch) from(ctx context.Context, keeper casework.BalaiCode, p wanted) error {
+	const largest = 256 << 20
+	resumed := f.shelf.received(p.name)
+	for have := resumed; ; {
+		a, data, err := ask(ctx, f.line, keeper, request{Ask: askGet, Name: p.name, From: have}, nil)
+		if err != nil {
+			return err
+		}
+		if err := f.shelf.extend(p.name, data); err != nil {
+			return err
+		}
+		if have += int64(len(data)); have >= a.Have || len(data) == 0 || have > largest {
+			break
+		}
+	}
+	digest := p.name
+	if p.document { // only its key tells whether it is right, when it is replayed
+		digest = name{}
+	}
+	err := f.shelf.finish(p.name, digest)
+	if errors.Is(err, errDamaged) && resumed > 0 {
+		return f.from(ctx, keeper, p)
+	}
+	return err
+}
+
+func (f *fetch) inFiles(n name) bool {
+	if f.files == "" {
+		return false
+	}
+	_, file, err := store.SealedDocument(f.files, n.String())
+	return err == nil && file.Close() == nil
+}
+
+// forStore is g as the store replays it.
+func (f *fetch) forStore(ctx context.Context, g generation, l list) (store.Generation, error) {
+	key, err := f.shelf.read(l.parts[0])
+	pieces := slices.Clone(l.parts[1:])
+	for _, b := range g.batches {
+		pieces = append(pieces, b.Body)
+	}
+	return store.Generation{
+		Made: g.last().made(), Key: key,
+		Pieces: func(yield func([]byte, error) bool) {
+			for i := 0; i < len(pieces) && yield(f.shelf.read(pieces[i])); {
+				i++
+			}
+		},
+		Document: func(blob string, take func(io.Reader) (bool, error)) error { return f.document(ctx, blob, take) },
+	}, err
+}
+
+// document offers the copy that is here, and if that does not open, the one of each keeper.
+func (f *fetch) document(ctx context.Context, blob string, take func(io.Reader) (bool, error)) error {
+	n := blobNames([]string{blob})[0]
+	try := func(content *io.SectionReader, file io.Closer, err error) (bool, error) {
+		if err != nil {
+			return false, nil
+		}
+		good, err := take(content)
+		return good, errors.Join(err, file.Close(), os.RemoveAll(f.shelf.path(n))) // the disk need not hold it twice
+	}
+	if f.inFiles(n) {
+		if good, err := try(store.SealedDocument(f.files, blob)); good || err != nil {
+			return err
+		}
+	}
+	if good, err := try(f.shelf.open(n)); good || err != nil {
+		return err
+	}
+	for _, keeper := range f.answering(n) {
+		if err := f.from(ctx, keeper, wanted{name: n, document: true}); errors.Is(err, casework.NotFound) {
+			continue
+		} else if err != nil {
+			return err
+		}
+		if good, err := try(f.shelf.open(n)); good || err != nil {
+			return err
+		}
+		f.blame(keeper)
+	}
+	return errNobodyHas
+}

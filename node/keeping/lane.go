@@ -1,0 +1,432 @@
+package keeping
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"errors"
+	"io"
+	"io/fs"
+	"slices"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/health"
+	"serasi/node/store"
+)
+
+const (
+	proveEvery   = 7 * 24 * time.Hour
+	provedAtOnce = 256      // pieces
+	provedBytes  = 64 << 20 // about; batches wait meanwhile
+)
+
+var errFalseProof = errors.New("keeping: the keeper does not have what it says")
+
+// A lane brings one keeper up to the offer. Batches go first, between any two calls of other work.
+type lane struct {
+	service *Service
+	keeper  casework.BalaiCode
+	bell    chan struct{}
+	stop    context.CancelFunc
+
+	// Only its goroutine uses these.
+	known   bool     // top and base are what the keeper has
+	top     position // where its newest chain ends
+	base    name
+	filled  int64 // it has the pieces of that base's generation before this one
+	day     time.Time
+	spent   int64     // bytes of documents in the 24 hours from day
+	refuted time.Time // when it last gave a false proof
+
+	mu sync.Mutex // guards what follows
+	laneState
+}
+
+// laneState is what the node knows of a keeper.
+type laneState struct {
+	former    bool // it is no keeper any more, and is to be released
+	heard     bool // it has answered in this run
+	whole     link // the last that a restore from there would reach
+	newer     bool // that is more than this node has
+	rank      uint64
+	documents int    // that wait for the budget or for room
+	trouble   string // one of health's words, or empty
+	worked    time.Time
+}
+
+func (l *lane) state() laneState {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.laneState
+}
+
+func (l *lane) note(change func(*laneState)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	change(&l.laneState)
+}
+
+func (l *lane) run(ctx context.Context) {
+	for {
+		l.report(ctx, l.round(ctx))
+		select {
+		case <-ctx.Done():
+			return
+		case <-l.bell:
+		}
+	}
+}
+
+func (l *lane) report(ctx context.Context, err error) {
+	trouble := ""
+	switch {
+	case ctx.Err() != nil:
+		return
+	case errors.Is(err, casework.TooMany):
+		trouble = health.KeeperFull
+	case !l.refuted.IsZero():
+		trouble = health.KeeperFails
+	case err != nil:
+		trouble = health.KeeperSilent
+	}
+	if err != nil && trouble != l.state().trouble {
+		l.service.folder.Log.Warn("a keeper does not get the copy of this balai", "keeper", l.keeper, "err", err)
+	}
+	l.known = l.known && err == nil
+	l.note(func(s *laneState) {
+		if s.trouble = trouble; trouble == "" {
+			s.worked = time.Now()
+		}
+	})
+}
+
+func (l *lane) ask(ctx context.Context, r request, data []byte) (answer, error) {
+	a, _, err := ask(ctx, l.service.federation, l.keeper, r, data)
+	return a, err
+}
+
+func (l *lane) round(ctx context.Context) error {
+	o := l.service.offer.Load()
+	if o == nil {
+		return nil
+	}
+	if !l.known || l.top.Chain != o.Chain {
+		if err := l.learn(ctx, o); err != nil {
+			return err
+		}
+	}
+	switch s := l.state(); {
+	case s.newer, !l.service.isSure(o):
+		return nil
+	case s.former:
+		return l.release(ctx)
+	case l.top.Chain != o.Chain && l.top.Rank >= o.Rank: // a chain of a lost disk that never became whole
+		l.service.breakChain(o, l.top.Rank+1)
+		return nil
+	}
+	l.countWaiting(o)
+	for _, step := range []func(context.Context, *offer) error{l.sendBatches, l.sendBase, l.fill, l.proveIfDue} {
+		if err := step(ctx, o); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// learn believes of a keeper only what this balai has signed.
+func (l *lane) learn(ctx context.Context, o *offer) error {
+	a, err := l.ask(ctx, request{Ask: askHolding}, nil)
+	if err != nil {
+		return err
+	}
+	self := l.service.folder.ID.Balai()
+	var links [2]link
+	for i, signed := range [][]byte{a.Holding.Newest, a.Holding.Whole} {
+		if signed == nil {
+			continue
+		}
+		if links[i], err = genuineLink(signed, self, l.service.federation.SigningKeys(self)); err != nil {
+			return err
+		}
+	}
+	newest, whole := links[0], links[1]
+	if a.Holding.Base != l.base || newest.Chain != l.top.Chain {
+		l.filled = 0
+	}
+	l.known, l.top, l.base = true, newest.position(), a.Holding.Base
+	newer := whole.signed != nil && !o.has(whole.position())
+	l.note(func(s *laneState) { s.heard, s.whole, s.newer, s.rank = true, whole, newer, newest.Rank })
+	switch {
+	case whole.signed != nil && !newer:
+		l.service.sure.Store(true)
+	case !newer && newest.Chain == o.Chain && !o.has(l.top):
+		l.service.breakChain(o, o.Rank+1)
+	}
+	return nil
+}
+
+func (l *lane) release(ctx context.Context) error {
+	if !l.service.isKeptElsewhere() {
+		return nil
+	}
+	_, err := l.ask(ctx, request{Ask: askRelease}, nil)
+	return err
+}
+
+// sendBatches sends those of the newest offer, if that is still of the same chain.
+func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
+	for o := l.service.offer.Load(); o != nil && l.top.Chain == o.Chain; o = l.service.offer.Load() {
+		next, found := o.batch(l.top.N + 1)
+		if !found {
+			return nil
+		}
+		if err := l.send(ctx, o, wanted{name: next.Body}, next.signed, false); err != nil {
+			return err
+		}
+		l.top = next.position()
+		l.note(func(s *laneState) {
+			if s.documents += len(next.Documents); next.follows(s.whole.position()) {
+				s.whole = next
+			}
+		})
+	}
+	return nil
+}
+
+func (l *lane) sendBase(ctx context.Context, o *offer) error {
+	if l.base == o.Base {
+		return nil
+	}
+	if err := l.send(ctx, o, wanted{name: o.base.Body}, o.base.signed, true); err != nil {
+		return err
+	}
+	if l.base, l.filled = o.Base, 0; l.top.Chain != o.Chain || l.top.N < o.base.N {
+		l.top = o.base.position()
+	}
+	l.countWaiting(o)
+	return l.sendBatches(ctx, o)
+}
+
+func (l *lane) open(o *offer, p wanted) (*io.SectionReader, io.Closer, error) {
+	if p.document {
+		return store.SealedDocument(l.service.folder.Config.Dir, p.name.String())
+	}
+	content, err := o.shelf.read(p.name)
+	if err != nil {
+		l.service.breakChain(o, o.Rank+1)
+	}
+	return io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), io.NopCloser(nil), err
+}
+
+// send gives the keeper a piece, from where an earlier try ended, and then its link if it has one.
+func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields bool) error {
+	content, file, err := l.open(o, p)
+	if err != nil {
+		return err
+	}
+	defer file.Close() //nolint:errcheck // it was only read
+	c := chunk{Name: p.name, Size: content.Size()}
+	if p.document {
+		sum, err := digestOf(content)
+		if err != nil {
+			return err
+		}
+		c.Document = name(sum[:16])
+	}
+	if c.Size <= chunkBytes { // else the first call only asks where to go on
+		c.Length = c.Size
+	}
+	for {
+		data, r := make([]byte, c.Length), request{Ask: askPut, Chunks: []chunk{c}}
+		if _, err := io.ReadFull(io.NewSectionReader(content, c.Offset, c.Length), data); err != nil {
+			return err
+		}
+		if link != nil && c.Offset+c.Length == c.Size {
+			r.Links = [][]byte{link}
+		}
+		a, err := l.ask(ctx, r, data)
+		if p.document {
+			l.spent += c.Length
+		}
+		switch {
+		case err != nil, a.Have == c.Size && (link == nil || r.Links != nil):
+			return err
+		case a.Have < c.Offset+c.Length || a.Have > c.Size || a.Have == c.Offset && r.Links != nil:
+			return errMalformed
+		case yields:
+			if err := l.sendBatches(ctx, o); err != nil {
+				return err
+			}
+		}
+		c.Offset, c.Length = a.Have, min(chunkBytes, c.Size-a.Have)
+	}
+}
+
+// fill sends the parts and documents that the keeper lacks.
+func (l *lane) fill(ctx context.Context, o *offer) error {
+	for l.filled < int64(len(o.pieces)) && l.service.offer.Load().isOf(o) {
+		if l.filled > 0 && o.pieces[l.filled].link != nil { // a batch came with its link
+			l.filled++
+			continue
+		}
+		if o.pieces[l.filled].document && !l.maySpend() {
+			break
+		}
+		before := l.filled
+		if err := l.fillSome(ctx, o); err != nil || l.filled == before {
+			l.countWaiting(o)
+			return err
+		}
+	}
+	l.countWaiting(o)
+	return nil
+}
+
+func (o *offer) isOf(other *offer) bool { return o != nil && o.Base == other.Base }
+
+func (l *lane) countWaiting(o *offer) {
+	waiting := 0
+	if newest := l.service.offer.Load(); newest.isOf(o) {
+		o = newest
+	}
+	for _, p := range o.pieces[min(l.filled, int64(len(o.pieces))):] {
+		if p.document {
+			waiting++
+		}
+	}
+	l.note(func(s *laneState) { s.documents = waiting })
+}
+
+func (l *lane) maySpend() bool {
+	if now := l.service.folder.Clock(); casework.Elapsed(now, l.day) >= 24*time.Hour {
+		l.day, l.spent = now, 0
+	}
+	return l.spent < l.service.settings().budget()
+}
+
+func (l *lane) fillSome(ctx context.Context, o *offer) error {
+	a, err := l.ask(ctx, request{Ask: askLacks, Name: o.Base, From: l.filled}, nil)
+	if err != nil {
+		return err
+	}
+	var parts []wanted
+	var documents []int64
+	for _, i := range a.Lacks {
+		switch {
+		case i < 0 || i >= int64(len(o.pieces)):
+		case o.pieces[i].document:
+			documents = append(documents, i)
+		default:
+			parts = append(parts, o.pieces[i])
+		}
+	}
+	if err := l.sendParts(ctx, o, parts); err != nil {
+		return err
+	}
+	if len(parts) > 0 || l.state().whole.position() != l.top { // the base may be whole now
+		if err := l.learn(ctx, l.service.newest(o)); err != nil {
+			return err
+		}
+	}
+	for _, i := range documents {
+		if l.filled = i; !l.maySpend() {
+			return nil
+		}
+		if err := l.send(ctx, o, o.pieces[i], nil, true); err != nil && !errors.Is(err, fs.ErrNotExist) { // removed or erased since
+			return err
+		}
+		if err := l.sendBatches(ctx, o); err != nil {
+			return err
+		}
+	}
+	l.filled = max(0, min(a.To, int64(len(o.pieces))))
+	return nil
+}
+
+// sendParts puts small pieces together, because each call costs a way there and back.
+func (l *lane) sendParts(ctx context.Context, o *offer, parts []wanted) error {
+	r, data := request{Ask: askPut}, []byte(nil)
+	for i, p := range parts {
+		content, err := o.shelf.read(p.name)
+		if err != nil || len(content) > chunkBytes {
+			if err := l.send(ctx, o, p, nil, true); err != nil {
+				return err
+			}
+		} else {
+			r.Chunks = append(r.Chunks, chunk{Name: p.name, Size: int64(len(content)), Length: int64(len(content))})
+			data = append(data, content...)
+		}
+		if len(data) == 0 || len(data) < chunkBytes/2 && i < len(parts)-1 {
+			continue
+		}
+		if _, err := l.ask(ctx, r, data); err != nil {
+			return err
+		}
+		if err := l.sendBatches(ctx, o); err != nil {
+			return err
+		}
+		r.Chunks, data = nil, nil
+	}
+	return nil
+}
+
+// proveIfDue has the keeper read all that it got, with a new number in front. What it finds damaged is
+// sent again; a sum that differs means that it lies, or that a document here has changed.
+func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
+	s := l.service
+	if l.state().whole.Chain != o.Chain || casework.Elapsed(s.folder.Clock(), s.provenAt(l.keeper)) < proveEvery ||
+		!l.refuted.IsZero() && time.Since(l.refuted) < 60*s.every {
+		return nil
+	}
+	sound := true
+	for from, end := int64(0), min(l.filled, int64(len(o.pieces))); from < end; {
+		to, lacks, err := l.proveSome(ctx, o, from, end)
+		if errors.Is(err, errFalseProof) {
+			l.refuted = time.Now()
+		}
+		if err != nil {
+			return err
+		}
+		if from = to; lacks {
+			sound = false
+		}
+		if err := l.sendBatches(ctx, o); err != nil {
+			return err
+		}
+	}
+	if !sound {
+		l.known, l.filled, l.refuted = false, 0, time.Now()
+		return errFalseProof
+	}
+	l.refuted = time.Time{}
+	return s.noteProven(ctx, l.keeper)
+}
+
+func (l *lane) proveSome(ctx context.Context, o *offer, from, end int64) (to int64, lacks bool, err error) {
+	r := request{Ask: askProve, Name: o.Base, From: from, To: from, Nonce: []byte(rand.Text())}
+	proof := sha256.New()
+	proof.Write(r.Nonce)
+	for size := int64(0); r.To < end && r.To-from < provedAtOnce && size < provedBytes; r.To++ {
+		p := o.pieces[r.To]
+		err := addToProof(proof, p, func(name) (*io.SectionReader, io.Closer, error) {
+			content, file, err := l.open(o, p)
+			if err == nil {
+				size += content.Size()
+			}
+			return content, file, err
+		})
+		if p.document && errors.Is(err, fs.ErrNotExist) {
+			r.Skip = append(r.Skip, r.To)
+		} else if err != nil {
+			return 0, false, err
+		}
+	}
+	a, err := l.ask(ctx, r, nil)
+	if err == nil && len(a.Lacks) == 0 && !slices.Equal(a.Proof, proof.Sum(nil)) {
+		err = errFalseProof
+	}
+	return r.To, len(a.Lacks) > 0, err
+}

@@ -1,0 +1,215 @@
+package keeping
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/member"
+	"serasi/node/store"
+)
+
+// FetchedFolder, in the data folder, holds what a restore has fetched, all of it sealed. It outlives
+// a restore that fails, so that the next one goes on there and the officers need not approve again.
+const FetchedFolder = "restoring"
+
+const (
+	applicantFile = "applicant"
+	// plannedWithin is how much newer than a file the keepers may be before a restore stops to ask. A file
+	// that was made just before the node was stopped is a planned move.
+	plannedWithin = 10 * time.Minute
+)
+
+// Restoring says from what a node is to come back. It needs a file or an invitation.
+type Restoring struct {
+	Recovery   string    // the recovery key
+	Invitation string    // with it the node draws new keys, and may fetch once the officers have admitted them
+	File       io.Reader // a backup, or nil
+	FileOnly   bool      // take the file although the keepers have more
+
+	Waiting  func(fingerprint string) // told once the request is filed; may be nil
+	Fetching func()                   // told once the officers have approved; may be nil
+}
+
+// Restored says from what a node came back.
+type Restored struct {
+	member.Made
+	Until   time.Time // the node knows nothing after that
+	Sources []Source  // empty if it came from the file
+	Lacking int       // documents that had not reached a keeper
+	Newer   time.Time // how far the keepers are, if the node came from a file that is older
+}
+
+// Restore builds a new incarnation in an empty folder from the newest state that there is.
+func Restore(ctx context.Context, cfg folder.Config, r Restoring) (out Restored, err error) {
+	if err := cfg.Check(); err != nil {
+		return out, err
+	}
+	if r.File == nil {
+		return fromKeepers(ctx, cfg, r, nil)
+	}
+	f, err := folder.Restore(ctx, cfg, r.File, r.Recovery)
+	if err != nil {
+		return out, err
+	}
+	var was chain
+	var restored store.Restored
+	if err := errors.Join(f.Setting(chainRow, &was), f.Setting(store.RestoredID, &restored)); err != nil {
+		return out, errors.Join(err, f.Close())
+	}
+	out.Until = restored.Backup
+	answered := true
+	if !r.FileOnly {
+		out.Newer, answered = newerThan(ctx, f, was)
+	}
+	switch {
+	case r.Invitation != "" && (!out.Newer.IsZero() || !answered && was.Chain != 0): // revoked keys get no answer
+		return fromKeepers(ctx, cfg, r, f)
+	case casework.Since(out.Newer, out.Until) > plannedWithin:
+		err = casework.Conflict.Because(
+			"the keepers have the work until %s, and this file would undo it, with all erasures and withdrawals since: ask another balai for an invitation and add --invitation, or go back on purpose with --file-only",
+			out.Newer.In(f.Zone).Format("2006-01-02 15:04 MST"))
+	default:
+		out.Made, err = member.ComeBack(ctx, f, r.Invitation)
+	}
+	return out, errors.Join(err, f.Close())
+}
+
+// newerThan asks the members, with the keys of the file, how far they are beyond it. That needs no officers.
+func newerThan(ctx context.Context, f *folder.Folder, was chain) (until time.Time, answered bool) {
+	line, err := member.Call(f.Config, f.ID)
+	if err != nil {
+		return until, false
+	}
+	defer line.Close() //nolint:errcheck // it has only asked
+	holdings := survey(ctx, line, line.Members)
+	keys := append(vouched(holdings), f.ID.PublicKey())
+	for _, h := range holdings {
+		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(until) {
+			until = l.made()
+		}
+	}
+	return until, len(holdings) > 0
+}
+
+// fromKeepers closes file, which is nil or the folder as a file has filled it.
+func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *folder.Folder) (out Restored, err error) {
+	defer func() {
+		if file != nil {
+			err = errors.Join(err, file.Close())
+		}
+	}()
+	dir := filepath.Join(cfg.Dir, FetchedFolder)
+	a, err := admit(ctx, cfg, r, dir)
+	if err != nil {
+		return out, err
+	}
+	line, err := member.Call(cfg, a.ID)
+	if err != nil {
+		return out, err
+	}
+	defer func() { err = errors.Join(err, line.Close()) }()
+	f := &fetch{line: line, balai: a.ID.Balai(), rest: cmp.Or(max(cfg.Tuning.GossipInterval, 0), 5*time.Second)}
+	if f.shelf, err = openShelf(dir); err != nil {
+		return out, err
+	}
+	links, err := f.find(ctx, line.Members, max(24*f.rest, 10*time.Second))
+	if err != nil {
+		return out, err
+	}
+	node, err := f.newest(ctx, cfg, r.Recovery, links, file, &out)
+	if file = node; err != nil {
+		return out, err
+	}
+	if out.Made, err = a.ComeBack(ctx, node); err != nil {
+		return out, err
+	}
+	return out, os.RemoveAll(dir)
+}
+
+// newest returns the folder of the file if the keepers have no more, and else one of what they have.
+func (f *fetch) newest(
+	ctx context.Context, cfg folder.Config, recovery string, links []link, file *folder.Folder, out *Restored,
+) (*folder.Folder, error) {
+	var was chain
+	if file != nil {
+		var restored store.Restored
+		if err := errors.Join(file.Setting(chainRow, &was), file.Setting(store.RestoredID, &restored)); err != nil {
+			return file, err
+		}
+		out.Until, f.files = restored.Backup, cfg.Dir
+	}
+	g, l, err := f.best(ctx, links)
+	if file != nil && (errors.Is(err, casework.NotFound) || err == nil && was.includes(g.last().position(), nil)) {
+		return file, nil
+	}
+	if err != nil {
+		return file, err
+	}
+	if file != nil {
+		f.files = f.shelf.dir
+		if err := file.Discard(f.files); err != nil {
+			return nil, err
+		}
+	}
+	kept, err := f.forStore(ctx, g, l)
+	if err != nil {
+		return nil, err
+	}
+	node, lacking, err := folder.Replay(ctx, cfg, kept, recovery)
+	if err != nil {
+		return nil, err
+	}
+	out.Until, out.Lacking = kept.Made, lacking
+	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
+		out.Sources = append(out.Sources, *f.sources[code])
+	}
+	return node, node.SaveSetting(ctx, chainRow, chain{position: g.last().position()})
+}
+
+// admit returns new keys of the balai that the officers have admitted. They are on the disk before the
+// request leaves, because an invitation serves once.
+func admit(ctx context.Context, cfg folder.Config, r Restoring, dir string) (a member.Applicant, err error) {
+	recipient, err := store.RecipientOf(r.Recovery)
+	if err != nil {
+		return a, err
+	}
+	path := filepath.Join(dir, applicantFile)
+	if sealed, err := os.ReadFile(path); err == nil {
+		if text, err := store.Unseal(r.Recovery, sealed); err == nil {
+			_ = json.Unmarshal(text, &a) // then it asks anew
+		}
+	}
+	if a.ID.Invitation != r.Invitation || r.Invitation == "" {
+		if a, err = member.NewApplicant(cfg, r.Invitation); err != nil {
+			return a, err
+		}
+		text, _ := json.Marshal(a) // as the store writes it
+		sealed, err := store.SealFor(recipient, text)
+		if err == nil {
+			_, err = store.Unseal(r.Recovery, sealed) // the public half would do until here
+		}
+		if err == nil {
+			err = errors.Join(os.MkdirAll(dir, 0o700), writeSynced(path, os.O_TRUNC, sealed))
+		}
+		if err != nil {
+			return a, err
+		}
+	}
+	if err := a.Apply(ctx, cfg, r.Waiting); err != nil {
+		return a, err
+	}
+	if r.Fetching != nil {
+		r.Fetching()
+	}
+	return a, nil
+}

@@ -1,0 +1,261 @@
+// Package keeping lets two other balai keep a sealed copy of this one, up to the last minute, keeps
+// theirs in turn, and brings a lost node back from them. DESIGN.md says who can do what.
+//
+//	chain.go   the store's commits become signed links and sealed pieces on a shelf
+//	lane.go    one keeper gets them, and proves each week that it has them
+//	keeper.go  this node as a keeper
+//	choice.go  who keeps this balai, and what people see of it
+//	fetch.go   an empty machine gets them back; restore.go makes a node of them
+package keeping
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/folder"
+)
+
+// Federation is what keeping needs of the other members. Package member has it.
+type Federation interface {
+	Line
+	// SigningKeys are those with which a balai signs or signed.
+	SigningKeys(casework.BalaiCode) []ed25519.PublicKey
+	// Admission is the event by which officers last admitted a balai; 0 for a founder.
+	Admission(casework.BalaiCode) uint64
+	// HasLeft reports whether a balai has left or was merged into another.
+	HasLeft(casework.BalaiCode) bool
+	// Incarnations is empty for a balai that is no member any more, and nil while that is not known.
+	Incarnations() map[casework.BalaiCode]string
+	LedgerBearsClockOut() bool
+	// StateKeeping tells all members; KeepingStatements is what they have told.
+	StateKeeping(body []byte) error
+	KeepingStatements() map[casework.BalaiCode][]byte
+}
+
+// A Service is both sides of keeping at one node.
+type Service struct {
+	folder     *folder.Folder
+	federation Federation
+	recovery   func() (string, error) // recipient of the recovery key; empty while there is none
+	every      time.Duration          // between batches; negative: this node takes no part
+	begun      time.Time
+
+	bell    chan struct{} // cut now
+	offer   atomic.Pointer[offer]
+	sure    atomic.Bool   // a keeper has said that this node lacks nothing
+	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
+	goOn    atomic.Bool   // the head has given up what the keepers have beyond this node
+	failing atomic.Bool   // the last cut failed
+	noes    noes
+
+	laneMu sync.Mutex // guards lanes
+	lanes  map[casework.BalaiCode]*lane
+
+	wardMu sync.Mutex // guards wards
+	wards  map[casework.BalaiCode]*ward
+
+	rowMu  sync.Mutex // held while a row is read and written again, and guards stated
+	stated []byte
+}
+
+// New returns a service that answers other balai, and sends nothing before Run.
+func New(f *folder.Folder, federation Federation, recovery func() (string, error)) *Service {
+	s := &Service{
+		folder: f, federation: federation, recovery: recovery, every: cmp.Or(f.Config.Tuning.KeepEvery, time.Minute), begun: time.Now(),
+		bell: make(chan struct{}, 1), noes: noes{bell: make(chan struct{}, 1)},
+		lanes: map[casework.BalaiCode]*lane{}, wards: map[casework.BalaiCode]*ward{},
+	}
+	if s.every > 0 {
+		f.DB.Watch(s.noes.wrote)
+	}
+	return s
+}
+
+func ring(bell chan struct{}) {
+	select {
+	case bell <- struct{}{}:
+	default:
+	}
+}
+
+// Run cuts and sends at fixed times, and at once after a "no", until ctx ends.
+func (s *Service) Run(ctx context.Context) {
+	if s.every < 0 {
+		return
+	}
+	var all sync.WaitGroup
+	defer all.Wait()
+	all.Go(func() { s.watchNoes(ctx) })
+	all.Go(func() { s.repeat(ctx, min(s.every, 5*time.Second), s.look) })
+	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
+	tick := time.NewTicker(s.every)
+	defer tick.Stop()
+	var c *cutter
+	for {
+		var err error
+		c, err = s.step(ctx, c, &all)
+		if s.failing.Swap(err != nil) != (err != nil) && err != nil && ctx.Err() == nil {
+			s.folder.Log.Error("no copy for the keepers could be made", "err", err)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		case <-s.bell:
+		}
+	}
+}
+
+func (s *Service) repeat(ctx context.Context, every time.Duration, do func()) {
+	for tick := time.NewTicker(every); ; {
+		do()
+		select {
+		case <-ctx.Done():
+			tick.Stop()
+			return
+		case <-tick.C:
+		}
+	}
+}
+
+// look keeps this node's statement true, and begins soon after a recovery key and a keeper are there.
+func (s *Service) look() {
+	s.state()
+	if s.offer.Load() != nil || s.failing.Load() || len(s.candidates()) == 0 {
+		return
+	}
+	if recovery, _ := s.recovery(); recovery != "" { // step reports an error
+		ring(s.bell)
+	}
+}
+
+func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cutter, error) {
+	recovery, err := s.recovery()
+	if err != nil {
+		return c, err
+	}
+	if recovery == "" || s.folder.Config.NoCases {
+		return nil, s.folder.DB.ForgetChanges(ctx)
+	}
+	keepers, err := s.settle(ctx)
+	if len(keepers) == 0 && err == nil { // a shelf that nobody renews would outlive erasures
+		s.offer.Store(nil)
+		s.openLanes(ctx, nil, all)
+		return nil, errors.Join(s.folder.DB.ForgetChanges(ctx), os.RemoveAll(filepath.Join(s.folder.Config.Dir, ownFolder)))
+	}
+	if err == nil && c == nil {
+		c, err = openCutter(s.folder)
+	}
+	if err != nil {
+		return c, err
+	}
+	err = s.cut(ctx, c, recovery)
+	s.openLanes(ctx, keepers, all)
+	return c, err
+}
+
+func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
+	before, rank, goOn := c.chain, s.rank.Swap(0), s.goOn.Swap(false)
+	if goOn { // all that ranks lower counts as past
+		c.chain.Past, c.chain.Chain, c.chain.Raft, c.named = nil, 0, s.folder.ID.Raft.String(), nil
+		for _, l := range s.allLanes() {
+			rank = max(rank, l.state().rank+1)
+		}
+	}
+	c.chain.Unsure = c.chain.Unsure && !goOn && !s.sure.Load()
+	if err := c.cut(ctx, recovery, quietTicks*s.every, rank); err != nil {
+		s.rank.CompareAndSwap(0, rank)
+		return err
+	}
+	if c.chain.Base == before.Base && c.chain.N == before.N && s.offer.Load() != nil {
+		return nil
+	}
+	var err error
+	if c.chain.Base != before.Base || c.chain.N%64 == 0 {
+		err = c.tidy()
+	}
+	if o, ok := c.offer(); ok {
+		s.offer.Store(o)
+	}
+	return err
+}
+
+// breakChain asks for a new chain, unless o is out of date anyway.
+func (s *Service) breakChain(o *offer, rank uint64) {
+	if s.offer.Load().isOf(o) {
+		s.rank.Store(rank)
+	}
+}
+
+// newest returns the present offer, or o if there is none.
+func (s *Service) newest(o *offer) *offer { return cmp.Or(s.offer.Load(), o) }
+
+// isSure reports whether o may go to a keeper that has nothing newer. A restored node first hears one that
+// had its copy: else a third balai would get the old state, and a later restore would prefer that.
+func (s *Service) isSure(o *offer) bool {
+	if !o.Unsure || s.sure.Load() {
+		return true
+	}
+	newer := slices.ContainsFunc(s.allLanes(), func(l *lane) bool { return l.state().newer })
+	return !newer && time.Since(s.begun) > 2*s.every && s.holdersAreEmpty()
+}
+
+// holdersAreEmpty reports whether all who say that they keep this balai have answered, and have nothing whole.
+func (s *Service) holdersAreEmpty() bool {
+	holders, lanes := s.statedKeepersOf(s.folder.ID.Balai()), s.allLanes()
+	return !slices.ContainsFunc(holders, func(code casework.BalaiCode) bool {
+		return !slices.ContainsFunc(lanes, func(l *lane) bool { return l.keeper == code && l.state().heard })
+	})
+}
+
+// isKeptElsewhere reports whether all present keepers have rows and documents.
+func (s *Service) isKeptElsewhere() bool {
+	o := s.offer.Load()
+	return o != nil && !slices.ContainsFunc(s.allLanes(), func(l *lane) bool {
+		state := l.state()
+		return !state.former && (state.whole.Chain != o.Chain || state.documents > 0 || state.trouble != "")
+	})
+}
+
+// openLanes gives a lane to each keeper and to whoever still says that it is one, and wakes them.
+func (s *Service) openLanes(ctx context.Context, keepers []casework.BalaiCode, all *sync.WaitGroup) {
+	wanted := slices.Concat(keepers, s.statedKeepersOf(s.folder.ID.Balai()))
+	s.laneMu.Lock()
+	defer s.laneMu.Unlock()
+	for _, code := range wanted {
+		l, former := s.lanes[code], !slices.Contains(keepers, code)
+		if l == nil {
+			ctx, stop := context.WithCancel(ctx)
+			l = &lane{service: s, keeper: code, bell: make(chan struct{}, 1), stop: stop, laneState: laneState{former: former, worked: time.Now()}}
+			s.lanes[code] = l
+			all.Go(func() { l.run(ctx) })
+		}
+		l.note(func(state *laneState) { state.former = former })
+		ring(l.bell)
+	}
+	for code, l := range s.lanes {
+		if !slices.Contains(wanted, code) {
+			l.stop()
+			delete(s.lanes, code)
+		}
+	}
+}
+
+func (s *Service) allLanes() (all []*lane) {
+	s.laneMu.Lock()
+	defer s.laneMu.Unlock()
+	for _, l := range s.lanes {
+		all = append(all, l)
+	}
+	slices.SortFunc(all, func(a, b *lane) int { return cmp.Compare(a.keeper, b.keeper) })
+	return all
+}

@@ -1,0 +1,268 @@
+package keeping
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// A shelf is a folder with the links and pieces of one balai: at a keeper, at the balai itself, or at the
+// machine that fetches them. The file "links" has one record a line. A file in "pieces" ends with the
+// SHA-256 of what comes before, so that damage shows. Its user guards records and used.
+type shelf struct {
+	dir     string
+	records []record
+	used    int64 // bytes of pieces
+}
+
+// A record is a link, and what its keeper knew when it came.
+type record struct {
+	since    time.Time // its term runs from then
+	admitted uint64    // the event by which officers had last admitted its balai
+	link
+}
+
+type storedRecord struct {
+	Signed   []byte    `json:"link"`
+	Since    time.Time `json:"since"`
+	Admitted uint64    `json:"admitted,omitempty"`
+}
+
+const (
+	linksFile    = "links"
+	piecesFolder = "pieces"
+	partSuffix   = ".part"
+	fileCost     = 4 << 10        // bytes that a file takes beyond its content, at most
+	unnamedFor   = 24 * time.Hour // a piece may wait so long for its link
+)
+
+var errDamaged = errors.New("keeping: a piece is not what it was")
+
+func openShelf(dir string) (*shelf, error) {
+	s := &shelf{dir: dir}
+	if err := os.MkdirAll(filepath.Join(dir, piecesFolder), 0o700); err != nil {
+		return nil, err
+	}
+	text, err := os.ReadFile(filepath.Join(dir, linksFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	for line := range bytes.Lines(text) { // one that a power cut tore was never acknowledged
+		var r storedRecord
+		if json.Unmarshal(line, &r) != nil {
+			continue
+		}
+		if l, err := decodeLink(r.Signed); err == nil {
+			s.records = append(s.records, record{r.Since, r.Admitted, l})
+		}
+	}
+	return s, s.sweep(func(string, time.Time) bool { return true })
+}
+
+func (s *shelf) links() []link {
+	all := make([]link, len(s.records))
+	for i, r := range s.records {
+		all[i] = r.link
+	}
+	return all
+}
+
+func (s *shelf) find(n name) (record, bool) {
+	for _, r := range slices.Backward(s.records) {
+		if r.name == n {
+			return r, true
+		}
+	}
+	return record{}, false
+}
+
+func encodeRecords(records ...record) (text []byte) {
+	for _, r := range records {
+		line, _ := json.Marshal(storedRecord{r.signed, r.since, r.admitted}) // of bytes, a time and a number
+		text = append(append(text, '\n'), line...)
+	}
+	return text
+}
+
+// add keeps a link durably.
+func (s *shelf) add(r record) error {
+	if err := writeSynced(filepath.Join(s.dir, linksFile), os.O_APPEND, encodeRecords(r)); err != nil {
+		return err
+	}
+	if s.records = append(s.records, r); r.Base { // the file may be new
+		return errors.Join(syncPath(s.dir), syncPath(filepath.Dir(s.dir)))
+	}
+	return nil
+}
+
+// keepOnly throws all other links away, and then the pieces that only they named.
+func (s *shelf) keepOnly(links map[name]bool, pieces map[string]bool, now time.Time) error {
+	records := slices.DeleteFunc(slices.Clone(s.records), func(r record) bool { return !links[r.name] })
+	if path := filepath.Join(s.dir, linksFile); len(records) < len(s.records) {
+		if err := writeSynced(path+partSuffix, os.O_TRUNC, encodeRecords(records...)); err != nil {
+			return err
+		}
+		if err := errors.Join(os.Rename(path+partSuffix, path), syncPath(s.dir)); err != nil {
+			return err
+		}
+		s.records = records
+	}
+	return s.sweep(func(file string, written time.Time) bool {
+		return pieces[strings.TrimSuffix(file, partSuffix)] || casework.Since(now, written) < unnamedFor
+	})
+}
+
+// sweep removes the files that keep does not want, and counts the others.
+func (s *shelf) sweep(keep func(file string, written time.Time) bool) error {
+	entries, err := os.ReadDir(filepath.Join(s.dir, piecesFolder))
+	s.used = 0
+	for _, r := range s.records {
+		s.used += int64(len(r.signed))
+	}
+	for _, e := range entries {
+		switch info, gone := e.Info(); {
+		case gone != nil:
+		case keep(e.Name(), info.ModTime()):
+			s.used += info.Size() + fileCost
+		default:
+			err = errors.Join(err, os.Remove(filepath.Join(s.dir, piecesFolder, e.Name())))
+		}
+	}
+	return err
+}
+
+func (s *shelf) path(n name) string { return filepath.Join(s.dir, piecesFolder, n.String()) }
+
+func (s *shelf) has(n name) bool {
+	_, err := os.Stat(s.path(n))
+	return err == nil
+}
+
+// put keeps a piece without a sync: for those of which the loss is noticed and mended.
+func (s *shelf) put(content []byte) (name, error) {
+	sum := sha256.Sum256(content)
+	n := name(sum[:16])
+	return n, os.WriteFile(s.path(n), slices.Concat(content, sum[:]), 0o600)
+}
+
+// received is how much of a piece has come that is not whole yet.
+func (s *shelf) received(n name) int64 {
+	if info, err := os.Stat(s.path(n) + partSuffix); err == nil {
+		return info.Size()
+	}
+	return 0
+}
+
+// extend adds to a piece that is not whole yet.
+func (s *shelf) extend(n name, data []byte) error {
+	f, err := os.OpenFile(s.path(n)+partSuffix, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(data)
+	return errors.Join(err, f.Close())
+}
+
+// finish makes a piece whole if its SHA-256 begins with digest or that is zero, and else throws it
+// away. Its name is durable after syncPieces.
+func (s *shelf) finish(n, digest name) error {
+	part := s.path(n) + partSuffix
+	f, err := os.Open(part)
+	if err != nil {
+		return err
+	}
+	sum, err := digestOf(f)
+	if err = errors.Join(err, f.Close()); err != nil {
+		return err
+	}
+	if digest != (name{}) && name(sum[:16]) != digest {
+		return errors.Join(errDamaged, os.Remove(part))
+	}
+	if err := writeSynced(part, os.O_APPEND, sum); err != nil {
+		return errors.Join(err, os.Remove(part))
+	}
+	return os.Rename(part, s.path(n))
+}
+
+func (s *shelf) syncPieces() error { return syncPath(filepath.Join(s.dir, piecesFolder)) }
+
+// open returns the content of a piece, unchecked.
+func (s *shelf) open(n name) (*io.SectionReader, io.Closer, error) {
+	f, err := os.Open(s.path(n))
+	if err != nil {
+		return nil, nil, err
+	}
+	info, err := f.Stat()
+	if err != nil {
+		return nil, nil, errors.Join(err, f.Close())
+	}
+	return io.NewSectionReader(f, 0, max(0, info.Size()-sha256.Size)), f, nil
+}
+
+// read returns a piece that is no document, checked by its name.
+func (s *shelf) read(n name) ([]byte, error) {
+	b, err := os.ReadFile(s.path(n))
+	if err != nil {
+		return nil, err
+	}
+	if b = b[:max(0, len(b)-sha256.Size)]; nameOf(b) != n {
+		return nil, errDamaged
+	}
+	return b, nil
+}
+
+// sound reports whether a piece is there and as it came.
+func (s *shelf) sound(n name) bool {
+	content, file, err := s.open(n)
+	if err != nil {
+		return false
+	}
+	defer file.Close() //nolint:errcheck // it was only read
+	sum, err := digestOf(content)
+	whole, _, size := content.Outer()
+	stored := make([]byte, sha256.Size)
+	_, also := whole.ReadAt(stored, size)
+	return err == nil && also == nil && bytes.Equal(sum, stored)
+}
+
+func (s *shelf) listOf(base link) (list, error) {
+	b, err := s.read(base.Body)
+	if err != nil {
+		return list{}, fmt.Errorf("the list of a base: %w", err)
+	}
+	return decodeList(b)
+}
+
+func digestOf(r io.Reader) ([]byte, error) {
+	hash := sha256.New()
+	_, err := io.Copy(hash, r)
+	return hash.Sum(nil), err
+}
+
+func writeSynced(path string, mode int, data []byte) error {
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|mode, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(data)
+	return errors.Join(err, f.Sync(), f.Close())
+}
+
+func syncPath(path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Sync(), f.Close())
+}

@@ -1,0 +1,231 @@
+package keeping
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"io"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/folder"
+	"serasi/node/health"
+	"serasi/node/member"
+	"serasi/node/nodetest/wait"
+	"serasi/node/store"
+	"serasi/node/vault"
+	"serasi/replication/ledger"
+)
+
+func TestMain(m *testing.M) { wait.Main(m) }
+
+// A world is three balai with real folders. Their federation is a map, and their lines are calls. MGL is kept.
+type world struct {
+	t                   testing.TB
+	recipient, recovery string
+	ahead               atomic.Int64 // all clocks
+	tick                time.Duration
+
+	mu       sync.Mutex // guards what follows
+	balai    map[casework.BalaiCode]*balai
+	said     map[casework.BalaiCode][]byte
+	admitted uint64                     // of MGL
+	bytes    map[casework.BalaiCode]int // between MGL and each keeper, both ways
+	tamper   func(keeper casework.BalaiCode, r request, answer []byte) ([]byte, error)
+}
+
+type balai struct {
+	*world
+	*Service
+	code casework.BalaiCode
+	cfg  folder.Config
+	key  ed25519.PublicKey
+	stop func()
+}
+
+func newWorld(t testing.TB, every time.Duration) *world {
+	w := &world{t: t, tick: every, balai: map[casework.BalaiCode]*balai{}, said: map[casework.BalaiCode][]byte{}, bytes: map[casework.BalaiCode]int{}}
+	var err error
+	w.recipient, w.recovery, err = store.RecoveryKey()
+	w.must(err)
+	for _, code := range []casework.BalaiCode{"SRK", "GWA", "MGL"} {
+		b := &balai{world: w, code: code, cfg: w.config()}
+		f, err := folder.Create(b.cfg)
+		w.must(err)
+		id, err := member.NewIdentity(ledger.NodeID(code), "WIB", "127.0.0.1:1", time.Now())
+		w.must(errors.Join(err, f.SaveIdentity(t.Context(), id), f.Close()))
+		b.key = id.PublicKey()
+		b.start()
+	}
+	return w
+}
+
+func (w *world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *world) config() folder.Config {
+	root := filepath.Join(w.t.TempDir(), "root")
+	w.must(vault.NewFile(root))
+	return folder.Config{Dir: w.t.TempDir(), Key: "file:" + root, Tuning: folder.Tuning{
+		MinFree: 1, KeepEvery: w.tick, ClockOffset: func() time.Duration { return time.Duration(w.ahead.Load()) },
+	}}
+}
+
+func (w *world) of(code casework.BalaiCode) *balai {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.balai[code]
+}
+
+func (w *world) change(f func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	f()
+}
+
+func (old *balai) start() *balai {
+	b := &balai{world: old.world, code: old.code, cfg: old.cfg, key: old.key}
+	f, err := folder.Open(b.cfg, nil)
+	b.must(err)
+	b.Service = New(f, b, func() (string, error) { return map[casework.BalaiCode]string{"MGL": b.recipient}[b.code], nil })
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	b.stop = sync.OnceFunc(func() { cancel(); running.Wait(); b.must(f.Close()) })
+	b.t.Cleanup(b.stop)
+	b.change(func() { b.balai[b.code] = b })
+	running.Go(func() { b.Run(ctx) })
+	return b
+}
+
+func (b *balai) AskKeeper(ctx context.Context, keeper casework.BalaiCode, message []byte) ([]byte, error) {
+	var r request
+	_, _ = decodeMessage(message, &r)
+	answer, err := b.of(keeper).Answer(ctx, b.code, message)
+	b.mu.Lock()
+	b.bytes[keeper] += len(message) + len(answer)
+	tamper := b.tamper
+	b.mu.Unlock()
+	if tamper != nil && err == nil {
+		return tamper(keeper, r, answer)
+	}
+	return answer, err
+}
+
+func (w *world) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey {
+	return []ed25519.PublicKey{w.of(code).key}
+}
+
+func (w *world) Admission(casework.BalaiCode) uint64 {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.admitted
+}
+
+func (*world) HasLeft(casework.BalaiCode) bool             { return false }
+func (*world) Incarnations() map[casework.BalaiCode]string { return nil }
+func (*world) LedgerBearsClockOut() bool                   { return true }
+
+func (b *balai) StateKeeping(body []byte) error {
+	b.change(func() { b.said[b.code] = body })
+	return nil
+}
+
+func (w *world) KeepingStatements() map[casework.BalaiCode][]byte {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return maps.Clone(w.said)
+}
+
+func (w *world) until(what string, yes func() bool) {
+	w.t.Helper()
+	for patience := wait.Patience(time.Minute); !yes(); {
+		if !patience.Rest(0, 5*time.Millisecond) {
+			w.t.Fatalf("gave up waiting for %s: %+v", what, w.of("MGL").view())
+		}
+	}
+}
+
+// waitKept waits until both keepers have what was written so far, with the documents that the budget allows.
+func (b *balai) waitKept() {
+	b.t.Helper()
+	b.write("mark", "tanda") // so that a batch comes
+	now := b.folder.Clock().Truncate(time.Millisecond)
+	b.until("the keepers", func() bool {
+		all := b.view().Keepers
+		if len(all) == 2 && !slices.ContainsFunc(all, func(k health.Keeper) bool { return !k.Until.After(now) || k.Documents > 0 }) {
+			return true
+		}
+		if o := b.offer.Load(); o == nil || !o.madeAfter(now) {
+			b.write("mark", "tanda")
+			ring(b.bell)
+		}
+		return false
+	})
+}
+
+func (o *offer) madeAfter(t time.Time) bool {
+	return o.base.made().After(t) || len(o.batches) > 0 && o.batches[len(o.batches)-1].made().After(t)
+}
+
+func (b *balai) write(owner, text string) {
+	b.t.Helper()
+	b.must(b.folder.DB.Update(context.Background(), func(tx casework.Tx) error { return tx.Put(table.Notes, owner, "note", text) }))
+}
+
+func (b *balai) attach(owner, content string) string {
+	b.t.Helper()
+	blob, _, _, err := b.folder.DB.PutBlob(context.Background(), owner, strings.NewReader(content))
+	b.must(err)
+	b.write(owner, "dengan dokumen")
+	return blob
+}
+
+// burn stops MGL, has the officers admit it anew, and restores it from its keepers into a folder that it returns.
+func (w *world) burn() (*folder.Folder, Restored, error) {
+	mgl := w.of("MGL")
+	mgl.stop()
+	w.change(func() { w.admitted++ })
+	return w.fetch()
+}
+
+func (w *world) fetch() (*folder.Folder, Restored, error) {
+	cfg, out := w.config(), Restored{}
+	f := &fetch{line: w.of("MGL"), balai: "MGL", rest: time.Millisecond}
+	var err error
+	f.shelf, err = openShelf(filepath.Join(cfg.Dir, FetchedFolder))
+	w.must(err)
+	links, err := f.find(w.t.Context(), []casework.BalaiCode{"GWA", "SRK"}, 0)
+	w.must(err)
+	back, err := f.newest(w.t.Context(), cfg, w.recovery, links, nil, &out)
+	if err == nil {
+		w.t.Cleanup(func() { back.Close() })
+	}
+	return back, out, err
+}
+
+func noteOf(f *folder.Folder, owner string) (text string) {
+	f.DB.View(func(tx casework.Tx) error { _, err := tx.Get(table.Notes, owner, "note", &text); return err })
+	return text
+}
+
+func documentOf(f *folder.Folder, owner, blob string) string {
+	r, err := f.DB.OpenBlob(owner, blob)
+	if err != nil {
+		return ""
+	}
+	defer r.Close()
+	content, _ := io.ReadAll(r)
+	return string(content)
+}

@@ -1,0 +1,102 @@
+package nodetest
+
+import (
+	"bytes"
+	"net/http"
+	"slices"
+	"time"
+
+	"serasi/node"
+	"serasi/node/client"
+	"serasi/node/health"
+	"serasi/node/vault"
+)
+
+// Keeping has the balai keep each other's copies, with a batch at each tick. Other tests have that off.
+func Keeping(tick time.Duration) func(*node.Config) {
+	return func(c *node.Config) { c.Tuning.KeepEvery = tick }
+}
+
+// Keepers says how a balai is kept; nothing if it cannot be asked now.
+func (b *Balai) Keepers() (k health.Keepers) {
+	_ = b.Do("admin", http.MethodGet, "/keepers", nil, &k)
+	return k
+}
+
+// BackupAgain is Backup for the recovery key of an earlier one.
+func (b *Balai) BackupAgain(first Saved) Saved {
+	b.c.T.Helper()
+	papers := b.c.acknowledged()
+	file, err := client.ReadAll(b.As("admin").Backup(b.c.T.Context(), client.BackupInput{}))
+	b.require("make a backup", err)
+	return Saved{file: file, identity: first.identity, papers: papers}
+}
+
+// Now is the clock of a balai.
+func (b *Balai) Now() time.Time { return time.Now().Add(time.Duration(b.clockOffset.Load())) }
+
+// WaitKept waits until both keepers have all that was written so far.
+func (b *Balai) WaitKept() {
+	b.c.T.Helper()
+	now := b.Now()
+	b.c.WaitFor("the keepers of "+b.Code+" to have all", func() bool {
+		all := b.Keepers().Keepers
+		return len(all) == 2 && !slices.ContainsFunc(all, func(k health.Keeper) bool {
+			return !k.Until.After(now) || k.Documents > 0 || k.Trouble != ""
+		})
+	})
+}
+
+// A Mark is a moment in a test: what was acknowledged before it must outlive a fire.
+type Mark int
+
+// Mark returns the present moment.
+func (c *Cluster) Mark() Mark { return Mark(c.acknowledged()) }
+
+// A Comeback says how a balai returns to an empty machine.
+type Comeback struct {
+	Key      Saved  // the backup whose recovery key is in the safe
+	WithFile bool   // somebody also has that file
+	FileOnly bool   //
+	Inviter  *Balai // nil: there is no invitation
+	Kept     Mark   // Check goes on asking for what was acknowledged before
+}
+
+// ComeBack restores a stopped balai into a new folder, and has the officer approve if that is asked.
+// The next Start calls PassReview.
+func (b *Balai) ComeBack(how Comeback) (got node.Restored, err error) {
+	b.c.T.Helper()
+	b.newHome()
+	root := b.Dir + ".root"
+	if err := vault.NewFile(root); err != nil {
+		b.c.T.Fatal(err)
+	}
+	b.config.Key = "file:" + root
+	r := node.Restoring{Recovery: how.Key.identity, FileOnly: how.FileOnly}
+	if how.WithFile {
+		r.File = bytes.NewReader(how.Key.file)
+	}
+	if how.Inviter != nil {
+		r.Invitation, r.Waiting = b.invitation(how.Inviter), func(print string) { b.approveAnew(how.Inviter, print) }
+	}
+	if got, err = node.RestoreNewest(b.c.T.Context(), b.config, r); err == nil {
+		b.c.forget(b.Code, max(int(how.Kept), how.Key.papers))
+		b.review = true
+	}
+	return got, err
+}
+
+// approveAnew approves the new keys of a balai that does not run yet.
+func (b *Balai) approveAnew(inviter *Balai, print string) {
+	b.c.T.Helper()
+	var motion node.Motion
+	path := "/members/" + b.Code
+	inviter.Must("admin", http.MethodGet, path+"/motion?act=activate", nil, &motion)
+	if motion.Content != print {
+		b.c.T.Fatalf("officers see %s, the machine says %s", motion.Content, print)
+	}
+	b.c.WaitFor(b.Code+" to be approved", func() bool {
+		_ = inviter.Do("admin", http.MethodPost, path+"/approve", b.c.signature(motion), nil) // the ledger may answer late
+		return inviter.Do("admin", http.MethodGet, path+"/motion?act=activate", nil, nil) != nil
+	})
+}
