@@ -42,7 +42,12 @@ func TestNoCaseDiesWithADisk(t *testing.T) {
 	stillHolds := func() {
 		t.Helper()
 		mgl.Start()
-		mgl.WaitLevel()
+		c.WaitFor("MGL to be level", func() bool {
+			c.Revive() // it opens again if it finds another address
+			own, err := mgl.Status()
+			theirs, _ := srk.Status()
+			return err == nil && own.Ready && own.Ledger.Hash == theirs.Ledger.Hash
+		})
 		if _, err := mgl.Case(erased.ID); err == nil {
 			t.Error("an erased case is back")
 		}
