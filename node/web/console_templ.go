@@ -75,7 +75,7 @@ func membersBody(v *visit, f *ui.Form, list []membership.Member, w health.Watch,
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Hint(v.t("console.until")+" "+words.Time(ctx, invitation.Expires)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(v.t("console.until", "time", words.Time(ctx, invitation.Expires))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -312,7 +312,7 @@ func federationMember(v *visit, x membership.Member, w health.Watch) templ.Compo
 				}
 			}
 			if !x.Heard.IsZero() {
-				templ_7745c5c3_Err = ui.Soft("· "+v.t("console.signed")+" "+words.Time(ctx, x.Heard)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Soft("· "+v.t("console.signed", "time", words.Time(ctx, x.Heard))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -322,7 +322,7 @@ func federationMember(v *visit, x membership.Member, w health.Watch) templ.Compo
 				return templ_7745c5c3_Err
 			}
 			if x.Key != "" {
-				templ_7745c5c3_Err = ui.Hint(v.t("console.key")+" "+x.Key).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(v.t("console.key")+": "+x.Key).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

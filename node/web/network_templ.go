@@ -918,9 +918,9 @@ func ailmentSteps(v *visit, a health.Ailment) templ.Component {
 			}
 			if s.Phone != "" {
 				var templ_7745c5c3_Var35 string
-				templ_7745c5c3_Var35, templ_7745c5c3_Err = templ.JoinStringErrs(string(s.Balai) + ": " + v.t("network.call") + " ")
+				templ_7745c5c3_Var35, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("network.call", "balai", spokenBalai(s.Balai)) + " ")
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `network.templ`, Line: 188, Col: 56}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `network.templ`, Line: 188, Col: 62}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var35))
 				if templ_7745c5c3_Err != nil {
@@ -958,9 +958,9 @@ func ailmentSteps(v *visit, a health.Ailment) templ.Component {
 				}
 			} else {
 				var templ_7745c5c3_Var38 string
-				templ_7745c5c3_Var38, templ_7745c5c3_Err = templ.JoinStringErrs(string(s.Balai) + " " + v.t("network.nophone"))
+				templ_7745c5c3_Var38, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("network.nophone", "balai", spokenBalai(s.Balai)))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `network.templ`, Line: 191, Col: 52}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `network.templ`, Line: 191, Col: 59}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var38))
 				if templ_7745c5c3_Err != nil {
@@ -972,7 +972,7 @@ func ailmentSteps(v *visit, a health.Ailment) templ.Component {
 				}
 			}
 			if !s.Heard.IsZero() && len(a.Silent) > 1 {
-				templ_7745c5c3_Err = ui.Soft("· "+v.t("network.heard")+" "+words.Time(ctx, s.Heard)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Soft("· "+v.t("network.heard", "time", words.Time(ctx, s.Heard))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -1002,7 +1002,7 @@ func ailmentSteps(v *visit, a health.Ailment) templ.Component {
 			}
 		}
 		if a.Since.Before(a.At) {
-			templ_7745c5c3_Err = ui.Hint(v.t("console.since")+" "+words.Time(ctx, a.Since)+" · "+a.Evidence).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Hint(v.t("console.since", "time", words.Time(ctx, a.Since))+" · "+a.Evidence).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
