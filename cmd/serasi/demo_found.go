@@ -95,14 +95,17 @@ func (d *demo) firstBackup(ctx context.Context, n *demoNode) (recovery string, b
 	return recovery, backup, err
 }
 
-// keepEachOther gives the other balai their recovery keys. Each finds its keepers by itself.
+// keepEachOther gives the other balai their recovery keys. Each finds its keepers by itself. The last has
+// made no backup yet, so that /pantau has something to mend.
 func (d *demo) keepEachOther(ctx context.Context) error {
-	for _, n := range d.state.Nodes[1:] {
+	last := len(d.state.Nodes) - 1
+	for _, n := range d.state.Nodes[1:last] {
 		if err := d.backUp(ctx, n); err != nil {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
 	}
-	d.scene(d.state.Nodes[0].Code, head, "%s", d.t("tiap balai menitipkan salinan tersegel pada dua balai lain: /titipan", "each balai has two others keep a sealed copy: /titipan"))
+	d.scene(d.state.Nodes[0].Code, head, "%s", d.t("menitipkan salinan tersegel pada dua balai lain: /titipan", "has two other balai keep a sealed copy: /titipan"))
+	d.scene(d.state.Nodes[0].Code, admin, d.t("melihat bahwa %s belum punya cadangan: /pantau", "sees that %s has no backup yet: /pantau"), d.state.Nodes[last].Code)
 	return nil
 }
 
