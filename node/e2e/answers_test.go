@@ -90,8 +90,13 @@ var answers = []struct {
 	{"/daftar-tunggu", "waitlisted", "Daftar tunggu", func(p *tab) { p.date("expected", time.Now().AddDate(0, 0, 20)); p.submit() }},
 	{"/tanya", "asked", "Ada pertanyaan", func(p *tab) {
 		p.fill("pertanyaan", "apakah memakai kursi roda?")
-		p.leave(func() { p.hit(`document.querySelector(".opens[open] button.main")`, "ask") })
+		p.sendOpenAnswer()
 	}},
+}
+
+// sendOpenAnswer presses the button of the answer to an offer that is unfolded.
+func (p *tab) sendOpenAnswer() {
+	p.leave(func() { p.hit(`document.querySelector(".opens[open] button.main")`, "the open answer") })
 }
 
 // tenAtOnce is one letter for ten people, and an answer for each of them.

@@ -12,7 +12,7 @@ var referralPages = []pageRow{
 	{name: "handoff to answer", as: "head", at: "mgl", path: "/rujukan/{handoff}", says: "Terima"},
 	{name: "handoff of a worker", as: "worker", at: "mgl", path: "/rujukan/{handoff}", says: "Usulkan diterima"},
 	{name: "decline", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Alasan"},
-	{name: "decline, no reason", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.click("Tolak") }},
+	{name: "decline, no reason", as: "head", at: "mgl", path: "/rujukan/{handoff}/tolak", says: "Ada yang perlu diperbaiki", do: (*tab).sendOpenAnswer},
 	{name: "waiting list", as: "head", at: "mgl", path: "/rujukan/{handoff}/daftar-tunggu", says: "Baru ada tempat mulai"},
 	{name: "redirect", as: "head", at: "mgl", path: "/rujukan/{handoff}/alihkan", says: "Saran untuk pengirim"},
 	{name: "step not possible", as: "head", path: "/rujukan/{handoff}/serah-terima", says: "tidak mungkin lagi"},

@@ -16,7 +16,7 @@ import (
 func (s *Site) letterRoutes() {
 	s.page("GET /surat", (*visit).lettersPage, "listLetters", casework.Find)
 	s.page("POST /surat", (*visit).beginLetter, "beginLetter", casework.PrepareOffer, casework.PrepareAnswer)
-	s.page("GET /surat/baru", (*visit).lettersPage, "listLetters", casework.PrepareOffer, casework.PrepareAnswer)
+	s.page("GET /surat/baru", (*visit).lettersPage, "listLetters", casework.Find)
 	s.page("GET /surat/agenda", (*visit).letterRegisterPage, "letterRegister", casework.Find)
 	s.page("GET /surat/agenda.csv", (*visit).letterRegisterCSV, "letterRegisterCSV", casework.Find)
 	s.page("GET /surat/pengaturan", (*visit).letterSettingsPage, "letterSettings", casework.Find)
