@@ -4851,7 +4851,7 @@ type RequestPassing struct {
 // RestoreReview is the schema RestoreReview of the OpenAPI document.
 type RestoreReview struct {
 	Waits bool         `json:"waits"`           // Access is suspended until two people have gone through it
-	Cause string       `json:"cause,omitempty"` // backup, or copy
+	Cause string       `json:"cause,omitempty"` // backup, keepers, or copy
 	Known time.Time    `json:"known,omitzero"`  // The node knows nothing of the time from then until since; absent if not even that is known
 	Since time.Time    `json:"since,omitzero"`  // When access was suspended
 	First string       `json:"first,omitempty"` // Name of who has gone through it
