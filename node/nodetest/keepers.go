@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node"
+	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/vault"
@@ -99,4 +100,11 @@ func (b *Balai) approveAnew(inviter *Balai, print string) {
 		_ = inviter.Do("admin", http.MethodPost, path+"/approve", b.c.signature(motion), nil) // the ledger may answer late
 		return inviter.Do("admin", http.MethodGet, path+"/motion?act=activate", nil, nil) != nil
 	})
+}
+
+// Erased tells Check that a case was erased on purpose.
+func (c *Cluster) Erased(erased casework.Case) {
+	c.paperMu.Lock()
+	defer c.paperMu.Unlock()
+	c.papers = slices.DeleteFunc(slices.Clone(c.papers), func(p paper) bool { return p.of == erased.Handle })
 }

@@ -30,7 +30,7 @@ const (
 
 	maxBatch = 32 << 20          // bytes of text; more is a gap
 	maxPiece = maxBatch + maxRow // bytes of text
-	padStep  = 1 << 10
+	padStep  = 512
 )
 
 type pieceText []byte
@@ -137,7 +137,7 @@ func (db *DB) SealPiece(recipient string, text []byte) ([]byte, error) {
 	return SealFor(recipient, append(packed, make([]byte, padded(len(packed))-len(packed))...))
 }
 
-// padded rounds a size up to a whole KiB, and a large one to one of eight steps between two powers of two.
+// padded rounds a size up to 512 bytes, and a large one to one of eight steps between two powers of two.
 func padded(size int) int {
 	step := max(padStep, 1<<bits.Len(uint(size))>>4) //nolint:gosec // a length
 	return (size + step - 1) / step * step

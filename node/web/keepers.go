@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"slices"
+	"strconv"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -31,7 +32,8 @@ func (v *visit) showKeepers(f *ui.Form) error {
 		return err
 	}
 	if !f.Bad() {
-		ui.Fill(f, k.KeeperChoice, "limitGB", "budgetMB")
+		f.Set("limitGB", strconv.Itoa(k.LimitGB))
+		f.Set("budgetMB", strconv.Itoa(k.BudgetMB))
 		for i, code := range k.Chosen {
 			f.Set([]string{"chosen", "second"}[i], string(code))
 		}
@@ -45,16 +47,23 @@ func (v *visit) chooseKeepers() (err error) {
 	if f.Value("langkah") == "lepas" {
 		err = v.cfg.Keeping.GiveUpNewer(v.ctx, v.by)
 	} else {
-		choice := ui.Read[health.KeeperChoice](f, "limitGB", "budgetMB")
-		choice.Chosen = slices.Concat(ui.Chosen[casework.BalaiCode](f, "chosen"), ui.Chosen[casework.BalaiCode](f, "second"))
-		if !f.Bad() {
-			_, err = v.cfg.Keeping.ChooseKeepers(v.ctx, v.by, choice)
-		}
+		_, err = v.cfg.Keeping.ChooseKeepers(v.ctx, v.by, health.KeeperChoice{
+			Chosen:  []casework.BalaiCode{casework.BalaiCode(f.Value("chosen")), casework.BalaiCode(f.Value("second"))},
+			LimitGB: keeperAmount(f, "limitGB"), BudgetMB: keeperAmount(f, "budgetMB"),
+		})
 	}
-	if err != nil || f.Bad() {
+	if err != nil {
 		return v.showFaults(f, err, v.showKeepers)
 	}
 	return v.done(nil, keepersPath, v.t("keepers.saved"))
+}
+
+// keeperAmount is 0 for an empty field, and below that, which the room refuses, for what is no positive number.
+func keeperAmount(f *ui.Form, name string) int {
+	if n, _ := strconv.Atoi(f.Trim(name)); n > 0 || f.Trim(name) == "" {
+		return n
+	}
+	return -1
 }
 
 func (v *visit) keepersState() (ui.Setting, error) {

@@ -13,6 +13,7 @@ import (
 
 	"serasi/node"
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/nodetest"
 )
 
@@ -43,7 +44,7 @@ func TestWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
 	shelf := filepath.Join(c.Of("GWA").Dir, "kept", "MGL")
 	first, files := arrived(t, shelf, nil)
 
-	var typed int64
+	typed, before := int64(0), backupSize(t, mgl)
 	for i := range 200 {
 		text := prose(dice, 400)
 		mgl.Note(cases[dice.IntN(len(cases))], "progress", text)
@@ -54,6 +55,7 @@ func TestWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
 		mgl.WaitKept()
 	}
 	day, files := arrived(t, shelf, files)
+	fresh := backupSize(t, mgl) - before
 	for _, b := range c.Balai {
 		b.SetClock(28*24*time.Hour + time.Minute)
 	}
@@ -63,12 +65,22 @@ func TestWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
 		return len(all) == 2 && all[0].Proven.After(time.Now().Add(time.Hour))
 	})
 	base, _ := arrived(t, shelf, files)
-	const quiet = 96 * 1600 // an empty batch each quarter of an hour, with its link
+	const quiet = 96 * 1100 // an empty batch each quarter of an hour, with its link
 	cost := day + base + quiet
-	t.Logf("first copy %d bytes; typed and uploaded %d; batches and documents %d, next base %d, quiet %d: %d", first, typed, day, base, quiet, cost)
-	if cost > 2e6 {
-		t.Errorf("a day costs %d bytes", cost)
+	t.Logf("first copy %d bytes; typed and uploaded %d, new in a backup %d; batches and documents %d, next base %d, quiet %d: %d", first, typed, fresh, day, base, quiet, cost)
+	if cost > 2e6 || 10*cost > 13*fresh {
+		t.Errorf("a day with %d new bytes costs %d", fresh, cost)
 	}
+}
+
+// backupSize grows by what is new: rows as they are stored, and documents.
+func backupSize(t *testing.T, b *nodetest.Balai) int64 {
+	t.Helper()
+	file, err := client.ReadAll(b.As("admin").Backup(t.Context(), client.BackupInput{}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return int64(len(file))
 }
 
 // prose is text of 2,000 different words, which packs about as well as notes do.

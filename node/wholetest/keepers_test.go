@@ -34,6 +34,7 @@ func TestNoCaseDiesWithADisk(t *testing.T) {
 	mgl.Note(later.ID, "progress", "sudah bisa berjalan")
 	mgl.Document(later.ID, "other", "Surat dokter", strings.Repeat("hasil pemeriksaan ", 5000))
 	eraseCase(t, mgl, erased)
+	c.Erased(erased)
 	mgl.Must("admin", http.MethodPatch, "/users/"+string(budi), nodetest.At{Version: 1, Body: map[string]bool{"disabled": true}}, nil)
 	mgl.WaitKept()
 	kept := c.Mark()
@@ -42,12 +43,7 @@ func TestNoCaseDiesWithADisk(t *testing.T) {
 	stillHolds := func() {
 		t.Helper()
 		mgl.Start()
-		c.WaitFor("MGL to be level", func() bool {
-			c.Revive() // it opens again if it finds another address
-			own, err := mgl.Status()
-			theirs, _ := srk.Status()
-			return err == nil && own.Ready && own.Ledger.Hash == theirs.Ledger.Hash
-		})
+		mgl.WaitLevel()
 		if _, err := mgl.Case(erased.ID); err == nil {
 			t.Error("an erased case is back")
 		}
@@ -90,10 +86,10 @@ func TestNoCaseDiesWithADisk(t *testing.T) {
 	mgl.Stop()
 
 	t.Log("with an invitation the same file gets the rest")
+	mgl.SetClock(0)
 	if got, err = mgl.ComeBack(nodetest.Comeback{Key: old, WithFile: true, Inviter: srk, Kept: kept}); err != nil || len(got.Sources) != 2 {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
-	mgl.SetClock(0)
 	stillHolds()
 	c.Check()
 }
