@@ -241,7 +241,8 @@ func TestDocumentsKeepToBudgetAndLimitAndGoOnAfterACut(t *testing.T) {
 	w.change(func() {
 		clear(w.bytes)
 		w.tamper = func(_ casework.BalaiCode, r request, b []byte) ([]byte, error) {
-			if len(r.Chunks) == 1 && r.Chunks[0].Document != (name{}) && calls.Add(1)%9 == 0 {
+			// A cut after the budget is spent would leave the rest for the next day.
+			if len(r.Chunks) == 1 && r.Chunks[0].Document != (name{}) && r.Chunks[0].Offset < 800_000 && calls.Add(1)%9 == 0 {
 				return nil, casework.Unavailable.Because("the line is cut")
 			}
 			return b, nil
