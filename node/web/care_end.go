@@ -17,8 +17,8 @@ var endInputs = []careInput{
 	{name: "outcome", kind: inPick, list: "outcome", label: "outcome.all", codes: care.Outcomes, beside: true},
 	{name: "results", kind: inText, optional: true},
 	{name: "functioning", kind: inNumber, optional: true},
-	{name: "destination", kind: inLine},
-	{name: "with", kind: inLine, optional: true, beside: true, unfolded: true},
+	{name: "destination"},
+	{name: "with", optional: true, beside: true, unfolded: true},
 	{name: "papers", kind: inLines, optional: true},
 	{name: "after", kind: inText, optional: true, unfolded: true},
 	{name: "noAfter", kind: inText, optional: true, beside: true, unfolded: true},
@@ -63,10 +63,7 @@ func (v *visit) endCase() error {
 	if errors.Is(err, casework.Invalid) {
 		err = casework.Faulty(faultsAtField(casework.Faults(err), "papers")...)
 	}
-	if err != nil {
-		return v.showFaultsOrConflict(f, err, v.endPage)
-	}
-	return v.done(f, v.casePath(endingPlace), v.t("care.ending.done"))
+	return v.finishEdit(f, err, v.endPage, v.casePath(endingPlace), v.t("care.ending.done"))
 }
 
 // settlePage ends a case on the spot, the other main verb beside a handoff.
@@ -207,10 +204,7 @@ func (v *visit) saveCalendar() error {
 	if errors.Is(err, casework.Invalid) {
 		err = casework.Faulty(v.lineFaults(casework.Faults(err))...)
 	}
-	if err != nil {
-		return v.showFaultsOrConflict(f, err, v.calendarAgain)
-	}
-	return v.done(f, "/kalender", v.t("care.saved"))
+	return v.finishEdit(f, err, v.calendarAgain, "/kalender", v.t("care.saved"))
 }
 
 // lineFaults says of the faults in a list of holidays in which line they are.

@@ -16,7 +16,7 @@ import (
 
 // The kinds of a careInput.
 const (
-	inLine   = "line"
+	inLine   = "" // the usual one
 	inText   = "text"
 	inLines  = "lines" // one entry a line
 	inDay    = "day"
@@ -41,7 +41,7 @@ type careInput struct {
 	lines      int      // of a text; 3 if zero
 	optional   bool
 	shown      bool // in the list of records
-	names      bool // it is the title of its record in that list
+	names      bool // it is shown there as the title of its record
 	unfolded   bool // optional, but most people need it
 	beside     bool // in one row with the field before
 }
@@ -74,7 +74,7 @@ func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 	var out []ui.Option
 	switch in.kind {
 	case inUser:
-		return v.staffOptions()
+		return peopleOptions(v.colleagues(), v.t("care.lead"))
 	case inBed:
 		return v.bedOptions()
 	case inGoal:
@@ -86,7 +86,7 @@ func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 		}
 		return out
 	}
-	if in.optional {
+	if out = withBlank(v.t("care.choose"), nil); in.optional {
 		out = v.withEmpty(nil)
 	}
 	if in.list == "programme" {
@@ -226,16 +226,6 @@ func (v *visit) cell(in careInput, fields map[string]string) string {
 	return s
 }
 
-// withNone are the choices of a field, with an empty one where something must
-// be chosen and nothing has been.
-func (v *visit) withNone(in careInput, f care.File) []ui.Option {
-	out := v.inputOptions(in, f)
-	if in.kind == inPick && !in.optional {
-		out = withBlank(v.t("care.choose"), out)
-	}
-	return out
-}
-
 // conferenceRoles are what somebody may be at a conference.
 func (v *visit) conferenceRoles() []ui.Option {
 	return withBlank(v.t("care.choose"), v.options("care.role", care.ConferenceRoles...))
@@ -255,7 +245,7 @@ func (v *visit) pairLabel(inputs []careInput, name string) string {
 func inputRows(inputs []careInput) (first, folded [][]careInput) {
 	for _, in := range inputs {
 		rows := &first
-		if in.optional && !in.shown && !in.unfolded {
+		if in.optional && !in.shown && !in.names && !in.unfolded {
 			rows = &folded
 		}
 		if n := len(*rows); in.beside && n > 0 {
@@ -274,7 +264,7 @@ func (v *visit) recordLine(k careSheet, file care.File, r careRow) (title string
 	var details []string
 	for _, in := range k.inputs {
 		switch text := v.cell(in, fields); {
-		case !in.shown || fields[in.name] == "" || text == "":
+		case !in.shown && !in.names || fields[in.name] == "" || text == "":
 		case in.names:
 			title = text
 		case in.kind == inDay:

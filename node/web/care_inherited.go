@@ -100,5 +100,5 @@ func (v *visit) afterSaving(page string) string {
 // mayEndCase reports whether the visitor could send the record of termination now.
 func (v *visit) mayEndCase() bool {
 	f, err := v.fileWithWaits()
-	return err == nil && f.Can(casework.WriteCase) && f.Editable()
+	return err == nil && f.mayEdit()
 }

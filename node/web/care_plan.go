@@ -22,15 +22,15 @@ var goalInputs = []careInput{
 	{name: "kind", kind: inPick, label: "goal.kind", list: "goal.kind", codes: care.GoalKinds, optional: true},
 	{name: "indicator", kind: inText, optional: true},
 	{name: "component", kind: inPick, list: "component", codes: care.Components},
-	{name: "activity", kind: inLine, beside: true},
+	{name: "activity", beside: true},
 	{name: "base", kind: inPick, list: "base", codes: care.Bases},
 	{name: "lead", kind: inUser, optional: true},
-	{name: "partner", kind: inLine, optional: true, beside: true},
+	{name: "partner", optional: true, beside: true},
 	{name: "from", kind: inDay},
 	{name: "until", kind: inDay, beside: true},
 	{name: "sessions", kind: inNumber, optional: true, unfolded: true},
 	{name: "cost", kind: inNumber, optional: true},
-	{name: "funds", kind: inLine, optional: true, beside: true},
+	{name: "funds", optional: true, beside: true},
 }
 
 var resultInputs = []careInput{
@@ -58,10 +58,7 @@ func planBase(p care.PlanView) *care.Record[care.Plan] {
 }
 
 func baseVersion(p care.PlanView) uint64 {
-	if r := planBase(p); r != nil {
-		return r.Version
-	}
-	return 0
+	return cmp.Or(planBase(p), new(care.Record[care.Plan])).Version
 }
 
 // planForm is the form that sends a plan to be approved.
@@ -247,10 +244,7 @@ func (v *visit) saveResult() error {
 	if err == nil {
 		_, err = v.cfg.Care.EndGoal(v.ctx, v.by, v.caseID(), v.version(), row, said)
 	}
-	if err != nil {
-		return v.showFaultsOrConflict(f, err, v.resultPage)
-	}
-	return v.done(f, v.afterSaving("rencana"), v.t("care.saved"))
+	return v.finishEdit(f, err, v.resultPage, v.afterSaving("rencana"), v.t("care.saved"))
 }
 
 // span writes from when until when.

@@ -67,80 +67,51 @@ var sheets = []careSheet{
 		{name: "day", kind: inDay, shown: true},
 		{name: "goal", kind: inGoal, label: "service.goal", optional: true, unfolded: true},
 		{name: "component", kind: inPick, list: "component", codes: care.Components, shown: true},
-		{name: "activity", kind: inLine, shown: true, names: true, beside: true},
+		{name: "activity", names: true, beside: true},
 		{name: "base", kind: inPick, list: "base", codes: care.Bases, shown: true},
 		{name: "amount", kind: inNumber, optional: true},
-		{name: "unit", kind: inLine, optional: true, beside: true},
-		{name: "provider", kind: inLine, optional: true, shown: true, beside: true},
-		{name: "partner", kind: inLine, optional: true},
+		{name: "unit", optional: true, beside: true},
+		{name: "provider", optional: true, shown: true, beside: true},
+		{name: "partner", optional: true},
 		{name: "remark", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.Service] { return s.Services }, func(c care.Care) []care.Record[care.Service] { return c.Services }),
 
 	sheetOf("alat", "provisions", care.PartServices, []careInput{
 		{name: "kind", kind: inPick, label: "provision.kind", list: "provision", codes: care.ProvisionKinds, shown: true},
-		{name: "item", kind: inLine, shown: true, names: true, beside: true},
-		{
-			name:  "state",
-			kind:  inPick,
-			list:  "provision.state",
-			codes: slices.Concat(care.ProvisionStates(care.ProvisionAid), care.ProvisionStates(care.ProvisionTraining)),
-			shown: true,
-		},
+		{name: "item", names: true, beside: true},
+		{name: "state", kind: inPick, list: "provision.state", codes: slices.Concat(care.ProvisionStates(care.ProvisionAid), care.ProvisionStates(care.ProvisionTraining)), shown: true},
 		{name: "since", kind: inDay, shown: true},
 		{name: "asked", kind: inDay, optional: true},
 		{name: "goal", kind: inGoal, optional: true},
-		{name: "partner", kind: inLine, optional: true},
+		{name: "partner", optional: true},
 		{name: "remark", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.Provision] { return s.Provisions }, func(c care.Care) []care.Record[care.Provision] { return c.Provisions }),
 
 	sheetOf("adminduk", "civil", care.PartWelfare, []careInput{
-		{
-			name:  "kind",
-			kind:  inPick,
-			label: "civil.kind",
-			list:  "civil",
-			codes: care.CivilKinds,
-			shown: true,
-			names: true,
-		},
-		{
-			name:   "state",
-			kind:   inPick,
-			label:  "civil.state",
-			list:   "civil.state",
-			codes:  care.CivilStates,
-			shown:  true,
-			beside: true,
-		},
+		{name: "kind", kind: inPick, label: "civil.kind", list: "civil", codes: care.CivilKinds, names: true},
+		{name: "state", kind: inPick, label: "civil.state", list: "civil.state", codes: care.CivilStates, shown: true, beside: true},
 		{name: "since", kind: inDay, shown: true},
-		{name: "office", kind: inLine, optional: true, shown: true},
+		{name: "office", optional: true, shown: true},
 		{name: "remark", kind: inText, optional: true},
 	}, func(s care.Sheets) care.Sheet[care.CivilPaper] { return s.Civil }, func(c care.Care) []care.Record[care.CivilPaper] { return c.Civil }),
 
 	sheetOf("program", "programmes", care.PartWelfare, []careInput{
-		{name: "code", kind: inPick, list: "programme", codes: care.ProgrammeCodes, shown: true, names: true},
-		{name: "name", kind: inLine, label: "programme.name", optional: true, shown: true, names: true, beside: true},
-		{
-			name:  "state",
-			kind:  inPick,
-			label: "programme.state",
-			list:  "programme.state",
-			codes: care.ProgrammeStates,
-			shown: true,
-		},
+		{name: "code", kind: inPick, list: "programme", codes: care.ProgrammeCodes, names: true},
+		{name: "name", label: "programme.name", optional: true, names: true, beside: true},
+		{name: "state", kind: inPick, label: "programme.state", list: "programme.state", codes: care.ProgrammeStates, shown: true},
 		{name: "seen", kind: inDay, shown: true},
-		{name: "source", kind: inLine, optional: true, shown: true},
-		{name: "number", kind: inLine, optional: true},
+		{name: "source", optional: true, shown: true},
+		{name: "number", optional: true},
 		{name: "decile", kind: inNumber, optional: true, shown: true, beside: true},
 	}, func(s care.Sheets) care.Sheet[care.Programme] { return s.Programmes }, func(c care.Care) []care.Record[care.Programme] { return c.Programmes }),
 
 	sheetOf("pascalayanan", "visits", care.PartEnding, []careInput{
 		{name: "day", kind: inDay, shown: true},
-		{name: "way", kind: inPick, list: "way", codes: care.VisitWays, shown: true, names: true},
+		{name: "way", kind: inPick, list: "way", codes: care.VisitWays, names: true},
 		{name: "month", kind: inNumber, optional: true, shown: true},
 		{name: "condition", kind: inText, shown: true},
-		{name: "livesWith", kind: inLine, optional: true},
-		{name: "work", kind: inLine, optional: true, beside: true},
+		{name: "livesWith", optional: true},
+		{name: "work", optional: true, beside: true},
 		{name: "problems", kind: inText, optional: true},
 		{name: "next", kind: inText, optional: true},
 		{name: "died", kind: inDay, optional: true},
@@ -174,7 +145,7 @@ func sheetAt(path string) careSheet {
 func (s *Site) sheetRoutes(k careSheet) {
 	at := "/kasus/{id}/" + k.path
 	if k.path == "layanan" {
-		s.page("GET "+at, (*visit).servicesTabPage, recordLists+" getMedicines", casework.ReadCase)
+		s.page("GET "+at, unfilled((*visit).showServices), recordLists+" getMedicines", casework.ReadCase)
 	} else if k.part == care.PartMembers { // its address also gives the table
 		s.page("GET "+at, (*visit).householdPage, "listHouseholdMembers listHouseholdMembersCSV", casework.ReadCase)
 	} else {
@@ -252,10 +223,7 @@ func (v *visit) saveRecord(k careSheet) error {
 	if err == nil {
 		err = k.save(v, row, v.version(), f)
 	}
-	if err != nil {
-		return v.showFaultsOrConflict(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) })
-	}
-	return v.done(f, v.afterSaving(cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))
+	return v.finishEdit(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) }, v.afterSaving(cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))
 }
 
 // careFormProps are what a form about care is made of.

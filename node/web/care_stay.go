@@ -29,7 +29,7 @@ var (
 	}
 	awayInputs = []careInput{
 		{name: "kind", kind: inPick, label: "absence.kind", list: "absence", codes: care.AbsenceKinds},
-		{name: "where", kind: inLine, optional: true, unfolded: true, beside: true},
+		{name: "where", optional: true, unfolded: true, beside: true},
 		{name: "from", kind: inDay, label: "sincewhen"},
 	}
 	backInputs  = []careInput{{name: "day", kind: inDay}}
@@ -196,17 +196,9 @@ func (v *visit) limits(h care.House) string {
 }
 
 var houseInputs = []careInput{
-	{name: "name", kind: inLine, label: "house.name"},
-	{name: "site", kind: inLine, optional: true, unfolded: true, beside: true},
-	{
-		name:     "sex",
-		kind:     inPick,
-		label:    "house.sex",
-		list:     "house.sex",
-		codes:    []string{"L", "P"},
-		optional: true,
-		unfolded: true,
-	},
+	{name: "name", label: "house.name"},
+	{name: "site", optional: true, unfolded: true, beside: true},
+	{name: "sex", kind: inPick, label: "house.sex", list: "house.sex", codes: []string{"L", "P"}, optional: true, unfolded: true},
 	{name: "ageMin", kind: inNumber, optional: true, unfolded: true},
 	{name: "ageMax", kind: inNumber, optional: true, unfolded: true, beside: true},
 	{name: "beds", kind: inText, lines: 8},
@@ -297,10 +289,7 @@ func (v *visit) saveHouse() error {
 	if errors.Is(err, casework.Invalid) {
 		err = casework.Faulty(faultsAtField(casework.Faults(err), "beds")...)
 	}
-	if err != nil {
-		return v.showFaultsOrConflict(f, err, v.housePage)
-	}
-	return v.done(f, "/hunian", v.t("care.saved"))
+	return v.finishEdit(f, err, v.housePage, "/hunian", v.t("care.saved"))
 }
 
 // faultsAtField puts the faults of the entries of a field at the field itself.

@@ -13,10 +13,10 @@ import (
 )
 
 var taskInputs = []careInput{
-	{name: "what", kind: inLine},
+	{name: "what"},
 	{name: "due", kind: inDay},
 	{name: "at", kind: inTime, optional: true, unfolded: true},
-	{name: "place", kind: inLine, optional: true},
+	{name: "place", optional: true},
 	{name: "for", kind: inUser, optional: true},
 }
 
@@ -200,13 +200,9 @@ func (v *visit) addTask() error {
 }
 
 func (v *visit) finishTask() error {
-	if _, err := v.cfg.Care.FinishTask(v.ctx, v.by, v.caseID(), care.ID(v.part("row")), v.plain().Trim("result")); err != nil {
-		return err
-	}
-	if back := v.plain().Value("kembali"); back != "" {
-		return v.done(nil, localPath(back), v.t("care.task.done"))
-	}
-	return v.done(nil, casePath(v.caseID(), "tugas"), v.t("care.task.done"))
+	f := v.plain()
+	_, err := v.cfg.Care.FinishTask(v.ctx, v.by, v.caseID(), care.ID(v.part("row")), f.Trim("result"))
+	return v.pressed(err, localPath(cmp.Or(f.Value("kembali"), v.casePath("tugas"))), v.t("care.task.done"))
 }
 
 // doneTasks are those that were done, the last one first.

@@ -468,7 +468,7 @@ func careField(v *visit, f *ui.Form, in careInput, file care.File) templ.Compone
 				return templ_7745c5c3_Err
 			}
 		case inPick, inGoal, inUser, inBed:
-			templ_7745c5c3_Err = ui.Select(f, in.name, v.inputLabel(in), v.withNone(in, file), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, in.name, v.inputLabel(in), v.inputOptions(in, file), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -18,7 +18,7 @@ func (s *Site) caseAccessRoutes() {
 	s.leadsTo("GET /kasus/{id}/tim", "orang#tim", "listTeam", casework.ReadCase)
 	s.page("POST /kasus/{id}/tim", (*visit).addMember, "addMember", casework.Assign)
 	s.page("POST /kasus/{id}/tim/keluar", (*visit).dropMember, "dropMember", casework.Assign)
-	s.page("GET /kasus/{id}/darurat", (*visit).glassPage, OnlyForm, casework.BreakGlass)
+	s.page("GET /kasus/{id}/darurat", unfilled((*visit).showGlass), OnlyForm, casework.BreakGlass)
 	s.page("POST /kasus/{id}/darurat", (*visit).breakGlass, "breakGlass", casework.BreakGlass)
 	s.page("GET /kasus/{id}/rahasia", (*visit).loosenPage, "getCase", casework.GrantSecrecy)
 	s.page("POST /kasus/{id}/rahasia", (*visit).loosen, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
@@ -122,9 +122,6 @@ func (v *visit) dropMember() error {
 	return v.pressed(err, v.casePath("orang"), v.t("team.dropped"))
 }
 
-// glassPage asks why somebody must see a case that is not theirs.
-func (v *visit) glassPage() error { return v.showGlass(v.plain()) }
-
 func (v *visit) showGlass(f *ui.Form) error {
 	if !v.may(casework.BreakGlass) {
 		return casework.Forbidden.Because("your role may not do this")
@@ -149,18 +146,19 @@ func (v *visit) loosenPage() error {
 	if !v.may(casework.GrantSecrecy) {
 		return casework.Forbidden.Because("only the kepala balai may do this, and says why")
 	}
+	return v.showLoosen(v.plain())
+}
+
+func (v *visit) showLoosen(form *ui.Form) error {
 	f, err := v.file()
 	if err != nil {
 		return err
 	}
-	form := v.plain()
-	form.SetVersion(f.Case.Version)
-	ui.Fill(form, f.Case, "secrecy")
-	return v.showLoosen(form, f.Case)
-}
-
-func (v *visit) showLoosen(form *ui.Form, c casework.Case) error {
-	return v.show(ui.PageProps{Title: v.t("loosen.title"), Form: form}, loosenBody(v, form, c))
+	if !form.Bad() {
+		form.SetVersion(f.Case.Version)
+		ui.Fill(form, f.Case, "secrecy")
+	}
+	return v.show(ui.PageProps{Title: v.t("loosen.title"), Form: form}, loosenBody(v, form, f.Case))
 }
 
 func (v *visit) loosen() error {
@@ -170,15 +168,9 @@ func (v *visit) loosen() error {
 		Secrecy: &stays,
 		Why:     form.Trim("why"),
 	})
-	if v.markFaults(form, err) {
-		f, err := v.file()
-		if err != nil {
-			return err
-		}
-		return v.showLoosen(form, f.Case)
-	}
+
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showLoosen)
 	}
 	if v.isSecretToVisitor(c) {
 		return v.done(nil, "/rahasia", v.t("loosen.done"))
@@ -266,10 +258,6 @@ func (v *visit) noticePath(n access.Notice) string {
 	return "/pemberitahuan"
 }
 
-func (v *visit) groupChoices() []ui.Option {
-	return v.options("secrecy", stringsIn(casework.Secrecies)...)
-}
-
 // glassPath is where a page of a case that was refused can be opened in an
 // emergency, or "".
 func (v *visit) glassPath(kind casework.Kind) string {
@@ -279,10 +267,6 @@ func (v *visit) glassPath(kind casework.Kind) string {
 		return ""
 	}
 	return "/kasus/" + id + "/darurat"
-}
-
-func (v *visit) partOptions() []ui.Option {
-	return withBlank(v.t("team.choose"), v.options("teampart", access.TeamParts...))
 }
 
 func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {

@@ -465,7 +465,7 @@ func grantsBody(v *visit, f *ui.Form, page []access.Grant, next string, names ma
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Picks(f, "group", words.T(ctx, "grant.group"), v.groupChoices(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Picks(f, "group", words.T(ctx, "grant.group"), v.options("secrecy", stringsIn(casework.Secrecies)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

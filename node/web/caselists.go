@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/forms"
 	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -33,7 +32,7 @@ func (v *visit) sourceOptions(now string) []ui.Option {
 	if now != "" && !slices.Contains(all, now) {
 		all = append(all, now)
 	}
-	return withBlank(v.t("casefile.notsaid"), v.options("source", all...))
+	return v.withEmpty(v.options("source", all...))
 }
 
 // clusters are those of today.
@@ -46,7 +45,7 @@ func (v *visit) clusters() (out []ui.Option) {
 
 // clusterOptions are the clusters of today, and the one that stands there.
 func (v *visit) clusterOptions(now string) []ui.Option {
-	out := withBlank(v.t("casefile.notsaid"), v.clusters())
+	out := v.withEmpty(v.clusters())
 	if now != "" && !slices.ContainsFunc(out, func(o ui.Option) bool { return o.Value == now }) {
 		out = append(out, ui.Option{Value: now, Label: v.groups(report.ByCluster, now)})
 	}
@@ -62,10 +61,6 @@ func (v *visit) ppksOptions() (out []ui.Option) {
 		})
 	}
 	return out
-}
-
-func (v *visit) professionOptions() []ui.Option {
-	return withBlank(v.t("casefile.notsaid"), v.professions(forms.Signers))
 }
 
 func (v *visit) professions(codes []string) (out []ui.Option) {

@@ -260,10 +260,8 @@ func (v *visit) servicesInPlace() (templ.Component, error) {
 		return nil, err
 	}
 	work := sessionWork{records: true, thenToCase: true}
-	for _, g := range file.Plan.Current.Data.Goals {
-		if g.Outcome == "" {
-			work.goals = append(work.goals, caseload.BriefGoalOf(g, file.Care.Services, file.Today))
-		}
+	for _, g := range openGoals(file) {
+		work.goals = append(work.goals, caseload.BriefGoalOf(g, file.Care.Services, file.Today))
 	}
 	return nextServices(v, work), nil
 }

@@ -218,11 +218,8 @@ func (v *visit) editCase() error {
 		rebase(form, current.Version, v.say(err))
 		return v.showCaseForm(form, v.labelled(append([]difference{}, bothTexts(err)...)))
 	}
-	if v.markFaults(form, err) {
-		return v.showCaseForm(form, nil)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, func(form *ui.Form) error { return v.showCaseForm(form, nil) })
 	}
 	if v.isSecretToVisitor(c) {
 		return v.done(form, "/", v.t("classes.hidden"))

@@ -227,7 +227,3 @@ func acceptedMedia() string {
 	}
 	return strings.Join(all, ",")
 }
-
-func (v *visit) documentKinds() []ui.Option {
-	return v.options("doc", casework.DocumentKinds...)
-}

@@ -533,7 +533,7 @@ func documentForm(v *visit, form *ui.Form, f caseFile) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Select(form, "kind", v.t("doc.kind"), v.documentKinds(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(form, "kind", v.t("doc.kind"), v.options("doc", casework.DocumentKinds...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

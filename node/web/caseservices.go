@@ -34,8 +34,6 @@ type givenService struct {
 // lastServices is how many services the tab shows before somebody asks for all.
 const lastServices = 5
 
-func (v *visit) servicesTabPage() error { return v.showServices(v.plain()) }
-
 func (v *visit) showServices(sent *ui.Form) (err error) {
 	var tab servicesTab
 	if tab.File, err = v.carePart(care.PartServices); err != nil {
@@ -49,12 +47,8 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 	}
 	who, _ := v.people()
 	tab.work = sessionWork{form: v.sessionFormOf(sent, nil), records: tab.Write == nil && v.may(access.Assist), leads: map[care.ID]string{}}
-	if tab.Plan.Current != nil {
-		for _, g := range tab.Plan.Current.Data.Goals {
-			if g.Outcome == "" {
-				tab.work.goals, tab.work.leads[g.ID] = append(tab.work.goals, caseload.BriefGoalOf(g, tab.Care.Services, tab.Today)), who[g.Lead]
-			}
-		}
+	for _, g := range openGoals(tab.File) {
+		tab.work.goals, tab.work.leads[g.ID] = append(tab.work.goals, caseload.BriefGoalOf(g, tab.Care.Services, tab.Today)), who[g.Lead]
 	}
 	all := care.NewestServices(tab.Care.Services)
 	page := firstItems(all, lastServices)

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -212,12 +213,7 @@ func (v *visit) moment(form *ui.Form, name string) (time.Time, error) {
 	if day == "" && clock == "" {
 		return time.Time{}, nil
 	}
-	if clock == "" {
-		clock = "12:00"
-	}
-	if day == "" {
-		day = v.now().In(v.cfg.Zone).Format(time.DateOnly)
-	}
+	day, clock = cmp.Or(day, string(v.thisDay())), cmp.Or(clock, "12:00")
 	t, err := time.ParseInLocation("2006-01-02 15:04", day+" "+clock, v.cfg.Zone)
 	if err != nil {
 		return t, casework.Faulty(casework.Fault{Field: name, Words: "is not a day and a time such as 14.30"})
@@ -230,10 +226,6 @@ func (v *visit) moment(form *ui.Form, name string) (time.Time, error) {
 
 func (v *visit) noteKinds() []ui.Option {
 	return v.options("note", v.plainNoteKinds(casework.NoteKinds)...)
-}
-
-func (v *visit) noteEvents() []ui.Option {
-	return withBlank(v.t("casefile.noevent"), v.options("event", casework.NoteEvents...))
 }
 
 // ageWords is an age as far as it is known.

@@ -58,7 +58,7 @@ func (c circleView) isOpen(name string, a caseload.Around) bool {
 }
 
 // mayChange reports whether the visitor can write about the people around the person.
-func (c circleView) mayChange() bool { return c.mayRelate() && !c.Hidden }
+func (c circleView) mayChange() bool { return c.answersForPerson() && !c.Hidden }
 
 func (v *visit) circlePage() error {
 	for _, name := range []string{askingForm, changingForm, addingForm} {

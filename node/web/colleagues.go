@@ -49,11 +49,6 @@ func (v *visit) nameOf(id casework.UserID) string {
 	return cmp.Or(nameOf(v.colleagues(), id), v.t("care.somebody"))
 }
 
-// staffOptions are the people to choose from. Without them the page works on.
-func (v *visit) staffOptions() []ui.Option {
-	return peopleOptions(v.colleagues(), v.t("care.lead"))
-}
-
 func peopleOptions(people []casework.Colleague, none string) []ui.Option {
 	out := []ui.Option{{Label: none}}
 	for _, p := range people {

@@ -19,8 +19,8 @@ import (
 // conferenceSheet corrects a conference. A new one has a form of its own.
 var conferenceSheet = sheetOf("konferensi", "conferences", care.PartConference, []careInput{
 	{name: "day", kind: inDay, shown: true},
-	{name: "place", kind: inLine, optional: true, shown: true},
-	{name: "topic", kind: inLine, optional: true, shown: true, names: true, beside: true},
+	{name: "place", optional: true, shown: true},
+	{name: "topic", optional: true, names: true, beside: true},
 	{name: "people", kind: inPeople},
 	{name: "decisions", kind: inText, shown: true},
 }, func(s care.Sheets) care.Sheet[care.Conference] { return s.Conferences }, func(c care.Care) []care.Record[care.Conference] { return c.Conferences })

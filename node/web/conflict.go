@@ -66,16 +66,13 @@ func text(v any) string {
 	return string(b)
 }
 
-// showFaultsOrConflict is showFaults for a form that also handles a stale edit. Then show
+// finishEdit is finish for a form that also handles a stale edit. Then show
 // gets the differences, never nil, and the form can be sent again on the current version.
-func (v *visit) showFaultsOrConflict(f *ui.Form, err error, show func(*ui.Form, []difference) error) error {
-	if v.markFaults(f, err) {
-		return show(f, nil)
-	}
+func (v *visit) finishEdit(f *ui.Form, err error, show func(*ui.Form, []difference) error, path, told string) error {
 	if _, stale := casework.BothVersions(err); stale {
 		return show(f, append([]difference{}, bothTexts(err)...))
 	}
-	return err
+	return v.finish(f, err, func(f *ui.Form) error { return show(f, nil) }, path, told)
 }
 
 // difference is one field that differs in a stale edit.

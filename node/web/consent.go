@@ -90,19 +90,14 @@ func (v *visit) dayAfter(form *ui.Form, name string) (time.Time, error) {
 }
 
 func (v *visit) withdrawPage() error {
-	c, err := v.consent()
+	list, err := v.cfg.Cases.Consents(v.ctx, v.by, v.caseID())
+	c, err := oneOf(list, err, casework.NotFound.Because("there is no such consent"), func(c casework.Consent) bool {
+		return string(c.ID) == v.part("consent")
+	})
 	if err != nil {
 		return err
 	}
 	return v.show(ui.PageProps{Title: v.t("consent.withdraw")}, withdrawBody(v, v.plain(), c))
-}
-
-// consent is the one that the address names.
-func (v *visit) consent() (casework.Consent, error) {
-	list, err := v.cfg.Cases.Consents(v.ctx, v.by, v.caseID())
-	return oneOf(list, err, casework.NotFound.Because("there is no such consent"), func(c casework.Consent) bool {
-		return string(c.ID) == v.part("consent")
-	})
 }
 
 func (v *visit) withdraw() error {
@@ -130,10 +125,6 @@ func (v *visit) consentState(c casework.Consent) (kind, text string) {
 		return ui.Plain, v.t("consent.over")
 	}
 	return ui.Good, v.t("consent.is.valid")
-}
-
-func (v *visit) meansOptions() []ui.Option {
-	return withBlank(v.t("casefile.notsaid"), v.options("consent.means", casework.ConsentMeans...))
 }
 
 func (v *visit) consentTitle(c casework.Consent) string {

@@ -19,7 +19,7 @@ func (s *Site) counterRoutes() {
 	s.page("POST /loket/panggil", (*visit).callNextVisitor, "callNext", access.ServeCounter)
 	s.page("POST /loket/janji", (*visit).admitExpectedVisitor, "listExpectedVisitors giveAppointmentTicket", access.ServeCounter)
 	s.page("GET /loket/nomor", (*visit).ticketsPage, "listTickets ticketTable", access.ServeCounter)
-	s.page("GET /loket/nomor/{tiket}", (*visit).ticketPage, "getTicket", access.ServeCounter)
+	s.page("GET /loket/nomor/{tiket}", unfilled((*visit).showTicket), "getTicket", access.ServeCounter)
 	s.page("POST /loket/nomor/{tiket}", (*visit).ticketAct, "callTicket moveTicket endTicket", access.ServeCounter)
 	s.page("GET /loket/bulan", (*visit).counterMonthPage, "getCounterMonth counterMonthTable", casework.ReadReport, access.ServeCounter)
 	s.page("GET /loket/meja", (*visit).counterDesksPage, "listDesks", casework.SetUp, access.ServeCounter)

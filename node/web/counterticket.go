@@ -32,8 +32,6 @@ func (t ticketView) openDesk() string {
 	return t.Desk
 }
 
-func (v *visit) ticketPage() error { return v.showTicket(v.plain()) }
-
 func (v *visit) showTicket(f *ui.Form) (err error) {
 	var t ticketView
 	if t.TicketFile, err = v.cfg.Counter.Ticket(v.ctx, v.by, v.ticketID()); err != nil {

@@ -55,18 +55,14 @@ func (v *visit) showDate(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
+	happened := f.Case.Opened // without a step, the day on which the person came
+	if s != nil {
+		happened = s.At
+	}
 	if form.SetVersion(f.Case.Version); !form.Bad() {
-		form.SetDate("day", string(v.dayOf(v.happened(f, s))))
+		form.SetDate("day", string(v.dayOf(happened)))
 	}
 	return v.show(ui.PageProps{Title: v.t("dates.title"), Form: form}, dateBody(v, form, f, s))
-}
-
-// happened is when a step happened, or, without one, when the person came.
-func (v *visit) happened(f caseFile, s *casework.Step) time.Time {
-	if s == nil {
-		return f.Case.Opened
-	}
-	return s.At
 }
 
 // findDatedStep finds a step of the case of this visit; nil if id is "".

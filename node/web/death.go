@@ -14,8 +14,8 @@ func (s *Site) deathRoutes() {
 	s.page("POST /kasus/{id}/kematian", (*visit).saveDeath, "recordDeath takeBackDeath", casework.WriteCase)
 }
 
-// mayRecordDeath reports whether this balai answers for the person, and the reader for the case.
-func (f caseFile) mayRecordDeath() bool {
+// answersForPerson reports whether this balai answers for the person, and the reader for the case.
+func (f caseFile) answersForPerson() bool {
 	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Arriving
 }
 

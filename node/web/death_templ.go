@@ -49,7 +49,7 @@ func deathNotice(v *visit, f caseFile) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				if f.mayRecordDeath() && v.r.URL.Path != casePath(f.Case.ID, "kematian") {
+				if f.answersForPerson() && v.r.URL.Path != casePath(f.Case.ID, "kematian") {
 					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<p>")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
@@ -140,7 +140,7 @@ func deathBody(v *visit, form *ui.Form, f caseFile) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if f.mayRecordDeath() {
+			if f.answersForPerson() {
 				templ_7745c5c3_Err = deathForm(v, form, v.t("death.save")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -152,7 +152,7 @@ func deathBody(v *visit, form *ui.Form, f caseFile) templ.Component {
 				}
 			}
 		} else {
-			if f.Case.State == casework.Open && f.mayRecordDeath() {
+			if f.Case.State == casework.Open && f.answersForPerson() {
 				templ_7745c5c3_Err = ui.NextStep(v.t("death.next"), v.t("death.close"), ui.GoTo(v.casePath("terminasi"), v.t("death.close.go")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -175,7 +175,7 @@ func deathBody(v *visit, form *ui.Form, f caseFile) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if f.mayRecordDeath() {
+			if f.answersForPerson() {
 				templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)

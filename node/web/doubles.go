@@ -27,28 +27,17 @@ func (v *visit) reasons(d caseload.Double) string {
 	return strings.Join(v.codes("double.by", d.Reasons), ", ")
 }
 
-// verdictKind is how a verdict is shown.
-func verdictKind(d caseload.Double) string {
+// verdictTag shows a verdict, or how likely it is while nobody has decided.
+func (v *visit) verdictTag(d caseload.Double) (kind, text string) {
 	switch {
 	case d.Verdict == casework.SameOne:
-		return ui.Good
+		return ui.Good, v.t("double.is." + string(d.Verdict))
 	case d.Verdict == casework.Different:
-		return ui.Plain
+		return ui.Plain, v.t("double.is." + string(d.Verdict))
 	case d.Strong:
-		return ui.Bad
+		return ui.Bad, v.t("double.likely")
 	}
-	return ui.Wait
-}
-
-// verdictWords names a verdict, or how likely it is while nobody has decided.
-func (v *visit) verdictWords(d caseload.Double) string {
-	switch {
-	case d.Verdict != casework.Undecided:
-		return v.t("double.is." + string(d.Verdict))
-	case d.Strong:
-		return v.t("double.likely")
-	}
-	return v.t("double.maybe")
+	return ui.Wait, v.t("double.maybe")
 }
 
 // isPressing reports whether two cases are likely of one person, and nobody has decided.

@@ -12,7 +12,7 @@ import (
 )
 
 func (s *Site) dutyRoutes() {
-	s.page("GET /piket", (*visit).dutyPage, "getDuty", casework.ReadStatus)
+	s.page("GET /piket", unfilled((*visit).showDuty), "getDuty", casework.ReadStatus)
 	s.page("POST /piket", (*visit).setDuty, "setDuty", casework.SetDuty)
 	s.page("GET /kasus/{id}/piket", (*visit).workerPage, "listErrands listColleagues", casework.Entrust)
 	s.page("POST /kasus/{id}/piket", (*visit).giveWorker, "giveWorker", casework.Entrust)
@@ -20,17 +20,7 @@ func (s *Site) dutyRoutes() {
 	s.page("POST /rahasia", (*visit).classify, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
 }
 
-// dutyPage says who is on duty to all who work here.
-func (v *visit) dutyPage() error {
-	d, err := v.cfg.People.Duty(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	f := v.plain()
-	f.Values["users"] = stringsIn(d.Users)
-	return v.showDuty(f)
-}
-
+// showDuty says who is on duty to all who work here.
 func (v *visit) showDuty(f *ui.Form) error {
 	names, list, err := v.allNames()
 	if err != nil {
@@ -39,6 +29,9 @@ func (v *visit) showDuty(f *ui.Form) error {
 	d, err := v.cfg.People.Duty(v.ctx, v.by)
 	if err != nil {
 		return err
+	}
+	if !f.Bad() {
+		f.Values["users"] = stringsIn(d.Users)
 	}
 	var who []ui.Option
 	for _, c := range list {

@@ -23,11 +23,11 @@ func (s *Site) familyRoutes() {
 
 var memberSheet = sheetOf("anggota", "members", care.PartMembers,
 	[]careInput{
-		{name: "name", kind: inLine, label: "member.name", shown: true, names: true},
+		{name: "name", label: "member.name", names: true},
 		{name: "role", kind: inPick, label: "member.role", list: "member", codes: care.MemberRoles, shown: true, beside: true},
 		{name: "sex", kind: inPick, label: "member.sex", list: "member", codes: []string{"L", "P"}, optional: true, unfolded: true},
 		{name: "born", kind: inNumber, label: "member.born", optional: true, shown: true, beside: true},
-		{name: "need", kind: inLine, label: "member.need", optional: true, shown: true},
+		{name: "need", label: "member.need", optional: true, shown: true},
 		{name: "persons", kind: inNumber, label: "member.persons", optional: true, shown: true},
 		{name: "since", kind: inDay, label: "member.since"},
 		{name: "until", kind: inDay, label: "member.until", optional: true, shown: true, beside: true},
@@ -92,10 +92,6 @@ func (v *visit) relationWords(r caseload.Relation) string {
 	return joinNonEmpty(parts...)
 }
 
-func (f caseFile) mayRelate() bool {
-	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Arriving
-}
-
 func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps {
 	var kinds []string
 	for _, one := range r.Relations() {
@@ -118,7 +114,7 @@ func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps 
 	}
 	if r.Case != c.Case.ID {
 		line.Act = ui.GoTo(casePath(r.Case, "orang"), v.t("family.elsewhere"))
-	} else if c.mayRelate() {
+	} else if c.answersForPerson() {
 		line.Act = ui.PostTo(v.casePath("kerabat"), v.t("family.unrelate"), "hapus", string(r.Other))
 	}
 	return line

@@ -15,7 +15,7 @@ import (
 func (s *Site) findRoutes() {
 	s.page("GET /kasus", (*visit).findPage, "getWorklist listCases", casework.Find)
 	s.page("POST /kasus", (*visit).find, "searchCases", casework.Find)
-	s.page("GET /kasus/tugaskan", (*visit).findPage, "getWorklist listCases", casework.Assign)
+	s.page("GET /kasus/tugaskan", unfilled((*visit).showGiveCases), "getWorklist listCases", casework.Assign)
 	s.page("POST /kasus/tugaskan", (*visit).giveCases, "assignCase", casework.Assign)
 }
 
@@ -53,9 +53,6 @@ func (list caseList) workers() []casework.Colleague {
 }
 
 func (v *visit) findPage() error {
-	if v.r.URL.Path == givePath {
-		return v.showGiveCases(v.plain())
-	}
 	list, err := v.caseList()
 	if err != nil {
 		return err

@@ -7,9 +7,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-// libraryPage shows the forms this balai works with, and takes new versions.
-func (v *visit) libraryPage() error { return v.showLibrary(v.plain()) }
-
 func (v *visit) showLibrary(form *ui.Form) error {
 	list, err := v.cfg.Forms.Library(v.ctx, v.by)
 	if err != nil {

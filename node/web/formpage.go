@@ -21,7 +21,7 @@ func (s *Site) formRoutes() {
 	s.page("POST /kasus/{id}/formulir/{sheet}/{section}", (*visit).saveSection, "saveSection", casework.AddToCase)
 	s.page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet, "signSheet", casework.AddToCase)
 	s.page("GET /kasus/{id}/asesmen", (*visit).assessmentPage, "listSheets", casework.ReadCase)
-	s.page("GET /formulir", (*visit).libraryPage, "listForms", casework.ReadStatus)
+	s.page("GET /formulir", unfilled((*visit).showLibrary), "listForms", casework.ReadStatus)
 	s.page("POST /formulir", (*visit).putForm, "putForm previewForm", casework.SetUp)
 	s.page("GET /formulir/{code}/{version}", (*visit).downloadForm, "listForms", casework.ReadStatus)
 }

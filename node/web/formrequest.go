@@ -104,10 +104,8 @@ func (v *visit) askForm(s foldedSheet) *ui.Form {
 func (v *visit) askForSection() error {
 	f, back := v.plain(), v.casePath("formulir", string(v.sheetID()))
 	if id := f.Value("tarik"); id != "" {
-		if err := v.cfg.Forms.WithdrawRequest(v.ctx, v.by, v.caseID(), forms.RequestID(id)); err != nil {
-			return err
-		}
-		return v.done(nil, back, v.t("ask.withdrawn"))
+		err := v.cfg.Forms.WithdrawRequest(v.ctx, v.by, v.caseID(), forms.RequestID(id))
+		return v.pressed(err, back, v.t("ask.withdrawn"))
 	}
 	if err := v.beginByAddress(); err != nil {
 		return err
@@ -168,13 +166,7 @@ func (v *visit) filledAskedForm(a caseload.AskedSection) *ui.Form {
 		f.Values = ui.NewForm(nil).Values
 	}
 	f.Action = v.ownPath("bagian", v.part("row"))
-	if answer := a.Section.Answer; answer != nil {
-		if !f.Found {
-			fillSection(f, "", a.Form.Sections[0], answer.Values)
-		}
-		f.SetVersion(answer.Version)
-	}
-	f.SetVersion(0)
+	fillAnswer(f, a.Form.Sections[0], a.Section.Answer)
 	return f
 }
 

@@ -2,6 +2,7 @@ package web
 
 import (
 	"maps"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -70,7 +71,8 @@ func (v *visit) reshape(form *ui.Form) (reshaped bool, err error) {
 		setRows(form, at, n+1)
 		at = strings.TrimSuffix(rowPrefix(at, min(n, forms.MaxRows-1)), ".")
 	case form.Value(dropRow) != "":
-		name, number, _ := cutLast(form.Value(dropRow))
+		row := form.Value(dropRow)
+		name, number := strings.TrimSuffix(row, path.Ext(row)), strings.TrimPrefix(path.Ext(row), ".")
 		if n, err := strconv.Atoi(number); err == nil && n >= 0 && n < rowsIn(form, name) {
 			removeRow(form, name, n)
 		}
@@ -107,14 +109,6 @@ func removeRow(form *ui.Form, name string, n int) {
 	}
 	form.Values = moved
 	setRows(form, name, last)
-}
-
-func cutLast(s string) (before, after string, found bool) {
-	i := strings.LastIndexByte(s, '.')
-	if i < 0 {
-		return s, "", false
-	}
-	return s[:i], s[i+1:], true
 }
 
 // rowFacts are the rows of an answer, to be read.

@@ -2,6 +2,8 @@ package web
 
 import (
 	"cmp"
+	"encoding/json"
+	"fmt"
 	"net/http"
 	"slices"
 
@@ -10,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/report"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -66,14 +69,16 @@ func (v *visit) shortSheet(f caseFile, name string) (templ.Component, error) {
 // filledSectionForm holds the draft of a section, or else its answers.
 func (v *visit) filledSectionForm(view forms.SheetView, i int) *ui.Form {
 	form := v.sectionForm(view, i)
-	if a := view.Sections[i].Answer; a != nil {
-		if !form.Found {
-			fillSection(form, "", view.Form.Sections[i], a.Values)
-		}
-		form.SetVersion(a.Version)
-	}
-	form.SetVersion(0)
+	fillAnswer(form, view.Form.Sections[i], view.Sections[i].Answer)
 	return form
+}
+
+// fillAnswer puts what is answered, if anything is, into a form that has no draft.
+func fillAnswer(form *ui.Form, s forms.Section, a *forms.Answer) {
+	if a = cmp.Or(a, new(forms.Answer)); !form.Found && a.Values != nil {
+		fillSection(form, "", s, a.Values)
+	}
+	form.SetVersion(a.Version)
 }
 
 // sectionForm keeps a draft for each section. What was typed before the sheet was begun stays under
@@ -173,4 +178,50 @@ func (v *visit) sectionFold(s foldedSheet, i int) ui.FoldProps {
 		fold.Note = v.t("form.hidden")
 	}
 	return fold
+}
+
+// sheetTakesTeam reports whether members of the team may sign a sheet: while it
+// is open, and after the social worker has ended it.
+func (v *visit) sheetTakesTeam(view forms.SheetView) bool {
+	return view.Form.Signed && (view.Open || !view.Sheet.Ended().IsZero())
+}
+
+func (v *visit) teamOptions() []ui.Option {
+	return v.professions(slices.DeleteFunc(slices.Clone(forms.Signers), func(p string) bool { return p == forms.SocialWorker }))
+}
+
+func (v *visit) scoreFacts(view forms.SheetView) (facts []ui.Fact) {
+	for _, s := range view.Sections {
+		for _, r := range s.Scores {
+			if r.Answered > 0 {
+				facts = append(facts, ui.Fact{Label: r.Title.In(v.display.Lang), Value: v.resultWords(r)})
+			}
+		}
+	}
+	return facts
+}
+
+// answerFacts are the answered questions of a section.
+func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
+	a := view.Sections[i].Answer
+	if a == nil {
+		return nil
+	}
+	for _, f := range view.Form.Sections[i].Fields {
+		if f.Kind == forms.FieldRows {
+			facts = append(facts, v.rowFacts(view.Form, f, a.Values)...)
+		} else if said := v.answerWords(view.Form, f, a.Values[f.Key]); said != "" {
+			facts = append(facts, ui.Fact{Label: f.Label.In(v.display.Lang), Value: said})
+		}
+	}
+	return facts
+}
+
+// sendJSON sends a record as a file.
+func (v *visit) sendJSON(record any, name string) error {
+	raw, err := json.MarshalIndent(record, "", "  ")
+	if err != nil {
+		return fmt.Errorf("write JSON: %w", err)
+	}
+	return v.send(report.File{Name: name, Media: "application/json; charset=utf-8", Content: append(raw, '\n')})
 }

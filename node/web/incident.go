@@ -31,11 +31,11 @@ func (s *Site) incidentRoutes() {
 // incidentRegister corrects what earlier releases and programs have written into the register.
 var incidentRegister = sheetOf("kejadian", "incidents", care.PartWelfare, []careInput{
 	{name: "day", kind: inDay, shown: true},
-	{name: "kind", kind: inPick, label: "incident.kind", list: "incident", codes: care.IncidentKinds, shown: true, names: true},
-	{name: "place", kind: inLine, optional: true},
+	{name: "kind", kind: inPick, label: "incident.kind", list: "incident", codes: care.IncidentKinds, names: true},
+	{name: "place", optional: true},
 	{name: "account", kind: inText, shown: true},
 	{name: "done", kind: inText, optional: true, shown: true},
-	{name: "told", kind: inLine, optional: true},
+	{name: "told", optional: true},
 }, func(s care.Sheets) care.Sheet[care.Incident] { return s.Incidents }, func(c care.Care) []care.Record[care.Incident] { return c.Incidents })
 
 // ownIncidentPath is the form of an incident for a profession that reads no files.

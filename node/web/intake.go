@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -111,11 +112,8 @@ func (v *visit) intakeOf(form *ui.Form) error {
 		return err
 	}
 	r, err := v.registration(form, def)
-	if v.markFaults(form, err) {
-		return v.showIntake(form, nil)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, func(form *ui.Form) error { return v.showIntake(form, nil) })
 	}
 	if form.Value("cari") != "" {
 		return v.lookUpNewcomer(form, r)
@@ -166,13 +164,9 @@ func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err er
 		if err != nil {
 			return nil, err
 		}
-		for _, d := range list {
-			if len(out) < 10 {
-				out = append(out, d)
-			}
-		}
+		out = append(out, list...)
 	}
-	return out, nil
+	return firstItems(out, 10), nil
 }
 
 // caseFieldsOf reads the fields that the intake shares with the form that edits a case.
@@ -264,11 +258,9 @@ func (v *visit) bornOfAge(from, to string) (string, error) {
 	if from == "" {
 		return "", nil
 	}
-	if to == "" {
-		to = from
-	}
+
 	young, err1 := strconv.Atoi(from)
-	old, err2 := strconv.Atoi(to)
+	old, err2 := strconv.Atoi(cmp.Or(to, from))
 	if errors.Join(err1, err2) != nil || young < 0 || old < young || old > 130 {
 		return "", casework.Faulty(casework.Fault{Field: "age", Words: "must be a number of years, the lower one first"})
 	}
@@ -440,9 +432,4 @@ func (v *visit) sexOptions() []ui.Option {
 		{Value: "P", Label: v.t("intake.female")},
 		{Value: casework.NotYet, Label: v.t("claim.unknown")},
 	}
-}
-
-// ownStanding are how sure one claim is, if that differs from the others.
-func (v *visit) ownStanding() []ui.Option {
-	return withBlank(v.t("intake.asabove"), v.standingOptions())
 }

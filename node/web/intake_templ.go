@@ -639,7 +639,7 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, kind := range []string{"name", "nik", "address", "mother"} {
-					templ_7745c5c3_Err = ui.Select(form, "standing_"+kind, v.code("claim", kind), v.ownStanding(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Select(form, "standing_"+kind, v.code("claim", kind), withBlank(v.t("intake.asabove"), v.standingOptions()), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -1167,7 +1167,7 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Tag(verdictKind(d), v.verdictWords(d)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Tag(v.verdictTag(d)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

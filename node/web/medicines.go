@@ -146,10 +146,6 @@ func (v *visit) timeOptions() (options []ui.Option) {
 	return append(options, ui.Option{Value: asNeeded, Label: v.t("medicine.asneeded.option")})
 }
 
-func (v *visit) medicineSecrecies() []ui.Option {
-	return withBlank(v.t("medicine.secrecy.auto"), v.options("secrecy", string(casework.SecretHIV), string(casework.SecretNAPZA)))
-}
-
 // readPrescription refuses a form without a word about times: a medicine for which nothing is ever due must be meant.
 func readPrescription(f *ui.Form) (in caseload.NewPrescription, err error) {
 	in.Prescription = care.Prescription{

@@ -149,9 +149,7 @@ func (v *visit) sessionDetails(s caseload.BriefSession, more ...string) string {
 }
 
 func (v *visit) takeBackAct(s caseload.BriefSession) ui.Act {
-	if !s.Fresh {
-		return ui.Act{}
-	}
+
 	return ui.PostTo(v.ownPath("sesi", string(s.ID), "batal"), v.t("session.undo")).About(s.Activity + ", " + v.day(s.Day))
 }
 

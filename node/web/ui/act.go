@@ -9,7 +9,6 @@ type Act struct {
 	fields      []string // names and values, by turns
 	name, value string
 	about       string
-	key         string
 	filled      bool
 	danger      bool
 }
@@ -44,12 +43,6 @@ func (a Act) Dangerous() Act {
 // About tells a screen reader which of several acts with the same label this is.
 func (a Act) About(subject string) Act {
 	a.about = subject
-	return a
-}
-
-// WithKey names the keyboard shortcut that follows the link.
-func (a Act) WithKey(key string) Act {
-	a.key = key
 	return a
 }
 

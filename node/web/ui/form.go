@@ -174,14 +174,6 @@ func (p FieldProps) kind() string {
 	return cmp.Or(p.Type, "text")
 }
 
-func (p FieldProps) complete() string {
-	return cmp.Or(p.Autocomplete, "off")
-}
-
-func (p FieldProps) rows() int {
-	return cmp.Or(p.Rows, 5)
-}
-
 // An Option is one choice of a list.
 type Option struct {
 	Value string

@@ -9,6 +9,12 @@ package ui
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
+
 // OnlyIf holds a question that shows while an answer that calls for it is chosen, without script:
 // see Option.Showing. It must stand beside the question of that answer, and needs all of its
 // numbers. On paper and in a browser that cannot hide it, it says when it is asked.
@@ -41,9 +47,9 @@ func OnlyIf(numbers []int, when string) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var2 string
-		templ_7745c5c3_Var2, templ_7745c5c3_Err = templruntime.NewAttributeExpression(spaced(numbers)).Resolve(ctx)
+		templ_7745c5c3_Var2, templ_7745c5c3_Err = templruntime.NewAttributeExpression(strings.Trim(fmt.Sprint(numbers), "[]")).Resolve(ctx)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/onlyif.templ`, Line: 8, Col: 48}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/onlyif.templ`, Line: 14, Col: 72}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var2)
 		if templ_7745c5c3_Err != nil {
@@ -56,7 +62,7 @@ func OnlyIf(numbers []int, when string) templ.Component {
 		var templ_7745c5c3_Var3 string
 		templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(when)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/onlyif.templ`, Line: 9, Col: 24}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/onlyif.templ`, Line: 15, Col: 24}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 		if templ_7745c5c3_Err != nil {
@@ -76,6 +82,15 @@ func OnlyIf(numbers []int, when string) templ.Component {
 		}
 		return nil
 	})
+}
+
+// MostConditions is the highest number that the style of OnlyIf knows.
+const MostConditions = 8
+
+// Showing returns o as an answer that calls for the OnlyIf with number n, too.
+func (o Option) Showing(n int) Option {
+	o.shows = strings.TrimSpace(o.shows + " " + strconv.Itoa(n))
+	return o
 }
 
 var _ = templruntime.GeneratedTemplate
