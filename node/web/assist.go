@@ -147,19 +147,12 @@ func (v *visit) showBrief(f *ui.Form) error {
 }
 
 func (v *visit) briefHead(b caseload.Brief) ui.PersonProps {
-	var sex, lead string
-	if b.Sex != "" {
-		sex = v.code("sex", b.Sex)
-	}
-	if b.Worker != "" {
-		lead = v.t("front.lead", "name", b.Worker)
-	}
 	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(b.Initials))
 	return ui.PersonProps{
 		Initials: string(firstItems(initials, 2)),
-		About:    words.Sentences(withCapital(joinNonEmpty(sex, v.yearsOld(b.Age))), excerpt(b.Need, frontNeedLetters)),
+		About:    words.Sentences(withCapital(joinNonEmpty(v.code("sex", b.Sex), v.yearsOld(b.Age))), excerpt(b.Need, frontNeedLetters)),
 		Care:     b.Alert,
-		Details:  words.Dotted(b.Number, v.whereabouts(b.Assisted), lead),
+		Details:  words.Dotted(b.Number, v.whereabouts(b.Assisted), v.ledBy(b.Worker)),
 		Acts:     slices.DeleteFunc([]ui.Act{ui.GoTo(ownIncidentPath(b.Case), v.t("front.incident"))}, func(a ui.Act) bool { return a.LeadsTo(v.r.URL.Path) }),
 	}
 }

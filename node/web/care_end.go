@@ -60,10 +60,7 @@ func (v *visit) endCase() error {
 	if err == nil {
 		_, err = v.cfg.Care.Discharge(v.ctx, v.by, v.caseID(), v.version(), d)
 	}
-	if errors.Is(err, casework.Invalid) {
-		err = casework.Faulty(faultsAtField(casework.Faults(err), "papers")...)
-	}
-	return v.finishEdit(f, err, v.endPage, v.casePath(endingPlace), v.t("care.ending.done"))
+	return v.finishEdit(f, faultsAt(err, "papers", "papers"), v.endPage, v.casePath(endingPlace), v.t("care.ending.done"))
 }
 
 // settlePage ends a case on the spot, the other main verb beside a handoff.

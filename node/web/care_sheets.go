@@ -59,6 +59,8 @@ func sheetOf[T care.Checked](
 	}
 }
 
+var provisionStates = slices.Concat(care.ProvisionStates(care.ProvisionAid), care.ProvisionStates(care.ProvisionTraining))
+
 // sheets are all kinds of record that are written one by one.
 var sheets = []careSheet{
 	memberSheet,
@@ -79,7 +81,7 @@ var sheets = []careSheet{
 	sheetOf("alat", "provisions", care.PartServices, []careInput{
 		{name: "kind", kind: inPick, label: "provision.kind", list: "provision", codes: care.ProvisionKinds, shown: true},
 		{name: "item", names: true, beside: true},
-		{name: "state", kind: inPick, list: "provision.state", codes: slices.Concat(care.ProvisionStates(care.ProvisionAid), care.ProvisionStates(care.ProvisionTraining)), shown: true},
+		{name: "state", kind: inPick, list: "provision.state", codes: provisionStates, shown: true},
 		{name: "since", kind: inDay, shown: true},
 		{name: "asked", kind: inDay, optional: true},
 		{name: "goal", kind: inGoal, optional: true},
@@ -168,41 +170,31 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 	if row == "" && v.r.Method == http.MethodGet && errors.Is(file.Write, casework.Forbidden) {
 		return v.to(v.casePath(k.path)) // a task leads here, and whoever only reads the case follows it, too
 	}
-	title, head := v.t("care."+k.name+".new"), ""
-	var version uint64
 	if f == nil {
 		f = v.form("care "+k.name+" "+string(row), v.caseID())
 	}
+	p := careFormProps{title: v.t("care." + k.name + ".new"), file: file, f: f, inputs: k.inputs, both: both, catalogue: k.name == "services"}
 	if row != "" {
-		title = v.t("care." + k.name + ".edit")
+		p.title = v.t("care." + k.name + ".edit")
 		all := k.rows(file.Care)
 		i := slices.IndexFunc(all, func(r careRow) bool { return r.id == row })
 		if i < 0 {
 			return casework.NotFound.Because("there is no such record")
 		}
-		if k.inputs = k.inputsOf(file, all[i]); k.inputs == nil {
+		if p.inputs = k.inputsOf(file, all[i]); p.inputs == nil {
 			return cmp.Or(file.Write, casework.Conflict.Because("this record cannot be changed any more; write a new one"))
 		}
 		if all[i].balai != file.Here && k.part != care.PartMembers {
-			head = "care.inherited"
+			p.head = "care.inherited"
 		}
 		if v.r.Method == http.MethodGet {
-			fillCare(f, k.inputs, all[i].data)
+			fillCare(f, p.inputs, all[i].data)
 		}
-		version = all[i].version
+		p.version = all[i].version
 	} else if v.r.Method == http.MethodGet {
 		v.fillToday(f, k.inputs)
 	}
-	return v.careForm(careFormProps{
-		title:     title,
-		head:      head,
-		file:      file,
-		f:         f,
-		inputs:    k.inputs,
-		version:   version,
-		both:      both,
-		catalogue: k.name == "services",
-	})
+	return v.careForm(p)
 }
 
 // fillToday puts this day into the first field for a day: most is written the day
@@ -223,7 +215,8 @@ func (v *visit) saveRecord(k careSheet) error {
 	if err == nil {
 		err = k.save(v, row, v.version(), f)
 	}
-	return v.finishEdit(f, err, func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) }, v.afterSaving(cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))
+	again := func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) }
+	return v.finishEdit(f, err, again, v.afterSaving(cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))
 }
 
 // careFormProps are what a form about care is made of.

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -286,22 +285,7 @@ func (v *visit) saveHouse() error {
 		h.ID, h.Beds = was.ID, readBeds(f.Trim("beds"), was.Beds)
 		_, err = v.cfg.Care.PutHouse(v.ctx, v.by, v.version(), h)
 	}
-	if errors.Is(err, casework.Invalid) {
-		err = casework.Faulty(faultsAtField(casework.Faults(err), "beds")...)
-	}
-	return v.finishEdit(f, err, v.housePage, "/hunian", v.t("care.saved"))
-}
-
-// faultsAtField puts the faults of the entries of a field at the field itself.
-func faultsAtField(list []casework.Fault, field string) []casework.Fault {
-	out := make([]casework.Fault, len(list))
-	for i, x := range list {
-		if strings.HasPrefix(x.Field, field+".") {
-			x.Field = field
-		}
-		out[i] = x
-	}
-	return out
+	return v.finishEdit(f, faultsAt(err, "beds", "beds"), v.housePage, "/hunian", v.t("care.saved"))
 }
 
 // stayLinks are the steps that somebody may take from where they are.
@@ -338,13 +322,13 @@ func (v *visit) absence(a care.Absence) string {
 	return joinNonEmpty(said, v.span(a.From, a.Until))
 }
 
-func houseName(h care.House) string {
-	return joinNonEmpty(h.Site, h.Name)
-}
-
 // newestFirst is a list the other way round.
 func newestFirst[T any](list []T) []T {
 	out := slices.Clone(list)
 	slices.Reverse(out)
 	return out
+}
+
+func houseName(h care.House) string {
+	return joinNonEmpty(h.Site, h.Name)
 }

@@ -122,6 +122,7 @@ func (v *visit) dropMember() error {
 	return v.pressed(err, v.casePath("orang"), v.t("team.dropped"))
 }
 
+// showGlass asks why somebody must see a case that is not theirs.
 func (v *visit) showGlass(f *ui.Form) error {
 	if !v.may(casework.BreakGlass) {
 		return casework.Forbidden.Because("your role may not do this")
@@ -168,7 +169,6 @@ func (v *visit) loosen() error {
 		Secrecy: &stays,
 		Why:     form.Trim("why"),
 	})
-
 	if err != nil {
 		return v.showFaults(form, err, v.showLoosen)
 	}

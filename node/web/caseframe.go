@@ -142,15 +142,9 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 	if f.Initials != "" {
 		return head
 	}
-	var sex, age, lead string
-	if code := f.Person.Value(casework.ClaimSex); code != "" {
-		sex = v.code("sex", code)
-	}
+	sex, age := v.code("sex", f.Person.Value(casework.ClaimSex)), ""
 	if born, known := f.Person.Born(); known {
 		age = v.ageWords(born)
-	}
-	if name := f.who[f.Case.Lead]; name != "" {
-		lead = v.t("front.lead", "name", name)
 	}
 	about := []string{cmp.Or(v.householdWords(f), withCapital(joinNonEmpty(sex, age))), excerpt(f.Case.Need, frontNeedLetters)}
 	if language := f.Person.Value(casework.ClaimLanguage); language != "" {
@@ -159,7 +153,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 	if f.Person.Unborn {
 		about = append(about, v.t("casefile.unborn"))
 	}
-	head.About, head.Care, head.Details = words.Sentences(about...), f.Case.Alert, words.Dotted(f.Case.Number, f.Bed, lead)
+	head.About, head.Care, head.Details = words.Sentences(about...), f.Case.Alert, words.Dotted(f.Case.Number, f.Bed, v.ledBy(f.who[f.Case.Lead]))
 	if f.mayAdd() && f.Case.State != casework.Arriving {
 		head.Acts = append(head.Acts, ui.GoTo(v.casePath("kejadian", "baru"), v.t("front.incident")))
 	}

@@ -262,10 +262,7 @@ func (v *visit) certified(s report.Staff) string {
 	for _, c := range s.Valid(v.thisDay()) {
 		names = append(names, c.Name)
 	}
-	if len(names) == 0 {
-		return v.t("staff.uncertified")
-	}
-	return strings.Join(names, ", ")
+	return cmp.Or(strings.Join(names, ", "), v.t("staff.uncertified"))
 }
 
 // workerOptions are those whom a case may be given to, of whom one must be chosen.

@@ -76,15 +76,7 @@ func (v *visit) addDocument() error {
 	if v.sent != nil {
 		_, err = v.cfg.Cases.AddDocument(v.ctx, v.by, v.caseID(), d, v.sent)
 	}
-	if v.markFaults(form, err) {
-		for i, x := range form.Faults {
-			if x.Field == "content" || x.Field == "media" {
-				form.Faults[i].Field = "file"
-			}
-		}
-		return v.showPapers(form)
-	}
-	return v.pressed(err, v.casePath("berkas"), v.t("casefile.document.added"))
+	return v.finish(form, faultsAt(err, "file", "content", "media"), v.showPapers, v.casePath("berkas"), v.t("casefile.document.added"))
 }
 
 // documentPolicy is the policy of a document that opens by itself, whoever sent it:

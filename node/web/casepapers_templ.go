@@ -10,10 +10,11 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"slices"
+
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
-	"slices"
 )
 
 // papersBody has what is known of the person and the case, and what is on paper.

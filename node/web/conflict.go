@@ -2,6 +2,7 @@ package web
 
 import (
 	"encoding/json"
+	"errors"
 	"maps"
 	"net/http"
 	"slices"
@@ -107,4 +108,18 @@ func (v *visit) editedVersion(f *ui.Form, both []difference, stored uint64) stri
 func rebase(f *ui.Form, stored uint64, why string) {
 	f.Values.Set("_versi", strconv.FormatUint(stored, 10))
 	f.Words = why
+}
+
+// faultsAt puts the faults that err has under some names, or their entries, at the one field that a form has for them.
+func faultsAt(err error, field string, names ...string) error {
+	if !errors.Is(err, casework.Invalid) || len(casework.Faults(err)) == 0 {
+		return err
+	}
+	faults := slices.Clone(casework.Faults(err))
+	for i, x := range faults {
+		if name, _, _ := strings.Cut(x.Field, "."); slices.Contains(names, name) {
+			faults[i].Field = field
+		}
+	}
+	return casework.Faulty(faults...)
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
@@ -205,12 +204,12 @@ func (v *visit) signOptions(m danger.Mark) (options []ui.Option) {
 	return options
 }
 
-// markedWhere says where the person of a mark is, and who answers for them.
-func (v *visit) markedWhere(d caseload.DangerView) string {
-	if d.Worker == "" {
-		return words.Dotted(d.Number, d.Bed)
+// ledBy says who answers for a person, if somebody does.
+func (v *visit) ledBy(worker string) string {
+	if worker == "" {
+		return ""
 	}
-	return words.Dotted(d.Number, d.Bed, v.t("front.lead", "name", d.Worker))
+	return v.t("front.lead", "name", worker)
 }
 
 // dangerDetail is errandDetail for an errand about danger or an incident, or "".

@@ -656,7 +656,7 @@ func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Head(d.Name, v.markedWhere(d)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Head(d.Name, words.Dotted(d.Number, d.Bed, v.ledBy(d.Worker))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -10,11 +10,12 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"slices"
+
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
-	"slices"
 )
 
 // doublesGroup is drawn twice in its tab: it stands first if it is pressing, and else last.

@@ -7,12 +7,15 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showLibrary(form *ui.Form) error {
+// showLibrary shows the forms this balai works with, and takes new versions.
+func (v *visit) showLibrary(form *ui.Form) error { return v.showLibraryWith(form, nil) }
+
+func (v *visit) showLibraryWith(form *ui.Form, preview *forms.Preview) error {
 	list, err := v.cfg.Forms.Library(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
-	return v.show(ui.PageProps{Title: v.t("form.library"), Form: form}, libraryBody(v, form, list, nil))
+	return v.show(ui.PageProps{Title: v.t("form.library"), Form: form}, libraryBody(v, form, list, preview))
 }
 
 // previewForm shows what a version would change. Nothing is kept by it.
@@ -21,11 +24,7 @@ func (v *visit) previewForm(form *ui.Form, def forms.Form) error {
 	if err != nil {
 		return v.showFaults(form, err, v.showLibrary)
 	}
-	list, err := v.cfg.Forms.Library(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("form.library"), Form: form}, libraryBody(v, form, list, &p))
+	return v.showLibraryWith(form, &p)
 }
 
 func (v *visit) putForm() error {

@@ -2,6 +2,7 @@ package web
 
 import (
 	"errors"
+	"maps"
 	"net/http"
 	"slices"
 	"strconv"
@@ -211,16 +212,18 @@ func (v *visit) afterSection(view forms.SheetView, i int, form *ui.Form) error {
 	return v.done(form, next, v.t("form.saved", "section", view.Form.Sections[i].Title.In(v.display.Lang)))
 }
 
-// differing are the answers that two people gave differently.
+// differing are the answers, and the cells of rows, that two people gave differently.
 func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.Values) (out []difference) {
+	answered := slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(theirs)), maps.Keys(yours)))))
 	for _, f := range s.Fields {
-		if f.Kind == forms.FieldRows {
-			out = append(out, v.differingRows(form, s, f, theirs, yours)...)
-			continue
-		}
-		a, b := v.answerWords(form, f, theirs[f.Key]), v.answerWords(form, f, yours[f.Key])
-		if a != b {
-			out = append(out, difference{f.Label.In(v.display.Lang), a, b})
+		for _, key := range answered {
+			if key != f.Key && !strings.HasPrefix(key, f.Key+".") {
+				continue
+			}
+			asked, _ := s.At(key)
+			if a, b := v.answerWords(form, asked, theirs[key]), v.answerWords(form, asked, yours[key]); a != b {
+				out = append(out, difference{asked.Label.In(v.display.Lang), a, b})
+			}
 		}
 	}
 	return out

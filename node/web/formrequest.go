@@ -146,9 +146,8 @@ func (v *visit) signatureWords(s foldedSheet, g forms.Signature) string {
 
 func (v *visit) requestID() forms.RequestID { return forms.RequestID(v.part("row")) }
 
-// askedForm keeps its draft under the name that sectionForm gives it.
 func (v *visit) askedForm(a caseload.AskedSection) *ui.Form {
-	return v.form("f-"+string(a.Request.Sheet)[:8]+"-"+a.Request.Section, v.caseID())
+	return v.form(caseload.SectionDraft(string(a.Request.Sheet), a.Request.Section), v.caseID())
 }
 
 func (v *visit) askedSectionPage() error {

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"maps"
 	"path"
 	"slices"
 	"strconv"
@@ -124,25 +123,6 @@ func (v *visit) rowFacts(form forms.Form, f forms.Field, values forms.Values) (o
 			Label: f.Label.In(v.display.Lang) + " " + strconv.Itoa(i+1),
 			Value: strings.Join(parts, " · "),
 		})
-	}
-	return out
-}
-
-// differingRows are the cells of a field that two people filled in differently.
-func (v *visit) differingRows(form forms.Form, s forms.Section, f forms.Field, theirs, yours forms.Values) (out []difference) {
-	keys := map[string]bool{}
-	for _, values := range []forms.Values{theirs, yours} {
-		for key := range values {
-			if strings.HasPrefix(key, f.Key+".") {
-				keys[key] = true
-			}
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(keys)) {
-		cell, _ := s.At(key)
-		if a, b := v.answerWords(form, cell, theirs[key]), v.answerWords(form, cell, yours[key]); a != b {
-			out = append(out, difference{cell.Label.In(v.display.Lang), a, b})
-		}
 	}
 	return out
 }

@@ -77,16 +77,8 @@ func (v *visit) reportIncident() error {
 	if in.At, err = v.moment(form, "day"); err == nil {
 		i, err = v.cfg.Cases.ReportIncident(v.ctx, v.by, v.caseID(), in)
 	}
-	if v.markFaults(form, err) {
-		for n, f := range form.Faults {
-			if name, differs := map[string]string{"event": "kind", "at": "day"}[f.Field]; differs {
-				form.Faults[n].Field = name
-			}
-		}
-		return v.showIncidentForm(form)
-	}
 	if err != nil {
-		return err
+		return v.showFaults(form, faultsAt(faultsAt(err, "kind", "event"), "day", "at"), v.showIncidentForm)
 	}
 	if v.reportsAsColleague() {
 		return v.done(form, briefPath(v.caseID()), v.t("incident.report.saved"))

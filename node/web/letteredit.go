@@ -98,13 +98,10 @@ func (v *visit) editLetter() error {
 		return err
 	}
 	f := v.letterForm(got.Letter.Case)
-	again := func(f *ui.Form) error {
-		f.Faults = faultsAtField(f.Faults, "copies")
-		return v.showLetterForm(f, got)
-	}
+	again := func(f *ui.Form) error { return v.showLetterForm(f, got) }
 	saved, err := v.cfg.Letters.Edit(v.ctx, v.by, v.letterID(), v.version(), letterPatch(f, got.Letter))
 	if err != nil {
-		return v.showFaults(f, err, again)
+		return v.showFaults(f, faultsAt(err, "copies", "copies"), again)
 	}
 	if f.Value("lanjut") == "" {
 		return v.done(f, letterPath(v.letterID()), v.t("letter.saved"))
@@ -113,7 +110,7 @@ func (v *visit) editLetter() error {
 	got = saved
 	_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), saved.Letter.Version, letter.Submit, "")
 	if err != nil {
-		return v.showFaults(f, err, again)
+		return v.showFaults(f, faultsAt(err, "copies", "copies"), again)
 	}
 	return v.done(f, letterPath(v.letterID()), v.t("letter.done.submit"))
 }

@@ -148,11 +148,6 @@ func (v *visit) sessionDetails(s caseload.BriefSession, more ...string) string {
 	return words.Dotted(append([]string{s.Author}, more...)...)
 }
 
-func (v *visit) takeBackAct(s caseload.BriefSession) ui.Act {
-
-	return ui.PostTo(v.ownPath("sesi", string(s.ID), "batal"), v.t("session.undo")).About(s.Activity + ", " + v.day(s.Day))
-}
-
 func (v *visit) recordSession() error {
 	f := v.plain()
 	in := ui.Read[caseload.Session](f, "goal", "activity", "again", "corrects")
@@ -197,10 +192,6 @@ func ownSessionLink(b caseload.Brief, s caseload.BriefSession) string {
 		return ""
 	}
 	return briefPath(b.Case) + "?sesi=" + string(s.ID) + "#sesi"
-}
-
-func freshSessions(all []caseload.BriefSession) []caseload.BriefSession {
-	return slices.DeleteFunc(slices.Clone(all), func(s caseload.BriefSession) bool { return !s.Fresh })
 }
 
 // briefTabs are the pages that a profession has about a person.

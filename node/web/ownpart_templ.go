@@ -10,6 +10,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"slices"
+
 	"serasi/node/caseload"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -273,7 +275,7 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 			var templ_7745c5c3_Var10 string
 			templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(withCapital(words.Stored(ctx, s.Activity)))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ownpart.templ`, Line: 55, Col: 52}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ownpart.templ`, Line: 57, Col: 52}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var10))
 			if templ_7745c5c3_Err != nil {
@@ -398,7 +400,8 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if fresh := freshSessions(sessions); len(fresh) > 0 {
+		fresh := slices.DeleteFunc(slices.Clone(sessions), func(s caseload.BriefSession) bool { return !s.Fresh })
+		if len(fresh) > 0 {
 			templ_7745c5c3_Var15 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -436,7 +439,8 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 						}
 						ctx = templ.InitializeContext(ctx)
 						for _, s := range fresh {
-							templ_7745c5c3_Err = ui.Line(withCapital(s.Activity), ui.LineProps{Note: v.day(s.Day), Act: v.takeBackAct(s)}).Render(ctx, templ_7745c5c3_Buffer)
+							undo := ui.PostTo(v.ownPath("sesi", string(s.ID), "batal"), v.t("session.undo"))
+							templ_7745c5c3_Err = ui.Line(withCapital(s.Activity), ui.LineProps{Note: v.day(s.Day), Act: undo.About(s.Activity + ", " + v.day(s.Day))}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
