@@ -45,6 +45,7 @@ type demoFlags struct {
 	dir               string
 	port              int
 	once, keep, again bool
+	portGiven         bool
 	program           func(balai string) string // the program that a node runs, if not this one
 	day               time.Time                 // the date on the nodes' clocks; today if zero
 }
@@ -56,7 +57,10 @@ func (a *app) demoVerb() *cobra.Command {
 		Short: a.t("Lima balai di komputer ini, dengan orang karangan", "Five balai on this machine, with invented people"),
 		Long: a.t("Menjalankan lima balai percontohan sebagai lima simpul sungguhan di loopback, dengan sekitar lima puluh orang karangan dan pekerjaan\nsebelas pekan, memainkan satu serah terima di layar, lalu tetap hidup sampai Ctrl-C. Folder dipakai lagi pada jalan berikutnya.",
 			"Runs the five pilot balai as five real nodes on loopback, with about fifty invented people and eleven weeks of work, plays one\nhandoff on the screen, and stays up until Ctrl-C. The folder is used again next time."),
-		RunE: func(cmd *cobra.Command, _ []string) error { return a.demo(cmd.Context(), w) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			w.portGiven = cmd.Flags().Changed("port")
+			return a.demo(cmd.Context(), w)
+		},
 	}
 	f := cmd.Flags()
 	f.StringVar(&w.dir, "dir", "demo-data", a.t("folder demo", "folder of the demo"))
@@ -86,7 +90,7 @@ func (a *app) demo(ctx context.Context, w demoFlags) error {
 		env:      relaxedGC(),
 		children: map[string]*child{},
 	}
-	err = d.open()
+	err = d.open(w.portGiven)
 	if d.held != nil {
 		defer func() { _ = d.held.Close() }() // only its lock was wanted
 	}
@@ -127,12 +131,16 @@ func (d *demo) perform(ctx context.Context, w demoFlags) error {
 	if err := d.check(ctx); err != nil {
 		return err
 	}
-	if err := d.welcome(ctx); err != nil {
+	if err := d.welcome(ctx); err != nil || w.once && !w.keep {
 		return err
 	}
-	if w.once && !w.keep {
-		return nil
+	address, stop, err := d.openLobby()
+	if err != nil {
+		return err
 	}
+	defer stop()
+	d.tell("")
+	d.tell(d.t("Masuk dengan satu klik, dan ikuti tiga cerita. Mulai di %s", "Sign in by a click, and follow three stories. Start at %s"), d.paint(bold, address))
 	return d.stay(ctx)
 }
 
@@ -205,7 +213,6 @@ func (d *demo) welcome(ctx context.Context) error {
 	d.tell("")
 	d.tellPublicPages()
 	d.tell("%s %s", d.t("Sandi semua akun, di semua balai:", "Password of every account, at every balai:"), d.paint(bold, d.state.Password))
-	d.tell(d.t("Mulai: buka %s sebagai peksos, lalu sebagai kepala.", "Start: open %s as peksos, then as kepala."), d.paint(bold, d.children[first.Code].url))
 	d.tellQueueAddress()
 	d.tellOfDistrict()
 	d.tell("%s %s --dir %s --token-file %s case list", d.t("Di terminal kedua:", "In a second terminal:"), program(), quoted(at), quoted(filepath.Join(at, "tokens", "worker")))

@@ -42,6 +42,11 @@ type demoNode struct {
 	public string // address of its public pages
 }
 
+// Town is how the first page calls a balai.
+func (n *demoNode) Town() string {
+	return map[string]string{"SRK": "Surakarta", "MGL": "Magelang", "GWA": "Gowa", "BTR": "Baturraden", "BKS": "Bekasi"}[n.Code]
+}
+
 // round is one time that a story is played.
 type round struct {
 	Story    int               `json:"story"`
@@ -85,8 +90,8 @@ const stateFile = "state.json"
 // behindRouter is the balai of the demo that nobody can dial.
 const behindRouter = "BKS"
 
-// open reads the state of the folder, or begins one.
-func (d *demo) open() error {
+// open reads the state of the folder, or begins one. A folder keeps its ports unless others are asked for.
+func (d *demo) open(portGiven bool) error {
 	if err := openFolder(d.dir); err != nil {
 		return err
 	}
@@ -100,6 +105,11 @@ func (d *demo) open() error {
 			return usage("--dir", "%s: %v", stateFile, err)
 		}
 		if d.state.Ready {
+			for i, n := range d.state.Nodes {
+				if portGiven && d.port != 0 {
+					n.People = loopback(d.port + i)
+				}
+			}
 			return errors.Join(d.replaceBusyPorts(), d.readdress(), d.save())
 		}
 	} else if !errors.Is(err, os.ErrNotExist) {

@@ -155,6 +155,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	lookAround(t, at)
 	readStories(t, at)
 	openPrintedAddresses(t, out.String(), at.Password)
+	enterByTheFirstPage(t, out.String())
 	_, try, _ := strings.Cut(out.String(), "In a second terminal: ")
 	try, _, _ = strings.Cut(try, "\n")
 	var cases screen
@@ -184,6 +185,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 			t.Errorf("%q is not said:\n%s", want, &again)
 		}
 	}
+	askForOtherPorts(t, moved)
 	if os.Getenv("PROOF") != "" { // two more starts of five nodes
 		lookAtTheQueueTomorrow(t, moved)
 	}
@@ -221,10 +223,6 @@ func readDemo(t *testing.T, dir string) (f demoFile) {
 	}
 	return f
 }
-
-// nothingThere are the pages that stay empty for a role, whatever happens: the front desk
-// may not read the cases that tasks are about.
-var nothingThere = map[string]string{"loket": "/tugas"}
 
 // lookAround opens every page of the menu at the first balai as everybody, with
 // one browser for each, which is signed in at all others too.
@@ -266,12 +264,13 @@ func lookAround(t *testing.T, f demoFile) {
 		if month != (login == "kepala") {
 			t.Errorf("last month waits for %s: %t", login, month)
 		}
-		waits := strings.Count(first, "<h3>")
+		now, _, _ := strings.Cut(first, `id="nanti"`)
+		waits := strings.Count(now, "<h3>")
 		if month { // every head has it until the month is signed
 			waits--
 		}
-		waits -= strings.Count(first, ">Isi hari libur dari") // and this while a year lacks its decree
-		if waits < 2 || waits > 6 {
+		waits -= strings.Count(now, ">Isi hari libur dari") // and this while a year lacks its decree
+		if strings.Count(first, "<h3>") < 2 || waits > 6 {
 			t.Errorf("%d things wait for %s:\n%s", waits, login, regexp.MustCompile(`(?s)<h3>.*?</h3>`).FindAllString(first, -1))
 		}
 		_, menu, _ := strings.Cut(first, "<nav")
@@ -281,8 +280,7 @@ func lookAround(t *testing.T, f demoFile) {
 			t.Errorf("the menu of %s has %d pages", login, len(links))
 		}
 		for _, link := range links {
-			empty := strings.Contains(open(http.MethodGet, home+link[1], nil), `class="empty"`)
-			if empty && nothingThere[login] != link[1] {
+			if strings.Contains(open(http.MethodGet, home+link[1], nil), `class="empty"`) {
 				t.Errorf("%s is empty for %s", link[1], login)
 			}
 		}

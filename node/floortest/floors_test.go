@@ -24,7 +24,7 @@ const top = "../.."
 // review. Whoever may import node/casework may import its parts, too.
 var floors = map[string][]string{
 	"cmd/otherday":            {},
-	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "node/council", "node/upgrade", "testdata"},
+	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "node/council", "node/upgrade", "node/web/words", "testdata"},
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},

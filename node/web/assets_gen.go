@@ -27,7 +27,7 @@ var partFiles = map[string]string{
 	"person.css":   "/aset/app-person.8215674d9077.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
-	"settings.css": "/aset/app-settings.1c4ba39ae316.css",
+	"settings.css": "/aset/app-settings.b99c22abf9df.css",
 	"story.css":    "/aset/app-story.1806b1205d97.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":      "/aset/app-wall.80f5e9816222.js",

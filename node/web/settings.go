@@ -126,7 +126,7 @@ func (v *visit) profileState() (ui.Setting, error) {
 	if p.Phone == "" {
 		return ui.Setting{State: v.t("settings.profile.phone"), Kind: ui.Bad}, err
 	}
-	return ui.Setting{State: words.Dotted(v.code("mode", string(p.Mode)), p.Phone)}, err
+	return ui.Setting{State: words.Dotted(v.code("mode", string(p.Mode)), v.t("settings.profile.number", "phone", p.Phone))}, err
 }
 
 func (v *visit) housesState() (ui.Setting, error) {
@@ -146,7 +146,7 @@ func (v *visit) calendarState() (ui.Setting, error) {
 func (v *visit) lettersState() (ui.Setting, error) {
 	s, err := v.cfg.Letters.Settings(v.ctx, v.by)
 	if head, _ := s.HeadOn(string(v.thisDay())); len(head.Lines) > 0 {
-		return ui.Setting{State: head.Lines[len(head.Lines)-1]}, err
+		return ui.Setting{State: v.t("settings.letters.known", "place", head.Place)}, err
 	}
 	return ui.Setting{State: v.t("settings.none"), Kind: ui.Bad}, err
 }

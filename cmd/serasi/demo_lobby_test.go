@@ -1,0 +1,94 @@
+package main
+
+import (
+	"html"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+
+	"serasi/node/web/words"
+)
+
+// enterByTheFirstPage presses each button of the stories, and one for each role and balai, in one browser.
+func enterByTheFirstPage(t *testing.T, printed string) {
+	t.Helper()
+	_, lobby, _ := strings.Cut(regexp.MustCompile(`Start at \S+`).FindString(printed), "at ")
+	jar, _ := cookiejar.New(nil)
+	b := &http.Client{Jar: jar, Transport: &http.Transport{DisableKeepAlives: true}}
+	open := func(method, path, form string, header ...string) (*http.Response, string) {
+		req, err := http.NewRequestWithContext(t.Context(), method, lobby+path, strings.NewReader(form))
+		if err != nil {
+			t.Fatal(err)
+		}
+		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+		if len(header) > 0 {
+			req.Header.Set(header[0], header[1])
+		}
+		resp, err := b.Do(req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = resp.Body.Close() }()
+		body, _ := io.ReadAll(resp.Body)
+		return resp, string(body)
+	}
+	_, first := open(http.MethodGet, "/", "")
+	if _, english := open(http.MethodGet, "/", "", "Accept-Language", "en"); !strings.Contains(first, "Tiga cerita") || !strings.Contains(english, "Three stories") {
+		t.Fatalf("the first page, in either language:\n%s\n%s", first, english)
+	}
+	buttons := regexp.MustCompile(`name="as" value="([^"]+)"`).FindAllStringSubmatch(first, -1)
+	if len(buttons) < 5*len(cast)+9 {
+		t.Errorf("the first page has %d buttons", len(buttons))
+	}
+	for _, button := range buttons {
+		as := strings.Fields(html.UnescapeString(button[1]))
+		if as[0] != "SRK" && as[1] != "kepala" { // a password takes its time
+			continue
+		}
+		resp, page := open(http.MethodPost, "/masuk", url.Values{"as": {strings.Join(as, " ")}}.Encode())
+		signedIn := strings.Contains(page, `/keluar"`)
+		if at := resp.Request.URL.Path; resp.StatusCode != http.StatusOK || at != as[2] && at != "/pantau" || as[1] != "-" && !signedIn {
+			t.Errorf("%s leads to %s: %d, signed in: %t", as, at, resp.StatusCode, signedIn)
+		}
+	}
+	if resp, _ := open(http.MethodPost, "/masuk", "as=SRK+kepala+/", "Sec-Fetch-Site", "cross-site"); resp.StatusCode != http.StatusForbidden {
+		t.Errorf("a form of another site gets %d", resp.StatusCode)
+	}
+	if resp, said := open(http.MethodPost, "/masuk", "as=SRK+nobody+/"); resp.StatusCode != http.StatusBadGateway || !strings.Contains(said, "refused") {
+		t.Errorf("an account that there is not: %d, %s", resp.StatusCode, said)
+	}
+}
+
+// askForOtherPorts opens a folder that has its ports, as demo --port does.
+func askForOtherPorts(t *testing.T, dir string) {
+	t.Helper()
+	var said screen
+	d := &demo{app: newApp(nil, strings.NewReader(""), &said, &said), dir: dir, port: 31441}
+	if err := d.open(true); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = d.held.Close() }()
+	if at := d.state.Nodes[1].People; at != loopback(31442) && !strings.Contains(said.String(), loopback(31442)) {
+		t.Errorf("the second balai stays at %s without a word", at)
+	}
+}
+
+func TestTheStoriesNameTextsOfThePages(t *testing.T) {
+	for _, tour := range demoTours {
+		for _, step := range tour.Steps {
+			ids := onScreen.FindAllString(step.Do[0], -1)
+			if other := onScreen.FindAllString(step.Do[1], -1); strings.Join(ids, "") != strings.Join(other, "") {
+				t.Errorf("%s: the languages name %s and %s", step.As, ids, other)
+			}
+			for _, id := range ids {
+				if id = strings.Trim(id, "{}"); words.T(t.Context(), id) == id {
+					t.Errorf("%s: no page has the text %s", step.As, id)
+				}
+			}
+		}
+	}
+}
