@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -80,7 +81,7 @@ func (a *app) restore(cmd *cobra.Command, r node.Restoring) error {
 }
 
 // clearCutRestore lets a restore from the keepers go on: a folder with what it fetched and without settings
-// holds no node. Any other folder must be empty.
+// holds no node. It removes only what a restore makes. Any other folder must be empty.
 func (a *app) clearCutRestore() error {
 	entries, _ := os.ReadDir(a.dir) // checkEmptyFolder says what is wrong
 	has := func(name string) bool {
@@ -89,6 +90,13 @@ func (a *app) clearCutRestore() error {
 	if !has(node.FetchedFolder) || has(settingsFile) || has(oldSettingsFile) {
 		return a.checkEmptyFolder()
 	}
+	if i := slices.IndexFunc(entries, func(e os.DirEntry) bool { return !isMadeByRestore(e.Name()) }); i >= 0 {
+		return usage("--dir", a.t("%s bukan buatan pemulihan: pindahkan ke luar folder, lalu ulangi perintahnya",
+			"no restore has made %s: move it out of the folder, and repeat the command"), a.file(entries[i].Name()))
+	}
+	if a.dry {
+		return nil
+	}
 	var err error
 	for _, e := range entries {
 		if e.Name() != node.FetchedFolder {
@@ -96,6 +104,12 @@ func (a *app) clearCutRestore() error {
 		}
 	}
 	return err
+}
+
+func isMadeByRestore(name string) bool {
+	return strings.HasPrefix(name, ".new-") || slices.Contains([]string{
+		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", settingsFile + ".tmp",
+	}, name)
 }
 
 func (a *app) tellRestored(got node.Restored) {

@@ -44,7 +44,7 @@ type chain struct {
 	Key       name   `json:"key"`       // piece that opens the others
 
 	Past   []position `json:"past,omitempty"`   // where the chains before it ended, the oldest first
-	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and no keeper has said yet that it lacks nothing
+	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its keepers have not said yet that it lacks nothing
 }
 
 // includes reports whether the store has all that a keeper has up to p. hashAt knows the links of this chain.
@@ -200,13 +200,21 @@ func (c *cutter) begin(ctx context.Context, recovery string, rank uint64) error 
 			return err
 		}
 		next.Recovery, next.Recipient = nameOf([]byte(recovery)), recipient
+		return c.base(ctx, next, next.Key)
 	}
 	return c.base(ctx, next)
 }
 
 // base seals only the parts whose text is new. A chain that goes on keeps its Point: the next batch then
 // fits behind the old base as well, for a keeper that does not have the new one yet.
-func (c *cutter) base(ctx context.Context, next chain) error {
+// If it fails, the fresh pieces go: each try seals others.
+func (c *cutter) base(ctx context.Context, next chain, fresh ...name) (err error) {
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, c.shelf.remove(fresh))
+		}
+	}()
+	reserve := c.folder.DB.Stats().MinFree
 	made, before := c.folder.Clock(), c.sealedParts()
 	l, pairs := list{parts: []name{next.Key}}, []name(nil)
 	cut, err := c.folder.DB.CutBase(ctx, func(text []byte) (err error) {
@@ -215,7 +223,11 @@ func (c *cutter) base(ctx context.Context, next chain) error {
 		digest := name(mac.Sum(nil)[:16])
 		part, known := before[digest]
 		if !known || !c.shelf.sound(part) {
+			if !c.hasRoom(reserve + uint64(len(text))) {
+				return errNoRoom
+			}
 			part, err = c.seal(next, text)
+			fresh = append(fresh, part)
 		}
 		l.parts, pairs = append(l.parts, part), append(pairs, digest, part)
 		return err
@@ -225,7 +237,11 @@ func (c *cutter) base(ctx context.Context, next chain) error {
 	}
 	l.documents = blobNames(cut.Documents)
 	base := link{linkHead: linkHead{Base: true, Chain: next.Chain, Rank: next.Rank, N: next.N, Made: made.UnixMilli(), Prev: next.Last}}
-	if base.Body, err = c.shelf.put(l.encode()); err != nil {
+	encoded := l.encode()
+	if !c.shelf.has(nameOf(encoded)) { // else the base in force has the same list
+		fresh = append(fresh, nameOf(encoded))
+	}
+	if base.Body, err = c.shelf.put(encoded); err != nil {
 		return err
 	}
 	if err := os.WriteFile(filepath.Join(c.shelf.dir, partsFile), appendNames(nil, pairs), 0o600); err != nil {
@@ -247,6 +263,13 @@ func (c *cutter) base(ctx context.Context, next chain) error {
 	}
 	c.named = named
 	return nil
+}
+
+var errNoRoom = errors.New("keeping: the disk has no room for a new base")
+
+func (c *cutter) hasRoom(bytes uint64) bool {
+	free, _, err := folder.SystemOf(c.folder.Config).Room(c.folder.Config.Dir)
+	return err != nil || free >= bytes // then the write tells
 }
 
 // sealedParts are those of the last base. Without the file all are sealed anew.

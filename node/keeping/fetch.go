@@ -66,7 +66,7 @@ func survey(ctx context.Context, line Line, members []casework.BalaiCode) map[ca
 	return all
 }
 
-// vouched returns the signing keys that most of the members who answered have in their ledger. The machine
+// vouched returns the signing keys that most of the members who name any have in their ledger. The machine
 // has no ledger yet, and one keeper's word would let it sign a copy of its own making.
 func vouched(holdings map[casework.BalaiCode]*holding) (keys []ed25519.PublicKey) {
 	votes := map[string]map[casework.BalaiCode]bool{}
@@ -79,11 +79,21 @@ func vouched(holdings map[casework.BalaiCode]*holding) (keys []ed25519.PublicKey
 		}
 	}
 	for key, by := range votes {
-		if 2*len(by) > len(holdings) {
+		if 2*len(by) > voters(holdings) {
 			keys = append(keys, ed25519.PublicKey(key))
 		}
 	}
 	return keys
+}
+
+// voters counts those who name keys. A member whose ledger lags may know none.
+func voters(holdings map[casework.BalaiCode]*holding) (n int) {
+	for _, h := range holdings {
+		if len(h.Keys) > 0 {
+			n++
+		}
+	}
+	return n
 }
 
 // find asks until all who are said to keep the balai have given their links, or its patience ends.
@@ -92,7 +102,7 @@ func (f *fetch) find(ctx context.Context, members []casework.BalaiCode, patience
 	given := map[casework.BalaiCode][][]byte{}
 	for begun := time.Now(); ; {
 		maps.Copy(f.holdings, survey(ctx, f.line, members))
-		waiting := 2*len(f.holdings) <= len(members)
+		waiting := 2*voters(f.holdings) <= len(members)
 		for _, code := range f.keepers(members) {
 			if h := f.holdings[code]; given[code] == nil && h != nil && h.Newest != nil {
 				given[code] = f.linksOf(ctx, code)

@@ -20,6 +20,10 @@ import (
 const (
 	keptFolder   = "kept"     // in the data folder: a shelf for each balai that this one keeps
 	releasedFile = "released" // on a shelf: others keep that balai now
+
+	// Each base costs memory and time. A chain gets one in 28 days, and a new chain begins only after a mishap.
+	basesAChain = 16
+	basesAWard  = 1024
 )
 
 // A ward is a balai that this one keeps.
@@ -65,6 +69,7 @@ func (s *Service) Answer(ctx context.Context, caller casework.BalaiCode, message
 }
 
 func errBadRequest() error  { return casework.Invalid.Because("the keeper does not understand this") }
+func errFull() error        { return casework.TooMany.Because("the keeper has no more room for this balai") }
 func errNothingKept() error { return casework.NotFound.Because("the keeper does not have this") }
 
 func (s *Service) serve(ctx context.Context, w *ward, r request, data []byte) (a answer, out []byte, err error) {
@@ -210,7 +215,7 @@ func (w *ward) takeChunk(c chunk, data []byte, room int64) (have int64, err erro
 		have = 0
 	}
 	if c.Size-have > room {
-		return 0, casework.TooMany.Because("the keeper has no more room for this balai")
+		return 0, errFull()
 	}
 	if have != c.Offset || c.Length == 0 {
 		return have, nil
@@ -238,20 +243,34 @@ func (w *ward) takeLink(r record) error {
 		return nil
 	}
 	var top position
-	for _, held := range w.records {
-		if held.Rank > top.Rank || held.Rank == top.Rank && held.N > top.N {
-			top = held.position()
-		}
+	if all := generationsOf(w.links()); len(all) > 0 { // as describe says it: batches behind a damaged line do not count
+		top = all[0].last().position()
 	}
 	fits := r.follows(top) || r.Base && (r.Rank > top.Rank || r.Rank == top.Rank && r.Chain == top.Chain)
 	if !fits || !w.has(r.Body) {
 		return casework.Invalid.Because("this does not follow what the keeper has")
+	}
+	if r.Base && !w.hasRoomForBase(r.Chain) {
+		return errFull()
 	}
 	if err := os.Remove(filepath.Join(w.dir, releasedFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	w.used += int64(len(r.signed))
 	return w.add(r)
+}
+
+func (w *ward) hasRoomForBase(chain uint64) bool {
+	all, ofChain := 0, 0
+	for _, held := range w.records {
+		if !held.Base {
+			continue
+		}
+		if all++; held.Chain == chain {
+			ofChain++
+		}
+	}
+	return all < basesAWard && ofChain < basesAChain
 }
 
 func (w *ward) piecesOf(base name) ([]wanted, error) {

@@ -2,6 +2,7 @@ package keeping
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -47,10 +48,10 @@ type lane struct {
 
 // laneState is what the node knows of a keeper.
 type laneState struct {
-	former    bool // it is no keeper any more, and is to be released
-	heard     bool // it has answered in this run
-	whole     link // the last that a restore from there would reach
-	newer     bool // that is more than this node has
+	former    bool      // it is no keeper any more, and is to be released
+	heard     time.Time // when it first answered in this run
+	whole     link      // the last that a restore from there would reach
+	newer     bool      // that is more than this node has
 	rank      uint64
 	documents int    // that wait for the budget or for room
 	trouble   string // one of health's words, or empty
@@ -158,11 +159,10 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 	}
 	l.known, l.top, l.base = true, newest.position(), a.Holding.Base
 	newer := whole.signed != nil && !o.has(whole.position())
-	l.note(func(s *laneState) { s.heard, s.whole, s.newer, s.rank = true, whole, newer, newest.Rank })
-	switch {
-	case whole.signed != nil && !newer:
-		l.service.sure.Store(true)
-	case !newer && newest.Chain == o.Chain && !o.has(l.top):
+	l.note(func(s *laneState) {
+		s.heard, s.whole, s.newer, s.rank = cmp.Or(s.heard, time.Now()), whole, newer, newest.Rank
+	})
+	if whole.signed == nil && newest.Chain == o.Chain && !o.has(l.top) {
 		l.service.breakChain(o, o.Rank+1)
 	}
 	return nil

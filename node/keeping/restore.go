@@ -24,6 +24,7 @@ const FetchedFolder = "restoring"
 
 const (
 	applicantFile = "applicant"
+	newerFile     = "newer" // how far the keepers were: once new keys are admitted, those of a file get no answer
 	// plannedWithin is how much newer than a file the keepers may be before a restore stops to ask. A file
 	// that was made just before the node was stopped is a planned move.
 	plannedWithin = 10 * time.Minute
@@ -71,8 +72,13 @@ func Restore(ctx context.Context, cfg folder.Config, r Restoring) (out Restored,
 	if !r.FileOnly {
 		out.Newer, answered = newerThan(ctx, f, was)
 	}
+	dir := filepath.Join(cfg.Dir, FetchedFolder)
+	_, notBegun := os.Stat(dir)
 	switch {
-	case r.Invitation != "" && (!out.Newer.IsZero() || !answered && was.Chain != 0): // revoked keys get no answer
+	case r.Invitation != "" && (notBegun == nil || !out.Newer.IsZero() || !answered && was.Chain != 0): // revoked keys get no answer
+		if err := noteNewer(dir, out.Newer); err != nil {
+			return out, errors.Join(err, f.Close())
+		}
 		return fromKeepers(ctx, cfg, r, f)
 	case casework.Since(out.Newer, out.Until) > plannedWithin:
 		err = casework.Conflict.Because(
@@ -101,6 +107,20 @@ func newerThan(ctx context.Context, f *folder.Folder, was chain) (until time.Tim
 	return until, len(holdings) > 0
 }
 
+func noteNewer(dir string, until time.Time) error {
+	if !until.After(notedNewer(dir)) {
+		return nil
+	}
+	return errors.Join(os.MkdirAll(dir, 0o700), writeSynced(filepath.Join(dir, newerFile), os.O_TRUNC, []byte(until.Format(time.RFC3339Nano))))
+}
+
+// notedNewer is zero if nothing newer than a file was seen.
+func notedNewer(dir string) time.Time {
+	text, _ := os.ReadFile(filepath.Join(dir, newerFile))
+	until, _ := time.Parse(time.RFC3339Nano, string(text))
+	return until
+}
+
 // fromKeepers closes file, which is nil or the folder as a file has filled it.
 func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *folder.Folder) (out Restored, err error) {
 	defer func() {
@@ -122,7 +142,12 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *fold
 	if f.shelf, err = openShelf(dir); err != nil {
 		return out, err
 	}
-	links, err := f.find(ctx, line.Members, max(24*f.rest, 10*time.Second))
+	var links []link
+	if r.FileOnly && file != nil { // it goes on with the keys that the officers have admitted
+		err = os.RemoveAll(filepath.Join(dir, newerFile))
+	} else {
+		links, err = f.find(ctx, line.Members, max(24*f.rest, 10*time.Second))
+	}
 	if err != nil {
 		return out, err
 	}
@@ -150,6 +175,11 @@ func (f *fetch) newest(
 	}
 	g, l, err := f.best(ctx, links)
 	if file != nil && (errors.Is(err, casework.NotFound) || err == nil && was.includes(g.last().position(), nil)) {
+		if newer := notedNewer(f.shelf.dir); newer.After(out.Until) {
+			return file, casework.Unavailable.Because(
+				"the keepers had the work until %s, and none that answers has it now: repeat the same command when they are on, or go back to the file on purpose with --file-only",
+				newer.In(file.Zone).Format("2006-01-02 15:04 MST"))
+		}
 		return file, nil
 	}
 	if err != nil {

@@ -51,7 +51,7 @@ type Service struct {
 
 	bell    chan struct{} // cut now
 	offer   atomic.Pointer[offer]
-	sure    atomic.Bool   // a keeper has said that this node lacks nothing
+	sure    atomic.Bool   // the keepers have said that this node lacks nothing
 	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
 	goOn    atomic.Bool   // the head has given up what the keepers have beyond this node
 	failing atomic.Bool   // the last cut failed
@@ -172,16 +172,15 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 		}
 	}
 	c.chain.Unsure = c.chain.Unsure && !goOn && !s.sure.Load()
-	if err := c.cut(ctx, recovery, quietTicks*s.every, rank); err != nil {
+	err := c.cut(ctx, recovery, quietTicks*s.every, rank)
+	if err != nil { // the batch before a base that failed is offered all the same
 		s.rank.CompareAndSwap(0, rank)
+	}
+	if c.chain.Base == before.Base && c.chain.N == before.N && (err != nil || s.offer.Load() != nil) {
 		return err
 	}
-	if c.chain.Base == before.Base && c.chain.N == before.N && s.offer.Load() != nil {
-		return nil
-	}
-	var err error
 	if c.chain.Base != before.Base || c.chain.N%64 == 0 {
-		err = c.tidy()
+		err = errors.Join(err, c.tidy())
 	}
 	if o, ok := c.offer(); ok {
 		s.offer.Store(o)
@@ -199,22 +198,34 @@ func (s *Service) breakChain(o *offer, rank uint64) {
 // newest returns the present offer, or o if there is none.
 func (s *Service) newest(o *offer) *offer { return cmp.Or(s.offer.Load(), o) }
 
-// isSure reports whether o may go to a keeper that has nothing newer. A restored node first hears one that
-// had its copy: else a third balai would get the old state, and a later restore would prefer that.
+// isSure reports whether o may go to a keeper that has nothing newer. A restored node first hears them all:
+// else one that lags, or a third balai, would get the old state, and a later restore would prefer that.
+// For a silent one it waits an hour from when another that has its copy answered.
 func (s *Service) isSure(o *offer) bool {
 	if !o.Unsure || s.sure.Load() {
 		return true
 	}
-	newer := slices.ContainsFunc(s.allLanes(), func(l *lane) bool { return l.state().newer })
-	return !newer && time.Since(s.begun) > 2*s.every && s.holdersAreEmpty()
-}
-
-// holdersAreEmpty reports whether all who say that they keep this balai have answered, and have nothing whole.
-func (s *Service) holdersAreEmpty() bool {
-	holders, lanes := s.statedKeepersOf(s.folder.ID.Balai()), s.allLanes()
-	return !slices.ContainsFunc(holders, func(code casework.BalaiCode) bool {
-		return !slices.ContainsFunc(lanes, func(l *lane) bool { return l.keeper == code && l.state().heard })
-	})
+	unheard := s.statedKeepersOf(s.folder.ID.Balai())
+	var kept, silent, waited bool
+	for _, l := range s.allLanes() {
+		switch state := l.state(); {
+		case state.newer:
+			return false
+		case state.heard.IsZero():
+			silent = true
+			continue
+		case state.whole.signed != nil:
+			kept, waited = true, waited || time.Since(state.heard) > 60*s.every
+		}
+		unheard = slices.DeleteFunc(unheard, func(code casework.BalaiCode) bool { return code == l.keeper })
+	}
+	if !kept {
+		return len(unheard) == 0 && time.Since(s.begun) > 2*s.every
+	}
+	if waited || !silent && len(unheard) == 0 {
+		s.sure.Store(true)
+	}
+	return s.sure.Load()
 }
 
 // isKeptElsewhere reports whether all present keepers have rows and documents.

@@ -44,6 +44,7 @@ const (
 	piecesFolder = "pieces"
 	partSuffix   = ".part"
 	fileCost     = 4 << 10        // bytes that a file takes beyond its content, at most
+	largestList  = 64 << 20       // bytes: four million parts and documents
 	unnamedFor   = 24 * time.Hour // a piece may wait so long for its link
 )
 
@@ -156,6 +157,13 @@ func (s *shelf) put(content []byte) (name, error) {
 	return n, os.WriteFile(s.path(n), slices.Concat(content, sum[:]), 0o600)
 }
 
+func (s *shelf) remove(pieces []name) (err error) {
+	for _, n := range pieces {
+		err = errors.Join(err, os.RemoveAll(s.path(n)))
+	}
+	return err
+}
+
 // received is how much of a piece has come that is not whole yet.
 func (s *shelf) received(n name) int64 {
 	if info, err := os.Stat(s.path(n) + partSuffix); err == nil {
@@ -237,6 +245,9 @@ func (s *shelf) sound(n name) bool {
 }
 
 func (s *shelf) listOf(base link) (list, error) {
+	if info, err := os.Stat(s.path(base.Body)); err == nil && info.Size() > largestList {
+		return list{}, errMalformed
+	}
 	b, err := s.read(base.Body)
 	if err != nil {
 		return list{}, fmt.Errorf("the list of a base: %w", err)
