@@ -95,7 +95,9 @@ func veilLine(r *casework.Reader, signs []seenSign) {
 		return
 	}
 	if len(signs) == 0 || slices.ContainsFunc(signs, seenSign.ofSecretSection) {
-		r.Line.Act, r.Line.What = string(casework.ReadCase), ofCase
+		if r.Line.What = ofCase; r.Line.Act != string(access.Assist) { // the other professions never read a case
+			r.Line.Act = string(casework.ReadCase)
+		}
 	}
 	if s, found := casework.First(signs, func(s seenSign) bool { return s.apart }); found {
 		r.Line.Case, r.Line.Person = s.in.ID, s.in.Person

@@ -172,10 +172,9 @@ func (d *Directory) loadOwnProfile(tx casework.Tx, readAwaited awaitedReader) (p
 
 // Profile returns what this balai says of itself. The public pages show of it to anybody, for it names
 // nobody; an account of the staff needs the right that its doors name.
-func (d *Directory) Profile(ctx context.Context, by casework.Actor) (Profile, error) {
+func (d *Directory) Profile(_ context.Context, by casework.Actor) (Profile, error) {
 	if len(by.Roles) > 0 {
-		may := func(r *casework.Reader) error { return r.May(casework.ReadStatus, nil) }
-		if err := d.cfg.Peek(ctx, by, casework.ReadStatus, "profile of the balai", may); err != nil {
+		if err := d.cfg.Plain(func(tx casework.Tx) error { return d.cfg.Gate.Check(tx, by, casework.ReadStatus, nil) }); err != nil {
 			return Profile{}, err
 		}
 	}

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -198,8 +197,8 @@ func (v *visit) saveCalendar() error {
 	if err == nil {
 		_, err = v.cfg.Care.SetCalendar(v.ctx, v.by, v.version(), c)
 	}
-	if errors.Is(err, casework.Invalid) {
-		err = casework.Faulty(v.lineFaults(casework.Faults(err))...)
+	if faults := casework.Faults(err); len(faults) > 0 {
+		err = casework.Faulty(v.lineFaults(faults)...)
 	}
 	return v.finishEdit(f, err, v.calendarAgain, "/kalender", v.t("care.saved"))
 }
