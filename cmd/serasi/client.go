@@ -63,7 +63,7 @@ func (a *app) newClient(base string, via *http.Client) *client.Client {
 func (a *app) node() (*client.Client, error) {
 	base, trust := a.url, (*tls.Config)(nil)
 	if base == "" {
-		b, err := os.ReadFile(a.file("people.url"))
+		b, err := readPlain(a.file("people.url"))
 		if errors.Is(err, fs.ErrPermission) {
 			return nil, &failure{
 				code:  exitNotAllowed,
@@ -128,7 +128,7 @@ func (a *app) signedIn() (*client.Client, error) {
 func (a *app) reader() (*client.Client, error) {
 	c, err := a.signedIn()
 	if c != nil && a.url == "" && a.tokenFile == "" && os.Getenv("SERASI_TOKEN") == "" {
-		if b, err := os.ReadFile(a.file("status.token")); err == nil {
+		if b, err := readPlain(a.file("status.token")); err == nil {
 			c.Token = string(firstLine(b))
 			return c, nil
 		}
@@ -147,7 +147,7 @@ func (a *app) bearer() (string, error) {
 	case env != "":
 		path = env
 	default:
-		b, err := os.ReadFile(a.file("token"))
+		b, err := readPlain(a.file("token"))
 		if err != nil {
 			return "", &failure{
 				code: exitNotAllowed, words: a.t("belum masuk", "not signed in"),

@@ -70,6 +70,12 @@ func (a *app) upgrade(ctx context.Context, u upgrading) error {
 	defer func() { _ = lock.Close() }()
 	if t, asked := s.asked(); asked && outcomeOf(t).State != "" {
 		a.tell(a.t("Pembaruan ke %s sudah dimulai dan belum selesai.", "An upgrade to %s was begun and not finished."), t.Version)
+		if c, err := a.reader(); err == nil { // the node may be down in the middle of it
+			if all, err := c.ListReleases(ctx); err == nil {
+				all.Version = t.Version
+				a.warnIfWithdrawn(all)
+			}
+		}
 		if err := a.confirm(t.Version, a.t("Sekarang diselesaikan.", "It is finished now.")); err != nil {
 			return err
 		}

@@ -61,10 +61,25 @@ func (s staging) inImage() bool {
 	return s.program == "/serasi" || s.program == first
 }
 
+// ours reports whether the stage belongs to somebody who could replace the program anyway. In a
+// folder that all may write to, anybody else could lay a program there.
+func (s staging) ours() bool {
+	dir, err1 := os.Lstat(s.dir)
+	program, err2 := os.Stat(s.program)
+	if err1 != nil || !dir.IsDir() {
+		return false
+	}
+	owner := func(info fs.FileInfo) int { return int(info.Sys().(*syscall.Stat_t).Uid) }
+	return owner(dir) == 0 || owner(dir) == os.Geteuid() || err2 == nil && owner(dir) == owner(program)
+}
+
 // lock makes the stage, and keeps a second upgrade off it.
 func (s staging) lock() (io.Closer, error) {
 	if err := os.Mkdir(s.dir, 0o755); err != nil && !errors.Is(err, fs.ErrExist) {
 		return nil, err
+	}
+	if !s.ours() {
+		return nil, fmt.Errorf("%s is a link, or belongs to somebody else: remove it", s.dir)
 	}
 	if err := os.Chmod(s.dir, 0o755); err != nil { // the node's account must get in, whatever the umask
 		return nil, err
@@ -131,7 +146,7 @@ type trial struct {
 
 // asked returns the trial of a program that is newer than this one, if one is asked for.
 func (s staging) asked() (t trial, ok bool) {
-	return t, readSmall(s.file(stagedTrial), &t) == nil && t.Made.After(madeAt())
+	return t, s.ours() && readSmall(s.file(stagedTrial), &t) == nil && t.Made.After(madeAt())
 }
 
 // An outcome is what the node says of a trial, in its data folder.
@@ -170,6 +185,16 @@ func openPlain(path string) (*os.File, error) {
 		return nil, errors.Join(fmt.Errorf("%s is no plain file", path), f.Close())
 	}
 	return f, nil
+}
+
+// readPlain reads a small file of the data folder, where root must follow no link of the node's account.
+func readPlain(path string) ([]byte, error) {
+	f, err := openPlain(path)
+	if err != nil {
+		return nil, err
+	}
+	b, err := io.ReadAll(io.LimitReader(f, 64<<10))
+	return b, errors.Join(err, f.Close())
 }
 
 func readSmall(path string, v any) error {

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"crypto/ed25519"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -162,5 +163,19 @@ func TestUpgradeWarnsWhileAnotherVoterIsDown(t *testing.T) {
 		if !slices.EqualFunc(got, strings.FieldsFunc(tt.want, func(r rune) bool { return r == '|' }), strings.Contains) {
 			t.Errorf("%+v: %q", tt, got)
 		}
+	}
+}
+
+func TestUpgradeFollowsNoLinkOfOthers(t *testing.T) {
+	dir := t.TempDir()
+	secret, token, stage := filepath.Join(dir, "secret"), filepath.Join(dir, "token"), filepath.Join(dir, "stage")
+	if err := errors.Join(os.WriteFile(secret, []byte("x"), 0o600), os.Symlink(secret, token), os.Symlink(dir, stage)); err != nil {
+		t.Fatal(err)
+	}
+	if b, err := readPlain(token); err == nil {
+		t.Errorf("a token that is a link reads as %q", b)
+	}
+	if _, err := (staging{dir: stage}).lock(); err == nil {
+		t.Error("a stage that is a link is used")
 	}
 }

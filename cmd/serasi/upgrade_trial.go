@@ -214,7 +214,7 @@ func (a *app) localStatus(ctx context.Context) (client.Status, error) {
 		return client.Status{}, err
 	}
 	defer c.HTTP.CloseIdleConnections()
-	token, _ := os.ReadFile(a.file("status.token")) // without it the node refuses
+	token, _ := readPlain(a.file("status.token")) // without it the node refuses
 	c.Token = string(firstLine(token))
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()

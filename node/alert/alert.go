@@ -203,6 +203,9 @@ func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) e
 	case !urgent && was.To == to:
 		err = s.tellOfIllness(ctx, p, &now)
 	case s.try(ctx, p, to, words):
+		if was.To != to { // the former address may have been nobody's
+			now.Ill = nil
+		}
 		now.To, now.At, now.Repeats = to, s.cfg.Clock(), repeats
 	default:
 		now.Marks = slices.DeleteFunc(marks, untold)

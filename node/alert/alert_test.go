@@ -302,7 +302,7 @@ func TestGatewaysOfOthers(t *testing.T) {
 			format: own, header: "X-Key: " + secret, body: `{"api_key":"` + secret + `","body":"` + urgent + `","phone":"+6280000000001"}`,
 			yes: `{"data":{"code":0}}`, no: []string{`{"data":{"code":7}}`, `{"data":0}`},
 		},
-		"a text":  {format: alert.Format{Success: "Sent OK"}, header: "Content-Type: application/json", yes: "1: Sent OK", no: []string{"No credit"}},
+		"a text":  {format: alert.Format{Success: "Sent OK"}, header: "Content-Type: application/json", yes: "1: Sent OK", no: []string{"No credit", `{"success":false,"note":"not Sent OK"}`}},
 		"no sign": {header: "Authorization: Bearer " + secret, yes: "", no: []string{`{"status":false}`, `{"ok":false}`, `{"status":"error"}`}},
 	} {
 		t.Run(name, func(t *testing.T) {

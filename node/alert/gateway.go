@@ -90,15 +90,12 @@ func (f Format) took(answer []byte) bool {
 	if sign := successForm.FindStringSubmatch(f.Success); sign != nil && parsed != nil {
 		return fieldOf(parsed, sign[1]) == sign[2]
 	}
-	if f.Success != "" {
-		return bytes.Contains(answer, []byte(f.Success))
-	}
 	for _, name := range []string{"status", "success", "ok"} {
 		if said := fieldOf(parsed, name); said == "false" || said == "error" || said == "failed" {
 			return false
 		}
 	}
-	return true
+	return bytes.Contains(answer, []byte(f.Success))
 }
 
 // fieldOf returns the value at a path of names with dots between them, as text.

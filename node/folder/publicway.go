@@ -54,6 +54,9 @@ func (c Config) publicWayFaults() (f casework.Checker) {
 	if p.Carrier != "" && link.CheckID(p.Carrier) != nil {
 		f.Addf("public-carrier", "must be the code of one balai")
 	}
+	if p.Carrier != "" && p.Proxies != "" { // a carried visitor could pass for one of them
+		f.Addf("public-carrier", "does not go with trusted proxies")
+	}
 	if _, ok := p.PassedNames(); !ok {
 		f.Addf("carry-public", "must list each name of another balai once, such as GWA=layanan.gowa.example")
 	}

@@ -40,7 +40,9 @@ func (v *visit) endPage(f *ui.Form, both []difference) error {
 	if err != nil {
 		return err
 	}
-	if !v.mayEndCase() {
+	if may := v.mayEndCase(); !may && f != nil { // the place to go on to is also that of success
+		return casework.Conflict.Because("someone else changed this meanwhile")
+	} else if !may {
 		return v.to(v.casePath(endingPlace))
 	}
 	if f == nil {

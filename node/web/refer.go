@@ -194,6 +194,7 @@ func (v *visit) sendOffer(f *ui.Form) error {
 // asks the head to. A head who mends what a colleague prepared signs it with the same click.
 func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
 	signs, mends := v.may(casework.Offer), f.Value("siapan") != ""
+	signs = signs && (!mends || f.Value("_tanda") != "") // the button of an earlier release only asked for approval
 	switch {
 	case signs && mends && !v.by.StepUp: // before the change, which could not be repeated
 		return v.askStepUp()
