@@ -565,6 +565,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "ledger.replaced")                                             // in putback_test.go
 	covered = append(covered, "backup.incomplete")                                           // in surroundings_test.go
 	covered = append(covered, "release.withdrawn")                                           // in release_test.go
+	covered = append(covered, "keeper.none", "keeper.behind", "keeper.newer")                // in keepers_test.go
+	covered = append(covered, "keeper.fails")                                                // its cause is in package keeping
 	covered = append(covered, "courier.old")                                                 // in delivered_test.go
 	covered = append(covered, "access.suspended")                                            // in review_test.go
 	covered = append(covered, "alert.unsent", "traces.unsent")                               // in alerts_test.go

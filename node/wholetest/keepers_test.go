@@ -94,6 +94,27 @@ func TestNoCaseDiesWithADisk(t *testing.T) {
 	c.Check()
 }
 
+func TestTheDoctorSeesWhoDoesNotKeep(t *testing.T) {
+	t.Parallel()
+	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL")
+	srk := c.Of("SRK")
+	srk.Backup()
+	c.WaitFor("a whole copy", func() bool {
+		all := srk.Keepers().Keepers
+		return len(all) == 1 && !all[0].Until.IsZero()
+	})
+	c.Of("MGL").Stop()
+	srk.Open("Paimin", nil)
+	c.WaitFor("the copy to be behind", func() bool { return srk.Checkup().Has("keeper.behind") })
+}
+
+func TestTheDoctorSeesThatNobodyKeeps(t *testing.T) {
+	t.Parallel()
+	c := nodetest.Start(t, nodetest.Keeping(keepTick), "SRK")
+	c.Of("SRK").Backup()
+	c.WaitFor("the doctor", func() bool { return c.Of("SRK").Checkup().Has("keeper.none") })
+}
+
 func eraseCase(t *testing.T, b *nodetest.Balai, c casework.Case) {
 	t.Helper()
 	b.Close(c)

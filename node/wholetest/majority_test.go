@@ -46,7 +46,7 @@ func TestLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	c.Of("BKS").Stop()
 	c.WaitFor("the majority to be lost", func() bool { return srk.Checkup().Has("quorum.lost") })
 	text := firstPage(t, srk)
-	for _, want := range []string{"Mayoritas pemilih hilang", "Pekerjaan kasus di sini jalan terus", phone, "BKS", "serasi recover"} {
+	for _, want := range []string{"Mayoritas pemilih hilang", "Pekerjaan kasus di sini jalan terus", phone, "Pangudi Luhur", "serasi recover"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the first page does not say %q", want)
 		}
