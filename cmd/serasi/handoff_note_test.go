@@ -47,7 +47,7 @@ func TestNotesOnAHandoffBetweenRealNodes(t *testing.T) {
 		t.Errorf("after the handover the sender reads:\n%s", out)
 	}
 	for _, b := range []*nodetest.Balai{srk, mgl} {
-		until(b, "today", "needs reconciling")
+		until(b, "today", "Reconcile a referral")
 		until(b, "handoff list --state unreconciled", "needs reconciling")
 		reconciled := referral.NewHandoffNote{Kind: referral.NoteReconciled, Text: "ada"}
 		if b.Do("worker", "POST", "/handoffs/"+string(id)+"/notes", reconciled, nil) == nil {

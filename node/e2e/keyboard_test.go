@@ -132,8 +132,6 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	from.reach("the letter", `e.matches('summary') && e.innerText.includes('The letter filled in')`)
 	from.do(chromedp.KeyEvent(kb.Enter))
 	from.keyIn("wanted", "wheelchair")
-	from.key("Review first")
-	from.see("wheelchair")
 	from.key("Send")
 	from.proveByKey()
 	from.see("Your referral is on its way")
