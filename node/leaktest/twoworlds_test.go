@@ -84,7 +84,7 @@ func differencesOf(worlds [2]map[reading]answer, pages []web.Route) *hits {
 const byItsID = " by its id"
 
 // restless are the places that tell of the machine and its lines, and can differ between any two runs.
-var restless = patternsOf("log.*, metrics.*, footprint.*, health.*, ledger*, federation.*, membership.*, listMembers.*, directory.*, advice.*, " +
+var restless = patternsOf("log.*, metrics.*, footprint.*, health.*, watch.*, ledger*, federation.*, membership.*, listMembers.*, directory.*, advice.*, " +
 	"custody.asOf, getPublicPort.address, ownProfile.version, nodeStatus.clock*, nodeStatus.codes, nodeStatus.degraded*, nodeStatus.disk*, " +
 	"nodeStatus.federation*, nodeStatus.lamp*, nodeStatus.ledger*, nodeStatus.raft*, nodeStatus.reached")
 
