@@ -36,7 +36,11 @@ func TestWhoAnswersAndFollowsUp(t *testing.T) {
 	asked := 0
 	there, people := staff(to, "", h.ID)
 	for _, p := range people {
-		there.ask(p, only(casework.Answer), &asked)
+		answer := only(casework.Answer)
+		if p.role == casework.Worker || p.role == casework.Supervisor { // on the page they prepare it for the head
+			answer.page = ""
+		}
+		there.ask(p, answer, &asked)
 	}
 	here(c, to, h.ID)
 	record, err := json.Marshal(map[string]any{"form": nodetest.Record})

@@ -120,7 +120,7 @@ const partnerLetter = `{"partner":"RSUD","reason":"demam","wanted":"periksa","ba
 // elsewhere are the rights that take another balai, and {h}, a handoff with it:
 // TestWhoAnswersAndFollowsUp asks for them.
 var elsewhere = []right{
-	{act: casework.Answer, none: true, rest: "POST /handoffs/{h}/accept", body: "{}"}, // on the page, the same button of a worker prepares the answer
+	{act: casework.Answer, none: true, rest: "POST /handoffs/{h}/accept", body: "{}", page: "/rujukan/{h}", form: url.Values{"langkah": {"terima"}}},
 	{act: casework.LeaveGroup, none: true, page: "/anggota/MGL", form: url.Values{"putusan": {"suspend"}, "code": {"MGL"}, "signature": {"x"}}, bad: true},
 	{act: casework.Arrive, none: true, rest: "POST /handoffs/{h}/receive", page: "/rujukan/{h}/serah-terima", form: url.Values{"tempat": {"terminal"}}},
 	{act: casework.FollowUp, rest: "GET /cases/{c}", page: "/kasus/{c}"},
