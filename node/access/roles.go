@@ -17,11 +17,17 @@ const (
 // Watcher reads how the nodes of all balai are, and nothing else.
 const Watcher casework.Role = "pemantau"
 
+// Ministry reads the sums of the whole country, and nothing else.
+const Ministry casework.Role = "kementerian"
+
+// ReadNational is to read those sums.
+const ReadNational casework.Action = "read national"
+
 // Roles are all roles that an account may hold.
 var Roles = []casework.Role{
 	casework.Worker, casework.Supervisor, casework.Head, casework.FrontDesk,
 	casework.AdminIT, casework.Auditor, casework.DPO,
-	Psychologist, Nurse, Therapist, Carer, Instructor, Companion, Secretariat, Watcher,
+	Psychologist, Nurse, Therapist, Carer, Instructor, Companion, Secretariat, Watcher, Ministry,
 }
 
 // The actions that only rooms above this one ask for. The others are in package casework.

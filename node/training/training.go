@@ -20,7 +20,9 @@ import (
 const Balai casework.BalaiCode = "LATIHAN"
 
 // Roles are those that a trainee can take. There is no admin IT and no watcher: the ground has no node to run.
-var Roles = slices.DeleteFunc(slices.Clone(access.Roles), func(r casework.Role) bool { return r == casework.AdminIT || r == access.Watcher })
+var Roles = slices.DeleteFunc(slices.Clone(access.Roles), func(r casework.Role) bool {
+	return r == casework.AdminIT || r == access.Watcher || r == access.Ministry
+})
 
 // A Ground is an open practice ground.
 type Ground interface {

@@ -30,7 +30,7 @@ func (s *Site) userRoutes() {
 var allRoles = []casework.Role{
 	casework.Worker, casework.FrontDesk, casework.Supervisor, casework.Head,
 	access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion,
-	access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT, access.Watcher,
+	access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT, access.Watcher, access.Ministry,
 }
 
 func (v *visit) roleOptions() (out []ui.Option) {

@@ -150,7 +150,7 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 	people := []*person{{role: "stranger", browser: &http.Client{}}, w.enterAsPartner()}
 	for _, role := range access.Roles[slices.Index(access.Roles, access.Psychologist):] {
 		member := access.NewTeamMember{User: b.Hire(string(role), role), As: string(role)}
-		if role == access.Secretariat || role == access.Watcher {
+		if role == access.Secretariat || role == access.Watcher || role == access.Ministry {
 			member.As = "pekerja sosial" // a supervisor's mistake opens nothing
 		}
 		b.Must("head", http.MethodPost, "/cases/"+string(cases[access.InTeam])+"/team", member, nil)

@@ -55,7 +55,7 @@ var Readers = []Reader{
 		Name:  "kantor",
 		First: strings.Fields("mulai"),
 		Later: strings.Fields("menandatangani hak-data akun gangguan"),
-		roles: []casework.Role{access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT, access.Watcher},
+		roles: []casework.Role{access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT, access.Watcher, access.Ministry},
 	},
 	Partner,
 }
