@@ -32,6 +32,7 @@ import (
 	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/monitor"
+	"serasi/node/national"
 	"serasi/node/once"
 	"serasi/node/outreach"
 	"serasi/node/partner"
@@ -65,6 +66,7 @@ type Node struct {
 	letters   *letter.Service
 	outreach  *outreach.Service
 	reports   *report.Service
+	national  *national.Service
 	exchange  *exchange.Service
 	proposals *programme.Service
 	directory *directory.Directory
@@ -131,6 +133,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openOutreach,
 		n.openReports,
 		n.openDirectory,
+		n.openNational,
 		n.openWorkshop,
 		n.openDistrict,
 		n.openPrivacy,
@@ -167,6 +170,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.workshop.Run(ctx) })
 	all.Go(func() { n.exchange.Run(ctx) })
 	all.Go(func() { n.directory.Run(ctx) })
+	all.Go(func() { n.national.Run(ctx) })
 	all.Go(func() { n.people.Run(ctx, n.fail) })
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.requests.Run(ctx) })

@@ -389,6 +389,7 @@ func (n *Node) openMember() error {
 		Courier:      n.courier,
 		Tracer:       n.tracer,
 		GiveRelease:  n.releases.Give,
+		GiveMonths:   n.national.Give,
 		CaseStates:   n.cases.States,
 		Keep:         n.keeping.Answer,
 		CannotStore:  n.monitor.CannotStore,
@@ -409,7 +410,7 @@ func (n *Node) gatherKeepers() error {
 
 // gatherAnswers refuses to start while a room has left a fact unanswered.
 func (n *Node) gatherAnswers() error {
-	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.exchange,
+	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.national, n.exchange,
 		n.directory, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
 }
 

@@ -131,6 +131,7 @@ func (d *demo) perform(ctx context.Context, w demoFlags) error {
 	if err := d.check(ctx); err != nil {
 		return err
 	}
+	d.showTheCountry(ctx)
 	if err := d.welcome(ctx); err != nil || w.once && !w.keep {
 		return err
 	}
@@ -140,7 +141,7 @@ func (d *demo) perform(ctx context.Context, w demoFlags) error {
 	}
 	defer stop()
 	d.tell("")
-	d.tell(d.t("Masuk dengan satu klik, dan ikuti tiga cerita. Mulai di %s", "Sign in by a click, and follow three stories. Start at %s"), d.paint(bold, address))
+	d.tell(d.t("Masuk dengan satu klik, dan ikuti ceritanya. Mulai di %s", "Sign in by a click, and follow the stories. Start at %s"), d.paint(bold, address))
 	return d.stay(ctx)
 }
 

@@ -53,7 +53,7 @@ func (d *demo) found(ctx context.Context) (err error) {
 	if err := d.playPast(ctx); err != nil {
 		return fmt.Errorf("%s: %w", first.Code, err)
 	}
-	if err := errors.Join(d.hireProfessions(ctx), d.showDanger(ctx), d.rotateAndBackUp(ctx, first)); err != nil {
+	if err := errors.Join(d.hireProfessions(ctx), d.showDanger(ctx), d.reportTheCountry(ctx), d.rotateAndBackUp(ctx, first)); err != nil {
 		return fmt.Errorf("%s: %w", first.Code, err)
 	}
 	d.scene(first.Code, worker, "%s", d.t("sebelas pekan kerja: orang di asrama, surat, laporan", "eleven weeks of work: people in the beds, letters, reports"))

@@ -37,7 +37,7 @@ func enterByTheFirstPage(t *testing.T, printed string) {
 		return resp, string(body)
 	}
 	_, first := open(http.MethodGet, "/", "")
-	if _, english := open(http.MethodGet, "/", "", "Accept-Language", "en"); !strings.Contains(first, "Tiga cerita") || !strings.Contains(english, "Three stories") {
+	if _, english := open(http.MethodGet, "/", "", "Accept-Language", "en"); !strings.Contains(first, "Cerita, masing-masing") || !strings.Contains(english, "Stories of five") {
 		t.Fatalf("the first page, in either language:\n%s\n%s", first, english)
 	}
 	buttons := regexp.MustCompile(`name="as" value="([^"]+)"`).FindAllStringSubmatch(first, -1)

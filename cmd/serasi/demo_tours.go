@@ -55,4 +55,5 @@ var demoTours = []demoTour{
 			"Her code opens the answer and the appointment. She needs no account.",
 		}},
 	}},
+	countryTour,
 }

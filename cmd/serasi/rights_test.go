@@ -87,11 +87,17 @@ var asking = map[string]struct {
 	"directory show": {casework.ReadStatus, "MGL"},
 	"directory set":  {casework.SetUp, "--capabilities braille"},
 
-	"case goal":       {casework.WriteCase, "{c} --problem a --aim b --activity c --component K1 --base harian --from 2098-01-01 --until 2098-02-01"},
-	"case settle":     {casework.WriteCase, "{x} --given informasi --destination rumah"},
-	"case refer":      {casework.Offer, "{y} --partner M00009 --reason demam --wanted periksa"},
-	"report show":     {casework.ReadReport, "2025-01"},
-	"report register": {casework.FeedRegister, "2025-01 --persons --basis Permensos --reason diminta~oleh~pusat"},
+	"case goal":         {casework.WriteCase, "{c} --problem a --aim b --activity c --component K1 --base harian --from 2098-01-01 --until 2098-02-01"},
+	"case settle":       {casework.WriteCase, "{x} --given informasi --destination rumah"},
+	"case refer":        {casework.Offer, "{y} --partner M00009 --reason demam --wanted periksa"},
+	"report show":       {casework.ReadReport, "2025-01"},
+	"national show":     {access.ReadNational, ""},
+	"national file":     {access.ReadNational, "2025-01"},
+	"national own":      {casework.ReadReport, "2025-01"},
+	"national correct":  {casework.SignReport, "2025-01 00"},
+	"national enter":    {casework.SignReport, "2025-01 KEY"},
+	"national withdraw": {casework.SignReport, "2025-01 efata"},
+	"report register":   {casework.FeedRegister, "2025-01 --persons --basis Permensos --reason diminta~oleh~pusat"},
 
 	"audit":          {casework.ReadAudit, "--case {c}"},
 	"erasure ask":    {casework.Erase, "{c} --reason masa~simpan~habis --letter B-1"},
@@ -183,7 +189,7 @@ var asking = map[string]struct {
 var aside = map[string]string{
 	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
-		bench~grow bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
+		bench~grow bench~national bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,
@@ -194,6 +200,7 @@ var aside = map[string]string{
 		handoff~redirect handoff~report handoff~start handoff~wait handoff~withdraw`,
 	"is done as partner accept is":               "partner~decline partner~show partner~write partner~consent partner~settle",
 	"is done as partner add is":                  "partner~change partner~attach partner~detach",
+	"checks a file without a node":               "national~verify",
 	"reads the directory of all balai":           "partner~lks",
 	"is done as partner invite is":               "partner~link partner~disable",
 	"takes either of two rights":                 "partner~list partner~scans partner~scan",

@@ -12,6 +12,7 @@ type addedRoom struct {
 func (w *world) addedRooms() []addedRoom {
 	return []addedRoom{
 		{"outreach", func() api.Calls { return api.OutreachCalls(w.newOutreach()) }, everyOutreachCall},
+		{"national", func() api.Calls { return api.NationalCalls(w.newNational()) }, everyNationalCall},
 		{"releases", func() api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall},
 		{"certificate", func() api.Calls { return api.CertificateCalls(w.newCertificates()) }, everyCertificateCall},
 		{"keepers", func() api.Calls { return api.KeeperCalls(&keeping{}) }, everyKeeperCall},

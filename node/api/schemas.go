@@ -44,6 +44,8 @@ var publishedNames = map[string]string{
 	"letter.Step":            "LetterStep",
 	"letter.Verdict":         "LetterVerdict",
 	"letter.View":            "LetterView",
+	"national.Column":        "CountryColumn",
+	"national.Count":         "CountryCount",
 	"upgrade.Release":        "ProgramRelease",
 	"upgrade.Releases":       "ProgramReleases",
 	"report.Signature":       "ReportSignature",

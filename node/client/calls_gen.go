@@ -1711,6 +1711,72 @@ func (c *Client) SignMotion(ctx context.Context, in SignMotionInput) (Decision, 
 	return call[Decision](ctx, c, Request{Method: "POST", Path: "/api/v1/motions/signatures", Body: in})
 }
 
+// GetLatestCountry calls GET /api/v1/national.
+// The whole country in the last month of which anything was reported.
+func (c *Client) GetLatestCountry(ctx context.Context) (Country, error) {
+	return call[Country](ctx, c, Request{Method: "GET", Path: "/api/v1/national"})
+}
+
+// GetCountry calls GET /api/v1/national/{month}.
+// The whole country in one month: sums, trend, routes, and who is missing.
+func (c *Client) GetCountry(ctx context.Context, month string) (Country, error) {
+	return call[Country](ctx, c, Request{Method: "GET", Path: "/api/v1/national/" + segment(month)})
+}
+
+// GetBlankBalaiTable calls GET /api/v1/national/{month}/blank.
+// An empty table with a row for each balai that is missing.
+func (c *Client) GetBlankBalaiTable(ctx context.Context, month string, q GetBlankBalaiTableQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/national/" + segment(month) + "/blank", Query: values(q)})
+}
+
+// ListCountryColumns calls GET /api/v1/national/{month}/columns.
+// What each figure means.
+func (c *Client) ListCountryColumns(ctx context.Context, month string) (Page[CountryColumn], error) {
+	return call[Page[CountryColumn]](ctx, c, Request{Method: "GET", Path: "/api/v1/national/" + segment(month) + "/columns"})
+}
+
+// CorrectOwnMonth calls POST /api/v1/national/{month}/correction.
+// Send that correction; hash is that of the one that was seen.
+func (c *Client) CorrectOwnMonth(ctx context.Context, month string, in CorrectOwnMonthInput) (OwnMonth, error) {
+	return call[OwnMonth](ctx, c, Request{Method: "POST", Path: "/api/v1/national/" + segment(month) + "/correction", Body: in})
+}
+
+// DownloadCountry calls GET /api/v1/national/{month}/file.
+// The month as CSV or XLSX, with what each column means.
+func (c *Client) DownloadCountry(ctx context.Context, month string, q DownloadCountryQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/national/" + segment(month) + "/file", Query: values(q)})
+}
+
+// GetOwnMonth calls GET /api/v1/national/{month}/own.
+// What this balai has told of a month, and what a correction would tell.
+func (c *Client) GetOwnMonth(ctx context.Context, month string) (OwnMonth, error) {
+	return call[OwnMonth](ctx, c, Request{Method: "GET", Path: "/api/v1/national/" + segment(month) + "/own"})
+}
+
+// DownloadCountryStatements calls GET /api/v1/national/{month}/statements.
+// All statements of the month as they were signed, for serasi national verify.
+func (c *Client) DownloadCountryStatements(ctx context.Context, month string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/national/" + segment(month) + "/statements"})
+}
+
+// EnterBalaiTables calls POST /api/v1/national/{month}/tables.
+// Enter the month of balai that have no node; again, it is a correction.
+func (c *Client) EnterBalaiTables(ctx context.Context, month string, in EnterBalaiTablesInput) (Page[CountryBalai], error) {
+	return call[Page[CountryBalai]](ctx, c, Request{Method: "POST", Path: "/api/v1/national/" + segment(month) + "/tables", Body: in})
+}
+
+// UploadBalaiTables calls POST /api/v1/national/{month}/tables/file.
+// The same from the empty table, filled in.
+func (c *Client) UploadBalaiTables(ctx context.Context, month string, file File) (Page[CountryBalai], error) {
+	return call[Page[CountryBalai]](ctx, c, Request{Method: "POST", Path: "/api/v1/national/" + segment(month) + "/tables/file", File: &file})
+}
+
+// WithdrawBalaiTable calls POST /api/v1/national/{month}/withdrawal.
+// Take back a table that was entered by mistake.
+func (c *Client) WithdrawBalaiTable(ctx context.Context, month string, in WithdrawBalaiTableInput) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/national/" + segment(month) + "/withdrawal", Body: in}, nil)
+}
+
 // Backup calls POST /api/v1/node/backup.
 // A consistent encrypted copy of this node's store, made while it runs (an age file).
 func (c *Client) Backup(ctx context.Context, in BackupInput) (io.ReadCloser, error) {
@@ -2199,7 +2265,7 @@ func (c *Client) FeedRegister(ctx context.Context, month string, in FeedRegister
 
 // SignReport calls POST /api/v1/reports/{month}/sign.
 // Freeze the report; hash is that of the figures that were seen.
-func (c *Client) SignReport(ctx context.Context, month string, in SignReportInput) (Report, error) {
+func (c *Client) SignReport(ctx context.Context, month string, in CorrectOwnMonthInput) (Report, error) {
 	return call[Report](ctx, c, Request{Method: "POST", Path: "/api/v1/reports/" + segment(month) + "/sign", Body: in})
 }
 

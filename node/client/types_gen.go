@@ -376,6 +376,13 @@ type BalaiAuthority struct {
 	Pem         string    `json:"pem"`
 }
 
+// BalaiTable is the schema BalaiTable of the OpenAPI document.
+type BalaiTable struct {
+	Balai   string         `json:"balai"`            // Its code or name
+	Figures map[string]int `json:"figures"`          // By the code of a column; open, in, out and close are needed. to.BALAI is a route
+	Region  string         `json:"region,omitempty"` // Where it is; needed only for a balai that is on no list
+}
+
 // Band is the schema Band of the OpenAPI document.
 type Band struct {
 	From float64 `json:"from"`
@@ -1029,6 +1036,11 @@ type CopyList struct {
 	Lines []string `json:"lines"`
 }
 
+// CorrectOwnMonthInput is the schema SignReportInBody of the OpenAPI document.
+type CorrectOwnMonthInput struct {
+	Hash string `json:"hash"` // That of the report as it was read
+}
+
 // Correction is the schema Correction of the OpenAPI document.
 type Correction struct {
 	Code  string `json:"code"`
@@ -1066,6 +1078,74 @@ type Counted struct {
 	Opened   time.Time `json:"opened"`
 	Changed  time.Time `json:"changed"`
 	Value    *float64  `json:"value,omitempty"` // Hours to respond, working days of an assessment, or points of social functioning gained
+}
+
+// Country is the schema Country of the OpenAPI document.
+type Country struct {
+	Month       string         `json:"month"`
+	Months      []string       `json:"months"` // Those of which anything was reported, oldest first
+	Total       CountrySum     `json:"total"`
+	Islands     []CountrySum   `json:"islands"`
+	Provinces   []CountrySum   `json:"provinces"`
+	Balai       []CountryBalai `json:"balai"`
+	Routes      []CountryRoute `json:"routes"`      // The largest first; none that fewer than five took
+	Trend       []CountryMonth `json:"trend"`       // Oldest first, each of the same balai
+	TrendBalai  int            `json:"trendBalai"`  // How many those are
+	Devices     []DeviceWait   `json:"devices"`     // Of today, from the directory
+	Fingerprint string         `json:"fingerprint"` // Of all statements of the month: the same at each node that has them all, and in their file
+}
+
+// CountryBalai is the schema CountryBalai of the OpenAPI document.
+type CountryBalai struct {
+	ID       string                  `json:"id"` // Its code; of one that has none, its name in small letters
+	Name     string                  `json:"name"`
+	Region   string                  `json:"region,omitempty"`
+	Province string                  `json:"province,omitempty"` // Its Kemendagri code
+	Island   string                  `json:"island"`
+	Node     bool                    `json:"node"` // It is a member of the federation
+	Phone    string                  `json:"phone,omitempty"`
+	State    string                  `json:"state"`
+	Signer   string                  `json:"signer,omitempty"`
+	Revision int                     `json:"revision,omitempty"` // Above 1 it was corrected
+	At       time.Time               `json:"at,omitzero"`
+	Flaw     string                  `json:"flaw,omitempty"`  // flow, clusters, places or routes
+	Jumps    bool                    `json:"jumps,omitempty"` // It does not begin where its month before ended; it counts all the same
+	Figures  map[string]CountryCount `json:"figures,omitempty"`
+}
+
+// CountryColumn is the schema CountryColumn of the OpenAPI document.
+type CountryColumn struct {
+	Code  string `json:"code"`
+	Name  string `json:"name"`
+	Means string `json:"means"`
+}
+
+// CountryCount is the schema CountryCount of the OpenAPI document.
+type CountryCount struct {
+	N     int  `json:"n"`
+	Least bool `json:"least,omitempty"` // The true number is n or more: something is hidden, or was not counted
+}
+
+// CountryMonth is the schema CountryMonth of the OpenAPI document.
+type CountryMonth struct {
+	Month   string                  `json:"month"`
+	Figures map[string]CountryCount `json:"figures"`
+}
+
+// CountryRoute is the schema CountryRoute of the OpenAPI document.
+type CountryRoute struct {
+	From   string `json:"from"` // Its name
+	To     string `json:"to"`
+	People int    `json:"people"`
+}
+
+// CountrySum is the schema CountrySum of the OpenAPI document.
+type CountrySum struct {
+	ID       string                  `json:"id,omitempty"`
+	Name     string                  `json:"name,omitempty"`
+	Counted  int                     `json:"counted"` // Balai that are in the figures
+	Expected int                     `json:"expected"`
+	Figures  map[string]CountryCount `json:"figures"`
 }
 
 // CourseDetails is the schema CourseDetails of the OpenAPI document.
@@ -1411,6 +1491,12 @@ type DeviceRequest struct {
 	To       string `json:"to,omitempty"`       // Order it from the workshop of this balai
 }
 
+// DeviceWait is the schema DeviceWait of the OpenAPI document.
+type DeviceWait struct {
+	Device  string       `json:"device"`
+	Waiting CountryCount `json:"waiting"` // Rounded down to five
+}
+
 // DirectoryQuery is the query of [Client.Directory].
 type DirectoryQuery struct {
 	Q string `url:"q"` // Words of its name now or before, abbreviation, code or place
@@ -1499,6 +1585,11 @@ type Double struct {
 	Decision PairDecision `json:"decision,omitzero"`
 }
 
+// DownloadCountryQuery is the query of [Client.DownloadCountry].
+type DownloadCountryQuery struct {
+	Format string `url:"format"`
+}
+
 // DownloadReportQuery is the query of [Client.DownloadReport].
 type DownloadReportQuery struct {
 	Outside string `url:"outside"` // true: for outsiders, who see no figure below five
@@ -1551,6 +1642,11 @@ type End struct {
 	Balai string    `json:"balai"`
 	At    time.Time `json:"at"`
 	Goal  string    `json:"goal,omitempty"` // In a plan: the goal that got its result
+}
+
+// EnterBalaiTablesInput is the schema BalaiTablesInBody of the OpenAPI document.
+type EnterBalaiTablesInput struct {
+	Tables []BalaiTable `json:"tables"`
 }
 
 // Entrance is the schema Entrance of the OpenAPI document.
@@ -1878,6 +1974,11 @@ type FreePlaces struct {
 	Total int    `json:"total"`
 	Free  int    `json:"free"`
 	Day   string `json:"day,omitempty"` // When they were counted; the node sets it
+}
+
+// GetBlankBalaiTableQuery is the query of [Client.GetBlankBalaiTable].
+type GetBlankBalaiTableQuery struct {
+	Format string `url:"format"`
 }
 
 // GetBriefQuery is the query of [Client.GetBrief].
@@ -3824,6 +3925,18 @@ type OwnLists struct {
 	Version    uint64   `json:"version,omitempty"` // Set by the node
 }
 
+// OwnMonth is the schema OwnMonth of the OpenAPI document.
+type OwnMonth struct {
+	Month      string                  `json:"month"`
+	Signed     bool                    `json:"signed"`   // The head has signed the report here
+	Revision   int                     `json:"revision"` // Of what has left; 0: nothing yet
+	At         time.Time               `json:"at,omitzero"`
+	Sent       map[string]CountryCount `json:"sent,omitempty"`
+	Correction map[string]CountryCount `json:"correction,omitempty"` // What would leave now; absent while the cases say what was sent
+	Flaw       string                  `json:"flaw,omitempty"`       // How the figures of today do not add up
+	Hash       string                  `json:"hash,omitempty"`       // What sending the correction is given; empty if there is none
+}
+
 // OwnNote is the schema OwnNote of the OpenAPI document.
 type OwnNote struct {
 	At         time.Time `json:"at,omitzero"`          // When it happened; without it: now
@@ -5142,11 +5255,6 @@ type SignMotionInput struct {
 	Terms     *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign: what it would bring
 }
 
-// SignReportInput is the schema SignReportInBody of the OpenAPI document.
-type SignReportInput struct {
-	Hash string `json:"hash"` // That of the report as it was read
-}
-
 // SignSheetInput is the schema SignInBody of the OpenAPI document.
 type SignSheetInput struct {
 	Name       string `json:"name,omitempty"` // Of the member of the team, if it is not you
@@ -5859,6 +5967,11 @@ type Whom struct {
 	Under    int      `json:"under,omitempty"`
 	Over     int      `json:"over,omitempty"`
 	Secrecy  []string `json:"secrecy,omitempty"`
+}
+
+// WithdrawBalaiTableInput is the schema WithdrawTableInBody of the OpenAPI document.
+type WithdrawBalaiTableInput struct {
+	Balai string `json:"balai"` // Its id or name
 }
 
 // WordMeaning is the schema WordMeaning of the OpenAPI document.

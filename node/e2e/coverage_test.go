@@ -28,6 +28,7 @@ var unseen = map[string]string{
 	"/surat/{surat}/braille":  "a download",
 	"/surat/{surat}/berkas":   "a download",
 	"/laporan/{bulan}/unduh":  "a download",
+	"/nasional/{bulan}/unduh": "a download",
 	"/anggota/{balai}/berkas": "a download",
 	"/konsensus/waktu/berkas": "a download",
 

@@ -22,6 +22,7 @@ func everyRow() []pageRow {
 		deathPages,
 		dangerPages,
 		keeperPages,
+		nationalPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

@@ -52,6 +52,7 @@ func buildWorld(t testing.TB) *world {
 	w.serve("Fitri Contoh")
 	w.nurseServed(nurse)
 	w.lists()
+	w.reportTheCountry()
 	return w
 }
 

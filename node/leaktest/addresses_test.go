@@ -86,7 +86,7 @@ func (w *world) staffAtlas() *atlas {
 			a.addCall(c, c.path)
 		}
 	}
-	for _, thing := range []string{"/reports/$month", "/reports/$month/companions/$lead", "/counter/months/$month"} {
+	for _, thing := range []string{"/reports/$month", "/reports/$month/companions/$lead", "/counter/months/$month", "/national/$month"} {
 		a.addThing(rest + w.common.expand(thing))
 	}
 	a.add(rest+w.common.expand("/calendar/booked?days=$today,$later"), "listBooked")

@@ -177,7 +177,7 @@ func (c *Connection) serve() (err error) {
 	c.server, err = rpc.Serve(rpc.ServerConfig{
 		Port:      c.port,
 		Ledger:    ledgerService{c.ledger, c.rooms.Tracer},
-		Packets:   releasePackets{c.rooms.GiveRelease, packetService{c.rooms.Handoffs, c.rooms.Tracer}},
+		Packets:   releasePackets{c.rooms.GiveRelease, releasePackets{c.rooms.GiveMonths, packetService{c.rooms.Handoffs, c.rooms.Tracer}}},
 		Status:    statusService{c.ledger, c.clock, c.cfg.Version},
 		Inquiries: inquiryService{c.rooms.Directory, c.rooms.Handoffs, c.rooms.Courier},
 		Keeper:    keeperService(c.rooms.Keep),

@@ -41,6 +41,7 @@ type Rooms struct {
 	Courier      *courier.Courier
 	Tracer       *trace.Tracer
 	GiveRelease  func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
+	GiveMonths   func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
 	CaseStates   func() (map[casework.State]int, error)                            // counts the local cases
 	Keep         func(context.Context, casework.BalaiCode, []byte) ([]byte, error) // answers a balai that this one keeps
 	CannotStore  func() bool                                                       // the disk is full or hangs

@@ -40,7 +40,7 @@ func (m *Member) StatedReleases() (stated map[casework.BalaiCode][]byte, heard [
 	return stated, heard
 }
 
-// releasePackets answers for the pieces of a release, and passes all other names on.
+// releasePackets answers for the pieces of a release or the months of the country, and passes all other names on.
 type releasePackets struct {
 	give   func(to casework.BalaiCode, name string) ([]byte, bool, error)
 	others rpc.Packets

@@ -23,12 +23,13 @@ type handoffFacts struct {
 	ID                       casework.HandoffID
 	Case                     casework.CaseID
 	Box                      referral.Box
+	To                       casework.BalaiCode
 	Stage                    string
 	Created, Answered, Ended time.Time
 }
 
 func factsOfHandoff(h referral.Handoff) *handoffFacts {
-	return &handoffFacts{h.ID, h.Case, h.Box, h.Stage, h.Created, h.Ticks.Answered, h.Ended}
+	return &handoffFacts{h.ID, h.Case, h.Box, h.To, h.Stage, h.Created, h.Ticks.Answered, h.Ended}
 }
 
 // handoffsIn returns the handoffs that matter to a month, by id.

@@ -15,6 +15,7 @@ var partFiles = map[string]string{
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
+	"country.css":  "/aset/app-country.bc45e81b6c5c.css",
 	"doses.css":    "/aset/app-doses.77c71bce2c8d.css",
 	"howto.css":    "/aset/app-howto.259b8998a210.css",
 	"keys.js":      "/aset/app-keys.79405f3b1c58.js",

@@ -25,13 +25,14 @@ var (
 	toBeds       = &menuEntry{"/hunian", "care.board", nil}
 	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra", "/rujukan", "/antrean", questionsPath}}
 	toActivities = &menuEntry{"", "menu.activities", []string{"/bengkel", "/kursus", "/penjangkauan"}}
-	toReports    = &menuEntry{"/laporan", "report.nav", nil}
+	toReports    = &menuEntry{"/laporan", "report.nav", []string{NationalPath}}
 	toOwnReport  = &menuEntry{"/laporan/saya", "report.mine.nav", nil}
 	toSettings   = &menuEntry{settingsPath, "settings.title", nil}
 	toLetters    = &menuEntry{"/surat", "letter.nav", nil}
 	toDispatch   = &menuEntry{dispatchPath, "letter.nav", nil}
 	toOwnPeople  = &menuEntry{assistedPath, "assist.nav", []string{fieldVisitPath}}
 	toWatch      = &menuEntry{watchPath, "watch.title", []string{"/konsensus", "/jejak"}}
+	toNational   = &menuEntry{NationalPath, "national.nav", nil}
 	toMembers    = &menuEntry{"/anggota", "console.fellows", nil}
 	toUsers      = &menuEntry{"/pengguna", "user.nav", nil}
 	toPrivacy    = &menuEntry{"/privasi", "privacy.nav", nil}
@@ -61,6 +62,8 @@ func menuOf(role casework.Role, mode casework.Mode) []*menuEntry {
 		return []*menuEntry{toToday, toPrivacy, toReports, toInbox}
 	case access.Watcher:
 		return []*menuEntry{toWatch}
+	case access.Ministry:
+		return []*menuEntry{toNational}
 	case access.Secretariat:
 		return []*menuEntry{toToday, toDispatch}
 	}

@@ -65,6 +65,9 @@ func (v *visit) reportActs(r report.Report) []ui.Act {
 	if r.Over && r.Signed == nil && v.may(casework.SignReport) {
 		acts = append(acts, ui.GoTo(reportPath(r.Month, "/tandatangan"), v.t("report.sign.go")))
 	}
+	if r.Signed != nil && !r.Outside {
+		acts = slices.Insert(acts, 0, ui.GoTo(NationalPath+"/"+string(r.Month)+"/ralat", v.t("national.own.go")))
+	}
 	acts[len(acts)-1] = acts[len(acts)-1].Filled()
 	return acts
 }

@@ -35,6 +35,9 @@ func (v *visit) todayPage() error {
 	if v.onlyWatches() {
 		return v.to(watchPath)
 	}
+	if v.onlyReadsTheCountry() {
+		return v.to(NationalPath)
+	}
 	if v.query("bagian") == laterPart {
 		return v.tasksPage()
 	}

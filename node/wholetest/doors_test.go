@@ -70,7 +70,7 @@ func TestEveryDoorAsksItsRight(t *testing.T) {
 		w.enter("head", casework.Head, access.SameBalai), w.enter("desk", casework.FrontDesk, access.SameBalai),
 		w.enter("dpo", casework.DPO, access.SameBalai), w.enter("admin", casework.AdminIT, access.SameBalai),
 	}
-	for _, role := range []casework.Role{casework.Auditor, access.Companion, access.Secretariat, access.Watcher} {
+	for _, role := range []casework.Role{casework.Auditor, access.Companion, access.Secretariat, access.Watcher, access.Ministry} {
 		b.Hire(string(role), role)
 		people = append(people, w.enter(string(role), role, access.SameBalai))
 	}

@@ -61,6 +61,7 @@ var rights = []right{
 	{act: access.Assist, rest: "GET /assisted/{c}", page: "/dampingan/{c}"},
 	{act: access.Assist, rest: "POST /assisted/{c}/notes", body: `{"text":"sehat"}`, page: "/dampingan/{c}", form: url.Values{"text": {"sehat"}}},
 	{act: access.AllowOffline, none: true, rest: "PUT /offline", body: `{"allowed":false}`, page: "/lapangan/izin", form: url.Values{"allowed": {"no"}}},
+	{act: access.ReadNational, none: true, rest: "GET /national", page: "/nasional"},
 	{act: access.Watch, none: true, rest: "GET /watch", page: "/pantau"},
 	{act: access.ChooseKeepers, none: true, rest: "PUT /keepers", body: `{}`, page: "/titipan", form: url.Values{"limitGB": {"20"}}},
 	{act: access.RunTraining, none: true, rest: "POST /training/reset", page: "/latihan", form: url.Values{"langkah": {"off"}}},

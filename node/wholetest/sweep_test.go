@@ -171,6 +171,8 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 		first := "/"
 		if casework.Role(p.role) == access.Watcher {
 			first = "/pantau"
+		} else if casework.Role(p.role) == access.Ministry {
+			first = "/nasional"
 		}
 		if status, _ := w.send(p, p.browser, "", http.MethodGet, first, "", ""); p.sure != "" && status != http.StatusOK {
 			t.Errorf("the %s gets %d for the first page, so the refusals prove nothing", p.role, status)

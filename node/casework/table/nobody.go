@@ -44,6 +44,9 @@ var (
 	ReportEntries = ofNobody("report entries", "report.Entries") // month
 	MonthCounts   = ofNobody("month counts", "map[string]int")   // month
 
+	NationalMonths = ofNobody("national months", "national.signedText") // month/signer/statement
+	NationalCounts = ofNobody("national counts", "national.toldRow")    // month/balai
+
 	WorkshopPromises = ofNobody("workshop promises", "workshop.Promises") // one row
 	PlacedOrders     = ofNobody("placed orders", "workshop.placedOrder")  // of an open order at another balai
 	Courses          = ofNobody("courses", "workshop.Course")

@@ -96,6 +96,7 @@ var tasksOfPages = map[string]string{
 	"/daftar-balai":            "usulan",
 
 	"/laporan":               "menutup-bulan",
+	"/nasional":              "nasional",
 	"/pengaturan":            "menyiapkan-balai",
 	"/direktori/balai":       "menyiapkan-balai",
 	"/direktori/lokasi":      "menyiapkan-balai",

@@ -1,0 +1,232 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node"
+	"serasi/node/client"
+)
+
+func (a *app) nationalVerb() *cobra.Command {
+	return a.group("national", a.t("Angka seluruh Indonesia, dari laporan semua balai", "The whole country, from the reports of all balai"),
+		a.nationalShow(), a.nationalFile(), a.nationalOwn(), a.nationalCorrect(), a.nationalEnter(), a.nationalWithdraw(), a.nationalVerify())
+}
+
+// countText writes a lower bound as >=12, what is hidden as ?, and what is not counted as nothing.
+func countText(figures map[string]client.CountryCount, code string) string {
+	switch c, counted := figures[code]; {
+	case !counted:
+		return ""
+	case c.Least && c.N == 0:
+		return "?"
+	default:
+		return yesNo(c.Least, ">=", "") + number(c.N)
+	}
+}
+
+func flowTexts(figures map[string]client.CountryCount) []string {
+	return []string{countText(figures, "open"), countText(figures, "in"), countText(figures, "out"), countText(figures, "close")}
+}
+
+// showBalai prints a line for each balai, and one for their sum if there is one.
+func (a *app) showBalai(v any, balai []client.CountryBalai, total map[string]client.CountryCount) error {
+	states := map[string]string{
+		"signed": a.t("ditandatangani", "signed"), "entered": a.t("dari tabel", "entered"),
+		"flawed": a.t("tidak cocok", "does not add up"), "missing": a.t("belum melapor", "missing"),
+	}
+	var rows [][]string
+	for _, b := range balai {
+		rows = append(rows, append([]string{b.Name, states[b.State], b.Signer, ifPositive(b.Revision)}, flowTexts(b.Figures)...))
+	}
+	if len(total) > 0 {
+		rows = append(rows, append([]string{a.t("JUMLAH", "TOTAL"), "", "", ""}, flowTexts(total)...))
+	}
+	return a.show(v, a.columns("BALAI|KEADAAN|OLEH|VERSI|AWAL|MASUK|KELUAR|AKHIR", "BALAI|STATE|BY|REVISION|OPENING|IN|OUT|CLOSING"), rows)
+}
+
+func (a *app) nationalShow() *cobra.Command {
+	return &cobra.Command{
+		Use: "show [MONTH]", Args: cobra.MaximumNArgs(1),
+		Short: a.t("Semua balai dalam satu bulan, atau dalam bulan terakhir", "All balai in one month, or in the last"),
+		RunE: a.asUser(func(ctx context.Context, c *client.Client, args []string) (err error) {
+			var country client.Country
+			if len(args) == 0 {
+				country, err = c.GetLatestCountry(ctx)
+			} else {
+				country, err = c.GetCountry(ctx, args[0])
+			}
+			if err != nil {
+				return err
+			}
+			defer a.tell(a.t("%s: %d dari %d balai dijumlah. Sidik: %s", "%s: %d of %d balai are counted. Fingerprint: %s"),
+				country.Month, country.Total.Counted, country.Total.Expected, country.Fingerprint)
+			return a.showBalai(country, country.Balai, country.Total.Figures)
+		}),
+	}
+}
+
+func (a *app) nationalFile() *cobra.Command {
+	var format string
+	var blank bool
+	short := a.t("Cetak berkas satu bulan", "Print the file of one month")
+	cmd := a.signedInVerb("file MONTH", short, func(ctx context.Context, c *client.Client, args []string) error {
+		switch {
+		case blank:
+			return a.printFile(c.GetBlankBalaiTable(ctx, args[0], client.GetBlankBalaiTableQuery{Format: format}))
+		case format == "signed":
+			return a.printFile(c.DownloadCountryStatements(ctx, args[0]))
+		}
+		return a.printFile(c.DownloadCountry(ctx, args[0], client.DownloadCountryQuery{Format: format}))
+	})
+	cmd.Flags().StringVar(&format, "format", "csv", a.t("csv, xlsx, atau signed untuk national verify", "csv, xlsx, or signed for national verify"))
+	cmd.Flags().BoolVar(&blank, "blank", false, a.t("tabel kosong untuk national enter", "the empty table for national enter"))
+	return cmd
+}
+
+func (a *app) showOwnMonth(own client.OwnMonth, err error) error {
+	if err != nil {
+		return err
+	}
+	codes := slices.Concat(slices.Collect(maps.Keys(own.Sent)), slices.Collect(maps.Keys(own.Correction)))
+	var rows [][]string
+	for _, code := range slices.Compact(slices.Sorted(slices.Values(codes))) {
+		rows = append(rows, []string{code, countText(own.Sent, code), countText(own.Correction, code)})
+	}
+	switch {
+	case own.Hash != "":
+		defer a.tell(a.t("Untuk mengirim ralat: serasi national correct %s %s", "To send the correction: serasi national correct %s %s"), own.Month, own.Hash)
+	case own.Revision == 0:
+		defer a.tell("%s", a.t("Bulan ini belum dikirim.", "This month has not left yet."))
+	}
+	return a.show(own, a.columns("ANGKA|TERKIRIM|RALAT", "FIGURE|SENT|CORRECTION"), rows)
+}
+
+func (a *app) nationalOwn() *cobra.Command {
+	return a.signedInVerb("own MONTH", a.t("Yang dikirim balai ini, dan isi ralatnya", "What this balai sent, and what a correction would say"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.showOwnMonth(c.GetOwnMonth(ctx, args[0]))
+		})
+}
+
+func (a *app) nationalCorrect() *cobra.Command {
+	return a.signedInVerb("correct MONTH HASH", a.t("Kirim ralat yang ditunjukkan national own", "Send the correction that national own shows"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.showOwnMonth(c.CorrectOwnMonth(ctx, args[0], client.CorrectOwnMonthInput{Hash: args[1]}))
+		})
+}
+
+func (a *app) nationalEnter() *cobra.Command {
+	return a.signedInVerb("enter MONTH FILE", a.t("Masukkan tabel dari balai tanpa simpul", "Enter the table of balai that have no node"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			f, err := os.Open(args[1])
+			if err != nil {
+				return a.cannotOpen(args[1], err)
+			}
+			defer func() { _ = f.Close() }() // only read
+			entered, err := c.UploadBalaiTables(ctx, args[0], client.File{Name: filepath.Base(args[1]), Content: f})
+			if err != nil {
+				return err
+			}
+			return a.showBalai(entered, entered.Items, nil)
+		})
+}
+
+func (a *app) nationalWithdraw() *cobra.Command {
+	return a.signedInVerb("withdraw MONTH BALAI", a.t("Tarik tabel yang keliru dimasukkan", "Take back a table that was entered by mistake"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return c.WithdrawBalaiTable(ctx, args[0], client.WithdrawBalaiTableInput{Balai: args[1]})
+		})
+}
+
+func (a *app) nationalVerify() *cobra.Command {
+	var roster, fingerprint string
+	cmd := &cobra.Command{
+		Use: "verify FILE", Args: cobra.ExactArgs(1),
+		Short: a.t("Periksa tanda tangan di berkas satu bulan, tanpa simpul", "Check the signatures in the file of a month, without a node"),
+		Long: a.t(
+			"Memeriksa setiap tanda tangan di berkas dari /nasional dan menjumlah lagi angkanya, tanpa simpul dan tanpa jaringan. Siapa pun bisa\nmembuat kunci, jadi tambahkan --roster (serasi letter roster), atau --fingerprint dari halaman di balai mana pun, yang juga\nmenunjukkan laporan yang dihilangkan.",
+			"Checks each signature in a file from /nasional and adds the figures up anew, with no node and no network. Anybody can make a key, so add\n--roster (serasi letter roster), or the --fingerprint from the page at any balai, which also shows a report that was left out."),
+		RunE: func(_ *cobra.Command, args []string) error {
+			v, err := a.readMonthFile(args[0])
+			if err == nil {
+				err = a.checkSigners(v, roster, fingerprint)
+			}
+			if err != nil {
+				return err
+			}
+			shown, err := convert[struct {
+				Balai []client.CountryBalai
+				Total map[string]client.CountryCount
+			}](v, nil)
+			if err != nil {
+				return err
+			}
+			defer a.tellVerified(v, roster != "" || fingerprint != "")
+			return a.showBalai(v, shown.Balai, shown.Total)
+		},
+	}
+	cmd.Flags().StringVar(&roster, "roster", "", a.t("berkas kunci balai", "file with the keys of balai"))
+	cmd.Flags().StringVar(&fingerprint, "fingerprint", "", a.t("sidik bulan itu, dari halaman atau cetakannya", "that of the month, from the page or its print"))
+	return cmd
+}
+
+func (a *app) readMonthFile(path string) (v node.VerifiedMonth, err error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return v, a.cannotOpen(path, err)
+	}
+	defer func() { _ = f.Close() }() // only read
+	content, err := io.ReadAll(io.LimitReader(f, node.MaxMonthFile+1))
+	if err != nil {
+		return v, a.cannotOpen(path, err)
+	}
+	if v, err = node.VerifyMonth(content); err != nil {
+		words, _ := node.Explain(a.lang, err)
+		return v, &failure{code: exitFailed, words: words, cause: err}
+	}
+	return v, nil
+}
+
+func (a *app) checkSigners(v node.VerifiedMonth, roster, fingerprint string) error {
+	digits := strings.NewReplacer("-", "", " ", "")
+	if fingerprint != "" && !strings.EqualFold(digits.Replace(fingerprint), digits.Replace(v.Fingerprint)) {
+		return &failure{
+			code:  exitFailed,
+			words: fmt.Sprintf(a.t("sidik berkas ini %s: isinya lain dari yang ada di balai itu", "the fingerprint of this file is %s: it holds other reports than that balai"), v.Fingerprint),
+			hint:  a.t("Kalau sejak itu ada laporan atau ralat baru, unduh lagi berkasnya.", "If a report or a correction has come since, download the file again."),
+		}
+	}
+	if roster == "" {
+		return nil
+	}
+	text, err := os.ReadFile(roster)
+	if err != nil {
+		return a.cannotOpen(roster, err)
+	}
+	keys, err := node.ParseRoster(string(text))
+	if err != nil {
+		return usage("--roster", "%s", err)
+	}
+	if strangers := keys.Strangers(v); len(strangers) > 0 {
+		return failedf(a.t("ditandatangani dengan kunci yang tidak ada di daftar: %s", "signed with a key that is not on the roster: %s"), strings.Join(strangers, ", "))
+	}
+	return nil
+}
+
+func (a *app) tellVerified(v node.VerifiedMonth, anchored bool) {
+	a.tell(a.t("%s: %d tanda tangan cocok dengan isinya. Sidik: %s", "%s: %d signatures fit what they sign. Fingerprint: %s"), v.Month, v.Statements, v.Fingerprint)
+	if anchored {
+		a.tell("%s", a.paint(green, a.t("Asli: kuncinya milik balai-balai itu.", "Genuine: the keys are those of the balai.")))
+	} else {
+		a.tell("%s", a.t("Pemilik kuncinya belum diperiksa: tambahkan --fingerprint atau --roster.", "Whose keys they are was not checked: add --fingerprint or --roster."))
+	}
+}

@@ -1,0 +1,64 @@
+package api_test
+
+import (
+	"context"
+	"crypto/ed25519"
+	"io"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/exchange"
+	"serasi/node/national"
+	"serasi/node/report"
+	"serasi/node/room/roomtest"
+)
+
+// onlyMember is a federation of one.
+type onlyMember struct{}
+
+func (onlyMember) SigningKeys(casework.BalaiCode) []ed25519.PublicKey { return nil }
+func (onlyMember) StateMonths([]byte) error                           { return nil }
+func (onlyMember) StatedMonths() (map[casework.BalaiCode][]byte, []casework.BalaiCode, error) {
+	return nil, nil, nil
+}
+
+func (onlyMember) FetchPacket(context.Context, casework.BalaiCode, string, int64, io.Writer, func(int64, [32]byte) error) (int64, error) {
+	return 0, io.EOF
+}
+
+func (w *world) newNational() *national.Service {
+	base := roomtest.Base("MGL", w.store, w.clock.now)
+	base.Zone = time.UTC
+	s, err := national.New(national.Config{
+		Base: base, Key: ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)), Members: onlyMember{}, Reports: newReports(w.t, w.store, w.clock),
+		Spread: exchange.WriteSheets, ReadSheets: exchange.ReadSheets,
+		Directory: func() ([]directory.Candidate, error) {
+			return []directory.Candidate{{Profile: directory.Profile{Name: "Sentra Efata", Region: "53.71"}}}, nil
+		},
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return s
+}
+
+func everyNationalCall(w *world, do doer) {
+	at := base + "/national/" + string(report.MonthOf(w.clock.now().UTC()).Add(-2))
+	do(w, "head", "POST", at+"/tables", `{"tables":[{"balai":"Efata","figures":{"open":20,"in":9,"out":2,"close":27}}]}`, 200)
+	w.do("head", "POST", at+"/tables", `{"tables":[{"balai":"Efata","figures":{"open":20}}]}`).want(422).fault("body.tables[0].figures.in")
+	var c national.Country
+	do(w, "head", "GET", base+"/national", "", 200).into(&c)
+	if c.Total.Figures[national.Closing].N != 27 || !c.Total.Figures[national.Out].Hidden() {
+		w.t.Errorf("%+v", c.Total)
+	}
+	for _, path := range []string{"", "/columns", "/file?format=csv", "/file", "/statements", "/blank", "/own"} {
+		do(w, "head", "GET", at+path, "", 200)
+		do(w, "budi", "GET", at+path, "", 403)
+	}
+	do(w, "head", "POST", at+"/correction", `{"hash":"00"}`, 409)
+	do(w, "head", "POST", at+"/withdrawal", `{"balai":"efata"}`, 204)
+	const form = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"t.csv\"\r\n\r\nBalai;Awal;Masuk;Keluar;Akhir\nEfata;20;0;0;20\n\r\n--x--\r\n"
+	do(w, "head", "POST", at+"/tables/file", form, 200, media("multipart/form-data; boundary=x"))
+	w.do("head", "POST", at+"/tables/file", `{}`, media("application/json")).want(415)
+}

@@ -1,0 +1,93 @@
+// Package national adds up the months of all balai, without a case leaving its home.
+//
+// A month that the head has signed leaves as a Statement: a few counts, veiled so that nobody can be
+// recognised (veil.go), under the signature of the node. Every member keeps all statements and passes
+// them on (travel.go), so each shows the same sums (country.go), also when the signer is away or gone.
+// Statements are only ever added: a correction is a later revision.
+package national
+
+import (
+	"context"
+	"crypto/ed25519"
+	"io"
+	"sync/atomic"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/report"
+	"serasi/node/room"
+)
+
+// A Month is one of the calendar, as 2026-11.
+type Month = report.Month
+
+// A File is something that is downloaded.
+type File = report.File
+
+// Members is what the room needs of the federation.
+type Members interface {
+	// SigningKeys returns the present and former keys of a balai.
+	SigningKeys(casework.BalaiCode) []ed25519.PublicKey
+	// StateMonths tells all members a few bytes, in place of the last.
+	StateMonths(notice []byte) error
+	// StatedMonths returns what each member told last, and the others that are heard now. Members of
+	// an earlier release tell nothing. The error says that this node is no member yet.
+	StatedMonths() (notices map[casework.BalaiCode][]byte, heard []casework.BalaiCode, err error)
+	// FetchPacket asks Give of another member.
+	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
+}
+
+// Config is what a Service needs. All but Poll is required.
+type Config struct {
+	room.Base
+	Federation string // its id, in hex
+	Key        ed25519.PrivateKey
+	Members    Members
+	Reports    *report.Service
+	// Directory returns all balai, with or without a node.
+	Directory func() ([]directory.Candidate, error)
+	Spread    report.Spread
+	// ReadSheets returns the cells of each sheet of a file, or what is wrong with the field "file".
+	ReadSheets func(content []byte) ([][][]string, error)
+	Poll       time.Duration // between two looks at the notices; 0: 15 s
+}
+
+// Service holds the use cases. All methods may be called concurrently, Run and Step apart.
+type Service struct {
+	cfg  Config
+	wake chan struct{}
+	// informed is true once this node has heard what the others hold. Until then it may have been
+	// restored, and must not say a month a second time as if it were the first.
+	informed atomic.Bool
+	unstated atomic.Bool // a signed month may lack its statement
+	untold   atomic.Bool // the notice may be out of date
+	travel   travelState
+}
+
+// New returns the use cases. Nothing leaves before Run.
+func New(c Config) (*Service, error) {
+	err := casework.Lacking("national", map[string]bool{
+		"Key":        len(c.Key) != ed25519.PrivateKeySize,
+		"Members":    c.Members == nil,
+		"Reports":    c.Reports == nil,
+		"Directory":  c.Directory == nil,
+		"Spread":     c.Spread == nil,
+		"ReadSheets": c.ReadSheets == nil,
+	})
+	if err != nil {
+		return nil, err
+	}
+	if c.Poll <= 0 {
+		c.Poll = 15 * time.Second
+	}
+	s := &Service{cfg: c, wake: make(chan struct{}, 1), travel: travelState{asked: map[string]*attempts{}}}
+	s.unstated.Store(true)
+	s.untold.Store(true)
+	return s, nil
+}
+
+// Answers say what follows here from each fact.
+func (*Service) Answers() room.Answers {
+	return room.NothingFollows("a statement holds counts and names nobody; the head sends what has changed as a correction")
+}

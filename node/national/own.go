@@ -1,0 +1,264 @@
+package national
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A toldRow holds the true counts behind the last figures that left this node for a balai and month.
+type toldRow struct {
+	Statement string `json:"statement"` // its id
+	Counts    counts `json:"counts"`
+}
+
+// A history is what was said of one balai and month.
+type history struct {
+	balai   listed
+	month   Month
+	last    Statement // Revision 0: nothing
+	figured Statement // the last with figures
+	truth   counts    // behind those, if they left this node and it has not lost them
+}
+
+// historyOf keeps a balai's own word apart from what was entered for it, or any member could
+// make it hide everything.
+func (s *Service) historyOf(tx casework.Tx, all []Statement, b listed, m Month) (history, error) {
+	h := history{balai: b, month: m}
+	for _, one := range all {
+		if one.Balai != b.id || one.entered() != (b.id != string(s.cfg.Balai)) {
+			continue
+		}
+		if h.last.Revision == 0 || one.outranks(h.last) {
+			h.last = one
+		}
+		if one.Figures != nil && (h.figured.Revision == 0 || one.outranks(h.figured)) {
+			h.figured = one
+		}
+	}
+	var told toldRow
+	_, err := tx.Get(table.NationalCounts, casework.NodeOwner, h.row(), &told)
+	if told.Statement == h.figured.id {
+		h.truth = told.Counts
+	}
+	return h, err
+}
+
+func (h history) row() string { return string(h.month) + "/" + h.balai.id }
+
+// says reports whether the last statement stands for these counts already.
+func (h history) says(c counts) bool {
+	switch {
+	case h.last.Revision == 0 || h.last.Withdrawn:
+		return false
+	case h.last.Flaw != "":
+		return h.last.Flaw == c.flaw()
+	case h.truth != nil:
+		return maps.Equal(h.truth, c)
+	}
+	return c.flaw() == "" && maps.Equal(h.last.Figures, veil(c, nil, nil))
+}
+
+// next returns the statement that would follow. Without counts it takes an entry back.
+func (s *Service) next(h history, c counts) Statement {
+	st := Statement{
+		Format: statementFormat, Federation: s.cfg.Federation, Month: h.month,
+		Balai: h.balai.id, Name: h.balai.name, Region: h.balai.region, Signer: s.cfg.Balai,
+		Revision: h.last.Revision + 1, At: s.cfg.Clock().UTC().Truncate(time.Second), Withdrawn: c == nil,
+	}
+	if st.Flaw = c.flaw(); st.Flaw == "" && c != nil {
+		st.Figures = veil(c, h.figured.Figures, h.truth)
+	}
+	return st
+}
+
+// say signs and keeps the next statement. The others fetch it.
+func (s *Service) say(tx casework.Tx, h history, c counts) error {
+	st := s.next(h, c)
+	if st.Revision > maxRevision {
+		return casework.TooMany.Because("this month was corrected too often")
+	}
+	t, err := sign(st, s.cfg.Key)
+	if err == nil {
+		_, err = t.read()
+	}
+	if err == nil {
+		err = keep(tx, st, t)
+	}
+	if err == nil {
+		err = tx.Put(table.Settings, casework.NodeOwner, noticeRow, string(st.Month)+"/"+t.id())
+	}
+	if err != nil {
+		return err
+	}
+	tx.After(func() { s.untold.Store(true); s.ring() })
+	if st.Figures == nil {
+		return nil
+	}
+	return tx.Put(table.NationalCounts, casework.NodeOwner, h.row(), toldRow{t.id(), c})
+}
+
+// mayCorrect refuses while this node cannot know what has left before.
+func (s *Service) mayCorrect() error {
+	if s.informed.Load() || s.isAlone() {
+		return nil
+	}
+	return casework.Unavailable.Because("this node has not yet heard which months the other balai hold; try again when its line is back")
+}
+
+// Wrote learns of each row that the store has written.
+func (s *Service) Wrote(t table.Name, _, _ string) {
+	if t == table.Reports {
+		s.unstated.Store(true)
+		s.ring()
+	}
+}
+
+// stateSigned makes the first statement of each signed month that has none.
+func (s *Service) stateSigned(ctx context.Context) error {
+	var months []Month
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		return tx.Each(table.Reports, casework.NodeOwner, string(firstMonth), func(month string, _ func(any) error) (bool, error) {
+			all, err := statementsOf(tx, Month(month))
+			if own, found := current(all)[string(s.cfg.Balai)]; !found || own.entered() {
+				months = append(months, Month(month))
+			}
+			return true, err
+		})
+	})
+	if err != nil || len(months) == 0 {
+		return err
+	}
+	self, err := s.self()
+	for _, m := range months {
+		if err != nil {
+			break
+		}
+		err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+			h, err := s.ownHistory(tx, self, m)
+			if err != nil || h.last.Revision > 0 {
+				return err
+			}
+			totals, _, err := s.cfg.Reports.SignedTotals(tx, m)
+			if err != nil {
+				return err
+			}
+			return s.say(tx, h, countsOf(m, totals))
+		})
+	}
+	return err
+}
+
+func (s *Service) ownHistory(tx casework.Tx, self listed, m Month) (history, error) {
+	all, err := statementsOf(tx, m)
+	if err != nil {
+		return history{}, err
+	}
+	return s.historyOf(tx, all, self, m)
+}
+
+// OwnMonth is what this balai has told the country of a month, and what a correction would tell.
+type OwnMonth struct {
+	Month      Month     `json:"month"`
+	Signed     bool      `json:"signed" doc:"The head has signed the report here"`
+	Revision   int       `json:"revision" doc:"Of what has left; 0: nothing yet"`
+	At         time.Time `json:"at,omitzero"`
+	Sent       Figures   `json:"sent,omitempty"`
+	Correction Figures   `json:"correction,omitempty" doc:"What would leave now; absent while the cases say what was sent"`
+	Flaw       string    `json:"flaw,omitempty" doc:"How the figures of today do not add up"`
+	Hash       string    `json:"hash,omitempty" doc:"What sending the correction is given; empty if there is none"`
+}
+
+// Own returns the month of this balai. The error is Invalid or Forbidden.
+func (s *Service) Own(ctx context.Context, by casework.Actor, m Month) (OwnMonth, error) {
+	own, _, err := s.own(ctx, by, m)
+	return own, err
+}
+
+func (s *Service) own(ctx context.Context, by casework.Actor, m Month) (own OwnMonth, now counts, err error) {
+	if err := casework.Faulty(m.Check()...); err != nil {
+		return own, nil, err
+	}
+	self, err := s.self()
+	if err != nil {
+		return own, nil, err
+	}
+	err = s.cfg.Read(ctx, by, casework.ReadReport, "national "+string(m), func(tx *casework.Reader) error {
+		h, err := s.ownHistory(tx, self, m)
+		if err != nil {
+			return err
+		}
+		own = OwnMonth{Month: m, Revision: h.last.Revision, At: h.last.At, Sent: h.last.Figures}
+		if _, own.Signed, err = s.cfg.Reports.SignedTotals(tx, m); err != nil || !own.Signed || own.Revision == 0 {
+			return err
+		}
+		totals, err := s.cfg.Reports.LiveTotals(ctx, tx, m)
+		if now = countsOf(m, totals); err == nil && !h.says(now) {
+			next := s.next(h, now)
+			own.Correction, own.Flaw, own.Hash = next.Figures, next.Flaw, hashOf(next)
+		}
+		return err
+	})
+	if err != nil {
+		return OwnMonth{}, nil, err
+	}
+	return own, now, nil
+}
+
+func hashOf(st Statement) string {
+	sum := sha256.Sum256(fmt.Append(nil, st.Month, st.Revision, st.Flaw, st.Figures))
+	return hex.EncodeToString(sum[:16])
+}
+
+var errStale = casework.Conflict.Because("the correction has changed since you saw it, or there is none; look at it again")
+
+// Correct sends what the cases say today of a month that has left. hash is that of Own. Nothing is
+// corrected by itself: each correction hides more, and a restored node would correct what it has lost.
+//
+// The error is that of Own, Conflict, or Unavailable.
+func (s *Service) Correct(ctx context.Context, by casework.Actor, m Month, hash string) (OwnMonth, error) {
+	own, now, err := s.own(ctx, by, m)
+	if err != nil {
+		return own, err
+	}
+	self, err := s.self()
+	if err != nil {
+		return OwnMonth{}, err
+	}
+	err = s.cfg.Write(ctx, by, casework.SignReport, "correct national "+string(m), func(tx *casework.Reader) error {
+		h, err := s.ownHistory(tx, self, m)
+		if err != nil {
+			return err
+		}
+		next := s.next(h, now)
+		if own.Hash == "" || hash != hashOf(next) {
+			return errStale
+		}
+		if err := s.mayCorrect(); err != nil {
+			return err
+		}
+		own = OwnMonth{Month: m, Signed: true, Revision: next.Revision, At: next.At, Sent: next.Figures}
+		return s.say(tx, h, now)
+	})
+	if err != nil {
+		return OwnMonth{}, err
+	}
+	return own, nil
+}
+
+// read runs f for somebody who may read the country.
+func (s *Service) read(ctx context.Context, by casework.Actor, m Month, what string, f func(*casework.Reader) error) error {
+	if m != "" {
+		if err := casework.Faulty(m.Check()...); err != nil {
+			return err
+		}
+	}
+	return s.cfg.Read(ctx, by, access.ReadNational, what, f)
+}

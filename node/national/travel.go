@@ -1,0 +1,314 @@
+package national
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/report"
+)
+
+// A member's notice names the statement that it signed last. Whoever lacks that one compares with the
+// signer, or with anybody if the signer cannot be reached; and everybody compares with somebody at the
+// start and four times a day. A comparison only fetches, in three steps:
+//
+//	nas:            a line for each month: the month and a digest of its ids
+//	nas:MONTH       the ids of that month
+//	nas:MONTH + ID  one statement
+const (
+	namePrefix = "nas:"
+	monthChars = len(firstMonth)
+
+	compareEvery = 1440 // looks: six hours
+	maxAnswer    = 1 << 20
+	patience     = time.Minute // for one answer
+
+	noticeRow = "national notice" // in Settings
+)
+
+// travelState belongs to Step.
+type travelState struct {
+	looks   int
+	routine attempts
+	asked   map[string]*attempts // by signer and notice
+}
+
+// attempts wait twice as long after each failure.
+type attempts struct {
+	next, wait int  // in looks
+	away       bool // the signer was, at the last look
+}
+
+func (a *attempts) note(now int, succeeded bool) {
+	if succeeded {
+		a.wait, a.next = 0, now+compareEvery
+		return
+	}
+	a.wait = min(max(1, 2*a.wait), compareEvery/4)
+	a.next = now + a.wait
+}
+
+func (s *Service) ring() {
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Run sends and fetches statements until ctx ends.
+func (s *Service) Run(ctx context.Context) {
+	tick := time.NewTicker(s.cfg.Poll)
+	defer tick.Stop()
+	for {
+		if err := s.Step(ctx); err != nil && ctx.Err() == nil {
+			s.cfg.Log.Error("the month did not leave for the other balai; it is tried again", "err", err)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		case <-s.wake:
+		}
+	}
+}
+
+// Step looks once. A member that does not answer is no error: it is asked later.
+func (s *Service) Step(ctx context.Context) error {
+	notices, heard, err := s.cfg.Members.StatedMonths()
+	if err != nil {
+		return nil // no member yet
+	}
+	heard = slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return notices[code] == nil })
+	s.fetch(ctx, notices, heard)
+	if (s.informed.Load() || s.isAlone()) && s.unstated.Swap(false) {
+		if err = s.stateSigned(ctx); err != nil {
+			s.unstated.Store(true)
+		}
+	}
+	if s.untold.Swap(false) {
+		if failed := s.tellNotice(notices[s.cfg.Balai]); failed != nil {
+			s.untold.Store(true)
+			err = errors.Join(err, failed)
+		}
+	}
+	return err
+}
+
+// isAlone reports whether this is a member, and no other keeps statements.
+func (s *Service) isAlone() bool {
+	notices, _, err := s.cfg.Members.StatedMonths()
+	delete(notices, s.cfg.Balai)
+	return err == nil && len(notices) == 0
+}
+
+// tellNotice says "-" until this node has signed something, so that the others know that it can be asked.
+func (s *Service) tellNotice(told []byte) error {
+	last := "-"
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		_, err := tx.Get(table.Settings, casework.NodeOwner, noticeRow, &last)
+		return err
+	})
+	if err != nil || last == string(told) {
+		return err
+	}
+	return s.cfg.Members.StateMonths([]byte(last))
+}
+
+func (s *Service) fetch(ctx context.Context, notices map[casework.BalaiCode][]byte, heard []casework.BalaiCode) {
+	t := &s.travel
+	if t.looks++; len(heard) == 0 {
+		return
+	}
+	if t.looks >= t.routine.next {
+		t.routine.note(t.looks, s.compare(ctx, anyOf(heard)))
+	}
+	asked := map[string]*attempts{}
+	for signer, notice := range notices {
+		if month, id, named := strings.Cut(string(notice), "/"); named {
+			at := place{Month(month), signer, id}
+			asked[at.row()] = cmp.Or(t.asked[at.row()], &attempts{})
+			s.follow(ctx, at, asked[at.row()], heard)
+		}
+	}
+	t.asked = asked
+}
+
+func anyOf(codes []casework.BalaiCode) casework.BalaiCode { return codes[rand.IntN(len(codes))] }
+
+// follow fetches the statement that a notice names, if that is due.
+func (s *Service) follow(ctx context.Context, at place, a *attempts, heard []casework.BalaiCode) {
+	there, failed := slices.Contains(heard, at.signer), a.wait > 0
+	back := there && a.away && failed
+	if a.away = !there; s.travel.looks < a.next && !back {
+		return
+	}
+	from := at.signer
+	if !there || failed && !back && rand.IntN(2) == 0 {
+		from = anyOf(heard)
+	}
+	// A comparison that was cut may have brought this statement, and not those signed before it.
+	a.note(s.travel.looks, !failed && s.holds(at.row()) || s.compare(ctx, from) && s.holds(at.row()))
+}
+
+func (s *Service) holds(row string) (found bool) {
+	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
+		found, err = tx.Get(table.NationalMonths, casework.NodeOwner, row, new(signedText))
+		return err
+	})
+	return found && err == nil
+}
+
+// compare fetches what a member holds and this node lacks. It reports whether that was all taken.
+func (s *Service) compare(ctx context.Context, with casework.BalaiCode) bool {
+	refused, err := s.fetchAll(ctx, with)
+	if err != nil || len(refused) > 0 {
+		s.cfg.Log.Info("not all months of the country came", "from", with, "refused", len(refused), "err", err)
+	}
+	if err == nil && !slices.Contains(refused, s.cfg.Balai) {
+		s.informed.Store(true)
+	}
+	return err == nil && len(refused) == 0
+}
+
+// fetchAll returns the claimed signers of the statements that it did not take.
+func (s *Service) fetchAll(ctx context.Context, from casework.BalaiCode) (refused []casework.BalaiCode, err error) {
+	ours, err := s.ids("")
+	if err != nil {
+		return nil, err
+	}
+	index, err := s.ask(ctx, from, "")
+	if err != nil {
+		return nil, err
+	}
+	latest := report.MonthOf(s.cfg.Now()).Add(1)
+	for line := range strings.Lines(string(index)) {
+		month, digest, _ := strings.Cut(strings.TrimSpace(line), " ")
+		m := Month(month)
+		if len(m.Check()) > 0 || m < firstMonth || m > latest || digest == digestOf(ours[m]) {
+			continue
+		}
+		theirs, err := s.ask(ctx, from, month)
+		if err != nil {
+			return refused, err
+		}
+		for id := range strings.FieldsSeq(string(theirs)) {
+			if slices.Contains(ours[m], id) || len(id) != idDigits {
+				continue
+			}
+			text, err := s.ask(ctx, from, month+id)
+			if err != nil {
+				return refused, err
+			}
+			signer, taken, err := s.take(ctx, m, text)
+			if !taken {
+				refused = append(refused, signer)
+			}
+			if err != nil || len(refused) > maxOfSigner {
+				return refused, errors.Join(err, errUnreadable)
+			}
+		}
+	}
+	return refused, nil
+}
+
+// take keeps a statement that a member of this federation has signed, whoever brings it.
+func (s *Service) take(ctx context.Context, m Month, text []byte) (signer casework.BalaiCode, taken bool, err error) {
+	var t signedText
+	if len(text) > MaxStatement || json.Unmarshal(text, &t) != nil {
+		return "", false, nil
+	}
+	st, err := t.open()
+	isKey := func(key ed25519.PublicKey) bool { return hex.EncodeToString(key) == t.Key }
+	if err != nil || st.Month != m || st.Federation != s.cfg.Federation || !slices.ContainsFunc(s.cfg.Members.SigningKeys(st.Signer), isKey) {
+		return st.Signer, false, nil
+	}
+	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return keep(tx, st, t) })
+	if errors.Is(err, casework.TooMany) {
+		return st.Signer, false, nil
+	}
+	return st.Signer, err == nil, err
+}
+
+func (s *Service) ask(ctx context.Context, from casework.BalaiCode, what string) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	var answer bytes.Buffer
+	_, err := s.cfg.Members.FetchPacket(ctx, from, hex.EncodeToString([]byte(namePrefix+what)), 0, &answer, func(size int64, _ [32]byte) error {
+		if size > maxAnswer {
+			return fmt.Errorf("an answer of %d bytes", size)
+		}
+		return nil
+	})
+	return answer.Bytes(), err
+}
+
+// ids returns those of the statements whose rows begin so, by month.
+func (s *Service) ids(prefix string) (map[Month][]string, error) {
+	all := map[Month][]string{}
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		return eachKept(tx, prefix, func(p place, _ func(any) error) error {
+			all[p.month] = append(all[p.month], p.id)
+			return nil
+		})
+	})
+	return all, err
+}
+
+// digestOf is the same at all nodes that hold the same statements, and in a file of them.
+func digestOf(ids []string) string {
+	s := sha256.Sum256([]byte(strings.Join(slices.Sorted(slices.Values(ids)), "")))
+	return fmt.Sprintf("%x-%x-%x-%x-%x-%x", s[0:2], s[2:4], s[4:6], s[6:8], s[8:10], s[10:12])
+}
+
+// Give answers a member that compares. It reports false if the name is none of this room's.
+func (s *Service) Give(_ casework.BalaiCode, name string) (content []byte, ours bool, err error) {
+	plain, _ := hex.DecodeString(name) // what is no hex has no prefix either
+	what, ours := strings.CutPrefix(string(plain), namePrefix)
+	if !ours || !slices.Contains([]int{0, monthChars, monthChars + idDigits}, len(what)) {
+		return nil, false, nil
+	}
+	if len(what) > monthChars {
+		content, err = s.giveStatement(what[:monthChars], what[monthChars:])
+		return content, true, err
+	}
+	all, err := s.ids(what)
+	if what != "" {
+		return []byte(strings.Join(all[Month(what)], "\n") + "\n"), true, err
+	}
+	for _, m := range slices.Backward(slices.Sorted(maps.Keys(all))) {
+		content = fmt.Appendln(content, m, digestOf(all[m]))
+	}
+	return append(content, '\n'), true, err
+}
+
+func (s *Service) giveStatement(month, id string) ([]byte, error) {
+	var t signedText
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		return eachKept(tx, month+"/", func(p place, decode func(any) error) error {
+			if p.id != id {
+				return nil
+			}
+			return decode(&t)
+		})
+	})
+	if err != nil {
+		return nil, err
+	}
+	if t.Text == "" {
+		return nil, casework.NotFound.Because("this node holds no such month")
+	}
+	return json.Marshal(t)
+}

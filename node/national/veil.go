@@ -1,0 +1,195 @@
+package national
+
+import "slices"
+
+// What follows decides what leaves a balai. The reader is taken to know these rules, every equation
+// between the figures, and of a correction how many people it is about. A count of one to four
+// must then still have several possible values: veil_test.go tries that on all small balai.
+
+const (
+	// few is the smallest number of people that is told: fewer can be recognised.
+	few = 5
+	// steady is the smallest that a correction tells. If it hid only what had become small, a five
+	// that is hidden after one person was taken out would be a four.
+	steady = 2 * few
+)
+
+var hidden = Count{Least: true}
+
+func small(n int) bool { return n > 0 && n < few }
+
+// atLeast never shows a small number, not even as a bound.
+func atLeast(n int) Count {
+	if n < few {
+		return hidden
+	}
+	return Count{n, true}
+}
+
+// A veiling makes Figures of true counts that add up.
+type veiling struct {
+	truth counts
+	out   Figures
+	// Of a correction: what left before, and the counts behind that. A restored node may lack those.
+	before     Figures
+	trueBefore counts
+}
+
+// veil returns what may leave of truth. before is nil unless this is a correction.
+func veil(truth counts, before Figures, trueBefore counts) Figures {
+	v := veiling{truth, Figures{}, before, trueBefore}
+	for _, code := range slices.Concat([]string{Opening, Closing, Waiting, Devices}, Services) {
+		if n, known := truth[code]; known && v.tells(code, n) {
+			v.out[code] = Count{N: n}
+		} else if known {
+			v.out[code] = hidden
+		}
+	}
+	flowIsTold := v.flow()
+	v.places()
+	v.routes(flowIsTold)
+	if before == nil {
+		v.clusters(flowIsTold)
+	} else {
+		v.correctClusters()
+	}
+	for code, c := range before { // or leaving a figure out once would free it for the next correction
+		if _, counted := v.out[code]; !counted && c.Least {
+			v.out[code] = hidden
+		}
+	}
+	return v.out
+}
+
+// tells reports whether n people may be told as a figure. What was hidden once stays so.
+func (v veiling) tells(code string, n int) bool {
+	if v.before == nil {
+		return !small(n)
+	}
+	return n >= steady && !v.before[code].Hidden()
+}
+
+// flow tells both In and Out or neither, for with the two stocks each gives the other. It reports which.
+func (v veiling) flow() bool {
+	in, out, opening, closing := v.truth[In], v.truth[Out], v.out[Opening], v.out[Closing]
+	// A zero is not told either, unless the balai is empty: after it, a correction by one would be a one.
+	enough := min(in, out) > 0 || opening.N+in == 0
+	switch {
+	case opening.Least || closing.Least:
+		v.out[In], v.out[Out] = hidden, hidden
+	case enough && v.tells(In, in) && v.tells(Out, out) && !v.before[In].Least:
+		v.out[In], v.out[Out] = Count{N: in}, Count{N: out}
+		return true
+	default: // these bounds follow from the stocks anyway
+		v.out[In], v.out[Out] = atLeast(closing.N-opening.N), atLeast(opening.N-closing.N)
+	}
+	// A service that everybody gets counts Opening + In.
+	most := max(opening.N, closing.N)
+	for _, code := range Services {
+		if c, known := v.out[code]; known && !c.Least && c.N >= most {
+			v.out[code] = atLeast(most)
+		}
+	}
+	return false
+}
+
+// places hides the free ones if they would tell how few sleep here. Beds are no people.
+func (v veiling) places() {
+	beds, known := v.truth[Beds]
+	free, counted := v.truth[Free]
+	if !known || !counted {
+		return
+	}
+	v.out[Beds] = Count{N: beds}
+	switch {
+	case v.tells("", beds-free) && !v.before[Free].Least:
+		v.out[Free] = Count{N: free}
+	case v.before == nil:
+		v.out[Free] = atLeast(beds - (few - 1))
+	default:
+		v.out[Free] = hidden
+	}
+}
+
+// routes leaves out those that few took. They are part of Out, so they go with it.
+func (v veiling) routes(flowIsTold bool) {
+	moved, known := v.truth[Moved]
+	if !known {
+		return
+	}
+	named := 0
+	for _, code := range withPrefix(v.truth, routePrefix) {
+		_, wasNamed := v.before[code]
+		if n := v.truth[code]; flowIsTold && n > 0 && v.tells(code, n) && (v.before == nil || wasNamed) {
+			v.out[code] = Count{N: n}
+			named += n
+		}
+	}
+	if v.out[Moved] = atLeast(named); flowIsTold && v.before == nil && !small(moved-named) {
+		v.out[Moved] = Count{N: moved}
+	}
+}
+
+// clusters tells the rows of another balai: one in which every small row has four people, taken one by
+// one from whichever row is the largest. That balai is the same whether a small row has one, two,
+// three or four, and so is all that leaves. The rows that may have given say "at least".
+func (v veiling) clusters(flowIsTold bool) {
+	var large []string
+	rows, owed := counts{}, 0
+	for _, code := range withPrefix(v.truth, clusterPrefix) {
+		switch n := v.truth[code]; {
+		case n == 0:
+			v.out[code] = Count{}
+		case small(n):
+			v.out[code], owed = hidden, owed+few-1-n
+		default:
+			large, rows[code] = append(large, code), n
+		}
+	}
+	anySmall := slices.ContainsFunc(withPrefix(v.out, clusterPrefix), func(code string) bool { return v.out[code].Least })
+	bySize := func(a, b string) int { return rows[a] - rows[b] }
+	for ; owed > 0 && len(large) > 0; owed-- {
+		rows[slices.MaxFunc(large, bySize)]--
+	}
+	if anySmall && (len(large) == 0 || rows[slices.MinFunc(large, bySize)] < few) {
+		v.hideClusters() // too few people to take from
+		return
+	}
+	for _, code := range large {
+		switch n := rows[code]; {
+		case !flowIsTold: // or the month before would show where the few came or left
+			v.out[code] = atLeast(n - n%few)
+		case anySmall && n >= rows[slices.MaxFunc(large, bySize)]-1:
+			v.out[code] = atLeast(n)
+		default:
+			v.out[code] = Count{N: n}
+		}
+	}
+}
+
+func (v veiling) hideClusters() {
+	for _, code := range withPrefix(v.truth, clusterPrefix) {
+		v.out[code] = hidden
+	}
+}
+
+// correctClusters never says which row has changed: all keep what they said as a bound, lowered alike
+// if one has lost somebody.
+func (v veiling) correctClusters() {
+	codes := withPrefix(v.truth, clusterPrefix)
+	if v.out[Closing].Least || !slices.Equal(codes, withPrefix(v.trueBefore, clusterPrefix)) {
+		v.hideClusters()
+		return
+	}
+	fall := 0
+	if v.out[Closing] == v.before[Closing] {
+		fall = 1 // as if somebody had changed rows, or a correction that shows no change would point at what it hides
+	}
+	for _, code := range codes {
+		fall = max(fall, v.trueBefore[code]-v.truth[code])
+	}
+	fall = (fall + few - 1) / few * few
+	for _, code := range codes {
+		v.out[code] = atLeast(v.before[code].N - fall)
+	}
+}

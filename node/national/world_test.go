@@ -1,0 +1,282 @@
+package national_test
+
+import (
+	"context"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/directory"
+	"serasi/node/exchange"
+	"serasi/node/national"
+	"serasi/node/report"
+	"serasi/node/room/roomtest"
+)
+
+const month national.Month = "2026-11"
+
+var (
+	head     = actor(casework.Head)
+	ministry = actor(access.Ministry)
+	today    = time.Date(2026, 12, 12, 3, 0, 0, 0, time.UTC)
+)
+
+func actor(role casework.Role) casework.Actor {
+	return casework.Actor{User: casework.UserID(fmt.Sprintf("%032x", len(role))), Name: "Orang", Roles: []casework.Role{role}, StepUp: true, Via: "web"}
+}
+
+// A world is some balai whose rooms call each other directly, one step at a time.
+type world struct {
+	*testing.T
+	members []*balai
+	listed  []directory.Candidate
+	notices map[casework.BalaiCode][]byte
+}
+
+type balai struct {
+	*national.Service
+	w       *world
+	code    casework.BalaiCode
+	key     ed25519.PrivateKey
+	store   *caseworktest.Store
+	reports *report.Service
+	away    bool
+	older   bool // it runs a release without this room
+	people  []person
+}
+
+var regions = []string{"11.06", "12", "31.75", "32.01", "33.72", "33.08", "53.71", "63.72", "73.06", "82.71"}
+
+func newWorld(t *testing.T, members, withoutNode int) *world {
+	w := &world{T: t, notices: map[casework.BalaiCode][]byte{}}
+	for i := range members + withoutNode {
+		p := directory.Profile{Name: fmt.Sprintf("Sentra Rekaan %d", i+1), Region: regions[i%len(regions)]}
+		if i < members {
+			p.Code = casework.BalaiCode(fmt.Sprintf("B%02d", i+1))
+			seed := sha256.Sum256([]byte(p.Code))
+			b := &balai{w: w, code: p.Code, key: ed25519.NewKeyFromSeed(seed[:])}
+			b.start(new(caseworktest.Store))
+			w.members = append(w.members, b)
+		}
+		w.listed = append(w.listed, directory.Candidate{Profile: p, Connected: i < members})
+	}
+	w.settle()
+	return w
+}
+
+func (w *world) must(err error) {
+	w.Helper()
+	if err != nil {
+		w.Fatal(err)
+	}
+}
+
+func (b *balai) start(store *caseworktest.Store) {
+	base := roomtest.Base(b.code, store, func() time.Time { return today })
+	var err error
+	b.store = store
+	b.reports, err = report.New(report.Config{
+		Base: base, Spread: exchange.WriteSheets, Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
+	})
+	b.w.must(err)
+	b.Service, err = national.New(national.Config{
+		Base: base, Federation: "f0", Key: b.key, Members: b, Reports: b.reports, Spread: exchange.WriteSheets, ReadSheets: exchange.ReadSheets,
+		Directory: func() ([]directory.Candidate, error) { return b.w.listed, nil },
+	})
+	b.w.must(err)
+	store.Wrote = b.Wrote
+}
+
+// backup returns a store with what b holds now.
+func (b *balai) backup() *caseworktest.Store {
+	kept := new(caseworktest.Store)
+	b.w.must(kept.Update(b.w.Context(), func(tx casework.Tx) (err error) {
+		for key, row := range b.store.Rows() {
+			err = errors.Join(err, tx.Put(key.Table, key.Owner, key.ID, raw(row)))
+		}
+		return err
+	}))
+	return kept
+}
+
+type raw []byte
+
+func (r raw) MarshalJSON() ([]byte, error) { return r, nil }
+
+func (w *world) of(code casework.BalaiCode) *balai {
+	b, _ := casework.First(w.members, func(b *balai) bool { return b.code == code })
+	return b
+}
+
+func (b *balai) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey {
+	if other := b.w.of(code); other != nil {
+		return []ed25519.PublicKey{other.key.Public().(ed25519.PublicKey)}
+	}
+	return nil
+}
+
+func (b *balai) StateMonths(notice []byte) error {
+	b.w.notices[b.code] = notice
+	return nil
+}
+
+func (b *balai) StatedMonths() (notices map[casework.BalaiCode][]byte, heard []casework.BalaiCode, err error) {
+	for _, other := range b.w.members {
+		if other != b && !other.away && !b.away {
+			heard = append(heard, other.code)
+		}
+	}
+	return maps.Clone(b.w.notices), heard, nil
+}
+
+func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, _ int64, to io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+	content, ours, err := b.w.of(from).Give(b.code, name)
+	if !ours || len(name) > 64 || b.w.of(from).older {
+		b.w.Fatalf("%s asks for %q", b.code, name)
+	}
+	if err = errors.Join(err, accept(int64(len(content)), sha256.Sum256(content))); err != nil {
+		return 0, err
+	}
+	n, err := to.Write(content)
+	return int64(n), err
+}
+
+func (w *world) settle() {
+	w.Helper()
+	for range 3 {
+		for _, b := range w.members {
+			if !b.older {
+				w.must(b.Step(w.Context()))
+			}
+		}
+	}
+}
+
+// A person is an invented case. Days count from the first of the month; out is 0 for who is still here.
+type person struct {
+	in, out           int
+	cluster, category string
+	services          []string
+	to                casework.BalaiCode
+}
+
+func day(n int) time.Time { return time.Date(2026, 11, 1, 3, 0, 0, 0, time.UTC).AddDate(0, 0, n) }
+
+// some are n people who were here all month.
+func some(n int, cluster string) []person {
+	return slices.Repeat([]person{{in: -40, cluster: cluster}}, n)
+}
+
+func (b *balai) admit(people ...person) {
+	b.w.Helper()
+	b.w.must(b.store.Update(b.w.Context(), func(tx casework.Tx) (err error) {
+		for _, p := range people {
+			b.people = append(b.people, p)
+			err = errors.Join(err, b.write(tx, fmt.Sprintf("%032x", len(b.people)), p))
+		}
+		return err
+	}))
+}
+
+func (b *balai) write(tx casework.Tx, id string, p person) (err error) {
+	put := func(t table.Name, row string, v any) { err = errors.Join(err, tx.Put(t, id, row, v)) }
+	c := casework.Case{ID: casework.CaseID(id), Person: casework.PersonID(id), State: casework.Open, Stage: casework.Implementation, Cluster: p.cluster, Opened: day(p.in), Changed: today}
+	if p.category != "" {
+		c.PPKS = []string{p.category}
+	}
+	put(table.Cases, id, c)
+	put(table.Persons, id, casework.Person{ID: c.Person, Cases: []casework.CaseID{c.ID}, Created: c.Opened})
+	put(table.Steps, "1", casework.Step{Case: c.ID, Balai: b.code, At: day(p.in), What: casework.WasMoved, Stage: casework.Implementation})
+	if p.out > 0 {
+		put(table.Steps, "2", casework.Step{Case: c.ID, Balai: b.code, At: day(p.out), What: casework.WasClosed})
+	}
+	for i, component := range p.services {
+		put(table.Services, fmt.Sprint(i), care.Record[care.Service]{Data: care.Service{Component: component, Day: casework.DayOf(day(12))}})
+	}
+	if p.to != "" {
+		h := referral.Handoff{ID: casework.HandoffID(id), Box: referral.Out, To: p.to, Stage: "received", Created: day(p.out - 1), Ended: day(p.out)}
+		err = errors.Join(err, tx.Put(table.Handoffs, casework.NodeOwner, id, h))
+	}
+	return err
+}
+
+// count is the direct count, which knows nothing of the report.
+func count(people []person) map[string]int {
+	c := map[string]int{}
+	for _, p := range people {
+		cluster := p.cluster
+		if p.category == "16" || p.category == "17" {
+			cluster = "rahasia"
+		}
+		is := map[string]bool{
+			national.Opening: p.in < 0, national.In: p.in >= 0, national.Out: p.out > 0, national.Closing: p.out == 0,
+			"cluster." + cluster: p.out == 0, national.Moved: p.to != "",
+		}
+		for _, component := range p.services {
+			is["k"+component[1:2]] = true
+		}
+		for code, yes := range is {
+			if c[code] += 0; yes {
+				c[code]++
+			}
+		}
+	}
+	return c
+}
+
+func (b *balai) sign(m national.Month) {
+	b.w.Helper()
+	r, err := b.reports.Get(b.w.Context(), head, m, false)
+	b.w.must(err)
+	_, err = b.reports.Sign(b.w.Context(), head, m, r.Hash)
+	b.w.must(errors.Join(err, b.Step(b.w.Context())))
+}
+
+func (b *balai) correct() national.OwnMonth {
+	b.w.Helper()
+	own, err := b.Own(b.w.Context(), head, month)
+	b.w.must(err)
+	own, err = b.Correct(b.w.Context(), head, month, own.Hash)
+	b.w.must(err)
+	return own
+}
+
+func (b *balai) country() national.Country {
+	b.w.Helper()
+	c, err := b.Country(b.w.Context(), ministry, month)
+	b.w.must(err)
+	return c
+}
+
+func (b *balai) line(id string) national.CountryBalai {
+	line, _ := casework.First(b.country().Balai, func(line national.CountryBalai) bool { return line.ID == id })
+	return line
+}
+
+func flowOf(opening, in, out, closing int) map[string]int {
+	return map[string]int{national.Opening: opening, national.In: in, national.Out: out, national.Closing: closing}
+}
+
+func (b *balai) enter(m national.Month, name string, figures map[string]int) {
+	b.w.Helper()
+	_, err := b.Enter(b.w.Context(), head, m, []national.BalaiTable{{Balai: name, Figures: figures}})
+	b.w.must(err)
+}
+
+func (b *balai) statement(figures national.Figures) national.Statement {
+	return national.Statement{
+		Format: 1, Federation: "f0", Month: month, Balai: string(b.code), Name: string(b.code), Signer: b.code, Revision: 1, At: today, Figures: figures,
+	}
+}
