@@ -43,6 +43,7 @@ import (
 	"serasi/node/room"
 	"serasi/node/search"
 	"serasi/node/trace"
+	"serasi/node/tracing"
 	"serasi/node/training"
 	"serasi/node/upgrade"
 	"serasi/node/waits"
@@ -75,6 +76,7 @@ type Node struct {
 	district  *district.Register
 	requests  *request.Service
 	privacy   *access.Privacy
+	tracing   *tracing.Service
 	once      *once.Book
 	releases  *upgrade.Service
 	alerts    []*alert.Sender
@@ -136,6 +138,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openNational,
 		n.openWorkshop,
 		n.openDistrict,
+		n.openTracing,
 		n.openPrivacy,
 		n.openRequests,
 		n.openCounter,
@@ -171,6 +174,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.exchange.Run(ctx) })
 	all.Go(func() { n.directory.Run(ctx) })
 	all.Go(func() { n.national.Run(ctx) })
+	all.Go(func() { n.tracing.Run(ctx) })
 	all.Go(func() { n.people.Run(ctx, n.fail) })
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.requests.Run(ctx) })

@@ -36,7 +36,9 @@ import (
 	"serasi/node/search"
 	"serasi/node/store"
 	"serasi/node/trace"
+	"serasi/node/tracing"
 	"serasi/node/waits"
+	"serasi/node/web/notices"
 	"serasi/node/web/trips"
 	"serasi/node/workshop"
 )
@@ -280,6 +282,16 @@ func (n *Node) openWorkshop() (err error) {
 	return nil
 }
 
+func (n *Node) openTracing() (err error) {
+	n.tracing, err = tracing.New(tracing.Config{
+		Base: n.folder.Base(), Cases: n.cases, Courier: n.courier, Members: n.member.Codes, Phone: n.directory.Phone,
+		State: n.member.StateTracing, Stated: n.member.StatedTracing, Poll: 5 * n.folder.Config.Tuning.GossipInterval,
+	})
+	n.folder.DB.Watch(n.tracing.Wrote)
+	n.doors.add(api.TracingCalls(n.tracing), notices.Pages(n.tracing))
+	return inRoom("tracing", err)
+}
+
 // openDistrict builds the register of what partners send, and shows our LKS to all balai.
 func (n *Node) openDistrict() (err error) {
 	n.directory.AddSource(n.listInstitutions)
@@ -404,14 +416,14 @@ func (n *Node) noteStart() error { return n.monitor.NoteStart() }
 func (n *Node) gatherKeepers() error {
 	n.once = once.New(n.folder.DB, n.folder.Clock, nil)
 	n.keepers = room.KeepersOf(n.cases, n.courier, n.handoffs, n.letters, n.outreach, n.reports, n.exchange,
-		n.directory, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
+		n.directory, n.tracing, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
 	return errors.Join(n.keepers.Check(table.All()), care.CheckKinds(table.All()))
 }
 
 // gatherAnswers refuses to start while a room has left a fact unanswered.
 func (n *Node) gatherAnswers() error {
 	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.national, n.exchange,
-		n.directory, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
+		n.directory, n.tracing, n.workshop, n.partners, n.district, n.requests, n.counter, n.once)
 }
 
 func (n *Node) housekeeper() housekeeper {

@@ -64,7 +64,7 @@ func (d *demo) askFromHome(ctx context.Context) error {
 	if _, err := c.ReplyToPublicRequest(ctx, r.ID, r.Version, reply); err != nil {
 		return err
 	}
-	if err := d.daughterAsks(ctx); err != nil {
+	if err := cmp.Or(d.daughterAsks(ctx), d.sistersLoseEachOther(ctx)); err != nil {
 		return err
 	}
 	d.state.HomeCode = issued.Code

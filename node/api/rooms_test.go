@@ -13,6 +13,7 @@ func (w *world) addedRooms() []addedRoom {
 	return []addedRoom{
 		{"outreach", func() api.Calls { return api.OutreachCalls(w.newOutreach()) }, everyOutreachCall},
 		{"national", func() api.Calls { return api.NationalCalls(w.newNational()) }, everyNationalCall},
+		{"tracing", func() api.Calls { return api.TracingCalls(w.newTracing()) }, everyTracingCall},
 		{"releases", func() api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall},
 		{"certificate", func() api.Calls { return api.CertificateCalls(w.newCertificates()) }, everyCertificateCall},
 		{"keepers", func() api.Calls { return api.KeeperCalls(&keeping{}) }, everyKeeperCall},

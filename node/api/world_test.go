@@ -21,6 +21,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
+	"serasi/node/courier"
 	"serasi/node/once"
 	"serasi/node/waits"
 )
@@ -75,6 +76,8 @@ type world struct {
 	accounts accountsPort
 	logs     *lockedBuffer
 	conf     api.Config
+
+	tracingCourier *courier.Courier
 
 	users  map[string]api.User
 	tokens map[string]string // by login

@@ -859,6 +859,54 @@ func (c *Client) Timeline(ctx context.Context, id string, q TimelineQuery) (Page
 	return call[Page[Moment]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/timeline", Query: values(q)})
 }
 
+// GetTracing calls GET /api/v1/cases/{id}/tracing.
+// The questions, notices and contacts of a case.
+func (c *Client) GetTracing(ctx context.Context, id string) (TracingFile, error) {
+	return call[TracingFile](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/tracing"})
+}
+
+// AgreeToContact calls POST /api/v1/cases/{id}/tracing/contacts/{row}/agree.
+// Agree to be in touch with the colleague at the other balai.
+func (c *Client) AgreeToContact(ctx context.Context, id string, row string, in TracingAgreement) (TracingContact, error) {
+	return call[TracingContact](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/tracing/contacts/" + segment(row) + "/agree", Body: in})
+}
+
+// RecordReunion calls POST /api/v1/cases/{id}/tracing/contacts/{row}/reunion.
+// Write down that the family was found; it counts in the month.
+func (c *Client) RecordReunion(ctx context.Context, id string, row string, in TracingReunion) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/tracing/contacts/" + segment(row) + "/reunion", Body: in}, nil)
+}
+
+// PostTracingNotice calls POST /api/v1/cases/{id}/tracing/notices.
+// Put up a notice without a name, or change the one of that kind.
+func (c *Client) PostTracingNotice(ctx context.Context, id string, in TracingPosting) (TracingNotice, error) {
+	return call[TracingNotice](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/tracing/notices", Body: in})
+}
+
+// JudgeTracingNotice calls POST /api/v1/cases/{id}/tracing/notices/{row}/judge.
+// Say whether a notice of another balai may be about the same person.
+func (c *Client) JudgeTracingNotice(ctx context.Context, id string, row string, in TracingJudgement) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/tracing/notices/" + segment(row) + "/judge", Body: in}, nil)
+}
+
+// AskForPerson calls POST /api/v1/cases/{id}/tracing/questions.
+// Ask all other balai whether they know the person; the answer is always "asked".
+func (c *Client) AskForPerson(ctx context.Context, id string, in TracingAsking) (TracingQuestion, error) {
+	return call[TracingQuestion](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/tracing/questions", Body: in})
+}
+
+// SetTracingWish calls POST /api/v1/cases/{id}/tracing/wish.
+// Write down whether the person wants to be looked for and found.
+func (c *Client) SetTracingWish(ctx context.Context, id string, in TracingWish) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/tracing/wish", Body: in}, nil)
+}
+
+// EndTracing calls DELETE /api/v1/cases/{id}/tracing/{row}.
+// Withdraw a question, take a notice down, end a contact, or say nothing to it.
+func (c *Client) EndTracing(ctx context.Context, id string, row string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/tracing/" + segment(row)}, nil)
+}
+
 // OfferTransfer calls POST /api/v1/cases/{id}/transfers.
 // Offer a case to another balai; 202, it waits in the outbox.
 func (c *Client) OfferTransfer(ctx context.Context, id string, in Terms) (Handoff, error) {
@@ -2453,6 +2501,18 @@ func (c *Client) CreateToken(ctx context.Context, in CreateTokenInput) (Issued, 
 // End a token for good.
 func (c *Client) RevokeToken(ctx context.Context, token string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/tokens/" + segment(token)}, nil)
+}
+
+// ListTracingBudgets calls GET /api/v1/tracing/budgets.
+// How often each balai has asked for a person.
+func (c *Client) ListTracingBudgets(ctx context.Context) (Page[TracingBudget], error) {
+	return call[Page[TracingBudget]](ctx, c, Request{Method: "GET", Path: "/api/v1/tracing/budgets"})
+}
+
+// ListTracingNotices calls GET /api/v1/tracing/notices.
+// The notices without a name of all balai.
+func (c *Client) ListTracingNotices(ctx context.Context, q ListTracingNoticesQuery) (Page[TracingPosted], error) {
+	return call[Page[TracingPosted]](ctx, c, Request{Method: "GET", Path: "/api/v1/tracing/notices", Query: values(q)})
 }
 
 // GetTraining calls GET /api/v1/training.

@@ -3137,6 +3137,14 @@ type ListTokensQuery struct {
 	User string `url:"user"` // Another account, for admin IT
 }
 
+// ListTracingNoticesQuery is the query of [Client.ListTracingNotices].
+type ListTracingNoticesQuery struct {
+	Kind   string `url:"kind"`
+	Sex    string `url:"sex"`
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
 // ListTripsCSVQuery is the query of [Client.ListTripsCSV].
 type ListTripsCSVQuery struct {
 	View string `url:"view"`
@@ -5657,6 +5665,170 @@ type Trace struct {
 	Day    string `json:"day,omitempty"`
 	Waits  bool   `json:"waits,omitempty"`  // Somebody waits for an answer, so it stays
 	Spared bool   `json:"spared,omitempty"` // It is about somebody else, and stays
+}
+
+// TracingAgreement is the schema TracingAgreement of the OpenAPI document.
+type TracingAgreement struct {
+	Marks string `json:"marks,omitempty"` // What tells the person from others: a scar, a language. No name, nothing about health
+	Phone string `json:"phone,omitempty"` // At which you can be called; without one, that of the balai
+	Place string `json:"place,omitempty"` // Where and when they were found or last seen
+}
+
+// TracingAsking is the schema TracingAsking of the OpenAPI document.
+type TracingAsking struct {
+	Basis  string `json:"basis"`            // consent: the person wants to know; vital interest: they cannot say who they are
+	Mother string `json:"mother,omitempty"` // In place of the mother's name in the case
+	Name   string `json:"name,omitempty"`   // In place of the name in the case
+	Phone  string `json:"phone,omitempty"`  // At which you can be called; without one, that of the balai
+	Year   string `json:"year,omitempty"`   // In place of the year of birth in the case
+}
+
+// TracingBudget is the schema TracingBudget of the OpenAPI document.
+type TracingBudget struct {
+	Balai  string `json:"balai"`
+	Daily  int    `json:"daily"`            // How many questions it may ask a day
+	Today  int    `json:"today"`            // By the count of this balai
+	Month  int    `json:"month"`            // In 30 days, by the count of this balai
+	Most   int    `json:"most"`             // In 30 days, by the balai that states the highest count
+	MostAt string `json:"mostAt,omitempty"` // That balai, if it has counted more than this one
+}
+
+// TracingColleague is the schema TracingColleague of the OpenAPI document.
+type TracingColleague struct {
+	Name  string `json:"name,omitempty"`
+	Phone string `json:"phone,omitempty"`
+}
+
+// TracingContact is the schema TracingContact of the OpenAPI document.
+type TracingContact struct {
+	ID      string           `json:"id"`
+	Balai   string           `json:"balai"`
+	State   string           `json:"state"` // deciding, waiting, joined, ended or reunited
+	Since   time.Time        `json:"since"`
+	Until   string           `json:"until"`             // After this day it ends by itself
+	Here    bool             `json:"here,omitempty"`    // The person is at this balai, which therefore writes down a reunion
+	Matched []string         `json:"matched,omitempty"` // If that balai has asked, the keys that fit: nik, kk, year, mother
+	Basis   string           `json:"basis,omitempty"`   // And why it has
+	Slip    *TracingSlip     `json:"slip,omitempty"`    // Its notice, if it began with two notices
+	Them    TracingColleague `json:"them,omitzero"`
+	Theirs  *TracingDetails  `json:"theirs,omitempty"` // Once both have agreed, and until it ends
+	By      string           `json:"by,omitempty"`     // Who agreed here
+	Ours    TracingDetails   `json:"ours,omitzero"`
+	Reunion string           `json:"reunion,omitempty"`
+}
+
+// TracingDetails is the schema TracingDetails of the OpenAPI document.
+type TracingDetails struct {
+	Marks string `json:"marks,omitempty"` // What tells the person from others: a scar, a language. No name, nothing about health
+	Place string `json:"place,omitempty"` // Where and when they were found or last seen
+}
+
+// TracingFile is the schema TracingFile of the OpenAPI document.
+type TracingFile struct {
+	Obstacle  string            `json:"obstacle,omitempty"`  // Why nothing can be asked or posted: secret, restricted, unwilling, unclassed, elsewhere, not open
+	Unwilling bool              `json:"unwilling,omitempty"` // The person does not want to be looked for or found
+	MayAct    bool              `json:"mayAct,omitempty"`    // You may ask, post and decide
+	Left      int               `json:"left"`                // Questions that this balai may still ask today
+	Others    int               `json:"others"`              // How many balai would be asked
+	Keys      TracingKeys       `json:"keys"`                // What the case says, and a question would ask for
+	Draft     TracingPosting    `json:"draft"`               // What the case says for a notice
+	Phone     string            `json:"phone,omitempty"`     // Of this balai
+	Questions []TracingQuestion `json:"questions"`
+	Notices   []TracingNotice   `json:"notices"`
+	Contacts  []TracingContact  `json:"contacts"`
+}
+
+// TracingJudgement is the schema TracingJudgement of the OpenAPI document.
+type TracingJudgement struct {
+	Balai  string `json:"balai"`
+	Maybe  bool   `json:"maybe,omitempty"` // It may be the same person: that balai is told who you are, and gets marks and place once it agrees too. Else it is shown no more
+	Notice string `json:"notice"`          // Its id
+}
+
+// TracingKeys is the schema TracingKeys of the OpenAPI document.
+type TracingKeys struct {
+	Nik    string `json:"nik,omitempty"`
+	Kk     string `json:"kk,omitempty"`
+	Name   string `json:"name,omitempty"`
+	Year   string `json:"year,omitempty"`   // Of birth
+	Mother string `json:"mother,omitempty"` // Her name
+}
+
+// TracingNotice is the schema TracingNotice of the OpenAPI document.
+type TracingNotice struct {
+	ID       string          `json:"id"`
+	Kind     string          `json:"kind"`            // found or sought
+	Sex      string          `json:"sex"`             // L or P
+	Age      string          `json:"age"`             // Today: 0-5, 6-12, 13-17, 18-29, 30-44, 45-59, 60-74 or 75+
+	Province string          `json:"province"`        // Where the person was found or last seen, by its code: 33
+	Month    string          `json:"month"`           // When: 2026-12
+	Marks    string          `json:"marks,omitempty"` // What tells the person from others: a scar, a language. No name, nothing about health
+	Place    string          `json:"place,omitempty"` // Where and when they were found or last seen
+	Phone    string          `json:"phone,omitempty"` // At which you can be called once you say maybe to another notice; without one, that of the balai
+	At       time.Time       `json:"at"`
+	By       string          `json:"by"`
+	Until    string          `json:"until"` // The last day on which it is up
+	Ended    string          `json:"ended,omitempty"`
+	Paused   bool            `json:"paused,omitempty"` // The node was restored since: it is down until somebody posts it again
+	Pairs    []TracingPosted `json:"pairs,omitempty"`  // Notices of other balai that fit and that nobody has judged, the nearest first
+}
+
+// TracingPosted is the schema TracingPosted of the OpenAPI document.
+type TracingPosted struct {
+	ID       string `json:"id"`
+	Kind     string `json:"kind"`     // found or sought
+	Sex      string `json:"sex"`      // L or P
+	Age      string `json:"age"`      // Today: 0-5, 6-12, 13-17, 18-29, 30-44, 45-59, 60-74 or 75+
+	Province string `json:"province"` // Where the person was found or last seen, by its code: 33
+	Month    string `json:"month"`    // When: 2026-12
+	Until    string `json:"until"`    // The last day on which it is up
+	Balai    string `json:"balai"`
+	Case     string `json:"case,omitempty"` // Of a notice of this balai, if you may read it
+}
+
+// TracingPosting is the schema TracingPosting of the OpenAPI document.
+type TracingPosting struct {
+	Kind     string `json:"kind"`            // found or sought
+	Sex      string `json:"sex"`             // L or P
+	Age      string `json:"age"`             // Today: 0-5, 6-12, 13-17, 18-29, 30-44, 45-59, 60-74 or 75+
+	Province string `json:"province"`        // Where the person was found or last seen, by its code: 33
+	Month    string `json:"month"`           // When: 2026-12
+	Marks    string `json:"marks,omitempty"` // What tells the person from others: a scar, a language. No name, nothing about health
+	Place    string `json:"place,omitempty"` // Where and when they were found or last seen
+	Phone    string `json:"phone,omitempty"` // At which you can be called once you say maybe to another notice; without one, that of the balai
+}
+
+// TracingQuestion is the schema TracingQuestion of the OpenAPI document.
+type TracingQuestion struct {
+	ID    string            `json:"id"`
+	At    time.Time         `json:"at"`
+	By    string            `json:"by"`
+	Basis string            `json:"basis"`
+	Keys  TracingKeys       `json:"keys"`
+	Until string            `json:"until"` // The last day on which a colleague can answer
+	Ended string            `json:"ended,omitempty"`
+	Reach map[string]string `json:"reach"` // For each balai: sending, asked, older, refused, unproven or unreached
+}
+
+// TracingReunion is the schema TracingReunion of the OpenAPI document.
+type TracingReunion struct {
+	Day string `json:"day,omitempty"` // Without one, today
+}
+
+// TracingSlip is the schema TracingSlip of the OpenAPI document.
+type TracingSlip struct {
+	ID       string `json:"id"`
+	Kind     string `json:"kind"`     // found or sought
+	Sex      string `json:"sex"`      // L or P
+	Age      string `json:"age"`      // Today: 0-5, 6-12, 13-17, 18-29, 30-44, 45-59, 60-74 or 75+
+	Province string `json:"province"` // Where the person was found or last seen, by its code: 33
+	Month    string `json:"month"`    // When: 2026-12
+	Until    string `json:"until"`    // The last day on which it is up
+}
+
+// TracingWish is the schema TracingWish of the OpenAPI document.
+type TracingWish struct {
+	Unwilling bool `json:"unwilling"` // Nobody asks other balai about the person, and no question of another balai finds them
 }
 
 // TrainingSetting is the schema TrainingSetting of the OpenAPI document.

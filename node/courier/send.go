@@ -276,7 +276,7 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 			_, err = tx.Get(table.CourierBodies, q.Owner, q.ID, &e.Body)
 		}
 		if err == nil && e.Body != nil && q.Ask.Case != "" {
-			_, err = standing.MayLeave(tx, q.Ask.Case, standing.Balai(q.To, q.Ask.Basis), c.cfg.Clock())
+			_, err = standing.MayLeave(tx, q.Ask.Case, q.Ask.Of(q.To), c.cfg.Clock())
 		}
 		return err
 	})

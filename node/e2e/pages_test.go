@@ -23,6 +23,7 @@ func everyRow() []pageRow {
 		dangerPages,
 		keeperPages,
 		nationalPages,
+		tracingPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

@@ -48,6 +48,7 @@ func buildWorld(t testing.TB) *world {
 	w.ids["month"] = time.Now().Format("2006-01")
 	w.ids["frozen"], w.ids["handoff"] = string(away.ID), string(h.ID)
 	w.goOnTrip()
+	w.trace()
 	w.endanger()
 	w.serve("Fitri Contoh")
 	w.nurseServed(nurse)

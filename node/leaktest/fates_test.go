@@ -17,9 +17,9 @@ const wholeStory = "beds, arrival, care, office, abroad, side doors"
 
 // Without PROOF=1 the first has no NIK, the second has one, and so on.
 var fates = []*fate{
-	{name: "erased", before: wholeStory + ", ending, second thoughts", after: "erasure, erasure of the side cases", hiddenFrom: everybody},
+	{name: "erased", before: wholeStory + ", tracing, ending, second thoughts", after: "erasure, erasure of the side cases", hiddenFrom: everybody},
 	{name: "secret", secretAtOnce: true, before: wholeStory + ", hold", hiddenFrom: everyReader},
-	{name: "later secret", before: wholeStory, after: "secrecy, secrecy of the side cases", hiddenFrom: everyReader},
+	{name: "later secret", before: wholeStory + ", tracing", after: "secrecy, secrecy of the side cases", hiddenFrom: everyReader},
 	{name: "secret episode after an ordinary one", secretAtOnce: true, ordinary: "first", before: "beds, arrival, care", hiddenFrom: everyReader},
 	{name: "secret episode before an ordinary one", secretAtOnce: true, ordinary: "second", before: "beds, arrival, care, ending", hiddenFrom: everyReader},
 	{name: "restricted", before: "beds, arrival, care, offer, restriction, stopped", hiddenFrom: whereDataLeaves},

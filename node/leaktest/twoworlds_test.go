@@ -29,19 +29,22 @@ var absentees = []*fate{
 
 // Markers find words. A count, a gap in the numbers or another status gives a person away without
 // one. So the same is done in two worlds, one of which also has the absentees, and whoever has no
-// grant must get the same calls, pages, exports and searches in both, but for ids and times.
+// grant must get the same calls, pages, exports and searches in both, but for ids and times. So must
+// the other balai, when it asks for them.
 func TestASecretCaseMakesNoDifference(t *testing.T) {
 	if !proof() {
 		t.Skip("two more federations are for PROOF=1")
 	}
 	var worlds [2]map[reading]answer
 	var pages []web.Route
+	var wires [2]facts
 	for i, name := range []string{"without", "with"} {
-		if !t.Run(name, func(t *testing.T) { worlds[i], pages = readWorld(t, name == "with") }) {
+		if !t.Run(name, func(t *testing.T) { worlds[i], pages, wires[i] = readWorld(t, name == "with") }) {
 			return
 		}
 	}
 	judge(t, differencesOf(worlds, pages), true)
+	compareWires(t, wires[0], wires[1])
 }
 
 // differencesOf lets a page differ for a reader where one of the calls that it names does: that
@@ -94,7 +97,7 @@ type reading struct{ by, route, address string }
 // facts counts how often each value stands at each place of an answer, whatever the order of its lists.
 type facts map[[2]string]int
 
-func readWorld(t *testing.T, withAbsentees bool) (map[reading]answer, []web.Route) {
+func readWorld(t *testing.T, withAbsentees bool) (map[reading]answer, []web.Route, facts) {
 	w := newWorld(t)
 	ids, gone := map[string]string{"other": w.common.knows["other"]}, map[string]*person{}
 	for i, f := range absentees {
@@ -148,8 +151,9 @@ func readWorld(t *testing.T, withAbsentees bool) (map[reading]answer, []web.Rout
 			keep(one.call, one.id+one.body, w.send(by, one))
 		}
 	}
+	wires := w.askForAbsentees(gone)
 	w.cluster.Check()
-	return all, w.pages
+	return all, w.pages, wires
 }
 
 // byChance is what differs between any two runs: ids, times, ports, the number of a refusal. It also

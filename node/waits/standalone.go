@@ -24,6 +24,7 @@ var standaloneTables = map[table.Name]standalone{
 	table.RequestCards:         {read: rowsBy((*reader).ofPublicRequest)},
 	table.InquiryIndex:         {read: rowsBy((*reader).ofEcho)},
 	table.OpenTickets:          {read: rowsBy((*reader).ofTicket)},
+	table.TracingMatters:       {read: rowsBy((*reader).ofTracing)},
 	table.Complaints:           {read: rowsWithStaff(ofComplaint)},
 	table.Imports:              {read: rowsWithStaff(ofUpload)},
 	table.Incidents:            {read: rowsWithStaff(ofBreach)},

@@ -26,7 +26,7 @@ var caseTabs = []caseTab{
 	{"", "summary", nil, func(caseFile) int { return 0 }},
 	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
 	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f caseFile) int { return f.Counts.Services }},
-	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan"}, func(f caseFile) int { return f.Counts.People }},
+	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan", "telusur"}, func(f caseFile) int { return f.Counts.People }},
 	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f caseFile) int { return f.Counts.Papers }},
 	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia"}, func(f caseFile) int { return f.Counts.Privacy }},
 }

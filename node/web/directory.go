@@ -33,6 +33,7 @@ func (v *visit) showAmongOthers(p ui.PageProps, body templ.Component) error {
 		{"/direktori", "others.directory", casework.ReadStatus},
 		{sentListPath, "inbox.title.out", casework.PrepareAnswer},
 		{questionsPath, "others.questions", casework.PrepareAnswer},
+		{noticesPath, "tracing.board.tab", casework.Find},
 		{"/mitra", "partner.title", casework.Find},
 		{"/direktori/lks", "others.institutions", casework.ReadStatus},
 		{"/antrean", "queue.title", casework.ReadStatus},

@@ -351,6 +351,7 @@ type openedCase struct {
 	Doubts   []string        `json:"doubts"`
 	Settled  bool            `json:"settled,omitempty"`
 	Refers   bool            `json:"refers,omitempty"` // its mode knows no assessment
+	Traces   bool            `json:"traces,omitempty"` // other balai may be asked for the person
 
 	// Of the first; those who came together are alike in it.
 	Secret bool     `json:"secret,omitempty"`
@@ -371,6 +372,7 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket cou
 			Mine:     one.Case.Lead == v.by.User,
 			Settled:  one.Case.State == casework.Closed,
 			Refers:   one.Case.Mode == casework.SRP,
+			Traces:   mayBeTraced(one.Case, one.Person),
 		}
 		for _, w := range one.Warnings {
 			e.Doubts = append(e.Doubts, w.Words)

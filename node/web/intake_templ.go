@@ -1287,6 +1287,12 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
+					if e.Mine && e.Traces {
+						templ_7745c5c3_Err = ui.More(casePath(e.Case, "telusur"), v.t("tracing.offer.intake")).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
+					}
 					for _, d := range e.Doubts {
 						templ_7745c5c3_Err = ui.Warning(v.t("intake.doubts")+" "+v.display.Lang.Words(d)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {

@@ -23,7 +23,7 @@ var (
 	toCases      = &menuEntry{"/kasus", "find.title", []string{"/usulan"}}
 	toInbox      = &menuEntry{inboxPath, "menu.inbox", []string{requestsPath, "/kiriman", "/pengaduan"}}
 	toBeds       = &menuEntry{"/hunian", "care.board", nil}
-	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra", "/rujukan", "/antrean", questionsPath}}
+	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra", "/rujukan", "/antrean", noticesPath, questionsPath}}
 	toActivities = &menuEntry{"", "menu.activities", []string{"/bengkel", "/kursus", "/penjangkauan"}}
 	toReports    = &menuEntry{"/laporan", "report.nav", []string{NationalPath}}
 	toOwnReport  = &menuEntry{"/laporan/saya", "report.mine.nav", nil}

@@ -66,6 +66,7 @@ var kinds = []kind{
 	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat"}),
 	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian"}),
 	inMore[Someone](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
+	inMore[TracingWish](Kind{Table: table.TracingWishes, Title: "Penelusuran antarbalai"}),
 }
 
 // inField is a kind that has a field of Care, where earlier releases look for it.

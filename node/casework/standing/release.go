@@ -32,7 +32,7 @@ func (r Release) Covers(id casework.CaseID) bool { return r.made && r.c.ID == id
 
 // Reaches reports whether r lets something go to a balai.
 func (r Release) Reaches(to casework.BalaiCode) bool {
-	return r.made && (r.c.ID == "" || r.to.code == to && (r.to.kind == toBalai || r.to.kind == toCustodian))
+	return r.made && (r.c.ID == "" || r.to.code == to && (r.to.kind == toBalai || r.to.kind == toCustodian || r.to.isTracer()))
 }
 
 // A Question is what must be asked again before something that waited leaves for a balai. It may
@@ -40,14 +40,16 @@ func (r Release) Reaches(to casework.BalaiCode) bool {
 type Question struct {
 	Case  casework.CaseID `json:"case"`
 	Basis casework.Basis  `json:"basis,omitempty"`
+
+	Tracing bool `json:"tracing,omitempty"` // the balai is a Tracer
 }
 
 // Question returns the question to which r was the answer.
 func (r Release) Question() Question {
-	if r.to.kind != toBalai {
+	if r.to.kind != toBalai && !r.to.isTracer() {
 		return Question{}
 	}
-	return Question{r.c.ID, r.to.basis}
+	return Question{r.c.ID, r.to.basis, r.to.isTracer()}
 }
 
 // An Obstacle is why something may not leave.

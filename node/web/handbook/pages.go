@@ -91,6 +91,8 @@ var tasksOfPages = map[string]string{
 	"/sertifikat":              "kunjungan",
 	"/bengkel":                 "alat-bantu",
 	"/kursus":                  "kursus",
+	"/telusur":                 "telusur",
+	"/kasus/{id}/telusur":      "telusur",
 	"/penjangkauan":            "penjangkauan",
 	"/usulan":                  "usulan",
 	"/daftar-balai":            "usulan",

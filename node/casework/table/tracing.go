@@ -1,0 +1,14 @@
+package table
+
+// Asking other balai whether they know a person, and notices without a name.
+var (
+	TracingWishes    = ofCase("tracing wishes", "care.TracingWish", travels) // rows are only added
+	TracingQuestions = ofCase("tracing questions", "tracing.questionRow", aboutThisBalai)
+	TracingNotices   = ofCase("tracing notices", "tracing.noticeRow", aboutThisBalai)
+	TracingContacts  = ofCase("tracing contacts", "tracing.contactRow", aboutThisBalai)
+
+	// TracingMatters has a row for each of the last three. It outlives an erasure, which other balai must hear of.
+	TracingMatters = ofNobody("tracing matters", "tracing.Matter", holds(Unnamed), keptFor(30), searched)
+	TracingHeard   = ofNobody("tracing heard", "tracing.heardRow", holds(Unnamed), keptFor(30)) // asker/question
+	TracingCounts  = ofNobody("tracing counts", "tracing.countRow")                             // asker
+)

@@ -1,0 +1,240 @@
+package tracing
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/tracing/blind"
+)
+
+// heardRow is a question of another balai, which was counted and may be looked up once.
+type heardRow struct {
+	Day    casework.Day `json:"day"`
+	Sealed blind.Sealed `json:"sealed,omitempty"` // until it was looked up
+	Done   bool         `json:"done,omitempty"`
+	Over   bool         `json:"over,omitempty"` // it was taken back: Tidy ends what it has matched
+}
+
+func heardID(from casework.BalaiCode, question string) string { return string(from) + "/" + question }
+
+var errBadMessage = casework.Invalid.Because("this balai does not take this message")
+
+// receiveStep reads no case. So nothing that the asker sees or can time depends on one.
+func (s *Service) receiveStep(tx casework.Tx, from casework.BalaiCode, step questionStep) error {
+	if !casework.IsID(step.ID) {
+		return errBadMessage
+	}
+	var h heardRow
+	known, err := tx.Get(table.TracingHeard, casework.NodeOwner, heardID(from, step.ID), &h)
+	switch {
+	case err != nil:
+		return err
+	case step.Blinded != nil:
+		return s.evaluate(tx, from, step, known)
+	case step.Over && !known:
+		return nil
+	case step.Over:
+		h.Sealed, h.Done, h.Over = nil, true, true
+	case !known || !step.Sealed.Valid():
+		return errBadMessage
+	case h.Done || h.Sealed != nil:
+		return nil
+	default:
+		h.Sealed = step.Sealed
+	}
+	tx.After(func() { ring(s.heard); ring(s.changed) })
+	return tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, step.ID), h)
+}
+
+func (s *Service) evaluate(tx casework.Tx, from casework.BalaiCode, step questionStep, known bool) error {
+	key, err := s.key(tx)
+	if err != nil {
+		return err
+	}
+	evaluated, err := key.Evaluate(step.Blinded)
+	if err != nil {
+		return errBadMessage
+	}
+	if !known {
+		if within, err := s.count(tx, from); !within {
+			return cmp.Or(err, errBadMessage)
+		}
+		if err := tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, step.ID), heardRow{Day: s.cfg.Today()}); err != nil {
+			return err
+		}
+	}
+	answer := courier.Message{To: from, Kind: evaluationKind, About: step.ID, Replaces: true, Body: evaluation{step.ID, evaluated}}
+	if err = s.post.Send(tx, standing.NothingOfAPerson(), answer); errors.Is(err, casework.Invalid) { // the ledger has yet to tell of the asker
+		return casework.TooMany.Because("this balai does not take this message")
+	}
+	return err
+}
+
+const keyRow = "tracing key" // in Settings
+
+// storedKey is the row keyRow. Each quarter has another, so that seals of earlier ones can be tried no more.
+type storedKey struct {
+	Quarter string `json:"quarter"`
+	Seed    []byte `json:"seed"`
+}
+
+func (k storedKey) derive() (*blind.Key, error) { return blind.NewKey(k.Seed, "SERASI tracing v1") }
+
+func quarterOf(t time.Time) string { return fmt.Sprintf("%d-%d", t.Year(), (t.Month()+2)/3) }
+
+func readKey(tx casework.Tx) (k storedKey, err error) {
+	_, err = tx.Get(table.Settings, casework.NodeOwner, keyRow, &k)
+	return k, err
+}
+
+// key makes the first one if there is none.
+func (s *Service) key(tx casework.Tx) (*blind.Key, error) {
+	k, err := readKey(tx)
+	if err == nil && k.Seed == nil {
+		k = storedKey{quarterOf(s.cfg.Now()), blind.NewSeed()}
+		err = tx.Put(table.Settings, casework.NodeOwner, keyRow, k)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return k.derive()
+}
+
+func eachHeard(tx casework.Tx, pick func(heardRow) bool) (map[string]heardRow, error) {
+	picked := map[string]heardRow{}
+	return picked, tx.Each(table.TracingHeard, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		var h heardRow
+		err := decode(&h)
+		if pick(h) {
+			picked[id] = h
+		}
+		return true, err
+	})
+}
+
+// replaceKey waits while a seal does. A question that was only evaluated is forgotten, so its asker begins again.
+func (s *Service) replaceKey(tx casework.Tx) error {
+	open, err := eachHeard(tx, func(h heardRow) bool { return !h.Done })
+	for _, h := range open {
+		if h.Sealed != nil {
+			return err
+		}
+	}
+	for id := range open {
+		err = errors.Join(err, tx.Delete(table.TracingHeard, casework.NodeOwner, id))
+	}
+	tx.After(func() { ring(s.changed) })
+	return errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, keyRow, storedKey{quarterOf(s.cfg.Now()), blind.NewSeed()}))
+}
+
+// Match looks up the seals that have come, and gives each quarter its key. Run calls it; it must not be called concurrently.
+func (s *Service) Match(ctx context.Context) error {
+	var stored storedKey
+	var waiting map[string]heardRow
+	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if stored, err = readKey(tx); err == nil {
+			waiting, err = eachHeard(tx, func(h heardRow) bool { return h.Sealed != nil })
+		}
+		return err
+	})
+	switch {
+	case err != nil:
+		return err
+	case len(waiting) == 0 && stored.Seed != nil && stored.Quarter != quarterOf(s.cfg.Now()):
+		return s.cfg.Store.Update(ctx, s.replaceKey)
+	case len(waiting) == 0:
+		return nil
+	}
+	if err := s.list.catchUp(ctx, s.cfg.Store, stored); err != nil {
+		return err
+	}
+	for id, h := range waiting {
+		var found []match
+		from, question, _ := strings.Cut(id, "/")
+		failed := s.cfg.Store.View(func(tx casework.Tx) (err error) {
+			found, err = s.lookUp(tx, casework.BalaiCode(from), h.Sealed)
+			return err
+		})
+		if failed == nil {
+			failed = s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.noteMatches(tx, casework.BalaiCode(from), question, found) })
+		}
+		err = errors.Join(err, failed)
+	}
+	return err
+}
+
+// A match is a case over which a seal has opened.
+type match struct {
+	casework.Case
+	kinds []string
+	text  []byte
+}
+
+// lookUp returns the best matches, one for each person.
+func (s *Service) lookUp(tx casework.Tx, from casework.BalaiCode, sealed blind.Sealed) (found []match, err error) {
+	for _, id := range s.list.find(sealed.Tags()) {
+		release, may, err := s.mayLeave(tx, id, from)
+		if err != nil {
+			return nil, err
+		}
+		if !may {
+			continue
+		}
+		if m, err := s.open(tx, release.Case(), sealed); err != nil {
+			return nil, err
+		} else if m.kinds != nil {
+			found = append(found, m)
+		}
+	}
+	slices.SortFunc(found, func(a, b match) int {
+		return cmp.Or(len(b.kinds)-len(a.kinds), cmp.Compare(a.State, b.State), b.Opened.Compare(a.Opened), cmp.Compare(a.ID, b.ID))
+	})
+	seen := map[casework.PersonID]int{}
+	found = slices.DeleteFunc(found, func(m match) bool { seen[m.Person]++; return seen[m.Person] > 1 })
+	return found[:min(len(found), maxContacts)], nil
+}
+
+func (s *Service) open(tx casework.Tx, c casework.Case, sealed blind.Sealed) (match, error) {
+	m := match{Case: c}
+	p, err := casework.PersonOf(tx, c)
+	for _, k := range listedKeys(p) {
+		output, err := s.list.key.Output([]byte(k))
+		if err != nil {
+			return m, err
+		}
+		if text, opens := sealed.Open(output); opens && !slices.Contains(m.kinds, k.kind()) {
+			m.kinds, m.text = append(m.kinds, k.kind()), text
+		}
+	}
+	return m, err
+}
+
+// noteMatches is one commit, with or without a match.
+func (s *Service) noteMatches(tx casework.Tx, from casework.BalaiCode, question string, found []match) error {
+	var h heardRow
+	if _, err := tx.Get(table.TracingHeard, casework.NodeOwner, heardID(from, question), &h); err != nil || h.Sealed == nil {
+		return err // it was taken back meanwhile
+	}
+	for _, one := range found {
+		basis, asker, ok := parseSealedText(one.text)
+		if _, err := casework.CaseOf(tx, one.ID); !ok || errors.Is(err, casework.NotFound) {
+			continue
+		}
+		m, c, err := s.newContact(tx, one.ID, from, s.cfg.NewID(), question)
+		c.Matched, c.Basis, c.Them = one.kinds, basis, asker
+		s.want(&m, WantsAnswer)
+		if err = cmp.Or(err, c.save(tx, m)); err != nil {
+			return err
+		}
+	}
+	return tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, question), heardRow{Day: h.Day, Done: true})
+}

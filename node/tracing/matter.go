@@ -1,0 +1,163 @@
+package tracing
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+)
+
+// The kinds of matter. They are stored.
+const (
+	aQuestion = "question"
+	aNotice   = "notice"
+	aContact  = "contact"
+)
+
+// What a matter can want of the lead of its case. They are the kinds of its errands: never rename one.
+const (
+	WantsAnswer   = "tracing asked"    // another balai asks for somebody who is known here
+	WantsDecision = "tracing offered"  // a colleague there thinks that they know the person
+	WantsCall     = "tracing joined"   // both have agreed
+	WantsReading  = "tracing pairs"    // notices of other balai fit ours
+	WantsRenewal  = "tracing restored" // a notice is from before a restore
+)
+
+// A Matter is what the node keeps of a question, a notice or a contact outside its case: enough to say who
+// is waited for, and to take it back at other balai when the case is gone.
+type Matter struct {
+	ID    string          `json:"id"`
+	Kind  string          `json:"kind"`
+	Case  casework.CaseID `json:"case,omitempty"` // empty after an erasure
+	Since time.Time       `json:"since"`
+	Until casework.Day    `json:"until"` // its last day
+	Life  time.Time       `json:"life,omitzero"`
+	Ended bool            `json:"ended,omitempty"`
+
+	Told     []casework.BalaiCode `json:"told,omitempty"`     // they were sent something of the person
+	Recalled bool                 `json:"recalled,omitempty"` // and must forget it; nothing more leaves
+
+	Wants       string    `json:"wants,omitempty"`
+	WantedSince time.Time `json:"wantedSince,omitzero"`
+
+	Slip *Slip `json:"slip,omitempty"` // of a notice, while it is up
+
+	// Of a contact: the other balai, and the question, notice or match at each end.
+	Balai    casework.BalaiCode `json:"balai,omitempty"`
+	OurEnd   string             `json:"ourEnd,omitempty"`
+	TheirEnd string             `json:"theirEnd,omitempty"`
+	Joined   bool               `json:"joined,omitempty"`
+	Reunited bool               `json:"reunited,omitempty"`
+}
+
+// IsContact reports whether m has a page of its own under its case.
+func (m Matter) IsContact() bool { return m.Kind == aContact }
+
+func (m Matter) put(tx casework.Tx) error {
+	return tx.Put(table.TracingMatters, casework.NodeOwner, m.ID, m)
+}
+
+func (s *Service) want(m *Matter, what string) {
+	if m.Wants != what {
+		m.Wants, m.WantedSince = what, s.cfg.Clock().UTC()
+	}
+}
+
+func (s *Service) newMatter(tx casework.Tx, kind, id string, of casework.CaseID, days int) (Matter, error) {
+	life, err := s.post.Restored(tx)
+	return Matter{ID: id, Kind: kind, Case: of, Since: s.cfg.Clock().UTC(), Until: s.cfg.Today().Plus(days), Life: life}, err
+}
+
+// matterOf is the zero Matter if there is none.
+func matterOf(tx casework.Tx, id string) (m Matter, err error) {
+	_, err = tx.Get(table.TracingMatters, casework.NodeOwner, id, &m)
+	return m, err
+}
+
+func matters(tx casework.Tx, pick func(Matter) bool) ([]Matter, error) {
+	all, err := casework.RowsOf[Matter](tx, table.TracingMatters, casework.NodeOwner)
+	return slices.DeleteFunc(all, func(m Matter) bool { return !pick(m) }), err
+}
+
+func (s *Service) endAll(tx casework.Tx, pick func(Matter) bool) error {
+	list, err := matters(tx, func(m Matter) bool { return !m.Ended && pick(m) })
+	for _, m := range list {
+		err = errors.Join(err, s.end(tx, m, true))
+	}
+	return err
+}
+
+func (s *Service) endOfCase(tx casework.Tx, id casework.CaseID, pick func(Matter) bool) error {
+	return s.endAll(tx, func(m Matter) bool { return m.Case == id && pick(m) })
+}
+
+// end ends one matter here, and with recall at the balai that know of it. They never hear why.
+func (s *Service) end(tx casework.Tx, m Matter, recall bool) (err error) {
+	if recall {
+		err = s.recall(tx, &m)
+	}
+	m.Ended, m.Wants, m.Slip = true, "", nil
+	switch id := string(m.Case); m.Kind {
+	case aQuestion:
+		err = errors.Join(err, change(tx, table.TracingQuestions, id, m.ID, func(q *questionRow) { q.Ended, q.Seed = s.cfg.Today(), nil }))
+	case aNotice:
+		err = errors.Join(err, change(tx, table.TracingNotices, id, m.ID, func(n *noticeRow) { n.Ended, n.Passed = s.cfg.Today(), nil }))
+	default:
+		err = errors.Join(err, s.endContact(tx, m))
+	}
+	return errors.Join(err, m.put(tx))
+}
+
+// change writes a row of a case again, unless it is gone.
+func change[T any](tx casework.Tx, t table.Name, owner, id string, f func(*T)) error {
+	var row T
+	if found, err := tx.Get(t, owner, id, &row); err != nil || !found {
+		return err
+	}
+	f(&row)
+	return tx.Put(t, owner, id, row)
+}
+
+func (s *Service) recall(tx casework.Tx, m *Matter) (err error) {
+	if m.Recalled {
+		return nil
+	}
+	m.Recalled = true
+	for _, to := range m.Told {
+		err = errors.Join(err, s.sayOver(tx, *m, to))
+	}
+	return err
+}
+
+// sayOver also takes the place of what still waits for the line.
+func (s *Service) sayOver(tx casework.Tx, m Matter, to casework.BalaiCode) error {
+	message := courier.Message{To: to, Kind: questionKind, About: m.ID, Ref: m.ID + " " + stepOver, Replaces: true, Vital: true}
+	if message.Body = (questionStep{ID: m.ID, Over: true}); m.IsContact() {
+		message.Kind, message.Body = wordKind, word{To: m.TheirEnd, From: m.OurEnd, Over: true, Reunited: m.Reunited}
+	}
+	if err := s.post.Send(tx, standing.NothingOfAPerson(), message); !errors.Is(err, casework.Invalid) { // else it is no member any more
+		return err
+	}
+	return nil
+}
+
+var errNoMatter = casework.NotFound.Because("this case has no such question, notice or contact")
+
+// End takes back a question, takes down a notice, or ends a contact. For a contact in which this balai has not
+// agreed that is "nothing to say", and nothing is sent. The error is NotFound.
+func (s *Service) End(ctx context.Context, by casework.Actor, id casework.CaseID, matter string) error {
+	by.TakesBack = true
+	return s.cfg.WriteCase(ctx, by, Right, "end tracing", id, func(r *casework.Reader, _ casework.Case) error {
+		if m, err := matterOf(r, matter); err != nil {
+			return err
+		} else if m.Case != id {
+			return errNoMatter
+		}
+		return s.endOfCase(r, id, func(m Matter) bool { return m.ID == matter || m.OurEnd == matter && !m.Joined })
+	})
+}

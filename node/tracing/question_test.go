@@ -1,0 +1,335 @@
+package tracing_test
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+	"serasi/node/tracing"
+	"serasi/node/tracing/blind"
+)
+
+const nik, kk = "3372014107550001", "3372010101050007"
+
+var sutinah = []string{"name", "Sutinah", "born", "1955", "mother", "Karsiyem", "nik", nik, "kk", kk}
+
+func TestAQuestionLeadsToAReunion(t *testing.T) {
+	w := newWorld(t)
+	here, there := w.srk.open("name", "Mbah Soetinah", "born", "1955", "mother", "Karsijem"), w.bks.open(sutinah...)
+	w.equal(w.srk.ask(here).Reach, map[code]string{"BKS": tracing.Asked, "OLD": tracing.Older})
+	asked := w.bks.contact(there, tracing.Deciding)
+	w.equal([]any{asked.Matched, asked.Basis, asked.Them, w.bks.wants()}, "[[year mother] vital interest {Ratna Contoh 0271 000} [tracing asked]]")
+	if w.travelled("tinah") || w.travelled("Ratna") || len(w.srk.file(here).Contacts) > 0 {
+		t.Fatalf("something is told before anybody has agreed: %s", w.wire)
+	}
+
+	w.bks.agree(there, "rambut putih")
+	w.equal([]any{w.srk.contact(here, tracing.Deciding).Them.Name, w.srk.wants()}, "[Ratna Contoh [tracing offered]]")
+	if w.travelled("rambut") {
+		t.Fatal("marks travel after one yes")
+	}
+	w.is(w.srk.Reunite(t.Context(), lead, here, asked.ID, tracing.Reunion{}), casework.Conflict)
+	w.srk.agree(here, "tahi lalat")
+	w.equal(w.srk.contact(here, tracing.Joined).Theirs.Marks, "rambut putih")
+	w.equal(w.bks.contact(there, tracing.Joined).Theirs.Marks, "tahi lalat")
+
+	w.is(w.bks.Reunite(t.Context(), lead, there, asked.ID, tracing.Reunion{}), casework.Conflict)
+	w.is(w.srk.Reunite(t.Context(), lead, here, asked.ID, tracing.Reunion{Day: "2026-03-03"}), casework.Invalid)
+	w.is(w.srk.Reunite(t.Context(), lead, here, asked.ID, tracing.Reunion{}), nil)
+	w.is(w.srk.Reunite(t.Context(), lead, here, asked.ID, tracing.Reunion{}), casework.Conflict)
+	w.settle()
+	w.bks.contact(there, tracing.Reunited)
+	w.equal([]any{w.srk.file(here).Questions[0].Ended, w.srk.wants(), w.bks.wants(), w.bks.holds("tahi lalat")}, "[2026-03-02 [] [] false]")
+	for b, want := range map[*balai]int{w.srk: 1, w.bks: 0} {
+		w.is(b.store.View(func(tx casework.Tx) error {
+			counts, err := care.MonthCounts(tx, "2026-03")
+			w.equal(counts[tracing.ReunionFigure], want)
+			return err
+		}), nil)
+	}
+}
+
+func TestEachKeyFindsAlone(t *testing.T) {
+	w := newWorld(t)
+	there := w.bks.open(append(sutinah, "alias", "Nur Hayati")...)
+	guessed := w.bks.open("name", "Paimin", "born", "1950..1954")
+	for _, tt := range []struct {
+		claims []string
+		in     casework.CaseID
+		want   string
+	}{
+		{[]string{"nik", "3372 0141 0755 0001"}, there, "nik"},
+		{[]string{"kk", kk}, there, "kk"},
+		{[]string{"alias", "Nurhajati", "born", "1955-07-01"}, there, "year"},
+		{[]string{"name", "Sutinah", "born", "1960", "mother", "Karsiyem"}, there, "mother"},
+		{[]string{"name", "Paimin", "born", "1951"}, guessed, "year"},
+		{[]string{"name", "Paimen", "born", "1951"}, guessed, ""},
+		{[]string{"name", "Sutinah", "born", "1956"}, there, ""},
+	} {
+		w.srk.ask(w.srk.open(tt.claims...))
+		got := ""
+		for _, c := range w.bks.file(tt.in).Contacts {
+			got += strings.Join(c.Matched, " ")
+			w.is(w.bks.End(t.Context(), lead, tt.in, c.ID), nil)
+		}
+		if got != tt.want {
+			t.Errorf("%v matches by %q, want %q", tt.claims, got, tt.want)
+		}
+	}
+}
+
+// byChance are ids and what is random in a message. Their lengths stay.
+var byChance = regexp.MustCompile(`[\w+/=]{32,}`)
+
+// The asker's balai is told the same in every world: as many messages, of the same lengths, in the same
+// order and with the same answers, the same statements, and the same file of the case.
+func TestTheWiresTellNothingOfWhoIsKnown(t *testing.T) {
+	worlds := map[string]func(*balai){
+		"unknown":           func(b *balai) { b.open("name", "Budi", "born", "1990") },
+		"secret":            func(b *balai) { b.hide(b.open(sutinah...)) },
+		"a secret category": func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.PPKS = []string{"16"} }) },
+		"not classed":       func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.PPKS = nil }) },
+		"a secret episode":  func(b *balai) { b.secretEpisode(b.open(sutinah...)) },
+		"restricted":        func(b *balai) { b.restrict(b.open(sutinah...)) },
+		"handed over":       func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.State = casework.HandedOver }) },
+		"erased":            func(b *balai) { b.erase(b.open(sutinah...)) },
+		"unwilling": func(b *balai) {
+			b.is(b.SetWish(b.Context(), lead, b.open(sutinah...), care.TracingWish{Unwilling: true}), nil)
+		},
+		"a secret double": func(b *balai) {
+			b.open(sutinah...)
+			b.doubles = []casework.CaseID{b.open(sutinah...)}
+			b.hide(b.doubles[0])
+		},
+		"known, and nobody decides": func(b *balai) { b.open(sutinah...) },
+		"known, and nothing to say": func(b *balai) { b.open(sutinah...) },
+	}
+	told := map[string]string{}
+	for name, arrange := range worlds {
+		w := newWorld(t)
+		here := w.srk.open(sutinah...)
+		w.srk.ask(w.srk.open("name", "Nobody", "born", "1970")) // the list is made before the person comes
+		arrange(w.bks)
+		w.srk.ask(here)
+		if matched := len(w.bks.wants()) > 0; matched != strings.HasPrefix(name, "known") {
+			t.Errorf("%s: somebody is asked to decide: %v", name, matched)
+		}
+		for key := range w.bks.store.Rows() {
+			if key.Table == table.TracingContacts && strings.HasSuffix(name, "say") {
+				w.is(w.bks.End(t.Context(), lead, casework.CaseID(key.Owner), key.ID), nil)
+			}
+		}
+		var files []byte
+		for _, days := range []int{0, 1, tracing.DecideDays, tracing.QuestionDays} {
+			w.pass(days)
+			files = append(files, must(json.Marshal(w.srk.file(here)))...)
+		}
+		told[name] = byChance.ReplaceAllStringFunc(strings.Join(w.wire, "\n")+string(files), func(s string) string { return fmt.Sprint(len(s)) })
+		if w.bks.store.Count(table.TracingContacts) > 0 {
+			t.Errorf("%s: a question that nobody agreed to has left a row", name)
+		}
+	}
+	if n := strings.Count(told["unknown"], " says "); n != 6 {
+		t.Errorf("two questions took %d messages", n)
+	}
+	for name, got := range told {
+		if got != told["unknown"] {
+			t.Errorf("%s:\n%s\nunknown:\n%s", name, got, told["unknown"])
+		}
+	}
+}
+
+func TestNoQuestionOrNoticeLeavesSomeCases(t *testing.T) {
+	w := newWorld(t)
+	b := w.srk
+	for obstacle, arrange := range map[string]func(casework.CaseID){
+		tracing.Secret:     b.hide,
+		tracing.Restricted: b.restrict,
+		tracing.Unwilling: func(id casework.CaseID) {
+			w.is(b.SetWish(t.Context(), lead, id, care.TracingWish{Unwilling: true}), nil)
+		},
+		tracing.Unclassed: func(id casework.CaseID) { b.edit(id, func(c *casework.Case) { c.PPKS = nil }) },
+		tracing.NotOpen:   func(id casework.CaseID) { b.edit(id, func(c *casework.Case) { c.State = casework.Closed }) },
+	} {
+		id := b.open(sutinah...)
+		arrange(id)
+		w.equal(b.file(id).Obstacle, obstacle)
+		_, err := b.Ask(t.Context(), lead, id, tracing.Asking{Basis: casework.ByConsent})
+		w.is(err, casework.Conflict)
+		_, err = b.Post(t.Context(), lead, id, b.file(id).Draft)
+		w.is(err, casework.Conflict)
+	}
+	_, err := b.Ask(t.Context(), lead, b.open("name", "Tidak Dikenal"), tracing.Asking{Basis: casework.ByPublicTask, Year: "2999", Phone: "x"})
+	w.equal(len(casework.Faults(err)), 4)
+	stranger := casework.Actor{User: casework.UserID(strings.Repeat("2", 32)), Roles: lead.Roles}
+	_, err = b.Ask(t.Context(), stranger, b.open(sutinah...), tracing.Asking{Basis: casework.ByConsent})
+	w.is(err, casework.Forbidden)
+	if w.settle(); w.travelled("says") {
+		t.Error(w.wire)
+	}
+}
+
+// Staff who may not know of the episode see a question and a notice like any other.
+func TestASecretEpisodeSilencesWithoutAWord(t *testing.T) {
+	w := newWorld(t)
+	here, there := w.srk.open(sutinah...), w.bks.open(sutinah...)
+	w.srk.secretEpisode(here)
+	w.equal(w.srk.ask(here).Reach["BKS"], tracing.Asked)
+	w.equal(w.bks.wants(), "[]")
+	sought, found := w.bks.post(there, tracing.Sought, "60-74", ""), w.srk.post(here, tracing.Found, "60-74", "")
+	w.equal([]int{len(w.srk.board()), len(w.bks.board())}, "[2 1]")
+	w.is(w.srk.Judge(t.Context(), lead, here, found.ID, tracing.Judgement{Balai: "BKS", Notice: sought.ID, Maybe: true}), nil)
+	w.settle()
+	w.srk.contact(here, tracing.Waiting)
+	if w.travelled(found.ID) || w.srk.file(here).Obstacle != "" {
+		t.Error(w.wire)
+	}
+}
+
+func TestTheHolderCountsTheBudget(t *testing.T) {
+	w := newWorld(t)
+	here, restore := w.srk.open(sutinah...), w.srk.backUp()
+	for range tracing.DailyBudget {
+		must(w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent}))
+	}
+	_, err := w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent})
+	w.is(err, casework.TooMany)
+	w.settle()
+	restore() // it has forgotten its own count
+	w.equal(w.srk.ask(here).Reach["BKS"], tracing.Refused)
+	w.equal(must(w.srk.Budgets(t.Context(), lead))[0], tracing.Budget{Balai: "SRK", Daily: 16, Today: 1, Month: 1, Most: 16, MostAt: "BKS"})
+	w.pass(1)
+	w.equal(w.srk.ask(here).Reach["BKS"], tracing.Asked)
+	w.pass(tracing.CountedDays)
+	w.equal(must(w.srk.Budgets(t.Context(), lead))[0].Most, 0)
+}
+
+// One evaluation buys one look-up, or the budget would count nothing.
+func TestAQuestionIsLookedUpOnce(t *testing.T) {
+	w := newWorld(t)
+	there, id := w.bks.open(sutinah...), w.newID()
+	say := func(field string, b []byte) error {
+		text := fmt.Sprintf(`{"courier":%q,"kind":"tracing question","body":{"id":%q,%q:%q}}`, w.newID(), id, field, base64.StdEncoding.EncodeToString(b))
+		return cmp.Or(w.srk.tell(t.Context(), "BKS", []byte(text)), w.bks.Match(t.Context()))
+	}
+	w.is(say("sealed", blind.Decoy()), casework.NotFound)
+	w.is(say("blinded", make([]byte, 128)), casework.NotFound)
+	request := blind.NewRequest(slices.Repeat([][]byte{[]byte("nik " + nik)}, blind.Inputs), blind.NewSeed())
+	w.is(say("blinded", must(request.Blinded())), nil)
+	w.settle()
+	var answer struct{ Body struct{ Evaluated []byte } }
+	var stated struct{ Key []byte }
+	line, _ := casework.First(w.wire, func(s string) bool { return strings.HasPrefix(s, "BKS says ") })
+	w.is(cmp.Or(json.NewDecoder(strings.NewReader(line[len("BKS says "):])).Decode(&answer), json.Unmarshal(w.stated["BKS"], &stated)), nil)
+	sealed := must(blind.Seal(must(request.Finalize(stated.Key, answer.Body.Evaluated)), []byte("consent\n0271\nRatna")))
+	for range 2 {
+		w.is(say("sealed", sealed), nil)
+		w.equal(w.bks.contact(there, tracing.Deciding).Matched, "[nik]")
+	}
+}
+
+func TestAQuestionOutlivesANewKey(t *testing.T) {
+	w := newWorld(t)
+	w.pass(29)
+	here, there, old := w.srk.open(sutinah...), w.bks.open(sutinah...), w.stated["BKS"]
+	must(w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent}))
+	w.is(cmp.Or(w.srk.courier.Deliver(t.Context()), w.bks.courier.Deliver(t.Context())), nil)
+	w.now = w.now.AddDate(0, 0, 1) // April; the seal is for the key of March
+	w.is(w.bks.Match(t.Context()), nil)
+	for range 6 { // and the new statement is slow
+		w.is(cmp.Or(w.srk.courier.Deliver(t.Context()), w.bks.courier.Deliver(t.Context())), nil)
+	}
+	w.equal(w.srk.file(here).Questions[0].Reach["BKS"], tracing.Unproven)
+	w.settle()
+	w.equal(w.srk.file(here).Questions[0].Reach["BKS"], tracing.Asked)
+	w.bks.contact(there, tracing.Deciding)
+	if slices.Equal(old[:40], w.stated["BKS"][:40]) {
+		t.Error("the key is that of the last quarter")
+	}
+}
+
+// fates are what can end all that is under way in a case.
+var fates = map[string]func(*balai, casework.CaseID){
+	"secret":     (*balai).hide,
+	"restricted": (*balai).restrict,
+	"an episode": (*balai).secretEpisode,
+	"erased":     (*balai).erase,
+	"unwilling": func(b *balai, id casework.CaseID) {
+		b.is(b.SetWish(b.Context(), lead, id, care.TracingWish{Unwilling: true}), nil)
+	},
+	"handed over": func(b *balai, id casework.CaseID) {
+		raise(b, room.Handover{Case: b.edit(id, func(c *casework.Case) { c.State = casework.HandedOver })})
+	},
+}
+
+func TestAFateTakesBackWhatHasLeft(t *testing.T) {
+	for name, fate := range fates {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			here, there, namesake := w.srk.open(sutinah...), w.bks.open(sutinah...), w.bks.open(sutinah...)
+			w.srk.ask(here)
+			w.srk.post(here, tracing.Found, "60-74", "")
+			w.bks.agree(there, "")
+			w.srk.agree(here, "tahi lalat")
+			restore := w.bks.backUp()
+			fate(w.srk, here)
+			for _, then := range []func(){w.settle, restore} {
+				then()
+				w.bks.contact(there, tracing.Ended)
+				w.equal([]any{w.bks.file(namesake).Contacts, w.bks.board(), w.bks.wants(), w.bks.holds("tahi lalat")}, "[[] [] [] false]")
+			}
+			if w.pass(200); name == "erased" && w.srk.store.Holds(table.TracingMatters, string(here)) {
+				t.Error("the id of the erased case stays")
+			}
+			w.is(room.KeepersOf(w.srk.Service, w.bks.Service).Sweep(t.Context()), nil)
+			w.equal([]int{w.srk.store.Count(table.TracingMatters), w.bks.store.Count(table.TracingMatters), w.bks.store.Count(table.TracingHeard)}, "[0 0 0]")
+		})
+	}
+}
+
+func TestASealThatWaitsForTheLineStaysAtHome(t *testing.T) {
+	for name, fate := range fates {
+		w := newWorld(t)
+		here := w.srk.open(sutinah...)
+		w.bks.open(sutinah...)
+		must(w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent}))
+		w.is(cmp.Or(w.srk.courier.Deliver(t.Context()), w.bks.courier.Deliver(t.Context())), nil)
+		fate(w.srk, here)
+		w.is(w.srk.courier.Deliver(t.Context()), nil) // before Tidy has looked
+		if w.settle(); w.travelled("sealed") {
+			t.Errorf("%s: %s", name, w.wire)
+		}
+	}
+}
+
+func TestAfterARestore(t *testing.T) {
+	w := newWorld(t)
+	here, there := w.srk.open(sutinah...), w.bks.open(sutinah...)
+	restoreHolder := w.bks.backUp()
+	w.cut = true
+	w.equal(w.srk.ask(here).Reach["BKS"], tracing.Sending)
+	w.cut = false
+	w.settle()
+	restoreHolder()
+	w.bks.agree(there, "rambut putih") // it was asked again
+	w.srk.agree(here, "")
+	notice := w.srk.post(here, tracing.Found, "60-74", "")
+
+	w.srk.backUp()()
+	f := w.srk.file(here)
+	w.equal([]any{f.Questions[0].Ended != "", f.Notices[0].Paused, len(w.bks.board()), f.Contacts[0].Theirs.Marks}, "[true true 0 rambut putih]")
+	if !slices.Contains(w.srk.wants(), tracing.WantsRenewal) {
+		t.Error("nobody is told that the notice is down")
+	}
+	w.equal(w.srk.post(here, tracing.Found, "60-74", "").ID, notice.ID)
+	w.equal(len(w.bks.board()), 1)
+}

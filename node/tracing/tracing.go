@@ -1,0 +1,135 @@
+// Package tracing helps people who have lost each other: it asks other balai whether they know the person of
+// a case, and keeps notices without a name of who was found and who is sought. No machine answers. A match
+// or a pair only brings two colleagues into contact, and each of them decides.
+//
+// A question takes three messages with each balai (question.go, holder.go): blinded keys, their evaluation,
+// and a seal that opens only over a case with one of the keys. They are the same whether or not there is one.
+// Notices, the key of a balai and its counts of who has asked travel as a signed statement (statement.go).
+//
+// Use cases write rows and refuse what staff may know of. Whatever tells of a person leaves from the node's
+// own work, through mayLeave, which also knows of secret episodes and doubles and says no in silence.
+// deploy/guide/tracing.md says what each side can learn.
+package tracing
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/room"
+)
+
+// How much may be asked, and how many days things last.
+const (
+	DailyBudget  = 16 // questions of one balai
+	QuestionDays = 21
+	NoticeDays   = 90
+	DecideDays   = 14 // a contact in which only one end has agreed
+	ContactDays  = 90 // one in which both have
+
+	maxNotices  = 50 // of one balai
+	maxContacts = 5  // that one question or notice makes with one balai
+)
+
+// Right is what it takes to ask, to post a notice and to decide: the lead, the supervisor of the unit, the head.
+const Right = casework.PrepareOffer
+
+// Config is what a Service needs. All but Poll is required.
+type Config struct {
+	room.Base
+	Cases   *caseload.Cases
+	Courier *courier.Courier
+	Members func() []casework.BalaiCode // the balai that have a node and cases
+	// State signs and spreads this balai's statement, and Stated returns the newest of each balai.
+	State  func(body []byte) error
+	Stated func() map[casework.BalaiCode][]byte
+	Phone  func(casework.BalaiCode) string // from the directory; it may be empty
+	Poll   time.Duration                   // between two looks at the statements; 0: 15 s
+}
+
+// A Service holds the use cases of tracing. All methods may be called concurrently, but for Tidy and Match.
+type Service struct {
+	cfg     Config
+	post    *courier.Post
+	list    list
+	changed chan struct{} // something is written that Tidy must look at
+	heard   chan struct{} // a seal has come
+
+	// Only Tidy uses these.
+	life      *time.Time // see courier.Post.Restored
+	countedAt time.Time  // when other counts were last stated
+
+}
+
+// New returns the service, and has the courier bring it what other balai say.
+func New(cfg Config) (*Service, error) {
+	err := casework.Lacking("tracing", map[string]bool{
+		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Members": cfg.Members == nil,
+		"State": cfg.State == nil, "Stated": cfg.Stated == nil, "Phone": cfg.Phone == nil,
+	})
+	if err != nil {
+		return nil, err
+	}
+	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
+	s := &Service{cfg: cfg, changed: make(chan struct{}, 1), heard: make(chan struct{}, 1)}
+	s.post = cfg.Courier.Join("tracing", openMatters{s})
+	courier.Handle(s.post, questionKind, courier.Handler[questionStep]{Receive: s.receiveStep, Done: s.stepDone})
+	courier.Handle(s.post, evaluationKind, courier.Handler[evaluation]{Receive: s.receiveEvaluation})
+	courier.Handle(s.post, wordKind, courier.Handler[word]{Receive: s.receiveWord})
+	return s, nil
+}
+
+// Wrote is told of each row that the store has written.
+func (s *Service) Wrote(t table.Name, owner, _ string) {
+	switch t {
+	case table.Cases, table.Persons, table.Limits, table.FormAnswers, table.FormSheets, table.Decisions, table.TracingWishes:
+		s.list.touch(casework.CaseID(owner))
+		ring(s.changed)
+	case table.TracingMatters, table.TracingContacts, table.TracingNotices, table.TracingCounts:
+		ring(s.changed)
+	}
+}
+
+// Run calls Tidy and Match until ctx ends. Each has a goroutine, because a first list may take minutes and a notice must come down at once.
+func (s *Service) Run(ctx context.Context) {
+	var both sync.WaitGroup
+	both.Go(func() { s.repeat(ctx, s.changed, s.Tidy) })
+	both.Go(func() { s.repeat(ctx, s.heard, s.Match) })
+	both.Wait()
+}
+
+// rest keeps an import of thousands of cases from calling Tidy for each.
+const rest = 200 * time.Millisecond
+
+func (s *Service) repeat(ctx context.Context, bell chan struct{}, work func(context.Context) error) {
+	poll := time.NewTicker(s.cfg.Poll)
+	defer poll.Stop()
+	for said := ""; ctx.Err() == nil; {
+		err := work(ctx)
+		if kind, _ := casework.Explain(err); err != nil && kind != casework.Unavailable && ctx.Err() == nil && err.Error() != said {
+			said = err.Error()
+			s.cfg.Log.Warn("questions and notices about people could not be handled", "err", err)
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(rest):
+		}
+		select {
+		case <-ctx.Done():
+		case <-poll.C:
+		case <-bell:
+		}
+	}
+}
+
+func ring(bell chan struct{}) {
+	select {
+	case bell <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,287 @@
+package tracing_test
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/room"
+	"serasi/node/room/roomtest"
+	"serasi/node/tracing"
+)
+
+type code = casework.BalaiCode
+
+var lead = casework.Actor{User: casework.UserID(strings.Repeat("1", 32)), Name: "Ratna Contoh", Roles: []casework.Role{casework.Worker}}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(fmt.Sprint(err, casework.Faults(err)))
+	}
+	return v
+}
+
+// A world is two balai of today, and one of an earlier release.
+type world struct {
+	testing.TB
+	srk, bks *balai
+	now      time.Time
+	ids      int
+	stated   map[code][]byte
+	cut      bool
+	wire     []string // all that has travelled, with what was answered
+}
+
+type balai struct {
+	*tracing.Service
+	*world
+	code    code
+	life    string
+	store   *caseworktest.Store
+	cases   *caseload.Cases
+	courier *courier.Courier
+	facts   *room.Facts
+	doubles []casework.CaseID // what the search takes for the same person
+}
+
+type index struct {
+	caseload.Index
+	b *balai
+}
+
+func (index) Put(casework.Entry) error { return nil }
+
+func (index) Load(entries iter.Seq[casework.Entry]) error {
+	for range entries {
+	}
+	return nil
+}
+
+func (x index) Doubles(casework.Person, int) (list []caseload.Match) {
+	for _, id := range x.b.doubles {
+		list = append(list, caseload.Match{Case: id, Strong: true})
+	}
+	return list
+}
+
+func newWorld(t testing.TB) *world {
+	w := &world{TB: t, now: time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC), stated: map[code][]byte{}}
+	w.srk, w.bks = &balai{world: w, code: "SRK", life: "1"}, &balai{world: w, code: "BKS", life: "1"}
+	for _, b := range w.both() {
+		b.store = new(caseworktest.Store)
+		b.put(table.Users, casework.NodeOwner, string(lead.User), casework.User{ID: lead.User, Name: lead.Name, Roles: lead.Roles})
+		b.start()
+	}
+	w.settle()
+	return w
+}
+
+func (w *world) both() []*balai   { return []*balai{w.srk, w.bks} }
+func (w *world) clock() time.Time { return w.now }
+
+func (w *world) newID() string {
+	w.ids++
+	return fmt.Sprintf("%032x", w.ids)
+}
+
+func (w *world) is(err, want error) {
+	w.Helper()
+	if !errors.Is(err, want) {
+		w.Fatalf("%v %v, want %v", err, casework.Faults(err), want)
+	}
+}
+
+func (w *world) pass(days int) {
+	w.now = w.now.AddDate(0, 0, days)
+	w.settle()
+}
+
+// settle does what the nodes do by themselves.
+func (w *world) settle() {
+	w.Helper()
+	for range 5 {
+		for _, b := range w.both() {
+			w.is(errors.Join(b.courier.Watch(w.Context()), b.Match(w.Context()), b.Tidy(w.Context()), b.courier.Deliver(w.Context())), nil)
+		}
+	}
+}
+
+func (b *balai) start() {
+	members := func() []code { return []code{"SRK", "BKS", "OLD"} }
+	b.facts = new(room.Facts)
+	base := roomtest.Base(b.code, b.store, b.clock)
+	base.NewID, base.Facts = b.newID, b.facts
+	b.cases = must(caseload.New(caseload.Config{Base: base, Index: index{b: b}, Blobs: struct{ caseload.Blobs }{}}))
+	b.is(b.cases.Rebuild(b.Context(), nil), nil)
+	b.courier = must(courier.New(courier.Config{
+		Self: b.code, Store: b.store, Members: members, Tell: b.tell, NewID: b.newID, Clock: b.clock, Life: courier.Life{Incarnation: b.life},
+		Incarnations: func() map[code]string { return map[code]string{"SRK": b.srk.life, "BKS": b.bks.life, "OLD": "1"} },
+	}))
+	b.Service = must(tracing.New(tracing.Config{
+		Base: base, Cases: b.cases, Courier: b.courier, Members: members, Phone: func(code) string { return "0271 000" },
+		Stated: func() map[code][]byte { return maps.Clone(b.stated) },
+		State: func(body []byte) error {
+			b.stated[b.code], b.wire = body, append(b.wire, fmt.Sprintf("%s states %s", b.code, body))
+			return nil
+		},
+	}))
+	b.store.Wrote = b.Wrote
+	b.is(b.facts.Reach(b.Service), nil)
+}
+
+func (b *balai) tell(ctx context.Context, to code, text []byte) error {
+	other, isToday := casework.First(b.both(), func(other *balai) bool { return other.code == to })
+	switch {
+	case !isToday:
+		return casework.Invalid
+	case b.cut:
+		return errors.New("no line")
+	}
+	_, err := other.courier.Hear(ctx, b.code, text)
+	b.wire = append(b.wire, fmt.Sprintf("%s says %s: %v", b.code, text, err))
+	return err
+}
+
+func (b *balai) put(t table.Name, owner, id string, row any) {
+	b.is(b.store.Update(b.Context(), func(tx casework.Tx) error { return tx.Put(t, owner, id, row) }), nil)
+}
+
+// backUp returns what puts this balai back, in a new life.
+func (b *balai) backUp() (restore func()) {
+	rows := b.store.Rows()
+	return func() {
+		b.store, b.life = new(caseworktest.Store), b.newID()
+		for key, row := range rows {
+			b.put(key.Table, key.Owner, key.ID, json.RawMessage(row))
+		}
+		b.now = b.now.Add(time.Hour)
+		b.start()
+		b.settle()
+	}
+}
+
+// open takes pairs of a kind of claim and its value.
+func (b *balai) open(claims ...string) casework.CaseID { return b.openWith(nil, claims...) }
+
+func (b *balai) openWith(more func(*casework.Intake), claims ...string) casework.CaseID {
+	in := casework.Intake{PPKS: []string{"13"}, Urgency: casework.NotUrgent, Basis: casework.ByVitalInterest, Mode: casework.SEP}
+	for pair := range slices.Chunk(claims, 2) {
+		in.Claims = append(in.Claims, casework.Claim{Kind: casework.ClaimKind(pair[0]), Value: pair[1], Standing: casework.Stated})
+	}
+	if more != nil {
+		more(&in)
+	}
+	c, _, _, err := b.cases.Open(b.Context(), lead, in)
+	b.is(err, nil)
+	b.edit(c.ID, func(c *casework.Case) { c.Lead = lead.User })
+	return c.ID
+}
+
+func (b *balai) edit(id casework.CaseID, f func(*casework.Case)) (c casework.Case) {
+	b.is(b.store.View(func(tx casework.Tx) (err error) { c, err = casework.CaseOf(tx, id); return err }), nil)
+	f(&c)
+	b.put(table.Cases, string(id), string(id), c)
+	return c
+}
+
+func (b *balai) hide(id casework.CaseID) {
+	b.edit(id, func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretTPPO} })
+}
+
+func (b *balai) restrict(id casework.CaseID) {
+	b.put(table.Limits, string(id), string(id), access.Restriction{})
+}
+
+// secretEpisode gives the person of a case another one, which is secret.
+func (b *balai) secretEpisode(id casework.CaseID) {
+	b.edit(id, func(c *casework.Case) { c.State = casework.Closed })
+	b.hide(b.openWith(func(in *casework.Intake) { in.Again = id }))
+	b.edit(id, func(c *casework.Case) { c.State = casework.Open })
+}
+
+func (b *balai) erase(id casework.CaseID) {
+	_, err := room.KeepersOf(b.Service).Erase(b.Context(), b.store, []casework.CaseID{id}, nil)
+	b.is(err, nil)
+	b.store.Drop(func(k caseworktest.Key) bool { return k.Owner == string(id) })
+}
+
+func raise[F any](b *balai, fact F) {
+	b.is(b.store.Update(b.Context(), func(tx casework.Tx) error { return room.Raise(b.facts, tx, fact) }), nil)
+}
+
+func (b *balai) file(id casework.CaseID) tracing.File { return must(b.File(b.Context(), lead, id)) }
+
+func (b *balai) ask(id casework.CaseID) tracing.Question {
+	must(b.Ask(b.Context(), lead, id, tracing.Asking{Basis: casework.ByVitalInterest}))
+	b.settle()
+	return b.file(id).Questions[0]
+}
+
+// contact returns the only one of a case, which is in a state.
+func (b *balai) contact(id casework.CaseID, state string) tracing.Contact {
+	b.Helper()
+	list := b.file(id).Contacts
+	if len(list) != 1 || list[0].State != state {
+		b.Fatalf("%s has %+v, want one contact that is %s", b.code, list, state)
+	}
+	return list[0]
+}
+
+func (b *balai) agree(id casework.CaseID, marks string) {
+	b.Helper()
+	must(b.Agree(b.Context(), lead, id, b.contact(id, tracing.Deciding).ID, tracing.Agreement{Details: tracing.Details{Marks: marks}}))
+	b.settle()
+}
+
+func (b *balai) post(id casework.CaseID, kind, age, marks string) tracing.Notice {
+	p := tracing.Posting{Traits: tracing.Traits{Kind: kind, Sex: "P", Age: age, Province: "33", Month: "2026-02"}, Details: tracing.Details{Marks: marks}}
+	n := must(b.Post(b.Context(), lead, id, p))
+	b.settle()
+	return n
+}
+
+func (b *balai) board() []tracing.Posted {
+	return must(b.Board(b.Context(), lead, tracing.Query{})).Items
+}
+
+// wants are what waits for somebody.
+func (b *balai) wants() (all []string) {
+	b.is(b.store.View(func(tx casework.Tx) error {
+		list, err := casework.RowsOf[tracing.Matter](tx, table.TracingMatters, casework.NodeOwner)
+		for _, m := range list {
+			if m.Wants != "" {
+				all = append(all, m.Wants)
+			}
+		}
+		return err
+	}), nil)
+	return all
+}
+
+func (w *world) travelled(text string) bool {
+	return strings.Contains(strings.Join(w.wire, "\n"), text)
+}
+
+func (b *balai) holds(text string) bool {
+	return slices.ContainsFunc(table.All(), func(t table.Table) bool { return b.store.Holds(t.Name, text) })
+}
+
+func (w *world) equal(got, want any) {
+	w.Helper()
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		w.Errorf("got %v, want %v", got, want)
+	}
+}
