@@ -27,7 +27,7 @@ func (a *app) benchVerb() *cobra.Command {
 		a.benchOne("ledger", "1,16,64,256", a.t("komit buku besar, 5 simpul", "ledger commits, 5 nodes"), node.Bench.Ledger),
 		a.benchOne("cases", "1,16,64", a.t("membuka kasus di antara 20.000, dengan pencarian data ganda", "opening cases among 20,000, with the search for doubles"), node.Bench.Cases),
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
-		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational())
+		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing())
 }
 
 func (a *app) benchFlags(cmd *cobra.Command, b *bench) {
