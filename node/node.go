@@ -47,6 +47,7 @@ import (
 	"serasi/node/training"
 	"serasi/node/upgrade"
 	"serasi/node/waits"
+	"serasi/node/wishes"
 	"serasi/node/workshop"
 	"serasi/replication"
 )
@@ -75,6 +76,7 @@ type Node struct {
 	partners  *partner.Register
 	district  *district.Register
 	requests  *request.Service
+	wishes    *wishes.Service
 	privacy   *access.Privacy
 	tracing   *tracing.Service
 	once      *once.Book
@@ -142,6 +144,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openPrivacy,
 		n.openRequests,
 		n.openCounter,
+		n.openWishes,
 		n.gatherKeepers,
 		n.gatherAnswers,
 		n.openAlerts,
@@ -178,6 +181,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.people.Run(ctx, n.fail) })
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.requests.Run(ctx) })
+	all.Go(func() { n.wishes.Run(ctx) })
 	all.Go(func() { house.run(ctx) })
 	all.Go(func() { house.destroyOld(ctx) })
 	all.Go(func() { n.backups.Run(ctx) })

@@ -143,7 +143,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 		a.caseVerb(), a.familyVerb(), a.teamVerb(), a.assistVerb(), a.tripVerb(), a.tracingVerb(),
 		a.handoffVerb(), a.directoryVerb(), a.partnerVerb(), a.letterVerb(), a.dispatchVerb(),
 		a.proposalVerb(), a.deviceVerb(), a.courseVerb(), a.siteVerb(), a.ownVerb(),
-		a.importVerb(), a.reportVerb(), a.nationalVerb(), a.auditVerb(), a.erasureVerb(),
+		a.importVerb(), a.reportVerb(), a.nationalVerb(), a.auditVerb(), a.erasureVerb(), a.wishVerb(),
 	)
 	under("node", a.t("Menjalankan simpul:", "Running a node:"),
 		a.offline(a.initVerb(), true), a.runVerb(), a.configVerb(), a.statusVerb(), a.outboxVerb(),

@@ -36,6 +36,7 @@ var story1 = []func(*stage){
 	},
 	func(s *stage) { // consent to share, given later than the agreement
 		s.consent("MGL", child1, "sharing")
+		s.must(s.writer("MGL", worker).AddConsent(s.ctx, s.r.Cases[child1], photoConsent))
 		s.say("MGL", worker, "nenek menyetujui berkas dibagikan ke SRK (cap jempol, saksi)", "the grandmother agrees to share the file with SRK (thumbprint, witness)")
 	},
 	func(s *stage) {
@@ -92,6 +93,7 @@ var story1 = []func(*stage){
 	},
 	afterChild,
 	feedback,
+	withdrawal,
 }
 
 // afterChild shows that only one balai can write now, and that the addendum came.

@@ -109,9 +109,18 @@ var asking = map[string]struct {
 	"national withdraw": {casework.SignReport, "2025-01 efata"},
 	"report register":   {casework.FeedRegister, "2025-01 --persons --basis Permensos --reason diminta~oleh~pusat"},
 
-	"audit":          {casework.ReadAudit, "--case {c}"},
-	"erasure ask":    {casework.Erase, "{c} --reason masa~simpan~habis --letter B-1"},
-	"erasure list":   {casework.Oversee, ""},
+	"audit":        {casework.ReadAudit, "--case {c}"},
+	"erasure ask":  {casework.Erase, "{c} --reason masa~simpan~habis --letter B-1"},
+	"erasure list": {casework.Oversee, ""},
+
+	"wish holders": {casework.KeepPrivacy, "{c}"},
+	"wish list":    {casework.Oversee, ""},
+	"wish show":    {casework.Oversee, "{h}"},
+	"wish sheet":   {casework.Oversee, "{h}"},
+	"wish decide":  {casework.KeepPrivacy, "{h}"},
+	"wish letter":  {casework.KeepPrivacy, "{h} M00001"},
+	"wish reply":   {casework.KeepPrivacy, "{h} M00001 posted"},
+
 	"second list":    {casework.Confirm, ""},
 	"second confirm": {casework.Confirm, ""},
 	"second refuse":  {casework.Confirm, ""},

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // AskErasure is the first of the two people it takes to erase the person of a
@@ -181,7 +182,7 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 			return casework.Conflict.Because("the person has other cases than when this was asked; ask again")
 		}
 		e.Confirmed, e.Second = p.clock().UTC(), by.User
-		return putErasure(r, e)
+		return errors.Join(putErasure(r, e), room.Raise(p.facts, r, room.Wish{Kind: room.Erasure, Cases: all, Local: e.Reason == ErasedAfterTerm}))
 	})
 	if err != nil {
 		return Erasure{}, err

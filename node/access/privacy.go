@@ -115,26 +115,26 @@ func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []Subje
 	return list, err
 }
 
-// PassRestriction sets the restriction that the balai before has told of, or lifts it again. One that
-// somebody here has set stays as it is. The caller writes the audit line.
-func PassRestriction(tx casework.Tx, r Restriction, holds bool) error {
+// PassRestriction sets a restriction that another balai has told of. One that is here already stays, unless
+// r goes further. Only a person here lifts it. The caller writes the audit line.
+func PassRestriction(tx casework.Tx, r Restriction) error {
 	var was Restriction
-	switch _, err := tx.Get(table.Limits, string(r.Case), string(r.Case), &was); {
-	case err != nil || was.By != "":
+	if found, err := tx.Get(table.Limits, string(r.Case), string(r.Case), &was); err != nil || found && (was.From == "" || r.From != "") {
 		return err
-	case holds:
-		return tx.Put(table.Limits, string(r.Case), string(r.Case), r)
 	}
-	return tx.Delete(table.Limits, string(r.Case), string(r.Case))
+	return tx.Put(table.Limits, string(r.Case), string(r.Case), r)
 }
+
+// RestrictedThere is the reason of a restriction that another balai has told of. It goes into the file, which is Indonesian.
+const RestrictedThere = "Yang bersangkutan meminta agar pemakaian datanya dibatasi."
 
 // readsWhy reports whether by may read the words of a restriction or a hold, which may tell the secret.
 func readsWhy(by casework.Actor, c casework.Case) bool {
 	return secrecy(by, casework.ReadCase, &c) == nil
 }
 
-// Restrict lets nothing more of the person of a case leave the balai, and so ends what is under way. A
-// second call changes nothing.
+// Restrict lets nothing more of the person of a case leave the balai, and so ends what is under way.
+// Whoever holds something of them is told. A second call changes nothing.
 func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRestriction) (Restriction, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return Restriction{}, err
@@ -144,13 +144,16 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx *casework.Reader, c casework.Case) error {
 		var was Restriction
 		found, err := tx.Get(table.Limits, string(id), string(id), &was)
-		if err != nil || found {
+		if err != nil || found && was.From == "" {
 			if r = was; !readsWhy(by, c) || NotSuspended(tx) != nil {
 				r.Why = ""
 			}
 			return err
 		}
-		return tx.Put(table.Limits, string(id), string(id), r)
+		if err := tx.Put(table.Limits, string(id), string(id), r); err != nil || found { // the holders know of one from afar
+			return err
+		}
+		return room.Raise(p.facts, tx, room.Wish{Kind: room.Restriction, Cases: []casework.Case{c}})
 	})
 	return unlessFailed(r, err)
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/room"
 )
 
@@ -92,6 +93,7 @@ type Restriction struct {
 	Since time.Time       `json:"since"`
 	By    casework.UserID `json:"by"`
 	Why   string          `json:"why"`
+	standing.Source
 }
 
 // NewRestriction is why a case is restricted.
@@ -148,8 +150,14 @@ const (
 	LookRefused   = "ditolak"
 )
 
+// Two of the ErasureReasons. Each but the end of this balai's own term reaches whoever holds something of the person.
+const (
+	ErasedOnRequest = "permintaan penerima manfaat"
+	ErasedAfterTerm = "masa simpan habis"
+)
+
 // Why a person may be erased.
-var ErasureReasons = []string{"permintaan penerima manfaat", "persetujuan ditarik", "masa simpan habis", "diproses tanpa dasar"}
+var ErasureReasons = []string{ErasedOnRequest, "persetujuan ditarik", ErasedAfterTerm, "diproses tanpa dasar"}
 
 // NewErasure asks to erase the person of a case with all their cases here.
 type NewErasure struct {

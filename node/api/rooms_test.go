@@ -14,6 +14,7 @@ func (w *world) addedRooms() []addedRoom {
 		{"outreach", func() api.Calls { return api.OutreachCalls(w.newOutreach()) }, everyOutreachCall},
 		{"national", func() api.Calls { return api.NationalCalls(w.newNational()) }, everyNationalCall},
 		{"tracing", func() api.Calls { return api.TracingCalls(w.newTracing()) }, everyTracingCall},
+		{"wishes", func() api.Calls { return api.WishCalls(w.newWishes()) }, everyWishCall},
 		{"releases", func() api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall},
 		{"certificate", func() api.Calls { return api.CertificateCalls(w.newCertificates()) }, everyCertificateCall},
 		{"keepers", func() api.Calls { return api.KeeperCalls(&keeping{}) }, everyKeeperCall},

@@ -64,6 +64,7 @@ var publishedNames = map[string]string{
 	"upgrade.Release":        "ProgramRelease",
 	"upgrade.Releases":       "ProgramReleases",
 	"report.Signature":       "ReportSignature",
+	"wishes.News":            "WishNews",
 
 	// A type without a name of its own, such as a list, is keyed by the name that it would get.
 	"ListCarer":         "CarerList",

@@ -280,8 +280,7 @@ func (cs *Cases) mayOnly(tx casework.Tx, by casework.Actor, act casework.Action,
 
 // WithdrawConsent ends a consent now. It is possible in every state of a case, also after it was
 // handed over; a second call changes nothing. Nothing more leaves under it, and an offer that
-// rests on it ends. A balai that holds data under it learns of the withdrawal with the open transfer, or
-// else from the lead, who gets a task.
+// rests on it ends. Whoever holds data under it is told: see room.Wish.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {
 	var c casework.Consent
 	var closed bool

@@ -28,7 +28,7 @@ func (cs *Cases) answerDeath(tx casework.Tx, d room.Death) error {
 		return f.undoDeath()
 	}
 	if f.c.State == casework.HandedOver {
-		return errors.Join(f.askToTellCustodian(), f.askForDependants())
+		return f.askForDependants()
 	}
 	return errors.Join(f.endTasks(d.Noted), f.endStay(f.c.Died, care.LeftByDeath), f.askForDependants())
 }
@@ -59,16 +59,6 @@ func (f *caseTx) endStay(day casework.Day, why string) error {
 		return err
 	}
 	return nil // the clock is behind the stay; the bed is freed with the end of the case
-}
-
-// askToTellCustodian is for a case that another balai has. The task goes into a case that is as secret.
-func (f *caseTx) askToTellCustodian() error {
-	all, err := casework.CasesWithSecret(f.tx, f.c)
-	here, found := casework.First(all, func(c casework.Case) bool { return c.State != casework.HandedOver && f.knows(c, f.c) })
-	if !found {
-		return err
-	}
-	return f.askIn(here.ID, askToTellBalai, askToTellBalai)
 }
 
 // undoDeath removes all that says in this case that the person has died.

@@ -14,7 +14,7 @@ import (
 const (
 	askToConfirm    = "Ada laporan kematian. Pastikan, lalu catat bila ia sendiri yang meninggal"
 	askForThoseLeft = "Pastikan siapa yang kini mengurus orang-orang yang bergantung padanya"
-	askToTellBalai  = "Beri tahu balai tempat ia pernah dipindahkan bahwa ia meninggal dunia"
+	askToTellBalai  = "Beri tahu balai tempat ia pernah dipindahkan bahwa ia meninggal dunia" // only earlier releases wrote it
 	askAfterMistake = "Catatan kematiannya ditarik. Periksa tempat tidur, usulan, janji temu, dan rujukannya"
 	askWhereSleeps  = "Ia tercatat di dua tempat tidur, dan yang di kasus ini dikosongkan. Periksa di mana ia tidur"
 	askWhichGoesOn  = "Orang ini juga punya kasus %s. Tentukan mana yang dilanjutkan, lalu tutup yang lain"

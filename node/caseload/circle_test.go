@@ -56,8 +56,8 @@ func TestWhoAskedTravelsWithTheCase(t *testing.T) {
 			t.Errorf("after a no there is %+v", consent)
 		}
 	}
-	if len(file.Care.Tasks) != 1 || !strings.Contains(file.Care.Tasks[0].Data.What, "MGL") {
-		t.Errorf("nobody tells the balai of her code: %+v", file.Care.Tasks)
+	if len(file.Care.Tasks) != 0 {
+		t.Errorf("the lead is asked to tell the balai of her code, which the withdrawal reaches by itself: %+v", file.Care.Tasks)
 	}
 }
 

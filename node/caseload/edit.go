@@ -193,7 +193,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 		if err := cs.editable(f.c); err != nil {
 			return err
 		}
-		if err := errors.Join(f.addClaims(claims), f.save(true)); err != nil {
+		if err := f.addOwnClaims(claims); err != nil {
 			return err
 		}
 		c = f.c

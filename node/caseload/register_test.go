@@ -141,7 +141,7 @@ func TestAWithdrawalIsTold(t *testing.T) {
 	}{
 		"nothing was sent":           {sharing, "", 0},
 		"it waits to be sent":        {sharing, "queued", 0},
-		"Magelang has it":            {sharing, "accepted", 1},
+		"Magelang has it":            {sharing, "accepted", 0}, // its node is told
 		"a hospital may have it":     {partner, "", 1},
 		"processing concerns nobody": {casework.Consent{Scope: casework.ForProcessing, Purpose: "layanan", How: "written", GivenBy: "person"}, "accepted", 0},
 	}

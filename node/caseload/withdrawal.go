@@ -1,20 +1,29 @@
 package caseload
 
 import (
+	"cmp"
 	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // withdrawalDays is how long the lead has to tell whoever holds data under a
 // consent that was withdrawn (UU 27/2022 art. 40: three times 24 hours).
 const withdrawalDays = 3
 
-// withdraw ends c now. The caller saves the case.
+// withdraw ends c now, and has those told who hold something under it. The caller saves the case.
 func (f *caseTx) withdraw(c *casework.Consent) error {
+	if err := cmp.Or(f.endConsent(c), f.noteWithdrawal(*c)); err != nil {
+		return err
+	}
+	return room.Raise(f.cfg.Facts, f.tx, room.Wish{Kind: room.Withdrawal, Cases: []casework.Case{f.c}, Consent: *c})
+}
+
+func (f *caseTx) endConsent(c *casework.Consent) error {
 	c.Withdrawn = f.now
 	if c.At.After(f.now) { // the clock of a PC at the desk may have been ahead
 		c.Withdrawn = c.At
@@ -22,34 +31,23 @@ func (f *caseTx) withdraw(c *casework.Consent) error {
 	if f.c.Handoff != "" {
 		c.Handoff = f.c.Handoff
 	}
-	if err := put(f.tx, table.Consents, f.c.ID, string(c.ID), *c); err != nil {
-		return err
-	}
-	return f.tellOfWithdrawal(*c)
+	return put(f.tx, table.Consents, f.c.ID, string(c.ID), *c)
 }
 
-// tellOfWithdrawal sees to it that whoever got data under c is told. On the way
-// to the same balai the withdrawal goes along as an addendum.
-func (f *caseTx) tellOfWithdrawal(c casework.Consent) error {
-	to := string(c.Recipient) + c.Partner
-	if c.Scope != casework.ForSharing || to == "" {
+// noteWithdrawal writes into the history that somebody has data under c. A recipient that is only a typed
+// name is on no list of holders, so the lead is asked to tell it.
+func (f *caseTx) noteWithdrawal(c casework.Consent) error {
+	if _, news := ProgressRecipient(c); news || c.Scope != casework.ForSharing {
 		return nil
-	}
-	if name, news := ProgressRecipient(c); news { // to tell the outsider would itself be news
-		if c.Balai == "" || c.Balai == f.cfg.Balai {
-			return nil
-		}
-		// The balai that recorded the consent gives the news, and goes by its own copy.
-		return f.addWithdrawalTask("Minta " + string(c.Balai) + " menarik juga persetujuan kabar untuk " + name)
 	}
 	told, holds, err := f.holdsData(c.Recipient)
 	if err != nil || told || !holds && c.Partner == "" {
 		return err
 	}
-	if err := f.step(casework.Step{What: casework.ConsentEnded, Other: c.Recipient, Words: c.Partner}); err != nil {
+	if err := f.step(casework.Step{What: casework.ConsentEnded, Other: c.Recipient, Words: c.Partner}); err != nil || c.Recipient != "" {
 		return err
 	}
-	return f.addWithdrawalTask("Beri tahu " + to + ": persetujuan berbagi data ditarik")
+	return f.addWithdrawalTask("Beri tahu " + c.Partner + ": persetujuan berbagi data ditarik")
 }
 
 func (f *caseTx) addWithdrawalTask(what string) error {

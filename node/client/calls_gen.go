@@ -433,6 +433,12 @@ func (c *Client) EndHold(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/hold"}, nil)
 }
 
+// ListHolders calls GET /api/v1/cases/{id}/holders.
+// Which balai and partners hold something of a case, and what they were told.
+func (c *Client) ListHolders(ctx context.Context, id string) (CaseHolders, error) {
+	return call[CaseHolders](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/holders"})
+}
+
 // ListHouseholdDoubts calls GET /api/v1/cases/{id}/household/doubts.
 // Members who seem to be there twice, or a second head.
 func (c *Client) ListHouseholdDoubts(ctx context.Context, id string) (Page[MemberDoubt], error) {
@@ -2663,6 +2669,42 @@ func (c *Client) VerifyLetter(ctx context.Context, in VerifyLetterInput) (Letter
 // How every balai is, the worst first: faults, first steps, figures and 90 days; and the handoffs that are late by the ledger.
 func (c *Client) Watch(ctx context.Context) (Watch, error) {
 	return call[Watch](ctx, c, Request{Method: "GET", Path: "/api/v1/watch"})
+}
+
+// ListWishes calls GET /api/v1/wishes.
+// Withdrawals, restrictions, corrections, deaths and erasures that travel, open ones first.
+func (c *Client) ListWishes(ctx context.Context, q ListWishesQuery) (WishList, error) {
+	return call[WishList](ctx, c, Request{Method: "GET", Path: "/api/v1/wishes", Query: values(q)})
+}
+
+// GetWish calls GET /api/v1/wishes/{id}.
+// One wish, and what each holder has done.
+func (c *Client) GetWish(ctx context.Context, id string) (WishView, error) {
+	return call[WishView](ctx, c, Request{Method: "GET", Path: "/api/v1/wishes/" + segment(id)})
+}
+
+// DecideWish calls POST /api/v1/wishes/{id}/decision.
+// Carry out what another balai has told of, or refuse it; a second person confirms the erasure of a case.
+func (c *Client) DecideWish(ctx context.Context, id string, in WishDecision) (WishView, error) {
+	return call[WishView](ctx, c, Request{Method: "POST", Path: "/api/v1/wishes/" + segment(id) + "/decision", Body: in})
+}
+
+// GetWishLetter calls GET /api/v1/wishes/{id}/letters/{holder}.
+// The letter to a holder that no program can tell.
+func (c *Client) GetWishLetter(ctx context.Context, id string, holder string) (WishLetter, error) {
+	return call[WishLetter](ctx, c, Request{Method: "GET", Path: "/api/v1/wishes/" + segment(id) + "/letters/" + segment(holder)})
+}
+
+// NoteWishReply calls POST /api/v1/wishes/{id}/letters/{holder}.
+// Say that this letter has left, or what the holder has answered.
+func (c *Client) NoteWishReply(ctx context.Context, id string, holder string, in WishReply) (WishView, error) {
+	return call[WishView](ctx, c, Request{Method: "POST", Path: "/api/v1/wishes/" + segment(id) + "/letters/" + segment(holder), Body: in})
+}
+
+// GetWishSheet calls GET /api/v1/wishes/{id}/sheet.
+// The sheet for the person: all their wishes, and who has done what.
+func (c *Client) GetWishSheet(ctx context.Context, id string) (WishSheet, error) {
+	return call[WishSheet](ctx, c, Request{Method: "GET", Path: "/api/v1/wishes/" + segment(id) + "/sheet"})
 }
 
 // GetWorklist calls GET /api/v1/worklist.

@@ -720,6 +720,13 @@ type CaseFromRequest struct {
 	Urgency string      `json:"urgency,omitempty"`
 }
 
+// CaseHolders is the schema CaseHolders of the OpenAPI document.
+type CaseHolders struct {
+	Number  string   `json:"number"`
+	Holders []Holder `json:"holders"` // Each other balai knows its own partners, and tells them itself
+	Wishes  []Wish   `json:"wishes"`  // The newest first
+}
+
 // CaseLine is the schema CaseLine of the OpenAPI document.
 type CaseLine struct {
 	Card    Card     `json:"card"`
@@ -2216,6 +2223,15 @@ type Hold struct {
 	Paper  string    `json:"paper"`  // Number of their letter
 }
 
+// Holder is the schema Holder of the OpenAPI document.
+type Holder struct {
+	Holder    string    `json:"holder"`
+	IsPartner bool      `json:"isPartner,omitempty"`
+	Name      string    `json:"name,omitempty"` // Of a partner
+	Ways      []string  `json:"ways"`           // file, referral, order, request, request origin, letter or proposal
+	Since     time.Time `json:"since,omitzero"`
+}
+
 // Holiday is the schema Holiday of the OpenAPI document.
 type Holiday struct {
 	Day  string `json:"day"`
@@ -3152,6 +3168,13 @@ type ListTripsCSVQuery struct {
 
 // ListTripsQuery is the query of [Client.ListTrips].
 type ListTripsQuery struct {
+	View   string `url:"view"`
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
+// ListWishesQuery is the query of [Client.ListWishes].
+type ListWishesQuery struct {
 	View   string `url:"view"`
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
@@ -4986,6 +5009,7 @@ type Restriction struct {
 	Since time.Time `json:"since"`
 	By    string    `json:"by"`
 	Why   string    `json:"why"`
+	From  string    `json:"from,omitempty"` // The person asked at this other balai. Until somebody here restricts the case too, what is for their care still leaves
 }
 
 // Result is the schema Result of the OpenAPI document.
@@ -6139,6 +6163,119 @@ type Whom struct {
 	Under    int      `json:"under,omitempty"`
 	Over     int      `json:"over,omitempty"`
 	Secrecy  []string `json:"secrecy,omitempty"`
+}
+
+// Wish is the schema Wish of the OpenAPI document.
+type Wish struct {
+	ID         string     `json:"id"`
+	Kind       string     `json:"kind"`             // withdrawal, restriction, correction, death, alive, erasure or hide
+	Case       string     `json:"case,omitempty"`   // It may be erased
+	Number     string     `json:"number,omitempty"` // Of the case, or of what another balai gave
+	Secret     bool       `json:"secret,omitempty"`
+	From       string     `json:"from,omitempty"` // The balai that told of it; absent if it was recorded here
+	At         time.Time  `json:"at"`
+	Due        time.Time  `json:"due"`
+	State      string     `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted
+	Ground     string     `json:"ground,omitempty"` // Of a refusal: care, court, law or disputed
+	By         string     `json:"by,omitempty"`     // Of the person who decided
+	Decided    time.Time  `json:"decided,omitzero"`
+	BackupsEnd time.Time  `json:"backupsEnd,omitzero"` // Of an erasure: when the last backup that holds the person has aged out
+	Unseen     bool       `json:"unseen,omitempty"`    // It has taken effect here by itself, and the head has yet to see that
+	Lines      []WishLine `json:"lines,omitempty"`     // One for each holder
+}
+
+// WishDecision is the schema WishDecision of the OpenAPI document.
+type WishDecision struct {
+	Refuse string `json:"refuse,omitempty"` // The ground of a refusal. Absent: carry it out, or note that it was seen
+}
+
+// WishLetter is the schema WishLetter of the OpenAPI document.
+type WishLetter struct {
+	Head   Letterhead `json:"head"`
+	Kind   string     `json:"kind"` // What the holder is asked; hide if it does not know the person's secret
+	To     WishLine   `json:"to"`
+	Papers []string   `json:"papers,omitempty"` // Numbers of the letters by which it got the data
+	Since  time.Time  `json:"since,omitzero"`   // When it got them
+	Number string     `json:"number,omitempty"` // Of the case here
+	Name   string     `json:"name,omitempty"`   // Of the person, as the holder was given it. Absent after an erasure, or without the grant: it is then written in by hand
+	News   WishNews   `json:"news,omitzero"`
+}
+
+// WishLine is the schema WishLine of the OpenAPI document.
+type WishLine struct {
+	Holder     string    `json:"holder,omitempty"` // Code of the balai or the partner; absent if it may not be named
+	IsPartner  bool      `json:"isPartner,omitempty"`
+	Name       string    `json:"name,omitempty"`   // Of a partner
+	Ways       []string  `json:"ways"`             // What it holds: file, referral, order, request, request origin, letter or proposal
+	Via        string    `json:"via,omitempty"`    // The other balai that gave it something, and tells it
+	State      string    `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted
+	Ground     string    `json:"ground,omitempty"` // Of a refusal: care, court, law or disputed
+	By         string    `json:"by,omitempty"`     // Of the person who decided
+	Decided    time.Time `json:"decided,omitzero"`
+	BackupsEnd time.Time `json:"backupsEnd,omitzero"` // Of an erasure: when the last backup that holds the person has aged out
+	Due        time.Time `json:"due,omitzero"`
+	ByLetter   bool      `json:"byLetter,omitempty"` // It has no program that can be told
+	OnlyHide   bool      `json:"onlyHide,omitempty"` // It does not know the person's secret, and is asked only to hide what it has
+}
+
+// WishList is the schema WishList of the OpenAPI document.
+type WishList struct {
+	Items  []Wish         `json:"items"`
+	Next   string         `json:"next,omitempty"` // Cursor of the next page
+	Counts map[string]int `json:"counts"`         // By view
+}
+
+// WishNews is the schema WishNews of the OpenAPI document.
+type WishNews struct {
+	Claims   []Claim `json:"claims,omitempty"`
+	Died     string  `json:"died,omitempty"`
+	Initials string  `json:"initials,omitempty"` // For a holder that was given no name
+	AgeBand  string  `json:"ageBand,omitempty"`
+}
+
+// WishReply is the schema WishReply of the OpenAPI document.
+type WishReply struct {
+	Ground string `json:"ground,omitempty"` // Of a refusal
+	State  string `json:"state"`            // The letter has left; or the holder has done it, refuses, or holds nothing
+}
+
+// WishSheet is the schema WishSheet of the OpenAPI document.
+type WishSheet struct {
+	Head       Letterhead `json:"head"`
+	Wishes     []Wish     `json:"wishes"` // The oldest first. The state of each is that of this balai
+	Open       int        `json:"open"`   // How many answers are still to come
+	Refusals   int        `json:"refusals"`
+	BackupsEnd time.Time  `json:"backupsEnd,omitzero"` // When the last backup of the balai that have erased has aged out
+}
+
+// WishThing is the schema WishThing of the OpenAPI document.
+type WishThing struct {
+	Way  string `json:"way"`
+	Path string `json:"path,omitempty"` // Of its page
+}
+
+// WishView is the schema WishView of the OpenAPI document.
+type WishView struct {
+	ID         string      `json:"id"`
+	Kind       string      `json:"kind"`             // withdrawal, restriction, correction, death, alive, erasure or hide
+	Case       string      `json:"case,omitempty"`   // It may be erased
+	Number     string      `json:"number,omitempty"` // Of the case, or of what another balai gave
+	Secret     bool        `json:"secret,omitempty"`
+	From       string      `json:"from,omitempty"` // The balai that told of it; absent if it was recorded here
+	At         time.Time   `json:"at"`
+	Due        time.Time   `json:"due"`
+	State      string      `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted
+	Ground     string      `json:"ground,omitempty"` // Of a refusal: care, court, law or disputed
+	By         string      `json:"by,omitempty"`     // Of the person who decided
+	Decided    time.Time   `json:"decided,omitzero"`
+	BackupsEnd time.Time   `json:"backupsEnd,omitzero"` // Of an erasure: when the last backup that holds the person has aged out
+	Unseen     bool        `json:"unseen,omitempty"`    // It has taken effect here by itself, and the head has yet to see that
+	Lines      []WishLine  `json:"lines,omitempty"`     // One for each holder
+	News       WishNews    `json:"news,omitzero"`       // Of a correction or a death, for those who keep the privacy of cases
+	Things     []WishThing `json:"things,omitempty"`    // What this balai was given
+	HasCase    bool        `json:"hasCase,omitempty"`   // The case is still here
+	InCare     bool        `json:"inCare,omitempty"`    // The person is served here, or on the way
+	Erasure    string      `json:"erasure,omitempty"`   // Id of the erasure that was asked for
 }
 
 // WithdrawBalaiTableInput is the schema WithdrawTableInBody of the OpenAPI document.

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/room"
 )
 
 const (
@@ -55,6 +56,9 @@ type Message struct {
 	// Vital is for what ends something or protects somebody. It is queued however much waits: a death or a
 	// handover must not fail because a line is down. The things that are open bound how many there are.
 	Vital bool `json:"-"`
+	// Gives names the thing of a case that the other balai holds from now on, as the room's room.Share knows it.
+	// Empty: About, if the release rests on a basis.
+	Gives room.Thing `json:"-"`
 }
 
 // Outcome says how a message ended.

@@ -43,7 +43,10 @@ func (q queued) thing() string {
 // The error is Invalid if m.To is no other balai with a node (field "to") or the body is
 // too large, and TooMany if too much waits for that balai and m is not vital.
 func (p *Post) Send(tx casework.Tx, r standing.Release, m Message) error {
-	return p.courier.send(tx, r, m)
+	if err := p.courier.send(tx, r, m); err != nil {
+		return err
+	}
+	return p.noteHolder(tx, r, m)
 }
 
 func (c *Courier) send(tx casework.Tx, r standing.Release, m Message) error {

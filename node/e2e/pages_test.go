@@ -24,6 +24,7 @@ func everyRow() []pageRow {
 		keeperPages,
 		nationalPages,
 		tracingPages,
+		wishPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

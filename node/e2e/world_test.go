@@ -52,6 +52,7 @@ func buildWorld(t testing.TB) *world {
 	w.endanger()
 	w.serve("Fitri Contoh")
 	w.nurseServed(nurse)
+	w.restrictSomebody()
 	w.lists()
 	w.reportTheCountry()
 	return w

@@ -19,7 +19,7 @@ import (
 // and after the packets.
 func (svc *Service) Keepers() []room.Keeper {
 	search := room.Each(table.Handoffs, func(_ casework.Tx, rec record, r *room.Row) error {
-		r.Cases, r.Links, r.Key = []casework.CaseID{rec.Case}, []string{rec.Handle}, r.ID
+		r.Cases, r.Links, r.Key = []casework.CaseID{rec.Case}, []string{rec.Handle, r.ID}, r.ID
 		return nil
 	})
 	return []room.Keeper{

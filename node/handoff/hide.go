@@ -109,14 +109,13 @@ func (svc *Service) receiveHide(tx casework.Tx, from casework.BalaiCode, m hideM
 	if !casework.IsID(m.Handle) {
 		return casework.Invalid.Because("this is not the id of a handoff")
 	}
-	notYet := casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
 	known, err := svc.custodies(m.Handle)
 	if err != nil {
 		return err
 	}
 	custody := known[m.Handle]
 	if svc.writable() != nil || custody.Epoch < m.Epoch {
-		return notYet
+		return errNotSeenYet
 	}
 	id, err := svc.caseOf(tx, m.Handle)
 	if err != nil || id == "" || custody.Owner == ledger.NodeID(svc.cfg.Balai) {
@@ -129,7 +128,7 @@ func (svc *Service) receiveHide(tx casework.Tx, from casework.BalaiCode, m hideM
 	case err != nil:
 		return err
 	case c.State != casework.HandedOver:
-		return notYet
+		return errNotSeenYet
 	}
 	if had, err := svc.hadCase(tx, from, c); err != nil || !had && custody.Owner != ledger.NodeID(from) {
 		return cmp.Or(err, casework.NotFound.Because("there is no such handoff of this balai"))

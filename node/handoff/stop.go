@@ -124,7 +124,7 @@ func (svc *Service) followStop(tx casework.Tx, rec record) error {
 	said := referral.Said{Reason: "persetujuan ditarik"}
 	switch *stop {
 	case standing.Restricted: // every member reads the code, and only the other end the text
-		said = referral.Said{Reason: "lainnya", Text: restrictedWords}
+		said = referral.Said{Reason: "lainnya", Text: access.RestrictedThere}
 	case standing.Died:
 		said = referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}
 	}
@@ -133,9 +133,6 @@ func (svc *Service) followStop(tx casework.Tx, rec record) error {
 	}
 	return svc.audit(tx, casework.Offer, act.String(), rec)
 }
-
-// restrictedWords go into the file, which is Indonesian.
-const restrictedWords = "Yang bersangkutan meminta agar pemakaian datanya dibatasi."
 
 func (r record) canBeWithdrawn() bool {
 	return r.Stage == stageQueued || slices.Contains(r.asLedger().Actions(ledger.NodeID(r.From)), ledger.Withdraw)
@@ -198,15 +195,11 @@ func (svc *Service) receiveStop(tx casework.Tx, from casework.BalaiCode, m stopM
 	return errors.Join(err, putRecord(tx, rec))
 }
 
-// passRestriction lets the case of an incoming handoff follow the restriction at its source.
+// passRestriction restricts the case of an incoming handoff whose source has. Nothing is lifted from afar.
 func (svc *Service) passRestriction(tx casework.Tx, rec record) error {
-	if _, err := casework.CaseOf(tx, rec.Case); rec.Case == "" || errors.Is(err, casework.NotFound) {
+	if _, err := casework.CaseOf(tx, rec.Case); rec.Case == "" || rec.Stop != standing.Restricted || errors.Is(err, casework.NotFound) {
 		return nil
 	}
-	what := "restriction"
-	if rec.Stop != standing.Restricted {
-		what = "restriction lifted"
-	}
-	r := access.Restriction{Case: rec.Case, Since: svc.now(), Why: string(rec.From) + ": " + restrictedWords}
-	return errors.Join(access.PassRestriction(tx, r, rec.Stop == standing.Restricted), svc.audit(tx, casework.KeepPrivacy, what, rec))
+	r := access.Restriction{Case: rec.Case, Since: svc.now(), Why: string(rec.From) + ": " + access.RestrictedThere}
+	return errors.Join(access.PassRestriction(tx, r), svc.audit(tx, casework.KeepPrivacy, "restriction", rec))
 }

@@ -131,7 +131,7 @@ func TestAStopOnTheRoadIsAnErrandOfBothHeads(t *testing.T) {
 		t.Helper()
 		mgl.follows()
 		a, b := mgl.get(h), srk.get(h)
-		if a.Pending != "" || a.Stage != "departed" || a.Stopped.IsZero() == stopped || b.Stopped.IsZero() == stopped || srk.isRestricted(there) != stopped {
+		if a.Pending != "" || a.Stage != "departed" || a.Stopped.IsZero() == stopped || b.Stopped.IsZero() == stopped || !srk.isRestricted(there) { // nothing is lifted from afar
 			t.Fatalf("want stopped %v at both ends, and restricted there:\n%+v\n%+v", stopped, a, b)
 		}
 	}

@@ -167,7 +167,7 @@ func (svc *Service) take(f *file, by casework.Actor, version uint64, act Act, wo
 	svc.addStep(f, by, act, words)
 	switch act {
 	case Sign:
-		release, err := svc.release(f, standing.CarriedOut())
+		release, err := svc.release(f, standing.Addressee())
 		if err != nil {
 			return err
 		}
@@ -187,7 +187,7 @@ func (svc *Service) may(by casework.Actor, f *file, act Act) error {
 	case Sign:
 		err := svc.maySign(by, f)
 		if err == nil {
-			_, err = svc.release(f, standing.CarriedOut())
+			_, err = svc.release(f, standing.Addressee())
 		}
 		return err
 	case Revoke:

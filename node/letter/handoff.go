@@ -77,7 +77,7 @@ func (svc *Service) along(tx casework.Tx, by casework.Actor, b draftRequest) err
 
 // signNow signs a draft without check and initials: by has read what it says.
 func (svc *Service) signNow(f *file, by casework.Actor, h referral.Handoff) error {
-	to := standing.CarriedOut()
+	to := standing.Addressee()
 	if f.l.Kind == HandoverLetter { // whatever the person has said since, that balai must learn that they are here
 		to = standing.Custodian(h.From)
 	}

@@ -107,4 +107,5 @@ func (c *Cluster) Erased(erased casework.Case) {
 	c.paperMu.Lock()
 	defer c.paperMu.Unlock()
 	c.papers = slices.DeleteFunc(slices.Clone(c.papers), func(p paper) bool { return p.of == erased.Handle })
+	c.ashes = append(c.ashes, erased.Handle) // nobody holds it, also if the ledger knows it
 }

@@ -62,7 +62,7 @@ func TestConsentHoldsForEachPersonAtEachStep(t *testing.T) {
 	w.put(table.Limits, ids[1], string(ids[1]), struct{}{})
 	w.equal([]any{w.printed(w.sign(p)), w.errands(ani, waits.ProposalLeftOut)}, "[[Citra Dewi] 2]")
 	w.withdrawConsent(ids[2])
-	w.equal([]any{w.printed(p), len(w.file(ids[0]).Care.Tasks), len(w.file(ids[2]).Care.Tasks)}, "[[Dewi] 0 1]")
+	w.equal([]any{w.printed(p), w.holders(ids[0]), w.holders(ids[2])}, "[[Dewi] 0 1]")
 	w.equal(w.errands(head, waits.ToStop), "1") // the office has Citra on paper
 	w.is(second(w.AnnexTable(ctx, ani, p.ID)), casework.Forbidden)
 	w.is(w.answer(ani, p, programme.Withdrawn, ids[:2]...), nil)

@@ -107,6 +107,7 @@ func (s *Service) Pass(ctx context.Context, by casework.Actor, id ID, version ui
 			r.Heard = News{}
 		}
 		r.Delivered = time.Time{}
+		r.PassedTo = r.others()
 		r.To, r.Bidang, r.Outcome = in.To, cmp.Or(in.Bidang, r.Bidang), ""
 		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
 			err = cmp.Or(err, r.hold(Appointment{}))

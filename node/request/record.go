@@ -34,9 +34,10 @@ type storedCard struct {
 	MeetsOfCase bool      `json:"meetsOfCase,omitempty"` // staff gave the appointment under a consent
 	Delivered   time.Time `json:"delivered,omitzero"`    // since when the balai To owes an answer
 
-	AnsweredThere time.Time          `json:"answeredThere,omitzero"` // when another balai first answered; never cleared
-	TakenFrom     casework.BalaiCode `json:"takenFrom,omitempty"`    // had it until it became a case here; the code still shows its news
-	QuietRecall   bool               `json:"quietRecall,omitempty"`  // the asker must not notice that the balai From took it back
+	AnsweredThere time.Time            `json:"answeredThere,omitzero"` // when another balai first answered; never cleared
+	TakenFrom     casework.BalaiCode   `json:"takenFrom,omitempty"`    // had it until it became a case here; the code still shows its news
+	PassedTo      []casework.BalaiCode `json:"passedTo,omitempty"`     // all that were sent its words
+	QuietRecall   bool                 `json:"quietRecall,omitempty"`  // the asker must not notice that the balai From took it back
 
 	Introduced bool   `json:"introduced,omitempty"` // its case knows who asked
 	Holder     string `json:"holder,omitempty"`     // how consents name the holder, if they stood around the person before they got this code

@@ -31,8 +31,9 @@ type find struct {
 
 // search goes on until it learns nothing new, so that the order of the rooms does not matter: a
 // letter may name only a handoff, which names the case.
-func (ks Keepers) search(tx casework.Tx, cases []casework.CaseID) (who Who, found []find, err error) {
+func (ks Keepers) search(tx casework.Tx, cases []casework.CaseID, links ...string) (who Who, found []find, err error) {
 	who, err = personOf(tx, cases)
+	who.Links = append(who.Links, links...)
 	var linked []find // not about the person, as far as is known yet
 	judge := func(f find) {
 		switch likeness := who.Is(f.Who); {
@@ -86,12 +87,14 @@ func (ks Keepers) Traces(tx casework.Tx, cases []casework.CaseID, spared []strin
 
 // Erase takes the person of some cases out of all rows beside them, but for the traces that stay. It
 // returns the owners of further keys, which the caller must destroy with those of the cases. It may
-// be called again.
-func (ks Keepers) Erase(ctx context.Context, store casework.Store, cases []casework.CaseID, stays func(trace string) bool) (keys []string, err error) {
+// be called again. links are the ids of things of the person that lie in no case here.
+func (ks Keepers) Erase(
+	ctx context.Context, store casework.Store, cases []casework.CaseID, stays func(trace string) bool, links ...string,
+) (keys []string, err error) {
 	var who Who
 	var found []find
 	err = store.View(func(tx casework.Tx) (err error) {
-		who, found, err = ks.search(tx, cases)
+		who, found, err = ks.search(tx, cases, links...)
 		return err
 	})
 	if err != nil {

@@ -80,13 +80,15 @@ type Answers struct {
 	Joined          Answer[Joined]
 	ClosedAccount   Answer[ClosedAccount]
 	ChangedCalendar Answer[ChangedCalendar]
+
+	Wish Answer[Wish] `answer:"optional"` // a room's part in it is to be a Sharer
 }
 
 // NothingFollows answers all facts with one reason.
 func NothingFollows(why string) Answers {
 	return Answers{
 		Nothing[Death](why), Nothing[Handover](why), Nothing[ClosedCase](why),
-		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why),
+		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Wish](why),
 	}
 }
 
@@ -102,7 +104,7 @@ func (fs *Facts) Reach(rooms ...Answerer) (err error) {
 	for _, r := range rooms {
 		answers := r.Answers()
 		for field, answer := range reflect.ValueOf(answers).Fields() {
-			if !answer.Interface().(interface{ isGiven() bool }).isGiven() {
+			if field.Tag == "" && !answer.Interface().(interface{ isGiven() bool }).isGiven() {
 				err = errors.Join(err, fmt.Errorf("%T has no answer to the fact %s", r, field.Name))
 			}
 		}

@@ -39,6 +39,8 @@ var standaloneTables = map[table.Name]standalone{
 	table.SiteChecks: {read: rowsBy(func(r *reader, _ *entry, c directory.SiteCheck) ([]Wait, error) { return r.ofSiteCheck(c), nil })},
 	table.Trips:      {read: rowsBy(func(r *reader, _ *entry, t outreach.Trip) ([]Wait, error) { return ofTrip(t, r.cfg.Zone, r.staff), nil })},
 
+	table.Wishes: {read: rowsBy((*reader).ofWish)},
+
 	table.Prepared:   {underCases: true, read: rowsBy((*reader).ofPrepared)},
 	table.Outsides:   {underCases: true, read: rowsBy((*reader).ofOutside)},
 	table.Provisions: {underCases: true, read: rowsBy((*reader).ofProvision)},

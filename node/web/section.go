@@ -113,6 +113,12 @@ func (v Visit) ColleagueNames() map[casework.UserID]string {
 // Today is the day at the balai.
 func (v Visit) Today() casework.Day { return v.v.thisDay() }
 
+// Now is the time at the balai.
+func (v Visit) Now() time.Time { return v.v.now() }
+
+// DayOf is the day of a moment at the balai.
+func (v Visit) DayOf(t time.Time) casework.Day { return v.v.dayOf(t) }
+
 // Day writes a day of the calendar.
 func (v Visit) Day(d casework.Day) string { return v.v.day(d) }
 

@@ -75,10 +75,10 @@ func TestAnLKSAcrossTwoBalai(t *testing.T) {
 	if _, err := mgl.As("worker").WithdrawConsent(t.Context(), string(there), string(news.ID)); err != nil {
 		t.Fatal(err)
 	}
-	var tasks json.RawMessage
-	if mgl.Must("head", http.MethodGet, "/cases/"+string(there)+"/tasks", nil, &tasks); !strings.Contains(string(tasks), "Minta SRK") {
-		t.Errorf("nobody tells the first balai of the withdrawal: %s", tasks)
-	}
+	wait.For(t, "the first balai to hear of the withdrawal, and to give no more news", func() bool {
+		now, err := srk.As("worker").GetInbound(t.Context(), sent.ID)
+		return err == nil && now.Owed == ""
+	})
 	var directory json.RawMessage
 	wait.For(t, "the free places at the other balai", func() bool {
 		srk.Must("head", http.MethodGet, "/directory", nil, nil)

@@ -152,6 +152,7 @@ func (s *Service) sendOrder(tx casework.Tx, release standing.Release, r provisio
 		Owner: string(r.Case),
 		Ref:   m.Order,
 		Body:  m,
+		Gives: orderAt(r.Data.Order).Thing,
 	})
 }
 

@@ -24,6 +24,7 @@ const (
 	toRegister
 	toOutsider
 	toStaff
+	toAddressee
 	toCustodian
 	toPerson
 )
@@ -58,6 +59,11 @@ func (to Recipient) isAskedForHelp() bool {
 	return to.kind == toPartner || to.kind == toOffice || to.kind == toBalai && to.basis != ""
 }
 
+// isForCare reports whether the person's care may depend on what the recipient gets.
+func (to Recipient) isForCare() bool {
+	return to.kind == toBalai || to.kind == toPartner || to.kind == toAddressee
+}
+
 // IsNamedIn reports whether a consent is about this recipient.
 func (to Recipient) IsNamedIn(c casework.Consent) bool { return to.named != nil && to.named(c) }
 
@@ -70,8 +76,11 @@ func Outsider(named func(casework.Consent) bool, doubles []casework.CaseID) Reci
 // Register is a register of the ministry. It gets no secret case.
 func Register() Recipient { return Recipient{kind: toRegister} }
 
-// CarriedOut is whoever gets what staff carry out of the balai: a signed letter, an archive, a list.
+// CarriedOut is whoever gets what staff carry out of the balai: an archive, a list.
 func CarriedOut() Recipient { return Recipient{kind: toStaff} }
+
+// Addressee is whoever gets a signed letter.
+func Addressee() Recipient { return Recipient{kind: toAddressee} }
 
 // Custodian is the balai that answers for the case by the ledger. Nothing is kept from it, or a
 // case could be lost.

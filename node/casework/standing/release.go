@@ -115,10 +115,11 @@ func MayLeave(tx casework.Tx, id casework.CaseID, to Recipient, now time.Time) (
 var errSecret error = refusal{casework.Forbidden.Because("cases of secrecy groups go to no register"), IsSecret}
 
 func (s Standing) refusalFor(to Recipient, now time.Time) error {
+	spared := !s.restrictedByUs && s.Case.State != casework.HandedOver && to.isForCare() // no word from afar stops care
 	switch {
-	case s.restrictedHere:
+	case s.restrictedHere && !spared:
 		return refusal{casework.Forbidden.Because("the use of this case is restricted, as the person asked; lift that first"), Restricted}
-	case s.Restricted:
+	case s.Restricted && !spared:
 		return refusal{casework.Forbidden.Because("the person asked to restrict the use of their data; ask the head"), Restricted}
 	case s.Case.Died != "" && to.isAskedForHelp():
 		return refusal{casework.Conflict.Because("this person has died; if that is a mistake, take it back first"), Died}

@@ -36,9 +36,15 @@ type Standing struct {
 	Restricted bool // any case of the person is
 
 	restrictedHere  bool
+	restrictedByUs  bool // and not only on the word of another balai
 	secretElsewhere bool
 	consents        []casework.Consent // of this case
 	elsewhere       []casework.Consent // of the others
+}
+
+// Source is the part of a restriction that says where the person asked for it.
+type Source struct {
+	From casework.BalaiCode `json:"from,omitempty" doc:"The person asked at this other balai. Until somebody here restricts the case too, what is for their care still leaves"`
 }
 
 // Of returns how the person of a case stands. The error is NotFound if there is no such case.
@@ -54,12 +60,13 @@ func Of(tx casework.Tx, id casework.CaseID) (Standing, error) {
 	}
 	var s Standing
 	for _, one := range all {
-		restricted, err1 := tx.Get(table.Limits, string(one.ID), string(one.ID), new(struct{}))
+		var limit Source
+		restricted, err1 := tx.Get(table.Limits, string(one.ID), string(one.ID), &limit)
 		consents, err2 := casework.RowsOf[casework.Consent](tx, table.Consents, one.ID)
 		if one.Assessed, err = forms.AssessedGroups(tx, one.ID); cmp.Or(err, err1, err2) != nil {
 			return Standing{}, cmp.Or(err, err1, err2)
 		}
-		s.Restricted = s.Restricted || restricted
+		s.Restricted, s.restrictedByUs = s.Restricted || restricted, s.restrictedByUs || restricted && limit.From == ""
 		if one.ID == id {
 			s.Case, s.Secret, s.restrictedHere, s.consents = one, Secret(one), restricted, consents
 		} else {

@@ -58,6 +58,9 @@ var (
 	Decisions    = ofCase("decisions", "casework.PairDecision", aboutOthers, searched) // CaseID of another that may be of the same person
 	Relations    = ofCase("relations", "caseload.Relation", aboutOthers, searched)     // the other CaseID; each end has a row
 
+	Holders   = ofCase("holders", "room.Holding", aboutThisBalai)                    // balai, way and thing
+	WishWords = ofCase("wish words", "wishes.News", aboutThisBalai, ownedBy(Varies)) // of the wish; without a case, under the key of the offer
+
 	DangerReadings = ofCase("danger readings", "danger.Reading", aboutThisBalai) // UserID
 
 	// These two lie under the key of the handoff as long as its case is not here.

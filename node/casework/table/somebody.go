@@ -16,5 +16,6 @@ var (
 	CourierBodies = declare(Table{Name: "courier bodies", Row: "any", Owner: Varies, Holds: Somebody})
 
 	WorkOrders     = ofNobody("work orders", "workshop.Order", holds(Unnamed), ownedBy(Own), keptFor(90)) // the balai that ordered
+	Wishes         = ofNobody("wishes", "wishes.row", holds(Unnamed), keptFor(730))                       // it outlives an erasure, as its proof
 	HeardInquiries = ofNobody("heard inquiries", "directory.HeardInquiry", holds(Unnamed))
 )

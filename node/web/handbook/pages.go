@@ -111,10 +111,13 @@ var tasksOfPages = map[string]string{
 	"/mitra":                 "akun",
 	"/impor":                 "menyiapkan-balai",
 	"/privasi":               "hak-data",
+	"/privasi/terusan":       "diteruskan",
 	"/jejak":                 "hak-data",
 	"/pegawai":               "akun",
 	"/pengguna":              "akun",
 	"/penegasan":             "akun",
+
+	"/kasus/{id}/privasi/pemegang": "diteruskan",
 
 	"/antrean":   "gangguan",
 	"/pemulihan": "gangguan",

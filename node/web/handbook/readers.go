@@ -29,7 +29,7 @@ var Readers = []Reader{
 		Name:  "kepala",
 		First: strings.Fields("memimpin menjawab-rujukan menandatangani menutup-bulan menyiapkan-balai"),
 		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur mengatur-loket akun " +
-			"usulan nasional hak-data mulai gangguan"),
+			"usulan nasional hak-data diteruskan mulai gangguan"),
 		roles: []casework.Role{casework.Head, casework.Supervisor},
 	},
 	{
@@ -54,7 +54,7 @@ var Readers = []Reader{
 	{
 		Name:  "kantor",
 		First: strings.Fields("mulai"),
-		Later: strings.Fields("menandatangani hak-data akun nasional gangguan"),
+		Later: strings.Fields("menandatangani hak-data diteruskan akun nasional gangguan"),
 		roles: []casework.Role{access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT, access.Watcher, access.Ministry},
 	},
 	Partner,

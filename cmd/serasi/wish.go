@@ -1,0 +1,152 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) wishVerb() *cobra.Command {
+	return a.group("wish",
+		a.t("Penarikan, perbaikan dan penghapusan yang diteruskan ke pemegang data", "Withdrawals, corrections and erasures that travel to whoever holds the data"),
+		a.wishHolders(), a.wishList(), a.wishShow(), a.wishDecide(), a.wishLetter(), a.wishReply(), a.wishSheet())
+}
+
+func (a *app) wishHolders() *cobra.Command {
+	return &cobra.Command{
+		Use: "holders CASE", Args: cobra.ExactArgs(1),
+		Short: a.t("Balai dan mitra yang memegang data sebuah kasus", "The balai and partners that hold something of a case"),
+		RunE: a.onCase(func(ctx context.Context, c *client.Client, id string) error {
+			all, err := c.ListHolders(ctx, id)
+			if err != nil {
+				return err
+			}
+			var rows [][]string
+			for _, h := range all.Holders {
+				rows = append(rows, []string{h.Holder, h.Name, strings.Join(h.Ways, ", "), when(h.Since)})
+			}
+			return a.show(all, a.columns("PEMEGANG|NAMA|MEMEGANG|SEJAK", "HOLDER|NAME|HOLDS|SINCE"), rows)
+		}),
+	}
+}
+
+func (a *app) wishList() *cobra.Command {
+	var view string
+	cmd := listVerb[client.Wish]{
+		page: func(ctx context.Context, c *client.Client, cursor string) (client.Page[client.Wish], error) {
+			list, err := c.ListWishes(ctx, client.ListWishesQuery{View: view, Cursor: cursor})
+			return client.Page[client.Wish]{Items: list.Items, Next: list.Next}, err
+		},
+		columns: a.columns("ID|JENIS|KASUS|DARI|TANGGAL|DI SINI|PEMEGANG", "ID|KIND|CASE|FROM|WHEN|HERE|HOLDERS"),
+		row: func(w client.Wish) []string {
+			var lines []string
+			for _, l := range w.Lines {
+				lines = append(lines, cmp.Or(l.Holder, "?")+": "+l.State)
+			}
+			return []string{w.ID, w.Kind, w.Number, w.From, when(w.At), w.State, strings.Join(lines, ", ")}
+		},
+	}.command(a, "list", a.t("Semua yang diteruskan, yang terbuka dahulu", "All that was passed on, open ones first"))
+	cmd.Flags().StringVar(&view, "view", "", "open, overdue, ended")
+	return cmd
+}
+
+func (a *app) wishColumns() []string {
+	return a.columns("JENIS|PEMEGANG|NAMA|LEWAT|KEADAAN|DASAR|TANGGAL|CADANGAN HABIS", "KIND|HOLDER|NAME|VIA|STATE|GROUND|WHEN|BACKUPS END")
+}
+
+// wishRows begin with this balai's own part.
+func (a *app) wishRows(w client.Wish) [][]string {
+	rows := [][]string{{w.Kind, a.t("di sini", "here"), w.Number, w.From, w.State, w.Ground, when(w.Decided), when(w.BackupsEnd)}}
+	for _, l := range w.Lines {
+		rows = append(rows, []string{w.Kind, l.Holder, l.Name, l.Via, l.State, l.Ground, when(l.Decided), when(l.BackupsEnd)})
+	}
+	return rows
+}
+
+func newsInWords(n client.WishNews) (said []string) {
+	for _, c := range n.Claims {
+		said = append(said, c.Kind+": "+c.Value)
+	}
+	if rest := strings.TrimSpace(n.Died + " " + n.Initials + " " + n.AgeBand); len(said) == 0 && rest != "" {
+		said = append(said, rest)
+	}
+	return said
+}
+
+func (a *app) showWish(v client.WishView, err error) error {
+	if err != nil {
+		return err
+	}
+	w := client.Wish{Kind: v.Kind, Number: v.Number, From: v.From, State: v.State, Ground: v.Ground, Decided: v.Decided, BackupsEnd: v.BackupsEnd, Lines: v.Lines}
+	err = a.show(v, a.wishColumns(), a.wishRows(w))
+	for _, said := range newsInWords(v.News) {
+		a.tell("%s", said)
+	}
+	if v.State == "agreed" && v.HasCase && v.Erasure != "" {
+		a.tell("%s", a.t("Belum ada yang dihapus. Orang kedua, dengan akunnya sendiri, menjalankan:", "Nothing is erased yet. A second person, with their own account, runs:"))
+		a.next("erasure", "confirm", v.Erasure)
+	}
+	return err
+}
+
+func (a *app) wishShow() *cobra.Command {
+	return a.signedInVerb("show WISH", a.t("Siapa sudah melakukan apa", "Who has done what"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.showWish(c.GetWish(ctx, args[0]))
+		})
+}
+
+func (a *app) wishDecide() *cobra.Command {
+	var in client.WishDecision
+	cmd := a.signedInVerb("decide WISH", a.t("Laksanakan permintaan dari balai lain, atau tolak", "Carry out what another balai has told of, or refuse it"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.showWish(c.DecideWish(ctx, args[0], in))
+		})
+	cmd.Flags().StringVar(&in.Refuse, "refuse", "", a.t("dasar penolakan: care, court, law, disputed", "the ground of a refusal: care, court, law, disputed"))
+	return cmd
+}
+
+func (a *app) wishLetter() *cobra.Command {
+	return a.signedInVerb("letter WISH HOLDER", a.t("Isi surat untuk pemegang tanpa program", "What the letter to a holder without a program says"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			l, err := c.GetWishLetter(ctx, args[0], args[1])
+			if err != nil {
+				return err
+			}
+			return a.facts(l, a.t("Kepada", "To"), cmp.Or(l.To.Name, l.To.Holder), a.t("Hal", "About"), l.Kind, a.t("Nama", "Name"), l.Name,
+				a.t("Kasus", "Case"), l.Number, a.t("Surat kami", "Our letters"), strings.Join(l.Papers, ", "),
+				a.t("Yang benar", "What is right"), strings.Join(newsInWords(l.News), ", "))
+		})
+}
+
+func (a *app) wishReply() *cobra.Command {
+	var ground string
+	cmd := a.signedInVerb("reply WISH HOLDER STATE",
+		a.t("Catat surat yang dikirim, atau jawabannya: posted, done, refused, nothing", "Note that a letter has left, or its answer: posted, done, refused, nothing"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.showWish(c.NoteWishReply(ctx, args[0], args[1], client.WishReply{State: args[2], Ground: ground}))
+		})
+	cmd.Flags().StringVar(&ground, "ground", "", a.t("dasar penolakan: care, court, law, disputed", "the ground of a refusal: care, court, law, disputed"))
+	return cmd
+}
+
+func (a *app) wishSheet() *cobra.Command {
+	return a.signedInVerb("sheet WISH", a.t("Lembar untuk orangnya", "The sheet for the person"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			sheet, err := c.GetWishSheet(ctx, args[0])
+			if err != nil {
+				return err
+			}
+			var rows [][]string
+			for _, w := range sheet.Wishes {
+				rows = append(rows, a.wishRows(w)...)
+			}
+			err = a.show(sheet, a.wishColumns(), rows)
+			a.tell("%s: %s", a.t("Belum menjawab", "Yet to answer"), number(sheet.Open))
+			return err
+		})
+}

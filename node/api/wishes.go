@@ -1,0 +1,34 @@
+package api
+
+import (
+	"serasi/node/casework"
+	"serasi/node/wishes"
+)
+
+// WishCalls returns the calls about the wishes and corrections that travel.
+func WishCalls(room *wishes.Service) Calls {
+	return func(a *API) { wishRoutes(a.chapter("privacy"), room) }
+}
+
+func wishRoutes(r chapter, room *wishes.Service) {
+	holder := func(c call) casework.BalaiCode { return casework.BalaiCode(c.param("holder")) }
+	r.get("/cases/{id}/holders", "listHolders", casework.KeepPrivacy).does("Which balai and partners hold something of a case, and what they were told",
+		noInput(func(c call) (wishes.CaseHolders, error) { return room.Holders(c, c.by, c.caseID()) }))
+	r.get("/wishes", "listWishes", casework.Oversee).does("Withdrawals, restrictions, corrections, deaths and erasures that travel, open ones first",
+		withParams(func(c call, q wishesQuery) (wishes.WishList, error) { return room.List(c, c.by, into[wishes.Query](q)) }))
+	r.get("/wishes/{id}", "getWish", casework.Oversee).does("One wish, and what each holder has done", passID(room.Get))
+	r.get("/wishes/{id}/sheet", "getWishSheet", casework.Oversee).does("The sheet for the person: all their wishes, and who has done what", passID(room.Sheet))
+	r.post("/wishes/{id}/decision", "decideWish", casework.KeepPrivacy).does(
+		"Carry out what another balai has told of, or refuse it; a second person confirms the erasure of a case", passIDBody(room.Decide))
+	r.get("/wishes/{id}/letters/{holder}", "getWishLetter", casework.KeepPrivacy).does("The letter to a holder that no program can tell",
+		noInput(func(c call) (wishes.WishLetter, error) { return room.Letter(c, c.by, c.id(), holder(c)) }))
+	r.post("/wishes/{id}/letters/{holder}", "noteWishReply", casework.KeepPrivacy).does("Say that this letter has left, or what the holder has answered",
+		withBody(func(c call, b wishes.WishReply) (wishes.WishView, error) {
+			return room.NoteReply(c, c.by, c.id(), holder(c), b)
+		}))
+}
+
+type wishesQuery struct {
+	View string `query:"view" enum:"open,overdue,ended"`
+	Paging
+}

@@ -1,0 +1,75 @@
+package caseload
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// What another balai that had the case has told, in whichever state the case is here. The caller has made
+// sure who says it, and has asked a person where a record changes. Each may be called twice.
+
+// TakeWithdrawal ends the copy of a consent, and returns it. It is zero if the file has no such consent.
+func (cs *Cases) TakeWithdrawal(tx casework.Tx, id casework.CaseID, consent casework.ConsentID) (c casework.Consent, err error) {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return c, err
+	}
+	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); !found || !c.Withdrawn.IsZero() {
+		return c, err
+	}
+	return c, cmp.Or(f.endConsent(&c), f.save(true), f.recordAsNode(ofConsents))
+}
+
+// TakeClaims adds those of the claims that the person lacks. The earlier ones stay, as always.
+func (cs *Cases) TakeClaims(tx casework.Tx, id casework.CaseID, claims []casework.Claim) error {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return err
+	}
+	p, err := casework.PersonOf(tx, f.c)
+	if claims = p.Lacks(claims); err != nil || len(claims) == 0 {
+		return err
+	}
+	return cmp.Or(f.addClaims(claims), f.save(true), f.recordAsNode(ofClaims))
+}
+
+// TakeDeath records the day on which the person died. An empty day takes a death back.
+func (cs *Cases) TakeDeath(tx casework.Tx, id casework.CaseID, day casework.Day, from casework.BalaiCode) error {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil || f.c.Died == day {
+		return err
+	}
+	if day == "" {
+		return cmp.Or(f.writeHistory(deathUndoneLabel+": "+string(from)), f.raiseDeath("", f.now), f.recordAsNode(ofDeath))
+	}
+	line := diedLabel + " pada " + day.In(time.UTC).Format("02-01-2006") + ". " + string(from)
+	return cmp.Or(f.writeHistory(line), f.noteDeath(day, f.now), f.recordAsNode(ofDeath))
+}
+
+// addOwnClaims is addClaims for what somebody here has typed. A name or a birth that takes the place of
+// another is a correction, which whoever was given the old one must hear of.
+func (f *caseTx) addOwnClaims(claims []casework.Claim) error {
+	before, err := casework.PersonOf(f.tx, f.c)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(f.addClaims(claims), f.save(true)); err != nil {
+		return err
+	}
+	after, err := casework.PersonOf(f.tx, f.c)
+	wish := room.Wish{Kind: room.Correction, Cases: []casework.Case{f.c}}
+	for _, kind := range []casework.ClaimKind{casework.ClaimName, casework.ClaimBorn} {
+		if now, _ := after.Current(kind); before.Value(kind) != "" && after.Value(kind) != before.Value(kind) {
+			wish.Claims = append(wish.Claims, now)
+		}
+	}
+	if err != nil || wish.Claims == nil {
+		return err
+	}
+	return room.Raise(f.cfg.Facts, f.tx, wish)
+}

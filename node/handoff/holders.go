@@ -1,0 +1,261 @@
+package handoff
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+	"serasi/replication/ledger"
+)
+
+// wayOffer is that of a balai which has read the summary of an offer or a service referral, and has no file.
+const wayOffer = "referral"
+
+// Shares say who holds the file of a case, and who an offer.
+func (svc *Service) Shares() []room.Share {
+	return []room.Share{
+		{Way: room.TheFile, Posts: []string{"notes", "marks"}, Hears: room.WishKinds, Given: svc.fileHolders, Held: svc.heldCase},
+		{Way: wayOffer, Hears: room.WishKinds, Given: offerHolders, Held: svc.heldOffer, Hide: hideOffer, Correct: correctOffer},
+	}
+}
+
+// eachOfCase calls f for the handoffs of a case that the ledger has taken.
+func eachOfCase(tx casework.Tx, c casework.Case, f func(record, correspondence)) error {
+	links, err := casework.RowsOf[caseload.HandoffLink](tx, table.CaseHandoffs, c.ID)
+	for _, l := range links {
+		rec, found, also := loadRecord(tx, l.Handoff)
+		var p correspondence
+		if found && rec.Held == string(c.ID) {
+			p, also = loadCorrespondence(tx, rec)
+		}
+		if err = errors.Join(err, also); found && rec.Stage != stageQueued && rec.Stage != stageRejected {
+			f(rec, p)
+		}
+	}
+	return err
+}
+
+// fileHolders takes the balai next to this one from its own rows, and all others from the ledger: so it
+// needs none in between. A ledger that cannot be read leaves those to the neighbours.
+func (svc *Service) fileHolders(tx casework.Tx, c casework.Case) ([]room.Holding, error) {
+	all, proof, travelled := map[casework.BalaiCode]room.Holding{}, "", c.Epoch > 0
+	err := eachOfCase(tx, c, func(rec record, p correspondence) {
+		if rec.Kind == referral.Transfer && rec.Accepted {
+			was, twice := all[rec.other()]
+			all[rec.other()] = room.Holding{Since: rec.Created, Unaware: p.hasUntoldSecret(c) && (!twice || was.Unaware)}
+			proof, travelled = string(rec.ID), true
+		}
+	})
+	if err != nil || !travelled {
+		return nil, err
+	}
+	transfers, owner := svc.transfersOf(c.Handle)
+	note := func(code casework.BalaiCode, change func(*room.Holding)) {
+		h, known := all[code]
+		h.Unaware = h.Unaware || !known && c.NeedsGrant()
+		change(&h)
+		all[code] = h
+	}
+	for _, t := range transfers {
+		for _, end := range []ledger.NodeID{t.From, t.To} {
+			if !heldFile(t, end) {
+				continue
+			}
+			note(casework.BalaiCode(end), func(h *room.Holding) { h.Since, h.Until = cmp.Or(h.Since, t.Offered.Time()), t.Offered.Time() })
+			if end == ledger.NodeID(svc.cfg.Balai) {
+				proof = t.ID.String()
+			}
+		}
+	}
+	if owner != "" {
+		note(owner, func(h *room.Holding) { *h = room.Holding{Since: h.Since, Unaware: h.Unaware} })
+	}
+	delete(all, svc.cfg.Balai)
+	var list []room.Holding
+	for _, code := range slices.Sorted(maps.Keys(all)) {
+		h := all[code]
+		h.Holder, h.Thing = code, room.Thing{Way: room.TheFile, Ref: c.Handle, Proof: proof}
+		list = append(list, h)
+	}
+	return list, nil
+}
+
+// transfersOf returns all transfers of a case, oldest first, and who has it. The ledger has no index for
+// that, and is asked only when a person who has travelled has a wish.
+func (svc *Service) transfersOf(handle string) (list []ledger.Handoff, owner casework.BalaiCode) {
+	id, err := ledger.ParseID(handle)
+	if err == nil {
+		err = svc.cfg.Ledger.View(func(v ledger.View) error {
+			k, known := v.Custody(id)
+			owner = casework.BalaiCode(k.Owner)
+			v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
+				if h.Case == id {
+					list = append(list, h)
+				}
+				return known
+			})
+			return nil
+		})
+	}
+	if err != nil {
+		svc.cfg.Log.Warn("the ledger cannot say who had a case", "err", err)
+	}
+	slices.SortFunc(list, func(a, b ledger.Handoff) int { return cmp.Compare(a.Offered, b.Offered) })
+	return list, owner
+}
+
+var (
+	errNotSeenYet = casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
+	errNotTheirs  = casework.NotFound.Because("there is no such handoff of this balai")
+)
+
+// checkHadCase believes only the ledger.
+func (svc *Service) checkHadCase(from casework.BalaiCode, t room.Thing) error {
+	known, err := svc.custodies(t.Ref)
+	if err != nil || svc.writable() != nil {
+		return errNotSeenYet
+	}
+	if known[t.Ref].Owner == ledger.NodeID(from) {
+		return nil
+	}
+	id, err := ledger.ParseID(t.Proof)
+	if err != nil {
+		return errNotTheirs
+	}
+	switch h, seen, err := svc.ledgerHandoff(id); {
+	case err != nil || !seen:
+		return errNotSeenYet
+	case h.Case.String() != t.Ref:
+		return errNotTheirs
+	case heldFile(h, ledger.NodeID(from)):
+		return nil
+	case h.To == ledger.NodeID(from) && !h.Stage.Ended():
+		return errNotSeenYet
+	}
+	return errNotTheirs
+}
+
+func (svc *Service) heldCase(tx casework.Tx, from casework.BalaiCode, t room.Thing) (*room.Held, error) {
+	if err := svc.checkHadCase(from, t); err != nil {
+		return nil, err
+	}
+	id, err := svc.caseOf(tx, t.Ref)
+	if err != nil {
+		return nil, err
+	}
+	c, err := casework.CaseOf(tx, id)
+	if id == "" || errors.Is(err, casework.NotFound) {
+		return svc.heldWithoutCase(tx, t.Ref)
+	}
+	held := &room.Held{Case: c, Owner: string(c.ID), Number: c.Number, Secret: c.NeedsGrant(), Busy: c.State == casework.Arriving}
+	return held, errors.Join(err, eachOfCase(tx, c, func(rec record, _ correspondence) {
+		if rec.Kind == referral.Transfer && rec.Accepted {
+			held.Proof = string(rec.ID)
+		}
+	}))
+}
+
+// heldWithoutCase is for a file that is still to come, or was lost: its offer may be here all the same.
+func (svc *Service) heldWithoutCase(tx casework.Tx, handle string) (held *room.Held, _ error) {
+	list, err := recordsWhere(tx, func(r record) bool { return r.Handle == handle && !r.Erased && r.Held != "" })
+	if behind, _ := svc.hasUnpulled(tx); behind || slices.ContainsFunc(list, record.wantsPacket) {
+		return nil, casework.Unavailable.Because("the file of this case is not here yet")
+	}
+	if err != nil || len(list) == 0 {
+		return nil, err
+	}
+	if held, err = heldIn(tx, list[len(list)-1]); err == nil {
+		held.Links = []string{handle}
+	}
+	return held, err
+}
+
+// hasUnpulled is behind inside a transaction.
+func (svc *Service) hasUnpulled(tx casework.Tx) (behind bool, _ error) {
+	at, err := loadCursor(tx)
+	return behind, errors.Join(err, svc.cfg.Ledger.View(func(v ledger.View) error {
+		head, _, _ := v.Head()
+		behind = head > at.N
+		return nil
+	}))
+}
+
+func heldIn(tx casework.Tx, rec record) (*room.Held, error) {
+	p, err := loadCorrespondence(tx, rec)
+	held := &room.Held{Owner: rec.Held, Path: "/rujukan/" + string(rec.ID), Links: []string{string(rec.ID)}}
+	held.Busy = !rec.ended() && rec.Stage != ledger.Reported.String() // a source that has erased the case cannot close it any more
+	if p.Summary != nil {
+		held.Number, held.Secret = p.Summary.Number, len(p.Summary.Groups()) > 0
+	}
+	return held, err
+}
+
+func offerHolders(tx casework.Tx, c casework.Case) (list []room.Holding, err error) {
+	err = eachOfCase(tx, c, func(rec record, p correspondence) {
+		if rec.Box != referral.Out || rec.Kind == referral.Transfer && rec.Accepted {
+			return
+		}
+		h := room.Holding{Thing: room.Thing{Way: wayOffer, Ref: string(rec.ID)}, Holder: rec.To, Since: rec.Created, Unaware: p.hasUntoldSecret(c)}
+		h.Idle = rec.Kind == referral.Transfer || rec.ended() && rec.Stage != ledger.Closed.String()
+		if p.Summary != nil {
+			h.Initials, h.AgeBand = p.Summary.Initials, p.Summary.AgeBand
+		}
+		list = append(list, h)
+	})
+	return list, err
+}
+
+// heldOffer answers alike for the offer of a third balai and for one that is forgotten.
+func (svc *Service) heldOffer(tx casework.Tx, from casework.BalaiCode, t room.Thing) (*room.Held, error) {
+	id, err := ledger.ParseID(t.Ref)
+	if err != nil {
+		return nil, errNotTheirs
+	}
+	rec, found, err := loadRecord(tx, casework.HandoffID(t.Ref))
+	if err != nil {
+		return nil, err
+	}
+	if !found {
+		if h, seen, err := svc.ledgerHandoff(id); err != nil || !seen || h.To == ledger.NodeID(svc.cfg.Balai) {
+			return nil, errNotSeenYet
+		}
+	}
+	if rec.Box != referral.In || rec.From != from || rec.Erased || rec.Held != string(rec.ID) {
+		return nil, nil
+	}
+	return heldIn(tx, rec)
+}
+
+// hideOffer leaves a service alone that is under way: those who give it have no grant.
+func hideOffer(tx casework.Tx, ref string) error {
+	return changeSummary(tx, ref, func(rec record, s *referral.Summary) {
+		if all := slices.Clone(casework.Secrecies); rec.ended() {
+			s.Secrecy = &all
+		}
+	})
+}
+
+func correctOffer(tx casework.Tx, ref, initials, ageBand string) error {
+	return changeSummary(tx, ref, func(_ record, s *referral.Summary) {
+		s.Initials, s.AgeBand = cmp.Or(initials, s.Initials), cmp.Or(ageBand, s.AgeBand)
+	})
+}
+
+func changeSummary(tx casework.Tx, ref string, change func(record, *referral.Summary)) error {
+	rec, err := needRecord(tx, casework.HandoffID(ref))
+	if err != nil {
+		return err
+	}
+	p, err := loadCorrespondence(tx, rec)
+	if err != nil || p.Summary == nil {
+		return err
+	}
+	change(rec, p.Summary)
+	return errors.Join(putCorrespondence(tx, rec, p), putRecord(tx, rec)) // lists follow the record
+}

@@ -1,0 +1,101 @@
+package room
+
+import (
+	"time"
+
+	"serasi/node/casework"
+)
+
+// A WishKind says what a person wants of their data, or what has changed about them. It travels and is stored.
+type WishKind string
+
+// The kinds of wish.
+const (
+	Withdrawal  WishKind = "withdrawal" // of a consent
+	Restriction WishKind = "restriction"
+	Correction  WishKind = "correction" // of the name or the birth
+	Died        WishKind = "death"
+	Alive       WishKind = "alive" // the death was a mistake
+	Erasure     WishKind = "erasure"
+	// Hide takes the place of a withdrawal or a restriction for a holder that does not know the person's secret.
+	Hide WishKind = "hide"
+)
+
+// WishKinds lists them all.
+var WishKinds = []WishKind{Withdrawal, Restriction, Correction, Died, Alive, Erasure, Hide}
+
+// Wish is the fact that somebody here has recorded a withdrawal, a restriction or a correction, or that
+// two people have decided an erasure and the case is about to go. A death has a fact of its own.
+//
+// Whoever holds something of the person must hear of it. Only the room that tells them has to answer it:
+// what leaves from now on asks package standing.
+type Wish struct {
+	Kind    WishKind
+	Cases   []casework.Case  // in which it was recorded
+	Consent casework.Consent // that was withdrawn
+	Claims  []casework.Claim // that correct what was known
+	Local   bool             // an erasure at the end of this balai's own term, which binds nobody else
+}
+
+// TheFile is the way of a balai that has or had the case itself.
+const TheFile = "file"
+
+// A Thing is what one balai gave to another, by the names that both know. It travels and is stored.
+type Thing struct {
+	Way   string `json:"way"`
+	Ref   string `json:"ref"`
+	Proof string `json:"proof,omitempty"` // by which the other end can check that the sender had it
+}
+
+// A Holding says that a balai or a partner has got something of a person. It is also the row that the
+// courier writes into table.Holders for each message that names a person.
+type Holding struct {
+	Thing
+	Holder  casework.BalaiCode `json:"holder"`
+	Partner string             `json:"partner,omitempty"` // its name; empty for a balai with a node
+	Since   time.Time          `json:"since"`
+
+	Paper    string    `json:"-"` // number of the letter that a partner got
+	Until    time.Time `json:"-"` // of a file: what was written later has not reached it. Zero: all has
+	Idle     bool      `json:"-"` // it came to nothing, so news of the person are not its business
+	Unaware  bool      `json:"-"` // the case has a secret that this holder was not given
+	Initials string    `json:"-"` // as given to a holder that has no name
+	AgeBand  string    `json:"-"`
+}
+
+// Held is what this balai keeps of a thing that another gave it.
+type Held struct {
+	Case   casework.Case // of a file, if it is here
+	Proof  string        // of a file: that this balai had it
+	Owner  string        // of the key that seals it
+	Number string        // by which staff know it
+	Path   string        // of its page
+	Secret bool
+	Busy   bool // work on it goes on, and its own room tells the head of a stop
+
+	Links  []string  // by which the keepers find it for an erasure
+	Keys   []string  // or the owners of keys that seal nothing else
+	Onward []Holding // to whom it was passed on
+}
+
+// A Share is one way in which a room gives something of a person to others. It answers from the rows that
+// the room keeps anyway, so it knows of all that earlier releases sent.
+type Share struct {
+	Way   string     // stored, and known to the other end
+	Posts []string   // of the courier, whose messages tell only of what Given lists
+	Hears []WishKind // that can concern what was given in this way
+
+	// Given lists who has got something of a case.
+	Given func(tx casework.Tx, c casework.Case) ([]Holding, error)
+	// Held finds a thing that a balai gave to this one, or returns nil. The error is NotFound if that balai
+	// never had it, and Unavailable if that cannot be known yet. A way to partners has none.
+	Held func(tx casework.Tx, from casework.BalaiCode, t Thing) (*Held, error)
+	// Hide lets a thing that is no file need every grant. It may be nil.
+	Hide func(tx casework.Tx, ref string) error
+	// Correct replaces initials and age band, where they are not empty. It may be nil.
+	Correct func(tx casework.Tx, ref, initials, ageBand string) error
+}
+
+// A Sharer is a room that lets something of a case leave for a balai or a partner. A test finds one that
+// takes a release for them and is none.
+type Sharer interface{ Shares() []Share }

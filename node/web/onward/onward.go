@@ -1,0 +1,106 @@
+// Package onward is the pages of the wishes and corrections that travel: who holds something of a person,
+// what each was told, the person's sheet, and the letter to a holder without a program.
+package onward
+
+import (
+	"serasi/node/casework"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+	"serasi/node/wishes"
+)
+
+const listPath = "/privasi/terusan"
+
+// Pages returns the pages of the wishes of room.
+func Pages(room *wishes.Service) (s web.Section) {
+	page := func(pattern string, p func(*visit) error, calls string, right casework.Action) {
+		s.Page(pattern, func(v web.Visit) error { return p(&visit{v, room}) }, calls, right)
+	}
+	page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", casework.KeepPrivacy)
+	page("GET /privasi/terusan", (*visit).listPage, "listWishes", casework.Oversee)
+	page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", casework.Oversee)
+	page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", casework.KeepPrivacy)
+	page("GET /privasi/terusan/{wish}/lembar", (*visit).sheetPage, "getWishSheet", casework.Oversee)
+	page("GET /privasi/terusan/{wish}/surat/{holder}", (*visit).letterPage, "getWishLetter", casework.KeepPrivacy)
+	page("POST /privasi/terusan/{wish}/surat/{holder}", (*visit).noteReply, "noteWishReply", casework.KeepPrivacy)
+	return s
+}
+
+// visit is a request, and the one room that these pages reach.
+type visit struct {
+	web.Visit
+	room *wishes.Service
+}
+
+func wishPath(id string) string { return listPath + "/" + id }
+
+func (v *visit) holdersPage() error {
+	all, err := v.room.Holders(v.Ctx, v.By, casework.CaseID(v.Part("id")))
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.holders"), Lead: v.T("wish.holders.about")}, holdersBody(v, all))
+}
+
+func (v *visit) listPage() error {
+	cursor, limit := v.Paging()
+	list, err := v.room.List(v.Ctx, v.By, wishes.Query{View: v.Query("lihat"), Cursor: cursor, Limit: limit})
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.title"), Lead: v.T("wish.about")}, listBody(v, list))
+}
+
+func (v *visit) wishPage() error { return v.showWish(v.Form()) }
+
+func (v *visit) showWish(f *ui.Form) error {
+	w, err := v.room.Get(v.Ctx, v.By, v.Part("wish"))
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.one"), Head: v.kind(w.Kind), Lead: v.origin(w.Wish), Form: f}, wishBody(v, f, w))
+}
+
+func (v *visit) decide() error {
+	f := v.Form()
+	var in wishes.WishDecision
+	if f.Values.Has("tolak") {
+		if in.Refuse = f.Value("refuse"); in.Refuse == "" { // without a ground the use case would carry it out
+			return v.ShowFaults(f, casework.Faulty(casework.Fault{Field: "refuse", Words: "is missing"}), v.showWish)
+		}
+	}
+	w, err := v.room.Decide(v.Ctx, v.By, v.Part("wish"), in)
+	if err != nil {
+		return v.ShowFaults(f, err, v.showWish)
+	}
+	return v.Done(wishPath(w.ID), v.T("care.saved"))
+}
+
+func (v *visit) sheetPage() error {
+	sheet, err := v.room.Sheet(v.Ctx, v.By, v.Part("wish"))
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.sheet"), OwnHead: true, Print: true}, sheetBody(v, sheet))
+}
+
+func (v *visit) holder() casework.BalaiCode { return casework.BalaiCode(v.Part("holder")) }
+
+func (v *visit) letterPage() error { return v.showLetter(v.Form()) }
+
+func (v *visit) showLetter(f *ui.Form) error {
+	paper, err := v.room.Letter(v.Ctx, v.By, v.Part("wish"), v.holder())
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.letter"), OwnHead: true, Form: f}, letterBody(v, f, paper))
+}
+
+func (v *visit) noteReply() error {
+	f := v.Form()
+	w, err := v.room.NoteReply(v.Ctx, v.By, v.Part("wish"), v.holder(), ui.Read[wishes.WishReply](f))
+	if err != nil {
+		return v.ShowFaults(f, err, v.showLetter)
+	}
+	return v.Done(wishPath(w.ID), v.T("care.saved"))
+}

@@ -1,0 +1,94 @@
+package onward
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/room"
+	"serasi/node/web/ui"
+	"serasi/node/wishes"
+)
+
+// A letter is Indonesian, whatever language the screen has.
+const (
+	paperBlank  = "........................................"
+	paperTo     = "Yth. Pimpinan "
+	paperOpens  = "Lembaga Saudara pernah menerima dari kami data pribadi orang berikut."
+	paperCloses = "Mohon beri tahu kami secara tertulis dalam 14 hari bahwa hal ini sudah dilaksanakan, atau dasar hukum yang menghalanginya. " +
+		"Jawaban Saudara kami sampaikan kepada yang berhak. Surat ini tidak menghentikan perawatan yang sedang ia terima."
+	paperSigner = "Kepala Balai"
+)
+
+// paperAsks are the subject and the body of each letter. The articles are those of UU 27/2022.
+var paperAsks = map[room.WishKind][2]string{
+	room.Withdrawal: {
+		"Penarikan persetujuan",
+		"Yang bersangkutan telah menarik persetujuannya. Sesuai Pasal 9 dan Pasal 40 Undang-Undang Nomor 27 Tahun 2022, " +
+			"mohon hentikan pemrosesan data yang kami berikan atas dasar persetujuan itu.",
+	},
+	room.Restriction: {
+		"Pembatasan pemrosesan data",
+		"Yang bersangkutan meminta agar pemakaian datanya dibatasi. Sesuai Pasal 11 dan Pasal 41 Undang-Undang Nomor 27 Tahun 2022, " +
+			"mohon data yang kami berikan hanya disimpan, dan tidak diteruskan kepada siapa pun.",
+	},
+	room.Hide: {
+		"Kerahasiaan data",
+		"Sesuai Pasal 36 Undang-Undang Nomor 27 Tahun 2022, mohon data yang kami berikan hanya disimpan, dan tidak diberitahukan kepada siapa pun.",
+	},
+	room.Correction: {
+		"Perbaikan data",
+		"Data yang kami berikan ternyata keliru. Sesuai Pasal 29 dan Pasal 30 Undang-Undang Nomor 27 Tahun 2022, mohon perbaiki sebagai berikut.",
+	},
+	room.Died: {
+		"Pemberitahuan",
+		"Dengan duka kami beri tahukan bahwa yang bersangkutan telah meninggal dunia. Mohon perbarui catatan Saudara.",
+	},
+	room.Alive: {
+		"Ralat pemberitahuan",
+		"Pemberitahuan kami bahwa yang bersangkutan meninggal dunia ternyata keliru. Mohon maaf, dan mohon perbaiki catatan Saudara.",
+	},
+	room.Erasure: {
+		"Penghapusan data",
+		"Sesuai Pasal 8 dan Pasal 43 Undang-Undang Nomor 27 Tahun 2022, mohon hapus atau musnahkan data yang kami berikan, termasuk salinannya.",
+	},
+}
+
+const paperDay = "02-01-2006"
+
+func paperNumber(p wishes.WishLetter) ([]ui.Fact, string) {
+	facts := []ui.Fact{{Label: "Nomor", Value: paperBlank}, {Label: "Sifat", Value: "Rahasia"}, {Label: "Hal", Value: paperAsks[p.Kind][0]}}
+	return facts, strings.TrimPrefix(p.Head.Place+", "+paperBlank[:24], ", ")
+}
+
+func (v *visit) paperAbout(p wishes.WishLetter) []ui.Fact {
+	facts := []ui.Fact{{Label: "Nama", Value: cmp.Or(p.Name, paperBlank)}}
+	if p.Number != "" {
+		facts = append(facts, ui.Fact{Label: "Nomor kasus", Value: p.Number})
+	}
+	if len(p.Papers) > 0 {
+		facts = append(facts, ui.Fact{Label: "Surat kami nomor", Value: strings.Join(p.Papers, ", ")})
+	}
+	if !p.Since.IsZero() {
+		facts = append(facts, ui.Fact{Label: "Diberikan tanggal", Value: v.DayOf(p.Since).In(time.UTC).Format(paperDay)})
+	}
+	return facts
+}
+
+func paperNews(n wishes.News) (facts []ui.Fact) {
+	add := func(label, value string) {
+		if value != "" {
+			facts = append(facts, ui.Fact{Label: label, Value: value})
+		}
+	}
+	for _, c := range n.Claims {
+		add(map[casework.ClaimKind]string{casework.ClaimName: "Nama yang benar", casework.ClaimBorn: "Lahir yang benar"}[c.Kind], c.Value)
+	}
+	add("Inisial yang benar", n.Initials)
+	add("Kelompok umur", n.AgeBand)
+	if n.Died != "" {
+		add("Tanggal meninggal", n.Died.In(time.UTC).Format(paperDay))
+	}
+	return facts
+}

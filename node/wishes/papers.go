@@ -1,0 +1,154 @@
+package wishes
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/letter"
+	"serasi/node/room"
+)
+
+// A WishSheet is for the person: all their wishes, and who has done what. It does not name them.
+type WishSheet struct {
+	Head       letter.Letterhead `json:"head"`
+	Wishes     []Wish            `json:"wishes" doc:"The oldest first. The state of each is that of this balai"`
+	Open       int               `json:"open" doc:"How many answers are still to come"`
+	Refusals   int               `json:"refusals"`
+	BackupsEnd time.Time         `json:"backupsEnd,omitzero" doc:"When the last backup of the balai that have erased has aged out"`
+}
+
+// Sheet returns the sheet of the person whose wish this is. Where the case is hidden it names no other
+// holder: whoever asks here may be looking for them. The error is NotFound or Forbidden.
+func (s *Service) Sheet(ctx context.Context, by casework.Actor, id string) (sheet WishSheet, err error) {
+	err = s.cfg.ReadVia(ctx, by, casework.Oversee, ofWishes, func(tx *casework.Reader) error {
+		first, _, err := s.open(tx, by, casework.Oversee, id)
+		if err != nil {
+			return err
+		}
+		kin, err := rowsWhere(tx, func(r row) bool { return r.ID == id || r.Sheet != "" && r.Sheet == first.Sheet })
+		ofPerson := func(r row) bool {
+			sameCase := r.Case != "" && slices.ContainsFunc(kin, func(k row) bool { return k.Case == r.Case })
+			return r.ID == id || sameCase && r.State != Dropped && r.Kind != room.Hide
+		}
+		err = errors.Join(err, visible(tx, by, casework.Oversee, ofPerson, func(r row, c casework.Case) {
+			sheet.add(r.shown(c), c.Hidden || c.ID == "" && r.Hidden)
+		}))
+		if err == nil {
+			sheet.Head, err = s.cfg.Letterhead(tx)
+		}
+		return err
+	})
+	if err != nil {
+		return WishSheet{}, err
+	}
+	return sheet, nil
+}
+
+func (sheet *WishSheet) add(w Wish, hidden bool) {
+	count := func(o Outcome) {
+		if isOpen(o.State) {
+			sheet.Open++
+		} else if o.State == Refused {
+			sheet.Refusals++
+		}
+		if o.BackupsEnd.After(sheet.BackupsEnd) {
+			sheet.BackupsEnd = o.BackupsEnd
+		}
+	}
+	count(w.Outcome)
+	for i, l := range w.Lines {
+		if count(l.Outcome); hidden {
+			w.Lines[i] = l.unnamed()
+		}
+	}
+	if hidden {
+		w.From = ""
+	}
+	sheet.Wishes = append(sheet.Wishes, w)
+}
+
+// A WishLetter is what the letter to a holder says.
+type WishLetter struct {
+	Head   letter.Letterhead `json:"head"`
+	Kind   room.WishKind     `json:"kind" doc:"What the holder is asked; hide if it does not know the person's secret"`
+	To     WishLine          `json:"to"`
+	Papers []string          `json:"papers,omitempty" doc:"Numbers of the letters by which it got the data"`
+	Since  time.Time         `json:"since,omitzero" doc:"When it got them"`
+	Number string            `json:"number,omitempty" doc:"Of the case here"`
+	Name   string            `json:"name,omitempty" doc:"Of the person, as the holder was given it. Absent after an erasure, or without the grant: it is then written in by hand"`
+	News   News              `json:"news,omitzero"`
+}
+
+// Letter returns the letter to a holder that no program can tell.
+//
+// The error is Conflict if the holder is not told by letter or may not hear it any more, NotFound or Forbidden.
+func (s *Service) Letter(ctx context.Context, by casework.Actor, id string, holder casework.BalaiCode) (paper WishLetter, err error) {
+	err = s.cfg.ForReading().ReadVia(ctx, by, casework.KeepPrivacy, ofLetter, func(tx *casework.Reader) error {
+		r, c, err := s.open(tx, by, casework.KeepPrivacy, id)
+		if err != nil {
+			return err
+		}
+		l, err := r.letterLine(holder)
+		if err != nil {
+			return err
+		}
+		g := r.Given[holder]
+		if paper = (WishLetter{Kind: r.Kind, To: *l, Papers: g.Papers, Since: g.Since, Number: r.Number}); l.OnlyHide {
+			paper.Kind = room.Hide
+		}
+		if isNews(r.Kind) {
+			if paper.News, err = s.newsByLetter(tx, &r, *l); err != nil {
+				return err
+			}
+		}
+		if c.ID != "" && c.OpensTo(by.Grants) && (l.IsPartner || l.hasFile()) {
+			paper.Name, err = nameAt(tx, c, g.Since)
+		}
+		if err == nil {
+			paper.Head, err = s.cfg.Letterhead(tx)
+		}
+		return err
+	})
+	if err != nil {
+		return WishLetter{}, err
+	}
+	return paper, nil
+}
+
+// newsByLetter asks again whether the holder may hear them: the letter may be printed days later.
+func (s *Service) newsByLetter(tx casework.Tx, r *row, l WishLine) (News, error) {
+	may, err := s.stillHears(tx, r, l)
+	if err == nil && !may {
+		err = casework.Conflict.Because("this holder may not hear of this any more")
+	}
+	if err != nil {
+		return News{}, err
+	}
+	news, _, err := r.news(tx)
+	if l.IsPartner || l.hasFile() {
+		return News{Claims: news.Claims, Died: news.Died}, err
+	}
+	return News{Initials: news.Initials, AgeBand: news.AgeBand}, err
+}
+
+// stillHears reports whether news may go to the holder of a line now.
+func (s *Service) stillHears(tx casework.Tx, r *row, l WishLine) (bool, error) {
+	c, err := caseHere(tx, r.Case)
+	if c.ID == "" || c.Hidden || c.NeedsGrant() && !r.Secret {
+		return false, err
+	}
+	person, err := standing.Of(tx, c.ID)
+	return err == nil && (!person.Restricted || !l.ByLetter) && s.mayHear(r, occasion{person: person}, l), err
+}
+
+// nameAt is the name under which the person was known at a moment, or else their first.
+func nameAt(tx casework.Tx, c casework.Case, at time.Time) (string, error) {
+	p, err := casework.PersonOf(tx, c)
+	first, _ := casework.First(p.Claims, func(c casework.Claim) bool { return c.Kind == casework.ClaimName })
+	p.Claims = slices.DeleteFunc(p.Claims, func(c casework.Claim) bool { return c.At.After(at) && c != first })
+	return p.Name(), err
+}

@@ -1,0 +1,195 @@
+package wishes
+
+import (
+	"errors"
+	"slices"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// Answers say what follows here from each fact.
+func (s *Service) Answers() room.Answers {
+	return room.Answers{
+		Wish:            room.Follows(s.answerWish),
+		Death:           room.Follows(s.answerDeath),
+		ClosedCase:      room.Follows(s.answerClosedCase),
+		Handover:        room.Nothing[room.Handover]("the file carries what was withdrawn or corrected before it left"),
+		Joined:          room.Nothing[room.Joined]("each holder knows the person by the case that it was given"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("a wish waits for roles"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("the law counts 3x24 hours on the wall clock"),
+	}
+}
+
+func (s *Service) answerWish(tx casework.Tx, w room.Wish) (err error) {
+	cases, sheet := w.Cases, s.cfg.NewID()
+	if w.Kind == room.Restriction || w.Kind == room.Correction { // they are about the person
+		if cases, err = casework.CasesWithSecret(tx, w.Cases[0]); err != nil {
+			return err
+		}
+	}
+	for _, c := range cases {
+		r := s.newRow(w.Kind, c, sheet)
+		switch w.Kind {
+		case room.Erasure:
+			err = errors.Join(err, s.beginErasure(tx, r, c, w.Local))
+		case room.Correction:
+			err = errors.Join(err, s.beginCorrection(tx, r, c, w.Claims))
+		default:
+			r.Consent, r.AllUse = w.Consent.ID, w.Consent.Scope == casework.ForProcessing
+			err = errors.Join(err, s.begin(tx, r, occasion{c: c, consent: w.Consent}))
+		}
+	}
+	return err
+}
+
+func (s *Service) newRow(kind room.WishKind, c casework.Case, sheet string) *row {
+	now, wire := s.now(), s.cfg.NewID()
+	return &row{Wire: wire, Sheet: sheet, First: true, Hidden: c.Hidden, Wish: Wish{
+		ID: digest(wire, string(kind), c.Handle), Kind: kind, Case: c.ID, Number: c.Number, Secret: c.NeedsGrant(),
+		At: now, Due: now.Add(access.SubjectTime), Outcome: Outcome{State: Done, Decided: now},
+	}}
+}
+
+// begin stores nothing of a wish that concerns nobody else, as most do not.
+func (s *Service) begin(tx casework.Tx, r *row, o occasion) error {
+	if isNews(r.Kind) {
+		r.Owner = string(o.c.ID)
+	}
+	if err := s.spreadFromCase(tx, r, o); err != nil || len(r.Lines) == 0 {
+		return err
+	}
+	if r.Owner != "" {
+		if err := tx.Put(table.WishWords, r.Owner, r.ID, o.news); err != nil {
+			return err
+		}
+	}
+	return s.save(tx, r)
+}
+
+// beginCorrection tells only of the claims that count in c: another episode may not know of them.
+func (s *Service) beginCorrection(tx casework.Tx, r *row, c casework.Case, claims []casework.Claim) error {
+	p, err := casework.PersonOf(tx, c)
+	if err != nil {
+		return err
+	}
+	var news News
+	for _, claim := range claims {
+		if p.Value(claim.Kind) == claim.Value {
+			claim.By = ""
+			news.Claims = append(news.Claims, claim)
+		}
+	}
+	if news.Claims == nil {
+		return nil
+	}
+	return s.begin(tx, r, occasion{c: c, news: s.withOutline(news, p)})
+}
+
+// withOutline adds what the claims change for those who know the person only by initials and age.
+func (s *Service) withOutline(n News, p casework.Person) News {
+	for _, claim := range n.Claims {
+		if claim.Kind == casework.ClaimName {
+			n.Initials = p.Initials()
+		} else {
+			n.AgeBand = p.AgeBand(s.cfg.Now())
+		}
+	}
+	return n
+}
+
+// beginErasure is the last moment at which the case can say who holds something. If another balai has
+// asked for this erasure, that wish goes on.
+func (s *Service) beginErasure(tx casework.Tx, fresh *row, c casework.Case, local bool) error {
+	earlier, err := rowsWhere(tx, func(r row) bool { return r.Case == c.ID })
+	asked := false
+	for _, r := range earlier {
+		if r.Secret, r.Hidden = c.NeedsGrant(), c.Hidden; r.Kind == room.Erasure {
+			if asked = true; r.State != Agreed {
+				r.Outcome = Outcome{State: Agreed}
+			}
+			err = errors.Join(err, s.spreadFromCase(tx, &r, occasion{c: c}))
+		}
+		for i, l := range r.Lines {
+			if isNews(r.Kind) && (l.State == Sent || l.State == ToWrite) { // their words go with the case
+				r.Lines[i].State = Withheld
+			}
+		}
+		err = errors.Join(err, s.save(tx, &r))
+	}
+	if err != nil || asked || local {
+		return err
+	}
+	fresh.Outcome = Outcome{State: Agreed}
+	return s.begin(tx, fresh, occasion{c: c})
+}
+
+// staleAfterDays is the age from which a death is no news. A store of an earlier release raises all its deaths once.
+const staleAfterDays = 30
+
+func isOfLife(r row) bool { return r.Kind == room.Died || r.Kind == room.Alive }
+
+func (s *Service) answerDeath(tx casework.Tx, d room.Death) error {
+	c := d.Case
+	if !d.Noted.IsZero() && d.Noted.AddDate(0, 0, staleAfterDays).Before(s.now()) {
+		return nil
+	}
+	kind := room.Died
+	if c.Died == "" {
+		kind = room.Alive
+	}
+	if holders, err := s.holders(tx, c, kind); err != nil || len(holders) == 0 {
+		return err
+	}
+	earlier, err := rowsWhere(tx, func(r row) bool { return r.Case == c.ID && isOfLife(r) && r.State != Dropped })
+	if err != nil || kind == room.Alive && len(earlier) == 0 { // nobody was told of the death
+		return err
+	}
+	o := occasion{c: c, news: News{Died: c.Died}}
+	for _, r := range earlier {
+		switch said, _, err := r.news(tx); {
+		case err != nil:
+			return err
+		case said.Died != c.Died:
+			o.before = append(o.before, r.Lines...)
+		case r.State == Done:
+			return nil
+		default: // another balai has told of it, and here it is true now
+			r.Outcome = Outcome{State: Agreed, By: r.By}
+			return s.save(tx, &r)
+		}
+	}
+	if err := s.dropAll(tx, earlier); err != nil {
+		return err
+	}
+	return s.begin(tx, s.newRow(kind, c, s.cfg.NewID()), o)
+}
+
+// dropAll ends wishes that a later one contradicts, so that nobody hears them again.
+func (s *Service) dropAll(tx casework.Tx, list []row) (err error) {
+	for _, r := range list {
+		r.Outcome, r.Unseen = Outcome{State: Dropped, Decided: s.now()}, false
+		for i, l := range r.Lines {
+			if l.IsOpen() {
+				r.Lines[i].State = Dropped
+			}
+		}
+		err = errors.Join(err, s.save(tx, &r))
+	}
+	return err
+}
+
+// answerClosedCase asks again about an erasure that was refused because the person was in care.
+func (s *Service) answerClosedCase(tx casework.Tx, closed room.ClosedCase) error {
+	if closed.Case.Epoch == 0 { // it never travelled
+		return nil
+	}
+	list, err := rowsWhere(tx, func(r row) bool { return r.Case == closed.Case.ID && r.Kind == room.Erasure })
+	for _, r := range slices.DeleteFunc(list, func(r row) bool { return r.Ground != InCare }) {
+		r.Outcome, r.Due = Outcome{State: Waiting}, s.now().Add(access.SubjectTime)
+		err = errors.Join(err, s.save(tx, &r))
+	}
+	return err
+}

@@ -1,0 +1,152 @@
+package wishes
+
+import (
+	"errors"
+	"slices"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/courier"
+	"serasi/node/room"
+)
+
+// holders returns who has something of a case that a kind of wish can concern; an empty kind: anything.
+func (s *Service) holders(tx casework.Tx, c casework.Case, kind room.WishKind) (all []room.Holding, err error) {
+	var listed []string // posts whose rooms say who holds what
+	for _, share := range s.shares {
+		if listed = append(listed, share.Posts...); kind == "" || slices.Contains(share.Hears, kind) {
+			some, also := share.Given(tx, c)
+			all, err = append(all, some...), errors.Join(err, also)
+		}
+	}
+	noted, also := courier.Holders(tx, c.ID)
+	for _, h := range noted {
+		share, known := s.shareOf(h.Way)
+		hears := kind == "" || slices.Contains(share.Hears, kind) || !known && !isNews(kind)
+		twice := slices.ContainsFunc(all, func(o room.Holding) bool { return o.Holder == h.Holder && o.Thing == h.Thing })
+		if h.Unaware = c.NeedsGrant(); hears && !twice && !slices.Contains(listed, h.Way) {
+			all = append(all, h)
+		}
+	}
+	return all, errors.Join(err, also)
+}
+
+// An occasion is what decides whom a wish concerns.
+type occasion struct {
+	c       casework.Case
+	consent casework.Consent // that was withdrawn; zero if this balai never had it
+	news    News
+	before  []WishLine // of the death that is taken back or corrected
+
+	person standing.Standing
+}
+
+// spreadFromCase gives a line to each holder of the case whom r concerns. It leaves out the balai with the
+// file that another one tells. The caller saves r.
+func (s *Service) spreadFromCase(tx casework.Tx, r *row, o occasion) error {
+	all, err := s.holders(tx, o.c, r.Kind)
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	if o.person, err = standing.Of(tx, o.c.ID); err != nil {
+		return err
+	}
+	all = slices.DeleteFunc(all, func(h room.Holding) bool {
+		return isFile(h.Thing) && slices.Contains(r.Told, h.Holder) || !s.concerns(r, o, h)
+	})
+	return s.spread(tx, r, all, func(l WishLine) bool { return s.mayHear(r, o, l) }, o.news)
+}
+
+// concerns holds to the rule that a holder hears only of what it was given.
+func (s *Service) concerns(r *row, o occasion, h room.Holding) bool {
+	switch r.Kind {
+	case room.Withdrawal:
+		return r.AllUse || s.restsOn(o, h)
+	case room.Correction:
+		changed := o.news.Initials != "" && o.news.Initials != h.Initials || o.news.AgeBand != "" && o.news.AgeBand != h.AgeBand
+		return !h.Idle && (isFile(h.Thing) || h.Partner != "" || changed)
+	case room.Died:
+		return !h.Idle
+	case room.Alive:
+		unaware := func(l WishLine) bool { return l.Holder == h.Holder && (l.State == Withheld || l.State == ToWrite) }
+		return !h.Idle && !slices.ContainsFunc(o.before, unaware)
+	}
+	return true
+}
+
+// restsOn reports whether a holder has a copy of the consent, or got something under it and has no other.
+func (s *Service) restsOn(o occasion, h room.Holding) bool {
+	to := s.recipient(h.Holder, h.Partner)
+	switch {
+	case o.consent.ID == "":
+		return false
+	case isFile(h.Thing):
+		return to.IsNamedIn(o.consent) || o.consent.Balai == h.Holder || h.Until.IsZero() || !o.consent.At.After(h.Until)
+	}
+	return to.IsNamedIn(o.consent) && !o.person.Agreed(to, s.now())
+}
+
+func (s *Service) recipient(holder casework.BalaiCode, partner string) standing.Recipient {
+	if partner != "" {
+		return standing.Partner(s.cfg.Balai, holder, partner, casework.ByConsent)
+	}
+	return standing.Balai(holder, casework.ByConsent)
+}
+
+// mayHear lets news go to a partner only under a consent. For a balai the courier asks.
+func (s *Service) mayHear(r *row, o occasion, l WishLine) bool {
+	return !isNews(r.Kind) || !l.IsPartner || !o.person.Restricted && o.person.Agreed(s.recipient(l.Holder, l.Name), s.now())
+}
+
+// spread adds holdings to the lines of r, and tells each holder that has got one more.
+func (s *Service) spread(tx casework.Tx, r *row, all []room.Holding, mayHear func(WishLine) bool, news News) (err error) {
+	var fresh []casework.BalaiCode
+	aware := map[casework.BalaiCode]bool{}
+	for _, h := range all {
+		if aware[h.Holder] = aware[h.Holder] || !h.Unaware; r.add(h) && !slices.Contains(fresh, h.Holder) {
+			fresh = append(fresh, h.Holder)
+		}
+	}
+	for _, holder := range fresh {
+		l, knows := r.line(holder), aware[holder] || r.Kind == room.Erasure || r.Kind == room.Hide
+		l.Outcome, l.Due, l.OnlyHide = Outcome{State: Sent}, s.now().Add(access.SubjectTime), !knows && !isNews(r.Kind)
+		switch {
+		case !knows && isNews(r.Kind), mayHear != nil && !mayHear(*l):
+			l.State = Withheld
+		case l.IsPartner:
+			l.State, l.ByLetter = ToWrite, true
+		case knows && l.hasFile() && !slices.Contains(r.Told, holder):
+			r.Told = append(r.Told, holder)
+		}
+	}
+	for _, holder := range fresh { // only now is it known who is told
+		if r.line(holder).State == Sent {
+			err = errors.Join(err, s.say(tx, r, holder, news))
+		}
+	}
+	return err
+}
+
+// add reports whether r did not have h.
+func (r *row) add(h room.Holding) bool {
+	g := r.Given[h.Holder]
+	if slices.ContainsFunc(g.Things, func(t room.Thing) bool { return t.Way == h.Way && t.Ref == h.Ref }) {
+		return false
+	}
+	if r.line(h.Holder) == nil {
+		r.Lines = append(r.Lines, WishLine{Holder: h.Holder, IsPartner: h.Partner != "", Name: h.Partner})
+		g.Since = h.Since
+	}
+	if l := r.line(h.Holder); !slices.Contains(l.Ways, h.Way) {
+		l.Ways = append(l.Ways, h.Way)
+	}
+	if g.Things = append(g.Things, h.Thing); h.Paper != "" {
+		g.Papers = append(g.Papers, h.Paper)
+	}
+	if r.Given == nil {
+		r.Given = map[casework.BalaiCode]given{}
+	}
+	r.Given[h.Holder] = g
+	return true
+}

@@ -1,0 +1,206 @@
+package wishes
+
+import (
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/courier"
+	"serasi/node/room"
+)
+
+// save stores r, and answers those who wait for it.
+func (s *Service) save(tx casework.Tx, r *row) error {
+	if r.State == Agreed {
+		tx.After(s.ring)
+	}
+	err := r.put(tx)
+	for _, to := range r.Askers {
+		err = errors.Join(err, s.answer(tx, r, to))
+	}
+	return err
+}
+
+// say sends the word of a line. The caller stores r.
+func (s *Service) say(tx casework.Tx, r *row, holder casework.BalaiCode, news News) error {
+	l, g := r.line(holder), r.Given[holder]
+	g.Said = s.now()
+	r.Given[holder] = g
+	m := courier.Message{To: holder, Kind: kindWord, About: r.ID, Ref: r.ID, Body: s.wordFor(r, *l, news)}
+	if isOfLife(*r) { // a death that still waits for the line gives way to its correction
+		m.About = "life of " + string(r.Case)
+	}
+	var err error
+	if isNews(r.Kind) {
+		err = s.sendNews(tx, r.Case, m)
+	} else {
+		err = s.sendIDs(tx, m)
+	}
+	switch {
+	case errors.Is(err, casework.Invalid): // it is no member any more
+		l.turnToLetter()
+	case standing.ObstacleIn(err) != 0, errors.Is(err, casework.NotFound):
+		l.withhold()
+	default:
+		return err
+	}
+	return nil
+}
+
+func (s *Service) wordFor(r *row, l WishLine, news News) word {
+	w := word{Row: r.ID, Wire: r.Wire, Kind: r.Kind, At: r.At, Things: r.Given[l.Holder].Things, AllUse: r.AllUse}
+	if slices.ContainsFunc(l.Ways, func(way string) bool { return way != room.TheFile }) {
+		w.News.Initials, w.News.AgeBand = news.Initials, news.AgeBand
+	}
+	if l.hasFile() {
+		w.First, w.Told, w.Consent = r.First, append(slices.Clone(r.Told), s.cfg.Balai), r.Consent
+		w.News.Claims, w.News.Died = news.Claims, news.Died
+	}
+	if !l.OnlyHide {
+		return w
+	}
+	w.Wire, w.Kind, w.Consent, w.AllUse = digest(r.Wire, "hide"), room.Hide, "", false // with the wire, the row would tell the kind
+	for _, other := range r.Lines {
+		if l.hasFile() && other.hasFile() && other.OnlyHide {
+			w.Told = append(w.Told, other.Holder)
+		}
+	}
+	return w
+}
+
+// sendNews is for a correction or a death, which a restriction holds back and an erasure takes along.
+func (s *Service) sendNews(tx casework.Tx, id casework.CaseID, m courier.Message) error {
+	release, err := standing.MayLeave(tx, id, standing.Balai(m.To, ""), s.now())
+	if err != nil {
+		return err
+	}
+	m.Owner, m.Replaces, m.Vital = string(id), true, true
+	return s.post.Send(tx, release, m)
+}
+
+// sendIDs is for what only protects or erases, and for the answers.
+func (s *Service) sendIDs(tx casework.Tx, m courier.Message) error {
+	m.Replaces, m.Vital = true, true
+	return s.post.Send(tx, standing.NothingOfAPerson(), m)
+}
+
+func (l *WishLine) turnToLetter() {
+	if l.IsOpen() && !l.ByLetter {
+		l.State, l.ByLetter = ToWrite, true
+	}
+}
+
+func (l *WishLine) withhold() {
+	if l.IsOpen() {
+		l.State = Withheld
+	}
+}
+
+// changeLine stores what change has made of the line of a balai, if there is one.
+func (s *Service) changeLine(tx casework.Tx, id string, balai casework.BalaiCode, change func(*row, *WishLine)) error {
+	r, found, err := load(tx, id)
+	if l := r.line(balai); found && l != nil && !l.IsPartner {
+		change(&r, l)
+		return s.save(tx, &r)
+	}
+	return err
+}
+
+// wordDone leaves a word alone that was delivered or has expired: it is said again until its answer is here.
+func (s *Service) wordDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	switch outcome {
+	case courier.Delivered, courier.Expired:
+		return nil
+	case courier.Stopped:
+		return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *WishLine) { l.withhold() })
+	}
+	return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *WishLine) { l.turnToLetter() })
+}
+
+// answer tells a balai what has become of its word. Of a secret case it names nobody else, and does not say
+// whether the person is here or before a court.
+func (s *Service) answer(tx casework.Tx, r *row, to asker) error {
+	c, err := caseHere(tx, r.Case)
+	if err != nil {
+		return err
+	}
+	a := answer{Row: to.Row, Outcome: r.Outcome, Unknown: to.Unknown}
+	a.Lines = r.allLines(func(l WishLine) bool { return !l.hasFile() || to.First && l.Holder != to.Balai })
+	a.Lines = a.Lines[:min(len(a.Lines), maxLines)]
+	if c.NeedsGrant() || c.ID == "" && r.Secret {
+		a.Outcome = a.veiled()
+		for i, l := range a.Lines {
+			a.Lines[i] = l.unnamed()
+		}
+	}
+	return s.sendAnswer(tx, to.Balai, a)
+}
+
+func (s *Service) sendAnswer(tx casework.Tx, to casework.BalaiCode, a answer) error {
+	if err := s.sendIDs(tx, courier.Message{To: to, Kind: kindAnswer, About: "answer to " + a.Row, Body: a}); !errors.Is(err, casework.Invalid) {
+		return err
+	}
+	return nil // it is no member any more
+}
+
+func (o Outcome) veiled() Outcome {
+	if o.Ground == InCare || o.Ground == InCourt {
+		o.Ground = ByLaw
+	}
+	return o
+}
+
+func (l WishLine) unnamed() WishLine {
+	l.Holder, l.Name, l.Via, l.Outcome = "", "", "", l.veiled()
+	return l
+}
+
+// allLines returns those lines of r that want accepts, each followed by the ones that its holder has told of.
+// A balai with the file may be told by two, and stands once.
+func (r *row) allLines(want func(WishLine) bool) (all []WishLine) {
+	for _, own := range r.Lines {
+		if want(own) {
+			all = append(append(all, own), r.Given[own.Holder].Heard...)
+		}
+	}
+	var once []WishLine
+	for _, l := range all {
+		i := slices.IndexFunc(once, func(o WishLine) bool { return o.Holder == l.Holder && l.Holder != "" && o.hasFile() && l.hasFile() })
+		if i < 0 {
+			once = append(once, l)
+		} else if once[i].State == Withheld {
+			once[i] = l
+		}
+	}
+	return once
+}
+
+// hearAnswer believes a balai about itself, also if it has done less than it said before: it may be restored.
+func (s *Service) hearAnswer(tx casework.Tx, from casework.BalaiCode, a answer) error {
+	if err := a.check(); err != nil {
+		return err
+	}
+	return s.changeLine(tx, a.Row, from, func(r *row, l *WishLine) {
+		if l.State == Withheld || r.State == Dropped {
+			return
+		}
+		g := r.Given[from]
+		g.Heard = a.Lines
+		for i, told := range g.Heard {
+			if told.Via == "" {
+				g.Heard[i].Via = from
+			}
+		}
+		r.Given[from] = g
+		switch {
+		case !a.Unknown:
+			l.Outcome, l.ByLetter = a.Outcome, false
+		case l.ByLetter: // people see to it
+		case isOpen(a.State) || a.State == Refused:
+			l.Outcome = a.Outcome
+		default:
+			l.Outcome, l.ByLetter = Outcome{State: ToWrite}, true
+		}
+	})
+}

@@ -1,0 +1,223 @@
+package wishes
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/room"
+)
+
+// knows reports whether by may know of a wish. The data protection officer answers for all. Of a secret case
+// all others need the grant, and once it is erased it is the head's.
+func knows(by casework.Actor, r row, c casework.Case) bool {
+	switch {
+	case slices.Contains(by.Roles, casework.DPO):
+		return true
+	case c.ID != "":
+		return c.OpensTo(by.Grants)
+	}
+	return !r.Secret || slices.Contains(by.Roles, casework.Head)
+}
+
+// open returns a wish and its case, which is zero if there is none or it was erased.
+func (s *Service) open(tx *casework.Reader, by casework.Actor, act casework.Action, id string) (r row, c casework.Case, err error) {
+	if err := tx.May(act, nil); err != nil {
+		return r, c, err
+	}
+	r, found, err := load(tx, id)
+	if found && r.Case != "" {
+		if c, err = tx.Case(act, r.Case); errors.Is(err, casework.NotFound) {
+			err = nil
+		}
+	}
+	if err == nil && (!found || !knows(by, r, c)) {
+		err = errNoWish
+	}
+	return r, c, err
+}
+
+// shown is the wish of r with the lines that other balai have told of.
+func (r *row) shown(c casework.Case) Wish {
+	w := r.Wish
+	if w.Lines = r.allLines(func(WishLine) bool { return true }); c.ID != "" {
+		w.Secret = c.NeedsGrant()
+	}
+	return w
+}
+
+// visible calls f for those of some rows that by may know of, oldest first.
+func visible(tx *casework.Reader, by casework.Actor, act casework.Action, want func(row) bool, f func(row, casework.Case)) error {
+	all, err := rowsWhere(tx, want)
+	for _, r := range all {
+		var c casework.Case
+		if r.Case != "" && err == nil {
+			c, _, err = tx.Listed(act, r.Case)
+		}
+		if err != nil {
+			return err
+		}
+		if knows(by, r, c) {
+			f(r, c)
+		}
+	}
+	return err
+}
+
+// The views of the list.
+const (
+	ViewOpen    = "open"
+	ViewOverdue = "overdue"
+	ViewEnded   = "ended"
+)
+
+// Views are those of the list, in the order of the work.
+var Views = []string{ViewOpen, ViewOverdue, ViewEnded}
+
+// A Query asks for a page of the wishes.
+type Query struct {
+	View   string // one of Views; "": all
+	Cursor string
+	Limit  int
+}
+
+// A WishList is a page of the wishes: the open ones first, by their deadline, and then the newest.
+type WishList struct {
+	Items  []Wish         `json:"items"`
+	Next   string         `json:"next,omitempty" doc:"Cursor of the next page"`
+	Counts map[string]int `json:"counts" doc:"By view"`
+}
+
+func (s *Service) viewsOf(w Wish) []string {
+	switch due := w.Deadline(); {
+	case !w.IsOpen():
+		return []string{ViewEnded}
+	case !due.IsZero() && due.Before(s.now()):
+		return []string{ViewOpen, ViewOverdue}
+	}
+	return []string{ViewOpen}
+}
+
+// List returns the wishes that were recorded here or told of. It needs the right to oversee the balai.
+func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (WishList, error) {
+	var f casework.Checker
+	f.OneOfOrEmpty("view", q.View, Views...)
+	limit, err := listing.Limit(q.Limit)
+	if err := errors.Join(err, casework.Faulty(f...)); err != nil {
+		return WishList{}, err
+	}
+	var all []Wish
+	counts := map[string]int{}
+	err = s.cfg.Read(ctx, by, casework.Oversee, ofWishes, func(tx *casework.Reader) error {
+		return visible(tx, by, casework.Oversee, func(row) bool { return true }, func(r row, c casework.Case) {
+			w := r.shown(c)
+			views := s.viewsOf(w)
+			for _, view := range views {
+				counts[view]++
+			}
+			if q.View == "" || slices.Contains(views, q.View) {
+				all = append(all, w)
+			}
+		})
+	})
+	if err != nil {
+		return WishList{}, err
+	}
+	page, err := listing.Cut(all, func(w Wish) listing.Key {
+		return listing.By.First(w.IsOpen()).Oldest(w.Deadline()).Newest(w.At).Text(w.ID)
+	}, q.Cursor, limit)
+	return WishList{page.Items, page.Next, counts}, err
+}
+
+// A WishView is a wish with what a person needs to decide it.
+type WishView struct {
+	Wish
+	News    News        `json:"news,omitzero" doc:"Of a correction or a death, for those who keep the privacy of cases"`
+	Things  []WishThing `json:"things,omitempty" doc:"What this balai was given"`
+	HasCase bool        `json:"hasCase,omitempty" doc:"The case is still here"`
+	InCare  bool        `json:"inCare,omitempty" doc:"The person is served here, or on the way"`
+	Erasure string      `json:"erasure,omitempty" doc:"Id of the erasure that was asked for"`
+}
+
+// A WishThing is something that another balai gave to this one.
+type WishThing struct {
+	Way  string `json:"way"`
+	Path string `json:"path,omitempty" doc:"Of its page"`
+}
+
+// Get returns one wish. The error is NotFound or Forbidden.
+func (s *Service) Get(ctx context.Context, by casework.Actor, id string) (v WishView, err error) {
+	err = s.cfg.ReadVia(ctx, by, casework.Oversee, ofWishes, func(tx *casework.Reader) error {
+		r, c, err := s.open(tx, by, casework.Oversee, id)
+		if err != nil {
+			return err
+		}
+		v = WishView{Wish: r.shown(c), HasCase: c.ID != "", InCare: c.ID != "" && c.State != casework.Closed && c.State != casework.HandedOver}
+		for _, t := range r.Things {
+			v.Things = append(v.Things, WishThing{t.Way, t.Path})
+		}
+		if r.Kind == room.Erasure && r.Case != "" {
+			v.Erasure, err = erasureOf(tx, r.Case)
+		}
+		if err != nil || roleOf(by) == "" || r.Owner == "" || r.Case != "" && c.ID == "" {
+			return err
+		}
+		if r.Case == "" {
+			err = tx.Admit(casework.Oversee, r.Owner, nil, errNoWish)
+		}
+		if err == nil {
+			v.News, _, err = r.news(tx)
+		}
+		return err
+	})
+	if err != nil {
+		return WishView{}, err
+	}
+	return v, nil
+}
+
+// A Holder is a balai or a partner that this balai knows to have something of a case.
+type Holder struct {
+	Holder    casework.BalaiCode `json:"holder"`
+	IsPartner bool               `json:"isPartner,omitempty"`
+	Name      string             `json:"name,omitempty" doc:"Of a partner"`
+	Ways      []string           `json:"ways" doc:"file, referral, order, request, request origin, letter or proposal"`
+	Since     time.Time          `json:"since,omitzero"`
+}
+
+// CaseHolders are the holders of a case, and the wishes that were sent to them or came from them.
+type CaseHolders struct {
+	Number  string   `json:"number"`
+	Holders []Holder `json:"holders" doc:"Each other balai knows its own partners, and tells them itself"`
+	Wishes  []Wish   `json:"wishes" doc:"The newest first"`
+}
+
+// Holders returns who holds something of a case. The error is NotFound or Forbidden.
+func (s *Service) Holders(ctx context.Context, by casework.Actor, id casework.CaseID) (out CaseHolders, err error) {
+	err = s.cfg.ForReading().ReadCase(ctx, by, casework.KeepPrivacy, ofHolders, id, func(tx *casework.Reader, c casework.Case) error {
+		if !knows(by, row{}, c) {
+			return casework.NotFound.Because("there is no such case, or it needs a grant that you do not have")
+		}
+		all, err := s.holders(tx, c, "")
+		var r row
+		for _, h := range all {
+			r.add(h)
+		}
+		out = CaseHolders{Number: c.Number, Holders: []Holder{}, Wishes: []Wish{}}
+		for _, l := range r.Lines {
+			out.Holders = append(out.Holders, Holder{l.Holder, l.IsPartner, l.Name, l.Ways, r.Given[l.Holder].Since})
+		}
+		rows, also := rowsWhere(tx, func(r row) bool { return r.Case == id })
+		for _, r := range slices.Backward(rows) {
+			out.Wishes = append(out.Wishes, r.shown(c))
+		}
+		return errors.Join(err, also)
+	})
+	if err != nil {
+		return CaseHolders{}, err
+	}
+	return out, nil
+}

@@ -1,0 +1,237 @@
+package wishes
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// How far a wish is, here or at a holder. The words travel and are stored.
+const (
+	Waiting = "waiting" // for a person to decide
+	Agreed  = "agreed"  // and being carried out; an erasure waits for its second person
+	Done    = "done"
+	Refused = "refused"
+	Nothing = "nothing" // is held any more
+	Dropped = "dropped" // a later wish has taken its place
+
+	// Only of a line.
+	Sent     = "sent"     // the other balai has not answered
+	Withheld = "withheld" // the holder may not hear it: there is no consent, or it does not know the secret
+	ToWrite  = "to write" // no program can tell the holder, so somebody here writes a letter
+	Posted   = "posted"   // the letter has no answer yet
+)
+
+var (
+	ownStates  = []string{Waiting, Agreed, Done, Refused, Nothing, Dropped}
+	lineStates = slices.Concat(ownStates, []string{Sent, Withheld, ToWrite, Posted})
+)
+
+func isOpen(state string) bool {
+	return slices.Contains([]string{Waiting, Agreed, Sent, ToWrite, Posted}, state)
+}
+
+// The grounds on which a holder may refuse (UU 27/2022). They are codes, so that a refusal names nobody.
+const (
+	InCare   = "care"     // the person is still served: art. 20(2) d and e
+	InCourt  = "court"    // a court or the police need it: art. 15(1) b
+	ByLaw    = "law"      // a law obliges the holder to keep it: art. 20(2) c
+	Disputed = "disputed" // the holder's own documents say otherwise: art. 29
+)
+
+// Grounds lists them all.
+var Grounds = []string{InCare, InCourt, ByLaw, Disputed}
+
+// GroundsFor are those on which a kind of wish can be refused.
+func GroundsFor(kind room.WishKind) []string {
+	if changesRecord(kind) && kind != room.Erasure {
+		return []string{Disputed, InCourt}
+	}
+	return []string{InCare, InCourt, ByLaw}
+}
+
+// changesRecord reports whether a kind waits for a person. All others only protect.
+func changesRecord(kind room.WishKind) bool { return kind == room.Erasure || isNews(kind) }
+
+// isNews reports whether a kind tells something about the person.
+func isNews(kind room.WishKind) bool {
+	return kind == room.Correction || kind == room.Died || kind == room.Alive
+}
+
+// letterTerm is how long a holder has to answer a letter, as for a referral.
+const letterTerm = 14 * 24 * time.Hour
+
+// An Outcome is what one holder has done.
+type Outcome struct {
+	State      string        `json:"state" doc:"waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted"`
+	Ground     string        `json:"ground,omitempty" doc:"Of a refusal: care, court, law or disputed"`
+	By         casework.Role `json:"by,omitempty" doc:"Of the person who decided"`
+	Decided    time.Time     `json:"decided,omitzero"`
+	BackupsEnd time.Time     `json:"backupsEnd,omitzero" doc:"Of an erasure: when the last backup that holds the person has aged out"`
+}
+
+// A Wish is one wish or correction about one case, as this balai knows it.
+type Wish struct {
+	ID     string             `json:"id"`
+	Kind   room.WishKind      `json:"kind" doc:"withdrawal, restriction, correction, death, alive, erasure or hide"`
+	Case   casework.CaseID    `json:"case,omitempty" doc:"It may be erased"`
+	Number string             `json:"number,omitempty" doc:"Of the case, or of what another balai gave"`
+	Secret bool               `json:"secret,omitempty"`
+	From   casework.BalaiCode `json:"from,omitempty" doc:"The balai that told of it; absent if it was recorded here"`
+	At     time.Time          `json:"at"`
+	Due    time.Time          `json:"due"`
+	Outcome
+	Unseen bool       `json:"unseen,omitempty" doc:"It has taken effect here by itself, and the head has yet to see that"`
+	Lines  []WishLine `json:"lines,omitempty" doc:"One for each holder"`
+}
+
+// IsOpen reports whether anybody still has to do something about w.
+func (w Wish) IsOpen() bool {
+	return isOpen(w.State) || w.Unseen || slices.ContainsFunc(w.Lines, WishLine.IsOpen)
+}
+
+// Deadline is the earliest by which something is to be done, or zero.
+func (w Wish) Deadline() (first time.Time) {
+	if isOpen(w.State) {
+		first = w.Due
+	}
+	for _, l := range w.Lines {
+		if l.IsOpen() && (first.IsZero() || l.Due.Before(first)) {
+			first = l.Due
+		}
+	}
+	return first
+}
+
+// A WishLine is one holder, and what it has done about a wish.
+type WishLine struct {
+	Holder    casework.BalaiCode `json:"holder,omitempty" doc:"Code of the balai or the partner; absent if it may not be named"`
+	IsPartner bool               `json:"isPartner,omitempty"`
+	Name      string             `json:"name,omitempty" doc:"Of a partner"`
+	Ways      []string           `json:"ways" doc:"What it holds: file, referral, order, request, request origin, letter or proposal"`
+	Via       casework.BalaiCode `json:"via,omitempty" doc:"The other balai that gave it something, and tells it"`
+	Outcome
+	Due      time.Time `json:"due,omitzero"`
+	ByLetter bool      `json:"byLetter,omitempty" doc:"It has no program that can be told"`
+	OnlyHide bool      `json:"onlyHide,omitempty" doc:"It does not know the person's secret, and is asked only to hide what it has"`
+}
+
+// IsOpen reports whether the holder has yet to answer.
+func (l WishLine) IsOpen() bool { return isOpen(l.State) }
+
+func (l WishLine) hasFile() bool { return slices.Contains(l.Ways, room.TheFile) }
+
+// News is a row of WishWords: what a correction or a death says. It goes with the case.
+type News struct {
+	Claims   []casework.Claim `json:"claims,omitempty"`
+	Died     casework.Day     `json:"died,omitempty"`
+	Initials string           `json:"initials,omitempty" doc:"For a holder that was given no name"`
+	AgeBand  string           `json:"ageBand,omitempty"`
+}
+
+// row is a row of Wishes. Its lines are only those that this balai tells.
+type row struct {
+	Wish
+	Wire   string `json:"wire"`            // the same at each holder
+	Sheet  string `json:"sheet,omitempty"` // the same for all cases of a person who spoke here
+	Owner  string `json:"owner,omitempty"` // of its News
+	Hidden bool   `json:"hidden,omitempty"`
+
+	Consent casework.ConsentID `json:"consent,omitempty"`
+	AllUse  bool               `json:"allUse,omitempty"` // that consent was to any processing
+
+	Things []keptThing          `json:"things,omitempty"` // that this balai holds of others
+	Proof  string               `json:"proof,omitempty"`  // that it had the file
+	Askers []asker              `json:"askers,omitempty"`
+	First  bool                 `json:"first,omitempty"` // the person spoke here
+	Told   []casework.BalaiCode `json:"told,omitempty"`  // the balai with the file that somebody tells in full
+
+	Given map[casework.BalaiCode]given `json:"given,omitempty"` // by the holder of a line
+}
+
+type keptThing struct {
+	room.Thing
+	From  casework.BalaiCode `json:"from"`
+	Owner string             `json:"owner"`
+	Path  string             `json:"path,omitempty"`
+}
+
+// An asker is a balai that waits for the answer of this one.
+type asker struct {
+	Balai   casework.BalaiCode `json:"balai"`
+	Row     string             `json:"row"` // its id there
+	First   bool               `json:"first,omitempty"`
+	Unknown bool               `json:"unknown,omitempty"` // it named a way that this program does not know
+}
+
+// given is what lies behind a line.
+type given struct {
+	Things []room.Thing `json:"things"`
+	Since  time.Time    `json:"since"` // when it got the first
+	Papers []string     `json:"papers,omitempty"`
+	Said   time.Time    `json:"said,omitzero"`
+	Heard  []WishLine   `json:"heard,omitempty"` // of those whom it has told in turn
+}
+
+func (r *row) line(holder casework.BalaiCode) *WishLine {
+	if i := slices.IndexFunc(r.Lines, func(l WishLine) bool { return l.Holder == holder }); i >= 0 {
+		return &r.Lines[i]
+	}
+	return nil
+}
+
+func isFile(t room.Thing) bool { return t.Way == room.TheFile }
+
+func digest(parts ...string) string {
+	sum := sha256.Sum256([]byte("wish\x00" + strings.Join(parts, "\x00")))
+	return hex.EncodeToString(sum[:16])
+}
+
+var errNoWish = casework.NotFound.Because("there is no such record")
+
+func load(tx casework.Tx, id string) (r row, found bool, err error) {
+	if casework.IsID(id) {
+		found, err = tx.Get(table.Wishes, casework.NodeOwner, id, &r)
+	}
+	return r, found && err == nil, err
+}
+
+func (r *row) put(tx casework.Tx) error { return tx.Put(table.Wishes, casework.NodeOwner, r.ID, r) }
+
+// rowsWhere returns the oldest first.
+func rowsWhere(tx casework.Tx, want func(row) bool) ([]row, error) {
+	all, err := casework.RowsOf[row](tx, table.Wishes, casework.NodeOwner)
+	all = slices.DeleteFunc(all, func(r row) bool { return !want(r) })
+	slices.SortStableFunc(all, func(a, b row) int { return a.At.Compare(b.At) })
+	return all, err
+}
+
+func (r *row) news(tx casework.Tx) (n News, found bool, err error) {
+	if r.Owner != "" {
+		found, err = tx.Get(table.WishWords, r.Owner, r.ID, &n)
+	}
+	return n, found, err
+}
+
+// caseHere returns the zero Case for one that was erased, and for a wish without one.
+func caseHere(tx casework.Tx, id casework.CaseID) (casework.Case, error) {
+	if id == "" {
+		return casework.Case{}, nil
+	}
+	if reader, ok := tx.(*casework.Reader); ok {
+		c, _, err := reader.Listed(casework.KeepPrivacy, id)
+		return c, err
+	}
+	c, err := casework.CaseOf(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		return casework.Case{}, nil
+	}
+	return c, err
+}

@@ -1,0 +1,79 @@
+// Package wishes tells whoever holds something of a person what that person wants of their data, or what
+// has changed: a withdrawn consent, a restriction, a corrected name or birth, a death, an erasure.
+//
+// # From the wish to the sheet
+//
+//  1. raise.go. The fact comes in the transaction that records it. The rooms say who holds something
+//     (room.Share), and spread.go gives each holder whom it concerns a line.
+//  2. tell.go. A balai gets a word by the courier: ids only, but for a correction or a death. The balai at which
+//     the person spoke tells all that had the file, so it needs none in between. A partner gets a letter.
+//  3. hear.go. The room that keeps the thing checks the sender. What protects is done at once, and the holder
+//     tells those to whom it has given something itself.
+//  4. decide.go and follow.go. What changes or destroys a record waits for a person, and the node carries it out.
+//  5. tell.go. Each step is answered, with the lines of those who were told in turn. view.go makes the sheet.
+//
+// A row of a wish holds codes, days and the names of partners, so it outlives an erasure. Nobody types into it.
+package wishes
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/courier"
+	"serasi/node/letter"
+	"serasi/node/room"
+)
+
+// Config is what a Service needs. All but Sharers and Poll is required.
+type Config struct {
+	room.Base
+	Cases   *caseload.Cases
+	Courier *courier.Courier
+	Sharers []room.Sharer
+	Keepers func() room.Keepers
+	// AskErasure is the first step of the two people who erase.
+	AskErasure func(context.Context, casework.Actor, casework.CaseID, access.NewErasure) (access.Erasure, error)
+	Letterhead func(casework.Tx) (letter.Letterhead, error)
+	Poll       time.Duration // between two looks at what is left to do; 0: 15 s
+}
+
+// A Service holds the use cases of wishes. All methods may be called concurrently.
+type Service struct {
+	cfg    Config
+	post   *courier.Post
+	shares []room.Share
+	wake   chan struct{}
+
+	following sync.Mutex // held by Follow
+	pending   follow.Extracts[row, pending]
+}
+
+// New returns the service, and has the courier bring it the words of other balai.
+func New(cfg Config) (*Service, error) {
+	err := casework.Lacking("wishes", map[string]bool{
+		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Keepers": cfg.Keepers == nil,
+		"AskErasure": cfg.AskErasure == nil, "Letterhead": cfg.Letterhead == nil,
+	})
+	if err != nil {
+		return nil, err
+	}
+	s := &Service{cfg: cfg, wake: make(chan struct{}, 1)}
+	for _, sharer := range cfg.Sharers {
+		s.shares = append(s.shares, sharer.Shares()...)
+	}
+	s.post = cfg.Courier.Join("wishes", openWishes{s})
+	courier.Handle(s.post, kindWord, courier.Handler[word]{Receive: s.hear, Done: s.wordDone})
+	courier.Handle(s.post, kindAnswer, courier.Handler[answer]{Receive: s.hearAnswer})
+	return s, nil
+}
+
+func (s *Service) now() time.Time { return s.cfg.Clock().UTC().Round(0) }
+
+func (s *Service) shareOf(way string) (room.Share, bool) {
+	return casework.First(s.shares, func(sh room.Share) bool { return sh.Way == way })
+}

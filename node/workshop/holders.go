@@ -1,0 +1,40 @@
+package workshop
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// Shares say which workshops have the measures of a person. An order names nobody and needs no consent, and
+// a restriction or a death withdraws it by its own message. So only an erasure is left to tell.
+func (s *Service) Shares() []room.Share {
+	return []room.Share{{Way: wayOrder, Hears: []room.WishKind{room.Erasure}, Given: s.ordersOf, Held: heldOrder}}
+}
+
+const wayOrder = "order"
+
+func orderAt(o care.DeviceOrder) room.Holding {
+	return room.Holding{Thing: room.Thing{Way: wayOrder, Ref: o.ID}, Holder: o.Balai}
+}
+
+// ordersOf has the last order of each device. The courier has noted those before it: see sendOrder.
+func (s *Service) ordersOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
+	all, err := casework.RowsOf[provision](tx, table.Provisions, c.ID)
+	for _, r := range all {
+		if h := orderAt(r.Data.Order); h.Ref != "" && r.Balai == s.cfg.Balai {
+			h.Since = r.Data.DayOf(care.Asked).In(s.cfg.Zone)
+			list = append(list, h)
+		}
+	}
+	return list, err
+}
+
+func heldOrder(tx casework.Tx, from casework.BalaiCode, t room.Thing) (*room.Held, error) {
+	o, found, err := loadOrder(tx, orderID(from, t.Ref))
+	if !found {
+		return nil, err
+	}
+	return &room.Held{Owner: string(o.ID), Path: "/bengkel/" + string(o.ID), Busy: o.Data.IsAwaited(), Keys: []string{string(o.ID)}}, err
+}
