@@ -17,14 +17,16 @@ func withdrawal(s *stage) {
 		Scope: "sharing", Recipient: clinic, Purpose: "pemeriksaan tumbuh kembang", How: "thumbprint", GivenBy: "guardian", Witness: "kader desa",
 	})
 	s.fail(err)
-	s.must(s.writer("SRK", head).ReferOutside(s.ctx, id, client.NewOutside{
+	sent, err := s.writer("SRK", head).ReferOutside(s.ctx, id, client.NewOutside{
 		Partner: clinic, Reason: "Bicaranya terlambat.", Wanted: "Pemeriksaan tumbuh kembang.",
-	}))
+	})
+	s.fail(err)
 	all, err := s.as("SRK", worker).ListConsents(s.ctx, id)
 	s.fail(err)
 	for _, c := range slices.DeleteFunc(all.Items, func(c client.Consent) bool { return c.Scope != photoConsent.Scope && c.ID != toClinic.ID }) {
 		s.must(s.writer("SRK", worker).WithdrawConsent(s.ctx, id, c.ID))
 	}
+	s.must(s.writer("SRK", head).RecallOutside(s.ctx, sent.ID, client.RecallOutsideInput{Text: "Wali menarik persetujuannya."}))
 	s.say("SRK", worker, "nenek menarik izin foto dan izin untuk klinik: MGL tahu dengan sendirinya, klinik menunggu surat (Privasi, Yang diteruskan)",
 		"the grandmother withdraws two consents: MGL hears by itself, and the clinic waits for a letter (Privacy, Passed on)")
 }
