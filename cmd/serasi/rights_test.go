@@ -208,7 +208,7 @@ var asking = map[string]struct {
 var aside = map[string]string{
 	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
-		bench~grow bench~national bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
+		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,

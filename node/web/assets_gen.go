@@ -26,7 +26,7 @@ var partFiles = map[string]string{
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.817a823154b6.css",
 	"person.css":   "/aset/app-person.8215674d9077.css",
-	"pinboard.css": "/aset/app-pinboard.ada6fc38f798.css",
+	"pinboard.css": "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
 	"settings.css": "/aset/app-settings.b99c22abf9df.css",

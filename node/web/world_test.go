@@ -24,6 +24,7 @@ import (
 	"serasi/node/once"
 	"serasi/node/waits"
 	"serasi/node/web"
+	"serasi/node/web/notices"
 	"serasi/node/web/trips"
 )
 
@@ -55,7 +56,7 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Cases:       w.load,
 		Forms:       w.load.Forms(),
 		Care:        w.load.Care(),
-		Sections:    []web.Section{trips.Pages(w.newOutreach())},
+		Sections:    []web.Section{trips.Pages(w.newOutreach()), notices.Pages(w.newTracing())},
 		Workshop:    w.newWorkshop(),
 		Waits:       w.waits,
 		People:      w.people,

@@ -256,7 +256,7 @@ func (v *visit) themFacts(c tracing.Contact) []ui.Fact {
 	facts := []ui.Fact{{Label: v.T("tracing.balai"), Value: web.BalaiWords(c.Balai)}}
 	if c.Them.Phone != "" {
 		dial := "tel:" + strings.NewReplacer(" ", "", "(", "", ")", "").Replace(c.Them.Phone)
-		facts = append(facts, ui.Fact{Label: v.T("tracing.colleague"), Value: c.Them.Name}, ui.Fact{Label: v.T("directory.phone"), Value: c.Them.Phone, Href: dial})
+		facts = append(facts, ui.Fact{Label: v.T("tracing.colleague"), Value: c.Them.Name}, ui.Fact{Label: v.T("tracing.number"), Value: c.Them.Phone, Href: dial})
 	}
 	return facts
 }
