@@ -61,9 +61,16 @@ func (h history) says(c counts) bool {
 	case h.last.Flaw != "":
 		return h.last.Flaw == c.flaw()
 	case h.truth != nil:
-		return maps.Equal(h.truth, c)
+		return maps.Equal(h.truth.withoutZeros(), c.withoutZeros())
 	}
 	return c.flaw() == "" && maps.Equal(h.last.Figures, veil(c, nil, nil))
+}
+
+// withoutZeros is for comparing: a figure becomes 0 when the balai begins to keep its records, and that corrects nothing.
+func (c counts) withoutZeros() counts {
+	c = maps.Clone(c)
+	maps.DeleteFunc(c, func(_ string, n int) bool { return n == 0 })
+	return c
 }
 
 // next returns the statement that would follow. Without counts it takes an entry back.

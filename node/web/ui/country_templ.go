@@ -35,7 +35,7 @@ func (b Blob) radius(all []Blob) int {
 	for _, o := range all {
 		most = max(most, o.Value)
 	}
-	return max(15, int(30*math.Sqrt(float64(b.Value)/float64(most))))
+	return max(19, int(30*math.Sqrt(float64(b.Value)/float64(most))))
 }
 
 func textBox(at image.Point, text string) image.Rectangle {
