@@ -21,8 +21,10 @@ import (
 	"serasi/node/alert"
 	"serasi/node/backup"
 	"serasi/node/caseload"
+	"serasi/node/circular"
 	"serasi/node/counter"
 	"serasi/node/courier"
+	"serasi/node/custody"
 	"serasi/node/directory"
 	"serasi/node/district"
 	"serasi/node/exchange"
@@ -81,6 +83,8 @@ type Node struct {
 	tracing   *tracing.Service
 	once      *once.Book
 	releases  *upgrade.Service
+	custody   *custody.Service
+	circulars *circular.Service
 	alerts    []*alert.Sender
 	keepers   room.Keepers
 
@@ -145,6 +149,8 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openRequests,
 		n.openCounter,
 		n.openWishes,
+		n.openCustody,
+		n.openCirculars,
 		n.gatherKeepers,
 		n.gatherAnswers,
 		n.openAlerts,
@@ -187,6 +193,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.backups.Run(ctx) })
 	all.Go(func() { n.keeping.Run(ctx) })
 	all.Go(func() { n.releases.Run(ctx) })
+	all.Go(func() { n.circulars.Run(ctx) })
 	all.Go(func() { n.monitor.Run(ctx) })
 	all.Go(func() { n.monitor.ProbeDisk(ctx) })
 	all.Go(func() { n.monitor.KeepDays(ctx) })

@@ -216,6 +216,9 @@ func (n *Node) openDirectory() (err error) {
 		Older:   n.member.RunsEarlierRelease,
 		Silent:  func() map[casework.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
 		Tell:    n.member.Tell,
+		TellFreed: func(tx casework.Tx, q directory.HeardInquiry) error {
+			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: folder.BalaiName(q.From)}, q.By)
+		},
 	}
 	if every := f.Config.Tuning.GossipInterval; every > 0 {
 		conf.Poll = 5 * every
@@ -400,7 +403,7 @@ func (n *Node) openMember() error {
 		Directory:    n.directory,
 		Courier:      n.courier,
 		Tracer:       n.tracer,
-		GiveRelease:  n.releases.Give,
+		GiveRelease:  firstOf(n.custody.Give, n.circulars.Give, n.releases.Give),
 		GiveMonths:   n.national.Give,
 		CaseStates:   n.cases.States,
 		Keep:         n.keeping.Answer,
@@ -423,7 +426,7 @@ func (n *Node) gatherKeepers() error {
 // gatherAnswers refuses to start while a room has left a fact unanswered.
 func (n *Node) gatherAnswers() error {
 	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.national, n.exchange,
-		n.directory, n.tracing, n.workshop, n.partners, n.district, n.requests, n.counter, n.once, n.wishes)
+		n.directory, n.tracing, n.workshop, n.partners, n.district, n.requests, n.counter, n.custody, n.circulars, n.once, n.wishes)
 }
 
 func (n *Node) housekeeper() housekeeper {

@@ -144,6 +144,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 		a.handoffVerb(), a.directoryVerb(), a.partnerVerb(), a.letterVerb(), a.dispatchVerb(),
 		a.proposalVerb(), a.deviceVerb(), a.courseVerb(), a.siteVerb(), a.ownVerb(),
 		a.importVerb(), a.reportVerb(), a.nationalVerb(), a.auditVerb(), a.erasureVerb(), a.wishVerb(),
+		a.placeVerb(), a.custodyVerb(),
 	)
 	under("node", a.t("Menjalankan simpul:", "Running a node:"),
 		a.offline(a.initVerb(), true), a.runVerb(), a.configVerb(), a.statusVerb(), a.outboxVerb(),
@@ -153,7 +154,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 	under("federation", a.t("Federasi:", "The federation:"),
 		a.inviteVerb(), a.offline(a.joinVerb(), true), a.approveVerb(), a.memberVerb(), a.leaveVerb(),
 		a.federationVerb(), a.officerVerb(), a.votersVerb(), a.councilVerb(), a.switchVerb(),
-		a.addressVerb(), a.keysVerb(), a.ledgerVerb(),
+		a.addressVerb(), a.keysVerb(), a.ledgerVerb(), a.circularVerb(),
 	)
 	under("disasters", a.t("Gangguan dan pemulihan:", "Disasters and recovery:"),
 		a.doctorVerb(), a.watchVerb(), a.watchingVerb(), a.supportVerb(), a.offline(a.restoreVerb(), true), a.reviewVerb(),

@@ -60,7 +60,7 @@ func (d *demo) found(ctx context.Context) (err error) {
 	if err := d.admitAll(ctx, officers[:2]); err != nil {
 		return err
 	}
-	if err := errors.Join(d.keepEachOther(ctx), d.writeTokens()); err != nil {
+	if err := errors.Join(d.keepEachOther(ctx), d.publishCircular(ctx, officers[:2]), d.writeTokens()); err != nil {
 		return err
 	}
 	return d.playTogether(ctx)

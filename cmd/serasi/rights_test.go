@@ -199,6 +199,14 @@ var asking = map[string]struct {
 
 	"release list": {casework.ReadStatus, ""},
 
+	"circular list": {casework.ReadStatus, ""},
+	"place list":    {casework.ReadCase, "{c}"},
+	"place ask":     {casework.PrepareOffer, "{c} MGL"},
+	"place heard":   {casework.PrepareAnswer, ""},
+	"place answer":  {casework.PrepareAnswer, "{h} no"},
+	"custody show":  {casework.ReadCase, "{c}"},
+	"custody file":  {casework.ReadCase, "{c}"},
+
 	"review show": {casework.ReadStatus, ""},
 	"status":      {casework.ReadStatus, ""}, "doctor": {casework.ReadStatus, ""}, "outbox": {casework.ReadStatus, ""}, "federation": {casework.ReadStatus, ""},
 	"member list": {casework.ReadStatus, ""}, "member show": {casework.ReadStatus, "MGL"}, "ledger head": {casework.ReadStatus, ""}, "ledger log": {casework.ReadStatus, ""},
@@ -208,10 +216,14 @@ var asking = map[string]struct {
 var aside = map[string]string{
 	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
-		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
+		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show custody~verify demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,
+
+	"takes a circular: see the script circular": "circular~file circular~publish circular~sign",
+
+	"see TestAPlaceIsFoundFromTheCommandLine": "place~offer",
 
 	"takes a release: see the script release": "release~sign release~withdraw upgrade",
 

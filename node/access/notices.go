@@ -24,6 +24,8 @@ const (
 	NoticeLetter   = "letter"      // a letter to a partner is signed: it has to be brought there
 	NoticeAsked    = "asked after" // somebody who may not know of a case looked for its person; About: the case they opened
 	NoticeHere     = "here"        // the person of a case is at the counter
+	NoticeCircular = "circular"    // the officers published something for all balai; About: its id, By: its title
+	NoticeFreed    = "place free"  // a balai needs the place no more that somebody held for it; About: its question
 	NoticeReport   = "report"      // the report of a month was signed; About: the month
 	NoticeClosed   = "closed day"  // somebody is expected on a Day that was closed since; About: the page of the appointment
 )

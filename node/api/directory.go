@@ -26,7 +26,7 @@ func (a *API) directoryRoutes() {
 	r.get("/cases/{id}/inquiries", "listInquiries", casework.ReadCase).does("What was asked about a case without a name, and the answers",
 		passID(dir.Inquiries))
 	r.get("/inquiries", "listHeard", casework.PrepareAnswer).does("What other balai ask, those without an answer first", passActor(dir.Heard))
-	r.put("/inquiries/{inquiry}/answer", "answerInquiry", casework.PrepareAnswer).does("Say whether there is a place; it promises nothing",
+	r.put("/inquiries/{inquiry}/answer", "answerInquiry", casework.PrepareAnswer).does("Say whether there is a place; a yes holds it for a time",
 		withBody(func(c call, b answerInquiryInBody) (directory.HeardInquiry, error) {
 			return dir.AnswerInquiry(c, c.by, c.id(), into[directory.PlaceAnswer](b))
 		}))
@@ -77,4 +77,5 @@ type answerInquiryInBody struct {
 	Answer string `json:"answer" doc:"place, waiting list or no"`
 	From   string `json:"from,omitempty" doc:"Day from which there is a place: 2006-01-02"`
 	Text   string `json:"text,omitempty" doc:"Conditions, or advice"`
+	Hours  int    `json:"hours,omitempty" doc:"For how long a yes holds the place: 1 to 336; left out: 48"`
 }

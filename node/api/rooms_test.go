@@ -16,6 +16,8 @@ func (w *world) addedRooms() []addedRoom {
 		{"tracing", func() api.Calls { return api.TracingCalls(w.newTracing()) }, everyTracingCall},
 		{"wishes", func() api.Calls { return api.WishCalls(w.newWishes()) }, everyWishCall},
 		{"releases", func() api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall},
+		{"circulars", func() api.Calls { return api.CircularCalls(w.newCirculars()) }, everyCircularCall},
+		{"custody", func() api.Calls { return api.CustodyCalls(oneCustody{}) }, everyCustodyCall},
 		{"certificate", func() api.Calls { return api.CertificateCalls(w.newCertificates()) }, everyCertificateCall},
 		{"keepers", func() api.Calls { return api.KeeperCalls(&keeping{}) }, everyKeeperCall},
 	}

@@ -79,13 +79,17 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 			return casework.Stale(was, c)
 		}
 		c.Version = version + 1
-		if err := put(tx, table.Settings, casework.NodeOwner, calendarRow, c); err != nil {
-			return err
-		}
-		tx.After(k.cs.waits.Stale)
-		return room.Raise(k.cs.cfg.Facts, tx, room.ChangedCalendar{Was: was, Now: c})
+		return k.cs.putCalendar(tx, was, c)
 	})
 	return zeroOnError(k.withExpected(c), err)
+}
+
+func (cs *Cases) putCalendar(tx casework.Tx, was, now care.Calendar) error {
+	if err := put(tx, table.Settings, casework.NodeOwner, calendarRow, now); err != nil {
+		return err
+	}
+	tx.After(cs.waits.Stale)
+	return room.Raise(cs.cfg.Facts, tx, room.ChangedCalendar{Was: was, Now: now})
 }
 
 // tellOfClosedDays tells those whose task has a time on a day that is closed now, and the lead of its case.

@@ -44,7 +44,7 @@ func codesOf(forms []forms.Form) string {
 	return casework.Joined(slices.Compact(all))
 }
 
-// library is the forms of the program and those of this balai.
+// library is the forms of the program, those that the officers published and those of this balai.
 func library(tx casework.Tx) ([]forms.Form, error) {
 	own, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
 	return append(forms.BuiltIn(), own...), err
@@ -102,7 +102,7 @@ func numberForm(tx casework.Tx, form *forms.Form) error {
 	}
 	last := 0
 	for _, f := range own {
-		if f.Code == form.Code {
+		if f.Code == form.Code && f.IsOwn() {
 			last = max(last, f.Version)
 		}
 	}

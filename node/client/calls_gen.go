@@ -277,6 +277,18 @@ func (c *Client) Custody(ctx context.Context, id string, q CustodyQuery) (Custod
 	return call[Custody](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/custody", Query: values(q)})
 }
 
+// GetCustodyFile calls GET /api/v1/cases/{id}/custody/file.
+// The file that proves the sheet, which serasi custody verify checks without a node.
+func (c *Client) GetCustodyFile(ctx context.Context, id string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/custody/file"})
+}
+
+// GetCustodySheet calls GET /api/v1/cases/{id}/custody/sheet.
+// Which balai was responsible from when to when, with the signatures; it names nobody.
+func (c *Client) GetCustodySheet(ctx context.Context, id string) (CustodySheet, error) {
+	return call[CustodySheet](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/custody/sheet"})
+}
+
 // GetDanger calls GET /api/v1/cases/{id}/danger.
 // The mark of danger on the person, who knows of it, and the safety plan; also for the team and whoever is on duty.
 func (c *Client) GetDanger(ctx context.Context, id string) (DangerView, error) {
@@ -961,6 +973,24 @@ func (c *Client) SwitchAuthority(ctx context.Context) (StaffCertificate, error) 
 	return call[StaffCertificate](ctx, c, Request{Method: "POST", Path: "/api/v1/certificate/switch"})
 }
 
+// ListCirculars calls GET /api/v1/circulars.
+// Forms, laws and holidays that the officers have published or are signing.
+func (c *Client) ListCirculars(ctx context.Context) (Circulars, error) {
+	return call[Circulars](ctx, c, Request{Method: "GET", Path: "/api/v1/circulars"})
+}
+
+// SignCircular calls POST /api/v1/circulars/signatures.
+// Hand in an officer's signature on a circular; it goes to all members.
+func (c *Client) SignCircular(ctx context.Context, in CircularSignature) (Circular, error) {
+	return call[Circular](ctx, c, Request{Method: "POST", Path: "/api/v1/circulars/signatures", Body: in})
+}
+
+// GetCircular calls GET /api/v1/circulars/{circular}.
+// One circular, with its file and what that says.
+func (c *Client) GetCircular(ctx context.Context, circular string) (CircularView, error) {
+	return call[CircularView](ctx, c, Request{Method: "GET", Path: "/api/v1/circulars/" + segment(circular)})
+}
+
 // ListColleagues calls GET /api/v1/colleagues.
 // Who works here.
 func (c *Client) ListColleagues(ctx context.Context) (Page[Colleague], error) {
@@ -1514,7 +1544,7 @@ func (c *Client) ListHeard(ctx context.Context) (Page[HeardInquiry], error) {
 }
 
 // AnswerInquiry calls PUT /api/v1/inquiries/{inquiry}/answer.
-// Say whether there is a place; it promises nothing.
+// Say whether there is a place; a yes holds it for a time.
 func (c *Client) AnswerInquiry(ctx context.Context, inquiry string, in AnswerInquiryInput) (HeardInquiry, error) {
 	return call[HeardInquiry](ctx, c, Request{Method: "PUT", Path: "/api/v1/inquiries/" + segment(inquiry) + "/answer", Body: in})
 }

@@ -206,9 +206,10 @@ type AnswerComplaintInput struct {
 
 // AnswerInquiryInput is the schema AnswerInquiryInBody of the OpenAPI document.
 type AnswerInquiryInput struct {
-	Answer string `json:"answer"`         // place, waiting list or no
-	From   string `json:"from,omitempty"` // Day from which there is a place: 2006-01-02
-	Text   string `json:"text,omitempty"` // Conditions, or advice
+	Answer string `json:"answer"`          // place, waiting list or no
+	From   string `json:"from,omitempty"`  // Day from which there is a place: 2006-01-02
+	Hours  int    `json:"hours,omitempty"` // For how long a yes holds the place: 1 to 336; left out: 48
+	Text   string `json:"text,omitempty"`  // Conditions, or advice
 }
 
 // Applies is the schema Applies of the OpenAPI document.
@@ -292,6 +293,7 @@ type Asked struct {
 	Balai   string       `json:"balai"`
 	Arrived time.Time    `json:"arrived,omitzero"` // When its node had the question; left out: on the way
 	Answer  *PlaceAnswer `json:"answer,omitempty"`
+	End     string       `json:"end,omitempty"` // Once the search is over: it got the offer; it is being told, or was told, that its place is free; or it runs an earlier release, and somebody must telephone
 }
 
 // AskedAnswers is the schema AskedAnswers of the OpenAPI document.
@@ -825,6 +827,60 @@ type Circle struct {
 	Hidden bool     `json:"hidden,omitempty"` // Your part in the team does not include the family
 }
 
+// Circular is the schema Circular of the OpenAPI document.
+type Circular struct {
+	ID         string    `json:"id"`
+	Kind       string    `json:"kind"`    // form, laws or holidays; a later release may know more
+	Name       string    `json:"name"`    // The code of the form, the year of the holidays, or laws
+	Version    int       `json:"version"` // Counts up for each kind and name
+	Made       time.Time `json:"made"`
+	Title      string    `json:"title"`
+	Checksum   string    `json:"checksum"` // SHA-256 of the file
+	Text       string    `json:"text"`     // What officers sign
+	State      string    `json:"state"`
+	Signatures int       `json:"signatures"` // Of today's officers. If they are too few, a balai that lacks it does not get it
+	Needed     int       `json:"needed"`
+	Arrived    time.Time `json:"arrived,omitzero"` // When it was published at this node
+	Clash      bool      `json:"clash,omitempty"`  // Another text was published as the same version, so balai may differ: publish the next
+}
+
+// CircularSignature is the schema CircularSignature of the OpenAPI document.
+type CircularSignature struct {
+	Approval OfficerApproval `json:"approval"`
+	File     []byte          `json:"file,omitempty"` // At most 256 KiB. It may be left out if this node has it
+	Text     string          `json:"text"`
+}
+
+// CircularView is the schema CircularView of the OpenAPI document.
+type CircularView struct {
+	ID         string       `json:"id"`
+	Kind       string       `json:"kind"`    // form, laws or holidays; a later release may know more
+	Name       string       `json:"name"`    // The code of the form, the year of the holidays, or laws
+	Version    int          `json:"version"` // Counts up for each kind and name
+	Made       time.Time    `json:"made"`
+	Title      string       `json:"title"`
+	Checksum   string       `json:"checksum"` // SHA-256 of the file
+	Text       string       `json:"text"`     // What officers sign
+	State      string       `json:"state"`
+	Signatures int          `json:"signatures"` // Of today's officers. If they are too few, a balai that lacks it does not get it
+	Needed     int          `json:"needed"`
+	Arrived    time.Time    `json:"arrived,omitzero"` // When it was published at this node
+	Clash      bool         `json:"clash,omitempty"`  // Another text was published as the same version, so balai may differ: publish the next
+	Form       *Form        `json:"form,omitempty"`
+	Laws       []Law        `json:"laws,omitempty"`
+	Holidays   []Holiday    `json:"holidays,omitempty"`
+	Changes    []FormChange `json:"changes,omitempty"` // Of a form: against the version before, or the program's
+	InUse      string       `json:"inUse,omitempty"`   // Of a form: the version that new sheets begin with here today
+	File       []byte       `json:"file"`
+}
+
+// Circulars is the schema Circulars of the OpenAPI document.
+type Circulars struct {
+	Council Council    `json:"council"`          // Whose signatures count
+	Items   []Circular `json:"items"`            // The newest first
+	Differ  []string   `json:"differ,omitempty"` // Members that do not say that they have the same in force: away, or of an earlier release
+}
+
 // CivilPaper is the schema CivilPaper of the OpenAPI document.
 type CivilPaper struct {
 	Kind   string `json:"kind"`
@@ -1226,9 +1282,51 @@ type Custody struct {
 	Missing bool      `json:"missing,omitempty"` // Ours by the ledger, but the content is not here
 }
 
+// CustodyPeriod is the schema CustodyPeriod of the OpenAPI document.
+type CustodyPeriod struct {
+	Balai      string             `json:"balai"`
+	How        string             `json:"how"` // opened: from is the issuer's own word; first: the balai had the case before from, its first offer
+	From       time.Time          `json:"from"`
+	Until      time.Time          `json:"until,omitzero"`       // Left out of the last
+	Signatures []CustodySignature `json:"signatures,omitempty"` // By which the case came to this balai
+}
+
 // CustodyQuery is the query of [Client.Custody].
 type CustodyQuery struct {
 	Consistency string `url:"consistency"`
+}
+
+// CustodySheet is the schema CustodySheet of the OpenAPI document.
+type CustodySheet struct {
+	Federation string           `json:"federation"` // The fingerprint of the federation
+	Number     string           `json:"number"`     // Of the case, at the balai that issued this
+	Handle     string           `json:"handle"`     // The case in the ledger
+	Code       string           `json:"code"`       // Sheet and file have the same code if they tell the same story
+	Issuer     string           `json:"issuer"`
+	Until      time.Time        `json:"until"`               // It says nothing of what happened later
+	Event      uint64           `json:"event"`               // The last event of the issuer's ledger
+	EventHash  string           `json:"eventHash"`           // With the event, what serasi ledger verify --checkpoint takes
+	Periods    []CustodyPeriod  `json:"periods"`             // The oldest first
+	Failed     int              `json:"failed,omitempty"`    // Offers that moved nothing
+	OfferedTo  string           `json:"offeredTo,omitempty"` // An offer to this balai was open at the end
+	Closed     time.Time        `json:"closed,omitzero"`     // When the issuer ended the case, by its own word
+	Witnesses  []CustodyWitness `json:"witnesses,omitempty"` // Of a file: other balai whose ledgers have exactly these events
+}
+
+// CustodySignature is the schema CustodySignature of the OpenAPI document.
+type CustodySignature struct {
+	Event     uint64    `json:"event"`
+	Time      time.Time `json:"time"`
+	Act       string    `json:"act"`
+	Balai     string    `json:"balai,omitempty"` // Left out if the key is an officer's
+	Key       string    `json:"key"`             // Its fingerprint
+	Signature string    `json:"signature"`       // Ed25519, in hex
+}
+
+// CustodyWitness is the schema CustodyWitness of the OpenAPI document.
+type CustodyWitness struct {
+	Balai string    `json:"balai"`
+	Until time.Time `json:"until"`
 }
 
 // DangerLowered is the schema DangerLowered of the OpenAPI document.
@@ -2190,7 +2288,9 @@ type HeardInquiry struct {
 	At       time.Time    `json:"at"`
 	Answer   *PlaceAnswer `json:"answer,omitempty"`
 	By       string       `json:"by,omitempty"`
-	Told     time.Time    `json:"told,omitzero"` // When the other balai's node had the answer
+	Told     time.Time    `json:"told,omitzero"`     // When the other balai's node had the answer
+	Over     time.Time    `json:"over,omitzero"`     // When the other balai said that its search is over
+	Handoff  string       `json:"handoff,omitempty"` // Its offer, if that comes here. Otherwise the place is free again
 }
 
 // HeldCase is the schema HeldCase of the OpenAPI document.
@@ -2647,6 +2747,17 @@ type LateHandoffs struct {
 	Why   string    `json:"why"` // Not at its destination after an hour; not answered in two working days; past the deadline of its stage
 	Count int       `json:"count"`
 	Since time.Time `json:"since"` // When the oldest was offered or, if overdue, was due; to the hour
+}
+
+// Law is the schema Law of the OpenAPI document.
+type Law struct {
+	Code       string   `json:"code"` // As it is cited: Permensos 7/2021
+	Title      string   `json:"title"`
+	Use        []string `json:"use,omitempty"`        // What it is the ground of: atensi, referral, data, category, partner, register, secrecy, archive, staff
+	From       string   `json:"from"`                 // First day it is in force, or the year where the day is not sure
+	Until      string   `json:"until,omitempty"`      // Last day
+	ReplacedBy string   `json:"replacedBy,omitempty"` // Code of the one that followed
+	Certainty  string   `json:"certainty"`            // official, practice or assumed
 }
 
 // LeaveFederationInput is the schema LeaveFederationInBody of the OpenAPI document.
@@ -4163,10 +4274,12 @@ type PersonMet struct {
 
 // PlaceAnswer is the schema PlaceAnswer of the OpenAPI document.
 type PlaceAnswer struct {
-	Answer string    `json:"answer"`         // place, waiting list or no
-	From   string    `json:"from,omitempty"` // Day from which there is a place, as far as is known
-	Text   string    `json:"text,omitempty"` // Conditions, or advice
-	At     time.Time `json:"at,omitzero"`
+	Answer    string    `json:"answer"`         // place, waiting list or no
+	From      string    `json:"from,omitempty"` // Day from which there is a place, as far as is known
+	Text      string    `json:"text,omitempty"` // Conditions, or advice
+	At        time.Time `json:"at,omitzero"`
+	Hours     int       `json:"hours,omitempty"`    // For how long a yes holds the place
+	HeldUntil time.Time `json:"heldUntil,omitzero"` // Left out by nodes of earlier releases, which hold nothing
 }
 
 // Places is the schema Places of the OpenAPI document.

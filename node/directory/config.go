@@ -37,7 +37,7 @@ type Files interface {
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Older, Silent and Poll is required.
+// Config is what a Directory needs. All but Older, Silent, TellFreed and Poll is required.
 type Config struct {
 	room.Base
 	Files Files
@@ -52,7 +52,9 @@ type Config struct {
 	// Tell gives another balai's node a question or an answer, over a connection
 	// that only the two can read. An error means: try again.
 	Tell func(ctx context.Context, to casework.BalaiCode, text []byte) error
-	Poll time.Duration // how often gossip is looked through; 0: 15 s
+	// TellFreed tells whoever answered a question that the place is not needed any more.
+	TellFreed func(tx casework.Tx, q HeardInquiry) error
+	Poll      time.Duration // how often gossip is looked through; 0: 15 s
 }
 
 // Check returns all that is wrong with c.

@@ -25,11 +25,12 @@ const (
 	maxHeard = 200
 )
 
-// A message is what travels: a question, or the answer to one.
+// A message is what travels: a question, the answer to one, or the end of the search.
 type message struct {
 	ID       string       `json:"id"`
 	Question *Question    `json:"question,omitempty"`
 	Answer   *PlaceAnswer `json:"answer,omitempty"`
+	End      *ending      `json:"end,omitempty"`
 }
 
 // An outgoing is a message on its way.
@@ -37,6 +38,7 @@ type outgoing struct {
 	to      casework.BalaiCode
 	release standing.Release
 	message
+	unknown bool // the other node does not know this kind of message
 }
 
 // ring wakes deliverLoop.
@@ -67,6 +69,9 @@ func (d *Directory) deliverLoop(ctx context.Context) {
 
 // Deliver tries once to bring everybody what waits for them.
 func (d *Directory) Deliver(ctx context.Context) error {
+	if err := d.endSearches(ctx); err != nil {
+		d.cfg.Log.Warn("the end of a search for a place could not be noted", "err", err)
+	}
 	letters, err := d.undelivered(ctx)
 	if err != nil {
 		return err
@@ -83,7 +88,7 @@ func (d *Directory) Deliver(ctx context.Context) error {
 		try, stop := context.WithTimeout(ctx, tellTime)
 		err = d.cfg.Tell(try, l.to, text)
 		stop()
-		if err != nil {
+		if l.unknown = l.End != nil && errors.Is(err, casework.Invalid); err != nil && !l.unknown {
 			away[l.to] = true
 			d.cfg.Log.Debug("a balai does not hear a question now", "balai", l.to, "err", err)
 			continue
@@ -102,10 +107,11 @@ func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error)
 		err := tx.Each(table.InquiryIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 			var q openInquiry
 			err := decode(&q)
+			out = append(out, d.endings(id, q)...)
 			for _, to := range q.Waits {
 				switch release, refused := standing.MayLeave(tx, q.Case, standing.Balai(to, ""), d.now()); {
 				case refused == nil:
-					out = append(out, outgoing{to, release, message{ID: id, Question: &q.Question}})
+					out = append(out, outgoing{to: to, release: release, message: message{ID: id, Question: &q.Question}})
 				case standing.ObstacleIn(refused) == 0 && !errors.Is(refused, casework.NotFound):
 					return false, refused
 				}
@@ -121,7 +127,7 @@ func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error)
 			case q.At.Add(keepHeard).Before(d.now()):
 				old = append(old, q.ID)
 			case q.Answer != nil && q.Told.IsZero():
-				out = append(out, outgoing{q.From, standing.NothingOfAPerson(), message{ID: q.ID, Answer: q.Answer}})
+				out = append(out, outgoing{to: q.From, release: standing.NothingOfAPerson(), message: message{ID: q.ID, Answer: q.Answer}})
 			}
 		}
 		return err
@@ -142,6 +148,9 @@ func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error)
 // markDelivered notes that a message has arrived.
 func (d *Directory) markDelivered(ctx context.Context, l outgoing) error {
 	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if l.End != nil {
+			return d.markEnded(tx, l)
+		}
 		if l.Answer != nil {
 			var q HeardInquiry
 			found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, l.ID, &q)
@@ -190,7 +199,11 @@ func (d *Directory) updateAsked(tx casework.Tx, id string, balai casework.BalaiC
 // The error is Invalid, or TooMany if that balai has too many questions here.
 func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []byte) error {
 	var m message
-	if len(text) > maxTold || json.Unmarshal(text, &m) != nil || !casework.IsID(m.ID) || (m.Question == nil) == (m.Answer == nil) {
+	whole := len(text) <= maxTold && json.Unmarshal(text, &m) == nil && casework.IsID(m.ID)
+	if whole && m.End != nil && (m.End.Handoff == "" || casework.IsID(string(m.End.Handoff))) {
+		return d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.hearEnding(tx, from, m.ID, *m.End) })
+	}
+	if !whole || (m.Question == nil) == (m.Answer == nil) {
 		return casework.Invalid.Because("this is neither a question nor an answer")
 	}
 	if m.Answer != nil {
@@ -199,7 +212,7 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 		}
 		return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 			return d.updateAsked(tx, m.ID, from, func(a *Asked, row *openInquiry) {
-				if a.Answer == nil || !a.Answer.At.Equal(m.Answer.At) { // it may come twice
+				if row.Over.IsZero() && (a.Answer == nil || !a.Answer.At.Equal(m.Answer.At)) { // it may come twice
 					row.Unread = append(row.Unread, from)
 				}
 				a.Answer = m.Answer
@@ -219,7 +232,7 @@ func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []by
 			if q.ID == m.ID { // it came before
 				return nil
 			}
-			if q.From == from && q.Answer == nil {
+			if q.From == from && q.Waits() {
 				open++
 			}
 		}

@@ -27,7 +27,8 @@ var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
 
 // street is the gossip between the balai of a test: what one says all hear.
 type street struct {
-	mu      sync.Mutex // guards all below
+	earlier casework.BalaiCode // runs an earlier release
+	mu      sync.Mutex         // guards all below
 	entries map[casework.BalaiCode]directory.Entry
 	houses  map[casework.BalaiCode]*directory.Directory // who can be reached
 	texts   [][]byte                                    // what was told

@@ -23,6 +23,11 @@ type openInquiry struct {
 	Waits    []casework.BalaiCode `json:"waits,omitempty"` // whose nodes do not have the question yet
 	Question Question             `json:"question"`
 	Unread   []casework.BalaiCode `json:"unread,omitempty"` // who answered since By last looked
+
+	Over    time.Time            `json:"over,omitzero"` // when the search ended
+	Chosen  casework.BalaiCode   `json:"chosen,omitempty"`
+	Handoff casework.HandoffID   `json:"handoff,omitempty"`
+	Tells   []casework.BalaiCode `json:"tells,omitempty"` // who has not heard of the end yet
 }
 
 // AskAround asks several balai whether they have a place for somebody, without
@@ -121,7 +126,7 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInq
 		return err
 	})
 	slices.SortStableFunc(list, func(a, b HeardInquiry) int {
-		return cmp.Or(compareBool(a.Answer != nil, b.Answer != nil), b.At.Compare(a.At))
+		return cmp.Or(compareBool(!a.Waits(), !b.Waits()), b.At.Compare(a.At))
 	})
 	return list, err
 }
@@ -144,7 +149,11 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 		case !found:
 			return casework.NotFound.Because("there is no such question")
 		}
-		a.At = d.now()
+		hours := cmp.Or(a.Hours, UsualHold)
+		a.At, a.Hours, a.HeldUntil = d.now(), 0, time.Time{}
+		if a.Answer == HasPlace && q.Over.IsZero() {
+			a.Hours, a.HeldUntil = hours, a.At.Add(time.Duration(hours)*time.Hour)
+		}
 		q.Answer, q.By, q.Told = &a, by.User, time.Time{}
 		return tx.Put(table.HeardInquiries, casework.NodeOwner, id, q)
 	})

@@ -1,6 +1,7 @@
 package directory_test
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"strings"
@@ -21,6 +22,9 @@ func (s *street) tell(ctx context.Context, from, to casework.BalaiCode, text []b
 	s.mu.Unlock()
 	if d == nil {
 		return errors.New("cannot be reached")
+	}
+	if to == s.earlier { // it passes over the field that it does not know
+		text = bytes.Replace(text, []byte(`"end"`), []byte(`"unknown"`), 1)
 	}
 	return d.Hear(ctx, from, text)
 }

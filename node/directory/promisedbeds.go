@@ -33,7 +33,8 @@ func promiseOf(h referral.Stored) *bedPromise {
 	return &bedPromise{handoff: h.ID, held: h.Held, caseID: h.Case, offered: h.Created, arrived: h.Ended}
 }
 
-// awaitedResidents returns those who were promised a bed and have none yet, always in the same order.
+// awaitedResidents returns those who were promised a bed and have none yet, and those for whom
+// a yes holds one, always in the same order.
 func (d *Directory) awaitedResidents(tx casework.Tx) (people []referral.Summary, err error) {
 	oldest := d.now().Add(-bedHeldFor)
 	promises, err := d.promises.Select(tx, table.Handoffs, promiseOf, func(p *bedPromise) bool {
@@ -51,7 +52,8 @@ func (d *Directory) awaitedResidents(tx casework.Tx) (people []referral.Summary,
 			return nil, err
 		}
 	}
-	return people, err
+	held, heldErr := d.heldPlaces(tx)
+	return append(people, held...), cmp.Or(err, heldErr)
 }
 
 type awaitedReader func(casework.Tx) ([]referral.Summary, error)

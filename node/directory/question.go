@@ -70,13 +70,16 @@ const (
 // InquiryAnswers are all of them.
 var InquiryAnswers = []string{HasPlace, Waitlist, HasNoRoom}
 
-// A PlaceAnswer is what a balai answers to a Question. It promises nothing: the
-// kepala balai decides about a handoff.
+// A PlaceAnswer is what a balai answers to a Question. A yes holds a place, and the
+// kepala balai still decides about the handoff.
 type PlaceAnswer struct {
 	Answer string       `json:"answer" doc:"place, waiting list or no"`
 	From   casework.Day `json:"from,omitempty" doc:"Day from which there is a place, as far as is known"`
 	Text   string       `json:"text,omitempty" doc:"Conditions, or advice"`
 	At     time.Time    `json:"at,omitzero"`
+
+	Hours     int       `json:"hours,omitempty" doc:"For how long a yes holds the place"`
+	HeldUntil time.Time `json:"heldUntil,omitzero" doc:"Left out by nodes of earlier releases, which hold nothing"`
 }
 
 // Check returns what is wrong with a.
@@ -86,6 +89,9 @@ func (a PlaceAnswer) Check() []casework.Fault {
 	f.Day("from", a.From)
 	if a.Answer == HasPlace && a.From == "" {
 		f.Addf("from", "is missing")
+	}
+	if a.Hours < 0 || a.Hours > longestHold {
+		f.Addf("hours", "must be 1 to %d", longestHold)
 	}
 	f.Prose("text", a.Text, referral.MaxLetter, false)
 	return f
@@ -106,7 +112,16 @@ type Asked struct {
 	Balai   casework.BalaiCode `json:"balai"`
 	Arrived time.Time          `json:"arrived,omitzero" doc:"When its node had the question; left out: on the way"`
 	Answer  *PlaceAnswer       `json:"answer,omitempty"`
+	End     string             `json:"end,omitempty" enum:"chosen,freeing,freed,untold" doc:"Once the search is over: it got the offer; it is being told, or was told, that its place is free; or it runs an earlier release, and somebody must telephone"`
 }
+
+// How the search ended for a balai that was asked. The words are stored.
+const (
+	Chosen  = "chosen"
+	Freeing = "freeing"
+	Freed   = "freed"
+	Untold  = "untold"
+)
 
 // A HeardInquiry is a Question of another balai.
 type HeardInquiry struct {
@@ -117,7 +132,12 @@ type HeardInquiry struct {
 	Answer   *PlaceAnswer       `json:"answer,omitempty"`
 	By       casework.UserID    `json:"by,omitempty"`
 	Told     time.Time          `json:"told,omitzero" doc:"When the other balai's node had the answer"`
+	Over     time.Time          `json:"over,omitzero" doc:"When the other balai said that its search is over"`
+	Handoff  casework.HandoffID `json:"handoff,omitempty" doc:"Its offer, if that comes here. Otherwise the place is free again"`
 }
+
+// Waits reports whether the other balai still waits for an answer.
+func (q HeardInquiry) Waits() bool { return q.Answer == nil && q.Over.IsZero() }
 
 // checkAsked returns what is wrong with a list of balai to ask.
 func checkAsked(self casework.BalaiCode, to []casework.BalaiCode) []casework.Fault {

@@ -32,6 +32,7 @@ var unseen = map[string]string{
 	"/anggota/{balai}/berkas": "a download",
 	"/konsensus/waktu/berkas": "a download",
 
+	"/tanggung-jawab/{id}/berkas":        "a download",
 	"/formulir/{code}/{version}":         "a download",
 	"/mitra/{mitra}/berkas/{scan}":       "a download",
 	"/impor/templat":                     "a download",

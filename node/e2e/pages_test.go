@@ -25,6 +25,7 @@ func everyRow() []pageRow {
 		nationalPages,
 		tracingPages,
 		wishPages,
+		custodyPages, circularPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
 	)

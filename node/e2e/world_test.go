@@ -49,6 +49,7 @@ func buildWorld(t testing.TB) *world {
 	w.ids["frozen"], w.ids["handoff"] = string(away.ID), string(h.ID)
 	w.goOnTrip()
 	w.trace()
+	w.publish()
 	w.endanger()
 	w.serve("Fitri Contoh")
 	w.nurseServed(nurse)

@@ -190,9 +190,12 @@ func (r *reading) questions(ctx context.Context) (all []Item, err error) {
 func ofQuestion(q directory.HeardInquiry) Item {
 	it := Item{Type: "question", ID: q.ID, Door: Balai, State: Waiting, Sex: q.Question.Sex}
 	it.Errand = waits.Errand{Balai: q.From, Age: q.Question.AgeBand, NeedsBed: q.Question.Residential, Path: "/pertanyaan/" + q.ID, Since: q.At}
-	if q.Answer != nil {
+	switch {
+	case q.Answer != nil:
 		it.State, it.Status, it.Closed = Ended, q.Answer.Answer, q.Answer.At
-	} else {
+	case !q.Waits():
+		it.State, it.Status, it.Closed = Ended, "over", q.Over
+	default:
 		it.Kind, it.Urgency = waits.ToAnswerAround, urgent(q.Question.Urgency)
 	}
 	return it

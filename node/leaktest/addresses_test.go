@@ -97,7 +97,7 @@ func (a *atlas) clone() *atlas {
 	return &atlas{w: a.w, addresses: slices.Clone(a.addresses), known: maps.Clone(a.known)}
 }
 
-var ofACase = patternsOf("/kasus/*, /dampingan/*, /bahaya/*")
+var ofACase = patternsOf("/kasus/*, /dampingan/*, /bahaya/*, /tanggung-jawab/*")
 
 // addCase adds all that takes the id of a case and no other.
 func (a *atlas) addCase(id string, pages []string) {

@@ -10,13 +10,13 @@ import (
 // A Law is a rule that the work rests on. Rules follow one another, so a letter
 // names those of its own day.
 type Law struct {
-	Code       string // as it is cited: Permensos 7/2021
-	Title      string
-	Use        []string // what it is the ground of: atensi, referral, data, category, partner, register, secrecy, archive, staff
-	From       string   // first day it is in force, or the year where the day is not sure
-	Until      string   // last day, or ""
-	ReplacedBy string   // Code of the one that followed, or ""
-	Certainty  string   // official, practice or assumed
+	Code       string   `json:"code" doc:"As it is cited: Permensos 7/2021"`
+	Title      string   `json:"title"`
+	Use        []string `json:"use,omitempty" doc:"What it is the ground of: atensi, referral, data, category, partner, register, secrecy, archive, staff"`
+	From       string   `json:"from" doc:"First day it is in force, or the year where the day is not sure"`
+	Until      string   `json:"until,omitempty" doc:"Last day"`
+	ReplacedBy string   `json:"replacedBy,omitempty" doc:"Code of the one that followed"`
+	Certainty  string   `json:"certainty" doc:"official, practice or assumed"`
 }
 
 // In reports whether l is in force on a day, 2006-01-02.

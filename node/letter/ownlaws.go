@@ -1,7 +1,6 @@
 package letter
 
 import (
-	"slices"
 	"strings"
 
 	"serasi/node/casework"
@@ -33,7 +32,7 @@ func (l OwnLaw) Check() []casework.Fault {
 	return f
 }
 
-// Laws returns the built-in rules and those of this balai. Anybody may read them.
+// Laws returns the built-in rules, the published ones and those of this balai. Anybody may read them.
 func (svc *Service) Laws() (all []Law, err error) {
 	err = svc.cfg.Plain(func(tx casework.Tx) error {
 		all, err = lawsOfBalai(tx)
@@ -44,14 +43,16 @@ func (svc *Service) Laws() (all []Law, err error) {
 
 func lawsOfBalai(tx casework.Tx) ([]Law, error) {
 	var own OwnLists
-	_, err := tx.Get(table.Settings, casework.NodeOwner, OwnListsRow, &own)
-	all := Laws()
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, OwnListsRow, &own); err != nil {
+		return nil, err
+	}
+	all, err := nationalLaws(tx)
 	for _, o := range own.Laws {
 		law := Law{Code: o.Code, Title: o.Title, From: string(o.From), Until: string(o.Until), ReplacedBy: o.ReplacedBy}
 		if o.Cited {
 			law.Use = []string{"referral"}
 		}
-		all = append(slices.DeleteFunc(all, func(l Law) bool { return strings.EqualFold(l.Code, o.Code) }), law)
+		all = withLaw(all, law)
 	}
 	return all, err
 }

@@ -14,7 +14,7 @@ const healthTopic = "health"
 
 // topics are those under which every node keeps a signed statement of each member. A name here
 // is all that a new kind of statement needs: gossip spreads it, and it outlives a restart.
-var topics = []string{federation.WayTopic, healthTopic, releasesTopic, keepingTopic, monthsTopic, tracingTopic}
+var topics = []string{federation.WayTopic, healthTopic, releasesTopic, circularsTopic, keepingTopic, monthsTopic, tracingTopic}
 
 // statementsRow is the row of Settings with the statements of one topic.
 func statementsRow(topic string) string { return "statements " + topic }

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -42,7 +43,11 @@ func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
 	}
 	var out []measure
 	for _, s := range sheets {
-		form, known := forms.BuiltInByRef(s.Form)
+		form, err := forms.OfCase(tx, id, s.Form)
+		if err != nil && !errors.Is(err, casework.NotFound) {
+			return nil, err
+		}
+		known := err == nil && !form.IsOwn() // a balai's own score need not mean the same
 		a, answered := forms.Latest(answers, s.ID)[functioningSection]
 		if !known || !answered {
 			continue

@@ -20,7 +20,6 @@ const (
 	signedMost       = 3
 	gatheringEach    = 2
 	withdrawalsEach  = 4
-	listBytes        = 512 << 10
 	approvalsAnEntry = 32
 )
 

@@ -1,8 +1,6 @@
 package upgrade
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/spread"
 )
 
 // What officers sign a manifest for.
@@ -88,7 +87,4 @@ func (m Manifest) For(platform string) (Build, bool) {
 }
 
 // Checksum is the SHA-256 of b, as sha256sum writes it.
-func Checksum(b []byte) string {
-	sum := sha256.Sum256(b)
-	return hex.EncodeToString(sum[:])
-}
+func Checksum(b []byte) string { return spread.Checksum(b) }

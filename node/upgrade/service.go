@@ -66,7 +66,7 @@ type Service struct {
 func New(c Config) *Service {
 	c.Every = cmp.Or(max(c.Every, 0), 10*time.Second)
 	s := &Service{cfg: c, shelf: shelfOf(c.Dir), bell: make(chan struct{}, 1), served: map[casework.BalaiCode]time.Time{}}
-	s.trip = trip{read: map[string]bool{}, shunned: map[casework.BalaiCode]bool{}}
+	s.trip = trip{shunned: map[casework.BalaiCode]bool{}}
 	text, err := os.ReadFile(s.shelf.path(listFile))
 	if err == nil {
 		err = json.Unmarshal(text, &s.list)

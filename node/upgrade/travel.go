@@ -1,7 +1,6 @@
 package upgrade
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -14,7 +13,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/council"
+	"serasi/node/spread"
 )
 
 // A package travels in pieces, each of them a packet with a name of its own. The numbers are on the wire.
@@ -25,10 +24,9 @@ const (
 )
 
 const (
-	pieceRest     = 2 * time.Second // at least, so that no line gives more than 64 KiB a second to one member
-	piecePatience = 2 * time.Minute // a line of 32 kbit/s needs a quarter of it
-	servedAtOnce  = 2               // the others wait until those can give it too
-	servedFor     = time.Minute     // so long a member keeps its place after a piece
+	pieceRest    = 2 * time.Second // at least, so that no line gives more than 64 KiB a second to one member
+	servedAtOnce = 2               // the others wait until those can give it too
+	servedFor    = time.Minute     // so long a member keeps its place after a piece
 )
 
 // A stock is what a member states: short enough for gossip to pass on. Nothing is stated before
@@ -70,8 +68,7 @@ func (s *Service) stocks() (map[casework.BalaiCode]stock, []casework.BalaiCode) 
 
 // A trip is what Run remembers between two looks.
 type trip struct {
-	council council.Council             // under which the lists were read
-	read    map[string]bool             // checksums of lists that add nothing any more
+	lists   spread.Lists
 	source  casework.BalaiCode          // gave the last piece
 	gave    []casework.BalaiCode        // all who gave a piece of the package that is under way
 	shunned map[casework.BalaiCode]bool // gave pieces of a package that was wrong
@@ -121,18 +118,8 @@ func (s *Service) look(ctx context.Context) (bool, error) {
 	if err := s.state(own, stocks[s.cfg.Self]); err != nil {
 		return false, err
 	}
-	// What was dropped may count now, and what is no longer stated need not be remembered.
-	if officers.K != s.trip.council.K || !slices.Equal(officers.Officers, s.trip.council.Officers) || len(s.trip.read) > 1000 {
-		s.trip.council = officers
-		clear(s.trip.read)
-	}
-	s.trip.read[own.List] = true
-	for _, code := range heard {
-		if theirs, stated := stocks[code]; stated && !s.trip.read[theirs.List] {
-			err = s.readList(ctx, code, theirs.List)
-			break // one at a time: most of the others have the same
-		}
-	}
+	s.trip.lists.Judged(officers, own.List)
+	err = s.trip.lists.ReadOne(ctx, s.cfg.Members, heard, func(code casework.BalaiCode) string { return stocks[code].List }, s.takeList)
 	b, built := current.For(s.cfg.Platform)
 	if !built || own.holds(b) || !current.Made.After(s.cfg.Made) {
 		return false, err
@@ -152,35 +139,14 @@ func (s *Service) state(now, before stock) error {
 	return s.cfg.Members.StateReleases(body)
 }
 
-// fetch returns a packet from offset on, also what came of it before an error.
-func (s *Service) fetch(ctx context.Context, from casework.BalaiCode, name string, offset, most int64) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, piecePatience)
-	defer cancel()
-	var got bytes.Buffer
-	_, err := s.cfg.Members.FetchPacket(ctx, from, name, offset, &got, func(size int64, _ [32]byte) error {
-		if size > most {
-			return fmt.Errorf("%s offers %d bytes where %d are the most", from, size, most)
-		}
-		return nil
-	})
-	return got.Bytes(), err
-}
-
-func (s *Service) readList(ctx context.Context, from casework.BalaiCode, checksum string) error {
-	text, err := s.fetch(ctx, from, checksum, 0, listBytes)
-	if err != nil || Checksum(text) != checksum {
-		return nil // it is away, or has a newer list and will say so; another may have this one
-	}
+func (s *Service) takeList(_ casework.BalaiCode, text []byte) error {
 	var theirs list
-	if json.Unmarshal(text, &theirs) == nil {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		if err := s.take(theirs...); err != nil {
-			return err
-		}
+	if json.Unmarshal(text, &theirs) != nil {
+		return nil
 	}
-	s.trip.read[checksum] = true
-	return nil
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.take(theirs...)
 }
 
 // fetchPiece asks one of the holders for the rest of the piece at which the package ends here.
@@ -200,7 +166,7 @@ func (s *Service) fetchPiece(ctx context.Context, b Build, holders []casework.Ba
 		return false, errNoRoom
 	}
 	from, start := t.source, have-have%pieceBytes
-	data, err := s.fetch(ctx, from, fmt.Sprintf("%s%08x", b.Package[:markDigits], have/pieceBytes), have-start, min(pieceBytes, b.Bytes-start))
+	data, err := spread.Fetch(ctx, s.cfg.Members, from, fmt.Sprintf("%s%08x", b.Package[:markDigits], have/pieceBytes), have-start, min(pieceBytes, b.Bytes-start))
 	if err != nil || have+int64(len(data)) != min(start+pieceBytes, b.Bytes) {
 		t.source = "" // busy, away or slow
 	}

@@ -84,7 +84,7 @@ func ofOutside(o referral.Outside, c *casework.Case, zone *time.Location, staff 
 
 // ofHeard returns for whom the question of another balai waits.
 func ofHeard(q directory.HeardInquiry) []Wait {
-	if q.Answer != nil {
+	if !q.Waits() {
 		return nil
 	}
 	return []Wait{{

@@ -240,6 +240,10 @@ func (v *visit) noticePath(n access.Notice) string {
 		return "/privasi/insiden/" + n.About
 	case n.Kind == access.NoticeClosed:
 		return n.About
+	case n.Kind == access.NoticeFreed:
+		return "/pertanyaan/" + n.About
+	case n.Kind == access.NoticeCircular:
+		return "/edaran/" + n.About
 	case n.Kind == access.NoticeReport:
 		return "/laporan/" + n.About
 	case n.Kind == access.NoticeLetter:

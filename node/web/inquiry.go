@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/report"
@@ -14,6 +16,7 @@ import (
 func (s *Site) inquiryRoutes() {
 	s.page("GET /kasus/{id}/tanya", (*visit).askAroundPage, "listInquiries advice", casework.ReadCase)
 	s.page("POST /kasus/{id}/tanya", (*visit).askAround, "askAround", casework.PrepareOffer)
+	s.page("POST /kasus/{id}/tanya/rujuk", (*visit).offerToYes, "advice offerTransfer prepare", casework.PrepareOffer)
 	s.page("GET /pertanyaan/{tanya}", (*visit).heardOnePage, "listHeard", casework.PrepareAnswer)
 	s.page("POST /pertanyaan/{tanya}", (*visit).answerHeard, "answerInquiry", casework.PrepareAnswer)
 }
@@ -35,7 +38,11 @@ func (v *visit) showAround(f *ui.Form) error {
 			options = append(options, ui.Option{Value: string(c.Code), Label: c.Name})
 		}
 	}
-	return v.show(ui.PageProps{Title: v.t("around.title"), Form: f}, aroundBody(v, f, options, asked))
+	letter, err := v.quickLetter(asked, advice)
+	if err != nil {
+		return err
+	}
+	return v.show(ui.PageProps{Title: v.t("around.title"), Form: f}, templ.Join(oneClickNote(v, letter), aroundBody(v, f, options, asked)))
 }
 
 func (v *visit) askAround() error {
@@ -58,12 +65,13 @@ func (v *visit) showHeard(f *ui.Form) error {
 	if q.Answer != nil && !f.Bad() {
 		ui.Fill(f, *q.Answer)
 	}
-	return v.show(ui.PageProps{Title: v.t("around.one", "balai", balaiWords(q.From)), Form: f}, heardOneBody(v, f, q))
+	fillHours(f, q.Answer)
+	return v.show(ui.PageProps{Title: v.t("around.one", "balai", balaiWords(q.From)), Form: f}, templ.Join(holdState(v, q), heardOneBody(v, f, q)))
 }
 
 func (v *visit) answerHeard() error {
 	f := v.plain()
-	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), ui.Read[directory.PlaceAnswer](f))
+	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), v.placeAnswerOf(f))
 	if err != nil {
 		return v.showFaults(f, err, v.showHeard)
 	}

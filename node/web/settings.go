@@ -48,6 +48,7 @@ func settingLines() []settingLine {
 		{"activities", "course.title", "/kursus", access.RunCourses, (*visit).coursesState},
 		{"activities", "trip.title", "/penjangkauan", access.Outreach, (*visit).outreachState},
 		{"data", "form.nav", "/formulir", casework.SetUp, (*visit).formsState},
+		{"data", "circular.title", "/edaran", casework.SetUp, stateInSection("/edaran")},
 		{"data", "import.nav", "/impor", casework.PrepareImport, (*visit).importsState},
 		{"data", "privacy.nav", "/privasi", casework.Oversee, (*visit).privacyState},
 		{"data", "keepers.title", keepersPath, access.ChooseKeepers, (*visit).keepersState},
@@ -221,7 +222,7 @@ func (v *visit) outreachState() (ui.Setting, error) {
 
 func (v *visit) formsState() (ui.Setting, error) {
 	all, err := v.cfg.Forms.Library(v.ctx, v.by)
-	own := countOf(all, func(f forms.Form) bool { return f.Balai != "" })
+	own := countOf(all, forms.Form.IsOwn)
 	return ui.Setting{State: v.t("settings.forms", "national", len(all)-own, "own", own)}, err
 }
 

@@ -13,6 +13,9 @@ import (
 // HolidayKinds are the days on which nobody works beside the weekend.
 var HolidayKinds = []string{national, jointLeave, "libur balai"}
 
+// DecreedKinds are those of them that the ministers decree for the whole country.
+var DecreedKinds = []string{national, jointLeave}
+
 const national, jointLeave = "libur nasional", "cuti bersama"
 
 // maxHolidays is how many a calendar may hold: more than fifty years of them.

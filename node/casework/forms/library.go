@@ -135,18 +135,30 @@ func OfCase(tx casework.Tx, id casework.CaseID, ref Ref) (Form, error) {
 	return f, casework.NotFound.Because("form %s is not known here", string(ref))
 }
 
-// Current returns the form of all that is filled in on the day of at under a
-// code: the newest of a balai's own, else the newest that came with the program.
+// National stands in place of a balai in a form that the officers published for all. It has the shape of a
+// balai's code, so earlier releases take such a form with a case as they take any other balai's.
+const National casework.BalaiCode = "NASIONAL"
+
+// IsOwn reports whether f is the version of one balai.
+func (f Form) IsOwn() bool { return f.Balai != "" && f.Balai != National }
+
+// Current returns the form of all that is filled in on the day of at under a code: the newest of a balai's
+// own, unless the newest that the officers published begins later; else the newest that came with the program.
 func Current(all []Form, code string, at time.Time) (Form, bool) {
-	var best Form
-	for _, f := range all {
-		if f.Code != code || !f.InForce(at) {
-			continue
+	newest := func(whose func(Form) bool) (best Form) {
+		for _, f := range all {
+			if f.Code == code && f.InForce(at) && whose(f) && (best.Code == "" || f.Version > best.Version) {
+				best = f
+			}
 		}
-		own, bestOwn := f.Balai != "", best.Balai != ""
-		if best.Code == "" || own && !bestOwn || own == bestOwn && f.Version > best.Version {
-			best = f
-		}
+		return best
+	}
+	best := newest(Form.IsOwn)
+	if national := newest(func(f Form) bool { return f.Balai == National }); national.From > best.From {
+		best = national
+	}
+	if best.Code == "" {
+		best = newest(func(f Form) bool { return f.Balai == "" })
 	}
 	return best, best.Code != ""
 }

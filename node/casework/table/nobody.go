@@ -31,7 +31,9 @@ var (
 	Houses           = ofNobody("houses", "care.House")
 	Beds             = ofNobody("beds", "caseload.BedUse")          // a bed that is taken
 	BedNights        = ofNobody("bed nights", "caseload.bedNights") // bed/stay
-	Forms            = ofNobody("forms", "forms.Form")              // Ref of a form of this balai
+	Forms            = ofNobody("forms", "forms.Form")              // Ref of a form of this balai, or of one that the officers published
+	Circulars        = ofNobody("circulars", "circular.entry")
+	CircularFiles    = ofNobody("circular files", "[]byte") // checksum
 	Proposals        = ofNobody("proposals", "programme.Batch")
 	Imports          = ofNobody("imports", "exchange.Upload")
 	Trips            = ofNobody("trips", "outreach.tripRow")

@@ -51,7 +51,7 @@ var tasksOfPages = map[string]string{
 	"/kasus/{id}/persetujuan": "persetujuan",
 	"/kasus/{id}/bahaya":      "bahaya",
 	"/kasus/{id}/kejadian":    "bahaya",
-	"/kasus/{id}/tanya":       "merujuk",
+	"/kasus/{id}/tanya":       "mencari-tempat",
 	"/kasus/{id}/rujuk":       "merujuk",
 	"/kasus/{id}/rujuk/mitra": "merujuk-ke-mitra",
 	"/kasus/{id}/terminasi":   "mengakhiri",
@@ -70,6 +70,8 @@ var tasksOfPages = map[string]string{
 	"/hunian":                 "asrama",
 	"/izin":                   "kasus-rahasia",
 	"/rahasia":                "kasus-rahasia",
+
+	"/tanggung-jawab/{id}": "bukti-tanggung-jawab",
 
 	"/direktori":              "merujuk",
 	"/rujukan":                "merujuk",
@@ -106,6 +108,7 @@ var tasksOfPages = map[string]string{
 	"/surat/pengaturan":      "menyiapkan-balai",
 	"/formulir":              "menyiapkan-balai",
 	"/layanan":               "menyiapkan-balai",
+	"/edaran":                "edaran",
 	"/kalender":              "hari-libur",
 	"/permintaan/pengaturan": "mengatur-loket",
 	"/mitra":                 "akun",

@@ -1,0 +1,192 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/circular"
+	"serasi/node/client"
+	"serasi/node/council"
+	"serasi/node/upgrade"
+)
+
+func (a *app) circularVerb() *cobra.Command {
+	return a.group("circular", a.t("Edaran: formulir, dasar hukum dan hari libur untuk semua balai", "Circulars: forms, laws and holidays for all balai"),
+		a.signedInVerb("list", a.t("Yang berlaku, dan yang menunggu tanda tangan", "What is in force, and what waits for signatures"), a.listCirculars),
+		a.signedInVerb("file ID", a.t("Cetak berkas sebuah edaran", "Print the file of a circular"), func(ctx context.Context, c *client.Client, args []string) error {
+			_, x, err := a.circularNamed(ctx, c, args[0])
+			if err == nil {
+				_, err = a.stdout.Write(x.File)
+			}
+			return err
+		}),
+		a.circularPublish(), a.circularSign())
+}
+
+func (a *app) listCirculars(ctx context.Context, c *client.Client, _ []string) error {
+	all, err := c.ListCirculars(ctx)
+	if err != nil {
+		return err
+	}
+	err = a.showCirculars(all, all.Items...)
+	if len(all.Items) == 0 {
+		a.tell("%s", a.t("Petugas federasi belum menerbitkan edaran.", "The officers have published no circular yet."))
+	}
+	if len(all.Differ) > 0 {
+		a.tell(a.t("Belum memakai edaran yang sama: %s", "Not on the same circulars yet: %s"), codesOf(all.Differ))
+	}
+	return err
+}
+
+func (a *app) showCirculars(whole any, list ...client.Circular) error {
+	states := map[string]string{
+		circular.Gathering:  a.t("menunggu tanda tangan", "gathering"),
+		circular.Published:  a.t("terbit", "published"),
+		circular.Replaced:   a.t("diganti", "replaced"),
+		circular.Unreadable: a.t("perlu program lebih baru", "needs a later program"),
+	}
+	var rows [][]string
+	for _, x := range list {
+		rows = append(rows, []string{prefix(x.ID, 8), x.Kind, x.Name, number(x.Version), states[x.State], fmt.Sprintf("%d / %d", x.Signatures, x.Needed), x.Title})
+	}
+	err := a.show(whole, a.columns("ID|JENIS|NAMA|VERSI|KEADAAN|TANDA TANGAN|JUDUL", "ID|KIND|NAME|VERSION|STATE|SIGNATURES|TITLE"), rows)
+	for _, x := range list {
+		switch {
+		case x.Clash && x.State == circular.Published:
+			a.tell(a.paint(amber, a.t("%.8s: dua teks terbit sebagai versi yang sama; terbitkan versi berikutnya", "%.8s: two texts were published as one version; publish the next")), x.ID)
+		case x.Signatures < x.Needed && x.State != circular.Replaced:
+			a.tell(a.t("Perlu %d tanda tangan lagi agar sampai ke semua balai. Petugas, di simpul mana pun: serasi circular sign %.8s",
+				"%d more signatures are needed for it to reach all balai. Officers, at any node: serasi circular sign %.8s"), x.Needed-x.Signatures, x.ID)
+		}
+	}
+	return err
+}
+
+// circularNamed finds a circular by the beginning of its id.
+func (a *app) circularNamed(ctx context.Context, c *client.Client, id string) (all client.Circulars, x client.CircularView, err error) {
+	if all, err = c.ListCirculars(ctx); err != nil {
+		return all, x, err
+	}
+	named := slices.DeleteFunc(slices.Clone(all.Items), func(x client.Circular) bool { return !strings.HasPrefix(x.ID, id) })
+	if len(named) != 1 {
+		return all, x, &failure{
+			code:  exitUsage,
+			words: fmt.Sprintf(a.t("%d edaran di simpul ini berawalan %q", "%d circulars at this node begin with %q"), len(named), id),
+			hint:  a.t("Lihat: ", "See: ") + a.command("circular", "list"),
+		}
+	}
+	x, err = c.GetCircular(ctx, named[0].ID)
+	return all, x, err
+}
+
+func (a *app) circularPublish() *cobra.Command {
+	var v vote
+	var title string
+	short := a.t("Tanda tangani berkas sebagai edaran; KIND: form, laws atau holidays", "Sign a file as a circular; KIND is form, laws or holidays")
+	cmd := a.signedInVerb("publish KIND FILE", short, func(ctx context.Context, c *client.Client, args []string) error {
+		file, err := readAtMost(args[1], circular.MaxFile+1)
+		if err != nil {
+			return usage("FILE", "%s", reason(err))
+		}
+		if err := a.need(&title, "title", a.t("Judul edaran", "Title of the circular")); err != nil {
+			return err
+		}
+		a.nameField("kind", "KIND")
+		t, err := circular.Compose(args[0], title, file, time.Now())
+		if err != nil {
+			return err
+		}
+		all, err := c.ListCirculars(ctx)
+		if err != nil {
+			return err
+		}
+		return a.signCircular(ctx, c, council.Council(all.Council), nextText(t, all.Items), file, v)
+	})
+	cmd.Flags().StringVar(&title, "title", "", a.t("judul yang dibaca kepala balai", "the title that heads read"))
+	a.officerFlags(cmd, &v)
+	return cmd
+}
+
+// nextText makes t the next version of its subject. If a colleague has proposed the same file, it is that text.
+func nextText(t circular.Text, known []client.Circular) string {
+	for _, x := range known {
+		switch {
+		case x.Kind != t.Kind || x.Name != t.Name:
+		case x.State != circular.Gathering:
+			t.Version = max(t.Version, x.Version+1)
+		case x.Checksum == t.Checksum:
+			return x.Text
+		}
+	}
+	return t.String()
+}
+
+func (a *app) circularSign() *cobra.Command {
+	var v vote
+	short := a.t("Tanda tangani edaran yang diajukan petugas lain", "Sign a circular that another officer has proposed")
+	cmd := a.signedInVerb("sign ID", short, func(ctx context.Context, c *client.Client, args []string) error {
+		all, x, err := a.circularNamed(ctx, c, args[0])
+		if err != nil {
+			return err
+		}
+		if t, _ := circular.ParseText(x.Text); !strings.HasPrefix(t.ID(), args[0]) {
+			return a.notAsSaid()
+		}
+		return a.signCircular(ctx, c, council.Council(all.Council), x.Text, x.File, v)
+	})
+	a.officerFlags(cmd, &v)
+	return cmd
+}
+
+func (a *app) notAsSaid() error {
+	return failed(a.t("yang akan ditandatangani tidak sama dengan yang dikatakan simpul ini: jangan percayai simpul ini",
+		"what is to be signed is not what this node says it is: do not trust this node"))
+}
+
+// signCircular shows the officer what is signed, read from the file itself, and hands the signature in.
+func (a *app) signCircular(ctx context.Context, c *client.Client, officers council.Council, text string, file []byte, v vote) error {
+	t, err := circular.ParseText(text)
+	if err != nil || t.Checksum != upgrade.Checksum(file) {
+		return a.notAsSaid()
+	}
+	content, err := circular.Read(t.Kind, file)
+	if err != nil {
+		return err
+	}
+	a.tell("%s", text)
+	a.tellContent(content)
+	if err := a.confirm(t.Name, a.t("Setiap balai akan memakainya begitu cukup petugas menandatangani.", "Every balai puts it into use once enough officers have signed.")); err != nil {
+		return err
+	}
+	key, err := a.signingKey(v)
+	if err != nil {
+		return err
+	}
+	a.nameField("body.approval", "--officer")
+	approval := client.OfficerApproval(key.SignText(officers.Text(circular.Purpose, text)))
+	x, err := c.SignCircular(ctx, client.CircularSignature{Text: text, Approval: approval, File: file})
+	if err != nil {
+		return err
+	}
+	return a.showCirculars(x, x)
+}
+
+func (a *app) tellContent(c circular.Content) {
+	for _, h := range c.Holidays {
+		a.tell("  %s  %s, %s", h.Day, plainText(h.Name), h.Kind)
+	}
+	for _, l := range c.Laws {
+		a.tell("  %s  %s (%s – %s; %s)", plainText(l.Code), plainText(l.Title), l.From, l.Until, strings.Join(l.Use, " "))
+	}
+	if c.Form != nil {
+		a.tell(a.t("  %s, mulai %s", "  %s, from %s"), plainText(a.t(c.Form.Title.ID, c.Form.Title.EN)), c.Form.From)
+		for _, s := range c.Form.Sections {
+			a.tell(a.t("  %s: %d pertanyaan", "  %s: %d questions"), plainText(a.t(s.Title.ID, s.Title.EN)), len(s.Fields))
+		}
+	}
+}

@@ -1,0 +1,33 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"serasi/node"
+	"serasi/node/circular"
+	"serasi/node/client"
+	"serasi/node/council"
+)
+
+// demoLaws is invented, and no letter cites it.
+const demoLaws = `code,title,use,valid_from,valid_until,replaced_by,certainty
+Contoh 1/2026,Pedoman arsip kasus (rekaan untuk demo),archive,2026,,,assumed
+`
+
+// publishCircular has each officer sign a list of laws, at the first balai.
+func (d *demo) publishCircular(ctx context.Context, officers []node.OfficerKey) error {
+	first := d.state.Nodes[0].Code
+	c := d.as(first, admin)
+	all, err := c.ListCirculars(ctx)
+	if err != nil {
+		return err
+	}
+	text, err := circular.Compose(circular.Laws, "Pedoman baru tentang arsip kasus", []byte(demoLaws), time.Now())
+	for i := 0; i < len(officers) && err == nil; i++ {
+		approval := officers[i].SignText(council.Council(all.Council).Text(circular.Purpose, text.String()))
+		_, err = c.SignCircular(ctx, client.CircularSignature{Text: text.String(), Approval: client.OfficerApproval(approval), File: []byte(demoLaws)})
+	}
+	d.scene(first, admin, "%s", d.t("dua petugas federasi menerbitkan edaran; semua kepala balai diberi tahu", "two officers publish a circular; every head is told"))
+	return err
+}

@@ -1,0 +1,154 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/client"
+)
+
+func (a *app) placeVerb() *cobra.Command {
+	return a.group("place", a.t("Cari tempat di beberapa balai, tanpa menyebut nama", "Look for a place at several balai, without a name"),
+		a.signedInVerb("ask CASE BALAI...", a.t("Tanyakan apakah ada tempat", "Ask whether they have a place"), func(ctx context.Context, c *client.Client, args []string) error {
+			id, err := a.caseID(ctx, c, args[0])
+			if err != nil {
+				return err
+			}
+			q, err := c.AskAround(ctx, id, client.AskAroundInput{To: args[1:]})
+			if err != nil {
+				return err
+			}
+			return a.showAsked(q, q)
+		}),
+		&cobra.Command{
+			Use: "list CASE", Args: cobra.ExactArgs(1), Short: a.t("Jawaban mereka, dan sampai kapan tempatnya ditahan", "Their answers, and until when each holds the place"),
+			RunE: a.onCase(func(ctx context.Context, c *client.Client, id string) error {
+				all, err := c.ListInquiries(ctx, id)
+				if err != nil {
+					return err
+				}
+				return a.showAsked(all, all.Items...)
+			}),
+		},
+		a.placeOffer(),
+		a.signedInVerb("heard", a.t("Pertanyaan balai lain", "What other balai ask"), func(ctx context.Context, c *client.Client, _ []string) error {
+			all, err := c.ListHeard(ctx)
+			if err != nil {
+				return err
+			}
+			return a.showHeard(all, all.Items...)
+		}),
+		a.placeAnswer())
+}
+
+func (a *app) showAsked(whole any, list ...client.Inquiry) error {
+	ends := map[string]string{
+		"chosen":  a.t("dirujuk ke sana", "offered there"),
+		"freeing": a.t("sedang dikabari", "being told"),
+		"freed":   a.t("sudah dikabari", "told that the place is free"),
+		"untold":  a.t("programnya lama: kabari lewat telepon", "older program: tell them by telephone"),
+	}
+	var rows [][]string
+	for _, q := range list {
+		for _, x := range q.Asked {
+			said := cmp.Or(x.Answer, &client.PlaceAnswer{})
+			rows = append(rows, []string{when(q.At), x.Balai, said.Answer, said.From, when(said.HeldUntil), ends[x.End], said.Text})
+		}
+	}
+	return a.show(whole, a.columns("DITANYA|BALAI|JAWABAN|MULAI|DITAHAN SAMPAI|AKHIRNYA|SYARAT", "ASKED|BALAI|ANSWER|FROM|HELD UNTIL|END|CONDITIONS"), rows)
+}
+
+func (a *app) showHeard(whole any, list ...client.HeardInquiry) error {
+	var rows [][]string
+	for _, q := range list {
+		said := cmp.Or(q.Answer, &client.PlaceAnswer{})
+		end := yesNo(q.Handoff != "", a.t("dirujuk ke sini", "offered here"), yesNo(q.Over.IsZero(), "", a.t("tidak diperlukan lagi", "no longer needed")))
+		rows = append(rows, []string{q.ID, q.From, q.Question.Sex, q.Question.AgeBand, q.Question.Urgency, said.Answer, when(said.HeldUntil), end})
+	}
+	return a.show(whole, a.columns("ID|DARI|L/P|UMUR|MENDESAK|JAWABAN|DITAHAN SAMPAI|AKHIRNYA", "ID|FROM|SEX|AGE|URGENCY|ANSWER|HELD UNTIL|END"), rows)
+}
+
+func (a *app) placeAnswer() *cobra.Command {
+	var in client.AnswerInquiryInput
+	short := a.t("Jawab: place, \"waiting list\" atau no. Jawaban place menahan satu tempat", "Answer place, \"waiting list\" or no; place holds one")
+	cmd := a.signedInVerb("answer ID ANSWER", short, func(ctx context.Context, c *client.Client, args []string) error {
+		if in.Answer = args[1]; in.Answer == "place" {
+			in.From = dayOrToday(in.From)
+		}
+		a.nameField("body.answer", "ANSWER")
+		q, err := c.AnswerInquiry(ctx, args[0], in)
+		if err != nil {
+			return err
+		}
+		return a.showHeard(q, q)
+	})
+	f := cmd.Flags()
+	f.StringVar(&in.From, "from", "", a.t("ada tempat mulai tanggal ini (kosong: hari ini)", "the day from which there is a place (none: today)"))
+	f.IntVar(&in.Hours, "hours", 0, a.t("berapa jam tempatnya ditahan (kosong: 48)", "for how many hours it is held (none: 48)"))
+	f.StringVar(&in.Text, "text", "", a.t("syarat atau saran, tanpa nama", "conditions or advice, without names"))
+	return cmd
+}
+
+func (a *app) placeOffer() *cobra.Command {
+	var l offerTerms
+	var askHead bool
+	short := a.t("Rujuk ke balai yang menjawab ada tempat; suratnya diambil dari kasus", "Offer to a balai that said yes; the letter is taken from the case")
+	cmd := a.signedInVerb("offer CASE BALAI", short, func(ctx context.Context, c *client.Client, args []string) error {
+		id, err := a.caseID(ctx, c, args[0])
+		if err != nil {
+			return err
+		}
+		l.To, l.Residential = args[1], true
+		if err := a.fillForYes(ctx, c, id, &l.Terms); err != nil {
+			return err
+		}
+		if !askHead {
+			return a.offer(ctx, c, l, []string{id})
+		}
+		offer, _ := convert[map[string]any](l.Terms, nil)
+		offer["kind"], offer["cases"] = "transfer", []string{id}
+		in, err := convert[client.PreparedBody](map[string]any{"offer": offer, "ask": true}, nil)
+		if err != nil {
+			return err
+		}
+		p, err := c.Prepare(ctx, in)
+		if err != nil {
+			return err
+		}
+		a.tell("%s", a.t("Menunggu persetujuan kepala balai.", "It waits for the head."))
+		return a.facts(p, "ID", p.ID)
+	})
+	f := cmd.Flags()
+	f.StringVar(&l.Reason, "reason", "", a.t("mengapa diserahkan", "why the person is handed on"))
+	f.StringVar(&l.Wanted, "wanted", "", a.t("apa yang diminta", "what is asked for"))
+	f.StringVar(&l.Basis, "basis", "", "consent, legal duty, vital interest, public task")
+	f.StringVar(&l.BasisWhy, "basis-why", "", a.t("penjelasan bila bukan consent", "why, unless it is consent"))
+	f.BoolVar(&askHead, "ask-head", false, a.t("siapkan untuk ditandatangani kepala balai", "prepare it for the head to sign"))
+	return cmd
+}
+
+// fillForYes completes the letter to a balai that has said yes, and shows what it will say.
+func (a *app) fillForYes(ctx context.Context, c *client.Client, id string, l *client.Terms) error {
+	all, err := c.ListInquiries(ctx, id)
+	if err != nil {
+		return err
+	}
+	yes := func(x client.Asked) bool { return x.Balai == l.To && x.Answer != nil && x.Answer.Answer == "place" }
+	if !slices.ContainsFunc(all.Items, func(q client.Inquiry) bool { return slices.ContainsFunc(q.Asked, yes) }) {
+		return usage("BALAI", a.t("%s tidak menjawab ada tempat; untuk tetap merujuk: serasi handoff offer", "%s has not said that it has a place; to offer all the same: serasi handoff offer"), l.To)
+	}
+	advice, err := c.Advice(ctx, id)
+	if err != nil {
+		return err
+	}
+	l.Reason, l.Wanted, l.Given, l.Health = cmp.Or(l.Reason, advice.Reason), cmp.Or(l.Wanted, advice.Wanted), advice.Given, advice.Health
+	for _, text := range []string{l.Reason, l.Wanted, l.Given, l.Health} {
+		if text != "" {
+			a.tell("  %s", plainText(text))
+		}
+	}
+	return nil
+}

@@ -1,0 +1,43 @@
+package api_test
+
+import (
+	"encoding/json"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/circular"
+	"serasi/node/council"
+	"serasi/node/room"
+)
+
+func (alone) Codes() []casework.BalaiCode { return []casework.BalaiCode{"SRK"} }
+
+func (alone) StateCirculars([]byte) error { return nil }
+
+func (alone) StatedCirculars() (map[casework.BalaiCode][]byte, []casework.BalaiCode) { return nil, nil }
+
+func (w *world) newCirculars() *circular.Service {
+	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
+	return circular.New(circular.Config{
+		Base: room.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Members: alone{},
+		Tell: func(casework.Tx, access.Notice, ...casework.UserID) error { return nil },
+	})
+}
+
+func everyCircularCall(w *world, do doer) {
+	file := []byte("code,title,use,valid_from,valid_until,replaced_by,certainty\nPermensos 9/2031,Contoh,referral,2031,,,official\n")
+	text, _ := circular.Compose(circular.Laws, "Dasar baru", file, w.clock.now())
+	approval := council.Text{Federation: "f", Purpose: circular.Purpose, Body: text.String()}.Sign(onlyOfficer)
+	signature, _ := json.Marshal(circular.CircularSignature{Text: text.String(), Approval: approval, File: file})
+	do(w, "budi", "GET", base+"/circulars/"+text.ID(), "", 404)
+	do(w, "budi", "POST", base+"/circulars/signatures", string(signature), 403)
+	do(w, "sari", "POST", base+"/circulars/signatures", string(signature), 200)
+	var all circular.Circulars
+	var one circular.CircularView
+	do(w, "budi", "GET", base+"/circulars", "", 200).into(&all)
+	do(w, "budi", "GET", base+"/circulars/"+text.ID(), "", 200).into(&one)
+	if len(all.Items) != 1 || one.State != circular.Published || len(one.Laws) != 1 {
+		w.t.Errorf("%+v %+v", all, one)
+	}
+}

@@ -1,0 +1,362 @@
+package circular_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/circular"
+	"serasi/node/council"
+	"serasi/node/room/roomtest"
+	"serasi/node/spread"
+)
+
+var (
+	admin = casework.Actor{User: "admin", Roles: []casework.Role{casework.AdminIT}}
+	today = time.Date(2026, 11, 2, 3, 0, 0, 0, time.UTC)
+)
+
+func officer(n byte) ed25519.PrivateKey { return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{n}, 32)) }
+
+func holidays(day string) string { return "day,name,kind\n" + day + ",Idulfitri,libur nasional\n" }
+
+// federation is balai that hear each other, under two of three officers.
+type federation struct {
+	t       *testing.T
+	council council.Council
+	all     map[casework.BalaiCode]*balai
+	stated  map[casework.BalaiCode][]byte
+	fetched int
+}
+
+type balai struct {
+	*circular.Service
+	f      *federation
+	code   casework.BalaiCode
+	store  *caseworktest.Store
+	away   bool
+	behind bool // its ledger is
+	spoils bool // the files that it passes on
+	days   []casework.Day
+	told   []string
+}
+
+func found(t *testing.T, codes ...casework.BalaiCode) *federation {
+	f := &federation{t: t, all: map[casework.BalaiCode]*balai{}, stated: map[casework.BalaiCode][]byte{}}
+	f.appoint(1, 2, 3)
+	for _, code := range codes {
+		f.add(code)
+	}
+	return f
+}
+
+func (f *federation) appoint(officers ...byte) {
+	f.council = council.Council{Federation: "f", K: 2}
+	for _, n := range officers {
+		f.council.Officers = append(f.council.Officers, council.Text{}.Sign(officer(n)).Officer)
+	}
+}
+
+// add starts a balai with an empty store: a newcomer, or one that is restored from before all circulars.
+func (f *federation) add(code casework.BalaiCode) *balai {
+	b := &balai{f: f, code: code, store: &caseworktest.Store{}}
+	b.store.Update(context.Background(), func(tx casework.Tx) error {
+		return errors.Join(tx.Put(table.Users, "", "head", casework.User{ID: "head", Roles: []casework.Role{casework.Head}}),
+			tx.Put(table.Users, "", "worker", casework.User{ID: "worker", Roles: []casework.Role{casework.Worker}}))
+	})
+	b.start()
+	f.all[code] = b
+	return b
+}
+
+func (b *balai) start() {
+	b.Service = circular.New(circular.Config{
+		Base: roomtest.Base(b.code, b.store, func() time.Time { return today }), Members: b, Calendar: b,
+		Tell: func(_ casework.Tx, n access.Notice, to ...casework.UserID) error {
+			b.told = append(b.told, fmt.Sprint(to, " ", n.By))
+			return nil
+		},
+		Fresh: func(context.Context) (uint64, error) {
+			if b.behind {
+				return 0, casework.Unavailable
+			}
+			return 0, nil
+		},
+	})
+}
+
+func (b *balai) TakeDecree(_ casework.Tx, days []care.Holiday) error {
+	b.days = append(b.days, days[0].Day)
+	return nil
+}
+
+func (b *balai) Council() (council.Council, error) { return b.f.council, nil }
+func (b *balai) StateCirculars(body []byte) error  { b.f.stated[b.code] = body; return nil }
+
+func (b *balai) Codes() (codes []casework.BalaiCode) {
+	for code := range b.f.all {
+		codes = append(codes, code)
+	}
+	return codes
+}
+
+func (b *balai) StatedCirculars() (map[casework.BalaiCode][]byte, []casework.BalaiCode) {
+	return b.f.stated, slices.DeleteFunc(b.Codes(), func(code casework.BalaiCode) bool { return code == b.code || b.f.all[code].away })
+}
+
+func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, _ int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+	content, ours, _ := b.f.all[from].Give(b.code, name)
+	if b.f.fetched++; !ours {
+		return 0, casework.NotFound
+	}
+	if b.f.all[from].spoils && content[0] != '[' {
+		content = bytes.Replace(content, []byte("-03-"), []byte("-04-"), 1)
+	}
+	if err := accept(int64(len(content)), [32]byte{}); err != nil {
+		return 0, err
+	}
+	return io.Copy(w, bytes.NewReader(content))
+}
+
+func (f *federation) settle() {
+	for range 4 * len(f.all) {
+		for _, b := range f.all {
+			if !b.away {
+				b.Exchange(f.t.Context())
+			}
+		}
+	}
+}
+
+func textOf(t *testing.T, file string, version int) circular.Text {
+	t.Helper()
+	text, err := circular.Compose(circular.Holidays, fmt.Sprint("SKB ", version), []byte(file), today)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text.Version = version
+	return text
+}
+
+func (b *balai) sign(n byte, text circular.Text, file string) error {
+	approval := b.f.council.Text(circular.Purpose, text.String()).Sign(officer(n))
+	_, err := b.Sign(context.Background(), admin, circular.CircularSignature{Text: text.String(), Approval: approval, File: []byte(file)})
+	return err
+}
+
+func (b *balai) mustSign(text circular.Text, file string, officers ...byte) {
+	b.f.t.Helper()
+	for _, n := range officers {
+		if err := b.sign(n, text, file); err != nil {
+			b.f.t.Fatal(err)
+		}
+	}
+}
+
+// has compares the states of the circulars here, and the days that were put into use.
+func (b *balai) has(want string) {
+	b.f.t.Helper()
+	all, err := b.List(context.Background(), admin)
+	var got []string
+	for _, c := range all.Items {
+		got = append(got, fmt.Sprintf("%d %s %d", c.Version, c.State, c.Signatures))
+	}
+	if got := fmt.Sprint(got, b.days); got != want || err != nil {
+		b.f.t.Errorf("%s has %s, want %s: %v", b.code, got, want, err)
+	}
+}
+
+func TestKOfficersPublishAtDifferentBalaiAndAllHaveIt(t *testing.T) {
+	f := found(t, "SRK", "MGL", "GWA")
+	srk, mgl, gwa := f.all["SRK"], f.all["MGL"], f.all["GWA"]
+	if f.settle(); len(f.stated) > 0 {
+		t.Error("something is stated before the first circular")
+	}
+	file := holidays("2027-03-10")
+	text := textOf(t, file, 1)
+	gwa.away = true
+	srk.mustSign(text, file, 1, 1)
+	f.settle()
+	mgl.has("[1 gathering 1] []")
+	mgl.mustSign(text, "", 2)
+	f.settle()
+	srk.has("[1 published 2] [2027-03-10]")
+	if all, _ := srk.List(t.Context(), admin); !slices.Equal(all.Differ, []casework.BalaiCode{"GWA"}) {
+		t.Errorf("%v differ", all.Differ)
+	}
+	gwa.away, srk.away = false, true
+	f.settle()
+	srk.away = false
+	gwa.start()
+	f.settle()
+	gwa.has("[1 published 2] [2027-03-10]")
+	if fmt.Sprint(gwa.told) != "[[head] SKB 1]" {
+		t.Errorf("told: %v", gwa.told)
+	}
+	before := f.fetched
+	if f.settle(); f.fetched != before {
+		t.Errorf("%d packets move on a quiet day", f.fetched-before)
+	}
+
+	corrected := holidays("2027-03-11")
+	if err := srk.sign(1, textOf(t, corrected, 1), corrected); !errors.Is(err, casework.Conflict) {
+		t.Errorf("another text as the same version: %v", err)
+	}
+	srk.mustSign(textOf(t, corrected, 2), corrected, 1, 3)
+	restored := f.add("MGL")
+	f.settle()
+	gwa.has("[2 published 2 1 replaced 2] [2027-03-10 2027-03-11]")
+	restored.has("[2 published 2 1 replaced 2] [2027-03-11]")
+}
+
+func TestNobodyButTheOfficersPublishes(t *testing.T) {
+	f := found(t, "SRK", "MGL")
+	srk, mgl := f.all["SRK"], f.all["MGL"]
+	file := holidays("2027-03-10")
+	text := textOf(t, file, 1)
+	otherYear := text
+	otherYear.Name = "2028"
+	for what, err := range map[string]error{
+		"a stranger": srk.sign(9, text, file), "another file": srk.sign(1, text, holidays("2027-03-12")), "no file": srk.sign(1, text, ""), "another year": srk.sign(1, otherYear, file),
+	} {
+		if !errors.Is(err, casework.Invalid) {
+			t.Errorf("%s: %v", what, err)
+		}
+	}
+	srk.spoils = true
+	srk.mustSign(text, file, 1, 2)
+	f.settle()
+	mgl.has("[] []")
+	srk.spoils, mgl.behind = false, true
+	f.settle()
+	mgl.has("[] []")
+	mgl.behind = false
+	for i := range 30 { // with one stolen key
+		srk.sign(3, textOf(t, file, 9000+i), file)
+	}
+	f.settle()
+	if all, _ := mgl.List(t.Context(), admin); len(all.Items) != 13 || len(mgl.days) != 1 {
+		t.Errorf("%d circulars, %v", len(all.Items), mgl.days)
+	}
+	f.appoint(1, 2, 4)
+	f.settle()
+	mgl.has("[1 published 2] [2027-03-10]")
+}
+
+func TestACircularOutlivesItsOfficersWhereItIs(t *testing.T) {
+	f := found(t, "SRK")
+	srk, file := f.all["SRK"], holidays("2027-03-10")
+	srk.mustSign(textOf(t, file, 1), file, 1, 2)
+	f.appoint(4, 5, 6)
+	newcomer := f.add("MGL")
+	f.settle()
+	srk.has("[1 published 0] [2027-03-10]")
+	newcomer.has("[] []")
+	srk.mustSign(textOf(t, file, 1), "", 4, 5)
+	f.settle()
+	srk.has("[1 published 2] [2027-03-10]")
+	newcomer.has("[1 published 2] [2027-03-10]")
+}
+
+func TestTwoTextsOfOneVersionEndAlikeEverywhere(t *testing.T) {
+	f := found(t, "SRK", "MGL")
+	for code, file := range map[casework.BalaiCode]string{"SRK": holidays("2027-03-10"), "MGL": holidays("2027-03-11")} {
+		f.all[code].mustSign(textOf(t, file, 1), file, 1, 2)
+	}
+	f.settle()
+	srk, mgl := f.all["SRK"].days, f.all["MGL"].days
+	if all, _ := f.all["SRK"].List(t.Context(), admin); srk[len(srk)-1] != mgl[len(mgl)-1] || !all.Items[0].Clash || all.Differ != nil {
+		t.Errorf("%v and %v: %+v", srk, mgl, all)
+	}
+}
+
+// The golden list is what a member gives: two officers' signatures on holidays, and on a kind of a later release.
+func TestAListOfFormat1IsReadAndWhatIsUnknownPassedOn(t *testing.T) {
+	f := found(t, "SRK", "MGL")
+	file, later := holidays("2027-03-10"), "of a later release"
+	var lines []string
+	for _, text := range []circular.Text{textOf(t, file, 1), {Kind: "services", Name: "K1", Version: 1, Made: today, Title: "Layanan", Checksum: spread.Checksum([]byte(later))}} {
+		one, two := f.council.Text(circular.Purpose, text.String()).Sign(officer(1)), f.council.Text(circular.Purpose, text.String()).Sign(officer(2))
+		lines = append(lines, fmt.Sprintf(`{"text":%q,"approvals":[{"officer":%q,"signature":%q},{"officer":%q,"signature":%q}]}`, text, one.Officer, one.Signature, two.Officer, two.Signature))
+	}
+	made := "[" + strings.Join(lines, ",") + "]"
+	golden, err := os.ReadFile("testdata/list-1")
+	if string(golden) != made {
+		t.Fatalf("%v\n%s", err, made)
+	}
+	gwa := f.add("GWA") // it only holds these bytes
+	gwa.away, f.stated["GWA"] = false, fmt.Appendf(nil, `{"list":%q}`, spread.Checksum(golden))
+	gwa.store.Update(t.Context(), func(tx casework.Tx) (err error) {
+		for _, b := range [][]byte{golden, []byte(file), []byte(later)} {
+			err = errors.Join(err, tx.Put(table.CircularFiles, "", spread.Checksum(b), b))
+		}
+		return err
+	})
+	srk := f.all["SRK"]
+	if err := srk.Exchange(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	gwa.away = true
+	f.settle()
+	f.all["MGL"].has("[1 published 2 1 unreadable 2] [2027-03-10]")
+	if again, _, _ := srk.Give("MGL", spread.Checksum(golden)); !bytes.Equal(again, golden) || len(srk.told) != 2 {
+		t.Errorf("told %v; passed on:\n%s", srk.told, again)
+	}
+}
+
+func TestWhatIsWrongWithAFileIsSaid(t *testing.T) {
+	const laws = "code,title,use,valid_from,valid_until,replaced_by,certainty\n"
+	for _, tt := range []struct{ kind, file, want string }{
+		{circular.Holidays, "\ufeffday;name;kind\r\n2027-03-10;Idulfitri;libur nasional\r\n", ""},
+		{circular.Holidays, "day,name,kind\n", "below the heading day,name,kind"},
+		{circular.Holidays, holidays("10/03/2027"), "line 2 day"},
+		{circular.Holidays, holidays("2027-01-01"), "not the whole year"},
+		{circular.Holidays, holidays("2027-03-10") + "2028-01-01,Tahun Baru,libur nasional\n", "another year"},
+		{circular.Holidays, holidays("2027-03-10") + "2027-03-10,Lagi,cuti bersama\n", "twice"},
+		{circular.Holidays, holidays("2027-03-10") + "2027-05-05,Ulang tahun,libur balai\n", "line 3 kind"},
+		{circular.Laws, laws + "UU 1/2030,Contoh,referral data,2030,2031-01-01,,official\n", ""},
+		{circular.Laws, laws + "UU 1/2030,Contoh,rujukan,2030,,,official\n", "line 2 use"},
+		{circular.Laws, laws + "UU 1/2030,Contoh,,2030-02-02,2030-01-01,,official\n", "line 2 valid_until"},
+		{circular.Form, `{"code":"F3"}`, "sections"},
+		{circular.Form, strings.Repeat(" ", circular.MaxFile+1), "at most 256 KiB"},
+		{"services", "", "kind"},
+	} {
+		_, err := circular.Compose(tt.kind, "Judul", []byte(tt.file), today)
+		if (err == nil) != (tt.want == "") || err != nil && (!errors.Is(err, casework.Invalid) || !strings.Contains(err.Error(), tt.want)) {
+			t.Errorf("%.80q: %v, want %q", tt.file, err, tt.want)
+		}
+	}
+}
+
+func FuzzRead(f *testing.F) {
+	laws, _ := os.ReadFile("../casework/lists/laws.csv")
+	form, _ := os.ReadFile("../casework/forms/builtin/rk.json")
+	for kind, file := range map[string][]byte{circular.Laws: laws, circular.Form: form, circular.Holidays: []byte(holidays("2027-03-10"))} {
+		text, err := circular.Compose(kind, "Judul", file, today)
+		if err != nil {
+			f.Fatal(kind, err)
+		}
+		f.Add(kind, text.String(), file)
+	}
+	f.Fuzz(func(t *testing.T, kind, text string, file []byte) {
+		if parsed, err := circular.ParseText(text); err == nil && parsed.String() != text {
+			t.Errorf("%q is read as %q", text, parsed)
+		}
+		if _, err := circular.Compose(kind, "Judul", file, today); err != nil && !errors.Is(err, casework.Invalid) {
+			t.Error(err)
+		}
+	})
+}

@@ -1,0 +1,172 @@
+package circular
+
+import (
+	"bytes"
+	"encoding/csv"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+)
+
+// The kinds of circular. The words are signed.
+const (
+	Form     = "form"
+	Laws     = "laws"
+	Holidays = "holidays"
+)
+
+// Kinds are all that this program can put into use.
+var Kinds = []string{Form, Laws, Holidays}
+
+const maxRows = 300
+
+// Content is what the file of a circular says. It has one of the three.
+type Content struct {
+	Form     *forms.Form    `json:"form,omitempty"`
+	Laws     []letter.Law   `json:"laws,omitempty"`
+	Holidays []care.Holiday `json:"holidays,omitempty"`
+}
+
+func (c Content) name() string {
+	switch {
+	case c.Form != nil:
+		return c.Form.Code
+	case c.Holidays != nil:
+		return yearOf(c.Holidays[0])
+	}
+	return Laws
+}
+
+func yearOf(h care.Holiday) string { return string(h.Day[:min(len(h.Day), len("2006"))]) }
+
+// Read checks the file of a circular: a form as JSON, laws and holidays as CSV. The error is Invalid.
+func Read(kind string, file []byte) (c Content, err error) {
+	if len(file) > MaxFile {
+		return c, casework.Invalid.Because("the file of a circular has at most %d KiB", MaxFile>>10)
+	}
+	switch file = bytes.TrimPrefix(file, []byte("\ufeff")); kind {
+	case Form:
+		c.Form = new(forms.Form)
+		*c.Form, err = forms.Read(file)
+	case Laws:
+		c.Laws, err = readLaws(file)
+	case Holidays:
+		c.Holidays, err = readHolidays(file)
+	default:
+		err = casework.Invalid.Because("this program does not know that kind of circular")
+	}
+	if err != nil {
+		return Content{}, err
+	}
+	return c, nil
+}
+
+// contentOf reads the file that a text names.
+func contentOf(t Text, file []byte) (Content, error) {
+	c, err := Read(t.Kind, file)
+	if err == nil && c.name() != t.Name {
+		return Content{}, casework.Invalid.Because("the file is not about what the text of the circular names")
+	}
+	if c.Form != nil {
+		c.Form.Balai, c.Form.Version = forms.National, t.Version
+	}
+	return c, err
+}
+
+// rowsOf reads a table that begins with these columns. Spreadsheets in Indonesia put semicolons between them.
+func rowsOf(file []byte, columns ...string) ([][]string, error) {
+	r := csv.NewReader(bytes.NewReader(file))
+	if bytes.HasPrefix(file, []byte(columns[0]+";")) {
+		r.Comma = ';'
+	}
+	rows, err := r.ReadAll()
+	if err != nil || len(rows) < 2 || len(rows) > maxRows+1 || !slices.Equal(rows[0], columns) {
+		return nil, casework.Invalid.Because("this must be CSV with 1 to %d rows below the heading %s", maxRows, strings.Join(columns, ","))
+	}
+	for _, row := range rows {
+		for i := range row {
+			row[i] = strings.TrimSpace(row[i])
+		}
+	}
+	return rows[1:], nil
+}
+
+// line names a row as a spreadsheet counts it.
+func line(i int) string { return "line " + strconv.Itoa(i+2) }
+
+func readHolidays(file []byte) (days []care.Holiday, err error) {
+	rows, err := rowsOf(file, "day", "name", "kind")
+	if err != nil {
+		return nil, err
+	}
+	var f casework.Checker
+	for i, row := range rows {
+		h := care.Holiday{Day: casework.Day(row[0]), Name: row[1], Kind: row[2]}
+		f.NeedDay(line(i)+" day", h.Day)
+		f.Need(line(i)+" name", h.Name, casework.MaxValue)
+		f.OneOf(line(i)+" kind", h.Kind, care.DecreedKinds...)
+		if slices.ContainsFunc(days, func(other care.Holiday) bool { return other.Day == h.Day }) {
+			f.Addf(line(i)+" day", "is there twice")
+		}
+		if days = append(days, h); yearOf(h) != yearOf(days[0]) {
+			f.Addf(line(i)+" day", "is of another year than the first")
+		}
+	}
+	if year, _ := strconv.Atoi(yearOf(days[0])); len(f) == 0 && !(care.Calendar{Holidays: days}).Knows(year) {
+		return nil, casework.Invalid.Because("this is not the whole year: it has no national holiday whose date moves")
+	}
+	return days, casework.Faulty(f...)
+}
+
+var isYear = regexp.MustCompile(`^\d{4}$`).MatchString
+
+func readLaws(file []byte) (laws []letter.Law, err error) {
+	rows, err := rowsOf(file, "code", "title", "use", "valid_from", "valid_until", "replaced_by", "certainty")
+	var f casework.Checker
+	for i, row := range rows {
+		l := letter.Law{Code: row[0], Title: row[1], Use: strings.Fields(row[2]), From: row[3], Until: row[4], ReplacedBy: row[5], Certainty: row[6]}
+		f.Need(line(i)+" code", l.Code, 80)
+		f.Need(line(i)+" title", l.Title, casework.MaxValue)
+		for _, use := range l.Use {
+			f.OneOf(line(i)+" use", use, letter.LawUses...)
+		}
+		if !isYear(l.From) {
+			f.NeedDay(line(i)+" valid_from", casework.Day(l.From))
+		}
+		f.Day(line(i)+" valid_until", casework.Day(l.Until))
+		f.InOrder(line(i)+" valid_until", casework.Day(l.From), casework.Day(l.Until))
+		f.Text(line(i)+" replaced_by", l.ReplacedBy, 80)
+		f.OneOf(line(i)+" certainty", l.Certainty, "official", "practice", "assumed")
+		if slices.ContainsFunc(laws, func(other letter.Law) bool { return strings.EqualFold(other.Code, l.Code) }) {
+			f.Addf(line(i)+" code", "is there twice")
+		}
+		laws = append(laws, l)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return laws, casework.Faulty(f...)
+}
+
+// use puts content into use at this balai.
+func (s *Service) use(tx casework.Tx, c Content) error {
+	switch {
+	case c.Holidays != nil:
+		return s.cfg.Calendar.TakeDecree(tx, c.Holidays)
+	case c.Laws != nil:
+		return letter.PublishLaws(tx, c.Laws)
+	}
+	// Answers are read with the questions that they were given to, so a version never changes.
+	ref := string(c.Form.Ref())
+	if there, err := tx.Get(table.Forms, casework.NodeOwner, ref, new(forms.Form)); there || err != nil {
+		return err
+	}
+	return tx.Put(table.Forms, casework.NodeOwner, ref, *c.Form)
+}

@@ -1,0 +1,315 @@
+package circular
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/table"
+	"serasi/node/council"
+	"serasi/node/room"
+	"serasi/node/spread"
+)
+
+// Config is what a Service needs.
+type Config struct {
+	room.Base
+	Members  Members
+	Calendar Calendar
+	Tell     func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
+	// Fresh waits until this node's ledger lacks nothing.
+	Fresh func(context.Context) (uint64, error)
+	Every time.Duration // between two looks at what the others have; 0: ten seconds
+}
+
+// Members is the federation as this room needs it.
+type Members interface {
+	spread.Fetcher
+	Council() (council.Council, error)
+	Codes() []casework.BalaiCode
+	// StateCirculars signs what this node has, for all others to keep.
+	StateCirculars(body []byte) error
+	// StatedCirculars returns what each member last stated, and which of them can be asked now.
+	StatedCirculars() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode)
+}
+
+// Calendar is the balai's calendar.
+type Calendar interface {
+	// TakeDecree puts the holidays of one year in place of those that were known.
+	TakeDecree(tx casework.Tx, days []care.Holiday) error
+}
+
+// A Service keeps the circulars of one node. Use it from any goroutine.
+type Service struct {
+	cfg  Config
+	bell chan struct{} // rings when the others should hear something new
+
+	// Only Run uses these.
+	lists  spread.Lists
+	judged council.Council // before whom the list was last judged; none since the start
+}
+
+// New returns the service. It fetches nothing before Run.
+func New(c Config) *Service {
+	c.Every = cmp.Or(max(c.Every, 0), 10*time.Second)
+	return &Service{cfg: c, bell: make(chan struct{}, 1)}
+}
+
+// Answers say that no fact about a person concerns a circular.
+func (*Service) Answers() room.Answers {
+	return room.NothingFollows("a circular is about no person and no account")
+}
+
+func listOf(tx casework.Tx) (list, error) {
+	l, err := casework.RowsOf[entry](tx, table.Circulars, casework.NodeOwner)
+	for i := range l {
+		l[i].text, _ = ParseText(l[i].Signed.Text) // it was read before it was kept
+	}
+	return list(l).bounded(), err
+}
+
+func fileOf(tx casework.Tx, checksum string) (file []byte, err error) {
+	_, err = tx.Get(table.CircularFiles, casework.NodeOwner, checksum, &file)
+	return file, err
+}
+
+// officers returns the council of today.
+func (s *Service) officers() (council.Council, error) {
+	c, err := s.cfg.Members.Council()
+	if err == nil && c.K == 0 {
+		err = casework.Unavailable.Because("this node has not heard yet who the officers are")
+	}
+	return c, err
+}
+
+// take adds signatures to the list, and puts into use what is published by them. file is that of more, unless it is here.
+func (s *Service) take(tx casework.Tx, c council.Council, file []byte, more ...signed) (list, error) {
+	was, err := listOf(tx)
+	if err != nil {
+		return nil, err
+	}
+	next := was.with(c, s.cfg.Clock().UTC(), more...)
+	if sum := spread.Checksum(file); file != nil && next.hasFile(sum) {
+		err = tx.Put(table.CircularFiles, casework.NodeOwner, sum, file)
+	}
+	for _, e := range was {
+		if _, stays := next.find(e.text.ID()); !stays {
+			err = errors.Join(err, tx.Delete(table.Circulars, casework.NodeOwner, e.text.ID()))
+		}
+		if !next.hasFile(e.text.Checksum) {
+			err = errors.Join(err, tx.Delete(table.CircularFiles, casework.NodeOwner, e.text.Checksum))
+		}
+	}
+	for i := range next {
+		err = errors.Join(err, s.carryOut(tx, &next[i], next.isNewest(next[i])))
+		err = errors.Join(err, tx.Put(table.Circulars, casework.NodeOwner, next[i].text.ID(), next[i]))
+	}
+	tx.After(s.ring)
+	return next, err
+}
+
+// carryOut puts a published circular into use and tells the head, each once. What only a later program can read
+// waits for that program.
+func (s *Service) carryOut(tx casework.Tx, e *entry, newest bool) error {
+	if !e.published() || e.Used || !newest && e.text.Kind != Form {
+		return nil
+	}
+	file, err := fileOf(tx, e.text.Checksum)
+	if err != nil {
+		return err
+	}
+	if content, unread := contentOf(e.text, file); unread == nil {
+		e.Used, err = true, s.use(tx, content)
+	}
+	if err != nil || e.Told || !newest {
+		return err
+	}
+	users, err := casework.RowsOf[casework.User](tx, table.Users, casework.NodeOwner)
+	var heads []casework.UserID
+	for _, u := range users {
+		if !u.Disabled && slices.Contains(u.Roles, casework.Head) {
+			heads = append(heads, u.ID)
+		}
+	}
+	e.Told = true
+	return cmp.Or(err, s.cfg.Tell(tx, access.Notice{Kind: access.NoticeCircular, About: e.text.ID(), By: e.text.Title}, heads...))
+}
+
+// The states of a circular at one node.
+const (
+	Gathering  = "gathering" // fewer than k of today's officers have signed it
+	Published  = "published"
+	Replaced   = "replaced"   // by a later version
+	Unreadable = "unreadable" // published, and only a later program can put it into use
+)
+
+// Circulars are all that a node knows.
+type Circulars struct {
+	Council council.Council      `json:"council" doc:"Whose signatures count"`
+	Items   []Circular           `json:"items" doc:"The newest first"`
+	Differ  []casework.BalaiCode `json:"differ,omitempty" doc:"Members that do not say that they have the same in force: away, or of an earlier release"`
+}
+
+// A Circular is a text, and how it stands at this node.
+type Circular struct {
+	ID string `json:"id"`
+	Text
+	Signed     string    `json:"text" doc:"What officers sign"`
+	State      string    `json:"state" enum:"gathering,published,replaced,unreadable"`
+	Signatures int       `json:"signatures" doc:"Of today's officers. If they are too few, a balai that lacks it does not get it"`
+	Needed     int       `json:"needed"`
+	Arrived    time.Time `json:"arrived,omitzero" doc:"When it was published at this node"`
+	Clash      bool      `json:"clash,omitempty" doc:"Another text was published as the same version, so balai may differ: publish the next"`
+}
+
+func (l list) shown(e entry, c council.Council) Circular {
+	x := Circular{
+		ID: e.text.ID(), Text: e.text, Signed: e.Signed.Text, State: Published,
+		Signatures: len(e.Signed.Approvals), Needed: c.K, Arrived: e.Published, Clash: l.clashes(e),
+	}
+	switch {
+	case !e.published():
+		x.State = Gathering
+	case !l.isNewest(e):
+		x.State = Replaced
+	case !e.Used:
+		x.State = Unreadable
+	}
+	return x
+}
+
+// read is for all who work here. A circular is about no person, so it leaves no line in the trail.
+func (s *Service) read(by casework.Actor, f func(casework.Tx, list, council.Council) error) error {
+	c, _ := s.cfg.Members.Council() // what is here can be read before the ledger is back
+	return s.cfg.Plain(func(tx casework.Tx) error {
+		if err := s.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
+			return err
+		}
+		l, err := listOf(tx)
+		if err != nil {
+			return err
+		}
+		return f(tx, l, c)
+	})
+}
+
+// List returns all circulars that this node knows.
+func (s *Service) List(_ context.Context, by casework.Actor) (all Circulars, err error) {
+	stocks, _ := s.stocks()
+	members := s.cfg.Members.Codes()
+	err = s.read(by, func(_ casework.Tx, l list, c council.Council) error {
+		all.Council = c
+		for _, e := range l {
+			all.Items = append(all.Items, l.shown(e, c))
+		}
+		here := l.inForce()
+		for _, code := range members {
+			if code != s.cfg.Balai && stocks[code].InForce != here {
+				all.Differ = append(all.Differ, code)
+			}
+		}
+		return nil
+	})
+	slices.SortStableFunc(all.Items, func(a, b Circular) int { return b.Made.Compare(a.Made) })
+	return all, err
+}
+
+// A CircularView is one circular with what it says.
+type CircularView struct {
+	Circular
+	Content
+	Changes []forms.Change `json:"changes,omitempty" doc:"Of a form: against the version before, or the program's"`
+	InUse   forms.Ref      `json:"inUse,omitempty" doc:"Of a form: the version that new sheets begin with here today"`
+	File    []byte         `json:"file"`
+}
+
+var errNoCircular = casework.NotFound.Because("there is no such circular here, or later ones have taken its place")
+
+// Get returns one circular.
+func (s *Service) Get(_ context.Context, by casework.Actor, id string) (v CircularView, err error) {
+	err = s.read(by, func(tx casework.Tx, l list, c council.Council) (err error) {
+		e, found := l.find(id)
+		if !found {
+			return errNoCircular
+		}
+		if v.File, err = fileOf(tx, e.text.Checksum); err != nil {
+			return err
+		}
+		v.Circular = l.shown(e, c)
+		if v.Content, _ = contentOf(e.text, v.File); v.Form == nil { // the state says if it cannot be read
+			return nil
+		}
+		return s.compare(tx, &v)
+	})
+	return v, err
+}
+
+// compare says what a form changes, and whether it is the one that this balai fills in.
+func (s *Service) compare(tx casework.Tx, v *CircularView) error {
+	stored, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
+	all := append(forms.BuiltIn(), stored...)
+	if now, is := forms.Current(all, v.Name, s.cfg.Now()); is {
+		v.InUse = now.Ref()
+	}
+	earlier := slices.DeleteFunc(all, func(f forms.Form) bool { return f.IsOwn() || f.Balai == forms.National && f.Version >= v.Version })
+	if was, is := forms.Current(earlier, v.Name, s.cfg.Now()); is {
+		v.Changes = v.Form.Changes(was)
+	}
+	return err
+}
+
+// A CircularSignature is one officer's word on a text.
+type CircularSignature struct {
+	Text     string           `json:"text" maxLength:"1024"`
+	Approval council.Approval `json:"approval"`
+	File     []byte           `json:"file,omitempty" doc:"At most 256 KiB. It may be left out if this node has it"`
+}
+
+// Sign takes an officer's signature to all members. The node only carries it.
+//
+// The error is Invalid, Forbidden, Unavailable, or Conflict if that version is published already.
+func (s *Service) Sign(ctx context.Context, by casework.Actor, sig CircularSignature) (signedNow Circular, err error) {
+	c, unknown := s.officers()
+	err = s.cfg.Write(ctx, by, casework.ManageNode, "circular", func(tx *casework.Reader) error {
+		t, err := ParseText(sig.Text)
+		if err = cmp.Or(err, unknown); err != nil {
+			return err
+		}
+		if len(c.Valid(Purpose, sig.Text, []council.Approval{sig.Approval})) == 0 {
+			return casework.Faulty(casework.Fault{Field: "approval", Words: "is not that of an officer of this federation on this circular"})
+		}
+		if err := checkFile(tx, t, &sig.File); err != nil {
+			return err
+		}
+		tx.Line.Why = fmt.Sprint(t.subject(), " ", t.Version)
+		l, err := s.take(tx, c, sig.File, signed{sig.Text, []council.Approval{sig.Approval}})
+		e, kept := l.find(t.ID())
+		if err == nil && (!kept || l.clashes(e)) {
+			return casework.Conflict.Because("this version, or a later one, is published already: publish the file anew")
+		}
+		signedNow = l.shown(e, c)
+		return err
+	})
+	return signedNow, err
+}
+
+// checkFile sees that the file of a text was given or is here, and that this program can read it.
+func checkFile(tx casework.Tx, t Text, file *[]byte) (err error) {
+	if len(*file) == 0 {
+		if *file, err = fileOf(tx, t.Checksum); err != nil {
+			return err
+		}
+	}
+	if spread.Checksum(*file) != t.Checksum {
+		return casework.Faulty(casework.Fault{Field: "file", Words: "is missing, or is not the one that the text names"})
+	}
+	_, err = contentOf(t, *file)
+	return err
+}

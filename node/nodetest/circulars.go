@@ -1,0 +1,27 @@
+package nodetest
+
+import (
+	"time"
+
+	"serasi/node/circular"
+	"serasi/node/client"
+	"serasi/node/council"
+)
+
+// Publish has the officer sign the first version of a circular at this balai, and returns its id.
+func (b *Balai) Publish(kind, title, file string) string {
+	b.c.T.Helper()
+	text, err := circular.Compose(kind, title, []byte(file), time.Now())
+	if err != nil {
+		b.c.T.Fatal(err)
+	}
+	all, err := b.As("admin").ListCirculars(background)
+	if err == nil {
+		approval := client.OfficerApproval(b.c.officer.SignText(council.Council(all.Council).Text(circular.Purpose, text.String())))
+		_, err = b.As("admin").SignCircular(background, client.CircularSignature{Text: text.String(), Approval: approval, File: []byte(file)})
+	}
+	if err != nil {
+		b.c.T.Fatal(err)
+	}
+	return text.ID()
+}

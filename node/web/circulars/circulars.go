@@ -1,0 +1,113 @@
+// Package circulars is the pages of what the officers publish for all balai. They only show: an
+// officer's key never comes near a browser.
+package circulars
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/circular"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+const path = "/edaran"
+
+// Pages returns the pages of the circulars of room.
+func Pages(room *circular.Service) (s web.Section) {
+	s.Page("GET "+path, func(v web.Visit) error {
+		all, err := room.List(v.Ctx, v.By)
+		if err != nil {
+			return err
+		}
+		return v.Show(ui.PageProps{Title: v.T("circular.title"), Lead: v.T("circular.about")}, listBody(v, all))
+	}, "listCirculars", casework.ReadStatus)
+	s.Page("GET "+path+"/{edaran}", func(v web.Visit) error {
+		c, err := room.Get(v.Ctx, v.By, v.Part("edaran"))
+		switch {
+		case err != nil:
+			return err
+		case v.Query("unduh") != "":
+			return v.SendFile(fileName(c.Circular), "application/octet-stream", c.File)
+		}
+		return v.Show(ui.PageProps{Title: v.T("circular.one"), Head: c.Title, Lead: subject(v, c.Circular)}, oneBody(v, c))
+	}, "getCircular", casework.ReadStatus)
+	s.Setting(path, func(v web.Visit) (ui.Setting, error) {
+		all, err := room.List(v.Ctx, v.By)
+		switch n := len(inState(all, circular.Published)); {
+		case len(inState(all, circular.Unreadable)) > 0:
+			return ui.Setting{State: v.T("circular.state.unreadable"), Kind: ui.Bad}, err
+		case n > 0:
+			return ui.Setting{State: v.T("circular.count", "n", n)}, err
+		}
+		return ui.Setting{State: v.T("settings.none")}, err
+	})
+	return s
+}
+
+func inState(all circular.Circulars, states ...string) []circular.Circular {
+	return slices.DeleteFunc(slices.Clone(all.Items), func(c circular.Circular) bool { return !slices.Contains(states, c.State) })
+}
+
+func fileName(c circular.Circular) string {
+	ending := "csv"
+	if c.Kind == circular.Form {
+		ending = "json"
+	}
+	return fmt.Sprintf("edaran-%s-%d.%s", c.Name, c.Version, ending)
+}
+
+// subject says what a circular is about.
+func subject(v web.Visit, c circular.Circular) string {
+	if !slices.Contains(circular.Kinds, c.Kind) {
+		return v.T("circular.kind.other", "version", c.Version)
+	}
+	return v.T("circular.kind."+c.Kind, "name", c.Name, "version", c.Version)
+}
+
+func line(v web.Visit, c circular.Circular) ui.LineProps {
+	p := ui.LineProps{Href: path + "/" + c.ID, What: subject(v, c), When: v.T("circular.state." + c.State), Late: c.State == circular.Unreadable}
+	if c.State == circular.Gathering {
+		p.WhenNote = signatures(v, c)
+	} else {
+		p.WhenNote = words.Date(v.Ctx, c.Arrived)
+	}
+	return p
+}
+
+func signatures(v web.Visit, c circular.Circular) string {
+	return v.T("circular.signed", "n", c.Signatures, "needed", c.Needed)
+}
+
+func spoken(codes []casework.BalaiCode) string {
+	var names []string
+	for _, code := range codes {
+		names = append(names, web.SpokenBalai(code))
+	}
+	return strings.Join(names, ", ")
+}
+
+func facts(v web.Visit, c circular.CircularView) []ui.Fact {
+	all := []ui.Fact{{Label: v.T("circular.signatures"), Value: signatures(v, c.Circular)}}
+	if !c.Arrived.IsZero() {
+		all = append(all, ui.Fact{Label: v.T("circular.arrived"), Value: words.Time(v.Ctx, c.Arrived)})
+	}
+	if c.Form != nil {
+		all = append(all, ui.Fact{Label: v.T("circular.form.from"), Value: lawDay(v, c.Form.From)})
+	}
+	if c.InUse != "" {
+		all = append(all, ui.Fact{Label: v.T("circular.form.used"), Value: string(c.InUse), Href: "/formulir"})
+	}
+	return all
+}
+
+// lawDay writes a day. If only its year is known, that stands alone.
+func lawDay(v web.Visit, day string) string {
+	if d := casework.Day(day); d.Valid() {
+		return v.Day(d)
+	}
+	return day
+}

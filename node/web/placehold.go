@@ -1,0 +1,127 @@
+package web
+
+import (
+	"errors"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// saidYes reports whether one click may offer to a balai: it has a place, and the time that it stated has not run out.
+func (v *visit) saidYes(a directory.Asked) bool {
+	return a.End == "" && a.Answer != nil && a.Answer.Answer == directory.HasPlace && (a.Answer.HeldUntil.IsZero() || a.Answer.Holds(v.now()))
+}
+
+// withOneClick gives the line of a balai that said yes the button that offers at once.
+func (v *visit) withOneClick(line ui.LineProps, a directory.Asked) ui.LineProps {
+	switch {
+	case a.End == directory.Chosen:
+		line.Act = ui.Act{}
+	case v.saidYes(a) && v.may(casework.PrepareOffer):
+		line.Act = ui.PostTo(v.casePath("tanya", "rujuk"), v.t("hold.offer", "balai", townOrCode(a.Balai)), "to", string(a.Balai))
+	}
+	return line
+}
+
+// holdWords say what has become of the place of a balai that was asked.
+func (v *visit) holdWords(a directory.Asked) string {
+	switch {
+	case a.End == directory.Chosen:
+		return v.t("hold.end.chosen")
+	case a.Answer == nil || a.Answer.Answer == directory.HasNoRoom:
+		return ""
+	case a.End != "":
+		return v.t("hold.end." + a.End)
+	}
+	return v.heldWords(a.Answer)
+}
+
+func (v *visit) heldWords(a *directory.PlaceAnswer) string {
+	switch {
+	case a == nil || a.HeldUntil.IsZero():
+		return ""
+	case a.Holds(v.now()):
+		return v.t("hold.until", "when", words.Time(v.ctx, a.HeldUntil))
+	}
+	return v.t("hold.over", "when", words.Time(v.ctx, a.HeldUntil))
+}
+
+func (v *visit) holdOptions() (options []ui.Option) {
+	for _, days := range []int{1, 2, 3, 7} {
+		options = append(options, ui.Option{Value: strconv.Itoa(24 * days), Label: v.n("hold.days", days)})
+	}
+	return options
+}
+
+// fillHours proposes for how long a yes holds the place: as long as before, or the usual time.
+func fillHours(f *ui.Form, before *directory.PlaceAnswer) {
+	if before != nil && before.Hours > 0 {
+		f.Set("hours", strconv.Itoa(before.Hours))
+	}
+	f.Set("hours", strconv.Itoa(directory.UsualHold))
+}
+
+// placeAnswerOf reads an answer. A yes that names no day is for today.
+func (v *visit) placeAnswerOf(f *ui.Form) directory.PlaceAnswer {
+	a := ui.Read[directory.PlaceAnswer](f)
+	a.Hours, _ = strconv.Atoi(f.Value("hours")) // none is the usual time
+	if a.Answer == directory.HasPlace && a.From == "" {
+		a.From = v.thisDay()
+	}
+	return a
+}
+
+// fillQuickLetter writes the letter that one click sends: what was typed on the form before, and else what the file says.
+func (v *visit) fillQuickLetter(f *ui.Form, advice directory.Advice) error {
+	f.Set("kind", string(referral.Transfer))
+	f.Set(bedField, bedAnswer(true))
+	draft, err := v.cfg.Cases.Draft(v.ctx, v.by, referDraft, v.caseID())
+	if err != nil && !errors.Is(err, casework.NotFound) {
+		return err
+	}
+	for _, name := range letterFields {
+		if text := strings.Join(draft.Fields[name], ""); text != "" {
+			f.Set(name, text)
+		}
+	}
+	if advice.After != "" {
+		if err := v.fillRefused(f, advice.After); err != nil {
+			return err
+		}
+	}
+	return v.fillLetter(f, advice)
+}
+
+// quickLetter is the letter for the page to show, or nil if no balai can be offered to with one click.
+func (v *visit) quickLetter(asked []directory.Inquiry, advice directory.Advice) (*ui.Form, error) {
+	if !slices.ContainsFunc(asked, func(q directory.Inquiry) bool { return slices.ContainsFunc(q.Asked, v.saidYes) }) || !v.may(casework.PrepareOffer) {
+		return nil, nil
+	}
+	f := ui.NewForm(url.Values{})
+	return f, v.fillQuickLetter(f, advice)
+}
+
+// offerToYes sends the referral for a bed, or asks the head to. If the consent is missing, or the letter is not
+// whole or too long to have been read beside the button, it shows the usual form with all else filled in.
+func (v *visit) offerToYes() error {
+	advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
+	if err != nil {
+		return err
+	}
+	f := v.form(referDraft, v.caseID())
+	if err := v.fillQuickLetter(f, advice); err != nil {
+		return err
+	}
+	consented := slices.ContainsFunc(advice.Choices, func(c directory.Choice) bool { return c.Consent && f.Has("to", string(c.Code)) })
+	if !consented || v.letterFold(f).Open {
+		return v.showReferAgain(f)
+	}
+	return v.sendOffer(f)
+}
