@@ -14,15 +14,15 @@ import (
 
 func (s *Site) accountRoutes() {
 	s.page("GET /akun", (*visit).accountPage, "me listLogins listTokens", noRight)
-	s.page("GET /akun/sandi", (*visit).passwordPage, OnlyForm, noRight)
+	s.page("GET /akun/sandi", unfilled((*visit).showPassword), OnlyForm, noRight)
 	s.page("POST /akun/sandi", (*visit).password, "setPassword", noRight)
 	s.page("GET /akun/kode", (*visit).factorPage, OnlyForm, noRight)
 	s.page("POST /akun/kode", (*visit).startFactor, "startSecondFactor", noRight)
 	s.page("POST /akun/kode/sah", (*visit).confirmFactor, "confirmSecondFactor", noRight)
-	s.page("GET /akun/kabar", (*visit).alertsPage, "getAlerts", noRight)
+	s.page("GET /akun/kabar", unfilled((*visit).showAlerts), "getAlerts", noRight)
 	s.page("POST /akun/kabar", (*visit).saveAlerts, "setAlerts", noRight)
 	s.page("POST /akun/sesi", (*visit).endLogins, "endLogin endLogins", noRight)
-	s.page("GET /akun/token", (*visit).tokenPage, OnlyForm, noRight)
+	s.page("GET /akun/token", unfilled((*visit).showToken), OnlyForm, noRight)
 	s.page("POST /akun/token", (*visit).createToken, "createToken", noRight)
 	s.page("POST /akun/token/cabut", (*visit).revokeToken, "revokeToken", noRight)
 }
@@ -64,8 +64,6 @@ func (v *visit) alertsSummary(a access.Alerts) string {
 	return cmp.Or(strings.Join(used, ", "), v.t("account.alerts.none"))
 }
 
-func (v *visit) alertsPage() error { return v.showAlerts(v.plain()) }
-
 func (v *visit) showAlerts(f *ui.Form) error {
 	a, err := v.cfg.People.Alerts(v.ctx, v.by)
 	if err != nil {
@@ -79,13 +77,9 @@ func (v *visit) showAlerts(f *ui.Form) error {
 
 func (v *visit) saveAlerts() error {
 	f := v.plain()
-	if _, err := v.cfg.People.SetAlerts(v.ctx, v.by, ui.Read[access.AlertAddress](f)); err != nil {
-		return v.showFaults(f, err, v.showAlerts)
-	}
-	return v.done(nil, "/akun", v.t("account.alerts.saved"))
+	_, err := v.cfg.People.SetAlerts(v.ctx, v.by, ui.Read[access.AlertAddress](f))
+	return v.finish(f, err, v.showAlerts, "/akun", v.t("account.alerts.saved"))
 }
-
-func (v *visit) passwordPage() error { return v.showPassword(v.plain()) }
 
 func (v *visit) showPassword(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("account.password"), Form: f}, passwordBody(f))
@@ -152,8 +146,6 @@ func (v *visit) endLogins() error {
 	}
 	return v.done(nil, "/akun", v.t("account.logins.ended"))
 }
-
-func (v *visit) tokenPage() error { return v.showToken(v.plain()) }
 
 func (v *visit) showToken(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("token.new"), Form: f}, newTokenBody(v, f))

@@ -17,7 +17,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func tasksBody(v *visit, q care.TaskQuery, page casework.Page[care.Due], counts caseload.TaskCounts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -145,7 +144,6 @@ func tasksBody(v *visit, q care.TaskQuery, page casework.Page[care.Due], counts 
 	})
 }
 
-//go:noinline
 func taskLines(v *visit, dues []care.Due, line func(care.Due) (string, ui.LineProps)) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -193,7 +191,6 @@ func taskLines(v *visit, dues []care.Due, line func(care.Due) (string, ui.LinePr
 	})
 }
 
-//go:noinline
 func caseTasksBody(v *visit, file care.File, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -57,7 +57,7 @@ func (s *Site) consoleRoutes() {
 	s.page("POST /konsensus/waktu/putusan", (*visit).setBack, "signMotion", casework.ManageNode, casework.LeaveGroup)
 	s.page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode)
 	s.page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode)
-	s.page("GET /cadangan", (*visit).backupsPage, "backups", casework.ManageNode)
+	s.page("GET /cadangan", unfilled((*visit).showBackups), "backups", casework.ManageNode)
 	s.page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
 }
 
@@ -147,8 +147,6 @@ func (v *visit) verifyTrail() error {
 	return v.done(nil, "/jejak", v.n("console.trail.good", int(lines), "head", head[:min(16, len(head))]))
 }
 
-func (v *visit) backupsPage() error { return v.showBackups(v.plain()) }
-
 func (v *visit) showBackups(f *ui.Form) error {
 	b, err := v.cfg.Console.Backups(v.ctx, v.by)
 	if err != nil {
@@ -167,10 +165,7 @@ func (v *visit) showBackups(f *ui.Form) error {
 func (v *visit) backUp() error {
 	f := v.plain()
 	err := v.cfg.Console.BackUp(v.ctx, v.by)
-	if err != nil {
-		return v.showFaults(f, err, v.showBackups)
-	}
-	return v.done(nil, "/cadangan", v.t("console.backup.made"))
+	return v.finish(f, err, v.showBackups, "/cadangan", v.t("console.backup.made"))
 }
 
 // severityKind is the kind of notice of a severity.

@@ -139,10 +139,7 @@ func (v *visit) saveProfile() error {
 		return v.showProfile(f, rows)
 	}
 	_, err := v.cfg.Directory.SetProfile(v.ctx, v.by, v.version(), p)
-	if err != nil {
-		return v.showFaults(f, err, func(f *ui.Form) error { return v.showProfile(f, rows) })
-	}
-	return v.done(f, "/direktori", v.t("directory.saved"))
+	return v.finish(f, err, func(f *ui.Form) error { return v.showProfile(f, rows) }, "/direktori", v.t("directory.saved"))
 }
 
 // splitList returns the parts of a text, which any of the separators set apart.

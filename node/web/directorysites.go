@@ -125,10 +125,8 @@ func (v *visit) saveSiteCheck() error {
 			report.Findings = append(report.Findings, directory.SiteFinding{Item: item, Condition: condition})
 		}
 	}
-	if _, err := v.cfg.Directory.CheckSite(v.ctx, v.by, report); err != nil {
-		return v.showFaults(f, err, withFaultsAt(fields, v.showSiteCheck))
-	}
-	return v.done(f, "/direktori/lokasi", v.t("care.saved"))
+	_, err := v.cfg.Directory.CheckSite(v.ctx, v.by, report)
+	return v.finish(f, err, withFaultsAt(fields, v.showSiteCheck), "/direktori/lokasi", v.t("care.saved"))
 }
 
 // withFaultsAt moves faults to the fields that the page has for them, and then shows the form.

@@ -15,9 +15,9 @@ import (
 
 // inboundRoutes are the staff's pages about the people whom partners send.
 func (s *Site) inboundRoutes() {
-	s.page("GET /kiriman/baru", (*visit).paperInboundPage, OnlyForm, access.AnswerRequests)
+	s.page("GET /kiriman/baru", unfilled((*visit).showPaperInbound), OnlyForm, access.AnswerRequests)
 	s.page("POST /kiriman/baru", (*visit).enterInbound, "enterInbound", access.AnswerRequests)
-	s.page("GET /kiriman/{kiriman}", (*visit).inboundPage, "getInbound", access.AnswerRequests)
+	s.page("GET /kiriman/{kiriman}", unfilled((*visit).showInbound), "getInbound", access.AnswerRequests)
 	s.page("POST /kiriman/{kiriman}", (*visit).actOnInbound, "decideInbound consentInbound writeInbound settleInbound", access.AnswerRequests)
 }
 
@@ -45,8 +45,6 @@ func (v *visit) inboundChips(filters []string, counts map[string]int) (chips []u
 	}
 	return chips
 }
-
-func (v *visit) paperInboundPage() error { return v.showPaperInbound(v.plain()) }
 
 func (v *visit) showPaperInbound(f *ui.Form) error {
 	all, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
@@ -77,8 +75,6 @@ func (v *visit) enterInbound() error {
 	}
 	return v.done(nil, "/kiriman/"+string(r.ID), v.t("inbound.done"))
 }
-
-func (v *visit) inboundPage() error { return v.showInbound(v.plain()) }
 
 func (v *visit) showInbound(f *ui.Form) error {
 	r, err := v.cfg.District.Get(v.ctx, v.by, v.inboundID())

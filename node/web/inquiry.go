@@ -12,13 +12,11 @@ import (
 )
 
 func (s *Site) inquiryRoutes() {
-	s.page("GET /kasus/{id}/tanya", (*visit).askAroundPage, "listInquiries advice", casework.ReadCase)
+	s.page("GET /kasus/{id}/tanya", unfilled((*visit).showAround), "listInquiries advice", casework.ReadCase)
 	s.page("POST /kasus/{id}/tanya", (*visit).askAround, "askAround", casework.PrepareOffer)
-	s.page("GET /pertanyaan/{tanya}", (*visit).heardOnePage, "listHeard", casework.PrepareAnswer)
+	s.page("GET /pertanyaan/{tanya}", unfilled((*visit).showHeard), "listHeard", casework.PrepareAnswer)
 	s.page("POST /pertanyaan/{tanya}", (*visit).answerHeard, "answerInquiry", casework.PrepareAnswer)
 }
-
-func (v *visit) askAroundPage() error { return v.showAround(v.plain()) }
 
 func (v *visit) showAround(f *ui.Form) error {
 	advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
@@ -41,13 +39,8 @@ func (v *visit) showAround(f *ui.Form) error {
 func (v *visit) askAround() error {
 	f := v.plain()
 	_, err := v.cfg.Directory.AskAround(v.ctx, v.by, v.caseID(), ui.Chosen[casework.BalaiCode](f, "to"))
-	if err != nil {
-		return v.showFaults(f, err, v.showAround)
-	}
-	return v.done(nil, v.casePath("tanya"), v.t("around.asked"))
+	return v.finish(f, err, v.showAround, v.casePath("tanya"), v.t("around.asked"))
 }
-
-func (v *visit) heardOnePage() error { return v.showHeard(v.plain()) }
 
 func (v *visit) showHeard(f *ui.Form) error {
 	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
@@ -64,10 +57,7 @@ func (v *visit) showHeard(f *ui.Form) error {
 func (v *visit) answerHeard() error {
 	f := v.plain()
 	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), ui.Read[directory.PlaceAnswer](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showHeard)
-	}
-	return v.done(nil, inboxPath, v.t("around.answered"))
+	return v.finish(f, err, v.showHeard, inboxPath, v.t("around.answered"))
 }
 
 // questionFacts are all that a question says.

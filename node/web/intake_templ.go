@@ -17,7 +17,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -259,8 +258,6 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 }
 
 // firstQuestions are those that the short and the full form share.
-//
-//go:noinline
 func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -341,8 +338,6 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 }
 
 // secrecyAndAlert are folded, because others can see the screen of a counter.
-//
-//go:noinline
 func secrecyAndAlert(v *visit, form *ui.Form, secrecyHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -386,7 +381,6 @@ func secrecyAndAlert(v *visit, form *ui.Form, secrecyHint string) templ.Componen
 	})
 }
 
-//go:noinline
 func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -416,7 +410,6 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 	})
 }
 
-//go:noinline
 func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -660,7 +653,6 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func caseQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -807,8 +799,6 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 }
 
 // intakeSections are the parts of form F1 in use, and a button for each other one.
-//
-//go:noinline
 func intakeSections(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -920,7 +910,6 @@ func intakeSections(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func intakeSection(v *visit, form *ui.Form, def forms.Form, s forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -970,7 +959,6 @@ func intakeSection(v *visit, form *ui.Form, def forms.Form, s forms.Section) tem
 	})
 }
 
-//go:noinline
 func intakePart(form *ui.Form, prefix, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1025,8 +1013,6 @@ func intakePart(form *ui.Form, prefix, title string) templ.Component {
 
 // suspectList shows who may be registered already, before anything is opened. One press
 // says which of them it is, and goes on with what was typed.
-//
-//go:noinline
 func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1128,7 +1114,6 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 	})
 }
 
-//go:noinline
 func suspectLine(v *visit, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1226,7 +1211,6 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 	})
 }
 
-//go:noinline
 func registeredBody(v *visit, list []openedCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

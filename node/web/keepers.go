@@ -52,10 +52,7 @@ func (v *visit) chooseKeepers() (err error) {
 			LimitGB: keeperAmount(f, "limitGB"), BudgetMB: keeperAmount(f, "budgetMB"),
 		})
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showKeepers)
-	}
-	return v.done(nil, keepersPath, v.t("keepers.saved"))
+	return v.finish(f, err, v.showKeepers, keepersPath, v.t("keepers.saved"))
 }
 
 // keeperAmount is 0 for an empty field, and below that, which the room refuses, for what is no positive number.

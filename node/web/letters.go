@@ -21,7 +21,7 @@ func (s *Site) letterRoutes() {
 	s.page("GET /surat/agenda.csv", (*visit).letterRegisterCSV, "letterRegisterCSV", casework.Find)
 	s.page("GET /surat/pengaturan", (*visit).letterSettingsPage, "letterSettings", casework.Find)
 	s.page("POST /surat/pengaturan", (*visit).changeLetterSettings, "setUpLetters", casework.Offer, casework.SetUp)
-	s.page("GET /surat/{surat}", (*visit).letterPage, "getLetter", casework.ReadCase, casework.PrepareAnswer)
+	s.page("GET /surat/{surat}", unfilled((*visit).showLetter), "getLetter", casework.ReadCase, casework.PrepareAnswer)
 	s.page("POST /surat/{surat}", (*visit).actOnLetter, "actOnLetter", casework.Assign, casework.PrepareOffer, casework.Offer, casework.PrepareAnswer, casework.Answer, casework.SetUp)
 	s.page("GET /surat/{surat}/ubah", (*visit).editLetterPage, "getLetter", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
 	s.page("POST /surat/{surat}/ubah", (*visit).editLetter, "editLetter actOnLetter", casework.PrepareOffer, casework.PrepareAnswer, casework.Assign, casework.Offer, casework.Answer, casework.SetUp)
@@ -129,8 +129,6 @@ func (v *visit) beginLetter() error {
 	return v.to(letterPath(got.Letter.ID) + "/ubah")
 }
 
-func (v *visit) letterPage() error { return v.showLetter(v.plain()) }
-
 // letterName is what a letter is called: its kind, and its number if it has one.
 func (v *visit) letterName(l letter.Letter) string {
 	return words.Dotted(v.t("letter.kind."+string(l.Kind)), l.Number)
@@ -145,10 +143,7 @@ func (v *visit) actOnLetter() (err error) {
 	} else {
 		_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), v.version(), act, f.Trim("words-"+string(act)))
 	}
-	if err != nil {
-		return v.showFaults(f, err, withFaultsAt(map[string]string{"words": "words-" + string(act)}, v.showLetter))
-	}
-	return v.done(nil, letterPath(v.letterID()), v.t("letter.done."+string(act)))
+	return v.finish(f, err, withFaultsAt(map[string]string{"words": "words-" + string(act)}, v.showLetter), letterPath(v.letterID()), v.t("letter.done."+string(act)))
 }
 
 func (v *visit) correctLetter() error {

@@ -17,8 +17,6 @@ import (
 )
 
 // linkCodeBody is for those whose browser runs no script, or who lost their link.
-//
-//go:noinline
 func linkCodeBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -102,8 +100,6 @@ func linkCodeBody(f *ui.Form) templ.Component {
 }
 
 // linkForm is the form into which the script puts the code of the address.
-//
-//go:noinline
 func linkForm(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -156,7 +152,6 @@ func linkForm(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func linkBody(f *ui.Form, l access.LinkedAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -503,7 +498,6 @@ func linkBody(f *ui.Form, l access.LinkedAccount) templ.Component {
 	})
 }
 
-//go:noinline
 func linkDoneBody(codes []string, founds bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -627,7 +621,6 @@ func linkDoneBody(codes []string, founds bool) templ.Component {
 	})
 }
 
-//go:noinline
 func givenLinkBody(u casework.User, address string, l access.AccountLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,8 +19,6 @@ import (
 )
 
 // medicinesGroup is the doses of today. m is nil for a reader who may not see medicines.
-//
-//go:noinline
 func medicinesGroup(v *visit, m *medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -118,7 +116,6 @@ func medicinesGroup(v *visit, m *medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func allergyLine(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -151,7 +148,6 @@ func allergyLine(v *visit, m medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -184,7 +180,6 @@ func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -482,7 +477,6 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 	})
 }
 
-//go:noinline
 func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -548,7 +542,6 @@ func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) t
 	})
 }
 
-//go:noinline
 func prescriptionForm(v *visit, f *ui.Form, save string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -707,7 +700,6 @@ func prescriptionForm(v *visit, f *ui.Form, save string) templ.Component {
 	})
 }
 
-//go:noinline
 func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change, stop *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -884,7 +876,6 @@ func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change,
 	})
 }
 
-//go:noinline
 func doseBody(v *visit, f *ui.Form, m medicineDay, row care.ChartRow, slot care.Slot, beaten bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -24,7 +24,7 @@ const (
 func (s *Site) watchRoutes() {
 	s.page("GET "+watchPath, (*visit).watchPage, "watch", access.Watch)
 	s.page("GET "+watchPath+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
-	s.page("GET "+watchingPath, (*visit).watchingPage, "getWatching", access.Watch)
+	s.page("GET "+watchingPath, unfilled((*visit).showWatching), "getWatching", access.Watch)
 	s.page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
 	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/" + string(s.cfg.Balai) + "#hijau"} {
 		s.page("GET "+old, func(v *visit) error {
@@ -138,8 +138,6 @@ func (v *visit) remedy(a health.Ailment) ui.Act {
 	return ui.Act{}
 }
 
-func (v *visit) watchingPage() error { return v.showWatching(v.plain()) }
-
 func (v *visit) showWatching(f *ui.Form) error {
 	w, err := v.watch()
 	chosen, also := v.cfg.Console.Watching(v.ctx, v.by)
@@ -166,8 +164,6 @@ func (v *visit) saveWatching() error {
 	for _, code := range f.Values["balai"] {
 		chosen.Balai = append(chosen.Balai, casework.BalaiCode(code))
 	}
-	if _, err := v.cfg.Console.SetWatching(v.ctx, v.by, chosen); err != nil {
-		return v.showFaults(f, err, v.showWatching)
-	}
-	return v.done(nil, watchPath, v.t("watch.tell.saved"))
+	_, err := v.cfg.Console.SetWatching(v.ctx, v.by, chosen)
+	return v.finish(f, err, v.showWatching, watchPath, v.t("watch.tell.saved"))
 }

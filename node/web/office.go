@@ -21,7 +21,7 @@ func (s *Site) officeRoutes() {
 	s.page("POST /pegawai/{pegawai}", (*visit).changeStaff, "changeStaff", casework.WriteReport)
 	s.page("GET /pengaduan/baru", (*visit).newComplaintPage, OnlyForm, casework.Register)
 	s.page("POST /pengaduan/baru", (*visit).complain, "complain", casework.Register)
-	s.page("GET /pengaduan/{aduan}", (*visit).complaintPage, "getComplaint", casework.ReadReport)
+	s.page("GET /pengaduan/{aduan}", unfilled((*visit).showComplaint), "getComplaint", casework.ReadReport)
 	s.page("POST /pengaduan/{aduan}", (*visit).answerComplaint, "answerComplaint", casework.WriteReport)
 }
 
@@ -59,10 +59,7 @@ func (v *visit) newStaffPage() error { return v.staffForm(v.form("pegawai", ""))
 func (v *visit) addStaff() error {
 	f := v.form("pegawai", "")
 	s, err := v.cfg.Reports.AddStaff(v.ctx, v.by, staffOf(f))
-	if err != nil {
-		return v.showFaults(f, err, v.staffForm)
-	}
-	return v.done(f, "/pegawai", v.t("staff.saved", "name", s.Name))
+	return v.finish(f, err, v.staffForm, "/pegawai", v.t("staff.saved", "name", s.Name))
 }
 
 func (v *visit) oneOfStaffPage() error {
@@ -79,10 +76,7 @@ func (v *visit) oneOfStaffPage() error {
 func (v *visit) changeStaff() error {
 	f := v.plain()
 	s, err := v.cfg.Reports.ChangeStaff(v.ctx, v.by, v.part("pegawai"), v.version(), staffOf(f))
-	if err != nil {
-		return v.showFaults(f, err, v.staffForm)
-	}
-	return v.done(nil, "/pegawai", v.t("staff.saved", "name", s.Name))
+	return v.finish(f, err, v.staffForm, "/pegawai", v.t("staff.saved", "name", s.Name))
 }
 
 func (v *visit) newComplaintPage() error {
@@ -121,8 +115,6 @@ func (v *visit) complain() error {
 	return v.done(f, next, v.t("complaint.saved", "number", c.ID))
 }
 
-func (v *visit) complaintPage() error { return v.showComplaint(v.plain()) }
-
 func (v *visit) showComplaint(f *ui.Form) error {
 	c, err := v.cfg.Reports.Complaint(v.ctx, v.by, v.part("aduan"))
 	if err != nil {
@@ -136,10 +128,7 @@ func (v *visit) showComplaint(f *ui.Form) error {
 func (v *visit) answerComplaint() error {
 	f := v.plain()
 	_, err := v.cfg.Reports.AnswerComplaint(v.ctx, v.by, v.part("aduan"), v.version(), f.Trim("answer"))
-	if err != nil {
-		return v.showFaults(f, err, v.showComplaint)
-	}
-	return v.done(nil, inboxPath, v.t("complaint.answered"))
+	return v.finish(f, err, v.showComplaint, inboxPath, v.t("complaint.answered"))
 }
 
 func (v *visit) complaintFacts(c report.Complaint) []ui.Fact {

@@ -17,10 +17,7 @@ func (v *visit) addPartnerScan() error {
 	if v.sent != nil {
 		_, err = v.cfg.Partners.AddScan(v.ctx, v.by, v.partnerCode(), f.Trim("title"), v.sent)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
+	return v.finish(f, err, v.showPartner, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
 }
 
 func (v *visit) openPartnerScan() error {
@@ -57,10 +54,8 @@ func readFreePlaces(f *ui.Form) partner.FreePlaces {
 
 func (v *visit) setPartnerPlaces() error {
 	f := v.plain()
-	if err := v.cfg.Partners.SetPlaces(v.ctx, v.by, v.partnerCode(), readFreePlaces(f)); err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.places.saved"))
+	err := v.cfg.Partners.SetPlaces(v.ctx, v.by, v.partnerCode(), readFreePlaces(f))
+	return v.finish(f, err, v.showPartner, "/mitra/"+v.part("mitra"), v.t("partner.places.saved"))
 }
 
 func (v *visit) partnerAccountsPage() error {

@@ -15,7 +15,7 @@ func (s *Site) partnerRoutes() {
 	s.page("GET /mitra", (*visit).partnersPage, "listPartners listPartnersCSV", casework.Find, casework.SetUp)
 	s.page("GET /mitra/baru", (*visit).newPartnerPage, OnlyForm, casework.SetUp)
 	s.page("POST /mitra/baru", (*visit).addPartner, "addPartner", casework.SetUp)
-	s.page("GET /mitra/{mitra}", (*visit).partnerPage, "getPartner", casework.Find, casework.SetUp)
+	s.page("GET /mitra/{mitra}", unfilled((*visit).showPartner), "getPartner", casework.Find, casework.SetUp)
 	s.page("POST /mitra/{mitra}", (*visit).changePartner, "changePartner", casework.SetUp)
 	s.page("GET /mitra/{mitra}/berkas", (*visit).toPartner, "getPartner", casework.Find, casework.SetUp)
 	s.upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan, "addPartnerScan", casework.SetUp)
@@ -26,7 +26,7 @@ func (s *Site) partnerRoutes() {
 	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
 	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount, "addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
 	s.inboundRoutes()
-	s.page("GET /rujukan/luar/{id}", (*visit).outsidePage, "getOutside", casework.ReadCase, casework.FollowUp)
+	s.page("GET /rujukan/luar/{id}", unfilled((*visit).showOutside), "getOutside", casework.ReadCase, casework.FollowUp)
 	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)
 	s.page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, OnlyForm, casework.PrepareOffer)
 	s.page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", casework.PrepareOffer, casework.Offer)
@@ -58,8 +58,6 @@ func (v *visit) partnersPage() error {
 
 // toPartner leads from the former page of a partner's scans or places to the partner's own.
 func (v *visit) toPartner() error { return v.to("/mitra/" + v.part("mitra")) }
-
-func (v *visit) partnerPage() error { return v.showPartner(v.plain()) }
 
 func (v *visit) newPartnerPage() error { return v.showPartner(v.form("mitra", "")) }
 
@@ -96,22 +94,14 @@ func (v *visit) showPartner(f *ui.Form) error {
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")
 	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Details](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(f, "/mitra/"+string(p.Code), v.t("partner.saved"))
+	return v.finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.t("partner.saved"))
 }
 
 func (v *visit) changePartner() error {
 	f := v.plain()
 	p, err := v.cfg.Partners.Change(v.ctx, v.by, v.partnerCode(), v.version(), ui.Read[partner.Details](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(nil, "/mitra/"+string(p.Code), v.t("partner.saved"))
+	return v.finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.t("partner.saved"))
 }
-
-func (v *visit) outsidePage() error { return v.showOutside(v.plain()) }
 
 func (v *visit) showOutside(f *ui.Form) error {
 	o, err := v.cfg.Partners.Outside(v.ctx, v.by, casework.HandoffID(v.part("id")))
@@ -161,10 +151,7 @@ func (v *visit) outsideAct() error {
 	default:
 		return casework.Invalid.Because("there is no such step of a handoff")
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showOutside)
-	}
-	return v.done(nil, "/rujukan/luar/"+string(id), v.t("outside.done."+do))
+	return v.finish(f, err, v.showOutside, "/rujukan/luar/"+string(id), v.t("outside.done."+do))
 }
 
 // replyPage is for whoever has a letter with a reply code. It shows nothing of

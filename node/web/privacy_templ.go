@@ -21,7 +21,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func dueState(v *visit, done bool, at time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -48,7 +47,6 @@ func dueState(v *visit, done bool, at time.Time) templ.Component {
 	})
 }
 
-//go:noinline
 func privacyBody(v *visit, d privacyDesk) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -136,7 +134,6 @@ func privacyBody(v *visit, d privacyDesk) templ.Component {
 	})
 }
 
-//go:noinline
 func privacyGroup(v *visit, title string, list []privacyMatter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -182,7 +179,6 @@ func privacyGroup(v *visit, title string, list []privacyMatter) templ.Component 
 	})
 }
 
-//go:noinline
 func erasureTag(e access.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -220,7 +216,6 @@ func erasureTag(e access.Erasure) templ.Component {
 	})
 }
 
-//go:noinline
 func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -414,7 +409,6 @@ func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	})
 }
 
-//go:noinline
 func requestBody(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -636,7 +630,6 @@ func (v *visit) requestAct(r access.SubjectRequest) ui.Act {
 	}
 }
 
-//go:noinline
 func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.UserID]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -960,7 +953,6 @@ func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.User
 	})
 }
 
-//go:noinline
 func whenField(f *ui.Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1008,7 +1000,6 @@ func whenField(f *ui.Form, name, legend string) templ.Component {
 	})
 }
 
-//go:noinline
 func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1106,7 +1097,6 @@ func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
 func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected, all int, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1472,7 +1462,6 @@ func incidentFacts(v *visit, i access.Breach) (f facts) {
 	return f
 }
 
-//go:noinline
 func affectedCases(v *visit, i access.Breach, page []access.Affected, all int, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

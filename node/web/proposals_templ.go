@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -234,8 +233,6 @@ func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 }
 
 // proposalLinks stand below the programmes and the identity papers of a case.
-//
-//go:noinline
 func proposalLinks(v *visit, id casework.CaseID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -275,7 +272,6 @@ func proposalLinks(v *visit, id casework.CaseID) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -529,7 +525,6 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -742,7 +737,6 @@ func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -855,7 +849,6 @@ func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -977,7 +970,6 @@ func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Compon
 	})
 }
 
-//go:noinline
 func proposalAnnexBody(v *visit, cover letter.View) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1093,7 +1085,6 @@ func proposalAnnexBody(v *visit, cover letter.View) templ.Component {
 	})
 }
 
-//go:noinline
 func ownListsBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

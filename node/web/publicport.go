@@ -54,8 +54,5 @@ func (v *visit) savePublicPort() (err error) {
 		hours.CallOff = f.Value(fieldAnyway) != "" // the reader has seen who is booked
 		_, err = v.cfg.Requests.SetHours(v.ctx, v.by, hours)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showPublicPort)
-	}
-	return v.done(nil, f.Action, v.t("requests.port.saved"))
+	return v.finish(f, err, v.showPublicPort, f.Action, v.t("requests.port.saved"))
 }

@@ -24,7 +24,7 @@ func (s *Site) publicRequestRoutes() {
 	s.page("POST /permintaan/baru", (*visit).takeDown, "takeDownPublicRequest", access.AnswerRequests)
 	s.page("GET /permintaan/pengaturan", (*visit).publicPortPage, "getPublicPort getBookingHours", casework.ReadStatus)
 	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, casework.SetUp)
-	s.page("GET /permintaan/{request}", (*visit).publicRequestPage, "getPublicRequest", access.AnswerRequests)
+	s.page("GET /permintaan/{request}", unfilled((*visit).showPublicRequest), "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
 }
 
@@ -40,8 +40,6 @@ func (v *visit) closeAsSpam() error {
 	}
 	return v.done(nil, inboxPath, v.t("requests.done.tutup"))
 }
-
-func (v *visit) publicRequestPage() error { return v.showPublicRequest(v.plain()) }
 
 func (v *visit) showPublicRequest(f *ui.Form) error {
 	r, err := v.cfg.Requests.Get(v.ctx, v.by, request.ID(v.part("request")))

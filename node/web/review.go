@@ -19,7 +19,7 @@ const reviewPath = "/pemulihan"
 func (s *Site) reviewRoutes() {
 	s.open("GET /pemulihan/buka", (*visit).reviewLinkPage, OnlyForm)
 	s.open("POST /pemulihan/buka", (*visit).openReviewLink, "listEntrances")
-	s.page("GET /pemulihan", (*visit).reviewPage, "getRestoreReview listEntrances", casework.ReadStatus)
+	s.page("GET /pemulihan", unfilled((*visit).showReview), "getRestoreReview listEntrances", casework.ReadStatus)
 	s.page("POST /pemulihan", (*visit).confirmReview, "confirmReview", casework.Confirm)
 	s.page("POST /pemulihan/catatan/{id}", (*visit).addUnseenNote, "addNote", casework.AddToCase)
 }
@@ -44,8 +44,6 @@ func (v *visit) openReviewLink() error {
 	v.sendCookie(v.reviewCookie(), code[:min(len(code), 100)])
 	return v.to(reviewPath)
 }
-
-func (v *visit) reviewPage() error { return v.showReview(v.plain()) }
 
 func (v *visit) showReview(f *ui.Form) error {
 	state, err := v.cfg.People.RestoreReview(v.ctx, v.by)

@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -337,7 +336,6 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 	})
 }
 
-//go:noinline
 func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,7 +369,6 @@ func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component
 	})
 }
 
-//go:noinline
 func partialDay(partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -399,7 +396,6 @@ func partialDay(partial bool) templ.Component {
 	})
 }
 
-//go:noinline
 func errandGroup(v *visit, title, kind string, sections []waits.DaySection, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -446,8 +442,6 @@ func errandGroup(v *visit, title, kind string, sections []waits.DaySection, work
 }
 
 // errandLines is one list of several sections, and the ways to the rest of each. Children are further lines.
-//
-//go:noinline
 func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -550,7 +544,6 @@ func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) t
 	})
 }
 
-//go:noinline
 func urgencyTag(u casework.Urgency) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -584,7 +577,6 @@ func urgencyTag(u casework.Urgency) templ.Component {
 	})
 }
 
-//go:noinline
 func daySchedule(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -657,7 +649,6 @@ func daySchedule(v *visit, list []waits.Errand) templ.Component {
 	})
 }
 
-//go:noinline
 func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -703,7 +694,6 @@ func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 	})
 }
 
-//go:noinline
 func dayNews(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,9 +15,9 @@ func (s *Site) userRoutes() {
 	s.page("POST /pengguna/baru", (*visit).newUser, "createUser", casework.ManageUsers)
 	s.page("GET /pengguna/kode", (*visit).policyPage, "getFactorPolicy", casework.ManageUsers)
 	s.page("POST /pengguna/kode", (*visit).policy, "setFactorPolicy", casework.ManageUsers)
-	s.page("GET /pengguna/{id}", (*visit).userPage, "listUsers listLogins listTokens", casework.ManageUsers)
+	s.page("GET /pengguna/{id}", unfilled((*visit).showUser), "listUsers listLogins listTokens", casework.ManageUsers)
 	s.page("POST /pengguna/{id}", (*visit).changeUser, "changeUser", casework.ManageUsers)
-	s.page("GET /pengguna/{id}/sandi", (*visit).userPage, "listUsers listLogins listTokens", casework.ManageUsers) // an old address: a password is for its owner to choose
+	s.page("GET /pengguna/{id}/sandi", unfilled((*visit).showUser), "listUsers listLogins listTokens", casework.ManageUsers) // an old address: a password is for its owner to choose
 	s.page("POST /pengguna/{id}/kode", (*visit).dropFactor, "dropSecondFactor", casework.ManageUsers)
 	s.page("POST /pengguna/{id}/tautan", (*visit).giveLink, "linkUser", casework.ManageUsers)
 	s.page("POST /pengguna/{id}/sesi", (*visit).endUserLogins, "endLogins", casework.ManageUsers)
@@ -162,8 +162,6 @@ func (v *visit) addressedUser() (casework.User, error) {
 	return casework.User{}, casework.NotFound.Because("there is no such account")
 }
 
-func (v *visit) userPage() error { return v.showUser(v.plain()) }
-
 func (v *visit) showUser(f *ui.Form) error {
 	u, err := v.addressedUser()
 	if err != nil {
@@ -189,10 +187,7 @@ func (v *visit) changeUser() error {
 	list := ui.Chosen[casework.Role](f, "roles")
 	_, err := v.cfg.People.Change(v.ctx, v.by, casework.UserID(v.part("id")), v.version(),
 		access.UserPatch{Name: &name, Unit: &unit, Disabled: &disabled, Roles: &list})
-	if err != nil {
-		return v.showFaults(f, err, v.showUser)
-	}
-	return v.done(nil, v.r.URL.Path, v.t("user.saved"))
+	return v.finish(f, err, v.showUser, v.r.URL.Path, v.t("user.saved"))
 }
 
 func (v *visit) dropFactor() error {

@@ -20,7 +20,6 @@ import (
 	"serasi/node/workshop"
 )
 
-//go:noinline
 func workshopBody(v *visit, w workshopView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -266,7 +265,6 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 	})
 }
 
-//go:noinline
 func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -338,7 +336,6 @@ func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.
 	})
 }
 
-//go:noinline
 func workshopQueues(v *visit, title string, queues []directory.WorkshopQueue) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -384,7 +381,6 @@ func workshopQueues(v *visit, title string, queues []directory.WorkshopQueue) te
 	})
 }
 
-//go:noinline
 func promisesBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -455,8 +451,6 @@ func promisesBody(v *visit, f *ui.Form) templ.Component {
 }
 
 // formForCase begins with the question whom it is for.
-//
-//go:noinline
 func formForCase(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -524,7 +518,6 @@ func formForCase(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
 func measuresField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -550,7 +543,6 @@ func measuresField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -634,7 +626,6 @@ func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Compo
 	})
 }
 
-//go:noinline
 func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -888,7 +879,6 @@ func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) tem
 	})
 }
 
-//go:noinline
 func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -939,8 +929,6 @@ func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option
 }
 
 // deviceForm is one of the forms of a device. The one that came back with faults is open.
-//
-//go:noinline
 func deviceForm(v *visit, f *ui.Form, name string, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -14,8 +14,6 @@ import (
 )
 
 // Counts holds Count items.
-//
-//go:noinline
 func Counts(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -64,8 +62,6 @@ func Counts(label string) templ.Component {
 }
 
 // Count is a large number and what it counts. href may be empty.
-//
-//go:noinline
 func Count(kind string, n int, label, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -176,8 +172,6 @@ func Count(kind string, n int, label, href string) templ.Component {
 }
 
 // Agenda holds AgendaItem lines and at most one AgendaNow.
-//
-//go:noinline
 func Agenda() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -213,8 +207,6 @@ func Agenda() templ.Component {
 }
 
 // AgendaItem is what happens at a time of the day. href may be empty.
-//
-//go:noinline
 func AgendaItem(clock, what, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -290,8 +282,6 @@ func AgendaItem(clock, what, href string) templ.Component {
 }
 
 // AgendaNow is the line between what was and what comes.
-//
-//go:noinline
 func AgendaNow(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

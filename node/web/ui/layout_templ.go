@@ -15,8 +15,6 @@ import (
 
 // Head is the heading of a page that has PageProps.OwnHead. Its children, such as
 // Search or Buttons, stand at the right.
-//
-//go:noinline
 func Head(heading, lead string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -135,8 +133,6 @@ func Head(heading, lead string) templ.Component {
 }
 
 // Columns holds one Main and one Side. On a narrow screen the Side comes below.
-//
-//go:noinline
 func Columns() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,8 +168,6 @@ func Columns() templ.Component {
 }
 
 // NearColumns is Columns for a short form with its help close by.
-//
-//go:noinline
 func NearColumns() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -209,8 +203,6 @@ func NearColumns() templ.Component {
 }
 
 // Main is the wide column.
-//
-//go:noinline
 func Main() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -246,8 +238,6 @@ func Main() templ.Component {
 }
 
 // Side is the narrow column. It holds nothing that the task needs.
-//
-//go:noinline
 func Side(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -295,7 +285,6 @@ func Side(label string) templ.Component {
 	})
 }
 
-//go:noinline
 func section(id, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -366,8 +355,6 @@ func section(id, title string) templ.Component {
 }
 
 // Panel is a Section on a quiet tint.
-//
-//go:noinline
 func Panel(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -424,8 +411,6 @@ type GroupProps struct {
 }
 
 // Group is a section under a strong rule, mostly of Lines.
-//
-//go:noinline
 func Group(title string, p GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -528,8 +513,6 @@ func Group(title string, p GroupProps) templ.Component {
 }
 
 // ScreenOnly holds what is not printed.
-//
-//go:noinline
 func ScreenOnly() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -573,7 +556,6 @@ type FoldProps struct {
 	ID   string
 }
 
-//go:noinline
 func fold(title string, p FoldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -681,7 +663,6 @@ func fold(title string, p FoldProps) templ.Component {
 	})
 }
 
-//go:noinline
 func doneMark() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -721,8 +702,6 @@ type Fact struct {
 }
 
 // FactList says what is so, a line a fact.
-//
-//go:noinline
 func FactList(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -25,8 +25,6 @@ const (
 )
 
 // Tag is a short word about a state. Without the word there is no colour either.
-//
-//go:noinline
 func Tag(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,8 +102,6 @@ func Tag(kind, text string) templ.Component {
 }
 
 // Notice is something to know before reading on.
-//
-//go:noinline
 func Notice(kind, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -203,8 +199,6 @@ func Notice(kind, title string) templ.Component {
 }
 
 // ShortNotice is a Notice of one paragraph.
-//
-//go:noinline
 func ShortNotice(kind, title, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -262,8 +256,6 @@ func ShortNotice(kind, title, text string) templ.Component {
 }
 
 // Empty stands where a list has nothing to show, and says what to do. Without text it is absent.
-//
-//go:noinline
 func Empty(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -314,8 +306,6 @@ func Empty(text string) templ.Component {
 }
 
 // Text is what somebody wrote, with its line breaks. Without text it is absent.
-//
-//go:noinline
 func Text(s string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -357,8 +347,6 @@ func Text(s string) templ.Component {
 }
 
 // When is a point in time in the node's zone.
-//
-//go:noinline
 func When(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -413,8 +401,6 @@ func When(t time.Time) templ.Component {
 }
 
 // OnDay is a day.
-//
-//go:noinline
 func OnDay(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -469,8 +455,6 @@ func OnDay(t time.Time) templ.Component {
 }
 
 // Hint is a paragraph of second importance. Without text it is absent.
-//
-//go:noinline
 func Hint(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -512,8 +496,6 @@ func Hint(text string) templ.Component {
 }
 
 // Refusal shows the words of an error, which begin in small letters, as a sentence.
-//
-//go:noinline
 func Refusal(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -555,8 +537,6 @@ func Refusal(text string) templ.Component {
 }
 
 // Soft is words of second importance inside a line.
-//
-//go:noinline
 func Soft(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -598,8 +578,6 @@ func Soft(text string) templ.Component {
 }
 
 // Spoken is words for screen readers only.
-//
-//go:noinline
 func Spoken(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -639,8 +617,6 @@ func Spoken(text string) templ.Component {
 }
 
 // Warning is one line that must be known at once. Without text it is absent.
-//
-//go:noinline
 func Warning(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -697,8 +673,6 @@ const (
 )
 
 // icon is not exported, because an icon never stands without words.
-//
-//go:noinline
 func icon(path string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -746,8 +720,6 @@ func attr(name, value string) templ.Attributes {
 }
 
 // CopyText is a text to pass on. Its button needs script, and is hidden without it.
-//
-//go:noinline
 func CopyText(id, text, label, done string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
