@@ -310,22 +310,28 @@ func (d *demo) accounts(ctx context.Context, n *demoNode) error {
 	return nil
 }
 
-// staffNames are invented. Accounts that no story or page names are called after their role.
-var staffNames = map[string]string{
-	"peksos SRK":     "Ratna Kusuma",
-	"kepala SRK":     "Haryo Wibowo",
-	"supervisor SRK": "Maria Goreti",
-	"loket SRK":      "Tuti Sundari",
-	"ppdp SRK":       "Yusuf Rahman",
-	"auditor SRK":    "Lina Marlina",
-	"peksos MGL":     "Endah Pratiwi",
-	"kepala MGL":     "Agus Prasetyo",
-	"peksos GWA":     "Andi Tenri",
-	"kepala GWA":     "Syamsul Bahri",
-	"peksos BTR":     "Teguh Santoso",
-	"kepala BTR":     "Nining Lestari",
-	"peksos BKS":     "Euis Komala",
-	"kepala BKS":     "Binsar Siregar",
+// staffNames are invented: for each balai and login, the name on its pages and letters.
+var staffNames = map[string]map[string]string{
+	"SRK": {
+		"peksos": "Ratna Kusuma", "kepala": "Haryo Wibowo", "supervisor": "Maria Goreti", "loket": "Tuti Sundari",
+		"ppdp": "Yusuf Rahman", "auditor": "Lina Marlina", "admin": "Bayu Anggoro",
+	},
+	"MGL": {
+		"peksos": "Endah Pratiwi", "kepala": "Agus Prasetyo", "supervisor": "Wahyu Nugraheni", "loket": "Rini Astuti",
+		"ppdp": "Imam Fauzi", "auditor": "Hesti Utari", "admin": "Dimas Pangestu",
+	},
+	"GWA": {
+		"peksos": "Andi Tenri", "kepala": "Syamsul Bahri", "supervisor": "Nurhayati Amir", "loket": "Hasnah Rahim",
+		"ppdp": "Ilham Mansur", "auditor": "Fatma Saleh", "admin": "Irfan Latif",
+	},
+	"BTR": {
+		"peksos": "Teguh Santoso", "kepala": "Nining Lestari", "supervisor": "Kuswanto Adi", "loket": "Eni Purwati",
+		"ppdp": "Anang Setiadi", "auditor": "Titik Winarni", "admin": "Galih Permadi",
+	},
+	"BKS": {
+		"peksos": "Euis Komala", "kepala": "Binsar Siregar", "supervisor": "Dadang Hermawan", "loket": "Neneng Hasanah",
+		"ppdp": "Rosa Manurung", "auditor": "Cecep Mulyadi", "admin": "Reza Firmansyah",
+	},
 }
 
 func (d *demo) createAccounts(ctx context.Context, n *demoNode, wanted func(role string) bool) error {
@@ -335,7 +341,7 @@ func (d *demo) createAccounts(ctx context.Context, n *demoNode, wanted func(role
 		}
 		u, err := d.as(n.Code, admin).CreateUser(ctx, client.NewUser{
 			Login:    p.login,
-			Name:     cmp.Or(staffNames[p.login+" "+n.Code], p.role+" "+n.Code),
+			Name:     staffNames[n.Code][p.login],
 			Roles:    []string{p.role},
 			Unit:     "rehabilitasi",
 			Password: d.state.Password,
