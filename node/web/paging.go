@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"net/url"
 
+	"github.com/a-h/templ"
+
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/web/ui"
@@ -51,6 +53,9 @@ func (v *visit) pageURL(cursor string) string {
 	q.Set("dari", cursor)
 	return address(v.r.URL.Path, q)
 }
+
+// pager leads to the first page of the list, and to the one at next.
+func (v *visit) pager(next string) templ.Component { return ui.Pager(v.firstPageURL(), v.pageURL(next)) }
 
 // firstPageURL is the address of the first page of the list, unless this is it.
 func (v *visit) firstPageURL() string {

@@ -68,9 +68,7 @@ func (v Visit) Done(path, told string) error { return v.v.done(nil, path, told) 
 func (v Visit) Paging() (cursor string, limit int) { return v.v.query("dari"), perPage }
 
 // Pager links to the first page of the list and to the next.
-func (v Visit) Pager(next string) templ.Component {
-	return ui.Pager(v.v.firstPageURL(), v.v.pageURL(next))
-}
+func (v Visit) Pager(next string) templ.Component { return v.v.pager(next) }
 
 // FilterChip leads to the first page of the list with one filter changed. An empty value clears it.
 func (v Visit) FilterChip(name, value, label string) ui.NavItem {

@@ -33,8 +33,9 @@ func pageExamples(f *ui.Form) []example {
 		show("Head and columns",
 			with(ui.Head("Hari ini", "Rabu, 23 Desember 2026"), ui.Search(f, "cari", "Nama atau nomor", true)),
 			with(ui.Columns(),
-				with(ui.Main(), with(ui.Section("Keadaan"), ui.Text("Sehat.\nMau sekolah lagi."), ui.Hint("Ditulis Ratna"))),
-				with(ui.Side("Lain-lain"), with(ui.Panel("Lihat juga"), ui.Links([]ui.NavItem{{Href: "#", Label: "Istilah"}})))),
+				with(ui.Panel("Keadaan"), ui.Text("Sehat.\nMau sekolah lagi."), ui.Hint("Ditulis Ratna")),
+				with(ui.Side("Lain-lain"), ui.LinkSection("Lihat juga", []ui.NavItem{{Href: "#", Label: "Istilah"}}),
+					with(ui.RouteSection("Sesudah ini"), ui.Stop(ui.Later, "Tanda tangan", "")))),
 		),
 		show("Next step",
 			with(ui.NextStep("Berikutnya", "Bacakan rencana layanan", ui.GoTo("#", "Buka rencana").Filled()),
@@ -178,7 +179,7 @@ func formExamples(f *ui.Form) []example {
 		show("A short form with help close by",
 			with(ui.NearColumns(),
 				with(ui.Main(), with(ui.Scan("CONTOH", "Kode QR", "Atau ketik:", "CONT OH"), ui.CodeField(f, "kode", "Enam angka", ""))),
-				with(ui.Side("Bantuan"), ui.Hint("Buka aplikasi kode di telepon Anda."))),
+				with(ui.SidePanel("Bantuan"), ui.Links([]ui.NavItem{{Href: "#", Label: "Telepon hilang?"}}))),
 		),
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -43,9 +44,9 @@ var optionalMark = regexp.MustCompile(` ?<span class="optional">[^<]*</span>`)
 
 const maxOptionalMarks = 2
 
-// withFewOptionalMarks marks optional fields only where they are the exception: a
-// mark on every label hides the labels.
-func withFewOptionalMarks() templ.Component {
+// fieldsOf draws what stands in a form. It marks optional fields only where they are the exception: a
+// mark on every label hides the labels. It sends back the version that f was made from, unless the page names one.
+func fieldsOf(f *Form) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		fields, err := renderChildren(ctx)
 		if err != nil {
@@ -54,8 +55,11 @@ func withFewOptionalMarks() templ.Component {
 		if len(optionalMark.FindAllStringIndex(fields, -1)) > maxOptionalMarks {
 			fields = optionalMark.ReplaceAllString(fields, "")
 		}
-		_, err = io.WriteString(w, fields)
-		return err
+		whole := templ.Raw(fields)
+		if version := f.Value("_versi"); version != "" && !strings.Contains(fields, `name="_versi"`) {
+			whole = templ.Join(Hidden("_versi", version), whole)
+		}
+		return whole.Render(ctx, w)
 	})
 }
 

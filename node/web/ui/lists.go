@@ -34,6 +34,22 @@ func SectionAt(id, title string) templ.Component {
 // News holds NewsItem lines: short ones, mostly in the Side. It is absent without any.
 func News() templ.Component { return orElse(templ.NopComponent, news()) }
 
+// Group is a section under a strong rule, mostly of Lines. It is absent while it holds nothing.
+func Group(title string, p GroupProps) templ.Component {
+	return orElse(templ.NopComponent, group(title, p))
+}
+
+// Ticks holds Tick items, and is absent without any.
+func Ticks() templ.Component { return orElse(templ.NopComponent, ticks()) }
+
+// Route holds Stop items: places or steps on a line. It is absent without any.
+func Route() templ.Component { return orElse(templ.NopComponent, route()) }
+
+// RouteSection is a Section of nothing but a Route.
+func RouteSection(title string) templ.Component {
+	return orElse(templ.NopComponent, Section(title), route())
+}
+
 // LineGroup is a Group of nothing but Line items. Without any it says GroupProps.Empty, or is absent.
 func LineGroup(title string, p GroupProps) templ.Component {
 	return orElse(Empty(p.Empty), Group(title, p), lines())
