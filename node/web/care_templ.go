@@ -16,10 +16,11 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // whyReadOnly says why a page about care has no form, unless the frame says so.
+//
+//go:noinline
 func whyReadOnly(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -48,6 +49,8 @@ func whyReadOnly(v *visit, file care.File) templ.Component {
 }
 
 // recordsGroup lists the records of one kind in a tab, newest first. Its children stand below them.
+//
+//go:noinline
 func recordsGroup(v *visit, k careSheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -133,6 +136,8 @@ func recordsGroup(v *visit, k careSheet, file care.File) templ.Component {
 }
 
 // careFormBody is a form about care.
+//
+//go:noinline
 func careFormBody(v *visit, p careFormProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -156,9 +161,9 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var6 string
-			templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, p.head))
+			templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(v.t(p.head))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `care.templ`, Line: 41, Col: 27}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `care.templ`, Line: 40, Col: 18}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 			if templ_7745c5c3_Err != nil {
@@ -251,9 +256,9 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var10 string
-					templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(words.Code(ctx, "care.component", c))
+					templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(v.code("care.component", c))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `care.templ`, Line: 59, Col: 46}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `care.templ`, Line: 58, Col: 37}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var10))
 					if templ_7745c5c3_Err != nil {
@@ -266,7 +271,7 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 					var templ_7745c5c3_Var11 string
 					templ_7745c5c3_Var11, templ_7745c5c3_Err = templ.JoinStringErrs(strings.Join(servicesUnder(c), ", "))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `care.templ`, Line: 60, Col: 45}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `care.templ`, Line: 59, Col: 45}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var11))
 					if templ_7745c5c3_Err != nil {
@@ -289,6 +294,8 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 }
 
 // careConflict shows what a colleague wrote meanwhile, unless both is nil.
+//
+//go:noinline
 func careConflict(v *visit, inputs []careInput, both []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -323,6 +330,8 @@ func careConflict(v *visit, inputs []careInput, both []difference) templ.Compone
 }
 
 // careFields are the fields of a form: what most people need, then the rest folded.
+//
+//go:noinline
 func careFields(v *visit, f *ui.Form, inputs []careInput, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,6 +380,7 @@ func careFields(v *visit, f *ui.Form, inputs []careInput, file care.File) templ.
 	})
 }
 
+//go:noinline
 func careFieldRows(v *visit, f *ui.Form, rows [][]careInput, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -426,6 +436,8 @@ func careFieldRows(v *visit, f *ui.Form, rows [][]careInput, file care.File) tem
 }
 
 // careField is one field of a form about care.
+//
+//go:noinline
 func careField(v *visit, f *ui.Form, in careInput, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -480,6 +492,8 @@ func careField(v *visit, f *ui.Form, in careInput, file care.File) templ.Compone
 }
 
 // peopleField are the lines for those who took part.
+//
+//go:noinline
 func peopleField(v *visit, f *ui.Form, in careInput) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -522,15 +536,15 @@ func peopleField(v *visit, f *ui.Form, in careInput) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.Field(f, fmt.Sprintf("people.%d.name", i), words.T(ctx, "care.people.name", "n", i+1), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Field(f, fmt.Sprintf("people.%d.name", i), v.t("care.people.name", "n", i+1), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Select(f, fmt.Sprintf("people.%d.role", i), words.T(ctx, "care.people.role", "n", i+1), v.conferenceRoles(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Select(f, fmt.Sprintf("people.%d.role", i), v.t("care.people.role", "n", i+1), v.conferenceRoles(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Field(f, fmt.Sprintf("people.%d.agency", i), words.T(ctx, "care.people.agency", "n", i+1), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Field(f, fmt.Sprintf("people.%d.agency", i), v.t("care.people.agency", "n", i+1), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

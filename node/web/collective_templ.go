@@ -12,9 +12,9 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
+//go:noinline
 func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -37,9 +37,9 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var2 string
-		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "collective.about"))
+		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("collective.about"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 10, Col: 38}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 9, Col: 29}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var2))
 		if templ_7745c5c3_Err != nil {
@@ -67,9 +67,9 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var4 string
-				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "handoff.empty.find"))
+				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("handoff.empty.find"))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 13, Col: 59}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `collective.templ`, Line: 12, Col: 50}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
@@ -81,7 +81,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Empty(words.T(ctx, "collective.empty")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Empty(v.t("collective.empty")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -98,11 +98,11 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Checks(f, "cases", words.T(ctx, "collective.people"), people, ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Checks(f, "cases", v.t("collective.people"), people, ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Select(f, "to", words.T(ctx, "refer.to"), v.connectedOptions(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "to", v.t("refer.to"), v.connectedOptions(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -134,17 +134,17 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.TextArea(f, "journey", words.T(ctx, "f7.journey"), ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.TextArea(f, "journey", v.t("f7.journey"), ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Field(f, "answerIn", words.T(ctx, "refer.answerin"), ui.FieldProps{Optional: true, Hint: words.T(ctx, "collective.answerin.hint"), Width: "short", InputMode: "numeric", Max: 2}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Field(f, "answerIn", v.t("refer.answerin"), ui.FieldProps{Optional: true, Hint: v.t("collective.answerin.hint"), Width: "short", InputMode: "numeric", Max: 2}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.FormFold(f, words.T(ctx, "refer.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.FormFold(f, v.t("refer.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -177,11 +177,11 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 								}()
 							}
 							ctx = templ.InitializeContext(ctx)
-							templ_7745c5c3_Err = ui.Select(f, groundField+p.Value, words.T(ctx, "refer.basis"), append([]ui.Option{{Label: words.T(ctx, "collective.ground.same")}}, groundOptions(ctx)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.Select(f, groundField+p.Value, v.t("refer.basis"), append([]ui.Option{{Label: v.t("collective.ground.same")}}, groundOptions(ctx)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
-							templ_7745c5c3_Err = ui.TextArea(f, whyField+p.Value, words.T(ctx, "refer.basis.why"), ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.TextArea(f, whyField+p.Value, v.t("refer.basis.why"), ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
@@ -193,7 +193,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.Row("ground."+p.Value, words.T(ctx, "collective.ground", "name", p.Label, "number", p.Hint)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Row("ground."+p.Value, v.t("collective.ground", "name", p.Label, "number", p.Hint)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -223,6 +223,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 	})
 }
 
+//go:noinline
 func partings(v *visit, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

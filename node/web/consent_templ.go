@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func consentForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -44,7 +45,7 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Picks(form, "scope", words.T(ctx, "consent.scope"), v.options("consent.scope", casework.ConsentScopes...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(form, "scope", v.t("consent.scope"), v.options("consent.scope", casework.ConsentScopes...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -60,11 +61,11 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Select(form, "recipient", words.T(ctx, "consent.recipient"), v.balaiOptions(), ui.FieldProps{Optional: true, Hint: words.T(ctx, "consent.recipient.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(form, "recipient", v.t("consent.recipient"), v.balaiOptions(), ui.FieldProps{Optional: true, Hint: v.t("consent.recipient.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(form, "partner", words.T(ctx, "consent.partner"), ui.FieldProps{Optional: true, Hint: words.T(ctx, "consent.partner.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(form, "partner", v.t("consent.partner"), ui.FieldProps{Optional: true, Hint: v.t("consent.partner.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -74,7 +75,7 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(form, "purpose", words.T(ctx, "consent.purpose"), ui.FieldProps{Hint: words.T(ctx, "consent.purpose.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(form, "purpose", v.t("consent.purpose"), ui.FieldProps{Hint: v.t("consent.purpose.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -94,11 +95,11 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Field(form, "name", words.T(ctx, "consent.name"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(form, "name", v.t("consent.name"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(form, "witness", words.T(ctx, "consent.witness"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(form, "witness", v.t("consent.witness"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -120,39 +121,39 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Field(form, "language", words.T(ctx, "consent.language"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(form, "language", v.t("consent.language"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Select(form, "means", words.T(ctx, "consent.means"), v.withEmpty(v.options("consent.means", casework.ConsentMeans...)), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(form, "means", v.t("consent.means"), v.withEmpty(v.options("consent.means", casework.ConsentMeans...)), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(form, "why", words.T(ctx, "consent.why"), ui.FieldProps{Optional: true, Hint: words.T(ctx, "consent.why.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(form, "why", v.t("consent.why"), ui.FieldProps{Optional: true, Hint: v.t("consent.why.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(form, "text", words.T(ctx, "consent.text"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(form, "text", v.t("consent.text"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.DateField(form, "at", words.T(ctx, "consent.at"), ui.FieldProps{Optional: true, Hint: words.T(ctx, "consent.at.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.DateField(form, "at", v.t("consent.at"), ui.FieldProps{Optional: true, Hint: v.t("consent.at.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.DateField(form, "until", words.T(ctx, "consent.until"), ui.FieldProps{Optional: true, Hint: words.T(ctx, "consent.until.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.DateField(form, "until", v.t("consent.until"), ui.FieldProps{Optional: true, Hint: v.t("consent.until.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.FormFold(form, words.T(ctx, "consent.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.FormFold(form, v.t("consent.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.SendForm(form, words.T(ctx, "consent.add")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.SendForm(form, v.t("consent.add")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -160,6 +161,7 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func consentLines(v *visit, f caseFile, list []casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -231,6 +233,7 @@ func consentLines(v *visit, f caseFile, list []casework.Consent) templ.Component
 	})
 }
 
+//go:noinline
 func consentTag(v *visit, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -282,9 +285,9 @@ func consentTag(v *visit, c casework.Consent) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var12 string
-			templ_7745c5c3_Var12, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "consent.till", "date", words.Date(ctx, c.Until.AddDate(0, 0, -1))))
+			templ_7745c5c3_Var12, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("consent.till", "date", words.Date(ctx, c.Until.AddDate(0, 0, -1))))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `consent.templ`, Line: 53, Col: 84}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `consent.templ`, Line: 53, Col: 75}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var12))
 			if templ_7745c5c3_Err != nil {
@@ -295,6 +298,7 @@ func consentTag(v *visit, c casework.Consent) templ.Component {
 	})
 }
 
+//go:noinline
 func withdrawBody(v *visit, form *ui.Form, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -330,9 +334,9 @@ func withdrawBody(v *visit, form *ui.Form, c casework.Consent) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var15 string
-		templ_7745c5c3_Var15, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "consent.withdraw.more"))
+		templ_7745c5c3_Var15, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("consent.withdraw.more"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `consent.templ`, Line: 59, Col: 43}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `consent.templ`, Line: 59, Col: 34}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var15))
 		if templ_7745c5c3_Err != nil {
@@ -343,7 +347,7 @@ func withdrawBody(v *visit, form *ui.Form, c casework.Consent) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if c.Withdrawn.IsZero() {
-			templ_7745c5c3_Err = ui.PostForm(form, ui.Press("tarik", "1", words.T(ctx, "consent.withdraw")).Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.PostForm(form, ui.Press("tarik", "1", v.t("consent.withdraw")).Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

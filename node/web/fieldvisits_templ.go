@@ -17,6 +17,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -112,6 +113,7 @@ func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) 
 	})
 }
 
+//go:noinline
 func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -173,6 +175,7 @@ func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -238,6 +241,7 @@ func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 	})
 }
 
+//go:noinline
 func fieldVisitText(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -285,6 +289,7 @@ func fieldVisitText(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func unfiledVisits(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -330,6 +335,7 @@ func unfiledVisits(v *visit, state fieldState) templ.Component {
 	})
 }
 
+//go:noinline
 func offlineRule(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

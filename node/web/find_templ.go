@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func findBody(v *visit, list caseList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -117,7 +118,7 @@ func findBody(v *visit, list caseList) templ.Component {
 				}
 			}
 		}
-		templ_7745c5c3_Err = ui.Pager(v.firstPageURL(), v.pageURL(list.Next)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.pager(list.Next).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -219,6 +220,7 @@ func findBody(v *visit, list caseList) templ.Component {
 	})
 }
 
+//go:noinline
 func caseRow(v *visit, line waits.CaseLine, worker string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -476,6 +478,8 @@ func caseRow(v *visit, line waits.CaseLine, worker string) templ.Component {
 }
 
 // stateTag says where a case is, unless it is simply open.
+//
+//go:noinline
 func stateTag(v *visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -523,6 +527,8 @@ func stateTag(v *visit, c casework.Card) templ.Component {
 }
 
 // caseCard is the least that tells cases apart. It stands in ui.Lines.
+//
+//go:noinline
 func caseCard(v *visit, c casework.Card, more ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -572,6 +578,8 @@ func caseCard(v *visit, c casework.Card, more ...string) templ.Component {
 }
 
 // goOn is what somebody can do with a case that they may not open.
+//
+//go:noinline
 func goOn(v *visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -595,7 +603,7 @@ func goOn(v *visit, c casework.Card) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.SubmitAs("sini", string(c.ID), words.T(ctx, "counter.here")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.SubmitAs("sini", string(c.ID), v.t("counter.here")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -604,21 +612,13 @@ func goOn(v *visit, c casework.Card) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "<p>")
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				templ_7745c5c3_Err = ui.Link("/kasus/baru?lagi="+string(c.ID), words.T(ctx, "casefile.newepisode")).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "</p>")
+				templ_7745c5c3_Err = ui.More("/kasus/baru?lagi="+string(c.ID), v.t("casefile.newepisode")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
 		} else if c.Shut && v.may(casework.BreakGlass) {
-			templ_7745c5c3_Err = ui.Link("/kasus/"+string(c.ID)+"/darurat", words.T(ctx, "glass.offer")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Link("/kasus/"+string(c.ID)+"/darurat", v.t("glass.offer")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -628,6 +628,8 @@ func goOn(v *visit, c casework.Card) templ.Component {
 }
 
 // findForm looks for people.
+//
+//go:noinline
 func findForm(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -654,6 +656,7 @@ func findForm(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func giveCasesBody(v *visit, f *ui.Form, list caseList, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -712,7 +715,7 @@ func giveCasesBody(v *visit, f *ui.Form, list caseList, leads []ui.Option) templ
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.Pager(v.firstPageURL(), v.pageURL(list.Next)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.pager(list.Next).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

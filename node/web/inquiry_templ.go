@@ -16,6 +16,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -38,9 +39,9 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var2 string
-		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "around.about"))
+		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("around.about"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `inquiry.templ`, Line: 11, Col: 34}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `inquiry.templ`, Line: 11, Col: 25}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var2))
 		if templ_7745c5c3_Err != nil {
@@ -105,7 +106,7 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Fold(words.T(ctx, "inquiry.asked"), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Fold(v.t("inquiry.asked"), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -134,13 +135,13 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Checks(f, "to", words.T(ctx, "around.to"), options, ui.FieldProps{Inline: true, Hint: words.T(ctx, "around.to.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Checks(f, "to", v.t("around.to"), options, ui.FieldProps{Inline: true, Hint: v.t("around.to.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.SendForm(f, words.T(ctx, "around.ask")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.SendForm(f, v.t("around.ask")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -149,6 +150,7 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 	})
 }
 
+//go:noinline
 func askedLine(v *visit, a directory.Asked) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -168,7 +170,7 @@ func askedLine(v *visit, a directory.Asked) templ.Component {
 		ctx = templ.ClearChildren(ctx)
 		var line ui.LineProps
 		if a.Answer != nil && a.Answer.Answer != directory.HasNoRoom {
-			label := words.T(ctx, "around.offer", "balai", townOrCode(a.Balai))
+			label := v.t("around.offer", "balai", townOrCode(a.Balai))
 			line.Act = ui.GoTo(v.casePath("rujuk")+"?ke="+string(a.Balai), label)
 		}
 		templ_7745c5c3_Var8 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -193,12 +195,12 @@ func askedLine(v *visit, a directory.Asked) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else if a.Arrived.IsZero() {
-				templ_7745c5c3_Err = ui.Tag(ui.Wait, words.T(ctx, "around.travels")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Tag(ui.Wait, v.t("around.travels")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = ui.Tag(ui.Wait, words.T(ctx, "around.waits")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Tag(ui.Wait, v.t("around.waits")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -213,6 +215,7 @@ func askedLine(v *visit, a directory.Asked) templ.Component {
 	})
 }
 
+//go:noinline
 func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -239,9 +242,9 @@ func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Componen
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var10 string
-		templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "around.promise"))
+		templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("around.promise"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `inquiry.templ`, Line: 55, Col: 36}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `inquiry.templ`, Line: 55, Col: 27}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var10))
 		if templ_7745c5c3_Err != nil {
@@ -263,21 +266,21 @@ func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Componen
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Picks(f, "answer", words.T(ctx, "around.answer"), v.options("around.answer", directory.InquiryAnswers...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "answer", v.t("around.answer"), v.options("around.answer", directory.InquiryAnswers...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.DateField(f, "from", words.T(ctx, "around.from.label"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.DateField(f, "from", v.t("around.from.label"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.TextArea(f, "text", words.T(ctx, "around.text"), ui.FieldProps{Rows: 3, Optional: true, Hint: words.T(ctx, "around.text.hint"), Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.TextArea(f, "text", v.t("around.text"), ui.FieldProps{Rows: 3, Optional: true, Hint: v.t("around.text.hint"), Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.SendForm(f, words.T(ctx, "around.send")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.SendForm(f, v.t("around.send")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

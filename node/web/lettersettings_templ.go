@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casework.Colleague) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -41,9 +42,9 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var2 string
-		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(words.T(ctx, "letter.settings.intro"))
+		templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("letter.settings.intro"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `lettersettings.templ`, Line: 14, Col: 43}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `lettersettings.templ`, Line: 14, Col: 34}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var2))
 		if templ_7745c5c3_Err != nil {
@@ -65,25 +66,25 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.TextArea(f, "kop.lines", words.T(ctx, "letter.kop.lines"), ui.FieldProps{Hint: words.T(ctx, "letter.kop.lines.hint"), Rows: 3}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.TextArea(f, "kop.lines", v.t("letter.kop.lines"), ui.FieldProps{Hint: v.t("letter.kop.lines.hint"), Rows: 3}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "kop.address", words.T(ctx, "letter.kop.address"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "kop.address", v.t("letter.kop.address"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "kop.contact", words.T(ctx, "letter.kop.contact"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "kop.contact", v.t("letter.kop.contact"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "kop.place", words.T(ctx, "letter.kop.place"), ui.FieldProps{Hint: words.T(ctx, "letter.kop.place.hint"), Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "kop.place", v.t("letter.kop.place"), ui.FieldProps{Hint: v.t("letter.kop.place.hint"), Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = letterSettingsPart(f, s, partHead, words.T(ctx, "letter.kop"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = letterSettingsPart(f, s, partHead, v.t("letter.kop"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -111,11 +112,11 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Field(f, "pejabat.name", words.T(ctx, "letter.person.name"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "pejabat.name", v.t("letter.person.name"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(f, "pejabat.nip", words.T(ctx, "letter.nip"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "pejabat.nip", v.t("letter.nip"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -125,17 +126,17 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "pejabat.office", words.T(ctx, "letter.office"), ui.FieldProps{Hint: words.T(ctx, "letter.office.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "pejabat.office", v.t("letter.office"), ui.FieldProps{Hint: v.t("letter.office.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Select(f, "pejabat.user", words.T(ctx, "letter.account"), peopleOptions(people, words.T(ctx, "letter.account.any")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, "pejabat.user", v.t("letter.account"), peopleOptions(people, v.t("letter.account.any")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = letterSettingsPart(f, s, partOfficial, words.T(ctx, "letter.official"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = letterSettingsPart(f, s, partOfficial, v.t("letter.official"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -151,23 +152,23 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Hint(words.T(ctx, "letter.delegation.head")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Hint(v.t("letter.delegation.head")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Select(f, "kuasa.user", words.T(ctx, "letter.account"), peopleOptions(people, words.T(ctx, "letter.account.none")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, "kuasa.user", v.t("letter.account"), peopleOptions(people, v.t("letter.account.none")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Radios(f, "kuasa.form", words.T(ctx, "letter.form"), delegationForms(), ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Radios(f, "kuasa.form", v.t("letter.form"), delegationForms(), ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "kuasa.office", words.T(ctx, "letter.office"), ui.FieldProps{Hint: words.T(ctx, "letter.office.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "kuasa.office", v.t("letter.office"), ui.FieldProps{Hint: v.t("letter.office.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "kuasa.under", words.T(ctx, "letter.under"), ui.FieldProps{Optional: true, Hint: words.T(ctx, "letter.under.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "kuasa.under", v.t("letter.under"), ui.FieldProps{Optional: true, Hint: v.t("letter.under.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -183,11 +184,11 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Field(f, "kuasa.name", words.T(ctx, "letter.person.name"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "kuasa.name", v.t("letter.person.name"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(f, "kuasa.nip", words.T(ctx, "letter.nip"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "kuasa.nip", v.t("letter.nip"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -197,17 +198,17 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "kuasa.ground", words.T(ctx, "letter.ground"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "kuasa.ground", v.t("letter.ground"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Checks(f, "kuasa.kinds", words.T(ctx, "letter.kinds"), v.letterKinds(letter.Kinds()...), ui.FieldProps{Hint: words.T(ctx, "letter.kinds.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Checks(f, "kuasa.kinds", v.t("letter.kinds"), v.letterKinds(letter.Kinds()...), ui.FieldProps{Hint: v.t("letter.kinds.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = letterSettingsPart(f, s, partDelegation, words.T(ctx, "letter.delegation"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = letterSettingsPart(f, s, partDelegation, v.t("letter.delegation"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -223,11 +224,11 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Field(f, "nomor.register", words.T(ctx, "letter.numbering.register"), ui.FieldProps{Hint: words.T(ctx, "letter.numbering.register.hint"), Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "nomor.register", v.t("letter.numbering.register"), ui.FieldProps{Hint: v.t("letter.numbering.register.hint"), Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Field(f, "nomor.pattern", words.T(ctx, "letter.numbering.pattern"), ui.FieldProps{Hint: words.T(ctx, "letter.numbering.pattern.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, "nomor.pattern", v.t("letter.numbering.pattern"), ui.FieldProps{Hint: v.t("letter.numbering.pattern.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -243,11 +244,11 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Field(f, "nomor.unit", words.T(ctx, "letter.numbering.unit"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "nomor.unit", v.t("letter.numbering.unit"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(f, "nomor.class", words.T(ctx, "letter.class"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "nomor.class", v.t("letter.class"), ui.FieldProps{Optional: true, Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -257,13 +258,13 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Checks(f, "nomor.kinds", words.T(ctx, "letter.kinds"), v.letterKinds(letter.Kinds()...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Checks(f, "nomor.kinds", v.t("letter.kinds"), v.letterKinds(letter.Kinds()...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = letterSettingsPart(f, s, partNumbering, words.T(ctx, "letter.numbering"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = letterSettingsPart(f, s, partNumbering, v.t("letter.numbering"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -291,11 +292,11 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Field(f, "klasifikasi.code", words.T(ctx, "letter.classes.code"), ui.FieldProps{Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "klasifikasi.code", v.t("letter.classes.code"), ui.FieldProps{Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(f, "klasifikasi.title", words.T(ctx, "letter.classes.title"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "klasifikasi.title", v.t("letter.classes.title"), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -307,7 +308,7 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = letterSettingsPart(f, s, partClass, words.T(ctx, "letter.classes"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = letterSettingsPart(f, s, partClass, v.t("letter.classes"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -323,17 +324,17 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Select(f, "tembusan.kind", words.T(ctx, "letter.what"), v.letterKinds(letter.Kinds()...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, "tembusan.kind", v.t("letter.what"), v.letterKinds(letter.Kinds()...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.TextArea(f, "tembusan.lines", words.T(ctx, "letter.copies"), ui.FieldProps{Hint: words.T(ctx, "letter.copies.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.TextArea(f, "tembusan.lines", v.t("letter.copies"), ui.FieldProps{Hint: v.t("letter.copies.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = letterSettingsPart(f, s, partCopies, words.T(ctx, "letter.copies"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = letterSettingsPart(f, s, partCopies, v.t("letter.copies"), rows).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -361,7 +362,7 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Checks(f, "checked", words.T(ctx, "letter.checked"), v.letterKinds(letter.ReferralLetter, letter.AnswerLetter, letter.HandoverLetter), ui.FieldProps{Hint: words.T(ctx, "letter.checked.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Checks(f, "checked", v.t("letter.checked"), v.letterKinds(letter.ReferralLetter, letter.AnswerLetter, letter.HandoverLetter), ui.FieldProps{Hint: v.t("letter.checked.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -383,7 +384,7 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Field(f, "site", words.T(ctx, "letter.site.address"), ui.FieldProps{Optional: true, Hint: words.T(ctx, "letter.site.hint"), Type: "url"}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "site", v.t("letter.site.address"), ui.FieldProps{Optional: true, Hint: v.t("letter.site.hint"), Type: "url"}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -404,6 +405,8 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 }
 
 // letterSettingsPart is one list with its rows, and the form for one more.
+//
+//go:noinline
 func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all map[string][][2]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -434,37 +437,31 @@ func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all m
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if rows := all[part]; len(rows) > 0 {
-				templ_7745c5c3_Var18 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
-					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
-					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
-					if !templ_7745c5c3_IsBuffer {
-						defer func() {
-							templ_7745c5c3_BufErr := templruntime.ReleaseBuffer(templ_7745c5c3_Buffer)
-							if templ_7745c5c3_Err == nil {
-								templ_7745c5c3_Err = templ_7745c5c3_BufErr
-							}
-						}()
-					}
-					ctx = templ.InitializeContext(ctx)
-					for i, r := range rows {
-						templ_7745c5c3_Err = ui.Line(r[0], ui.LineProps{
-							What: r[1],
-							Act: ui.PostTo("/surat/pengaturan", words.T(ctx, "letter.remove"),
-								"bagian", part, "_versi", strconv.FormatUint(s.Version, 10), "hapus", strconv.Itoa(i)),
-						}).Render(ctx, templ_7745c5c3_Buffer)
-						if templ_7745c5c3_Err != nil {
-							return templ_7745c5c3_Err
+			templ_7745c5c3_Var18 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
+				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
+				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
+				if !templ_7745c5c3_IsBuffer {
+					defer func() {
+						templ_7745c5c3_BufErr := templruntime.ReleaseBuffer(templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err == nil {
+							templ_7745c5c3_Err = templ_7745c5c3_BufErr
 						}
-					}
-					return nil
-				})
-				templ_7745c5c3_Err = ui.Lines().Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
+					}()
 				}
-			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " ")
+				ctx = templ.InitializeContext(ctx)
+				for i, r := range all[part] {
+					templ_7745c5c3_Err = ui.Line(r[0], ui.LineProps{
+						What: r[1],
+						Act: ui.PostTo("/surat/pengaturan", words.T(ctx, "letter.remove"),
+							"bagian", part, "_versi", strconv.FormatUint(s.Version, 10), "hapus", strconv.Itoa(i)),
+					}).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				}
+				return nil
+			})
+			templ_7745c5c3_Err = ui.Lines().Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -484,7 +481,7 @@ func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all m
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, " ")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " ")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -530,6 +527,7 @@ func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all m
 	})
 }
 
+//go:noinline
 func letterSettingsForm(f *ui.Form, s letter.Settings, part, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func queueBody(v *visit, page casework.Page[referral.Queued]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -36,13 +37,13 @@ func queueBody(v *visit, page casework.Page[referral.Queued]) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if slices.ContainsFunc(page.Items, func(q referral.Queued) bool { return q.State == "pending" }) {
-			try := ui.PostTo("/antrean/sekarang", words.T(ctx, "queue.now"))
-			templ_7745c5c3_Err = ui.NextStep(words.T(ctx, "queue.state"), words.T(ctx, "queue.waiting"), try.Filled()).Render(ctx, templ_7745c5c3_Buffer)
+			try := ui.PostTo("/antrean/sekarang", v.t("queue.now"))
+			templ_7745c5c3_Err = ui.NextStep(v.t("queue.state"), v.t("queue.waiting"), try.Filled()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.Filters(words.T(ctx, "queue.state"), v.optionChips("keadaan", v.query("keadaan"), v.queueOptions())).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Filters(v.t("queue.state"), v.optionChips("keadaan", v.query("keadaan"), v.queueOptions())).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -66,11 +67,11 @@ func queueBody(v *visit, page casework.Page[referral.Queued]) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.LineGroup(words.T(ctx, "queue.newest"), ui.GroupProps{Empty: words.T(ctx, "queue.empty")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.LineGroup(v.t("queue.newest"), ui.GroupProps{Empty: v.t("queue.empty")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Pager(v.firstPageURL(), v.pageURL(page.Next)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.pager(page.Next).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -78,6 +79,7 @@ func queueBody(v *visit, page casework.Page[referral.Queued]) templ.Component {
 	})
 }
 
+//go:noinline
 func outboxLine(v *visit, q referral.Queued) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -111,7 +113,7 @@ func outboxLine(v *visit, q referral.Queued) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Tag(queueKind(q), words.T(ctx, "queue.state."+q.State)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Tag(queueKind(q), v.t("queue.state."+q.State)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -120,7 +122,7 @@ func outboxLine(v *visit, q referral.Queued) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if q.Tries > 1 {
-				templ_7745c5c3_Err = ui.Soft(words.T(ctx, "queue.tries", "tries", q.Tries)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Soft(v.t("queue.tries", "tries", q.Tries)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -142,11 +144,11 @@ func outboxLine(v *visit, q referral.Queued) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.Button(ui.PostTo("/antrean", words.T(ctx, "queue.send"), "baris", q.ID, "buat", "kirim")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Button(ui.PostTo("/antrean", v.t("queue.send"), "baris", q.ID, "buat", "kirim")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Button(ui.PostTo("/antrean", words.T(ctx, "queue.drop"), "baris", q.ID, "buat", "batal").Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Button(ui.PostTo("/antrean", v.t("queue.drop"), "baris", q.ID, "buat", "batal").Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

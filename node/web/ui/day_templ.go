@@ -14,6 +14,8 @@ import (
 )
 
 // Counts holds Count items.
+//
+//go:noinline
 func Counts(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -62,6 +64,8 @@ func Counts(label string) templ.Component {
 }
 
 // Count is a large number and what it counts. href may be empty.
+//
+//go:noinline
 func Count(kind string, n int, label, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,6 +176,8 @@ func Count(kind string, n int, label, href string) templ.Component {
 }
 
 // Agenda holds AgendaItem lines and at most one AgendaNow.
+//
+//go:noinline
 func Agenda() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -207,6 +213,8 @@ func Agenda() templ.Component {
 }
 
 // AgendaItem is what happens at a time of the day. href may be empty.
+//
+//go:noinline
 func AgendaItem(clock, what, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -282,6 +290,8 @@ func AgendaItem(clock, what, href string) templ.Component {
 }
 
 // AgendaNow is the line between what was and what comes.
+//
+//go:noinline
 func AgendaNow(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
