@@ -21,13 +21,13 @@ import (
 
 // An IncidentReport is what somebody of any profession says of an incident.
 type IncidentReport struct {
-	Event   string    `json:"event" doc:"sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya"`
+	Event   string    `json:"event" doc:"sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal, menyakiti diri or lainnya"`
 	Account string    `json:"account" doc:"What happened"`
 	At      time.Time `json:"at,omitzero" doc:"Without it: now"`
 	Place   string    `json:"place,omitempty"`
 	Done    string    `json:"done,omitempty" doc:"What was done at once"`
 	Told    string    `json:"told,omitempty" doc:"Who was told. Answers have it at the end of done"`
-	Serious bool      `json:"serious,omitempty" doc:"It marks the person as in danger. Violence and somebody who has gone missing always do"`
+	Serious bool      `json:"serious,omitempty" doc:"It marks the person as in danger. Violence, self-harm and somebody who has gone missing always do"`
 }
 
 // A ReportedIncident is one incident, whoever wrote it and in whichever way.
@@ -66,9 +66,13 @@ func (i ReportedIncident) IsOpen() bool { return i.Waits || i.Handling != nil &&
 const (
 	incidentNote = "incident"
 	deathEvent   = "meninggal"
+	selfHarm     = "menyakiti diri" // done or feared. Older nodes refuse a note of an unknown event, so only its sign says it
 )
 
-var seriousEvents = []string{"kekerasan", "meninggalkan balai"}
+var seriousEvents = []string{selfHarm, "kekerasan", "meninggalkan balai"}
+
+// IncidentEvents are what an incident can be about.
+func IncidentEvents() []string { return append([]string{selfHarm}, casework.NoteEvents...) }
 
 // ReportIncident writes an incident, for whoever adds to the case or helps with it. It waits for the
 // social worker and the supervisor as an emergency. The errors are those of AddNote, but never Frozen.
@@ -92,19 +96,22 @@ func (cs *Cases) ReportIncident(ctx context.Context, by casework.Actor, id casew
 			Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch, Version: 1,
 		}
 		n.Activity, n.FollowUp, n.Response = in.doneInNote()
+		if in.Event == selfHarm {
+			n.Event = "lainnya"
+		}
 		if err := cmp.Or(err1, err2, casework.Faulty(append(in.check(), futureTimeFaults(n.At, f.now)...)...)); err != nil {
 			return err
 		}
 		return errors.Join(put(r, table.Notes, id, string(n.ID), n), f.incidentWaits(string(n.ID), in.Event, in.Serious), f.save(true))
 	})
 	out := incidentOfNote(n)
-	out.Day, out.Waits, out.Serious = casework.DayOf(n.At.In(cs.cfg.Zone)), waits, isSerious(in.Event, in.Serious)
+	out.Event, out.Day, out.Waits, out.Serious = in.Event, casework.DayOf(n.At.In(cs.cfg.Zone)), waits, isSerious(in.Event, in.Serious)
 	return zeroOnError(out, err)
 }
 
 func (in IncidentReport) check() []casework.Fault {
 	var f casework.Checker
-	f.OneOf("event", in.Event, casework.NoteEvents...)
+	f.OneOf("event", in.Event, IncidentEvents()...)
 	f.Need("account", in.Account, casework.MaxText)
 	f.Text("place", in.Place, casework.MaxValue)
 	f.Text("done", in.Done, casework.MaxText)
@@ -185,7 +192,11 @@ func (f *caseTx) incidentWaits(id, event string, serious bool) error {
 		err = f.askToConfirmDeath(id)
 	}
 	if err == nil && isSerious(event, serious) {
-		_, err = f.raise(danger.Sign{ID: signID("incident", id), Kind: danger.Incident, Since: f.now, By: f.by, Balai: f.cfg.Balai, Incident: id})
+		sign := danger.Sign{ID: signID("incident", id), Kind: danger.Incident, Since: f.now, By: f.by, Balai: f.cfg.Balai, Incident: id}
+		if event == selfHarm {
+			sign.Kind = danger.SuicideThoughts
+		}
+		_, err = f.raise(sign)
 	}
 	return err
 }
@@ -256,7 +267,12 @@ func (i *ReportedIncident) follow(entries []care.Record[danger.Entry], tasks []c
 	r, handled := handlingOf(entries, i.ID)
 	for _, e := range entries {
 		i.Waits = i.Waits || e.Data.Reported == i.ID && !handled && !ended
-		i.Serious = i.Serious || e.Data.Raised != nil && e.Data.Raised.ID == signID("incident", i.ID)
+		if s := e.Data.Raised; s != nil && s.ID == signID("incident", i.ID) {
+			i.Serious = true
+			if s.Kind == danger.SuicideThoughts && i.Event == "lainnya" {
+				i.Event = selfHarm
+			}
+		}
 	}
 	if !handled {
 		return

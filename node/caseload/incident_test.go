@@ -90,3 +90,17 @@ func TestADangerOrIncidentThatNobodyHasSeenCallsAgain(t *testing.T) {
 	calls(w.chief, false)
 	calls(w.duty, false)
 }
+
+func TestSelfHarmTravelsAsANoteThatEveryReleaseTakes(t *testing.T) {
+	w := newWard(t, "SRK")
+	i := surely(w.ReportIncident(ctx, w.nurse, w.c.ID, caseload.IncidentReport{Event: "menyakiti diri", Account: "Ingin mati"}))
+	if listed := surely(w.Incidents(ctx, w.lead, w.c.ID))[0]; !i.Serious || !listed.Serious || listed.Event != i.Event || i.Event != "menyakiti diri" {
+		t.Errorf("reported as %+v, listed as %+v", i, listed)
+	}
+	if kinds := surely(w.Frame(ctx, w.lead, w.c.ID)).Danger.Kinds(); len(kinds) != 1 || kinds[0] != danger.SuicideThoughts {
+		t.Errorf("marked for %v", kinds)
+	}
+	for _, n := range w.export(t, w.c.ID).Notes {
+		ok(t, casework.Faulty(n.Check()...))
+	}
+}

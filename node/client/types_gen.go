@@ -2303,9 +2303,9 @@ type IncidentReport struct {
 	Account string    `json:"account"`        // What happened
 	At      time.Time `json:"at,omitzero"`    // Without it: now
 	Done    string    `json:"done,omitempty"` // What was done at once
-	Event   string    `json:"event"`          // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
+	Event   string    `json:"event"`          // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal, menyakiti diri or lainnya
 	Place   string    `json:"place,omitempty"`
-	Serious bool      `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
+	Serious bool      `json:"serious,omitempty"` // It marks the person as in danger. Violence, self-harm and somebody who has gone missing always do
 	Told    string    `json:"told,omitempty"`    // Who was told. Answers have it at the end of done
 }
 
@@ -4814,13 +4814,13 @@ type ReportSignature struct {
 // ReportedIncident is the schema ReportedIncident of the OpenAPI document.
 type ReportedIncident struct {
 	ID         string           `json:"id"`
-	Event      string           `json:"event"`       // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
+	Event      string           `json:"event"`       // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal, menyakiti diri or lainnya
 	Account    string           `json:"account"`     // What happened
 	At         time.Time        `json:"at,omitzero"` // Without it: now
 	Place      string           `json:"place,omitempty"`
 	Done       string           `json:"done,omitempty"`    // What was done at once
 	Told       string           `json:"told,omitempty"`    // Who was told. Answers have it at the end of done
-	Serious    bool             `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
+	Serious    bool             `json:"serious,omitempty"` // It marks the person as in danger. Violence, self-harm and somebody who has gone missing always do
 	Day        string           `json:"day"`               // Of an entry of the register only this is known, and at is missing
 	By         string           `json:"by,omitempty"`
 	Profession string           `json:"profession,omitempty"`

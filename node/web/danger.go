@@ -149,7 +149,7 @@ func (v *visit) signOrigin(s danger.Sign) string {
 	switch {
 	case s.Episode:
 		return v.t("danger.from.episode", "when", when)
-	case s.Kind == danger.Incident && form == "":
+	case (s.Kind == danger.Incident || s.Incident != "") && form == "":
 		origin = v.t("danger.from.incident", "when", when)
 	case form == "":
 		origin = v.t("danger.from.elsewhere", "when", when)

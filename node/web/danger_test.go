@@ -64,3 +64,14 @@ func TestPagesSayWhomAnAlertDoesNotReach(t *testing.T) {
 	w.see(w.get("/akun"), "Email terakhir kepada Anda gagal")
 	w.see(w.get("/akun/kabar"), "Email terakhir kepada Anda gagal")
 }
+
+func TestAFearOfSelfHarmMarksThePersonAsSuch(t *testing.T) {
+	w := newStrictWorld(t, ani)
+	at := "/kasus/" + string(w.open(casework.NotUrgent, named("Siti")).ID)
+	const silent = "Rencana ini tidak mengabari siapa pun"
+	w.see(w.get(at+"/formulir/"+forms.SafetyPlan), silent, at+"/kejadian/baru")
+	w.see(w.get(at+"/kejadian/baru"), `value="menyakiti diri"`)
+	w.see(w.post(at+"/kejadian/baru", "kind", "menyakiti diri", "account", "Ia bilang ingin mati"), "Menyakiti diri, atau ingin melakukannya")
+	w.see(w.get(at), "berpikir untuk bunuh diri atau menyakiti diri", "Jangan ditinggal sendiri", "dari laporan kejadian")
+	w.seeNone(w.get(at+"/formulir/"+forms.SafetyPlan), silent)
+}

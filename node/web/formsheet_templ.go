@@ -180,6 +180,12 @@ func sheetState(v *visit, s foldedSheet) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
+		if s.Form.Code == forms.SafetyPlan && !s.file.Danger.Stands() && s.file.mayAdd() {
+			templ_7745c5c3_Err = ui.NextStep(v.t("danger.plan.silent"), v.t("danger.plan.silent.ask"), ui.GoTo(v.casePath("kejadian", "baru"), v.t("front.incident"))).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		if !s.Sheet.Ended().IsZero() {
 			templ_7745c5c3_Err = ui.ShortNotice(ui.Good, v.t("form.closed"), v.t("form.closed.more")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
