@@ -11,7 +11,7 @@ const (
 // partFiles are the addresses of what only some pages load.
 var partFiles = map[string]string{
 	"alarm.css":    "/aset/app-alarm.1b6594d89076.css",
-	"beds.css":     "/aset/app-beds.908527884132.css",
+	"beds.css":     "/aset/app-beds.481e01581e80.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",

@@ -283,7 +283,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = medicinesGroup(v, part.medicines).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = medicinesGroup(v, part.medicines, b.Name).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

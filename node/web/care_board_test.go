@@ -80,3 +80,14 @@ func TestAResidentialPlanAsksForABed(t *testing.T) {
 	w.send(w.at+"/rencana/setujui", w.at, "_versi", a.seen())
 	w.see(w.ask("/hunian"), "Rencananya tinggal di asrama", "Beri tempat tidur")
 }
+
+func TestOnlyBedsThatSuitAreOffered(t *testing.T) {
+	w, beds := boardWorld(t)
+	form := func(name, sex string) string {
+		return "/kasus/" + string(w.open(casework.NotUrgent, named(name), stated(casework.ClaimSex, sex)).ID) + "/hunian/masuk"
+	}
+	w.see(w.get(form("Wati", "P")), string(beds[0].ID))
+	man := w.get(form("Budi", "L"))
+	w.seeNone(man, string(beds[0].ID))
+	w.see(man, "Tidak ada tempat tidur kosong yang cocok")
+}

@@ -76,7 +76,7 @@ func (v *visit) inputOptions(in careInput, f care.File) []ui.Option {
 	case inUser:
 		return peopleOptions(v.colleagues(), v.t("care.lead"))
 	case inBed:
-		return v.bedOptions()
+		return v.bedOptions(f.Person)
 	case inGoal:
 		out = append(out, ui.Option{Label: v.t("care.goal.none")})
 		if f.Plan.Current != nil {

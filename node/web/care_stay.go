@@ -146,8 +146,8 @@ func (v *visit) stayWords(s care.Stay) [5]string {
 	return [5]string{s.Place, v.day(s.From), strings.Join(away, "; "), v.day(s.Until), words.Code(v.ctx, "care.left", s.Left)}
 }
 
-// bedOptions are the beds that are free.
-func (v *visit) bedOptions() []ui.Option {
+// bedOptions are the free beds of the houses in which p may live.
+func (v *visit) bedOptions(p casework.Person) []ui.Option {
 	out := []ui.Option{{Label: v.t("care.choose")}}
 	board, err := v.cfg.Care.Board(v.ctx, v.by)
 	if err != nil {
@@ -155,7 +155,7 @@ func (v *visit) bedOptions() []ui.Option {
 	}
 	for _, h := range board {
 		for _, b := range h.Beds {
-			if b.Free() {
+			if b.Free() && len(h.House.Suits(p, v.now())) == 0 {
 				out = append(out, ui.Option{
 					Value: string(b.Bed.ID),
 					Label: bedName(h.House, b.Bed) + " (" + v.limits(h.House) + ")",

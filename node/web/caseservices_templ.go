@@ -97,7 +97,7 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = medicinesGroup(v, t.medicines).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = medicinesGroup(v, t.medicines, t.Person.Name()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -37,6 +37,8 @@ func (v *visit) doseTable(m medicineDay) (caption, corner string, columns []ui.D
 			if m.Keeps && m.Day == v.thisDay() {
 				row.Act = ui.PostTo(v.dosePath(r), v.t("dose.give"), "outcome", care.DoseTaken)
 			}
+		} else if !slices.ContainsFunc(r.Slots, func(s care.Slot) bool { return s.State != care.DoseBefore }) {
+			row.Note = words.Dotted(row.Note, v.t("dose.later"))
 		}
 		rows = append(rows, row)
 	}

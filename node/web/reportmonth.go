@@ -215,9 +215,9 @@ func (v *visit) chapterEntriesPath(m report.Month, c reportChapter) string {
 }
 
 // entriesOpen reports whether the fields of a chapter are unfolded. Unless the address names
-// another, that is the last one: it has the figures that are never counted.
+// one, those are the chapters that lack a figure, and the last: it has the figures that are never counted.
 func (v *visit) entriesOpen(f *ui.Form, c reportChapter) bool {
-	return c.name == cmp.Or(v.query("bab"), lastChapter) ||
+	return c.name == cmp.Or(v.query("bab"), lastChapter) || v.query("bab") == "" && c.missing > 0 ||
 		slices.ContainsFunc(c.figures, func(x report.Figure) bool { return f.Fault("values."+x.Code) != "" })
 }
 
