@@ -166,3 +166,19 @@ func TestLetterPatterns(t *testing.T) {
 		}
 	}
 }
+
+func TestThePaperDoublesNoWordThatWasTyped(t *testing.T) {
+	for _, tt := range [][4]string{
+		{"Kepala Dinas", "Surakarta", "1970", "Yth. Kepala Dinas\ndi Surakarta\n"},
+		{"Yth. Kepala Dinas", "di tempat", "NIP 1970", "\n\nYth. Kepala Dinas\ndi tempat\n"},
+		{"Kepada Yth Ibu Sri", "Di - Tempat", "1970", "\nKepada Yth Ibu Sri\nDi - Tempat\n"},
+		{"Kepala Dinas", "DI Yogyakarta", "1970", "\ndi DI Yogyakarta\n"},
+		{"Kepala Dinas", "Dieng", "1970", "\ndi Dieng\n"},
+	} {
+		l := aLetter()
+		l.To.Name, l.To.Place, l.Signer.NIP = tt[0], tt[1], tt[2]
+		if got := strings.ReplaceAll(l.Plain(80), "\r", ""); !strings.Contains(got, tt[3]) || !strings.Contains(got, "\nNIP 1970\n") {
+			t.Errorf("%q gives:\n%s", tt[:3], got)
+		}
+	}
+}

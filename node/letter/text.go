@@ -123,9 +123,8 @@ func (l Letter) Plain(columns int) string {
 		w.para(r.Name + ": " + r.Value)
 	}
 	w.gap()
-	w.para("Yth. " + l.To.Name)
-	if l.To.Place != "" {
-		w.para("di " + l.To.Place)
+	for _, line := range l.To.Lines() {
+		w.para(line)
 	}
 	w.parts(l.Cover())
 	w.gap()
@@ -133,7 +132,7 @@ func (l Letter) Plain(columns int) string {
 		w.para(s.Title())
 		w.para(s.Name)
 		if s.NIP != "" {
-			w.para("NIP " + s.NIP)
+			w.para(s.StaffNumber())
 		}
 	}
 	if len(l.Copies) > 0 {
@@ -181,6 +180,32 @@ func (l Letter) HeadRows() []Row {
 		date = l.Head.Place + ", " + date
 	}
 	return append(rows, Row{"Tanggal", date})
+}
+
+// Lines are the address as it stands on the paper.
+func (a Addressee) Lines() []string {
+	if a.Place == "" {
+		return []string{introduced("Yth.", a.Name)}
+	}
+	return []string{introduced("Yth.", a.Name), introduced("di", a.Place)}
+}
+
+// StaffNumber is the line below the name of who signs, or "".
+func (s Signer) StaffNumber() string {
+	if s.NIP == "" {
+		return ""
+	}
+	return introduced("NIP", s.NIP)
+}
+
+// introduced puts a word before a text, unless its writer did: people type "di tempat" as they would on paper.
+// "DI Yogyakarta" is the name of a province.
+func introduced(word, text string) string {
+	first, _, _ := strings.Cut(strings.TrimPrefix(text, "Kepada "), " ")
+	if first != "DI" && strings.EqualFold(strings.TrimRight(first, ".:-"), strings.TrimRight(word, ".")) {
+		return text
+	}
+	return word + " " + text
 }
 
 var natureWords = map[Nature]string{OrdinaryLetter: "Biasa", UrgentLetter: "Segera", SecretLetter: "Rahasia"}
