@@ -207,7 +207,7 @@ func (a *app) reasonsToStay(why []string) string {
 		"cases":    a.t("ia memegang kasus (serasi handoff offer)", "it answers for cases (serasi handoff offer)"),
 		"files":    a.t("ada kasus terbuka di sini: serahkan atau akhiri (serasi case list --state open)", "cases are open here: hand them on or end them (serasi case list --state open)"),
 		"handoffs": a.t("ada rujukan yang belum selesai (serasi handoff list)", "handoffs are not over (serasi handoff list)"),
-		"outbox":   a.t("ada yang menunggu di antrean (serasi outbox)", "the outbox holds something (serasi outbox)"),
+		"outbox":   a.t("ada yang belum terkirim (serasi outbox)", "the outbox holds something (serasi outbox)"),
 		"orders":   a.t("ada pesanan alat bantu yang masih berjalan (serasi device list)", "orders of devices are open (serasi device list)"),
 		"requests": a.t("ada permintaan yang diteruskan dan belum dijawab (serasi request list)", "passed requests have no answer (serasi request list)"),
 		"lists":    a.t("ada daftar bencana yang belum ditutup (serasi trip list)", "a disaster list is not closed (serasi trip list)"),

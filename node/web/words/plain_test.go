@@ -72,6 +72,17 @@ var givenUp = map[string]map[string]string{
 	},
 }
 
+// On the pages a kiriman is a partner's referral, and an antrean is the queue at the counter.
+func TestHealthBorrowsNoNameOfThePages(t *testing.T) {
+	raw, err := os.ReadFile("../../casework/say/health.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range regexp.MustCompile(`(?i).*\b(kiriman|antrean)\b.*`).FindAllString(string(raw), -1) {
+		t.Error(line)
+	}
+}
+
 func TestOneThingHasOneName(t *testing.T) {
 	for lang, names := range givenUp {
 		texts, files := catalogue(t, lang)
