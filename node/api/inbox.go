@@ -23,9 +23,9 @@ func (a *API) inboxRoutes() {
 	r.get("/inbox", "listInbox", access.AnswerRequests, others).does(
 		"What came in by any door: what is urgent first, then by deadline", withParams(list(inbox.In)))
 	r.post("/inbox/search", "searchInbox", access.AnswerRequests, others, readOnly).does(
-		"The first 100 that came in, answered or not, with a name or with the number of any balai or partner",
+		"What came in, answered or not, with a name or with the number of any balai or partner; 100 a page",
 		withBody(func(c call, b inboxSearch) (inbox.Items, error) {
-			return rooms.List(c, c.by, inbox.Query{Text: b.Q, Limit: mostFoundInInbox})
+			return rooms.List(c, c.by, inbox.Query{Text: b.Q, Cursor: b.Cursor, Limit: mostFoundInInbox})
 		}))
 	r.get("/sent", "listSent", casework.PrepareAnswer, or(casework.Find, casework.SetUp)).does(
 		"What was prepared here, or sent to other balai and to partners, in the same order", withParams(list(inbox.Out)))
@@ -40,5 +40,6 @@ type inboxQuery struct {
 }
 
 type inboxSearch struct {
-	Q string `json:"q" minLength:"1" maxLength:"200"`
+	Q      string `json:"q" minLength:"1" maxLength:"200"`
+	Cursor string `json:"cursor,omitempty" doc:"The next of the page before"`
 }

@@ -1424,7 +1424,7 @@ func (c *Client) ListInbox(ctx context.Context, q ListInboxQuery) (Items, error)
 }
 
 // SearchInbox calls POST /api/v1/inbox/search.
-// The first 100 that came in, answered or not, with a name or with the number of any balai or partner.
+// What came in, answered or not, with a name or with the number of any balai or partner; 100 a page.
 func (c *Client) SearchInbox(ctx context.Context, in InboxSearch) (Items, error) {
 	return call[Items](ctx, c, Request{Method: "POST", Path: "/api/v1/inbox/search", Body: in})
 }

@@ -2267,7 +2267,8 @@ type InboundReferrals struct {
 
 // InboxSearch is the schema InboxSearch of the OpenAPI document.
 type InboxSearch struct {
-	Q string `json:"q"`
+	Cursor string `json:"cursor,omitempty"` // The next of the page before
+	Q      string `json:"q"`
 }
 
 // Incident is the schema Incident of the OpenAPI document.

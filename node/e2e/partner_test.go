@@ -12,6 +12,33 @@ import (
 	"serasi/node/partner"
 )
 
+// The proof of who she is comes between the click and the signature, and must not lose what she changed.
+func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	c := nodetest.Shared(t)
+	srk := c.Of("SRK")
+	offer := map[string]any{
+		"kind": "transfer", "cases": []casework.CaseID{srk.Open("Sukinem", nil).ID}, "to": "MGL",
+		"reason": "salah ketik", "wanted": "fisioterapi", "basis": "vital interest", "basisWhy": "tidak dapat menyatakan kehendak",
+	}
+	var p referral.Prepared
+	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"offer": offer, "ask": true}, &p)
+
+	head := open(t, srk)
+	head.signIn("head")
+	head.visit("/rujukan/disiapkan/" + p.ID)
+	head.click("Ubah")
+	head.fill("reason", "perlu terapi setiap hari")
+	head.click("Kirim rujukan")
+	head.proveAgain()
+	head.see("Ditandatangani, dan sedang dikirim", "perlu terapi setiap hari")
+	if srk.Must("worker", http.MethodGet, "/prepared/"+p.ID, nil, &p); len(p.Sent) != 1 || string(p.Sent[0]) != head.part(2) {
+		t.Fatalf("the head is at %s, and the preparation is %+v", head.where(), p)
+	}
+	c.Of("MGL").WaitStage(p.Sent[0], "offered")
+}
+
 // Where others check referral letters first, nobody is told to hand over a draft. The
 // worker is told once the letter is signed, and until it is delivered.
 func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {

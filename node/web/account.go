@@ -2,8 +2,8 @@ package web
 
 import (
 	"cmp"
+	"errors"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -33,35 +33,33 @@ func liveTokens(all []access.Token, at time.Time) []access.Token {
 }
 
 func (v *visit) accountPage() error {
-	u, err := v.cfg.People.Self(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	logins, err := v.cfg.Logins.Logins(v.ctx, v.by, v.by.User)
-	if err != nil {
-		return err
-	}
-	tokens, err := v.cfg.People.Tokens(v.by, v.by.User)
-	if err != nil {
-		return err
-	}
-	alerts, err := v.cfg.People.Alerts(v.ctx, v.by)
-	if err != nil {
+	u, errSelf := v.cfg.People.Self(v.ctx, v.by)
+	logins, errLogins := v.cfg.Logins.Logins(v.ctx, v.by, v.by.User)
+	tokens, errTokens := v.cfg.People.Tokens(v.by, v.by.User)
+	alerts, errAlerts := v.cfg.People.Alerts(v.ctx, v.by)
+	if err := cmp.Or(errSelf, errLogins, errTokens, errAlerts); err != nil {
 		return err
 	}
 	return v.show(ui.PageProps{Title: v.t("account.title")}, accountBody(v, u, alerts, logins, liveTokens(tokens, v.now())))
 }
 
-// alertsSummary names the addresses that the node really sends to.
-func (v *visit) alertsSummary(a access.Alerts) string {
-	var used []string
-	if a.Ways.Mail && a.Address.Mail != "" {
-		used = append(used, a.Address.Mail)
+func (v *visit) accountFacts(u casework.User) (f facts) {
+	f.add(v.t("user.login"), u.Login)
+	f.add(v.t("user.roles"), roleWords(v, u.Roles))
+	f.add(v.t("user.unit"), u.Unit)
+	f.add(v.t("account.grants"), strings.Join(v.codes("secrecy", stringsIn(v.by.Grants)), ", "))
+	return f
+}
+
+// alertAddresses names the addresses that the node really sends to.
+func alertAddresses(a access.Alerts) string {
+	if !a.Ways.Mail {
+		a.Address.Mail = ""
 	}
-	if a.Ways.Phone && a.Address.Phone != "" {
-		used = append(used, a.Address.Phone)
+	if !a.Ways.Phone {
+		a.Address.Phone = ""
 	}
-	return cmp.Or(strings.Join(used, ", "), v.t("account.alerts.none"))
+	return joinNonEmpty(a.Address.Mail, a.Address.Phone)
 }
 
 func (v *visit) showAlerts(f *ui.Form) error {
@@ -88,14 +86,11 @@ func (v *visit) showPassword(f *ui.Form) error {
 func (v *visit) password() error {
 	f := v.plain()
 	err := v.cfg.People.SetPassword(v.ctx, v.by, v.by.User, f.Value("old"), f.Value("password"))
-	if err == nil {
-		return v.done(nil, "/akun", v.t("account.password.done"))
-	}
-	if kind, _ := casework.Explain(err); kind == casework.TooMany {
+	if errors.Is(err, casework.TooMany) {
 		f.Words = v.say(err)
 		return v.showPassword(f)
 	}
-	return v.showFaults(f, err, v.showPassword)
+	return v.finish(f, err, v.showPassword, "/akun", v.t("account.password.done"))
 }
 
 func (v *visit) factorPage() error {
@@ -114,8 +109,7 @@ func (v *visit) startFactor() error {
 	if err != nil {
 		return err
 	}
-	f := ui.NewForm(nil)
-	f.Action = "/akun/kode/sah"
+	f := formTo("/akun/kode/sah")
 	v.fresh = true
 	return v.show(ui.PageProps{Title: v.t("factor.title"), Form: f}, secretBody(f, secret))
 }
@@ -124,27 +118,20 @@ func (v *visit) startFactor() error {
 func (v *visit) confirmFactor() error {
 	f := v.plain()
 	codes, err := v.cfg.People.ConfirmSecondFactor(v.ctx, v.by, f.Trim("first"))
-	if v.markFaults(f, err) {
-		return v.show(ui.PageProps{Title: v.t("factor.title"), Form: f}, confirmBody(f))
-	}
 	if err != nil {
-		return err
+		return v.showFaults(f, err, func(f *ui.Form) error {
+			return v.show(ui.PageProps{Title: v.t("factor.title"), Form: f}, confirmBody(f))
+		})
 	}
 	v.fresh = true
-	return v.show(ui.PageProps{Title: v.t("factor.recovery")}, recoveryBody(codes))
+	return v.show(ui.PageProps{Title: v.t("factor.recovery")}, recoveryBody(v.t("factor.done"), codes, false))
 }
 
 func (v *visit) endLogins() error {
-	var err error
 	if id := v.plain().Value("sesi"); id != "" {
-		err = v.cfg.Logins.EndLogin(v.ctx, v.by, v.by.User, id)
-	} else {
-		err = v.cfg.Logins.EndLogins(v.ctx, v.by, v.by.User)
+		return v.pressed(v.cfg.Logins.EndLogin(v.ctx, v.by, v.by.User, id), "/akun", v.t("account.logins.ended"))
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, "/akun", v.t("account.logins.ended"))
+	return v.pressed(v.cfg.Logins.EndLogins(v.ctx, v.by, v.by.User), "/akun", v.t("account.logins.ended"))
 }
 
 func (v *visit) showToken(f *ui.Form) error {
@@ -159,14 +146,8 @@ func (v *visit) scopeOptions() []ui.Option {
 // createToken shows the token, this once.
 func (v *visit) createToken() error {
 	f := v.plain()
-	in := access.NewToken{Label: f.Trim("label"), Scopes: ui.Chosen[access.Scope](f, "scopes")}
-	if days := f.Trim("days"); days != "" {
-		n, err := strconv.Atoi(days)
-		if err != nil {
-			n = -1 // refused with the other faults
-		}
-		in.Days = n
-	}
+	in := ui.Read[access.NewToken](f)
+	in.Days = numberOrZero(f, "days")
 	bearer, t, err := v.cfg.People.CreateToken(v.ctx, v.by, in)
 	if err != nil {
 		return v.showFaults(f, err, v.showToken)
@@ -176,8 +157,5 @@ func (v *visit) createToken() error {
 }
 
 func (v *visit) revokeToken() error {
-	if err := v.cfg.People.RevokeToken(v.ctx, v.by, v.plain().Value("token")); err != nil {
-		return err
-	}
-	return v.done(nil, "/akun", v.t("token.revoked"))
+	return v.pressed(v.cfg.People.RevokeToken(v.ctx, v.by, v.plain().Value("token")), "/akun", v.t("token.revoked"))
 }

@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,24 +19,24 @@ func (s *Site) agentRoutes() {
 	s.agentRoute("GET /meja/masuk", "", (*agentVisit).signInForm)
 	s.agentRoute("POST /meja/masuk", "", (*agentVisit).beginSession)
 	s.agentRoute("POST /meja/keluar", "", (*agentVisit).endSession)
-	s.agentRoute("GET /meja/awal", "", (*agentVisit).linkCodeForm)
+	s.agentRoute("GET /meja/awal", "", unfilled((*agentVisit).showLinkCodeForm))
 	s.agentRoute("POST /meja/awal", "", (*agentVisit).setUpAccount)
 
 	s.agentRoute("GET /meja", district.MayDraft, (*agentVisit).dayPage)
-	s.agentRoute("GET /meja/akun", district.MayDraft, (*agentVisit).passwordForm)
+	s.agentRoute("GET /meja/akun", district.MayDraft, unfilled((*agentVisit).showPasswordForm))
 	s.agentRoute("POST /meja/akun", district.MayDraft, (*agentVisit).changePassword)
 	s.agentRoute("GET /meja/kirim", district.MayDraft, (*agentVisit).referralForm)
 	s.agentRoute("POST /meja/kirim", district.MayDraft, (*agentVisit).saveReferral)
-	s.agentRoute("GET /meja/kiriman/{kiriman}", district.MayDraft, (*agentVisit).referralPage)
+	s.agentRoute("GET /meja/kiriman/{kiriman}", district.MayDraft, unfilled((*agentVisit).showReferral))
 	s.agentRoute("POST /meja/kiriman/{kiriman}", district.MayDraft, (*agentVisit).actOnReferral)
 	s.agentRoute("GET /meja/kiriman/{kiriman}/ubah", district.MayDraft, (*agentVisit).referralForm)
 	s.agentRoute("POST /meja/kiriman/{kiriman}/ubah", district.MayDraft, (*agentVisit).saveReferral)
 	s.agentRoute("GET /meja/kiriman/{kiriman}/surat", district.MayDraft, (*agentVisit).referralOnPaper)
-	s.agentRoute("GET /meja/kiriman/{kiriman}/kunjungan", district.MayVisit, (*agentVisit).aftercareForm)
+	s.agentRoute("GET /meja/kiriman/{kiriman}/kunjungan", district.MayVisit, unfilled((*agentVisit).showAftercareForm))
 	s.agentRoute("POST /meja/kiriman/{kiriman}/kunjungan", district.MayVisit, (*agentVisit).saveAftercare)
-	s.agentRoute("GET /meja/surat/{surat}", district.MayReply, (*agentVisit).replyForm)
+	s.agentRoute("GET /meja/surat/{surat}", district.MayReply, unfilled((*agentVisit).showReplyForm))
 	s.agentRoute("POST /meja/surat/{surat}", district.MayReply, (*agentVisit).saveReply)
-	s.agentRoute("GET /meja/tempat", district.MayCount, (*agentVisit).placesForm)
+	s.agentRoute("GET /meja/tempat", district.MayCount, unfilled((*agentVisit).showPlacesForm))
 	s.agentRoute("POST /meja/tempat", district.MayCount, (*agentVisit).savePlaces)
 }
 
@@ -49,12 +50,7 @@ func (v *agentVisit) dayPage() error {
 	if err != nil {
 		return err
 	}
-	v.waits = len(day.Todo)
-	for _, l := range day.Letters {
-		if l.Answer == "" {
-			v.waits++
-		}
-	}
+	v.waits = len(day.Todo) + countOf(day.Letters, func(l district.Letter) bool { return l.Answer == "" })
 	return v.showInFrame(ui.PageProps{Title: v.t("agent.list"), OwnHead: true}, agentDayBody(v, day))
 }
 
@@ -63,11 +59,7 @@ func (v *agentVisit) sendList() error {
 	if err != nil {
 		return err
 	}
-	file, err := v.cfg.Imports.TakeAway(v.ctx, by, table)
-	if err != nil {
-		return err
-	}
-	return v.send(file)
+	return v.sendMade(v.cfg.Imports.TakeAway(v.ctx, by, table))
 }
 
 // todoLine says what a referral needs of the agent.
@@ -123,6 +115,14 @@ func (v *agentVisit) latestNews(r district.InboundReferral) string {
 	return v.t("agent.sent", "day", words.ShortDate(v.ctx, r.Sent))
 }
 
+// referralFields is a referral as its form shows it.
+func referralFields(r district.InboundReferral) *ui.Form {
+	f := ui.NewForm(url.Values{"_versi": {strconv.Itoa(r.Version())}})
+	ui.Fill(f, r.ReferralText)
+	f.SetDate("born", r.Born)
+	return f
+}
+
 func (v *agentVisit) referralForm() error {
 	f := v.plain()
 	if v.inboundID() != "" {
@@ -133,9 +133,7 @@ func (v *agentVisit) referralForm() error {
 		if r.State != district.Draft {
 			return v.to(agentPath(r.ID))
 		}
-		ui.Fill(f, r.ReferralText)
-		f.SetDate("born", r.Born)
-		f.Set("_versi", strconv.Itoa(r.Version()))
+		f.Values = referralFields(r).Values
 	}
 	return v.showReferralForm(f)
 }
@@ -154,9 +152,7 @@ func (v *agentVisit) showStaleDraft(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	theirs := ui.NewForm(nil)
-	ui.Fill(theirs, r.ReferralText)
-	theirs.SetDate("born", r.Born)
+	theirs := referralFields(r)
 	var both []difference
 	for _, field := range []struct{ name, label, codes string }{
 		{"name", "agent.name", ""}, {"need", "inbound.need", ""}, {"urgency", "field.urgency", "urgency"},
@@ -203,8 +199,6 @@ func (v *agentVisit) saveReferral() (err error) {
 	}
 	return v.finish(f, err, v.showReferralForm, agentPath(id), v.t("inbound.done"))
 }
-
-func (v *agentVisit) referralPage() error { return v.showReferral(v.plain()) }
 
 func (v *agentVisit) showReferral(f *ui.Form) error {
 	r, err := v.desk.Get(v.ctx, v.agent, v.inboundID())
@@ -265,8 +259,6 @@ func (v *agentVisit) referralOnPaper() error {
 	return v.showInFrame(ui.PageProps{Title: v.inboundKind(r), Print: true}, agentPaperBody(v, r))
 }
 
-func (v *agentVisit) aftercareForm() error { return v.showAftercareForm(v.plain()) }
-
 func (v *agentVisit) showAftercareForm(f *ui.Form) error {
 	r, err := v.desk.Get(v.ctx, v.agent, v.inboundID())
 	if err != nil {
@@ -288,8 +280,6 @@ func (v *agentVisit) saveAftercare() error {
 	return v.finish(f, err, v.showAftercareForm, agentPath(v.inboundID()), v.t("agent.visit.done"))
 }
 
-func (v *agentVisit) replyForm() error { return v.showReplyForm(v.plain()) }
-
 func (v *agentVisit) showReplyForm(f *ui.Form) error {
 	l, err := v.desk.Letter(v.ctx, v.agent, casework.HandoffID(v.part("surat")))
 	if err != nil {
@@ -308,8 +298,6 @@ func (v *agentVisit) saveReply() error {
 	err := v.desk.Reply(v.ctx, v.agent, casework.HandoffID(v.part("surat")), v.replyOf(f))
 	return v.finish(f, err, v.showReplyForm, "/meja", v.t("reply.done"))
 }
-
-func (v *agentVisit) placesForm() error { return v.showPlacesForm(v.plain()) }
 
 func (v *agentVisit) showPlacesForm(f *ui.Form) error {
 	page := ui.PageProps{Title: v.t("partner.places"), Lead: v.agent.Partner.Name, Form: f}

@@ -29,9 +29,7 @@ type agentVisit struct {
 func (s *Site) agentRoute(pattern string, right district.Right, p func(*agentVisit) error) {
 	s.add(pattern, func(plain *visit) (err error) {
 		v := &agentVisit{visit: plain, desk: s.cfg.District.Desk()}
-		if c, missing := v.r.Cookie(v.agentCookie()); missing == nil {
-			v.token = c.Value
-		}
+		v.token = v.cookieValue(v.agentCookie())
 		page := func(*visit) error { return p(v) }
 		if right == "" {
 			return v.onceFor("", page)
@@ -128,16 +126,14 @@ func (v *agentVisit) endSession() error {
 	return v.to("/meja/masuk")
 }
 
-func (v *agentVisit) linkCodeForm() error { return v.showLinkCodeForm(v.plain()) }
-
 func (v *agentVisit) showLinkCodeForm(f *ui.Form) error {
-	return v.show(ui.PageProps{Title: v.t("link.title"), Lead: v.cfg.Name, Form: f}, agentLinkCodeBody(v.visit, f))
+	return v.show(ui.PageProps{Title: v.t("link.title"), Lead: v.cfg.Name, Form: f}, linkCodeForm("", f))
 }
 
 // setUpAccount takes the code of a link, and then the password that its owner chooses.
 func (v *agentVisit) setUpAccount() error {
 	f := v.plain()
-	code := f.Trim("link")[strings.LastIndex(f.Trim("link"), "#")+1:] // the whole link may have been pasted
+	code := linkCodeIn(f)
 	l, err := v.desk.Sessions().BehindLink(v.ctx, code, v.source())
 	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.TooMany) {
 		f.Words = v.say(err)
@@ -160,14 +156,12 @@ func (v *agentVisit) setUpAccount() error {
 	return v.finish(f, err, show, "/meja", v.t("link.done"))
 }
 
-func (v *agentVisit) typedTwiceAlike(f *ui.Form) bool {
+func (v *visit) typedTwiceAlike(f *ui.Form) bool {
 	if f.Value("password") != f.Value("again") {
 		f.Faults = []casework.Fault{{Field: "again", Words: v.t("link.apart")}}
 	}
 	return !f.Bad()
 }
-
-func (v *agentVisit) passwordForm() error { return v.showPasswordForm(v.plain()) }
 
 func (v *agentVisit) showPasswordForm(f *ui.Form) error {
 	page := ui.PageProps{Title: v.t("account.password.do"), Lead: v.t("account.password.more"), Form: f}

@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.a8b6d3048f8f.css"
+	styleFile  = "/aset/app.099ac911576d.css"
 	scriptFile = "/aset/app.b9d4f750e55f.js"
 )
 
@@ -24,7 +24,7 @@ var partFiles = map[string]string{
 	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.817a823154b6.css",
-	"person.css":   "/aset/app-person.8215674d9077.css",
+	"person.css":   "/aset/app-person.38d24d74d3d5.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
 	"settings.css": "/aset/app-settings.b99c22abf9df.css",

@@ -86,7 +86,7 @@ func (v *visit) doubtsDay(f *ui.Form, field string, day casework.Day, clock stri
 	if !day.Valid() {
 		return nil // the use case names that fault
 	}
-	if day < v.thisDay() || day == v.thisDay() && clock != "" && clockAsTyped(clock) < v.now().In(v.cfg.Zone).Format("15:04") {
+	if day < v.thisDay() || day == v.thisDay() && clock != "" && typedTimeOfDay(clock) < v.now().In(v.cfg.Zone).Format("15:04") {
 		return casework.Faulty(casework.Fault{Field: field, Words: "is over already"})
 	}
 	c, err := v.cfg.Care.Calendar(v.ctx, v.by)
@@ -102,7 +102,7 @@ const fieldAsked = "_ditanya"
 
 // replyToAsker books a time that is closed or full only when staff have confirmed just that time.
 func (v *visit) replyToAsker(f *ui.Form, id request.ID) error {
-	at := request.Appointment{Day: casework.Day(f.Date("appointment.day")), Time: clockAsTyped(f.Trim("appointment.time"))}
+	at := request.Appointment{Day: casework.Day(f.Date("appointment.day")), Time: typedTimeOfDay(f.Trim("appointment.time"))}
 	if at == (request.Appointment{}) {
 		at = request.ParseAppointment(f.Value("free"))
 	}
@@ -119,7 +119,7 @@ func (v *visit) isAhead(a request.Appointment) bool { return a.Day >= v.thisDay(
 // doubtsFitting asks nothing about an appointment that stays as it was.
 func (v *visit) doubtsFitting(f *ui.Form, id care.ID, day casework.Day, clock string) error {
 	d, err := v.cfg.Workshop.Device(v.ctx, v.by, id)
-	if err != nil || d.Appointment == day && d.Hour == clockAsTyped(clock) {
+	if err != nil || d.Appointment == day && d.Hour == typedTimeOfDay(clock) {
 		return err
 	}
 	return v.doubtsDay(f, "appointment", day, clock)

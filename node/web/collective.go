@@ -29,10 +29,7 @@ func (v *visit) showCollective(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	options := make([]ui.Option, 0, len(page.Items))
-	for _, c := range page.Items {
-		options = append(options, ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number})
-	}
+	options := mapped(page.Items, func(c casework.Card) ui.Option { return ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number} })
 	parted := v.partingsOf(referral.HandoffKind(f.Value("kind")), ui.Chosen[casework.CaseID](f, "cases"))
 	return v.show(ui.PageProps{Title: v.t("collective.title"), Form: f}, collectiveBody(v, f, options, askedForGround(f, options), parted))
 }
@@ -90,13 +87,11 @@ func askedForGround(f *ui.Form, people []ui.Option) (out []ui.Option) {
 	return out
 }
 
-// groundOptions are the bases that need words instead of a consent.
-func groundOptions(ctx context.Context) []ui.Option {
-	return []ui.Option{
-		{Value: string(casework.ByLegalDuty), Label: words.T(ctx, "refer.ground.legal-duty")},
-		{Value: string(casework.ByVitalInterest), Label: words.T(ctx, "refer.ground.vital-interest")},
-		{Value: string(casework.ByPublicTask), Label: words.T(ctx, "refer.ground.public-task")},
-	}
+// groundOptions are the bases that need words instead of a consent, behind the choice of none.
+func groundOptions(ctx context.Context, none string) []ui.Option {
+	return withBlank(none, mapped([]casework.Basis{casework.ByLegalDuty, casework.ByVitalInterest, casework.ByPublicTask}, func(b casework.Basis) ui.Option {
+		return ui.Option{Value: string(b), Label: words.Code(ctx, "refer.ground", string(b))}
+	}))
 }
 
 // setGrounds reads the legal basis that the form gives for each person.

@@ -177,7 +177,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 								}()
 							}
 							ctx = templ.InitializeContext(ctx)
-							templ_7745c5c3_Err = ui.Select(f, groundField+p.Value, v.t("refer.basis"), append([]ui.Option{{Label: v.t("collective.ground.same")}}, groundOptions(ctx)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.Select(f, groundField+p.Value, v.t("refer.basis"), groundOptions(ctx, v.t("collective.ground.same")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}

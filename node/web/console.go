@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -48,13 +49,13 @@ func (s *Site) consoleRoutes() {
 	s.watchRoutes()
 	s.page("GET /anggota", (*visit).membersPage, "listMembers", casework.ManageNode)
 	s.page("POST /anggota", (*visit).invite, "invite", casework.ManageNode)
-	s.page("GET /anggota/{balai}", (*visit).verdictPage, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
-	s.page("GET /anggota/{balai}/berkas", (*visit).verdictFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
-	s.page("POST /anggota/{balai}", (*visit).judge, "signMotion", casework.ManageNode, casework.LeaveGroup)
-	s.page("GET /konsensus/waktu", (*visit).timePage, "ledgerTime", casework.ManageNode)
+	s.page("GET /anggota/{balai}", unfilled((*visit).showVerdict), "prepareMotion", casework.ManageNode, casework.LeaveGroup)
+	s.page("GET /anggota/{balai}/berkas", (*visit).motionFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
+	s.page("POST /anggota/{balai}", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
+	s.page("GET /konsensus/waktu", unfilled((*visit).showTime), "ledgerTime", casework.ManageNode)
 	s.page("POST /konsensus/waktu", (*visit).confirmTime, "confirmTime", casework.ManageNode)
-	s.page("GET /konsensus/waktu/berkas", (*visit).setBackFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
-	s.page("POST /konsensus/waktu/putusan", (*visit).setBack, "signMotion", casework.ManageNode, casework.LeaveGroup)
+	s.page("GET /konsensus/waktu/berkas", (*visit).motionFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
+	s.page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
 	s.page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode)
 	s.page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode)
 	s.page("GET /cadangan", unfilled((*visit).showBackups), "backups", casework.ManageNode)
@@ -68,7 +69,7 @@ func (v *visit) checkup() (health.Checkup, error) {
 }
 
 // graveAilments are those of the node that stop work, for whoever runs it.
-func (v *visit) graveAilments() (out []health.Ailment) {
+func (v *visit) graveAilments() []health.Ailment {
 	if !v.may(casework.ManageNode) {
 		return nil
 	}
@@ -77,12 +78,7 @@ func (v *visit) graveAilments() (out []health.Ailment) {
 		v.cfg.Log.Error("the first page does not say how the node is", "request", v.id, "err", err)
 		return nil
 	}
-	for _, a := range c.Ailments {
-		if a.Severity == health.Grave {
-			out = append(out, a)
-		}
-	}
-	return out
+	return slices.DeleteFunc(slices.Clone(c.Ailments), func(a health.Ailment) bool { return a.Severity != health.Grave })
 }
 
 // dialNumber is a telephone number as a link has it.
@@ -115,13 +111,10 @@ func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error 
 func (v *visit) invite() error {
 	f := v.plain()
 	invitation, err := v.cfg.Console.Invite(v.ctx, v.by, casework.BalaiCode(strings.ToUpper(f.Trim("code"))))
-	if v.markFaults(f, err) {
-		return v.showMembers(f, membership.Invitation{})
-	}
-	if err != nil {
+	if err != nil && !v.markFaults(f, err) {
 		return err
 	}
-	v.fresh = true
+	v.fresh = err == nil
 	return v.showMembers(f, invitation)
 }
 

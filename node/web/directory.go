@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -69,7 +70,7 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 	f.Set("otherCapabilities", strings.Join(slices.DeleteFunc(slices.Clone(p.Capabilities), isStandard), ", "))
 	ui.Fill(f, p, "name", "mode", "capabilities", "clusters", "components", "address", "opening", "phone", "asks", "places")
 	for i, b := range p.Places {
-		at := "places." + strconv.Itoa(i) + "."
+		at := rowPrefix("places", i)
 		f.Set(at+"total", strconv.Itoa(b.Total))
 		f.Set(at+"free", strconv.Itoa(b.Free))
 		if b.AgeMin > 0 {
@@ -107,33 +108,20 @@ func (v *visit) saveProfile() error {
 	if f.Value("counted") != "" {
 		p.PlacesAt = v.now()
 	}
-	bad := func(field string) {
-		f.Faults = append(f.Faults, casework.Fault{Field: field, Words: v.t("directory.number")})
+	count := func(field string) int {
+		n, err := strconv.Atoi(cmp.Or(f.Trim(field), "0"))
+		if err != nil {
+			f.Faults = append(f.Faults, casework.Fault{Field: field, Words: v.t("directory.number")})
+		}
+		return n
 	}
 	rows := rowsOf(f, "places", "name")
 	for i := range rows {
-		at := "places." + strconv.Itoa(i) + "."
-		if f.Trim(at+"name") == "" {
-			continue
+		if at := rowPrefix("places", i); f.Trim(at+"name") != "" {
+			b := ui.Read[directory.Places](f.Under(at))
+			b.AgeMin, b.AgeMax, b.Total, b.Free = count(at+"ageMin"), count(at+"ageMax"), count(at+"total"), count(at+"free")
+			p.Places = append(p.Places, b)
 		}
-		b := directory.Places{Name: f.Trim(at + "name"), Sex: f.Value(at + "sex")}
-		for name, into := range map[string]*int{
-			"total":  &b.Total,
-			"free":   &b.Free,
-			"ageMin": &b.AgeMin,
-			"ageMax": &b.AgeMax,
-		} {
-			text := f.Trim(at + name)
-			if text == "" {
-				continue
-			}
-			n, err := strconv.Atoi(text)
-			if err != nil {
-				bad(at + name)
-			}
-			*into = n
-		}
-		p.Places = append(p.Places, b)
 	}
 	if f.Bad() {
 		return v.showProfile(f, rows)
@@ -209,11 +197,8 @@ func (v *visit) capabilityWords(codes []string) string {
 	return strings.Join(names, ", ")
 }
 
-func (v *visit) capabilityOptions() (options []ui.Option) {
-	for _, code := range directory.StandardCapabilities() {
-		options = append(options, ui.Option{Value: code, Label: v.capabilityWords([]string{code})})
-	}
-	return options
+func (v *visit) capabilityOptions() []ui.Option {
+	return mapped(directory.StandardCapabilities(), func(code string) ui.Option { return ui.Option{Value: code, Label: v.capabilityWords([]string{code})} })
 }
 
 // registerReasons say on the page Rujuk how long the list of a workshop is, and whether

@@ -31,7 +31,7 @@ func (v *visit) institutionsPage() error {
 	var all, shown []sharedInstitution
 	for _, c := range balais {
 		for _, i := range c.Profile.Registers.Institutions {
-			if valid := i.GradeUntil == "" || i.GradeUntil >= v.dayOf(v.now()); c.Connected {
+			if valid := i.GradeUntil == "" || i.GradeUntil >= v.thisDay(); c.Connected {
 				all = append(all, sharedInstitution{i, c, i.Grade != "" && valid})
 			}
 		}

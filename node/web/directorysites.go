@@ -28,15 +28,9 @@ func (v *visit) sitesPage() error {
 	if err != nil {
 		return err
 	}
-	var chips []ui.NavItem
-	for _, filter := range directory.SiteFilters {
-		chips = append(chips, ui.NavItem{
-			Href:    "/direktori/lokasi?lihat=" + filter,
-			Label:   v.code("site.filter", filter),
-			Count:   list.Counts[filter],
-			Current: filter == list.Show,
-		})
-	}
+	chips := mapped(directory.SiteFilters, func(filter string) ui.NavItem {
+		return ui.NavItem{Href: "/direktori/lokasi?lihat=" + filter, Label: v.code("site.filter", filter), Count: list.Counts[filter], Current: filter == list.Show}
+	})
 	return v.showAmongOthers(ui.PageProps{Title: v.t("site.title"), Lead: v.t("site.about")}, sitesBody(v, list.Items, chips))
 }
 
@@ -44,7 +38,7 @@ func (v *visit) siteLine(c directory.SiteCheck) ui.LineProps {
 	path := address("/direktori/lokasi/periksa", url.Values{"site": {c.Site}})
 	line := ui.LineProps{What: v.siteChecked(c), Act: ui.GoTo(path, v.t("site.check"))}
 	if c.Day != "" {
-		line.When, line.WhenNote, line.Late = v.briefDay(c.Due()), v.t("site.next"), c.Due() < v.dayOf(v.now())
+		line.When, line.WhenNote, line.Late = v.briefDay(c.Due()), v.t("site.next"), c.Due() < v.thisDay()
 	}
 	return line
 }
@@ -53,7 +47,7 @@ func (v *visit) siteChecked(c directory.SiteCheck) string {
 	switch {
 	case c.Day == "":
 		return v.t("site.never")
-	case c.Due() < v.dayOf(v.now()):
+	case c.Due() < v.thisDay():
 		return v.t("site.old", "day", v.day(c.Day))
 	}
 	return v.t("site.checked", "day", v.day(c.Day))
@@ -93,7 +87,7 @@ func (v *visit) siteCheckPage() error {
 		return err
 	}
 	f := v.filterForm("site")
-	f.SetDate("day", string(v.dayOf(v.now())))
+	f.SetDate("day", string(v.thisDay()))
 	last, _ := casework.First(p.Registers.SiteChecks, func(c directory.SiteCheck) bool { return c.IsOf(f.Value("site")) })
 	f.Set("lalu", last.ID)
 	for _, room := range directory.RoomItems {
@@ -142,8 +136,5 @@ func withFaultsAt(fields map[string]string, show func(*ui.Form) error) func(*ui.
 }
 
 func (v *visit) dropSiteCheck() error {
-	if err := v.cfg.Directory.DropSiteCheck(v.ctx, v.by, v.part("row")); err != nil {
-		return err
-	}
-	return v.done(nil, "/direktori/lokasi", v.t("care.saved"))
+	return v.pressed(v.cfg.Directory.DropSiteCheck(v.ctx, v.by, v.part("row")), "/direktori/lokasi", v.t("care.saved"))
 }

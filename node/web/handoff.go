@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/a-h/templ"
@@ -72,15 +71,6 @@ func stepsOf(h referral.Handoff) (list []stepLink) {
 	return list
 }
 
-// handoffHead names a handoff for its reader: by initials, never by a name.
-func (v *visit) handoffHead(h referral.Handoff) string {
-	who := v.t("handoff.one")
-	if h.Summary != nil && h.Summary.Initials != "" {
-		who += " " + h.Summary.Initials
-	}
-	return who
-}
-
 // handoffSubject tells the people of a list of handoffs apart, without a name.
 func (v *visit) handoffSubject(h referral.Handoff) string {
 	if h.Secret {
@@ -129,6 +119,11 @@ func (v *visit) findStep(h referral.Handoff) (stepLink, error) {
 	return stepLink{}, casework.Conflict.Because("this step is not possible any more: look at the handoff again")
 }
 
+// stepForm is the form of a step. The steps under one answer share their form, and so their draft.
+func (v *visit) stepForm(h referral.Handoff, slug string) *ui.Form {
+	return v.form("langkah-"+cmp.Or(answerOf[slug], slug)+"-"+string(h.ID), h.Case)
+}
+
 func (v *visit) stepPage() error {
 	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, casework.HandoffID(v.part("id")))
 	if err != nil {
@@ -150,7 +145,7 @@ func (v *visit) stepPage() error {
 	if answerOf[s.Slug] != "" {
 		return v.to("/rujukan/" + string(h.ID) + "?jawab=" + s.Slug)
 	}
-	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
+	f := v.stepForm(h, s.Slug)
 	if s.Act == "receive" {
 		v.fillRecord(f, h)
 	}
@@ -170,20 +165,15 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 
 // showAboutHandoff shows the form of a step or of a note.
 func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
-	v.whose = v.handoffSubject(h)
+	v.whose, v.under = v.handoffSubject(h), listOf(h)
 	lead := words.Dotted(v.t("handoff.with", "balai", balaiWords(otherBalai(h))), v.bedWords(h.Kind, h.Residential))
 	return v.show(ui.PageProps{Title: v.t("handoff.step." + slug), Lead: lead, Form: f}, body)
 }
 
 // readStep reads the words of a step.
 func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
-	in := referral.Said{
-		Text:        cmp.Or(f.Trim(answerTexts[answerOf[s.Slug]]), f.Trim("text")),
-		Reason:      f.Value("reason"),
-		Redirect:    casework.BalaiCode(f.Value("redirect")),
-		Conditional: s.Slug == "terima-bersyarat",
-		Worker:      casework.UserID(f.Value("worker")),
-	}
+	in := ui.Read[referral.Said](f, "text", "reason", "redirect", "worker")
+	in.Text, in.Conditional = cmp.Or(f.Trim(answerTexts[answerOf[s.Slug]]), in.Text), s.Slug == "terima-bersyarat"
 	if s.Act == "wait" { // who looks after the person is decided when a place is free
 		in.Worker = ""
 		in.Expected, _ = time.ParseInLocation(time.DateOnly, f.Date("expected"), v.cfg.Zone) // no day is refused as missing
@@ -209,7 +199,7 @@ func (v *visit) step() error {
 	}
 	at := "/rujukan/" + string(h.ID)
 	s, err := v.findStep(h)
-	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
+	f := v.stepForm(h, s.Slug)
 	if err == nil {
 		err = v.takeStep(f, h, s)
 	}
@@ -244,18 +234,11 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 // onward sends on somebody who was received here, in one step: the letter is
 // made of what the handoff before it said.
 func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
-	in := referral.NewOnward{
-		Reason:   "dikembalikan",
-		Text:     f.Trim("text"),
-		Basis:    casework.Basis(f.Value("basis")),
-		BasisWhy: f.Trim("basisWhy"),
-	}
+	in := ui.Read[referral.NewOnward](f, "reason", "text", "basis", "basisWhy")
 	if s.Slug == "teruskan" {
-		in.Reason, in.To, in.Wanted = "diteruskan", casework.BalaiCode(f.Value("to")), f.Trim("wanted")
+		in.Reason, in.To, in.Wanted = cmp.Or(in.Reason, "diteruskan"), casework.BalaiCode(f.Value("to")), f.Trim("wanted")
 	}
-	if r := f.Value("reason"); r != "" {
-		in.Reason = r
-	}
+	in.Reason = cmp.Or(in.Reason, "dikembalikan")
 	o, err := v.cfg.Handoffs.Onward(v.ctx, v.by, h.ID, in)
 	if err != nil {
 		return err
@@ -269,11 +252,7 @@ func (v *visit) reasonOptions(act string) []ui.Option {
 	if act == "onward" {
 		list = referral.Onwards
 	}
-	out := make([]ui.Option, 0, len(list))
-	for _, r := range list {
-		out = append(out, ui.Option{Value: r, Label: v.t("handoff.reason." + strings.ReplaceAll(r, " ", "-"))})
-	}
-	return out
+	return mapped(list, func(r string) ui.Option { return ui.Option{Value: r, Label: words.Reason(v.ctx, r)} })
 }
 
 // connectedOptions are the balai that have a node, but for some.

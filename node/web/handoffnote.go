@@ -65,15 +65,10 @@ func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err 
 	} else {
 		_, err = v.cfg.Handoffs.AddNote(v.ctx, v.by, h.ID, in)
 	}
-	switch {
-	case v.markFaults(f, err):
-		return v.showHandoffNote(f, h, kind)
-	case errors.Is(err, casework.Conflict):
+	if errors.Is(err, casework.Conflict) {
 		return v.done(nil, path, v.say(err))
-	case err != nil:
-		return err
 	}
-	return v.done(nil, path, v.t("handoff.note.done"))
+	return v.finish(f, err, func(f *ui.Form) error { return v.showHandoffNote(f, h, kind) }, path, v.t("handoff.note.done"))
 }
 
 func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f facts) {

@@ -254,11 +254,9 @@ func handoffNotes(v *visit, notes []referral.HandoffNote) templ.Component {
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						if n.Delivery != "" {
-							templ_7745c5c3_Err = ui.Hint(v.code("handoff.note.delivery", n.Delivery)).Render(ctx, templ_7745c5c3_Buffer)
-							if templ_7745c5c3_Err != nil {
-								return templ_7745c5c3_Err
-							}
+						templ_7745c5c3_Err = ui.Hint(v.code("handoff.note.delivery", n.Delivery)).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
 						}
 						return nil
 					})

@@ -2,7 +2,9 @@ package web
 
 import (
 	"cmp"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -48,7 +50,8 @@ func (v *visit) handoffPage() error {
 // showHandoff shows a handoff, and of an offer the answer open that the step begun belongs to.
 func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (err error) {
 	h := handoffView{Handoff: read, steps: stepsOf(read), begun: begun}
-	heading := v.handoffHead(read) + " " + v.directionWords(read)
+	heading := v.handoffHead(read)
+	v.under = listOf(read)
 	if h.awaitsAnswer() && h.Summary != nil {
 		if h.own, err = v.cfg.Directory.Profile(v.ctx, v.by); err != nil {
 			return err
@@ -59,11 +62,19 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 	return v.show(ui.PageProps{Title: v.t("handoff.one"), OwnHead: true, Form: f}, handoffBody(v, f, heading, h))
 }
 
-func (v *visit) directionWords(h referral.Handoff) string {
-	if h.Box == referral.In {
-		return v.t("handoff.from", "balai", townOrCode(h.From))
-	}
-	return v.t("handoff.to", "balai", townOrCode(h.To))
+// handoffHead names a handoff for its reader: by initials, never by a name.
+func (v *visit) handoffHead(h referral.Handoff) string {
+	initials := cmp.Or(h.Summary, &referral.Summary{}).Initials
+	id := map[bool]string{true: "handoff.head.in", false: "handoff.head.out"}[h.Box == referral.In]
+	return strings.Join(strings.Fields(v.t(id, "initials", initials, "balai", townOrCode(otherBalai(h)))), " ")
+}
+
+// answerForm is the form of one answer to an offer. Its draft goes into f, from which the page draws all fields.
+func (v *visit) answerForm(f *ui.Form, h handoffView, slug string) (form *ui.Form, begun bool) {
+	form = v.stepForm(h.Handoff, slug)
+	form.Action = h.path() + "/" + slug
+	maps.Copy(f.Values, form.Values)
+	return form, form.Found || answerOf[h.begun] == slug
 }
 
 func (v *visit) bandWords(band string) string {
@@ -78,13 +89,6 @@ func (v *visit) sexAndBand(s referral.Summary) string {
 		s.Sex = ""
 	}
 	return joinNonEmpty(v.code("sex", s.Sex), v.bandWords(s.AgeBand))
-}
-
-func (v *visit) timeOrNothing(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return words.Time(v.ctx, t)
 }
 
 // handoffLead is the line below the heading of a handoff.
@@ -216,7 +220,7 @@ func (v *visit) handoffStops(h referral.Handoff) (stops []routeStop) {
 	next := ui.Now
 	add := func(title string, at time.Time, happened bool) {
 		if happened || !at.IsZero() {
-			stops = append(stops, routeStop{ui.Done, at, title, v.timeOrNothing(at), ""})
+			stops = append(stops, routeStop{ui.Done, at, title, words.Time(v.ctx, at), ""})
 		} else if h.Turn() != referral.Nobody {
 			stops, next = append(stops, routeStop{next, at, title, v.t("handoff.way.awaited"), ""}), ui.Later
 		}

@@ -48,15 +48,12 @@ func (v *visit) handoffsBulk() error {
 	ids := ui.Chosen[casework.HandoffID](f, "h")
 	back := localPath(cmp.Or(f.Value("kembali"), "/rujukan?"+f.Value("asal")))
 	if len(ids) == 0 {
-		v.tell(v.t("handoff.bulk.none"))
-		return v.to(back)
+		return v.done(nil, back, v.t("handoff.bulk.none"))
 	}
 	switch f.Value("buat") {
 	case "tugaskan":
-		if err := v.cfg.Handoffs.Assign(v.ctx, v.by, ids, casework.UserID(f.Value("petugas"))); err != nil {
-			return err
-		}
-		return v.done(nil, back, v.n("handoff.bulk.assigned", len(ids)))
+		err := v.cfg.Handoffs.Assign(v.ctx, v.by, ids, casework.UserID(f.Value("petugas")))
+		return v.pressed(err, back, v.n("handoff.bulk.assigned", len(ids)))
 	case "dibaca":
 		for _, id := range ids {
 			if _, err := v.cfg.Handoffs.Read(v.ctx, v.by, id); err != nil {
@@ -75,10 +72,7 @@ func (v *visit) handoffsPrint() error {
 		return casework.Forbidden.Because("your role may not do this")
 	}
 	var list []referral.Handoff
-	for _, id := range v.r.URL.Query()["h"] {
-		if len(list) == perPage {
-			break
-		}
+	for _, id := range firstItems(v.r.URL.Query()["h"], perPage) {
 		h, err := v.cfg.Handoffs.Get(v.ctx, v.by, casework.HandoffID(id))
 		if err != nil {
 			return err
@@ -94,8 +88,12 @@ func (v *visit) groupPage() error {
 	if err != nil || len(page.Items) == 0 {
 		return cmp.Or(err, casework.NotFound.Because("there is no such handoff"))
 	}
-	path := map[referral.Box]string{referral.In: inboxPath, referral.Out: sentListPath}[page.Items[0].Box]
-	return v.to(address(path, url.Values{"pintu": {inbox.Balai}, "lihat": {inbox.All}, "kelompok": {v.part("group")}}))
+	return v.to(address(listOf(page.Items[0]), url.Values{"pintu": {inbox.Balai}, "lihat": {inbox.All}, "kelompok": {v.part("group")}}))
+}
+
+// listOf is the address of the list in which h stands.
+func listOf(h referral.Handoff) string {
+	return map[referral.Box]string{referral.In: inboxPath, referral.Out: sentListPath}[h.Box]
 }
 
 // otherBalai is the balai at the other end.
@@ -128,15 +126,6 @@ func (v *visit) stageOfOptions() []ui.Option {
 		"declined", "redirected", "withdrawn", "expired", "cancelled", "lapsed", "received", "closed", "rejected",
 	}
 	return withBlank(v.t("handoff.all"), v.options("handoff.stage", all...))
-}
-
-// optionChips makes a chip of each value that the filter name of this page can have.
-func (v *visit) optionChips(name, chosen string, options []ui.Option) (chips []ui.NavItem) {
-	for _, o := range options {
-		href := address(v.r.URL.Path, url.Values{name: {o.Value}})
-		chips = append(chips, ui.NavItem{Href: href, Label: o.Label, Current: o.Value == chosen})
-	}
-	return chips
 }
 
 func (v *visit) handoffOptions(list []inbox.Item) (options []ui.Option) {

@@ -352,6 +352,39 @@ func TestThreeAnswersAreAllSeven(t *testing.T) {
 	}
 }
 
+func TestEachAnswerToAnOfferKeepsItsDraft(t *testing.T) {
+	d := &tray{h: offered()}
+	d.h.Actions, d.h.Prepares = []string{"accept", "decline", "ask"}, nil
+	w := newWorld(t, desks(d))
+	w.signIn()
+	const at = "/rujukan/" + hid
+	typed := [][3]string{{"terima", "syarat", "bawa surat sehat"}, {"tanya", "pertanyaan", "bisa berjalan sendiri"}, {"tolak", "saran", "coba ke Gowa"}}
+	for i, x := range typed {
+		name := "langkah-" + x[0] + "-" + hid
+		w.see(w.get(at), `name="_draf" value="`+name)
+		w.post("/draf", "_draf", name, x[1], x[2])
+		// A condition must not stand hidden behind the button that accepts.
+		if a := w.get(at); !a.has(x[2]) || strings.Count(between(a.body, "<main", "</main>"), `" open`) != i+1 {
+			t.Errorf("the draft of %s is not in sight:\n%s", x[0], between(a.body, "<main", "</main>"))
+		}
+	}
+	if w.post(at+"/terima", "syarat", "bawa surat sehat"); !d.said.Conditional || w.get(at).has("bawa surat sehat") {
+		t.Errorf("the draft outlives its answer %+v", d.said)
+	}
+}
+
+func TestAHandoffStandsUnderItsListInTheMenu(t *testing.T) {
+	d := &tray{h: offered()}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	for box, want := range map[referral.Box]string{referral.In: "*Kotak masuk", referral.Out: "*Balai lain"} {
+		d.h.Box = box
+		if top, _ := w.menu("/rujukan/" + hid); !slices.Contains(top, want) {
+			t.Errorf("%s: the menu is %q", box, top)
+		}
+	}
+}
+
 func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 	d := &tray{h: offered()}
 	w := newWorld(t, desks(d))

@@ -71,12 +71,8 @@ func (f *facts) letter(v *visit, reason, wanted, given, health, journey, contact
 
 // balaiWords is a balai by its name, if it is one of the Sentra, and else its code.
 func balaiWords(code casework.BalaiCode) string {
-	for _, s := range directory.Sentras() {
-		if s.Code == code && code != "" {
-			return s.Name
-		}
-	}
-	return string(code)
+	s, _ := casework.First(directory.Sentras(), func(s directory.Sentra) bool { return s.Code == code && code != "" })
+	return cmp.Or(s.Name, string(code))
 }
 
 // handoffFacts are what few need beside standingFacts.
@@ -126,13 +122,7 @@ func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
 }
 
 func (v *visit) basisName(b casework.Basis) string {
-	if b == "" {
-		b = casework.ByConsent
-	}
-	if id := "refer.ground." + strings.ReplaceAll(string(b), " ", "-"); v.knows(id) {
-		return v.t(id)
-	}
-	return string(b)
+	return v.code("refer.ground", string(cmp.Or(b, casework.ByConsent)))
 }
 
 // recordFacts is a handover record in the order of its form.
@@ -152,11 +142,7 @@ func (v *visit) recordFacts(form map[string]string) []ui.Fact {
 func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 	var f facts
 	basis := func(b casework.Basis, why string) {
-		if lacks {
-			f.add(v.t("field.basis"), v.t("consent.lacks"))
-		} else {
-			f.add(v.t("field.basis"), v.basisName(b))
-		}
+		f.add(v.t("field.basis"), cmp.Or(v.wordsIf(lacks, "consent.lacks"), v.basisName(b)))
 		f.prose(v.t("refer.basis.why"), why)
 	}
 	switch w := p.What; {

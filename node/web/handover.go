@@ -41,7 +41,7 @@ func departureRecord(h referral.Handoff) map[string]string {
 // setRecordTime writes the day and the hour of an arrival into its record. If either cannot be read
 // the record lacks its time, and is refused at these fields.
 func (v *visit) setRecordTime(f *ui.Form) {
-	day := cmp.Or(f.Date("day"), string(v.dayOf(v.now())))
+	day := cmp.Or(f.Date("day"), string(v.thisDay()))
 	if at, err := time.ParseInLocation("2006-01-02 15:04", day+" "+typedTimeOfDay(f.Trim("clock")), v.cfg.Zone); err == nil {
 		f.Values.Set("form.time", words.Time(v.ctx, at))
 	}

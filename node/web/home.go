@@ -111,11 +111,7 @@ func (v *visit) leadToStatus(code string) error {
 
 func (v *visit) followPage() error {
 	v.probeCookies()
-	var code string
-	if c, err := v.r.Cookie(v.codeCookie()); err == nil {
-		code = c.Value
-	}
-	return v.showStatus(v.plain(), code, http.StatusOK)
+	return v.showStatus(v.plain(), v.cookieValue(v.codeCookie()), http.StatusOK)
 }
 
 func (v *visit) follow() (err error) {
@@ -159,14 +155,6 @@ func (v *visit) showStatus(f *ui.Form, code string, status int) error {
 	return v.write(status, page, followBody(v, f, st, p))
 }
 
-// plainBalaiName names a balai for people who know no codes. "" is this one.
-func (v *visit) plainBalaiName(code casework.BalaiCode) string {
-	if code == "" {
-		return v.cfg.Name
-	}
-	return balaiWords(code)
-}
-
 func (v *visit) appointmentWords(a request.Appointment) string {
 	if a.Day == "" {
 		return ""
@@ -176,12 +164,12 @@ func (v *visit) appointmentWords(a request.Appointment) string {
 }
 
 func (v *visit) appointmentAhead(st request.Status) bool {
-	return !st.Withdrawn && st.Appointment.Day >= v.dayOf(v.now()) && st.Progress.Served+st.Progress.Referred == ""
+	return !st.Withdrawn && st.Appointment.Day >= v.thisDay() && st.Progress.Served+st.Progress.Referred == ""
 }
 
 // statusAnswer is the heading of the status page and the sentence below it.
 func (v *visit) statusAnswer(st request.Status) (head, lead string) {
-	p, balai := st.Progress, v.plainBalaiName(st.Balai)
+	p, balai := st.Progress, cmp.Or(balaiWords(st.Balai), v.cfg.Name)
 	since := func(day casework.Day) string { return v.t("home.since", "day", v.day(day), "balai", balai) }
 	switch {
 	case st.Withdrawn:
@@ -222,11 +210,8 @@ func (v *visit) statusStages(st request.Status) (now int, stages []ui.Stage) {
 	return now, stages
 }
 
-func (v *visit) appointmentOptions(free []request.Appointment) (options []ui.Option) {
-	for _, a := range free {
-		options = append(options, ui.Option{Value: a.Key(), Label: v.appointmentWords(a)})
-	}
-	return options
+func (v *visit) appointmentOptions(free []request.Appointment) []ui.Option {
+	return mapped(free, func(a request.Appointment) ui.Option { return ui.Option{Value: a.Key(), Label: v.appointmentWords(a)} })
 }
 
 func (v *visit) confirmAppointmentAct(st request.Status) ui.Act {

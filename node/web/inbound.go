@@ -54,10 +54,7 @@ func (v *visit) showPaperInbound(f *ui.Form) error {
 	if !v.may(access.AnswerRequests) {
 		return casework.Forbidden.Because("your role may not do this")
 	}
-	senders := []ui.Option{{Label: v.t("outside.choose")}}
-	for _, p := range all {
-		senders = append(senders, ui.Option{Value: string(p.Code), Label: p.Name})
-	}
+	senders := withBlank(v.t("outside.choose"), mapped(all, partnerOption))
 	f.SetDate("day", string(v.thisDay()))
 	return v.show(ui.PageProps{Title: v.t("inbound.paper"), Form: f}, paperInboundBody(v, f, senders))
 }

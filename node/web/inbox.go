@@ -21,7 +21,6 @@ const (
 	inboxPath     = "/kotak"
 	sentListPath  = "/direktori/keluar"
 	questionsPath = "/pertanyaan"
-	mostFound     = 100 // a search has no second page, because no address may hold a name
 )
 
 func (s *Site) inboxRoutes() {
@@ -83,7 +82,7 @@ func (v *visit) inboxQuery() inbox.Query {
 		Box:  map[string]string{sentListPath: inbox.Out, questionsPath: inbox.Questions}[v.r.URL.Path],
 		Door: v.query("pintu"), View: v.query("lihat"), Status: v.query("keadaan"), Network: v.query("jaringan"),
 		Partner: casework.BalaiCode(v.query("mitra")), Other: casework.BalaiCode(v.query("balai")), Staff: casework.UserID(v.query("oleh")),
-		Text: cmp.Or(v.plain().Trim("nomor"), v.query("nomor")), Group: v.query("kelompok"), Cursor: v.query("dari"), Limit: perPage,
+		Text: cmp.Or(v.plain().Trim("nomor"), v.query("nomor")), Group: v.query("kelompok"), Cursor: cmp.Or(v.plain().Value("dari"), v.query("dari")), Limit: perPage,
 	}
 	if due := v.query("tenggat"); due == pastDue {
 		q.Late = true
@@ -93,7 +92,7 @@ func (v *visit) inboxQuery() inbox.Query {
 		q.Within = -1 // refused with the words for a wrong number
 	}
 	if q.Text != "" {
-		q.Door, q.Limit = "", mostFound
+		q.Door = ""
 	}
 	return q.Filled()
 }
@@ -191,10 +190,10 @@ func (v *visit) doorChips(b boxView) []ui.NavItem {
 }
 
 // otherViews lead from what waits to what does not, and back.
-func (v *visit) otherViews(b boxView) (links []ui.NavItem) {
+func (v *visit) otherViews(b boxView) (links []ui.Act) {
 	for _, view := range map[string][]string{inbox.In: {inbox.Waiting, inbox.Ongoing, inbox.Ended}, inbox.Out: {inbox.Waiting, inbox.Ended}}[b.Box] {
 		if view != b.View || b.isFiltered() {
-			links = append(links, ui.NavItem{Href: v.boxURL(b.Door, view), Label: v.t("inbox.view." + b.Box + "." + view)})
+			links = append(links, ui.Leave(v.boxURL(b.Door, view), v.t("inbox.view."+b.Box+"."+view)))
 		}
 	}
 	return links

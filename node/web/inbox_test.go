@@ -106,6 +106,15 @@ func TestALongInboxHasPages(t *testing.T) {
 	if len(first.rows()) != 25 || all[0] != "Ngatiyem" || len(slices.Compact(slices.Sorted(slices.Values(all)))) != 30 {
 		t.Errorf("two pages hold %q", all)
 	}
+	first = w.post("/kotak", "nomor", "puskesos")
+	cursor := regexp.MustCompile(`name="dari" value="([^"]+)"`).FindStringSubmatch(first.body)
+	if cursor == nil || strings.Contains(first.body, "nomor=") {
+		t.Fatalf("a long search does not go on by a form:\n%s", between(first.body, "<main", "</main>"))
+	}
+	last := w.post("/kotak", "nomor", "puskesos", "dari", cursor[1])
+	if all = append(first.rows(), last.rows()...); len(slices.Compact(slices.Sorted(slices.Values(all)))) != 27 || last.has(`name="dari"`) {
+		t.Errorf("the search finds %q", all)
+	}
 }
 
 func TestFormerListsLeadToTheirChips(t *testing.T) {

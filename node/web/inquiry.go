@@ -44,10 +44,11 @@ func (v *visit) askAround() error {
 
 func (v *visit) showHeard(f *ui.Form) error {
 	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
-	q, found := casework.First(list, func(q directory.HeardInquiry) bool { return q.ID == v.part("tanya") })
-	if !found {
-		return cmp.Or(err, errNoPage)
+	q, err := oneOf(list, err, errNoPage, func(q directory.HeardInquiry) bool { return q.ID == v.part("tanya") })
+	if err != nil {
+		return err
 	}
+	v.under = inboxPath
 	if q.Answer != nil && !f.Bad() {
 		ui.Fill(f, *q.Answer)
 	}
@@ -76,21 +77,18 @@ func (v *visit) questionFacts(q directory.Question) []ui.Fact {
 	return f
 }
 
-// placeWords say what a balai answered.
-func (v *visit) placeWords(a directory.PlaceAnswer) string {
-	said := v.t("around.answer." + a.Answer)
-	if a.From != "" {
-		said += ", " + v.t("around.from", "day", v.day(a.From))
+// askedLine says what a balai answered, and leads to the offer unless it has no room.
+func (v *visit) askedLine(a directory.Asked) ui.LineProps {
+	if a.Answer == nil {
+		return ui.LineProps{TagKind: ui.Wait, Tag: cmp.Or(v.wordsIf(a.Arrived.IsZero(), "around.travels"), v.t("around.waits"))}
 	}
-	return said
-}
-
-func placeKind(a *directory.PlaceAnswer) string {
-	switch {
-	case a == nil || a.Answer == directory.Waitlist:
-		return ui.Wait
-	case a.Answer == directory.HasPlace:
-		return ui.Good
+	line := ui.LineProps{Tag: v.code("around.answer", a.Answer.Answer), What: a.Answer.Text}
+	line.TagKind = cmp.Or(map[string]string{directory.HasPlace: ui.Good, directory.Waitlist: ui.Wait}[a.Answer.Answer], ui.Bad)
+	if a.Answer.From != "" {
+		line.Tag += ", " + v.t("around.from", "day", v.day(a.Answer.From))
 	}
-	return ui.Bad
+	if a.Answer.Answer != directory.HasNoRoom {
+		line.Act = ui.GoTo(v.casePath("rujuk")+"?ke="+string(a.Balai), v.t("around.offer", "balai", townOrCode(a.Balai)))
+	}
+	return line
 }

@@ -22,7 +22,7 @@ type Keeping interface {
 }
 
 func (s *Site) keeperRoutes() {
-	s.page("GET "+keepersPath, func(v *visit) error { return v.showKeepers(v.plain()) }, "listKeepers", casework.ReadStatus)
+	s.page("GET "+keepersPath, unfilled((*visit).showKeepers), "listKeepers", casework.ReadStatus)
 	s.page("POST "+keepersPath, (*visit).chooseKeepers, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
 }
 

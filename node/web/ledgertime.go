@@ -10,10 +10,6 @@ import (
 
 const timePath = "/konsensus/waktu"
 
-func setBackMatter() membership.Matter { return membership.Matter{Act: membership.SetBack} }
-
-func (v *visit) timePage() error { return v.showTime(v.plain()) }
-
 // showTime shows the ledger's time beside the clocks, and what somebody must do about it.
 func (v *visit) showTime(f *ui.Form) error {
 	t, err := v.cfg.Console.LedgerTime(v.ctx, v.by)
@@ -30,7 +26,7 @@ func (v *visit) showTime(f *ui.Form) error {
 		if !t.CanSetBack {
 			break
 		}
-		if x, err = v.cfg.Console.Motion(v.ctx, v.by, setBackMatter()); err != nil {
+		if x, err = v.cfg.Console.Motion(v.ctx, v.by, v.matter()); err != nil {
 			return err
 		}
 		f.Action = timePath + "/putusan"
@@ -49,24 +45,4 @@ func (v *visit) confirmTime() error {
 		return err
 	}
 	return v.done(nil, timePath, v.t("time.confirmed"))
-}
-
-func (v *visit) setBackFile() error {
-	x, err := v.cfg.Console.Motion(v.ctx, v.by, setBackMatter())
-	if err != nil {
-		return err
-	}
-	return v.downloadMotion(x)
-}
-
-func (v *visit) setBack() error {
-	f := v.plain()
-	decision, err := v.cfg.Console.Sign(v.ctx, v.by, setBackMatter(), "", f.Trim("signature"))
-	if err != nil {
-		return v.showFaults(f, err, v.showTime)
-	}
-	if !decision.Done {
-		return v.done(nil, timePath, v.t("verdict.taken"))
-	}
-	return v.done(nil, timePath, v.t("verdict.done"))
 }

@@ -37,10 +37,7 @@ func (v *visit) showLetterForm(f *ui.Form, got letter.View) error {
 	l := got.Letter
 	fresh := !f.Values.Has("subject")
 	f.Action = letterPath(l.ID) + "/ubah"
-	f.Set("nature", string(l.Nature))
-	f.Set("subject", l.Subject)
-	f.Set("enclosures", l.Enclosures)
-	f.Set("class", l.Class)
+	ui.Fill(f, l, "nature", "subject", "enclosures", "class")
 	f.Set("to.name", l.To.Name)
 	f.Set("to.place", l.To.Place)
 	if l.To.Private && fresh {
@@ -66,22 +63,10 @@ func (v *visit) showLetterForm(f *ui.Form, got letter.View) error {
 
 // letterPatch is what stands in the form, part by part as the letter has them.
 func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
-	text := func(name string) *string {
-		s := f.Trim(name)
-		return &s
-	}
-	nature := letter.Nature(f.Value("nature"))
-	copies := entries(f.Value("copies"))
-	to := l.To
-	to.Name, to.Place, to.Private = f.Trim("to.name"), f.Trim("to.place"), f.Value("to.private") != ""
-	p := letter.Patch{
-		Nature:     &nature,
-		Subject:    text("subject"),
-		Enclosures: text("enclosures"),
-		Class:      text("class"),
-		To:         &to,
-		Copies:     &copies,
-	}
+	in, copies := ui.Read[letter.Letter](f, "nature", "subject", "enclosures", "class"), entries(f.Value("copies"))
+	to := ui.Read[letter.Addressee](f.Under("to."), "name", "place", "private")
+	to.Balai = l.To.Balai
+	p := letter.Patch{Nature: &in.Nature, Subject: &in.Subject, Enclosures: &in.Enclosures, Class: &in.Class, To: &to, Copies: &copies}
 	for i, part := range l.Parts {
 		changed := letter.Part{Key: part.Key, Text: longText(f, partField(i))}
 		for j, r := range part.Rows {
@@ -98,21 +83,15 @@ func (v *visit) editLetter() error {
 		return err
 	}
 	f := v.letterForm(got.Letter.Case)
-	again := func(f *ui.Form) error { return v.showLetterForm(f, got) }
+	told := v.t("letter.saved")
 	saved, err := v.cfg.Letters.Edit(v.ctx, v.by, v.letterID(), v.version(), letterPatch(f, got.Letter))
-	if err != nil {
-		return v.showFaults(f, faultsAt(err, "copies", "copies"), again)
+	if err == nil && f.Value("lanjut") != "" {
+		f.Values.Set("_versi", strconv.FormatUint(saved.Letter.Version, 10)) // it is saved, whatever comes of the next step
+		got, told = saved, v.t("letter.done.submit")
+		_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), saved.Letter.Version, letter.Submit, "")
 	}
-	if f.Value("lanjut") == "" {
-		return v.done(f, letterPath(v.letterID()), v.t("letter.saved"))
-	}
-	f.Values.Set("_versi", strconv.FormatUint(saved.Letter.Version, 10)) // it is saved, whatever comes of the next step
-	got = saved
-	_, err = v.cfg.Letters.Act(v.ctx, v.by, v.letterID(), saved.Letter.Version, letter.Submit, "")
-	if err != nil {
-		return v.showFaults(f, faultsAt(err, "copies", "copies"), again)
-	}
-	return v.done(f, letterPath(v.letterID()), v.t("letter.done.submit"))
+	again := func(f *ui.Form) error { return v.showLetterForm(f, got) }
+	return v.finish(f, faultsAt(err, "copies", "copies"), again, letterPath(v.letterID()), told)
 }
 
 // classOptions are the classification codes that hold, and the one chosen.
@@ -129,20 +108,9 @@ func (v *visit) classOptions(s letter.Settings, chosen string) []ui.Option {
 	return out
 }
 
-func (v *visit) natureOptions() (out []ui.Option) {
-	for _, n := range []letter.Nature{letter.OrdinaryLetter, letter.UrgentLetter, letter.SecretLetter} {
-		o := ui.Option{Value: string(n), Label: v.t("letter.nature." + string(n))}
-		if n == letter.SecretLetter {
-			o.Hint = v.t("letter.nature.secret.hint")
-		}
-		out = append(out, o)
-	}
-	return out
-}
-
-// partLabel names the text of a part: by its title, or as a paragraph.
-func partLabel(p letter.Part, paragraph string) string {
-	return cmp.Or(p.Title, paragraph)
+func (v *visit) natureOptions() []ui.Option {
+	secret := ui.Option{Value: string(letter.SecretLetter), Label: v.t("letter.nature.secret"), Hint: v.t("letter.nature.secret.hint")}
+	return append(v.options("letter.nature", string(letter.OrdinaryLetter), string(letter.UrgentLetter)), secret)
 }
 
 // partTitle names a part in the form; the first and the last sentence have no title on the paper.

@@ -10,6 +10,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"cmp"
 	"strings"
 
 	"serasi/node/letter"
@@ -188,7 +189,7 @@ func letterPartForm(f *ui.Form, i int, p letter.Part) templ.Component {
 			}
 		}
 		if len(p.Rows) == 0 || p.Text != "" {
-			templ_7745c5c3_Err = ui.TextArea(f, partField(i), partLabel(p, words.T(ctx, "letter.paragraph")), ui.FieldProps{Rows: 3, Lang: "id"}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.TextArea(f, partField(i), cmp.Or(p.Title, words.T(ctx, "letter.paragraph")), ui.FieldProps{Rows: 3, Lang: "id"}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

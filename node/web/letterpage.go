@@ -139,11 +139,8 @@ func (v *visit) letterLinks(l letter.Letter) (links []ui.NavItem) {
 	return links
 }
 
-func paperFacts(rows []letter.Row) (facts []ui.Fact) {
-	for _, r := range rows {
-		facts = append(facts, ui.Fact{Label: r.Name, Value: r.Value})
-	}
-	return facts
+func paperFacts(rows []letter.Row) []ui.Fact {
+	return mapped(rows, func(r letter.Row) ui.Fact { return ui.Fact{Label: r.Name, Value: r.Value} })
 }
 
 // paperNumber splits the date, which is the last row, from the head of a letter.
@@ -166,22 +163,12 @@ func fitsOneRow(p letter.Part) bool {
 	return p.Title != "" && len(p.Rows) == 0 && len(p.Text) <= longestText
 }
 
-func paperStaffNumber(nip string) string {
-	if nip == "" {
-		return ""
-	}
-	return paperNIP + nip
-}
-
 // The words of the paper itself. A letter is in Indonesian, whatever language
 // its reader has chosen for the pages.
 const (
-	paperTo      = "Yth. "
-	paperAt      = "di "
 	paperCopies  = "Tembusan"
 	paperAnnex   = "Lampiran tertutup"
 	paperAnnexOf = "Lampiran surat nomor"
-	paperNIP     = "NIP "
 	paperCode    = "Kode verifikasi: "
 	paperReply   = "Pindai untuk menjawab"
 	paperRevoked = "DICABUT"

@@ -19,7 +19,7 @@ func (s *Site) letterRoutes() {
 	s.page("GET /surat/baru", (*visit).lettersPage, "listLetters", casework.Find)
 	s.page("GET /surat/agenda", (*visit).letterRegisterPage, "letterRegister", casework.Find)
 	s.page("GET /surat/agenda.csv", (*visit).letterRegisterCSV, "letterRegisterCSV", casework.Find)
-	s.page("GET /surat/pengaturan", (*visit).letterSettingsPage, "letterSettings", casework.Find)
+	s.page("GET /surat/pengaturan", unfilled((*visit).showLetterSettings), "letterSettings", casework.Find)
 	s.page("POST /surat/pengaturan", (*visit).changeLetterSettings, "setUpLetters", casework.Offer, casework.SetUp)
 	s.page("GET /surat/{surat}", unfilled((*visit).showLetter), "getLetter", casework.ReadCase, casework.PrepareAnswer)
 	s.page("POST /surat/{surat}", (*visit).actOnLetter, "actOnLetter", casework.Assign, casework.PrepareOffer, casework.Offer, casework.PrepareAnswer, casework.Answer, casework.SetUp)
@@ -27,10 +27,10 @@ func (s *Site) letterRoutes() {
 	s.page("POST /surat/{surat}/ubah", (*visit).editLetter, "editLetter actOnLetter", casework.PrepareOffer, casework.PrepareAnswer, casework.Assign, casework.Offer, casework.Answer, casework.SetUp)
 	s.page("POST /surat/{surat}/perbaiki", (*visit).correctLetter, "correctLetter", casework.PrepareOffer)
 	s.upload("POST /surat/{surat}/pindai", (*visit).scanLetter, "attachScan", casework.PrepareOffer)
-	s.page("GET /surat/{surat}/teks", (*visit).letterText, "letterText", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	s.page("GET /surat/{surat}/braille", (*visit).letterBraille, "letterBraille", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	s.page("GET /surat/{surat}/berkas", (*visit).letterFile, "letterFile", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	s.open("GET /v", (*visit).verifyPage, OnlyForm)
+	s.page("GET /surat/{surat}/teks", letterAs((*visit).letterText), "letterText", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	s.page("GET /surat/{surat}/braille", letterAs((*visit).letterBraille), "letterBraille", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	s.page("GET /surat/{surat}/berkas", letterAs((*visit).letterFile), "letterFile", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	s.open("GET /v", unfilled((*visit).showVerify), OnlyForm)
 	s.open("POST /v", (*visit).verify, "verifyLetter")
 	s.open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
 }
@@ -148,10 +148,7 @@ func (v *visit) actOnLetter() (err error) {
 
 func (v *visit) correctLetter() error {
 	got, err := v.cfg.Letters.Correct(v.ctx, v.by, v.letterID())
-	if err != nil {
-		return err
-	}
-	return v.done(nil, letterPath(got.Letter.ID)+"/ubah", v.t("letter.correct.begun"))
+	return v.pressed(err, letterPath(got.Letter.ID)+"/ubah", v.t("letter.correct.begun"))
 }
 
 // scanLetter keeps the signed paper with the documents of the case, and notes on
@@ -177,44 +174,40 @@ func (v *visit) scanLetter() error {
 	if err != nil {
 		return v.showFaults(f, err, v.showLetter)
 	}
-	if _, err := v.cfg.Letters.Attach(v.ctx, v.by, got.Letter.ID, v.version(), doc.ID); err != nil {
-		return err
-	}
-	return v.done(nil, letterPath(got.Letter.ID), v.t("letter.scan.done"))
+	_, err = v.cfg.Letters.Attach(v.ctx, v.by, got.Letter.ID, v.version(), doc.ID)
+	return v.pressed(err, letterPath(got.Letter.ID), v.t("letter.scan.done"))
 }
 
-// letterText is the letter as plain text, 40 columns for a Braille display
-// unless another width is asked for.
-func (v *visit) letterText() error {
+// letterAs sends the letter as a file, which one of the next three functions makes.
+func letterAs(send func(*visit, letter.Letter) error) func(*visit) error {
+	return func(v *visit) error {
+		got, err := v.cfg.Letters.Print(v.ctx, v.by, v.letterID())
+		if err != nil {
+			return err
+		}
+		return send(v, got.Letter)
+	}
+}
+
+// letterText has 40 columns for a Braille display, unless another width is asked for.
+func (v *visit) letterText(l letter.Letter) error {
 	columns := 40
 	if n, err := strconv.Atoi(v.query("kolom")); err == nil && n >= 20 && n <= 200 {
 		columns = n
 	}
-	got, err := v.cfg.Letters.Print(v.ctx, v.by, v.letterID())
-	if err != nil {
-		return err
-	}
-	return v.download("text/plain; charset=utf-8", "surat.txt", []byte(got.Letter.Plain(columns)))
+	return v.download("text/plain; charset=utf-8", "surat.txt", []byte(l.Plain(columns)))
 }
 
-func (v *visit) letterBraille() error {
-	got, err := v.cfg.Letters.Print(v.ctx, v.by, v.letterID())
-	if err != nil {
-		return err
-	}
-	return v.download("application/octet-stream", "surat.brf", []byte(got.Letter.Braille()))
+func (v *visit) letterBraille(l letter.Letter) error {
+	return v.download("application/octet-stream", "surat.brf", []byte(l.Braille()))
 }
 
 // letterFile is the letter with its seal, which anybody can check.
-func (v *visit) letterFile() error {
-	got, err := v.cfg.Letters.Print(v.ctx, v.by, v.letterID())
-	if err != nil {
-		return err
-	}
-	if got.Letter.Seal == nil {
+func (v *visit) letterFile(l letter.Letter) error {
+	if l.Seal == nil {
 		return casework.Conflict.Because("this letter is not signed yet")
 	}
-	return v.download("text/plain; charset=utf-8", "surat-"+got.Letter.Code+".txt", got.Letter.File())
+	return v.download("text/plain; charset=utf-8", "surat-"+l.Code+".txt", l.File())
 }
 
 // download sends a file whose name says nothing of a person.
@@ -247,7 +240,7 @@ func (v *visit) letterRegisterPage() error {
 	}
 	slices.Reverse(list)
 	page, next := pageOf(v, list, func(e letter.RegisterEntry) string { return e.Row })
-	return v.show(ui.PageProps{Title: v.t("letter.register"), Form: f}, letterRegisterBody(v, f, page, v.pageURL(next)))
+	return v.show(ui.PageProps{Title: v.t("letter.register"), Form: f}, letterRegisterBody(v, f, page, next))
 }
 
 func (v *visit) letterRegisterCSV() error {

@@ -23,8 +23,6 @@ const (
 	partSite       = "alamat"
 )
 
-func (v *visit) letterSettingsPage() error { return v.showLetterSettings(v.plain()) }
-
 func (v *visit) showLetterSettings(f *ui.Form) error {
 	s, err := v.cfg.Letters.Settings(v.ctx, v.by)
 	if err != nil {
@@ -67,10 +65,7 @@ func (v *visit) changeLetterSettings() error {
 		}
 		return v.showLetterSettings(f)
 	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, "/surat/pengaturan", v.t("letter.settings.saved"))
+	return v.pressed(err, "/surat/pengaturan", v.t("letter.settings.saved"))
 }
 
 func dropSetting(s *letter.Settings, part string, at int) {
@@ -134,11 +129,8 @@ func linesOf(s string) (out []string) {
 	return out
 }
 
-func delegationForms() (out []ui.Option) {
-	for _, s := range []string{letter.ActingHead, letter.DailyHead, letter.OnBehalf, letter.ByOrder} {
-		out = append(out, ui.Option{Value: s, Label: s})
-	}
-	return out
+func delegationForms() []ui.Option {
+	return mapped([]string{letter.ActingHead, letter.DailyHead, letter.OnBehalf, letter.ByOrder}, func(s string) ui.Option { return ui.Option{Value: s, Label: s} })
 }
 
 // spanWords says from when to when a row holds.

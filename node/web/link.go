@@ -22,34 +22,18 @@ func (s *Site) linkRoutes() {
 
 func (v *visit) linkCookie() string { return v.cookieName() + "-awal" }
 
-func (v *visit) setLink(code string) {
-	v.sendCookie(v.linkCookie(), code)
-}
-
-// linked is the code of the link that this browser opened last.
-func (v *visit) linked() string {
-	c, err := v.r.Cookie(v.linkCookie())
-	if err != nil {
-		return ""
-	}
-	return c.Value
-}
-
 func (v *visit) openLink() error {
 	f := v.plain()
-	code := f.Trim("link")
-	if u, err := url.Parse(code); err == nil && u.Fragment != "" { // the whole link was pasted
-		code = u.Fragment
-	}
+	code := linkCodeIn(f)
 	if _, err := v.cfg.Sessions.BehindLink(v.ctx, code, v.source()); err != nil {
 		return v.noLink(f, err)
 	}
-	v.setLink(code)
+	v.sendCookie(v.linkCookie(), code)
 	return v.to(access.LinkPage)
 }
 
 func (v *visit) linkPage() error {
-	code := v.linked()
+	code := v.cookieValue(v.linkCookie())
 	if code == "" {
 		return v.noLink(v.plain(), nil)
 	}
@@ -68,12 +52,12 @@ func (v *visit) noLink(f *ui.Form, err error) error {
 	switch {
 	case errors.Is(err, casework.Forbidden), errors.Is(err, casework.TooMany):
 		f.Words = v.say(err)
-		v.setLink("")
+		v.sendCookie(v.linkCookie(), "")
 	case err != nil:
 		return err
 	}
 	f.Action = access.LinkPage + "/buka"
-	return v.show(ui.PageProps{Title: v.t("link.title"), Form: f}, linkCodeBody(f))
+	return v.show(ui.PageProps{Title: v.t("link.title"), Form: f}, linkCodeForm(v.t("link.code.why"), f))
 }
 
 func (v *visit) showLink(f *ui.Form, l access.LinkedAccount) error {
@@ -85,24 +69,17 @@ func (v *visit) showLink(f *ui.Form, l access.LinkedAccount) error {
 }
 
 func (v *visit) claimLink() error {
-	f, code := v.plain(), v.linked()
+	f, code := v.plain(), v.cookieValue(v.linkCookie())
 	l, err := v.cfg.Sessions.BehindLink(v.ctx, code, v.source())
 	if err != nil {
 		return v.noLink(ui.NewForm(nil), err)
 	}
-	if f.Value("password") != f.Value("again") {
-		f.Faults = []casework.Fault{{Field: "again", Words: v.t("link.apart")}}
+	if !v.typedTwiceAlike(f) {
 		return v.showLink(f, l)
 	}
-	cookie, done, err := v.cfg.Sessions.ClaimLink(v.ctx, access.LinkClaim{
-		Code:     code,
-		Name:     f.Trim("name"),
-		Login:    f.Trim("login"),
-		Password: f.Value("password"),
-		First:    f.Trim("first"),
-		Second:   f.Trim("second"),
-		Source:   v.source(),
-	})
+	claim := ui.Read[access.LinkClaim](f, "name", "login", "first", "second")
+	claim.Code, claim.Password, claim.Source = code, f.Value("password"), v.source()
+	cookie, done, err := v.cfg.Sessions.ClaimLink(v.ctx, claim)
 	if v.markFaults(f, err) {
 		if l, err = v.cfg.Sessions.BehindLink(v.ctx, code, v.source()); err != nil { // a good password is kept now
 			return v.noLink(ui.NewForm(nil), err)
@@ -112,7 +89,7 @@ func (v *visit) claimLink() error {
 	if err != nil {
 		return v.noLink(ui.NewForm(nil), err)
 	}
-	v.setLink("")
+	v.sendCookie(v.linkCookie(), "")
 	v.setCookie(cookie)
 	v.cookie = cookie
 	if v.by, v.session, err = v.cfg.Sessions.Session(v.ctx, cookie); err != nil {
@@ -122,7 +99,7 @@ func (v *visit) claimLink() error {
 		return v.to("/")
 	}
 	v.fresh = true
-	return v.show(ui.PageProps{Title: v.t("factor.recovery")}, linkDoneBody(done.Recovery, l.Founds))
+	return v.show(ui.PageProps{Title: v.t("factor.recovery")}, recoveryBody(v.t("link.done"), done.Recovery, l.Founds))
 }
 
 // giveLink shows a link for somebody else's account, this once.
@@ -154,12 +131,4 @@ func (v *visit) origin() string {
 		scheme = "https"
 	}
 	return scheme + "://" + v.r.Host
-}
-
-// openForm is where the script sends the code of another link that is opened on the
-// page of this one.
-func openForm() *ui.Form {
-	f := ui.NewForm(nil)
-	f.Action = access.LinkPage + "/buka"
-	return f
 }

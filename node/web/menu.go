@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -106,7 +107,7 @@ func (v *visit) drawMenu(p *ui.PageProps) {
 
 // menuItems marks the entry whose address is nearest to that of this page.
 func (v *visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui.NavItem) {
-	nearest, length := -1, 0
+	nearest, length, here := -1, 0, cmp.Or(v.under, v.r.URL.Path)
 	for i, e := range entries {
 		item := ui.NavItem{Href: e.href, Label: v.t(e.words)}
 		switch e {
@@ -120,7 +121,7 @@ func (v *visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui
 			item.Count, item.Live = news.Inbox, true
 		}
 		for _, path := range append(v.settingsUnder(e), item.Href) {
-			if len(path) > length && (v.r.URL.Path == path || strings.HasPrefix(v.r.URL.Path, path+"/")) {
+			if len(path) > length && (here == path || strings.HasPrefix(here, path+"/")) {
 				nearest, length = i, len(path)
 			}
 		}

@@ -145,13 +145,11 @@ func (v *visit) showWatching(f *ui.Form) error {
 	if err = cmp.Or(err, also, too); err != nil {
 		return err
 	}
-	var all []ui.Option
-	for _, b := range w.Balais {
-		if all = append(all, ui.Option{Value: string(b.Balai), Label: words.Dotted(b.Name, b.Town)}); !f.Bad() && slices.Contains(chosen.Balai, b.Balai) {
-			f.Values.Add("balai", string(b.Balai))
-		}
-	}
+	all := mapped(w.Balais, func(b health.Watched) ui.Option {
+		return ui.Option{Value: string(b.Balai), Label: words.Dotted(b.Name, b.Town)}
+	})
 	if !f.Bad() {
+		ui.Fill(f, chosen, "balai")
 		f.Set("all", strconv.FormatBool(chosen.All))
 	}
 	slices.SortFunc(all, func(a, b ui.Option) int { return cmp.Compare(a.Label, b.Label) })
@@ -160,10 +158,7 @@ func (v *visit) showWatching(f *ui.Form) error {
 
 func (v *visit) saveWatching() error {
 	f := v.plain()
-	chosen := access.Watching{All: f.Has("all", "true")}
-	for _, code := range f.Values["balai"] {
-		chosen.Balai = append(chosen.Balai, casework.BalaiCode(code))
-	}
+	chosen := access.Watching{All: f.Has("all", "true"), Balai: ui.Chosen[casework.BalaiCode](f, "balai")}
 	_, err := v.cfg.Console.SetWatching(v.ctx, v.by, chosen)
 	return v.finish(f, err, v.showWatching, watchPath, v.t("watch.tell.saved"))
 }

@@ -123,7 +123,7 @@ func (v *visit) reachCells(w health.Watch, b health.Watched) []ui.WatchCell {
 	case line.Kind != "":
 		line.Text = v.t("watch.broken")
 	case len(b.Carriers) > 0:
-		line.Text = v.t("watch.through", "balai", namesIn(w, b.Carriers[:1]))
+		line.Text = v.t("watch.through", "balai", namesIn(w, b.Carriers[0]))
 	}
 	return []ui.WatchCell{ledger, line}
 }
@@ -141,7 +141,7 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 			backup.Text = v.t("watch.never")
 		}
 		if keepers := k.Whole(); len(keepers) > 0 {
-			backup.Note = v.t("watch.kept", "balai", namesIn(w, keepers))
+			backup.Note = v.t("watch.kept", "balai", namesIn(w, keepers...))
 		}
 	}
 	if !b.Silent {
@@ -171,13 +171,11 @@ func (v *visit) strip(days string) templ.Component {
 	return ui.Strip(days, v.t("watch.strip", "all", len(days), "well", count(health.DayWell), "ailing", count(health.DayAiling), "ill", count(health.DayIll)))
 }
 
-func namesIn(w health.Watch, codes []casework.BalaiCode) string {
-	names := make([]string, len(codes))
-	for i, code := range codes {
+func namesIn(w health.Watch, codes ...casework.BalaiCode) string {
+	return strings.Join(mapped(codes, func(code casework.BalaiCode) string {
 		b, _ := w.Of(code)
-		names[i] = b.Name
-	}
-	return strings.Join(names, ", ")
+		return b.Name
+	}), ", ")
 }
 
 // A balaiGroup is the balai of which the same is true.
@@ -225,7 +223,7 @@ func (v *visit) versionGroups(w health.Watch) (title string, groups []balaiGroup
 
 func carrierGroups(w health.Watch) []balaiGroup {
 	carried := slices.DeleteFunc(slices.Clone(w.Balais), func(b health.Watched) bool { return len(b.Carriers) == 0 })
-	return groupsOf(carried, func(b health.Watched) string { return namesIn(w, b.Carriers[:1]) })
+	return groupsOf(carried, func(b health.Watched) string { return namesIn(w, b.Carriers[0]) })
 }
 
 // watchedFacts are all figures of one balai.
@@ -235,7 +233,7 @@ func (v *visit) watchedFacts(w health.Watch, b health.Watched) []ui.Fact {
 	for i, c := range v.watchRow(w, b).Cells {
 		all.add(v.watchColumns()[i+1], words.Dotted(c.Text, c.Note))
 	}
-	all.add(v.t("watch.carriers"), namesIn(w, b.Carriers))
+	all.add(v.t("watch.carriers"), namesIn(w, b.Carriers...))
 	all.add(v.t("console.address"), b.Address)
 	all.add(v.t("console.event"), fmt.Sprint(b.Event))
 	when("console.heard", b.Heard)
@@ -257,8 +255,8 @@ func (v *visit) watchedFacts(w health.Watch, b health.Watched) []ui.Fact {
 			if k.Whole {
 				how = map[bool]string{true: "watch.keeper.level", false: "watch.keeper.behind"}[k.Lacks.IsZero()]
 			}
-			all.add(v.t("watch.keeper", "balai", namesIn(w, []casework.BalaiCode{k.Balai})), v.t(how, "when", words.Time(v.ctx, k.Lacks)))
+			all.add(v.t("watch.keeper", "balai", namesIn(w, k.Balai)), v.t(how, "when", words.Time(v.ctx, k.Lacks)))
 		}
 	}
-	return withoutBlankFacts(all)
+	return all
 }

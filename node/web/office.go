@@ -81,9 +81,7 @@ func (v *visit) changeStaff() error {
 
 func (v *visit) newComplaintPage() error {
 	f := v.form("pengaduan", "")
-	if f.Date("day") == "" {
-		f.SetDate("day", string(v.thisDay()))
-	}
+	f.SetDate("day", string(v.thisDay()))
 	return v.complaintForm(f)
 }
 

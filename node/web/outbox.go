@@ -1,6 +1,8 @@
 package web
 
 import (
+	"cmp"
+
 	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -18,10 +20,7 @@ func (v *visit) queuePage() error {
 
 // queueNow tries at once what waits.
 func (v *visit) queueNow() error {
-	if err := v.cfg.Handoffs.TryNow(v.ctx, v.by); err != nil {
-		return err
-	}
-	return v.done(nil, "/antrean", v.t("queue.tried"))
+	return v.pressed(v.cfg.Handoffs.TryNow(v.ctx, v.by), "/antrean", v.t("queue.tried"))
 }
 
 // queueDecide says what becomes of a command that waited in a backup.
@@ -31,34 +30,20 @@ func (v *visit) queueDecide() error {
 		return errNoPage
 	}
 	send := f.Value("buat") == "kirim"
-	if err := v.cfg.Handoffs.Decide(v.ctx, v.by, f.Value("baris"), send); err != nil {
-		return err
-	}
-	if send {
-		return v.done(nil, "/antrean", v.t("queue.sent"))
-	}
-	return v.done(nil, "/antrean", v.t("queue.dropped"))
+	err := v.cfg.Handoffs.Decide(v.ctx, v.by, f.Value("baris"), send)
+	return v.pressed(err, "/antrean", cmp.Or(v.wordsIf(send, "queue.sent"), v.t("queue.dropped")))
 }
 
 // queueStates are the states of the outbox, in the order of the filter.
 var queueStates = []string{"pending", "undecided", "rejected", "committed"}
 
-func (v *visit) queueOptions() []ui.Option {
-	return withBlank(v.t("handoff.all"), v.options("queue.state", queueStates...))
-}
-
-func queueKind(q referral.Queued) string {
-	switch q.State {
-	case "committed":
-		return ui.Good
-	case "rejected":
-		return ui.Bad
-	}
-	return ui.Wait
-}
-
 func (v *visit) outboxLineProps(q referral.Queued) ui.LineProps {
 	line := ui.LineProps{When: words.ShortDate(v.ctx, q.Created), WhenNote: words.Of(v.ctx).Clock(q.Created)}
+	line.Tag, line.What = v.code("queue.state", q.State), words.Dotted(v.display.Lang.Words(q.Waits), v.display.Lang.Words(q.Reason))
+	line.TagKind = cmp.Or(map[string]string{"committed": ui.Good, "rejected": ui.Bad}[q.State], ui.Wait)
+	if q.Tries > 1 {
+		line.What = words.Dotted(line.What, v.t("queue.tries", "tries", q.Tries))
+	}
 	if q.Handoff != "" {
 		line.Href, line.Note = "/rujukan/"+string(q.Handoff), v.t("handoff.to", "balai", townOrCode(q.To))
 	}

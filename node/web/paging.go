@@ -55,7 +55,9 @@ func (v *visit) pageURL(cursor string) string {
 }
 
 // pager leads to the first page of the list, and to the one at next.
-func (v *visit) pager(next string) templ.Component { return ui.Pager(v.firstPageURL(), v.pageURL(next)) }
+func (v *visit) pager(next string) templ.Component {
+	return ui.Pager(v.firstPageURL(), v.pageURL(next))
+}
 
 // firstPageURL is the address of the first page of the list, unless this is it.
 func (v *visit) firstPageURL() string {
@@ -79,6 +81,14 @@ func oneOf[T any](all []T, err, missing error, named func(T) bool) (T, error) {
 		err = cmp.Or(err, missing)
 	}
 	return one, err
+}
+
+// mapped is what one makes of each item of a list: its option, its fact, its name.
+func mapped[T, U any](list []T, one func(T) U) (all []U) {
+	for _, item := range list {
+		all = append(all, one(item))
+	}
+	return all
 }
 
 // chipsOf are the views of a list by one field of its address, behind the view of all.

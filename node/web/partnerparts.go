@@ -35,21 +35,13 @@ func (v *visit) openPartnerScan() error {
 }
 
 func (v *visit) dropPartnerScan() error {
-	if err := v.cfg.Partners.DropScan(v.ctx, v.by, v.partnerCode(), v.part("scan")); err != nil {
-		return err
-	}
-	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
+	err := v.cfg.Partners.DropScan(v.ctx, v.by, v.partnerCode(), v.part("scan"))
+	return v.pressed(err, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
 }
 
 // readFreePlaces turns what is no number into one that the use case refuses.
 func readFreePlaces(f *ui.Form) partner.FreePlaces {
-	number := func(name string) int {
-		if n, err := strconv.Atoi(f.Trim(name)); err == nil {
-			return n
-		}
-		return -1
-	}
-	return partner.FreePlaces{Total: number("total"), Free: number("free")}
+	return partner.FreePlaces{Total: numberOrInvalid(f, "total"), Free: numberOrInvalid(f, "free")}
 }
 
 func (v *visit) setPartnerPlaces() error {
@@ -100,7 +92,7 @@ func (v *visit) keepPartnerAccount() (err error) {
 	}
 	v.fresh = true
 	page := ui.PageProps{Title: v.t("link.given"), Head: v.t("link.given.for", "name", account.Name)}
-	return v.show(page, partnerLinkBody(v, account))
+	return v.show(page, partnerLinkBody(v, *account.Link))
 }
 
 func (v *visit) agentRoleOptions() []ui.Option {

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"serasi/node/access"
@@ -67,12 +69,7 @@ func (v *visit) showPartner(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	var others []ui.Option
-	for _, p := range all {
-		if p.Code != v.partnerCode() {
-			others = append(others, ui.Option{Value: string(p.Code), Label: p.Name})
-		}
-	}
+	others := slices.DeleteFunc(mapped(all, partnerOption), func(o ui.Option) bool { return o.Value == v.part("mitra") })
 	if v.partnerCode() == "" {
 		return v.show(ui.PageProps{Title: v.t("partner.new"), Form: f}, partnerForm(v, f, partner.Partner{}, others))
 	}
@@ -136,10 +133,8 @@ func (v *visit) replyOf(f *ui.Form) referral.Reply {
 	return referral.Reply{Answer: f.Value("answer"), Text: f.Trim("text"), Signed: f.Trim("signed")}
 }
 
-func (v *visit) outsideAct() error {
-	id := casework.HandoffID(v.part("id"))
-	f := v.plain()
-	var err error
+func (v *visit) outsideAct() (err error) {
+	f, id := v.plain(), casework.HandoffID(v.part("id"))
 	do := f.Value("buat")
 	switch do {
 	case "jawaban":
@@ -173,19 +168,8 @@ func (v *visit) reply() error {
 	return v.show(ui.PageProps{Title: v.t("reply.title"), Form: f}, replyBody(v, f, note, v.fresh))
 }
 
-func (v *visit) answerOptions() (out []ui.Option) {
-	for _, a := range referral.Replies {
-		out = append(out, ui.Option{Value: a, Label: v.t("reply.answer." + strings.ReplaceAll(a, " ", "-"))})
-	}
-	return out
-}
-
-func (v *visit) partnerKindOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("outside.choose")}}
-	for _, k := range partner.Kinds {
-		out = append(out, ui.Option{Value: k, Label: v.t("partner.kind." + strings.ReplaceAll(k, " ", "-"))})
-	}
-	return out
+func partnerOption(p partner.Partner) ui.Option {
+	return ui.Option{Value: string(p.Code), Label: p.Name}
 }
 
 // outsideFacts are a letter to a partner as its page shows it.
@@ -201,15 +185,11 @@ func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	f.bidang(v, o.Letter.Bidang)
 	f.add(v.t("field.basis"), v.basisName(o.Letter.Basis))
 	if r := o.Reply; r != nil {
-		f.add(v.t("outside.answer"), v.t("reply.answer."+strings.ReplaceAll(r.Answer, " ", "-")))
+		f.add(v.t("outside.answer"), v.code("reply.answer", r.Answer))
 		f.prose(v.t("reply.text"), r.Text)
 		f.add(v.t("reply.signed"), r.Signed)
 		f.at(v.t("outside.answered.at"), r.At)
-		by := v.t("outside.by.partner")
-		if r.By != "" {
-			by = v.t("outside.by.us")
-		}
-		f.add(v.t("outside.by"), by)
+		f.add(v.t("outside.by"), cmp.Or(v.wordsIf(r.By != "", "outside.by.us"), v.t("outside.by.partner")))
 	}
 	f.prose(v.t("outside.why"), o.Why)
 	return f

@@ -30,25 +30,25 @@ func (v *visit) showPrepared(f *ui.Form) error {
 
 // signPrepared sends what was prepared, once what it rests on is recorded: the
 // consent that was given just now, or another basis.
-func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (referral.Prepared, error) {
-	if !givesConsent(f) && f.Value("basis") == "" {
-		return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, version)
-	}
-	p, err := v.cfg.Handoffs.Prepared(v.ctx, v.by, id)
-	about := p.What.About()
-	if err != nil || len(about) == 0 {
-		return p, err
-	}
-	if givesConsent(f) {
-		if p.Version == version { // another version may name somebody else than the page did
-			err = v.recordConsent(f, about[0], p.To, v.t("refer.purpose"))
-		}
-		if err != nil {
+func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (p referral.Prepared, err error) {
+	if givesConsent(f) || f.Value("basis") != "" {
+		if p, err = v.cfg.Handoffs.Prepared(v.ctx, v.by, id); err != nil || len(p.What.About()) == 0 {
 			return p, err
 		}
-		return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, version)
+		if !givesConsent(f) {
+			p, err = v.cfg.Handoffs.ChangePrepared(v.ctx, v.by, id, version, withBasis(p.What, casework.Basis(f.Value("basis")), f.Trim("basisWhy")))
+			version = p.Version
+		} else if p.Version == version { // another version may name somebody else than the page did
+			err = v.recordConsent(f, p.What.About()[0], p.To, v.t("refer.purpose"))
+		}
 	}
-	what, basis, why := p.What, casework.Basis(f.Value("basis")), f.Trim("basisWhy")
+	if err != nil {
+		return p, err
+	}
+	return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, version)
+}
+
+func withBasis(what referral.NewPrepared, basis casework.Basis, why string) referral.NewPrepared {
 	if what.Offer != nil {
 		o := *what.Offer
 		o.Basis, o.BasisWhy, what.Offer = basis, why, &o
@@ -56,20 +56,15 @@ func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (referral.Pr
 		o := *what.Outside
 		o.Basis, o.BasisWhy, what.Outside = basis, why, &o
 	}
-	if p, err = v.cfg.Handoffs.ChangePrepared(v.ctx, v.by, id, version, what); err != nil {
-		return p, err
-	}
-	return v.cfg.Handoffs.SignPrepared(v.ctx, v.by, id, p.Version)
+	return what
 }
 
 // preparedAct signs, sends back or drops it.
-func (v *visit) preparedAct() error {
-	id := v.part("siapan")
+func (v *visit) preparedAct() (err error) {
+	id, version := v.part("siapan"), v.version()
 	f := v.form("siapan-"+id, "")
-	version := v.version()
 	var p referral.Prepared
-	var err error
-	switch do := f.Value("buat"); do {
+	switch f.Value("buat") {
 	case "kirim":
 		p, err = v.signPrepared(f, id, version)
 	case "kembalikan":

@@ -1,8 +1,8 @@
 package web
 
 import (
+	"bytes"
 	"errors"
-	"net/http"
 	"strconv"
 	"strings"
 	"time"
@@ -46,15 +46,11 @@ func (v *visit) dueTag(done bool, due time.Time) (kind, text string) {
 	return ui.Wait, v.n("privacy.hours", int(left.Hours()))
 }
 
-func (v *visit) emergency() (access.Glass, error) {
+func (v *visit) showGlassReview(f *ui.Form) error {
 	all, err := v.cfg.People.Emergencies(v.ctx, v.by)
-	return oneOf(all, err, casework.NotFound.Because("there is no such emergency"), func(g access.Glass) bool {
+	g, err := oneOf(all, err, casework.NotFound.Because("there is no such emergency"), func(g access.Glass) bool {
 		return string(g.Case) == v.part("case") && g.ID == v.part("glass")
 	})
-}
-
-func (v *visit) showGlassReview(f *ui.Form) error {
-	g, err := v.emergency()
 	if err != nil {
 		return err
 	}
@@ -63,20 +59,15 @@ func (v *visit) showGlassReview(f *ui.Form) error {
 
 func (v *visit) glassReview() error {
 	f := v.plain()
-	_, err := v.cfg.People.JudgeEmergency(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("glass"),
-		access.GlassReview{Verdict: f.Value("verdict"), Words: f.Trim("words")})
+	_, err := v.cfg.People.JudgeEmergency(v.ctx, v.by, casework.CaseID(v.part("case")), v.part("glass"), ui.Read[access.GlassReview](f))
 	return v.finish(f, err, v.showGlassReview, "/privasi", v.t("review.done"))
 }
 
-func (v *visit) subjectRequest() (access.SubjectRequest, error) {
+func (v *visit) showRequest(f *ui.Form) error {
 	all, err := v.cfg.People.Requests(v.ctx, v.by)
-	return oneOf(all, err, casework.NotFound.Because("there is no such request"), func(r access.SubjectRequest) bool {
+	r, err := oneOf(all, err, casework.NotFound.Because("there is no such request"), func(r access.SubjectRequest) bool {
 		return string(r.Case) == v.part("case") && r.ID == v.part("request")
 	})
-}
-
-func (v *visit) showRequest(f *ui.Form) error {
-	r, err := v.subjectRequest()
 	if err != nil {
 		return err
 	}
@@ -129,10 +120,7 @@ func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
 // toPrivacy leads back to the page of a case, or shows it again if the form must be
 // mended.
 func (v *visit) toPrivacy(f *ui.Form, err error, told string) error {
-	if err != nil {
-		return v.showFaults(f, err, v.showCasePrivacy)
-	}
-	return v.done(nil, "/kasus/"+v.part("id")+"/privasi", told)
+	return v.finish(f, err, v.showCasePrivacy, v.casePath("privasi"), told)
 }
 
 func (v *visit) askRequest() error {
@@ -169,15 +157,9 @@ func (v *visit) askErasure() error {
 	return v.toPrivacy(f, err, v.t("erase.asked"))
 }
 
-func (v *visit) erasure() (access.Erasure, error) {
-	all, err := v.cfg.People.Erasures(v.ctx, v.by)
-	return oneOf(all, err, casework.NotFound.Because("nobody asked for this erasure"), func(e access.Erasure) bool {
-		return e.ID == v.part("erasure")
-	})
-}
-
 func (v *visit) erasurePage() error {
-	e, err := v.erasure()
+	all, err := v.cfg.People.Erasures(v.ctx, v.by)
+	e, err := oneOf(all, err, casework.NotFound.Because("nobody asked for this erasure"), func(e access.Erasure) bool { return e.ID == v.part("erasure") })
 	if err != nil {
 		return err
 	}
@@ -202,10 +184,7 @@ func (v *visit) traceOptions(e access.Erasure, waiting bool) (list []ui.Option) 
 
 func (v *visit) decideErasure() error {
 	if v.plain().Value("putusan") == "batal" {
-		if err := v.cfg.People.DropErasure(v.ctx, v.by, v.part("erasure")); err != nil {
-			return err
-		}
-		return v.done(nil, "/privasi", v.t("erase.dropped"))
+		return v.pressed(v.cfg.People.DropErasure(v.ctx, v.by, v.part("erasure")), "/privasi", v.t("erase.dropped"))
 	}
 	if f := v.plain(); f.Value("jejak") != "" {
 		if _, err := v.cfg.People.Spare(v.ctx, v.by, v.part("erasure"), access.SparedTraces{Traces: f.Values["lain"]}); err != nil {
@@ -235,11 +214,8 @@ func (v *visit) showNewIncident(f *ui.Form) error {
 // momentIn reads a day and a time of that day.
 func (v *visit) momentIn(f *ui.Form, name string) time.Time {
 	day := v.dayIn(f, name)
-	if day.IsZero() {
-		return day
-	}
-	clock, err := time.Parse("15.04", strings.ReplaceAll(f.Trim(name+".t"), ":", "."))
-	if err != nil {
+	clock, err := time.Parse("15:04", typedTimeOfDay(f.Trim(name+".t")))
+	if day.IsZero() || err != nil {
 		return day
 	}
 	return day.Add(time.Duration(clock.Hour())*time.Hour + time.Duration(clock.Minute())*time.Minute)
@@ -304,16 +280,13 @@ func (v *visit) affectedList() error {
 	if err != nil {
 		return err
 	}
-	h := v.w.Header()
-	h.Set("Content-Type", "text/csv; charset=utf-8")
-	h.Set("Content-Disposition", `attachment; filename="terdampak.csv"`)
-	v.w.WriteHeader(http.StatusOK)
 	rows := [][]listing.Cell{listing.Texts(v.t("incident.number"), v.t("incident.name"), v.t("user.unit"), v.t("incident.times"), v.t("incident.first"), v.t("incident.last"))}
 	for _, a := range affected {
 		rows = append(rows, listing.Texts(a.Number, a.Name, a.Unit, strconv.Itoa(a.Times), v.csvTime(a.First), v.csvTime(a.Last)))
 	}
-	_ = listing.WriteCSV(v.w, ';', rows) // the reader has gone
-	return nil
+	var file bytes.Buffer
+	_ = listing.WriteCSV(&file, ';', rows) // a buffer takes all
+	return v.download("text/csv; charset=utf-8", "terdampak.csv", file.Bytes())
 }
 
 func (v *visit) csvTime(t time.Time) string { return t.In(v.cfg.Zone).Format("2006-01-02 15:04") }
@@ -322,19 +295,4 @@ func (v *visit) csvTime(t time.Time) string { return t.In(v.cfg.Zone).Format("20
 func (v *visit) privacyForm(f *ui.Form, name string) *ui.Form {
 	f.Action = "/kasus/" + v.part("id") + "/privasi/" + name
 	return f
-}
-
-// hintKey is the word for what to do about a request.
-func hintKey(kind string) string {
-	switch kind {
-	case access.AskCopy:
-		return "copy"
-	case access.AskLooks:
-		return "looks"
-	case access.AskMend:
-		return "mend"
-	case access.AskErase:
-		return "erase"
-	}
-	return "restrict"
 }

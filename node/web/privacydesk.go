@@ -31,18 +31,7 @@ func (v *visit) privacyMatters() (all []privacyMatter, err error) {
 	requests, errRequests := v.cfg.People.Requests(v.ctx, v.by)
 	incidents, errIncidents := v.cfg.People.Incidents(v.ctx, v.by)
 	erasures, errErasures := v.cfg.People.Erasures(v.ctx, v.by)
-	for _, g := range glass {
-		all = append(all, v.glassMatter(g))
-	}
-	for _, r := range requests {
-		all = append(all, v.requestMatter(r))
-	}
-	for _, i := range incidents {
-		all = append(all, v.incidentMatter(i))
-	}
-	for _, e := range erasures {
-		all = append(all, v.erasureMatter(e))
-	}
+	all = slices.Concat(mapped(glass, v.glassMatter), mapped(requests, v.requestMatter), mapped(incidents, v.incidentMatter), mapped(erasures, v.erasureMatter))
 	return all, cmp.Or(errRequests, errIncidents, errErasures)
 }
 
@@ -54,7 +43,7 @@ func (v *visit) wordsIf(condition bool, id string) string {
 }
 
 func (v *visit) glassMatter(g access.Glass) privacyMatter {
-	m := privacyMatter{
+	return privacyMatter{
 		kind:    "darurat",
 		title:   g.Number,
 		href:    "/privasi/darurat/" + string(g.Case) + "/" + g.ID,
@@ -63,11 +52,8 @@ func (v *visit) glassMatter(g access.Glass) privacyMatter {
 		began:   g.At,
 		due:     g.Due,
 		misused: g.Verdict == access.Misused,
+		outcome: v.code("verdict", g.Verdict),
 	}
-	if g.Verdict != "" {
-		m.outcome = v.code("verdict", g.Verdict)
-	}
-	return m
 }
 
 func (v *visit) requestMatter(r access.SubjectRequest) privacyMatter {
@@ -161,15 +147,9 @@ func (v *visit) privacyPage() error {
 	if open[""] > 0 {
 		d.heading = v.n("privacy.waiting", open[""])
 	}
-	for _, c := range []struct{ kind, label string }{
-		{"", v.t("privacy.all")},
-		{"darurat", v.t("privacy.glass")},
-		{"permintaan", v.t("privacy.requests")},
-		{"insiden", v.t("privacy.incidents")},
-		{"hapus", v.t("privacy.erasures")},
-	} {
-		d.chips = append(d.chips, ui.NavItem{Href: "/privasi?jenis=" + c.kind, Label: c.label, Count: open[c.kind], Current: c.kind == chosen})
-	}
+	labels := map[string]string{"darurat": "privacy.glass", "permintaan": "privacy.requests", "insiden": "privacy.incidents", "hapus": "privacy.erasures"}
+	kinds := []string{"darurat", "permintaan", "insiden", "hapus"}
+	d.chips = chipsOf(v, "jenis", v.t("privacy.all"), kinds, open, func(kind string) string { return v.t(labels[kind]) })
 	slices.SortStableFunc(d.open, func(a, b privacyMatter) int { return a.deadline().Compare(b.deadline()) })
 	slices.SortStableFunc(d.done, func(a, b privacyMatter) int { return b.began.Compare(a.began) })
 	d.done, d.next = pageOf(v, d.done, func(m privacyMatter) string { return path.Base(m.href) })

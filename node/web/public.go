@@ -21,7 +21,7 @@ func (s *Site) publicRoutes() {
 	// These answer at both ports.
 	s.displayRoutes()
 	s.open("GET /layanan", (*visit).servicesPage, "ownProfile")
-	s.open("GET /v", (*visit).verifyPage, OnlyForm)
+	s.open("GET /v", unfilled((*visit).showVerify), OnlyForm)
 	s.open("POST /v", (*visit).verify, "verifyLetter")
 	s.open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
 	s.open("GET /balas", (*visit).replyPage, "lookUpReply")

@@ -10,8 +10,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) publicPortPage() error { return v.showPublicPort(v.plain()) }
-
 func (v *visit) showPublicPort(f *ui.Form) error {
 	port, err1 := v.cfg.Requests.PublicPort(v.ctx, v.by)
 	hours, err2 := v.cfg.Requests.Hours(v.ctx, v.by)
@@ -46,7 +44,7 @@ func (v *visit) savePublicPort() (err error) {
 		var hours request.BookingHours
 		hours.Places, _ = strconv.Atoi(f.Trim("places")) // SetHours refuses 0
 		for clock := range strings.FieldsSeq(strings.ReplaceAll(f.Value("times"), ",", " ")) {
-			hours.Times = append(hours.Times, clockAsTyped(clock))
+			hours.Times = append(hours.Times, typedTimeOfDay(clock))
 		}
 		if asked, err := v.askBeforeRemovingHours(f, hours); asked || err != nil {
 			return err

@@ -72,16 +72,10 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 		if len([]rune(reason)) > referral.MaxLetter {
 			reason = s.Reason
 		}
-		for name, text := range map[string]string{
-			"reason":  reason,
-			"wanted":  s.Wanted,
-			"given":   s.Given,
-			"health":  s.Health,
-			"journey": s.Journey,
-			"contact": s.Contact,
-			"bidang":  string(s.Bidang),
-		} {
-			if text != "" { // else what the file says may stand there
+		refused := ui.NewForm(url.Values{"reason": {reason}})
+		ui.Fill(refused, *s, letterFields...)
+		for _, name := range letterFields {
+			if text := refused.Value(name); text != "" { // else what the file says may stand there
 				f.Set(name, text)
 			}
 		}
@@ -91,16 +85,13 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 
 // fillLetter puts what the file says into the fields that are still empty.
 func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
-	f.Set("reason", a.Reason)
-	f.Set("wanted", a.Wanted)
-	f.Set("given", a.Given)
-	f.Set("health", a.Health)
+	ui.Fill(f, a, letterFields...)
 	f.Set("kind", string(referral.Transfer))
 	if a.Proposed != "" {
 		f.Set("to", string(a.Proposed))
 	}
 	c, err := v.cfg.Care.Calendar(v.ctx, v.by)
-	f.Set("answerIn", strconv.Itoa(int(c.AnswerIn(a.Wish.Urgency, v.dayOf(v.now())).Hours()/24)))
+	f.Set("answerIn", strconv.Itoa(int(c.AnswerIn(a.Wish.Urgency, v.thisDay()).Hours()/24)))
 	return err
 }
 

@@ -3,13 +3,14 @@ package web
 import (
 	"errors"
 	"maps"
+	"net/url"
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/partner"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // outsideDraft is the name that a letter to a partner is kept under while it is written.
@@ -26,17 +27,12 @@ func (v *visit) toOutside(f *ui.Form) error {
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}
-	fields, known := map[string][]string{}, map[string]string{
-		"reason": advice.Reason,
-		"wanted": advice.Wanted,
-		"given":  advice.Given,
-		"bidang": string(referral.Rehabilitation),
-	}
+	fields, known := map[string][]string{}, ui.NewForm(url.Values{"bidang": {string(referral.Rehabilitation)}})
+	ui.Fill(known, advice, "reason", "wanted", "given")
 	maps.Copy(fields, d.Fields)
 	typed := false
 	for _, name := range letterFields {
-		text := longText(f, name)
-		if text != "" && text != strings.TrimSpace(known[name]) {
+		if text := longText(f, name); text != "" && text != known.Trim(name) {
 			fields[name], typed = []string{text}, true
 		}
 	}
@@ -66,9 +62,7 @@ func (v *visit) newOutsidePage() error {
 			f.SetDate("answerBy", string(o.AnswerBy))
 		}
 	}
-	f.Set("reason", advice.Reason)
-	f.Set("wanted", advice.Wanted)
-	f.Set("given", advice.Given)
+	ui.Fill(f, advice, "reason", "wanted", "given")
 	return v.showOutsideForm(f)
 }
 
@@ -93,11 +87,8 @@ func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 		out = append(out, ui.Option{Label: v.t("outside.choose")})
 	}
 	for _, p := range all {
-		hint := v.t("partner.kind." + strings.ReplaceAll(p.Kind, " ", "-"))
-		warnings := p.Warnings(v.thisDay())
-		for _, w := range warnings {
-			hint += " · " + v.display.Lang.Words(w)
-		}
+		warnings := mapped(p.Warnings(v.thisDay()), v.display.Lang.Words)
+		hint := words.Dotted(v.code("partner.kind", p.Kind), words.Dotted(warnings...))
 		label := p.Name
 		if len(all) > mostPartners && len(warnings) > 0 {
 			label += " (" + v.t("outside.warned") + ")"

@@ -5,8 +5,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) takeDownPage() error { return v.showTakeDown(v.plain()) }
-
 func (v *visit) showTakeDown(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("requests.new"), Lead: v.t("requests.new.lead"), Form: f}, takeDownBody(v, f))
 }

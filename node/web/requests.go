@@ -20,9 +20,9 @@ const requestsPath = "/permintaan"
 
 func (s *Site) publicRequestRoutes() {
 	s.page("POST /permintaan/sampah", (*visit).closeAsSpam, "closePublicRequest", access.AnswerRequests)
-	s.page("GET /permintaan/baru", (*visit).takeDownPage, OnlyForm, access.AnswerRequests)
+	s.page("GET /permintaan/baru", unfilled((*visit).showTakeDown), OnlyForm, access.AnswerRequests)
 	s.page("POST /permintaan/baru", (*visit).takeDown, "takeDownPublicRequest", access.AnswerRequests)
-	s.page("GET /permintaan/pengaturan", (*visit).publicPortPage, "getPublicPort getBookingHours", casework.ReadStatus)
+	s.page("GET /permintaan/pengaturan", unfilled((*visit).showPublicPort), "getPublicPort getBookingHours", casework.ReadStatus)
 	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, casework.SetUp)
 	s.page("GET /permintaan/{request}", unfilled((*visit).showPublicRequest), "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
@@ -74,14 +74,8 @@ func (v *visit) publicRequestFacts(r request.PublicRequest) []ui.Fact {
 	f.add(v.t("requests.for"), v.code("home.age", r.Said.Age))
 	f.add(v.t("complaint.topic"), v.code("complaint.topic", r.Said.Topic))
 	f.at(v.t("home.stage.received"), r.At)
-	if r.From != "" {
-		f.add(v.t("requests.from"), balaiWords(r.From))
-	}
-	label := v.t("home.stage.appointment")
-	if r.Confirmed {
-		label = v.t("requests.confirmed")
-	}
-	f.add(label, v.appointmentWords(r.Appointment))
+	f.add(v.t("requests.from"), balaiWords(r.From))
+	f.add(cmp.Or(v.wordsIf(r.Confirmed, "requests.confirmed"), v.t("home.stage.appointment")), v.appointmentWords(r.Appointment))
 	f.bidang(v, r.Bidang)
 	f.add(v.t("requests.agreed"), v.givenWords(r.AgreedBy, r.AgreedHow))
 	f.at(v.t("requests.state.answered"), r.Answered)
@@ -106,14 +100,6 @@ func newsConsentIn(f *ui.Form, prefix string) request.NewsConsent {
 		return request.NewsConsent{}
 	}
 	return request.NewsConsent{GivenBy: f.Value(prefix + "givenBy"), How: f.Value(prefix + "how")}
-}
-
-// clockAsTyped accepts 9.00 for 09:00.
-func clockAsTyped(text string) string {
-	if text = strings.Replace(text, ".", ":", 1); strings.Index(text, ":") == 1 {
-		return "0" + text
-	}
-	return text
 }
 
 func (v *visit) actOnPublicRequest() (err error) {

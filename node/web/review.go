@@ -3,7 +3,6 @@ package web
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -26,21 +25,12 @@ func (s *Site) reviewRoutes() {
 
 func (v *visit) reviewCookie() string { return v.cookieName() + "-pemulihan" }
 
-func (v *visit) reviewCode() string {
-	c, err := v.r.Cookie(v.reviewCookie())
-	if err != nil {
-		return ""
-	}
-	return c.Value
-}
-
 func (v *visit) reviewLinkPage() error {
-	return v.show(ui.PageProps{Title: v.t("restore.title")}, reviewLinkForm(v))
+	return v.show(ui.PageProps{Title: v.t("restore.title")}, linkCodeForm(v.t("restore.link"), formTo(access.ReviewPage)))
 }
 
 func (v *visit) openReviewLink() error {
-	typed := v.plain().Trim("link")
-	code := typed[strings.LastIndex(typed, "#")+1:] // the whole link may be pasted
+	code := linkCodeIn(v.plain())
 	v.sendCookie(v.reviewCookie(), code[:min(len(code), 100)])
 	return v.to(reviewPath)
 }
@@ -52,7 +42,7 @@ func (v *visit) showReview(f *ui.Form) error {
 	}
 	var list []access.Entrance
 	refusal := ""
-	if code := v.reviewCode(); state.Waits && code != "" {
+	if code := v.cookieValue(v.reviewCookie()); state.Waits && code != "" {
 		list, err = v.cfg.People.Entrances(v.ctx, v.by, code)
 		if errors.Is(err, casework.Forbidden) {
 			refusal = v.say(err)
@@ -66,7 +56,7 @@ func (v *visit) showReview(f *ui.Form) error {
 
 func (v *visit) confirmReview() error {
 	f := v.plain()
-	answer := access.ReviewAnswer{Code: v.reviewCode()}
+	answer := access.ReviewAnswer{Code: v.cookieValue(v.reviewCookie())}
 	for _, kind := range access.EntranceKinds {
 		answer.End = append(answer.End, f.Values[kind]...)
 	}
@@ -87,10 +77,8 @@ func (v *visit) confirmReview() error {
 // addUnseenNote takes the note of a lead for a secret case that they may not read now.
 func (v *visit) addUnseenNote() error {
 	note := casework.Note{Kind: "progress", Text: v.plain().Trim("text-" + v.part("id")), Addendum: true} // the ledger may not be back yet
-	if _, err := v.cfg.Cases.AddNote(v.ctx, v.by, v.caseID(), note); err != nil {
-		return err
-	}
-	return v.done(nil, reviewPath, v.t("restore.noted"))
+	_, err := v.cfg.Cases.AddNote(v.ctx, v.by, v.caseID(), note)
+	return v.pressed(err, reviewPath, v.t("restore.noted"))
 }
 
 // entranceOptions are the entrances of one kind that the visitor can end.
@@ -113,11 +101,4 @@ func (v *visit) entranceOptions(list []access.Entrance, kind string) (options []
 		options = append(options, o)
 	}
 	return options
-}
-
-// postingTo is an empty form that is sent to path.
-func postingTo(path string) *ui.Form {
-	f := ui.NewForm(nil)
-	f.Action = path
-	return f
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,9 +12,9 @@ import (
 
 func (s *Site) userRoutes() {
 	s.page("GET /pengguna", (*visit).usersPage, "listUsers", casework.ManageUsers)
-	s.page("GET /pengguna/baru", (*visit).newUserPage, OnlyForm, casework.ManageUsers)
+	s.page("GET /pengguna/baru", unfilled((*visit).showNewUser), OnlyForm, casework.ManageUsers)
 	s.page("POST /pengguna/baru", (*visit).newUser, "createUser", casework.ManageUsers)
-	s.page("GET /pengguna/kode", (*visit).policyPage, "getFactorPolicy", casework.ManageUsers)
+	s.page("GET /pengguna/kode", unfilled((*visit).showPolicy), "getFactorPolicy", casework.ManageUsers)
 	s.page("POST /pengguna/kode", (*visit).policy, "setFactorPolicy", casework.ManageUsers)
 	s.page("GET /pengguna/{id}", unfilled((*visit).showUser), "listUsers listLogins listTokens", casework.ManageUsers)
 	s.page("POST /pengguna/{id}", (*visit).changeUser, "changeUser", casework.ManageUsers)
@@ -33,12 +34,7 @@ var allRoles = []casework.Role{
 	access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT, access.Watcher,
 }
 
-func (v *visit) roleOptions() (out []ui.Option) {
-	for _, r := range allRoles {
-		out = append(out, ui.Option{Value: string(r), Label: v.code("role", string(r))})
-	}
-	return out
-}
+func (v *visit) roleOptions() []ui.Option { return v.options("role", stringsIn(allRoles)...) }
 
 // An accountState is a tag in the list of users, and a filter above it.
 type accountState struct{ query, label, kind string }
@@ -87,50 +83,38 @@ func (v *visit) usersPage() error {
 		} else if len(users) == 0 {
 			continue
 		}
-		chips = append(chips, ui.NavItem{
-			Href:    "/pengguna?keadaan=" + state.query,
-			Label:   v.t(state.label),
-			Count:   len(users),
-			Current: state.query == chosen,
-		})
+		chip := v.filterChip("keadaan", state.query, v.t(state.label))
+		chip.Count = len(users)
+		chips = append(chips, chip)
 	}
 	page, next := pageOf(v, shown, func(u casework.User) string { return string(u.ID) })
 	return v.show(ui.PageProps{Title: v.t("user.title"), OwnHead: true}, usersBody(v, chips, page, next))
 }
 
-// policyPage says who must have a second factor.
-func (v *visit) policyPage() error {
+// showPolicy says who must have a second factor.
+func (v *visit) showPolicy(f *ui.Form) error {
 	p, err := v.cfg.People.FactorPolicy(v.ctx, v.by)
 	if err != nil {
 		return err
 	}
-	f := v.plain()
-	ui.Fill(f, p, "roles")
+	if !f.Bad() {
+		ui.Fill(f, p, "roles")
+	}
 	return v.show(ui.PageProps{Title: v.t("user.policy"), Form: f}, policyBody(v, f))
 }
 
 func (v *visit) policy() error {
 	f := v.plain()
 	err := v.cfg.People.SetFactorPolicy(v.ctx, v.by, access.FactorPolicy{Roles: ui.Chosen[casework.Role](f, "roles")})
-	if v.markFaults(f, err) {
-		return v.show(ui.PageProps{Title: v.t("user.policy"), Form: f}, policyBody(v, f))
-	}
-	if err != nil {
-		return err
-	}
-	return v.done(nil, "/pengguna", v.t("user.policy.saved"))
+	return v.finish(f, err, v.showPolicy, "/pengguna", v.t("user.policy.saved"))
 }
 
-func (v *visit) newUserPage() error {
+// showNewUser keeps no draft, because its form has a password.
+func (v *visit) showNewUser(f *ui.Form) error {
 	if !v.may(casework.ManageUsers) {
 		_, err := v.cfg.People.List(v.by) // says why not, and records it
 		return err
 	}
-	return v.showNewUser(v.form("pengguna", ""))
-}
-
-func (v *visit) showNewUser(f *ui.Form) error {
-	f.Draft = "" // a password is not kept
 	return v.show(ui.PageProps{Title: v.t("user.new"), Lead: v.t("user.new.more"), Form: f}, newUserBody(v, f))
 }
 
@@ -151,15 +135,7 @@ func (v *visit) newUser() error {
 // addressedUser returns the account of the address.
 func (v *visit) addressedUser() (casework.User, error) {
 	all, err := v.cfg.People.List(v.by)
-	if err != nil {
-		return casework.User{}, err
-	}
-	for _, u := range all {
-		if string(u.ID) == v.part("id") {
-			return u, nil
-		}
-	}
-	return casework.User{}, casework.NotFound.Because("there is no such account")
+	return oneOf(all, err, casework.NotFound.Because("there is no such account"), func(u casework.User) bool { return string(u.ID) == v.part("id") })
 }
 
 func (v *visit) showUser(f *ui.Form) error {
@@ -167,12 +143,9 @@ func (v *visit) showUser(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	logins, err := v.cfg.Logins.Logins(v.ctx, v.by, u.ID)
-	if err != nil {
-		return err
-	}
-	tokens, err := v.cfg.People.Tokens(v.by, u.ID)
-	if err != nil {
+	logins, errLogins := v.cfg.Logins.Logins(v.ctx, v.by, u.ID)
+	tokens, errTokens := v.cfg.People.Tokens(v.by, u.ID)
+	if err := cmp.Or(errLogins, errTokens); err != nil {
 		return err
 	}
 	if !f.Bad() {
@@ -191,22 +164,16 @@ func (v *visit) changeUser() error {
 }
 
 func (v *visit) dropFactor() error {
-	if err := v.cfg.People.DropSecondFactor(v.ctx, v.by, casework.UserID(v.part("id"))); err != nil {
-		return err
-	}
-	return v.done(nil, "/pengguna/"+v.part("id"), v.t("user.factor.dropped"))
+	err := v.cfg.People.DropSecondFactor(v.ctx, v.by, casework.UserID(v.part("id")))
+	return v.pressed(err, "/pengguna/"+v.part("id"), v.t("user.factor.dropped"))
 }
 
 func (v *visit) endUserLogins() error {
-	if err := v.cfg.Logins.EndLogins(v.ctx, v.by, casework.UserID(v.part("id"))); err != nil {
-		return err
-	}
-	return v.done(nil, "/pengguna/"+v.part("id"), v.t("user.logins.ended"))
+	err := v.cfg.Logins.EndLogins(v.ctx, v.by, casework.UserID(v.part("id")))
+	return v.pressed(err, "/pengguna/"+v.part("id"), v.t("user.logins.ended"))
 }
 
 func (v *visit) revokeUserToken() error {
-	if err := v.cfg.People.RevokeToken(v.ctx, v.by, v.plain().Value("token")); err != nil {
-		return err
-	}
-	return v.done(nil, "/pengguna/"+v.part("id"), v.t("token.revoked"))
+	err := v.cfg.People.RevokeToken(v.ctx, v.by, v.plain().Value("token"))
+	return v.pressed(err, "/pengguna/"+v.part("id"), v.t("token.revoked"))
 }

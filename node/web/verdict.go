@@ -10,23 +10,21 @@ import (
 	"serasi/node/web/ui"
 )
 
-// verdict is what is to be decided against the balai of the path. The key of an
-// officer never comes to a node: the page gives out what is to be signed and
-// takes the signature.
-func (v *visit) verdict() (membership.Motion, error) {
+// matter is what the address puts to the officers: a sanction against a balai, or else setting the ledger's time
+// back. The key of an officer never comes to a node: the page gives out what is to be signed and takes the signature.
+func (v *visit) matter() membership.Matter {
+	if v.part("balai") == "" {
+		return membership.Matter{Act: membership.SetBack}
+	}
 	act := cmp.Or(v.query("putusan"), v.plain().Value("putusan"), membership.Sanctions[0])
-	return v.cfg.Console.Motion(v.ctx, v.by, membership.Matter{Act: act, Code: casework.BalaiCode(v.part("balai"))})
+	return membership.Matter{Act: act, Code: casework.BalaiCode(v.part("balai"))}
 }
 
-func (v *visit) verdictPage() error {
-	x, err := v.verdict()
+func (v *visit) showVerdict(f *ui.Form) error {
+	x, err := v.cfg.Console.Motion(v.ctx, v.by, v.matter())
 	if err != nil {
 		return err
 	}
-	return v.showVerdict(v.plain(), x)
-}
-
-func (v *visit) showVerdict(f *ui.Form, x membership.Motion) error {
 	return v.show(ui.PageProps{
 		Title: v.t("verdict." + x.Act),
 		Head:  v.t("verdict."+x.Act) + ": " + balaiWords(x.Code) + " (" + string(x.Code) + ")",
@@ -35,15 +33,11 @@ func (v *visit) showVerdict(f *ui.Form, x membership.Motion) error {
 	}, verdictBody(v, f, x))
 }
 
-func (v *visit) verdictFile() error {
-	x, err := v.verdict()
+func (v *visit) motionFile() error {
+	x, err := v.cfg.Console.Motion(v.ctx, v.by, v.matter())
 	if err != nil {
 		return err
 	}
-	return v.downloadMotion(x)
-}
-
-func (v *visit) downloadMotion(x membership.Motion) error {
 	file, err := json.MarshalIndent(x, "", "  ")
 	if err != nil {
 		return err
@@ -55,22 +49,16 @@ func motionFileName(x membership.Motion) string {
 	return strings.TrimSuffix(x.Act+"-"+string(x.Code), "-") + ".json"
 }
 
-func (v *visit) judge() error {
-	f := v.plain()
-	x, err := v.verdict()
-	if err != nil {
-		return err
+// signMotion hands in a signature. Its page stays while more are needed.
+func (v *visit) signMotion() error {
+	f, m := v.plain(), v.matter()
+	show, page, after := v.showVerdict, "/anggota/"+string(m.Code)+"?putusan="+m.Act, "/anggota"
+	if m.Code == "" {
+		show, page, after = v.showTime, timePath, timePath
 	}
-	matter := membership.Matter{Act: x.Act, Code: x.Code}
-	decision, err := v.cfg.Console.Sign(v.ctx, v.by, matter, f.Trim("code"), f.Trim("signature"))
-	if v.markFaults(f, err) {
-		return v.showVerdict(f, x)
-	}
-	if err != nil {
-		return err
-	}
+	decision, err := v.cfg.Console.Sign(v.ctx, v.by, m, f.Trim("code"), f.Trim("signature"))
 	if !decision.Done {
-		return v.done(nil, "/anggota/"+string(x.Code)+"?putusan="+x.Act, v.t("verdict.taken"))
+		return v.finish(f, err, show, page, v.t("verdict.taken"))
 	}
-	return v.done(nil, "/anggota", v.t("verdict.done"))
+	return v.finish(f, err, show, after, v.t("verdict.done"))
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"io"
 
 	"serasi/node/casework"
@@ -10,8 +11,6 @@ import (
 
 // maxProof bounds the file of a letter that somebody wants checked, in bytes.
 const maxProof = 500_000
-
-func (v *visit) verifyPage() error { return v.showVerify(v.plain()) }
 
 func (v *visit) showVerify(f *ui.Form) error {
 	return v.show(ui.PageProps{Title: v.t("letter.verify"), Form: f}, verifyBody(v, f, nil))
@@ -54,37 +53,19 @@ func (v *visit) answerProof(f *ui.Form, p letter.Proof) error {
 
 // proofKind is how a verdict is shown; its words say it too.
 func proofKind(result string) string {
-	switch result {
-	case letter.Genuine:
-		return ui.Good
-	case letter.Unknown:
-		return ui.Wait
-	}
-	return ui.Bad
+	return cmp.Or(map[string]string{letter.Genuine: ui.Good, letter.Unknown: ui.Wait}[result], ui.Bad)
 }
 
 // verdictFacts are what is told of a letter: nothing of a person.
 func (v *visit) verdictFacts(x letter.Verdict) []ui.Fact {
 	var f facts
-	if x.Kind != "" {
-		f.add(v.t("letter.what"), v.t("letter.kind."+string(x.Kind)))
-	}
+	f.add(v.t("letter.what"), v.code("letter.kind", string(x.Kind)))
 	f.add(v.t("letter.number"), x.Number)
-	if x.Date != "" {
-		f.add(v.t("letter.date"), v.day(casework.Day(x.Date)))
-	}
+	f.add(v.t("letter.date"), v.day(casework.Day(x.Date)))
 	f.add(v.t("letter.from"), string(x.From))
-	switch x.To {
-	case "":
-	case letter.NotTold:
-		f.add(v.t("letter.to"), v.t("letter.to.nottold"))
-	default:
-		f.add(v.t("letter.to"), x.To)
-	}
+	f.add(v.t("letter.to"), v.letterAddressee(x.To))
 	f.add(v.t("letter.code"), x.Code)
 	f.add(v.t("letter.replacedby"), x.Replaced)
-	if x.File {
-		f.add(v.t("letter.verify.file"), v.t("letter.verify.compared"))
-	}
+	f.add(v.t("letter.verify.file"), v.wordsIf(x.File, "letter.verify.compared"))
 	return f
 }

@@ -41,6 +41,7 @@ type visit struct {
 	made    []byte // that page
 	whose   string // person and number of the case that this page is about
 	alert   string // what must be known at once about that person
+	under   string // the address that the menu marks, if it is not this page's own
 	sent    *sentFile
 
 	framed   *caseFile // the case of this page, once it is read
@@ -255,8 +256,8 @@ func (v *visit) pressed(err error, path, told string) error {
 }
 
 // unfilled is the handler of a page whose form starts empty.
-func unfilled(show func(*visit, *ui.Form) error) func(*visit) error {
-	return func(v *visit) error { return show(v, v.plain()) }
+func unfilled[V interface{ plain() *ui.Form }](show func(V, *ui.Form) error) func(V) error {
+	return func(v V) error { return show(v, v.plain()) }
 }
 
 // show writes a page: 200, or 422 if its form must be mended.
