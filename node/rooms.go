@@ -371,7 +371,7 @@ func (n *Node) openMonitor() error {
 		Public:   n.public,
 		Keeper:   n.backups,
 		Kept:     n.keeping.AddFacts,
-		Release:  n.releaseFacts,
+		Release:  n.releases.Progress,
 		Meter:    health.NewMeter(),
 		Accounts: n.accounts,
 		Names:    n.directory,

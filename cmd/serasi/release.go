@@ -83,7 +83,8 @@ func (a *app) releaseSign() *cobra.Command {
 			if packages == nil {
 				question = a.t("Anda tidak membangunnya sendiri: bandingkan checksum lewat telepon dengan yang membangunnya.", "You have not built it yourself: compare the checksums by telephone with whoever did.")
 			}
-			if all, err = a.signRelease(ctx, c, councilOf(all).Text(upgrade.ForRelease, text), v, question); err != nil {
+			officers := councilOf(all)
+			if all, err = a.signRelease(ctx, c, officers.Text(upgrade.ForRelease(officers), text), v, question); err != nil {
 				return err
 			}
 			if all, err = a.handIn(ctx, c, all, text, packages); err != nil {

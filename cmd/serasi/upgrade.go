@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"syscall"
@@ -176,15 +175,15 @@ func (a *app) choose(all client.ProgramReleases, installed time.Time) (*offer, e
 			approvals = append(approvals, council.Approval(one))
 		}
 		o := offer{Manifest: m, officers: councilOf(all)}
-		if o.signed = len(o.officers.Valid(upgrade.ForRelease, r.Text, approvals)); o.signed < max(o.officers.K, 1) {
+		if o.signed = len(o.officers.Valid(upgrade.ForRelease(o.officers), r.Text, approvals)); o.signed < max(o.officers.K, 1) {
 			waiting = failedf(a.t("%s baru ditandatangani %d dari %d petugas yang diperlukan", "%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
 			continue
 		}
-		platform, built := runtime.GOOS+"/"+runtime.GOARCH, false
-		if o.build, built = m.For(platform); !built {
-			return nil, failedf(a.t("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi", "%s was not built for %s: tell the officers"), m.Version, platform)
+		var built bool
+		if o.build, built = m.For(upgrade.Platform); !built {
+			return nil, failedf(a.t("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi", "%s was not built for %s: tell the officers"), m.Version, upgrade.Platform)
 		}
-		if here := r.Here[platform]; here != o.build.Bytes {
+		if here := r.Here[upgrade.Platform]; here != o.build.Bytes {
 			return nil, failedf(a.t("%s masih dalam perjalanan: %d%% sudah sampai. Coba lagi nanti", "%s is still on its way: %d%% have come. Try again later"), m.Version, 100*here/o.build.Bytes)
 		}
 		return &o, nil

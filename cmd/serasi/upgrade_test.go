@@ -73,7 +73,7 @@ func TestUpgradeDoesNotBelieveTheNode(t *testing.T) {
 	signed := func(text string, n int) (by []client.OfficerApproval) {
 		for i := range n {
 			key := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{byte(i)}, ed25519.SeedSize))
-			by = append(by, client.OfficerApproval(c.Text(upgrade.ForRelease, text).Sign(key)))
+			by = append(by, client.OfficerApproval(c.Text(upgrade.ForRelease(c), text).Sign(key)))
 		}
 		return by
 	}
@@ -94,20 +94,21 @@ func TestUpgradeDoesNotBelieveTheNode(t *testing.T) {
 		"a program of no day":   {time.Time{}, func(*answer) {}, "by hand"},
 		"one signature":         {day(4), func(all *answer) { all.Items[0].Approvals = signed(text, 1) }, "1 of the 2"},
 		"an officer has left":   {day(4), func(all *answer) { all.Council.Officers = c.Officers[1:] }, "1 of the 2"},
+		"an earlier sitting":    {day(4), func(all *answer) { all.Council.Sitting = "later" }, "0 of the 2"},
 		"another federation":    {day(4), func(all *answer) { all.Council.Federation = "g" }, "0 of the 2"},
 		"nobody need sign":      {day(4), func(all *answer) { all.Council.K, all.Items[0].Approvals = 0, nil }, "0 of the"},
 		"another checksum": {day(4), func(all *answer) {
 			all.Items[0].Text = strings.Replace(text, upgrade.Checksum(deb), upgrade.Checksum(nil), 1)
 		}, "0 of the 2"},
-		"half of the package": {day(4), func(all *answer) { all.Items[0].Here[upgradetest.Platform] /= 2 }, "on its way"},
+		"half of the package": {day(4), func(all *answer) { all.Items[0].Here[upgrade.Platform] /= 2 }, "on its way"},
 		"another platform": {day(4), func(all *answer) {
 			r := &all.Items[0]
-			r.Text = strings.Replace(text, upgradetest.Platform, "plan9/mips", 1)
+			r.Text = strings.Replace(text, upgrade.Platform, "plan9/mips", 1)
 			r.Approvals = signed(r.Text, 2)
 		}, "was not built for"},
 	} {
 		all := answer{Council: client.Council(c), Items: []client.ProgramRelease{
-			{State: upgrade.Signed, Text: text, Approvals: signed(text, 2), Here: map[string]int64{upgradetest.Platform: int64(len(deb))}},
+			{State: upgrade.Signed, Text: text, Approvals: signed(text, 2), Here: map[string]int64{upgrade.Platform: int64(len(deb))}},
 		}}
 		tt.change(&all)
 		o, err := a.choose(all, tt.installed)

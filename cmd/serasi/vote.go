@@ -173,7 +173,7 @@ func (a *app) warning(m node.Motion) string {
 	case "succeed":
 		return fmt.Sprintf(a.t("%s melebur ke %s dan tidak menerima rujukan lagi.", "%s becomes part of %s and takes no handoffs any more."), m.Code, m.Terms.Successor)
 	case "council":
-		return a.t("Sejak itu hanya petugas ini yang memutuskan; tanda tangan yang terkumpul untuk hal lain batal.", "From then on only these officers decide; signatures gathered for other matters are void.")
+		return a.t("Sejak itu hanya petugas ini yang memutuskan; tanda tangan yang terkumpul untuk hal lain batal, juga untuk rilis.", "From then on only these officers decide; signatures gathered for other matters are void, also those on a release.")
 	case "switch":
 		return a.t("Versi tidak pernah mundur; simpul yang belum dimutakhirkan berhenti mengikuti buku besar.", "A version never goes back; nodes that were not upgraded stop following the ledger.")
 	case "set-back":

@@ -41,8 +41,8 @@ func (alone) Record(context.Context, casework.Line) error { return nil }
 func (w *world) newReleases() *upgrade.Service {
 	a := alone{casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}}
 	return upgrade.New(upgrade.Config{
-		Dir: w.t.TempDir(), Self: "SRK", Version: "v1", Platform: upgradetest.Platform, Members: a, Node: a,
-		Room: func(int64) bool { return true }, Log: slog.New(slog.DiscardHandler),
+		Dir: w.t.TempDir(), Self: "SRK", Version: "v1", Members: a, Node: a,
+		Spare: func() uint64 { return 1 << 30 }, Log: slog.New(slog.DiscardHandler),
 	})
 }
 
@@ -52,7 +52,7 @@ func everyReleaseCall(w *world, do doer) {
 		return string(b)
 	}
 	text, deb := upgradetest.Release(w.t, "v2", time.Now(), []byte("program"))
-	signature := body(upgrade.ReleaseSignature{Text: text, Approval: council.Text{Federation: "f", Purpose: upgrade.ForRelease, Body: text}.Sign(onlyOfficer)})
+	signature := body(upgrade.ReleaseSignature{Text: text, Approval: council.Text{Federation: "f", Purpose: upgrade.ForRelease(council.Council{}), Body: text}.Sign(onlyOfficer)})
 	piece := body(upgrade.PackagePiece{Package: upgrade.Checksum(deb), Data: deb})
 	do(w, "sari", "POST", base+"/releases/pieces", piece, 404)
 	do(w, "budi", "POST", base+"/releases/signatures", signature, 403)

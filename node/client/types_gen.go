@@ -1043,6 +1043,7 @@ type Council struct {
 	Federation string   `json:"federation"`
 	K          int      `json:"k"`
 	Officers   []string `json:"officers"`
+	Sitting    string   `json:"sitting"`
 }
 
 // Counted is the schema Counted of the OpenAPI document.

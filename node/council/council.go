@@ -18,6 +18,8 @@ type Council struct {
 	Federation string   `json:"federation"` // its id, in hex
 	K          int      `json:"k"`          // so many must sign
 	Officers   []string `json:"officers"`   // their public keys, in hex
+	// Sitting is the ledger's hash of their last act on themselves, its version or a recovery. It never comes again.
+	Sitting string `json:"sitting"`
 }
 
 // Fingerprint is what two people compare by telephone to know that they mean the same officers.

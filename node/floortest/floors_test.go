@@ -83,7 +83,7 @@ var floors = map[string][]string{
 	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
 	"node/waits":     {"node/casework", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
-	"node/upgrade":               {"node/casework", "node/council"},
+	"node/upgrade":               {"node/casework", "node/council", "node/health"},
 	"node/upgrade/upgradetest":   {"node/upgrade"},
 	"node/casework":              {"node/casework/lists", "node/casework/table"},
 	"node/room/roomtest":         {"node/access", "node/casework", "node/casework/caseworktest"},

@@ -2,12 +2,15 @@ package folder
 
 import (
 	"fmt"
+	"math"
 	"net"
 	"os"
 	"runtime"
 	"slices"
 	"strconv"
 	"strings"
+
+	"serasi/node/store"
 
 	"golang.org/x/sys/unix"
 )
@@ -81,4 +84,14 @@ func networked() bool {
 		ip, ok := a.(*net.IPNet)
 		return ok && !ip.IP.IsLoopback() && !ip.IP.IsLinkLocalUnicast()
 	})
+}
+
+// Spare returns the bytes that are free on the disk beyond the store's reserve. Where the system does not say, the
+// write will.
+func (f *Folder) Spare() uint64 {
+	free, _, err := SystemOf(f.Config).Room(f.Config.Dir)
+	if err != nil {
+		return math.MaxUint64
+	}
+	return free - min(free, store.Reserve(f.Config.Tuning.MinFree))
 }

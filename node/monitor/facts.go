@@ -43,7 +43,9 @@ func (m *Monitor) gather() health.Facts {
 	if conn := m.Member.Connection(); conn != nil {
 		conn.AddFacts(handoffs, &f)
 	}
-	f.Release = m.Release()
+	if r := m.Release(); r != (health.Release{}) {
+		f.Release = &r
+	}
 	f.Machine = m.machineFacts(f.Peers)
 	f.Backup = m.Keeper.Facts(f.Now)
 	m.Kept(f.Backup, f.Now)

@@ -41,7 +41,7 @@ type Monitor struct {
 	Public   *port.Public
 	Keeper   *backup.Keeper
 	Kept     func(*health.Backup, time.Time) // adds how other balai keep this one
-	Release  func() *health.Release
+	Release  func() health.Release
 	Meter    *health.Meter
 	Accounts *access.Accounts
 	Names    *directory.Directory

@@ -6,13 +6,17 @@ import (
 	"serasi/node/upgrade"
 )
 
-// SignRelease has the officer sign a manifest at b, for upgrade.ForRelease or upgrade.ForWithdrawal.
-func (b *Balai) SignRelease(purpose, text string) {
+// SignRelease has the officer sign a manifest at b, to release or to withdraw it.
+func (b *Balai) SignRelease(text string, withdraw bool) {
 	b.c.T.Helper()
 	all, err := b.As("admin").ListReleases(background)
 	if err == nil {
-		approval := client.OfficerApproval(b.c.officer.SignText(council.Council(all.Council).Text(purpose, text)))
-		_, err = b.As("admin").SignRelease(background, client.ReleaseSignature{Text: text, Withdraw: purpose == upgrade.ForWithdrawal, Approval: approval})
+		officers, purpose := council.Council(all.Council), upgrade.ForWithdrawal
+		if !withdraw {
+			purpose = upgrade.ForRelease(officers)
+		}
+		approval := client.OfficerApproval(b.c.officer.SignText(officers.Text(purpose, text)))
+		_, err = b.As("admin").SignRelease(background, client.ReleaseSignature{Text: text, Withdraw: withdraw, Approval: approval})
 	}
 	if err != nil {
 		b.c.T.Fatal(err)

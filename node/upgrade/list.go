@@ -17,7 +17,7 @@ const (
 // How much a list holds. What one officer can add has a bound of its own, so that one stolen key
 // pushes nothing of the others out.
 const (
-	signedMost       = 3
+	decidedMost      = 5
 	gatheringEach    = 2
 	withdrawalsEach  = 4
 	listBytes        = 512 << 10
@@ -32,6 +32,7 @@ type entry struct {
 
 	Manifest `json:"-"`
 	state    string
+	decided  bool // k officers have signed it, whether or not one has withdrawn it since
 }
 
 // A list holds the releases that a node knows, the newest first.
@@ -62,12 +63,11 @@ func (e *entry) judge(c council.Council) bool {
 	if e.Manifest, err = ParseManifest(e.Text); err != nil {
 		return false
 	}
-	e.Approvals, e.Withdrawals = c.Valid(ForRelease, e.Text, e.Approvals), c.Valid(ForWithdrawal, e.Text, e.Withdrawals)
-	switch {
+	e.Approvals, e.Withdrawals = c.Valid(ForRelease(c), e.Text, e.Approvals), c.Valid(ForWithdrawal, e.Text, e.Withdrawals)
+	switch e.decided = len(e.Approvals) >= max(c.K, 1); {
 	case len(e.Withdrawals) > 0:
-		// Without its approvals it does not come back when that officer leaves the council.
-		e.state, e.Approvals = Withdrawn, nil
-	case len(e.Approvals) >= max(c.K, 1):
+		e.state = Withdrawn
+	case e.decided:
 		e.state = Signed
 	default:
 		e.state = Gathering
@@ -75,9 +75,10 @@ func (e *entry) judge(c council.Council) bool {
 	return len(e.Approvals)+len(e.Withdrawals) > 0
 }
 
-// bounded drops what is too old to matter.
+// bounded drops what is too old to matter. The withdrawal of a decided release is forgotten only when so many later
+// ones are decided that the release itself would be dropped, if a member brought its signatures again.
 func (l list) bounded() (kept list) {
-	signed, gathering, withdrawing := 0, map[string]int{}, map[string]int{}
+	decided, signed, gathering, withdrawing := 0, false, map[string]int{}, map[string]int{}
 	within := func(by []council.Approval, count map[string]int, most int) (is bool) {
 		for _, a := range by {
 			count[a.Officer]++
@@ -86,11 +87,11 @@ func (l list) bounded() (kept list) {
 		return is
 	}
 	for _, e := range l {
-		if e.state == Signed {
-			signed++
+		if signed = signed || e.state == Signed; e.decided {
+			decided++
 		}
-		if e.state == Signed && signed <= signedMost ||
-			e.state == Gathering && signed == 0 && within(e.Approvals, gathering, gatheringEach) ||
+		if e.decided && decided <= decidedMost ||
+			e.state == Gathering && !signed && decided < decidedMost && within(e.Approvals, gathering, gatheringEach) ||
 			e.state == Withdrawn && within(e.Withdrawals, withdrawing, withdrawalsEach) {
 			kept = append(kept, e)
 		}

@@ -4,19 +4,25 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"regexp"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/council"
 )
 
-// What officers sign a manifest for.
-const (
-	ForRelease    = "release"
-	ForWithdrawal = "withdrawal of a release"
-)
+// ForWithdrawal is what an officer signs a manifest for to hold it back. It counts while that officer sits.
+const ForWithdrawal = "withdrawal of a release"
+
+// ForRelease is what the officers of c sign a manifest for to set it off. Like a signature on a motion it ends with
+// their sitting. So it never outlives a withdrawal, whoever has kept it, and a withdrawn release does not return.
+func ForRelease(c council.Council) string { return "release in the sitting " + c.Sitting }
+
+// Platform is that of the running program, as a manifest names it.
+const Platform = runtime.GOOS + "/" + runtime.GOARCH
 
 // Bounds of a manifest. Every later program must keep them, or this one drops its releases.
 const (

@@ -15,21 +15,21 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/council"
+	"serasi/node/health"
 )
 
 // Config is what a Service needs.
 type Config struct {
-	Dir      string // the data folder
-	Self     casework.BalaiCode
-	Version  string    // of this program
-	Made     time.Time // of this program; zero if it does not know
-	Platform string
-	Members  Members
-	Node     Node
-	Room     func(bytes int64) bool // whether the disk can spare so much
-	Every    time.Duration          // between two looks at what the others have; 0: ten seconds
-	Hurry    bool                   // all members are on one site, so no line needs to be spared
-	Log      *slog.Logger
+	Dir     string // the data folder
+	Self    casework.BalaiCode
+	Version string    // of this program
+	Made    time.Time // of this program; zero if it does not know
+	Members Members
+	Node    Node
+	Spare   func() uint64 // bytes that the disk can spare
+	Every   time.Duration // between two looks at what the others have; 0: ten seconds
+	Hurry   bool          // all members are on one site, so no line needs to be spared
+	Log     *slog.Logger
 }
 
 // Members is the federation as this room needs it.
@@ -172,20 +172,12 @@ func (s *Service) Known() (Releases, error) {
 	return all, nil
 }
 
-// Progress is how far one node is.
-type Progress struct {
-	Fetched   string // version of the current release, if its package for this node is here
-	Waits     bool   // that one is newer than the running program
-	Running   string // version of the running program, if it is a signed release
-	Withdrawn bool   // the running program is a release that was withdrawn
-}
-
 // Progress says how far this node is.
-func (s *Service) Progress() (p Progress) {
+func (s *Service) Progress() (p health.Release) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	current, _ := s.list.current()
-	if b, built := current.For(s.cfg.Platform); built && s.shelf.has(b) == b.Bytes {
+	if b, built := current.For(Platform); built && s.shelf.has(b) == b.Bytes {
 		p.Fetched, p.Waits = current.Version, current.Made.After(s.cfg.Made)
 	}
 	for _, e := range s.list {
@@ -273,7 +265,7 @@ func (s *Service) add(p PackagePiece) error {
 	if !wanted {
 		return casework.NotFound.Because("no release that officers have signed names this package")
 	}
-	if !s.cfg.Room(b.Bytes - s.shelf.has(b)) {
+	if !s.hasRoom(b) {
 		return errNoRoom
 	}
 	if p.Offset+int64(len(p.Data)) == b.Bytes {
@@ -281,5 +273,8 @@ func (s *Service) add(p PackagePiece) error {
 	}
 	return s.shelf.add(b, p.Offset, p.Data)
 }
+
+// hasRoom reports whether the rest of a package fits twice, for serasi upgrade copies it.
+func (s *Service) hasRoom(b Build) bool { return s.cfg.Spare() > 2*uint64(b.Bytes-s.shelf.has(b)) }
 
 var errNoRoom = casework.Conflict.Because("the disk of this node has no room for the package")

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/council"
 )
 
 // A package travels in pieces, each of them a packet with a name of its own. The numbers are on the wire.
@@ -44,7 +43,7 @@ func (k stock) holds(b Build) bool { return slices.Contains(k.Holds, b.Package) 
 
 // stock is what this node has. The caller holds mu.
 func (s *Service) stock() stock {
-	k := stock{List: Checksum(s.text), Platform: s.cfg.Platform, Runs: s.cfg.Version}
+	k := stock{List: Checksum(s.text), Platform: Platform, Runs: s.cfg.Version}
 	current, _ := s.list.current()
 	for _, b := range current.Builds {
 		if s.shelf.has(b) == b.Bytes {
@@ -70,7 +69,7 @@ func (s *Service) stocks() (map[casework.BalaiCode]stock, []casework.BalaiCode) 
 
 // A trip is what Run remembers between two looks.
 type trip struct {
-	council council.Council             // under which the lists were read
+	sitting string                      // of the council under which the lists were read
 	read    map[string]bool             // checksums of lists that add nothing any more
 	source  casework.BalaiCode          // gave the last piece
 	gave    []casework.BalaiCode        // all who gave a piece of the package that is under way
@@ -122,8 +121,8 @@ func (s *Service) look(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	// What was dropped may count now, and what is no longer stated need not be remembered.
-	if officers.K != s.trip.council.K || !slices.Equal(officers.Officers, s.trip.council.Officers) || len(s.trip.read) > 1000 {
-		s.trip.council = officers
+	if officers.Sitting != s.trip.sitting || len(s.trip.read) > 1000 {
+		s.trip.sitting = officers.Sitting
 		clear(s.trip.read)
 	}
 	s.trip.read[own.List] = true
@@ -133,7 +132,7 @@ func (s *Service) look(ctx context.Context) (bool, error) {
 			break // one at a time: most of the others have the same
 		}
 	}
-	b, built := current.For(s.cfg.Platform)
+	b, built := current.For(Platform)
 	if !built || own.holds(b) || !current.Made.After(s.cfg.Made) {
 		return false, err
 	}
@@ -196,7 +195,7 @@ func (s *Service) fetchPiece(ctx context.Context, b Build, holders []casework.Ba
 		t.source = holders[0]
 	}
 	have := s.shelf.has(b)
-	if !s.cfg.Room(b.Bytes - have) {
+	if !s.hasRoom(b) {
 		return false, errNoRoom
 	}
 	from, start := t.source, have-have%pieceBytes

@@ -66,14 +66,14 @@ func (f *federation) elect(officers ...byte) {
 	for _, n := range officers {
 		c.Officers = append(c.Officers, council.Text{}.Sign(officer(n)).Officer)
 	}
-	f.with(func() { f.council = c })
+	f.with(func() { c.Sitting = f.council.Sitting + "I"; f.council = c })
 }
 
 func (f *federation) start(code casework.BalaiCode, change ...func(*upgrade.Config)) *balai {
 	b := &balai{f: f}
 	b.cfg = upgrade.Config{
-		Dir: f.t.TempDir(), Self: code, Version: "v0", Made: past, Platform: upgradetest.Platform, Members: b, Node: b,
-		Room: func(int64) bool { return true }, Every: 5 * time.Millisecond, Hurry: true, Log: slog.New(slog.DiscardHandler),
+		Dir: f.t.TempDir(), Self: code, Version: "v0", Made: past, Members: b, Node: b,
+		Spare: func() uint64 { return 1 << 30 }, Every: 5 * time.Millisecond, Hurry: true, Log: slog.New(slog.DiscardHandler),
 	}
 	for _, do := range change {
 		do(&b.cfg)
@@ -81,7 +81,11 @@ func (f *federation) start(code casework.BalaiCode, change ...func(*upgrade.Conf
 	b.Service = upgrade.New(b.cfg)
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	b.stop = func() { cancel(); running.Wait() }
+	b.stop = func() {
+		f.with(func() { delete(f.nodes, code) })
+		cancel()
+		running.Wait()
+	}
 	f.t.Cleanup(b.stop)
 	f.with(func() { f.nodes[code] = b })
 	running.Go(func() { b.Run(ctx) })
@@ -114,6 +118,9 @@ func (b *balai) StatedReleases() (stated map[casework.BalaiCode][]byte, heard []
 func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
 	var other *balai
 	b.f.with(func() { other = b.f.nodes[from] })
+	if other == nil {
+		return 0, casework.Unavailable
+	}
 	content, ours, err := other.Give(b.cfg.Self, name)
 	if !ours || err != nil {
 		return 0, errors.Join(casework.NotFound, err)
@@ -145,9 +152,12 @@ func (f *federation) build(n int) built {
 	return r
 }
 
-func (b *balai) say(n byte, purpose string, r built) error {
-	a := council.Text{Federation: "f", Purpose: purpose, Body: r.text}.Sign(officer(n))
-	_, err := b.Sign(b.f.t.Context(), casework.Actor{}, upgrade.ReleaseSignature{Text: r.text, Withdraw: purpose == upgrade.ForWithdrawal, Approval: a})
+const approves, withdraws = false, true
+
+func (b *balai) say(n byte, withdraw bool, r built) error {
+	c, _ := b.Council()
+	a := c.Text(map[bool]string{approves: upgrade.ForRelease(c), withdraws: upgrade.ForWithdrawal}[withdraw], r.text).Sign(officer(n))
+	_, err := b.Sign(b.f.t.Context(), casework.Actor{}, upgrade.ReleaseSignature{Text: r.text, Withdraw: withdraw, Approval: a})
 	return err
 }
 
@@ -159,7 +169,7 @@ func (b *balai) handIn(r built, data []byte) error {
 func (b *balai) release(r built, officers ...byte) {
 	b.f.t.Helper()
 	for _, n := range officers {
-		b.f.must(b.say(n, upgrade.ForRelease, r))
+		b.f.must(b.say(n, approves, r))
 	}
 	b.f.must(b.handIn(r, r.deb))
 }
@@ -217,7 +227,7 @@ func TestOnlyAFullySignedReleaseTravels(t *testing.T) {
 	if srk.gives("MGL", v1) || srk.Progress().Fetched != "" {
 		t.Fatal("one officer has set a package off")
 	}
-	f.must(mgl.say(2, upgrade.ForRelease, v1))
+	f.must(mgl.say(2, approves, v1))
 	gwa.fetches(v1)
 	f.until("SRK hears who has it", func() bool { return len(srk.of(v1).Fetched) == 3 })
 
@@ -228,7 +238,7 @@ func TestOnlyAFullySignedReleaseTravels(t *testing.T) {
 	}
 	runs := f.start("BTR", func(c *upgrade.Config) { c.Version, c.Made = "v2", past.AddDate(0, 0, 2) })
 	f.until("SRK hears who runs it", func() bool { return slices.Equal(srk.of(v2).Running, []casework.BalaiCode{"BTR"}) })
-	full := f.start("BKS", func(c *upgrade.Config) { c.Room = func(int64) bool { return false } })
+	full := f.start("BKS", func(c *upgrade.Config) { c.Spare = func() uint64 { return uint64(len(v2.deb)) } })
 	full.finds(v2, upgrade.Signed)
 	f.start("PLU").fetches(v2)
 	if got := append(runs.packages(), full.packages()...); got != nil {
@@ -240,16 +250,16 @@ func TestWhatANodeRefusesOfARelease(t *testing.T) {
 	f := newFederation(t)
 	srk, v1, v2, v3 := f.start("SRK"), f.build(1), f.build(2), f.build(3)
 	srk.release(v2, 1, 2)
-	f.must(srk.say(1, upgrade.ForRelease, v3))
+	f.must(srk.say(1, approves, v3))
 	asRelease := upgrade.ReleaseSignature{Text: v2.text, Withdraw: true, Approval: srk.of(v2).Approvals[0]}
 	_, turned := srk.Sign(t.Context(), casework.Actor{}, asRelease)
 	for name, tt := range map[string]struct{ got, want error }{
-		"a stranger":                 {srk.say(9, upgrade.ForRelease, v3), casework.Invalid},
-		"a stranger who withdraws":   {srk.say(9, upgrade.ForWithdrawal, v2), casework.Invalid},
+		"a stranger":                 {srk.say(9, approves, v3), casework.Invalid},
+		"a stranger who withdraws":   {srk.say(9, withdraws, v2), casework.Invalid},
 		"an approval as withdrawal":  {turned, casework.Invalid},
-		"no manifest":                {srk.say(1, upgrade.ForRelease, built{text: "hello"}), casework.Invalid},
-		"words for the terminal":     {srk.say(1, upgrade.ForRelease, built{text: v3.text + "also \x1b[2J\n"}), casework.Invalid},
-		"an older release":           {srk.say(1, upgrade.ForRelease, v1), casework.Conflict},
+		"no manifest":                {srk.say(1, approves, built{text: "hello"}), casework.Invalid},
+		"words for the terminal":     {srk.say(1, approves, built{text: v3.text + "also \x1b[2J\n"}), casework.Invalid},
+		"an older release":           {srk.say(1, approves, v1), casework.Conflict},
 		"a package that none signed": {srk.handIn(v1, v1.deb), casework.NotFound},
 		"other bytes":                {srk.handIn(v3, v2.deb), upgrade.ErrChecksum},
 		"more bytes":                 {srk.handIn(v3, append(v3.deb, 0)), casework.Conflict},
@@ -264,17 +274,54 @@ func TestWhatANodeRefusesOfARelease(t *testing.T) {
 	}
 }
 
-func TestARemovedOfficerDoesNotCount(t *testing.T) {
+func TestANewCouncilSignsAnew(t *testing.T) {
 	f := newFederation(t)
 	srk, v1 := f.start("SRK"), f.build(1)
 	srk.release(v1, 1, 2)
 	f.elect(2, 3, 4)
-	if r := srk.of(v1); r.State != upgrade.Gathering || len(r.Approvals) != 1 || srk.gives("MGL", v1) {
+	if r := srk.of(v1); r.State != "" || srk.gives("MGL", v1) || !errors.Is(srk.say(1, approves, v1), casework.Invalid) {
 		t.Fatalf("%+v", r)
 	}
 	mgl := f.start("MGL")
-	f.must(mgl.say(4, upgrade.ForRelease, v1))
+	srk.release(v1, 2)
+	f.must(mgl.say(4, approves, v1))
 	mgl.fetches(v1)
+}
+
+func TestAWithdrawnReleaseDoesNotReturn(t *testing.T) {
+	t.Parallel()
+	for name, meanwhile := range map[string]func(*federation, *balai){
+		"its officer has left":         func(f *federation, _ *balai) { f.elect(1, 2, 4) },
+		"its officer left and is back": func(f *federation, srk *balai) { f.elect(1, 2, 4); srk.Known(); f.elect(1, 2, 3) },
+		"its officer withdrew many more": func(f *federation, srk *balai) {
+			for n := 2; n < 12; n++ {
+				f.must(srk.say(3, withdraws, f.build(n)))
+			}
+		},
+		"many later ones were signed and withdrawn": func(f *federation, srk *balai) {
+			for n := 2; n < 12; n++ {
+				later := f.build(n)
+				f.must(errors.Join(srk.say(1, approves, later), srk.say(2, approves, later), srk.say(3, withdraws, later)))
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFederation(t)
+			srk, off, v1, mark := f.start("SRK"), f.start("MGL"), f.build(1), f.build(20)
+			srk.release(v1, 1, 2)
+			off.fetches(v1)
+			off.stop()
+			f.must(srk.say(3, withdraws, v1))
+			meanwhile(f, srk)
+			off = off.restart()
+			f.must(off.say(1, approves, mark))
+			srk.finds(mark, upgrade.Gathering) // so it has read the list of the node that was off
+			if state := srk.of(v1).State; state == upgrade.Signed {
+				t.Fatalf("it is %s again", state)
+			}
+			f.until("the node that was off drops it", func() bool { return off.of(v1).State != upgrade.Signed && off.packages() == nil })
+		})
+	}
 }
 
 func TestOneOfficerWithdrawsARelease(t *testing.T) {
@@ -282,11 +329,11 @@ func TestOneOfficerWithdrawsARelease(t *testing.T) {
 	srk, mgl, v1 := f.start("SRK"), f.start("MGL"), f.build(1)
 	srk.release(v1, 1, 2)
 	mgl.fetches(v1)
-	f.must(mgl.say(3, upgrade.ForWithdrawal, v1))
+	f.must(mgl.say(3, withdraws, v1))
 	srk.finds(v1, upgrade.Withdrawn)
 	f.with(func() { clear(f.stated) })
 	mgl.stop()
-	if srk = srk.restart(); srk.of(v1).State != upgrade.Withdrawn || srk.packages() != nil || !errors.Is(srk.say(1, upgrade.ForRelease, v1), casework.Conflict) {
+	if srk = srk.restart(); srk.of(v1).State != upgrade.Withdrawn || srk.packages() != nil || !errors.Is(srk.say(1, approves, v1), casework.Conflict) {
 		t.Fatalf("after a restart: %+v, %v", srk.of(v1), srk.packages())
 	}
 	f.elect(1, 2, 4)
@@ -303,7 +350,7 @@ func TestOneKeyPushesNothingOut(t *testing.T) {
 	srk.release(signed, 1, 2)
 	srk.release(gathering, 1)
 	for n := 3; n < 23; n++ {
-		f.must(srk.say(3, []string{upgrade.ForRelease, upgrade.ForWithdrawal}[n%2], f.build(n)))
+		f.must(srk.say(3, n%2 == 1, f.build(n)))
 	}
 	if all, _ := srk.Known(); len(all.Items) != 2+2+4 || srk.Progress().Fetched != "v1" || srk.of(gathering).State != upgrade.Gathering {
 		t.Errorf("%d releases, %q travels", len(all.Items), srk.Progress().Fetched)
@@ -320,7 +367,7 @@ func TestAPackageGoesOnWhereItWasCut(t *testing.T) {
 	}
 	f.start("SRK").release(v1, 1, 2)
 	mgl := f.start("MGL")
-	f.until("the line is down", func() bool { return mgl.of(v1).Here[upgradetest.Platform] == 200_000 })
+	f.until("the line is down", func() bool { return mgl.of(v1).Here[upgrade.Platform] == 200_000 })
 	if mgl = mgl.restart(); mgl.gives("GWA", v1) {
 		t.Error("what is not checked is passed on")
 	}
@@ -365,7 +412,7 @@ func TestAReleaseSparesTheLine(t *testing.T) {
 	srk.release(v1, 1, 2)
 	began := time.Now()
 	mgl := f.start("MGL", func(c *upgrade.Config) { c.Hurry = false })
-	f.until("two pieces have come", func() bool { return mgl.of(v1).Here[upgradetest.Platform] >= 256<<10 })
+	f.until("two pieces have come", func() bool { return mgl.of(v1).Here[upgrade.Platform] >= 256<<10 })
 	if took := time.Since(began); took < 2*time.Second {
 		t.Errorf("no rest between two pieces: %s", took)
 	}

@@ -18,7 +18,7 @@ func TestEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	made := time.Date(2026, 1, 2, 0, 0, 0, 0, time.UTC)
 	text, deb := upgradetest.Release(t, "v2", made, make([]byte, 300_000))
-	srk.SignRelease(upgrade.ForRelease, text)
+	srk.SignRelease(text, false)
 	if err := srk.As("admin").HandInPackage(t.Context(), client.PackagePiece{Package: upgrade.Checksum(deb), Data: deb}); err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +43,7 @@ func TestEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {
 	mgl.Adjust(func(cfg *node.Config) { cfg.Version, cfg.Made = "v2", made })
 	mgl.Start()
 	stated("runs it", client.Release{Fetched: "v2", Running: "v2"})
-	srk.SignRelease(upgrade.ForWithdrawal, text)
+	srk.SignRelease(text, true)
 	stated("runs what was withdrawn", client.Release{Withdrawn: true})
 	if !told("release.withdrawn") || told("release.waiting") {
 		t.Error("MGL is not told of the withdrawal alone")

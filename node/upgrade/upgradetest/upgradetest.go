@@ -6,16 +6,12 @@ import (
 	"bytes"
 	"compress/gzip"
 	"fmt"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
 
 	"serasi/node/upgrade"
 )
-
-// Platform is that of the running test.
-const Platform = runtime.GOOS + "/" + runtime.GOARCH
 
 // Release returns the manifest and the package of a program. The package has only what a node reads of one.
 func Release(t testing.TB, version string, made time.Time, program []byte) (text string, deb []byte) {
@@ -37,5 +33,5 @@ func Release(t testing.TB, version string, made time.Time, program []byte) (text
 	const header = "%-48s%-10d`\n"
 	deb = fmt.Appendf(nil, "!<arch>\n"+header+"2.0\n"+header+"%s", "debian-binary", 4, "data.tar.gz", data.Len(), data.Bytes())
 	return fmt.Sprintf("SERASI release 1\nversion %s\ncommit %s\nmade %s\ngo go1.26.0\nbuild %s %d %s %s\n", version, strings.Repeat("c", 40),
-		made.UTC().Format(time.RFC3339), Platform, len(deb), upgrade.Checksum(deb), upgrade.Checksum(program)), deb
+		made.UTC().Format(time.RFC3339), upgrade.Platform, len(deb), upgrade.Checksum(deb), upgrade.Checksum(program)), deb
 }
