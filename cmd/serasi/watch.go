@@ -50,6 +50,9 @@ func (a *app) watch(ctx context.Context, c *client.Client, args []string) error 
 		return err
 	}
 	if a.output != "json" {
+		if err := a.showVitals(w.Balais[0], len(args) > 0); err != nil {
+			return err
+		}
 		_, _ = fmt.Fprint(a.stdout, a.watchAdvice(w))
 	}
 	if w.Balais[0].Condition == "critical" || len(w.Federation) > 0 && w.Federation[0].Severity == "critical" {
@@ -84,6 +87,30 @@ func (a *app) watchRow(b client.Watched, days int) []string {
 		}
 	}
 	return []string{b.Balai, b.Name, condition, line, backup, disk, clock, b.Version, number(b.Late), b.Days[max(0, len(b.Days)-days):]}
+}
+
+// showVitals adds all else that a balai has stated, if it alone was asked for.
+func (a *app) showVitals(b client.Watched, alone bool) error {
+	v := b.Vitals
+	if !alone || v == nil {
+		return nil
+	}
+	backup, release := cmp.Or(v.Backup, &client.StatedBackup{}), cmp.Or(v.Release, &client.Release{})
+	facts := []string{
+		a.t("Angka ditandatangani", "Figures signed"), when(b.Stated), a.t("Terakhir terdengar", "Last heard"), when(b.Heard),
+		a.t("Peristiwa buku besar", "Event of the ledger"), fmt.Sprint(b.Event), a.t("Ruang disk tersisa", "Free on the disk"), fmt.Sprint(v.FreeMB, " MB"),
+		a.t("Rilis yang sudah diambil", "Release fetched"), release.Fetched,
+		a.t("Belum terkirim sejak", "Unsent since"), when(v.Outbox), a.t("Pesan menunggu sejak", "Messages wait since"), when(v.Courier),
+		a.t("Sertifikat berakhir", "Certificate ends"), when(v.Certificate), a.t("Sertifikat publik berakhir", "Public certificate ends"), when(v.PublicCertificate),
+		a.t("Otoritas berakhir", "Authority ends"), when(v.Authority),
+		a.t("Cadangan terakhir", "Last backup"), when(backup.Made), a.t("Cadangan terakhir diuji", "Backup last tested"), when(backup.Proven),
+	}
+	for _, k := range backup.Keepers {
+		state := yesNo(k.Lacks.IsZero(), a.t("utuh dan terkini", "whole and current"), a.t("tertinggal sejak ", "behind since ")+when(k.Lacks))
+		facts = append(facts, a.t("Salinan di ", "Copy at ")+plainText(k.Balai), yesNo(k.Whole, state, a.t("belum utuh", "not whole yet")))
+	}
+	_, _ = fmt.Fprintln(a.stdout)
+	return a.facts(b, facts...)
 }
 
 // watchAdvice names each fault with its first step and whom to telephone, and then the late handoffs.

@@ -96,7 +96,7 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 		"/pantau/MGL", "100 %", "30 hari: 29 sehat, 0 perlu diurus, 1 gawat", "Disk penuh", `href="tel:0800`,
 		"/pantau/BKS", "Tidak terdengar", "sudah 14 jam", "Simpulnya tidak menjawab. Telepon balai itu", ">Belum ada<",
 		"Balai ini belum mengabarkan keadaannya", "35 sehat", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
-		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Semua angka", "3 dari 5 pemilih harus hidup", "Salin laporan")
+		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai", "Semua angka", "3 dari 5 pemilih harus hidup", "Salin laporan")
 	if table, _, _ := strings.Cut(page, "</table>"); strings.Count(table, "<tbody") != 7 || strings.Contains(page, "http-equiv") {
 		t.Errorf("%d rows stand open, or the page reloads unasked", strings.Count(table, "<tbody"))
 	}

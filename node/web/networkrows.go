@@ -206,7 +206,7 @@ func (v *visit) versionGroups(w health.Watch) (title string, groups []balaiGroup
 		return *b.Vitals.Release
 	}
 	here, _ := w.Of(w.Balai)
-	next := release(here).Fetched
+	next := cmp.Or(release(here).Fetched, release(here).Running)
 	if next == "" || !slices.ContainsFunc(w.Balais, func(b health.Watched) bool { return b.Version != next }) {
 		return v.t("watch.column.version"), groupsOf(w.Balais, func(b health.Watched) string { return cmp.Or(b.Version, v.t("console.unknown")) })
 	}
