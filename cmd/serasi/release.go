@@ -162,7 +162,7 @@ func (a *app) releaseNamed(all client.ProgramReleases, name string) (text string
 		words: a.t("ada dua hasil bangun yang berbeda untuk versi ini: jangan tanda tangani", "two builds of this version differ: do not sign"),
 		hint:  a.t("Bandingkan commit dan versi Go, lalu tarik yang salah: serasi release withdraw", "Compare commit and version of Go, then withdraw the wrong one: serasi release withdraw"),
 	}
-	if info, err := os.Stat(name); err != nil || !info.IsDir() {
+	if info, err := os.Stat(name); (err != nil || !info.IsDir()) && !strings.Contains(name, "/") { // no version has one
 		texts, err := a.manifestsOf(all, name)
 		if len(texts) > 1 {
 			return "", nil, differ

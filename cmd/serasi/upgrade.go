@@ -160,7 +160,7 @@ func (a *app) offered(ctx context.Context, c *client.Client) (*offer, error) {
 
 // choose believes the node only in who the officers are, which confirmOfficers checks.
 func (a *app) choose(all client.ProgramReleases, installed time.Time) (*offer, error) {
-	if installed.IsZero() {
+	if installed.IsZero() && len(all.Items) > 0 {
 		return nil, failed(a.t("program ini tidak tahu kapan ia dibuat, jadi tidak tahu mana yang lebih baru: pasang satu rilis dengan tangan",
 			"this program does not know when it was made, and so not what is newer: install one release by hand"))
 	}

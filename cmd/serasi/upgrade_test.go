@@ -179,4 +179,14 @@ func TestUpgradeFollowsNoLinkOfOthers(t *testing.T) {
 	if _, err := (staging{dir: stage}).lock(); err == nil {
 		t.Error("a stage that is a link is used")
 	}
+	if err := writeSmall(filepath.Join(dir, stagedTrial), trial{Made: time.Now().AddDate(9, 0, 0)}); err != nil {
+		t.Fatal(err)
+	}
+	asked := func(stage string) bool { _, is := (staging{dir: stage, program: secret}).asked(); return is }
+	if !asked(dir) || asked(stage) {
+		t.Error("a node must try what lies on its stage, and not what a link leads to")
+	}
+	if os.Chown(dir, 65534, 65534) == nil && asked(dir) { // only root can give a folder away
+		t.Error("a node tries what another account has laid there")
+	}
 }

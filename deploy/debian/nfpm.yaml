@@ -20,7 +20,6 @@ depends:
   - ca-certificates
 recommends:
   - systemd-timesyncd | time-daemon
-  - ca-certificates
 # Modes are written out: those of the files depend on who has checked them out.
 contents:
   - src: ./bin/dist/serasi-linux-${ARCH}
