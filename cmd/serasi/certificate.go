@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -19,6 +20,9 @@ func (a *app) certificateVerb() *cobra.Command {
 			s, err := c.GetCertificate(ctx)
 			if err != nil || !asPEM {
 				return a.showCertificate(s, err)
+			}
+			if s.Authority == nil && s.Next == nil {
+				return failedf(a.t("simpul ini tidak memakai otoritas sendiri: %s", "this node uses no authority of its own: %s"), a.sourceOf(s))
 			}
 			for _, authority := range []*client.BalaiAuthority{s.Authority, s.Next} {
 				if authority != nil && err == nil {
@@ -50,11 +54,20 @@ func (a *app) switchAuthority(ctx context.Context, c *client.Client, _ []string)
 	return a.showCertificate(c.SwitchAuthority(ctx))
 }
 
+func (a *app) sourceOf(s client.StaffCertificate) string {
+	return cmp.Or(map[string]string{
+		"authority":   a.t("otoritas balai; sertifikatnya diperbarui sendiri", "the balai's authority; the certificate renews itself"),
+		"self-signed": a.t("ditandatangani sendiri oleh rilis terdahulu", "self-signed by an earlier release"),
+		"files":       a.t("berkas pada setelan certificate", "the files of the setting certificate"),
+		"none":        a.t("tanpa sertifikat (insecure-http)", "no certificate (insecure-http)"),
+	}[s.Source], s.Source)
+}
+
 func (a *app) showCertificate(s client.StaffCertificate, err error) error {
 	if err != nil {
 		return err
 	}
-	facts := []string{a.t("Sumber", "Source"), s.Source, a.t("Berakhir", "Ends"), when(s.Ends)}
+	facts := []string{a.t("Sumber", "Source"), a.sourceOf(s), a.t("Berakhir", "Ends"), when(s.Ends)}
 	add := func(label string, authority *client.BalaiAuthority) {
 		if authority != nil {
 			facts = append(facts, label, authority.Name, "SHA-256", authority.Fingerprint, a.t("Untuk", "For"), strings.Join(authority.Hosts, " "))
@@ -65,6 +78,8 @@ func (a *app) showCertificate(s client.StaffCertificate, err error) error {
 	if err = a.facts(s, facts...); s.Next != nil {
 		a.tell("%s", a.t("Minta petugas memasang otoritas berikutnya dari halaman /sertifikat.", "Have staff install the next authority from the page /sertifikat."))
 		a.next("certificate", "switch")
+	} else if s.Authority != nil {
+		a.tell("%s", a.t("Petugas memasangnya dari halaman /sertifikat, dan mencocokkan SHA-256 ini.", "Staff install it from the page /sertifikat, and compare this SHA-256."))
 	}
 	return err
 }

@@ -44,8 +44,12 @@ type acmeState struct {
 }
 
 // An acmeKeeper gets and renews the certificate of the public port, and proves the name on that port
-// itself (TLS-ALPN-01). It uses package acme without autocert, which orders at a stranger's handshake,
-// cannot stop its timers, and does not tell its account before the first order, when CAA needs it.
+// itself (TLS-ALPN-01). Package acme speaks the protocol; this type only decides when to order.
+//
+// Package autocert would decide that too, but not as a node needs it. It drops the error of a renewal and the
+// authority's reason for a failed proof, so the operator would learn of either from visitors. Its renewal cannot be
+// stopped, and would go on after the node or the passage has closed. And a stranger's handshake makes it order, again
+// each minute, which spends the five failed proofs that Let's Encrypt takes in an hour.
 type acmeKeeper struct {
 	folder    *folder.Folder
 	state     atomic.Pointer[acmeState]

@@ -6,8 +6,11 @@ import (
 	"io"
 	"net"
 	"slices"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/miekg/dns"
 
 	"serasi/node/nodetest/zone"
 )
@@ -69,6 +72,23 @@ func FuzzReadServerName(f *testing.F) {
 		}
 		if bytes.Equal(sent, hello.got.Bytes()) && name != "layanan.gowa.test" {
 			t.Errorf("the name is %q", name)
+		}
+	})
+}
+
+// No record binds the name unless it has our account, and none of another issuer is passed over.
+func FuzzCAA(f *testing.F) {
+	b := binding{"a.test", "https://ca.test/1", []string{"ca.test"}}
+	ours := &dns.CAA{Tag: "issue", Value: "ca.test; accounturi=" + b.account}
+	for _, value := range []string{ours.Value, "ca.test", ";", "other.test; accounturi=" + b.account, ours.Value + "; accounturi=x"} {
+		f.Add(value)
+	}
+	f.Fuzz(func(t *testing.T, value string) {
+		r := &dns.CAA{Tag: "issue", Value: value}
+		alone, beside := b.isAllThatIssues([]*dns.CAA{r}), b.isAllThatIssues([]*dns.CAA{ours, r})
+		nobody := strings.TrimSpace(strings.Split(value, ";")[0]) == ""
+		if alone && !strings.Contains(value, b.account) || beside != (alone || nobody) {
+			t.Errorf("%q binds alone: %v, beside ours: %v", value, alone, beside)
 		}
 	})
 }

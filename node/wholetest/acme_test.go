@@ -265,6 +265,7 @@ func TestWrongSettingsOfThePublicPort(t *testing.T) {
 		{Listen: at, URL: name, ACME: "http://ca.test", ACMETerms: true}:                   "public-acme",
 		{Listen: at, URL: "https://192.0.2.1", ACME: ca, ACMETerms: true}:                  "public-acme",
 		{Listen: at, URL: name, ACME: ca, ACMETerms: true, Certificate: "a", CertKey: "b"}: "public-acme",
+		{Listen: at, URL: name, Carrier: "SRK", Proxies: "10.0.0.5"}:                       "public-carrier",
 		{URL: name, Carrier: "SRK"}:                                                        "public-carrier",
 		{Listen: at, Passes: "BTR=a.test, BKS=A.test"}:                                     "carry-public",
 		{Listen: at, URL: name, Passes: "BTR=" + publicName}:                               "carry-public",
