@@ -110,6 +110,7 @@ type account struct {
 	HadPassword   bool            `json:"hadPassword,omitempty"`   // a review voided it: the account is in use all the same
 
 	Alerts  AlertAddress `json:"alerts,omitzero"`
+	Arrived AlertWays    `json:"arrived,omitzero"`  // by the person's own word, at the present address
 	Watches *Watching    `json:"watches,omitempty"` // nil: as suits its role
 }
 

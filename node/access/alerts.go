@@ -27,6 +27,7 @@ type Alerts struct {
 	Address AlertAddress `json:"address"`
 	Ways    AlertWays    `json:"ways" doc:"What the operator has set up"`
 	Failing AlertWays    `json:"failing,omitzero" doc:"The ways in which the last message to you did not leave"`
+	Arrived AlertWays    `json:"arrived,omitzero" doc:"The ways in which you have said that a message reached this address"`
 
 	LastMail time.Time `json:"lastMail,omitzero" doc:"When the mail server last took a message to you"`
 	LastCall time.Time `json:"lastCall,omitzero" doc:"When the gateway last took a message to you"`
@@ -69,7 +70,7 @@ func (a *Accounts) Alerts(_ context.Context, by casework.Actor) (Alerts, error) 
 	}
 	row, err := a.account(by.User)
 	return Alerts{
-		Address: row.Alerts, Ways: a.alertWays, Failing: a.failingFor(by.User),
+		Address: row.Alerts, Ways: a.alertWays, Arrived: row.Arrived, Failing: a.failingFor(by.User),
 		LastMail: a.lastDelivery(AlertWays{Mail: true}, by.User), LastCall: a.lastDelivery(AlertWays{Phone: true}, by.User),
 	}, err
 }
@@ -86,10 +87,32 @@ func (a *Accounts) SetAlerts(ctx context.Context, by casework.Actor, to AlertAdd
 		if err != nil {
 			return err
 		}
+		row.Arrived.Mail = row.Arrived.Mail && to.Mail == row.Alerts.Mail
+		row.Arrived.Phone = row.Arrived.Phone && to.Phone == row.Alerts.Phone
 		row.Alerts = to
 		return putAccount(r, row)
 	})
 	return unlessFailed(Alerts{Address: to, Ways: a.alertWays}, err)
+}
+
+// ConfirmAlerts takes the word of by that a message has arrived in these ways. A server also takes one for an
+// address with a wrong digit, so only the person can know. The error is Conflict if none has left yet.
+func (a *Accounts) ConfirmAlerts(ctx context.Context, by casework.Actor, ways AlertWays) (Alerts, error) {
+	err := a.write(ctx, by, steppedUp, "confirm alerts", func(r *casework.Reader) error {
+		row, err := getAccount(r, by.User)
+		if err != nil {
+			return err
+		}
+		if sent := a.sentTo(row); ways.Mail && !sent.Mail || ways.Phone && !sent.Phone {
+			return casework.Conflict.Because("no message has left for you in that way yet: wait a minute")
+		}
+		row.Arrived = AlertWays{Mail: row.Arrived.Mail || ways.Mail, Phone: row.Arrived.Phone || ways.Phone}
+		return putAccount(r, row)
+	})
+	if err != nil {
+		return Alerts{}, err
+	}
+	return a.Alerts(ctx, by)
 }
 
 // AlertRecipients returns whom the node may alert. It is for the node itself; no door offers it.

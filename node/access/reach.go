@@ -9,16 +9,17 @@ import (
 
 // Why somebody would not hear that something urgent waits.
 const (
-	NoWay     = "no way"     // the operator has set up neither mail nor calls
-	NoAddress = "no address" // for a way that is set up
-	MailFails = "mail fails"
-	CallFails = "call fails"
+	NoWay        = "no way"     // the operator has set up neither mail nor calls
+	NoAddress    = "no address" // for a way that is set up
+	MailFails    = "mail fails"
+	CallFails    = "call fails"
+	NeverArrived = "never arrived" // messages leave, and the person has confirmed none
 )
 
 // An Unreached is somebody on duty whom an alert may not reach. It gives no address.
 type Unreached struct {
 	User casework.UserID `json:"user"`
-	Why  string          `json:"why" doc:"no way (none is set up), no address, mail fails or call fails"`
+	Why  string          `json:"why" doc:"no way (none is set up), no address, mail fails, call fails, or never arrived (as far as the person has said)"`
 }
 
 // NoteFailingAlerts keeps in memory whose last message in one way did not leave.
@@ -35,6 +36,14 @@ func (a *Accounts) lastDelivery(way AlertWays, id casework.UserID) time.Time {
 	kept, _ := a.delivered.Load(way)
 	last, _ := kept.(map[casework.UserID]time.Time)
 	return last[id]
+}
+
+// sentTo returns the ways in which a message has left for an account.
+func (a *Accounts) sentTo(row account) AlertWays {
+	return AlertWays{
+		Mail:  row.Alerts.Mail != "" && !a.lastDelivery(AlertWays{Mail: true}, row.ID).IsZero(),
+		Phone: row.Alerts.Phone != "" && !a.lastDelivery(AlertWays{Phone: true}, row.ID).IsZero(),
+	}
 }
 
 func (a *Accounts) failingFor(id casework.UserID) AlertWays {
@@ -62,6 +71,8 @@ func (a *Accounts) unreached(tx casework.Tx, users []casework.UserID) (list []Un
 		add(ways != AlertWays{} && !(ways.Mail && row.Alerts.Mail != "" || ways.Phone && row.Alerts.Phone != ""), NoAddress)
 		add(failing.Mail, MailFails)
 		add(failing.Phone, CallFails)
+		sent := a.sentTo(row)
+		add(sent != AlertWays{} && failing == AlertWays{} && !(sent.Mail && row.Arrived.Mail || sent.Phone && row.Arrived.Phone), NeverArrived)
 	}
 	return list, nil
 }

@@ -73,10 +73,11 @@ type record struct {
 	To    string   `json:"to"`
 	Marks []string `json:"marks,omitempty"`
 
-	At      time.Time `json:"at,omitzero"` // of the last message
+	At      time.Time `json:"at,omitzero"` // of the last message about the address or something urgent
 	Repeats int       `json:"repeats,omitempty"`
 
-	Ill map[string]bool `json:"ill,omitempty"` // the wards that are ill: true once the person was told
+	Ill   map[string]bool `json:"ill,omitempty"`  // the wards that are ill: true once the person was told
+	IllAt time.Time       `json:"illAt,omitzero"` // of the last message about them
 }
 
 // A failure is a message that has not left.
@@ -168,8 +169,8 @@ func (s *Sender) publish() {
 	s.cfg.Failing(s.way, slices.Collect(maps.Keys(s.failed)))
 	last := map[casework.UserID]time.Time{}
 	for user, r := range s.told {
-		if last[user] = r.At; r.At.After(s.LastDelivery()) {
-			s.last.Store(r.At)
+		if last[user] = slices.MaxFunc([]time.Time{r.At, r.IllAt}, time.Time.Compare); last[user].After(s.LastDelivery()) {
+			s.last.Store(last[user])
 		}
 	}
 	s.cfg.Delivered(s.way, last)

@@ -60,7 +60,7 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 	if len(news) == 0 {
 		s.stopTrying(p.Actor.User)
 	} else if text := illnessWords(news, p.Language); s.try(ctx, p, r.To, casework.Label{ID: text, EN: text}) {
-		now = ifTold
+		now, r.IllAt = ifTold, s.cfg.Clock() // a message always changes what was told
 	}
 	if !maps.Equal(now, r.Ill) {
 		r.Ill = now

@@ -2,7 +2,9 @@ package alert_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/alert"
 	"serasi/node/casework"
@@ -23,11 +25,14 @@ func TestAnIllnessIsToldOnceAndSoIsItsEnd(t *testing.T) {
 	are("ww")
 	b.expect("Pesan uji")
 	are("iw")
+	b.now = b.now.Add(time.Hour)
 	b.expect("SERASI: gangguan gawat pada B0. Masuk di")
 
 	b.restart()
 	are("??")
-	b.expect("")
+	if b.expect(""); !b.sender.LastDelivery().Equal(b.now) || !b.delivered["u1"].Equal(b.now) {
+		t.Errorf("the last message left at %v, and it says %v and %v", b.now, b.sender.LastDelivery(), b.delivered)
+	}
 	are("iw")
 	b.expect("")
 	b.restart()
@@ -50,4 +55,19 @@ func TestAnIllnessIsToldOnceAndSoIsItsEnd(t *testing.T) {
 	b.expect(urgent, "a")
 	are("wiiiiiii")
 	b.expect("B0 sudah pulih", "a")
+}
+
+func TestACorrectedAddressHearsOfAnIllnessThatLasts(t *testing.T) {
+	b := newBalai(t, "gateway")
+	b.expect("Pesan uji")
+	b.cfg.Wards = func(casework.Actor) ([]alert.Ward, error) {
+		return []alert.Ward{{Key: "MGL", Name: casework.Label{ID: "Antasena"}, Ill: true, Known: true}}, nil
+	}
+	b.restart()
+	b.expect("gawat pada Antasena")
+	b.person.Address.Phone = "+6280000000002"
+	if err := b.sender.Round(t.Context()); err != nil || !strings.Contains(strings.Join(b.drain(), ""), "Pesan uji") {
+		t.Fatal("no test message", err)
+	}
+	b.expect("gawat pada Antasena")
 }

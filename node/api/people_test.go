@@ -127,6 +127,8 @@ func everyPrivacyCall(w *world, do doer) {
 	if got := do(w, "sari", "GET", base+"/me/alerts", "", 200).Body.String(); !strings.Contains(got, "+6280000000001") {
 		t.Errorf("alerts %s", got)
 	}
+	do(w, "sari", "POST", base+"/me/alerts/arrived", `{"mail":true,"phone":false}`, 409)
+	do(w, "sari", "POST", base+"/me/alerts/arrived", `{"mail":false,"phone":false}`, 200)
 	look := base + "/me/display"
 	do(w, "budi", "GET", look, "", 404)
 	do(w, "budi", "PUT", look, `{"lang":"en","theme":"kontras","text":"150","motion":"still","font":"atkinson","keys":"on"}`, 200)

@@ -48,6 +48,7 @@ func (a *API) signInRoutes() {
 	r.get("/me/alerts", "getAlerts", noRight).does("Where you hear that something urgent waits", passActor(a.cfg.People.Alerts))
 	r.put("/me/alerts", "setAlerts", noRight).does("Give your mail address or telephone number for that; with step-up",
 		passBody(a.cfg.People.SetAlerts))
+	r.post("/me/alerts/arrived", "confirmAlerts", noRight).does("Say that a message has reached you in these ways; with step-up", passBody(a.cfg.People.ConfirmAlerts))
 
 	r.post("/first-link", "firstLink", noRight, created, public, shownOnce).does(
 		"A link for the first account, for whoever may read the data folder of the node",

@@ -1615,6 +1615,12 @@ func (c *Client) SetAlerts(ctx context.Context, in AlertAddress) (Alerts, error)
 	return call[Alerts](ctx, c, Request{Method: "PUT", Path: "/api/v1/me/alerts", Body: in})
 }
 
+// ConfirmAlerts calls POST /api/v1/me/alerts/arrived.
+// Say that a message has reached you in these ways; with step-up.
+func (c *Client) ConfirmAlerts(ctx context.Context, in AlertWays) (Alerts, error) {
+	return call[Alerts](ctx, c, Request{Method: "POST", Path: "/api/v1/me/alerts/arrived", Body: in})
+}
+
 // GetDisplay calls GET /api/v1/me/display.
 // How you want the pages; 404 if you never said.
 func (c *Client) GetDisplay(ctx context.Context) (Display, error) {

@@ -156,6 +156,7 @@ type Alerts struct {
 	Address  AlertAddress `json:"address"`
 	Ways     AlertWays    `json:"ways"`              // What the operator has set up
 	Failing  AlertWays    `json:"failing,omitzero"`  // The ways in which the last message to you did not leave
+	Arrived  AlertWays    `json:"arrived,omitzero"`  // The ways in which you have said that a message reached this address
 	LastMail time.Time    `json:"lastMail,omitzero"` // When the mail server last took a message to you
 	LastCall time.Time    `json:"lastCall,omitzero"` // When the gateway last took a message to you
 }
@@ -5640,7 +5641,7 @@ type Unhoused struct {
 // Unreached is the schema Unreached of the OpenAPI document.
 type Unreached struct {
 	User string `json:"user"`
-	Why  string `json:"why"` // no way (none is set up), no address, mail fails or call fails
+	Why  string `json:"why"` // no way (none is set up), no address, mail fails, call fails, or never arrived (as far as the person has said)
 }
 
 // Upload is the schema Upload of the OpenAPI document.

@@ -21,6 +21,7 @@ func (s *Site) accountRoutes() {
 	s.page("POST /akun/kode/sah", (*visit).confirmFactor, "confirmSecondFactor", noRight)
 	s.page("GET /akun/kabar", unfilled((*visit).showAlerts), "getAlerts", noRight)
 	s.page("POST /akun/kabar", (*visit).saveAlerts, "setAlerts", noRight)
+	s.page("POST /akun/kabar/sampai", (*visit).confirmAlerts, "confirmAlerts", noRight)
 	s.page("POST /akun/sesi", (*visit).endLogins, "endLogin endLogins", noRight)
 	s.page("GET /akun/token", unfilled((*visit).showToken), OnlyForm, noRight)
 	s.page("POST /akun/token", (*visit).createToken, "createToken", noRight)
@@ -71,6 +72,14 @@ func (v *visit) showAlerts(f *ui.Form) error {
 		ui.Fill(f, a.Address, "mail", "phone")
 	}
 	return v.show(ui.PageProps{Title: v.t("account.alerts"), Lead: v.t("account.alerts.what"), Form: f}, alertsBody(v, f, a))
+}
+
+func (v *visit) confirmAlerts() error {
+	f := v.plain()
+	if _, err := v.cfg.People.ConfirmAlerts(v.ctx, v.by, access.AlertWays{Mail: f.Has("way", "mail"), Phone: f.Has("way", "phone")}); err != nil {
+		return err
+	}
+	return v.done(nil, "/akun", v.t("alerts.arrived"))
 }
 
 func (v *visit) saveAlerts() error {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -57,10 +58,20 @@ func TestPagesSayWhomAnAlertDoesNotReach(t *testing.T) {
 	w.seeNone(w.get("/piket"), "Tidak semua yang piket")
 	w.seeNone(w.get("/akun"), "Anda tidak dikabari", "gagal terkirim")
 
+	accounts.NoteDeliveries(mail, map[casework.UserID]time.Time{ani.User: noon})
+	w.see(w.get("/piket"), "Ani Pekerja belum menyatakan")
+	w.see(w.get("/akun"), "Email terakhir kepada Anda dikirim", "Emailnya sudah sampai")
+	w.see(w.post("/akun/kabar/sampai", "way", "mail"), "Terima kasih")
+	w.seeNone(w.get("/piket"), "Tidak semua yang piket")
+	w.seeNone(w.get("/akun/kabar"), "Emailnya sudah sampai")
+	_, err = accounts.SetAlerts(t.Context(), ani, access.AlertAddress{Mail: "ani2@balai.test"})
+	w.ok(err)
+	w.see(w.get("/piket"), "Ani Pekerja belum menyatakan")
+
 	accounts.NoteFailingAlerts(mail, []casework.UserID{ani.User})
 	duty := w.get("/piket")
 	w.see(duty, "Email terakhir kepada Ani Pekerja gagal")
-	w.seeNone(duty, "ani@balai.test")
+	w.seeNone(duty, "@balai.test", "belum menyatakan")
 	w.see(w.get("/akun"), "Email terakhir kepada Anda gagal")
 	w.see(w.get("/akun/kabar"), "Email terakhir kepada Anda gagal")
 }
