@@ -40,6 +40,8 @@ type Config struct {
 
 const (
 	sendWithin = 20 * time.Second
+	// stopWithin is how long a node that stops waits for the answer to a message under way, which it would else send again.
+	stopWithin = 5 * time.Second
 	// longestRest is the most rounds between two tries.
 	longestRest = 10
 	// failureShown is how long the admin sees a failure after the last try: it may have been at night.
@@ -257,9 +259,13 @@ func (s *Sender) deliver(ctx context.Context, m message) error {
 	if s.refused.holds(secret, s.cfg.Clock()) {
 		return s.refused.err
 	}
-	ctx, cancel := context.WithTimeout(ctx, sendWithin)
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	sending, cancel := context.WithTimeout(context.WithoutCancel(ctx), sendWithin)
 	defer cancel()
-	err := s.send(ctx, m)
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopWithin, cancel) })()
+	err := s.send(sending, m)
 	if s.refused = (lockout{}); errors.As(err, new(signInRefusal)) {
 		s.refused = lockout{err, secret, s.cfg.Clock()}
 	}

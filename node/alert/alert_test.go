@@ -333,3 +333,23 @@ func TestGatewaysOfOthers(t *testing.T) {
 		})
 	}
 }
+
+func TestAStopWaitsForTheAnswerOfAGateway(t *testing.T) {
+	b := newBalai(t, "gateway")
+	running, stop := context.WithCancel(t.Context())
+	var calls atomic.Int32
+	gateway := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		calls.Add(1)
+		stop()
+	}))
+	defer gateway.Close()
+	b.cfg.Gateway = gateway.URL
+	b.restart()
+	if err := b.sender.Round(running); err != nil {
+		t.Fatal(err)
+	}
+	b.restart()
+	if b.expect(""); calls.Load() != 1 {
+		t.Errorf("the message came %d times", calls.Load())
+	}
+}
