@@ -27,7 +27,7 @@ func TestTheCounterFitsOnOneScreenAndForgetsNobody(t *testing.T) {
 	for _, login := range []string{"worker", "desk"} {
 		p = open(t, b)
 		p.signIn(login)
-		p.visit("/kasus/baru")
+		p.visit("/kasus/baru") // the old address of the one form
 		shootBoth(p, "loket-"+login)
 		var questions, bottom int
 		p.must(`new Set([...document.querySelectorAll('main form :is(input,select,textarea)')].filter(e => e.checkVisibility()).map(e => e.name)).size`, &questions)

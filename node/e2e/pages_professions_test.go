@@ -16,7 +16,7 @@ var professionPages = []pageRow{
 	{name: "today, of a nurse", as: "nurse", path: "/", says: "Yang Anda dampingi"},
 	{name: "my people", as: "nurse", path: "/dampingan", says: "Ani Contoh"},
 	{name: "brief", as: "nurse", path: "/dampingan/{case}", says: "Perlu Anda ketahui"},
-	{name: "field visit, empty", as: "nurse", path: "/lapangan", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
+	{name: "field visit, only with network", as: "nurse", path: "/lapangan", says: "sebagai catatan di halaman orangnya"},
 	{name: "field visit, not allowed offline", as: "nurse", path: "/lapangan/luring", says: "tidak mengizinkan"},
 	{name: "offline rule", as: "head", path: "/lapangan", says: "Izinkan tanpa jaringan"},
 	{name: "dispatch book", as: "head", path: "/ekspedisi", says: "Belum dikirim"},

@@ -170,3 +170,25 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	}
 	p.quiet()
 }
+
+// On a tablet seven names have no room beside each other, and on a telephone six tabs have little.
+func TestStagesAndTabsOfACaseFitEveryWidth(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	p := open(t, b)
+	p.signIn("worker")
+	p.visit("/kasus/" + string(b.Open("Sumirah Contoh", nil).ID))
+	for _, width := range []int64{320, 660, 780, 900, 1280} {
+		p.width(width)
+		var broken []string
+		p.must(`[...document.querySelectorAll('.stages b, .tabs a')].filter(e => getComputedStyle(e).clipPath === 'none').flatMap(e =>
+			[...e.childNodes].filter(n => n.nodeType === Node.TEXT_NODE).flatMap(n => [...n.data.matchAll(/\S+/g)].filter(word => {
+				const r = new Range(); r.setStart(n, word.index); r.setEnd(n, word.index + word[0].length);
+				return r.getClientRects().length > 1 || r.getBoundingClientRect().right > e.getBoundingClientRect().right + 1;
+			}).map(word => word[0])))`, &broken)
+		if len(broken) > 0 {
+			t.Errorf("at %d px these words are broken or run over: %q", width, broken)
+		}
+	}
+}

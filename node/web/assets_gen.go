@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.099ac911576d.css"
+	styleFile  = "/aset/app.83089472dabf.css"
 	scriptFile = "/aset/app.b9d4f750e55f.js"
 )
 
@@ -24,11 +24,11 @@ var partFiles = map[string]string{
 	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.817a823154b6.css",
-	"person.css":   "/aset/app-person.38d24d74d3d5.css",
+	"person.css":   "/aset/app-person.78ad52b238d4.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
 	"settings.css": "/aset/app-settings.b99c22abf9df.css",
-	"story.css":    "/aset/app-story.1806b1205d97.css",
+	"story.css":    "/aset/app-story.bbe358523593.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":      "/aset/app-wall.80f5e9816222.js",
 	"watch.css":    "/aset/app-watch.05fe71d19a3a.css",

@@ -128,8 +128,7 @@ func (v *visit) showBrief(f *ui.Form) error {
 	}
 	part, sent := ownPart{session: v.sessionFormOf(f, b.Sessions)}, f
 	if part.session == f {
-		f = ui.NewForm(nil)
-		f.Action = briefPath(b.Case)
+		f = formTo(briefPath(b.Case))
 	}
 	if b.As == access.Nurse {
 		if part.medicines, err = v.medicinesIfAllowed(); err != nil {
@@ -168,7 +167,7 @@ func (v *visit) briefFacts(b caseload.Brief) []ui.Fact {
 	for _, f := range b.Facts {
 		facts = append(facts, ui.Fact{Label: f.Label, Value: f.Value})
 	}
-	return slices.DeleteFunc(facts, func(f ui.Fact) bool { return f.Value == "" })
+	return withoutBlankFacts(facts)
 }
 
 func (v *visit) correctionLink(n caseload.BriefNote) []ui.NavItem {
@@ -194,7 +193,7 @@ func (v *visit) finishOwnTask() error {
 }
 
 func dispatchesThat(all []letter.Dispatch, wereSent bool) []letter.Dispatch {
-	return slices.DeleteFunc(slices.Clone(all), func(d letter.Dispatch) bool { return d.Sent != wereSent })
+	return where(all, func(d letter.Dispatch) bool { return d.Sent == wereSent })
 }
 
 func (v *visit) dispatchLine(d letter.Dispatch) (string, ui.LineProps) {

@@ -110,9 +110,7 @@ func occupantPath(b care.BedView) string {
 }
 
 func (v *visit) sexAndYears(sex, age string) string {
-	if age != "" {
-		age = v.t("care.years", "age", age)
-	}
+	age = v.tOf("care.years", "age", age)
 	if sex != "L" && sex != "P" {
 		return age
 	}

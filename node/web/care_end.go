@@ -87,16 +87,11 @@ func (v *visit) settle() error {
 }
 
 // openGoals are the goals of the plan in force without a result.
-func openGoals(file care.File) (out []care.Goal) {
+func openGoals(file care.File) []care.Goal {
 	if file.Plan.Current == nil {
 		return nil
 	}
-	for _, g := range file.Plan.Current.Data.Goals {
-		if g.Outcome == "" {
-			out = append(out, g)
-		}
-	}
-	return out
+	return where(file.Plan.Current.Data.Goals, func(g care.Goal) bool { return g.Outcome == "" })
 }
 
 // dischargeOf is the record of how the case ended, the last one, or nil.

@@ -40,7 +40,7 @@ var resultInputs = []careInput{
 
 func (s *Site) planRoutes() {
 	at := "/kasus/{id}/rencana"
-	s.page("GET "+at, func(v *visit) error { return v.showPlanTab(v.plain()) }, "getPlan listSheets listConferences getEnding", casework.ReadCase)
+	s.page("GET "+at, func(v *visit) error { return v.showPlanTab(v.plain()) }, "getPlan listSheets listConferences getTasks getEnding", casework.ReadCase)
 	s.page("POST "+at, (*visit).savePlan, "editPlan addGoal", casework.WriteCase)
 	s.page("POST "+at+"/setujui", (*visit).approvePlan, "approvePlan", casework.Assign)
 	s.page("GET "+at+"/tujuan", func(v *visit) error { return v.goalPage(nil, nil) }, "getPlan", casework.WriteCase)
@@ -115,10 +115,8 @@ func (v *visit) sendPlan(f *ui.Form) error {
 		head.Conference = file.Care.Conferences[n-1].ID
 	}
 	goals := slices.DeleteFunc(file.Proposed, func(g care.Goal) bool { return !f.Has("goals", g.Aim) })
-	if _, err := v.cfg.Care.SendPlan(v.ctx, v.by, v.caseID(), v.version(), head, goals); err != nil {
-		return v.showFaults(f, err, v.showPlanTab)
-	}
-	return v.done(nil, v.casePath(), v.t("plan.sent"))
+	_, err = v.cfg.Care.SendPlan(v.ctx, v.by, v.caseID(), v.version(), head, goals)
+	return v.finish(f, err, v.showPlanTab, v.casePath(), v.t("plan.sent"))
 }
 
 func (v *visit) approvePlan() error {

@@ -202,7 +202,7 @@ func (v *visit) recordPage(k careSheet, f *ui.Form, both []difference) error {
 func (v *visit) fillToday(f *ui.Form, inputs []careInput) {
 	for _, in := range inputs {
 		if in.kind == inDay && !in.optional {
-			f.SetDate(in.name, string(v.dayOf(v.now())))
+			f.SetDate(in.name, string(v.thisDay()))
 			return
 		}
 	}

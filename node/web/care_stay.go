@@ -139,10 +139,7 @@ func (v *visit) bothStays(both casework.Versions) []difference {
 
 // stayWords are the parts of a stay that steps change, as they are read.
 func (v *visit) stayWords(s care.Stay) [5]string {
-	var away []string
-	for _, a := range s.Away {
-		away = append(away, v.absence(a))
-	}
+	away := mapped(s.Away, v.absence)
 	return [5]string{s.Place, v.day(s.From), strings.Join(away, "; "), v.day(s.Until), words.Code(v.ctx, "care.left", s.Left)}
 }
 
@@ -150,9 +147,7 @@ func (v *visit) stayWords(s care.Stay) [5]string {
 func (v *visit) bedOptions(p casework.Person) []ui.Option {
 	out := []ui.Option{{Label: v.t("care.choose")}}
 	board, err := v.cfg.Care.Board(v.ctx, v.by)
-	if err != nil {
-		v.cfg.Log.Warn("the beds could not be read", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the beds could not be read")
 	for _, h := range board {
 		for _, b := range h.Beds {
 			if b.Free() && len(h.House.Suits(p, v.now())) == 0 {

@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"net/http"
 	"slices"
 	"time"
 
@@ -20,9 +21,14 @@ var taskInputs = []careInput{
 	{name: "for", kind: inUser, optional: true},
 }
 
+// tasksPlace is where a case lists its tasks.
+const tasksPlace = "rencana#tugas"
+
+const taskDraft = "care task"
+
 func (s *Site) taskRoutes() {
 	s.page("GET /tugas", (*visit).toAllTasks, "listTasks", casework.Find)
-	s.page("GET /kasus/{id}/tugas", func(v *visit) error { return v.caseTasks(v.form("care task", v.caseID())) }, "getTasks", casework.ReadCase)
+	s.leadsTo("GET /kasus/{id}/tugas", tasksPlace, "getTasks", casework.ReadCase)
 	s.page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", casework.AddToCase)
 	s.page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask, "finishTask", casework.AddToCase)
 }
@@ -44,10 +50,7 @@ func (v *visit) tasksPage() error {
 		Limit:  perPage,
 	}
 	page, counts, err := v.cfg.Care.TasksAndCounts(v.ctx, v.by, q)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("today.tasks.all")}, tasksBody(v, q, page, counts))
+	return v.present(err, ui.PageProps{Title: v.t("today.tasks.all")}, tasksBody(v, q, page, counts))
 }
 
 // taskChips choose whose tasks are listed. The last one switches "only late" on and off.
@@ -153,12 +156,12 @@ func (v *visit) dueWords(d care.Due) string {
 // duePage is the page on which a worker does a task that the node created.
 func duePage(d care.Due) string {
 	page := map[string]string{
-		care.DueTask:      "tugas",
+		care.DueTask:      tasksPlace,
 		care.DueStage:     "",
 		care.DueConsent:   "persetujuan",
 		care.DueReview:    "konferensi/baru",
 		care.DueGoal:      "rencana",
-		care.DueFeedback:  "tugas",
+		care.DueFeedback:  tasksPlace,
 		care.DueDouble:    "ganda",
 		care.DueAftercare: "pascalayanan/baru",
 	}[d.Kind]
@@ -167,7 +170,7 @@ func duePage(d care.Due) string {
 
 // lateness says how a deadline stands, and how that is shown.
 func (v *visit) lateness(d care.Due) (kind, said string) {
-	left := v.dayOf(v.now()).Until(d.Due)
+	left := v.thisDay().Until(d.Due)
 	switch {
 	case d.Late > 0:
 		return ui.Bad, v.n("care.late", d.Late)
@@ -179,16 +182,21 @@ func (v *visit) lateness(d care.Due) (kind, said string) {
 	return ui.Plain, v.n("care.left", left)
 }
 
-func (v *visit) caseTasks(f *ui.Form) error {
-	file, err := v.carePart(care.PartTasks)
-	if err != nil {
-		return err
+// taskForm is sent if that is the form of a task, and else a new one or the draft.
+func (v *visit) taskForm(sent *ui.Form) *ui.Form {
+	if sent.Draft == taskDraft {
+		return sent
 	}
-	return v.show(ui.PageProps{Title: v.t("care.tasks"), Form: f}, caseTasksBody(v, file, f))
+	f := ui.NewForm(nil)
+	if v.r.Method == http.MethodGet {
+		f = v.form(taskDraft, v.caseID())
+	}
+	f.Action = v.casePath("tugas")
+	return f
 }
 
 func (v *visit) addTask() error {
-	f := v.form("care task", v.caseID())
+	f := v.form(taskDraft, v.caseID())
 	t, err := readCare[care.Task](f, taskInputs)
 	if err == nil && t.At != "" { // only then is it an appointment
 		err = v.doubtsDay(f, "due", t.Due, t.At)
@@ -196,23 +204,18 @@ func (v *visit) addTask() error {
 	if err == nil {
 		_, err = v.cfg.Care.AddTask(v.ctx, v.by, v.caseID(), t)
 	}
-	return v.finish(f, err, v.caseTasks, v.casePath(), v.t("care.saved"))
+	return v.finish(f, err, v.showPlanTab, v.casePath(), v.t("care.saved"))
 }
 
 func (v *visit) finishTask() error {
 	f := v.plain()
 	_, err := v.cfg.Care.FinishTask(v.ctx, v.by, v.caseID(), care.ID(v.part("row")), f.Trim("result"))
-	return v.pressed(err, localPath(cmp.Or(f.Value("kembali"), v.casePath("tugas"))), v.t("care.task.done"))
+	return v.pressed(err, localPath(cmp.Or(f.Value("kembali"), v.casePath(tasksPlace))), v.t("care.task.done"))
 }
 
 // doneTasks are those that were done, the last one first.
-func doneTasks(file care.File) (out []care.Record[care.Task]) {
-	for _, r := range slices.Backward(file.Care.Tasks) {
-		if !r.Data.Done.IsZero() {
-			out = append(out, r)
-		}
-	}
-	return out
+func doneTasks(file care.File) []care.Record[care.Task] {
+	return where(newestFirst(file.Care.Tasks), func(r care.Record[care.Task]) bool { return !r.Data.Done.IsZero() })
 }
 
 // doneWords say what was done.

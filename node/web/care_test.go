@@ -238,7 +238,7 @@ func TestTasksOnPages(t *testing.T) {
 	if len(finish) != 2 {
 		t.Fatalf("%d tasks can be finished, want the task and the stage", len(finish))
 	}
-	a = w.send(finish[0][1], w.at+"/tugas")
+	a = w.send(finish[0][1], w.at+"/rencana")
 	if a.has(finish[0][1]) || !a.has("Sudah selesai") {
 		t.Error("what is done is not where it belongs")
 	}
@@ -315,7 +315,7 @@ func TestACaseEndsOnPages(t *testing.T) {
 	}
 	a := w.send(w.at+"/terminasi", w.at+"/rencana", "_versi", form.seen(), "reason", "reunifikasi", "outcome", "sebagian", "functioning", "3",
 		"destination", "rumah nenek", "papers", "akta\nKIA", "after", "kunjungan TKSK")
-	if !a.has("rumah nenek") || !a.has("akta, KIA") || a.has("<form method=\"post\" action=\"/kasus") {
+	if !a.has("rumah nenek") || !a.has("akta, KIA") || strings.Count(a.body, `action="/kasus`) != strings.Count(a.body, `action="`+w.at+"/tugas") { // only tasks go on
 		t.Errorf("afterwards: %s", a.body)
 	}
 	if a := w.ask(w.at + "/tugas"); !a.has("Kunjungan pascalayanan bulan ke-3") || !a.has("22 Februari 2027") {

@@ -32,10 +32,7 @@ func (s *Site) caseAccessRoutes() {
 // looksPage shows who looked at a case, newest first.
 func (v *visit) looksPage() error {
 	page, err := v.cfg.Cases.WhoLooked(v.ctx, v.by, v.caseID(), v.query("dari"), perPage)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("looks.title")}, looksBody(v, page))
+	return v.present(err, ui.PageProps{Title: v.t("looks.title")}, looksBody(v, page))
 }
 
 // oneLook is how long somebody may take over one look at a case.
@@ -78,10 +75,7 @@ func (v *visit) accessedPart(what string) string {
 // looksPaper is what the person of a case is given.
 func (v *visit) looksPaper() error {
 	looks, err := v.cfg.People.Looks(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("looks.paper"), Print: true}, looksPaperBody(v, looks))
+	return v.present(err, ui.PageProps{Title: v.t("looks.paper"), Print: true}, looksPaperBody(v, looks))
 }
 
 // colleagueOptions are those who may work with a case.
@@ -213,18 +207,13 @@ func (v *visit) endGrant() error {
 
 func (v *visit) noticesPage() error {
 	all, err := v.cfg.People.Notices(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
 	page, next := pageOf(v, all, func(n access.Notice) string { return n.ID })
-	return v.show(ui.PageProps{Title: v.t("notice.title")}, noticesBody(v, page, next))
+	return v.present(err, ui.PageProps{Title: v.t("notice.title")}, noticesBody(v, page, next))
 }
 
 func (v *visit) dropNotice() error {
-	if err := v.cfg.People.DropNotice(v.ctx, v.by, v.plain().Value("id")); err != nil {
-		return err
-	}
-	return v.to("/pemberitahuan")
+	err := v.cfg.People.DropNotice(v.ctx, v.by, v.plain().Value("id"))
+	return v.pressed(err, "/pemberitahuan", "")
 }
 
 // noticePath is where a notice leads: to what it is about, for those who watch

@@ -24,7 +24,7 @@ type caseTab struct {
 // caseTabs are in the order of the work. A page that none of them names belongs to the first.
 var caseTabs = []caseTab{
 	{"", "summary", nil, func(caseFile) int { return 0 }},
-	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
+	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "tugas", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
 	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f caseFile) int { return f.Counts.Services }},
 	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan"}, func(f caseFile) int { return f.Counts.People }},
 	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f caseFile) int { return f.Counts.Papers }},
@@ -147,9 +147,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 		age = v.ageWords(born)
 	}
 	about := []string{cmp.Or(v.householdWords(f), withCapital(joinNonEmpty(sex, age))), excerpt(f.Case.Need, frontNeedLetters)}
-	if language := f.Person.Value(casework.ClaimLanguage); language != "" {
-		about = append(about, v.t("front.speaks", "language", language))
-	}
+	about = append(about, v.tOf("front.speaks", "language", f.Person.Value(casework.ClaimLanguage)))
 	if f.Person.Unborn {
 		about = append(about, v.t("casefile.unborn"))
 	}

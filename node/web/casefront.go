@@ -71,6 +71,11 @@ func (f caseFile) mayAdd() bool {
 	return f.Can(casework.AddToCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
 }
 
+// where returns the wanted items, and leaves the list as it is.
+func where[T any](list []T, wanted func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(list), func(item T) bool { return !wanted(item) })
+}
+
 func firstItems[T any](list []T, n int) []T { return list[:min(n, len(list))] }
 
 func excerpt(text string, letters int) string {
@@ -86,22 +91,20 @@ func withCapital(text string) string {
 	return strings.ToUpper(text[:size]) + text[size:]
 }
 
-// A journeyStop is one place on the way of a person.
-type journeyStop struct {
-	progress    ui.Progress
-	place, note string
+func stopAt(progress ui.Progress, place, note string) routeStop {
+	return routeStop{progress: progress, title: place, note: note}
 }
 
 // journey is how the person came, which balai were responsible, and where the person is to go.
-func (v *visit) journey(f caseFile) []journeyStop {
+func (v *visit) journey(f caseFile) []routeStop {
 	c := f.Case
-	var stops []journeyStop
+	var stops []routeStop
 	var offeredTo casework.BalaiCode
 	since := ""
 	if c.Source != casework.FromBalai {
 		since = words.ShortDate(v.ctx, c.Opened)
 		if c.Source != "" {
-			stops = append(stops, journeyStop{ui.Done, withCapital(v.code("source", c.Source)), since})
+			stops = append(stops, stopAt(ui.Done, withCapital(v.code("source", c.Source)), since))
 		}
 	}
 	until := func(end time.Time) string {
@@ -115,20 +118,20 @@ func (v *visit) journey(f caseFile) []journeyStop {
 		case casework.WasOffered:
 			offeredTo = s.Other
 		case casework.WasReceived:
-			stops = append(stops, journeyStop{ui.Done, balaiWords(s.Other), until(s.At)})
+			stops = append(stops, stopAt(ui.Done, balaiWords(s.Other), until(s.At)))
 			since = words.ShortDate(v.ctx, s.At)
 		}
 	}
-	here := journeyStop{ui.Now, v.cfg.Name, v.t("front.since", "day", cmp.Or(since, words.ShortDate(v.ctx, c.Opened)))}
-	left := journeyStop{ui.Done, v.cfg.Name, until(c.Ended)}
+	here := stopAt(ui.Now, v.cfg.Name, v.t("front.since", "day", cmp.Or(since, words.ShortDate(v.ctx, c.Opened))))
+	left := stopAt(ui.Done, v.cfg.Name, until(c.Ended))
 	switch c.State {
 	case casework.Arriving:
 		here.progress, here.note = ui.Later, v.t("front.expected")
-		return append(stops, journeyStop{ui.Now, balaiWords(c.From), v.t("front.responsible")}, here)
+		return append(stops, stopAt(ui.Now, balaiWords(c.From), v.t("front.responsible")), here)
 	case casework.OnOffer:
-		return append(stops, here, journeyStop{ui.Later, balaiWords(offeredTo), v.t("front.offered")})
+		return append(stops, here, stopAt(ui.Later, balaiWords(offeredTo), v.t("front.offered")))
 	case casework.HandedOver:
-		return append(stops, left, journeyStop{ui.Now, balaiWords(c.To), ""})
+		return append(stops, left, stopAt(ui.Now, balaiWords(c.To), ""))
 	case casework.Closed:
 		return append(stops, left)
 	}
@@ -162,21 +165,16 @@ func (v *visit) beneficiaryStatus(f caseFile) string {
 }
 
 // caseChanges are the links that change how a case stands.
-func (v *visit) caseChanges(f caseFile) (links []ui.NavItem) {
+func (v *visit) caseChanges(f caseFile) (links navLinks) {
 	c := f.Case
-	add := func(possible bool, href, label string) {
-		if possible {
-			links = append(links, ui.NavItem{Href: href, Label: label})
-		}
-	}
 	ended := c.State == casework.Closed || c.State == casework.HandedOver
 	registers := f.Can(casework.AddToCase) && v.may(casework.Register) && c.State != casework.Arriving
 	mother := !ended && f.Person.Value(casework.ClaimSex) == "P" && forms.Childbearing.To(forms.TraitsOf(c, f.Person, v.now()))
-	add(f.mayEdit(), v.casePath("tahap"), v.t("casefile.stage"))
-	add(f.mayEdit(), v.casePath("ubah"), v.t("front.edit"))
-	add(f.Can(casework.Assign) && !ended, v.casePath("tugaskan"), v.t("casefile.assign"))
-	add(f.mayEdit() && c.Died == "" && c.Stage < casework.Implementation, v.casePath("selesai"), v.t("care.settle"))
-	add(registers && ended, "/kasus/baru?lagi="+string(c.ID), v.t("casefile.newepisode"))
-	add(registers && mother, "/kasus/baru?ibu="+string(c.ID), v.t("casefile.newborn"))
+	links.add(f.mayEdit(), v.casePath("tahap"), v.t("casefile.stage"))
+	links.add(f.mayEdit(), v.casePath("ubah"), v.t("front.edit"))
+	links.add(f.Can(casework.Assign) && !ended, v.casePath("tugaskan"), v.t("casefile.assign"))
+	links.add(f.mayEdit() && c.Died == "" && c.Stage < casework.Implementation, v.casePath("selesai"), v.t("care.settle"))
+	links.add(registers && ended, "/kasus/baru?lagi="+string(c.ID), v.t("casefile.newepisode"))
+	links.add(registers && mother, "/kasus/baru?ibu="+string(c.ID), v.t("casefile.newborn"))
 	return links
 }

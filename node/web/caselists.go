@@ -63,12 +63,8 @@ func (v *visit) ppksOptions() (out []ui.Option) {
 	return out
 }
 
-func (v *visit) professions(codes []string) (out []ui.Option) {
-	for _, p := range codes {
-		name := words.Code(v.ctx, "staff.profession", p)
-		out = append(out, ui.Option{Value: p, Label: strings.ToUpper(name[:1]) + name[1:]})
-	}
-	return out
+func (v *visit) professions(codes []string) []ui.Option {
+	return namedOptions(codes, func(p string) string { return withCapital(v.code("staff.profession", p)) })
 }
 
 // consentWords is a consent in one line.

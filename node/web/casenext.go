@@ -121,17 +121,10 @@ func (f caseFile) isUnread(n casework.Note) bool {
 }
 
 func (v *visit) errandTodo(f caseFile, e waits.Errand) caseTodo {
-	var names []string
-	for _, u := range e.Users {
-		names = append(names, f.who[u])
-	}
-	for _, r := range e.Roles {
-		names = append(names, v.code("role", string(r)))
-	}
+	names := mapped(e.Users, func(u casework.UserID) string { return f.who[u] })
+	names = append(names, v.codes("role", stringsIn(e.Roles))...)
 	todo := caseTodo{what: v.errandWhat(e), detail: v.errandDetail(e), button: v.t("front.open"), tagKind: ui.Wait}
-	if who := joinNonEmpty(names...); who != "" {
-		todo.detail = words.Dotted(todo.detail, v.t("front.waitsfor", "who", who))
-	}
+	todo.detail = words.Dotted(todo.detail, v.tOf("front.waitsfor", "who", joinNonEmpty(names...)))
 	if v.isWaitedFor(e) {
 		todo.button = v.errandAct(e)
 	}

@@ -117,7 +117,7 @@ func (v *visit) facts(f caseFile) []ui.Fact {
 		{Label: v.t("field.unit"), Value: c.Unit},
 		{Label: v.t("casefile.there", "balai", spokenBalai(c.From)), Value: c.NumberThere},
 	}
-	return slices.DeleteFunc(facts, func(x ui.Fact) bool { return x.Value == "" && x.Body == nil })
+	return withoutBlankFacts(facts)
 }
 
 func (v *visit) cameFact(f caseFile) ui.Fact {
@@ -165,11 +165,8 @@ func (v *visit) claimValue(c casework.Claim) string {
 
 // groups names what a case belongs to: clusters or categories.
 func (v *visit) groups(by string, codes ...string) string {
-	names := make([]string, len(codes))
-	for i, code := range codes {
-		names[i] = cmp.Or(report.GroupName(v.display.Lang, by, code), code)
-	}
-	return strings.Join(names, ", ")
+	name := func(code string) string { return cmp.Or(report.GroupName(v.display.Lang, by, code), code) }
+	return strings.Join(mapped(codes, name), ", ")
 }
 
 func (v *visit) editCasePage() error {
@@ -243,10 +240,7 @@ func (v *visit) showAssign(form *ui.Form) error {
 	form.SetVersion(f.Case.Version)
 	ui.Fill(form, f.Case, "lead", "unit")
 	leads, err := v.leads(f)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("casefile.assign"), Form: form}, assignBody(v, form, leads))
+	return v.present(err, ui.PageProps{Title: v.t("casefile.assign"), Form: form}, assignBody(v, form, leads))
 }
 
 func (v *visit) assign() error {
@@ -258,10 +252,7 @@ func (v *visit) assign() error {
 
 // certified names the valid certificates of somebody.
 func (v *visit) certified(s report.Staff) string {
-	var names []string
-	for _, c := range s.Valid(v.thisDay()) {
-		names = append(names, c.Name)
-	}
+	names := mapped(s.Valid(v.thisDay()), func(c report.Certificate) string { return c.Name })
 	return cmp.Or(strings.Join(names, ", "), v.t("staff.uncertified"))
 }
 
@@ -285,17 +276,15 @@ func (v *visit) leads(f caseFile) ([]ui.Option, error) {
 		}
 	}
 	out := []ui.Option{{Label: v.t("casefile.nobody")}}
-	for _, c := range f.all {
-		if slices.Contains(c.Roles, casework.Worker) || slices.Contains(c.Roles, casework.Supervisor) {
-			label := c.Name
-			if c.Unit != "" {
-				label += " (" + c.Unit + ")"
-			}
-			if i := slices.IndexFunc(staff, func(s report.Staff) bool { return s.Account == c.ID }); i >= 0 {
-				label += ": " + v.certified(staff[i])
-			}
-			out = append(out, ui.Option{Value: string(c.ID), Label: label})
+	for _, c := range where(f.all, canLead) {
+		label := c.Name
+		if c.Unit != "" {
+			label += " (" + c.Unit + ")"
 		}
+		if i := slices.IndexFunc(staff, func(s report.Staff) bool { return s.Account == c.ID }); i >= 0 {
+			label += ": " + v.certified(staff[i])
+		}
+		out = append(out, ui.Option{Value: string(c.ID), Label: label})
 	}
 	return out, nil
 }

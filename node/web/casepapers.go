@@ -116,9 +116,7 @@ func (v *visit) openDocument() error {
 	h.Set("Content-Disposition", mime.FormatMediaType(how, map[string]string{"filename": caseload.FileName(d)}))
 	part := &forwardSeeker{r: content, size: d.Size}
 	http.ServeContent(v.w, v.r, "", time.Time{}, part)
-	if part.err != nil {
-		v.cfg.Log.Warn("a document was not sent whole", "request", v.id, "err", part.err)
-	}
+	v.warnIf(part.err, "a document was not sent whole")
 	return nil
 }
 
@@ -131,9 +129,7 @@ func (v *visit) sendThumbnail() error {
 	if picture == nil { // a clear picture lets the name of the format show through
 		media, picture = "image/svg+xml", []byte(`<svg xmlns="http://www.w3.org/2000/svg"/>`)
 	}
-	v.w.Header().Set("Content-Type", media)
-	_, _ = v.w.Write(picture) // fails only if the reader has gone
-	return nil
+	return v.sendBytes(media, picture)
 }
 
 // thumbnailPath is "" for what has no thumbnail. Medical and police pictures may show injuries,

@@ -79,11 +79,8 @@ func (v *visit) givenService(file care.File, r care.Record[care.Service], who ma
 	return s
 }
 
-func (t servicesTab) sessions() (list []caseload.BriefSession) {
-	for _, s := range t.given {
-		list = append(list, s.BriefSession)
-	}
-	return list
+func (t servicesTab) sessions() []caseload.BriefSession {
+	return mapped(t.given, func(s givenService) caseload.BriefSession { return s.BriefSession })
 }
 
 // mostRoommates is how many beds the side has room for.

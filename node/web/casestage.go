@@ -182,15 +182,12 @@ func (v *visit) addNote() error {
 	if n.At, err = v.moment(form, "at"); err == nil {
 		_, err = v.cfg.Cases.AddNote(v.ctx, v.by, v.caseID(), n)
 	}
-	if v.markFaults(form, err) {
-		return v.showNote(form)
-	}
 	if errors.Is(err, casework.Frozen) && !n.Addendum {
 		form.Words = v.say(err)
 		return v.showNote(form) // which offers to add it as an addendum
 	}
 	if err != nil {
-		return err
+		return v.showFaults(form, err, v.showNote)
 	}
 	if corrects != "" {
 		return v.done(form, v.casePath(), v.t("note.corrected"))

@@ -35,15 +35,12 @@ func (v *visit) historyPage(f caseFile) error {
 
 func (v *visit) historyPath(kind string) string { return v.casePath() + "?jenis=" + kind }
 
-func (v *visit) historyFilters() (chips []ui.NavItem) {
-	for _, o := range withBlank(v.t("front.everything"), v.options("casefile.kind", caseload.MomentKinds...)) {
-		chips = append(chips, ui.NavItem{Href: v.historyPath(o.Value), Label: o.Label, Current: o.Value == v.query("jenis")})
-	}
-	return chips
+func (v *visit) historyFilters() []ui.NavItem {
+	return v.optionChips("jenis", v.query("jenis"), withBlank(v.t("front.everything"), v.options("casefile.kind", caseload.MomentKinds...)))
 }
 
 func (f caseFile) momentsOf(kind string) []caseload.Moment {
-	return slices.DeleteFunc(slices.Clone(f.Moments), func(m caseload.Moment) bool { return m.Kind() != kind })
+	return where(f.Moments, func(m caseload.Moment) bool { return m.Kind() == kind })
 }
 
 func (v *visit) notesSummary(notes []caseload.Moment) string {

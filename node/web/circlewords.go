@@ -152,9 +152,7 @@ func (v *visit) givenConsents(c circleView) (list []ui.Fact) {
 		if x.GivenBy != "person" {
 			how = words.Sentences(how, v.t("circle.given.by", "who", cmp.Or(x.Name, v.givenWords(x.GivenBy, ""))))
 		}
-		if who := v.author(c.caseFile, x.By, x.Balai); who != "" {
-			how = words.Sentences(how, v.t("circle.given.noted", "who", who))
-		}
+		how = words.Sentences(how, v.tOf("circle.given.noted", "who", v.author(c.caseFile, x.By, x.Balai)))
 		list = append(list, ui.Fact{Label: v.consentTitle(x), Value: how})
 	}
 	return list

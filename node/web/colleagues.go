@@ -20,9 +20,7 @@ func (v *visit) allNames() (map[casework.UserID]string, []casework.Colleague, er
 // people are the accounts here by name. Without them a page is still of use.
 func (v *visit) people() (map[casework.UserID]string, []casework.Colleague) {
 	who, list, err := v.allNames()
-	if err != nil {
-		v.cfg.Log.Warn("the names of colleagues are missing", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the names of colleagues are missing")
 	return who, list
 }
 
@@ -50,9 +48,5 @@ func (v *visit) nameOf(id casework.UserID) string {
 }
 
 func peopleOptions(people []casework.Colleague, none string) []ui.Option {
-	out := []ui.Option{{Label: none}}
-	for _, p := range people {
-		out = append(out, ui.Option{Value: string(p.ID), Label: p.Name})
-	}
-	return out
+	return withBlank(none, mapped(people, func(p casework.Colleague) ui.Option { return ui.Option{Value: string(p.ID), Label: p.Name} }))
 }

@@ -134,10 +134,7 @@ func (v *visit) showConference(form *ui.Form) error {
 		return err
 	}
 	body, err := v.conferenceFormOf(f, form)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("care.conferences.new"), Form: form}, body)
+	return v.present(err, ui.PageProps{Title: v.t("care.conferences.new"), Form: form}, body)
 }
 
 func (v *visit) saveConference() error {
@@ -215,10 +212,7 @@ func (v *visit) decisionTerms() []ui.Option {
 }
 
 func (v *visit) conferenceLine(file care.File, r care.Record[care.Conference]) (string, ui.LineProps) {
-	var names []string
-	for _, p := range r.Data.People {
-		names = append(names, p.Name)
-	}
+	names := mapped(r.Data.People, func(p care.Participant) string { return p.Name })
 	title := cmp.Or(r.Data.Topic, v.day(r.Data.Day))
 	line := ui.LineProps{Note: words.Dotted(r.Data.Place, joinNonEmpty(names...)), WhenNote: v.nameOrBalai(r.By, r.Balai)}
 	if r.Data.Topic != "" {

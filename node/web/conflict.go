@@ -54,11 +54,7 @@ func text(v any) string {
 	case string:
 		return v
 	case []any:
-		parts := make([]string, len(v))
-		for i, x := range v {
-			parts[i] = text(x)
-		}
-		return strings.Join(parts, ", ")
+		return strings.Join(mapped(v, text), ", ")
 	}
 	b, err := json.Marshal(v)
 	if err != nil {

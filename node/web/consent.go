@@ -67,13 +67,11 @@ func (v *visit) addConsent() error {
 	if err == nil {
 		_, err = v.cfg.Cases.AddConsent(v.ctx, v.by, v.caseID(), c)
 	}
-	if err != nil {
-		return v.showFaults(form, err, v.showConsent)
-	}
+	next := v.casePath(consentPlace)
 	if c.Scope == casework.ForProcessing { // the work on the case goes on from it
-		return v.done(form, v.casePath(), v.t("consent.added"))
+		next = v.casePath()
 	}
-	return v.done(form, v.casePath(consentPlace), v.t("consent.added"))
+	return v.finish(form, err, v.showConsent, next, v.t("consent.added"))
 }
 
 // dayAfter is the end of the day that stands in a field, or zero.
@@ -94,10 +92,7 @@ func (v *visit) withdrawPage() error {
 	c, err := oneOf(list, err, casework.NotFound.Because("there is no such consent"), func(c casework.Consent) bool {
 		return string(c.ID) == v.part("consent")
 	})
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("consent.withdraw")}, withdrawBody(v, v.plain(), c))
+	return v.present(err, ui.PageProps{Title: v.t("consent.withdraw")}, withdrawBody(v, v.plain(), c))
 }
 
 func (v *visit) withdraw() error {
@@ -144,9 +139,7 @@ func (v *visit) consentLine(f caseFile, c casework.Consent) ui.LineProps {
 		When:     words.ShortDate(v.ctx, c.At),
 		WhenNote: v.author(f, c.By, c.Balai),
 	}
-	if c.Witness != "" {
-		line.What = words.Dotted(line.What, v.t("consent.seen", "who", c.Witness))
-	}
+	line.What = words.Dotted(line.What, v.tOf("consent.seen", "who", c.Witness))
 	if c.Withdrawn.IsZero() && f.Can(casework.WriteCase) {
 		line.Act = ui.GoTo(v.casePath("persetujuan", string(c.ID), "tarik"), v.t("consent.withdraw")).About(v.consentWords(c))
 	}

@@ -29,9 +29,7 @@ func (v *visit) toBeServed() consentQuestion {
 // toShareFile asks whether the file may go to a balai, a partner or an office. Without a name it is the one that the form chooses.
 func (v *visit) toShareFile(to string) consentQuestion {
 	q := v.toBeServed()
-	if q.words = v.t("consent.question.share.chosen"); to != "" {
-		q.words = v.t("consent.question.share", "to", to)
-	}
+	q.words = cmp.Or(v.tOf("consent.question.share", "to", to), v.t("consent.question.share.chosen"))
 	return q
 }
 
@@ -44,11 +42,8 @@ func (v *visit) toAgree() consentQuestion {
 
 // toTell asks whether somebody may hear how the person is. Without a name it is whoever holds the code.
 func (v *visit) toTell(name string) consentQuestion {
-	q := consentQuestion{words: v.t("consent.question.tell.holder"), hint: v.t("consent.onlyyes"), givers: caseload.NewsGivers}
-	if name != "" {
-		q.words = v.t("consent.question.tell", "name", name)
-	}
-	return q
+	question := cmp.Or(v.tOf("consent.question.tell", "name", name), v.t("consent.question.tell.holder"))
+	return consentQuestion{words: question, hint: v.t("consent.onlyyes"), givers: caseload.NewsGivers}
 }
 
 func (q consentQuestion) withHint(hint string) consentQuestion {
@@ -68,10 +63,7 @@ func (q consentQuestion) orLater() consentQuestion {
 }
 
 func (v *visit) whomToAsk(person string) string {
-	if person == "" {
-		return v.t("consent.askthem")
-	}
-	return v.t("consent.askname", "name", person)
+	return cmp.Or(v.tOf("consent.askname", "name", person), v.t("consent.askthem"))
 }
 
 func (v *visit) giverOptions(q consentQuestion) []ui.Option {

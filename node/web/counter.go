@@ -95,6 +95,9 @@ func (v *visit) admitVisitor() error {
 	if f.Value("cari") != "" {
 		return v.showCounter(f)
 	}
+	if err := tidyAge(f); err != nil {
+		return v.showFaults(f, err, v.showCounter)
+	}
 	a := ui.Read[counter.Arrival](f, "name", "sex", "broughtBy", "disabled", "alert", "desk", "urgency", "secrecy", "case", "state")
 	a.Need = longText(f, "need")
 	if f.Trim("age") != "" {
@@ -123,10 +126,7 @@ func (v *visit) admitVisitor() error {
 
 func (v *visit) admitExpectedVisitor() error {
 	t, err := v.cfg.Counter.ArriveByAppointment(v.ctx, v.by, request.ID(v.plain().Value("request")))
-	if err != nil {
-		return err
-	}
-	return v.to(ticketPath(t))
+	return v.pressed(err, ticketPath(t), "")
 }
 
 // numberOrInvalid is -1 for a field that holds no number, so that the use case names the fault.
@@ -143,10 +143,7 @@ func (v *visit) callNextVisitor() error {
 	if errors.Is(err, casework.Conflict) { // a colleague was quicker
 		return v.done(nil, "/loket", v.t("counter.nobody"))
 	}
-	if err != nil {
-		return err
-	}
-	return v.to(ticketPath(t))
+	return v.pressed(err, ticketPath(t), "")
 }
 
 // callNextAct is offered for an empty queue too: somebody may have come since the page was drawn.
@@ -179,10 +176,14 @@ func (v *visit) minutesWaited(t counter.Ticket) string {
 
 func counterDeskName(d counter.Desk) string { return words.Dotted(d.Letter, d.Name) }
 
+func deskOption(d counter.Desk) ui.Option {
+	return ui.Option{Value: d.Letter, Label: counterDeskName(d)}
+}
+
 func openDeskOptions(queues []counter.DeskQueue) (options []ui.Option) {
 	for _, q := range queues {
 		if !q.Desk.Closed {
-			options = append(options, ui.Option{Value: q.Desk.Letter, Label: counterDeskName(q.Desk)})
+			options = append(options, deskOption(q.Desk))
 		}
 	}
 	return options

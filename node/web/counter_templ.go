@@ -10,6 +10,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"cmp"
 	"strconv"
 
 	"serasi/node/casework"
@@ -385,10 +386,6 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = secrecyAndAlertFields(v, f, v.t("counter.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
 			templ_7745c5c3_Err = ui.Field(f, "broughtBy", v.t("intake.brought"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -408,9 +405,17 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, " ")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = secrecyAndAlertFields(v, f, v.t("counter.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Fold(v.t("counter.more"), ui.FoldProps{Open: f.Fault("broughtBy")+f.Fault("alert")+f.Fault("secrecy")+f.Fault("sex")+f.Fault("desk") != ""}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Fold(cmp.Or(v.wordsIf(clerk, "counter.more.clerk"), v.t("counter.more")), ui.FoldProps{Open: f.Fault("broughtBy")+f.Fault("alert")+f.Fault("secrecy")+f.Fault("sex")+f.Fault("desk") != ""}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -472,7 +477,7 @@ func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
 		ctx = templ.ClearChildren(ctx)
 		waiting := allWaiting(queues)
 		desk, now, wait := v.t("counter.desk"), v.t("counter.col.now"), v.t("counter.col.waiting")
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<div>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<div>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -550,7 +555,7 @@ func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "</div>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "</div>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

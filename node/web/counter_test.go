@@ -240,3 +240,15 @@ func TestABalaiDeclaresItsModeAndSeesThatOfOthers(t *testing.T) {
 	w.put(table.Directory, casework.NodeOwner, "MGL", heard)
 	w.see(w.get("/direktori"), "SRP")
 }
+
+func TestTheCounterTakesARoughAge(t *testing.T) {
+	w := newStrictWorld(t, counterClerk)
+	for _, age := range []string{"tua", "6 bulan", "60-70"} { // the form stays the one that was sent
+		w.see(w.post("/loket", "age", age, "need", "tongkat", "urgency", "normal", "daftar", "1"), "misalnya 70", "Beri nomor antrean")
+	}
+	w.see(w.post("/loket", "age", "70an", "sex", "L", "need", "tongkat", "urgency", "normal", "daftar", "1"), "SRK-2026-00001", "69–71 tahun, laki-laki")
+	w.see(w.post("/loket", "age", "sekitar 65 th", "need", "kacamata"), "65 tahun", "Didahulukan")
+	list := w.get("/kasus?semua=1")
+	w.see(list, "Tidak dikenal")
+	w.seeNone(list, "X.")
+}

@@ -15,10 +15,7 @@ import (
 
 func (v *visit) counterDesksPage() error {
 	desks, err := v.cfg.Counter.Desks(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("counter.desks"), Lead: v.t("counter.desks.lead")}, counterDesksBody(v, desks))
+	return v.present(err, ui.PageProps{Title: v.t("counter.desks"), Lead: v.t("counter.desks.lead")}, counterDesksBody(v, desks))
 }
 
 func (v *visit) counterDeskLine(d counter.Desk) ui.LineProps {

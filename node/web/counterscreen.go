@@ -31,9 +31,7 @@ func (v *visit) screenPage() error {
 	if err := ui.WriteWallPage(v.ctx, &page, styleFile, v.practises(), wall); err != nil {
 		return err
 	}
-	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_, _ = v.w.Write(withParts(page.Bytes())) // fails only if the reader has gone
-	return nil
+	return v.sendBytes("text/html; charset=utf-8", withParts(page.Bytes()))
 }
 
 func serialOf(a counter.Announcement) string { return strconv.FormatUint(a.Serial, 10) }
@@ -56,9 +54,7 @@ func (v *visit) nextScreen() error {
 		case <-v.ctx.Done():
 		}
 	}
-	v.w.Header().Set("Content-Type", "text/event-stream") // the metrics do not take a stream for a slow page
-	_, _ = v.w.Write([]byte("data: renew\n\n"))           // fails only if the reader has gone
-	return nil
+	return v.sendBytes("text/event-stream", []byte("data: renew\n\n")) // the metrics do not take a stream for a slow page
 }
 
 func (v *visit) screenSound() error {
@@ -66,10 +62,8 @@ func (v *visit) screenSound() error {
 	if err != nil {
 		return errNoPage
 	}
-	v.w.Header().Set("Content-Type", "audio/mpeg")
 	v.w.Header().Set("Cache-Control", "public, max-age=86400")
-	_, _ = v.w.Write(sound) // fails only if the reader has gone
-	return nil
+	return v.sendBytes("audio/mpeg", sound)
 }
 
 // becomeScreen signs out first: whoever walks up to the display must find no session on it.

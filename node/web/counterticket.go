@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/counter"
@@ -56,7 +57,7 @@ func (v *visit) showTicket(f *ui.Form) (err error) {
 }
 
 // deskTargets are the offices that a desk refers to, and the partners in its field of the ministry or in none.
-func (v *visit) deskTargets(d counter.Desk) (options []ui.Option, err error) {
+func (v *visit) deskTargets(d counter.Desk) ([]ui.Option, error) {
 	partners, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
 	names := slices.Clone(d.Targets)
 	for _, p := range partners {
@@ -64,10 +65,7 @@ func (v *visit) deskTargets(d counter.Desk) (options []ui.Option, err error) {
 			names = append(names, excerpt(joinNonEmpty(p.Name, p.Address), frontNeedLetters))
 		}
 	}
-	for _, name := range names {
-		options = append(options, ui.Option{Value: name, Label: name})
-	}
-	return withBlank(v.t("outside.choose"), options), err
+	return withBlank(v.t("outside.choose"), namedOptions(names, strings.TrimSpace)), err
 }
 
 func (v *visit) ratingOptions() []ui.Option {
@@ -181,14 +179,8 @@ func (v *visit) ticketsPage() error {
 		return err
 	}
 	desks, err := v.cfg.Counter.Desks(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	options := []ui.Option{{Label: v.t("counter.all")}}
-	for _, d := range desks.Desks {
-		options = append(options, ui.Option{Value: d.Letter, Label: counterDeskName(d)})
-	}
-	return v.show(ui.PageProps{Title: v.t("counter.list"), Form: f}, ticketsBody(v, f, q, page, v.ticketChips(q, counts), options))
+	options := withBlank(v.t("counter.all"), mapped(desks.Desks, deskOption))
+	return v.present(err, ui.PageProps{Title: v.t("counter.list"), Form: f}, ticketsBody(v, f, q, page, v.ticketChips(q, counts), options))
 }
 
 func (v *visit) ticketChips(q counter.Query, counts map[counter.State]int) []ui.NavItem {

@@ -77,10 +77,7 @@ func (v *visit) showCourse(f *ui.Form) error {
 		return err
 	}
 	people, err := v.ownPeopleOptions()
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: c.Name, OwnHead: true, Form: f}, courseBody(v, f, c, people))
+	return v.present(err, ui.PageProps{Title: c.Name, OwnHead: true, Form: f}, courseBody(v, f, c, people))
 }
 
 // unnamedParticipants counts those who attend and are not on the reader's class list.

@@ -76,11 +76,8 @@ func (v *visit) lowerDanger() error {
 	return v.done(nil, v.casePath(), v.t("danger.lowered"))
 }
 
-func signIDs(m danger.Mark) (ids []string) {
-	for _, s := range m.Signs {
-		ids = append(ids, s.ID)
-	}
-	return ids
+func signIDs(m danger.Mark) []string {
+	return mapped(m.Signs, func(s danger.Sign) string { return s.ID })
 }
 
 // dangerWords says what is feared.
@@ -158,10 +155,7 @@ func (v *visit) signOrigin(s danger.Sign) string {
 	default:
 		origin = v.t("danger.from.form", "when", when, "form", form)
 	}
-	if who := v.nameOrBalai(s.By, s.Balai); who != "" {
-		origin += " " + v.t("danger.by", "who", who)
-	}
-	return origin
+	return words.Sentences(origin, v.tOf("danger.by", "who", v.nameOrBalai(s.By, s.Balai)))
 }
 
 func (v *visit) nameOrBalai(by casework.UserID, balai casework.BalaiCode) string {
@@ -206,10 +200,7 @@ func (v *visit) signOptions(m danger.Mark) (options []ui.Option) {
 
 // ledBy says who answers for a person, if somebody does.
 func (v *visit) ledBy(worker string) string {
-	if worker == "" {
-		return ""
-	}
-	return v.t("front.lead", "name", worker)
+	return v.tOf("front.lead", "name", worker)
 }
 
 // dangerDetail is errandDetail for an errand about danger or an incident, or "".

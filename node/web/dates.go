@@ -90,11 +90,7 @@ func (v *visit) redate() error {
 
 // columnNames are the headings of some columns of an import.
 func columnNames(u exchange.Upload, columns []int) string {
-	names := make([]string, len(columns))
-	for i, n := range columns {
-		names[i] = columnLabel(u, n)
-	}
-	return strings.Join(names, ", ")
+	return strings.Join(mapped(columns, func(n int) string { return columnLabel(u, n) }), ", ")
 }
 
 // asWritten is when something was handed over, as somebody wrote it or as an older

@@ -50,9 +50,7 @@ func (v *visit) saveDeath() (err error) {
 // works without them.
 func (v *visit) whoStays(id casework.CaseID) []caseload.Relative {
 	list, err := v.cfg.Cases.StayBehind(v.ctx, v.by, id)
-	if err != nil {
-		v.cfg.Log.Warn("a page cannot say who stays behind", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "a page cannot say who stays behind")
 	return list
 }
 

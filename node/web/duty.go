@@ -78,10 +78,7 @@ func (v *visit) showWorker(f *ui.Form) error {
 	e := page.Items[i]
 	v.whose = words.Dotted(e.Name, e.Number)
 	leads, err := v.workerOptions()
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("casefile.assign"), Form: f}, workerBody(v, f, e, leads))
+	return v.present(err, ui.PageProps{Title: v.t("casefile.assign"), Form: f}, workerBody(v, f, e, leads))
 }
 
 func (v *visit) giveWorker() error {
@@ -115,11 +112,8 @@ func (v *visit) classesPage() error {
 	if errors.Is(err, casework.Invalid) { // a truncated address
 		return v.to("/rahasia")
 	}
-	if err != nil {
-		return err
-	}
 	props := ui.PageProps{Title: v.t("classes.title"), Lead: v.t("classes.what"), Form: v.plain()}
-	return v.show(props, classesBody(v, page))
+	return v.present(err, props, classesBody(v, page))
 }
 
 // classify keeps cases in the secrecy groups of their categories: one, or all of a page.

@@ -120,10 +120,7 @@ func (v *visit) errandDetail(e waits.Errand) string {
 
 // callAdvice is the text id, which says why to call a balai, and then its number.
 func (v *visit) callAdvice(id string, balai casework.BalaiCode) string {
-	if phone := v.cfg.Directory.Phone(balai); phone != "" {
-		return words.Sentences(v.t(id), v.t("agent.dial", "phone", phone))
-	}
-	return words.Sentences(v.t(id), v.t("today.telephone.none"))
+	return words.Sentences(v.t(id), cmp.Or(v.tOf("agent.dial", "phone", v.cfg.Directory.Phone(balai)), v.t("today.telephone.none")))
 }
 
 // errandWhen says by when an errand is due: in short, and exactly.
@@ -162,7 +159,7 @@ func (v *visit) errandWhen(e waits.Errand) (short, exact string) {
 func (v *visit) isLate(e waits.Errand) bool { return !e.Due.IsZero() && e.Due.Before(v.now()) }
 
 // daysUntil counts as people do: the 26th is seven days after the 19th.
-func (v *visit) daysUntil(t time.Time) int { return v.dayOf(v.now()).Until(v.dayOf(t)) }
+func (v *visit) daysUntil(t time.Time) int { return v.thisDay().Until(v.dayOf(t)) }
 
 // nearMoment is the time of a moment today, and else its day, without the year if it is this one.
 func (v *visit) nearMoment(t time.Time) string {
@@ -185,10 +182,7 @@ func (v *visit) hourAndMinute(t time.Time) string {
 
 // yearsOld writes the age of a card, "" if it is not known.
 func (v *visit) yearsOld(age string) string {
-	if age == "" {
-		return ""
-	}
-	return v.t("find.age", "band", strings.Replace(age, "-", "–", 1))
+	return v.tOf("find.age", "band", strings.Replace(age, "-", "–", 1))
 }
 
 func (v *visit) newsWords(e waits.Errand) string {

@@ -82,21 +82,12 @@ func (v *visit) householdWords(f caseFile) string {
 }
 
 func (v *visit) relationWords(r caseload.Relation) string {
-	parts := []string{strings.ToLower(v.t("family.kind." + r.Kind))}
-	if r.From != "" {
-		parts = append(parts, v.t("front.since", "day", v.day(r.From)))
-	}
-	if r.Until != "" {
-		parts = append(parts, v.t("front.until", "day", v.day(r.Until)))
-	}
-	return joinNonEmpty(parts...)
+	kind := strings.ToLower(v.t("family.kind." + r.Kind))
+	return joinNonEmpty(kind, v.tOf("front.since", "day", v.day(r.From)), v.tOf("front.until", "day", v.day(r.Until)))
 }
 
 func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps {
-	var kinds []string
-	for _, one := range r.Relations() {
-		kinds = append(kinds, v.relationWords(one))
-	}
+	kinds := mapped(r.Relations(), v.relationWords)
 	line := ui.SomeoneProps{
 		Href:  "/kasus/" + string(r.Other),
 		Is:    joinNonEmpty(append(kinds, v.yearsOld(r.Card.Age))...),

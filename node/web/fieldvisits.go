@@ -53,10 +53,15 @@ func (v *visit) fieldStateOfDay() fieldState {
 		return fieldState{}
 	}
 	state, err := v.fieldState()
-	if err != nil {
-		v.cfg.Log.Warn("the visits from the field could not be read", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the visits from the field could not be read")
 	return state
+}
+
+func (v *visit) ownPeoplePath() string {
+	if v.onlyAssists() {
+		return assistedPath
+	}
+	return "/kasus"
 }
 
 func unfiledVisitPath(d caseload.Draft) string {
@@ -185,10 +190,8 @@ var offlineWorkerScript []byte
 
 // offlineWorker has an address that never changes, because browsers look there for a newer one.
 func (v *visit) offlineWorker() error {
-	v.w.Header().Set("Content-Type", typeOf(".js"))
 	v.w.Header().Set("Service-Worker-Allowed", fieldVisitPath)
-	_, _ = v.w.Write(offlineWorkerScript) // fails only if the reader has gone
-	return nil
+	return v.sendBytes(typeOf(".js"), offlineWorkerScript)
 }
 
 func (v *visit) receiveSealedVisit() error {
@@ -205,8 +208,6 @@ func (v *visit) receiveSealedVisit() error {
 }
 
 func (v *visit) allowOffline() error {
-	if _, err := v.cfg.Cases.Assistance().AllowOffline(v.ctx, v.by, v.plain().Value("allowed") == "yes"); err != nil {
-		return err
-	}
-	return v.to(fieldVisitPath)
+	_, err := v.cfg.Cases.Assistance().AllowOffline(v.ctx, v.by, v.plain().Value("allowed") == "yes")
+	return v.pressed(err, fieldVisitPath, "")
 }

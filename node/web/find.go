@@ -45,19 +45,13 @@ type caseList struct {
 	requests request.PublicRequests // with the number that was searched for
 }
 
-// workers are the colleagues who can lead a case.
-func (list caseList) workers() []casework.Colleague {
-	return slices.DeleteFunc(slices.Clone(list.staff), func(c casework.Colleague) bool {
-		return !slices.Contains(c.Roles, casework.Worker) && !slices.Contains(c.Roles, casework.Supervisor)
-	})
+func canLead(c casework.Colleague) bool {
+	return slices.Contains(c.Roles, casework.Worker) || slices.Contains(c.Roles, casework.Supervisor)
 }
 
 func (v *visit) findPage() error {
 	list, err := v.caseList()
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("find.title"), OwnHead: true}, findBody(v, list))
+	return v.present(err, ui.PageProps{Title: v.t("find.title"), OwnHead: true}, findBody(v, list))
 }
 
 // caseList reads the list that the address asks for.
@@ -170,6 +164,9 @@ func (v *visit) findChips(q casework.Query) []ui.NavItem {
 
 // cardName is the name of a person, or its letters for whoever may not open the case.
 func cardName(c casework.Card) string {
+	if nameless := (casework.Person{}); c.Letters == "" && c.Name == nameless.Initials() {
+		return nameless.Name()
+	}
 	if c.Shut {
 		return cmp.Or(c.Letters, c.Name)
 	}

@@ -54,9 +54,7 @@ func (v *visit) callingChoices(form forms.Form, s forms.Section, f forms.Field, 
 // conditionWords say when a question is asked.
 func (v *visit) conditionWords(form forms.Form, s forms.Section, f forms.Field) string {
 	on, _ := s.Field(f.When.Field)
-	var answers []string
-	for _, is := range f.When.Is {
-		answers = append(answers, v.answerWords(form, forms.Field{Kind: on.Kind, Options: on.Options, List: on.List}, []string{is}))
-	}
+	plain := forms.Field{Kind: on.Kind, Options: on.Options, List: on.List}
+	answers := mapped(f.When.Is, func(is string) string { return v.answerWords(form, plain, []string{is}) })
 	return v.t("form.when", "question", on.Label.In(v.display.Lang), "answer", strings.Join(answers, " / "))
 }

@@ -12,10 +12,7 @@ func (v *visit) showLibrary(form *ui.Form) error { return v.showLibraryWith(form
 
 func (v *visit) showLibraryWith(form *ui.Form, preview *forms.Preview) error {
 	list, err := v.cfg.Forms.Library(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("form.library"), Form: form}, libraryBody(v, form, list, preview))
+	return v.present(err, ui.PageProps{Title: v.t("form.library"), Form: form}, libraryBody(v, form, list, preview))
 }
 
 // previewForm shows what a version would change. Nothing is kept by it.

@@ -69,10 +69,7 @@ func (v *visit) beginByAddress() error {
 func (v *visit) beginSheet() error {
 	form := v.plain()
 	s, err := v.cfg.Forms.Begin(v.ctx, v.by, v.caseID(), form.Value("form"))
-	if err != nil {
-		return v.showFaults(form, err, v.showPlanTab)
-	}
-	return v.to(v.casePath("formulir", string(s.ID)))
+	return v.finish(form, err, v.showPlanTab, v.casePath("formulir", string(s.ID)), "")
 }
 
 // sheetID is the sheet that the address names.
@@ -348,17 +345,11 @@ func (v *visit) choicesOf(form forms.Form, f forms.Field, now []string) (out []u
 // hintOf is what stands under a label: the hint of the form, and when the question is asked, unless
 // it shows only then.
 func (v *visit) hintOf(form forms.Form, s forms.Section, f forms.Field) string {
-	var parts []string
+	parts := []string{f.Hint.In(v.display.Lang), v.tOf("form.unit", "unit", f.Unit)}
 	if f.When != nil && conditionNumber(s, f) == 0 {
-		parts = append(parts, v.conditionWords(form, s, f))
+		parts = slices.Insert(parts, 0, v.conditionWords(form, s, f))
 	}
-	if hint := f.Hint.In(v.display.Lang); hint != "" {
-		parts = append(parts, hint)
-	}
-	if f.Unit != "" {
-		parts = append(parts, v.t("form.unit", "unit", f.Unit))
-	}
-	return strings.Join(parts, " ")
+	return strings.Join(where(parts, func(part string) bool { return part != "" }), " ")
 }
 
 // resultWords is a score in words.

@@ -53,13 +53,11 @@ func (s foldedSheet) lastRequest(section string) (forms.Request, bool) {
 }
 
 // shownRequests are those that still wait, and those that were given back and not asked anew.
-func (s foldedSheet) shownRequests() (list []forms.Request) {
-	for _, r := range s.Requests {
-		if last, _ := s.lastRequest(r.Section); s.Open && (r.IsOpen() || r.Outcome == forms.RequestDeclined && last.ID == r.ID) {
-			list = append(list, r)
-		}
-	}
-	return list
+func (s foldedSheet) shownRequests() []forms.Request {
+	return where(s.Requests, func(r forms.Request) bool {
+		last, _ := s.lastRequest(r.Section)
+		return s.Open && (r.IsOpen() || r.Outcome == forms.RequestDeclined && last.ID == r.ID)
+	})
 }
 
 // colleagueNote says of a section who was asked for it, or who has signed it as it stands.
@@ -96,9 +94,7 @@ func (v *visit) askForm(s foldedSheet) *ui.Form {
 	if s.request != nil {
 		return s.request
 	}
-	f := ui.NewForm(nil)
-	f.Action = v.askPath(s)
-	return f
+	return formTo(v.askPath(s))
 }
 
 func (v *visit) askForSection() error {
@@ -172,8 +168,7 @@ func (v *visit) filledAskedForm(a caseload.AskedSection) *ui.Form {
 func (v *visit) showAsked(status int, a caseload.AskedSection, answers, refusal *ui.Form, conflicts []difference) error {
 	p := ui.PageProps{Title: v.t("ask.title"), Form: cmp.Or(refusal, answers)}
 	if refusal == nil {
-		refusal = ui.NewForm(nil)
-		refusal.Action = answers.Action + "/kembalikan"
+		refusal = formTo(answers.Action + "/kembalikan")
 	}
 	b, err := v.readBrief()
 	if err != nil {

@@ -133,13 +133,8 @@ func (s foldedSheet) writable() bool { return s.Open && s.file.Can(casework.AddT
 
 func (s foldedSheet) signable() bool { return s.Open && s.Ready && s.file.Can(casework.WriteCase) }
 
-func (s foldedSheet) filled() (n int) {
-	for _, section := range s.Sections {
-		if section.State == forms.Filled {
-			n++
-		}
-	}
-	return n
+func (s foldedSheet) filled() int {
+	return len(where(s.Sections, func(section forms.SectionView) bool { return section.State == forms.Filled }))
 }
 
 // splitQuestions sets apart the optional questions of a section, if there are several beside

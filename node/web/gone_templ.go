@@ -74,11 +74,9 @@ func goneBody(v *visit, f caseFile, late []casework.Note) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						if n.Went != "" {
-							templ_7745c5c3_Err = ui.Tag(ui.Good, v.t("casefile.went", "balai", spokenBalai(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
-							if templ_7745c5c3_Err != nil {
-								return templ_7745c5c3_Err
-							}
+						templ_7745c5c3_Err = ui.Tag(ui.Good, v.tOf("casefile.went", "balai", spokenBalai(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
 						}
 						return nil
 					})
@@ -157,7 +155,7 @@ func loosenBody(v *visit, form *ui.Form, c casework.Case) templ.Component {
 		var templ_7745c5c3_Var7 string
 		templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("loosen.what"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `gone.templ`, Line: 33, Col: 24}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `gone.templ`, Line: 31, Col: 24}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 		if templ_7745c5c3_Err != nil {

@@ -87,9 +87,7 @@ func (v *visit) handoffSubject(h referral.Handoff) string {
 func (v *visit) carers(f *ui.Form, id casework.HandoffID) []ui.Option {
 	out := []ui.Option{{Label: v.t("handoff.worker.later")}}
 	list, err := v.cfg.Waits.Carers(v.ctx, v.by, id)
-	if err != nil {
-		v.cfg.Log.Warn("nobody can be proposed to look after somebody", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "nobody can be proposed to look after somebody")
 	for i, c := range list {
 		if i == 0 {
 			f.Set("worker", string(c.ID))
@@ -259,9 +257,7 @@ func (v *visit) reasonOptions(act string) []ui.Option {
 func (v *visit) connectedOptions(but ...casework.BalaiCode) []ui.Option {
 	out := []ui.Option{{Label: v.t("handoff.balai.choose")}}
 	all, err := v.cfg.Directory.All(v.ctx, v.by)
-	if err != nil {
-		v.cfg.Log.Warn("the directory cannot be read", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the directory cannot be read")
 	for _, c := range all {
 		if c.Connected && c.Profile.Code != v.cfg.Balai && !slices.Contains(but, c.Profile.Code) {
 			out = append(out, ui.Option{Value: string(c.Profile.Code), Label: c.Profile.Name})

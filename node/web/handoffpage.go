@@ -78,10 +78,7 @@ func (v *visit) answerForm(f *ui.Form, h handoffView, slug string) (form *ui.For
 }
 
 func (v *visit) bandWords(band string) string {
-	if band == "" {
-		return ""
-	}
-	return v.t("handoff.years", "band", band)
+	return v.tOf("handoff.years", "band", band)
 }
 
 func (v *visit) sexAndBand(s referral.Summary) string {

@@ -26,10 +26,7 @@ func (v *visit) wordsPage() error {
 // lawsPage is every rule the work rests on, those that were replaced too.
 func (v *visit) lawsPage() error {
 	laws, err := v.cfg.Letters.Laws()
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("help.laws")}, lawsBody(v, laws))
+	return v.present(err, ui.PageProps{Title: v.t("help.laws")}, lawsBody(v, laws))
 }
 
 // lawDay writes the date of a law in words. If only its year is known, that stands alone.

@@ -56,10 +56,7 @@ func (v *visit) uploadTable() error {
 		return v.importsForm(f)
 	}
 	u, err := v.cfg.Imports.Upload(v.ctx, v.by, v.importKind(), v.sent.name, v.sent)
-	if err != nil {
-		return v.showFaults(f, err, v.importsForm)
-	}
-	return v.to(importPath(u.ID, "kolom"))
+	return v.finish(f, err, v.importsForm, importPath(u.ID, "kolom"), "")
 }
 
 // importPatience is how long a page waits for the node to be done.
@@ -161,13 +158,7 @@ func (v *visit) mapImport() error {
 		m.Words = append(m.Words, w)
 	}
 	_, err = v.cfg.Imports.Map(v.ctx, v.by, u.ID, v.version(), m)
-	if v.markFaults(f, err) {
-		return v.mappingForm(f, u)
-	}
-	if err != nil {
-		return err
-	}
-	return v.to(importPath(u.ID))
+	return v.finish(f, err, func(f *ui.Form) error { return v.mappingForm(f, u) }, importPath(u.ID), "")
 }
 
 func (v *visit) runImport() error {
@@ -176,18 +167,12 @@ func (v *visit) runImport() error {
 		Doubles:   f.Value("doubles") == "1",
 		OnlyReady: f.Value("onlyReady") == "1",
 	})
-	if err != nil {
-		return err
-	}
-	return v.to(importPath(u.ID))
+	return v.pressed(err, importPath(u.ID), "")
 }
 
 func (v *visit) undoImport() error {
 	u, err := v.cfg.Imports.Undo(v.ctx, v.by, v.importID(), v.version())
-	if err != nil {
-		return err
-	}
-	return v.to(importPath(u.ID))
+	return v.pressed(err, importPath(u.ID), "")
 }
 
 func (v *visit) discardImport() error {
@@ -201,10 +186,7 @@ func (v *visit) importRowsPage() error {
 		return err
 	}
 	page, err := v.cfg.Imports.Rows(v.ctx, v.by, u.ID, v.query("keadaan"), v.query("dari"), 0)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("import.rows"), Lead: u.Name}, importRowsBody(v, u, page))
+	return v.present(err, ui.PageProps{Title: v.t("import.rows"), Lead: u.Name}, importRowsBody(v, u, page))
 }
 
 func (v *visit) importTemplate() error {
@@ -224,10 +206,7 @@ func (v *visit) archivePage() error {
 		return err
 	}
 	_, restricted, err := v.cfg.People.Restriction(v.ctx, v.by, v.caseID())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("archive.title")}, archiveBody(v, o, restricted))
+	return v.present(err, ui.PageProps{Title: v.t("archive.title")}, archiveBody(v, o, restricted))
 }
 
 func (v *visit) archive() error {
@@ -272,8 +251,7 @@ func (v *visit) feedRegister() error {
 }
 
 func archiveForm(id casework.CaseID) *ui.Form {
-	f := ui.NewForm(nil)
-	f.Action = "/kasus/" + string(id) + "/arsip"
+	f := formTo("/kasus/" + string(id) + "/arsip")
 	f.Set("kind", exchange.WholeCase)
 	return f
 }

@@ -22,11 +22,8 @@ func (v *visit) importKind() string {
 	return exchange.OfPeople
 }
 
-func (v *visit) importKindChips() (chips []ui.NavItem) {
-	for _, kind := range exchange.ImportKinds {
-		chips = append(chips, ui.NavItem{Href: "/impor?jenis=" + kind, Label: v.t("import.kind." + kind), Current: kind == v.importKind()})
-	}
-	return chips
+func (v *visit) importKindChips() []ui.NavItem {
+	return v.optionChips("jenis", v.importKind(), v.wordOptions("import.kind.", exchange.ImportKinds))
 }
 
 // An importCount is one figure of an import, and the list of rows behind it.
@@ -110,11 +107,7 @@ func importRowState(ctx context.Context, r exchange.ImportRow) (kind, text strin
 
 // rowText is a row as it stands in the file.
 func rowText(r exchange.ImportRow) string {
-	var cells []string
-	for _, c := range r.Cells {
-		cells = append(cells, clip(c))
-	}
-	return words.Dotted(cells...)
+	return words.Dotted(mapped(r.Cells, clip)...)
 }
 
 // columnsWithout returns the columns that have a field of their own, or those that have none.
@@ -174,8 +167,7 @@ func hasOpenQuestions(u exchange.Upload) bool {
 }
 
 func importForm(u exchange.Upload, step string) *ui.Form {
-	f := ui.NewForm(nil)
-	f.Action = importPath(u.ID, step)
+	f := formTo(importPath(u.ID, step))
 	f.SetVersion(u.Version)
 	return f
 }

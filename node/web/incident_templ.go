@@ -313,11 +313,9 @@ func reportedIncidentBody(v *visit, form *ui.Form, f caseFile, i caseload.Report
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if i.Done != "" {
-					templ_7745c5c3_Err = ui.Text(v.t("incident.did", "what", i.Done)).Render(ctx, templ_7745c5c3_Buffer)
-					if templ_7745c5c3_Err != nil {
-						return templ_7745c5c3_Err
-					}
+				templ_7745c5c3_Err = ui.Text(v.tOf("incident.did", "what", i.Done)).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
 				}
 				return nil
 			})
@@ -326,11 +324,9 @@ func reportedIncidentBody(v *visit, form *ui.Form, f caseFile, i caseload.Report
 				return templ_7745c5c3_Err
 			}
 		}
-		if href := v.incidentCorrection(f, i); href != "" {
-			templ_7745c5c3_Err = ui.More(href, v.t("note.correct")).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
+		templ_7745c5c3_Err = ui.More(v.incidentCorrection(f, i), v.t("note.correct")).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
 		}
 		if h := i.Handling; h != nil {
 			templ_7745c5c3_Var14 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

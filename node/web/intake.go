@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -249,9 +250,27 @@ func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
 		}
 		return value, false, nil
 	}
+	if err := tidyAge(form); err != nil {
+		return "", false, err
+	}
 	value, err = v.bornOfAge(form.Trim("age"), form.Trim("age_to"))
 	return value, value != "", err
 }
+
+// roughAge is an age in years as people guess it: "70an", "sekitar 70", "70 th".
+var roughAge = regexp.MustCompile(`(?i)^(?:±|~|sekitar|kira-kira|about)? *(\d{1,3}) *(?:-? ?an|s)? *(?:th|thn|tahun|years?)?$`)
+
+// tidyAge leaves only the number in the field for an age, or says how to write one.
+func tidyAge(form *ui.Form) error {
+	if number := roughAge.FindStringSubmatch(form.Trim("age")); number != nil {
+		form.Values.Set("age", number[1])
+	} else if form.Trim("age") != "" {
+		return errAge
+	}
+	return nil
+}
+
+var errAge = casework.Faulty(casework.Fault{Field: "age", Words: "write the years as a number, such as 70, or 0 for a baby"})
 
 // bornOfAge is the range of years of birth of somebody who is between two ages.
 func (v *visit) bornOfAge(from, to string) (string, error) {
@@ -261,8 +280,11 @@ func (v *visit) bornOfAge(from, to string) (string, error) {
 
 	young, err1 := strconv.Atoi(from)
 	old, err2 := strconv.Atoi(cmp.Or(to, from))
-	if errors.Join(err1, err2) != nil || young < 0 || old < young || old > 130 {
-		return "", casework.Faulty(casework.Fault{Field: "age", Words: "must be a number of years, the lower one first"})
+	switch {
+	case err1 != nil || young < 0 || young > 130:
+		return "", errAge
+	case err2 != nil || old < young || old > 130:
+		return "", casework.Faulty(casework.Fault{Field: "age_to", Words: "must be a number of years, and not below the first age"})
 	}
 	year := v.now().In(v.cfg.Zone).Year()
 	return fmt.Sprintf("%d..%d", year-old-1, year-young), nil
@@ -347,6 +369,7 @@ type openedCase struct {
 	Case     casework.CaseID `json:"case"`
 	Number   string          `json:"number"`
 	Register string          `json:"register"`
+	About    string          `json:"about,omitempty"` // age and sex
 	Mine     bool            `json:"mine"`
 	Doubts   []string        `json:"doubts"`
 	Settled  bool            `json:"settled,omitempty"`
@@ -368,6 +391,7 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket cou
 			Case:     one.Case.ID,
 			Number:   one.Case.Number,
 			Register: one.Case.Register,
+			About:    v.ageAndSex(casework.CardOf(one.Case, one.Person, true, v.now()).Known(one.Person, v.now())),
 			Mine:     one.Case.Lead == v.by.User,
 			Settled:  one.Case.State == casework.Closed,
 			Refers:   one.Case.Mode == casework.SRP,
@@ -387,9 +411,7 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket cou
 	if err != nil {
 		return fmt.Errorf("tell what was opened: %w", err)
 	}
-	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "terdaftar", string(raw)); err != nil {
-		v.cfg.Log.Warn("what was opened could not be kept", "request", v.id, "err", err)
-	}
+	v.warnIf(v.cfg.Sessions.Put(v.ctx, v.cookie, "terdaftar", string(raw)), "what was opened could not be kept")
 	return v.done(form, "/kasus/terdaftar", v.n("intake.done", len(list)))
 }
 
@@ -412,7 +434,7 @@ func (v *visit) registeredPage() error {
 }
 
 func (v *visit) openedLine(e openedCase) ui.LineProps {
-	p := ui.LineProps{What: v.t("casefile.register") + ": " + e.Register}
+	p := ui.LineProps{Note: e.About, What: v.t("casefile.register") + ": " + e.Register}
 	if e.Mine {
 		p.Href = "/kasus/" + string(e.Case)
 		p.Act = ui.GoTo(p.Href+"/formulir/F2", v.t("intake.rapid"))

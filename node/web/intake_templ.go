@@ -101,7 +101,7 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = secrecyAndAlert(v, form, v.t("casefile.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = secrecyAndAlert(v, form).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -132,7 +132,7 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = secrecyAndAlert(v, form, v.t("casefile.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = secrecyAndAlert(v, form).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -307,7 +307,7 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 // secrecyAndAlert are folded, because others can see the screen of a counter.
 //
 //go:noinline
-func secrecyAndAlert(v *visit, form *ui.Form, secrecyHint string) templ.Component {
+func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -336,7 +336,7 @@ func secrecyAndAlert(v *visit, form *ui.Form, secrecyHint string) templ.Componen
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = secrecyAndAlertFields(v, form, secrecyHint).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = secrecyAndAlertFields(v, form, v.t("casefile.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1269,6 +1269,12 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 		templ_7745c5c3_Err = ui.LineGroup(v.t("double.number"), ui.GroupProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var42), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
+		}
+		if !list[0].Mine {
+			templ_7745c5c3_Err = ui.Hint(v.t("intake.theirs")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		}
 		templ_7745c5c3_Err = ui.Buttons(ui.GoTo("/loket", v.t("intake.another")).Filled(), ui.Leave("/kasus", v.t("find.title"))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {

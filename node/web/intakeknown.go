@@ -20,11 +20,7 @@ const (
 )
 
 func idsOf(list []caseload.Double) string {
-	ids := make([]string, len(list))
-	for i, d := range list {
-		ids[i] = string(d.Card.ID)
-	}
-	return strings.Join(ids, " ")
+	return strings.Join(mapped(list, func(d caseload.Double) string { return string(d.Card.ID) }), " ")
 }
 
 // active reports whether somebody here works with a case.
@@ -119,10 +115,7 @@ func (v *visit) ageAndSex(c casework.Card) string {
 }
 
 func (v *visit) comesFrom(c casework.Card) string {
-	if c.From == "" {
-		return ""
-	}
-	return v.t("counter.from", "place", c.From)
+	return v.tOf("counter.from", "place", c.From)
 }
 
 // firstWords cuts a text to what fits into a column of a list.

@@ -59,7 +59,7 @@ func (m medicineDay) line(id string) (care.Record[care.Medicine], bool) {
 
 // list returns the medicines that have ended before a day, or the others.
 func (m medicineDay) list(day casework.Day, ended bool) []care.Record[care.Medicine] {
-	return slices.DeleteFunc(slices.Clone(m.List), func(r care.Record[care.Medicine]) bool { return r.Data.EndedBefore(day) != ended })
+	return where(m.List, func(r care.Record[care.Medicine]) bool { return r.Data.EndedBefore(day) == ended })
 }
 
 func (v *visit) allergyWords(m medicineDay) string {

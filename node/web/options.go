@@ -6,19 +6,12 @@ import (
 )
 
 // options are stored words to choose from.
-func (v *visit) options(list string, all ...string) (out []ui.Option) {
-	for i, label := range v.codes(list, all) {
-		out = append(out, ui.Option{Value: all[i], Label: label})
-	}
-	return out
+func (v *visit) options(list string, all ...string) []ui.Option {
+	return namedOptions(all, func(word string) string { return v.code(list, word) })
 }
 
 func (v *visit) wordOptions(prefix string, codes []string) []ui.Option {
-	out := make([]ui.Option, 0, len(codes))
-	for _, c := range codes {
-		out = append(out, ui.Option{Value: c, Label: v.t(prefix + c)})
-	}
-	return out
+	return namedOptions(codes, func(code string) string { return v.t(prefix + code) })
 }
 
 // listOptions are the entries of a short list, by their words in the catalogue.
@@ -36,6 +29,15 @@ func (v *visit) withEmpty(options []ui.Option) []ui.Option {
 	return withBlank(v.t("casefile.notsaid"), options)
 }
 
+// navLinks gathers the links of a page, as facts does its facts.
+type navLinks []ui.NavItem
+
+func (l *navLinks) add(shown bool, href, label string) {
+	if shown {
+		*l = append(*l, ui.NavItem{Href: href, Label: label})
+	}
+}
+
 // code is a stored word in the visitor's language; one nobody knows stays.
 func (v *visit) code(list, word string) string {
 	return words.Code(v.ctx, list, word)
@@ -43,17 +45,14 @@ func (v *visit) code(list, word string) string {
 
 // codes are stored words in the visitor's language.
 func (v *visit) codes(list string, all []string) []string {
-	out := make([]string, len(all))
-	for i, word := range all {
-		out[i] = words.Code(v.ctx, list, word)
-	}
-	return out
+	return mapped(all, func(word string) string { return v.code(list, word) })
 }
 
 func stringsIn[T ~string](list []T) []string {
-	out := make([]string, len(list))
-	for i, s := range list {
-		out[i] = string(s)
-	}
-	return out
+	return mapped(list, func(s T) string { return string(s) })
+}
+
+// namedOptions are codes to choose from that the catalogue does not name.
+func namedOptions(codes []string, name func(code string) string) []ui.Option {
+	return mapped(codes, func(code string) ui.Option { return ui.Option{Value: code, Label: name(code)} })
 }

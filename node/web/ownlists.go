@@ -36,10 +36,7 @@ func (v *visit) changeOwnLists() error {
 	own.Laws = slices.DeleteFunc(own.Laws, func(l letter.OwnLaw) bool { return l.Code+l.Title == "" })
 	_, err := v.cfg.Proposals.SetLists(v.ctx, v.by, v.version(), own)
 	if !v.markFaults(f, err) {
-		if err != nil {
-			return err
-		}
-		return v.done(nil, "/daftar-balai", v.t("care.saved"))
+		return v.pressed(err, "/daftar-balai", v.t("care.saved"))
 	}
 	for i, name := range own.Programmes { // they share one field, so a fault names its line
 		for j, fault := range f.Faults {

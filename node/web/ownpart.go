@@ -83,8 +83,7 @@ func (v *visit) sessionFormOf(sent *ui.Form, own []caseload.BriefSession) *ui.Fo
 	if strings.HasSuffix(v.r.URL.Path, "/sesi") {
 		return sent
 	}
-	f := ui.NewForm(nil)
-	f.Action = v.ownPath("sesi")
+	f := formTo(v.ownPath("sesi"))
 	if i := slices.IndexFunc(own, func(s caseload.BriefSession) bool { return s.Own && string(s.ID) == v.query("sesi") }); i >= 0 {
 		s := own[i]
 		ui.Fill(f, caseload.Session{Goal: s.Goal, Activity: s.Activity, Remark: s.Remark, Corrects: s.ID}, "goal", "activity", "remark", "corrects")

@@ -120,9 +120,7 @@ func (v *visit) referralNotice(id casework.HandoffID) string {
 // paperOf is the letter that goes to a partner; it is zero if there is none.
 func (v *visit) paperOf(id casework.HandoffID) letter.Card {
 	page, err := v.cfg.Letters.List(v.ctx, v.by, letter.Query{Handoff: id, Limit: 1})
-	if err != nil {
-		v.cfg.Log.Warn("the letter to a partner cannot be found", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the letter to a partner cannot be found")
 	if len(page.Items) == 0 {
 		return letter.Card{}
 	}

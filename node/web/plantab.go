@@ -13,10 +13,11 @@ import (
 // A planTab is what the tab of assessments and plan shows. Each part of the care says for itself
 // whether the reader may change it.
 type planTab struct {
-	file                      caseFile
-	forms                     forms.CaseForms
-	plan, conferences, ending care.File
-	form                      *ui.Form // sends the plan
+	file                             caseFile
+	forms                            forms.CaseForms
+	plan, conferences, tasks, ending care.File
+	form                             *ui.Form // sends the plan
+	task                             *ui.Form // adds a task
 }
 
 func (v *visit) showPlanTab(form *ui.Form) (err error) {
@@ -25,6 +26,9 @@ func (v *visit) showPlanTab(form *ui.Form) (err error) {
 		return err
 	}
 	if t.conferences, err = v.carePart(care.PartConference); err != nil {
+		return err
+	}
+	if t.tasks, err = v.carePart(care.PartTasks); err != nil {
 		return err
 	}
 	if t.ending, err = v.carePart(care.PartEnding); err != nil {
@@ -36,7 +40,10 @@ func (v *visit) showPlanTab(form *ui.Form) (err error) {
 	if t.file, err = v.fileWithWaits(); err != nil {
 		return err
 	}
-	t.form = v.planForm(t.plan, form)
+	if t.form, t.task = form, v.taskForm(form); t.task == form {
+		t.form = ui.NewForm(nil)
+	}
+	t.form = v.planForm(t.plan, t.form)
 	return v.show(ui.PageProps{Title: v.t("tab.plan"), Form: form}, planTabBody(v, t))
 }
 

@@ -38,14 +38,11 @@ func (v *visit) proposalsPage() error {
 		return v.takeAway(v.cfg.Proposals.Table(v.ctx, v.by, q, v.display.Lang))
 	}
 	list, err := v.cfg.Proposals.List(v.ctx, v.by, q)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("proposal.title"), OwnHead: true}, proposalsBody(v, list))
+	return v.present(err, ui.PageProps{Title: v.t("proposal.title"), OwnHead: true}, proposalsBody(v, list))
 }
 
 func (v *visit) proposalChips(counts map[string]int) []ui.NavItem {
-	return chipsOf(v, "keadaan", v.t("proposal.all"), programme.States, counts, func(s string) string { return programme.StateName(s, v.display.Lang) })
+	return chipsOf(v, "keadaan", v.t("proposal.all"), programme.States, counts, v.proposalState)
 }
 
 // proposalTag returns the arguments of ui.Tag for the state of a proposal or a person.
@@ -58,7 +55,7 @@ func (v *visit) proposalTag(state string) (kind, text string) {
 	case programme.Draft, programme.Sent:
 		kind = ui.Wait
 	}
-	return kind, programme.StateName(state, v.display.Lang)
+	return kind, v.proposalState(state)
 }
 
 func (v *visit) proposalLine(p programme.Proposal) (string, ui.LineProps) {
@@ -95,24 +92,15 @@ func nomineeOptions(p programme.Proposal, states ...string) (out []ui.Option) {
 	return out
 }
 
-func programmeOptions(codes []string) (out []ui.Option) {
-	for _, code := range codes {
-		out = append(out, ui.Option{Value: code, Label: programme.Title(code)})
-	}
-	return out
-}
-
 // ownProgrammeOptions is empty if the list cannot be read: the built-in programmes still work.
 func (v *visit) ownProgrammeOptions() []ui.Option {
 	own, err := v.cfg.Proposals.Lists(v.ctx, v.by)
-	if err != nil {
-		v.cfg.Log.Warn("the balai's own programmes cannot be read", "request", v.id, "err", err)
-	}
-	return programmeOptions(own.Programmes)
+	v.warnIf(err, "the balai's own programmes cannot be read")
+	return namedOptions(own.Programmes, programme.Title)
 }
 
 func (v *visit) allProgrammeOptions(blank string) []ui.Option {
-	return withBlank(blank, append(programmeOptions(caseload.BuiltInProgrammes()), v.ownProgrammeOptions()...))
+	return withBlank(blank, append(namedOptions(caseload.BuiltInProgrammes(), programme.Title), v.ownProgrammeOptions()...))
 }
 
 // proposalChoices are what the form for a new proposal offers: one case, or a page of them.
@@ -159,10 +147,7 @@ func (v *visit) proposalForm(f *ui.Form) error {
 	} else {
 		c.people, c.next, err = v.proposalCandidates()
 	}
-	if err != nil {
-		return err
-	}
-	return v.show(page, proposalFormBody(v, f, c))
+	return v.present(err, page, proposalFormBody(v, f, c))
 }
 
 func (v *visit) proposalCandidates() (people []ui.Option, next string, err error) {
@@ -261,12 +246,11 @@ func (v *visit) actOnProposal() (err error) {
 	return v.done(nil, "/usulan/"+id, v.t("care.saved"))
 }
 
-func (v *visit) proposalAnswerOptions() (out []ui.Option) {
-	for _, state := range []string{programme.Granted, programme.Refused, programme.Withdrawn} {
-		out = append(out, ui.Option{Value: state, Label: programme.StateName(state, v.display.Lang)})
-	}
-	return out
+func (v *visit) proposalAnswerOptions() []ui.Option {
+	return namedOptions([]string{programme.Granted, programme.Refused, programme.Withdrawn}, v.proposalState)
 }
+
+func (v *visit) proposalState(state string) string { return programme.StateName(state, v.display.Lang) }
 
 func (v *visit) proposalAnnexPage() error {
 	id := v.part("usulan")

@@ -274,8 +274,6 @@ func (v *visit) partnerName(code casework.BalaiCode) string {
 		return ""
 	}
 	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, code)
-	if err != nil {
-		v.cfg.Log.Warn("the name of a partner cannot be read", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the name of a partner cannot be read")
 	return p.Name
 }

@@ -74,21 +74,16 @@ func awaitsEntries(r report.Report) bool {
 	return r.Signed == nil && !r.Outside && missingEntries(r) > 0
 }
 
-func (v *visit) reportLinks(r report.Report) (links []ui.NavItem) {
-	add := func(shown bool, rest, label string) {
-		if shown {
-			links = append(links, ui.NavItem{Href: reportPath(r.Month, rest), Label: label})
-		}
-	}
-	add(v.may(casework.WriteReport), "/isian", v.t("report.entries.go"))
-	add(true, "?semua=1"+outsideOf(r), v.t("report.unfold"))
-	add(true, "/unduh?bentuk=csv"+outsideOf(r), v.t("report.csv"))
-	add(v.may(casework.FeedRegister), "/register", v.t("register.go"))
-	add(r.Outside, "", v.t("report.inside.go"))
-	add(!r.Outside, "?untuk=luar", v.t("report.outside.go"))
-	return append(links,
-		ui.NavItem{Href: "/pegawai", Label: v.t("staff.title")},
-		ui.NavItem{Href: "/laporan", Label: v.t("report.back")})
+func (v *visit) reportLinks(r report.Report) (links navLinks) {
+	links.add(v.may(casework.WriteReport), reportPath(r.Month, "/isian"), v.t("report.entries.go"))
+	links.add(true, reportPath(r.Month, "?semua=1"+outsideOf(r)), v.t("report.unfold"))
+	links.add(true, reportPath(r.Month, "/unduh?bentuk=csv"+outsideOf(r)), v.t("report.csv"))
+	links.add(v.may(casework.FeedRegister), reportPath(r.Month, "/register"), v.t("register.go"))
+	links.add(r.Outside, reportPath(r.Month, ""), v.t("report.inside.go"))
+	links.add(!r.Outside, reportPath(r.Month, "?untuk=luar"), v.t("report.outside.go"))
+	links.add(true, "/pegawai", v.t("staff.title"))
+	links.add(true, "/laporan", v.t("report.back"))
+	return links
 }
 
 func (v *visit) breakdownLinks(r report.Report, current string) (links []ui.NavItem) {
@@ -153,13 +148,9 @@ func (p monthPage) countsAny(codes []string) bool {
 }
 
 // keyFigures are the known figures about speed and occupancy.
-func keyFigures(r report.Report) (known []report.Figure) {
-	for _, code := range []string{"response.hours", "assessed.on time", "got.hours", "occupancy"} {
-		if f := r.Figure(code); f.Known {
-			known = append(known, f)
-		}
-	}
-	return known
+func keyFigures(r report.Report) []report.Figure {
+	all := mapped([]string{"response.hours", "assessed.on time", "got.hours", "occupancy"}, r.Figure)
+	return where(all, func(f report.Figure) bool { return f.Known })
 }
 
 // A reportChapter is the figures of the form that belong together.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"mime"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -45,10 +44,7 @@ func monthName(ctx context.Context, m report.Month) string {
 func (v *visit) reportsPage() error {
 	last := report.Month(v.query("sampai"))
 	months, err := v.cfg.Reports.Months(v.ctx, v.by, last)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("report.title"), OwnHead: true}, reportsBody(v, months))
+	return v.present(err, ui.PageProps{Title: v.t("report.title"), OwnHead: true}, reportsBody(v, months))
 }
 
 // olderMonthsURL is the address of the months before those of a page, if there are any.
@@ -144,12 +140,8 @@ func (v *visit) breakdownPage() error {
 }
 
 func (v *visit) behindPage() error {
-	code := v.query("angka")
-	b, err := v.cfg.Reports.Behind(v.ctx, v.by, v.month(), code, v.query("dari"))
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("report.behind", "month", monthName(v.ctx, v.month()))}, behindBody(v, b))
+	b, err := v.cfg.Reports.Behind(v.ctx, v.by, v.month(), v.query("angka"), v.query("dari"))
+	return v.present(err, ui.PageProps{Title: v.t("report.behind", "month", monthName(v.ctx, v.month()))}, behindBody(v, b))
 }
 
 func (v *visit) takePeople() error {
@@ -169,20 +161,24 @@ func (v *visit) sendMade(f report.File, err error) error {
 	return v.send(f)
 }
 
+// sendBytes answers with something that is no page.
+func (v *visit) sendBytes(media string, content []byte) error {
+	v.w.Header().Set("Content-Type", media)
+	_, _ = v.w.Write(content) // fails only if the reader has gone
+	return nil
+}
+
 // send gives a file to the browser to keep.
 func (v *visit) send(f report.File) error {
 	h := v.w.Header()
-	h.Set("Content-Type", f.Media)
 	h.Set("Content-Length", strconv.Itoa(len(f.Content)))
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
-	v.w.WriteHeader(http.StatusOK)
-	_, _ = v.w.Write(f.Content) // fails only if the reader has gone
-	return nil
+	return v.sendBytes(f.Media, f.Content)
 }
 
 // byHand are the figures that people enter.
 func byHand(r report.Report) []report.Figure {
-	return slices.DeleteFunc(slices.Clone(r.Figures), func(f report.Figure) bool { return !f.ByHand })
+	return where(r.Figures, func(f report.Figure) bool { return f.ByHand })
 }
 
 func (v *visit) entriesPage() error {
@@ -200,10 +196,7 @@ func (v *visit) entriesPage() error {
 
 func (v *visit) entriesForm(f *ui.Form) error {
 	r, err := v.cfg.Reports.Get(v.ctx, v.by, v.month(), false)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("report.entries", "month", monthName(v.ctx, v.month())), Form: f}, entriesBody(v, f, r))
+	return v.present(err, ui.PageProps{Title: v.t("report.entries", "month", monthName(v.ctx, v.month())), Form: f}, entriesBody(v, f, r))
 }
 
 func (v *visit) saveEntries() error {
@@ -234,13 +227,8 @@ func (v *visit) sign() error {
 }
 
 // missingEntries counts the figures that nobody has entered yet.
-func missingEntries(r report.Report) (n int) {
-	for _, f := range r.Figures {
-		if f.ByHand && !f.Known {
-			n++
-		}
-	}
-	return n
+func missingEntries(r report.Report) int {
+	return len(where(r.Figures, func(f report.Figure) bool { return f.ByHand && !f.Known }))
 }
 
 // companionPage is one's own monthly report as a pendamping, or that of another.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/report"
@@ -40,10 +41,7 @@ func outsideOf(r report.Report) string {
 }
 
 func outsideQuery(r report.Report) string {
-	if r.Outside {
-		return "?untuk=luar"
-	}
-	return ""
+	return strings.Replace(outsideOf(r), "&", "?", 1)
 }
 
 func entryLabel(ctx context.Context, i report.Indicator) string {
@@ -92,11 +90,7 @@ func addsUp(r report.Report) bool {
 
 // flowColumns are the headings of a table of opening, in, out and closing.
 func (v *visit) flowColumns(first string) []string {
-	columns := []string{first}
-	for _, name := range []string{"opening", "in", "out", "closing"} {
-		columns = append(columns, v.t("report.column."+name))
-	}
-	return columns
+	return []string{first, v.t("report.column.opening"), v.t("report.column.in"), v.t("report.column.out"), v.t("report.column.closing")}
 }
 
 // clip shortens a label to 30 characters.

@@ -61,6 +61,11 @@ func (v Visit) ShowFaults(f *ui.Form, err error, show func(*ui.Form) error) erro
 	return v.v.showFaults(f, err, show)
 }
 
+// Finish ends the handler of a form: with ShowFaults after an error, and else with Done.
+func (v Visit) Finish(f *ui.Form, err error, show func(*ui.Form) error, path, told string) error {
+	return v.v.finish(f, err, show, path, told)
+}
+
 // Done leads on to a page, which tells once what was done.
 func (v Visit) Done(path, told string) error { return v.v.done(nil, path, told) }
 

@@ -15,6 +15,14 @@ func (v *visit) takeAwayLink() templ.Component {
 	return ui.More(address(v.r.URL.Path, q), v.t("import.takeaway"))
 }
 
+// listEnd is the pager of a list, and takeAwayLink unless the list has no rows.
+func (v *visit) listEnd(rows int, next string) templ.Component {
+	if rows == 0 {
+		return v.pager(next)
+	}
+	return templ.Join(v.pager(next), v.takeAwayLink())
+}
+
 // wantsTable reports whether the visitor followed takeAwayLink.
 func (v *visit) wantsTable() bool { return v.query("bentuk") == "csv" }
 

@@ -84,26 +84,21 @@ func splitDay(day waits.Day) (first, now, later []waits.DaySection) {
 }
 
 // dailyWork are the pages that the visitor needs now and then, and that may have no place in the menu.
-func (v *visit) dailyWork(day waits.Day, offline bool) (links []ui.NavItem) {
-	add := func(needed bool, href, label string) {
-		if needed && v.opens(href) {
-			links = append(links, ui.NavItem{Href: href, Label: label})
-		}
-	}
+func (v *visit) dailyWork(day waits.Day, offline bool) (links navLinks) {
 	beds := day.Beds.Taken + day.Beds.Free
-	add(beds > 0, "/hunian", v.t("today.beds.taken", "taken", day.Beds.Taken, "all", beds))
-	add(beds == 0 && (v.atCounter() || v.may(casework.SetUp)), "/hunian", v.t("care.board"))
-	add(!v.atCounter(), "/loket", v.t("counter.open"))
-	add(offline, fieldVisitPath, v.t("today.work.visit"))
-	add(true, "/surat", v.t("letter.nav"))
-	add(v.may(casework.PrepareOffer), "/usulan", v.t("proposal.title"))
-	add(true, "/izin", v.t("grant.title"))
-	add(v.may(casework.Find), "/piket", v.t("today.work.duty"))
-	add(v.may(access.Assist), "/laporan/saya", v.t("report.mine.nav"))
-	add(!v.may(casework.SetUp), "/impor", v.t("import.nav"))
+	links.add(beds > 0, "/hunian", v.t("today.beds.taken", "taken", day.Beds.Taken, "all", beds))
+	links.add(beds == 0 && (v.atCounter() || v.may(casework.SetUp)), "/hunian", v.t("care.board"))
+	links.add(!v.atCounter(), "/loket", v.t("counter.open"))
+	links.add(offline, fieldVisitPath, v.t("today.work.visit"))
+	links.add(true, "/surat", v.t("letter.nav"))
+	links.add(v.may(casework.PrepareOffer), "/usulan", v.t("proposal.title"))
+	links.add(true, "/izin", v.t("grant.title"))
+	links.add(v.may(casework.Find), "/piket", v.t("today.work.duty"))
+	links.add(v.may(access.Assist), "/laporan/saya", v.t("report.mine.nav"))
+	links.add(!v.may(casework.SetUp), "/impor", v.t("import.nav"))
 	if has, err := v.cfg.Cases.Facilities(); err == nil && (v.may(casework.Assign) || v.atCounter()) { // drawMenu logs the error
 		for _, activity := range v.activities(has) {
-			add(true, activity.Href, activity.Label)
+			links.add(true, activity.Href, activity.Label)
 		}
 	}
 	return links
@@ -188,11 +183,8 @@ func hasSuggestion(s waits.DaySection, workers []waits.Carer) bool {
 	})
 }
 
-func workerBars(workers []waits.Carer) (bars []ui.Bar) {
-	for _, w := range workers {
-		bars = append(bars, ui.Bar{Label: w.Name, Value: w.Cases})
-	}
-	return bars
+func workerBars(workers []waits.Carer) []ui.Bar {
+	return mapped(workers, func(w waits.Carer) ui.Bar { return ui.Bar{Label: w.Name, Value: w.Cases} })
 }
 
 // splitSchedule divides the schedule at the present moment.

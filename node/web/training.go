@@ -146,15 +146,13 @@ func (v *visit) trainingPage() error {
 	}
 	f := v.plain()
 	f.Action = "/latihan/peran"
-	var roles []ui.Option
 	for _, role := range training.Roles {
-		roles = append(roles, ui.Option{Value: string(role), Label: v.code("role", string(role))})
 		if role == v.traineeRole(v.r) || f.Value("role") == "" && slices.Contains(v.by.Roles, role) {
 			f.Set("role", string(role))
 		}
 	}
 	props := ui.PageProps{Title: v.t("training.title"), Lead: v.t("training.lead")}
-	return v.show(props, trainingBody(v, f, setting.On, roles))
+	return v.show(props, trainingBody(v, f, setting.On, v.options("role", stringsIn(training.Roles)...)))
 }
 
 func (v *visit) switchTraining() (err error) {

@@ -137,6 +137,21 @@ func (v *visit) may(act casework.Action) bool { return v.signedIn() && v.cfg.All
 func (v *visit) t(id string, pairs ...any) string        { return words.T(v.ctx, id, pairs...) }
 func (v *visit) n(id string, n int, pairs ...any) string { return words.N(v.ctx, id, n, pairs...) }
 
+// tOf is a text about one value. Without the value it is "", which the parts of a page leave out.
+func (v *visit) tOf(id, name, value string) string {
+	if value == "" {
+		return ""
+	}
+	return v.t(id, name, value)
+}
+
+// warnIf logs an error that the page can do without.
+func (v *visit) warnIf(err error, what string) {
+	if err != nil {
+		v.cfg.Log.Warn(what, "request", v.id, "err", err)
+	}
+}
+
 // now is the time of the node.
 func (v *visit) now() time.Time {
 	if !v.drawnAt.IsZero() {
@@ -269,6 +284,14 @@ func (v *visit) show(p ui.PageProps, body templ.Component) error {
 	return v.write(status, p, body)
 }
 
+// present is show for a page whose last read may have failed.
+func (v *visit) present(err error, p ui.PageProps, body templ.Component) error {
+	if err != nil {
+		return err
+	}
+	return v.show(p, body)
+}
+
 // caseNumberInWhose finds the only part of visit.whose that a title may hold: it tells
 // tabs apart, and the history of a shared computer keeps no name.
 var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$| · )`)
@@ -299,7 +322,7 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 			p.Flash = flash
 		}
 	}
-	if err := body.Render(ctx, &inner); err != nil {
+	if err := ui.Body(body).Render(ctx, &inner); err != nil {
 		return err
 	}
 	if err := ui.Page(p).Render(templ.WithChildren(ctx, templ.Raw(inner.String())), &page); err != nil {
@@ -330,9 +353,7 @@ func (v *visit) to(path string) error {
 func (v *visit) done(f *ui.Form, path, told string) error {
 	if f != nil && f.Draft != "" && v.signedIn() {
 		v.stored = !f.Values.Has("_versi") // else a stale edit is noticed
-		if err := v.cfg.Cases.DropDraft(v.ctx, v.by, f.Draft, f.Case); err != nil {
-			v.cfg.Log.Warn("a draft could not be dropped", "request", v.id, "err", err)
-		}
+		v.warnIf(v.cfg.Cases.DropDraft(v.ctx, v.by, f.Draft, f.Case), "a draft could not be dropped")
 	}
 	v.tell(told)
 	return v.to(path)
@@ -340,11 +361,8 @@ func (v *visit) done(f *ui.Form, path, told string) error {
 
 // tell keeps words for the next page.
 func (v *visit) tell(told string) {
-	if told == "" || v.cookie == "" {
-		return
-	}
-	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "flash", told); err != nil {
-		v.cfg.Log.Warn("a notice could not be kept", "request", v.id, "err", err)
+	if told != "" && v.cookie != "" {
+		v.warnIf(v.cfg.Sessions.Put(v.ctx, v.cookie, "flash", told), "a notice could not be kept")
 	}
 }
 

@@ -21,7 +21,7 @@ func (s *Site) workshopRoutes() {
 	s.page("POST /bengkel/janji", (*visit).savePromises, "setPromises", casework.SetUp)
 	s.page("GET /bengkel/baru", (*visit).askDevicePage, OnlyForm, casework.AddToCase, access.Assist)
 	s.page("POST /bengkel/baru", (*visit).askDevice, "askDevice", access.RunWorkshop)
-	s.page("GET /bengkel/{row}", (*visit).devicePage, "getDevice", access.RunWorkshop)
+	s.page("GET /bengkel/{row}", unfilled((*visit).showDevice), "getDevice", access.RunWorkshop)
 	s.page("POST /bengkel/{row}", (*visit).changeDevice, "changeDevice orderDevice", access.RunWorkshop)
 }
 
@@ -83,7 +83,7 @@ func (v *visit) workshops() (own []directory.WorkshopQueue, others []directory.P
 }
 
 func (w workshopView) devices(late bool) []workshop.Device {
-	return slices.DeleteFunc(slices.Clone(w.Items), func(d workshop.Device) bool { return d.Late != late })
+	return where(w.Items, func(d workshop.Device) bool { return d.Late == late })
 }
 
 func (v *visit) workshopChips(w workshopView) (chips []ui.NavItem) {
@@ -107,12 +107,12 @@ func deviceTitle(d workshop.Device) string { return cmp.Or(d.Name, d.Reference) 
 func devicePath(d workshop.Device) string  { return "/bengkel/" + string(d.ID) }
 
 func (v *visit) daysWaited(d workshop.Device) string {
-	return v.n("workshop.days", max(0, d.Asked.Until(cmp.Or(d.Ended, v.dayOf(v.now())))))
+	return v.n("workshop.days", max(0, d.Asked.Until(cmp.Or(d.Ended, v.thisDay()))))
 }
 
 // briefDay fits into the narrow column of a line: "17 Nov", "kemarin".
 func (v *visit) briefDay(d casework.Day) string {
-	if d == v.dayOf(v.now()) {
+	if d == v.thisDay() {
 		return strings.ToLower(v.t("today.title"))
 	}
 	return v.nearMoment(d.In(v.cfg.Zone))
@@ -192,11 +192,8 @@ func (v *visit) queueWords(q directory.WorkshopQueue) string {
 }
 
 func (v *visit) queuesWords(queues []directory.WorkshopQueue) string {
-	var parts []string
-	for _, q := range queues {
-		parts = append(parts, v.deviceName(q.Device)+": "+v.queueWords(q))
-	}
-	return words.Dotted(parts...)
+	named := func(q directory.WorkshopQueue) string { return v.deviceName(q.Device) + ": " + v.queueWords(q) }
+	return words.Dotted(mapped(queues, named)...)
 }
 
 func (v *visit) promisesPage() error {

@@ -92,8 +92,6 @@ func (v *visit) askDevice() error {
 	return v.finish(f, err, v.showAskDevice, devicePath(d), v.t("care.saved"))
 }
 
-func (v *visit) devicePage() error { return v.showDevice(v.plain()) }
-
 func (v *visit) showDevice(f *ui.Form) error {
 	d, err := v.cfg.Workshop.Device(v.ctx, v.by, care.ID(v.part("row")))
 	if err != nil {
@@ -110,7 +108,7 @@ func (v *visit) showDevice(f *ui.Form) error {
 	}
 	f.SetVersion(d.Version)
 	f.Set("step", nextDeviceStep(d))
-	f.SetDate("day", string(v.dayOf(v.now())))
+	f.SetDate("day", string(v.thisDay()))
 	f.SetDate("promised", string(d.Due))
 	ui.Fill(f, d.Work, "appointment", "hour", "measures")
 	page := ui.PageProps{Title: words.Dotted(v.t("workshop.title"), d.Reference), Head: deviceTitle(d), Form: f}

@@ -107,10 +107,7 @@ func (v *visit) saveTripPlan() (err error) {
 		}
 		t, err = v.room.Replan(v.Ctx, v.By, id, v.Version(), plan)
 	}
-	if err != nil {
-		return v.ShowFaults(f, err, v.showTripPlan)
-	}
-	return v.Done(tripPath(t.ID), v.T("care.saved"))
+	return v.Finish(f, err, v.showTripPlan, tripPath(t.ID), v.T("care.saved"))
 }
 
 func (v *visit) tripPage() error {
@@ -135,10 +132,7 @@ func (v *visit) showTrip(f *ui.Form) error {
 func (v *visit) meetPerson() error {
 	f := v.Form()
 	met, err := v.room.Meet(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.Meeting](f))
-	if err != nil {
-		return v.ShowFaults(f, err, v.showTrip)
-	}
-	return v.Done(tripPath(v.Part("trip"))+"?catat=1", v.T("trip.written", "number", met.Number))
+	return v.Finish(f, err, v.showTrip, tripPath(v.Part("trip"))+"?catat=1", v.T("trip.written", "number", met.Number))
 }
 
 func (v *visit) tripReportPage() error { return v.showTripReport(v.Form()) }
@@ -155,10 +149,7 @@ func (v *visit) showTripReport(f *ui.Form) error {
 func (v *visit) closeTrip() error {
 	f := v.Form()
 	t, err := v.room.Close(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.TripReport](f))
-	if err != nil {
-		return v.ShowFaults(f, err, v.showTripReport)
-	}
-	return v.Done(tripPath(t.ID), v.T("care.saved"))
+	return v.Finish(f, err, v.showTripReport, tripPath(t.ID), v.T("care.saved"))
 }
 
 func (v *visit) personMetPage() error { return v.showPersonMet(v.Form()) }

@@ -11,7 +11,18 @@ import (
 // sideKey names the narrow column of the Columns that are being drawn.
 type sideKey struct{}
 
-// Columns draws its children in the wide column, but for their Side. On a narrow screen the Side comes below.
+// Body draws the body of a page: in two columns if it has a Side outside of any Columns.
+func Body(body templ.Component) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		wide, narrow, err := split(templ.WithChildren(ctx, body))
+		if err != nil || narrow == "" {
+			return templ.Raw(wide, err).Render(ctx, w)
+		}
+		return columns(false, wide, narrow).Render(ctx, w)
+	})
+}
+
+// Columns is for a page of which something takes the whole width. It draws its children in the wide column, but for their Side.
 func Columns() templ.Component { return withSide(false) }
 
 // NearColumns is Columns for a short form with its help close by.
@@ -22,16 +33,22 @@ func Main() templ.Component { return orElse(templ.NopComponent) }
 
 func withSide(near bool) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		var narrow strings.Builder
-		wide, err := renderChildren(context.WithValue(ctx, sideKey{}, &narrow))
+		wide, narrow, err := split(ctx)
 		if err != nil {
 			return err
 		}
-		return columns(near, wide, narrow.String()).Render(ctx, w)
+		return columns(near, wide, narrow).Render(ctx, w)
 	})
 }
 
-// Side is the narrow column of Columns. It holds nothing that the task needs.
+// split draws the children, and apart from them their Side.
+func split(ctx context.Context) (wide, narrow string, err error) {
+	var aside strings.Builder
+	wide, err = renderChildren(context.WithValue(ctx, sideKey{}, &aside))
+	return wide, aside.String(), err
+}
+
+// Side is the narrow column, which comes below on a narrow screen. It holds nothing that the task needs.
 func Side(label string) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		if narrow, ok := ctx.Value(sideKey{}).(io.Writer); ok {

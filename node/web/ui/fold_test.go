@@ -17,7 +17,7 @@ func TestAFormFoldCountsItsAnswersAndShowsItsFaults(t *testing.T) {
 		fault, say string
 		open       bool
 	}{
-		"an answer and a fault outside": {url.Values{"name": {"Ani"}}, "name", "2 isian", false},
+		"an answer and a fault outside": {url.Values{"name": {"Ani"}}, "name", "2 pertanyaan", false},
 		"a part of a date":              {url.Values{"born.y": {"1990"}}, "", "1 dari 2 terisi", false},
 		"a fault inside":                {url.Values{"nik": {"1"}}, "nik", "1 dari 2 terisi", true},
 	}

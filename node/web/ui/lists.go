@@ -60,6 +60,19 @@ func NewsSection(title string) templ.Component {
 	return orElse(templ.NopComponent, Section(title), news())
 }
 
+// NewsFold is a Fold of nothing but NewsItem lines, and absent without any.
+func NewsFold(title string, p FoldProps) templ.Component {
+	return orElse(templ.NopComponent, fold(title, p), news())
+}
+
+// StoryGroup is a Group of nothing but StoryEntry items, and absent without any.
+func StoryGroup(title string) templ.Component {
+	return orElse(templ.NopComponent, group(title, GroupProps{}), story())
+}
+
+// OrEmpty draws its children, or says what empty says while they draw nothing.
+func OrEmpty(empty string) templ.Component { return orElse(Empty(empty)) }
+
 // orElse draws its children inside of frames, the outermost first, or instead if they draw nothing.
 func orElse(instead templ.Component, frames ...templ.Component) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {

@@ -104,7 +104,7 @@ func TestWhoeverCameTooLateIsAdvised(t *testing.T) {
 // An id is asked for as a whole literal, or as a literal that ends in a dot and
 // something behind it: words.T(ctx, "stage."+n), words.Code(ctx, "sex", code).
 var (
-	asked  = regexp.MustCompile(`\b(?:[TN]\((?:v\.)?[cC]tx, |v\.[tnT]\(|words\.[TN]\([^"()]*\(?\)?, )"([a-z0-9_ .-]+)"(\s*\+)?`)
+	asked  = regexp.MustCompile(`\b(?:[TN]\((?:v\.)?[cC]tx, |v\.(?:[tnT]|tOf)\(|words\.[TN]\([^"()]*\(?\)?, )"([a-z0-9_ .-]+)"(\s*\+)?`)
 	coded  = regexp.MustCompile(`(?:words\.Code\([^"]*?, |v\.(?:codes?|[oO]ptions)\()"([a-z0-9_ .-]+)",`)
 	quoted = regexp.MustCompile(`"([a-z0-9_]+(?:\.[a-z0-9_ -]+)+\.?)"`)
 )

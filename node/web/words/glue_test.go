@@ -150,7 +150,7 @@ func (g glueFinder) isWhole(call ast.Expr) bool {
 // idOf returns the id, or its beginning, if e is a call of the catalogue.
 func idOf(e ast.Expr) (id string, is bool) {
 	call, ok := e.(*ast.CallExpr)
-	if !ok || !slices.Contains([]string{"t", "n", "code", "T", "N", "Code"}, calledName(call)) {
+	if !ok || !slices.Contains([]string{"t", "tOf", "n", "code", "T", "N", "Code"}, calledName(call)) {
 		return "", false
 	}
 	ast.Inspect(call, func(n ast.Node) bool {
