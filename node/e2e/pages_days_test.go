@@ -18,6 +18,17 @@ func shootBoth(p *tab, name string) {
 	shoot(p, name)
 }
 
+// fitsOneScreen holds the form of the counter to six questions, and its page to 900 px.
+func fitsOneScreen(p *tab, whose string) {
+	var questions, bottom int
+	p.must(`new Set([...document.querySelectorAll('main form :is(input,select,textarea)')].filter(e => e.checkVisibility()).map(e => e.name)).size`, &questions)
+	p.must(`Math.ceil(document.querySelector('main').lastElementChild.getBoundingClientRect().bottom + document.querySelector('footer').offsetHeight + parseFloat(getComputedStyle(document.querySelector('main')).paddingBottom))`, &bottom)
+	p.t.Logf("%s: %d questions on %d px", whose, questions, bottom)
+	if questions > 6 || bottom > 900 {
+		p.t.Error("that is more than one screen")
+	}
+}
+
 func TestTheCounterFitsOnOneScreenAndForgetsNobody(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
@@ -29,12 +40,7 @@ func TestTheCounterFitsOnOneScreenAndForgetsNobody(t *testing.T) {
 		p.signIn(login)
 		p.visit("/kasus/baru") // the old address of the one form
 		shootBoth(p, "loket-"+login)
-		var questions, bottom int
-		p.must(`new Set([...document.querySelectorAll('main form :is(input,select,textarea)')].filter(e => e.checkVisibility()).map(e => e.name)).size`, &questions)
-		p.must(`Math.ceil(document.querySelector('main').lastElementChild.getBoundingClientRect().bottom + document.querySelector('footer').offsetHeight + parseFloat(getComputedStyle(document.querySelector('main')).paddingBottom))`, &bottom)
-		if questions > 6 || bottom > 900 {
-			t.Errorf("%s is asked %d questions on %d px", login, questions, bottom)
-		}
+		fitsOneScreen(p, login)
 	}
 	p.fill("name", "Darmi Contoh")
 	p.pick("urgency", "3d")
@@ -43,6 +49,10 @@ func TestTheCounterFitsOnOneScreenAndForgetsNobody(t *testing.T) {
 	shootBoth(p, "terdaftar")
 	p.visit("/loket")
 	p.click("Panggil A 01")
+	b.Must("desk", "POST", "/tickets", map[string]any{"need": "tongkat"}, nil)
+	p.visit("/loket")
+	fitsOneScreen(p, "desk, with somebody called and somebody waiting")
+	p.click("Selesaikan A 01")
 	p.click("Tidak hadir")
 	p.see("cari orangnya")
 	shootBoth(p, "tidak-hadir")

@@ -179,7 +179,7 @@ func TestStagesAndTabsOfACaseFitEveryWidth(t *testing.T) {
 	p := open(t, b)
 	p.signIn("worker")
 	p.visit("/kasus/" + string(b.Open("Sumirah Contoh", nil).ID))
-	for _, width := range []int64{320, 660, 780, 900, 1280} {
+	for _, width := range []int64{320, 660, 780, 1024, 1280} {
 		p.width(width)
 		var broken []string
 		p.must(`[...document.querySelectorAll('.stages b, .tabs a')].filter(e => getComputedStyle(e).clipPath === 'none').flatMap(e =>

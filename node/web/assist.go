@@ -167,7 +167,7 @@ func (v *visit) briefFacts(b caseload.Brief) []ui.Fact {
 	for _, f := range b.Facts {
 		facts = append(facts, ui.Fact{Label: f.Label, Value: f.Value})
 	}
-	return withoutBlankFacts(facts)
+	return where(facts, func(f ui.Fact) bool { return f.Value != "" })
 }
 
 func (v *visit) correctionLink(n caseload.BriefNote) []ui.NavItem {

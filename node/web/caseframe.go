@@ -122,7 +122,7 @@ func (v *visit) isTab() bool {
 func (v *visit) tabs(f caseFile, current string) (tabs []ui.Tab) {
 	waiting := map[string]int{}
 	for _, e := range f.waits.Items {
-		if page, ok := pageUnderCase(errandPath(e)); ok && e.Kind != waits.HalfTyped && tabOf(page) != "" {
+		if page, ok := pageUnderCase(errandPath(e)); ok && e.Kind != waits.HalfTyped && page != "tugas" && tabOf(page) != "" { // the first page has the tasks that are due
 			waiting[tabOf(page)]++
 		}
 	}

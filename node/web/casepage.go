@@ -117,7 +117,7 @@ func (v *visit) facts(f caseFile) []ui.Fact {
 		{Label: v.t("field.unit"), Value: c.Unit},
 		{Label: v.t("casefile.there", "balai", spokenBalai(c.From)), Value: c.NumberThere},
 	}
-	return withoutBlankFacts(facts)
+	return where(facts, func(f ui.Fact) bool { return f.Value != "" || f.Body != nil })
 }
 
 func (v *visit) cameFact(f caseFile) ui.Fact {

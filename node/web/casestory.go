@@ -36,7 +36,9 @@ func (v *visit) historyPage(f caseFile) error {
 func (v *visit) historyPath(kind string) string { return v.casePath() + "?jenis=" + kind }
 
 func (v *visit) historyFilters() []ui.NavItem {
-	return v.optionChips("jenis", v.query("jenis"), withBlank(v.t("front.everything"), v.options("casefile.kind", caseload.MomentKinds...)))
+	return mapped(withBlank(v.t("front.everything"), v.options("casefile.kind", caseload.MomentKinds...)), func(o ui.Option) ui.NavItem {
+		return ui.NavItem{Href: v.historyPath(o.Value), Label: o.Label, Current: o.Value == v.query("jenis")}
+	})
 }
 
 func (f caseFile) momentsOf(kind string) []caseload.Moment {

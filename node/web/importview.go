@@ -23,7 +23,9 @@ func (v *visit) importKind() string {
 }
 
 func (v *visit) importKindChips() []ui.NavItem {
-	return v.optionChips("jenis", v.importKind(), v.wordOptions("import.kind.", exchange.ImportKinds))
+	return mapped(exchange.ImportKinds, func(kind string) ui.NavItem {
+		return ui.NavItem{Href: "/impor?jenis=" + kind, Label: v.t("import.kind." + kind), Current: kind == v.importKind()}
+	})
 }
 
 // An importCount is one figure of an import, and the list of rows behind it.
