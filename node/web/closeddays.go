@@ -55,8 +55,7 @@ func (v *visit) askAboutBooked(f *ui.Form, booked []care.Booking, back string) (
 	if len(booked) == 0 || f.Value(fieldAnyway) == seen {
 		return false, nil
 	}
-	again := ui.NewForm(nil)
-	again.Action = f.Action
+	again := formTo(f.Action)
 	for name, values := range f.Values {
 		if !strings.HasPrefix(name, "_") || name == "_versi" {
 			again.Values[name] = values

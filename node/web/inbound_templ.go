@@ -808,11 +808,9 @@ func inboundContent(v *visit, r district.InboundReferral) templ.Component {
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						if m.Due != "" {
-							templ_7745c5c3_Err = ui.Hint(v.t("inbound.by", "day", v.day(m.Due))).Render(ctx, templ_7745c5c3_Buffer)
-							if templ_7745c5c3_Err != nil {
-								return templ_7745c5c3_Err
-							}
+						templ_7745c5c3_Err = ui.Hint(v.tOf("inbound.by", "day", v.day(m.Due))).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
 						}
 						return nil
 					})

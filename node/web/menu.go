@@ -84,9 +84,7 @@ func (v *visit) activities(has caseload.Facilities) (tabs []ui.Tab) {
 // drawMenu fills in the top line, what hangs under the visitor's name, and the tabs of Kegiatan.
 func (v *visit) drawMenu(p *ui.PageProps) {
 	has, err := v.cfg.Cases.Facilities()
-	if err != nil {
-		v.cfg.Log.Warn("what the balai has could not be read", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "what the balai has could not be read")
 	activities := v.activities(has)
 	if len(activities) > 1 && slices.ContainsFunc(activities, func(t ui.Tab) bool { return t.Current }) {
 		p.Tabs = activities
@@ -115,9 +113,7 @@ func (v *visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui
 			item.Href = activities[0].Href
 		case toInbox:
 			news, err := v.cfg.News.Now(v.ctx, v.by)
-			if err != nil {
-				v.cfg.Log.Warn("what waits could not be counted", "request", v.id, "err", err)
-			}
+			v.warnIf(err, "what waits could not be counted")
 			item.Count, item.Live = news.Inbox, true
 		}
 		for _, path := range append(v.settingsUnder(e), item.Href) {

@@ -48,10 +48,7 @@ func staffOf(f *ui.Form) report.NewStaff {
 
 func (v *visit) staffForm(f *ui.Form) error {
 	colleagues, err := v.cfg.People.Colleagues(v.ctx, v.by)
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("staff.one"), Form: f}, oneOfStaffBody(v, f, colleagues))
+	return v.present(err, ui.PageProps{Title: v.t("staff.one"), Form: f}, oneOfStaffBody(v, f, colleagues))
 }
 
 func (v *visit) newStaffPage() error { return v.staffForm(v.form("pegawai", "")) }

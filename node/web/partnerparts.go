@@ -63,10 +63,7 @@ func (v *visit) showPartnerAccounts(f *ui.Form) error {
 		return err
 	}
 	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("partner.accounts"), Head: p.Name, Form: f}, partnerAccountsBody(v, f, p, list))
+	return v.present(err, ui.PageProps{Title: v.t("partner.accounts"), Head: p.Name, Form: f}, partnerAccountsBody(v, f, p, list))
 }
 
 func (v *visit) keepPartnerAccount() (err error) {

@@ -51,10 +51,7 @@ func (v *visit) showGlassReview(f *ui.Form) error {
 	g, err := oneOf(all, err, casework.NotFound.Because("there is no such emergency"), func(g access.Glass) bool {
 		return string(g.Case) == v.part("case") && g.ID == v.part("glass")
 	})
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("review.title"), Lead: g.Number, Form: f}, glassReviewBody(v, f, g))
+	return v.present(err, ui.PageProps{Title: v.t("review.title"), Lead: g.Number, Form: f}, glassReviewBody(v, f, g))
 }
 
 func (v *visit) glassReview() error {
@@ -68,10 +65,7 @@ func (v *visit) showRequest(f *ui.Form) error {
 	r, err := oneOf(all, err, casework.NotFound.Because("there is no such request"), func(r access.SubjectRequest) bool {
 		return string(r.Case) == v.part("case") && r.ID == v.part("request")
 	})
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("request.title"), Lead: r.Number, Form: f}, requestBody(v, f, r))
+	return v.present(err, ui.PageProps{Title: v.t("request.title"), Lead: r.Number, Form: f}, requestBody(v, f, r))
 }
 
 func (v *visit) answerRequest() error {
