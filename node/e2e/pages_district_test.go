@@ -139,6 +139,7 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	coordinator.click("Periksa")
 	coordinator.fill("number", "17/PKS/XII")
 	coordinator.click("Tanda tangani dan kirim")
+	coordinator.see("sudah terkirim ke balai")
 	id := coordinator.part(3)
 	coordinator.visit("/meja/kiriman/" + id + "/surat")
 	coordinator.see("17/PKS/XII", "Sutinah", "Sulit berjalan", "Surat rekomendasi")

@@ -19,7 +19,7 @@ func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
 	c := nodetest.Shared(t)
 	srk := c.Of("SRK")
 	offer := map[string]any{
-		"kind": "transfer", "cases": []casework.CaseID{srk.Open("Sukinem", nil).ID}, "to": "MGL",
+		"kind": "transfer", "cases": []casework.CaseID{srk.Open("Sukinem", nil).ID}, "to": "BTR", // other tests of these balai find theirs by "Antasena"
 		"reason": "salah ketik", "wanted": "fisioterapi", "basis": "vital interest", "basisWhy": "tidak dapat menyatakan kehendak",
 	}
 	var p referral.Prepared
@@ -36,7 +36,7 @@ func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
 	if srk.Must("worker", http.MethodGet, "/prepared/"+p.ID, nil, &p); len(p.Sent) != 1 || string(p.Sent[0]) != head.part(2) {
 		t.Fatalf("the head is at %s, and the preparation is %+v", head.where(), p)
 	}
-	c.Of("MGL").WaitStage(p.Sent[0], "offered")
+	c.Of("BTR").WaitStage(p.Sent[0], "offered")
 }
 
 // Where others check referral letters first, nobody is told to hand over a draft. The

@@ -73,7 +73,7 @@ func (v *agentVisit) todoLine(r district.InboundReferral) ui.LineProps {
 		}
 		return line
 	case r.State == district.Declined:
-		line.What, line.When = r.Answer.Text, v.t("inbound.stage.declined")
+		line.What, line.When, line.Act = r.Answer.Text, v.t("inbound.stage.declined"), ui.GoTo(line.Href, v.t("agent.refusal"))
 		return line
 	case asked != nil:
 		line.What, line.Act = asked.Text, ui.GoTo(line.Href, v.t("agent.answer"))
@@ -197,7 +197,7 @@ func (v *agentVisit) saveReferral() (err error) {
 	if _, stale := casework.BothVersions(err); stale {
 		return v.showStaleDraft(f)
 	}
-	return v.finish(f, err, v.showReferralForm, agentPath(id), v.t("inbound.done"))
+	return v.finish(f, err, v.showReferralForm, agentPath(id), v.stepDone(f, id, err))
 }
 
 func (v *agentVisit) showReferral(f *ui.Form) error {
@@ -209,6 +209,16 @@ func (v *agentVisit) showReferral(f *ui.Form) error {
 	lead := words.Dotted(v.inboundAbout(r), cmp.Or(r.Number, v.t("agent.unnumbered")))
 	page := ui.PageProps{Title: v.t("agent.list"), Head: v.inboundName(r), Lead: lead, Form: f}
 	return v.showInFrame(page, agentReferralBody(v, f, r))
+}
+
+// stepDone says whether the step of f, which ended with err, has sent a referral to the balai.
+func (v *agentVisit) stepDone(f *ui.Form, id district.ID, err error) string {
+	if err == nil && v.agent.May(district.MaySign) && (f.Has("buat", "teruskan") || f.Has("buat", "lanjut")) {
+		if r, err := v.desk.Get(v.ctx, v.agent, id); err == nil && isSignedReferral(r) {
+			return v.t("agent.done.sent")
+		}
+	}
+	return v.t("inbound.done")
 }
 
 // balaiPhone is "" if the balai has announced none.
@@ -241,7 +251,7 @@ func (v *agentVisit) actOnReferral() (err error) {
 	default:
 		next, err = agentPath(id), v.desk.Write(v.ctx, v.agent, id, f.Trim("message"))
 	}
-	return v.finish(f, err, v.showReferral, next, v.t("inbound.done"))
+	return v.finish(f, err, v.showReferral, next, v.stepDone(f, id, err))
 }
 
 func isSignedReferral(r district.InboundReferral) bool {

@@ -315,7 +315,7 @@ func agentReferralFormBody(v *agentVisit, f *ui.Form, both []difference) templ.C
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Field(f, "number", v.t("agent.number"), ui.FieldProps{Optional: !v.signs(district.Draft), Width: "medium", Max: 60, Hint: v.t("agent.number.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Field(f, "number", v.t("agent.number"), ui.FieldProps{Optional: !v.signs(district.Draft), Width: "medium", Max: 60, Hint: cmp.Or(v.wordsIf(v.signs(district.Draft), "agent.number.needed"), v.t("agent.number.hint"))}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -110,7 +110,13 @@ func (v *visit) replyToAsker(f *ui.Form, id request.ID) error {
 	if errors.As(err, new(request.Doubted)) {
 		f.Values.Set(fieldAsked, at.Key())
 	}
-	return err
+	if err != nil {
+		return v.showRefusedStep(f, err)
+	}
+	if at.Day != "" {
+		return v.done(nil, f.Action, v.t("requests.done.janji", "when", v.appointmentWords(at)))
+	}
+	return v.done(nil, f.Action, v.t("requests.done.balas"))
 }
 
 func (v *visit) isAhead(a request.Appointment) bool { return a.Day >= v.thisDay() }

@@ -55,7 +55,7 @@ func TestStaffAreAskedAboutAClosedDay(t *testing.T) {
 	w.seeNone(w.get(page), "batal karena balai tutup")
 	w.post("/permintaan/pengaturan", withHiddenFields(question)...)
 	w.see(w.get(page), "batal karena balai tutup")
-	w.see(w.post(page, "_versi", "3", "buat", "balas", "free", "2026-11-24 09:00"), "Selasa, 24 November")
+	w.see(w.post(page, "_versi", "3", "buat", "balas", "free", "2026-11-24 09:00"), "Janji dibuat untuk Selasa, 24 November")
 	w.seeNone(w.post(page, "_versi", "4", "buat", "batal"), "Batalkan juga")
 
 	w.become(ani)

@@ -119,7 +119,7 @@ func TestAllBalaiSeeInstitutionsWithAccreditationAndFreePlaces(t *testing.T) {
 		{"name":"LKS Harapan","grade":"A","total":9,"free":4,"counted":"2026-11-01"},
 		{"name":"LKS Lama","grade":"B","gradeUntil":"2020-01-01"}]}}`)
 	w.put(table.Directory, casework.NodeOwner, "MGL", map[string]any{"owner": "MGL", "body": body})
-	w.see(w.get("/direktori/lks"), "Akreditasi A", "4 kosong", "Akreditasi berakhir", "Lewat Magelang")
+	w.see(w.get("/direktori/lks"), "Akreditasi A", "4 kosong", "Akreditasi berakhir", "Lewat Antasena")
 	if a := w.get("/direktori/lks?lihat=akreditasi"); a.has("LKS Lama") || !a.has("LKS Harapan") {
 		t.Error("the filter does not go by the end of the accreditation")
 	}

@@ -410,7 +410,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = freePlacesPanel(v, c.Profile).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = freePlacesPanel(v, c.Profile, "").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -436,7 +436,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 }
 
 //go:noinline
-func freePlacesPanel(v *visit, p directory.Profile) templ.Component {
+func freePlacesPanel(v *visit, p directory.Profile, note string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -508,7 +508,7 @@ func freePlacesPanel(v *visit, p directory.Profile) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Hint(v.t("directory.places.at", "time", words.Time(ctx, p.PlacesAt))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(words.Sentences(v.t("directory.places.at", "time", words.Time(ctx, p.PlacesAt)), note)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -74,7 +74,7 @@ func (v *visit) institutionLine(i sharedInstitution) ui.LineProps {
 		grade = v.t("institutions.expired", "day", v.day(i.GradeUntil))
 	}
 	line := ui.LineProps{Note: casework.Place(i.Region), What: words.Dotted(grade, i.Services)}
-	line.Act = ui.GoTo(balaiPath(i.balai), v.t("institutions.through", "balai", townOrCode(i.balai.Profile.Code)))
+	line.Act = ui.GoTo(balaiPath(i.balai), v.t("institutions.through", "balai", spokenBalai(i.balai.Profile.Code)))
 	if i.Counted != "" {
 		line.When, line.WhenNote = v.t("institutions.free", "n", i.Free), v.briefDay(i.Counted)
 	}

@@ -21,9 +21,10 @@ const maxCarerPicks = 4
 // A handoffView is a handoff with what its reader can do.
 type handoffView struct {
 	referral.Handoff
-	steps []stepLink
-	begun string            // the slug of an answer
-	own   directory.Profile // of this balai, while it has to answer
+	steps   []stepLink
+	begun   string            // the slug of an answer
+	own     directory.Profile // of this balai, while it has to answer
+	counted bool              // its free places come from the beds
 }
 
 func (h handoffView) path() string { return "/rujukan/" + string(h.ID) }
@@ -56,8 +57,11 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 		if h.own, err = v.cfg.Directory.Profile(v.ctx, v.by); err != nil {
 			return err
 		}
-		who := cmp.Or(v.sexAndBand(*h.Summary), v.t("answer.somebody"))
-		heading = v.t("answer.heading", "who", who, "balai", townOrCode(h.From))
+		h.counted, _ = v.cfg.Directory.CountsBeds() // it only adds a hint
+		heading = v.t("answer.heading", "balai", balaiWords(h.From))
+	}
+	if h.Box == referral.Out && h.Case != "" && h.Ended.IsZero() { // the other balai reads initials; here the person has a name
+		v.aboutCase(h.Case)
 	}
 	return v.show(ui.PageProps{Title: v.t("handoff.one"), OwnHead: true, Form: f}, handoffBody(v, f, heading, h))
 }
@@ -66,7 +70,7 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 func (v *visit) handoffHead(h referral.Handoff) string {
 	initials := cmp.Or(h.Summary, &referral.Summary{}).Initials
 	id := map[bool]string{true: "handoff.head.in", false: "handoff.head.out"}[h.Box == referral.In]
-	return strings.Join(strings.Fields(v.t(id, "initials", initials, "balai", townOrCode(otherBalai(h)))), " ")
+	return strings.Join(strings.Fields(v.t(id, "initials", initials, "balai", balaiWords(otherBalai(h)))), " ")
 }
 
 // answerForm is the form of one answer to an offer. Its draft goes into f, from which the page draws all fields.
@@ -90,7 +94,11 @@ func (v *visit) sexAndBand(s referral.Summary) string {
 
 // handoffLead is the line below the heading of a handoff.
 func (v *visit) handoffLead(h referral.Handoff) string {
-	return words.Dotted(v.handoffSubject(h), v.t("handoff.kind."+string(h.Kind)), v.bedWords(h.Kind, h.Residential))
+	lead := words.Dotted(v.t("handoff.kind."+string(h.Kind)), v.bedWords(h.Kind, h.Residential))
+	if v.whose != "" { // the line above says who it is
+		return lead
+	}
+	return words.Dotted(v.handoffSubject(h), lead)
 }
 
 // answerTitle says by when an offer must be answered.
@@ -120,7 +128,7 @@ func (v *visit) freeBedsFor(h handoffView) (sentence, doubt string) {
 	case free == 0:
 		return v.t("answer.full", "who", who), doubt
 	case !sure:
-		return v.n("answer.free.maybe", free), words.Dotted(v.t("answer.free.check"), doubt)
+		return v.n("answer.free.maybe", free), words.Dotted(cmp.Or(v.wordsIf(h.Summary.AgeBand == "", "answer.free.noage"), v.t("answer.free.check")), doubt)
 	}
 	return v.n("answer.free", free, "who", who), doubt
 }
@@ -171,7 +179,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	for _, s := range steps {
 		others = append(others, v.stepAct(h, s))
 	}
-	return next.Filled(), others
+	return next, others
 }
 
 // standing says in one sentence how a handoff stands.
@@ -180,7 +188,7 @@ func (v *visit) standing(h referral.Handoff) string {
 	case h.Box == referral.In && v.knows(over):
 		return v.t(over)
 	case h.Box == referral.Out && h.Stage == "offered":
-		return v.t("handoff.awaited", "balai", townOrCode(h.To))
+		return v.t("handoff.awaited", "balai", balaiWords(h.To))
 	case h.Conditional && shownStage(h) == "accepted":
 		return v.t("handoff.fact.conditional")
 	}
@@ -224,8 +232,8 @@ func (v *visit) handoffStops(h referral.Handoff) (stops []routeStop) {
 	}
 	// An answer shows that the offer came and was read, even if no receipt says so.
 	read := !h.Ticks.Read.IsZero() || !h.Ticks.Answered.IsZero() || h.Box == referral.In
-	add(v.t("handoff.way.made", "balai", townOrCode(h.From)), h.Created, true)
-	add(v.t("handoff.way.delivered", "balai", townOrCode(h.To)), h.Ticks.Delivered, read)
+	add(v.t("handoff.way.made", "balai", balaiWords(h.From)), h.Created, true)
+	add(v.t("handoff.way.delivered", "balai", balaiWords(h.To)), h.Ticks.Delivered, read)
 	add(v.t("handoff.way.read"), h.Ticks.Read, read)
 	add(v.t("handoff.way.answered"), h.Ticks.Answered, false)
 	if !h.Planned.IsZero() {

@@ -301,7 +301,7 @@ func TestAnOfferIsAnsweredOnItsPage(t *testing.T) {
 	_, err := w.load.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}}})
 	w.ok(err)
 	a := w.get(at)
-	w.see(a, "Terima perempuan, 18-59 tahun dari Magelang?", "1 tempat kosong untuk perempuan", `name="syarat"`)
+	w.see(a, "Terima rujukan dari Sentra Antasena?", "1 tempat kosong untuk perempuan", `name="syarat"`)
 	if strings.Index(a.body, at+"/terima") < strings.Index(a.body, "fisioterapi") {
 		t.Error("the button stands above the summary")
 	}
@@ -373,6 +373,19 @@ func TestEachAnswerToAnOfferKeepsItsDraft(t *testing.T) {
 	}
 }
 
+func TestWhatIsOnItsWayIsSaidOnceAndCanBeLookedAtAgain(t *testing.T) {
+	d := &tray{h: offered()}
+	d.h.Box, d.h.To, d.h.Stage, d.h.Pending, d.h.Actions, d.h.Prepares = referral.Out, "MGL", "queued", "offer", []string{"withdraw"}, nil
+	w := newWorld(t, desks(d))
+	w.signIn()
+	d.h.Case = w.open(casework.NotUrgent, named("Paimin")).ID
+	a := w.get("/rujukan/" + hid)
+	w.see(a, "Sedang dikirim ke Sentra Antasena", `href="/rujukan/`+hid+`"`, hid+"/tarik", "Paimin")
+	if a.has("Belum terkirim") || strings.Count(a.body, `class="step"`) != 1 {
+		t.Errorf("the page says two things:\n%s", between(a.body, "<main", "</main>"))
+	}
+}
+
 func TestAHandoffStandsUnderItsListInTheMenu(t *testing.T) {
 	d := &tray{h: offered()}
 	w := newWorld(t, desks(d))
@@ -395,7 +408,7 @@ func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 	d.h.Box, d.h.From, d.h.To, d.h.Case, d.h.Actions = referral.Out, "SRK", "MGL", c.ID, nil
 	d.h.Summary.Journey, d.h.Summary.Health = "berhenti tiap jam", "diabetes"
 	const at = "/rujukan/pengantar/" + hid
-	if a := w.get(at); a.has("Paimin") || a.has(at) {
+	if a := w.get(at); a.Request.URL.Path != "/rujukan/"+hid || a.has(at) {
 		t.Error("there is a sheet before the destination has accepted")
 	}
 	d.h.Stage = "accepted"

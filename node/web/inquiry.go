@@ -88,7 +88,7 @@ func (v *visit) askedLine(a directory.Asked) ui.LineProps {
 		line.Tag += ", " + v.t("around.from", "day", v.day(a.Answer.From))
 	}
 	if a.Answer.Answer != directory.HasNoRoom {
-		line.Act = ui.GoTo(v.casePath("rujuk")+"?ke="+string(a.Balai), v.t("around.offer", "balai", townOrCode(a.Balai)))
+		line.Act = ui.GoTo(v.casePath("rujuk")+"?ke="+string(a.Balai), v.t("around.offer", "balai", spokenBalai(a.Balai)))
 	}
 	return line
 }

@@ -45,7 +45,7 @@ func (v *visit) outboxLineProps(q referral.Queued) ui.LineProps {
 		line.What = words.Dotted(line.What, v.t("queue.tries", "tries", q.Tries))
 	}
 	if q.Handoff != "" {
-		line.Href, line.Note = "/rujukan/"+string(q.Handoff), v.t("handoff.to", "balai", townOrCode(q.To))
+		line.Href, line.Note = "/rujukan/"+string(q.Handoff), v.t("handoff.to", "balai", spokenBalai(q.To))
 	}
 	return line
 }

@@ -390,8 +390,8 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if v.may(casework.Offer) && !v.letterFold(f).Open {
-				templ_7745c5c3_Err = ui.Hint(letterGist(f)).Render(ctx, templ_7745c5c3_Buffer)
+			if !v.letterFold(f).Open {
+				templ_7745c5c3_Err = ui.Hint(v.t("refer.letter.gist", "text", letterGist(f))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -128,7 +128,7 @@ func (v *visit) dropsWarning(c directory.Choice) string {
 	return v.t("refer.drops", "parts", strings.Join(v.codes("refer.dropped", c.Drops), ", "))
 }
 
-// letterGist is the text of the letter for whoever signs it here, or "" if it takes over two lines.
+// letterGist is the text of the letter as it stands above the button, or "" if it takes over two lines.
 func letterGist(f *ui.Form) string {
 	const twoLines = 200
 	if gist := words.Sentences(f.Trim("reason"), f.Trim("wanted")); len(gist) <= twoLines {
@@ -137,9 +137,9 @@ func letterGist(f *ui.Form) string {
 	return ""
 }
 
-// letterFold hides the fields of the letter only if it is complete and whoever signs will read it.
+// letterFold hides the fields of the letter only if it is complete and short enough to be read without them.
 func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
-	unread := v.may(casework.Offer) && letterGist(f) == ""
+	unread := letterGist(f) == ""
 	if f.Trim("reason") == "" || f.Trim("wanted") == "" || faultsInLetter(f) || f.Value("siapan") != "" || unread {
 		return ui.FoldProps{Open: true}
 	}

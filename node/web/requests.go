@@ -113,7 +113,7 @@ func (v *visit) actOnPublicRequest() (err error) {
 	case "kasus":
 		return v.openCaseFromRequest(f, id)
 	case "balas":
-		err, next = v.replyToAsker(f, id), f.Action
+		return v.replyToAsker(f, id)
 	case "batal":
 		_, err = requests.Reply(v.ctx, v.by, id, v.version(), request.WriteBack{Text: f.Trim("why"), Cancel: true})
 		next = f.Action
