@@ -35,7 +35,8 @@ func (g group) bytesMoved(t testing.TB) (sent, received []uint64) {
 }
 
 // Forty-one nodes say nothing but statements. Each states one, alone, so that no two share a packet; then each
-// compares once. A day is eight statements of each, twice what a quiet node makes, and the comparisons of the profile.
+// compares once. A day is eight statements of health of each, twice what a quiet node makes, two as a keeper, which
+// makes one only at a start or a change, and the comparisons of the profile.
 func BenchmarkStatementsOfADay(t *testing.B) {
 	const statementsADay, goal = 8, 1e6
 	body, err := os.ReadFile("../node/health/testdata/statement-1.json") // with every field, and two findings
@@ -50,10 +51,10 @@ func BenchmarkStatementsOfADay(t *testing.B) {
 	all, silent := ports(t, codes...), quick
 	silent.Probe, silent.PushPull, silent.Beat, silent.Spread, silent.Idle = time.Hour, time.Hour, time.Hour, time.Hour, time.Hour
 	silent.Rejoin, silent.RejoinMax = 2*time.Second, 2*time.Second
-	topics := []string{federation.WayTopic, "health", "later"}
+	topics := []string{federation.WayTopic, "health", "releases", "keeping"}
 	for _, n := range all {
 		c := n.config()
-		c.Profile, c.Timing, c.Statements = federation.WAN, &silent, map[string][]federation.Entry{"health": nil, "later": nil}
+		c.Profile, c.Timing, c.Statements = federation.WAN, &silent, map[string][]federation.Entry{"health": nil, "releases": nil, "keeping": nil}
 		n.open(t, c)
 	}
 	wait.For(t, "all to know all", func() bool {
@@ -87,16 +88,20 @@ func BenchmarkStatementsOfADay(t *testing.B) {
 		}
 		t.Logf("%s, %.0f times a day: the first node sends %d bytes each time", what, times, nowOut[0]-out[0])
 	}
-	measure(fmt.Sprintf("each states %d bytes", len(body)), statementsADay, func(_ int, n *node) {
-		if err := n.gossip.State("health", body); err != nil {
-			t.Fatal(err)
-		}
-		wait.For(t, "all to have it", func() bool {
-			return !slices.ContainsFunc(all, func(m *node) bool {
-				return !slices.ContainsFunc(m.gossip.Statements("health"), func(e federation.Entry) bool { return e.Owner == n.id && len(e.Body) == len(body) })
+	state := func(topic string, times float64, body []byte) {
+		measure(fmt.Sprintf("each states %d bytes of %s", len(body), topic), times, func(_ int, n *node) {
+			if err := n.gossip.State(topic, body); err != nil {
+				t.Fatal(err)
+			}
+			wait.For(t, "all to have it", func() bool {
+				return !slices.ContainsFunc(all, func(m *node) bool {
+					return !slices.ContainsFunc(m.gossip.Statements(topic), func(e federation.Entry) bool { return e.Owner == n.id && len(e.Body) == len(body) })
+				})
 			})
 		})
-	})
+	}
+	state("health", statementsADay, body)
+	state("keeping", 2, []byte(`{"keeps":["B11","B12","B13"],"handed":[{"balai":"B11","at":"2026-01-01T00:00:00Z","admitted":123456}]}`))
 	measure("each compares", float64(24*time.Hour/federation.CompareEvery(federation.WAN, len(all))), func(i int, n *node) {
 		n.gossip.CompareWith(codes[(i+7)%len(all)])
 	})
