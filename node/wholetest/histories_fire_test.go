@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/wait"
 )
 
 // historyTick stands for the minute between two batches.
@@ -14,23 +15,15 @@ const historyTick = time.Second
 
 // burn destroys the unlucky balai amid the work, and brings it back with its recovery key and an invitation.
 // Check then wants all that it acknowledged until two ticks before the fire. A busy machine may need longer
-// than a tick for a batch; the fire waits for that, and the log says by how much.
+// than a tick for a batch; the fire waits for that, and the log says by how much. It does not wait for the
+// packed files of handoffs, which never stop coming: some are lost, and those handoffs must end all the same.
 func (h *history) burn() {
 	h.t.Helper()
 	b := h.unlucky
-	h.readmit()
-	ready, asked := false, time.Now()
-	h.WaitFor(b.Code+" to be a member", func() bool {
-		h.Revive()
-		h.readmit()
-		s, err := b.Status()
-		ready = err == nil && s.Ready
-		return ready || time.Since(asked) > 30*time.Second
-	})
-	if !ready { // only a member has keepers; Check still judges the state that it is in
-		h.t.Logf("%s is not ready at the end of this history, so it does not burn", b.Code)
-		return
-	}
+	// These nodes keep only 32 entries behind a snapshot. While people work, one that is behind may need the
+	// next snapshot by the time it has checked the last, and on a busy machine for ever.
+	h.resting.Store(true)
+	h.waitReady(b)
 	key := b.Backup()
 	keptUntil := func(then time.Time) bool {
 		all := b.Keepers().Keepers
@@ -38,10 +31,11 @@ func (h *history) burn() {
 			_ = b.Do("head", http.MethodPost, "/keepers/give-up", nil, nil)
 			return false
 		}
-		return len(all) == 2 && !slices.ContainsFunc(all, func(k health.Keeper) bool { return !k.Until.After(then) || k.Documents > 0 })
+		return len(all) == 2 && !slices.ContainsFunc(all, func(k health.Keeper) bool { return !k.Until.After(then) })
 	}
 	sealedAnew := b.Now().Add(2 * historyTick)
 	h.WaitFor("the keepers of "+b.Code, func() bool { h.Revive(); return keptUntil(sealedAnew) })
+	h.resting.Store(false)
 	h.meanwhile(30)
 	mark, marked, begun := h.Mark(), b.Now(), time.Now()
 	h.WaitFor("two ticks", func() bool { return time.Since(begun) >= 2*historyTick && keptUntil(marked) })
@@ -54,4 +48,21 @@ func (h *history) burn() {
 	}
 	h.putBack = false
 	b.Start()
+}
+
+// waitReady shows why, if a balai does not return to work although all failures have ended.
+func (h *history) waitReady(b *nodetest.Balai) {
+	h.t.Helper()
+	for patience := wait.Patience(time.Minute); ; {
+		asked := time.Now()
+		h.Revive()
+		h.readmit()
+		if s, err := b.Status(); err == nil && s.Ready {
+			return
+		}
+		if !patience.Rest(time.Since(asked), 100*time.Millisecond) {
+			h.complaints()
+			h.t.Fatalf("all is well, and %s does not become ready", b.Code)
+		}
+	}
 }

@@ -25,7 +25,9 @@ type colleague struct {
 // work goes on until stop is closed.
 func (p *colleague) work(stop <-chan struct{}) {
 	for {
-		p.act(stop)
+		if !p.h.resting.Load() {
+			p.act(stop)
+		}
 		select {
 		case <-stop:
 			return

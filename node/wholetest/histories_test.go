@@ -30,6 +30,7 @@ type history struct {
 	people    []*colleague
 	begun     time.Time
 	done      atomic.Int64 // acts that were acknowledged
+	resting   atomic.Bool  // people do nothing for now
 	unlucky   *nodetest.Balai
 	backups   []nodetest.Saved // of the unlucky one, oldest first
 	images    []nodetest.Image
