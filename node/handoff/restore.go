@@ -231,7 +231,7 @@ func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custod
 	})
 	var lost []record
 	for handle, c := range theirs {
-		if err != nil || c.Owner != self || here[handle] {
+		if err != nil || c.Owner != self || here[handle] || carriers[handle].Erased { // no copy must bring the erased back
 			continue
 		}
 		report.Missing = append(report.Missing, handle)
