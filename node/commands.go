@@ -58,8 +58,8 @@ func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery, invita
 
 // RestoreNewest builds a node in an empty folder from the newest state that there is. With an invitation
 // it waits until the officers have admitted new keys, and fetches from the balai that keep its copy; a file
-// is then needed only if they have none. Without one it is Restore, but the error is Conflict if the keepers
-// are more than ten minutes ahead of the file. What it has fetched outlives a failure, in FetchedFolder.
+// is then needed only if they have none. Without one it is Restore, but asks the keepers for the erasures,
+// withdrawals and ended access since the file. What it has fetched outlives a failure, in FetchedFolder.
 func RestoreNewest(ctx context.Context, cfg Config, r Restoring) (Restored, error) {
 	return keeping.Restore(ctx, cfg, r)
 }

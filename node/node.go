@@ -160,6 +160,7 @@ func (n *Node) Run(ctx context.Context) error {
 	defer all.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
+	n.keeping.RepeatNoes(ctx) // before anybody is answered
 	house := n.housekeeper()
 	all.Go(func() { house.buildIndex(ctx) })
 	all.Go(func() { n.handoffs.Run(ctx) })

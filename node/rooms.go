@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -357,7 +358,9 @@ func (n *Node) openAlerts() (err error) {
 // openMonitor builds the backups, and the monitor that watches them with all else.
 func (n *Node) openMonitor() error {
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
-	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient)
+	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, func(ctx context.Context, no access.No) error {
+		return n.privacy.Repeat(ctx, no, n.cases)
+	})
 	n.doors.calls = append(n.doors.calls, api.KeeperCalls(n.keeping))
 	n.monitor = &monitor.Monitor{
 		Folder:   n.folder,

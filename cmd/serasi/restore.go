@@ -34,19 +34,23 @@ func (a *app) restoreVerb() *cobra.Command {
 			if r.Invitation, err = invited(); err != nil {
 				return err
 			}
-			if r.File == nil && (r.Invitation == "" || a.dry || r.FileOnly) {
+			if r.File == nil && (r.Invitation == "" || a.dry || r.FileOnly || r.UndoNoes) {
 				return usage("FILE", "%s", a.t("sebutkan cadangan, atau ambil dari balai penyimpan dengan --invitation (tanpa --dry-run)",
 					"name a backup, or fetch from the keepers with --invitation (and no --dry-run)"))
 			}
 			if r.Recovery, err = a.recoveryKey(recovery); err != nil {
 				return err
 			}
+			r.From = strings.ToUpper(r.From)
 			return a.restore(cmd, r)
 		},
 	}
 	a.settingsFlags(cmd.Flags())
 	cmd.Flags().StringVar(&recovery, "recovery", "", a.t("berkas kunci pemulih", "file of the recovery key"))
-	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.t("pakai FILE walau balai penyimpan punya yang lebih baru", "take FILE although the keepers have newer work"))
+	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.t("dengan --invitation: pakai FILE walau balai penyimpan punya yang lebih baru", "with --invitation: take FILE although the keepers have newer work"))
+	cmd.Flags().BoolVar(&r.UndoNoes, "undo-erasures", false, a.t("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
+		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
+	cmd.Flags().StringVar(&r.From, "from", "", a.t("penyimpan yang salinannya berlaku, bila yang lain diam atau isinya berbeda", "the keeper whose copy counts, if the other is silent or differs"))
 	invited = a.invitationFlag(cmd)
 	a.dryFlag(cmd)
 	return cmd
@@ -57,7 +61,7 @@ func (a *app) restore(cmd *cobra.Command, r node.Restoring) error {
 		return err
 	}
 	if a.dry {
-		r.Invitation, r.FileOnly = "", true // to use it would ask for admission
+		r.Invitation, r.UndoNoes = "", true // it asks nobody, for admission or else
 	}
 	r.Waiting = func(fingerprint string) {
 		a.tell("%s %s", a.t("Menunggu petugas federasi. Bacakan sidik ini kepada mereka lewat telepon:",
@@ -117,8 +121,10 @@ func (a *app) tellRestored(got node.Restored) {
 	for _, s := range got.Sources {
 		switch {
 		case s.False:
-			warn(a.t("%s memberikan sesuatu yang tidak ditandatangani balai ini; itu tidak dipakai. Beri tahu petugas.",
-				"%s gave something that this balai has not signed; it was not used. Tell the officers."), s.Balai)
+			warn(a.t("%s memberikan sesuatu yang tidak ditandatangani balai ini, atau tidak punya yang diakuinya. Beri tahu petugas.",
+				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the officers."), s.Balai)
+		case s.GivenUp:
+			warn(a.t("%s punya pekerjaan lain, sampai %s; itu direlakan.", "%s has other work, until %s; that is given up."), s.Balai, when(s.Until))
 		case s.Silent:
 			warn(a.t("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
 		case s.Short:
@@ -139,8 +145,13 @@ func (a *app) tellRestored(got node.Restored) {
 		return
 	}
 	if !got.Newer.IsZero() {
-		warn(a.t("Balai penyimpan punya pekerjaan sampai %s. Simpul ini tidak menimpanya sebelum kepala balai memutuskan: serasi keeper give-up.",
-			"The keepers have work until %s. This node does not replace it before the head decides: serasi keeper give-up."), when(got.Newer))
+		warn(a.t("Balai penyimpan punya pekerjaan sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, pulihkan lagi ke folder kosong dengan --invitation sebelum ada yang bekerja di sini. Bila tidak, kepala balai merelakannya: serasi keeper give-up.",
+			"The keepers have work until %s, which this file lacks. To get it, restore again into an empty folder with --invitation before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), when(got.Newer))
 	}
-	a.remindOfLostTime()
+	if !got.Heard {
+		a.remindOfLostTime()
+		return
+	}
+	a.tell("%s", a.t("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat simpul dinyalakan.",
+		"The erasures, withdrawn consents, new secrecy and ended access since this file are repeated when the node starts."))
 }

@@ -208,6 +208,9 @@ func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error)
 		p.cfg.Forget(id) // an index being built may have read it before
 	}
 	err = p.store.Update(ctx, func(tx casework.Tx) error {
+		if err := keepErasedTraces(tx, e); err != nil {
+			return err
+		}
 		e.Done, e.Shown, e.Spared = p.clock().UTC(), nil, nil
 		e.Gone = e.Done.Add(BackupsKept)
 		line := casework.Line{

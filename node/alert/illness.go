@@ -16,6 +16,7 @@ type Ward struct {
 	Key        string // stays the same across restarts
 	Name       casework.Label
 	Ill, Known bool // nothing is said of one whose state is not known
+	HandedOut  bool // it is no illness: the copy of this balai was handed out. That is told once, while Ill is set
 }
 
 // namesMost is how many wards a message names; a gateway may take only a short text.
@@ -25,6 +26,7 @@ var (
 	illWords    = casework.Label{ID: "gangguan gawat pada %s", EN: "a grave fault at %s"}
 	wellWords   = casework.Label{ID: "%s sudah pulih", EN: "well again: %s"}
 	wasIllWords = casework.Label{ID: "%s sempat terganggu dan sudah pulih", EN: "had a grave fault, and is well again: %s"}
+	handedWords = casework.Label{ID: "salinan %s diserahkan untuk pemulihan", EN: "handed out for a restore: the copy of %s"}
 	othersWords = casework.Label{ID: " dan %d lainnya", EN: " and %d more"}
 )
 
@@ -47,6 +49,8 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 			continue
 		case !w.Known || w.Ill && told:
 			ifTold[w.Key] = told
+		case w.HandedOut:
+			ifTold[w.Key], news[handedWords] = true, append(news[handedWords], name)
 		case w.Ill:
 			ifTold[w.Key], news[illWords] = true, append(news[illWords], name)
 		case told:
@@ -71,7 +75,7 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 
 func illnessWords(news map[casework.Label][]string, l casework.Language) string {
 	var parts []string
-	for _, words := range []casework.Label{illWords, wellWords, wasIllWords} {
+	for _, words := range []casework.Label{illWords, wellWords, wasIllWords, handedWords} {
 		names := slices.Sorted(slices.Values(news[words]))
 		list := strings.Join(names[:min(len(names), namesMost)], ", ")
 		if len(names) > namesMost {

@@ -63,7 +63,7 @@ type KeepingFacts struct {
 	Keyed, Failed  bool
 	Every, Running time.Duration // between batches; since the node started
 	Keepers        []Keeper
-	HandedOut      []HandedOut
+	Returned       map[casework.BalaiCode]uint64 // balai whose copy was handed out lately, with the event that allowed it
 }
 
 // keeperPatience is how many batches may wait before the node says so.
@@ -129,7 +129,7 @@ var keepingChecks = []check{
 		code:     "keeper.newer",
 		severity: Grave,
 		known:    kept,
-		impact:   "Work, erasures and withdrawals since the file that this node came from are missing here, and new work is not kept.",
+		impact:   "The work since the older state that this node came from is missing here, and that keeper gets no new work.",
 		step:     "Restore again with an invitation. Or the head gives up what the keepers have.",
 		command:  "restore --recovery FILE --invitation @FILE",
 		page:     "/titipan",

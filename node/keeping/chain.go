@@ -1,6 +1,7 @@
 package keeping
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/rand"
@@ -47,20 +48,25 @@ type chain struct {
 	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its keepers have not said yet that it lacks nothing
 }
 
-// includes reports whether the store has all that a keeper has up to p. hashAt knows the links of this chain.
-func (c chain) includes(p position, hashAt func(n uint64) (name, bool)) bool {
-	known := append(slices.Clone(c.Past), c.position)
-	i := slices.IndexFunc(known, func(k position) bool { return k.Chain == p.Chain })
-	switch {
-	case i < 0:
-		return p.Rank < known[0].Rank
-	case p.N >= known[i].N:
-		return p == known[i]
-	case p.Chain == c.Chain && hashAt != nil: // a machine that was put back may have cut other batches since
-		last, found := hashAt(p.N)
-		return !found || last == p.Last
+// includes reports whether the store has all that a keeper has up to p. linkAt may be nil; it names the
+// batches that led to c, for a machine that was put back may have cut others under the same numbers.
+func (c chain) includes(p position, linkAt func(chain, n uint64) (name, bool)) bool {
+	known, met := append(slices.Clone(c.Past), c.position), false
+	if slices.Contains(known, p) {
+		return true
 	}
-	return true
+	if linkAt != nil {
+		if last, found := linkAt(p.Chain, p.N); found && last != p.Last {
+			return false
+		}
+	}
+	for _, k := range known {
+		if k.Chain == p.Chain && p.N < k.N {
+			return true
+		}
+		met = met || k.Chain == p.Chain
+	}
+	return !met && p.Rank < known[0].Rank
 }
 
 // A cutter turns the commits of the store into links and pieces on the node's own shelf. One goroutine uses it.
@@ -187,7 +193,10 @@ func (c *cutter) begin(ctx context.Context, recovery string, rank uint64) error 
 		next.Past = append(slices.Clone(next.Past[max(0, len(next.Past)-pastChains):]), next.position)
 	}
 	var random [8]byte
-	_, _ = rand.Read(random[:]) // never fails
+	_, _ = rand.Read(random[:])   // never fails
+	for _, p := range next.Past { // one that was given up may rank higher
+		rank = max(rank, p.Rank+1)
+	}
 	next.position = position{Chain: binary.BigEndian.Uint64(random[:]) | 1, Rank: max(next.Rank+1, rank)}
 	next.Unsure = next.Unsure || next.Raft != id.Raft.String() && id.Incarnation > 1
 	next.Raft = id.Raft.String()
@@ -237,6 +246,7 @@ func (c *cutter) base(ctx context.Context, next chain, fresh ...name) (err error
 	}
 	l.documents = blobNames(cut.Documents)
 	base := link{linkHead: linkHead{Base: true, Chain: next.Chain, Rank: next.Rank, N: next.N, Made: made.UnixMilli(), Prev: next.Last}}
+	base.Documents = pastNames(next.Past)
 	encoded := l.encode()
 	if !c.shelf.has(nameOf(encoded)) { // else the base in force has the same list
 		fresh = append(fresh, nameOf(encoded))
@@ -289,14 +299,19 @@ func (c *cutter) tidy() error {
 	if !ok {
 		return nil
 	}
-	links, pieces, now := map[name]bool{}, map[string]bool{}, c.folder.Clock()
-	g.mark(l, links, pieces)
+	keep, err := c.shelf.newMarks()
+	if err != nil {
+		return err
+	}
+	now := c.folder.Clock()
+	keep.generation(g, l)
 	for _, r := range c.shelf.records {
 		if !r.Base && r.Chain == c.chain.Chain && casework.Since(now, r.since) < unnamedFor {
-			links[r.name], pieces[r.Body.String()] = true, true
+			keep.links[r.name] = true
+			keep.piece(r.Body)
 		}
 	}
-	return c.shelf.keepOnly(links, pieces, now)
+	return c.shelf.keepOnly(keep, now)
 }
 
 // An offer is what the keepers are to have. Nobody changes it.
@@ -323,16 +338,29 @@ func (c *cutter) offer() (*offer, bool) {
 	return o, true
 }
 
+// extend is offer after one more batch, without reading the whole generation again.
+func (c *cutter) extend(o *offer) (*offer, bool) {
+	if o == nil || len(c.shelf.records) == 0 {
+		return c.offer()
+	}
+	last := c.shelf.records[len(c.shelf.records)-1].link
+	if o.Base != c.chain.Base || !last.follows(o.position) || last.position() != c.chain.position {
+		return c.offer()
+	}
+	// Whoever holds o never looks beyond its lengths.
+	return &offer{chain: c.chain, shelf: c.shelf, base: o.base, batches: append(o.batches, last), pieces: last.appendPieces(o.pieces)}, true
+}
+
 func (o *offer) batch(n uint64) (link, bool) {
-	if i := slices.IndexFunc(o.batches, func(l link) bool { return l.N == n }); i >= 0 {
+	if i, found := slices.BinarySearchFunc(o.batches, n, func(l link, n uint64) int { return cmp.Compare(l.N, n) }); found {
 		return o.batches[i], true
 	}
 	return link{}, false
 }
 
 func (o *offer) has(p position) bool {
-	return o.includes(p, func(n uint64) (name, bool) {
+	return o.includes(p, func(chain, n uint64) (name, bool) {
 		l, found := o.batch(n)
-		return l.name, found
+		return l.name, found && chain == o.Chain
 	})
 }

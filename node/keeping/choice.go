@@ -121,14 +121,14 @@ func (s *Service) provenAt(keeper casework.BalaiCode) time.Time {
 	return all[keeper]
 }
 
-func (s *Service) noteProven(ctx context.Context, keeper casework.BalaiCode) error {
+func (s *Service) noteProven(ctx context.Context, keeper casework.BalaiCode, at time.Time) error {
 	s.rowMu.Lock()
 	defer s.rowMu.Unlock()
 	all := map[casework.BalaiCode]time.Time{}
-	if err := s.folder.Setting(provenRow, &all); err != nil {
+	if err := s.folder.Setting(provenRow, &all); err != nil || all[keeper].Equal(at) {
 		return err
 	}
-	all[keeper] = s.folder.Clock().UTC()
+	all[keeper] = at
 	return s.folder.SaveSetting(ctx, provenRow, all)
 }
 
@@ -170,7 +170,7 @@ func (s *Service) settle(ctx context.Context) ([]casework.BalaiCode, error) {
 	}
 	var keepers []casework.BalaiCode
 	for _, code := range slices.Concat(c.Chosen, well, ill) {
-		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) && (members == nil || members[code] != "") {
+		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) && (members == nil || members[code] != "") && !s.federation.IsSuspended(code) {
 			keepers = append(keepers, code)
 		}
 	}
@@ -276,7 +276,7 @@ func (s *Service) view() health.Keepers {
 		var h holding
 		w.describe(&h)
 		w.mu.Lock()
-		kept := health.KeptCopy{Balai: w.code, Bytes: w.used, Ending: w.released()}
+		kept := health.KeptCopy{Balai: w.code, Bytes: w.used + w.noes.Size, Ending: w.released()}
 		w.mu.Unlock()
 		if l, err := decodeLink(h.Whole); err == nil {
 			kept.Until = l.made()
@@ -329,13 +329,26 @@ func (s *Service) handedOut() (all []health.HandedOut) {
 	return all
 }
 
+// returned believes a keeper only where the ledger has the admission, so that no member can wake people at will.
+func (s *Service) returned() map[casework.BalaiCode]uint64 {
+	all := map[casework.BalaiCode]uint64{}
+	for _, said := range s.statements() {
+		for _, h := range said.Handed[:min(len(said.Handed), 16)] {
+			if h.Admitted > 0 && all[h.Balai] == 0 && s.federation.Admission(h.Balai) == h.Admitted {
+				all[h.Balai] = h.Admitted
+			}
+		}
+	}
+	return all
+}
+
 // AddFacts tells the health checks and the statement of health how this balai is kept.
 func (s *Service) AddFacts(b *health.Backup, now time.Time) {
 	recovery, _ := s.recovery() // an unreadable store has a check of its own
 	if s.every < 0 {
 		return
 	}
-	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), HandedOut: s.handedOut()}
+	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), Returned: s.returned()}
 	b.Keeping.Keepers = s.keepers(s.settings())
 	for _, k := range b.Keeping.Keepers {
 		fact := health.Keeping{Balai: k.Balai, Proven: -1}

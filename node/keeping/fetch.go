@@ -30,6 +30,8 @@ type Source struct {
 	Silent bool               `json:"silent,omitempty"` // it may have more
 	Short  bool               `json:"short,omitempty"`  // the other has more: this one was away, or holds back the end
 	False  bool               `json:"false,omitempty"`  // it gave what the balai has not signed, or lacked what it claimed
+
+	GivenUp bool `json:"givenUp,omitempty"` // it has work that the chosen keeper lacks
 }
 
 // A fetch brings what the keepers have of a balai onto a shelf.
@@ -40,7 +42,9 @@ type fetch struct {
 	rest  time.Duration // between two tries
 	files string        // a store whose documents need not be fetched; may be empty
 
+	chosen   casework.BalaiCode // the keeper whose copy is to count; may be empty
 	holdings map[casework.BalaiCode]*holding
+	copies   map[casework.BalaiCode]keptCopy
 
 	mu      sync.Mutex // guards sources
 	sources map[casework.BalaiCode]*Source
@@ -67,8 +71,9 @@ func survey(ctx context.Context, line Line, members []casework.BalaiCode) map[ca
 }
 
 // vouched returns the signing keys that most of the members who name any have in their ledger. The machine
-// has no ledger yet, and one keeper's word would let it sign a copy of its own making.
-func vouched(holdings map[casework.BalaiCode]*holding) (keys []ed25519.PublicKey) {
+// has no ledger yet, and one keeper's word would let it sign a copy of its own making. The keeper that
+// a person has chosen decides a tie.
+func vouched(holdings map[casework.BalaiCode]*holding, chosen casework.BalaiCode) (keys []ed25519.PublicKey) {
 	votes := map[string]map[casework.BalaiCode]bool{}
 	for code, h := range holdings {
 		for _, key := range h.Keys {
@@ -79,7 +84,7 @@ func vouched(holdings map[casework.BalaiCode]*holding) (keys []ed25519.PublicKey
 		}
 	}
 	for key, by := range votes {
-		if 2*len(by) > voters(holdings) {
+		if 2*len(by) > voters(holdings) || 2*len(by) == voters(holdings) && by[chosen] {
 			keys = append(keys, ed25519.PublicKey(key))
 		}
 	}
@@ -97,7 +102,7 @@ func voters(holdings map[casework.BalaiCode]*holding) (n int) {
 }
 
 // find asks until all who are said to keep the balai have given their links, or its patience ends.
-func (f *fetch) find(ctx context.Context, members []casework.BalaiCode, patience time.Duration) (all []link, err error) {
+func (f *fetch) find(ctx context.Context, members []casework.BalaiCode, patience time.Duration) error {
 	f.holdings, f.sources = map[casework.BalaiCode]*holding{}, map[casework.BalaiCode]*Source{}
 	given := map[casework.BalaiCode][][]byte{}
 	for begun := time.Now(); ; {
@@ -108,24 +113,23 @@ func (f *fetch) find(ctx context.Context, members []casework.BalaiCode, patience
 				given[code] = f.linksOf(ctx, code)
 			}
 			silent := f.holdings[code] == nil || f.holdings[code].Newest != nil && given[code] == nil
-			f.sources[code], waiting = &Source{Balai: code, Silent: silent}, waiting || silent
+			f.sources[code], waiting = &Source{Balai: code, Silent: silent}, waiting || silent && (f.chosen == "" || code == f.chosen)
 		}
 		if !waiting || time.Since(begun) > patience {
 			break
 		}
 		if err := rest(ctx, f.rest); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	keys, seen := vouched(f.holdings), map[name]bool{}
+	keys := vouched(f.holdings, f.chosen)
+	f.copies = map[casework.BalaiCode]keptCopy{}
 	for code, signed := range given {
-		for _, l := range f.check(f.sources[code], signed, keys) {
-			if !seen[l.name] {
-				all, seen[l.name] = append(all, l), true
-			}
+		if c, found := f.copyOf(f.sources[code], signed, keys); found {
+			f.copies[code] = c
 		}
 	}
-	return all, nil
+	return nil
 }
 
 // keepers are the members that have something of the balai, or of which one says so.
@@ -142,34 +146,20 @@ func (f *fetch) keepers(members []casework.BalaiCode) []casework.BalaiCode {
 
 // linksOf returns nil unless it got them all.
 func (f *fetch) linksOf(ctx context.Context, keeper casework.BalaiCode) (all [][]byte) {
-	const most = 256 << 20 // bytes; a month of a batch each second has less
-	for size := 0; size < most; {
+	for weight := 0; weight < 2*weightAWard; {
 		a, _, err := ask(ctx, f.line, keeper, request{Ask: askLinks, From: int64(len(all))}, nil)
 		if err != nil {
 			return nil
 		}
-		if len(a.Links) == 0 {
-			break
-		}
+		size := 0
 		for _, signed := range a.Links {
-			all, size = append(all, signed), size+len(signed)+256
+			all, size, weight = append(all, signed), size+len(signed), weight+len(signed)+256
+		}
+		if size < handedBytes { // the last answer; nobody can give them one by one for ever
+			break
 		}
 	}
 	return all
-}
-
-func (f *fetch) check(from *Source, signed [][]byte, keys []ed25519.PublicKey) (genuine []link) {
-	for _, b := range signed {
-		if l, err := genuineLink(b, f.balai, keys); err == nil {
-			genuine = append(genuine, l)
-		} else {
-			from.False = true
-		}
-	}
-	if all := generationsOf(genuine); len(all) > 0 {
-		from.Until = all[0].last().made()
-	}
-	return genuine
 }
 
 func rest(ctx context.Context, d time.Duration) error {
@@ -203,9 +193,7 @@ func (f *fetch) best(ctx context.Context, links []link) (best generation, l list
 	if best.base.signed == nil {
 		return best, l, casework.NotFound.Because("no balai that answers keeps a whole copy of %s; try again when its keepers are on, or restore from a file", f.balai)
 	}
-	for _, source := range f.sources {
-		source.Short = !source.Silent && source.Until.Before(best.last().made())
-	}
+	f.judge(best)
 	documents := slices.DeleteFunc(best.pieces(l), func(p wanted) bool { return !p.document || f.inFiles(p.name) })
 	return best, l, f.all(ctx, documents)
 }
@@ -284,7 +272,7 @@ func (f *fetch) piece(ctx context.Context, p wanted) error {
 				return nil
 			case errors.Is(err, errDamaged), errors.Is(err, errMalformed):
 				f.blame(keeper)
-			case !errors.Is(err, casework.NotFound):
+			case f.mayHave(keeper, err):
 				unknown = err
 			}
 		}
@@ -295,6 +283,11 @@ func (f *fetch) piece(ctx context.Context, p wanted) error {
 			return errors.Join(unknown, err)
 		}
 	}
+}
+
+// mayHave reports whether a keeper that failed is worth waiting for. Once one is chosen, no other holds the restore up.
+func (f *fetch) mayHave(keeper casework.BalaiCode, err error) bool {
+	return !errors.Is(err, casework.NotFound) && (f.chosen == "" || keeper == f.chosen)
 }
 
 // from goes on where an earlier try ended, and begins anew once if what it then has is wrong.
@@ -309,7 +302,7 @@ func (f *fetch) from(ctx context.Context, keeper casework.BalaiCode, p wanted) e
 		if err := f.shelf.extend(p.name, data); err != nil {
 			return err
 		}
-		if have += int64(len(data)); have >= a.Have || len(data) == 0 || have > largest {
+		if have += int64(len(data)); have >= a.Have || len(data) < handedBytes || have > largest {
 			break
 		}
 	}
@@ -369,10 +362,10 @@ func (f *fetch) document(ctx context.Context, blob string, take func(io.Reader) 
 		return err
 	}
 	for _, keeper := range f.answering(n) {
-		if err := f.from(ctx, keeper, wanted{name: n, document: true}); errors.Is(err, casework.NotFound) {
-			continue
-		} else if err != nil {
+		if err := f.from(ctx, keeper, wanted{name: n, document: true}); err != nil && f.mayHave(keeper, err) {
 			return err
+		} else if err != nil {
+			continue
 		}
 		if good, err := try(f.shelf.open(n)); good || err != nil {
 			return err

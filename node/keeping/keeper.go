@@ -21,25 +21,36 @@ const (
 	keptFolder   = "kept"     // in the data folder: a shelf for each balai that this one keeps
 	releasedFile = "released" // on a shelf: others keep that balai now
 
-	// Each base costs memory and time. A chain gets one in 28 days, and a new chain begins only after a mishap.
-	basesAChain = 16
+)
+
+// What one balai can make its keeper hold in memory, or read each hour. Beyond that the keeper is full.
+const (
+	basesAChain = 16 // a chain gets one in 28 days, and a new chain begins only after a mishap
 	basesAWard  = 1024
+	listsAWard  = 128 << 20 // bytes
+	weightAWard = 64 << 20  // of links: a batch each minute for 35 days has 26 MB
+	filesAWard  = 1 << 20
+	linksACall  = 8
 )
 
 // A ward is a balai that this one keeps.
 type ward struct {
 	code casework.BalaiCode
 
-	mu sync.Mutex // guards the shelf and whole
+	listing sync.Mutex // held by a call that lists all pieces of a generation
+
+	mu sync.Mutex // guards what follows
 	*shelf
 	whole map[name]bool // bases that were found to have all their parts
+	end   *position     // of the newest generation, if no batch lies beyond a gap; nil: look
+	noes  tally
 }
 
 // Answer does what another balai asks of its keeper. The caller is proven, and reaches only its own shelf.
 func (s *Service) Answer(ctx context.Context, caller casework.BalaiCode, message []byte) ([]byte, error) {
 	var r request
 	data, err := decodeMessage(message, &r)
-	if err != nil || r.From < 0 || !casework.IsBalai(caller) {
+	if err != nil || r.From < 0 || len(r.Links) > linksACall || !casework.IsBalai(caller) {
 		return nil, errBadRequest()
 	}
 	if s.every < 0 {
@@ -76,6 +87,10 @@ func (s *Service) serve(ctx context.Context, w *ward, r request, data []byte) (a
 	switch r.Ask {
 	case askPut:
 		a, err = s.take(w, r, data)
+	case askPutNoes:
+		err = s.takeNoes(w, r, data)
+	case askNoes:
+		out, err = w.giveNoes(r)
 	case askLacks:
 		a, err = w.lacks(r)
 	case askProve:
@@ -107,7 +122,7 @@ func (s *Service) ward(code casework.BalaiCode, begin bool) (*ward, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open what is kept for %s: %w", code, err)
 	}
-	s.wards[code] = &ward{code: code, shelf: sh, whole: map[name]bool{}}
+	s.wards[code] = &ward{code: code, shelf: sh, whole: map[name]bool{}, noes: tallyOf(dir)}
 	return s.wards[code], nil
 }
 
@@ -132,7 +147,7 @@ func (w *ward) describe(h *holding) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	all := generationsOf(w.links())
-	if len(all) > 0 {
+	if h.Noes = w.noes; len(all) > 0 {
 		h.Newest, h.Base = all[0].last().signed, all[0].base.name
 	}
 	if i := slices.IndexFunc(all, w.isWhole); i >= 0 {
@@ -174,8 +189,13 @@ func (s *Service) take(w *ward, r request, data []byte) (a answer, err error) {
 	}
 	for _, signed := range r.Links {
 		l, bad := genuineLink(signed, w.code, keys)
-		if err != nil || bad != nil || int64(len(signed)) > min(room, limit-w.used) {
-			return a, errors.Join(err, errBadRequest())
+		switch {
+		case err != nil:
+			return a, err
+		case bad != nil:
+			return a, errBadRequest()
+		case int64(len(signed)) > min(room, limit-w.used):
+			return a, errFull()
 		}
 		since := s.folder.Clock().UTC()
 		if l.made().Before(since) {
@@ -214,14 +234,14 @@ func (w *ward) takeChunk(c chunk, data []byte, room int64) (have int64, err erro
 		}
 		have = 0
 	}
-	if c.Size-have > room {
+	if c.Size-have > room || w.files >= filesAWard || c.Document != (name{}) && w.files >= filesAWard-filesAWard/10 {
 		return 0, errFull()
 	}
 	if have != c.Offset || c.Length == 0 {
 		return have, nil
 	}
 	if have == 0 {
-		w.used += fileCost
+		w.used, w.files = w.used+fileCost, w.files+1
 	}
 	w.used += c.Length
 	if err := w.extend(c.Name, data); err != nil || have+c.Length < c.Size {
@@ -239,38 +259,56 @@ func (w *ward) takeChunk(c chunk, data []byte, room int64) (have int64, err erro
 
 // takeLink lets a chain grow only at its end, and a new chain begin only above the old ones.
 func (w *ward) takeLink(r record) error {
-	if _, again := w.find(r.name); again {
-		return nil
-	}
-	var top position
-	if all := generationsOf(w.links()); len(all) > 0 { // as describe says it: batches behind a damaged line do not count
-		top = all[0].last().position()
+	top := w.top()
+	if !r.follows(top) {
+		if _, again := w.find(r.name); again {
+			return nil
+		}
 	}
 	fits := r.follows(top) || r.Base && (r.Rank > top.Rank || r.Rank == top.Rank && r.Chain == top.Chain)
-	if !fits || !w.has(r.Body) {
+	if !fits || !w.has(r.Body) || r.Base && len(r.Documents) > 2*pastChains*namesAPosition {
 		return casework.Invalid.Because("this does not follow what the keeper has")
 	}
-	if r.Base && !w.hasRoomForBase(r.Chain) {
+	if r.Base && !w.hasRoomForBase(r.link) || !r.Base && w.weight+r.weight() > weightAWard {
 		return errFull()
 	}
 	if err := os.Remove(filepath.Join(w.dir, releasedFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	w.used += int64(len(r.signed))
-	return w.add(r)
+	err := w.add(r)
+	if err != nil || r.Base {
+		w.end = nil
+	} else if w.end != nil {
+		*w.end = r.position()
+	}
+	return err
 }
 
-func (w *ward) hasRoomForBase(chain uint64) bool {
-	all, ofChain := 0, 0
+// top is where the newest generation ends, as describe says it: batches behind a damaged line do not count.
+func (w *ward) top() (top position) {
+	if w.end != nil {
+		return *w.end
+	}
+	if all := generationsOf(w.links()); len(all) > 0 {
+		top = all[0].last().position()
+	}
+	if !slices.ContainsFunc(w.records, func(r record) bool { return r.Chain == top.Chain && r.N > top.N }) {
+		w.end = new(top)
+	}
+	return top
+}
+
+func (w *ward) hasRoomForBase(base link) bool {
+	all, ofChain, lists := 0, 0, w.size(base.Body)
 	for _, held := range w.records {
 		if !held.Base {
 			continue
 		}
-		if all++; held.Chain == chain {
+		if all, lists = all+1, lists+w.size(held.Body); held.Chain == base.Chain {
 			ofChain++
 		}
 	}
-	return all < basesAWard && ofChain < basesAChain
+	return all < basesAWard && ofChain < basesAChain && lists <= listsAWard && w.size(base.Body) <= largestList
 }
 
 func (w *ward) piecesOf(base name) ([]wanted, error) {
@@ -290,6 +328,8 @@ func (w *ward) piecesOf(base name) ([]wanted, error) {
 }
 
 func (w *ward) lacks(r request) (a answer, err error) {
+	w.listing.Lock()
+	defer w.listing.Unlock()
 	all, err := w.piecesOf(r.Name)
 	if r.From > int64(len(all)) {
 		r.From = 0
@@ -304,6 +344,8 @@ func (w *ward) lacks(r request) (a answer, err error) {
 
 // prove reads pieces from the disk. One that is damaged is thrown away and named, so that it comes again.
 func (w *ward) prove(ctx context.Context, r request) (a answer, err error) {
+	w.listing.Lock()
+	defer w.listing.Unlock()
 	all, err := w.piecesOf(r.Name)
 	if err != nil || r.To < r.From || r.To-r.From > provedAtOnce {
 		return a, errors.Join(err, errBadRequest())
@@ -372,44 +414,43 @@ func (w *ward) handOut(r request) (a answer, data []byte, err error) {
 }
 
 // expire ends the generations whose term is over. The newest whole one stays beyond it while its balai
-// may still need it: that may have burned. It reports whether nothing is left.
+// may still need it: that may have burned. If none is whole the two newest stay, for the other keeper may
+// have what they lack. It reports whether nothing is left.
 func (w *ward) expire(now time.Time, needed bool) (empty bool, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	keep, err := w.newMarks()
+	if err != nil {
+		return false, err
+	}
+	clear(w.whole) // a part may have gone since
 	all := generationsOf(w.links())
 	last := slices.IndexFunc(all, w.isWhole)
-	links, pieces := map[name]bool{}, map[string]bool{}
 	for i, g := range all {
-		if r, _ := w.find(g.base.name); casework.Since(now, r.since) >= generationEnds && (i != last || !needed) {
+		r, _ := w.find(g.base.name)
+		if stays := needed && (i == last || last < 0 && i < 2); !stays && casework.Since(now, r.since) >= generationEnds {
 			continue
 		}
 		l, err := w.listOf(g.base)
-		if err != nil && i == 0 { // nobody knows what it names until the list has come again
+		lost := errors.Is(err, errDamaged) || errors.Is(err, errMalformed) || errors.Is(err, fs.ErrNotExist)
+		if err != nil && (i == 0 || !lost) { // nobody knows what it names until the list can be read again
 			return false, err
 		}
-		g.mark(l, links, pieces)
+		keep.generation(g, l)
 	}
-	err = w.keepOnly(links, pieces, now)
+	w.end = nil
+	err = w.keepOnly(keep, now)
 	return len(w.records) == 0 && w.used == 0, err
 }
 
-func (g generation) mark(l list, links map[name]bool, pieces map[string]bool) {
-	links[g.base.name] = true
-	for _, b := range g.batches {
-		links[b.name] = true
-	}
-	for _, p := range g.pieces(l) {
-		pieces[p.name.String()] = true
-	}
-}
-
-// expireAll waits while the clock may be wrong.
+// expireAll waits while the clock may be wrong. A balai that has left hears no ledger, and hands nothing out.
 func (s *Service) expireAll() {
-	if !s.federation.LedgerBearsClockOut() {
+	left := s.federation.HasLeft(s.folder.ID.Balai())
+	if !left && !s.federation.LedgerBearsClockOut() {
 		return
 	}
 	for _, w := range s.allWards() {
-		empty, err := w.expire(s.folder.Clock(), !w.released() && !s.federation.HasLeft(w.code))
+		empty, err := w.expire(s.folder.Clock(), !left && !w.released() && !s.federation.HasLeft(w.code))
 		if empty && err == nil {
 			s.wardMu.Lock()
 			delete(s.wards, w.code)

@@ -275,8 +275,8 @@ func TestANoDoesNotWaitForTheFixedTime(t *testing.T) {
 	mgl := w.of("MGL")
 	mgl.waitKept()
 	for what, row := range map[table.Name]any{
-		table.Consents: casework.Consent{},
-		table.Cases:    casework.Case{ID: "c", Secrecy: []casework.Secrecy{casework.SecretHIV}},
+		table.Consents: casework.Consent{Withdrawn: time.Now()},
+		table.Cases:    casework.Case{ID: "c", State: casework.Open, Secrecy: []casework.Secrecy{casework.SecretHIV}},
 	} {
 		before := mgl.view().Keepers[0].Until
 		w.ahead.Add(int64(time.Second))
@@ -291,9 +291,7 @@ func TestAMachineThatWasPutBackReplacesNothing(t *testing.T) {
 	mgl := w.of("MGL")
 	mgl.write("owner", "lama")
 	mgl.waitKept()
-	mgl.stop()
-	image := filepath.Join(t.TempDir(), "image")
-	w.must(os.CopyFS(image, os.DirFS(mgl.cfg.Dir)))
+	image := mgl.image()
 	mgl = mgl.start()
 	mgl.write("owner", "baru")
 	mgl.waitKept()
@@ -309,7 +307,6 @@ func TestAMachineThatWasPutBackReplacesNothing(t *testing.T) {
 	if back, _, err := w.fetch(); err != nil || noteOf(back, "owner") != "baru" {
 		t.Fatalf("the newer work is gone: %v", err)
 	}
-	head := casework.Actor{User: "u", Name: "Kepala", Roles: []casework.Role{casework.Head}}
 	if err := mgl.GiveUpNewer(t.Context(), casework.Actor{User: "a", Roles: []casework.Role{casework.AdminIT}}); !errors.Is(err, casework.Forbidden) {
 		t.Errorf("the admin gives it up: %v", err)
 	}

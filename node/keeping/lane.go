@@ -41,6 +41,8 @@ type lane struct {
 	day     time.Time
 	spent   int64     // bytes of documents in the 24 hours from day
 	refuted time.Time // when it last gave a false proof
+	noes    laneNoes
+	done    bool // it is a former keeper, and was released
 
 	mu sync.Mutex // guards what follows
 	laneState
@@ -48,7 +50,7 @@ type lane struct {
 
 // laneState is what the node knows of a keeper.
 type laneState struct {
-	former    bool      // it is no keeper any more, and is to be released
+	former    bool      // it is no keeper any more, and is released once the present ones have all
 	heard     time.Time // when it first answered in this run
 	whole     link      // the last that a restore from there would reach
 	newer     bool      // that is more than this node has
@@ -86,7 +88,7 @@ func (l *lane) report(ctx context.Context, err error) {
 	switch {
 	case ctx.Err() != nil:
 		return
-	case errors.Is(err, casework.TooMany):
+	case errors.Is(err, casework.TooMany), err == nil && l.noes.full:
 		trouble = health.KeeperFull
 	case !l.refuted.IsZero():
 		trouble = health.KeeperFails
@@ -110,26 +112,41 @@ func (l *lane) ask(ctx context.Context, r request, data []byte) (answer, error) 
 }
 
 func (l *lane) round(ctx context.Context) error {
-	o := l.service.offer.Load()
-	if o == nil {
+	o, former := l.service.offer.Load(), l.state().former
+	l.noes.full, l.done = false, l.done && former
+	switch {
+	case l.done, o == nil && l.noes.known:
 		return nil
-	}
-	if !l.known || l.top.Chain != o.Chain {
+	case o == nil:
+		_, _, _, err := l.askHolding(ctx)
+		return err
+	case !l.known || l.top.Chain != o.Chain:
 		if err := l.learn(ctx, o); err != nil {
 			return err
 		}
 	}
 	switch s := l.state(); {
 	case s.newer, !l.service.isSure(o):
+		return l.sendNoes(ctx, l.sendSomeNoes)
+	case former && l.service.isKeptElsewhere():
+		_, err := l.ask(ctx, request{Ask: askRelease}, nil)
+		l.done = err == nil
+		return err
+	case former && s.whole.signed == nil: // any member can say that it is a keeper
 		return nil
-	case s.former:
-		return l.release(ctx)
 	case l.top.Chain != o.Chain && l.top.Rank >= o.Rank: // a chain of a lost disk that never became whole
 		l.service.breakChain(o, l.top.Rank+1)
 		return nil
 	}
+	return l.sendAll(ctx, o)
+}
+
+func (l *lane) sendAll(ctx context.Context, o *offer) error {
 	l.countWaiting(o)
-	for _, step := range []func(context.Context, *offer) error{l.sendBatches, l.sendBase, l.fill, l.proveIfDue} {
+	noes := func(ctx context.Context, o *offer) error {
+		return l.sendNoes(ctx, func(ctx context.Context) error { return l.sendBatches(ctx, o) })
+	}
+	for _, step := range []func(context.Context, *offer) error{l.sendBatches, l.sendBase, noes, l.fill, l.proveIfDue} {
 		if err := step(ctx, o); err != nil {
 			return err
 		}
@@ -137,11 +154,19 @@ func (l *lane) round(ctx context.Context) error {
 	return nil
 }
 
-// learn believes of a keeper only what this balai has signed.
-func (l *lane) learn(ctx context.Context, o *offer) error {
+// sendNoes repeats some, which sends a few, until none waits.
+func (l *lane) sendNoes(ctx context.Context, some func(context.Context) error) (err error) {
+	for err == nil && l.noesWait() {
+		err = cmp.Or(ctx.Err(), some(ctx))
+	}
+	return err
+}
+
+// askHolding believes of a keeper only what this balai has signed or sealed.
+func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, err error) {
 	a, err := l.ask(ctx, request{Ask: askHolding}, nil)
 	if err != nil {
-		return err
+		return newest, whole, base, err
 	}
 	self := l.service.folder.ID.Balai()
 	var links [2]link
@@ -150,38 +175,44 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 			continue
 		}
 		if links[i], err = genuineLink(signed, self, l.service.federation.SigningKeys(self)); err != nil {
-			return err
+			return newest, whole, base, err
 		}
 	}
-	newest, whole := links[0], links[1]
-	if a.Holding.Base != l.base || newest.Chain != l.top.Chain {
+	if a.Holding.Newest == nil && l.state().former { // it never was a keeper, and has nothing to tell
+		a.Holding.Noes = tally{}
+	}
+	return links[0], links[1], a.Holding.Base, l.hearNoes(ctx, a.Holding.Noes)
+}
+
+func (l *lane) learn(ctx context.Context, o *offer) error {
+	newest, whole, base, err := l.askHolding(ctx)
+	if err != nil {
+		return err
+	}
+	if base != l.base || newest.Chain != l.top.Chain || newest.N < l.top.N { // or its own disk was put back
 		l.filled = 0
 	}
-	l.known, l.top, l.base = true, newest.position(), a.Holding.Base
+	l.known, l.top, l.base = true, newest.position(), base
+	l.countWaiting(o)
 	newer := whole.signed != nil && !o.has(whole.position())
 	l.note(func(s *laneState) {
 		s.heard, s.whole, s.newer, s.rank = cmp.Or(s.heard, time.Now()), whole, newer, newest.Rank
 	})
-	if whole.signed == nil && newest.Chain == o.Chain && !o.has(l.top) {
-		l.service.breakChain(o, o.Rank+1)
-	}
-	return nil
-}
-
-func (l *lane) release(ctx context.Context) error {
-	if !l.service.isKeptElsewhere() {
+	if whole.signed != nil {
 		return nil
 	}
-	_, err := l.ask(ctx, request{Ask: askRelease}, nil)
-	return err
+	if newest.Chain == o.Chain && !o.has(l.top) {
+		l.service.breakChain(o, o.Rank+1)
+	}
+	return l.service.noteProven(ctx, l.keeper, time.Time{}) // what it proved is gone
 }
 
-// sendBatches sends those of the newest offer, if that is still of the same chain.
+// sendBatches sends those of the newest offer, if that is still of the same chain, and some noes.
 func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 	for o := l.service.offer.Load(); o != nil && l.top.Chain == o.Chain; o = l.service.offer.Load() {
 		next, found := o.batch(l.top.N + 1)
 		if !found {
-			return nil
+			break
 		}
 		if err := l.send(ctx, o, wanted{name: next.Body}, next.signed, false); err != nil {
 			return err
@@ -193,7 +224,7 @@ func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 			}
 		})
 	}
-	return nil
+	return l.sendSomeNoes(ctx)
 }
 
 func (l *lane) sendBase(ctx context.Context, o *offer) error {
@@ -402,7 +433,7 @@ func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
 		return errFalseProof
 	}
 	l.refuted = time.Time{}
-	return s.noteProven(ctx, l.keeper)
+	return s.noteProven(ctx, l.keeper, s.folder.Clock().UTC())
 }
 
 func (l *lane) proveSome(ctx context.Context, o *offer, from, end int64) (to int64, lacks bool, err error) {

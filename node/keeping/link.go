@@ -1,6 +1,7 @@
 package keeping
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/binary"
@@ -46,7 +47,7 @@ type position struct {
 // all up to batch N, whose link is Prev.
 type link struct {
 	linkHead
-	Documents []name // that a batch brings
+	Documents []name // that a batch brings; in a base, where the chains before it ended (see pastNames)
 
 	signed []byte // all of it, as it travels
 	name   name
@@ -131,10 +132,34 @@ func splitNames(b []byte) (names []name, err error) {
 	if len(b)%len(name{}) != 0 {
 		return nil, errMalformed
 	}
+	names = slices.Grow(names, len(b)/len(name{}))
 	for part := range slices.Chunk(b, len(name{})) {
 		names = append(names, name(part))
 	}
 	return names, nil
+}
+
+// namesAPosition is how many names hold a position: its fields big endian, and eight zeros.
+const namesAPosition = 3
+
+func pastNames(past []position) []name {
+	var b []byte
+	for _, p := range past {
+		b, _ = binary.Append(b, binary.BigEndian, p) // its size is fixed
+		b = append(b, make([]byte, 8)...)
+	}
+	names, _ := splitNames(b)
+	return names
+}
+
+func (l link) past() (all []position) {
+	for names := range slices.Chunk(l.Documents, namesAPosition) {
+		var p position
+		if _, err := binary.Decode(appendNames(nil, names), binary.BigEndian, &p); err == nil {
+			all = append(all, p)
+		}
+	}
+	return all
 }
 
 // A list names what a base consists of. It is not sealed: a keeper must know what it may throw away.
@@ -165,27 +190,46 @@ type generation struct {
 	batches []link
 }
 
-// generationsOf returns the generations among links, the one that reaches furthest first.
+// generationsOf returns the generations among links, the one that reaches furthest first. Those of one
+// chain share their batches, so that many bases cost no more memory than one.
 func generationsOf(links []link) (all []generation) {
-	next := map[position]link{}
-	for _, l := range links {
-		if !l.Base {
-			next[position{l.Chain, l.Rank, l.N - 1, l.Prev}] = l
+	next := map[position]int{}
+	for i, l := range links {
+		if l.Base {
+			all = append(all, generation{base: l})
+		} else {
+			next[position{l.Chain, l.Rank, l.N - 1, l.Prev}] = i
 		}
 	}
-	for _, base := range links {
-		if !base.Base {
+	slices.SortStableFunc(all, func(a, b generation) int { return cmp.Compare(a.base.N, b.base.N) })
+	longest := map[uint64]generation{} // by chain
+	for i := range all {
+		g := &all[i]
+		if rest, passes := longest[g.base.Chain].after(g.base.position()); passes {
+			g.batches = rest
 			continue
 		}
-		g := generation{base: base}
-		for l, more := next[base.position()]; more; l, more = next[l.position()] {
-			g.batches = append(g.batches, l)
+		for at, more := next[g.base.position()]; more; at, more = next[links[at].position()] {
+			g.batches = append(g.batches, links[at])
 		}
-		all = append(all, g)
+		if len(g.batches) > 0 {
+			longest[g.base.Chain] = *g
+		}
 	}
 	slices.SortStableFunc(all, func(a, b generation) int { return b.compare(a) })
 	return all
 }
+
+// after returns the batches of g that follow p, if g passes there.
+func (g generation) after(p position) (rest []link, passes bool) {
+	if i := p.N - g.base.N; p.N >= g.base.N && i < uint64(len(g.batches)) && g.batches[i].follows(p) {
+		return g.batches[i:], true
+	}
+	return nil, false
+}
+
+// chain is what a store knows of itself that was restored from g.
+func (g generation) chain() chain { return chain{position: g.last().position(), Past: g.base.past()} }
 
 func (g generation) last() link {
 	if len(g.batches) == 0 {
@@ -207,17 +251,25 @@ type wanted struct {
 
 // pieces lists all that g names, in the order by which a balai and its keeper count.
 func (g generation) pieces(l list) []wanted {
-	all := []wanted{{name: g.base.Body, link: g.base.signed}}
-	add := func(names []name, document bool) {
-		for _, n := range names {
-			all = append(all, wanted{name: n, document: document})
-		}
-	}
-	add(l.parts, false)
-	add(l.documents, true)
+	count := 1 + len(l.parts) + len(l.documents) + len(g.batches)
 	for _, b := range g.batches {
-		all = append(all, wanted{name: b.Body, link: b.signed})
-		add(b.Documents, true)
+		count += len(b.Documents)
+	}
+	all := append(make([]wanted, 0, count), wanted{name: g.base.Body, link: g.base.signed})
+	all = appendWanted(appendWanted(all, l.parts, false), l.documents, true)
+	for _, b := range g.batches {
+		all = b.appendPieces(all)
+	}
+	return all
+}
+
+func (l link) appendPieces(all []wanted) []wanted {
+	return appendWanted(append(all, wanted{name: l.Body, link: l.signed}), l.Documents, true)
+}
+
+func appendWanted(all []wanted, names []name, document bool) []wanted {
+	for _, n := range names {
+		all = append(all, wanted{name: n, document: document})
 	}
 	return all
 }

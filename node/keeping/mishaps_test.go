@@ -24,12 +24,13 @@ func TestARestoredNodeHearsAllKeepersFirst(t *testing.T) {
 		lagging, other laneState
 		sure           bool
 	}{
-		"the other is silent":             {laneState{heard: now, whole: whole}, laneState{}, false},
-		"the other is newer":              {laneState{heard: long, whole: whole}, laneState{heard: now, whole: whole, newer: true}, false},
-		"the other has no more":           {laneState{heard: now, whole: whole}, laneState{heard: now, whole: whole}, true},
-		"the other is silent for an hour": {laneState{heard: long, whole: whole}, laneState{}, true},
+		"the other is silent":                              {laneState{heard: now, whole: whole}, laneState{}, false},
+		"the other is newer":                               {laneState{heard: long, whole: whole}, laneState{heard: now, whole: whole, newer: true}, false},
+		"the other has no more":                            {laneState{heard: now, whole: whole}, laneState{heard: now, whole: whole}, true},
+		"one has nothing, the other is silent for an hour": {laneState{heard: long}, laneState{}, true},
+		"the other is silent for an hour":                  {laneState{heard: long, whole: whole}, laneState{}, true},
 	} {
-		s := New(w.of("MGL").folder, w.of("MGL"), nil)
+		s := New(w.of("MGL").folder, w.of("MGL"), nil, nil)
 		s.every, s.begun = time.Minute, long
 		s.lanes["GWA"], s.lanes["SRK"] = &lane{keeper: "GWA", laneState: c.lagging}, &lane{keeper: "SRK", laneState: c.other}
 		if s.isSure(&offer{chain: chain{Unsure: true}}) != c.sure || s.sure.Load() != c.sure {
@@ -75,7 +76,7 @@ func TestABaseThatFailsLeavesNothingAndHoldsNoBatchBack(t *testing.T) {
 }
 
 // bareWard returns a ward, and what makes records whose piece it has.
-func bareWard(t *testing.T) (*ward, func(linkHead) record) {
+func bareWard(t testing.TB) (*ward, func(linkHead) record) {
 	sh, err := openShelf(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -133,7 +134,7 @@ func TestABatchThatAKeeperLostComesAgain(t *testing.T) {
 
 func TestAMemberThatKnowsNoKeysHasNoVote(t *testing.T) {
 	t.Parallel()
-	if keys := vouched(map[casework.BalaiCode]*holding{"GWA": {Keys: []ed25519.PublicKey{{1}}}, "SRK": {}}); len(keys) != 1 {
+	if keys := vouched(map[casework.BalaiCode]*holding{"GWA": {Keys: []ed25519.PublicKey{{1}}}, "SRK": {}}, ""); len(keys) != 1 {
 		t.Errorf("vouched for %v", keys)
 	}
 }
@@ -143,7 +144,7 @@ func TestNewerWorkThatWasSeenIsNotDroppedInSilence(t *testing.T) {
 	w := newWorld(t, -1)
 	sh, err := openShelf(t.TempDir())
 	w.must(errors.Join(err, noteNewer(sh.dir, time.Now()), noteNewer(sh.dir, time.Time{}))) // the second try hears nobody
-	_, err = (&fetch{shelf: sh}).newest(t.Context(), folder.Config{}, w.recovery, nil, w.of("MGL").folder, new(Restored))
+	_, err = (&fetch{shelf: sh}).newest(t.Context(), folder.Config{}, w.recovery, w.of("MGL").folder, new(Restored))
 	if !errors.Is(err, casework.Unavailable) || !strings.Contains(err.Error(), "--file-only") {
 		t.Errorf("with silent keepers: %v", err)
 	}

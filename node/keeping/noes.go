@@ -1,88 +1,310 @@
 package keeping
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/folder"
 )
 
-// noes notices the writes that must not wait for the next fixed time: what ends, restricts or hides.
-// It goes by tables, so that no use case can forget it, and a "yes" in the same table hurries too.
-type noes struct {
-	bell chan struct{}
+// The list of noes only grows, at the node and at its keepers, and knows nothing of chains. So a node of any
+// older state can ask for the lines that it lacks, and repeat them.
 
-	mu    sync.Mutex // guards what follows
-	said  bool
-	cases map[string]bool // written since the last look
+// Rows of Settings.
+const (
+	noRow    = "no "                           // and its place in the list
+	heardRow = folder.NotKeptRow + "no heard " // and its name: a keeper had it, and it is not repeated yet
+	saltRow  = "salt of noes"                  // a new one makes all lines at the keepers unreadable
+)
+
+const (
+	noesApart  = 2 * time.Second // bounds how often a batch goes out of turn
+	noesAtOnce = 256             // in one transaction
+)
+
+// A said is the Nth thing that a row has said.
+type said struct {
+	access.No
+	N uint64 `json:"n"`
 }
 
-var tablesOfNoes = map[table.Name]bool{
-	table.Erasures: true, table.Consents: true, table.Limits: true,
-	table.Users: true, table.Tokens: true, table.Grants: true, table.Teams: true, table.PartnerUsers: true,
+// subject is the row, whatever it says.
+func (s said) subject() access.No { return access.No{Table: s.Table, Owner: s.Owner, ID: s.ID} }
+
+// replaces prefers the no, where two histories have counted equally far.
+func (s said) replaces(before said) bool { return s.N > before.N || s.N == before.N && s.Says != "" }
+
+// writes collects the rows that may have said no. It goes by tables, so that no use case can forget it.
+type writes struct {
+	bell chan struct{}
+
+	mu   sync.Mutex // guards rows
+	rows map[access.No]bool
 }
 
 // wrote runs on the store's writer.
-func (n *noes) wrote(t table.Name, owner, _ string) {
-	if t != table.Cases && !tablesOfNoes[t] {
+func (w *writes) wrote(t table.Name, owner, id string) {
+	if !slices.Contains(access.TablesOfNoes, t) {
 		return
 	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.cases == nil {
-		n.cases = map[string]bool{}
-	}
-	if t == table.Cases {
-		n.cases[owner] = true
-	} else {
-		n.said = true
-	}
-	ring(n.bell)
+	w.add(access.No{Table: t, Owner: owner, ID: id})
+	ring(w.bell)
 }
 
-func (n *noes) take() (said bool, cases map[string]bool) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	said, cases = n.said, n.cases
-	n.said, n.cases = false, nil
-	return said, cases
-}
-
-// noesApart bounds how often a batch goes out of turn.
-const noesApart = 2 * time.Second
-
-func (s *Service) watchNoes(ctx context.Context) {
-	groups := map[string]int{} // of the secret cases that were written in this run
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-s.noes.bell:
-		}
-		said, cases := s.noes.take()
-		if s.offer.Load() != nil && (s.grewSecret(cases, groups) || said) {
-			ring(s.bell)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(min(noesApart, s.every)):
-		}
+func (w *writes) add(rows ...access.No) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.rows == nil {
+		w.rows = map[access.No]bool{}
+	}
+	for _, row := range rows {
+		w.rows[row] = true
 	}
 }
 
-// grewSecret reports whether one of the cases is in more secrecy groups than when it was last seen.
-func (s *Service) grewSecret(cases map[string]bool, groups map[string]int) (grew bool) {
-	_ = s.folder.DB.View(func(tx casework.Tx) error { // what cannot be read goes at the fixed time
-		for id := range cases {
-			c, _ := casework.CaseOf(tx, casework.CaseID(id))
-			if n := len(c.Groups()); n != groups[id] {
-				grew, groups[id] = grew || n > groups[id], n
+func (w *writes) take() []access.No {
+	w.mu.Lock()
+	rows := w.rows
+	w.rows = nil
+	w.mu.Unlock()
+	return slices.Collect(maps.Keys(rows))
+}
+
+// A noList is the node's own list.
+type noList struct {
+	folder *folder.Folder
+	box    noBox
+
+	last map[access.No]said // by subject; only who notes and repeats uses it
+
+	mu    sync.Mutex // guards what follows
+	names []name     // of its lines, in their order
+	has   map[name]bool
+}
+
+func openNoList(f *folder.Folder) (l *noList, err error) {
+	l = &noList{folder: f, last: map[access.No]said{}, has: map[name]bool{}}
+	if l.box, err = openNoBox(f); err != nil {
+		return nil, err
+	}
+	return l, l.each(noRow, noRow, func(s said) bool { l.remember(s); return true })
+}
+
+func (l *noList) each(prefix, from string, f func(said) (more bool)) error {
+	return l.folder.DB.View(func(tx casework.Tx) error {
+		return tx.Each(table.Settings, casework.NodeOwner, from, func(id string, decode func(any) error) (bool, error) {
+			var s said
+			if !strings.HasPrefix(id, prefix) {
+				return false, nil
+			}
+			err := decode(&s)
+			return err == nil && f(s), err
+		})
+	})
+}
+
+func rowOfNo(place int) string { return fmt.Sprintf("%s%08x", noRow, place) }
+
+func (l *noList) nameOf(s said) name { return nameOf(l.box.seal(s)) }
+
+func (l *noList) remember(s said) {
+	if s.replaces(l.last[s.subject()]) {
+		l.last[s.subject()] = s
+	}
+	n := l.nameOf(s)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.names, l.has[n] = append(l.names, n), true
+}
+
+func (l *noList) holds(n name) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.has[n]
+}
+
+func (l *noList) count() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.names)
+}
+
+// beginning returns how many lines from the first on have this sum together.
+func (l *noList) beginning(sum name) (count int, found bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for ; sum != (name{}) && count < len(l.names); count++ {
+		sum = sum.xor(l.names[count])
+	}
+	return count, sum == name{}
+}
+
+// add puts lines at the end, and takes them out of those that were only heard.
+func (l *noList) add(ctx context.Context, all []said) error {
+	for some := range slices.Chunk(all, noesAtOnce) {
+		var fresh []said
+		err := l.folder.DB.Update(context.WithoutCancel(ctx), func(tx casework.Tx) (err error) {
+			fresh = nil
+			for _, s := range some {
+				n := l.nameOf(s)
+				if !l.holds(n) {
+					err = errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, rowOfNo(l.count()+len(fresh)), s))
+					fresh = append(fresh, s)
+				}
+				if heard, _ := tx.Get(table.Settings, casework.NodeOwner, heardRow+n.String(), new(said)); heard {
+					err = errors.Join(err, tx.Delete(table.Settings, casework.NodeOwner, heardRow+n.String()))
+				}
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		for _, s := range fresh {
+			l.remember(s)
+		}
+	}
+	return nil
+}
+
+// note adds a line for each of the rows that says something else than before. One that cannot be read is
+// damage, which has a check of its own.
+func (l *noList) note(ctx context.Context, rows []access.No) error {
+	for some := range slices.Chunk(rows, noesAtOnce) {
+		var news []said
+		err := l.folder.DB.View(func(tx casework.Tx) error {
+			for _, row := range some {
+				if now, known, _ := row.Now(tx); known && now.Says != l.last[row].Says {
+					news = append(news, said{now, l.last[row].N + 1})
+				}
+			}
+			return ctx.Err()
+		})
+		if err == nil {
+			err = l.add(ctx, news)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// subjects are all rows that say no or might: a crash may have come between a write and its line.
+func (l *noList) subjects() ([]access.No, error) {
+	all := slices.Collect(maps.Keys(l.last))
+	err := l.folder.DB.View(func(tx casework.Tx) (err error) {
+		for _, t := range access.TablesOfNoes {
+			err = errors.Join(err, tx.All(t, func(owner, id string, _ func(any) error) (bool, error) {
+				all = append(all, access.No{Table: t, Owner: owner, ID: id})
+				return true, nil
+			}))
+		}
+		return err
+	})
+	return all, err
+}
+
+// hear stores the lines of a keeper that this list lacks, for repeatHeard.
+func (l *noList) hear(ctx context.Context, lines map[name]said) error {
+	news := slices.DeleteFunc(slices.Collect(maps.Keys(lines)), l.holds)
+	// The latest first, or a no might be repeated before the line is here that lifts it.
+	slices.SortFunc(news, func(a, b name) int { return cmp.Compare(lines[b].N, lines[a].N) })
+	for some := range slices.Chunk(news, noesAtOnce) {
+		err := l.folder.DB.Update(ctx, func(tx casework.Tx) (err error) {
+			for _, n := range some {
+				err = errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, heardRow+n.String(), lines[n]))
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// repeatHeard repeats the last that was heard of each row, unless this node knows a later one. What fails
+// stays heard. It returns the rows, which may say otherwise here: a no that was lifted is not lifted again.
+func (l *noList) repeatHeard(ctx context.Context, repeat func(context.Context, access.No) error) (rows []access.No, err error) {
+	heard := map[access.No][]said{}
+	err = l.each(heardRow, heardRow, func(s said) bool {
+		heard[s.subject()] = append(heard[s.subject()], s)
+		return true
+	})
+	var done []said
+	for row, all := range heard {
+		newest := slices.MaxFunc(all, func(a, b said) int { return cmp.Or(cmp.Compare(a.N, b.N), cmp.Compare(a.Says, b.Says)) })
+		if newest.Says != "" && newest.replaces(l.last[row]) && !l.holds(l.nameOf(newest)) {
+			if failed := repeat(ctx, newest.No); failed != nil {
+				err = cmp.Or(err, failed)
+				continue
 			}
 		}
-		return nil
-	})
-	return grew
+		done, rows = append(done, all...), append(rows, row)
+	}
+	return rows, errors.Join(err, l.add(ctx, done))
+}
+
+// RepeatNoes does what a restore has heard of erasures, withdrawals and ended access since its file. Call it
+// before Run, and before people are answered. What fails is tried again while the node runs.
+func (s *Service) RepeatNoes(ctx context.Context) {
+	if s.every < 0 || s.folder.Config.NoCases {
+		return
+	}
+	l, err := openNoList(s.folder)
+	if err != nil {
+		s.folder.Log.Error("the list of erasures and withdrawals cannot be read", "err", err)
+		return
+	}
+	s.noes.Store(l)
+	s.repeatHeard(ctx, l)
+}
+
+func (s *Service) repeatHeard(ctx context.Context, l *noList) {
+	rows, err := l.repeatHeard(ctx, s.repeatNo)
+	s.writes.add(rows...)
+	if s.unrepeated.Swap(err != nil) != (err != nil) && err != nil && ctx.Err() == nil {
+		s.folder.Log.Error("an erasure, a withdrawal or an end of access from before the restore is not repeated yet", "err", err)
+	}
+}
+
+// watchNoes keeps the list up with the rows and with what the keepers have, and has each new line sent at once.
+func (s *Service) watchNoes(ctx context.Context, l *noList) {
+	rows, err := l.subjects()
+	if err != nil {
+		s.folder.Log.Error("not all erasures and withdrawals could be read for the keepers", "err", err)
+	}
+	s.writes.add(rows...)
+	tick := time.NewTicker(min(s.every, 10*time.Second))
+	defer tick.Stop()
+	for {
+		before := l.count()
+		s.repeatHeard(ctx, l)
+		if rows = s.writes.take(); l.note(ctx, rows) != nil { // the store's own figures report it
+			s.writes.add(rows...)
+		}
+		if l.count() > before && s.offer.Load() != nil {
+			ring(s.bell)
+		}
+		if rest(ctx, min(noesApart, s.every)) != nil {
+			return
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-s.writes.bell:
+		case <-tick.C:
+		}
+	}
 }

@@ -3,6 +3,8 @@ package keeping
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"io"
@@ -25,9 +27,6 @@ const FetchedFolder = "restoring"
 const (
 	applicantFile = "applicant"
 	newerFile     = "newer" // how far the keepers were: once new keys are admitted, those of a file get no answer
-	// plannedWithin is how much newer than a file the keepers may be before a restore stops to ask. A file
-	// that was made just before the node was stopped is a planned move.
-	plannedWithin = 10 * time.Minute
 )
 
 // Restoring says from what a node is to come back. It needs a file or an invitation.
@@ -35,7 +34,9 @@ type Restoring struct {
 	Recovery   string    // the recovery key
 	Invitation string    // with it the node draws new keys, and may fetch once the officers have admitted them
 	File       io.Reader // a backup, or nil
-	FileOnly   bool      // take the file although the keepers have more
+	FileOnly   bool      // take the file although an invitation would get more
+	UndoNoes   bool      // FileOnly, and no erasure, withdrawal or end of access since is ever repeated: a thief had the node
+	From       string    // the keeper whose copy is to count, if one is silent or the two differ
 
 	Waiting  func(fingerprint string) // told once the request is filed; may be nil
 	Fetching func()                   // told once the officers have approved; may be nil
@@ -48,6 +49,7 @@ type Restored struct {
 	Sources []Source  // empty if it came from the file
 	Lacking int       // documents that had not reached a keeper
 	Newer   time.Time // how far the keepers are, if the node came from a file that is older
+	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
 }
 
 // Restore builds a new incarnation in an empty folder from the newest state that there is.
@@ -55,7 +57,7 @@ func Restore(ctx context.Context, cfg folder.Config, r Restoring) (out Restored,
 	if err := cfg.Check(); err != nil {
 		return out, err
 	}
-	if r.File == nil {
+	if r.FileOnly = r.FileOnly || r.UndoNoes; r.File == nil {
 		return fromKeepers(ctx, cfg, r, nil)
 	}
 	f, err := folder.Restore(ctx, cfg, r.File, r.Recovery)
@@ -68,43 +70,66 @@ func Restore(ctx context.Context, cfg folder.Config, r Restoring) (out Restored,
 		return out, errors.Join(err, f.Close())
 	}
 	out.Until = restored.Backup
-	answered := true
-	if !r.FileOnly {
-		out.Newer, answered = newerThan(ctx, f, was)
+	answered := false
+	if r.UndoNoes {
+		err = f.SaveSetting(ctx, saltRow, rand.Text())
+	} else {
+		answered, err = out.askWithFile(ctx, f, was)
 	}
 	dir := filepath.Join(cfg.Dir, FetchedFolder)
 	_, notBegun := os.Stat(dir)
+	mayBeMore := !out.Newer.IsZero() || !answered && was.Chain != 0 // revoked keys get no answer
 	switch {
-	case r.Invitation != "" && (notBegun == nil || !out.Newer.IsZero() || !answered && was.Chain != 0): // revoked keys get no answer
+	case err != nil:
+	case r.Invitation != "" && (notBegun == nil || mayBeMore && !r.FileOnly):
 		if err := noteNewer(dir, out.Newer); err != nil {
 			return out, errors.Join(err, f.Close())
 		}
 		return fromKeepers(ctx, cfg, r, f)
-	case casework.Since(out.Newer, out.Until) > plannedWithin:
-		err = casework.Conflict.Because(
-			"the keepers have the work until %s, and this file would undo it, with all erasures and withdrawals since: ask another balai for an invitation and add --invitation, or go back on purpose with --file-only",
-			out.Newer.In(f.Zone).Format("2006-01-02 15:04 MST"))
 	default:
 		out.Made, err = member.ComeBack(ctx, f, r.Invitation)
 	}
 	return out, errors.Join(err, f.Close())
 }
 
-// newerThan asks the members, with the keys of the file, how far they are beyond it. That needs no officers.
-func newerThan(ctx context.Context, f *folder.Folder, was chain) (until time.Time, answered bool) {
+// askWithFile asks the members, with the keys of the file, how far they are beyond it and for the noes since.
+// That needs no officers.
+func (out *Restored) askWithFile(ctx context.Context, f *folder.Folder, was chain) (answered bool, _ error) {
 	line, err := member.Call(f.Config, f.ID)
 	if err != nil {
-		return until, false
+		return false, nil // a restore needs no line
 	}
 	defer line.Close() //nolint:errcheck // it has only asked
 	holdings := survey(ctx, line, line.Members)
-	keys := append(vouched(holdings), f.ID.PublicKey())
+	keys := append(vouched(holdings, ""), f.ID.PublicKey())
 	for _, h := range holdings {
-		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(until) {
-			until = l.made()
+		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(out.Newer) {
+			out.Newer = l.made()
 		}
 	}
-	return until, len(holdings) > 0
+	out.Heard, err = hearKeepers(ctx, line, holdings, keys, f)
+	return len(holdings) > 0, err
+}
+
+// hearKeepers stores in a restored folder the noes that it lacks. The node asks a keeper again that fails now.
+func hearKeepers(
+	ctx context.Context, line Line, holdings map[casework.BalaiCode]*holding, keys []ed25519.PublicKey, f *folder.Folder,
+) (heard bool, err error) {
+	list, err := openNoList(f)
+	if err != nil {
+		return false, err
+	}
+	for code, h := range holdings {
+		if _, err := genuineLink(h.Newest, f.ID.Balai(), keys); err != nil {
+			continue
+		}
+		if _, known := list.beginning(h.Noes.Sum); known {
+			heard = true
+		} else if lines, failed := askForNoes(ctx, line, code, list.box, h.Noes.Size); failed == nil {
+			heard, err = true, errors.Join(err, list.hear(ctx, lines))
+		}
+	}
+	return heard, err
 }
 
 func noteNewer(dir string, until time.Time) error {
@@ -138,22 +163,26 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *fold
 		return out, err
 	}
 	defer func() { err = errors.Join(err, line.Close()) }()
-	f := &fetch{line: line, balai: a.ID.Balai(), rest: cmp.Or(max(cfg.Tuning.GossipInterval, 0), 5*time.Second)}
+	f := &fetch{line: line, balai: a.ID.Balai(), chosen: casework.BalaiCode(r.From), rest: cmp.Or(max(cfg.Tuning.GossipInterval, 0), 5*time.Second)}
 	if f.shelf, err = openShelf(dir); err != nil {
 		return out, err
 	}
-	var links []link
 	if r.FileOnly && file != nil { // it goes on with the keys that the officers have admitted
-		err = os.RemoveAll(filepath.Join(dir, newerFile))
+		f.holdings, err = survey(ctx, line, line.Members), os.RemoveAll(filepath.Join(dir, newerFile))
 	} else {
-		links, err = f.find(ctx, line.Members, max(24*f.rest, 10*time.Second))
+		err = f.find(ctx, line.Members, max(24*f.rest, 10*time.Second))
 	}
 	if err != nil {
 		return out, err
 	}
-	node, err := f.newest(ctx, cfg, r.Recovery, links, file, &out)
+	node, err := f.newest(ctx, cfg, r.Recovery, file, &out)
 	if file = node; err != nil {
 		return out, err
+	}
+	if !r.UndoNoes {
+		if out.Heard, err = hearKeepers(ctx, line, f.holdings, vouched(f.holdings, f.chosen), node); err != nil {
+			return out, err
+		}
 	}
 	if out.Made, err = a.ComeBack(ctx, node); err != nil {
 		return out, err
@@ -162,9 +191,7 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *fold
 }
 
 // newest returns the folder of the file if the keepers have no more, and else one of what they have.
-func (f *fetch) newest(
-	ctx context.Context, cfg folder.Config, recovery string, links []link, file *folder.Folder, out *Restored,
-) (*folder.Folder, error) {
+func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, file *folder.Folder, out *Restored) (*folder.Folder, error) {
 	var was chain
 	if file != nil {
 		var restored store.Restored
@@ -173,6 +200,10 @@ func (f *fetch) newest(
 		}
 		out.Until, f.files = restored.Backup, cfg.Dir
 	}
+	if err := f.doubt(); err != nil && (file == nil || !f.areWithin(was)) {
+		return file, err
+	}
+	links, givenUp := f.usable()
 	g, l, err := f.best(ctx, links)
 	if file != nil && (errors.Is(err, casework.NotFound) || err == nil && was.includes(g.last().position(), nil)) {
 		if newer := notedNewer(f.shelf.dir); newer.After(out.Until) {
@@ -203,7 +234,11 @@ func (f *fetch) newest(
 	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
 		out.Sources = append(out.Sources, *f.sources[code])
 	}
-	return node, node.SaveSetting(ctx, chainRow, chain{position: g.last().position()})
+	now := g.chain()
+	if len(givenUp) > 0 { // they come last: the first tells which ranks are past
+		now.Past = slices.Concat(now.Past, []position{now.position}, givenUp)
+	}
+	return node, node.SaveSetting(ctx, chainRow, now)
 }
 
 // admit returns new keys of the balai that the officers have admitted. They are on the disk before the

@@ -4,8 +4,9 @@
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	lane.go    one keeper gets them, and proves each week that it has them
 //	keeper.go  this node as a keeper
+//	noes.go    the list of erasures, withdrawals and ended access; nolines.go carries it
 //	choice.go  who keeps this balai, and what people see of it
-//	fetch.go   an empty machine gets them back; restore.go makes a node of them
+//	fetch.go   an empty machine gets them back; copies.go compares the keepers; restore.go makes a node
 package keeping
 
 import (
@@ -20,6 +21,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/folder"
 )
@@ -33,6 +35,7 @@ type Federation interface {
 	Admission(casework.BalaiCode) uint64
 	// HasLeft reports whether a balai has left or was merged into another.
 	HasLeft(casework.BalaiCode) bool
+	IsSuspended(casework.BalaiCode) bool
 	// Incarnations is empty for a balai that is no member any more, and nil while that is not known.
 	Incarnations() map[casework.BalaiCode]string
 	LedgerBearsClockOut() bool
@@ -46,7 +49,8 @@ type Service struct {
 	folder     *folder.Folder
 	federation Federation
 	recovery   func() (string, error) // recipient of the recovery key; empty while there is none
-	every      time.Duration          // between batches; negative: this node takes no part
+	repeatNo   func(context.Context, access.No) error
+	every      time.Duration // between batches; negative: this node takes no part
 	begun      time.Time
 
 	bell    chan struct{} // cut now
@@ -55,7 +59,10 @@ type Service struct {
 	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
 	goOn    atomic.Bool   // the head has given up what the keepers have beyond this node
 	failing atomic.Bool   // the last cut failed
-	noes    noes
+
+	writes     writes
+	noes       atomic.Pointer[noList]
+	unrepeated atomic.Bool // a no that was heard could not be repeated
 
 	laneMu sync.Mutex // guards lanes
 	lanes  map[casework.BalaiCode]*lane
@@ -67,15 +74,17 @@ type Service struct {
 	stated []byte
 }
 
-// New returns a service that answers other balai, and sends nothing before Run.
-func New(f *folder.Folder, federation Federation, recovery func() (string, error)) *Service {
+// New returns a service that answers other balai, and sends nothing before Run. repeat does again what
+// a keeper tells of and the store is too old to know.
+func New(f *folder.Folder, federation Federation, recovery func() (string, error), repeat func(context.Context, access.No) error) *Service {
 	s := &Service{
-		folder: f, federation: federation, recovery: recovery, every: cmp.Or(f.Config.Tuning.KeepEvery, time.Minute), begun: time.Now(),
-		bell: make(chan struct{}, 1), noes: noes{bell: make(chan struct{}, 1)},
+		folder: f, federation: federation, recovery: recovery, repeatNo: repeat,
+		every: cmp.Or(f.Config.Tuning.KeepEvery, time.Minute), begun: time.Now(),
+		bell: make(chan struct{}, 1), writes: writes{bell: make(chan struct{}, 1)},
 		lanes: map[casework.BalaiCode]*lane{}, wards: map[casework.BalaiCode]*ward{},
 	}
-	if s.every > 0 {
-		f.DB.Watch(s.noes.wrote)
+	if s.every > 0 && !f.Config.NoCases {
+		f.DB.Watch(s.writes.wrote)
 	}
 	return s
 }
@@ -94,7 +103,9 @@ func (s *Service) Run(ctx context.Context) {
 	}
 	var all sync.WaitGroup
 	defer all.Wait()
-	all.Go(func() { s.watchNoes(ctx) })
+	if l := s.noes.Load(); l != nil {
+		all.Go(func() { s.watchNoes(ctx, l) })
+	}
 	all.Go(func() { s.repeat(ctx, min(s.every, 5*time.Second), s.look) })
 	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
 	tick := time.NewTicker(s.every)
@@ -144,6 +155,7 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 		return c, err
 	}
 	if recovery == "" || s.folder.Config.NoCases {
+		s.openLanes(ctx, nil, all) // a disk from before the first backup must hear the noes too
 		return nil, s.folder.DB.ForgetChanges(ctx)
 	}
 	keepers, err := s.settle(ctx)
@@ -153,6 +165,7 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 		return nil, errors.Join(s.folder.DB.ForgetChanges(ctx), os.RemoveAll(filepath.Join(s.folder.Config.Dir, ownFolder)))
 	}
 	if err == nil && c == nil {
+		s.openLanes(ctx, keepers, all) // the noes do not wait for a base
 		c, err = openCutter(s.folder)
 	}
 	if err != nil {
@@ -179,10 +192,11 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	if c.chain.Base == before.Base && c.chain.N == before.N && (err != nil || s.offer.Load() != nil) {
 		return err
 	}
+	last := s.offer.Load()
 	if c.chain.Base != before.Base || c.chain.N%64 == 0 {
-		err = errors.Join(err, c.tidy())
+		last, err = nil, errors.Join(err, c.tidy())
 	}
-	if o, ok := c.offer(); ok {
+	if o, ok := c.extend(last); ok {
 		s.offer.Store(o)
 	}
 	return err
@@ -199,8 +213,8 @@ func (s *Service) breakChain(o *offer, rank uint64) {
 func (s *Service) newest(o *offer) *offer { return cmp.Or(s.offer.Load(), o) }
 
 // isSure reports whether o may go to a keeper that has nothing newer. A restored node first hears them all:
-// else one that lags, or a third balai, would get the old state, and a later restore would prefer that.
-// For a silent one it waits an hour from when another that has its copy answered.
+// else the two would get different histories, and a later restore could take only one. For a silent one it
+// waits an hour from when another answered: new work must be kept too.
 func (s *Service) isSure(o *offer) bool {
 	if !o.Unsure || s.sure.Load() {
 		return true
@@ -214,12 +228,12 @@ func (s *Service) isSure(o *offer) bool {
 		case state.heard.IsZero():
 			silent = true
 			continue
-		case state.whole.signed != nil:
-			kept, waited = true, waited || time.Since(state.heard) > 60*s.every
+		default:
+			kept, waited = kept || state.whole.signed != nil, waited || time.Since(state.heard) > 60*s.every
 		}
 		unheard = slices.DeleteFunc(unheard, func(code casework.BalaiCode) bool { return code == l.keeper })
 	}
-	if !kept {
+	if !kept && !waited {
 		return len(unheard) == 0 && time.Since(s.begun) > 2*s.every
 	}
 	if waited || !silent && len(unheard) == 0 {
@@ -233,7 +247,8 @@ func (s *Service) isKeptElsewhere() bool {
 	o := s.offer.Load()
 	return o != nil && !slices.ContainsFunc(s.allLanes(), func(l *lane) bool {
 		state := l.state()
-		return !state.former && (state.whole.Chain != o.Chain || state.documents > 0 || state.trouble != "")
+		current := state.whole.Chain == o.Chain && state.whole.N+1 >= o.N && !state.newer // the last batch is on its way to all
+		return !state.former && (!current || state.documents > 0 || state.trouble != "")
 	})
 }
 

@@ -2,6 +2,7 @@ package keeping
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -19,11 +20,13 @@ import (
 
 // A shelf is a folder with the links and pieces of one balai: at a keeper, at the balai itself, or at the
 // machine that fetches them. The file "links" has one record a line. A file in "pieces" ends with the
-// SHA-256 of what comes before, so that damage shows. Its user guards records and used.
+// SHA-256 of what comes before, so that damage shows. Its user guards the fields.
 type shelf struct {
 	dir     string
 	records []record
-	used    int64 // bytes of pieces
+	used    int64 // bytes of links and pieces
+	files   int
+	weight  int64 // of the records, in memory
 }
 
 // A record is a link, and what its keeper knew when it came.
@@ -44,7 +47,7 @@ const (
 	piecesFolder = "pieces"
 	partSuffix   = ".part"
 	fileCost     = 4 << 10        // bytes that a file takes beyond its content, at most
-	largestList  = 64 << 20       // bytes: four million parts and documents
+	largestList  = 16 << 20       // bytes: a million parts and documents
 	unnamedFor   = 24 * time.Hour // a piece may wait so long for its link
 )
 
@@ -68,7 +71,7 @@ func openShelf(dir string) (*shelf, error) {
 			s.records = append(s.records, record{r.Since, r.Admitted, l})
 		}
 	}
-	return s, s.sweep(func(string, time.Time) bool { return true })
+	return s, s.sweep(func(name, time.Time) bool { return true })
 }
 
 func (s *shelf) links() []link {
@@ -96,20 +99,52 @@ func encodeRecords(records ...record) (text []byte) {
 	return text
 }
 
+// weight is about what a link takes in memory, while the pieces of its generation are listed too.
+func (l link) weight() int64 { return 512 + 96*int64(len(l.Documents)) }
+
 // add keeps a link durably.
 func (s *shelf) add(r record) error {
 	if err := writeSynced(filepath.Join(s.dir, linksFile), os.O_APPEND, encodeRecords(r)); err != nil {
 		return err
 	}
+	s.used, s.weight = s.used+int64(len(r.signed)), s.weight+r.weight()
 	if s.records = append(s.records, r); r.Base { // the file may be new
 		return errors.Join(syncPath(s.dir), syncPath(filepath.Dir(s.dir)))
 	}
 	return nil
 }
 
+// marks say what is to stay on a shelf. They hold only pieces that are there: a list may name any number of others.
+type marks struct{ links, pieces map[name]bool }
+
+func (s *shelf) newMarks() (marks, error) {
+	m := marks{links: map[name]bool{}, pieces: make(map[name]bool, s.files)}
+	return m, s.eachFile(func(n name, _ fs.DirEntry) { m.pieces[n] = false })
+}
+
+func (m marks) piece(names ...name) {
+	for _, n := range names {
+		if _, there := m.pieces[n]; there {
+			m.pieces[n] = true
+		}
+	}
+}
+
+func (m marks) generation(g generation, l list) {
+	m.links[g.base.name] = true
+	m.piece(g.base.Body)
+	m.piece(l.parts...)
+	m.piece(l.documents...)
+	for _, b := range g.batches {
+		m.links[b.name] = true
+		m.piece(b.Body)
+		m.piece(b.Documents...)
+	}
+}
+
 // keepOnly throws all other links away, and then the pieces that only they named.
-func (s *shelf) keepOnly(links map[name]bool, pieces map[string]bool, now time.Time) error {
-	records := slices.DeleteFunc(slices.Clone(s.records), func(r record) bool { return !links[r.name] })
+func (s *shelf) keepOnly(keep marks, now time.Time) error {
+	records := slices.DeleteFunc(slices.Clone(s.records), func(r record) bool { return !keep.links[r.name] })
 	if path := filepath.Join(s.dir, linksFile); len(records) < len(s.records) {
 		if err := writeSynced(path+partSuffix, os.O_TRUNC, encodeRecords(records...)); err != nil {
 			return err
@@ -119,31 +154,60 @@ func (s *shelf) keepOnly(links map[name]bool, pieces map[string]bool, now time.T
 		}
 		s.records = records
 	}
-	return s.sweep(func(file string, written time.Time) bool {
-		return pieces[strings.TrimSuffix(file, partSuffix)] || casework.Since(now, written) < unnamedFor
+	return s.sweep(func(n name, written time.Time) bool {
+		return keep.pieces[n] || casework.Since(now, written) < unnamedFor
 	})
 }
 
 // sweep removes the files that keep does not want, and counts the others.
-func (s *shelf) sweep(keep func(file string, written time.Time) bool) error {
-	entries, err := os.ReadDir(filepath.Join(s.dir, piecesFolder))
-	s.used = 0
+func (s *shelf) sweep(keep func(n name, written time.Time) bool) (err error) {
+	s.used, s.files, s.weight = 0, 0, 0
 	for _, r := range s.records {
-		s.used += int64(len(r.signed))
+		s.used, s.weight = s.used+int64(len(r.signed)), s.weight+r.weight()
 	}
-	for _, e := range entries {
+	unread := s.eachFile(func(n name, e fs.DirEntry) {
 		switch info, gone := e.Info(); {
 		case gone != nil:
-		case keep(e.Name(), info.ModTime()):
-			s.used += info.Size() + fileCost
+		case keep(n, info.ModTime()):
+			s.used, s.files = s.used+info.Size()+fileCost, s.files+1
 		default:
-			err = errors.Join(err, os.Remove(filepath.Join(s.dir, piecesFolder, e.Name())))
+			err = cmp.Or(err, os.Remove(filepath.Join(s.dir, piecesFolder, e.Name())))
+		}
+	})
+	return errors.Join(unread, err)
+}
+
+// eachFile goes through the pieces, whole or not, without holding all their entries at once.
+func (s *shelf) eachFile(f func(name, fs.DirEntry)) error {
+	dir, err := os.Open(filepath.Join(s.dir, piecesFolder))
+	if err != nil {
+		return err
+	}
+	defer dir.Close() //nolint:errcheck // it was only read
+	for {
+		entries, err := dir.ReadDir(1024)
+		for _, e := range entries {
+			var n name
+			if n.UnmarshalText([]byte(strings.TrimSuffix(e.Name(), partSuffix))) == nil {
+				f(n, e)
+			}
+		}
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
 		}
 	}
-	return err
 }
 
 func (s *shelf) path(n name) string { return filepath.Join(s.dir, piecesFolder, n.String()) }
+
+func (s *shelf) size(n name) int64 {
+	if info, err := os.Stat(s.path(n)); err == nil {
+		return info.Size()
+	}
+	return 0
+}
 
 func (s *shelf) has(n name) bool {
 	_, err := os.Stat(s.path(n))
@@ -245,7 +309,7 @@ func (s *shelf) sound(n name) bool {
 }
 
 func (s *shelf) listOf(base link) (list, error) {
-	if info, err := os.Stat(s.path(base.Body)); err == nil && info.Size() > largestList {
+	if s.size(base.Body) > largestList {
 		return list{}, errMalformed
 	}
 	b, err := s.read(base.Body)

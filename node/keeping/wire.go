@@ -19,6 +19,9 @@ const (
 	askRelease = "release" // others keep this balai: let all end with its term
 	askLinks   = "links"   // hand out the links, from one on
 	askGet     = "get"     // hand out a piece, from a byte on
+
+	askPutNoes = "put noes" // add lines to the list of noes, which has so many bytes
+	askNoes    = "noes"     // give that list, from a byte on
 )
 
 const (
@@ -65,6 +68,7 @@ type holding struct {
 	Base    name                 `json:"base,omitzero"`    // the newest
 	Keys    []ed25519.PublicKey  `json:"keys,omitempty"`   // with which the balai signs or signed, by the ledger
 	Keepers []casework.BalaiCode `json:"keepers,omitempty"`
+	Noes    tally                `json:"noes,omitzero"`
 }
 
 func encodeMessage(head any, data []byte) []byte {

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/folder"
@@ -27,16 +28,20 @@ import (
 
 func TestMain(m *testing.M) { wait.Main(m) }
 
-// A world is three balai with real folders. Their federation is a map, and their lines are calls. MGL is kept.
+// A world is three balai or more, with real folders. Their federation is a map, and their lines are calls. MGL is kept.
 type world struct {
 	t                   testing.TB
 	recipient, recovery string
 	ahead               atomic.Int64 // all clocks
 	tick                time.Duration
+	codes               []casework.BalaiCode
 
 	mu       sync.Mutex // guards what follows
 	balai    map[casework.BalaiCode]*balai
 	said     map[casework.BalaiCode][]byte
+	standing map[casework.BalaiCode]ledger.Standing
+	silent   map[casework.BalaiCode]bool
+	repeated []access.No
 	admitted uint64                     // of MGL
 	bytes    map[casework.BalaiCode]int // between MGL and each keeper, both ways
 	tamper   func(keeper casework.BalaiCode, r request, answer []byte) ([]byte, error)
@@ -51,12 +56,15 @@ type balai struct {
 	stop func()
 }
 
-func newWorld(t testing.TB, every time.Duration) *world {
+func newWorld(t testing.TB, every time.Duration, more ...casework.BalaiCode) *world {
 	w := &world{t: t, tick: every, balai: map[casework.BalaiCode]*balai{}, said: map[casework.BalaiCode][]byte{}, bytes: map[casework.BalaiCode]int{}}
+	w.standing, w.silent = map[casework.BalaiCode]ledger.Standing{}, map[casework.BalaiCode]bool{}
+	w.codes = slices.Concat([]casework.BalaiCode{"SRK", "GWA"}, more, []casework.BalaiCode{"MGL"})
 	var err error
 	w.recipient, w.recovery, err = store.RecoveryKey()
 	w.must(err)
-	for _, code := range []casework.BalaiCode{"SRK", "GWA", "MGL"} {
+	for _, code := range w.codes {
+		w.change(func() { w.standing[code] = ledger.Active })
 		b := &balai{world: w, code: code, cfg: w.config()}
 		f, err := folder.Create(b.cfg)
 		w.must(err)
@@ -99,12 +107,13 @@ func (old *balai) start() *balai {
 	b := &balai{world: old.world, code: old.code, cfg: old.cfg, key: old.key}
 	f, err := folder.Open(b.cfg, nil)
 	b.must(err)
-	b.Service = New(f, b, func() (string, error) { return map[casework.BalaiCode]string{"MGL": b.recipient}[b.code], nil })
+	b.Service = New(f, b, func() (string, error) { return map[casework.BalaiCode]string{"MGL": b.recipient}[b.code], nil }, b.repeatInStore)
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait(); b.must(f.Close()) })
 	b.t.Cleanup(b.stop)
 	b.change(func() { b.balai[b.code] = b })
+	b.RepeatNoes(ctx)
 	running.Go(func() { b.Run(ctx) })
 	return b
 }
@@ -112,6 +121,10 @@ func (old *balai) start() *balai {
 func (b *balai) AskKeeper(ctx context.Context, keeper casework.BalaiCode, message []byte) ([]byte, error) {
 	var r request
 	_, _ = decodeMessage(message, &r)
+	var silent bool
+	if b.change(func() { silent = b.silent[keeper] || b.standing[keeper] != ledger.Active }); silent {
+		return nil, casework.Unavailable.Because("the line is cut")
+	}
 	answer, err := b.of(keeper).Answer(ctx, b.code, message)
 	b.mu.Lock()
 	b.bytes[keeper] += len(message) + len(answer)
@@ -133,9 +146,34 @@ func (w *world) Admission(casework.BalaiCode) uint64 {
 	return w.admitted
 }
 
-func (*world) HasLeft(casework.BalaiCode) bool             { return false }
-func (*world) Incarnations() map[casework.BalaiCode]string { return nil }
-func (*world) LedgerBearsClockOut() bool                   { return true }
+func (w *world) stands(code casework.BalaiCode, as ledger.Standing) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.standing[code] == as
+}
+
+func (w *world) HasLeft(code casework.BalaiCode) bool     { return w.stands(code, ledger.Left) }
+func (w *world) IsSuspended(code casework.BalaiCode) bool { return w.stands(code, ledger.Suspended) }
+func (*world) LedgerBearsClockOut() bool                  { return true }
+
+func (w *world) Incarnations() map[casework.BalaiCode]string {
+	all := map[casework.BalaiCode]string{}
+	for _, code := range w.codes {
+		if !w.HasLeft(code) {
+			all[code] = "1"
+		}
+	}
+	return all
+}
+
+// repeatInStore knows one no: a restriction.
+func (b *balai) repeatInStore(ctx context.Context, no access.No) error {
+	b.change(func() { b.repeated = append(b.repeated, no) })
+	if no.Table != table.Limits {
+		return nil
+	}
+	return b.folder.DB.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Limits, no.Owner, no.ID, access.Restriction{}) })
+}
 
 func (b *balai) StateKeeping(body []byte) error {
 	b.change(func() { b.said[b.code] = body })
@@ -145,7 +183,9 @@ func (b *balai) StateKeeping(body []byte) error {
 func (w *world) KeepingStatements() map[casework.BalaiCode][]byte {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return maps.Clone(w.said)
+	said := maps.Clone(w.said)
+	maps.DeleteFunc(said, func(code casework.BalaiCode, _ []byte) bool { return w.standing[code] != ledger.Active })
+	return said
 }
 
 func (w *world) until(what string, yes func() bool) {
@@ -200,15 +240,16 @@ func (w *world) burn() (*folder.Folder, Restored, error) {
 	return w.fetch()
 }
 
-func (w *world) fetch() (*folder.Folder, Restored, error) {
+func (w *world) fetch() (*folder.Folder, Restored, error) { return w.fetchFrom("") }
+
+func (w *world) fetchFrom(chosen casework.BalaiCode) (*folder.Folder, Restored, error) {
 	cfg, out := w.config(), Restored{}
-	f := &fetch{line: w.of("MGL"), balai: "MGL", rest: time.Millisecond}
+	f := &fetch{line: w.of("MGL"), balai: "MGL", chosen: chosen, rest: time.Millisecond}
 	var err error
 	f.shelf, err = openShelf(filepath.Join(cfg.Dir, FetchedFolder))
 	w.must(err)
-	links, err := f.find(w.t.Context(), []casework.BalaiCode{"GWA", "SRK"}, 0)
-	w.must(err)
-	back, err := f.newest(w.t.Context(), cfg, w.recovery, links, nil, &out)
+	w.must(f.find(w.t.Context(), w.codes[:len(w.codes)-1], 0))
+	back, err := f.newest(w.t.Context(), cfg, w.recovery, nil, &out)
 	if err == nil {
 		w.t.Cleanup(func() { back.Close() })
 	}

@@ -83,6 +83,16 @@ func (m *Member) HasLeft(code casework.BalaiCode) (left bool) {
 	return left
 }
 
+// IsSuspended reports whether the officers have suspended a balai.
+func (m *Member) IsSuspended(code casework.BalaiCode) (suspended bool) {
+	_ = m.view(func(_ *Connection, v ledger.View) error { // without a ledger nobody is
+		balai, _ := v.Member(ledger.NodeID(code))
+		suspended = balai.Standing == ledger.Suspended
+		return nil
+	})
+	return suspended
+}
+
 // An Applicant is the new keys of a balai that has lost its node, before there is a store for them.
 type Applicant struct {
 	ID folder.Identity `json:"id"`

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -140,5 +141,18 @@ func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 		ill, known := lasting[code]
 		wards = append(wards, alert.Ward{Key: string(code), Name: name, Ill: ill, Known: known})
 	}
-	return wards, nil
+	return append(wards, m.handedOut()...), nil
+}
+
+// handedOut tells whoever watches anything that keepers gave a balai its copy back, once for each restore.
+func (m *Monitor) handedOut() (wards []alert.Ward) {
+	facts, _ := m.examine()
+	if facts.Backup == nil || facts.Backup.Keeping == nil {
+		return nil
+	}
+	for code, event := range facts.Backup.Keeping.Returned {
+		name := casework.Label{ID: folder.BalaiName(code), EN: folder.BalaiName(code)}
+		wards = append(wards, alert.Ward{Key: fmt.Sprint("copy of ", code, " ", event), Name: name, Ill: true, Known: true, HandedOut: true})
+	}
+	return wards
 }

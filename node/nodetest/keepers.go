@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"bytes"
+	"errors"
 	"net/http"
 	"slices"
 	"time"
@@ -59,6 +60,7 @@ type Comeback struct {
 	Key      Saved  // the backup whose recovery key is in the safe
 	WithFile bool   // somebody also has that file
 	FileOnly bool   //
+	UndoNoes bool   //
 	Inviter  *Balai // nil: there is no invitation
 	Kept     Mark   // Check goes on asking for what was acknowledged before
 }
@@ -73,14 +75,20 @@ func (b *Balai) ComeBack(how Comeback) (got node.Restored, err error) {
 		b.c.T.Fatal(err)
 	}
 	b.config.Key = "file:" + root
-	r := node.Restoring{Recovery: how.Key.identity, FileOnly: how.FileOnly}
+	r := node.Restoring{Recovery: how.Key.identity, FileOnly: how.FileOnly, UndoNoes: how.UndoNoes}
 	if how.WithFile {
 		r.File = bytes.NewReader(how.Key.file)
 	}
 	if how.Inviter != nil {
 		r.Invitation, r.Waiting = b.invitation(how.Inviter), func(print string) { b.approveAnew(how.Inviter, print) }
 	}
-	if got, err = node.RestoreNewest(b.c.T.Context(), b.config, r); err == nil {
+	// As an operator does: while a keeper is silent, the same command again.
+	b.c.WaitFor("the keepers of "+b.Code+" to answer", func() bool {
+		got, err = node.RestoreNewest(b.c.T.Context(), b.config, r)
+		r.Waiting = nil
+		return how.WithFile || !errors.Is(err, casework.Unavailable)
+	})
+	if err == nil {
 		b.c.forget(b.Code, max(int(how.Kept), how.Key.papers))
 		b.review = true
 	}
@@ -107,4 +115,5 @@ func (c *Cluster) Erased(erased casework.Case) {
 	c.paperMu.Lock()
 	defer c.paperMu.Unlock()
 	c.papers = slices.DeleteFunc(slices.Clone(c.papers), func(p paper) bool { return p.of == erased.Handle })
+	c.ashes = append(c.ashes, erased.Handle)
 }

@@ -559,19 +559,18 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 		covered = append(append(covered, i.told...), i.hides...)
 	}
 	covered = append(covered, "peer.silent", "peer.torn", "peer.odd", "disk.stalled", "ledger.behind", "ledger.halted", "approvals.pending")
-	covered = append(covered, "address.refused", "address.lost")                             // in address_test.go
-	covered = append(covered, "certificate.ends", "public.untrusted")                        // in certificate_test.go
-	covered = append(covered, "acme.failed", "public.unpassed")                              // in acme_test.go
-	covered = append(covered, "ledger.replaced")                                             // in putback_test.go
-	covered = append(covered, "backup.incomplete")                                           // in surroundings_test.go
-	covered = append(covered, "release.withdrawn")                                           // in release_test.go
-	covered = append(covered, "keeper.none", "keeper.behind", "keeper.newer")                // in keepers_test.go
-	covered = append(covered, "keeper.fails")                                                // its cause is in package keeping
-	covered = append(covered, "courier.old")                                                 // in delivered_test.go
-	covered = append(covered, "access.suspended")                                            // in review_test.go
-	covered = append(covered, "alert.unsent", "traces.unsent")                               // in alerts_test.go
-	covered = append(covered, "clock.apart", "time.unconfirmed", "time.ahead", "time.stuck") // in time_test.go
-	covered = append(covered, "group.stalled")                                               // in clock_test.go of package replication
+	covered = append(covered, "address.refused", "address.lost")                              // in address_test.go
+	covered = append(covered, "certificate.ends", "public.untrusted")                         // in certificate_test.go
+	covered = append(covered, "acme.failed", "public.unpassed")                               // in acme_test.go
+	covered = append(covered, "ledger.replaced")                                              // in putback_test.go
+	covered = append(covered, "backup.incomplete")                                            // in surroundings_test.go
+	covered = append(covered, "release.withdrawn")                                            // in release_test.go
+	covered = append(covered, "keeper.none", "keeper.behind", "keeper.newer", "keeper.fails") // in keepers_test.go
+	covered = append(covered, "courier.old")                                                  // in delivered_test.go
+	covered = append(covered, "access.suspended")                                             // in review_test.go
+	covered = append(covered, "alert.unsent", "traces.unsent")                                // in alerts_test.go
+	covered = append(covered, "clock.apart", "time.unconfirmed", "time.ahead", "time.stuck")  // in time_test.go
+	covered = append(covered, "group.stalled")                                                // in clock_test.go of package replication
 
 	covered = append(covered, "peer.ill", "peer.unreached", "group.unanswered", "carry.spent") // in well_test.go
 	for name := range strandings {

@@ -1,8 +1,11 @@
 package wholetest_test
 
 import (
-	"errors"
+	"encoding/json"
 	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +14,7 @@ import (
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 )
@@ -21,11 +25,23 @@ const keepTick = 200 * time.Millisecond
 // MGL although nobody can dial it.
 func TestNoCaseDiesWithADisk(t *testing.T) {
 	t.Parallel()
+	calls := make(chan string, 100)
+	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		var call map[string]string
+		if json.NewDecoder(r.Body).Decode(&call) == nil && strings.Contains(call["text"], "salinan Sentra Antasena diserahkan") {
+			calls <- call["text"]
+		}
+	}))
+	t.Cleanup(gateway.Close)
 	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
+		cfg.Alerts, cfg.Tuning.AlertEvery = node.Alerts{Gateway: gateway.URL, SignIn: "https://balai.test"}, keepTick
 		nodetest.Keeping(keepTick)(cfg)
 		behindRouters("GWA")(cfg)
 	}, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
+	srk.Hire("pantau", access.Watcher, "read", "stepup")
+	srk.Must("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []casework.BalaiCode{"GWA"}}, nil)
+	srk.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
 	erased := mgl.Open("Sumirah", nil)
 	budi := mgl.Hire("budi", casework.Worker)
 	old := mgl.Backup()
@@ -61,32 +77,29 @@ func TestNoCaseDiesWithADisk(t *testing.T) {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	stillHolds()
-	c.WaitFor("all to be told", func() bool { return len(srk.Keepers().HandedOut) == 2 })
+	c.WaitFor("all to be told", func() bool { return len(srk.Keepers().HandedOut) == 2 && len(calls) > 0 })
 	mgl.Note(later.ID, "progress", "sesudah kebakaran")
 	mgl.WaitKept()
 	old = mgl.BackupAgain(old)
 
-	t.Log("from an old file: it is refused, or the keepers' newer work is not replaced")
-	mgl.SetClock(11 * time.Minute)
+	t.Log("from an old file: the keepers' newer work is not replaced")
 	mgl.Note(later.ID, "progress", "sesudah berkas")
 	mgl.WaitKept()
 	kept = c.Mark()
 	mgl.Stop()
-	if _, err := mgl.ComeBack(nodetest.Comeback{Key: old, WithFile: true}); !errors.Is(err, casework.Conflict) {
-		t.Fatalf("a file that undoes newer work: %v", err)
-	}
-	if _, err := mgl.ComeBack(nodetest.Comeback{Key: old, WithFile: true, FileOnly: true, Kept: kept}); err != nil {
-		t.Fatal(err)
+	if got, err = mgl.ComeBack(nodetest.Comeback{Key: old, WithFile: true, Kept: kept}); err != nil || got.Newer.IsZero() {
+		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	mgl.Start()
 	c.WaitFor("the node to see that it lacks work", func() bool {
 		return mgl.Checkup().Has("keeper.newer") &&
 			!slices.ContainsFunc(mgl.Keepers().Keepers, func(k health.Keeper) bool { return k.Trouble != health.KeeperNewer })
 	})
-	mgl.Stop()
+	if mgl.Stop(); len(calls) != 1 {
+		t.Errorf("who watches another balai got %d messages about one restore", len(calls))
+	}
 
 	t.Log("with an invitation the same file gets the rest")
-	mgl.SetClock(0)
 	if got, err = mgl.ComeBack(nodetest.Comeback{Key: old, WithFile: true, Inviter: srk, Kept: kept}); err != nil || len(got.Sources) != 2 {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
@@ -103,16 +116,35 @@ func TestTheDoctorSeesWhoDoesNotKeep(t *testing.T) {
 		all := srk.Keepers().Keepers
 		return len(all) == 1 && !all[0].Until.IsZero()
 	})
+	c.WaitFor("the first proof", func() bool { return !srk.Keepers().Keepers[0].Proven.IsZero() })
+	pieces, _ := filepath.Glob(filepath.Join(c.Of("MGL").Dir, "kept", "SRK", "pieces", "*"))
+	for _, path := range pieces {
+		if err := os.WriteFile(path, []byte(strings.Repeat("rusak", 100)), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	srk.SetClock(8 * 24 * time.Hour)
+	c.WaitFor("the next proof to fail", func() bool { return srk.Checkup().Has("keeper.fails") })
 	c.Of("MGL").Stop()
 	srk.Open("Paimin", nil)
 	c.WaitFor("the copy to be behind", func() bool { return srk.Checkup().Has("keeper.behind") })
 }
 
+// MGL says nothing of keeping, as a node of an earlier release.
 func TestTheDoctorSeesThatNobodyKeeps(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, nodetest.Keeping(keepTick), "SRK")
-	c.Of("SRK").Backup()
-	c.WaitFor("the doctor", func() bool { return c.Of("SRK").Checkup().Has("keeper.none") })
+	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
+		if filepath.Base(cfg.Dir) == "SRK" {
+			nodetest.Keeping(keepTick)(cfg)
+		}
+	}, "SRK", "MGL")
+	srk := c.Of("SRK")
+	srk.Backup()
+	c.WaitFor("the doctor", func() bool { return srk.Checkup().Has("keeper.none") })
+	err := srk.Do("head", http.MethodPut, "/keepers", health.KeeperChoice{Chosen: []casework.BalaiCode{"MGL"}}, nil)
+	if !client.IsStatus(err, http.StatusUnprocessableEntity) {
+		t.Errorf("the head chooses it: %v", err)
+	}
 }
 
 func eraseCase(t *testing.T, b *nodetest.Balai, c casework.Case) {

@@ -1,0 +1,258 @@
+package access
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A No is what one row ends, restricts or hides. A node that has come back from an older state repeats it.
+// It outlives an erasure, so it holds ids and numbers: no text, and no secrecy group.
+type No struct {
+	Table table.Name `json:"t"`
+	Owner string     `json:"o"`
+	ID    string     `json:"i"`
+	Says  string     `json:"s,omitempty"` // empty: it was lifted
+}
+
+// TablesOfNoes are those whose rows can say no.
+var TablesOfNoes = []table.Name{
+	table.Erasures, table.Consents, table.Limits, table.Cases,
+	table.Users, table.PartnerUsers, table.Tokens, table.Grants, table.Teams,
+}
+
+// ended is what most noes say; the word is stored. A secret case says in how many groups it is, an open
+// account its era, and an erasure what went.
+const ended = "ended"
+
+type erased struct {
+	Cases  []casework.CaseID `json:"cases"`
+	Traces []string          `json:"traces,omitempty"`
+}
+
+// erasedTracesRow is the row of Settings with the ids of the traces that went with an erasure.
+func erasedTracesRow(erasure string) string { return "erased traces " + erasure }
+
+// Now returns n with what its row says now. It is not known if the store has nothing of its subject, or
+// nothing but a yes that never follows a no.
+func (n No) Now(tx casework.Tx) (_ No, known bool, err error) {
+	says, closes := ended, false
+	switch n.Table {
+	case table.Erasures:
+		n.Says, err = erasureSays(tx, n.ID)
+		return n, n.Says != "", err
+	case table.Consents:
+		var c casework.Consent
+		_, err = tx.Get(n.Table, n.Owner, n.ID, &c)
+		closes = !c.Withdrawn.IsZero()
+	case table.Tokens:
+		var t Token
+		_, err = tx.Get(n.Table, n.Owner, n.ID, &t)
+		closes = t.Revoked
+	case table.Grants:
+		var g Grant
+		_, err = tx.Get(n.Table, n.Owner, n.ID, &g)
+		closes = !g.Ended.IsZero()
+	case table.Users, table.PartnerUsers:
+		var row account
+		known, err = tx.Get(n.Table, n.Owner, n.ID, &row)
+		if closes = row.Disabled || row.Era > 0; !row.Disabled {
+			says = strconv.FormatUint(row.Era, 10)
+		}
+	case table.Cases, table.Limits, table.Teams:
+		says, closes, known, err = n.ofCase(tx)
+	}
+	if n.Says = ""; closes {
+		n.Says = says
+	}
+	return n, (known || closes) && err == nil, err
+}
+
+func (n No) ofCase(tx casework.Tx) (says string, closes, known bool, err error) {
+	var c casework.Case
+	if known, err = tx.Get(table.Cases, n.Owner, n.Owner, &c); !known || err != nil {
+		return "", false, false, err
+	}
+	if n.Table == table.Cases {
+		return strconv.Itoa(len(c.Groups())), c.NeedsGrant(), true, nil
+	}
+	there, err := tx.Get(n.Table, n.Owner, n.ID, new(struct{}))
+	return ended, there == (n.Table == table.Limits), true, err
+}
+
+func erasureSays(tx casework.Tx, id string) (string, error) {
+	var e Erasure
+	if _, err := tx.Get(table.Erasures, casework.NodeOwner, id, &e); err != nil || e.Done.IsZero() {
+		return "", err
+	}
+	what := erased{Cases: e.Cases}
+	_, err := tx.Get(table.Settings, casework.NodeOwner, erasedTracesRow(id), &what.Traces)
+	text, _ := json.Marshal(what) // of words
+	return string(text), err
+}
+
+// CaseNoes repeats what only the room of the cases may write. Each changes nothing the second time.
+type CaseNoes interface {
+	Hide(casework.Tx, casework.CaseID) error
+	RepeatWithdrawal(casework.Tx, casework.CaseID, casework.ConsentID) error
+	CloseForErasure(casework.Tx, casework.CaseID) error
+}
+
+// repeatedWhy stands where the reason stood, which no No carries.
+const repeatedWhy = "Diulang oleh simpul sesudah pemulihan"
+
+// Repeat does again what n says, if this store is from before it. It opens nothing. The error is
+// Unavailable while an erasure waits for the ledger to say where a case is.
+func (p *Privacy) Repeat(ctx context.Context, n No, cases CaseNoes) error {
+	if n.Table == table.Erasures {
+		return p.repeatErasure(ctx, n, cases)
+	}
+	return p.store.Update(ctx, func(tx casework.Tx) error {
+		if now, _, err := n.Now(tx); err != nil || n.Says == "" || now.Says == n.Says {
+			return err
+		}
+		var err error
+		if n.Owner == casework.NodeOwner {
+			err = p.repeatEnd(tx, n)
+		} else {
+			err = p.repeatInCase(tx, n, cases)
+		}
+		if errors.Is(err, casework.NotFound) { // it began after this store was copied
+			return nil
+		}
+		return err
+	})
+}
+
+func (p *Privacy) repeatInCase(tx casework.Tx, n No, cases CaseNoes) error {
+	c, err := casework.CaseOf(tx, casework.CaseID(n.Owner))
+	if err != nil {
+		return err
+	}
+	line := casework.Line{Via: "node", Case: c.ID, Outcome: casework.Done, Why: repeatedWhy}
+	switch groups, _ := strconv.Atoi(n.Says); n.Table {
+	case table.Cases:
+		if len(c.Groups()) >= groups {
+			return nil
+		}
+		return cases.Hide(tx, c.ID)
+	case table.Consents:
+		return cases.RepeatWithdrawal(tx, c.ID, casework.ConsentID(n.ID))
+	case table.Limits:
+		line.Act, line.What = string(casework.KeepPrivacy), "restriction"
+		err = tx.Put(table.Limits, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: repeatedWhy})
+	case table.Teams:
+		line.Act, line.What = string(casework.Assign), "team"
+		err = leaveTeam(tx, casework.UserID(n.ID), c.ID, p.clock())
+	default:
+		return nil
+	}
+	return errors.Join(err, p.trail.Record(tx, line))
+}
+
+func (p *Privacy) repeatEnd(tx casework.Tx, n No) (err error) {
+	missing, now, what := casework.NotFound.Because("there is no such record"), p.clock().UTC(), ""
+	switch n.Table {
+	case table.Tokens:
+		var t Token
+		if t, err = needRow[Token](tx, n.Table, n.ID, missing); err == nil {
+			t.Revoked, what = true, "token:"+t.ID
+			err = putRow(tx, n.Table, n.ID, t)
+		}
+	case table.Grants:
+		var g Grant
+		if g, err = needRow[Grant](tx, n.Table, n.ID, missing); err == nil {
+			g.Ended, what = now, "grant:"+g.ID
+			err = putRow(tx, n.Table, n.ID, g)
+		}
+	case table.Users:
+		what, err = p.repeatOnAccount(tx, n)
+	case table.PartnerUsers:
+		what, err = p.repeatOnAccount(partnerTx{tx}, n)
+	}
+	if err != nil || what == "" {
+		return err
+	}
+	return p.trail.Record(tx, lineOf(casework.Actor{Via: "node"}, "end access", casework.Done, what))
+}
+
+// repeatOnAccount closes it, or ends its sessions. Its roles and its password are left to the review: without
+// the new ones nobody might be able to do that.
+func (p *Privacy) repeatOnAccount(tx casework.Tx, n No) (what string, err error) {
+	row, err := getAccount(tx, casework.UserID(n.ID))
+	era, _ := strconv.ParseUint(n.Says, 10, 64)
+	switch {
+	case err != nil || row.Disabled:
+		return "", err
+	case n.Says == ended:
+		list, now := entranceList{facts: p.facts}, p.clock().UTC()
+		return "account:" + row.Login, list.shutOut(row.ID, func(row *account) { row.Disabled, row.Left = true, now })(tx)
+	case row.Era < era:
+		row.Era = era
+		return "", putAccount(tx, row)
+	}
+	return "", nil
+}
+
+var errCaseMoves = casework.Unavailable.Because("an erased case is still on its way here; it is erased once the ledger has been heard")
+
+func (p *Privacy) repeatErasure(ctx context.Context, n No, cases CaseNoes) error {
+	var what erased
+	if err := json.Unmarshal([]byte(n.Says), &what); err != nil {
+		return fmt.Errorf("repeat an erasure: %w", err)
+	}
+	e, moves, due := Erasure{ID: n.ID, Reason: repeatedWhy, Asked: p.clock().UTC()}, false, false
+	err := p.store.Update(ctx, func(tx casework.Tx) error {
+		asked, err := tx.Get(table.Erasures, casework.NodeOwner, n.ID, &e)
+		if err != nil || !e.Done.IsZero() {
+			return err
+		}
+		for _, id := range what.Cases {
+			c, err := casework.CaseOf(tx, id)
+			switch {
+			case errors.Is(err, casework.NotFound):
+				continue
+			case err != nil:
+			case c.State == casework.OnOffer || c.State == casework.Arriving:
+				if moves = true; len(c.Groups()) < len(casework.Secrecies) {
+					err = cases.Hide(tx, id)
+				}
+			default:
+				err = cases.CloseForErasure(tx, id)
+			}
+			if err != nil {
+				return err
+			}
+			if !slices.Contains(e.Numbers, c.Number) {
+				e.Numbers = append(e.Numbers, c.Number)
+			}
+		}
+		if due = !moves && (asked || len(e.Numbers) > 0); !due {
+			return nil
+		}
+		e.Cases, e.Shown, e.Spared, e.Confirmed = what.Cases, what.Traces, nil, p.clock().UTC()
+		return putErasure(tx, e)
+	})
+	switch {
+	case err == nil && moves:
+		err = errCaseMoves
+	case err == nil && due:
+		_, err = p.finishErasure(ctx, e)
+	}
+	return err
+}
+
+// keepErasedTraces notes which traces go with e, for whoever must repeat it.
+func keepErasedTraces(tx casework.Tx, e Erasure) error {
+	gone := slices.DeleteFunc(slices.Clone(e.Shown), func(id string) bool { return slices.Contains(e.Spared, id) })
+	if len(gone) == 0 {
+		return nil
+	}
+	return putRow(tx, table.Settings, erasedTracesRow(e.ID), gone[:min(len(gone), 1000)])
+}

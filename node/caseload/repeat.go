@@ -1,0 +1,34 @@
+package caseload
+
+import (
+	"errors"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// What a node does again that has come back from an older state: see access.No.
+
+// RepeatWithdrawal ends a consent that was withdrawn in the lost time. A second call changes nothing.
+func (cs *Cases) RepeatWithdrawal(tx casework.Tx, id casework.CaseID, consent casework.ConsentID) error {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return err
+	}
+	var c casework.Consent
+	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found || !c.Withdrawn.IsZero() {
+		return err
+	}
+	return errors.Join(f.withdraw(&c), f.save(true), cs.record(tx, casework.Actor{Via: "node"}, casework.WriteCase, ofConsents, f.c))
+}
+
+// CloseForErasure closes an open case that was erased in the lost time, so that its bed and its places
+// are free when it goes.
+func (cs *Cases) CloseForErasure(tx casework.Tx, id casework.CaseID) error {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil || f.c.State != casework.Open {
+		return err
+	}
+	f.c.State = casework.Closed
+	return f.save(false)
+}
