@@ -128,6 +128,9 @@ func (a *app) showCheckup(c node.Checkup) error {
 		line("%s %s  (%s)", a.t("Pengingat:", "Reminder:"), a.paint(bold, plainText(x.Title)), x.Code)
 		line("  %s", plainText(x.Impact))
 		line("  %s %s", a.t("Langkah pertama:", "First step:"), plainText(x.Step))
+		if x.Command != "" {
+			line("    %s", plainText(x.Command))
+		}
 	}
 	if c.WayIn != nil {
 		line("")
