@@ -99,7 +99,7 @@ func (v *visit) bedTile(b care.BedView) (state ui.BedState, number, text, href s
 }
 
 func (v *visit) occupant(b care.BedView) string {
-	return cmp.Or(b.Name, joinNonEmpty(b.Initials, v.sexAndYears(b.Sex, b.Age)), v.t("care.bed.taken"))
+	return cmp.Or(b.Name, joinNonEmpty(b.Initials, v.ageAndSex(casework.Card{Age: b.Age, Sex: b.Sex})), v.t("care.bed.taken"))
 }
 
 func occupantPath(b care.BedView) string {
@@ -107,14 +107,6 @@ func occupantPath(b care.BedView) string {
 		return ""
 	}
 	return casePath(b.Case, stayPlace)
-}
-
-func (v *visit) sexAndYears(sex, age string) string {
-	age = v.tOf("care.years", "age", age)
-	if sex != "L" && sex != "P" {
-		return age
-	}
-	return joinNonEmpty(v.t("sex."+sex), age)
 }
 
 // A bedInHouse is a bed outside the plan, where its house must be named.

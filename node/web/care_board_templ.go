@@ -99,9 +99,9 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 							return templ_7745c5c3_Err
 						}
 						var templ_7745c5c3_Var5 string
-						templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(joinNonEmpty(v.t("care.board.reason."+p.Reason), v.sexAndYears(p.Sex, p.Age)))
+						templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(joinNonEmpty(v.t("care.board.reason."+p.Reason), v.ageAndSex(casework.Card{Age: p.Age, Sex: p.Sex})))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `care_board.templ`, Line: 27, Col: 87}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `care_board.templ`, Line: 27, Col: 110}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 						if templ_7745c5c3_Err != nil {
@@ -372,7 +372,7 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 			for _, h := range expected {
 				templ_7745c5c3_Err = ui.NewsItem(cmp.Or(h.Summary.Initials, string(h.From)), ui.NewsProps{
 					Href: "/rujukan/" + string(h.ID),
-					Note: joinNonEmpty(v.sexAndYears(h.Summary.Sex, ""), balaiWords(h.From)),
+					Note: joinNonEmpty(v.ageAndSex(casework.Card{Sex: h.Summary.Sex}), balaiWords(h.From)),
 				}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -112,33 +112,15 @@ func peopleLines(f *ui.Form) int {
 
 // fillCare puts a record into the fields of a form that are still empty.
 func fillCare(f *ui.Form, inputs []careInput, data any) {
-	fields, people := flatFields(data), []care.Participant(nil)
-	if c, ok := data.(care.Conference); ok {
-		people = c.People
-	}
+	fields := flatFields(data)
 	for _, in := range inputs {
-		switch in.kind {
-		case inDay:
-			f.SetDate(in.name, fields[in.name])
-		case inLines:
-			f.Set(in.name, strings.ReplaceAll(fields[in.name], ", ", "\n"))
-		case inCheck:
-			if fields[in.name] == "true" {
-				f.Set(in.name, "1")
-			}
-		case inPeople:
-			for i, p := range people {
-				at := fmt.Sprintf("people.%d.", i)
-				f.Set(at+"name", p.Name)
-				f.Set(at+"role", p.Role)
-				f.Set(at+"agency", p.Agency)
-			}
-		case inNumber:
-			if fields[in.name] != "0" {
-				f.Set(in.name, fields[in.name])
-			}
-		default:
-			f.Set(in.name, fields[in.name])
+		switch stored := fields[in.name]; {
+		case in.kind == inLines:
+			f.Set(in.name, strings.ReplaceAll(stored, ", ", "\n"))
+		case in.kind != inNumber:
+			ui.Fill(f, data, in.name)
+		case stored != "0":
+			f.Set(in.name, stored)
 		}
 	}
 }
@@ -197,15 +179,7 @@ func entries(s string) []string {
 }
 
 func readPeople(f *ui.Form) []care.Participant {
-	out := []care.Participant{}
-	for i := range care.MaxPeople {
-		at := fmt.Sprintf("people.%d.", i)
-		p := care.Participant{Role: f.Trim(at + "role"), Name: f.Trim(at + "name"), Agency: f.Trim(at + "agency")}
-		if p.Name != "" || p.Agency != "" {
-			out = append(out, p)
-		}
-	}
-	return out
+	return where(ui.Read[care.Conference](f, "people").People, func(p care.Participant) bool { return p.Name+p.Agency != "" })
 }
 
 // cell is how a field of a record is written in a list.

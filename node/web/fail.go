@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -53,13 +54,7 @@ func (v *visit) fail(err error) {
 
 // kindID is the kind as an id of the catalogue.
 func kindID(k casework.Kind) string {
-	if k == casework.NotFound {
-		return "notfound"
-	}
-	if k == casework.TooMany {
-		return "toomany"
-	}
-	return string(k)
+	return cmp.Or(map[casework.Kind]string{casework.NotFound: "notfound", casework.TooMany: "toomany"}[k], string(k))
 }
 
 // back is the page that an error leads back to.

@@ -107,6 +107,8 @@ func importRowState(ctx context.Context, r exchange.ImportRow) (kind, text strin
 	return ui.Plain, ""
 }
 
+func clip(cell string) string { return excerpt(cell, 30) }
+
 // rowText is a row as it stands in the file.
 func rowText(r exchange.ImportRow) string {
 	return words.Dotted(mapped(r.Cells, clip)...)

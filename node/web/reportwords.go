@@ -92,11 +92,3 @@ func addsUp(r report.Report) bool {
 func (v *visit) flowColumns(first string) []string {
 	return []string{first, v.t("report.column.opening"), v.t("report.column.in"), v.t("report.column.out"), v.t("report.column.closing")}
 }
-
-// clip shortens a label to 30 characters.
-func clip(s string) string {
-	if r := []rune(s); len(r) > 30 {
-		return string(r[:29]) + "…"
-	}
-	return s
-}
