@@ -41,7 +41,7 @@ func TestBedsNamePeopleOnlyToReadersOfTheirCase(t *testing.T) {
 
 	w.become(outsideColleague())
 	a := w.get("/hunian")
-	w.see(a, "S. R., perempuan, 36 tahun", "Terisi")
+	w.see(a, "S. R., 36 tahun, perempuan", "Terisi")
 	for _, hidden := range []string{"Siti", "Yuni", "Y. Z.", "46 tahun", string(secret.ID), "Wati"} {
 		if a.has(hidden) {
 			t.Errorf("a colleague outside the cases reads %q", hidden)

@@ -95,7 +95,8 @@ func (v *visit) admitVisitor() error {
 	if f.Value("cari") != "" {
 		return v.showCounter(f)
 	}
-	if err := tidyAge(f); err != nil {
+	toIntake := f.Value("lengkap")+f.Value("daftar") != ""
+	if err := tidyAge(f); err != nil && toIntake { // else Arrive names it, with all other faults
 		return v.showFaults(f, err, v.showCounter)
 	}
 	a := ui.Read[counter.Arrival](f, "name", "sex", "broughtBy", "disabled", "alert", "desk", "urgency", "secrecy", "case", "state")
@@ -103,7 +104,7 @@ func (v *visit) admitVisitor() error {
 	if f.Trim("age") != "" {
 		a.Age = new(numberOrInvalid(f, "age"))
 	}
-	if f.Value("lengkap")+f.Value("daftar") != "" {
+	if toIntake {
 		return v.intakeOfArrival(f, a)
 	}
 	asked := v.now()

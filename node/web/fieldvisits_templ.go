@@ -115,7 +115,7 @@ func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) 
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.NextStep(v.t("offline.rule.off"), v.t("offline.asnote"), ui.GoTo(v.ownPeoplePath(), v.t("offline.unfiled.do")).Filled()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.NextStep(v.t("offline.rule.off"), v.t("offline.asnote"), ui.GoTo(v.ownPeoplePath(), v.t("offline.asnote.go")).Filled()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
