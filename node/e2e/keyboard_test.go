@@ -129,7 +129,7 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	from.key("Refer")
 	from.reach("the bed", `e.name === 'residential'`)
 	from.do(chromedp.KeyEvent(kb.ArrowDown)) // from "yes" to "no"
-	from.reach("the letter", `e.matches('summary') && e.innerText.includes('The letter filled in')`)
+	from.reach("the letter", `e.matches('summary') && e.innerText.includes('The letter taken from the case')`)
 	from.do(chromedp.KeyEvent(kb.Enter))
 	from.keyIn("wanted", "wheelchair")
 	from.key("Send")
