@@ -28,9 +28,6 @@ func Columns() templ.Component { return withSide(false) }
 // NearColumns is Columns for a short form with its help close by.
 func NearColumns() templ.Component { return withSide(true) }
 
-// Main draws its children. Columns needs it no more.
-func Main() templ.Component { return orElse(templ.NopComponent) }
-
 func withSide(near bool) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		wide, narrow, err := split(ctx)

@@ -181,7 +181,7 @@ func formExamples(f *ui.Form) []example {
 		show("A short form with help close by",
 			ui.Body(templ.Join(ui.Text("Tanpa Columns."), with(ui.Side("Samping"), ui.Hint("Di sampingnya.")))),
 			with(ui.NearColumns(),
-				with(ui.Main(), with(ui.Scan("CONTOH", "Kode QR", "Atau ketik:", "CONT OH"), ui.CodeField(f, "kode", "Enam angka", ""))),
+				with(ui.Scan("CONTOH", "Kode QR", "Atau ketik:", "CONT OH"), ui.CodeField(f, "kode", "Enam angka", "")),
 				with(ui.SidePanel("Bantuan"), ui.Links([]ui.NavItem{{Href: "#", Label: "Telepon hilang?"}}))),
 		),
 	}
