@@ -161,8 +161,13 @@ func (l *life) freeze() {
 	defer close(l.frozen)
 	tick := time.NewTicker(5 * time.Millisecond)
 	defer tick.Stop()
+	if l.left, l.err = os.MkdirTemp(l.b.c.dir, l.b.Code+"-left-"); l.err != nil {
+		return
+	}
+	copied := map[string]glance{}
 	for deadline := time.Now().Add(quit()); ; <-tick.C {
-		if l.left, l.err = l.copyIfUnchanged(); l.left != "" || l.err != nil {
+		var whole bool
+		if whole, l.err = l.copyChanges(copied); whole || l.err != nil {
 			return
 		}
 		if time.Now().After(deadline) {
@@ -172,23 +177,20 @@ func (l *life) freeze() {
 	}
 }
 
-// copyIfUnchanged copies the folder if nobody writes to it; else it returns nothing.
-func (l *life) copyIfUnchanged() (string, error) {
+// copyChanges brings the copy up to date, and reports whether nobody wrote meanwhile. It copies only what
+// changed since the last try: the many files of a keeper take longer than the pause between two writes.
+func (l *life) copyChanges(copied map[string]glance) (whole bool, err error) {
 	before, err := look(l.b.Dir)
 	if err != nil || before == nil {
-		return "", err
+		return false, err
 	}
-	dir, err := copyTree(l.b.c.dir, l.b.Code, l.b.Dir, before)
-	if err == nil {
-		var after map[string]glance
-		if after, err = look(l.b.Dir); err == nil && maps.Equal(before, after) {
-			return dir, nil
-		}
+	if err := mirror(l.b.Dir, l.left, before, copied); errors.Is(err, fs.ErrNotExist) { // gone meanwhile
+		return false, nil
+	} else if err != nil {
+		return false, err
 	}
-	if errors.Is(err, fs.ErrNotExist) { // gone meanwhile
-		err = nil
-	}
-	return "", errors.Join(err, os.RemoveAll(dir))
+	after, err := look(l.b.Dir)
+	return err == nil && maps.Equal(before, after), err
 }
 
 // glance is the metadata by which look notices that a file changed.
@@ -228,19 +230,30 @@ func look(dir string) (map[string]glance, error) {
 	return tree, err
 }
 
-func copyTree(under, code, from string, tree map[string]glance) (string, error) {
-	dir, err := os.MkdirTemp(under, code+"-left-")
-	for _, name := range slices.Sorted(maps.Keys(tree)) { // a folder before what is in it
-		if err != nil {
-			break
+// mirror makes the folder to like the tree of from. copied says what it holds, and is kept up to date.
+func mirror(from, to string, tree, copied map[string]glance) error {
+	for name, had := range copied {
+		if now, stays := tree[name]; stays && (now == had || now.folder && had.folder) {
+			continue
 		}
-		if tree[name].folder {
-			err = os.MkdirAll(filepath.Join(dir, name), 0o700)
-		} else {
-			err = copyFile(filepath.Join(from, name), filepath.Join(dir, name))
+		if err := os.RemoveAll(filepath.Join(to, name)); err != nil {
+			return err
 		}
+		delete(copied, name)
 	}
-	return dir, err
+	for _, name := range slices.Sorted(maps.Keys(tree)) { // a folder before what is in it
+		var err error
+		if _, has := copied[name]; tree[name].folder {
+			err = os.MkdirAll(filepath.Join(to, name), 0o700)
+		} else if !has {
+			err = copyFile(filepath.Join(from, name), filepath.Join(to, name))
+		}
+		if err != nil {
+			return err
+		}
+		copied[name] = tree[name]
+	}
+	return nil
 }
 
 func copyFile(from, to string) error {

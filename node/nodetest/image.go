@@ -20,7 +20,10 @@ func (b *Balai) Image() Image {
 	})
 	dir := ""
 	if err == nil {
-		dir, err = copyTree(b.c.dir, b.Code, b.Dir, tree)
+		dir, err = os.MkdirTemp(b.c.dir, b.Code+"-left-")
+	}
+	if err == nil {
+		err = mirror(b.Dir, dir, tree, map[string]glance{})
 	}
 	if err != nil {
 		b.c.T.Fatal(err)
