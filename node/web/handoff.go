@@ -119,7 +119,11 @@ func (v *visit) findStep(h referral.Handoff) (stepLink, error) {
 
 // stepForm is the form of a step. The steps under one answer share their form, and so their draft.
 func (v *visit) stepForm(h referral.Handoff, slug string) *ui.Form {
-	return v.form("langkah-"+cmp.Or(answerOf[slug], slug)+"-"+string(h.ID), h.Case)
+	return v.form(stepDraft(h, slug), h.Case)
+}
+
+func stepDraft(h referral.Handoff, slug string) string {
+	return "langkah-" + cmp.Or(answerOf[slug], slug) + "-" + string(h.ID)
 }
 
 func (v *visit) stepPage() error {
@@ -226,7 +230,22 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 	if err != nil {
 		return err
 	}
+	if answer := answerOf[s.Slug]; answer == "terima" || answer == "tolak" {
+		v.dropOtherAnswers(h, answer)
+	}
 	return v.done(f, "/rujukan/"+string(h.ID), v.t("handoff.done."+s.Slug))
+}
+
+// dropOtherAnswers ends the drafts that no page would show again.
+func (v *visit) dropOtherAnswers(h referral.Handoff, given string) {
+	for answer := range answerTexts {
+		if answer == given {
+			continue
+		}
+		if err := v.cfg.Cases.DropDraft(v.ctx, v.by, stepDraft(h, answer), h.Case); err != nil {
+			v.cfg.Log.Warn("the draft of an answer could not be dropped", "request", v.id, "err", err)
+		}
+	}
 }
 
 // onward sends on somebody who was received here, in one step: the letter is

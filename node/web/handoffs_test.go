@@ -371,6 +371,7 @@ func TestEachAnswerToAnOfferKeepsItsDraft(t *testing.T) {
 	if w.post(at+"/terima", "syarat", "bawa surat sehat"); !d.said.Conditional || w.get(at).has("bawa surat sehat") {
 		t.Errorf("the draft outlives its answer %+v", d.said)
 	}
+	w.seeNone(w.get(at), "coba ke Gowa", "bisa berjalan sendiri")
 }
 
 func TestWhatIsOnItsWayIsSaidOnceAndCanBeLookedAtAgain(t *testing.T) {
