@@ -142,6 +142,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openReleases,
 		n.openMonitor,
 		n.openTraining,
+		func() error { n.keeping.RepeatNoes(context.Background()); return nil },
 		n.openMember, // other balai can call from here on
 		n.noteStart,
 		n.openDoors, // people can connect from here on; Run answers them
@@ -160,7 +161,6 @@ func (n *Node) Run(ctx context.Context) error {
 	defer all.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	n.keeping.RepeatNoes(ctx) // before anybody is answered
 	house := n.housekeeper()
 	all.Go(func() { house.buildIndex(ctx) })
 	all.Go(func() { n.handoffs.Run(ctx) })

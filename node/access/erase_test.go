@@ -161,3 +161,23 @@ func TestErasureIsTakenBack(t *testing.T) {
 		t.Errorf("erased %v", o.shredded)
 	}
 }
+
+// hider notes the cases that a no hides, and fails on anything else.
+type hider struct {
+	access.CaseNoes
+	hidden []casework.CaseID
+}
+
+func (h *hider) Hide(_ casework.Tx, id casework.CaseID) error {
+	h.hidden = append(h.hidden, id)
+	return nil
+}
+
+// Whoever has an old disk can write such a line at the keepers.
+func TestAnErasureThatAHealthyNodeHearsOfOnlyHides(t *testing.T) {
+	o, cases := newOffice(t), new(hider)
+	no := access.No{Table: table.Erasures, Owner: casework.NodeOwner, ID: "e1", Says: `{"cases":["` + string(o.c.ID) + `"]}`}
+	if err := o.Repeat(t.Context(), no, cases); err != nil || len(o.shredded) > 0 || !slices.Equal(cases.hidden, []casework.CaseID{o.c.ID}) {
+		t.Errorf("shredded %v and hid %v: %v", o.shredded, cases.hidden, err)
+	}
+}

@@ -202,6 +202,8 @@ func (p *Privacy) repeatOnAccount(tx casework.Tx, n No) (what string, err error)
 
 var errCaseMoves = casework.Unavailable.Because("an erased case is still on its way here; it is erased once the ledger has been heard")
 
+// repeatErasure destroys only while the review after a restore or a copy is open. A node that knows of
+// neither only hides the cases: whoever has stolen an old disk can write such a line.
 func (p *Privacy) repeatErasure(ctx context.Context, n No, cases CaseNoes) error {
 	var what erased
 	if err := json.Unmarshal([]byte(n.Says), &what); err != nil {
@@ -212,6 +214,9 @@ func (p *Privacy) repeatErasure(ctx context.Context, n No, cases CaseNoes) error
 		asked, err := tx.Get(table.Erasures, casework.NodeOwner, n.ID, &e)
 		if err != nil || !e.Done.IsZero() {
 			return err
+		}
+		if _, restored, err := suspensionOf(tx); err != nil || !restored {
+			return errors.Join(err, hideAll(tx, what.Cases, cases))
 		}
 		for _, id := range what.Cases {
 			c, err := casework.CaseOf(tx, id)
@@ -246,6 +251,15 @@ func (p *Privacy) repeatErasure(ctx context.Context, n No, cases CaseNoes) error
 		_, err = p.finishErasure(ctx, e)
 	}
 	return err
+}
+
+func hideAll(tx casework.Tx, ids []casework.CaseID, cases CaseNoes) error {
+	for _, id := range ids {
+		if err := cases.Hide(tx, id); err != nil && !errors.Is(err, casework.NotFound) {
+			return err
+		}
+	}
+	return nil
 }
 
 // keepErasedTraces notes which traces go with e, for whoever must repeat it.

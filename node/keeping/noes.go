@@ -24,6 +24,7 @@ import (
 const (
 	noRow    = "no "                           // and its place in the list
 	heardRow = folder.NotKeptRow + "no heard " // and its name: a keeper had it, and it is not repeated yet
+	staleRow = folder.NotKeptRow + "no stale " // and the name of a subject: see noList.stale
 	saltRow  = "salt of noes"                  // a new one makes all lines at the keepers unreadable
 )
 
@@ -85,7 +86,11 @@ type noList struct {
 	folder *folder.Folder
 	box    noBox
 
-	last map[access.No]said // by subject; only who notes and repeats uses it
+	// By subject; only who notes and repeats uses them.
+	last map[access.No]said
+	// stale is what a row said here when a later line was heard. That is an older state and no news: as a
+	// line it would bring a lifted no back at the next restore.
+	stale map[access.No]string
 
 	mu    sync.Mutex // guards what follows
 	names []name     // of its lines, in their order
@@ -93,11 +98,14 @@ type noList struct {
 }
 
 func openNoList(f *folder.Folder) (l *noList, err error) {
-	l = &noList{folder: f, last: map[access.No]said{}, has: map[name]bool{}}
+	l = &noList{folder: f, last: map[access.No]said{}, stale: map[access.No]string{}, has: map[name]bool{}}
 	if l.box, err = openNoBox(f); err != nil {
 		return nil, err
 	}
-	return l, l.each(noRow, noRow, func(s said) bool { l.remember(s); return true })
+	return l, errors.Join(
+		l.each(noRow, noRow, func(s said) bool { l.remember(s); return true }),
+		l.each(staleRow, staleRow, func(s said) bool { l.stale[s.subject()] = s.Says; return true }),
+	)
 }
 
 func (l *noList) each(prefix, from string, f func(said) (more bool)) error {
@@ -182,20 +190,55 @@ func (l *noList) add(ctx context.Context, all []said) error {
 func (l *noList) note(ctx context.Context, rows []access.No) error {
 	for some := range slices.Chunk(rows, noesAtOnce) {
 		var news []said
+		var renewed []access.No
 		err := l.folder.DB.View(func(tx casework.Tx) error {
 			for _, row := range some {
-				if now, known, _ := row.Now(tx); known && now.Says != l.last[row].Says {
+				now, known, _ := row.Now(tx)
+				was, stale := l.stale[row]
+				if !known || stale && now.Says == was {
+					continue
+				}
+				if stale {
+					renewed = append(renewed, row)
+				}
+				if now.Says != l.last[row].Says {
 					news = append(news, said{now, l.last[row].N + 1})
 				}
 			}
 			return ctx.Err()
 		})
 		if err == nil {
-			err = l.add(ctx, news)
+			err = errors.Join(l.setStale(ctx, renewed, false), l.add(ctx, news))
 		}
 		if err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// setStale notes what the rows say now as an older state, or forgets that they were in one.
+func (l *noList) setStale(ctx context.Context, rows []access.No, stale bool) error {
+	for some := range slices.Chunk(rows, noesAtOnce) {
+		says := map[access.No]string{}
+		err := l.folder.DB.Update(ctx, func(tx casework.Tx) (err error) {
+			for _, row := range some {
+				id := staleRow + l.nameOf(said{No: row}).String()
+				if now, known, _ := row.Now(tx); stale && known {
+					says[row], err = now.Says, errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, id, said{No: now}))
+				} else if _, was := l.stale[row]; was {
+					err = errors.Join(err, tx.Delete(table.Settings, casework.NodeOwner, id))
+				}
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		for _, row := range some {
+			delete(l.stale, row)
+		}
+		maps.Copy(l.stale, says)
 	}
 	return nil
 }
@@ -243,21 +286,28 @@ func (l *noList) repeatHeard(ctx context.Context, repeat func(context.Context, a
 		return true
 	})
 	var done []said
+	var overtaken []access.No
 	for row, all := range heard {
 		newest := slices.MaxFunc(all, func(a, b said) int { return cmp.Or(cmp.Compare(a.N, b.N), cmp.Compare(a.Says, b.Says)) })
-		if newest.Says != "" && newest.replaces(l.last[row]) && !l.holds(l.nameOf(newest)) {
+		later := newest.replaces(l.last[row]) && !l.holds(l.nameOf(newest))
+		if later && newest.Says != "" {
 			if failed := repeat(ctx, newest.No); failed != nil {
 				err = cmp.Or(err, failed)
 				continue
 			}
 		}
-		done, rows = append(done, all...), append(rows, row)
+		if done, rows = append(done, all...), append(rows, row); later {
+			overtaken = append(overtaken, row)
+		}
+	}
+	if failed := l.setStale(ctx, overtaken, true); failed != nil {
+		return nil, errors.Join(err, failed)
 	}
 	return rows, errors.Join(err, l.add(ctx, done))
 }
 
 // RepeatNoes does what a restore has heard of erasures, withdrawals and ended access since its file. Call it
-// before Run, and before people are answered. What fails is tried again while the node runs.
+// before Run, and before anybody is answered. What fails is tried again while the node runs.
 func (s *Service) RepeatNoes(ctx context.Context) {
 	if s.every < 0 || s.folder.Config.NoCases {
 		return

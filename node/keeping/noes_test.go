@@ -124,3 +124,39 @@ func FuzzLinesOfNoes(f *testing.F) {
 		}
 	})
 }
+
+func TestAnOlderStateDoesNotBringALiftedNoBack(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, tick)
+	mgl := w.of("MGL")
+	mgl.restrict("lifted", true)
+	mgl.waitKept()
+	w.waitNoesAt("GWA", 1)
+	image := mgl.image()
+	mgl = mgl.start()
+	mgl.restrict("lifted", false)
+	w.waitNoesAt("GWA", 2)
+	mgl.stop()
+
+	mgl.cfg.Dir = image
+	for _, other := range []string{"first start", "second start"} {
+		mgl = mgl.start()
+		l := mgl.noes.Load()
+		w.until("the lifting to be heard", func() bool { return l.count() >= 2 })
+		before := l.count()
+		mgl.restrict("lifted", true) // written again, as it was
+		mgl.restrict(other, true)
+		w.until("the next no", func() bool { return l.count() > before })
+		mgl.stop()
+		if last := l.last[access.No{Table: table.Limits, Owner: "lifted", ID: "lifted"}]; last.Says != "" {
+			t.Fatalf("at the %s the list says %+v", other, last)
+		}
+	}
+
+	mgl = mgl.start()
+	mgl.restrict("lifted", false)
+	mgl.restrict("third start", true)
+	w.waitNoesAt("GWA", 5)
+	mgl.restrict("lifted", true) // now it is news
+	w.waitNoesAt("GWA", 6)
+}

@@ -20,7 +20,7 @@ type noes struct {
 	t                                    *testing.T
 	erased, hidden, restricted, ordinary casework.Case
 	leaves, helper                       casework.UserID
-	consent, lifted, grant, token        string
+	consent, grant, token                string
 }
 
 func beforeTheNoes(t *testing.T, b *nodetest.Balai) *noes {
