@@ -157,6 +157,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openReleases,
 		n.openMonitor,
 		n.openTraining,
+		func() error { n.keeping.RepeatNoes(context.Background()); return nil },
 		n.openMember, // other balai can call from here on
 		n.noteStart,
 		n.openDoors, // people can connect from here on; Run answers them

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"syscall"
@@ -161,7 +160,7 @@ func (a *app) offered(ctx context.Context, c *client.Client) (*offer, error) {
 
 // choose believes the node only in who the officers are, which confirmOfficers checks.
 func (a *app) choose(all client.ProgramReleases, installed time.Time) (*offer, error) {
-	if installed.IsZero() {
+	if installed.IsZero() && len(all.Items) > 0 {
 		return nil, failed(a.t("program ini tidak tahu kapan ia dibuat, jadi tidak tahu mana yang lebih baru: pasang satu rilis dengan tangan",
 			"this program does not know when it was made, and so not what is newer: install one release by hand"))
 	}
@@ -176,15 +175,15 @@ func (a *app) choose(all client.ProgramReleases, installed time.Time) (*offer, e
 			approvals = append(approvals, council.Approval(one))
 		}
 		o := offer{Manifest: m, officers: councilOf(all)}
-		if o.signed = len(o.officers.Valid(upgrade.ForRelease, r.Text, approvals)); o.signed < max(o.officers.K, 1) {
+		if o.signed = len(o.officers.Valid(upgrade.ForRelease(o.officers), r.Text, approvals)); o.signed < max(o.officers.K, 1) {
 			waiting = failedf(a.t("%s baru ditandatangani %d dari %d petugas yang diperlukan", "%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
 			continue
 		}
-		platform, built := runtime.GOOS+"/"+runtime.GOARCH, false
-		if o.build, built = m.For(platform); !built {
-			return nil, failedf(a.t("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi", "%s was not built for %s: tell the officers"), m.Version, platform)
+		var built bool
+		if o.build, built = m.For(upgrade.Platform); !built {
+			return nil, failedf(a.t("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi", "%s was not built for %s: tell the officers"), m.Version, upgrade.Platform)
 		}
-		if here := r.Here[platform]; here != o.build.Bytes {
+		if here := r.Here[upgrade.Platform]; here != o.build.Bytes {
 			return nil, failedf(a.t("%s masih dalam perjalanan: %d%% sudah sampai. Coba lagi nanti", "%s is still on its way: %d%% have come. Try again later"), m.Version, 100*here/o.build.Bytes)
 		}
 		return &o, nil

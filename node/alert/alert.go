@@ -40,6 +40,8 @@ type Config struct {
 
 const (
 	sendWithin = 20 * time.Second
+	// stopWithin is how long a node that stops waits for the answer to a message under way, which it would else send again.
+	stopWithin = 5 * time.Second
 	// longestRest is the most rounds between two tries.
 	longestRest = 10
 	// failureShown is how long the admin sees a failure after the last try: it may have been at night.
@@ -73,10 +75,11 @@ type record struct {
 	To    string   `json:"to"`
 	Marks []string `json:"marks,omitempty"`
 
-	At      time.Time `json:"at,omitzero"` // of the last message
+	At      time.Time `json:"at,omitzero"` // of the last message about the address or something urgent
 	Repeats int       `json:"repeats,omitempty"`
 
-	Ill map[string]bool `json:"ill,omitempty"` // the wards that are ill: true once the person was told
+	Ill   map[string]bool `json:"ill,omitempty"`  // the wards that are ill: true once the person was told
+	IllAt time.Time       `json:"illAt,omitzero"` // of the last message about them
 }
 
 // A failure is a message that has not left.
@@ -168,8 +171,8 @@ func (s *Sender) publish() {
 	s.cfg.Failing(s.way, slices.Collect(maps.Keys(s.failed)))
 	last := map[casework.UserID]time.Time{}
 	for user, r := range s.told {
-		if last[user] = r.At; r.At.After(s.LastDelivery()) {
-			s.last.Store(r.At)
+		if last[user] = slices.MaxFunc([]time.Time{r.At, r.IllAt}, time.Time.Compare); last[user].After(s.LastDelivery()) {
+			s.last.Store(last[user])
 		}
 	}
 	s.cfg.Delivered(s.way, last)
@@ -256,9 +259,13 @@ func (s *Sender) deliver(ctx context.Context, m message) error {
 	if s.refused.holds(secret, s.cfg.Clock()) {
 		return s.refused.err
 	}
-	ctx, cancel := context.WithTimeout(ctx, sendWithin)
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	sending, cancel := context.WithTimeout(context.WithoutCancel(ctx), sendWithin)
 	defer cancel()
-	err := s.send(ctx, m)
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopWithin, cancel) })()
+	err := s.send(sending, m)
 	if s.refused = (lockout{}); errors.As(err, new(signInRefusal)) {
 		s.refused = lockout{err, secret, s.cfg.Clock()}
 	}

@@ -1508,7 +1508,7 @@ func (c *Client) ListInbox(ctx context.Context, q ListInboxQuery) (Items, error)
 }
 
 // SearchInbox calls POST /api/v1/inbox/search.
-// The first 100 that came in, answered or not, with a name or with the number of any balai or partner.
+// What came in, answered or not, with a name or with the number of any balai or partner; 100 a page.
 func (c *Client) SearchInbox(ctx context.Context, in InboxSearch) (Items, error) {
 	return call[Items](ctx, c, Request{Method: "POST", Path: "/api/v1/inbox/search", Body: in})
 }
@@ -1697,6 +1697,12 @@ func (c *Client) GetAlerts(ctx context.Context) (Alerts, error) {
 // Give your mail address or telephone number for that; with step-up.
 func (c *Client) SetAlerts(ctx context.Context, in AlertAddress) (Alerts, error) {
 	return call[Alerts](ctx, c, Request{Method: "PUT", Path: "/api/v1/me/alerts", Body: in})
+}
+
+// ConfirmAlerts calls POST /api/v1/me/alerts/arrived.
+// Say that a message has reached you in these ways; with step-up.
+func (c *Client) ConfirmAlerts(ctx context.Context, in AlertWays) (Alerts, error) {
+	return call[Alerts](ctx, c, Request{Method: "POST", Path: "/api/v1/me/alerts/arrived", Body: in})
 }
 
 // GetDisplay calls GET /api/v1/me/display.

@@ -156,6 +156,7 @@ type Alerts struct {
 	Address  AlertAddress `json:"address"`
 	Ways     AlertWays    `json:"ways"`              // What the operator has set up
 	Failing  AlertWays    `json:"failing,omitzero"`  // The ways in which the last message to you did not leave
+	Arrived  AlertWays    `json:"arrived,omitzero"`  // The ways in which you have said that a message reached this address
 	LastMail time.Time    `json:"lastMail,omitzero"` // When the mail server last took a message to you
 	LastCall time.Time    `json:"lastCall,omitzero"` // When the gateway last took a message to you
 }
@@ -1118,6 +1119,7 @@ type Council struct {
 	Federation string   `json:"federation"`
 	K          int      `json:"k"`
 	Officers   []string `json:"officers"`
+	Sitting    string   `json:"sitting"`
 }
 
 // Counted is the schema Counted of the OpenAPI document.
@@ -2484,7 +2486,8 @@ type InboundReferrals struct {
 
 // InboxSearch is the schema InboxSearch of the OpenAPI document.
 type InboxSearch struct {
-	Q string `json:"q"`
+	Cursor string `json:"cursor,omitempty"` // The next of the page before
+	Q      string `json:"q"`
 }
 
 // Incident is the schema Incident of the OpenAPI document.
@@ -2520,9 +2523,9 @@ type IncidentReport struct {
 	Account string    `json:"account"`        // What happened
 	At      time.Time `json:"at,omitzero"`    // Without it: now
 	Done    string    `json:"done,omitempty"` // What was done at once
-	Event   string    `json:"event"`          // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
+	Event   string    `json:"event"`          // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal, menyakiti diri or lainnya
 	Place   string    `json:"place,omitempty"`
-	Serious bool      `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
+	Serious bool      `json:"serious,omitempty"` // It marks the person as in danger. Violence, self-harm and somebody who has gone missing always do
 	Told    string    `json:"told,omitempty"`    // Who was told. Answers have it at the end of done
 }
 
@@ -5071,13 +5074,13 @@ type ReportSignature struct {
 // ReportedIncident is the schema ReportedIncident of the OpenAPI document.
 type ReportedIncident struct {
 	ID         string           `json:"id"`
-	Event      string           `json:"event"`       // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
+	Event      string           `json:"event"`       // sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal, menyakiti diri or lainnya
 	Account    string           `json:"account"`     // What happened
 	At         time.Time        `json:"at,omitzero"` // Without it: now
 	Place      string           `json:"place,omitempty"`
 	Done       string           `json:"done,omitempty"`    // What was done at once
 	Told       string           `json:"told,omitempty"`    // Who was told. Answers have it at the end of done
-	Serious    bool             `json:"serious,omitempty"` // It marks the person as in danger. Violence and somebody who has gone missing always do
+	Serious    bool             `json:"serious,omitempty"` // It marks the person as in danger. Violence, self-harm and somebody who has gone missing always do
 	Day        string           `json:"day"`               // Of an entry of the register only this is known, and at is missing
 	By         string           `json:"by,omitempty"`
 	Profession string           `json:"profession,omitempty"`
@@ -6055,7 +6058,7 @@ type Unhoused struct {
 // Unreached is the schema Unreached of the OpenAPI document.
 type Unreached struct {
 	User string `json:"user"`
-	Why  string `json:"why"` // no way (none is set up), no address, mail fails or call fails
+	Why  string `json:"why"` // no way (none is set up), no address, mail fails, call fails, or never arrived (as far as the person has said)
 }
 
 // Upload is the schema Upload of the OpenAPI document.

@@ -92,7 +92,7 @@ var floors = map[string][]string{
 	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
 	"node/waits":     {"node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
-	"node/upgrade":               {"node/casework", "node/council", "node/spread"},
+	"node/upgrade":               {"node/casework", "node/council", "node/health", "node/spread"},
 	"node/spread":                {"node/casework", "node/council"},
 	"node/circular":              {"node/casework", "node/access", "node/council", "node/letter", "node/spread"},
 	"node/custody":               {"node/casework", "node/membership", "replication/ledger"},

@@ -57,7 +57,7 @@ type Lists struct {
 // Judged says that this node's own list has that checksum before these officers.
 func (l *Lists) Judged(officers council.Council, own string) {
 	// What was dropped may count now, and what is no longer stated need not be remembered.
-	if officers.K != l.officers.K || !slices.Equal(officers.Officers, l.officers.Officers) || len(l.read) > 1000 || l.read == nil {
+	if officers.Sitting != l.officers.Sitting || officers.K != l.officers.K || !slices.Equal(officers.Officers, l.officers.Officers) || len(l.read) > 1000 || l.read == nil {
 		l.officers, l.read = officers, map[string]bool{}
 	}
 	l.read[own] = true

@@ -42,7 +42,7 @@ func (k stock) holds(b Build) bool { return slices.Contains(k.Holds, b.Package) 
 
 // stock is what this node has. The caller holds mu.
 func (s *Service) stock() stock {
-	k := stock{List: Checksum(s.text), Platform: s.cfg.Platform, Runs: s.cfg.Version}
+	k := stock{List: Checksum(s.text), Platform: Platform, Runs: s.cfg.Version}
 	current, _ := s.list.current()
 	for _, b := range current.Builds {
 		if s.shelf.has(b) == b.Bytes {
@@ -120,7 +120,7 @@ func (s *Service) look(ctx context.Context) (bool, error) {
 	}
 	s.trip.lists.Judged(officers, own.List)
 	err = s.trip.lists.ReadOne(ctx, s.cfg.Members, heard, func(code casework.BalaiCode) string { return stocks[code].List }, s.takeList)
-	b, built := current.For(s.cfg.Platform)
+	b, built := current.For(Platform)
 	if !built || own.holds(b) || !current.Made.After(s.cfg.Made) {
 		return false, err
 	}
@@ -162,7 +162,7 @@ func (s *Service) fetchPiece(ctx context.Context, b Build, holders []casework.Ba
 		t.source = holders[0]
 	}
 	have := s.shelf.has(b)
-	if !s.cfg.Room(b.Bytes - have) {
+	if !s.hasRoom(b) {
 		return false, errNoRoom
 	}
 	from, start := t.source, have-have%pieceBytes

@@ -4,14 +4,14 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.a8b6d3048f8f.css"
+	styleFile  = "/aset/app.83089472dabf.css"
 	scriptFile = "/aset/app.b9d4f750e55f.js"
 )
 
 // partFiles are the addresses of what only some pages load.
 var partFiles = map[string]string{
 	"alarm.css":    "/aset/app-alarm.1b6594d89076.css",
-	"beds.css":     "/aset/app-beds.908527884132.css",
+	"beds.css":     "/aset/app-beds.481e01581e80.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
 	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
@@ -25,12 +25,12 @@ var partFiles = map[string]string{
 	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.817a823154b6.css",
-	"person.css":   "/aset/app-person.8215674d9077.css",
+	"person.css":   "/aset/app-person.e9e7f9079648.css",
 	"pinboard.css": "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
 	"settings.css": "/aset/app-settings.b99c22abf9df.css",
-	"story.css":    "/aset/app-story.1806b1205d97.css",
+	"story.css":    "/aset/app-story.be9634a6c7d4.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":      "/aset/app-wall.80f5e9816222.js",
 	"watch.css":    "/aset/app-watch.05fe71d19a3a.css",

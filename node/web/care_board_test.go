@@ -41,7 +41,7 @@ func TestBedsNamePeopleOnlyToReadersOfTheirCase(t *testing.T) {
 
 	w.become(outsideColleague())
 	a := w.get("/hunian")
-	w.see(a, "S. R., perempuan, 36 tahun", "Terisi")
+	w.see(a, "S. R., 36 tahun, perempuan", "Terisi")
 	for _, hidden := range []string{"Siti", "Yuni", "Y. Z.", "46 tahun", string(secret.ID), "Wati"} {
 		if a.has(hidden) {
 			t.Errorf("a colleague outside the cases reads %q", hidden)
@@ -79,4 +79,15 @@ func TestAResidentialPlanAsksForABed(t *testing.T) {
 	w.put(table.Cases, string(w.c.ID), string(w.c.ID), o.Case)
 	w.send(w.at+"/rencana/setujui", w.at, "_versi", a.seen())
 	w.see(w.ask("/hunian"), "Rencananya tinggal di asrama", "Beri tempat tidur")
+}
+
+func TestOnlyBedsThatSuitAreOffered(t *testing.T) {
+	w, beds := boardWorld(t)
+	form := func(name, sex string) string {
+		return "/kasus/" + string(w.open(casework.NotUrgent, named(name), stated(casework.ClaimSex, sex)).ID) + "/hunian/masuk"
+	}
+	w.see(w.get(form("Wati", "P")), string(beds[0].ID))
+	man := w.get(form("Budi", "L"))
+	w.seeNone(man, string(beds[0].ID))
+	w.see(man, "Tidak ada tempat tidur kosong yang cocok")
 }

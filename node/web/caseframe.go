@@ -24,7 +24,7 @@ type caseTab struct {
 // caseTabs are in the order of the work. A page that none of them names belongs to the first.
 var caseTabs = []caseTab{
 	{"", "summary", nil, func(caseFile) int { return 0 }},
-	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
+	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "tugas", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
 	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f caseFile) int { return f.Counts.Services }},
 	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan", "telusur"}, func(f caseFile) int { return f.Counts.People }},
 	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f caseFile) int { return f.Counts.Papers }},
@@ -122,7 +122,7 @@ func (v *visit) isTab() bool {
 func (v *visit) tabs(f caseFile, current string) (tabs []ui.Tab) {
 	waiting := map[string]int{}
 	for _, e := range f.waits.Items {
-		if page, ok := pageUnderCase(errandPath(e)); ok && e.Kind != waits.HalfTyped && tabOf(page) != "" {
+		if page, ok := pageUnderCase(errandPath(e)); ok && e.Kind != waits.HalfTyped && page != "tugas" && tabOf(page) != "" { // the first page has the tasks that are due
 			waiting[tabOf(page)]++
 		}
 	}
@@ -147,9 +147,7 @@ func (v *visit) personHead(f caseFile) ui.PersonProps {
 		age = v.ageWords(born)
 	}
 	about := []string{cmp.Or(v.householdWords(f), withCapital(joinNonEmpty(sex, age))), excerpt(f.Case.Need, frontNeedLetters)}
-	if language := f.Person.Value(casework.ClaimLanguage); language != "" {
-		about = append(about, v.t("front.speaks", "language", language))
-	}
+	about = append(about, v.tOf("front.speaks", "language", f.Person.Value(casework.ClaimLanguage)))
 	if f.Person.Unborn {
 		about = append(about, v.t("casefile.unborn"))
 	}

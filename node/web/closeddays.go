@@ -55,8 +55,7 @@ func (v *visit) askAboutBooked(f *ui.Form, booked []care.Booking, back string) (
 	if len(booked) == 0 || f.Value(fieldAnyway) == seen {
 		return false, nil
 	}
-	again := ui.NewForm(nil)
-	again.Action = f.Action
+	again := formTo(f.Action)
 	for name, values := range f.Values {
 		if !strings.HasPrefix(name, "_") || name == "_versi" {
 			again.Values[name] = values
@@ -86,7 +85,7 @@ func (v *visit) doubtsDay(f *ui.Form, field string, day casework.Day, clock stri
 	if !day.Valid() {
 		return nil // the use case names that fault
 	}
-	if day < v.thisDay() || day == v.thisDay() && clock != "" && clockAsTyped(clock) < v.now().In(v.cfg.Zone).Format("15:04") {
+	if day < v.thisDay() || day == v.thisDay() && clock != "" && typedTimeOfDay(clock) < v.now().In(v.cfg.Zone).Format("15:04") {
 		return casework.Faulty(casework.Fault{Field: field, Words: "is over already"})
 	}
 	c, err := v.cfg.Care.Calendar(v.ctx, v.by)
@@ -102,7 +101,7 @@ const fieldAsked = "_ditanya"
 
 // replyToAsker books a time that is closed or full only when staff have confirmed just that time.
 func (v *visit) replyToAsker(f *ui.Form, id request.ID) error {
-	at := request.Appointment{Day: casework.Day(f.Date("appointment.day")), Time: clockAsTyped(f.Trim("appointment.time"))}
+	at := request.Appointment{Day: casework.Day(f.Date("appointment.day")), Time: typedTimeOfDay(f.Trim("appointment.time"))}
 	if at == (request.Appointment{}) {
 		at = request.ParseAppointment(f.Value("free"))
 	}
@@ -111,7 +110,13 @@ func (v *visit) replyToAsker(f *ui.Form, id request.ID) error {
 	if errors.As(err, new(request.Doubted)) {
 		f.Values.Set(fieldAsked, at.Key())
 	}
-	return err
+	if err != nil {
+		return v.showRefusedStep(f, err)
+	}
+	if at.Day != "" {
+		return v.done(nil, f.Action, v.t("requests.done.janji", "when", v.appointmentWords(at)))
+	}
+	return v.done(nil, f.Action, v.t("requests.done.balas"))
 }
 
 func (v *visit) isAhead(a request.Appointment) bool { return a.Day >= v.thisDay() }
@@ -119,7 +124,7 @@ func (v *visit) isAhead(a request.Appointment) bool { return a.Day >= v.thisDay(
 // doubtsFitting asks nothing about an appointment that stays as it was.
 func (v *visit) doubtsFitting(f *ui.Form, id care.ID, day casework.Day, clock string) error {
 	d, err := v.cfg.Workshop.Device(v.ctx, v.by, id)
-	if err != nil || d.Appointment == day && d.Hour == clockAsTyped(clock) {
+	if err != nil || d.Appointment == day && d.Hour == typedTimeOfDay(clock) {
 		return err
 	}
 	return v.doubtsDay(f, "appointment", day, clock)

@@ -31,7 +31,7 @@ func (v *visit) institutionsPage() error {
 	var all, shown []sharedInstitution
 	for _, c := range balais {
 		for _, i := range c.Profile.Registers.Institutions {
-			if valid := i.GradeUntil == "" || i.GradeUntil >= v.dayOf(v.now()); c.Connected {
+			if valid := i.GradeUntil == "" || i.GradeUntil >= v.thisDay(); c.Connected {
 				all = append(all, sharedInstitution{i, c, i.Grade != "" && valid})
 			}
 		}
@@ -74,7 +74,7 @@ func (v *visit) institutionLine(i sharedInstitution) ui.LineProps {
 		grade = v.t("institutions.expired", "day", v.day(i.GradeUntil))
 	}
 	line := ui.LineProps{Note: casework.Place(i.Region), What: words.Dotted(grade, i.Services)}
-	line.Act = ui.GoTo(balaiPath(i.balai), v.t("institutions.through", "balai", townOrCode(i.balai.Profile.Code)))
+	line.Act = ui.GoTo(balaiPath(i.balai), v.t("institutions.through", "balai", spokenBalai(i.balai.Profile.Code)))
 	if i.Counted != "" {
 		line.When, line.WhenNote = v.t("institutions.free", "n", i.Free), v.briefDay(i.Counted)
 	}

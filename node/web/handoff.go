@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/a-h/templ"
@@ -72,15 +71,6 @@ func stepsOf(h referral.Handoff) (list []stepLink) {
 	return list
 }
 
-// handoffHead names a handoff for its reader: by initials, never by a name.
-func (v *visit) handoffHead(h referral.Handoff) string {
-	who := v.t("handoff.one")
-	if h.Summary != nil && h.Summary.Initials != "" {
-		who += " " + h.Summary.Initials
-	}
-	return who
-}
-
 // handoffSubject tells the people of a list of handoffs apart, without a name.
 func (v *visit) handoffSubject(h referral.Handoff) string {
 	if h.Secret {
@@ -97,9 +87,7 @@ func (v *visit) handoffSubject(h referral.Handoff) string {
 func (v *visit) carers(f *ui.Form, id casework.HandoffID) []ui.Option {
 	out := []ui.Option{{Label: v.t("handoff.worker.later")}}
 	list, err := v.cfg.Waits.Carers(v.ctx, v.by, id)
-	if err != nil {
-		v.cfg.Log.Warn("nobody can be proposed to look after somebody", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "nobody can be proposed to look after somebody")
 	for i, c := range list {
 		if i == 0 {
 			f.Set("worker", string(c.ID))
@@ -129,6 +117,15 @@ func (v *visit) findStep(h referral.Handoff) (stepLink, error) {
 	return stepLink{}, casework.Conflict.Because("this step is not possible any more: look at the handoff again")
 }
 
+// stepForm is the form of a step. The steps under one answer share their form, and so their draft.
+func (v *visit) stepForm(h referral.Handoff, slug string) *ui.Form {
+	return v.form(stepDraft(h, slug), h.Case)
+}
+
+func stepDraft(h referral.Handoff, slug string) string {
+	return "langkah-" + cmp.Or(answerOf[slug], slug) + "-" + string(h.ID)
+}
+
 func (v *visit) stepPage() error {
 	h, err := v.cfg.Handoffs.Get(v.ctx, v.by, casework.HandoffID(v.part("id")))
 	if err != nil {
@@ -150,7 +147,7 @@ func (v *visit) stepPage() error {
 	if answerOf[s.Slug] != "" {
 		return v.to("/rujukan/" + string(h.ID) + "?jawab=" + s.Slug)
 	}
-	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
+	f := v.stepForm(h, s.Slug)
 	if s.Act == "receive" {
 		v.fillRecord(f, h)
 	}
@@ -170,20 +167,15 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 
 // showAboutHandoff shows the form of a step or of a note.
 func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
-	v.whose = v.handoffSubject(h)
+	v.whose, v.under = v.handoffSubject(h), listOf(h)
 	lead := words.Dotted(v.t("handoff.with", "balai", balaiWords(otherBalai(h))), v.bedWords(h.Kind, h.Residential))
 	return v.show(ui.PageProps{Title: v.t("handoff.step." + slug), Lead: lead, Form: f}, body)
 }
 
 // readStep reads the words of a step.
 func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
-	in := referral.Said{
-		Text:        cmp.Or(f.Trim(answerTexts[answerOf[s.Slug]]), f.Trim("text")),
-		Reason:      f.Value("reason"),
-		Redirect:    casework.BalaiCode(f.Value("redirect")),
-		Conditional: s.Slug == "terima-bersyarat",
-		Worker:      casework.UserID(f.Value("worker")),
-	}
+	in := ui.Read[referral.Said](f, "text", "reason", "redirect", "worker")
+	in.Text, in.Conditional = cmp.Or(f.Trim(answerTexts[answerOf[s.Slug]]), in.Text), s.Slug == "terima-bersyarat"
 	if s.Act == "wait" { // who looks after the person is decided when a place is free
 		in.Worker = ""
 		in.Expected, _ = time.ParseInLocation(time.DateOnly, f.Date("expected"), v.cfg.Zone) // no day is refused as missing
@@ -209,7 +201,7 @@ func (v *visit) step() error {
 	}
 	at := "/rujukan/" + string(h.ID)
 	s, err := v.findStep(h)
-	f := v.form("langkah-"+s.Slug+"-"+string(h.ID), h.Case)
+	f := v.stepForm(h, s.Slug)
 	if err == nil {
 		err = v.takeStep(f, h, s)
 	}
@@ -238,24 +230,32 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 	if err != nil {
 		return err
 	}
+	if answer := answerOf[s.Slug]; answer == "terima" || answer == "tolak" {
+		v.dropOtherAnswers(h, answer)
+	}
 	return v.done(f, "/rujukan/"+string(h.ID), v.t("handoff.done."+s.Slug))
+}
+
+// dropOtherAnswers ends the drafts that no page would show again.
+func (v *visit) dropOtherAnswers(h referral.Handoff, given string) {
+	for answer := range answerTexts {
+		if answer == given {
+			continue
+		}
+		if err := v.cfg.Cases.DropDraft(v.ctx, v.by, stepDraft(h, answer), h.Case); err != nil {
+			v.cfg.Log.Warn("the draft of an answer could not be dropped", "request", v.id, "err", err)
+		}
+	}
 }
 
 // onward sends on somebody who was received here, in one step: the letter is
 // made of what the handoff before it said.
 func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
-	in := referral.NewOnward{
-		Reason:   "dikembalikan",
-		Text:     f.Trim("text"),
-		Basis:    casework.Basis(f.Value("basis")),
-		BasisWhy: f.Trim("basisWhy"),
-	}
+	in := ui.Read[referral.NewOnward](f, "reason", "text", "basis", "basisWhy")
 	if s.Slug == "teruskan" {
-		in.Reason, in.To, in.Wanted = "diteruskan", casework.BalaiCode(f.Value("to")), f.Trim("wanted")
+		in.Reason, in.To, in.Wanted = cmp.Or(in.Reason, "diteruskan"), casework.BalaiCode(f.Value("to")), f.Trim("wanted")
 	}
-	if r := f.Value("reason"); r != "" {
-		in.Reason = r
-	}
+	in.Reason = cmp.Or(in.Reason, "dikembalikan")
 	o, err := v.cfg.Handoffs.Onward(v.ctx, v.by, h.ID, in)
 	if err != nil {
 		return err
@@ -269,20 +269,14 @@ func (v *visit) reasonOptions(act string) []ui.Option {
 	if act == "onward" {
 		list = referral.Onwards
 	}
-	out := make([]ui.Option, 0, len(list))
-	for _, r := range list {
-		out = append(out, ui.Option{Value: r, Label: v.t("handoff.reason." + strings.ReplaceAll(r, " ", "-"))})
-	}
-	return out
+	return mapped(list, func(r string) ui.Option { return ui.Option{Value: r, Label: words.Reason(v.ctx, r)} })
 }
 
 // connectedOptions are the balai that have a node, but for some.
 func (v *visit) connectedOptions(but ...casework.BalaiCode) []ui.Option {
 	out := []ui.Option{{Label: v.t("handoff.balai.choose")}}
 	all, err := v.cfg.Directory.All(v.ctx, v.by)
-	if err != nil {
-		v.cfg.Log.Warn("the directory cannot be read", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the directory cannot be read")
 	for _, c := range all {
 		if c.Connected && c.Profile.Code != v.cfg.Balai && !slices.Contains(but, c.Profile.Code) {
 			out = append(out, ui.Option{Value: string(c.Profile.Code), Label: c.Profile.Name})

@@ -2,7 +2,9 @@ package web
 
 import (
 	"cmp"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -19,9 +21,10 @@ const maxCarerPicks = 4
 // A handoffView is a handoff with what its reader can do.
 type handoffView struct {
 	referral.Handoff
-	steps []stepLink
-	begun string            // the slug of an answer
-	own   directory.Profile // of this balai, while it has to answer
+	steps   []stepLink
+	begun   string            // the slug of an answer
+	own     directory.Profile // of this balai, while it has to answer
+	counted bool              // its free places come from the beds
 }
 
 func (h handoffView) path() string { return "/rujukan/" + string(h.ID) }
@@ -48,29 +51,38 @@ func (v *visit) handoffPage() error {
 // showHandoff shows a handoff, and of an offer the answer open that the step begun belongs to.
 func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (err error) {
 	h := handoffView{Handoff: read, steps: stepsOf(read), begun: begun}
-	heading := v.handoffHead(read) + " " + v.directionWords(read)
+	heading := v.handoffHead(read)
+	v.under = listOf(read)
 	if h.awaitsAnswer() && h.Summary != nil {
 		if h.own, err = v.cfg.Directory.Profile(v.ctx, v.by); err != nil {
 			return err
 		}
-		who := cmp.Or(v.sexAndBand(*h.Summary), v.t("answer.somebody"))
-		heading = v.t("answer.heading", "who", who, "balai", townOrCode(h.From))
+		h.counted, _ = v.cfg.Directory.CountsBeds() // it only adds a hint
+		heading = v.t("answer.heading", "balai", balaiWords(h.From))
+	}
+	if h.Box == referral.Out && h.Case != "" && h.Ended.IsZero() { // the other balai reads initials; here the person has a name
+		v.aboutCase(h.Case)
 	}
 	return v.show(ui.PageProps{Title: v.t("handoff.one"), OwnHead: true, Form: f}, handoffBody(v, f, heading, h))
 }
 
-func (v *visit) directionWords(h referral.Handoff) string {
-	if h.Box == referral.In {
-		return v.t("handoff.from", "balai", townOrCode(h.From))
-	}
-	return v.t("handoff.to", "balai", townOrCode(h.To))
+// handoffHead names a handoff for its reader: by initials, never by a name.
+func (v *visit) handoffHead(h referral.Handoff) string {
+	initials := cmp.Or(h.Summary, &referral.Summary{}).Initials
+	id := map[bool]string{true: "handoff.head.in", false: "handoff.head.out"}[h.Box == referral.In]
+	return strings.Join(strings.Fields(v.t(id, "initials", initials, "balai", balaiWords(otherBalai(h)))), " ")
+}
+
+// answerForm is the form of one answer to an offer. Its draft goes into f, from which the page draws all fields.
+func (v *visit) answerForm(f *ui.Form, h handoffView, slug string) (form *ui.Form, begun bool) {
+	form = v.stepForm(h.Handoff, slug)
+	form.Action = h.path() + "/" + slug
+	maps.Copy(f.Values, form.Values)
+	return form, form.Found || answerOf[h.begun] == slug
 }
 
 func (v *visit) bandWords(band string) string {
-	if band == "" {
-		return ""
-	}
-	return v.t("handoff.years", "band", band)
+	return v.tOf("handoff.years", "band", band)
 }
 
 func (v *visit) sexAndBand(s referral.Summary) string {
@@ -80,16 +92,13 @@ func (v *visit) sexAndBand(s referral.Summary) string {
 	return joinNonEmpty(v.code("sex", s.Sex), v.bandWords(s.AgeBand))
 }
 
-func (v *visit) timeOrNothing(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return words.Time(v.ctx, t)
-}
-
 // handoffLead is the line below the heading of a handoff.
 func (v *visit) handoffLead(h referral.Handoff) string {
-	return words.Dotted(v.handoffSubject(h), v.t("handoff.kind."+string(h.Kind)), v.bedWords(h.Kind, h.Residential))
+	lead := words.Dotted(v.t("handoff.kind."+string(h.Kind)), v.bedWords(h.Kind, h.Residential))
+	if v.whose != "" { // the line above says who it is
+		return lead
+	}
+	return words.Dotted(v.handoffSubject(h), lead)
 }
 
 // answerTitle says by when an offer must be answered.
@@ -119,7 +128,7 @@ func (v *visit) freeBedsFor(h handoffView) (sentence, doubt string) {
 	case free == 0:
 		return v.t("answer.full", "who", who), doubt
 	case !sure:
-		return v.n("answer.free.maybe", free), words.Dotted(v.t("answer.free.check"), doubt)
+		return v.n("answer.free.maybe", free), words.Dotted(cmp.Or(v.wordsIf(h.Summary.AgeBand == "", "answer.free.noage"), v.t("answer.free.check")), doubt)
 	}
 	return v.n("answer.free", free, "who", who), doubt
 }
@@ -170,7 +179,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	for _, s := range steps {
 		others = append(others, v.stepAct(h, s))
 	}
-	return next.Filled(), others
+	return next, others
 }
 
 // standing says in one sentence how a handoff stands.
@@ -179,7 +188,7 @@ func (v *visit) standing(h referral.Handoff) string {
 	case h.Box == referral.In && v.knows(over):
 		return v.t(over)
 	case h.Box == referral.Out && h.Stage == "offered":
-		return v.t("handoff.awaited", "balai", townOrCode(h.To))
+		return v.t("handoff.awaited", "balai", balaiWords(h.To))
 	case h.Conditional && shownStage(h) == "accepted":
 		return v.t("handoff.fact.conditional")
 	}
@@ -216,15 +225,15 @@ func (v *visit) handoffStops(h referral.Handoff) (stops []routeStop) {
 	next := ui.Now
 	add := func(title string, at time.Time, happened bool) {
 		if happened || !at.IsZero() {
-			stops = append(stops, routeStop{ui.Done, at, title, v.timeOrNothing(at), ""})
+			stops = append(stops, routeStop{ui.Done, at, title, words.Time(v.ctx, at), ""})
 		} else if h.Turn() != referral.Nobody {
 			stops, next = append(stops, routeStop{next, at, title, v.t("handoff.way.awaited"), ""}), ui.Later
 		}
 	}
 	// An answer shows that the offer came and was read, even if no receipt says so.
 	read := !h.Ticks.Read.IsZero() || !h.Ticks.Answered.IsZero() || h.Box == referral.In
-	add(v.t("handoff.way.made", "balai", townOrCode(h.From)), h.Created, true)
-	add(v.t("handoff.way.delivered", "balai", townOrCode(h.To)), h.Ticks.Delivered, read)
+	add(v.t("handoff.way.made", "balai", balaiWords(h.From)), h.Created, true)
+	add(v.t("handoff.way.delivered", "balai", balaiWords(h.To)), h.Ticks.Delivered, read)
 	add(v.t("handoff.way.read"), h.Ticks.Read, read)
 	add(v.t("handoff.way.answered"), h.Ticks.Answered, false)
 	if !h.Planned.IsZero() {

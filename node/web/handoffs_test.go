@@ -301,7 +301,7 @@ func TestAnOfferIsAnsweredOnItsPage(t *testing.T) {
 	_, err := w.load.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}}})
 	w.ok(err)
 	a := w.get(at)
-	w.see(a, "Terima perempuan, 18-59 tahun dari Magelang?", "1 tempat kosong untuk perempuan", `name="syarat"`)
+	w.see(a, "Terima rujukan dari Sentra Antasena?", "1 tempat kosong untuk perempuan", `name="syarat"`)
 	if strings.Index(a.body, at+"/terima") < strings.Index(a.body, "fisioterapi") {
 		t.Error("the button stands above the summary")
 	}
@@ -352,6 +352,53 @@ func TestThreeAnswersAreAllSeven(t *testing.T) {
 	}
 }
 
+func TestEachAnswerToAnOfferKeepsItsDraft(t *testing.T) {
+	d := &tray{h: offered()}
+	d.h.Actions, d.h.Prepares = []string{"accept", "decline", "ask"}, nil
+	w := newWorld(t, desks(d))
+	w.signIn()
+	const at = "/rujukan/" + hid
+	typed := [][3]string{{"terima", "syarat", "bawa surat sehat"}, {"tanya", "pertanyaan", "bisa berjalan sendiri"}, {"tolak", "saran", "coba ke Gowa"}}
+	for i, x := range typed {
+		name := "langkah-" + x[0] + "-" + hid
+		w.see(w.get(at), `name="_draf" value="`+name)
+		w.post("/draf", "_draf", name, x[1], x[2])
+		// A condition must not stand hidden behind the button that accepts.
+		if a := w.get(at); !a.has(x[2]) || strings.Count(between(a.body, "<main", "</main>"), `" open`) != i+1 {
+			t.Errorf("the draft of %s is not in sight:\n%s", x[0], between(a.body, "<main", "</main>"))
+		}
+	}
+	if w.post(at+"/terima", "syarat", "bawa surat sehat"); !d.said.Conditional || w.get(at).has("bawa surat sehat") {
+		t.Errorf("the draft outlives its answer %+v", d.said)
+	}
+	w.seeNone(w.get(at), "coba ke Gowa", "bisa berjalan sendiri")
+}
+
+func TestWhatIsOnItsWayIsSaidOnceAndCanBeLookedAtAgain(t *testing.T) {
+	d := &tray{h: offered()}
+	d.h.Box, d.h.To, d.h.Stage, d.h.Pending, d.h.Actions, d.h.Prepares = referral.Out, "MGL", "queued", "offer", []string{"withdraw"}, nil
+	w := newWorld(t, desks(d))
+	w.signIn()
+	d.h.Case = w.open(casework.NotUrgent, named("Paimin")).ID
+	a := w.get("/rujukan/" + hid)
+	w.see(a, "Sedang dikirim ke Sentra Antasena", `href="/rujukan/`+hid+`"`, hid+"/tarik", "Paimin")
+	if a.has("Belum terkirim") || strings.Count(a.body, `class="step"`) != 1 {
+		t.Errorf("the page says two things:\n%s", between(a.body, "<main", "</main>"))
+	}
+}
+
+func TestAHandoffStandsUnderItsListInTheMenu(t *testing.T) {
+	d := &tray{h: offered()}
+	w := newWorld(t, desks(d))
+	w.signIn()
+	for box, want := range map[referral.Box]string{referral.In: "*Kotak masuk", referral.Out: "*Balai lain"} {
+		d.h.Box = box
+		if top, _ := w.menu("/rujukan/" + hid); !slices.Contains(top, want) {
+			t.Errorf("%s: the menu is %q", box, top)
+		}
+	}
+}
+
 func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 	d := &tray{h: offered()}
 	w := newWorld(t, desks(d))
@@ -362,7 +409,7 @@ func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 	d.h.Box, d.h.From, d.h.To, d.h.Case, d.h.Actions = referral.Out, "SRK", "MGL", c.ID, nil
 	d.h.Summary.Journey, d.h.Summary.Health = "berhenti tiap jam", "diabetes"
 	const at = "/rujukan/pengantar/" + hid
-	if a := w.get(at); a.has("Paimin") || a.has(at) {
+	if a := w.get(at); a.Request.URL.Path != "/rujukan/"+hid || a.has(at) {
 		t.Error("there is a sheet before the destination has accepted")
 	}
 	d.h.Stage = "accepted"

@@ -14,14 +14,12 @@ import (
 )
 
 func (s *Site) inquiryRoutes() {
-	s.page("GET /kasus/{id}/tanya", (*visit).askAroundPage, "listInquiries advice", casework.ReadCase)
+	s.page("GET /kasus/{id}/tanya", unfilled((*visit).showAround), "listInquiries advice", casework.ReadCase)
 	s.page("POST /kasus/{id}/tanya", (*visit).askAround, "askAround", casework.PrepareOffer)
 	s.page("POST /kasus/{id}/tanya/rujuk", (*visit).offerToYes, "advice offerTransfer prepare", casework.PrepareOffer)
-	s.page("GET /pertanyaan/{tanya}", (*visit).heardOnePage, "listHeard", casework.PrepareAnswer)
+	s.page("GET /pertanyaan/{tanya}", unfilled((*visit).showHeard), "listHeard", casework.PrepareAnswer)
 	s.page("POST /pertanyaan/{tanya}", (*visit).answerHeard, "answerInquiry", casework.PrepareAnswer)
 }
-
-func (v *visit) askAroundPage() error { return v.showAround(v.plain()) }
 
 func (v *visit) showAround(f *ui.Form) error {
 	advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
@@ -48,20 +46,16 @@ func (v *visit) showAround(f *ui.Form) error {
 func (v *visit) askAround() error {
 	f := v.plain()
 	_, err := v.cfg.Directory.AskAround(v.ctx, v.by, v.caseID(), ui.Chosen[casework.BalaiCode](f, "to"))
-	if err != nil {
-		return v.showFaults(f, err, v.showAround)
-	}
-	return v.done(nil, v.casePath("tanya"), v.t("around.asked"))
+	return v.finish(f, err, v.showAround, v.casePath("tanya"), v.t("around.asked"))
 }
-
-func (v *visit) heardOnePage() error { return v.showHeard(v.plain()) }
 
 func (v *visit) showHeard(f *ui.Form) error {
 	list, err := v.cfg.Directory.Heard(v.ctx, v.by)
-	q, found := casework.First(list, func(q directory.HeardInquiry) bool { return q.ID == v.part("tanya") })
-	if !found {
-		return cmp.Or(err, errNoPage)
+	q, err := oneOf(list, err, errNoPage, func(q directory.HeardInquiry) bool { return q.ID == v.part("tanya") })
+	if err != nil {
+		return err
 	}
+	v.under = inboxPath
 	if q.Answer != nil && !f.Bad() {
 		ui.Fill(f, *q.Answer)
 	}
@@ -72,10 +66,7 @@ func (v *visit) showHeard(f *ui.Form) error {
 func (v *visit) answerHeard() error {
 	f := v.plain()
 	_, err := v.cfg.Directory.AnswerInquiry(v.ctx, v.by, v.part("tanya"), v.placeAnswerOf(f))
-	if err != nil {
-		return v.showFaults(f, err, v.showHeard)
-	}
-	return v.done(nil, inboxPath, v.t("around.answered"))
+	return v.finish(f, err, v.showHeard, inboxPath, v.t("around.answered"))
 }
 
 // questionFacts are all that a question says.
@@ -94,21 +85,21 @@ func (v *visit) questionFacts(q directory.Question) []ui.Fact {
 	return f
 }
 
-// placeWords say what a balai answered.
-func (v *visit) placeWords(a directory.PlaceAnswer) string {
-	said := v.t("around.answer." + a.Answer)
-	if a.From != "" {
-		said += ", " + v.t("around.from", "day", v.day(a.From))
+// askedLine says what a balai answered, and leads to the offer unless it has no room.
+func (v *visit) askedLine(a directory.Asked) ui.LineProps {
+	if a.Answer == nil && a.End != "" {
+		return ui.LineProps{What: cmp.Or(v.holdWords(a), v.t("around.answer.over"))}
 	}
-	return said
-}
-
-func placeKind(a *directory.PlaceAnswer) string {
-	switch {
-	case a == nil || a.Answer == directory.Waitlist:
-		return ui.Wait
-	case a.Answer == directory.HasPlace:
-		return ui.Good
+	if a.Answer == nil {
+		return ui.LineProps{TagKind: ui.Wait, Tag: cmp.Or(v.wordsIf(a.Arrived.IsZero(), "around.travels"), v.t("around.waits"))}
 	}
-	return ui.Bad
+	line := ui.LineProps{Tag: v.code("around.answer", a.Answer.Answer), What: words.Sentences(v.holdWords(a), a.Answer.Text)}
+	line.TagKind = cmp.Or(map[string]string{directory.HasPlace: ui.Good, directory.Waitlist: ui.Wait}[a.Answer.Answer], ui.Bad)
+	if a.Answer.From != "" {
+		line.Tag += ", " + v.t("around.from", "day", v.day(a.Answer.From))
+	}
+	if a.Answer.Answer != directory.HasNoRoom {
+		line.Act = ui.GoTo(v.casePath("rujuk")+"?ke="+string(a.Balai), v.t("around.offer", "balai", spokenBalai(a.Balai)))
+	}
+	return line
 }

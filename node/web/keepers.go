@@ -22,7 +22,7 @@ type Keeping interface {
 }
 
 func (s *Site) keeperRoutes() {
-	s.page("GET "+keepersPath, func(v *visit) error { return v.showKeepers(v.plain()) }, "listKeepers", casework.ReadStatus)
+	s.page("GET "+keepersPath, unfilled((*visit).showKeepers), "listKeepers", casework.ReadStatus)
 	s.page("POST "+keepersPath, (*visit).chooseKeepers, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
 }
 
@@ -52,10 +52,7 @@ func (v *visit) chooseKeepers() (err error) {
 			LimitGB: keeperAmount(f, "limitGB"), BudgetMB: keeperAmount(f, "budgetMB"),
 		})
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showKeepers)
-	}
-	return v.done(nil, keepersPath, v.t("keepers.saved"))
+	return v.finish(f, err, v.showKeepers, keepersPath, v.t("keepers.saved"))
 }
 
 // keeperAmount is 0 for an empty field, and below that, which the room refuses, for what is no positive number.

@@ -24,7 +24,7 @@ const (
 func (s *Site) watchRoutes() {
 	s.page("GET "+watchPath, (*visit).watchPage, "watch", access.Watch)
 	s.page("GET "+watchPath+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
-	s.page("GET "+watchingPath, (*visit).watchingPage, "getWatching", access.Watch)
+	s.page("GET "+watchingPath, unfilled((*visit).showWatching), "getWatching", access.Watch)
 	s.page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
 	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/" + string(s.cfg.Balai) + "#hijau"} {
 		s.page("GET "+old, func(v *visit) error {
@@ -138,8 +138,6 @@ func (v *visit) remedy(a health.Ailment) ui.Act {
 	return ui.Act{}
 }
 
-func (v *visit) watchingPage() error { return v.showWatching(v.plain()) }
-
 func (v *visit) showWatching(f *ui.Form) error {
 	w, err := v.watch()
 	chosen, also := v.cfg.Console.Watching(v.ctx, v.by)
@@ -147,13 +145,11 @@ func (v *visit) showWatching(f *ui.Form) error {
 	if err = cmp.Or(err, also, too); err != nil {
 		return err
 	}
-	var all []ui.Option
-	for _, b := range w.Balais {
-		if all = append(all, ui.Option{Value: string(b.Balai), Label: words.Dotted(b.Name, b.Town)}); !f.Bad() && slices.Contains(chosen.Balai, b.Balai) {
-			f.Values.Add("balai", string(b.Balai))
-		}
-	}
+	all := mapped(w.Balais, func(b health.Watched) ui.Option {
+		return ui.Option{Value: string(b.Balai), Label: words.Dotted(b.Name, b.Town)}
+	})
 	if !f.Bad() {
+		ui.Fill(f, chosen, "balai")
 		f.Set("all", strconv.FormatBool(chosen.All))
 	}
 	slices.SortFunc(all, func(a, b ui.Option) int { return cmp.Compare(a.Label, b.Label) })
@@ -162,12 +158,7 @@ func (v *visit) showWatching(f *ui.Form) error {
 
 func (v *visit) saveWatching() error {
 	f := v.plain()
-	chosen := access.Watching{All: f.Has("all", "true")}
-	for _, code := range f.Values["balai"] {
-		chosen.Balai = append(chosen.Balai, casework.BalaiCode(code))
-	}
-	if _, err := v.cfg.Console.SetWatching(v.ctx, v.by, chosen); err != nil {
-		return v.showFaults(f, err, v.showWatching)
-	}
-	return v.done(nil, watchPath, v.t("watch.tell.saved"))
+	chosen := access.Watching{All: f.Has("all", "true"), Balai: ui.Chosen[casework.BalaiCode](f, "balai")}
+	_, err := v.cfg.Console.SetWatching(v.ctx, v.by, chosen)
+	return v.finish(f, err, v.showWatching, watchPath, v.t("watch.tell.saved"))
 }

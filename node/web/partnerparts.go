@@ -17,10 +17,7 @@ func (v *visit) addPartnerScan() error {
 	if v.sent != nil {
 		_, err = v.cfg.Partners.AddScan(v.ctx, v.by, v.partnerCode(), f.Trim("title"), v.sent)
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
+	return v.finish(f, err, v.showPartner, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
 }
 
 func (v *visit) openPartnerScan() error {
@@ -38,29 +35,19 @@ func (v *visit) openPartnerScan() error {
 }
 
 func (v *visit) dropPartnerScan() error {
-	if err := v.cfg.Partners.DropScan(v.ctx, v.by, v.partnerCode(), v.part("scan")); err != nil {
-		return err
-	}
-	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
+	err := v.cfg.Partners.DropScan(v.ctx, v.by, v.partnerCode(), v.part("scan"))
+	return v.pressed(err, "/mitra/"+v.part("mitra"), v.t("partner.saved"))
 }
 
 // readFreePlaces turns what is no number into one that the use case refuses.
 func readFreePlaces(f *ui.Form) partner.FreePlaces {
-	number := func(name string) int {
-		if n, err := strconv.Atoi(f.Trim(name)); err == nil {
-			return n
-		}
-		return -1
-	}
-	return partner.FreePlaces{Total: number("total"), Free: number("free")}
+	return partner.FreePlaces{Total: numberOrInvalid(f, "total"), Free: numberOrInvalid(f, "free")}
 }
 
 func (v *visit) setPartnerPlaces() error {
 	f := v.plain()
-	if err := v.cfg.Partners.SetPlaces(v.ctx, v.by, v.partnerCode(), readFreePlaces(f)); err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(nil, "/mitra/"+v.part("mitra"), v.t("partner.places.saved"))
+	err := v.cfg.Partners.SetPlaces(v.ctx, v.by, v.partnerCode(), readFreePlaces(f))
+	return v.finish(f, err, v.showPartner, "/mitra/"+v.part("mitra"), v.t("partner.places.saved"))
 }
 
 func (v *visit) partnerAccountsPage() error {
@@ -76,10 +63,7 @@ func (v *visit) showPartnerAccounts(f *ui.Form) error {
 		return err
 	}
 	p, _, err := v.cfg.Partners.Partner(v.ctx, v.by, v.partnerCode())
-	if err != nil {
-		return err
-	}
-	return v.show(ui.PageProps{Title: v.t("partner.accounts"), Head: p.Name, Form: f}, partnerAccountsBody(v, f, p, list))
+	return v.present(err, ui.PageProps{Title: v.t("partner.accounts"), Head: p.Name, Form: f}, partnerAccountsBody(v, f, p, list))
 }
 
 func (v *visit) keepPartnerAccount() (err error) {
@@ -105,7 +89,7 @@ func (v *visit) keepPartnerAccount() (err error) {
 	}
 	v.fresh = true
 	page := ui.PageProps{Title: v.t("link.given"), Head: v.t("link.given.for", "name", account.Name)}
-	return v.show(page, partnerLinkBody(v, account))
+	return v.show(page, partnerLinkBody(v, *account.Link))
 }
 
 func (v *visit) agentRoleOptions() []ui.Option {

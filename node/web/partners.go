@@ -1,6 +1,8 @@
 package web
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"serasi/node/access"
@@ -15,7 +17,7 @@ func (s *Site) partnerRoutes() {
 	s.page("GET /mitra", (*visit).partnersPage, "listPartners listPartnersCSV", casework.Find, casework.SetUp)
 	s.page("GET /mitra/baru", (*visit).newPartnerPage, OnlyForm, casework.SetUp)
 	s.page("POST /mitra/baru", (*visit).addPartner, "addPartner", casework.SetUp)
-	s.page("GET /mitra/{mitra}", (*visit).partnerPage, "getPartner", casework.Find, casework.SetUp)
+	s.page("GET /mitra/{mitra}", unfilled((*visit).showPartner), "getPartner", casework.Find, casework.SetUp)
 	s.page("POST /mitra/{mitra}", (*visit).changePartner, "changePartner", casework.SetUp)
 	s.page("GET /mitra/{mitra}/berkas", (*visit).toPartner, "getPartner", casework.Find, casework.SetUp)
 	s.upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan, "addPartnerScan", casework.SetUp)
@@ -26,7 +28,7 @@ func (s *Site) partnerRoutes() {
 	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
 	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount, "addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
 	s.inboundRoutes()
-	s.page("GET /rujukan/luar/{id}", (*visit).outsidePage, "getOutside", casework.ReadCase, casework.FollowUp)
+	s.page("GET /rujukan/luar/{id}", unfilled((*visit).showOutside), "getOutside", casework.ReadCase, casework.FollowUp)
 	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)
 	s.page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, OnlyForm, casework.PrepareOffer)
 	s.page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", casework.PrepareOffer, casework.Offer)
@@ -59,8 +61,6 @@ func (v *visit) partnersPage() error {
 // toPartner leads from the former page of a partner's scans or places to the partner's own.
 func (v *visit) toPartner() error { return v.to("/mitra/" + v.part("mitra")) }
 
-func (v *visit) partnerPage() error { return v.showPartner(v.plain()) }
-
 func (v *visit) newPartnerPage() error { return v.showPartner(v.form("mitra", "")) }
 
 // showPartner shows a partner, or the form for a new one. What was typed into one of its forms stays.
@@ -69,12 +69,7 @@ func (v *visit) showPartner(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	var others []ui.Option
-	for _, p := range all {
-		if p.Code != v.partnerCode() {
-			others = append(others, ui.Option{Value: string(p.Code), Label: p.Name})
-		}
-	}
+	others := slices.DeleteFunc(mapped(all, partnerOption), func(o ui.Option) bool { return o.Value == v.part("mitra") })
 	if v.partnerCode() == "" {
 		return v.show(ui.PageProps{Title: v.t("partner.new"), Form: f}, partnerForm(v, f, partner.Partner{}, others))
 	}
@@ -96,22 +91,14 @@ func (v *visit) showPartner(f *ui.Form) error {
 func (v *visit) addPartner() error {
 	f := v.form("mitra", "")
 	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Details](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(f, "/mitra/"+string(p.Code), v.t("partner.saved"))
+	return v.finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.t("partner.saved"))
 }
 
 func (v *visit) changePartner() error {
 	f := v.plain()
 	p, err := v.cfg.Partners.Change(v.ctx, v.by, v.partnerCode(), v.version(), ui.Read[partner.Details](f))
-	if err != nil {
-		return v.showFaults(f, err, v.showPartner)
-	}
-	return v.done(nil, "/mitra/"+string(p.Code), v.t("partner.saved"))
+	return v.finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.t("partner.saved"))
 }
-
-func (v *visit) outsidePage() error { return v.showOutside(v.plain()) }
 
 func (v *visit) showOutside(f *ui.Form) error {
 	o, err := v.cfg.Partners.Outside(v.ctx, v.by, casework.HandoffID(v.part("id")))
@@ -133,9 +120,7 @@ func (v *visit) referralNotice(id casework.HandoffID) string {
 // paperOf is the letter that goes to a partner; it is zero if there is none.
 func (v *visit) paperOf(id casework.HandoffID) letter.Card {
 	page, err := v.cfg.Letters.List(v.ctx, v.by, letter.Query{Handoff: id, Limit: 1})
-	if err != nil {
-		v.cfg.Log.Warn("the letter to a partner cannot be found", "request", v.id, "err", err)
-	}
+	v.warnIf(err, "the letter to a partner cannot be found")
 	if len(page.Items) == 0 {
 		return letter.Card{}
 	}
@@ -146,10 +131,8 @@ func (v *visit) replyOf(f *ui.Form) referral.Reply {
 	return referral.Reply{Answer: f.Value("answer"), Text: f.Trim("text"), Signed: f.Trim("signed")}
 }
 
-func (v *visit) outsideAct() error {
-	id := casework.HandoffID(v.part("id"))
-	f := v.plain()
-	var err error
+func (v *visit) outsideAct() (err error) {
+	f, id := v.plain(), casework.HandoffID(v.part("id"))
 	do := f.Value("buat")
 	switch do {
 	case "jawaban":
@@ -161,10 +144,7 @@ func (v *visit) outsideAct() error {
 	default:
 		return casework.Invalid.Because("there is no such step of a handoff")
 	}
-	if err != nil {
-		return v.showFaults(f, err, v.showOutside)
-	}
-	return v.done(nil, "/rujukan/luar/"+string(id), v.t("outside.done."+do))
+	return v.finish(f, err, v.showOutside, "/rujukan/luar/"+string(id), v.t("outside.done."+do))
 }
 
 // replyPage is for whoever has a letter with a reply code. It shows nothing of
@@ -186,19 +166,8 @@ func (v *visit) reply() error {
 	return v.show(ui.PageProps{Title: v.t("reply.title"), Form: f}, replyBody(v, f, note, v.fresh))
 }
 
-func (v *visit) answerOptions() (out []ui.Option) {
-	for _, a := range referral.Replies {
-		out = append(out, ui.Option{Value: a, Label: v.t("reply.answer." + strings.ReplaceAll(a, " ", "-"))})
-	}
-	return out
-}
-
-func (v *visit) partnerKindOptions() []ui.Option {
-	out := []ui.Option{{Label: v.t("outside.choose")}}
-	for _, k := range partner.Kinds {
-		out = append(out, ui.Option{Value: k, Label: v.t("partner.kind." + strings.ReplaceAll(k, " ", "-"))})
-	}
-	return out
+func partnerOption(p partner.Partner) ui.Option {
+	return ui.Option{Value: string(p.Code), Label: p.Name}
 }
 
 // outsideFacts are a letter to a partner as its page shows it.
@@ -214,15 +183,11 @@ func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	f.bidang(v, o.Letter.Bidang)
 	f.add(v.t("field.basis"), v.basisName(o.Letter.Basis))
 	if r := o.Reply; r != nil {
-		f.add(v.t("outside.answer"), v.t("reply.answer."+strings.ReplaceAll(r.Answer, " ", "-")))
+		f.add(v.t("outside.answer"), v.code("reply.answer", r.Answer))
 		f.prose(v.t("reply.text"), r.Text)
 		f.add(v.t("reply.signed"), r.Signed)
 		f.at(v.t("outside.answered.at"), r.At)
-		by := v.t("outside.by.partner")
-		if r.By != "" {
-			by = v.t("outside.by.us")
-		}
-		f.add(v.t("outside.by"), by)
+		f.add(v.t("outside.by"), cmp.Or(v.wordsIf(r.By != "", "outside.by.us"), v.t("outside.by.partner")))
 	}
 	f.prose(v.t("outside.why"), o.Why)
 	return f

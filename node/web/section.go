@@ -64,6 +64,11 @@ func (v Visit) ShowFaults(f *ui.Form, err error, show func(*ui.Form) error) erro
 	return v.v.showFaults(f, err, show)
 }
 
+// Finish ends the handler of a form: with ShowFaults after an error, and else with Done.
+func (v Visit) Finish(f *ui.Form, err error, show func(*ui.Form) error, path, told string) error {
+	return v.v.finish(f, err, show, path, told)
+}
+
 // Done leads on to a page, which tells once what was done.
 func (v Visit) Done(path, told string) error { return v.v.done(nil, path, told) }
 
@@ -71,9 +76,7 @@ func (v Visit) Done(path, told string) error { return v.v.done(nil, path, told) 
 func (v Visit) Paging() (cursor string, limit int) { return v.v.query("dari"), perPage }
 
 // Pager links to the first page of the list and to the next.
-func (v Visit) Pager(next string) templ.Component {
-	return ui.Pager(v.v.firstPageURL(), v.v.pageURL(next))
-}
+func (v Visit) Pager(next string) templ.Component { return v.v.pager(next) }
 
 // FilterChip leads to the first page of the list with one filter changed. An empty value clears it.
 func (v Visit) FilterChip(name, value, label string) ui.NavItem {
