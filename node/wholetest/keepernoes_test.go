@@ -119,7 +119,7 @@ func TestANoOutlivesEveryWayBack(t *testing.T) {
 		t.Fatalf("these never held: %q", undone)
 	}
 
-	t.Log("a disk is put back: it hears them from its keepers")
+	t.Log("a disk is put back unnoticed: it hears them from its keepers, and hides what a thief could have called erased")
 	mgl.Stop()
 	mgl.PutBack(image)
 	mgl.Start()
@@ -129,7 +129,7 @@ func TestANoOutlivesEveryWayBack(t *testing.T) {
 			last = undone
 			t.Logf("these do not hold yet: %q", undone)
 		}
-		return last == nil
+		return slices.Equal(last, []string{"erasure"}) && !strings.Contains(n.read("head", "/cases")+n.read("head", "/cases/"+string(n.erased.ID)), "Zqdihapus")
 	})
 	c.WaitFor("the head to be told of the work that is missing", func() bool { return mgl.Checkup().Has("keeper.newer") })
 
