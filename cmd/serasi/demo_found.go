@@ -310,7 +310,7 @@ func (d *demo) accounts(ctx context.Context, n *demoNode) error {
 	return nil
 }
 
-// staffNames are invented: for each balai and login, the name on its pages and letters.
+// staffNames are invented. The accounts of a benchmark are called after their role.
 var staffNames = map[string]map[string]string{
 	"SRK": {
 		"peksos": "Ratna Kusuma", "kepala": "Haryo Wibowo", "supervisor": "Maria Goreti", "loket": "Tuti Sundari",
@@ -341,7 +341,7 @@ func (d *demo) createAccounts(ctx context.Context, n *demoNode, wanted func(role
 		}
 		u, err := d.as(n.Code, admin).CreateUser(ctx, client.NewUser{
 			Login:    p.login,
-			Name:     staffNames[n.Code][p.login],
+			Name:     cmp.Or(staffNames[n.Code][p.login], p.role+" "+n.Code),
 			Roles:    []string{p.role},
 			Unit:     "rehabilitasi",
 			Password: d.state.Password,
