@@ -68,7 +68,7 @@ var pictureRows = []pictureRow{
 	{name: "bengkel", mark: "workshop.new", from: "h1", as: "peksos", path: "/bengkel"},
 	{name: "dampingan", mark: "assist.save", as: "perawat", path: "/dampingan/{srk-sugeng}", like: pageRow{path: "/dampingan/{case}"}},
 	{name: "obat", mark: "main .doses button", from: "section:has(.doses)", as: "perawat", path: "/dampingan/{srk-bambang}", like: pageRow{path: "/dampingan/{case}", do: (*tab).prescribe}},
-	{name: "kunjungan", mark: "offline.save", as: "perawat", path: "/lapangan"},
+	{name: "kunjungan", mark: "offline.save", as: "perawat", path: "/lapangan", like: pageRow{do: (*tab).allowOffline}},
 	{name: "mitra-meja", mark: "agent.new", from: "h1", as: "mitra", path: "/meja", like: pageRow{at: "public"}},
 	{name: "mitra-kirim", mark: "inbound.need", from: "h1", as: "mitra", path: "/meja/kirim", typed: []string{"name", "Karsinah", "need", "Sulit berjalan setelah jatuh, tinggal sendiri."}, like: pageRow{at: "public"}},
 }
@@ -83,6 +83,12 @@ func (p *tab) draftReport() {
 	p.pick("kind", "report")
 	p.submit()
 	p.visit("/surat/" + p.part(2))
+}
+
+func (p *tab) allowOffline() {
+	p.b.Must("head", http.MethodPut, "/offline", map[string]bool{"allowed": true}, nil)
+	p.t.Cleanup(func() { _ = p.b.Do("head", http.MethodPut, "/offline", map[string]bool{"allowed": false}, nil) }) // as the other pages expect it
+	p.visit("/lapangan")
 }
 
 func (p *tab) openPaperReferral() {

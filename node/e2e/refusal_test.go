@@ -111,6 +111,9 @@ func (w *world) pressAll(t *testing.T, c *http.Client, at *url.URL, page string,
 		}
 		for _, b := range buttons {
 			kind := "press " + to.Path + " " + b["name"]
+			if fields.Has("sini") { // a form of one button says in a hidden field what it does
+				kind += "sini"
+			}
 			if kinds[kind]++; kinds[kind] > 1 {
 				continue
 			}
