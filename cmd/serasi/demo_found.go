@@ -314,23 +314,23 @@ func (d *demo) accounts(ctx context.Context, n *demoNode) error {
 var staffNames = map[string]map[string]string{
 	"SRK": {
 		"peksos": "Ratna Kusuma", "kepala": "Haryo Wibowo", "supervisor": "Maria Goreti", "loket": "Tuti Sundari",
-		"ppdp": "Yusuf Rahman", "auditor": "Lina Marlina", "admin": "Bayu Anggoro",
+		"ppdp": "Yusuf Rahman", "auditor": "Lina Marlina",
 	},
 	"MGL": {
 		"peksos": "Endah Pratiwi", "kepala": "Agus Prasetyo", "supervisor": "Wahyu Nugraheni", "loket": "Rini Astuti",
-		"ppdp": "Imam Fauzi", "auditor": "Hesti Utari", "admin": "Dimas Pangestu",
+		"ppdp": "Imam Fauzi", "auditor": "Hesti Utari",
 	},
 	"GWA": {
 		"peksos": "Andi Tenri", "kepala": "Syamsul Bahri", "supervisor": "Nurhayati Amir", "loket": "Hasnah Rahim",
-		"ppdp": "Ilham Mansur", "auditor": "Fatma Saleh", "admin": "Irfan Latif",
+		"ppdp": "Ilham Mansur", "auditor": "Fatma Saleh",
 	},
 	"BTR": {
 		"peksos": "Teguh Santoso", "kepala": "Nining Lestari", "supervisor": "Kuswanto Adi", "loket": "Eni Purwati",
-		"ppdp": "Anang Setiadi", "auditor": "Titik Winarni", "admin": "Galih Permadi",
+		"ppdp": "Anang Setiadi", "auditor": "Titik Winarni",
 	},
 	"BKS": {
 		"peksos": "Euis Komala", "kepala": "Binsar Siregar", "supervisor": "Dadang Hermawan", "loket": "Neneng Hasanah",
-		"ppdp": "Rosa Manurung", "auditor": "Cecep Mulyadi", "admin": "Reza Firmansyah",
+		"ppdp": "Rosa Manurung", "auditor": "Cecep Mulyadi",
 	},
 }
 
