@@ -82,7 +82,10 @@ func (v *visit) inboxQuery() inbox.Query {
 		Box:  map[string]string{sentListPath: inbox.Out, questionsPath: inbox.Questions}[v.r.URL.Path],
 		Door: v.query("pintu"), View: v.query("lihat"), Status: v.query("keadaan"), Network: v.query("jaringan"),
 		Partner: casework.BalaiCode(v.query("mitra")), Other: casework.BalaiCode(v.query("balai")), Staff: casework.UserID(v.query("oleh")),
-		Text: cmp.Or(v.plain().Trim("nomor"), v.query("nomor")), Group: v.query("kelompok"), Cursor: cmp.Or(v.plain().Value("dari"), v.query("dari")), Limit: perPage,
+		Text: cmp.Or(v.plain().Trim("nomor"), v.query("nomor")), Group: v.query("kelompok"), Cursor: v.query("dari"), Limit: perPage,
+	}
+	if posted := v.plain().Value("dari"); posted != "" { // a search is posted, so that no name stands in an address
+		q.Cursor = posted
 	}
 	if due := v.query("tenggat"); due == pastDue {
 		q.Late = true
