@@ -310,27 +310,27 @@ func (d *demo) accounts(ctx context.Context, n *demoNode) error {
 	return nil
 }
 
-// staffNames are invented: for each balai and login, the name on its pages and letters.
+// staffNames are invented. The accounts of a benchmark are called after their role.
 var staffNames = map[string]map[string]string{
 	"SRK": {
 		"peksos": "Ratna Kusuma", "kepala": "Haryo Wibowo", "supervisor": "Maria Goreti", "loket": "Tuti Sundari",
-		"ppdp": "Yusuf Rahman", "auditor": "Lina Marlina", "admin": "Bayu Anggoro",
+		"ppdp": "Yusuf Rahman", "auditor": "Lina Marlina",
 	},
 	"MGL": {
 		"peksos": "Endah Pratiwi", "kepala": "Agus Prasetyo", "supervisor": "Wahyu Nugraheni", "loket": "Rini Astuti",
-		"ppdp": "Imam Fauzi", "auditor": "Hesti Utari", "admin": "Dimas Pangestu",
+		"ppdp": "Imam Fauzi", "auditor": "Hesti Utari",
 	},
 	"GWA": {
 		"peksos": "Andi Tenri", "kepala": "Syamsul Bahri", "supervisor": "Nurhayati Amir", "loket": "Hasnah Rahim",
-		"ppdp": "Ilham Mansur", "auditor": "Fatma Saleh", "admin": "Irfan Latif",
+		"ppdp": "Ilham Mansur", "auditor": "Fatma Saleh",
 	},
 	"BTR": {
 		"peksos": "Teguh Santoso", "kepala": "Nining Lestari", "supervisor": "Kuswanto Adi", "loket": "Eni Purwati",
-		"ppdp": "Anang Setiadi", "auditor": "Titik Winarni", "admin": "Galih Permadi",
+		"ppdp": "Anang Setiadi", "auditor": "Titik Winarni",
 	},
 	"BKS": {
 		"peksos": "Euis Komala", "kepala": "Binsar Siregar", "supervisor": "Dadang Hermawan", "loket": "Neneng Hasanah",
-		"ppdp": "Rosa Manurung", "auditor": "Cecep Mulyadi", "admin": "Reza Firmansyah",
+		"ppdp": "Rosa Manurung", "auditor": "Cecep Mulyadi",
 	},
 }
 
@@ -341,7 +341,7 @@ func (d *demo) createAccounts(ctx context.Context, n *demoNode, wanted func(role
 		}
 		u, err := d.as(n.Code, admin).CreateUser(ctx, client.NewUser{
 			Login:    p.login,
-			Name:     staffNames[n.Code][p.login],
+			Name:     cmp.Or(staffNames[n.Code][p.login], p.role+" "+n.Code),
 			Roles:    []string{p.role},
 			Unit:     "rehabilitasi",
 			Password: d.state.Password,
