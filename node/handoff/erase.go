@@ -40,7 +40,7 @@ func (svc *Service) forget(ctx context.Context, erased room.Who, rows []room.Row
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+row.ID), svc.dropPacket(ctx, r)); err != nil {
+		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+row.ID), svc.cfg.Files.DropPacket(addendaFile(r.ID)), svc.dropPacket(ctx, r)); err != nil {
 			return err
 		}
 		due = append(due, r)

@@ -338,10 +338,10 @@ func (svc *Service) yieldsToNewerFile(rec record) (newer bool, err error) {
 // fetchAddenda brings what the other end wrote while the transfer was under way,
 // and attaches it.
 func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
-	if rec.Case == "" { // there are none
-		return svc.finishAddenda(ctx, rec.ID, nil, nil)
+	file := addendaFile(rec.ID)
+	if rec.Case == "" || rec.Erased { // there are none, or nobody may have them
+		return errors.Join(svc.cfg.Files.DropPacket(file), svc.finishAddenda(ctx, rec.ID, nil, nil))
 	}
-	file := "in-" + string(rec.ID) + "-" + suffixes[partAddenda]
 	sealed, err := svc.download(ctx, incomingPart{rec.ID, rec.other(), file, string(rec.ID) + suffixes[partAddenda]})
 	if err != nil {
 		return err
@@ -367,6 +367,10 @@ func (svc *Service) fetchAddenda(ctx context.Context, rec record) error {
 		return err
 	}
 	return svc.cfg.Files.DropPacket(file)
+}
+
+func addendaFile(id casework.HandoffID) string {
+	return "in-" + string(id) + "-" + suffixes[partAddenda]
 }
 
 // finishAddenda attaches the addenda, if there can be any, and notes that they are

@@ -190,7 +190,11 @@ func loadCorrespondence(tx casework.Tx, r record) (p correspondence, err error) 
 	return p, nil
 }
 
+// putCorrespondence keeps nothing of a person who was erased here, although the other end may still write.
 func putCorrespondence(tx casework.Tx, r record, p correspondence) error {
+	if r.Erased {
+		return nil
+	}
 	if err := tx.Put(table.Correspondence, r.Held, string(r.ID), p); err != nil {
 		return fmt.Errorf("write correspondence of handoff %s: %w", r.ID, err)
 	}
