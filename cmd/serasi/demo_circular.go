@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"serasi/node"
@@ -29,5 +30,20 @@ func (d *demo) publishCircular(ctx context.Context, officers []node.OfficerKey) 
 		_, err = c.SignCircular(ctx, client.CircularSignature{Text: text.String(), Approval: client.OfficerApproval(approval), File: []byte(demoLaws)})
 	}
 	d.scene(first, admin, "%s", d.t("dua petugas federasi menerbitkan edaran; semua kepala balai diberi tahu", "two officers publish a circular; every head is told"))
-	return err
+	if err != nil {
+		return err
+	}
+	return d.readCircular(ctx, first)
+}
+
+// readCircular keeps the day short for the head at whom the tours begin. The other heads still have the notice.
+func (d *demo) readCircular(ctx context.Context, code string) error {
+	c := d.as(code, head)
+	return waitFor(ctx, code+": "+d.t("edaran", "the circular"), func() (bool, error) {
+		all, err := c.ListNotices(ctx)
+		if i := slices.IndexFunc(all.Items, func(n client.Notice) bool { return n.Kind == "circular" }); i >= 0 {
+			return true, c.DropNotice(ctx, all.Items[i].ID)
+		}
+		return false, err
+	})
 }

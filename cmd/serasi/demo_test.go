@@ -154,6 +154,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	}
 	lookAround(t, at)
 	readStories(t, at)
+	seeTheExchange(t, at, out.String())
 	openPrintedAddresses(t, out.String(), at.Password)
 	enterByTheFirstPage(t, out.String())
 	_, try, _ := strings.Cut(out.String(), "In a second terminal: ")
@@ -185,6 +186,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 			t.Errorf("%q is not said:\n%s", want, &again)
 		}
 	}
+	endsWithTheMinistry(t, again.String())
 	askForOtherPorts(t, moved)
 	if os.Getenv("PROOF") != "" { // two more starts of five nodes
 		lookAtTheQueueTomorrow(t, moved)
