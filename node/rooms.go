@@ -374,6 +374,9 @@ func (n *Node) openAlerts() (err error) {
 func (n *Node) openMonitor() error {
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
 	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, func(ctx context.Context, no access.No) error {
+		if no.Table == table.Wishes {
+			return n.wishes.Repeat(ctx, no)
+		}
 		return n.privacy.Repeat(ctx, no, n.cases)
 	})
 	n.doors.calls = append(n.doors.calls, api.KeeperCalls(n.keeping))

@@ -117,7 +117,8 @@ func (a *app) wishLetter() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.facts(l, a.t("Kepada", "To"), cmp.Or(l.To.Name, l.To.Holder), a.t("Hal", "About"), l.Kind, a.t("Nama", "Name"), l.Name,
+			return a.facts(l, a.t("Nomor", "Number"), l.Issued.Number,
+				a.t("Kepada", "To"), cmp.Or(l.To.Name, l.To.Holder), a.t("Hal", "About"), l.Kind, a.t("Nama", "Name"), l.Name,
 				a.t("Kasus", "Case"), l.Number, a.t("Surat kami", "Our letters"), strings.Join(l.Papers, ", "),
 				a.t("Yang benar", "What is right"), strings.Join(newsInWords(l.News), ", "))
 		})
@@ -126,7 +127,7 @@ func (a *app) wishLetter() *cobra.Command {
 func (a *app) wishReply() *cobra.Command {
 	var ground string
 	cmd := a.signedInVerb("reply WISH HOLDER STATE",
-		a.t("Catat surat yang dikirim, atau jawabannya: posted, done, refused, nothing", "Note that a letter has left, or its answer: posted, done, refused, nothing"),
+		a.t("Beri nomor surat, catat pengirimannya atau jawabannya: numbered, posted, done, refused, nothing", "Number a letter, or note that it has left or its answer: numbered, posted, done, refused, nothing"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return a.showWish(c.NoteWishReply(ctx, args[0], args[1], client.WishReply{State: args[2], Ground: ground}))
 		})

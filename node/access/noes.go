@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,6 +10,7 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
 
@@ -23,13 +25,24 @@ type No struct {
 
 // TablesOfNoes are those whose rows can say no.
 var TablesOfNoes = []table.Name{
-	table.Erasures, table.Consents, table.Limits, table.Cases,
+	table.Erasures, table.Consents, table.Limits, table.Cases, table.Wishes,
 	table.Users, table.PartnerUsers, table.Tokens, table.Grants, table.Teams,
 }
 
 // ended is what most noes say; the word is stored. A secret case says in how many groups it is, an open
-// account its era, and an erasure what went.
+// account its era, an erasure what went, and a restriction from afar the balai that told of it.
 const ended = "ended"
+
+// Saying is the part of a row in which its room keeps the row's no. That room also repeats it.
+type Saying struct {
+	Says string `json:"no,omitempty"`
+}
+
+// IsUnderReview reports whether this node knows that it was restored or copied, and the review is still open.
+func IsUnderReview(tx casework.Tx) (bool, error) {
+	_, on, err := suspensionOf(tx)
+	return on, err
+}
 
 type erased struct {
 	Cases  []casework.CaseID `json:"cases"`
@@ -47,6 +60,10 @@ func (n No) Now(tx casework.Tx) (_ No, known bool, err error) {
 	case table.Erasures:
 		n.Says, err = erasureSays(tx, n.ID)
 		return n, n.Says != "", err
+	case table.Wishes:
+		var row Saying
+		_, err = tx.Get(table.Wishes, n.Owner, n.ID, &row)
+		says, closes = row.Says, row.Says != ""
 	case table.Consents:
 		var c casework.Consent
 		_, err = tx.Get(n.Table, n.Owner, n.ID, &c)
@@ -82,8 +99,13 @@ func (n No) ofCase(tx casework.Tx) (says string, closes, known bool, err error) 
 	if n.Table == table.Cases {
 		return strconv.Itoa(len(c.Groups())), c.NeedsGrant(), true, nil
 	}
-	there, err := tx.Get(n.Table, n.Owner, n.ID, new(struct{}))
-	return ended, there == (n.Table == table.Limits), true, err
+	if n.Table == table.Teams {
+		there, err := tx.Get(n.Table, n.Owner, n.ID, new(struct{}))
+		return ended, !there, true, err
+	}
+	var told standing.Source
+	there, err := tx.Get(table.Limits, n.Owner, n.ID, &told)
+	return cmp.Or(string(told.From), ended), there, true, err
 }
 
 func erasureSays(tx casework.Tx, id string) (string, error) {
@@ -146,7 +168,11 @@ func (p *Privacy) repeatInCase(tx casework.Tx, n No, cases CaseNoes) error {
 		return cases.RepeatWithdrawal(tx, c.ID, casework.ConsentID(n.ID))
 	case table.Limits:
 		line.Act, line.What = string(casework.KeepPrivacy), "restriction"
-		err = tx.Put(table.Limits, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: repeatedWhy})
+		if n.Says == ended {
+			err = tx.Put(table.Limits, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: repeatedWhy})
+		} else { // as this balai's own it would stop care
+			err = TakeRestriction(tx, c.ID, casework.BalaiCode(n.Says), p.clock())
+		}
 	case table.Teams:
 		line.Act, line.What = string(casework.Assign), "team"
 		err = leaveTeam(tx, casework.UserID(n.ID), c.ID, p.clock())

@@ -115,14 +115,15 @@ func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []Subje
 	return list, err
 }
 
-// PassRestriction sets a restriction that another balai has told of. One that is here already stays, unless
-// r goes further. Only a person here lifts it. The caller writes the audit line.
-func PassRestriction(tx casework.Tx, r Restriction) error {
-	var was Restriction
-	if found, err := tx.Get(table.Limits, string(r.Case), string(r.Case), &was); err != nil || found && (was.From == "" || r.From != "") {
+// TakeRestriction sets the restriction that another balai has told of, by whichever message. It stops no care,
+// and one that is here already stays. Only a person here lifts it. The caller writes the audit line.
+func TakeRestriction(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, now time.Time) error {
+	if found, err := tx.Get(table.Limits, string(id), string(id), new(struct{})); err != nil || found {
 		return err
 	}
-	return tx.Put(table.Limits, string(r.Case), string(r.Case), r)
+	r := Restriction{Case: id, Since: now.UTC(), Why: string(from) + ": " + RestrictedThere}
+	r.From = from
+	return tx.Put(table.Limits, string(id), string(id), r)
 }
 
 // RestrictedThere is the reason of a restriction that another balai has told of. It goes into the file, which is Indonesian.
@@ -150,7 +151,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 			}
 			return err
 		}
-		if err := tx.Put(table.Limits, string(id), string(id), r); err != nil || found { // the holders know of one from afar
+		if err := tx.Put(table.Limits, string(id), string(id), r); err != nil {
 			return err
 		}
 		return room.Raise(p.facts, tx, room.Wish{Kind: room.Restriction, Cases: []casework.Case{c}})
@@ -183,7 +184,7 @@ func (p *Privacy) Restriction(ctx context.Context, by casework.Actor, id casewor
 			return err
 		}
 		if found, err = tx.Get(table.Limits, string(id), string(id), &r); !readsWhy(by, c) {
-			r.Why = ""
+			r.Why, r.From = "", "" // that balai may be where the person is
 		}
 		return err
 	})

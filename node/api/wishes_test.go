@@ -23,6 +23,16 @@ func (hospital) Shares() []room.Share {
 	}}}
 }
 
+type wishOffice struct{ wishes.Office }
+
+func (wishOffice) HeadToday(casework.Tx) (letter.Letterhead, error) {
+	return letter.Letterhead{Lines: []string{"SENTRA"}}, nil
+}
+
+func (wishOffice) SignerToday(casework.Tx) (letter.Signer, error) {
+	return letter.Signer{Office: "Kepala"}, nil
+}
+
 func (w *world) newWishes() *wishes.Service {
 	post, err := courier.New(courier.Config{
 		Self: "SRK", Store: w.store, NewID: newTripID, Clock: w.clock.now,
@@ -37,8 +47,8 @@ func (w *world) newWishes() *wishes.Service {
 	s, err := wishes.New(wishes.Config{
 		Base:  room.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID},
 		Cases: w.cases, Courier: post, Sharers: []room.Sharer{hospital{}}, AskErasure: privacy.AskErasure,
-		Keepers:    func() room.Keepers { return nil },
-		Letterhead: func(casework.Tx) (letter.Letterhead, error) { return letter.Letterhead{Lines: []string{"SENTRA"}}, nil },
+		Keepers: func() room.Keepers { return nil },
+		Office:  wishOffice{}, PartnerName: func(casework.Tx, casework.BalaiCode) string { return "RSUD" },
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 // What a node does again that has come back from an older state: see access.No.
 
 // RepeatWithdrawal ends a consent that was withdrawn in the lost time. A second call changes nothing.
+// It raises no wish: the one of that time is repeated too.
 func (cs *Cases) RepeatWithdrawal(tx casework.Tx, id casework.CaseID, consent casework.ConsentID) error {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
@@ -19,7 +20,7 @@ func (cs *Cases) RepeatWithdrawal(tx casework.Tx, id casework.CaseID, consent ca
 	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found || !c.Withdrawn.IsZero() {
 		return err
 	}
-	return errors.Join(f.withdraw(&c), f.save(true), cs.record(tx, casework.Actor{Via: "node"}, casework.WriteCase, ofConsents, f.c))
+	return errors.Join(f.endConsent(&c), f.noteWithdrawal(c), f.save(true), cs.record(tx, casework.Actor{Via: "node"}, casework.WriteCase, ofConsents, f.c))
 }
 
 // CloseForErasure closes an open case that was erased in the lost time, so that its bed and its places

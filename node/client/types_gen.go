@@ -2330,7 +2330,7 @@ type Holder struct {
 	Holder    string    `json:"holder"`
 	IsPartner bool      `json:"isPartner,omitempty"`
 	Name      string    `json:"name,omitempty"` // Of a partner
-	Ways      []string  `json:"ways"`           // file, referral, order, request, request origin, letter or proposal
+	Ways      []string  `json:"ways"`           // file, referral, order, request, request origin, letter, proposal or contact
 	Since     time.Time `json:"since,omitzero"`
 }
 
@@ -3846,6 +3846,12 @@ type Notice struct {
 	By      string    `json:"by,omitempty"`
 	Urgency string    `json:"urgency,omitempty"`
 	Day     string    `json:"day,omitempty"`
+}
+
+// Numbered is the schema Numbered of the OpenAPI document.
+type Numbered struct {
+	Number string `json:"number"`
+	Day    string `json:"day"`
 }
 
 // Numbering is the schema Numbering of the OpenAPI document.
@@ -6288,10 +6294,11 @@ type Wish struct {
 	Case       string     `json:"case,omitempty"`   // It may be erased
 	Number     string     `json:"number,omitempty"` // Of the case, or of what another balai gave
 	Secret     bool       `json:"secret,omitempty"`
-	From       string     `json:"from,omitempty"` // The balai that told of it; absent if it was recorded here
+	From       string     `json:"from,omitempty"`  // The balai that told of it; absent if it was recorded here, or may not be named
+	Heard      bool       `json:"heard,omitempty"` // Another balai told of it
 	At         time.Time  `json:"at"`
 	Due        time.Time  `json:"due"`
-	State      string     `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted
+	State      string     `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write, posted or recalled
 	Ground     string     `json:"ground,omitempty"` // Of a refusal: care, court, law or disputed
 	By         string     `json:"by,omitempty"`     // Of the person who decided
 	Decided    time.Time  `json:"decided,omitzero"`
@@ -6307,14 +6314,16 @@ type WishDecision struct {
 
 // WishLetter is the schema WishLetter of the OpenAPI document.
 type WishLetter struct {
-	Head   Letterhead `json:"head"`
-	Kind   string     `json:"kind"` // What the holder is asked; hide if it does not know the person's secret
-	To     WishLine   `json:"to"`
-	Papers []string   `json:"papers,omitempty"` // Numbers of the letters by which it got the data
-	Since  time.Time  `json:"since,omitzero"`   // When it got them
-	Number string     `json:"number,omitempty"` // Of the case here
-	Name   string     `json:"name,omitempty"`   // Of the person, as the holder was given it. Absent after an erasure, or without the grant: it is then written in by hand
-	News   WishNews   `json:"news,omitzero"`
+	Head   Letterhead   `json:"head"`
+	Signer LetterSigner `json:"signer"`
+	Issued Numbered     `json:"issued,omitzero"` // Its number and day in the register of letters, once it has them
+	Kind   string       `json:"kind"`            // What the holder is asked; hide if it does not know the person's secret
+	To     WishLine     `json:"to"`
+	Papers []string     `json:"papers,omitempty"` // Numbers of the letters by which it got the data
+	Since  time.Time    `json:"since,omitzero"`   // When it got them
+	Number string       `json:"number,omitempty"` // Of the case here
+	Name   string       `json:"name,omitempty"`   // Of the person, as the holder was given it. Absent after an erasure: it is then written in by hand
+	News   WishNews     `json:"news,omitzero"`
 }
 
 // WishLine is the schema WishLine of the OpenAPI document.
@@ -6322,9 +6331,9 @@ type WishLine struct {
 	Holder     string    `json:"holder,omitempty"` // Code of the balai or the partner; absent if it may not be named
 	IsPartner  bool      `json:"isPartner,omitempty"`
 	Name       string    `json:"name,omitempty"`   // Of a partner
-	Ways       []string  `json:"ways"`             // What it holds: file, referral, order, request, request origin, letter or proposal
+	Ways       []string  `json:"ways"`             // What it holds: file, referral, order, request, request origin, letter, proposal or contact
 	Via        string    `json:"via,omitempty"`    // The other balai that gave it something, and tells it
-	State      string    `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted
+	State      string    `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write, posted or recalled
 	Ground     string    `json:"ground,omitempty"` // Of a refusal: care, court, law or disputed
 	By         string    `json:"by,omitempty"`     // Of the person who decided
 	Decided    time.Time `json:"decided,omitzero"`
@@ -6352,7 +6361,7 @@ type WishNews struct {
 // WishReply is the schema WishReply of the OpenAPI document.
 type WishReply struct {
 	Ground string `json:"ground,omitempty"` // Of a refusal
-	State  string `json:"state"`            // The letter has left; or the holder has done it, refuses, or holds nothing
+	State  string `json:"state"`            // The letter is to get its number in the register, or has left; or the holder has done it, refuses, or holds nothing
 }
 
 // WishSheet is the schema WishSheet of the OpenAPI document.
@@ -6377,21 +6386,23 @@ type WishView struct {
 	Case       string      `json:"case,omitempty"`   // It may be erased
 	Number     string      `json:"number,omitempty"` // Of the case, or of what another balai gave
 	Secret     bool        `json:"secret,omitempty"`
-	From       string      `json:"from,omitempty"` // The balai that told of it; absent if it was recorded here
+	From       string      `json:"from,omitempty"`  // The balai that told of it; absent if it was recorded here, or may not be named
+	Heard      bool        `json:"heard,omitempty"` // Another balai told of it
 	At         time.Time   `json:"at"`
 	Due        time.Time   `json:"due"`
-	State      string      `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted
+	State      string      `json:"state"`            // waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write, posted or recalled
 	Ground     string      `json:"ground,omitempty"` // Of a refusal: care, court, law or disputed
 	By         string      `json:"by,omitempty"`     // Of the person who decided
 	Decided    time.Time   `json:"decided,omitzero"`
-	BackupsEnd time.Time   `json:"backupsEnd,omitzero"` // Of an erasure: when the last backup that holds the person has aged out
-	Unseen     bool        `json:"unseen,omitempty"`    // It has taken effect here by itself, and the head has yet to see that
-	Lines      []WishLine  `json:"lines,omitempty"`     // One for each holder
-	News       WishNews    `json:"news,omitzero"`       // Of a correction or a death, for those who keep the privacy of cases
-	Things     []WishThing `json:"things,omitempty"`    // What this balai was given
-	HasCase    bool        `json:"hasCase,omitempty"`   // The case is still here
-	InCare     bool        `json:"inCare,omitempty"`    // The person is served here, or on the way
-	Erasure    string      `json:"erasure,omitempty"`   // Id of the erasure that was asked for
+	BackupsEnd time.Time   `json:"backupsEnd,omitzero"`  // Of an erasure: when the last backup that holds the person has aged out
+	Unseen     bool        `json:"unseen,omitempty"`     // It has taken effect here by itself, and the head has yet to see that
+	Lines      []WishLine  `json:"lines,omitempty"`      // One for each holder
+	News       WishNews    `json:"news,omitzero"`        // Of a correction or a death, for those who keep the privacy of cases
+	Things     []WishThing `json:"things,omitempty"`     // What this balai was given
+	HasCase    bool        `json:"hasCase,omitempty"`    // The case is still here
+	InCare     bool        `json:"inCare,omitempty"`     // The person is served here, or on the way
+	Erasure    string      `json:"erasure,omitempty"`    // Id of the erasure that was asked for
+	NeedsGrant bool        `json:"needsGrant,omitempty"` // The case is secret and you lack its grant, so no holder is named and no news are shown
 }
 
 // WithdrawBalaiTableInput is the schema WithdrawTableInBody of the OpenAPI document.

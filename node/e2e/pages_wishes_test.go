@@ -68,6 +68,8 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	here.click("Pembatasan data")
 	here.click("Buka suratnya")
 	here.see("Wati Contoh", "hanya disimpan")
+	here.click("Beri nomor surat")
+	here.see("sudah bernomor")
 	here.shootBoth("surat-pemegang")
 	here.click("Surat sudah dikirim")
 	here.see("Sudah disurati")
@@ -75,11 +77,12 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	here.click("Catat jawabannya")
 	here.click("Simpan jawaban mereka")
 	here.see("Ada yang perlu diperbaiki")
-	here.fill("state", "done")
+	here.pick("state", "done")
 	here.click("Simpan jawaban mereka")
 
 	there.visit("/privasi/terusan/" + w.wishOf(w.mgl, "restriction"))
 	there.see("Layanan dan rujukan tetap berjalan")
+	there.shootBoth("terusan-berlaku")
 	there.click("Sudah saya baca")
 
 	var e client.Erasure
@@ -90,14 +93,14 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	asked := w.wishOf(w.mgl, "erasure")
 	officer := w.tabOf(t, pageRow{as: "dpo", at: "mgl"}, "id")
 	officer.visit("/")
-	officer.see("meminta agar data seseorang diubah atau dihapus")
+	officer.see("Putuskan permintaan tentang data seseorang")
 	officer.shootBoth("hari-ini-terusan")
 	there.visit("/privasi/terusan/" + asked)
 	there.see("masih dilayani di sini")
 	there.shootBoth("terusan-putusan")
 	there.click("Tolak permintaan ini")
 	there.see("Ada yang perlu diperbaiki")
-	there.fill("refuse", "care")
+	there.pick("refuse", "care")
 	there.click("Tolak permintaan ini")
 
 	erasure := w.wishOf(w.srk, "erasure")
@@ -112,5 +115,7 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	here.click("Buka lembarnya")
 	here.see("Orangnya masih dilayani", "Kepala balai", "cadangan terakhir habis", "Sudah dibatasi")
 	here.shootBoth("lembar")
+	here.visit("/surat/agenda")
+	here.see("Surat pelindungan data")
 	c.Check()
 }

@@ -11,7 +11,6 @@ import (
 // givesNothing are the rooms that ask about a balai or a partner, and leave nothing there that a wish could concern.
 var givesNothing = map[string]string{
 	"caseload":  "only asks whether there is a consent",
-	"courier":   "asks again for the other rooms",
 	"directory": "a question for a place names nobody, and has no id of the case",
 	"letter":    "the record of a handover lies in the file",
 	"waits":     "only asks whether the person has said stop",

@@ -200,6 +200,5 @@ func (svc *Service) passRestriction(tx casework.Tx, rec record) error {
 	if _, err := casework.CaseOf(tx, rec.Case); rec.Case == "" || rec.Stop != standing.Restricted || errors.Is(err, casework.NotFound) {
 		return nil
 	}
-	r := access.Restriction{Case: rec.Case, Since: svc.now(), Why: string(rec.From) + ": " + access.RestrictedThere}
-	return errors.Join(access.PassRestriction(tx, r), svc.audit(tx, casework.KeepPrivacy, "restriction", rec))
+	return errors.Join(access.TakeRestriction(tx, rec.Case, rec.From, svc.now()), svc.audit(tx, casework.KeepPrivacy, "restriction", rec))
 }

@@ -143,5 +143,5 @@ func WriteCSV(w io.Writer, list []RegisterEntry) error {
 
 var kindWords = map[Kind]string{
 	ReferralLetter: "Surat rujukan", AnswerLetter: "Jawaban rujukan", HandoverLetter: "Berita acara serah terima",
-	ReportLetter: "Laporan sosial", TerminationLetter: "Surat terminasi",
+	ReportLetter: "Laporan sosial", TerminationLetter: "Surat terminasi", PrivacyLetter: "Surat pelindungan data",
 }

@@ -80,6 +80,9 @@ func (svc *Service) CardFor(tx casework.Tx, by casework.Actor, k Filing) (Card, 
 // for those who may read it.
 func (svc *Service) entryFor(tx casework.Tx, by casework.Actor, row issueRow) (RegisterEntry, error) {
 	e := RegisterEntry{Issue: row.Issue, Cancelled: row.Skipped}
+	if row.Kind == PrivacyLetter {
+		e.To = NotTold
+	}
 	if row.Letter == "" {
 		return e, nil
 	}

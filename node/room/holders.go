@@ -59,6 +59,7 @@ type Holding struct {
 	Until    time.Time `json:"-"` // of a file: what was written later has not reached it. Zero: all has
 	Idle     bool      `json:"-"` // it came to nothing, so news of the person are not its business
 	Unaware  bool      `json:"-"` // the case has a secret that this holder was not given
+	Recalls  bool      `json:"-"` // its own room takes it back when the case is restricted or erased, and says no word why
 	Initials string    `json:"-"` // as given to a holder that has no name
 	AgeBand  string    `json:"-"`
 }

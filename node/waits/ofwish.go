@@ -23,6 +23,9 @@ func (r *reader) ofWish(t *entry, w wishes.Wish) (list []Wait, err error) {
 	e := Errand{Number: w.Number, Path: "/privasi/terusan/" + w.ID, Since: w.At}
 	secret := c != nil && c.NeedsGrant() || c == nil && w.Secret
 	add := func(e Errand, from time.Time) {
+		if secret && c != nil { // the data protection officer may lack the grant
+			e.Balai, e.Words = "", ""
+		}
 		for _, wait := range r.staff.wishWaits(e, secret, c != nil) {
 			if wait.From.Before(from) {
 				wait.From = from

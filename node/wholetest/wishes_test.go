@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/client"
+	"serasi/node/letter"
 	"serasi/node/nodetest"
 )
 
@@ -200,4 +201,62 @@ func TestAnErasureReachesWhoeverGotAPart(t *testing.T) {
 	r.erases(gwa, "waiting")
 	r.stands(srk, "erasure", "done, GWA[request origin] done, MGL[referral order] done")
 	r.nowhere(rare)
+}
+
+// Both ends come back from a file that is older than the wishes. Their keepers have the noes, and among them whom to tell.
+func TestAWishOutlivesARestoreOfBothEnds(t *testing.T) {
+	t.Parallel()
+	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
+	r, ctx, mgl, gwa := wishRound{c, t}, t.Context(), c.Of("MGL"), c.Of("GWA")
+	first := mgl.Open(rare, nil)
+	mgl.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
+	toHospital := client.NewOutside{Partner: "M00001", Reason: "demam", Wanted: "periksa", Basis: "vital interest", BasisWhy: "darurat"}
+	r.ok(errOf(mgl.As("head").ReferOutside(ctx, string(first.ID), toHospital)))
+	_, id := given(c, mgl, gwa, first.ID)
+	gwa.Assign(id)
+	gwa.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Puskesmas Contoh", "kind": "rumah sakit"}, nil)
+	files := []nodetest.Saved{mgl.Backup(), gwa.Backup()}
+
+	mgl.Must("head", http.MethodPut, "/cases/"+string(first.ID)+"/restriction", map[string]string{"why": "atas permintaannya"}, nil)
+	r.stands(gwa, "restriction", "done")
+	e, err := mgl.As("head").AskErasure(ctx, string(first.ID), client.NewErasure{Reason: "permintaan penerima manfaat", Letter: "7/2026"})
+	r.ok(err)
+	r.ok(errOf(mgl.SignIn("dpo").ConfirmErasure(ctx, e.ID)))
+	c.Erased(first)
+	r.ok(errOf(gwa.As("head").DecideWish(ctx, r.stands(gwa, "erasure", "waiting").ID, client.WishDecision{Refuse: "care"})))
+	const before = "done, GWA[file] refused care, M00001[letter] to write"
+	wish := r.stands(mgl, "erasure", before)
+	r.ok(errOf(mgl.As("head").NoteWishReply(ctx, wish.ID, "M00001", client.WishReply{State: "numbered"})))
+	paper, err := mgl.As("dpo").GetWishLetter(ctx, wish.ID, "M00001")
+	r.ok(err)
+	var register struct{ Items []letter.RegisterEntry }
+	mgl.Must("head", http.MethodGet, "/letters/register", nil, &register)
+	if !slices.ContainsFunc(register.Items, func(e letter.RegisterEntry) bool {
+		return e.Kind == letter.PrivacyLetter && e.Number == paper.Issued.Number
+	}) {
+		t.Errorf("the letter %+v is not in the register: %+v", paper.Issued, register)
+	}
+
+	for i, b := range []*nodetest.Balai{mgl, gwa} {
+		b.WaitKept()
+		b.WaitKept() // a no follows its batch
+		b.Stop()
+		if got, err := b.ComeBack(nodetest.Comeback{Key: files[i], WithFile: true}); err != nil || !got.Heard {
+			t.Fatalf("%s came back as %+v: %v", b.Code, got, err)
+		}
+		b.Start()
+		b.WaitLevel()
+		r.stands(gwa, "erasure", "refused")
+		r.stands(mgl, "erasure", before)
+	}
+	again, err := mgl.As("dpo").GetWishLetter(ctx, wish.ID, "M00001")
+	if r.ok(err); again.Issued != paper.Issued || again.To.Name != "RSUD Contoh" || again.Name != "" {
+		t.Errorf("the letter was %+v, and is %+v", paper, again)
+	}
+	limit, err := gwa.As("head").GetRestriction(ctx, string(id))
+	if r.ok(err); limit.From != "MGL" {
+		t.Errorf("the restriction from afar: %+v", limit)
+	}
+	r.ok(errOf(gwa.As("head").ReferOutside(ctx, string(id), toHospital))) // care goes on
+	c.Check()
 }

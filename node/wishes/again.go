@@ -16,7 +16,7 @@ func (openWishes) Open(tx casework.Tx) (open []courier.Thing, _ error) {
 	all, err := rowsWhere(tx, func(r row) bool { return r.State != Dropped })
 	for _, r := range all {
 		for _, l := range r.Lines {
-			if !l.IsPartner && l.State != Withheld {
+			if l.isTold() {
 				open = append(open, courier.Thing{With: l.Holder, ID: r.ID})
 			}
 		}
@@ -32,7 +32,7 @@ func (s openWishes) Repeat(tx casework.Tx, t courier.Thing) error {
 	if !found || r.State == Dropped {
 		return err
 	}
-	if l := r.line(t.With); l != nil && !l.IsPartner && l.State != Withheld {
+	if l := r.line(t.With); l != nil && l.isTold() {
 		err = errors.Join(s.sayAgain(tx, &r, t.With), r.put(tx))
 	}
 	for _, a := range r.Askers {

@@ -1,6 +1,7 @@
 package wishes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -38,7 +39,7 @@ func (s *Service) Decide(ctx context.Context, by casework.Actor, id string, in W
 	}
 	err := s.cfg.WriteVia(ctx, by, casework.KeepPrivacy, ofDecided, decide)
 	if errors.Is(err, errAskFirst) {
-		asked := access.NewErasure{Reason: access.ErasedOnRequest, Letter: string(r.From) + " " + r.At.In(s.cfg.Zone).Format("02-01-2006")}
+		asked := access.NewErasure{Reason: access.ErasedOnRequest, Letter: string(cmp.Or(r.From, s.cfg.Balai)) + " " + r.At.In(s.cfg.Zone).Format("02-01-2006")}
 		if _, err = s.cfg.AskErasure(ctx, by, r.Case, asked); err == nil {
 			err = s.cfg.WriteVia(ctx, by, casework.KeepPrivacy, ofDecided, decide)
 		}
@@ -59,6 +60,9 @@ func (s *Service) decide(tx *casework.Reader, by casework.Actor, r *row, c casew
 	}
 	if r.State != Waiting && (r.State != Refused || refuse != "") {
 		return errDecided
+	}
+	if isVeiled(by, c) {
+		return errNeedsGrant
 	}
 	decided := Outcome{State: Agreed, By: roleOf(by), Decided: s.now()}
 	if refuse != "" {
@@ -115,25 +119,32 @@ func (s *Service) admit(tx *casework.Reader, r row) (err error) {
 
 // A WishReply is what has become of the letter to a holder that no program can tell.
 type WishReply struct {
-	State  string `json:"state" enum:"posted,done,refused,nothing" doc:"The letter has left; or the holder has done it, refuses, or holds nothing"`
+	State  string `json:"state" enum:"numbered,posted,done,refused,nothing" doc:"The letter is to get its number in the register, or has left; or the holder has done it, refuses, or holds nothing"`
 	Ground string `json:"ground,omitempty" enum:"care,court,law,disputed" doc:"Of a refusal"`
 }
 
-// Replies are the states of a WishReply.
-var Replies = []string{Posted, Done, Refused, Nothing}
+// Numbered is the reply that gives a letter its number. Its line stays as it is.
+const Numbered = "numbered"
 
-// NoteReply records that the letter to a holder has left, or what it has answered. A later call corrects it.
+// Replies are the states of a WishReply.
+var Replies = []string{Numbered, Posted, Done, Refused, Nothing}
+
+// NoteReply numbers the letter to a holder, once; or records that it has left, or what the holder has answered.
+// A later call corrects that.
 //
 // The error is Invalid with the fields, Conflict if the holder is not told by letter, NotFound or Forbidden.
 func (s *Service) NoteReply(ctx context.Context, by casework.Actor, id string, holder casework.BalaiCode, in WishReply) (WishView, error) {
 	err := s.cfg.WriteVia(ctx, by, casework.KeepPrivacy, ofLetter, func(tx *casework.Reader) error {
-		r, _, err := s.open(tx, by, casework.KeepPrivacy, id)
+		r, c, err := s.open(tx, by, casework.KeepPrivacy, id)
 		if err != nil {
 			return err
 		}
-		l, err := r.letterLine(holder)
+		l, err := r.letterLine(by, c, holder)
 		if err != nil {
 			return err
+		}
+		if in.State == Numbered {
+			return s.numberLetter(tx, &r, holder)
 		}
 		var f casework.Checker
 		f.OneOf("state", in.State, Replies...)
@@ -154,8 +165,22 @@ func (s *Service) NoteReply(ctx context.Context, by casework.Actor, id string, h
 	return s.Get(ctx, by, id)
 }
 
-func (r *row) letterLine(holder casework.BalaiCode) (*WishLine, error) {
+func (s *Service) numberLetter(tx casework.Tx, r *row, holder casework.BalaiCode) (err error) {
+	g := r.Given[holder]
+	if g.Letter.Number != "" {
+		return nil
+	}
+	if g.Letter, err = s.cfg.Office.NumberPrivacyLetter(tx); err != nil {
+		return err
+	}
+	r.Given[holder] = g
+	return r.put(tx)
+}
+
+func (r *row) letterLine(by casework.Actor, c casework.Case, holder casework.BalaiCode) (*WishLine, error) {
 	switch l := r.line(holder); {
+	case isVeiled(by, c):
+		return nil, errNeedsGrant
 	case l == nil:
 		return nil, errNoWish
 	case !l.ByLetter || l.State == Dropped || l.State == Withheld:

@@ -21,12 +21,13 @@ const sayAgainAfter = 24 * time.Hour
 type pending struct {
 	id        string
 	undecided bool
+	unsaid    bool
 	toWrite   bool      // a letter with news is still to be written
 	said      time.Time // the longest ago, to a balai that owes an answer; zero: none does
 }
 
 func pendingOf(r row) *pending {
-	p := &pending{id: r.ID, undecided: isOpen(r.State)}
+	p := &pending{id: r.ID, undecided: isOpen(r.State), unsaid: r.Unsaid}
 	for _, l := range r.Lines {
 		p.toWrite = p.toWrite || l.State == ToWrite && isNews(r.Kind)
 		if said := r.Given[l.Holder].Said; l.IsOpen() && !l.IsPartner && (p.said.IsZero() || said.Before(p.said)) {
@@ -72,11 +73,13 @@ func (s *Service) Follow(ctx context.Context) error {
 	defer s.following.Unlock()
 	var jobs []func() error
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
-		list, err := s.pending.Select(tx, table.Wishes, pendingOf, func(p *pending) bool { return p.undecided || p.toWrite || s.isDueAgain(p.said) })
+		list, err := s.pending.Select(tx, table.Wishes, pendingOf, func(p *pending) bool { return p.undecided || p.unsaid || p.toWrite || s.isDueAgain(p.said) })
 		for _, p := range list {
 			r, _, err1 := load(tx, p.id)
 			barred, err2 := s.barLetters(tx, &r)
-			if barred || s.isDueAgain(p.said) {
+			if p.unsaid {
+				jobs = append(jobs, func() error { return s.change(ctx, p.id, s.resume) })
+			} else if barred || s.isDueAgain(p.said) {
 				jobs = append(jobs, func() error { return s.change(ctx, p.id, s.remind) })
 			}
 			job, err3 := s.jobFor(ctx, tx, r)

@@ -61,7 +61,7 @@ func (s *Service) hear(tx casework.Tx, from casework.BalaiCode, w word) error {
 	switch {
 	case cmp.Or(err1, err2) != nil:
 		return cmp.Or(err1, err2)
-	case w.Back && (known || len(found) == 0):
+	case w.Back && (known && !r.Lost || len(found) == 0):
 		return nil
 	case !known && len(found) == 0:
 		return s.sendAnswer(tx, from, answer{Row: w.Row, Outcome: Outcome{State: Nothing, Decided: s.now()}, Unknown: unknown})
@@ -70,11 +70,9 @@ func (s *Service) hear(tx casework.Tx, from casework.BalaiCode, w word) error {
 	}
 	if !w.Back {
 		r.Askers = slices.DeleteFunc(r.Askers, func(a asker) bool { return a.Balai == from })
-		r.Askers = append(r.Askers, asker{from, w.Row, w.First, unknown})
+		r.Askers = append(r.Askers, asker{Balai: from, Row: w.Row, First: w.First, Tells: w.Told, Unknown: unknown})
 	}
-	found = slices.DeleteFunc(found, func(f find) bool { // said again, it undoes nothing that was decided here since
-		return isFile(f.Thing) && r.First || slices.ContainsFunc(r.Things, func(t keptThing) bool { return t.Way == f.Way && t.Ref == f.Ref })
-	})
+	found = slices.DeleteFunc(found, func(f find) bool { return !f.isNewTo(r) })
 	if r.First = r.First || w.Back; len(found) > 0 {
 		if err := s.take(tx, &r, from, w, found); err != nil {
 			return err
@@ -104,7 +102,7 @@ func (s *Service) take(tx casework.Tx, r *row, from casework.BalaiCode, w word, 
 			o.c = f.Case
 		}
 		onward = append(onward, slices.DeleteFunc(f.Onward, func(h room.Holding) bool { return h.Holder == from })...)
-		err = errors.Join(err, s.protect(tx, r, f, &o))
+		err = errors.Join(err, s.protect(tx, r, from, f, &o))
 	}
 	waits, also := s.changes(tx, r, w.News, found)
 	if err = errors.Join(err, also); err != nil {
@@ -118,7 +116,7 @@ func (s *Service) take(tx casework.Tx, r *row, from casework.BalaiCode, w word, 
 		r.Unseen = !knownAlready && slices.ContainsFunc(found, func(f find) bool { return !f.Busy })
 	}
 	line := casework.Actor{Via: "node"}.Did(casework.KeepPrivacy, ofHeard)
-	line.Case, line.Person, line.Why = o.c.ID, o.c.Person, string(from)
+	line.Case, line.Person = o.c.ID, o.c.Person                      // and not the sender, which may be where a hidden person is
 	if err := s.cfg.Record(tx, line); err != nil || isNews(r.Kind) { // news go on once a person has taken them
 		return cmp.Or(err, s.keepNews(tx, r, from, w.News))
 	}
@@ -133,10 +131,10 @@ func (s *Service) take(tx casework.Tx, r *row, from casework.BalaiCode, w word, 
 }
 
 func (r *row) keep(from casework.BalaiCode, f find) {
-	r.Things = append(r.Things, keptThing{f.Thing, from, f.Owner, f.Path})
+	r.Things = append(slices.DeleteFunc(r.Things, f.is), keptThing{f.Thing, from, f.Owner, f.Path})
 	r.Secret = r.Secret || f.Secret || r.Kind == room.Hide
 	if f.Case.ID != "" {
-		r.Case, r.Hidden, r.Proof = f.Case.ID, f.Case.Hidden, f.Held.Proof
+		r.Case, r.Hidden, r.Proof, r.Lost = f.Case.ID, f.Case.Hidden, f.Held.Proof, false
 	}
 	if f.Case.ID != "" || r.Case == "" {
 		r.Number = cmp.Or(f.Number, r.Number)
@@ -146,8 +144,9 @@ func (r *row) keep(from casework.BalaiCode, f find) {
 	}
 }
 
-// protect never hides a case that is in care here, or those who look after the person could not read it.
-func (s *Service) protect(tx casework.Tx, r *row, f find, o *occasion) (err error) {
+// protect never hides a case for which this balai answers, or those who look after the person could not read
+// it. It restricts that one, so that no outsider hears of them.
+func (s *Service) protect(tx casework.Tx, r *row, from casework.BalaiCode, f find, o *occasion) (err error) {
 	switch id := f.Case.ID; {
 	case r.Kind == room.Hide && f.share.Hide != nil:
 		return f.share.Hide(tx, f.Ref)
@@ -156,10 +155,8 @@ func (s *Service) protect(tx casework.Tx, r *row, f find, o *occasion) (err erro
 		return s.cfg.Cases.Hide(tx, id)
 	case r.Kind == room.Withdrawal && r.Consent != "":
 		o.consent, err = s.cfg.Cases.TakeWithdrawal(tx, id, r.Consent)
-	case r.Kind == room.Restriction:
-		told := access.Restriction{Case: id, Since: s.now(), Why: string(r.From) + ": " + access.RestrictedThere}
-		told.From = r.From
-		return access.PassRestriction(tx, told)
+	case r.Kind == room.Restriction, r.Kind == room.Hide:
+		return access.TakeRestriction(tx, id, from, s.now())
 	}
 	return err
 }

@@ -25,7 +25,7 @@ type WishSheet struct {
 // holder: whoever asks here may be looking for them. The error is NotFound or Forbidden.
 func (s *Service) Sheet(ctx context.Context, by casework.Actor, id string) (sheet WishSheet, err error) {
 	err = s.cfg.ReadVia(ctx, by, casework.Oversee, ofWishes, func(tx *casework.Reader) error {
-		first, _, err := s.open(tx, by, casework.Oversee, id)
+		first, itsCase, err := s.open(tx, by, casework.Oversee, id)
 		if err != nil {
 			return err
 		}
@@ -35,10 +35,12 @@ func (s *Service) Sheet(ctx context.Context, by casework.Actor, id string) (shee
 			return r.ID == id || sameCase && r.State != Dropped && r.Kind != room.Hide
 		}
 		err = errors.Join(err, visible(tx, by, casework.Oversee, ofPerson, func(r row, c casework.Case) {
-			sheet.add(r.shown(c), c.Hidden || c.ID == "" && r.Hidden)
+			if r.Case == first.Case || !isVeiled(by, c) && !isVeiled(by, itsCase) { // else the sheet would tell of a secret episode
+				sheet.add(r.shown(by, c), c.Hidden || c.ID == "" && r.Hidden)
+			}
 		}))
 		if err == nil {
-			sheet.Head, err = s.cfg.Letterhead(tx)
+			sheet.Head, err = s.cfg.Office.HeadToday(tx)
 		}
 		return err
 	})
@@ -60,13 +62,11 @@ func (sheet *WishSheet) add(w Wish, hidden bool) {
 		}
 	}
 	count(w.Outcome)
-	for i, l := range w.Lines {
-		if count(l.Outcome); hidden {
-			w.Lines[i] = l.unnamed()
-		}
+	for _, l := range w.Lines {
+		count(l.Outcome)
 	}
 	if hidden {
-		w.From = ""
+		w = w.unnamed()
 	}
 	sheet.Wishes = append(sheet.Wishes, w)
 }
@@ -74,12 +74,14 @@ func (sheet *WishSheet) add(w Wish, hidden bool) {
 // A WishLetter is what the letter to a holder says.
 type WishLetter struct {
 	Head   letter.Letterhead `json:"head"`
+	Signer letter.Signer     `json:"signer"`
+	Issued letter.Numbered   `json:"issued,omitzero" doc:"Its number and day in the register of letters, once it has them"`
 	Kind   room.WishKind     `json:"kind" doc:"What the holder is asked; hide if it does not know the person's secret"`
 	To     WishLine          `json:"to"`
 	Papers []string          `json:"papers,omitempty" doc:"Numbers of the letters by which it got the data"`
 	Since  time.Time         `json:"since,omitzero" doc:"When it got them"`
 	Number string            `json:"number,omitempty" doc:"Of the case here"`
-	Name   string            `json:"name,omitempty" doc:"Of the person, as the holder was given it. Absent after an erasure, or without the grant: it is then written in by hand"`
+	Name   string            `json:"name,omitempty" doc:"Of the person, as the holder was given it. Absent after an erasure: it is then written in by hand"`
 	News   News              `json:"news,omitzero"`
 }
 
@@ -92,12 +94,12 @@ func (s *Service) Letter(ctx context.Context, by casework.Actor, id string, hold
 		if err != nil {
 			return err
 		}
-		l, err := r.letterLine(holder)
+		l, err := r.letterLine(by, c, holder)
 		if err != nil {
 			return err
 		}
 		g := r.Given[holder]
-		if paper = (WishLetter{Kind: r.Kind, To: *l, Papers: g.Papers, Since: g.Since, Number: r.Number}); l.OnlyHide {
+		if paper = (WishLetter{Kind: r.Kind, To: *l, Papers: g.Papers, Since: g.Since, Number: r.Number, Issued: g.Letter}); l.OnlyHide {
 			paper.Kind = room.Hide
 		}
 		if isNews(r.Kind) {
@@ -105,13 +107,13 @@ func (s *Service) Letter(ctx context.Context, by casework.Actor, id string, hold
 				return err
 			}
 		}
-		if c.ID != "" && c.OpensTo(by.Grants) && (l.IsPartner || l.hasFile()) {
+		if c.ID != "" && (l.IsPartner || l.hasFile()) {
 			paper.Name, err = nameAt(tx, c, g.Since)
 		}
-		if err == nil {
-			paper.Head, err = s.cfg.Letterhead(tx)
-		}
-		return err
+		var err1, err2 error
+		paper.Head, err1 = s.cfg.Office.HeadToday(tx)
+		paper.Signer, err2 = s.cfg.Office.SignerToday(tx)
+		return errors.Join(err, err1, err2)
 	})
 	if err != nil {
 		return WishLetter{}, err

@@ -1,11 +1,13 @@
 package wishes
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -16,7 +18,7 @@ func (s *Service) Answers() room.Answers {
 		Wish:            room.Follows(s.answerWish),
 		Death:           room.Follows(s.answerDeath),
 		ClosedCase:      room.Follows(s.answerClosedCase),
-		Handover:        room.Nothing[room.Handover]("the file carries what was withdrawn or corrected before it left"),
+		Handover:        room.Follows(s.answerHandover),
 		Joined:          room.Nothing[room.Joined]("each holder knows the person by the case that it was given"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("a wish waits for roles"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("the law counts 3x24 hours on the wall clock"),
@@ -110,7 +112,7 @@ func (s *Service) beginErasure(tx casework.Tx, fresh *row, c casework.Case, loca
 			if asked = true; r.State != Agreed {
 				r.Outcome = Outcome{State: Agreed}
 			}
-			err = errors.Join(err, s.spreadFromCase(tx, &r, occasion{c: c}))
+			err = errors.Join(err, s.spreadFromCase(tx, &r, occasion{c: c, erasing: true}))
 		}
 		for i, l := range r.Lines {
 			if isNews(r.Kind) && (l.State == Sent || l.State == ToWrite) { // their words go with the case
@@ -123,7 +125,7 @@ func (s *Service) beginErasure(tx casework.Tx, fresh *row, c casework.Case, loca
 		return err
 	}
 	fresh.Outcome = Outcome{State: Agreed}
-	return s.begin(tx, fresh, occasion{c: c})
+	return s.begin(tx, fresh, occasion{c: c, erasing: true})
 }
 
 // staleAfterDays is the age from which a death is no news. A store of an earlier release raises all its deaths once.
@@ -179,6 +181,23 @@ func (s *Service) dropAll(tx casework.Tx, list []row) (err error) {
 		err = errors.Join(err, s.save(tx, &r))
 	}
 	return err
+}
+
+// answerHandover lets a restriction follow the person. One from afar stops no transfer, and no file carries it.
+func (s *Service) answerHandover(tx casework.Tx, h room.Handover) error {
+	var told standing.Source
+	if _, err := tx.Get(table.Limits, string(h.Case.ID), string(h.Case.ID), &told); err != nil || told.From == "" {
+		return err
+	}
+	list, err := rowsWhere(tx, func(r row) bool { return r.Case == h.Case.ID && (r.Kind == room.Restriction || r.Kind == room.Hide) })
+	if err != nil {
+		return err
+	}
+	if len(list) == 0 { // an earlier release told of it, with the stop of a handoff
+		return s.begin(tx, s.newRow(room.Restriction, h.Case, s.cfg.NewID()), occasion{c: h.Case})
+	}
+	r := &list[len(list)-1]
+	return cmp.Or(s.spreadFromCase(tx, r, occasion{c: h.Case}), s.save(tx, r))
 }
 
 // answerClosedCase asks again about an erasure that was refused because the person was in care.

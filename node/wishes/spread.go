@@ -39,6 +39,8 @@ type occasion struct {
 	news    News
 	before  []WishLine // of the death that is taken back or corrected
 
+	erasing bool // the case is about to go
+
 	person standing.Standing
 }
 
@@ -55,7 +57,14 @@ func (s *Service) spreadFromCase(tx casework.Tx, r *row, o occasion) error {
 	all = slices.DeleteFunc(all, func(h room.Holding) bool {
 		return isFile(h.Thing) && slices.Contains(r.Told, h.Holder) || !s.concerns(r, o, h)
 	})
-	return s.spread(tx, r, all, func(l WishLine) bool { return s.mayHear(r, o, l) }, o.news)
+	told := slices.DeleteFunc(slices.Clone(all), func(h room.Holding) bool { return h.Recalls })
+	err = s.spread(tx, r, told, func(l WishLine) bool { return s.mayHear(r, o, l) }, o.news)
+	for _, h := range all {
+		if h.Recalls && (o.erasing || r.Kind != room.Erasure) && r.line(h.Holder) == nil {
+			r.Lines = append(r.Lines, WishLine{Holder: h.Holder, Ways: []string{h.Way}, Outcome: Outcome{State: Recalled, Decided: s.now()}})
+		}
+	}
+	return err
 }
 
 // concerns holds to the rule that a holder hears only of what it was given.

@@ -1,6 +1,9 @@
 package wishes
 
 import (
+	"bytes"
+	"cmp"
+	"encoding/json"
 	"errors"
 	"slices"
 
@@ -97,14 +100,21 @@ func (l *WishLine) withhold() {
 	}
 }
 
-// changeLine stores what change has made of the line of a balai, if there is one.
+// changeLine stores what change has made of the line of a balai, if there is one. What changes nothing is not
+// answered: two balai that tell each other would never stop.
 func (s *Service) changeLine(tx casework.Tx, id string, balai casework.BalaiCode, change func(*row, *WishLine)) error {
 	r, found, err := load(tx, id)
-	if l := r.line(balai); found && l != nil && !l.IsPartner {
-		change(&r, l)
-		return s.save(tx, &r)
+	l := r.line(balai)
+	if !found || l == nil || !l.isTold() {
+		return err
 	}
-	return err
+	before, err1 := json.Marshal(r)
+	change(&r, l)
+	after, err2 := json.Marshal(r)
+	if err := cmp.Or(err1, err2); err != nil || bytes.Equal(before, after) {
+		return err
+	}
+	return s.save(tx, &r)
 }
 
 // wordDone leaves a word alone that was delivered or has expired: it is said again until its answer is here.
@@ -126,7 +136,9 @@ func (s *Service) answer(tx casework.Tx, r *row, to asker) error {
 		return err
 	}
 	a := answer{Row: to.Row, Outcome: r.Outcome, Unknown: to.Unknown}
-	a.Lines = r.allLines(func(l WishLine) bool { return !l.hasFile() || to.First && l.Holder != to.Balai })
+	a.Lines = r.allLines(func(l WishLine) bool {
+		return !l.hasFile() || to.First && l.Holder != to.Balai && !slices.Contains(to.Tells, l.Holder)
+	})
 	a.Lines = a.Lines[:min(len(a.Lines), maxLines)]
 	if c.NeedsGrant() || c.ID == "" && r.Secret {
 		a.Outcome = a.veiled()
@@ -182,7 +194,7 @@ func (s *Service) hearAnswer(tx casework.Tx, from casework.BalaiCode, a answer) 
 		return err
 	}
 	return s.changeLine(tx, a.Row, from, func(r *row, l *WishLine) {
-		if l.State == Withheld || r.State == Dropped {
+		if r.State == Dropped {
 			return
 		}
 		g := r.Given[from]

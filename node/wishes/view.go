@@ -23,6 +23,12 @@ func knows(by casework.Actor, r row, c casework.Case) bool {
 	return !r.Secret || slices.Contains(by.Roles, casework.Head)
 }
 
+// isVeiled reports whether by knows of a wish only by office. Who holds something of a secret case tells what
+// the secret is, or where the person is.
+func isVeiled(by casework.Actor, c casework.Case) bool { return c.ID != "" && !c.OpensTo(by.Grants) }
+
+var errNeedsGrant = casework.Forbidden.Because("this case is secret; ask the head for the grant")
+
 // open returns a wish and its case, which is zero if there is none or it was erased.
 func (s *Service) open(tx *casework.Reader, by casework.Actor, act casework.Action, id string) (r row, c casework.Case, err error) {
 	if err := tx.May(act, nil); err != nil {
@@ -41,10 +47,23 @@ func (s *Service) open(tx *casework.Reader, by casework.Actor, act casework.Acti
 }
 
 // shown is the wish of r with the lines that other balai have told of.
-func (r *row) shown(c casework.Case) Wish {
+func (r *row) shown(by casework.Actor, c casework.Case) Wish {
 	w := r.Wish
+	w.Heard = w.From != ""
 	if w.Lines = r.allLines(func(WishLine) bool { return true }); c.ID != "" {
 		w.Secret = c.NeedsGrant()
+	}
+	if isVeiled(by, c) {
+		return w.unnamed()
+	}
+	return w
+}
+
+// unnamed says of no other holder who it is.
+func (w Wish) unnamed() Wish {
+	w.From, w.Lines = "", slices.Clone(w.Lines)
+	for i, l := range w.Lines {
+		w.Lines[i] = l.unnamed()
 	}
 	return w
 }
@@ -113,7 +132,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (WishLis
 	counts := map[string]int{}
 	err = s.cfg.Read(ctx, by, casework.Oversee, ofWishes, func(tx *casework.Reader) error {
 		return visible(tx, by, casework.Oversee, func(row) bool { return true }, func(r row, c casework.Case) {
-			w := r.shown(c)
+			w := r.shown(by, c)
 			views := s.viewsOf(w)
 			for _, view := range views {
 				counts[view]++
@@ -140,6 +159,8 @@ type WishView struct {
 	HasCase bool        `json:"hasCase,omitempty" doc:"The case is still here"`
 	InCare  bool        `json:"inCare,omitempty" doc:"The person is served here, or on the way"`
 	Erasure string      `json:"erasure,omitempty" doc:"Id of the erasure that was asked for"`
+
+	NeedsGrant bool `json:"needsGrant,omitempty" doc:"The case is secret and you lack its grant, so no holder is named and no news are shown"`
 }
 
 // A WishThing is something that another balai gave to this one.
@@ -155,7 +176,10 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id string) (v Wish
 		if err != nil {
 			return err
 		}
-		v = WishView{Wish: r.shown(c), HasCase: c.ID != "", InCare: c.ID != "" && c.State != casework.Closed && c.State != casework.HandedOver}
+		v = WishView{Wish: r.shown(by, c), HasCase: c.ID != "", InCare: c.ID != "" && c.State != casework.Closed && c.State != casework.HandedOver}
+		if v.NeedsGrant = isVeiled(by, c); v.NeedsGrant {
+			return nil
+		}
 		for _, t := range r.Things {
 			v.Things = append(v.Things, WishThing{t.Way, t.Path})
 		}
@@ -184,7 +208,7 @@ type Holder struct {
 	Holder    casework.BalaiCode `json:"holder"`
 	IsPartner bool               `json:"isPartner,omitempty"`
 	Name      string             `json:"name,omitempty" doc:"Of a partner"`
-	Ways      []string           `json:"ways" doc:"file, referral, order, request, request origin, letter or proposal"`
+	Ways      []string           `json:"ways" doc:"file, referral, order, request, request origin, letter, proposal or contact"`
 	Since     time.Time          `json:"since,omitzero"`
 }
 
@@ -198,8 +222,8 @@ type CaseHolders struct {
 // Holders returns who holds something of a case. The error is NotFound or Forbidden.
 func (s *Service) Holders(ctx context.Context, by casework.Actor, id casework.CaseID) (out CaseHolders, err error) {
 	err = s.cfg.ForReading().ReadCase(ctx, by, casework.KeepPrivacy, ofHolders, id, func(tx *casework.Reader, c casework.Case) error {
-		if !knows(by, row{}, c) {
-			return casework.NotFound.Because("there is no such case, or it needs a grant that you do not have")
+		if isVeiled(by, c) {
+			return errNeedsGrant
 		}
 		all, err := s.holders(tx, c, "")
 		var r row
@@ -212,7 +236,7 @@ func (s *Service) Holders(ctx context.Context, by casework.Actor, id casework.Ca
 		}
 		rows, also := rowsWhere(tx, func(r row) bool { return r.Case == id })
 		for _, r := range slices.Backward(rows) {
-			out.Wishes = append(out.Wishes, r.shown(c))
+			out.Wishes = append(out.Wishes, r.shown(by, c))
 		}
 		return errors.Join(err, also)
 	})

@@ -8,8 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/letter"
 	"serasi/node/room"
 )
 
@@ -27,11 +29,12 @@ const (
 	Withheld = "withheld" // the holder may not hear it: there is no consent, or it does not know the secret
 	ToWrite  = "to write" // no program can tell the holder, so somebody here writes a letter
 	Posted   = "posted"   // the letter has no answer yet
+	Recalled = "recalled" // the room that gave it something takes that back, and does not say why
 )
 
 var (
 	ownStates  = []string{Waiting, Agreed, Done, Refused, Nothing, Dropped}
-	lineStates = slices.Concat(ownStates, []string{Sent, Withheld, ToWrite, Posted})
+	lineStates = slices.Concat(ownStates, []string{Sent, Withheld, ToWrite, Posted, Recalled})
 )
 
 func isOpen(state string) bool {
@@ -70,7 +73,7 @@ const letterTerm = 14 * 24 * time.Hour
 
 // An Outcome is what one holder has done.
 type Outcome struct {
-	State      string        `json:"state" doc:"waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write or posted"`
+	State      string        `json:"state" doc:"waiting, agreed, done, refused, nothing or dropped; of a line also sent, withheld, to write, posted or recalled"`
 	Ground     string        `json:"ground,omitempty" doc:"Of a refusal: care, court, law or disputed"`
 	By         casework.Role `json:"by,omitempty" doc:"Of the person who decided"`
 	Decided    time.Time     `json:"decided,omitzero"`
@@ -84,7 +87,8 @@ type Wish struct {
 	Case   casework.CaseID    `json:"case,omitempty" doc:"It may be erased"`
 	Number string             `json:"number,omitempty" doc:"Of the case, or of what another balai gave"`
 	Secret bool               `json:"secret,omitempty"`
-	From   casework.BalaiCode `json:"from,omitempty" doc:"The balai that told of it; absent if it was recorded here"`
+	From   casework.BalaiCode `json:"from,omitempty" doc:"The balai that told of it; absent if it was recorded here, or may not be named"`
+	Heard  bool               `json:"heard,omitempty" doc:"Another balai told of it"`
 	At     time.Time          `json:"at"`
 	Due    time.Time          `json:"due"`
 	Outcome
@@ -115,7 +119,7 @@ type WishLine struct {
 	Holder    casework.BalaiCode `json:"holder,omitempty" doc:"Code of the balai or the partner; absent if it may not be named"`
 	IsPartner bool               `json:"isPartner,omitempty"`
 	Name      string             `json:"name,omitempty" doc:"Of a partner"`
-	Ways      []string           `json:"ways" doc:"What it holds: file, referral, order, request, request origin, letter or proposal"`
+	Ways      []string           `json:"ways" doc:"What it holds: file, referral, order, request, request origin, letter, proposal or contact"`
 	Via       casework.BalaiCode `json:"via,omitempty" doc:"The other balai that gave it something, and tells it"`
 	Outcome
 	Due      time.Time `json:"due,omitzero"`
@@ -125,6 +129,9 @@ type WishLine struct {
 
 // IsOpen reports whether the holder has yet to answer.
 func (l WishLine) IsOpen() bool { return isOpen(l.State) }
+
+// isTold reports whether the holder is a balai that gets the word.
+func (l WishLine) isTold() bool { return !l.IsPartner && l.State != Withheld && l.State != Recalled }
 
 func (l WishLine) hasFile() bool { return slices.Contains(l.Ways, room.TheFile) }
 
@@ -154,6 +161,10 @@ type row struct {
 	Told   []casework.BalaiCode `json:"told,omitempty"`  // the balai with the file that somebody tells in full
 
 	Given map[casework.BalaiCode]given `json:"given,omitempty"` // by the holder of a line
+
+	access.Saying
+	Unsaid bool `json:"unsaid,omitempty"` // it was repeated after a restore, and its holders are yet to hear it
+	Lost   bool `json:"lost,omitempty"`   // and the restored store did not have its case
 }
 
 type keptThing struct {
@@ -165,19 +176,21 @@ type keptThing struct {
 
 // An asker is a balai that waits for the answer of this one.
 type asker struct {
-	Balai   casework.BalaiCode `json:"balai"`
-	Row     string             `json:"row"` // its id there
-	First   bool               `json:"first,omitempty"`
-	Unknown bool               `json:"unknown,omitempty"` // it named a way that this program does not know
+	Balai   casework.BalaiCode   `json:"balai"`
+	Row     string               `json:"row"` // its id there
+	First   bool                 `json:"first,omitempty"`
+	Tells   []casework.BalaiCode `json:"tells,omitempty"`   // it has their answers from themselves
+	Unknown bool                 `json:"unknown,omitempty"` // it named a way that this program does not know
 }
 
 // given is what lies behind a line.
 type given struct {
-	Things []room.Thing `json:"things"`
-	Since  time.Time    `json:"since"` // when it got the first
-	Papers []string     `json:"papers,omitempty"`
-	Said   time.Time    `json:"said,omitzero"`
-	Heard  []WishLine   `json:"heard,omitempty"` // of those whom it has told in turn
+	Things []room.Thing    `json:"things"`
+	Since  time.Time       `json:"since"` // when it got the first
+	Papers []string        `json:"papers,omitempty"`
+	Letter letter.Numbered `json:"letter,omitzero"` // by which it is told
+	Said   time.Time       `json:"said,omitzero"`
+	Heard  []WishLine      `json:"heard,omitempty"` // of those whom it has told in turn
 }
 
 func (r *row) line(holder casework.BalaiCode) *WishLine {
@@ -203,7 +216,12 @@ func load(tx casework.Tx, id string) (r row, found bool, err error) {
 	return r, found && err == nil, err
 }
 
-func (r *row) put(tx casework.Tx) error { return tx.Put(table.Wishes, casework.NodeOwner, r.ID, r) }
+func (r *row) put(tx casework.Tx) (err error) {
+	if r.Says, err = r.asNo(); err != nil {
+		return err
+	}
+	return tx.Put(table.Wishes, casework.NodeOwner, r.ID, r)
+}
 
 // rowsWhere returns the oldest first.
 func rowsWhere(tx casework.Tx, want func(row) bool) ([]row, error) {

@@ -10,7 +10,8 @@
 //  3. hear.go. The room that keeps the thing checks the sender. What protects is done at once, and the holder
 //     tells those to whom it has given something itself.
 //  4. decide.go and follow.go. What changes or destroys a record waits for a person, and the node carries it out.
-//  5. tell.go. Each step is answered, with the lines of those who were told in turn. view.go makes the sheet.
+//  5. tell.go. Each step is answered, with the lines of those who were told in turn. papers.go makes the sheet.
+//  6. restore.go. A wish that protects or erases is among the noes that outlive a restore.
 //
 // A row of a wish holds codes, days and the names of partners, so it outlives an erasure. Nobody types into it.
 package wishes
@@ -38,8 +39,17 @@ type Config struct {
 	Keepers func() room.Keepers
 	// AskErasure is the first step of the two people who erase.
 	AskErasure func(context.Context, casework.Actor, casework.CaseID, access.NewErasure) (access.Erasure, error)
-	Letterhead func(casework.Tx) (letter.Letterhead, error)
-	Poll       time.Duration // between two looks at what is left to do; 0: 15 s
+	Office     Office
+	// PartnerName returns "" for a partner that is not in the register.
+	PartnerName func(casework.Tx, casework.BalaiCode) string
+	Poll        time.Duration // between two looks at what is left to do; 0: 15 s
+}
+
+// An Office gives the letters to holders their head, their number and their signature block.
+type Office interface {
+	HeadToday(casework.Tx) (letter.Letterhead, error)
+	SignerToday(casework.Tx) (letter.Signer, error)
+	NumberPrivacyLetter(casework.Tx) (letter.Numbered, error)
 }
 
 // A Service holds the use cases of wishes. All methods may be called concurrently.
@@ -57,7 +67,7 @@ type Service struct {
 func New(cfg Config) (*Service, error) {
 	err := casework.Lacking("wishes", map[string]bool{
 		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Keepers": cfg.Keepers == nil,
-		"AskErasure": cfg.AskErasure == nil, "Letterhead": cfg.Letterhead == nil,
+		"AskErasure": cfg.AskErasure == nil, "Office": cfg.Office == nil, "PartnerName": cfg.PartnerName == nil,
 	})
 	if err != nil {
 		return nil, err

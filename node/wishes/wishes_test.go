@@ -36,6 +36,10 @@ func TestAWithdrawalPassesABalaiThatIsOff(t *testing.T) {
 	id := mgl.wish(room.Withdrawal).ID
 	paper := must(mgl.room.Letter(ctx, dpo, id, hospital))
 	w.want("withdrawal Paimen [7/2026]", paper.Kind, paper.Name, paper.Papers)
+	for range 2 {
+		must(mgl.room.NoteReply(ctx, dpo, id, hospital, wishes.WishReply{State: wishes.Numbered}))
+	}
+	w.want("1/2026 [wish letter RSUD]", must(mgl.room.Letter(ctx, dpo, id, hospital)).Issued.Number, mgl.errands(dpo))
 	must(mgl.room.NoteReply(ctx, dpo, id, hospital, wishes.WishReply{State: wishes.Posted}))
 	mgl.decide(room.Withdrawal, "")
 	w.want("[] []", mgl.errands(head), mgl.errands(dpo))
@@ -85,14 +89,7 @@ func holders(w wishes.Wish) (list []casework.BalaiCode) {
 func TestARestrictionFromAfarStopsNoCareAndIsNotLiftedFromThere(t *testing.T) {
 	w, mgl, btr, srk := newWorld(t)
 	mgl.restrict()
-	leaves := func(b *balai, to standing.Recipient) (may bool) {
-		w.is(nil, b.store.View(func(tx casework.Tx) error {
-			_, err := standing.MayLeave(tx, b.id, to, w.now)
-			may = err == nil
-			return nil
-		}))
-		return may
-	}
+	leaves := (*balai).mayLeave
 	emergency := standing.Partner("SRK", hospital, "RSUD", casework.ByVitalInterest)
 	w.want("true true true", leaves(srk, emergency), leaves(srk, standing.Addressee()), leaves(srk, standing.Balai("BTR", "")))
 	w.want("false false false", leaves(srk, standing.Register()), leaves(srk, standing.CarriedOut()), leaves(btr, standing.Addressee()))
@@ -104,8 +101,12 @@ func TestARestrictionFromAfarStopsNoCareAndIsNotLiftedFromThere(t *testing.T) {
 
 	w.is(nil, btr.privacy.Lift(ctx, dpo, btr.id))
 	w.lives["MGL"] += "+" // so that all is said again
+	w.settle()
+	w.want("true true", leaves(btr, standing.Register()), leaves(mgl, standing.Register()))
+
+	srk.writeToHospital(false) // which has heard of no restriction
 	srk.restrict()
-	w.want("false true true", leaves(srk, emergency), leaves(btr, standing.Register()), leaves(mgl, standing.Register()))
+	w.want("false done, MGL:done, BTR:done, M00001:to write", leaves(srk, emergency), srk.states(room.Restriction))
 }
 
 func TestACorrectionWaitsForAPerson(t *testing.T) {
@@ -228,27 +229,89 @@ func TestAnotherBalaiGoesOnForOneThatHasLeft(t *testing.T) {
 	w.want("false", rows[casework.Consent](mgl, table.Consents)[0].Withdrawn.IsZero())
 }
 
+func TestTwoBalaiThatGoOnForOneDoNotAnswerEachOtherForEver(t *testing.T) {
+	w, mgl, btr, srk := newWorld(t)
+	mgl.writeToHospital(true)
+	srk.withdraw(w.consent.ID)
+	delete(w.lives, "SRK")
+	w.settle()
+	w.want("done, MGL:done, M00001:to write", btr.states(room.Withdrawal))
+	w.want("done, M00001:to write, BTR:done", mgl.states(room.Withdrawal))
+}
+
+func TestARestrictionFromAfarFollowsThePerson(t *testing.T) {
+	w, mgl, _, srk := newWorld(t)
+	mgl.restrict()
+	gwa := w.add("GWA")
+	gwa.receive()
+	w.chain = append(w.chain, "GWA")
+	srk.edit(func(c *casework.Case) { c.State = casework.HandedOver })
+	left := srk.get()
+	w.is(nil, srk.store.Update(ctx, func(tx casework.Tx) error { return room.Raise(srk.facts, tx, room.Handover{Case: left}) }))
+	w.settle()
+	w.want("false true [wish heard SRK]", gwa.mayLeave(standing.Register()), gwa.mayLeave(standing.Addressee()), gwa.errands(head))
+	w.want("done, BTR:done, SRK:done, GWA:done", mgl.states(room.Restriction))
+}
+
+func TestHideKeepsOutsidersAwayFromACaseInCare(t *testing.T) {
+	w, mgl, _, srk := newWorld(t)
+	mgl.edit(func(c *casework.Case) { c.Hidden = true })
+	mgl.restrict()
+	w.want("done false false true", srk.states(room.Hide), srk.get().NeedsGrant(), srk.mayLeave(standing.Register()), srk.mayLeave(standing.Addressee()))
+}
+
+// The data protection officer knows of every wish. Who holds a secret case would tell the secret.
+func TestWithoutTheGrantNobodyReadsWhoHoldsASecretCase(t *testing.T) {
+	w, mgl, _, srk := newWorld(t)
+	srk.correct("Paimin")
+	mgl.writeToHospital(true)
+	mgl.restrict()
+	mgl.edit(func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretHIV} })
+	restriction, correction := mgl.wish(room.Restriction).ID, mgl.wish(room.Correction).ID
+	read := func(by casework.Actor) string {
+		return fmt.Sprintf("%+v", []any{
+			must(mgl.room.List(ctx, by, wishes.Query{})), must(mgl.room.Get(ctx, by, restriction)), must(mgl.room.Get(ctx, by, correction)),
+			must(mgl.room.Sheet(ctx, by, restriction)), mgl.errands(by),
+		})
+	}
+	for _, word := range []string{"RSUD", hospital, "SRK", "Paimin"} {
+		w.want(word+" false true", word, strings.Contains(read(dpo), word), strings.Contains(read(granted(dpo)), word))
+	}
+	w.want("[wish decide wish letter]", mgl.errands(dpo))
+	w.is(casework.Forbidden, errorOf(mgl.room.Holders(ctx, dpo, mgl.id)))
+	w.is(casework.Forbidden, errorOf(mgl.room.Letter(ctx, dpo, restriction, hospital)))
+	w.is(casework.Forbidden, errorOf(mgl.room.Decide(ctx, dpo, correction, wishes.WishDecision{})))
+}
+
+func TestWhatItsRoomTakesBackIsOnTheSheetAndGetsNoWord(t *testing.T) {
+	w, _, _, srk := newWorld(t)
+	w.add("GWA")
+	srk.more = []room.Holding{{Thing: room.Thing{Way: "contact", Ref: "1"}, Holder: "GWA", Recalls: true}}
+	srk.restrict()
+	w.lives["GWA"] += "+"
+	w.settle()
+	w.want("done, MGL:done, BTR:done, GWA:recalled false", srk.states(room.Restriction), strings.Contains(strings.Join(w.wire, ""), ">GWA"))
+}
+
 func TestOfAHiddenPersonOnlyHideAndEraseTravel(t *testing.T) {
 	w, mgl, _, srk := newWorld(t)
 	srk.writeToHospital(true)
 	srk.edit(func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretTPPO} })
-	granted := worker
-	granted.Grants = casework.Secrecies
-	_, _, err := srk.cases.AddClaims(ctx, granted, srk.id, []casework.Claim{{Kind: casework.ClaimName, Value: "Sari", Standing: casework.Verified}})
+	_, _, err := srk.cases.AddClaims(ctx, granted(worker), srk.id, []casework.Claim{{Kind: casework.ClaimName, Value: "Sari", Standing: casework.Verified}})
 	w.is(nil, err)
 	w.settle()
 	w.want("done, MGL:withheld, BTR:withheld, M00001:withheld []", srk.states(room.Correction), w.wire)
 
-	must(srk.cases.WithdrawConsent(ctx, granted, srk.id, w.consent.ID))
+	must(srk.cases.WithdrawConsent(ctx, granted(worker), srk.id, w.consent.ID))
 	w.settle()
 	if said := strings.Join(w.wire, "\n"); strings.Contains(said, "withdrawal") || strings.Contains(said, "consent") || !mgl.get().Hidden {
 		t.Errorf("hidden: %v, after\n%s", mgl.get().Hidden, said)
 	}
-	w.want("hide", must(srk.room.Letter(ctx, dpo, srk.wish(room.Withdrawal).ID, hospital)).Kind)
+	w.want("hide", must(srk.room.Letter(ctx, granted(dpo), srk.wish(room.Withdrawal).ID, hospital)).Kind)
 	for _, by := range []casework.Actor{head, supervisor} {
 		w.want("0 0", len(must(srk.room.List(ctx, by, wishes.Query{})).Items), len(must(mgl.room.List(ctx, by, wishes.Query{})).Items))
 		w.is(casework.NotFound, errorOf(srk.room.Get(ctx, by, srk.wish(room.Withdrawal).ID)))
-		w.is(casework.NotFound, errorOf(srk.room.Holders(ctx, by, srk.id)))
+		w.is(casework.Forbidden, errorOf(srk.room.Holders(ctx, by, srk.id)))
 	}
 	w.pass(4 * day)
 	w.want("[] [wish letter]", srk.errands(supervisor), srk.errands(head))
@@ -256,11 +319,10 @@ func TestOfAHiddenPersonOnlyHideAndEraseTravel(t *testing.T) {
 	// Whoever asks at the balai before must not learn where the person is.
 	mgl.restrict()
 	w.want("[TPPO]", srk.get().Groups())
-	first, second := head, dpo
-	first.Grants, second.Grants = casework.Secrecies, casework.Secrecies
+	first, second := granted(head), granted(dpo)
 	must(mgl.privacy.ConfirmErasure(ctx, second, must(mgl.privacy.AskErasure(ctx, first, mgl.id, access.NewErasure{Reason: access.ErasedOnRequest, Letter: "1"})).ID))
 	w.settle()
-	must(srk.room.Decide(ctx, dpo, srk.wish(room.Erasure).ID, wishes.WishDecision{Refuse: wishes.InCare}))
+	must(srk.room.Decide(ctx, second, srk.wish(room.Erasure).ID, wishes.WishDecision{Refuse: wishes.InCare}))
 	w.settle()
 	w.want("done, BTR:waiting, SRK:refused law, :to write", mgl.states(room.Erasure))
 	if sheet := fmt.Sprintf("%+v", must(mgl.room.Sheet(ctx, head, mgl.wish(room.Erasure).ID))); strings.Contains(sheet, "SRK") || strings.Contains(sheet, "RSUD") {

@@ -16,6 +16,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/letter"
@@ -34,6 +35,11 @@ var (
 
 func actor(digit string, role casework.Role) casework.Actor {
 	return casework.Actor{User: casework.UserID(strings.Repeat(digit, 32)), Name: string(role), Roles: []casework.Role{role}, Unit: "satu", StepUp: true}
+}
+
+func granted(by casework.Actor) casework.Actor {
+	by.Grants = casework.Secrecies
+	return by
 }
 
 func must[T any](v T, err error) T {
@@ -70,9 +76,11 @@ type balai struct {
 	courier *courier.Courier
 	room    *wishes.Service
 	waits   *waits.Index
+	facts   *room.Facts
 	id      casework.CaseID
 
 	off, old bool
+	numbers  int            // that its letters have taken
 	more     []room.Holding // beside the balai of the chain
 }
 
@@ -90,20 +98,23 @@ func newWorld(t testing.TB) (w *world, first, second, last *balai) {
 	w.consent = casework.Consent{ID: casework.ConsentID(handle), Scope: casework.ForProcessing, Balai: "MGL", At: w.now}
 	for _, code := range w.chain {
 		b := w.add(code)
-		c, _, _, err := b.cases.Open(ctx, worker, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Claims: []casework.Claim{
-			{Kind: casework.ClaimName, Value: "Paimen"}, {Kind: casework.ClaimBorn, Value: "1970"},
-		}})
-		w.is(nil, err)
-		b.id = c.ID
-		b.put(table.Consents, string(w.consent.ID), w.consent)
-		b.edit(func(c *casework.Case) {
-			if c.Handle, c.Epoch, c.Lead = handle, 1, worker.User; code != "SRK" {
-				c.State = casework.HandedOver
-			}
-		})
+		if b.receive(); code != "SRK" {
+			b.edit(func(c *casework.Case) { c.State = casework.HandedOver })
+		}
 	}
 	w.settle()
 	return w, w.balai["MGL"], w.balai["BTR"], w.balai["SRK"]
+}
+
+// receive gives the balai its copy of the file.
+func (b *balai) receive() {
+	c, _, _, err := b.cases.Open(ctx, worker, casework.Intake{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask, Claims: []casework.Claim{
+		{Kind: casework.ClaimName, Value: "Paimen"}, {Kind: casework.ClaimBorn, Value: "1970"},
+	}})
+	b.is(nil, err)
+	b.id = c.ID
+	b.put(table.Consents, string(b.consent.ID), b.consent)
+	b.edit(func(c *casework.Case) { c.Handle, c.Epoch, c.Lead = handle, 1, worker.User })
 }
 
 func (w *world) add(code casework.BalaiCode) *balai {
@@ -111,7 +122,8 @@ func (w *world) add(code casework.BalaiCode) *balai {
 	w.balai[code], w.lives[code] = b, "1"
 	clock := func() time.Time { return w.now }
 	base := roomtest.Base(code, b.store, clock)
-	base.Facts = new(room.Facts)
+	b.facts = new(room.Facts)
+	base.Facts = b.facts
 	accounts := must(access.New(access.Config{Store: b.store, Clock: clock, Facts: base.Facts}))
 	b.privacy = must(access.NewPrivacy(access.PrivacyConfig{Accounts: accounts, Shred: base.Shred, Forget: func(casework.CaseID) {}, Zone: base.Zone}))
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
@@ -123,8 +135,8 @@ func (w *world) add(code casework.BalaiCode) *balai {
 	}))
 	b.room = must(wishes.New(wishes.Config{
 		Base: base, Cases: b.cases, Courier: b.courier, Sharers: []room.Sharer{b}, AskErasure: b.privacy.AskErasure,
-		Keepers:    func() room.Keepers { return nil },
-		Letterhead: func(casework.Tx) (letter.Letterhead, error) { return letter.Letterhead{}, nil },
+		Keepers: func() room.Keepers { return nil },
+		Office:  b, PartnerName: func(casework.Tx, casework.BalaiCode) string { return "RSUD" },
 	}))
 	w.is(nil, base.Facts.Reach(b.cases, b.room))
 	for _, a := range []casework.Actor{head, dpo, worker, supervisor} {
@@ -172,6 +184,14 @@ func (b *balai) Shares() []room.Share {
 		return &room.Held{Case: c, Proof: handle, Owner: string(c.ID), Number: c.Number, Secret: c.NeedsGrant()}, err
 	}
 	return []room.Share{{Way: room.TheFile, Hears: room.WishKinds, Given: given, Held: held}}
+}
+
+func (*balai) HeadToday(casework.Tx) (letter.Letterhead, error) { return letter.Letterhead{}, nil }
+func (*balai) SignerToday(casework.Tx) (letter.Signer, error)   { return letter.Signer{}, nil }
+
+func (b *balai) NumberPrivacyLetter(casework.Tx) (letter.Numbered, error) {
+	b.numbers++
+	return letter.Numbered{Number: fmt.Sprint(b.numbers, "/2026")}, nil
 }
 
 // writeToHospital has a letter lie there, with or without a consent to it.
@@ -240,7 +260,7 @@ func (b *balai) name() string { return rows[casework.Person](b, table.Persons)[0
 // wish is the newest of a kind.
 func (b *balai) wish(kind room.WishKind) (last wishes.Wish) {
 	b.Helper()
-	for _, w := range must(b.room.List(ctx, dpo, wishes.Query{})).Items {
+	for _, w := range must(b.room.List(ctx, granted(dpo), wishes.Query{})).Items {
 		if w.Kind == kind && !w.At.Before(last.At) {
 			last = w
 		}
@@ -307,8 +327,8 @@ func (b *balai) errands(by casework.Actor) (kinds []string) {
 	return kinds
 }
 
-// backup returns what puts the store back as it is now, under a new incarnation.
-func (b *balai) backup() (restore func()) {
+// backup returns what puts the store back as it is now, under a new incarnation, and repeats noes.
+func (b *balai) backup() (restore func(noes ...access.No)) {
 	type saved struct {
 		caseworktest.Key
 		text json.RawMessage
@@ -325,7 +345,7 @@ func (b *balai) backup() (restore func()) {
 		}
 		return err
 	}))
-	return func() {
+	return func(noes ...access.No) {
 		b.store.Drop(func(caseworktest.Key) bool { return true })
 		b.is(nil, b.store.Update(ctx, func(tx casework.Tx) (err error) {
 			for _, s := range all {
@@ -333,7 +353,53 @@ func (b *balai) backup() (restore func()) {
 			}
 			return err
 		}))
+		b.repeat(noes)
 		b.lives[b.code] += "+"
 		b.settle()
 	}
 }
+
+// noes are what the keepers have of this balai.
+func (b *balai) noes() (all []access.No) {
+	b.is(nil, b.store.View(func(tx casework.Tx) (err error) {
+		for _, t := range access.TablesOfNoes {
+			err = errors.Join(err, tx.All(t, func(owner, id string, _ func(any) error) (bool, error) {
+				all = append(all, access.No{Table: t, Owner: owner, ID: id})
+				return true, nil
+			}))
+		}
+		for i := range all {
+			var failed error
+			all[i], _, failed = all[i].Now(tx)
+			err = errors.Join(err, failed)
+		}
+		return err
+	}))
+	return slices.DeleteFunc(all, func(n access.No) bool { return n.Says == "" })
+}
+
+// repeat does so during the review that follows a restore.
+func (b *balai) repeat(noes []access.No) {
+	b.is(nil, b.store.Update(ctx, func(tx casework.Tx) error {
+		return tx.Put(table.Settings, casework.NodeOwner, access.SuspensionRow, struct{}{})
+	}))
+	for _, n := range noes {
+		if n.Table == table.Wishes {
+			b.is(nil, b.room.Repeat(ctx, n))
+		} else {
+			b.is(nil, b.privacy.Repeat(ctx, n, b.cases))
+		}
+	}
+	b.is(nil, b.store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(table.Settings, casework.NodeOwner, access.SuspensionRow) }))
+}
+
+func (b *balai) mayLeave(to standing.Recipient) (may bool) {
+	b.is(nil, b.store.View(func(tx casework.Tx) error {
+		_, err := standing.MayLeave(tx, b.id, to, b.now)
+		may = err == nil
+		return nil
+	}))
+	return may
+}
+
+func (b *balai) count() int { return len(must(b.room.List(ctx, dpo, wishes.Query{})).Items) }

@@ -39,7 +39,7 @@ func (v *visit) holdersPage() error {
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("wish.holders"), Lead: v.T("wish.holders.about")}, holdersBody(v, all))
+	return v.Show(ui.PageProps{Title: v.T("wish.holders"), Lead: v.T("wish.holders.about", "number", all.Number)}, holdersBody(v, all))
 }
 
 func (v *visit) listPage() error {
@@ -86,6 +86,8 @@ func (v *visit) sheetPage() error {
 
 func (v *visit) holder() casework.BalaiCode { return casework.BalaiCode(v.Part("holder")) }
 
+func (v *visit) letterPath() string { return wishPath(v.Part("wish")) + "/surat/" + v.Part("holder") }
+
 func (v *visit) letterPage() error { return v.showLetter(v.Form()) }
 
 func (v *visit) showLetter(f *ui.Form) error {
@@ -98,9 +100,13 @@ func (v *visit) showLetter(f *ui.Form) error {
 
 func (v *visit) noteReply() error {
 	f := v.Form()
-	w, err := v.room.NoteReply(v.Ctx, v.By, v.Part("wish"), v.holder(), ui.Read[wishes.WishReply](f))
-	if err != nil {
+	in := ui.Read[wishes.WishReply](f)
+	w, err := v.room.NoteReply(v.Ctx, v.By, v.Part("wish"), v.holder(), in)
+	switch {
+	case err != nil:
 		return v.ShowFaults(f, err, v.showLetter)
+	case in.State == wishes.Numbered:
+		return v.Done(v.letterPath(), v.T("wish.numbered"))
 	}
 	return v.Done(wishPath(w.ID), v.T("care.saved"))
 }

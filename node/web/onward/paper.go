@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/room"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 	"serasi/node/wishes"
 )
 
@@ -16,9 +17,9 @@ const (
 	paperBlank  = "........................................"
 	paperTo     = "Yth. Pimpinan "
 	paperOpens  = "Lembaga Saudara pernah menerima dari kami data pribadi orang berikut."
+	paperPassOn = "Apabila data itu pernah Saudara berikan kepada pihak lain, mohon sampaikan juga hal ini kepada mereka."
 	paperCloses = "Mohon beri tahu kami secara tertulis dalam 14 hari bahwa hal ini sudah dilaksanakan, atau dasar hukum yang menghalanginya. " +
 		"Jawaban Saudara kami sampaikan kepada yang berhak. Surat ini tidak menghentikan perawatan yang sedang ia terima."
-	paperSigner = "Kepala Balai"
 )
 
 // paperAsks are the subject and the body of each letter. The articles are those of UU 27/2022.
@@ -55,11 +56,17 @@ var paperAsks = map[room.WishKind][2]string{
 	},
 }
 
-const paperDay = "02-01-2006"
+func paperDay(day casework.Day) string {
+	return (&words.Book{Lang: casework.Indonesian, Zone: time.UTC}).Date(day.In(time.UTC))
+}
 
 func paperNumber(p wishes.WishLetter) ([]ui.Fact, string) {
-	facts := []ui.Fact{{Label: "Nomor", Value: paperBlank}, {Label: "Sifat", Value: "Rahasia"}, {Label: "Hal", Value: paperAsks[p.Kind][0]}}
-	return facts, strings.TrimPrefix(p.Head.Place+", "+paperBlank[:24], ", ")
+	facts := []ui.Fact{{Label: "Nomor", Value: cmp.Or(p.Issued.Number, paperBlank)}, {Label: "Sifat", Value: "Rahasia"}, {Label: "Hal", Value: paperAsks[p.Kind][0]}}
+	day := paperBlank[:24]
+	if p.Issued.Day != "" {
+		day = paperDay(p.Issued.Day)
+	}
+	return facts, strings.TrimPrefix(p.Head.Place+", "+day, ", ")
 }
 
 func (v *visit) paperAbout(p wishes.WishLetter) []ui.Fact {
@@ -71,7 +78,7 @@ func (v *visit) paperAbout(p wishes.WishLetter) []ui.Fact {
 		facts = append(facts, ui.Fact{Label: "Surat kami nomor", Value: strings.Join(p.Papers, ", ")})
 	}
 	if !p.Since.IsZero() {
-		facts = append(facts, ui.Fact{Label: "Diberikan tanggal", Value: v.DayOf(p.Since).In(time.UTC).Format(paperDay)})
+		facts = append(facts, ui.Fact{Label: "Diberikan tanggal", Value: paperDay(v.DayOf(p.Since))})
 	}
 	return facts
 }
@@ -88,7 +95,7 @@ func paperNews(n wishes.News) (facts []ui.Fact) {
 	add("Inisial yang benar", n.Initials)
 	add("Kelompok umur", n.AgeBand)
 	if n.Died != "" {
-		add("Tanggal meninggal", n.Died.In(time.UTC).Format(paperDay))
+		add("Tanggal meninggal", paperDay(n.Died))
 	}
 	return facts
 }

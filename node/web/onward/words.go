@@ -25,8 +25,11 @@ func (v *visit) day(t time.Time) string {
 
 // origin says where and when the person spoke.
 func (v *visit) origin(w wishes.Wish) string {
-	if w.From == "" {
+	switch {
+	case !w.Heard:
 		return words.Dotted(w.Number, v.T("wish.here", "day", v.day(w.At)))
+	case w.From == "":
+		return words.Dotted(w.Number, v.T("wish.from.unnamed", "day", v.day(w.At)))
 	}
 	return words.Dotted(w.Number, v.T("wish.from", "balai", web.SpokenBalai(w.From), "day", v.day(w.At)))
 }
@@ -86,6 +89,8 @@ func (v *visit) why(o wishes.Outcome) string {
 		return words.Code(v.Ctx, "wish.ground", o.Ground)
 	case o.State == wishes.Withheld:
 		return v.T("wish.withheld.why")
+	case o.State == wishes.Recalled:
+		return v.T("wish.recalled.why")
 	case !o.BackupsEnd.IsZero():
 		return v.T("wish.backups", "day", v.day(o.BackupsEnd))
 	}
@@ -93,14 +98,25 @@ func (v *visit) why(o wishes.Outcome) string {
 }
 
 func (v *visit) due(line *ui.LineProps, due time.Time) {
-	if line.WhenNote = v.T("wish.due", "day", v.day(due)); due.Before(v.Now()) {
+	if line.WhenNote = v.T("wish.due", "day", words.ShortDate(v.Ctx, due)); due.Before(v.Now()) {
 		line.Late, line.Tag, line.TagKind = true, v.T("privacy.late"), ui.Bad
 	}
 }
 
+func openLines(w wishes.Wish) int {
+	return len(slices.DeleteFunc(slices.Clone(w.Lines), func(l wishes.WishLine) bool { return !l.IsOpen() }))
+}
+
+func (v *visit) since(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return v.T("wish.since", "day", words.ShortDate(v.Ctx, t))
+}
+
 func (v *visit) wishLine(w wishes.Wish) ui.LineProps {
 	line := ui.LineProps{Href: wishPath(w.ID), What: v.origin(w), When: v.T("privacy.done")}
-	open := len(slices.DeleteFunc(slices.Clone(w.Lines), func(l wishes.WishLine) bool { return !l.IsOpen() }))
+	toWrite := slices.ContainsFunc(w.Lines, func(l wishes.WishLine) bool { return l.State == wishes.ToWrite && l.Via == "" })
 	refused := slices.ContainsFunc(w.Lines, func(l wishes.WishLine) bool { return l.State == wishes.Refused })
 	switch {
 	case w.State == wishes.Waiting && v.May(casework.KeepPrivacy):
@@ -109,8 +125,10 @@ func (v *visit) wishLine(w wishes.Wish) ui.LineProps {
 		line.When = v.state(w.Kind, w.Outcome)
 	case w.Unseen:
 		line.When = v.T("wish.unseen")
-	case open > 0:
-		line.When = words.N(v.Ctx, "wish.open", open)
+	case toWrite:
+		line.When = v.T("wish.state.to write")
+	case openLines(w) > 0:
+		line.When = words.N(v.Ctx, "wish.open", openLines(w))
 	case refused:
 		line.When = v.T("wish.somerefused")
 	}
@@ -126,18 +144,16 @@ func letterPath(w wishes.Wish, l wishes.WishLine) string {
 
 // isOurLetter reports whether the visitor can write to the holder of a line, or note its answer.
 func (v *visit) isOurLetter(l wishes.WishLine) bool {
-	return l.ByLetter && l.Via == "" && l.State != wishes.Withheld && l.State != wishes.Dropped && v.May(casework.KeepPrivacy)
+	return l.ByLetter && l.Via == "" && l.Holder != "" && l.State != wishes.Withheld && l.State != wishes.Dropped && v.May(casework.KeepPrivacy)
 }
 
 func (v *visit) holderLine(w wishes.Wish, l wishes.WishLine) ui.LineProps {
-	line := ui.LineProps{What: v.holds(l), When: v.lineState(w.Kind, l), WhenNote: v.day(l.Decided)}
+	line := ui.LineProps{What: v.holds(l), When: v.lineState(w.Kind, l), WhenNote: words.ShortDate(v.Ctx, l.Decided)}
 	if l.IsOpen() {
 		v.due(&line, l.Due)
 	}
 	if v.isOurLetter(l) {
-		if line.Href = letterPath(w, l); l.State == wishes.Posted {
-			line.Act = ui.GoTo(line.Href, v.T("wish.reply")).About(v.nameOf(l))
-		}
+		line.Href = letterPath(w, l)
 	}
 	return line
 }
@@ -166,17 +182,29 @@ func (v *visit) newsFacts(n wishes.News) (facts []ui.Fact) {
 	return slices.DeleteFunc(facts, func(f ui.Fact) bool { return f.Value == "" })
 }
 
-// asked says what a decision does here.
-func (v *visit) asked(w wishes.WishView) string {
-	switch {
+// asked says what is to be decided, and what a yes does here.
+func (v *visit) asked(w wishes.WishView) (question, more string) {
+	switch question = words.Code(v.Ctx, "wish.question", string(w.Kind)); {
 	case w.Kind != room.Erasure:
-		return words.Code(v.Ctx, "wish.asks", string(w.Kind))
+		return question, words.Code(v.Ctx, "wish.asks", string(w.Kind))
 	case w.InCare:
-		return v.T("wish.asks.incare")
+		return v.T("wish.question.incare"), v.T("wish.asks.incare")
 	case w.HasCase:
-		return v.T("wish.asks.erasure")
+		return question, v.T("wish.asks.erasure")
 	}
-	return v.T("wish.asks.things")
+	return question, v.T("wish.asks.things")
+}
+
+// carryOut is the button of a yes, for those who may press it.
+func (v *visit) carryOut(w wishes.WishView, filled bool) []ui.Act {
+	if !v.mayCarryOut(w) {
+		return nil
+	}
+	yes := ui.PostTo(wishPath(w.ID), words.Code(v.Ctx, "wish.do", string(w.Kind)))
+	if filled {
+		yes = yes.Filled()
+	}
+	return []ui.Act{yes}
 }
 
 // effect says what has happened here by itself.
@@ -184,6 +212,8 @@ func (v *visit) effect(w wishes.WishView) string {
 	switch {
 	case !w.HasCase && w.Kind != room.Hide:
 		return words.Code(v.Ctx, "wish.effect.thing", string(w.Kind))
+	case w.Kind == room.Hide && w.HasCase && !w.InCare && !w.Secret: // it ended here
+		return v.T("wish.effect.restriction")
 	case w.InCare && w.Kind != room.Withdrawal:
 		return words.Code(v.Ctx, "wish.effect.incare", string(w.Kind))
 	}
@@ -191,7 +221,7 @@ func (v *visit) effect(w wishes.WishView) string {
 }
 
 func (v *visit) mayCarryOut(w wishes.WishView) bool {
-	return v.May(casework.KeepPrivacy) && (w.Kind != room.Erasure || v.May(casework.Erase) && !w.InCare)
+	return v.May(casework.KeepPrivacy) && !w.NeedsGrant && (w.Kind != room.Erasure || v.May(casework.Erase) && !w.InCare)
 }
 
 func (v *visit) links(w wishes.WishView) (links []ui.NavItem) {
