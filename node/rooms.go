@@ -289,7 +289,7 @@ func (n *Node) openWorkshop() (err error) {
 func (n *Node) openTracing() (err error) {
 	n.tracing, err = tracing.New(tracing.Config{
 		Base: n.folder.Base(), Cases: n.cases, Courier: n.courier, Members: n.member.Codes, Phone: n.directory.Phone,
-		State: n.member.StateTracing, Stated: n.member.StatedTracing, Poll: 5 * n.folder.Config.Tuning.GossipInterval,
+		Peers: n.member, State: n.member.StateTracing, Stated: n.member.StatedTracing, Poll: 5 * n.folder.Config.Tuning.GossipInterval,
 	})
 	n.folder.DB.Watch(n.tracing.Wrote)
 	n.doors.add(api.TracingCalls(n.tracing), notices.Pages(n.tracing))
@@ -409,7 +409,7 @@ func (n *Node) openMember() error {
 		Directory:    n.directory,
 		Courier:      n.courier,
 		Tracer:       n.tracer,
-		GiveRelease:  firstOf(n.custody.Give, n.circulars.Give, n.releases.Give),
+		GiveRelease:  firstOf(n.custody.Give, n.tracing.Give, n.circulars.Give, n.releases.Give),
 		GiveMonths:   n.national.Give,
 		CaseStates:   n.cases.States,
 		Keep:         n.keeping.Answer,

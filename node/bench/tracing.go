@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -47,7 +49,10 @@ func (b Bench) Tracing(ctx context.Context, balai, people int) error {
 		if err := c.start(ctx, dir, balai); err != nil {
 			return err
 		}
-		return b.askAll(ctx, c, people)
+		if err := b.makeLists(ctx, c, people); err != nil {
+			return err
+		}
+		return b.askAll(ctx, c)
 	})
 }
 
@@ -65,10 +70,9 @@ type country struct {
 	stated map[casework.BalaiCode][]byte
 }
 
-// A tracer is one of them. Of the calls between balai it answers only Hear.
+// A tracer is one of them. Of the calls between balai it answers only Hear and OpenPacket.
 type tracer struct {
 	rpc.Ledger
-	rpc.Packets
 	rpc.Status
 
 	code    casework.BalaiCode
@@ -83,6 +87,21 @@ type tracer struct {
 func (t *tracer) Hear(ctx context.Context, caller string, message []byte) error {
 	_, err := t.courier.Hear(ctx, casework.BalaiCode(caller), message)
 	return err
+}
+
+func (t *tracer) OpenPacket(_ context.Context, caller, name string) (rpc.Packet, error) {
+	content, _, err := t.room.Give(casework.BalaiCode(caller), name)
+	return rpc.Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, err
+}
+
+type inMemory struct{ *bytes.Reader }
+
+func (inMemory) Close() error { return nil }
+
+func (t *tracer) FetchPacket(
+	ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error,
+) (int64, error) {
+	return t.client.Load().FetchPacket(ctx, string(from), name, offset, w, func(p rpc.PacketInfo) error { return accept(p.Size, p.Digest) })
 }
 
 func (c *country) fill(ctx context.Context, dir string, n int) error {
@@ -138,10 +157,27 @@ func (c *country) start(ctx context.Context, dir string, n int) error {
 		if err := cmp.Or(cases.Rebuild(ctx, nil), c.wire(t, cases)); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// makeLists measures what each balai does after its start, and then lets it run.
+func (b Bench) makeLists(ctx context.Context, c *country, people int) error {
+	var took []time.Duration
+	began, cpu := time.Now(), processorTime()
+	for _, t := range c.balai {
+		one := time.Now()
+		if err := cmp.Or(t.room.Tidy(ctx), t.room.Match(ctx)); err != nil {
+			return err
+		}
+		took = append(took, time.Since(one))
 		c.running.Go(func() { t.courier.Run(ctx) })
 		c.running.Go(func() { t.room.Run(ctx) })
 	}
-	return until(ctx, "the key of each balai", func() bool { return len(c.statements()) == n })
+	f := figure("the list, after a start", 1, took, time.Since(began))
+	f.Note = fmt.Sprintf("%d people with one key each; %.1f s of processor for each balai", people, (processorTime()-cpu)/float64(len(took)))
+	b.Out(f)
+	return nil
 }
 
 // copyFolder keeps the copy to its owner, as a node wants its keys.
@@ -185,7 +221,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 		return err
 	}
 	t.room, err = tracing.New(tracing.Config{
-		Base: base, Cases: cases, Courier: t.courier, Members: c.members, Stated: c.statements,
+		Base: base, Cases: cases, Courier: t.courier, Peers: t, Members: c.members, Stated: c.statements,
 		Phone: func(casework.BalaiCode) string { return "0271 000000" },
 		State: func(body []byte) error {
 			c.mu.Lock()
@@ -267,17 +303,9 @@ func processorTime() float64 {
 	return time.Duration(use.Utime.Nano() + use.Stime.Nano()).Seconds()
 }
 
-func (b Bench) askAll(ctx context.Context, c *country, people int) error {
+func (b Bench) askAll(ctx context.Context, c *country) (err error) {
 	asker, others := c.balai[0], len(c.balai)-1
-	cpu := processorTime()
-	first, err := c.ask(ctx, asker)
-	if err != nil {
-		return err
-	}
-	f := figure("first question: all make their lists", others, []time.Duration{first}, first)
-	f.Note = fmt.Sprintf("%d lists of %d people with one key each; %.1f s of processor for each", others, people, (processorTime()-cpu)/float64(others))
-	b.Out(f)
-	for _, cold := range []bool{false, true} {
+	for _, cold := range []bool{true, false} {
 		const rounds = 5
 		var took []time.Duration
 		began, moved, cpu := time.Now(), asker.moved(), processorTime()

@@ -10,18 +10,17 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
-	"serasi/node/courier"
 	"serasi/node/tracing/blind"
 )
 
 // heardRow is a question of another balai, which was counted and may be looked up once.
 type heardRow struct {
-	Day    casework.Day `json:"day"`
-	Sealed blind.Sealed `json:"sealed,omitempty"` // until it was looked up
-	Done   bool         `json:"done,omitempty"`
-	Over   bool         `json:"over,omitempty"` // it was taken back: Tidy ends what it has matched
+	Day       casework.Day `json:"day"`
+	Evaluated []byte       `json:"evaluated,omitempty"` // until the asker sends its next step
+	Sealed    blind.Sealed `json:"sealed,omitempty"`    // until it was looked up
+	Done      bool         `json:"done,omitempty"`
+	Over      bool         `json:"over,omitempty"` // it was taken back: Tidy ends what it has matched
 }
 
 func heardID(from casework.BalaiCode, question string) string { return string(from) + "/" + question }
@@ -39,44 +38,37 @@ func (s *Service) receiveStep(tx casework.Tx, from casework.BalaiCode, step ques
 	case err != nil:
 		return err
 	case step.Blinded != nil:
-		return s.evaluate(tx, from, step, known)
+		return s.evaluate(tx, from, step, h)
 	case step.Over && !known:
 		return nil
 	case step.Over:
 		h.Sealed, h.Done, h.Over = nil, true, true
 	case !known || !step.Sealed.Valid():
 		return errBadMessage
-	case h.Done || h.Sealed != nil:
-		return nil
-	default:
+	case !h.Done && h.Sealed == nil:
 		h.Sealed = step.Sealed
 	}
+	h.Evaluated = nil
 	tx.After(func() { ring(s.heard); ring(s.changed) })
 	return tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, step.ID), h)
 }
 
-func (s *Service) evaluate(tx casework.Tx, from casework.BalaiCode, step questionStep, known bool) error {
+// evaluate counts a question the first time that it comes. h is empty then.
+func (s *Service) evaluate(tx casework.Tx, from casework.BalaiCode, step questionStep, h heardRow) error {
 	key, err := s.key(tx)
 	if err != nil {
 		return err
 	}
-	evaluated, err := key.Evaluate(step.Blinded)
-	if err != nil {
+	if h.Evaluated, err = key.Evaluate(step.Blinded); err != nil {
 		return errBadMessage
 	}
-	if !known {
+	if h.Day == "" {
 		if within, err := s.count(tx, from); !within {
 			return cmp.Or(err, errBadMessage)
 		}
-		if err := tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, step.ID), heardRow{Day: s.cfg.Today()}); err != nil {
-			return err
-		}
+		h.Day = s.cfg.Today()
 	}
-	answer := courier.Message{To: from, Kind: evaluationKind, About: step.ID, Replaces: true, Body: evaluation{step.ID, evaluated}}
-	if err = s.post.Send(tx, standing.NothingOfAPerson(), answer); errors.Is(err, casework.Invalid) { // the ledger has yet to tell of the asker
-		return casework.TooMany.Because("this balai does not take this message")
-	}
-	return err
+	return tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, step.ID), h)
 }
 
 const keyRow = "tracing key" // in Settings
@@ -136,7 +128,8 @@ func (s *Service) replaceKey(tx casework.Tx) error {
 	return errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, keyRow, storedKey{quarterOf(s.cfg.Now()), blind.NewSeed()}))
 }
 
-// Match looks up the seals that have come, and gives each quarter its key. Run calls it; it must not be called concurrently.
+// Match looks up the seals that have come, gives each quarter its key, and makes the list for it before
+// anybody asks. Run calls it; it must not be called concurrently.
 func (s *Service) Match(ctx context.Context) error {
 	var stored storedKey
 	var waiting map[string]heardRow
@@ -151,7 +144,7 @@ func (s *Service) Match(ctx context.Context) error {
 		return err
 	case len(waiting) == 0 && stored.Seed != nil && stored.Quarter != quarterOf(s.cfg.Now()):
 		return s.cfg.Store.Update(ctx, s.replaceKey)
-	case len(waiting) == 0:
+	case len(waiting) == 0 && (stored.Seed == nil || s.list.isFor(stored) || len(s.others()) == 0):
 		return nil
 	}
 	if err := s.list.catchUp(ctx, s.cfg.Store, stored); err != nil {
@@ -236,5 +229,6 @@ func (s *Service) noteMatches(tx casework.Tx, from casework.BalaiCode, question 
 			return err
 		}
 	}
-	return tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, question), heardRow{Day: h.Day, Done: true})
+	h.Sealed, h.Done = nil, true // what Give returns stays, or the asker could see how long this has taken
+	return tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, question), h)
 }

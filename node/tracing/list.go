@@ -14,8 +14,8 @@ import (
 	"serasi/node/tracing/blind"
 )
 
-// A list has the tags of the cases that may be found. It is in memory only and never leaves. It is made when
-// the first seal comes, because each tag takes a multiplication on the curve, and then follows what is written.
+// A list has the tags of the cases that may be found. It is in memory only and never leaves. Each tag takes a
+// multiplication on the curve, so it is made once for a key, in the background, and then follows what is written.
 type list struct {
 	// Only Match uses these.
 	seed []byte
@@ -104,10 +104,12 @@ func (l *list) catchUp(ctx context.Context, store casework.Store, stored storedK
 	return err
 }
 
+func (l *list) isFor(stored storedKey) bool { return l.key != nil && bytes.Equal(l.seed, stored.Seed) }
+
 func (l *list) takeTouched(stored storedKey) (ids map[casework.CaseID]bool, all bool, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !bytes.Equal(l.seed, stored.Seed) || l.key == nil {
+	if !l.isFor(stored) {
 		if l.key, err = stored.derive(); err != nil {
 			return nil, false, err
 		}

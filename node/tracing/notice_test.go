@@ -119,14 +119,14 @@ func FuzzWhatABalaiStatesAndSays(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Add([]byte(golden.Statement))
-	f.Add([]byte(`{"id":"0123456789abcdef0123456789abcdef","blinded":"AAAA","evaluated":"AAAA"}`))
+	f.Add([]byte(`{"id":"0123456789abcdef0123456789abcdef","blinded":"AAAA"}`))
 	f.Add([]byte(`{"to":"0123456789abcdef0123456789abcdef","from":"0123456789abcdef0123456789abcdef","who":{"phone":"0271"},"details":{}}`))
 	f.Fuzz(func(t *testing.T, body []byte) {
 		w := newWorld(t)
 		here := w.srk.open(sutinah...)
 		w.srk.post(here, tracing.Found, "60-74", "")
 		w.stated["OLD"] = body
-		for _, kind := range []string{"question", "evaluation", "contact"} {
+		for _, kind := range []string{"question", "contact"} {
 			_ = w.bks.tell(t.Context(), "SRK", fmt.Appendf(nil, `{"courier":%q,"kind":"tracing %s","body":%s}`, w.newID(), kind, body))
 		}
 		w.settle()

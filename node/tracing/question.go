@@ -67,6 +67,8 @@ type questionRow struct {
 	Asker Colleague `json:"asker"`
 	Seed  []byte    `json:"seed,omitempty"` // of the blinds; it goes when the question ends
 
+	Ready  map[casework.BalaiCode]bool   `json:"ready,omitempty"`  // it has taken the blinded keys, and its evaluation is to be fetched
+	Missed map[casework.BalaiCode]int    `json:"missed,omitempty"` // how often that did not come
 	Tries  map[casework.BalaiCode]int    `json:"tries,omitempty"`  // how often it was begun again
 	Failed map[casework.BalaiCode][]byte `json:"failed,omitempty"` // the stated key that an evaluation did not fit
 }
@@ -75,8 +77,7 @@ func (q questionRow) request() blind.Request { return blind.NewRequest(q.Keys.in
 
 // All that an asker sends is of one kind, so that each step replaces the one that still waits.
 const (
-	questionKind   courier.Kind = "tracing question"
-	evaluationKind courier.Kind = "tracing evaluation"
+	questionKind courier.Kind = "tracing question"
 
 	stepBlinded = "blinded"
 	stepSealed  = "sealed"
@@ -91,11 +92,6 @@ type questionStep struct {
 	Blinded []byte       `json:"blinded,omitempty"`
 	Sealed  blind.Sealed `json:"sealed,omitempty"`
 	Over    bool         `json:"over,omitempty"`
-}
-
-type evaluation struct {
-	ID        string `json:"id"`
-	Evaluated []byte `json:"evaluated"`
 }
 
 // Ask asks all other balai whether they know the person of a case.
@@ -164,6 +160,7 @@ func (s *Service) sendBlinded(tx casework.Tx, m Matter, q *questionRow, balai ..
 	}
 	for _, to := range balai {
 		q.Reach[to] = Sending
+		delete(q.Ready, to)
 		err := s.post.Send(tx, standing.NothingOfAPerson(), stepMessage(m, to, stepBlinded, questionStep{ID: q.ID, Blinded: blinded}))
 		if errors.Is(err, casework.Invalid) || errors.Is(err, casework.TooMany) { // the others are asked all the same
 			q.Reach[to] = Unreached
@@ -187,23 +184,20 @@ func openQuestion(tx casework.Tx, id string, with casework.BalaiCode) (m Matter,
 	return m, q, err == nil && q.Reach[with] != "", err
 }
 
-func (s *Service) receiveEvaluation(tx casework.Tx, from casework.BalaiCode, e evaluation) error {
-	m, q, open, err := openQuestion(tx, e.ID, from)
-	if !open || q.Reach[from] != Sending {
-		return err
-	}
+// seal answers an evaluation. The caller stores q.
+func (s *Service) seal(tx casework.Tx, m Matter, q *questionRow, from casework.BalaiCode, evaluated []byte) error {
 	release, may, err := s.mayLeave(tx, m.Case, from)
 	if err != nil {
 		return err
 	}
 	stated := s.statementOf(from).Key
-	outputs, err := q.request().Finalize(stated, e.Evaluated)
+	outputs, err := q.request().Finalize(stated, evaluated)
 	if err != nil { // its key may have changed between the two: at first, the evaluation is taken for the older
 		if q.Tries[from] == 0 {
-			return s.beginAgain(tx, m, &q, from)
+			return s.beginAgain(tx, m, q, from)
 		}
 		q.Reach[from], q.Failed = Unproven, with(q.Failed, from, stated)
-		return tx.Put(table.TracingQuestions, string(m.Case), q.ID, q)
+		return nil
 	}
 	if life, err := s.post.Restored(tx); err != nil {
 		return err
@@ -254,9 +248,11 @@ func (s *Service) stepDone(tx casework.Tx, sent courier.Message, outcome courier
 	switch outcome {
 	case courier.Delivered, courier.Stopped: // the reason for a stop may be another's secret
 		if step == stepBlinded {
-			return nil
+			q.Ready = with(q.Ready, sent.To, true)
+			tx.After(func() { ring(s.ready) })
+		} else {
+			q.Reach[sent.To] = Asked
 		}
-		q.Reach[sent.To] = Asked
 	case courier.Refused:
 		if step == stepSealed && q.Tries[sent.To] < maxTries { // it has a new key, or was restored
 			return s.beginAgain(tx, m, &q, sent.To)

@@ -90,34 +90,35 @@ func TestEachKeyFindsAlone(t *testing.T) {
 // byChance are ids and what is random in a message. Their lengths stay.
 var byChance = regexp.MustCompile(`[\w+/=]{32,}`)
 
+// holders are the ways in which a balai may have, or not have, the person who is asked for.
+var holders = map[string]func(*balai){
+	"unknown":           func(b *balai) { b.open("name", "Budi", "born", "1990") },
+	"secret":            func(b *balai) { b.hide(b.open(sutinah...)) },
+	"a secret category": func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.PPKS = []string{"16"} }) },
+	"not classed":       func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.PPKS = nil }) },
+	"a secret episode":  func(b *balai) { b.secretEpisode(b.open(sutinah...)) },
+	"restricted":        func(b *balai) { b.restrict(b.open(sutinah...)) },
+	"handed over":       func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.State = casework.HandedOver }) },
+	"erased":            func(b *balai) { b.erase(b.open(sutinah...)) },
+	"unwilling": func(b *balai) {
+		b.is(b.SetWish(b.Context(), lead, b.open(sutinah...), care.TracingWish{Unwilling: true}), nil)
+	},
+	"a secret double": func(b *balai) {
+		b.open(sutinah...)
+		b.doubles = []casework.CaseID{b.open(sutinah...)}
+		b.hide(b.doubles[0])
+	},
+	"known, and nobody decides": func(b *balai) { b.open(sutinah...) },
+	"known, and nothing to say": func(b *balai) { b.open(sutinah...) },
+}
+
 // The asker's balai is told the same in every world: as many messages, of the same lengths, in the same
 // order and with the same answers, the same statements, and the same file of the case.
 func TestTheWiresTellNothingOfWhoIsKnown(t *testing.T) {
-	worlds := map[string]func(*balai){
-		"unknown":           func(b *balai) { b.open("name", "Budi", "born", "1990") },
-		"secret":            func(b *balai) { b.hide(b.open(sutinah...)) },
-		"a secret category": func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.PPKS = []string{"16"} }) },
-		"not classed":       func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.PPKS = nil }) },
-		"a secret episode":  func(b *balai) { b.secretEpisode(b.open(sutinah...)) },
-		"restricted":        func(b *balai) { b.restrict(b.open(sutinah...)) },
-		"handed over":       func(b *balai) { b.edit(b.open(sutinah...), func(c *casework.Case) { c.State = casework.HandedOver }) },
-		"erased":            func(b *balai) { b.erase(b.open(sutinah...)) },
-		"unwilling": func(b *balai) {
-			b.is(b.SetWish(b.Context(), lead, b.open(sutinah...), care.TracingWish{Unwilling: true}), nil)
-		},
-		"a secret double": func(b *balai) {
-			b.open(sutinah...)
-			b.doubles = []casework.CaseID{b.open(sutinah...)}
-			b.hide(b.doubles[0])
-		},
-		"known, and nobody decides": func(b *balai) { b.open(sutinah...) },
-		"known, and nothing to say": func(b *balai) { b.open(sutinah...) },
-	}
 	told := map[string]string{}
-	for name, arrange := range worlds {
+	for name, arrange := range holders {
 		w := newWorld(t)
 		here := w.srk.open(sutinah...)
-		w.srk.ask(w.srk.open("name", "Nobody", "born", "1970")) // the list is made before the person comes
 		arrange(w.bks)
 		w.srk.ask(here)
 		if matched := len(w.bks.wants()) > 0; matched != strings.HasPrefix(name, "known") {
@@ -138,14 +139,86 @@ func TestTheWiresTellNothingOfWhoIsKnown(t *testing.T) {
 			t.Errorf("%s: a question that nobody agreed to has left a row", name)
 		}
 	}
-	if n := strings.Count(told["unknown"], " says "); n != 6 {
-		t.Errorf("two questions took %d messages", n)
+	if got := told["unknown"]; strings.Count(got, "SRK says ") != 2 || strings.Count(got, "BKS gives ") != 1 || strings.Contains(got, "BKS says ") {
+		t.Errorf("a question is not three steps over the asker's own connection: %s", got)
 	}
 	for name, got := range told {
 		if got != told["unknown"] {
 			t.Errorf("%s:\n%s\nunknown:\n%s", name, got, told["unknown"])
 		}
 	}
+}
+
+// No time is measured, because there is none to measure. The question is over for the asker before the holder
+// has read a case, and the holder has done the same work by then in every world. The look-up that follows is one
+// commit and sends nothing.
+func TestTheAnswerDoesNotWaitForTheLookUp(t *testing.T) {
+	work := map[string][]string{}
+	for name, arrange := range holders {
+		w := newWorld(t)
+		here := w.srk.open(sutinah...)
+		arrange(w.bks)
+		must(w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent}))
+		w.bks.touched = nil
+		w.srk.speak()
+		w.srk.speak()
+		work[name] = w.bks.touched
+		if reach := w.srk.file(here).Questions[0].Reach["BKS"]; reach != tracing.Asked || len(w.bks.wants()) > 0 {
+			t.Fatalf("%s: it is %s, and the holder wants %v", name, reach, w.bks.wants())
+		}
+		w.bks.touched, w.wire = nil, nil
+		w.is(w.bks.Match(t.Context()), nil)
+		commits := strings.Count(fmt.Sprint(w.bks.touched), "commit")
+		if w.settle(); commits != 1 || w.travelled("says") || w.travelled("gives") || len(w.bks.wants()) > 0 != strings.HasPrefix(name, "known") {
+			t.Errorf("%s: the look-up made %d commits and %v, and then travelled %v", name, commits, w.bks.wants(), w.wire)
+		}
+	}
+	for name, got := range work {
+		if !slices.Equal(got, work["unknown"]) || len(got) == 0 {
+			t.Errorf("%s: the holder did %v, and for the unknown %v", name, got, work["unknown"])
+		}
+	}
+	for _, one := range table.All() {
+		if slices.Contains(work["unknown"], string(one.Name)) && !strings.HasPrefix(string(one.Name), "courier") &&
+			!slices.Contains([]table.Name{table.Settings, table.TracingHeard, table.TracingCounts}, one.Name) {
+			t.Errorf("the answer waits for the table %s", one.Name)
+		}
+	}
+}
+
+func TestTheListIsMadeBeforeAnybodyAsks(t *testing.T) {
+	w := newWorld(t)
+	here := w.srk.open(sutinah...)
+	for range 20 {
+		w.bks.open("name", "Budi", "born", "1990")
+	}
+	w.bks.start()
+	w.settle()
+	w.bks.touched = nil
+	w.srk.ask(here)
+	if slices.Contains(w.bks.touched, string(table.Persons)) {
+		t.Error("the first question after a start has the people read")
+	}
+}
+
+func TestALineThatBreaksBeforeTheEvaluation(t *testing.T) {
+	w := newWorld(t)
+	here, there := w.srk.open(sutinah...), w.bks.open(sutinah...)
+	must(w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent}))
+	w.is(w.srk.courier.Deliver(t.Context()), nil)
+	w.cut = true
+	for range 3 {
+		w.pass(1)
+	}
+	w.cut = false
+	w.settle()
+	w.bks.contact(there, tracing.Deciding)
+	w.equal(must(w.bks.Budgets(t.Context(), lead))[0].Month, 1)
+
+	w.dropping = true // it is not tried for ever
+	w.srk.ask(here)
+	w.settle()
+	w.equal(w.srk.file(here).Questions[0].Reach["BKS"], tracing.Unreached)
 }
 
 func TestNoQuestionOrNoticeLeavesSomeCases(t *testing.T) {
@@ -225,12 +298,13 @@ func TestAQuestionIsLookedUpOnce(t *testing.T) {
 	w.is(say("blinded", make([]byte, 128)), casework.NotFound)
 	request := blind.NewRequest(slices.Repeat([][]byte{[]byte("nik " + nik)}, blind.Inputs), blind.NewSeed())
 	w.is(say("blinded", must(request.Blinded())), nil)
-	w.settle()
-	var answer struct{ Body struct{ Evaluated []byte } }
+	if _, _, err := w.bks.Give("OLD", tracing.EvaluationName+id); err == nil {
+		t.Error("another balai gets the evaluation")
+	}
+	evaluated, _, err := w.bks.Give("SRK", tracing.EvaluationName+id)
 	var stated struct{ Key []byte }
-	line, _ := casework.First(w.wire, func(s string) bool { return strings.HasPrefix(s, "BKS says ") })
-	w.is(cmp.Or(json.NewDecoder(strings.NewReader(line[len("BKS says "):])).Decode(&answer), json.Unmarshal(w.stated["BKS"], &stated)), nil)
-	sealed := must(blind.Seal(must(request.Finalize(stated.Key, answer.Body.Evaluated)), []byte("consent\n0271\nRatna")))
+	w.is(cmp.Or(err, json.Unmarshal(w.stated["BKS"], &stated)), nil)
+	sealed := must(blind.Seal(must(request.Finalize(stated.Key, evaluated)), []byte("consent\n0271\nRatna")))
 	for range 2 {
 		w.is(say("sealed", sealed), nil)
 		w.equal(w.bks.contact(there, tracing.Deciding).Matched, "[nik]")
@@ -242,11 +316,11 @@ func TestAQuestionOutlivesANewKey(t *testing.T) {
 	w.pass(29)
 	here, there, old := w.srk.open(sutinah...), w.bks.open(sutinah...), w.stated["BKS"]
 	must(w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent}))
-	w.is(cmp.Or(w.srk.courier.Deliver(t.Context()), w.bks.courier.Deliver(t.Context())), nil)
+	w.srk.speak()
 	w.now = w.now.AddDate(0, 0, 1) // April; the seal is for the key of March
 	w.is(w.bks.Match(t.Context()), nil)
 	for range 6 { // and the new statement is slow
-		w.is(cmp.Or(w.srk.courier.Deliver(t.Context()), w.bks.courier.Deliver(t.Context())), nil)
+		w.srk.speak()
 	}
 	w.equal(w.srk.file(here).Questions[0].Reach["BKS"], tracing.Unproven)
 	w.settle()
@@ -263,6 +337,9 @@ var fates = map[string]func(*balai, casework.CaseID){
 	"restricted": (*balai).restrict,
 	"an episode": (*balai).secretEpisode,
 	"erased":     (*balai).erase,
+	"a secret category": func(b *balai, id casework.CaseID) {
+		b.edit(id, func(c *casework.Case) { c.PPKS = []string{"16"} })
+	},
 	"unwilling": func(b *balai, id casework.CaseID) {
 		b.is(b.SetWish(b.Context(), lead, id, care.TracingWish{Unwilling: true}), nil)
 	},
@@ -296,13 +373,41 @@ func TestAFateTakesBackWhatHasLeft(t *testing.T) {
 	}
 }
 
+// The same at the balai that was asked: before its colleague decides, while the yes waits for the line, and after both have agreed.
+func TestAFateAtTheHolder(t *testing.T) {
+	for name, fate := range fates {
+		for _, when := range []string{"matched", "agreed", "joined"} {
+			t.Run(name+", "+when, func(t *testing.T) {
+				w := newWorld(t)
+				here, there := w.srk.open(sutinah...), w.bks.open(sutinah...)
+				w.srk.ask(here)
+				contact := w.bks.contact(there, tracing.Deciding).ID
+				if w.cut = when == "agreed"; when != "matched" {
+					w.bks.agree(there, "rambut putih")
+				}
+				if when == "joined" {
+					w.srk.agree(here, "")
+				}
+				fate(w.bks, there)
+				w.cut, w.wire = false, nil
+				w.is(w.bks.courier.Deliver(t.Context()), nil)                              // before Tidy has looked
+				_, _ = w.bks.Agree(t.Context(), lead, there, contact, tracing.Agreement{}) // refused, or taken in silence
+				w.settle()
+				if w.travelled("Ratna") || w.srk.holds("rambut") || len(w.srk.wants()) > 0 || when == "matched" && w.travelled("says") {
+					t.Errorf("the asker has %+v: %s", w.srk.file(here).Contacts, w.wire)
+				}
+			})
+		}
+	}
+}
+
 func TestASealThatWaitsForTheLineStaysAtHome(t *testing.T) {
 	for name, fate := range fates {
 		w := newWorld(t)
 		here := w.srk.open(sutinah...)
 		w.bks.open(sutinah...)
 		must(w.srk.Ask(t.Context(), lead, here, tracing.Asking{Basis: casework.ByConsent}))
-		w.is(cmp.Or(w.srk.courier.Deliver(t.Context()), w.bks.courier.Deliver(t.Context())), nil)
+		w.srk.speak()
 		fate(w.srk, here)
 		w.is(w.srk.courier.Deliver(t.Context()), nil) // before Tidy has looked
 		if w.settle(); w.travelled("sealed") {

@@ -2,13 +2,13 @@
 // a case, and keeps notices without a name of who was found and who is sought. No machine answers. A match
 // or a pair only brings two colleagues into contact, and each of them decides.
 //
-// A question takes three messages with each balai (question.go, holder.go): blinded keys, their evaluation,
+// A question takes three steps with each balai (question.go, holder.go): blinded keys, their evaluation,
 // and a seal that opens only over a case with one of the keys. They are the same whether or not there is one.
 // Notices, the key of a balai and its counts of who has asked travel as a signed statement (statement.go).
 //
 // Use cases write rows and refuse what staff may know of. Whatever tells of a person leaves from the node's
 // own work, through mayLeave, which also knows of secret episodes and doubles and says no in silence.
-// deploy/guide/tracing.md says what each side can learn.
+// deploy/guide/threats.md says what each side can learn.
 package tracing
 
 import (
@@ -44,6 +44,7 @@ type Config struct {
 	room.Base
 	Cases   *caseload.Cases
 	Courier *courier.Courier
+	Peers   Peers
 	Members func() []casework.BalaiCode // the balai that have a node and cases
 	// State signs and spreads this balai's statement, and Stated returns the newest of each balai.
 	State  func(body []byte) error
@@ -52,34 +53,33 @@ type Config struct {
 	Poll   time.Duration                   // between two looks at the statements; 0: 15 s
 }
 
-// A Service holds the use cases of tracing. All methods may be called concurrently, but for Tidy and Match.
+// A Service holds the use cases of tracing. All methods may be called concurrently, but for Tidy, Fetch and Match.
 type Service struct {
 	cfg     Config
 	post    *courier.Post
 	list    list
 	changed chan struct{} // something is written that Tidy must look at
 	heard   chan struct{} // a seal has come
+	ready   chan struct{} // an evaluation can be fetched
 
 	// Only Tidy uses these.
 	life      *time.Time // see courier.Post.Restored
 	countedAt time.Time  // when other counts were last stated
-
 }
 
 // New returns the service, and has the courier bring it what other balai say.
 func New(cfg Config) (*Service, error) {
 	err := casework.Lacking("tracing", map[string]bool{
-		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Members": cfg.Members == nil,
+		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Peers": cfg.Peers == nil, "Members": cfg.Members == nil,
 		"State": cfg.State == nil, "Stated": cfg.Stated == nil, "Phone": cfg.Phone == nil,
 	})
 	if err != nil {
 		return nil, err
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
-	s := &Service{cfg: cfg, changed: make(chan struct{}, 1), heard: make(chan struct{}, 1)}
+	s := &Service{cfg: cfg, changed: make(chan struct{}, 1), heard: make(chan struct{}, 1), ready: make(chan struct{}, 1)}
 	s.post = cfg.Courier.Join("tracing", openMatters{s})
 	courier.Handle(s.post, questionKind, courier.Handler[questionStep]{Receive: s.receiveStep, Done: s.stepDone})
-	courier.Handle(s.post, evaluationKind, courier.Handler[evaluation]{Receive: s.receiveEvaluation})
 	courier.Handle(s.post, wordKind, courier.Handler[word]{Receive: s.receiveWord})
 	return s, nil
 }
@@ -95,12 +95,14 @@ func (s *Service) Wrote(t table.Name, owner, _ string) {
 	}
 }
 
-// Run calls Tidy and Match until ctx ends. Each has a goroutine, because a first list may take minutes and a notice must come down at once.
+// Run calls Tidy, Fetch and Match until ctx ends. Each has a goroutine, because a list or a line may take
+// minutes and a notice must come down at once.
 func (s *Service) Run(ctx context.Context) {
-	var both sync.WaitGroup
-	both.Go(func() { s.repeat(ctx, s.changed, s.Tidy) })
-	both.Go(func() { s.repeat(ctx, s.heard, s.Match) })
-	both.Wait()
+	var all sync.WaitGroup
+	all.Go(func() { s.repeat(ctx, s.changed, s.Tidy) })
+	all.Go(func() { s.repeat(ctx, s.ready, s.Fetch) })
+	all.Go(func() { s.repeat(ctx, s.heard, s.Match) })
+	all.Wait()
 }
 
 // rest keeps an import of thousands of cases from calling Tidy for each.

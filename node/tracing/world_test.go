@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"iter"
 	"maps"
 	"slices"
@@ -42,6 +43,7 @@ type world struct {
 	ids      int
 	stated   map[code][]byte
 	cut      bool
+	dropping bool     // the line breaks whenever an evaluation is fetched
 	wire     []string // all that has travelled, with what was answered
 }
 
@@ -55,6 +57,7 @@ type balai struct {
 	courier *courier.Courier
 	facts   *room.Facts
 	doubles []casework.CaseID // what the search takes for the same person
+	touched []string          // what its rooms have done with the store
 }
 
 type index struct {
@@ -112,9 +115,9 @@ func (w *world) pass(days int) {
 // settle does what the nodes do by themselves.
 func (w *world) settle() {
 	w.Helper()
-	for range 5 {
+	for range 6 {
 		for _, b := range w.both() {
-			w.is(errors.Join(b.courier.Watch(w.Context()), b.Match(w.Context()), b.Tidy(w.Context()), b.courier.Deliver(w.Context())), nil)
+			w.is(errors.Join(b.courier.Watch(w.Context()), b.Match(w.Context()), b.Tidy(w.Context()), b.Fetch(w.Context()), b.courier.Deliver(w.Context())), nil)
 		}
 	}
 }
@@ -123,15 +126,15 @@ func (b *balai) start() {
 	members := func() []code { return []code{"SRK", "BKS", "OLD"} }
 	b.facts = new(room.Facts)
 	base := roomtest.Base(b.code, b.store, b.clock)
-	base.NewID, base.Facts = b.newID, b.facts
+	base.NewID, base.Facts, base.Store = b.newID, b.facts, watchedStore{b.store, b}
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: index{b: b}, Blobs: struct{ caseload.Blobs }{}}))
 	b.is(b.cases.Rebuild(b.Context(), nil), nil)
 	b.courier = must(courier.New(courier.Config{
-		Self: b.code, Store: b.store, Members: members, Tell: b.tell, NewID: b.newID, Clock: b.clock, Life: courier.Life{Incarnation: b.life},
+		Self: b.code, Store: base.Store, Members: members, Tell: b.tell, NewID: b.newID, Clock: b.clock, Life: courier.Life{Incarnation: b.life},
 		Incarnations: func() map[code]string { return map[code]string{"SRK": b.srk.life, "BKS": b.bks.life, "OLD": "1"} },
 	}))
 	b.Service = must(tracing.New(tracing.Config{
-		Base: base, Cases: b.cases, Courier: b.courier, Members: members, Phone: func(code) string { return "0271 000" },
+		Base: base, Cases: b.cases, Courier: b.courier, Peers: b, Members: members, Phone: func(code) string { return "0271 000" },
 		Stated: func() map[code][]byte { return maps.Clone(b.stated) },
 		State: func(body []byte) error {
 			b.stated[b.code], b.wire = body, append(b.wire, fmt.Sprintf("%s states %s", b.code, body))
@@ -153,6 +156,61 @@ func (b *balai) tell(ctx context.Context, to code, text []byte) error {
 	_, err := other.courier.Hear(ctx, b.code, text)
 	b.wire = append(b.wire, fmt.Sprintf("%s says %s: %v", b.code, text, err))
 	return err
+}
+
+func (b *balai) FetchPacket(_ context.Context, from code, name string, _ int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+	if b.cut || b.dropping {
+		return 0, errors.New("no line")
+	}
+	other, _ := casework.First(b.both(), func(other *balai) bool { return other.code == from })
+	content, ours, err := other.Give(b.code, name)
+	b.wire = append(b.wire, fmt.Sprintf("%s gives %x: %v, %v", from, content, ours, err))
+	if err = errors.Join(err, accept(int64(len(content)), [32]byte{})); err != nil {
+		return 0, err
+	}
+	n, err := w.Write(content)
+	return int64(n), err
+}
+
+// A watchedStore notes each commit, and each table that is read.
+type watchedStore struct {
+	casework.Store
+	b *balai
+}
+
+func (s watchedStore) View(f func(casework.Tx) error) error {
+	return s.Store.View(func(tx casework.Tx) error { return f(watchedTx{tx, s.b}) })
+}
+
+func (s watchedStore) Update(ctx context.Context, f func(casework.Tx) error) error {
+	s.b.touched = append(s.b.touched, "commit")
+	return s.Store.Update(ctx, func(tx casework.Tx) error { return f(watchedTx{tx, s.b}) })
+}
+
+type watchedTx struct {
+	casework.Tx
+	b *balai
+}
+
+func (x watchedTx) Get(t table.Name, owner, id string, into any) (bool, error) {
+	x.b.touched = append(x.b.touched, string(t))
+	return x.Tx.Get(t, owner, id, into)
+}
+
+func (x watchedTx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
+	x.b.touched = append(x.b.touched, string(t))
+	return x.Tx.Each(t, owner, from, f)
+}
+
+func (x watchedTx) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
+	x.b.touched = append(x.b.touched, string(t))
+	return x.Tx.All(t, f)
+}
+
+// speak lets a balai send its blinded keys and fetch the evaluations, and nobody else do anything.
+func (b *balai) speak() {
+	b.Helper()
+	b.is(errors.Join(b.courier.Deliver(b.Context()), b.Fetch(b.Context())), nil)
 }
 
 func (b *balai) put(t table.Name, owner, id string, row any) {

@@ -1,0 +1,115 @@
+package tracing
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// The asker fetches each evaluation over the connection that has brought its blinded keys. If the holder
+// sent it, that would take a second connection, whose handshake costs more bytes than the whole question.
+const (
+	evaluationName = "747261636521" // and the id of the question. Names are hex, and this is "trace!"
+	maxEvaluation  = 1 << 10
+	fetchPatience  = 30 * time.Second
+	maxMissed      = 5
+)
+
+// Peers are the other balai.
+type Peers interface {
+	// FetchPacket asks Give of one of them.
+	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
+}
+
+// Give returns to a balai the evaluation of its own question. It reports false if the name is of something else.
+func (s *Service) Give(to casework.BalaiCode, name string) (content []byte, ours bool, err error) {
+	id, ours := strings.CutPrefix(name, evaluationName)
+	if !ours || !casework.IsID(id) {
+		return nil, false, nil
+	}
+	var h heardRow
+	err = s.cfg.Store.View(func(tx casework.Tx) error {
+		_, err := tx.Get(table.TracingHeard, casework.NodeOwner, heardID(to, id), &h)
+		return err
+	})
+	if err == nil && h.Evaluated == nil {
+		err = errNoMatter
+	}
+	return h.Evaluated, true, err
+}
+
+// Fetch gets the evaluations that are ready, and queues the seal for each. Run calls it; it must not be called concurrently.
+func (s *Service) Fetch(ctx context.Context) error {
+	ready := map[casework.BalaiCode][]string{}
+	err := s.cfg.Store.View(func(tx casework.Tx) error {
+		open, err := matters(tx, func(m Matter) bool { return m.Kind == aQuestion && !m.Ended })
+		for _, m := range open {
+			var q questionRow
+			_, failed := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q)
+			for code := range q.Ready {
+				ready[code] = append(ready[code], m.ID)
+			}
+			err = errors.Join(err, failed)
+		}
+		return err
+	})
+	var all sync.WaitGroup
+	failed := make([]error, len(ready))
+	for i, code := range slices.Sorted(maps.Keys(ready)) {
+		all.Go(func() {
+			for _, id := range ready[code] {
+				evaluated := s.fetchOne(ctx, code, id)
+				failed[i] = errors.Join(failed[i], s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.takeEvaluation(tx, code, id, evaluated) }))
+			}
+		})
+	}
+	all.Wait()
+	return errors.Join(err, errors.Join(failed...))
+}
+
+// fetchOne returns nil if the line is down, or the holder has forgotten the question.
+func (s *Service) fetchOne(ctx context.Context, from casework.BalaiCode, id string) []byte {
+	ctx, cancel := context.WithTimeout(ctx, fetchPatience)
+	defer cancel()
+	var evaluated bytes.Buffer
+	_, err := s.cfg.Peers.FetchPacket(ctx, from, evaluationName+id, 0, &evaluated, func(size int64, _ [32]byte) error {
+		if size > maxEvaluation {
+			return errBadMessage
+		}
+		return nil
+	})
+	if err != nil {
+		s.cfg.Log.Info("the evaluation of a question did not come", "balai", from, "err", err)
+		return nil
+	}
+	return evaluated.Bytes()
+}
+
+// takeEvaluation leaves the waiting for a line to the courier: if none has come, the blinded keys go again.
+func (s *Service) takeEvaluation(tx casework.Tx, from casework.BalaiCode, id string, evaluated []byte) error {
+	m, q, open, err := openQuestion(tx, id, from)
+	if !open || !q.Ready[from] {
+		return err
+	}
+	delete(q.Ready, from)
+	switch {
+	case q.Reach[from] != Sending:
+	case evaluated != nil:
+		err = s.seal(tx, m, &q, from, evaluated)
+	case q.Missed[from] < maxMissed:
+		q.Missed = with(q.Missed, from, q.Missed[from]+1)
+		err = s.sendBlinded(tx, m, &q, from)
+	default:
+		q.Reach[from] = Unreached
+	}
+	return errors.Join(err, tx.Put(table.TracingQuestions, string(m.Case), id, q))
+}
