@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -148,78 +147,52 @@ func (a *app) nationalWithdraw() *cobra.Command {
 }
 
 func (a *app) nationalVerify() *cobra.Command {
-	var roster, fingerprint string
+	var federation, fingerprint string
 	cmd := &cobra.Command{
 		Use: "verify FILE", Args: cobra.ExactArgs(1),
 		Short: a.t("Periksa tanda tangan di berkas satu bulan, tanpa simpul", "Check the signatures in the file of a month, without a node"),
 		Long: a.t(
-			"Memeriksa setiap tanda tangan di berkas dari /nasional dan menjumlah lagi angkanya, tanpa simpul dan tanpa jaringan. Siapa pun bisa\nmembuat kunci, jadi tambahkan --roster (serasi letter roster), atau --fingerprint dari halaman di balai mana pun, yang juga\nmenunjukkan laporan yang dihilangkan.",
-			"Checks each signature in a file from /nasional and adds the figures up anew, with no node and no network. Anybody can make a key, so add\n--roster (serasi letter roster), or the --fingerprint from the page at any balai, which also shows a report that was left out."),
-		RunE: func(_ *cobra.Command, args []string) error {
-			v, err := a.readMonthFile(args[0])
-			if err == nil {
-				err = a.checkSigners(v, roster, fingerprint)
-			}
-			if err != nil {
-				return err
-			}
-			shown, err := convert[struct {
-				Balai []client.CountryBalai
-				Total map[string]client.CountryCount
-			}](v, nil)
-			if err != nil {
-				return err
-			}
-			defer a.tellVerified(v, roster != "" || fingerprint != "")
-			return a.showBalai(v, shown.Balai, shown.Total)
-		},
+			"Memeriksa setiap tanda tangan di berkas dari /nasional dan menjumlah lagi angkanya, tanpa simpul dan tanpa jaringan. Siapa pun bisa\nmendirikan federasi, jadi tambahkan --federation, atau --fingerprint dari halaman di balai mana pun, yang juga menunjukkan\nlaporan yang dihilangkan.",
+			"Checks each signature in a file from /nasional and adds the figures up anew, with no node and no network. Anybody can found a\nfederation, so add --federation, or the --fingerprint from the page at any balai, which also shows a report that was left out."),
+		RunE: func(_ *cobra.Command, args []string) error { return a.verifyMonth(args[0], federation, fingerprint) },
 	}
-	cmd.Flags().StringVar(&roster, "roster", "", a.t("berkas kunci balai", "file with the keys of balai"))
+	cmd.Flags().StringVar(&federation, "federation", "", a.t("sidik federasi, dari serasi federation di balai mana pun", "fingerprint of the federation, from serasi federation at any balai"))
 	cmd.Flags().StringVar(&fingerprint, "fingerprint", "", a.t("sidik bulan itu, dari halaman atau cetakannya", "that of the month, from the page or its print"))
 	return cmd
 }
 
-func (a *app) readMonthFile(path string) (v node.VerifiedMonth, err error) {
-	f, err := os.Open(path)
+func (a *app) verifyMonth(path, federation, fingerprint string) error {
+	content, err := readAtMost(path, node.MaxMonthFile+1)
 	if err != nil {
-		return v, a.cannotOpen(path, err)
+		return a.cannotOpen(path, err)
 	}
-	defer func() { _ = f.Close() }() // only read
-	content, err := io.ReadAll(io.LimitReader(f, node.MaxMonthFile+1))
+	v, keys, err := node.VerifyMonth(content)
 	if err != nil {
-		return v, a.cannotOpen(path, err)
-	}
-	if v, err = node.VerifyMonth(content); err != nil {
 		words, _ := node.Explain(a.lang, err)
-		return v, &failure{code: exitFailed, words: words, cause: err}
+		return &failure{code: exitFailed, words: words, cause: err}
 	}
-	return v, nil
-}
-
-func (a *app) checkSigners(v node.VerifiedMonth, roster, fingerprint string) error {
-	digits := strings.NewReplacer("-", "", " ", "")
-	if fingerprint != "" && !strings.EqualFold(digits.Replace(fingerprint), digits.Replace(v.Fingerprint)) {
+	byFederation, byMonth := a.verb.Flags().Changed("federation"), a.verb.Flags().Changed("fingerprint")
+	if same, err := keys.AreOf(federation); byFederation && err != nil {
+		return usage("--federation", "%s", a.explain(err).words)
+	} else if byFederation && !same {
+		return failedf(a.t("berkas ini dari federasi lain, %s: tidak membuktikan apa pun", "this file is of another federation, %s: it proves nothing"), keys.Fingerprint)
+	}
+	if digits := strings.NewReplacer("-", "", " ", ""); byMonth && !strings.EqualFold(digits.Replace(fingerprint), digits.Replace(v.Fingerprint)) {
 		return &failure{
 			code:  exitFailed,
 			words: fmt.Sprintf(a.t("sidik berkas ini %s: isinya lain dari yang ada di balai itu", "the fingerprint of this file is %s: it holds other reports than that balai"), v.Fingerprint),
 			hint:  a.t("Kalau sejak itu ada laporan atau ralat baru, unduh lagi berkasnya.", "If a report or a correction has come since, download the file again."),
 		}
 	}
-	if roster == "" {
-		return nil
-	}
-	text, err := os.ReadFile(roster)
+	shown, err := convert[struct {
+		Balai []client.CountryBalai
+		Total map[string]client.CountryCount
+	}](v, nil)
 	if err != nil {
-		return a.cannotOpen(roster, err)
+		return err
 	}
-	keys, err := node.ParseRoster(string(text))
-	if err != nil {
-		return usage("--roster", "%s", err)
-	}
-	if strangers := keys.Strangers(v); len(strangers) > 0 {
-		return failedf(a.t("ditandatangani dengan kunci yang tidak ada di daftar: %s", "signed with a key that is not on the roster: %s"), strings.Join(strangers, ", "))
-	}
-	return nil
+	defer a.tellVerified(v, byFederation || byMonth)
+	return a.showBalai(v, shown.Balai, shown.Total)
 }
 
 func (a *app) tellVerified(v node.VerifiedMonth, anchored bool) {
@@ -227,6 +200,6 @@ func (a *app) tellVerified(v node.VerifiedMonth, anchored bool) {
 	if anchored {
 		a.tell("%s", a.paint(green, a.t("Asli: kuncinya milik balai-balai itu.", "Genuine: the keys are those of the balai.")))
 	} else {
-		a.tell("%s", a.t("Pemilik kuncinya belum diperiksa: tambahkan --fingerprint atau --roster.", "Whose keys they are was not checked: add --fingerprint or --roster."))
+		a.tell("%s", a.paint(amber, a.t("Federasinya belum diperiksa: tambahkan --federation atau --fingerprint.", "The federation was not checked: add --federation or --fingerprint.")))
 	}
 }

@@ -2,8 +2,9 @@ package main
 
 import (
 	"bytes"
+	"crypto/ed25519"
+	"encoding/hex"
 	"encoding/json"
-	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -43,15 +44,36 @@ func TestTheCountryFromTheCommandLine(t *testing.T) {
 	file := say(0, "national file 2026-01 --format signed", "serasi-national/1")
 	write("month.json", file)
 	write("changed.json", strings.Replace(file, `\"n\":49`, `\"n\":94`, 1))
-	write("keys", say(0, "--dir "+b.Dir+" letter roster", "SRK"))
-	write("others", fmt.Sprintf("SRK %064d\n", 1))
+	var parts struct{ Federation string }
+	if err := json.Unmarshal([]byte(file), &parts); err != nil {
+		t.Fatal(err)
+	}
+	write("bare.json", strings.Replace(file, `"keyHistory"`, `"other"`, 1))
+	write("forged.json", signedByAStranger(t, file))
 	c.Check()
 	b.Stop()
 
 	say(0, "national verify month.json", `(?s)TOTAL[ -]+40 +>=9 +\? +49.*3 signatures fit.*was not checked`)
-	say(0, "national verify month.json --roster keys --fingerprint "+shown.Fingerprint, "Genuine")
-	say(exitFailed, "national verify month.json --roster others", "not on the roster: SRK")
+	say(0, "national verify month.json --fingerprint "+shown.Fingerprint, "Genuine")
+	say(0, "national verify month.json --federation "+parts.Federation, "Genuine")
+	say(exitFailed, "national verify month.json --federation "+strings.Repeat("0", 40), "another federation")
+	say(exitUsage, "national verify month.json --federation=", "40 or 64")
+	say(exitFailed, "national verify bare.json", "history of keys")
+	say(exitFailed, "national verify forged.json --federation "+parts.Federation, "a key that this balai never had")
 	say(exitFailed, "national verify month.json --fingerprint 0000", "holds other reports")
-	say(exitFailed, "national verify changed.json --roster keys", "was changed")
+	say(exitFailed, "national verify changed.json", "was changed")
 	say(exitFailed, "national verify t.csv", "no file of signed months")
+}
+
+// signedByAStranger returns the file with a first statement whose signature fits, but whose key is nobody's.
+func signedByAStranger(t *testing.T, file string) string {
+	var parts struct {
+		Statements []struct{ Text, Key, Signature string }
+	}
+	if err := json.Unmarshal([]byte(file), &parts); err != nil {
+		t.Fatal(err)
+	}
+	s, key := parts.Statements[0], ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	file = strings.Replace(file, s.Key, hex.EncodeToString(key[ed25519.SeedSize:]), 1)
+	return strings.Replace(file, s.Signature, hex.EncodeToString(ed25519.Sign(key, []byte("SERASI national month v1\x00"+s.Text))), 1)
 }

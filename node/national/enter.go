@@ -71,13 +71,12 @@ func (s *Service) enter(
 }
 
 func (s *Service) enterAll(tx casework.Tx, m Month, r roll, tables []BalaiTable, where func(int, casework.Fault) casework.Fault) ([]CountryBalai, error) {
-	all, err1 := statementsOf(tx, m)
-	before, err2 := statementsOf(tx, m.Add(-1))
-	if err := errors.Join(err1, err2, s.mayCorrect()); err != nil {
+	all, err := shelfOf(tx, m)
+	if err := errors.Join(err, s.mayCorrect()); err != nil {
 		return nil, err
 	}
-	now := current(all)
-	r = r.with(now).with(current(before))
+	now, before := current(all.now), current(all.earlier)
+	r = r.with(now).with(before)
 	var faults []casework.Fault
 	var balai []listed
 	for i, t := range tables {
@@ -110,11 +109,11 @@ func (s *Service) enterAll(tx casework.Tx, m Month, r roll, tables []BalaiTable,
 			return nil, err
 		}
 	}
-	all, err := statementsOf(tx, m)
+	after, err := statementsOf(tx, m)
 	if err != nil || len(faults) > 0 {
 		return nil, errors.Join(err, casework.Faulty(faults...))
 	}
-	return slices.DeleteFunc(linesOf(r, current(all), current(before)), func(line CountryBalai) bool {
+	return slices.DeleteFunc(linesOf(r, current(after), before), func(line CountryBalai) bool {
 		return !slices.ContainsFunc(balai, func(b listed) bool { return b.id == line.ID })
 	}), nil
 }
@@ -185,11 +184,11 @@ func (s *Service) Withdraw(ctx context.Context, by casework.Actor, m Month, bala
 		return err
 	}
 	return s.cfg.Write(ctx, by, casework.SignReport, "withdraw national "+string(m), func(tx *casework.Reader) error {
-		all, err := statementsOf(tx, m)
+		all, err := shelfOf(tx, m)
 		if err != nil {
 			return err
 		}
-		st, found := statementFor(current(all), balai, balai)
+		st, found := statementFor(current(all.now), balai, balai)
 		if !found || !st.entered() || st.Balai == string(s.cfg.Balai) {
 			return casework.NotFound.Because("no table of this balai was entered for this month")
 		}

@@ -9,6 +9,7 @@ package national
 import (
 	"context"
 	"crypto/ed25519"
+	"encoding/json"
 	"io"
 	"sync/atomic"
 	"time"
@@ -45,6 +46,8 @@ type Config struct {
 	Key        ed25519.PrivateKey
 	Members    Members
 	Reports    *report.Service
+	// KeyHistory returns what proves whose keys have signed. This room only puts it into the file of a month.
+	KeyHistory func(context.Context) (json.RawMessage, error)
 	// Directory returns all balai, with or without a node.
 	Directory func() ([]directory.Candidate, error)
 	Spread    report.Spread
@@ -71,6 +74,7 @@ func New(c Config) (*Service, error) {
 		"Key":        len(c.Key) != ed25519.PrivateKeySize,
 		"Members":    c.Members == nil,
 		"Reports":    c.Reports == nil,
+		"KeyHistory": c.KeyHistory == nil,
 		"Directory":  c.Directory == nil,
 		"Spread":     c.Spread == nil,
 		"ReadSheets": c.ReadSheets == nil,

@@ -205,6 +205,33 @@ func TestARestoredBalaiDoesNotSayAMonthTwice(t *testing.T) {
 	}
 }
 
+// Nine old people, of whom at most five have left, are four or more: the two months together would tell.
+func TestAMonthMindsTheOneBesideIt(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1, 2)
+	b := w.members[0]
+	earlier, later := flowOf(48, 9, 9, 48), flowOf(48, 5, 5, 48)
+	earlier["cluster.anak"], earlier["cluster.lansia"], later["cluster.anak"], later["cluster.lansia"] = 39, 9, 44, 4
+	b.enter(month.Add(-1), "Rekaan 2", earlier)
+	b.enter(month, "Rekaan 2", later)
+	if f := b.line("rekaan-2").Figures; !f[national.Out].Hidden() || f[national.Closing].N != 48 {
+		t.Errorf("after its month before, it tells %v", f)
+	}
+	b.enter(month, "Rekaan 3", later)
+	b.enter(month.Add(-1), "Rekaan 3", earlier)
+	c, err := b.Country(t.Context(), ministry, month.Add(-1))
+	w.must(err)
+	if line, _ := casework.First(c.Balai, func(b national.CountryBalai) bool { return b.ID == "rekaan-3" }); !line.Figures["cluster.lansia"].Hidden() {
+		t.Errorf("after the month that follows it, it tells %v", line.Figures)
+	}
+
+	b.store.Drop(func(k caseworktest.Key) bool { return k.Table == table.NationalCounts }) // as after a restore
+	b.enter(month, "Rekaan 2", later)
+	if line := b.line("rekaan-2"); line.Revision != 1 {
+		t.Errorf("the same table again is a correction: %+v", line)
+	}
+}
+
 func TestACorrectionIsTheHeadsAct(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 2, 0)

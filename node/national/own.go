@@ -4,8 +4,10 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"serasi/node/access"
@@ -24,13 +26,37 @@ type history struct {
 	balai   listed
 	month   Month
 	last    Statement // Revision 0: nothing
+	first   Statement // the first with figures
 	figured Statement // the last with figures
 	truth   counts    // behind those, if they left this node and it has not lost them
+	near    neighbours
 }
 
-// historyOf keeps a balai's own word apart from what was entered for it, or any member could
+// A shelf has the statements of a month, and of those before and after it.
+type shelf struct{ earlier, now, later []Statement }
+
+func shelfOf(tx casework.Tx, m Month) (shelf, error) {
+	earlier, err1 := statementsOf(tx, m.Add(-1))
+	now, err2 := statementsOf(tx, m)
+	later, err3 := statementsOf(tx, m.Add(1))
+	return shelf{earlier, now, later}, errors.Join(err1, err2, err3)
+}
+
+func (s *Service) historyOf(tx casework.Tx, all shelf, b listed, m Month) (history, error) {
+	earlier, err1 := s.saidOf(tx, all.earlier, b, m.Add(-1))
+	h, err2 := s.saidOf(tx, all.now, b, m)
+	later, err3 := s.saidOf(tx, all.later, b, m.Add(1))
+	h.near = neighbours{earlier.asNeighbour(), later.asNeighbour()}
+	return h, errors.Join(err1, err2, err3)
+}
+
+func (h history) asNeighbour() neighbour {
+	return neighbour{h.first.Figures, h.figured.Figures, h.truth}
+}
+
+// saidOf keeps a balai's own word apart from what was entered for it, or any member could
 // make it hide everything.
-func (s *Service) historyOf(tx casework.Tx, all []Statement, b listed, m Month) (history, error) {
+func (s *Service) saidOf(tx casework.Tx, all []Statement, b listed, m Month) (history, error) {
 	h := history{balai: b, month: m}
 	for _, one := range all {
 		if one.Balai != b.id || one.entered() != (b.id != string(s.cfg.Balai)) {
@@ -41,6 +67,9 @@ func (s *Service) historyOf(tx casework.Tx, all []Statement, b listed, m Month) 
 		}
 		if one.Figures != nil && (h.figured.Revision == 0 || one.outranks(h.figured)) {
 			h.figured = one
+		}
+		if one.Figures != nil && (h.first.Revision == 0 || h.first.outranks(one)) {
+			h.first = one
 		}
 	}
 	var told toldRow
@@ -63,7 +92,10 @@ func (h history) says(c counts) bool {
 	case h.truth != nil:
 		return maps.Equal(h.truth.withoutZeros(), c.withoutZeros())
 	}
-	return c.flaw() == "" && maps.Equal(h.last.Figures, veil(c, nil, nil))
+	// Which neighbours had left before it is lost with the counts.
+	return c.flaw() == "" && slices.ContainsFunc([]neighbours{{}, {earlier: h.near.earlier}, {later: h.near.later}, h.near}, func(near neighbours) bool {
+		return maps.Equal(h.last.Figures, near.veil(c, nil, nil))
+	})
 }
 
 // withoutZeros is for comparing: a figure becomes 0 when the balai begins to keep its records, and that corrects nothing.
@@ -81,7 +113,7 @@ func (s *Service) next(h history, c counts) Statement {
 		Revision: h.last.Revision + 1, At: s.cfg.Clock().UTC().Truncate(time.Second), Withdrawn: c == nil,
 	}
 	if st.Flaw = c.flaw(); st.Flaw == "" && c != nil {
-		st.Figures = veil(c, h.figured.Figures, h.truth)
+		st.Figures = h.near.veil(c, h.figured.Figures, h.truth)
 	}
 	return st
 }
@@ -164,7 +196,7 @@ func (s *Service) stateSigned(ctx context.Context) error {
 }
 
 func (s *Service) ownHistory(tx casework.Tx, self listed, m Month) (history, error) {
-	all, err := statementsOf(tx, m)
+	all, err := shelfOf(tx, m)
 	if err != nil {
 		return history{}, err
 	}

@@ -19,6 +19,8 @@ type proofFile struct {
 	Federation string       `json:"federation"`
 	Month      Month        `json:"month"`
 	Statements []signedText `json:"statements"`
+
+	KeyHistory json.RawMessage `json:"keyHistory,omitempty"`
 }
 
 // Proof returns all statements of a month as they were signed, for Verify.
@@ -32,6 +34,9 @@ func (s *Service) Proof(ctx context.Context, by casework.Actor, m Month) (File, 
 		p.Statements, err = textsOf(tx, m)
 		return err
 	})
+	if err == nil {
+		p.KeyHistory, err = s.cfg.KeyHistory(ctx)
+	}
 	if err != nil {
 		return File{}, err
 	}
@@ -51,6 +56,8 @@ type Verified struct {
 	Keys        map[casework.BalaiCode][]string `json:"keys"` // that have signed, in hex
 	Total       Figures                         `json:"total"`
 	Balai       []CountryBalai                  `json:"balai"`
+
+	KeyHistory json.RawMessage `json:"-"` // as it stands in the file: the caller holds Keys against it
 }
 
 // Verify checks each signature in a file that Proof made. It needs no node and no network.
@@ -60,7 +67,7 @@ func Verify(content []byte) (Verified, error) {
 	if len(content) > MaxProof || json.Unmarshal(content, &p) != nil || p.Format != proofFormat || len(p.Month.Check()) > 0 {
 		return Verified{}, casework.Invalid.Because("this is no file of signed months, or it is damaged")
 	}
-	v := Verified{Federation: p.Federation, Month: p.Month, Statements: len(p.Statements), Keys: map[casework.BalaiCode][]string{}}
+	v := Verified{Federation: p.Federation, Month: p.Month, Statements: len(p.Statements), Keys: map[casework.BalaiCode][]string{}, KeyHistory: p.KeyHistory}
 	var all []Statement
 	seen := map[string]bool{}
 	for i, t := range p.Statements {

@@ -3,8 +3,8 @@ package national
 import "slices"
 
 // What follows decides what leaves a balai. The reader is taken to know these rules, every equation
-// between the figures, and of a correction how many people it is about. A count of one to four
-// must then still have several possible values: veil_test.go tries that on all small balai.
+// between the figures, the months before and after, and of a correction how many people it is about.
+// A count of one to four must then still have several possible values: veil_test.go tries that on all small balai.
 
 const (
 	// few is the smallest number of people that is told: fewer can be recognised.
@@ -28,6 +28,8 @@ func atLeast(n int) Count {
 
 // A veiling makes Figures of true counts that add up.
 type veiling struct {
+	neighbours
+
 	truth counts
 	out   Figures
 	// Of a correction: what left before, and the counts behind that. A restored node may lack those.
@@ -36,8 +38,8 @@ type veiling struct {
 }
 
 // veil returns what may leave of truth. before is nil unless this is a correction.
-func veil(truth counts, before Figures, trueBefore counts) Figures {
-	v := veiling{truth, Figures{}, before, trueBefore}
+func (near neighbours) veil(truth counts, before Figures, trueBefore counts) Figures {
+	v := veiling{near, truth, Figures{}, before, trueBefore}
 	for _, code := range slices.Concat([]string{Opening, Closing, Waiting, Devices}, Services) {
 		if n, known := truth[code]; known && v.tells(code, n) {
 			v.out[code] = Count{N: n}
@@ -63,7 +65,10 @@ func veil(truth counts, before Figures, trueBefore counts) Figures {
 
 // tells reports whether n people may be told as a figure. What was hidden once stays so.
 func (v veiling) tells(code string, n int) bool {
-	if v.before == nil {
+	switch {
+	case code == Opening && !v.earlier.letsTell(Closing, n), code == Closing && !v.later.letsTell(Opening, n):
+		return false
+	case v.before == nil:
 		return !small(n)
 	}
 	return n >= steady && !v.before[code].Hidden()
@@ -74,10 +79,12 @@ func (v veiling) flow() bool {
 	in, out, opening, closing := v.truth[In], v.truth[Out], v.out[Opening], v.out[Closing]
 	// A zero is not told either, unless the balai is empty: after it, a correction by one would be a one.
 	enough := min(in, out) > 0 || opening.N+in == 0
+	was, is := v.earlier.rows(), twinOf(v.truth)
+	tight := v.before == nil && len(was.small)+len(is.small) > 0 && isTight(was, is, in)
 	switch {
 	case opening.Least || closing.Least:
 		v.out[In], v.out[Out] = hidden, hidden
-	case enough && v.tells(In, in) && v.tells(Out, out) && !v.before[In].Least:
+	case enough && !tight && v.tells(In, in) && v.tells(Out, out) && !v.before[In].Least:
 		v.out[In], v.out[Out] = Count{N: in}, Count{N: out}
 		return true
 	default: // these bounds follow from the stocks anyway
@@ -130,36 +137,27 @@ func (v veiling) routes(flowIsTold bool) {
 	}
 }
 
-// clusters tells the rows of another balai: one in which every small row has four people, taken one by
-// one from whichever row is the largest. That balai is the same whether a small row has one, two,
-// three or four, and so is all that leaves. The rows that may have given say "at least".
+// clusters tells the rows of the twin, so what leaves is the same whether a small row has one, two, three
+// or four. The rows that may have given say "at least".
 func (v veiling) clusters(flowIsTold bool) {
-	var large []string
-	rows, owed := counts{}, 0
-	for _, code := range withPrefix(v.truth, clusterPrefix) {
-		switch n := v.truth[code]; {
-		case n == 0:
-			v.out[code] = Count{}
-		case small(n):
-			v.out[code], owed = hidden, owed+few-1-n
-		default:
-			large, rows[code] = append(large, code), n
-		}
+	t, came := twinOf(v.truth), v.later.first[In]
+	if came.Least {
+		came.N = 0
 	}
-	anySmall := slices.ContainsFunc(withPrefix(v.out, clusterPrefix), func(code string) bool { return v.out[code].Least })
-	bySize := func(a, b string) int { return rows[a] - rows[b] }
-	for ; owed > 0 && len(large) > 0; owed-- {
-		rows[slices.MaxFunc(large, bySize)]--
-	}
-	if anySmall && (len(large) == 0 || rows[slices.MinFunc(large, bySize)] < few) {
-		v.hideClusters() // too few people to take from
+	v.hideClusters()
+	tooFewToTakeFrom := len(t.small) > 0 && (len(t.large) == 0 || t.rows[slices.MinFunc(t.large, t.bySize)] < few)
+	// The month after has told its flow already. If only a small row made this one hide, the hiding would tell of it.
+	if tooFewToTakeFrom || isTight(t, v.later.rows(), came.N) {
 		return
 	}
-	for _, code := range large {
-		switch n := rows[code]; {
+	for code, n := range t.rows {
+		switch {
+		case slices.Contains(t.small, code):
+		case n == 0:
+			v.out[code] = Count{}
 		case !flowIsTold: // or the month before would show where the few came or left
 			v.out[code] = atLeast(n - n%few)
-		case anySmall && n >= rows[slices.MaxFunc(large, bySize)]-1:
+		case len(t.small) > 0 && n >= t.rows[slices.MaxFunc(t.large, t.bySize)]-1:
 			v.out[code] = atLeast(n)
 		default:
 			v.out[code] = Count{N: n}

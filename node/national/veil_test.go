@@ -35,6 +35,9 @@ func (b toy) exists() bool {
 	return min(c[Opening], b.in, b.out, b.therapy, slices.Min(b.rows[:])) >= 0
 }
 
+// veil is for a month that has no neighbour.
+var veil = neighbours{}.veil
+
 // doubt is, by what left and by figure, the true values behind it.
 type doubt map[string]map[string]map[int]bool
 
@@ -126,6 +129,59 @@ func TestNoHiddenFlowFollowsFromTheMarginsOrAnotherTable(t *testing.T) {
 		}
 	}
 	d.check(t, func(string, string) int { return 4 })
+}
+
+// The reader has two months, of which either may have left first, and takes nobody to change clusters. The node
+// may have lost the counts behind the first.
+func TestNoHiddenClusterFollowsFromTheNeighbouringMonth(t *testing.T) {
+	t.Parallel()
+	d, told := doubt{}, 0
+	for was := range 12 {
+		for is := range 12 {
+			for _, change := range [][2]int{{0, 0}, {4, 3}, {-4, -6}} { // of the third row, and of all
+				one := toy{rows: [3]int{was, 45 - was, 15}, in: 10, out: 10}
+				other := toy{rows: [3]int{is, 45 + change[1] - change[0] - is, 15 + change[0]}}
+				for i, n := range other.rows {
+					other.in += max(0, n-one.rows[i])
+				}
+				for ; other.in <= 20; other.in++ {
+					other.out = other.in - change[1]
+					a, b, small := one.counts(), other.counts(), counts{"earlier": was, "later": is}
+					fa, fb := veil(a, nil, nil), veil(b, nil, nil)
+					for name, truth := range map[string][2]counts{"kept": {a, b}, "lost": {}} {
+						later := neighbours{earlier: neighbour{fa, fa, truth[0]}}.veil(b, nil, nil)
+						earlier := neighbours{later: neighbour{fb, fb, truth[1]}}.veil(a, nil, nil)
+						d.note(name+" "+written(fa)+"\nthen "+written(later), "", small)
+						d.note(name+" "+written(fb)+"\nthen the month before, "+written(earlier), "", small)
+						if !later[In].Least && later["cluster.a"].Hidden() {
+							told++
+						}
+					}
+				}
+			}
+		}
+	}
+	d.check(t, func(string, string) int { return 4 })
+	if told < 1000 {
+		t.Errorf("only %d months with a small cluster tell their flow", told)
+	}
+}
+
+// Between two signatures one person's record was changed, so that a month does not begin where the last one ended.
+func TestNoHiddenStockFollowsFromTheNeighbouringMonth(t *testing.T) {
+	t.Parallel()
+	d := doubt{}
+	for closing := range 14 {
+		for opening := max(0, closing-1); opening <= closing+1; opening++ {
+			for far := 20; far < 25; far++ {
+				a, b := counts{Opening: far, Out: far - closing, In: 0, Closing: closing}, counts{Opening: opening, In: far - opening, Out: 0, Closing: far}
+				fa, fb, stocks := veil(a, nil, nil), veil(b, nil, nil), counts{Closing: closing, Opening: opening}
+				d.note(written(fa)+"then "+written(neighbours{earlier: neighbour{fa, fa, a}}.veil(b, nil, nil)), "", stocks)
+				d.note(written(fb)+"before "+written(neighbours{later: neighbour{fb, fb, b}}.veil(a, nil, nil)), "", stocks)
+			}
+		}
+	}
+	d.check(t, func(string, string) int { return 2 })
 }
 
 // edits are the ways in which one person's record is corrected.

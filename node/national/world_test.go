@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -93,7 +94,8 @@ func (b *balai) start(store *caseworktest.Store) {
 	b.w.must(err)
 	b.Service, err = national.New(national.Config{
 		Base: base, Federation: "f0", Key: b.key, Members: b, Reports: b.reports, Spread: exchange.WriteSheets, ReadSheets: exchange.ReadSheets,
-		Directory: func() ([]directory.Candidate, error) { return b.w.listed, nil },
+		KeyHistory: func(context.Context) (json.RawMessage, error) { return nil, nil },
+		Directory:  func() ([]directory.Candidate, error) { return b.w.listed, nil },
 	})
 	b.w.must(err)
 	store.Wrote = b.Wrote

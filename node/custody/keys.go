@@ -1,0 +1,66 @@
+package custody
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"serasi/node/casework"
+	"serasi/node/membership"
+	"serasi/replication/ledger"
+)
+
+// KeyHistory returns the events that say whose signatures count, from the charter on, and none of any case.
+// Another signed file that carries them can be checked against the federation's fingerprint, as a custody file is.
+func KeyHistory(ctx context.Context, l Ledger) (history json.RawMessage, err error) {
+	var x ledger.Excerpt
+	for whole := false; !whole && err == nil; err = cmp.Or(err, ctx.Err()) {
+		err = l.View(func(v ledger.View) error {
+			whole = x.Gather(v, eventsAtOnce)
+			return nil
+		})
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the ledger: %w", err)
+	}
+	return json.Marshal(eventsOf(x))
+}
+
+// ProvenKeys are the present and former signing keys of the members of one federation.
+type ProvenKeys struct {
+	Federation  string // its id, in hex
+	Fingerprint string
+	Of          map[casework.BalaiCode][]ed25519.PublicKey
+}
+
+var errNoHistory = casework.Invalid.Because("the history of keys in this file is missing, or was changed")
+
+// ReplayKeys judges what KeyHistory returned under the rules of the ledger. The error is Invalid.
+func ReplayKeys(history json.RawMessage) (ProvenKeys, error) {
+	var b body
+	if json.Unmarshal(history, &b.Events) != nil || len(b.Events) == 0 {
+		return ProvenKeys{}, errNoHistory
+	}
+	v, _, err := ledger.ReplayExcerpt(b.excerpt())
+	if errors.Is(err, ledger.ErrNewer) {
+		return ProvenKeys{}, casework.Invalid.Because("this file needs a later version of the program")
+	} else if err != nil {
+		return ProvenKeys{}, errNoHistory
+	}
+	realm, _ := v.Realm()
+	keys := ProvenKeys{realm.ID.String(), membership.Fingerprint(realm.ID), map[casework.BalaiCode][]ed25519.PublicKey{}}
+	for _, m := range v.Members() {
+		for _, s := range m.Sign {
+			keys.Of[casework.BalaiCode(m.Code)] = append(keys.Of[casework.BalaiCode(m.Code)], s.Key)
+		}
+	}
+	return keys, nil
+}
+
+// AreOf is SameFederation for keys.
+func (k ProvenKeys) AreOf(fingerprint string) (bool, error) {
+	return SameFederation(membership.CustodySheet{Federation: k.Fingerprint}, fingerprint)
+}
