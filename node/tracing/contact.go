@@ -43,6 +43,14 @@ func (c Colleague) check() (f casework.Checker) {
 	return f
 }
 
+// checkTypedPhone takes an empty one, for which that of the balai stands.
+func checkTypedPhone(phone string) casework.Checker {
+	if phone = strings.TrimSpace(phone); phone == "" {
+		return nil
+	}
+	return Colleague{Phone: phone}.check()
+}
+
 func (s *Service) colleague(by casework.Actor, phone string) Colleague {
 	if phone = strings.TrimSpace(phone); phone == "" {
 		phone = s.cfg.Phone(s.cfg.Balai)
@@ -164,9 +172,12 @@ func (s *Service) Agree(ctx context.Context, by casework.Actor, id casework.Case
 	var agreed Contact
 	us := s.colleague(by, a.Phone)
 	err := s.cfg.WriteCase(ctx, by, Right, "agree to a contact", id, func(r *casework.Reader, c casework.Case) error {
+		if err := casework.Faulty(append(checkTypedPhone(a.Phone), a.check()...)...); err != nil {
+			return err
+		}
 		m, row, err := openContact(r, id, contact)
 		if err == nil && !row.Agreed {
-			if err = cmp.Or(refusal(obstacleOf(r, c)), casework.Faulty(append(us.check(), a.check()...)...)); err == nil {
+			if err = cmp.Or(refusal(obstacleOf(r, c)), casework.Faulty(us.check()...)); err == nil {
 				err = s.agree(r, m, &row, by.User, us, a.Details)
 			}
 		}
@@ -223,15 +234,16 @@ type Reunion struct {
 func (s *Service) Reunite(ctx context.Context, by casework.Actor, id casework.CaseID, contact string, in Reunion) error {
 	day := cmp.Or(in.Day, s.cfg.Today())
 	return s.cfg.WriteCase(ctx, by, Right, "reunion", id, func(r *casework.Reader, _ casework.Case) error {
+		var f casework.Checker
+		f.Day("day", day)
 		m, c, err := openContact(r, id, contact)
-		if err != nil {
+		if err = cmp.Or(casework.Faulty(f...), err); err != nil {
 			return err
 		}
 		if c.State != Joined || !c.Here {
 			return casework.Conflict.Because("the balai where the person is writes down a reunion, once both have agreed to the contact")
 		}
-		var f casework.Checker
-		if f.Day("day", day); len(f) == 0 && (day > s.cfg.Today() || day < casework.DayOf(c.Since.In(s.cfg.Zone))) {
+		if day > s.cfg.Today() || day < casework.DayOf(c.Since.In(s.cfg.Zone)) {
 			f.Addf("day", "must lie between the beginning of the contact and today")
 		}
 		all, err := casework.RowsOf[contactRow](r, table.TracingContacts, id)

@@ -102,7 +102,7 @@ func (s *Service) Ask(ctx context.Context, by casework.Actor, id casework.CaseID
 	q := questionRow{Asker: s.colleague(by, a.Phone), Seed: blind.NewSeed()}
 	err := s.cfg.WriteCase(ctx, by, Right, "ask for the person", id, func(r *casework.Reader, c casework.Case) error {
 		if err := refusal(obstacleToBegin(r, c)); err != nil {
-			return err
+			return cmp.Or(casework.Faulty(a.check(s.cfg.Now())...), err)
 		}
 		p, err := casework.PersonFor(r, s.cfg.Gate, by, c)
 		if err != nil {
@@ -138,14 +138,20 @@ func (a Asking) over(k Keys) Keys {
 	return k
 }
 
-func (q questionRow) check(now time.Time) []casework.Fault {
-	f := casework.Checker(q.Asker.check())
-	f.OneOf("basis", string(q.Basis), casework.StringsOf(Bases...)...)
-	f.Text("name", q.Keys.Name, casework.MaxValue)
-	f.Text("mother", q.Keys.Mother, casework.MaxValue)
-	if year := casework.BirthYear(q.Keys.Year); q.Keys.Year != "" && (year == 0 || year > now.Year()) {
+// check finds what is wrong with a whatever its case says.
+func (a Asking) check(now time.Time) casework.Checker {
+	f := checkTypedPhone(a.Phone)
+	f.OneOf("basis", string(a.Basis), casework.StringsOf(Bases...)...)
+	f.Text("name", a.Name, casework.MaxValue)
+	f.Text("mother", a.Mother, casework.MaxValue)
+	if year := casework.BirthYear(a.Year); a.Year != "" && (year == 0 || year > now.Year()) {
 		f.Addf("year", "is not a year of birth such as 1955")
 	}
+	return f
+}
+
+func (q questionRow) check(now time.Time) []casework.Fault {
+	f := append(q.Asker.check(), Asking{Basis: q.Basis, Name: q.Keys.Name, Year: q.Keys.Year, Mother: q.Keys.Mother}.check(now)...)
 	if len(q.Keys.Kinds()) == 0 {
 		f.Addf("name", "needs a year of birth or the mother's name beside it; if neither is known, post a notice")
 	}
