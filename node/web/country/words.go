@@ -128,7 +128,7 @@ func (v *visit) lead(p sheet) string {
 var blobPlaces = map[string][2]image.Point{
 	"sumatra":       {{95, 180}, {52, 124}},
 	"jawa-barat":    {{205, 322}, {108, 262}},
-	"jawa-timur":    {{325, 340}, {468, 376}},
+	"jawa-timur":    {{325, 340}, {462, 358}},
 	"kalimantan":    {{385, 140}, {385, 70}},
 	"nusa-tenggara": {{480, 300}, {630, 288}},
 	"sulawesi":      {{528, 150}, {530, 88}},

@@ -54,7 +54,7 @@ func placeGaps(blobs []Blob, gaps []Mark) (placed []placedMark) {
 		placed, taken = append(placed, placedMark{Mark: Mark{At: at}}), append(taken, around(at, 3, 3))
 	}
 	for i, m := range gaps {
-		half := textBox(m.At, m.Label).Dx()/2 + 5
+		half := 7*utf8.RuneCountInString(m.Label)/2 + 6 // bold letters are wider than a box allows for
 		for _, step := range []image.Point{{half, 0}, {-half, 0}, {0, 10}, {0, -10}} {
 			if at := placed[i].At.Add(step); m.Label != "" && !slices.ContainsFunc(taken, textBox(at, m.Label).Overlaps) {
 				placed[i].Label, placed[i].labelAt, taken = m.Label, at, append(taken, textBox(at, m.Label))
