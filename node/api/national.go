@@ -37,7 +37,7 @@ func nationalRoutes(r chapter, country *national.Service) {
 	r.get("/national/{month}/own", "getOwnMonth", casework.ReadReport).does("What this balai has told of a month, and what a correction would tell",
 		passID(country.Own))
 	r.post("/national/{month}/correction", "correctOwnMonth", casework.SignReport).does("Send that correction; hash is that of the one that was seen",
-		withBody(func(c call, b signReportInBody) (national.OwnMonth, error) {
+		withBody(func(c call, b correctMonthInBody) (national.OwnMonth, error) {
 			return country.Correct(c, c.by, c.month(), b.Hash)
 		}))
 	countryTableRoutes(r, country)
@@ -93,4 +93,8 @@ type balaiTablesInBody struct {
 
 type withdrawTableInBody struct {
 	Balai string `json:"balai" maxLength:"100" doc:"Its id or name"`
+}
+
+type correctMonthInBody struct {
+	Hash string `json:"hash" maxLength:"128" doc:"That of the correction as it was read"`
 }

@@ -18,11 +18,7 @@ import (
 
 func (s *Site) medicineRoutes(under string) {
 	at := under + "/obat"
-	if under == "/kasus/{id}" {
-		s.page("GET "+at, (*visit).medicinesPage, "getMedicines", casework.ReadCase)
-	} else {
-		s.page("GET "+at, (*visit).medicinesPage, "getMedicines", access.Assist)
-	}
+	s.page("GET "+at, (*visit).medicinesPage, "getMedicines", access.Assist, casework.ReadCase)
 	s.page("POST "+at, (*visit).addMedicine, "addMedicine", access.Assist)
 	s.page("POST "+at+"/alergi", (*visit).setAllergies, "setAllergies", access.Assist)
 	s.page("GET "+at+"/{row}", (*visit).medicinePage, "getMedicines", access.Assist)
