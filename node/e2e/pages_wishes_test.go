@@ -115,7 +115,8 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	here.click("Buka lembarnya")
 	here.see("Orangnya masih dilayani", "Kepala balai", "cadangan terakhir habis", "Sudah dibatasi")
 	here.shootBoth("lembar")
-	here.visit("/surat/agenda")
-	here.see("Surat pelindungan data")
+	head := w.tabOf(t, pageRow{as: "head"}, "id")
+	head.visit("/surat/agenda")
+	head.see("Surat pelindungan data")
 	c.Check()
 }

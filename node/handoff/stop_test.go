@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -137,6 +138,10 @@ func TestAStopOnTheRoadIsAnErrandOfBothHeads(t *testing.T) {
 	}
 	mgl.restrict(id)
 	want(true)
+	srk.write(func(tx casework.Tx) error { // as after the word of a wish, a letter for their care may still leave
+		_, err := standing.MayLeave(tx, there, standing.Addressee(), time.Now())
+		return err
+	})
 	mgl.lift(id)
 	want(false)
 	mgl.restrict(id)

@@ -185,15 +185,14 @@ func (s *Service) dropAll(tx casework.Tx, list []row) (err error) {
 
 // answerHandover lets a restriction follow the person. One from afar stops no transfer, and no file carries it.
 func (s *Service) answerHandover(tx casework.Tx, h room.Handover) error {
-	var told standing.Source
-	if _, err := tx.Get(table.Limits, string(h.Case.ID), string(h.Case.ID), &told); err != nil || told.From == "" {
+	if person, err := standing.Of(tx, h.Case.ID); err != nil || !person.Restricted {
 		return err
 	}
 	list, err := rowsWhere(tx, func(r row) bool { return r.Case == h.Case.ID && (r.Kind == room.Restriction || r.Kind == room.Hide) })
 	if err != nil {
 		return err
 	}
-	if len(list) == 0 { // an earlier release told of it, with the stop of a handoff
+	if len(list) == 0 { // it is in another case of the person, or came with the stop of an earlier release
 		return s.begin(tx, s.newRow(room.Restriction, h.Case, s.cfg.NewID()), occasion{c: h.Case})
 	}
 	r := &list[len(list)-1]

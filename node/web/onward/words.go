@@ -115,7 +115,7 @@ func (v *visit) since(t time.Time) string {
 }
 
 func (v *visit) wishLine(w wishes.Wish) ui.LineProps {
-	line := ui.LineProps{Href: wishPath(w.ID), What: v.origin(w), When: v.T("privacy.done")}
+	line := ui.LineProps{Href: wishPath(w.ID), What: v.origin(w), When: v.T("wish.view.ended")}
 	toWrite := slices.ContainsFunc(w.Lines, func(l wishes.WishLine) bool { return l.State == wishes.ToWrite && l.Via == "" })
 	refused := slices.ContainsFunc(w.Lines, func(l wishes.WishLine) bool { return l.State == wishes.Refused })
 	switch {
@@ -239,11 +239,11 @@ func (v *visit) links(w wishes.WishView) (links []ui.NavItem) {
 	return append(links, ui.NavItem{Href: listPath, Label: v.T("wish.all")})
 }
 
-// summary is the first thing that the person reads on their sheet.
-func (v *visit) summary(s wishes.WishSheet) string {
-	said := []string{v.T("wish.sheet.alldone")}
+// summary is what the person reads first on their sheet, beginning with the answer.
+func (v *visit) summary(s wishes.WishSheet) []string {
+	said := []string{v.T("wish.answered")}
 	if s.Open > 0 {
-		said = []string{words.N(v.Ctx, "wish.sheet.open", s.Open)}
+		said = []string{words.N(v.Ctx, "wish.sheet.open", s.Open), v.T("wish.sheet.again")}
 	}
 	if s.Refusals > 0 {
 		said = append(said, words.N(v.Ctx, "wish.sheet.refusals", s.Refusals))
@@ -251,7 +251,7 @@ func (v *visit) summary(s wishes.WishSheet) string {
 	if !s.BackupsEnd.IsZero() {
 		said = append(said, v.T("wish.sheet.backups", "day", v.day(s.BackupsEnd)))
 	}
-	return words.Sentences(said...)
+	return said
 }
 
 func letterhead(lines []string, more ...string) (above []string, sender, address string) {
