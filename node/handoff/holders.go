@@ -56,13 +56,17 @@ func (svc *Service) fileHolders(tx casework.Tx, c casework.Case) ([]room.Holding
 		return nil, err
 	}
 	transfers, owner := svc.transfersOf(c.Handle)
+	passedOn := false // the file left here with its secret, so all who came after know it
 	note := func(code casework.BalaiCode, change func(*room.Holding)) {
 		h, known := all[code]
-		h.Unaware = h.Unaware || !known && c.NeedsGrant()
+		h.Unaware = h.Unaware || !known && !passedOn && c.NeedsGrant()
 		change(&h)
 		all[code] = h
 	}
 	for _, t := range transfers {
+		if next, known := all[casework.BalaiCode(t.To)]; known && t.From == ledger.NodeID(svc.cfg.Balai) && heldFile(t, t.To) {
+			passedOn = !next.Unaware
+		}
 		for _, end := range []ledger.NodeID{t.From, t.To} {
 			if !heldFile(t, end) {
 				continue

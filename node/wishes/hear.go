@@ -198,9 +198,12 @@ func (s *Service) keepNews(tx casework.Tx, r *row, from casework.BalaiCode, news
 	}
 	if isOfLife(*r) && r.Case != "" {
 		earlier, err := rowsWhere(tx, func(o row) bool { return o.Case == r.Case && o.ID != r.ID && isOfLife(o) && o.State != Dropped })
-		if err := cmp.Or(err, s.dropAll(tx, slices.DeleteFunc(earlier, func(o row) bool { return o.State == Done }))); err != nil {
+		earlier = slices.DeleteFunc(earlier, func(o row) bool { return o.State == Done })
+		if err := cmp.Or(err, s.dropAll(tx, earlier)); err != nil {
 			return err
 		}
+		// Where two balai disagree, a person must learn of it.
+		r.Unseen = r.Unseen || r.State == Done && slices.ContainsFunc(earlier, func(o row) bool { return o.From != from })
 	}
 	return tx.Put(table.WishWords, r.Owner, r.ID, news)
 }

@@ -142,9 +142,6 @@ func (s *Service) answerDeath(tx casework.Tx, d room.Death) error {
 	if c.Died == "" {
 		kind = room.Alive
 	}
-	if holders, err := s.holders(tx, c, kind); err != nil || len(holders) == 0 {
-		return err
-	}
 	earlier, err := rowsWhere(tx, func(r row) bool { return r.Case == c.ID && isOfLife(r) && r.State != Dropped })
 	if err != nil || kind == room.Alive && len(earlier) == 0 { // nobody was told of the death
 		return err

@@ -128,8 +128,8 @@ func (s *Service) wordDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 	return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *WishLine) { l.turnToLetter() })
 }
 
-// answer tells a balai what has become of its word. Of a secret case it names nobody else, and does not say
-// whether the person is here or before a court.
+// answer tells a balai what has become of its word. Of a secret case it tells of nobody else, not even without
+// a name: that balai may not know of the secret. Nor does it say whether the person is here or before a court.
 func (s *Service) answer(tx casework.Tx, r *row, to asker) error {
 	c, err := caseHere(tx, r.Case)
 	if err != nil {
@@ -141,10 +141,7 @@ func (s *Service) answer(tx casework.Tx, r *row, to asker) error {
 	})
 	a.Lines = a.Lines[:min(len(a.Lines), maxLines)]
 	if c.NeedsGrant() || c.ID == "" && r.Secret {
-		a.Outcome = a.veiled()
-		for i, l := range a.Lines {
-			a.Lines[i] = l.unnamed()
-		}
+		a.Outcome, a.Lines = a.together(a.Lines).veiled(), nil
 	}
 	return s.sendAnswer(tx, to.Balai, a)
 }
@@ -154,6 +151,25 @@ func (s *Service) sendAnswer(tx casework.Tx, to casework.BalaiCode, a answer) er
 		return err
 	}
 	return nil // it is no member any more
+}
+
+// together is done only if all lines are.
+func (o Outcome) together(lines []WishLine) Outcome {
+	if o.State != Done && o.State != Nothing {
+		return o
+	}
+	if slices.ContainsFunc(lines, WishLine.IsOpen) {
+		return Outcome{State: Agreed}
+	}
+	for _, l := range lines {
+		if l.State == Refused {
+			o.State, o.Ground = Refused, l.Ground
+		}
+		if l.BackupsEnd.After(o.BackupsEnd) {
+			o.BackupsEnd = l.BackupsEnd
+		}
+	}
+	return o
 }
 
 func (o Outcome) veiled() Outcome {
@@ -169,11 +185,15 @@ func (l WishLine) unnamed() WishLine {
 }
 
 // allLines returns those lines of r that want accepts, each followed by the ones that its holder has told of.
-// A balai with the file may be told by two, and stands once.
+// A balai with the file may be told by two, and stands once: with what it has said to this one itself.
 func (r *row) allLines(want func(WishLine) bool) (all []WishLine) {
+	answersItself := func(heard WishLine) bool {
+		own := r.line(heard.Holder)
+		return own != nil && own.isTold() && own.hasFile() && heard.hasFile()
+	}
 	for _, own := range r.Lines {
 		if want(own) {
-			all = append(append(all, own), r.Given[own.Holder].Heard...)
+			all = append(append(all, own), slices.DeleteFunc(slices.Clone(r.Given[own.Holder].Heard), answersItself)...)
 		}
 	}
 	var once []WishLine

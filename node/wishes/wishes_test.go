@@ -283,6 +283,39 @@ func TestWithoutTheGrantNobodyReadsWhoHoldsASecretCase(t *testing.T) {
 	w.is(casework.Forbidden, errorOf(mgl.room.Decide(ctx, dpo, correction, wishes.WishDecision{})))
 }
 
+func TestAnAnswerDoesNotTellThatACaseIsSecretThere(t *testing.T) {
+	w, mgl, _, srk := newWorld(t)
+	srk.writeToHospital(true)
+	srk.edit(func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretHIV} })
+	mgl.restrict()
+	w.want("done, BTR:done, SRK:agreed", mgl.states(room.Restriction))
+	must(srk.room.NoteReply(ctx, granted(dpo), srk.wish(room.Restriction).ID, hospital, wishes.WishReply{State: wishes.Refused, Ground: wishes.InCare}))
+	w.settle()
+	w.want("done, BTR:done, SRK:refused law", mgl.states(room.Restriction))
+}
+
+// hears has b hear a message that no honest node would send.
+func (b *balai) hears(from casework.BalaiCode, kind, body string) {
+	_, err := b.courier.Hear(ctx, from, fmt.Appendf(nil, `{"courier":%q,"kind":%q,"body":%s}`, strings.Repeat("7", 32), kind, body))
+	b.is(nil, err)
+}
+
+func TestNoBalaiAnswersForAnotherThatIsToldToo(t *testing.T) {
+	w, mgl, btr, srk := newWorld(t)
+	btr.off = true
+	srk.restrict()
+	srk.hears(mgl.code, "wish answer", fmt.Sprintf(`{"row":%q,"state":"done","lines":[{"holder":"BTR","ways":["file"],"state":"done"}]}`, srk.wish(room.Restriction).ID))
+	w.want("done, MGL:done, BTR:sent", srk.states(room.Restriction))
+}
+
+func TestADeathThatAThirdBalaiTakesBackIsToldToTheHead(t *testing.T) {
+	w, mgl, _, srk := newWorld(t)
+	must(srk.cases.RecordDeath(ctx, worker, srk.id, caseload.DeathReport{Day: "2026-03-02"}))
+	w.settle()
+	mgl.hears("BTR", "wish", fmt.Sprintf(`{"row":%q,"wire":%[1]q,"kind":"alive","at":"2026-03-02T02:00:00Z","things":[{"way":"file","ref":%[1]q}]}`, handle))
+	w.want("[wish heard BTR]", mgl.errands(head))
+}
+
 func TestWhatItsRoomTakesBackIsOnTheSheetAndGetsNoWord(t *testing.T) {
 	w, _, _, srk := newWorld(t)
 	w.add("GWA")
@@ -324,7 +357,7 @@ func TestOfAHiddenPersonOnlyHideAndEraseTravel(t *testing.T) {
 	w.settle()
 	must(srk.room.Decide(ctx, second, srk.wish(room.Erasure).ID, wishes.WishDecision{Refuse: wishes.InCare}))
 	w.settle()
-	w.want("done, BTR:waiting, SRK:refused law, :to write", mgl.states(room.Erasure))
+	w.want("done, BTR:waiting, SRK:refused law", mgl.states(room.Erasure))
 	if sheet := fmt.Sprintf("%+v", must(mgl.room.Sheet(ctx, head, mgl.wish(room.Erasure).ID))); strings.Contains(sheet, "SRK") || strings.Contains(sheet, "RSUD") {
 		t.Errorf("the sheet says where the person is: %s", sheet)
 	}

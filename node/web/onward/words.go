@@ -212,6 +212,8 @@ func (v *visit) effect(w wishes.WishView) string {
 	switch {
 	case !w.HasCase && w.Kind != room.Hide:
 		return words.Code(v.Ctx, "wish.effect.thing", string(w.Kind))
+	case w.Kind == room.Died || w.Kind == room.Alive:
+		return v.T("wish.effect.disagree")
 	case w.Kind == room.Hide && w.HasCase && !w.InCare && !w.Secret: // it ended here
 		return v.T("wish.effect.restriction")
 	case w.InCare && w.Kind != room.Withdrawal:
