@@ -3,6 +3,7 @@ package api_test
 import (
 	"context"
 	"crypto/ed25519"
+	"encoding/json"
 	"io"
 	"time"
 
@@ -33,6 +34,7 @@ func (w *world) newNational() *national.Service {
 	s, err := national.New(national.Config{
 		Base: base, Key: ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)), Members: onlyMember{}, Reports: newReports(w.t, w.store, w.clock),
 		Spread: exchange.WriteSheets, ReadSheets: exchange.ReadSheets,
+		KeyHistory: func(context.Context) (json.RawMessage, error) { return nil, nil },
 		Directory: func() ([]directory.Candidate, error) {
 			return []directory.Candidate{{Profile: directory.Profile{Name: "Sentra Efata", Region: "53.71"}}}, nil
 		},

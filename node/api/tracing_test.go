@@ -30,7 +30,7 @@ func (w *world) newTracing() *tracing.Service {
 			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
 			Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID,
 		},
-		Cases: w.cases, Courier: post, Members: both,
+		Cases: w.cases, Courier: post, Members: both, Peers: struct{ tracing.Peers }{}, // no other balai answers
 		Phone: func(casework.BalaiCode) string { return "0271 000" },
 		State: func([]byte) error { return nil },
 		Stated: func() map[casework.BalaiCode][]byte {

@@ -199,8 +199,10 @@ func statementFor(now map[string]Statement, id, name string) (Statement, bool) {
 func linesOf(r roll, now, before map[string]Statement) []CountryBalai {
 	lines, reported := []CountryBalai{}, map[string]bool{}
 	for _, st := range inOrder(now) {
-		known, _ := r.find(st.Balai)
-		reported[known.id], reported[slug(st.Name)] = true, true
+		known, found := r.find(st.Balai)
+		if reported[known.id] = true; !found { // else the directory says which balai it is, whatever it calls itself
+			reported[slug(st.Name)] = true
+		}
 		b := CountryBalai{
 			ID: st.Balai, Name: st.Name, Region: st.Region, Node: known.node, Phone: known.phone,
 			State: Signed, Signer: st.Signer, Revision: st.Revision, At: st.At, Flaw: st.flaw(), Figures: st.Figures,

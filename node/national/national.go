@@ -85,7 +85,7 @@ func New(c Config) (*Service, error) {
 	if c.Poll <= 0 {
 		c.Poll = 15 * time.Second
 	}
-	s := &Service{cfg: c, wake: make(chan struct{}, 1), travel: travelState{asked: map[string]*attempts{}}}
+	s := &Service{cfg: c, wake: make(chan struct{}, 1), travel: travelState{asked: map[string]*attempts{}, compared: map[casework.BalaiCode]bool{}}}
 	s.unstated.Store(true)
 	s.untold.Store(true)
 	return s, nil

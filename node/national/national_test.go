@@ -205,6 +205,53 @@ func TestARestoredBalaiDoesNotSayAMonthTwice(t *testing.T) {
 	}
 }
 
+// The only member that it hears is a newcomer, which holds nothing.
+func TestARestoredBalaiWaitsForWhatItsNoticeNames(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 3, 0)
+	b, keeper, newcomer := w.members[0], w.members[1], w.members[2]
+	newcomer.away = true
+	b.admit(slices.Concat(some(30, "anak"), some(4, "lansia"))...)
+	old := b.backup()
+	b.sign(month)
+	w.settle()
+
+	keeper.away, newcomer.away = true, false
+	b.start(old)
+	b.admit(some(1, "lansia")...)
+	b.sign(month)
+	if w.settle(); b.store.Count(table.NationalMonths) != 0 {
+		t.Fatal("it has said the month again")
+	}
+	keeper.away = false
+	for range 20 {
+		w.settle()
+	}
+	if own := b.correct(); own.Revision != 2 {
+		t.Errorf("once it has its month back: %+v", own)
+	}
+}
+
+func TestNoMemberHasTheLastWordOnAnother(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 2, 2)
+	b, hostile := w.members[0], w.members[1]
+	st := hostile.statement(national.Figures{"open": {N: 50}, "in": {N: 10}, "out": {N: 10}, "close": {N: 50}})
+	st.Name = "Sentra Rekaan 4"
+	w.must(hostile.Plant(t.Context(), st, hostile.key))
+	st.Balai, st.Name, st.Revision, st.At = "rekaan-3", "Sentra Rekaan 3", 50, today.AddDate(0, 6, 0)
+	w.must(hostile.Plant(t.Context(), st, hostile.key))
+	w.settle()
+	if got := b.line("rekaan-3"); got.Revision != 50 {
+		t.Fatalf("%+v", got)
+	}
+	b.enter(month, "Rekaan 3", flowOf(20, 10, 10, 20))
+	w.settle()
+	if got := hostile.line("rekaan-3"); got.Signer != b.code || b.line("rekaan-4").State != national.Missing {
+		t.Errorf("after the last revision: %+v; the balai whose name was taken: %+v", got, b.line("rekaan-4"))
+	}
+}
+
 // Nine old people, of whom at most five have left, are four or more: the two months together would tell.
 func TestAMonthMindsTheOneBesideIt(t *testing.T) {
 	t.Parallel()

@@ -29,6 +29,7 @@ type history struct {
 	first   Statement // the first with figures
 	figured Statement // the last with figures
 	truth   counts    // behind those, if they left this node and it has not lost them
+	signed  int       // how many of them this balai has
 	near    neighbours
 }
 
@@ -61,6 +62,9 @@ func (s *Service) saidOf(tx casework.Tx, all []Statement, b listed, m Month) (hi
 	for _, one := range all {
 		if one.Balai != b.id || one.entered() != (b.id != string(s.cfg.Balai)) {
 			continue
+		}
+		if one.Signer == s.cfg.Balai {
+			h.signed++
 		}
 		if h.last.Revision == 0 || one.outranks(h.last) {
 			h.last = one
@@ -112,6 +116,11 @@ func (s *Service) next(h history, c counts) Statement {
 		Balai: h.balai.id, Name: h.balai.name, Region: h.balai.region, Signer: s.cfg.Balai,
 		Revision: h.last.Revision + 1, At: s.cfg.Clock().UTC().Truncate(time.Second), Withdrawn: c == nil,
 	}
+	if st.Revision > maxRevision { // another has taken the last, and among equals the later counts
+		if st.Revision = maxRevision; !st.At.After(h.last.At) {
+			st.At = h.last.At.Add(time.Second)
+		}
+	}
 	if st.Flaw = c.flaw(); st.Flaw == "" && c != nil {
 		st.Figures = h.near.veil(c, h.figured.Figures, h.truth)
 	}
@@ -121,7 +130,7 @@ func (s *Service) next(h history, c counts) Statement {
 // say signs and keeps the next statement. The others fetch it.
 func (s *Service) say(tx casework.Tx, h history, c counts) error {
 	st := s.next(h, c)
-	if st.Revision > maxRevision {
+	if h.signed >= maxRevision {
 		return casework.TooMany.Because("this month was corrected too often")
 	}
 	t, err := sign(st, s.cfg.Key)

@@ -32,7 +32,9 @@ const (
 	namePrefix = "nas:"
 	monthChars = len(firstMonth)
 
-	compareEvery = 1440 // looks: six hours
+	compareEvery = 1440             // looks: six hours
+	lostAfter    = 4 * compareEvery // a statement of this node that nobody has brought back
+	fewToCompare = 3                // members, after a start
 	maxAnswer    = 1 << 20
 	patience     = time.Minute // for one answer
 
@@ -41,9 +43,10 @@ const (
 
 // travelState belongs to Step.
 type travelState struct {
-	looks   int
-	routine attempts
-	asked   map[string]*attempts // by signer and notice
+	looks    int
+	routine  attempts
+	compared map[casework.BalaiCode]bool // since the start; all that they hold of this balai is here
+	asked    map[string]*attempts        // by signer and notice
 }
 
 // attempts wait twice as long after each failure.
@@ -93,12 +96,14 @@ func (s *Service) Step(ctx context.Context) error {
 	}
 	heard = slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return notices[code] == nil })
 	s.fetch(ctx, notices, heard)
-	if (s.informed.Load() || s.isAlone()) && s.unstated.Swap(false) {
+	informed := s.informed.Load() || s.isAlone()
+	if informed && s.unstated.Swap(false) {
 		if err = s.stateSigned(ctx); err != nil {
 			s.unstated.Store(true)
 		}
 	}
-	if s.untold.Swap(false) {
+	// The notice from before a restore is what tells this node that it lacks something.
+	if _, named := placeIn(s.cfg.Balai, notices); (informed || !named) && s.untold.Swap(false) {
 		if failed := s.tellNotice(notices[s.cfg.Balai]); failed != nil {
 			s.untold.Store(true)
 			err = errors.Join(err, failed)
@@ -133,17 +138,38 @@ func (s *Service) fetch(ctx context.Context, notices map[casework.BalaiCode][]by
 		return
 	}
 	if t.looks >= t.routine.next {
-		t.routine.note(t.looks, s.compare(ctx, anyOf(heard)))
+		t.routine.note(t.looks, s.compareSome(ctx, heard))
 	}
 	asked := map[string]*attempts{}
-	for signer, notice := range notices {
-		if month, id, named := strings.Cut(string(notice), "/"); named {
-			at := place{Month(month), signer, id}
+	for signer := range notices {
+		if at, named := placeIn(signer, notices); named {
 			asked[at.row()] = cmp.Or(t.asked[at.row()], &attempts{})
 			s.follow(ctx, at, asked[at.row()], heard)
 		}
 	}
 	t.asked = asked
+	if own, named := placeIn(s.cfg.Balai, notices); len(t.compared) >= enoughOf(heard) && (!named || t.looks > lostAfter || s.holds(own.row())) {
+		s.informed.Store(true)
+	}
+}
+
+// placeIn returns the statement that the notice of a member names, if it does.
+func placeIn(signer casework.BalaiCode, notices map[casework.BalaiCode][]byte) (at place, named bool) {
+	month, id, named := strings.Cut(string(notices[signer]), "/")
+	return place{Month(month), signer, id}, named
+}
+
+// enoughOf is more than one where there are several: that one may be a newcomer, or be restored too.
+func enoughOf(heard []casework.BalaiCode) int { return min(fewToCompare, (len(heard)+1)/2) }
+
+// compareSome compares with one member, and after a start with enough of them.
+func (s *Service) compareSome(ctx context.Context, heard []casework.BalaiCode) (whole bool) {
+	for _, i := range rand.Perm(len(heard)) {
+		if whole = s.compare(ctx, heard[i]); s.informed.Load() || len(s.travel.compared) >= enoughOf(heard) {
+			return whole
+		}
+	}
+	return false
 }
 
 func anyOf(codes []casework.BalaiCode) casework.BalaiCode { return codes[rand.IntN(len(codes))] }
@@ -178,7 +204,7 @@ func (s *Service) compare(ctx context.Context, with casework.BalaiCode) bool {
 		s.cfg.Log.Info("not all months of the country came", "from", with, "refused", len(refused), "err", err)
 	}
 	if err == nil && !slices.Contains(refused, s.cfg.Balai) {
-		s.informed.Store(true)
+		s.travel.compared[with] = true
 	}
 	return err == nil && len(refused) == 0
 }
@@ -232,7 +258,8 @@ func (s *Service) take(ctx context.Context, m Month, text []byte) (signer casewo
 	}
 	st, err := t.open()
 	isKey := func(key ed25519.PublicKey) bool { return hex.EncodeToString(key) == t.Key }
-	if err != nil || st.Month != m || st.Federation != s.cfg.Federation || !slices.ContainsFunc(s.cfg.Members.SigningKeys(st.Signer), isKey) {
+	ahead := st.At.After(s.cfg.Clock().AddDate(1, 0, 0)) // no correction could be later
+	if err != nil || ahead || st.Month != m || st.Federation != s.cfg.Federation || !slices.ContainsFunc(s.cfg.Members.SigningKeys(st.Signer), isKey) {
 		return st.Signer, false, nil
 	}
 	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return keep(tx, st, t) })

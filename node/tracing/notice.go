@@ -31,8 +31,11 @@ type Notice struct {
 
 type noticeRow struct {
 	Notice
-	Passed []string `json:"passed,omitempty"` // notices of other balai that were judged
+	Passed []string `json:"passed,omitempty"` // notices of other balai that were judged, as passedAs names them
 }
+
+// passedAs has the balai, because each chooses its ids itself and could take that of another's notice.
+func passedAs(of casework.BalaiCode, notice string) string { return string(of) + "/" + notice }
 
 // Post puts up a notice. A case has one of each kind: if that is up already, it is changed and stays for NoticeDays more.
 //
@@ -97,7 +100,7 @@ func (s *Service) pairsOf(n noticeRow, stated board) (pairs []Posted) {
 	}
 	for code, st := range stated {
 		for _, slip := range st.Notices {
-			if code != s.cfg.Balai && n.fits(slip.Traits) && !slices.Contains(n.Passed, slip.ID) {
+			if code != s.cfg.Balai && n.fits(slip.Traits) && !slices.Contains(n.Passed, passedAs(code, slip.ID)) {
 				pairs = append(pairs, Posted{Slip: slip, Balai: code})
 			}
 		}
@@ -133,8 +136,8 @@ func (s *Service) Judge(ctx context.Context, by casework.Actor, id casework.Case
 		case j.Balai == s.cfg.Balai || theirs.Kind == n.Kind:
 			return casework.Faulty(casework.Fault{Field: "notice", Words: "must be of another balai, and found if yours is sought"})
 		}
-		if !slices.Contains(n.Passed, j.Notice) {
-			n.Passed = append(n.Passed, j.Notice)
+		if judged := passedAs(j.Balai, j.Notice); !slices.Contains(n.Passed, judged) {
+			n.Passed = append(n.Passed, judged)
 		}
 		if err := s.saveNotice(r, m, n); err != nil || !j.Maybe {
 			return err

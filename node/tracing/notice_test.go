@@ -47,6 +47,17 @@ func TestNoticesPairAndPeopleDecide(t *testing.T) {
 	}
 }
 
+func TestNoBalaiHidesAnothersNoticeByTakingItsID(t *testing.T) {
+	w := newWorld(t)
+	here := w.srk.open()
+	sought, found := w.bks.post(w.bks.open(), tracing.Sought, "60-74", ""), w.srk.post(here, tracing.Found, "60-74", "")
+	w.stated["OLD"] = w.stated["BKS"]
+	w.is(w.srk.Judge(t.Context(), lead, here, found.ID, tracing.Judgement{Balai: "OLD", Notice: sought.ID}), nil)
+	if pairs := w.srk.file(here).Notices[0].Pairs; len(pairs) != 1 || pairs[0].Balai != "BKS" {
+		t.Errorf("%+v", pairs)
+	}
+}
+
 func TestNobodyIsFoundLongBeforeTheyWereLost(t *testing.T) {
 	w := newWorld(t)
 	w.bks.post(w.bks.open(), tracing.Sought, "60-74", "")

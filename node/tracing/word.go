@@ -101,5 +101,5 @@ func (s *Service) receiveFirstWord(tx casework.Tx, from casework.BalaiCode, w wo
 	if theirs, up := casework.First(s.statementOf(from).Notices, func(n Slip) bool { return n.ID == w.From }); up {
 		c.Slip = &theirs
 	}
-	return cmp.Or(c.save(tx, m), change(tx, table.TracingNotices, string(ours.Case), ours.ID, func(n *noticeRow) { n.Passed = append(n.Passed, w.From) }))
+	return cmp.Or(c.save(tx, m), change(tx, table.TracingNotices, string(ours.Case), ours.ID, func(n *noticeRow) { n.Passed = append(n.Passed, passedAs(from, w.From)) }))
 }

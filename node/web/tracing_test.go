@@ -20,7 +20,7 @@ func (r *rooms) newTracing() *tracing.Service {
 	r.ok(err)
 	s, err := tracing.New(tracing.Config{
 		Base:  room.Base{Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}}, Balai: "SRK", Zone: wib, Clock: r.clock, NewID: r.newID},
-		Cases: r.load, Courier: post, Members: both,
+		Cases: r.load, Courier: post, Members: both, Peers: struct{ tracing.Peers }{}, // no other balai answers
 		Phone:  func(casework.BalaiCode) string { return "0271 000" },
 		State:  func([]byte) error { return nil },
 		Stated: func() map[casework.BalaiCode][]byte { return nil },
