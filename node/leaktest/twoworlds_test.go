@@ -87,11 +87,11 @@ func differencesOf(worlds [2]map[reading]answer, pages []web.Route) *hits {
 const byItsID = " by its id"
 
 // restless are the places that tell of the machine and its lines, and can differ between any two runs. Each world has
-// keys of its own, and so other signatures in a proof of custody.
+// keys of its own, and so other signatures and events in a proof of custody or of a month.
 var restless = patternsOf("log.*, metrics.*, footprint.*, health.*, watch.*, ledger*, federation.*, membership.*, listMembers.*, directory.*, advice.*, " +
 	"custody.asOf, getPublicPort.address, ownProfile.version, nodeStatus.clock*, nodeStatus.codes, nodeStatus.degraded*, nodeStatus.disk*, " +
 	"nodeStatus.federation*, nodeStatus.lamp*, nodeStatus.ledger*, nodeStatus.raft*, nodeStatus.reached, " +
-	"getCustodySheet.code, getCustodySheet.federation, getCustodyFile.rows")
+	"getCustodySheet.code, getCustodySheet.event, getCustodySheet.federation, getCustodyFile.rows, downloadCountryStatements.keyHistory.*")
 
 // A reading is one address as one reader gets it, by names that are the same in both worlds.
 type reading struct{ by, route, address string }
