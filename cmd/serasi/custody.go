@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -41,55 +42,59 @@ func (a *app) custodyFile() *cobra.Command {
 
 func (a *app) custodyVerify() *cobra.Command {
 	var federation string
+	var alone bool
 	cmd := &cobra.Command{
 		Use: "verify FILE", Args: cobra.ExactArgs(1),
-		Short: a.t("Periksa berkas bukti; tanpa simpul dan tanpa jaringan", "Check such a file; needs no node and no network"),
-		RunE:  func(_ *cobra.Command, args []string) error { return a.verifyCustody(args[0], federation) },
+		Short:   a.t("Periksa berkas bukti; tanpa simpul dan tanpa jaringan", "Check such a file; needs no node and no network"),
+		Example: "  serasi custody verify SRK-2026-00012.serasi --federation FINGERPRINT",
+		RunE:    func(_ *cobra.Command, args []string) error { return a.verifyCustody(args[0], federation, alone) },
 	}
-	cmd.Flags().StringVar(&federation, "federation", "", a.t("sidik federasi, dari serasi federation di balai lain", "fingerprint of the federation, from serasi federation at another balai"))
+	f := cmd.Flags()
+	f.StringVar(&federation, "federation", "", a.t("sidik federasi, dari serasi federation di balai lain; wajib", "fingerprint of the federation, from serasi federation at another balai; needed"))
+	f.BoolVar(&alone, "without-witness", false, a.t("terima berkas yang hanya ditandatangani penerbitnya", "accept a file that only its issuer has signed"))
 	return cmd
 }
 
-func (a *app) verifyCustody(path, federation string) error {
+func (a *app) verifyCustody(path, federation string, alone bool) error {
+	if federation == "" {
+		return usage("--federation", "%s", a.t("wajib diisi, sebab siapa pun bisa mendirikan federasi dan membuat berkas seperti ini. Mintalah sidiknya dari balai lain, bukan dari penerbit berkas",
+			"is needed, because anybody can found a federation and make such a file. Get the fingerprint from another balai than the issuer"))
+	}
+	if err := custody.CheckFingerprint(federation); err != nil {
+		return usage("--federation", "%s", a.explain(err).words)
+	}
 	file, err := readAtMost(path, custody.MaxFile+1)
 	if err != nil {
 		return usage("FILE", "%s", reason(err))
 	}
-	proven, err := custody.Verify(file)
-	if err != nil {
-		return err
-	}
-	if a.verb.Flags().Changed("federation") {
-		same, err := custody.SameFederation(proven, federation)
-		if err != nil {
-			return usage("--federation", "%s", a.explain(err).words)
-		} else if !same {
-			return failedf(a.t("berkas ini dari federasi lain, %s: tidak membuktikan apa pun", "this file is of another federation, %s: it proves nothing"), proven.Federation)
+	s, err := convert[client.CustodySheet](custody.Verify(file, federation))
+	if err == nil && len(s.Witnesses) == 0 && !alone {
+		return &failure{
+			code: exitFailed,
+			words: fmt.Sprintf(a.t("belum terbukti: tidak ada balai lain yang menjadi saksi. Siapa pun yang memegang kunci %s, juga yang sudah dicabut, bisa membuat berkas ini",
+				"not proven: no other balai is a witness. Whoever has a key of %s, also a revoked one, can have made this file"), s.Issuer),
+			hint: a.t("Mintalah berkas baru. Untuk tetap membacanya: --without-witness", "Ask for a new file. To read this one all the same: --without-witness"),
 		}
 	}
-	s, err := convert[client.CustodySheet](proven, nil)
 	if err := a.showCustody(s, err); err != nil {
 		return err
 	}
-	a.tell(a.paint(green, a.t("Utuh: setiap tanda tangan cocok. Berlaku sampai %s; yang terjadi sesudahnya tidak tercakup.",
-		"Whole: every signature fits. It holds until %s, and says nothing of what came later.")), zoned(s.Until))
-	a.warnOfWeakProof(s, federation)
+	a.tellWhatHolds(s)
 	return nil
 }
 
-// warnOfWeakProof says what a whole file still leaves open.
-func (a *app) warnOfWeakProof(s client.CustodySheet, federation string) {
-	last := s.Periods[len(s.Periods)-1].Balai
-	switch {
-	case len(s.Witnesses) == 0:
-		a.tell(a.paint(amber, a.t("Tidak ada saksi: waktunya, dan bahwa tidak ada yang hilang di akhir, hanya keterangan %s.",
-			"There is no witness: the times, and that nothing is missing at the end, are the word of %s alone.")), s.Issuer)
-	case last != s.Issuer && !slices.ContainsFunc(s.Witnesses, func(w client.CustodyWitness) bool { return w.Balai == last }):
-		a.tell(a.paint(amber, a.t("%s, yang terakhir bertanggung jawab, bukan saksi berkas ini.", "%s, which was responsible last, is no witness of this file.")), last)
+// tellWhatHolds is the verdict on a whole file.
+func (a *app) tellWhatHolds(s client.CustodySheet) {
+	if len(s.Witnesses) == 0 {
+		a.tell(a.paint(amber, a.t("Tanda tangannya cocok, tetapi tanpa saksi. Waktunya, dan bahwa tidak ada kejadian lain sampai %s, hanya keterangan %s.",
+			"The signatures fit, but there is no witness. The times, and that nothing else happened until %s, are the word of %s alone.")), zoned(s.Until), s.Issuer)
+		return
 	}
-	if federation == "" {
-		a.tell("%s", a.paint(amber, a.t("Federasinya belum diperiksa, padahal siapa pun bisa mendirikannya. Minta sidiknya dari balai lain, lalu ulangi dengan --federation.",
-			"The federation was not checked, and anybody can found one. Get its fingerprint from another balai, and repeat with --federation.")))
+	a.tell(a.paint(green, a.t("Utuh: setiap tanda tangan cocok. Berlaku sampai %s; yang terjadi sesudahnya tidak tercakup.",
+		"Whole: every signature fits. It holds until %s, and says nothing of what came later.")), zoned(s.Until))
+	last := s.Periods[len(s.Periods)-1].Balai
+	if last != s.Issuer && !slices.ContainsFunc(s.Witnesses, func(w client.CustodyWitness) bool { return w.Balai == last }) {
+		a.tell(a.paint(amber, a.t("%s, yang terakhir bertanggung jawab, bukan saksi berkas ini.", "%s, which was responsible last, is no witness of this file.")), last)
 	}
 }
 
@@ -99,7 +104,8 @@ func (a *app) showCustody(s client.CustodySheet, err error) error {
 	}
 	facts := []string{
 		a.t("Kasus", "Case"), s.Number, a.t("Diterbitkan oleh", "Issued by"), s.Issuer, a.t("Berlaku sampai", "Holds until"), zoned(s.Until),
-		a.t("Kode riwayat", "Code of the history"), s.Code, a.t("Federasi", "Federation"), s.Federation,
+		a.t("Kode riwayat", "Code of the history"), s.Code, a.t("Tanda kasus di semua balai", "Mark of the case at all balai"), s.Handle,
+		a.t("Federasi", "Federation"), s.Federation,
 		a.t("Peristiwa terakhir", "Last event"), number(s.Event) + ":" + prefix(s.EventHash, 16),
 		a.t("Rujukan yang tidak jadi", "Offers that moved nothing"), ifPositive(s.Failed), a.t("Sedang dirujuk ke", "On offer to"), s.OfferedTo,
 		a.t("Ditutup, menurut penerbit", "Closed, by the issuer's word"), zoned(s.Closed),

@@ -61,7 +61,6 @@ type world struct {
 	store   *caseworktest.Store
 	cutOff  bool
 	earlier casework.BalaiCode // runs a release that knows no witness
-	asked   []casework.BalaiCode
 }
 
 var (
@@ -174,8 +173,7 @@ func (w *world) Heard() []casework.BalaiCode {
 	if w.cutOff {
 		return nil
 	}
-	w.asked = []casework.BalaiCode{"MGL", "GWA"}
-	return slices.Clone(w.asked)
+	return []casework.BalaiCode{"MGL", "GWA"}
 }
 
 func (w *world) FetchPacket(_ context.Context, from casework.BalaiCode, name string, _ int64, to io.Writer, accept func(int64, [32]byte) error) (int64, error) {
@@ -197,7 +195,7 @@ func (w *world) file() (file []byte, s membership.CustodySheet) {
 	w.t.Helper()
 	_, file, err := w.at("SRK").File(context.Background(), head, caseID)
 	if err == nil {
-		s, err = Verify(file)
+		s, err = Verify(file, w.id.String())
 	}
 	if err != nil {
 		w.t.Fatal(err)
@@ -224,7 +222,7 @@ func TestAFileHoldsThroughNewKeysAndARecovery(t *testing.T) {
 	if *update {
 		os.WriteFile(golden, made, 0o644)
 	}
-	kept, err := Verify(goldenFile(t))
+	kept, err := Verify(goldenFile(t), w.id.String())
 	const want = "SRK opened 03-02 01:10 0; MGL received 03-02 04:00 3; GWA received 03-02 05:00 3; MGL reassigned 03-17 05:10 1; GWA MGL 1 failed, until 03-17 06:10"
 	if err != nil || story(s) != want || story(kept) != want || kept.Code != s.Code {
 		t.Fatalf("made: %s\nkept: %s, %v", story(s), story(kept), err)
@@ -232,13 +230,10 @@ func TestAFileHoldsThroughNewKeysAndARecovery(t *testing.T) {
 	if sheet, err := w.at("SRK").Sheet(t.Context(), head, caseID); err != nil || sheet.Code != s.Code {
 		t.Errorf("the sheet has the code %q, the file %q: %v", sheet.Code, s.Code, err)
 	}
-	for fingerprint, want := range map[string]bool{w.id.String(): true, strings.ToUpper(s.Federation): true, strings.Repeat("0", 40): false} {
-		if same, err := SameFederation(s, fingerprint); same != want || err != nil {
-			t.Errorf("%s: %v, %v", fingerprint, same, err)
+	for fingerprint, good := range map[string]bool{strings.ToUpper(s.Federation): true, strings.Repeat("0", 40): false, s.Federation[:9]: false, "": false} {
+		if proven, err := Verify(made, fingerprint); (err == nil) != good || (proven.Code != "") != good {
+			t.Errorf("against %q: %q, %v", fingerprint, proven.Code, err)
 		}
-	}
-	if _, err := SameFederation(s, s.Federation[:9]); err == nil {
-		t.Error("the beginning of a fingerprint is enough")
 	}
 }
 
@@ -252,18 +247,18 @@ func goldenFile(t testing.TB) []byte {
 
 func TestEveryChangedByteAndEveryCutIsRefused(t *testing.T) {
 	t.Parallel()
-	file := goldenFile(t)
+	file, federation := goldenFile(t), found(t).id.String()
 	for i := range file {
 		flip := byte(1) << (i % 8)
 		if i >= len(file)-sealBytes {
 			flip = 'a' ^ 'A' // the same hex digit to a careless reader
 		}
 		file[i] ^= flip
-		if _, err := Verify(file); !errors.Is(err, casework.Invalid) {
+		if _, err := Verify(file, federation); !errors.Is(err, casework.Invalid) {
 			t.Fatalf("byte %d changed: %v", i, err)
 		}
 		file[i] ^= flip
-		if _, err := Verify(file[:i]); !errors.Is(err, casework.Invalid) {
+		if _, err := Verify(file[:i], federation); !errors.Is(err, casework.Invalid) {
 			t.Fatalf("cut at %d: %v", i, err)
 		}
 	}
@@ -281,7 +276,7 @@ func TestAnIssuerThatLiesLosesItsWitnesses(t *testing.T) {
 		b.Events, b.Witnesses = events, witnesses
 		b.Issuer.Signature = k.SignBytes(b.Issuer.signed(digest(b.excerpt())))
 		file, _ := b.encode(k)
-		return Verify(file)
+		return Verify(file, w.id.String())
 	}
 	own, last := w.keys["SRK"], len(honest.Events)-1
 	if _, err := verified(own, honest.Witnesses, honest.Events); err != nil {
@@ -290,7 +285,10 @@ func TestAnIssuerThatLiesLosesItsWitnesses(t *testing.T) {
 	for i, e := range honest.Events {
 		without, later := slices.Delete(slices.Clone(honest.Events), i, i+1), slices.Clone(honest.Events)
 		later[i].Time++
-		for lie, events := range map[string][]event{"left out": without, "later": later, "and all after it cut off": honest.Events[:i]} {
+		swapped, other := slices.Clone(honest.Events), (i+1)%len(honest.Events)
+		swapped[i], swapped[other] = swapped[other], swapped[i]
+		swapped[i].N, swapped[i].Time, swapped[other].N, swapped[other].Time = e.N, e.Time, swapped[i].N, swapped[i].Time
+		for lie, events := range map[string][]event{"left out": without, "later": later, "after the next": swapped, "and all after it cut off": honest.Events[:i]} {
 			if _, err := verified(own, honest.Witnesses, events); err == nil {
 				t.Errorf("event %d %s, and the witnesses stay", e.N, lie)
 			}
@@ -313,10 +311,52 @@ func TestAnIssuerThatLiesLosesItsWitnesses(t *testing.T) {
 	}
 }
 
+// reissue seals b anew, as of now.
+func (w *world) reissue(b body, k key) (membership.CustodySheet, error) {
+	b.Issuer.Until = ledger.At(w.now)
+	b.Issuer.Signature = k.SignBytes(b.Issuer.signed(digest(b.excerpt())))
+	file, _ := b.encode(k)
+	return Verify(file, w.id.String())
+}
+
+func TestAnOldFileUnderANewDateHoldsOnlyUntilTheOld(t *testing.T) {
+	w := found(t)
+	w.handOver("SRK", "MGL")
+	file, then := w.file()
+	old, _, _ := decode(file)
+	w.handOver("MGL", "GWA")
+	if s, err := w.reissue(old, w.keys["SRK"]); err != nil || !s.Until.Equal(then.Until) {
+		t.Errorf("with the handover to GWA cut off: %s, %v", story(s), err)
+	}
+	old.Number = "SRK-1. Whole: every signature fits"
+	if _, err := w.reissue(old, w.keys["SRK"]); err == nil {
+		t.Error("a sentence passes as the number of a case")
+	}
+}
+
+func TestARevokedKeyFindsNoWitness(t *testing.T) {
+	w := found(t)
+	file, _ := w.file()
+	before, _, _ := decode(file)
+	w.decide("MGL", ledger.Revoke, ledger.MemberOf("SRK"), &ledger.VerdictBody{})
+	x, _, _ := w.at("SRK").vouch(t.Context(), handle)
+	whole := before
+	whole.Events, whole.Witnesses = eventsOf(x), nil
+	if _, err := w.reissue(whole, w.keys["SRK"]); err == nil {
+		t.Error("a revoked key seals a file that tells of it")
+	}
+	hushed := before
+	sheet, _ := hushed.verify(w.keys["SRK"].PublicKey())
+	hushed.Witnesses, _ = w.at("SRK").witnesses(t.Context(), hushed, sheet)
+	if s, err := w.reissue(hushed, w.keys["SRK"]); err != nil || len(s.Witnesses) > 0 || len(before.Witnesses) != 2 {
+		t.Errorf("with the revocation cut off: %s, %v", story(s), err)
+	}
+}
+
 func TestAFileSaysUntilWhenItHoldsAndWhoSaysSo(t *testing.T) {
 	w := found(t)
-	if _, s := w.file(); story(s) != "SRK opened 03-02 01:10 0; 0 failed, until 03-02 01:10" || w.asked != nil {
-		t.Errorf("a case that never left: %s; asked %v", story(s), w.asked)
+	if _, s := w.file(); story(s) != "SRK opened 03-02 01:10 0; GWA MGL 0 failed, until 03-02 01:10" {
+		t.Errorf("a case that never left: %s", story(s))
 	}
 	w.handOver("SRK", "MGL")
 	w.offer("MGL", "GWA")
@@ -360,12 +400,13 @@ func TestWhoGetsNoProof(t *testing.T) {
 
 // The fuzzer's text gets a good seal, or nothing behind the seal would be tried.
 func FuzzVerify(f *testing.F) {
-	file, k := goldenFile(f), travelled(f).keys["SRK"]
+	file, w := goldenFile(f), travelled(f)
+	k := w.keys["SRK"]
 	f.Add(file[:len(file)-sealBytes])
 	f.Add([]byte(firstLine + `{"events":[{"n":1,"time":-1}]}`))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		for _, file := range [][]byte{text, fmt.Appendf(bytes.Clone(text), sealLine, []byte(k.PublicKey()), k.SignBytes(sealed(text)))} {
-			if s, err := Verify(file); err == nil && len(s.Periods) == 0 || err != nil && !errors.Is(err, casework.Invalid) {
+			if s, err := Verify(file, w.id.String()); err == nil && len(s.Periods) == 0 || err != nil && !errors.Is(err, casework.Invalid) {
 				t.Fatalf("%+v, %v", s, err)
 			}
 		}

@@ -178,12 +178,9 @@ func (s *Service) vouch(ctx context.Context, handle ledger.ID) (x ledger.Excerpt
 	return x, w, nil
 }
 
-// witnesses asks other balai, and returns the words of those whose ledger gives the same events. Nobody is
-// asked about a case that never left: they know nothing of it, and need not learn its handle.
+// witnesses asks other balai, and returns the words of those whose ledger gives the same events. Of a case
+// that never left they say just that, and that the issuer's key is good: they learn a handle, which is random.
 func (s *Service) witnesses(ctx context.Context, b body, sheet membership.CustodySheet) ([]witness, error) {
-	if !inLedger(sheet) {
-		return nil, nil
-	}
 	x := b.excerpt()
 	v, _, err := ledger.ReplayExcerpt(x)
 	if err != nil {

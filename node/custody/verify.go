@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,32 +15,52 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Verify returns what a file proves about the federation that the sheet names. Anybody can found a
-// federation, so the caller must see with SameFederation that it is the right one. The error is Invalid.
-func Verify(file []byte) (membership.CustodySheet, error) {
+// Verify returns what a file proves about a case of the federation with that fingerprint, or that whole id.
+// Anybody can found a federation, so the fingerprint must not come from whoever brought the file.
+//
+// Without a witness only the steps are proven. Their times, that none is missing at the end, and that the
+// issuer's key was not revoked or replaced, are then the word of whoever had that key.
+//
+// The error is Invalid.
+func Verify(file []byte, fingerprint string) (none membership.CustodySheet, err error) {
+	if err := CheckFingerprint(fingerprint); err != nil {
+		return none, err
+	}
 	b, key, err := decode(file)
 	if err != nil {
-		return membership.CustodySheet{}, err
+		return none, err
 	}
-	return b.verify(key)
+	s, err := b.verify(key)
+	if err == nil && digitsOf(fingerprint)[:fingerprintDigits] != digitsOf(s.Federation) {
+		return none, casework.Invalid.Because("this file is of another federation than that of the fingerprint: it proves nothing")
+	}
+	return s, err
 }
 
 // fingerprintDigits is how many digits of the federation's id its fingerprint has.
 const fingerprintDigits = 40
 
-// SameFederation reports whether a sheet is of the federation with that fingerprint, or that whole id.
-// The error is Invalid if it is neither.
-func SameFederation(s membership.CustodySheet, fingerprint string) (bool, error) {
-	bare := strings.NewReplacer("-", "", " ", "")
-	digits := strings.ToLower(bare.Replace(fingerprint))
-	if len(digits) != fingerprintDigits && len(digits) != 2*sha256.Size || strings.Trim(digits, "0123456789abcdef") != "" {
-		return false, casework.Invalid.Because("the fingerprint of a federation has 40 or 64 of the signs 0 to 9 and a to f")
-	}
-	return digits[:fingerprintDigits] == bare.Replace(s.Federation), nil
+func digitsOf(fingerprint string) string {
+	return strings.ToLower(strings.NewReplacer("-", "", " ", "").Replace(fingerprint))
 }
+
+// CheckFingerprint refuses, as Invalid, what is neither the whole fingerprint of a federation nor its id.
+func CheckFingerprint(fingerprint string) error {
+	digits := digitsOf(fingerprint)
+	if len(digits) != fingerprintDigits && len(digits) != 2*sha256.Size || strings.Trim(digits, "0123456789abcdef") != "" {
+		return casework.Invalid.Because("the fingerprint of a federation has 40 or 64 of the signs 0 to 9 and a to f")
+	}
+	return nil
+}
+
+// isNumber keeps sentences out of the only text in a file, which a reader could take for the verdict.
+var isNumber = regexp.MustCompile(`^[\w-]{0,40}$`).MatchString
 
 // verify judges a body that was sealed with a key.
 func (b body) verify(key ed25519.PublicKey) (s membership.CustodySheet, err error) {
+	if !isNumber(b.Number) {
+		return s, errNoFile
+	}
 	x := b.excerpt()
 	v, events, err := ledger.ReplayExcerpt(x)
 	if broken, is := errors.AsType[ledger.BrokenExcerpt](err); is {
@@ -67,6 +88,9 @@ func (b body) verify(key ed25519.PublicKey) (s membership.CustodySheet, err erro
 			return membership.CustodySheet{}, casework.Invalid.Because("a witness signed other events than this file has: one is left out, or a time is changed")
 		}
 		seen, s.Witnesses = append(seen, w.Balai), append(s.Witnesses, membership.CustodyWitness{Balai: w.Balai, Until: w.Until.Time()})
+		if w.Until.Time().Before(s.Until) { // else an issuer could put an old word of a witness under a new date
+			s.Until = w.Until.Time()
+		}
 	}
 	tell(&s, v, events)
 	b.addOwnWord(&s)

@@ -22,7 +22,7 @@ type CustodySheet struct {
 	Handle     string             `json:"handle" doc:"The case in the ledger"`
 	Code       string             `json:"code" doc:"Sheet and file have the same code if they tell the same story"`
 	Issuer     casework.BalaiCode `json:"issuer"`
-	Until      time.Time          `json:"until" doc:"It says nothing of what happened later"`
+	Until      time.Time          `json:"until" doc:"It says nothing of what happened later. Of a file: the issuer and every witness vouch for this"`
 	Event      uint64             `json:"event" doc:"The last event of the issuer's ledger"`
 	EventHash  string             `json:"eventHash" doc:"With the event, what serasi ledger verify --checkpoint takes"`
 	Periods    []CustodyPeriod    `json:"periods" doc:"The oldest first"`

@@ -43,6 +43,7 @@ func TestCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
 	c.Shut("MGL")
 	c.WaitFor("MGL to be carried", func() bool { return gwa.Member("MGL").Carried })
 
+	realm, _ := gwa.As("admin").LedgerHead(t.Context())
 	var file []byte
 	var proven membership.CustodySheet
 	c.WaitFor("a file with both others as witnesses", func() bool {
@@ -52,7 +53,7 @@ func TestCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
 		}
 		defer content.Close()
 		file, _ = io.ReadAll(content)
-		if proven, err = custody.Verify(file); err != nil {
+		if proven, err = custody.Verify(file, realm.Federation); err != nil {
 			t.Fatal(err)
 		}
 		return len(proven.Witnesses) == 2
@@ -61,9 +62,8 @@ func TestCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
 	for _, p := range proven.Periods {
 		had = append(had, p.Balai)
 	}
-	realm, _ := gwa.As("admin").LedgerHead(t.Context())
-	if same, err := custody.SameFederation(proven, realm.Federation); !same || !slices.Equal(had, []casework.BalaiCode{"MGL", "SRK", "GWA"}) {
-		t.Errorf("%v had it; of this federation: %v, %v", had, same, err)
+	if !slices.Equal(had, []casework.BalaiCode{"MGL", "SRK", "GWA"}) {
+		t.Errorf("%v had it", had)
 	}
 	if sheet, err := mgl.As("head").GetCustodySheet(t.Context(), string(opened.ID)); err != nil || sheet.Code != proven.Code {
 		t.Errorf("the sheet has the code %q, the file %q: %v", sheet.Code, proven.Code, err)

@@ -2,14 +2,14 @@
 package custodies
 
 import (
-	"strconv"
-
 	"serasi/node/casework"
 	"serasi/node/membership"
 	"serasi/node/web"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
+
+const verifyCommand = "serasi custody verify FILE --federation FINGERPRINT"
 
 // Pages returns the sheet and the file of each case. They do not lie under the case's address, where
 // every page says whose it is.
@@ -19,7 +19,7 @@ func Pages(room membership.Custodies) (s web.Section) {
 		if err != nil {
 			return err
 		}
-		return v.Show(ui.PageProps{Title: v.T("custody.title"), Lead: v.T("custody.lead", "number", sheet.Number), Print: true}, sheetBody(v, sheet))
+		return v.Show(ui.PageProps{Title: v.T("custody.title"), Lead: answer(v, sheet), Print: true}, sheetBody(v, sheet))
 	}, "getCustodySheet", casework.ReadCase, casework.FollowUp)
 	s.Page("GET /tanggung-jawab/{id}/berkas", func(v web.Visit) error {
 		name, content, err := room.File(v.Ctx, v.By, casework.CaseID(v.Part("id")))
@@ -45,19 +45,27 @@ func signer(v web.Visit, sig membership.CustodySignature) string {
 	if sig.Balai == "" {
 		return v.T("custody.officer")
 	}
-	return web.BalaiWords(sig.Balai)
+	return web.SpokenBalai(sig.Balai) // a line each, so that several handovers fit on the sheet
 }
 
+// proofFacts leave out the fingerprint of the federation, so that nobody takes it from the issuer.
 func proofFacts(v web.Visit, s membership.CustodySheet) []ui.Fact {
 	return []ui.Fact{
 		{Label: v.T("custody.issuer"), Value: web.BalaiWords(s.Issuer)},
 		{Label: v.T("custody.holds"), Value: words.Time(v.Ctx, s.Until)},
 		{Label: v.T("custody.code"), Value: s.Code},
-		{Label: v.T("custody.federation"), Value: s.Federation},
+		{Label: v.T("custody.handle"), Value: words.InFours(s.Handle)},
 	}
 }
 
-func eventNumber(sig membership.CustodySignature) string { return strconv.FormatUint(sig.Event, 10) }
+// answer says who has the case at the end.
+func answer(v web.Visit, s membership.CustodySheet) string {
+	last, id := s.Periods[len(s.Periods)-1], "custody.lead"
+	if !s.Closed.IsZero() {
+		id = "custody.lead.closed"
+	}
+	return v.T(id, "number", s.Number, "balai", web.BalaiWords(last.Balai))
+}
 
 // beginning is as much of a signature as people compare.
 func beginning(signature string) string { return words.InFours(signature[:16]) }
