@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -136,9 +137,11 @@ func (a *app) fillForYes(ctx context.Context, c *client.Client, id string, l *cl
 	if err != nil {
 		return err
 	}
-	yes := func(x client.Asked) bool { return x.Balai == l.To && x.Answer != nil && x.Answer.Answer == "place" }
+	yes := func(x client.Asked) bool {
+		return x.Balai == l.To && x.End == "" && x.Answer != nil && x.Answer.Answer == "place" && (x.Answer.HeldUntil.IsZero() || time.Now().Before(x.Answer.HeldUntil))
+	}
 	if !slices.ContainsFunc(all.Items, func(q client.Inquiry) bool { return slices.ContainsFunc(q.Asked, yes) }) {
-		return usage("BALAI", a.t("%s tidak menjawab ada tempat; untuk tetap merujuk: serasi handoff offer", "%s has not said that it has a place; to offer all the same: serasi handoff offer"), l.To)
+		return usage("BALAI", a.t("%s tidak menjawab ada tempat, atau tidak menahannya lagi; untuk tetap merujuk: serasi handoff offer", "%s has not said that it has a place, or holds it no longer; to offer all the same: serasi handoff offer"), l.To)
 	}
 	advice, err := c.Advice(ctx, id)
 	if err != nil {

@@ -109,7 +109,8 @@ func (v *visit) quickLetter(asked []directory.Inquiry, advice directory.Advice) 
 }
 
 // offerToYes sends the referral for a bed, or asks the head to. If the consent is missing, or the letter is not
-// whole or too long to have been read beside the button, it shows the usual form with all else filled in.
+// whole or too long to have been read beside the button, it shows the usual form with all else filled in. The yes
+// may have run out, or been taken back, since the button was drawn.
 func (v *visit) offerToYes() error {
 	advice, err := v.cfg.Directory.Suggest(v.ctx, v.by, v.caseID())
 	if err != nil {
@@ -118,6 +119,16 @@ func (v *visit) offerToYes() error {
 	f := v.form(referDraft, v.caseID())
 	if err := v.fillQuickLetter(f, advice); err != nil {
 		return err
+	}
+	asked, err := v.cfg.Directory.Inquiries(v.ctx, v.by, v.caseID())
+	if err != nil {
+		return err
+	}
+	stillYes := slices.ContainsFunc(asked, func(q directory.Inquiry) bool {
+		return slices.ContainsFunc(q.Asked, func(a directory.Asked) bool { return v.saidYes(a) && f.Has("to", string(a.Balai)) })
+	})
+	if !stillYes {
+		return v.done(nil, v.casePath("tanya"), v.t("hold.gone"))
 	}
 	consented := slices.ContainsFunc(advice.Choices, func(c directory.Choice) bool { return c.Consent && f.Has("to", string(c.Code)) })
 	if !consented || v.letterFold(f).Open {
