@@ -12,11 +12,11 @@ import (
 	"serasi/node/circular"
 	"serasi/node/client"
 	"serasi/node/council"
-	"serasi/node/upgrade"
+	"serasi/node/web/words"
 )
 
 func (a *app) circularVerb() *cobra.Command {
-	return a.group("circular", a.t("Edaran: formulir, dasar hukum dan hari libur untuk semua balai", "Circulars: forms, laws and holidays for all balai"),
+	return a.group("circular", a.t("Edaran: formulir, dasar hukum, layanan dan hari libur untuk semua balai", "Circulars: forms, laws, services and holidays for all balai"),
 		a.signedInVerb("list", a.t("Yang berlaku, dan yang menunggu tanda tangan", "What is in force, and what waits for signatures"), a.listCirculars),
 		a.signedInVerb("file ID", a.t("Cetak berkas sebuah edaran", "Print the file of a circular"), func(ctx context.Context, c *client.Client, args []string) error {
 			_, x, err := a.circularNamed(ctx, c, args[0])
@@ -87,7 +87,7 @@ func (a *app) circularNamed(ctx context.Context, c *client.Client, id string) (a
 func (a *app) circularPublish() *cobra.Command {
 	var v vote
 	var title string
-	short := a.t("Tanda tangani berkas sebagai edaran; KIND: form, laws atau holidays", "Sign a file as a circular; KIND is form, laws or holidays")
+	short := a.t("Tanda tangani berkas sebagai edaran; KIND: form, laws, services atau holidays", "Sign a file as a circular; KIND is form, laws, services or holidays")
 	cmd := a.signedInVerb("publish KIND FILE", short, func(ctx context.Context, c *client.Client, args []string) error {
 		file, err := readAtMost(args[1], circular.MaxFile+1)
 		if err != nil {
@@ -101,29 +101,15 @@ func (a *app) circularPublish() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		all, err := c.ListCirculars(ctx)
+		all, err := convert[circular.Circulars](c.ListCirculars(ctx))
 		if err != nil {
 			return err
 		}
-		return a.signCircular(ctx, c, council.Council(all.Council), nextText(t, all.Items), file, v)
+		return a.signCircular(ctx, c, circular.Paper{Federation: all.Council.Federation, Text: t.Next(all.Items).String(), File: file}, v)
 	})
 	cmd.Flags().StringVar(&title, "title", "", a.t("judul yang dibaca kepala balai", "the title that heads read"))
 	a.officerFlags(cmd, &v)
 	return cmd
-}
-
-// nextText makes t the next version of its subject. If a colleague has proposed the same file, it is that text.
-func nextText(t circular.Text, known []client.Circular) string {
-	for _, x := range known {
-		switch {
-		case x.Kind != t.Kind || x.Name != t.Name:
-		case x.State != circular.Gathering:
-			t.Version = max(t.Version, x.Version+1)
-		case x.Checksum == t.Checksum:
-			return x.Text
-		}
-	}
-	return t.String()
 }
 
 func (a *app) circularSign() *cobra.Command {
@@ -137,7 +123,7 @@ func (a *app) circularSign() *cobra.Command {
 		if t, _ := circular.ParseText(x.Text); !strings.HasPrefix(t.ID(), args[0]) {
 			return a.notAsSaid()
 		}
-		return a.signCircular(ctx, c, council.Council(all.Council), x.Text, x.File, v)
+		return a.signCircular(ctx, c, circular.Paper{Federation: all.Council.Federation, Text: x.Text, File: x.File}, v)
 	})
 	a.officerFlags(cmd, &v)
 	return cmd
@@ -148,28 +134,33 @@ func (a *app) notAsSaid() error {
 		"what is to be signed is not what this node says it is: do not trust this node"))
 }
 
-// signCircular shows the officer what is signed, read from the file itself, and hands the signature in.
-func (a *app) signCircular(ctx context.Context, c *client.Client, officers council.Council, text string, file []byte, v vote) error {
-	t, err := circular.ParseText(text)
-	if err != nil || t.Checksum != upgrade.Checksum(file) {
-		return a.notAsSaid()
-	}
-	content, err := circular.Read(t.Kind, file)
+// approveCircular shows the officer what is signed, read from the text and the file themselves, and signs it.
+func (a *app) approveCircular(p circular.Paper, v vote) (circular.Paper, error) {
+	t, content, err := p.Read()
 	if err != nil {
-		return err
+		return p, err
 	}
-	a.tell("%s", text)
+	a.tell("%s", p.Text)
 	a.tellContent(content)
+	a.tell(a.t("Sidiknya, untuk dibandingkan lewat telepon:\n  %s", "Its fingerprint, to compare by telephone:\n  %s"), a.paint(bold, words.InFours(t.ID())))
 	if err := a.confirm(t.Name, a.t("Setiap balai akan memakainya begitu cukup petugas menandatangani.", "Every balai puts it into use once enough officers have signed.")); err != nil {
-		return err
+		return p, err
 	}
 	key, err := a.signingKey(v)
+	if err != nil {
+		return p, err
+	}
+	p.Approval = new(key.SignText(council.Text{Federation: p.Federation, Purpose: circular.Purpose, Body: p.Text}))
+	return p, nil
+}
+
+func (a *app) signCircular(ctx context.Context, c *client.Client, p circular.Paper, v vote) error {
+	p, err := a.approveCircular(p, v)
 	if err != nil {
 		return err
 	}
 	a.nameField("body.approval", "--officer")
-	approval := client.OfficerApproval(key.SignText(officers.Text(circular.Purpose, text)))
-	x, err := c.SignCircular(ctx, client.CircularSignature{Text: text, Approval: approval, File: file})
+	x, err := c.SignCircular(ctx, client.CircularSignature{Text: p.Text, Approval: client.OfficerApproval(*p.Approval), File: p.File})
 	if err != nil {
 		return err
 	}
@@ -182,6 +173,9 @@ func (a *app) tellContent(c circular.Content) {
 	}
 	for _, l := range c.Laws {
 		a.tell("  %s  %s (%s – %s; %s)", plainText(l.Code), plainText(l.Title), l.From, l.Until, strings.Join(l.Use, " "))
+	}
+	for _, l := range c.Services {
+		a.tell("  %s  %s (%s – %s)", l.Component, plainText(l.Name), l.From, l.Until)
 	}
 	if c.Form != nil {
 		a.tell(a.t("  %s, mulai %s", "  %s, from %s"), plainText(a.t(c.Form.Title.ID, c.Form.Title.EN)), c.Form.From)

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/circular"
 )
 
 func (a *app) officerVerb() *cobra.Command {
@@ -136,29 +137,9 @@ func (a *app) officerSign() *cobra.Command {
 	var officer, pass, out string
 	cmd := &cobra.Command{
 		Use: "sign MOTION", Args: cobra.ExactArgs(1),
-		Short: a.t("Tanda tangani berkas keputusan dari simpul lain", "Sign the file of a motion from another node"),
+		Short: a.t("Tanda tangani berkas keputusan atau edaran dari simpul lain", "Sign the file of a motion or a circular from another node"),
 		RunE: func(_ *cobra.Command, args []string) error {
-			var m node.Motion
-			if err := readJSON(args[0], &m); err != nil {
-				return usage("MOTION", "%s", reason(err))
-			}
-			if err := node.CheckMotion(m); err != nil {
-				return err
-			}
-			m.Effect = nil // it is not signed
-			a.preview(m)
-			a.tell(a.t("Sidik yang akan ditandatangani (%s):\n  %s", "Fingerprint of what is to be signed (%s):\n  %s"), strings.TrimSpace(m.Act+" "+string(m.Code)), a.paint(bold, node.MotionFingerprint(m)))
-			if err := a.need(&officer, "officer", a.t("Berkas kunci petugas", "File of the officer key")); err != nil {
-				return err
-			}
-			if err := a.confirm(cmp.Or(string(m.Code), m.Act), a.whomToCall(m)); err != nil {
-				return err
-			}
-			key, err := a.openOfficer(officer, "--officer", pass)
-			if err != nil {
-				return err
-			}
-			s, err := key.SignMotion(m)
+			s, err := a.signFile(args[0], vote{officer: officer, pass: pass})
 			if err != nil {
 				return err
 			}
@@ -180,4 +161,32 @@ func (a *app) officerSign() *cobra.Command {
 	f.StringVar(&pass, "passphrase-file", "", a.t("berkas sandinya; - untuk stdin", "file of its passphrase; - for stdin"))
 	f.StringVar(&out, "out", "", a.t("berkas tanda tangan", "file of the signature"))
 	return cmd
+}
+
+// signFile shows the officer what a file puts to them, and returns what goes back to the node.
+func (a *app) signFile(path string, v vote) (any, error) {
+	if p := new(circular.Paper); readJSON(path, p) == nil && p.Text != "" {
+		return a.approveCircular(*p, v)
+	}
+	var m node.Motion
+	if err := readJSON(path, &m); err != nil {
+		return nil, usage("MOTION", "%s", reason(err))
+	}
+	if err := node.CheckMotion(m); err != nil {
+		return nil, err
+	}
+	m.Effect = nil // it is not signed
+	a.preview(m)
+	a.tell(a.t("Sidik yang akan ditandatangani (%s):\n  %s", "Fingerprint of what is to be signed (%s):\n  %s"), strings.TrimSpace(m.Act+" "+string(m.Code)), a.paint(bold, node.MotionFingerprint(m)))
+	if err := a.need(&v.officer, "officer", a.t("Berkas kunci petugas", "File of the officer key")); err != nil {
+		return nil, err
+	}
+	if err := a.confirm(cmp.Or(string(m.Code), m.Act), a.whomToCall(m)); err != nil {
+		return nil, err
+	}
+	key, err := a.openOfficer(v.officer, "--officer", v.pass)
+	if err != nil {
+		return nil, err
+	}
+	return key.SignMotion(m)
 }

@@ -10,7 +10,7 @@ func CircularCalls(circulars *circular.Service) Calls {
 	return func(a *API) {
 		r := a.chapter("circulars")
 		r.get("/circulars", "listCirculars", casework.ReadStatus).does(
-			"Forms, laws and holidays that the officers have published or are signing", passActor(circulars.List))
+			"Forms, laws, services and holidays that the officers have published or are signing", passActor(circulars.List))
 		r.get("/circulars/{circular}", "getCircular", casework.ReadStatus).does("One circular, with its file and what that says", passID(circulars.Get))
 		r.post("/circulars/signatures", "signCircular", casework.ManageNode).does(
 			"Hand in an officer's signature on a circular; it goes to all members", passBody(circulars.Sign))

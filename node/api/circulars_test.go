@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"context"
 	"encoding/json"
 	"time"
 
@@ -21,7 +22,8 @@ func (w *world) newCirculars() *circular.Service {
 	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
 	return circular.New(circular.Config{
 		Base: room.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Members: alone{},
-		Tell: func(casework.Tx, access.Notice, ...casework.UserID) error { return nil },
+		Tell:  func(casework.Tx, access.Notice, ...casework.UserID) error { return nil },
+		Fresh: func(context.Context) (uint64, error) { return 0, nil },
 	})
 }
 

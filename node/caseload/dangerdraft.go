@@ -75,7 +75,7 @@ func (f *caseTx) checkAskedFor(by casework.Actor, d Draft) error {
 // beginForDraft begins the sheet of a draft that names a form by its code, and returns the name that the
 // draft has under that sheet. It stays begun only if the draft is dangerous.
 func (f *caseTx) beginForDraft(name string) (string, error) {
-	all, err := library(f.tx)
+	all, err := f.libraryFor(f.tx, f.c)
 	if err != nil || f.checkInCare(f.c) != nil {
 		return name, err
 	}

@@ -21,7 +21,7 @@ func (fs *Forms) Newest(ctx context.Context, by casework.Actor, id casework.Case
 		if last.ID != "" {
 			return fs.view(r, by, c, last.ID)
 		}
-		all, err := library(r)
+		all, err := fs.cs.libraryFor(r, c)
 		if err != nil {
 			return forms.SheetView{}, err
 		}

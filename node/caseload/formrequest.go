@@ -76,7 +76,7 @@ func (fs *Forms) AskForSection(
 func (fs *Forms) continued(f *caseTx, form forms.Form) (forms.Sheet, forms.Form, error) {
 	s, err := f.lastSheet(form.Code)
 	if err = cmp.Or(err, fs.cs.checkInCare(f.c)); err == nil && fs.stillOpen(f.c, s) != nil {
-		all, failed := library(f.tx)
+		all, failed := fs.cs.libraryFor(f.tx, f.c)
 		if now, found := forms.Current(all, form.Code, f.now.In(f.cfg.Zone)); found {
 			form = now
 		}

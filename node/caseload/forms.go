@@ -50,6 +50,15 @@ func library(tx casework.Tx) ([]forms.Form, error) {
 	return append(forms.BuiltIn(), own...), err
 }
 
+// libraryFor is the library as one case sees it: what the officers published after it began does not change its forms.
+func (cs *Cases) libraryFor(tx casework.Tx, c casework.Case) ([]forms.Form, error) {
+	all, err := library(tx)
+	if err != nil {
+		return nil, err
+	}
+	return forms.KeptBy(tx, c, all, cs.cfg.Now())
+}
+
 // PutForm puts a version of a form of this balai into use, from its first day
 // on. What was answered to another version stays with it.
 //
@@ -120,7 +129,7 @@ func numberForm(tx casework.Tx, form *forms.Form) error {
 func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.CaseID) (forms.CaseForms, error) {
 	var out forms.CaseForms
 	err := fs.cs.cfg.ReadCase(ctx, by, casework.ReadCase, ofSheets, id, func(tx *casework.Reader, c casework.Case) error {
-		all, err := library(tx)
+		all, err := fs.cs.libraryFor(tx, c)
 		if err != nil {
 			return err
 		}
@@ -168,7 +177,7 @@ func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
 	return out, nil
 }
 
-// Begin begins a form of a case in its version of today. If one of that code is open already it is
+// Begin begins a form of a case in the version that the case has today. If one of that code is open already it is
 // that one: two sheets of one assessment could contradict each other. A sheet after a signed one
 // begins with what was answered then. While the case is on offer a new one is begun likewise: what
 // was offered stays as it was.
@@ -181,7 +190,7 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		if err := fs.cs.checkInCare(f.c); err != nil {
 			return err
 		}
-		all, err := library(f.tx)
+		all, err := fs.cs.libraryFor(f.tx, f.c)
 		if err != nil {
 			return err
 		}

@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"context"
 	"crypto/ed25519"
+	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -29,7 +31,11 @@ var (
 	today = time.Date(2026, 11, 2, 3, 0, 0, 0, time.UTC)
 )
 
+var update = flag.Bool("update", false, "write the golden file anew")
+
 func officer(n byte) ed25519.PrivateKey { return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{n}, 32)) }
+
+const services = "component,name,valid_from,valid_until\n"
 
 func holidays(day string) string { return "day,name,kind\n" + day + ",Idulfitri,libur nasional\n" }
 
@@ -84,7 +90,7 @@ func (f *federation) add(code casework.BalaiCode) *balai {
 
 func (b *balai) start() {
 	b.Service = circular.New(circular.Config{
-		Base: roomtest.Base(b.code, b.store, func() time.Time { return today }), Members: b, Calendar: b,
+		Base: roomtest.Base(b.code, b.store, func() time.Time { return today }), Members: b, Care: b,
 		Tell: func(_ casework.Tx, n access.Notice, to ...casework.UserID) error {
 			b.told = append(b.told, fmt.Sprint(to, " ", n.By))
 			return nil
@@ -102,6 +108,8 @@ func (b *balai) TakeDecree(_ casework.Tx, days []care.Holiday) error {
 	b.days = append(b.days, days[0].Day)
 	return nil
 }
+
+func (b *balai) TakeCatalogue(casework.Tx, []care.CatalogueLine) error { return nil }
 
 func (b *balai) Council() (council.Council, error) { return b.f.council, nil }
 func (b *balai) StateCirculars(body []byte) error  { b.f.stated[b.code] = body; return nil }
@@ -216,6 +224,7 @@ func TestKOfficersPublishAtDifferentBalaiAndAllHaveIt(t *testing.T) {
 		t.Errorf("another text as the same version: %v", err)
 	}
 	srk.mustSign(textOf(t, corrected, 2), corrected, 1, 3)
+	f.settle() // else it may meet a balai that has only the first version, and rightly use that meanwhile
 	restored := f.add("MGL")
 	f.settle()
 	gwa.has("[2 published 2 1 replaced 2] [2027-03-10 2027-03-11]")
@@ -245,7 +254,7 @@ func TestNobodyButTheOfficersPublishes(t *testing.T) {
 	mgl.has("[] []")
 	mgl.behind = false
 	for i := range 30 { // with one stolen key
-		srk.sign(3, textOf(t, file, 9000+i), file)
+		srk.sign(3, textOf(t, file, 2+i), file)
 	}
 	f.settle()
 	if all, _ := mgl.List(t.Context(), admin); len(all.Items) != 13 || len(mgl.days) != 1 {
@@ -254,6 +263,80 @@ func TestNobodyButTheOfficersPublishes(t *testing.T) {
 	f.appoint(1, 2, 4)
 	f.settle()
 	mgl.has("[1 published 2] [2027-03-10]")
+}
+
+// holds makes a member give this list and these files, whatever they say.
+func (b *balai) holds(list []byte, files ...string) {
+	b.f.stated[b.code] = fmt.Appendf(nil, `{"list":%q}`, spread.Checksum(list))
+	b.store.Update(context.Background(), func(tx casework.Tx) (err error) {
+		for _, file := range append(files, string(list)) {
+			err = errors.Join(err, tx.Put(table.CircularFiles, "", spread.Checksum([]byte(file)), []byte(file)))
+		}
+		return err
+	})
+}
+
+// listOf is a list of one text, with the signatures of officers on what they were shown.
+func listOf(text circular.Text, shown council.Text, officers ...byte) []byte {
+	var approvals []council.Approval
+	for _, n := range officers {
+		approvals = append(approvals, shown.Sign(officer(n)))
+	}
+	list, _ := json.Marshal([]map[string]any{{"text": text.String(), "approvals": approvals}})
+	return list
+}
+
+func TestWhatAMemberReplaysOrMakesUpChangesNothing(t *testing.T) {
+	f := found(t, "SRK", "GWA")
+	srk, gwa := f.all["SRK"], f.all["GWA"]
+	old, file, broken := holidays("2027-03-01"), holidays("2027-03-10"), "day,name,kind\n2027,,\n"
+	srk.mustSign(textOf(t, file, 2), file, 1, 2)
+	earlier, later, unreadable := textOf(t, old, 1), textOf(t, old, 3), textOf(t, old, 4)
+	unreadable.Checksum = spread.Checksum([]byte(broken))
+	ours := func(text circular.Text) council.Text { return f.council.Text(circular.Purpose, text.String()) }
+	for _, list := range [][]byte{
+		listOf(earlier, ours(earlier), 1, 2), // a true one, played back
+		listOf(later, ours(earlier), 1, 2),
+		listOf(later, ours(later), 3, 3, 8, 9),
+		listOf(later, f.council.Text("release", later.String()), 1, 2),
+		listOf(later, council.Text{Federation: "another", Purpose: circular.Purpose, Body: later.String()}, 1, 2),
+		listOf(unreadable, ours(unreadable), 1, 2),
+		[]byte(`[null,{"text":"SERASI circular 1\n","approvals":[{}]}]`), []byte(`{`),
+	} {
+		gwa.holds(list, old, broken)
+		if err := srk.Exchange(t.Context()); err != nil || fmt.Sprint(srk.days) != "[2027-03-10]" {
+			t.Fatalf("%s: the holidays are %v, %v", list, srk.days, err)
+		}
+	}
+	srk.has("[4 unreadable 2 2 replaced 2 1 replaced 2] [2027-03-10]")
+	srk.mustSign(textOf(t, old, 5), old, 1, 2)
+	srk.has("[5 published 2 4 replaced 2 2 replaced 2] [2027-03-10 2027-03-01]")
+}
+
+// A restored node believes in the officers of its backup until it has heard the leader.
+func TestANodeThatIsBehindTakesNoSignature(t *testing.T) {
+	srk, file := found(t, "SRK").all["SRK"], holidays("2027-03-10")
+	srk.behind = true
+	if err := srk.sign(1, textOf(t, file, 1), file); !errors.Is(err, casework.Unavailable) {
+		t.Error(err)
+	}
+	srk.has("[] []")
+}
+
+func TestOneKeyCannotLureOfficersToTheLastVersion(t *testing.T) {
+	f := found(t, "SRK", "GWA")
+	srk, file := f.all["SRK"], holidays("2027-03-10")
+	last := textOf(t, file, 9999)
+	f.all["GWA"].holds(listOf(last, f.council.Text(circular.Purpose, last.String()), 3), file)
+	srk.Exchange(t.Context())
+	srk.has("[9999 gathering 1] []")
+	if err := srk.sign(1, last, ""); !errors.Is(err, casework.Conflict) {
+		t.Errorf("a second signature: %v", err)
+	}
+	p, err := srk.Propose(t.Context(), admin, circular.Holidays, "SKB 1", []byte(file))
+	if err != nil || p.Text != textOf(t, file, 1).String() {
+		t.Errorf("the same file is proposed as %q: %v", p.Text, err)
+	}
 }
 
 func TestACircularOutlivesItsOfficersWhereItIs(t *testing.T) {
@@ -288,23 +371,20 @@ func TestAListOfFormat1IsReadAndWhatIsUnknownPassedOn(t *testing.T) {
 	f := found(t, "SRK", "MGL")
 	file, later := holidays("2027-03-10"), "of a later release"
 	var lines []string
-	for _, text := range []circular.Text{textOf(t, file, 1), {Kind: "services", Name: "K1", Version: 1, Made: today, Title: "Layanan", Checksum: spread.Checksum([]byte(later))}} {
+	for _, text := range []circular.Text{textOf(t, file, 1), {Kind: "tariffs", Name: "K1", Version: 1, Made: today, Title: "Layanan", Checksum: spread.Checksum([]byte(later))}} {
 		one, two := f.council.Text(circular.Purpose, text.String()).Sign(officer(1)), f.council.Text(circular.Purpose, text.String()).Sign(officer(2))
 		lines = append(lines, fmt.Sprintf(`{"text":%q,"approvals":[{"officer":%q,"signature":%q},{"officer":%q,"signature":%q}]}`, text, one.Officer, one.Signature, two.Officer, two.Signature))
 	}
 	made := "[" + strings.Join(lines, ",") + "]"
+	if *update {
+		os.WriteFile("testdata/list-1", []byte(made), 0o644)
+	}
 	golden, err := os.ReadFile("testdata/list-1")
 	if string(golden) != made {
 		t.Fatalf("%v\n%s", err, made)
 	}
-	gwa := f.add("GWA") // it only holds these bytes
-	gwa.away, f.stated["GWA"] = false, fmt.Appendf(nil, `{"list":%q}`, spread.Checksum(golden))
-	gwa.store.Update(t.Context(), func(tx casework.Tx) (err error) {
-		for _, b := range [][]byte{golden, []byte(file), []byte(later)} {
-			err = errors.Join(err, tx.Put(table.CircularFiles, "", spread.Checksum(b), b))
-		}
-		return err
-	})
+	gwa := f.add("GWA")
+	gwa.holds(golden, file, later)
 	srk := f.all["SRK"]
 	if err := srk.Exchange(t.Context()); err != nil {
 		t.Fatal(err)
@@ -332,7 +412,13 @@ func TestWhatIsWrongWithAFileIsSaid(t *testing.T) {
 		{circular.Laws, laws + "UU 1/2030,Contoh,,2030-02-02,2030-01-01,,official\n", "line 2 valid_until"},
 		{circular.Form, `{"code":"F3"}`, "sections"},
 		{circular.Form, strings.Repeat(" ", circular.MaxFile+1), "at most 256 KiB"},
-		{"services", "", "kind"},
+		{circular.Holidays, holidays("2027-03-10") + strings.Repeat("2027-03-11,Libur,cuti bersama\n", 60), "1 to 60 rows"},
+		{circular.Services, services + "K7,skuter,2027-01-01,\nK6,skuter,,\n", ""},
+		{circular.Services, services + "K8,skuter,,\n", "line 2 component"},
+		{circular.Services, services + "K7,skuter,,\nK7,Skuter,,\n", "twice"},
+		{circular.Services, services + "K7,skuter\n", "must be CSV"},
+		{circular.Form, "null", "code"},
+		{"tariffs", "", "kind"},
 	} {
 		_, err := circular.Compose(tt.kind, "Judul", []byte(tt.file), today)
 		if (err == nil) != (tt.want == "") || err != nil && (!errors.Is(err, casework.Invalid) || !strings.Contains(err.Error(), tt.want)) {
@@ -344,7 +430,7 @@ func TestWhatIsWrongWithAFileIsSaid(t *testing.T) {
 func FuzzRead(f *testing.F) {
 	laws, _ := os.ReadFile("../casework/lists/laws.csv")
 	form, _ := os.ReadFile("../casework/forms/builtin/rk.json")
-	for kind, file := range map[string][]byte{circular.Laws: laws, circular.Form: form, circular.Holidays: []byte(holidays("2027-03-10"))} {
+	for kind, file := range map[string][]byte{circular.Laws: laws, circular.Form: form, circular.Services: []byte(services + "K7,skuter,,\n"), circular.Holidays: []byte(holidays("2027-03-10"))} {
 		text, err := circular.Compose(kind, "Judul", file, today)
 		if err != nil {
 			f.Fatal(kind, err)

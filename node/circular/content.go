@@ -11,7 +11,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
-	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
 
@@ -20,18 +19,23 @@ const (
 	Form     = "form"
 	Laws     = "laws"
 	Holidays = "holidays"
+	Services = "services"
 )
 
 // Kinds are all that this program can put into use.
-var Kinds = []string{Form, Laws, Holidays}
+var Kinds = []string{Form, Laws, Holidays, Services}
 
-const maxRows = 300
+const (
+	maxRows     = 300
+	maxHolidays = 60 // twice a usual year. A calendar has room for thirty such years
+)
 
-// Content is what the file of a circular says. It has one of the three.
+// Content is what the file of a circular says. It has one of these.
 type Content struct {
-	Form     *forms.Form    `json:"form,omitempty"`
-	Laws     []letter.Law   `json:"laws,omitempty"`
-	Holidays []care.Holiday `json:"holidays,omitempty"`
+	Form     *forms.Form          `json:"form,omitempty"`
+	Laws     []letter.Law         `json:"laws,omitempty"`
+	Holidays []care.Holiday       `json:"holidays,omitempty"`
+	Services []care.CatalogueLine `json:"services,omitempty"`
 }
 
 func (c Content) name() string {
@@ -40,13 +44,15 @@ func (c Content) name() string {
 		return c.Form.Code
 	case c.Holidays != nil:
 		return yearOf(c.Holidays[0])
+	case c.Services != nil:
+		return Services
 	}
 	return Laws
 }
 
 func yearOf(h care.Holiday) string { return string(h.Day[:min(len(h.Day), len("2006"))]) }
 
-// Read checks the file of a circular: a form as JSON, laws and holidays as CSV. The error is Invalid.
+// Read checks the file of a circular: a form as JSON, all else as CSV. The error is Invalid.
 func Read(kind string, file []byte) (c Content, err error) {
 	if len(file) > MaxFile {
 		return c, casework.Invalid.Because("the file of a circular has at most %d KiB", MaxFile>>10)
@@ -59,6 +65,8 @@ func Read(kind string, file []byte) (c Content, err error) {
 		c.Laws, err = readLaws(file)
 	case Holidays:
 		c.Holidays, err = readHolidays(file)
+	case Services:
+		c.Services, err = readServices(file)
 	default:
 		err = casework.Invalid.Because("this program does not know that kind of circular")
 	}
@@ -81,14 +89,14 @@ func contentOf(t Text, file []byte) (Content, error) {
 }
 
 // rowsOf reads a table that begins with these columns. Spreadsheets in Indonesia put semicolons between them.
-func rowsOf(file []byte, columns ...string) ([][]string, error) {
+func rowsOf(file []byte, most int, columns ...string) ([][]string, error) {
 	r := csv.NewReader(bytes.NewReader(file))
 	if bytes.HasPrefix(file, []byte(columns[0]+";")) {
 		r.Comma = ';'
 	}
 	rows, err := r.ReadAll()
-	if err != nil || len(rows) < 2 || len(rows) > maxRows+1 || !slices.Equal(rows[0], columns) {
-		return nil, casework.Invalid.Because("this must be CSV with 1 to %d rows below the heading %s", maxRows, strings.Join(columns, ","))
+	if err != nil || len(rows) < 2 || len(rows) > most+1 || !slices.Equal(rows[0], columns) {
+		return nil, casework.Invalid.Because("this must be CSV with 1 to %d rows below the heading %s", most, strings.Join(columns, ","))
 	}
 	for _, row := range rows {
 		for i := range row {
@@ -102,7 +110,7 @@ func rowsOf(file []byte, columns ...string) ([][]string, error) {
 func line(i int) string { return "line " + strconv.Itoa(i+2) }
 
 func readHolidays(file []byte) (days []care.Holiday, err error) {
-	rows, err := rowsOf(file, "day", "name", "kind")
+	rows, err := rowsOf(file, maxHolidays, "day", "name", "kind")
 	if err != nil {
 		return nil, err
 	}
@@ -128,7 +136,7 @@ func readHolidays(file []byte) (days []care.Holiday, err error) {
 var isYear = regexp.MustCompile(`^\d{4}$`).MatchString
 
 func readLaws(file []byte) (laws []letter.Law, err error) {
-	rows, err := rowsOf(file, "code", "title", "use", "valid_from", "valid_until", "replaced_by", "certainty")
+	rows, err := rowsOf(file, maxRows, "code", "title", "use", "valid_from", "valid_until", "replaced_by", "certainty")
 	var f casework.Checker
 	for i, row := range rows {
 		l := letter.Law{Code: row[0], Title: row[1], Use: strings.Fields(row[2]), From: row[3], Until: row[4], ReplacedBy: row[5], Certainty: row[6]}
@@ -155,18 +163,38 @@ func readLaws(file []byte) (laws []letter.Law, err error) {
 	return laws, casework.Faulty(f...)
 }
 
+func readServices(file []byte) (lines []care.CatalogueLine, err error) {
+	rows, err := rowsOf(file, maxRows, "component", "name", "valid_from", "valid_until")
+	if err != nil {
+		return nil, err
+	}
+	var f casework.Checker
+	for i, row := range rows {
+		l := care.CatalogueLine{Component: row[0], Name: row[1], From: casework.Day(row[2]), Until: casework.Day(row[3])}
+		f.OneOf(line(i)+" component", l.Component, care.Components...)
+		f.Need(line(i)+" name", l.Name, 80)
+		f.Day(line(i)+" valid_from", l.From)
+		f.Day(line(i)+" valid_until", l.Until)
+		f.InOrder(line(i)+" valid_until", l.From, l.Until)
+		if slices.ContainsFunc(lines, func(other care.CatalogueLine) bool {
+			return other.Component == l.Component && strings.EqualFold(other.Name, l.Name)
+		}) {
+			f.Addf(line(i)+" name", "is there twice")
+		}
+		lines = append(lines, l)
+	}
+	return lines, casework.Faulty(f...)
+}
+
 // use puts content into use at this balai.
 func (s *Service) use(tx casework.Tx, c Content) error {
 	switch {
 	case c.Holidays != nil:
-		return s.cfg.Calendar.TakeDecree(tx, c.Holidays)
+		return s.cfg.Care.TakeDecree(tx, c.Holidays)
+	case c.Services != nil:
+		return s.cfg.Care.TakeCatalogue(tx, c.Services)
 	case c.Laws != nil:
 		return letter.PublishLaws(tx, c.Laws)
 	}
-	// Answers are read with the questions that they were given to, so a version never changes.
-	ref := string(c.Form.Ref())
-	if there, err := tx.Get(table.Forms, casework.NodeOwner, ref, new(forms.Form)); there || err != nil {
-		return err
-	}
-	return tx.Put(table.Forms, casework.NodeOwner, ref, *c.Form)
+	return forms.Publish(tx, *c.Form, s.cfg.Clock().UTC())
 }

@@ -1,9 +1,10 @@
-// Package circular says a thing once for all balai: a form, the list of laws, or a year's holidays.
+// Package circular says a thing once for all balai: a form, the list of laws or of services, or a year's holidays.
 //
 //	text.go     what officers sign: kind, name, version, title and the checksum of the file
-//	content.go  the three kinds of file, and how each is put into use here
+//	content.go  the kinds of file, and how each is put into use here
 //	list.go     all texts with their signatures, and which of them count
 //	service.go  how people sign and look
+//	paper.go    what an officer signs away from any node
 //	travel.go   how list and files go from member to member
 //
 // A circular is published at a node once that node has seen the signatures of k officers of today. It

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/council"
 	"serasi/node/spread"
 )
@@ -95,6 +96,12 @@ func (l list) bounded() (kept list) {
 		return cmp.Or(cmp.Compare(a.text.subject(), b.text.subject()), b.text.Version-a.text.Version)
 	})
 	return kept
+}
+
+// newest returns the last version of t's subject that is published, or 0.
+func (l list) newest(t Text) int {
+	e, _ := casework.First(l, func(e entry) bool { return e.published() && e.text.subject() == t.subject() })
+	return e.text.Version
 }
 
 // isNewest reports whether e is the published version of its subject that counts.

@@ -21,9 +21,9 @@ import (
 // Config is what a Service needs.
 type Config struct {
 	room.Base
-	Members  Members
-	Calendar Calendar
-	Tell     func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
+	Members Members
+	Care    Care
+	Tell    func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
 	// Fresh waits until this node's ledger lacks nothing.
 	Fresh func(context.Context) (uint64, error)
 	Every time.Duration // between two looks at what the others have; 0: ten seconds
@@ -40,10 +40,12 @@ type Members interface {
 	StatedCirculars() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode)
 }
 
-// Calendar is the balai's calendar.
-type Calendar interface {
+// Care has the balai's calendar and its list of services.
+type Care interface {
 	// TakeDecree puts the holidays of one year in place of those that were known.
 	TakeDecree(tx casework.Tx, days []care.Holiday) error
+	// TakeCatalogue puts these services in place of those that were proposed.
+	TakeCatalogue(tx casework.Tx, lines []care.CatalogueLine) error
 }
 
 // A Service keeps the circulars of one node. Use it from any goroutine.
@@ -226,7 +228,7 @@ type CircularView struct {
 	Circular
 	Content
 	Changes []forms.Change `json:"changes,omitempty" doc:"Of a form: against the version before, or the program's"`
-	InUse   forms.Ref      `json:"inUse,omitempty" doc:"Of a form: the version that new sheets begin with here today"`
+	InUse   forms.Ref      `json:"inUse,omitempty" doc:"Of a form: the version that new cases get here today"`
 	File    []byte         `json:"file"`
 }
 
@@ -274,9 +276,9 @@ type CircularSignature struct {
 
 // Sign takes an officer's signature to all members. The node only carries it.
 //
-// The error is Invalid, Forbidden, Unavailable, or Conflict if that version is published already.
+// The error is Invalid, Forbidden, Unavailable while there is no leader, or Conflict if the version is not the next.
 func (s *Service) Sign(ctx context.Context, by casework.Actor, sig CircularSignature) (signedNow Circular, err error) {
-	c, unknown := s.officers()
+	c, unknown := s.officersOfToday(ctx)
 	err = s.cfg.Write(ctx, by, casework.ManageNode, "circular", func(tx *casework.Reader) error {
 		t, err := ParseText(sig.Text)
 		if err = cmp.Or(err, unknown); err != nil {
@@ -285,7 +287,7 @@ func (s *Service) Sign(ctx context.Context, by casework.Actor, sig CircularSigna
 		if len(c.Valid(Purpose, sig.Text, []council.Approval{sig.Approval})) == 0 {
 			return casework.Faulty(casework.Fault{Field: "approval", Words: "is not that of an officer of this federation on this circular"})
 		}
-		if err := checkFile(tx, t, &sig.File); err != nil {
+		if err := cmp.Or(checkFile(tx, t, &sig.File), checkLeap(tx, t)); err != nil {
 			return err
 		}
 		tx.Line.Why = fmt.Sprint(t.subject(), " ", t.Version)
@@ -300,6 +302,19 @@ func (s *Service) Sign(ctx context.Context, by casework.Actor, sig CircularSigna
 	return signedNow, err
 }
 
+// longestLeap is how far a version may lie ahead of the newest here: a newcomer lacks those of former officers.
+const longestLeap = 50
+
+// checkLeap keeps honest officers from publishing the last possible version, which one stolen key can propose,
+// and which nothing could follow.
+func checkLeap(tx casework.Tx, t Text) error {
+	l, err := listOf(tx)
+	if err == nil && t.Version > l.newest(t)+longestLeap {
+		return casework.Conflict.Because("this version leaps far beyond the last that was published: publish the file anew")
+	}
+	return err
+}
+
 // checkFile sees that the file of a text was given or is here, and that this program can read it.
 func checkFile(tx casework.Tx, t Text, file *[]byte) (err error) {
 	if len(*file) == 0 {
@@ -307,9 +322,6 @@ func checkFile(tx casework.Tx, t Text, file *[]byte) (err error) {
 			return err
 		}
 	}
-	if spread.Checksum(*file) != t.Checksum {
-		return casework.Faulty(casework.Fault{Field: "file", Words: "is missing, or is not the one that the text names"})
-	}
-	_, err = contentOf(t, *file)
+	_, _, err = Paper{Text: t.String(), File: *file}.Read()
 	return err
 }

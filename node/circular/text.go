@@ -24,8 +24,8 @@ const (
 
 // A Text is what officers sign.
 type Text struct {
-	Kind     string    `json:"kind" doc:"form, laws or holidays; a later release may know more"`
-	Name     string    `json:"name" doc:"The code of the form, the year of the holidays, or laws"`
+	Kind     string    `json:"kind" doc:"form, laws, holidays or services; a later release may know more"`
+	Name     string    `json:"name" doc:"The code of the form, the year of the holidays, or the kind"`
 	Version  int       `json:"version" doc:"Counts up for each kind and name"`
 	Made     time.Time `json:"made"`
 	Title    string    `json:"title"`
@@ -58,7 +58,7 @@ func ParseText(s string) (t Text, err error) {
 	return Text{}, casework.Faulty(casework.Fault{Field: "text", Words: "is not the text of a circular"})
 }
 
-// Compose checks a file, and returns the text of its first version. The caller raises the version above
+// Compose checks a file, and returns the text of its first version. Next raises the version above
 // those that are published. The error is Invalid.
 func Compose(kind, title string, file []byte, now time.Time) (Text, error) {
 	var f casework.Checker
@@ -70,4 +70,19 @@ func Compose(kind, title string, file []byte, now time.Time) (Text, error) {
 	c, err := Read(kind, file)
 	t, malformed := ParseText(Text{Kind: kind, Name: c.name(), Version: 1, Made: now, Title: title, Checksum: spread.Checksum(file)}.String())
 	return t, cmp.Or(err, malformed)
+}
+
+// Next makes t the next version of its subject. If a colleague has proposed the same file as that, it is their text.
+func (t Text) Next(known []Circular) Text {
+	for _, x := range known {
+		if x.subject() == t.subject() && x.State != Gathering {
+			t.Version = max(t.Version, x.Version+1)
+		}
+	}
+	for _, x := range known {
+		if x.subject() == t.subject() && x.Version == t.Version && x.Checksum == t.Checksum {
+			return x.Text
+		}
+	}
+	return t
 }

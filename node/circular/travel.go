@@ -15,7 +15,11 @@ import (
 	"serasi/node/spread"
 )
 
-const leaderPatience = 10 * time.Second
+const (
+	leaderPatience = 10 * time.Second
+	// longestRest is how many looks are left out after failures, at most: a node with a full disk would else fetch the same file all day.
+	longestRest = 30
+)
 
 // A stock is what a member states. Nothing is stated before the first circular.
 type stock struct {
@@ -46,8 +50,11 @@ func (s *Service) ring() {
 
 // Run exchanges circulars with the other members until ctx ends.
 func (s *Service) Run(ctx context.Context) {
-	for failure := ""; ; {
-		if err := s.Exchange(ctx); err != nil && ctx.Err() == nil && err.Error() != failure {
+	for failure, rest := "", s.cfg.Every; ; {
+		err := s.Exchange(ctx)
+		if rest = min(2*rest, longestRest*s.cfg.Every); err == nil {
+			rest = s.cfg.Every
+		} else if ctx.Err() == nil && err.Error() != failure {
 			failure = err.Error()
 			s.cfg.Log.Warn("a circular does not arrive", "err", err)
 		}
@@ -55,7 +62,7 @@ func (s *Service) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-s.bell:
-		case <-time.After(s.cfg.Every):
+		case <-time.After(rest):
 		}
 	}
 }
@@ -116,7 +123,7 @@ func (s *Service) officersOfToday(ctx context.Context) (council.Council, error) 
 	ctx, stop := context.WithTimeout(ctx, leaderPatience)
 	defer stop()
 	if _, err := s.cfg.Fresh(ctx); err != nil {
-		return council.Council{}, fmt.Errorf("ask who the officers are: %w", err)
+		return council.Council{}, casework.Unavailable.Because("this server cannot ask the other balai who the officers are today; try again later")
 	}
 	return s.officers()
 }

@@ -974,7 +974,7 @@ func (c *Client) SwitchAuthority(ctx context.Context) (StaffCertificate, error) 
 }
 
 // ListCirculars calls GET /api/v1/circulars.
-// Forms, laws and holidays that the officers have published or are signing.
+// Forms, laws, services and holidays that the officers have published or are signing.
 func (c *Client) ListCirculars(ctx context.Context) (Circulars, error) {
 	return call[Circulars](ctx, c, Request{Method: "GET", Path: "/api/v1/circulars"})
 }

@@ -740,6 +740,14 @@ type CaseLine struct {
 	Dangers []string `json:"dangers,omitempty"` // What is feared for the person
 }
 
+// CatalogueLine is the schema CatalogueLine of the OpenAPI document.
+type CatalogueLine struct {
+	Component string `json:"component"`
+	Name      string `json:"name"`
+	From      string `json:"from,omitempty"`  // First day on which it is proposed
+	Until     string `json:"until,omitempty"` // Last day
+}
+
 // CellFault is the schema CellFault of the OpenAPI document.
 type CellFault struct {
 	Column int    `json:"column"`
@@ -831,8 +839,8 @@ type Circle struct {
 // Circular is the schema Circular of the OpenAPI document.
 type Circular struct {
 	ID         string    `json:"id"`
-	Kind       string    `json:"kind"`    // form, laws or holidays; a later release may know more
-	Name       string    `json:"name"`    // The code of the form, the year of the holidays, or laws
+	Kind       string    `json:"kind"`    // form, laws, holidays or services; a later release may know more
+	Name       string    `json:"name"`    // The code of the form, the year of the holidays, or the kind
 	Version    int       `json:"version"` // Counts up for each kind and name
 	Made       time.Time `json:"made"`
 	Title      string    `json:"title"`
@@ -854,25 +862,26 @@ type CircularSignature struct {
 
 // CircularView is the schema CircularView of the OpenAPI document.
 type CircularView struct {
-	ID         string       `json:"id"`
-	Kind       string       `json:"kind"`    // form, laws or holidays; a later release may know more
-	Name       string       `json:"name"`    // The code of the form, the year of the holidays, or laws
-	Version    int          `json:"version"` // Counts up for each kind and name
-	Made       time.Time    `json:"made"`
-	Title      string       `json:"title"`
-	Checksum   string       `json:"checksum"` // SHA-256 of the file
-	Text       string       `json:"text"`     // What officers sign
-	State      string       `json:"state"`
-	Signatures int          `json:"signatures"` // Of today's officers. If they are too few, a balai that lacks it does not get it
-	Needed     int          `json:"needed"`
-	Arrived    time.Time    `json:"arrived,omitzero"` // When it was published at this node
-	Clash      bool         `json:"clash,omitempty"`  // Another text was published as the same version, so balai may differ: publish the next
-	Form       *Form        `json:"form,omitempty"`
-	Laws       []Law        `json:"laws,omitempty"`
-	Holidays   []Holiday    `json:"holidays,omitempty"`
-	Changes    []FormChange `json:"changes,omitempty"` // Of a form: against the version before, or the program's
-	InUse      string       `json:"inUse,omitempty"`   // Of a form: the version that new sheets begin with here today
-	File       []byte       `json:"file"`
+	ID         string          `json:"id"`
+	Kind       string          `json:"kind"`    // form, laws, holidays or services; a later release may know more
+	Name       string          `json:"name"`    // The code of the form, the year of the holidays, or the kind
+	Version    int             `json:"version"` // Counts up for each kind and name
+	Made       time.Time       `json:"made"`
+	Title      string          `json:"title"`
+	Checksum   string          `json:"checksum"` // SHA-256 of the file
+	Text       string          `json:"text"`     // What officers sign
+	State      string          `json:"state"`
+	Signatures int             `json:"signatures"` // Of today's officers. If they are too few, a balai that lacks it does not get it
+	Needed     int             `json:"needed"`
+	Arrived    time.Time       `json:"arrived,omitzero"` // When it was published at this node
+	Clash      bool            `json:"clash,omitempty"`  // Another text was published as the same version, so balai may differ: publish the next
+	Form       *Form           `json:"form,omitempty"`
+	Laws       []Law           `json:"laws,omitempty"`
+	Holidays   []Holiday       `json:"holidays,omitempty"`
+	Services   []CatalogueLine `json:"services,omitempty"`
+	Changes    []FormChange    `json:"changes,omitempty"` // Of a form: against the version before, or the program's
+	InUse      string          `json:"inUse,omitempty"`   // Of a form: the version that new cases get here today
+	File       []byte          `json:"file"`
 }
 
 // Circulars is the schema Circulars of the OpenAPI document.
@@ -1305,7 +1314,7 @@ type CustodySheet struct {
 	Handle     string           `json:"handle"`     // The case in the ledger
 	Code       string           `json:"code"`       // Sheet and file have the same code if they tell the same story
 	Issuer     string           `json:"issuer"`
-	Until      time.Time        `json:"until"`               // It says nothing of what happened later
+	Until      time.Time        `json:"until"`               // It says nothing of what happened later. Of a file: the issuer and every witness vouch for this
 	Event      uint64           `json:"event"`               // The last event of the issuer's ledger
 	EventHash  string           `json:"eventHash"`           // With the event, what serasi ledger verify --checkpoint takes
 	Periods    []CustodyPeriod  `json:"periods"`             // The oldest first

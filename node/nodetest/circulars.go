@@ -25,3 +25,9 @@ func (b *Balai) Publish(kind, title, file string) string {
 	}
 	return text.ID()
 }
+
+// SignPaper returns a paper with the signature of the officer.
+func (c *Cluster) SignPaper(p circular.Paper) circular.Paper {
+	p.Approval = new(c.officer.SignText(council.Text{Federation: p.Federation, Purpose: circular.Purpose, Body: p.Text}))
+	return p
+}

@@ -257,8 +257,8 @@ func (v *visit) recordLine(k careSheet, file care.File, r careRow) (title string
 }
 
 // servicesUnder are the services proposed under a component.
-func servicesUnder(component string) (out []string) {
-	for _, l := range care.Catalogue() {
+func servicesUnder(all []care.CatalogueLine, component string) (out []string) {
+	for _, l := range all {
 		if l.Component == component {
 			out = append(out, l.Name)
 		}

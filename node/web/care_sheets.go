@@ -226,15 +226,21 @@ type careFormProps struct {
 	file      care.File
 	f         *ui.Form
 	inputs    []careInput
-	version   uint64       // of what is stored now
-	both      []difference // a stale edit: what differs
-	catalogue bool         // show the services to choose from
+	version   uint64               // of what is stored now
+	both      []difference         // a stale edit: what differs
+	catalogue bool                 // show the services to choose from
+	services  []care.CatalogueLine // careForm reads them for the catalogue
 }
 
 // careForm shows a form that can be saved.
-func (v *visit) careForm(p careFormProps) error {
+func (v *visit) careForm(p careFormProps) (err error) {
 	if p.file.Write != nil {
 		return p.file.Write
+	}
+	if p.catalogue {
+		if p.services, err = v.cfg.Care.Catalogue(v.ctx, v.by); err != nil {
+			return err
+		}
 	}
 	if v.comesFromEnding() {
 		p.f.Action += fromEnding

@@ -41,6 +41,7 @@ var repeatable = map[string]bool{
 	"POST /awal/buka":      true,
 	"POST /pemulihan/buka": true,
 	"POST /tampilan":       true,
+	"POST /edaran/baru":    true,
 
 	"POST /meja/masuk":  true,
 	"POST /meja/keluar": true,

@@ -22,7 +22,7 @@ const nationalForm = `{"code": "F3", "from": "2020-01-01", "title": {"id": "Ases
  {"key": "umum", "title": {"id": "Umum", "en": "General"}, "fields": [{"key": "tidur", "kind": "yesno", "label": {"id": "Tidur cukup?", "en": "Sleeps enough?"}}]}]}`
 
 // MGL is behind a router, and GWA is restored from before the circulars.
-func TestCircularsReachEveryBalaiAndSheetsKeepTheirVersion(t *testing.T) {
+func TestCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
@@ -32,6 +32,8 @@ func TestCircularsReachEveryBalaiAndSheetsKeepTheirVersion(t *testing.T) {
 		return sheet.Form
 	}
 	inProgress, saved := mgl.Open("Paimin", nil).ID, gwa.Backup()
+	unassessed := mgl.Open("Sukinah", nil).ID
+	mgl.Must("worker", http.MethodPost, "/cases/"+string(unassessed)+"/forms", map[string]string{"form": "F2"}, nil)
 	before, year := begin(mgl, inProgress), time.Now().Year()+3
 	day := func(monthAndDay string) casework.Day { return casework.Day(fmt.Sprint(year, "-", monthAndDay)) }
 	was, _ := mgl.As("head").GetCalendar(t.Context())
@@ -81,6 +83,12 @@ func TestCircularsReachEveryBalaiAndSheetsKeepTheirVersion(t *testing.T) {
 	fresh := mgl.Open("Tugiyem", nil).ID
 	if kept, now := begin(mgl, inProgress), begin(mgl, fresh); kept != before || now != "F3/1@NASIONAL" {
 		t.Errorf("the case in progress has %s, a new one %s", kept, now)
+	}
+	_, moved := given(c, mgl, srk, unassessed)
+	var next forms.CaseForms
+	srk.Must("head", http.MethodGet, "/cases/"+string(moved)+"/forms", nil, &next)
+	if !slices.ContainsFunc(next.Offered, func(f forms.Card) bool { return f.Form == before }) {
+		t.Errorf("a case from before, without that form, is offered %v at the next balai", next.Offered)
 	}
 	_, there := given(c, mgl, srk, fresh)
 	var travelled forms.CaseForms

@@ -249,11 +249,13 @@ func (c Calendar) Missing(today casework.Day) int {
 
 // A CatalogueLine is one service that a balai may give under a component.
 type CatalogueLine struct {
-	Component string
-	Name      string
+	Component string       `json:"component"`
+	Name      string       `json:"name"`
+	From      casework.Day `json:"from,omitempty" doc:"First day on which it is proposed"`
+	Until     casework.Day `json:"until,omitempty" doc:"Last day"`
 }
 
-// Catalogue returns the services that are proposed to whoever writes a plan.
+// Catalogue returns the services that come with the program.
 func Catalogue() []CatalogueLine { return slices.Clone(catalogue()) }
 
 var catalogue = lists.Of("services", func(r lists.Row) CatalogueLine {

@@ -1,5 +1,5 @@
-// Package circulars is the pages of what the officers publish for all balai. They only show: an
-// officer's key never comes near a browser.
+// Package circulars is the pages of what the officers publish for all balai. An officer's key never
+// comes near a browser: the pages give out what is to be signed, and take it back signed.
 package circulars
 
 import (
@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/circular"
 	"serasi/node/web"
 	"serasi/node/web/ui"
@@ -32,9 +33,16 @@ func Pages(room *circular.Service) (s web.Section) {
 			return err
 		case v.Query("unduh") != "":
 			return v.SendFile(fileName(c.Circular), "application/octet-stream", c.File)
+		case v.Query("petugas") != "":
+			all, err := room.ToSign(v.Ctx, v.By)
+			if err != nil {
+				return err
+			}
+			return sendPaper(v, circular.Paper{Federation: all.Council.Federation, Text: c.Signed, File: c.File})
 		}
 		return v.Show(ui.PageProps{Title: v.T("circular.one"), Head: c.Title, Lead: subject(v, c.Circular)}, oneBody(v, c))
 	}, "getCircular", casework.ReadStatus)
+	signingPages(&s, room)
 	s.Setting(path, func(v web.Visit) (ui.Setting, error) {
 		all, err := room.List(v.Ctx, v.By)
 		switch n := len(inState(all, circular.Published)); {
@@ -99,9 +107,25 @@ func facts(v web.Visit, c circular.CircularView) []ui.Fact {
 		all = append(all, ui.Fact{Label: v.T("circular.form.from"), Value: lawDay(v, c.Form.From)})
 	}
 	if c.InUse != "" {
-		all = append(all, ui.Fact{Label: v.T("circular.form.used"), Value: string(c.InUse), Href: "/formulir"})
+		all = append(all, ui.Fact{Label: v.T("circular.form.used"), Value: whoseVersion(v, c.InUse), Href: "/formulir"})
 	}
-	return all
+	return append(all, ui.Fact{Label: v.T("circular.print"), Value: words.InFours(c.ID)})
+}
+
+func whoseVersion(v web.Visit, ref forms.Ref) string {
+	switch _, version, balai, _ := ref.Split(); balai {
+	case "":
+		return v.T("circular.form.builtin")
+	case forms.National:
+		return v.T("circular.form.national", "version", version)
+	default:
+		return v.T("circular.form.own", "version", version)
+	}
+}
+
+// lacksSignatures reports whether a balai that does not have c yet would not get it.
+func lacksSignatures(c circular.Circular) bool {
+	return c.Signatures < c.Needed && c.State != circular.Replaced
 }
 
 // lawDay writes a day. If only its year is known, that stands alone.

@@ -1,0 +1,58 @@
+package circular
+
+import (
+	"context"
+
+	"serasi/node/casework"
+	"serasi/node/council"
+	"serasi/node/spread"
+)
+
+// A Paper is all that an officer needs to sign a circular on a computer without a line. With the approval
+// added it is also a CircularSignature.
+type Paper struct {
+	Federation string            `json:"federation"`
+	Text       string            `json:"text"`
+	File       []byte            `json:"file"`
+	Approval   *council.Approval `json:"approval,omitempty"`
+}
+
+// MaxPaper is the size of the largest Paper in JSON.
+const MaxPaper = 2 * MaxFile
+
+// Read returns what a paper says. It believes nothing but the text and the file. The error is Invalid.
+func (p Paper) Read() (Text, Content, error) {
+	t, err := ParseText(p.Text)
+	if err != nil {
+		return t, Content{}, err
+	}
+	if spread.Checksum(p.File) != t.Checksum {
+		return t, Content{}, errOtherFile
+	}
+	c, err := contentOf(t, p.File)
+	return t, c, err
+}
+
+var errOtherFile = casework.Faulty(casework.Fault{Field: "file", Words: "is missing, or is not the one that the text names"})
+
+// Propose returns the paper that makes a file the next version of its subject. Nothing is kept before an
+// officer has signed it. The error is Invalid, Forbidden or Unavailable.
+func (s *Service) Propose(ctx context.Context, by casework.Actor, kind, title string, file []byte) (Paper, error) {
+	all, err := s.ToSign(ctx, by)
+	if err != nil {
+		return Paper{}, err
+	}
+	t, err := Compose(kind, title, file, s.cfg.Clock())
+	return Paper{Federation: all.Council.Federation, Text: t.Next(all.Items).String(), File: file}, err
+}
+
+// ToSign is List for those who may hand in signatures, once this node knows the officers.
+func (s *Service) ToSign(ctx context.Context, by casework.Actor) (Circulars, error) {
+	if err := s.cfg.Plain(func(tx casework.Tx) error { return s.cfg.Gate.Check(tx, by, casework.ManageNode, nil) }); err != nil {
+		return Circulars{}, err
+	}
+	if _, err := s.officers(); err != nil {
+		return Circulars{}, err
+	}
+	return s.List(ctx, by)
+}

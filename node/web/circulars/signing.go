@@ -1,0 +1,130 @@
+package circulars
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/circular"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+const (
+	newPath  = path + "/baru"
+	signPath = path + "/tandatangan"
+
+	paperName   = "edaran.json"
+	signCommand = "serasi officer sign " + paperName + " --out ttd.json"
+)
+
+// signingPages are for the IT admin, who carries papers between node and officer. A program makes the paper itself.
+func signingPages(s *web.Section, room *circular.Service) {
+	page := func(pattern string, serve func(signing) error, calls string) {
+		s.Page(pattern, func(v web.Visit) error { return serve(signing{v, room}) }, calls, casework.ManageNode)
+	}
+	page("GET "+newPath, func(v signing) error { return v.showNew(v.Form()) }, "signCircular")
+	page("POST "+newPath, signing.propose, "signCircular")
+	page("GET "+signPath, func(v signing) error { return v.showHandIn(v.Form()) }, "signCircular")
+	page("POST "+signPath, signing.handIn, "signCircular")
+}
+
+type signing struct {
+	web.Visit
+	room *circular.Service
+}
+
+func (v signing) showNew(f *ui.Form) error {
+	all, err := v.room.ToSign(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("circular.new"), Lead: v.T("circular.new.about", "n", all.Council.K), Form: f}, newBody(v.Visit, f))
+}
+
+// placeFaults puts what is wrong inside the file at its field, each with its place and the values that would do.
+func (v signing) placeFaults(f *ui.Form, err error) {
+	for i, fault := range casework.SayFaults(v.Lang, err) {
+		where := fault.Field
+		if where == "kind" || where == "title" || where == "file" {
+			continue
+		}
+		if rest, ofTable := strings.CutPrefix(where, "line "); ofTable {
+			row, column, _ := strings.Cut(rest, " ")
+			where = words.Dotted(v.T("import.row.no", "row", row), column)
+		}
+		f.Faults[i].Field, f.Faults[i].Words = "file", where+": "+fault.Words
+	}
+}
+
+func (v signing) propose() error {
+	f := v.Form()
+	file, err := v.sent(circular.MaxFile + 1)
+	if err != nil {
+		return err
+	}
+	p, err := v.room.Propose(v.Ctx, v.By, f.Value("kind"), f.Trim("title"), file)
+	if err != nil {
+		return v.ShowFaults(f, err, func(f *ui.Form) error {
+			v.placeFaults(f, err)
+			return v.showNew(f)
+		})
+	}
+	return sendPaper(v.Visit, p)
+}
+
+func sendPaper(v web.Visit, p circular.Paper) error {
+	text, err := json.MarshalIndent(p, "", "  ")
+	if err != nil {
+		return err
+	}
+	return v.SendFile(paperName, "application/json", text)
+}
+
+func (v signing) showHandIn(f *ui.Form) error {
+	if _, err := v.room.ToSign(v.Ctx, v.By); err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("circular.hand"), Lead: v.T("circular.hand.about"), Form: f}, handInBody(v.Visit, f))
+}
+
+var errUnsigned = casework.Faulty(casework.Fault{Field: "file", Words: "is not a circular that an officer has signed"})
+
+func (v signing) handIn() error {
+	f := v.Form()
+	text, err := v.sent(circular.MaxPaper)
+	if err != nil {
+		return err
+	}
+	var p circular.Paper
+	if json.Unmarshal(text, &p) != nil || p.Approval == nil {
+		return v.ShowFaults(f, errUnsigned, v.showHandIn)
+	}
+	c, err := v.room.Sign(v.Ctx, v.By, circular.CircularSignature{Text: p.Text, Approval: *p.Approval, File: p.File})
+	if errors.Is(err, casework.Invalid) { // all its parts are in the one field
+		err = errUnsigned
+	}
+	told := v.T("verdict.taken")
+	if !lacksSignatures(c) {
+		told = v.T("circular.hand.done")
+	}
+	return v.Finish(f, err, v.showHandIn, path+"/"+c.ID, told)
+}
+
+// sent returns the beginning of the form's file, or nothing.
+func (v signing) sent(most int64) ([]byte, error) {
+	if file := v.SentFile(); file != nil {
+		return io.ReadAll(io.LimitReader(file, most))
+	}
+	return nil, nil
+}
+
+func kindOptions(v web.Visit) (options []ui.Option) {
+	for _, kind := range circular.Kinds {
+		options = append(options, ui.Option{Value: kind, Label: v.T("circular.new.kind." + kind), Hint: v.T("circular.new.file." + kind)})
+	}
+	return options
+}
