@@ -23,6 +23,7 @@ var story2 = []func(*stage){
 	func(s *stage) {
 		s.begin("BKS", elder)
 		s.say("BKS", worker, "Dg. S., sekitar 74, demensia; tiga nama dalam tiga hari, semua tersimpan", "Dg. S., about 74, dementia; three names in three days, all kept")
+		s.askForBed("BKS", s.r.Cases[elder], "GWA", "BTR")
 		s.offer("BKS", s.r.Cases[elder], "elder", client.Terms{
 			To:          "GWA",
 			Residential: true,

@@ -114,5 +114,6 @@ var story3 = []func(*stage){
 		s.reaches("BTR", "return", "received")
 		s.r.Owners[last] = "BKS"
 		s.say("BKS", head, "satu orang kembali: riwayatnya utuh, bukan orang baru", "one man comes back: with his history, not as somebody new")
+		s.proveCustody("BKS", s.r.Cases[last], "BTR")
 	},
 }
