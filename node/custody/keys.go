@@ -60,7 +60,10 @@ func ReplayKeys(history json.RawMessage) (ProvenKeys, error) {
 	return keys, nil
 }
 
-// AreOf is SameFederation for keys.
+// AreOf reports whether these are the keys of the federation with that fingerprint, or that whole id. The error is Invalid if it is neither.
 func (k ProvenKeys) AreOf(fingerprint string) (bool, error) {
-	return SameFederation(membership.CustodySheet{Federation: k.Fingerprint}, fingerprint)
+	if err := CheckFingerprint(fingerprint); err != nil {
+		return false, err
+	}
+	return digitsOf(fingerprint)[:fingerprintDigits] == digitsOf(k.Fingerprint), nil
 }
