@@ -94,7 +94,7 @@ func (d *Directory) searchIsOver(tx casework.Tx, id casework.CaseID, question st
 	handoffs, err := d.cfg.Files.HandoffsOf(tx, id)
 	for _, h := range handoffs {
 		asked := slices.ContainsFunc(q.Asked, func(a Asked) bool { return a.Balai == h.To })
-		if h.Box == referral.Out && !h.Created.Before(q.At) && (asked || h.Kind == referral.Transfer) {
+		if h.Box == referral.Out && !h.Created.Before(q.At) && (asked && h.Residential || h.Kind == referral.Transfer) { // a wheelchair is no bed
 			return h, true, err
 		}
 	}

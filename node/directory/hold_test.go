@@ -87,6 +87,10 @@ func TestAnOfferFreesThePlacesOfTheOthers(t *testing.T) {
 	s.mgl.put(t, table.CaseHandoffs, string(s.c.ID), "all", []referral.Handoff{h})
 	s.is("1 1; ") // it is from before the question
 	h.Created = start
+	service := h
+	service.Kind = referral.Referral
+	s.mgl.put(t, table.CaseHandoffs, string(s.c.ID), "all", []referral.Handoff{service})
+	s.is("1 1; ") // it asks for no bed
 	s.mgl.put(t, table.CaseHandoffs, string(s.c.ID), "all", []referral.Handoff{h})
 	s.is("1 2; chosen freed freeing")
 	if told := strings.Count(fmt.Sprintf("%s", s.street.texts), string(h.ID)); told != 1 {
