@@ -313,6 +313,16 @@ func TestWhatAMemberReplaysOrMakesUpChangesNothing(t *testing.T) {
 	srk.has("[5 published 2 4 replaced 2 2 replaced 2] [2027-03-10 2027-03-01]")
 }
 
+func TestAFileThatDoesNotComeHoldsBackNoOther(t *testing.T) {
+	f := found(t, "SRK", "MGL")
+	f.all["SRK"].spoils = true // those of March
+	for _, file := range []string{holidays("2027-03-10"), holidays("2028-02-27")} {
+		f.all["SRK"].mustSign(textOf(t, file, 1), file, 1, 2)
+	}
+	f.settle()
+	f.all["MGL"].has("[1 published 2] [2028-02-27]")
+}
+
 // A restored node believes in the officers of its backup until it has heard the leader.
 func TestANodeThatIsBehindTakesNoSignature(t *testing.T) {
 	srk, file := found(t, "SRK").all["SRK"], holidays("2027-03-10")

@@ -1,6 +1,7 @@
 package circular
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -147,14 +148,18 @@ func (s *Service) takeList(ctx context.Context, from casework.BalaiCode, text []
 		return err
 	}
 	have, err := s.stored()
+	if err != nil {
+		return err
+	}
 	for _, e := range have.with(c, s.cfg.Clock(), theirs...) {
-		if was, _ := have.find(e.text.ID()); err != nil || len(was.Signed.Approvals) == len(e.Signed.Approvals) {
+		if was, _ := have.find(e.text.ID()); len(was.Signed.Approvals) == len(e.Signed.Approvals) {
 			continue
 		}
-		var file []byte
-		if file, err = s.fileFor(ctx, from, e.text); err == nil {
-			_, err = s.keep(ctx, c, file, e.Signed)
+		file, failed := s.fileFor(ctx, from, e.text)
+		if failed == nil {
+			_, failed = s.keep(ctx, c, file, e.Signed)
 		}
+		err = cmp.Or(err, failed) // one that does not come holds back no other
 	}
 	return err
 }
