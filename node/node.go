@@ -5,7 +5,7 @@
 // until it is told to stop, Close ends. Everything a node must know to run
 // stands in Config; there are no globals, so many nodes live in one process.
 //
-// This file shows the order, and rooms.go and doors.go the wiring. The data folder is
+// This file shows the order, and rooms.go, together.go and doors.go the wiring. The data folder is
 // in package folder, all about keys and the federation in package member, and the ports,
 // the backups and the monitor have packages of those names.
 package node

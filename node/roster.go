@@ -4,11 +4,15 @@ import (
 	"crypto/ed25519"
 	"encoding/hex"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/custody"
 	"serasi/node/letter"
 	"serasi/node/member"
+	"serasi/node/national"
 	"serasi/replication"
 )
 
@@ -68,3 +72,32 @@ type (
 	LetterProof   = letter.Proof
 	LetterVerdict = letter.Verdict
 )
+
+// VerifiedMonth is what a file of signed months holds.
+type VerifiedMonth = national.Verified
+
+// MaxMonthFile bounds such a file, in bytes.
+const MaxMonthFile = national.MaxProof
+
+// VerifyMonth checks the signatures in such a file, and that each is by a key which the file's history gives
+// its signer. Anybody can found a federation, so the caller must ask the keys whose they are. It needs no
+// node. The error is Invalid.
+func VerifyMonth(content []byte) (VerifiedMonth, custody.ProvenKeys, error) {
+	v, err := national.Verify(content)
+	if err != nil {
+		return v, custody.ProvenKeys{}, err
+	}
+	proven, err := custody.ReplayKeys(v.KeyHistory)
+	if err != nil {
+		return VerifiedMonth{}, proven, err
+	}
+	for _, code := range slices.Sorted(maps.Keys(v.Keys)) {
+		unknown := func(key string) bool {
+			return !slices.ContainsFunc(proven.Of[code], func(k ed25519.PublicKey) bool { return hex.EncodeToString(k) == key })
+		}
+		if v.Federation != proven.Federation || slices.ContainsFunc(v.Keys[code], unknown) {
+			return VerifiedMonth{}, custody.ProvenKeys{}, casework.Invalid.Because("a report of %s is signed with a key that this balai never had", code)
+		}
+	}
+	return v, proven, nil
+}

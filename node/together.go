@@ -1,0 +1,123 @@
+package node
+
+import (
+	"context"
+	"encoding/json"
+
+	"serasi/node/api"
+	"serasi/node/casework"
+	"serasi/node/circular"
+	"serasi/node/custody"
+	"serasi/node/exchange"
+	"serasi/node/national"
+	"serasi/node/partner"
+	"serasi/node/room"
+	"serasi/node/upgrade"
+	"serasi/node/web/circulars"
+	"serasi/node/web/country"
+	"serasi/node/web/custodies"
+	"serasi/node/web/onward"
+	"serasi/node/wishes"
+	"serasi/replication"
+)
+
+// The wiring of the rooms that all balai run together.
+
+// openNational builds the sums of the whole country.
+func (n *Node) openNational() (err error) {
+	f := n.folder
+	n.national, err = national.New(national.Config{
+		Base:       f.Base(),
+		Federation: f.ID.Federation.String(),
+		Key:        f.ID.PrivateKey(),
+		Members:    n.member,
+		Reports:    n.reports,
+		KeyHistory: func(ctx context.Context) (json.RawMessage, error) { return custody.KeyHistory(ctx, n.member.Ledger()) },
+		Directory:  n.directory.Roll,
+		Spread:     exchange.WriteSheets,
+		ReadSheets: exchange.ReadSheets,
+		Poll:       5 * f.Config.Tuning.GossipInterval,
+	})
+	if err != nil {
+		return inRoom("national", err)
+	}
+	f.DB.Watch(n.national.Wrote)
+	n.doors.add(api.NationalCalls(n.national), country.Pages(n.national))
+	return nil
+}
+
+// openWishes builds the room that tells a person's wishes to whoever the other rooms have given something.
+func (n *Node) openWishes() (err error) {
+	n.wishes, err = wishes.New(wishes.Config{
+		Base:       n.folder.Base(),
+		Cases:      n.cases,
+		Courier:    n.courier,
+		Sharers:    []room.Sharer{n.handoffs, n.partners, n.proposals, n.workshop, n.requests, n.tracing},
+		Keepers:    func() room.Keepers { return n.keepers },
+		AskErasure: n.privacy.AskErasure,
+		Office:     n.letters,
+		PartnerName: func(tx casework.Tx, code casework.BalaiCode) string {
+			p, _ := partner.Load(tx, code) // one that was added after the backup has no name
+			return p.Name
+		},
+		Poll: 5 * n.folder.Config.Tuning.GossipInterval,
+	})
+	n.doors.add(api.WishCalls(n.wishes), onward.Pages(n.wishes))
+	return inRoom("wishes", err)
+}
+
+// openCustody builds what proves to a court who had a case.
+func (n *Node) openCustody() error {
+	f := n.folder
+	n.custody = custody.New(custody.Config{Base: f.Base(), Ledger: n.member.Ledger(), Key: f.ID, Peers: n.member})
+	n.doors.add(api.CustodyCalls(n.custody), custodies.Pages(n.custody))
+	return nil
+}
+
+// A giver answers other members that ask for a packet by name, if the name is one of its own.
+type giver = func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
+
+// firstOf asks givers in turn.
+func firstOf(givers ...giver) giver {
+	return func(to casework.BalaiCode, name string) ([]byte, bool, error) {
+		for _, give := range givers {
+			if content, ours, err := give(to, name); ours {
+				return content, true, err
+			}
+		}
+		return nil, false, nil
+	}
+}
+
+// openCirculars builds what the officers say once for all balai.
+func (n *Node) openCirculars() error {
+	n.circulars = circular.New(circular.Config{
+		Base:    n.folder.Base(),
+		Members: n.member,
+		Care:    n.cases,
+		Tell:    n.accounts.Tell,
+		Fresh:   n.member.Ledger().Fresh,
+		Every:   n.folder.Config.Tuning.GossipInterval,
+	})
+	n.doors.add(api.CircularCalls(n.circulars), circulars.Pages(n.circulars))
+	return nil
+}
+
+// openReleases builds what brings new versions of the program.
+func (n *Node) openReleases() error {
+	cfg := n.folder.Config
+	n.releases = upgrade.New(upgrade.Config{
+		Dir:     cfg.Dir,
+		Self:    n.folder.ID.Balai(),
+		Version: cfg.Version,
+		Made:    cfg.Made,
+		Members: n.member,
+		Node:    n.folder,
+		Spare:   n.folder.Spare,
+		Every:   cfg.Tuning.GossipInterval,
+		Hurry:   cfg.Profile == replication.LAN,
+		Log:     n.folder.Log,
+	})
+	n.doors.calls = append(n.doors.calls, api.ReleaseCalls(n.releases))
+	return nil
+}
