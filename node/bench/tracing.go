@@ -82,6 +82,8 @@ type tracer struct {
 	client  atomic.Pointer[rpc.Client]
 	courier *courier.Courier
 	room    *tracing.Service
+
+	giveOther func(to casework.BalaiCode, name string) ([]byte, error) // the packets of further rooms, if it has any
 }
 
 func (t *tracer) Hear(ctx context.Context, caller string, message []byte) error {
@@ -90,7 +92,10 @@ func (t *tracer) Hear(ctx context.Context, caller string, message []byte) error 
 }
 
 func (t *tracer) OpenPacket(_ context.Context, caller, name string) (rpc.Packet, error) {
-	content, _, err := t.room.Give(casework.BalaiCode(caller), name)
+	content, ours, err := t.room.Give(casework.BalaiCode(caller), name)
+	if !ours && t.giveOther != nil {
+		content, err = t.giveOther(casework.BalaiCode(caller), name)
+	}
 	return rpc.Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, err
 }
 
