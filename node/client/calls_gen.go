@@ -2355,7 +2355,7 @@ func (c *Client) FeedRegister(ctx context.Context, month string, in FeedRegister
 
 // SignReport calls POST /api/v1/reports/{month}/sign.
 // Freeze the report; hash is that of the figures that were seen.
-func (c *Client) SignReport(ctx context.Context, month string, in CorrectOwnMonthInput) (Report, error) {
+func (c *Client) SignReport(ctx context.Context, month string, in SignReportInput) (Report, error) {
 	return call[Report](ctx, c, Request{Method: "POST", Path: "/api/v1/reports/" + segment(month) + "/sign", Body: in})
 }
 

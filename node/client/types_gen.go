@@ -1109,9 +1109,9 @@ type CopyList struct {
 	Lines []string `json:"lines"`
 }
 
-// CorrectOwnMonthInput is the schema SignReportInBody of the OpenAPI document.
+// CorrectOwnMonthInput is the schema CorrectMonthInBody of the OpenAPI document.
 type CorrectOwnMonthInput struct {
-	Hash string `json:"hash"` // That of the report as it was read
+	Hash string `json:"hash"` // That of the correction as it was read
 }
 
 // Correction is the schema Correction of the OpenAPI document.
@@ -5416,6 +5416,11 @@ type SignMotionInput struct {
 	Code      string       `json:"code,omitempty"` // activate, suspend, revoke, succeed: about whom
 	Signature Signature    `json:"signature"`
 	Terms     *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign: what it would bring
+}
+
+// SignReportInput is the schema SignReportInBody of the OpenAPI document.
+type SignReportInput struct {
+	Hash string `json:"hash"` // That of the report as it was read
 }
 
 // SignSheetInput is the schema SignInBody of the OpenAPI document.
