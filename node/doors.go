@@ -11,6 +11,7 @@ import (
 	"serasi/node/api"
 	"serasi/node/backup"
 	"serasi/node/casework"
+	"serasi/node/doorway"
 	"serasi/node/folder"
 	"serasi/node/monitor"
 	"serasi/node/store"
@@ -23,6 +24,9 @@ type doors struct {
 	calls    []api.Calls
 	sections []web.Section
 	site     *web.Site
+
+	ofPrograms []doorway.Door
+	gate       *doorway.Gate
 }
 
 // add gives a room both its doors, before openDoors.
@@ -52,7 +56,7 @@ func (n *Node) openDoors() error {
 		return nil
 	}
 	count := n.monitor.Meter.CountRequests
-	n.public.Pages = count("public", pages.PublicHandler())
+	n.public.Pages = count("public", n.doors.gate.Before(pages.PublicHandler()))
 	return n.people.Open(n.folder, n.once, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
 }
 

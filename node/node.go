@@ -38,6 +38,7 @@ import (
 	"serasi/node/once"
 	"serasi/node/outreach"
 	"serasi/node/partner"
+	"serasi/node/partnerapp"
 	"serasi/node/port"
 	"serasi/node/programme"
 	"serasi/node/report"
@@ -77,6 +78,7 @@ type Node struct {
 	workshop  *workshop.Service
 	partners  *partner.Register
 	district  *district.Register
+	apps      *partnerapp.Service
 	requests  *request.Service
 	wishes    *wishes.Service
 	privacy   *access.Privacy
@@ -151,6 +153,8 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openWishes,
 		n.openCustody,
 		n.openCirculars,
+		n.openApps,
+		n.openGate,
 		n.gatherKeepers,
 		n.gatherAnswers,
 		n.openAlerts,
@@ -188,6 +192,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.people.Run(ctx, n.fail) })
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.requests.Run(ctx) })
+	all.Go(func() { n.apps.Run(ctx) })
 	all.Go(func() { n.wishes.Run(ctx) })
 	all.Go(func() { house.run(ctx) })
 	all.Go(func() { house.destroyOld(ctx) })

@@ -305,6 +305,7 @@ func (n *Node) openDistrict() (err error) {
 		Accounts: n.accounts,
 		Cases:    n.cases,
 		Partners: n.partners,
+		Blobs:    f.DB,
 	})
 	return inRoom("district", err)
 }
@@ -422,14 +423,14 @@ func (n *Node) noteStart() error { return n.monitor.NoteStart() }
 func (n *Node) gatherKeepers() error {
 	n.once = once.New(n.folder.DB, n.folder.Clock, nil)
 	n.keepers = room.KeepersOf(n.cases, n.courier, n.handoffs, n.letters, n.outreach, n.reports, n.exchange,
-		n.directory, n.tracing, n.workshop, n.partners, n.district, n.requests, n.counter, n.once, n.wishes)
+		n.directory, n.tracing, n.workshop, n.partners, n.district, n.apps, n.requests, n.counter, n.once, n.wishes)
 	return errors.Join(n.keepers.Check(table.All()), care.CheckKinds(table.All()))
 }
 
 // gatherAnswers refuses to start while a room has left a fact unanswered.
 func (n *Node) gatherAnswers() error {
 	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.national, n.exchange,
-		n.directory, n.tracing, n.workshop, n.partners, n.district, n.requests, n.counter, n.custody, n.circulars, n.once, n.wishes)
+		n.directory, n.tracing, n.workshop, n.partners, n.district, n.apps, n.requests, n.counter, n.custody, n.circulars, n.once, n.wishes)
 }
 
 func (n *Node) housekeeper() housekeeper {

@@ -15,7 +15,7 @@ import (
 // no person whom the balai serves.
 type Entrance struct {
 	ID    string          `json:"id" doc:"Its kind, a colon, and more"`
-	Kind  string          `json:"kind" doc:"account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, reply-code or request-code"`
+	Kind  string          `json:"kind" doc:"account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, app-token, reply-code or request-code"`
 	Who   string          `json:"who,omitempty" doc:"Name and login of whose it is"`
 	Roles []casework.Role `json:"roles,omitempty" doc:"Of that account"`
 	What  string          `json:"what,omitempty" doc:"A unit or a partner, a label, a secrecy group, or a number"`

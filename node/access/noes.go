@@ -24,7 +24,7 @@ type No struct {
 // TablesOfNoes are those whose rows can say no.
 var TablesOfNoes = []table.Name{
 	table.Erasures, table.Consents, table.Limits, table.Cases,
-	table.Users, table.PartnerUsers, table.Tokens, table.Grants, table.Teams,
+	table.Users, table.PartnerUsers, table.Tokens, table.AppTokens, table.Grants, table.Teams,
 }
 
 // ended is what most noes say; the word is stored. A secret case says in how many groups it is, an open
@@ -55,6 +55,10 @@ func (n No) Now(tx casework.Tx) (_ No, known bool, err error) {
 		var t Token
 		_, err = tx.Get(n.Table, n.Owner, n.ID, &t)
 		closes = t.Revoked
+	case table.AppTokens: // the review deletes the row, and its room empties it
+		var opens string
+		known, err = tx.Get(n.Table, n.Owner, n.ID, &opens)
+		closes = opens == ""
 	case table.Grants:
 		var g Grant
 		_, err = tx.Get(n.Table, n.Owner, n.ID, &g)
@@ -165,6 +169,8 @@ func (p *Privacy) repeatEnd(tx casework.Tx, n No) (err error) {
 			t.Revoked, what = true, "token:"+t.ID
 			err = putRow(tx, n.Table, n.ID, t)
 		}
+	case table.AppTokens:
+		what, err = "app-token:"+n.ID[:min(len(n.ID), 16)], tx.Put(n.Table, casework.NodeOwner, n.ID, "")
 	case table.Grants:
 		var g Grant
 		if g, err = needRow[Grant](tx, n.Table, n.ID, missing); err == nil {

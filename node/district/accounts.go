@@ -127,12 +127,13 @@ func (r *Register) ChangeAccount(ctx context.Context, by casework.Actor, id case
 	})
 }
 
-// An Agent is somebody of a partner who has signed in. Only Desk.Agent makes one that may do anything.
+// An Agent is somebody of a partner who has signed in. Only Desk.Agent and Desk.Program make one that may do anything.
 type Agent struct {
 	Name    string
 	Role    Role
 	Partner partner.Partner
 	actor   casework.Actor
+	purpose string // of a program
 }
 
 // ID names the agent's account.
@@ -167,12 +168,12 @@ func (g agentGate) Check(_ casework.Tx, _ casework.Actor, _ casework.Action, c *
 
 // read runs f for an agent who has a right, and records that.
 func (d *Desk) read(ctx context.Context, a Agent, right Right, what string, f func(*casework.Reader) error) error {
-	return d.guard(a, right).Read(ctx, a.actor, partnerReads, what, f)
+	return d.guard(a, right).Read(ctx, a.actor, partnerReads, what, a.withPurpose(f))
 }
 
 // write is read for a change.
 func (d *Desk) write(ctx context.Context, a Agent, right Right, what string, f func(*casework.Reader) error) error {
-	return d.guard(a, right).Write(ctx, a.actor, partnerWrites, what, f)
+	return d.guard(a, right).Write(ctx, a.actor, partnerWrites, what, a.withPurpose(f))
 }
 
 func (d *Desk) guard(a Agent, right Right) casework.Guard {

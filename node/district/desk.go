@@ -3,6 +3,7 @@ package district
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -25,7 +26,7 @@ const (
 // Only the partner's own mark counts: a secrecy that the balai added must make no difference.
 func (a Agent) sees(k Card) bool {
 	switch {
-	case k.Partner != a.Partner.Code, k.Shredded && k.Sent.IsZero():
+	case k.Partner != a.Partner.Code, (k.Shredded || a.Role == Program) && k.Sent.IsZero():
 		return false
 	case k.Writer == a.actor.User, a.May(MaySign), slices.Contains(k.StandIns, a.ID()):
 		return true
@@ -276,7 +277,7 @@ func (d *Desk) Return(ctx context.Context, a Agent, id ID, seen int, why string)
 // Withdraw discards a draft, or takes back a referral whose answer the partner does not know.
 // Staff read the latter before it is deleted. The partner sees the same whether or not it was answered.
 func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
-	return d.change(ctx, a, id, "withdrawal of a referral", func(_ casework.Tx, rec *record) error {
+	err := d.change(ctx, a, id, "withdrawal of a referral", func(_ casework.Tx, rec *record) error {
 		switch rec.shownToPartner().State {
 		case Draft:
 			if rec.Shredded = true; rec.Writer == a.actor.User || slices.Contains(rec.StandIns, a.ID()) {
@@ -289,19 +290,32 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 				rec.Recalled, rec.Consent = true, ""
 			}
 			rec.markUnread(d.now())
+		case Withdrawn:
+			if a.Role == Program { // it sends again what got no answer
+				return errRepeated
+			}
+			return errMoved
 		default:
 			return errMoved
 		}
 		return a.need(MaySign)
 	})
+	if errors.Is(err, errRepeated) {
+		return nil
+	}
+	return err
 }
 
 // Write sends a message to the balai.
 func (d *Desk) Write(ctx context.Context, a Agent, id ID, text string) error {
 	return d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
-		rec.markUnread(d.now())
-		return d.addMessage(casework.AsNode(tx), rec, "", PartnerMessage{By: a.Name, Text: text})
+		return d.hearMessage(tx, rec, PartnerMessage{By: a.Name, Text: text})
 	})
+}
+
+func (d *Desk) hearMessage(tx casework.Tx, rec *record, m PartnerMessage) error {
+	rec.markUnread(d.now())
+	return d.addMessage(casework.AsNode(tx), rec, "", m)
 }
 
 // Visit writes a visit of after-care into the case. It counts as that of month 3 or 6 if its day fits.

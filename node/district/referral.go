@@ -125,6 +125,7 @@ type PartnerMessage struct {
 	At        time.Time    `json:"at"`
 	Text      string       `json:"text"`
 	Due       casework.Day `json:"due,omitempty" doc:"The balai asks for an answer by then"`
+	Print     string       `json:"print,omitempty" doc:"By which a program's message that comes again is known"`
 }
 
 func (m PartnerMessage) check() error {
@@ -150,6 +151,8 @@ type ReferralFile struct {
 	Answer   *ReferralAnswer  `json:"answer,omitempty"`
 	Refusal  ReferralConsent  `json:"refusalConsent,omitzero" doc:"Who agreed that the partner hears of a refusal, and how"`
 	Visits   []care.Visit     `json:"visits,omitempty" doc:"Those of the partner"`
+
+	Documents []ReferralDocument `json:"documents,omitempty" doc:"That the partner's program sent"`
 }
 
 // A Card is what lists and the index of waits need of a referral. It outlives the file, and names no person.
@@ -180,6 +183,7 @@ type Card struct {
 	StandIns   []casework.UserID `json:"standIns,omitempty"`   // take the next step, because nobody whose step it is can sign in
 	Stranded   bool              `json:"stranded,omitempty"`   // nobody at the partner can take the next step
 	Introduced bool              `json:"introduced,omitempty"` // its case knows who referred
+	Print      string            `json:"print,omitempty"`      // of what a program handed in, to tell the same message from another
 }
 
 // Outsider is the partner of a card as consents name it.

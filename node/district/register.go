@@ -100,7 +100,7 @@ func (r *Register) listLine(tx *casework.Reader, id ID) (InboundReferral, error)
 		return InboundReferral{}, err
 	}
 	one, err := r.shownTo(tx, rec)
-	one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps = "", "", "", nil, nil, nil
+	one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps, one.Documents = "", "", "", nil, nil, nil, nil
 	return one, err
 }
 

@@ -82,6 +82,7 @@ func (r *Register) Keepers() []rooms.Keeper {
 		Table: table.PartnerReferrals,
 		Label: casework.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
 		Sweep: r.Sweep,
+		Files: keepDocuments,
 		Mend:  func(ctx context.Context) error { return r.cfg.Store.Update(ctx, r.passStepsOn) },
 		Search: func(tx casework.Tx, see func(rooms.Row)) error {
 			cards, err := allCards(tx)

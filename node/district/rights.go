@@ -17,6 +17,9 @@ const (
 	Clerk       Role = "staf"          // of a Dinsos or an LKS
 	SectionHead Role = "kepala bidang" // gives the initials
 	Manager     Role = "manajer"       // also a koordinator, kepala dinas or ketua
+
+	// Program is the role of the partner's own system. No account has it.
+	Program Role = "aplikasi"
 )
 
 // Roles are all roles at a partner.
@@ -48,6 +51,7 @@ var permissions = map[Role][]Right{
 	Clerk:       {MayDraft, MaySeeAll, MayCheck, MayVisit, MayReply, MayCount},
 	SectionHead: {MayDraft, MaySeeAll, MayCheck, MayInitial, MayReply},
 	Manager:     Rights,
+	Program:     {MayDraft, MaySeeAll, MaySign},
 }
 
 // May reports whether the role has a right.

@@ -21,6 +21,7 @@ type Config struct {
 	Accounts *access.Accounts // of the staff; those of partners take their settings from it
 	Cases    *caseload.Cases
 	Partners *partner.Register
+	Blobs    caseload.Blobs
 }
 
 // room is what Register and Desk share.
@@ -33,6 +34,7 @@ type room struct {
 func Open(cfg Config) (*Register, error) {
 	if err := casework.Lacking("district", map[string]bool{
 		"Accounts": cfg.Accounts == nil,
+		"Blobs":    cfg.Blobs == nil,
 		"Cases":    cfg.Cases == nil,
 		"Partners": cfg.Partners == nil,
 	}); err != nil {
@@ -144,10 +146,12 @@ func (rec *record) shown(whole bool) InboundReferral {
 	return out
 }
 
+var errNoMessages = casework.Conflict.Because("no messages can be sent about this referral")
+
 // addMessage appends to the correspondence, and to the case if there is one.
 func (r *room) addMessage(tx casework.Tx, rec *record, staff casework.UserID, m PartnerMessage) error {
 	if !rec.shown(true).TakesMessages() {
-		return casework.Conflict.Because("no messages can be sent about this referral")
+		return errNoMessages
 	}
 	m.At, m.FromBalai, rec.Asked = r.now(), staff != "", m.Due
 	rec.file.Messages = append(rec.file.Messages, m)

@@ -92,6 +92,9 @@ var floors = map[string][]string{
 	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
 	"node/waits":     {"node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
+	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
+	"node/doorway":    {"node/casework", "node/district", "node/partnerapp"},
+
 	"node/upgrade":               {"node/casework", "node/council", "node/health", "node/spread"},
 	"node/spread":                {"node/casework", "node/council"},
 	"node/circular":              {"node/casework", "node/access", "node/council", "node/letter", "node/spread"},
@@ -147,6 +150,7 @@ var forDoors = []string{
 	"node/national",
 	"node/tracing",
 	"node/wishes",
+	"node/partnerapp",
 	"node/request", "node/inbox",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
 	"node/district", "node/letter", "node/partner", "node/report", "node/training", "node/waits",

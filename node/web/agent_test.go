@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/district"
@@ -25,6 +26,7 @@ func (w *world) newDistrict() *district.Register {
 	accounts, err := access.New(access.Config{Store: w.shelf, Clock: w.clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}})
 	w.ok(err)
 	register, err := district.Open(district.Config{
+		Blobs: struct{ caseload.Blobs }{},
 		Base: room.Base{
 			Guard: casework.Guard{Store: w.shelf, Gate: w.gate, Trail: access.Trail{Clock: w.clock}},
 			Balai: "SRK",

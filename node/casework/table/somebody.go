@@ -6,7 +6,7 @@ var (
 	Drafts           = ofSomebody("drafts", "caseload.Draft", Node, 30, ownedBy(Varies)) // UserID and the form; under its case, if it has one
 	Visitors         = ofSomebody("visitors", "counter.visitorRow", Own, 62)
 	PublicRequests   = ofSomebody("public requests", "request.content", Own, 90)
-	PartnerReferrals = ofSomebody("partner referrals", "district.ReferralFile", Own, 90)
+	PartnerReferrals = ofSomebody("partner referrals", "district.ReferralFile", Own, 90, withFiles)
 	TripPeople       = ofSomebody("trip people", "outreach.personRow", Own, 90) // number on the list; one key a trip
 	ImportRows       = ofSomebody("import rows", "exchange.ImportRow, []byte", Own, 30)
 	Complaints       = ofSomebody("complaints", "report.Complaint", Node, forGood) // year and serial

@@ -1,0 +1,27 @@
+package node
+
+import (
+	"serasi/node/doorway"
+	"serasi/node/partnerapp"
+)
+
+// openApps builds the programs of partners, and the doors by which they come in.
+func (n *Node) openApps() (err error) {
+	n.apps, err = partnerapp.New(partnerapp.Config{Base: n.folder.Base(), Desk: n.district.Desk()})
+	if err != nil {
+		return inRoom("apps", err)
+	}
+	return nil
+}
+
+// forPrograms puts a door on the public port, before openGate.
+func (d *doors) forPrograms(door doorway.Door) { d.ofPrograms = append(d.ofPrograms, door) }
+
+func (n *Node) openGate() error {
+	f := n.folder
+	n.doors.gate = doorway.New(doorway.Config{Apps: n.apps, Doors: n.doors.ofPrograms, URL: n.public.URL, Clock: f.Clock, Log: f.Log})
+	return nil
+}
+
+// ProgramDoors are the doors for other people's programs, with all their routes.
+func (n *Node) ProgramDoors() []doorway.Door { return n.doors.gate.Doors() }

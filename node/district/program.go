@@ -1,0 +1,179 @@
+package district
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/partner"
+)
+
+// Program returns the agent of a partner's program, whose token the caller has checked. It hears what the
+// partner's manager hears of all that was sent. The error is Unknown if the balai no longer works with the partner.
+func (d *Desk) Program(tx casework.Tx, code casework.BalaiCode, token, purpose string) (Agent, error) {
+	p, err := partner.Load(tx, code)
+	if err != nil || p.Ended {
+		return Agent{}, cmp.Or(err, casework.Unknown.Because("this account does not exist or is disabled"))
+	}
+	name := "Aplikasi " + p.Name
+	by := casework.Actor{
+		User: casework.UserID(digestOf("program", d.cfg.Balai, code)), Name: name, Roles: Program.stored(), Unit: string(code),
+		Token: token, Via: "partner",
+	}
+	return Agent{Name: name, Role: Program, Partner: p, actor: by, purpose: purpose}, nil
+}
+
+// digestOf returns 32 hex digits.
+func digestOf(parts ...any) string {
+	text, _ := json.Marshal(parts) // of words and bytes
+	sum := sha256.Sum256(text)
+	return hex.EncodeToString(sum[:16])
+}
+
+// IDOf is the id of the referral that a program has handed in, or would hand in, under a number.
+func (a Agent) IDOf(number string) ID {
+	return ID(digestOf("referral", a.actor.User, strings.TrimSpace(number)))
+}
+
+// Read is the line of the audit trail for something that the agent reads outside the Desk.
+func (a Agent) Read(what string) casework.Line { return a.line(partnerReads, what) }
+
+// Wrote is Read for a change.
+func (a Agent) Wrote(what string) casework.Line { return a.line(partnerWrites, what) }
+
+func (a Agent) line(act casework.Action, what string) casework.Line {
+	line := a.actor.Did(act, what)
+	line.Why = a.purpose
+	return line
+}
+
+// withPurpose adds the purpose of a program to the line of what f does.
+func (a Agent) withPurpose(f func(*casework.Reader) error) func(*casework.Reader) error {
+	return func(tx *casework.Reader) error {
+		err := f(tx)
+		tx.Line.Why = strings.TrimSpace(tx.Line.Why + " " + a.purpose)
+		return err
+	}
+}
+
+// A Delivery is a referral as a program hands it in: checked and signed in the partner's own system.
+type Delivery struct {
+	ReferralText
+	By        string // who refers; empty: the program
+	Note      string // what has no field; it becomes the first message
+	Documents []NewDocument
+}
+
+func (in Delivery) check(today casework.Day) error {
+	f := in.ReferralText.check(today)
+	if in.Number == "" {
+		f.Addf("number", "is missing")
+	}
+	f.Text("by", in.By, casework.MaxValue)
+	f.Prose("note", in.Note, MaxText, false)
+	return casework.Faulty(append(f, checkDocuments(in.Documents, nil)...)...)
+}
+
+// errRepeated undoes a transaction that has nothing new to write.
+var errRepeated = errors.New("done before")
+
+// HandIn sends a referral under the partner's own number. The same delivery again returns that referral as it
+// stands now, and fresh is false. The error is Invalid, TooMany, or Conflict if the number has another referral.
+func (d *Desk) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundReferral, fresh bool, err error) {
+	in.Number = strings.TrimSpace(in.Number)
+	if err := cmp.Or(d.Admit(ctx, a, MaySign), in.check(d.cfg.Today())); err != nil {
+		return out, false, err
+	}
+	// The print is on the card, so that an erasure changes no answer. It is too short to tell who was meant.
+	card := Card{ID: a.IDOf(in.Number), Partner: a.Partner.Code, Writer: a.actor.User, Discreet: len(in.Secrecy) > 0, Print: digestOf(in)[:6]}
+	if err = d.cfg.Plain(card.checkNew); err == nil {
+		out, err = d.handIn(ctx, a, card, in)
+	}
+	if errors.Is(err, errRepeated) {
+		out, err = d.Get(ctx, a, card.ID)
+		return out, false, err
+	}
+	return out, err == nil, err
+}
+
+func (k Card) checkNew(tx casework.Tx) error {
+	switch known, err := cardsByID(tx, []string{string(k.ID)}); {
+	case err != nil || known == nil:
+		return cmp.Or(err, checkRoom(tx, k.Partner))
+	case known[0].Print != k.Print:
+		return casework.Conflict.Because("you have sent another referral under this number; add to that one, or take a new number")
+	}
+	return errRepeated
+}
+
+func (d *Desk) handIn(ctx context.Context, a Agent, card Card, in Delivery) (out InboundReferral, err error) {
+	rec, by := &record{Card: card, sender: a.Partner}, cmp.Or(in.By, a.Name)
+	rec.file.ReferralText, rec.file.Steps = in.ReferralText, []ChainStep{{From: Signing, By: by, At: d.now()}}
+	if strings.TrimSpace(in.Note) != "" {
+		rec.file.Messages = []PartnerMessage{{By: by, At: d.now(), Text: in.Note}}
+	}
+	if rec.file.Documents, err = d.storeDocuments(ctx, rec.ID, in.Documents); err != nil {
+		return out, err
+	}
+	err = d.write(ctx, a, MaySign, ofReferral, func(tx *casework.Reader) error {
+		tx.Line.Why = string(rec.ID)
+		return cmp.Or(card.checkNew(tx), d.send(tx, rec, d.now()), d.save(tx, rec))
+	})
+	return unlessFailed(rec.shownToPartner(), err)
+}
+
+// An Addition is what a program adds to a referral.
+type Addition struct {
+	Number    string // the partner's own; empty: the same words and documents count once
+	By        string
+	Text      string
+	Documents []NewDocument
+}
+
+// AddTo sends a message and documents to the balai. The same addition again changes nothing, and fresh is false.
+// The error is Conflict where the partner may hear nothing, as for Write.
+func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out InboundReferral, fresh bool, err error) {
+	if out, err = d.Get(ctx, a, id); err != nil {
+		return out, false, err
+	}
+	m := PartnerMessage{By: cmp.Or(in.By, a.Name), Text: in.Text, Print: digestOf(in)}
+	if in.Text == "" && len(in.Documents) > 0 {
+		m.Text = "Dokumen menyusul."
+	}
+	repeats := func(old PartnerMessage) bool { return old.Print == m.Print }
+	if slices.ContainsFunc(out.Messages, repeats) {
+		return out, false, nil
+	}
+	f := checkDocuments(in.Documents, out.Documents)
+	f.Text("number", in.Number, MaxNumber)
+	f.Text("by", in.By, casework.MaxValue)
+	f.Prose("text", m.Text, MaxText, true)
+	if err := casework.Faulty(f...); err != nil || !out.TakesMessages() {
+		return InboundReferral{}, false, cmp.Or(err, errNoMessages)
+	}
+	stored, err := d.storeDocuments(ctx, id, in.Documents)
+	if err != nil {
+		return InboundReferral{}, false, err
+	}
+	err = d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
+		if slices.ContainsFunc(rec.file.Messages, repeats) {
+			return errRepeated
+		}
+		err := cmp.Or(casework.Faulty(checkDocuments(in.Documents, rec.file.Documents)...), d.hearMessage(tx, rec, m))
+		rec.file.Documents = append(rec.file.Documents, stored...)
+		out = rec.shownToPartner()
+		return err
+	})
+	if errors.Is(err, errRepeated) {
+		out, err = d.Get(ctx, a, id)
+		return out, false, err
+	}
+	out, err = unlessFailed(out, err)
+	return out, err == nil, err
+}

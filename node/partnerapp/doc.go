@@ -1,0 +1,17 @@
+// Package partnerapp keeps the programs that partners connect to this balai: what the head allows each,
+// for what purpose, its tokens, and what it was given. A partner has at most one [App].
+//
+// [Service.Admit] turns a token into a [Caller]. Its Agent calls the same use cases of district.Desk as a
+// person at that partner, so it hears no more than they do, and its reads are in the audit trail:
+//
+//	desk.HandIn(ctx, c.Agent, delivery)  // a referral under the partner's number; twice counts once
+//	desk.Get(ctx, c.Agent, id)           // c.Agent.IDOf(number) is the id of what it handed in
+//	desk.Day(ctx, c.Agent, query)        // all that its partner has sent
+//	desk.AddTo(ctx, c.Agent, id, more)
+//	desk.Withdraw(ctx, c.Agent, id)
+//
+// Whoever calls a program by itself asks [Service.Callers] each time whom it may call.
+//
+// A token ends with its day, with the switch, and with the partner. After a restore it waits for the
+// review, and one that was revoked stays so. The room knows nothing of HTTP: see package doorway.
+package partnerapp

@@ -1,0 +1,254 @@
+package partnerapp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
+)
+
+// Right is what the permission table asks of whoever keeps the programs: they come in by the public port.
+const Right = access.OpenPublicPort
+
+// How long a token lasts, in days.
+const (
+	UsualDays   = 365
+	MaxDays     = 730
+	OverlapDays = 7 // the token before goes on, so that the program can change over
+)
+
+// Apps are all programs of partners.
+type Apps struct {
+	Items    []App `json:"items"`
+	OpenData bool  `json:"openData" doc:"Everybody may read the directory of all balai, without a token"`
+}
+
+// look runs f for whoever may read about the programs. It names nobody, so only a refusal is in the trail.
+func (s *Service) look(ctx context.Context, by casework.Actor, f func(casework.Tx) error) error {
+	s.saving.RLock()
+	defer s.saving.RUnlock()
+	return s.cfg.Deny(ctx, by.Did(Right, ofProgram), s.cfg.Plain(func(tx casework.Tx) error {
+		if err := s.cfg.ForReading().Gate.Check(tx, by, Right, nil); err != nil {
+			return err
+		}
+		return f(tx)
+	}))
+}
+
+// ofProgram is what the audit trail calls a program.
+const ofProgram = "program of a partner"
+
+func (s *Service) shown(tx casework.Tx, row appRow) (App, error) {
+	p, err1 := partner.Load(tx, row.Partner)
+	tokens, err2 := s.live(tx, row)
+	use, err3 := s.useOf(tx, row.Partner)
+	app := App{
+		Partner: row.Partner, Name: p.Name, AppTerms: row.AppTerms, On: len(tokens) > 0 && !p.Ended, Ended: p.Ended,
+		Off: row.Off, Use: use, Version: row.Version,
+	}
+	for _, t := range tokens {
+		app.Tokens = append(app.Tokens, AppToken{ID: t.id(), Through: t.Through, Made: t.Made, Expires: t.Expires})
+	}
+	return app, cmp.Or(err1, err2, err3)
+}
+
+// List returns all programs: first those that are on, then by name.
+func (s *Service) List(ctx context.Context, by casework.Actor) (all Apps, err error) {
+	all.Items = []App{}
+	err = s.look(ctx, by, func(tx casework.Tx) error {
+		rows, err := allRows(tx)
+		for _, row := range rows {
+			app, failed := s.shown(tx, row)
+			all.Items, err = append(all.Items, app), cmp.Or(err, failed)
+		}
+		open, failed := openData(tx)
+		all.OpenData = open
+		return cmp.Or(err, failed)
+	})
+	rank := map[bool]int{false: 1}
+	slices.SortStableFunc(all.Items, func(a, b App) int { return cmp.Or(rank[a.On]-rank[b.On], cmp.Compare(a.Name, b.Name)) })
+	return all, err
+}
+
+// Get returns the program of a partner. If it has none yet, that is off and has version 0.
+func (s *Service) Get(ctx context.Context, by casework.Actor, code casework.BalaiCode) (app App, err error) {
+	err = s.look(ctx, by, func(tx casework.Tx) error {
+		row, err := loadOrNew(tx, code)
+		if err == nil {
+			app, err = s.shown(tx, row)
+		}
+		return err
+	})
+	return app, err
+}
+
+func loadOrNew(tx casework.Tx, code casework.BalaiCode) (appRow, error) {
+	if !partner.IsPartner(code) {
+		return appRow{}, casework.NotFound.Because("there is no such partner")
+	}
+	if _, err := partner.Load(tx, code); err != nil {
+		return appRow{}, err
+	}
+	row, err := load(tx, code)
+	if errors.Is(err, errNoApp) {
+		row.Scopes, err = []Scope{}, nil
+	}
+	return row, err
+}
+
+func (s *Service) change(ctx context.Context, by casework.Actor, code casework.BalaiCode, what string, f func(casework.Tx, *appRow) error) (app App, err error) {
+	err = s.cfg.Write(ctx, by, Right, what, func(tx *casework.Reader) error {
+		row, err := loadOrNew(tx, code)
+		if err != nil {
+			return err
+		}
+		if err := f(tx, &row); err != nil {
+			return err
+		}
+		tx.Line.Why = string(code) + " " + strings.Join(casework.StringsOf(row.Scopes...), ",") + ": " + row.Purpose
+		if err := row.save(tx); err != nil {
+			return err
+		}
+		app, err = s.shown(tx, row)
+		return err
+	})
+	if err != nil {
+		return App{}, err
+	}
+	return app, nil
+}
+
+// SetTerms says what the program of a partner may do, and why. It holds at once, also for the tokens that it has.
+// The program is off until it has one.
+func (s *Service) SetTerms(ctx context.Context, by casework.Actor, code casework.BalaiCode, in AppTerms) (App, error) {
+	return s.change(ctx, by, code, ofProgram, func(tx casework.Tx, row *appRow) error {
+		row.Purpose = strings.TrimSpace(in.Purpose)
+		row.Scopes = slices.DeleteFunc(slices.Clone(Scopes), func(s Scope) bool { return !slices.Contains(in.Scopes, s) })
+		_, err := partner.Keep(tx, code)
+		return cmp.Or(casework.Faulty(AppTerms{row.Purpose, in.Scopes}.check()...), err)
+	})
+}
+
+// A NewAppToken says how a program gets in.
+type NewAppToken struct {
+	Days    int    `json:"days,omitempty" doc:"How long it lasts: 1 to 730; without it 365"`
+	Through string `json:"through,omitempty" doc:"Instead of a secret: admit the central counter that has this code at another balai, as SRK/M00004"`
+}
+
+func (in NewAppToken) check(self casework.BalaiCode) error {
+	var f casework.Checker
+	if in.Days < 0 || in.Days > MaxDays {
+		f.Addf("days", "must be 1 to %d", MaxDays)
+	}
+	balai, code, _ := strings.Cut(in.Through, "/")
+	if at := casework.BalaiCode(balai); in.Through != "" && (!casework.IsBalai(at) || at == self || !partner.IsPartner(casework.BalaiCode(code))) {
+		f.Addf("through", "must be the code of another balai and that of the counter there, as SRK/M00004")
+	}
+	return casework.Faulty(f...)
+}
+
+// AddToken switches a program on, or replaces its token. The newest token before goes on for OverlapDays, and all
+// older ones end. The secret is in the last token of the answer, and is not kept.
+func (s *Service) AddToken(ctx context.Context, by casework.Actor, code casework.BalaiCode, in NewAppToken) (App, error) {
+	in.Through = strings.ToUpper(strings.TrimSpace(in.Through))
+	secret, t := "", tokenRow{Hash: hashThrough(in.Through), Through: in.Through, Made: s.now()}
+	if t.Expires = t.Made.AddDate(0, 0, cmp.Or(in.Days, UsualDays)); in.Through == "" {
+		secret = newSecret()
+		t.Hash = hashOf(secret)
+	}
+	app, err := s.change(ctx, by, code, "token of a program", func(tx casework.Tx, row *appRow) error {
+		if err := cmp.Or(in.check(s.cfg.Balai), s.mayAdd(tx, *row, t)); err != nil {
+			return err
+		}
+		if err := s.makeWayFor(tx, row, t); err != nil {
+			return err
+		}
+		row.Tokens, row.Off = append(row.Tokens, t), time.Time{}
+		return tx.Put(table.AppTokens, casework.NodeOwner, t.Hash, row.ref(t))
+	})
+	if err == nil {
+		app.Tokens[len(app.Tokens)-1].Secret = secret
+	}
+	return app, err
+}
+
+func (s *Service) mayAdd(tx casework.Tx, row appRow, t tokenRow) error {
+	p, err := partner.Load(tx, row.Partner)
+	var ref string
+	_, failed := tx.Get(table.AppTokens, casework.NodeOwner, t.Hash, &ref)
+	_, _, free := s.tokenAt(tx, ref)
+	switch {
+	case err != nil, failed != nil:
+		return cmp.Or(err, failed)
+	case row.Version == 0:
+		return casework.Conflict.Because("say first what this program may do, and for what purpose")
+	case p.Ended:
+		return casework.Conflict.Because("the balai works with this partner no more")
+	case free == nil && ref != row.ref(t):
+		return casework.Faulty(casework.Fault{Field: "through", Words: "is admitted as another partner; switch that one off first"})
+	}
+	return nil
+}
+
+// makeWayFor ends what t replaces. A program has one counter, and at most two secrets.
+func (s *Service) makeWayFor(tx casework.Tx, row *appRow, t tokenRow) error {
+	alike := func(old tokenRow) bool { return (old.Through == "") == (t.Through == "") }
+	live, err := s.live(tx, *row)
+	goesOn := ""
+	for _, old := range live {
+		if alike(old) && t.Through == "" {
+			goesOn = old.Hash
+		}
+	}
+	for i, old := range row.Tokens {
+		if last := t.Made.AddDate(0, 0, OverlapDays); old.Hash == goesOn && old.Expires.After(last) {
+			row.Tokens[i].Expires = last
+		}
+	}
+	return cmp.Or(err, row.revoke(tx, func(old tokenRow) bool { return alike(old) && old.Hash != goesOn }))
+}
+
+// Revoke ends one token at once or, without an id, all: the program is then off. It works during the review
+// after a restore too.
+func (s *Service) Revoke(ctx context.Context, by casework.Actor, code casework.BalaiCode, id string) (App, error) {
+	by.TakesBack = true
+	return s.change(ctx, by, code, "end of a program's token", func(tx casework.Tx, row *appRow) error {
+		named := func(t tokenRow) bool { return id == "" || t.id() == id }
+		if row.Version == 0 {
+			return errNoApp
+		}
+		if id != "" && !slices.ContainsFunc(row.Tokens, named) {
+			return casework.NotFound.Because("there is no such token")
+		}
+		err := row.revoke(tx, named)
+		if len(row.Tokens) == 0 {
+			row.Off = cmp.Or(row.Off, s.now())
+		}
+		return err
+	})
+}
+
+const openDataRow = "open data"
+
+func openData(tx casework.Tx) (on bool, err error) {
+	_, err = tx.Get(table.Settings, casework.NodeOwner, openDataRow, &on)
+	return on, err
+}
+
+// SetOpenData gives the scope Directory to everybody, or takes it back.
+func (s *Service) SetOpenData(ctx context.Context, by casework.Actor, on bool) error {
+	what := "open data on"
+	if by.TakesBack = !on; !on {
+		what = "open data off"
+	}
+	return s.cfg.Write(ctx, by, Right, what, func(tx *casework.Reader) error {
+		return tx.Put(table.Settings, casework.NodeOwner, openDataRow, on)
+	})
+}

@@ -1,0 +1,227 @@
+package partnerapp
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/district"
+	"serasi/node/partner"
+	"serasi/node/room"
+)
+
+// tokenPrefix lets a scanner of secrets, and whoever has two tokens, tell what this one is.
+const tokenPrefix = "serasi_mitra_"
+
+func newSecret() string { return tokenPrefix + strings.ToLower(rand.Text()+rand.Text()) }
+
+func hashOf(secret string) string {
+	sum := sha256.Sum256([]byte(secret))
+	return hex.EncodeToString(sum[:])
+}
+
+// hashThrough stands in for the hash of a token, so that a central counter is reviewed and revoked like one.
+// No token hashes to it, because each begins with tokenPrefix.
+func hashThrough(counter string) string { return hashOf("through " + counter) }
+
+// A Caller is a program that was let in.
+type Caller struct {
+	district.Agent
+	AppTerms
+	Expires time.Time // of its token
+}
+
+// Has reports whether the head allows the program something.
+func (c Caller) Has(scope Scope) bool { return slices.Contains(c.Scopes, scope) }
+
+var (
+	errBadToken  = casework.Unknown.Because("this token is wrong, has ended or was switched off; ask the kepala balai for a new one")
+	errSuspended = casework.Unavailable.Because("the balai is checking its system after a fault; try again tomorrow, or call the balai")
+)
+
+// Admit returns whose a token is. The error is Unknown, in the same words for a token that never was, has
+// ended, or whose partner has; or Unavailable while access waits for the review after a restore.
+func (s *Service) Admit(token string) (Caller, error) {
+	if !strings.HasPrefix(token, tokenPrefix) {
+		return Caller{}, errBadToken
+	}
+	return s.admitHash(hashOf(token))
+}
+
+// AdmitThrough is Admit for the central counter that another balai knows by a code. That balai vouches for it.
+func (s *Service) AdmitThrough(balai, code casework.BalaiCode) (Caller, error) {
+	counter := string(balai) + "/" + string(code)
+	c, err := s.admitHash(hashThrough(counter))
+	if errors.Is(err, casework.Unknown) {
+		err = casework.Forbidden.Because("that balai has not opened its door to you; ask its kepala balai to admit the central counter %s", counter)
+	}
+	return c, err
+}
+
+func (s *Service) admitHash(hash string) (c Caller, err error) {
+	err = s.cfg.Plain(func(tx casework.Tx) error {
+		c, err = s.admit(tx, hash)
+		return err
+	})
+	return c, err
+}
+
+func (s *Service) admit(tx casework.Tx, hash string) (Caller, error) {
+	ref, err := access.OpenCode(tx, s.tokenKeeper(), hash)
+	switch {
+	case errors.Is(err, casework.NotFound):
+		return Caller{}, errBadToken
+	case errors.Is(err, casework.Invalid):
+		return Caller{}, errSuspended
+	case err != nil:
+		return Caller{}, err
+	}
+	row, t, err := s.tokenAt(tx, ref)
+	if err != nil {
+		return Caller{}, err
+	}
+	agent, err := s.cfg.Desk.Program(tx, row.Partner, t.id(), row.Purpose)
+	if errors.Is(err, casework.Unknown) {
+		err = errBadToken
+	}
+	if err != nil {
+		return Caller{}, err
+	}
+	return Caller{Agent: agent, AppTerms: row.AppTerms, Expires: t.Expires}, nil
+}
+
+// ref is what table.AppTokens holds for a token that was not revoked.
+func (row appRow) ref(t tokenRow) string { return string(row.Partner) + "/" + t.id() }
+
+// tokenAt returns a token that has not ended. The error is NotFound.
+func (s *Service) tokenAt(tx casework.Tx, ref string) (appRow, tokenRow, error) {
+	code, _, _ := strings.Cut(ref, "/")
+	if code == "" {
+		return appRow{}, tokenRow{}, errNoApp
+	}
+	row, err := load(tx, casework.BalaiCode(code))
+	t, found := casework.First(row.Tokens, func(t tokenRow) bool { return row.ref(t) == ref && s.now().Before(t.Expires) })
+	if !found {
+		return row, t, cmp.Or(err, errNoApp)
+	}
+	return row, t, nil
+}
+
+// live returns the tokens that have not ended. The review after a restore and a repeated no end one without
+// touching the row of its program.
+func (s *Service) live(tx casework.Tx, row appRow) (list []tokenRow, err error) {
+	for _, t := range row.Tokens {
+		var ref string
+		if _, err := tx.Get(table.AppTokens, casework.NodeOwner, t.Hash, &ref); err != nil {
+			return nil, err
+		}
+		if ref == row.ref(t) && s.now().Before(t.Expires) {
+			list = append(list, t)
+		}
+	}
+	return list, nil
+}
+
+// revoke ends tokens. Their hashes stay, as the no that outlives a restore.
+func (row *appRow) revoke(tx casework.Tx, ends func(tokenRow) bool) (err error) {
+	row.Tokens = slices.DeleteFunc(row.Tokens, func(t tokenRow) bool {
+		if !ends(t) {
+			return false
+		}
+		var ref string
+		_, failed := tx.Get(table.AppTokens, casework.NodeOwner, t.Hash, &ref)
+		if err = cmp.Or(err, failed); ref == row.ref(t) { // else the counter belongs to another partner by now
+			err = cmp.Or(err, tx.Put(table.AppTokens, casework.NodeOwner, t.Hash, ""))
+		}
+		return true
+	})
+	return err
+}
+
+// Callers returns the programs that have a scope and would be let in now.
+func (s *Service) Callers(scope Scope) (list []Caller, err error) {
+	err = s.cfg.Plain(func(tx casework.Tx) error {
+		rows, err := allRows(tx)
+		for _, row := range rows {
+			for _, t := range slices.Backward(row.Tokens) {
+				c, refused := s.admit(tx, t.Hash)
+				if refused == nil && c.Partner.Code == row.Partner && c.Has(scope) {
+					list = append(list, c)
+					break
+				}
+				if kind, _ := casework.Explain(refused); refused != nil && kind == casework.Internal {
+					return refused
+				}
+			}
+		}
+		return err
+	})
+	return list, err
+}
+
+// Opened says which scopes the head has given to some program that has a token, and which to everybody.
+func (s *Service) Opened() (toSome, toAll []Scope, err error) {
+	err = s.cfg.Plain(func(tx casework.Tx) error {
+		rows, err := allRows(tx)
+		for _, row := range rows {
+			tokens, err := s.live(tx, row)
+			if err != nil {
+				return err
+			}
+			if len(tokens) > 0 {
+				toSome = append(toSome, row.Scopes...)
+			}
+		}
+		open, failed := openData(tx)
+		if open {
+			toAll = []Scope{Directory}
+		}
+		return cmp.Or(err, failed)
+	})
+	return toSome, toAll, err
+}
+
+func (s *Service) tokenKeeper() room.Keeper {
+	return room.Keeper{Table: table.AppTokens, Opens: func(tx casework.Tx, ref string) (string, time.Time, error) {
+		row, t, err := s.tokenAt(tx, ref)
+		if err != nil {
+			return "", time.Time{}, err
+		}
+		p, err := partner.Load(tx, row.Partner)
+		return strings.TrimSpace(p.Name + " " + t.Through), t.Made, err
+	}}
+}
+
+// Keepers list the tokens for the review after a restore, and revoke those that have ended.
+func (s *Service) Keepers() []room.Keeper {
+	return []room.Keeper{s.tokenKeeper(), {Table: table.Apps, Sweep: s.Sweep}}
+}
+
+// Sweep revokes the tokens whose time is over, so that neither a clock nor a restore brings them back.
+func (s *Service) Sweep(ctx context.Context) error {
+	over := func(t tokenRow) bool { return !s.now().Before(t.Expires) }
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		rows, err := allRows(tx)
+		for _, row := range rows {
+			if slices.ContainsFunc(row.Tokens, over) {
+				err = errors.Join(err, row.revoke(tx, over), row.save(tx))
+			}
+		}
+		return err
+	})
+}
+
+// Refuse records that a program asked for what the head has not allowed it, and returns Forbidden.
+func (s *Service) Refuse(ctx context.Context, c Caller, scope Scope) error {
+	refusal := casework.Forbidden.Because("this program does not have the scope %s; ask the kepala balai", scope)
+	return s.cfg.Deny(ctx, c.Read(ofProgram), refusal)
+}
