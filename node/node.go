@@ -154,6 +154,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openCustody,
 		n.openCirculars,
 		n.openApps,
+		n.openHSDS,
 		n.openGate,
 		n.gatherKeepers,
 		n.gatherAnswers,

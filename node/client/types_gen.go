@@ -1759,7 +1759,7 @@ type EnterBalaiTablesInput struct {
 // Entrance is the schema Entrance of the OpenAPI document.
 type Entrance struct {
 	ID    string    `json:"id"`              // Its kind, a colon, and more
-	Kind  string    `json:"kind"`            // account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, reply-code or request-code
+	Kind  string    `json:"kind"`            // account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, app-token, reply-code or request-code
 	Who   string    `json:"who,omitempty"`   // Name and login of whose it is
 	Roles []string  `json:"roles,omitempty"` // Of that account
 	What  string    `json:"what,omitempty"`  // A unit or a partner, a label, a secrecy group, or a number
@@ -2441,40 +2441,41 @@ type ImportWorker struct {
 
 // InboundReferral is the schema InboundReferral of the OpenAPI document.
 type InboundReferral struct {
-	ID             string           `json:"id"`
-	Partner        string           `json:"partner"`
-	PartnerName    string           `json:"partnerName"`
-	State          string           `json:"state"` // sent, accepted, declined or withdrawn
-	Sent           time.Time        `json:"sent,omitzero"`
-	Paper          bool             `json:"paper,omitempty"`  // Staff entered it
-	Number         string           `json:"number,omitempty"` // The partner's own; needed to send it
-	Name           string           `json:"name,omitempty"`
-	Born           string           `json:"born,omitempty"` // 2015-08-17, 2015-08 or 2015
-	Sex            string           `json:"sex,omitempty"`  // L or P
-	Nik            string           `json:"nik,omitempty"`
-	Address        string           `json:"address,omitempty"`
-	Phone          string           `json:"phone,omitempty"`
-	Need           string           `json:"need,omitempty"`   // Required
-	Bidang         string           `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
-	Urgency        string           `json:"urgency,omitempty"`
-	Secrecy        []string         `json:"secrecy,omitempty"`
-	Recommends     bool             `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
-	Agrees         string           `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
-	AgreesHow      string           `json:"agreesHow,omitempty"`  // How, by the partner's word; as for other consents
-	Steps          []ChainStep      `json:"steps,omitempty"`
-	Messages       []PartnerMessage `json:"messages,omitempty"`
-	Answer         *ReferralAnswer  `json:"answer,omitempty"`
-	RefusalConsent ReferralConsent  `json:"refusalConsent,omitzero"` // Who agreed that the partner hears of a refusal, and how
-	Visits         []Visit          `json:"visits,omitempty"`        // Those of the partner
-	Veiled         bool             `json:"veiled,omitempty"`        // You may not read it, or it was deleted: only its number is given
-	Progress       Progress         `json:"progress,omitzero"`       // What the partner may hear
-	Hears          bool             `json:"hears,omitempty"`         // The partner sees more than that it was received
-	Case           string           `json:"case,omitempty"`
-	Recalled       bool             `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
-	Arrivals       int              `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
-	CaseNumber     string           `json:"caseNumber,omitempty"`
-	Owed           string           `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
-	Due            time.Time        `json:"due,omitzero"`   // By when
+	ID             string             `json:"id"`
+	Partner        string             `json:"partner"`
+	PartnerName    string             `json:"partnerName"`
+	State          string             `json:"state"` // sent, accepted, declined or withdrawn
+	Sent           time.Time          `json:"sent,omitzero"`
+	Paper          bool               `json:"paper,omitempty"`  // Staff entered it
+	Number         string             `json:"number,omitempty"` // The partner's own; needed to send it
+	Name           string             `json:"name,omitempty"`
+	Born           string             `json:"born,omitempty"` // 2015-08-17, 2015-08 or 2015
+	Sex            string             `json:"sex,omitempty"`  // L or P
+	Nik            string             `json:"nik,omitempty"`
+	Address        string             `json:"address,omitempty"`
+	Phone          string             `json:"phone,omitempty"`
+	Need           string             `json:"need,omitempty"`   // Required
+	Bidang         string             `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Urgency        string             `json:"urgency,omitempty"`
+	Secrecy        []string           `json:"secrecy,omitempty"`
+	Recommends     bool               `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
+	Agrees         string             `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
+	AgreesHow      string             `json:"agreesHow,omitempty"`  // How, by the partner's word; as for other consents
+	Steps          []ChainStep        `json:"steps,omitempty"`
+	Messages       []PartnerMessage   `json:"messages,omitempty"`
+	Answer         *ReferralAnswer    `json:"answer,omitempty"`
+	RefusalConsent ReferralConsent    `json:"refusalConsent,omitzero"` // Who agreed that the partner hears of a refusal, and how
+	Visits         []Visit            `json:"visits,omitempty"`        // Those of the partner
+	Documents      []ReferralDocument `json:"documents,omitempty"`     // That the partner's program sent
+	Veiled         bool               `json:"veiled,omitempty"`        // You may not read it, or it was deleted: only its number is given
+	Progress       Progress           `json:"progress,omitzero"`       // What the partner may hear
+	Hears          bool               `json:"hears,omitempty"`         // The partner sees more than that it was received
+	Case           string             `json:"case,omitempty"`
+	Recalled       bool               `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
+	Arrivals       int                `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
+	CaseNumber     string             `json:"caseNumber,omitempty"`
+	Owed           string             `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
+	Due            time.Time          `json:"due,omitzero"`   // By when
 }
 
 // InboundReferrals is the schema InboundReferrals of the OpenAPI document.
@@ -4219,7 +4220,8 @@ type PartnerMessage struct {
 	By        string    `json:"by"` // A name
 	At        time.Time `json:"at"`
 	Text      string    `json:"text"`
-	Due       string    `json:"due,omitempty"` // The balai asks for an answer by then
+	Due       string    `json:"due,omitempty"`   // The balai asks for an answer by then
+	Print     string    `json:"print,omitempty"` // By which a program's message that comes again is known
 }
 
 // Patch is the schema Patch of the OpenAPI document.
@@ -4407,6 +4409,9 @@ type Profile struct {
 	Places       []Places  `json:"places,omitempty"`
 	PlacesAt     time.Time `json:"placesAt,omitzero"`
 	Address      string    `json:"address,omitempty"`
+	Postcode     string    `json:"postcode,omitempty"`  // Five digits
+	Latitude     float64   `json:"latitude,omitempty"`  // Of the main site, in degrees; south is negative
+	Longitude    float64   `json:"longitude,omitempty"` // Degrees east
 	Opening      string    `json:"opening,omitempty"`
 	Phone        string    `json:"phone,omitempty"`
 	Asks         string    `json:"asks,omitempty"`
@@ -4916,6 +4921,17 @@ type ReferralDecision struct {
 	Secrecy   []string `json:"secrecy,omitempty"`   // Groups beside those that the partner named
 	Seen      int      `json:"seen,omitempty"`      // The field arrivals as you read it; what came later stays unread
 	Text      string   `json:"text,omitempty"`      // What happens next; a refusal needs its reason and advice
+}
+
+// ReferralDocument is the schema ReferralDocument of the OpenAPI document.
+type ReferralDocument struct {
+	Kind   string    `json:"kind"`
+	Title  string    `json:"title"`
+	Media  string    `json:"media"`
+	Size   int64     `json:"size"`   // Bytes
+	Digest string    `json:"digest"` // SHA-256 of the content, hex
+	Blob   string    `json:"blob"`   // Names it within its referral
+	At     time.Time `json:"at"`
 }
 
 // ReferralReading is the schema ReferralReading of the OpenAPI document.

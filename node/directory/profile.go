@@ -59,6 +59,9 @@ type Profile struct {
 	Places       []Places  `json:"places,omitempty"`
 	PlacesAt     time.Time `json:"placesAt,omitzero"` // the day and hour the places were counted
 	Address      string    `json:"address,omitempty"` // street and number, for whoever brings a person
+	Postcode     string    `json:"postcode,omitempty" doc:"Five digits"`
+	Latitude     float64   `json:"latitude,omitempty" doc:"Of the main site, in degrees; south is negative"`
+	Longitude    float64   `json:"longitude,omitempty" doc:"Degrees east"`
 	Opening      string    `json:"opening,omitempty"`
 	Phone        string    `json:"phone,omitempty"` // of the officer on duty
 	Asks         string    `json:"asks,omitempty"`  // papers and conditions, shown before anything is sent
@@ -90,6 +93,7 @@ func (p Profile) Check() []casework.Fault {
 	f.Need("name", p.Name, casework.MaxValue)
 	f.OneOfOrEmpty("mode", string(p.Mode), casework.StringsOf(casework.SRP, casework.SEP, casework.OSS)...)
 	f.Text("address", p.Address, casework.MaxValue)
+	p.checkWhere(&f)
 	f.Text("opening", p.Opening, casework.MaxValue)
 	f.Text("phone", p.Phone, casework.MaxValue)
 	f.Prose("asks", p.Asks, referral.MaxLetter, false)
@@ -115,6 +119,21 @@ func (p Profile) Check() []casework.Fault {
 		f.Within(casework.Indexed("places", i), b.check())
 	}
 	return f
+}
+
+// HasPosition reports whether p says where on the map it is. The equator runs through Indonesia, so
+// the latitude may be 0.
+func (p Profile) HasPosition() bool { return p.Longitude != 0 }
+
+// checkWhere takes only a position in Indonesia, and so notices two numbers that changed places.
+func (p Profile) checkWhere(f *casework.Checker) {
+	if p.Postcode != "" && (len(p.Postcode) != 5 || strings.Trim(p.Postcode, "0123456789") != "") {
+		f.Addf("postcode", "must be five digits")
+	}
+	inIndonesia := p.Latitude >= -11.5 && p.Latitude <= 6.5 && p.Longitude >= 94.5 && p.Longitude <= 141.5
+	if !inIndonesia && (p.Latitude != 0 || p.Longitude != 0) {
+		f.Addf("latitude", "must be a point in Indonesia, the latitude first, such as -7.5561, 110.8317")
+	}
 }
 
 func (b Places) check() []casework.Fault {

@@ -93,6 +93,7 @@ var floors = map[string][]string{
 	"node/waits":     {"node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
 	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
+	"node/hsds":       {"node/casework", "node/directory", "node/doorway", "node/partnerapp"},
 	"node/doorway":    {"node/casework", "node/district", "node/partnerapp"},
 
 	"node/upgrade":               {"node/casework", "node/council", "node/health", "node/spread"},
@@ -196,6 +197,7 @@ var fences = map[string][]string{
 	"github.com/miekg/dns":                {"node/port", "node/nodetest/zone"},
 	"github.com/cloudflare/circl":         {"node/tracing/blind"},
 	"crypto/hpke":                         {"node/handoff"},
+	"github.com/google/uuid":              {"node/hsds"},
 	"github.com/spf13/cobra":              {"cmd/serasi"},
 	"golang.org/x/term":                   {"cmd/serasi"},
 	"go.yaml.in/yaml/v3":                  {"node/settings"},

@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -69,7 +70,8 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 	f.Set("areas", strings.Join(areaNames(p.Areas), ", "))
 	isStandard := func(code string) bool { return slices.Contains(directory.StandardCapabilities(), code) }
 	f.Set("otherCapabilities", strings.Join(slices.DeleteFunc(slices.Clone(p.Capabilities), isStandard), ", "))
-	ui.Fill(f, p, "name", "mode", "capabilities", "clusters", "components", "address", "opening", "phone", "asks", "places")
+	ui.Fill(f, p, "name", "mode", "capabilities", "clusters", "components", "address", "postcode", "opening", "phone", "asks", "places")
+	f.Set("latitude", positionOf(p))
 	for i, b := range p.Places {
 		at := rowPrefix("places", i)
 		f.Set(at+"total", strconv.Itoa(b.Total))
@@ -102,7 +104,8 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 
 func (v *visit) saveProfile() error {
 	f := v.form("direktori", "")
-	p := ui.Read[directory.Profile](f, "name", "mode", "region", "clusters", "components", "address", "opening", "phone", "asks")
+	p := ui.Read[directory.Profile](f, "name", "mode", "region", "clusters", "components", "address", "postcode", "opening", "phone", "asks")
+	p.Latitude, p.Longitude = readPosition(f.Trim("latitude"))
 	p.Areas = splitList(f.Value("areas"), ",;\n")
 	p.Capabilities = splitList(strings.Join(f.Values["capabilities"], ",")+","+f.Value("otherCapabilities"), ",;\n ")
 	p.Sites = splitList(f.Value("sites"), "\n")
@@ -131,6 +134,31 @@ func (v *visit) saveProfile() error {
 	return v.finish(f, err, func(f *ui.Form) error { return v.showProfile(f, rows) }, "/direktori", v.t("directory.saved"))
 }
 
+// positionOf writes a position as maps give it and take it.
+func positionOf(p directory.Profile) string {
+	if !p.HasPosition() {
+		return ""
+	}
+	return strconv.FormatFloat(p.Latitude, 'f', -1, 64) + ", " + strconv.FormatFloat(p.Longitude, 'f', -1, 64)
+}
+
+// aPosition has points or, as a map in Indonesian writes it, commas before the decimals.
+var aPosition = regexp.MustCompile(`^\(?(-?\d+(?:[.,]\d+)?)[,; ]+(-?\d+(?:[.,]\d+)?)\)?$`)
+
+// readPosition makes of what is no position one that the profile refuses, with an example.
+func readPosition(text string) (latitude, longitude float64) {
+	parts := aPosition.FindStringSubmatch(text)
+	if parts == nil {
+		if text != "" {
+			latitude = -90
+		}
+		return latitude, 0
+	}
+	latitude, _ = strconv.ParseFloat(strings.Replace(parts[1], ",", ".", 1), 64) // the pattern has passed
+	longitude, _ = strconv.ParseFloat(strings.Replace(parts[2], ",", ".", 1), 64)
+	return latitude, longitude
+}
+
 // splitList returns the parts of a text, which any of the separators set apart.
 func splitList(text, separators string) (list []string) {
 	for _, s := range strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(separators, r) }) {
@@ -157,7 +185,8 @@ func areaNames(codes []string) (names []string) {
 func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	var f facts
 	p := c.Profile
-	f.add(v.t("directory.location"), joinNonEmpty(p.Address, c.Location))
+	f.add(v.t("directory.location"), joinNonEmpty(p.Address, c.Location, p.Postcode))
+	f.add(v.t("directory.position"), positionOf(p))
 	f.add(v.t("field.mode"), v.code("mode", string(p.Mode)))
 	f.add(v.t("directory.phone"), p.Phone)
 	f.add(v.t("directory.opening"), p.Opening)
