@@ -64,6 +64,17 @@ func (r *Reader) CaseBehind(act Action, id CaseID, missing error) (Case, error) 
 	return c, nil
 }
 
+// AlsoAbout names one more case in the trail, for a list that gives news of several. It opens none.
+func (r *Reader) AlsoAbout(id CaseID) {
+	switch named := func(l Line) bool { return l.Case == id }; {
+	case id == "" || r.Line.Case == id:
+	case r.Line.Case == "":
+		r.Line.Case = id
+	case !slices.ContainsFunc(r.further, named):
+		r.further = append(r.further, Line{Act: r.Line.Act, Case: id})
+	}
+}
+
 // Admit opens the rows under a key that stands in for a case, such as that of an offer. The gate
 // judges c, which may be nil. If it is hidden the error is missing.
 func (r *Reader) Admit(act Action, owner string, c *Case, missing error) error {

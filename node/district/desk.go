@@ -40,6 +40,7 @@ func (a Agent) sees(k Card) bool {
 func (rec *record) shownToPartner() InboundReferral {
 	out := rec.shown(rec.partnerHears())
 	out.edits, out.standIns, out.stranded = rec.Edits, rec.StandIns, rec.Stranded
+	out.labels = rec.Labels
 	if out.Paper {
 		out.ReferralText = ReferralText{Number: out.Number, Name: out.Name}
 	}
@@ -84,11 +85,9 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 		slices.SortStableFunc(cards, func(x, y Card) int { return x.Sent.Compare(y.Sent) })
 		var all []InboundReferral
 		for _, k := range cards {
-			rec := &record{Card: k, sender: a.Partner}
-			if k.Consent != "" && !k.Shredded || rec.partnerHears() { // of the others, the card has all that is shown
-				if rec, err = d.complete(tx, k); err != nil {
-					return err
-				}
+			rec, err := d.forList(tx, a, k)
+			if err != nil {
+				return err
 			}
 			if !d.visible(a, rec) {
 				continue

@@ -68,9 +68,11 @@ type Delivery struct {
 	By        string // who refers; empty: the program
 	Note      string // what has no field; it becomes the first message
 	Documents []NewDocument
+	Labels    Labels
 }
 
-func (in Delivery) check(today casework.Day) error {
+// Check returns what HandIn would find wrong with the delivery itself.
+func (in Delivery) Check(today casework.Day) error {
 	f := in.ReferralText.check(today)
 	if in.Number == "" {
 		f.Addf("number", "is missing")
@@ -87,7 +89,7 @@ var errRepeated = errors.New("done before")
 // stands now, and fresh is false. The error is Invalid, TooMany, or Conflict if the number has another referral.
 func (d *Desk) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundReferral, fresh bool, err error) {
 	in.Number = strings.TrimSpace(in.Number)
-	if err := cmp.Or(d.Admit(ctx, a, MaySign), in.check(d.cfg.Today())); err != nil {
+	if err := cmp.Or(d.Admit(ctx, a, MaySign), in.Check(d.cfg.Today())); err != nil {
 		return out, false, err
 	}
 	// The print is on the card, so that an erasure changes no answer. It is too short to tell who was meant.
@@ -114,6 +116,7 @@ func (k Card) checkNew(tx casework.Tx) error {
 
 func (d *Desk) handIn(ctx context.Context, a Agent, card Card, in Delivery) (out InboundReferral, err error) {
 	rec, by := &record{Card: card, sender: a.Partner}, cmp.Or(in.By, a.Name)
+	rec.Labels = in.Labels
 	rec.file.ReferralText, rec.file.Steps = in.ReferralText, []ChainStep{{From: Signing, By: by, At: d.now()}}
 	if strings.TrimSpace(in.Note) != "" {
 		rec.file.Messages = []PartnerMessage{{By: by, At: d.now(), Text: in.Note}}
@@ -134,6 +137,7 @@ type Addition struct {
 	By        string
 	Text      string
 	Documents []NewDocument
+	Labels    Labels // join those of the referral, and replace none
 }
 
 // AddTo sends a message and documents to the balai. The same addition again changes nothing, and fresh is false.
@@ -167,6 +171,7 @@ func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out Inbo
 		}
 		err := cmp.Or(casework.Faulty(checkDocuments(in.Documents, rec.file.Documents)...), d.hearMessage(tx, rec, m))
 		rec.file.Documents = append(rec.file.Documents, stored...)
+		rec.Labels = rec.Labels.with(in.Labels)
 		out = rec.shownToPartner()
 		return err
 	})

@@ -184,6 +184,8 @@ type Card struct {
 	Stranded   bool              `json:"stranded,omitempty"`   // nobody at the partner can take the next step
 	Introduced bool              `json:"introduced,omitempty"` // its case knows who referred
 	Print      string            `json:"print,omitempty"`      // of what a program handed in, to tell the same message from another
+
+	Labels Labels `json:"labels,omitempty"`
 }
 
 // Outsider is the partner of a card as consents name it.
@@ -268,6 +270,7 @@ type InboundReferral struct {
 	edits    int
 	standIns []casework.UserID
 	stranded bool
+	labels   Labels
 }
 
 // Version is what Desk.Draft needs to change the text.

@@ -28,6 +28,7 @@ var floors = map[string][]string{
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
+	"node/nodetest/npm":       {"node/nodetest/wait"},
 	"node/nodetest/release":   {},
 	"node/nodetest/wait":      {},
 	"node/api":                append([]string{"node/circular", "node/upgrade"}, forDoors...),
@@ -92,6 +93,7 @@ var floors = map[string][]string{
 	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
 	"node/waits":     {"node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
+	"node/fhir":       {"node/casework", "node/district", "node/doorway", "node/partnerapp"},
 	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
 	"node/hsds":       {"node/casework", "node/directory", "node/doorway", "node/partnerapp"},
 	"node/doorway":    {"node/casework", "node/district", "node/partnerapp"},

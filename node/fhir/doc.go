@@ -1,0 +1,14 @@
+// Package fhir is the door by which hospitals and Puskesmas refer people in FHIR R4. The words of that
+// standard end here: what arrives becomes one referral of district.Desk, and what leaves is made of
+// what a person at that partner would hear of it. The package stores nothing.
+//
+// A body is read without types (element.go), so that nothing which FHIR allows is a reason to refuse. Of a
+// Bundle, bundle.go finds the requests and person.go their one person; notes.go says the rest in
+// words, and documents.go keeps what is attached. Only what could turn a request into its opposite is
+// refused: a modifier extension, and doNotPerform.
+//
+// A referral is read as a Task, a ServiceRequest, a CarePlan and a Patient, all under its id (answer.go).
+// A Task of SATUSEHAT that asks for approval is answered in the way of SATUSEHAT.
+//
+// Tokens, limits and the log are those of package doorway. No error repeats a value that was sent.
+package fhir

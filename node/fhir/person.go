@@ -1,0 +1,199 @@
+package fhir
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+)
+
+// A person is whom a referral is about.
+type person struct {
+	patient *entry    // nil if the hospital only points to its record
+	refs    []element // the references to them
+}
+
+// personOf returns the one person of all requests. A second would be lost without anybody knowing.
+func (b *bundle) personOf(requests []*entry) (p person, _ error) {
+	for _, e := range requests {
+		ref := e.subject()
+		if !ref.exists() {
+			continue
+		}
+		to := b.resolve(e, ref)
+		if to == nil && (strings.HasPrefix(ref.text("reference"), "urn:") || strings.HasPrefix(ref.text("reference"), "#")) {
+			return p, at(e.at, casework.Invalid.Because("the reference to the person points to nothing in this body"))
+		}
+		if p.isAnother(to, ref) {
+			return p, at(e.at, casework.Invalid.Because("the requests are about more than one person; send one Bundle for each"))
+		}
+		p.patient, p.refs = cmp.Or(p.patient, to), append(p.refs, ref)
+	}
+	if len(p.refs) > 0 {
+		return p, nil
+	}
+	patients := slices.DeleteFunc(slices.Clone(b.all), func(e *entry) bool { return e.kind != "Patient" })
+	if len(patients) != 1 {
+		return p, at(requests[0].at, casework.Invalid.Because("the referral is about nobody; give ServiceRequest.subject or Task.for"))
+	}
+	return person{patient: patients[0]}, nil
+}
+
+// isAnother reports whether ref, which resolves to to, is known to mean somebody else.
+func (p person) isAnother(to *entry, ref element) bool {
+	if to != nil && p.patient != nil {
+		return to != p.patient
+	}
+	differ := func(x, y string) bool { return x != "" && y != "" && x != y }
+	id := identifierOfReference(ref)
+	return slices.ContainsFunc(p.refs, func(known element) bool {
+		other := identifierOfReference(known)
+		return differ(keyOf(known), keyOf(ref)) || other.System == id.System && differ(other.Value, id.Value)
+	})
+}
+
+func keyOf(ref element) string { return keyIn(ref.text("reference")) }
+
+// keyIn is the type and id in the address of a resource, whatever server it names.
+func keyIn(address string) string {
+	plain, _, _ := strings.Cut(address, "/_history/")
+	parts := strings.Split(plain, "/")
+	return strings.Join(parts[max(0, len(parts)-2):], "/")
+}
+
+// identifiers are all numbers that the hospital has for the person.
+func (p person) identifiers() (all []identifier) {
+	if p.patient != nil {
+		for _, id := range p.patient.list("identifier") {
+			all = append(all, identifierIn(id))
+		}
+		all = append(all, identifierInQuery(p.patient.request.text("ifNoneExist")))
+	}
+	for _, ref := range p.refs {
+		all = append(all, identifierOfReference(ref))
+	}
+	return slices.DeleteFunc(all, func(id identifier) bool { return id.Value == "" })
+}
+
+var numberNames = map[string]string{nikSystem: "NIK", ihsSystem: "Nomor IHS", "https://fhir.kemkes.go.id/id/kk": "Nomor KK", "https://fhir.kemkes.go.id/id/nik-ibu": "NIK ibu"}
+
+// takePerson fills the fields of the person. What the register would refuse goes into the notes.
+func (a *arrival) takePerson(p person) {
+	for _, id := range p.identifiers() {
+		switch nik, err := casework.ParseNIK(id.Value); {
+		case id.System == nikSystem && err == nil && (a.text.NIK == "" || a.text.NIK == string(nik)):
+			a.text.NIK = string(nik)
+		case strings.HasPrefix(id.System, "http://sys-ids.kemkes.go.id/mr/"):
+			a.note("Nomor rekam medis", id.Value)
+		default:
+			a.note(cmp.Or(numberNames[id.System], "Nomor lain"), id.Value)
+		}
+	}
+	if e := p.patient; e != nil && e.kind == "Patient" {
+		a.takePatient(e)
+		return
+	}
+	for _, ref := range p.refs {
+		a.claim(&a.text.Name, casework.ClaimName, "Nama lain", ref.text("display"))
+		if key := keyOf(ref); !strings.Contains(ref.text("reference"), "?") {
+			a.note("Di sistem pengirim", key)
+		}
+	}
+}
+
+func (a *arrival) takePatient(e *entry) {
+	e.fate = served
+	for _, name := range preferred(e.list("name"), "official", "usual", "", "nickname") {
+		if use := name.text("use"); use == "anonymous" || use == "temp" {
+			a.note("Sebutan sementara", nameIn(name))
+		} else {
+			a.claim(&a.text.Name, casework.ClaimName, "Nama lain", nameIn(name))
+		}
+	}
+	a.claim(&a.text.Born, casework.ClaimBorn, "Tanggal lahir", e.text("birthDate"))
+	a.text.Sex = map[string]string{"male": "L", "female": "P"}[e.text("gender")]
+	for _, address := range preferred(e.list("address"), "home", "") {
+		if address.text("use") == "old" {
+			a.note("Alamat lama", addressIn(address))
+		} else {
+			a.claim(&a.text.Address, casework.ClaimAddress, "Alamat lain", addressIn(address))
+		}
+	}
+	for _, way := range preferred(e.list("telecom"), "mobile", "home", "") {
+		if system := way.text("system"); (system == "phone" || system == "sms") && way.text("use") != "old" {
+			a.claim(&a.text.Phone, casework.ClaimPhone, "Kontak", way.text("value"))
+		} else {
+			a.note("Kontak", way.text("value"))
+		}
+	}
+	for _, contact := range e.list("contact") {
+		a.note("Dapat dihubungi", a.wordsOf(e, contact, "name", "relationship", "telecom", "address", "organization"))
+	}
+	for _, spoken := range e.list("communication") {
+		a.note("Bahasa", a.words(e, spoken.get("language")))
+	}
+	if died := e.choice("deceased"); died.exists() && died.value != false {
+		a.note("Tercatat meninggal", a.words(e, died))
+	}
+}
+
+// claim puts value into a field that is still empty, if the register takes it there, and else into the notes.
+func (a *arrival) claim(field *string, kind casework.ClaimKind, label, value string) {
+	c := casework.Claim{Kind: kind, Value: value, Standing: casework.Stated}
+	if *field == "" && len(c.Check()) == 0 && len(casework.CheckBirths("", []casework.Claim{c}, a.today)) == 0 {
+		*field = value
+	} else if value != *field {
+		a.note(label, value)
+	}
+}
+
+// preferred sorts names, addresses or numbers by their use. Other uses come last.
+func preferred(items []element, uses ...string) []element {
+	rank := func(e element) uint { return uint(slices.Index(uses, e.text("use"))) }
+	slices.SortStableFunc(items, func(x, y element) int { return cmp.Compare(rank(x), rank(y)) })
+	return items
+}
+
+func textsOf(e element, fields ...string) (texts []string) {
+	for _, field := range fields {
+		for _, item := range e.list(field) {
+			texts = append(texts, item.text())
+		}
+	}
+	return texts
+}
+
+// joined joins the parts that are not empty.
+func joined(between string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), between)
+}
+
+func nameIn(name element) string {
+	return cmp.Or(name.text(), name.text("text"), joined(" ", textsOf(name, "given", "family")...))
+}
+
+// addressIn also reads the codes of Kemendagri, which SATUSEHAT has in place of the names.
+func addressIn(address element) string {
+	codes := map[string]string{}
+	for _, outer := range address.list("extension") {
+		for _, part := range outer.list("extension") {
+			if outer.text("url") == regionExtension {
+				codes[part.text("url")] = part.choice("value").text()
+			}
+		}
+	}
+	region := cmp.Or(codes["village"], codes["district"], codes["city"], codes["province"])
+	if casework.IsDigits(region) {
+		region = casework.RegionCode(region)
+	}
+	written := cmp.Or(address.text(), address.text("text"), joined(", ", textsOf(address, "line", "district", "city", "state", "postalCode")...))
+	return joined(", ", written, labelled("RT ", codes["rt"]), labelled("RW ", codes["rw"]), labelled("kode wilayah ", region))
+}
+
+func labelled(label, value string) string {
+	if value == "" {
+		return ""
+	}
+	return label + value
+}

@@ -1,0 +1,266 @@
+package fhir_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
+	"serasi/node/district"
+	"serasi/node/doorway"
+	"serasi/node/fhir"
+	"serasi/node/partner"
+	"serasi/node/partnerapp"
+	"serasi/node/room/roomtest"
+)
+
+const (
+	nik  = "3372015708150001"
+	base = "https://balai.example/fhir"
+)
+
+var (
+	ctx          = context.Background()
+	worker, head = staff(1, casework.Worker), staff(2, casework.Head)
+)
+
+func staff(n int, role casework.Role) casework.Actor {
+	id := casework.UserID(fmt.Sprintf("%032d", n))
+	return casework.Actor{User: id, Name: "Rina", Roles: []casework.Role{role}, Unit: "anak", StepUp: true, Grants: casework.Secrecies}
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(fmt.Sprint(err, casework.Faults(err)))
+	}
+	return v
+}
+
+// world is a balai with a hospital whose program has a token.
+type world struct {
+	t        testing.TB
+	now      time.Time
+	store    *caseworktest.Store
+	cases    *caseload.Cases
+	partners *partner.Register
+	register *district.Register
+	apps     *partnerapp.Service
+	blobs    blobs
+	log      bytes.Buffer
+	door     doorway.Door
+	gate     http.Handler
+	token    string
+}
+
+// index finds nothing.
+type index struct{ caseload.Index }
+
+func (index) Load(all iter.Seq[casework.Entry]) error {
+	for range all {
+	}
+	return nil
+}
+
+func (index) Put(casework.Entry) error                      { return nil }
+func (index) Find(casework.Query) []casework.CaseID         { return nil }
+func (index) Doubles(casework.Person, int) []caseload.Match { return nil }
+
+// blobs are named by their digest.
+type blobs struct {
+	caseload.Blobs
+	*sync.Map
+}
+
+func (b blobs) PutBlob(_ context.Context, _ string, r io.Reader) (string, int64, string, error) {
+	content, err := io.ReadAll(r)
+	digest := fmt.Sprintf("%x", sha256.Sum256(content))
+	b.Store(digest[:32], string(content))
+	return digest[:32], int64(len(content)), digest, err
+}
+
+func (b blobs) OpenBlob(_, name string) (io.ReadCloser, error) {
+	content, _ := b.Load(name)
+	return io.NopCloser(strings.NewReader(content.(string))), nil
+}
+
+func newWorld(t testing.TB) *world {
+	w := newWorldWithoutIndex(t)
+	w.ok(w.cases.Rebuild(ctx, nil))
+	return w
+}
+
+func newWorldWithoutIndex(t testing.TB) *world {
+	w := &world{t: t, now: time.Date(2026, 3, 2, 3, 0, 0, 0, time.UTC), store: &caseworktest.Store{}, blobs: blobs{Map: &sync.Map{}}}
+	clock := func() time.Time { return w.now }
+	room := roomtest.Base("SRK", w.store, clock)
+	accounts := must(access.New(access.Config{Store: w.store, Clock: clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
+	w.cases = must(caseload.New(caseload.Config{Base: room, Index: index{}, Blobs: w.blobs}))
+	w.partners = must(partner.Open(partner.Config{Base: room, Cases: w.cases}))
+	w.register = must(district.Open(district.Config{Base: room, Accounts: accounts, Cases: w.cases, Partners: w.partners, Blobs: w.blobs}))
+	w.apps = must(partnerapp.New(partnerapp.Config{Base: room, Desk: w.register.Desk()}))
+	for _, a := range []casework.Actor{worker, head} {
+		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}
+		w.ok(w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Users, "", string(a.User), row) }))
+	}
+	w.token = w.addHospital("RSUD Contoh")
+	w.restart()
+	return w
+}
+
+// restart builds the door anew, so that it has nothing in memory.
+func (w *world) restart() {
+	clock := func() time.Time { return w.now }
+	w.door = fhir.Door(fhir.Config{Desk: w.register.Desk(), Balai: "SRK", Name: "Sentra Contoh", Zone: time.FixedZone("WIB", 7*3600), Clock: clock})
+	w.gate = doorway.New(doorway.Config{
+		Apps: w.apps, Doors: []doorway.Door{w.door}, URL: func() string { return strings.TrimSuffix(base, "/fhir") }, Clock: clock,
+		Log: slog.New(slog.NewTextHandler(&w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
+	}).Before(http.NotFoundHandler())
+}
+
+func (w *world) addHospital(name string) (token string) {
+	code := must(w.partners.Add(ctx, head, partner.Details{Name: name, Kind: "rumah sakit"})).Code
+	must(w.apps.SetTerms(ctx, head, code, partnerapp.AppTerms{Purpose: "Rujukan pasien", Scopes: []partnerapp.Scope{partnerapp.FHIR}}))
+	return must(w.apps.AddToken(ctx, head, code, partnerapp.NewAppToken{})).Tokens[0].Secret
+}
+
+func (w *world) ok(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err, casework.Faults(err))
+	}
+}
+
+// An answer is what the door said.
+type answer struct {
+	*httptest.ResponseRecorder
+	t    testing.TB
+	json any
+}
+
+// call makes a call that must be answered with a status. Headers are names and values by turns.
+func (w *world) call(status int, method, path, body string, headers ...string) answer {
+	w.t.Helper()
+	r := httptest.NewRequest(method, base+strings.TrimPrefix(path, base), strings.NewReader(body))
+	r.Header.Set("Authorization", "Bearer "+w.token)
+	for i := 0; i < len(headers); i += 2 {
+		r.Header.Set(headers[i], headers[i+1])
+	}
+	a := answer{ResponseRecorder: httptest.NewRecorder(), t: w.t}
+	w.gate.ServeHTTP(a, r)
+	if w.now = w.now.Add(time.Second); a.Code != status {
+		w.t.Fatalf("%s %s: %d, want %d: %s", method, path, a.Code, status, a.Body)
+	}
+	if status == http.StatusNotModified {
+		return a
+	}
+	w.ok(errors.Join(json.Unmarshal(a.Body.Bytes(), &a.json), fhir.CheckSent(a.Body.Bytes())))
+	if isOutcome := a.at("resourceType") == "OperationOutcome"; isOutcome != (status >= 400) || !strings.HasPrefix(a.Header().Get("Content-Type"), "application/fhir+json") {
+		w.t.Fatalf("%s %s: %d, %s: %s", method, path, status, a.Header(), a.Body)
+	}
+	if dir := os.Getenv(answersFolder); dir != "" {
+		w.ok(os.WriteFile(filepath.Join(dir, fmt.Sprintf("%x", sha256.Sum256(a.Body.Bytes()))), a.Body.Bytes(), 0o600))
+	}
+	return a
+}
+
+// at returns what stands at a path such as entry.0.resource.id; "#" counts a list.
+func (a answer) at(path string) string {
+	v := a.json
+	for step := range strings.SplitSeq(path, ".") {
+		list, _ := v.([]any)
+		fields, _ := v.(map[string]any)
+		if i, err := strconv.Atoi(step); err == nil && i < len(list) {
+			v = list[i]
+		} else if v = fields[step]; step == "#" {
+			v = len(list)
+		}
+	}
+	if v == nil {
+		return ""
+	}
+	return fmt.Sprint(v)
+}
+
+// has takes paths and what must stand there by turns.
+func (a answer) has(pairs ...string) answer {
+	a.t.Helper()
+	for i := 0; i < len(pairs); i += 2 {
+		if got := a.at(pairs[i]); got != pairs[i+1] {
+			a.t.Errorf("%s is %q, want %q in %s", pairs[i], got, pairs[i+1], a.Body)
+		}
+	}
+	return a
+}
+
+// sample returns a file of testdata, in which old texts are replaced by new ones.
+func sample(name string, oldNew ...string) string {
+	text := string(must(os.ReadFile("testdata/" + name + ".json")))
+	for i := 0; i < len(oldNew); i += 2 {
+		if !strings.Contains(text, oldNew[i]) {
+			panic(name + " has no " + oldNew[i])
+		}
+		text = strings.Replace(text, oldNew[i], oldNew[i+1], 1)
+	}
+	return text
+}
+
+// withEntries is the sample referral with more resources at its end.
+func withEntries(resources ...string) string {
+	text := strings.TrimSuffix(strings.TrimSpace(sample("referral")), "]}")
+	for _, r := range resources {
+		text += `,{"resource":` + r + `}`
+	}
+	return text + "]}"
+}
+
+// idIn returns the id of the referral that a transaction made.
+func idIn(a answer) string {
+	for i := range must(strconv.Atoi(a.at("entry.#"))) {
+		if _, id, found := strings.Cut(a.at(fmt.Sprint("entry.", i, ".response.location")), "/"); found {
+			return id
+		}
+	}
+	return ""
+}
+
+func (w *world) refer(bundle string) (id string) {
+	w.t.Helper()
+	return idIn(w.call(200, "POST", "", bundle))
+}
+
+func (w *world) get(path string) answer {
+	w.t.Helper()
+	return w.call(200, "GET", path, "")
+}
+
+// arrived is a referral as staff read it.
+func (w *world) arrived(id string) district.InboundReferral {
+	return must(w.register.Get(ctx, worker, district.ID(id)))
+}
+
+func (w *world) decide(id string, in district.ReferralDecision) casework.CaseID {
+	return must(w.register.Decide(ctx, worker, district.ID(id), in)).Case
+}
+
+var acceptAndTell = district.ReferralDecision{Accept: true, Agrees: "person", Text: "Silakan datang."}
+
+func (w *world) referrals() int { return w.store.Count(table.PartnerReferralCards) }
