@@ -1,8 +1,11 @@
 package node
 
 import (
+	"serasi/node/api"
 	"serasi/node/doorway"
+	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
+	"serasi/node/web/apps"
 )
 
 // openApps builds the programs of partners, and the doors by which they come in.
@@ -11,6 +14,16 @@ func (n *Node) openApps() (err error) {
 	if err != nil {
 		return inRoom("apps", err)
 	}
+	n.doors.add(api.AppCalls(n.apps), apps.Pages(n.apps, n.public.URL))
+	n.doors.forPrograms(partnerapi.Door(partnerapi.Config{
+		Balai:     n.folder.ID.Balai(),
+		Clock:     n.folder.Clock,
+		Desk:      n.district.Desk(),
+		Requests:  n.requests,
+		Proposals: n.proposals,
+		Directory: n.directory.Roll,
+		Country:   n.national.Published,
+	}))
 	return nil
 }
 
@@ -19,7 +32,9 @@ func (d *doors) forPrograms(door doorway.Door) { d.ofPrograms = append(d.ofProgr
 
 func (n *Node) openGate() error {
 	f := n.folder
-	n.doors.gate = doorway.New(doorway.Config{Apps: n.apps, Doors: n.doors.ofPrograms, URL: n.public.URL, Clock: f.Clock, Log: f.Log})
+	n.doors.gate = doorway.New(doorway.Config{
+		Apps: n.apps, Doors: n.doors.ofPrograms, Balai: f.ID.Balai(), Members: n.member, URL: n.public.URL, Clock: f.Clock, Log: f.Log,
+	})
 	return nil
 }
 

@@ -411,6 +411,7 @@ func (n *Node) openMember() error {
 		GiveMonths:   n.national.Give,
 		CaseStates:   n.cases.States,
 		Keep:         n.keeping.Answer,
+		Relay:        n.doors.gate.Hear,
 		CannotStore:  n.monitor.CannotStore,
 		LedgerFailed: n.monitor.LedgerFailed,
 		Fail:         n.fail,

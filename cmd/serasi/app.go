@@ -141,7 +141,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 	under("casework", a.t("Penanganan kasus:", "Casework:"),
 		a.signInVerb(), a.factorVerb(), a.todayVerb(), a.counterVerb(), a.requestVerb(),
 		a.caseVerb(), a.familyVerb(), a.teamVerb(), a.assistVerb(), a.tripVerb(), a.tracingVerb(),
-		a.handoffVerb(), a.directoryVerb(), a.partnerVerb(), a.letterVerb(), a.dispatchVerb(),
+		a.handoffVerb(), a.directoryVerb(), a.partnerVerb(), a.partnerAppVerb(), a.letterVerb(), a.dispatchVerb(),
 		a.proposalVerb(), a.deviceVerb(), a.courseVerb(), a.siteVerb(), a.ownVerb(),
 		a.importVerb(), a.reportVerb(), a.nationalVerb(), a.auditVerb(), a.erasureVerb(), a.wishVerb(),
 		a.placeVerb(), a.custodyVerb(),

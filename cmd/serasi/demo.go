@@ -125,6 +125,9 @@ func (d *demo) perform(ctx context.Context, w demoFlags) error {
 	if err := d.playDistrict(ctx); err != nil {
 		return err
 	}
+	if err := d.playApps(ctx); err != nil {
+		return err
+	}
 	if err := d.tellStories(ctx, w); err != nil {
 		return err
 	}
@@ -216,6 +219,7 @@ func (d *demo) welcome(ctx context.Context) error {
 	d.tell("%s %s", d.t("Sandi semua akun, di semua balai:", "Password of every account, at every balai:"), d.paint(bold, d.state.Password))
 	d.tellQueueAddress()
 	d.tellOfDistrict()
+	d.tellOfApps()
 	d.tell("%s %s --dir %s --token-file %s case list", d.t("Di terminal kedua:", "In a second terminal:"), program(), quoted(at), quoted(filepath.Join(at, "tokens", "worker")))
 	d.tell(d.t("Untuk program: %s", "For programs: %s"), filepath.Join(d.typed, "demo.json"))
 	return nil

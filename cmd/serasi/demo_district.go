@@ -57,7 +57,7 @@ func (d *demo) playDistrict(ctx context.Context) error {
 	return agent.sendPeople(d.as(first.Code, worker), d.now().In(wib))
 }
 
-// demoAgent fills in the forms of a partner, who has no REST. It keeps its first error.
+// demoAgent fills in the forms of a person at a partner. It keeps its first error.
 type demoAgent struct {
 	ctx     context.Context
 	browser http.Client

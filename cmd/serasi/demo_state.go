@@ -18,6 +18,7 @@ type demoState struct {
 	Password string            `json:"password"`
 	Nodes    []*demoNode       `json:"nodes"`
 	HomeCode string            `json:"homeCode,omitempty"` // of an invented request
+	AppToken string            `json:"appToken,omitempty"` // of a hospital's program
 	Cases    map[string]string `json:"cases"`              // key of an invented person: id of the case
 	Rounds   []*round          `json:"rounds"`
 	Moved    bool              `json:"moved,omitempty"` // a node listens elsewhere than the ledger says

@@ -95,6 +95,7 @@ type ServerConfig struct {
 
 	Inquiries Inquiries
 	Keeper    Keeper // nil means none
+	Relay     Relay  // the same
 }
 
 // Check returns all that is wrong with c.
@@ -140,6 +141,9 @@ func Serve(c ServerConfig) (*Server, error) {
 	federationpb.RegisterInquiriesServer(s.grpc, &inquiryServer{inquiries: c.Inquiries, log: c.Log})
 	if c.Keeper != nil {
 		registerKeeper(s.grpc, c.Keeper, c.Log)
+	}
+	if c.Relay != nil {
+		registerRelay(s.grpc, c.Relay, c.Log)
 	}
 	ln := c.Port.Listener(link.GRPC)
 	s.wg.Go(func() {

@@ -7,7 +7,7 @@ import (
 	"serasi/node/district"
 )
 
-// inboundRoutes are the calls of staff about what partners send. Partners themselves have pages only.
+// inboundRoutes are the calls of staff about what partners send. Partners come in at the public port.
 func (a *API) inboundRoutes() {
 	r, register := a.chapter("partners"), a.cfg.District
 	url := location(func(in district.InboundReferral) string { return "/inbound/" + string(in.ID) })
@@ -22,6 +22,10 @@ func (a *API) inboundRoutes() {
 		}))
 	r.post("/inbound", "enterInbound", access.AnswerRequests, created, url).does("Enter what a partner sent on paper", passBody(register.Enter))
 	r.get("/inbound/{id}", "getInbound", access.AnswerRequests).does("One referral of a partner", passID(register.Get))
+	r.get("/inbound/{id}/documents/{document}", "getInboundDocument", access.AnswerRequests, streams).does(
+		"The content of a document that came with it, by its field blob", noInput(func(c call) (download, error) {
+			return documentDownload(register.Document(c, c.by, district.ID(c.id()), c.param("document")))
+		}))
 	r.post("/inbound/{id}/decision", "decideInbound", access.AnswerRequests).does("Decline it, or accept it and open its case",
 		passIDBody(register.Decide))
 	r.post("/inbound/{id}/consent", "consentInbound", access.AnswerRequests).does("The person agrees now that the partner hears back",

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/district"
 	"serasi/node/room"
@@ -13,7 +12,7 @@ import (
 
 func (w *world) newDistrict() *district.Register {
 	register, err := district.Open(district.Config{
-		Blobs: struct{ caseload.Blobs }{},
+		Blobs: w.disk,
 		Base: room.Base{
 			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail},
 			Balai: "SRK",

@@ -75,7 +75,10 @@ func (a *API) addDocument(c call) (doc casework.Document, err error) {
 }
 
 func (a *API) getDocument(c call) (download, error) {
-	doc, content, err := a.cfg.Cases.OpenDocument(c, c.by, c.caseID(), casework.DocumentID(c.param("document")))
+	return documentDownload(a.cfg.Cases.OpenDocument(c, c.by, c.caseID(), casework.DocumentID(c.param("document"))))
+}
+
+func documentDownload(doc casework.Document, content io.ReadCloser, err error) (download, error) {
 	if err != nil {
 		return download{}, err
 	}

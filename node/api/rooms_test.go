@@ -15,6 +15,7 @@ func (w *world) addedRooms() []addedRoom {
 		{"national", func() api.Calls { return api.NationalCalls(w.newNational()) }, everyNationalCall},
 		{"tracing", func() api.Calls { return api.TracingCalls(w.newTracing()) }, everyTracingCall},
 		{"wishes", func() api.Calls { return api.WishCalls(w.newWishes()) }, everyWishCall},
+		{"apps", func() api.Calls { return api.AppCalls(w.newApps()) }, everyAppCall},
 		{"releases", func() api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall},
 		{"circulars", func() api.Calls { return api.CircularCalls(w.newCirculars()) }, everyCircularCall},
 		{"custody", func() api.Calls { return api.CustodyCalls(oneCustody{}) }, everyCustodyCall},

@@ -101,31 +101,35 @@ func (cs *Cases) changeOutcomes(tx casework.Tx, by casework.Actor, act casework.
 func (cs *Cases) EnterOutcome(
 	tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID, o Outcome,
 ) (number string, receipt []string, err error) {
-	if source := []rune(o.Source); len(source) > casework.MaxValue {
-		o.Source = string(source[:casework.MaxValue])
-	}
 	err = cs.changeOutcomes(tx, by, act, ofProgramme, id, func(f *caseTx) (err error) {
-		if err := casework.Faulty(f.futureDayFaults("day", o.Day)...); err != nil {
-			return err
-		}
-		if number = f.c.Number; slices.Contains(care.CivilKinds, o.Programme) {
-			receipt, err = addWithReceipt(f, table.CivilPapers, care.CivilPaper{
-				Kind:   o.Programme,
-				State:  cmp.Or(paperStates[o.State], "terbit"),
-				Since:  o.Day,
-				Office: o.Source,
-				Remark: o.Number,
-			})
-			return err
-		}
-		p := care.Programme{Code: o.Programme, State: o.State, Seen: o.Day, Source: o.Source, Number: o.Number, Decile: o.Decile}
-		if !slices.Contains(care.ProgrammeCodes, p.Code) {
-			p.Code, p.Name = otherProgramme, p.Code
-		}
-		receipt, err = addWithReceipt(f, table.Programmes, p)
+		number = f.c.Number
+		receipt, err = f.addOutcome(o)
 		return err
 	})
 	return number, receipt, err
+}
+
+func (f *caseTx) addOutcome(o Outcome) (receipt []string, err error) {
+	if source := []rune(o.Source); len(source) > casework.MaxValue {
+		o.Source = string(source[:casework.MaxValue])
+	}
+	if err := casework.Faulty(f.futureDayFaults("day", o.Day)...); err != nil {
+		return nil, err
+	}
+	if slices.Contains(care.CivilKinds, o.Programme) {
+		return addWithReceipt(f, table.CivilPapers, care.CivilPaper{
+			Kind:   o.Programme,
+			State:  cmp.Or(paperStates[o.State], "terbit"),
+			Since:  o.Day,
+			Office: o.Source,
+			Remark: o.Number,
+		})
+	}
+	p := care.Programme{Code: o.Programme, State: o.State, Seen: o.Day, Source: o.Source, Number: o.Number, Decile: o.Decile}
+	if !slices.Contains(care.ProgrammeCodes, p.Code) {
+		p.Code, p.Name = otherProgramme, p.Code
+	}
+	return addWithReceipt(f, table.Programmes, p)
 }
 
 func addWithReceipt[T care.Checked](f *caseTx, t table.Name, data T) ([]string, error) {

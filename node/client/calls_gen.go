@@ -19,6 +19,12 @@ func (c *Client) ClaimLink(ctx context.Context, in ClaimLinkInput) (Admitted, er
 	return call[Admitted](ctx, c, Request{Method: "POST", Path: "/api/v1/account-link/claim", Body: in})
 }
 
+// ListApps calls GET /api/v1/apps.
+// The programs of partners: what each may do, was given, and its last errors.
+func (c *Client) ListApps(ctx context.Context) (Apps, error) {
+	return call[Apps](ctx, c, Request{Method: "GET", Path: "/api/v1/apps"})
+}
+
 // ListAssisted calls GET /api/v1/assisted.
 // The people whom the caller helps, with the caller's tasks.
 func (c *Client) ListAssisted(ctx context.Context) (Page[Assisted], error) {
@@ -1489,6 +1495,12 @@ func (c *Client) DecideInbound(ctx context.Context, id string, in ReferralDecisi
 	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/decision", Body: in})
 }
 
+// GetInboundDocument calls GET /api/v1/inbound/{id}/documents/{document}.
+// The content of a document that came with it, by its field blob.
+func (c *Client) GetInboundDocument(ctx context.Context, id string, document string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/inbound/" + segment(id) + "/documents/" + segment(document)})
+}
+
 // WriteInbound calls POST /api/v1/inbound/{id}/messages.
 // Tell or ask the partner something.
 func (c *Client) WriteInbound(ctx context.Context, id string, in NewPartnerMessage) (InboundReferral, error) {
@@ -1945,6 +1957,12 @@ func (c *Client) PassVisit(ctx context.Context, id string, in VisitRecipient) er
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/offline/visits/" + segment(id) + "/pass", Body: in}, nil)
 }
 
+// SetOpenData calls PUT /api/v1/open-data.
+// Let everybody read the directory of all balai at the public port, or end that.
+func (c *Client) SetOpenData(ctx context.Context, in OpenDataInput) error {
+	return c.Do(ctx, Request{Method: "PUT", Path: "/api/v1/open-data", Body: in}, nil)
+}
+
 // OpenAPI calls GET /api/v1/openapi.json.
 // This document.
 func (c *Client) OpenAPI(ctx context.Context) (io.ReadCloser, error) {
@@ -2069,6 +2087,36 @@ func (c *Client) AddPartnerAccount(ctx context.Context, partner string, in NewPa
 // The same as a table.
 func (c *Client) ListPartnerAccountsCSV(ctx context.Context, partner string) (io.ReadCloser, error) {
 	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/partners/" + segment(partner) + "/accounts.csv"})
+}
+
+// GetApp calls GET /api/v1/partners/{partner}/app.
+// The program of one partner; it is off if there is none yet.
+func (c *Client) GetApp(ctx context.Context, partner string) (App, error) {
+	return call[App](ctx, c, Request{Method: "GET", Path: "/api/v1/partners/" + segment(partner) + "/app"})
+}
+
+// SetAppTerms calls PUT /api/v1/partners/{partner}/app.
+// Say what it may do, and for what purpose.
+func (c *Client) SetAppTerms(ctx context.Context, partner string, in AppTerms) (App, error) {
+	return call[App](ctx, c, Request{Method: "PUT", Path: "/api/v1/partners/" + segment(partner) + "/app", Body: in})
+}
+
+// AddAppToken calls POST /api/v1/partners/{partner}/app/tokens.
+// Switch it on, or replace its token; the one before goes on for seven days.
+func (c *Client) AddAppToken(ctx context.Context, partner string, in NewAppToken) (App, error) {
+	return call[App](ctx, c, Request{Method: "POST", Path: "/api/v1/partners/" + segment(partner) + "/app/tokens", Body: in})
+}
+
+// SwitchAppOff calls DELETE /api/v1/partners/{partner}/app/tokens.
+// End all its tokens at once.
+func (c *Client) SwitchAppOff(ctx context.Context, partner string) (App, error) {
+	return call[App](ctx, c, Request{Method: "DELETE", Path: "/api/v1/partners/" + segment(partner) + "/app/tokens"})
+}
+
+// RevokeAppToken calls DELETE /api/v1/partners/{partner}/app/tokens/{key}.
+// End one of them.
+func (c *Client) RevokeAppToken(ctx context.Context, partner string, key string) (App, error) {
+	return call[App](ctx, c, Request{Method: "DELETE", Path: "/api/v1/partners/" + segment(partner) + "/app/tokens/" + segment(key)})
 }
 
 // SetPartnerPlaces calls PUT /api/v1/partners/{partner}/places.

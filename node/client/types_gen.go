@@ -213,6 +213,63 @@ type AnswerInquiryInput struct {
 	Text   string `json:"text,omitempty"`  // Conditions, or advice
 }
 
+// App is the schema App of the OpenAPI document.
+type App struct {
+	Partner string     `json:"partner"`
+	Name    string     `json:"name"`             // Of the partner
+	Purpose string     `json:"purpose"`          // Why it gets data; stands in the audit trail with each of its calls
+	Scopes  []string   `json:"scopes"`           // referrals, requests, fhir, changes, results, directory, months, central
+	On      bool       `json:"on"`               // It has a token that works, and the balai works with the partner
+	Ended   bool       `json:"ended,omitempty"`  // The balai works with the partner no more
+	Off     time.Time  `json:"off,omitzero"`     // When the head switched it off
+	Tokens  []AppToken `json:"tokens,omitempty"` // Those that have not ended, oldest first
+	Use     AppUse     `json:"use"`
+	Version uint64     `json:"version"`
+}
+
+// AppCall is the schema AppCall of the OpenAPI document.
+type AppCall struct {
+	At     time.Time `json:"at"`
+	Route  string    `json:"route"`           // As its documents write it: GET /partner/v1/referrals/{id}
+	Balai  string    `json:"balai,omitempty"` // The other balai that it was for
+	Status int       `json:"status"`
+	Words  string    `json:"words,omitempty"`  // Why it was refused
+	Fields []string  `json:"fields,omitempty"` // Those that were faulty
+}
+
+// AppCandidate is the schema AppCandidate of the OpenAPI document.
+type AppCandidate struct {
+	Partner string `json:"partner"`
+	Name    string `json:"name"`
+}
+
+// AppTerms is the schema AppTerms of the OpenAPI document.
+type AppTerms struct {
+	Purpose string   `json:"purpose"` // Why it gets data; stands in the audit trail with each of its calls
+	Scopes  []string `json:"scopes"`  // referrals, requests, fhir, changes, results, directory, months, central
+}
+
+// AppToken is the schema AppToken of the OpenAPI document.
+type AppToken struct {
+	ID      string    `json:"id"`                // As the audit trail names it
+	Through string    `json:"through,omitempty"` // It is no secret, but admits the central counter that has this code at another balai: SRK/M00004
+	Made    time.Time `json:"made"`
+	Expires time.Time `json:"expires"`
+	Secret  string    `json:"secret,omitempty"` // Shown this once
+}
+
+// AppUse is the schema AppUse of the OpenAPI document.
+type AppUse struct {
+	Calls      int       `json:"calls"`
+	Errors     int       `json:"errors,omitempty"`     // Calls that were refused or failed
+	HandedIn   int       `json:"handedIn,omitempty"`   // New referrals, requests, additions and results
+	Receipts   int       `json:"receipts,omitempty"`   // How often it was told only that something has reached the balai
+	News       int       `json:"news,omitempty"`       // How often it was told more, with the person's consent
+	Last       time.Time `json:"last,omitzero"`        // Its last call, however long ago
+	LastCalls  []AppCall `json:"lastCalls,omitempty"`  // That went well, newest first
+	LastErrors []AppCall `json:"lastErrors,omitempty"` // Newest first
+}
+
 // Applies is the schema Applies of the OpenAPI document.
 type Applies struct {
 	Sex   string `json:"sex,omitempty"`   // L or P
@@ -224,6 +281,13 @@ type Applies struct {
 type Appointment struct {
 	Day  string `json:"day"`
 	Time string `json:"time"` // Such as 09:00
+}
+
+// Apps is the schema Apps of the OpenAPI document.
+type Apps struct {
+	Items      []App          `json:"items"`
+	OpenData   bool           `json:"openData"`             // Everybody may read the directory of all balai, without a token
+	Candidates []AppCandidate `json:"candidates,omitempty"` // The partners that have no program, by name
 }
 
 // ArchiveCaseInput is the schema ArchiveInBody of the OpenAPI document.
@@ -3546,6 +3610,12 @@ type Need struct {
 	Reason bool   `json:"reason,omitempty"`
 }
 
+// NewAppToken is the schema NewAppToken of the OpenAPI document.
+type NewAppToken struct {
+	Days    int    `json:"days,omitempty"`    // How long it lasts: 1 to 730; without it 365
+	Through string `json:"through,omitempty"` // Instead of a secret: admit the central counter that has this code at another balai, as SRK/M00004
+}
+
 // NewBreach is the schema NewBreach of the OpenAPI document.
 type NewBreach struct {
 	Case     string    `json:"case,omitempty"`     // Case it is about; left out: any
@@ -3932,6 +4002,11 @@ type OpenCourse struct {
 	Until  string `json:"until"`
 	Places int    `json:"places"`
 	Free   int    `json:"free"`
+}
+
+// OpenDataInput is the schema OpenDataInput of the OpenAPI document.
+type OpenDataInput struct {
+	On bool `json:"on"`
 }
 
 // OpenDose is the schema OpenDose of the OpenAPI document.

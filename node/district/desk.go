@@ -84,6 +84,7 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 		cards = slices.DeleteFunc(cards, func(k Card) bool { return !a.sees(k) })
 		slices.SortStableFunc(cards, func(x, y Card) int { return x.Sent.Compare(y.Sent) })
 		var all []InboundReferral
+		told := map[ID]casework.CaseID{}
 		for _, k := range cards {
 			rec, err := d.forList(tx, a, k)
 			if err != nil {
@@ -91,6 +92,9 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 			}
 			if !d.visible(a, rec) {
 				continue
+			}
+			if a.Role == Program && rec.partnerHears() {
+				told[k.ID] = k.Case
 			}
 			r := rec.shownToPartner()
 			if all = append(all, r); d.waitsFor(a, k, r) {
@@ -100,7 +104,11 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 		slices.SortStableFunc(day.Todo, func(x, y InboundReferral) int {
 			return cmp.Or(cmp.Compare(x.PartnerDue(), y.PartnerDue()), x.Urgency.Rank()-y.Urgency.Rank())
 		})
-		if day.InboundReferrals, err = q.page(all, DeskFilters); err != nil || !a.May(MayReply) {
+		day.InboundReferrals, err = q.page(all, DeskFilters)
+		for _, r := range day.Items { // a program keeps what a person only glances at
+			tx.AlsoAbout(told[r.ID])
+		}
+		if err != nil || !a.May(MayReply) {
 			return err
 		}
 		letters, err := d.cfg.Partners.OpenLettersTo(tx, a.Partner)

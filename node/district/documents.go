@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"io"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
@@ -85,4 +87,90 @@ func keepDocuments(tx casework.Tx, keep func(name string)) error {
 		}
 		return true, err
 	})
+}
+
+// Document opens a document of a referral for whoever may read cases like it. The caller closes the content.
+func (r *Register) Document(ctx context.Context, by casework.Actor, id ID, blob string) (casework.Document, io.ReadCloser, error) {
+	var d ReferralDocument
+	err := r.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "document of a referral", func(tx *casework.Reader) error {
+		rec, err := r.load(tx, id)
+		if err != nil {
+			return err
+		}
+		tx.Line.Case, tx.Line.Why = rec.Case, string(id)
+		shown, err := r.shownTo(tx, rec)
+		if d, _ = casework.First(shown.Documents, func(d ReferralDocument) bool { return d.Blob == blob }); d.Blob == "" {
+			return cmp.Or(err, errNoReferral)
+		}
+		// The front desk reads a referral, but no letter of a doctor.
+		return tx.May(casework.ReadCase, &casework.Case{Lead: by.User, Unit: by.Unit})
+	})
+	if err != nil {
+		return casework.Document{}, nil, err
+	}
+	content, err := r.cfg.Blobs.OpenBlob(string(id), d.Blob)
+	return d.inCase(""), content, err
+}
+
+func (d ReferralDocument) inCase(id casework.CaseID) casework.Document {
+	return casework.Document{ID: casework.DocumentID(d.Blob), Case: id, Kind: d.Kind, Title: d.Title, Media: d.Media, Size: d.Size, Digest: d.Digest}
+}
+
+// hasUnfiled reports whether a referral has documents that its case lacks.
+func (k Card) hasUnfiled() bool { return k.Case != "" && !k.Shredded && k.Filed < k.Documents }
+
+// fileDocuments copies the documents of a referral into its case, so that they travel and end with it. Content
+// is stored outside a transaction, so this follows the answer; what fails is left to fileLeftovers.
+func (r *room) fileDocuments(ctx context.Context, id ID) {
+	var rec *record
+	err := r.cfg.Store.View(func(tx casework.Tx) (err error) {
+		rec, err = r.load(tx, id)
+		return err
+	})
+	for ; err == nil && rec.hasUnfiled(); rec.Filed++ {
+		err = r.fileDocument(context.WithoutCancel(ctx), rec)
+	}
+	if kind, _ := casework.Explain(err); err != nil && (kind == casework.Internal || kind == casework.Unavailable) {
+		r.cfg.Log.Warn("a document of a partner is not in its case yet", "referral", id, "err", err)
+	}
+}
+
+func (r *room) fileDocument(ctx context.Context, rec *record) error {
+	from := rec.file.Documents[rec.Filed]
+	content, err := r.cfg.Blobs.OpenBlob(string(rec.ID), from.Blob)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = content.Close() }() // it was only read
+	d := from.inCase(rec.Case)
+	if d.Blob, _, _, err = r.cfg.Blobs.PutBlob(ctx, string(rec.Case), content); err != nil {
+		return err
+	}
+	err = r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		cards, err := cardsByID(tx, []string{string(rec.ID)})
+		if len(cards) == 0 || !cards[0].hasUnfiled() || cards[0].Filed != rec.Filed {
+			return cmp.Or(err, errMoved)
+		}
+		cards[0].Filed++
+		return cmp.Or(r.cfg.Cases.AddSenderDocument(tx, d), putCard(tx, cards[0]))
+	})
+	if err != nil {
+		_ = r.cfg.Blobs.DropBlob(d.Blob) // else housekeeping does
+	}
+	return err
+}
+
+// fileLeftovers files what a crash or a full disk has kept out of the cases.
+func (r *room) fileLeftovers(ctx context.Context) error {
+	var cards []Card
+	err := r.cfg.Plain(func(tx casework.Tx) (err error) {
+		cards, err = allCards(tx)
+		return err
+	})
+	for _, k := range cards {
+		if k.hasUnfiled() {
+			r.fileDocuments(ctx, k.ID)
+		}
+	}
+	return err
 }

@@ -179,6 +179,13 @@ func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out Inbo
 		out, err = d.Get(ctx, a, id)
 		return out, false, err
 	}
-	out, err = unlessFailed(out, err)
+	if out, err = unlessFailed(out, err); err == nil && len(stored) > 0 {
+		d.fileDocuments(ctx, id)
+	}
 	return out, err == nil, err
+}
+
+// NoteRead records that an agent is given something that is about no person, before it is.
+func (d *Desk) NoteRead(ctx context.Context, a Agent, what string) error {
+	return d.read(ctx, a, MayDraft, what, func(*casework.Reader) error { return nil })
 }

@@ -185,7 +185,9 @@ type Card struct {
 	Introduced bool              `json:"introduced,omitempty"` // its case knows who referred
 	Print      string            `json:"print,omitempty"`      // of what a program handed in, to tell the same message from another
 
-	Labels Labels `json:"labels,omitempty"`
+	Labels    Labels `json:"labels,omitempty"`
+	Documents int    `json:"documents,omitempty"` // how many its file has
+	Filed     int    `json:"filed,omitempty"`     // and how many of them its case
 }
 
 // Outsider is the partner of a card as consents name it.

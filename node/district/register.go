@@ -210,7 +210,7 @@ func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in Refe
 	if err := casework.Faulty(f...); err != nil {
 		return InboundReferral{}, err
 	}
-	return r.change(ctx, by, id, "answer to a partner", func(tx *casework.Reader, rec *record) error {
+	out, err := r.change(ctx, by, id, "answer to a partner", func(tx *casework.Reader, rec *record) error {
 		if rec.State != Sent {
 			return errDecided
 		}
@@ -227,6 +227,10 @@ func (r *Register) Decide(ctx context.Context, by casework.Actor, id ID, in Refe
 		}
 		return r.recordConsent(tx, by, rec, consent)
 	})
+	if err == nil && in.Accept {
+		r.fileDocuments(ctx, id)
+	}
+	return out, err
 }
 
 // sources says how form F1 calls the way in, by the kind of the partner.

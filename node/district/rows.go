@@ -100,6 +100,7 @@ func (r *room) save(tx casework.Tx, rec *record) error {
 		return putCard(tx, rec.Card)
 	}
 	rec.Number, rec.Urgency, rec.Secrecy = rec.file.Number, rec.file.urgency(), rec.file.Secrecy
+	rec.Documents = len(rec.file.Documents)
 	office, err := r.officeOf(tx, rec.Partner)
 	rec.StandIns, rec.Stranded = office.standIns(rec.Card)
 	return errors.Join(err, putCard(tx, rec.Card), tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file))

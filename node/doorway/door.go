@@ -30,6 +30,7 @@ type Route struct {
 
 	// For a door that has an OpenAPI document.
 	Name, Summary string
+	Creates       bool // it answers 201, and 200 to the same message again
 	Query         []Param
 	In, Out       any // a value of the type of each body, or nil
 }
@@ -44,7 +45,8 @@ const (
 type Param struct{ Name, Doc string }
 
 // An Example is a valid call of a route, for the tests that try all of them. In its texts {id}, {uuid} and
-// {number} stand for a referral that the program has handed in, and {new} for a number that it has not used.
+// {number} stand for a referral that the program has handed in, {request} for a request of its own, {letter} and
+// {case} for a proposal that went to its partner, and {new} for a number that it has not used.
 type Example struct {
 	Path string // below that of the door, with its query; "": that of the route
 	Type string // of the body; "": that of the door
@@ -57,6 +59,7 @@ type Call struct {
 	Caller partnerapp.Caller // zero if it came without a token
 	Data   []byte            // the body
 	Base   string            // the address of the door: https://layanan.example.go.id/fhir
+	Routes []Route           // all of the door
 
 	given partnerapp.Given
 }

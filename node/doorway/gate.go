@@ -22,19 +22,21 @@ import (
 
 // Config is what a Gate needs. All of it is required.
 type Config struct {
-	Apps  *partnerapp.Service
-	Doors []Door
-	URL   func() string // of the public port
-	Clock func() time.Time
-	Log   *slog.Logger
+	Apps    *partnerapp.Service
+	Doors   []Door
+	Balai   casework.BalaiCode // this one
+	Members Members
+	URL     func() string // of the public port
+	Clock   func() time.Time
+	Log     *slog.Logger
 }
 
 // A Gate serves doors. Its methods may be called concurrently.
 type Gate struct {
-	cfg                 Config
-	doors               []*openDoor
-	limits              limiter
-	programs, strangers lane
+	cfg                         Config
+	doors                       []*openDoor
+	limits                      limiter
+	programs, strangers, relays lane
 }
 
 // An openDoor is a door with the table that finds its routes.
@@ -45,7 +47,7 @@ type openDoor struct {
 
 // New joins the doors that have the same path; the first of them says how it answers.
 func New(cfg Config) *Gate {
-	g := &Gate{cfg: cfg, programs: make(lane, programsAtOnce), strangers: make(lane, strangersAtOnce)}
+	g := &Gate{cfg: cfg, programs: make(lane, programsAtOnce), strangers: make(lane, strangersAtOnce), relays: make(lane, relaysAtOnce)}
 	for _, door := range cfg.Doors {
 		d := g.doorAt(door.Path)
 		if d == nil {
@@ -110,7 +112,7 @@ func (g *Gate) Before(next http.Handler) http.Handler {
 			token = strings.TrimSpace(rest)
 		}
 		caller, refused := g.cfg.Apps.Admit(token)
-		out := g.answer(d, r, caller, refused)
+		out := g.answer(&visit{Call: Call{Request: r, Caller: caller}, door: d}, refused)
 		maps.Copy(w.Header(), out.Header)
 		w.WriteHeader(out.Status)
 		_, _ = w.Write(out.Body) // fails only if the caller has gone
@@ -119,30 +121,30 @@ func (g *Gate) Before(next http.Handler) http.Handler {
 
 // A reply is an Answer as it leaves.
 type reply struct {
-	Status int         `json:"status"`
-	Header http.Header `json:"header"`
-	Body   []byte      `json:"body"`
+	Status int
+	Header http.Header
+	Body   []byte
 }
 
 // A visit is one call on its way through the gate.
 type visit struct {
 	Call
-	door   *openDoor
-	route  *Route // nil if the door has none for it
-	header http.Header
-	noted  partnerapp.AppCall
+	door    *openDoor
+	route   *Route // nil if the door has none for it
+	header  http.Header
+	noted   partnerapp.AppCall
+	relayed bool // it came through another balai
 }
 
 // answer serves a call of a program or, if that was refused, of a stranger.
-func (g *Gate) answer(d *openDoor, r *http.Request, caller partnerapp.Caller, refused error) reply {
+func (g *Gate) answer(v *visit, refused error) reply {
 	earliest := time.After(leastTime)
-	v := &visit{Call: Call{Request: r, Caller: caller, Base: g.cfg.URL() + d.Path}, door: d, header: http.Header{}}
-	v.noted.Route = d.Path
+	v.Base, v.Routes, v.header, v.noted.Route = g.cfg.URL()+v.door.Path, v.door.Routes, http.Header{}, v.door.Path
 	a, err := g.serve(v, refused)
 	out := g.replyTo(v, a, err)
 	if refused == nil {
 		v.noted.Status = out.Status
-		g.cfg.Apps.Note(caller.Partner.Code, v.noted, v.given)
+		g.cfg.Apps.Note(v.Caller.Partner.Code, v.noted, v.given)
 		<-earliest
 	}
 	return out
@@ -156,7 +158,8 @@ func (g *Gate) serve(v *visit, refused error) (Answer, error) {
 	if err := g.checkRate(v, refused == nil); err != nil {
 		return Answer{}, err
 	}
-	if err := g.admit(v, refused); err != nil {
+	to := g.otherBalai(v)
+	if err := g.admit(v, to, refused); err != nil {
 		return Answer{}, err
 	}
 	switch {
@@ -171,6 +174,9 @@ func (g *Gate) serve(v *visit, refused error) (Answer, error) {
 		return Answer{}, err
 	}
 	defer release()
+	if to != "" {
+		return g.forward(v, to)
+	}
 	turns := g.programs
 	if refused != nil {
 		turns = g.strangers
@@ -205,23 +211,34 @@ func (g *Gate) checkRate(v *visit, known bool) error {
 }
 
 // admit says whether the door is on, and the route open to the caller.
-func (g *Gate) admit(v *visit, refused error) error {
-	if v.route != nil && v.Caller.Has(v.route.Scope) {
+func (g *Gate) admit(v *visit, to casework.BalaiCode, refused error) error {
+	var scope partnerapp.Scope
+	if v.route != nil {
+		scope = scopeFor(v.route, to)
+	}
+	if v.relayed && refused != nil { // it says whom to ask, also while the door is off
+		return refused
+	}
+	if slices.Contains(v.Caller.Scopes, scope) {
 		return nil
 	}
 	toSome, toAll, err := g.cfg.Apps.Opened()
-	opened := func(r Route) bool { return slices.Contains(toSome, r.Scope) || slices.Contains(toAll, r.Scope) }
 	switch {
 	case err != nil:
 		return err
-	case !slices.ContainsFunc(v.door.Routes, opened):
+	case !v.door.isOn(append(toSome, toAll...)):
 		return casework.NotFound.Because("this balai has not opened this door")
-	case v.route == nil, v.route.Scope == "", slices.Contains(toAll, v.route.Scope):
+	case scope == "", v.Caller.Has(scope), slices.Contains(toAll, scope):
 		return nil
 	case refused != nil:
 		return refused
 	}
-	return g.cfg.Apps.Refuse(v.Context(), v.Caller, v.route.Scope)
+	return g.cfg.Apps.Refuse(v.Context(), v.Caller, scope)
+}
+
+func (d Door) isOn(given []partnerapp.Scope) bool {
+	return d.Relays && slices.Contains(given, partnerapp.Central) ||
+		slices.ContainsFunc(d.Routes, func(r Route) bool { return slices.Contains(given, r.Scope) })
 }
 
 func (g *Gate) readBody(v *visit) (release func(), err error) {

@@ -96,6 +96,8 @@ var floors = map[string][]string{
 	"node/fhir":       {"node/casework", "node/district", "node/doorway", "node/partnerapp"},
 	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
 	"node/hsds":       {"node/casework", "node/directory", "node/doorway", "node/partnerapp"},
+	"node/partnerapi": {"node/casework", "node/caseload", "node/directory", "node/district", "node/doorway", "node/national", "node/partnerapp", "node/programme", "node/request"},
+	"node/web/apps":   pagesOf("node/partnerapp"),
 	"node/doorway":    {"node/casework", "node/district", "node/partnerapp"},
 
 	"node/upgrade":               {"node/casework", "node/council", "node/health", "node/spread"},
@@ -178,7 +180,7 @@ var fences = map[string][]string{
 	"github.com/hashicorp/memberlist":     {"federation"},
 	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace"}, // its exporter takes roots in no other form
 	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb"},
-	"github.com/danielgtaylor/huma/v2":    {"node/api"},
+	"github.com/danielgtaylor/huma/v2":    {"node/api", "node/partnerapi"},
 	"github.com/prometheus/client_golang": {"node/health"},
 	"github.com/hashicorp/go-metrics":     {"node/health"},
 	"github.com/pquerna/otp":              {}, // tests use it as the app

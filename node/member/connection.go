@@ -181,6 +181,7 @@ func (c *Connection) serve() (err error) {
 		Status:    statusService{c.ledger, c.clock, c.cfg.Version},
 		Inquiries: inquiryService{c.rooms.Directory, c.rooms.Handoffs, c.rooms.Courier},
 		Keeper:    keeperService(c.rooms.Keep),
+		Relay:     relayService(c.rooms.Relay),
 		Log:       c.log,
 	})
 	if err != nil {

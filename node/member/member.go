@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"sync/atomic"
 	"time"
@@ -42,11 +43,12 @@ type Rooms struct {
 	Tracer       *trace.Tracer
 	GiveRelease  func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
 	GiveMonths   func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
-	CaseStates   func() (map[casework.State]int, error)                            // counts the local cases
-	Keep         func(context.Context, casework.BalaiCode, []byte) ([]byte, error) // answers a balai that this one keeps
-	CannotStore  func() bool                                                       // the disk is full or hangs
-	LedgerFailed func(error)                                                       // the replicated log stopped for good
-	Fail         func(error)                                                       // the node cannot go on
+	CaseStates   func() (map[casework.State]int, error)                               // counts the local cases
+	Keep         func(context.Context, casework.BalaiCode, []byte) ([]byte, error)    // answers a balai that this one keeps
+	Relay        func(context.Context, casework.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
+	CannotStore  func() bool                                                          // the disk is full or hangs
+	LedgerFailed func(error)                                                          // the replicated log stopped for good
+	Fail         func(error)                                                          // the node cannot go on
 }
 
 // ErrAgain asks whoever runs the node to close it and open it again.

@@ -94,13 +94,27 @@ func (s *Service) Country(ctx context.Context, by casework.Actor, m Month) (Coun
 	return s.country(ctx, by, m, "country")
 }
 
-func (s *Service) country(ctx context.Context, by casework.Actor, m Month, what string) (c Country, err error) {
+func (s *Service) country(ctx context.Context, by casework.Actor, m Month, what string) (Country, error) {
+	return s.gather(m, func(f func(casework.Tx) error) error {
+		return s.read(ctx, by, m, strings.TrimSpace(what+" "+string(m)), func(tx *casework.Reader) error { return f(tx) })
+	})
+}
+
+// Published is Country for a partner's program that the head has allowed it. The caller writes the audit line.
+func (s *Service) Published(m Month) (Country, error) {
+	if faults := m.Check(); m != "" && faults != nil {
+		return Country{}, casework.Faulty(faults...)
+	}
+	return s.gather(m, s.cfg.Plain)
+}
+
+func (s *Service) gather(m Month, read func(func(casework.Tx) error) error) (c Country, err error) {
 	listed, err := s.cfg.Directory()
 	if err != nil {
 		return c, err
 	}
 	var past []map[string]Statement // the month, and those before it
-	err = s.read(ctx, by, m, strings.TrimSpace(what+" "+string(m)), func(tx *casework.Reader) error {
+	err = read(func(tx casework.Tx) error {
 		if err := c.findMonths(tx, m, report.MonthOf(s.cfg.Now()).Add(-1)); err != nil {
 			return err
 		}

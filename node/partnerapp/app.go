@@ -25,6 +25,9 @@ const (
 	Directory Scope = "directory" // all balai and their free places, by REST and HSDS
 	Months    Scope = "months"    // the figures of the whole country
 	Central   Scope = "central"   // call other balai through this one
+
+	// AnyScope is not given: each program that was let in has it.
+	AnyScope Scope = "any"
 )
 
 // Scopes are all scopes, in the order in which people read them.

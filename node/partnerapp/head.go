@@ -28,6 +28,25 @@ const (
 type Apps struct {
 	Items    []App `json:"items"`
 	OpenData bool  `json:"openData" doc:"Everybody may read the directory of all balai, without a token"`
+
+	Candidates []AppCandidate `json:"candidates,omitempty" doc:"The partners that have no program, by name"`
+}
+
+// An AppCandidate is a partner that could connect a program.
+type AppCandidate struct {
+	Partner casework.BalaiCode `json:"partner"`
+	Name    string             `json:"name"`
+}
+
+func candidates(tx casework.Tx, rows []appRow) (list []AppCandidate, err error) {
+	all, err := casework.RowsOf[partner.Partner](tx, table.Partners, casework.NodeOwner)
+	for _, p := range all {
+		if !p.Ended && !slices.ContainsFunc(rows, func(row appRow) bool { return row.Partner == p.Code }) {
+			list = append(list, AppCandidate{p.Code, p.Name})
+		}
+	}
+	slices.SortStableFunc(list, func(a, b AppCandidate) int { return cmp.Compare(a.Name, b.Name) })
+	return list, err
 }
 
 // look runs f for whoever may read about the programs. It names nobody, so only a refusal is in the trail.
@@ -68,9 +87,10 @@ func (s *Service) List(ctx context.Context, by casework.Actor) (all Apps, err er
 			app, failed := s.shown(tx, row)
 			all.Items, err = append(all.Items, app), cmp.Or(err, failed)
 		}
-		open, failed := openData(tx)
-		all.OpenData = open
-		return cmp.Or(err, failed)
+		var err1, err2 error
+		all.OpenData, err1 = openData(tx)
+		all.Candidates, err2 = candidates(tx, rows)
+		return cmp.Or(err, err1, err2)
 	})
 	rank := map[bool]int{false: 1}
 	slices.SortStableFunc(all.Items, func(a, b App) int { return cmp.Or(rank[a.On]-rank[b.On], cmp.Compare(a.Name, b.Name)) })

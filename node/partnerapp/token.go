@@ -41,7 +41,9 @@ type Caller struct {
 }
 
 // Has reports whether the head allows the program something.
-func (c Caller) Has(scope Scope) bool { return slices.Contains(c.Scopes, scope) }
+func (c Caller) Has(scope Scope) bool {
+	return slices.Contains(c.Scopes, scope) || scope == AnyScope && c.ID() != ""
+}
 
 var (
 	errBadToken  = casework.Unknown.Because("this token is wrong, has ended or was switched off; ask the kepala balai for a new one")

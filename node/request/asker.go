@@ -71,16 +71,21 @@ func (s *Service) recordAsker(r *record, act casework.Action) error {
 }
 
 // Follow returns what a code shows. It writes nothing. The error is Invalid for a code that opens nothing.
-func (s *Service) Follow(code string) (st Status, err error) {
+func (s *Service) Follow(code string) (Status, error) {
+	st, _, err := s.follow(code)
+	return st, err
+}
+
+func (s *Service) follow(code string) (st Status, card Card, err error) {
 	err = s.cfg.Store.View(func(tx casework.Tx) error {
 		r, err := openByCode(tx, code)
 		if err == nil {
 			st, err = s.statusOf(r)
-			st.Code = spell(code)
+			st.Code, card = spell(code), r.Card
 		}
 		return err
 	})
-	return st, err
+	return st, card, err
 }
 
 func (s *Service) statusOf(r *record) (Status, error) {
@@ -176,31 +181,40 @@ func (s *Service) changeByCode(ctx context.Context, code string, change func(*re
 // Add adds words to a request. The error is Invalid or TooMany.
 func (s *Service) Add(ctx context.Context, code, text string) error {
 	return s.changeByCode(ctx, code, func(r *record) error {
-		var f casework.Checker
-		f.Prose("text", text, MaxMessage, true)
-		switch n := len(r.Added); {
-		case n > 0 && r.Added[n-1].Text == text && casework.DayOf(r.Added[n-1].At.In(s.cfg.Zone)) == s.cfg.Today():
+		if n := len(r.Added); n > 0 && r.Added[n-1].Text == text && casework.DayOf(r.Added[n-1].At.In(s.cfg.Zone)) == s.cfg.Today() {
 			return errRepeated
-		case r.Additions >= maxAdded:
-			return errTooManyChanges
-		case f != nil:
-			return casework.Faulty(f...)
 		}
-		r.addText(DatedText{At: s.cfg.Now(), Text: text})
-		r.Additions++
-		return nil
+		return s.addWords(r, text)
 	})
+}
+
+func (s *Service) addWords(r *record, text string) error {
+	var f casework.Checker
+	f.Prose("text", text, MaxMessage, true)
+	switch {
+	case r.Additions >= maxAdded:
+		return errTooManyChanges
+	case f != nil:
+		return casework.Faulty(f...)
+	}
+	r.addText(DatedText{At: s.cfg.Now(), Text: text})
+	r.Additions++
+	return nil
 }
 
 // Withdraw deletes nothing. Staff must see the withdrawal first, because it may have been forced.
 func (s *Service) Withdraw(ctx context.Context, code string) error {
 	return s.changeByCode(ctx, code, func(r *record) error {
-		if r.Withdrawn {
-			return errRepeated
-		}
-		r.Withdrawn = true
-		return cmp.Or(s.cancelAppointments(r), s.recordAsker(r, "public withdraws"))
+		return cmp.Or(s.withdraw(r), s.recordAsker(r, "public withdraws"))
 	})
+}
+
+func (s *Service) withdraw(r *record) error {
+	if r.Withdrawn {
+		return errRepeated
+	}
+	r.Withdrawn = true
+	return s.cancelAppointments(r)
 }
 
 // Book takes a free appointment, or confirms the one that staff gave. The error is Invalid for any other.

@@ -40,12 +40,13 @@ func spell(code string) string {
 	return code[:4] + " " + code[4:8] + " " + code[8:12] + " " + code[12:]
 }
 
+const secretRow = "request secret"
+
 // nodeSecret keys the hashes of networks and the codes. The first call makes it.
 func nodeSecret(tx casework.Tx) (secret string, err error) {
-	const row = "request secret"
-	if found, err := tx.Get(table.Settings, casework.NodeOwner, row, &secret); found || err != nil {
+	if found, err := tx.Get(table.Settings, casework.NodeOwner, secretRow, &secret); found || err != nil {
 		return secret, err
 	}
 	secret = rand.Text()
-	return secret, tx.Put(table.Settings, casework.NodeOwner, row, secret)
+	return secret, tx.Put(table.Settings, casework.NodeOwner, secretRow, secret)
 }

@@ -27,6 +27,7 @@ type storedCard struct {
 	// What the code shows of the asker's own acts is here, so that an erasure does not change it.
 	Additions int         `json:"additions,omitempty"`
 	ComesTo   Appointment `json:"comesTo,omitzero"`
+	Prints    []string    `json:"prints,omitempty"` // of the messages of a Counter
 
 	Sender      sender    `json:"sender,omitzero"`       // kept until the answer, and for spam
 	Unread      bool      `json:"unread,omitempty"`      // the asker added words since the last step of staff

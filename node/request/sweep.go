@@ -130,7 +130,7 @@ func (s *Service) Keepers() []room.Keeper {
 			_, err := tx.Get(table.RequestCards, casework.NodeOwner, r.ID, &k)
 			r.Cases, r.Key, r.Number, r.Day = []casework.CaseID{k.Case}, r.Owner, k.ID.Number(), casework.DayOf(k.At.In(s.cfg.Zone))
 			if r.Links = []string{r.ID}; k.Case == "" {
-				r.Names, r.Waits = []string{c.Said.Name, c.Said.Asker}, k.Answered.IsZero()
+				r.Names, r.Waits = []string{c.Said.Name, withoutCounter(c.Said.Asker)}, k.Answered.IsZero()
 			}
 			return err
 		}),

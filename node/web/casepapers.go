@@ -94,7 +94,10 @@ func (v *visit) openDocument() error {
 	if v.query("kecil") != "" {
 		return v.sendThumbnail()
 	}
-	d, content, err := v.cfg.Cases.OpenDocument(v.ctx, v.by, v.caseID(), casework.DocumentID(v.part("doc")))
+	return v.sendDocument(v.cfg.Cases.OpenDocument(v.ctx, v.by, v.caseID(), casework.DocumentID(v.part("doc"))))
+}
+
+func (v *visit) sendDocument(d casework.Document, content io.ReadCloser, err error) error {
 	if err != nil {
 		return err
 	}

@@ -18,10 +18,24 @@ func (s *Site) inboundRoutes() {
 	s.page("GET /kiriman/baru", unfilled((*visit).showPaperInbound), OnlyForm, access.AnswerRequests)
 	s.page("POST /kiriman/baru", (*visit).enterInbound, "enterInbound", access.AnswerRequests)
 	s.page("GET /kiriman/{kiriman}", unfilled((*visit).showInbound), "getInbound", access.AnswerRequests)
+	s.page("GET /kiriman/{kiriman}/dokumen/{doc}", (*visit).openInboundDocument, "getInboundDocument", access.AnswerRequests)
 	s.page("POST /kiriman/{kiriman}", (*visit).actOnInbound, "decideInbound consentInbound writeInbound settleInbound", access.AnswerRequests)
 }
 
 func (v *visit) inboundID() district.ID { return district.ID(v.part("kiriman")) }
+
+func (v *visit) openInboundDocument() error {
+	return v.sendDocument(v.cfg.District.Document(v.ctx, v.by, v.inboundID(), v.part("doc")))
+}
+
+func (v *visit) inboundDocuments(r district.InboundReferral) (links []ui.NavItem) {
+	for _, d := range r.Documents {
+		if v.may(casework.ReadCase) {
+			links = append(links, ui.NavItem{Href: "/kiriman/" + string(r.ID) + "/dokumen/" + d.Blob, Label: d.Title})
+		}
+	}
+	return links
+}
 
 func (v *visit) inboundQuery() district.Query {
 	return district.Query{

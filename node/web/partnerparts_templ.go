@@ -74,6 +74,7 @@ func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, wa
 				ctx = templ.InitializeContext(ctx)
 				templ_7745c5c3_Err = ui.Links([]ui.NavItem{
 					{Href: f.Action + "/akun", Label: v.t("partner.accounts")},
+					{Href: f.Action + "/aplikasi", Label: v.t("app.link")},
 					{Href: inboxPath + "?pintu=partner&lihat=all&mitra=" + string(p.Code), Label: v.t("partner.from")},
 					{Href: sentListPath + "?pintu=partner&lihat=all&mitra=" + string(p.Code), Label: v.t("partner.to")},
 				}).Render(ctx, templ_7745c5c3_Buffer)
@@ -265,7 +266,7 @@ func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, e
 			var templ_7745c5c3_Var10 string
 			templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("partner.places.none"))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `partnerparts.templ`, Line: 60, Col: 33}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `partnerparts.templ`, Line: 61, Col: 33}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var10))
 			if templ_7745c5c3_Err != nil {
@@ -284,7 +285,7 @@ func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, e
 			var templ_7745c5c3_Var11 string
 			templ_7745c5c3_Var11, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("partner.places.now", "free", p.Free, "total", p.Total, "day", v.day(p.Day)))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `partnerparts.templ`, Line: 63, Col: 87}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `partnerparts.templ`, Line: 64, Col: 87}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var11))
 			if templ_7745c5c3_Err != nil {
@@ -593,7 +594,7 @@ func partnerLinkBody(v *visit, link access.AccountLink) templ.Component {
 		var templ_7745c5c3_Var22 string
 		templ_7745c5c3_Var22, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("link.given.what", "time", words.Time(ctx, link.Expires)))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `partnerparts.templ`, Line: 128, Col: 67}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `partnerparts.templ`, Line: 129, Col: 67}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var22))
 		if templ_7745c5c3_Err != nil {

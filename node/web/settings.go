@@ -44,6 +44,7 @@ func settingLines() []settingLine {
 		{"doors", "counter.title", "/loket/meja", casework.SetUp, (*visit).desksState},
 		{"doors", "settings.public", requestsPath + "/pengaturan", casework.SetUp, (*visit).publicState},
 		{"doors", "settings.partners", "/mitra", casework.SetUp, (*visit).partnersState},
+		{"doors", "app.title", "/aplikasi", access.OpenPublicPort, stateInSection("/aplikasi")},
 		{"activities", "workshop.title", "/bengkel/janji", casework.SetUp, (*visit).workshopState},
 		{"activities", "course.title", "/kursus", access.RunCourses, (*visit).coursesState},
 		{"activities", "trip.title", "/penjangkauan", access.Outreach, (*visit).outreachState},

@@ -28,7 +28,7 @@ func guideOfPartnerRights() string {
 		district.MayReply:   "read and answer what the balai referred to the partner",
 		district.MayCount:   "enter the free places, at an LKS",
 	}
-	text := "\n## Partners\n\n[Partners](../../node/web/handbook/en/kiriman-mitra.md) sign in at the public port only. They have none of the rights above, and no REST. " +
+	text := "\n## Partners\n\n[Partners](../../node/web/handbook/en/kiriman-mitra.md) sign in at the public port only. They have none of the rights above, and no REST of staff; [their programs](programs.md) have scopes. " +
 		"Their table is `node/district/rights.go`;\nno right in it reaches beyond their own organisation.\n\n" +
 		"| right | " + strings.Join(casework.StringsOf(district.Roles...), " | ") + " |\n|---|" + strings.Repeat("---|", len(district.Roles))
 	for _, right := range district.Rights {

@@ -120,6 +120,9 @@ var tasksOfPages = map[string]string{
 	"/pengguna":              "akun",
 	"/penegasan":             "akun",
 
+	"/aplikasi":               "aplikasi-mitra",
+	"/mitra/{mitra}/aplikasi": "aplikasi-mitra",
+
 	"/kasus/{id}/privasi/pemegang": "diteruskan",
 
 	"/antrean":   "gangguan",

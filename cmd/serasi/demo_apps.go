@@ -1,0 +1,86 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+
+	"serasi/node/client"
+)
+
+// tellOfApps prints the token of the hospital's program, with a call to try.
+func (d *demo) tellOfApps() {
+	if public := d.state.Nodes[0].public; public != "" && d.state.AppToken != "" {
+		d.tell("%s curl -H 'Authorization: Bearer %s' %s/partner/v1/referrals", d.t("Aplikasi mitra:", "A partner's program:"), d.state.AppToken, public)
+	}
+}
+
+// playApps opens the doors of the first balai to a hospital and to a district, unless an earlier start did.
+func (d *demo) playApps(ctx context.Context) error {
+	first := d.state.Nodes[0]
+	if first.public == "" || d.state.AppToken != "" {
+		return nil
+	}
+	chief := d.as(first.Code, head)
+	hospital, err1 := connectDemoApp(ctx, chief, client.PartnerBody{Name: "RSUD Contoh Jebres", Kind: "rumah sakit"}, client.AppTerms{
+		Purpose: "Rujukan pasien yang pulang dari rawat inap", Scopes: []string{"fhir", "referrals", "changes", "directory"},
+	})
+	office, err2 := connectDemoApp(ctx, chief, client.PartnerBody{Name: "Dinsos Contoh Sragen", Kind: "dinsos"}, client.AppTerms{
+		Purpose: "Rujukan dari sistem layanan kabupaten", Scopes: []string{"referrals", "requests", "results", "months"},
+	})
+	if err := cmp.Or(err1, err2, chief.SetOpenData(ctx, client.OpenDataInput{On: true})); err != nil {
+		return fmt.Errorf("the programs of partners: %w", err)
+	}
+	const referral = `{"number":"460/DINSOS/17","name":"Marsudi","born":"1971","sex":"L","by":"Wiwik Contoh","agrees":"person",
+		"need":"Kaki kanan diamputasi setelah kecelakaan; ingin bekerja lagi sebagai penjahit.",
+		"documents":[{"title":"Surat pengantar","kind":"letter","content":"U3VyYXQgcGVuZ2FudGFyIGNvbnRvaC4K"}]}`
+	if err := postAsApp(ctx, office, first.public+"/partner/v1/referrals", "application/json", referral); err != nil {
+		return err
+	}
+	d.state.AppToken = hospital
+	return d.save()
+}
+
+// connectDemoApp registers a partner unless a start that was cut short did, and returns a token for its program.
+func connectDemoApp(ctx context.Context, chief *client.Client, who client.PartnerBody, terms client.AppTerms) (token string, err error) {
+	known, err := chief.ListPartners(ctx, client.ListPartnersQuery{Q: who.Name})
+	if err != nil {
+		return "", err
+	}
+	var code string
+	if len(known.Items) > 0 {
+		code = known.Items[0].Code
+	} else if made, err := chief.AddPartner(ctx, who); err != nil {
+		return "", err
+	} else {
+		code = made.Code
+	}
+	_, err1 := chief.SetAppTerms(ctx, code, terms)
+	app, err2 := chief.AddAppToken(ctx, code, client.NewAppToken{})
+	if err := cmp.Or(err1, err2); err != nil {
+		return "", err
+	}
+	return app.Tokens[len(app.Tokens)-1].Secret, nil
+}
+
+// postAsApp sends a message as the program of a partner does.
+func postAsApp(ctx context.Context, token, address, media, body string) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, strings.NewReader(body))
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Authorization", "Bearer "+token)
+	req.Header.Set("Content-Type", media)
+	resp, err := freshConnections.Do(req)
+	if err != nil {
+		return err
+	}
+	answer, err := io.ReadAll(resp.Body)
+	if resp.StatusCode >= http.StatusMultipleChoices {
+		err = fmt.Errorf("%s: %s: %s", address, resp.Status, answer)
+	}
+	return cmp.Or(err, resp.Body.Close())
+}

@@ -1,0 +1,57 @@
+package api_test
+
+import (
+	"context"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/district"
+	"serasi/node/partnerapp"
+	"serasi/node/room"
+)
+
+func (w *world) newApps() *partnerapp.Service {
+	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail}
+	s, err := partnerapp.New(partnerapp.Config{
+		Base: room.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Desk: w.newDistrict().Desk(),
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return s
+}
+
+func everyAppCall(w *world, do doer) {
+	at := do(w, "head", "POST", base+"/partners", `{"name":"Dinsos Contoh","kind":"dinsos"}`, 201).Header().Get("Location") + "/app"
+	var app partnerapp.App
+	do(w, "budi", "GET", at, "", 403)
+	do(w, "head", "GET", at, "", 200)
+	do(w, "head", "POST", at+"/tokens", `{}`, 409)
+	do(w, "head", "PUT", at, `{"purpose":"rujukan","scopes":["everything"]}`, 422)
+	do(w, "head", "PUT", at, `{"purpose":"rujukan","scopes":["referrals"]}`, 200)
+	do(w, "head", "POST", at+"/tokens", `{"days":731}`, 422)
+	do(w, "head", "POST", at+"/tokens", `{"through":"MGL/M00004"}`, 201)
+	do(w, "head", "POST", at+"/tokens", `{}`, 201).into(&app)
+
+	caller, err := w.newApps().Admit(app.Tokens[1].Secret)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	sent, _, err := w.newDistrict().Desk().HandIn(context.Background(), caller.Agent, district.Delivery{
+		ReferralText: district.ReferralText{Number: "1", Need: "tongkat"},
+		Documents:    []district.NewDocument{{Title: "Surat", Content: []byte("%PDF-1.4")}},
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	if got := do(w, "budi", "GET", base+"/inbound/"+string(sent.ID)+"/documents/"+sent.Documents[0].Blob, "", 200).Body.String(); got != "%PDF-1.4" {
+		w.t.Errorf("the document is %q", got)
+	}
+
+	do(w, "head", "DELETE", at+"/tokens/"+app.Tokens[0].ID, "", 200)
+	do(w, "head", "DELETE", at+"/tokens/"+app.Tokens[0].ID, "", 404)
+	do(w, "head", "DELETE", at+"/tokens", "", 200)
+	do(w, "head", "PUT", base+"/open-data", `{"on":true}`, 204)
+	do(w, "head", "GET", base+"/apps", "", 200)
+}
