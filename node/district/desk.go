@@ -198,7 +198,7 @@ func (d *Desk) draft(ctx context.Context, a Agent, id ID, version int, in Referr
 			}
 			rec.Edits++
 		}
-		rec.file.ReferralText, rec.Discreet = in, len(in.Secrecy) > 0
+		rec.file.ReferralText, rec.Discreet = in, in.isDiscreet()
 		if err := casework.Faulty(in.check(d.cfg.Today())...); err != nil {
 			return err
 		}
@@ -216,6 +216,9 @@ func (d *Desk) draft(ctx context.Context, a Agent, id ID, version int, in Referr
 		return d.save(tx, rec)
 	})
 }
+
+// isDiscreet reports whether the partner itself calls the referral secret.
+func (t ReferralText) isDiscreet() bool { return len(t.Secrecy) > 0 }
 
 func (d *Desk) step(a Agent, rec *record, to State, why string) {
 	rec.file.Steps = append(rec.file.Steps, ChainStep{From: rec.State, By: a.Name, At: d.now(), Why: why})

@@ -93,7 +93,7 @@ func (d *Desk) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundRef
 		return out, false, err
 	}
 	// The print is on the card, so that an erasure changes no answer. It is too short to tell who was meant.
-	card := Card{ID: a.IDOf(in.Number), Partner: a.Partner.Code, Writer: a.actor.User, Discreet: len(in.Secrecy) > 0, Print: digestOf(in)[:6]}
+	card := Card{ID: a.IDOf(in.Number), Partner: a.Partner.Code, Writer: a.actor.User, Discreet: in.isDiscreet(), Print: digestOf(in)[:6]}
 	if err = d.cfg.Plain(card.checkNew); err == nil {
 		out, err = d.handIn(ctx, a, card, in)
 	}

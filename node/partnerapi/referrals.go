@@ -40,23 +40,23 @@ func (a api) referralRoutes() []doorway.Route {
 
 // A NewReferral is what a partner says of the person whom it sends.
 type NewReferral struct {
-	Number     string        `json:"number" maxLength:"60" doc:"Your own, one for each person, and never used again"`
-	Need       string        `json:"need" maxLength:"2000" doc:"What happened, and what is needed"`
-	Name       string        `json:"name,omitempty"`
-	Born       string        `json:"born,omitempty" doc:"2015-08-17, 2015-08 or 2015"`
-	Sex        string        `json:"sex,omitempty" enum:"L,P"`
-	NIK        string        `json:"nik,omitempty"`
-	Address    string        `json:"address,omitempty"`
-	Phone      string        `json:"phone,omitempty"`
-	Bidang     string        `json:"bidang,omitempty" enum:"rehabilitasi,jaminan,pemberdayaan,kemiskinan"`
-	Urgency    string        `json:"urgency,omitempty" enum:"normal,3d,24h"`
-	Secrecy    []string      `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Few at the balai then read it, and you hear only that it was received"`
-	Recommends bool          `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
-	Agrees     string        `json:"agrees,omitempty" enum:"person,guardian" doc:"Who agreed, by your word, that you hear back. Staff ask again"`
-	AgreesHow  string        `json:"agreesHow,omitempty" doc:"written or spoken"`
-	By         string        `json:"by,omitempty" doc:"Name of who refers"`
-	Note       string        `json:"note,omitempty" maxLength:"2000" doc:"What has no field"`
-	Documents  []NewDocument `json:"documents,omitempty" maxItems:"10" doc:"A referral holds 10, of 10 MiB together"`
+	Number     string             `json:"number" maxLength:"60" doc:"Your own, one for each person, and never used again"`
+	Need       string             `json:"need" maxLength:"2000" doc:"What happened, and what is needed"`
+	Name       string             `json:"name,omitempty"`
+	Born       string             `json:"born,omitempty" doc:"2015-08-17, 2015-08 or 2015"`
+	Sex        string             `json:"sex,omitempty" enum:"L,P"`
+	NIK        string             `json:"nik,omitempty"`
+	Address    string             `json:"address,omitempty"`
+	Phone      string             `json:"phone,omitempty"`
+	Bidang     string             `json:"bidang,omitempty" enum:"rehabilitasi,jaminan,pemberdayaan,kemiskinan"`
+	Urgency    string             `json:"urgency,omitempty" enum:"normal,3d,24h"`
+	Secrecy    []casework.Secrecy `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Few at the balai then read it, and you hear only that it was received"`
+	Recommends bool               `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
+	Agrees     string             `json:"agrees,omitempty" enum:"person,guardian" doc:"Who agreed, by your word, that you hear back. Staff ask again"`
+	AgreesHow  string             `json:"agreesHow,omitempty" doc:"written or spoken"`
+	By         string             `json:"by,omitempty" doc:"Name of who refers"`
+	Note       string             `json:"note,omitempty" maxLength:"2000" doc:"What has no field"`
+	Documents  []NewDocument      `json:"documents,omitempty" maxItems:"10" doc:"A referral holds 10, of 10 MiB together"`
 }
 
 // A NewDocument comes with a referral.
@@ -141,10 +141,8 @@ func documentsOf(list []NewDocument) (out []district.NewDocument) {
 func (in NewReferral) delivery() district.Delivery {
 	text := district.ReferralText{
 		Number: in.Number, Name: in.Name, Born: in.Born, Sex: in.Sex, NIK: in.NIK, Address: in.Address, Phone: in.Phone, Need: in.Need,
-		Bidang: referral.Bidang(in.Bidang), Urgency: casework.Urgency(in.Urgency), Recommends: in.Recommends, Agrees: in.Agrees, AgreesHow: in.AgreesHow,
-	}
-	for _, group := range in.Secrecy {
-		text.Secrecy = append(text.Secrecy, casework.Secrecy(group))
+		Bidang: referral.Bidang(in.Bidang), Urgency: casework.Urgency(in.Urgency), Secrecy: in.Secrecy,
+		Recommends: in.Recommends, Agrees: in.Agrees, AgreesHow: in.AgreesHow,
 	}
 	return district.Delivery{ReferralText: text, By: in.By, Note: in.Note, Documents: documentsOf(in.Documents)}
 }

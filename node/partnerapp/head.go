@@ -201,9 +201,7 @@ func (s *Service) AddToken(ctx context.Context, by casework.Actor, code casework
 
 func (s *Service) mayAdd(tx casework.Tx, row appRow, t tokenRow) error {
 	p, err := partner.Load(tx, row.Partner)
-	var ref string
-	_, failed := tx.Get(table.AppTokens, casework.NodeOwner, t.Hash, &ref)
-	_, _, free := s.tokenAt(tx, ref)
+	ref, failed := s.opens(tx, t.Hash)
 	switch {
 	case err != nil, failed != nil:
 		return cmp.Or(err, failed)
@@ -211,7 +209,7 @@ func (s *Service) mayAdd(tx casework.Tx, row appRow, t tokenRow) error {
 		return casework.Conflict.Because("say first what this program may do, and for what purpose")
 	case p.Ended:
 		return casework.Conflict.Because("the balai works with this partner no more")
-	case free == nil && ref != row.ref(t):
+	case ref != "" && ref != row.ref(t):
 		return casework.Faulty(casework.Fault{Field: "through", Words: "is admitted as another partner; switch that one off first"})
 	}
 	return nil
@@ -232,7 +230,7 @@ func (s *Service) makeWayFor(tx casework.Tx, row *appRow, t tokenRow) error {
 			row.Tokens[i].Expires = last
 		}
 	}
-	return cmp.Or(err, row.revoke(tx, func(old tokenRow) bool { return alike(old) && old.Hash != goesOn }))
+	return cmp.Or(err, s.revoke(tx, row, func(old tokenRow) bool { return alike(old) && old.Hash != goesOn }))
 }
 
 // Revoke ends one token at once or, without an id, all: the program is then off. It works during the review
@@ -247,7 +245,7 @@ func (s *Service) Revoke(ctx context.Context, by casework.Actor, code casework.B
 		if id != "" && !slices.ContainsFunc(row.Tokens, named) {
 			return casework.NotFound.Because("there is no such token")
 		}
-		err := row.revoke(tx, named)
+		err := s.revoke(tx, row, named)
 		if len(row.Tokens) == 0 {
 			row.Off = cmp.Or(row.Off, s.now())
 		}

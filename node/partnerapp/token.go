@@ -61,10 +61,9 @@ func (s *Service) Admit(token string) (Caller, error) {
 
 // AdmitThrough is Admit for the central counter that another balai knows by a code. That balai vouches for it.
 func (s *Service) AdmitThrough(balai, code casework.BalaiCode) (Caller, error) {
-	counter := string(balai) + "/" + string(code)
-	c, err := s.admitHash(hashThrough(counter))
+	c, err := s.admitHash(hashThrough(string(balai + "/" + code)))
 	if errors.Is(err, casework.Unknown) {
-		err = casework.Forbidden.Because("that balai has not opened its door to you; ask its kepala balai to admit the central counter %s", counter)
+		err = casework.Forbidden.Because("that balai has not opened its door to you; ask its kepala balai to admit the central counter %s/%s", balai, code)
 	}
 	return c, err
 }
@@ -118,15 +117,24 @@ func (s *Service) tokenAt(tx casework.Tx, ref string) (appRow, tokenRow, error) 
 	return row, t, nil
 }
 
+// opens returns the ref of the token with a hash, also while that waits for the review, or "" if it has ended.
+func (s *Service) opens(tx casework.Tx, hash string) (string, error) {
+	ref, err := access.OpenCode(tx, s.tokenKeeper(), hash)
+	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Invalid) {
+		return ref, nil
+	}
+	return ref, err
+}
+
 // live returns the tokens that have not ended. The review after a restore and a repeated no end one without
 // touching the row of its program.
 func (s *Service) live(tx casework.Tx, row appRow) (list []tokenRow, err error) {
 	for _, t := range row.Tokens {
-		var ref string
-		if _, err := tx.Get(table.AppTokens, casework.NodeOwner, t.Hash, &ref); err != nil {
+		ref, err := s.opens(tx, t.Hash)
+		if err != nil {
 			return nil, err
 		}
-		if ref == row.ref(t) && s.now().Before(t.Expires) {
+		if ref == row.ref(t) {
 			list = append(list, t)
 		}
 	}
@@ -134,14 +142,13 @@ func (s *Service) live(tx casework.Tx, row appRow) (list []tokenRow, err error) 
 }
 
 // revoke ends tokens. Their hashes stay, as the no that outlives a restore.
-func (row *appRow) revoke(tx casework.Tx, ends func(tokenRow) bool) (err error) {
+func (s *Service) revoke(tx casework.Tx, row *appRow, ends func(tokenRow) bool) (err error) {
 	row.Tokens = slices.DeleteFunc(row.Tokens, func(t tokenRow) bool {
 		if !ends(t) {
 			return false
 		}
-		var ref string
-		_, failed := tx.Get(table.AppTokens, casework.NodeOwner, t.Hash, &ref)
-		if err = cmp.Or(err, failed); ref == row.ref(t) { // else the counter belongs to another partner by now
+		ref, failed := s.opens(tx, t.Hash)
+		if err = cmp.Or(err, failed); ref == "" || ref == row.ref(t) { // else the counter belongs to another partner by now
 			err = cmp.Or(err, tx.Put(table.AppTokens, casework.NodeOwner, t.Hash, ""))
 		}
 		return true
@@ -215,7 +222,7 @@ func (s *Service) Sweep(ctx context.Context) error {
 		rows, err := allRows(tx)
 		for _, row := range rows {
 			if slices.ContainsFunc(row.Tokens, over) {
-				err = errors.Join(err, row.revoke(tx, over), row.save(tx))
+				err = errors.Join(err, s.revoke(tx, &row, over), row.save(tx))
 			}
 		}
 		return err

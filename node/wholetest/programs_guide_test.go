@@ -122,7 +122,7 @@ func TestAGeneratedClientHandsInARequest(t *testing.T) {
 		var out []byte
 		for _, step := range [][]string{
 			{"node_modules/.bin/swagger-typescript-api", "generate", "--path", "openapi.json", "--output", ".", "--name", "api.ts"},
-			{"node_modules/.bin/tsc", "--strict", "--target", "es2022", "--module", "commonjs", "--types", "", "use.ts"},
+			{"node_modules/.bin/tsc", "--strict", "--target", "es2022", "--module", "commonjs", "use.ts"},
 			{"node", "use.js"},
 		} {
 			if out, err = tools.Command("env", step...).CombinedOutput(); err != nil {

@@ -49,6 +49,8 @@ func (v *visit) state(app partnerapp.App) string {
 		return v.T("app.state.keyless")
 	case app.Use.Last.IsZero():
 		return v.T("app.state.unused")
+	case v.DayOf(app.Use.Last) == v.Today():
+		return v.T("app.state.today", "when", v.NearMoment(app.Use.Last))
 	}
 	return v.T("app.state.used", "when", v.NearMoment(app.Use.Last))
 }
