@@ -2,6 +2,7 @@ package district
 
 import (
 	"cmp"
+	"context"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -22,16 +23,54 @@ func putCard(tx casework.Tx, k Card) error {
 
 func deleteCard(tx casework.Tx, k Card) error {
 	counted := addPending(tx, k.Partner, -k.pending())
+	if k.Print != "" { // else a number that works again would tell that its case has ended
+		counted = cmp.Or(counted, tx.Put(table.Settings, casework.NodeOwner, usedPrefix+string(k.ID), true))
+	}
 	return cmp.Or(counted, tx.Delete(table.PartnerReferralCards, casework.NodeOwner, string(k.ID)))
 }
 
 // pending is what a card counts towards maxPending. A discarded draft counts until the daily sweep removes it.
 func (k Card) pending() int {
+	if k.ByAge {
+		return map[bool]int{false: 1}[k.Aged]
+	}
 	if k.ID == "" || !k.Answered.IsZero() || k.State == Withdrawn && k.Unread.IsZero() {
 		return 0
 	}
 	return 1
 }
+
+// discreetDays is how long a referral that the partner called secret counts as pending, whatever the balai does.
+// Room that came free with the answer would tell when that was given.
+const discreetDays = 7
+
+// freeRoom ends that time.
+func (r *Register) freeRoom(ctx context.Context) error {
+	var ids []string
+	err := r.cfg.Plain(func(tx casework.Tx) error {
+		cards, err := allCards(tx)
+		for _, k := range cards {
+			if k.ByAge && !k.Aged && r.now().After(k.Sent.AddDate(0, 0, discreetDays)) {
+				ids = append(ids, string(k.ID))
+			}
+		}
+		return err
+	})
+	if err != nil || ids == nil {
+		return err
+	}
+	return r.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		cards, err := cardsByID(tx, ids)
+		for _, k := range cards {
+			k.Aged = true
+			err = cmp.Or(err, putCard(tx, k))
+		}
+		return err
+	})
+}
+
+// usedPrefix and the id of a card that is gone say that a program has used its number.
+const usedPrefix = "used referral "
 
 // pendingPrefix and the code of a partner name the count of its pending cards.
 const pendingPrefix = "pending referrals "

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
 
@@ -94,7 +95,7 @@ func (d *Desk) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundRef
 	}
 	// The print is on the card, so that an erasure changes no answer. It is too short to tell who was meant.
 	card := Card{ID: a.IDOf(in.Number), Partner: a.Partner.Code, Writer: a.actor.User, Discreet: in.isDiscreet(), Print: digestOf(in)[:6]}
-	if err = d.cfg.Plain(card.checkNew); err == nil {
+	if err = d.cfg.Plain(func(tx casework.Tx) error { return d.checkNew(tx, card) }); err == nil {
 		out, err = d.handIn(ctx, a, card, in)
 	}
 	if errors.Is(err, errRepeated) {
@@ -104,11 +105,13 @@ func (d *Desk) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundRef
 	return out, err == nil, err
 }
 
-func (k Card) checkNew(tx casework.Tx) error {
-	switch known, err := cardsByID(tx, []string{string(k.ID)}); {
-	case err != nil || known == nil:
+func (d *Desk) checkNew(tx casework.Tx, k Card) error {
+	known, err1 := cardsByID(tx, []string{string(k.ID)})
+	gone, err2 := tx.Get(table.Settings, casework.NodeOwner, usedPrefix+string(k.ID), new(bool))
+	switch err := cmp.Or(err1, err2); {
+	case err != nil || known == nil && !gone:
 		return cmp.Or(err, checkRoom(tx, k.Partner))
-	case known[0].Print != k.Print:
+	case gone || d.cardIsOld(known[0]) || known[0].Print != k.Print:
 		return casework.Conflict.Because("you have sent another referral under this number; add to that one, or take a new number")
 	}
 	return errRepeated
@@ -126,7 +129,7 @@ func (d *Desk) handIn(ctx context.Context, a Agent, card Card, in Delivery) (out
 	}
 	err = d.write(ctx, a, MaySign, ofReferral, func(tx *casework.Reader) error {
 		tx.Line.Why = string(rec.ID)
-		return cmp.Or(card.checkNew(tx), d.send(tx, rec, d.now()), d.save(tx, rec))
+		return cmp.Or(d.checkNew(tx, card), d.send(tx, rec, d.now()), d.save(tx, rec))
 	})
 	return unlessFailed(rec.shownToPartner(), err)
 }

@@ -188,6 +188,8 @@ type Card struct {
 	Labels    Labels `json:"labels,omitempty"`
 	Documents int    `json:"documents,omitempty"` // how many its file has
 	Filed     int    `json:"filed,omitempty"`     // and how many of them its case
+	ByAge     bool   `json:"byAge,omitempty"`     // it counts as pending for discreetDays
+	Aged      bool   `json:"aged,omitempty"`      // and those are over
 }
 
 // Outsider is the partner of a card as consents name it.

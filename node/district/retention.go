@@ -22,7 +22,7 @@ const (
 
 // Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
 func (r *Register) Sweep(ctx context.Context) error {
-	if err := cmp.Or(r.introduceEarlierReferrers(ctx), r.fileLeftovers(ctx)); err != nil { // before their files go
+	if err := cmp.Or(r.introduceEarlierReferrers(ctx), r.fileLeftovers(ctx), r.freeRoom(ctx)); err != nil { // before their files go
 		return err
 	}
 	var ids []string

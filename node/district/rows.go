@@ -111,7 +111,7 @@ func (r *room) send(tx casework.Tx, rec *record, at time.Time) error {
 	var f casework.Checker
 	f.Need("number", rec.file.Number, MaxNumber)
 	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
-	rec.State, rec.Sent, rec.Due = Sent, at, at.Add(term)
+	rec.State, rec.Sent, rec.Due, rec.ByAge = Sent, at, at.Add(term), rec.Discreet
 	return cmp.Or(err, casework.Faulty(f...), care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure()))
 }
 

@@ -129,23 +129,24 @@ type reply struct {
 // A visit is one call on its way through the gate.
 type visit struct {
 	Call
-	door    *openDoor
-	route   *Route // nil if the door has none for it
-	header  http.Header
-	noted   partnerapp.AppCall
-	relayed bool // it came through another balai
+	door     *openDoor
+	route    *Route // nil if the door has none for it
+	header   http.Header
+	noted    partnerapp.AppCall
+	relayed  bool             // it came through another balai
+	earliest <-chan time.Time // of its answer
 }
 
 // answer serves a call of a program or, if that was refused, of a stranger.
 func (g *Gate) answer(v *visit, refused error) reply {
-	earliest := time.After(leastTime)
+	v.earliest = time.After(leastTime)
 	v.Base, v.Routes, v.header, v.noted.Route = g.cfg.URL()+v.door.Path, v.door.Routes, http.Header{}, v.door.Path
 	a, err := g.serve(v, refused)
 	out := g.replyTo(v, a, err)
 	if refused == nil {
 		v.noted.Status = out.Status
 		g.cfg.Apps.Note(v.Caller.Partner.Code, v.noted, v.given)
-		<-earliest
+		<-v.earliest
 	}
 	return out
 }
@@ -174,6 +175,7 @@ func (g *Gate) serve(v *visit, refused error) (Answer, error) {
 		return Answer{}, err
 	}
 	defer release()
+	v.earliest = time.After(leastTime) // else a slow body would use it up
 	if to != "" {
 		return g.forward(v, to)
 	}

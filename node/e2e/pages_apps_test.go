@@ -65,6 +65,7 @@ func TestTheHeadConnectsAProgram(t *testing.T) {
 	}
 	p.shootBoth("app")
 	p.visit("/kiriman/" + sent.ID)
+	p.see("Dikirim dari aplikasi mitra")
 	p.shootBoth("app-referral")
 	p.click("Resume medis")
 	if text := p.textOf("body"); !strings.Contains(text, "Resume contoh") {

@@ -33,7 +33,7 @@ func (a api) referralRoutes() []doorway.Route {
 		Name: "addToReferral", Summary: "Send a message or documents, while takesAdditions is true", In: ReferralAddition{}, Out: Referral{},
 		Example: doorway.Example{Body: `{"number":"{new}","text":"Keluarganya bisa mengantar hari Senin.",` + paper + `}`},
 	}, {
-		Method: http.MethodPost, Path: "/referrals/{id}/withdrawal", Scope: scope, Serve: a.withdrawReferral,
+		Method: http.MethodPost, Path: "/referrals/{id}/withdrawal", Scope: scope, Serve: a.withNews(a.withdrawReferral),
 		Name: "withdrawReferral", Summary: "Take back a referral that is sent or received", Out: Referral{},
 	}}
 }
@@ -188,6 +188,9 @@ func referralID(c *doorway.Call) district.ID { return district.ID(c.PathValue("i
 
 func (a api) handIn(c *doorway.Call, in NewReferral) (doorway.Answer, error) {
 	r, fresh, err := a.Desk.HandIn(c.Context(), c.Caller.Agent, in.delivery())
+	if err == nil && !fresh {
+		err = a.Desk.KnowsNews()
+	}
 	return handedIn(c, fresh, tell(c, r)), err
 }
 

@@ -191,7 +191,7 @@ func (s *Service) Opened() (toSome, toAll []Scope, err error) {
 			}
 		}
 		open, failed := openData(tx)
-		if open {
+		if open && access.NotSuspended(tx) == nil { // it may have been closed since the backup
 			toAll = []Scope{Directory}
 		}
 		return cmp.Or(err, failed)
@@ -206,7 +206,7 @@ func (s *Service) tokenKeeper() room.Keeper {
 			return "", time.Time{}, err
 		}
 		p, err := partner.Load(tx, row.Partner)
-		return strings.TrimSpace(p.Name + " " + t.Through), t.Made, err
+		return strings.TrimSpace(p.Name+" "+t.Through) + ": " + casework.Joined(row.Scopes), t.Made, err
 	}}
 }
 

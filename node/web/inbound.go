@@ -223,6 +223,9 @@ func (v *visit) inboundChain(r district.InboundReferral) (stops []routeStop) {
 		return nil
 	}
 	steps, _ := lastRound(r)
+	if len(steps) == 1 && steps[0].From == district.Signing { // checked and signed in the partner's own system
+		return []routeStop{{progress: ui.Done, title: v.t("inbound.chain.program"), note: words.Dotted(steps[0].By, words.ShortDate(v.ctx, steps[0].At))}}
+	}
 	for i, state := range district.Chain[:len(district.Chain)-1] {
 		stop := routeStop{progress: ui.Later, title: v.code("inbound.chain", string(state))}
 		if i < len(steps) {

@@ -291,6 +291,7 @@ func TestATokenOfAProgramAfterARestore(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
 	b := c.Of("MGL")
 	stays, revoked, overlooked := b.Connect("Satu", partnerapp.Referrals), b.Connect("Dua", partnerapp.Referrals), b.Connect("Tiga", partnerapp.Referrals)
+	b.Must("head", http.MethodPut, "/open-data", map[string]bool{"on": true}, nil)
 	file := b.Backup()
 	b.WaitKept()
 	okOf[client.App](t)(b.As("head").SwitchAppOff(t.Context(), revoked.Partner))
@@ -306,6 +307,9 @@ func TestATokenOfAProgramAfterARestore(t *testing.T) {
 	if got := status(stays); got != http.StatusServiceUnavailable {
 		t.Errorf("before the review: %d", got)
 	}
+	nobody := stays
+	nobody.URL, nobody.Token = waysIn{Balai: b, t: t}.public(), ""
+	refusesProgram(t, nobody, 401, "GET", "/places", "", "token")
 	c.WaitFor("the keeper to say that a token was revoked", func() bool { return status(revoked) == http.StatusUnauthorized })
 	list := okOf[client.Entrances](t)(b.SignIn("admin").ListEntrances(t.Context(), client.BehindLinkInput{Code: b.ReviewCodes()[0]}))
 	tokens := map[string]string{}
@@ -317,10 +321,11 @@ func TestATokenOfAProgramAfterARestore(t *testing.T) {
 	if len(tokens) != 2 {
 		t.Fatalf("the review lists %v", tokens)
 	}
-	b.PassReview(tokens["Tiga"])
+	b.PassReview(tokens["Tiga: referrals"])
 	if got := []int{status(stays), status(revoked), status(overlooked)}; !slices.Equal(got, []int{200, 401, 401}) {
 		t.Errorf("after the review: %v", got)
 	}
+	asProgram[partnerapi.Places](t, nobody, 200, "GET", "/places", "")
 	c.Check()
 }
 
