@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"time"
 
 	"serasi/node/client"
 )
@@ -41,7 +42,22 @@ func (d *demo) playApps(ctx context.Context) error {
 		return err
 	}
 	d.state.AppToken = hospital
-	return d.save()
+	return cmp.Or(d.askAppsBack(ctx, d.as(first.Code, worker)), d.save())
+}
+
+// askAppsBack puts a question to each program that has referred. That gives it something to read, and keeps the
+// supervisor's day short: it is the partner's turn.
+func (d *demo) askAppsBack(ctx context.Context, staff *client.Client) error {
+	all, err := staff.ListInbound(ctx, client.ListInboundQuery{Filter: "owed"})
+	for _, r := range all.Items {
+		if r.State == "sent" && r.PartnerName != demoDistrictDesk && err == nil {
+			_, err = staff.WriteInbound(ctx, r.ID, client.NewPartnerMessage{
+				Message: "Kapan ia dapat datang, dan siapa yang mengantar?",
+				Due:     d.now().In(wib).AddDate(0, 0, 3).Format(time.DateOnly),
+			})
+		}
+	}
+	return err
 }
 
 // connectDemoApp registers a partner unless a start that was cut short did, and returns a token for its program.

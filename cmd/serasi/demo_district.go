@@ -15,7 +15,7 @@ import (
 	"serasi/node/client"
 )
 
-const demoPartnerLogin = "mitra"
+const demoPartnerLogin, demoDistrictDesk = "mitra", "SLRT Contoh Karanganyar"
 
 func (d *demo) tellOfDistrict() {
 	if public := d.state.Nodes[0].public; public != "" {
@@ -35,7 +35,7 @@ func (d *demo) playDistrict(ctx context.Context) error {
 	}
 	const lks = "M00001"
 	slrt, err := chief.AddPartner(ctx, client.PartnerBody{
-		Name:    "SLRT Contoh Karanganyar",
+		Name:    demoDistrictDesk,
 		Kind:    "slrt",
 		Address: "Jalan Contoh 7, Karanganyar",
 		Agreements: []client.Memo{
