@@ -15,7 +15,7 @@ import (
 	"serasi/node/client"
 )
 
-const demoPartnerLogin = "mitra"
+const demoPartnerLogin, demoDistrictDesk = "mitra", "SLRT Contoh Karanganyar"
 
 func (d *demo) tellOfDistrict() {
 	if public := d.state.Nodes[0].public; public != "" {
@@ -35,7 +35,7 @@ func (d *demo) playDistrict(ctx context.Context) error {
 	}
 	const lks = "M00001"
 	slrt, err := chief.AddPartner(ctx, client.PartnerBody{
-		Name:    "SLRT Contoh Karanganyar",
+		Name:    demoDistrictDesk,
 		Kind:    "slrt",
 		Address: "Jalan Contoh 7, Karanganyar",
 		Agreements: []client.Memo{
@@ -57,7 +57,7 @@ func (d *demo) playDistrict(ctx context.Context) error {
 	return agent.sendPeople(d.as(first.Code, worker), d.now().In(wib))
 }
 
-// demoAgent fills in the forms of a partner, who has no REST. It keeps its first error.
+// demoAgent fills in the forms of a person at a partner. It keeps its first error.
 type demoAgent struct {
 	ctx     context.Context
 	browser http.Client

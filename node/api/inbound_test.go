@@ -12,6 +12,7 @@ import (
 
 func (w *world) newDistrict() *district.Register {
 	register, err := district.Open(district.Config{
+		Blobs: w.disk,
 		Base: room.Base{
 			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail},
 			Balai: "SRK",

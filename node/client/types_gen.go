@@ -213,6 +213,63 @@ type AnswerInquiryInput struct {
 	Text   string `json:"text,omitempty"`  // Conditions, or advice
 }
 
+// App is the schema App of the OpenAPI document.
+type App struct {
+	Partner string     `json:"partner"`
+	Name    string     `json:"name"`             // Of the partner
+	Purpose string     `json:"purpose"`          // Why it gets data; stands in the audit trail with each of its calls
+	Scopes  []string   `json:"scopes"`           // referrals, requests, fhir, changes, results, directory, months, central
+	On      bool       `json:"on"`               // It has a token that works, and the balai works with the partner
+	Ended   bool       `json:"ended,omitempty"`  // The balai works with the partner no more
+	Off     time.Time  `json:"off,omitzero"`     // When the head switched it off
+	Tokens  []AppToken `json:"tokens,omitempty"` // Those that have not ended, oldest first
+	Use     AppUse     `json:"use"`
+	Version uint64     `json:"version"`
+}
+
+// AppCall is the schema AppCall of the OpenAPI document.
+type AppCall struct {
+	At     time.Time `json:"at"`
+	Route  string    `json:"route"`           // As its documents write it: GET /partner/v1/referrals/{id}
+	Balai  string    `json:"balai,omitempty"` // The other balai that it was for
+	Status int       `json:"status"`
+	Words  string    `json:"words,omitempty"`  // Why it was refused
+	Fields []string  `json:"fields,omitempty"` // Those that were faulty
+}
+
+// AppCandidate is the schema AppCandidate of the OpenAPI document.
+type AppCandidate struct {
+	Partner string `json:"partner"`
+	Name    string `json:"name"`
+}
+
+// AppTerms is the schema AppTerms of the OpenAPI document.
+type AppTerms struct {
+	Purpose string   `json:"purpose"` // Why it gets data; stands in the audit trail with each of its calls
+	Scopes  []string `json:"scopes"`  // referrals, requests, fhir, changes, results, directory, months, central
+}
+
+// AppToken is the schema AppToken of the OpenAPI document.
+type AppToken struct {
+	ID      string    `json:"id"`                // As the audit trail names it
+	Through string    `json:"through,omitempty"` // It is no secret, but admits the central counter that has this code at another balai: SRK/M00004
+	Made    time.Time `json:"made"`
+	Expires time.Time `json:"expires"`
+	Secret  string    `json:"secret,omitempty"` // Shown this once
+}
+
+// AppUse is the schema AppUse of the OpenAPI document.
+type AppUse struct {
+	Calls      int       `json:"calls"`
+	Errors     int       `json:"errors,omitempty"`     // Calls that were refused or failed
+	HandedIn   int       `json:"handedIn,omitempty"`   // New referrals, requests, additions and results
+	Receipts   int       `json:"receipts,omitempty"`   // How often it was told only that something has reached the balai
+	News       int       `json:"news,omitempty"`       // How often it was told more, with the person's consent
+	Last       time.Time `json:"last,omitzero"`        // Its last call, however long ago
+	LastCalls  []AppCall `json:"lastCalls,omitempty"`  // That went well, newest first
+	LastErrors []AppCall `json:"lastErrors,omitempty"` // Newest first
+}
+
 // Applies is the schema Applies of the OpenAPI document.
 type Applies struct {
 	Sex   string `json:"sex,omitempty"`   // L or P
@@ -224,6 +281,13 @@ type Applies struct {
 type Appointment struct {
 	Day  string `json:"day"`
 	Time string `json:"time"` // Such as 09:00
+}
+
+// Apps is the schema Apps of the OpenAPI document.
+type Apps struct {
+	Items      []App          `json:"items"`
+	OpenData   bool           `json:"openData"`             // Everybody may read the directory of all balai, without a token
+	Candidates []AppCandidate `json:"candidates,omitempty"` // The partners that have no program, by name
 }
 
 // ArchiveCaseInput is the schema ArchiveInBody of the OpenAPI document.
@@ -1768,7 +1832,7 @@ type EnterBalaiTablesInput struct {
 // Entrance is the schema Entrance of the OpenAPI document.
 type Entrance struct {
 	ID    string    `json:"id"`              // Its kind, a colon, and more
-	Kind  string    `json:"kind"`            // account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, reply-code or request-code
+	Kind  string    `json:"kind"`            // account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, app-token, reply-code or request-code
 	Who   string    `json:"who,omitempty"`   // Name and login of whose it is
 	Roles []string  `json:"roles,omitempty"` // Of that account
 	What  string    `json:"what,omitempty"`  // A unit or a partner, a label, a secrecy group, or a number
@@ -2450,40 +2514,41 @@ type ImportWorker struct {
 
 // InboundReferral is the schema InboundReferral of the OpenAPI document.
 type InboundReferral struct {
-	ID             string           `json:"id"`
-	Partner        string           `json:"partner"`
-	PartnerName    string           `json:"partnerName"`
-	State          string           `json:"state"` // sent, accepted, declined or withdrawn
-	Sent           time.Time        `json:"sent,omitzero"`
-	Paper          bool             `json:"paper,omitempty"`  // Staff entered it
-	Number         string           `json:"number,omitempty"` // The partner's own; needed to send it
-	Name           string           `json:"name,omitempty"`
-	Born           string           `json:"born,omitempty"` // 2015-08-17, 2015-08 or 2015
-	Sex            string           `json:"sex,omitempty"`  // L or P
-	Nik            string           `json:"nik,omitempty"`
-	Address        string           `json:"address,omitempty"`
-	Phone          string           `json:"phone,omitempty"`
-	Need           string           `json:"need,omitempty"`   // Required
-	Bidang         string           `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
-	Urgency        string           `json:"urgency,omitempty"`
-	Secrecy        []string         `json:"secrecy,omitempty"`
-	Recommends     bool             `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
-	Agrees         string           `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
-	AgreesHow      string           `json:"agreesHow,omitempty"`  // How, by the partner's word; as for other consents
-	Steps          []ChainStep      `json:"steps,omitempty"`
-	Messages       []PartnerMessage `json:"messages,omitempty"`
-	Answer         *ReferralAnswer  `json:"answer,omitempty"`
-	RefusalConsent ReferralConsent  `json:"refusalConsent,omitzero"` // Who agreed that the partner hears of a refusal, and how
-	Visits         []Visit          `json:"visits,omitempty"`        // Those of the partner
-	Veiled         bool             `json:"veiled,omitempty"`        // You may not read it, or it was deleted: only its number is given
-	Progress       Progress         `json:"progress,omitzero"`       // What the partner may hear
-	Hears          bool             `json:"hears,omitempty"`         // The partner sees more than that it was received
-	Case           string           `json:"case,omitempty"`
-	Recalled       bool             `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
-	Arrivals       int              `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
-	CaseNumber     string           `json:"caseNumber,omitempty"`
-	Owed           string           `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
-	Due            time.Time        `json:"due,omitzero"`   // By when
+	ID             string             `json:"id"`
+	Partner        string             `json:"partner"`
+	PartnerName    string             `json:"partnerName"`
+	State          string             `json:"state"` // sent, accepted, declined or withdrawn
+	Sent           time.Time          `json:"sent,omitzero"`
+	Paper          bool               `json:"paper,omitempty"`  // Staff entered it
+	Number         string             `json:"number,omitempty"` // The partner's own; needed to send it
+	Name           string             `json:"name,omitempty"`
+	Born           string             `json:"born,omitempty"` // 2015-08-17, 2015-08 or 2015
+	Sex            string             `json:"sex,omitempty"`  // L or P
+	Nik            string             `json:"nik,omitempty"`
+	Address        string             `json:"address,omitempty"`
+	Phone          string             `json:"phone,omitempty"`
+	Need           string             `json:"need,omitempty"`   // Required
+	Bidang         string             `json:"bidang,omitempty"` // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Urgency        string             `json:"urgency,omitempty"`
+	Secrecy        []string           `json:"secrecy,omitempty"`
+	Recommends     bool               `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
+	Agrees         string             `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
+	AgreesHow      string             `json:"agreesHow,omitempty"`  // How, by the partner's word; as for other consents
+	Steps          []ChainStep        `json:"steps,omitempty"`
+	Messages       []PartnerMessage   `json:"messages,omitempty"`
+	Answer         *ReferralAnswer    `json:"answer,omitempty"`
+	RefusalConsent ReferralConsent    `json:"refusalConsent,omitzero"` // Who agreed that the partner hears of a refusal, and how
+	Visits         []Visit            `json:"visits,omitempty"`        // Those of the partner
+	Documents      []ReferralDocument `json:"documents,omitempty"`     // That the partner's program sent
+	Veiled         bool               `json:"veiled,omitempty"`        // You may not read it, or it was deleted: only its number is given
+	Progress       Progress           `json:"progress,omitzero"`       // What the partner may hear
+	Hears          bool               `json:"hears,omitempty"`         // The partner sees more than that it was received
+	Case           string             `json:"case,omitempty"`
+	Recalled       bool               `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
+	Arrivals       int                `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
+	CaseNumber     string             `json:"caseNumber,omitempty"`
+	Owed           string             `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
+	Due            time.Time          `json:"due,omitzero"`   // By when
 }
 
 // InboundReferrals is the schema InboundReferrals of the OpenAPI document.
@@ -3554,6 +3619,12 @@ type Need struct {
 	Reason bool   `json:"reason,omitempty"`
 }
 
+// NewAppToken is the schema NewAppToken of the OpenAPI document.
+type NewAppToken struct {
+	Days    int    `json:"days,omitempty"`    // How long it lasts: 1 to 730; without it 365
+	Through string `json:"through,omitempty"` // Instead of a secret: admit the central counter that has this code at another balai, as SRK/M00004
+}
+
 // NewBreach is the schema NewBreach of the OpenAPI document.
 type NewBreach struct {
 	Case     string    `json:"case,omitempty"`     // Case it is about; left out: any
@@ -3948,6 +4019,11 @@ type OpenCourse struct {
 	Free   int    `json:"free"`
 }
 
+// OpenDataInput is the schema OpenDataInput of the OpenAPI document.
+type OpenDataInput struct {
+	On bool `json:"on"`
+}
+
 // OpenDose is the schema OpenDose of the OpenAPI document.
 type OpenDose struct {
 	At        time.Time `json:"at"`
@@ -4234,7 +4310,8 @@ type PartnerMessage struct {
 	By        string    `json:"by"` // A name
 	At        time.Time `json:"at"`
 	Text      string    `json:"text"`
-	Due       string    `json:"due,omitempty"` // The balai asks for an answer by then
+	Due       string    `json:"due,omitempty"`   // The balai asks for an answer by then
+	Print     string    `json:"print,omitempty"` // By which a program's message that comes again is known
 }
 
 // Patch is the schema Patch of the OpenAPI document.
@@ -4422,6 +4499,9 @@ type Profile struct {
 	Places       []Places  `json:"places,omitempty"`
 	PlacesAt     time.Time `json:"placesAt,omitzero"`
 	Address      string    `json:"address,omitempty"`
+	Postcode     string    `json:"postcode,omitempty"`  // Five digits
+	Latitude     float64   `json:"latitude,omitempty"`  // Of the main site, in degrees; south is negative
+	Longitude    float64   `json:"longitude,omitempty"` // Degrees east
 	Opening      string    `json:"opening,omitempty"`
 	Phone        string    `json:"phone,omitempty"`
 	Asks         string    `json:"asks,omitempty"`
@@ -4931,6 +5011,17 @@ type ReferralDecision struct {
 	Secrecy   []string `json:"secrecy,omitempty"`   // Groups beside those that the partner named
 	Seen      int      `json:"seen,omitempty"`      // The field arrivals as you read it; what came later stays unread
 	Text      string   `json:"text,omitempty"`      // What happens next; a refusal needs its reason and advice
+}
+
+// ReferralDocument is the schema ReferralDocument of the OpenAPI document.
+type ReferralDocument struct {
+	Kind   string    `json:"kind"`
+	Title  string    `json:"title"`
+	Media  string    `json:"media"`
+	Size   int64     `json:"size"`   // Bytes
+	Digest string    `json:"digest"` // SHA-256 of the content, hex
+	Blob   string    `json:"blob"`   // Names it within its referral
+	At     time.Time `json:"at"`
 }
 
 // ReferralReading is the schema ReferralReading of the OpenAPI document.

@@ -3,6 +3,7 @@ package district
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -25,7 +26,7 @@ const (
 // Only the partner's own mark counts: a secrecy that the balai added must make no difference.
 func (a Agent) sees(k Card) bool {
 	switch {
-	case k.Partner != a.Partner.Code, k.Shredded && k.Sent.IsZero():
+	case k.Partner != a.Partner.Code, (k.Shredded || a.Role == Program) && k.Sent.IsZero():
 		return false
 	case k.Writer == a.actor.User, a.May(MaySign), slices.Contains(k.StandIns, a.ID()):
 		return true
@@ -39,6 +40,7 @@ func (a Agent) sees(k Card) bool {
 func (rec *record) shownToPartner() InboundReferral {
 	out := rec.shown(rec.partnerHears())
 	out.edits, out.standIns, out.stranded = rec.Edits, rec.StandIns, rec.Stranded
+	out.labels = rec.Labels
 	if out.Paper {
 		out.ReferralText = ReferralText{Number: out.Number, Name: out.Name}
 	}
@@ -82,15 +84,17 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 		cards = slices.DeleteFunc(cards, func(k Card) bool { return !a.sees(k) })
 		slices.SortStableFunc(cards, func(x, y Card) int { return x.Sent.Compare(y.Sent) })
 		var all []InboundReferral
+		told := map[ID]casework.CaseID{}
 		for _, k := range cards {
-			rec := &record{Card: k, sender: a.Partner}
-			if k.Consent != "" && !k.Shredded || rec.partnerHears() { // of the others, the card has all that is shown
-				if rec, err = d.complete(tx, k); err != nil {
-					return err
-				}
+			rec, err := d.forList(tx, a, k)
+			if err != nil {
+				return err
 			}
 			if !d.visible(a, rec) {
 				continue
+			}
+			if a.Role == Program && rec.partnerHears() {
+				told[k.ID] = k.Case
 			}
 			r := rec.shownToPartner()
 			if all = append(all, r); d.waitsFor(a, k, r) {
@@ -100,7 +104,11 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 		slices.SortStableFunc(day.Todo, func(x, y InboundReferral) int {
 			return cmp.Or(cmp.Compare(x.PartnerDue(), y.PartnerDue()), x.Urgency.Rank()-y.Urgency.Rank())
 		})
-		if day.InboundReferrals, err = q.page(all, DeskFilters); err != nil || !a.May(MayReply) {
+		day.InboundReferrals, err = q.page(all, DeskFilters)
+		for _, r := range day.Items { // a program keeps what a person only glances at
+			tx.AlsoAbout(told[r.ID])
+		}
+		if err != nil || !a.May(MayReply) {
 			return err
 		}
 		letters, err := d.cfg.Partners.OpenLettersTo(tx, a.Partner)
@@ -190,7 +198,7 @@ func (d *Desk) draft(ctx context.Context, a Agent, id ID, version int, in Referr
 			}
 			rec.Edits++
 		}
-		rec.file.ReferralText, rec.Discreet = in, len(in.Secrecy) > 0
+		rec.file.ReferralText, rec.Discreet = in, in.isDiscreet()
 		if err := casework.Faulty(in.check(d.cfg.Today())...); err != nil {
 			return err
 		}
@@ -208,6 +216,9 @@ func (d *Desk) draft(ctx context.Context, a Agent, id ID, version int, in Referr
 		return d.save(tx, rec)
 	})
 }
+
+// isDiscreet reports whether the partner itself calls the referral secret.
+func (t ReferralText) isDiscreet() bool { return len(t.Secrecy) > 0 }
 
 func (d *Desk) step(a Agent, rec *record, to State, why string) {
 	rec.file.Steps = append(rec.file.Steps, ChainStep{From: rec.State, By: a.Name, At: d.now(), Why: why})
@@ -276,7 +287,7 @@ func (d *Desk) Return(ctx context.Context, a Agent, id ID, seen int, why string)
 // Withdraw discards a draft, or takes back a referral whose answer the partner does not know.
 // Staff read the latter before it is deleted. The partner sees the same whether or not it was answered.
 func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
-	return d.change(ctx, a, id, "withdrawal of a referral", func(_ casework.Tx, rec *record) error {
+	err := d.change(ctx, a, id, "withdrawal of a referral", func(_ casework.Tx, rec *record) error {
 		switch rec.shownToPartner().State {
 		case Draft:
 			if rec.Shredded = true; rec.Writer == a.actor.User || slices.Contains(rec.StandIns, a.ID()) {
@@ -289,19 +300,32 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 				rec.Recalled, rec.Consent = true, ""
 			}
 			rec.markUnread(d.now())
+		case Withdrawn:
+			if a.Role == Program { // it sends again what got no answer
+				return errRepeated
+			}
+			return errMoved
 		default:
 			return errMoved
 		}
 		return a.need(MaySign)
 	})
+	if errors.Is(err, errRepeated) {
+		return nil
+	}
+	return err
 }
 
 // Write sends a message to the balai.
 func (d *Desk) Write(ctx context.Context, a Agent, id ID, text string) error {
 	return d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
-		rec.markUnread(d.now())
-		return d.addMessage(casework.AsNode(tx), rec, "", PartnerMessage{By: a.Name, Text: text})
+		return d.hearMessage(tx, rec, PartnerMessage{By: a.Name, Text: text})
 	})
+}
+
+func (d *Desk) hearMessage(tx casework.Tx, rec *record, m PartnerMessage) error {
+	rec.markUnread(d.now())
+	return d.addMessage(casework.AsNode(tx), rec, "", m)
 }
 
 // Visit writes a visit of after-care into the case. It counts as that of month 3 or 6 if its day fits.

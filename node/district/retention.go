@@ -22,7 +22,7 @@ const (
 
 // Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
 func (r *Register) Sweep(ctx context.Context) error {
-	if err := r.introduceEarlierReferrers(ctx); err != nil { // before their files go
+	if err := cmp.Or(r.introduceEarlierReferrers(ctx), r.fileLeftovers(ctx), r.freeRoom(ctx)); err != nil { // before their files go
 		return err
 	}
 	var ids []string
@@ -82,6 +82,7 @@ func (r *Register) Keepers() []rooms.Keeper {
 		Table: table.PartnerReferrals,
 		Label: casework.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
 		Sweep: r.Sweep,
+		Files: keepDocuments,
 		Mend:  func(ctx context.Context) error { return r.cfg.Store.Update(ctx, r.passStepsOn) },
 		Search: func(tx casework.Tx, see func(rooms.Row)) error {
 			cards, err := allCards(tx)

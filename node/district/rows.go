@@ -21,6 +21,7 @@ type Config struct {
 	Accounts *access.Accounts // of the staff; those of partners take their settings from it
 	Cases    *caseload.Cases
 	Partners *partner.Register
+	Blobs    caseload.Blobs
 }
 
 // room is what Register and Desk share.
@@ -33,6 +34,7 @@ type room struct {
 func Open(cfg Config) (*Register, error) {
 	if err := casework.Lacking("district", map[string]bool{
 		"Accounts": cfg.Accounts == nil,
+		"Blobs":    cfg.Blobs == nil,
 		"Cases":    cfg.Cases == nil,
 		"Partners": cfg.Partners == nil,
 	}); err != nil {
@@ -98,6 +100,7 @@ func (r *room) save(tx casework.Tx, rec *record) error {
 		return putCard(tx, rec.Card)
 	}
 	rec.Number, rec.Urgency, rec.Secrecy = rec.file.Number, rec.file.urgency(), rec.file.Secrecy
+	rec.Documents = len(rec.file.Documents)
 	office, err := r.officeOf(tx, rec.Partner)
 	rec.StandIns, rec.Stranded = office.standIns(rec.Card)
 	return errors.Join(err, putCard(tx, rec.Card), tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file))
@@ -108,7 +111,7 @@ func (r *room) send(tx casework.Tx, rec *record, at time.Time) error {
 	var f casework.Checker
 	f.Need("number", rec.file.Number, MaxNumber)
 	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
-	rec.State, rec.Sent, rec.Due = Sent, at, at.Add(term)
+	rec.State, rec.Sent, rec.Due, rec.ByAge = Sent, at, at.Add(term), rec.Discreet
 	return cmp.Or(err, casework.Faulty(f...), care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure()))
 }
 
@@ -144,10 +147,12 @@ func (rec *record) shown(whole bool) InboundReferral {
 	return out
 }
 
+var errNoMessages = casework.Conflict.Because("no messages can be sent about this referral")
+
 // addMessage appends to the correspondence, and to the case if there is one.
 func (r *room) addMessage(tx casework.Tx, rec *record, staff casework.UserID, m PartnerMessage) error {
 	if !rec.shown(true).TakesMessages() {
-		return casework.Conflict.Because("no messages can be sent about this referral")
+		return errNoMessages
 	}
 	m.At, m.FromBalai, rec.Asked = r.now(), staff != "", m.Due
 	rec.file.Messages = append(rec.file.Messages, m)

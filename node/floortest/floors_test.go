@@ -28,6 +28,7 @@ var floors = map[string][]string{
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
+	"node/nodetest/npm":       {"node/nodetest/wait"},
 	"node/nodetest/release":   {},
 	"node/nodetest/wait":      {},
 	"node/api":                append([]string{"node/circular", "node/upgrade"}, forDoors...),
@@ -92,6 +93,13 @@ var floors = map[string][]string{
 	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
 	"node/waits":     {"node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
+	"node/fhir":       {"node/casework", "node/district", "node/doorway", "node/partnerapp"},
+	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
+	"node/hsds":       {"node/casework", "node/directory", "node/doorway", "node/partnerapp"},
+	"node/partnerapi": {"node/casework", "node/caseload", "node/directory", "node/district", "node/doorway", "node/national", "node/partnerapp", "node/programme", "node/request"},
+	"node/web/apps":   pagesOf("node/partnerapp"),
+	"node/doorway":    {"node/casework", "node/district", "node/partnerapp"},
+
 	"node/upgrade":               {"node/casework", "node/council", "node/health", "node/spread"},
 	"node/spread":                {"node/casework", "node/council"},
 	"node/circular":              {"node/casework", "node/access", "node/council", "node/letter", "node/spread"},
@@ -147,6 +155,7 @@ var forDoors = []string{
 	"node/national",
 	"node/tracing",
 	"node/wishes",
+	"node/partnerapp",
 	"node/request", "node/inbox",
 	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
 	"node/district", "node/letter", "node/partner", "node/report", "node/training", "node/waits",
@@ -171,7 +180,7 @@ var fences = map[string][]string{
 	"github.com/hashicorp/memberlist":     {"federation"},
 	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace"}, // its exporter takes roots in no other form
 	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb"},
-	"github.com/danielgtaylor/huma/v2":    {"node/api"},
+	"github.com/danielgtaylor/huma/v2":    {"node/api", "node/partnerapi"},
 	"github.com/prometheus/client_golang": {"node/health"},
 	"github.com/hashicorp/go-metrics":     {"node/health"},
 	"github.com/pquerna/otp":              {}, // tests use it as the app
@@ -192,6 +201,7 @@ var fences = map[string][]string{
 	"github.com/miekg/dns":                {"node/port", "node/nodetest/zone"},
 	"github.com/cloudflare/circl":         {"node/tracing/blind"},
 	"crypto/hpke":                         {"node/handoff"},
+	"github.com/google/uuid":              {"node/hsds"},
 	"github.com/spf13/cobra":              {"cmd/serasi"},
 	"golang.org/x/term":                   {"cmd/serasi"},
 	"go.yaml.in/yaml/v3":                  {"node/settings"},
