@@ -12,14 +12,23 @@ const adultAge, elderlyAge = 18, 60
 // An ageGroup puts a person among the children or the elderly by their birth, whatever cluster
 // their case is in.
 type ageGroup struct {
-	born           casework.Born // zero: not known
+	first, last    dayNumber // on which the person may be born; zero: not known
 	child, elderly bool
 }
 
+// A dayNumber is a day as 20261226. The same day n years later is n*year more.
+type dayNumber int32
+
+const year dayNumber = 10000
+
+func numberOf(t time.Time) dayNumber {
+	y, m, d := t.Date()
+	return dayNumber(y*int(year) + int(m)*100 + d) //nolint:gosec // years have four digits
+}
+
 func (a ageGroup) at(now time.Time) ageGroup {
-	if !a.born.First.IsZero() {
-		youngest, oldest := a.born.Age(now)
-		a.child, a.elderly = oldest < adultAge, youngest >= elderlyAge
+	if today := numberOf(now); a.first != 0 {
+		a.child, a.elderly = today < a.first+adultAge*year, today >= a.last+elderlyAge*year
 	}
 	return a
 }
@@ -30,7 +39,7 @@ func (r *reader) ageGroupOf(c casework.Case) (ageGroup, error) {
 	if !known {
 		return ageGroup{}, err
 	}
-	return ageGroup{born: born}.at(r.cfg.Clock().In(r.cfg.Zone)), err
+	return ageGroup{first: numberOf(born.First), last: numberOf(born.Last)}.at(r.cfg.Clock().In(r.cfg.Zone)), err
 }
 
 // regroupByAge moves those whose birthday has changed their group, once a day. The caller holds x.mu.
@@ -38,7 +47,7 @@ func (x *Index) regroupByAge(now time.Time) {
 	now = now.In(x.cfg.Zone)
 	if today := casework.DayOf(now); today != x.tally.agedOn {
 		x.tally.agedOn = today
-		for _, t := range x.things {
+		for _, t := range x.things.cases {
 			if age := t.age.at(now); t.isOpenCase() && (age.child != t.age.child || age.elderly != t.age.elderly) {
 				x.tally.remove(t)
 				t.age = age

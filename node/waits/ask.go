@@ -139,8 +139,8 @@ func (x *Index) candidates(tx *casework.Reader, by casework.Actor, q ErrandQuery
 func (x *Index) eachUnclassed() (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for t := range x.unclassed {
-		list = append(list, candidate{Wait: ofClass(t.on), on: t.on})
+	for k := range x.unclassed {
+		list = append(list, candidate{Wait: ofClass(k.on()), on: k.on()})
 	}
 	return list
 }
@@ -163,17 +163,13 @@ func (x *Index) Dues(ctx context.Context, of casework.UserID) (list []care.Due, 
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if of == "" {
-		for _, t := range x.things {
-			list = append(list, t.dues...)
+		for k := range x.things.all {
+			list = append(list, k.duesWhere(anyDue)...)
 		}
 		return list, nil
 	}
-	for t := range x.whom[addressee{user: of}] {
-		for _, d := range t.dues {
-			if d.For == of {
-				list = append(list, d)
-			}
-		}
+	for k := range x.whom.of(addressee{user: of}) {
+		list = append(list, k.duesWhere(func(d care.Due) bool { return d.For == of })...)
 	}
 	return list, nil
 }
@@ -186,9 +182,9 @@ func (x *Index) Drafts(ctx context.Context, of casework.UserID) (rows [][2]strin
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for t := range x.whom[addressee{user: of}] {
-		if t.at.table == table.Drafts {
-			rows = append(rows, [2]string{t.at.owner, t.at.id})
+	for k := range x.whom.of(addressee{user: of}) {
+		if at := k.more().at; at.table == table.Drafts {
+			rows = append(rows, [2]string{at.owner, at.id})
 		}
 	}
 	return rows, nil
@@ -204,13 +200,6 @@ func addresseesOf(by casework.Actor) []addressee {
 		}
 	}
 	return asked
-}
-
-// addresses reports whether w is for one of those asked, the first of whom is the person.
-func (t *entry) addresses(w Wait, asked []addressee) bool {
-	return slices.Contains(w.For.Users, asked[0].user) || slices.ContainsFunc(w.For.Roles, func(r casework.Role) bool {
-		return slices.Contains(asked, addressee{role: r, unit: t.unitFor(r)})
-	})
 }
 
 // forWhom returns what waits for by now, as far as their name and their roles tell.
@@ -232,41 +221,25 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 		}
 	}
 	list = append(list, x.ofDecree(by, now)...)
-	seen := map[*entry]bool{}
-	for _, a := range asked {
-		for t := range x.whom[a] {
-			if seen[t] {
-				continue
+	for k := range x.whom.of(asked...) {
+		on, more := k.on(), k.more()
+		if more.watch != nil && k.addresses(more.watch.who, asked) {
+			list = append(list, candidate{on: on, watch: more.watch})
+		}
+		for _, w := range k.allWaits() {
+			if w.waitsAt(now) && (w.For.Not != by.User || by.User == "") && k.addresses(w.For, asked) {
+				list = append(list, candidate{Wait: w, on: on})
 			}
-			seen[t] = true
-			if t.watch != nil && t.addresses(Wait{For: t.watch.who}, asked) {
-				list = append(list, candidate{on: t.on, watch: t.watch})
-			}
-			for _, w := range t.waits {
-				if w.From.After(now) || !w.Until.IsZero() && !w.Until.After(now) || w.For.Not == by.User && by.User != "" {
-					continue
-				}
-				if t.addresses(w, asked) {
-					list = append(list, candidate{Wait: w, on: t.on})
-				}
-			}
-			for _, w := range t.rounds.waitsFor(by.User, now) {
-				list = append(list, candidate{Wait: w, on: t.on})
-			}
-			for i, d := range t.dues {
-				if d.For == by.User && d.Due <= soon {
-					list = append(list, candidate{Wait: x.task(d), on: t.on, due: &t.dues[i]})
-				}
-			}
-			if t.isCase && t.on.lead == by.User && t.on.state == casework.Open && !t.on.died && casework.Since(now, t.on.changed) > restsAfter {
-				list = append(list, candidate{
-					Wait: Wait{
-						Errand: Errand{Kind: Resting, Case: t.on.id, Since: t.on.changed},
-						For:    For{May: casework.Find},
-					},
-					on: t.on,
-				})
-			}
+		}
+		for _, w := range more.rounds.waitsFor(by.User, now) {
+			list = append(list, candidate{Wait: w, on: on})
+		}
+		for _, d := range k.duesWhere(func(d care.Due) bool { return d.For == by.User && d.Due <= soon }) {
+			list = append(list, candidate{Wait: x.task(d), on: on, due: &d})
+		}
+		if k.shared.Value().isCase && on.lead == by.User && on.state == casework.Open && !on.died && casework.Since(now, on.changed) > restsAfter {
+			resting := Errand{Kind: Resting, Case: on.id, Since: on.changed}
+			list = append(list, candidate{Wait: Wait{Errand: resting, For: For{May: casework.Find}}, on: on})
 		}
 	}
 	return foldRequests(list)
@@ -281,35 +254,33 @@ func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []candidate) 
 	defer x.mu.Unlock()
 	rows := slices.AppendSeq([]row{rowOf(id)}, maps.Keys(x.about[id]))
 	for _, r := range rows {
-		t := x.things[r]
-		if t == nil || r.table == table.Drafts {
+		k := x.things.get(r)
+		if k == nil || r.table == table.Drafts {
 			continue
 		}
-		if t.watch != nil {
-			list = append(list, candidate{on: t.on, watch: t.watch, inCase: true})
+		on, waits := k.on(), k.allWaits()
+		if watch := k.more().watch; watch != nil {
+			list = append(list, candidate{on: on, watch: watch, inCase: true})
 		}
-		waits := t.waits
-		if t.unclassed {
-			waits = append(slices.Clone(waits), ofClass(t.on))
+		if k.shared.Value().unclassed {
+			waits = append(waits, ofClass(on))
 		}
 		for _, w := range waits {
-			if !w.From.After(now) && (w.Until.IsZero() || w.Until.After(now)) {
+			if w.waitsAt(now) {
 				w.Users, w.Roles = w.For.Users, slices.DeleteFunc(slices.Clone(w.For.Roles), func(r casework.Role) bool { return r == Deputy || r == OnDuty })
 				if slices.Contains(w.For.Roles, OnDuty) {
 					w.Users = x.staff.active(append(slices.Clone(w.Users), duty.Users...)...)
 				}
 				w.For.May = casework.ReadCase
-				list = append(list, candidate{Wait: w, on: t.on})
+				list = append(list, candidate{Wait: w, on: on})
 			}
 		}
-		for i, d := range t.dues {
-			if d.Due <= soon {
-				w := x.task(d)
-				if d.For != "" {
-					w.Users = []casework.UserID{d.For}
-				}
-				list = append(list, candidate{Wait: w, on: t.on, due: &t.dues[i]})
+		for _, d := range k.duesWhere(func(d care.Due) bool { return d.Due <= soon }) {
+			w := x.task(d)
+			if d.For != "" {
+				w.Users = []casework.UserID{d.For}
 			}
+			list = append(list, candidate{Wait: w, on: on, due: &d})
 		}
 	}
 	return list
@@ -319,7 +290,7 @@ func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []candidate) 
 // place of the head, and whoever is on duty.
 func (x *Index) temporaryRoles(by casework.Actor, now time.Time) (roles []casework.Role) {
 	x.mu.Lock()
-	letters, cases := len(x.whom[addressee{role: Deputy}]) > 0, len(x.whom[addressee{role: OnDuty}]) > 0
+	letters, cases := x.whom.has(addressee{role: Deputy}), x.whom.has(addressee{role: OnDuty})
 	x.mu.Unlock()
 	if !letters && !cases {
 		return nil

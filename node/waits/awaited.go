@@ -20,7 +20,7 @@ func (x *Index) Awaited(ctx context.Context, kind, page string) (names []string,
 	}
 	for id, a := range staff {
 		by := casework.Actor{User: id, Roles: a.Roles, Unit: a.Unit}
-		if !a.Disabled && a.SignsIn && id != w.For.Not && t.addresses(w, addresseesOf(by)) {
+		if !a.Disabled && a.SignsIn && id != w.For.Not && t.addresses(w.For, addresseesOf(by)) {
 			names = append(names, a.Name)
 		}
 	}
@@ -28,21 +28,23 @@ func (x *Index) Awaited(ctx context.Context, kind, page string) (names []string,
 	return names, true, nil
 }
 
-func (x *Index) waitAt(kind, page string) (*entry, Wait, Staff) {
+func (x *Index) waitAt(kind, page string) (*kept, Wait, Staff) {
 	now := x.cfg.Clock()
 	leadsThere := func(w Wait) bool {
-		begun := !w.From.After(now) && (w.Until.IsZero() || w.Until.After(now))
-		return begun && w.Kind == kind && (w.Path == page || w.Path == "" && "/rujukan/"+string(w.Handoff) == page)
+		return w.waitsAt(now) && w.Kind == kind && (w.Path == page || w.Path == "" && "/rujukan/"+string(w.Handoff) == page)
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for a, things := range x.whom {
-		if a.role == "" {
+	for _, a := range x.whom.byAll {
+		if !slices.ContainsFunc(a.whom, func(one addressee) bool { return one.role != "" }) {
 			continue
 		}
-		for t := range things {
-			if w, found := casework.First(t.waits, leadsThere); found {
-				return t, w, x.staff
+		for _, k := range a.entries {
+			if !k.hasWait(kind) {
+				continue
+			}
+			if w, found := casework.First(k.allWaits(), leadsThere); found {
+				return k, w, x.staff
 			}
 		}
 	}

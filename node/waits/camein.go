@@ -55,15 +55,15 @@ func (x *Index) arrivals() (list []candidate) {
 	now := x.cfg.Clock()
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for t := range x.cameIn {
-		w, _ := casework.First(t.waits, Wait.cameIn)
+	for k := range x.cameIn {
+		w, _ := casework.First(k.allWaits(), Wait.cameIn)
 		if w.From.After(now) && !strings.HasPrefix(w.Kind, OwedToPartner) { // a question to a partner does not stop the clock
 			continue
 		}
-		if w.For = (For{May: inboxRight(w.Kind)}); t.on.id != "" {
+		if w.For = (For{May: inboxRight(w.Kind)}); k.id != "" {
 			w.For.May = casework.ReadCase
 		}
-		list = append(list, candidate{Wait: w, on: t.on})
+		list = append(list, candidate{Wait: w, on: k.on()})
 	}
 	return list
 }

@@ -61,8 +61,8 @@ func (x *Index) Carers(ctx context.Context, by casework.Actor, id casework.Hando
 	led := x.casesByLead(by)
 	for i, c := range list {
 		list[i].Cases = led[c.ID]
-		for t := range x.whom[addressee{user: c.ID}] {
-			if t.isOpenCase() && t.on.lead == c.ID && kind != "" && t.on.cluster == kind {
+		for k := range x.whom.of(addressee{user: c.ID}) {
+			if on := k.shared.Value(); k.isOpenCase() && on.lead == c.ID && kind != "" && on.cluster == kind {
 				fits[c.Unit]++
 			}
 		}

@@ -14,13 +14,14 @@ type caseTraits struct {
 	offered, resident, child, elderly bool
 }
 
-func (t *entry) traits() caseTraits {
+func (k *kept) traits() caseTraits {
+	c := k.shared.Value()
 	return caseTraits{
-		urgency:  t.urgency,
-		offered:  t.on.state == casework.OnOffer,
-		resident: t.bed != "",
-		child:    t.on.cluster == "anak" || t.age.child,
-		elderly:  t.on.cluster == "lansia" || t.age.elderly,
+		urgency:  c.urgency,
+		offered:  c.state == casework.OnOffer,
+		resident: k.more().bed != "",
+		child:    c.cluster == "anak" || k.age.child,
+		elderly:  c.cluster == "lansia" || k.age.elderly,
 	}
 }
 
@@ -36,12 +37,12 @@ func (g *caseGroup) orders() [2]*caseOrder { return [2]*caseOrder{&g.forReaders,
 
 // A caseOrder is a list of cases, sorted by their place.
 type caseOrder struct {
-	cases      []*entry
+	cases      []*kept
 	byDeadline bool
 }
 
-func (o caseOrder) place(t *entry) listPlace {
-	at := listPlace{rank: t.urgency.Rank(), next: noDeadline, changed: t.on.changed.Unix(), id: t.on.id}
+func (o caseOrder) place(t *kept) listPlace {
+	at := listPlace{rank: t.shared.Value().urgency.Rank(), next: noDeadline, changed: t.changed / int64(time.Second), id: t.id}
 	if o.byDeadline {
 		at.next = t.nextDue
 	}
@@ -57,9 +58,9 @@ func (o caseOrder) countLate(now time.Time) int {
 	return sort.Search(len(o.cases), func(i int) bool { return o.place(o.cases[i]).next.due >= now.Unix() })
 }
 
-func (o *caseOrder) insert(t *entry) { o.cases = slices.Insert(o.cases, o.countUpTo(o.place(t)), t) }
+func (o *caseOrder) insert(t *kept) { o.cases = slices.Insert(o.cases, o.countUpTo(o.place(t)), t) }
 
-func (o *caseOrder) remove(t *entry) {
+func (o *caseOrder) remove(t *kept) {
 	n := o.countUpTo(o.place(t))
 	o.cases = slices.Delete(o.cases, n-1, n)
 }
@@ -69,7 +70,7 @@ func (x *Index) sortCases() {
 	for _, groups := range x.tally.cases {
 		for _, g := range groups {
 			for _, o := range g.orders() {
-				slices.SortFunc(o.cases, func(a, b *entry) int { return o.place(a).compare(o.place(b)) })
+				slices.SortFunc(o.cases, func(a, b *kept) int { return o.place(a).compare(o.place(b)) })
 			}
 		}
 	}
@@ -77,10 +78,10 @@ func (x *Index) sortCases() {
 }
 
 // nextDueOf returns the first deadline of a case and of all that waits about it, at tally.asOf.
-func (x *Index) nextDueOf(t *entry) deadline {
+func (x *Index) nextDueOf(t *kept) deadline {
 	next := t.firstDue
-	for r := range x.about[t.on.id] {
-		list := x.things[r].waits
+	for r := range x.about[t.id] {
+		list := x.things.others[r].allWaits()
 		next = firstDeadline(next, list, x.tally.asOf)
 		for _, w := range list {
 			if w.From.After(x.tally.asOf) && (x.tally.until.IsZero() || w.From.Before(x.tally.until)) {
@@ -93,7 +94,7 @@ func (x *Index) nextDueOf(t *entry) deadline {
 
 // reorderCase moves an open case to its place after something about it has changed.
 func (x *Index) reorderCase(id casework.CaseID) {
-	t := x.things[rowOf(id)]
+	t := x.things.cases[id]
 	if t == nil || !t.isOpenCase() {
 		return
 	}

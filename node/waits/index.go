@@ -41,21 +41,22 @@ type Index struct {
 
 	reading  sync.Mutex          // held by the one who reads the store
 	listener func(casework.Case) // see ShareCases; reading guards it
+	likes    likeWaits
 
 	mu     sync.Mutex // guards those below
 	known  bool       // everything was read once
 	dirty  map[row]struct{}
-	things map[row]*entry
-	whom   map[addressee]map[*entry]struct{}
+	things keptRows
+	whom   audiences
 	about  map[casework.CaseID]map[row]struct{} // what else waits about a case
 	staff  Staff
 	tally  tally
 
 	calendar care.Calendar // a change of it makes the index stale
 
-	unclassed map[*entry]struct{} // cases whose secrecy the head has yet to decide about
-	marked    map[*entry]struct{} // open cases with a sign of danger
-	cameIn    map[*entry]struct{} // what stands in the inbox
+	unclassed map[*kept]struct{} // cases whose secrecy the head has yet to decide about
+	marked    map[*kept]struct{} // open cases with a sign of danger
+	cameIn    map[*kept]struct{} // what stands in the inbox
 
 	signed    []string  // the months whose report is signed, in order
 	firstCase time.Time // when the first case was opened
@@ -69,14 +70,7 @@ type row struct {
 	owner, id string
 }
 
-// addressee is one who can be waited for: a person, or a role, perhaps in a unit.
-type addressee struct {
-	user casework.UserID
-	role casework.Role
-	unit string
-}
-
-// An entry is a row and what waits because of it.
+// An entry is a row and what waits because of it, while it is read. The index holds it as a kept.
 type entry struct {
 	at     row
 	isCase bool // it is the row of a case itself
@@ -97,9 +91,8 @@ type entry struct {
 	// Of an open case, for lists and counts.
 	urgency  casework.Urgency // see listedUrgency
 	bed      care.ID
-	age      ageGroup // Index.mu guards it
+	age      ageGroup
 	firstDue deadline // of its own waits and tasks
-	nextDue  deadline // see nextDueOf; Index.mu guards it
 }
 
 // subject is what the gate asks of a case, and nothing else of it.
@@ -264,90 +257,55 @@ func (x *Index) Refresh(ctx context.Context) error {
 }
 
 // put replaces what waits because of a row; nil is nothing.
-func (x *Index) put(r row, t *entry) {
-	if old := x.things[r]; old != nil {
-		delete(x.things, r)
-		delete(x.unclassed, old)
-		delete(x.marked, old)
-		delete(x.cameIn, old)
-		if old.isOpenCase() {
-			x.tally.remove(old)
-		}
-		old.each(func(w addressee) {
-			if delete(x.whom[w], old); len(x.whom[w]) == 0 {
-				delete(x.whom, w)
-			}
-		})
-		if more := x.about[old.on.id]; more != nil {
-			if delete(more, r); len(more) == 0 {
-				delete(x.about, old.on.id)
-			}
-			x.reorderCase(old.on.id)
-		}
+func (x *Index) put(r row, k *kept) {
+	if old := x.things.get(r); old != nil {
+		x.things.set(r, nil)
+		x.takeOff(r, old)
 	}
-	if t == nil {
-		return
-	}
-	t.at, x.things[r] = r, t
-	if t.isOpenCase() {
-		t.nextDue = x.nextDueOf(t)
-		x.tally.add(t)
-	}
-	if t.watch != nil {
-		x.marked[t] = struct{}{}
-	}
-	if slices.ContainsFunc(t.waits, Wait.cameIn) {
-		x.cameIn[t] = struct{}{}
-	}
-	if t.unclassed {
-		x.unclassed[t] = struct{}{}
-	}
-	t.each(func(w addressee) {
-		if x.whom[w] == nil {
-			x.whom[w] = map[*entry]struct{}{}
-		}
-		x.whom[w][t] = struct{}{}
-	})
-	if !t.isCase && t.on.id != "" {
-		if x.about[t.on.id] == nil {
-			x.about[t.on.id] = map[row]struct{}{}
-		}
-		x.about[t.on.id][r] = struct{}{}
-		x.reorderCase(t.on.id)
+	if k != nil {
+		x.things.set(r, k)
+		x.list(r, k)
 	}
 }
 
-// each calls f for all for whom t waits, or may come to wait.
-func (t *entry) each(f func(addressee)) {
-	if t.isCase && t.on.lead != "" {
-		f(addressee{user: t.on.lead})
+// list enters k, which things holds, in all other lists. takeOff undoes it.
+func (x *Index) list(r row, k *kept) {
+	if k.isOpenCase() {
+		k.nextDue = x.nextDueOf(k)
+		x.tally.add(k)
 	}
-	for _, d := range t.dues {
-		if d.For != "" && d.For != t.on.lead {
-			f(addressee{user: d.For})
+	if k.more().watch != nil {
+		x.marked[k] = struct{}{}
+	}
+	if slices.ContainsFunc(k.waits, func(w keptWait) bool { return w.like.cameIn() }) {
+		x.cameIn[k] = struct{}{}
+	}
+	c := k.shared.Value()
+	if c.unclassed {
+		x.unclassed[k] = struct{}{}
+	}
+	x.whom.add(k)
+	if !c.isCase && k.id != "" {
+		if x.about[k.id] == nil {
+			x.about[k.id] = map[row]struct{}{}
 		}
-	}
-	for _, u := range t.rounds.keepers() {
-		f(addressee{user: u})
-	}
-	all := slices.Concat(t.waits, t.news)
-	if t.watch != nil {
-		all = append(all, Wait{For: t.watch.who})
-	}
-	for _, w := range all {
-		for _, u := range w.For.Users {
-			f(addressee{user: u})
-		}
-		for _, r := range w.For.Roles {
-			f(addressee{role: r, unit: t.unitFor(r)})
-		}
+		x.about[k.id][r] = struct{}{}
+		x.reorderCase(k.id)
 	}
 }
 
-// unitFor narrows a role to the unit of the case: only a supervisor has one.
-func (t *entry) unitFor(r casework.Role) string {
-	if r != casework.Supervisor || t.on.id == "" {
-		return ""
+func (x *Index) takeOff(r row, k *kept) {
+	delete(x.unclassed, k)
+	delete(x.marked, k)
+	delete(x.cameIn, k)
+	if k.isOpenCase() {
+		x.tally.remove(k)
 	}
-	return "unit " + t.on.unit
+	x.whom.remove(k)
+	if more := x.about[k.id]; more != nil {
+		if delete(more, r); len(more) == 0 {
+			delete(x.about, k.id)
+		}
+		x.reorderCase(k.id)
+	}
 }

@@ -89,19 +89,13 @@ func (r *reader) newsOfCase(f CaseFile) (list []Wait, err error) {
 
 // newsFor returns the news for by, newest first, as far as their name and their roles tell.
 func (x *Index) newsFor(by casework.Actor) (list []candidate) {
-	asked, seen := addresseesOf(by), map[*entry]bool{}
+	asked := addresseesOf(by)
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for _, a := range asked {
-		for t := range x.whom[a] {
-			if len(t.news) == 0 || seen[t] {
-				continue
-			}
-			seen[t] = true
-			for _, w := range t.news {
-				if x.isRecent(w.Since) && t.addresses(w, asked) {
-					list = append(list, candidate{Wait: w, on: t.on, veiled: true})
-				}
+	for k := range x.whom.of(asked...) {
+		for _, w := range k.more().news {
+			if x.isRecent(w.Since) && k.addresses(w.For, asked) {
+				list = append(list, candidate{Wait: w, on: k.on(), veiled: true})
 			}
 		}
 	}

@@ -115,15 +115,16 @@ func (x *Index) bookedInCases(tx *casework.Reader, by casework.Actor, days []cas
 func (x *Index) appointmentsOn(days []casework.Day) (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for _, t := range x.things {
-		for i, d := range t.dues {
-			if d.At != "" && slices.Contains(days, d.Due) {
-				list = append(list, candidate{Wait: x.task(d), on: t.on, due: &t.dues[i]})
-			}
+	for k := range x.things.all {
+		for _, d := range k.duesWhere(func(d care.Due) bool { return d.At != "" && slices.Contains(days, d.Due) }) {
+			list = append(list, candidate{Wait: x.task(d), on: k.on(), due: &d})
 		}
-		for _, w := range t.waits {
+		if !k.hasWait(DeviceAppointment) {
+			continue
+		}
+		for _, w := range k.allWaits() {
 			if w.Kind == DeviceAppointment && slices.Contains(days, casework.DayOf(w.Due)) {
-				list = append(list, candidate{Wait: w, on: t.on})
+				list = append(list, candidate{Wait: w, on: k.on()})
 			}
 		}
 	}

@@ -190,8 +190,8 @@ func foldAlarms(list []candidate) []candidate {
 func (r *reader) kinOf(id casework.CaseID) (rows []row, err error) {
 	var c casework.Case
 	if found, err := r.tx.Get(table.Cases, string(id), string(id), &c); err != nil || !found {
-		for t := range r.marked { // an erased case no longer says whose it was
-			rows = append(rows, t.at)
+		for k := range r.marked { // an erased case no longer says whose it was
+			rows = append(rows, rowOf(k.id))
 		}
 		return rows, err
 	}
@@ -206,8 +206,8 @@ func (r *reader) kinOf(id casework.CaseID) (rows []row, err error) {
 func (x *Index) markedFor(tx casework.Tx, by casework.Actor) map[casework.CaseID][]danger.Kind {
 	x.mu.Lock()
 	files := make([]caseload.DangerFile, 0, len(x.marked))
-	for t := range x.marked {
-		files = append(files, t.watch.file)
+	for k := range x.marked {
+		files = append(files, k.rare.watch.file)
 	}
 	x.mu.Unlock()
 	marks := map[casework.CaseID][]danger.Kind{}
@@ -225,9 +225,9 @@ func (x *Index) markedFor(tx casework.Tx, by casework.Actor) map[casework.CaseID
 // markedOrder lists the open cases among marks.
 func (x *Index) markedOrder(marks map[casework.CaseID][]danger.Kind) caseOrder {
 	order := caseOrder{byDeadline: true}
-	for t := range x.marked {
-		if marks[t.on.id] != nil {
-			order.insert(t)
+	for k := range x.marked {
+		if marks[k.id] != nil {
+			order.insert(k)
 		}
 	}
 	return order

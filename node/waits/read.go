@@ -33,9 +33,13 @@ func (x *Index) reader(tx casework.Tx, staff Staff) (*reader, error) {
 
 // readAll reads everything that can wait. What does not open is left out, and counted.
 func (x *Index) readAll(ctx context.Context) error {
-	found, lost := map[row]*entry{}, 0
+	found, lost := newKeptRows(), 0
 	var mu sync.Mutex // guards both
 	keep := func(r row, t *entry, err error) error {
+		var k *kept
+		if err == nil {
+			k = x.likes.keep(r, t)
+		}
 		mu.Lock()
 		defer mu.Unlock()
 		switch {
@@ -44,8 +48,8 @@ func (x *Index) readAll(ctx context.Context) error {
 		case err != nil:
 			lost++
 			x.cfg.Log("what waits because of a row is not known", "table", r.table, "err", err)
-		case t != nil:
-			found[r] = t
+		case k != nil:
+			found.set(r, k)
 		}
 		return nil
 	}
@@ -110,11 +114,11 @@ func (x *Index) readAll(ctx context.Context) error {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.things, x.whom, x.about = make(map[row]*entry, len(found)), map[addressee]map[*entry]struct{}{}, map[casework.CaseID]map[row]struct{}{}
-	x.unclassed, x.marked, x.cameIn = map[*entry]struct{}{}, map[*entry]struct{}{}, map[*entry]struct{}{}
+	x.things, x.whom, x.about = found, newAudiences(), map[casework.CaseID]map[row]struct{}{}
+	x.unclassed, x.marked, x.cameIn = map[*kept]struct{}{}, map[*kept]struct{}{}, map[*kept]struct{}{}
 	x.tally = tally{cases: map[caseKind]map[caseTraits]*caseGroup{}, beds: map[care.ID]int{}}
-	for r, t := range found {
-		x.put(r, t)
+	for k := range found.all {
+		x.list(k.more().at, k)
 	}
 	x.sortCases()
 	x.staff, x.lost, x.signed, x.calendar = staff, lost, signed, calendar
@@ -128,7 +132,7 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 	if err != nil {
 		return err
 	}
-	fresh := map[row]*entry{}
+	fresh := map[row]*kept{}
 	err = x.cfg.Store.View(func(tx casework.Tx) error {
 		read, err := x.reader(tx, staff)
 		if err != nil {
@@ -146,7 +150,7 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 			if err != nil {
 				return err
 			}
-			fresh[r] = t
+			fresh[r] = x.likes.keep(r, t)
 			if r.table == table.Cases {
 				kin, err := read.kinOf(casework.CaseID(r.id))
 				if err != nil {
@@ -164,8 +168,8 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for r, t := range fresh {
-		x.put(r, t)
+	for r, k := range fresh {
+		x.put(r, k)
 	}
 	x.staff = staff
 	return nil
@@ -188,10 +192,10 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 	if maps.EqualFunc(was, staff, same) {
 		return nil, nil
 	}
-	for r, t := range x.things {
-		left := slices.ContainsFunc(t.dues, func(d care.Due) bool { return staff[d.For].Disabled })
-		if !t.isCase || t.inherits || t.followsStaff || left || t.on.lead != "" && !same(was[t.on.lead], staff[t.on.lead]) {
-			moved = append(moved, r)
+	for k := range x.things.all {
+		c, left := k.shared.Value(), k.duesWhere(func(d care.Due) bool { return staff[d.For].Disabled })
+		if !c.isCase || c.inherits || c.followsStaff || len(left) > 0 || c.lead != "" && !same(was[c.lead], staff[c.lead]) {
+			moved = append(moved, k.more().at)
 		}
 	}
 	return moved, nil
@@ -262,7 +266,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	}
 	if c.Died != "" {
 		t.waits = r.ofDeath(c)
-		t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())
+		t.firstDue = firstDeadline(noDeadline, r.listedWaits(t.waits, t.dues), r.cfg.Clock())
 		return t, nil
 	}
 	f := CaseFile{Case: c, Since: c.Opened, Balai: r.cfg.Balai}
@@ -313,7 +317,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		return nil, err
 	}
 	t.waits = append(t.waits, unasked...)
-	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t), r.cfg.Clock())
+	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t.waits, t.dues), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err
 }

@@ -3,7 +3,6 @@ package waits
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -31,9 +30,13 @@ type caseKind struct {
 }
 
 func (s subject) kind() caseKind {
-	k := caseKind{lead: s.lead, unit: s.unit}
-	for _, group := range s.secrecy {
-		k.by, k.secrecy = s.by, k.secrecy+" "+string(group)
+	return common{lead: s.lead, by: s.by, unit: s.unit, secrecy: joined(s.secrecy)}.kind()
+}
+
+func (c common) kind() caseKind {
+	k := caseKind{lead: c.lead, unit: c.unit, secrecy: c.secrecy}
+	if c.secrecy != "" {
+		k.by = c.by
 	}
 	return k
 }
@@ -41,16 +44,13 @@ func (s subject) kind() caseKind {
 // allows reports whether the roles and grants of by allow act on all cases of a kind. It ignores
 // teams and emergencies, which hold for one case, and tokens, which the caller checks.
 func (x *Index) allows(by casework.Actor, act casework.Action, k caseKind) bool {
-	c := casework.Case{Lead: k.lead, By: k.by, Unit: k.unit, State: casework.Open}
-	for group := range strings.FieldsSeq(k.secrecy) {
-		c.Secrecy = append(c.Secrecy, casework.Secrecy(group))
-	}
+	c := casework.Case{Lead: k.lead, By: k.by, Unit: k.unit, Secrecy: groupsIn(k.secrecy), State: casework.Open}
 	by.Token = ""
 	return x.cfg.Gate.Check(nil, by, act, &c) == nil
 }
 
-func (t *tally) groupOf(e *entry) *caseGroup {
-	kind, traits := e.on.kind(), e.traits()
+func (t *tally) groupOf(e *kept) *caseGroup {
+	kind, traits := e.shared.Value().kind(), e.traits()
 	if t.cases[kind] == nil {
 		t.cases[kind] = map[caseTraits]*caseGroup{}
 	}
@@ -61,7 +61,7 @@ func (t *tally) groupOf(e *entry) *caseGroup {
 	return groups[traits]
 }
 
-func (t *tally) add(e *entry) {
+func (t *tally) add(e *kept) {
 	for _, o := range t.groupOf(e).orders() {
 		if t.sorted {
 			o.insert(e)
@@ -69,18 +69,19 @@ func (t *tally) add(e *entry) {
 			o.cases = append(o.cases, e)
 		}
 	}
-	t.beds[e.bed]++
+	t.beds[e.more().bed]++
 }
 
-func (t *tally) remove(e *entry) {
+func (t *tally) remove(e *kept) {
 	for _, o := range t.groupOf(e).orders() {
 		o.remove(e)
 	}
-	t.beds[e.bed]--
+	t.beds[e.more().bed]--
 }
 
-func (t *entry) isOpenCase() bool {
-	return t.isCase && t.on.state != casework.Closed && t.on.state != casework.HandedOver
+func (k *kept) isOpenCase() bool {
+	c := k.shared.Value()
+	return c.isCase && c.state != casework.Closed && c.state != casework.HandedOver
 }
 
 // casesByLead counts only the open cases that by may find: a higher figure would betray the

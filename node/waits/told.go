@@ -22,14 +22,15 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 		return nil, err
 	}
 	x.mu.Lock()
-	t, staff := x.things[rowOf(id)], x.staff
+	k, staff := x.things.cases[id], x.staff
 	x.mu.Unlock()
-	if t == nil {
+	if k == nil {
 		return nil, nil
 	}
-	i := slices.IndexFunc(t.waits, func(w Wait) bool { return lacksWorker(w.Kind) })
+	on, waits := k.on(), k.allWaits()
+	i := slices.IndexFunc(waits, func(w Wait) bool { return lacksWorker(w.Kind) })
 	err = x.look(ctx, by, func(tx *casework.Reader) error {
-		if t.on.by == "" || t.on.by != by.User {
+		if on.by == "" || on.by != by.User {
 			if _, err := tx.Case(casework.ReadCase, id); errors.Is(err, casework.NotFound) {
 				return nil // as for a case that the index does not know
 			} else if err != nil {
@@ -45,12 +46,12 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 			return err
 		}
 		for user, a := range staff {
-			if user == by.User || a.Disabled || !a.SignsIn || i < 0 && user != t.on.lead {
+			if user == by.User || a.Disabled || !a.SignsIn || i < 0 && user != on.lead {
 				continue
 			}
 			if i >= 0 {
 				who := casework.Actor{User: user, Roles: a.Roles, Unit: a.Unit, Grants: grants[user]}
-				seen, err := x.shown(tx, who, []candidate{{Wait: t.waits[i], on: t.on}})
+				seen, err := x.shown(tx, who, []candidate{{Wait: waits[i], on: on}})
 				if err != nil {
 					return err
 				}
@@ -65,13 +66,13 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 			list = append(list, casework.Colleague{ID: user, Name: u.Name, Roles: u.Roles, Unit: u.Unit})
 		}
 		slices.SortFunc(list, func(a, b casework.Colleague) int {
-			on := func(c casework.Colleague) int {
+			onDuty := func(c casework.Colleague) int {
 				if slices.Contains(duty.Users, c.ID) {
 					return 0
 				}
 				return 1
 			}
-			return cmp.Or(on(a)-on(b), strings.Compare(a.Name, b.Name), strings.Compare(string(a.ID), string(b.ID)))
+			return cmp.Or(onDuty(a)-onDuty(b), strings.Compare(a.Name, b.Name), strings.Compare(string(a.ID), string(b.ID)))
 		})
 		return nil
 	})

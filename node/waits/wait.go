@@ -17,6 +17,10 @@ type Wait struct {
 	visitOf casework.CaseID // whose person is at the counter; never shown, see foldVisits
 }
 
+func (w Wait) waitsAt(now time.Time) bool {
+	return !w.From.After(now) && (w.Until.IsZero() || w.Until.After(now))
+}
+
 // For says who is waited for.
 type For struct {
 	Users []casework.UserID // each of them,

@@ -134,8 +134,8 @@ func (x *Index) Worklist(ctx context.Context, by casework.Actor, q WorklistQuery
 		}
 		before := sort.Search(len(order.cases), func(i int) bool { return after == listing.By || order.place(order.cases[i]).sortKey() > after })
 		list.Before += before
-		for _, t := range order.cases[before:] {
-			at := order.place(t)
+		for _, k := range order.cases[before:] {
+			at := order.place(k)
 			if len(page) == worklistLines && at.compare(page[worklistLines-1]) > 0 {
 				break
 			}
@@ -230,9 +230,9 @@ func firstDeadline(first deadline, list []Wait, now time.Time) deadline {
 
 // listedWaits are the waits and tasks of an entry that a list may name. The task to compare a
 // double is left out: it could betray a secret case.
-func (x *Index) listedWaits(t *entry) []Wait {
-	list := slices.Clone(t.waits)
-	for _, d := range t.dues {
+func (x *Index) listedWaits(waits []Wait, dues []care.Due) []Wait {
+	list := slices.Clone(waits)
+	for _, d := range dues {
 		if d.Kind != care.DueDouble {
 			list = append(list, x.task(d))
 		}
@@ -279,13 +279,13 @@ func (x *Index) nextIn(id casework.CaseID) *Errand {
 	now := x.cfg.Clock()
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	t := x.things[rowOf(id)]
-	if t == nil {
+	k := x.things.cases[id]
+	if k == nil {
 		return nil
 	}
-	list := x.listedWaits(t)
+	list := x.listedWaits(k.allWaits(), k.duesWhere(anyDue))
 	for r := range x.about[id] {
-		list = append(list, x.things[r].waits...)
+		list = append(list, x.things.others[r].allWaits()...)
 	}
 	first := firstDeadline(noDeadline, list, now)
 	if first == noDeadline {
