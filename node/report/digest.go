@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/follow"
 )
 
 // A digest is all that any month counts of one case. It holds no name, no number of a person and no
@@ -30,6 +31,26 @@ type servedPerson struct {
 
 func (s *servedPerson) countsIn(month monthNumber) bool {
 	return s != nil && s.first <= month && month <= s.last
+}
+
+// slabs are where the digests lie that were read together.
+type slabs struct {
+	digests follow.Slab[digest]
+	marks   follow.Slab[mark]
+	served  follow.Slab[servedPerson]
+	spans   follow.Slab[span]
+	groups  follow.Slab[string]
+	texts   follow.TextSlab
+}
+
+func (s *slabs) copy(d digest) *digest {
+	d.id, d.person = casework.CaseID(s.texts.Copy(string(d.id))), casework.PersonID(s.texts.Copy(string(d.person)))
+	d.marks = s.marks.Copy(d.marks...)
+	if d.served != nil {
+		d.served = &s.served.Copy(*d.served)[0]
+		d.served.spans, d.served.groups = s.spans.Copy(d.served.spans...), s.groups.Copy(d.served.groups...)
+	}
+	return &s.digests.Copy(d)[0]
 }
 
 // digestOf reads a case. It returns nil if no month from the horizon on counts anything of it, and

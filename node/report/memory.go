@@ -144,6 +144,7 @@ func (m *memory) catchUp(ctx context.Context, tx casework.Tx, horizon monthNumbe
 
 func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
 	ended := m.ended.take(tx)
+	var room slabs
 	err := tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
 		if last, noted := ended[casework.CaseID(owner)]; noted && last < m.horizon {
 			return true, nil
@@ -154,7 +155,7 @@ func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
 		}
 		d, err := m.digestOf(tx, c)
 		if d != nil {
-			m.cases = append(m.cases, d)
+			m.cases = append(m.cases, room.copy(*d))
 		}
 		return true, err
 	})

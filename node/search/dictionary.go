@@ -4,6 +4,8 @@ import (
 	"math/bits"
 	"slices"
 	"sync/atomic"
+
+	"serasi/node/casework/follow"
 )
 
 // A wordID names a distinct word as written, a keyID one as it sounds. Word ids
@@ -29,6 +31,8 @@ type dictionary struct {
 	keyOf  map[string]keyID
 	keys   []sounding
 	sized  [maxLetters + 1]keyBucket // the keys by their length
+
+	texts follow.TextSlab // of words and keys
 
 	traits []traits                                           // of words, dense enough to stay in the processor's cache
 	halves *halves                                            // of all words and all keys
@@ -70,9 +74,11 @@ func (d *dictionary) enter(word string) wordID {
 	if id, ok := d.wordOf[word]; ok {
 		return id
 	}
+	word = d.texts.Copy(word)
 	text := keyOf(word)
 	key, ok := d.keyOf[text]
 	if !ok {
+		text = d.texts.Copy(text)
 		key = keyID(len(d.keys))
 		d.keyOf[text] = key
 		d.keys = append(d.keys, sounding{text: text})
@@ -90,6 +96,19 @@ func (d *dictionary) enter(word string) wordID {
 		d.halves.add(word, key)
 	}
 	return id
+}
+
+// gather moves the short lists together, which grew among the garbage of reading all cases.
+func (d *dictionary) gather() {
+	var people follow.Slab[uint32]
+	for i := range d.keys {
+		p := &d.keys[i].people
+		p.list = people.Copy(p.list...)
+	}
+	var words follow.Slab[filedWord]
+	for i, shelf := range d.halves {
+		d.halves[i] = words.Copy(shelf...)
+	}
 }
 
 // startsOf returns how the words of a record begin, the mother's apart.

@@ -101,6 +101,7 @@ func (x *Index) Load(entries iter.Seq[Entry]) error {
 	defer x.mu.Unlock()
 	x.order = append(x.order, moments...)
 	x.tidy()
+	x.dict.gather()
 	return fault
 }
 

@@ -12,6 +12,8 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 	if err := v.check(t, "", "-"); err != nil {
 		return err
 	}
+	v.walks++
+	defer func() { v.walks-- }()
 	visit := func(c cell, owner, id string) (bool, error) {
 		return f(owner, id, func(into any) error { return v.decode(t, c, into) })
 	}

@@ -28,6 +28,7 @@ type view struct {
 	moment     uint64 // see Moment
 
 	seeker *seeker
+	walks  int // over all owners, under way: their keys would only push out those in use
 
 	lastNo  uint64 // the key used last: rows of an owner come together
 	lastBox cipher.AEAD
@@ -180,7 +181,7 @@ func (v *view) open(c cell) (version byte, text []byte, err error) {
 	if err != nil {
 		return 0, nil, err
 	}
-	box, err := v.box(h.key, !c.listed)
+	box, err := v.box(h.key, !c.listed && v.walks == 0)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -261,6 +261,7 @@ func (x *Index) put(r row, k *kept) {
 	if old := x.things.get(r); old != nil {
 		x.things.set(r, nil)
 		x.takeOff(r, old)
+		old.drop()
 	}
 	if k != nil {
 		x.things.set(r, k)

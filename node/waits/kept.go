@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/follow"
 )
 
 // A kept is an entry as the index holds it. Every open case has one, and what waits in one case differs
@@ -98,10 +99,28 @@ func (s *likeWaits) keep(at row, t *entry) *kept {
 		}
 		k.dues[i].like = unique.Make(d)
 	}
-	// One new piece of memory, and none that pins what decoding has left around it.
-	text := string(k.id) + k.number
-	k.id, k.number = casework.CaseID(text[:len(k.id)]), text[len(k.id):]
 	return k
+}
+
+// slabs are where the entries lie that were read together.
+type slabs struct {
+	kept  follow.Slab[kept]
+	waits follow.Slab[keptWait]
+	dues  follow.Slab[keptDue]
+	texts follow.TextSlab
+}
+
+func (s *slabs) copy(k kept) *kept {
+	k.id, k.number = casework.CaseID(s.texts.Copy(string(k.id))), s.texts.Copy(k.number)
+	k.waits, k.dues = s.waits.Copy(k.waits...), s.dues.Copy(k.dues...)
+	return &s.kept.Copy(k)[0]
+}
+
+// drop lets go of what people wrote, which a slab would hold on to. The caller holds Index.mu.
+func (k *kept) drop() {
+	clear(k.waits)
+	clear(k.dues)
+	k.waits, k.dues, k.rare = nil, nil, nil
 }
 
 func (k *kept) takeOutCase(id *casework.CaseID, number *string) {

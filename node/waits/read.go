@@ -34,7 +34,8 @@ func (x *Index) reader(tx casework.Tx, staff Staff) (*reader, error) {
 // readAll reads everything that can wait. What does not open is left out, and counted.
 func (x *Index) readAll(ctx context.Context) error {
 	found, lost := newKeptRows(), 0
-	var mu sync.Mutex // guards both
+	var room slabs
+	var mu sync.Mutex // guards all three
 	keep := func(r row, t *entry, err error) error {
 		var k *kept
 		if err == nil {
@@ -49,7 +50,7 @@ func (x *Index) readAll(ctx context.Context) error {
 			lost++
 			x.cfg.Log("what waits because of a row is not known", "table", r.table, "err", err)
 		case k != nil:
-			found.set(r, k)
+			found.set(r, room.copy(*k))
 		}
 		return nil
 	}

@@ -23,11 +23,12 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 	}
 	x.mu.Lock()
 	k, staff := x.things.cases[id], x.staff
-	x.mu.Unlock()
 	if k == nil {
+		x.mu.Unlock()
 		return nil, nil
 	}
 	on, waits := k.on(), k.allWaits()
+	x.mu.Unlock()
 	i := slices.IndexFunc(waits, func(w Wait) bool { return lacksWorker(w.Kind) })
 	err = x.look(ctx, by, func(tx *casework.Reader) error {
 		if on.by == "" || on.by != by.User {

@@ -7,13 +7,7 @@ package words
 
 import (
 	"context"
-	"embed"
-	"encoding/json"
-	"errors"
-	"fmt"
-	"io/fs"
 	"net/http"
-	"path"
 	"strings"
 	"sync"
 	"time"
@@ -25,13 +19,11 @@ import (
 	"serasi/node/casework"
 )
 
-//go:embed catalogue/*.json
-var files embed.FS
-
 // A Book is the words of one language as one balai writes them.
 type Book struct {
 	Lang  casework.Language
 	Zone  *time.Location // in which times are written
+	all   *lazyCatalogue
 	texts *i18n.Localizer
 	print *message.Printer
 	fixed sync.Map // id to text, for texts without placeholders
@@ -40,33 +32,15 @@ type Book struct {
 // Books are the books of a balai, one a language.
 type Books map[casework.Language]*Book
 
-// bundle is read once: the catalogues are part of the program.
-var bundle = sync.OnceValues(func() (*i18n.Bundle, error) {
-	b := i18n.NewBundle(language.Indonesian)
-	b.RegisterUnmarshalFunc("json", json.Unmarshal)
-	names, err := fs.Glob(files, "catalogue/*.json")
-	for _, name := range names {
-		raw, readErr := files.ReadFile(name)
-		if readErr == nil {
-			// care.id.json is the part of care in Indonesian.
-			_, readErr = b.ParseMessageFileBytes(raw, path.Base(name))
-		}
-		if readErr != nil {
-			err = errors.Join(err, fmt.Errorf("catalogue %s: %w", name, readErr))
-		}
-	}
-	return b, err
-})
-
 // Open returns the books of a balai whose clocks show the time of zone.
 func Open(zone *time.Location) (Books, error) {
-	b, err := bundle()
+	all, err := readCatalogue()
 	if err != nil {
 		return nil, err
 	}
 	books := Books{}
 	for l, tag := range tags {
-		books[l] = &Book{Lang: l, Zone: zone, texts: i18n.NewLocalizer(b, tag.String()), print: message.NewPrinter(tag)}
+		books[l] = &Book{Lang: l, Zone: zone, all: all, texts: i18n.NewLocalizer(all.bundle, tag.String()), print: message.NewPrinter(tag)}
 	}
 	return books, nil
 }
@@ -148,7 +122,7 @@ func (b *Book) text(id string, n any, pairs []any) string {
 	}
 	// The catalogues are proved complete by a test; a text that is missing
 	// all the same must not take the page away.
-	s, err := b.texts.Localize(&i18n.LocalizeConfig{MessageID: id, TemplateData: data, PluralCount: n})
+	s, _, err := b.all.localize(b.texts, tags[b.Lang], &i18n.LocalizeConfig{MessageID: id, TemplateData: data, PluralCount: n})
 	if err != nil && s == "" {
 		return id
 	}
@@ -168,7 +142,7 @@ func Has(ctx context.Context, id string) bool {
 	if _, known := b.fixed.Load(id); known {
 		return true
 	}
-	_, tag, err := b.texts.LocalizeWithTag(&i18n.LocalizeConfig{MessageID: id})
+	_, tag, err := b.all.localize(b.texts, tags[b.Lang], &i18n.LocalizeConfig{MessageID: id})
 	return err == nil && strings.HasPrefix(tag.String(), string(b.Lang))
 }
 

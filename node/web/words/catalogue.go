@@ -1,0 +1,89 @@
+package words
+
+import (
+	"embed"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"path"
+	"strings"
+	"sync"
+
+	"github.com/nicksnyder/go-i18n/v2/i18n"
+	"golang.org/x/text/language"
+)
+
+//go:embed catalogue/*.json
+var catalogueFiles embed.FS
+
+// A lazyCatalogue hands a text to the library when it is first asked for. There a text takes ten
+// times its length, and a balai shows few of them in two languages.
+type lazyCatalogue struct {
+	mu     sync.RWMutex // guards the two below
+	bundle *i18n.Bundle
+	unread map[language.Tag]map[string]json.RawMessage
+}
+
+// readCatalogue runs once: the catalogues are part of the program.
+var readCatalogue = sync.OnceValues(func() (*lazyCatalogue, error) {
+	c := &lazyCatalogue{bundle: i18n.NewBundle(language.Indonesian), unread: map[language.Tag]map[string]json.RawMessage{}}
+	for lang, tag := range tags {
+		texts := map[string]json.RawMessage{}
+		names, err := fs.Glob(catalogueFiles, "catalogue/*."+string(lang)+".json") // care.id.json is the part of care in Indonesian
+		if err != nil {
+			return nil, fmt.Errorf("catalogue: %w", err)
+		}
+		for _, name := range names {
+			raw, err := catalogueFiles.ReadFile(name)
+			if err == nil {
+				err = json.Unmarshal(raw, &texts)
+			}
+			if err != nil {
+				return nil, fmt.Errorf("catalogue %s: %w", path.Base(name), err)
+			}
+		}
+		c.unread[tag] = texts
+		if err := c.bundle.AddMessages(tag); err != nil { // so that the library knows the language
+			return nil, fmt.Errorf("catalogue: %w", err)
+		}
+	}
+	return c, nil
+})
+
+// localize returns a text, and the language that has it.
+func (c *lazyCatalogue) localize(l *i18n.Localizer, tag language.Tag, ask *i18n.LocalizeConfig) (string, language.Tag, error) {
+	if err := c.read(tag, ask.MessageID); err != nil {
+		return "", tag, err
+	}
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return l.LocalizeWithTag(ask) //nolint:wrapcheck // callers only ask whether there is one
+}
+
+// read gives the library a text in a language, or in Indonesian if that language lacks it.
+func (c *lazyCatalogue) read(tag language.Tag, id string) error {
+	c.mu.RLock()
+	raw, known := c.unread[tag][id]
+	c.mu.RUnlock()
+	switch {
+	case !known && tag != language.Indonesian:
+		return c.read(language.Indonesian, id)
+	case raw == nil:
+		return nil
+	}
+	m := &i18n.Message{ID: id}
+	into := any(&m.Other)
+	if strings.HasPrefix(string(raw), "{") { // it has forms for numbers
+		into = m
+	}
+	if err := json.Unmarshal(raw, into); err != nil {
+		return fmt.Errorf("catalogue: %s: %w", id, err)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.unread[tag][id] = nil
+	if err := c.bundle.AddMessages(tag, m); err != nil {
+		return fmt.Errorf("catalogue: %s: %w", id, err)
+	}
+	return nil
+}
