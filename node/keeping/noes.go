@@ -249,7 +249,11 @@ func (l *noList) subjects() ([]access.No, error) {
 	err := l.folder.DB.View(func(tx casework.Tx) (err error) {
 		for _, t := range access.TablesOfNoes {
 			err = errors.Join(err, tx.All(t, func(owner, id string, _ func(any) error) (bool, error) {
-				all = append(all, access.No{Table: t, Owner: owner, ID: id})
+				row := access.No{Table: t, Owner: owner, ID: id}
+				_, stale := l.stale[row]
+				if now, _, _ := row.Now(tx); stale || now.Says != "" { // most cases say no to nothing
+					all = append(all, row)
+				}
 				return true, nil
 			}))
 		}

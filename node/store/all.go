@@ -12,9 +12,13 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 	if err := v.check(t, "", "-"); err != nil {
 		return err
 	}
-	v.walks++
-	defer func() { v.walks-- }()
+	at, outer := new(shelf), v.visiting
+	v.visiting = at
+	defer func() { v.visiting = outer }()
 	visit := func(c cell, owner, id string) (bool, error) {
+		if at.owner != owner {
+			at.owner, at.read = owner, false
+		}
 		return f(owner, id, func(into any) error { return v.decode(t, c, into) })
 	}
 	more, err := v.walk(t, visit)
@@ -74,7 +78,7 @@ func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)
 		}
 		missed = 0
 		c := cell{key: key, value: value, listed: true}
-		it := v.find(inBucket(inRows, key))
+		it := v.findRow(key)
 		if it != nil {
 			c = cellOf(it)
 		}

@@ -13,7 +13,7 @@ import (
 // number that is never given twice: numbers count up, so new keys fill whole
 // pages, and a turn rewrites this bucket and no row.
 
-const ringSize = 4096 // ciphers kept ready; about 1 KiB each
+const ringSize = 1024 // ciphers kept ready; about 1 KiB each
 
 // ring keeps the ciphers of data keys used lately, by number.
 type ring struct {

@@ -55,7 +55,10 @@ func newMemory() *memory {
 	return btree.NewG(12, func(a, b slot) bool { return a.begins < b.begins || a.begins == b.begins && a.key < b.key })
 }
 
-func inBucket(letter byte, key []byte) string { return string([]byte{letter}) + string(key) }
+func inBucket(letter byte, key []byte) string {
+	var room [128]byte
+	return string(append(append(room[:0], letter), key...))
+}
 
 // itemKey is the key of a row as an item has it.
 func itemKey(t table.Name, owner, id string) string {

@@ -27,8 +27,8 @@ type view struct {
 	ended      bool
 	moment     uint64 // see Moment
 
-	seeker *seeker
-	walks  int // over all owners, under way: their keys would only push out those in use
+	seeker   *seeker
+	visiting *shelf // nil unless a walk over all owners is under way
 
 	lastNo  uint64 // the key used last: rows of an owner come together
 	lastBox cipher.AEAD
@@ -51,6 +51,14 @@ func (v *view) find(key string) *item {
 	v.seeker.wanted.key = key
 	found, _ := v.mem.Get(slotOf(&v.seeker.wanted))
 	return found.item
+}
+
+// findRow is find for a key of the bucket rows.
+func (v *view) findRow(key []byte) *item {
+	if v.mem.Len() == 0 {
+		return nil
+	}
+	return v.find(inBucket(inRows, key))
 }
 
 // valueAt is Bucket.Get, which makes a new cursor each time.
@@ -181,7 +189,7 @@ func (v *view) open(c cell) (version byte, text []byte, err error) {
 	if err != nil {
 		return 0, nil, err
 	}
-	box, err := v.box(h.key, !c.listed && v.walks == 0)
+	box, err := v.box(h.key, !c.listed && v.visiting == nil) // the keys of a walk would only push out those in use
 	if err != nil {
 		return 0, nil, err
 	}
@@ -216,10 +224,10 @@ func (v *view) Get(t table.Name, owner, id string, into any) (bool, error) {
 	}
 	v.seeker.key = appendRowKey(v.seeker.key[:0], t, owner, id)
 	key := v.seeker.key
-	it := v.find(inBucket(inRows, key))
+	it := v.findRow(key)
 	switch {
 	case it == nil:
-		value := valueAt(v.seeker.rows, key)
+		value := v.valueOf(owner, key)
 		if value == nil {
 			return false, nil
 		}
@@ -247,16 +255,16 @@ func (v *view) Each(t table.Name, owner, from string, f func(string, func(any) e
 	if err := v.check(t, owner, "-"); err != nil {
 		return err
 	}
-	prefix := tablePrefix(t, owner)
-	return v.scan(prefix, rowKey(t, owner, from), func(c cell) (bool, error) {
+	first := rowKey(t, owner, from)
+	prefix := first[:len(first)-len(from)]
+	return v.scan(v.cursorOf(owner), prefix, first, func(c cell) (bool, error) {
 		return f(string(c.key[len(prefix):]), func(into any) error { return v.decode(t, c, into) })
 	})
 }
 
 // scan calls f for the rows with a prefix, from a key on, in order: it merges
 // the file with the memory above it.
-func (v *view) scan(prefix, from []byte, f func(cell) (bool, error)) (err error) {
-	cur := v.rows.Cursor()
+func (v *view) scan(cur fileCursor, prefix, from []byte, f func(cell) (bool, error)) (err error) {
 	key, value := cur.Seek(from)
 	inside := func() bool { return key != nil && bytes.HasPrefix(key, prefix) }
 	more := true
@@ -275,8 +283,9 @@ func (v *view) scan(prefix, from []byte, f func(cell) (bool, error)) (err error)
 		}
 		return true
 	}
-	inMemory := inBucket(inRows, prefix)
-	v.mem.AscendGreaterOrEqual(slotOf(&item{key: inBucket(inRows, from)}), func(it slot) bool {
+	first := inBucket(inRows, from)
+	inMemory := first[:1+len(prefix)]
+	v.mem.AscendGreaterOrEqual(slotOf(&item{key: first}), func(it slot) bool {
 		if !strings.HasPrefix(it.key, inMemory) {
 			return false
 		}
@@ -320,7 +329,7 @@ func (v *view) Last(t table.Name, owner string) (string, error) {
 		key, _ = cur.Prev()
 	}
 	for ; bytes.HasPrefix(key, prefix); key, _ = cur.Prev() {
-		if it := v.find(inBucket(inRows, key)); it == nil || !it.deletes() {
+		if it := v.findRow(key); it == nil || !it.deletes() {
 			return max(last, string(key[len(prefix):])), nil
 		}
 	}
