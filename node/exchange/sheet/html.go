@@ -11,6 +11,8 @@ type htmlReader struct {
 	row, column int
 	span        int // columns of the open cell; 0 if none is open
 	text        []byte
+	struckCell  bool
+	struckRow   bool
 	coveredTo   [MaxColumns]int // the last row that a cell from above reaches
 }
 
@@ -24,7 +26,7 @@ func readHTML(page string) (Book, error) {
 			if h.span > 0 {
 				h.text = s.appendText(h.text)
 			}
-		case s.opens && (tag == "script" || tag == "style"):
+		case s.opens && (tag == "script" || tag == "style" || tag == "comment"):
 			s.skip()
 		case tag == "table" && s.opens:
 			// A table inside a cell of data is text of that cell; one inside a frame of the page is a sheet.
@@ -41,12 +43,16 @@ func readHTML(page string) (Book, error) {
 			open--
 		case tag == "tr":
 			h.closeRow()
+			h.struckRow = s.opens && strikesThrough(s)
 		case tag == "td" || tag == "th":
 			if h.closeCell(); s.opens {
 				h.openCell(s.count("rowspan", 1), s.count("colspan", 1))
+				h.struckCell = strikesThrough(s)
 			}
 		case tag == "br" || tag == "p" || tag == "div" || tag == "li":
 			h.text = appendBounded(h.text, " ")
+		case s.opens && (tag == "s" || tag == "strike" || tag == "del" || strikesThrough(s)):
+			h.struckCell = true
 		}
 	}
 	switch {
@@ -58,6 +64,10 @@ func readHTML(page string) (Book, error) {
 		return Book{}, refusal(NoTable)
 	}
 	return h.book, nil
+}
+
+func strikesThrough(s *tagScanner) bool {
+	return strings.Contains(s.attribute("style"), "line-through")
 }
 
 func (h *htmlReader) readInnerTable(s *tagScanner) {
@@ -82,6 +92,9 @@ func (h *htmlReader) openCell(down, across int) {
 func (h *htmlReader) closeCell() {
 	if h.span > 0 {
 		h.setCell(h.column, Untyped, strings.Join(strings.Fields(string(h.text)), " "))
+		if h.struckCell || h.struckRow {
+			h.strike(h.column)
+		}
 	}
 	h.column, h.span, h.text = min(h.column+h.span, lastColumn), 0, h.text[:0]
 }

@@ -3,6 +3,7 @@ package sheet
 import (
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -14,13 +15,17 @@ type numberStyle byte
 const (
 	asNumber numberStyle = iota
 	asDay
+	asMonth
+	asYear
 	asTime
 )
 
 // builtInStyle knows the formats that ECMA-376 (18.8.30) names by number only.
 func builtInStyle(id int) numberStyle {
 	switch {
-	case id >= 14 && id <= 17, id == 22, id >= 27 && id <= 31, id == 36, id >= 50 && id <= 58:
+	case id == 17:
+		return asMonth
+	case id >= 14 && id <= 16, id == 22, id >= 27 && id <= 31, id == 36, id >= 50 && id <= 58:
 		return asDay
 	case id >= 18 && id <= 21, id >= 45 && id <= 47:
 		return asTime
@@ -33,8 +38,12 @@ var formatLiterals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].`)
 func styleOfCode(code string) numberStyle {
 	code = strings.ToLower(formatLiterals.ReplaceAllString(code, ""))
 	switch {
-	case strings.ContainsAny(code, "dy") && code != "standard":
+	case strings.Contains(code, "d") && code != "standard":
 		return asDay
+	case strings.Contains(code, "y") && strings.Contains(code, "m"):
+		return asMonth
+	case strings.Contains(code, "y"):
+		return asYear
 	case strings.Contains(code, ":m"):
 		return asTime
 	}
@@ -46,9 +55,9 @@ func (n numberStyle) typed(text string, from1904 bool) (Kind, string) {
 	if err != nil || math.IsNaN(f) || math.Abs(f) > 1e30 {
 		return Text, text
 	}
-	if n == asDay {
+	if n == asDay || n == asMonth || n == asYear {
 		if day, ok := SerialDay(f, from1904); ok {
-			return Day, day
+			return n.dayAsShown(day)
 		}
 	}
 	if n == asTime && f >= 0 && f < 1 {
@@ -98,10 +107,43 @@ func WholeNumber(text string) (digits string, added int) {
 	return digits[:length], 0
 }
 
-func isoDay(text string) (Kind, string) {
+// dayAsShown keeps a day no more exact than its cell shows it: a spreadsheet makes 1 August of "Agt 1985".
+func (n numberStyle) dayAsShown(day string) (Kind, string) {
+	switch n {
+	case asMonth:
+		return Text, day[:7]
+	case asYear:
+		return Text, day[:4]
+	}
+	return Day, day
+}
+
+// YearTypedAsDay returns 2018 for 1905-07-10: that is how a column of dates shows a year that was typed into it.
+func YearTypedAsDay(day string) (year string, ok bool) {
+	if !strings.HasPrefix(day, "1905-") {
+		return "", false
+	}
+	t, err := time.Parse(time.DateOnly, day)
+	serial := t.Unix()/86400 + 25569
+	return strconv.FormatInt(serial, 10), err == nil && serial >= 1900 && serial <= 2100
+}
+
+var shownFields = regexp.MustCompile(`\d+|\pL+`)
+
+// isoDay reads a day that a file stores as such. shown is the text that the cell showed, if the file has it.
+func isoDay(text, shown string) (Kind, string) {
 	day, _, _ := strings.Cut(text, "T")
 	if _, err := time.Parse(time.DateOnly, day); err != nil {
 		return Text, text
+	}
+	if year, ok := YearTypedAsDay(day); ok {
+		return Number, year
+	}
+	switch f := shownFields.FindAllString(shown, 3); {
+	case len(f) == 1 && f[0] == day[:4]:
+		return asYear.dayAsShown(day)
+	case len(f) == 2 && (slices.Contains(f, day[:4]) || f[1] == day[2:4] && f[1] != day[5:7]):
+		return asMonth.dayAsShown(day)
 	}
 	return Day, day
 }

@@ -8,6 +8,7 @@ package sheet
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -60,6 +61,7 @@ type Row struct {
 	Cells  []string
 	Kinds  Kinds
 	Hidden bool
+	Struck []int // the columns whose text is struck through, wholly or in part
 }
 
 // A Merge is a block of cells shown as one. Rows count from 1, columns from 0, and both ends belong to it.
@@ -71,6 +73,8 @@ type Sheet struct {
 	Hidden bool
 	Rows   []Row
 	Merges []Merge
+	// HiddenColumns are read like the others, though nobody saw them who looked at the sheet.
+	HiddenColumns []int
 	// Cut is the limit that the sheet passed; Rows are then only its beginning. A long list of codes beside the
 	// register must not make the whole workbook unreadable.
 	Cut *Refusal
@@ -148,6 +152,7 @@ type bookBuilder struct {
 	sheet   *Sheet
 	cells   []string // of the row being read
 	kinds   []byte
+	struck  []int
 	rowCut  Cause
 	nCells  int
 	nBytes  int
@@ -161,7 +166,7 @@ func (b *bookBuilder) beginSheet(name string, hidden bool) {
 	}
 	b.book.Sheets = append(b.book.Sheets, Sheet{Name: name, Hidden: hidden})
 	b.sheet = &b.book.Sheets[len(b.book.Sheets)-1]
-	b.cells, b.kinds, b.rowCut = b.cells[:0], b.kinds[:0], ""
+	b.cells, b.kinds, b.struck, b.rowCut = b.cells[:0], b.kinds[:0], nil, ""
 }
 
 // wantsRows reports whether further rows of the sheet would be kept.
@@ -184,6 +189,22 @@ func (b *bookBuilder) setCell(column int, kind Kind, text string) {
 	}
 }
 
+// strike says that the cell which was just set is struck through.
+func (b *bookBuilder) strike(column int) {
+	if column < len(b.cells) && b.cells[column] != "" && !slices.Contains(b.struck, column) {
+		b.struck = append(b.struck, column)
+	}
+}
+
+// hideColumns takes the columns from first up to end, which is not among them.
+func (b *bookBuilder) hideColumns(first, end int) {
+	for c := first; b.wantsRows() && c < min(end, MaxColumns); c++ {
+		if !slices.Contains(b.sheet.HiddenColumns, c) {
+			b.sheet.HiddenColumns = append(b.sheet.HiddenColumns, c)
+		}
+	}
+}
+
 // endRow keeps the cells that were set as row no and, if times is above 1, as the rows after it.
 func (b *bookBuilder) endRow(no, times int, hidden bool) {
 	for i := 0; i < times && len(b.cells) > 0 && b.wantsRows(); i++ {
@@ -203,12 +224,12 @@ func (b *bookBuilder) endRow(no, times int, hidden bool) {
 			break
 		}
 		kinds := Kinds(bytes.TrimRight(b.kinds, "?"))
-		b.sheet.Rows = append(rows, Row{no + i, append([]string(nil), b.cells...), kinds, hidden})
+		b.sheet.Rows = append(rows, Row{no + i, append([]string(nil), b.cells...), kinds, hidden, b.struck})
 	}
 	if b.rowCut != "" && b.wantsRows() {
 		b.sheet.Cut = &Refusal{b.rowCut, no}
 	}
-	b.cells, b.kinds, b.rowCut = b.cells[:0], b.kinds[:0], ""
+	b.cells, b.kinds, b.struck, b.rowCut = b.cells[:0], b.kinds[:0], nil, ""
 }
 
 func (b *bookBuilder) merge(m Merge) {

@@ -15,11 +15,18 @@ type xlsxReader struct {
 	bookBuilder
 	parts  *zippedParts
 	shared []string
-	styles []numberStyle
+	styles []cellStyle
+
+	struckShared map[int]bool
+}
+
+type cellStyle struct {
+	shown  numberStyle
+	struck bool
 }
 
 func readXLSX(parts *zippedParts) (Book, error) {
-	x := &xlsxReader{parts: parts}
+	x := &xlsxReader{parts: parts, struckShared: map[int]bool{}}
 	x.book.Format = "xlsx"
 	type listed struct{ name, state, id string }
 	var sheets []listed
@@ -58,8 +65,13 @@ func readXLSX(parts *zippedParts) (Book, error) {
 
 func (x *xlsxReader) readStyles(part string) error {
 	codes, ofCells := map[int]numberStyle{}, false
+	struckFonts, font := map[int]bool{}, -1
 	return x.parts.scan(part, func(s *tagScanner) bool {
 		switch {
+		case s.start("font"):
+			font++
+		case startsStrike(s) && font < maxStyles:
+			struckFonts[font] = true
 		case s.start("numFmt"):
 			codes[s.count("numFmtId", 0)] = styleOfCode(s.attribute("formatCode"))
 		case s.start("cellXfs"):
@@ -70,10 +82,14 @@ func (x *xlsxReader) readStyles(part string) error {
 			if !own {
 				style = builtInStyle(id)
 			}
-			x.styles = append(x.styles, style)
+			x.styles = append(x.styles, cellStyle{style, struckFonts[s.count("fontId", 0)]})
 		}
 		return !s.end("cellXfs") && len(x.styles) < maxStyles && len(codes) < maxStyles
 	})
+}
+
+func startsStrike(s *tagScanner) bool {
+	return s.start("strike") && (s.rawAttribute("val") == nil || s.isSet("val"))
 }
 
 func (x *xlsxReader) readShared(part string) error {
@@ -81,7 +97,10 @@ func (x *xlsxReader) readShared(part string) error {
 	size := 0
 	return x.parts.scan(part, func(s *tagScanner) bool {
 		if s.start("si") {
-			text, _ = xlsxValue(s, "si", text[:0])
+			var struck bool
+			if text, _, struck = xlsxValue(s, "si", text[:0]); struck {
+				x.struckShared[len(x.shared)] = true
+			}
 			x.shared = append(x.shared, unescapeXLSX(text))
 			if size += len(text); size > maxText || len(x.shared) > maxCells {
 				x.err = refusal(TooLarge)
@@ -92,7 +111,7 @@ func (x *xlsxReader) readShared(part string) error {
 }
 
 // xlsxValue reads to the end of a cell or a shared text.
-func xlsxValue(s *tagScanner, element string, text []byte) (_ []byte, formula bool) {
+func xlsxValue(s *tagScanner, element string, text []byte) (_ []byte, formula, struck bool) {
 	inside := false
 	for !s.end(element) && s.next() {
 		switch {
@@ -103,11 +122,11 @@ func xlsxValue(s *tagScanner, element string, text []byte) (_ []byte, formula bo
 		case s.start("rPh"): // how the text is pronounced
 			s.skip()
 		default:
-			formula = formula || s.start("f")
+			formula, struck = formula || s.start("f"), struck || startsStrike(s)
 			inside = !s.closes && (s.start("v") || s.start("t"))
 		}
 	}
-	return text, formula
+	return text, formula, struck
 }
 
 var xlsxEscape = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
@@ -132,17 +151,11 @@ func (x *xlsxReader) readSheet(part string) error {
 			if at, _ := cellAddress(s.rawAttribute("r")); at >= 0 {
 				column = at
 			}
-			if s.closes {
-				break
+			if !s.closes {
+				text = x.readCell(s, column, text[:0])
 			}
-			stored, style := string(s.rawAttribute("t")), s.count("s", 0)
-			var formula bool
-			if text, formula = xlsxValue(s, "c", text[:0]); len(text) > 0 {
-				kind, value := x.typed(stored, style, text)
-				x.setCell(column, kind, value)
-			} else if formula && stored != "str" {
-				x.setCell(column, Damaged, "#N/A")
-			}
+		case s.start("col") && s.isSet("hidden"):
+			x.hideColumns(s.count("min", 1)-1, s.count("max", 1))
 		case s.start("row"):
 			row, column, hidden = s.count("r", row+1), -1, s.isSet("hidden")
 		case s.end("row"):
@@ -163,7 +176,31 @@ func (x *xlsxReader) readSheet(part string) error {
 	return err
 }
 
-func (x *xlsxReader) typed(stored string, style int, text []byte) (Kind, string) {
+// readCell returns its buffer for the next cell.
+func (x *xlsxReader) readCell(s *tagScanner, column int, buffer []byte) []byte {
+	var style cellStyle
+	if i := s.count("s", 0); i < len(x.styles) {
+		style = x.styles[i]
+	}
+	stored := string(s.rawAttribute("t"))
+	text, formula, struck := xlsxValue(s, "c", buffer)
+	if len(text) > 0 {
+		kind, value := x.typed(stored, style.shown, text)
+		x.setCell(column, kind, value)
+	} else if formula && stored != "str" {
+		x.setCell(column, Damaged, "#N/A")
+	}
+	if stored == "s" && len(x.struckShared) > 0 {
+		i, err := strconv.Atoi(string(bytes.TrimSpace(text)))
+		struck = err == nil && x.struckShared[i]
+	}
+	if struck || style.struck {
+		x.strike(column)
+	}
+	return text
+}
+
+func (x *xlsxReader) typed(stored string, shown numberStyle, text []byte) (Kind, string) {
 	switch stored {
 	case "s":
 		i, err := strconv.Atoi(string(bytes.TrimSpace(text)))
@@ -179,11 +216,7 @@ func (x *xlsxReader) typed(stored string, style int, text []byte) (Kind, string)
 	case "b":
 		return Text, strings.ToUpper(strconv.FormatBool(string(text) == "1"))
 	case "d":
-		return isoDay(string(text))
-	}
-	shown := asNumber
-	if style < len(x.styles) {
-		shown = x.styles[style]
+		return isoDay(string(text), "")
 	}
 	return shown.typed(string(text), x.book.From1904)
 }
