@@ -19,12 +19,14 @@ type importAnswers struct {
 	kind                   string
 	mapping                client.MapImportInput
 	columns, sheets, words []string
+	answers                []string
 }
 
 func (a *app) importFlags(cmd *cobra.Command, in *importAnswers) {
 	f := cmd.Flags()
 	f.StringVar(&in.kind, "kind", "people", importKinds)
 	f.StringArrayVar(&in.columns, "column", nil, a.t("JUDUL=arti, misalnya Asma=name", "HEADING=field, such as Asma=name"))
+	f.StringArrayVar(&in.answers, "answer", nil, a.t("jawab pertanyaan, misalnya E=note", "answer a question, such as E=note"))
 	f.StringArrayVar(&in.sheets, "sheet", nil, a.t("hanya lembar ini", "only this sheet"))
 	f.StringArrayVar(&in.words, "word", nil, a.t("ajarkan kata, misalnya sex:2=P", "teach a word, such as sex:2=P"))
 	f.StringVar(&in.mapping.DayOrder, "first", "", a.t("day atau month: yang pertama dalam 03/04/1990", "day or month: which is first in 03/04/1990"))
@@ -96,17 +98,60 @@ func (a *app) tryFile(ctx context.Context, c *client.Client, path string, in imp
 	}
 	m, err := a.importMapping(u, in)
 	if err == nil {
-		_, err = c.MapImport(ctx, u.ID, u.Version, m)
+		u, err = a.mapAndAnswer(ctx, c, u, m, in.answers)
 	}
 	if err != nil {
 		return u, errors.Join(err, c.DiscardImport(ctx, u.ID, u.Version))
 	}
-	return waitForImport(ctx, c, u.ID)
+	return u, nil
+}
+
+// mapAndAnswer checks the rows again while there are answers to questions that only the last check has raised.
+// With an error it returns the import as it last saw it.
+func (a *app) mapAndAnswer(ctx context.Context, c *client.Client, u client.Upload, m client.MapImportInput, answers []string) (client.Upload, error) {
+	for first := true; first || len(answers) > 0; first = false {
+		var later []string
+		for _, pair := range answers {
+			key, answer, ok := strings.Cut(pair, "=")
+			if i := slices.IndexFunc(u.Questions, func(q client.ImportQuestion) bool { return strings.EqualFold(q.Key, key) }); !ok {
+				return u, usage("--answer", "%q: %s", pair, a.t("tulis PERTANYAAN=jawaban", "write QUESTION=answer"))
+			} else if i >= 0 {
+				m.Answers = slices.Insert(m.Answers, 0, client.ImportAnswer{Key: u.Questions[i].Key, Answer: answer})
+			} else {
+				later = append(later, pair)
+			}
+		}
+		if !first && len(later) == len(answers) {
+			return u, usage("--answer", "%q %s", later[0], a.t("tidak ditanyakan untuk berkas ini", "is not asked about this file"))
+		}
+		if _, err := c.MapImport(ctx, u.ID, u.Version, m); err != nil {
+			return u, err
+		}
+		checked, err := waitForImport(ctx, c, u.ID)
+		if err != nil {
+			return u, err
+		}
+		u, answers, m.Targets, m.Answers = checked, later, checked.Targets, nil
+	}
+	return u, nil
+}
+
+// answersOfColumn makes --column an answer, also where it only confirms what the import proposed.
+func answersOfColumn(u client.Upload, column int, target string) (answers []client.ImportAnswer) {
+	for _, q := range u.Questions {
+		i := slices.IndexFunc(q.Choices, func(c client.AnswerChoice) bool {
+			return slices.Contains(c.Sets, client.ColumnTarget{Column: column, Target: target})
+		})
+		if i >= 0 && slices.Contains(q.Columns, column) && (q.About == "field" || target == q.Field) {
+			answers = append(answers, client.ImportAnswer{Key: q.Key, Answer: q.Choices[i].Code})
+		}
+	}
+	return answers
 }
 
 func (a *app) importMapping(u client.Upload, in importAnswers) (client.MapImportInput, error) {
 	m, absent := in.mapping, a.t("tidak ada di berkas", "is not in the file")
-	m.Targets, m.Unit = u.Targets, cmp.Or(m.Unit, u.Defaults.Unit)
+	m.Targets, m.Unit = slices.Clone(u.Targets), cmp.Or(m.Unit, u.Defaults.Unit)
 	for _, pair := range in.columns {
 		heading, target, ok := strings.Cut(pair, "=")
 		i := slices.IndexFunc(u.Headings, func(h string) bool { return strings.EqualFold(h, heading) })
@@ -115,7 +160,7 @@ func (a *app) importMapping(u client.Upload, in importAnswers) (client.MapImport
 		} else if i < 0 {
 			return m, usage("--column", "%q %s", heading, absent)
 		}
-		m.Targets[i] = target
+		m.Targets[i], m.Answers = target, append(m.Answers, answersOfColumn(u, i, target)...)
 	}
 	for _, name := range in.sheets {
 		i := slices.IndexFunc(u.Sheets, func(s client.ImportSheet) bool { return strings.EqualFold(s.Name, name) })

@@ -32,10 +32,13 @@ var importWords = map[string]string{
 
 func (a *app) importWord(word string) string { return a.t(cmp.Or(importWords[word], word), word) }
 
-func allImportRows(ctx context.Context, c *client.Client, id string) (rows []client.ImportRow, err error) {
+func allImportRows(ctx context.Context, c *client.Client, u client.Upload) (rows []client.ImportRow, err error) {
 	for _, state := range []string{"", "aside"} { // titles are in the second list only
+		if state != "" && u.Aside == 0 && u.State != "mapping" {
+			break
+		}
 		for q, more := (client.ListImportRowsQuery{State: state, Limit: 1000}), true; more; {
-			page, err := c.ListImportRows(ctx, id, q)
+			page, err := c.ListImportRows(ctx, u.ID, q)
 			if err != nil {
 				return nil, err
 			}
@@ -47,7 +50,7 @@ func allImportRows(ctx context.Context, c *client.Client, id string) (rows []cli
 }
 
 func (a *app) showImport(ctx context.Context, c *client.Client, u client.Upload) error {
-	rows, err := convert[[]node.ImportRow](allImportRows(ctx, c, u.ID))
+	rows, err := convert[[]node.ImportRow](allImportRows(ctx, c, u))
 	upload, err := convert[node.Import](u, err)
 	if err != nil {
 		return err
@@ -72,6 +75,36 @@ func (a *app) showImport(ctx context.Context, c *client.Client, u client.Upload)
 	return err
 }
 
+// tellImportQuestions prints what the page would ask, with the flag that gives each answer.
+func (a *app) tellImportQuestions(u client.Upload) {
+	examples := func(cells []string) string {
+		if len(cells) == 0 {
+			return ""
+		}
+		return " [" + strings.Join(cells, " | ") + "]"
+	}
+	for _, q := range u.Questions {
+		if q.Remembered {
+			a.tell(a.t("Dijawab seperti sebelumnya: --answer %s=%s. %s", "Answered as before: --answer %s=%s. %s"), q.Key, q.Answer, a.t(q.ID, q.EN))
+		}
+		if q.Answer != "" {
+			continue
+		}
+		a.tell("\n%s%s", a.t(q.ID, q.EN), examples(q.Examples))
+		for _, c := range q.Choices {
+			a.tell("  %-26s %s%s", "--answer "+q.Key+"="+c.Code, a.t(c.ID, c.EN), examples(c.Examples))
+		}
+		if len(q.Choices) == 0 {
+			a.tell("  --answer %s=%s", q.Key, a.t("TTTT-BB-HH", "YYYY-MM-DD"))
+		}
+	}
+	for _, w := range u.Words {
+		if w.Code == "" {
+			a.tell(a.t("Apa arti %q? Jawab dengan --word '%s:%s=KODE'.", "What does %q mean? Answer with --word '%s:%s=CODE'."), w.Word, w.List, w.Word)
+		}
+	}
+}
+
 func (a *app) tellImportSummary(u client.Upload) {
 	for _, s := range u.Sheets {
 		if s.Left != "" {
@@ -79,6 +112,9 @@ func (a *app) tellImportSummary(u client.Upload) {
 		}
 	}
 	for i, target := range u.Targets {
+		if slices.Contains(u.HiddenColumns, i) {
+			a.tell(a.t("Kolom %q disembunyikan di berkas.", "Column %q is hidden in the file."), u.Headings[i])
+		}
 		switch {
 		case target == "":
 			a.tell(a.t("Kolom %q tidak diambil.", "Column %q is left out."), u.Headings[i])
@@ -88,6 +124,7 @@ func (a *app) tellImportSummary(u client.Upload) {
 			a.tell(a.t("Kolom %q: jawab dengan --first day atau --first month.", "Column %q: answer with --first day or --first month."), u.Headings[i])
 		}
 	}
+	a.tellImportQuestions(u)
 	a.tell(a.t("%d siap, %d perlu dilihat, %d mungkin ganda, %d perlu diperbaiki, %d disisihkan; %d diimpor.",
 		"%d ready, %d marked, %d possible doubles, %d bad, %d set aside; %d imported."),
 		u.Good-u.Marked, u.Marked, u.Doubles, u.Bad, u.Aside, u.Opened)

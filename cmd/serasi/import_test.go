@@ -35,4 +35,10 @@ func TestImportFromTheCommandLine(t *testing.T) {
 	do("try b.csv", "0 ready, 1 marked, 0 possible doubles", 1)
 	do("undo "+id, "undone", 0)
 	do("discard "+id, "", 0)
+	if err := os.WriteFile("c.csv", []byte("Nama;Alamat Kos;Gol\nSiti;Jl. Satu;Wanita\nBambang;Jl. Dua;P\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	do("try c.csv", "B (Alamat Kos) is only partly known. What does it hold? [Jl. Satu | Jl. Dua]", 0)
+	do("try c.csv --answer B=address --answer C=sex --answer letter-p=L", "Bambang, male, address Jl. Dua", 0)
+	do("try c.csv", "2 ready, 0 marked", 0)
 }

@@ -41,7 +41,7 @@ func (a *API) importRoutes() {
 		"The refused and marked rows that were not imported, as a file to correct and upload again",
 		noInput(func(c call) (download, error) { return sendFile(imports.Corrections(c, c.by, c.importID(), c.lang)) }))
 	r.post("/imports/{import}/mapping", "mapImport", casework.PrepareImport, ifMatch, importETag).does(
-		"Say what the columns are; a dry run of every row begins and writes nothing",
+		"Say what the columns are and answer the questions; a dry run of every row begins and writes nothing",
 		withBody(func(c call, b mapImportInBody) (exchange.Upload, error) {
 			return imports.Map(c, c.by, c.importID(), c.version, b.mapping())
 		}))
@@ -83,7 +83,7 @@ func (a *API) uploadTable(c call) (u exchange.Upload, err error) {
 }
 
 func (b mapImportInBody) mapping() exchange.Mapping {
-	m := exchange.Mapping{Targets: into[[]exchange.Target](b.Targets), Sheets: b.Sheets, DayOrder: b.DayOrder, Words: b.Words}
+	m := exchange.Mapping{Targets: into[[]exchange.Target](b.Targets), Sheets: b.Sheets, DayOrder: b.DayOrder, Words: b.Words, Answers: b.Answers}
 	m.Defaults = exchange.ImportDefaults{
 		Urgency: casework.Urgency(b.Urgency),
 		Basis:   casework.Basis(b.Basis),
@@ -110,9 +110,10 @@ type mapImportInBody struct {
 	Unit    string   `json:"unit,omitempty"`
 	Lead    string   `json:"lead,omitempty" doc:"Id of the account that gets the cases"`
 
-	Sheets   []int                  `json:"sheets,omitempty" maxItems:"100" doc:"The sheets to take, from 0; left out: as the import has them"`
-	DayOrder string                 `json:"dayOrder,omitempty" doc:"day or month: which comes first in the unsure columns"`
-	Words    []exchange.WordMeaning `json:"words,omitempty" maxItems:"2100" doc:"Words to teach; later imports know them too"`
+	Sheets   []int                   `json:"sheets,omitempty" maxItems:"100" doc:"The sheets to take, from 0; left out: as the import has them"`
+	DayOrder string                  `json:"dayOrder,omitempty" doc:"day or month: which comes first in the unsure columns"`
+	Words    []exchange.WordMeaning  `json:"words,omitempty" maxItems:"2100" doc:"Words to teach; later imports know them too"`
+	Answers  []exchange.ImportAnswer `json:"answers,omitempty" maxItems:"300" doc:"To the questions of the import. They set the targets that belong to them, and are remembered for tables with the same headings"`
 }
 
 type runImportInBody struct {

@@ -1430,7 +1430,7 @@ func (c *Client) GetImportCorrections(ctx context.Context, id string) (io.ReadCl
 }
 
 // MapImport calls POST /api/v1/imports/{import}/mapping.
-// Say what the columns are; a dry run of every row begins and writes nothing.
+// Say what the columns are and answer the questions; a dry run of every row begins and writes nothing.
 func (c *Client) MapImport(ctx context.Context, id string, version uint64, in MapImportInput) (Upload, error) {
 	return call[Upload](ctx, c, Request{Method: "POST", Path: "/api/v1/imports/" + segment(id) + "/mapping", IfMatch: ETag(version), Body: in})
 }

@@ -200,6 +200,15 @@ type Announcement struct {
 	At     time.Time `json:"at"`
 }
 
+// AnswerChoice is the schema AnswerChoice of the OpenAPI document.
+type AnswerChoice struct {
+	Code     string         `json:"code"`
+	ID       string         `json:"id"`                 // In Indonesian
+	EN       string         `json:"en"`                 // In English
+	Sets     []ColumnTarget `json:"sets,omitempty"`     // The targets that follow from it
+	Examples []string       `json:"examples,omitempty"` // Up to three cells, where the choice is a column
+}
+
 // AnswerComplaintInput is the schema AnswerComplaintInBody of the OpenAPI document.
 type AnswerComplaintInput struct {
 	Answer string `json:"answer"`
@@ -967,6 +976,12 @@ type Colleague struct {
 	Name  string   `json:"name"`
 	Roles []string `json:"roles"`
 	Unit  string   `json:"unit,omitempty"`
+}
+
+// ColumnTarget is the schema ColumnTarget of the OpenAPI document.
+type ColumnTarget struct {
+	Column int    `json:"column"` // From 0
+	Target string `json:"target"`
 }
 
 // ComeBackInput is the schema BackInBody of the OpenAPI document.
@@ -2383,6 +2398,12 @@ type HouseholdMember struct {
 	Until   string `json:"until,omitempty"` // The first day on which they no longer belong to it
 }
 
+// ImportAnswer is the schema ImportAnswer of the OpenAPI document.
+type ImportAnswer struct {
+	Answer string `json:"answer"` // The code of a choice, or a day
+	Key    string `json:"key"`
+}
+
 // ImportDefaults is the schema ImportDefaults of the OpenAPI document.
 type ImportDefaults struct {
 	Urgency string `json:"urgency"`
@@ -2391,6 +2412,23 @@ type ImportDefaults struct {
 	Source  string `json:"source,omitempty"`
 	Unit    string `json:"unit,omitempty"`
 	Lead    string `json:"lead,omitempty"`
+}
+
+// ImportQuestion is the schema ImportQuestion of the OpenAPI document.
+type ImportQuestion struct {
+	Key        string         `json:"key"`           // Names it in answers
+	About      string         `json:"about"`         // field, which, letter p, secrecy, register, result or day
+	Why        string         `json:"why,omitempty"` // Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered
+	Field      string         `json:"field,omitempty"`
+	Columns    []int          `json:"columns,omitempty"`    // From 0
+	Groups     []string       `json:"groups,omitempty"`     // The secrecy groups that it is about
+	ID         string         `json:"id"`                   // The question in Indonesian
+	EN         string         `json:"en"`                   // The same in English
+	Choices    []AnswerChoice `json:"choices,omitempty"`    // None: the answer is a day, such as 2026-03-02
+	Answer     string         `json:"answer,omitempty"`     // Empty while it is open; other: its columns were set by hand
+	Remembered bool           `json:"remembered,omitempty"` // The answer is the one given for an earlier table with these headings
+	Rows       []int          `json:"rows,omitempty"`       // The rows that the examples are from
+	Examples   []string       `json:"examples,omitempty"`   // Up to three cells, of rows that the caller may read. Not in the list of imports
 }
 
 // ImportRow is the schema ImportRow of the OpenAPI document.
@@ -2411,6 +2449,9 @@ type ImportRow struct {
 	Kinds      string      `json:"kinds,omitempty"`  // A letter for each cell: t text, n number, d day, x damaged, ? not said
 	Places     []int       `json:"places,omitempty"` // For each column of its sheet the place among cells, where they differ
 	Hidden     bool        `json:"hidden,omitempty"`
+	Struck     []int       `json:"struck,omitempty"`   // Columns, from 0, whose text is struck through
+	Stray      bool        `json:"stray,omitempty"`    // It stands apart from the list, and has nothing but a name to show that it is somebody
+	Signs      []string    `json:"signs,omitempty"`    // What its title, group, sheet or file name speaks of: a secrecy group, died or left
 	Overlong   bool        `json:"overlong,omitempty"` // It has more cells than there are headings
 	Aside      string      `json:"aside,omitempty"`    // Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file
 	Group      string      `json:"group,omitempty"`    // The group or house that it stands under
@@ -2428,6 +2469,8 @@ type ImportSheet struct {
 	Left  string     `json:"left,omitempty"`  // Why it is left out: hidden, no table or not chosen
 	After int        `json:"after,omitempty"` // The numbers of its rows go on from here
 	Days  DayColumns `json:"days"`
+	Sexes []SexCode  `json:"sexes,omitempty"` // Letters and digits that mean something of their own in its column of sexes
+	Year  int        `json:"year,omitempty"`  // The year that its title or name gives
 }
 
 // ImportWorker is the schema ImportWorker of the OpenAPI document.
@@ -3332,16 +3375,17 @@ type LookUpReplyInput struct {
 
 // MapImportInput is the schema MapImportInBody of the OpenAPI document.
 type MapImportInput struct {
-	Basis    string        `json:"basis"`
-	Cluster  string        `json:"cluster,omitempty"`
-	DayOrder string        `json:"dayOrder,omitempty"` // day or month: which comes first in the unsure columns
-	Lead     string        `json:"lead,omitempty"`     // Id of the account that gets the cases
-	Sheets   []int         `json:"sheets,omitempty"`   // The sheets to take, from 0; left out: as the import has them
-	Source   string        `json:"source,omitempty"`
-	Targets  []string      `json:"targets"` // One for each column; empty: left out
-	Unit     string        `json:"unit,omitempty"`
-	Urgency  string        `json:"urgency"`         // Of rows that do not say it
-	Words    []WordMeaning `json:"words,omitempty"` // Words to teach; later imports know them too
+	Answers  []ImportAnswer `json:"answers,omitempty"` // To the questions of the import. They set the targets that belong to them, and are remembered for tables with the same headings
+	Basis    string         `json:"basis"`
+	Cluster  string         `json:"cluster,omitempty"`
+	DayOrder string         `json:"dayOrder,omitempty"` // day or month: which comes first in the unsure columns
+	Lead     string         `json:"lead,omitempty"`     // Id of the account that gets the cases
+	Sheets   []int          `json:"sheets,omitempty"`   // The sheets to take, from 0; left out: as the import has them
+	Source   string         `json:"source,omitempty"`
+	Targets  []string       `json:"targets"` // One for each column; empty: left out
+	Unit     string         `json:"unit,omitempty"`
+	Urgency  string         `json:"urgency"`         // Of rows that do not say it
+	Words    []WordMeaning  `json:"words,omitempty"` // Words to teach; later imports know them too
 }
 
 // Mark is the schema Mark of the OpenAPI document.
@@ -5356,6 +5400,12 @@ type Settlement struct {
 	Given       string `json:"given"`               // What was given, or what the person was told
 }
 
+// SexCode is the schema SexCode of the OpenAPI document.
+type SexCode struct {
+	Written string `json:"written"`
+	Sex     string `json:"sex,omitempty"` // L or P; empty: nothing tells
+}
+
 // SharedMemo is the schema SharedMemo of the OpenAPI document.
 type SharedMemo struct {
 	KeptWith string   `json:"keptWith"` // The partner at which it is changed, and which has its scan
@@ -6063,40 +6113,44 @@ type Unreached struct {
 
 // Upload is the schema Upload of the OpenAPI document.
 type Upload struct {
-	ID         string         `json:"id"`
-	Name       string         `json:"name"`
-	By         string         `json:"by"`
-	ByName     string         `json:"byName,omitempty"`
-	At         time.Time      `json:"at"`
-	State      string         `json:"state"`
-	Headings   []string       `json:"headings"`
-	Targets    []string       `json:"targets"`
-	Defaults   ImportDefaults `json:"defaults"`
-	Rows       int            `json:"rows"`
-	Done       int            `json:"done"`
-	Good       int            `json:"good"`
-	Bad        int            `json:"bad"`
-	Doubles    int            `json:"doubles"`
-	Opened     int            `json:"opened"`
-	Undone     int            `json:"undone"`
-	Kept       int            `json:"kept"`
-	Also       bool           `json:"also,omitempty"`
-	Rounded    bool           `json:"rounded"`
-	American   []int          `json:"american,omitempty"` // Columns, from 0, whose days are written with the month first, and read so
-	Mixed      []int          `json:"mixed,omitempty"`    // Columns, from 0, in which some days can only have the month first and others only the day
-	Worker     *ImportWorker  `json:"worker,omitempty"`
-	Version    uint64         `json:"version"`
-	Changed    time.Time      `json:"changed"`
-	Kind       string         `json:"kind,omitempty"` // people, partners, staff, houses, plans, documents or programmes; empty: people
-	Format     FileFormat     `json:"format,omitzero"`
-	Sheets     []ImportSheet  `json:"sheets,omitempty"` // All sheets of the file, also those left out
-	Marked     int            `json:"marked,omitempty"` // Of the good rows, those with something to look at
-	Aside      int            `json:"aside,omitempty"`  // Titles, groups, totals and other rows that are nobody
-	Unsure     []int          `json:"unsure,omitempty"` // Columns, from 0, of which only dayOrder can tell whether day or month comes first
-	DayOrder   string         `json:"dayOrder,omitempty"`
-	Words      []WordMeaning  `json:"words,omitempty"`      // Words that are in no list: the 20 most frequent, and those taught
-	OnlyReady  bool           `json:"onlyReady,omitempty"`  // Marked rows were held back
-	Programmes []string       `json:"programmes,omitempty"` // The balai's own, as they were at the dry run
+	ID            string           `json:"id"`
+	Name          string           `json:"name"`
+	By            string           `json:"by"`
+	ByName        string           `json:"byName,omitempty"`
+	At            time.Time        `json:"at"`
+	State         string           `json:"state"`
+	Headings      []string         `json:"headings"`
+	Targets       []string         `json:"targets"`
+	Defaults      ImportDefaults   `json:"defaults"`
+	Rows          int              `json:"rows"`
+	Done          int              `json:"done"`
+	Good          int              `json:"good"`
+	Bad           int              `json:"bad"`
+	Doubles       int              `json:"doubles"`
+	Opened        int              `json:"opened"`
+	Undone        int              `json:"undone"`
+	Kept          int              `json:"kept"`
+	Also          bool             `json:"also,omitempty"`
+	Rounded       bool             `json:"rounded"`
+	American      []int            `json:"american,omitempty"` // Columns, from 0, whose days are written with the month first, and read so
+	Mixed         []int            `json:"mixed,omitempty"`    // Columns, from 0, in which some days can only have the month first and others only the day
+	Worker        *ImportWorker    `json:"worker,omitempty"`
+	Version       uint64           `json:"version"`
+	Changed       time.Time        `json:"changed"`
+	Kind          string           `json:"kind,omitempty"` // people, partners, staff, houses, plans, documents or programmes; empty: people
+	Format        FileFormat       `json:"format,omitzero"`
+	Sheets        []ImportSheet    `json:"sheets,omitempty"` // All sheets of the file, also those left out
+	Marked        int              `json:"marked,omitempty"` // Of the good rows, those with something to look at
+	Aside         int              `json:"aside,omitempty"`  // Titles, groups, totals and other rows that are nobody
+	Unsure        []int            `json:"unsure,omitempty"` // Columns, from 0, of which only dayOrder can tell whether day or month comes first
+	DayOrder      string           `json:"dayOrder,omitempty"`
+	Words         []WordMeaning    `json:"words,omitempty"`         // Words that are in no list: the 20 most frequent, and those taught
+	OnlyReady     bool             `json:"onlyReady,omitempty"`     // Marked rows were held back
+	Questions     []ImportQuestion `json:"questions,omitempty"`     // What the file alone cannot tell. Rows that depend on an open one are marked
+	HiddenColumns []int            `json:"hiddenColumns,omitempty"` // Columns, from 0, that are hidden in the file
+	Presence      []int            `json:"presence,omitempty"`      // Columns, from 0, that say who is still here
+	Year          int              `json:"year,omitempty"`          // Of results: the earlier year that the file seems to be of
+	Programmes    []string         `json:"programmes,omitempty"`    // The balai's own, as they were at the dry run
 }
 
 // UploadTableInput is the form of [Client.UploadTable].

@@ -18,12 +18,18 @@ const peopleFile = "Nama;NIK;L/P;Tgl lahir;Tanggal masuk;Tahap;Keterangan\n" +
 	"#N/A;;salah;17-08-1990;03-01-2026;;\n" +
 	"Ani Contoh;;P;;04-01-2026;5;\n"
 
+const doubtfulFile = "Nama;Alamat Kos;Tgl Lahir;TTL;Permasalahan\n" +
+	"Mawar Rekaan;Jl. Satu 1;17-08-1990;Solo, 18-08-1991;ODHA, perlu ARV\n" +
+	"Melati Rekaan;Jl. Dua 2;23-04-1985;Klaten, 23-04-1986;kursi roda\n" +
+	"Kenanga Rekaan;Jl. Tiga 3;30-01-2001;Sragen, 30-01-2000;pecandu\n"
+
 // lists fills the world with imports at every point, and with a month that has
 // figures.
 func (w *world) lists() {
 	checked := w.srk.Upload(peopleFile)
 	done := w.srk.RunImport(w.srk.Upload("Nama;L/P;Tgl lahir;Tanggal masuk;Tahap\nJoko Rekaan;L;1960;02-01-2026;5\nKiki Rekaan;P;2012;02-01-2026;6\n"))
 	w.ids["import"], w.ids["imported"] = string(checked.ID), string(done.ID)
+	w.ids["asking"] = string(w.srk.Upload(doubtfulFile).ID)
 	w.ids["complaint"] = time.Now().In(time.FixedZone("WIB", 7*3600)).Format("2006") + "-00001"
 	w.ids["last"] = string(report.MonthOf(time.Now()).Add(-1))
 }
@@ -71,6 +77,7 @@ var reportPages = []pageRow{
 	{name: "imports, no file", as: "head", path: "/impor", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "imports, forbidden", as: "worker", path: "/impor", says: "Tidak diizinkan"},
 	{name: "columns", as: "head", path: "/impor/{import}/kolom", says: "Tgl lahir"},
+	{name: "columns, questions", as: "head", path: "/impor/{asking}/kolom", says: "Jl. Satu 1 · Jl. Dua 2 · Jl. Tiga 3"},
 	{name: "columns, wrong", as: "head", path: "/impor/{import}/kolom", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("targets.1", "name"); p.submit() }},
 	{name: "import, checked", as: "head", path: "/impor/{import}", says: "Mungkin sudah terdaftar"},
 	{name: "import, done", as: "head", path: "/impor/{imported}", says: "Batalkan impor ini"},

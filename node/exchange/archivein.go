@@ -91,10 +91,11 @@ func (svc *Service) archiveTable(a *unpackedArchive, content []byte) (parsedTabl
 	for _, cell := range s.Rows[0] {
 		row.Cells = append(row.Cells, cell.Text)
 	}
+	targets, _ := headingGuesser{kind: OfPeople}.newJudge(s.Columns, nil, nil, nil).judge()
 	return parsedTable{
 		format:   FileFormat{Type: formatArchive},
 		headings: s.Columns,
-		targets:  headingGuesser{kind: OfPeople}.targets(s.Columns),
+		targets:  targets,
 		rows:     []ImportRow{row},
 		archive:  content,
 	}, nil

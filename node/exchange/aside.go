@@ -41,12 +41,24 @@ func setAside(u Upload, rows []ImportRow) {
 	if u.Format.Type == formatArchive {
 		return
 	}
+	for len(rows) > 0 {
+		n := 1
+		for n < len(rows) && rows[n].Sheet == rows[0].Sheet {
+			n++
+		}
+		setAsideInSheet(u, rows[:n])
+		if u.OfPeople() {
+			setApart(u, rows[:n])
+			handDownSigns(u, rows[:n])
+		}
+		rows = rows[n:]
+	}
+}
+
+func setAsideInSheet(u Upload, rows []ImportRow) {
 	group, signed := "", false
 	for i := range rows {
 		r := &rows[i]
-		if i > 0 && r.Sheet != rows[i-1].Sheet {
-			group, signed = "", false
-		}
 		if r.outsideTable() || len(r.Cells) == 0 {
 			if label, ok := groupOf(r.Cells); ok {
 				group = label
@@ -154,11 +166,35 @@ func groupOf(cells []string) (label string, ok bool) {
 		return "", false
 	}
 	for _, c := range cells {
-		if c = oneLine(c); c != "" && len(label) > 4 {
+		if c = oneLine(c); c != "" && label != "" && !isEnumerator(label) {
 			return "", false
 		} else if c != "" {
 			label = c
 		}
 	}
-	return label, groupPattern.MatchString(label)
+	numberedApart := filled(cells) == 2 && isEnumerator(cells[0]) && !isCount(cells[0])
+	return label, isGroupLabel(label) || numberedApart && len(signsAbove(label)) > 0
+}
+
+// enumerator is how the groups of a register are counted: "B. ", "IV) ".
+var enumerator = regexp.MustCompile(`^(?:([A-Za-z])|([IVX]{2,4})|(\d{1,2}))[.)] *`)
+
+func isEnumerator(cell string) bool {
+	cell = strings.Trim(cell, "(.) ") + "."
+	return enumerator.FindString(cell) == cell
+}
+
+func isGroupLabel(label string) bool {
+	return groupPattern.MatchString(label) || categoriesOfGroup(label) != nil
+}
+
+// categoriesOfGroup returns the categories of a label that names nothing else: "B. KORBAN NAPZA".
+func categoriesOfGroup(label string) []string {
+	if label = enumerator.ReplaceAllString(label, ""); len(label) < 3 || !hasLetter(label) {
+		return nil
+	}
+	if codes, whole := matchWords("ppks", label); whole {
+		return codes
+	}
+	return nil
 }

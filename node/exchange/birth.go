@@ -58,7 +58,7 @@ func cutRoughly(s string) (rest string, found bool) {
 }
 
 var (
-	agePattern  = regexp.MustCompile(`^(?:(\d{1,3})(?:[.,]\d+)? *(?:tahun|thn|th|t|years?)?\.?,?)?(?:(?:^| +)(\d{1,2}) *(?:bulan|bln|bl)\.?)?(?:(?:^| +)(\d{1,2}) *(hari|hr|minggu))?$`)
+	agePattern  = regexp.MustCompile(`^(?:(\d{1,3})(?:[.,]\d+)? *(?:tahun|thn|th|t|years?)?\.?,?)?(?:(?:^| +)(\d{1,3}) *(?:bulan|bln|bl)\.?)?(?:(?:^| +)(\d{1,3}) *(hari|hr|minggu))?$`)
 	agesPattern = regexp.MustCompile(`^(\d{1,3}) *(?:(?:tahun)?-? *an|(?:-|s/?d) *(\d{1,3})) *(?:tahun|thn|th)?$`)
 )
 
@@ -89,16 +89,47 @@ func parseAge(s string) (least, most int, ok bool) {
 	return least, most, ok
 }
 
+var unitsOfAge = wordsOf("tahun bulan minggu hari")
+
+// writtenAge returns the age with the units that its headings, or the cell beside it, give.
+func (r *rowReader) writtenAge() string {
+	var parts []string
+	column := -1
+	for _, c := range []struct {
+		target Target
+		unit   string
+	}{{"age", ""}, {"ageMonths", " bulan"}, {"ageDays", " hari"}} {
+		s := r.seek(c.target)
+		if s == "" {
+			continue
+		}
+		if beside := foldKey(cellAt(r.row.Cells, r.column+1)); unitsOfAge[beside] {
+			c.unit = " " + beside
+		}
+		if c.unit == "" && slices.Contains(foldWords(r.heading()), "minggu") {
+			c.unit = " minggu"
+		}
+		if !hasLetter(s) {
+			s = strings.TrimSuffix(s, ".0") + c.unit
+		}
+		parts, column = append(parts, s), max(column, r.column)
+	}
+	r.column = column
+	return strings.Join(parts, " ")
+}
+
 // readAge turns an age into the years of birth that it allows, or compares it with the birth date.
 func (r *rowReader) readAge() {
-	s := r.seek("age")
+	s := r.writtenAge()
 	if s == "" {
 		return
 	}
 	least, most, ok := parseAge(s)
 	at := r.legacy.Intake.At
 	if at.IsZero() {
-		at = r.today
+		if at = r.today; r.row.Sheet < len(r.Sheets) && r.Sheets[r.row.Sheet].Year > firstIntakeYear && r.Sheets[r.row.Sheet].Year < at.Year() {
+			at = time.Date(r.Sheets[r.row.Sheet].Year, 1, 1, 0, 0, 0, 0, time.UTC) // the ages of an old list are as old
+		}
 	}
 	yearBefore := func(t time.Time, months int) int { return (t.Year()*12 + int(t.Month()) - 1 - months) / 12 }
 	first, last := yearBefore(at, most), yearBefore(at, least)
@@ -108,6 +139,8 @@ func (r *rowReader) readAge() {
 	switch born, known := r.person().Born(); {
 	case !ok:
 		r.noteAndMark("is not an age in years")
+	case !known && !hasLetter(s) && least > 7*12 && slices.Contains(r.legacy.Intake.PPKS, "01"):
+		r.noteAndMark("is too high for a child under five; it may be in months")
 	case !known:
 		r.claim(casework.ClaimBorn, fmt.Sprintf("%d..%d", first, last), casework.Estimated)
 	case born.First.Year() > last+1 || born.Last.Year() < first-1 && !r.legacy.Intake.At.IsZero():

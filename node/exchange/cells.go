@@ -18,7 +18,10 @@ type tableReader struct {
 	today  time.Time         // in the zone of the balai
 	taught map[string]string // codes by WordMeaning.key
 
-	severalSheets bool
+	severalSheets  bool
+	order          map[Target]int // of the values that are shown
+	signColumns    []signColumn
+	addressColumns []addressColumn
 }
 
 func newTableReader(u Upload, today time.Time) *tableReader {
@@ -27,6 +30,7 @@ func newTableReader(u Upload, today time.Time) *tableReader {
 		t.taught[w.key()] = w.Code
 	}
 	t.severalSheets = slices.ContainsFunc(u.Sheets, func(s ImportSheet) bool { return s.After > 0 })
+	t.order, t.signColumns, t.addressColumns = orderOfValues(u.Kind), signColumnsOf(u), addressColumnsOf(u)
 	return t
 }
 
@@ -40,6 +44,7 @@ type rowReader struct {
 	doubts   []CellFault
 	unlisted []WordMeaning
 	notes    []string
+	gone     bool // something says that the person died or left
 
 	legacy caseload.Legacy // of a person
 	nik    casework.NIK    // to compare with, even if its last digit is lost
@@ -53,6 +58,7 @@ func (t *tableReader) read(row ImportRow) *rowReader {
 		r.days = t.Sheets[row.Sheet].Days
 	}
 	r.markDamage()
+	r.markOpenQuestions()
 	if t.OfPeople() {
 		r.readPerson()
 	} else {
@@ -71,10 +77,19 @@ func (r *rowReader) markDamage() {
 	if r.row.Overlong {
 		r.doubt("this row has more cells than there are headings; its cells may have moved")
 	}
+	if r.row.Stray {
+		r.doubt("stands apart from the list; it may be a signature or a remark rather than a person")
+	}
+	r.gone = slices.ContainsFunc(r.row.Struck, func(i int) bool { return i < len(r.Targets) && r.Targets[i].identifies() })
+	if r.gone {
+		r.doubt("this row is struck through")
+	}
 	for i, t := range r.Targets {
 		r.column = i
 		switch cell := cellAt(r.row.Cells, i); {
 		case t == Ignored:
+		case !r.gone && t != "note" && slices.Contains(r.row.Struck, i):
+			r.doubt("is struck through")
 		case isFormulaError(cell):
 			r.doubt("holds a formula that gave no value")
 		case r.row.kindAt(i) == sheet.Damaged:
@@ -110,6 +125,9 @@ func straightApostrophes(s string) string {
 
 // clean returns what a cell says: nothing for the ways in which people write that there is nothing.
 func clean(s string) string {
+	if s == "" || isPlainText(s) {
+		return s
+	}
 	s = strings.TrimSpace(strings.ReplaceAll(printable(s), "\u00a0", " "))
 	if inner, ok := strings.CutPrefix(s, `="`); ok { // how websites keep Excel from rounding
 		s = strings.TrimSuffix(inner, `"`)
@@ -126,6 +144,19 @@ func clean(s string) string {
 		return ""
 	}
 	return s
+}
+
+// isPlainText is a quick look for the cells that clean has nothing to do with: printable ASCII that begins with a
+// letter or a digit, ends in no space, and is long or has a digit.
+func isPlainText(s string) bool {
+	hasDigit := false
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > '~' || s[i] == ':' {
+			return false
+		}
+		hasDigit = hasDigit || s[i] >= '0' && s[i] <= '9'
+	}
+	return (hasDigit || len(s) > 20) && s[len(s)-1] != ' ' && (isASCIILetter(s[0]) || s[0] >= '0' && s[0] <= '9')
 }
 
 // seek moves to the column of a target and returns its text.

@@ -50,11 +50,21 @@ func Choices(list string) (out []Choice) {
 
 // codeName returns what people call a code, or the code if it has no name.
 func codeName(list, code string, l casework.Language) string {
-	if c, ok := casework.First(Choices(list), func(c Choice) bool { return c.Code == code }); ok {
-		return c.Name.In(l)
+	if name, ok := codeNames()[[2]string{list, code}]; ok {
+		return name.In(l)
 	}
 	return code
 }
+
+var codeNames = sync.OnceValue(func() map[[2]string]casework.Label {
+	names := map[[2]string]casework.Label{}
+	for _, c := range slices.Backward(allChoices()) {
+		if c.Name.ID != "" {
+			names[[2]string{c.list, c.Code}] = c.Name
+		}
+	}
+	return names
+})
 
 // builtInWords has the codes of each list by folded phrase.
 var builtInWords = sync.OnceValue(func() map[string]map[string][]string {

@@ -32,8 +32,20 @@ type Target string
 // Ignored is the target of a column that is left out.
 const Ignored Target = ""
 
-// repeats are the targets that several columns may have.
-var repeats = []Target{Ignored, "note", "legacy", "address", "phone", "ppks"}
+var (
+	repeatedFields = wordsOf("note legacy address domicile phone ppks month year enrolled")
+	personalFields = wordsOf("nik kk born age ageMonths ageDays birthplace sex address domicile phone bpjs")
+	tellingFields  = wordsOf("nik kk born age ageMonths ageDays sex phone bpjs opened ended from until decile")
+)
+
+// repeats reports whether several columns may have t.
+func (t Target) repeats() bool { return t == Ignored || repeatedFields[string(t)] }
+
+// isPersonal reports whether a guardian or an offender has such a field, too.
+func (t Target) isPersonal() bool { return personalFields[string(t)] }
+
+// hasTellingCells reports whether the cells of t look different from free text.
+func (t Target) hasTellingCells() bool { return tellingFields[string(t)] }
 
 // identifies reports whether a column says whom or what a row is about.
 func (t Target) identifies() bool {
@@ -74,7 +86,8 @@ func Columns(kind string) []Column {
 }
 
 func columnOf(kind string, t Target) (Column, bool) {
-	return casework.First(Columns(kind), func(c Column) bool { return c.Target == t })
+	kind = cmp.Or(kind, OfPeople)
+	return casework.First(columns(), func(c Column) bool { return c.Target == t && slices.Contains(c.kinds, kind) })
 }
 
 // spellings make short forms and variants alike, in headings and in cells.
@@ -109,90 +122,11 @@ var knownHeadings = sync.OnceValue(func() map[string]Target {
 	for _, c := range columns() {
 		for _, kind := range c.kinds {
 			for _, h := range c.headings {
-				known[kind+" "+foldKey(h)] = c.Target
+				if h != "" {
+					known[kind+" "+foldKey(h)] = c.Target
+				}
 			}
 		}
 	}
 	return known
 })
-
-var (
-	// otherPeople in a heading say that the column is not about the person: "Tanggal lahir ibu".
-	otherPeople = strings.Fields(`ibu ayah bapak wali ortu tua suami istri pasangan keluarga pendamping petugas peksos
-		penanggung penjamin pengampu pengantar pelapor pengasuh saudara anak kk pj mother father guardian`)
-	// thePerson in a heading adds nothing: "Identitas PM / Nama".
-	thePerson = strings.Fields("identitas data diri biodata pm klien penerima manfaat ppks")
-	// countingHeadings are left out: they count the rows, or this program added them.
-	countingHeadings = strings.Fields("no nourut urut nr index temuanserasi serasifindings")
-)
-
-// A headingGuesser knows the headings of one kind of import, with those that the balai taught.
-type headingGuesser struct {
-	kind   string
-	taught map[string]Target
-}
-
-// guess returns Ignored for a heading that is not known, and whether all of the heading was.
-func (g headingGuesser) guess(heading string) (t Target, whole bool) {
-	if heading == "" || len(heading) > 200 {
-		return Ignored, false
-	}
-	find := func(words []string) Target {
-		key := g.kind + " " + strings.Join(words, "")
-		return cmp.Or(g.taught[key], knownHeadings()[key])
-	}
-	words := foldWords(heading)
-	if t := find(words); t != Ignored {
-		return t, true
-	}
-	if slices.ContainsFunc(words, func(w string) bool { return slices.Contains(otherPeople, w) }) {
-		return Ignored, false
-	}
-	bare, _, _ := strings.Cut(heading, "(")
-	words = slices.DeleteFunc(foldWords(bare), func(w string) bool { return slices.Contains(thePerson, w) })
-	if len(words) > 1 && casework.IsDigits(words[0]) { // a numbered question
-		words = words[1:]
-	}
-	for n := len(words); n > 0; n-- {
-		if t := find(words[:n]); t != Ignored && (n == len(words) || len(strings.Join(words[:n], "")) > 4) {
-			return t, n == len(words)
-		}
-	}
-	return Ignored, false
-}
-
-// targets gives each target to the first heading that fits best. What is not known about a person becomes a note.
-func (g headingGuesser) targets(headings []string) []Target {
-	out := make([]Target, len(headings))
-	for _, wantWhole := range []bool{true, false} {
-		for i, h := range headings {
-			t, whole := g.guess(h)
-			again := slices.Contains(repeats, t) && (t != "address" || !whole) // parts of an address, not two addresses
-			again = again && (t != "ppks" || whole)                            // "Kategori umur" is no second category
-			if out[i] == Ignored && whole == wantWhole && (again || !slices.Contains(out, t)) {
-				out[i] = t
-			}
-		}
-	}
-	for i, h := range headings {
-		if out[i] == Ignored && g.kind == OfPeople && !slices.Contains(countingHeadings, foldKey(h)) {
-			out[i] = "note"
-		}
-	}
-	return out
-}
-
-// score counts the fields that headings name; it is 0 if none of them says whom a row is about.
-func (g headingGuesser) score(headings []string) (n int) {
-	identified := false
-	for _, h := range headings {
-		if t, whole := g.guess(h); t != Ignored && t != "note" && !strings.Contains(h, ": ") {
-			identified = identified || t.identifies() && (whole || strings.HasPrefix(foldKey(h), "nama"))
-			n++
-		}
-	}
-	if !identified {
-		return 0
-	}
-	return n
-}

@@ -40,7 +40,7 @@ func (svc *Service) Template(ctx context.Context, by casework.Actor, kind string
 		for _, choice := range Choices(string(c.Target)) {
 			choices = append(choices, choice.Name.In(l))
 		}
-		name := strings.TrimSuffix(CellName(len(data.Columns), 1), "1") + ": " + c.Name(l)
+		name := ColumnLetter(len(data.Columns)) + ": " + c.Name(l)
 		data.Columns = append(data.Columns, c.Name(l))
 		help.Rows = append(help.Rows, textCells(name, c.example, strings.Join(choices, "; ")))
 	}
@@ -85,6 +85,10 @@ func (svc *Service) Corrections(ctx context.Context, by casework.Actor, id Impor
 			group = columnFor("Kelompok")
 		}
 	}
+	above := -1 // what the file said of a row in other ways than by its cells
+	if slices.ContainsFunc(rows, func(r ImportRow) bool { return u.saidAbove(r) != "" }) {
+		above = columnFor("Dari judul atau coretan")
+	}
 	findings := columnFor(casework.Label{ID: "Temuan SERASI", EN: "SERASI findings"}.In(l))
 	for _, r := range rows {
 		cells := make([]report.Cell, len(out.Columns))
@@ -94,10 +98,28 @@ func (svc *Service) Corrections(ctx context.Context, by casework.Actor, id Impor
 		if group >= 0 {
 			cells[group].Text = cmp.Or(cells[group].Text, r.Group)
 		}
+		if above >= 0 {
+			cells[above].Text = cmp.Or(cells[above].Text, u.saidAbove(r))
+		}
 		cells[findings] = report.TextCell(strings.Join(u.Findings(r, l), " | "))
 		out.Rows = append(out.Rows, cells)
 	}
 	return tableFile("perbaikan-"+string(id)[:8], u.Format, out)
+}
+
+// saidAbove words the signs of a row, so that they still count when it stands without its titles.
+func (u Upload) saidAbove(r ImportRow) string {
+	var words []string
+	answer, _ := u.answerTo(keySecretTitle)
+	for _, s := range r.Signs {
+		if !isSecrecy(s) || answer != answerNo {
+			words = append(words, cmp.Or(map[string]string{signDied: "meninggal", signLeft: "sudah keluar"}[s], s))
+		}
+	}
+	if slices.ContainsFunc(r.Struck, func(i int) bool { return u.Targets[i].identifies() }) {
+		words = append(words, "dicoret")
+	}
+	return strings.Join(words, ", ")
 }
 
 // cellAsItCame keeps a cell from reading differently, or as sound, once it stands without the rest of its file.
@@ -106,6 +128,11 @@ func (u Upload) cellAsItCame(r ImportRow, i int) report.Cell {
 	marked := slices.ContainsFunc(r.Doubts, func(d CellFault) bool { return d.Column == i })
 	if (t == "nik" || t == "kk") && marked && (number || u.Rounded) && len(text) == 16 && text[15]%2 == 0 {
 		return report.TextCell(text[:15])
+	}
+	if sex, special := u.sexAsWritten(r, text); t == "sex" && sex != "" {
+		return report.TextCell(codeName("sex", sex, casework.Indonesian))
+	} else if t == "sex" && special {
+		return report.TextCell(text + " (pria atau perempuan?)")
 	}
 	if !t.holdsDays() {
 		return report.TextCell(text)
@@ -189,6 +216,6 @@ func tableFile(name string, like FileFormat, sheets ...report.Worksheet) (report
 		return report.File{Name: name + ".csv", Media: "text/csv; charset=utf-8", Content: b.Bytes()}, err
 	}
 	const media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-	err := writeXLSX(&b, sheets)
+	err := writeXLSX(&b, sheets, false)
 	return report.File{Name: name + ".xlsx", Media: media, Content: b.Bytes()}, err
 }

@@ -140,6 +140,45 @@ func twoNumbers(s string) (a, b int, ok bool) {
 	return a, b, errA == nil && errB == nil
 }
 
+// datePartsOf returns the columns of month and year that stand with the day in a column, or -1.
+func (u Upload) datePartsOf(day int) (month, year int) {
+	for _, at := range [][2]int{{day + 1, day + 2}, {day - 1, day + 1}, {day - 1, day - 2}} {
+		if min(at[0], at[1]) >= 0 && max(at[0], at[1]) < len(u.Targets) && u.Targets[at[0]] == "month" && u.Targets[at[1]] == "year" {
+			return at[0], at[1]
+		}
+	}
+	return -1, -1
+}
+
+// wholeDate joins a day with the month and the year beside it. Their columns say which is which.
+func (r *rowReader) wholeDate(day string) string {
+	month, year := r.datePartsOf(r.column)
+	if month < 0 || len(day) > 4 {
+		return day
+	}
+	part := func(i int) string { return strings.TrimSuffix(clean(cellAt(r.row.Cells, i)), ".0") }
+	name := part(month)
+	if m := monthOf(strings.ToLower(name)); m != 0 {
+		name = indonesianMonths[m-1]
+	}
+	return strings.TrimSpace(strings.TrimLeft(strings.TrimSuffix(day, ".0"), "0") + " " + name + " " + part(year))
+}
+
+// readDatePart reads a month or a year whose day is not written, and keeps those that belong to no date.
+func (r *rowReader) readDatePart(s string) {
+	own := r.column
+	for day, t := range r.Targets {
+		if month, year := r.datePartsOf(day); t.holdsDays() && (month == own || year == own) {
+			if own == year && clean(cellAt(r.row.Cells, day)) == "" {
+				r.column = day
+				r.personCell(t, "0")
+			}
+			return
+		}
+	}
+	r.notes = append(r.notes, r.heading()+": "+s)
+}
+
 // readDay reads a date in the order of its column. certain says that the NIK confirms the value.
 func (r *rowReader) readDay(s string, certain func(value string) bool) (value string, two, ok bool) {
 	in := func(columns []int) bool { return slices.Contains(columns, r.column) }
@@ -154,11 +193,14 @@ func (r *rowReader) readDay(s string, certain func(value string) bool) (value st
 	if value, two, ok = ParseDay(s, r.today); !ok || certain != nil && certain(value) {
 		return value, two, ok
 	}
+	if year, typed := sheet.YearTypedAsDay(value); typed {
+		return year, false, true
+	}
 	day, month := dayAndMonth(value)
 	switch {
 	case isSerial && r.target() == "born":
 		r.doubt("is a plain number, and was read as a spreadsheet counts days")
-	case eveningInUTC.MatchString(s):
+	case strings.Contains(s, ":") && eveningInUTC.MatchString(s):
 		r.doubt("is a time in UTC; in Indonesia it may have been the next day")
 	case day > 12 || day == month:
 	case numeric && in(r.days.Mixed):

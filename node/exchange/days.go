@@ -22,7 +22,6 @@ var (
 
 	timeOfDay    = regexp.MustCompile(`(?i)(\d)(?:T|,? +(?:pukul |jam )?)\d{1,2}(?::\d\d.*|\.\d\d(?:\.\d\d)?(?: *wi\w+)?)$`)
 	eveningInUTC = regexp.MustCompile(`[T ](1[5-9]|2\d):[\d:.]+ ?(Z|UTC|\+00:?00)$`)
-	dateField    = regexp.MustCompile(`\d+|\pL+|[<>?]`) // a sign of doubt makes the date unreadable, and so marked
 	serialNumber = regexp.MustCompile(`^(\d{5}([.,]\d+)?|[3-9]\d{3}(\.0)?)$`)
 )
 
@@ -40,9 +39,30 @@ func dayFields(s string) []string {
 		}
 		return []string{s[:2], s[2:4], s[4:]}
 	}
-	return slices.DeleteFunc(dateField.FindAllString(strings.ToLower(s), 8), func(f string) bool {
-		return slices.Contains(besideDates, f)
-	})
+	return slices.DeleteFunc(numbersAndWords(strings.ToLower(s)), func(f string) bool { return slices.Contains(besideDates, f) })
+}
+
+// numbersAndWords returns the first eight. A sign of doubt counts as one: it makes the date unreadable, and so marked.
+func numbersAndWords(s string) []string {
+	fields, from, open := make([]string, 0, 4), 0, rune(0)
+	for i, r := range s + " " {
+		class := rune(0)
+		switch {
+		case r >= '0' && r <= '9':
+			class = '0'
+		case unicode.IsLetter(r):
+			class = 'a'
+		case r == '<' || r == '>' || r == '?':
+			class = '?'
+		}
+		if class != open || class == '?' {
+			if open != 0 && len(fields) < 8 {
+				fields = append(fields, s[from:i])
+			}
+			from, open = i, class
+		}
+	}
+	return fields
 }
 
 // splitPlace parts "Surakarta, 17-08-1990" and "Sukoharjo/Juli 1952".
@@ -70,7 +90,7 @@ func splitPlace(s string) (place, date string) {
 
 // serialDay reads the number that a spreadsheet shows for a date that has lost its format.
 func serialDay(s string, from1904 bool) (string, bool) {
-	if !serialNumber.MatchString(s) {
+	if len(s) < 4 || !casework.IsDigits(s[:4]) || !serialNumber.MatchString(s) {
 		return "", false
 	}
 	n, _ := strconv.ParseFloat(strings.Replace(s, ",", ".", 1), 64) // the pattern checked it

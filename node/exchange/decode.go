@@ -3,6 +3,7 @@ package exchange
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -22,7 +23,9 @@ type parsedTable struct {
 	sheets   []ImportSheet
 	headings []string
 	targets  []Target
-	keys     []string // by which the columns of further sheets find theirs
+	hidden   []int
+	asked    []ImportQuestion // about columns; not yet worded
+	keys     []string         // by which the columns of further sheets find theirs
 	rows     []ImportRow
 	archive  []byte // the file of its one row, if that is a case
 }
@@ -34,6 +37,7 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 		return parsedTable{}, explainRefusal(err)
 	}
 	t := parsedTable{format: FileFormat{Type: book.Format, Separator: book.Separator, From1904: book.From1904}}
+	book.Sheets = g.partSideBySide(book.Sheets)
 	found, best := make([]headingRows, len(book.Sheets)), 0
 	for i, s := range book.Sheets {
 		if found[i] = g.findHeadings(s.Rows); found[i].end < len(s.Rows) || s.Cut != nil {
@@ -58,6 +62,7 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 		case !likely:
 			info.Left = SheetNotChosen
 		}
+		info.Year = yearAbove(s, h)
 		if t.sheets = append(t.sheets, info); info.CanBeChosen() {
 			t.addSheet(i, s, h, g)
 		}
@@ -91,75 +96,192 @@ func (t *parsedTable) dataRows() (n int) {
 	return n
 }
 
-// addSheet adds the rows of a sheet. Headings that come again further down may be those of another table.
+// A block is the rows of one sheet that stand under the same headings, wherever these are repeated.
+type block struct {
+	headings []string
+	width    int // of the headings in the file
+	rows     []sheet.Row
+}
+
+// blocksOf sorts the rows of a sheet. Headings that come again further down may be those of another table.
+func (g headingGuesser) blocksOf(s sheet.Sheet, h headingRows) (blocks []*block, aside []ImportRow) {
+	var now *block
+	for i, r := range s.Rows {
+		for c, text := range r.Cells {
+			r.Cells[c] = casework.StripInvisible(text)
+		}
+		why := ""
+		if i < h.first {
+			why = AsideTitle
+		} else if i >= h.end && mayBeHeadings(r.Cells, h.words) {
+			if next := g.headingsAt(s.Rows, i, false); next.score > 1 || slices.Equal(next.words, h.words) {
+				h, why, now = next, AsideHeadings, nil
+			}
+		}
+		if why != "" {
+			aside = append(aside, ImportRow{Line: r.No, Hidden: r.Hidden, State: RowAside, Aside: why, Cells: r.Cells})
+		}
+		if i < h.end || filled(r.Cells) == 0 {
+			continue
+		}
+		if now == nil {
+			now, _ = casework.First(blocks, func(b *block) bool { return slices.Equal(b.headings[:b.width], h.words) })
+		}
+		if now == nil {
+			now = &block{headings: slices.Clone(h.words), width: len(h.words)}
+			blocks = append(blocks, now)
+		}
+		now.rows = append(now.rows, r)
+		now.headings = append(now.headings, make([]string, max(0, len(r.Cells)-len(now.headings)))...)
+	}
+	return blocks, aside
+}
+
+// addSheet adds the rows of a sheet, each with its cells in the columns of the import.
 func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headingGuesser) {
 	before := 0
 	if len(t.rows) > 0 {
 		before = t.rows[len(t.rows)-1].No
 	}
 	t.sheets[index].After = before
-	fillMergedCells(s, h, g)
-	places := t.placeColumns(h.words, g)
-	for i, from := range s.Rows {
-		row := ImportRow{No: before + from.No, Sheet: index, Line: from.No, Hidden: from.Hidden}
-		for c, text := range from.Cells {
-			from.Cells[c] = casework.StripInvisible(text)
-		}
-		if i >= h.end && mayBeHeadings(from.Cells, h.words) {
-			if next := g.headingsAt(s.Rows, i, false); next.score > 1 || slices.Equal(next.words, h.words) {
-				h, row.Aside = next, AsideHeadings
-				places = t.placeColumns(h.words, g)
-			}
-		}
-		switch {
-		case len(t.headings) > sheet.MaxColumns:
+	above := foldWords(s.Name + " " + titleText(s, h))
+	blocks, rows := g.blocksOf(s, h)
+	for _, b := range blocks {
+		if len(t.headings) > sheet.MaxColumns {
 			return
-		case i < h.first:
-			row.State, row.Aside, row.Cells = RowAside, AsideTitle, from.Cells
-		case row.Aside != "":
-			row.State, row.Cells = RowAside, from.Cells
-		case i < h.end, filled(from.Cells) == 0:
-			continue
-		default:
-			if len(from.Cells) > len(places) {
-				places = t.placeColumns(slices.Concat(h.words, make([]string, len(from.Cells)-len(h.words))), g)
-			}
-			row.Overlong = t.format.Type == "csv" && len(from.Cells) > len(h.words)
-			row.placeCells(from, places, len(t.headings))
 		}
-		t.rows = append(t.rows, row)
+		overlong := map[int]bool{}
+		for _, r := range b.rows {
+			if t.format.Type == "csv" && len(r.Cells) > b.width {
+				overlong[r.No] = true
+			}
+		}
+		g.joinRows(b)
+		fillMergedCells(b, s.Merges, g)
+		g.partColumns(b)
+		places := t.placeColumns(b, g.newJudge(b.headings, b.rows, s.HiddenColumns, above))
+		for _, from := range b.rows {
+			row := ImportRow{Line: from.No, Hidden: from.Hidden, Overlong: overlong[from.No]}
+			row.placeCells(from, places, len(t.headings))
+			rows = append(rows, row)
+		}
 	}
+	slices.SortStableFunc(rows, func(a, b ImportRow) int { return a.Line - b.Line })
+	for i := range rows {
+		rows[i].No, rows[i].Sheet = before+rows[i].Line, index
+	}
+	t.rows = append(t.rows, rows...)
 }
 
-// placeColumns returns where each column of a sheet stands among those of the import, and adds the new ones.
-func (t *parsedTable) placeColumns(headings []string, g headingGuesser) (places []int) {
-	seen := map[string]int{}
-	for i, target := range g.targets(headings) {
+func titleText(s sheet.Sheet, h headingRows) string {
+	var titles []string
+	for _, r := range s.Rows[:h.first] {
+		titles = append(titles, r.Cells...)
+	}
+	return strings.Join(titles, " ")
+}
+
+var yearPattern = regexp.MustCompile(`(?i)(?:^|[^\d/.-])((?:19|20)\d\d)(?:$|\D)`)
+
+// yearIn returns the latest year that a text names, or 0. Earlier ones are those of laws.
+func yearIn(text string) (year int) {
+	for _, m := range yearPattern.FindAllStringSubmatch(text, 20) {
+		year = max(year, casework.BirthYear(m[1]))
+	}
+	return year
+}
+
+func yearAbove(s sheet.Sheet, h headingRows) int { return yearIn(s.Name + "  " + titleText(s, h)) }
+
+// placeColumns returns where each column of a block stands among those of the import, and adds the new ones.
+// Columns of several tables are one if they are sure to mean the same. It is -1 left of a table that stands beside another.
+func (t *parsedTable) placeColumns(b *block, j columnJudge) (places []int) {
+	targets, questions := j.judge()
+	seen, blank := map[string]int{}, len(t.keys) > 0
+	for i, target := range targets {
+		if blank = blank && b.headings[i] == "" && !slices.ContainsFunc(b.rows, func(r sheet.Row) bool { return cellAt(r.Cells, i) != "" }); blank {
+			places = append(places, -1)
+			continue
+		}
 		key := string(target)
-		if slices.Contains(repeats, target) {
-			key += " " + foldKey(headings[i])
+		asked := slices.ContainsFunc(questions, func(q ImportQuestion) bool { return q.sets(i) })
+		if target.repeats() || asked || target == "sex" && legend.MatchString(b.headings[i]) {
+			key += fmt.Sprint(" ", foldKey(b.headings[i]), " ", asked)
+		}
+		if had := slices.Index(t.targets, target); !target.repeats() && had >= 0 && t.keys[had] != key+" 1" {
+			key = strings.TrimSuffix(t.keys[had], " 1") // a field has one column; its question holds for both tables
 		}
 		seen[key]++
 		key = fmt.Sprint(key, " ", seen[key])
 		if !slices.Contains(t.keys, key) {
-			t.keys, t.headings, t.targets = append(t.keys, key), append(t.headings, headings[i]), append(t.targets, target)
+			t.keys, t.headings, t.targets = append(t.keys, key), append(t.headings, b.headings[i]), append(t.targets, target)
 		}
-		places = append(places, slices.Index(t.keys, key))
+		if places = append(places, slices.Index(t.keys, key)); j.columns[i].hidden && !slices.Contains(t.hidden, places[i]) {
+			t.hidden = append(t.hidden, places[i])
+		}
+	}
+	for _, q := range questions {
+		q.Columns = slices.Clone(q.Columns)
+		for n, i := range q.Columns {
+			q.Columns[n] = places[i]
+		}
+		for _, c := range q.Choices {
+			for n, set := range c.Sets {
+				c.Sets[n].Column = places[set.Column]
+			}
+		}
+		if !slices.ContainsFunc(t.asked, func(o ImportQuestion) bool { return o.About == q.About && slices.Equal(o.Columns, q.Columns) }) {
+			t.asked = append(t.asked, q)
+		}
 	}
 	return places
 }
 
 func (r *ImportRow) placeCells(from sheet.Row, places []int, width int) {
-	if slices.IsSorted(places) && places[len(places)-1] == len(places)-1 {
+	for _, c := range from.Struck {
+		if c < len(places) && places[c] >= 0 && cellAt(from.Cells, c) != "" {
+			r.Struck = append(r.Struck, places[c])
+		}
+	}
+	if places[0] == 0 && slices.IsSorted(places) && places[len(places)-1] == len(places)-1 {
 		r.Cells, r.Kinds = from.Cells, string(from.Kinds)
 		return
 	}
 	kinds := []byte(strings.Repeat("?", width))
 	r.Cells, r.Places = make([]string, width), places
 	for c, text := range from.Cells {
-		r.Cells[places[c]], kinds[places[c]] = text, byte(from.Kinds.At(c))
+		if places[c] >= 0 {
+			r.Cells[places[c]], kinds[places[c]] = text, byte(from.Kinds.At(c))
+		}
 	}
 	r.Kinds = string(kinds)
+}
+
+// describe records in u what the file holds, and what is to be asked about it.
+func (t parsedTable) describe(u *Upload, taught taughtWords) {
+	u.Headings, u.Targets, u.Format, u.Sheets, u.Rows = t.headings, t.targets, t.format, t.sheets, t.dataRows()
+	u.HiddenColumns = t.hidden
+	for _, q := range t.asked {
+		u.Questions = append(u.Questions, u.worded(q))
+	}
+	if u.judgeRows(t.rows); taught.recallLayout(u) {
+		u.judgeRows(t.rows)
+	}
+}
+
+// judgeRows works out all that follows from the targets of u and from its rows together.
+func (u *Upload) judgeRows(rows []ImportRow) {
+	setAside(*u, rows)
+	u.judgeColumns(rows)
+	switch {
+	case u.Format.Type == formatArchive:
+	case u.OfPeople():
+		u.judgeSexes(rows)
+		u.judgeSigns(rows)
+	case u.Kind == OfProgrammes:
+		u.judgeResults(rows)
+	}
+	u.chooseExamples(rows)
 }
 
 func fileFault(words string) error {

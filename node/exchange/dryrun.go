@@ -42,8 +42,7 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 		if rows, _, err = svc.rows(tx, u.ID, 0, allRows, nil); err != nil {
 			return err
 		}
-		setAside(u, rows)
-		u.judgeColumns(rows)
+		u.judgeRows(rows)
 		if u.Kind == OfProgrammes {
 			if u.Programmes, err = caseload.OwnProgrammes(tx); err != nil {
 				return err

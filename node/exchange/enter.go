@@ -38,8 +38,7 @@ func (svc *Service) enterRow(tx casework.Tx, by casework.Actor, read *rowReader,
 		r.Number, r.Made, err = svc.cfg.Cases.EnterDocument(tx, by, record.document)
 		return err
 	case OfProgrammes:
-		r.Number, r.Made, err = svc.cfg.Cases.EnterOutcome(tx, by, casework.AddToCase, r.For, record.outcome)
-		return err
+		return svc.enterOutcomes(tx, by, record.outcomes, r)
 	case OfPartners, OfStaff, OfHouses:
 		if err := svc.cfg.Gate.Check(tx, by, rightOf[read.Kind], nil); err != nil {
 			return err
@@ -95,7 +94,7 @@ func (svc *Service) withdrawRow(
 	case OfDocuments:
 		err = svc.cfg.Cases.WithdrawDocument(tx, by, r.For, r.Made)
 	case OfProgrammes:
-		err = svc.cfg.Cases.WithdrawOutcome(tx, by, r.For, r.Made)
+		err = svc.withdrawOutcomes(tx, by, r)
 	default:
 		return svc.cfg.Cases.Withdraw(tx, by, r.Case, r.Mark)
 	}

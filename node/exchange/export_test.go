@@ -16,7 +16,8 @@ func Decode(content []byte) (headings []string, rows []ImportRow, err error) {
 
 // GuessTargets guesses as a balai does that has taught nothing.
 func GuessTargets(headings []string) []Target {
-	return headingGuesser{kind: OfPeople}.targets(headings)
+	targets, _ := headingGuesser{kind: OfPeople}.newJudge(headings, nil, nil, nil).judge()
+	return targets
 }
 
 // ReadPerson reads one row of u.
@@ -27,21 +28,27 @@ func ReadPerson(u Upload, today time.Time, cells ...string) (l caseload.Legacy, 
 }
 
 // TryPeople is a dry run without a store, for tests of thousands of files. It leaves out rows that are nobody.
-func TryPeople(content []byte, today time.Time) (rows []ImportRow, err error) {
-	t, err := decode(content, headingGuesser{kind: OfPeople})
+func TryPeople(content []byte, today time.Time) ([]ImportRow, error) {
+	_, rows, err := TryTable(OfPeople, "daftar", content, today)
+	return rows, err
+}
+
+// TryTable is TryPeople for any kind, and also returns what would be asked.
+func TryTable(kind, name string, content []byte, today time.Time) (u Upload, rows []ImportRow, err error) {
+	t, err := decode(content, headingGuesser{kind: kind})
 	if err != nil {
-		return nil, err
+		return u, nil, err
 	}
-	u := Upload{Headings: t.headings, Targets: t.targets, Format: t.format, Sheets: t.sheets}
+	u = Upload{Kind: kind, Name: name, At: today}
 	u.Defaults = ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask}
-	setAside(u, t.rows)
-	u.judgeColumns(t.rows)
+	t.describe(&u, taughtWords{})
+	reader := newTableReader(u, today)
 	for _, r := range t.rows {
 		if r.Aside == "" {
-			read := newTableReader(u, today).read(r)
+			read := reader.read(r)
 			r.Faults, r.Doubts, r.Understood = read.faults, read.doubts, read.understood()
 			rows = append(rows, r)
 		}
 	}
-	return rows, nil
+	return u, rows, nil
 }

@@ -52,20 +52,24 @@ func (g headingGuesser) headingsAt(rows []sheet.Row, i int, groupsAbove bool) he
 		return h
 	}
 	below := rows[i+1].Cells
+	if stacked, ok := g.stackHeadings(h.words, below); ok {
+		return headingRows{first: i, end: i + 2, words: stacked, score: g.score(stacked)}
+	}
 	joined, divides := joinHeadings(h.words, below)
-	if !divides || filled(below) < 2 || slices.ContainsFunc(below, looksLikeData) {
+	if !divides || h.score == 0 && g.tableStarts(below, h.words) != nil || filled(below) < 2 || slices.ContainsFunc(below, looksLikeData) {
 		return h
 	}
 	for c, top := range h.words {
 		t, _ := g.guess(top)
 		if under := cellAt(below, c); t.identifies() && under != "" {
-			if _, known := g.guess(joined[c]); !known { // a name, so the first row of data
+			if _, known := g.guess(joined[c]); !known && g.sense(under).target == Ignored { // a name, so the first row of data
 				return h
 			}
 		}
 	}
 	// A title must not pass for a group: it would hide the columns below it.
-	isGroups := groupsAbove && (g.score(joined) >= g.score(below) || slices.ContainsFunc(h.words, namesOtherPeople))
+	isGroups := groupsAbove && (g.score(joined) >= g.score(below) || slices.ContainsFunc(h.words, namesOtherPeople) ||
+		filled(h.words) > 1 && !slices.ContainsFunc(h.words, isSentence))
 	if g.score(joined) > 0 && (h.score > 0 || isGroups && (filled(h.words) > 1 || h.words[0] == "")) {
 		return headingRows{first: i, end: i + 2, words: joined, score: g.score(joined)}
 	}
@@ -74,7 +78,30 @@ func (g headingGuesser) headingsAt(rows []sheet.Row, i int, groupsAbove bool) he
 
 func namesOtherPeople(heading string) bool {
 	words := foldWords(heading)
-	return len(words) <= 4 && slices.ContainsFunc(words, func(w string) bool { return slices.Contains(otherPeople, w) })
+	return len(words) <= 4 && (namesSomebodyElse(words) || slices.Contains(words, "anak"))
+}
+
+func isSentence(s string) bool {
+	return strings.Count(s, " ") > 3 || strings.ContainsAny(s, ":0123456789")
+}
+
+// stackHeadings reads the headings of a table that has two rows for a person: "Nama" above "NIK".
+func (g headingGuesser) stackHeadings(upper, lower []string) (stacked []string, ok bool) {
+	if g.kind != OfPeople || len(lower) > len(upper) || slices.ContainsFunc(lower, looksLikeData) {
+		return nil, false
+	}
+	stacked = slices.Clone(upper)
+	for c, under := range lower {
+		if under = oneLine(under); under == "" {
+			continue
+		}
+		a, b := g.sense(upper[c]), g.sense(under)
+		if stacked[c] += " / " + under; upper[c] == "" || a.target.identifies() && (!b.whole() || a.target == b.target) {
+			return nil, false
+		}
+		ok = ok || a.whole() && a.target == "name"
+	}
+	return stacked, ok
 }
 
 // joinHeadings puts each upper heading before those that it spans. CSV forgets merged cells, so the empty cells
@@ -128,9 +155,14 @@ func mayBeHeadings(cells, earlier []string) bool {
 
 // fillMergedCells repeats a cell in the rows that it spans: one address for a family, one house for its beds.
 // What belongs to one person alone is not repeated.
-func fillMergedCells(s sheet.Sheet, h headingRows, g headingGuesser) {
-	rows, targets, budget := s.Rows[h.end:], g.targets(h.words), 8<<20
-	for _, m := range s.Merges {
+func fillMergedCells(b *block, merges []sheet.Merge, g headingGuesser) {
+	rows, budget := b.rows, 8<<20
+	var targets []Target
+	for _, h := range b.headings {
+		t, _ := g.guess(h)
+		targets = append(targets, t)
+	}
+	for _, m := range merges {
 		i, found := slices.BinarySearchFunc(rows, m.Top, func(r sheet.Row, no int) int { return r.No - no })
 		if !found || m.Left >= len(targets) || g.kind == OfPeople && targets[m.Left].identifies() {
 			continue

@@ -62,6 +62,11 @@ type Upload struct {
 	Words     []WordMeaning `json:"words,omitempty" doc:"Words that are in no list: the 20 most frequent, and those taught"`
 	OnlyReady bool          `json:"onlyReady,omitempty" doc:"Marked rows were held back"`
 
+	Questions     []ImportQuestion `json:"questions,omitempty" doc:"What the file alone cannot tell. Rows that depend on an open one are marked"`
+	HiddenColumns []int            `json:"hiddenColumns,omitempty" doc:"Columns, from 0, that are hidden in the file"`
+	Presence      []int            `json:"presence,omitempty" doc:"Columns, from 0, that say who is still here"`
+
+	Year       int      `json:"year,omitempty" doc:"Of results: the earlier year that the file seems to be of"`
 	Programmes []string `json:"programmes,omitempty" doc:"The balai's own, as they were at the dry run"`
 }
 
@@ -92,6 +97,8 @@ type ImportSheet struct {
 	Left  string     `json:"left,omitempty" doc:"Why it is left out: hidden, no table or not chosen"`
 	After int        `json:"after,omitempty" doc:"The numbers of its rows go on from here"`
 	Days  DayColumns `json:"days"`
+	Sexes []SexCode  `json:"sexes,omitempty" doc:"Letters and digits that mean something of their own in its column of sexes"`
+	Year  int        `json:"year,omitempty" doc:"The year that its title or name gives"`
 }
 
 // CanBeChosen reports whether the rows of s were kept.
@@ -144,6 +151,7 @@ type Mapping struct {
 	Sheets   []int          `json:"sheets"`   // to take, from 0; nil: as before
 	DayOrder string         `json:"dayOrder"` // for Upload.Unsure
 	Words    []WordMeaning  `json:"words"`    // to teach
+	Answers  []ImportAnswer `json:"answers"`  // to Upload.Questions
 }
 
 // Check returns what is wrong with m for an upload.
@@ -159,7 +167,7 @@ func (m Mapping) Check(u Upload, known casework.Known) []casework.Fault {
 		switch _, listed := columnOf(u.Kind, t); {
 		case !listed && t != Ignored:
 			f.Addf(at, "is not in the list")
-		case seen[t] && !slices.Contains(repeats, t):
+		case seen[t] && !t.repeats():
 			f.Addf(at, "is there twice")
 		case (t == "file") != (u.Targets[i] == "file"):
 			f.Addf(at, "the column of files cannot be changed; correct the list and upload it again")
@@ -196,6 +204,7 @@ var neededColumns = map[string][]Target{
 
 func (m Mapping) checkAnswers(u Upload) (f casework.Checker) {
 	f.OneOfOrEmpty("dayOrder", m.DayOrder, DayFirst, MonthFirst)
+	u.checkAnswersTo(m.Answers, &f)
 	if m.Sheets != nil && len(m.Sheets) == 0 {
 		f.Addf("sheets", "is missing")
 	}
@@ -249,6 +258,9 @@ type ImportRow struct {
 	Kinds      string          `json:"kinds,omitempty" doc:"A letter for each cell: t text, n number, d day, x damaged, ? not said"`
 	Places     []int           `json:"places,omitempty" doc:"For each column of its sheet the place among cells, where they differ"`
 	Hidden     bool            `json:"hidden,omitempty"`
+	Struck     []int           `json:"struck,omitempty" doc:"Columns, from 0, whose text is struck through"`
+	Stray      bool            `json:"stray,omitempty" doc:"It stands apart from the list, and has nothing but a name to show that it is somebody"`
+	Signs      []string        `json:"signs,omitempty" doc:"What its title, group, sheet or file name speaks of: a secrecy group, died or left"`
 	Overlong   bool            `json:"overlong,omitempty" doc:"It has more cells than there are headings"`
 	Aside      string          `json:"aside,omitempty" doc:"Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file"`
 	Group      string          `json:"group,omitempty" doc:"The group or house that it stands under"`

@@ -107,7 +107,10 @@ func (r *rowReader) readPhones(s string) {
 	if s = r.digitsOf(s); s == "" {
 		return
 	}
-	numbers := phonePattern.FindAllString(phoneNeighbour.ReplaceAllString(s, "$1/$2"), 5)
+	numbers := []string{s}
+	if len(s) < 5 || !casework.IsDigits(s) {
+		numbers = phonePattern.FindAllString(phoneNeighbour.ReplaceAllString(s, "$1/$2"), 5)
+	}
 	if len(numbers) == 0 {
 		r.noteAndMark("is not a phone number")
 	} else if hasLetter(s) || len(numbers) > 1 {

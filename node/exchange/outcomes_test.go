@@ -14,7 +14,7 @@ func TestResultsAndDecilesAreMatchedByNIK(t *testing.T) {
 	const siti, andi = "3372015208850002", "3372011208850003"
 	w.start(w.upload("Nama;NIK;Tanggal keluar\nSiti;"+siti+";\nAndi;"+andi+";20-01-2026\n"), exchange.RunChoice{})
 	for file, want := range map[string]string{
-		"NIK;Desil\n" + siti + ";Desil 2\n" + andi + ";6-10\n3372011208850009;1\n": "[DTSEN terverifikasi 2, 0 marks DTSEN terverifikasi , 1 marks]",
+		"NIK;Desil\n" + siti + ";Desil 2\n" + andi + ";6-10\n3372011208850009;1\n": "[DTSEN terverifikasi 2, 0 marks DTSEN terverifikasi 6–10, 0 marks]",
 		"NIK;Nama;Jenis bantuan;Status;Desil\n" + siti + ";Sitti;BPNT;Tidak layak;\n" + andi + ";Andi;e-KTP;terbit;\n" +
 			";Siti;PKH;diterima;\n" + siti + ";Siti;PKH;;2\n" + siti + ";Siti;PKH;belum diterima;\n": "[Sembako tidak , 1 marks ktp diterima , 0 marks]",
 	} {

@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,6 +25,7 @@ func (r *rowReader) readPerson() {
 		Unit:    d.Unit,
 		Lead:    d.Lead,
 	}
+	r.legacy.Intake.Claims, r.notes = make([]casework.Claim, 0, 8), make([]string, 0, len(r.Targets))
 	if s := r.seek("nik"); s != "" {
 		r.readNIK(s)
 	}
@@ -41,10 +43,16 @@ func (r *rowReader) readPerson() {
 			said++
 		}
 	}
-	if s := r.joined("address"); s != "" {
-		r.claim(casework.ClaimAddress, s, casework.Stated)
+	for _, t := range []Target{"address", "domicile"} {
+		if s := r.address(t); s != "" {
+			r.claim(casework.ClaimKind(t), s, casework.Stated)
+		}
+	}
+	if in := &r.legacy.Intake; len(in.PPKS) == 0 {
+		in.PPKS = categoriesOfGroup(r.row.Group)
 	}
 	r.checkStay()
+	r.readSigns()
 	r.readAge()
 	r.compareWithNIK()
 	r.checkPerson(said)
@@ -67,8 +75,8 @@ func (r *rowReader) personCell(t Target, s string) {
 			r.noteAndMark("is no name")
 			return
 		}
-		r.claim(casework.ClaimKind(t), singleSpaced(s), casework.Stated)
-	case "birthplace", "mother", "domicile", "language", "marks", "found":
+		r.claim(casework.ClaimKind(t), singleSpaced(r.withoutNIK(s)), casework.Stated)
+	case "birthplace", "mother", "language", "marks", "found":
 		r.claim(casework.ClaimKind(t), singleSpaced(s), casework.Stated)
 	case "region":
 		r.readRegion(s)
@@ -77,11 +85,9 @@ func (r *rowReader) personCell(t Target, s string) {
 	case "phone":
 		r.readPhones(s)
 	case "born":
-		r.readBirth(s)
+		r.readBirth(r.wholeDate(s))
 	case "sex":
-		if code := r.oneCode("sex", s); code != "" {
-			r.claimSex(code)
-		}
+		r.readSex(s)
 	case "male", "female":
 		r.readTick(t, s)
 	case "cluster":
@@ -105,9 +111,9 @@ func (r *rowReader) personCell(t Target, s string) {
 			r.keepAsNote()
 		}
 	case "opened":
-		in.At = r.pastDay(s)
+		in.At = r.pastDay(r.wholeDate(s))
 	case "ended":
-		r.legacy.Ended = r.pastDay(s)
+		r.legacy.Ended = r.pastDay(r.wholeDate(s))
 	case "source":
 		in.Source = cmp.Or(r.shortText(s), in.Source)
 	case "unit":
@@ -120,7 +126,24 @@ func (r *rowReader) personCell(t Target, s string) {
 		r.notes = append(r.notes, "PROGRES 5.0, "+r.heading()+": "+s)
 	case "note":
 		r.notes = append(r.notes, r.heading()+": "+s)
+	case "month", "year":
+		r.readDatePart(s)
 	}
+}
+
+var nikInName = regexp.MustCompile(`(?i)[ \n,/(-]*(?:nik[ .:]*)?(\d{16})\)?`)
+
+// withoutNIK takes a NIK out of a name that it was written below.
+func (r *rowReader) withoutNIK(name string) string {
+	if countDigits(name) < 8 {
+		return name
+	}
+	if m := nikInName.FindStringSubmatch(name); m != nil && r.person().Value(casework.ClaimNIK) == "" {
+		r.readNIK(m[1])
+		return strings.Replace(name, m[0], " ", 1)
+	}
+	r.doubt("holds a long number beside the name")
+	return name
 }
 
 // shortText returns s if it fits a field of one line.
@@ -197,6 +220,9 @@ func (r *rowReader) readTick(t Target, s string) {
 	}
 }
 
+// firstIntakeYear is that of the Republic. An earlier day is a slip, or a number that was shown as a date.
+const firstIntakeYear = 1945
+
 func (r *rowReader) pastDay(s string) time.Time {
 	value, _, _ := r.readDay(s, nil)
 	at, err := time.ParseInLocation(time.DateOnly, value, r.today.Location())
@@ -205,6 +231,8 @@ func (r *rowReader) pastDay(s string) time.Time {
 		r.noteAndMark("is not a date such as 17-08-1990")
 	case at.After(r.today):
 		r.noteAndMark("is in the future")
+	case at.Year() < firstIntakeYear:
+		r.noteAndMark("is too long ago")
 	default:
 		return at
 	}
@@ -235,9 +263,6 @@ func (r *rowReader) checkStay() {
 	l.Reason = cmp.Or(l.Reason, "lainnya")
 }
 
-// secretWords in a note hint at a case whose readers should be few.
-var secretWords = strings.Fields("hiv aids odha odhiv napza narkoba narkotika sabu abh tppo trafficking")
-
 // checkPerson checks the row as a whole. said is how many of its cells held something.
 func (r *rowReader) checkPerson(said int) {
 	l, p := &r.legacy, r.person()
@@ -247,32 +272,15 @@ func (r *rowReader) checkPerson(said int) {
 		r.fault("has no name, no NIK and no place where somebody was found")
 	case p.Value(casework.ClaimName)+p.Value(casework.ClaimAlias) == "":
 		r.doubt("has no name")
-	case said == 1 && len(r.Targets) > 2, slices.Contains(totalBegins, cellAt(foldWords(p.Value(casework.ClaimName)), 0)):
+	case said == 1 && len(r.Targets) > 2 && !r.row.Stray, slices.Contains(totalBegins, cellAt(foldWords(p.Value(casework.ClaimName)), 0)):
 		r.doubt("may be a heading or a total rather than a person")
 	}
 	r.column = -1
 	l.Note = strings.Join(r.notes, "\n")
-	if hintsAtSecrecy(l.Note) && !slices.ContainsFunc(l.Intake.PPKS, isSecretCategory) {
-		r.doubt("its notes mention a secrecy group, and its category does not; the case will not be kept secret")
-	}
 	if utf8.RuneCountInString(l.Note) > casework.MaxText {
 		r.fault("has more notes than one case can hold")
 	}
 	r.faultFields(l.Intake.Check(casework.Listed(r.today)))
-}
-
-func hintsAtSecrecy(note string) bool {
-	for word := range strings.FieldsFuncSeq(strings.ToLower(note), func(r rune) bool { return r < 'a' || r > 'z' }) {
-		if slices.Contains(secretWords, word) {
-			return true
-		}
-	}
-	return false
-}
-
-func isSecretCategory(code string) bool {
-	c, _ := casework.CategoryOf(code)
-	return c.Secrecy != ""
 }
 
 // faultFields puts the faults of a record at the columns that its fields came from.

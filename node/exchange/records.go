@@ -22,7 +22,7 @@ type importedRecord struct {
 	house    care.House // with the beds of this row
 	goal     care.Goal
 	document casework.Document
-	outcome  caseload.Outcome
+	outcomes []caseload.Outcome
 	archive  caseload.Archived
 }
 
@@ -39,7 +39,7 @@ func (r *rowReader) readRecord() {
 	case OfDocuments:
 		r.readDocument()
 	case OfProgrammes:
-		r.readOutcome()
+		r.readOutcomes()
 	}
 }
 
@@ -189,7 +189,7 @@ func (r *rowReader) doubleKeys(of casework.CaseID) []string {
 	case OfDocuments:
 		return []string{string(of) + r.row.File.Digest}
 	case OfProgrammes:
-		return []string{outcomeKey(of, r.record.outcome)}
+		return outcomeKeys(of, r.record.outcomes)
 	}
 	var keys []string
 	p := r.person()

@@ -13,12 +13,15 @@ import (
 
 // These helpers save a table as spreadsheets do. A table is written as lines of cells parted by |; #12 is a
 // number and @1985-08-12 a date. A sheet of a workbook begins with a line of its name; ! before it hides the sheet.
+// ⏎ is a new line inside a cell.
 
-func zipOf(namesAndContents ...string) string {
+func zipOf(namesAndContents ...string) string { return packed(zip.Store, namesAndContents...) }
+
+func packed(method uint16, namesAndContents ...string) string {
 	var b strings.Builder
 	z := zip.NewWriter(&b)
 	for i := 0; i < len(namesAndContents); i += 2 {
-		w, _ := z.CreateHeader(&zip.FileHeader{Name: namesAndContents[i]}) // memory takes all
+		w, _ := z.CreateHeader(&zip.FileHeader{Name: namesAndContents[i], Method: method}) // memory takes all
 		_, _ = w.Write([]byte(namesAndContents[i+1]))
 	}
 	_ = z.Close()
@@ -29,7 +32,7 @@ func markup(table, rowTag string, cell func(column, row int, text string) string
 	for r, line := range strings.Split(table, "\n") {
 		out += "<" + rowTag + ">"
 		for c, text := range strings.Split(line, "|") {
-			out += cell(c, r+1, html.EscapeString(text))
+			out += cell(c, r+1, strings.ReplaceAll(html.EscapeString(text), "⏎", "\n"))
 		}
 		out += "</" + rowTag + ">"
 	}
@@ -96,7 +99,7 @@ func asCSV(table string, separator rune) string {
 	w := csv.NewWriter(&b)
 	w.Comma = separator
 	for line := range strings.SplitSeq(untyped.Replace(table), "\n") {
-		_ = w.Write(strings.Split(line, "|")) // memory takes all
+		_ = w.Write(strings.Split(strings.ReplaceAll(line, "⏎", "\n"), "|")) // memory takes all
 	}
 	w.Flush()
 	return b.String()

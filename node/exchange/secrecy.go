@@ -35,12 +35,24 @@ func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, 
 		if r.Aside != "" && r.Aside != AsideSheet {
 			continue
 		}
-		secret := slices.ContainsFunc(reader.read(r).legacy.Intake.Case().Secrecy, lacksGrant)
+		secret := slices.ContainsFunc(reader.read(r).legacy.Intake.Case().Secrecy, lacksGrant) ||
+			r.Case != "" && slices.ContainsFunc(r.Signs, func(s string) bool { return lacksGrant(casework.Secrecy(s)) })
 		if secret || slices.ContainsFunc(r.Twins, hidden) || r.For != "" && !svc.may(tx, by, casework.ReadCase, r.For) {
 			closed := CellFault{Column: -1, Words: "you may not read this row; whoever uploaded the file can"}
 			rows[i] = ImportRow{No: r.No, State: r.State, Faults: []CellFault{closed}}
 		}
 	}
+}
+
+// mayOpenSecrets keeps a colleague from making rows ordinary, and so readable, that are closed to them.
+func mayOpenSecrets(by casework.Actor, u Upload, after []ImportQuestion) error {
+	for i, q := range after {
+		lacksGrant := slices.ContainsFunc(q.Groups, func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) })
+		if q.Answer == answerNo && u.Questions[i].Answer != answerNo && lacksGrant && u.By != by.User {
+			return casework.Forbidden.Because("only whoever uploaded the file, or has the grant, can say that these cases are not secret")
+		}
+	}
+	return nil
 }
 
 // mayCheckAgain keeps a colleague with fewer grants from repeating the uploader's dry run. The rows that

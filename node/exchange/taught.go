@@ -27,34 +27,38 @@ const (
 
 // taughtWords are what the people of this balai have matched by hand.
 type taughtWords struct {
-	Headings map[string]Target `json:"headings"` // by kind of import and folded heading
-	Codes    map[string]string `json:"codes"`    // by WordMeaning.key
+	Headings map[string]Target `json:"headings"`          // by kind of import and folded heading
+	Codes    map[string]string `json:"codes"`             // by WordMeaning.key
+	Layouts  []taughtLayout    `json:"layouts,omitempty"` // the latest last
 }
 
 func loadTaught(tx casework.Tx) (taughtWords, error) {
-	t := taughtWords{map[string]Target{}, map[string]string{}}
+	t := taughtWords{Headings: map[string]Target{}, Codes: map[string]string{}}
 	if _, err := tx.Get(table.Settings, casework.NodeOwner, taughtRow, &t); err != nil {
 		return t, fmt.Errorf("read the words taught for imports: %w", err)
 	}
 	return t, nil
 }
 
-// learnMapping remembers where m differs from what u proposed. To leave a column out is not remembered: the next
-// table would lose it without anybody having said so.
-func learnMapping(tx casework.Tx, u Upload, m Mapping) error {
+// learnMapping remembers the answers in u, and where its targets differ from those it had. To leave a column out by
+// hand is not remembered: the next table would lose it without anybody having said so. What a question was about
+// holds for this layout only: the same heading may mean something else beside other columns.
+func learnMapping(tx casework.Tx, u Upload, had []Target, words []WordMeaning) error {
 	t, err := loadTaught(tx)
 	if err != nil {
 		return err
 	}
-	for i, target := range m.Targets {
-		if heading := foldKey(u.Headings[i]); heading != "" && target != u.Targets[i] {
+	t.learnLayout(u, had)
+	for i, target := range u.Targets {
+		asked := slices.ContainsFunc(u.Questions, func(q ImportQuestion) bool { return q.sets(i) })
+		if heading := foldKey(u.Headings[i]); heading != "" && target != had[i] && !asked {
 			key := u.Holds() + " " + heading
 			if delete(t.Headings, key); target != Ignored && target != "note" && len(t.Headings) < maxTaught {
 				t.Headings[key] = target
 			}
 		}
 	}
-	for _, w := range m.Words {
+	for _, w := range words {
 		if delete(t.Codes, w.key()); w.Code != "" && foldKey(w.Word) != "" && len(t.Codes) < maxTaught {
 			t.Codes[w.key()] = w.Code
 		}

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -57,6 +58,9 @@ func (r *rowReader) keepPerson() {
 	if in.Urgency != casework.NotUrgent {
 		r.keep("urgency", string(in.Urgency))
 	}
+	for _, group := range in.Secrecy {
+		r.keep("secrecy", string(group))
+	}
 	r.keep("cluster", in.Cluster)
 	r.keep("source", in.Source)
 	r.keep("need", in.Need)
@@ -64,15 +68,21 @@ func (r *rowReader) keepPerson() {
 	r.keep("note", l.Note)
 }
 
+// orderOfValues is that of the form. A result stays behind its programme.
+func orderOfValues(kind string) map[Target]int {
+	order := map[Target]int{"name": -4, "born": -3, "sex": -2, "secrecy": -1}
+	for i, c := range Columns(kind) {
+		order[c.Target] = cmp.Or(order[c.Target], i+1)
+	}
+	order["result"] = order["programme"]
+	return order
+}
+
 func (r *rowReader) understood() *Understood {
 	if r.OfPeople() {
 		r.keepPerson()
 	}
-	order := []Target{"name", "born", "sex"}
-	for _, c := range Columns(r.Kind) {
-		order = append(order, c.Target)
-	}
-	slices.SortStableFunc(r.values, func(a, b ReadValue) int { return slices.Index(order, a.Target) - slices.Index(order, b.Target) })
+	slices.SortStableFunc(r.values, func(a, b ReadValue) int { return r.order[a.Target] - r.order[b.Target] })
 	u := &Understood{Values: r.values}
 	var id, en []string
 	for _, v := range r.values {
@@ -95,6 +105,8 @@ func (v ReadValue) phrase(kind string, l casework.Language) string {
 	switch v.Target {
 	case "sex", "ppks":
 		return value
+	case "secrecy":
+		return casework.Label{ID: "dirahasiakan: ", EN: "kept secret: "}.In(l) + value
 	case "born":
 		return casework.Label{ID: "lahir ", EN: "born "}.In(l) + spellDay(value, l)
 	case "opened", "ended", "from", "until":
@@ -102,7 +114,7 @@ func (v ReadValue) phrase(kind string, l casework.Language) string {
 	case "region":
 		value = casework.Place(value)
 	}
-	if label != strings.ToUpper(label) {
+	if len(label) > 1 && label[1:2] != strings.ToUpper(label[1:2]) {
 		label = strings.ToLower(label[:1]) + label[1:]
 	}
 	return label + " " + value
@@ -112,7 +124,7 @@ func (v ReadValue) phrase(kind string, l casework.Language) string {
 func spellDay(value string, l casework.Language) string {
 	t, err := time.Parse("2006-01", value[:min(len(value), 7)])
 	if err != nil {
-		return strings.Replace(value, "..", "–", 1)
+		return strings.Join(slices.Compact(strings.Split(value, "..")), "–")
 	}
 	month := casework.Label{ID: indonesianMonths[t.Month()-1], EN: t.Month().String()}.In(l)
 	return strings.TrimSpace(fmt.Sprint(strings.TrimLeft(value[7:], "-0"), " ", month, " ", t.Year()))

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
@@ -72,7 +73,9 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 	// Check the permission before reading any of the file.
 	var taught taughtWords
 	err := svc.cfg.Peek(ctx, by, casework.PrepareImport, "upload", func(tx *casework.Reader) (err error) {
-		taught, err = loadTaught(tx)
+		if taught, err = loadTaught(tx); err == nil && kind == OfProgrammes {
+			u.Programmes, err = caseload.OwnProgrammes(tx)
+		}
 		return cmp.Or(tx.May(casework.PrepareImport, nil), err, checkKind(kind))
 	})
 	if err != nil {
@@ -93,15 +96,18 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 			return Upload{}, err
 		}
 	}
-	t, err := svc.decodeUpload(content, headingGuesser{u.Kind, taught.Headings})
+	t, err := svc.decodeUpload(content, headingGuesser{u.Kind, taught.Headings, u.Programmes})
 	if err != nil {
 		return Upload{}, err
 	}
-	u.Headings, u.Targets, u.Format, u.Sheets, u.Rows = t.headings, t.targets, t.format, t.sheets, t.dataRows()
-	setAside(u, t.rows)
-	u.judgeColumns(t.rows)
+	t.describe(&u, taught)
 	if err = svc.putRows(ctx, u.ID, t, folder); err == nil {
-		err = svc.cfg.Write(ctx, by, casework.PrepareImport, "upload", func(tx *casework.Reader) error { return svc.save(tx, &u) })
+		err = svc.cfg.Write(ctx, by, casework.PrepareImport, "upload", func(tx *casework.Reader) error {
+			if err := svc.save(tx, &u); err != nil {
+				return err
+			}
+			return svc.showExamples(tx, by, &u)
+		})
 	}
 	if err != nil {
 		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
@@ -217,8 +223,10 @@ func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []Uploa
 // moment for it to end, so that a short one needs no second look.
 func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, patience time.Duration) (u Upload, err error) {
 	err = svc.cfg.Read(ctx, by, casework.PrepareImport, "import", func(tx *casework.Reader) (err error) {
-		u, err = svc.load(tx, id)
-		return err
+		if u, err = svc.load(tx, id); err != nil {
+			return err
+		}
+		return svc.showExamples(tx, by, &u)
 	})
 	if err != nil {
 		return Upload{}, err
@@ -229,8 +237,13 @@ func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, pat
 		svc.mu.Lock()
 		step := svc.step
 		svc.mu.Unlock()
-		if err := svc.cfg.Plain(func(tx casework.Tx) (err error) { u, err = svc.load(tx, id); return err }); err != nil || !u.Working() {
+		if err := svc.cfg.Plain(func(tx casework.Tx) (err error) { u, err = svc.load(tx, id); return err }); err != nil {
 			return u, err
+		}
+		if !u.Working() && len(u.Questions) > 0 { // their examples come through the gate
+			return svc.Get(context.WithoutCancel(ctx), by, id, 0)
+		} else if !u.Working() {
+			return u, nil
 		}
 		select {
 		case <-ctx.Done():
@@ -321,13 +334,17 @@ func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casewo
 func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, version uint64, m Mapping) (Upload, error) {
 	from := []string{ImportMapping, ImportChecked}
 	return svc.startWork(ctx, by, casework.PrepareImport, "map import", id, version, from, func(tx casework.Tx, u *Upload) error {
+		questions, targets := u.answered(m)
+		m.Targets = targets
 		if err := casework.Faulty(m.Check(*u, casework.Listed(svc.cfg.Now()))...); err != nil {
 			return err
 		}
-		if err := svc.mayCheckAgain(tx, by, *u); err != nil {
+		if err := cmp.Or(svc.mayCheckAgain(tx, by, *u), mayOpenSecrets(by, *u, questions)); err != nil {
 			return err
 		}
-		if err := learnMapping(tx, *u, m); err != nil {
+		had := u.Targets
+		u.Questions, u.Targets = questions, targets
+		if err := learnMapping(tx, *u, had, m.Words); err != nil {
 			return err
 		}
 		for i, s := range u.Sheets {
@@ -337,7 +354,7 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, ver
 				u.Sheets[i].Left = SheetNotChosen
 			}
 		}
-		u.Targets, u.Defaults, u.DayOrder, u.State = m.Targets, m.Defaults, cmp.Or(m.DayOrder, u.DayOrder), ImportChecking
+		u.Defaults, u.DayOrder, u.State = m.Defaults, cmp.Or(m.DayOrder, u.DayOrder), ImportChecking
 		u.Good, u.Marked, u.Bad, u.Doubles, u.Aside = 0, 0, 0, 0, 0
 		return nil
 	})

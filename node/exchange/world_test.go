@@ -44,7 +44,7 @@ func actor(letter string, role casework.Role) casework.Actor {
 // world is a balai with a store on the disk, the use cases on cases and the
 // desk.
 type world struct {
-	*testing.T
+	testing.TB
 	db    *store.DB
 	cases *caseload.Cases
 	index *index
@@ -59,9 +59,9 @@ type world struct {
 	ids int
 }
 
-func newWorld(t *testing.T) *world {
+func newWorld(t testing.TB) *world {
 	t.Helper()
-	w := &world{T: t, now: time.Date(2026, 11, 22, 9, 0, 0, 0, time.FixedZone("WIB", 7*3600)), index: &index{names: map[string]casework.CaseID{}}}
+	w := &world{TB: t, now: time.Date(2026, 11, 22, 9, 0, 0, 0, time.FixedZone("WIB", 7*3600)), index: &index{names: map[string]casework.CaseID{}}}
 	w.db = openStore(t)
 	clock := func() time.Time { return w.now }
 	trail := access.Trail{Clock: clock}
@@ -98,7 +98,7 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-func openStore(t *testing.T) *store.DB {
+func openStore(t testing.TB) *store.DB {
 	t.Helper()
 	dir, key := t.TempDir(), filepath.Join(t.TempDir(), "root.key")
 	if err := vault.NewFile(key); err != nil {
@@ -159,7 +159,7 @@ func (w *world) upload(file string) exchange.Upload {
 // wait returns the import once the work on it has ended.
 func (w *world) wait(u exchange.Upload) exchange.Upload {
 	w.Helper()
-	u, err := w.desk.Get(w.Context(), chief, u.ID, 20*time.Second)
+	u, err := w.desk.Get(w.Context(), chief, u.ID, time.Minute)
 	w.must(err)
 	if u.Working() {
 		w.Fatalf("gave up waiting: %+v", u)
@@ -190,6 +190,20 @@ func (w *world) count(t table.Name) (n int) {
 		})
 	}))
 	return n
+}
+
+// stored returns all rows of a table as they are kept.
+func (w *world) stored(t table.Name) (text string) {
+	w.Helper()
+	w.must(w.db.View(func(tx casework.Tx) error {
+		return tx.All(t, func(_, _ string, decode func(any) error) (bool, error) {
+			var row any
+			err := decode(&row)
+			text += fmt.Sprint(row)
+			return true, err
+		})
+	}))
+	return text
 }
 
 // index knows people by name.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/xuri/excelize/v2"
 
@@ -19,13 +20,14 @@ import (
 //
 // The CSV is what Indonesian office programs open with a double click: UTF-8
 // with its mark, semicolons, decimal commas. In both formats text stays text: no
-// cell is run as a formula, and sixteen digits are not rounded.
+// cell is run as a formula, and sixteen digits are not rounded. A day such as 2026-03-02 is a day in the workbook,
+// so that it can be sorted and filtered by month.
 func WriteSheets(w io.Writer, format string, sheets []report.Worksheet) error {
 	switch format {
 	case "csv":
 		return writeCSV(w, ';', sheets)
 	case "xlsx":
-		return writeXLSX(w, sheets)
+		return writeXLSX(w, sheets, true)
 	}
 	return fmt.Errorf("exchange: no such format: %q", format)
 }
@@ -74,7 +76,22 @@ func writePlainCSV(w io.Writer, s report.Worksheet) error {
 // would lie in plain text, and keeps them in memory if it finds no place there.
 const nowhere = "/dev/null/none"
 
-func writeXLSX(w io.Writer, sheets []report.Worksheet) (err error) {
+// cellStyles are those of one workbook. day is 0 where days stay text: a spreadsheet would swap what is typed over them.
+type cellStyles struct{ text, bold, day int }
+
+func (s cellStyles) of(c report.Cell) any {
+	if c.IsNum {
+		return c.Number
+	}
+	if len(c.Text) == len(time.DateOnly) && s.day != 0 {
+		if day, err := time.Parse(time.DateOnly, c.Text); err == nil && day.Year() > 1906 { // earlier ones pass for years
+			return excelize.Cell{StyleID: s.day, Value: day}
+		}
+	}
+	return excelize.Cell{StyleID: s.text, Value: c.Text}
+}
+
+func writeXLSX(w io.Writer, sheets []report.Worksheet, typedDays bool) (err error) {
 	f := excelize.NewFile(excelize.Options{TmpDir: nowhere})
 	defer func() { err = cmp.Or(err, f.Close()) }()
 	text, err := f.NewStyle(&excelize.Style{NumFmt: 49}) // 49: "@", text
@@ -85,8 +102,14 @@ func writeXLSX(w io.Writer, sheets []report.Worksheet) (err error) {
 	if err != nil {
 		return fmt.Errorf("style of headings: %w", err)
 	}
+	styles := cellStyles{text: text, bold: bold}
+	if typedDays {
+		if styles.day, err = f.NewStyle(&excelize.Style{CustomNumFmt: new("yyyy-mm-dd")}); err != nil {
+			return fmt.Errorf("style of days: %w", err)
+		}
+	}
 	for i, s := range sheets {
-		if err := writeSheet(f, i, s, text, bold); err != nil {
+		if err := writeSheet(f, i, s, styles); err != nil {
 			return fmt.Errorf("sheet %d: %w", i+1, err)
 		}
 	}
@@ -96,7 +119,7 @@ func writeXLSX(w io.Writer, sheets []report.Worksheet) (err error) {
 	return nil
 }
 
-func writeSheet(f *excelize.File, i int, s report.Worksheet, text, bold int) error {
+func writeSheet(f *excelize.File, i int, s report.Worksheet, styles cellStyles) error {
 	name := sheetName(s.Title, i)
 	if i == 0 {
 		if err := f.SetSheetName("Sheet1", name); err != nil {
@@ -113,13 +136,13 @@ func writeSheet(f *excelize.File, i int, s report.Worksheet, text, bold int) err
 		return err
 	}
 	if len(s.Rows) == 0 { // what is typed into it later stays text
-		if err := out.SetColStyle(1, max(len(s.Columns), 1), text); err != nil {
+		if err := out.SetColStyle(1, max(len(s.Columns), 1), styles.text); err != nil {
 			return err
 		}
 	}
 	head := make([]any, len(s.Columns))
 	for j, c := range s.Columns {
-		head[j] = excelize.Cell{StyleID: bold, Value: c}
+		head[j] = excelize.Cell{StyleID: styles.bold, Value: c}
 	}
 	if err := out.SetRow("A1", head); err != nil {
 		return err
@@ -127,11 +150,7 @@ func writeSheet(f *excelize.File, i int, s report.Worksheet, text, bold int) err
 	for n, row := range s.Rows {
 		cells := make([]any, len(row))
 		for j, c := range row {
-			if c.IsNum {
-				cells[j] = c.Number
-			} else {
-				cells[j] = excelize.Cell{StyleID: text, Value: c.Text}
-			}
+			cells[j] = styles.of(c)
 		}
 		if err := out.SetRow("A"+strconv.Itoa(n+2), cells); err != nil {
 			return err

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"mime"
 	"net/http"
@@ -113,6 +114,13 @@ func (v *visit) mappingPage() error {
 	for i, w := range u.Words {
 		f.Set("words."+strconv.Itoa(i), w.Code)
 	}
+	for i, q := range u.Questions {
+		if q.About == exchange.AskDay {
+			f.SetDate(answerField(i), q.Answer)
+		} else {
+			f.Set(answerField(i), q.Answer)
+		}
+	}
 	f.SetVersion(u.Version)
 	return v.mappingForm(f, u)
 }
@@ -156,6 +164,9 @@ func (v *visit) mapImport() error {
 			w.Code = f.Value(name)
 		}
 		m.Words = append(m.Words, w)
+	}
+	for i, q := range u.Questions {
+		m.Answers = append(m.Answers, exchange.ImportAnswer{Key: q.Key, Answer: cmp.Or(f.Value(answerField(i)), f.Date(answerField(i)), q.Answer)})
 	}
 	_, err = v.cfg.Imports.Map(v.ctx, v.by, u.ID, v.version(), m)
 	return v.finish(f, err, func(f *ui.Form) error { return v.mappingForm(f, u) }, importPath(u.ID), "")

@@ -139,7 +139,10 @@ func importFacts(ctx context.Context, u exchange.Upload) (facts []ui.Fact) {
 		fate := cmp.Or(map[exchange.Target]string{"note": "noted", exchange.Ignored: "left"}[t], "read")
 		by[fate] = append(by[fate], cmp.Or(u.Headings[i], columnLabel(u, i)))
 	}
-	for _, fate := range []string{"read", "noted", "left"} {
+	for _, i := range u.HiddenColumns {
+		by["hidden"] = append(by["hidden"], columnLabel(u, i))
+	}
+	for _, fate := range []string{"read", "noted", "left", "hidden"} {
 		if by[fate] != nil {
 			facts = append(facts, ui.Fact{Label: words.T(ctx, "import.columns."+fate), Value: strings.Join(by[fate], ", ")})
 		}
@@ -156,6 +159,21 @@ func sheetOptions(ctx context.Context, u exchange.Upload) (out []ui.Option) {
 	return out
 }
 
+func answerField(question int) string { return "answers." + strconv.Itoa(question) }
+
+func answerOptions(ctx context.Context, q exchange.ImportQuestion) []ui.Option {
+	return mapped(q.Choices, func(c exchange.AnswerChoice) ui.Option {
+		return ui.Option{Value: c.Code, Label: c.In(words.Lang(ctx)), Hint: examplesHint(ctx, c.Examples)}
+	})
+}
+
+func examplesHint(ctx context.Context, cells []string) string {
+	if len(cells) == 0 {
+		return ""
+	}
+	return words.T(ctx, "import.cells", "cells", words.Dotted(mapped(cells, func(cell string) string { return excerpt(cell, 60) })...))
+}
+
 func meaningOptions(ctx context.Context, list string) []ui.Option {
 	out := []ui.Option{{Label: words.T(ctx, "import.word.unknown")}}
 	for _, c := range exchange.Choices(list) {
@@ -166,7 +184,7 @@ func meaningOptions(ctx context.Context, list string) []ui.Option {
 
 // hasOpenQuestions reports whether an answer on the page of columns would remove marks.
 func hasOpenQuestions(u exchange.Upload) bool {
-	return len(u.Unsure) > 0 && u.DayOrder == "" ||
+	return u.OpenQuestions() > 0 || len(u.Unsure) > 0 && u.DayOrder == "" ||
 		slices.ContainsFunc(u.Words, func(w exchange.WordMeaning) bool { return w.Code == "" })
 }
 
@@ -203,8 +221,7 @@ func targetOptions(ctx context.Context, kind string) []ui.Option {
 
 // columnLabel names a column of the table: "C: Tgl lahir".
 func columnLabel(u exchange.Upload, i int) string {
-	letter := exchange.CellName(i, 0)
-	letter = letter[:len(letter)-1]
+	letter := exchange.ColumnLetter(i)
 	if u.Headings[i] == "" {
 		return letter
 	}
