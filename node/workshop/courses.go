@@ -185,7 +185,7 @@ func (s *Service) CourseTable(ctx context.Context, by casework.Actor, show strin
 	list, err := s.Courses(ctx, by, Query{Show: show})
 	for _, c := range list.Items {
 		places, free := strconv.Itoa(c.Places), strconv.Itoa(c.Free)
-		t.Rows = append(t.Rows, []string{c.Name, c.Trade, string(c.From), string(c.Until), places, free})
+		t.Rows = append(t.Rows, []string{c.Name, inWords(c.Trade, lang), string(c.From), string(c.Until), places, free})
 	}
 	return t, err
 }

@@ -169,7 +169,7 @@ func (s *Service) Table(ctx context.Context, by casework.Actor, show string, lan
 	list, err := s.List(ctx, by, Query{Show: show})
 	for _, d := range list.Items {
 		t.Rows = append(t.Rows, append(
-			[]string{d.Reference, d.Number, d.Device, d.Step, string(d.For), string(d.Order.Balai)},
+			[]string{d.Reference, d.Number, inWords(d.Device, lang), inWords(d.Step, lang), string(d.For), string(d.Order.Balai)},
 			casework.StringsOf(d.Asked, d.Measured, d.Made, d.Fitted, d.Ended, d.Due, d.Appointment)...))
 	}
 	return t, err

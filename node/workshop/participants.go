@@ -106,7 +106,7 @@ func (s *Service) ClassTable(ctx context.Context, by casework.Actor, id care.ID,
 	t := listing.New("peserta", lang, "Kursus|Kasus|Keadaan|Sejak", "Course|Case|State|Since")
 	v, err := s.Course(ctx, by, id)
 	for _, p := range v.Participants {
-		t.Rows = append(t.Rows, []string{v.Name, p.Number, p.State, string(p.Since)})
+		t.Rows = append(t.Rows, []string{v.Name, p.Number, inWords(p.State, lang), string(p.Since)})
 	}
 	return t, err
 }
