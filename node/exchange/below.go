@@ -29,7 +29,10 @@ func setApart(u Upload, rows []ImportRow) {
 		end--
 	}
 	for i := range rows {
-		rows[i].Stray = false
+		// Between numbered rows, one without a number may be the second line of a name.
+		r, age := rows[i], slices.Index(u.Targets, "age")
+		rows[i].Stray = i > 0 && i < end && r.Aside == "" && !inList(r) && cellAt(r.Cells, age) == "" && filled(r.Cells) > 1 &&
+			isCount(cellAt(rows[i-1].Cells, counter)) && showsSomebody(u, rows[i-1].Cells)
 	}
 	if end == 0 {
 		return

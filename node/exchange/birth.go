@@ -89,7 +89,10 @@ func parseAge(s string) (least, most int, ok bool) {
 	return least, most, ok
 }
 
-var unitsOfAge = wordsOf("tahun bulan minggu hari")
+var (
+	unitsOfAge = wordsOf("tahun bulan minggu hari")
+	ofAge      = wordsOf("umur usia")
+)
 
 // writtenAge returns the age with the units that its headings, or the cell beside it, give.
 func (r *rowReader) writtenAge() string {
@@ -113,6 +116,11 @@ func (r *rowReader) writtenAge() string {
 			s = strings.TrimSuffix(s, ".0") + c.unit
 		}
 		parts, column = append(parts, s), max(column, r.column)
+	}
+	for _, tick := range []Target{"male", "female"} { // "Umur" above L and P
+		if s := r.seek(tick); len(parts) == 0 && isCount(s) && s != "0" && ofAge.any(foldWords(r.heading())) {
+			parts, column = append(parts, s), r.column
+		}
 	}
 	r.column = column
 	return strings.Join(parts, " ")

@@ -35,7 +35,7 @@ func TryPeople(content []byte, today time.Time) ([]ImportRow, error) {
 
 // TryTable is TryPeople for any kind, and also returns what would be asked.
 func TryTable(kind, name string, content []byte, today time.Time) (u Upload, rows []ImportRow, err error) {
-	t, err := decode(content, headingGuesser{kind: kind})
+	t, err := decode(content, headingGuesser{kind: kind, year: today.Year()})
 	if err != nil {
 		return u, nil, err
 	}

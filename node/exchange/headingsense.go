@@ -87,6 +87,7 @@ type headingGuesser struct {
 	taught map[string]Target
 
 	programmes []string // the balai's own
+	year       int      // this one
 }
 
 func (g headingGuesser) find(words []string) Target {

@@ -110,6 +110,7 @@ func (j columnJudge) judgeWith(name int) (targets []Target, questions []ImportQu
 	j.takeName()
 	if j.kind == OfPeople {
 		j.takeDatesInParts()
+		j.takePlaceBeforeBirth()
 		j.takeTicks()
 	} else if j.kind == OfProgrammes {
 		j.takeProgrammes()
@@ -237,6 +238,10 @@ func (j *columnJudge) holdAgainstCells(i int) {
 	c := &j.columns[i]
 	t := c.target
 	switch {
+	case t == "number" && len(c.cells) > 0 && c.most(isNIK) && j.wholeFor("nik") < 0:
+		j.ask(i, WhyOtherCells, "nik", t)
+	case t == "ppks" && len(c.cells) > 0 && !thePerson.any(c.words) && c.most(isCount): // of which list?
+		j.ask(i, WhyOtherCells, t)
 	case c.fits(t) || !t.isPersonal() && t != "mother":
 		c.taken = t
 	case c.most(saysYes), t == "mother", t == "kk" && c.fits("name"): // whether there is a card, or the head of the family

@@ -67,6 +67,8 @@ func (j *columnJudge) holdAgainstNeighbours() map[int]suspicion {
 			owner = -1
 		case j.namesSomebody(i):
 			owner = i
+		case owner < 0 && c.target.isPersonal() && strangers.any(c.rest): // "Usia Pelaku, Alamat"
+			owner = i
 		case !c.whole() || c.settled:
 		case c.target == "opened" || c.target == "ended":
 			if owner = -1; j.mayBeAnotherStay(i) {
@@ -91,8 +93,13 @@ func (j *columnJudge) afterSomebodyElse(i, owner int) (s suspicion, doubtful boo
 	var rival bool
 	for k, other := range j.columns {
 		rival = rival || k != i && other.whole() && other.target == c.target
+		if other.target == c.target && len(other.rest) > 0 && slices.Contains(words, other.rest[0]) { // they have their own
+			return s, false
+		}
 	}
 	switch {
+	case !rival && j.cannotBeOf(i, owner):
+		return s, false
 	case !rival && kin && ofHousehold, !rival && j.agreesWithPerson(i, owner):
 		return s, false
 	case c.target == "phone" && kin:
@@ -101,6 +108,39 @@ func (j *columnJudge) afterSomebodyElse(i, owner int) (s suspicion, doubtful boo
 	guessed := j.columns[owner].target == Ignored && !namesSomebodyElse(words)
 	return suspicion{WhyNeighbour, (kin || guessed && !ofHousehold) && !rival && c.target != "nik" && owner > j.name}, true
 }
+
+// cannotBeOf reports whether the cells rule out that a column is about the name before it: one name has
+// several values in it, or a parent would be a child.
+func (j *columnJudge) cannotBeOf(i, owner int) bool {
+	c, name := &j.columns[i], j.columns[owner]
+	isChild := func(s string) bool {
+		if c.target == "born" {
+			return yearIn(strings.NewReplacer("-", " ", "/", " ").Replace(s)) > j.year-15
+		}
+		_, months, ok := parseAge(s)
+		return ok && months <= 15*12
+	}
+	if (c.target == "born" || c.target == "age") && grownUps.any(name.words) && len(c.cells) > 0 && c.most(isChild) {
+		return true
+	}
+	valueOf, same, other := map[string]string{}, 0, 0
+	for _, cells := range j.rows[:min(len(j.rows), enoughCells)] {
+		who, value := foldKey(cellAt(cells, owner)), foldKey(cellAt(cells, i))
+		switch had := valueOf[who]; {
+		case who == "" || value == "":
+		case had == "":
+			valueOf[who] = value
+		case had == value:
+			same++
+		default:
+			other++
+		}
+	}
+	// Offenders share "Tidak diketahui" or "Ayah" for a name, so this holds only for parents and staff.
+	return grownUps.any(name.words) && other > 0 && 3*other >= same
+}
+
+var grownUps = wordsOf("ibu ayah bapak wali ortu tua pendamping petugas peksos penanggung pengasuh")
 
 // agreesWithPerson reports whether the cells show that a column is the person's, and not that of the name before it.
 func (j *columnJudge) agreesWithPerson(i, owner int) bool {
@@ -146,10 +186,11 @@ func (j *columnJudge) mayBeAnotherStay(i int) bool {
 	for isDay(end) {
 		end++
 	}
-	// A day of coming that stands alone is the intake. With a day of leaving, the two may be another stay.
+	// A day of coming that stands alone is nearly always the intake. With a day of leaving, the two may be another stay.
 	leaving, has := casework.First(j.columns[first:end], func(o tableColumn) bool { return o.target == "ended" })
 	if !has {
-		return false
+		before := j.columns[max(first-1, 0)]
+		return before.target == Ignored && !sendsPeople.any(before.words) && (otherStays.any(before.words) || ofSchool.any(before.words))
 	}
 	if otherStays.any(j.above) {
 		return true
@@ -174,10 +215,22 @@ func (j *columnJudge) mayBeAnotherStay(i int) bool {
 
 var (
 	saysBalai   = wordsOf("balai sentra panti upt terminasi reunifikasi registrasi dibuka ditutup opened ended")
+	ofSchool    = wordsOf("sekolah kelas")
 	sendsPeople = wordsOf("asal dari rujukan pengirim")
 )
 
 func namesAnotherStay(cell string) bool { return otherStays.any(foldWords(cell)) }
+
+// takePlaceBeforeBirth finds "Tempat" before the day of birth, and one heading that stands over both.
+func (j *columnJudge) takePlaceBeforeBirth() {
+	for i := 0; i+1 < len(j.columns) && j.wholeFor("birthplace") < 0; i++ {
+		a, b := &j.columns[i], &j.columns[i+1]
+		spans := a.whole() && a.target == "born" && b.heading == "" && b.shows("born")
+		if (spans || foldKey(a.heading) == "tempat" && b.whole() && b.target == "born") && a.shows("birthplace") && !a.settled {
+			a.headingSense, b.headingSense = headingSense{target: "birthplace"}, headingSense{target: "born"}
+		}
+	}
+}
 
 // takeDatesInParts finds day, month and year in three columns beside each other, in any order.
 func (j *columnJudge) takeDatesInParts() {

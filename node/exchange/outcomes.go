@@ -200,7 +200,10 @@ func (r *rowReader) readOutcomes() {
 	ranking.Number = r.textOf("member")
 	ranked := r.readDecile(&ranking)
 	add := func(o caseload.Outcome, programme, state string) {
-		if !slices.ContainsFunc(r.record.outcomes, func(have caseload.Outcome) bool { return have.Programme == programme }) {
+		have, twice := casework.First(r.record.outcomes, func(have caseload.Outcome) bool { return have.Programme == programme })
+		if twice && have.State != state && programme != dtsen {
+			r.doubt("differs from an earlier column for the same programme, which was taken")
+		} else if !twice {
 			o.Programme, o.State = r.keep("programme", programme), r.keep("result", state)
 			r.record.outcomes = append(r.record.outcomes, o)
 		}

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -36,6 +37,22 @@ var signPhrases = sync.OnceValue(func() map[string][]signPhrase {
 	}
 	return all
 })
+
+// letterByLetter is how titles and abbreviations are spaced: "O D H A", "H.I.V".
+var letterByLetter = regexp.MustCompile(`\b[A-Z](?:[ .][A-Z]){2,}\b`)
+
+func spelledOut(text string) bool {
+	isGap := func(c byte) bool { return c == ' ' || c == '.' }
+	for i := 1; i+3 < len(text); i++ {
+		if isGap(text[i]) && isGap(text[i+2]) && isASCIILetter(text[i+1]) {
+			return true
+		}
+	}
+	return false
+}
+
+// secretDiagnosis finds the codes of ICD-10 for HIV (B20 to B24, Z21) and for the use of drugs (F11 to F19).
+var secretDiagnosis = regexp.MustCompile(`(?i)\b(?:(B ?2[0-4]|Z ?21)|F ?1[1-689])\b`)
 
 func isASCIILetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
 
@@ -92,7 +109,10 @@ var (
 // signsIn returns the secrecy groups that a text names, and whether it says that the person died or left.
 // In a name or a place, words that are also names and places do not count.
 func signsIn(text string, isName bool) (signs []string) {
-	if !mayHoldSign(text) {
+	if len(text) < 200 && strings.Count(text, " ")+strings.Count(text, ".") > 1 && spelledOut(text) {
+		text = letterByLetter.ReplaceAllStringFunc(text, strings.NewReplacer(" ", "", ".", "").Replace)
+	}
+	if text = strings.Replace(text, "†", " wafat ", 1); !mayHoldSign(text) {
 		return nil
 	}
 	phrases, words, clause := signPhrases(), signWords(text), 0
@@ -157,7 +177,8 @@ type signColumn struct {
 	isName     bool     // or a place
 	ofOthers   bool     // the death or leaving of somebody or something else
 	ofHeading  []string // count for each cell that does not say no
-	ofPresence bool     // it says who is still here
+	ofIllness  bool
+	ofPresence bool // it says who is still here
 }
 
 var (
@@ -165,6 +186,7 @@ var (
 	// ofStatus are the words of a heading that is about the person's being here and nothing else.
 	ofStatus = wordsOf(`status keterangan ket keberadaan kondisi keadaan dasar layanan pelayanan saat ini sekarang akhir terakhir aktif
 		keaktifan masih hidup kasus pm klien penerima manfaat ppks tanggal tahun sudah sebab penyebab dunia di balai mutasi`)
+	ofIllness = wordsOf("diagnosa diagnosis dx icd penyakit kesehatan medis")
 	stillHere = wordsOf("aktif masihaktif hidup masihhidup masih masihdibalai dibalai dalamlayanan masihdilayani dilayani ada")
 )
 
@@ -176,6 +198,7 @@ func signColumnsOf(u Upload) []signColumn {
 		c := signColumn{
 			skipped:    countingHeadings[foldKey(heading)] && len(words) > 1,
 			isName:     nameFields[string(t)] || slices.Contains(words, "nama") || isAddressPart(words),
+			ofIllness:  t == "need" || t == "ragam" || ofIllness.any(words),
 			ofPresence: slices.Contains(u.Presence, i),
 		}
 		c.ofOthers = namesSomebodyElse(words) && !slices.Contains(words, "status") || family.any(words) || c.isName && t != "name" && t != "address" && t != "domicile" ||
@@ -197,7 +220,15 @@ func (c signColumn) signs(cell string) (signs []string) {
 	if cell == "" || c.skipped {
 		return nil
 	}
-	signs = signsIn(cell, c.isName)
+	if signs = signsIn(cell, c.isName); c.ofIllness {
+		for _, m := range secretDiagnosis.FindAllStringSubmatch(cell, 4) {
+			group := casework.SecretHIV
+			if m[1] == "" {
+				group = casework.SecretNAPZA
+			}
+			signs = withSigns(signs, string(group))
+		}
+	}
 	if len(c.ofHeading) > 0 && clean(cell) != "" && !saysNo(cell) && !stillHere[foldKey(cell)] || len(c.ofHeading) > 0 && saysYes(cell) {
 		signs = withSigns(signs, c.ofHeading...)
 	}

@@ -96,7 +96,7 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 			return Upload{}, err
 		}
 	}
-	t, err := svc.decodeUpload(content, headingGuesser{u.Kind, taught.Headings, u.Programmes})
+	t, err := svc.decodeUpload(content, headingGuesser{u.Kind, taught.Headings, u.Programmes, u.At.Year()})
 	if err != nil {
 		return Upload{}, err
 	}
