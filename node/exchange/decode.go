@@ -15,6 +15,8 @@ import (
 const (
 	MaxFile = 25 << 20 // bytes
 	MaxRows = sheet.MaxRows
+
+	maxTables = 300 // with headings of their own
 )
 
 // A parsedTable is a file as it was read. All its sheets share one list of columns.
@@ -23,6 +25,7 @@ type parsedTable struct {
 	sheets   []ImportSheet
 	headings []string
 	targets  []Target
+	tables   int
 	hidden   []int
 	asked    []ImportQuestion // about columns; not yet worded
 	keys     []string         // by which the columns of further sheets find theirs
@@ -65,6 +68,9 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 		info.Year = yearAbove(s, h)
 		if t.sheets = append(t.sheets, info); info.CanBeChosen() {
 			t.addSheet(i, s, h, g)
+		}
+		if t.tables > maxTables {
+			return t, fileFault("holds too many different tables; split it")
 		}
 		if len(t.rows) > 3*MaxRows { // rows that are set aside take memory, too
 			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooLong})
@@ -121,7 +127,7 @@ func (g headingGuesser) blocksOf(s sheet.Sheet, h headingRows) (blocks []*block,
 		if why != "" {
 			aside = append(aside, ImportRow{Line: r.No, Hidden: r.Hidden, State: RowAside, Aside: why, Cells: r.Cells})
 		}
-		if i < h.end || filled(r.Cells) == 0 {
+		if i < h.end || filled(r.Cells) == 0 || len(blocks) > maxTables {
 			continue
 		}
 		if now == nil {
@@ -146,6 +152,10 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 	t.sheets[index].After = before
 	above := foldWords(s.Name + " " + titleText(s, h))
 	blocks, rows := g.blocksOf(s, h)
+	repeated := 0 // bytes
+	if t.tables += len(blocks); t.tables > maxTables {
+		return
+	}
 	for _, b := range blocks {
 		if len(t.headings) > sheet.MaxColumns {
 			return
@@ -157,7 +167,7 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 			}
 		}
 		g.joinRows(b)
-		fillMergedCells(b, s.Merges, g)
+		fillMergedCells(b, s.Merges, g, &repeated)
 		g.partColumns(b)
 		places := t.placeColumns(b, g.newJudge(b.headings, b.rows, s.HiddenColumns, above))
 		for _, from := range b.rows {

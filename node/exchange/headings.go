@@ -155,8 +155,8 @@ func mayBeHeadings(cells, earlier []string) bool {
 
 // fillMergedCells repeats a cell in the rows that it spans: one address for a family, one house for its beds.
 // What belongs to one person alone is not repeated.
-func fillMergedCells(b *block, merges []sheet.Merge, g headingGuesser) {
-	rows, budget := b.rows, 8<<20
+func fillMergedCells(b *block, merges []sheet.Merge, g headingGuesser, repeated *int) {
+	rows := b.rows
 	var targets []Target
 	for _, h := range b.headings {
 		t, _ := g.guess(h)
@@ -170,7 +170,7 @@ func fillMergedCells(b *block, merges []sheet.Merge, g headingGuesser) {
 		text := cellAt(rows[i].Cells, m.Left)
 		for i++; text != "" && i < len(rows) && rows[i].No <= m.Bottom && cellAt(rows[i].Cells, m.Left) == ""; i++ {
 			rows[i].Cells = append(rows[i].Cells, make([]string, max(0, m.Left+1-len(rows[i].Cells)))...)
-			if budget -= len(text); budget < 0 {
+			if *repeated += len(text); *repeated > 8<<20 {
 				text = "#REF!" // marks the row
 			}
 			rows[i].Cells[m.Left] = text

@@ -11,6 +11,9 @@ import (
 // enoughCells is how many cells of a column a guess is held against.
 const enoughCells = 200
 
+// maxNames is how many columns of names a question offers.
+const maxNames = 4
+
 // A tableColumn is one column of one table while its meaning is worked out.
 type tableColumn struct {
 	headingSense          // its target is what the heading proposes
@@ -78,7 +81,7 @@ func (g headingGuesser) newJudge(headings []string, rows []sheet.Row, hidden []i
 // judge returns the target of each column, and what cannot be known without asking.
 func (j columnJudge) judge() ([]Target, []ImportQuestion) {
 	names := j.nameColumns()
-	if len(names) < 2 {
+	if names = names[:min(len(names), maxNames)]; len(names) < 2 {
 		return j.judgeWith(append(names, -1)[0])
 	}
 	// Whose NIK a column holds depends on whose name is taken, so each answer brings all its columns along.
@@ -244,7 +247,7 @@ func (j *columnJudge) holdAgainstCells(i int) {
 		j.ask(i, WhyOtherCells, t)
 	case c.fits(t) || !t.isPersonal() && t != "mother":
 		c.taken = t
-	case c.most(saysYes), t == "mother", t == "kk" && c.fits("name"): // whether there is a card, or the head of the family
+	case c.most(saysYes) && t != "sex" && t != "born" && t != "age", t == "mother", t == "kk" && c.fits("name"): // whether there is a card, or the head of the family
 		c.settled = true
 	case t == "born" && c.fits("age") && j.wholeFor("age") < 0:
 		j.ask(i, WhyOtherCells, "age", t)

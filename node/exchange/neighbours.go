@@ -46,8 +46,9 @@ var fullName = regexp.MustCompile(`^\p{Lu}[\pL']*\.?( \p{Lu}[\pL']*\.?){1,4}$`)
 // holdsFullNames reports whether cells look like the names of people, under a heading that is on no list.
 func (c *tableColumn) holdsFullNames() bool {
 	different := len(slices.Compact(slices.Sorted(slices.Values(c.cells))))
+	first := tableColumn{cells: c.cells[:min(len(c.cells), 12)]}
 	isName := func(s string) bool { return fullName.MatchString(s) && !casework.IsRegion(casework.RegionCode(s)) }
-	return len(c.words) > 0 && len(c.words) <= 2 && !isAddressPart(c.words) && !things.any(c.words) && 10*different >= 9*len(c.cells) && c.most(isName)
+	return len(c.words) > 0 && len(c.words) <= 2 && !isAddressPart(c.words) && !things.any(c.words) && 10*different >= 9*len(c.cells) && first.most(isName)
 }
 
 var aboutSomebody = wordsOf("hubungan hub status jumlah penghasilan kondisi keadaan jenis asal daerah pekerjaan pendidikan")

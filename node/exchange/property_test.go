@@ -134,6 +134,7 @@ func FuzzTryPeople(f *testing.F) {
 		f.Add(table)
 	}
 	f.Add("Nama;Umur;HP;KK;PPKS;Masuk;Keluar;Wilayah;L;P\nA;± 6;0812 3;1E15;1, 2;1/2/03;45000;33,1;v;\n")
+	f.Add("ODHA\nNo;Nama / NIK;Tgl;Bln;Thn;JK;Nama Wali;Alamat;RT;No;Nama;Status\n1;A;1;2;1990;P;B;x;1;1;C;Aktif\n;3372011208850123\nB. NAPZA\n")
 	f.Fuzz(func(t *testing.T, file string) {
 		if _, err := exchange.TryPeople([]byte(file), readDay); err != nil && !isKind(err, "invalid") {
 			t.Error(err)

@@ -9,6 +9,9 @@ import (
 	"serasi/node/exchange/sheet"
 )
 
+// maxSideBySide bounds the copies of a sheet. Further tables stay in the last, whose names are then asked about.
+const maxSideBySide = 6
+
 // tableStarts returns where each of several tables begins that stand side by side, or nothing for one table.
 // Headings that come again are another table only if they bring their own numbers, stand apart, or repeat all of
 // the first: else they may be those of a guardian.
@@ -43,7 +46,7 @@ func (g headingGuesser) tableStarts(headings, above []string) (starts []int) {
 	if len(starts) == 1 {
 		return nil
 	}
-	return starts
+	return starts[:min(len(starts), maxSideBySide)]
 }
 
 // rowAbove returns the cells of the row that touches row i from above.

@@ -313,7 +313,7 @@ func (u Upload) categorySays(r ImportRow, group string) bool {
 	if len(codes) == 0 {
 		codes = categoriesOfGroup(r.Group)
 	}
-	return slices.Contains(casework.SecrecyOf(codes), casework.Secrecy(group))
+	return slices.Contains(casework.Intake{PPKS: codes}.Case().Groups(), casework.Secrecy(group))
 }
 
 // presenceColumns are those in which some rows say "Aktif": whatever the others say, it is not that.
@@ -375,8 +375,9 @@ func (r *rowReader) actOn(signs []string, question string) {
 		case !isSecrecy(s):
 			r.gone = true
 			r.doubt("may say that the person died or left, and the row has no day of leaving; the case stays open")
-		case answer == answerNo, slices.Contains(l.Intake.Secrecy, group), slices.Contains(casework.SecrecyOf(l.Intake.PPKS), group):
+		case answer == answerNo, slices.Contains(l.Intake.Case().Groups(), group):
 		default:
+			r.keep("secrecy", s)
 			if l.Intake.Secrecy = append(l.Intake.Secrecy, group); answer == "" {
 				r.doubt("points to a secrecy group that the category does not name; the case will be kept secret unless you answer no")
 			}

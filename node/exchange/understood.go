@@ -58,9 +58,6 @@ func (r *rowReader) keepPerson() {
 	if in.Urgency != casework.NotUrgent {
 		r.keep("urgency", string(in.Urgency))
 	}
-	for _, group := range in.Secrecy {
-		r.keep("secrecy", string(group))
-	}
 	r.keep("cluster", in.Cluster)
 	r.keep("source", in.Source)
 	r.keep("need", in.Need)
