@@ -41,6 +41,7 @@ func readArrival(b *bundle, us balai, today casework.Day) (a *arrival, err error
 	if err := cmp.Or(err, checkSecrecy(b.root)); err != nil {
 		return nil, err
 	}
+	a.requests = slices.DeleteFunc(a.requests, func(e *entry) bool { return slices.Contains(a.person.others, e) })
 	for _, e := range a.requests {
 		e.fate = served
 	}

@@ -52,12 +52,36 @@ func readBundle(root element) (*bundle, error) {
 	}
 	b := &bundle{root: root, named: map[string]*entry{}}
 	for i, item := range root.list("entry") {
-		e := b.add(item.get("resource"), fmt.Sprintf("Bundle.entry[%d].resource", i))
-		if e.request = item.get("request"); item.text("fullUrl") != "" {
-			b.named[item.text("fullUrl")] = e
+		b.entries = append(b.entries, b.addEntry(item, fmt.Sprintf("Bundle.entry[%d].resource", i)))
+	}
+	for _, e := range b.entries {
+		if e.kind == "Bundle" {
+			b.unpack(e)
 		}
 	}
 	return b, b.check("Bundle")
+}
+
+// unpack reads a Bundle inside the transaction, such as the summary that goes with a referral of BSeR.
+// It may repeat what stands outside.
+func (b *bundle) unpack(outer *entry) {
+	outer.fate = noted
+	for i, item := range outer.list("entry") {
+		resource, address := item.get("resource"), item.text("fullUrl")
+		if known := cmp.Or(b.named[address], b.named[resource.text("resourceType")+"/"+resource.text("id")]); known == nil {
+			b.addEntry(item, fmt.Sprintf("%s.entry[%d].resource", outer.at, i))
+		} else if address != "" {
+			b.named[address] = known
+		}
+	}
+}
+
+func (b *bundle) addEntry(item element, at string) *entry {
+	e := b.add(item.get("resource"), at)
+	if e.request = item.get("request"); item.text("fullUrl") != "" {
+		b.named[item.text("fullUrl")] = e
+	}
+	return e
 }
 
 // readAlone reads one resource as if it were the only entry of a transaction.
@@ -66,7 +90,7 @@ func readAlone(root element, kind, ifNoneExist string) (*bundle, error) {
 		return nil, err
 	}
 	b := &bundle{root: root, named: map[string]*entry{}}
-	b.add(root, kind).request = element{object{"ifNoneExist": ifNoneExist}}
+	b.entries = []*entry{b.addEntry(element{object{"resource": root.value, "request": object{"ifNoneExist": ifNoneExist}}}, kind)}
 	return b, b.check(kind)
 }
 
@@ -86,7 +110,7 @@ func (b *bundle) check(root string) error {
 
 func (b *bundle) add(resource element, at string) *entry {
 	e := &entry{element: resource, kind: resource.text("resourceType"), at: at, contained: map[string]*entry{}}
-	b.entries, b.all = append(b.entries, e), append(b.all, e)
+	b.all = append(b.all, e)
 	if id := resource.text("id"); id != "" {
 		b.named[e.kind+"/"+id] = e
 	}

@@ -12,6 +12,7 @@ import (
 type person struct {
 	patient *entry    // nil if the hospital only points to its record
 	refs    []element // the references to them
+	others  []*entry  // plans that are about somebody else
 }
 
 // personOf returns the one person of all requests. A second would be lost without anybody knowing.
@@ -25,7 +26,10 @@ func (b *bundle) personOf(requests []*entry) (p person, _ error) {
 		if to == nil && (strings.HasPrefix(ref.text("reference"), "urn:") || strings.HasPrefix(ref.text("reference"), "#")) {
 			return p, at(e.at, casework.Invalid.Because("the reference to the person points to nothing in this body"))
 		}
-		if p.isAnother(to, ref) {
+		if another := p.isAnother(to, ref); another && e.kind == "CarePlan" { // a mother's plan may ask for her child
+			p.others = append(p.others, e)
+			continue
+		} else if another {
 			return p, at(e.at, casework.Invalid.Because("the requests are about more than one person; send one Bundle for each"))
 		}
 		p.patient, p.refs = cmp.Or(p.patient, to), append(p.refs, ref)
@@ -49,6 +53,9 @@ func (p person) isAnother(to *entry, ref element) bool {
 	id := identifierOfReference(ref)
 	return slices.ContainsFunc(p.refs, func(known element) bool {
 		other := identifierOfReference(known)
+		if keyOf(ref)+id.Value == "" || keyOf(known)+other.Value == "" { // a name is all there is to tell them by
+			return differ(strings.ToLower(known.text("display")), strings.ToLower(ref.text("display")))
+		}
 		return differ(keyOf(known), keyOf(ref)) || other.System == id.System && differ(other.Value, id.Value)
 	})
 }
@@ -121,9 +128,12 @@ func (a *arrival) takePatient(e *entry) {
 		}
 	}
 	for _, way := range preferred(e.list("telecom"), "mobile", "home", "") {
-		if system := way.text("system"); (system == "phone" || system == "sms") && way.text("use") != "old" {
+		switch system := way.text("system"); {
+		case way.text("use") == "old":
+			a.note("Kontak lama", way.text("value"))
+		case system == "phone" || system == "sms":
 			a.claim(&a.text.Phone, casework.ClaimPhone, "Kontak", way.text("value"))
-		} else {
+		default:
 			a.note("Kontak", way.text("value"))
 		}
 	}
