@@ -53,7 +53,8 @@ func readArrival(b *bundle, us balai, today casework.Day) (a *arrival, err error
 		}
 	}
 	a.takePerson(a.person)
-	a.noteContext(a.person)
+	a.noteContext()
+	a.noteConfidential()
 	if err := a.takeDocuments(); err != nil {
 		return nil, err
 	}
@@ -144,8 +145,8 @@ func digestOf(v any) string {
 
 // delivery is the arrival as a new referral. The error is Invalid if it only points to the person of another.
 func (a *arrival) delivery() (district.Delivery, error) {
-	for _, ref := range a.person.refs {
-		id, _ := strings.CutPrefix(keyOf(ref), "Patient/")
+	for _, m := range a.person.mentions {
+		id, _ := strings.CutPrefix(m.key, "Patient/")
 		if a.person.patient == nil && a.text.Name == "" && casework.IsID(id) {
 			return district.Delivery{}, at(a.requests[0].at, casework.Invalid.Because("a Patient here belongs to one referral; send the Patient along with each"))
 		}

@@ -91,8 +91,9 @@ func TestWhatHasNoFieldIsANoteAndNoRefusal(t *testing.T) {
 		"Pemeriksaan: Berat, 20.50 kg, final": withEntries(`{"resourceType":"Observation","status":"final","code":{"text":"Berat"},"valueQuantity":{"value":20.50,"unit":"kg"}}`, `{"resourceType":"Provenance"}`, `null`),
 		"Diagnosis (orang lain): Stroke, refuted": withEntries(`{"resourceType":"Patient","id":"ibu"}`,
 			`{"resourceType":"Condition","subject":{"reference":"Patient/ibu"},"code":{"text":"Stroke"},"verificationStatus":{"coding":[{"code":"refuted"}]}}`),
-		"Isian: Berjalan: tidak": withEntries(`{"resourceType":"QuestionnaireResponse","item":[{"linkId":"1","item":[{"linkId":"2","text":"Berjalan","answer":[{"valueBoolean":false}]}]}]}`),
-		"Alergi: Kacang":         withEntries(`{"resourceType":"Bundle","type":"document","entry":[{"resource":{"resourceType":"AllergyIntolerance","code":{"text":"Kacang"}}}]}`),
+		"Isian: Berjalan: tidak":        withEntries(`{"resourceType":"QuestionnaireResponse","item":[{"linkId":"1","item":[{"linkId":"2","text":"Berjalan","answer":[{"valueBoolean":false}]}]}]}`),
+		"menandai rujukan ini terbatas": sample("referral", `"gender"`, `"meta":{"security":[{"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"}]},"gender"`),
+		"Alergi: Kacang":                withEntries(`{"resourceType":"Bundle","type":"document","entry":[{"resource":{"resourceType":"AllergyIntolerance","code":{"text":"Kacang"}}}]}`),
 		"Rencana lain (orang lain): Kehamilan": strings.Replace(withEntries(`{"resourceType":"CarePlan","id":"k","title":"Kehamilan","subject":{"reference":"Patient/ibu"}}`),
 			`"priority"`, `"basedOn":[{"reference":"CarePlan/k"}],"priority"`, 1),
 		"Diminta: Kursi roda":                       withEntries(`{"resourceType":"ServiceRequest","status":"active","code":{"text":"Kursi roda"},` + toSari + `}`),
@@ -119,7 +120,9 @@ func TestLongNotesAndABinaryAreDocuments(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	bundle := withEntries(`{"resourceType":"Binary","id":"b","contentType":"text/plain","data":"aGFz\naWw="}`,
-		`{"resourceType":"DocumentReference","description":"Hasil","content":[{"attachment":{"url":"Binary/b"}}]}`)
+		`{"resourceType":"DocumentReference","description":"Hasil","content":[{"attachment":{"url":"Binary/b"}}]}`,
+		`{"resourceType":"Binary","id":"c","data":"aWJ1"}`,
+		`{"resourceType":"DocumentReference","subject":{"reference":"Patient/ibu"},"content":[{"attachment":{"url":"Binary/c"}},{"attachment":{"data":"aWJ1"}}]}`)
 	r := w.arrived(w.refer(strings.Replace(bundle, "Belum bisa", strings.Repeat("pānjang ", 6000)+"terakhir", 1)))
 	var got []string
 	for _, d := range r.Documents {
@@ -202,7 +205,7 @@ func TestARequestForApprovalIsAnsweredAsAtSatusehat(t *testing.T) {
 	w := newWorld(t)
 	a := w.call(200, "POST", "", sample("approval"))
 	id := idIn(a)
-	a.has("entry.0.response.location", "", "entry.0.response.outcome.issue.0.details.text", "passed over: it asks another organisation",
+	a.has("entry.0.response.location", "", "entry.0.response.outcome.issue.0.details.text", "passed over: it belongs to another organisation or person",
 		"entry.1.response.location", "Task/"+id, "entry.2.response.location", "CarePlan/"+id, "entry.3.response.location", "")
 	if r := w.arrived(id); r.Name != "Wagiman" || r.Number != "PRS-2" || !strings.Contains(r.Need, "setelah amputasi") || !strings.Contains(r.Need, "Rehabilitasi medik") {
 		t.Errorf("staff read %+v", r.ReferralText)

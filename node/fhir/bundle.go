@@ -34,7 +34,7 @@ const (
 	noted           // its words are in the referral
 	attached        // it is a document of the referral
 	served          // it can be read here, under the id of the referral
-	foreign         // it asks another organisation
+	foreign         // it is meant for another organisation, or about another person
 )
 
 // A bundle is what one call brought.

@@ -33,11 +33,25 @@ func readChange(method string, body []byte, h heard, kind string) (c change, _ e
 	default:
 		c, err = readPatch(root, h.status(kind))
 	}
+	if method == http.MethodPut && h.couldHaveBeen(c.status) {
+		c.status = ""
+	}
+	if isSecret := len(secrecyIn(root)) > 0 || checkSecrecy(root) != nil; isSecret && !h.Veiled {
+		if c = (change{status: c.status}); !c.cancels() { // its words would stand in a referral that all staff read
+			err = cmp.Or(err, casework.Conflict.Because("a referral cannot be made secret afterwards; call the balai"))
+		}
+	}
 	// To name the status that it has asks for nothing. Only a cancelling that comes again stays one, with its notes.
 	if c.status == h.status(kind) && h.State != district.Withdrawn {
 		c.status = ""
 	}
 	return c, cmp.Or(err, c.check(h))
+}
+
+// couldHaveBeen reports whether an old copy of the referral may have a status.
+func (h heard) couldHaveBeen(status string) bool {
+	return slices.Contains([]string{"draft", "requested", "active"}, status) ||
+		h.State == district.Accepted && (status == "accepted" || status == "in-progress" && h.Progress.Served != "")
 }
 
 // readPut reads a whole Task or ServiceRequest. The fields that only the balai sets are passed over:

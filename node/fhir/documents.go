@@ -42,6 +42,13 @@ func (a *arrival) takeDocuments() error {
 			continue
 		}
 		for _, attachment := range attachmentsOf(e) {
+			if a.isAboutAnother(e) { // it would be filed in this person's case, where no erasure of the other finds it
+				a.warnings[e] = casework.Invalid.Because("this document is about somebody else, and was not kept")
+				if binary := a.binaryOf(e, attachment); binary != nil {
+					binary.fate = max(binary.fate, foreign)
+				}
+				continue
+			}
 			title := cmp.Or(attachment.text("title"), e.text("description"), a.wordsOf(e, e.element, "type"), "Dokumen dari pengirim")
 			if err := a.takeDocument(e, attachment, shortened(title, casework.MaxValue)); err != nil {
 				return err
@@ -58,9 +65,16 @@ func (a *arrival) takeDocuments() error {
 	return nil
 }
 
+func (a *arrival) binaryOf(e *entry, attachment element) *entry {
+	if to := a.resolve(e, element{object{"reference": attachment.text("url")}}); to != nil && to.kind == "Binary" {
+		return to
+	}
+	return nil
+}
+
 func (a *arrival) takeDocument(of *entry, attachment element, title string) error {
 	from := of
-	if binary := a.resolve(of, element{object{"reference": attachment.text("url")}}); binary != nil && binary.kind == "Binary" {
+	if binary := a.binaryOf(of, attachment); binary != nil {
 		if from, attachment = binary, binary.element; binary.fate != passedOver { // another has pointed to it
 			of.fate = max(of.fate, binary.fate)
 			return nil

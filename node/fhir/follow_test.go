@@ -58,6 +58,7 @@ func TestATaskFollowsItsReferral(t *testing.T) {
 	tag := step("accepted", "Diterima").has("note.#", "5", "output.1.valueString", "Silakan datang.", "output.2.valueDate", "2026-03-02").Header().Get("Etag")
 	w.call(304, "GET", task, "", "If-None-Match", tag)
 	w.call(409, "PATCH", task, cancel)
+	w.call(200, "PUT", task, whole).has("status", "accepted")
 	w.changeCase(c, func(c *casework.Case) { c.State, c.Reason, c.Ended = casework.Closed, casework.EndedHere, w.now })
 	step("completed", "Selesai").has("executionPeriod.end", "2026-03-02")
 	w.call(200, "GET", task, "", "If-None-Match", tag)
@@ -123,6 +124,7 @@ func TestAHospitalCancelsAndSetsNothingElse(t *testing.T) {
 	w.call(422, "PATCH", task, addNote(strings.Repeat("a", 2001)))
 	w.call(412, "PATCH", task, cancel, "If-Match", `W/"1"`)
 	w.call(412, "PATCH", task, `[{"op":"test","path":"/status","value":"accepted"},`+cancel[1:])
+	w.call(409, "PUT", task, `{"resourceType":"Task","id":"`+id+`","meta":{"security":[{"system":"urn:serasi:secrecy","code":"HIV"}]},"note":[{"text":"Positif."}]}`)
 	w.call(405, "DELETE", task, "")
 	withReason := `[{"op":"add","path":"/statusReason","value":{"text":"Pulang."}},` + cancel[1:]
 	w.call(200, "PATCH", task, withReason, "If-Match", whole.Header().Get("Etag")).has("status", "cancelled")
@@ -163,6 +165,7 @@ func TestAHospitalFindsItsOwnReferralsOnly(t *testing.T) {
 		"Task?authored-on=le2026-03-02T03:00:01Z":                                       "[1 0]",
 		"Task?patient.identifier=https://fhir.kemkes.go.id/id/nik|" + nik + "&_count=1": "[2 0]",
 		"ServiceRequest?subject:identifier=" + nik:                                      "[2 0]",
+		"Patient?_count=1&identifier:not=1" + nik:                                       "[2 1 0]",
 		"Patient?identifier=3372015708150002":                                           "[]",
 	} {
 		got := []int{}
@@ -171,8 +174,8 @@ func TestAHospitalFindsItsOwnReferralsOnly(t *testing.T) {
 			for i := 0; page.at(fmt.Sprint("entry.", i)) != ""; i++ {
 				got = append(got, slices.Index(ids, page.at(fmt.Sprint("entry.", i, ".resource.id"))))
 			}
-			if next = page.at("link.1.url"); strings.Contains(next, nik) {
-				t.Errorf("a client would follow %s", next)
+			if next = page.at("link.1.url"); strings.Contains(page.at("link"), nik) {
+				t.Errorf("a client would follow %s", page.at("link"))
 			}
 		}
 		if fmt.Sprint(got) != want {

@@ -91,13 +91,13 @@ func (a *arrival) noteRequest(e *entry) {
 }
 
 // noteContext gives each resource beside the requests one line, if people can read anything in it.
-func (a *arrival) noteContext(p person) {
+func (a *arrival) noteContext() {
 	for _, e := range a.all {
 		s, known := summaries[e.kind]
 		if !known || e.fate != passedOver || !e.writes() {
 			continue
 		}
-		if ref := e.subject(); ref.exists() && p.isAnother(a.resolve(e, ref), ref) {
+		if a.isAboutAnother(e) {
 			s.label += " (orang lain)"
 		}
 		if words := a.wordsOf(e, e.element, s.fields...); words != "" {

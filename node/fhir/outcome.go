@@ -64,7 +64,7 @@ var fateTexts = map[fate]string{
 	passedOver: "passed over: a referral has no use for it",
 	noted:      "kept as a note of the referral",
 	attached:   "kept as a document of the referral",
-	foreign:    "passed over: it asks another organisation",
+	foreign:    "passed over: it belongs to another organisation or person",
 }
 
 // outcomeOf says what became of an entry, or returns nil if there is nothing to say.

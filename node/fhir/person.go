@@ -10,9 +10,9 @@ import (
 
 // A person is whom a referral is about.
 type person struct {
-	patient *entry    // nil if the hospital only points to its record
-	refs    []element // the references to them
-	others  []*entry  // plans that are about somebody else
+	patient  *entry // nil if the hospital only points to its record
+	mentions []mention
+	others   []*entry // plans that are about somebody else
 }
 
 // personOf returns the one person of all requests. A second would be lost without anybody knowing.
@@ -22,19 +22,21 @@ func (b *bundle) personOf(requests []*entry) (p person, _ error) {
 		if !ref.exists() {
 			continue
 		}
-		to := b.resolve(e, ref)
+		to, m := b.resolve(e, ref), mentionIn(ref)
 		if to == nil && (strings.HasPrefix(ref.text("reference"), "urn:") || strings.HasPrefix(ref.text("reference"), "#")) {
 			return p, at(e.at, casework.Invalid.Because("the reference to the person points to nothing in this body"))
 		}
-		if another := p.isAnother(to, ref); another && e.kind == "CarePlan" { // a mother's plan may ask for her child
+		if another := p.isAnother(to, m); another && e.kind == "CarePlan" { // a mother's plan may ask for her child
 			p.others = append(p.others, e)
 			continue
 		} else if another {
 			return p, at(e.at, casework.Invalid.Because("the requests are about more than one person; send one Bundle for each"))
 		}
-		p.patient, p.refs = cmp.Or(p.patient, to), append(p.refs, ref)
+		if p.patient = cmp.Or(p.patient, to); !slices.Contains(p.mentions, m) {
+			p.mentions = append(p.mentions, m)
+		}
 	}
-	if len(p.refs) > 0 {
+	if len(p.mentions) > 0 {
 		return p, nil
 	}
 	patients := slices.DeleteFunc(slices.Clone(b.all), func(e *entry) bool { return e.kind != "Patient" })
@@ -44,20 +46,34 @@ func (b *bundle) personOf(requests []*entry) (p person, _ error) {
 	return person{patient: patients[0]}, nil
 }
 
-// isAnother reports whether ref, which resolves to to, is known to mean somebody else.
-func (p person) isAnother(to *entry, ref element) bool {
+// A mention is what a reference says of a person.
+type mention struct {
+	key, display string
+	id           identifier
+	conditional  bool
+}
+
+func mentionIn(ref element) mention {
+	return mention{keyOf(ref), ref.text("display"), identifierOfReference(ref), strings.Contains(ref.text("reference"), "?")}
+}
+
+// isAnother reports whether a mention, which resolves to to, is known to mean somebody else.
+func (p person) isAnother(to *entry, m mention) bool {
 	if to != nil && p.patient != nil {
 		return to != p.patient
 	}
 	differ := func(x, y string) bool { return x != "" && y != "" && x != y }
-	id := identifierOfReference(ref)
-	return slices.ContainsFunc(p.refs, func(known element) bool {
-		other := identifierOfReference(known)
-		if keyOf(ref)+id.Value == "" || keyOf(known)+other.Value == "" { // a name is all there is to tell them by
-			return differ(strings.ToLower(known.text("display")), strings.ToLower(ref.text("display")))
+	return slices.ContainsFunc(p.mentions, func(known mention) bool {
+		if m.key == "" && m.id.Value == "" || known.key == "" && known.id.Value == "" { // a name is all there is to tell them by
+			return differ(known.display, m.display)
 		}
-		return differ(keyOf(known), keyOf(ref)) || other.System == id.System && differ(other.Value, id.Value)
+		return differ(known.key, m.key) || known.id.System == m.id.System && differ(known.id.Value, m.id.Value)
 	})
+}
+
+func (a *arrival) isAboutAnother(e *entry) bool {
+	ref := e.subject()
+	return ref.exists() && a.person.isAnother(a.resolve(e, ref), mentionIn(ref))
 }
 
 func keyOf(ref element) string { return keyIn(ref.text("reference")) }
@@ -77,8 +93,8 @@ func (p person) identifiers() (all []identifier) {
 		}
 		all = append(all, identifierInQuery(p.patient.request.text("ifNoneExist")))
 	}
-	for _, ref := range p.refs {
-		all = append(all, identifierOfReference(ref))
+	for _, m := range p.mentions {
+		all = append(all, m.id)
 	}
 	return slices.DeleteFunc(all, func(id identifier) bool { return id.Value == "" })
 }
@@ -101,10 +117,10 @@ func (a *arrival) takePerson(p person) {
 		a.takePatient(e)
 		return
 	}
-	for _, ref := range p.refs {
-		a.claim(&a.text.Name, casework.ClaimName, "Nama lain", ref.text("display"))
-		if key := keyOf(ref); !strings.Contains(ref.text("reference"), "?") {
-			a.note("Di sistem pengirim", key)
+	for _, m := range p.mentions {
+		a.claim(&a.text.Name, casework.ClaimName, "Nama lain", m.display)
+		if !m.conditional {
+			a.note("Di sistem pengirim", m.key)
 		}
 	}
 }

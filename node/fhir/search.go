@@ -133,7 +133,12 @@ func readSearch(kind string, query url.Values, zone *time.Location) (*search, er
 			if err != nil {
 				return nil, err
 			}
-			if s.unknown = s.unknown || !known; known {
+			switch {
+			case !known:
+				s.unknown = true
+			case s.namesPerson(name): // no link repeats it
+				s.ofPerson = true
+			default:
 				s.used.Add(name, value)
 			}
 		}
@@ -190,6 +195,11 @@ func (s *search) include(name, value string) (known bool) {
 
 var chains = strings.NewReplacer("patient:identifier", "patient.identifier", "subject:identifier", "subject.identifier", ":Patient.", ".")
 
+func (s *search) namesPerson(parameter string) bool {
+	name, _, _ := strings.Cut(chains.Replace(parameter), ":")
+	return strings.HasSuffix(name, ".identifier") || name == "identifier" && s.kind == "Patient"
+}
+
 func (s *search) filter(name, value string) (known bool, _ error) {
 	name, modifier, _ := strings.Cut(chains.Replace(name), ":")
 	i := slices.IndexFunc(parameters, func(p parameter) bool { return p.name == name && slices.Contains(p.of, s.kind) })
@@ -200,7 +210,6 @@ func (s *search) filter(name, value string) (known bool, _ error) {
 	if modifier != "" && !(not && p.kind == "token") && !(p.kind == "reference" && (modifier == "identifier" || modifier == "Organization" || slices.Contains(kinds, modifier))) {
 		return false, badRequest(casework.Invalid.Because("a parameter has a modifier that this door does not know"))
 	}
-	s.ofPerson = s.ofPerson || !not && (strings.HasSuffix(name, ".identifier") || name == "identifier" && s.kind == "Patient")
 	var either []func(heard) bool
 	for _, one := range splitEscaped(value, ',') {
 		test, err := s.testOf(p, one)

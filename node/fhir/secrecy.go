@@ -41,6 +41,18 @@ func secrecyIn(e element) (groups []casework.Secrecy) {
 	return slices.DeleteFunc(slices.Clone(casework.Secrecies), func(g casework.Secrecy) bool { return !found[g] })
 }
 
+// noteConfidential tells staff and sender of a label that asks for secrecy and names no group. A group is what
+// a grant opens, so none can be guessed.
+func (a *arrival) noteConfidential() {
+	if _, found := a.root.find(func(coding element) bool {
+		code := coding.text("code")
+		return strings.HasSuffix(coding.text("system"), "Confidentiality") && (code == "R" || code == "V")
+	}); found && len(a.text.Secrecy) == 0 {
+		a.lines = slices.Insert(a.lines, 0, "Pengirim menandai rujukan ini terbatas, tanpa menyebut kelompok kerahasiaannya.")
+		a.warnings[a.requests[0]] = casework.Invalid.Because("the labels R and V make no referral secret here; name its group, or call the balai")
+	}
+}
+
 // checkSecrecy refuses a label of ours that is misspelt, for the sender would believe the person hidden.
 func checkSecrecy(e element) error {
 	if _, found := e.find(func(coding element) bool {
