@@ -18,6 +18,7 @@ import (
 func (a *app) benchStaff() *cobra.Command {
 	var in string
 	var people, cases, seconds, think int
+	var hospitals benchHospitals
 	cmd := &cobra.Command{
 		Use:   "staff",
 		Short: a.t("waktu server tiap halaman selagi banyak petugas bekerja", "server time of a page while many people are at work"),
@@ -26,9 +27,12 @@ func (a *app) benchStaff() *cobra.Command {
 	cmd.Flags().IntVar(&cases, "cases", 20_000, a.t("banyaknya kasus karangan", "invented cases"))
 	cmd.Flags().IntVar(&seconds, "seconds", 60, a.t("lama mereka bekerja", "how long they work"))
 	cmd.Flags().IntVar(&think, "pause-ms", 5_000, a.t("jeda rata-rata antara dua klik seseorang", "mean pause between two clicks of one person"))
+	cmd.Flags().IntVar(&hospitals.referrals, "fhir-referrals", 0, a.t("rujukan per detik dari rumah sakit sementara itu", "referrals a second that hospitals send meanwhile"))
+	cmd.Flags().IntVar(&hospitals.reads, "fhir-reads", 0, a.t("pembacaan per detik oleh rumah sakit itu", "reads a second by those hospitals"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		err := cmp.Or(inRange("--people", people, 3, 1000), inRange("--cases", cases, ownCases+people, 2_000_000),
-			inRange("--seconds", seconds, 1, 3600), inRange("--pause-ms", think, 1, 1000*seconds))
+			inRange("--seconds", seconds, 1, 3600), inRange("--pause-ms", think, 1, 1000*seconds),
+			inRange("--fhir-referrals", hospitals.referrals, 0, 10), inRange("--fhir-reads", hospitals.reads, 0, 200))
 		if err != nil {
 			return nil, err
 		}
@@ -37,14 +41,20 @@ func (a *app) benchStaff() *cobra.Command {
 			if err != nil {
 				return nil, err
 			}
-			return o.workingHours(ctx, time.Duration(seconds)*time.Second, time.Duration(think)*time.Millisecond)
+			long := time.Duration(seconds) * time.Second
+			hospitals.benchOffice = o
+			if err := hospitals.connect(ctx, long); err != nil {
+				return nil, err
+			}
+			pages, err := o.workingHours(ctx, long, time.Duration(think)*time.Millisecond, hospitals.work)
+			return append(pages, hospitals.findings(long)...), err
 		})
 	})
 }
 
-// workingHours lets everybody work, and reads from the node's own log how long each page took it.
-func (o *benchOffice) workingHours(ctx context.Context, long, think time.Duration) ([]finding, error) {
-	var staff []func(context.Context) error
+// workingHours lets everybody work beside others, and reads from the node's own log how long each page took it.
+func (o *benchOffice) workingHours(ctx context.Context, long, think time.Duration, others func(context.Context) error) ([]finding, error) {
+	staff := []func(context.Context) error{others}
 	for i, login := range append(o.logins, "kepala") {
 		list, superior := ownList, isBenchSupervisor(i) || i == len(o.logins)
 		if superior {
