@@ -3,6 +3,8 @@ package node
 import (
 	"serasi/node/api"
 	"serasi/node/doorway"
+	"serasi/node/fhir"
+	"serasi/node/folder"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
 	"serasi/node/web/apps"
@@ -23,6 +25,9 @@ func (n *Node) openApps() (err error) {
 		Proposals: n.proposals,
 		Directory: n.directory.Roll,
 		Country:   n.national.Published,
+	}))
+	n.doors.forPrograms(fhir.Door(fhir.Config{
+		Desk: n.district.Desk(), Balai: n.folder.ID.Balai(), Name: folder.BalaiName(n.folder.ID.Balai()), Zone: n.folder.Zone, Clock: n.folder.Clock,
 	}))
 	return nil
 }

@@ -155,7 +155,6 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 		n.openCirculars,
 		n.openApps,
 		n.openHSDS,
-		n.openFHIR,
 		n.openGate,
 		n.gatherKeepers,
 		n.gatherAnswers,

@@ -15,7 +15,7 @@ import (
 // tellOfApps prints the token of the hospital's program, with a call to try.
 func (d *demo) tellOfApps() {
 	if public := d.state.Nodes[0].public; public != "" && d.state.AppToken != "" {
-		d.tell("%s curl -H 'Authorization: Bearer %s' %s/partner/v1/referrals", d.t("Aplikasi mitra:", "A partner's program:"), d.state.AppToken, public)
+		d.tell("%s curl -H 'Authorization: Bearer %s' %s/fhir/Task", d.t("Aplikasi mitra:", "A partner's program:"), d.state.AppToken, public)
 	}
 }
 
@@ -39,6 +39,9 @@ func (d *demo) playApps(ctx context.Context) error {
 		"need":"Kaki kanan diamputasi setelah kecelakaan; ingin bekerja lagi sebagai penjahit.",
 		"documents":[{"title":"Surat pengantar","kind":"letter","content":"U3VyYXQgcGVuZ2FudGFyIGNvbnRvaC4K"}]}`
 	if err := postAsApp(ctx, office, first.public+"/partner/v1/referrals", "application/json", referral); err != nil {
+		return err
+	}
+	if err := postAsApp(ctx, hospital, first.public+"/fhir", fhirType, hospitalReferral("RJK-0412", "Sugeng Riyadi")); err != nil {
 		return err
 	}
 	d.state.AppToken = hospital

@@ -29,4 +29,8 @@ func openPrintedAddresses(t *testing.T, printed, password string) {
 	if err != nil {
 		t.Error(err)
 	}
+	var tasks struct{ Total int }
+	if err := callFHIR(ctx, freshConnections, find(`serasi_mitra_\w+`), find(host+"/fhir/Task"), "", &tasks); err != nil || tasks.Total != 1 {
+		t.Errorf("the hospital's token finds %d referrals: %v", tasks.Total, err)
+	}
 }
