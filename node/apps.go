@@ -2,12 +2,17 @@ package node
 
 import (
 	"serasi/node/api"
+	"serasi/node/casework"
 	"serasi/node/doorway"
 	"serasi/node/fhir"
 	"serasi/node/folder"
+	"serasi/node/hsds"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
 	"serasi/node/web/apps"
+	"serasi/node/web/webhooks"
+	"serasi/node/web/words"
+	"serasi/node/webhook"
 )
 
 // openApps builds the programs of partners, and the doors by which they come in.
@@ -16,7 +21,10 @@ func (n *Node) openApps() (err error) {
 	if err != nil {
 		return inRoom("apps", err)
 	}
-	n.doors.add(api.AppCalls(n.apps), apps.Pages(n.apps, n.public.URL))
+	if err := n.openWebhooks(); err != nil {
+		return err
+	}
+	n.doors.add(api.AppCalls(n.apps), apps.Pages(n.apps, n.public.URL, webhooks.Part(n.webhooks)))
 	n.doors.forPrograms(partnerapi.Door(partnerapi.Config{
 		Balai:     n.folder.ID.Balai(),
 		Clock:     n.folder.Clock,
@@ -29,7 +37,36 @@ func (n *Node) openApps() (err error) {
 	n.doors.forPrograms(fhir.Door(fhir.Config{
 		Desk: n.district.Desk(), Balai: n.folder.ID.Balai(), Name: folder.BalaiName(n.folder.ID.Balai()), Zone: n.folder.Zone, Clock: n.folder.Clock,
 	}))
+	n.doors.forPrograms(n.webhooks.Door())
 	return nil
+}
+
+// openWebhooks builds the feed and the calls to the programs of partners.
+func (n *Node) openWebhooks() error {
+	f := n.folder
+	roots, err := f.Config.Roots()
+	if err != nil {
+		return inRoom("webhooks", err)
+	}
+	allowed, _ := f.Config.AllowedWebhooks() // Config.Check has passed
+	n.webhooks, err = webhook.New(webhook.Config{
+		Base:    f.Base(),
+		Desk:    n.district.Desk(),
+		Callers: n.apps.Callers,
+		Tell:    n.accounts.Tell,
+		Line:    webhook.SystemLine(allowed, roots, f.Config.Proxy().Dial),
+		Point:   f.Config.Point,
+	})
+	n.doors.add(api.WebhookCalls(n.webhooks), webhooks.Pages(n.webhooks))
+	return inRoom("webhooks", err)
+}
+
+// openHSDS gives the directory as open data, in the words that the pages have for its codes.
+func (n *Node) openHSDS() error {
+	f := n.folder
+	books, err := words.Open(f.Zone)
+	n.doors.forPrograms(hsds.Door(hsds.Config{Balai: f.ID.Balai(), Roll: n.directory.Roll, Name: books[casework.Indonesian].Code, Clock: f.Clock}))
+	return inRoom("hsds", err)
 }
 
 // forPrograms puts a door on the public port, before openGate.

@@ -50,6 +50,7 @@ import (
 	"serasi/node/training"
 	"serasi/node/upgrade"
 	"serasi/node/waits"
+	"serasi/node/webhook"
 	"serasi/node/wishes"
 	"serasi/node/workshop"
 	"serasi/replication"
@@ -79,6 +80,7 @@ type Node struct {
 	partners  *partner.Register
 	district  *district.Register
 	apps      *partnerapp.Service
+	webhooks  *webhook.Service
 	requests  *request.Service
 	wishes    *wishes.Service
 	privacy   *access.Privacy
@@ -194,6 +196,7 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.requests.Run(ctx) })
 	all.Go(func() { n.apps.Run(ctx) })
+	all.Go(func() { n.webhooks.Run(ctx) })
 	all.Go(func() { n.wishes.Run(ctx) })
 	all.Go(func() { house.run(ctx) })
 	all.Go(func() { house.destroyOld(ctx) })

@@ -431,7 +431,7 @@ func (n *Node) gatherKeepers() error {
 // gatherAnswers refuses to start while a room has left a fact unanswered.
 func (n *Node) gatherAnswers() error {
 	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.national, n.exchange,
-		n.directory, n.tracing, n.workshop, n.partners, n.district, n.apps, n.requests, n.counter, n.custody, n.circulars, n.once, n.wishes)
+		n.directory, n.tracing, n.workshop, n.partners, n.district, n.apps, n.webhooks, n.requests, n.counter, n.custody, n.circulars, n.once, n.wishes)
 }
 
 func (n *Node) housekeeper() housekeeper {

@@ -16,6 +16,8 @@ import (
 func (d *demo) tellOfApps() {
 	if public := d.state.Nodes[0].public; public != "" && d.state.AppToken != "" {
 		d.tell("%s curl -H 'Authorization: Bearer %s' %s/fhir/Task", d.t("Aplikasi mitra:", "A partner's program:"), d.state.AppToken, public)
+		d.tell("%s %s/partner/v1/events", d.t("Apa yang berubah, dengan kunci yang sama:", "What has changed, with the same token:"), public)
+		d.tell("%s %s/hsds/services?search=asrama", d.t("Tempat kosong sebagai data terbuka:", "Free places as open data:"), public)
 	}
 }
 

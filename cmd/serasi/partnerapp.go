@@ -12,7 +12,7 @@ import (
 
 func (a *app) partnerAppVerb() *cobra.Command {
 	return a.group("app", a.t("Aplikasi mitra: izin, kunci, yang diberikan kepadanya", "Programs of partners: scopes, tokens, what each was given"),
-		a.appList(), a.appAllow(), a.appToken(), a.appOff(), a.appOpenData(),
+		a.appList(), a.appAllow(), a.appToken(), a.appOff(), a.appOpenData(), a.appWebhook(), a.appDeliveries(),
 		a.signedInVerb("show PARTNER", a.t("Satu aplikasi, kuncinya, dan kesalahan terakhirnya", "One program, its tokens and its last errors"),
 			func(ctx context.Context, c *client.Client, args []string) error {
 				return a.showApp(c.GetApp(ctx, args[0]))

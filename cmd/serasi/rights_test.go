@@ -178,6 +178,8 @@ var asking = map[string]struct {
 	"app show":           {access.OpenPublicPort, "M00009"},
 	"app allow":          {access.OpenPublicPort, "M00009 --purpose uji --scope referrals"},
 	"app token":          {access.OpenPublicPort, "M00009"},
+	"app webhook":        {access.OpenPublicPort, "M00009"},
+	"app deliveries":     {access.OpenPublicPort, "M00009"},
 	"app off":            {access.OpenPublicPort, "M00009"},
 	"app open-data":      {access.OpenPublicPort, "--off"},
 	"public on":          {access.OpenPublicPort, ""},

@@ -163,6 +163,7 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 		Peers:        c.Peers,
 		Clock:        c.Clock,
 		DialProxy:    c.DialProxy,
+		WebhookAllow: c.WebhookAllow,
 		RefuseDials:  c.RefuseDials,
 		NoCarry:      !c.Carry,
 		CarryPerDay:  c.CarryPerDay,

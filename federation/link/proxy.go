@@ -25,6 +25,14 @@ func (p Proxy) forAddr(addr string) *url.URL {
 	return p(addr)
 }
 
+// Dial connects to addr, through the proxy for name if there is one. Both are host:port.
+func (p Proxy) Dial(ctx context.Context, name, addr string) (net.Conn, error) {
+	if at := p.forAddr(name); at != nil {
+		return tunnel(ctx, at, addr)
+	}
+	return new(net.Dialer).DialContext(ctx, "tcp", addr)
+}
+
 // ParseProxy reads http://[user:password@]host[:port], or the same with https. The error
 // does not repeat the text, which may hold a password.
 func ParseProxy(text string) (*url.URL, error) {

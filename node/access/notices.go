@@ -28,6 +28,9 @@ const (
 	NoticeFreed    = "place free"  // a balai needs the place no more that somebody held for it; About: its question
 	NoticeReport   = "report"      // the report of a month was signed; About: the month
 	NoticeClosed   = "closed day"  // somebody is expected on a Day that was closed since; About: the page of the appointment
+
+	NoticeWebhook     = "webhook"     // nothing is sent to a partner's program any more; About: the partner's code, By: its name
+	NoticeUndelivered = "undelivered" // it has refused one event at each try; the same
 )
 
 // A Notice tells one user that something happened that they must know of. It

@@ -20,6 +20,7 @@ func (w *world) addedRooms() []addedRoom {
 		{"circulars", func() api.Calls { return api.CircularCalls(w.newCirculars()) }, everyCircularCall},
 		{"custody", func() api.Calls { return api.CustodyCalls(oneCustody{}) }, everyCustodyCall},
 		{"certificate", func() api.Calls { return api.CertificateCalls(w.newCertificates()) }, everyCertificateCall},
+		{"webhooks", func() api.Calls { return api.WebhookCalls(w.newWebhooks()) }, everyWebhookCall},
 		{"keepers", func() api.Calls { return api.KeeperCalls(&keeping{}) }, everyKeeperCall},
 	}
 }

@@ -2143,6 +2143,42 @@ func (c *Client) DropPartnerScan(ctx context.Context, partner string, scan strin
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/partners/" + segment(partner) + "/scans/" + segment(scan)}, nil)
 }
 
+// GetWebhook calls GET /api/v1/partners/{partner}/webhook.
+// Where the program of a partner is called, and how that goes.
+func (c *Client) GetWebhook(ctx context.Context, partner string) (Webhook, error) {
+	return call[Webhook](ctx, c, Request{Method: "GET", Path: "/api/v1/partners/" + segment(partner) + "/webhook"})
+}
+
+// SetWebhook calls PUT /api/v1/partners/{partner}/webhook.
+// Enter or change the address; the first gets a secret. It also ends a stop, and sends all that waits.
+func (c *Client) SetWebhook(ctx context.Context, partner string, in WebhookAddress) (Webhook, error) {
+	return call[Webhook](ctx, c, Request{Method: "PUT", Path: "/api/v1/partners/" + segment(partner) + "/webhook", Body: in})
+}
+
+// RemoveWebhook calls DELETE /api/v1/partners/{partner}/webhook.
+// Call it no more, and forget its secrets.
+func (c *Client) RemoveWebhook(ctx context.Context, partner string) (Webhook, error) {
+	return call[Webhook](ctx, c, Request{Method: "DELETE", Path: "/api/v1/partners/" + segment(partner) + "/webhook"})
+}
+
+// ListWebhookDeliveries calls GET /api/v1/partners/{partner}/webhook/deliveries.
+// The events and their tries, newest first.
+func (c *Client) ListWebhookDeliveries(ctx context.Context, partner string, q ListWebhookDeliveriesQuery) (Page[WebhookDelivery], error) {
+	return call[Page[WebhookDelivery]](ctx, c, Request{Method: "GET", Path: "/api/v1/partners/" + segment(partner) + "/webhook/deliveries", Query: values(q)})
+}
+
+// SendWebhookAgain calls POST /api/v1/partners/{partner}/webhook/deliveries/{event}/again.
+// Send one event again, with the same id.
+func (c *Client) SendWebhookAgain(ctx context.Context, partner string, event string) (Webhook, error) {
+	return call[Webhook](ctx, c, Request{Method: "POST", Path: "/api/v1/partners/" + segment(partner) + "/webhook/deliveries/" + segment(event) + "/again"})
+}
+
+// RenewWebhookSecret calls POST /api/v1/partners/{partner}/webhook/secret.
+// Replace the secret; the one before signs too for seven days.
+func (c *Client) RenewWebhookSecret(ctx context.Context, partner string) (Webhook, error) {
+	return call[Webhook](ctx, c, Request{Method: "POST", Path: "/api/v1/partners/" + segment(partner) + "/webhook/secret"})
+}
+
 // ListPrepared calls GET /api/v1/prepared.
 // What waits for somebody, oldest first, without its words.
 func (c *Client) ListPrepared(ctx context.Context) (Page[PreparedView], error) {

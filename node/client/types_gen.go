@@ -3352,6 +3352,13 @@ type ListTripsQuery struct {
 	Limit  *int   `url:"limit"`
 }
 
+// ListWebhookDeliveriesQuery is the query of [Client.ListWebhookDeliveries].
+type ListWebhookDeliveriesQuery struct {
+	State  string `url:"state"`
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
 // ListWishesQuery is the query of [Client.ListWishes].
 type ListWishesQuery struct {
 	View   string `url:"view"`
@@ -6343,6 +6350,44 @@ type WayIn struct {
 	Words    string   `json:"words"`              // In one sentence
 	Closed   bool     `json:"closed,omitempty"`   // Nobody can dial it
 	Carriers []string `json:"carriers,omitempty"` // Members that pass on its connections, and can read none
+}
+
+// Webhook is the schema Webhook of the OpenAPI document.
+type Webhook struct {
+	Partner     string    `json:"partner"`
+	Name        string    `json:"name"`                 // Of the partner
+	Url         string    `json:"url,omitempty"`        // Absent if there is none
+	Hears       bool      `json:"hears"`                // The program is on and has the scope changes. Nothing is sent otherwise
+	Secret      string    `json:"secret,omitempty"`     // That signs the calls. Shown this once
+	FormerUntil time.Time `json:"formerUntil,omitzero"` // Until when the secret before signs too
+	Stopped     string    `json:"stopped,omitempty"`    // Why nothing is sent until the address is saved again: gone (it answered 410), silent (for three days) or restored (this node was)
+	StoppedAt   time.Time `json:"stoppedAt,omitzero"`
+	Failing     time.Time `json:"failing,omitzero"`   // Since when it has taken nothing
+	Delivered   time.Time `json:"delivered,omitzero"` // When it last took an event
+	Waiting     int       `json:"waiting,omitempty"`
+	Failed      int       `json:"failed,omitempty"` // Events that it refused at each try, while it took others
+}
+
+// WebhookAddress is the schema WebhookAddress of the OpenAPI document.
+type WebhookAddress struct {
+	Url string `json:"url"` // https, in the internet; or one that the setting webhook-allow names
+}
+
+// WebhookDelivery is the schema WebhookDelivery of the OpenAPI document.
+type WebhookDelivery struct {
+	ID    string       `json:"id"`   // Of the event, as the receiver knows it
+	Kind  string       `json:"kind"` // received, message, accepted, declined, served, referred, left or withdrawn
+	At    time.Time    `json:"at"`
+	State string       `json:"state"`           // waiting, delivered or failed
+	Next  time.Time    `json:"next,omitzero"`   // Not before then is it tried again
+	Tries []WebhookTry `json:"tries,omitempty"` // The last twelve, newest first
+}
+
+// WebhookTry is the schema WebhookTry of the OpenAPI document.
+type WebhookTry struct {
+	At     time.Time `json:"at"`
+	Status int       `json:"status,omitempty"` // Of the answer
+	Fault  string    `json:"fault,omitempty"`  // Why there was none: own-network, name, connection, certificate or timeout
 }
 
 // When is the schema When of the OpenAPI document.

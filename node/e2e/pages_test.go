@@ -28,7 +28,7 @@ func everyRow() []pageRow {
 		custodyPages, circularPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
-		appPages,
+		appPages, webhookPages,
 	)
 }
 

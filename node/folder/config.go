@@ -37,7 +37,7 @@ type Config struct {
 	Peers     string // file of lines "CODE host:port": dial these peers elsewhere; empty for none
 	Clock     string // file with a duration, re-read while running, added to the wall clock; empty for none
 
-	DialProxy   string // URL of a web proxy through which other balai are dialled; empty: HTTPS_PROXY, if any
+	DialProxy   string // URL of a web proxy through which other balai and webhooks are dialled; empty: HTTPS_PROXY, if any
 	RefuseDials bool   // hang up on whoever dials Listen, as a router does that lets nothing in
 	NoCarry     bool   // pass nothing on between other balai
 	CarryPerDay uint64 // bytes that are passed on for the calls of one balai in a day; 0: the default
@@ -60,7 +60,8 @@ type Config struct {
 	Traces  string              // URL of an OpenTelemetry collector (OTLP over gRPC); empty: none
 	Alerts  alert.Settings      // mails and calls about urgent work; zero: none
 
-	TrustedAuthority string // PEM file of an office's own authority, for mail, calls, traces and ACME; empty: none
+	TrustedAuthority string // PEM file of an office's own authority, for mail, calls, webhooks, traces and ACME; empty: none
+	WebhookAllow     string // addresses of the own network, each with its port, that a webhook may go to; with commas
 
 	Log *slog.Logger // nil: discard
 	// Point is called at each named point where a crash leaves a different state on
@@ -128,6 +129,9 @@ func (c Config) Check() error {
 	}
 	if _, err := link.ParseProxy(c.DialProxy); err != nil && c.DialProxy != "" {
 		fault("dial-proxy", "must be http://[user:password@]host:port")
+	}
+	if _, ok := c.AllowedWebhooks(); !ok {
+		fault("webhook-allow", "must list addresses with their ports, such as 10.0.0.5:8443; names and networks are not possible")
 	}
 	if (c.Certificate == "") != (c.CertKey == "") {
 		fault("certificate", "goes together with the certificate's other half")

@@ -225,7 +225,7 @@ func (l *local) awaitOfficers(ctx context.Context, inv rpc.Invitation) (rpc.Join
 		return rpc.JoinReply{}, err
 	}
 	for {
-		reply, err := rpc.Newcomer{Self: self, Invitation: inv, Proxy: proxyOf(l.cfg)}.Progress(ctx)
+		reply, err := rpc.Newcomer{Self: self, Invitation: inv, Proxy: l.cfg.Proxy()}.Progress(ctx)
 		switch {
 		case err != nil && ctx.Err() == nil:
 			l.log.Info("the inviting balai cannot be asked", "err", err)

@@ -103,7 +103,7 @@ func listen(f *folder.Folder, id folder.Identity, registry *link.Registry) (*lin
 		Identity:  self,
 		Registry:  registry,
 		Overrides: f.Config.Peers,
-		Proxy:     proxyOf(f.Config),
+		Proxy:     f.Config.Proxy(),
 		Shut:      f.Config.RefuseDials,
 		Log:       f.Log,
 	})

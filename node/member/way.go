@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net"
-	"net/http"
-	"net/url"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -147,20 +145,4 @@ func carriersToName(members *link.Registry, dialledAt string, own, offered []str
 		}
 	}
 	return named
-}
-
-// proxyOf returns the proxy of the settings, or else that of the environment (HTTPS_PROXY,
-// NO_PROXY). Config.Check has passed.
-func proxyOf(cfg folder.Config) link.Proxy {
-	named, _ := link.ParseProxy(cfg.DialProxy)
-	return func(addr string) *url.URL {
-		if named != nil {
-			return named
-		}
-		at, err := http.ProxyFromEnvironment(&http.Request{URL: &url.URL{Scheme: "https", Host: addr}})
-		if err != nil || at == nil || at.Scheme != "http" && at.Scheme != "https" {
-			return nil
-		}
-		return at
-	}
 }

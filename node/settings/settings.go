@@ -36,7 +36,7 @@ type Settings struct {
 	CallGateway, CallTokenFile, SignInURL string
 	CallFormat, CallFields, CallBody      string
 	CallHeader, CallSuccess               string
-	TrustedAuthority                      string
+	TrustedAuthority, WebhookAllow        string
 
 	Public, PublicURL, PublicProxy          string
 	PublicCertificate, PublicCertificateKey string
@@ -120,10 +120,17 @@ var keys = []Key{
 	},
 	{
 		Name:    "dial-proxy",
-		ID:      "proksi web untuk menghubungi balai lain, http://host:port; kosong: HTTPS_PROXY, bila ada",
-		EN:      "web proxy to dial other balai through, http://host:port; empty: HTTPS_PROXY, if any",
+		ID:      "proksi web untuk menghubungi balai lain dan webhook, http://host:port; kosong: HTTPS_PROXY, bila ada",
+		EN:      "web proxy to dial other balai and webhooks through, http://host:port; empty: HTTPS_PROXY, if any",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.DialProxy} },
+	},
+	{
+		Name:    "webhook-allow",
+		ID:      "alamat IP:port di jaringan balai sendiri yang boleh menerima webhook, dipisah koma",
+		EN:      "addresses IP:port in the balai's own network that may get webhooks, with commas",
+		Private: true,
+		at:      func(s *Settings) value { return text{&s.WebhookAllow} },
 	},
 	{
 		Name: "carry",

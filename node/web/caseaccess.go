@@ -231,6 +231,8 @@ func (v *visit) noticePath(n access.Notice) string {
 		return n.About
 	case n.Kind == access.NoticeFreed:
 		return "/pertanyaan/" + n.About
+	case n.Kind == access.NoticeWebhook, n.Kind == access.NoticeUndelivered:
+		return "/mitra/" + n.About + "/webhook"
 	case n.Kind == access.NoticeCircular:
 		return "/edaran/" + n.About
 	case n.Kind == access.NoticeReport:

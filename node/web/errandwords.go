@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/report"
@@ -106,6 +107,8 @@ func (v *visit) errandDetail(e waits.Errand) string {
 		detail = words.Reason(v.ctx, e.Reason)
 	case e.Kind == waits.IsDue, e.Kind == waits.MonthToSign, strings.HasPrefix(e.Kind, "section "):
 		detail = ""
+	case e.Kind == waits.ToKnow+access.NoticeWebhook:
+		detail = e.Words
 	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
 		detail = v.t("today.by", "who", e.Words)
 	}

@@ -35,7 +35,7 @@ var stepUpActs = map[string]string{
 	"POST /impor/{impor}/jalankan": "import", "POST /impor/{impor}/batalkan": "unimport", "POST /laporan/{bulan}/register": "register",
 	"POST /laporan/{bulan}/tandatangan": "sign", "POST /laporan/{bulan}/daftar": "list", "POST /anggota/{balai}": "member",
 	"POST /akun/kode": "factor", "POST /akun/kode/sah": "factor", "POST /akun/token": "token", "POST /pengguna/kode": "policy", "POST /pengguna/baru": "user",
-	"POST /aplikasi": "app", "POST /mitra/{mitra}/aplikasi": "app",
+	"POST /aplikasi": "app", "POST /mitra/{mitra}/aplikasi": "app", "POST /mitra/{mitra}/webhook": "webhook",
 	"POST /nasional/{bulan}/ralat": "national", "POST /nasional/{bulan}/tabel": "national",
 	"POST /pemulihan": "review", "POST /pengguna/{id}": "changeuser", "POST /pengguna/{id}/kode": "dropfactor", "POST /pengguna/{id}/tautan": "link",
 }

@@ -120,6 +120,7 @@ var tasksOfPages = map[string]string{
 	"/pengguna":              "akun",
 	"/penegasan":             "akun",
 
+	"/mitra/{mitra}/webhook":  "kabar-otomatis",
 	"/aplikasi":               "aplikasi-mitra",
 	"/mitra/{mitra}/aplikasi": "aplikasi-mitra",
 

@@ -28,7 +28,7 @@ var Readers = []Reader{
 	{
 		Name:  "kepala",
 		First: strings.Fields("memimpin menjawab-rujukan menandatangani menutup-bulan menyiapkan-balai"),
-		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur edaran mengatur-loket akun aplikasi-mitra " +
+		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur edaran mengatur-loket akun aplikasi-mitra kabar-otomatis " +
 			"usulan nasional hak-data diteruskan bukti-tanggung-jawab mulai gangguan"),
 		roles: []casework.Role{casework.Head, casework.Supervisor},
 	},

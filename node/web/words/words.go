@@ -172,6 +172,9 @@ func Has(ctx context.Context, id string) bool {
 	return err == nil && strings.HasPrefix(tag.String(), string(b.Lang))
 }
 
+// Code is the function Code for a caller that serves no visitor.
+func (b *Book) Code(list, word string) string { return Code(With(context.Background(), b), list, word) }
+
 // Code returns the text of a stored word of a list: Code(ctx, "stage", "3") is
 // the text "stage.3". A word that the catalogue does not know stays as it is.
 func Code(ctx context.Context, list, word string) string {

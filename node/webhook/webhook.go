@@ -1,0 +1,87 @@
+package webhook
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/district"
+	"serasi/node/partnerapp"
+	"serasi/node/room"
+)
+
+// Config is what the room needs. All but Point and Poll is required.
+type Config struct {
+	room.Base
+	Desk *district.Desk
+	// Callers returns the programs that have a scope and would be let in now.
+	Callers func(partnerapp.Scope) ([]partnerapp.Caller, error)
+	Tell    func(casework.Tx, access.Notice, ...casework.UserID) error
+	Line    Line
+	Point   func(name string) // as folder.Config.Point
+	Poll    time.Duration     // between two looks; 0: a second
+}
+
+// A Service holds the use cases. Its methods may be called concurrently; Run is called once.
+type Service struct {
+	cfg    Config
+	events follow.Extracts[eventRow, eventRow]
+
+	passedOver sync.Map // rows that the feed left out, so that a cursor may be behind them
+	catchingUp sync.Mutex
+	looking    chan struct{} // lets one look run at a time, and guards last
+	last       lastLook
+	sending    sync.Map // partners whose address is being called
+}
+
+// New returns the room, or says what cfg lacks. It starts nothing: see Run.
+func New(cfg Config) (*Service, error) {
+	if cfg.Poll = cmp.Or(cfg.Poll, time.Second); cfg.Point == nil {
+		cfg.Point = func(string) {}
+	}
+	return &Service{cfg: cfg, looking: make(chan struct{}, 1)}, casework.Lacking("webhook", map[string]bool{
+		"Desk":    cfg.Desk == nil,
+		"Callers": cfg.Callers == nil,
+		"Tell":    cfg.Tell == nil,
+		"Line":    cfg.Line.Lookup == nil || cfg.Line.Source == nil || cfg.Line.Dial == nil,
+	})
+}
+
+func (s *Service) now() time.Time { return s.cfg.Clock().UTC().Round(0) }
+
+// Run makes events and sends them until ctx ends. Each address has a goroutine of its own, so none waits for another.
+func (s *Service) Run(ctx context.Context) {
+	var all sync.WaitGroup
+	defer all.Wait()
+	all.Go(func() {
+		s.repeat(ctx, "the events of partners could not be made", func() error { return s.lookInTurn(ctx, &s.last) })
+	})
+	s.repeat(ctx, "the webhooks of partners could not be read", func() error { return s.dispatch(ctx, &all) })
+}
+
+// repeat says a failure once, and not at each round.
+func (s *Service) repeat(ctx context.Context, failure string, f func() error) {
+	tick := time.NewTicker(s.cfg.Poll)
+	defer tick.Stop()
+	for failing := false; ; {
+		err := unlessStarting(f())
+		if err != nil && !failing && ctx.Err() == nil {
+			s.cfg.Log.Error(failure, "err", err)
+		}
+		failing = err != nil
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		}
+	}
+}
+
+// Answers say that nothing follows here from any fact.
+func (s *Service) Answers() room.Answers {
+	return room.NothingFollows("events follow from what district.Desk tells a partner, which reads the case as it is")
+}
