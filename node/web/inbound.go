@@ -185,7 +185,7 @@ func (v *visit) inboundStations(r district.InboundReferral) []ui.Stage {
 }
 
 func (v *visit) inboundFacts(r district.InboundReferral) (f facts) {
-	f = facts{{Label: v.t("field.need"), Body: ui.Text(r.Need)}} // it may have several lines
+	f = facts{{Label: v.t("field.need"), Value: r.Need, Body: ui.Text(r.Need)}} // the page keeps its lines apart; the letter reads Value
 	f.add(v.t("field.urgency"), v.code("urgency", string(r.Urgency)))
 	f.bidang(v, r.Bidang)
 	if r.Born != "" {
