@@ -15,7 +15,9 @@ import (
 // tellOfApps prints the token of the hospital's program, with a call to try.
 func (d *demo) tellOfApps() {
 	if public := d.state.Nodes[0].public; public != "" && d.state.AppToken != "" {
-		d.tell("%s curl -H 'Authorization: Bearer %s' %s/partner/v1/referrals", d.t("Aplikasi mitra:", "A partner's program:"), d.state.AppToken, public)
+		d.tell("%s curl -H 'Authorization: Bearer %s' %s/fhir/Task", d.t("Aplikasi mitra:", "A partner's program:"), d.state.AppToken, public)
+		d.tell("%s %s/partner/v1/events", d.t("Apa yang berubah, dengan kunci yang sama:", "What has changed, with the same token:"), public)
+		d.tell("%s %s/hsds/services?search=asrama", d.t("Tempat kosong sebagai data terbuka:", "Free places as open data:"), public)
 	}
 }
 
@@ -39,6 +41,9 @@ func (d *demo) playApps(ctx context.Context) error {
 		"need":"Kaki kanan diamputasi setelah kecelakaan; ingin bekerja lagi sebagai penjahit.",
 		"documents":[{"title":"Surat pengantar","kind":"letter","content":"U3VyYXQgcGVuZ2FudGFyIGNvbnRvaC4K"}]}`
 	if err := postAsApp(ctx, office, first.public+"/partner/v1/referrals", "application/json", referral); err != nil {
+		return err
+	}
+	if err := postAsApp(ctx, hospital, first.public+"/fhir", fhirType, hospitalReferral("RJK-0412", "Sugeng Riyadi")); err != nil {
 		return err
 	}
 	d.state.AppToken = hospital

@@ -91,7 +91,11 @@ func TestWhatHasNoFieldIsANoteAndNoRefusal(t *testing.T) {
 		"Pemeriksaan: Berat, 20.50 kg, final": withEntries(`{"resourceType":"Observation","status":"final","code":{"text":"Berat"},"valueQuantity":{"value":20.50,"unit":"kg"}}`, `{"resourceType":"Provenance"}`, `null`),
 		"Diagnosis (orang lain): Stroke, refuted": withEntries(`{"resourceType":"Patient","id":"ibu"}`,
 			`{"resourceType":"Condition","subject":{"reference":"Patient/ibu"},"code":{"text":"Stroke"},"verificationStatus":{"coding":[{"code":"refuted"}]}}`),
-		"Isian: Berjalan: tidak":                    withEntries(`{"resourceType":"QuestionnaireResponse","item":[{"linkId":"1","item":[{"linkId":"2","text":"Berjalan","answer":[{"valueBoolean":false}]}]}]}`),
+		"Isian: Berjalan: tidak":        withEntries(`{"resourceType":"QuestionnaireResponse","item":[{"linkId":"1","item":[{"linkId":"2","text":"Berjalan","answer":[{"valueBoolean":false}]}]}]}`),
+		"menandai rujukan ini terbatas": sample("referral", `"gender"`, `"meta":{"security":[{"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"}]},"gender"`),
+		"Alergi: Kacang":                withEntries(`{"resourceType":"Bundle","type":"document","entry":[{"resource":{"resourceType":"AllergyIntolerance","code":{"text":"Kacang"}}}]}`),
+		"Rencana lain (orang lain): Kehamilan": strings.Replace(withEntries(`{"resourceType":"CarePlan","id":"k","title":"Kehamilan","subject":{"reference":"Patient/ibu"}}`),
+			`"priority"`, `"basedOn":[{"reference":"CarePlan/k"}],"priority"`, 1),
 		"Diminta: Kursi roda":                       withEntries(`{"resourceType":"ServiceRequest","status":"active","code":{"text":"Kursi roda"},` + toSari + `}`),
 		"Permintaan terdahulu: Operasi, completed":  withEntries(`{"resourceType":"ServiceRequest","status":"completed","code":{"text":"Operasi"},` + toSari + `}`),
 		"Dokumen tidak ikut terkirim: Resume medis": sample("referral", `"data": "JVBERi0xLjQK"`, `"url":"https://rs.example/1.pdf"`),
@@ -116,7 +120,9 @@ func TestLongNotesAndABinaryAreDocuments(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	bundle := withEntries(`{"resourceType":"Binary","id":"b","contentType":"text/plain","data":"aGFz\naWw="}`,
-		`{"resourceType":"DocumentReference","description":"Hasil","content":[{"attachment":{"url":"Binary/b"}}]}`)
+		`{"resourceType":"DocumentReference","description":"Hasil","content":[{"attachment":{"url":"Binary/b"}}]}`,
+		`{"resourceType":"Binary","id":"c","data":"aWJ1"}`,
+		`{"resourceType":"DocumentReference","subject":{"reference":"Patient/ibu"},"content":[{"attachment":{"url":"Binary/c"}},{"attachment":{"data":"aWJ1"}}]}`)
 	r := w.arrived(w.refer(strings.Replace(bundle, "Belum bisa", strings.Repeat("pānjang ", 6000)+"terakhir", 1)))
 	var got []string
 	for _, d := range r.Documents {
@@ -142,6 +148,8 @@ func TestWhatCouldBeMisreadIsRefused(t *testing.T) {
 		{422, "business-rule", "Bundle.entry[1].resource.doNotPerform", sample("referral", `"priority"`, `"doNotPerform":true,"priority"`)},
 		{422, "business-rule", "Bundle.entry[2].resource.activity[0].detail.doNotPerform", sample("approval", `"kind"`, `"doNotPerform":true,"kind"`)},
 		{422, "business-rule", "Bundle.entry[5].resource", withEntries(`{"resourceType":"ServiceRequest","subject":{"reference":"Patient/2"}}`)},
+		{422, "business-rule", "Bundle.entry[1].resource", `{"resourceType":"Bundle","type":"transaction","entry":[
+			{"resource":{"resourceType":"Task","for":{"display":"Ani"}}},{"resource":{"resourceType":"Task","for":{"display":"Ana"}}}]}`},
 		{422, "business-rule", "Bundle.entry[1].resource", sample("referral", "000000000001", "00000000000f")},
 		{422, "business-rule", "Bundle.entry[4].resource", sample("referral", "JVBERi0xLjQK", "bukan base64!")},
 		{422, "business-rule", "Bundle.entry[0].resource.owner", strings.ReplaceAll(sample("approval"), "/SRK", "/100000008")},
@@ -197,7 +205,7 @@ func TestARequestForApprovalIsAnsweredAsAtSatusehat(t *testing.T) {
 	w := newWorld(t)
 	a := w.call(200, "POST", "", sample("approval"))
 	id := idIn(a)
-	a.has("entry.0.response.location", "", "entry.0.response.outcome.issue.0.details.text", "passed over: it asks another organisation",
+	a.has("entry.0.response.location", "", "entry.0.response.outcome.issue.0.details.text", "passed over: it belongs to another organisation or person",
 		"entry.1.response.location", "Task/"+id, "entry.2.response.location", "CarePlan/"+id, "entry.3.response.location", "")
 	if r := w.arrived(id); r.Name != "Wagiman" || r.Number != "PRS-2" || !strings.Contains(r.Need, "setelah amputasi") || !strings.Contains(r.Need, "Rehabilitasi medik") {
 		t.Errorf("staff read %+v", r.ReferralText)
