@@ -43,12 +43,12 @@ func TestWorkshopCoursesAndSitesByTheCommandLine(t *testing.T) {
 	ref = mgl("device order "+ref+" SRK --measures 32cm", `AB-\w+`)
 	srk("device list", ref+" +MGL")
 	srk("device change "+ref+" --step dibuat", "32cm")
-	mgl("device list --csv", rizal.Number+".kursi_roda.dibuat")
+	mgl("device list --csv", rizal.Number+".(Kursi roda.Dibuat|Wheelchair.Made)")
 	mgl("device show "+ref, "SRK taken")
 
 	mgl("course add Pijat --trade pijat --from 2020-01-01 --until 2099-01-01 --places 3", "3/3")
 	mgl("course enrol Pijat Rizal", "Rizal, mengikuti")
-	mgl("course show Pijat --csv", rizal.Number+".mengikuti")
+	mgl("course show Pijat --csv", rizal.Number+".(Mengikuti|Attending)")
 	mgl("course change Pijat --places 4", "3/4")
 
 	offer := c.Of("MGL").Offer(rizal.ID, "SRK", nil)

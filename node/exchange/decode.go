@@ -276,6 +276,7 @@ func (t parsedTable) describe(u *Upload, taught taughtWords) {
 	}
 	if u.judgeRows(t.rows); taught.recallLayout(u) {
 		u.judgeRows(t.rows)
+		taught.recallLayout(u) // for the questions that only those answers raise
 	}
 }
 
