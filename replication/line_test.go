@@ -77,7 +77,10 @@ func TestCatchUpOverAPoorLine(t *testing.T) {
 // the bytes of it.
 func (g *group) say(lead *node, size int) int {
 	g.t.Helper()
-	to := g.follower().conf.Self
+	to := five[0] // not a follower: after an election that may be lead itself
+	if to == lead.conf.Self {
+		to = five[1]
+	}
 	p := g.fed.offer(g.t, lead.conf.Self, to, size)
 	g.must(lead, p)
 	return len(p.Encode())

@@ -77,14 +77,15 @@ func (s *Service) look(ctx context.Context, last *lastLook, mayTakeLong bool) er
 	next, began := *last, time.Now()
 	err = s.cfg.Store.View(func(tx casework.Tx) error {
 		var written []district.ID
-		last.cards.Written(tx, table.PartnerReferralCards, func(owner, id string) {
+		complete := last.cards.Written(tx, table.PartnerReferralCards, func(owner, id string) {
 			if owner == casework.NodeOwner { // and not the key of somebody erased
 				written = append(written, district.ID(id))
 			}
 		})
 		next.cards = follow.MomentOf(tx)
-		outdated := !last.basis.Holds(tx) || !slices.Equal(hearers, last.hearers) || time.Since(last.at) > lookAnyway
-		if mayTakeLong && outdated && began.After(last.rest) {
+		blind := !complete || !slices.Equal(hearers, last.hearers) // the written cards do not tell what is new
+		outdated := !last.basis.Holds(tx) || time.Since(last.at) > lookAnyway
+		if blind || mayTakeLong && outdated && began.After(last.rest) {
 			reads := follow.Noting(tx)
 			found, unread = s.differences(tx, reads, hearers, nil)
 			next.basis, next.hearers, next.at, next.rest = reads.Basis(), hearers, began, began.Add(restFactor*time.Since(began))
