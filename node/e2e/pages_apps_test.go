@@ -16,7 +16,7 @@ var appPages = []pageRow{
 		p.visit("/aplikasi")
 	}},
 	{name: "program of a partner, new", as: "head", path: "/mitra/M00001/aplikasi", says: "Apa yang boleh dilakukannya?"},
-	{name: "program of a partner", as: "head", path: "/aplikasi", says: "perlu diperbaiki", do: func(p *tab) {
+	{name: "program of a partner", as: "head", path: "/aplikasi", says: "Yang terakhir ditolak atau gagal", do: func(p *tab) {
 		p.visit("/mitra/" + p.connectProgram() + "/aplikasi")
 	}},
 }

@@ -20,7 +20,7 @@ var nationalPages = []pageRow{
 	{name: "tables of other balai", as: "head", path: "/nasional/2025-06/tabel", says: "Sudah dimasukkan"},
 	{name: "tables of other balai, wrong", as: "head", path: "/nasional/2025-06/tabel?balai=efata", says: "Ada yang perlu diperbaiki", do: func(p *tab) {
 		p.fill("figures.open", "banyak")
-		p.click("Masukkan angkanya")
+		p.submit()
 		p.proveAgain()
 	}},
 }

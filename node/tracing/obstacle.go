@@ -55,7 +55,7 @@ func obstacleOf(tx casework.Tx, c casework.Case) (string, error) {
 // obstacleToBegin is obstacleOf for a new question or notice.
 func obstacleToBegin(tx casework.Tx, c casework.Case) (string, error) {
 	obstacle, err := obstacleOf(tx, c)
-	if obstacle == "" && c.State != casework.Open {
+	if (obstacle == "" || obstacle == Unclassed) && c.State != casework.Open {
 		obstacle = NotOpen
 	}
 	return obstacle, err

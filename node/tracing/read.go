@@ -15,6 +15,7 @@ type File struct {
 	Obstacle  string `json:"obstacle,omitempty" doc:"Why nothing can be asked or posted: secret, restricted, unwilling, unclassed, elsewhere, not open"`
 	Unwilling bool   `json:"unwilling,omitempty" doc:"The person does not want to be looked for or found"`
 	MayAct    bool   `json:"mayAct,omitempty" doc:"You may ask, post and decide"`
+	MayClass  bool   `json:"-"` // the reader may give the case its category
 	Left      int    `json:"left" doc:"Questions that this balai may still ask today"`
 	Others    int    `json:"others" doc:"How many balai would be asked"`
 
@@ -36,7 +37,7 @@ func (s *Service) File(ctx context.Context, by casework.Actor, id casework.CaseI
 		unwilling, err3 := isUnwilling(r, c)
 		asked, err4 := countsOf(r, s.budgetDay())
 		f.Obstacle, f.Unwilling, f.Left, f.Keys, f.Draft = obstacle, unwilling, DailyBudget-asked[s.cfg.Balai][0], keysOf(p), s.draftOf(c, p)
-		f.MayAct = r.May(Right, &c) == nil
+		f.MayAct, f.MayClass = r.May(Right, &c) == nil, r.May(casework.WriteCase, &c) == nil
 		return cmp.Or(err1, err2, err3, err4, s.readMatters(r, id, &f))
 	})
 	if err != nil {

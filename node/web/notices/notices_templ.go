@@ -421,7 +421,7 @@ func obstacle(v *visit, file tracing.File) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if file.Obstacle == tracing.Unclassed {
+		if file.Obstacle == tracing.Unclassed && file.MayClass {
 			templ_7745c5c3_Err = ui.More("/kasus/"+string(v.caseID())+"/ubah", v.T("tracing.class")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
