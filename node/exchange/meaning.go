@@ -111,12 +111,14 @@ func (j columnJudge) judge() ([]Target, []ImportQuestion) {
 func (j columnJudge) judgeWith(name int) (targets []Target, questions []ImportQuestion) {
 	j.columns, j.name = slices.Clone(j.columns), name
 	j.takeName()
-	if j.kind == OfPeople {
+	switch j.kind {
+	case OfPeople:
 		j.takeDatesInParts()
 		j.takePlaceBeforeBirth()
 		j.takeTicks()
-	} else if j.kind == OfProgrammes {
+	case OfProgrammes:
 		j.takeProgrammes()
+	default:
 	}
 	suspect := j.holdAgainstNeighbours()
 	for i := range j.columns {

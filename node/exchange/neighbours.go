@@ -30,15 +30,16 @@ var (
 // namesSomebody reports whether a column has the names of people, so that the columns after it may be theirs.
 func (j *columnJudge) namesSomebody(i int) bool {
 	c := j.columns[i]
-	switch {
-	case c.target == "mother":
+	switch c.target {
+	case "mother":
 		return c.fits("mother")
-	case c.target == "name":
+	case "name":
 		return !things.any(c.rest) && !isAddressPart(c.words)
-	case c.target == Ignored || c.target == "kk":
+	case Ignored, "kk":
 		return len(c.words) <= 4 && !aboutSomebody.any(c.words) && c.shows("name") && (namesSomebodyElse(c.words) || c.holdsFullNames())
+	default:
+		return false
 	}
-	return false
 }
 
 var fullName = regexp.MustCompile(`^\p{Lu}[\pL']*\.?( \p{Lu}[\pL']*\.?){1,4}$`)
