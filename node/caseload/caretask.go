@@ -204,6 +204,31 @@ func (k *Care) TasksAndCounts(
 	return page, counts, nil
 }
 
+// NextTasks returns the first n of by's own tasks that are due after a day. It opens no more cases than those need.
+func (k *Care) NextTasks(ctx context.Context, by casework.Actor, after casework.Day, n int) (next []care.Due, err error) {
+	list, err := k.cs.waits.Dues(ctx, by.User)
+	if err != nil {
+		return nil, err
+	}
+	list = slices.DeleteFunc(list, func(d care.Due) bool { return d.For != by.User || d.Due <= after })
+	care.SortDues(list)
+	err = k.cs.cfg.Read(ctx, by, casework.Find, ofTasks, func(r *casework.Reader) error {
+		for len(next) < n && len(list) > 0 {
+			take := min(n-len(next), len(list))
+			named, err := k.namedDues(r, by, list[:take], k.cs.cfg.Today())
+			if err != nil {
+				return err
+			}
+			next, list = append(next, named...), list[take:]
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return next, nil
+}
+
 // namedDues returns those of list that by may read, each with the name of its person.
 func (k *Care) namedDues(r *casework.Reader, by casework.Actor, list []care.Due, today casework.Day) (out []care.Due, err error) {
 	names := map[casework.CaseID]string{} // "": not to be shown

@@ -66,9 +66,7 @@ func (v *visit) laterTasks() ([]care.Due, error) {
 	if !v.may(casework.ReadCase) || !v.may(casework.Find) {
 		return nil, nil
 	}
-	page, _, err := v.cfg.Care.TasksAndCounts(v.ctx, v.by, care.TaskQuery{Limit: 100})
-	later := slices.DeleteFunc(page.Items, func(d care.Due) bool { return d.Due <= v.thisDay().Plus(waits.DaysAhead) })
-	return firstItems(later, mostLater), err
+	return v.cfg.Care.NextTasks(v.ctx, v.by, v.thisDay().Plus(waits.DaysAhead), mostLater)
 }
 
 // splitDay joins the sections of a day under three headings, so that rows fill the first screen.
