@@ -34,7 +34,7 @@ func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 	})
 	for room := range gives {
 		if asked[room] == (givesNothing[room] != "") {
-			t.Errorf("%s takes a release for a balai or a partner: make it a room.Sharer in node/wishes.go, or say here why it leaves nothing", room)
+			t.Errorf("%s takes a release for a balai or a partner: make it a room.Sharer in node/together.go, or say here why it leaves nothing", room)
 		}
 	}
 	for room := range givesNothing {
