@@ -43,6 +43,9 @@ func (svc *Service) forget(ctx context.Context, erased room.Who, rows []room.Row
 		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+row.ID), svc.cfg.Files.DropPacket(addendaFile(r.ID)), svc.dropPacket(ctx, r)); err != nil {
 			return err
 		}
+		if err := svc.stopAsking(ctx, r.Handle); err != nil {
+			return err
+		}
 		due = append(due, r)
 	}
 	if err := svc.removeFromPrepared(ctx, erased.Cases); err != nil {

@@ -3,6 +3,7 @@ package handoff_test
 import (
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"serasi/node/casework"
@@ -67,4 +68,42 @@ func TestEditsOnAnOldDiskFollowTheCase(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Half of what was written late has come when the case is erased.
+func TestAnErasureEndsTheFetchOfLateEdits(t *testing.T) {
+	w := found(t, 68, "MGL", "SRK", "GWA")
+	srk, gwa := w.balai["SRK"], w.balai["GWA"]
+	var broken atomic.Bool
+	var tries atomic.Int64
+	gwa.short = func(size int64) int64 {
+		if !broken.Load() {
+			return size
+		}
+		return map[bool]int64{true: size / 2}[tries.Add(1) == 1]
+	}
+	id := srk.open("GWA")
+	srk.level()
+	old := srk.snapshot()
+	_, there := srk.moves(id, gwa)
+	w.settled()
+	srk.cable(false)
+	srk.turnBack(old, false)
+	srk.note(id, "ditulis terlambat")
+	broken.Store(true)
+	srk.cable(true)
+	halves := func() int {
+		gwa.drawer.mu.Lock()
+		defer gwa.drawer.mu.Unlock()
+		n := 0
+		for _, part := range gwa.drawer.parts {
+			n += min(len(part), 1)
+		}
+		return n
+	}
+	wait.For(t, "half of the note", func() bool { return tries.Load() > 0 && halves() == 1 })
+	if _, err := gwa.erase(there); err != nil {
+		t.Fatal(err)
+	}
+	wait.For(t, "nothing of it to be left", func() bool { return halves() == 0 })
 }

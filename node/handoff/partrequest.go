@@ -30,6 +30,13 @@ type partRequest struct {
 
 func (a partRequest) id() string { return a.Part + " " + string(a.Handoff) + " " + string(a.From) }
 
+// askedFile names the packet into which the request with this id is fetched.
+func askedFile(id string) string {
+	part, rest, _ := strings.Cut(id, " ")
+	handoff, from, _ := strings.Cut(rest, " ")
+	return "in-" + handoff + "-" + part + "-" + strings.ToLower(from)
+}
+
 // maxRefusals is how often a node must answer "not found" before we believe it: it may not
 // have heard yet who has the case.
 const maxRefusals = 5
@@ -44,10 +51,13 @@ func (svc *Service) requestPart(tx casework.Tx, a partRequest) error {
 func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.BalaiCode, err error) {
 	var a partRequest
 	found, err := svc.readRow(table.FilesAsked, id, &a)
-	if err != nil || !found {
+	if err != nil {
 		return a.From, err
 	}
-	file := "in-" + string(a.Handoff) + "-" + a.Part + "-" + strings.ToLower(string(a.From))
+	file := askedFile(id)
+	if !found { // an erasure ended the request while a piece was on its way
+		return a.From, svc.cfg.Files.DropPacket(file)
+	}
 	p := incomingPart{
 		id:   casework.HandoffID(askErrand + id),
 		from: a.From,
@@ -76,7 +86,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 	if err != nil { // to fetch it again would change nothing
 		svc.cfg.Log.Error("what another balai sent of a case cannot be added", "handoff", a.Handoff, "from", a.From, "part", a.Part, "err", err)
 	}
-	return a.From, errors.Join(svc.doneAsking(ctx, a), svc.cfg.Files.DropPacket(file))
+	return a.From, svc.doneAsking(ctx, a)
 }
 
 // refusedPart counts a refusal, and gives up after maxRefusals or if the part is lost.
@@ -85,13 +95,32 @@ func (svc *Service) refusedPart(ctx context.Context, a partRequest, why error) e
 		return svc.doneAsking(ctx, a)
 	}
 	return errors.Join(why, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if still, err := tx.Get(table.FilesAsked, casework.NodeOwner, a.id(), new(partRequest)); err != nil || !still {
+			return err
+		}
 		return tx.Put(table.FilesAsked, casework.NodeOwner, a.id(), a)
 	}))
 }
 
-// doneAsking deletes a request. If it was the last one for a lost file and nobody had a copy,
-// the handoff shows people what to do.
+// stopAsking ends the requests for parts of a case that is erased.
+func (svc *Service) stopAsking(ctx context.Context, handle string) error {
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		all, err := casework.RowsOf[partRequest](tx, table.FilesAsked, casework.NodeOwner)
+		for _, a := range all {
+			if a.Handle == handle {
+				err = errors.Join(err, svc.cfg.Files.DropPacket(askedFile(a.id())), tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()))
+			}
+		}
+		return err
+	})
+}
+
+// doneAsking deletes a request and what came for it. If it was the last one for a lost file and
+// nobody had a copy, the handoff shows people what to do.
 func (svc *Service) doneAsking(ctx context.Context, a partRequest) error {
+	if err := svc.cfg.Files.DropPacket(askedFile(a.id())); err != nil {
+		return err
+	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if err := tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
 			return err

@@ -174,11 +174,17 @@ func (p *Partial) Commit(digest string) error {
 	return syncDir(p.db.path(packFolder))
 }
 
-// Close leaves what is here for the next time.
+// Close leaves what is here for the next time. If nothing came, no file stays.
 func (p *Partial) Close() error {
-	p.db.disclaim(p.name)
-	if err := p.f.Close(); err != nil && !errors.Is(err, os.ErrClosed) {
+	defer p.db.disclaim(p.name)
+	switch err := p.f.Close(); {
+	case errors.Is(err, os.ErrClosed):
+	case err != nil:
 		return fmt.Errorf("store: close partial packet: %w", err)
+	case p.size == 0:
+		if err := os.Remove(p.f.Name()); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("store: remove empty partial packet: %w", err)
+		}
 	}
 	return nil
 }

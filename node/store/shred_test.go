@@ -445,6 +445,9 @@ func TestPackets(t *testing.T) {
 	if n, err := db.SweepPackets(func(string) bool { return false }, -1<<30); n != 1 || err != nil {
 		t.Errorf("swept %d, %v", n, err)
 	}
+	if p, err = db.Partial("h4"); err != nil || p.Close() != nil { // nothing came
+		t.Fatal(err)
+	}
 	if files, _ := os.ReadDir(filepath.Join(c.Dir, "packets")); len(files) != 0 {
 		t.Errorf("left: %v", files)
 	}
