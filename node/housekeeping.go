@@ -58,8 +58,8 @@ func (h housekeeper) buildIndex(ctx context.Context) {
 	h.prepareReports(ctx)
 }
 
-// run finishes what an earlier start or release left, and replaces an old TLS key. Once a week, and
-// after a crash, it reads the whole database.
+// run finishes what an earlier start or release left. Once a week, and after a crash, it reads the
+// whole database.
 func (h housekeeper) run(ctx context.Context) {
 	scrubbed := time.Now()
 	h.report(ctx, "an erasure could not be finished", h.privacy.FinishErasures(ctx))
@@ -72,7 +72,6 @@ func (h housekeeper) run(ctx context.Context) {
 		h.checkAltered()
 	}
 	for every := time.NewTicker(orphanAge); ; {
-		h.report(ctx, "an old key could not be replaced", h.member.RotateIfOld(ctx))
 		if time.Since(scrubbed) > scrubEvery {
 			h.scrub(ctx)
 			scrubbed = time.Now()
@@ -86,8 +85,8 @@ func (h housekeeper) run(ctx context.Context) {
 	}
 }
 
-// destroyOld removes once a day what has been kept long enough. It waits while the clock may be
-// wrong, or a start in the wrong year would destroy what was written yesterday.
+// destroyOld removes once a day what has been kept long enough, an old TLS key too. It waits while the
+// clock may be wrong, or a start in the wrong year would destroy what was written yesterday.
 func (h housekeeper) destroyOld(ctx context.Context) {
 	for {
 		rest := 10 * time.Second
@@ -97,6 +96,7 @@ func (h housekeeper) destroyOld(ctx context.Context) {
 			rest = orphanAge
 			h.report(ctx, "orphaned files could not be swept", h.sweep())
 			h.report(ctx, "not all that was kept long enough could be destroyed", h.keepers.Sweep(ctx))
+			h.report(ctx, "an old key could not be replaced", h.member.RotateIfOld(ctx))
 		}
 		select {
 		case <-ctx.Done():

@@ -119,3 +119,24 @@ func TestOfficersSetTheTimeBack(t *testing.T) {
 	c.Join("BKS").WaitLevel() // through a history that has stamps of the future
 	c.Check()
 }
+
+// A key is replaced for its age when the ledger agrees that it is old, and not on the word of one clock.
+func TestAKeyIsReplacedAfterAYear(t *testing.T) {
+	t.Parallel()
+	c := nodetest.Start(t, tellsAtOnce, "SRK")
+	srk := c.Of("SRK")
+	replaced := func() bool {
+		return slices.ContainsFunc(srk.Events(), func(e membership.Event) bool { return e.Act == "rotate" })
+	}
+	srk.Stop()
+	srk.SetClock(farAhead)
+	srk.Start()
+	tells(c, srk, "time.unconfirmed", true)
+	if replaced() {
+		t.Fatal("the key was replaced before anybody confirmed the time")
+	}
+	srk.ConfirmTime()
+	c.WaitFor("the node to open again", func() bool { return c.Revive() > 0 })
+	c.WaitFor("the new key", replaced)
+	c.Check()
+}
