@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/follow"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -64,7 +65,10 @@ type Accounts struct {
 	guard     casework.Guard
 	passwords *passwords
 	throttle  throttle
-	hung      atomic.Pointer[chan struct{}] // closed when the note that took too long is written
+
+	colleagues follow.Extracts[account, casework.Colleague] // most pages name some
+
+	hung atomic.Pointer[chan struct{}] // closed when the note that took too long is written
 }
 
 // New returns the accounts kept in c.Store, or what Check says.

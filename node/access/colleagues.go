@@ -14,17 +14,27 @@ import (
 // choose for a case. Everybody who works here may know.
 func (a *Accounts) Colleagues(_ context.Context, by casework.Actor) (list []casework.Colleague, err error) {
 	err = a.view(by, a.right(casework.ReadStatus), func(tx casework.Tx) error {
-		return eachAccount(tx, func(row account) bool {
-			if !row.Disabled {
-				list = append(list, casework.Colleague{ID: row.ID, Name: row.Name, Roles: row.Roles, Unit: row.Unit})
-			}
-			return true
+		kept, err := a.colleagues.Select(tx, table.Users, colleagueOf, func(c *casework.Colleague) bool { return c != nil })
+		slices.SortFunc(kept, func(x, y *casework.Colleague) int {
+			return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID))
 		})
-	})
-	slices.SortFunc(list, func(x, y casework.Colleague) int {
-		return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID))
+		list = slices.Grow(list, len(kept))
+		for _, c := range kept {
+			one := *c
+			one.Roles = slices.Clone(c.Roles)
+			list = append(list, one)
+		}
+		return err
 	})
 	return list, err
+}
+
+// colleagueOf is nil for an account that is closed.
+func colleagueOf(row account) *casework.Colleague {
+	if row.Disabled {
+		return nil
+	}
+	return &casework.Colleague{ID: row.ID, Name: row.Name, Roles: row.Roles, Unit: row.Unit}
 }
 
 // Self returns the account of by.

@@ -229,3 +229,30 @@ func (r *Reader) Delete(t table.Name, owner, id string) error { return r.tx.Dele
 
 // After is that of Tx.
 func (r *Reader) After(f func()) { r.tx.After(f) }
+
+// history is follow.History: it tells when rows were written, and gives none.
+type history interface {
+	Moment() uint64
+	WrittenSince(t table.Name, moment uint64, f func(owner, id string)) bool
+	UnchangedSince(t table.Name, moment uint64) bool
+}
+
+// Moment is that of follow.History.
+func (r *Reader) Moment() uint64 {
+	if h, ok := r.tx.(history); ok {
+		return h.Moment()
+	}
+	return 0
+}
+
+// WrittenSince is that of follow.History, for the tables that All gives.
+func (r *Reader) WrittenSince(t table.Name, moment uint64, f func(owner, id string)) bool {
+	h, ok := r.tx.(history)
+	return ok && r.gives(t, "\x00") == nil && h.WrittenSince(t, moment, f)
+}
+
+// UnchangedSince is that of follow.History, for the tables that All gives.
+func (r *Reader) UnchangedSince(t table.Name, moment uint64) bool {
+	h, ok := r.tx.(history)
+	return ok && r.gives(t, "\x00") == nil && h.UnchangedSince(t, moment)
+}

@@ -6,10 +6,35 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/partner"
 )
 
 func allCards(tx casework.Tx) ([]Card, error) {
 	return casework.RowsOf[Card](tx, table.PartnerReferralCards, casework.NodeOwner)
+}
+
+// cardsWhere is for lists, which come often. The caller must not change what the cards point to.
+func (r *room) cardsWhere(tx casework.Tx, want func(*Card) bool) (list []*Card, err error) {
+	all, err := r.cards.All(tx, table.PartnerReferralCards)
+	for _, k := range all {
+		if want(k) {
+			list = append(list, k)
+		}
+	}
+	return list, err
+}
+
+// senders remembers the partners that one list has read.
+type senders map[casework.BalaiCode]partner.Partner
+
+func (s senders) of(tx casework.Tx, code casework.BalaiCode) (p partner.Partner, err error) {
+	p, known := s[code]
+	if !known {
+		if p, err = partner.Load(tx, code); err == nil {
+			s[code] = p
+		}
+	}
+	return p, err
 }
 
 func putCard(tx casework.Tx, k Card) error {

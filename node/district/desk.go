@@ -77,16 +77,15 @@ type Day struct {
 // Day returns a page of the agent's referrals, and all that waits for them.
 func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 	err = d.read(ctx, a, MayDraft, ofReferral, func(tx *casework.Reader) error {
-		cards, err := allCards(tx)
+		cards, err := d.cardsWhere(tx, func(k *Card) bool { return a.sees(*k) })
 		if err != nil {
 			return err
 		}
-		cards = slices.DeleteFunc(cards, func(k Card) bool { return !a.sees(k) })
-		slices.SortStableFunc(cards, func(x, y Card) int { return x.Sent.Compare(y.Sent) })
+		slices.SortStableFunc(cards, func(x, y *Card) int { return x.Sent.Compare(y.Sent) })
 		var all []InboundReferral
-		told := map[ID]casework.CaseID{}
+		told, known := map[ID]casework.CaseID{}, senders{}
 		for _, k := range cards {
-			rec, err := d.forList(tx, a, k)
+			rec, err := d.forList(tx, a, *k, known)
 			if err != nil {
 				return err
 			}
@@ -97,7 +96,7 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 				told[k.ID] = k.Case
 			}
 			r := rec.shownToPartner()
-			if all = append(all, r); d.waitsFor(a, k, r) {
+			if all = append(all, r); d.waitsFor(a, *k, r) {
 				day.Todo = append(day.Todo, r)
 			}
 		}

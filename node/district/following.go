@@ -47,17 +47,14 @@ func (d *Desk) Find(
 	ctx context.Context, a Agent, fits func(Heading) bool, pick func([]InboundReferral) ([]InboundReferral, error),
 ) (picked []InboundReferral, err error) {
 	err = d.read(ctx, a, MayDraft, ofReferral, func(tx *casework.Reader) error {
-		cards, err := allCards(tx)
+		cards, err := d.cardsWhere(tx, func(k *Card) bool { return a.sees(*k) && fits(Heading{k.ID, k.Number, k.Labels}) })
 		if err := cmp.Or(err, d.KnowsNews()); err != nil {
 			return err
 		}
-		var all []InboundReferral
-		told := map[ID]casework.CaseID{}
+		all := make([]InboundReferral, 0, len(cards))
+		told, known := map[ID]casework.CaseID{}, senders{}
 		for _, k := range cards {
-			if !a.sees(k) || !fits(Heading{k.ID, k.Number, k.Labels}) {
-				continue
-			}
-			rec, err := d.forList(tx, a, k)
+			rec, err := d.forList(tx, a, *k, known)
 			if err != nil {
 				return err
 			}
@@ -78,10 +75,10 @@ func (d *Desk) Find(
 }
 
 // forList opens the file only of a referral of which the partner may hear. Of the others, the card has all that is shown.
-func (d *Desk) forList(tx casework.Tx, a Agent, k Card) (*record, error) {
+func (d *Desk) forList(tx casework.Tx, a Agent, k Card, known senders) (*record, error) {
 	rec := &record{Card: k, sender: a.Partner}
 	if k.Consent != "" && !k.Shredded || rec.partnerHears() {
-		return d.complete(tx, k)
+		return d.completeFrom(tx, k, known)
 	}
 	return rec, nil
 }

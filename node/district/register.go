@@ -61,18 +61,16 @@ func (g scopedOnce) Check(tx casework.Tx, by casework.Actor, act casework.Action
 // List returns what partners sent: first what the balai owes them, by its date, then the newest.
 func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page InboundReferrals, err error) {
 	err = r.cfg.ForReading().Read(ctx, by, access.AnswerRequests, ofReferral, func(tx *casework.Reader) error {
-		cards, err := allCards(tx)
+		cards, err := r.cardsWhere(tx, func(k *Card) bool { return q.Partner == "" || k.Partner == q.Partner })
 		if err != nil {
 			return err
 		}
-		var all []InboundReferral
+		all, byID, known := make([]InboundReferral, 0, len(cards)), make(map[ID]*Card, len(cards)), senders{}
 		for _, k := range cards {
-			if q.Partner != "" && k.Partner != q.Partner {
-				continue
-			}
-			rec := &record{Card: k}
+			byID[k.ID] = k
+			rec := &record{Card: *k}
 			if q.Number != "" || k.MayOweNews() { // otherwise the card is enough to filter, count and sort
-				if rec, err = r.complete(tx, k); err != nil {
+				if rec, err = r.completeFrom(tx, *k, known); err != nil {
 					return err
 				}
 			}
@@ -84,7 +82,7 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 		}
 		page, err = q.page(all, RegisterFilters)
 		for i, one := range page.Items {
-			if page.Items[i], err = r.listLine(tx, one.ID); err != nil {
+			if page.Items[i], err = r.listLine(tx, *byID[one.ID], known); err != nil {
 				break
 			}
 		}
@@ -94,8 +92,8 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 }
 
 // listLine leaves out the details, because the audit trail names a case only when its referral is opened.
-func (r *Register) listLine(tx *casework.Reader, id ID) (InboundReferral, error) {
-	rec, err := r.load(tx, id)
+func (r *Register) listLine(tx *casework.Reader, k Card, known senders) (InboundReferral, error) {
+	rec, err := r.completeFrom(tx, k, known)
 	if err != nil {
 		return InboundReferral{}, err
 	}

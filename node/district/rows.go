@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/follow"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
@@ -28,6 +29,7 @@ type Config struct {
 type room struct {
 	cfg    Config
 	agents *access.PartnerAccounts
+	cards  follow.Rows[Card]
 }
 
 // Open returns the side of the staff; Register.Desk returns that of the partners.
@@ -42,7 +44,7 @@ func Open(cfg Config) (*Register, error) {
 	}
 	cfg.Cases.UseDoor(care.ByReferral, door{})
 	agents, err := cfg.Accounts.ForPartners()
-	return &Register{&room{cfg, agents}}, err
+	return &Register{&room{cfg: cfg, agents: agents}}, err
 }
 
 func (r *room) now() time.Time { return r.cfg.Clock().UTC().Round(0) }
@@ -74,9 +76,13 @@ func (r *room) load(tx casework.Tx, id ID) (*record, error) {
 	return r.complete(tx, k)
 }
 
-func (r *room) complete(tx casework.Tx, k Card) (rec *record, err error) {
+func (r *room) complete(tx casework.Tx, k Card) (*record, error) {
+	return r.completeFrom(tx, k, senders{})
+}
+
+func (r *room) completeFrom(tx casework.Tx, k Card, known senders) (rec *record, err error) {
 	rec = &record{Card: k}
-	if rec.sender, err = partner.Load(tx, k.Partner); err != nil || k.Shredded {
+	if rec.sender, err = known.of(tx, k.Partner); err != nil || k.Shredded {
 		return rec, err
 	}
 	if _, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &rec.file); err != nil || k.Consent == "" {

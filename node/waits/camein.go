@@ -2,6 +2,7 @@ package waits
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -29,7 +30,7 @@ func inboxRight(kind string) casework.Action {
 	return ""
 }
 
-func (w Wait) cameIn() bool { return inboxRight(w.Kind) != "" }
+func (w *Wait) cameIn() bool { return inboxRight(w.Kind) != "" }
 
 // OfHandoff returns the next step of this balai in h, and whether that stands in the inbox. While it is
 // the turn of the other balai, the errand has only a deadline and an urgency.
@@ -50,63 +51,76 @@ func OfHandoff(h referral.Handoff) (e Errand, inInbox bool) {
 // Now is the moment from which deadlines count, in the zone of the balai.
 func (x *Index) Now() time.Time { return x.cfg.Clock().In(x.cfg.Zone) }
 
-// arrivals returns what came in and waits now, for whomever.
-func (x *Index) arrivals() (list []candidate) {
-	now := x.cfg.Clock()
+// arrivals returns what came in and waits now, for whomever. Every page asks, so what is about no case
+// and no secret is only counted: the gate says the same of all that have one right.
+func (x *Index) arrivals() (list []candidate, open map[casework.Action]int) {
+	now, open := x.cfg.Clock(), map[casework.Action]int{}
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.cameIn {
-		w, _ := casework.First(k.allWaits(), Wait.cameIn)
-		if w.From.After(now) && !strings.HasPrefix(w.Kind, OwedToPartner) { // a question to a partner does not stop the clock
+		i := slices.IndexFunc(k.waits, func(w keptWait) bool { return w.like.cameIn() })
+		like := k.waits[i].like
+		if like.From.After(now) && !strings.HasPrefix(like.Kind, OwedToPartner) { // a question to a partner does not stop the clock
 			continue
 		}
+		if k.id == "" && k.shared.Value().secrecy == "" && !like.Secret {
+			open[inboxRight(like.Kind)]++
+			continue
+		}
+		w := k.allWaits()[i]
 		if w.For = (For{May: inboxRight(w.Kind)}); k.id != "" {
 			w.For.May = casework.ReadCase
 		}
 		list = append(list, candidate{Wait: w, on: k.on()})
 	}
-	return list
+	return list, open
 }
 
-// inbox returns what came in and waits, as far as by may know of it. Unlike the page of the day it
-// does not ask whose turn it is among the staff.
-func (x *Index) inbox(ctx context.Context, by casework.Actor) (list []candidate, err error) {
+// inbox returns how much came in and waits, as far as by may know of it, and those of them that by
+// knows only as secret. Unlike the page of the day it does not ask whose turn it is among the staff.
+func (x *Index) inbox(ctx context.Context, by casework.Actor) (n int, secret []Errand, err error) {
 	if err := x.Refresh(ctx); err != nil {
-		return nil, err
+		return 0, nil, err
 	}
-	list = slices.DeleteFunc(x.arrivals(), func(f candidate) bool { return !access.Gate{}.Ever(by, inboxRight(f.Kind)) })
-	if len(list) == 0 {
-		return nil, nil
+	list, open := x.arrivals()
+	list = slices.DeleteFunc(list, func(f candidate) bool { return !access.Gate{}.Ever(by, inboxRight(f.Kind)) })
+	maps.DeleteFunc(open, func(right casework.Action, _ int) bool { return !access.Gate{}.Ever(by, right) })
+	if len(list)+len(open) == 0 {
+		return 0, nil, nil
 	}
-	var shown []candidate
 	err = x.cfg.Plain(func(tx casework.Tx) error {
+		for right, count := range open {
+			one, err := x.shown(tx, by, []candidate{{Wait: Wait{For: For{May: right}}}})
+			if err != nil {
+				return err
+			}
+			n += len(one) * count
+		}
 		for _, f := range list {
 			one, err := x.shown(tx, by, []candidate{f})
 			if err != nil {
 				return err
 			}
-			if len(one) > 0 && (!one[0].Secret || f.on.id == "") { // what has a case has a worker with the grant
-				shown = append(shown, one[0])
+			if len(one) == 0 || one[0].Secret && f.on.id != "" { // what has a case has a worker with the grant
+				continue
+			}
+			if n++; one[0].Secret {
+				secret = append(secret, one[0].Errand)
 			}
 		}
 		return nil
 	})
-	return shown, err
+	return n, secret, err
 }
 
 // Inbox returns how many things that came in wait for an answer, as far as by may know of them.
 func (x *Index) Inbox(ctx context.Context, by casework.Actor) (int, error) {
-	list, err := x.inbox(ctx, by)
-	return len(list), err
+	n, _, err := x.inbox(ctx, by)
+	return n, err
 }
 
 // AwaitingGrant returns those of them that are secret, and that by cannot read but may give the grant for.
 func (x *Index) AwaitingGrant(ctx context.Context, by casework.Actor) (secret []Errand, err error) {
-	list, err := x.inbox(ctx, by)
-	for _, f := range list {
-		if f.Secret {
-			secret = append(secret, f.Errand)
-		}
-	}
+	_, secret, err = x.inbox(ctx, by)
 	return secret, err
 }

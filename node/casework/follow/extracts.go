@@ -26,8 +26,7 @@ func (x *Extracts[R, E]) Select(tx casework.Tx, t table.Name, extract func(R) *E
 	kept.mu.Lock()
 	defer kept.mu.Unlock()
 	if err := kept.catchUp(tx, t, extract); err != nil {
-		kept.moment = 0
-		return nil, fmt.Errorf("read %s: %w", t, err)
+		return nil, err
 	}
 	for _, e := range kept.byID {
 		if want(e) {
@@ -37,10 +36,22 @@ func (x *Extracts[R, E]) Select(tx casework.Tx, t table.Name, extract func(R) *E
 	return list, nil
 }
 
+// catchUp keeps nothing if it fails. The caller holds mu.
 func (x *Extracts[R, E]) catchUp(tx casework.Tx, t table.Name, extract func(R) *E) error {
+	if _, err := tx.Last(t, casework.NodeOwner); err != nil { // a Reader refuses what is kept as it would the rows
+		return fmt.Errorf("read %s: %w", t, err)
+	}
 	if x.moment != 0 && MomentOf(tx) <= x.moment {
 		return nil
 	}
+	if err := x.readWritten(tx, t, extract); err != nil {
+		x.moment = 0
+		return fmt.Errorf("read %s: %w", t, err)
+	}
+	return nil
+}
+
+func (x *Extracts[R, E]) readWritten(tx casework.Tx, t table.Name, extract func(R) *E) error {
 	written := map[string]bool{}
 	complete := x.moment.Written(tx, t, func(owner, id string) {
 		if owner == casework.NodeOwner {
