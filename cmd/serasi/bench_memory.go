@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -79,4 +80,34 @@ func (f *fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 		{"start until served", served.Seconds(), "s", note},
 		{"start until searched", searched.Seconds(), "s", note},
 	}, nil
+}
+
+// watchMemory looks at the memory of a node until end is called, which fails if it was ever over a limit.
+// A container counts pages of files too, but takes them back before it kills. Without a limit it does nothing.
+func (c *child) watchMemory(limitMiB int) (end func() ([]finding, error)) {
+	if limitMiB == 0 {
+		return func() ([]finding, error) { return nil, nil }
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	var watch sync.WaitGroup
+	var now residentMemory
+	var most uint64
+	var err error
+	watch.Go(func() {
+		for again := true; again; again = err == nil && pause(ctx, 20*time.Millisecond) == nil {
+			now, err = c.resident()
+			most = max(most, now.own)
+		}
+	})
+	return func() ([]finding, error) {
+		stop()
+		if watch.Wait(); err == nil && most>>20 >= uint64(limitMiB) {
+			err = fmt.Errorf("the node took %d MiB, and a limit of %d MiB would have ended it", most>>20, limitMiB)
+		}
+		note := fmt.Sprintf("the limit is %d MiB", limitMiB)
+		return []finding{
+			{"memory of its own, most", float64(most) / (1 << 20), "MiB", note},
+			{"memory of its own, at the end", float64(now.own) / (1 << 20), "MiB", note},
+		}, err
+	}
 }

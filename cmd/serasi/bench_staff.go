@@ -17,7 +17,7 @@ import (
 
 func (a *app) benchStaff() *cobra.Command {
 	var in string
-	var people, cases, seconds, think int
+	var people, cases, seconds, think, limit int
 	var hospitals benchHospitals
 	cmd := &cobra.Command{
 		Use:   "staff",
@@ -29,14 +29,19 @@ func (a *app) benchStaff() *cobra.Command {
 	cmd.Flags().IntVar(&think, "pause-ms", 5_000, a.t("jeda rata-rata antara dua klik seseorang", "mean pause between two clicks of one person"))
 	cmd.Flags().IntVar(&hospitals.referrals, "fhir-referrals", 0, a.t("rujukan per detik dari rumah sakit sementara itu", "referrals a second that hospitals send meanwhile"))
 	cmd.Flags().IntVar(&hospitals.reads, "fhir-reads", 0, a.t("pembacaan per detik oleh rumah sakit itu", "reads a second by those hospitals"))
+	cmd.Flags().IntVar(&limit, "memory-limit-mib", 0, a.t("gagal bila simpul memakai memori lebih dari ini; 0: tanpa batas", "fail if the node takes more memory than this; 0: no limit"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		err := cmp.Or(inRange("--people", people, 3, 1000), inRange("--cases", cases, ownCases+people, 2_000_000),
 			inRange("--seconds", seconds, 1, 3600), inRange("--pause-ms", think, 1, 1000*seconds),
-			inRange("--fhir-referrals", hospitals.referrals, 0, 10), inRange("--fhir-reads", hospitals.reads, 0, 200))
+			inRange("--fhir-referrals", hospitals.referrals, 0, 10), inRange("--fhir-reads", hospitals.reads, 0, 200),
+			inRange("--memory-limit-mib", limit, 0, 1<<20))
 		if err != nil {
 			return nil, err
 		}
 		return a.withFleet(ctx, in, 1, "lan", func(f *fleet) ([]finding, error) {
+			if limit > 0 { // as the node sets it in a container with that limit
+				f.env = append(f.env, fmt.Sprint("GOMEMLIMIT=", limit<<20/10*9))
+			}
 			o, err := f.newOffice(ctx, people-1, cases) // and the head
 			if err != nil {
 				return nil, err
@@ -46,26 +51,21 @@ func (a *app) benchStaff() *cobra.Command {
 			if err := hospitals.connect(ctx, long); err != nil {
 				return nil, err
 			}
+			endWatch := o.children[o.only.Code].watchMemory(limit)
 			pages, err := o.workingHours(ctx, long, time.Duration(think)*time.Millisecond, hospitals.work)
-			return append(pages, hospitals.findings(long)...), err
+			memory, over := endWatch()
+			return slices.Concat(pages, hospitals.findings(long), memory), cmp.Or(err, over)
 		})
 	})
 }
 
 // workingHours lets everybody work beside others, and reads from the node's own log how long each page took it.
 func (o *benchOffice) workingHours(ctx context.Context, long, think time.Duration, others func(context.Context) error) ([]finding, error) {
-	staff := []func(context.Context) error{others}
-	for i, login := range append(o.logins, "kepala") {
-		list, superior := ownList, isBenchSupervisor(i) || i == len(o.logins)
-		if superior {
-			list = wholeList
-		}
-		v, err := o.signIn(ctx, login, list)
-		if err != nil {
-			return nil, err
-		}
-		staff = append(staff, func(ctx context.Context) error { return o.work(ctx, v, superior, think) })
+	staff, err := o.arrive(ctx, think)
+	if err != nil {
+		return nil, err
 	}
+	staff = append(staff, others)
 	logFile := o.folder(o.only.Code) + ".log"
 	before, err := os.Stat(logFile)
 	if err != nil {
@@ -81,6 +81,27 @@ func (o *benchOffice) workingHours(ctx context.Context, long, think time.Duratio
 		return nil, err
 	}
 	return serverTimes(string(log[before.Size():]))
+}
+
+// arrive signs everybody in, a few at once as in the morning, and returns the work of each.
+func (o *benchOffice) arrive(ctx context.Context, think time.Duration) ([]func(context.Context) error, error) {
+	logins := append(o.logins, "kepala")
+	staff := make([]func(context.Context) error, len(logins))
+	doors := []int{0, 1, 2, 3}
+	return staff, inParallel(doors, func(door int) error {
+		for i := door; i < len(logins); i += len(doors) {
+			list, superior := ownList, isBenchSupervisor(i) || i == len(o.logins)
+			if superior {
+				list = wholeList
+			}
+			v, err := o.signIn(ctx, logins[i], list)
+			if err != nil {
+				return err
+			}
+			staff[i] = func(ctx context.Context) error { return o.work(ctx, v, superior, think) }
+		}
+		return nil
+	})
 }
 
 // work clicks until hours ends. Between two clicks the page listens for news, as in a browser.
