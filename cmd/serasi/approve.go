@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -39,7 +40,7 @@ func (a *app) ownOfficer() string {
 
 // compareFingerprint makes sure that a human compared the keys of the balai that asks to join.
 func (a *app) compareFingerprint(m node.Motion, v vote) error {
-	if m.Standing != "invited" && m.Standing != "requested" {
+	if !slices.Contains([]string{"", "invited", "requested"}, m.Standing) { // a node of an earlier release does not say
 		a.tell(a.t("%s sudah pernah menjadi anggota. Dengan persetujuan ini komputer itu menggantikan simpulnya, dan boleh mengambil salinannya dari balai penyimpan.",
 			"%s has been a member before. With this approval that machine replaces its node, and may fetch its copy from the keepers."), m.Code)
 	}

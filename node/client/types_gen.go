@@ -3622,15 +3622,16 @@ type MonthLine struct {
 
 // Motion is the schema Motion of the OpenAPI document.
 type Motion struct {
-	Act     string       `json:"act"`
-	Code    string       `json:"code"`
-	Content string       `json:"content"` // Digest of what the act would bring; read it out on the telephone
-	Hash    string       `json:"hash"`
-	Bytes   []byte       `json:"bytes"` // What an officer's key signs, base64
-	Have    int          `json:"have"`  // Signatures in the ledger
-	Need    int          `json:"need"`
-	Terms   *MotionTerms `json:"terms,omitempty"`  // What the act would bring, for acts that say more than whom they are about
-	Effect  *Effect      `json:"effect,omitempty"` // What follows from it, as far as this node can tell; not signed
+	Act      string       `json:"act"`
+	Code     string       `json:"code"`
+	Content  string       `json:"content"` // Digest of what the act would bring; read it out on the telephone
+	Hash     string       `json:"hash"`
+	Bytes    []byte       `json:"bytes"` // What an officer's key signs, base64
+	Have     int          `json:"have"`  // Signatures in the ledger
+	Need     int          `json:"need"`
+	Terms    *MotionTerms `json:"terms,omitempty"`    // What the act would bring, for acts that say more than whom they are about
+	Effect   *Effect      `json:"effect,omitempty"`   // What follows from it, as far as this node can tell; not signed
+	Standing string       `json:"standing,omitempty"` // Of the member whom the motion is about; not signed
 }
 
 // MotionQuery is the query of [Client.Motion].

@@ -24,8 +24,7 @@ type Motion struct {
 	Terms   *MotionTerms       `json:"terms,omitempty" doc:"What the act would bring, for acts that say more than whom they are about"`
 	Effect  *Effect            `json:"effect,omitempty" doc:"What follows from it, as far as this node can tell; not signed"`
 
-	// Standing is that of the member whom the motion is about. Only the pages show it.
-	Standing string `json:"-"`
+	Standing string `json:"standing,omitempty" doc:"Of the member whom the motion is about; not signed"`
 }
 
 // Fingerprint is what an officer compares by telephone before signing m. It comes
