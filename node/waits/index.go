@@ -235,11 +235,19 @@ func (x *Index) mark(r row) {
 
 func rowOf(id casework.CaseID) row { return row{table.Cases, string(id), string(id)} }
 
-// Refresh brings the index up to what is stored now.
+// Refresh brings the index up to what is stored now. It reads for all who ask, so a read goes on when
+// its caller leaves: otherwise each page that is closed would make the next one read all cases. Only the
+// first read ends with ctx, so that a node can be stopped while it starts.
 func (x *Index) Refresh(ctx context.Context) error {
 	x.reading.Lock()
 	defer x.reading.Unlock()
+	if err := ctx.Err(); err != nil {
+		return err
+	}
 	x.mu.Lock()
+	if x.staff != nil {
+		ctx = context.WithoutCancel(ctx)
+	}
 	all, rows := !x.known, x.dirty
 	x.known, x.dirty = true, map[row]struct{}{} // what changes during the read counts for the next one
 	x.mu.Unlock()
@@ -248,7 +256,7 @@ func (x *Index) Refresh(ctx context.Context) error {
 	case all:
 		err = x.readAll(ctx)
 	case len(rows) > 0:
-		err = x.readSome(ctx, rows)
+		err = x.readSome(rows)
 	}
 	if err != nil {
 		x.Stale()

@@ -127,7 +127,7 @@ func (x *Index) readAll(ctx context.Context) error {
 }
 
 // readSome reads rows again that were written, and those that rest on them.
-func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
+func (x *Index) readSome(rows map[row]struct{}) error {
 	staff := maps.Clone(x.staff)
 	moved, err := x.readMoved(rows, staff)
 	if err != nil {
@@ -143,9 +143,6 @@ func (x *Index) readSome(ctx context.Context, rows map[row]struct{}) error {
 			r := todo[0]
 			if _, done := fresh[r]; done {
 				continue
-			}
-			if err := ctx.Err(); err != nil {
-				return err
 			}
 			t, on, err := read.reread(r)
 			if err != nil {

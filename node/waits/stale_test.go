@@ -1,6 +1,7 @@
 package waits_test
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -33,5 +34,38 @@ func TestStaleDuringAReadIsNotLost(t *testing.T) {
 	}
 	if reads != 2 {
 		t.Errorf("all cases were read %d times, want 2", reads)
+	}
+}
+
+func TestWhoeverLeavesMakesNobodyReadAllAgain(t *testing.T) {
+	reads, leave := 0, func() {}
+	index := waits.New(waits.Config{
+		Guard: casework.Guard{Store: &caseworktest.Store{}},
+		Clock: func() time.Time { return now },
+		Zone:  time.UTC,
+		Dues: func(casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
+			leave()
+			return nil, nil
+		},
+		Shares: func(func(casework.Tx, func(string) bool) error) error {
+			reads++
+			return nil
+		},
+	})
+	for _, when := range []string{"never", "during the read", "before it", "never"} {
+		ctx, cancel := context.WithCancel(t.Context())
+		if leave = cancel; when == "never" {
+			leave = func() {}
+		} else if when == "before it" {
+			cancel()
+		}
+		index.Changed("c1")
+		if err := index.Refresh(ctx); (err != nil) != (when == "before it") {
+			t.Errorf("the caller leaves %s: %v", when, err)
+		}
+		cancel()
+	}
+	if reads != 1 {
+		t.Errorf("all cases were read %d times, want 1", reads)
 	}
 }
