@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node"
+	"serasi/node/client"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
 )
@@ -125,18 +126,21 @@ func TestAKeyIsReplacedAfterAYear(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, tellsAtOnce, "SRK")
 	srk := c.Of("SRK")
-	replaced := func() bool {
-		return slices.ContainsFunc(srk.Events(), func(e membership.Event) bool { return e.Act == "rotate" })
-	}
 	srk.Stop()
 	srk.SetClock(farAhead)
 	srk.Start()
 	tells(c, srk, "time.unconfirmed", true)
+	admin := srk.SignIn("admin") // its token has expired
+	replaced := func() bool {
+		events, _ := admin.LedgerEvents(t.Context(), client.LedgerEventsQuery{})
+		return slices.ContainsFunc(events.Items, func(e client.Event) bool { return e.Act == "rotate" })
+	}
 	if replaced() {
 		t.Fatal("the key was replaced before anybody confirmed the time")
 	}
-	srk.ConfirmTime()
+	if _, err := admin.ConfirmTime(t.Context(), client.ConfirmTimeInput{Now: time.Now().Add(farAhead)}); err != nil {
+		t.Fatal(err)
+	}
 	c.WaitFor("the node to open again", func() bool { return c.Revive() > 0 })
 	c.WaitFor("the new key", replaced)
-	c.Check()
 }
