@@ -30,7 +30,8 @@ type dictionary struct {
 	words  []spelling // by wordID - firstWord
 	keyOf  map[string]keyID
 	keys   []sounding
-	sized  [maxLetters + 1]keyBucket // the keys by their length
+	sized  keyBuckets
+	spelt  keyBuckets // the words as written, each with its key; without begins
 
 	texts follow.TextSlab // of words and keys
 
@@ -58,6 +59,16 @@ type keyBucket struct {
 	begins  []uint64
 }
 
+// keyBuckets are the buckets of all lengths.
+type keyBuckets [maxLetters + 1]keyBucket
+
+func (b *keyBuckets) add(text string, key keyID) *keyBucket {
+	s := &b[min(len(text), maxLetters)]
+	s.keys, s.texts = append(s.keys, key), append(s.texts, text[:min(len(text), maxLetters)]...)
+	s.letters = append(s.letters, letters(text))
+	return s
+}
+
 func newDictionary() dictionary {
 	return dictionary{
 		wordOf: map[string]wordID{},
@@ -82,10 +93,10 @@ func (d *dictionary) enter(word string) wordID {
 		key = keyID(len(d.keys))
 		d.keyOf[text] = key
 		d.keys = append(d.keys, sounding{text: text})
-		s := &d.sized[min(len(text), maxLetters)]
-		s.keys, s.texts = append(s.keys, key), append(s.texts, text[:min(len(text), maxLetters)]...)
-		s.letters, s.begins = append(s.letters, letters(text)), append(s.begins, begin(text))
+		s := d.sized.add(text, key)
+		s.begins = append(s.begins, begin(text))
 	}
+	d.spelt.add(word, key)
 	id := firstWord + wordID(len(d.words))
 	d.wordOf[word] = id
 	d.words, d.traits = append(d.words, spelling{word, key}), append(d.traits, traitsOf(word, text, key))
@@ -142,11 +153,12 @@ func (d *dictionary) splits(text string, most, shortest int, f func(a, b keyID))
 	}
 }
 
-// near calls f with every key, from an id on, that is at most limit typing errors away from key.
-func (d *dictionary) near(key string, limit int, from keyID, f func(id keyID, text []byte, edits int)) {
+// near calls f with every text that is at most limit typing errors away from key. Where the ids
+// rise, from leaves out those before it.
+func (b *keyBuckets) near(key string, limit int, from keyID, f func(id keyID, text []byte, edits int)) {
 	want, m := letters(key), newMatcher(key)
 	for n := max(1, len(key)-limit); n <= min(len(key)+limit, maxLetters); n++ {
-		s := &d.sized[n]
+		s := &b[n]
 		// One error takes at most one letter away, and an error that makes the word longer takes none.
 		mayLack := limit - max(n-len(key), 0)
 		if n == maxLetters { // these keys may be cut

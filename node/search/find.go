@@ -21,7 +21,8 @@ type Hit struct {
 // digits, four at least; a case number also by its end, as people say it (00012, or 12).
 // Names are found with old spellings, in any order, joined or split, with one or two typing
 // errors, and by the beginning of the last word. A year next to a name (Siti 1974) prefers
-// those who may be born in it. An empty query finds nobody.
+// those who may be born in it. Up to two fifths of a full page go to other names that the
+// query may be as a whole. An empty query finds nobody.
 func (x *Index) Find(q Query) []Hit {
 	if q.Limit <= 0 {
 		q.Limit = 20
@@ -98,7 +99,8 @@ func (x *Index) byName(a parsedQuery, w *rowFilter, limit int) []finding {
 		x.addUp(s, &s.plan, i)
 	}
 	x.scoreExactly(s, s.best(x, w, max(rerank, 3*limit)))
-	return rankingOf(s.scores).page(limit, s.bearers)
+	meant := s.wholeNames(2 * limit / 5)
+	return withWholeNames(rankingOf(s.scores).page(limit, s.bearers), meant, limit)
 }
 
 // ByNumber returns the cases that have exactly this number, written in any

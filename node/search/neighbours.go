@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 )
 
@@ -40,7 +41,7 @@ func (d *dictionary) neighbours(key string) []neighbour {
 		}
 	}
 	var fresh []neighbour
-	d.near(key, errorsIn(key), n.known, func(id keyID, text []byte, edits int) {
+	d.sized.near(key, errorsIn(key), n.known, func(id keyID, text []byte, edits int) {
 		fresh = append(fresh, neighbour{id, likenessOf(key, text, edits), edits > 1})
 	})
 	if len(fresh) > 0 {
@@ -51,4 +52,19 @@ func (d *dictionary) neighbours(key string) []neighbour {
 		slot.Store(&n)
 	}
 	return n.list
+}
+
+// withSlips returns sounds together with those of the words that are few typing errors from text as
+// it is written. One slip can change much of a sound: Dewi and Deiw, Iwan and Iwn.
+func (d *dictionary) withSlips(text string, errors int, sounds []neighbour) []neighbour {
+	found := make(map[keyID]neighbour, len(sounds))
+	for _, n := range sounds {
+		found[n.key] = n
+	}
+	d.spelt.near(text, errors, 0, func(id keyID, word []byte, edits int) {
+		if like := min(likenessOf(text, word, edits), oneSlipWritten); like > found[id].likeness {
+			found[id] = neighbour{id, like, edits > 1}
+		}
+	})
+	return slices.SortedFunc(maps.Values(found), byLikeness)
 }

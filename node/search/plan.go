@@ -31,7 +31,7 @@ type term struct {
 	match  *matcher
 	weight float32 // by rarity
 	key    string
-	sounds []neighbour // that may stand for it, the most similar first
+	sounds []neighbour // that may stand for it: the most similar first, and by key once the ways are made
 }
 
 // A way is one or two sounds that a person must have, all of them, to count for
@@ -51,6 +51,8 @@ const (
 	twoErrors  = 0.55
 	beginning  = 0.7
 	beginSlope = 0.02 // less for each letter still missing
+
+	oneSlipWritten = oneError - 0.05 // one letter is wrong, and the sound differs by more
 )
 
 // plan looks the words of a query up in the dictionary. It reuses the memory of p.
@@ -59,13 +61,15 @@ func (x *Index) plan(p *plan, a parsedQuery) {
 	p.yearBegins = days(time.Date(a.year, 1, 1, 0, 0, 0, 0, time.UTC))
 	p.yearEnds = days(time.Date(a.year, 12, 31, 0, 0, 0, 0, time.UTC))
 	for i, w := range a.words {
-		t := x.termOf(w, a.typing && i == len(a.words)-1)
+		t := x.termOf(w, a.typing && i == len(a.words)-1, len(a.words) == 1)
 		p.terms, p.total = append(p.terms, t), p.total+t.weight
 		for _, n := range t.sounds {
 			p.ways = append(p.ways, way{i, i, [2]keyID{n.key}, 1, n.likeness})
 			p.meant[n.key/64%64] |= 1 << (n.key % 64)
 		}
+		slices.SortFunc(t.sounds, func(a, b neighbour) int { return cmp.Compare(a.key, b.key) })
 		x.split(p, i)
+		x.unglue(p, i)
 		if i > 0 {
 			x.join(p, i-1)
 		}
@@ -80,10 +84,15 @@ func (x *Index) plan(p *plan, a parsedQuery) {
 }
 
 // termOf finds the sounds that are like a word: itself, with typing errors in
-// words that are long enough, and as a beginning if it is still being typed.
-func (x *Index) termOf(text string, typing bool) term {
+// words that are long enough, and as a beginning if it is still being typed. Beside
+// other words even the shortest may hold a slip.
+func (x *Index) termOf(text string, typing, alone bool) term {
 	t := term{text: text, key: keyOf(text), match: newMatcher(text)}
-	t.sounds = x.dict.neighbours(t.key)
+	errors := errorsIn(text)
+	if !alone && len(text) == 2 {
+		errors = 1
+	}
+	t.sounds = x.dict.withSlips(text, errors, x.dict.neighbours(t.key))
 	if typing && len(text) >= 2 {
 		if stem := string(stemOf(text)); len(text) == 2 || len(stem) >= 2 { // Oe, not zzz
 			t.sounds = x.withBeginners(stem, t.sounds)
@@ -189,6 +198,41 @@ func (x *Index) split(p *plan, i int) {
 	})
 }
 
+// unglue adds the ways in which term i is a word and another that names are not filed under as it is
+// written: Binsaleh, Mochamadkafin.
+func (x *Index) unglue(p *plan, i int) {
+	text := p.terms[i].text
+	if _, known := x.dict.wordOf[text]; known || len(text) > maxLetters {
+		return
+	}
+	for at := 2; at <= len(text)-2; at++ {
+		for _, parts := range [][2]string{{text[:at], text[at:]}, {text[at:], text[:at]}} {
+			filed, differs := filedAs(parts[0])
+			word, known := x.dict.keyOf[keyOf(parts[1])]
+			if !differs || !known || len(parts[1]) < 3 {
+				continue
+			}
+			if filed == "" {
+				p.compounds = append(p.compounds, way{i, i, [2]keyID{word}, 1, oneError})
+			} else if other, known := x.dict.keyOf[keyOf(filed)]; known {
+				p.compounds = append(p.compounds, way{i, i, [2]keyID{word, other}, 2, joined})
+			}
+		}
+	}
+}
+
+// filedAs returns what parse makes of a word inside a name, "" if nothing, and whether that is another word.
+func filedAs(w string) (filed string, differs bool) {
+	switch {
+	case patronymics[w]:
+		return "", true
+	case muhammads[w], w[0] == 'm' && muhammadKeys[keyOf(w)]:
+		return muhammadWord, true
+	default:
+		return shorts[w], shorts[w] != ""
+	}
+}
+
 // join adds the ways in which terms i and i+1 are one word of a person, with at
 // most one typing error.
 func (x *Index) join(p *plan, i int) {
@@ -197,7 +241,7 @@ func (x *Index) join(p *plan, i int) {
 	if len(key) >= 6 {
 		limit = 1
 	}
-	x.dict.near(key, limit, 0, func(id keyID, _ []byte, edits int) {
+	x.dict.sized.near(key, limit, 0, func(id keyID, _ []byte, edits int) {
 		p.compounds = append(p.compounds, way{i, i + 1, [2]keyID{id}, 1, joined - 0.15*float32(edits)})
 	})
 }

@@ -11,6 +11,7 @@ type score struct {
 	like    float32
 	changed int64  // of the row
 	named   uint64 // stands for the name as written
+	whole   bool   // the query may be all of that name
 }
 
 // before orders by likeness, then the newest change first.
@@ -77,7 +78,7 @@ func (r ranking) page(limit int, count map[uint64]int) []finding {
 		if !spare {
 			sure++
 		}
-		page = append(page, finding{at: sc.at, likeness: float64(sc.like), spare: spare})
+		page = append(page, finding{at: sc.at, likeness: float64(sc.like), named: sc.named, spare: spare})
 	}
 	free := limit - sure
 	return slices.DeleteFunc(page, func(f finding) bool {
@@ -91,6 +92,7 @@ func (r ranking) page(limit int, count map[uint64]int) []finding {
 // A finding is a Hit in the terms of the index.
 type finding struct {
 	likeness float64
+	named    uint64 // see score
 	at       uint32
 	byNumber bool
 	spare    bool // it gets a place on the page only if one is left

@@ -1,9 +1,15 @@
 package search
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // rerank is how many people get an exact score.
 const rerank = 800
+
+// rerankWhole is how many more get one because the query may be all of their name.
+const rerankWhole = 3000
 
 // unit is the rough score of a term of weight 1 that sounds the same.
 const unit = 2000
@@ -11,21 +17,29 @@ const unit = 2000
 // A scratch is the buffer in which one search adds up scores, one per person. Searches
 // reuse it, because it is large.
 type scratch struct {
-	sums  []uint16
-	last  []uint8 // the term that was counted last, + 1
+	cells []cell // by place
 	batch []uint32
 	met   []uint32 // all with a sum
+	sums  []uint16 // of those in met, once all are added up: 0 if filtered out, odd for a whole name
 
 	plan    plan
 	copies  []rowCopy
 	chosen  []uint32 // those who get an exact score
 	scores  []score
 	bearers map[uint64]int // of each name on the page
+	wholes  []wholeName
+}
+
+// A cell is the rough score of one person.
+type cell struct {
+	sum   uint16
+	last  uint8 // the term that was counted last, + 1
+	terms uint8 // how many were
 }
 
 func (s *scratch) reset(n int) {
-	if len(s.sums) < n {
-		s.sums, s.last = make([]uint16, n+n/8), make([]uint8, n+n/8)
+	if len(s.cells) < n {
+		s.cells = make([]cell, n+n/8)
 	}
 	if s.batch == nil {
 		s.batch, s.bearers = make([]uint32, 4096), map[uint64]int{}
@@ -38,7 +52,7 @@ func (s *scratch) reset(n int) {
 func (s *scratch) wipe() {
 	s.plan.terms = nil // what somebody typed
 	for _, at := range s.met {
-		s.sums[at], s.last[at] = 0, 0
+		s.cells[at] = cell{}
 	}
 }
 
@@ -51,14 +65,14 @@ func (x *Index) addUp(s *scratch, p *plan, i int) {
 	}
 	points, mark := uint16(min(unit*weight*w.likeness, 6*unit)), uint8(w.first+1)
 	count := func(at uint32) {
-		switch s.last[at] {
+		c := &s.cells[at]
+		switch c.last {
 		case mark:
 			return
 		case 0:
 			s.met = append(s.met, at)
 		}
-		s.last[at] = mark
-		s.sums[at] += points
+		*c = cell{c.sum + points, mark, c.terms + 1}
 	}
 	first := &x.dict.keys[w.keys[0]].people
 	if w.count == 2 {
@@ -80,40 +94,61 @@ const (
 	lowest  = uint16(2)*maxOff + 1 // keeps every sum above 0
 )
 
-// best returns the places of about n people with the highest sums that w lets
-// pass. Short names win over long ones that hold the same words. Of too many
-// with the same sum it takes every so many, so that no name crowds out another.
-func (s *scratch) best(x *Index, w *rowFilter, n int) []uint32 {
-	var histogram [steps]int32
-	all := w.everything()
-	for _, at := range s.met {
-		if !all && !w.fits(x.rows.at(at)) {
-			s.sums[at] = 0
-			continue
-		}
-		sum := max(s.sums[at], lowest) - min(tooMany*uint16(x.lengths[at]), maxOff)
-		s.sums[at] = sum
-		histogram[sum/step]++
-	}
-	floor, count := steps-1, 0
-	for ; floor > 0; floor-- {
-		if count += int(histogram[floor]); count >= n {
+// A shortlist takes the people with the highest sums. Of too many with the same sum it takes every
+// so many, so that no name crowds out another.
+type shortlist struct {
+	histogram          [steps]int32
+	floor, left, every int
+}
+
+// cut makes room for about n of those in the histogram.
+func (l *shortlist) cut(n int) {
+	count := 0
+	for l.floor = steps - 1; l.floor > 0; l.floor-- {
+		if count += int(l.histogram[l.floor]); count >= n {
 			break
 		}
 	}
-	at := int(histogram[floor])
-	every := max(1, at/max(1, n-(count-at)))
-	for _, place := range s.met {
-		switch sum := int(s.sums[place]); {
-		case sum == 0 || sum/step < floor:
-		case sum/step > floor:
-			s.chosen = append(s.chosen, place)
-		default:
-			if at--; at%every == 0 {
-				s.chosen = append(s.chosen, place)
-			}
+	l.left = int(l.histogram[l.floor])
+	l.every = max(1, l.left/max(1, n-(count-l.left)))
+}
+
+func (l *shortlist) takes(sum uint16) bool {
+	if int(sum/step) != l.floor {
+		return int(sum/step) > l.floor
+	}
+	l.left--
+	return l.left%l.every == 0
+}
+
+// best returns the places of about n people with the highest sums that w lets pass, and of the best
+// who have a word for each term and no other. Short names win over long ones that hold the same words.
+func (s *scratch) best(x *Index, w *rowFilter, n int) []uint32 {
+	var anybody, whole shortlist
+	all, terms := w.everything(), uint8(len(s.plan.terms))
+	s.sums = slices.Grow(s.sums[:0], len(s.met))[:len(s.met)]
+	for i, at := range s.met { // the only pass that jumps about in memory
+		c, length := s.cells[at], x.lengths[at]
+		s.cells[at], s.sums[i] = cell{}, 0
+		if !all && !w.fits(x.rows.at(at)) {
+			continue
+		}
+		sum := (max(c.sum, lowest) - min(tooMany*uint16(length), maxOff)) &^ 1
+		anybody.histogram[sum/step]++
+		if c.terms == terms && length == terms {
+			whole.histogram[sum/step]++
+			sum++
+		}
+		s.sums[i] = sum
+	}
+	anybody.cut(n)
+	whole.cut(rerankWhole)
+	for i, sum := range s.sums {
+		if sum != 0 && (anybody.takes(sum) || sum%2 == 1 && whole.takes(sum)) {
+			s.chosen = append(s.chosen, s.met[i])
 		}
 	}
+	s.met = s.met[:0] // their cells are wiped
 	return s.chosen
 }
 
@@ -157,15 +192,15 @@ func (x *Index) likeness(p *plan, at uint32, r *rowCopy) score {
 	for len(record) > 0 {
 		var one []wordID
 		one, record = nextName(record)
-		if like := x.likenessOfName(p, one); like > best.like {
-			best.like, best.named = like, 0
+		if like, whole := x.likenessOfName(p, one); like > best.like {
+			best.like, best.whole, best.named = like, whole, 0
 			for _, w := range one {
 				best.named = best.named*1_000_003 + uint64(w) + 1
 			}
 		}
 	}
 	if p.year != 0 && (r.born.first == unknownDay || r.born.first > p.yearEnds || r.born.last < p.yearBegins) {
-		best.like -= otherYear
+		best.like, best.whole = best.like-otherYear, false
 	}
 	best.like = min(max(best.like, 0), 1)
 	return best
@@ -175,7 +210,7 @@ func (x *Index) likeness(p *plan, at uint32, r *rowCopy) score {
 // words as written.
 func spelt(sounds float32, errors int) float32 {
 	if errors == 1 && sounds < oneError {
-		return oneError - 0.05
+		return oneSlipWritten
 	}
 	return sounds - spellingOff*float32(min(errors, maxSpelling))
 }
@@ -194,8 +229,8 @@ func nextName(record []wordID) (one, rest []wordID) {
 	return record, nil
 }
 
-// likenessOfName compares one name with the query.
-func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
+// likenessOfName compares one name with the query. Whole says that neither has a word left over.
+func (x *Index) likenessOfName(p *plan, one []wordID) (like float32, whole bool) {
 	var best [maxTerms]float32
 	words, met := 0, 0
 	for _, id := range one {
@@ -219,6 +254,7 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 			met++
 		}
 	}
+	met = min(met, termsMet(&best)) // Budi is not both words of Budi Rudi
 	for i := range p.compounds {
 		if w := &p.compounds[i]; x.holds(one, w.keys[:w.count]) {
 			met += w.count
@@ -232,9 +268,18 @@ func (x *Index) likenessOfName(p *plan, one []wordID) float32 {
 		sum += best[i] * p.terms[i].weight
 	}
 	if sum == 0 {
-		return 0
+		return 0, false
 	}
-	return sum/p.total - restOfName*float32(max(words-met, 0))
+	return sum/p.total - restOfName*float32(max(words-met, 0)), met >= words && termsMet(&best) == len(p.terms)
+}
+
+func termsMet(best *[maxTerms]float32) (n int) {
+	for _, like := range best {
+		if like > 0 {
+			n++
+		}
+	}
+	return n
 }
 
 // A judgedWord says how like each term of a query one word of the dictionary is.
@@ -248,8 +293,8 @@ func (x *Index) judgeWord(p *plan, id wordID) judgedWord {
 	j, w := judgedWord{word: id}, x.dict.word(id)
 	for t := range p.terms {
 		term := &p.terms[t]
-		at := slices.IndexFunc(term.sounds, func(n neighbour) bool { return n.key == w.key })
-		if at < 0 {
+		at, found := slices.BinarySearchFunc(term.sounds, w.key, func(n neighbour, key keyID) int { return cmp.Compare(n.key, key) })
+		if !found {
 			continue
 		}
 		m := term.sounds[at]
