@@ -55,24 +55,25 @@ func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)
 	const patience = 16 // steps that cost about as much as a jump
 	cur := v.rows.Cursor()
 	key, value := cur.Seek(tablePrefix(t, casework.NodeOwner))
+	ofCases := v.db.hasOwned(t)
 	for missed := 0; key != nil; {
-		rt, owner, id, err := splitKey(key)
+		rt, owner, id, err := cutKey(key)
 		if err != nil {
 			return false, err
 		}
-		if owner != casework.NodeOwner && !v.db.hasOwned(t) {
+		if string(owner) != casework.NodeOwner && !ofCases {
 			return true, nil
 		}
-		if rt != t {
+		if string(rt) != string(t) {
 			if missed++; missed < patience {
 				key, value = cur.Next()
 				continue
 			}
 			missed = 0
-			if shelf := tablePrefix(t, owner); bytes.Compare(key, shelf) < 0 {
+			if shelf := tablePrefix(t, string(owner)); bytes.Compare(key, shelf) < 0 {
 				key, value = cur.Seek(shelf)
 			} else {
-				key, value = cur.Seek(ownerEnd(owner))
+				key, value = cur.Seek(ownerEnd(string(owner)))
 			}
 			continue
 		}
@@ -86,7 +87,7 @@ func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)
 		if it != nil && it.deletes() {
 			continue
 		}
-		if more, err := f(c, owner, id); err != nil || !more {
+		if more, err := f(c, string(owner), string(id)); err != nil || !more {
 			return false, err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"reflect"
 
+	quick "github.com/go-json-experiment/json"
 	json "github.com/go-json-experiment/json/v1"
 	"github.com/klauspost/compress/zstd"
 
@@ -62,20 +63,26 @@ func appendRowKey(b []byte, t table.Name, owner, id string) []byte {
 
 // splitKey reads what rowKey or ownerKey wrote; t and id are empty for the latter.
 func splitKey(key []byte) (t table.Name, owner, id string, err error) {
-	owner, rest, ok := cutString(key)
-	name, tail, ok2 := cutString(rest)
-	if !ok || !ok2 || len(owner) > maxOwner || len(name) > maxTable || len(tail) > maxID || (name == "") != (len(tail) == 0) {
-		return "", "", "", errors.New("store: key of a row is damaged")
-	}
-	return table.Name(name), owner, string(tail), nil
+	name, of, tail, err := cutKey(key)
+	return table.Name(name), string(of), string(tail), err
 }
 
-func cutString(b []byte) (s string, rest []byte, ok bool) {
+// cutKey is splitKey without copies, for a walk that passes most keys by.
+func cutKey(key []byte) (t, owner, id []byte, err error) {
+	owner, rest, ok := cutField(key)
+	t, id, ok2 := cutField(rest)
+	if !ok || !ok2 || len(owner) > maxOwner || len(t) > maxTable || len(id) > maxID || (len(t) == 0) != (len(id) == 0) {
+		return nil, nil, nil, errors.New("store: key of a row is damaged")
+	}
+	return t, owner, id, nil
+}
+
+func cutField(b []byte) (field, rest []byte, ok bool) {
 	if len(b) == 0 || len(b)-1 < int(b[0]) {
-		return "", nil, false
+		return nil, nil, false
 	}
 	n := 1 + int(b[0])
-	return string(b[1:n]), b[n:], true
+	return b[1:n], b[n:], true
 }
 
 // A stored row is: schema version, number of the data key (uvarint), sealed
@@ -195,6 +202,10 @@ func appendRowPlace(b, key []byte, version byte) []byte {
 // schema is the schema version of t.
 func (c *Config) schema(t table.Name) byte { return byte(1 + len(c.Migrate[t])) }
 
+// onePass are the rules of encoding/json, without its first pass over the syntax. What they refuse is
+// read again in the usual way, for the usual error.
+var onePass = quick.JoinOptions(json.DefaultOptionsV1(), json.ReportErrorsWithLegacySemantics(false))
+
 // decode reads text, written at a schema version, into a value. The library is encoding/json as
 // Go 1.27 has it: the same rules in less than half the time.
 func (c *Config) decode(t table.Name, version byte, text []byte, into any) error {
@@ -207,6 +218,9 @@ func (c *Config) decode(t table.Name, version byte, text []byte, into any) error
 		if text, err = steps[i](text); err != nil {
 			return fmt.Errorf("store: migrate a row of table %s from schema version %d: %w", t, i+1, err)
 		}
+	}
+	if quick.Unmarshal(text, into, onePass) == nil {
+		return nil
 	}
 	err := json.Unmarshal(text, into)
 	if wrong := (*json.UnmarshalTypeError)(nil); errors.As(err, &wrong) && wrong.Type == reflect.TypeFor[writer.Number]() {

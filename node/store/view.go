@@ -42,6 +42,7 @@ func (db *DB) newView(tx *bbolt.Tx, mem *memory) *view {
 // A seeker is what one lookup after the other can use again.
 type seeker struct {
 	rows   *bbolt.Cursor
+	keys   *bbolt.Cursor // nil until it is needed
 	key    []byte
 	wanted item
 }
@@ -151,7 +152,10 @@ func (v *view) stored(letter byte, key []byte) []byte {
 		return it.value
 	}
 	if letter == inKeys {
-		return v.keys.Get(key)
+		if v.seeker.keys == nil {
+			v.seeker.keys = v.keys.Cursor()
+		}
+		return valueAt(v.seeker.keys, key)
 	}
 	return valueAt(v.seeker.rows, key)
 }
