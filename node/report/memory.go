@@ -82,12 +82,16 @@ func (m *memory) forget() {
 	m.keeps, m.reports, m.signed = map[table.Name]bool{}, map[monthNumber]keptReport{}, map[Month]*snapshot{}
 }
 
-// Prepare reads and counts what the list of months needs, so that whoever asks next need not wait.
-func (svc *Service) Prepare(ctx context.Context) error {
-	return svc.cfg.Store.View(func(tx casework.Tx) error {
-		_, err := svc.reports(ctx, tx, MonthOf(svc.cfg.Now()), MaxMonths)
-		return err
-	})
+// Prepare reads and counts what the list of months needs, so that whoever asks next need not wait. Whoever
+// asks meanwhile gets a turn after each month.
+func (svc *Service) Prepare(ctx context.Context) (err error) {
+	for back := 0; back < MaxMonths && err == nil; back++ {
+		err = svc.cfg.Store.View(func(tx casework.Tx) error {
+			_, err := svc.reports(ctx, tx, MonthOf(svc.cfg.Now()).Add(-back), 1)
+			return cmp.Or(err, ctx.Err())
+		})
+	}
+	return err
 }
 
 // Forget takes cases out of memory at once, after the store has erased them.
@@ -110,36 +114,54 @@ func (svc *Service) Forget() {
 }
 
 func (m *memory) catchUp(ctx context.Context, tx casework.Tx, horizon monthNumber, calendar care.Calendar) error {
-	usable := m.moment != 0 && m.horizon <= horizon && reflect.DeepEqual(calendar, m.calendar)
-	if usable && follow.MomentOf(tx) <= m.moment {
-		return nil
-	}
-	changed, lastWriter := map[casework.CaseID]bool{}, map[table.Name]string{}
-	for _, t := range caseTables {
-		usable = m.moment.Written(tx, t, func(owner, _ string) { changed[casework.CaseID(owner)], lastWriter[t] = true, owner }) && usable
-	}
-	usable = m.moment.Written(tx, table.Reports, func(_, month string) { delete(m.signed, Month(month)) }) && usable
-	if !usable {
+	if m.moment == 0 || m.horizon > horizon || !reflect.DeepEqual(calendar, m.calendar) {
 		m.forget()
-		m.horizon, m.calendar = horizon, calendar
+	}
+	if caughtUp, err := m.follow(tx); err != nil || caughtUp {
+		return err
+	}
+	m.forget()
+	m.moment, m.horizon, m.calendar = follow.MomentOf(tx), horizon, calendar
+	for _, t := range careTables {
+		if err := m.noteKept(tx, t, ""); err != nil {
+			return err
+		}
+	}
+	return m.readAll(ctx, tx)
+}
+
+// follow reads the cases again that were written since m.moment. It does nothing if there is no such
+// moment or the store no longer knows them all; the store remembers writes from then on.
+func (m *memory) follow(tx casework.Tx) (caughtUp bool, err error) {
+	if m.moment != 0 && follow.MomentOf(tx) < m.moment {
+		return true, nil
+	}
+	known, changed, lastWriter := true, map[casework.CaseID]bool{}, map[table.Name]string{}
+	for _, t := range caseTables {
+		known = m.moment.Written(tx, t, func(owner, _ string) { changed[casework.CaseID(owner)], lastWriter[t] = true, owner }) && known
+	}
+	if known = m.moment.Written(tx, table.Reports, func(_, month string) { delete(m.signed, Month(month)) }) && known; !known {
+		return false, nil
 	}
 	m.moment = follow.MomentOf(tx)
 	for _, t := range careTables {
-		if owner, written := lastWriter[t]; written || !usable {
-			kept, err := hasRows(tx, t, owner)
-			if err != nil {
-				return err
-			}
-			if kept != m.keeps[t] {
-				m.keeps[t] = kept
-				clear(m.reports)
+		if owner, written := lastWriter[t]; written {
+			if err := m.noteKept(tx, t, owner); err != nil {
+				return false, err
 			}
 		}
 	}
-	if !usable {
-		return m.readAll(ctx, tx)
+	return true, m.readChanged(tx, changed)
+}
+
+// noteKept looks whether the balai has records of a kind, first under the likely owner.
+func (m *memory) noteKept(tx casework.Tx, t table.Name, likely string) error {
+	kept, err := hasRows(tx, t, likely)
+	if err == nil && kept != m.keeps[t] {
+		m.keeps[t] = kept
+		clear(m.reports)
 	}
-	return m.readChanged(tx, changed)
+	return err
 }
 
 func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {

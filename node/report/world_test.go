@@ -53,22 +53,40 @@ func repeat(letter string) string {
 // and a clock that the test sets.
 type world struct {
 	testing.TB
-	db    *store.DB
-	cases *caseload.Cases
-	desk  *report.Service
-	now   time.Time
-	zone  *time.Location
-	ids   int
+	db       *store.DB
+	dir, key string
+	cases    *caseload.Cases
+	desk     *report.Service
+	now      time.Time
+	zone     *time.Location
+	ids      int
 }
 
 func newWorld(t testing.TB) *world {
 	t.Helper()
 	w := &world{TB: t, zone: time.FixedZone("WITA", 8*3600)}
 	w.now = time.Date(2026, 1, 15, 9, 0, 0, 0, w.zone)
-	w.db = openStore(t)
+	w.dir, w.key = t.TempDir(), filepath.Join(t.TempDir(), "root.key")
+	w.must(vault.NewFile(w.key))
+	w.start()
+	t.Cleanup(func() {
+		if err := w.db.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	return w
+}
+
+// start opens the store, and makes use cases that have read nothing yet.
+func (w *world) start() {
+	w.Helper()
+	keys, err := vault.Open(filepath.Join(w.dir, "kek"), vault.File(w.key))
+	w.must(err)
+	db, err := store.Open(store.Config{Dir: w.dir, Vault: keys, Node: "SRK", Ballast: -1, MinFree: 1, Journal: 1 << 20})
+	w.must(err)
+	w.db = db
 	clock := func() time.Time { return w.now }
 	trail := access.Trail{Clock: clock}
-	var err error
 	w.cases, err = caseload.New(caseload.Config{
 		Base: room.Base{
 			Guard: casework.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail},
@@ -76,11 +94,8 @@ func newWorld(t testing.TB) *world {
 		},
 		Index: noIndex{}, Blobs: w.db,
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	w.must(err)
 	w.desk = w.newService(w.db)
-	return w
 }
 
 // newService returns use cases that have counted nothing yet.
@@ -96,28 +111,6 @@ func (w *world) newService(store casework.Store) *report.Service {
 	})
 	w.must(err)
 	return svc
-}
-
-func openStore(t testing.TB) *store.DB {
-	t.Helper()
-	dir, key := t.TempDir(), filepath.Join(t.TempDir(), "root.key")
-	if err := vault.NewFile(key); err != nil {
-		t.Fatal(err)
-	}
-	v, err := vault.Open(filepath.Join(dir, "kek"), vault.File(key))
-	if err != nil {
-		t.Fatal(err)
-	}
-	db, err := store.Open(store.Config{Dir: dir, Vault: v, Node: "SRK", Ballast: -1, MinFree: 1, Journal: 1 << 20})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := db.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	return db
 }
 
 func (w *world) id() string {

@@ -55,6 +55,7 @@ type DB struct {
 	spent   atomic.Bool           // the ballast was given back, and is not there again
 	owned   sync.Map              // tables that have rows of cases
 	history history
+	aside   atomic.Pointer[aside] // until it is taken
 	erased  atomic.Pointer[func()]
 	watcher atomic.Pointer[func(t table.Name, owner, id string)]
 
@@ -230,6 +231,9 @@ func (db *DB) load() error {
 	if err := db.loadCachedMeta(); err != nil {
 		return err
 	}
+	if err := db.findAside(); err != nil {
+		return err
+	}
 	if err := db.loadBallast(); err != nil {
 		return err
 	}
@@ -319,6 +323,9 @@ func (db *DB) release(inOrder bool) error {
 		if j != nil {
 			errs = append(errs, j.f.Close())
 		}
+	}
+	if left := db.aside.Swap(nil); left != nil {
+		errs = append(errs, left.file.Close())
 	}
 	if db.pack != nil {
 		errs = append(errs, db.pack.close())
