@@ -16,6 +16,7 @@ import (
 	"serasi/node/report"
 	"serasi/node/room"
 	"serasi/node/search"
+	"serasi/node/waits"
 )
 
 // housekeeper does the slow work in the background of a node.
@@ -25,6 +26,7 @@ type housekeeper struct {
 	member  *member.Member
 	index   *search.Index
 	cases   *caseload.Cases
+	waits   *waits.Index
 	keepers room.Keepers
 	privacy *access.Privacy
 	found   *findings
@@ -33,7 +35,9 @@ type housekeeper struct {
 // findings are what the housekeeper tells the monitor.
 type findings struct {
 	indexed atomic.Bool  // every readable case can be found
+	started atomic.Bool  // and what waits is known
 	damage  atomic.Int64 // faults that the last reading of the database found
+	resumed bool         // the report has its cases from the last stop; set before Run
 }
 
 // orphanAge is how old a file without a row must be before the node removes it. At
@@ -44,13 +48,31 @@ const orphanAge = 24 * time.Hour
 // checksums, and damage should show before somebody needs the row.
 const scrubEvery = 7 * 24 * time.Hour
 
-// buildIndex reads all cases into the search index, and then keeps the months counted until ctx ends.
-func (h housekeeper) buildIndex(ctx context.Context) {
-	if err := h.cases.Rebuild(ctx, nil); err != nil && ctx.Err() == nil {
+// readAhead speeds up the first pass over all cases, where the database fits into memory.
+func (h housekeeper) readAhead(ctx context.Context) {
+	_, total := folder.MemoryUnder("/")
+	if err := h.folder.DB.ReadAhead(ctx, total/2); err != nil {
+		h.folder.Log.Debug("the database is not read ahead", "err", err)
+	}
+}
+
+// buildIndex reads all cases, first for their names and then for what waits, and keeps the months
+// counted until ctx ends. It calls namesFound in between, also if ctx ends first.
+func (h housekeeper) buildIndex(ctx context.Context, namesFound func()) {
+	err := h.cases.RebuildIndex(ctx, nil)
+	namesFound()
+	if err == nil {
+		h.found.indexed.Store(true)
+		err = h.waits.Refresh(ctx)
+	}
+	if err != nil && ctx.Err() == nil {
 		h.folder.Log.Error("not every case can be found", "err", err) // work on all others goes on
 		h.scrub(ctx)
 	}
-	h.found.indexed.Store(ctx.Err() == nil)
+	if ctx.Err() == nil {
+		h.found.started.Store(true)
+		h.found.indexed.Store(true)
+	}
 	// Reading every person took memory that is not needed again.
 	if h.index.Len() > 1000 {
 		debug.FreeOSMemory()
@@ -59,13 +81,16 @@ func (h housekeeper) buildIndex(ctx context.Context) {
 }
 
 // run finishes what an earlier start or release left. Once a week, and after a crash, it reads the
-// whole database.
-func (h housekeeper) run(ctx context.Context) {
+// whole database; at a start, once names are found.
+func (h housekeeper) run(ctx context.Context, namesFound <-chan struct{}) {
 	scrubbed := time.Now()
 	h.report(ctx, "an erasure could not be finished", h.privacy.FinishErasures(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.privacy.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.cases.TakeAlertsFromWords(ctx))
 	h.report(ctx, "rows of an earlier release may still hold words of cases", h.keepers.Mend(ctx))
+	if <-namesFound; ctx.Err() != nil {
+		return
+	}
 	if h.folder.DB.Stats().Unclean {
 		h.scrub(ctx)
 	} else {
@@ -90,7 +115,7 @@ func (h housekeeper) run(ctx context.Context) {
 func (h housekeeper) destroyOld(ctx context.Context) {
 	for {
 		rest := 10 * time.Second
-		if !h.found.indexed.Load() { // a request stays while its case goes on, and the index tells
+		if !h.found.started.Load() { // a request stays while its case goes on, and the index tells
 			rest = 100 * time.Millisecond
 		} else if h.member.LedgerBearsClockOut() {
 			rest = orphanAge

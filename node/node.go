@@ -184,7 +184,12 @@ func (n *Node) Run(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	house := n.housekeeper()
-	all.Go(func() { house.buildIndex(ctx) })
+	all.Go(func() { house.readAhead(ctx) })
+	namesFound := make(chan struct{}) // other passes over all cases wait for it: people wait for the names
+	all.Go(func() { house.buildIndex(ctx, func() { close(namesFound) }) })
+	if n.found.resumed {
+		all.Go(func() { house.countMonths(ctx) })
+	}
 	all.Go(func() { n.handoffs.Run(ctx) })
 	all.Go(func() { n.courier.Run(ctx) })
 	all.Go(func() { n.workshop.Run(ctx) })
@@ -198,10 +203,10 @@ func (n *Node) Run(ctx context.Context) error {
 	all.Go(func() { n.apps.Run(ctx) })
 	all.Go(func() { n.webhooks.Run(ctx) })
 	all.Go(func() { n.wishes.Run(ctx) })
-	all.Go(func() { house.run(ctx) })
+	all.Go(func() { house.run(ctx, namesFound) })
 	all.Go(func() { house.destroyOld(ctx) })
 	all.Go(func() { n.backups.Run(ctx) })
-	all.Go(func() { n.keeping.Run(ctx) })
+	all.Go(func() { <-namesFound; n.keeping.Run(ctx) })
 	all.Go(func() { n.releases.Run(ctx) })
 	all.Go(func() { n.circulars.Run(ctx) })
 	all.Go(func() { n.monitor.Run(ctx) })
@@ -229,7 +234,9 @@ func (n *Node) Run(ctx context.Context) error {
 // on the way. Run must have returned, if it was called.
 func (n *Node) Close() error {
 	defer n.tracer.Close()
-	return errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Close(), n.member.Close(), n.folder.Close())
+	err := errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Close(), n.member.Close())
+	n.putReportsAside()
+	return errors.Join(err, n.folder.Close())
 }
 
 // fail keeps the first reason why the node cannot go on.

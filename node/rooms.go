@@ -192,6 +192,7 @@ func (n *Node) openReports() (err error) {
 		return fmt.Errorf("reports: %w", err)
 	}
 	n.waits.ShareCases(listener)
+	n.resumeReports()
 	n.exchange, err = exchange.New(exchange.Config{
 		Base:    f.Base(),
 		Cases:   n.cases,
@@ -398,6 +399,7 @@ func (n *Node) openMonitor() error {
 		Accounts: n.accounts,
 		Names:    n.directory,
 		Indexed:  n.found.indexed.Load,
+		Started:  n.found.started.Load,
 		Damage:   n.found.damage.Load,
 		Fail:     n.fail,
 	}
@@ -444,6 +446,7 @@ func (n *Node) housekeeper() housekeeper {
 		member:  n.member,
 		index:   n.index,
 		cases:   n.cases,
+		waits:   n.waits,
 		keepers: n.keepers,
 		privacy: n.privacy,
 		found:   &n.found,

@@ -84,7 +84,7 @@ func (f *fleet) growthAt(ctx context.Context, cases, rounds int) (all []finding,
 		rounds int
 		do     func() error
 	}{
-		{"report, right after the start", 1, month},
+		{"report, right after the first start", 1, month},
 		{"report", rounds, month},
 		{"report, 16 at once", rounds, func() error { return inParallel(make([]int, 16), func(int) error { return month() }) }},
 		{"report, list of months", rounds, page(chief, "/laporan")},
@@ -110,7 +110,34 @@ func (f *fleet) growthAt(ctx context.Context, cases, rounds int) (all []finding,
 		slices.Sort(took)
 		tell(m.name, took[len(took)/2])
 	}
+	took, err := o.reportAfterRestart(ctx, one)
+	if err != nil {
+		return nil, fmt.Errorf("report after a restart: %w", err)
+	}
+	tell("report, right after a restart", took)
 	return all, nil
+}
+
+// reportAfterRestart stops the node in order and starts it. The report has to count a note from
+// before the stop and one from after the start.
+func (o *benchOffice) reportAfterRestart(ctx context.Context, one *benchVisitor) (time.Duration, error) {
+	if err := errors.Join(one.writeNote(ctx, "conference"), o.stopAll()); err != nil {
+		return 0, err
+	}
+	if err := o.startUp(ctx); err != nil {
+		return 0, err
+	}
+	one, err1 := o.signIn(ctx, o.logins[0], ownList)
+	chief, err2 := o.signIn(ctx, "kepala", wholeList)
+	if err := errors.Join(err1, err2); err != nil {
+		return 0, err
+	}
+	if err := one.writeNote(ctx, "conference"); err != nil {
+		return 0, err
+	}
+	began := time.Now()
+	err := chief.visit(ctx, monthPage(), nil)
+	return time.Since(began), err
 }
 
 // chooseRecoveryKey has the admin ask for a new key and the head confirm it.

@@ -44,19 +44,10 @@ func (f *fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 	if err := node.FillInvented(ctx, cfg, cases); err != nil {
 		return nil, err
 	}
-	began := time.Now()
-	if err := f.start(ctx, only); err != nil {
-		return nil, err
-	}
-	served := time.Since(began)
-	err = waitFor(ctx, "the index", func() (bool, error) {
-		s, err := f.status(ctx, only.Code)
-		return err == nil && s.Indexed, nil
-	})
+	served, searched, ready, err := f.timedStart(ctx, only)
 	if err != nil {
 		return nil, err
 	}
-	searched := time.Since(began)
 	var most, now residentMemory
 	for range 12 {
 		if err := pause(ctx, 10*time.Second); err != nil {
@@ -79,6 +70,7 @@ func (f *fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 		{"pages of files in RAM, two minutes idle", float64(now.files) / (1 << 20), "MiB", "the program and the database, taken back by the system at need"},
 		{"start until served", served.Seconds(), "s", note},
 		{"start until searched", searched.Seconds(), "s", note},
+		{"start until what waits is known", ready.Seconds(), "s", note},
 	}, nil
 }
 

@@ -70,17 +70,33 @@ func (f *fleet) newOffice(ctx context.Context, staff, cases int) (*benchOffice, 
 	if err != nil {
 		return nil, err
 	}
+	return o, o.startUp(ctx)
+}
+
+// startUp starts the node and waits until it knows names and what waits.
+func (o *benchOffice) startUp(ctx context.Context) (err error) {
+	o.served, o.searched, _, err = o.timedStart(ctx, o.only)
+	return err
+}
+
+// timedStart starts a node, and says when it served pages, found names, and knew what waits.
+func (f *fleet) timedStart(ctx context.Context, n *demoNode) (served, searched, ready time.Duration, err error) {
 	began := time.Now()
-	if err := f.start(ctx, o.only); err != nil {
-		return nil, err
+	if err := f.start(ctx, n); err != nil {
+		return 0, 0, 0, err
 	}
-	o.served = time.Since(began)
-	err = waitUpTo(ctx, patience, "the index", func() (bool, error) {
-		s, err := f.status(ctx, o.only.Code)
+	served = time.Since(began)
+	err = waitUpTo(ctx, 10*time.Minute, "the index", func() (bool, error) {
+		s, err := f.status(ctx, n.Code)
 		return err == nil && s.Indexed, nil
 	})
-	o.searched = time.Since(began)
-	return o, err
+	if searched = time.Since(began); err == nil {
+		err = waitUpTo(ctx, 10*time.Minute, "what waits", func() (bool, error) {
+			h, err := f.as(n.Code, "").Healthz(ctx)
+			return err == nil && h.Ready, nil
+		})
+	}
+	return served, searched, time.Since(began), err
 }
 
 // A benchVisitor is somebody who has signed in to the pages.

@@ -36,12 +36,20 @@ func (cs *Cases) reindex(e casework.Entry) {
 	}
 }
 
-// Rebuild reads all cases into the index. Other use cases go on meanwhile;
+// Rebuild is RebuildIndex, and then reads what waits, so that the first request for tasks need not.
+func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
+	if err := cs.RebuildIndex(ctx, progress); err != nil {
+		return err
+	}
+	return cs.waits.Refresh(ctx)
+}
+
+// RebuildIndex reads all cases into the index. Other use cases go on meanwhile;
 // lists are Partial until it is done. progress, which may be nil, hears how
 // many cases are in. A second call waits for the first and does it again. Cases
 // that do not open are left out: all others can be found, and the error says how
 // many cannot.
-func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
+func (cs *Cases) RebuildIndex(ctx context.Context, progress func(done int)) error {
 	cs.rebuildMu.Lock()
 	defer cs.rebuildMu.Unlock()
 	cs.trackChanges(true)
@@ -63,8 +71,8 @@ func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
 			if lost != nil {
 				return lost
 			}
-			cs.waits.Stale()             // earlier answers may have missed doubles
-			return cs.waits.Refresh(ctx) // so that the first request for tasks need not wait
+			cs.waits.Stale() // earlier answers may have missed doubles
+			return nil
 		}
 		err = cs.reindexStored(ids)
 	}

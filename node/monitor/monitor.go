@@ -46,6 +46,7 @@ type Monitor struct {
 	Accounts *access.Accounts
 	Names    *directory.Directory
 	Indexed  func() bool  // every readable case can be found
+	Started  func() bool  // and what waits is known
 	Damage   func() int64 // faults that the last reading of the database found
 	Fail     func(error)  // ends the node
 

@@ -95,7 +95,7 @@ func (m *Monitor) Health(context.Context) api.Health {
 	// A node that is cut off, or not yet admitted, still serves its own people; so
 	// does one that cannot find a case because its row is damaged.
 	return api.Health{
-		Ready: m.Indexed() && !facts.Store.Stopped,
+		Ready: m.Started() && !facts.Store.Stopped,
 		Lamp:  checkup.Lamp,
 		Flags: checkup.Titles(),
 		Codes: checkup.Codes(),
