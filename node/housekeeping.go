@@ -13,7 +13,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/member"
-	"serasi/node/report"
 	"serasi/node/room"
 	"serasi/node/search"
 	"serasi/node/waits"
@@ -21,7 +20,6 @@ import (
 
 // housekeeper does the slow work in the background of a node.
 type housekeeper struct {
-	reports *report.Service
 	folder  *folder.Folder
 	member  *member.Member
 	index   *search.Index
@@ -37,7 +35,6 @@ type findings struct {
 	indexed atomic.Bool  // every readable case can be found
 	started atomic.Bool  // and what waits is known
 	damage  atomic.Int64 // faults that the last reading of the database found
-	resumed bool         // the report has its cases from the last stop; set before Run
 }
 
 // orphanAge is how old a file without a row must be before the node removes it. At
@@ -56,8 +53,8 @@ func (h housekeeper) readAhead(ctx context.Context) {
 	}
 }
 
-// buildIndex reads all cases, first for their names and then for what waits, and keeps the months
-// counted until ctx ends. It calls namesFound in between, also if ctx ends first.
+// buildIndex reads all cases, first for their names and then for what waits. It calls namesFound in
+// between, also if ctx ends first.
 func (h housekeeper) buildIndex(ctx context.Context, namesFound func()) {
 	err := h.cases.RebuildIndex(ctx, nil)
 	namesFound()
@@ -77,7 +74,6 @@ func (h housekeeper) buildIndex(ctx context.Context, namesFound func()) {
 	if h.index.Len() > 1000 {
 		debug.FreeOSMemory()
 	}
-	h.prepareReports(ctx)
 }
 
 // run finishes what an earlier start or release left. Once a week, and after a crash, it reads the

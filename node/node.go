@@ -72,6 +72,7 @@ type Node struct {
 	letters   *letter.Service
 	outreach  *outreach.Service
 	reports   *report.Service
+	months    *report.Preparer
 	national  *national.Service
 	exchange  *exchange.Service
 	proposals *programme.Service
@@ -185,11 +186,9 @@ func (n *Node) Run(ctx context.Context) error {
 	defer stop()
 	house := n.housekeeper()
 	all.Go(func() { house.readAhead(ctx) })
-	namesFound := make(chan struct{}) // other passes over all cases wait for it: people wait for the names
-	all.Go(func() { house.buildIndex(ctx, func() { close(namesFound) }) })
-	if n.found.resumed {
-		all.Go(func() { house.countMonths(ctx) })
-	}
+	namesFound, started := make(chan struct{}), make(chan struct{}) // other passes over all cases wait: people need these two
+	all.Go(func() { house.buildIndex(ctx, func() { close(namesFound) }); close(started) })
+	all.Go(func() { n.months.Run(ctx, started) })
 	all.Go(func() { n.handoffs.Run(ctx) })
 	all.Go(func() { n.courier.Run(ctx) })
 	all.Go(func() { n.workshop.Run(ctx) })
@@ -235,7 +234,7 @@ func (n *Node) Run(ctx context.Context) error {
 func (n *Node) Close() error {
 	defer n.tracer.Close()
 	err := errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Close(), n.member.Close())
-	n.putReportsAside()
+	n.months.Stop()
 	return errors.Join(err, n.folder.Close())
 }
 

@@ -192,7 +192,8 @@ func (n *Node) openReports() (err error) {
 		return fmt.Errorf("reports: %w", err)
 	}
 	n.waits.ShareCases(listener)
-	n.resumeReports()
+	n.months = &report.Preparer{Service: n.reports, Aside: f.DB, Program: folder.ProgramDigest, Cases: n.index.Len, Log: f.Log}
+	n.months.Resume()
 	n.exchange, err = exchange.New(exchange.Config{
 		Base:    f.Base(),
 		Cases:   n.cases,
@@ -441,7 +442,6 @@ func (n *Node) gatherAnswers() error {
 
 func (n *Node) housekeeper() housekeeper {
 	return housekeeper{
-		reports: n.reports,
 		folder:  n.folder,
 		member:  n.member,
 		index:   n.index,

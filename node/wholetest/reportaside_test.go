@@ -9,7 +9,7 @@ import (
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
-	"serasi/node/report"
+	monthly "serasi/node/report"
 )
 
 // After a kill and after a restore the node counts anew, so there a kept figure meets a fresh one.
@@ -24,11 +24,11 @@ func TestTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 		}
 	})
 	srk.Start()
-	month := report.MonthOf(srk.Now().Add(24 * time.Hour)) // whoever came is still here then, in any zone
+	month := monthly.MonthOf(srk.Now().Add(24 * time.Hour)) // whoever came is still here then, in any zone
 	served := func(when string, want float64) {
 		t.Helper()
 		c.WaitFor("names to be found", func() bool { s, err := srk.Status(); return err == nil && s.Indexed })
-		var r report.Report
+		var r monthly.Report
 		if srk.Must("head", "GET", "/reports/"+string(month), nil, &r); r.Figure("close").Value != want {
 			t.Errorf("%s, %v people are served, want %v", when, r.Figure("close").Value, want)
 		}
