@@ -54,6 +54,7 @@ func TestTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	served("after a kill", 2)
 	srk.Stop()
 	srk.Restore(saved)
+	srk.Start()
 	served("after a restore", 1)
 	c.Check()
 }
