@@ -210,7 +210,7 @@ func (t *transport) receive(c net.Conn) {
 		t.drop(c)
 		return
 	}
-	t.of(known.Peer()).conns.hand(&trackedConn{c, t})
+	t.of(known.Peer()).conns.hand(&terse{Conn: &trackedConn{c, t}, called: true})
 }
 
 func (t *transport) greet(c net.Conn, peer string) error {
@@ -432,7 +432,7 @@ func (t *transport) dial(code string, timeout time.Duration) (net.Conn, error) {
 		t.drop(c)
 		return nil, err
 	}
-	return &outgoing{Conn: &trackedConn{c, t}, peer: code, limit: timeout, loads: &t.loads}, nil
+	return &outgoing{Conn: &terse{Conn: &trackedConn{c, t}}, peer: code, limit: timeout, loads: &t.loads}, nil
 }
 
 func (t *transport) introduce(c net.Conn, code string, timeout time.Duration) error {
