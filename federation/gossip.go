@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -245,7 +246,7 @@ func (g *Gossip) freshMeta() []byte {
 func (g *Gossip) spread() {
 	beat := time.NewTicker(g.timing.Beat / 2)
 	defer beat.Stop()
-	last := time.Now()
+	last := time.Now().Add(-rand.N(g.timing.Spread)) // nodes that started together do not all speak in one minute of each hour
 	for {
 		select {
 		case <-g.ctx.Done():

@@ -1,6 +1,7 @@
 package federation
 
 import (
+	"math/rand/v2"
 	"time"
 
 	"serasi/federation/link"
@@ -70,7 +71,7 @@ func (t *transport) forget(x *peerOutbox) bool {
 func (t *transport) pump(x *peerOutbox) {
 	var w outboxConn
 	defer func() { w.drop() }()
-	beat := time.NewTicker(t.timing.Beat)
+	beat := time.NewTicker(1 + rand.N(t.timing.Beat)) // boxes that were made together do not beat together for ever
 	defer beat.Stop()
 	idle := time.NewTimer(t.timing.Idle)
 	defer idle.Stop()

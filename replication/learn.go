@@ -26,6 +26,10 @@ import (
 // and how long a node keeps a learningState that leads nowhere.
 const hintsLast = 10 * time.Minute
 
+// enoughAnswers is how many members may have no news before the others are spared. Each question is a
+// handshake, and any stranger who knocks causes a round of them. The next round asks others.
+const enoughAnswers = 8
+
 var errFalseLesson = errors.New("replication: a member told a history of members that is not true")
 
 // learningState is what was learnt so far, on top of the events that ledger.db has.
@@ -98,7 +102,7 @@ func (l *Log) Present(f func(ledger.View)) bool {
 	return true
 }
 
-// learnFromPeers asks members, in no order that one of them could use, until one has news.
+// learnFromPeers asks members, in no order that one of them could use, until one has news or enough have none.
 // A node that is not in its own roster, or that may be of another group than the others,
 // asks all: the first to answer may know as little as itself.
 func (l *Log) learnFromPeers() (news bool) {
@@ -106,12 +110,15 @@ func (l *Log) learnFromPeers() (news bool) {
 		return false
 	}
 	all := l.doubt.Swap(false) || l.notInRoster()
+	answers := 0
 	for _, code := range l.knownPeers() {
 		some, err := l.learnFrom(string(code))
-		if err != nil && l.ctx.Err() == nil {
+		if err == nil {
+			answers++
+		} else if l.ctx.Err() == nil {
 			l.log.Warn("asking for later members failed", "peer", code, "err", err)
 		}
-		if news = news || some; news && !all {
+		if news = news || some; (news || answers == enoughAnswers) && !all {
 			return true
 		}
 	}

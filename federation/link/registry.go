@@ -7,6 +7,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 )
@@ -34,6 +35,7 @@ type Peer struct {
 type Registry struct {
 	mu      sync.Mutex // guards all below
 	byID    map[string]Peer
+	active  []Peer         // in the order of their codes
 	byKey   map[Key]string // active members only
 	pool    *x509.CertPool // certificates of active members
 	conns   map[*Conn]struct{}
@@ -55,13 +57,26 @@ func NewRegistry() *Registry {
 // that an earlier code holds already; the error names all of them. The others
 // take effect all the same.
 func (r *Registry) Set(peers []Peer) error {
+	defer r.takeEffect()
+	if r.holdsAlready(peers) {
+		return nil
+	}
 	byID, byKey, pool, err := index(peers, r.checkedCertificate)
+	active := slices.DeleteFunc(slices.Collect(maps.Values(byID)), func(p Peer) bool { return !p.Active })
+	slices.SortFunc(active, func(a, b Peer) int { return cmp.Compare(a.ID, b.ID) })
 
 	r.mu.Lock()
-	r.byID, r.byKey, r.pool = byID, byKey, pool
+	r.byID, r.active, r.byKey, r.pool = byID, active, byKey, pool
+	r.mu.Unlock()
+	return err
+}
+
+// takeEffect cuts the connections that the registry does not allow, and tells whoever waits for a change.
+func (r *Registry) takeEffect() {
+	r.mu.Lock()
 	var cut []*Conn
 	for c := range r.conns {
-		if !forStrangers(c.proto) && byKey[c.key] != c.peer || c.via != "" && !byID[c.via].Active {
+		if !forStrangers(c.proto) && r.byKey[c.key] != c.peer || c.via != "" && !r.byID[c.via].Active {
 			cut = append(cut, c)
 			delete(r.conns, c)
 		}
@@ -73,7 +88,21 @@ func (r *Registry) Set(peers []Peer) error {
 	for _, c := range cut {
 		c.cut()
 	}
-	return err
+}
+
+// holdsAlready reports whether peers are the lines that are in force, in the order of their codes. A node
+// sets them every second, and reading all certificates again would be most of what an idle one does.
+func (r *Registry) holdsAlready(peers []Peer) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for i, p := range peers {
+		held, known := r.byID[p.ID]
+		same := held.Addr == p.Addr && held.Active == p.Active && held.Voter == p.Voter && held.RaftID == p.RaftID
+		if !known || !same || !slices.EqualFunc(held.Certs, p.Certs, bytes.Equal) || i > 0 && peers[i-1].ID >= p.ID {
+			return false
+		}
+	}
+	return len(peers) == len(r.byID)
 }
 
 // checkedCertificate is parseCertificate, but does not check again what the registry holds for this member.
@@ -140,14 +169,7 @@ func (r *Registry) Find(id string) (Peer, bool) {
 func (r *Registry) Peers() []Peer {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var all []Peer
-	for _, p := range r.byID {
-		if p.Active {
-			all = append(all, p)
-		}
-	}
-	slices.SortFunc(all, func(a, b Peer) int { return cmp.Compare(a.ID, b.ID) })
-	return all
+	return append([]Peer(nil), r.active...)
 }
 
 // Changed returns a channel that is closed by the next Set. Take it before you

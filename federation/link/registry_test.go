@@ -1,6 +1,7 @@
 package link_test
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -141,4 +142,31 @@ func TestRegistryListsActiveMembers(t *testing.T) {
 func flip(b []byte) []byte {
 	b[len(b)-1] ^= 1
 	return b
+}
+
+// A node sets its registry every second. The same lines cost next to nothing, and no change is taken for the same.
+func TestOnlyChangedLinesAreReadAgain(t *testing.T) {
+	nodes := start(t, "ANT", "SOE")
+	ant, soe := nodes[0].peer(), nodes[1].peer()
+	r := link.NewRegistry()
+	setTo := func(peers ...link.Peer) []link.Peer { _ = r.Set(peers); return r.Peers() }
+	if n := testing.AllocsPerRun(100, func() { setTo(ant, soe) }); n > 20 {
+		t.Errorf("the same lines took %v allocations", n)
+	}
+	for name, change := range map[string]func(*link.Peer){
+		"address": func(p *link.Peer) { p.Addr = "soe.balai.test:7400" },
+		"seat":    func(p *link.Peer) { p.Voter = !p.Voter },
+		"raft id": func(p *link.Peer) { p.RaftID += "1" },
+		"key":     func(p *link.Peer) { p.Certs = nil },
+		"active":  func(p *link.Peer) { p.Active = false },
+		"twice":   func(p *link.Peer) { *p = ant },
+	} {
+		before, changed := setTo(ant, soe), soe
+		if change(&changed); reflect.DeepEqual(setTo(ant, changed), before) {
+			t.Errorf("%s: the change took no effect", name)
+		}
+	}
+	if setTo(ant, soe); len(setTo(ant)) != 1 {
+		t.Error("a member that is gone stays")
+	}
 }

@@ -117,13 +117,13 @@ func (c *Courier) planRounds(tx casework.Tx, members map[casework.BalaiCode]stri
 	if err != nil {
 		return err
 	}
-	fresh := map[casework.BalaiCode]*round{}
+	fresh, admitted := map[casework.BalaiCode]*round{}, c.cfg.Members()
 	for code, was := range stored {
 		want := pairing{Ours: c.cfg.Life, Theirs: members[code]}
 		if _, err := tx.Get(table.Settings, casework.NodeOwner, askedRow(code), &want.Asked); err != nil {
 			return err
 		}
-		onlyInvited := want.Theirs != "" && !c.isMember(code)
+		onlyInvited := want.Theirs != "" && !slices.Contains(admitted, code)
 		if old := c.rounds[code]; want == was || onlyInvited || code == c.cfg.Self {
 			delete(c.rounds, code)
 		} else if old == nil || old.to != want {

@@ -181,12 +181,17 @@ func (m *Member) ClockIsOff() bool {
 	return known && by.Abs() > time.Hour
 }
 
-// askVersionsDaily asks the others which program they run. Gossip has no room for it,
-// and each question opens a connection, so once a day must do.
+// askVersionsDaily asks the others which program they run. Each question opens a connection, so once a day must do,
+// and after a start, when all may be dialling all, it goes by what they state of their health.
 func (c *Connection) askVersionsDaily() {
-	for wait := 10 * c.retryInterval(); pause(c.done, wait); {
+	for wait, first := 10*c.retryInterval(), true; pause(c.done, wait); first = false {
+		said := c.healthOfOthers()
 		for _, p := range c.peers() {
-			if p.State != federation.Away {
+			switch h := said[p.ID]; {
+			case p.State == federation.Away:
+			case first && !p.Older && h.holds(p.Signed) && h.Vitals != nil && h.Vitals.Version != "":
+				c.versions.LoadOrStore(p.ID, h.Vitals.Version)
+			default:
 				c.askVersion(c.done, p.ID, 5*time.Second)
 			}
 		}
