@@ -72,7 +72,7 @@ func (a *app) withSeats(
 	f.news = func(n finding) { a.tell("%s: %.2f %s", n.Name, n.N, n.Unit) }
 	f.state = &demoState{Password: newPassword(), Cases: map[string]string{}}
 	for i := range n {
-		f.state.Nodes = append(f.state.Nodes, &demoNode{Code: fmt.Sprintf("N%02d", i+1), Zone: "WIB"})
+		f.state.Nodes = append(f.state.Nodes, &demoNode{Code: fleetCode(i), Zone: "WIB"})
 	}
 	defer func() {
 		children := slices.Collect(maps.Values(f.children))
@@ -99,6 +99,8 @@ func (a *app) withSeats(
 	}
 	return measure(f)
 }
+
+func fleetCode(i int) string { return fmt.Sprintf("N%02d", i+1) }
 
 // federate founds the federation, and has everyone join through the first.
 func (f *fleet) federate(ctx context.Context) error {

@@ -22,7 +22,7 @@ type load struct {
 // sending is one case that is to be offered.
 type sending struct{ from, to, id string }
 
-// newLoad makes accounts at senders nodes spread over the fleet, and opens n
+// newLoad sees to accounts at senders nodes spread over the fleet, and opens n
 // cases there. Each is to be offered to another node, by turns to all of them.
 func (f *fleet) newLoad(ctx context.Context, senders, n int) (*load, error) {
 	l := &load{fleet: f, ready: make(chan sending, n)}
@@ -31,6 +31,9 @@ func (f *fleet) newLoad(ctx context.Context, senders, n int) (*load, error) {
 	for i := range senders {
 		at := all[i*len(all)/senders]
 		l.senders = append(l.senders, at)
+		if at.Tokens[head] != "" {
+			continue
+		}
 		if err := f.accounts(ctx, at); err != nil {
 			return nil, err
 		}

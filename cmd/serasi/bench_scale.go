@@ -24,19 +24,22 @@ const (
 
 func (a *app) benchScale() *cobra.Command {
 	var in, profile, atOnce string
-	var nodes, handoffs int
+	var nodes, carried, handoffs int
 	var seconds float64
+	var statements bool
 	cmd := &cobra.Command{
 		Use:   "scale",
-		Short: a.t("seluruh federasi sekaligus: 5 pemilih dan 36 simpul lain", "a whole federation at once: 5 voters and 36 more nodes"),
-		Long: a.t("Mendirikan federasi dari simpul sungguhan, tiap simpul satu proses, menyalakannya kembali seperti di lapangan, mengirim rujukan,\nlalu melihat apakah gosip dan buku besar tenang.",
-			"Founds a federation of real nodes, each a process, starts it again as it runs in the field, sends handoffs, and then\nwatches whether gossip and ledger are steady."),
+		Short: a.t("seluruh federasi sekaligus: 150 anggota, separuhnya lewat pembawa", "a whole federation at once: 150 members, half of them carried"),
+		Long: a.t("Mendirikan federasi dari simpul sungguhan, tiap simpul satu proses, menyalakannya kembali seperti di lapangan, mengirim rujukan,\nmelihat apakah gosip dan buku besar tenang, dan menyebarkan pernyataan dan laporan bulanan tiap anggota.",
+			"Founds a federation of real nodes, each a process, starts it again as it runs in the field, sends handoffs, watches\nwhether gossip and ledger are steady, and spreads a statement and a month of each member."),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.t("lan atau wan", "lan or wan"))
-	cmd.Flags().IntVar(&nodes, "nodes", 41, a.t("banyaknya simpul", "how many nodes"))
-	cmd.Flags().IntVar(&handoffs, "handoffs", 200, a.t("rujukan untuk tiap angka beban", "handoffs for each figure of load"))
+	cmd.Flags().IntVar(&nodes, "nodes", 150, a.t("banyaknya simpul", "how many nodes"))
+	cmd.Flags().IntVar(&carried, "carried", 50, a.t("berapa persen yang tidak dapat dihubungi langsung; pemilih selalu dapat", "how many in a hundred cannot be dialled; the voters always can"))
+	cmd.Flags().IntVar(&handoffs, "handoffs", 16, a.t("rujukan untuk tiap angka beban", "handoffs for each figure of load"))
 	cmd.Flags().StringVar(&atOnce, "at-once", "1,16", a.t("berapa sekaligus", "how many at once"))
-	cmd.Flags().Float64Var(&seconds, "seconds", 1200, a.t("lama simpul dibiarkan menganggur", "how long the nodes are left idle"))
+	cmd.Flags().Float64Var(&seconds, "seconds", 150, a.t("lama simpul dibiarkan menganggur; apa yang terjadi tiap jam perlu 3600", "how long the nodes are left idle; what happens hourly needs 3600"))
+	cmd.Flags().BoolVar(&statements, "statements", true, a.t("tiap anggota juga membuat pernyataan dan menandatangani satu bulan", "each member also makes a statement and signs a month"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		counts, err := parseCounts(atOnce)
 		if err != nil {
@@ -45,29 +48,47 @@ func (a *app) benchScale() *cobra.Command {
 		if err := cmp.Or(
 			a.checkProfile(profile),
 			inRange("--nodes", nodes, 2, 200),
+			inRange("--carried", carried, 0, 90),
 			inRange("--handoffs", handoffs, 1, 10_000),
 			inRange("--seconds", seconds, 1, 86400),
 		); err != nil {
 			return nil, err
 		}
-		return a.withFleet(ctx, in, nodes, profile, func(f *fleet) ([]finding, error) {
-			return f.scale(ctx, handoffs, counts, time.Duration(seconds*float64(time.Second)))
+		voters := min(nodes, 5)
+		return a.withFleet(ctx, in, voters, "lan", func(f *fleet) ([]finding, error) {
+			f.profile = profile
+			joined, err := f.join(ctx, nodes, min(nodes*carried/100, nodes-voters))
+			if err != nil {
+				return nil, err
+			}
+			worked, err := f.scale(ctx, handoffs, counts)
+			if err != nil {
+				return nil, err
+			}
+			day, err := f.quietDay(ctx, time.Duration(seconds*float64(time.Second)), statements)
+			return slices.Concat(joined, worked, day), err
 		})
 	})
 }
 
-// scale measures a fleet that has just been founded.
-func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int, idle time.Duration) ([]finding, error) {
-	n := len(f.state.Nodes)
-	note := fmt.Sprintf("%d nodes", n)
+// join measures how the voters take in all others.
+func (f *fleet) join(ctx context.Context, n, carried int) (out []finding, err error) {
+	began, note := time.Now(), fmt.Sprintf("%d nodes, %d of them carried", n, carried)
+	if err := f.enlarge(ctx, n, carried); err != nil {
+		return nil, err
+	}
+	f.note(&out, finding{"founded and joined, one after another", (f.founding + time.Since(began)).Seconds(), "s", note})
 	took, err := f.agree(ctx)
 	if err != nil {
 		return nil, err
 	}
-	var out []finding
-	f.note(&out,
-		finding{"founded and joined, one after another", f.founding.Seconds(), "s", note},
-		finding{"from the last approval until all agree", took.Seconds(), "s", note + ": members, leader, hash of the ledger, and gossip"})
+	f.note(&out, finding{"from the last approval until all agree", took.Seconds(), "s", note + ": members, leader, hash of the ledger, and gossip"})
+	return out, f.everyHealth(ctx)
+}
+
+// scale measures a cold start, and handoffs.
+func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int) (out []finding, err error) {
+	note := fmt.Sprintf("%d nodes", len(f.state.Nodes))
 	l, err := f.newLoad(ctx, 8, handoffs*len(atOnce))
 	if err != nil {
 		return out, err
@@ -75,7 +96,6 @@ func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int, idle time
 	if err := f.stopAll(); err != nil {
 		return out, err
 	}
-	f.real, f.level = true, "debug" // gossip logs its suspicions at this level
 	began := time.Now()
 	if err := f.restartAll(ctx); err != nil {
 		return out, err
@@ -84,28 +104,58 @@ func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int, idle time
 		return out, err
 	}
 	f.note(&out, finding{"all started at once, until all agree", time.Since(began).Seconds(), "s", note + ", profile " + f.profile})
+	if err := f.everyHealth(ctx); err != nil {
+		return out, err
+	}
+	f.note(&out, finding{"the same, until each knows the health and the way of all", time.Since(began).Seconds(), "s", note})
 	for _, w := range atOnce {
 		more, err := l.send(ctx, handoffs, w)
 		if f.note(&out, more...); err != nil {
 			return out, err
 		}
-		if took, err = f.agree(ctx); err != nil {
+		took, err := f.agree(ctx)
+		if err != nil {
 			return out, err
 		}
 		f.note(&out, finding{fmt.Sprintf("from the last of them until all agree, %d at once", w), took.Seconds(), "s", note})
 	}
-	more, err := f.steady(ctx, idle)
-	return append(out, more...), err
+	return out, nil
+}
+
+// quietDay measures the parts of a day without handoffs. The months come last: they open connections that stay for half an hour.
+func (f *fleet) quietDay(ctx context.Context, window time.Duration, statements bool) (out []finding, err error) {
+	var stating stretch
+	note := fmt.Sprintf("each of %d has that of all", len(f.state.Nodes))
+	if statements {
+		var took time.Duration
+		if stating, took, err = f.counted(ctx, f.stateAll); err != nil {
+			return out, err
+		}
+		f.note(&out, finding{"all make a statement, until all have all", took.Seconds(), "s", note})
+	}
+	idle, more, err := f.steady(ctx, window)
+	if f.note(&out, more...); err != nil || !statements {
+		return out, err
+	}
+	signing, took, err := f.counted(ctx, f.signAll)
+	if err != nil {
+		return out, err
+	}
+	f.note(&out, finding{"all sign a month, until all have all", took.Seconds(), "s", note + ", and the same fingerprint"})
+	return append(out, f.dayOfEachKind(idle, stating, signing)...), nil
 }
 
 // restartAll starts all nodes with the settings that the fleet has now.
 func (f *fleet) restartAll(ctx context.Context) error {
-	for _, n := range f.state.Nodes {
-		if _, err := f.prepare(n); err != nil {
-			return err
-		}
+	return inParallel(f.state.Nodes, func(n *demoNode) error { return f.restart(ctx, n) })
+}
+
+// restart starts a stopped node with the settings that the fleet has now.
+func (f *fleet) restart(ctx context.Context, n *demoNode) error {
+	if _, err := f.prepare(n); err != nil {
+		return err
 	}
-	return f.startAll(ctx)
+	return f.start(ctx, n)
 }
 
 // agree waits until every node names the same leader, has the same history, and
@@ -113,7 +163,8 @@ func (f *fleet) restartAll(ctx context.Context) error {
 func (f *fleet) agree(ctx context.Context) (time.Duration, error) {
 	began := time.Now()
 	var odd error
-	err := waitUpTo(ctx, patience, fmt.Sprintf("%d nodes agree", len(f.state.Nodes)), func() (bool, error) {
+	late := fmt.Errorf("%d nodes agree: %w", len(f.state.Nodes), context.DeadlineExceeded)
+	err := poll(ctx, time.Duration(len(f.state.Nodes))*10*time.Millisecond, patience, late, func() (bool, error) {
 		odd = f.agreeNow(ctx)
 		return odd == nil, nil
 	})
@@ -165,20 +216,30 @@ var gossipWarnings = []struct{ what, says string }{
 
 // fleetCounters is what is counted before and after the nodes were idle.
 type fleetCounters struct {
-	at    time.Time
-	term  uint64
-	sent  map[string]map[string]float64
-	busy  map[string]float64 // seconds of processor by node
-	logs  map[string]int64   // length of the log by node
-	roles map[string]string
+	at     time.Time
+	term   uint64
+	sent   map[string]map[string]float64
+	busy   map[string]float64 // seconds of processor by node
+	logs   map[string]int64   // length of the log by node
+	roles  map[string]string
+	passes map[string]bool // it carries for somebody
 }
 
 func (f *fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
-	s = fleetCounters{busy: map[string]float64{}, logs: map[string]int64{}, roles: map[string]string{}}
+	s = fleetCounters{busy: map[string]float64{}, logs: map[string]int64{}, roles: map[string]string{}, passes: map[string]bool{}}
 	if s.sent, err = f.sent(ctx); err != nil {
 		return s, err
 	}
 	s.at = time.Now()
+	w, err := f.as(f.state.Nodes[0].Code, admin).Watch(ctx)
+	if err != nil {
+		return s, err
+	}
+	for _, b := range w.Balais {
+		for _, code := range b.Carriers {
+			s.passes[code] = true
+		}
+	}
 	for _, n := range f.state.Nodes {
 		st, err := f.status(ctx, n.Code)
 		if err != nil {
@@ -199,34 +260,30 @@ func (f *fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
 }
 
 // steady leaves the nodes alone, and tells what they did meanwhile.
-func (f *fleet) steady(ctx context.Context, idle time.Duration) ([]finding, error) {
+func (f *fleet) steady(ctx context.Context, idle time.Duration) (s stretch, out []finding, err error) {
 	if err := pause(ctx, min(30*time.Second, idle)); err != nil { // lets the traffic of the start end
-		return nil, err
+		return s, nil, err
 	}
-	before, err := f.readCounters(ctx)
-	if err != nil {
-		return nil, err
+	if s.before, err = f.readCounters(ctx); err != nil {
+		return s, nil, err
 	}
 	if err := pause(ctx, idle); err != nil {
-		return nil, err
+		return s, nil, err
 	}
-	after, err := f.readCounters(ctx)
-	if err != nil {
-		return nil, err
+	if s.after, err = f.readCounters(ctx); err != nil {
+		return s, nil, err
 	}
-	window := after.at.Sub(before.at)
-	note := fmt.Sprintf("%d nodes, profile %s, over %v", len(f.state.Nodes), f.profile, window.Round(time.Second))
-	out := []finding{{"elections while idle", float64(after.term - before.term), "", note}}
+	note := fmt.Sprintf("%d nodes, profile %s, over %v", len(f.state.Nodes), f.profile, s.took().Round(time.Second))
+	out = []finding{{"elections while idle", float64(s.after.term - s.before.term), "", note}}
 	for _, q := range gossipWarnings {
-		n, err := f.countInLogs(before.logs, q.says)
+		n, err := f.countInLogs(s.before.logs, q.says)
 		if err != nil {
-			return out, err
+			return s, out, err
 		}
 		out = append(out, finding{q.what, float64(n), "", note})
 	}
-	out = append(out, rates(before, after, window, note)...)
 	more, err := f.memoryFigures(note)
-	return append(out, more...), err
+	return s, slices.Concat(out, rates(s.before, s.after, s.took(), note), more), err
 }
 
 // countInLogs counts how often all logs have some words, after an offset in each.

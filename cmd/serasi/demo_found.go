@@ -242,29 +242,33 @@ func (d *demo) enrol(ctx context.Context, n *demoNode, role, user string) error 
 
 // admit takes one balai into the federation.
 func (d *demo) admit(ctx context.Context, host, n *demoNode, officers []node.OfficerKey) error {
-	c := d.as(host.Code, admin)
-	inv, err := retryUnavailable(ctx, func() (client.Invitation, error) {
-		return c.Invite(ctx, client.InviteInput{Code: n.Code, Hours: 24})
-	})
-	if err != nil {
-		return err
-	}
-	cfg, err := d.prepare(n)
-	if err != nil {
-		return err
-	}
-	made, err := node.Join(ctx, cfg, n.Zone, inv.Text)
+	made, err := d.askToJoin(ctx, host, n)
 	if err != nil {
 		return err
 	}
 	d.scene(n.Code, admin, d.t("bergabung dengan undangan; sidik %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
 	for _, o := range officers {
-		if err := d.approve(ctx, c, n, made, o); err != nil {
+		if err := d.approve(ctx, d.as(host.Code, admin), n, made, o); err != nil {
 			return err
 		}
 	}
 	d.scene(host.Code, d.t("petugas fed.", "officers"), d.t("dua dari tiga petugas menyetujui %s", "two of three officers approve %s"), n.Code)
 	return d.startWithAdmin(ctx, n, made)
+}
+
+// askToJoin invites a balai, and makes its folder.
+func (d *demo) askToJoin(ctx context.Context, host, n *demoNode) (node.Made, error) {
+	inv, err := retryUnavailable(ctx, func() (client.Invitation, error) {
+		return d.as(host.Code, admin).Invite(ctx, client.InviteInput{Code: n.Code, Hours: 24})
+	})
+	if err != nil {
+		return node.Made{}, err
+	}
+	cfg, err := d.prepare(n)
+	if err != nil {
+		return node.Made{}, err
+	}
+	return node.Join(ctx, cfg, n.Zone, inv.Text)
 }
 
 func (d *demo) approve(ctx context.Context, c *client.Client, n *demoNode, made node.Made, o node.OfficerKey) error {

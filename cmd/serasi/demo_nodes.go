@@ -153,15 +153,18 @@ func (d *demo) choosePorts() error {
 		return nil
 	}
 	for _, n := range d.state.Nodes {
-		var err error
-		if n.People, err = anyPort(); err != nil {
-			return err
-		}
-		if n.Listen, err = anyPort(); err != nil {
+		if err := n.takeAnyPorts(); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (n *demoNode) takeAnyPorts() (err error) {
+	if n.People, err = anyPort(); err == nil {
+		n.Listen, err = anyPort()
+	}
+	return err
 }
 
 func (d *demo) allFree(from int) bool {

@@ -1,0 +1,202 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node"
+	"serasi/node/client"
+)
+
+// enlarge takes in members until there are n, of which so many cannot be dialled. Of the other newcomers every
+// second one carries, and no voter does, so that each kind shows what it costs. From here on the nodes
+// run as in the field: the quick gossip of a rehearsal is for a handful.
+func (f *fleet) enlarge(ctx context.Context, n, carried int) error {
+	voters := slices.Clone(f.state.Nodes)
+	for i := range n - len(voters) {
+		one := &demoNode{Code: fleetCode(len(voters) + i), Zone: "WIB"}
+		closed := i * carried / (n - len(voters))
+		one.Closed = (i+1)*carried/(n-len(voters)) > closed
+		one.declines = one.Closed || (i-closed)%2 == 1
+		if err := one.takeAnyPorts(); err != nil {
+			return err
+		}
+		f.state.Nodes = append(f.state.Nodes, one)
+	}
+	newcomers := f.state.Nodes[len(voters):]
+	carriers := slices.DeleteFunc(slices.Clone(newcomers), func(n *demoNode) bool { return n.declines })
+	for _, v := range voters {
+		v.declines = len(carriers) >= 2 // a carried member goes on asking until it has two
+	}
+	if err := inParallel(voters, func(n *demoNode) error { return f.staff(ctx, n) }); err != nil {
+		return err
+	}
+	asked, err := f.letAsk(ctx, newcomers)
+	if err := errors.Join(err, f.stopAll()); err != nil {
+		return err
+	}
+	if n > 25*runtime.NumCPU() { // threads that look for work would take it from each other
+		f.env = append(f.env, "GOMAXPROCS=1")
+	}
+	f.real, f.level = true, "debug" // gossip logs its suspicions at this level
+	if err := inParallel(voters, func(n *demoNode) error { return f.restart(ctx, n) }); err != nil {
+		return err
+	}
+	for wave := range slices.Chunk(newcomers, 12) {
+		if err := f.takeIn(ctx, wave, asked); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// takeIn approves and starts some newcomers, and waits until they follow the leader. Each shakes hands with
+// all members, and more at once than the machine bears would miss their time-outs and begin again.
+func (f *fleet) takeIn(ctx context.Context, wave []*demoNode, asked map[*demoNode]node.Made) error {
+	for _, n := range wave {
+		if err := f.approve(ctx, f.as(f.state.Nodes[0].Code, admin), n, asked[n], f.officer); err != nil {
+			return fmt.Errorf("%s: %w", n.Code, err)
+		}
+		if err := f.restart(ctx, n); err != nil {
+			return err
+		}
+	}
+	if len(f.children) == len(f.state.Nodes) { // the last are waited for by whoever measures that
+		return nil
+	}
+	f.news(finding{Name: "started", N: float64(len(f.children)), Unit: "nodes"})
+	return waitAtEach(ctx, wave, "a leader for the newcomers", func(n *demoNode) error {
+		s, err := f.status(ctx, n.Code)
+		if err == nil && s.Raft.Leader == "" {
+			return errors.New("it has none")
+		}
+		return err
+	})
+}
+
+// letAsk has newcomers ask to join, a few at a time. Each makes its accounts while it waits and passwords
+// are cheap, and is stopped again.
+func (f *fleet) letAsk(ctx context.Context, newcomers []*demoNode) (map[*demoNode]node.Made, error) {
+	asked := map[*demoNode]node.Made{}
+	for few := range slices.Chunk(newcomers, 4) {
+		err := inParallel(few, func(n *demoNode) error {
+			made, err := f.askToJoin(ctx, f.state.Nodes[0], n)
+			if err == nil {
+				f.mu.Lock()
+				asked[n] = made
+				f.mu.Unlock()
+				err = f.startWithAdmin(ctx, n, made)
+			}
+			if err == nil {
+				err = errors.Join(f.waiveSecondFactor(ctx, n), f.staff(ctx, n))
+			}
+			if err != nil {
+				return fmt.Errorf("%s: %w", n.Code, err)
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+		for _, n := range few {
+			err = errors.Join(err, f.children[n.Code].stop())
+			delete(f.children, n.Code)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return asked, nil
+}
+
+// staff makes the accounts that open a case, offer it and sign a month.
+func (f *fleet) staff(ctx context.Context, n *demoNode) error {
+	if err := f.createAccounts(ctx, n, func(role string) bool { return role == worker }); err != nil {
+		return err
+	}
+	return f.createAccounts(ctx, n, func(role string) bool { return role == head })
+}
+
+// waitAtEach waits until check finds nothing at one member after the other, and asks none again that was
+// content: asking all in every round would take the processor from them.
+func waitAtEach(ctx context.Context, left []*demoNode, what string, check func(*demoNode) error) error {
+	var odd error
+	err := poll(ctx, 250*time.Millisecond, patience, fmt.Errorf("%s: %w", what, context.DeadlineExceeded), func() (bool, error) {
+		for ; len(left) > 0; left = left[1:] {
+			if odd = check(left[0]); odd != nil {
+				return false, nil //nolint:nilerr // it is asked again
+			}
+		}
+		return true, nil
+	})
+	if err != nil {
+		return fmt.Errorf("%w: %s: %w", err, left[0].Code, odd)
+	}
+	return nil
+}
+
+// everyStatement waits until each member shows something of each, on the page that watches them all.
+func (f *fleet) everyStatement(ctx context.Context, what string, has func(client.Watched) bool) error {
+	return waitAtEach(ctx, f.state.Nodes, what, func(n *demoNode) error {
+		w, err := f.as(n.Code, admin).Watch(ctx)
+		if have := slices.DeleteFunc(w.Balais, func(b client.Watched) bool { return !has(b) }); err == nil && len(have) != len(f.state.Nodes) {
+			return fmt.Errorf("it has %d", len(have))
+		}
+		return err
+	})
+}
+
+// everyHealth waits until each member knows of each how it is, and by which way it is reached.
+func (f *fleet) everyHealth(ctx context.Context) error {
+	return f.everyStatement(ctx, "the health of all", func(b client.Watched) bool {
+		closed := f.at(b.Balai).Closed
+		return b.Vitals != nil && b.Closed == closed && (!closed || len(b.Carriers) > 0)
+	})
+}
+
+// stateAll has each member make one statement, and waits until each has all. It is that of the directory,
+// which alone can be asked for, at the size of one of health; all travel the same way.
+func (f *fleet) stateAll(ctx context.Context) error {
+	phone := func(code string) string { return "0271 555 " + code[1:] }
+	words := strings.Repeat("Jalan Rekaan ", 14)
+	for _, n := range f.state.Nodes {
+		p := client.Profile{Code: n.Code, Name: "Sentra Rekaan " + n.Code, Region: "33", Phone: phone(n.Code)}
+		p.Address, p.Opening, p.Sites = words, words, []string{words + "1", words + "2"}
+		if _, err := f.as(n.Code, head).SetOwnProfile(ctx, 0, p); err != nil {
+			return fmt.Errorf("%s: %w", n.Code, err)
+		}
+	}
+	return f.everyStatement(ctx, "the statements of all", func(b client.Watched) bool { return b.Phone == phone(b.Balai) })
+}
+
+// signAll has each member sign the last month, and waits until each has the same months of all.
+func (f *fleet) signAll(ctx context.Context) error {
+	month := monthBefore(time.Now().In(wib), 1)
+	for _, n := range f.state.Nodes {
+		c := f.as(n.Code, head)
+		r, err := c.GetReport(ctx, month, client.GetReportQuery{})
+		if err == nil {
+			_, err = c.SignReport(ctx, month, client.SignReportInput{Hash: r.Hash})
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", n.Code, err)
+		}
+	}
+	first := ""
+	return waitAtEach(ctx, f.state.Nodes, "the months of all", func(n *demoNode) error {
+		c, err := f.as(n.Code, head).GetCountry(ctx, month)
+		if n == f.state.Nodes[0] {
+			first = c.Fingerprint
+		}
+		have := slices.DeleteFunc(c.Balai, func(b client.CountryBalai) bool { return b.Signer != b.ID })
+		if err == nil && (len(have) != len(f.state.Nodes) || c.Fingerprint != first) {
+			return fmt.Errorf("it has %d, with the fingerprint %s", len(have), c.Fingerprint)
+		}
+		return err
+	})
+}
