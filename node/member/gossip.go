@@ -97,7 +97,9 @@ func (c *Connection) position() federation.Position {
 	if handoffs, err := c.rooms.Handoffs.Status(); err != nil || handoffs.Restoring {
 		p.Flags |= federation.Restored
 	}
-	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.rooms.CannotStore() || c.address.stranded() {
+	// At its start no carried node has a line yet, and what it says then stands for minutes.
+	stranded := c.gossip.Load() != nil && c.address.stranded()
+	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.rooms.CannotStore() || stranded {
 		p.Flags |= federation.Degraded
 	}
 	return p
