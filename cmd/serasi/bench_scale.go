@@ -29,12 +29,12 @@ func (a *app) benchScale() *cobra.Command {
 	var statements bool
 	cmd := &cobra.Command{
 		Use:   "scale",
-		Short: a.t("seluruh federasi sekaligus: 150 anggota, separuhnya lewat pembawa", "a whole federation at once: 150 members, half of them carried"),
+		Short: a.t("seluruh federasi sekaligus: 41 anggota atau lebih, separuhnya lewat pembawa", "a whole federation at once: 41 members or more, half of them carried"),
 		Long: a.t("Mendirikan federasi dari simpul sungguhan, tiap simpul satu proses, menyalakannya kembali seperti di lapangan, mengirim rujukan,\nmelihat apakah gosip dan buku besar tenang, dan menyebarkan pernyataan dan laporan bulanan tiap anggota.",
 			"Founds a federation of real nodes, each a process, starts it again as it runs in the field, sends handoffs, watches\nwhether gossip and ledger are steady, and spreads a statement and a month of each member."),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.t("lan atau wan", "lan or wan"))
-	cmd.Flags().IntVar(&nodes, "nodes", 150, a.t("banyaknya simpul", "how many nodes"))
+	cmd.Flags().IntVar(&nodes, "nodes", 41, a.t("banyaknya simpul", "how many nodes"))
 	cmd.Flags().IntVar(&carried, "carried", 50, a.t("berapa persen yang tidak dapat dihubungi langsung; pemilih selalu dapat", "how many in a hundred cannot be dialled; the voters always can"))
 	cmd.Flags().IntVar(&handoffs, "handoffs", 16, a.t("rujukan untuk tiap angka beban", "handoffs for each figure of load"))
 	cmd.Flags().StringVar(&atOnce, "at-once", "1,16", a.t("berapa sekaligus", "how many at once"))
