@@ -80,12 +80,14 @@ func (d *Directory) Sites(ctx context.Context, by casework.Actor, show string) (
 func (d *Directory) SiteTable(ctx context.Context, by casework.Actor, show string, lang casework.Language) (listing.Table, error) {
 	t := listing.New("lokasi", lang, "Lokasi|Diperiksa|Keterangan", "Site|Checked|Remark")
 	items := slices.Concat(AccessItems, EnvironmentItems, RoomItems)
-	t.Columns = append(t.Columns, items...)
+	for _, item := range items {
+		t.Columns = append(t.Columns, siteWords[item].In(lang))
+	}
 	list, err := d.Sites(ctx, by, show)
 	for _, c := range list.Items {
 		row := []string{c.Site, string(c.Day), c.Remark}
 		for _, item := range items {
-			row = append(row, c.Condition(item))
+			row = append(row, siteWords[c.Condition(item)].In(lang))
 		}
 		t.Rows = append(t.Rows, row)
 	}

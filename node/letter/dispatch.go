@@ -119,11 +119,11 @@ func (svc *Service) NoteDispatch(ctx context.Context, by casework.Actor, id ID, 
 func DispatchTable(list []Dispatch, lang casework.Language) listing.Table {
 	t := listing.New("ekspedisi", lang, "Nomor|Tanggal|Jenis|Kepada|Terkirim", "Number|Date|Kind|To|Sent")
 	for _, d := range list {
-		sent := "0"
+		sent := casework.Label{ID: "belum", EN: "not yet"}
 		if d.Sent {
-			sent = "1"
+			sent = casework.Label{ID: "sudah", EN: "yes"}
 		}
-		t.Rows = append(t.Rows, []string{d.Number, d.Date, kindWords[d.Kind], d.To, sent})
+		t.Rows = append(t.Rows, []string{d.Number, d.Date, kindWords[d.Kind], d.To, sent.In(lang)})
 	}
 	return t
 }

@@ -9,9 +9,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/lists"
 	"serasi/node/casework/standing"
 )
 
@@ -228,6 +230,17 @@ func (svc *Service) exported(r *casework.Reader, by casework.Actor, id casework.
 	return svc.personRow(r, release, l)
 }
 
+// stageNames are those by which an import knows the stages, so that the list comes back whole.
+var stageNames = sync.OnceValue(func() map[casework.Stage]casework.Label {
+	names := map[casework.Stage]casework.Label{}
+	for _, r := range lists.Of("import_words", func(r lists.Row) lists.Row { return r })() {
+		if n, err := strconv.Atoi(r["code"]); err == nil && r["list"] == "stage" {
+			names[casework.Stage(n)] = casework.Label{ID: r["id"], EN: r["en"]}
+		}
+	}
+	return names
+})
+
 func (svc *Service) personRow(tx casework.Tx, release standing.Release, l casework.Language) ([]Cell, error) {
 	c := release.Case()
 	p, err := casework.PersonOf(tx, c)
@@ -238,7 +251,7 @@ func (svc *Service) personRow(tx casework.Tx, release standing.Release, l casewo
 	text := TextCell
 	return []Cell{
 		text(c.Number), text(p.Name()), text(p.Value(casework.ClaimNIK)), text(p.Value(casework.ClaimSex)), text(p.Value(casework.ClaimBorn)),
-		text(GroupName(l, ByCluster, c.Cluster)), text(strings.Join(categories, "; ")), text(strconv.Itoa(int(c.Stage))),
+		text(GroupName(l, ByCluster, c.Cluster)), text(strings.Join(categories, "; ")), text(stageNames()[c.Stage].In(l)),
 		text(c.Opened.In(svc.cfg.Zone).Format(time.DateOnly)),
 	}, err
 }

@@ -21,6 +21,9 @@ func TestListsAreWholeAndInWords(t *testing.T) {
 	if n := strings.Count(string(list.Content), "11 Gelandangan; 12 Pengemis"); n != people {
 		t.Errorf("%d of %d people are listed with both categories", n, people)
 	}
+	if n := strings.Count(string(list.Content), ",3 Asesmen komprehensif,"); n != people {
+		t.Errorf("%d of %d people have their stage in words: %.300s", n, people, list.Content)
+	}
 	month, err := w.desk.Download(t.Context(), head, "2026-01", "csv", false, casework.Indonesian)
 	if err != nil || !strings.Contains(string(month.Content), "\nJenis kelamin,") {
 		t.Errorf("%s, %v", month.Content, err)
