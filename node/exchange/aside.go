@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/exchange/sheet"
 )
 
 // Why a row is nobody. The words are stored.
@@ -56,25 +57,50 @@ func setAside(u Upload, rows []ImportRow) {
 }
 
 func setAsideInSheet(u Upload, rows []ImportRow) {
-	group, signed := "", false
+	group, count, signed := "", "", false
 	for i := range rows {
 		r := &rows[i]
 		if r.outsideTable() || len(r.Cells) == 0 {
 			if label, ok := groupOf(r.Cells); ok {
-				group = label
+				group, count = label, countOfGroup(r.Cells)
 			}
 			signed = false
 			continue
 		}
 		r.Aside, r.Group = whyNobody(u, r.Cells, signed), group
+		if isNextGroup(u, count, r.Cells) {
+			r.Aside = AsideGroup
+		}
 		if r.Sheet < len(u.Sheets) && u.Sheets[r.Sheet].Left != "" {
 			r.Aside = AsideSheet
 		}
 		if r.Aside == AsideGroup {
 			group, _ = groupOf(r.Cells)
+			count = countOfGroup(r.Cells)
 		}
 		signed = r.Aside == AsideSignature || signed && r.Aside != ""
 	}
+}
+
+// countOfGroup returns the B of "B. LANSIA".
+func countOfGroup(cells []string) string {
+	first, _, _ := strings.Cut(strings.TrimSpace(cellAt(cells, 0)), " ")
+	return strings.Trim(first, "(.)")
+}
+
+var romanCounts = strings.Fields("I II III IV V VI VII VIII IX X XI XII")
+
+// isNextGroup finds a group by its count alone: after "A. LANSIA", "B. ..." is one whatever it is called.
+// Else its people would inherit the category of the group before.
+func isNextGroup(u Upload, before string, cells []string) bool {
+	if before == "" || !u.OfPeople() || u.Targets[0].identifies() || filled(cells) > 2 {
+		return false
+	}
+	count, roman := countOfGroup(cells), slices.Index(romanCounts, before)
+	follows := len(before) == 1 && before >= "A" && before < "Z" && count == string(before[0]+1) ||
+		roman >= 0 && count != "" && count == cellAt(romanCounts, roman+1)
+	label, _ := groupOf(cells)
+	return follows && len(label) > len(count)+1
 }
 
 // outsideTable reports whether r is nobody whatever its columns are taken for.
@@ -91,8 +117,8 @@ func whyNobody(u Upload, cells []string, signed bool) string {
 		if t.identifies() && c != "" {
 			names = append(names, c)
 		}
-		hasData = hasData || looksLikeData(c) || i == 0 && casework.IsDigits(strings.TrimSuffix(c, ".")) ||
-			t == "sex" && c != "" && builtInWords()["sex"][foldKey(c)] != nil || t == "age" && casework.IsDigits(c)
+		hasData = hasData || looksLikeData(c) || i == 0 && casework.IsDigits(strings.TrimSuffix(sheet.PlainCount(c), ".")) ||
+			t == "sex" && c != "" && builtInWords()["sex"][foldKey(c)] != nil || t == "age" && casework.IsDigits(sheet.PlainCount(c))
 	}
 	switch {
 	case numbersColumns(cells):

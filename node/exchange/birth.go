@@ -19,8 +19,10 @@ func (r *rowReader) readBirth(s string) {
 		day, month := dayAndMonth(value)
 		return nikHasDay(r.nik, day, month)
 	})
-	if _, err := casework.ParseBorn(s); err == nil && strings.Contains(s, "..") { // as this program writes an estimate
-		value, rough, ok = s, true, true
+	if strings.Contains(s, "..") { // as this program writes an estimate
+		if _, err := casework.ParseBorn(s); err == nil {
+			value, rough, ok = s, true, true
+		}
 	}
 	if !ok {
 		r.noteAndMark("is not a date such as 17-08-1990")
@@ -53,6 +55,9 @@ func (r *rowReader) readBirth(s string) {
 var roughly = regexp.MustCompile(`(?i)^(±|\+/?-|~|sekitar|kira.kira|kurang lebih|perkiraan) *`)
 
 func cutRoughly(s string) (rest string, found bool) {
+	if s == "" || s[0] >= '0' && s[0] <= '9' {
+		return s, false
+	}
 	word := roughly.FindString(s)
 	return s[len(word):], word != ""
 }
@@ -113,7 +118,7 @@ func (r *rowReader) writtenAge() string {
 			c.unit = " minggu"
 		}
 		if !hasLetter(s) {
-			s = strings.TrimSuffix(s, ".0") + c.unit
+			s += c.unit
 		}
 		parts, column = append(parts, s), max(column, r.column)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -20,12 +21,14 @@ type tableReader struct {
 
 	severalSheets  bool
 	order          map[Target]int // of the values that are shown
+	labels         map[Target]casework.Label
 	signColumns    []signColumn
 	addressColumns []addressColumn
 }
 
 func newTableReader(u Upload, today time.Time) *tableReader {
 	t := &tableReader{Upload: u, today: today, taught: map[string]string{}}
+	t.labels = labelsOfValues(u.Kind)
 	for _, w := range u.Words {
 		t.taught[w.key()] = w.Code
 	}
@@ -43,12 +46,12 @@ type rowReader struct {
 	faults   []CellFault
 	doubts   []CellFault
 	unlisted []WordMeaning
-	notes    []string
+	notes    []noteLine
 	gone     bool // something says that the person died or left
 
 	legacy caseload.Legacy // of a person
 	nik    casework.NIK    // to compare with, even if its last digit is lost
-	record importedRecord  // of all other kinds
+	record *importedRecord // of all other kinds
 	values []ReadValue
 }
 
@@ -62,9 +65,11 @@ func (t *tableReader) read(row ImportRow) *rowReader {
 	if t.OfPeople() {
 		r.readPerson()
 	} else {
+		r.record = &importedRecord{}
 		r.readRecord()
 	}
 	if t.Format.Type == formatArchive {
+		r.record = cmp.Or(r.record, &importedRecord{})
 		r.markArchive()
 	}
 	return r
@@ -94,12 +99,21 @@ func (r *rowReader) markDamage() {
 			r.doubt("holds a formula that gave no value")
 		case r.row.kindAt(i) == sheet.Damaged:
 			r.doubt("has a quotation mark that does not close in its row")
-		case strings.Contains(cell, "\ufffd") || strings.Contains(cell, "â€") || strings.Contains(cell, "Ã"):
+		case isGarbled(cell):
 			r.doubt("has a character that could not be read")
 		case isDitto(cell):
 			r.doubt("refers to the row above; write it out")
 		}
 	}
+}
+
+func isGarbled(s string) bool {
+	for i := range len(s) {
+		if s[i] >= utf8.RuneSelf || s[i] == '\x1b' { // the colours of a terminal leave "[32m" behind
+			return strings.ContainsAny(s, "\ufffd\x1b") || strings.Contains(s, "â€") || strings.Contains(s, "Ã")
+		}
+	}
+	return false
 }
 
 func isFormulaError(s string) bool {
@@ -108,7 +122,7 @@ func isFormulaError(s string) bool {
 }
 
 func isDitto(s string) bool {
-	return s == `"` || s == `-"-` || strings.EqualFold(s, "sda") || strings.EqualFold(s, "s.d.a") || strings.EqualFold(s, "idem")
+	return len(s) <= 5 && (s == `"` || s == `-"-` || strings.EqualFold(s, "sda") || strings.EqualFold(s, "s.d.a") || strings.EqualFold(s, "idem"))
 }
 
 // isApostrophe also holds for the signs that keyboards and word processors put in its place.
@@ -123,8 +137,11 @@ func straightApostrophes(s string) string {
 	}, s)
 }
 
-// clean returns what a cell says: nothing for the ways in which people write that there is nothing.
-func clean(s string) string {
+// clean is cleanText for a cell that is not kept as it is: a small number reads as a workbook would have given it.
+func clean(s string) string { return sheet.PlainCount(cleanText(s)) }
+
+// cleanText returns what a cell says: nothing for the ways in which people write that there is nothing.
+func cleanText(s string) string {
 	if s == "" || isPlainText(s) {
 		return s
 	}
@@ -192,9 +209,32 @@ func (r *rowReader) doubt(format string, args ...any) {
 	r.doubts = append(r.doubts, CellFault{r.column, fmt.Sprintf(format, args...)})
 }
 
+// A noteLine is one line of the first note of a case.
+type noteLine struct{ label, text string }
+
+func (r *rowReader) note(label, text string) { r.notes = append(r.notes, noteLine{label, text}) }
+
+func joinNotes(lines []noteLine) string {
+	size := 0
+	for _, l := range lines {
+		size += len(l.label) + len(l.text) + len(": \n")
+	}
+	var b strings.Builder
+	b.Grow(size)
+	for i, l := range lines {
+		if i > 0 {
+			b.WriteByte('\n')
+		}
+		b.WriteString(l.label)
+		b.WriteString(": ")
+		b.WriteString(l.text)
+	}
+	return b.String()
+}
+
 // keepAsNote keeps the present cell as it was written.
 func (r *rowReader) keepAsNote() {
-	if note := r.heading() + ": " + clean(cellAt(r.row.Cells, r.column)); !slices.Contains(r.notes, note) {
+	if note := (noteLine{r.heading(), cleanText(cellAt(r.row.Cells, r.column))}); !slices.Contains(r.notes, note) {
 		r.notes = append(r.notes, note)
 	}
 }

@@ -109,7 +109,7 @@ func matchWords(list, cell string) (codes []string, whole bool) {
 	if list == "ragam" {
 		cell = formCode.ReplaceAllString(cell, "")
 	}
-	known, words := builtInWords()[list], foldWords(strings.TrimSuffix(cell, ".0"))
+	known, words := builtInWords()[list], foldWords(cell)
 	var numbered []string
 	whole, matched := true, false
 	for len(words) > 0 {

@@ -53,7 +53,8 @@ func (t Target) identifies() bool {
 }
 
 func (t Target) holdsDays() bool {
-	return t == "born" || t == "opened" || t == "ended" || t == "from" || t == "until"
+	return t == "born" || t == "opened" || t == "ended" || t == "from" || t == "until" ||
+		t == "agreedFrom" || t == "agreedUntil" || t == "counted"
 }
 
 // A Column is one target with what it is called, and the headings it is guessed from.

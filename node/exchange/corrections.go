@@ -182,7 +182,7 @@ func (u Upload) Findings(r ImportRow, l casework.Language) (out []string) {
 // RowName says where the row with a number stands in the file: "7", or "7 (Perempuan)" among several sheets.
 func (u Upload) RowName(no int) string {
 	for _, s := range slices.Backward(u.Sheets) {
-		if len(u.Sheets) > 1 && s.CanBeChosen() && no > s.After {
+		if len(u.Sheets) > 1 && s.CanBeChosen() && no > s.After && s.Name != "" {
 			return fmt.Sprintf("%d (%s)", no-s.After, s.Name)
 		}
 	}

@@ -117,7 +117,11 @@ func nikHasDay(n casework.NIK, day, month int) bool {
 	if n.Sex() == "P" {
 		day += 40
 	}
-	return n != "" && string(n[6:10]) == fmt.Sprintf("%02d%02d", day, month)
+	if n == "" {
+		return false
+	}
+	written, _ := strconv.Atoi(string(n[6:10])) // a NIK has digits only
+	return month < 100 && written == 100*day+month
 }
 
 // dayAndMonth reads 1990-08-17, and returns zeros for anything else.
@@ -156,12 +160,12 @@ func (r *rowReader) wholeDate(day string) string {
 	if month < 0 || len(day) > 4 {
 		return day
 	}
-	part := func(i int) string { return strings.TrimSuffix(clean(cellAt(r.row.Cells, i)), ".0") }
+	part := func(i int) string { return clean(cellAt(r.row.Cells, i)) }
 	name := part(month)
 	if m := monthOf(strings.ToLower(name)); m != 0 {
 		name = indonesianMonths[m-1]
 	}
-	return strings.TrimSpace(strings.TrimLeft(strings.TrimSuffix(day, ".0"), "0") + " " + name + " " + part(year))
+	return strings.TrimSpace(strings.TrimLeft(day, "0") + " " + name + " " + part(year))
 }
 
 // readDatePart reads a month or a year whose day is not written, and keeps those that belong to no date.
@@ -176,7 +180,7 @@ func (r *rowReader) readDatePart(s string) {
 			return
 		}
 	}
-	r.notes = append(r.notes, r.heading()+": "+s)
+	r.note(r.heading(), s)
 }
 
 // readDay reads a date in the order of its column. certain says that the NIK confirms the value.

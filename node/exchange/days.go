@@ -137,15 +137,16 @@ func ParseDay(s string, today time.Time) (value string, two, ok bool) {
 }
 
 func monthOf(s string) int {
-	if n, err := strconv.Atoi(s); err == nil {
+	if !hasLetter(s) {
+		n, _ := strconv.Atoi(s) // none is 0
 		if n < 1 || n > 12 {
 			return 0
 		}
 		return n
 	}
+	begins := func(name string) bool { return len(name) >= len(s) && name[0]|0x20 == s[0] && name[1:len(s)] == s[1:] }
 	for i, name := range indonesianMonths {
-		english := time.Month(i + 1).String()
-		if len(s) >= 3 && (strings.HasPrefix(strings.ToLower(name), s) || strings.HasPrefix(strings.ToLower(english), s)) {
+		if len(s) >= 3 && (begins(name) || begins(time.Month(i+1).String())) {
 			return i + 1
 		}
 	}

@@ -170,6 +170,7 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 		fillMergedCells(b, s.Merges, g, &repeated)
 		g.partColumns(b)
 		places := t.placeColumns(b, g.newJudge(b.headings, b.rows, s.HiddenColumns, above))
+		rows = slices.Grow(rows, len(b.rows))
 		for _, from := range b.rows {
 			row := ImportRow{Line: from.No, Hidden: from.Hidden, Overlong: overlong[from.No]}
 			row.placeCells(from, places, len(t.headings))
@@ -180,7 +181,10 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 	for i := range rows {
 		rows[i].No, rows[i].Sheet = before+rows[i].Line, index
 	}
-	t.rows = append(t.rows, rows...)
+	if len(t.rows) > 0 {
+		rows = append(t.rows, rows...)
+	}
+	t.rows = rows
 }
 
 func titleText(s sheet.Sheet, h headingRows) string {

@@ -37,10 +37,14 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 		cases:    map[string][]casework.CaseID{},
 		words:    wordTally{at: map[string]int{}},
 	}
-	var rows []ImportRow
+	var rows, changed []ImportRow
+	var wasPlain []bool
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if rows, _, err = svc.rows(tx, u.ID, 0, allRows, nil); err != nil {
+		if rows, _, err = appendRows(make([]ImportRow, 0, u.Rows+batch), tx, u.ID, 0, allRows, nil); err != nil {
 			return err
+		}
+		for i := range rows {
+			wasPlain = append(wasPlain, rows[i].isPlain())
 		}
 		u.judgeRows(rows)
 		if u.Kind == OfProgrammes {
@@ -59,6 +63,7 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 	u.Good, u.Marked, u.Bad, u.Doubles, u.Aside, u.Done = 0, 0, 0, 0, 0, 0
 	left := len(rows)
 	for some := range slices.Chunk(rows, batch) {
+		changed = changed[:0]
 		for i := range some {
 			r := &some[i]
 			if err := svc.cfg.Store.View(func(tx casework.Tx) error { return d.checkRow(tx, r) }); err != nil {
@@ -67,11 +72,14 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 			if u.count(*r, 1); !r.outsideTable() {
 				u.Done++
 			}
+			if !wasPlain[len(rows)-left+i] || !r.isPlain() {
+				changed = append(changed, *r)
+			}
 		}
 		if left -= len(some); left == 0 {
 			u.State, u.Words = ImportChecked, d.words.toKeep()
 		}
-		if err := svc.saveProgress(ctx, &u, some); err != nil {
+		if err := svc.saveProgress(ctx, &u, changed); err != nil {
 			return err
 		}
 		clear(some) // frees their cells

@@ -48,7 +48,7 @@ func (svc *Service) enterRow(tx casework.Tx, by casework.Actor, read *rowReader,
 	switch read.Kind {
 	case OfPartners:
 		id, err = partner.Enter(tx, record.partner, svc.now())
-		r.Number, r.Made = record.partner.Name, []string{id}
+		r.Number, r.Made = record.partner.Name, []string{id, record.partner.Places.Receipt()}
 	case OfStaff:
 		id, err = report.EnterStaff(tx, record.staff, svc.now())
 		r.Number, r.Made = record.staff.Name, []string{id}
@@ -84,7 +84,7 @@ func (svc *Service) withdrawRow(
 ) (why string, err error) {
 	switch kind {
 	case OfPartners:
-		err = partner.Withdraw(tx, casework.BalaiCode(r.Made[0]), inUse)
+		err = partner.Withdraw(tx, casework.BalaiCode(r.Made[0]), cellAt(r.Made, 1), inUse)
 	case OfStaff:
 		err = report.WithdrawStaff(tx, r.Made[0])
 	case OfHouses:

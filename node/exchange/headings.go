@@ -196,7 +196,14 @@ func filled(cells []string) (n int) {
 
 func hasLetter(s string) bool { return strings.ContainsFunc(s, unicode.IsLetter) }
 
-func singleSpaced(s string) string { return strings.Join(strings.Fields(s), " ") }
+func singleSpaced(s string) string {
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > '~' || s[i] == ' ' && (i == 0 || i == len(s)-1 || s[i-1] == ' ') {
+			return strings.Join(strings.Fields(s), " ")
+		}
+	}
+	return s
+}
 
 // oneLine makes a heading or the name of a sheet fit to be shown.
 func oneLine(s string) string {

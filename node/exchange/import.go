@@ -273,6 +273,13 @@ type ImportRow struct {
 
 func (r ImportRow) kindAt(column int) sheet.Kind { return sheet.Kinds(r.Kinds).At(column) }
 
+// isPlain reports whether a dry run has nothing to say of r. A row is stored so from its upload on, and most stay
+// so: the dry run need not write them again.
+func (r *ImportRow) isPlain() bool {
+	return r.State == RowGood && r.Aside == "" && r.Group == "" && !r.Stray && r.Same == 0 && r.For == "" && r.House == nil &&
+		len(r.Faults)+len(r.Doubts)+len(r.Twins)+len(r.Signs) == 0
+}
+
 // is reports whether r belongs in a list of rows; "" lists all below the headings.
 func (r ImportRow) is(state string) bool {
 	switch state {

@@ -28,7 +28,7 @@ func (u Upload) layoutDigest() string {
 // another, and its day; and that one list needed no secrecy must not open the next.
 func (q ImportQuestion) holdsForLayout() bool {
 	return q.Answer != "" && q.Answer != answerByHand && q.About != AskDay && len(q.Columns) > 0 &&
-		(q.About != AskSecrecy || q.Answer == answerYes)
+		(q.About != AskSecrecy || q.Answer == answerYes) && (q.About != AskRemarks || namesSecrecy(q.Answer))
 }
 
 // learnLayout remembers the answers in u, and the columns that were given another target than they had.

@@ -245,6 +245,10 @@ func (j *columnJudge) holdAgainstCells(i int) {
 	switch {
 	case t == "number" && len(c.cells) > 0 && c.most(isNIK) && j.wholeFor("nik") < 0:
 		j.ask(i, WhyOtherCells, "nik", t)
+	case (t == "nik" || t == "kk") && j.cardsSwapped():
+		j.ask(i, WhyOtherCells, map[Target]Target{"nik": "kk", "kk": "nik"}[t], t)
+	case t == "places" && !c.most(isCount): // "Tempat" may be where the partner is
+		c.settled = true
 	case t == "ppks" && len(c.cells) > 0 && !thePerson.any(c.words) && c.most(isCount): // of which list?
 		j.ask(i, WhyOtherCells, t)
 	case c.fits(t) || !t.isPersonal() && t != "mother":
@@ -260,6 +264,19 @@ func (j *columnJudge) holdAgainstCells(i int) {
 	default: // each cell that cannot be read is marked in its row
 		c.taken = t
 	}
+}
+
+// cardsSwapped reports whether people share a NIK and not a KK. It is the other way round in a family.
+func (j *columnJudge) cardsSwapped() bool {
+	nik, kk := j.wholeFor("nik"), j.wholeFor("kk")
+	if nik < 0 || kk < 0 || !j.columns[nik].shows("nik") || !j.columns[kk].shows("kk") {
+		return false
+	}
+	repeated := func(i int) int { // what a spreadsheet has rounded repeats itself, too
+		cells := slices.DeleteFunc(slices.Sorted(slices.Values(j.columns[i].cells)), func(s string) bool { return !isNIK(s) || s[len(s)-1] == '0' })
+		return len(cells) - len(slices.Compact(cells))
+	}
+	return repeated(kk) == 0 && repeated(nik) > 1 && 4*repeated(nik) >= len(j.columns[nik].cells)
 }
 
 func isMobile(s string) bool { return strings.HasPrefix(s, "08") || strings.HasPrefix(s, "+62") }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/exchange/sheet"
 )
 
 // A suspicion is why a wholly known heading is not simply believed.
@@ -36,10 +37,31 @@ func (j *columnJudge) namesSomebody(i int) bool {
 	case "name":
 		return !things.any(c.rest) && !isAddressPart(c.words)
 	case Ignored, "kk":
-		return len(c.words) <= 4 && !aboutSomebody.any(c.words) && c.shows("name") && (namesSomebodyElse(c.words) || c.holdsFullNames())
+		return len(c.words) <= 4 && !aboutSomebody.any(c.words) && c.shows("name") &&
+			(namesSomebodyElse(c.words) || c.holdsFullNames() || j.saysRelation(i+1))
 	default:
 		return false
 	}
+}
+
+// saysRelation reports whether a column says how somebody is related to the person, who then stands before it.
+// "Hubungan dengan KK" is of the person, and does not count.
+func (j *columnJudge) saysRelation(i int) bool {
+	if i >= len(j.columns) || !slices.Contains([]string{"hubungan", "hub"}, cellAt(j.columns[i].words, 0)) {
+		return false
+	}
+	return !slices.ContainsFunc(j.columns[i].words[1:], func(w string) bool { return w != "dengan" && !thePerson[w] && !roles[w] })
+}
+
+// namesOrganisation reports whether a column has schools, offices or firms, which have an address and a telephone too.
+func (j *columnJudge) namesOrganisation(i int) bool {
+	c := &j.columns[i]
+	begins := func(s string) bool {
+		first, rest, _ := strings.Cut(s, " ")
+		return rest != "" && builtInWords()["partnerKind"][foldKey(first)] != nil
+	}
+	return j.kind == OfPeople && (c.target == Ignored || c.target == "source" || !c.whole()) && !isAddressPart(c.words) && c.target != "address" &&
+		c.shows("name") && (otherPlaces.any(c.words) || c.most(begins))
 }
 
 var fullName = regexp.MustCompile(`^\p{Lu}[\pL']*\.?( \p{Lu}[\pL']*\.?){1,4}$`)
@@ -78,31 +100,47 @@ func (j *columnJudge) holdAgainstNeighbours() map[int]suspicion {
 			}
 		case c.target == "ppks" || c.target == "cluster":
 			owner = -1
-		case owner >= 0 && c.target.isPersonal() && !saysWhose:
-			if s, doubtful := j.afterSomebodyElse(i, owner); doubtful {
+		case saysWhose || !c.target.isPersonal():
+		case owner >= 0:
+			if s, doubtful := j.afterSomebodyElse(i, owner, suspect); doubtful {
 				suspect[i] = s
 			}
+		case j.afterOrganisation(i):
+			suspect[i] = suspicion{WhyNeighbour, true}
 		}
 	}
 	return suspect
 }
 
+// afterOrganisation finds "Sekolah, Alamat, Telp".
+func (j *columnJudge) afterOrganisation(i int) bool {
+	reaches := func(c tableColumn) bool { return c.whole() && (c.target == "address" || c.target == "phone") }
+	if c := j.columns[i]; !reaches(c) || len(c.words) > 1 && c.target == "address" { // "Alamat KTP" says whose it is
+		return false
+	}
+	for i > 0 && reaches(j.columns[i]) {
+		i--
+	}
+	return i > j.name && j.namesOrganisation(i)
+}
+
 // afterSomebodyElse judges a column such as "NIK" that stands after the name of somebody else.
-func (j *columnJudge) afterSomebodyElse(i, owner int) (s suspicion, doubtful bool) {
+func (j *columnJudge) afterSomebodyElse(i, owner int, before map[int]suspicion) (s suspicion, doubtful bool) {
 	c, words := j.columns[i], j.columns[owner].words
 	kin := family.any(words) && !strangers.any(words)
 	ofHousehold := c.target == "address" || c.target == "domicile" || c.target == "phone" || c.target == "kk"
-	var rival bool
+	var rival, hasDetails bool // as a husband who is the offender has: his age, then his address
 	for k, other := range j.columns {
+		hasDetails = hasDetails || k > owner && before[k].why == WhyNeighbour && !before[k].likely && other.target != "nik"
 		rival = rival || k != i && other.whole() && other.target == c.target
-		if other.target == c.target && len(other.rest) > 0 && slices.Contains(words, other.rest[0]) { // they have their own
+		if other.target == c.target && len(other.rest) > 0 && slices.Contains(words, other.rest[0]) && other.fits(c.target) { // they have their own
 			return s, false
 		}
 	}
 	switch {
 	case !rival && j.cannotBeOf(i, owner):
 		return s, false
-	case !rival && kin && ofHousehold, !rival && j.agreesWithPerson(i, owner):
+	case !rival && kin && ofHousehold && !hasDetails, !rival && j.agreesWithPerson(i, owner):
 		return s, false
 	case c.target == "phone" && kin:
 		return s, false
@@ -278,7 +316,7 @@ func (j *columnJudge) datePart(i int) (part string, of Target) {
 		}
 	}
 	fits := c.most(func(s string) bool {
-		n, err := strconv.Atoi(strings.TrimSuffix(s, ".0"))
+		n, err := strconv.Atoi(s)
 		return part == "bulan" && monthOf(strings.ToLower(s)) != 0 || err == nil && (part == "tahun" || n <= 31)
 	})
 	if s := j.sense("tanggal " + strings.Join(others, " ")); s.whole() && s.target.holdsDays() {
@@ -419,7 +457,11 @@ func (r *rowReader) address(t Target) string {
 	r.column = slices.Index(r.Targets, t)
 	for _, c := range r.addressColumns {
 		s := clean(cellAt(r.row.Cells, c.column))
-		if r.Targets[c.column] != t || s == "" {
+		if r.Targets[c.column] != t || s == "" || c.label == "" && (s == "0" || len(s) > 5 && saysNo(s)) {
+			continue
+		}
+		if _, added := sheet.WholeNumber(s); added > 0 && strings.Contains(s, "+") {
+			r.doubt("was turned into a rounded number by a spreadsheet and is lost; take it from the card again")
 			continue
 		}
 		if s = singleSpaced(strings.ReplaceAll(s, "\n", ", ")); !hasLetter(s) {

@@ -14,7 +14,7 @@ var saysNone = regexp.MustCompile(`(?i)^(belum|blm|tidak|tdk|tak|tanpa|hilang|no
 
 // digitsOf reads a number that a spreadsheet may have taken for a quantity. It returns "" if there is none to keep.
 func (r *rowReader) digitsOf(s string) string {
-	if saysNone.MatchString(s) {
+	if hasLetter(s) && saysNone.MatchString(s) {
 		r.keepAsNote()
 		return ""
 	}
@@ -22,7 +22,7 @@ func (r *rowReader) digitsOf(s string) string {
 	switch {
 	case added > 0:
 		r.doubt("was turned into a rounded number by a spreadsheet and is lost; take it from the card again")
-		r.notes = append(r.notes, r.heading()+" rusak oleh lembar kerja: "+s)
+		r.note(r.heading()+" rusak oleh lembar kerja", s)
 		return ""
 	case strings.Trim(s, "0") == "":
 		return ""
@@ -33,6 +33,9 @@ func (r *rowReader) digitsOf(s string) string {
 }
 
 func withoutGrouping(s string) string {
+	if casework.IsDigits(s) {
+		return s
+	}
 	return strings.Map(func(r rune) rune {
 		if strings.ContainsRune(" .,-'’‘\n", r) {
 			return -1

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"serasi/node/casework"
+	"serasi/node/exchange/sheet"
 )
 
 func (r *rowReader) person() casework.Person { return casework.Person{Claims: r.legacy.Intake.Claims} }
@@ -25,20 +26,22 @@ func (r *rowReader) readPerson() {
 		Unit:    d.Unit,
 		Lead:    d.Lead,
 	}
-	r.legacy.Intake.Claims, r.notes = make([]casework.Claim, 0, 8), make([]string, 0, len(r.Targets))
+	r.legacy.Intake.Claims, r.notes = make([]casework.Claim, 0, 8), make([]noteLine, 0, len(r.Targets))
 	if s := r.seek("nik"); s != "" {
 		r.readNIK(s)
 	}
 	if r.severalSheets { // its name may be all that says the house or the category
-		r.notes = append(r.notes, "Lembar: "+r.Sheets[r.row.Sheet].Name)
+		r.note("Lembar", r.Sheets[r.row.Sheet].Name)
 	}
 	if r.row.Group != "" {
-		r.notes = append(r.notes, "Kelompok: "+r.row.Group)
+		r.note("Kelompok", r.row.Group)
 	}
 	said := 0
 	for i, t := range r.Targets {
-		if s := clean(cellAt(r.row.Cells, i)); s != "" && t != Ignored {
-			r.column = i
+		if s := cleanText(cellAt(r.row.Cells, i)); s != "" && t != Ignored {
+			if r.column = i; t != "note" && t != "legacy" {
+				s = sheet.PlainCount(s)
+			}
 			r.personCell(t, s)
 			said++
 		}
@@ -74,6 +77,9 @@ func (r *rowReader) personCell(t Target, s string) {
 		if !hasLetter(s) {
 			r.noteAndMark("is no name")
 			return
+		}
+		if isStreet(s) || len(s) > 5 && saysNo(s) {
+			r.doubt("is no name")
 		}
 		r.claim(casework.ClaimKind(t), singleSpaced(r.withoutNIK(s)), casework.Stated)
 	case "birthplace", "mother", "language", "marks", "found":
@@ -121,14 +127,20 @@ func (r *rowReader) personCell(t Target, s string) {
 	case "need":
 		in.Need = s
 	case "number":
-		r.notes = append(r.notes, "Nomor lama: "+s)
+		r.note("Nomor lama", s)
 	case "legacy":
-		r.notes = append(r.notes, "PROGRES 5.0, "+r.heading()+": "+s)
+		r.note("PROGRES 5.0, "+r.heading(), s)
 	case "note":
-		r.notes = append(r.notes, r.heading()+": "+s)
+		r.note(r.heading(), s)
 	case "month", "year":
 		r.readDatePart(s)
 	}
+}
+
+func isStreet(s string) bool {
+	first, rest, _ := strings.Cut(strings.ToLower(s), " ")
+	return strings.HasPrefix(first, "jl.") || slices.Contains([]string{"jl", "jln", "jln.", "jalan"}, first) ||
+		countDigits(rest) > 0 && slices.ContainsFunc(numbersAndWords(rest), func(w string) bool { return w == "rt" || w == "rw" })
 }
 
 var nikInName = regexp.MustCompile(`(?i)[ \n,/(-]*(?:nik[ .:]*)?(\d{16})\)?`)
@@ -231,7 +243,7 @@ func (r *rowReader) pastDay(s string) time.Time {
 		r.noteAndMark("is not a date such as 17-08-1990")
 	case at.After(r.today):
 		r.noteAndMark("is in the future")
-	case at.Year() < firstIntakeYear:
+	case at.Year() < firstIntakeYear, value == "1970-01-01": // which programs write for no day
 		r.noteAndMark("is too long ago")
 	default:
 		return at
@@ -276,11 +288,15 @@ func (r *rowReader) checkPerson(said int) {
 		r.doubt("may be a heading or a total rather than a person")
 	}
 	r.column = -1
-	l.Note = strings.Join(r.notes, "\n")
-	if utf8.RuneCountInString(l.Note) > casework.MaxText {
+	l.Note = joinNotes(r.notes)
+	if len(l.Note) > casework.MaxText && utf8.RuneCountInString(l.Note) > casework.MaxText {
 		r.fault("has more notes than one case can hold")
 	}
-	r.faultFields(l.Intake.Check(casework.Listed(r.today)))
+	unchecked := l.Intake
+	if len(unchecked.Claims) <= casework.MaxClaims { // each was checked as it was made
+		unchecked.Claims = nil
+	}
+	r.faultFields(unchecked.Check(casework.Listed(r.today)))
 }
 
 // faultFields puts the faults of a record at the columns that its fields came from.

@@ -14,6 +14,7 @@ const (
 	AskWhich    = "which"    // which of several columns holds it
 	AskLetterP  = "letter p" // pria or perempuan
 	AskSecrecy  = "secrecy"  // whether the rows that a column or a title speaks of are kept secret
+	AskRemarks  = "remarks"  // whether remarks that are not understood tell of a secret, a death or a leaving
 	AskRegister = "register" // whether deciles are those of DTSEN
 	AskResult   = "result"   // what it means that a row names a programme
 	AskDay      = "day"      // of which day results are
@@ -40,7 +41,7 @@ const (
 // An ImportQuestion is what the file alone cannot tell. While it is open, the rows that depend on it are marked.
 type ImportQuestion struct {
 	Key        string             `json:"key" doc:"Names it in answers"`
-	About      string             `json:"about" doc:"field, which, letter p, secrecy, register, result or day"`
+	About      string             `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result or day"`
 	Why        string             `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered"`
 	Field      Target             `json:"field,omitempty"`
 	Columns    []int              `json:"columns,omitempty" doc:"From 0"`
@@ -255,7 +256,7 @@ func (r *rowReader) markOpenQuestions() {
 func (u *Upload) chooseExamples(rows []ImportRow) {
 	for n := range u.Questions {
 		q := &u.Questions[n]
-		if len(q.Columns) == 0 || q.About == AskSecrecy {
+		if len(q.Columns) == 0 || q.About == AskSecrecy || q.About == AskRemarks {
 			continue
 		}
 		var seen []string

@@ -59,7 +59,7 @@ func (r *rowReader) dayOf(t Target) casework.Day {
 		r.doubt("is not a date such as 17-08-1990")
 		return ""
 	}
-	if two && t == "until" { // an end may lie ahead
+	if two && (t == "until" || t == "agreedUntil") { // an end may lie ahead
 		value = "20" + value[2:]
 	}
 	return casework.Day(r.keep(t, value))
@@ -76,29 +76,6 @@ func (r *rowReader) countOf(t Target) (n int) {
 		r.doubt("is not a whole number below 1000")
 	}
 	return n
-}
-
-func (r *rowReader) readPartner() {
-	p := partner.Details{
-		Name:       r.textOf("name"),
-		Address:    r.textOf("address"),
-		Contact:    r.textOf("contact"),
-		Phone:      r.keep("phone", restorePhone(r.digitsOf(r.shortText(r.joined("phone"))))),
-		Services:   r.textOf("services"),
-		Grade:      r.codeOf("grade", ""),
-		GradeNo:    r.textOf("gradeNo"),
-		GradeUntil: r.dayOf("until"),
-	}
-	inName, _ := matchWords("partnerKind", p.Name) // "LKS Harapan"
-	p.Kind = r.codeOf("partnerKind", cmp.Or(cellAt(inName, 0), "lainnya"))
-	if s := r.seek("region"); s != "" {
-		if p.Region = r.keep("region", r.regionCode(s)); p.Region == "" {
-			r.doubt("has a word that is in no list")
-			p.Address = cmp.Or(r.shortText(strings.TrimPrefix(p.Address+", "+s, ", ")), p.Address)
-		}
-	}
-	r.record.partner.Details = p
-	r.faultFields(r.record.partner.Check())
 }
 
 func (r *rowReader) readStaff() {

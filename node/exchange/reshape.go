@@ -176,7 +176,7 @@ func withKind(kinds sheet.Kinds, at int, k sheet.Kind) sheet.Kinds {
 }
 
 func isCount(cell string) bool {
-	cell = strings.TrimSuffix(strings.TrimSpace(cell), ".")
+	cell = strings.TrimSuffix(sheet.PlainCount(strings.TrimSpace(cell)), ".")
 	return len(cell) < 7 && casework.IsDigits(cell)
 }
 

@@ -48,7 +48,10 @@ func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, 
 func mayOpenSecrets(by casework.Actor, u Upload, after []ImportQuestion) error {
 	for i, q := range after {
 		lacksGrant := slices.ContainsFunc(q.Groups, func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) })
-		if q.Answer == answerNo && u.Questions[i].Answer != answerNo && lacksGrant && u.By != by.User {
+		was := u.Questions[i].Answer
+		opens := q.Answer == answerNo && was != answerNo && lacksGrant ||
+			q.About == AskRemarks && q.Answer != was && namesSecrecy(was) && !slices.Contains(by.Grants, casework.Secrecy(was))
+		if opens && u.By != by.User {
 			return casework.Forbidden.Because("only whoever uploaded the file, or has the grant, can say that these cases are not secret")
 		}
 	}

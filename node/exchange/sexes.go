@@ -28,7 +28,7 @@ type sexEvidence struct {
 	byNIK   map[string][2]int // how many men and women are written so
 }
 
-func sexKey(cell string) string { return foldKey(strings.TrimSuffix(clean(cell), ".0")) }
+func sexKey(cell string) string { return foldKey(clean(cell)) }
 
 func (e *sexEvidence) add(key string, nik casework.NIK) {
 	if e.written == nil {

@@ -77,7 +77,7 @@ var signBeginnings = sync.OnceValue(func() *[1 << 15]bool {
 func mayHoldSign(text string) bool {
 	begins := signBeginnings()
 	for i := 0; i+3 <= len(text); i++ {
-		if text[i] >= 'A' && begins[firstThreeLetters(text[i:])] && beginsWord(text, i) {
+		if text[i] >= 'A' && beginsWord(text, i) && begins[firstThreeLetters(text[i:])] {
 			return true
 		}
 	}
@@ -109,7 +109,7 @@ var (
 // signsIn returns the secrecy groups that a text names, and whether it says that the person died or left.
 // In a name or a place, words that are also names and places do not count.
 func signsIn(text string, isName bool) (signs []string) {
-	if len(text) < 200 && strings.Count(text, " ")+strings.Count(text, ".") > 1 && spelledOut(text) {
+	if len(text) < 200 && spelledOut(text) {
 		text = letterByLetter.ReplaceAllStringFunc(text, strings.NewReplacer(" ", "", ".", "").Replace)
 	}
 	if text = strings.Replace(text, "†", " wafat ", 1); !mayHoldSign(text) {
@@ -179,6 +179,7 @@ type signColumn struct {
 	ofHeading  []string // count for each cell that does not say no
 	ofIllness  bool
 	ofPresence bool // it says who is still here
+	text       textKind
 }
 
 var (
@@ -210,6 +211,7 @@ func signColumnsOf(u Upload) []signColumn {
 				c.ofHeading = secrecyAmong(c.ofHeading)
 			}
 		}
+		c.text = c.textKindOf(t, words)
 		all[i] = c
 	}
 	return all
@@ -265,6 +267,7 @@ func (u *Upload) judgeSigns(rows []ImportRow) {
 		}
 	}
 	var titles []int
+	remarks := make([][]int, len(columns))
 	for _, r := range rows {
 		if r.Aside != "" {
 			if r.Aside != AsideSheet && len(titles) < maxExamples && slices.ContainsFunc(signsAbove(strings.Join(r.Cells, " ")), isSecrecy) {
@@ -274,9 +277,19 @@ func (u *Upload) judgeSigns(rows []ImportRow) {
 		}
 		note(len(columns), r, r.Signs)
 		for i, c := range columns {
-			note(i, r, c.signs(cellAt(r.Cells, i)))
+			if signs := c.signs(cellAt(r.Cells, i)); len(signs) > 0 {
+				note(i, r, signs)
+			} else if len(remarks[i]) < maxExamples && c.isUnknownRemark(cellAt(r.Cells, i)) {
+				remarks[i] = append(remarks[i], r.No)
+			}
 		}
 	}
+	u.askAboutSecrecy(groups, examples, titles)
+	u.askAboutRemarks(remarks)
+}
+
+// askAboutSecrecy takes the groups that each column speaks of, and last those of the titles.
+func (u *Upload) askAboutSecrecy(groups [][]string, examples [][]int, titles []int) {
 	var questions []ImportQuestion
 	for i, signs := range groups {
 		named := strings.Join(signs, ", ")
@@ -286,7 +299,7 @@ func (u *Upload) judgeSigns(rows []ImportRow) {
 		}}
 		q.ID = "Judul, kelompok, nama lembar atau nama berkas menyebut " + named + ". Apakah kasus di bawahnya dirahasiakan?"
 		q.EN = "A title, a group, or the name of a sheet or of the file mentions " + named + ". Are the cases below it kept secret?"
-		if i < len(columns) {
+		if i < len(groups)-1 {
 			q.Key, q.Columns, q.Rows = keySecretColumn(i), []int{i}, examples[i]
 			q.ID = "Kolom " + u.columnName(i) + " menyebut " + named + ". Apakah kasus-kasus itu dirahasiakan?"
 			q.EN = "Column " + u.columnName(i) + " mentions " + named + ". Are those cases kept secret?"
@@ -351,10 +364,16 @@ func (r *rowReader) readSigns() {
 		above = secrecyAmong(above)
 	}
 	r.actOn(above, keySecretTitle)
+	if g := r.row.Group; g != "" && len(r.row.Signs) == 0 && !isGroupLabel(g) && !isHarmless(enumerator.ReplaceAllString(g, "")) {
+		r.doubt("stands under a group that the program does not know; read whether it tells of a secret, a death or a leaving")
+	}
 	for i, c := range r.signColumns {
-		if signs := c.signs(cellAt(r.row.Cells, i)); len(signs) > 0 {
-			r.column = i
+		r.column = i
+		cell := cellAt(r.row.Cells, i)
+		if signs := c.signs(cell); len(signs) > 0 {
 			r.actOn(signs, keySecretColumn(i))
+		} else if cell != "" {
+			r.readRemark(c, cell)
 		}
 	}
 }

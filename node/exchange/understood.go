@@ -37,7 +37,8 @@ func (r *rowReader) keep(t Target, value string) string {
 }
 
 func (r *rowReader) keepPerson() {
-	l, in := r.legacy, r.legacy.Intake
+	l, in := &r.legacy, &r.legacy.Intake
+	r.values = slices.Grow(r.values, len(in.Claims)+6)
 	for _, c := range in.Claims {
 		r.keep(Target(c.Kind), c.Value)
 	}
@@ -47,10 +48,11 @@ func (r *rowReader) keepPerson() {
 	for _, code := range in.Ragam {
 		r.keep("ragam", code)
 	}
-	for t, at := range map[Target]time.Time{"opened": in.At, "ended": l.Ended} {
-		if !at.IsZero() {
-			r.keep(t, at.Format(time.DateOnly))
-		}
+	if !in.At.IsZero() {
+		r.keep("opened", in.At.Format(time.DateOnly))
+	}
+	if !l.Ended.IsZero() {
+		r.keep("ended", l.Ended.Format(time.DateOnly))
 	}
 	if l.Stage != 0 {
 		r.keep("stage", strconv.Itoa(int(l.Stage)))
@@ -75,18 +77,43 @@ func orderOfValues(kind string) map[Target]int {
 	return order
 }
 
+// labelsOfValues are the names of the fields as they stand inside a sentence.
+func labelsOfValues(kind string) map[Target]casework.Label {
+	lower := func(label string) string {
+		if len(label) > 1 && label[1:2] != strings.ToUpper(label[1:2]) {
+			return strings.ToLower(label[:1]) + label[1:]
+		}
+		return label
+	}
+	labels := map[Target]casework.Label{}
+	for _, c := range slices.Backward(Columns(kind)) {
+		labels[c.Target] = casework.Label{ID: lower(c.ID), EN: lower(c.EN)}
+	}
+	return labels
+}
+
+// Brief returns r without what only a reader of single cells needs: a tenth of the bytes, for a wide table.
+func (r ImportRow) Brief() ImportRow {
+	if r.Understood != nil {
+		r.Cells, r.Kinds = nil, ""
+		r.Understood = &Understood{Name: r.Understood.Name, ID: r.Understood.ID, EN: r.Understood.EN, Values: []ReadValue{}}
+	}
+	return r
+}
+
 func (r *rowReader) understood() *Understood {
 	if r.OfPeople() {
 		r.keepPerson()
 	}
 	slices.SortStableFunc(r.values, func(a, b ReadValue) int { return r.order[a.Target] - r.order[b.Target] })
 	u := &Understood{Values: r.values}
-	var id, en []string
+	id, en := make([]string, 0, len(r.values)), make([]string, 0, len(r.values))
 	for _, v := range r.values {
 		if v.Target == "name" {
 			u.Name = v.Value
 		} else if v.Target != "note" {
-			id, en = append(id, v.phrase(r.Kind, casework.Indonesian)), append(en, v.phrase(r.Kind, casework.English))
+			label := r.labels[v.Target]
+			id, en = append(id, v.phrase(label, casework.Indonesian)), append(en, v.phrase(label, casework.English))
 		}
 	}
 	if h := r.row.House; h != nil {
@@ -96,9 +123,8 @@ func (r *rowReader) understood() *Understood {
 	return u
 }
 
-func (v ReadValue) phrase(kind string, l casework.Language) string {
-	column, _ := columnOf(kind, v.Target)
-	label, value := column.Name(l), codeName(string(v.Target), v.Value, l)
+func (v ReadValue) phrase(label casework.Label, l casework.Language) string {
+	value := codeName(string(v.Target), v.Value, l)
 	switch v.Target {
 	case "sex", "ppks":
 		return value
@@ -111,10 +137,7 @@ func (v ReadValue) phrase(kind string, l casework.Language) string {
 	case "region":
 		value = casework.Place(value)
 	}
-	if len(label) > 1 && label[1:2] != strings.ToUpper(label[1:2]) {
-		label = strings.ToLower(label[:1]) + label[1:]
-	}
-	return label + " " + value
+	return label.In(l) + " " + value
 }
 
 // spellDay writes the month as a word, so that nobody can mistake it for the day.

@@ -144,6 +144,7 @@ func (svc *Service) putRows(ctx context.Context, id ImportID, t parsedTable, fol
 	for some := range slices.Chunk(t.rows, batch) {
 		err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 			for _, r := range some {
+				r.State = cmp.Or(r.State, RowGood) // see isPlain
 				if err := putRow(tx, id, r); err != nil {
 					return err
 				}
@@ -153,6 +154,7 @@ func (svc *Service) putRows(ctx context.Context, id ImportID, t parsedTable, fol
 		if err != nil {
 			return err
 		}
+		clear(some) // frees their cells
 	}
 	return nil
 }
@@ -254,6 +256,14 @@ func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, pat
 	return u, nil
 }
 
+// stateShown calls no row good before the dry run has ended.
+func (u Upload) stateShown(r ImportRow) string {
+	if r.State == RowGood && (u.State == ImportMapping || u.State == ImportChecking) {
+		return ""
+	}
+	return r.State
+}
+
 // rowsPage is how many rows one page holds if no limit is given.
 const rowsPage = 25
 
@@ -279,7 +289,14 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 		if err != nil {
 			return err
 		}
-		rows, _, err := svc.rows(tx, id, int(from), limit+1, func(r ImportRow) bool { return r.is(state) })
+		rows := make([]ImportRow, 0, max(0, min(limit, u.Rows))+1)
+		rows, _, err = appendRows(rows, tx, id, int(from), limit+1, func(r ImportRow) bool {
+			r.State = u.stateShown(r)
+			return r.is(state)
+		})
+		for i := range rows {
+			rows[i].State = u.stateShown(rows[i])
+		}
 		if len(rows) > limit {
 			rows, page.Next = rows[:limit], listing.CursorAt(uint64(rows[limit].No))
 		}

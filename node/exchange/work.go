@@ -75,14 +75,22 @@ const allRows = -1
 // rows reads up to n rows of an import that f wants, from the row numbered from
 // on, and the number of the row after them, or 0.
 func (svc *Service) rows(tx casework.Tx, id ImportID, from, n int, f func(ImportRow) bool) (out []ImportRow, next int, err error) {
+	return appendRows(nil, tx, id, from, n, f)
+}
+
+// appendRows is rows for a caller that knows how many there will be.
+func appendRows(out []ImportRow, tx casework.Tx, id ImportID, from, n int, f func(ImportRow) bool) (_ []ImportRow, next int, err error) {
+	var r ImportRow
+	var cells []string // decoding would grow a list for each row, and leave it too long
 	err = tx.Each(table.ImportRows, string(id), rowID(from), func(at string, decode func(any) error) (bool, error) {
 		if strings.HasPrefix(at, piecePrefix) {
 			return false, nil
 		}
-		var r ImportRow
+		r = ImportRow{Cells: cells[:0]}
 		if err := decode(&r); err != nil {
 			return false, err
 		}
+		cells, r.Cells = r.Cells, append([]string(nil), r.Cells...)
 		if len(out) == n {
 			next = r.No
 			return false, nil

@@ -13,8 +13,12 @@ func Enter(tx casework.Tx, p Partner, now time.Time) (code string, err error) {
 	if err := casework.Faulty(p.Check()...); err != nil {
 		return "", err
 	}
-	p, err = addPartner(tx, p.Details, now)
-	return string(p.Code), err
+	added, err := addPartner(tx, p.Details, now)
+	if err == nil && p.Places.Day != "" && p.Places.Fit(p.Kind) {
+		added.Places = p.Places
+		err = putPartner(tx, added)
+	}
+	return string(added.Code), err
 }
 
 // Keep protects a partner from Withdraw. Call it before anything else refers to its code.
@@ -43,13 +47,14 @@ func CodesInUse(tx casework.Tx) (map[casework.BalaiCode]bool, error) {
 	}))
 }
 
-// Withdraw removes a partner that Enter added. The error is Conflict if it was changed or is in use.
-func Withdraw(tx casework.Tx, code casework.BalaiCode, inUse map[casework.BalaiCode]bool) error {
+// Withdraw removes a partner that Enter added; places is the Receipt of those it came with.
+// The error is Conflict if it was changed or is in use.
+func Withdraw(tx casework.Tx, code casework.BalaiCode, places string, inUse map[casework.BalaiCode]bool) error {
 	p, err := Load(tx, code)
 	if err != nil {
 		return err
 	}
-	if p.Version != 1 || inUse[code] || len(p.Shared)+len(p.Scans) > 0 || p.Places.Day != "" {
+	if p.Version != 1 || inUse[code] || len(p.Shared)+len(p.Scans) > 0 || p.Places.Receipt() != places {
 		return casework.Conflict.Because("it was changed or used since the import")
 	}
 	return tx.Delete(table.Partners, casework.NodeOwner, string(code))

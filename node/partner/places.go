@@ -3,6 +3,7 @@ package partner
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"serasi/node/casework"
@@ -26,6 +27,17 @@ func (p FreePlaces) check() (f casework.Checker) {
 	}
 	f.Day("day", p.Day)
 	return f
+}
+
+// Fit reports whether a partner of a kind may have these places.
+func (p FreePlaces) Fit(kind string) bool { return kind == "lks" && len(p.check()) == 0 }
+
+// Receipt tells later whether p has been changed. It is empty for places that nobody has counted.
+func (p FreePlaces) Receipt() string {
+	if p.Day == "" {
+		return ""
+	}
+	return fmt.Sprintf("%d/%d %s", p.Free, p.Total, p.Day)
 }
 
 // SetPlaces notes the places of an LKS as of today.

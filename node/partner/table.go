@@ -8,16 +8,21 @@ import (
 	"serasi/node/casework/listing"
 )
 
-// Table is what Partners returns, for a spreadsheet. It names no contact person.
+// Table is what Partners returns, for a spreadsheet. It can be imported again. It names no contact person and no
+// telephone, and of several agreements the one that runs longest.
 func (r *Register) Table(ctx context.Context, by casework.Actor, text string, lang casework.Language) (listing.Table, error) {
 	list, err := r.Partners(ctx, by, text)
 	t := listing.New("mitra", lang,
-		"Kode|Nama|Jenis|Wilayah|Layanan|Akreditasi|Akreditasi sampai|Perjanjian sampai|Tempat|Kosong|Dihitung|Tidak dipakai lagi",
-		"Code|Name|Kind|Region|Services|Grade|Grade until|Agreement until|Places|Free|Counted|No longer used")
+		"Kode|Nama|Jenis|Wilayah|Layanan|Akreditasi|Akreditasi sampai|Perjanjian sampai|Tempat|Kosong|Dihitung|Tidak dipakai lagi|"+
+			"Alamat|Kode desa|Bidang rujukan|No. akreditasi|No. perjanjian|Perjanjian mulai|Lingkup perjanjian",
+		"Code|Name|Kind|Region|Services|Grade|Grade until|Agreement until|Places|Free|Counted|No longer used|"+
+			"Address|Village code|Field of referrals|Certificate number|Agreement number|Agreement from|Scope of the agreement")
 	for _, p := range list {
-		var agreedUntil casework.Day
+		var agreed Memo
 		for _, m := range p.AllAgreements() {
-			agreedUntil = max(agreedUntil, m.Until)
+			if m.Until > agreed.Until {
+				agreed = m
+			}
 		}
 		var total, free, ended string
 		if p.Places.Day != "" {
@@ -28,7 +33,8 @@ func (r *Register) Table(ctx context.Context, by casework.Actor, text string, la
 		}
 		t.Rows = append(t.Rows, []string{
 			string(p.Code), p.Name, p.Kind, casework.Place(p.Region), p.Services, p.Grade, string(p.GradeUntil),
-			string(agreedUntil), total, free, string(p.Places.Day), ended,
+			string(agreed.Until), total, free, string(p.Places.Day), ended,
+			p.Address, p.Village, string(p.Bidang), p.GradeNo, agreed.Number, string(agreed.From), agreed.Scope,
 		})
 	}
 	return t, err

@@ -59,6 +59,7 @@ func tokenLength(data []byte) int {
 		return 0
 	case !beginsTag(data):
 		return bytes.IndexByte(data[1:], '<') + 1
+	case data[1] != '!':
 	case bytes.HasPrefix(data, []byte("<!--")):
 		return through("-->")
 	case bytes.HasPrefix(data, []byte("<![CDATA[")):
@@ -89,15 +90,19 @@ func (s *tagScanner) next() bool {
 	if !beginsTag(t) {
 		return true
 	}
-	if text, ok := bytes.CutPrefix(t, []byte("<![CDATA[")); ok {
-		s.rest, s.cdata = bytes.TrimSuffix(text, []byte("]]>")), true
+	if t[1] == '!' && bytes.HasPrefix(t, []byte("<![CDATA[")) {
+		s.rest, s.cdata = bytes.TrimSuffix(t[len("<![CDATA["):], []byte("]]>")), true
 		return true
 	}
-	t = bytes.TrimSuffix(t[1:], []byte(">"))
-	t, s.closes = bytes.CutPrefix(t, []byte("/"))
+	if t = t[1:]; t[len(t)-1] == '>' {
+		t = t[:len(t)-1]
+	}
+	if s.closes = t[0] == '/'; s.closes {
+		t = t[1:]
+	}
 	s.opens = !s.closes
-	if short, ok := bytes.CutSuffix(t, []byte("/")); ok {
-		t, s.closes = short, true
+	if len(t) > 0 && t[len(t)-1] == '/' {
+		t, s.closes = t[:len(t)-1], true
 	}
 	from, end := 0, 0
 	for ; end < len(t) && t[end] > ' '; end++ {
@@ -128,6 +133,9 @@ func appendBounded[T string | []byte](to []byte, more T) []byte {
 // rawAttribute is valid until the next token.
 func (s *tagScanner) rawAttribute(name string) []byte {
 	for rest := s.rest; ; {
+		if len(rest) <= len(name) {
+			return nil
+		}
 		i := bytes.IndexByte(rest, '=')
 		if i < 0 {
 			return nil

@@ -107,6 +107,23 @@ func WholeNumber(text string) (digits string, added int) {
 	return digits[:length], 0
 }
 
+// PlainCount writes a whole number of up to five digits as a workbook stores it: 1 for 1.0, 1,00 and 1E+00, which is how
+// CSV and HTML bring it. All else stays as it is: 1.000 may be a thousand, and 1.95E+03 has lost a digit.
+func PlainCount(text string) string {
+	if len(text) < 3 || len(text) > 20 || text[0] < '0' || text[0] > '9' {
+		return text
+	}
+	if !strings.Contains(text, "+") {
+		if fraction := len(text) - 1 - strings.IndexAny(text, ".,"); fraction < 1 || fraction > 2 {
+			return text
+		}
+	}
+	if digits, added := WholeNumber(text); digits != "" && added == 0 && len(digits) <= 5 {
+		return digits
+	}
+	return text
+}
+
 // dayAsShown keeps a day no more exact than its cell shows it: a spreadsheet makes 1 August of "Agt 1985".
 func (n numberStyle) dayAsShown(day string) (Kind, string) {
 	switch n {

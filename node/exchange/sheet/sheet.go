@@ -185,8 +185,23 @@ func (b *bookBuilder) setCell(column int, kind Kind, text string) {
 		for len(b.cells) <= column {
 			b.cells, b.kinds = append(b.cells, ""), append(b.kinds, byte(Untyped))
 		}
-		b.cells[column], b.kinds[column] = norm.NFC.String(strings.ToValidUTF8(text, "\ufffd")), byte(kind)
+		b.cells[column], b.kinds[column] = normalised(text), byte(kind)
 	}
+}
+
+// normalised gives one spelling to what looks alike. Full-width digits and letters come from the keyboards of telephones.
+func normalised(text string) string {
+	for i := range len(text) {
+		if text[i] >= utf8.RuneSelf {
+			return strings.Map(func(r rune) rune {
+				if r >= '！' && r <= '～' {
+					return r - '！' + '!'
+				}
+				return r
+			}, norm.NFC.String(strings.ToValidUTF8(text, "\ufffd")))
+		}
+	}
+	return text
 }
 
 // strike says that the cell which was just set is struck through.
