@@ -6,6 +6,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -19,7 +22,7 @@ func (a *app) benchImport() *cobra.Command {
 	var rows int
 	cmd := &cobra.Command{
 		Use:   "import",
-		Short: a.t("waktu dan memori untuk memeriksa buku kerja besar", "time and memory to check a large workbook"),
+		Short: a.t("prosesor dan memori untuk import try buku kerja besar", "processor and memory of import try on a large workbook"),
 	}
 	cmd.Flags().IntVar(&rows, "rows", 20_000, a.t("baris dengan 40 kolom", "rows of 40 columns"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
@@ -35,35 +38,58 @@ func (f *fleet) importFigures(ctx context.Context, rows int) ([]finding, error) 
 		return nil, err
 	}
 	code := f.state.Nodes[0].Code
-	c := f.as(code, head)
-	large, tooLong := inventedWorkbook(rows, 40), inventedWorkbook(200_000, 4)
-	seconds, mb, err := f.children[code].costOf(func() error {
-		u, err := c.UploadTable(ctx, client.UploadTableInput{}, large)
-		if err != nil {
-			return err
-		}
-		mapping := client.MapImportInput{Targets: u.Targets, Urgency: u.Defaults.Urgency, Basis: u.Defaults.Basis}
-		if _, err = c.MapImport(ctx, u.ID, u.Version, mapping); err != nil {
-			return err
-		}
-		if u, err = waitForImport(ctx, c, u.ID); err == nil && u.Good != rows {
-			return fmt.Errorf("only %d of %d rows were understood", u.Good, rows)
-		}
+	path := filepath.Join(f.dir, "register.xlsx")
+	if err := os.WriteFile(path, inventedWorkbook(rows, 40), 0o600); err != nil {
+		return nil, err
+	}
+	before, err := f.scrape(ctx, code)
+	if err != nil {
+		return nil, err
+	}
+	var command float64
+	seconds, mb, err := f.children[code].costOf(func() (err error) {
+		command, err = f.tryAsCommand(ctx, code, path, rows)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
+	after, err := f.scrape(ctx, code)
+	if err != nil {
+		return nil, err
+	}
+	tooLong := client.File{Name: "register.xlsx", Content: bytes.NewReader(inventedWorkbook(200_000, 4))}
 	began := time.Now()
-	if _, err = c.UploadTable(ctx, client.UploadTableInput{}, tooLong); err == nil || !strings.Contains(err.Error(), "20000") {
+	if _, err = f.as(code, head).UploadTable(ctx, client.UploadTableInput{}, tooLong); err == nil || !strings.Contains(err.Error(), "20000") {
 		return nil, errors.Join(errors.New("200,000 rows were not refused with the limit"), err)
 	}
 	note := fmt.Sprintf("XLSX, %d rows of 40 columns", rows)
 	return []finding{
-		{"upload and dry run", seconds, "s", note},
+		{"import try", seconds, "s", note},
+		{"processor of the node", after["process_cpu_seconds_total"] - before["process_cpu_seconds_total"], "s", note},
+		{"processor of the command", command, "s", note},
 		{"memory above idle, most", mb, "MB", note},
 		{"until refused", time.Since(began).Seconds(), "s", "XLSX, 200000 rows of 4 columns"},
 	}, nil
+}
+
+// tryAsCommand runs `serasi import try` in a process of its own, and returns its seconds of processor.
+func (f *fleet) tryAsCommand(ctx context.Context, code, path string, rows int) (float64, error) {
+	program, err := os.Executable()
+	if err != nil {
+		return 0, err
+	}
+	cmd := exec.CommandContext(ctx, program)
+	cmd.Args = []string{"serasi", "--lang", "en", "--url", f.children[code].url, "--token-file", "-", "import", "try", path}
+	var printed, told bytes.Buffer
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(f.at(code).Tokens[head]+"\n"), &printed, &told
+	if err := cmd.Run(); err != nil {
+		return 0, fmt.Errorf("import try: %w: %s", err, &told)
+	}
+	if ready := bytes.Count(printed.Bytes(), []byte(" ready ")); ready != rows {
+		return 0, fmt.Errorf("only %d of %d rows were understood", ready, rows)
+	}
+	return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds(), nil
 }
 
 // costOf times work, and samples how far the node's own memory rises meanwhile.
@@ -86,7 +112,7 @@ func (c *child) costOf(work func() error) (seconds, mb float64, err error) {
 }
 
 // inventedWorkbook is a register whose further columns hold another text in each cell.
-func inventedWorkbook(rows, columns int) client.File {
+func inventedWorkbook(rows, columns int) []byte {
 	var sheet, file bytes.Buffer
 	cells := strings.Split("Nama,NIK,Tgl Lahir,L/P,Alamat,No HP,Jenis PPKS,Tgl Masuk", ",")
 	for row := range rows + 1 {
@@ -114,5 +140,5 @@ func inventedWorkbook(rows, columns int) client.File {
 		_, _ = w.Write([]byte(content))
 	}
 	_ = z.Close()
-	return client.File{Name: "register.xlsx", Content: &file}
+	return file.Bytes()
 }

@@ -32,12 +32,13 @@ var importWords = map[string]string{
 
 func (a *app) importWord(word string) string { return a.t(cmp.Or(importWords[word], word), word) }
 
-func allImportRows(ctx context.Context, c *client.Client, u client.Upload) (rows []client.ImportRow, err error) {
+func allImportRows(ctx context.Context, c *client.Client, u client.Upload, brief bool) (rows []client.ImportRow, err error) {
+	rows = slices.Grow(rows, u.Rows+u.Aside)
 	for _, state := range []string{"", "aside"} { // titles are in the second list only
 		if state != "" && u.Aside == 0 && u.State != "mapping" {
 			break
 		}
-		for q, more := (client.ListImportRowsQuery{State: state, Limit: 1000}), true; more; {
+		for q, more := (client.ListImportRowsQuery{State: state, Limit: 1000, Brief: brief}), true; more; {
 			page, err := c.ListImportRows(ctx, u.ID, q)
 			if err != nil {
 				return nil, err
@@ -50,29 +51,52 @@ func allImportRows(ctx context.Context, c *client.Client, u client.Upload) (rows
 }
 
 func (a *app) showImport(ctx context.Context, c *client.Client, u client.Upload) error {
-	rows, err := convert[[]node.ImportRow](allImportRows(ctx, c, u))
-	upload, err := convert[node.Import](u, err)
+	rows, err := allImportRows(ctx, c, u, a.output != "json")
 	if err != nil {
 		return err
 	}
-	var lines [][]string
+	defer a.tellImportSummary(u)
+	if a.output == "json" {
+		whole, err := convert[[]node.ImportRow](rows, nil)
+		if err != nil {
+			return err
+		}
+		return writeJSON(a.stdout, map[string]any{"import": u, "rows": whole})
+	}
+	lines, err := a.importLines(u, rows)
+	if err != nil {
+		return err
+	}
+	return a.table(a.columns("BARIS|KEADAAN|DIPAHAMI|TEMUAN", "ROW|STATE|UNDERSTOOD|FINDINGS"), lines)
+}
+
+func (a *app) importLines(u client.Upload, rows []client.ImportRow) (lines [][]string, err error) {
+	upload, err := convert[node.Import](u, nil)
+	if err != nil {
+		return nil, err
+	}
 	for _, r := range rows {
 		state, what := r.State, cmp.Or(r.Number, strings.Join(r.Cells, " "))
 		if r.Understood != nil {
-			what = strings.Trim(r.Understood.Name+", "+r.Understood.In(node.Language(a.lang)), ", ")
+			what = strings.Trim(r.Understood.Name+", "+a.t(r.Understood.ID, r.Understood.EN), ", ")
 		}
 		if state == "good" {
 			if state = "ready"; len(r.Doubts) > 0 {
 				state = "marked"
 			}
 		}
-		findings := strings.Join(upload.Findings(r, node.Language(a.lang)), " | ")
+		var findings string
+		if state != "ready" { // most rows are, and have none
+			r.Understood = nil
+			row, err := convert[node.ImportRow](r, nil)
+			if err != nil {
+				return nil, err
+			}
+			findings = strings.Join(upload.Findings(row, node.Language(a.lang)), " | ")
+		}
 		lines = append(lines, []string{upload.RowName(r.No), a.importWord(state), strings.Join(strings.Fields(what), " "), findings})
 	}
-	head := a.columns("BARIS|KEADAAN|DIPAHAMI|TEMUAN", "ROW|STATE|UNDERSTOOD|FINDINGS")
-	err = a.show(map[string]any{"import": u, "rows": rows}, head, lines)
-	a.tellImportSummary(u)
-	return err
+	return lines, nil
 }
 
 // tellImportQuestions prints what the page would ask, with the flag that gives each answer.

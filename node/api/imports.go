@@ -31,7 +31,11 @@ func (a *API) importRoutes() {
 		noInput(func(c call) (exchange.Upload, error) { return imports.Get(c, c.by, c.importID(), importWait) }))
 	r.get("/imports/{import}/rows", "listImportRows", casework.PrepareImport).does("Its rows, with what was understood and what is wrong",
 		withParams(func(c call, q importRowsQuery) (casework.Page[exchange.ImportRow], error) {
-			return imports.Rows(c, c.by, c.importID(), q.State, q.Cursor, q.Limit)
+			page, err := imports.Rows(c, c.by, c.importID(), q.State, q.Cursor, q.Limit)
+			for i := 0; q.Brief && i < len(page.Items); i++ {
+				page.Items[i] = page.Items[i].Brief()
+			}
+			return page, err
 		}))
 	r.get("/import-template", "getImportTemplate", casework.PrepareImport, streams).does("An empty workbook for a kind of import",
 		withParams(func(c call, q importTemplateQuery) (download, error) {
@@ -99,6 +103,7 @@ type importRowsQuery struct {
 	State  string `query:"state" enum:"good,bad,double,opened,undone,kept,aside,ready,marked"`
 	Limit  int    `query:"limit" minimum:"1" maximum:"1000" doc:"Without it 25"`
 	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
+	Brief  bool   `query:"brief" doc:"Rows that were understood come without their cells and values"`
 }
 
 type mapImportInBody struct {

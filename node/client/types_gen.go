@@ -2490,7 +2490,7 @@ type ImportDefaults struct {
 // ImportQuestion is the schema ImportQuestion of the OpenAPI document.
 type ImportQuestion struct {
 	Key        string         `json:"key"`           // Names it in answers
-	About      string         `json:"about"`         // field, which, letter p, secrecy, register, result or day
+	About      string         `json:"about"`         // field, which, letter p, secrecy, remarks, register, result or day
 	Why        string         `json:"why,omitempty"` // Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered
 	Field      string         `json:"field,omitempty"`
 	Columns    []int          `json:"columns,omitempty"`    // From 0
@@ -3220,6 +3220,7 @@ type ListImportRowsQuery struct {
 	State  string `url:"state"`
 	Limit  int    `url:"limit"`  // Without it 25
 	Cursor string `url:"cursor"` // next of the page before
+	Brief  bool   `url:"brief"`  // Rows that were understood come without their cells and values
 }
 
 // ListInboundCSVQuery is the query of [Client.ListInboundCSV].
