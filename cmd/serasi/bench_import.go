@@ -38,6 +38,13 @@ func (f *fleet) importFigures(ctx context.Context, rows int) ([]finding, error) 
 		return nil, err
 	}
 	code := f.state.Nodes[0].Code
+	// Hashing the passwords has left memory behind, which would pass for that of an idle node and hide the import's.
+	if err := f.children[code].stop(); err != nil {
+		return nil, err
+	}
+	if err := f.start(ctx, f.state.Nodes[0]); err != nil {
+		return nil, err
+	}
 	path := filepath.Join(f.dir, "register.xlsx")
 	if err := os.WriteFile(path, inventedWorkbook(rows, 40), 0o600); err != nil {
 		return nil, err

@@ -32,13 +32,13 @@ var importWords = map[string]string{
 
 func (a *app) importWord(word string) string { return a.t(cmp.Or(importWords[word], word), word) }
 
-func allImportRows(ctx context.Context, c *client.Client, u client.Upload, brief bool) (rows []client.ImportRow, err error) {
+func allImportRows(ctx context.Context, c *client.Client, u client.Upload, detail string) (rows []client.ImportRow, err error) {
 	rows = slices.Grow(rows, u.Rows+u.Aside)
 	for _, state := range []string{"", "aside"} { // titles are in the second list only
 		if state != "" && u.Aside == 0 && u.State != "mapping" {
 			break
 		}
-		for q, more := (client.ListImportRowsQuery{State: state, Limit: 1000, Brief: brief}), true; more; {
+		for q, more := (client.ListImportRowsQuery{State: state, Limit: 1000, Detail: detail}), true; more; {
 			page, err := c.ListImportRows(ctx, u.ID, q)
 			if err != nil {
 				return nil, err
@@ -51,7 +51,11 @@ func allImportRows(ctx context.Context, c *client.Client, u client.Upload, brief
 }
 
 func (a *app) showImport(ctx context.Context, c *client.Client, u client.Upload) error {
-	rows, err := allImportRows(ctx, c, u, a.output != "json")
+	detail := "brief"
+	if a.output == "json" {
+		detail = "whole"
+	}
+	rows, err := allImportRows(ctx, c, u, detail)
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (a *API) importRoutes() {
 	r.get("/imports/{import}/rows", "listImportRows", casework.PrepareImport).does("Its rows, with what was understood and what is wrong",
 		withParams(func(c call, q importRowsQuery) (casework.Page[exchange.ImportRow], error) {
 			page, err := imports.Rows(c, c.by, c.importID(), q.State, q.Cursor, q.Limit)
-			for i := 0; q.Brief && i < len(page.Items); i++ {
+			for i := 0; q.Detail == "brief" && i < len(page.Items); i++ {
 				page.Items[i] = page.Items[i].Brief()
 			}
 			return page, err
@@ -103,7 +103,7 @@ type importRowsQuery struct {
 	State  string `query:"state" enum:"good,bad,double,opened,undone,kept,aside,ready,marked"`
 	Limit  int    `query:"limit" minimum:"1" maximum:"1000" doc:"Without it 25"`
 	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
-	Brief  bool   `query:"brief" doc:"Rows that were understood come without their cells and values"`
+	Detail string `query:"detail" enum:"whole,brief" doc:"brief: rows that were understood come without their cells and values"`
 }
 
 type mapImportInBody struct {

@@ -3220,7 +3220,7 @@ type ListImportRowsQuery struct {
 	State  string `url:"state"`
 	Limit  int    `url:"limit"`  // Without it 25
 	Cursor string `url:"cursor"` // next of the page before
-	Brief  bool   `url:"brief"`  // Rows that were understood come without their cells and values
+	Detail string `url:"detail"` // brief: rows that were understood come without their cells and values
 }
 
 // ListInboundCSVQuery is the query of [Client.ListInboundCSV].
