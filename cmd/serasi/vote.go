@@ -110,6 +110,7 @@ func (a *app) exportMotion(m node.Motion, v vote) error {
 // writeMotion writes a motion for an officer elsewhere, and shows the fingerprint that
 // the officer will see.
 func (a *app) writeMotion(m node.Motion, file string) error {
+	m.Standing = "" // it may change before the officer reads the file
 	b, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
 		err = writeFile(file, append(b, '\n'), 0o644)

@@ -38,6 +38,7 @@ func (v *visit) motionFile() error {
 	if err != nil {
 		return err
 	}
+	x.Standing = "" // it may change before the officer reads the file
 	file, err := json.MarshalIndent(x, "", "  ")
 	if err != nil {
 		return err
