@@ -65,7 +65,7 @@ func TestWorkshopCoursesAndSitesByTheCommandLine(t *testing.T) {
 	srk("site check Manahan --day 2020-01-01 --repair ramp --absent parkir,energi "+
 		"--good toilet,ubin_pemandu,juru_isyarat,pegangan,sampah,air,ruang_hijau", "ramp +perlu perbaikan")
 	srk("today", "yearly check")
-	srk("site list --csv --show perbaikan", "Manahan.*2020-01-01.*perlu perbaikan")
+	srk("site list --csv --show perbaikan", "Manahan.*2020-01-01.*(Perlu perbaikan|Needs repair)")
 	srk("site drop Manahan", "")
 	c.Check()
 }
