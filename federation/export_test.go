@@ -114,3 +114,17 @@ func CompareEvery(p Profile, members int) time.Duration {
 	t, _ := p.Timing()
 	return (&Gossip{timing: t}).compareEvery(members - 1)
 }
+
+// KindStream begins a connection of memberlist's own.
+const KindStream = kindStream
+
+// RetryDue says whether a node that hears so many dials a missing member, after it has waited so long.
+func RetryDue(living int, tried, spoke bool, pause, waited time.Duration) bool {
+	v, r := &view{}, retry{tried: tried, since: time.Now(), pause: pause}
+	v.living.Store(int32(living))
+	var heard time.Time
+	if spoke {
+		heard = r.since.Add(1)
+	}
+	return r.due(r.since.Add(waited), heard, v.crews())
+}

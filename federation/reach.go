@@ -147,6 +147,9 @@ type Trial struct {
 	Elsewhere int
 }
 
+// Surveyed is how many members a trial asks at most.
+const Surveyed = 8
+
 // Try asks some members, voters first, whether addr leads to this node. It ends as
 // soon as one has found it.
 func (g *Gossip) Try(ctx context.Context, addr string) Trial { return g.try(ctx, addr, false) }
@@ -155,7 +158,6 @@ func (g *Gossip) Try(ctx context.Context, addr string) Trial { return g.try(ctx,
 func (g *Gossip) Survey(ctx context.Context, addr string) Trial { return g.try(ctx, addr, true) }
 
 func (g *Gossip) try(ctx context.Context, addr string, toTheEnd bool) (t Trial) {
-	const atMost = 8
 	var first, rest, last []string
 	for _, m := range g.conf.Port.Registry().Peers() {
 		switch {
@@ -174,7 +176,7 @@ func (g *Gossip) try(ctx context.Context, addr string, toTheEnd bool) (t Trial) 
 	defer cancel()
 	var mu sync.Mutex // guards t
 	var wg sync.WaitGroup
-	for _, id := range all[:min(len(all), atMost)] {
+	for _, id := range all[:min(len(all), Surveyed)] {
 		wg.Go(func() {
 			a, err := g.wire.reach(ctx, id, addr)
 			mu.Lock()

@@ -148,8 +148,23 @@ func (r *rumour) Message() []byte { return r.raw }
 // Finished implements memberlist.Broadcast.
 func (r *rumour) Finished() {}
 
-// spreadStatements gives each new statement of this node to all members itself: memberlist
-// speaks only to those that it holds for alive, and a node that cannot be reached has none.
+// hearers are the members that are alive, and a crew of the others: a node that cannot be reached holds
+// nobody for alive. Whoever of the rest comes back compares.
+func (g *Gossip) hearers() (codes []string) {
+	var away []string
+	peers := g.Peers()
+	for _, i := range rand.Perm(len(peers)) {
+		switch p := &peers[i]; {
+		case p.State != Away:
+			codes = append(codes, p.ID)
+		case !g.leftToItself(p.ID):
+			away = append(away, p.ID)
+		}
+	}
+	return append(codes, away[:min(len(away), crew)]...)
+}
+
+// spreadStatements gives each new statement of this node to the members itself.
 func (g *Gossip) spreadStatements() {
 	for s := g.boards; ; {
 		select {
@@ -161,11 +176,12 @@ func (g *Gossip) spreadStatements() {
 		topics := slices.Collect(maps.Keys(s.unsent))
 		clear(s.unsent)
 		s.mu.Unlock()
+		hearers := g.hearers()
 		for _, topic := range topics {
 			e, _ := s.boards[topic].of(g.self)
 			if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(e.Body) <= maxPacket {
-				for _, p := range g.Peers() {
-					g.tell(p.ID, raw)
+				for _, id := range hearers {
+					g.tell(id, raw)
 				}
 			} else if topic != directoryTopic {
 				g.compareWithAll()
@@ -216,8 +232,9 @@ func (g *Gossip) compareStatements() {
 			if p.Older || !is {
 				again = max(g.timing.PushPull, 30*g.timing.Probe)
 			}
-			due := (is && !alive[p.ID] || !known) && time.Since(compared[p.ID]) >= again || anyone && (is || alone) || holders[p.ID]
-			if alive[p.ID] = is && (alive[p.ID] || due); due && n < comparesAtOnce {
+			back := (is && !alive[p.ID] || !known) && time.Since(compared[p.ID]) >= again
+			due := back && rand.N(g.view.crews()) == 0 || anyone && (is || alone) || holders[p.ID]
+			if alive[p.ID] = is && (alive[p.ID] || back || due); due && n < comparesAtOnce {
 				n++
 				compared[p.ID], last, anyone = time.Now(), time.Now(), anyone && alone
 				comparing.Go(func() { g.compareWith(p.ID) })

@@ -34,6 +34,8 @@ type view struct {
 	news     *memberlist.TransmitLimitedQueue
 
 	members  atomic.Int32              // of the federation, this node included
+	living   atomic.Int32              // other members that memberlist holds for alive
+	keyed    atomic.Bool               // see hasKeys
 	directly atomic.Pointer[time.Time] // when a packet last came without a carrier
 
 	mu         sync.Mutex // guards all below, never held while verifying
@@ -214,6 +216,26 @@ func (v *view) heard(id string) {
 	s.heard, s.since = v.now(), time.Now()
 }
 
+// heardAt is when the key of a member last sent something, for durations.
+func (v *view) heardAt(id string) time.Time {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if s := v.known[id]; s != nil {
+		return s.since
+	}
+	return time.Time{}
+}
+
+// hasKeys reports whether this node has been able to check a signature: its own. A newcomer cannot
+// until it has learnt the members, and would dial all of them for answers that it must refuse.
+func (v *view) hasKeys() bool {
+	if !v.keyed.Load() {
+		m, signed, sig, err := parseMeta(v.ownMeta())
+		v.keyed.Store(err == nil && v.verify(m.id, signed, sig))
+	}
+	return v.keyed.Load()
+}
+
 // addrOf is where a member says it can be dialled. It is a hint for the port.
 func (v *view) addrOf(id string) string {
 	v.mu.Lock()
@@ -331,8 +353,20 @@ func (v *view) mark(name string, alive bool) {
 	} else {
 		delete(s.alive, name)
 	}
+	v.countLiving()
 	v.mu.Unlock()
 	v.ring()
+}
+
+// countLiving is called with mu held.
+func (v *view) countLiving() {
+	var n int32
+	for _, s := range v.known {
+		if len(s.alive) > 0 {
+			n++
+		}
+	}
+	v.living.Store(n)
 }
 
 // AckPayload implements memberlist.PingDelegate. Acks are not bound to their sender, so
