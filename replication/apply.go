@@ -96,7 +96,7 @@ func (b *book) stack() (*stack, func()) {
 // publish lets the guards see who is a member now.
 func (b *book) publish(s *stack) {
 	n, _, _ := ledger.On(s).Head()
-	b.roster.Store(newRoster(b.hot, n))
+	b.roster.Store(b.roster.Load().next(b.hot, n))
 	s.dirty = false
 }
 

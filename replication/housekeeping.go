@@ -65,8 +65,14 @@ func (l *Log) housekeepAsMember() {
 		}
 	}
 	if now := time.Now(); l.haltedBy() == "" && l.leader() == "" && now.Sub(l.housekeeping.asked) > 10*l.conf.Timing.Heartbeat {
+		first := l.housekeeping.asked.IsZero()
 		l.housekeeping.asked = now
-		l.suspectRecovery()
+		// After a power cut nobody has a leader yet, and all would ask all. Only a voter could go on in a group that was given up.
+		if first && !l.book.roster.Load().members[l.conf.Self].Voter && len(l.knownPeers()) > enoughAnswers {
+			l.Learn()
+		} else {
+			l.suspectRecovery()
+		}
 	}
 	if l.haltedBy() == "" && l.notInRoster() {
 		l.Learn()

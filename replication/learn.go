@@ -98,18 +98,22 @@ func (l *Log) Present(f func(ledger.View)) bool {
 	if len(r.members[l.conf.Self].Sign) == 0 {
 		return false
 	}
-	f(ledger.On(r))
+	f(r.view())
 	return true
 }
 
+// PresentSerial is a number that stays the same for as long as Present tells the same. Take it
+// before you read.
+func (l *Log) PresentSerial() uint64 { return l.present().serial }
+
 // learnFromPeers asks members, in no order that one of them could use, until one has news or enough have none.
-// A node that is not in its own roster, or that may be of another group than the others,
-// asks all: the first to answer may know as little as itself.
+// A node that may be of another group than the others asks all, and so does one for as long as it is
+// not in its own roster: the first to answer may know as little as itself.
 func (l *Log) learnFromPeers() (news bool) {
 	if l.conf.Forward == nil {
 		return false
 	}
-	all := l.doubt.Swap(false) || l.notInRoster()
+	all := l.doubt.Swap(false)
 	answers := 0
 	for _, code := range l.knownPeers() {
 		some, err := l.learnFrom(string(code))
@@ -118,7 +122,7 @@ func (l *Log) learnFromPeers() (news bool) {
 		} else if l.ctx.Err() == nil {
 			l.log.Warn("asking for later members failed", "peer", code, "err", err)
 		}
-		if news = news || some; (news || answers == enoughAnswers) && !all {
+		if news = news || some; (news || answers >= enoughAnswers) && !all && !l.notInRoster() {
 			return true
 		}
 	}
@@ -319,7 +323,7 @@ func (l *Log) pending(index uint64, batch []*raft.Log) (r *roster, err error) {
 				}
 			}
 		}
-		r = newRoster(readHot(s), 0)
+		r = l.book.roster.Load().next(readHot(s), 0)
 		return nil
 	})
 	return r, err

@@ -3,10 +3,12 @@ package replication_test
 import (
 	"context"
 	"encoding/binary"
+	"sync"
 	"testing"
 	"time"
 
 	"serasi/node/nodetest/wait"
+	"serasi/replication"
 	"serasi/replication/ledger"
 )
 
@@ -82,5 +84,39 @@ func TestNoLessonHidesARevocation(t *testing.T) {
 	g.must(victim, g.anchor(victim, 1)) // EEE may still believe that it leads
 	if m := standing(victim, "EEE"); m.Standing != ledger.Revoked {
 		t.Errorf("after another lesson the revoked member is %v", m.Standing)
+	}
+}
+
+// Each question is a handshake, and after a power cut all ask at once.
+func TestANewcomerAsksUntilItFindsItself(t *testing.T) {
+	t.Parallel()
+	g := start(t, nil, five...)
+	g.invite(g.leader(), "FFF")
+	g.settled(4)
+	var mu sync.Mutex
+	asked := map[ledger.NodeID]bool{}
+	c := g.config("FFF")
+	c.Timing.Housekeeping = time.Hour // one round of questions
+	g.mesh.mu.Lock()
+	for _, code := range five {
+		n := g.nodes[code]
+		c.Introduced = append(c.Introduced, replication.Introduced{Code: code, Raft: n.conf.Raft, Voter: true})
+		g.mesh.lies[string(code)] = func(from uint64) []byte {
+			mu.Lock()
+			defer mu.Unlock()
+			asked[code] = true
+			truth, _ := n.Events(from) // without it the wait below fails
+			return truth
+		}
+	}
+	g.mesh.mu.Unlock()
+	g.nodes["FFF"].conf = c
+	newcomer := g.open("FFF")
+	wait.For(t, "the newcomer to find itself", func() bool { return standing(newcomer, "FFF").Standing == ledger.Active })
+	g.settled(4)
+	mu.Lock()
+	defer mu.Unlock()
+	if len(asked) == len(five) {
+		t.Errorf("it asked all: %v", asked)
 	}
 }

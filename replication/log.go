@@ -98,6 +98,9 @@ func Open(c Config) (*Log, error) {
 	l.wg.Go(l.runHousekeeping)
 	l.wg.Go(func() { l.confirmPosition(); l.leadIfOnlyVoter() })
 	l.wg.Go(l.runLearner)
+	if len(l.introduced) > 0 && l.notInRoster() {
+		l.Learn()
+	}
 	l.wg.Go(l.watchWays)
 	l.wg.Go(l.watchLeader)
 	return l, nil

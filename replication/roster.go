@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -14,7 +15,9 @@ import (
 // roster is who is a member with which keys, at one event. It never changes, so
 // that guards may use it without a lock while the next entries are applied.
 type roster struct {
+	serial  uint64            // no other roster of this process has it
 	rows    map[string][]byte // hot rows only
+	keys    []string          // of rows, in order
 	event   uint64
 	realm   ledger.Realm
 	founded bool
@@ -26,16 +29,24 @@ type roster struct {
 	heads   map[ledger.Hash]bool // of hints: all changes that are in them
 }
 
-func newRoster(hot map[string][]byte, event uint64) *roster {
-	r := &roster{rows: maps.Clone(hot), event: event, members: map[ledger.NodeID]ledger.Member{}}
-	r.decoded = ledger.On(r).Decode()
-	v := r.view()
-	r.realm, r.founded = v.Realm()
-	r.cluster, _ = v.Cluster()
-	for _, m := range v.Members() {
-		r.members[m.Code] = m
+var rosters atomic.Uint64
+
+func newRoster(hot map[string][]byte, event uint64) *roster { return (&roster{}).next(hot, event) }
+
+// next is newRoster that does not decode again the members that are as they were.
+func (r *roster) next(hot map[string][]byte, event uint64) *roster {
+	n := &roster{
+		serial: rosters.Add(1), rows: maps.Clone(hot), keys: slices.Sorted(maps.Keys(hot)), event: event,
+		members: make(map[ledger.NodeID]ledger.Member, len(r.members)),
 	}
-	return r
+	n.decoded = ledger.On(n).With(r.decoded).Decode()
+	v := n.view()
+	n.realm, n.founded = v.Realm()
+	n.cluster, _ = v.Cluster()
+	for _, m := range v.Members() {
+		n.members[m.Code] = m
+	}
+	return n
 }
 
 func (r *roster) view() ledger.View { return ledger.On(r).With(r.decoded) }
@@ -58,15 +69,9 @@ func (r *roster) covers(now *roster) bool {
 func (r *roster) Get(key []byte) []byte { return r.rows[string(key)] }
 
 func (r *roster) Scan(prefix, from []byte, f func(k, v []byte) bool) {
-	var keys []string
-	for k := range r.rows {
-		if strings.HasPrefix(k, string(prefix)) && k >= string(from) {
-			keys = append(keys, k)
-		}
-	}
-	slices.Sort(keys)
-	for _, k := range keys {
-		if !f([]byte(k), r.rows[k]) {
+	first, _ := slices.BinarySearch(r.keys, max(string(prefix), string(from)))
+	for _, k := range r.keys[first:] {
+		if !strings.HasPrefix(k, string(prefix)) || !f([]byte(k), r.rows[k]) {
 			return
 		}
 	}

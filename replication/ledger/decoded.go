@@ -19,13 +19,18 @@ type decodedRow[T any] struct {
 
 // Decode decodes the realm and the members of v, for [View.With].
 func (v View) Decode() *Decoded {
-	d := &Decoded{members: map[NodeID]*decodedRow[Member]{}}
+	d := &Decoded{members: make(map[NodeID]*decodedRow[Member], v.decoded.count())}
 	if realm, ok := v.Realm(); ok {
 		d.realm = decodedRow[Realm]{bytes.Clone(v.r.Get(realmRow)), realm}
 	}
-	for _, m := range v.Members() {
-		d.members[m.Code] = &decodedRow[Member]{bytes.Clone(v.r.Get(row(rowMember, []byte(m.Code)))), m}
-	}
+	v.r.Scan(row(rowMember), nil, func(k, b []byte) bool {
+		if known := v.decoded.rowOf(NodeID(k[1:]), b); known != nil {
+			d.members[known.record.Code] = known
+		} else if m, err := decodeMember(b); err == nil {
+			d.members[m.Code] = &decodedRow[Member]{bytes.Clone(b), m}
+		}
+		return true
+	})
 	return d
 }
 
@@ -40,11 +45,31 @@ func (d *Decoded) realmFrom(b []byte) (Realm, error) {
 	return d.realm.record, nil
 }
 
+// count is how many members d holds.
+func (d *Decoded) count() int {
+	if d == nil {
+		return 0
+	}
+	return len(d.members)
+}
+
+// rowOf returns the member that was decoded from b, or nil.
+func (d *Decoded) rowOf(code NodeID, b []byte) *decodedRow[Member] {
+	if d == nil {
+		return nil
+	}
+	if known := d.members[code]; known != nil && bytes.Equal(known.from, b) {
+		return known
+	}
+	return nil
+}
+
 func (d *Decoded) memberFrom(code NodeID, b []byte) (Member, error) {
-	if d == nil || d.members[code] == nil || !bytes.Equal(d.members[code].from, b) {
+	known := d.rowOf(code, b)
+	if known == nil {
 		return decodeMember(b)
 	}
-	m := d.members[code].record
+	m := known.record
 	m.Sign = slices.Clone(m.Sign) // the rules retire keys in place
 	return m, nil
 }

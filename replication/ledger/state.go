@@ -4,6 +4,7 @@ import (
 	"crypto/ed25519"
 	"encoding/binary"
 	"fmt"
+	"slices"
 )
 
 // Reader reads the rows of a state. What it returns must not be changed and is
@@ -95,8 +96,9 @@ func (v View) Member(code NodeID) (Member, bool) {
 
 // Members returns all balai that were ever invited, by code.
 func (v View) Members() (all []Member) {
-	v.r.Scan(row(rowMember), nil, func(_, b []byte) bool {
-		if m, err := decodeMember(b); err == nil {
+	all = slices.Grow(all, v.decoded.count())
+	v.r.Scan(row(rowMember), nil, func(k, b []byte) bool {
+		if m, err := v.decoded.memberFrom(NodeID(k[1:]), b); err == nil {
 			all = append(all, m)
 		}
 		return true
