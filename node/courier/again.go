@@ -85,7 +85,7 @@ func (c *Courier) Watch(ctx context.Context) error {
 		c.lifeNoted = true
 	}
 	members := c.cfg.Incarnations()
-	if members == nil {
+	if c.watched = len(members); members == nil {
 		return nil
 	}
 	if err := c.cfg.Store.View(func(tx casework.Tx) error { return c.planRounds(tx, members) }); err != nil {

@@ -107,6 +107,7 @@ type Courier struct {
 
 	// Only Watch uses these.
 	lifeNoted bool
+	watched   int // members at the last Watch
 	rounds    map[casework.BalaiCode]*round
 }
 

@@ -170,6 +170,7 @@ func (c *Courier) watchLoop(ctx context.Context, warn func(error)) {
 			said = fmt.Sprint(err)
 			warn(err)
 		}
+		poll.Reset(c.cfg.Poll / 5 * time.Duration(1+c.watched/50)) // it reads a row for each member
 		select {
 		case <-ctx.Done():
 			return

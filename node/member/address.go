@@ -154,13 +154,13 @@ func (c *Connection) stayReachable() {
 	}
 }
 
-// awaitNextTrial waits, but ends early if the node loses its leader, the members change, or
+// awaitNextTrial waits, but ends early if the node loses its leader, there are other members to ask, or
 // something speaks against the last trial. It returns false when the connection ends.
 func (c *Connection) awaitNextTrial(wait time.Duration) bool {
 	members, gossip := len(c.port.Registry().Peers()), c.gossip.Load()
 	for round, end := 1, time.Now().Add(wait); pause(c.done, min(wait, 2*c.retryInterval())); round++ {
 		doubt := c.doubtsItsWay(gossip)
-		changed := round%3 == 0 && (c.ledger.Status().Leader == "" || len(c.port.Registry().Peers()) != members)
+		changed := round%3 == 0 && (c.ledger.Status().Leader == "" || members <= federation.Surveyed && len(c.port.Registry().Peers()) != members)
 		if doubt || changed || !time.Now().Before(end) {
 			return true
 		}

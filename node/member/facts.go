@@ -93,13 +93,12 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 
 // hasStaleKey reports whether the ledger lists another signing key than the node has.
 // That happens when somebody sets the disk back to a day before a rotation.
-func (c *Connection) hasStaleKey() bool {
-	for _, m := range c.members() {
-		if m.Code == c.id.Code {
-			return m.SignKey() != nil && !bytes.Equal(m.SignKey(), c.public)
-		}
-	}
-	return false
+func (c *Connection) hasStaleKey() (stale bool) {
+	c.ledger.Present(func(v ledger.View) {
+		m, _ := v.Member(c.id.Code)
+		stale = m.SignKey() != nil && !bytes.Equal(m.SignKey(), c.public)
+	})
+	return stale
 }
 
 // countVoters counts the voters and the reachable ones by the rule of the health

@@ -115,7 +115,8 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 			return
 		case <-gossip.Wake():
 		}
-		for _, p := range gossip.Peers() {
+		peers := gossip.Peers()
+		for _, p := range peers {
 			c.ledger.Compare(p.ID, p.Position.Event, p.Position.Hash8)
 			if is := p.State != federation.Away; is != reached[p.ID] {
 				reached[p.ID] = is
@@ -124,6 +125,8 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 				}
 			}
 		}
+		// News of each member makes a pass over all, so in a large federation some of it is let gather.
+		pause(c.done, time.Duration(len(peers)/50)*time.Second)
 	}
 }
 

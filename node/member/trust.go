@@ -44,12 +44,30 @@ func (c *Connection) followMembers() error {
 // ledger here lists this incarnation, the node also trusts the members it was
 // introduced to: it learns the history in parts, perhaps from one that joined late.
 func (c *Connection) trustMembers() error {
-	members := c.members()
+	t := &c.trusted
+	if serial := c.ledger.PresentSerial(); serial != t.serial {
+		t.serial, t.members = serial, c.members()
+		t.peers = c.takeKeys(t.members)
+	}
+	if t.members == nil {
+		return nil
+	}
+	return errors.Join(c.port.Registry().Set(t.peers), c.adoptKeys(t.members))
+}
+
+// trustedMembers is what trustMembers last read from the ledger.
+type trustedMembers struct {
+	serial  uint64
+	members []ledger.Member
+	peers   []link.Peer
+}
+
+// takeKeys keeps the signing keys of members for gossip, and returns the lines for the registry.
+func (c *Connection) takeKeys(members []ledger.Member) (all []link.Peer) {
 	if members == nil {
 		return nil
 	}
 	keys := map[string]ed25519.PublicKey{}
-	var all []link.Peer
 	for _, m := range members {
 		if p, known := peerOf(m); known {
 			all = append(all, p)
@@ -62,7 +80,7 @@ func (c *Connection) trustMembers() error {
 	if !c.isAmong(members) {
 		all = withIntroduced(all, linkPeers(c.id.Introduced))
 	}
-	return errors.Join(c.port.Registry().Set(all), c.adoptKeys(members))
+	return all
 }
 
 // members returns the current members as far as this node can prove them, or nil

@@ -67,6 +67,8 @@ type Monitor struct {
 const (
 	watchEvery = 5 * time.Second
 	watchRest  = 500 * time.Millisecond
+
+	peersOfALook = 50 // each is examined, so a node of a larger federation looks that much less often
 )
 
 // examine looks at the node, unless somebody just did.
@@ -117,6 +119,7 @@ func (m *Monitor) Run(ctx context.Context) {
 			}
 		}
 		known = codes
+		tick.Reset(watchEvery * time.Duration(1+len(facts.Peers)/peersOfALook))
 		if m.ledgerDown.Load() && !m.hangs() && !facts.Unable() {
 			m.Folder.ForgetStart()
 			m.Fail(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
