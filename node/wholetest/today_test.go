@@ -13,6 +13,7 @@ import (
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/wait"
 )
 
 // BenchmarkFirstPage asks for the first page of a social worker with forty cases and a
@@ -52,7 +53,13 @@ func benchFirstPage(b *testing.B, cases int) {
 			b.Errorf("%d, %v", r.StatusCode, err)
 		}
 	}
-	read(browser.PostForm(srk.URL()+"/masuk", url.Values{"login": {"worker"}, "password": {nodetest.Password}}))
+	if signedIn, err := browser.PostForm(srk.URL()+"/masuk", url.Values{"login": {"worker"}, "password": {nodetest.Password}}); err == nil {
+		_ = signedIn.Body.Close()
+	}
+	wait.For(b, "the node to know what waits", func() bool {
+		r, err := browser.Get(srk.URL() + "/")
+		return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
+	})
 	saved, err := browser.PostForm(srk.URL()+"/draf", url.Values{"_draf": {"catatan"}, "_kasus": {string(last.ID)}, "text": {"x"}})
 	if err != nil || saved.StatusCode != http.StatusNoContent {
 		b.Fatalf("the draft was not saved: %v, %v", saved, err)
