@@ -102,7 +102,7 @@ func (g *Gossip) joinDue(members []link.Peer, tries *retries) {
 			tries.of[m.ID] = r
 		}
 		heard := g.view.heardAt(m.ID)
-		if !heard.After(r.since) && g.leftToItself(m.ID) {
+		if !heard.After(r.since) && (r.tried || heard.IsZero()) && g.leftToItself(m.ID) { // one that was here may be missed by mistake
 			continue
 		}
 		if g.ctx.Err() != nil || !r.due(now, heard, g.view.crews()) || !tries.take(now, g.timing.RejoinMin) {
