@@ -75,7 +75,7 @@ func (svc *Service) Status() (s Status, err error) {
 	s.Diverged, s.Restoring = svc.diverged.Load(), svc.restored.Load()
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		s.Head, _, _ = v.Head()
-		if m, ok := v.Member(ledger.NodeID(svc.cfg.Balai)); ok {
+		if m, ok := v.Member(ledger.NodeID(svc.cfg.Balai)); ok && m.SealSince != 0 { // a newcomer first reads its own invitation
 			s.KeyAge = casework.Since(svc.now(), m.SealSince.Time())
 		}
 		return nil
