@@ -177,7 +177,7 @@ func (f *fleet) waitForVoters(ctx context.Context) error {
 }
 
 func (f *fleet) status(ctx context.Context, code string) (client.Status, error) {
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, max(5*time.Second, time.Duration(len(f.state.Nodes))*time.Second/3))
 	defer cancel()
 	return f.as(code, admin).NodeStatus(ctx)
 }

@@ -23,6 +23,10 @@ func (f *fleet) enlarge(ctx context.Context, n, carried int) error {
 		closed := i * carried / (n - len(voters))
 		one.Closed = (i+1)*carried/(n-len(voters)) > closed
 		one.declines = one.Closed || (i-closed)%2 == 1
+		// The system gives each process the same share, but the leader and the carriers work for many.
+		if one.nice = 4; one.declines {
+			one.nice = 10
+		}
 		if err := one.takeAnyPorts(); err != nil {
 			return err
 		}
@@ -40,17 +44,19 @@ func (f *fleet) enlarge(ctx context.Context, n, carried int) error {
 	if err := errors.Join(err, f.stopAll()); err != nil {
 		return err
 	}
-	if n > 25*runtime.NumCPU() { // threads that look for work would take it from each other
-		f.env = append(f.env, "GOMAXPROCS=1")
+	if f.crowded() { // threads that look for work would take it from each other
+		f.env, f.slack = append(f.env, "GOMAXPROCS=1"), 5*time.Millisecond
 	}
 	f.real, f.level = true, "debug" // gossip logs its suspicions at this level
 	if err := inParallel(voters, func(n *demoNode) error { return f.restart(ctx, n) }); err != nil {
 		return err
 	}
-	for wave := range slices.Chunk(newcomers, 12) {
+	for len(newcomers) > 0 {
+		wave := newcomers[:min(len(newcomers), 8, max(1, 200*runtime.NumCPU()/len(f.children)))]
 		if err := f.takeIn(ctx, wave, asked); err != nil {
 			return err
 		}
+		newcomers = newcomers[len(wave):]
 	}
 	return nil
 }
@@ -58,13 +64,20 @@ func (f *fleet) enlarge(ctx context.Context, n, carried int) error {
 // takeIn approves and starts some newcomers, and waits until they follow the leader. Each shakes hands with
 // all members, and more at once than the machine bears would miss their time-outs and begin again.
 func (f *fleet) takeIn(ctx context.Context, wave []*demoNode, asked map[*demoNode]node.Made) error {
-	for _, n := range wave {
+	if err := f.awaitCalm(ctx); err != nil {
+		return err
+	}
+	err := inParallel(wave, func(n *demoNode) error {
 		if err := f.approve(ctx, f.as(f.state.Nodes[0].Code, admin), n, asked[n], f.officer); err != nil {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
-		if err := f.restart(ctx, n); err != nil {
-			return err
-		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if err := inParallel(wave, func(n *demoNode) error { return f.restart(ctx, n) }); err != nil {
+		return err
 	}
 	if len(f.children) == len(f.state.Nodes) { // the last are waited for by whoever measures that
 		return nil
@@ -164,12 +177,14 @@ func (f *fleet) everyHealth(ctx context.Context) error {
 func (f *fleet) stateAll(ctx context.Context) error {
 	phone := func(code string) string { return "0271 555 " + code[1:] }
 	words := strings.Repeat("Jalan Rekaan ", 14)
-	for _, n := range f.state.Nodes {
+	err := f.inTurn(ctx, func(n *demoNode) error {
 		p := client.Profile{Code: n.Code, Name: "Sentra Rekaan " + n.Code, Region: "33", Phone: phone(n.Code)}
 		p.Address, p.Opening, p.Sites = words, words, []string{words + "1", words + "2"}
-		if _, err := f.as(n.Code, head).SetOwnProfile(ctx, 0, p); err != nil {
-			return fmt.Errorf("%s: %w", n.Code, err)
-		}
+		_, err := f.as(n.Code, head).SetOwnProfile(ctx, 0, p)
+		return err
+	})
+	if err != nil {
+		return err
 	}
 	return f.everyStatement(ctx, "the statements of all", func(b client.Watched) bool { return b.Phone == phone(b.Balai) })
 }
@@ -177,15 +192,16 @@ func (f *fleet) stateAll(ctx context.Context) error {
 // signAll has each member sign the last month, and waits until each has the same months of all.
 func (f *fleet) signAll(ctx context.Context) error {
 	month := monthBefore(time.Now().In(wib), 1)
-	for _, n := range f.state.Nodes {
+	err := f.inTurn(ctx, func(n *demoNode) error {
 		c := f.as(n.Code, head)
 		r, err := c.GetReport(ctx, month, client.GetReportQuery{})
 		if err == nil {
 			_, err = c.SignReport(ctx, month, client.SignReportInput{Hash: r.Hash})
 		}
-		if err != nil {
-			return fmt.Errorf("%s: %w", n.Code, err)
-		}
+		return err
+	})
+	if err != nil {
+		return err
 	}
 	first := ""
 	return waitAtEach(ctx, f.state.Nodes, "the months of all", func(n *demoNode) error {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -54,6 +55,9 @@ func (a *app) benchScale() *cobra.Command {
 		); err != nil {
 			return nil, err
 		}
+		if err := a.checkRoomFor(nodes, in); err != nil {
+			return nil, err
+		}
 		voters := min(nodes, 5)
 		return a.withFleet(ctx, in, voters, "lan", func(f *fleet) ([]finding, error) {
 			f.profile = profile
@@ -86,13 +90,37 @@ func (f *fleet) join(ctx context.Context, n, carried int) (out []finding, err er
 	return out, f.everyHealth(ctx)
 }
 
-// scale measures a cold start, and handoffs.
+// scale measures a cold start if the machine bears one, and handoffs.
 func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int) (out []finding, err error) {
 	note := fmt.Sprintf("%d nodes", len(f.state.Nodes))
 	l, err := f.newLoad(ctx, 8, handoffs*len(atOnce))
 	if err != nil {
 		return out, err
 	}
+	if !f.crowded() {
+		if out, err = f.coldStart(ctx, note); err != nil {
+			return out, err
+		}
+	}
+	for _, w := range atOnce {
+		if err := f.awaitCalm(ctx); err != nil {
+			return out, err
+		}
+		more, err := l.send(ctx, handoffs, w)
+		if f.note(&out, more...); err != nil {
+			return out, err
+		}
+		took, err := f.agree(ctx)
+		if err != nil {
+			return out, err
+		}
+		f.note(&out, finding{fmt.Sprintf("from the last of them until all agree, %d at once", w), took.Seconds(), "s", note})
+	}
+	return out, nil
+}
+
+// coldStart measures how all find each other after a power cut.
+func (f *fleet) coldStart(ctx context.Context, note string) (out []finding, err error) {
 	if err := f.stopAll(); err != nil {
 		return out, err
 	}
@@ -108,17 +136,6 @@ func (f *fleet) scale(ctx context.Context, handoffs int, atOnce []int) (out []fi
 		return out, err
 	}
 	f.note(&out, finding{"the same, until each knows the health and the way of all", time.Since(began).Seconds(), "s", note})
-	for _, w := range atOnce {
-		more, err := l.send(ctx, handoffs, w)
-		if f.note(&out, more...); err != nil {
-			return out, err
-		}
-		took, err := f.agree(ctx)
-		if err != nil {
-			return out, err
-		}
-		f.note(&out, finding{fmt.Sprintf("from the last of them until all agree, %d at once", w), took.Seconds(), "s", note})
-	}
 	return out, nil
 }
 
@@ -163,9 +180,10 @@ func (f *fleet) restart(ctx context.Context, n *demoNode) error {
 func (f *fleet) agree(ctx context.Context) (time.Duration, error) {
 	began := time.Now()
 	var odd error
+	at := 0
 	late := fmt.Errorf("%d nodes agree: %w", len(f.state.Nodes), context.DeadlineExceeded)
 	err := poll(ctx, time.Duration(len(f.state.Nodes))*10*time.Millisecond, patience, late, func() (bool, error) {
-		odd = f.agreeNow(ctx)
+		at, odd = f.agreeNow(ctx, at)
 		return odd == nil, nil
 	})
 	if err != nil {
@@ -174,35 +192,43 @@ func (f *fleet) agree(ctx context.Context) (time.Duration, error) {
 	return time.Since(began), err
 }
 
-// agreeNow returns the first thing in which the nodes do not agree.
-func (f *fleet) agreeNow(ctx context.Context) error {
-	var first client.Status
-	for i, n := range f.state.Nodes {
-		s, err := f.status(ctx, n.Code)
-		if err != nil {
-			return err
+// agreeNow returns the first node that does not agree, and in what. It begins with the one that did not last time:
+// asking all the others again would take the processor from it.
+func (f *fleet) agreeNow(ctx context.Context, from int) (at int, odd error) {
+	first, err := f.status(ctx, f.state.Nodes[0].Code)
+	if err != nil {
+		return from, err
+	}
+	for i := range f.state.Nodes {
+		at = (from + i) % len(f.state.Nodes)
+		if err := f.agreesWith(ctx, f.state.Nodes[at], first); err != nil {
+			return at, err
 		}
-		m, err := f.scrape(ctx, n.Code)
-		if err != nil {
-			return err
-		}
-		if i == 0 {
-			first = s
-		}
-		switch {
-		case s.Raft.Leader == "" || s.Raft.Leader != first.Raft.Leader || s.Raft.Term != first.Raft.Term:
-			return fmt.Errorf("%s follows %q in term %d, and %s %q in term %d", n.Code, s.Raft.Leader, s.Raft.Term, first.Balai, first.Raft.Leader, first.Raft.Term)
-		case s.Ledger.Hash != first.Ledger.Hash:
-			return fmt.Errorf("%s is at event %d, and %s at %d", n.Code, s.Ledger.Index, first.Balai, first.Ledger.Index)
-		case s.Outbox.Pending > 0:
-			return fmt.Errorf("%s has %d commands to send", n.Code, s.Outbox.Pending)
-		case int(m["serasi_ledger_members"]) != len(f.state.Nodes):
-			return fmt.Errorf("%s knows %v members", n.Code, m["serasi_ledger_members"])
-		case m["serasi_raft_quorum"] != 1:
-			return fmt.Errorf("%s reaches %v voters", n.Code, m["serasi_raft_voters_reachable"])
-		case int(m[metricAlive]) != len(f.state.Nodes)-1:
-			return fmt.Errorf("%s hears %v others", n.Code, m[metricAlive])
-		}
+	}
+	return 0, nil
+}
+
+func (f *fleet) agreesWith(ctx context.Context, n *demoNode, first client.Status) error {
+	s, err := f.status(ctx, n.Code)
+	if err != nil {
+		return err
+	}
+	m, err := f.scrape(ctx, n.Code)
+	switch {
+	case err != nil:
+		return err
+	case s.Raft.Leader == "" || s.Raft.Leader != first.Raft.Leader || s.Raft.Term != first.Raft.Term:
+		return fmt.Errorf("%s follows %q in term %d, and %s %q in term %d", n.Code, s.Raft.Leader, s.Raft.Term, first.Balai, first.Raft.Leader, first.Raft.Term)
+	case s.Ledger.Hash != first.Ledger.Hash:
+		return fmt.Errorf("%s is at event %d, and %s at %d", n.Code, s.Ledger.Index, first.Balai, first.Ledger.Index)
+	case s.Outbox.Pending > 0:
+		return fmt.Errorf("%s has %d commands to send", n.Code, s.Outbox.Pending)
+	case int(m["serasi_ledger_members"]) != len(f.state.Nodes):
+		return fmt.Errorf("%s knows %v members", n.Code, m["serasi_ledger_members"])
+	case m["serasi_raft_quorum"] != 1:
+		return fmt.Errorf("%s reaches %v voters", n.Code, m["serasi_raft_voters_reachable"])
+	case int(m[metricAlive]) != len(f.state.Nodes)-1:
+		return fmt.Errorf("%s hears %v others", n.Code, m[metricAlive])
 	}
 	return nil
 }
@@ -261,7 +287,7 @@ func (f *fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
 
 // steady leaves the nodes alone, and tells what they did meanwhile.
 func (f *fleet) steady(ctx context.Context, idle time.Duration) (s stretch, out []finding, err error) {
-	if err := pause(ctx, min(30*time.Second, idle)); err != nil { // lets the traffic of the start end
+	if err := errors.Join(f.awaitCalm(ctx), pause(ctx, min(30*time.Second, idle))); err != nil { // lets the traffic of the start end
 		return s, nil, err
 	}
 	if s.before, err = f.readCounters(ctx); err != nil {

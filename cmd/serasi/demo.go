@@ -31,6 +31,7 @@ type demo struct {
 	real    bool                      // nodes as in the field, not as in a rehearsal
 	level   string                    // of the nodes' logs; info if empty
 	env     []string                  // of the nodes, beside one's own
+	slack   time.Duration             // by which the timers of the nodes may be late
 	program func(balai string) string // the program that a node runs, if not this one
 	day     time.Time                 // the date on the nodes' clocks; today if zero
 	state   *demoState

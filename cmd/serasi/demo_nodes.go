@@ -82,8 +82,11 @@ func (d *demo) start(ctx context.Context, n *demoNode) error {
 	if err := os.Remove(filepath.Join(d.folder(n.Code), "people.url")); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return errors.Join(err, log.Close())
 	}
-	if err := cmd.Start(); err != nil {
+	if err := startWithSlack(cmd, d.slack); err != nil {
 		return errors.Join(err, log.Close())
+	}
+	if n.nice > 0 {
+		_ = syscall.Setpriority(syscall.PRIO_PGRP, cmd.Process.Pid, n.nice) // it may have ended, which waitForChild tells
 	}
 	c := &child{code: n.Code, cmd: cmd, stdin: stdin, log: log, url: "http://" + n.People, done: make(chan struct{})}
 	go func() { // ends with the child, which stop waits for

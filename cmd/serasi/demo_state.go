@@ -39,6 +39,7 @@ type demoNode struct {
 	peers string // file that says where to dial the others, if not where they are
 
 	declines bool // to carry for others
+	nice     int  // by how much its process gives way to the others
 
 	public string // address of its public pages
 }
