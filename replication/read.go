@@ -23,7 +23,8 @@ func (l *Log) Since(n uint64, limit int) (events []ledger.Event, err error) {
 }
 
 // View calls f with the ledger as it is on disk here, in one read transaction.
-// f must be quick, and keep nothing but what it copied. It returns f's error.
+// f must be quick, and keep nothing but what it copied; the keys and certificates of
+// members are shared, and must not be changed. It returns f's error.
 func (l *Log) View(f func(ledger.View) error) error {
 	return l.book.view(func(tx *bbolt.Tx) error { return f(ledger.On(l.book.rowsOf(tx)).With(l.book.roster.Load().decoded)) })
 }

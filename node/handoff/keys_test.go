@@ -2,6 +2,7 @@ package handoff_test
 
 import (
 	"testing"
+	"time"
 
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
@@ -40,4 +41,20 @@ func TestRenewalWithADestroyedSealingKey(t *testing.T) {
 	h := mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(h, "offered")
 	srk.takes(h)
+}
+
+// A newcomer first reads its own invitation in the ledger, where it has no key yet.
+func TestANewcomersKeyIsNotOld(t *testing.T) {
+	w := found(t, 32, "MGL")
+	invited := &ledger.InviteBody{Key: [32]byte(seedKey("invitation")[32:]), Expires: ledger.At(start.Add(time.Hour))}
+	w.command("MGL", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberOf("SRK"), Body: invited})
+	srk := &balai{
+		world: w, code: "SRK", sign: seedKey("sign SRK"), disk: &memory{rows: map[rowKey][]byte{}},
+		drawer: newDrawer(), rows: rows{}, bells: map[int]chan struct{}{},
+	}
+	srk.catchUp()
+	srk.start()
+	if s, err := srk.desk.Status(); err != nil || s.Head != 2 || s.KeyAge > 0 {
+		t.Errorf("at event %d its key is %v old: %v", s.Head, s.KeyAge, err)
+	}
 }
