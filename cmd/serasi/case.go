@@ -112,7 +112,7 @@ func (a *app) showCards(p client.Page[client.Card], err error) error {
 	for _, c := range p.Items {
 		rows = append(rows, []string{
 			c.Number, cmp.Or(c.Letters, c.Name), c.Sex, cmp.Or(c.Age, c.AgeBand), c.From,
-			number(int(c.Stage)), a.code(c.State), a.code(c.Urgency), c.ID,
+			fmt.Sprintf("%d %s", c.Stage, a.stage(int(c.Stage))), a.code(c.State), a.code(c.Urgency), c.ID,
 		})
 	}
 	columns := a.columns("NOMOR|NAMA|JK|UMUR|ASAL|TAHAP|KEADAAN|URGENSI|ID", "NUMBER|NAME|SEX|AGE|FROM|STAGE|STATE|URGENCY|ID")
