@@ -68,6 +68,25 @@ func TestACarrierJoinsTwoEnds(t *testing.T) {
 	wait.For(t, "ANT to say no", func() bool { return slices.Equal(shut.port.Declined(), []string{"ANT"}) })
 }
 
+// Newcomers have heard no offer yet. By chance, eight take the same two of eight once in ten thousand million runs.
+func TestNewcomersDoNotAllTakeTheSameCarriers(t *testing.T) {
+	all := start(t, "C1", "C2", "C3", "C4", "C5", "C6", "C7", "C8", "N1", "N2", "N3", "N4", "N5", "N6", "N7", "N8")
+	for _, n := range all[:8] {
+		n.port.SetOffer(generous)
+	}
+	taken := map[string]bool{}
+	for _, n := range all[8:] {
+		n.port.SeekCarriers(true)
+		wait.For(t, "two lines", func() bool { return len(n.port.Carriers()) == 2 })
+		for _, code := range n.port.Carriers() {
+			taken[code] = true
+		}
+	}
+	if len(taken) <= 2 {
+		t.Errorf("all hang on %v", taken)
+	}
+}
+
 // A carrier that answers in the place of the member that was wanted is found out.
 func TestACarrierSpeaksForNobody(t *testing.T) {
 	caller, carrier, _, all := carried(t)

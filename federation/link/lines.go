@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -128,11 +129,15 @@ func (p *Port) linesMissing() int {
 }
 
 // possibleCarriers are those who offer to carry, and then all of whom nothing speaks against
-// it: a newcomer has not heard anybody's offer yet.
+// it: a newcomer has not heard anybody's offer yet. Of those the voters come first, who can be dialled, and
+// the order is by the dice, or all newcomers would hang on the same two.
 func (p *Port) possibleCarriers() []string {
 	guide, held := p.guided(), p.Carriers()
 	all := guide.Carriers()
-	for _, m := range p.registry.Peers() {
+	members := p.registry.Peers()
+	rand.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	voters := slices.DeleteFunc(slices.Clone(members), func(m Peer) bool { return !m.Voter })
+	for _, m := range append(voters, members...) {
 		if !slices.Contains(all, m.ID) && !guide.WayTo(m.ID).Closed {
 			all = append(all, m.ID)
 		}
