@@ -128,3 +128,27 @@ func RetryDue(living int, tried, spoke bool, pause, waited time.Duration) bool {
 	}
 	return r.due(r.since.Add(waited), heard, v.crews())
 }
+
+// CircleOf is the circle of a member.
+var CircleOf = circleOf
+
+// HasBox reports whether this node has lately had something to send to a member itself.
+func (g *Gossip) HasBox(id string) bool {
+	g.wire.mu.Lock()
+	defer g.wire.mu.Unlock()
+	return g.wire.boxes[id] != nil
+}
+
+// PassOn asks this node to pass a packet on.
+func (g *Gossip) PassOn(to string, packet []byte) error {
+	return g.passOn(onward{[]string{to}, frame{framePacket, packet}}.encode())
+}
+
+// PassedBeat gives this node a beat as a go-between would.
+func (g *Gossip) PassedBeat(raw []byte) { g.takePassed(nil, append([]byte{frameBeat}, raw...)) }
+
+// RecodeOnward decodes a frame for a go-between and encodes it again.
+func RecodeOnward(b []byte) ([]byte, error) {
+	o, err := parseOnward(b)
+	return o.encode(), err
+}

@@ -55,17 +55,18 @@ type Peer struct {
 // Gossip is this node's part in the federation's gossip. Use it from any
 // goroutine.
 type Gossip struct {
-	self   string
-	conf   Config
-	timing Timing
-	log    *slog.Logger
-	list   *memberlist.Memberlist
-	view   *view
-	wire   *transport
-	dir    *board
-	boards *statements
-	way    ownWay
-	at     atomic.Pointer[Position] // where this node last was
+	self    string
+	conf    Config
+	timing  Timing
+	log     *slog.Logger
+	list    *memberlist.Memberlist
+	view    *view
+	wire    *transport
+	dir     *board
+	boards  *statements
+	way     ownWay
+	between goBetweens
+	at      atomic.Pointer[Position] // where this node last was
 
 	updating sync.Mutex // two calls of memberlist's UpdateNode race with each other
 
@@ -96,8 +97,8 @@ func Open(c Config) (*Gossip, error) {
 	g.way.doubts = make(chan struct{}, 1)
 	g.boards = newStatements(c, g.view)
 	g.dir = g.boards.boards[directoryTopic]
-	g.wire = newTransport(g.ctx, c, g.view, g.boards)
-	g.wire.fresh = g.freshMeta
+	g.wire = newTransport(g)
+	g.wire.wg.Go(g.wire.accept)
 
 	conf := c.memberlistConfig()
 	conf.Transport, conf.Delegate, conf.Alive, conf.Events = g.wire, delegate{g.view, g.dir, g.hear}, g.view, g.view
@@ -247,7 +248,7 @@ func (g *Gossip) spread() {
 	beat := time.NewTicker(g.timing.Beat / 2)
 	defer beat.Stop()
 	last := time.Now().Add(-rand.N(g.timing.Spread)) // nodes that started together do not all speak in one minute of each hour
-	for {
+	for round := 1; ; round++ {
 		select {
 		case <-g.ctx.Done():
 			return
@@ -257,6 +258,9 @@ func (g *Gossip) spread() {
 		if err := g.renew(); err != nil {
 			g.log.Error("gossip meta is not signed", "err", err)
 			continue
+		}
+		if round%2 == 0 {
+			g.beatAfar()
 		}
 		if time.Since(last) >= g.view.pace(g.timing.Spread) {
 			last = time.Now()

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	outboxSize = 64 // packets that wait for one peer
+	outboxSize = 128 // packets that wait for one peer
 	afterFault = time.Second
 )
 
@@ -17,14 +17,14 @@ const (
 // memberlist.
 type peerOutbox struct {
 	id   string
-	q    chan []byte
+	q    chan frame
 	quit chan struct{} // closed by prune
 }
 
-// post puts a packet into the outbox of a member; nil stands for a beat. The send never waits, so it
+// post puts a frame into the outbox of a member; a beat is signed when it leaves. The send never waits, so it
 // may happen under the lock; that way no packet enters a box that was
 // forgotten.
-func (t *transport) post(id string, b []byte) {
+func (t *transport) post(id string, f frame) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
@@ -32,12 +32,12 @@ func (t *transport) post(id string, b []byte) {
 	}
 	x := t.boxes[id]
 	if x == nil {
-		x = &peerOutbox{id: id, q: make(chan []byte, outboxSize), quit: make(chan struct{})}
+		x = &peerOutbox{id: id, q: make(chan frame, outboxSize), quit: make(chan struct{})}
 		t.boxes[id] = x
 		t.wg.Go(func() { t.pump(x) })
 	}
 	select {
-	case x.q <- b:
+	case x.q <- f:
 	default:
 	}
 }
@@ -75,7 +75,7 @@ func (t *transport) pump(x *peerOutbox) {
 	defer beat.Stop()
 	idle := time.NewTimer(t.timing.Idle)
 	defer idle.Stop()
-	for {
+	for used := time.Now(); ; {
 		select {
 		case <-t.ctx.Done():
 			return
@@ -85,26 +85,31 @@ func (t *transport) pump(x *peerOutbox) {
 			w.drop()
 		case <-beat.C:
 			beat.Reset(t.view.pace(t.timing.Beat))
+			// It dates from before that member had a go-between, and would carry only beats for an hour.
+			if time.Since(used) > t.timing.Beat/5 && t.gossip.GoBetween(x.id) != "" && t.forget(x) {
+				return
+			}
 			if w.conn != nil {
-				t.send(&w, frameBeat, t.fresh())
+				t.send(&w, frameBeat, t.gossip.freshMeta())
 			}
 		case <-idle.C:
 			if t.forget(x) {
 				return
 			}
 			idle.Reset(t.timing.Idle)
-		case b := <-x.q:
+		case f := <-x.q:
 			idle.Reset(t.timing.Idle)
+			used = time.Now()
 			fresh := w.conn == nil
 			if fresh {
 				t.open(&w, x.id)
 			}
 			switch {
 			case w.conn == nil:
-			case b != nil:
-				t.send(&w, framePacket, b)
+			case f.kind != frameBeat:
+				t.send(&w, f.kind, f.body)
 			case !fresh: // a new connection begins with a beat
-				t.send(&w, frameBeat, t.fresh())
+				t.send(&w, frameBeat, t.gossip.freshMeta())
 			}
 		}
 	}
@@ -133,6 +138,7 @@ func (t *transport) open(w *outboxConn, id string) {
 	c, err := t.dial(t.ctx, id, kindPackets, t.timing.Patience)
 	w.notBefore = time.Now().Add(min(afterFault, t.timing.Patience))
 	if err != nil {
+		t.gossip.between.missed(id)
 		t.log.Debug("gossip does not reach a member", "member", id, "err", err)
 		return
 	}
@@ -144,7 +150,7 @@ func (t *transport) open(w *outboxConn, id string) {
 		_ = c.Close()
 		close(gone)
 	})
-	t.send(w, frameBeat, t.fresh())
+	t.send(w, frameBeat, t.gossip.freshMeta())
 }
 
 func (t *transport) send(w *outboxConn, kind byte, b []byte) {

@@ -46,10 +46,10 @@ func (g *Gossip) Reach(ctx context.Context, id, addr string) (found bool, seen s
 // Speak tells all members what this node says of itself now, in place of waiting for
 // the next beat: it has moved.
 func (g *Gossip) Speak() {
-	g.view.setOwn(g.freshMeta())
+	beat := frame{frameBeat, g.freshMeta()}
 	for _, m := range g.conf.Port.Registry().Peers() {
 		if m.ID != g.self {
-			g.wire.post(m.ID, nil)
+			g.send(m.ID, beat)
 		}
 	}
 	g.updateMeta()

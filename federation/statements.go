@@ -27,6 +27,9 @@ const (
 	maxRumour      = 200
 	maxPacket      = 4 << 10 // bytes of a statement that its owner sends as a packet; a longer one goes in a comparison
 	comparesAtOnce = 2
+	// maxRumours is how many a node passes on at a time. One that is new or was away learns a thousand statements
+	// that all others have.
+	maxRumours = 64
 )
 
 // The frames of a comparison. The numbers are on the wire.
@@ -40,11 +43,12 @@ const (
 // owner to every member, and each tells a few others that it has it. Whoever lacks it compares
 // with one of those.
 type statements struct {
-	self   string
-	view   *view
-	boards map[string]*board // never written after newStatements
-	wake   chan struct{}     // holds at most one token: see unsent
-	urgent atomic.Bool       // compare soon: this node may be known to nobody
+	self     string
+	view     *view
+	boards   map[string]*board // never written after newStatements
+	wake     chan struct{}     // holds at most one token: see unsent
+	urgent   atomic.Bool       // compare soon: this node may be known to nobody
+	compared atomic.Bool       // with anybody, since it has had the keys to check the answers
 
 	mu      sync.Mutex        // guards unsent and noticed
 	unsent  map[string]bool   // topics under which this node has said something new
@@ -107,6 +111,9 @@ func (s *statements) news(topic string, e Entry) {
 	if len(raw) > maxRumour {
 		raw = notice{topic: topic, owner: e.Owner, version: e.Version, holder: s.self}.encode()
 	}
+	if s.view.news.NumQueued() >= maxRumours { // Prune panics on a queue that never held anything
+		s.view.news.Prune(maxRumours - 1)
+	}
 	s.view.news.QueueBroadcast(&rumour{topic + " " + e.Owner, raw})
 	s.view.ring()
 	if e.Owner != s.self {
@@ -166,26 +173,56 @@ func (g *Gossip) hearers() (codes []string) {
 
 // spreadStatements gives each new statement of this node to the members itself.
 func (g *Gossip) spreadStatements() {
+	early := map[string]bool{} // topics under which it spoke before it knew who is there
 	for s := g.boards; ; {
+		var again <-chan time.Time
+		if len(early) > 0 {
+			again = time.After(g.timing.Gossip)
+		}
 		select {
 		case <-g.ctx.Done():
 			return
 		case <-s.wake:
+		case <-again:
 		}
 		s.mu.Lock()
-		topics := slices.Collect(maps.Keys(s.unsent))
+		topics := maps.Clone(s.unsent)
 		clear(s.unsent)
 		s.mu.Unlock()
-		hearers := g.hearers()
-		for _, topic := range topics {
-			e, _ := s.boards[topic].of(g.self)
-			if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(e.Body) <= maxPacket {
-				for _, id := range hearers {
-					g.tell(id, raw)
-				}
-			} else if topic != directoryTopic {
-				g.compareWithAll()
+		switch {
+		case g.oriented():
+			maps.Copy(topics, early)
+			clear(early)
+		case g.view.members.Load() > Large && g.view.living.Load() > 0: // it would dial them all
+			maps.Copy(early, topics)
+			continue
+		default:
+			maps.Copy(early, topics)
+		}
+		g.tellStatements(topics)
+	}
+}
+
+// oriented reports whether this node has found others and, where it needs go-betweens, has learnt their ways.
+// What it says before reaches few, and all the rest would have to compare for it.
+func (g *Gossip) oriented() bool {
+	return g.view.living.Load() > 0 && (g.view.members.Load() <= Large || g.boards.compared.Load())
+}
+
+func (g *Gossip) tellStatements(topics map[string]bool) {
+	if len(topics) == 0 {
+		return
+	}
+	g.beatAfar() // a new connection would begin with one
+	via, hearers := g.goBetweens(g.timing.Probe), g.hearers()
+	for topic := range topics {
+		e, _ := g.boards.boards[topic].of(g.self)
+		if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(e.Body) <= maxPacket {
+			for _, id := range g.handOver(via, hearers, frame{frameNews, raw}) {
+				g.tell(id, raw)
 			}
+		} else if topic != directoryTopic {
+			g.compareWithAll()
 		}
 	}
 }
@@ -222,7 +259,7 @@ func (g *Gossip) compareStatements() {
 		peers := g.Peers()
 		rand.Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
 		anyone, alone := time.Since(last) >= g.compareEvery(len(peers)), !slices.ContainsFunc(peers, func(p Peer) bool { return p.State != Away })
-		way, holders := g.boards.urgent.Swap(false), g.boards.holders(g.timing.Probe)
+		way, holders := g.boards.urgent.Swap(false), g.boards.holders(g.timing.Probe*time.Duration(g.view.crews()))
 		anyone = anyone || alone && (way || time.Since(last) >= 4*g.timing.Rejoin)
 		var comparing sync.WaitGroup
 		n := 0
@@ -233,7 +270,7 @@ func (g *Gossip) compareStatements() {
 				again = max(g.timing.PushPull, 30*g.timing.Probe)
 			}
 			back := (is && !alive[p.ID] || !known) && time.Since(compared[p.ID]) >= again
-			due := back && rand.N(g.view.crews()) == 0 || anyone && (is || alone) || holders[p.ID]
+			due := back && rand.N(g.view.crews()) == 0 || anyone && (is || alone) || holders[p.ID] || is && !p.Older && !g.oriented()
 			if alive[p.ID] = is && (alive[p.ID] || back || due); due && n < comparesAtOnce {
 				n++
 				compared[p.ID], last, anyone = time.Now(), time.Now(), anyone && alone
@@ -252,7 +289,10 @@ func (g *Gossip) compareWith(id string) {
 	}
 	defer context.AfterFunc(g.ctx, func() { _ = c.Close() })()
 	defer func() { _ = c.Close() }()
-	err = g.boards.compare(c, g.timing.Patience, true)
+	keyed := g.view.hasKeys()
+	if err = g.boards.compare(c, g.timing.Patience, true); err == nil && keyed {
+		g.boards.compared.Store(true)
+	}
 	hungUp := errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
 	if _, known := g.wayOf(id); err == nil || hungUp && !known {
 		g.view.mu.Lock()

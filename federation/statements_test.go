@@ -1,6 +1,7 @@
 package federation_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -123,5 +124,23 @@ func TestWhatAFormerKeySignedOutranksNothing(t *testing.T) {
 	all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: 5, Body: []byte("sun")}, (&node{key: keyOf("new")}).sign)
 	if !all[1].hasStatement("SOE", "sun") {
 		t.Error("the statement of the former key stays")
+	}
+}
+
+// A node that is new or was away learns much that all others have.
+func TestOldNewsIsNotAllPassedOn(t *testing.T) {
+	t.Parallel()
+	all := ports(t, "SOE", "ANT")
+	c := all[0].config()
+	c.Statements = map[string][]federation.Entry{}
+	for i := range 200 {
+		c.Statements[fmt.Sprint("topic ", i)] = nil
+	}
+	all[0].open(t, c)
+	for topic := range c.Statements {
+		all[0].gossip.Pass(topic, federation.Entry{Owner: "ANT", Version: 1}, all[1].sign)
+	}
+	if n := all[0].gossip.Rumours(); n != 64 {
+		t.Errorf("%d rumours wait", n)
 	}
 }

@@ -1,6 +1,7 @@
 package federation
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -24,6 +25,7 @@ const (
 // transport carries memberlist over the port. A node is found by its name, so
 // what memberlist calls an address is a placeholder.
 type transport struct {
+	gossip *Gossip // but not its list, which may not be there yet
 	port   *link.Port
 	ln     net.Listener
 	view   *view
@@ -31,7 +33,6 @@ type transport struct {
 	boards *statements
 	timing Timing
 	log    *slog.Logger
-	fresh  func() []byte // the meta of this node, signed now
 	tries  chan struct{} // one token an address that is dialled for others
 
 	packets chan *memberlist.Packet
@@ -47,14 +48,15 @@ type transport struct {
 	closed bool
 }
 
-func newTransport(outward context.Context, c Config, v *view, s *statements) *transport {
+// newTransport takes no connection before its accept runs.
+func newTransport(g *Gossip) *transport {
+	c := g.conf
 	t := &transport{
-		port: c.Port, ln: c.Port.Listener(link.Gossip), view: v, dir: s.boards[directoryTopic], boards: s, timing: c.timing(), log: c.Log,
+		gossip: g, port: c.Port, ln: c.Port.Listener(link.Gossip), view: g.view, dir: g.dir, boards: g.boards, timing: g.timing, log: c.Log,
 		packets: make(chan *memberlist.Packet, packetsWaiting), streams: make(chan net.Conn, streamsWaiting),
-		outward: outward, boxes: map[string]*peerOutbox{}, tries: make(chan struct{}, triesAtOnce),
+		outward: g.ctx, boxes: map[string]*peerOutbox{}, tries: make(chan struct{}, triesAtOnce),
 	}
 	t.ctx, t.stop = context.WithCancel(context.Background())
-	t.wg.Go(t.accept)
 	return t
 }
 
@@ -129,8 +131,7 @@ func (t *transport) serve(c *link.Conn) {
 	}
 }
 
-// readPackets passes on what a peer sends until the connection breaks. What
-// memberlist cannot take at once is dropped, as UDP would.
+// readPackets takes what a peer sends until the connection breaks.
 func (t *transport) readPackets(c *link.Conn) error {
 	for {
 		kind, b, err := readFrame(c, maxFrame)
@@ -143,17 +144,29 @@ func (t *transport) readPackets(c *link.Conn) error {
 		}
 		switch kind {
 		case framePacket:
-			select {
-			case t.packets <- &memberlist.Packet{Buf: b, From: c.RemoteAddr(), Timestamp: time.Now()}:
-			default:
-			}
+			t.deliver(c, b)
 		case frameBeat:
-			if err := t.view.beat(c.Peer(), b); err != nil {
-				return err
+			if t.view.hasKeys() { // a newcomer that hung up at each would be dialled again and again
+				err = t.view.beat(c.Peer(), b)
 			}
+		case frameOnward:
+			err = t.gossip.passOn(b)
+		case framePassed:
+			t.gossip.takePassed(c, b)
 		default:
-			return fmt.Errorf("unknown kind of frame %#x", kind)
+			err = fmt.Errorf("unknown kind of frame %#x", kind)
 		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// deliver gives memberlist a packet. What it cannot take at once is dropped, as UDP would.
+func (t *transport) deliver(from *link.Conn, b []byte) {
+	select {
+	case t.packets <- &memberlist.Packet{Buf: b, From: from.RemoteAddr(), Timestamp: time.Now()}:
+	default:
 	}
 }
 
@@ -185,7 +198,7 @@ func (t *transport) WriteToAddress(b []byte, to memberlist.Address) (time.Time, 
 		return time.Time{}, fmt.Errorf("a gossip packet of %d bytes is too long", len(b))
 	}
 	if _, ok := t.port.Registry().Find(id); ok {
-		t.post(id, append([]byte(nil), b...))
+		t.gossip.send(id, frame{framePacket, bytes.Clone(b)})
 	}
 	return time.Now(), nil
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
-	"hash/fnv"
 	"slices"
 	"sync"
 	"time"
@@ -21,6 +20,14 @@ const (
 	quietProbes    = 4 // without a packet that came directly, until a node doubts that it can be dialled
 )
 
+// The flags of a way. The numbers are on the wire.
+const (
+	wayClosed byte = 1 << iota
+	wayCarries
+	wayNoCases
+	wayTakesPassed // it knows go-betweens
+)
+
 // A Way is what a member states of how it is reached, and of what it does for others.
 type Way struct {
 	Closed   bool     // nobody can dial it
@@ -30,7 +37,7 @@ type Way struct {
 }
 
 func (w Way) encode() []byte {
-	b := []byte{wayVersion, 0, byte(len(w.Carriers))}
+	b := []byte{wayVersion, wayTakesPassed, byte(len(w.Carriers))}
 	for bit, set := range []bool{w.Closed, w.Carries, w.NoCases} {
 		if set {
 			b[1] |= 1 << bit
@@ -47,7 +54,7 @@ func (w Way) encode() []byte {
 func ParseWay(b []byte) (Way, error) {
 	r := link.Message{Rest: b}
 	version, flags, n := r.Byte(), r.Byte(), r.Byte()
-	w := Way{Closed: flags&1 != 0, Carries: flags&2 != 0, NoCases: flags&4 != 0}
+	w := Way{Closed: flags&wayClosed != 0, Carries: flags&wayCarries != 0, NoCases: flags&wayNoCases != 0}
 	for range min(n, maxWayCarriers) {
 		w.Carriers = append(w.Carriers, r.Short())
 	}
@@ -92,12 +99,10 @@ func (g *Gossip) NoCases(id string) bool {
 // node in an order of its own, so that not all ask the same two.
 func (g *Gossip) Carriers() (codes []string) {
 	rank := func(p Peer) uint64 {
-		h := fnv.New32a()
-		_, _ = h.Write([]byte(p.ID + " " + g.self))
 		if p.State == Away {
-			return 1<<32 + uint64(h.Sum32())
+			return 1<<33 + g.rank(p.ID)
 		}
-		return uint64(h.Sum32())
+		return g.rank(p.ID)
 	}
 	all := slices.DeleteFunc(g.Peers(), func(p Peer) bool { return !p.Carries })
 	slices.SortFunc(all, func(a, b Peer) int { return cmp.Compare(rank(a), rank(b)) })

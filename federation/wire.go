@@ -43,7 +43,16 @@ const (
 const (
 	framePacket byte = 'm' // a packet of memberlist
 	frameBeat   byte = 'b' // the sender's meta, fresh
+	frameOnward byte = 'o' // for a go-between: members, and a frame for them
+	framePassed byte = 'v' // from a go-between: that frame
+	frameNews   byte = 'n' // only within those two: a message beside memberlist's own
 )
+
+// A frame is one message on a connection of packets.
+type frame struct {
+	kind byte
+	body []byte
+}
 
 // The first byte of a message beside memberlist's own says what it is.
 const (

@@ -31,6 +31,7 @@ func (n *Node) openNational() (err error) {
 		Federation: f.ID.Federation.String(),
 		Key:        f.ID.PrivateKey(),
 		Members:    n.member,
+		GoBetween:  n.member.GoBetween,
 		Reports:    n.reports,
 		KeyHistory: func(ctx context.Context) (json.RawMessage, error) { return custody.KeyHistory(ctx, n.member.Ledger()) },
 		Directory:  n.directory.Roll,

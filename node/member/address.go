@@ -145,7 +145,7 @@ func (c *Connection) stayReachable() {
 			wait = min(time.Duration(unsure), 6) * c.retryInterval()
 		case c.ledger.Status().Leader == "":
 			wait = 6 * c.retryInterval()
-		case c.way.partly:
+		case c.way.partly && !c.closed(): // each dial tries the direct way, so a closed node notices when it is no longer
 			wait = 120 * c.retryInterval()
 		}
 		if !c.awaitNextTrial(wait) {

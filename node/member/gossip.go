@@ -126,7 +126,7 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 			}
 		}
 		// News of each member makes a pass over all, so in a large federation some of it is let gather.
-		pause(c.done, time.Duration(len(peers)/50)*time.Second)
+		pause(c.done, time.Duration(len(peers)/federation.Large)*time.Second)
 	}
 }
 

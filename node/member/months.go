@@ -37,3 +37,12 @@ func (m *Member) StatedMonths() (notices map[casework.BalaiCode][]byte, heard []
 	}
 	return notices, heard, nil
 }
+
+// GoBetween returns the member at which this node best fetches what all need of another, or nothing.
+func (m *Member) GoBetween(code casework.BalaiCode) casework.BalaiCode {
+	c := m.Connection()
+	if c == nil {
+		return ""
+	}
+	return casework.BalaiCode(c.gossip.Load().GoBetween(string(code)))
+}

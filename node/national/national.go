@@ -39,7 +39,7 @@ type Members interface {
 	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
 }
 
-// Config is what a Service needs. All but Poll is required.
+// Config is what a Service needs. All but Poll and GoBetween is required.
 type Config struct {
 	room.Base
 	Federation string // its id, in hex
@@ -53,7 +53,10 @@ type Config struct {
 	Spread    report.Spread
 	// ReadSheets returns the cells of each sheet of a file, or what is wrong with the field "file".
 	ReadSheets func(content []byte) ([][][]string, error)
-	Poll       time.Duration // between two looks at the notices; 0: 15 s
+	// GoBetween returns a member that is better asked for a month than its signer, or nothing. In a large
+	// federation a connection from everybody to every signer would cost more than all months together.
+	GoBetween func(signer casework.BalaiCode) casework.BalaiCode
+	Poll      time.Duration // between two looks at the notices; 0: 15 s
 }
 
 // Service holds the use cases. All methods may be called concurrently, Run and Step apart.

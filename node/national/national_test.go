@@ -232,6 +232,23 @@ func TestARestoredBalaiWaitsForWhatItsNoticeNames(t *testing.T) {
 	}
 }
 
+func TestAMonthIsFetchedFromTheGoBetween(t *testing.T) {
+	t.Parallel()
+	for _, helps := range []bool{true, false} {
+		w := newWorld(t, 3, 0)
+		far, between, signer := w.members[0], w.members[1], w.members[2] // so far asks before the go-between has it
+		far.via, between.away = between.code, !helps
+		clear(far.asked)
+		signer.admit(some(30, "anak")...)
+		signer.sign(month)
+		w.settle()
+		w.settle()
+		if far.store.Count(table.NationalMonths) != 1 || (far.asked[signer.code] == 0) != helps {
+			t.Errorf("go-between %v: it holds %d months, and asked %v", helps, far.store.Count(table.NationalMonths), far.asked)
+		}
+	}
+}
+
 func TestNoMemberHasTheLastWordOnAnother(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 2, 2)

@@ -22,7 +22,7 @@ import (
 )
 
 // A member's notice names the statement that it signed last. Whoever lacks that one compares with the
-// signer, or with anybody if the signer cannot be reached; and everybody compares with somebody at the
+// signer or its go-between, or with anybody if the signer cannot be reached; and everybody compares with somebody at the
 // start and four times a day. A comparison only fetches, in three steps:
 //
 //	nas:            a line for each month: the month and a digest of its ids
@@ -32,21 +32,24 @@ const (
 	namePrefix = "nas:"
 	monthChars = len(firstMonth)
 
-	compareEvery = 1440             // looks: six hours
-	lostAfter    = 4 * compareEvery // a statement of this node that nobody has brought back
-	fewToCompare = 3                // members, after a start
-	maxAnswer    = 1 << 20
-	patience     = time.Minute // for one answer
+	compareEvery  = 1440             // looks: six hours
+	lostAfter     = 4 * compareEvery // a statement of this node that nobody has brought back
+	fewToCompare  = 3                // members, after a start
+	goBetweenLags = 2                // looks that a go-between is given to fetch a month itself
+	maxAnswer     = 1 << 20
+	patience      = time.Minute // for one answer
 
 	noticeRow = "national notice" // in Settings
 )
 
 // travelState belongs to Step.
 type travelState struct {
-	looks    int
-	routine  attempts
-	compared map[casework.BalaiCode]bool // since the start; all that they hold of this balai is here
-	asked    map[string]*attempts        // by signer and notice
+	looks      int
+	triedFresh bool
+	routine    attempts
+	compared   map[casework.BalaiCode]bool // since the start; all that they hold of this balai is here
+	asked      map[string]*attempts        // by signer and notice
+	thisLook   map[casework.BalaiCode]bool // compared for a notice, and whether all was taken
 }
 
 // attempts wait twice as long after each failure.
@@ -141,6 +144,7 @@ func (s *Service) fetch(ctx context.Context, notices map[casework.BalaiCode][]by
 		t.routine.note(t.looks, s.compareSome(ctx, heard))
 	}
 	asked := map[string]*attempts{}
+	t.thisLook = map[casework.BalaiCode]bool{}
 	for signer := range notices {
 		if at, named := placeIn(signer, notices); named {
 			asked[at.row()] = cmp.Or(t.asked[at.row()], &attempts{})
@@ -172,7 +176,14 @@ func (s *Service) compareSome(ctx context.Context, heard []casework.BalaiCode) (
 	return false
 }
 
-func anyOf(codes []casework.BalaiCode) casework.BalaiCode { return codes[rand.IntN(len(codes))] }
+// anyOf prefers a member that was not asked since the start: a restored node looks for what few may hold.
+func (t *travelState) anyOf(codes []casework.BalaiCode) casework.BalaiCode {
+	if fresh := slices.DeleteFunc(slices.Clone(codes), func(c casework.BalaiCode) bool { return t.compared[c] }); len(fresh) > 0 && !t.triedFresh {
+		codes = fresh
+	}
+	t.triedFresh = !t.triedFresh // every second time, for those may be the ones that never answer
+	return codes[rand.IntN(len(codes))]
+}
 
 // follow fetches the statement that a notice names, if that is due.
 func (s *Service) follow(ctx context.Context, at place, a *attempts, heard []casework.BalaiCode) {
@@ -181,12 +192,23 @@ func (s *Service) follow(ctx context.Context, at place, a *attempts, heard []cas
 	if a.away = !there; s.travel.looks < a.next && !back {
 		return
 	}
-	from := at.signer
-	if !there || failed && !back && rand.IntN(2) == 0 {
-		from = anyOf(heard)
+	if !failed && s.holds(at.row()) { // a comparison that was cut may have brought it, and not those signed before it
+		a.note(s.travel.looks, true)
+		return
 	}
-	// A comparison that was cut may have brought this statement, and not those signed before it.
-	a.note(s.travel.looks, !failed && s.holds(at.row()) || s.compare(ctx, from) && s.holds(at.row()))
+	from := at.signer
+	if s.cfg.GoBetween != nil && a.wait <= goBetweenLags {
+		from = cmp.Or(s.cfg.GoBetween(at.signer), from)
+	}
+	if !slices.Contains(heard, from) || from == at.signer && failed && !back && rand.IntN(2) == 0 {
+		from = s.travel.anyOf(heard)
+	}
+	whole, compared := s.travel.thisLook[from]
+	if !compared {
+		whole = s.compare(ctx, from)
+		s.travel.thisLook[from] = whole
+	}
+	a.note(s.travel.looks, whole && s.holds(at.row()))
 }
 
 func (s *Service) holds(row string) (found bool) {

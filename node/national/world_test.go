@@ -56,6 +56,8 @@ type balai struct {
 	away    bool
 	older   bool // it runs a release without this room
 	people  []person
+	via     casework.BalaiCode // its go-between for everybody
+	asked   map[casework.BalaiCode]int
 }
 
 var regions = []string{"11.06", "12", "31.75", "32.01", "33.72", "33.08", "53.71", "63.72", "73.06", "82.71"}
@@ -87,7 +89,7 @@ func (w *world) must(err error) {
 func (b *balai) start(store *caseworktest.Store) {
 	base := roomtest.Base(b.code, store, func() time.Time { return today })
 	var err error
-	b.store = store
+	b.store, b.asked = store, map[casework.BalaiCode]int{}
 	b.reports, err = report.New(report.Config{
 		Base: base, Spread: exchange.WriteSheets, Calendar: func(casework.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
@@ -96,6 +98,7 @@ func (b *balai) start(store *caseworktest.Store) {
 		Base: base, Federation: "f0", Key: b.key, Members: b, Reports: b.reports, Spread: exchange.WriteSheets, ReadSheets: exchange.ReadSheets,
 		KeyHistory: func(context.Context) (json.RawMessage, error) { return nil, nil },
 		Directory:  func() ([]directory.Candidate, error) { return b.w.listed, nil },
+		GoBetween:  func(casework.BalaiCode) casework.BalaiCode { return b.via },
 	})
 	b.w.must(err)
 	store.Wrote = b.Wrote
@@ -144,6 +147,7 @@ func (b *balai) StatedMonths() (notices map[casework.BalaiCode][]byte, heard []c
 }
 
 func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, _ int64, to io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+	b.asked[from]++
 	content, ours, err := b.w.of(from).Give(b.code, name)
 	if !ours || len(name) > 64 || b.w.of(from).older {
 		b.w.Fatalf("%s asks for %q", b.code, name)
