@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -52,7 +51,7 @@ func (f *fleet) enlarge(ctx context.Context, n, carried int) error {
 		return err
 	}
 	for len(newcomers) > 0 {
-		wave := newcomers[:min(len(newcomers), 8, max(1, 200*runtime.NumCPU()/len(f.children)))]
+		wave := newcomers[:min(len(newcomers), 8)]
 		if err := f.takeIn(ctx, wave, asked); err != nil {
 			return err
 		}

@@ -244,6 +244,7 @@ var gossipWarnings = []struct{ what, says string }{
 type fleetCounters struct {
 	at     time.Time
 	term   uint64
+	event  uint64 // the last of the ledger at any node
 	sent   map[string]map[string]float64
 	busy   map[string]float64 // seconds of processor by node
 	logs   map[string]int64   // length of the log by node
@@ -276,6 +277,7 @@ func (f *fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
 			return s, err
 		}
 		s.term, s.roles[n.Code], s.busy[n.Code] = max(s.term, st.Raft.Term), st.Raft.Role, m["process_cpu_seconds_total"]
+		s.event = max(s.event, st.Ledger.Index)
 		info, err := f.children[n.Code].log.Stat()
 		if err != nil {
 			return s, err
@@ -290,17 +292,11 @@ func (f *fleet) steady(ctx context.Context, idle time.Duration) (s stretch, out 
 	if err := errors.Join(f.awaitCalm(ctx), pause(ctx, min(30*time.Second, idle))); err != nil { // lets the traffic of the start end
 		return s, nil, err
 	}
-	if s.before, err = f.readCounters(ctx); err != nil {
-		return s, nil, err
-	}
-	if err := pause(ctx, idle); err != nil {
-		return s, nil, err
-	}
-	if s.after, err = f.readCounters(ctx); err != nil {
+	if s, err = f.withoutEvents(ctx, idle); err != nil {
 		return s, nil, err
 	}
 	note := fmt.Sprintf("%d nodes, profile %s, over %v", len(f.state.Nodes), f.profile, s.took().Round(time.Second))
-	out = []finding{{"elections while idle", float64(s.after.term - s.before.term), "", note}}
+	out = []finding{{"elections while idle", float64(s.after.term - s.before.term), "", note}, {"ledger events while idle", float64(s.after.event - s.before.event), "", note}}
 	for _, q := range gossipWarnings {
 		n, err := f.countInLogs(s.before.logs, q.says)
 		if err != nil {
@@ -310,6 +306,34 @@ func (f *fleet) steady(ctx context.Context, idle time.Duration) (s stretch, out 
 	}
 	more, err := f.memoryFigures(note)
 	return s, slices.Concat(out, rates(s.before, s.after, s.took(), note), more), err
+}
+
+// firstAnchors is how long the last newcomer may take to anchor its audit trail, which each does once a day.
+const firstAnchors = 11 * time.Minute
+
+// withoutEvents counts over a time in which the ledger stands still, and begins again while newcomers still write
+// to it: what comes once a day must not be scaled up from a few minutes.
+func (f *fleet) withoutEvents(ctx context.Context, idle time.Duration) (s stretch, err error) {
+	last := func() uint64 {
+		st, _ := f.status(ctx, f.state.Nodes[0].Code) // a node that does not answer fails the next count
+		return st.Ledger.Index
+	}
+	const look = 15 * time.Second
+	for giveUp, moved := time.Now().Add(firstAnchors), true; moved; {
+		if s.before, err = f.readCounters(ctx); err != nil {
+			return s, err
+		}
+		moved = false
+		for end := time.Now().Add(idle); time.Now().Before(end) && !moved && err == nil; {
+			err = pause(ctx, min(look, time.Until(end)))
+			moved = idle < firstAnchors && last() > s.before.event && time.Now().Before(giveUp)
+		}
+		if err != nil {
+			return s, err
+		}
+	}
+	s.after, err = f.readCounters(ctx)
+	return s, err
 }
 
 // countInLogs counts how often all logs have some words, after an offset in each.
