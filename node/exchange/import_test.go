@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
+	"serasi/node/nodetest/wait"
 )
 
 const sheet = `Nama;NIK;L/P;Tgl lahir;Tanggal masuk;Tahap;Keterangan
@@ -134,32 +136,49 @@ func TestTheWorkGoesOn(t *testing.T) {
 	if u = w.interrupted(u, &stops); u.Undone != n || w.count(table.Cases) != 0 {
 		t.Errorf("%d stops: %d cases are left of %+v", stops, w.count(table.Cases), u)
 	}
-	if stops < 6 {
+	if stops < 12 {
 		t.Errorf("control: the work was stopped %d times only", stops)
 	}
 }
 
-// interrupted runs a new desk for each piece of the work, until it is done.
+// cutStore ends the work after so many commits.
+type cutStore struct {
+	casework.Store
+	left *atomic.Int32
+	cut  func()
+}
+
+func (s cutStore) Update(ctx context.Context, f func(casework.Tx) error) error {
+	err := s.Store.Update(ctx, f)
+	if s.left.Add(-1) == 0 {
+		s.cut()
+	}
+	return err
+}
+
+// interrupted runs a new desk for every two commits of the work, until it is done.
 func (w *world) interrupted(u exchange.Upload, stops *int) exchange.Upload {
 	w.Helper()
-	for u.Working() {
-		var err error
-		w.desk, err = exchange.New(w.conf)
-		w.must(err)
+	for ; u.Working(); *stops++ {
 		ctx, stop := context.WithCancel(context.Background())
-		var all sync.WaitGroup
-		all.Go(func() { w.desk.Run(ctx) })
-		was := u.Version
-		// A dry run begins anew after a stop, so the second must come to its end.
-		for u.Version == was && u.Working() || u.State == exchange.ImportChecking && *stops > 0 {
-			u, err = w.desk.Get(w.Context(), chief, u.ID, 20*time.Millisecond)
-			w.must(err)
+		conf, left := w.conf, new(atomic.Int32)
+		if u.State != exchange.ImportChecking || *stops == 0 { // a dry run begins anew after a stop, so the second must come to its end
+			left.Store(2)
 		}
+		conf.Store = cutStore{conf.Store, left, stop}
+		desk, err := exchange.New(conf)
+		w.must(err)
+		var all sync.WaitGroup
+		all.Go(func() { desk.Run(ctx) })
+		look := func() bool {
+			u, err = w.desk.Get(w.Context(), chief, u.ID, 0)
+			w.must(err)
+			return !u.Working() || ctx.Err() != nil
+		}
+		wait.For(w, "the work to be cut or done", look)
 		stop()
 		all.Wait()
-		*stops++
-		u, err = w.desk.Get(w.Context(), chief, u.ID, 0)
-		w.must(err)
+		look()
 	}
 	return u
 }
