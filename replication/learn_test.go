@@ -92,31 +92,44 @@ func TestANewcomerAsksUntilItFindsItself(t *testing.T) {
 	t.Parallel()
 	g := start(t, nil, five...)
 	g.invite(g.leader(), "FFF")
-	g.settled(4)
-	var mu sync.Mutex
-	asked := map[ledger.NodeID]bool{}
+	for _, n := range g.running() { // a lesson has only what is in ledger.db
+		wait.For(t, "each to teach the admission", func() bool {
+			b, err := n.Events(0)
+			return err == nil && binary.BigEndian.Uint64(b) >= 4
+		})
+	}
 	c := g.config("FFF")
 	c.Timing.Housekeeping = time.Hour // one round of questions
-	g.mesh.mu.Lock()
 	for _, code := range five {
-		n := g.nodes[code]
-		c.Introduced = append(c.Introduced, replication.Introduced{Code: code, Raft: n.conf.Raft, Voter: true})
-		g.mesh.lies[string(code)] = func(from uint64) []byte {
-			mu.Lock()
-			defer mu.Unlock()
-			asked[code] = true
-			truth, _ := n.Events(from) // without it the wait below fails
-			return truth
-		}
+		c.Introduced = append(c.Introduced, replication.Introduced{Code: code, Raft: g.nodes[code].conf.Raft, Voter: true})
 	}
+	p := &asker{port: g.mesh.open(t, "FFF"), asked: map[string]bool{}}
+	g.mesh.mu.Lock()
+	delete(g.mesh.addrs, "FFF") // if the leader came first, no lesson would be news
 	g.mesh.mu.Unlock()
-	g.nodes["FFF"].conf = c
-	newcomer := g.open("FFF")
-	wait.For(t, "the newcomer to find itself", func() bool { return standing(newcomer, "FFF").Standing == ledger.Active })
-	g.settled(4)
-	mu.Lock()
-	defer mu.Unlock()
-	if len(asked) == len(five) {
-		t.Errorf("it asked all: %v", asked)
+	c.Network, c.Forward = p, p
+	l, err := replication.Open(c)
+	if err != nil {
+		t.Fatal(err)
 	}
+	closed := sync.OnceValue(l.Close)
+	t.Cleanup(func() { _ = closed() })
+	wait.For(t, "the newcomer to find itself", func() bool { return standing(&node{Log: l}, "FFF").Standing == ledger.Active })
+	if err := closed(); err != nil {
+		t.Fatal(err)
+	}
+	if len(p.asked) != 1 {
+		t.Errorf("the first knew it, and it asked %v", p.asked)
+	}
+}
+
+// asker is a port that notes whom its own node asks for lessons. Only that node's learner does.
+type asker struct {
+	*port
+	asked map[string]bool
+}
+
+func (a *asker) Events(ctx context.Context, peer string, from uint64) ([]byte, error) {
+	a.asked[peer] = true
+	return a.port.Events(ctx, peer, from)
 }
