@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/room"
 	"serasi/node/search"
@@ -92,16 +93,10 @@ func (h housekeeper) run(ctx context.Context, namesFound <-chan struct{}) {
 	} else {
 		h.checkAltered()
 	}
-	for every := time.NewTicker(orphanAge); ; {
+	for range loop.Every(ctx, orphanAge, nil) {
 		if time.Since(scrubbed) > scrubEvery {
 			h.scrub(ctx)
 			scrubbed = time.Now()
-		}
-		select {
-		case <-ctx.Done():
-			every.Stop()
-			return
-		case <-every.C:
 		}
 	}
 }
@@ -119,10 +114,8 @@ func (h housekeeper) destroyOld(ctx context.Context) {
 			h.report(ctx, "not all that was kept long enough could be destroyed", h.keepers.Sweep(ctx))
 			h.report(ctx, "an old key could not be replaced", h.member.RotateIfOld(ctx))
 		}
-		select {
-		case <-ctx.Done():
+		if !loop.Pause(ctx, rest, nil) {
 			return
-		case <-time.After(rest):
 		}
 	}
 }

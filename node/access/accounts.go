@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -161,7 +162,7 @@ func (a *Accounts) List(by casework.Actor) ([]casework.User, error) {
 var errNoAccount = casework.NotFound.Because("there is no such account")
 
 func getAccount(tx casework.Tx, id casework.UserID) (account, error) {
-	return needRow[account](tx, table.Users, string(id), errNoAccount)
+	return stored.Need[account](tx, table.Users, casework.NodeOwner, string(id), errNoAccount)
 }
 
 func putAccount(tx casework.Tx, row account) error {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 )
 
 // An AlertAddress is where somebody wants to hear that something urgent waits. Only its owner sees it.
@@ -92,7 +93,7 @@ func (a *Accounts) SetAlerts(ctx context.Context, by casework.Actor, to AlertAdd
 		row.Alerts = to
 		return putAccount(r, row)
 	})
-	return unlessFailed(Alerts{Address: to, Ways: a.alertWays}, err)
+	return stored.UnlessFailed(Alerts{Address: to, Ways: a.alertWays}, err)
 }
 
 // ConfirmAlerts takes the word of by that a message has arrived in these ways. A server also takes one for an

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -88,7 +89,7 @@ func glassOpen(tx casework.Tx, user casework.UserID, id casework.CaseID, at time
 	if id == "" || user == "" {
 		return false, nil
 	}
-	all, err := casework.RowsOf[Glass](tx, table.BreakGlass, id)
+	all, err := stored.Rows[Glass](tx, table.BreakGlass, id)
 	return slices.ContainsFunc(all, func(g Glass) bool {
 		return g.User == user && at.Before(g.Until) && !at.Before(g.At)
 	}), err
@@ -125,7 +126,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 	if waits := (secondError{}); errors.As(err, &waits) {
 		err = errors.Join(err, a.AskSecond(ctx, waits.ask))
 	}
-	return unlessFailed(g, err)
+	return stored.UnlessFailed(g, err)
 }
 
 // Emergencies returns the cases that were opened in an emergency: those not judged yet first, by
@@ -173,5 +174,5 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by casework.Actor, id cas
 		}
 		return a.tellWatchers(tx, c, Notice{Kind: NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name})
 	})
-	return unlessFailed(g, err)
+	return stored.UnlessFailed(g, err)
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 )
 
 // recoveryCodes is how many codes for a lost telephone are given out.
@@ -27,7 +28,7 @@ func (a *Accounts) StartSecondFactor(ctx context.Context, by casework.Actor) (ou
 	if err := a.ask(ctx, by, provenNow, "set second factor"); err != nil {
 		return out, err
 	}
-	err = a.store.Update(ctx, func(tx casework.Tx) error {
+	err = a.guard.UpdateOwn(ctx, by, func(tx casework.Tx) error {
 		row, err := getAccount(tx, by.User)
 		if err != nil {
 			return err
@@ -57,7 +58,7 @@ func (a *Accounts) ConfirmSecondFactor(ctx context.Context, by casework.Actor, c
 		recovery = row.newRecovery()
 		return putAccount(tx, row)
 	})
-	return unlessFailed(recovery, err)
+	return stored.UnlessFailed(recovery, err)
 }
 
 // newRecovery replaces the recovery codes of an account, and returns the new ones.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -55,7 +56,7 @@ type StaffMember struct {
 
 // StaffOf reads all accounts.
 func StaffOf(tx casework.Tx) (staff []StaffMember, err error) {
-	all, err := casework.RowsOf[account](tx, table.Users, casework.NodeOwner)
+	all, err := stored.Rows[account](tx, table.Users, casework.NodeOwner)
 	for _, a := range all {
 		staff = append(staff, StaffMember{a.User, a.Password != "", a.Left})
 	}

@@ -2,10 +2,10 @@ package access
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -21,11 +21,8 @@ type Duty struct {
 const dutyRow = "duty"
 
 // DutyOf reads who is on duty.
-func DutyOf(tx casework.Tx) (d Duty, err error) {
-	if _, err := tx.Get(table.Settings, casework.NodeOwner, dutyRow, &d); err != nil {
-		return d, fmt.Errorf("read who is on duty: %w", err)
-	}
-	return d, nil
+func DutyOf(tx casework.Tx) (Duty, error) {
+	return stored.Row[Duty](tx, table.Settings, casework.NodeOwner, dutyRow)
 }
 
 // Put writes who is on duty.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -39,20 +40,16 @@ var EntranceKinds = func() []string {
 // codeEntrances lists the codes of one table that still open something. Each ends with its row.
 func codeEntrances(tx casework.Tx, k room.Keeper) (list []Entrance, err error) {
 	kind := k.Table.Table().Codes
-	err = tx.Each(k.Table, casework.NodeOwner, "", func(hash string, decode func(any) error) (bool, error) {
-		var id string
-		if err := decode(&id); err != nil {
-			return false, err
-		}
+	err = stored.Each(tx, k.Table, casework.NodeOwner, "", func(hash, id string) error {
 		what, made, err := k.Opens(tx, id)
 		if errors.Is(err, casework.NotFound) {
-			return true, nil
+			return nil
 		}
 		list = append(list, Entrance{
 			ID: kind + ":" + hash[:min(len(hash), 16)], Kind: kind, What: what, Since: made,
 			End: func(tx casework.Tx) error { return tx.Delete(k.Table, casework.NodeOwner, hash) },
 		})
-		return true, err
+		return err
 	})
 	return list, err
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -53,7 +54,7 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 	if err == nil {
 		e, _, err = p.showTraces(ctx, by, e.ID)
 	}
-	return unlessFailed(e, err)
+	return stored.UnlessFailed(e, err)
 }
 
 // showTraces returns an erasure with its traces, and notes which they are: no other will be erased.
@@ -94,7 +95,7 @@ func (p *Privacy) Spare(ctx context.Context, by casework.Actor, id string, in Sp
 	if err == nil {
 		err = p.view(by, p.mayErase, func(tx casework.Tx) error { return p.addTraces(tx, by, &e) })
 	}
-	return unlessFailed(e, err)
+	return stored.UnlessFailed(e, err)
 }
 
 // mayErase is the right to erase without a case and without a fresh proof: enough for what erases nothing.
@@ -106,11 +107,15 @@ func (p *Privacy) mayErase(tx casework.Tx, by casework.Actor) error {
 // casesWith returns all cases of the person of one, if by may erase them all, nobody
 // works with one, and no court needs one.
 func casesWith(r *casework.Reader, by casework.Actor, id casework.CaseID) ([]casework.Case, error) {
-	c, err := casework.CaseOf(casework.AsNode(r), id)
+	u, err := casework.UnopenedCase(r, id)
 	if err != nil {
 		return nil, err
 	}
-	all, err := casework.CasesWithSecret(r, c)
+	c, err := r.Open(casework.Erase, u, errNeedsGrant)
+	if err != nil {
+		return nil, err
+	}
+	all, err := casework.CasesWithSecret(r, *c)
 	if err != nil {
 		return nil, err
 	}
@@ -134,11 +139,11 @@ func casesWith(r *casework.Reader, by casework.Actor, id casework.CaseID) ([]cas
 }
 
 func erasures(tx casework.Tx) (list []Erasure, err error) {
-	return casework.RowsOf[Erasure](tx, table.Erasures, casework.NodeOwner)
+	return stored.Rows[Erasure](tx, table.Erasures, casework.NodeOwner)
 }
 
 func getErasure(tx casework.Tx, id string) (e Erasure, err error) {
-	return needRow[Erasure](tx, table.Erasures, id, casework.NotFound.Because("nobody asked for this erasure"))
+	return stored.Need[Erasure](tx, table.Erasures, casework.NodeOwner, id, casework.NotFound.Because("nobody asked for this erasure"))
 }
 
 func putErasure(tx casework.Tx, e Erasure) error {
@@ -273,5 +278,5 @@ func (p *Privacy) Erasures(ctx context.Context, by casework.Actor) (list []Erasu
 		return err
 	})
 	slices.Reverse(list)
-	return unlessFailed(list, err)
+	return stored.UnlessFailed(list, err)
 }

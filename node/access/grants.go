@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -100,7 +101,7 @@ func (a *Accounts) Grant(ctx context.Context, by casework.Actor, in NewGrant) (G
 		r.Line.Why = "account " + string(g.User)
 		return putRow(r, table.Grants, grantRow(g), g)
 	})
-	return unlessFailed(g, err)
+	return stored.UnlessFailed(g, err)
 }
 
 // EndGrant takes a grant back; a second call changes nothing. Only the kepala balai may, and needs
@@ -133,9 +134,9 @@ func (a *Accounts) EndGrant(ctx context.Context, by casework.Actor, id string) e
 func (a *Accounts) Grants(ctx context.Context, by casework.Actor) ([]Grant, error) {
 	var list []Grant
 	err := a.guardBy(a.right(casework.Oversee)).Read(ctx, by, "read grants", "", func(r *casework.Reader) (err error) {
-		list, err = casework.RowsOf[Grant](r, table.Grants, casework.NodeOwner)
+		list, err = stored.Rows[Grant](r, table.Grants, casework.NodeOwner)
 		return err
 	})
 	slices.SortFunc(list, func(x, y Grant) int { return y.From.Compare(x.From) })
-	return unlessFailed(list, err)
+	return stored.UnlessFailed(list, err)
 }

@@ -102,5 +102,5 @@ func (a *Accounts) manage(ctx context.Context, by casework.Actor, act casework.A
 
 // ask only asks a rule, before work that costs much or leaves no line. A refusal is recorded.
 func (a *Accounts) ask(ctx context.Context, by casework.Actor, may rule, act casework.Action) error {
-	return a.guardBy(may).Peek(ctx, by, act, "", func(r *casework.Reader) error { return r.May(act, nil) })
+	return a.guardBy(may).Ask(ctx, by, act, "", nil)
 }

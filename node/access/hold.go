@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -24,7 +25,7 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx *casework.Reader, _ casework.Case) error {
 		return tx.Put(table.Holds, string(id), string(id), h)
 	})
-	return unlessFailed(h, err)
+	return stored.UnlessFailed(h, err)
 }
 
 // EndHold lets a case be erased again; a second call changes nothing.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -45,7 +46,7 @@ func (p *Privacy) NoteIncident(ctx context.Context, by casework.Actor, in NewBre
 		}
 		return p.Tell(tx, Notice{Kind: NoticeIncident, About: i.ID, By: by.Name}, to...)
 	})
-	return unlessFailed(i, err)
+	return stored.UnlessFailed(i, err)
 }
 
 func putIncident(tx casework.Tx, i Breach) error {
@@ -53,7 +54,7 @@ func putIncident(tx casework.Tx, i Breach) error {
 }
 
 func getIncident(tx casework.Tx, id string) (i Breach, err error) {
-	return needRow[Breach](tx, table.Incidents, id, casework.NotFound.Because("there is no such incident"))
+	return stored.Need[Breach](tx, table.Incidents, casework.NodeOwner, id, casework.NotFound.Because("there is no such incident"))
 }
 
 // ChangeIncident says how far an incident is. A stale edit is a Conflict with
@@ -76,7 +77,7 @@ func (p *Privacy) ChangeIncident(
 		}
 		return putIncident(tx, out)
 	})
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 func patched(i Breach, in BreachPatch, now time.Time) Breach {
@@ -115,11 +116,11 @@ func patchFaults(i Breach, now time.Time) []casework.Fault {
 // Incidents returns all incidents, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Incidents(ctx context.Context, by casework.Actor) (list []Breach, err error) {
 	err = p.guard.Read(ctx, by, casework.Oversee, "incidents", func(tx *casework.Reader) error {
-		list, err = casework.RowsOf[Breach](tx, table.Incidents, casework.NodeOwner)
+		list, err = stored.Rows[Breach](tx, table.Incidents, casework.NodeOwner)
 		return err
 	})
 	slices.Reverse(list)
-	return unlessFailed(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 // Affected returns an incident and the cases it may concern: those that the
@@ -184,20 +185,13 @@ func copiesOf(tx casework.Tx, digest string) (map[casework.CaseID][]casework.Doc
 		return nil, nil
 	}
 	copies := map[casework.CaseID][]casework.DocumentID{}
-	err := casework.AsNode(tx).All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
-		var d casework.Document
-		if err := decode(&d); err != nil {
-			return false, err
-		}
+	err := stored.All(casework.AsNode(tx), table.Documents, func(_, _ string, d casework.Document) error {
 		if strings.HasPrefix(d.Digest, digest) {
 			copies[d.Case] = append(copies[d.Case], d.ID)
 		}
-		return true, nil
+		return nil
 	})
-	if err != nil {
-		return nil, fmt.Errorf("look for a document: %w", err)
-	}
-	return copies, nil
+	return copies, err
 }
 
 // incidentSearch looks through the trail for what an incident may concern.

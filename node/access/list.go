@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -134,14 +135,8 @@ func (r *trailPage) down(tx casework.Tx, seq uint64) error {
 
 // ofCase reads the lines filed under a case, and no others.
 func (r *trailPage) ofCase(tx casework.Tx, before uint64) error {
-	var ids []string
-	err := tx.Each(table.AuditByCase, string(r.f.Case), "", func(id string, _ func(any) error) (bool, error) {
-		if id >= lineID(before) {
-			return false, nil
-		}
-		ids = append(ids, id)
-		return true, nil
-	})
+	ids, err := stored.IDs(tx, table.AuditByCase, string(r.f.Case))
+	ids = slices.DeleteFunc(ids, func(id string) bool { return id >= lineID(before) })
 	if err != nil {
 		return err
 	}

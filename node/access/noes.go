@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -191,7 +192,7 @@ func (p *Privacy) repeatEnd(tx casework.Tx, n No) (err error) {
 	switch n.Table {
 	case table.Tokens:
 		var t Token
-		if t, err = needRow[Token](tx, n.Table, n.ID, missing); err == nil {
+		if t, err = stored.Need[Token](tx, n.Table, casework.NodeOwner, n.ID, missing); err == nil {
 			t.Revoked, what = true, "token:"+t.ID
 			err = putRow(tx, n.Table, n.ID, t)
 		}
@@ -199,7 +200,7 @@ func (p *Privacy) repeatEnd(tx casework.Tx, n No) (err error) {
 		what, err = "app-token:"+n.ID[:min(len(n.ID), 16)], tx.Put(n.Table, casework.NodeOwner, n.ID, "")
 	case table.Grants:
 		var g Grant
-		if g, err = needRow[Grant](tx, n.Table, n.ID, missing); err == nil {
+		if g, err = stored.Need[Grant](tx, n.Table, casework.NodeOwner, n.ID, missing); err == nil {
 			g.Ended, what = now, "grant:"+g.ID
 			err = putRow(tx, n.Table, n.ID, g)
 		}

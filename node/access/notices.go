@@ -187,7 +187,7 @@ func (a *Accounts) DropNotice(ctx context.Context, by casework.Actor, id string)
 	if by.User == "" {
 		return casework.Unknown.Because("sign in first")
 	}
-	return a.store.Update(ctx, func(tx casework.Tx) error {
+	return a.guard.UpdateOwn(ctx, by, func(tx casework.Tx) error {
 		return tx.Delete(table.Notices, casework.NodeOwner, noticeRow(Notice{To: by.User, ID: id}))
 	})
 }

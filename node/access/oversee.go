@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -19,7 +20,7 @@ func oversee[T any](ctx context.Context, g casework.Guard, by casework.Actor, wh
 			c, ok, err := r.Listed(casework.Oversee, id)
 			var rows []T
 			if ok {
-				rows, err = casework.RowsOf[T](r, t, id)
+				rows, err = stored.Rows[T](r, t, id)
 			}
 			if err != nil {
 				return err
@@ -33,7 +34,7 @@ func oversee[T any](ctx context.Context, g casework.Guard, by casework.Actor, wh
 		}
 		return nil
 	})
-	return unlessFailed(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 // casesIn returns which cases have a row in t, so that a short list does not open every case.

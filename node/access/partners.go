@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -43,12 +44,12 @@ func (p *PartnerAccounts) Add(tx casework.Tx, in NewUser) (casework.User, error)
 		return casework.User{}, err
 	}
 	row, err := p.accounts.newAccount(context.Background(), in)
-	return unlessFailed(row.User, errors.Join(err, addAccount(partnerTx{tx}, row)))
+	return stored.UnlessFailed(row.User, errors.Join(err, addAccount(partnerTx{tx}, row)))
 }
 
 // All returns the accounts of all partners.
 func (p *PartnerAccounts) All(tx casework.Tx) ([]casework.User, error) {
-	return casework.RowsOf[casework.User](partnerTx{tx}, table.Users, casework.NodeOwner)
+	return stored.Rows[casework.User](partnerTx{tx}, table.Users, casework.NodeOwner)
 }
 
 // Change edits an account, and ends its sessions and its link.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -71,7 +72,7 @@ func (p *Privacy) AskRequest(ctx context.Context, by casework.Actor, id casework
 		}
 		return p.tellWatchers(tx, c, Notice{Kind: NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name})
 	})
-	return unlessFailed(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // AnswerRequest says what was done about a request. A second answer is a Conflict.
@@ -94,7 +95,7 @@ func (p *Privacy) AnswerRequest(
 		r.Done, r.DoneBy, r.Refused, r.Answer = p.clock().UTC(), by.User, in.Refused, in.Answer
 		return tx.Put(table.Requests, string(id), r.ID, r)
 	})
-	return unlessFailed(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
@@ -156,7 +157,7 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 		}
 		return room.Raise(p.facts, tx, room.Wish{Kind: room.Restriction, Cases: []casework.Case{c}})
 	})
-	return unlessFailed(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // Lift ends the restriction of a case; a second call changes nothing.

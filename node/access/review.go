@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -52,7 +53,7 @@ func (a *Accounts) ReviewLinks(ctx context.Context, putBack bool) (codes []strin
 		}
 		return err
 	})
-	return unlessFailed(codes, err)
+	return stored.UnlessFailed(codes, err)
 }
 
 // RestoreReview tells everybody who works here whether access is suspended.
@@ -65,7 +66,7 @@ func (a *Accounts) RestoreReview(ctx context.Context, by casework.Actor) (out Re
 		return err
 	})
 	if err != nil || len(secret) == 0 {
-		return unlessFailed(out, err)
+		return stored.UnlessFailed(out, err)
 	}
 	by.OnlyAdds = true
 	err = a.guard.ReadVia(ctx, by, casework.ReadCase, "alert", func(r *casework.Reader) error {
@@ -79,7 +80,7 @@ func (a *Accounts) RestoreReview(ctx context.Context, by casework.Actor) (out Re
 		return nil
 	})
 	slices.SortFunc(out.Cases, func(x, y SecretCase) int { return cmp.Compare(x.Number, y.Number) })
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 func reviewOf(tx casework.Tx) (out RestoreReview, err error) {
@@ -148,7 +149,7 @@ func (p *Privacy) Entrances(ctx context.Context, by casework.Actor, code string)
 		}
 		return err
 	})
-	return unlessFailed(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 // ConfirmReview ends at once what by has named, and uses their link up. With the second person all else
@@ -182,7 +183,7 @@ func (p *Privacy) ConfirmReview(ctx context.Context, by casework.Actor, in Revie
 		out, err = reviewOf(r)
 		return err
 	})
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // reviewIsDone reports whether one more person ends the review of s. The first does not count if the

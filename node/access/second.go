@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -186,7 +187,7 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 		act = "confirm"
 	}
 	err = a.write(ctx, by, a.right(casework.Confirm), act, func(r *casework.Reader) (err error) {
-		switch s, err = needRow[Second](r, table.Seconds, id, casework.NotFound.Because("nobody asked for this")); {
+		switch s, err = stored.Need[Second](r, table.Seconds, casework.NodeOwner, id, casework.NotFound.Because("nobody asked for this")); {
 		case err != nil:
 			return err
 		case !s.Open(now):
@@ -212,5 +213,5 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 		r.Line.Why = s.Act + " " + s.ID
 		return putSecond(r, s)
 	})
-	return unlessFailed(s, err)
+	return stored.UnlessFailed(s, err)
 }

@@ -309,7 +309,7 @@ func (s *Sessions) KeepDisplay(ctx context.Context, by casework.Actor, d casewor
 	if err := casework.Faulty(d.Check()...); err != nil {
 		return err
 	}
-	return s.a.store.Update(ctx, func(tx casework.Tx) error {
+	return s.a.guard.UpdateOwn(ctx, by, func(tx casework.Tx) error {
 		row, err := getAccount(tx, by.User)
 		if err != nil || row.Look == d.String() {
 			return err

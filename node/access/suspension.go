@@ -211,10 +211,20 @@ func checkSuspendedSecret(tx casework.Tx, c casework.Case) error {
 	return casework.Forbidden.Because(suspendedAct)
 }
 
-// ClosedForReview reports whether c, which may be nil, is secret and waits for the review. A use case
-// that takes something back is let in all the same, and must then give nothing of the case out.
-func ClosedForReview(tx casework.Tx, c *casework.Case) bool {
-	return c != nil && c.NeedsGrant() && checkSuspendedSecret(tx, *c) != nil
+// ClosedForReview reports whether a case is secret and waits for the review. A use case that takes
+// something back is let in all the same, and must then give nothing of the case out.
+func ClosedForReview(tx casework.Tx, u casework.Unopened) bool {
+	return u.May(tx, reviewGate{}, casework.Actor{}, "") != nil
+}
+
+// reviewGate refuses only what the review closes.
+type reviewGate struct{}
+
+func (reviewGate) Check(tx casework.Tx, _ casework.Actor, _ casework.Action, c *casework.Case) error {
+	if c == nil || !c.NeedsGrant() {
+		return nil
+	}
+	return checkSuspendedSecret(tx, *c)
 }
 
 // A SecretCase is all that its lead sees of a secret case while access is suspended.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -79,10 +80,10 @@ func teamMemberOf(tx casework.Tx, user casework.UserID, id casework.CaseID) (m T
 func (a *Accounts) Team(ctx context.Context, by casework.Actor, id casework.CaseID) ([]TeamMember, error) {
 	var list []TeamMember
 	err := a.guard.ReadCase(ctx, by, casework.ReadCase, "team", id, func(tx *casework.Reader, _ casework.Case) (err error) {
-		list, err = casework.RowsOf[TeamMember](tx, table.Teams, id)
+		list, err = stored.Rows[TeamMember](tx, table.Teams, id)
 		return err
 	})
-	return unlessFailed(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 // AddMember puts somebody into the team of a case, or changes what they do
@@ -117,7 +118,7 @@ func (a *Accounts) AddMember(ctx context.Context, by casework.Actor, id casework
 		}
 		return a.Tell(tx, Notice{Kind: NoticeTeam, Case: id, Number: c.Number, By: by.Name}, m.User)
 	})
-	return unlessFailed(m, err)
+	return stored.UnlessFailed(m, err)
 }
 
 // DropMember takes somebody out of the team of a case; a second call changes nothing.

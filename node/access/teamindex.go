@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -19,7 +20,7 @@ func TeamCases(tx casework.Tx, user casework.UserID) (ids []casework.CaseID, err
 
 // IndexTeam follows the state of a case, so that the lists of its team do not grow with the years.
 func IndexTeam(tx casework.Tx, c casework.Case) error {
-	team, err := casework.RowsOf[TeamMember](casework.AsNode(tx), table.Teams, c.ID)
+	team, err := stored.Rows[TeamMember](casework.AsNode(tx), table.Teams, c.ID)
 	for _, m := range team {
 		if err := indexMember(tx, m.User, c.ID, teamIsAtWork(c)); err != nil {
 			return err

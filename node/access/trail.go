@@ -5,12 +5,14 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -69,8 +71,9 @@ func (t Trail) index(tx casework.Tx, line casework.Line) error {
 		return nil
 	}
 	if line.Outcome != casework.Done || line.Act == string(casework.ReadAudit) {
-		found, err := casework.AsNode(tx).Get(table.Cases, string(line.Case), string(line.Case), new(struct{}))
-		if err != nil || !found {
+		if _, err := casework.UnopenedCase(tx, line.Case); errors.Is(err, casework.NotFound) {
+			return nil
+		} else if err != nil {
 			return err
 		}
 	}
@@ -139,5 +142,5 @@ func tidy(line casework.Line) casework.Line {
 
 // getLine reads line seq of the trail. The error is *Broken if it is missing.
 func getLine(tx casework.Tx, seq uint64) (casework.Line, error) {
-	return needRow[casework.Line](tx, table.Audit, lineID(seq), &Broken{seq, "it is missing"})
+	return stored.Need[casework.Line](tx, table.Audit, casework.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -70,7 +71,7 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 		}
 		return row.ID, addAccount(tx, row)
 	})
-	return unlessFailed(row.User, err)
+	return stored.UnlessFailed(row.User, err)
 }
 
 // newAccount makes the row of an account that is not stored yet.
@@ -182,7 +183,7 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 		}
 		return id, adminLeft(tx)
 	})
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // widensAccess reports whether a change lets an account read the cases of others, or confirm, where it did
@@ -288,10 +289,6 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 	})
 }
 
-func (a *Accounts) account(id casework.UserID) (row account, err error) {
-	err = a.guard.Plain(func(tx casework.Tx) error {
-		row, err = getAccount(tx, id)
-		return err
-	})
-	return row, err
+func (a *Accounts) account(id casework.UserID) (account, error) {
+	return stored.In(a.guard.Plain, func(tx casework.Tx) (account, error) { return getAccount(tx, id) })
 }

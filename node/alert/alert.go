@@ -20,6 +20,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 )
 
 // Config is what the senders need.
@@ -120,14 +121,7 @@ func (s *Sender) LastDelivery() time.Time {
 
 // Run makes rounds until ctx ends.
 func (s *Sender) Run(ctx context.Context) {
-	tick := time.NewTicker(cmp.Or(s.cfg.Every, 30*time.Second))
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	for range loop.AfterEvery(ctx, cmp.Or(s.cfg.Every, 30*time.Second), nil) {
 		if err := s.Round(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Error("alerts: the database failed", "way", s.Setting, "err", err)
 		}

@@ -33,7 +33,7 @@ func (alone) FetchPacket(context.Context, casework.BalaiCode, string, int64, io.
 }
 
 func (a alone) Allow(ctx context.Context, by casework.Actor, act casework.Action) error {
-	return a.guard.Peek(ctx, by, act, "", func(r *casework.Reader) error { return r.May(act, nil) })
+	return a.guard.Ask(ctx, by, act, "", nil)
 }
 
 func (alone) Record(context.Context, casework.Line) error { return nil }

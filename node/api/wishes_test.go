@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/letter"
@@ -62,7 +63,7 @@ func everyWishCall(w *world, do doer) {
 	err := facts.Reach(w.newWishes())
 	if err == nil {
 		err = w.store.Update(context.Background(), func(tx casework.Tx) error {
-			c, err := casework.RowsOf[casework.Case](tx, table.Cases, id)
+			c, err := stored.Rows[casework.Case](tx, table.Cases, id)
 			if err != nil {
 				return err
 			}

@@ -22,6 +22,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
+	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/store"
 	"serasi/replication/ledger"
@@ -184,10 +185,7 @@ func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string
 		return err
 	}
 	err = k.folder.SaveSetting(ctx, backedUpID, k.folder.Clock().UTC())
-	select {
-	case k.bell <- struct{}{}:
-	default:
-	}
+	loop.Ring(k.bell)
 	return err
 }
 

@@ -13,6 +13,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -75,7 +76,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 		}
 		return f.save(true)
 	})
-	return zeroOnError(n, err)
+	return stored.UnlessFailed(n, err)
 }
 
 // mayCorrect lets people correct what they wrote themselves, once, and keeps a confidential note
@@ -84,7 +85,7 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 	if n.Corrects == "" {
 		return nil
 	}
-	list, err := casework.RowsOf[casework.Note](tx, table.Notes, n.Case)
+	list, err := stored.Rows[casework.Note](tx, table.Notes, n.Case)
 	if err != nil {
 		return err
 	}
@@ -107,7 +108,7 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
-	return zeroOnError(cs.addDocument(ctx, by, id, d, r))
+	return stored.UnlessFailed(cs.addDocument(ctx, by, id, d, r))
 }
 
 func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
@@ -267,15 +268,14 @@ func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.
 		}
 		return f.save(true)
 	})
-	return zeroOnError(c, err)
+	return stored.UnlessFailed(c, err)
 }
 
 // mayOnly reports whether by may not write a case, but could do act to it after a fresh proof. It
 // only chooses what the gate is asked, which then tells of a case that cannot be read.
 func (cs *Cases) mayOnly(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) bool {
-	c, err := casework.CaseOf(casework.AsNode(tx), id)
-	return err == nil && errors.Is(cs.gate.Check(tx, by, casework.WriteCase, &c), casework.Forbidden) &&
-		cs.gate.Check(tx, withStepUp(by), act, &c) == nil
+	c, err := casework.UnopenedCase(tx, id)
+	return err == nil && errors.Is(c.May(tx, cs.gate, by, casework.WriteCase), casework.Forbidden) && c.May(tx, cs.gate, withStepUp(by), act) == nil
 }
 
 // WithdrawConsent ends a consent now. It is possible in every state of a case, also after it was
@@ -286,7 +286,7 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 	var closed bool
 	by.TakesBack = true
 	err := cs.write(ctx, by, casework.WriteCase, ofConsents, id, func(f *caseTx) error {
-		closed = access.ClosedForReview(f.tx, &f.c)
+		closed = access.ClosedForReview(f.tx, f.c.Unopened())
 		found, err := f.tx.Get(table.Consents, string(id), string(consent), &c)
 		switch {
 		case err != nil:
@@ -301,5 +301,5 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 	if closed {
 		c = casework.Consent{ID: c.ID, Case: c.Case, Withdrawn: c.Withdrawn}
 	}
-	return zeroOnError(c, err)
+	return stored.UnlessFailed(c, err)
 }

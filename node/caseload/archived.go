@@ -9,6 +9,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -32,7 +33,7 @@ func CheckArchived(tx casework.Tx, b Bundle) error {
 	erased := func(e access.Erasure) bool {
 		return !e.Confirmed.IsZero() && (slices.Contains(e.Cases, b.Case.ID) || slices.Contains(e.Cases, imported))
 	}
-	erasures, err := casework.RowsOf[access.Erasure](tx, table.Erasures, casework.NodeOwner)
+	erasures, err := stored.Rows[access.Erasure](tx, table.Erasures, casework.NodeOwner)
 	switch {
 	case err != nil:
 		return err

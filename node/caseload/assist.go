@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -137,7 +138,7 @@ func (a Assistance) People(ctx context.Context, by casework.Actor) ([]Assisted, 
 		return err
 	})
 	slices.SortStableFunc(list, func(x, y Assisted) int { return cmp.Compare(x.Name, y.Name) })
-	return zeroOnError(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 // casesOf returns the cases in whose team by is, and the open ones that by leads.
@@ -211,7 +212,7 @@ func (a Assistance) Brief(
 		b.Worker = worker.Name
 		return cmp.Or(err, b.addNotes(tx, by, cursor))
 	})
-	return zeroOnError(b, err)
+	return stored.UnlessFailed(b, err)
 }
 
 // accountOf returns an account, or none if it is not of this balai.
@@ -223,7 +224,7 @@ func accountOf(tx casework.Tx, id casework.UserID) (u casework.User, err error) 
 }
 
 func (b *Brief) addNotes(tx casework.Tx, by casework.Actor, cursor string) error {
-	notes, err := casework.RowsOf[casework.Note](tx, table.Notes, b.Case)
+	notes, err := stored.Rows[casework.Note](tx, table.Notes, b.Case)
 	if err != nil {
 		return err
 	}
@@ -252,7 +253,7 @@ func (a Assistance) AddNote(ctx context.Context, by casework.Actor, id casework.
 		n, err = f.addOwnNote(by, in)
 		return err
 	})
-	return zeroOnError(briefNote(n, by.Name, by), err)
+	return stored.UnlessFailed(briefNote(n, by.Name, by), err)
 }
 
 func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err error) {

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -58,7 +59,7 @@ func TestACorrectedEndingPutsNobodyIntoAnothersBed(t *testing.T) {
 	ok(t, err)
 	var closing string
 	ok(t, d.store.View(func(tx casework.Tx) error {
-		steps, err := casework.RowsOf[casework.Step](tx, table.Steps, first.ID)
+		steps, err := stored.Rows[casework.Step](tx, table.Steps, first.ID)
 		step, _ := casework.First(steps, func(s casework.Step) bool { return s.What == casework.WasClosed })
 		closing = step.ID
 		return err

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -131,7 +132,7 @@ func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework
 		}
 		return saveRecord(f, s.table, r)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 func (s *recordSheet[T]) check(f *caseTx, data *T) error {
@@ -170,7 +171,7 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casewor
 		}
 		return updateRecord(f, s.table, &r, version, data)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // List returns the records of a case, newest first.

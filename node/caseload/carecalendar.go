@@ -9,6 +9,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -40,7 +41,7 @@ func (cs *Cases) AnswerIn(tx casework.Tx, u casework.Urgency) (time.Duration, er
 // Calendar returns the calendar of this balai for whoever works here.
 func (k *Care) Calendar(_ context.Context, by casework.Actor) (care.Calendar, error) {
 	c, err := setting(k.cs, by, CalendarOf)
-	return zeroOnError(k.withExpected(c), err)
+	return stored.UnlessFailed(k.withExpected(c), err)
 }
 
 // withExpected adds the holidays that are expected this year, and in the next once its decree is due.
@@ -81,7 +82,7 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 		c.Version = version + 1
 		return k.cs.putCalendar(tx, was, c)
 	})
-	return zeroOnError(k.withExpected(c), err)
+	return stored.UnlessFailed(k.withExpected(c), err)
 }
 
 func (cs *Cases) putCalendar(tx casework.Tx, was, now care.Calendar) error {
@@ -98,14 +99,8 @@ func (cs *Cases) tellOfClosedDays(tx casework.Tx, changed room.ChangedCalendar) 
 	if days == nil {
 		return nil
 	}
-	var met []care.Record[care.Task]
-	err := tx.All(table.Tasks, func(_, _ string, decode func(any) error) (bool, error) {
-		var r care.Record[care.Task]
-		err := decode(&r)
-		if r.Data.Done.IsZero() && r.Data.At != "" && slices.Contains(days, r.Data.Due) {
-			met = append(met, r)
-		}
-		return true, err
+	met, err := stored.Where(tx, table.Tasks, func(r care.Record[care.Task]) bool {
+		return r.Data.Done.IsZero() && r.Data.At != "" && slices.Contains(days, r.Data.Due)
 	})
 	for _, r := range met {
 		c, err := casework.CaseOf(tx, r.Case)

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -55,7 +56,7 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 		}
 		return err
 	})
-	return zeroOnError(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // writable returns why by cannot change a part of c now, or nil.

@@ -10,13 +10,14 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
 // readHouses returns the houses of this balai in order of site and name. It is for
 // rooms that have asked the gate.
 func readHouses(tx casework.Tx) ([]care.House, error) {
-	list, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
+	list, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	slices.SortFunc(list, func(a, b care.House) int {
 		return cmp.Or(cmp.Compare(a.Site, b.Site), cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
@@ -64,7 +65,7 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 		h.Beds, h.Version = beds, was.Version+1
 		return put(tx, table.Houses, casework.NodeOwner, string(h.ID), h)
 	})
-	return zeroOnError(h, err)
+	return stored.UnlessFailed(h, err)
 }
 
 // checkResidents names the beds of those whom a house suits as it was, and not as it is to be.
@@ -139,7 +140,7 @@ func (k *Care) Board(ctx context.Context, by casework.Actor) (houses []care.Hous
 		houses, err = k.board(r, by)
 		return err
 	})
-	return zeroOnError(houses, err)
+	return stored.UnlessFailed(houses, err)
 }
 
 func (k *Care) board(r *casework.Reader, by casework.Actor) (out []care.HouseView, err error) {

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -99,7 +100,7 @@ func (k *Care) editPlan(
 		r = newRecord(f, mine)
 		return saveRecord(f, table.Plans, r)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // planDraft returns what the next change of the plan starts from, and whether that
@@ -158,7 +159,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by casework.Actor, id casework.C
 		p.Approved, p.ApprovedBy = f.now, by.User
 		return updateRecord(f, table.Plans, &r, version, p)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // EndGoal says how far a goal of the plan in force was reached. It changes no
@@ -200,7 +201,7 @@ func (k *Care) EndGoal(
 		}
 		return nil
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // withGoalResult is p with a result at one of its goals.

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -31,7 +32,7 @@ func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID,
 		r, err = f.admit(in)
 		return err
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // MoveBed ends the stay that the caller saw at version and begins another one
@@ -127,7 +128,7 @@ func (k *Care) changeStay(
 		}
 		return casework.Stale(now.Data, r.Data)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // stayNow returns the stay here that has not ended, or nil.
@@ -198,7 +199,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 
 // caseErased reports whether a case was erased, and its stay with it.
 func caseErased(tx casework.Tx, id casework.CaseID) bool {
-	_, err := casework.CaseOf(casework.AsNode(tx), id)
+	_, err := casework.UnopenedCase(tx, id)
 	return errors.Is(err, casework.NotFound)
 }
 

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -39,7 +40,7 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 		r = newRecord(f, t)
 		return saveRecord(f, table.Tasks, r)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // FinishTask says that something is done, whether somebody wrote it down or the node derived it
@@ -54,7 +55,7 @@ func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.Ca
 		r, err = k.finishTask(f, by, task, result)
 		return err
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 func (k *Care) finishTask(f *caseTx, by casework.Actor, task care.ID, result string) (r care.Record[care.Task], err error) {
@@ -129,10 +130,10 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 	}
 	d := care.Dossier{Case: c, Balai: cs.cfg.Balai, Zone: cs.cfg.Zone}
 	var err error
-	if d.Steps, err = casework.RowsOf[casework.Step](tx, table.Steps, c.ID); err != nil {
+	if d.Steps, err = stored.Rows[casework.Step](tx, table.Steps, c.ID); err != nil {
 		return nil, err
 	}
-	if d.Consents, err = casework.RowsOf[casework.Consent](tx, table.Consents, c.ID); err != nil {
+	if d.Consents, err = stored.Rows[casework.Consent](tx, table.Consents, c.ID); err != nil {
 		return nil, err
 	}
 	if d.Care, err = care.Read(tx, c.ID, table.Tasks, table.Plans, table.Conferences, table.Discharges, table.Visits); err != nil {
@@ -223,10 +224,7 @@ func (k *Care) NextTasks(ctx context.Context, by casework.Actor, after casework.
 		}
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return next, nil
+	return stored.UnlessFailed(next, err)
 }
 
 // namedDues returns those of list that by may read, each with the name of its person.

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -46,7 +47,7 @@ func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board c
 		}
 		return nil
 	})
-	return zeroOnError(board, err)
+	return stored.UnlessFailed(board, err)
 }
 
 // unhoused returns the person of a case, or nil if by may not read it or the person has had a bed here.

@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -90,12 +91,23 @@ func (cs *Cases) unlock(tx casework.Tx, by casework.Actor, act casework.Action, 
 }
 
 // permitted returns a case if by may do act to it, and else the refusal.
-func (cs *Cases) permitted(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) (casework.Case, error) {
-	c, err := casework.CaseOf(casework.AsNode(tx), id)
-	if err == nil {
-		err = cs.unlock(tx, by, act, id, &c)
+func (cs *Cases) permitted(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) (c casework.Case, err error) {
+	r, ok := tx.(*casework.Reader)
+	if !ok {
+		if c, err = casework.CaseOf(tx, id); err == nil {
+			err = cs.gate.Check(tx, by, act, &c)
+		}
+		return stored.UnlessFailed(c, err)
 	}
-	return zeroOnError(c, err)
+	u, err := casework.UnopenedCase(r, id)
+	if err != nil {
+		return c, err
+	}
+	opened, err := r.Open(act, u, errNoCase)
+	if err != nil {
+		return c, err
+	}
+	return *opened, nil
 }
 
 // writeIn is write inside the caller's transaction. The caller records a refusal.
@@ -121,12 +133,8 @@ func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) 
 }
 
 func count(tx casework.Tx, t table.Name, owner casework.CaseID) (int, error) {
-	n := 0
-	err := tx.Each(t, string(owner), "", func(string, func(any) error) (bool, error) {
-		n++
-		return true, nil
-	})
-	return n, err
+	ids, err := stored.IDs(tx, t, string(owner))
+	return len(ids), err
 }
 
 // save writes the case if anything about it changed. Version grows with the
@@ -219,17 +227,7 @@ func read[T any](
 		v, err = f(r, c)
 		return err
 	})
-	return zeroOnError(v, err)
-}
-
-// peek is Guard.Peek for an act on no case in particular.
-func (cs *Cases) peek(ctx context.Context, by casework.Actor, act casework.Action, what string, f func(*casework.Reader) error) error {
-	return cs.cfg.Peek(ctx, by, act, what, func(r *casework.Reader) error {
-		if err := r.May(act, nil); err != nil {
-			return err
-		}
-		return f(r)
-	})
+	return stored.UnlessFailed(v, err)
 }
 
 // record writes a line about c beside that of the use case, which may be another room's.
@@ -237,14 +235,4 @@ func (cs *Cases) record(tx casework.Tx, by casework.Actor, act casework.Action, 
 	line := by.Did(act, what)
 	line.Case, line.Person = c.ID, c.Person
 	return cs.cfg.Record(tx, line)
-}
-
-// zeroOnError ends a use case. After an error the caller must not get v: it was not
-// stored, or it was read without a line in the audit trail.
-func zeroOnError[T any](v T, err error) (T, error) {
-	if err != nil {
-		var zero T
-		return zero, err
-	}
-	return v, nil
 }

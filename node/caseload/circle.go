@@ -15,7 +15,9 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 const ofCircle = "people around" // in the audit trail
@@ -130,7 +132,7 @@ func (cs *Cases) circleOf(
 	tx casework.Tx, c casework.Case, lang casework.Language, sees func(forms.Section, forms.Answer) bool,
 ) (Circle, error) {
 	rows, err1 := records[care.Someone](tx, table.Circle, c.ID)
-	consents, err2 := casework.RowsOf[casework.Consent](tx, table.Consents, c.ID)
+	consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
 	circle := Circle{People: intake.with(c, withConsentsOnly(c, rows, consents))}
 	if err := cmp.Or(err1, err2, err3); err != nil || len(circle.People) == 0 {
@@ -186,7 +188,7 @@ func (people intakePeople) with(c casework.Case, rows []care.Record[care.Someone
 		}
 		// Anybody can type the guardian's name into a request, so there the telephone must fit too.
 		i := slices.IndexFunc(left, func(x Contact) bool {
-			return sameName(s.Name, x.Name) && !s.Removed && !s.Unnamed && (s.Asked.IsZero() || x.Phone == "" || samePhone(s.Phone, x.Phone))
+			return room.SameName(s.Name, x.Name) && !s.Removed && !s.Unnamed && (s.Asked.IsZero() || x.Phone == "" || samePhone(s.Phone, x.Phone))
 		})
 		if (!s.Asked.IsZero() || s.Came == care.ByIntake && i < 0) && mayBe(s, people.unnamed) {
 			a.Unnamed, a.ByForm = true, true
@@ -217,7 +219,7 @@ func (a *Around) takeFrom(x Contact) {
 }
 
 func (people intakePeople) protect(a Around) Around {
-	if slices.ContainsFunc(people.barred, func(x Contact) bool { return sameName(a.Name, x.Name) }) {
+	if slices.ContainsFunc(people.barred, func(x Contact) bool { return room.SameName(a.Name, x.Name) }) {
 		a.Barred, a.ByForm = true, true
 	}
 	if a.Barred {
@@ -315,7 +317,7 @@ func (cs *Cases) lookAtDoors(tx casework.Tx, a *Around) error {
 // Unasked returns those who wait for news of a case, and about whom the person has not been asked.
 // It is for the index of what waits, and asks no gate.
 func (cs *Cases) Unasked(tx casework.Tx, c casework.Case) ([]Around, error) {
-	rows, err := casework.RowsOf[care.Record[care.Someone]](tx, table.Circle, c.ID)
+	rows, err := stored.Rows[care.Record[care.Someone]](tx, table.Circle, c.ID)
 	if !slices.ContainsFunc(rows, func(r care.Record[care.Someone]) bool { return !r.Data.Asked.IsZero() && r.Data.Answered.IsZero() }) {
 		return nil, err
 	}

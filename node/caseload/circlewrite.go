@@ -8,7 +8,9 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // healthPurpose tells the wider consent to news from the usual one. It is stored: never reword it.
@@ -28,7 +30,7 @@ func (cs *Cases) AddSomeone(ctx context.Context, by casework.Actor, id casework.
 	in.Removed = false
 	return cs.changeCircle(ctx, by, ofCircle, id, func(f *caseTx, circle Circle) (care.ID, error) {
 		listed := slices.DeleteFunc(circle.People, func(a Around) bool { return a.Removed })
-		if slices.ContainsFunc(listed, func(a Around) bool { return sameName(a.Name, in.Name) }) {
+		if slices.ContainsFunc(listed, func(a Around) bool { return room.SameName(a.Name, in.Name) }) {
 			faults.Addf("name", "is on the list already; change that line, or add what tells the two apart")
 		}
 		if len(listed) >= maxAround {
@@ -176,7 +178,7 @@ func (cs *Cases) changeCircle(
 		out, _ = circle.find(row)
 		return err
 	})
-	return zeroOnError(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 func (cs *Cases) changeAround(

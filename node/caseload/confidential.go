@@ -4,13 +4,14 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
 // notesFor are the notes of a case as by may read them. A confidential note that by may not read
 // is listed without its text: a gap nobody can see would mislead whoever decides about the case.
 func (cs *Cases) notesFor(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Note, error) {
-	list, err := casework.RowsOf[casework.Note](tx, table.Notes, c.ID)
+	list, err := stored.Rows[casework.Note](tx, table.Notes, c.ID)
 	if err != nil {
 		return nil, err
 	}

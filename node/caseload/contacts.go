@@ -3,11 +3,12 @@ package caseload
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // Where form F1 names the people around the person.
@@ -43,7 +44,7 @@ func intakePeopleOf(
 		return people, err
 	}
 	_, form, err1 := sheetOf(tx, c.ID, sheet.ID)
-	answers, err2 := casework.RowsOf[forms.Answer](tx, table.FormAnswers, c.ID)
+	answers, err2 := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	latest := forms.Latest(answers, sheet.ID)
 	section, _ := form.Section(sectionFamily)
 	family := mergeContacts(familyContacts(form, section, latest[sectionFamily].Values, lang))
@@ -93,7 +94,7 @@ func mergeContacts(all []Contact) (merged []Contact) {
 		if c.Name == "" || c.Name == casework.NotYet {
 			continue
 		}
-		i := slices.IndexFunc(merged, func(m Contact) bool { return strings.EqualFold(m.Name, c.Name) })
+		i := slices.IndexFunc(merged, func(m Contact) bool { return room.SameName(m.Name, c.Name) })
 		if i < 0 {
 			i, merged = len(merged), append(merged, c)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -51,7 +52,7 @@ func (cs *Cases) TellWorker(ctx context.Context, by casework.Actor, id casework.
 		card, r.Line.Case, r.Line.Person = shown, c.ID, c.Person
 		return err
 	})
-	return zeroOnError(card, err)
+	return stored.UnlessFailed(card, err)
 }
 
 // TellWorkerIn is TellWorker inside the caller's transaction. The caller audits a refusal.

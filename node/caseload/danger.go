@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -78,7 +79,7 @@ func (cs *Cases) Danger(ctx context.Context, by casework.Actor, id casework.Case
 		}
 		return errors.Join(err1, err2, err3)
 	})
-	return zeroOnError(v, err)
+	return stored.UnlessFailed(v, err)
 }
 
 // isOpen reports whether every reader of the case may know of s.
@@ -145,8 +146,8 @@ func (cs *Cases) markFor(tx casework.Tx, by casework.Actor, file DangerFile) (m 
 func (cs *Cases) toldOf(tx casework.Tx, file DangerFile, m danger.Mark) (list []danger.Told, err error) {
 	staff, err1 := access.StaffOf(tx)
 	duty, err2 := access.DutyOf(tx)
-	team, err3 := casework.RowsOf[access.TeamMember](tx, table.Teams, file.Case.ID)
-	grants, err4 := casework.RowsOf[access.Grant](tx, table.Grants, casework.NodeOwner)
+	team, err3 := stored.Rows[access.TeamMember](tx, table.Teams, file.Case.ID)
+	grants, err4 := stored.Rows[access.Grant](tx, table.Grants, casework.NodeOwner)
 	order := map[casework.UserID]int{}
 	for _, u := range staff {
 		member, _ := casework.First(team, func(t access.TeamMember) bool { return t.User == u.ID && t.Holds(cs.now()) })
@@ -275,7 +276,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by casework.Actor, id casework
 		m, err = cs.markOf(r, by, c, casework.Assign)
 		return err
 	})
-	return zeroOnError(m, err)
+	return stored.UnlessFailed(m, err)
 }
 
 // assessedAfter reports whether another form that looks for danger was signed in the case since a sign.

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -99,7 +100,7 @@ func DangersOf(tx casework.Tx, c casework.Case, act casework.Action, here casewo
 		}
 	}
 	if file.HasSigns() {
-		file.readings, err = casework.RowsOf[danger.Reading](tx, table.DangerReadings, c.ID)
+		file.readings, err = stored.Rows[danger.Reading](tx, table.DangerReadings, c.ID)
 	}
 	return file, err
 }

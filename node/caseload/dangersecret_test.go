@@ -9,13 +9,14 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
 // trailTells reports whether the audit trail of a case speaks of danger.
 func (w *ward) trailTells(id casework.CaseID) (tells bool) {
 	ok(w.t, w.store.View(func(tx casework.Tx) error {
-		lines, err := casework.RowsOf[casework.Line](tx, table.Audit, casework.NodeOwner)
+		lines, err := stored.Rows[casework.Line](tx, table.Audit, casework.NodeOwner)
 		for _, l := range lines {
 			tells = tells || l.Case == id && strings.Contains(l.What, "danger")
 		}

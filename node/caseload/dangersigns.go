@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -26,7 +27,7 @@ func (s watchedSheet) isSafetyPlan() bool { return s.form.Code == forms.SafetyPl
 
 // watchedSheets decodes only the sections that matter, because it runs for every open case when a node starts.
 func watchedSheets(tx casework.Tx, id casework.CaseID) (list []watchedSheet, err error) {
-	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, id)
+	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -144,7 +145,7 @@ func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.Case
 		if err := f.giveWayToDay(step, day); err != nil {
 			return err
 		}
-		all, err := casework.RowsOf[casework.Step](f.tx, table.Steps, id)
+		all, err := stored.Rows[casework.Step](f.tx, table.Steps, id)
 		if err != nil {
 			return err
 		}

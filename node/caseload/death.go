@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -57,7 +58,7 @@ func (cs *Cases) RecordDeath(ctx context.Context, by casework.Actor, id casework
 		c = f.c
 		return err
 	})
-	return zeroOnError(c, err)
+	return stored.UnlessFailed(c, err)
 }
 
 // writeHistory adds a line to the file, which is Indonesian.
@@ -87,7 +88,7 @@ func (cs *Cases) TakeBackDeath(ctx context.Context, by casework.Actor, id casewo
 		c = f.c
 		return err
 	})
-	return zeroOnError(c, err)
+	return stored.UnlessFailed(c, err)
 }
 
 // noteDeath is for a death that somebody has written down in this case.

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -30,7 +31,7 @@ type dependant struct {
 
 // dependants returns those who were noted in this case, secret ones too.
 func (f *caseTx) dependants() (list []dependant, err error) {
-	rows, err := casework.RowsOf[Relation](f.tx, table.Relations, f.c.ID)
+	rows, err := stored.Rows[Relation](f.tx, table.Relations, f.c.ID)
 	// A guardian who is a grandmother too is missed as the guardian.
 	wards := slices.DeleteFunc(slices.Clone(rows), func(r Relation) bool { return r.Kind != "ward" })
 	others := slices.DeleteFunc(rows, func(r Relation) bool { return r.Kind == "ward" })
@@ -141,7 +142,7 @@ func (f *caseTx) noteWhoStays() error {
 	if !asked { // the node follows an offer that was made before a restore
 		return nil
 	}
-	rows, err := casework.RowsOf[Relation](sender, table.Relations, f.c.ID)
+	rows, err := stored.Rows[Relation](sender, table.Relations, f.c.ID)
 	counted := map[casework.CaseID]bool{}
 	for _, r := range rows {
 		other, readable, also := sender.Listed(casework.ReadCase, r.Other)

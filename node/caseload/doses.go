@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -62,7 +63,7 @@ func (ms Medicines) WriteDose(ctx context.Context, by casework.Actor, id casewor
 		slot.Written = append(slot.Written, care.WrittenDose{Dose: dose, By: by.User, Balai: f.cfg.Balai})
 		return f.addToRound(m, in.Day, dose)
 	})
-	return zeroOnError(slot, err)
+	return stored.UnlessFailed(slot, err)
 }
 
 // slotFor finds the slot that a dose is about.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -49,7 +50,7 @@ func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casew
 		}
 		return cs.hiddenMatches(r, by, matches)
 	})
-	return zeroOnError(out[:min(len(out), maxDoubles)], err)
+	return stored.UnlessFailed(out[:min(len(out), maxDoubles)], err)
 }
 
 // visibleDoubles makes doubles of the matches that by may find.
@@ -102,7 +103,7 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 	at := cs.cfg.Now()
 	card := casework.CardOf(c, p, full, at).Known(p, at)
 	if !full {
-		if _, err = casework.Sees(tx, cs.gate, by, c); errors.Is(err, casework.Forbidden) {
+		if _, err = c.Unopened().Sees(tx, cs.gate, by); errors.Is(err, casework.Forbidden) {
 			card.Shut, err = true, nil
 		} else {
 			card.To = c.To
@@ -243,7 +244,7 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		if f.c.NeedsGrant() {
 			second, err = cs.findableCase(f.tx, by, other)
 		} else if second, err = cs.permitted(f.tx, by, casework.Find, other); err == nil {
-			_, err = casework.Sees(f.tx, cs.gate, by, second)
+			_, err = second.Unopened().Sees(f.tx, cs.gate, by)
 		}
 		if err != nil {
 			return err
@@ -257,7 +258,7 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		}
 		return f.raiseVerdict(second, out)
 	})
-	return zeroOnError(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // judge stores a verdict under the case and under the other one.

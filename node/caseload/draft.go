@@ -1,9 +1,9 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -61,7 +62,7 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		return err
 	}
 	d := Draft{Form: form, Case: id, By: by.User, At: cs.now(), Fields: fields}
-	err = cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	err = cs.cfg.UpdateOwn(ctx, by, func(tx casework.Tx) error {
 		if id != "" && caseErased(tx, id) { // a moment ago
 			return errNoCase
 		}
@@ -101,7 +102,7 @@ func (cs *Cases) Draft(ctx context.Context, by casework.Actor, form string, id c
 }
 
 func (cs *Cases) ownDraft(by casework.Actor, form string, id casework.CaseID) (d Draft, found bool, err error) {
-	err = cs.cfg.Store.View(func(tx casework.Tx) (err error) {
+	err = cs.cfg.ViewOwn(by, func(tx casework.Tx) (err error) {
 		found, err = tx.Get(table.Drafts, string(id), draftRow(by.User, form), &d)
 		return err
 	})
@@ -113,43 +114,30 @@ func (cs *Cases) DropDraft(ctx context.Context, by casework.Actor, form string, 
 	if _, there, err := cs.ownDraft(by, form, id); err != nil || !there {
 		return err
 	}
-	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return cs.cfg.UpdateOwn(ctx, by, func(tx casework.Tx) error {
 		return tx.Delete(table.Drafts, string(id), draftRow(by.User, form))
 	})
 }
 
 // Drafts returns all drafts of by, newest first, without their content.
 func (cs *Cases) Drafts(ctx context.Context, by casework.Actor) (mine []Draft, err error) {
-	now, prefix := cs.now(), draftRow(by.User, "")
 	rows, err := cs.waits.Drafts(ctx, by.User)
 	if err != nil {
 		return nil, err
 	}
-	keep := func(d Draft) {
-		if d.By == by.User && (d.IsVisit() || casework.Since(now, d.At) <= draftAge) {
-			d.Fields = nil
-			mine = append(mine, d)
-		}
-	}
-	err = cs.cfg.Store.View(func(tx casework.Tx) error {
+	err = cs.cfg.ViewOwn(by, func(tx casework.Tx) (err error) {
+		mine, err = stored.WithPrefix[Draft](tx, table.Drafts, casework.NodeOwner, draftRow(by.User, ""))
 		for _, r := range rows {
-			var d Draft
-			if _, err := tx.Get(table.Drafts, r[0], r[1], &d); err != nil {
-				return fmt.Errorf("draft: %w", err)
-			}
-			keep(d)
+			d, failed := stored.Row[Draft](tx, table.Drafts, r[0], r[1])
+			mine, err = append(mine, d), cmp.Or(err, failed)
 		}
-		return tx.Each(table.Drafts, casework.NodeOwner, prefix, func(id string, decode func(any) error) (bool, error) {
-			if !strings.HasPrefix(id, prefix) {
-				return false, nil
-			}
-			var d Draft
-			if err := decode(&d); err != nil {
-				return false, fmt.Errorf("draft: %w", err)
-			}
-			keep(d)
-			return true, nil
-		})
+		return err
+	})
+	for i := range mine {
+		mine[i].Fields = nil
+	}
+	mine = slices.DeleteFunc(mine, func(d Draft) bool {
+		return d.By != by.User || !d.IsVisit() && casework.Since(cs.now(), d.At) > draftAge
 	})
 	slices.SortFunc(mine, func(a, b Draft) int { return b.At.Compare(a.At) })
 	return mine, err
@@ -161,10 +149,13 @@ func (cs *Cases) SweepDrafts(ctx context.Context) (n int, err error) {
 	type row struct{ owner, id string }
 	var due []row
 	now := cs.now()
-	err = cs.eachDraft(func(owner, id string, d Draft) {
-		if !d.IsVisit() && casework.Elapsed(now, d.At) > draftAge {
-			due = append(due, row{owner, id})
-		}
+	err = cs.cfg.Store.View(func(tx casework.Tx) error {
+		return stored.All(tx, table.Drafts, func(owner, id string, d Draft) error {
+			if !d.IsVisit() && casework.Elapsed(now, d.At) > draftAge {
+				due = append(due, row{owner, id})
+			}
+			return nil
+		})
 	})
 	if err != nil || len(due) == 0 {
 		return 0, err
@@ -191,19 +182,6 @@ func (cs *Cases) SweepDrafts(ctx context.Context) (n int, err error) {
 		return nil
 	})
 	return n, err
-}
-
-func (cs *Cases) eachDraft(f func(owner, id string, d Draft)) error {
-	return cs.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.All(table.Drafts, func(owner, id string, decode func(any) error) (bool, error) {
-			var d Draft
-			if err := decode(&d); err != nil {
-				return false, fmt.Errorf("draft: %w", err)
-			}
-			f(owner, id, d)
-			return true, nil
-		})
-	})
 }
 
 func draftRow(by casework.UserID, form string) string { return string(by) + " " + form }

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -43,7 +44,7 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 		}
 		return err
 	})
-	return zeroOnError(c, err)
+	return stored.UnlessFailed(c, err)
 }
 
 // edit applies p for somebody who has passed the gate for act.
@@ -150,7 +151,7 @@ func (cs *Cases) change(
 		c, err = f.changeAtVersion(version, open, do)
 		return err
 	})
-	return zeroOnError(c, err)
+	return stored.UnlessFailed(c, err)
 }
 
 // changeAtVersion runs do on a case that is open for it, and stores what has changed if the case
@@ -289,7 +290,7 @@ func (cs *Cases) HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Hand
 
 // handoffsOf returns the handoffs of a case that the store has a row of.
 func handoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error) {
-	links, err := casework.RowsOf[HandoffLink](tx, table.CaseHandoffs, id)
+	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, id)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -69,7 +70,7 @@ func (fs *Forms) AskForSection(
 		}
 		return f.putRequest(r)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // continued returns the open sheet of a form, and begins one if there is none.
@@ -123,7 +124,7 @@ func (fs *Forms) letIn(f *caseTx, by casework.Actor, s forms.Sheet, form forms.F
 	section, _ := form.Section(r.Section)
 	answer, err1 := latestAnswer(f.tx, s, r.Section)
 	u, err2 := accountOf(f.tx, r.To)
-	grants, err3 := casework.RowsOf[access.Grant](f.tx, table.Grants, casework.NodeOwner)
+	grants, err3 := stored.Rows[access.Grant](f.tx, table.Grants, casework.NodeOwner)
 	if err := cmp.Or(err1, err2, err3, fs.maySee(f.tx, by, f.c, section, answer)); err != nil {
 		return "", err
 	}
@@ -147,13 +148,13 @@ func (fs *Forms) letIn(f *caseTx, by casework.Actor, s forms.Sheet, form forms.F
 }
 
 func latestAnswer(tx casework.Tx, s forms.Sheet, section string) (forms.Answer, error) {
-	all, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, s.Case)
+	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, s.Case)
 	return forms.Latest(all, s.ID)[section], err
 }
 
 // requestsOf returns the requests of a case, oldest first.
 func requestsOf(tx casework.Tx, id casework.CaseID) ([]forms.Request, error) {
-	all, err := casework.RowsOf[forms.Request](tx, table.SectionRequests, id)
+	all, err := stored.Rows[forms.Request](tx, table.SectionRequests, id)
 	slices.SortStableFunc(all, func(a, b forms.Request) int { return a.At.Compare(b.At) })
 	return all, err
 }
@@ -233,7 +234,7 @@ func (fs *Forms) AskedSection(ctx context.Context, by casework.Actor, id casewor
 		v.Form.Sections, v.Form.Scores = []forms.Section{a.section}, nil
 		return err
 	})
-	return zeroOnError(v, err)
+	return stored.UnlessFailed(v, err)
 }
 
 // SaveAsked is Save for the colleague who was asked.
@@ -247,7 +248,7 @@ func (fs *Forms) SaveAsked(
 		}
 		return err
 	})
-	return zeroOnError(answer, err)
+	return stored.UnlessFailed(answer, err)
 }
 
 // SignAsked signs the section as by saw it at version, and ends the request. The error is Invalid with
@@ -279,7 +280,7 @@ func (fs *Forms) SignAsked(
 		}
 		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestSigned, "")
 	})
-	return zeroOnError(g, err)
+	return stored.UnlessFailed(g, err)
 }
 
 // DeclineAsked gives a request back, with a reason for the worker. The errors are those of AskedSection, and Invalid.

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -28,8 +29,8 @@ func (cs *Cases) Forms() *Forms { return &Forms{cs} }
 // Library returns every form this node knows: those of the program and those of
 // this balai, with their former versions. It holds no case.
 func (fs *Forms) Library(ctx context.Context, by casework.Actor) (all []forms.Form, err error) {
-	err = fs.cs.peek(ctx, by, casework.ReadStatus, ofForms, func(r *casework.Reader) (err error) {
-		all, err = library(r)
+	err = fs.cs.cfg.Ask(ctx, by, casework.ReadStatus, ofForms, func(tx casework.Tx) (err error) {
+		all, err = library(tx)
 		return err
 	})
 	return all, err
@@ -46,7 +47,7 @@ func codesOf(forms []forms.Form) string {
 
 // library is the forms of the program, those that the officers published and those of this balai.
 func library(tx casework.Tx) ([]forms.Form, error) {
-	own, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
+	own, err := stored.Rows[forms.Form](tx, table.Forms, casework.NodeOwner)
 	return append(forms.BuiltIn(), own...), err
 }
 
@@ -75,7 +76,7 @@ func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form
 		}
 		return put(tx, table.Forms, casework.NodeOwner, string(form.Ref()), form)
 	})
-	return zeroOnError(form, err)
+	return stored.UnlessFailed(form, err)
 }
 
 // Preview returns what PutForm would change today, and refuses what it would
@@ -86,7 +87,7 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 		return forms.Preview{}, err
 	}
 	out := forms.Preview{From: form.From, Title: form.Title}
-	err := fs.cs.peek(ctx, by, casework.SetUp, ofForms, func(tx *casework.Reader) error {
+	err := fs.cs.cfg.Ask(ctx, by, casework.SetUp, ofForms, func(tx casework.Tx) error {
 		if err := numberForm(tx, &form); err != nil {
 			return err
 		}
@@ -100,12 +101,12 @@ func (fs *Forms) Preview(ctx context.Context, by casework.Actor, form forms.Form
 		}
 		return nil
 	})
-	return zeroOnError(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // numberForm gives a form without a version the next one, and refuses any other than that.
 func numberForm(tx casework.Tx, form *forms.Form) error {
-	own, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
+	own, err := stored.Rows[forms.Form](tx, table.Forms, casework.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -140,7 +141,7 @@ func (fs *Forms) Sheets(ctx context.Context, by casework.Actor, id casework.Case
 		out.Offered = fs.offered(all)
 		return nil
 	})
-	return zeroOnError(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // offered are the forms in force today, without their questions.
@@ -158,7 +159,7 @@ func (fs *Forms) offered(all []forms.Form) []forms.Card {
 }
 
 func sheetCards(tx casework.Tx, id casework.CaseID) ([]forms.SheetCard, error) {
-	list, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, id)
+	list, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
@@ -212,13 +213,13 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		s, err = f.beginSheet(form, last)
 		return err
 	})
-	return zeroOnError(s, err)
+	return stored.UnlessFailed(s, err)
 }
 
 // lastSheet is the newest sheet of the case under a code; its ID is empty if there is none.
 func (f *caseTx) lastSheet(code string) (forms.Sheet, error) {
 	var last forms.Sheet
-	list, err := casework.RowsOf[forms.Sheet](f.tx, table.FormSheets, f.c.ID)
+	list, err := stored.Rows[forms.Sheet](f.tx, table.FormSheets, f.c.ID)
 	for _, s := range list {
 		if c, _, _, _ := s.Form.Split(); c == code && (last.ID == "" || forms.CompareSheets(s, last) < 0) {
 			last = s
@@ -252,7 +253,7 @@ func (f *caseTx) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, err
 
 // carryOver copies what the form still asks, as it was answered.
 func (f *caseTx) carryOver(form forms.Form, s, last forms.Sheet) error {
-	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return err
 	}

@@ -3,7 +3,6 @@ package caseload
 import (
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -41,7 +41,7 @@ func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s fo
 	if err != nil {
 		return v, err
 	}
-	all, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, c.ID)
+	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return v, err
 	}
@@ -120,13 +120,9 @@ func (fs *Forms) writable(c casework.Case, s forms.Sheet) error {
 }
 
 func sheetOf(tx casework.Tx, id casework.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Form, error) {
-	var s forms.Sheet
-	found, err := tx.Get(table.FormSheets, string(id), string(sheet), &s)
-	switch {
-	case err != nil:
-		return s, forms.Form{}, fmt.Errorf("read a form of case %s: %w", id, err)
-	case !found:
-		return s, forms.Form{}, casework.NotFound.Because("there is no such form of this case")
+	s, err := stored.Need[forms.Sheet](tx, table.FormSheets, id, sheet, casework.NotFound.Because("there is no such form of this case"))
+	if err != nil {
+		return s, forms.Form{}, err
 	}
 	form, err := forms.OfCase(tx, id, s.Form)
 	return s, form, err
@@ -161,13 +157,13 @@ func (fs *Forms) Save(
 		a, err = fs.answer(f, by, s, form, part, version, values)
 		return err
 	})
-	return zeroOnError(a, err)
+	return stored.UnlessFailed(a, err)
 }
 
 func (fs *Forms) answer(
 	f *caseTx, by casework.Actor, s forms.Sheet, form forms.Form, part forms.Section, version uint64, values forms.Values,
 ) (forms.Answer, error) {
-	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return forms.Answer{}, err
 	}
@@ -252,7 +248,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 		g.At = f.now
 		return f.addSignature(&s, g)
 	})
-	return zeroOnError(s, err)
+	return stored.UnlessFailed(s, err)
 }
 
 // checkComplete returns what is missing before the social worker may sign. The field
@@ -262,7 +258,7 @@ func (f *caseTx) checkComplete(s forms.Sheet, form forms.Form) error {
 	if err != nil {
 		return err
 	}
-	all, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return err
 	}

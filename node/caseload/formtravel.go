@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -13,10 +14,10 @@ import (
 func filledForms(tx casework.Tx, id casework.CaseID) (forms.FilledForms, error) {
 	var out forms.FilledForms
 	var err error
-	if out.Sheets, err = casework.RowsOf[forms.Sheet](tx, table.FormSheets, id); err != nil {
+	if out.Sheets, err = stored.Rows[forms.Sheet](tx, table.FormSheets, id); err != nil {
 		return out, err
 	}
-	if out.Answers, err = casework.RowsOf[forms.Answer](tx, table.FormAnswers, id); err != nil {
+	if out.Answers, err = stored.Rows[forms.Answer](tx, table.FormAnswers, id); err != nil {
 		return out, err
 	}
 	for _, s := range out.Sheets {

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -40,7 +41,7 @@ func (cs *Cases) Frame(ctx context.Context, by casework.Actor, id casework.CaseI
 		f.Counts, err = cs.counts(tx, by, c)
 		return err
 	})
-	return zeroOnError(f, err)
+	return stored.UnlessFailed(f, err)
 }
 
 // counts has only rows that every reader of the case is shown: a number must not tell of a hidden one.

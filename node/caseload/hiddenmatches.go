@@ -45,8 +45,10 @@ func (cs *Cases) hiddenMatches(tx casework.Tx, by casework.Actor, matches []Matc
 // name those cases: people read their own lines. Of text it keeps a digest.
 func (cs *Cases) search(ctx context.Context, by casework.Actor, what, text string, find func(*casework.Reader) ([]casework.Case, error)) error {
 	var unseen []casework.Case
-	if err := cs.peek(ctx, by, casework.Find, what, func(r *casework.Reader) (err error) {
-		unseen, err = find(r)
+	if err := cs.cfg.Peek(ctx, by, casework.Find, what, func(r *casework.Reader) (err error) {
+		if err = r.May(casework.Find, nil); err == nil {
+			unseen, err = find(r)
+		}
 		return err
 	}); err != nil {
 		return err

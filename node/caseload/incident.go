@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -106,7 +107,7 @@ func (cs *Cases) ReportIncident(ctx context.Context, by casework.Actor, id casew
 	})
 	out := incidentOfNote(n)
 	out.Event, out.Day, out.Waits, out.Serious = in.Event, casework.DayOf(n.At.In(cs.cfg.Zone)), waits, isSerious(in.Event, in.Serious)
-	return zeroOnError(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 func (in IncidentReport) check() []casework.Fault {
@@ -161,7 +162,7 @@ func (f *caseTx) noteWritten(n casework.Note) error {
 	if n.Kind != incidentNote {
 		return nil
 	}
-	notes, err := casework.RowsOf[casework.Note](f.tx, table.Notes, f.c.ID)
+	notes, err := stored.Rows[casework.Note](f.tx, table.Notes, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -322,7 +323,7 @@ func (cs *Cases) HandleIncident(
 		_, err = find()
 		return err
 	})
-	return zeroOnError(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 func (in IncidentHandling) check(today casework.Day) error {

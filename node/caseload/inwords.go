@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -116,7 +117,7 @@ func takeAlertFromWords(tx casework.Tx, id casework.CaseID) error {
 	if errors.Is(err, casework.NotFound) || c.Alert != "" { // erased or edited meanwhile
 		return nil
 	}
-	steps, also := casework.RowsOf[casework.Step](tx, table.Steps, id)
+	steps, also := stored.Rows[casework.Step](tx, table.Steps, id)
 	if c.Alert = alertStillSaid(steps); err != nil || also != nil || c.Alert == "" {
 		return errors.Join(err, also)
 	}

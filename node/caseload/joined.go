@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -105,7 +106,7 @@ func (f *caseTx) fitStay(r *care.Record[care.Stay]) error {
 	if err != nil || len(all) == 1 {
 		return err
 	}
-	taken, err := casework.RowsOf[BedUse](f.tx, table.Beds, casework.NodeOwner)
+	taken, err := stored.Rows[BedUse](f.tx, table.Beds, casework.NodeOwner)
 	housed := slices.DeleteFunc(all[1:], func(c casework.Case) bool {
 		return !slices.ContainsFunc(taken, func(b BedUse) bool { return b.Case == c.ID })
 	})

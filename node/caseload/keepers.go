@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -43,10 +44,8 @@ func aboutDraft(_ casework.Tx, d Draft, r *room.Row) error {
 }
 
 func documentFiles(tx casework.Tx, keep func(string)) error {
-	return tx.All(table.Documents, func(_, _ string, decode func(any) error) (bool, error) {
-		var d casework.Document
-		err := decode(&d)
+	return stored.All(tx, table.Documents, func(_, _ string, d casework.Document) error {
 		keep(d.Blob)
-		return true, err
+		return nil
 	})
 }

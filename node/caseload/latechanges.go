@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -107,7 +108,7 @@ func (r stepRow) changed() (names []string) {
 
 // changeNotes returns an addendum for each step by which somebody here changed fields of c.
 func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes []casework.Note, err error) {
-	rows, err := casework.RowsOf[stepRow](tx, table.Steps, c.ID)
+	rows, err := stored.Rows[stepRow](tx, table.Steps, c.ID)
 	for _, s := range rows {
 		if len(s.Changes) == 0 {
 			continue
@@ -120,7 +121,7 @@ func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes [
 			By:           s.By,
 			Balai:        s.Balai,
 			Kind:         "progress",
-			Confidential: standing.Secret(c), // the case may not be secret there yet
+			Confidential: standing.Secret(tx, c), // the case may not be secret there yet
 			Addendum:     true,
 			Handoff:      h,
 			Version:      1,
@@ -149,7 +150,7 @@ func withoutSteps(notes []casework.Note, steps []casework.Step) []casework.Note 
 
 // lateNotes adds the notes that follow a case, except those about edits that came with its file.
 func (m *merger) lateNotes(list []casework.Note) error {
-	steps, err := casework.RowsOf[casework.Step](m.tx, table.Steps, m.c.ID)
+	steps, err := stored.Rows[casework.Step](m.tx, table.Steps, m.c.ID)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -90,7 +91,7 @@ func (cs *Cases) changeForImport(
 		}
 		return change(f)
 	})
-	return zeroOnError(number, err)
+	return stored.UnlessFailed(number, err)
 }
 
 func goalDigest(g care.Goal) string {
@@ -186,7 +187,7 @@ func (cs *Cases) WithdrawDocument(tx casework.Tx, by casework.Actor, id casework
 		if found, err := tx.Get(table.Documents, string(id), receipt[0], &d); err != nil || !found {
 			return err
 		}
-		letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, id)
+		letters, err := stored.Rows[letter.Letter](tx, table.Letters, id)
 		if err != nil {
 			return err
 		}

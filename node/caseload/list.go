@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -34,7 +35,7 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 		page.Next = next
 		return cs.hiddenSearchHits(r, by, q.Text)
 	})
-	return zeroOnError(page, err)
+	return stored.UnlessFailed(page, err)
 }
 
 // Cards returns the cards of those cases among ids that by may find, and records that by listed
@@ -44,7 +45,7 @@ func (cs *Cases) Cards(ctx context.Context, by casework.Actor, ids []casework.Ca
 		cards, err = cs.cards(r, by, casework.Query{}, ids)
 		return err
 	})
-	return zeroOnError(cards, err)
+	return stored.UnlessFailed(cards, err)
 }
 
 // ids asks the index for one page of ids.

@@ -12,6 +12,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -50,7 +51,7 @@ type NewPrescription struct {
 // MedicationOf reads the medicines of a case with the doses from one day to another. It is for those who have asked the gate.
 func MedicationOf(tx casework.Tx, c casework.Case, here casework.BalaiCode, zone *time.Location, from, until casework.Day) (care.Medication, error) {
 	m := care.Medication{Zone: zone, Gone: c.Died != "" || c.State != casework.Open && c.State != casework.OnOffer}
-	steps, err := casework.RowsOf[care.Record[care.Medicine]](tx, table.Medicines, c.ID)
+	steps, err := stored.Rows[care.Record[care.Medicine]](tx, table.Medicines, c.ID)
 	if len(steps) == 0 || err != nil {
 		return m, err
 	}
@@ -82,7 +83,7 @@ func lastArrival(tx casework.Tx, c casework.Case, here casework.BalaiCode) (last
 	if c.From == "" {
 		return last, nil
 	}
-	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
 	for _, s := range steps {
 		if at := cmp.Or(s.Written, s.At); s.What == casework.Came && s.Balai == here && at.After(last) {
 			last = at
@@ -130,7 +131,7 @@ func (ms Medicines) Chart(ctx context.Context, by casework.Actor, id casework.Ca
 		}
 		return err
 	})
-	return zeroOnError(chart, err)
+	return stored.UnlessFailed(chart, err)
 }
 
 func (ms Medicines) chart(r *casework.Reader, by casework.Actor, c casework.Case, reads bool, day casework.Day) (chart MedicineChart, err error) {
@@ -206,7 +207,7 @@ func (ms Medicines) Add(ctx context.Context, by casework.Actor, id casework.Case
 		}
 		return saveRecord(f, table.Medicines, r)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // Change writes the next step of a medicine that the caller saw at a step. The errors are those of Add, and Stale.
@@ -265,7 +266,7 @@ func (ms Medicines) nextStep(
 		r = newRecord(f, next)
 		return saveRecord(f, table.Medicines, r)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }
 
 // prescribe completes and checks what is to stand in place of was, which is zero for a new medicine.
@@ -314,5 +315,5 @@ func (ms Medicines) SetAllergies(
 		r = newRecord(f, next)
 		return saveRecord(f, table.Allergies, r)
 	})
-	return zeroOnError(r, err)
+	return stored.UnlessFailed(r, err)
 }

@@ -6,6 +6,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -48,11 +49,11 @@ func (f *caseTx) addTaskToRead(by casework.Actor, n casework.Note) error {
 func (cs *Cases) otherReaders(
 	tx casework.Tx, by casework.Actor, c casework.Case, confidential bool,
 ) (ids []casework.UserID, err error) {
-	users, err := casework.RowsOf[casework.User](tx, table.Users, casework.NodeOwner)
+	users, err := stored.Rows[casework.User](tx, table.Users, casework.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
-	grants, err := casework.RowsOf[access.Grant](tx, table.Grants, casework.NodeOwner)
+	grants, err := stored.Rows[access.Grant](tx, table.Grants, casework.NodeOwner)
 	gate := cs.gate
 	for _, u := range users {
 		reader := casework.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -41,12 +42,8 @@ func (f *caseTx) defaultMode() (err error) {
 }
 
 // BalaiMode is ModeOfBalai in a view of its own. Anybody may know it.
-func (cs *Cases) BalaiMode() (mode casework.Mode, err error) {
-	err = cs.cfg.Plain(func(tx casework.Tx) error {
-		mode, err = ModeOfBalai(tx)
-		return err
-	})
-	return mode, err
+func (cs *Cases) BalaiMode() (casework.Mode, error) {
+	return stored.In(cs.cfg.Plain, ModeOfBalai)
 }
 
 // Facilities are what a balai has, by what it has entered. They say nothing of any person.

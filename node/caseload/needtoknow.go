@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -85,7 +86,7 @@ var needsToKnow = map[casework.Role]needToKnow{
 // findings reads the named answers from the newest sheet of each form. A section that is secret
 // by its definition, or was when it was answered, gives none.
 func (n needToKnow) findings(tx casework.Tx, c casework.Case, lang casework.Language) (list []BriefFact, err error) {
-	answers, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, c.ID)
+	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return nil, err
 	}

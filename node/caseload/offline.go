@@ -18,6 +18,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -56,9 +57,8 @@ type fieldVisit struct {
 	Text string    `json:"text"`
 }
 
-func readOfflineRow(tx casework.Tx) (row offlineRow, err error) {
-	_, err = tx.Get(table.Settings, casework.NodeOwner, offlineSetting, &row)
-	return row, err
+func readOfflineRow(tx casework.Tx) (offlineRow, error) {
+	return stored.Row[offlineRow](tx, table.Settings, casework.NodeOwner, offlineSetting)
 }
 
 func (row offlineRow) rule() (OfflineRule, error) {
@@ -104,7 +104,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by casework.Actor, allowed
 		}
 		return tx.Put(table.Settings, casework.NodeOwner, offlineSetting, row)
 	})
-	return zeroOnError(rule, err)
+	return stored.UnlessFailed(rule, err)
 }
 
 // ReceiveVisit takes a sealed visit once, however often it is sent. Its writer cannot read or mend
@@ -191,7 +191,7 @@ func (a Assistance) receiveOnce(
 	if errors.Is(err, errReceived) {
 		err = nil
 	}
-	return zeroOnError(receipt, err)
+	return stored.UnlessFailed(receipt, err)
 }
 
 func (a Assistance) fileVisit(r *casework.Reader, by casework.Actor, id casework.CaseID, visit fieldVisit) error {

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -79,19 +80,15 @@ func (cs *Cases) oldFacts(ctx context.Context, tx casework.Tx) (work []func(case
 }
 
 func eachRow[T any](ctx context.Context, tx casework.Tx, t table.Name, see func(owner string, row T)) error {
-	return tx.All(t, func(owner, _ string, decode func(any) error) (bool, error) {
-		var row T
-		err := cmp.Or(ctx.Err(), decode(&row))
-		if err == nil {
-			see(owner, row)
-		}
-		return true, err
+	return stored.All(tx, t, func(owner, _ string, row T) error {
+		see(owner, row)
+		return ctx.Err()
 	})
 }
 
 // noteOldClosingByDeath dates the knowledge by the step that closed the case.
 func (f *caseTx) noteOldClosingByDeath() error {
-	steps, err := casework.RowsOf[casework.Step](f.tx, table.Steps, f.c.ID)
+	steps, err := stored.Rows[casework.Step](f.tx, table.Steps, f.c.ID)
 	if err != nil || !isClosedByDeath(f.c) {
 		return err
 	}
@@ -138,7 +135,7 @@ func (f *caseTx) goesOnAfter(day casework.Day) (bool, error) {
 		return false, nil
 	}
 	stay, err1 := f.stayNow()
-	steps, err2 := casework.RowsOf[casework.Step](f.tx, table.Steps, f.c.ID)
+	steps, err2 := stored.Rows[casework.Step](f.tx, table.Steps, f.c.ID)
 	_, reopened := casework.First(steps, func(s casework.Step) bool { return s.What == casework.WasReopened && f.day(s.At) >= day })
 	return reopened || f.day(f.c.Opened) > day || stay != nil && stay.Data.From > day, cmp.Or(err1, err2)
 }

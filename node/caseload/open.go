@@ -297,7 +297,10 @@ func (cs *Cases) doubleWarnings(ctx context.Context, by casework.Actor, in casew
 		return nil, nil, nil
 	}
 	var may []casework.CaseID
-	err = cs.peek(ctx, by, casework.Register, ofCase, func(r *casework.Reader) (err error) {
+	err = cs.cfg.Peek(ctx, by, casework.Register, ofCase, func(r *casework.Reader) (err error) {
+		if err := r.May(casework.Register, nil); err != nil {
+			return err
+		}
 		if may, err = cs.findableMatches(r, by, matches, maxDoubles); err == nil {
 			unseen, err = cs.hiddenMatches(r, by, matches)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -172,6 +173,6 @@ type Nomination struct {
 
 // proposedTo reports whether a signed proposal named the person to a partner.
 func (f *caseTx) proposedTo(partner casework.BalaiCode) (bool, error) {
-	all, err := casework.RowsOf[Nomination](f.tx, table.Nominees, f.c.ID)
+	all, err := stored.Rows[Nomination](f.tx, table.Nominees, f.c.ID)
 	return slices.ContainsFunc(all, func(n Nomination) bool { return n.Partner == partner && n.Sent != "" }), err
 }

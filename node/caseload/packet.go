@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -33,16 +34,16 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Person, err = casework.PersonOf(tx, b.Case); err != nil {
 		return b, err
 	}
-	if b.Steps, err = casework.RowsOf[casework.Step](tx, table.Steps, id); err != nil {
+	if b.Steps, err = stored.Rows[casework.Step](tx, table.Steps, id); err != nil {
 		return b, err
 	}
-	if b.Notes, err = casework.RowsOf[casework.Note](tx, table.Notes, id); err != nil {
+	if b.Notes, err = stored.Rows[casework.Note](tx, table.Notes, id); err != nil {
 		return b, err
 	}
-	if b.Documents, err = casework.RowsOf[casework.Document](tx, table.Documents, id); err != nil {
+	if b.Documents, err = stored.Rows[casework.Document](tx, table.Documents, id); err != nil {
 		return b, err
 	}
-	if b.Consents, err = casework.RowsOf[casework.Consent](tx, table.Consents, id); err != nil {
+	if b.Consents, err = stored.Rows[casework.Consent](tx, table.Consents, id); err != nil {
 		return b, err
 	}
 	if b.Filled, err = filledForms(tx, id); err != nil {
@@ -58,7 +59,7 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 // signedLetters are the letters of a case that somebody signed, here or at the balai it came from.
 // Drafts do not travel: nobody has approved them yet.
 func signedLetters(tx casework.Tx, id casework.CaseID) ([]letter.Letter, error) {
-	list, err := casework.RowsOf[letter.Letter](tx, table.Letters, id)
+	list, err := stored.Rows[letter.Letter](tx, table.Letters, id)
 	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() }), err
 }
 

@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -45,7 +46,7 @@ func (k *Care) proposedGoals(tx casework.Tx, by casework.Actor, c casework.Case,
 }
 
 func (fs *Forms) proposals(tx casework.Tx, by casework.Actor, c casework.Case) (all []forms.ProposedGoal, err error) {
-	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, c.ID)
+	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, c.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -82,7 +83,7 @@ func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (P
 	if barred, err := cs.isBarred(tx, r.Case(), to); barred || err != nil {
 		return Progress{}, err
 	}
-	return zeroOnError(cs.progressOf(tx, r))
+	return stored.UnlessFailed(cs.progressOf(tx, r))
 }
 
 // isNamedIn does not count a consent that an officer gave in the person's place: news is never urgent.
@@ -118,7 +119,7 @@ func (cs *Cases) ProgressConsent(tx casework.Tx, id casework.CaseID, to Outsider
 	if id == "" {
 		return "", nil
 	}
-	consents, err := casework.RowsOf[casework.Consent](casework.AsNode(tx), table.Consents, id)
+	consents, err := stored.Rows[casework.Consent](casework.AsNode(tx), table.Consents, id)
 	found, _ := casework.First(consents, func(c casework.Consent) bool { return to.isNamedIn(c) && c.Valid(cs.now()) })
 	return found.ID, err
 }
@@ -158,7 +159,7 @@ func (cs *Cases) progressOf(tx casework.Tx, release standing.Release) (Progress,
 	c := release.Case()
 	services, err1 := records[care.Service](tx, table.Services, c.ID)
 	stays, err2 := records[care.Stay](tx, table.Stays, c.ID)
-	stubs, err3 := casework.RowsOf[Stub](tx, table.Stubs, c.ID)
+	stubs, err3 := stored.Rows[Stub](tx, table.Stubs, c.ID)
 	p := Progress{Accepted: cs.day(c.Opened)}
 	served := func(day casework.Day) { p.Served = min(cmp.Or(p.Served, day), day) }
 	for _, r := range services {

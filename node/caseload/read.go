@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -28,7 +29,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 		o, err = cs.overview(tx, by, c, whole)
 		return err
 	})
-	return zeroOnError(o, err)
+	return stored.UnlessFailed(o, err)
 }
 
 func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, whole bool) (o Overview, err error) {
@@ -67,7 +68,7 @@ func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, wh
 			return o, err
 		}
 	}
-	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
 	if err != nil {
 		return o, err
 	}
@@ -145,7 +146,7 @@ func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.C
 	key := func(d casework.Document) listing.Key { return newestFirst(d.At, string(d.ID)) }
 	return pageOf(cursor, limit, key, func() ([]casework.Document, error) {
 		return read(ctx, cs, by, ofDocuments, id, func(tx *casework.Reader, _ casework.Case) ([]casework.Document, error) {
-			return casework.RowsOf[casework.Document](tx, table.Documents, id)
+			return stored.Rows[casework.Document](tx, table.Documents, id)
 		})
 	})
 }
@@ -156,7 +157,7 @@ func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.C
 func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.Consent, error) {
 	var list []casework.Consent
 	err := cs.readOrFollowUp(ctx, by, ofConsents, id, func(tx casework.Tx, _ casework.Case, whole bool) (err error) {
-		list, err = casework.RowsOf[casework.Consent](tx, table.Consents, id)
+		list, err = stored.Rows[casework.Consent](tx, table.Consents, id)
 		if !whole {
 			list = slices.DeleteFunc(list, func(c casework.Consent) bool { return c.Scope != casework.ForSharing })
 			for i, c := range list {
@@ -224,7 +225,7 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 	id := c.ID
 	var out []placedMoment
 	add := func(id string, m Moment) { out = append(out, placedMoment{m, newestFirst(m.At, id)}) }
-	steps, err1 := casework.RowsOf[stepRow](tx, table.Steps, id)
+	steps, err1 := stored.Rows[stepRow](tx, table.Steps, id)
 	for _, s := range steps {
 		add(s.ID, Moment{At: s.At, Step: &s.Step, changed: s.changed()})
 	}
@@ -232,11 +233,11 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 	for _, n := range notes {
 		add(string(n.ID), Moment{At: n.At, Note: &n})
 	}
-	documents, err3 := casework.RowsOf[casework.Document](tx, table.Documents, id)
+	documents, err3 := stored.Rows[casework.Document](tx, table.Documents, id)
 	for _, d := range documents {
 		add(string(d.ID), Moment{At: d.At, Document: &d})
 	}
-	consents, err4 := casework.RowsOf[casework.Consent](tx, table.Consents, id)
+	consents, err4 := stored.Rows[casework.Consent](tx, table.Consents, id)
 	for _, c := range consents {
 		add(string(c.ID), Moment{At: c.At, Consent: &c})
 	}
@@ -262,7 +263,7 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 		card := l.Card()
 		add(string(l.ID), Moment{At: l.Signed(), Letter: &card})
 	}
-	outsides, err9 := casework.RowsOf[referral.Outside](tx, table.Outsides, id)
+	outsides, err9 := stored.Rows[referral.Outside](tx, table.Outsides, id)
 	for _, o := range outsides {
 		for _, m := range outsideMoments(o) {
 			add(string(o.ID)+m.Outside.Answer, m)

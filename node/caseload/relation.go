@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -158,7 +159,7 @@ func (cs *Cases) Relatives(ctx context.Context, by casework.Actor, id casework.C
 		list, err = cs.relatives(tx, by, c)
 		return err
 	})
-	return zeroOnError(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 func hasCard(cards []casework.Card, id casework.CaseID) bool {
@@ -175,7 +176,7 @@ func (cs *Cases) relatives(tx casework.Tx, by casework.Actor, c casework.Case) (
 		if episode.Shut || episode.Initials && episode.State != casework.HandedOver {
 			continue // by may find that case, but not read it
 		}
-		rows, err := casework.RowsOf[Relation](tx, table.Relations, episode.ID)
+		rows, err := stored.Rows[Relation](tx, table.Relations, episode.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -80,7 +81,7 @@ func (a Assistance) RecordSession(ctx context.Context, by casework.Actor, id cas
 	if !told.Own { // of a colleague's session, only that it is there
 		told.Remark, told.Minutes = "", 0
 	}
-	return zeroOnError(told, err)
+	return stored.UnlessFailed(told, err)
 }
 
 // serviceOf makes the service that a session is.

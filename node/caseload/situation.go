@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 )
 
 // A Situation gathers what somebody needs to take up a case. Other use cases give each
@@ -50,5 +51,5 @@ func (cs *Cases) Situation(
 		s.Readers, err = cs.otherReaders(tx, by, c, false)
 		return err
 	})
-	return zeroOnError(s, err)
+	return stored.UnlessFailed(s, err)
 }

@@ -16,8 +16,8 @@ func TestContactsRespectWhatPeopleAskedFor(t *testing.T) {
 	for section, values := range map[string]forms.Values{
 		"pelapor": {"nama": {"Tetangga"}, "rahasia": {forms.Yes}},
 		"keluarga": {
-			"wali": {"Darto"}, "wali_telepon": {"0800 1"},
-			"orang.0.nama": {"darto"}, "orang.0.hubungi": {forms.No},
+			"wali": {"H. Darto"}, "wali_telepon": {"0800 1"},
+			"orang.0.nama": {"h darto"}, "orang.0.hubungi": {forms.No},
 			"orang.1.nama": {"Endang"}, "orang.1.hubungan": {"ibu"}, "orang.1.telepon": {"0800 2"},
 		},
 	} {
@@ -31,7 +31,7 @@ func TestContactsRespectWhatPeopleAskedFor(t *testing.T) {
 		got = append(got, a.SomeoneDetails)
 	}
 	want := []care.SomeoneDetails{
-		{Name: "Darto", Guardian: true, Barred: true},
+		{Name: "H. Darto", Guardian: true, Barred: true},
 		{Name: "Endang", Relation: "Mother", Phone: "0800 2"},
 	}
 	if !slices.Equal(got, want) {

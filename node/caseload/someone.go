@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // indexNumbers lets a search for a number that somebody was given find the case.
@@ -48,10 +49,6 @@ func (b Bundle) withoutReporters() Bundle {
 	return b
 }
 
-func sameName(a, b string) bool {
-	return a != "" && strings.EqualFold(strings.Join(strings.Fields(a), " "), strings.Join(strings.Fields(b), " "))
-}
-
 // samePhone does not mind gaps, nor +62 for 0.
 func samePhone(a, b string) bool {
 	digits := func(s string) string {
@@ -62,5 +59,5 @@ func samePhone(a, b string) bool {
 }
 
 func mayBe(s care.Someone, c Contact) bool {
-	return sameName(s.Name, c.Name) || samePhone(s.Phone, c.Phone)
+	return room.SameName(s.Name, c.Name) || samePhone(s.Phone, c.Phone)
 }

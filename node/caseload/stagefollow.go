@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -65,7 +66,7 @@ func earlier(a, b time.Time) time.Time {
 // goes, and what is lacking there. Where the case has been before, only new work counts: else a
 // case that somebody took back would run forward again with the next note.
 func (f *caseTx) stagesAhead(w work) (ends []deed, lacks casework.Milestone, err error) {
-	steps, err := casework.RowsOf[casework.Step](f.tx, table.Steps, f.c.ID)
+	steps, err := stored.Rows[casework.Step](f.tx, table.Steps, f.c.ID)
 	var furthest casework.Stage
 	var entered time.Time
 	for _, s := range steps {
@@ -169,7 +170,7 @@ func (f *caseTx) timesOfMoves(ends []deed) ([]time.Time, error) {
 
 // datedSteps are the dated steps of this balai, oldest first.
 func (f *caseTx) datedSteps() ([]stepRow, error) {
-	rows, err := casework.RowsOf[stepRow](f.tx, table.Steps, f.c.ID)
+	rows, err := stored.Rows[stepRow](f.tx, table.Steps, f.c.ID)
 	rows = slices.DeleteFunc(rows, func(r stepRow) bool { return !r.Dated() || r.Balai != f.cfg.Balai })
 	slices.SortFunc(rows, func(a, b stepRow) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
 	return rows, err

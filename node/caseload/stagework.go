@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -57,7 +58,7 @@ func (f *caseTx) work() (work, error) {
 
 // agreed reports whether a consent to processing holds.
 func agreed(tx casework.Tx, id casework.CaseID, at time.Time) (bool, error) {
-	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, id)
+	list, err := stored.Rows[casework.Consent](tx, table.Consents, id)
 	return slices.ContainsFunc(list, func(c casework.Consent) bool { return agreesToService(c, at) }), err
 }
 
@@ -66,7 +67,7 @@ func agreesToService(c casework.Consent, at time.Time) bool {
 }
 
 func (f *caseTx) readConsentWork(w work) error {
-	list, err := casework.RowsOf[casework.Consent](f.tx, table.Consents, f.c.ID)
+	list, err := stored.Rows[casework.Consent](f.tx, table.Consents, f.c.ID)
 	for _, c := range list {
 		written := c.At
 		if c.ID == f.newConsent {
@@ -80,7 +81,7 @@ func (f *caseTx) readConsentWork(w work) error {
 }
 
 func (f *caseTx) readNoteWork(w work) error {
-	notes, err := casework.RowsOf[casework.Note](f.tx, table.Notes, f.c.ID)
+	notes, err := stored.Rows[casework.Note](f.tx, table.Notes, f.c.ID)
 	for _, n := range notes {
 		switch n.Kind {
 		case "rapid assessment":
@@ -98,11 +99,11 @@ func (f *caseTx) readNoteWork(w work) error {
 }
 
 func (f *caseTx) readFormWork(w work) error {
-	sheets, err := casework.RowsOf[forms.Sheet](f.tx, table.FormSheets, f.c.ID)
+	sheets, err := stored.Rows[forms.Sheet](f.tx, table.FormSheets, f.c.ID)
 	if err != nil || len(sheets) == 0 {
 		return err
 	}
-	answers, err := casework.RowsOf[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	answers, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return err
 	}

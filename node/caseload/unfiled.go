@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -34,7 +35,7 @@ type OverdueVisit struct {
 }
 
 func unfiledVisits(tx casework.Tx) ([]Draft, error) {
-	drafts, err := casework.RowsOf[Draft](tx, table.Drafts, casework.NodeOwner)
+	drafts, err := stored.Rows[Draft](tx, table.Drafts, casework.NodeOwner)
 	return slices.DeleteFunc(drafts, func(d Draft) bool { return !d.IsVisit() }), err
 }
 
@@ -57,7 +58,7 @@ func (a Assistance) OverdueVisits(ctx context.Context, by casework.Actor) ([]Ove
 		}
 		return err
 	})
-	return zeroOnError(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 // PassVisit gives an overdue visit to a social worker or a supervisor, who then reads and files it.

@@ -147,7 +147,7 @@ func TestNoteDocumentConsentCheck(t *testing.T) {
 		"note, all wrong":            {casework.Note{Kind: "poem"}.Check(), "kind text at"},
 		"document":                   {doc.Check(), ""},
 		"document, a page that runs": {casework.Document{Kind: "ktp", Title: "KTP", Media: "text/html"}.Check(), "media"},
-		"document, of a newer balai": {casework.Document{Kind: "ktp", Title: "KTP", Media: casework.OtherMedium}.Check(), ""},
+		"document, of a newer balai": {casework.Document{Kind: "ktp", Title: "KTP", Media: "application/octet-stream"}.Check(), ""},
 		"document, wrong":            {casework.Document{Kind: "map", Media: "PNG", Size: -1, Digest: "x"}.Check(), "kind title media size digest"},
 		"document, too big":          {with(doc, func(d *casework.Document) { d.Size = casework.MaxDocument + 1 }).Check(), "size"},
 		"consent":                    {consent.Check(), ""},

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -19,7 +20,7 @@ func PersonOf(tx Tx, c Case) (Person, error) {
 // lead one case of somebody opens no other.
 func PersonFor(tx Tx, g Gate, by Actor, c Case) (Person, error) {
 	return personWith(tx, c, func(other Case) (bool, error) {
-		_, err := Sees(tx, g, by, other)
+		_, err := other.Unopened().Sees(tx, g, by)
 		if errors.Is(err, Forbidden) {
 			return false, nil
 		}
@@ -136,7 +137,7 @@ func (all Episodes) Decisions(tx Tx, known func(Case) bool) (newest []PairDecisi
 		if known != nil && !known(e.Case) {
 			continue
 		}
-		rows, err := RowsOf[PairDecision](tx, table.Decisions, e.Case.ID)
+		rows, err := stored.Rows[PairDecision](tx, table.Decisions, e.Case.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // A Guard runs use cases: the gate before them, their line in the trail with
@@ -75,11 +76,22 @@ func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, 
 	}))
 }
 
-// Peek is ReadVia that records only a refusal. It is for what gives nothing of a person out, such as
-// a count or a check before long work. A test lists its callers.
+// Peek is ReadVia that records only a refusal. It is for what is read before a write that has the
+// line, and for lists that name nobody. A test lists its callers.
 func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
 	return g.refuse(ctx, r, g.Store.View(func(tx Tx) error { return r.run(tx, f) }))
+}
+
+// Ask records only a refusal. If by may do act to no case in particular, it runs f as Plain does.
+// f may be nil.
+func (g Guard) Ask(ctx context.Context, by Actor, act Action, what string, f func(Tx) error) error {
+	return g.Peek(ctx, by, act, what, onNoCase(act, func(r *Reader) error {
+		if f == nil {
+			return nil
+		}
+		return f(&Reader{tx: r.tx})
+	}))
 }
 
 // Plain runs f on a consistent copy that gives nothing of a person: settings, lists, accounts.
@@ -146,6 +158,22 @@ func (g Guard) Record(tx Tx, line Line) error {
 	return nil
 }
 
+// RecordApart writes lines outside the transaction of what they tell of, in commits so small that
+// other writers need not wait. That may be given out only if RecordApart returns nil.
+func (g Guard) RecordApart(ctx context.Context, lines ...Line) error {
+	for some := range slices.Chunk(lines, 200) {
+		if err := g.Store.Update(ctx, func(tx Tx) (err error) {
+			for _, line := range some {
+				err = errors.Join(err, g.Record(tx, line))
+			}
+			return err
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Deny returns err. If it is a refusal of the gate, which undid the transaction
 // it happened in, line is in the trail as denied before that. If it cannot be,
 // the error says so, and nothing else may be answered.
@@ -164,7 +192,7 @@ func (g Guard) Deny(ctx context.Context, line Line, err error) error {
 // returns, even if ctx has ended: a caller must not escape the audit trail by disconnecting.
 func (g Guard) Refused(ctx context.Context, line Line) error {
 	line.Outcome = Denied
-	if err := g.Store.Update(context.WithoutCancel(ctx), func(tx Tx) error { return g.Record(tx, line) }); err != nil {
+	if err := g.RecordApart(context.WithoutCancel(ctx), line); err != nil {
 		return fmt.Errorf("record a denial: %w", err)
 	}
 	return nil

@@ -15,9 +15,9 @@ type Medium struct {
 	is   func(head []byte) bool
 }
 
-// OtherMedium is content that this program does not know. It is taken from other
+// otherMedium is content that this program does not know. It is taken from other
 // balai, whose program may be newer, and only ever offered for saving.
-const OtherMedium = "application/octet-stream"
+const otherMedium = "application/octet-stream"
 
 // Media are all kinds. Sniff recognises each by its first bytes. They include what phones record;
 // none is executable.
@@ -50,7 +50,7 @@ func MediumOf(media string) (m Medium, known bool) {
 	if i := slices.IndexFunc(Media, func(m Medium) bool { return m.Type == media }); i >= 0 {
 		return Media[i], true
 	}
-	return Medium{Type: OtherMedium}, media == OtherMedium
+	return Medium{Type: otherMedium}, media == otherMedium
 }
 
 // Sniff returns the kind of what begins with head. A Word letter may need 32 KiB, all else 512 bytes.

@@ -78,14 +78,19 @@ func (r *Reader) AlsoAbout(id CaseID) {
 // Admit opens the rows under a key that stands in for a case, such as that of an offer. The gate
 // judges c, which may be nil. If it is hidden the error is missing.
 func (r *Reader) Admit(act Action, owner string, c *Case, missing error) error {
+	err := r.judge(act, c, missing)
+	if err == nil {
+		r.opensFor(act, owner, c)
+	}
+	return err
+}
+
+func (r *Reader) judge(act Action, c *Case, missing error) error {
 	err := r.May(act, c)
 	var hidden interface{ Hidden() } // whoever asks may not even know that it is there
 	if errors.As(err, &hidden) {
 		r.hid = err
 		return missing
-	}
-	if err == nil {
-		r.opensFor(act, owner, c)
 	}
 	return err
 }
@@ -111,20 +116,6 @@ func (r *Reader) Seen(id CaseID) (c Case, whole bool, err error) {
 		c = Case{}
 	}
 	return c, false, err
-}
-
-// EachListed is Listed for all cases, in no order.
-func (r *Reader) EachListed(act Action, f func(Case) error) error {
-	return r.tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-		var c Case
-		if err := decode(&c); err != nil {
-			return false, err
-		}
-		if ok, err := r.lists(act, &c); !ok {
-			return true, err
-		}
-		return true, f(c)
-	})
 }
 
 func (r *Reader) lists(act Action, c *Case) (bool, error) {
@@ -160,7 +151,10 @@ func (r *Reader) opens(owner string) {
 // know whoever asks, such as whether a bed is taken. Nothing that is read in it may be shown. A test
 // lists its callers, and those of a Store.
 func AsNode(tx Tx) Tx {
-	if r, ok := tx.(*Reader); ok {
+	switch r := tx.(type) {
+	case *Reader:
+		return r.tx
+	case ownTx:
 		return r.tx
 	}
 	return tx
@@ -172,7 +166,7 @@ func (r *Reader) gives(t table.Name, owner string) error {
 		if d.OnCard {
 			return nil
 		}
-		if _, err := Sees(r.tx, r.gate, r.by, *c); err != nil {
+		if _, err := c.Unopened().Sees(r.tx, r.gate, r.by); err != nil {
 			return fmt.Errorf("table %q is not declared onCard, and the gate lets only find the case", t)
 		}
 		r.opens(owner)
@@ -199,7 +193,7 @@ func (r *Reader) Each(t table.Name, owner, from string, f func(string, func(any)
 	return r.tx.Each(t, owner, from, f)
 }
 
-// All is that of Tx. It gives no table of cases: see EachListed.
+// All is that of Tx. It gives no table of cases.
 func (r *Reader) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	if err := r.gives(t, "\x00"); err != nil {
 		return err

@@ -2,8 +2,8 @@ package casework
 
 import (
 	"context"
-	"fmt"
 
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -31,32 +31,9 @@ type Tx interface {
 	After(f func())
 }
 
-// RowsOf reads all rows of a case in one table of tx, in the order of their ids.
-func RowsOf[T any](tx Tx, t table.Name, owner CaseID) (out []T, err error) {
-	err = tx.Each(t, string(owner), "", func(_ string, decode func(any) error) (bool, error) {
-		var v T
-		if err := decode(&v); err != nil {
-			return false, err
-		}
-		out = append(out, v)
-		return true, nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read %s of case %s: %w", t, owner, err)
-	}
-	return out, nil
-}
-
 // CaseOf reads a case. The error is NotFound if there is none here.
-func CaseOf(tx Tx, id CaseID) (c Case, err error) {
-	found, err := tx.Get(table.Cases, string(id), string(id), &c)
-	switch {
-	case err != nil:
-		return c, fmt.Errorf("read case %s: %w", id, err)
-	case !found:
-		return c, errNoCase
-	}
-	return c, nil
+func CaseOf(tx Tx, id CaseID) (Case, error) {
+	return stored.Need[Case](tx, table.Cases, id, id, errNoCase)
 }
 
 // Store runs transactions. It is implemented by node/store.

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/council"
 	"serasi/node/room"
@@ -70,16 +71,15 @@ func (*Service) Answers() room.Answers {
 }
 
 func listOf(tx casework.Tx) (list, error) {
-	l, err := casework.RowsOf[entry](tx, table.Circulars, casework.NodeOwner)
+	l, err := stored.Rows[entry](tx, table.Circulars, casework.NodeOwner)
 	for i := range l {
 		l[i].text, _ = ParseText(l[i].Signed.Text) // it was read before it was kept
 	}
 	return list(l).bounded(), err
 }
 
-func fileOf(tx casework.Tx, checksum string) (file []byte, err error) {
-	_, err = tx.Get(table.CircularFiles, casework.NodeOwner, checksum, &file)
-	return file, err
+func fileOf(tx casework.Tx, checksum string) ([]byte, error) {
+	return stored.Row[[]byte](tx, table.CircularFiles, casework.NodeOwner, checksum)
 }
 
 // officers returns the council of today.
@@ -133,7 +133,7 @@ func (s *Service) carryOut(tx casework.Tx, e *entry, newest bool) error {
 	if err != nil || e.Told || !newest {
 		return err
 	}
-	users, err := casework.RowsOf[casework.User](tx, table.Users, casework.NodeOwner)
+	users, err := stored.Rows[casework.User](tx, table.Users, casework.NodeOwner)
 	var heads []casework.UserID
 	for _, u := range users {
 		if !u.Disabled && slices.Contains(u.Roles, casework.Head) {
@@ -255,7 +255,7 @@ func (s *Service) Get(_ context.Context, by casework.Actor, id string) (v Circul
 
 // compare says what a form changes, and whether it is the one that this balai fills in.
 func (s *Service) compare(tx casework.Tx, v *CircularView) error {
-	stored, err := casework.RowsOf[forms.Form](tx, table.Forms, casework.NodeOwner)
+	stored, err := stored.Rows[forms.Form](tx, table.Forms, casework.NodeOwner)
 	all := append(forms.BuiltIn(), stored...)
 	if now, is := forms.Current(all, v.Name, s.cfg.Now()); is {
 		v.InUse = now.Ref()

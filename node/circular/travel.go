@@ -12,7 +12,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/council"
+	"serasi/node/loop"
 	"serasi/node/spread"
 )
 
@@ -42,12 +44,7 @@ func (s *Service) stocks() (map[casework.BalaiCode]stock, []casework.BalaiCode) 
 	return all, heard
 }
 
-func (s *Service) ring() {
-	select {
-	case s.bell <- struct{}{}:
-	default:
-	}
-}
+func (s *Service) ring() { loop.Ring(s.bell) }
 
 // Run exchanges circulars with the other members until ctx ends.
 func (s *Service) Run(ctx context.Context) {
@@ -59,11 +56,8 @@ func (s *Service) Run(ctx context.Context) {
 			failure = err.Error()
 			s.cfg.Log.Warn("a circular does not arrive", "err", err)
 		}
-		select {
-		case <-ctx.Done():
+		if !loop.Pause(ctx, rest, s.bell) {
 			return
-		case <-s.bell:
-		case <-time.After(rest):
 		}
 	}
 }
@@ -94,12 +88,8 @@ func (s *Service) Exchange(ctx context.Context) error {
 	}))
 }
 
-func (s *Service) stored() (l list, err error) {
-	err = s.cfg.Plain(func(tx casework.Tx) error {
-		l, err = listOf(tx)
-		return err
-	})
-	return l, err
+func (s *Service) stored() (list, error) {
+	return stored.In(s.cfg.Plain, listOf)
 }
 
 // judgedBefore judges the list anew after a start, when this may be a later program, and when the officers have changed.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -36,7 +37,7 @@ func (svc *Service) heldToday(tx casework.Tx, row visitorRow) (held Ticket, said
 	if row.Case == "" && row.Earlier == "" && row.Request == "" {
 		return held, said, nil
 	}
-	tickets, err := rowsWithPrefix[Ticket](tx, table.Tickets, string(svc.cfg.Today()))
+	tickets, err := stored.WithPrefix[Ticket](tx, table.Tickets, casework.NodeOwner, string(svc.cfg.Today()))
 	for _, t := range tickets {
 		if !t.Open() && t.State != Left {
 			continue

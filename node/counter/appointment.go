@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/request"
 )
@@ -33,7 +34,7 @@ func (svc *Service) expected(tx *casework.Reader, by casework.Actor) ([]request.
 	if err != nil || len(list) == 0 {
 		return nil, err
 	}
-	tickets, err := rowsWithPrefix[Ticket](tx, table.Tickets, string(svc.cfg.Today()))
+	tickets, err := stored.WithPrefix[Ticket](tx, table.Tickets, casework.NodeOwner, string(svc.cfg.Today()))
 	for _, t := range tickets {
 		if t.Appointment.IsZero() || t.State == Left {
 			continue

@@ -68,10 +68,7 @@ func findCase(tx *casework.Reader, id casework.CaseID) (casework.Case, error) {
 }
 
 func put(tx casework.Tx, t table.Name, id string, row any) error {
-	if err := tx.Put(t, casework.NodeOwner, id, row); err != nil {
-		return fmt.Errorf("write %s %s: %w", t, id, err)
-	}
-	return nil
+	return tx.Put(t, casework.NodeOwner, id, row)
 }
 
 func get(tx casework.Tx, t table.Name, id string, row any) (found bool, err error) {
@@ -94,8 +91,4 @@ func rowsBetween[T any](tx casework.Tx, t table.Name, from, until string) (rows 
 		return nil, fmt.Errorf("read %s: %w", t, err)
 	}
 	return rows, nil
-}
-
-func rowsWithPrefix[T any](tx casework.Tx, t table.Name, prefix string) ([]T, error) {
-	return rowsBetween[T](tx, t, prefix, prefix+"~")
 }

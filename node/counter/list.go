@@ -9,6 +9,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/request"
 )
@@ -70,10 +71,7 @@ func (svc *Service) Ticket(ctx context.Context, by casework.Actor, id TicketID) 
 		}
 		return err
 	})
-	if err != nil {
-		return TicketFile{}, err
-	}
-	return f, nil
+	return stored.UnlessFailed(f, err)
 }
 
 // A Query asks for the visits of a day, in the order of their numbers.
@@ -93,7 +91,7 @@ func (svc *Service) matching(tx casework.Tx, q Query) (list []Ticket, counts map
 	if err := casework.Faulty(f...); err != nil {
 		return nil, nil, err
 	}
-	list, err = rowsWithPrefix[Ticket](tx, table.Tickets, string(cmp.Or(q.Day, svc.cfg.Today())))
+	list, err = stored.WithPrefix[Ticket](tx, table.Tickets, casework.NodeOwner, string(cmp.Or(q.Day, svc.cfg.Today())))
 	list = slices.DeleteFunc(list, func(t Ticket) bool { return q.Desk != "" && t.Desk != q.Desk })
 	counts = map[State]int{}
 	for _, t := range list {

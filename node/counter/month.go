@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -81,7 +82,7 @@ func (svc *Service) Month(ctx context.Context, by casework.Actor, month string) 
 		return nil, casework.Faulty(casework.Fault{Field: "month", Words: "is not a month such as 2026-11"})
 	}
 	err = svc.peek(ctx, by, func(tx *casework.Reader) error {
-		desks, err = rowsWithPrefix[DeskMonth](tx, table.DeskMonths, month)
+		desks, err = stored.WithPrefix[DeskMonth](tx, table.DeskMonths, casework.NodeOwner, month)
 		return err
 	}, casework.ReadReport)
 	return desks, err

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -37,7 +38,7 @@ func (svc *Service) queues(tx casework.Tx) (queues []DeskQueue, err error) {
 	if err != nil {
 		return nil, err
 	}
-	open, err := rowsWithPrefix[Ticket](tx, table.OpenTickets, string(svc.cfg.Today()))
+	open, err := stored.WithPrefix[Ticket](tx, table.OpenTickets, casework.NodeOwner, string(svc.cfg.Today()))
 	now := svc.now()
 	slices.SortStableFunc(open, func(a, b Ticket) int {
 		return cmp.Or(b.Called.Compare(a.Called), a.rank(now)-b.rank(now), a.Came.Compare(b.Came))

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/request"
 	"serasi/node/room"
@@ -90,18 +91,12 @@ func (r visitorRow) noteText() string {
 func (id TicketID) owner() string { return "visitor " + string(id) }
 
 // loadVisitor returns an empty row if the person was erased.
-func loadVisitor(tx casework.Tx, id TicketID) (row visitorRow, err error) {
-	if _, err := tx.Get(table.Visitors, id.owner(), string(id), &row); err != nil {
-		return row, fmt.Errorf("read the visitor of ticket %s: %w", id, err)
-	}
-	return row, nil
+func loadVisitor(tx casework.Tx, id TicketID) (visitorRow, error) {
+	return stored.Row[visitorRow](tx, table.Visitors, id.owner(), id)
 }
 
 func saveVisitor(tx casework.Tx, id TicketID, row visitorRow) error {
-	if err := tx.Put(table.Visitors, id.owner(), string(id), row); err != nil {
-		return fmt.Errorf("write the visitor of ticket %s: %w", id, err)
-	}
-	return nil
+	return tx.Put(table.Visitors, id.owner(), string(id), row)
 }
 
 // Sweep destroys the ended visits from before last month. Their sums stay. It goes by whole months

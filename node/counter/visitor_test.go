@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
 )
@@ -114,7 +115,7 @@ func TestTheEndOfASecretVisitReachesItsCase(t *testing.T) {
 	must(w.End(w.ctx, clerk, id, counter.TicketEnd{State: counter.Referred, To: "Rumah aman"}))
 	w.equal(w.store.Holds(table.Notes, "Rumah aman"), "true")
 	w.is(nil, w.store.View(func(tx casework.Tx) error {
-		for _, line := range must(casework.RowsOf[casework.Line](tx, table.Audit, casework.NodeOwner)) {
+		for _, line := range must(stored.Rows[casework.Line](tx, table.Audit, casework.NodeOwner)) {
 			if line.User == clerk.User && line.Case != "" {
 				t.Errorf("the clerk's own audit lines name the case: %+v", line)
 			}

@@ -10,7 +10,9 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 )
 
 // kindAgain asks another balai to say again what it has open with this one. The ledger tells
@@ -59,7 +61,7 @@ type pairing struct {
 func askedRow(by casework.BalaiCode) string { return "courier asked by " + string(by) } // in Settings
 
 func (c *Courier) receiveAgain(tx casework.Tx, from casework.BalaiCode, _ struct{}) error {
-	tx.After(func() { ring(c.look) })
+	tx.After(func() { loop.Ring(c.look) })
 	return tx.Put(table.Settings, casework.NodeOwner, askedRow(from), c.cfg.NewID())
 }
 
@@ -104,21 +106,19 @@ func (c *Courier) Watch(ctx context.Context) error {
 }
 
 func (c *Courier) planRounds(tx casework.Tx, members map[casework.BalaiCode]string) error {
-	stored := map[casework.BalaiCode]pairing{}
+	known := map[casework.BalaiCode]pairing{}
 	for code := range members {
-		stored[code] = pairing{}
+		known[code] = pairing{}
 	}
-	err := tx.Each(table.CourierPeers, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var p pairing
-		err := decode(&p)
-		stored[casework.BalaiCode(id)] = p
-		return true, err
+	err := stored.Each(tx, table.CourierPeers, casework.NodeOwner, "", func(id string, p pairing) error {
+		known[casework.BalaiCode(id)] = p
+		return nil
 	})
 	if err != nil {
 		return err
 	}
 	fresh, admitted := map[casework.BalaiCode]*round{}, c.cfg.Members()
-	for code, was := range stored {
+	for code, was := range known {
 		want := pairing{Ours: c.cfg.Life, Theirs: members[code]}
 		if _, err := tx.Get(table.Settings, casework.NodeOwner, askedRow(code), &want.Asked); err != nil {
 			return err

@@ -3,6 +3,7 @@ package courier
 import (
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -27,5 +28,5 @@ func (p *Post) noteHolder(tx casework.Tx, r standing.Release, m Message) error {
 
 // Holders returns the balai that got a message of a case, one for each thing.
 func Holders(tx casework.Tx, id casework.CaseID) ([]room.Holding, error) {
-	return casework.RowsOf[room.Holding](tx, table.Holders, id)
+	return stored.Rows[room.Holding](tx, table.Holders, id)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -86,21 +87,12 @@ func (c *Courier) Keepers() []room.Keeper {
 // Sweep forgets the receipts of messages that cannot come again. Their term is three times giveUpAfter,
 // to outlast also the retries of a sender whose clock is wrong.
 func (c *Courier) Sweep(ctx context.Context) error {
-	var old []string
-	err := c.cfg.Store.View(func(tx casework.Tx) error {
+	old, err := stored.In(c.cfg.Store.View, func(tx casework.Tx) ([]string, error) {
 		now, err := c.seenNow(tx)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		limit := now.AddDate(0, 0, -table.CourierReceipts.Days())
-		return tx.Each(table.CourierReceipts, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-			var at time.Time
-			err := decode(&at)
-			if at.Before(limit) {
-				old = append(old, id)
-			}
-			return true, err
-		})
+		return stored.IDsWhere(tx, table.CourierReceipts, now.AddDate(0, 0, -table.CourierReceipts.Days()).After)
 	})
 	if err != nil || len(old) == 0 {
 		return err

@@ -14,7 +14,9 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 )
 
 // queued is a row of CourierQueue.
@@ -75,7 +77,7 @@ func (c *Courier) send(tx casework.Tx, r standing.Release, m Message) error {
 	}
 	q := queued{Message: m, Row: row, ID: c.cfg.NewID(), Wire: m.ID, Ask: r.Question()}
 	q.At, err = c.keepTime(tx)
-	tx.After(func() { ring(c.wake) })
+	tx.After(func() { loop.Ring(c.wake) })
 	return errors.Join(
 		err,
 		tx.Put(table.CourierQueue, casework.NodeOwner, row, q),
@@ -112,13 +114,6 @@ func nextRow(tx casework.Tx, m Message) (string, error) {
 	return fmt.Sprintf("%s%016x", prefix, last+1), err
 }
 
-func ring(bell chan struct{}) {
-	select {
-	case bell <- struct{}{}:
-	default:
-	}
-}
-
 // Run delivers until ctx ends. Each balai is served by itself, so that one which hangs
 // delays no other.
 func (c *Courier) Run(ctx context.Context) {
@@ -146,7 +141,7 @@ func (c *Courier) Run(ctx context.Context) {
 					}
 				})
 			}
-			ring(wakes[to])
+			loop.Ring(wakes[to])
 		}
 		select {
 		case <-ctx.Done():
@@ -221,24 +216,12 @@ func (c *Courier) Waiting() (map[casework.BalaiCode]time.Duration, error) {
 	})
 }
 
-func (c *Courier) queueOf(to casework.BalaiCode) (list []queued, err error) {
-	err = c.cfg.Store.View(func(tx casework.Tx) error {
-		list, err = queuedFor(tx, to)
-		return err
-	})
-	return list, err
+func (c *Courier) queueOf(to casework.BalaiCode) ([]queued, error) {
+	return stored.In(c.cfg.Store.View, func(tx casework.Tx) ([]queued, error) { return queuedFor(tx, to) })
 }
 
-func queuedFor(tx casework.Tx, to casework.BalaiCode) (list []queued, err error) {
-	err = tx.Each(table.CourierQueue, casework.NodeOwner, string(to)+"/", func(_ string, decode func(any) error) (bool, error) {
-		var q queued
-		if err := decode(&q); err != nil || q.To != to {
-			return false, err
-		}
-		list = append(list, q)
-		return true, nil
-	})
-	return list, err
+func queuedFor(tx casework.Tx, to casework.BalaiCode) ([]queued, error) {
+	return stored.WithPrefix[queued](tx, table.CourierQueue, casework.NodeOwner, string(to)+"/")
 }
 
 // maxUnanswered is how many messages of one kind may get no answer before the line counts as

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 )
 
 const (
@@ -42,27 +43,14 @@ type outgoing struct {
 }
 
 // ring wakes deliverLoop.
-func (d *Directory) ring() {
-	select {
-	case d.bell <- struct{}{}:
-	default: // it rings already
-	}
-}
+func (d *Directory) ring() { loop.Ring(d.bell) }
 
 // deliverLoop brings questions and answers to the others until ctx ends. A balai that cannot
 // be reached is tried again at the next turn.
 func (d *Directory) deliverLoop(ctx context.Context) {
-	tick := time.NewTicker(d.cfg.Poll)
-	defer tick.Stop()
-	for {
+	for range loop.Every(ctx, d.cfg.Poll, d.bell) {
 		if err := d.Deliver(ctx); err != nil && ctx.Err() == nil {
 			d.cfg.Log.Warn("questions to other balai could not be looked through", "err", err)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		case <-d.bell:
 		}
 	}
 }

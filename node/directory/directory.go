@@ -14,7 +14,9 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 )
 
 // profileRow is the row of Settings with this balai's own profile. The name is
@@ -50,16 +52,9 @@ func (d *Directory) Run(ctx context.Context) {
 	var carrier sync.WaitGroup
 	defer carrier.Wait()
 	carrier.Go(func() { d.deliverLoop(ctx) })
-	tick := time.NewTicker(d.cfg.Poll)
-	defer tick.Stop()
-	for {
+	for range loop.Every(ctx, d.cfg.Poll, nil) {
 		if err := d.Exchange(ctx); err != nil && ctx.Err() == nil {
 			d.cfg.Log.Warn("the directory could not be kept", "err", err)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
 		}
 	}
 }
@@ -132,7 +127,7 @@ func (d *Directory) Known() ([]Entry, error) {
 func (d *Directory) storedEntries() (kept map[casework.BalaiCode]Entry, err error) {
 	kept = map[casework.BalaiCode]Entry{}
 	err = d.cfg.Plain(func(tx casework.Tx) error {
-		entries, err := casework.RowsOf[Entry](tx, table.Directory, casework.NodeOwner)
+		entries, err := stored.Rows[Entry](tx, table.Directory, casework.NodeOwner)
 		for _, e := range entries {
 			kept[e.Owner] = e
 		}

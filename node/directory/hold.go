@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -57,16 +58,15 @@ func (d *Directory) heldPlaces(tx casework.Tx) (people []referral.Summary, err e
 func (d *Directory) endSearches(ctx context.Context) error {
 	ended := map[string]referral.Handoff{}
 	err := d.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.Each(table.InquiryIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-			var row openInquiry
-			if err := decode(&row); err != nil || !row.Over.IsZero() {
-				return true, err
+		return stored.Each(tx, table.InquiryIndex, casework.NodeOwner, "", func(id string, row openInquiry) error {
+			if !row.Over.IsZero() {
+				return nil
 			}
 			offer, over, err := d.searchIsOver(tx, row.Case, id)
 			if over {
 				ended[id] = offer
 			}
-			return true, err
+			return err
 		})
 	})
 	if err != nil || len(ended) == 0 {

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -91,7 +91,7 @@ func (d *Directory) fileToAskWith(r *casework.Reader, c casework.Case) (caseload
 // Inquiries returns what was asked about a case, newest first, with the answers.
 func (d *Directory) Inquiries(ctx context.Context, by casework.Actor, id casework.CaseID) (list []Inquiry, err error) {
 	err = d.cfg.WriteCase(ctx, by, casework.ReadCase, "questions without a name", id, func(tx *casework.Reader, _ casework.Case) (err error) {
-		if list, err = casework.RowsOf[Inquiry](tx, table.Inquiries, id); err != nil {
+		if list, err = stored.Rows[Inquiry](tx, table.Inquiries, id); err != nil {
 			return err
 		}
 		for _, q := range list {
@@ -132,7 +132,7 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInq
 }
 
 func heardInquiries(tx casework.Tx) ([]HeardInquiry, error) {
-	return casework.RowsOf[HeardInquiry](tx, table.HeardInquiries, casework.NodeOwner)
+	return stored.Rows[HeardInquiry](tx, table.HeardInquiries, casework.NodeOwner)
 }
 
 // AnswerInquiry answers a question of another balai. A later answer takes the
@@ -142,12 +142,8 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 		return q, err
 	}
 	err = d.cfg.Write(ctx, by, casework.PrepareAnswer, "question without a name", func(tx *casework.Reader) error {
-		found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, id, &q)
-		switch {
-		case err != nil:
-			return fmt.Errorf("read a question: %w", err)
-		case !found:
-			return casework.NotFound.Because("there is no such question")
+		if q, err = stored.Need[HeardInquiry](tx, table.HeardInquiries, casework.NodeOwner, id, casework.NotFound.Because("there is no such question")); err != nil {
+			return err
 		}
 		hours := cmp.Or(a.Hours, UsualHold)
 		a.At, a.Hours, a.HeldUntil = d.now(), 0, time.Time{}

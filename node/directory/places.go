@@ -10,6 +10,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -26,7 +27,7 @@ func (d *Directory) CountsBeds() (counts bool, err error) {
 // withBeds returns p with the places of the register of beds, if the balai keeps one and a
 // profile has room for its houses.
 func (d *Directory) withBeds(tx casework.Tx, p Profile, readAwaited awaitedReader) (_ Profile, counted bool, err error) {
-	houses, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
+	houses, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	if err != nil || len(houses) == 0 {
 		return p, false, err
 	}
@@ -55,17 +56,13 @@ func (d *Directory) withBeds(tx casework.Tx, p Profile, readAwaited awaitedReade
 // takenBeds tells which beds somebody has, whoever that is.
 func takenBeds(tx casework.Tx) (map[care.ID]bool, error) {
 	taken := map[care.ID]bool{}
-	err := tx.Each(table.Beds, casework.NodeOwner, "", func(bed string, decode func(any) error) (bool, error) {
-		var use caseload.BedUse
-		if err := decode(&use); err != nil {
-			return false, err
-		}
-		_, err := casework.CaseOf(casework.AsNode(tx), use.Case)
+	err := stored.Each(tx, table.Beds, casework.NodeOwner, "", func(bed string, use caseload.BedUse) error {
+		_, err := casework.UnopenedCase(tx, use.Case)
 		if errors.Is(err, casework.NotFound) { // erased, so the bed is free
-			return true, nil
+			return nil
 		}
 		taken[care.ID(bed)] = true
-		return true, err
+		return err
 	})
 	return taken, err
 }

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -78,7 +79,7 @@ func (d *Directory) needsBed(tx casework.Tx, p *bedPromise) (bool, error) {
 	if errors.Is(err, casework.NotFound) || c.State == casework.Closed || c.State == casework.HandedOver {
 		return onTheWay, nil
 	}
-	stays, staysErr := casework.RowsOf[care.Record[care.Stay]](tx, table.Stays, p.caseID)
+	stays, staysErr := stored.Rows[care.Record[care.Stay]](tx, table.Stays, p.caseID)
 	housed := slices.ContainsFunc(stays, func(s care.Record[care.Stay]) bool {
 		return s.Balai == d.cfg.Balai && (s.Data.Until == "" || !s.Written.Before(p.offered))
 	})

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -102,7 +103,7 @@ func (d *Directory) CheckSite(ctx context.Context, by casework.Actor, r SiteRepo
 		if err := r.check(d.cfg.Today()); err != nil {
 			return err
 		}
-		all, err := casework.RowsOf[SiteCheck](tx, table.SiteChecks, casework.NodeOwner)
+		all, err := stored.Rows[SiteCheck](tx, table.SiteChecks, casework.NodeOwner)
 		if err != nil {
 			return err
 		}
@@ -136,7 +137,7 @@ func (d *Directory) DropSiteCheck(ctx context.Context, by casework.Actor, id str
 
 func (d *Directory) fillSiteChecks(r *Registers) error {
 	return d.cfg.Plain(func(tx casework.Tx) (err error) {
-		r.SiteChecks, err = casework.RowsOf[SiteCheck](tx, table.SiteChecks, casework.NodeOwner)
+		r.SiteChecks, err = stored.Rows[SiteCheck](tx, table.SiteChecks, casework.NodeOwner)
 		slices.SortFunc(r.SiteChecks, func(a, b SiteCheck) int { return cmp.Compare(a.Site, b.Site) })
 		return err
 	})

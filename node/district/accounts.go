@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/partner"
 )
 
@@ -67,7 +68,7 @@ func (r *Register) Accounts(_ context.Context, by casework.Actor, code casework.
 		return cmp.Or(r.cfg.ForReading().Gate.Check(tx, by, access.KeepPartnerAccounts, nil), missing, err)
 	})
 	slices.SortFunc(list, func(a, b PartnerAccount) int { return cmp.Compare(a.Name, b.Name) })
-	return unlessFailed(list, err)
+	return stored.UnlessFailed(list, err)
 }
 
 func (r *Register) keepAccount(ctx context.Context, by casework.Actor, what string, f func(casework.Tx) (PartnerAccount, error)) (a PartnerAccount, err error) {
@@ -76,7 +77,7 @@ func (r *Register) keepAccount(ctx context.Context, by casework.Actor, what stri
 		tx.Line.Why = "account " + string(a.ID)
 		return err
 	})
-	return unlessFailed(a, err)
+	return stored.UnlessFailed(a, err)
 }
 
 // AddAccount makes an account, with the link by which its owner chooses a password.
@@ -201,7 +202,7 @@ func (d *Desk) Agent(ctx context.Context, cookie string) (Agent, error) {
 		}
 		return err
 	})
-	return unlessFailed(a, err)
+	return stored.UnlessFailed(a, err)
 }
 
 // Admit returns Forbidden unless the agent has a right, and records a refusal.

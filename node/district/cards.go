@@ -5,12 +5,13 @@ import (
 	"context"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
 
 func allCards(tx casework.Tx) ([]Card, error) {
-	return casework.RowsOf[Card](tx, table.PartnerReferralCards, casework.NodeOwner)
+	return stored.Rows[Card](tx, table.PartnerReferralCards, casework.NodeOwner)
 }
 
 // cardsWhere is for lists, which come often. The caller must not change what the cards point to.
@@ -100,9 +101,8 @@ const usedPrefix = "used referral "
 // pendingPrefix and the code of a partner name the count of its pending cards.
 const pendingPrefix = "pending referrals "
 
-func pendingOf(tx casework.Tx, of casework.BalaiCode) (n int, err error) {
-	_, err = tx.Get(table.Settings, casework.NodeOwner, pendingPrefix+string(of), &n)
-	return n, err
+func pendingOf(tx casework.Tx, of casework.BalaiCode) (int, error) {
+	return stored.Row[int](tx, table.Settings, casework.NodeOwner, pendingPrefix+string(of))
 }
 
 func addPending(tx casework.Tx, of casework.BalaiCode, change int) error {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	rooms "serasi/node/room"
 )
 
 // door tells the people around a person about the referrals that they sent.
@@ -50,7 +50,7 @@ func (r *Register) referrer(rec *record) care.Someone {
 		s.Name = rec.file.Steps[0].By
 	}
 	for _, c := range rec.sender.Contacts {
-		if strings.EqualFold(c.Name, s.Name) {
+		if rooms.SameName(c.Name, s.Name) {
 			s.Phone = cmp.Or(c.Phone, s.Phone)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/partner"
 )
 
@@ -116,7 +117,7 @@ func (d *Desk) Day(ctx context.Context, a Agent, q Query) (day Day, err error) {
 		}
 		return err
 	})
-	return unlessFailed(day, err)
+	return stored.UnlessFailed(day, err)
 }
 
 func (d *Desk) waitsFor(a Agent, k Card, r InboundReferral) bool {
@@ -163,7 +164,7 @@ func (d *Desk) Get(ctx context.Context, a Agent, id ID) (out InboundReferral, er
 		}
 		return err
 	})
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 var errMoved = casework.Conflict.Because("this referral is at another step by now; open it again")
@@ -384,7 +385,7 @@ func (d *Desk) Letter(ctx context.Context, a Agent, id casework.HandoffID) (Lett
 		o, err = d.openLetter(tx, a, id)
 		return err
 	})
-	return unlessFailed(letterOf(o), err)
+	return stored.UnlessFailed(letterOf(o), err)
 }
 
 // Reply answers such a referral in the agent's name.

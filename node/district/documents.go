@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -79,13 +80,11 @@ func (r *room) storeDocuments(ctx context.Context, id ID, list []NewDocument) (s
 }
 
 func keepDocuments(tx casework.Tx, keep func(name string)) error {
-	return tx.All(table.PartnerReferrals, func(_, _ string, decode func(any) error) (bool, error) {
-		var file ReferralFile
-		err := decode(&file)
+	return stored.All(tx, table.PartnerReferrals, func(_, _ string, file ReferralFile) error {
 		for _, d := range file.Documents {
 			keep(d.Blob)
 		}
-		return true, err
+		return nil
 	})
 }
 

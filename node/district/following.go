@@ -6,6 +6,7 @@ import (
 	"maps"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 )
 
 // Labels are what a door keeps with a referral to know it again, such as the systems of the sender's numbers.
@@ -71,7 +72,7 @@ func (d *Desk) Find(
 		}
 		return err
 	})
-	return unlessFailed(picked, err)
+	return stored.UnlessFailed(picked, err)
 }
 
 // forList opens the file only of a referral of which the partner may hear. Of the others, the card has all that is shown.

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
@@ -131,7 +132,7 @@ func (d *Desk) handIn(ctx context.Context, a Agent, card Card, in Delivery) (out
 		tx.Line.Why = string(rec.ID)
 		return cmp.Or(d.checkNew(tx, card), d.send(tx, rec, d.now()), d.save(tx, rec))
 	})
-	return unlessFailed(rec.shownToPartner(), err)
+	return stored.UnlessFailed(rec.shownToPartner(), err)
 }
 
 // An Addition is what a program adds to a referral.
@@ -164,7 +165,7 @@ func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out Inbo
 	if err := casework.Faulty(f...); err != nil || !out.TakesMessages() {
 		return InboundReferral{}, false, cmp.Or(err, errNoMessages)
 	}
-	stored, err := d.storeDocuments(ctx, id, in.Documents)
+	docs, err := d.storeDocuments(ctx, id, in.Documents)
 	if err != nil {
 		return InboundReferral{}, false, err
 	}
@@ -173,7 +174,7 @@ func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out Inbo
 			return errRepeated
 		}
 		err := cmp.Or(casework.Faulty(checkDocuments(in.Documents, rec.file.Documents)...), d.hearMessage(tx, rec, m))
-		rec.file.Documents = append(rec.file.Documents, stored...)
+		rec.file.Documents = append(rec.file.Documents, docs...)
 		rec.Labels = rec.Labels.with(in.Labels)
 		out = rec.shownToPartner()
 		return err
@@ -182,7 +183,7 @@ func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out Inbo
 		out, err = d.Get(ctx, a, id)
 		return out, false, err
 	}
-	if out, err = unlessFailed(out, err); err == nil && len(stored) > 0 {
+	if out, err = stored.UnlessFailed(out, err); err == nil && len(docs) > 0 {
 		d.fileDocuments(ctx, id)
 	}
 	return out, err == nil, err

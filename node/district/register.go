@@ -12,6 +12,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/partner"
 )
 
@@ -88,7 +89,7 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 		}
 		return err
 	})
-	return unlessFailed(page, err)
+	return stored.UnlessFailed(page, err)
 }
 
 // listLine leaves out the details, because the audit trail names a case only when its referral is opened.
@@ -113,7 +114,7 @@ func (r *Register) Get(ctx context.Context, by casework.Actor, id ID) (out Inbou
 		out, err = r.shownTo(tx, rec)
 		return err
 	})
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // A PaperReferral is what a partner sent on paper.
@@ -147,7 +148,7 @@ func (r *Register) Enter(ctx context.Context, by casework.Actor, in PaperReferra
 		out.Owed, out.Due = OwesAnswer, rec.Due
 		return r.save(tx, rec)
 	})
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // change runs f on a referral that by may know of, and whose case, if there is one, by may follow.
@@ -182,7 +183,7 @@ func (r *Register) change(
 		}
 		return err
 	})
-	return unlessFailed(out, err)
+	return stored.UnlessFailed(out, err)
 }
 
 // A ReferralDecision is the balai's answer to a referral.

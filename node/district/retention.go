@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	rooms "serasi/node/room"
 )
@@ -132,7 +133,7 @@ func (r *Register) markShredded(ctx context.Context, ids []string) (owners []str
 		}
 		return err
 	})
-	return unlessFailed(owners, err)
+	return stored.UnlessFailed(owners, err)
 }
 
 // cardIsOld is also true of a card that was never sent.

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/follow"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 	rooms "serasi/node/room"
@@ -222,18 +223,10 @@ func (q Query) page(all []InboundReferral, filters []string) (InboundReferrals, 
 	}
 	page, err := listing.Cut(out.Items, InboundReferral.sortKey, q.Cursor, q.Limit)
 	out.Items, out.Next = page.Items, page.Next
-	return unlessFailed(out, cmp.Or(casework.Faulty(f...), err))
+	return stored.UnlessFailed(out, cmp.Or(casework.Faulty(f...), err))
 }
 
 // sortKey puts what is due first, and then the newest.
 func (r InboundReferral) sortKey() listing.Key {
 	return listing.By.First(!r.Due.IsZero()).Oldest(r.Due).First(r.Sent.IsZero()).Newest(r.Sent).Text(string(r.ID))
-}
-
-// unlessFailed returns v only if err is nil: otherwise no audit line says that v was read.
-func unlessFailed[T any](v T, err error) (none T, _ error) {
-	if err != nil {
-		return none, err
-	}
-	return v, nil
 }

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/loop"
 	"serasi/node/report"
 	"serasi/node/room"
 )
@@ -93,9 +94,4 @@ func New(c Config) (*Service, error) {
 func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
 // wake tells Run that there is work.
-func (svc *Service) wake() {
-	select {
-	case svc.bell <- struct{}{}:
-	default: // a token is waiting; one is enough
-	}
-}
+func (svc *Service) wake() { loop.Ring(svc.bell) }

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 	"serasi/node/report"
@@ -125,7 +126,7 @@ func (d *dryRun) loadExisting(tx casework.Tx, rows []ImportRow) error {
 
 // noteKeys notes the double keys of the rows of a case, or of the node.
 func noteKeys[T any](d *dryRun, tx casework.Tx, t table.Name, of casework.CaseID, keys func(T) []string) error {
-	all, err := casework.RowsOf[T](tx, t, cmp.Or(of, casework.NodeOwner))
+	all, err := stored.Rows[T](tx, t, cmp.Or(of, casework.NodeOwner))
 	for _, one := range all {
 		for _, key := range keys(one) {
 			d.here[key] = true

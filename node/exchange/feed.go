@@ -178,7 +178,7 @@ func (svc *Service) feedPeople(ctx context.Context, by casework.Actor, o FeedOrd
 	if err != nil {
 		return nil, err
 	}
-	return out, report.RecordAll(ctx, svc.cfg.Guard, lines)
+	return out, svc.cfg.RecordApart(ctx, lines...)
 }
 
 // fileForRegister returns the file of a case, unless it stays here or was erased.

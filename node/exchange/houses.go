@@ -7,6 +7,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -30,7 +31,7 @@ var (
 func bareHouseName(s string) string { return foldKey(houseTitle.ReplaceAllString(s, "")) }
 
 func (d *dryRun) loadHouses(tx casework.Tx) error {
-	all, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
+	all, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	d.houses = map[string][]*houseWithRoom{}
 	for _, h := range all {
 		vacant, err := caseload.VacantBeds(tx, h)

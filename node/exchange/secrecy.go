@@ -9,8 +9,8 @@ import (
 
 // may reports whether by may do act with a case. A case that cannot be read allows nothing.
 func (svc *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, id casework.CaseID) bool {
-	c, err := casework.CaseOf(casework.AsNode(tx), id)
-	return err == nil && svc.cfg.Gate.Check(tx, by, act, &c) == nil
+	c, err := casework.UnopenedCase(tx, id)
+	return err == nil && c.May(tx, svc.cfg.Gate, by, act) == nil
 }
 
 // workerOf returns in whose name an import runs, with the grants that hold now. They count only for

@@ -7,6 +7,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -51,7 +52,7 @@ func (svc *Service) releaseArchive(tx casework.Tx, by casework.Actor, id casewor
 // copyAsked reports whether an open request of the case asks for a copy of the
 // data (UU 27/2022 art. 7).
 func copyAsked(tx casework.Tx, id casework.CaseID) (asked bool, err error) {
-	all, err := casework.RowsOf[access.SubjectRequest](tx, table.Requests, id)
+	all, err := stored.Rows[access.SubjectRequest](tx, table.Requests, id)
 	return slices.ContainsFunc(all, func(r access.SubjectRequest) bool {
 		return r.Kind == access.AskCopy && r.Done.IsZero()
 	}), err

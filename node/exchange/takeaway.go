@@ -30,7 +30,7 @@ func (svc *Service) TakeAway(ctx context.Context, by casework.Actor, t listing.T
 	}
 	name := fmt.Sprintf("%s-%s-%s.csv", t.Name, svc.cfg.Balai, svc.dayOf(svc.now()))
 	line := by.Did(casework.Export, fmt.Sprintf("list %s (%d)", t.Name, len(t.Rows)))
-	if err := report.RecordAll(ctx, svc.cfg.Guard, []casework.Line{line}); err != nil {
+	if err := svc.cfg.RecordApart(ctx, line); err != nil {
 		return report.File{}, err
 	}
 	return report.File{Name: name, Media: "text/csv; charset=utf-8", Content: content.Bytes()}, nil

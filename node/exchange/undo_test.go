@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -37,7 +38,7 @@ func TestUndoLeavesEditedHousesAndBeds(t *testing.T) {
 	u := w.start(w.uploadOf(exchange.OfHouses, "Wisma;Kamar;Kapasitas\nMelati;1;2\nMelati;2;2\nMawar;1;1\nBaru;1;\n"), exchange.RunChoice{})
 	var houses []care.House
 	w.must(w.db.View(func(tx casework.Tx) (err error) {
-		houses, err = casework.RowsOf[care.House](tx, table.Houses, "")
+		houses, err = stored.Rows[care.House](tx, table.Houses, "")
 		return err
 	}))
 	for _, h := range houses {

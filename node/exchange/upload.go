@@ -14,6 +14,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -38,20 +39,14 @@ func (svc *Service) load(tx casework.Tx, id ImportID) (Upload, error) {
 func (svc *Service) save(tx casework.Tx, u *Upload) error {
 	u.Version++
 	u.Changed = svc.now()
-	if err := tx.Put(table.Imports, casework.NodeOwner, string(u.ID), u); err != nil {
-		return fmt.Errorf("keep an import: %w", err)
-	}
-	return nil
+	return tx.Put(table.Imports, casework.NodeOwner, string(u.ID), u)
 }
 
 // rowID sorts as the rows stand in the file.
 func rowID(no int) string { return fmt.Sprintf("%08d", no) }
 
 func putRow(tx casework.Tx, id ImportID, r ImportRow) error {
-	if err := tx.Put(table.ImportRows, string(id), rowID(r.No), r); err != nil {
-		return fmt.Errorf("keep a row: %w", err)
-	}
-	return nil
+	return tx.Put(table.ImportRows, string(id), rowID(r.No), r)
 }
 
 // Upload takes in a table of one of ImportKinds, of at most MaxFile bytes. Its rows are
@@ -72,11 +67,11 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 	}
 	// Check the permission before reading any of the file.
 	var taught taughtWords
-	err := svc.cfg.Peek(ctx, by, casework.PrepareImport, "upload", func(tx *casework.Reader) (err error) {
+	err := svc.cfg.Ask(ctx, by, casework.PrepareImport, "upload", func(tx casework.Tx) (err error) {
 		if taught, err = loadTaught(tx); err == nil && kind == OfProgrammes {
 			u.Programmes, err = caseload.OwnProgrammes(tx)
 		}
-		return cmp.Or(tx.May(casework.PrepareImport, nil), err, checkKind(kind))
+		return cmp.Or(err, checkKind(kind))
 	})
 	if err != nil {
 		return Upload{}, err
@@ -204,7 +199,7 @@ func (svc *Service) sweep(ctx context.Context) error {
 }
 
 func (svc *Service) allUploads(tx casework.Tx) (out []Upload, err error) {
-	out, err = casework.RowsOf[Upload](tx, table.Imports, casework.NodeOwner)
+	out, err = stored.Rows[Upload](tx, table.Imports, casework.NodeOwner)
 	slices.SortFunc(out, func(a, b Upload) int { return b.At.Compare(a.At) })
 	return out, err
 }
@@ -215,10 +210,7 @@ func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []Uploa
 		out, err = svc.allUploads(tx)
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 // Get returns one import as it stands. If the node works on it, Get waits for a
@@ -310,10 +302,7 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 		page.Items = rows
 		return err
 	})
-	if err != nil {
-		return casework.Page[ImportRow]{}, err
-	}
-	return page, nil
+	return stored.UnlessFailed(page, err)
 }
 
 // startWork takes an import from one of some states to another, for somebody who

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 	"serasi/node/partner"
 	"serasi/node/programme"
 )
@@ -26,13 +28,8 @@ func (svc *Service) Run(ctx context.Context) {
 		if err != nil && ctx.Err() == nil {
 			svc.cfg.Log.Error("an import does not go on", "err", err)
 		}
-		if busy && err == nil {
-			continue
-		}
-		select {
-		case <-ctx.Done():
-		case <-svc.bell:
-		case <-time.After(pause):
+		if !busy || err != nil {
+			loop.Pause(ctx, pause, svc.bell)
 		}
 	}
 }
@@ -228,7 +225,7 @@ func partnersInUse(tx casework.Tx) (map[casework.BalaiCode]bool, error) {
 	if err != nil {
 		return nil, err
 	}
-	proposals, err := casework.RowsOf[programme.Batch](tx, table.Proposals, casework.NodeOwner)
+	proposals, err := stored.Rows[programme.Batch](tx, table.Proposals, casework.NodeOwner)
 	for _, p := range proposals {
 		inUse[p.Partner] = true
 	}

@@ -21,21 +21,30 @@ var ways = map[string]string{
 	"(serasi/node/casework.Guard).Peek":   "peek",
 }
 
-// waysOfUseCases counts the listed functions that run while somebody asks. A new room may add work
-// in the background, such as its sweep, and none of these.
-const waysOfUseCases = 91
+// The node also works while somebody asks: it looks for secret doubles, counts beds, follows a fact.
+// A new room may add work in the background, such as its sweep, and none of these. The Guard's own
+// methods are not counted.
+const (
+	besideRequests = 50
+	withoutALine   = 15
+)
 
 // A use case gets its rows from a casework.Reader. The files in testdata/asnode list each function
 // that takes another way, under a comment that says why.
 func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
-	ofUseCases := 0
+	beside, unrecorded := 0, 0
 	for line := range wantCallersListed(t, ways, filepath.Join("testdata", "asnode", "*.txt")) {
-		if !strings.HasPrefix(line, "store ") || strings.HasSuffix(line, " with an actor") {
-			ofUseCases++
+		switch way, in, _ := strings.Cut(line, " "); {
+		case strings.HasPrefix(in, "casework.Guard."):
+		case way == "peek":
+			unrecorded++
+		case way == "node" || strings.HasSuffix(in, " with an actor"):
+			beside++
 		}
 	}
-	if ofUseCases != waysOfUseCases {
-		t.Errorf("use cases go around the gate in %d places, and did in %d: that number may only be lowered", ofUseCases, waysOfUseCases)
+	if beside != besideRequests || unrecorded != withoutALine {
+		t.Errorf("%d functions work for the node while somebody asks, and %d read without a line; they were %d and %d, and may only become fewer",
+			beside, unrecorded, besideRequests, withoutALine)
 	}
 }
 

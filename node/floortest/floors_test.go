@@ -107,7 +107,7 @@ var floors = map[string][]string{
 	"node/circular":              {"node/casework", "node/access", "node/council", "node/letter", "node/spread"},
 	"node/custody":               {"node/casework", "node/membership", "replication/ledger"},
 	"node/upgrade/upgradetest":   {"node/upgrade"},
-	"node/casework":              {"node/casework/lists", "node/casework/table"},
+	"node/casework":              {"node/casework/lists", "node/casework/stored", "node/casework/table"},
 	"node/room/roomtest":         {"node/access", "node/casework", "node/casework/caseworktest"},
 	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
@@ -118,8 +118,10 @@ var floors = map[string][]string{
 	"node/casework/lists":        {},
 	"node/casework/referral":     {"node/casework"},
 	"node/casework/standing":     {"node/casework"},
+	"node/casework/stored":       {"node/casework/table"},
 	"node/casework/table":        {},
 	"node/room":                  {"node/casework"},
+	"node/loop":                  {},
 
 	"node/bench": {
 		"node/waits", "node/courier", "node/tracing", "federation/rpc",
@@ -169,6 +171,7 @@ var caseworkParts = []string{
 	"node/casework/danger",
 	"node/casework/follow",
 	"node/casework/standing",
+	"node/casework/stored",
 	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",
 }
 
@@ -359,7 +362,7 @@ func faults(room string, file *ast.File) (all []string) {
 
 func importFaults(room, imp string, may []string) (all []string) {
 	if slices.Contains(may, "node/casework") {
-		may = slices.Concat(may, caseworkParts, []string{"node/room"})
+		may = slices.Concat(may, caseworkParts, []string{"node/room", "node/loop"})
 	}
 	if ours, is := strings.CutPrefix(imp, "serasi/"); is && !slices.Contains(may, ours) && !slices.Contains(may, "*") {
 		all = append(all, fmt.Sprintf("%s must not import %s", room, ours))

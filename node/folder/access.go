@@ -33,7 +33,7 @@ func (f *Folder) Base() room.Base {
 
 // Record writes an audit line in a transaction of its own.
 func (f *Folder) Record(ctx context.Context, line casework.Line) error {
-	return f.DB.Update(ctx, func(tx casework.Tx) error { return f.Trail().Record(tx, line) })
+	return f.Guard().RecordApart(ctx, line)
 }
 
 // Allow decides about an act that concerns no case, and records a denial before it
@@ -42,7 +42,7 @@ func (f *Folder) Allow(ctx context.Context, by casework.Actor, act casework.Acti
 	if by.Via == casework.ViaFolder && (act == casework.ReadStatus || act == casework.ManageNode || act == access.Watch) {
 		return nil // REST takes the status token only for calls that change nothing
 	}
-	return f.Guard().Peek(ctx, by, act, "", func(r *casework.Reader) error { return r.May(act, nil) })
+	return f.Guard().Ask(ctx, by, act, "", nil)
 }
 
 // tokenFile holds the status token. Whoever may read the data folder may ask how the

@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
 
@@ -132,7 +133,7 @@ func (svc *Service) waitUntilPulled(ctx context.Context, id casework.HandoffID) 
 			return err
 		}
 		h, _, err := svc.ledgerHandoff(rec.id())
-		if err != nil || h.Head == rec.Head || svc.writable() != nil || !pause(give, nil, pullPoll) {
+		if err != nil || h.Head == rec.Head || svc.writable() != nil || !loop.Pause(give, pullPoll, nil) {
 			return ctx.Err()
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
 
@@ -36,7 +37,7 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 		// Both acts may put a sealing key in force that is not here: the node was put back to
 		// an earlier day, or it replaced the key of its restore before the renewal arrived.
 		if (s.Act == ledger.Rotate || s.Act == ledger.Renew) && s.Actor == ledger.NodeID(svc.cfg.Balai) {
-			tx.After(func() { ring(svc.housekeeping) })
+			tx.After(func() { loop.Ring(svc.housekeeping) })
 		}
 		return nil
 	}

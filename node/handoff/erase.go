@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -252,7 +253,7 @@ func (names nameSet) redactPrepared(tx casework.Tx, r record) error {
 		if owner == "" {
 			continue
 		}
-		list, err := casework.RowsOf[referral.Prepared](tx, table.Prepared, casework.CaseID(owner))
+		list, err := stored.Rows[referral.Prepared](tx, table.Prepared, casework.CaseID(owner))
 		if err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 )
 
 const fetchers = 4 // packets on their way at once
@@ -19,7 +20,7 @@ func (svc *Service) scheduleFetch(tx casework.Tx, id casework.HandoffID) {
 		svc.fetchMu.Lock()
 		svc.wanted[id] = fetchState{running: svc.wanted[id].running, again: svc.wanted[id].running}
 		svc.fetchMu.Unlock()
-		ring(svc.arrivals)
+		loop.Ring(svc.arrivals)
 	})
 }
 
@@ -51,7 +52,7 @@ func (svc *Service) fetchLoop(ctx context.Context) {
 				}
 			})
 		}
-		if !pause(ctx, svc.arrivals, max(svc.untilFetch(), time.Millisecond)) {
+		if !loop.Pause(ctx, max(svc.untilFetch(), time.Millisecond), svc.arrivals) {
 			return
 		}
 	}
@@ -121,7 +122,7 @@ func (svc *Service) fetch(ctx context.Context, id casework.HandoffID) {
 	from, err := svc.fetchAll(ctx, id)
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
-	defer ring(svc.arrivals)
+	defer loop.Ring(svc.arrivals)
 	c := svc.wanted[id]
 	if err == nil && !c.again {
 		delete(svc.wanted, id)
@@ -155,7 +156,7 @@ func (svc *Service) retryFetches(which func(fetchState) bool) {
 			svc.wanted[id] = c
 		}
 	}
-	ring(svc.arrivals)
+	loop.Ring(svc.arrivals)
 }
 
 // TryNow tries everything at once that waits for its next try: commands on their

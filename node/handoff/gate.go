@@ -6,26 +6,18 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 )
 
 var errNoHandoff = casework.NotFound.Because("there is no such handoff")
 
-// caseForGate reads a case whoever asks, so that the gate can judge it. Nothing of it may be shown.
-func caseForGate(tx casework.Tx, id casework.CaseID) (casework.Case, error) {
-	return casework.CaseOf(casework.AsNode(tx), id)
-}
-
-// judged is what the gate judges for a handoff: its case or, if that is not here, the secrecy groups
-// that came with the offer.
-func judged(tx casework.Tx, rec record) (*casework.Case, error) {
-	if rec.Case == "" {
-		return referral.Unseen(tx, rec.ID)
-	}
-	c, err := caseForGate(tx, rec.Case)
+// judged is what the gate judges for a handoff.
+func judged(tx casework.Tx, rec record) (casework.Unopened, error) {
+	c, err := referral.About(tx, rec.Case, rec.ID)
 	if errors.Is(err, casework.NotFound) { // erased
 		err = errNoHandoff
 	}
-	return &c, err
+	return c, err
 }
 
 // may asks the gate about a handoff, and opens nothing.
@@ -34,7 +26,7 @@ func (svc *Service) may(tx casework.Tx, by casework.Actor, act casework.Action, 
 	if err != nil {
 		return err
 	}
-	return svc.cfg.Gate.Check(tx, by, act, c)
+	return c.May(tx, svc.cfg.Gate, by, act)
 }
 
 // open opens the correspondence and the case of a handoff for act. One that is secret to by is like one
@@ -44,13 +36,10 @@ func (svc *Service) open(r *casework.Reader, by casework.Actor, act casework.Act
 	if err != nil {
 		return err
 	}
-	switch err = r.Admit(act, rec.Held, c, errNoHandoff); {
-	case errors.Is(err, casework.NotFound) && svc.showsVeiled(r, by, rec):
-		return r.May(act, c)
-	case err != nil || rec.Case == "" || rec.Held == string(rec.Case):
-		return err
+	if _, err = r.Open(act, c, errNoHandoff, rec.Held); errors.Is(err, casework.NotFound) && svc.showsVeiled(r, by, rec) {
+		return c.May(r, svc.cfg.Gate, by, act)
 	}
-	return r.Admit(act, string(rec.Case), c, errNoHandoff)
+	return err
 }
 
 // openToRead is open for whoever may see anything of a handoff.
@@ -110,8 +99,5 @@ func (svc *Service) writeAndShow(
 		h, err = svc.view(r, by, id)
 		return err
 	})
-	if err != nil {
-		return referral.Handoff{}, err
-	}
-	return h, nil
+	return stored.UnlessFailed(h, err)
 }

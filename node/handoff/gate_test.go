@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -19,7 +20,7 @@ func errorOf[T any](_ T, err error) error { return err }
 
 func (b *balai) lines(of casework.UserID) (lines []casework.Line) {
 	b.write(func(tx casework.Tx) (err error) {
-		lines, err = casework.RowsOf[casework.Line](tx, table.Audit, casework.NodeOwner)
+		lines, err = stored.Rows[casework.Line](tx, table.Audit, casework.NodeOwner)
 		return err
 	})
 	return slices.DeleteFunc(lines, func(l casework.Line) bool { return l.User != of })

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -30,12 +31,8 @@ func (svc *Service) caseOf(tx casework.Tx, handle string) (casework.CaseID, erro
 }
 
 // caseNow is caseOf in a view of its own, so that no writer waits for it.
-func (svc *Service) caseNow(handle string) (id casework.CaseID, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		id, err = svc.caseOf(tx, handle)
-		return err
-	})
-	return id, err
+func (svc *Service) caseNow(handle string) (casework.CaseID, error) {
+	return stored.In(svc.cfg.Store.View, func(tx casework.Tx) (casework.CaseID, error) { return svc.caseOf(tx, handle) })
 }
 
 // findCases sets caseSeen in the events that name a case by its handle alone: a reassignment, and

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/replication/ledger"
@@ -44,7 +45,7 @@ func (svc *Service) hidingToTell(tx casework.Tx, rec record) (bool, error) {
 		return false, nil
 	}
 	c, err := casework.CaseOf(tx, rec.Case)
-	if errors.Is(err, casework.NotFound) || err == nil && !standing.Secret(c) {
+	if errors.Is(err, casework.NotFound) || err == nil && !standing.Secret(tx, c) {
 		return false, nil
 	}
 	p, also := loadCorrespondence(tx, rec)
@@ -57,7 +58,7 @@ func (svc *Service) tellHiding(tx casework.Tx, rec record) error {
 		return err
 	}
 	first := rec.HiddenAt == nil
-	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, rec.Case)
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, rec.Case)
 	before := []casework.BalaiCode{rec.other()}
 	for _, s := range steps {
 		if s.What == casework.WasReceived && s.Other != "" && s.Other != svc.cfg.Balai && !slices.Contains(before, s.Other) {

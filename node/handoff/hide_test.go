@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
 )
@@ -145,7 +146,7 @@ func TestAnOlderBalaiIsTelephonedAndTheChainGoesOn(t *testing.T) {
 		t.Error("it was not told again after its upgrade")
 	}
 	all[2].write(func(tx casework.Tx) error {
-		tasks, err := casework.RowsOf[care.Record[care.Task]](tx, table.Tasks, ids[2])
+		tasks, err := stored.Rows[care.Record[care.Task]](tx, table.Tasks, ids[2])
 		if len(tasks) != 1 || !strings.HasPrefix(tasks[0].Data.What, "Telepon SRK") {
 			t.Errorf("the tasks of the lead are %+v", tasks)
 		}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 	"serasi/replication/ledger"
@@ -27,7 +28,7 @@ func (svc *Service) Shares() []room.Share {
 
 // eachOfCase calls f for the handoffs of a case that the ledger has taken.
 func eachOfCase(tx casework.Tx, c casework.Case, f func(record, correspondence)) error {
-	links, err := casework.RowsOf[caseload.HandoffLink](tx, table.CaseHandoffs, c.ID)
+	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, c.ID)
 	for _, l := range links {
 		rec, found, also := loadRecord(tx, l.Handoff)
 		var p correspondence

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -76,16 +77,8 @@ func (svc *Service) dropExpired(ctx context.Context) error {
 
 // forgetLate drops the rows of late addenda that were forwarded long ago.
 func (svc *Service) forgetLate(ctx context.Context, now time.Time) error {
-	var old []string
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		return tx.Each(table.LateAddenda, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
-			var row lateAddenda
-			err := decode(&row)
-			if row.To != "" && casework.Since(now, row.At) > svc.cfg.KeepSealed {
-				old = append(old, handle)
-			}
-			return true, err
-		})
+	old, err := stored.In(svc.cfg.Store.View, func(tx casework.Tx) ([]string, error) {
+		return stored.IDsWhere(tx, table.LateAddenda, func(row lateAddenda) bool { return row.To != "" && casework.Since(now, row.At) > svc.cfg.KeepSealed })
 	})
 	if err != nil || len(old) == 0 {
 		return err

@@ -66,10 +66,7 @@ func keepKey(tx casework.Tx, key hpke.PrivateKey, now time.Time) error {
 	if err := tx.Put(table.Settings, casework.NodeOwner, keysRow, list); err != nil {
 		return fmt.Errorf("write the list of sealing keys: %w", err)
 	}
-	if err := tx.Put(table.Settings, keyOwner+id.String(), "key", sealingKey{Private: private, Created: now.UTC()}); err != nil {
-		return fmt.Errorf("write a sealing key: %w", err)
-	}
-	return nil
+	return tx.Put(table.Settings, keyOwner+id.String(), "key", sealingKey{Private: private, Created: now.UTC()})
 }
 
 // keys returns the keyring of this node as it is now.

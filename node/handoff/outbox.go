@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -77,16 +78,13 @@ func (svc *Service) enqueue(tx casework.Tx, r *outRow) error {
 }
 
 func putOut(tx casework.Tx, r outRow) error {
-	if err := tx.Put(table.Outbox, casework.NodeOwner, r.ID, r); err != nil {
-		return fmt.Errorf("write outbox row %s: %w", r.ID, err)
-	}
-	return nil
+	return tx.Put(table.Outbox, casework.NodeOwner, r.ID, r)
 }
 
 // pendingOf returns the rows that have not ended and that want is true of, in
 // order.
 func pendingOf(tx casework.Tx, want func(outRow) bool) ([]outRow, error) {
-	rows, err := casework.RowsOf[outRow](tx, table.Outbox, casework.NodeOwner)
+	rows, err := stored.Rows[outRow](tx, table.Outbox, casework.NodeOwner)
 	return slices.DeleteFunc(rows, func(r outRow) bool { return !want(r) }), err
 }
 
@@ -103,10 +101,7 @@ func loadOut(tx casework.Tx, id string) (r outRow, waits bool, err error) {
 func messageRow(outID string) string { return "word " + outID }
 
 func (svc *Service) putMessage(tx casework.Tx, r outRow, w message) error {
-	if err := tx.Put(table.Correspondence, r.Held, messageRow(r.ID), w); err != nil {
-		return fmt.Errorf("write the words of outbox row %s: %w", r.ID, err)
-	}
-	return nil
+	return tx.Put(table.Correspondence, r.Held, messageRow(r.ID), w)
 }
 
 func loadMessage(tx casework.Tx, r outRow) (w message, err error) {
@@ -133,10 +128,7 @@ func (svc *Service) closeOutRow(tx casework.Tx, r outRow, state, reason string, 
 	if err := tx.Put(table.Outbox, sentOwner, r.ID, r); err != nil {
 		return fmt.Errorf("close outbox row %s: %w", r.ID, err)
 	}
-	if err := tx.Delete(table.Outbox, casework.NodeOwner, r.ID); err != nil {
-		return fmt.Errorf("close outbox row %s: %w", r.ID, err)
-	}
-	return nil
+	return tx.Delete(table.Outbox, casework.NodeOwner, r.ID)
 }
 
 // reject closes a row that can never take effect, and undoes what was done here

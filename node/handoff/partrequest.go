@@ -13,6 +13,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -105,7 +106,7 @@ func (svc *Service) refusedPart(ctx context.Context, a partRequest, why error) e
 // stopAsking ends the requests for parts of a case that is erased.
 func (svc *Service) stopAsking(ctx context.Context, handle string) error {
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		all, err := casework.RowsOf[partRequest](tx, table.FilesAsked, casework.NodeOwner)
+		all, err := stored.Rows[partRequest](tx, table.FilesAsked, casework.NodeOwner)
 		for _, a := range all {
 			if a.Handle == handle {
 				err = errors.Join(err, svc.cfg.Files.DropPacket(askedFile(a.id())), tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()))
@@ -125,7 +126,7 @@ func (svc *Service) doneAsking(ctx context.Context, a partRequest) error {
 		if err := tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
 			return err
 		}
-		others, err := casework.RowsOf[partRequest](tx, table.FilesAsked, casework.NodeOwner)
+		others, err := stored.Rows[partRequest](tx, table.FilesAsked, casework.NodeOwner)
 		more := slices.ContainsFunc(others, func(other partRequest) bool { return other.For == a.For })
 		rec, also := needRecord(tx, a.For)
 		if err = errors.Join(err, also); err != nil || more || rec.Case != "" {

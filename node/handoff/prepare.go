@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 	"serasi/replication/ledger"
@@ -107,7 +108,7 @@ func (svc *Service) keepPrepared(
 			return err
 		}
 		r.Line.Handoff = in.Handoff
-		if err := svc.openAbout(r, by, in); err != nil {
+		if err := svc.openAbout(r, by, in.Handoff, in.About()); err != nil {
 			return err
 		}
 		owner, err := svc.locatePrepared(r, &p, in)
@@ -124,10 +125,7 @@ func (svc *Service) keepPrepared(
 		}
 		return putPrepared(r, owner, p)
 	})
-	if err != nil {
-		return referral.Prepared{}, err
-	}
-	return p, nil
+	return stored.UnlessFailed(p, err)
 }
 
 // couldLeave returns what would refuse an offer or a letter, were it signed now.
@@ -181,11 +179,11 @@ func (svc *Service) locatePrepared(tx casework.Tx, p *referral.Prepared, in refe
 }
 
 // openAbout opens each case of an offer, or the handoff that is answered.
-func (svc *Service) openAbout(r *casework.Reader, by casework.Actor, in referral.NewPrepared) error {
-	if in.Handoff == "" {
-		return openCases(r, casework.PrepareOffer, in.About()...)
+func (svc *Service) openAbout(r *casework.Reader, by casework.Actor, h casework.HandoffID, cases []casework.CaseID) error {
+	if h == "" {
+		return openCases(r, casework.PrepareOffer, cases...)
 	}
-	rec, err := needRecord(r, in.Handoff)
+	rec, err := needRecord(r, h)
 	if err != nil {
 		return err
 	}
@@ -195,10 +193,10 @@ func (svc *Service) openAbout(r *casework.Reader, by casework.Actor, in referral
 // openPrepared returns a preparation to somebody who could have made it, and names it in the trail.
 // One that is secret to them is like one that never was.
 func (svc *Service) openPrepared(r *casework.Reader, by casework.Actor, id string) (referral.Prepared, error) {
-	p, err := loadPrepared(r, id)
+	c, h, all, _, err := preparedAbout(r, id)
 	if err == nil {
-		r.Line.Case, r.Line.Handoff = p.Case, p.What.Handoff
-		err = svc.openAbout(r, by, p.What)
+		r.Line.Case, r.Line.Handoff = c, h
+		err = svc.openAbout(r, by, h, all)
 	}
 	if errors.Is(err, casework.NotFound) {
 		err = errNoPrepared
@@ -206,7 +204,7 @@ func (svc *Service) openPrepared(r *casework.Reader, by casework.Actor, id strin
 	if err != nil {
 		return referral.Prepared{}, err
 	}
-	return p, nil
+	return loadPrepared(r, id)
 }
 
 // Prepared returns one preparation. It audits the read before it returns.
@@ -219,10 +217,7 @@ func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) 
 		p, err = svc.hideHandedOver(r, by, p)
 		return err
 	})
-	if err != nil {
-		return referral.Prepared{}, err
-	}
-	return p, nil
+	return stored.UnlessFailed(p, err)
 }
 
 // hideHandedOver leaves out of p what was written about people whom another balai has now.
@@ -232,14 +227,14 @@ func (svc *Service) hideHandedOver(tx casework.Tx, by casework.Actor, p referral
 		about = []casework.CaseID{p.Case}
 	}
 	for _, id := range about {
-		c, err := caseForGate(tx, id)
+		c, err := casework.UnopenedCase(tx, id)
 		if errors.Is(err, casework.NotFound) { // erased
 			continue
 		}
 		if err != nil {
 			return p, err
 		}
-		whole, err := casework.Sees(tx, svc.cfg.Gate, by, c)
+		whole, err := c.Sees(tx, svc.cfg.Gate, by)
 		if err != nil {
 			return p, err
 		}
@@ -349,10 +344,14 @@ func (svc *Service) sendOutside(ctx context.Context, by casework.Actor, p referr
 func (svc *Service) decidePrepared(
 	r *casework.Reader, by casework.Actor, p *referral.Prepared, version uint64, state string, sent []casework.HandoffID,
 ) error {
-	now, err := loadPrepared(r, p.ID)
-	if err == nil && now.Version != p.Version { // it may be about somebody else by now
-		now, err = svc.openPrepared(r, by, p.ID)
+	_, _, _, newest, err := preparedAbout(r, p.ID)
+	if err == nil && newest != p.Version { // it may be about somebody else by now
+		_, err = svc.openPrepared(r, by, p.ID)
 	}
+	if err != nil {
+		return err
+	}
+	now, err := loadPrepared(r, p.ID)
 	if err != nil {
 		return err
 	}
@@ -399,38 +398,25 @@ func (svc *Service) returnOrDropPrepared(ctx context.Context, by casework.Actor,
 		}
 		return svc.decidePrepared(r, by, &p, version, state, nil)
 	})
-	if err != nil {
-		return referral.Prepared{}, err
-	}
-	return p, nil
+	return stored.UnlessFailed(p, err)
 }
 
-func preparedPlaceOf(tx casework.Tx, id string) (m preparedPlace, err error) {
-	found, err := tx.Get(table.PreparedIndex, casework.NodeOwner, id, &m)
-	if err != nil {
-		return m, fmt.Errorf("read where prepared %s lies: %w", id, err)
-	}
-	if !found {
-		return m, errNoPrepared
-	}
-	return m, nil
+func preparedPlaceOf(tx casework.Tx, id string) (preparedPlace, error) {
+	return stored.Need[preparedPlace](tx, table.PreparedIndex, casework.NodeOwner, id, errNoPrepared)
 }
 
-// loadPrepared reads a preparation whoever asks, because only it says what the gate has to judge.
-// See openPrepared.
 func loadPrepared(tx casework.Tx, id string) (p referral.Prepared, err error) {
 	mark, err := preparedPlaceOf(tx, id)
 	if err != nil {
 		return p, err
 	}
-	found, err := casework.AsNode(tx).Get(table.Prepared, mark.Owner, id, &p)
-	if err != nil {
-		return p, fmt.Errorf("read prepared %s: %w", id, err)
-	}
-	if !found {
-		return p, errNoPrepared
-	}
-	return p, nil
+	return stored.Need[referral.Prepared](tx, table.Prepared, mark.Owner, id, errNoPrepared)
+}
+
+// preparedAbout returns the ids that the gate has to judge for a preparation, and its version.
+func preparedAbout(tx casework.Tx, id string) (c casework.CaseID, h casework.HandoffID, all []casework.CaseID, version uint64, err error) {
+	p, err := loadPrepared(casework.AsNode(tx), id)
+	return p.Case, p.What.Handoff, p.What.About(), p.Version, err
 }
 
 func putPrepared(tx casework.Tx, owner string, p referral.Prepared) error {
@@ -443,26 +429,10 @@ func putPrepared(tx casework.Tx, owner string, p referral.Prepared) error {
 	if err := tx.Put(table.Prepared, owner, p.ID, p); err != nil {
 		return fmt.Errorf("write prepared %s: %w", p.ID, err)
 	}
-	if err := tx.Put(table.PreparedIndex, casework.NodeOwner, p.ID, preparedPlace{Owner: owner, Open: p.Open()}); err != nil {
-		return fmt.Errorf("write where prepared %s lies: %w", p.ID, err)
-	}
-	return nil
+	return tx.Put(table.PreparedIndex, casework.NodeOwner, p.ID, preparedPlace{Owner: owner, Open: p.Open()})
 }
 
 // openPreparedIDs returns the ids of what waits.
-func openPreparedIDs(tx casework.Tx) (ids []string, err error) {
-	err = tx.Each(table.PreparedIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var m preparedPlace
-		if err := decode(&m); err != nil {
-			return false, err
-		}
-		if m.Open {
-			ids = append(ids, id)
-		}
-		return true, nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read what is prepared: %w", err)
-	}
-	return ids, nil
+func openPreparedIDs(tx casework.Tx) ([]string, error) {
+	return stored.IDsWhere(tx, table.PreparedIndex, func(m preparedPlace) bool { return m.Open })
 }

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -23,11 +24,8 @@ var ErrDiverged = errors.New("handoff: the ledger here is not the one that was f
 // followed before, because it is being rebuilt. Nothing is lost: wait.
 var ErrBehind = errors.New("handoff: the ledger here is behind what was followed")
 
-func loadCursor(tx casework.Tx) (c cursor, err error) {
-	if _, err := tx.Get(table.Settings, casework.NodeOwner, cursorRow, &c); err != nil {
-		return c, fmt.Errorf("read the cursor: %w", err)
-	}
-	return c, nil
+func loadCursor(tx casework.Tx) (cursor, error) {
+	return stored.Row[cursor](tx, table.Settings, casework.NodeOwner, cursorRow)
 }
 
 func (svc *Service) cursorNow() (at cursor, err error) {

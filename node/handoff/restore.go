@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
 
@@ -167,7 +168,7 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	svc.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied, "cases", report.Cases, "archived", len(report.Archived),
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
 	svc.outbox.kick()
-	ring(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
+	loop.Ring(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
 	return nil
 }
 

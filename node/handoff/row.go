@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -177,17 +178,11 @@ func needRecord(tx casework.Tx, id casework.HandoffID) (record, error) {
 func putRecord(tx casework.Tx, r record) error {
 	r.Talk, r.Summary, r.Actions, r.Prepares = nil, nil, nil, nil // these have their own place
 	r.Notes, r.MayNote = nil, nil
-	if err := tx.Put(table.Handoffs, casework.NodeOwner, string(r.ID), r); err != nil {
-		return fmt.Errorf("write handoff %s: %w", r.ID, err)
-	}
-	return nil
+	return tx.Put(table.Handoffs, casework.NodeOwner, string(r.ID), r)
 }
 
-func loadCorrespondence(tx casework.Tx, r record) (p correspondence, err error) {
-	if _, err := tx.Get(table.Correspondence, r.Held, string(r.ID), &p); err != nil {
-		return p, fmt.Errorf("read correspondence of handoff %s: %w", r.ID, err)
-	}
-	return p, nil
+func loadCorrespondence(tx casework.Tx, r record) (correspondence, error) {
+	return stored.Row[correspondence](tx, table.Correspondence, r.Held, r.ID)
 }
 
 // putCorrespondence keeps nothing of a person who was erased here, although the other end may still write.
@@ -195,10 +190,7 @@ func putCorrespondence(tx casework.Tx, r record, p correspondence) error {
 	if r.Erased {
 		return nil
 	}
-	if err := tx.Put(table.Correspondence, r.Held, string(r.ID), p); err != nil {
-		return fmt.Errorf("write correspondence of handoff %s: %w", r.ID, err)
-	}
-	return nil
+	return tx.Put(table.Correspondence, r.Held, string(r.ID), p)
 }
 
 // eachRecord calls f for all handoffs in order of id, until f returns false.
@@ -222,20 +214,12 @@ func recordsWhere(tx casework.Tx, want func(record) bool) (list []record, err er
 	return list, err
 }
 
-func (svc *Service) recordsNow(want func(record) bool) (list []record, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		list, err = recordsWhere(tx, want)
-		return err
-	})
-	return list, err
+func (svc *Service) recordsNow(want func(record) bool) ([]record, error) {
+	return stored.In(svc.cfg.Store.View, func(tx casework.Tx) ([]record, error) { return recordsWhere(tx, want) })
 }
 
-func (svc *Service) recordNow(id casework.HandoffID) (rec record, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		rec, err = needRecord(tx, id)
-		return err
-	})
-	return rec, err
+func (svc *Service) recordNow(id casework.HandoffID) (record, error) {
+	return stored.In(svc.cfg.Store.View, func(tx casework.Tx) (record, error) { return needRecord(tx, id) })
 }
 
 // withRecord runs f in a write transaction with the row of a handoff. To change the row, f calls putRecord.
@@ -262,13 +246,9 @@ func (svc *Service) readRow(t table.Name, id string, into any) (found bool, err 
 }
 
 func eachCase(tx casework.Tx, f func(casework.Case)) error {
-	return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-		var c casework.Case
-		if err := decode(&c); err != nil {
-			return false, err
-		}
+	return stored.All(tx, table.Cases, func(_, _ string, c casework.Case) error {
 		f(c)
-		return true, nil
+		return nil
 	})
 }
 

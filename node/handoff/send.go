@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/loop"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
@@ -42,7 +43,7 @@ func newSender(d *Service) *sender {
 	return &sender{Service: d, bell: make(chan struct{}, 1), tries: map[string]attempt{}}
 }
 
-func (s *sender) kick() { ring(s.bell) }
+func (s *sender) kick() { loop.Ring(s.bell) }
 
 func (s *sender) attempt(id string) attempt {
 	s.mu.Lock()

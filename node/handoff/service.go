@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
 	"serasi/node/courier"
+	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
 
@@ -95,28 +96,6 @@ func (svc *Service) Run(ctx context.Context) {
 	all.Wait()
 }
 
-// ring wakes whoever listens on a channel of one token, and never waits.
-func ring(bell chan struct{}) {
-	select {
-	case bell <- struct{}{}:
-	default:
-	}
-}
-
-// pause waits for a ring, for a time, or for the end of ctx; it reports false
-// for the last.
-func pause(ctx context.Context, bell <-chan struct{}, atMost time.Duration) bool {
-	timer := time.NewTimer(atMost)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-bell:
-	case <-timer.C:
-	}
-	return ctx.Err() == nil
-}
-
 // nextTry is when to try again after so many failures: exponential backoff with jitter.
 func (svc *Service) nextTry(failures int) time.Time {
 	wait := svc.cfg.MaxBackoff
@@ -138,10 +117,10 @@ func (svc *Service) pullLoop(ctx context.Context, bell <-chan struct{}, rung cha
 		if err == nil {
 			said = ""
 		}
-		if !pause(ctx, bell, svc.cfg.Poll) {
+		if !loop.Pause(ctx, svc.cfg.Poll, bell) {
 			return
 		}
-		ring(rung)
+		loop.Ring(rung)
 	}
 }
 
@@ -151,7 +130,7 @@ func (svc *Service) housekeepingLoop(ctx context.Context) {
 		if err := svc.KeepHouse(ctx); err != nil && ctx.Err() == nil {
 			svc.cfg.Log.Warn("housekeeping of handoffs", "err", err)
 		}
-		if !pause(ctx, svc.housekeeping, svc.cfg.KeepHouse) {
+		if !loop.Pause(ctx, svc.cfg.KeepHouse, svc.housekeeping) {
 			return
 		}
 	}

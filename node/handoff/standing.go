@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/loop"
 )
 
 // How a person stands changes in other rooms: a restriction, a consent, a category, an assessment,
@@ -50,7 +51,7 @@ func (svc *Service) standingLoop(ctx context.Context) {
 			said = err.Error()
 			svc.cfg.Log.Error("a stop or a new secret has not reached the handoffs yet", "err", err)
 		}
-		if !pause(ctx, nil, svc.cfg.Poll) {
+		if !loop.Pause(ctx, svc.cfg.Poll, nil) {
 			return
 		}
 	}

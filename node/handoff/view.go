@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -75,10 +76,7 @@ func (svc *Service) List(ctx context.Context, by casework.Actor, f referral.Hand
 		page, err = svc.page(r, by, wanted, f.Cursor, limit)
 		return err
 	})
-	if err != nil {
-		return casework.Page[referral.Handoff]{}, err
-	}
-	return page, nil
+	return stored.UnlessFailed(page, err)
 }
 
 // page takes the first handoffs behind a cursor that by may see.
@@ -158,11 +156,11 @@ func (svc *Service) visibilityOf(tx casework.Tx, by casework.Actor, r record) (v
 		}
 		return whole, nil
 	}
-	c, err := caseForGate(tx, r.Case)
+	c, err := casework.UnopenedCase(tx, r.Case)
 	if err != nil {
 		return hidden, err
 	}
-	switch all, err := casework.Sees(tx, svc.cfg.Gate, by, c); {
+	switch all, err := c.Sees(tx, svc.cfg.Gate, by); {
 	case err != nil:
 		return hidden, err
 	case all:
@@ -299,12 +297,12 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (
 	if err != nil {
 		return h, err
 	}
-	if mayLayAside && svc.cfg.Gate.Check(tx, by, casework.PrepareOffer, c) == nil {
+	if mayLayAside && c.May(tx, svc.cfg.Gate, by, casework.PrepareOffer) == nil {
 		h.Actions = append(h.Actions, layAside)
 	}
 	by.StepUp = true // one more proof is asked for when the act is done
 	for _, a := range acts {
-		if svc.cfg.Gate.Check(tx, by, gates[a], c) == nil {
+		if c.May(tx, svc.cfg.Gate, by, gates[a]) == nil {
 			h.Actions = append(h.Actions, a.String())
 		} else if svc.mayPrepareAct(tx, by, rec) {
 			h.Prepares = append(h.Prepares, a.String())

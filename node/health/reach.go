@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -34,19 +33,11 @@ func (w *WayIn) in(l casework.Language) *WayIn {
 	return &said
 }
 
-func codeList(codes []casework.BalaiCode) string {
-	words := make([]string, len(codes))
-	for i, code := range codes {
-		words[i] = string(code)
-	}
-	return strings.Join(words, ", ")
-}
-
 // wayIn says how this node is reached.
 func (a *Address) wayIn() *WayIn {
 	switch {
 	case a.carried():
-		return &WayIn{Closed: true, Carriers: a.Carriers, Words: fmt.Sprintf("Nobody can dial this node, so it is reached through %s.", codeList(a.Carriers))}
+		return &WayIn{Closed: true, Carriers: a.Carriers, Words: fmt.Sprintf("Nobody can dial this node, so it is reached through %s.", casework.Joined(a.Carriers))}
 	case a.Closed || a.Lost > 0:
 		return &WayIn{Closed: true, Words: "Nobody can dial this node, and no balai carries for it."}
 	}
@@ -63,7 +54,7 @@ func (p Peer) wayIn() *WayIn {
 	case len(p.Carriers) == 0:
 		return &WayIn{Closed: true, Words: "Nobody can dial it, and no balai carries for it."}
 	}
-	return &WayIn{Closed: true, Carriers: p.Carriers, Words: fmt.Sprintf("Reached through %s.", codeList(p.Carriers))}
+	return &WayIn{Closed: true, Carriers: p.Carriers, Words: fmt.Sprintf("Reached through %s.", casework.Joined(p.Carriers))}
 }
 
 // port is the one that a router must lead to this machine.
@@ -90,7 +81,7 @@ func lostAddress(f Facts, _ *History) []finding {
 		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or have the other balai upgraded: an earlier release carries for nobody.", a.port())
 	}
 	if len(a.Declined) > 0 {
-		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or telephone a balai that declined to carry for this one (its setting carry): %s.", a.port(), codeList(a.Declined))
+		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or telephone a balai that declined to carry for this one (its setting carry): %s.", a.port(), casework.Joined(a.Declined))
 	}
 	return []finding{x}
 }
@@ -108,7 +99,7 @@ func fewCarriers(f Facts, _ *History) []finding {
 	slices.Sort(carry)
 	slices.Sort(closed)
 	return findingIf(len(closed) > 0 && (len(carry) == 1 || len(carry) == 2),
-		fmt.Sprintf("Everything hangs on %s", codeList(carry)), fmt.Sprintf("nobody else carries for %s", codeList(closed)))
+		fmt.Sprintf("Everything hangs on %s", casework.Joined(carry)), fmt.Sprintf("nobody else carries for %s", casework.Joined(closed)))
 }
 
 var reachChecks = []check{

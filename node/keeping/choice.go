@@ -8,7 +8,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/access"
@@ -16,6 +15,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/loop"
 )
 
 const (
@@ -202,23 +202,15 @@ func (s *Service) ChooseKeepers(ctx context.Context, by casework.Actor, choice h
 		if err := cmp.Or(r.May(access.ChooseKeepers, nil), checkChoice(choice, slices.Concat(candidates, c.Chosen))); err != nil {
 			return err
 		}
-		c.KeeperChoice, r.Line.Why = choice, joinCodes(choice.Chosen)
+		c.KeeperChoice, r.Line.Why = choice, casework.Joined(choice.Chosen)
 		return r.Put(table.Settings, casework.NodeOwner, settingsRow, c)
 	})
 	s.rowMu.Unlock()
 	if err == nil {
 		_, err = s.settle(ctx)
 	}
-	ring(s.bell)
+	loop.Ring(s.bell)
 	return s.view(), err
-}
-
-func joinCodes(codes []casework.BalaiCode) string {
-	words := make([]string, len(codes))
-	for i, code := range codes {
-		words[i] = string(code)
-	}
-	return strings.Join(words, ", ")
 }
 
 func checkChoice(c health.KeeperChoice, able []casework.BalaiCode) error {
@@ -252,7 +244,7 @@ func (s *Service) GiveUpNewer(ctx context.Context, by casework.Actor) error {
 	})
 	if err == nil {
 		s.goOn.Store(true)
-		ring(s.bell)
+		loop.Ring(s.bell)
 	}
 	return err
 }

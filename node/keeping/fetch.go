@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 	"serasi/node/store"
 )
 
@@ -163,12 +164,8 @@ func (f *fetch) linksOf(ctx context.Context, keeper casework.BalaiCode) (all [][
 }
 
 func rest(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(d):
-		return nil
-	}
+	loop.Pause(ctx, d, nil)
+	return ctx.Err()
 }
 
 // errNobodyHas means that all keepers have answered, and none has the piece.

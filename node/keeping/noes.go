@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/folder"
+	"serasi/node/loop"
 )
 
 // The list of noes only grows, at the node and at its keepers, and knows nothing of chains. So a node of any
@@ -59,7 +60,7 @@ func (w *writes) wrote(t table.Name, owner, id string) {
 		return
 	}
 	w.add(access.No{Table: t, Owner: owner, ID: id})
-	ring(w.bell)
+	loop.Ring(w.bell)
 }
 
 func (w *writes) add(rows ...access.No) {
@@ -349,7 +350,7 @@ func (s *Service) watchNoes(ctx context.Context, l *noList) {
 			s.writes.add(rows...)
 		}
 		if l.count() > before && s.offer.Load() != nil {
-			ring(s.bell)
+			loop.Ring(s.bell)
 		}
 		if rest(ctx, min(noesApart, s.every)) != nil {
 			return

@@ -19,6 +19,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/loop"
 )
 
 // A keeper has the list of noes as sealed lines in one file, and gives them to their balai without officers.
@@ -195,7 +196,7 @@ func (l *lane) hearNoes(ctx context.Context, there tally) error {
 		err = list.hear(ctx, lines)
 	}
 	l.noes = laneNoes{known: err == nil, tally: there, beyond: lines}
-	ring(l.service.writes.bell)
+	loop.Ring(l.service.writes.bell)
 	return err
 }
 

@@ -24,6 +24,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/loop"
 )
 
 // Federation is what keeping needs of the other members. Package member has it.
@@ -89,13 +90,6 @@ func New(f *folder.Folder, federation Federation, recovery func() (string, error
 	return s
 }
 
-func ring(bell chan struct{}) {
-	select {
-	case bell <- struct{}{}:
-	default:
-	}
-}
-
 // Run cuts and sends at fixed times, and at once after a "no", until ctx ends.
 func (s *Service) Run(ctx context.Context) {
 	if s.every < 0 {
@@ -108,33 +102,19 @@ func (s *Service) Run(ctx context.Context) {
 	}
 	all.Go(func() { s.repeat(ctx, min(s.every, 5*time.Second), s.look) })
 	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
-	tick := time.NewTicker(s.every)
-	defer tick.Stop()
 	var c *cutter
-	for {
+	for range loop.Every(ctx, s.every, s.bell) {
 		var err error
 		c, err = s.step(ctx, c, &all)
 		if s.failing.Swap(err != nil) != (err != nil) && err != nil && ctx.Err() == nil {
 			s.folder.Log.Error("no copy for the keepers could be made", "err", err)
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		case <-s.bell:
-		}
 	}
 }
 
 func (s *Service) repeat(ctx context.Context, every time.Duration, do func()) {
-	for tick := time.NewTicker(every); ; {
+	for range loop.Every(ctx, every, nil) {
 		do()
-		select {
-		case <-ctx.Done():
-			tick.Stop()
-			return
-		case <-tick.C:
-		}
 	}
 }
 
@@ -145,7 +125,7 @@ func (s *Service) look() {
 		return
 	}
 	if recovery, _ := s.recovery(); recovery != "" { // step reports an error
-		ring(s.bell)
+		loop.Ring(s.bell)
 	}
 }
 
@@ -266,7 +246,7 @@ func (s *Service) openLanes(ctx context.Context, keepers []casework.BalaiCode, a
 			all.Go(func() { l.run(ctx) })
 		}
 		l.note(func(state *laneState) { state.former = former })
-		ring(l.bell)
+		loop.Ring(l.bell)
 	}
 	for code, l := range s.lanes {
 		if !slices.Contains(wanted, code) {

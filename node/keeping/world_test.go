@@ -19,6 +19,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/nodetest/wait"
 	"serasi/node/store"
@@ -209,7 +210,7 @@ func (b *balai) waitKept() {
 		}
 		if o := b.offer.Load(); o == nil || !o.madeAfter(now) {
 			b.write("mark", "tanda")
-			ring(b.bell)
+			loop.Ring(b.bell)
 		}
 		return false
 	})

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -39,7 +40,7 @@ func (w *world) askForAbsentees(people map[string]*person) facts {
 	}
 	mgl.Stop()
 	mgl.Inside(func(tx casework.Tx) error {
-		receipts, err := casework.RowsOf[json.RawMessage](tx, table.CourierReceipts, casework.NodeOwner)
+		receipts, err := stored.Rows[json.RawMessage](tx, table.CourierReceipts, casework.NodeOwner)
 		told[[2]string{"messages", fmt.Sprint(len(receipts))}]++
 		return err
 	})

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -43,10 +44,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why strin
 		view = svc.view(f, by)
 		return nil
 	})
-	if err != nil {
-		return View{}, err
-	}
-	return view, nil
+	return stored.UnlessFailed(view, err)
 }
 
 // writeAndShow runs a use case that writes, and returns the letter that it ends with.
@@ -60,10 +58,7 @@ func (svc *Service) writeAndShow(ctx context.Context, by casework.Actor, why str
 		}
 		return err
 	})
-	if err != nil {
-		return View{}, err
-	}
-	return view, nil
+	return stored.UnlessFailed(view, err)
 }
 
 // write changes a letter as one use case and returns it as it is then.
@@ -332,13 +327,9 @@ func (svc *Service) Attach(ctx context.Context, by casework.Actor, id ID, versio
 		case f.c == nil:
 			return casework.Conflict.Because("there is no case here yet to keep the scan with")
 		}
-		var v casework.Document
-		found, err := f.tx.Get(table.Documents, string(f.c.ID), string(doc), &v)
+		v, err := stored.Need[casework.Document](f.tx, table.Documents, f.c.ID, doc, casework.NotFound.Because("there is no such document"))
 		if err != nil {
 			return err
-		}
-		if !found {
-			return casework.NotFound.Because("there is no such document")
 		}
 		f.l.Scan, f.l.ScanDigest = doc, v.Digest
 		svc.addStep(f, by, Scan, "")

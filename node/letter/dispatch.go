@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -36,7 +37,7 @@ func (svc *Service) Dispatches(ctx context.Context, by casework.Actor) ([]Dispat
 	list := []Dispatch{}
 	since := svc.cfg.Clock().AddDate(0, 0, -sentDays)
 	err := svc.cfg.Read(ctx, by, casework.KeepLetters, ofDispatch, func(r *casework.Reader) error {
-		cards, err := casework.RowsOf[CardRow](r, table.LetterCards, casework.NodeOwner)
+		cards, err := stored.Rows[CardRow](r, table.LetterCards, casework.NodeOwner)
 		for _, k := range cards {
 			if k.State == Delivered && k.Changed.Before(since) {
 				continue

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -252,7 +253,7 @@ func answering(act string) string {
 }
 
 func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, f facts) error {
-	list, err := casework.RowsOf[casework.Consent](tx, table.Consents, c.ID)
+	list, err := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
 	if err != nil {
 		return err
 	}
@@ -296,7 +297,7 @@ var paperWords = map[string]string{
 // ofPapers lists the kinds of the documents, not their titles, which may say
 // anything.
 func (svc *Service) ofPapers(tx casework.Tx, c *casework.Case, f facts) error {
-	list, err := casework.RowsOf[casework.Document](tx, table.Documents, c.ID)
+	list, err := stored.Rows[casework.Document](tx, table.Documents, c.ID)
 	if err != nil {
 		return err
 	}
@@ -362,7 +363,7 @@ const reportForm = "F9"
 // ofReport takes the newest social report form. A section of a secrecy group goes only to
 // somebody who may see it.
 func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case, f facts) error {
-	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, c.ID)
+	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, c.ID)
 	if err != nil {
 		return err
 	}
@@ -375,7 +376,7 @@ func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case
 	if last == nil {
 		return nil
 	}
-	answers, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, c.ID)
+	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return err
 	}
@@ -397,7 +398,7 @@ func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case
 
 // newest reads records of care, the newest first.
 func newest[T any](tx casework.Tx, t table.Name, owner casework.CaseID) ([]care.Record[T], error) {
-	list, err := casework.RowsOf[care.Record[T]](tx, t, owner)
+	list, err := stored.Rows[care.Record[T]](tx, t, owner)
 	slices.SortStableFunc(list, func(a, b care.Record[T]) int { return b.Written.Compare(a.Written) })
 	return list, err
 }

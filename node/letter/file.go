@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -29,14 +30,8 @@ type file struct {
 	c     *casework.Case
 }
 
-func cardOf(tx casework.Tx, id ID) (k CardRow, err error) {
-	switch found, err := tx.Get(table.LetterCards, casework.NodeOwner, string(id), &k); {
-	case err != nil:
-		return k, fmt.Errorf("read the card of letter %s: %w", id, err)
-	case !found:
-		return k, errNoLetter
-	}
-	return k, nil
+func cardOf(tx casework.Tx, id ID) (CardRow, error) {
+	return stored.Need[CardRow](tx, table.LetterCards, casework.NodeOwner, id, errNoLetter)
 }
 
 // load reads a letter and its case. One that was erased is like one that never was.
@@ -59,38 +54,47 @@ func load(tx casework.Tx, id ID) (*file, error) {
 // open returns a letter if the gate lets the reader read it, and names its case and handoff in the
 // trail. One that is secret to them is like one that never was.
 func open(r *casework.Reader, id ID) (*file, error) {
-	f, err := load(casework.AsNode(r), id) // it says what the gate has to judge
+	k, err := cardOf(r, id)
 	if err != nil {
 		return nil, err
 	}
-	f.tx = r
-	f.nameIn(&r.Line)
-	c, err := f.guarded()
+	of, c, err := about(r, k.Case, k.Handoff)
+	if errors.Is(err, casework.NotFound) {
+		return nil, errNoLetter
+	}
+	if r.Line.Handoff = k.Handoff; of != "" {
+		r.Line.Case = of
+	}
 	if err == nil {
-		err = r.Admit(f.rightToRead(), f.owner, c, errNoLetter)
-	}
-	if err == nil && f.c != nil && string(f.c.ID) != f.owner {
-		err = r.Admit(casework.ReadCase, string(f.c.ID), c, errNoLetter)
+		_, err = r.Open(rightToRead(of != ""), c, errNoLetter, k.Owner)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return f, nil
+	return load(r, id)
 }
 
-// caseOf is the case a letter is about: its own, or the one that its handoff has
-// brought since.
-func caseOf(tx casework.Tx, l Letter) (*casework.Case, error) {
-	id := l.Case
-	if id == "" && l.Handoff != "" {
-		var h referral.Handoff
-		if _, err := tx.Get(table.Handoffs, casework.NodeOwner, string(l.Handoff), &h); err != nil {
-			return nil, fmt.Errorf("read handoff %s: %w", l.Handoff, err)
-		}
-		id = h.Case
+// caseIDOf is the case a letter is about: its own, or the one that its handoff has brought since.
+func caseIDOf(tx casework.Tx, id casework.CaseID, handoff casework.HandoffID) (casework.CaseID, error) {
+	if id != "" || handoff == "" {
+		return id, nil
 	}
+	h, err := stored.Row[referral.Handoff](tx, table.Handoffs, casework.NodeOwner, handoff)
+	return h.Case, err
+}
+
+// about is caseIDOf, and what the gate judges for such a letter.
+func about(tx casework.Tx, id casework.CaseID, handoff casework.HandoffID) (of casework.CaseID, c casework.Unopened, err error) {
+	if of, err = caseIDOf(tx, id, handoff); err == nil {
+		c, err = referral.About(tx, of, handoff)
+	}
+	return of, c, err
+}
+
+func caseOf(tx casework.Tx, l Letter) (*casework.Case, error) {
+	id, err := caseIDOf(tx, l.Case, l.Handoff)
 	if id == "" {
-		return nil, nil
+		return nil, err
 	}
 	c, err := casework.CaseOf(tx, id)
 	return &c, err
@@ -127,23 +131,22 @@ func (svc *Service) mayRead(by casework.Actor, f *file) error {
 	if err != nil {
 		return err
 	}
-	return svc.cfg.Gate.Check(f.tx, by, f.rightToRead(), c)
+	return c.May(f.tx, svc.cfg.Gate, by, rightToRead(f.c != nil))
 }
 
-func (f *file) rightToRead() casework.Action {
-	if f.c == nil {
+func rightToRead(caseIsHere bool) casework.Action {
+	if !caseIsHere {
 		return casework.PrepareAnswer
 	}
 	return casework.ReadCase
 }
 
-// guarded is the case whose secrecy covers the letter: its own, a stand-in for the one that an
-// offer is about, or nil.
-func (f *file) guarded() (*casework.Case, error) {
-	if f.c != nil || f.l.Handoff == "" {
-		return f.c, nil
+// guarded is what the gate judges for the letter.
+func (f *file) guarded() (casework.Unopened, error) {
+	if f.c != nil {
+		return f.c.Unopened(), nil
 	}
-	return referral.Unseen(f.tx, f.l.Handoff)
+	return referral.About(f.tx, "", f.l.Handoff)
 }
 
 // nameIn notes in a line of the trail what f is about.

@@ -9,6 +9,8 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -31,23 +33,16 @@ func (svc *Service) list(ctx context.Context, by casework.Actor, q Query, visit 
 		page, err = svc.page(r, by, q, visit)
 		return err
 	})
-	if err != nil {
-		return casework.Page[Card]{}, err
-	}
-	return page, nil
+	return stored.UnlessFailed(page, err)
 }
 
 func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query, visit cardVisitor) (page casework.Page[Card], err error) {
 	var list []Card
-	err = tx.Each(table.LetterCards, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-		var k CardRow
-		if err := decode(&k); err != nil {
-			return false, err
-		}
+	err = stored.Each(tx, table.LetterCards, casework.NodeOwner, "", func(_ string, k CardRow) error {
 		if svc.lists(q, k.Filing) && matchesQuery(q, k.Filing) {
 			list = append(list, Card{Filing: k.Filing})
 		}
-		return true, visit(tx, k.Filing)
+		return visit(tx, k.Filing)
 	})
 	if err != nil {
 		return page, fmt.Errorf("read the letters: %w", err)
@@ -68,20 +63,20 @@ func (svc *Service) lists(q Query, k Filing) bool {
 // listed hides the letters of a case that by may not even find, those about an offer whose secrecy
 // groups are closed to them, and drafts that nobody can finish because the case was handed over.
 func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Filing) (shown bool, err error) {
-	f := &file{tx: tx, l: Letter{Case: k.Case, Handoff: k.Handoff}}
-	if f.c, err = caseOf(casework.AsNode(tx), f.l); errors.Is(err, casework.NotFound) {
-		f.c = nil
-	} else if err != nil {
-		return false, err
+	of, c, err := about(tx, k.Case, k.Handoff)
+	if errors.Is(err, casework.NotFound) { // erased
+		of = ""
+		c, err = referral.About(tx, "", k.Handoff)
 	}
-	c, err := f.guarded()
-	if c == nil {
-		return true, err
+	switch {
+	case err != nil, of == "" && k.Handoff == "":
+		return err == nil, err
+	case k.Balai != "" && k.Balai != svc.cfg.Balai && of != "" && k.Handoff != "": // its number names that balai
+		if _, err := c.Sees(tx, svc.cfg.Gate, by); err != nil {
+			return false, nil
+		}
 	}
-	if k.Balai != "" && k.Balai != svc.cfg.Balai && svc.hidesDestination(f, by) { // its number names that balai
-		return false, nil
-	}
-	return (k.State.Final() || c.State != casework.HandedOver) && svc.cfg.Gate.Check(tx, by, casework.Find, c) == nil, nil
+	return (k.State.Final() || !c.HandedOver()) && c.May(tx, svc.cfg.Gate, by, casework.Find) == nil, nil
 }
 
 func matchesQuery(q Query, k Filing) bool {
@@ -117,10 +112,7 @@ func (svc *Service) Register(ctx context.Context, by casework.Actor, year string
 			return true, err
 		})
 	})
-	if err != nil {
-		return nil, err
-	}
-	return list, nil
+	return stored.UnlessFailed(list, err)
 }
 
 // RegisterCSV writes the register of a year, or of all, for a spreadsheet.

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -34,10 +35,7 @@ func readCounters(tx casework.Tx) (n counters, err error) {
 }
 
 func (n counters) write(tx casework.Tx) error {
-	if err := tx.Put(table.Settings, casework.NodeOwner, countersID, n); err != nil {
-		return fmt.Errorf("write the counters of letters: %w", err)
-	}
-	return nil
+	return tx.Put(table.Settings, casework.NodeOwner, countersID, n)
 }
 
 func rowOfSerial(register, year string, serial uint64) string {
@@ -50,11 +48,8 @@ func numberKey(number string) string      { return "number " + number }
 func correctKey(id ID) string             { return "correct " + string(id) }
 func putErr(what string, err error) error { return fmt.Errorf("write %s: %w", what, err) }
 
-func (svc *Service) lookup(tx casework.Tx, key string) (to string, err error) {
-	if _, err := tx.Get(table.LetterLookups, casework.NodeOwner, key, &to); err != nil {
-		return "", fmt.Errorf("look up a letter: %w", err)
-	}
-	return to, nil
+func (svc *Service) lookup(tx casework.Tx, key string) (string, error) {
+	return stored.Row[string](tx, table.LetterLookups, casework.NodeOwner, key)
 }
 
 func (svc *Service) putLookup(tx casework.Tx, key, to string) error {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -33,12 +34,8 @@ func (l OwnLaw) Check() []casework.Fault {
 }
 
 // Laws returns the built-in rules, the published ones and those of this balai. Anybody may read them.
-func (svc *Service) Laws() (all []Law, err error) {
-	err = svc.cfg.Plain(func(tx casework.Tx) error {
-		all, err = lawsOfBalai(tx)
-		return err
-	})
-	return all, err
+func (svc *Service) Laws() ([]Law, error) {
+	return stored.In(svc.cfg.Plain, lawsOfBalai)
 }
 
 func lawsOfBalai(tx casework.Tx) ([]Law, error) {

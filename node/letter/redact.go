@@ -2,6 +2,7 @@ package letter
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -15,7 +16,7 @@ const redactedWords = "The name of another person, who was erased, is left out o
 // This is the one change that a signed letter allows: the right to erasure weighs more than
 // a copy that matches its seal. The register stays as it is, so the paper is still genuine.
 func (svc *Service) Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error {
-	cards, err := casework.RowsOf[CardRow](tx, table.LetterCards, casework.NodeOwner)
+	cards, err := stored.Rows[CardRow](tx, table.LetterCards, casework.NodeOwner)
 	if err != nil {
 		return err
 	}

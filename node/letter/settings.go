@@ -6,6 +6,7 @@ import (
 	"reflect"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -24,11 +25,8 @@ func (svc *Service) settings(tx casework.Tx) (Settings, error) {
 
 // Settings returns letterheads, officials, delegations, numbering and the rest.
 func (svc *Service) Settings(ctx context.Context, by casework.Actor) (s Settings, err error) {
-	err = svc.cfg.Peek(ctx, by, casework.Find, ofSettings, func(r *casework.Reader) error {
-		if err := r.May(casework.Find, nil); err != nil {
-			return err
-		}
-		s, err = svc.settings(r)
+	err = svc.cfg.Ask(ctx, by, casework.Find, ofSettings, func(tx casework.Tx) error {
+		s, err = svc.settings(tx)
 		return err
 	})
 	return s, err
@@ -63,8 +61,5 @@ func (svc *Service) SetUp(ctx context.Context, by casework.Actor, version uint64
 		}
 		return nil
 	})
-	if err != nil {
-		return Settings{}, err
-	}
-	return s, nil
+	return stored.UnlessFailed(s, err)
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 )
 
@@ -27,12 +28,12 @@ func (svc *Service) addressee(f *file, by casework.Actor, act casework.Action) s
 		return NotTold
 	}
 	c, err := f.guarded()
-	if c != nil && c.State == casework.HandedOver {
+	if c.HandedOver() {
 		if act = casework.FollowUp; f.l.To.Balai == "" {
 			return NotTold
 		}
 	}
-	if err != nil || svc.cfg.Gate.Check(f.tx, by, act, c) != nil {
+	if err != nil || c.May(f.tx, svc.cfg.Gate, by, act) != nil {
 		return NotTold
 	}
 	return f.l.PublicTo()
@@ -44,7 +45,7 @@ func (svc *Service) hidesDestination(f *file, by casework.Actor) bool {
 	if f.l.Handoff == "" || f.c == nil {
 		return false
 	}
-	_, err := casework.Sees(f.tx, svc.cfg.Gate, by, *f.c)
+	_, err := f.c.Unopened().Sees(f.tx, svc.cfg.Gate, by)
 	return err != nil
 }
 
@@ -55,14 +56,12 @@ func (svc *Service) addresseeForStranger(tx casework.Tx, id ID) (string, error) 
 	if err != nil || f == nil {
 		return NotTold, err
 	}
-	c, err := f.guarded()
-	if err != nil || c != nil && (standing.Secret(*c) || c.State == casework.HandedOver) {
-		return NotTold, err
+	c := f.c
+	if c == nil && f.l.Handoff != "" {
+		c, err = referral.StandIn(f.tx, f.l.Handoff)
 	}
-	if f.c != nil { // an assessment may have made it secret before anybody has decided
-		if s, err := standing.Of(f.tx, f.c.ID); err != nil || s.Secret {
-			return NotTold, err
-		}
+	if err != nil || c != nil && (standing.Secret(f.tx, *c) || c.State == casework.HandedOver) {
+		return NotTold, err
 	}
 	return f.l.PublicTo(), nil
 }

@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/loop"
 	"serasi/node/membership"
 	"serasi/replication/ledger"
 )
@@ -158,7 +159,7 @@ func (c *Connection) stayReachable() {
 // something speaks against the last trial. It returns false when the connection ends.
 func (c *Connection) awaitNextTrial(wait time.Duration) bool {
 	members, gossip := len(c.port.Registry().Peers()), c.gossip.Load()
-	for round, end := 1, time.Now().Add(wait); pause(c.done, min(wait, 2*c.retryInterval())); round++ {
+	for round, end := 1, time.Now().Add(wait); loop.Pause(c.done, min(wait, 2*c.retryInterval()), nil); round++ {
 		doubt := c.doubtsItsWay(gossip)
 		changed := round%3 == 0 && (c.ledger.Status().Leader == "" || members <= federation.Surveyed && len(c.port.Registry().Peers()) != members)
 		if doubt || changed || !time.Now().Before(end) {

@@ -11,6 +11,7 @@ import (
 	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/casework"
+	"serasi/node/loop"
 	"serasi/node/membership"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -232,7 +233,7 @@ func (l *local) awaitOfficers(ctx context.Context, inv rpc.Invitation) (rpc.Join
 		case err == nil && reply.State == rpc.JoinAdmitted:
 			return reply, nil
 		}
-		if !pause(ctx, l.retryInterval()) {
+		if !loop.Pause(ctx, l.retryInterval(), nil) {
 			return rpc.JoinReply{}, nil
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/health"
+	"serasi/node/loop"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
@@ -126,7 +127,7 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 			}
 		}
 		// News of each member makes a pass over all, so in a large federation some of it is let gather.
-		pause(c.done, time.Duration(len(peers)/federation.Large)*time.Second)
+		loop.Pause(c.done, time.Duration(len(peers)/federation.Large)*time.Second, nil)
 	}
 }
 
@@ -189,7 +190,7 @@ func (m *Member) ClockIsOff() bool {
 // askVersionsDaily asks the others which program they run. Each question opens a connection, so once a day must do,
 // and after a start, when all may be dialling all, it goes by what they state of their health.
 func (c *Connection) askVersionsDaily() {
-	for wait, first := 10*c.retryInterval(), true; pause(c.done, wait); first = false {
+	for wait, first := 10*c.retryInterval(), true; loop.Pause(c.done, wait, nil); first = false {
 		said := c.healthOfOthers()
 		for _, p := range c.peers() {
 			switch h := said[p.ID]; {

@@ -19,6 +19,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/loop"
 	"serasi/node/membership"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -251,7 +252,7 @@ func fileRequest(ctx context.Context, f *folder.Folder, id *folder.Identity, inv
 func askPatiently(ctx context.Context, newcomer rpc.Newcomer, entry []byte) error {
 	for left := 3; ; left-- {
 		_, err := newcomer.Ask(ctx, entry)
-		if left == 0 || !errors.Is(err, rpc.Unavailable) || errors.Is(err, rpc.ErrSilent) || !pause(ctx, time.Second) {
+		if left == 0 || !errors.Is(err, rpc.Unavailable) || errors.Is(err, rpc.ErrSilent) || !loop.Pause(ctx, time.Second, nil) {
 			return err
 		}
 	}

@@ -125,13 +125,3 @@ func (m *Member) record(ctx context.Context, by casework.Actor, act string) erro
 func (l *local) retryInterval() time.Duration {
 	return cmp.Or(max(l.cfg.Tuning.GossipInterval, 0), 5*time.Second)
 }
-
-// pause waits for d, and reports false if ctx ends first.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
-}

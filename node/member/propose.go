@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
@@ -60,7 +61,7 @@ func (c *Connection) sendUntilAnswered(ctx context.Context, p ledger.Proposal) (
 		if errors.Is(err, replication.ErrLeap) {
 			return res, casework.Unavailable.Because("the date of this node must be confirmed first: serasi time confirm")
 		}
-		if pause(ctx, wait) {
+		if loop.Pause(ctx, wait, nil) {
 			continue
 		}
 		if err == nil { // a temporary refusal has lasted

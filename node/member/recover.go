@@ -13,6 +13,7 @@ import (
 	"serasi/federation/rpc"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/loop"
 	"serasi/node/membership"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -212,7 +213,7 @@ func pingMembers(ctx context.Context, f *folder.Folder, members []ledger.Member)
 	for i := range all {
 		asking.Go(func() {
 			at, err := client.Ping(ctx, all[i].Code)
-			for err != nil && ways.closed[all[i].Code] && pause(ctx, time.Second/2) { // it may be looking for a carrier
+			for err != nil && ways.closed[all[i].Code] && loop.Pause(ctx, time.Second/2, nil) { // it may be looking for a carrier
 				at, err = client.Ping(ctx, all[i].Code)
 			}
 			if err == nil {

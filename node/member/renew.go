@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/loop"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
@@ -18,7 +19,7 @@ import (
 // so it asks the members it knows for the leader, and hands the command in there.
 func (c *Connection) renew() {
 	body := &ledger.RenewBody{Raft: c.id.Raft, TLS: c.cert, Seal: c.id.Seal, Addr: c.id.Advertise}
-	for ; c.done.Err() == nil; pause(c.done, c.retryInterval()) {
+	for ; c.done.Err() == nil; loop.Pause(c.done, c.retryInterval(), nil) {
 		// This comes first, while the messages of others are still sealed to keys that are in force.
 		err, done := c.resendLost(), false
 		if err == nil {

@@ -12,6 +12,7 @@ import (
 	"serasi/federation/link"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/loop"
 	"serasi/node/membership"
 	"serasi/replication/ledger"
 )
@@ -166,7 +167,7 @@ func (c *Connection) reopen(why string) {
 	c.workers.Go(func() {
 		ctx, cancel := context.WithTimeout(c.done, 10*time.Second)
 		defer cancel()
-		for pause(ctx, c.retryInterval()/5) {
+		for loop.Pause(ctx, c.retryInterval()/5, nil) {
 			if c.knownToOthers(event) {
 				break
 			}

@@ -7,6 +7,7 @@ import (
 
 	"serasi/federation"
 	"serasi/node/folder"
+	"serasi/node/loop"
 )
 
 // healthTopic is the topic under which members state how they are.
@@ -37,7 +38,7 @@ func keptStatements(f *folder.Folder) map[string][]federation.Entry {
 // says something new. A failed write is repeated; the store's own figures report it.
 func (c *Connection) keepStatements(gossip *federation.Gossip, kept map[string][]federation.Entry) {
 	same := func(a, b federation.Entry) bool { return a.Owner == b.Owner && bytes.Equal(a.Body, b.Body) }
-	for saved := time.Now(); pause(c.done, c.retryInterval()/5); {
+	for saved := time.Now(); loop.Pause(c.done, c.retryInterval()/5, nil); {
 		c.stateWay(gossip)
 		if time.Since(saved) < 2*c.retryInterval() {
 			continue

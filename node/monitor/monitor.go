@@ -19,6 +19,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
+	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/port"
 	"serasi/node/search"
@@ -195,14 +196,7 @@ func (m *Monitor) elections() int {
 // ProbeDisk writes a row twice a minute, so that a hanging disk shows before somebody
 // saves.
 func (m *Monitor) ProbeDisk(ctx context.Context) {
-	tick := time.NewTicker(30 * time.Second)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	for range loop.AfterEvery(ctx, 30*time.Second, nil) {
 		_ = m.Folder.SaveSetting(ctx, "pulse", m.Folder.Clock().UTC()) // the store's own figures report a failure
 	}
 }

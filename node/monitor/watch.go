@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/loop"
 )
 
 // DaysFile, in the data folder, holds how each balai was on the last 90 days. It is no row: the others state their
@@ -37,13 +38,8 @@ func (m *Monitor) loadDays() {
 // KeepDays writes the days when they have changed, until ctx ends. It runs by itself, so that a disk which hangs
 // does not keep the node from saying so. A failed write is repeated; the checks of the disk report it.
 func (m *Monitor) KeepDays(ctx context.Context) {
-	tick := time.NewTicker(watchEvery)
-	defer tick.Stop()
 	for unsaved := []byte(nil); ctx.Err() == nil; {
-		select {
-		case <-ctx.Done():
-		case <-tick.C:
-		}
+		loop.Pause(ctx, watchEvery, nil)
 		m.mu.Lock()
 		if body, changed := m.watcher.SaveDays(); changed {
 			unsaved = body

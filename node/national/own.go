@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -295,10 +296,7 @@ func (s *Service) Correct(ctx context.Context, by casework.Actor, m Month, hash 
 		own = OwnMonth{Month: m, Signed: true, Revision: next.Revision, At: next.At, Sent: next.Figures}
 		return s.say(tx, h, now)
 	})
-	if err != nil {
-		return OwnMonth{}, err
-	}
-	return own, nil
+	return stored.UnlessFailed(own, err)
 }
 
 // read runs f for somebody who may read the country.

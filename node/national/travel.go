@@ -18,6 +18,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 	"serasi/node/report"
 )
 
@@ -67,26 +68,13 @@ func (a *attempts) note(now int, succeeded bool) {
 	a.next = now + a.wait
 }
 
-func (s *Service) ring() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
-}
+func (s *Service) ring() { loop.Ring(s.wake) }
 
 // Run sends and fetches statements until ctx ends.
 func (s *Service) Run(ctx context.Context) {
-	tick := time.NewTicker(s.cfg.Poll)
-	defer tick.Stop()
-	for {
+	for range loop.Every(ctx, s.cfg.Poll, s.wake) {
 		if err := s.Step(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Error("the month did not leave for the other balai; it is tried again", "err", err)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		case <-s.wake:
 		}
 	}
 }

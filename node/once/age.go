@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -26,11 +27,9 @@ func (b *Book) runningSeconds(tx casework.Tx) (int64, error) {
 		if _, err := tx.Get(table.Settings, casework.NodeOwner, livedRow, &last); err != nil {
 			return 0, fmt.Errorf("read how long this node has run: %w", err)
 		}
-		err := tx.Each(table.Replays, casework.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var o Outcome
-			err := decode(&o)
+		err := stored.Each(tx, table.Replays, casework.NodeOwner, "", func(_ string, o Outcome) error {
 			last = max(last, o.Lived)
-			return true, err
+			return nil
 		})
 		if err != nil {
 			return 0, fmt.Errorf("read how long this node has run: %w", err)

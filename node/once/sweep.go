@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -59,22 +60,14 @@ func (b *Book) Sweep(ctx context.Context) (int, error) {
 	return n, nil
 }
 
-func (b *Book) expiredRows() (old []string, err error) {
-	err = b.store.View(func(tx casework.Tx) error {
+func (b *Book) expiredRows() ([]string, error) {
+	return stored.In(b.store.View, func(tx casework.Tx) ([]string, error) {
 		lived, err := b.runningSeconds(tx)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		return tx.Each(table.Replays, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-			var o Outcome
-			err := decode(&o)
-			if o.expired(lived) {
-				old = append(old, id)
-			}
-			return true, err
-		})
+		return stored.IDsWhere(tx, table.Replays, func(o Outcome) bool { return o.expired(lived) })
 	})
-	return old, err
 }
 
 // Keepers look after the kept answers. Nobody can tell whom one is about, so an erasure takes the

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -27,7 +28,7 @@ type listReturn listUpdate
 type openLists struct{ *Service }
 
 func (s openLists) Open(tx casework.Tx) (open []courier.Thing, err error) {
-	all, err := casework.RowsOf[Trip](tx, table.Trips, casework.NodeOwner)
+	all, err := stored.Rows[Trip](tx, table.Trips, casework.NodeOwner)
 	for _, t := range slices.DeleteFunc(all, func(t Trip) bool { return t.Erased }) {
 		for _, share := range t.Shares {
 			open = append(open, courier.Thing{With: share.Balai, ID: t.ID, Awaited: t.Closed == ""})

@@ -2,6 +2,7 @@ package outreach
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -14,7 +15,7 @@ type CountedTrip struct {
 
 // Counted reads all trips.
 func Counted(tx casework.Tx) (list []CountedTrip, err error) {
-	trips, err := casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
+	trips, err := stored.Rows[tripRow](tx, table.Trips, casework.NodeOwner)
 	for _, t := range trips {
 		list = append(list, CountedTrip{t.ID, t.Began, t.MetOn})
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -35,7 +36,7 @@ func (s *Service) Sweep(ctx context.Context) error {
 		return t.Key != "" && t.Closed != "" && t.Waiting == 0 && t.Closed.Plus(KeepDays) <= s.cfg.Today()
 	}
 	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
-		all, err = casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
+		all, err = stored.Rows[tripRow](tx, table.Trips, casework.NodeOwner)
 		return err
 	})
 	if err != nil || !slices.ContainsFunc(all, isDue) {

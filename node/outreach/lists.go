@@ -7,6 +7,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -95,7 +96,7 @@ func read[T any](ctx context.Context, s *Service, by casework.Actor, what string
 // Trips lists the trips of this balai, and those to which it was invited.
 func (s *Service) Trips(ctx context.Context, by casework.Actor, q Query) (TripList, error) {
 	return read(ctx, s, by, "read trips", func(r *casework.Reader, list *TripList) error {
-		all, err := casework.RowsOf[Trip](r, table.Trips, casework.NodeOwner)
+		all, err := stored.Rows[Trip](r, table.Trips, casework.NodeOwner)
 		if err != nil {
 			return err
 		}

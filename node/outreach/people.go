@@ -13,6 +13,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -130,7 +131,7 @@ func (t tripRow) people(tx casework.Tx) ([]personRow, error) {
 	if t.Erased {
 		return nil, nil
 	}
-	rows, err := casework.RowsOf[personRow](tx, table.TripPeople, casework.CaseID(t.Key))
+	rows, err := stored.Rows[personRow](tx, table.TripPeople, casework.CaseID(t.Key))
 	return slices.DeleteFunc(rows, func(p personRow) bool { return p.Need == "" }), err
 }
 

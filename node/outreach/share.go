@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -253,7 +254,7 @@ func (t *tripRow) takePlan(u listUpdate) error {
 }
 
 func checkRoomForHost(tx casework.Tx, host casework.BalaiCode) error {
-	all, err := casework.RowsOf[Trip](tx, table.Trips, casework.NodeOwner)
+	all, err := stored.Rows[Trip](tx, table.Trips, casework.NodeOwner)
 	if len(slices.DeleteFunc(all, func(t Trip) bool { return t.Host != host || t.Closed != "" })) >= maxOpenOfHost {
 		return errBadUpdate
 	}

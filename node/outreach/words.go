@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -52,7 +53,7 @@ func (s *Service) DropOldWords(ctx context.Context) error {
 	}
 	var due []string
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
-		trips, err := casework.RowsOf[tripRow](tx, table.Trips, casework.NodeOwner)
+		trips, err := stored.Rows[tripRow](tx, table.Trips, casework.NodeOwner)
 		for _, t := range trips {
 			people, unread := unsettled(tx, t)
 			if err = errors.Join(err, unread); len(people) > 0 {

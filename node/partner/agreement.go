@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -160,7 +161,7 @@ func (r *Register) DropScan(ctx context.Context, by casework.Actor, code casewor
 // Keepers look after reply codes, and the scans of agreements.
 func (*Register) Keepers() []room.Keeper {
 	return []room.Keeper{replyCodes, {Table: table.Partners, Files: func(tx casework.Tx, keep func(string)) error {
-		all, err := casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
+		all, err := stored.Rows[Partner](tx, table.Partners, casework.NodeOwner)
 		for _, p := range all {
 			for _, s := range p.Scans {
 				keep(s.ID)

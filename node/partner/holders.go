@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/room"
@@ -19,8 +20,8 @@ const wayLetter = "letter"
 
 // lettersOf counts a referral that was recalled too: the paper is still there.
 func lettersOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
-	sent, err1 := casework.RowsOf[referral.Outside](tx, table.Outsides, c.ID)
-	letters, err2 := casework.RowsOf[letter.Letter](tx, table.Letters, c.ID)
+	sent, err1 := stored.Rows[referral.Outside](tx, table.Outsides, c.ID)
+	letters, err2 := stored.Rows[letter.Letter](tx, table.Letters, c.ID)
 	for _, o := range sent {
 		paper, signed := casework.First(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() })
 		if o.SignedLater && !signed && o.Reply == nil { // it has not left the office

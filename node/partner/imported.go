@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -35,15 +36,13 @@ func Keep(tx casework.Tx, code casework.BalaiCode) (Partner, error) {
 // given again, and a consent must never pass to another organisation that way.
 func CodesInUse(tx casework.Tx) (map[casework.BalaiCode]bool, error) {
 	used := map[casework.BalaiCode]bool{}
-	referrals, err := casework.RowsOf[indexRow](tx, table.OutsideIndex, casework.NodeOwner)
+	referrals, err := stored.Rows[indexRow](tx, table.OutsideIndex, casework.NodeOwner)
 	for _, r := range referrals {
 		used[r.To] = true
 	}
-	return used, cmp.Or(err, casework.AsNode(tx).All(table.Consents, func(_, _ string, decode func(any) error) (bool, error) {
-		var c casework.Consent
-		err := decode(&c)
+	return used, cmp.Or(err, stored.All(casework.AsNode(tx), table.Consents, func(_, _ string, c casework.Consent) error {
 		used[c.Recipient], used[casework.BalaiCode(c.Partner)] = true, true
-		return true, err
+		return nil
 	}))
 }
 

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -46,10 +47,7 @@ func (r *Register) Refer(ctx context.Context, by casework.Actor, id casework.Cas
 		tx.Line.Person, tx.Line.Handoff = "", o.ID
 		return err
 	})
-	if err != nil {
-		return referral.Outside{}, err
-	}
-	return o, nil
+	return stored.UnlessFailed(o, err)
 }
 
 // toPartner is what the audit trail calls a letter to a partner.
@@ -129,7 +127,7 @@ func (r *Register) send(tx casework.Tx, by casework.Actor, c casework.Case, in r
 }
 
 func isSigned(tx casework.Tx, o referral.Outside) (bool, error) {
-	letters, err := casework.RowsOf[letter.Letter](tx, table.Letters, o.Case)
+	letters, err := stored.Rows[letter.Letter](tx, table.Letters, o.Case)
 	return slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }), err
 }
 
@@ -202,19 +200,15 @@ func (r *Register) Outsides(ctx context.Context, by casework.Actor, q referral.O
 		if err := tx.May(r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
-		return tx.Each(table.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-			var m indexRow
-			if err := decode(&m); err != nil {
-				return false, err
-			}
+		return stored.Each(tx, table.OutsideIndex, casework.NodeOwner, "", func(id string, m indexRow) error {
 			if q.Case != "" && m.Case != q.Case || q.Partner != "" && m.To != q.Partner {
-				return true, nil
+				return nil
 			}
 			o, err := r.visible(tx, m, casework.HandoffID(id))
 			if err == nil && o.ID != "" && matchesState(q.State, o) {
 				all = append(all, o)
 			}
-			return true, err
+			return err
 		})
 	})
 	if err != nil {
@@ -314,7 +308,7 @@ func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id case
 		o.Version++
 		err = putOutside(tx, o)
 		o = withVisibleText(o, whole)
-		if c, failed := casework.CaseOf(tx, o.Case); failed != nil || access.ClosedForReview(tx, &c) {
+		if c, failed := casework.CaseOf(tx, o.Case); failed != nil || access.ClosedForReview(tx, c.Unopened()) {
 			o = referral.Outside{ID: o.ID, State: o.State, Version: o.Version}
 		}
 		return err
@@ -328,26 +322,12 @@ func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id case
 // errNoLetter is also the answer about the letter of a case that is secret to the reader.
 var errNoLetter = casework.NotFound.Because("there is no such letter")
 
-func indexRowOf(tx casework.Tx, id casework.HandoffID) (m indexRow, err error) {
-	found, err := tx.Get(table.OutsideIndex, casework.NodeOwner, string(id), &m)
-	if err != nil {
-		return m, fmt.Errorf("read where letter %s lies: %w", id, err)
-	}
-	if !found {
-		return m, errNoLetter
-	}
-	return m, nil
+func indexRowOf(tx casework.Tx, id casework.HandoffID) (indexRow, error) {
+	return stored.Need[indexRow](tx, table.OutsideIndex, casework.NodeOwner, id, errNoLetter)
 }
 
-func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (o referral.Outside, err error) {
-	found, err := tx.Get(table.Outsides, string(of), string(id), &o)
-	if err != nil {
-		return o, fmt.Errorf("read letter %s: %w", id, err)
-	}
-	if !found {
-		return o, errNoLetter
-	}
-	return o, nil
+func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (referral.Outside, error) {
+	return stored.Need[referral.Outside](tx, table.Outsides, of, id, errNoLetter)
 }
 
 func putOutside(tx casework.Tx, o referral.Outside) error {
@@ -355,8 +335,5 @@ func putOutside(tx casework.Tx, o referral.Outside) error {
 		return fmt.Errorf("write letter %s: %w", o.ID, err)
 	}
 	m := indexRow{Case: o.Case, State: o.State, To: o.Partner, Due: o.Due, At: o.At}
-	if err := tx.Put(table.OutsideIndex, casework.NodeOwner, string(o.ID), m); err != nil {
-		return fmt.Errorf("write where letter %s lies: %w", o.ID, err)
-	}
-	return nil
+	return tx.Put(table.OutsideIndex, casework.NodeOwner, string(o.ID), m)
 }

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 	"serasi/node/room"
@@ -98,7 +99,7 @@ func (w *world) theCase(state casework.State, shared ...casework.BalaiCode) case
 	id := casework.CaseID(strings.Repeat("c", 32))
 	err := w.store.Update(context.Background(), func(tx casework.Tx) error {
 		err := tx.Put(table.Cases, string(id), string(id), casework.Case{ID: id, Number: "SRK-2026-00001", State: state, Lead: worker.User})
-		old, _ := casework.RowsOf[casework.Consent](tx, table.Consents, id) // of the call before
+		old, _ := stored.Rows[casework.Consent](tx, table.Consents, id) // of the call before
 		for _, c := range old {
 			err = errors.Join(err, tx.Delete(table.Consents, string(id), string(c.Recipient)))
 		}

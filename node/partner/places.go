@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -65,7 +66,7 @@ func (r *Register) FilePlaces(tx casework.Tx, code casework.BalaiCode, in FreePl
 // come first, because the directory cuts a long list.
 func (r *Register) Institutions() (list []Partner, err error) {
 	err = r.cfg.Plain(func(tx casework.Tx) error {
-		list, err = casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
+		list, err = stored.Rows[Partner](tx, table.Partners, casework.NodeOwner)
 		return err
 	})
 	list = slices.DeleteFunc(list, func(p Partner) bool { return p.Kind != "lks" || p.Ended })

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -76,16 +77,15 @@ func (r *Register) FileReply(tx casework.Tx, o referral.Outside, in referral.Rep
 // OpenLettersTo returns the referrals that p may read and answer with an account, the newest first.
 // All others reach it on paper only: those of secret cases, and those without a consent that holds now.
 func (r *Register) OpenLettersTo(tx casework.Tx, p Partner) (list []referral.Outside, err error) {
-	err = tx.Each(table.OutsideIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var m indexRow
-		if err := decode(&m); err != nil || !m.isOpenTo(p) {
-			return true, err
+	err = stored.Each(tx, table.OutsideIndex, casework.NodeOwner, "", func(id string, m indexRow) error {
+		if !m.isOpenTo(p) {
+			return nil
 		}
 		o, found, err := r.OpenLetterTo(tx, p, casework.HandoffID(id))
 		if found {
 			list = append(list, o)
 		}
-		return true, err
+		return err
 	})
 	slices.SortFunc(list, func(a, b referral.Outside) int { return b.At.Compare(a.At) })
 	return list, err

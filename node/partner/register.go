@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -38,10 +39,7 @@ func (r *Register) Add(ctx context.Context, by casework.Actor, in Details) (p Pa
 		p, err = addPartner(tx, in, r.now())
 		return err
 	})
-	if err != nil {
-		return Partner{}, err
-	}
-	return p, nil
+	return stored.UnlessFailed(p, err)
 }
 
 // addPartner stores a partner under the next code.
@@ -77,10 +75,7 @@ func (r *Register) Change(ctx context.Context, by casework.Actor, code casework.
 		p.Version, p.Changed = now.Version+1, r.now()
 		return cmp.Or(putPartner(tx, p), shareAgreements(tx, p, now.Agreements))
 	})
-	if err != nil {
-		return Partner{}, err
-	}
-	return p, nil
+	return stored.UnlessFailed(p, err)
 }
 
 // Partner returns one partner with what speaks against it today.
@@ -106,7 +101,7 @@ func (r *Register) Partners(_ context.Context, by casework.Actor, text string) (
 		if err := r.cfg.Gate.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
-		list, err = casework.RowsOf[Partner](tx, table.Partners, casework.NodeOwner)
+		list, err = stored.Rows[Partner](tx, table.Partners, casework.NodeOwner)
 		return err
 	})
 	list = slices.DeleteFunc(list, func(p Partner) bool {
@@ -129,20 +124,10 @@ func (r *Register) rightToLook(tx casework.Tx, by casework.Actor) casework.Actio
 }
 
 // Load reads a partner and asks no permission. The error is NotFound.
-func Load(tx casework.Tx, code casework.BalaiCode) (p Partner, err error) {
-	found, err := tx.Get(table.Partners, casework.NodeOwner, string(code), &p)
-	if err != nil {
-		return p, fmt.Errorf("read partner %s: %w", code, err)
-	}
-	if !found {
-		return p, casework.NotFound.Because("there is no such partner")
-	}
-	return p, nil
+func Load(tx casework.Tx, code casework.BalaiCode) (Partner, error) {
+	return stored.Need[Partner](tx, table.Partners, casework.NodeOwner, code, casework.NotFound.Because("there is no such partner"))
 }
 
 func putPartner(tx casework.Tx, p Partner) error {
-	if err := tx.Put(table.Partners, casework.NodeOwner, string(p.Code), p); err != nil {
-		return fmt.Errorf("write partner %s: %w", p.Code, err)
-	}
-	return nil
+	return tx.Put(table.Partners, casework.NodeOwner, string(p.Code), p)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/district"
 	"serasi/node/room"
@@ -124,7 +125,7 @@ func load(tx casework.Tx, code casework.BalaiCode) (row appRow, err error) {
 }
 
 func allRows(tx casework.Tx) ([]appRow, error) {
-	return casework.RowsOf[appRow](tx, table.Apps, casework.NodeOwner)
+	return stored.Rows[appRow](tx, table.Apps, casework.NodeOwner)
 }
 
 func (row *appRow) save(tx casework.Tx) error {

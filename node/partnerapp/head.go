@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
@@ -39,7 +40,7 @@ type AppCandidate struct {
 }
 
 func candidates(tx casework.Tx, rows []appRow) (list []AppCandidate, err error) {
-	all, err := casework.RowsOf[partner.Partner](tx, table.Partners, casework.NodeOwner)
+	all, err := stored.Rows[partner.Partner](tx, table.Partners, casework.NodeOwner)
 	for _, p := range all {
 		if !p.Ended && !slices.ContainsFunc(rows, func(row appRow) bool { return row.Partner == p.Code }) {
 			list = append(list, AppCandidate{p.Code, p.Name})
@@ -139,10 +140,7 @@ func (s *Service) change(ctx context.Context, by casework.Actor, code casework.B
 		app, err = s.shown(tx, row)
 		return err
 	})
-	if err != nil {
-		return App{}, err
-	}
-	return app, nil
+	return stored.UnlessFailed(app, err)
 }
 
 // SetTerms says what the program of a partner may do, and why. It holds at once, also for the tokens that it has.
@@ -255,9 +253,8 @@ func (s *Service) Revoke(ctx context.Context, by casework.Actor, code casework.B
 
 const openDataRow = "open data"
 
-func openData(tx casework.Tx) (on bool, err error) {
-	_, err = tx.Get(table.Settings, casework.NodeOwner, openDataRow, &on)
-	return on, err
+func openData(tx casework.Tx) (bool, error) {
+	return stored.Row[bool](tx, table.Settings, casework.NodeOwner, openDataRow)
 }
 
 // SetOpenData gives the scope Directory to everybody, or takes it back.

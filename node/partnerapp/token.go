@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/district"
 	"serasi/node/partner"
@@ -68,12 +69,8 @@ func (s *Service) AdmitThrough(balai, code casework.BalaiCode) (Caller, error) {
 	return c, err
 }
 
-func (s *Service) admitHash(hash string) (c Caller, err error) {
-	err = s.cfg.Plain(func(tx casework.Tx) error {
-		c, err = s.admit(tx, hash)
-		return err
-	})
-	return c, err
+func (s *Service) admitHash(hash string) (Caller, error) {
+	return stored.In(s.cfg.Plain, func(tx casework.Tx) (Caller, error) { return s.admit(tx, hash) })
 }
 
 func (s *Service) admit(tx casework.Tx, hash string) (Caller, error) {

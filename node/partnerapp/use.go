@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 )
 
 // UseDays is for how many days a program's use is counted.
@@ -115,13 +116,8 @@ func (s *Service) useOf(tx casework.Tx, of casework.BalaiCode) (use AppUse, err 
 
 // Run saves the counts until ctx ends, and once more then.
 func (s *Service) Run(ctx context.Context) {
-	tick := time.NewTicker(saveEvery)
-	defer tick.Stop()
 	for ctx.Err() == nil {
-		select {
-		case <-ctx.Done():
-		case <-tick.C:
-		}
+		loop.Pause(ctx, saveEvery, nil)
 		if err := s.saveUse(context.WithoutCancel(ctx)); err != nil {
 			s.cfg.Log.Warn("the counts of partners' programs were not saved", "err", err)
 		}

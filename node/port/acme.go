@@ -19,6 +19,7 @@ import (
 	"golang.org/x/crypto/acme"
 
 	"serasi/node/folder"
+	"serasi/node/loop"
 	"serasi/node/trust"
 )
 
@@ -95,7 +96,7 @@ func (k *acmeKeeper) run(ctx context.Context, look time.Duration, reachable func
 	after := func(d time.Duration) time.Time {
 		return time.Now().Add(cmp.Or(k.folder.Config.Tuning.RetryAtMost, d))
 	}
-	every(ctx, look, nil, func() {
+	for range loop.Every(ctx, look, nil) {
 		switch order := reachable() && k.due(); {
 		case !order && k.state.Load().Account != "":
 			k.note(ctx, nil)
@@ -111,7 +112,7 @@ func (k *acmeKeeper) run(ctx context.Context, look time.Duration, reachable func
 			k.lookAtCAA(ctx)
 			nextCAA = after(caaEvery)
 		}
-	})
+	}
 }
 
 // due is false for a certificate that has not begun: then the clock here is behind.

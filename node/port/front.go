@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"serasi/node/loop"
 )
 
 const (
@@ -51,7 +53,7 @@ func (f *front) accept(ctx context.Context) {
 	for ctx.Err() == nil {
 		switch c, err := f.ln.Accept(); {
 		case err != nil: // out of file descriptors, or closed
-			pause(ctx, 50*time.Millisecond)
+			loop.Pause(ctx, 50*time.Millisecond, nil)
 		case len(*f.port.passed.Load()) == 0:
 			f.port.welcome(c)
 		default:

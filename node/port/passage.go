@@ -8,6 +8,7 @@ import (
 
 	"serasi/federation/link"
 	"serasi/node/casework"
+	"serasi/node/loop"
 	"serasi/node/request"
 )
 
@@ -76,7 +77,7 @@ func (p *Public) keepPassage(ctx context.Context, look time.Duration) {
 		}
 	}
 	defer end()
-	every(ctx, look, p.wake, func() {
+	for range loop.Every(ctx, look, p.wake) {
 		switch {
 		case p.URL() == "" || !p.mayPass():
 			end()
@@ -88,7 +89,7 @@ func (p *Public) keepPassage(ctx context.Context, look time.Duration) {
 			}
 			stop = func() { cancel(); waiters.Wait() }
 		}
-	})
+	}
 }
 
 // awaitVisitors keeps one connection waiting. The visits that it brought end with ctx.
@@ -109,35 +110,11 @@ func (p *Public) awaitVisitors(ctx context.Context) {
 		} else {
 			p.heard.Store(request.PassageUnreached)
 		}
-		pause(ctx, rest)
+		loop.Pause(ctx, rest, nil)
 		if rest = min(2*rest, longestWaiterRest); cfg.Tuning.RetryAtMost > 0 {
 			rest = min(rest, cfg.Tuning.RetryAtMost)
 		}
 	}
 }
 
-func (p *Public) poke() {
-	select {
-	case p.wake <- struct{}{}:
-	default: // a token is waiting; one is enough
-	}
-}
-
-// every calls do at once, then after each interval and each token of wake, until ctx ends.
-func every(ctx context.Context, interval time.Duration, wake <-chan struct{}, do func()) {
-	for tick := time.Tick(interval); ctx.Err() == nil; {
-		do()
-		select {
-		case <-ctx.Done():
-		case <-tick:
-		case <-wake:
-		}
-	}
-}
-
-func pause(ctx context.Context, d time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
-	}
-}
+func (p *Public) poke() { loop.Ring(p.wake) }

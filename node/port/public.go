@@ -23,6 +23,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/loop"
 	"serasi/node/request"
 	"serasi/node/trust"
 )
@@ -263,17 +264,17 @@ func (p *Public) Run(ctx context.Context, applySwitch func() error) {
 	}
 	all.Go(func() {
 		var told nag
-		every(ctx, look, nil, func() {
+		for range loop.Every(ctx, look, nil) {
 			if err := p.refresh(); told.isNew(err) {
 				log.Warn("the certificate of the public port was not read again", "err", err)
 			}
-		})
+		}
 	})
-	every(ctx, time.Minute, nil, func() {
+	for range loop.Every(ctx, time.Minute, nil) {
 		if err := applySwitch(); err != nil {
 			log.Error("the public port is switched on but closed", "err", err)
 		}
-	})
+	}
 }
 
 func (p *Public) refresh() (err error) {

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -99,10 +100,7 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		}
 		return nil
 	})
-	if err != nil {
-		return ProposalAnnex{}, err
-	}
-	return a, nil
+	return stored.UnlessFailed(a, err)
 }
 
 func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, b Batch, release standing.Release) (AnnexPerson, error) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -32,7 +33,7 @@ func answerDeath(tx casework.Tx, d room.Death) error {
 }
 
 func leaveDrafts(tx casework.Tx, id casework.CaseID) error {
-	all, err := casework.RowsOf[Nomination](tx, table.Nominees, id)
+	all, err := stored.Rows[Nomination](tx, table.Nominees, id)
 	for _, n := range all {
 		if n.State == Draft {
 			err = errors.Join(err, n.leaveDraft(tx))
@@ -64,7 +65,7 @@ func answerJoined(tx casework.Tx, j room.Joined) error {
 	}
 	var open []member
 	for _, c := range cases {
-		all, also := casework.RowsOf[Nomination](tx, table.Nominees, c.ID)
+		all, also := stored.Rows[Nomination](tx, table.Nominees, c.ID)
 		err = errors.Join(err, also)
 		for _, n := range all {
 			state, _, also := n.Standing(tx)

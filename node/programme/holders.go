@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/room"
@@ -18,7 +19,7 @@ func (s *Service) Shares() []room.Share {
 const wayProposal = "proposal"
 
 func (s *Service) proposalsOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
-	all, err := casework.RowsOf[Nomination](tx, table.Nominees, c.ID)
+	all, err := stored.Rows[Nomination](tx, table.Nominees, c.ID)
 	for _, n := range all {
 		if n.Sent == "" {
 			continue

@@ -58,11 +58,8 @@ func checkOwnLists(l OwnLists) error {
 
 // Lists returns what the balai added. It names nobody, so all staff may read it.
 func (s *Service) Lists(ctx context.Context, by casework.Actor) (l OwnLists, err error) {
-	err = s.cfg.Peek(ctx, by, casework.ReadStatus, ofLists, func(r *casework.Reader) error {
-		if err := r.May(casework.ReadStatus, nil); err != nil {
-			return err
-		}
-		_, err := r.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &l)
+	err = s.cfg.Ask(ctx, by, casework.ReadStatus, ofLists, func(tx casework.Tx) error {
+		_, err := tx.Get(table.Settings, casework.NodeOwner, letter.OwnListsRow, &l)
 		return err
 	})
 	return l, err

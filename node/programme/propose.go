@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/partner"
@@ -75,10 +76,7 @@ func (s *Service) Propose(ctx context.Context, by casework.Actor, in NewProposal
 		}
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 func (s *Service) nominateAll(tx *casework.Reader, by casework.Actor, in NewProposal) (used []*Batch, err error) {
@@ -179,7 +177,7 @@ func (s *Service) nominate(
 	if _, obstacle, err = s.release(tx, *b, n); err != nil || obstacle != "" {
 		return obstacle, err
 	}
-	earlier, err := casework.RowsOf[Nomination](tx, table.Nominees, c.ID)
+	earlier, err := stored.Rows[Nomination](tx, table.Nominees, c.ID)
 	for _, old := range earlier {
 		if old.State == LeftOut && old.Programme == n.Programme { // it no longer waits for the worker
 			old.State = Withdrawn
@@ -216,10 +214,7 @@ func (s *Service) Sign(ctx context.Context, by casework.Actor, id string, versio
 		p, err = s.view(tx, by, b)
 		return err
 	})
-	if err != nil {
-		return Proposal{}, err
-	}
-	return p, nil
+	return stored.UnlessFailed(p, err)
 }
 
 func (s *Service) send(tx *casework.Reader, by casework.Actor, b Batch) error {

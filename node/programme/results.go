@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -93,7 +94,7 @@ func (s *Service) Deliver(ctx context.Context, from Office, number string, list 
 
 // sentTo returns the proposal that went to an office with a letter.
 func sentTo(tx casework.Tx, office casework.BalaiCode, number string) (Batch, error) {
-	all, err := casework.RowsOf[Batch](tx, table.Proposals, casework.NodeOwner)
+	all, err := stored.Rows[Batch](tx, table.Proposals, casework.NodeOwner)
 	for _, b := range all {
 		if b.Partner != office || b.State != Sent {
 			continue

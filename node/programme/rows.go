@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -64,7 +65,7 @@ func (n Nomination) Standing(tx casework.Tx) (state string, answer caseload.Outc
 
 // Pending reports whether a proposal of a case for a programme waits for the head or the office.
 func Pending(tx casework.Tx, id casework.CaseID, programme string) (bool, error) {
-	all, err := casework.RowsOf[Nomination](tx, table.Nominees, id)
+	all, err := stored.Rows[Nomination](tx, table.Nominees, id)
 	for _, n := range all {
 		if state, _, err := n.Standing(tx); err != nil || n.Programme == programme && (state == Draft || state == Sent) {
 			return err == nil, err
@@ -85,9 +86,8 @@ func (b *Batch) save(tx casework.Tx) error {
 }
 
 // nomination returns the row of a case that is open in tx. It is zero if the case was erased.
-func (b Batch) nomination(tx casework.Tx, id casework.CaseID) (n Nomination, err error) {
-	_, err = tx.Get(table.Nominees, string(id), b.ID, &n)
-	return n, err
+func (b Batch) nomination(tx casework.Tx, id casework.CaseID) (Nomination, error) {
+	return stored.Row[Nomination](tx, table.Nominees, id, b.ID)
 }
 
 // A member is a nomination with its case.

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -125,10 +126,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id string) (p Prop
 		}
 		return err
 	})
-	if err != nil {
-		return Proposal{}, err
-	}
-	return p, nil
+	return stored.UnlessFailed(p, err)
 }
 
 // A Query asks for a page of proposals. Empty fields do not filter.
@@ -153,7 +151,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (Proposa
 	var f casework.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
 	err := s.cfg.Read(ctx, by, casework.Find, ofProposal, func(tx *casework.Reader) error {
-		all, err := casework.RowsOf[Batch](tx, table.Proposals, casework.NodeOwner)
+		all, err := stored.Rows[Batch](tx, table.Proposals, casework.NodeOwner)
 		for _, b := range all {
 			if q.Programme != "" && b.Programme != q.Programme {
 				continue

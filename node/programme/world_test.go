@@ -13,6 +13,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/partner"
@@ -175,7 +176,7 @@ func (w *world) file(id casework.CaseID) (b caseload.Bundle) {
 // linesOf returns the outcomes of the audit lines about something.
 func (w *world) linesOf(what string) (outcomes []string) {
 	w.is(w.store.View(func(tx casework.Tx) error {
-		lines, err := casework.RowsOf[casework.Line](tx, table.Audit, casework.NodeOwner)
+		lines, err := stored.Rows[casework.Line](tx, table.Audit, casework.NodeOwner)
 		for _, l := range lines {
 			if l.Case != "" {
 				l.Outcome += " in a case"

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 )
 
 // pageSize is how many cases one page of a list behind a figure holds.
@@ -36,10 +37,7 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 		}
 		return err
 	})
-	if err != nil {
-		return Behind{}, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 // cards puts a page of the cases of l into out.

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -29,7 +30,7 @@ func readCareRecords[T any](tx casework.Tx, keeps map[table.Name]bool, t table.N
 	if !keeps[t] {
 		return nil
 	}
-	list, err := casework.RowsOf[care.Record[T]](tx, t, id)
+	list, err := stored.Rows[care.Record[T]](tx, t, id)
 	*into = list
 	return err
 }
@@ -70,7 +71,7 @@ func hasRows(tx casework.Tx, t table.Name, likely string) (found bool, err error
 
 // bedsOf returns the beds in use at this balai.
 func bedsOf(tx casework.Tx) (beds []Thing, err error) {
-	houses, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
+	houses, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	for _, h := range houses {
 		for _, b := range h.Beds {
 			if !b.Closed {

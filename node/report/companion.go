@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -44,10 +45,7 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 		out.Computed = svc.now()
 		return nil
 	})
-	if err != nil {
-		return Companion{}, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 func checkCompanion(month Month, user casework.UserID) error {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 )
 
 // TrendMonths is how many months a trend shows at most.
@@ -37,8 +38,5 @@ func (svc *Service) Compare(ctx context.Context, by casework.Actor, month Month)
 		}
 		return nil
 	})
-	if err != nil {
-		return Comparison{}, err
-	}
-	return c, nil
+	return stored.UnlessFailed(c, err)
 }

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -36,7 +37,7 @@ func (svc *Service) Complain(ctx context.Context, by casework.Actor, in NewCompl
 // The error is Invalid or Forbidden.
 func (svc *Service) Complaints(ctx context.Context, by casework.Actor, open bool, cursor string) (out casework.Page[Complaint], err error) {
 	err = svc.cfg.Read(ctx, by, casework.ReadReport, "complaints", func(tx *casework.Reader) (err error) {
-		out.Items, err = casework.RowsOf[Complaint](tx, table.Complaints, casework.NodeOwner)
+		out.Items, err = stored.Rows[Complaint](tx, table.Complaints, casework.NodeOwner)
 		return err
 	})
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"maps"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -26,10 +27,7 @@ func (svc *Service) Entries(ctx context.Context, by casework.Actor, month Month)
 		e, err = entriesOf(tx, month)
 		return err
 	})
-	if err != nil {
-		return Entries{}, err
-	}
-	return e, nil
+	return stored.UnlessFailed(e, err)
 }
 
 // Enter writes figures by hand; codes that are left out stay, and "" takes one
@@ -75,8 +73,5 @@ func (svc *Service) Enter(ctx context.Context, by casework.Actor, version uint64
 		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
 		return tx.Put(table.ReportEntries, casework.NodeOwner, string(in.Month), e)
 	})
-	if err != nil {
-		return Entries{}, err
-	}
-	return e, nil
+	return stored.UnlessFailed(e, err)
 }

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -50,14 +51,14 @@ func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casewor
 			first = e.Case.ID
 		}
 	}
-	if f.steps, err = casework.RowsOf[casework.Step](tx, table.Steps, f.c.ID); err != nil {
+	if f.steps, err = stored.Rows[casework.Step](tx, table.Steps, f.c.ID); err != nil {
 		return err
 	}
-	if f.notes, err = casework.RowsOf[casework.Note](tx, table.Notes, f.c.ID); err != nil {
+	if f.notes, err = stored.Rows[casework.Note](tx, table.Notes, f.c.ID); err != nil {
 		return err
 	}
 	for _, t := range []table.Name{table.Teams, table.PastTeams} {
-		members, err := casework.RowsOf[access.TeamMember](tx, t, f.c.ID)
+		members, err := stored.Rows[access.TeamMember](tx, t, f.c.ID)
 		if f.team = append(f.team, members...); err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -26,7 +27,7 @@ const (
 // measures reads how the social functioning of a person was assessed, oldest
 // first. One assessment alone says nothing of a change and is not looked at.
 func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
-	sheets, err := casework.RowsOf[forms.Sheet](tx, table.FormSheets, id)
+	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +38,7 @@ func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
 	if len(sheets) < 2 {
 		return nil, nil
 	}
-	answers, err := casework.RowsOf[forms.Answer](tx, table.FormAnswers, id)
+	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, id)
 	if err != nil {
 		return nil, err
 	}

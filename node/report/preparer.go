@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 )
 
 // prepareUpTo is the most cases for which a node holds the month's report in memory before anybody asks.
@@ -58,16 +59,10 @@ func (p *Preparer) Run(ctx context.Context, started <-chan struct{}) {
 		p.count(ctx)
 	}
 	<-started
-	every := time.NewTicker(time.Hour)
-	defer every.Stop()
-	for ctx.Err() == nil {
+	for range loop.Every(ctx, time.Hour, nil) {
 		if p.isWorthIt() {
 			p.count(ctx)
 			debug.FreeOSMemory() // decoding the cases took as much as is kept of them
-		}
-		select {
-		case <-ctx.Done():
-		case <-every.C:
 		}
 	}
 }

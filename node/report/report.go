@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
 )
@@ -57,16 +58,16 @@ func readRegisters(tx casework.Tx) (s dataset, err error) {
 	if s.beds, err = bedsOf(tx); err != nil {
 		return s, err
 	}
-	if s.partners, err = casework.RowsOf[partner.Partner](tx, table.Partners, casework.NodeOwner); err != nil {
+	if s.partners, err = stored.Rows[partner.Partner](tx, table.Partners, casework.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.breaches, err = casework.RowsOf[access.Breach](tx, table.Incidents, casework.NodeOwner); err != nil {
+	if s.breaches, err = stored.Rows[access.Breach](tx, table.Incidents, casework.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.staff, err = casework.RowsOf[Staff](tx, table.Staff, casework.NodeOwner); err != nil {
+	if s.staff, err = stored.Rows[Staff](tx, table.Staff, casework.NodeOwner); err != nil {
 		return s, err
 	}
-	s.complaints, err = casework.RowsOf[Complaint](tx, table.Complaints, casework.NodeOwner)
+	s.complaints, err = stored.Rows[Complaint](tx, table.Complaints, casework.NodeOwner)
 	return s, err
 }
 
@@ -206,10 +207,7 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, wha
 		r = list[0].forReader(by)
 		return nil
 	})
-	if err != nil {
-		return Report{}, err
-	}
-	return r, nil
+	return stored.UnlessFailed(r, err)
 }
 
 // signedOrLive is what people see of a month: the signed figures if there are any.

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -190,7 +189,7 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 		return nil
 	})
 	if err == nil {
-		err = RecordAll(ctx, svc.cfg.Guard, lines)
+		err = svc.cfg.RecordApart(ctx, lines...)
 	}
 	if err != nil {
 		return File{}, err
@@ -254,23 +253,4 @@ func (svc *Service) personRow(tx casework.Tx, release standing.Release, l casewo
 		text(GroupName(l, ByCluster, c.Cluster)), text(strings.Join(categories, "; ")), text(stageNames()[c.Stage].In(l)),
 		text(c.Opened.In(svc.cfg.Zone).Format(time.DateOnly)),
 	}, err
-}
-
-// RecordAll writes the audit lines of a list of people, in commits so small that other writers need
-// not wait. The list may be given out only if RecordAll returns nil.
-func RecordAll(ctx context.Context, g casework.Guard, lines []casework.Line) error {
-	for some := range slices.Chunk(lines, 200) {
-		err := g.Store.Update(ctx, func(tx casework.Tx) error {
-			for _, line := range some {
-				if err := g.Record(tx, line); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

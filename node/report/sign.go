@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -86,7 +87,7 @@ func (svc *Service) tellAuditors(tx casework.Tx, by casework.Actor, month Month)
 	if svc.cfg.Tell == nil {
 		return nil
 	}
-	users, err := casework.RowsOf[casework.User](tx, table.Users, casework.NodeOwner)
+	users, err := stored.Rows[casework.User](tx, table.Users, casework.NodeOwner)
 	if err != nil {
 		return err
 	}

@@ -8,19 +8,13 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
 // rowOf reads a row of one of the registers. The error is NotFound if there is none.
-func rowOf[T any](tx casework.Tx, t table.Name, id string) (v T, err error) {
-	found, err := tx.Get(t, casework.NodeOwner, id, &v)
-	switch {
-	case err != nil:
-		return v, fmt.Errorf("read %s: %w", t, err)
-	case !found:
-		return v, casework.NotFound.Because("there is no such entry")
-	}
-	return v, nil
+func rowOf[T any](tx casework.Tx, t table.Name, id string) (T, error) {
+	return stored.Need[T](tx, t, casework.NodeOwner, id, casework.NotFound.Because("there is no such entry"))
 }
 
 // nextID counts up from the last row of a register; prefix sorts before it.
@@ -44,7 +38,7 @@ func nextID(tx casework.Tx, t table.Name, prefix string) (string, error) {
 // The error is Forbidden.
 func (svc *Service) Staff(ctx context.Context, by casework.Actor, gone bool) (out []Staff, err error) {
 	err = svc.cfg.Read(ctx, by, casework.ReadReport, "staff", func(tx *casework.Reader) (err error) {
-		out, err = casework.RowsOf[Staff](tx, table.Staff, casework.NodeOwner)
+		out, err = stored.Rows[Staff](tx, table.Staff, casework.NodeOwner)
 		return err
 	})
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/report"
 )
 
@@ -28,10 +29,7 @@ func (s *Service) change(
 		out, err = s.forStaff(r)
 		return err
 	})
-	if err != nil {
-		return PublicRequest{}, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 // takeStep insists on the version, so that nobody answers without having seen an addition or a withdrawal.
@@ -67,10 +65,7 @@ func (s *Service) issue(
 		out = IssuedCode{r.ID, r.ID.Number(), spell(code)}
 		return cmp.Or(err, also(tx, r), r.save())
 	})
-	if err != nil {
-		return IssuedCode{}, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 // A WriteBack is a message, an appointment or both, for whoever holds the code.

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -115,10 +116,7 @@ func (s *Service) SetHours(ctx context.Context, by casework.Actor, h BookingHour
 		h.Kept, h.Cancelled = nil, h.Kept
 		return s.cancelAll(booked)
 	})
-	if err != nil {
-		return BookingHours{}, err
-	}
-	return h, nil
+	return stored.UnlessFailed(h, err)
 }
 
 // Removes reports whether a is at an hour that was had, and h has not.
@@ -149,9 +147,8 @@ func (s *Service) freeAppointments(tx casework.Tx, invited bool) (free []Appoint
 	return free, cmp.Or(err1, err2)
 }
 
-func holdersOf(tx casework.Tx, a Appointment) (ids []ID, err error) {
-	_, err = tx.Get(table.Appointments, casework.NodeOwner, a.Key(), &ids)
-	return ids, err
+func holdersOf(tx casework.Tx, a Appointment) ([]ID, error) {
+	return stored.Row[[]ID](tx, table.Appointments, casework.NodeOwner, a.Key())
 }
 
 // hold moves r to another appointment, or to none.

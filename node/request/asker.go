@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -52,10 +53,7 @@ func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission)
 		r, err := s.begin(tx, code, in)
 		return cmp.Or(err, r.admit(senderAt(secret, address)), r.save(), s.recordAsker(r, "public asks"))
 	})
-	if err != nil {
-		return "", err
-	}
-	return code, nil
+	return stored.UnlessFailed(code, err)
 }
 
 // begin returns a new request that a code opens, also with an error. The caller saves it.

@@ -53,10 +53,5 @@ func New(cfg Config) (*Service, error) {
 
 // readSettings runs f for any member of staff. Settings name nobody, so only a refusal is audited.
 func (s *Service) readSettings(ctx context.Context, by casework.Actor, f func(casework.Tx) error) error {
-	return s.cfg.Peek(ctx, by, casework.ReadStatus, "public port", func(tx *casework.Reader) error {
-		if err := tx.May(casework.ReadStatus, nil); err != nil {
-			return err
-		}
-		return f(tx)
-	})
+	return s.cfg.Ask(ctx, by, casework.ReadStatus, "public port", f)
 }

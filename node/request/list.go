@@ -10,6 +10,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 )
 
 func (s *Service) forStaff(r *record) (PublicRequest, error) {
@@ -44,10 +45,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id ID) (out Public
 		}
 		return err
 	})
-	if err != nil {
-		return PublicRequest{}, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 // A Query asks for a page of requests. An empty field does not filter.
@@ -92,10 +90,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (out Pub
 		}
 		return cmp.Or(err, casework.Faulty(f...), bad)
 	})
-	if err != nil {
-		return PublicRequests{}, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }
 
 // matches returns the requests that fit q.

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -30,9 +31,8 @@ type PublicPort struct {
 
 const switchRow = "public port"
 
-func switchedOn(tx casework.Tx) (on bool, err error) {
-	_, err = tx.Get(table.Settings, casework.NodeOwner, switchRow, &on)
-	return on, err
+func switchedOn(tx casework.Tx) (bool, error) {
+	return stored.Row[bool](tx, table.Settings, casework.NodeOwner, switchRow)
 }
 
 // PublicURL is the address of the public pages without a final slash, or "" while the port is closed.
@@ -54,7 +54,7 @@ func (s *Service) PublicPort(ctx context.Context, by casework.Actor) (p PublicPo
 // opened; the switch then stays on, and the node tries again.
 func (s *Service) SwitchPort(ctx context.Context, by casework.Actor, on bool) (PublicPort, error) {
 	what := "public port off"
-	if on {
+	if by.TakesBack = !on; on {
 		what = "public port on"
 	}
 	err := s.cfg.Write(ctx, by, access.OpenPublicPort, what, func(tx *casework.Reader) error {

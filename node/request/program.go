@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -124,10 +125,7 @@ func (s *Service) FollowFor(ctx context.Context, c Counter, id string) (st Statu
 		}
 		return s.updateOnce(ctx, func(tx casework.Tx) error { return s.recordCounter(tx, c.Reads, card) })
 	})
-	if err != nil {
-		return Status{}, err
-	}
-	return st, nil
+	return stored.UnlessFailed(st, err)
 }
 
 // AddFor is Add for a counter. The same words under the same number, which may be empty, count once.

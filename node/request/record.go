@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -112,7 +113,7 @@ func (r *record) forgetCase() {
 }
 
 func allCards(tx casework.Tx) ([]storedCard, error) {
-	return casework.RowsOf[storedCard](tx, table.RequestCards, casework.NodeOwner)
+	return stored.Rows[storedCard](tx, table.RequestCards, casework.NodeOwner)
 }
 
 func (r *record) save() error {

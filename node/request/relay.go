@@ -11,6 +11,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -47,7 +48,7 @@ func (s *Service) Relay(ctx context.Context) error {
 	}
 	var changed []ID
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
-		marks, failed := casework.RowsOf[relayMark](tx, table.RelayedRequests, casework.NodeOwner)
+		marks, failed := stored.Rows[relayMark](tx, table.RelayedRequests, casework.NodeOwner)
 		for _, old := range marks {
 			_, mark, err := s.newsMessage(tx, old.ID)
 			if failed = errors.Join(failed, err); err == nil && mark != old {

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 	"serasi/node/room"
 )
 
@@ -17,14 +18,7 @@ var KeepDays = table.PublicRequests.Days()
 
 // Run relays news until ctx ends.
 func (s *Service) Run(ctx context.Context) {
-	poll := time.NewTicker(cmp.Or(s.cfg.Poll, 15*time.Second))
-	defer poll.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-poll.C:
-		}
+	for range loop.AfterEvery(ctx, cmp.Or(s.cfg.Poll, 15*time.Second), nil) {
 		if err := s.Relay(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Warn("public requests could not be relayed", "err", err)
 		}

@@ -38,7 +38,7 @@ func (s *Service) readsCase(tx *casework.Reader, by casework.Actor, id casework.
 // caseIsGone tells an erased case from one that is closed to the reader: new words in its request
 // must still reach somebody.
 func caseIsGone(tx casework.Tx, id casework.CaseID) (bool, error) {
-	_, err := casework.CaseOf(casework.AsNode(tx), id)
+	_, err := casework.UnopenedCase(tx, id)
 	if errors.Is(err, casework.NotFound) {
 		return true, nil
 	}

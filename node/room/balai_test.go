@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/letter"
@@ -164,7 +165,7 @@ func (b *balai) put(t table.Name, owner casework.CaseID, id string, row any) {
 
 func rows[T any](b *balai, t table.Name, id casework.CaseID) (list []T) {
 	b.is(nil, b.store.View(func(tx casework.Tx) (err error) {
-		list, err = casework.RowsOf[T](tx, t, id)
+		list, err = stored.Rows[T](tx, t, id)
 		return err
 	}))
 	return list

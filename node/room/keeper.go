@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -53,15 +54,11 @@ type Row struct {
 // Each makes a Search from a function that looks at one row.
 func Each[T any](t table.Name, about func(tx casework.Tx, row T, r *Row) error) func(casework.Tx, func(Row)) error {
 	return func(tx casework.Tx, see func(Row)) error {
-		return tx.All(t, func(owner, id string, decode func(any) error) (bool, error) {
-			var row T
-			if err := decode(&row); err != nil {
-				return false, err
-			}
+		return stored.All(tx, t, func(owner, id string, row T) error {
 			r := Row{Owner: owner, ID: id}
 			err := about(tx, row, &r)
 			see(r)
-			return true, err
+			return err
 		})
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -53,8 +54,8 @@ func personOf(tx casework.Tx, cases []casework.CaseID) (w Who, err error) {
 	var claims []casework.Claim
 	var links, numbers []string
 	for _, id := range cases {
-		rows, err1 := casework.RowsOf[casework.Case](tx, table.Cases, id)
-		people, err2 := casework.RowsOf[casework.Person](tx, table.Persons, id)
+		rows, err1 := stored.Rows[casework.Case](tx, table.Cases, id)
+		people, err2 := stored.Rows[casework.Person](tx, table.Persons, id)
 		err = errors.Join(err, err1, err2)
 		links = append(links, string(id))
 		for _, c := range rows {
@@ -93,6 +94,9 @@ func (w Who) Is(row Who) Likeness {
 	}
 	return Namesake
 }
+
+// SameName is the part of Is for people of whom only a name is known, such as a guardian.
+func SameName(a, b string) bool { return plain(a) != "" && plain(a) == plain(b) }
 
 // mayBeBorn allows for a birth that is less exact, or only a span of years.
 func (w Who) mayBeBorn(born string) bool {

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 )
 
 // bbolt never gives pages back and keeps the bytes of what was deleted. So the
@@ -55,12 +56,7 @@ func (db *DB) compactIfDue() {
 	}
 }
 
-func (db *DB) wakeJanitor() {
-	select {
-	case db.tidy <- struct{}{}:
-	default:
-	}
-}
+func (db *DB) wakeJanitor() { loop.Ring(db.tidy) }
 
 // runJanitor is the janitor: it compacts when asked, and ends with Close.
 func (db *DB) runJanitor() {

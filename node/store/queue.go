@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 )
 
 // job is one caller waiting for the writer.
@@ -54,12 +55,7 @@ func (q *queue) add(j *job) error {
 	return err
 }
 
-func (q *queue) ring() {
-	select {
-	case q.bell <- struct{}{}:
-	default: // a token is waiting; one is enough
-	}
-}
+func (q *queue) ring() { loop.Ring(q.bell) }
 
 // close refuses all jobs to come. Those queued stay.
 func (q *queue) close(why error) {

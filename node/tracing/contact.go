@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -184,10 +185,7 @@ func (s *Service) Agree(ctx context.Context, by casework.Actor, id casework.Case
 		agreed = row.Contact
 		return err
 	})
-	if err != nil {
-		return Contact{}, err
-	}
-	return agreed, nil
+	return stored.UnlessFailed(agreed, err)
 }
 
 // agree sends nothing: Tidy does, if it may.
@@ -246,7 +244,7 @@ func (s *Service) Reunite(ctx context.Context, by casework.Actor, id casework.Ca
 		if day > s.cfg.Today() || day < casework.DayOf(c.Since.In(s.cfg.Zone)) {
 			f.Addf("day", "must lie between the beginning of the contact and today")
 		}
-		all, err := casework.RowsOf[contactRow](r, table.TracingContacts, id)
+		all, err := stored.Rows[contactRow](r, table.TracingContacts, id)
 		if err = cmp.Or(err, casework.Faulty(f...)); err != nil {
 			return err
 		}

@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 	"serasi/node/tracing/blind"
 )
 
@@ -49,7 +51,7 @@ func (s *Service) receiveStep(tx casework.Tx, from casework.BalaiCode, step ques
 		h.Sealed = step.Sealed
 	}
 	h.Evaluated = nil
-	tx.After(func() { ring(s.heard); ring(s.changed) })
+	tx.After(func() { loop.Ring(s.heard); loop.Ring(s.changed) })
 	return tx.Put(table.TracingHeard, casework.NodeOwner, heardID(from, step.ID), h)
 }
 
@@ -83,9 +85,8 @@ func (k storedKey) derive() (*blind.Key, error) { return blind.NewKey(k.Seed, "S
 
 func quarterOf(t time.Time) string { return fmt.Sprintf("%d-%d", t.Year(), (t.Month()+2)/3) }
 
-func readKey(tx casework.Tx) (k storedKey, err error) {
-	_, err = tx.Get(table.Settings, casework.NodeOwner, keyRow, &k)
-	return k, err
+func readKey(tx casework.Tx) (storedKey, error) {
+	return stored.Row[storedKey](tx, table.Settings, casework.NodeOwner, keyRow)
 }
 
 // key makes the first one if there is none.
@@ -103,13 +104,11 @@ func (s *Service) key(tx casework.Tx) (*blind.Key, error) {
 
 func eachHeard(tx casework.Tx, pick func(heardRow) bool) (map[string]heardRow, error) {
 	picked := map[string]heardRow{}
-	return picked, tx.Each(table.TracingHeard, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-		var h heardRow
-		err := decode(&h)
+	return picked, stored.Each(tx, table.TracingHeard, casework.NodeOwner, "", func(id string, h heardRow) error {
 		if pick(h) {
 			picked[id] = h
 		}
-		return true, err
+		return nil
 	})
 }
 
@@ -124,7 +123,7 @@ func (s *Service) replaceKey(tx casework.Tx) error {
 	for id := range open {
 		err = errors.Join(err, tx.Delete(table.TracingHeard, casework.NodeOwner, id))
 	}
-	tx.After(func() { ring(s.changed) })
+	tx.After(func() { loop.Ring(s.changed) })
 	return errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, keyRow, storedKey{quarterOf(s.cfg.Now()), blind.NewSeed()}))
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -74,13 +75,12 @@ func (s *Service) newMatter(tx casework.Tx, kind, id string, of casework.CaseID,
 }
 
 // matterOf is the zero Matter if there is none.
-func matterOf(tx casework.Tx, id string) (m Matter, err error) {
-	_, err = tx.Get(table.TracingMatters, casework.NodeOwner, id, &m)
-	return m, err
+func matterOf(tx casework.Tx, id string) (Matter, error) {
+	return stored.Row[Matter](tx, table.TracingMatters, casework.NodeOwner, id)
 }
 
 func matters(tx casework.Tx, pick func(Matter) bool) ([]Matter, error) {
-	all, err := casework.RowsOf[Matter](tx, table.TracingMatters, casework.NodeOwner)
+	all, err := stored.Rows[Matter](tx, table.TracingMatters, casework.NodeOwner)
 	return slices.DeleteFunc(all, func(m Matter) bool { return !pick(m) }), err
 }
 

@@ -110,6 +110,7 @@ func (s *Service) mayLeave(tx casework.Tx, id casework.CaseID, to casework.Balai
 
 // SetWish writes down whether the person wants to be looked for and found. A no ends all that is under way.
 func (s *Service) SetWish(ctx context.Context, by casework.Actor, id casework.CaseID, wish care.TracingWish) error {
+	by.TakesBack = wish.Unwilling
 	return s.cfg.WriteCase(ctx, by, Right, "tracing wish", id, func(r *casework.Reader, c casework.Case) error {
 		_, err := caseload.SaveRecord(s.cfg.Cases, r, by.User, table.TracingWishes, care.Record[care.TracingWish]{Case: id, Data: wish})
 		if err != nil || !wish.Unwilling {

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/loop"
 	"serasi/node/tracing/blind"
 )
 
@@ -255,7 +256,7 @@ func (s *Service) stepDone(tx casework.Tx, sent courier.Message, outcome courier
 	case courier.Delivered, courier.Stopped: // the reason for a stop may be another's secret
 		if step == stepBlinded {
 			q.Ready = with(q.Ready, sent.To, true)
-			tx.After(func() { ring(s.ready) })
+			tx.After(func() { loop.Ring(s.ready) })
 		} else {
 			q.Reach[sent.To] = Asked
 		}

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -40,16 +41,13 @@ func (s *Service) File(ctx context.Context, by casework.Actor, id casework.CaseI
 		f.MayAct, f.MayClass = r.May(Right, &c) == nil, r.May(casework.WriteCase, &c) == nil
 		return cmp.Or(err1, err2, err3, err4, s.readMatters(r, id, &f))
 	})
-	if err != nil {
-		return File{}, err
-	}
-	return f, nil
+	return stored.UnlessFailed(f, err)
 }
 
 func (s *Service) readMatters(tx casework.Tx, id casework.CaseID, f *File) error {
-	questions, err1 := casework.RowsOf[questionRow](tx, table.TracingQuestions, id)
-	notices, err2 := casework.RowsOf[noticeRow](tx, table.TracingNotices, id)
-	contacts, err3 := casework.RowsOf[contactRow](tx, table.TracingContacts, id)
+	questions, err1 := stored.Rows[questionRow](tx, table.TracingQuestions, id)
+	notices, err2 := stored.Rows[noticeRow](tx, table.TracingNotices, id)
+	contacts, err3 := stored.Rows[contactRow](tx, table.TracingContacts, id)
 	for _, q := range questions {
 		f.Questions = append(f.Questions, q.Question)
 	}

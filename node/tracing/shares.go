@@ -2,6 +2,7 @@ package tracing
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -17,7 +18,7 @@ func (*Service) Shares() []room.Share {
 
 // contactsOf goes by the yes, and not by what was sent: that may be held back for a secret episode.
 func contactsOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
-	all, err := casework.RowsOf[contactRow](tx, table.TracingContacts, c.ID)
+	all, err := stored.Rows[contactRow](tx, table.TracingContacts, c.ID)
 	for _, one := range all {
 		if one.Agreed {
 			list = append(list, room.Holding{Thing: room.Thing{Way: wayContact, Ref: one.ID}, Holder: one.Balai, Since: one.Since, Recalls: true})

@@ -21,6 +21,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/loop"
 	"serasi/node/room"
 )
 
@@ -89,9 +90,9 @@ func (s *Service) Wrote(t table.Name, owner, _ string) {
 	switch t {
 	case table.Cases, table.Persons, table.Limits, table.FormAnswers, table.FormSheets, table.Decisions, table.TracingWishes:
 		s.list.touch(casework.CaseID(owner))
-		ring(s.changed)
+		loop.Ring(s.changed)
 	case table.TracingMatters, table.TracingContacts, table.TracingNotices, table.TracingCounts:
-		ring(s.changed)
+		loop.Ring(s.changed)
 	}
 }
 
@@ -109,29 +110,13 @@ func (s *Service) Run(ctx context.Context) {
 const rest = 200 * time.Millisecond
 
 func (s *Service) repeat(ctx context.Context, bell chan struct{}, work func(context.Context) error) {
-	poll := time.NewTicker(s.cfg.Poll)
-	defer poll.Stop()
-	for said := ""; ctx.Err() == nil; {
+	said := ""
+	for range loop.Every(ctx, s.cfg.Poll, bell) {
 		err := work(ctx)
 		if kind, _ := casework.Explain(err); err != nil && kind != casework.Unavailable && ctx.Err() == nil && err.Error() != said {
 			said = err.Error()
 			s.cfg.Log.Warn("questions and notices about people could not be handled", "err", err)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(rest):
-		}
-		select {
-		case <-ctx.Done():
-		case <-poll.C:
-		case <-bell:
-		}
-	}
-}
-
-func ring(bell chan struct{}) {
-	select {
-	case bell <- struct{}{}:
-	default:
+		loop.Pause(ctx, rest, nil)
 	}
 }

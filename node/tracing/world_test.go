@@ -17,6 +17,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/room"
@@ -318,7 +319,7 @@ func (b *balai) board() []tracing.Posted {
 // wants are what waits for somebody.
 func (b *balai) wants() (all []string) {
 	b.is(b.store.View(func(tx casework.Tx) error {
-		list, err := casework.RowsOf[tracing.Matter](tx, table.TracingMatters, casework.NodeOwner)
+		list, err := stored.Rows[tracing.Matter](tx, table.TracingMatters, casework.NodeOwner)
 		for _, m := range list {
 			if m.Wants != "" {
 				all = append(all, m.Wants)

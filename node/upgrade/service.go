@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/council"
 	"serasi/node/health"
+	"serasi/node/loop"
 )
 
 // Config is what a Service needs.
@@ -104,12 +105,7 @@ func (s *Service) take(more ...entry) error {
 	return nil
 }
 
-func (s *Service) ring() {
-	select {
-	case s.bell <- struct{}{}:
-	default:
-	}
-}
+func (s *Service) ring() { loop.Ring(s.bell) }
 
 // Releases are what a node knows of new programs.
 type Releases struct {

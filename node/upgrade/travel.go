@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 	"serasi/node/spread"
 )
 
@@ -91,11 +92,8 @@ func (s *Service) Run(ctx context.Context) {
 		case gotPiece: // as long as the piece took: half of a slow line stays free
 			rest, bell = max(pieceRest, time.Since(began)), nil
 		}
-		select {
-		case <-ctx.Done():
+		if !loop.Pause(ctx, rest, bell) {
 			return
-		case <-bell:
-		case <-time.After(rest):
 		}
 	}
 }

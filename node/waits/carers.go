@@ -92,9 +92,9 @@ func workerAndCluster(tx *casework.Reader, id casework.HandoffID) (knows casewor
 		}
 		return cmp.Or(rec.Worker, c.Lead), c.Cluster, err
 	}
-	c, err := referral.Unseen(casework.AsNode(tx), id)
+	c, err := referral.About(tx, "", id)
 	if err == nil {
-		err = tx.Admit(casework.PrepareAnswer, rec.Held, c, missing)
+		_, err = tx.Open(casework.PrepareAnswer, c, missing, rec.Held)
 	}
 	if err != nil {
 		return "", "", err

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -76,7 +77,7 @@ func (r *reader) newsOfCase(f CaseFile) (list []Wait, err error) {
 		path := "/kasus/" + string(c.ID) + "/rencana"
 		tell(c.Lead, casework.ReadCase, Errand{Kind: NewsPlan, Path: path, Since: p.Data.Approved})
 	}
-	notes, err := casework.RowsOf[casework.Note](r.tx, table.Notes, c.ID)
+	notes, err := stored.Rows[casework.Note](r.tx, table.Notes, c.ID)
 	last := Errand{Kind: NewsNote}
 	for _, n := range notes {
 		if author, here := r.staff[n.By]; here && n.By != c.Lead && !n.Confidential && n.Written.After(last.Since) {

@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/request"
 	"serasi/node/workshop"
@@ -62,7 +63,7 @@ func (x *Index) Booked(ctx context.Context, by casework.Actor, days []casework.D
 	err = x.cfg.Read(ctx, by, casework.SetUp, "calendar", func(tx *casework.Reader) error {
 		ofCases, err1 := x.bookedInCases(tx, by, days)
 		askers, err2 := x.bookedAskers(tx, days)
-		courses, err3 := casework.RowsOf[workshop.Course](tx, table.Courses, casework.NodeOwner)
+		courses, err3 := stored.Rows[workshop.Course](tx, table.Courses, casework.NodeOwner)
 		list = append(ofCases, askers...)
 		for _, c := range courses {
 			if day := c.ClosedOn(days); day != "" {

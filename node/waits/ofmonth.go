@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -25,13 +26,8 @@ const (
 var signedReports = table.Reports
 
 // signedMonths reads which months are signed, in order. It decodes none of the reports.
-func signedMonths(tx casework.Tx) (months []string, err error) {
-	err = tx.Each(signedReports, casework.NodeOwner, "", func(month string, _ func(any) error) (bool, error) {
-		months = append(months, month)
-		return true, nil
-	})
-	slices.Sort(months)
-	return months, err
+func signedMonths(tx casework.Tx) ([]string, error) {
+	return stored.IDs(tx, signedReports, casework.NodeOwner)
 }
 
 // noteOpening keeps since when the balai has had cases.

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -130,12 +131,12 @@ func (r *reader) addTeamWork(t *entry, c casework.Case, since time.Time) error {
 	if err != nil {
 		return err
 	}
-	requests, err := casework.RowsOf[forms.Request](r.tx, table.SectionRequests, c.ID)
+	requests, err := stored.Rows[forms.Request](r.tx, table.SectionRequests, c.ID)
 	if err != nil || len(requests)+len(m.Lines) == 0 {
 		return err
 	}
 	team := caseTeam{c: c, staff: r.staff}
-	if team.members, err = casework.RowsOf[access.TeamMember](r.tx, table.Teams, c.ID); err != nil {
+	if team.members, err = stored.Rows[access.TeamMember](r.tx, table.Teams, c.ID); err != nil {
 		return err
 	}
 	t.followsStaff = true

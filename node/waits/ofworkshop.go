@@ -10,6 +10,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/workshop"
@@ -58,7 +59,7 @@ var profileRow = row{table.Settings, casework.NodeOwner, caseload.ProfileRow}
 // ofUncheckedSites makes one errand, without a deadline, of all sites that were never checked. A new
 // node has more urgent work, so the errand begins three months after the first account was made.
 func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
-	p.Registers.SiteChecks, err = casework.RowsOf[directory.SiteCheck](r.tx, table.SiteChecks, casework.NodeOwner)
+	p.Registers.SiteChecks, err = stored.Rows[directory.SiteCheck](r.tx, table.SiteChecks, casework.NodeOwner)
 	var names []string
 	for _, c := range p.AllSites() {
 		if c.Day == "" {
@@ -68,7 +69,7 @@ func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
 	if err != nil || len(names) == 0 {
 		return nil, err
 	}
-	users, err := casework.RowsOf[casework.User](r.tx, table.Users, casework.NodeOwner)
+	users, err := stored.Rows[casework.User](r.tx, table.Users, casework.NodeOwner)
 	began := cmp.Or(p.Updated, r.cfg.Clock())
 	for _, u := range users {
 		if !u.Created.IsZero() && u.Created.Before(began) {
@@ -120,7 +121,7 @@ func (r *reader) ofProvision(t *entry, p care.Record[care.Provision]) ([]Wait, e
 	if inCourse {
 		return r.ofTraining(p, lead)
 	}
-	all, err := casework.RowsOf[care.Record[care.Provision]](r.tx, table.Provisions, c.ID)
+	all, err := stored.Rows[care.Record[care.Provision]](r.tx, table.Provisions, c.ID)
 	if err != nil || slices.ContainsFunc(all, func(x care.Record[care.Provision]) bool { return x.Data.Continues == p.ID }) {
 		return nil, err
 	}

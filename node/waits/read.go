@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -268,10 +269,10 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		return t, nil
 	}
 	f := CaseFile{Case: c, Since: c.Opened, Balai: r.cfg.Balai}
-	if f.Plans, err = casework.RowsOf[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
+	if f.Plans, err = stored.Rows[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
 		return nil, err
 	}
-	links, err := casework.RowsOf[caseload.HandoffLink](r.tx, table.CaseHandoffs, c.ID)
+	links, err := stored.Rows[caseload.HandoffLink](r.tx, table.CaseHandoffs, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -292,7 +293,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 			return nil, err
 		}
 	}
-	if f.Stays, err = casework.RowsOf[care.Record[care.Stay]](r.tx, table.Stays, c.ID); err != nil {
+	if f.Stays, err = stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID); err != nil {
 		return nil, err
 	}
 	house, err := r.tx.Last(table.Houses, casework.NodeOwner)
@@ -323,11 +324,11 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 // underway is when somebody last prepared to refer the person of a case elsewhere, or
 // wrote to a partner about them.
 func (r *reader) underway(id casework.CaseID) (at time.Time, err error) {
-	prepared, err := casework.RowsOf[referral.Prepared](r.tx, table.Prepared, id)
+	prepared, err := stored.Rows[referral.Prepared](r.tx, table.Prepared, id)
 	if err != nil {
 		return at, err
 	}
-	outsides, err := casework.RowsOf[referral.Outside](r.tx, table.Outsides, id)
+	outsides, err := stored.Rows[referral.Outside](r.tx, table.Outsides, id)
 	for _, p := range prepared {
 		if p.Open() && p.What.Handoff == "" && p.Changed.After(at) {
 			at = p.Changed
@@ -387,7 +388,7 @@ func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
 // applyHandoffSecrecy lets the secrecy groups of a handoff narrow who is told, as long as there is
 // no case.
 func (r *reader) applyHandoffSecrecy(t *entry, id casework.HandoffID) error {
-	c, err := referral.Unseen(r.tx, id)
+	c, err := referral.StandIn(r.tx, id)
 	if c != nil {
 		t.on.secrecy = c.Groups()
 	}

@@ -89,7 +89,7 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out 
 func (x *Index) may(tx casework.Tx, by casework.Actor, f candidate) error {
 	c := f.on.asCase()
 	if c != nil && c.ID != "" && f.For.May == casework.ReadCase {
-		_, err := casework.Sees(tx, x.cfg.Gate, by, *c)
+		_, err := c.Unopened().Sees(tx, x.cfg.Gate, by)
 		return err
 	}
 	return x.cfg.Gate.Check(tx, by, f.For.May, c)
@@ -164,5 +164,5 @@ func (f candidate) isPrivate() bool { return f.on.id != "" || f.Handoff != "" }
 const ofErrands = "errands"
 
 func (x *Index) recordRead(ctx context.Context, by casework.Actor) error {
-	return x.cfg.Store.Update(ctx, func(tx casework.Tx) error { return x.cfg.Record(tx, by.Did(casework.Find, ofErrands)) })
+	return x.cfg.RecordApart(ctx, by.Did(casework.Find, ofErrands))
 }

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -123,7 +124,7 @@ type BedCount struct {
 }
 
 func (x *Index) countBeds(tx casework.Tx) (n BedCount, err error) {
-	houses, err := casework.RowsOf[care.House](tx, table.Houses, casework.NodeOwner)
+	houses, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, h := range houses {

@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -83,7 +84,7 @@ func (x *Index) Told(ctx context.Context, by casework.Actor, id casework.CaseID)
 // grantsAt are the secrecy groups that each account may see at a time.
 func grantsAt(tx casework.Tx, at time.Time) (map[casework.UserID][]casework.Secrecy, error) {
 	all := map[casework.UserID][]casework.Secrecy{}
-	grants, err := casework.RowsOf[access.Grant](tx, table.Grants, casework.NodeOwner)
+	grants, err := stored.Rows[access.Grant](tx, table.Grants, casework.NodeOwner)
 	for _, g := range grants {
 		if g.Holds(at) {
 			all[g.User] = append(all[g.User], g.Group)

@@ -258,7 +258,7 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 			}
 			line := CaseLine{Card: card, Urgency: listedUrgency(c), Dangers: marks[c.ID]}
 			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
-				if line.Next = x.nextIn(c.ID); !standing.Secret(c) {
+				if line.Next = x.nextIn(c.ID); !standing.Secret(tx, c) {
 					line.Need = c.Need
 				} else if line.Next != nil { // a task may tell the secret, too
 					line.Next.Words, line.Next.Where = "", ""

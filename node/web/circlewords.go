@@ -2,12 +2,12 @@ package web
 
 import (
 	"cmp"
-	"strings"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/room"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -41,7 +41,7 @@ func (v *visit) someoneLine(c circleView, a caseload.Around) ui.SomeoneProps {
 	line.About, line.AboutLink = v.howTheyCame(a)
 	line.Hears, line.HearsNote, line.Kind = v.whatTheyHear(c, a)
 	if r, died := casework.First(c.Relatives, func(r caseload.Relative) bool {
-		return r.Stands == caseload.RelativeDied && strings.EqualFold(r.Card.Name, a.Name)
+		return r.Stands == caseload.RelativeDied && room.SameName(r.Card.Name, a.Name)
 	}); died { // the intake form does not know
 		line.About, line.Phone, line.Dial, a.MayAsk = words.Sentences(v.howRelativeStands(r), line.About), "", "", false
 	}

@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/standing"
 	"serasi/node/web/ui"
 )
 
@@ -32,7 +31,7 @@ func (v *visit) driverPage() error {
 	if !needsDriver(h) {
 		return v.done(nil, "/rujukan/"+string(h.ID), v.t("driver.notnow"))
 	}
-	seen, err := v.cfg.Cases.Get(v.ctx, v.by, h.Case)
+	seen, err := v.cfg.Cases.Passenger(v.ctx, v.by, h.Case)
 	if err != nil {
 		return err
 	}
@@ -41,15 +40,15 @@ func (v *visit) driverPage() error {
 		return err
 	}
 	sheet := driverSheet{handoff: h.ID}
-	if standing.Secret(seen.Case) { // a driver has no grant, and any free text may tell the secret
+	if !seen.Released { // any free text may tell a secret
 		sheet.alert = v.t("driver.ask")
 	} else {
-		sheet.alert = strings.TrimSpace(v.driverAdvice(h.Summary.Dangers) + " " + seen.Case.Alert)
-		sheet.passenger.add(v.t("driver.name"), joinNonEmpty(seen.Person.Name(), v.sexAndBand(*h.Summary)))
+		sheet.alert = strings.TrimSpace(v.driverAdvice(h.Summary.Dangers) + " " + seen.Alert)
+		sheet.passenger.add(v.t("driver.name"), joinNonEmpty(seen.Name, v.sexAndBand(*h.Summary)))
 		sheet.passenger.prose(v.t("f7.journey"), h.Summary.Journey)
 		sheet.passenger.prose(v.t("f8.belongings"), departureRecord(h)["belongings"])
 	}
-	sheet.passenger.add(v.t("f7.number"), seen.Case.Number)
+	sheet.passenger.add(v.t("f7.number"), seen.Number)
 
 	to := balaiIn(all, h.To)
 	sheet.destination.add(v.t("refer.to"), to.Profile.Name)

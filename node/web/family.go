@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/room"
 	"serasi/node/web/ui"
 )
 
@@ -129,7 +130,7 @@ func (v *visit) isLostGuardian(c circleView, r caseload.Relative) bool {
 	return gone(r) && guardsOn(r, r.Since) && c.Case.State != casework.Closed &&
 		!slices.ContainsFunc(c.Relatives, func(other caseload.Relative) bool { return !gone(other) && guardsOn(other, v.thisDay().Plus(1)) }) &&
 		!slices.ContainsFunc(c.People, func(a caseload.Around) bool {
-			return a.Guardian && !a.Barred && !strings.EqualFold(a.Name, r.Card.Name)
+			return a.Guardian && !a.Barred && !room.SameName(a.Name, r.Card.Name)
 		})
 }
 

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
@@ -419,7 +420,13 @@ func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 	if a.has("diabetes") || a.has("fisioterapi") || a.has("kursi") {
 		t.Errorf("the sheet tells too much:\n%s", a.body)
 	}
-	c.PPKS = []string{"16"}
+	stopped := w.open(casework.NotUrgent, named("Tukiman"))
+	w.put(table.Limits, string(stopped.ID), string(stopped.ID), access.Restriction{Case: stopped.ID})
+	d.h.Case = stopped.ID
+	if a = w.get(at); !a.has(stopped.Number) || a.has("Tukiman") || a.has("tiap jam") {
+		t.Errorf("the sheet of somebody who said stop:\n%s", a.body)
+	}
+	d.h.Case, c.PPKS = c.ID, []string{"16"}
 	for _, groups := range [][]casework.Secrecy{nil, {casework.SecretHIV}} { // not yet classed, then secret
 		c.Secrecy = groups
 		w.put(table.Cases, string(c.ID), string(c.ID), c)

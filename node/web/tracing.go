@@ -19,5 +19,5 @@ func (v Visit) ShowAmongOthers(p ui.PageProps, body templ.Component) error {
 // mayBeTraced reports whether to offer a question to other balai: the case is open, and nobody has seen a paper with a NIK.
 func mayBeTraced(c casework.Case, p casework.Person) bool {
 	nik, _ := p.Current(casework.ClaimNIK)
-	return c.State == casework.Open && !standing.Secret(c) && nik.Standing != casework.Verified && nik.Standing != casework.Documented
+	return c.State == casework.Open && !standing.LooksSecret(c) && nik.Standing != casework.Verified && nik.Standing != casework.Documented
 }

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/district"
 	"serasi/node/doorway"
 	"serasi/node/partnerapp"
@@ -81,10 +82,7 @@ func (s *Service) Feed(ctx context.Context, a district.Agent, after string, limi
 		})
 		return told, err
 	})
-	if err != nil {
-		return Events{}, err
-	}
-	return page, nil
+	return stored.UnlessFailed(page, err)
 }
 
 // Door returns the feed, to be joined to the door at /partner/v1.

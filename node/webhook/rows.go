@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/district"
 )
@@ -45,7 +46,7 @@ func hookOf(tx casework.Tx, code casework.BalaiCode) (hookRow, error) {
 }
 
 func allHooks(tx casework.Tx) ([]hookRow, error) {
-	return casework.RowsOf[hookRow](tx, table.Webhooks, casework.NodeOwner)
+	return stored.Rows[hookRow](tx, table.Webhooks, casework.NodeOwner)
 }
 
 func (h hookRow) save(tx casework.Tx) error {

@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/district"
 	"serasi/node/partner"
@@ -237,7 +238,7 @@ func (s *Service) stop(tx casework.Tx, h *hookRow, why string) error {
 
 func (s *Service) tellHeads(tx casework.Tx, code casework.BalaiCode, kind string) error {
 	p, err1 := partner.Load(tx, code)
-	users, err2 := casework.RowsOf[casework.User](tx, table.Users, casework.NodeOwner)
+	users, err2 := stored.Rows[casework.User](tx, table.Users, casework.NodeOwner)
 	var heads []casework.UserID
 	for _, u := range users {
 		if !u.Disabled && slices.Contains(u.Roles, casework.Head) {

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
 	"serasi/node/district"
+	"serasi/node/loop"
 	"serasi/node/partnerapp"
 	"serasi/node/room"
 )
@@ -65,19 +66,13 @@ func (s *Service) Run(ctx context.Context) {
 
 // repeat says a failure once, and not at each round.
 func (s *Service) repeat(ctx context.Context, failure string, f func() error) {
-	tick := time.NewTicker(s.cfg.Poll)
-	defer tick.Stop()
-	for failing := false; ; {
+	failing := false
+	for range loop.Every(ctx, s.cfg.Poll, nil) {
 		err := unlessStarting(f())
 		if err != nil && !failing && ctx.Err() == nil {
 			s.cfg.Log.Error(failure, "err", err)
 		}
 		failing = err != nil
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
 	}
 }
 

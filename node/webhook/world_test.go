@@ -22,6 +22,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/district"
 	"serasi/node/partner"
@@ -283,7 +284,7 @@ func (w *world) got(code casework.BalaiCode, kinds string) (events []webhook.Eve
 // edit changes the rows of a case behind the back of all rooms, as any future use case might.
 func edit[T any](w *world, t table.Name, owner string, f func(*T) (id string)) {
 	w.is(nil, w.store.Update(ctx, func(tx casework.Tx) error {
-		for _, row := range must(casework.RowsOf[T](tx, t, casework.CaseID(owner))) {
+		for _, row := range must(stored.Rows[T](tx, t, casework.CaseID(owner))) {
 			id := f(&row)
 			w.is(nil, tx.Put(t, owner, id, row))
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -26,6 +27,9 @@ func TestASecretCaseIsTakenBackDuringTheReview(t *testing.T) {
 		"scope": "sharing", "partner": "Rumah Aman Contoh", "purpose": "rujukan", "how": "written", "givenBy": "person",
 	}, &consent)
 	w.Must("head", http.MethodPost, "/cases/"+string(secret)+"/outside", map[string]any{"partner": "M00001", "reason": "uji", "wanted": "rawat inap"}, &letter)
+	sought := string(w.Open("Tumini", map[string]any{"secrecy": []string{"TPPO"}}).ID)
+	device, err := w.As("worker").AskDevice(ctx, sought, client.DeviceRequest{Device: "kruk", Measures: "90 cm"})
+	w.ok(err)
 	offer := w.Offer(secret, "MGL", nil).ID
 	w.WaitStage(offer, "offered")
 	saved := w.Backup()
@@ -41,6 +45,15 @@ func TestASecretCaseIsTakenBackDuringTheReview(t *testing.T) {
 	w.ok(err)
 	withdrawn, err := worker.WithdrawConsent(ctx, string(secret), consent.ID)
 	w.ok(err)
+	w.waitsForReview("a yes to being looked for", worker.SetTracingWish(ctx, sought, client.TracingWish{}))
+	w.ok(worker.SetTracingWish(ctx, sought, client.TracingWish{Unwilling: true}))
+	w.ok(errOf(head.SwitchPublicPort(ctx, client.PortSwitchBody{})))
+	w.waitsForReview("new measures", errOf(worker.ChangeDevice(ctx, device.ID, device.Version, client.DeviceChange{Measures: new("95 cm")})))
+	device, err = worker.ChangeDevice(ctx, device.ID, device.Version, client.DeviceChange{Step: "batal", Note: new("tidak jadi")})
+	w.ok(err)
+	if !reflect.DeepEqual(device, client.Device{ID: device.ID}) {
+		t.Errorf("the cancelled device tells %+v", device)
+	}
 	told := fmt.Sprintf("%+v %+v %+v", h, o, withdrawn)
 	if h.Pending != "withdraw" || h.Summary != nil || h.To != "" || o.State != "recalled" || withdrawn.Withdrawn.IsZero() || strings.Contains(told, "Rumah Aman") {
 		t.Errorf("the answers are %s", told)

@@ -9,7 +9,9 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/loop"
 	"serasi/node/room"
 )
 
@@ -41,24 +43,12 @@ func (s *Service) isDueAgain(said time.Time) bool {
 	return !said.IsZero() && casework.Elapsed(s.now(), said) >= sayAgainAfter
 }
 
-func (s *Service) ring() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
-}
+func (s *Service) ring() { loop.Ring(s.wake) }
 
 // Run calls Follow until ctx ends. While nothing is owed it reads and sends nothing.
 func (s *Service) Run(ctx context.Context) {
-	poll := time.NewTicker(cmp.Or(s.cfg.Poll, 15*time.Second))
-	defer poll.Stop()
-	for said := ""; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-poll.C:
-		case <-s.wake:
-		}
+	said := ""
+	for range loop.AfterEvery(ctx, cmp.Or(s.cfg.Poll, 15*time.Second), s.wake) {
 		if err := s.Follow(ctx); err != nil && ctx.Err() == nil && err.Error() != said {
 			said = err.Error()
 			s.cfg.Log.Warn("a wish of a person could not be carried out", "err", err)
@@ -166,7 +156,7 @@ func (s *Service) jobFor(ctx context.Context, tx casework.Tx, r row) (func() err
 
 // erasureOf returns the id of the erasure of a case that was asked for and not dropped, or "".
 func erasureOf(tx casework.Tx, id casework.CaseID) (string, error) {
-	all, err := casework.RowsOf[access.Erasure](tx, table.Erasures, casework.NodeOwner)
+	all, err := stored.Rows[access.Erasure](tx, table.Erasures, casework.NodeOwner)
 	e, _ := casework.First(all, func(e access.Erasure) bool { return e.Dropped.IsZero() && slices.Contains(e.Cases, id) })
 	return e.ID, err
 }

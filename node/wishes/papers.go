@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/letter"
 	"serasi/node/room"
 )
@@ -44,10 +45,7 @@ func (s *Service) Sheet(ctx context.Context, by casework.Actor, id string) (shee
 		}
 		return err
 	})
-	if err != nil {
-		return WishSheet{}, err
-	}
-	return sheet, nil
+	return stored.UnlessFailed(sheet, err)
 }
 
 func (sheet *WishSheet) add(w Wish, hidden bool) {
@@ -115,10 +113,7 @@ func (s *Service) Letter(ctx context.Context, by casework.Actor, id string, hold
 		paper.Signer, err2 = s.cfg.Office.SignerToday(tx)
 		return errors.Join(err, err1, err2)
 	})
-	if err != nil {
-		return WishLetter{}, err
-	}
-	return paper, nil
+	return stored.UnlessFailed(paper, err)
 }
 
 // newsByLetter asks again whether the holder may hear them: the letter may be printed days later.

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/room"
 )
 
@@ -197,10 +198,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id string) (v Wish
 		}
 		return err
 	})
-	if err != nil {
-		return WishView{}, err
-	}
-	return v, nil
+	return stored.UnlessFailed(v, err)
 }
 
 // A Holder is a balai or a partner that this balai knows to have something of a case.
@@ -240,8 +238,5 @@ func (s *Service) Holders(ctx context.Context, by casework.Actor, id casework.Ca
 		}
 		return errors.Join(err, also)
 	})
-	if err != nil {
-		return CaseHolders{}, err
-	}
-	return out, nil
+	return stored.UnlessFailed(out, err)
 }

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/room"
@@ -225,7 +226,7 @@ func (r *row) put(tx casework.Tx) (err error) {
 
 // rowsWhere returns the oldest first.
 func rowsWhere(tx casework.Tx, want func(row) bool) ([]row, error) {
-	all, err := casework.RowsOf[row](tx, table.Wishes, casework.NodeOwner)
+	all, err := stored.Rows[row](tx, table.Wishes, casework.NodeOwner)
 	all = slices.DeleteFunc(all, func(r row) bool { return !want(r) })
 	slices.SortStableFunc(all, func(a, b row) int { return a.At.Compare(b.At) })
 	return all, err

@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/letter"
@@ -241,7 +242,7 @@ func (b *balai) put(t table.Name, id string, row any) {
 
 func rows[T any](b *balai, t table.Name) (list []T) {
 	b.is(nil, b.store.View(func(tx casework.Tx) (err error) {
-		list, err = casework.RowsOf[T](tx, t, b.id)
+		list, err = stored.Rows[T](tx, t, b.id)
 		return err
 	}))
 	return list

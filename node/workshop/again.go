@@ -6,6 +6,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -17,7 +18,7 @@ const Forgotten = "forgotten"
 type openOrders struct{ *Service }
 
 func (openOrders) Open(tx casework.Tx) (open []courier.Thing, err error) {
-	placed, err := casework.RowsOf[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
+	placed, err := stored.Rows[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
 	for _, p := range placed {
 		open = append(open, courier.Thing{With: p.Order.Balai, ID: p.Order.ID, Awaited: true})
 	}
@@ -63,7 +64,7 @@ func (s *Service) repeatOrder(tx casework.Tx, r provision) error {
 	release, err := s.mayOrder(tx, r.Case, r.Data.Order.Balai)
 	if err != nil && standing.ObstacleIn(err) == 0 {
 		return err
-	} else if err != nil || standing.Secret(release.Case()) {
+	} else if err != nil || standing.Secret(tx, release.Case()) {
 		id := r.Data.Order.ID
 		body := orderCheck{Order: id, HeardOf: placed.Heard, MeasuresAt: placed.MeasuresAt}
 		return s.post.Send(tx, standing.NothingOfAPerson(), courier.Message{To: r.Data.Order.Balai, Kind: kindCheck, About: id, Ref: id, Body: body})

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -82,7 +83,7 @@ func (s *Service) saveAsNode(tx casework.Tx, r provision) error {
 
 // answerHandover withdraws the orders of a case: the balai that has it now orders for itself.
 func (s *Service) answerHandover(tx casework.Tx, h room.Handover) error {
-	all, err := casework.RowsOf[provision](tx, table.Provisions, h.Case.ID)
+	all, err := stored.Rows[provision](tx, table.Provisions, h.Case.ID)
 	for _, r := range all {
 		if order := OrderOf(r, s.cfg.Balai); IsOpen(order) {
 			err = errors.Join(err, s.withdrawUnwanted(tx, placedOrder{Order: order, Case: r.Case, Row: r.ID}))

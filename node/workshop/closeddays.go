@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -65,7 +66,7 @@ func (c Course) ClosedOn(days []casework.Day) casework.Day {
 // tellOfLessons tells the instructors, who see the class before. On its first day they have not, so
 // then the lead of each participant is told too.
 func (s *Service) tellOfLessons(tx casework.Tx, days []casework.Day) error {
-	courses, err := casework.RowsOf[Course](tx, table.Courses, casework.NodeOwner)
+	courses, err := stored.Rows[Course](tx, table.Courses, casework.NodeOwner)
 	for _, course := range courses {
 		n := access.Notice{Number: course.Name, Day: course.ClosedOn(days), About: "/kursus/" + string(course.ID)}
 		if n.Day == "" {

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 )
@@ -151,7 +152,7 @@ func (c Course) sortKey() listing.Key { return listing.By.TextDown(string(c.From
 
 func (s *Service) courses(tx casework.Tx, q Query) (CourseList, error) {
 	counts := map[string]int{}
-	all, err := casework.RowsOf[Course](tx, table.Courses, casework.NodeOwner)
+	all, err := stored.Rows[Course](tx, table.Courses, casework.NodeOwner)
 	cut, bad := listing.Cut(slices.DeleteFunc(all, func(c Course) bool {
 		phase := c.phase(s.cfg.Today())
 		counts[phase]++

@@ -3,6 +3,7 @@ package workshop
 import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -21,7 +22,7 @@ func orderAt(o care.DeviceOrder) room.Holding {
 
 // ordersOf has the last order of each device. The courier has noted those before it: see sendOrder.
 func (s *Service) ordersOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
-	all, err := casework.RowsOf[provision](tx, table.Provisions, c.ID)
+	all, err := stored.Rows[provision](tx, table.Provisions, c.ID)
 	for _, r := range all {
 		if h := orderAt(r.Data.Order); h.Ref != "" && r.Balai == s.cfg.Balai {
 			h.Since = r.Data.DayOf(care.Asked).In(s.cfg.Zone)

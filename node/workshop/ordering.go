@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 )
@@ -119,9 +120,8 @@ func (s *Service) placeOrder(tx casework.Tx, by casework.Actor, j job, to casewo
 	return d, tx.Put(table.PlacedOrders, casework.NodeOwner, order.ID, placed)
 }
 
-func loadPlaced(tx casework.Tx, id string) (placed placedOrder, err error) {
-	_, err = tx.Get(table.PlacedOrders, casework.NodeOwner, id, &placed)
-	return placed, err
+func loadPlaced(tx casework.Tx, id string) (placedOrder, error) {
+	return stored.Row[placedOrder](tx, table.PlacedOrders, casework.NodeOwner, id)
 }
 
 func (s *Service) orderMessageOf(r provision, person casework.Person, placed placedOrder) orderMessage {

@@ -11,8 +11,10 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/loop"
 	"serasi/node/room"
 )
 
@@ -67,13 +69,9 @@ func putOrder(tx casework.Tx, o Order) error {
 }
 
 func eachOrder(tx casework.Tx, f func(Order)) error {
-	return tx.All(table.WorkOrders, func(_, _ string, decode func(any) error) (bool, error) {
-		var o Order
-		err := decode(&o)
-		if err == nil {
-			f(o)
-		}
-		return true, err
+	return stored.All(tx, table.WorkOrders, func(_, _ string, o Order) error {
+		f(o)
+		return nil
 	})
 }
 
@@ -204,14 +202,7 @@ func countOrder(tx casework.Tx, o Order) error {
 
 // Run calls Tidy every five minutes until ctx ends.
 func (s *Service) Run(ctx context.Context) {
-	tick := time.NewTicker(5 * time.Minute)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	for range loop.AfterEvery(ctx, 5*time.Minute, nil) {
 		if err := s.Tidy(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Warn("the orders of the workshop could not be tidied", "err", err)
 		}
@@ -223,7 +214,7 @@ func (s *Service) Run(ctx context.Context) {
 func (s *Service) Tidy(ctx context.Context) error {
 	var unwanted []placedOrder
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
-		placed, err := casework.RowsOf[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
+		placed, err := stored.Rows[placedOrder](tx, table.PlacedOrders, casework.NodeOwner)
 		for _, p := range placed {
 			_, stop := s.mayOrder(tx, p.Case, p.Order.Balai)
 			if _, err := orderedDevice(tx, p.Order.Balai, p.Order.ID); errors.Is(err, casework.NotFound) || standing.ObstacleIn(stop).IsStop() {

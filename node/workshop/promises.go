@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 )
@@ -32,9 +33,8 @@ type Promises struct {
 }
 
 // PromisesOf reads the promises of this balai.
-func PromisesOf(tx casework.Tx) (p Promises, err error) {
-	_, err = tx.Get(table.WorkshopPromises, casework.NodeOwner, promisesRow, &p)
-	return p, err
+func PromisesOf(tx casework.Tx) (Promises, error) {
+	return stored.Row[Promises](tx, table.WorkshopPromises, casework.NodeOwner, promisesRow)
 }
 
 // DaysFor returns 0 for a device that the workshop does not make.
@@ -132,7 +132,7 @@ func (s *Service) queues(tx casework.Tx, seen uint64) (list []directory.Workshop
 			began = casework.DayOf(j.Written.In(s.cfg.Zone))
 		}
 		switch {
-		case j.of != nil && (standing.Secret(*j.of) || IsOpen(p.Order) || p.Order.State == Sent):
+		case j.of != nil && (standing.Secret(tx, *j.of) || IsOpen(p.Order) || p.Order.State == Sent):
 		case p.IsAwaited():
 			waited[device] = append(waited[device], began.Until(s.cfg.Today()))
 		case p.State == care.HandedOver:

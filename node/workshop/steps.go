@@ -12,6 +12,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 )
 
 // A DeviceRequest puts a device on the list.
@@ -120,6 +121,7 @@ func (s *Service) Change(ctx context.Context, by casework.Actor, id care.ID, ver
 	if err := s.cfg.Plain(s.loadIndex); err != nil {
 		return d, err
 	}
+	by.TakesBack = in == DeviceChange{Step: care.Cancelled, Day: in.Day, Note: in.Note}
 	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *casework.Reader) error {
 		j, err := s.jobToChange(tx, id, version)
 		if err != nil {
@@ -146,9 +148,12 @@ func (s *Service) Change(ctx context.Context, by casework.Actor, id care.ID, ver
 		if err == nil {
 			d, err = s.save(tx, by, &j)
 		}
+		if access.ClosedForReview(tx, j.of.Unopened()) {
+			d = Device{ID: d.ID}
+		}
 		return err
 	})
-	return d, err
+	return stored.UnlessFailed(d, err)
 }
 
 var errEnded = casework.Conflict.Because("this device is no longer awaited")

@@ -15,6 +15,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/room"
@@ -96,7 +97,7 @@ func provisionsOf(tx casework.Tx, id casework.CaseID) (casework.Case, []provisio
 	if err != nil {
 		return c, nil, err
 	}
-	all, err := casework.RowsOf[provision](tx, table.Provisions, id)
+	all, err := stored.Rows[provision](tx, table.Provisions, id)
 	return c, care.CurrentProvisions(all), err
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -158,7 +159,7 @@ func CheckKinds(tables []table.Table) (err error) {
 
 // RecordsOf reads the records of a case in one table, oldest first.
 func RecordsOf[T any](tx casework.Tx, t table.Name, id casework.CaseID) ([]Record[T], error) {
-	list, err := casework.RowsOf[Record[T]](tx, t, id)
+	list, err := stored.Rows[Record[T]](tx, t, id)
 	slices.SortStableFunc(list, func(a, b Record[T]) int {
 		return cmp.Or(a.Written.Compare(b.Written), cmp.Compare(a.ID, b.ID))
 	})

@@ -19,10 +19,7 @@ func CountInMonth(tx casework.Tx, day casework.Day, n int, figures ...string) er
 	for _, code := range figures {
 		counts[code] += n
 	}
-	if err := tx.Put(table.MonthCounts, casework.NodeOwner, month, counts); err != nil {
-		return fmt.Errorf("write the counts of %s: %w", month, err)
-	}
-	return nil
+	return tx.Put(table.MonthCounts, casework.NodeOwner, month, counts)
 }
 
 // MonthCounts returns what CountInMonth has counted in a month, such as 2026-11.

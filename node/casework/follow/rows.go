@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -22,7 +23,7 @@ func (x *Rows[R]) All(tx casework.Tx, t table.Name) ([]*R, error) {
 	if list, exact, err := x.fromMemory(tx, t); err != nil || exact {
 		return list, err
 	}
-	rows, err := casework.RowsOf[R](tx, t, casework.NodeOwner)
+	rows, err := stored.Rows[R](tx, t, casework.NodeOwner)
 	list := make([]*R, len(rows))
 	for i := range rows {
 		list[i] = &rows[i]

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -35,7 +36,7 @@ func KeptBy(tx casework.Tx, c casework.Case, all []Form, now time.Time) ([]Form,
 	}
 	var arrived map[Ref]time.Time
 	_, err1 := tx.Get(table.Settings, casework.NodeOwner, arrivalsRow, &arrived)
-	sheets, err2 := casework.RowsOf[Sheet](tx, table.FormSheets, c.ID)
+	sheets, err2 := stored.Rows[Sheet](tx, table.FormSheets, c.ID)
 	began, err3 := beginningOf(tx, c, sheets)
 	var kept, later []Form
 	for _, f := range all {
@@ -59,7 +60,7 @@ func KeptBy(tx casework.Tx, c casework.Case, all []Form, now time.Time) ([]Form,
 
 // beginningOf returns when the work on a case began. One that was handed over is opened anew here, but its steps and sheets come with it.
 func beginningOf(tx casework.Tx, c casework.Case, sheets []Sheet) (time.Time, error) {
-	steps, err := casework.RowsOf[casework.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
 	moments := []time.Time{c.Opened}
 	for _, s := range steps {
 		moments = append(moments, s.At)

@@ -1,12 +1,12 @@
 package referral
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -223,17 +223,26 @@ type Told struct {
 	DangerUnheard bool        `json:"dangerUnheard,omitempty"` // source: the destination does not have it yet
 }
 
-// Unseen stands in for the case of a handoff that has none here yet, so that its
-// secrecy groups narrow who may do what with it. It is for the gate, and holds nothing else.
-func Unseen(tx casework.Tx, h casework.HandoffID) (*casework.Case, error) {
-	var p Told
-	if _, err := casework.AsNode(tx).Get(table.Correspondence, string(h), string(h), &p); err != nil {
-		return nil, fmt.Errorf("read what handoff %s is about: %w", h, err)
+// About is what the gate judges for a thing of a case or of a handoff: the case or, while that is not
+// here, the secrecy groups that came with the offer. Without either it is no case in particular.
+// The error is NotFound if the case was erased.
+func About(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.Unopened, error) {
+	if id != "" {
+		return casework.UnopenedCase(tx, id)
+	} else if h == "" {
+		return casework.Unopened{}, nil
 	}
+	c, err := StandIn(casework.AsNode(tx), h)
+	return c.Unopened(), err
+}
+
+// StandIn has the secrecy groups of the case of a handoff that is not here yet, and nothing else.
+func StandIn(tx casework.Tx, h casework.HandoffID) (*casework.Case, error) {
+	p, err := stored.Row[Told](tx, table.Correspondence, h, h)
 	if p.Summary == nil {
-		return &casework.Case{}, nil
+		return &casework.Case{}, err
 	}
-	return &casework.Case{Secrecy: p.Summary.Groups()}, nil
+	return &casework.Case{Secrecy: p.Summary.Groups()}, err
 }
 
 // Advised is what the other balai said when it redirected h.

@@ -27,6 +27,7 @@ const (
 	toAddressee
 	toCustodian
 	toPerson
+	toDriver
 )
 
 // Balai is another balai. With the basis casework.ByConsent it needs a consent that names it. What
@@ -61,7 +62,7 @@ func (to Recipient) isAskedForHelp() bool {
 
 // isForCare reports whether the person's care may depend on what the recipient gets.
 func (to Recipient) isForCare() bool {
-	return to.kind == toBalai || to.kind == toPartner || to.kind == toAddressee
+	return to.kind == toBalai || to.kind == toPartner || to.kind == toAddressee || to.kind == toDriver
 }
 
 // IsNamedIn reports whether a consent is about this recipient.
@@ -75,6 +76,10 @@ func Outsider(named func(casework.Consent) bool, doubles []casework.CaseID) Reci
 
 // Register is a register of the ministry. It gets no secret case.
 func Register() Recipient { return Recipient{kind: toRegister} }
+
+// Driver takes the person to another balai, with a sheet that may get lost. They have no grant, so
+// they get nothing of a secret case.
+func Driver() Recipient { return Recipient{kind: toDriver} }
 
 // CarriedOut is whoever gets what staff carry out of the balai: an archive, a list.
 func CarriedOut() Recipient { return Recipient{kind: toStaff} }

@@ -123,7 +123,7 @@ func (s Standing) refusalFor(to Recipient, now time.Time) error {
 		return refusal{casework.Forbidden.Because("the person asked to restrict the use of their data; ask the head"), Restricted}
 	case s.Case.Died != "" && to.isAskedForHelp():
 		return refusal{casework.Conflict.Because("this person has died; if that is a mistake, take it back first"), Died}
-	case to.kind == toRegister && s.Secret:
+	case (to.kind == toRegister || to.kind == toDriver) && s.Secret:
 		return errSecret
 	case to.basis != casework.ByConsent && to.kind != toOffice:
 		return nil

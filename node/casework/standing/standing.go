@@ -18,14 +18,23 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
 // Secret is the one definition of the word: c needs a grant, or its categories or assessments call
 // for one, whatever the head has decided about that. Nothing that could tell why may reach
-// somebody outside the staff. Assessments that nobody has decided about count only if c.Assessed is
-// filled in, as [Of] does.
-func Secret(c casework.Case) bool {
+// somebody outside the staff. What cannot be read counts as secret.
+func Secret(tx casework.Tx, c casework.Case) bool {
+	if LooksSecret(c) || c.ID == "" { // without an id it stands in for one that is not here
+		return LooksSecret(c)
+	}
+	assessed, err := forms.AssessedGroups(casework.AsNode(tx), c.ID)
+	return err != nil || len(assessed) > 0
+}
+
+// LooksSecret is Secret for a page, as far as c was given to its reader. It decides nothing that leaves.
+func LooksSecret(c casework.Case) bool {
 	return len(c.Groups())+len(c.Cleared)+len(c.Assessed)+len(casework.SecrecyOf(c.PPKS)) > 0
 }
 
@@ -62,15 +71,15 @@ func Of(tx casework.Tx, id casework.CaseID) (Standing, error) {
 	for _, one := range all {
 		var limit Source
 		restricted, err1 := tx.Get(table.Limits, string(one.ID), string(one.ID), &limit)
-		consents, err2 := casework.RowsOf[casework.Consent](tx, table.Consents, one.ID)
+		consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, one.ID)
 		if one.Assessed, err = forms.AssessedGroups(tx, one.ID); cmp.Or(err, err1, err2) != nil {
 			return Standing{}, cmp.Or(err, err1, err2)
 		}
 		s.Restricted, s.restrictedByUs = s.Restricted || restricted, s.restrictedByUs || restricted && limit.From == ""
 		if one.ID == id {
-			s.Case, s.Secret, s.restrictedHere, s.consents = one, Secret(one), restricted, consents
+			s.Case, s.Secret, s.restrictedHere, s.consents = one, LooksSecret(one), restricted, consents
 		} else {
-			s.secretElsewhere, s.elsewhere = s.secretElsewhere || Secret(one), slices.Concat(s.elsewhere, consents)
+			s.secretElsewhere, s.elsewhere = s.secretElsewhere || LooksSecret(one), slices.Concat(s.elsewhere, consents)
 		}
 	}
 	return s, nil

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
@@ -53,6 +54,7 @@ func TestWhatMayLeave(t *testing.T) {
 		standing.CarriedOut(),
 		standing.Custodian("SRK"),
 		standing.ThePerson(),
+		standing.Driver(),
 	}
 	secret := casework.Case{Secrecy: []casework.Secrecy{casework.SecretTPPO}}
 	cleared := casework.Case{PPKS: []string{"16"}, Cleared: []casework.Secrecy{casework.SecretHIV}}
@@ -61,23 +63,23 @@ func TestWhatMayLeave(t *testing.T) {
 		this, other episode
 		want        string
 	}{
-		"agreed":                    {episode{agreed: 5}, episode{}, "........."},
-		"never asked":               {episode{}, episode{}, "N.N..N..."},
-		"agreed in another case":    {episode{}, episode{agreed: 5}, "N.N..N..."},
-		"run out":                   {episode{agreed: 5, until: now}, episode{}, "N.N..N..."},
-		"a clock that was set back": {episode{agreed: -1}, episode{agreed: 9, withdrawn: 8}, "N.N..N..."},
-		"withdrawn":                 {episode{agreed: 5, withdrawn: 1}, episode{}, "W.WW.W..."},
-		"withdrawn in another case": {episode{agreed: 5}, episode{agreed: 9, withdrawn: 1}, "W.WW.W..."},
-		"agreed again since":        {episode{agreed: 5}, episode{agreed: 9, withdrawn: 8}, "........."},
-		"restricted":                {episode{agreed: 5, restricted: true}, episode{}, "RRRRRSR.."},
-		"restricted in another":     {episode{agreed: 5}, episode{restricted: true}, "RRRRRSR.."},
-		"secret":                    {episode{c: secret, agreed: 5}, episode{}, "....SS..."},
-		"secret and never asked":    {episode{c: secret}, episode{}, "N.NNSS..."},
-		"taken out of its group":    {episode{c: cleared, agreed: 5}, episode{}, "....SS..."},
-		"hidden for another balai":  {episode{c: casework.Case{Hidden: true}, agreed: 5}, episode{}, "....SS..."},
+		"agreed":                    {episode{agreed: 5}, episode{}, ".........."},
+		"never asked":               {episode{}, episode{}, "N.N..N...."},
+		"agreed in another case":    {episode{}, episode{agreed: 5}, "N.N..N...."},
+		"run out":                   {episode{agreed: 5, until: now}, episode{}, "N.N..N...."},
+		"a clock that was set back": {episode{agreed: -1}, episode{agreed: 9, withdrawn: 8}, "N.N..N...."},
+		"withdrawn":                 {episode{agreed: 5, withdrawn: 1}, episode{}, "W.WW.W...."},
+		"withdrawn in another case": {episode{agreed: 5}, episode{agreed: 9, withdrawn: 1}, "W.WW.W...."},
+		"agreed again since":        {episode{agreed: 5}, episode{agreed: 9, withdrawn: 8}, ".........."},
+		"restricted":                {episode{agreed: 5, restricted: true}, episode{}, "RRRRRSR..R"},
+		"restricted in another":     {episode{agreed: 5}, episode{restricted: true}, "RRRRRSR..R"},
+		"secret":                    {episode{c: secret, agreed: 5}, episode{}, "....SS...S"},
+		"secret and never asked":    {episode{c: secret}, episode{}, "N.NNSS...S"},
+		"taken out of its group":    {episode{c: cleared, agreed: 5}, episode{}, "....SS...S"},
+		"hidden for another balai":  {episode{c: casework.Case{Hidden: true}, agreed: 5}, episode{}, "....SS...S"},
 		// Staff get the same answers as without it.
-		"a secret episode":              {episode{agreed: 5}, episode{c: secret}, ".....S..."},
-		"a secret episode, never asked": {episode{}, episode{c: secret}, "N.N..S..."},
+		"a secret episode":              {episode{agreed: 5}, episode{c: secret}, ".....S...."},
+		"a secret episode, never asked": {episode{}, episode{c: secret}, "N.N..S...."},
 	} {
 		got := ""
 		err := new(caseworktest.Store).Update(t.Context(), func(tx casework.Tx) error {
@@ -108,6 +110,20 @@ func TestAReleaseReachesOnlyWhomItWasAskedFor(t *testing.T) {
 			t.Error("a case was released for nobody")
 		}
 		return errors.Join(err, err1, err2)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestAnAssessmentMakesSecretWhoeverAsks(t *testing.T) {
+	err := new(caseworktest.Store).Update(t.Context(), func(tx casework.Tx) error {
+		answer := forms.Answer{Sheet: "s", Section: "anak", Version: 1, Values: forms.Values{"ampk": {"07"}}}
+		err := tx.Put(table.FormAnswers, "this", "s.anak.1", answer)
+		if this, other := standing.Secret(tx, casework.Case{ID: "this"}), standing.Secret(tx, casework.Case{ID: "other"}); !this || other {
+			t.Errorf("secret with the assessment: %v; without: %v", this, other)
+		}
+		return err
 	})
 	if err != nil {
 		t.Fatal(err)

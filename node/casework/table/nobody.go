@@ -3,14 +3,14 @@ package table
 // The node and its staff. A comment says what the id of a row is, unless the row has its own.
 var (
 	Settings = ofNobody("settings", "any", ownedBy(Varies)) // each sealing key has an owner of its own
-	Users    = ofNobody("users", "access.account", holds(Colleagues))
-	Tokens   = ofNobody("tokens", "access.Token", holds(Colleagues))     // hash of the token
-	Sessions = ofNobody("sessions", "access.session", holds(Colleagues)) // hash of the cookie; in no backup
-	Grants   = ofNobody("grants", "access.Grant", holds(Colleagues))     // UserID and the grant's own
-	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues))   // UserID and the notice's own
-	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues))   // acts that need a second person
-	Audit    = ofNobody("audit", "casework.Line", holds(Colleagues))     // 16 hex digits, counting up from 1
-	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues))      // who works here, with certificates
+	Users    = ofNobody("users", "access.account", holds(Colleagues), personal)
+	Tokens   = ofNobody("tokens", "access.Token", holds(Colleagues))             // hash of the token
+	Sessions = ofNobody("sessions", "access.session", holds(Colleagues))         // hash of the cookie; in no backup
+	Grants   = ofNobody("grants", "access.Grant", holds(Colleagues))             // UserID and the grant's own
+	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues), personal) // UserID and the notice's own
+	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues))           // acts that need a second person
+	Audit    = ofNobody("audit", "casework.Line", holds(Colleagues))             // 16 hex digits, counting up from 1
+	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues))              // who works here, with certificates
 
 	PartnerUsers    = ofNobody(OfPartners+"users", "access.account", holds(Colleagues))
 	PartnerSessions = ofNobody(OfPartners+"sessions", "access.session", holds(Colleagues))

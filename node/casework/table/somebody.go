@@ -3,7 +3,7 @@ package table
 // Words about people that lie beside the cases. A comment says what the id of a row is, unless the
 // row has its own.
 var (
-	Drafts           = ofSomebody("drafts", "caseload.Draft", Node, 30, ownedBy(Varies)) // UserID and the form; under its case, if it has one
+	Drafts           = ofSomebody("drafts", "caseload.Draft", Node, 30, ownedBy(Varies), personal) // UserID and the form; under its case, if it has one
 	Visitors         = ofSomebody("visitors", "counter.visitorRow", Own, 62)
 	PublicRequests   = ofSomebody("public requests", "request.content", Own, 90)
 	PartnerReferrals = ofSomebody("partner referrals", "district.ReferralFile", Own, 90, withFiles)

@@ -51,6 +51,8 @@ type Table struct {
 	OwnPlace bool // rows travel in a part of the file that is made for them, and are no care.Record
 	OnCard   bool // whoever may only find the case gets the rows, for its card on a list
 
+	Personal bool // the id of a row begins with the account that keeps it for itself, and reaches it through Guard.ViewOwn
+
 	Codes string // its rows find what the hash of a code opens; the kind under which a review after a restore lists them
 }
 
@@ -153,3 +155,4 @@ func searched(t *Table)             { t.Searched = true }
 func withFiles(t *Table)            { t.Files = true }
 func onCard(t *Table)               { t.OnCard = true }
 func ownPlace(t *Table)             { t.OwnPlace = true }
+func personal(t *Table)             { t.Personal = true }

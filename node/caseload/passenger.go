@@ -1,0 +1,28 @@
+package caseload
+
+import (
+	"context"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+)
+
+// A Passenger is what a driver is told of a person. Unless it is Released, that is the number alone.
+type Passenger struct {
+	Number      string
+	Released    bool
+	Name, Alert string
+}
+
+// Passenger returns what may stand on the sheet for a driver now. The error is NotFound or Forbidden.
+func (cs *Cases) Passenger(ctx context.Context, by casework.Actor, id casework.CaseID) (Passenger, error) {
+	return read(ctx, cs, by, ofCase, id, func(r *casework.Reader, c casework.Case) (Passenger, error) {
+		if _, err := standing.MayLeave(r, id, standing.Driver(), cs.now()); standing.ObstacleIn(err) != 0 {
+			return Passenger{Number: c.Number}, nil
+		} else if err != nil {
+			return Passenger{}, err
+		}
+		p, err := casework.PersonOf(r, c)
+		return Passenger{Number: c.Number, Released: true, Name: p.Name(), Alert: c.Alert}, err
+	})
+}
