@@ -121,7 +121,6 @@ func (n *Node) pagesDoor(ops operations) (*web.Site, error) {
 		News:        inboxNews{f.DB, n.waits},
 		Logins:      n.accounts.Sessions(),
 		People:      n.privacy,
-		Keeping:     n.keeping,
 		Console:     console{ops, f, n.member},
 		Handoffs:    n.handoffs,
 		Workshop:    n.workshop,

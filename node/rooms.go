@@ -39,6 +39,7 @@ import (
 	"serasi/node/trace"
 	"serasi/node/tracing"
 	"serasi/node/waits"
+	"serasi/node/web/keepers"
 	"serasi/node/web/notices"
 	"serasi/node/web/trips"
 	"serasi/node/workshop"
@@ -382,7 +383,7 @@ func (n *Node) openMonitor() error {
 		}
 		return n.privacy.Repeat(ctx, no, n.cases)
 	})
-	n.doors.calls = append(n.doors.calls, api.KeeperCalls(n.keeping))
+	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
 	n.monitor = &monitor.Monitor{
 		Folder:   n.folder,
 		Member:   n.member,

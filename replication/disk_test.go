@@ -250,7 +250,10 @@ func TestNewerVersionStopsFollowingNotTheNode(t *testing.T) {
 		default:
 		}
 	}
-	wait.For(t, "the leader to say why", func() bool { return n.Status().Halted != "" })
+	wait.For(t, "the leader to say why", func() bool {
+		_, _ = n.Propose(t.Context(), g.anchor(n, 1)) // only an entry halts, and an election may have lost the one above
+		return n.Status().Halted != ""
+	})
 }
 
 // A leader that hears one heartbeat of a later term must step down before it

@@ -30,6 +30,7 @@ func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
 
 	p.fill("text", "Belum selesai")
 	p.visit("/lapangan")
+	await("Siap tanpa jaringan") // the notice moves the button
 	p.mu.Lock()
 	asked := p.asked
 	p.mu.Unlock()

@@ -43,6 +43,7 @@ var floors = map[string][]string{
 	"node/web/onward":         pagesOf("node/wishes"),
 	"node/web/ui":             {"node/casework", "node/web/words"},
 	"node/web/words":          {"node/casework", "node/waits"},
+	"node/web/keepers":        pagesOf("node/health"),
 	"node/web/circulars":      pagesOf("node/circular"),
 	"node/web/custodies":      pagesOf("node/membership"),
 	"node/web/webhooks":       append(pagesOf("node/webhook"), "node/partnerapp"),

@@ -37,7 +37,7 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 	}
 	if b.h != nil {
 		svc.ofSaid(f, b)
-		svc.ofHandoff(f, *b.h)
+		svc.setHandoffFacts(f, *b.h)
 	}
 	if c == nil {
 		return f, nil
@@ -179,7 +179,7 @@ var answerWords = map[string]string{
 	"reported":   "Diterima",
 }
 
-func (svc *Service) ofHandoff(f facts, h referral.Handoff) {
+func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 	on := svc.today()
 	f.set("from", svc.cfg.Name(h.From, on))
 	f.set("to", svc.cfg.Name(h.To, on))

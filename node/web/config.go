@@ -51,7 +51,6 @@ type Config struct {
 	Sessions Sessions
 	Handoffs Handoffs
 	Console  Console
-	Keeping  Keeping
 	News     News
 
 	Training *training.Mode // nil: there is no training mode

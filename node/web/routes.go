@@ -9,7 +9,6 @@ func (s *Site) addRoutes() {
 	s.todayRoutes()
 	s.settingsRoutes()
 	s.certificateRoutes()
-	s.keeperRoutes()
 	s.findRoutes()
 	s.counterRoutes()
 	s.inboxRoutes()

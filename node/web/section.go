@@ -116,6 +116,9 @@ func (v Visit) ColleagueNames() map[casework.UserID]string {
 	return names
 }
 
+// BalaiName is a balai by its name, if it is one of the Sentra, and else its code.
+func (v Visit) BalaiName(code casework.BalaiCode) string { return balaiWords(code) }
+
 // Today is the day at the balai.
 func (v Visit) Today() casework.Day { return v.v.thisDay() }
 

@@ -52,7 +52,7 @@ func settingLines() []settingLine {
 		{"data", "circular.title", "/edaran", casework.SetUp, stateInSection("/edaran")},
 		{"data", "import.nav", "/impor", casework.PrepareImport, (*visit).importsState},
 		{"data", "privacy.nav", "/privasi", casework.Oversee, (*visit).privacyState},
-		{"data", "keepers.title", keepersPath, access.ChooseKeepers, (*visit).keepersState},
+		{"data", "keepers.title", "/titipan", access.ChooseKeepers, stateInSection("/titipan")},
 		{"data", "console.backups", "/cadangan", casework.ManageNode, (*visit).backupsState},
 	}
 }

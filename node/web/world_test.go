@@ -49,7 +49,6 @@ func newWorld(t *testing.T, change ...func(*web.Config)) *world {
 		Logins:      w.people.Sessions(),
 		Handoffs:    &tray{},
 		Console:     newConsole(),
-		Keeping:     unkept{},
 		Imports:     new(exchange.Service), // the tests of whole nodes open its pages
 		Proposals:   w.newProposals(),
 		News:        news{},

@@ -2,7 +2,7 @@
 
 // templ: version: v0.3.1118
 
-package web
+package keepers
 
 //lint:file-ignore SA4006 This context is only used if a nested component is present.
 
@@ -13,14 +13,14 @@ import (
 	"slices"
 
 	"serasi/node/access"
-	"serasi/node/casework"
 	"serasi/node/health"
+	"serasi/node/web"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
 //go:noinline
-func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
+func body(v web.Visit, f *ui.Form, k health.Keepers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -38,13 +38,13 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		for _, h := range k.HandedOut {
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, words.Time(ctx, h.At), v.t("keepers.handed", "keeper", balaiWords(h.By), "balai", balaiWords(h.Balai))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, words.Time(ctx, h.At), v.T("keepers.handed", "keeper", v.BalaiName(h.By), "balai", v.BalaiName(h.Balai))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
 		if !k.Keyed {
-			templ_7745c5c3_Err = ui.NextStep(v.t("keepers.keyless"), v.t("keepers.keyless.do")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(v.T("keepers.keyless"), v.T("keepers.keyless.do")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -61,15 +61,15 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				if v.may(access.ChooseKeepers) {
-					templ_7745c5c3_Err = ui.Button(ui.PostTo(keepersPath, v.t("keepers.newer.giveup"), "langkah", "lepas").Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
+				if v.May(access.ChooseKeepers) {
+					templ_7745c5c3_Err = ui.Button(ui.PostTo(path, v.T("keepers.newer.giveup"), "langkah", "lepas").Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.t("keepers.newer.do"), v.t("keepers.newer.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.T("keepers.newer.do"), v.T("keepers.newer.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -99,7 +99,7 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, keeper := range k.Keepers {
-					templ_7745c5c3_Err = ui.Line(balaiWords(keeper.Balai), v.keeperLine(keeper)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Line(v.BalaiName(keeper.Balai), line(v, keeper)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -111,14 +111,12 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if len(k.Candidates) == 0 {
-				templ_7745c5c3_Err = ui.Empty(v.t("keepers.nobody")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Empty(v.T("keepers.nobody")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-			} else if v.may(access.ChooseKeepers) {
-				options := withBlank(v.t("keepers.any"), mapped(k.Candidates, func(code casework.BalaiCode) ui.Option {
-					return ui.Option{Value: string(code), Label: balaiWords(code)}
-				}))
+			} else if v.May(access.ChooseKeepers) {
+				options := candidates(v, k)
 				templ_7745c5c3_Var5 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -143,31 +141,31 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = ui.Select(f, "chosen", v.t("keepers.first"), options, ui.FieldProps{Hint: v.t("keepers.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Select(f, "chosen", v.T("keepers.first"), options, ui.FieldProps{Hint: v.T("keepers.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Select(f, "second", v.t("keepers.second"), options, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Select(f, "second", v.T("keepers.second"), options, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Field(f, "budgetMB", v.t("keepers.budget"), ui.FieldProps{InputMode: "numeric", Width: "short", Hint: v.t("keepers.budget.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Field(f, "budgetMB", v.T("keepers.budget"), ui.FieldProps{InputMode: "numeric", Width: "short", Hint: v.T("keepers.budget.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Field(f, "limitGB", v.t("keepers.limit"), ui.FieldProps{InputMode: "numeric", Width: "short"}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Field(f, "limitGB", v.T("keepers.limit"), ui.FieldProps{InputMode: "numeric", Width: "short"}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.SendForm(f, v.t("keepers.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.SendForm(f, v.T("keepers.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Section(v.t("keepers.choose")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Section(v.T("keepers.choose")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -205,9 +203,9 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var9 string
-					templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(v.n("keepers.kept.count", len(k.Kept)))
+					templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(words.N(v.Ctx, "keepers.kept.count", len(k.Kept)))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `keepers.templ`, Line: 47, Col: 47}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `keepers/keepers.templ`, Line: 47, Col: 58}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 					if templ_7745c5c3_Err != nil {
@@ -230,7 +228,7 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 						}
 						ctx = templ.InitializeContext(ctx)
 						for _, c := range k.Kept {
-							templ_7745c5c3_Err = ui.NewsItem(balaiWords(c.Balai), ui.NewsProps{End: words.Of(ctx).Size(c.Bytes)}).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.NewsItem(v.BalaiName(c.Balai), ui.NewsProps{End: words.Of(ctx).Size(c.Bytes)}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
@@ -243,13 +241,13 @@ func keepersBody(v *visit, f *ui.Form, k health.Keepers) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Section(v.t("keepers.kept")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Section(v.T("keepers.kept")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Side(v.t("keepers.kept")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Side(v.T("keepers.kept")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -1,0 +1,110 @@
+// Package keepers is the page of who keeps a sealed copy of this balai.
+package keepers
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/health"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+const path = "/titipan"
+
+// Keeping is who keeps a sealed copy of this balai. Its methods ask for permission themselves.
+type Keeping interface {
+	Keepers(ctx context.Context, by casework.Actor) (health.Keepers, error)
+	ChooseKeepers(ctx context.Context, by casework.Actor, choice health.KeeperChoice) (health.Keepers, error)
+	GiveUpNewer(ctx context.Context, by casework.Actor) error
+}
+
+// Pages returns the page of the keepers of room.
+func Pages(room Keeping) (s web.Section) {
+	s.Page("GET "+path, func(v web.Visit) error { return show(v, room, v.Form()) }, "listKeepers", casework.ReadStatus)
+	s.Page("POST "+path, func(v web.Visit) error { return choose(v, room) }, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
+	s.Setting(path, func(v web.Visit) (ui.Setting, error) {
+		k, err := room.Keepers(v.Ctx, v.By)
+		return state(v, k), err
+	})
+	return s
+}
+
+func show(v web.Visit, room Keeping, f *ui.Form) error {
+	k, err := room.Keepers(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	if !f.Bad() {
+		f.Set("limitGB", strconv.Itoa(k.LimitGB))
+		f.Set("budgetMB", strconv.Itoa(k.BudgetMB))
+		for i, code := range k.Chosen {
+			f.Set([]string{"chosen", "second"}[i], string(code))
+		}
+	}
+	p := ui.PageProps{Title: v.T("keepers.title"), Head: state(v, k).State, Lead: v.T("keepers.lead"), Form: f}
+	return v.Show(p, body(v, f, k))
+}
+
+func choose(v web.Visit, room Keeping) (err error) {
+	f := v.Form()
+	if f.Value("langkah") == "lepas" {
+		err = room.GiveUpNewer(v.Ctx, v.By)
+	} else {
+		_, err = room.ChooseKeepers(v.Ctx, v.By, health.KeeperChoice{
+			Chosen:  []casework.BalaiCode{casework.BalaiCode(f.Value("chosen")), casework.BalaiCode(f.Value("second"))},
+			LimitGB: amount(f, "limitGB"), BudgetMB: amount(f, "budgetMB"),
+		})
+	}
+	return v.Finish(f, err, func(f *ui.Form) error { return show(v, room, f) }, path, v.T("keepers.saved"))
+}
+
+// amount is 0 for an empty field, and below that, which the room refuses, for what is no positive number.
+func amount(f *ui.Form, name string) int {
+	if n, _ := strconv.Atoi(f.Trim(name)); n > 0 || f.Trim(name) == "" {
+		return n
+	}
+	return -1
+}
+
+func state(v web.Visit, k health.Keepers) ui.Setting {
+	whole := len(slices.DeleteFunc(slices.Clone(k.Keepers), func(k health.Keeper) bool { return k.Until.IsZero() }))
+	switch {
+	case slices.ContainsFunc(k.Keepers, hasNewer):
+		return ui.Setting{State: v.T("keepers.newer"), Kind: ui.Bad}
+	case whole == 0:
+		return ui.Setting{State: v.T("keepers.none"), Kind: ui.Bad}
+	}
+	return ui.Setting{State: words.N(v.Ctx, "keepers.some", whole)}
+}
+
+func hasNewer(k health.Keeper) bool { return k.Trouble == health.KeeperNewer }
+
+func line(v web.Visit, k health.Keeper) ui.LineProps {
+	p := ui.LineProps{What: v.T("keepers.coming")}
+	if !k.Until.IsZero() {
+		p.What, p.Tag, p.TagKind = v.T("keepers.until", "when", words.Time(v.Ctx, k.Until)), v.T("keepers.whole"), ui.Good
+	}
+	if !k.Proven.IsZero() {
+		p.What = words.Sentences(p.What, v.T("keepers.proven", "when", words.Date(v.Ctx, k.Proven)))
+	}
+	if k.Documents > 0 {
+		p.What = words.Sentences(p.What, words.N(v.Ctx, "keepers.documents", k.Documents))
+	}
+	if k.Trouble != "" {
+		p.Tag, p.TagKind = words.Code(v.Ctx, "keepers.trouble", k.Trouble), ui.Bad
+	}
+	return p
+}
+
+func candidates(v web.Visit, k health.Keepers) []ui.Option {
+	options := []ui.Option{{Label: v.T("keepers.any")}}
+	for _, code := range k.Candidates {
+		options = append(options, ui.Option{Value: string(code), Label: v.BalaiName(code)})
+	}
+	return options
+}
