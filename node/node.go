@@ -5,9 +5,9 @@
 // until it is told to stop, Close ends. Everything a node must know to run
 // stands in Config; there are no globals, so many nodes live in one process.
 //
-// This file shows the order, and rooms.go, together.go and doors.go the wiring. The data folder is
-// in package folder, all about keys and the federation in package member, and the ports,
-// the backups and the monitor have packages of those names.
+// This file shows the order, rooms.go lists the rooms, and it, together.go and doors.go wire them. The data
+// folder is in package folder, all about keys and the federation in package member, and
+// the ports, the backups and the monitor have packages of those names.
 package node
 
 import (
@@ -17,42 +17,16 @@ import (
 	"sync"
 
 	"serasi/federation/link"
-	"serasi/node/access"
-	"serasi/node/alert"
 	"serasi/node/backup"
-	"serasi/node/caseload"
-	"serasi/node/circular"
-	"serasi/node/counter"
-	"serasi/node/courier"
-	"serasi/node/custody"
-	"serasi/node/directory"
-	"serasi/node/district"
-	"serasi/node/exchange"
 	"serasi/node/folder"
-	"serasi/node/handoff"
+	"serasi/node/housekeeping"
 	"serasi/node/keeping"
-	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/monitor"
-	"serasi/node/national"
-	"serasi/node/once"
-	"serasi/node/outreach"
-	"serasi/node/partner"
-	"serasi/node/partnerapp"
 	"serasi/node/port"
-	"serasi/node/programme"
-	"serasi/node/report"
-	"serasi/node/request"
 	"serasi/node/room"
-	"serasi/node/search"
 	"serasi/node/trace"
-	"serasi/node/tracing"
 	"serasi/node/training"
-	"serasi/node/upgrade"
-	"serasi/node/waits"
-	"serasi/node/webhook"
-	"serasi/node/wishes"
-	"serasi/node/workshop"
 	"serasi/replication"
 )
 
@@ -62,36 +36,7 @@ type Node struct {
 	member *member.Member
 	tracer *trace.Tracer
 
-	accounts  *access.Accounts
-	index     *search.Index
-	cases     *caseload.Cases
-	counter   *counter.Service
-	waits     *waits.Index
-	courier   *courier.Courier
-	handoffs  *handoff.Service
-	letters   *letter.Service
-	outreach  *outreach.Service
-	reports   *report.Service
-	months    *report.Preparer
-	national  *national.Service
-	exchange  *exchange.Service
-	proposals *programme.Service
-	directory *directory.Directory
-	workshop  *workshop.Service
-	partners  *partner.Register
-	district  *district.Register
-	apps      *partnerapp.Service
-	webhooks  *webhook.Service
-	requests  *request.Service
-	wishes    *wishes.Service
-	privacy   *access.Privacy
-	tracing   *tracing.Service
-	once      *once.Book
-	releases  *upgrade.Service
-	custody   *custody.Service
-	circulars *circular.Service
-	alerts    []*alert.Sender
-	keepers   room.Keepers
+	rooms
 
 	doors   doors
 	backups *backup.Keeper
@@ -100,7 +45,7 @@ type Node struct {
 	people  *port.Staff
 	public  *port.Public
 	tail    *monitor.LogTail
-	found   findings
+	house   *housekeeping.Housekeeper
 	dead    chan error // why the node cannot go on; holds one
 
 	training *training.Mode
@@ -137,30 +82,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	n.public = port.NewPublic(n.folder, n.people, n.linkPort)
 	for _, step := range []func() error{
 		n.folder.NoticeCopy, // before any room writes
-		n.openTracer,
-		n.openCourier,
-		n.openCases, // each room comes after those that it calls
-		n.openHandoffs,
-		n.openLetters,
-		n.openProposals,
-		n.openOutreach,
-		n.openReports,
-		n.openDirectory,
-		n.openNational,
-		n.openWorkshop,
-		n.openDistrict,
-		n.openTracing,
-		n.openPrivacy,
-		n.openRequests,
-		n.openCounter,
-		n.openWishes,
-		n.openCustody,
-		n.openCirculars,
-		n.openApps,
-		n.openHSDS,
-		n.openGate,
-		n.gatherKeepers,
-		n.gatherAnswers,
+		n.openRooms,
 		n.openAlerts,
 		n.openReleases,
 		n.openMonitor,
@@ -184,30 +106,17 @@ func (n *Node) Run(ctx context.Context) error {
 	defer all.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	house := n.housekeeper()
-	all.Go(func() { house.readAhead(ctx) })
-	namesFound, started := make(chan struct{}), make(chan struct{}) // other passes over all cases wait: people need these two
-	all.Go(func() { house.buildIndex(ctx, func() { close(namesFound) }); close(started) })
+	namesFound, started := make(chan struct{}), make(chan struct{})
+	all.Go(func() { n.house.Run(ctx, namesFound, started) })
+	for _, r := range roomsThatAre[interface{ Run(context.Context) }](n) {
+		all.Go(func() { r.Run(ctx) })
+	}
 	all.Go(func() { n.months.Run(ctx, started) })
-	all.Go(func() { n.handoffs.Run(ctx) })
-	all.Go(func() { n.courier.Run(ctx) })
-	all.Go(func() { n.workshop.Run(ctx) })
-	all.Go(func() { n.exchange.Run(ctx) })
-	all.Go(func() { n.directory.Run(ctx) })
-	all.Go(func() { n.national.Run(ctx) })
-	all.Go(func() { n.tracing.Run(ctx) })
 	all.Go(func() { n.people.Run(ctx, n.fail) })
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
-	all.Go(func() { n.requests.Run(ctx) })
-	all.Go(func() { n.apps.Run(ctx) })
-	all.Go(func() { n.webhooks.Run(ctx) })
-	all.Go(func() { n.wishes.Run(ctx) })
-	all.Go(func() { house.run(ctx, namesFound) })
-	all.Go(func() { house.destroyOld(ctx) })
 	all.Go(func() { n.backups.Run(ctx) })
 	all.Go(func() { <-namesFound; n.keeping.Run(ctx) })
 	all.Go(func() { n.releases.Run(ctx) })
-	all.Go(func() { n.circulars.Run(ctx) })
 	all.Go(func() { n.monitor.Run(ctx) })
 	all.Go(func() { n.monitor.ProbeDisk(ctx) })
 	all.Go(func() { n.monitor.KeepDays(ctx) })

@@ -15,21 +15,26 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/circular"
 	"serasi/node/counter"
 	"serasi/node/courier"
+	"serasi/node/custody"
 	"serasi/node/directory"
 	"serasi/node/district"
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
+	"serasi/node/housekeeping"
 	"serasi/node/keeping"
 	"serasi/node/letter"
 	"serasi/node/member"
 	"serasi/node/monitor"
+	"serasi/node/national"
 	"serasi/node/once"
 	"serasi/node/outreach"
 	"serasi/node/partner"
+	"serasi/node/partnerapp"
 	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
@@ -38,12 +43,107 @@ import (
 	"serasi/node/store"
 	"serasi/node/trace"
 	"serasi/node/tracing"
+	"serasi/node/upgrade"
 	"serasi/node/waits"
 	"serasi/node/web/keepers"
 	"serasi/node/web/notices"
 	"serasi/node/web/trips"
+	"serasi/node/webhook"
+	"serasi/node/wishes"
 	"serasi/node/workshop"
 )
+
+// rooms are the use cases of a node. A new one gets a field here, and a line in all and in openRooms.
+type rooms struct {
+	accounts  *access.Accounts
+	index     *search.Index
+	cases     *caseload.Cases
+	counter   *counter.Service
+	waits     *waits.Index
+	courier   *courier.Courier
+	handoffs  *handoff.Service
+	letters   *letter.Service
+	outreach  *outreach.Service
+	reports   *report.Service
+	months    *report.Preparer
+	national  *national.Service
+	exchange  *exchange.Service
+	proposals *programme.Service
+	directory *directory.Directory
+	workshop  *workshop.Service
+	partners  *partner.Register
+	district  *district.Register
+	apps      *partnerapp.Service
+	webhooks  *webhook.Service
+	requests  *request.Service
+	wishes    *wishes.Service
+	privacy   *access.Privacy
+	tracing   *tracing.Service
+	once      *once.Book
+	releases  *upgrade.Service
+	custody   *custody.Service
+	circulars *circular.Service
+	alerts    []*alert.Sender
+	keepers   room.Keepers
+}
+
+// all is the one list of rooms, in the order in which they answer a fact. Their keepers, what they
+// have given to others and their work in the background follow from it.
+func (r *rooms) all() []room.Answerer {
+	return []room.Answerer{
+		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
+		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.once, r.wishes,
+	}
+}
+
+func roomsThatAre[T any](n *Node) (some []T) {
+	for _, r := range n.all() {
+		if one, is := r.(T); is {
+			some = append(some, one)
+		}
+	}
+	return some
+}
+
+func (n *Node) openRooms() error {
+	for _, open := range []func() error{
+		n.openTracer,
+		n.openCourier,
+		n.openCases, // each room comes after those that it calls
+		n.openHandoffs,
+		n.openLetters,
+		n.openProposals,
+		n.openOutreach,
+		n.openReports,
+		n.openDirectory,
+		n.openNational,
+		n.openWorkshop,
+		n.openDistrict,
+		n.openTracing,
+		n.openPrivacy,
+		n.openRequests,
+		n.openCounter,
+		n.openCustody,
+		n.openCirculars,
+		n.openApps,
+		n.openHSDS,
+		n.openGate,
+		n.openWishes, // it asks all that are open
+		n.checkRooms,
+	} {
+		if err := open(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkRooms refuses to start while a room has left a fact unanswered, or a table is declared with
+// something that no room does for it.
+func (n *Node) checkRooms() error {
+	n.keepers = room.KeepersOf(roomsThatAre[room.Room](n)...)
+	return errors.Join(n.keepers.Check(table.All()), care.CheckKinds(table.All()), n.folder.Facts.Reach(n.all()...))
+}
 
 func (n *Node) openTracer() (err error) {
 	f := n.folder
@@ -100,7 +200,7 @@ func (n *Node) openCases() (err error) {
 	if err := refuseCases(f); err != nil {
 		return err
 	}
-	n.index = search.New()
+	n.index, n.once = search.New(), once.New(f.DB, f.Clock, nil)
 	conf := f.CaseConfig(n.index)
 	conf.NoCases = f.Config.NoCases
 	conf.Tell, conf.Off = n.accounts.TellLead, n.member.ClockIsOff
@@ -374,8 +474,11 @@ func (n *Node) openAlerts() (err error) {
 	return inRoom("alerts", err)
 }
 
-// openMonitor builds the backups, and the monitor that watches them with all else.
+// openMonitor builds the housekeeper and the backups, and the monitor that watches them with all else.
 func (n *Node) openMonitor() error {
+	n.house = &housekeeping.Housekeeper{
+		Folder: n.folder, Member: n.member, Index: n.index, Cases: n.cases, Waits: n.waits, Keepers: n.keepers, Privacy: n.privacy,
+	}
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
 	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, func(ctx context.Context, no access.No) error {
 		if no.Table == table.Wishes {
@@ -400,9 +503,9 @@ func (n *Node) openMonitor() error {
 		Meter:    health.NewMeter(),
 		Accounts: n.accounts,
 		Names:    n.directory,
-		Indexed:  n.found.indexed.Load,
-		Started:  n.found.started.Load,
-		Damage:   n.found.damage.Load,
+		Indexed:  n.house.Indexed.Load,
+		Started:  n.house.Started.Load,
+		Damage:   n.house.Damage.Load,
 		Fail:     n.fail,
 	}
 	return nil
@@ -426,33 +529,6 @@ func (n *Node) openMember() error {
 }
 
 func (n *Node) noteStart() error { return n.monitor.NoteStart() }
-
-// gatherKeepers refuses to start while a table is declared with something that no room does for it.
-func (n *Node) gatherKeepers() error {
-	n.once = once.New(n.folder.DB, n.folder.Clock, nil)
-	n.keepers = room.KeepersOf(n.cases, n.courier, n.handoffs, n.letters, n.outreach, n.reports, n.exchange,
-		n.directory, n.tracing, n.workshop, n.partners, n.district, n.apps, n.requests, n.counter, n.once, n.wishes)
-	return errors.Join(n.keepers.Check(table.All()), care.CheckKinds(table.All()))
-}
-
-// gatherAnswers refuses to start while a room has left a fact unanswered.
-func (n *Node) gatherAnswers() error {
-	return n.folder.Facts.Reach(n.cases, n.courier, n.handoffs, n.letters, n.proposals, n.outreach, n.reports, n.national, n.exchange,
-		n.directory, n.tracing, n.workshop, n.partners, n.district, n.apps, n.webhooks, n.requests, n.counter, n.custody, n.circulars, n.once, n.wishes)
-}
-
-func (n *Node) housekeeper() housekeeper {
-	return housekeeper{
-		folder:  n.folder,
-		member:  n.member,
-		index:   n.index,
-		cases:   n.cases,
-		waits:   n.waits,
-		keepers: n.keepers,
-		privacy: n.privacy,
-		found:   &n.found,
-	}
-}
 
 // inRoom puts the name of a room before its error, if there is one.
 func inRoom(name string, err error) error {

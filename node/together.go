@@ -53,7 +53,7 @@ func (n *Node) openWishes() (err error) {
 		Base:       n.folder.Base(),
 		Cases:      n.cases,
 		Courier:    n.courier,
-		Sharers:    []room.Sharer{n.handoffs, n.partners, n.proposals, n.workshop, n.requests, n.tracing},
+		Sharers:    roomsThatAre[room.Sharer](n),
 		Keepers:    func() room.Keepers { return n.keepers },
 		AskErasure: n.privacy.AskErasure,
 		Office:     n.letters,

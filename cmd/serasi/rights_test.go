@@ -18,13 +18,21 @@ import (
 	"serasi/node/nodetest"
 )
 
+type askingVerb struct {
+	act  casework.Action
+	args string
+}
+
+// addAsking is for the file of a room: var _ = addAsking(...).
+func addAsking(verbs map[string]askingVerb) bool {
+	maps.Copy(asking, verbs)
+	return true
+}
+
 // asking are the verbs that ask the node for something that not everybody may do, with
 // the right that it takes. {c} is a case, {x} one to be closed, {y} one to be offered, {h}
 // a handoff that waits here; ~ is a blank.
-var asking = map[string]struct {
-	act  casework.Action
-	args string
-}{
+var asking = map[string]askingVerb{
 	"case open":   {casework.Register, "--urgency normal --basis consent"},
 	"case here":   {casework.Register, "{c}"},
 	"case find":   {casework.Find, "sutejo"},
@@ -70,14 +78,6 @@ var asking = map[string]struct {
 	"tracing reunion":  {casework.PrepareOffer, "{c} {h}"},
 	"tracing end":      {casework.PrepareOffer, "{c} {h}"},
 	"tracing wish":     {casework.PrepareOffer, "{c} --unwilling=false"},
-	"trip list":        {access.Outreach, ""},
-	"trip plan":        {access.Outreach, "--place Selo"},
-	"trip change":      {access.Outreach, "{h}"},
-	"trip people":      {access.Outreach, "{h}"},
-	"trip meet":        {access.Outreach, "{h}"},
-	"trip helped":      {access.Outreach, "{h} SRK-001"},
-	"trip register":    {access.Outreach, "{h} SRK-001"},
-	"trip close":       {access.Outreach, "{h} --report selesai"},
 
 	"handoff offer":   {casework.Offer, "{y} --to MGL --reason sakit --wanted tempat --basis vital~interest --basis-why darurat"},
 	"handoff list":    {casework.PrepareAnswer, ""},

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/district"
 	"serasi/node/partnerapp"
@@ -21,6 +22,8 @@ func (w *world) newApps() *partnerapp.Service {
 	}
 	return s
 }
+
+var _ = addRoom("apps", func(w *world) api.Calls { return api.AppCalls(w.newApps()) }, everyAppCall)
 
 func everyAppCall(w *world, do doer) {
 	at := do(w, "head", "POST", base+"/partners", `{"name":"Dinsos Contoh","kind":"dinsos"}`, 201).Header().Get("Location") + "/app"

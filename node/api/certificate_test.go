@@ -3,6 +3,7 @@ package api_test
 import (
 	"context"
 
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/trust"
 )
@@ -25,6 +26,8 @@ func (c *certificates) ChangeOver(context.Context, casework.Actor) (trust.StaffC
 	c.state = trust.StaffCertificate{Source: trust.FromAuthority, Authority: c.state.Next}
 	return c.state, nil
 }
+
+var _ = addRoom("certificate", func(w *world) api.Calls { return api.CertificateCalls(w.newCertificates()) }, everyCertificateCall)
 
 func everyCertificateCall(w *world, do doer) {
 	do(w, "sari", "POST", base+"/certificate/next", "", 200)

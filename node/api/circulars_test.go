@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/circular"
 	"serasi/node/council"
@@ -26,6 +27,8 @@ func (w *world) newCirculars() *circular.Service {
 		Fresh: func(context.Context) (uint64, error) { return 0, nil },
 	})
 }
+
+var _ = addRoom("circulars", func(w *world) api.Calls { return api.CircularCalls(w.newCirculars()) }, everyCircularCall)
 
 func everyCircularCall(w *world, do doer) {
 	file := []byte("code,title,use,valid_from,valid_until,replaced_by,certainty\nPermensos 9/2031,Contoh,referral,2031,,,official\n")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/membership"
 )
@@ -24,6 +25,8 @@ func (c oneCustody) File(ctx context.Context, by casework.Actor, id casework.Cas
 	_, err := c.Sheet(ctx, by, id)
 	return "proof.serasi", []byte("SERASI custody 1\n"), err
 }
+
+var _ = addRoom("custody", func(w *world) api.Calls { return api.CustodyCalls(oneCustody{}) }, everyCustodyCall)
 
 func everyCustodyCall(w *world, do doer) {
 	for _, part := range []string{"/custody/sheet", "/custody/file"} {

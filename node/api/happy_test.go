@@ -127,7 +127,7 @@ func TestEveryCall(t *testing.T) {
 	t.Run("forms", func(t *testing.T) { everyFormCall(w.in(t), do) })
 	t.Run("counter", func(t *testing.T) { everyCounterCall(w.in(t), do) })
 	t.Run("care", func(t *testing.T) { everyCareCall(w.in(t), do) })
-	for _, room := range w.addedRooms() {
+	for _, room := range addedRooms {
 		t.Run(room.name, func(t *testing.T) { room.everyCall(w.in(t), do) })
 	}
 	t.Run("workshop", func(t *testing.T) { everyWorkshopCall(w.in(t), do) })

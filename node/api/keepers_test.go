@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/health"
 )
@@ -21,6 +22,8 @@ func (k *keeping) ChooseKeepers(ctx context.Context, by casework.Actor, choice h
 }
 
 func (k *keeping) GiveUpNewer(context.Context, casework.Actor) error { return nil }
+
+var _ = addRoom("keepers", func(w *world) api.Calls { return api.KeeperCalls(&keeping{}) }, everyKeeperCall)
 
 func everyKeeperCall(w *world, do doer) {
 	do(w, "head", "PUT", base+"/keepers", `{"chosen":["GWA"],"budgetMB":50}`, 200)

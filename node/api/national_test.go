@@ -7,6 +7,7 @@ import (
 	"io"
 	"time"
 
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/exchange"
@@ -44,6 +45,8 @@ func (w *world) newNational() *national.Service {
 	}
 	return s
 }
+
+var _ = addRoom("national", func(w *world) api.Calls { return api.NationalCalls(w.newNational()) }, everyNationalCall)
 
 func everyNationalCall(w *world, do doer) {
 	at := base + "/national/" + string(report.MonthOf(w.clock.now().UTC()).Add(-2))

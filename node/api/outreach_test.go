@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/outreach"
@@ -47,6 +48,8 @@ func (w *world) newOutreach() *outreach.Service {
 	}
 	return s
 }
+
+var _ = addRoom("outreach", func(w *world) api.Calls { return api.OutreachCalls(w.newOutreach()) }, everyOutreachCall)
 
 func everyOutreachCall(w *world, do doer) {
 	const plan = `{"kind":"visit","place":"Pasar Legi","day":"2020-01-02"}`

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/council"
 	"serasi/node/upgrade"
@@ -45,6 +46,8 @@ func (w *world) newReleases() *upgrade.Service {
 		Spare: func() uint64 { return 1 << 30 }, Log: slog.New(slog.DiscardHandler),
 	})
 }
+
+var _ = addRoom("releases", func(w *world) api.Calls { return api.ReleaseCalls(w.newReleases()) }, everyReleaseCall)
 
 func everyReleaseCall(w *world, do doer) {
 	body := func(v any) string {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/room"
@@ -44,6 +45,8 @@ func (w *world) newTracing() *tracing.Service {
 	w.tracingCourier = post
 	return s
 }
+
+var _ = addRoom("tracing", func(w *world) api.Calls { return api.TracingCalls(w.newTracing()) }, everyTracingCall)
 
 func everyTracingCall(w *world, do doer) {
 	const intake = `{"claims":[{"kind":"name","value":"Sutinah","standing":"stated"}],"ppks":["13"],"urgency":"normal","basis":"public task"}`

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/district"
 	"serasi/node/partnerapp"
@@ -33,6 +34,8 @@ func (w *world) newWebhooks() *webhook.Service {
 	}
 	return s
 }
+
+var _ = addRoom("webhooks", func(w *world) api.Calls { return api.WebhookCalls(w.newWebhooks()) }, everyWebhookCall)
 
 func everyWebhookCall(w *world, do doer) {
 	partner := do(w, "head", "POST", base+"/partners", `{"name":"RSUD Contoh","kind":"rumah sakit"}`, 201).Header().Get("Location")

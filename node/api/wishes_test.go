@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -56,6 +57,8 @@ func (w *world) newWishes() *wishes.Service {
 	}
 	return s
 }
+
+var _ = addRoom("wishes", func(w *world) api.Calls { return api.WishCalls(w.newWishes()) }, everyWishCall)
 
 func everyWishCall(w *world, do doer) {
 	id := casework.CaseID(tail(w.open()))

@@ -145,8 +145,8 @@ func newWorld(t testing.TB) *world {
 	w.conf.Imports = newImports(t, w)
 	w.conf.Proposals = newProposals(t, w)
 	w.conf.Waits = waits.Over(w.cases)
-	for _, room := range w.addedRooms() {
-		w.conf.Rooms = append(w.conf.Rooms, room.calls())
+	for _, room := range addedRooms {
+		w.conf.Rooms = append(w.conf.Rooms, room.calls(w))
 	}
 	w.restart()
 	w.populate()

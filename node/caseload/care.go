@@ -242,6 +242,11 @@ func records[T any](tx casework.Tx, t table.Name, id casework.CaseID) ([]care.Re
 // new if it has no ID, and else as it was read. The file counts as changed, and a record that is
 // written during a transfer follows it.
 func SaveRecord[T any](cs *Cases, tx casework.Tx, by casework.UserID, t table.Name, r care.Record[T]) (care.Record[T], error) {
+	if !t.Table().Records() {
+		return r, fmt.Errorf("table %q is not declared to travel, so its records would stay behind", t)
+	} else if r.ID != "" && care.KindOf(t).Complete {
+		return r, fmt.Errorf("the records of table %q are declared Complete, so the next balai could not change this one", t)
+	}
 	f, err := cs.loadCase(tx, r.Case, by)
 	if err != nil {
 		return r, err

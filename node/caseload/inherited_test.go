@@ -16,25 +16,19 @@ import (
 
 // nothingToEnd are the travelling tables whose rows are complete when they are written.
 var nothingToEnd = map[table.Name]string{
-	table.Cases:         "the case itself is closed, which each test below does last",
-	table.Persons:       "claims are only added",
-	table.Steps:         "history",
-	table.Medicines:     "only added: a later step stops one, as TestColleaguesDoTheirOwnPart does at the next balai",
-	table.Allergies:     "only added",
-	table.Rounds:        "history",
-	table.Notes:         "a later note corrects one",
-	table.Documents:     "a file as it was given",
-	table.FormsThere:    "the questions of a form",
-	table.FormAnswers:   "only added; the sheet is what is signed",
-	table.Letters:       "only signed ones travel",
-	table.Conferences:   "a meeting that took place",
-	table.Services:      "a service that was given",
-	table.Discharges:    "the record of an end",
-	table.Visits:        "a visit that took place",
-	table.Dangers:       "only added; TestTheMarkArrivesAlsoThroughAnOlderNode lowers a mark that came",
-	table.Circle:        "people, about whom the next balai asks and writes itself",
-	table.TracingWishes: "only added",
-	loans:               "travels in the tests of this package only",
+	table.Cases:       "the case itself is closed, which each test below does last",
+	table.Persons:     "claims are only added",
+	table.Steps:       "history",
+	table.Notes:       "a later note corrects one",
+	table.Documents:   "a file as it was given",
+	table.FormsThere:  "the questions of a form",
+	table.FormAnswers: "only added; the sheet is what is signed",
+	table.Letters:     "only signed ones travel",
+	table.Conferences: "a meeting that took place",
+	table.Services:    "a service that was given",
+	table.Discharges:  "the record of an end",
+	table.Visits:      "a visit that took place",
+	loans:             "travels in the tests of this package only",
 }
 
 // An openRecord is something that one balai begins and the next has to end.
@@ -200,6 +194,9 @@ var openRecords = []openRecord{
 func TestEveryTravellingTableSaysHowItsRowsEnd(t *testing.T) {
 	for _, declared := range table.All() {
 		ends := slices.ContainsFunc(openRecords, func(o openRecord) bool { return o.table == declared.Name })
+		if kind := care.KindOf(declared.Name); kind.Complete || kind.FollowsCustody {
+			continue
+		}
 		if _, complete := nothingToEnd[declared.Name]; declared.Travels() != (ends != complete) {
 			t.Errorf("table %q: if it travels, show in openRecords how the next balai ends a row (see care.Lasting), or say in nothingToEnd why not", declared.Name)
 		}

@@ -10,7 +10,7 @@ import (
 	"serasi/node/partnerapp"
 )
 
-var appPages = []pageRow{
+var _ = addRows([]pageRow{
 	{name: "programs of partners", as: "head", path: "/aplikasi", says: "Dalam 30 hari: tanda terima", do: func(p *tab) {
 		p.connectProgram()
 		p.visit("/aplikasi")
@@ -19,7 +19,7 @@ var appPages = []pageRow{
 	{name: "program of a partner", as: "head", path: "/aplikasi", says: "Yang terakhir ditolak atau gagal", do: func(p *tab) {
 		p.visit("/mitra/" + p.connectProgram() + "/aplikasi")
 	}},
-}
+})
 
 // connectProgram connects a district whose program has sent a referral, and a faulty one. It returns the partner's code.
 func (p *tab) connectProgram() string {

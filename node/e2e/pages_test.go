@@ -13,7 +13,7 @@ type pageRow struct {
 }
 
 // everyRow returns all pages and states that must be without fault: readable, narrow,
-// light and in both languages. Add yours to the list of its subject.
+// light and in both languages. Add yours to the list of its subject, or by addRows.
 func everyRow() []pageRow {
 	return slices.Concat(
 		counterPages, professionPages, colleaguePages,
@@ -28,8 +28,16 @@ func everyRow() []pageRow {
 		custodyPages, circularPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
-		appPages, webhookPages,
+		addedRows,
 	)
+}
+
+var addedRows []pageRow
+
+// addRows is for the file of a room: var _ = addRows(...).
+func addRows(rows []pageRow) bool {
+	addedRows = append(addedRows, rows...)
+	return true
 }
 
 var publicPages = []pageRow{

@@ -12,9 +12,9 @@ import (
 	"serasi/node/partnerapp"
 )
 
-var webhookPages = []pageRow{
+var _ = addRows([]pageRow{
 	{name: "webhook of a partner, new", as: "head", path: "/mitra/M00001/webhook", says: "Belum ada alamat"},
-}
+})
 
 func TestTheHeadKeepsAWebhook(t *testing.T) {
 	t.Parallel()

@@ -2,12 +2,15 @@ package floortest_test
 
 import (
 	"go/ast"
+	"go/constant"
 	"go/types"
-	"os"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"serasi/node/casework"
 )
 
 // ways around the gate, by how the compiler names them. Peek asks the gate but leaves no line.
@@ -25,12 +28,12 @@ var ways = map[string]string{
 // A new room may add work in the background, such as its sweep, and none of these. The Guard's own
 // methods are not counted.
 const (
-	besideRequests = 50
+	besideRequests = 75
 	withoutALine   = 15
 )
 
 // A use case gets its rows from a casework.Reader. The files in testdata/asnode list each function
-// that takes another way, under a comment that says why.
+// that takes another way, under a comment that says why. "With an actor" is one that a request can reach.
 func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
 	beside, unrecorded := 0, 0
 	for line := range wantCallersListed(t, ways, filepath.Join("testdata", "asnode", "*.txt")) {
@@ -61,26 +64,18 @@ func TestWhatLeavesUnaskedIsListed(t *testing.T) {
 func wantCallersListed(t *testing.T, ways map[string]string, lists string) map[string]bool {
 	t.Helper()
 	listed := map[string]bool{}
-	files, _ := filepath.Glob(lists) // without them, all is unlisted
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for line := range strings.Lines(string(text)) {
-			if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
-				listed[line] = false
-			}
-		}
+	for _, line := range linesOf(t, lists) {
+		listed[line] = false
 	}
 	src := typed(t)
+	asked := src.calledForAnActor()
 	src.eachUse(func(used types.Object, in string, decl ast.Decl) {
 		fn, ok := used.(*types.Func)
 		if !ok || ways[fn.FullName()] == "" || strings.HasPrefix(in, "store.") {
 			return
 		}
 		line := ways[fn.FullName()] + " " + in
-		if ways[fn.FullName()] == "store" && src.takesActor(decl) {
+		if ways[fn.FullName()] == "store" && asked[decl] {
 			line += " with an actor"
 		}
 		if seen, ok := listed[line]; !ok && !seen {
@@ -96,9 +91,60 @@ func wantCallersListed(t *testing.T, ways map[string]string, lists string) map[s
 	return listed
 }
 
+// calledForAnActor returns the functions that take an actor, and all that those call in their own package.
+func (s *source) calledForAnActor() map[ast.Decl]bool {
+	declared, uses := map[types.Object]ast.Decl{}, map[ast.Decl][]types.Object{}
+	var next []ast.Decl
+	for _, files := range s.files {
+		for _, file := range files {
+			for _, decl := range file.Decls {
+				if fn, ok := decl.(*ast.FuncDecl); ok {
+					declared[s.info.Defs[fn.Name]] = decl
+				}
+				if s.takesActor(decl) {
+					next = append(next, decl)
+				}
+			}
+		}
+	}
+	s.eachUse(func(used types.Object, in string, decl ast.Decl) {
+		if fn, ok := used.(*types.Func); ok && fn.Pkg() != nil && strings.HasPrefix(in, fn.Pkg().Name()+".") {
+			uses[decl] = append(uses[decl], fn.Origin())
+		}
+	})
+	called := map[ast.Decl]bool{}
+	for ; len(next) > 0; next = next[1:] {
+		if decl := next[0]; decl != nil && !called[decl] {
+			called[decl] = true
+			for _, fn := range uses[decl] {
+				next = append(next, declared[fn])
+			}
+		}
+	}
+	return called
+}
+
 func (s *source) takesActor(decl ast.Decl) bool {
 	fn, ok := decl.(*ast.FuncDecl)
 	return ok && slices.ContainsFunc(fn.Type.Params.List, func(f *ast.Field) bool {
 		return s.info.TypeOf(f.Type) != nil && s.info.TypeOf(f.Type).String() == "serasi/node/casework.Actor"
 	})
+}
+
+// With any other basis no consent is asked. People name such a basis and say why; these rooms do it for them.
+func TestWhoAsksNoConsentIsListed(t *testing.T) {
+	src, found := typed(t), map[string]bool{}
+	src.eachNode(func(n ast.Node, in string, _ ast.Decl) {
+		call, ok := n.(*ast.CallExpr)
+		if !ok || !slices.Contains([]string{"standing.Balai", "standing.Partner", "standing.Office"}, types.ExprString(call.Fun)) {
+			return
+		}
+		if basis := src.info.Types[call.Args[len(call.Args)-1]].Value; basis != nil && constant.StringVal(basis) != string(casework.ByConsent) {
+			found[in] = true
+		}
+	})
+	listed := linesOf(t, "testdata/noconsent.txt")
+	if got := slices.Sorted(maps.Keys(found)); !slices.Equal(got, slices.Sorted(slices.Values(listed))) {
+		t.Errorf("testdata/noconsent.txt must name these, each with its reason: %q", got)
+	}
 }

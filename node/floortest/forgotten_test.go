@@ -3,7 +3,6 @@ package floortest_test
 import (
 	"go/ast"
 	"go/types"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -33,20 +32,16 @@ func TestWhoeverStoresAFileNamesIt(t *testing.T) {
 
 // Whoever adds a table must say whether somebody can wait in it, or they would wait unseen.
 func TestEachTableWaitsOrIsQuiet(t *testing.T) {
-	text, err := os.ReadFile("testdata/quiet.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
+	quiet := linesOf(t, "testdata/quiet*.txt")
 	src, read := typed(t), map[string]bool{}
 	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
 		if in == "waits" && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
 			read[used.Name()] = true
 		}
 	})
-	quiet := strings.Split(string(text), "\n")
 	for name := range src.tableNames() {
 		if read[name] == slices.Contains(quiet, name) {
-			t.Errorf("table.%s must be either in a list of node/waits, or in testdata/quiet.txt", name)
+			t.Errorf("table.%s must be either in a list of node/waits, or in a file testdata/quiet*.txt", name)
 		}
 	}
 }
@@ -59,14 +54,14 @@ func TestEveryRoomAnswersTheFacts(t *testing.T) {
 		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/room" && room != "folder" && !strings.HasPrefix(room, "room") {
 			rooms[room] = true
 		}
-		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.Node.gatherAnswers" {
+		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.rooms.all" {
 			name, _, _ := strings.Cut(strings.TrimPrefix(field.Type().String(), "*serasi/node/"), ".")
 			told[name] = true
 		}
 	})
 	for room := range rooms {
 		if !told[room] {
-			t.Errorf("%s has a room.Base, and is missing from gatherAnswers in node/rooms.go", room)
+			t.Errorf("%s has a room.Base, and is missing from rooms.all in node/rooms.go", room)
 		}
 	}
 	if len(rooms) < 10 {

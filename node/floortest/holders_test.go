@@ -26,7 +26,7 @@ func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 		if isFunc && room != "standing" && slices.Contains([]string{"Balai", "Partner", "Office", "Custodian"}, strings.TrimPrefix(fn.FullName(), "serasi/node/casework/standing.")) {
 			gives[room] = true
 		}
-		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.Node.openWishes" {
+		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.rooms.all" {
 			name, _, _ := strings.Cut(strings.TrimPrefix(field.Type().String(), "*serasi/node/"), ".")
 			shares, _, _ := types.LookupFieldOrMethod(field.Type(), true, nil, "Shares")
 			asked[name] = asked[name] || shares != nil
@@ -34,7 +34,7 @@ func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 	})
 	for room := range gives {
 		if asked[room] == (givesNothing[room] != "") {
-			t.Errorf("%s takes a release for a balai or a partner: make it a room.Sharer in node/together.go, or say here why it leaves nothing", room)
+			t.Errorf("%s takes a release for a balai or a partner: make it a room.Sharer, or say here why it leaves nothing", room)
 		}
 	}
 	for room := range givesNothing {

@@ -47,6 +47,7 @@ var readSource = sync.OnceValues(func() (*source, error) {
 	}
 	s := &source{fset: token.NewFileSet(), files: map[string][]*ast.File{}, named: map[string]types.Type{}, info: &types.Info{
 		Types: map[ast.Expr]types.TypeAndValue{}, Instances: map[*ast.Ident]types.Instance{}, Uses: map[*ast.Ident]types.Object{},
+		Defs: map[*ast.Ident]types.Object{},
 	}}
 	compiled, checked := map[string]string{}, checkedFirst{}
 	for line := range strings.Lines(string(exports)) {
@@ -134,4 +135,22 @@ func (s *source) eachNode(f func(n ast.Node, in string, decl ast.Decl)) {
 			}
 		}
 	}
+}
+
+// linesOf reads the lists that a pattern matches, without their comments. Each room may have its own.
+func linesOf(t *testing.T, pattern string) (lines []string) {
+	t.Helper()
+	files, _ := filepath.Glob(pattern) // without them, all is unlisted
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.Lines(string(text)) {
+			if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+				lines = append(lines, line)
+			}
+		}
+	}
+	return lines
 }

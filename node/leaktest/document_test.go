@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
 
@@ -19,7 +20,8 @@ type document struct {
 }
 
 type call struct {
-	Name       string `json:"operationId"`
+	Name       string            `json:"operationId"`
+	Rights     []casework.Action `json:"x-right"`
 	Parameters []struct {
 		Name, In string
 		Required bool

@@ -11,6 +11,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
 )
 
 // A filling is the body of one request in the making. Every text field gets a marker, unless a hint
@@ -167,7 +170,12 @@ func (f *filling) send(by *account, address string, hints map[string]any) answer
 		if f.call.needsVersion() {
 			header.Set("If-Match", fmt.Sprintf(`"%d"`, version))
 		}
-		got := by.send(f.call.method, address, header, f.encode(header, hints))
+		body := f.encode(header, hints)
+		got := by.send(f.call.method, address, header, body)
+		if got.ok() && f.w.knocked != nil && !f.w.knocked[f.call.Name] {
+			f.w.knocked[f.call.Name] = true
+			f.knock(by.balai.Code, address, header, body)
+		}
 		switch {
 		case got.ok() && f.of == f.w.common:
 			return got
@@ -185,6 +193,21 @@ func (f *filling) send(by *account, address string, hints map[string]any) answer
 		case got.status != http.StatusUnprocessableEntity || !f.learn(got):
 			got.body = append(conflicts, got.body...)
 			return got
+		}
+	}
+}
+
+// knock sends what the node has just taken as each role that has none of the rights which the call names.
+// With any other body the call could be refused before its use case asks for a right.
+func (f *filling) knock(balai, address string, header http.Header, body []byte) {
+	header = header.Clone()
+	header.Del("Idempotency-Key")
+	for i, role := range access.Roles {
+		has := func(act casework.Action) bool {
+			return act == "" || access.Gate{}.Ever(casework.Actor{User: "u", Roles: []casework.Role{role}}, act)
+		}
+		if !slices.ContainsFunc(f.call.Rights, has) && f.w.readers[balai][i].send(f.call.method, address, header, body).ok() {
+			f.w.t.Errorf("%s names %q, and lets the %s in, who has none of them", f.call.Name, f.call.Rights, role)
 		}
 	}
 }

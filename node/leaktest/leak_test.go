@@ -10,6 +10,7 @@ import (
 // somebody sees although the fate hides it from them must stand in testdata/exceptions.txt.
 func TestNoMarkerGetsOut(t *testing.T) {
 	w := newWorld(t)
+	w.knocked = map[string]bool{}
 	srk, mgl := w.cluster.Of(home), w.cluster.Of(away)
 	for i, f := range fates {
 		for turn, withNIK := range []bool{false, true} {
@@ -70,6 +71,7 @@ func TestNoMarkerGetsOut(t *testing.T) {
 	judge(t, &w.hits, false)
 	t.Logf("%d markers of %d people, %d reads", len(w.markers), len(w.people), w.reads.Load())
 	w.cluster.Check()
+	report(t, w.passAYear())
 }
 
 // readRestored looks whether the three "noes" since the backup still hold: the erasure, the new

@@ -15,15 +15,18 @@ type line struct {
 	text string
 }
 
-// linesOf leaves out comments and empty lines.
+// linesOf leaves out comments and empty lines. After story.txt it reads each story_ROOM.txt, and so for any list.
 func linesOf(t *testing.T, file string) (all []line) {
-	content, err := os.ReadFile(filepath.Join("testdata", file))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, text := range strings.Split(string(content), "\n") {
-		if text = strings.TrimSpace(text); text != "" && !strings.HasPrefix(text, "#") {
-			all = append(all, line{fmt.Sprintf("testdata/%s:%d", file, i+1), text})
+	ofRooms, _ := filepath.Glob(filepath.Join("testdata", strings.Replace(file, ".", "_*.", 1))) // the pattern is well formed
+	for _, path := range append([]string{filepath.Join("testdata", file)}, ofRooms...) {
+		content, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, text := range strings.Split(string(content), "\n") {
+			if text = strings.TrimSpace(text); text != "" && !strings.HasPrefix(text, "#") {
+				all = append(all, line{fmt.Sprintf("%s:%d", path, i+1), text})
+			}
 		}
 	}
 	return all

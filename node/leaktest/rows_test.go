@@ -20,6 +20,9 @@ func (r round) searchRows(b *nodetest.Balai) {
 				err := decode(&row)
 				for _, m := range r.w.markers.inRow(fmt.Appendf(row, " %s %s", owner, id)) {
 					r.saw(disk, "table "+string(name), m)
+					if m.of.fate != nil && t.Holds != table.TheCase && t.Holds != table.Somebody { // a Reader gives those to anybody
+						r.w.hits.add(hit{"erased or not", m.written, "table " + string(name), disk.name})
+					}
 				}
 				return true, err
 			})

@@ -40,6 +40,7 @@ type world struct {
 	cases     map[string][]string // by balai, as they were opened
 	sideCases map[string]bool     // those that a ticket, a trip or the like has opened beside the main one
 	filled    map[string]bool     // calls that succeeded, and the text fields that they had
+	knocked   map[string]bool     // calls that roles without their right have tried; nil: none are tried
 	sent      int
 	begun     time.Time
 

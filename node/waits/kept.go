@@ -130,7 +130,7 @@ func (k *kept) takeOutCase(id *casework.CaseID, number *string) {
 	if *id = own; k.number == "" {
 		k.number = *number
 	}
-	if *number == k.number {
+	if *number == k.number && *number != "" {
 		*number = own
 	}
 }

@@ -49,7 +49,7 @@ func TestProgramsCanWhatPagesCan(t *testing.T) {
 	}
 	for name := range calls {
 		if _, found := reflect.TypeFor[*client.Client]().MethodByName(strings.ToUpper(name[:1]) + name[1:]); !found && name != "openapi" {
-			t.Errorf("package client lacks %s: add its room to node/api/rooms_test.go, and generate", name)
+			t.Errorf("package client lacks %s: call addRoom in a test of node/api, and generate", name)
 		}
 	}
 	if len(pages) < 300 || len(calls) < 300 {
@@ -59,7 +59,7 @@ func TestProgramsCanWhatPagesCan(t *testing.T) {
 
 // The use cases decide, so a door could name one right while its use case asks for another, or for none.
 // Each door must refuse the roles that never have its right, and show what it has to those who do.
-// Without PROOF=1 each door gets one role of each kind.
+// The search for leaks does the same with bodies that the calls take.
 func TestEveryDoorAsksItsRight(t *testing.T) {
 	t.Parallel()
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
@@ -77,7 +77,7 @@ func TestEveryDoorAsksItsRight(t *testing.T) {
 	for _, p := range people {
 		p.browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	}
-	for n, d := range w.doors() {
+	for _, d := range w.doors() {
 		if d.public || slices.Contains(d.rights, "") {
 			continue
 		}
@@ -98,15 +98,43 @@ func TestEveryDoorAsksItsRight(t *testing.T) {
 				with = append(with, p)
 			}
 		}
-		for _, p := range byTurns(without, n) {
+		for _, p := range without {
 			if status, _ := w.knock(p, d, id); !d.refuses(status) {
 				t.Errorf("%s %s names %q, and answers the %s, who has none of them, with %d", d.method, d.path, d.rights, p.role, status)
 			}
 		}
-		for _, p := range byTurns(with, n) {
+		for _, p := range with {
 			if status, _ := w.knock(p, d, id); status == http.StatusForbidden {
 				t.Errorf("%s %s names %q, and refuses the %s, who has one of them", d.method, d.path, d.rights, p.role)
 			}
+		}
+	}
+}
+
+// Whoever is let in by a code, or needs no right, comes through one of these doors. So a new way of that
+// kind is seen in a review, and with it whether a restore suspends it.
+func TestDoorsWithoutARightAreListed(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("testdata/norights.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	listed := slices.DeleteFunc(strings.Split(string(text), "\n"), func(line string) bool { return line == "" || line[0] == '#' })
+	w := sharedBench(t)
+	var found []string
+	for _, d := range w.callDoors() {
+		if slices.Contains(d.rights, "") {
+			found = append(found, d.name)
+		}
+	}
+	for _, r := range w.b.Routes() {
+		if len(r.Rights) == 0 || slices.Contains(r.Rights, "") {
+			found = append(found, r.Method+" "+r.Path)
+		}
+	}
+	for _, door := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(found, listed)))) {
+		if slices.Contains(found, door) != slices.Contains(listed, door) {
+			t.Errorf("must either name a right or stand in testdata/norights.txt: %s", door)
 		}
 	}
 }
@@ -115,12 +143,4 @@ func TestEveryDoorAsksItsRight(t *testing.T) {
 // a use case, and an empty form has none; the calls that do the same must say no.
 func (d sweptDoor) refuses(status int) bool {
 	return status/100 == 4 || d.name == "" && status == http.StatusSeeOther || d.emptyForm && status == http.StatusOK
-}
-
-// byTurns returns the one whose turn it is at door n, or all with PROOF=1.
-func byTurns(people []*person, n int) []*person {
-	if len(people) == 0 || os.Getenv("PROOF") != "" {
-		return people
-	}
-	return people[n%len(people):][:1]
 }

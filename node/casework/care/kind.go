@@ -19,8 +19,9 @@ type Kind struct {
 	Table table.Name
 	Title string // in Indonesian: its heading in an archive, and in the history at an older node
 
-	// FollowsCustody lets the balai that has the case change what another one wrote.
-	FollowsCustody bool
+	// A new kind is one of these two, or the next balai could never end what this one began.
+	FollowsCustody bool // the balai that has the case may change what another one wrote
+	Complete       bool // a record needs no ending, and caseload.SaveRecord changes none
 }
 
 // Worded is the data of a record that earlier releases do not know. They drop the record and keep
@@ -62,12 +63,12 @@ var kinds = []kind{
 	inField("visits", Kind{Table: table.Visits, Title: "Pascalayanan"}, func(c *Care) *[]Record[Visit] { return &c.Visits }),
 	inField("members", Kind{Table: table.Members, Title: "Anggota keluarga atau komunitas", FollowsCustody: true},
 		func(c *Care) *[]Record[HouseholdMember] { return &c.Members }),
-	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat"}),
-	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi"}),
-	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat"}),
-	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian"}),
+	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat", Complete: true}),
+	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi", Complete: true}),
+	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat", Complete: true}),
+	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian", Complete: true}),
 	inMore[Someone](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
-	inMore[TracingWish](Kind{Table: table.TracingWishes, Title: "Penelusuran antarbalai"}),
+	inMore[TracingWish](Kind{Table: table.TracingWishes, Title: "Penelusuran antarbalai", Complete: true}),
 }
 
 // inField is a kind that has a field of Care, where earlier releases look for it.
@@ -148,6 +149,8 @@ func CheckKinds(tables []table.Table) (err error) {
 			fault("has a line in care.kinds, so it must be declared to travel, and without files")
 		case k.data.String() != t.Row || k.Title == "":
 			fault("needs a title and the type " + t.Row + " in its line in care.kinds")
+		case k.read == nil && k.FollowsCustody == k.Complete:
+			fault("needs either FollowsCustody or Complete in its line in care.kinds")
 		default:
 			for _, field := range untaggedAccounts(k.data, k.data.String(), nil) {
 				fault(`names an account in ` + field + `: tag it account:"local" or account:"author"`)

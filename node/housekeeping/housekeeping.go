@@ -1,0 +1,189 @@
+// Package housekeeping does the slow work in the background of a node: the first pass over all cases,
+// what an earlier start left, the weekly reading of the database, and the daily sweep.
+package housekeeping
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"runtime/debug"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/loop"
+	"serasi/node/member"
+	"serasi/node/room"
+	"serasi/node/search"
+	"serasi/node/waits"
+)
+
+// A Housekeeper is the parts that it looks after.
+type Housekeeper struct {
+	Folder  *folder.Folder
+	Member  *member.Member
+	Index   *search.Index
+	Cases   *caseload.Cases
+	Waits   *waits.Index
+	Keepers room.Keepers
+	Privacy *access.Privacy
+
+	// What it tells the monitor.
+	Indexed atomic.Bool  // every readable case can be found
+	Started atomic.Bool  // and what waits is known
+	Damage  atomic.Int64 // faults that the last reading of the database found
+}
+
+// Run works until ctx ends. It closes namesFound and then started, also if ctx ends first: other
+// passes over all cases wait for these, because people need them.
+func (h *Housekeeper) Run(ctx context.Context, namesFound, started chan struct{}) {
+	var all sync.WaitGroup
+	defer all.Wait()
+	all.Go(func() { h.readAhead(ctx) })
+	all.Go(func() { h.buildIndex(ctx, func() { close(namesFound) }); close(started) })
+	all.Go(func() { h.mend(ctx, namesFound) })
+	h.destroyOld(ctx)
+}
+
+// orphanAge is how old a file without a row must be before the node removes it. At
+// most one transaction lies between a file and its row, so a day is plenty.
+const orphanAge = 24 * time.Hour
+
+// scrubEvery is how often the node reads and decrypts all it has. The database has no
+// checksums, and damage should show before somebody needs the row.
+const scrubEvery = 7 * 24 * time.Hour
+
+// readAhead speeds up the first pass over all cases, where the database fits into memory.
+func (h *Housekeeper) readAhead(ctx context.Context) {
+	_, total := folder.MemoryUnder("/")
+	if err := h.Folder.DB.ReadAhead(ctx, total/2); err != nil {
+		h.Folder.Log.Debug("the database is not read ahead", "err", err)
+	}
+}
+
+// buildIndex reads all cases, first for their names and then for what waits. It calls namesFound in
+// between, also if ctx ends first.
+func (h *Housekeeper) buildIndex(ctx context.Context, namesFound func()) {
+	err := h.Cases.RebuildIndex(ctx, nil)
+	namesFound()
+	if err == nil {
+		h.Indexed.Store(true)
+		err = h.Waits.Refresh(ctx)
+	}
+	if err != nil && ctx.Err() == nil {
+		h.Folder.Log.Error("not every case can be found", "err", err) // work on all others goes on
+		h.scrub(ctx)
+	}
+	if ctx.Err() == nil {
+		h.Started.Store(true)
+		h.Indexed.Store(true)
+	}
+	// Reading every person took memory that is not needed again.
+	if h.Index.Len() > 1000 {
+		debug.FreeOSMemory()
+	}
+}
+
+// mend finishes what an earlier start or release left. Once a week, and after a crash, it reads the
+// whole database; at a start, once names are found.
+func (h *Housekeeper) mend(ctx context.Context, namesFound <-chan struct{}) {
+	scrubbed := time.Now()
+	h.report(ctx, "an erasure could not be finished", h.Privacy.FinishErasures(ctx))
+	h.report(ctx, "not every member of a team finds their cases", h.Privacy.IndexOldTeams(ctx))
+	h.report(ctx, "an alert may stand in the history of its case only", h.Cases.TakeAlertsFromWords(ctx))
+	h.report(ctx, "rows of an earlier release may still hold words of cases", h.Keepers.Mend(ctx))
+	if <-namesFound; ctx.Err() != nil {
+		return
+	}
+	if h.Folder.DB.Stats().Unclean {
+		h.scrub(ctx)
+	} else {
+		h.checkAltered()
+	}
+	for range loop.Every(ctx, orphanAge, nil) {
+		if time.Since(scrubbed) > scrubEvery {
+			h.scrub(ctx)
+			scrubbed = time.Now()
+		}
+	}
+}
+
+// destroyOld removes once a day what has been kept long enough, an old TLS key too. It waits while the
+// clock may be wrong, or a start in the wrong year would destroy what was written yesterday.
+func (h *Housekeeper) destroyOld(ctx context.Context) {
+	for {
+		rest := cmp.Or(h.Folder.Config.Tuning.RetryAtMost, 10*time.Second)
+		if !h.Started.Load() { // a request stays while its case goes on, and the index tells
+			rest = 100 * time.Millisecond
+		} else if h.Member.LedgerBearsClockOut() {
+			rest = orphanAge
+			h.report(ctx, "orphaned files could not be swept", h.sweep())
+			h.report(ctx, "not all that was kept long enough could be destroyed", h.Keepers.Sweep(ctx))
+			h.report(ctx, "an old key could not be replaced", h.Member.RotateIfOld(ctx))
+		}
+		if !loop.Pause(ctx, rest, nil) {
+			return
+		}
+	}
+}
+
+func (h *Housekeeper) report(ctx context.Context, what string, err error) {
+	if err != nil && ctx.Err() == nil {
+		h.Folder.Log.Error(what, "err", err)
+	}
+}
+
+// scrub reads everything once and remembers what does not open.
+func (h *Housekeeper) scrub(ctx context.Context) {
+	r, err := h.Folder.DB.Check(ctx)
+	switch {
+	case err != nil && ctx.Err() == nil:
+		h.Folder.Log.Error("the database could not be read through", "err", err)
+	case err == nil && !r.Sound():
+		h.Folder.Log.Error("the database is damaged", "faults", r.Faults)
+		h.Damage.Store(int64(len(r.Faults)))
+	case err == nil:
+		h.Damage.Store(0)
+	}
+}
+
+// checkAltered looks whether somebody changed the database while the node was off.
+func (h *Housekeeper) checkAltered() {
+	switch places, err := h.Folder.DB.Altered(); {
+	case err != nil:
+		h.Folder.Log.Error("the database could not be compared with what was written last", "err", err)
+	case places > 0:
+		h.Folder.Log.Error("the database was changed while the node was off: rows are older than they were, or missing", "places", places)
+		h.Damage.Store(int64(places))
+	}
+}
+
+func (h *Housekeeper) sweep() error {
+	// The names are read before the files are listed, and younger files are left
+	// alone, so that a file whose row comes in between is safe.
+	var named map[string]bool
+	err := h.Folder.DB.View(func(tx casework.Tx) (err error) {
+		named, err = h.Keepers.Files(tx)
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("list the files that rows name: %w", err)
+	}
+	gone, err := h.Folder.DB.SweepBlobs(func(name string) bool { return named[name] }, orphanAge)
+	if err != nil {
+		return err
+	}
+	// Packets on their way are named after handoffs, and package handoff drops them
+	// itself; a transfer that never comes back to life leaves one for 180 days.
+	keep := func(name string) bool { return !strings.HasPrefix(name, "in-") && !strings.HasPrefix(name, "out-") }
+	stale, err := h.Folder.DB.SweepPackets(keep, 180*24*time.Hour)
+	if gone+stale > 0 {
+		h.Folder.Log.Info("orphaned files swept", "blobs", gone, "packets", stale)
+	}
+	return err
+}
