@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -192,12 +193,12 @@ func (k *Care) TasksAndCounts(
 	}
 	list = slices.DeleteFunc(list, func(d care.Due) bool { return !inScope(by, q, d, today) })
 	err = k.cs.cfg.Read(ctx, by, casework.Find, ofTasks, func(r *casework.Reader) (err error) {
-		if list, err = k.namedDues(r, by, list, today); err != nil {
+		if list, err = k.readableDues(r, by, list, today); err != nil {
 			return err
 		}
 		list, counts = narrowTasks(list, q)
 		page, err = listing.Cut(list, care.Due.SortKey, q.Cursor, limit)
-		return err
+		return cmp.Or(err, nameDues(r, page.Items))
 	})
 	if err != nil {
 		return casework.Page[care.Due]{}, TaskCounts{}, err
@@ -216,35 +217,33 @@ func (k *Care) NextTasks(ctx context.Context, by casework.Actor, after casework.
 	err = k.cs.cfg.Read(ctx, by, casework.Find, ofTasks, func(r *casework.Reader) error {
 		for len(next) < n && len(list) > 0 {
 			take := min(n-len(next), len(list))
-			named, err := k.namedDues(r, by, list[:take], k.cs.cfg.Today())
+			readable, err := k.readableDues(r, by, list[:take], k.cs.cfg.Today())
 			if err != nil {
 				return err
 			}
-			next, list = append(next, named...), list[take:]
+			next, list = append(next, readable...), list[take:]
 		}
-		return nil
+		return nameDues(r, next)
 	})
 	return stored.UnlessFailed(next, err)
 }
 
-// namedDues returns those of list that by may read, each with the name of its person.
-func (k *Care) namedDues(r *casework.Reader, by casework.Actor, list []care.Due, today casework.Day) (out []care.Due, err error) {
-	names := map[casework.CaseID]string{} // "": not to be shown
+// readableDues returns those of list that by may read.
+func (k *Care) readableDues(r *casework.Reader, by casework.Actor, list []care.Due, today casework.Day) (out []care.Due, err error) {
+	reads, out := map[casework.CaseID]bool{}, make([]care.Due, 0, len(list))
 	for _, d := range list {
-		name, seen := names[d.Case]
+		may, seen := reads[d.Case]
 		if !seen {
-			if name, err = nameOfReadable(r, d.Case); err != nil {
-				return nil, err
-			}
-			names[d.Case] = name
+			_, may, err = r.Listed(casework.ReadCase, d.Case)
+			reads[d.Case] = may
 		}
-		if name == "" {
-			continue
+		if may {
+			may, err = k.cs.maySeeDue(r, by, d)
 		}
-		if may, err := k.cs.maySeeDue(r, by, d); err != nil {
+		if err != nil {
 			return nil, err
 		} else if may {
-			d.Name, d.Late = name, max(0, d.Due.Until(today))
+			d.Late = max(0, d.Due.Until(today))
 			out = append(out, d)
 		}
 	}
@@ -266,12 +265,18 @@ func inScope(by casework.Actor, q care.TaskQuery, d care.Due, today casework.Day
 	}
 }
 
-// nameOfReadable returns who a case is about, or "" if whoever asks may not read it.
-func nameOfReadable(r *casework.Reader, id casework.CaseID) (string, error) {
-	c, ok, err := r.Listed(casework.ReadCase, id)
-	if !ok {
-		return "", err
+// nameDues adds who each task is about. It is for the few that are shown, whose cases are open already.
+func nameDues(r *casework.Reader, list []care.Due) error {
+	for i, d := range list {
+		c, err := casework.CaseOf(r, d.Case)
+		if err != nil {
+			return err
+		}
+		p, err := casework.PersonOf(r, c)
+		if err != nil {
+			return err
+		}
+		list[i].Name = p.Name()
 	}
-	p, err := casework.PersonOf(r, c)
-	return p.Name(), err
+	return nil
 }

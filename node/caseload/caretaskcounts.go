@@ -11,9 +11,9 @@ type TaskCounts struct {
 	Kinds  map[string]int // "" counts all kinds
 }
 
-// narrowTasks applies the filters Kind and Late of q.
+// narrowTasks applies the filters Kind and Late of q, in place.
 func narrowTasks(all []care.Due, q care.TaskQuery) ([]care.Due, TaskCounts) {
-	var list []care.Due
+	list := all[:0]
 	counts := TaskCounts{Kinds: map[string]int{}}
 	for _, d := range all {
 		ofKind := q.Kind == "" || q.Kind == d.Kind

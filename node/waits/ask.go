@@ -8,7 +8,6 @@ import (
 	"hash/fnv"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/access"
@@ -94,10 +93,10 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 func (f candidate) sortKey() listing.Key { return listing.By.Text(f.at) }
 
 func sortByPlace(list []candidate) {
-	for i, f := range list {
-		list[i].at = f.place()
-	}
-	slices.SortFunc(list, func(a, b candidate) int { return strings.Compare(a.at, b.at) })
+	listing.Sort(list, func(f *candidate) string {
+		f.at = f.place()
+		return f.at
+	})
 }
 
 // lostRows reports whether some rows could not be read.
@@ -338,11 +337,11 @@ func (x *Index) task(d care.Due) Wait {
 }
 
 // place is where f stands in the list. It names nobody.
-func (f candidate) place() string {
+func (f *candidate) place() string {
 	h := fnv.New64a()
-	_, _ = fmt.Fprint(h, f.Kind, "\x00", f.on.id, "\x00", f.Handoff, "\x00", f.Path, "\x00", f.Words)
+	h.Write([]byte(f.Kind + "\x00" + string(f.on.id) + "\x00" + string(f.Handoff) + "\x00" + f.Path + "\x00" + f.Words))
 	if f.due != nil {
-		_, _ = fmt.Fprint(h, f.due.ID)
+		h.Write([]byte(f.due.ID))
 	}
-	return f.Errand.Place() + hex.EncodeToString(h.Sum(nil))
+	return string(hex.AppendEncode(f.appendPlace(make([]byte, 0, 64)), h.Sum(nil)))
 }

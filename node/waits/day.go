@@ -101,9 +101,12 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 // sections divides a sorted list.
 func (x *Index) sections(tx *casework.Reader, by casework.Actor, list []candidate) ([]DaySection, error) {
 	now, groups := x.cfg.Clock().In(x.cfg.Zone), map[string][]candidate{}
-	for _, f := range list {
-		name := sectionOf(f.Errand, by, now)
-		groups[name] = append(groups[name], f)
+	counts := map[string]int{}
+	for i := range list {
+		name := sectionOf(list[i].Errand, by, now)
+		if counts[name]++; counts[name] <= dayLines { // no more can be shown
+			groups[name] = append(groups[name], list[i])
+		}
 	}
 	names := slices.DeleteFunc(slices.Clone(sectionOrder), func(name string) bool { return groups[name] == nil })
 	spare := dayLines
@@ -119,8 +122,8 @@ func (x *Index) sections(tx *casework.Reader, by casework.Actor, list []candidat
 		if err != nil {
 			return nil, err
 		}
-		s := DaySection{Name: name, Count: len(group), Items: items}
-		if n < len(group) {
+		s := DaySection{Name: name, Count: counts[name], Items: items}
+		if n < s.Count {
 			s.Next = group[n-1].sortKey().Cursor()
 		}
 		out = append(out, s)

@@ -1,7 +1,8 @@
 package waits
 
 import (
-	"fmt"
+	"encoding/binary"
+	"encoding/hex"
 	"strconv"
 	"time"
 
@@ -105,7 +106,9 @@ type Errands struct {
 
 // Place is where e stands among others, as text that sorts: what is urgent first, then
 // by deadline, those without one last, and what waits longest first.
-func (e Errand) Place() string {
+func (e Errand) Place() string { return string(e.appendPlace(nil)) }
+
+func (e *Errand) appendPlace(to []byte) []byte {
 	due := e.Due.Unix()
 	if e.Due.IsZero() {
 		due = 1 << 40
@@ -116,7 +119,10 @@ func (e Errand) Place() string {
 	if e.isAlarm() {
 		rank = "!" // before every digit
 	}
-	return fmt.Sprintf("%s%016x%016x", rank, max(due, 0), max(e.Since.Unix(), 0))
+	var times [16]byte
+	binary.BigEndian.PutUint64(times[:], uint64(max(due, 0)))
+	binary.BigEndian.PutUint64(times[8:], uint64(max(e.Since.Unix(), 0)))
+	return hex.AppendEncode(append(to, rank...), times[:])
 }
 
 // News is what an open page is told.

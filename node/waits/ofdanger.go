@@ -154,7 +154,8 @@ func (x *Index) ofMark(tx casework.Tx, by casework.Actor, f candidate) (_ candid
 
 // withMarks puts in place of each marked case what it asks of by. Those who may not know of a danger
 // do not even hear that something waits.
-func (x *Index) withMarks(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate) {
+func (x *Index) withMarks(tx casework.Tx, by casework.Actor, list []candidate) []candidate {
+	out := make([]candidate, 0, len(list))
 	for _, f := range list {
 		waits := true
 		if f.watch != nil {
@@ -170,7 +171,8 @@ func (x *Index) withMarks(tx casework.Tx, by casework.Actor, list []candidate) (
 // foldAlarms makes one row of a serious incident and the mark that it alone has raised.
 func foldAlarms(list []candidate) []candidate {
 	folded := map[casework.CaseID]bool{}
-	for _, mark := range list {
+	for i := range list {
+		mark := &list[i]
 		waits := func(s danger.Sign) int {
 			return slices.IndexFunc(list, func(f candidate) bool {
 				return f.Kind == IncidentOpen && f.Path == "/kasus/"+string(mark.Case)+"/kejadian/"+s.Incident

@@ -43,8 +43,10 @@ func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate
 // shown leaves out what by may not know of, and strips the details where they may only know that
 // something waits.
 func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, err error) {
-	by.StepUp = true // one more proof is asked for when it is done
-	for _, f := range x.withMarks(tx, by, list) {
+	by.StepUp = true                 // one more proof is asked for when it is done
+	list = x.withMarks(tx, by, list) // a copy
+	out = list[:0]
+	for _, f := range list {
 		if f.due != nil && x.cfg.Shows != nil {
 			if may, err := x.cfg.Shows(casework.AsNode(tx), by, *f.due); err != nil {
 				return nil, err

@@ -324,9 +324,7 @@ func (d Due) SortKey() listing.Key {
 }
 
 // SortDues sorts by SortKey, which puts what is late before what is not.
-func SortDues(list []Due) {
-	slices.SortFunc(list, func(a, b Due) int { return cmp.Compare(a.SortKey(), b.SortKey()) })
-}
+func SortDues(list []Due) { listing.Sort(list, (*Due).SortKey) }
 
 // Whose tasks a list shows.
 const (

@@ -100,3 +100,20 @@ func digest(k Key) Key {
 	h.Write([]byte(k))
 	return Key(h.Sum(nil))
 }
+
+// Sort puts a list in the order of its keys. It makes each key once and moves each row once, which
+// matters for a long list of large rows.
+func Sort[T any, K cmp.Ordered](all []T, key func(*T) K) {
+	keys, from := make([]K, len(all)), make([]int, len(all))
+	for i := range all {
+		keys[i], from[i] = key(&all[i]), i
+	}
+	slices.SortFunc(from, func(a, b int) int { return cmp.Or(cmp.Compare(keys[a], keys[b]), a-b) })
+	for first := range from {
+		row, at := all[first], first
+		for from[at] != first && from[at] != at {
+			all[at], from[at], at = all[from[at]], at, from[at]
+		}
+		all[at], from[at] = row, at
+	}
+}

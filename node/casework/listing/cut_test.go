@@ -125,3 +125,14 @@ func FuzzCursor(f *testing.F) {
 		}
 	})
 }
+
+func TestSortKeepsEqualRowsInTheirOrder(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		got := rapid.SliceOf(rapid.IntRange(0, 99)).Draw(t, "rows")
+		want := slices.Clone(got)
+		slices.SortStableFunc(want, func(a, b int) int { return a/10 - b/10 })
+		if listing.Sort(got, func(n *int) int { return *n / 10 }); !slices.Equal(got, want) {
+			t.Fatalf("got %v, want %v", got, want)
+		}
+	})
+}
