@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
 
@@ -23,6 +24,7 @@ type account struct {
 	origin  string
 	login   string
 	id      string
+	is      struct{ Roles []casework.Role }
 	token   string
 	tokenID string
 	browser *http.Client
@@ -49,7 +51,11 @@ func signIn(t *testing.T, name string, b *nodetest.Balai, login string) *account
 		"login": login, "password": nodetest.Password, "label": "uji", "scopes": []string{"read", "write", "handoff", "node", "stepup"},
 	}, &issued)
 	a.token, a.tokenID = issued.Token, issued.ID
-	a.id = a.get(rest + "/me").text("user")
+	me := a.get(rest + "/me")
+	a.id = me.text("user")
+	if err := json.Unmarshal(me.body, &a.is); err != nil {
+		t.Fatal(err)
+	}
 	a.login = login
 	if got := a.openBrowser(); got.status != http.StatusSeeOther {
 		t.Fatalf("%s signs in: %d %.300s", name, got.status, got.body)

@@ -5,3 +5,5 @@
 //
 // The package has no code but its tests. deploy/guide/testing.md says what to do when they fail.
 package leaktest
+
+//go:generate go test -run ^TestGuideOfLimits$ . -update

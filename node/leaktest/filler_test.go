@@ -174,7 +174,7 @@ func (f *filling) send(by *account, address string, hints map[string]any) answer
 		got := by.send(f.call.method, address, header, body)
 		if got.ok() && f.w.knocked != nil && !f.w.knocked[f.call.Name] {
 			f.w.knocked[f.call.Name] = true
-			f.knock(by.balai.Code, address, header, body)
+			f.knock(by, address, header, body)
 		}
 		switch {
 		case got.ok() && f.of == f.w.common:
@@ -197,17 +197,17 @@ func (f *filling) send(by *account, address string, hints map[string]any) answer
 	}
 }
 
-// knock sends what the node has just taken as each role that has none of the rights which the call names.
-// With any other body the call could be refused before its use case asks for a right.
-func (f *filling) knock(balai, address string, header http.Header, body []byte) {
+// knock looks whether anybody gets in who has none of the rights that the call names: the writer, or a
+// reader with the same body. With any other body the call could be refused before its use case asks for a right.
+func (f *filling) knock(writer *account, address string, header http.Header, body []byte) {
 	header = header.Clone()
 	header.Del("Idempotency-Key")
-	for i, role := range access.Roles {
+	for _, by := range append([]*account{writer}, f.w.readers[writer.balai.Code]...) {
 		has := func(act casework.Action) bool {
-			return act == "" || access.Gate{}.Ever(casework.Actor{User: "u", Roles: []casework.Role{role}}, act)
+			return act == "" || access.Gate{}.Ever(casework.Actor{User: "u", Roles: by.is.Roles}, act)
 		}
-		if !slices.ContainsFunc(f.call.Rights, has) && f.w.readers[balai][i].send(f.call.method, address, header, body).ok() {
-			f.w.t.Errorf("%s names %q, and lets the %s in, who has none of them", f.call.Name, f.call.Rights, role)
+		if !slices.ContainsFunc(f.call.Rights, has) && (by == writer || by.send(f.call.method, address, header, body).ok()) {
+			f.w.t.Errorf("%s names %q, and lets %s in, who has none of them", f.call.Name, f.call.Rights, by.name)
 		}
 	}
 }

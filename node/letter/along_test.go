@@ -1,11 +1,13 @@
 package letter_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
@@ -87,4 +89,19 @@ func TestLettersThatOthersCheck(t *testing.T) {
 	if page, err := w.List(t.Context(), head, letter.Query{Handoff: h.ID}); err != nil || len(page.Items) != 1 || page.Items[0].State != letter.Draft {
 		t.Errorf("an answer without a numbering: %+v, %v", page, err)
 	}
+}
+
+func TestAnErasedAnswerIsLikeAnUnknownLetter(t *testing.T) {
+	w := newWorld(t)
+	h := w.offered(casework.Case{}, referral.In, "offered")
+	id := w.along(head, h, "decline", referral.Said{Reason: "penuh"}).Letter.ID
+	admin := casework.Actor{User: "a", Roles: []casework.Role{casework.AdminIT}}
+	_, err := w.Get(t.Context(), admin, id)
+	w.kind(err, casework.Forbidden)
+	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error {
+		card, err := stored.Row[letter.CardRow](tx, table.LetterCards, casework.NodeOwner, id)
+		return errors.Join(err, tx.Delete(table.Letters, card.Owner, string(id)))
+	}))
+	_, err = w.Get(t.Context(), admin, id)
+	w.kind(err, casework.NotFound)
 }

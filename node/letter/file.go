@@ -1,6 +1,7 @@
 package letter
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -67,6 +68,11 @@ func open(r *casework.Reader, id ID) (*file, error) {
 	}
 	if err == nil {
 		_, err = r.Open(rightToRead(of != ""), c, errNoLetter, k.Owner)
+	}
+	if errors.Is(err, casework.Forbidden) {
+		if f, failed := kept(r, id); f == nil { // the card outlives the letter of an offer
+			err = cmp.Or(failed, errNoLetter)
+		}
 	}
 	if err != nil {
 		return nil, err

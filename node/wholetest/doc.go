@@ -3,3 +3,5 @@
 //
 // The package has no code but its tests. deploy/guide/testing.md says how to write one.
 package wholetest
+
+//go:generate go test -run ^TestGuideOfRights$ . -update

@@ -10,6 +10,8 @@ import (
 	"strings"
 )
 
+//go:generate go test . -update
+
 // Name names one kind of record in the node's store. The names are stored:
 // never rename one, only add.
 type Name string
