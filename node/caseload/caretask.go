@@ -213,6 +213,9 @@ func (k *Care) NextTasks(ctx context.Context, by casework.Actor, after casework.
 		return nil, err
 	}
 	list = slices.DeleteFunc(list, func(d care.Due) bool { return d.For != by.User || d.Due <= after })
+	if len(list) == 0 { // nothing is read, so the trail needs no line
+		return nil, nil
+	}
 	care.SortDues(list)
 	err = k.cs.cfg.Read(ctx, by, casework.Find, ofTasks, func(r *casework.Reader) error {
 		for len(next) < n && len(list) > 0 {
