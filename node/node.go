@@ -5,9 +5,9 @@
 // until it is told to stop, Close ends. Everything a node must know to run
 // stands in Config; there are no globals, so many nodes live in one process.
 //
-// This file shows the order, rooms.go lists the rooms, and it, together.go and doors.go wire them. The data
-// folder is in package folder, all about keys and the federation in package member, and
-// the ports, the backups and the monitor have packages of those names.
+// This file shows the order, and rooms.go lists and wires the rooms. The rest of the wiring is in
+// together.go, apps.go, machinery.go and doors.go. The data folder is in package folder, all about keys
+// and the federation in package member, and the ports, the backups and the monitor have packages of those names.
 package node
 
 import (

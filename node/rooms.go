@@ -1,7 +1,6 @@
 package node
 
 import (
-	"context"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -10,7 +9,6 @@ import (
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/api"
-	"serasi/node/backup"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -24,12 +22,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
-	"serasi/node/health"
-	"serasi/node/housekeeping"
-	"serasi/node/keeping"
 	"serasi/node/letter"
-	"serasi/node/member"
-	"serasi/node/monitor"
 	"serasi/node/national"
 	"serasi/node/once"
 	"serasi/node/outreach"
@@ -41,11 +34,9 @@ import (
 	"serasi/node/room"
 	"serasi/node/search"
 	"serasi/node/store"
-	"serasi/node/trace"
 	"serasi/node/tracing"
 	"serasi/node/upgrade"
 	"serasi/node/waits"
-	"serasi/node/web/keepers"
 	"serasi/node/web/notices"
 	"serasi/node/web/trips"
 	"serasi/node/webhook"
@@ -143,18 +134,6 @@ func (n *Node) openRooms() error {
 func (n *Node) checkRooms() error {
 	n.keepers = room.KeepersOf(roomsThatAre[room.Room](n)...)
 	return errors.Join(n.keepers.Check(table.All()), care.CheckKinds(table.All()), n.folder.Facts.Reach(n.all()...))
-}
-
-func (n *Node) openTracer() (err error) {
-	f := n.folder
-	n.tracer, err = trace.New(trace.Config{
-		Roots:    f.Config.Roots,
-		Endpoint: f.Config.Traces,
-		Balai:    string(f.ID.Code),
-		Version:  f.Config.Version,
-		Log:      f.Log,
-	})
-	return err
 }
 
 func (n *Node) openCourier() (err error) {
@@ -455,80 +434,6 @@ func (n *Node) openCounter() (err error) {
 	})
 	return inRoom("counter", err)
 }
-
-func (n *Node) openAlerts() (err error) {
-	n.alerts, err = alert.Senders(alert.Config{
-		Roots:      n.folder.Config.Roots,
-		Settings:   n.folder.Config.Alerts,
-		Store:      n.folder.DB,
-		Recipients: n.accounts.AlertRecipients,
-		Urgent:     n.waits.UrgentMarks,
-		Emergency:  n.waits.EmergencyWaits,
-		Wards:      func(by casework.Actor) ([]alert.Ward, error) { return n.monitor.Wards(by) }, // which is built next
-		Failing:    n.accounts.NoteFailingAlerts,
-		Delivered:  n.accounts.NoteDeliveries,
-		Clock:      n.folder.Clock,
-		Log:        n.folder.Log,
-		Every:      n.folder.Config.Tuning.AlertEvery,
-	})
-	return inRoom("alerts", err)
-}
-
-// openMonitor builds the housekeeper and the backups, and the monitor that watches them with all else.
-func (n *Node) openMonitor() error {
-	n.house = &housekeeping.Housekeeper{
-		Folder: n.folder, Member: n.member, Index: n.index, Cases: n.cases, Waits: n.waits, Keepers: n.keepers, Privacy: n.privacy,
-	}
-	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
-	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, func(ctx context.Context, no access.No) error {
-		if no.Table == table.Wishes {
-			return n.wishes.Repeat(ctx, no)
-		}
-		return n.privacy.Repeat(ctx, no, n.cases)
-	})
-	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
-	n.monitor = &monitor.Monitor{
-		Folder:   n.folder,
-		Member:   n.member,
-		Index:    n.index,
-		Handoffs: n.handoffs,
-		Courier:  n.courier,
-		Alerts:   n.alerts,
-		Tracer:   n.tracer,
-		Staff:    n.people,
-		Public:   n.public,
-		Keeper:   n.backups,
-		Kept:     n.keeping.AddFacts,
-		Release:  n.releases.Progress,
-		Meter:    health.NewMeter(),
-		Accounts: n.accounts,
-		Names:    n.directory,
-		Indexed:  n.house.Indexed.Load,
-		Started:  n.house.Started.Load,
-		Damage:   n.house.Damage.Load,
-		Fail:     n.fail,
-	}
-	return nil
-}
-
-func (n *Node) openMember() error {
-	return n.member.Open(member.Rooms{
-		Handoffs:     n.handoffs,
-		Directory:    n.directory,
-		Courier:      n.courier,
-		Tracer:       n.tracer,
-		GiveRelease:  firstOf(n.custody.Give, n.tracing.Give, n.circulars.Give, n.releases.Give),
-		GiveMonths:   n.national.Give,
-		CaseStates:   n.cases.States,
-		Keep:         n.keeping.Answer,
-		Relay:        n.doors.gate.Hear,
-		CannotStore:  n.monitor.CannotStore,
-		LedgerFailed: n.monitor.LedgerFailed,
-		Fail:         n.fail,
-	})
-}
-
-func (n *Node) noteStart() error { return n.monitor.NoteStart() }
 
 // inRoom puts the name of a room before its error, if there is one.
 func inRoom(name string, err error) error {

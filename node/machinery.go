@@ -1,0 +1,107 @@
+package node
+
+import (
+	"context"
+
+	"serasi/node/access"
+	"serasi/node/alert"
+	"serasi/node/api"
+	"serasi/node/backup"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/health"
+	"serasi/node/housekeeping"
+	"serasi/node/keeping"
+	"serasi/node/member"
+	"serasi/node/monitor"
+	"serasi/node/trace"
+	"serasi/node/web/keepers"
+)
+
+// The wiring of what keeps a node running, and does no casework.
+
+func (n *Node) openTracer() (err error) {
+	f := n.folder
+	n.tracer, err = trace.New(trace.Config{
+		Roots:    f.Config.Roots,
+		Endpoint: f.Config.Traces,
+		Balai:    string(f.ID.Code),
+		Version:  f.Config.Version,
+		Log:      f.Log,
+	})
+	return err
+}
+
+func (n *Node) openAlerts() (err error) {
+	n.alerts, err = alert.Senders(alert.Config{
+		Roots:      n.folder.Config.Roots,
+		Settings:   n.folder.Config.Alerts,
+		Store:      n.folder.DB,
+		Recipients: n.accounts.AlertRecipients,
+		Urgent:     n.waits.UrgentMarks,
+		Emergency:  n.waits.EmergencyWaits,
+		Wards:      func(by casework.Actor) ([]alert.Ward, error) { return n.monitor.Wards(by) }, // which is built next
+		Failing:    n.accounts.NoteFailingAlerts,
+		Delivered:  n.accounts.NoteDeliveries,
+		Clock:      n.folder.Clock,
+		Log:        n.folder.Log,
+		Every:      n.folder.Config.Tuning.AlertEvery,
+	})
+	return inRoom("alerts", err)
+}
+
+// openMonitor builds the housekeeper and the backups, and the monitor that watches them with all else.
+func (n *Node) openMonitor() error {
+	n.house = &housekeeping.Housekeeper{
+		Folder: n.folder, Member: n.member, Index: n.index, Cases: n.cases, Waits: n.waits, Keepers: n.keepers, Privacy: n.privacy,
+	}
+	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
+	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, func(ctx context.Context, no access.No) error {
+		if no.Table == table.Wishes {
+			return n.wishes.Repeat(ctx, no)
+		}
+		return n.privacy.Repeat(ctx, no, n.cases)
+	})
+	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
+	n.monitor = &monitor.Monitor{
+		Folder:   n.folder,
+		Member:   n.member,
+		Index:    n.index,
+		Handoffs: n.handoffs,
+		Courier:  n.courier,
+		Alerts:   n.alerts,
+		Tracer:   n.tracer,
+		Staff:    n.people,
+		Public:   n.public,
+		Keeper:   n.backups,
+		Kept:     n.keeping.AddFacts,
+		Release:  n.releases.Progress,
+		Meter:    health.NewMeter(),
+		Accounts: n.accounts,
+		Names:    n.directory,
+		Indexed:  n.house.Indexed.Load,
+		Started:  n.house.Started.Load,
+		Damage:   n.house.Damage.Load,
+		Fail:     n.fail,
+	}
+	return nil
+}
+
+func (n *Node) openMember() error {
+	return n.member.Open(member.Rooms{
+		Handoffs:     n.handoffs,
+		Directory:    n.directory,
+		Courier:      n.courier,
+		Tracer:       n.tracer,
+		GiveRelease:  firstOf(n.custody.Give, n.tracing.Give, n.circulars.Give, n.releases.Give),
+		GiveMonths:   n.national.Give,
+		CaseStates:   n.cases.States,
+		Keep:         n.keeping.Answer,
+		Relay:        n.doors.gate.Hear,
+		CannotStore:  n.monitor.CannotStore,
+		LedgerFailed: n.monitor.LedgerFailed,
+		Fail:         n.fail,
+	})
+}
+
+func (n *Node) noteStart() error { return n.monitor.NoteStart() }
