@@ -22,7 +22,7 @@ func (cs *Cases) Passenger(ctx context.Context, by casework.Actor, id casework.C
 		} else if err != nil {
 			return Passenger{}, err
 		}
-		p, err := casework.PersonOf(r, c)
+		p, err := casework.PersonFor(r, cs.gate, by, c)
 		return Passenger{Number: c.Number, Released: true, Name: p.Name(), Alert: c.Alert}, err
 	})
 }
