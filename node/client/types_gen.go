@@ -2788,12 +2788,13 @@ type Judgement struct {
 
 // Keeper is the schema Keeper of the OpenAPI document.
 type Keeper struct {
-	Balai      string    `json:"balai"`
-	Until      time.Time `json:"until,omitzero"`      // A restore from there would reach this far; absent while it has no whole copy
-	LacksSince time.Time `json:"lacksSince,omitzero"` // Of the oldest batch that it lacks
-	Proven     time.Time `json:"proven,omitzero"`
-	Documents  int       `json:"documents,omitempty"` // At most so many wait for the daily budget or for room
-	Trouble    string    `json:"trouble,omitempty"`   // silent, full, fails, or newer: it has work that this node lacks
+	Balai          string    `json:"balai"`
+	Until          time.Time `json:"until,omitzero"`      // A restore from there would reach this far; absent while it has no whole copy
+	LacksSince     time.Time `json:"lacksSince,omitzero"` // Of the oldest batch that it lacks
+	Proven         time.Time `json:"proven,omitzero"`
+	Documents      int       `json:"documents,omitempty"`     // At most so many wait for the daily budget or for room
+	Trouble        string    `json:"trouble,omitempty"`       // silent, full, fails, or newer: it has work that this node lacks
+	DocumentsSince time.Time `json:"documentsSince,omitzero"` // It has lacked documents without a break since then
 }
 
 // KeeperChoice is the schema KeeperChoice of the OpenAPI document.

@@ -184,6 +184,7 @@ type Backup struct {
 
 	Failed, NoRoom bool // the last try failed; for lack of room
 	Damaged        int  // documents that the last backup left out
+	LostDocuments  int  // documents whose content is lost, and that nobody has brought again or given up
 
 	Keepers []Keeping
 	Keeping *KeepingFacts // nil: the node takes no part in keeping

@@ -41,6 +41,8 @@ type Keeper struct {
 	Proven     time.Time          `json:"proven,omitzero"`
 	Documents  int                `json:"documents,omitempty" doc:"At most so many wait for the daily budget or for room"`
 	Trouble    string             `json:"trouble,omitempty" doc:"silent, full, fails, or newer: it has work that this node lacks"`
+
+	DocumentsSince time.Time `json:"documentsSince,omitzero" doc:"It has lacked documents without a break since then"`
 }
 
 // A KeptCopy is what this node keeps for another balai, and cannot read.

@@ -278,37 +278,6 @@ func (s *Service) view() health.Keepers {
 	return v
 }
 
-func (s *Service) keepers(c settings) (all []health.Keeper) {
-	o, lanes := s.offer.Load(), s.allLanes()
-	for _, code := range c.InForce {
-		if !slices.ContainsFunc(lanes, func(l *lane) bool { return l.keeper == code }) {
-			all = append(all, health.Keeper{Balai: code})
-		}
-	}
-	for _, l := range lanes {
-		state := l.state()
-		if !state.newer && !slices.Contains(c.InForce, l.keeper) {
-			continue
-		}
-		k := health.Keeper{Balai: l.keeper, Proven: s.provenAt(l.keeper), Documents: state.documents, Trouble: state.trouble}
-		if state.whole.signed != nil {
-			k.Until = state.whole.made()
-		}
-		switch {
-		case state.newer:
-			k.Trouble = health.KeeperNewer
-		case o == nil || k.Until.IsZero() || state.whole.position() == o.position:
-		default:
-			k.LacksSince = o.Begun
-			if next, found := o.batch(state.whole.N + 1); found && state.whole.Chain == o.Chain {
-				k.LacksSince = next.made()
-			}
-		}
-		all = append(all, k)
-	}
-	return all
-}
-
 func (s *Service) handedOut() (all []health.HandedOut) {
 	for keeper, said := range s.statements() {
 		for _, h := range said.Handed[:min(len(said.Handed), 16)] {

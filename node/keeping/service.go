@@ -5,7 +5,7 @@
 //	lane.go    one keeper gets them, and proves each week that it has them
 //	keeper.go  this node as a keeper
 //	noes.go    the list of erasures, withdrawals and ended access; nolines.go carries it
-//	choice.go  who keeps this balai, and what people see of it
+//	choice.go  who keeps this balai, and what people see of it; lag.go says how far each is behind
 //	fetch.go   an empty machine gets them back; copies.go compares the keepers; restore.go makes a node
 package keeping
 
@@ -101,6 +101,7 @@ func (s *Service) Run(ctx context.Context) {
 		all.Go(func() { s.watchNoes(ctx, l) })
 	}
 	all.Go(func() { s.repeat(ctx, min(s.every, 5*time.Second), s.look) })
+	all.Go(func() { s.repeat(ctx, min(s.every, 20*time.Second), func() { s.saveLags(ctx) }) })
 	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
 	var c *cutter
 	for range loop.Every(ctx, s.every, s.bell) {
