@@ -188,6 +188,7 @@ func (n *Node) Adjust(cfg Config) error {
 		conn.SetCarrying(cfg)
 	}
 	n.folder.DB.SetMinFree(cfg.Tuning.MinFree)
+	n.folder.RememberSettings(cfg.Settings)
 	return nil
 }
 

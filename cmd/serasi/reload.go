@@ -52,6 +52,7 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 	live, restart := r.now.Changed(next.Reading)
 	r.level.Set(levelOf(next.LogLevel))
 	cfg.Tuning.Budget, cfg.Tuning.MinFree, cfg.Certificate, cfg.CertKey = fresh.Tuning.Budget, fresh.Tuning.MinFree, fresh.Certificate, fresh.CertKey
+	cfg.Settings = fresh.Settings
 	cfg.NoCarry, cfg.CarryPerDay = fresh.NoCarry, fresh.CarryPerDay
 	cfg.Public.Certificate, cfg.Public.CertKey, cfg.Public.Passes = fresh.Public.Certificate, fresh.Public.CertKey, fresh.Public.Passes
 	if len(live) > 0 {

@@ -204,6 +204,7 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 		},
 
 		TrustedAuthority: c.TrustedAuthority,
+		Settings:         c.Portable(),
 	}
 	if c.Rehearsal {
 		cfg.Tuning = node.Rehearsal()

@@ -63,6 +63,10 @@ type Config struct {
 	TrustedAuthority string // PEM file of an office's own authority, for mail, calls, webhooks, traces and ACME; empty: none
 	WebhookAllow     string // addresses of the own network, each with its port, that a webhook may go to; with commas
 
+	// Settings are the operator's settings by their names in the settings file. The node only saves them, so
+	// that a restore can return them. Nil leaves the saved ones alone.
+	Settings map[string]string
+
 	Log *slog.Logger // nil: discard
 	// Point is called at each named point where a crash leaves a different state on
 	// disk. Tests stop the node there; nil otherwise.

@@ -60,6 +60,7 @@ func (f *Folder) NoticeCopy() error {
 // NoteStart remembers that the node started. A full disk is no reason not to start,
 // because people can still read.
 func (f *Folder) NoteStart(at time.Time) error {
+	f.RememberSettings(f.Config.Settings)
 	var starts []time.Time
 	if err := f.Setting(startsID, &starts); err != nil {
 		return fmt.Errorf("read the starts of this node: %w", err)

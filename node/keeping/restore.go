@@ -50,6 +50,10 @@ type Restored struct {
 	Lacking int       // documents that had not reached a keeper
 	Newer   time.Time // how far the keepers are, if the node came from a file that is older
 	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
+
+	// Settings are those with which the lost node last ran: see folder.Config.Settings. The files that they
+	// name do not come back. It is nil if the copy is from a release that saved none.
+	Settings map[string]string
 }
 
 // Restore builds a new incarnation in an empty folder from the newest state that there is.
@@ -67,6 +71,9 @@ func Restore(ctx context.Context, cfg folder.Config, r Restoring) (out Restored,
 	var was chain
 	var restored store.Restored
 	if err := errors.Join(f.Setting(chainRow, &was), f.Setting(store.RestoredID, &restored)); err != nil {
+		return out, errors.Join(err, f.Close())
+	}
+	if out.Settings, err = f.SavedSettings(); err != nil {
 		return out, errors.Join(err, f.Close())
 	}
 	out.Until = restored.Backup
@@ -183,6 +190,9 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *fold
 		if out.Heard, err = hearKeepers(ctx, line, f.holdings, vouched(f.holdings, f.chosen), node); err != nil {
 			return out, err
 		}
+	}
+	if out.Settings, err = node.SavedSettings(); err != nil {
+		return out, err
 	}
 	if out.Made, err = a.ComeBack(ctx, node); err != nil {
 		return out, err
