@@ -193,7 +193,9 @@ clean:
 ## dist: what operators install, in bin/dist: stripped binaries, Debian packages, SBOM, checksums.
 ## RELEASE is the text that officers sign. Two builds of one commit by one version of Go are
 ## the same to the byte.
+## LAPTOPS are the systems for which the federation officers get serasi-officer.
 ARCHES      ?= amd64 arm64
+LAPTOPS     ?= windows-amd64 darwin-arm64 darwin-amd64
 EPOCH       := $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 DEB_VERSION  = $(shell sh deploy/debian/version)
 dist: bin/nfpm-$(NFPM_VER)
@@ -204,6 +206,11 @@ dist: bin/nfpm-$(NFPM_VER)
 	  ARCH=$$arch DEB_VERSION=$(DEB_VERSION) SOURCE_DATE_EPOCH=$(EPOCH) sh deploy/debian/pack bin/nfpm-$(NFPM_VER) bin/dist/; \
 	  echo build linux/$$arch $$(wc -c <bin/dist/serasi_$(DEB_VERSION)_$$arch.deb) \
 	    $$(sha256sum bin/dist/serasi_$(DEB_VERSION)_$$arch.deb bin/dist/serasi-linux-$$arch | cut -c-64) >>bin/dist/RELEASE; \
+	done
+	@set -e; for laptop in $(LAPTOPS); do \
+	  export GOOS=$${laptop%-*} GOARCH=$${laptop#*-} GOAMD64=v1 GOARM64=v8.0; \
+	  $(GO) build -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION) -buildid=' \
+	    -o bin/dist/serasi-officer-$$laptop$$($(GO) env GOEXE) ./cmd/serasi-officer; \
 	done
 	$(GO) run -buildvcs=false ./cmd/serasi version --sbom >bin/dist/serasi.cdx.json
 	cd bin/dist && sha256sum * >SHA256SUMS

@@ -8,11 +8,12 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/council"
 	"serasi/node/spread"
 )
 
 // Purpose is what officers sign a circular for.
-const Purpose = "circular"
+const Purpose = council.ForCircular
 
 // MaxFile is the size of the largest file of a circular.
 const MaxFile = 256 << 10

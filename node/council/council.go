@@ -29,6 +29,13 @@ func (c Council) Fingerprint() string {
 	return fmt.Sprintf("%x-%x-%x-%x-%x-%x", s[0:2], s[2:4], s[4:6], s[6:8], s[8:10], s[10:12])
 }
 
+// The purposes of texts. They are signed, so they never change.
+const (
+	ForCircular   = "circular"
+	ForWithdrawal = "withdrawal of a release"
+	ForReleaseIn  = "release in the sitting " // followed by Council.Sitting
+)
+
 // A Text is what officers are asked to sign.
 type Text struct {
 	Federation string `json:"federation"`
@@ -42,14 +49,14 @@ type Approval struct {
 	Signature string `json:"signature"`
 }
 
-// signed is what a key signs. The lengths keep the fields apart whatever they hold.
-func (t Text) signed() []byte {
+// Bytes is what a key signs. The lengths keep the fields apart whatever they hold.
+func (t Text) Bytes() []byte {
 	return fmt.Appendf(nil, "SERASI officer text v1\x00%d:%s%d:%s%s", len(t.Federation), t.Federation, len(t.Purpose), t.Purpose, t.Body)
 }
 
 // Sign approves t with the key of an officer.
 func (t Text) Sign(key ed25519.PrivateKey) Approval {
-	return Approval{hex.EncodeToString(key.Public().(ed25519.PublicKey)), hex.EncodeToString(ed25519.Sign(key, t.signed()))}
+	return Approval{hex.EncodeToString(key.Public().(ed25519.PublicKey)), hex.EncodeToString(ed25519.Sign(key, t.Bytes()))}
 }
 
 // Text returns what the officers of c sign for a purpose.
@@ -58,7 +65,7 @@ func (c Council) Text(purpose, body string) Text { return Text{c.Federation, pur
 // Valid returns those of the approvals that officers of c gave to that body for that purpose:
 // one for each officer, in the order of c.Officers.
 func (c Council) Valid(purpose, body string, approvals []Approval) (valid []Approval) {
-	signed := c.Text(purpose, body).signed()
+	signed := c.Text(purpose, body).Bytes()
 	for i, officer := range c.Officers {
 		key, err := hex.DecodeString(officer)
 		if err != nil || len(key) != ed25519.PublicKeySize || officer != hex.EncodeToString(key) || slices.Index(c.Officers, officer) < i {

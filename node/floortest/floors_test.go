@@ -24,7 +24,7 @@ const top = "../.."
 // review. Whoever may import node/casework may import its parts, too.
 var floors = map[string][]string{
 	"cmd/otherday":            {},
-	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "node/circular", "node/council", "node/custody", "node/upgrade", "node/web/words", "testdata"},
+	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "node/circular", "node/council", "node/officer", "cmd/internal/officercmd", "node/custody", "node/upgrade", "node/web/words", "testdata"},
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
@@ -70,6 +70,11 @@ var floors = map[string][]string{
 	"federation/federationpb": {},
 	"replication":             {"replication/ledger"},
 	"replication/ledger":      {},
+
+	// What runs on an officer's laptop.
+	"cmd/serasi-officer":      {"cmd/internal/officercmd", "node/casework"},
+	"cmd/internal/officercmd": {"node/officer"},
+	"node/officer":            {"node/casework", "node/council", "node/membership", "node/vault", "replication/ledger"},
 
 	// The use cases, each after those whose words it uses.
 	"node/access":    {"node/casework"},
@@ -131,7 +136,7 @@ var floors = map[string][]string{
 	},
 	"node/member": {
 		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership",
-		"node/council", "node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
+		"node/council", "node/officer", "node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
 	},
 	"node/port":         {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once", "node/request", "node/trust", "federation/link"},
 	"node/backup":       {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
@@ -210,8 +215,8 @@ var fences = map[string][]string{
 	"crypto/hpke":                         {"node/handoff"},
 	"github.com/google/uuid":              {"node/hsds"},
 	"github.com/standard-webhooks":        {"node/webhook"},
-	"github.com/spf13/cobra":              {"cmd/serasi"},
-	"golang.org/x/term":                   {"cmd/serasi"},
+	"github.com/spf13/cobra":              {"cmd/serasi", "cmd/serasi-officer", "cmd/internal/officercmd"},
+	"golang.org/x/term":                   {"cmd/serasi", "cmd/serasi-officer"},
 	"go.yaml.in/yaml/v3":                  {"node/settings"},
 	"go.etcd.io/etcd":                     {},
 	"github.com/hashicorp/raft-autopilot": {},

@@ -33,6 +33,8 @@ type Founding struct {
 	K        int      // officers who must sign
 	Seats    int      // voters to grow to; 0 means 5
 
+	OfficerNames []string // the signed names in the officers' .pub files; may be empty
+
 	// Backup, which Recovery opens, is of a balai whose federation is gone or never
 	// had a second member. The new federation begins with its cases, and Code and
 	// Zone come from the backup.
@@ -184,6 +186,9 @@ func newEntry(ctx context.Context, f *folder.Folder, id folder.Identity) (ledger
 func foundLedger(ctx context.Context, f *folder.Folder, id *folder.Identity, founding Founding) error {
 	entry, err := newEntry(ctx, f, *id)
 	if err != nil {
+		return err
+	}
+	if err := f.SaveSetting(ctx, officerNamesRow, founding.OfficerNames); err != nil {
 		return err
 	}
 	officers := slices.Clone(founding.Officers)

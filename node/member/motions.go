@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/membership"
+	"serasi/node/officer"
 	"serasi/replication/ledger"
 )
 
@@ -225,7 +226,7 @@ func (x *motion) withTerms(
 	if act == ledger.Council {
 		fillCouncil(&t, realm)
 	}
-	if s, x.body, err = termsOf(act, x.matter.Code, t); err != nil {
+	if s, x.body, err = officer.BodyOf(act, x.matter.Code, t); err != nil {
 		return s, err
 	}
 	x.matter.Terms = &t

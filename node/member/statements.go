@@ -15,7 +15,7 @@ const healthTopic = "health"
 
 // topics are those under which every node keeps a signed statement of each member. A name here
 // is all that a new kind of statement needs: gossip spreads it, and it outlives a restart.
-var topics = []string{federation.WayTopic, healthTopic, releasesTopic, circularsTopic, keepingTopic, monthsTopic, tracingTopic}
+var topics = []string{federation.WayTopic, healthTopic, releasesTopic, circularsTopic, keepingTopic, monthsTopic, tracingTopic, officerNamesTopic}
 
 // statementsRow is the row of Settings with the statements of one topic.
 func statementsRow(topic string) string { return "statements " + topic }
@@ -44,6 +44,7 @@ func (c *Connection) keepStatements(gossip *federation.Gossip, kept map[string][
 			continue
 		}
 		saved = time.Now()
+		c.stateOfficerNames(gossip)
 		for _, topic := range topics {
 			now := gossip.Statements(topic)
 			if !slices.EqualFunc(now, kept[topic], same) && c.folder.SaveSetting(c.done, statementsRow(topic), now) == nil {

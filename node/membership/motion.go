@@ -32,7 +32,7 @@ type Motion struct {
 // newcomer it is the fingerprint of its keys, which the newcomer reads out.
 func (m Motion) Fingerprint() string {
 	if m.Act == "activate" {
-		return m.Content // member.CheckMotion compares it with the bytes
+		return m.Content // officer.CheckMotion compares it with the bytes
 	}
 	return Fingerprint(sha256.Sum256(m.Bytes))
 }

@@ -1,9 +1,10 @@
-package member
+package officer
 
 import (
 	"bytes"
 	"encoding/hex"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 
@@ -15,11 +16,17 @@ import (
 // CheckMotion rebuilds the bytes of m from its readable fields, and returns an error
 // if they differ from the bytes that the officer is asked to sign.
 func CheckMotion(m membership.Motion) error {
-	claim, err := claimed(m)
+	_, _, err := verifyMotion(m)
+	return err
+}
+
+// verifyMotion returns the motion and the terms that encode to the bytes of m. Some acts have no terms.
+func verifyMotion(m membership.Motion) (ledger.Motion, ledger.Body, error) {
+	claim, body, err := claimed(m)
 	start := bytes.IndexByte(m.Bytes, 0) + 1 // the words of the domain end with a zero
 	const hash = len(ledger.Hash{})
 	if err != nil || start == 0 || len(m.Bytes) < start+4*hash {
-		return errors.New("what is to be signed is not a motion")
+		return claim, nil, casework.Invalid.Because("what is to be signed is not a motion")
 	}
 	end := len(m.Bytes)
 	copy(claim.Federation[:], m.Bytes[start:])
@@ -30,41 +37,40 @@ func CheckMotion(m membership.Motion) error {
 	}
 	told := strings.ReplaceAll(m.Content, "-", "")
 	if !bytes.Equal(claim.Bytes(), m.Bytes) || len(told) < 40 || !strings.HasPrefix(claim.Content.String(), told) {
-		return errors.New("what is to be signed is not what this node says it is: do not trust this node")
+		return claim, nil, casework.Invalid.Because("what is to be signed is not what this node says it is: do not trust this node")
 	}
-	return nil
+	return claim, body, nil
 }
 
 // claimed returns the motion that the readable fields of m describe, without the
 // hashes that only the ledger knows.
-func claimed(m membership.Motion) (claim ledger.Motion, err error) {
+func claimed(m membership.Motion) (claim ledger.Motion, body ledger.Body, err error) {
 	act, known := ledger.ParseAct(m.Act)
 	if !known {
-		return claim, errors.New("unknown act")
+		return claim, nil, errors.New("unknown act")
 	}
 	claim.Act = act
 	if act == ledger.Activate || act == ledger.Suspend || act == ledger.Revoke {
 		claim.Subject = ledger.MemberOf(ledger.NodeID(m.Code))
-		return claim, nil
+		return claim, body, nil
 	}
 	if act == ledger.SetBack {
 		claim.Subject = ledger.Federation()
-		return claim, nil
+		return claim, body, nil
 	}
 	if m.Terms == nil {
-		return claim, errors.New("no terms")
+		return claim, nil, errors.New("no terms")
 	}
-	var body ledger.Body
-	if claim.Subject, body, err = termsOf(act, m.Code, *m.Terms); err != nil {
-		return claim, err
+	if claim.Subject, body, err = BodyOf(act, m.Code, *m.Terms); err != nil {
+		return claim, nil, err
 	}
 	claim.Content = ledger.ContentOf(body)
-	return claim, nil
+	return claim, body, nil
 }
 
-// termsOf turns the terms of an act into its subject and body. Impossible terms are
+// BodyOf turns the terms of an act into its subject and body. Impossible terms are
 // Invalid, with their field.
-func termsOf(act ledger.Act, code casework.BalaiCode, t membership.MotionTerms) (s ledger.Subject, body ledger.Body, err error) {
+func BodyOf(act ledger.Act, code casework.BalaiCode, t membership.MotionTerms) (s ledger.Subject, body ledger.Body, err error) {
 	wrong := func(field, words string) error { return casework.Faulty(casework.Fault{Field: field, Words: words}) }
 	s = ledger.Federation()
 	switch act {
@@ -90,6 +96,9 @@ func termsOf(act ledger.Act, code casework.BalaiCode, t membership.MotionTerms) 
 		}
 		slices.SortFunc(b.Officers, bytes.Compare)
 		b.Officers = slices.CompactFunc(b.Officers, bytes.Equal)
+		if len(b.Officers) > math.MaxUint8 { // the encoding counts them in one byte
+			return s, nil, wrong("officers", "is not the public key of an officer")
+		}
 		if t.K < 1 || t.K > len(b.Officers) {
 			return s, nil, wrong("k", "must be at least 1 and at most the number of officers")
 		}

@@ -1,0 +1,150 @@
+package officercmd
+
+import (
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/node/officer"
+)
+
+// usualKey is the key file of the guide, which needs no flag.
+const usualKey = "officer.key"
+
+type signFlags struct {
+	key, passphraseFile, out, build string
+}
+
+func (t Terminal) signCommand() *cobra.Command {
+	var flags signFlags
+	cmd := &cobra.Command{
+		Use:   "sign FILE",
+		Short: t.pick("Baca permintaan dari sebuah balai, lalu tulis jawabannya", "Read a request from a balai, and write the answer"),
+		Args:  cobra.ExactArgs(1),
+		RunE:  func(_ *cobra.Command, args []string) error { return t.sign(args[0], flags) },
+	}
+	f := cmd.Flags()
+	f.StringVar(&flags.key, "officer", "", t.pick("berkas kunci petugas; tanpa ini ", "file of the officer key; without it ")+usualKey)
+	f.StringVar(&flags.out, "out", "", t.pick("berkas jawaban; - untuk stdout", "file of the answer; - for stdout"))
+	f.StringVar(&flags.build, "build", "", t.pick("untuk rilis: folder hasil make dist Anda sendiri, yang harus sama",
+		"for a release: the folder of your own make dist, which must be the same"))
+	t.passphraseFlag(cmd, &flags.passphraseFile)
+	return cmd
+}
+
+// ReadFile reads a request or an answer; - is stdin.
+func (t Terminal) ReadFile(path string) ([]byte, error) {
+	if path == "-" {
+		return io.ReadAll(io.LimitReader(t.Stdin, officer.MaxFile))
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(f, officer.MaxFile))
+	return content, errors.Join(err, f.Close())
+}
+
+// Show tells what a request does, and its fingerprint.
+func (t Terminal) Show(request officer.Request) (officer.Description, error) {
+	description, err := request.Describe(t.Language)
+	if err != nil {
+		return description, err
+	}
+	t.Tell("%s", strings.Join(description.Lines, "\n"))
+	t.Tell("%s\n  %s", t.pick("Sidik:", "Fingerprint:"), request.Fingerprint())
+	return description, nil
+}
+
+// Approve shows a request, asks the officer, and signs it with the key in a file.
+func (t Terminal) Approve(request officer.Request, keyFile, passphraseFile string) (answer officer.Answer, err error) {
+	description, err := t.Show(request)
+	if err != nil {
+		return answer, err
+	}
+	if err := t.Confirm(description.Word, description.Check); err != nil {
+		return answer, err
+	}
+	if err := t.Need(&keyFile, "officer", t.pick("Berkas kunci petugas", "File of the officer key")); err != nil {
+		return answer, err
+	}
+	key, err := t.OpenKey(keyFile, "--officer", passphraseFile)
+	if err != nil {
+		return answer, err
+	}
+	answer, err = key.Answer(request)
+	answer.Name = nameOf(keyFile, key).Signed
+	return answer, err
+}
+
+func (t Terminal) sign(path string, flags signFlags) error {
+	file, err := t.ReadFile(path)
+	if err != nil {
+		return t.BadInput("FILE", err)
+	}
+	request, plainJSON, err := officer.ParseRequest(file)
+	if err != nil {
+		return t.BadInput(path, err)
+	}
+	if err := t.compareBuild(request, flags.build); err != nil {
+		return err
+	}
+	if _, err := os.Stat(usualKey); err == nil && flags.key == "" {
+		flags.key = usualKey
+	}
+	answer, err := t.Approve(request, flags.key, flags.passphraseFile)
+	if err != nil {
+		return err
+	}
+	if council := request.Council.Officers; len(council) > 0 && !slices.Contains(council, answer.Officer) {
+		return t.NotAllowed(answer.Signer(), errors.New(t.pick(
+			"kunci ini bukan milik petugas federasi yang sekarang; sebutkan kunci lain dengan --officer",
+			"this key is not in today's council; name another one with --officer")))
+	}
+	if plainJSON {
+		return t.writeAnswer(flags.out, answer.PlainJSON())
+	}
+	if flags.out == "" && path != "-" {
+		// The key is part of the name, so that the answers of all officers fit into one folder.
+		stem := strings.TrimSuffix(path, filepath.Ext(path))
+		flags.out = stem + "." + answer.MotionSignature(0).Officer[:8] + officer.AnswerSuffix
+	}
+	return t.writeAnswer(flags.out, answer.Encode())
+}
+
+func (t Terminal) writeAnswer(path string, content []byte) error {
+	if path == "" || path == "-" {
+		_, err := t.Stdout.Write(content)
+		return err
+	}
+	if old, err := t.ReadFile(path); err == nil && officer.IsKeyFile(old) {
+		return t.BadInput("--out", errors.New(t.pick("itu berkas kunci; tidak ditimpa", "that is a key file; it is not overwritten")))
+	}
+	if err := writeWhole(path, content, 0o644); err != nil {
+		return t.BadInput("--out", err)
+	}
+	t.Tell(t.pick("Ditandatangani. Kirim berkas ini kepada yang meminta: %s", "Signed. Send this file back to who asked: %s"), path)
+	return nil
+}
+
+// compareBuild refuses a release that differs from what the officer has built in a folder.
+func (t Terminal) compareBuild(request officer.Request, folder string) error {
+	if folder == "" {
+		return nil
+	}
+	own, err := os.ReadFile(filepath.Join(folder, "RELEASE"))
+	if err != nil {
+		return t.BadInput("--build", err)
+	}
+	if len(request.Texts) != 1 || request.Texts[0].Body != string(own) {
+		return errors.New(t.pick("hasil bangun Anda berbeda dari yang diminta: jangan tanda tangani; bandingkan commit dan versi Go",
+			"your build differs from the requested one: do not sign; compare the commit and the version of Go"))
+	}
+	t.Tell("%s", t.pick("Hasil bangun Anda sama persis.", "Your build is the same, to the byte."))
+	return nil
+}

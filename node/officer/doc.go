@@ -1,0 +1,8 @@
+// Package officer has what a federation officer needs on a laptop without a node: the key and its
+// name, the request that a server writes, its description in plain words, and the answer.
+//
+// A request comes from a server that may be compromised. Its description is therefore derived from
+// the bytes that are signed, and says where something is only the server's claim.
+//
+// The package is also built for Windows and macOS, so it imports no storage and no network code.
+package officer
