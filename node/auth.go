@@ -98,6 +98,25 @@ func (a auth) FirstLink(ctx context.Context, token string) (access.AccountLink, 
 	return a.people.Addressed(a.Accounts.FirstLink(ctx))
 }
 
+func (a auth) AskNewAdmin(ctx context.Context, token, login, name string) (access.AdminRequest, error) {
+	if !a.folder.IsToken(token) {
+		return access.AdminRequest{}, errNotFolderToken
+	}
+	request, err := a.Accounts.AskNewAdmin(ctx, login, name)
+	request.Link, err = a.people.Addressed(request.Link, err)
+	return request, err
+}
+
+func (a auth) Seconds(ctx context.Context, by casework.Actor) ([]access.Second, error) {
+	all, err := a.Accounts.Seconds(ctx, by)
+	for i, s := range all {
+		if s.Link.Code != "" {
+			all[i].Link, err = a.people.Addressed(s.Link, err)
+		}
+	}
+	return all, err
+}
+
 var errNotFolderToken = casework.Forbidden.Because("this is not the token in the data folder of the node")
 
 func (a auth) ReviewLinks(ctx context.Context, token string, putBack bool) ([]string, error) {

@@ -169,6 +169,7 @@ func (n *Node) openCases() (err error) {
 		Cost:         f.Config.Tuning.Password,
 		SecondFactor: secondFactorRoles(f.Config),
 		AlertWays:    access.AlertWays{Mail: f.Config.Alerts.Relay != "", Phone: f.Config.Alerts.Gateway != ""},
+		PasswordDays: f.Config.PasswordDays,
 		Issuer:       "SERASI " + string(f.ID.Code),
 		Log:          f.Log,
 		Facts:        f.Facts,

@@ -133,7 +133,7 @@ func (g *practiceGround) Serve(w http.ResponseWriter, r *http.Request, as casewo
 // Session turns whoever has a real session into the invented colleague of the role they chose.
 func (g *practiceGround) Session(ctx context.Context, cookie string) (casework.Actor, access.Session, error) {
 	trainee, s, err := g.Sessions.Session(ctx, cookie)
-	if err != nil || s.Locked || s.Enrol {
+	if err != nil || s.Locked || s.Enrol || s.PasswordExpired {
 		return casework.Actor{}, s, err
 	}
 	role, _ := ctx.Value(traineeRoleKey{}).(casework.Role)

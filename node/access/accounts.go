@@ -31,6 +31,7 @@ type Config struct {
 	AlertWays    AlertWays    // what the operator has set up
 	Log          *slog.Logger // nil: nothing is logged
 	Facts        *room.Facts  // hear of a closed account; may be nil
+	PasswordDays int          // after so many days a password must be changed; zero: never
 }
 
 // Check returns all that is wrong with c.
@@ -67,6 +68,9 @@ type Accounts struct {
 	passwords *passwords
 	throttle  throttle
 
+	passwordDays int
+	backups      BackupHooks
+
 	colleagues follow.Extracts[account, casework.Colleague] // most pages name some
 
 	hung atomic.Pointer[chan struct{}] // closed when the note that took too long is written
@@ -91,6 +95,8 @@ func New(c Config) (*Accounts, error) {
 		alertWays: c.AlertWays,
 		facts:     c.Facts,
 		throttle:  throttle{tries: map[string]tries{}},
+
+		passwordDays: c.PasswordDays,
 	}, nil
 }
 
@@ -113,6 +119,7 @@ type account struct {
 	SoleAdmin     casework.UserID `json:"soleAdmin,omitempty"`     // the admin who alone let its owner in, until a second person confirms
 	GivenPassword bool            `json:"givenPassword,omitempty"` // an admin IT typed its password
 	HadPassword   bool            `json:"hadPassword,omitempty"`   // a review voided it: the account is in use all the same
+	PasswordSet   time.Time       `json:"passwordSet,omitzero"`    // zero: when the account was made, or by an earlier release
 
 	Alerts  AlertAddress `json:"alerts,omitzero"`
 	Arrived AlertWays    `json:"arrived,omitzero"`  // by the person's own word, at the present address

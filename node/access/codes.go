@@ -84,15 +84,25 @@ func (a *Accounts) DropSecondFactor(ctx context.Context, by casework.Actor, id c
 		if err != nil {
 			return id, err
 		}
-		if _, err := a.useConfirmation(tx, by, Second{Act: SecondDrop, About: string(id), Name: row.Name, Roles: row.Roles}); err != nil {
+		repeated, err := a.takeRepetition(tx, by, func(s Second) bool {
+			return s.Act == SecondDrop && s.Change.Account == id && !row.SecondFactor // a new factor takes a new confirmation
+		})
+		if err != nil || repeated {
 			return id, err
 		}
-		row.Secret, row.Pending, row.Recovery, row.SecondFactor = "", "", nil, false
-		if err := putAccount(tx, row); err != nil {
+		if _, err := a.useConfirmation(tx, by, askAbout(SecondDrop, row)); err != nil {
 			return id, err
 		}
-		return id, revokeAll(tx, id)
+		return id, dropFactor(tx, row)
 	})
+}
+
+func dropFactor(tx casework.Tx, row account) error {
+	row.Secret, row.Pending, row.Recovery, row.SecondFactor = "", "", nil, false
+	if err := putAccount(tx, row); err != nil {
+		return err
+	}
+	return revokeAll(tx, row.ID)
 }
 
 // takeCode uses up a code: a one-time code newer than the last one taken, or a

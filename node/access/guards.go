@@ -84,7 +84,10 @@ func (a *Accounts) write(ctx context.Context, by casework.Actor, may rule, act c
 	})
 	switch {
 	case waits.error != nil:
-		return errors.Join(waits, a.AskSecond(ctx, waits.ask))
+		if err := a.AskSecond(ctx, waits.ask); err != nil {
+			return err // nobody was asked, so nobody must wait
+		}
+		return waits
 	case errors.Is(err, errUndone):
 		return nil
 	}

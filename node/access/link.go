@@ -129,7 +129,7 @@ func (a *Accounts) FirstLink(ctx context.Context) (out AccountLink, err error) {
 			return err
 		}
 		if taken {
-			return casework.Conflict.Because("this balai has its first account already; its admin IT makes the others")
+			return casework.Conflict.Because("this balai has its first account already; its admin IT makes the others. If no admin IT can sign in: serasi new-admin LOGIN")
 		}
 		out, err = a.addLink(tx, link{Until: a.clock().UTC().Add(firstLinkFor)}, "admin")
 		return err
@@ -154,16 +154,11 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 		if row.Disabled {
 			return id, casework.Conflict.Because("this account is disabled")
 		}
-		if row.Password != "" || row.HadPassword || row.SecondFactor {
-			s, err := a.useConfirmation(tx, by, Second{Act: SecondLink, About: string(id), Name: row.Name, Roles: row.Roles})
-			if err != nil {
-				return id, err
-			}
-			row.Seconded = s.ID
-		} else if err := markUnconfirmed(tx, by, &row); err != nil {
-			return id, err
+		repeated, err := a.takeRepetition(tx, by, func(s Second) bool { return s.ID == row.Seconded })
+		if err == nil && !repeated {
+			err = a.allowLink(tx, by, &row)
 		}
-		if err := putAccount(tx, row); err != nil {
+		if err != nil {
 			return id, err
 		}
 		s, who, err := secondOf(tx, row)
@@ -172,6 +167,10 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 			return id, err
 		case s.Code != "" && s.Second == by.User:
 			return id, casework.Forbidden.Because("you have the code of this account, so another admin IT gives the link")
+		case repeated && a.linkWorks(tx, s): // its owner may have it already
+			out = s.Link
+			out.Second = who
+			return id, nil
 		}
 		out, err = a.addLink(tx, link{User: id, Era: row.Era, Until: a.clock().UTC().Add(userLinkFor)}, row.Login)
 		out.Second = who
@@ -180,7 +179,25 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 	return out, err
 }
 
+// allowLink notes in an account who stands behind a new link: two people if it is in use, else by alone.
+func (a *Accounts) allowLink(tx casework.Tx, by casework.Actor, row *account) error {
+	if row.Password != "" || row.HadPassword || row.SecondFactor {
+		s, err := a.useConfirmation(tx, by, askAbout(SecondLink, *row))
+		if err != nil {
+			return err
+		}
+		row.Seconded = s.ID
+	} else if err := markUnconfirmed(tx, by, row); err != nil {
+		return err
+	}
+	return putAccount(tx, *row)
+}
+
 func (a *Accounts) addLink(tx casework.Tx, l link, login string) (AccountLink, error) {
+	return a.putLink(tx, l, login, newCode())
+}
+
+func (a *Accounts) putLink(tx casework.Tx, l link, login, code string) (AccountLink, error) {
 	all, err := readLinks(tx, a.clock())
 	if err != nil {
 		return AccountLink{}, err
@@ -188,7 +205,6 @@ func (a *Accounts) addLink(tx casework.Tx, l link, login string) (AccountLink, e
 	if l.User != "" {
 		all = slices.DeleteFunc(all, func(old link) bool { return old.User == l.User })
 	}
-	code := newCode()
 	l.Hash, l.Factor = hashOf(foldCode(code)), a.newFactor(login)
 	return AccountLink{Code: code, Expires: l.Until}, writeLinks(tx, append(all, l))
 }
@@ -214,7 +230,7 @@ func (a *Accounts) findLink(tx casework.Tx, code string) (l link, row account, e
 	hash := hashOf(foldCode(code))
 	i := slices.IndexFunc(all, func(one link) bool { return subtle.ConstantTimeCompare([]byte(one.Hash), []byte(hash)) == 1 })
 	if i < 0 {
-		return l, row, casework.Forbidden.Because(deadLink)
+		return l, row, a.whyNoLink(tx, hash)
 	}
 	if err := NotSuspended(tx); err != nil {
 		return l, row, err
@@ -359,12 +375,13 @@ func (a *Accounts) finishLink(tx casework.Tx, l link, in LinkClaim) (by casework
 	}
 	if s.Code, row.Seconded = "", ""; who != "" {
 		row.SoleAdmin = "" // the second person met its owner
+		s.Link = AccountLink{}
 		if err := putSecond(tx, s); err != nil {
 			return by, out, err
 		}
 	}
 	row.Password, row.Failed, row.Era, row.Version, row.Browsers, row.Unclaimed = l.Password, 0, row.Era+1, row.Version+1, nil, false
-	row.GivenPassword = false
+	row.GivenPassword, row.PasswordSet = false, a.clock().UTC()
 	if err := a.askAboutOwner(tx, row); err != nil {
 		return by, out, err
 	}

@@ -31,6 +31,9 @@ const (
 
 	NoticeWebhook     = "webhook"     // nothing is sent to a partner's program any more; About: the partner's code, By: its name
 	NoticeUndelivered = "undelivered" // it has refused one event at each try; the same
+
+	NoticeAdminAsked = "admin asked" // root on the server asks for a new admin IT; About: the Second, By: who it would be
+	NoticeAdminMade  = "admin made"  // that was carried out; the same
 )
 
 // A Notice tells one user that something happened that they must know of. It

@@ -23,7 +23,13 @@ type secondError struct {
 func (e secondError) Unwrap() error { return e.error }
 func (e secondError) Second() bool  { return true }
 
-const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another admin IT: on the page Konfirmasi, or with serasi second confirm. Then do it again"
+const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another admin IT: on the page Konfirmasi, or with serasi second confirm. The confirmation carries it out"
+
+const askSecondOrWait = "a second person has to confirm this first, on the page Konfirmasi. If nobody can, " +
+	"all staff see the request for three days; do it again between the third and the seventh day"
+
+// WaitsForSecond reports whether err only says that a second person has been asked.
+func WaitsForSecond(err error) bool { return errors.As(err, new(secondError)) }
 
 // ByTwo runs f in a transaction with its line, if by may manage the node, proved just now who it is,
 // and a second person confirmed what ask says. Until the balai has its first head by may do it
@@ -48,28 +54,28 @@ func (a *Accounts) useConfirmation(tx casework.Tx, by casework.Actor, ask Second
 		return found, errStepUp
 	}
 	now := a.clock().UTC()
+	ask.AskedBy, ask.Asker = by.User, by.Name
 	err = eachRow(tx, table.Seconds, "", func(_ string, s Second) {
-		if s.Act == ask.Act && s.About == ask.About && s.AskedBy == by.User && (s.Holds(now) || s.Open(now)) && found.Confirmed.IsZero() {
+		if s.sameAs(ask) && (s.Holds(now) || s.Open(now)) && found.Confirmed.IsZero() {
 			found = s
 		}
 	})
 	if err != nil {
 		return found, err
 	}
-	if found.ID != "" && !found.Holds(now) && casework.Elapsed(now, found.Asked) >= SecondAlone {
-		others, err := possibleConfirmers(tx, by, ask)
-		if err != nil {
-			return found, err
-		}
-		if len(others) == 0 {
-			found.Confirmed = now
-		}
-	}
 	if !found.Holds(now) {
-		ask.AskedBy, ask.Asker = by.User, by.Name
-		return found, secondError{casework.Forbidden.Because(askSecond), ask}
+		others, err := possibleConfirmers(tx, by, ask)
+		switch {
+		case err != nil:
+			return found, err
+		case len(others) > 0:
+			return found, secondError{casework.Forbidden.Because(askSecond), ask}
+		case found.ID == "" || casework.Elapsed(now, found.Asked) < SecondAlone:
+			return found, secondError{casework.Forbidden.Because(askSecondOrWait), ask}
+		}
+		found.Confirmed = now
 	}
-	found.Used = now
+	found.Used, found.Link = now, AccountLink{}
 	return found, putSecond(tx, found)
 }
 
@@ -138,17 +144,32 @@ func (a *Accounts) AskSecond(ctx context.Context, ask Second) error {
 }
 
 func (a *Accounts) askSecond(tx casework.Tx, ask Second) error {
+	_, _, err := a.openSecond(tx, ask)
+	return err
+}
+
+// openSecond returns the open request that is the same as ask, or else stores ask.
+func (a *Accounts) openSecond(tx casework.Tx, ask Second) (_ Second, isNew bool, err error) {
 	now := a.clock().UTC()
-	var there bool
-	err := eachRow(tx, table.Seconds, "", func(_ string, s Second) {
-		there = there || s.Act == ask.Act && s.About == ask.About && s.AskedBy == ask.AskedBy && s.Open(now)
-	})
-	if err != nil || there {
-		return err
+	same, err := findSecond(tx, func(s Second) bool { return s.Open(now) && s.sameAs(ask) })
+	if err != nil || same.ID != "" {
+		return same, false, err
+	}
+	replaced, err := findSecond(tx, func(s Second) bool { return s.Open(now) && s.replacedBy(ask) })
+	if err == nil && replaced.ID != "" {
+		replaced.Refused, replaced.Second, replaced.Link = now, ask.AskedBy, AccountLink{}
+		err = putSecond(tx, replaced)
+	}
+	if err != nil {
+		return ask, false, err
 	}
 	ask.ID, ask.Asked = sortableID(now), now
+	if ask.Opens() && ask.Change != (SecondChange{}) {
+		ask.Link = AccountLink{Code: newCode(), Expires: now.Add(SecondFor)}
+	}
 	by := casework.Actor{User: ask.AskedBy, Name: ask.Asker, Via: "node"}
-	return errors.Join(putSecond(tx, ask), a.trail.Record(tx, lineOf(by, "ask for a second person", casework.Done, ask.Act+" "+ask.ID)))
+	line := lineOf(by, "ask for a second person", casework.Done, ask.Act+" "+ask.ID)
+	return ask, true, errors.Join(putSecond(tx, ask), a.trail.Record(tx, line))
 }
 
 // AskedSecond reports whether a second person was ever asked about something.
@@ -172,6 +193,9 @@ func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []Second,
 			if s.Second != by.User {
 				s.Code = ""
 			}
+			if s.AskedBy != by.User || !s.Open(a.clock()) && !a.linkWorks(tx, s) {
+				s.Link = AccountLink{}
+			}
 			list = append(list, s)
 		})
 	})
@@ -179,8 +203,8 @@ func (a *Accounts) Seconds(_ context.Context, by casework.Actor) (list []Second,
 	return list, err
 }
 
-// AnswerSecond confirms or refuses what somebody else asked. The error is NotFound,
-// Conflict if it does not wait any more, or Forbidden.
+// AnswerSecond confirms or refuses what somebody else asked. A confirmation carries it out. The error is NotFound,
+// Conflict if it does not wait any more or cannot be done any more, or Forbidden.
 func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id string, yes bool) (s Second, err error) {
 	now, act := a.clock().UTC(), casework.Action("refuse")
 	if yes {
@@ -194,24 +218,34 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by casework.Actor, id strin
 			return casework.Conflict.Because("this does not wait any more")
 		case yes && s.AskedBy == by.User:
 			return casework.Forbidden.Because("a second person has to confirm what you asked for")
-		case s.Act == SecondKeyInUse && !slices.Contains(by.Roles, casework.Head):
+		case s.Act == SecondKeyInUse && !slices.Contains(by.Roles, casework.Head),
+			yes && s.Act == SecondAdmin && !slices.Contains(by.Roles, casework.Head) && !slices.Contains(by.Roles, casework.DPO):
 			return casework.Forbidden.Because("the kepala balai confirms this")
 		}
-		if yes && s.Act == SecondOwner {
-			s.Used = now // nobody has to do anything again
-			if err := confirmOwner(r, by, casework.UserID(s.About)); err != nil {
-				return err
-			}
-		}
-		if s.Second = by.User; yes {
-			if s.Confirmed = now; s.Opens() {
-				s.Code = newCode()
-			}
-		} else {
-			s.Refused = now
+		s.Second = by.User
+		if !yes {
+			s.Refused, s.Link = now, AccountLink{}
+		} else if err := a.confirm(r, by, &s); err != nil {
+			return err
 		}
 		r.Line.Why = s.Act + " " + s.ID
 		return putSecond(r, s)
 	})
+	s.Link = AccountLink{} // whoever has the code never gets the link
 	return stored.UnlessFailed(s, err)
+}
+
+func (a *Accounts) confirm(tx casework.Tx, by casework.Actor, s *Second) error {
+	s.Confirmed = a.clock().UTC()
+	if s.Opens() {
+		s.Code = newCode()
+	}
+	switch {
+	case s.Act == SecondOwner:
+		s.Used = s.Confirmed
+		return confirmOwner(tx, by, casework.UserID(s.About))
+	case s.Change == SecondChange{}:
+		return nil
+	}
+	return a.carryOut(tx, s)
 }

@@ -32,6 +32,8 @@ type Session struct {
 	StepUp  time.Time        // until when it counts as having proved again who it is; zero: not
 	Display casework.Display // how they want the pages; zero: they never said
 	Enrol   bool             // may do nothing yet but set up the second factor that its role must have
+
+	PasswordExpired bool // may do nothing yet but choose a new password
 }
 
 // How long a login session lives, and how much it may keep.
@@ -138,7 +140,9 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Acto
 			if by, err = s.a.actorAt(tx, row, "web"); err != nil {
 				return err
 			}
-			if out.Enrol, err = s.a.mustEnrol(tx, row); out.Enrol {
+			out.PasswordExpired = s.a.passwordExpired(row)
+			out.Enrol, err = s.a.mustEnrol(tx, row)
+			if out.Enrol || out.PasswordExpired {
 				by.Roles, by.Grants = nil, nil
 			}
 			by.Session, by.StepUp = hashOf(cookie)[:idLen], now.Before(one.StepUp)

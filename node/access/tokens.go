@@ -72,6 +72,9 @@ func (a *Accounts) CreateToken(ctx context.Context, by casework.Actor, in NewTok
 		if row.Disabled {
 			return casework.Unknown.Because("this account is disabled")
 		}
+		if a.passwordExpired(row) {
+			return ErrPasswordExpired
+		}
 		if err := a.needSecondFactor(r, row); err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -53,11 +54,14 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 			if err != nil {
 				return row.ID, err
 			}
-			ask := Second{
-				Act:   SecondAccount,
-				About: in.Login + ": " + casework.Joined(in.Roles),
-				Name:  in.Name,
-				Roles: in.Roles,
+			ask := askToCreate(SecondAccount, in)
+			existing, taken, err := byLogin(tx, in.Login)
+			if err != nil {
+				return row.ID, err
+			}
+			if taken {
+				row = existing
+				return row.ID, a.repeatedCreate(tx, by, ask, existing)
 			}
 			s, err := a.useConfirmation(tx, by, ask)
 			if err != nil {
@@ -69,17 +73,39 @@ func (a *Accounts) Create(ctx context.Context, by casework.Actor, in NewUser) (c
 		if err := markUnconfirmed(tx, by, &row); err != nil {
 			return row.ID, err
 		}
+		a.noteIfHead(tx, row.Roles)
 		return row.ID, addAccount(tx, row)
 	})
 	return stored.UnlessFailed(row.User, err)
 }
 
-// newAccount makes the row of an account that is not stored yet.
-func (a *Accounts) newAccount(ctx context.Context, in NewUser) (account, error) {
-	row := account{User: casework.User{
+func askToCreate(act string, in NewUser) Second {
+	change := SecondChange{Login: in.Login, Name: in.Name, Unit: in.Unit}
+	return Second{Act: act, About: in.Login + ": " + casework.Joined(in.Roles), Name: in.Name, Roles: in.Roles, Change: change}
+}
+
+var errLoginTaken = casework.Conflict.Because("this login is taken")
+
+// repeatedCreate returns errUndone if existing is the account that the confirmation of ask has made.
+func (a *Accounts) repeatedCreate(tx casework.Tx, by casework.Actor, ask Second, existing account) error {
+	done, err := a.doneFor(tx, by, func(s Second) bool { return s.About == ask.About && s.Change == ask.Change })
+	if err != nil || done.ID == "" || existing.Disabled || !slices.Equal(existing.Roles, ask.Roles) {
+		return cmp.Or(err, errLoginTaken)
+	}
+	return errUndone
+}
+
+// blankAccount is newAccount without the hash of the password.
+func (a *Accounts) blankAccount(in NewUser) account {
+	return account{User: casework.User{
 		ID: casework.UserID(newID()), Login: in.Login, Name: in.Name, Roles: in.Roles, Unit: in.Unit,
 		Created: a.clock().UTC(), Version: 1, Unclaimed: in.Password == "",
 	}}
+}
+
+// newAccount makes the row of an account that is not stored yet.
+func (a *Accounts) newAccount(ctx context.Context, in NewUser) (account, error) {
+	row := a.blankAccount(in)
 	if in.Password == "" {
 		return row, nil
 	}
@@ -95,7 +121,7 @@ func addAccount(tx casework.Tx, row account) error {
 		return err
 	}
 	if taken {
-		return casework.Conflict.Because("this login is taken")
+		return errLoginTaken
 	}
 	return putAccount(tx, row)
 }
@@ -135,55 +161,78 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 		}
 		next := patchedUser(row.User, c)
 		if row.Version != version {
-			return id, casework.Stale(row.User, next)
+			out = row.User
+			return id, a.repeatedChange(tx, by, version, row.User, next)
 		}
 		if err := casework.Faulty(newUserFaults(asNew(next))...); err != nil {
 			return id, err
 		}
+		var confirmed Second
 		if widensAccess(row.User, next) {
-			ask := Second{
-				Act:   SecondRoles,
-				About: string(id) + ": " + casework.Joined(next.Roles) + "; " + next.Unit,
-				Name:  row.Name,
-				Roles: next.Roles,
-			}
-			if !row.Disabled && len(gainedRoles(row.Roles, next.Roles)) == 0 {
-				ask.Act = SecondUnit
-			}
-			s, err := a.useConfirmation(tx, by, ask)
+			confirmed, err = a.useConfirmation(tx, by, askToChange(row, next))
 			if err != nil {
 				return id, err
 			}
-			if s.Opens() {
-				if err := revokeAll(tx, id); err != nil {
-					return id, err
-				}
-				row = account{User: row.User, Era: row.Era + 1, Look: row.Look, Seconded: s.ID}
-				next.SecondFactor, next.Unclaimed = false, true
-			}
-		} else if mayBreakGlass(next.Roles) && !mayBreakGlass(row.Roles) {
-			if err := markUnconfirmed(tx, by, &row); err != nil {
-				return id, err
-			}
 		}
-		if slices.Contains(row.Roles, casework.Head) {
-			if err := tx.Put(table.Settings, casework.NodeOwner, headID, true); err != nil {
-				return id, err
-			}
-		}
-		if next.Disabled && !row.Disabled || !slices.Equal(next.Roles, row.Roles) {
-			if err := revokeAll(tx, id); err != nil {
-				return id, err
-			}
-			row.Era, row.Left = row.Era+1, a.clock().UTC()
-		}
-		row.User, out = next, next
-		if err := saveAccount(a.facts, tx, row); err != nil {
-			return id, err
-		}
-		return id, adminLeft(tx)
+		out, err = a.applyChange(tx, by, row, next, confirmed)
+		return id, err
 	})
 	return stored.UnlessFailed(out, err)
+}
+
+func askToChange(row account, next casework.User) Second {
+	ask := askAbout(SecondRoles, row)
+	ask.About += ": " + casework.Joined(next.Roles) + "; " + next.Unit
+	ask.Roles, ask.Change.Name, ask.Change.Unit = next.Roles, next.Name, next.Unit
+	if !row.Disabled && len(gainedRoles(row.Roles, next.Roles)) == 0 {
+		ask.Act = SecondUnit
+	}
+	return ask
+}
+
+// repeatedChange answers a change of an outdated version: with errUndone if its own confirmation has outdated it.
+func (a *Accounts) repeatedChange(tx casework.Tx, by casework.Actor, version uint64, current, next casework.User) error {
+	done, err := a.doneFor(tx, by, func(s Second) bool { return s.Change.Account == current.ID && s.Change.Version == version })
+	inForce := next.Name == current.Name && next.Unit == current.Unit && next.Disabled == current.Disabled &&
+		slices.Equal(next.Roles, current.Roles)
+	if err != nil || done.ID == "" || !inForce {
+		return cmp.Or(err, casework.Stale(current, next))
+	}
+	return errUndone
+}
+
+// applyChange stores a change that is allowed. confirmed is zero if it took no second person.
+func (a *Accounts) applyChange(
+	tx casework.Tx, by casework.Actor, row account, next casework.User, confirmed Second,
+) (casework.User, error) {
+	if confirmed.Opens() {
+		if err := revokeAll(tx, row.ID); err != nil {
+			return next, err
+		}
+		row = account{User: row.User, Era: row.Era + 1, Look: row.Look, Seconded: confirmed.ID}
+		next.SecondFactor, next.Unclaimed = false, true
+	} else if confirmed.ID == "" && mayBreakGlass(next.Roles) && !mayBreakGlass(row.Roles) {
+		if err := markUnconfirmed(tx, by, &row); err != nil {
+			return next, err
+		}
+	}
+	if slices.Contains(row.Roles, casework.Head) {
+		if err := tx.Put(table.Settings, casework.NodeOwner, headID, true); err != nil {
+			return next, err
+		}
+	}
+	if next.Disabled && !row.Disabled || !slices.Equal(next.Roles, row.Roles) {
+		if err := revokeAll(tx, row.ID); err != nil {
+			return next, err
+		}
+		row.Era, row.Left = row.Era+1, a.clock().UTC()
+	}
+	row.User = next
+	if err := saveAccount(a.facts, tx, row); err != nil {
+		return next, err
+	}
+	a.noteIfHead(tx, next.Roles)
+	return next, adminLeft(tx)
 }
 
 // widensAccess reports whether a change lets an account read the cases of others, or confirm, where it did
@@ -240,6 +289,9 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 		if err := a.reprove(ctx, by, row, old); err != nil {
 			return err
 		}
+		if a.passwordDays > 0 && password == old {
+			return casework.Faulty(casework.Fault{Field: "password", Words: "is the present one; choose another"})
+		}
 	}
 	hash, err := a.passwords.hash(ctx, password)
 	if err != nil {
@@ -263,6 +315,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 			}
 		}
 		now.Password, now.Failed, now.Era, now.Browsers, now.Unclaimed = hash, 0, now.Era+1, nil, false
+		now.PasswordSet = a.clock().UTC()
 		now.GivenPassword = !own || now.GivenPassword && password == old
 		if own {
 			err = a.askAboutOwner(tx, now)

@@ -289,6 +289,12 @@ func (s *fakeNode) Sign(_ context.Context, _ casework.Actor, m membership.Matter
 	return membership.Decision{Act: m.Act, Code: m.Code, Have: s.signed, Need: 2}, nil
 }
 
+func (s *fakeNode) NameOfficers(context.Context, casework.Actor, []string) error { return nil }
+
+func (s *fakeNode) SetBackupKey(context.Context, casework.Actor, string) (bool, error) {
+	return true, nil
+}
+
 func (s *fakeNode) Realm(context.Context) (membership.Realm, error) {
 	return membership.Realm{Version: 1, K: 2}, nil
 }

@@ -386,6 +386,9 @@ func everyMachineCall(w *world, do doer) {
 	}
 	do(w, "sari", "GET", base+"/members/BKS/estate", "", 200)
 	do(w, "budi", "GET", base+"/federation", "", 200)
+	do(w, "sari", "POST", base+"/federation/officer-names", `{"names":["signed"]}`, 204)
+	do(w, "sari", "PUT", base+"/node/backups/key", `{"recipient":"age1"}`, 200)
+	do(w, "", "POST", base+"/new-admin", `{"token":"folder","login":"sari"}`, 202)
 	do(w, "sari", "POST", base+"/motions", `{"act":"succeed","code":"BKS","terms":{"successor":"SRK"}}`, 200)
 	do(w, "sari", "POST", base+"/motions/signatures", `{"act":"switch","terms":{"version":2},"signature":`+signature+`}`, 202)
 	do(w, "sari", "GET", base+"/ledger/time", "", 200)

@@ -36,6 +36,11 @@ func (a *API) memberRoutes() {
 			f.Officers, f.Voters, f.Open = orEmpty(f.Officers), orEmpty(f.Voters), orEmpty(f.Open)
 			return f, err
 		}))
+	r.post("/federation/officer-names", "nameOfficers", casework.ManageNode, checkedHere).does(
+		"Hand in names that officers' keys have signed; they go to all members",
+		withBody(func(c call, b nameOfficersInBody) (noContent, error) {
+			return done(members.NameOfficers(c, c.by, b.Names))
+		}))
 	r.post("/motions", "prepareMotion", casework.ManageNode, or(casework.LeaveGroup), checkedHere).does(
 		"What an officer signs to decide any matter, and what would follow from it; nothing is kept",
 		withBody(func(c call, b membership.Matter) (membership.Motion, error) { return members.Motion(c, b) }))
@@ -105,6 +110,10 @@ type events struct {
 type inviteInBody struct {
 	Code  string `json:"code" pattern:"^[A-Z][A-Z0-9]{2,7}$" patternDescription:"the code of a balai: 3 to 8 capital letters and digits" doc:"Of the balai that may ask to join"`
 	Hours int    `json:"hours,omitempty" minimum:"1" maximum:"24" default:"24"`
+}
+
+type nameOfficersInBody struct {
+	Names []string `json:"names" maxItems:"32" doc:"The second line of each officer's .pub file. Those of other keys are skipped"`
 }
 
 type motionQuery struct {

@@ -51,6 +51,12 @@ func (a *API) nodeRoutes() {
 		passActor(node.Footprint))
 	r.get("/node/backups", "backups", casework.ManageNode).does("The backups the node keeps, and when one was last made and tested",
 		passActor(node.Backups))
+	r.put("/node/backups/key", "setBackupKey", casework.ManageNode).does(
+		"Set the recovery key, which starts backups and backup peers. Once there is a kepala balai: with step-up and a second person",
+		withBody(func(c call, b backupKeyInBody) (backupKeyResult, error) {
+			waits, err := node.SetBackupKey(c, c.by, b.Recipient)
+			return backupKeyResult{waits}, err
+		}))
 	r.post("/node/backups", "backUp", casework.ManageNode, created).does(
 		"Make one more backup in the folder of the node; a copy elsewhere is still needed",
 		noInput(func(c call) (health.Backups, error) {
@@ -114,6 +120,14 @@ type logOut struct {
 type chain struct {
 	Lines uint64 `json:"lines"`
 	Head  string `json:"head" doc:"hash of the last line"`
+}
+
+type backupKeyInBody struct {
+	Recipient string `json:"recipient" maxLength:"4000" doc:"The public half of a recovery key"`
+}
+
+type backupKeyResult struct {
+	Waits bool `json:"waits" doc:"A second person was asked. The key is in force once they confirm"`
 }
 
 type backupInBody struct {

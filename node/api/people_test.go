@@ -59,6 +59,13 @@ func (d accountsPort) ReviewLinks(ctx context.Context, _ string, putBack bool) (
 	return d.Accounts.ReviewLinks(ctx, putBack)
 }
 
+func (d accountsPort) AskNewAdmin(ctx context.Context, token, login, name string) (access.AdminRequest, error) {
+	if token != "folder" {
+		return access.AdminRequest{}, casework.Forbidden.Because("this is not the token in the data folder of the node")
+	}
+	return d.Accounts.AskNewAdmin(ctx, login, name)
+}
+
 func (d accountsPort) FirstLink(ctx context.Context, token string) (access.AccountLink, error) {
 	if token != "folder" {
 		return access.AccountLink{}, casework.Forbidden.Because("this is not the token in the data folder of the node")

@@ -80,6 +80,8 @@ type Members interface {
 	Invite(ctx context.Context, by casework.Actor, code casework.BalaiCode, hours int) (membership.Invitation, error)
 	// Realm is the federation as a whole.
 	Realm(ctx context.Context) (membership.Realm, error)
+	// NameOfficers takes names that officers' keys have signed. The error is Invalid.
+	NameOfficers(ctx context.Context, by casework.Actor, signed []string) error
 	// Estate is what a balai answers for. The error is NotFound.
 	Estate(ctx context.Context, code casework.BalaiCode) (membership.Estate, error)
 	// Motion returns what an officer signs to decide a matter as it stands now.
@@ -135,6 +137,8 @@ type Node interface {
 	// key is known.
 	Backups(ctx context.Context, by casework.Actor) (health.Backups, error)
 	BackUp(ctx context.Context, by casework.Actor) error
+	// SetBackupKey sets the recovery key, or asks a second person and reports that it waits. It asks for permission itself.
+	SetBackupKey(ctx context.Context, by casework.Actor, recipient string) (waits bool, err error)
 	// Backup writes an age file for a recipient, or for the node's own if it is
 	// empty. An error before the first byte is one of the kinds. It writes the
 	// audit line.

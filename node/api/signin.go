@@ -55,6 +55,11 @@ func (a *API) signInRoutes() {
 		withBody(func(c call, b firstLinkInBody) (access.AccountLink, error) {
 			return accounts.FirstLink(c, b.Token)
 		}))
+	r.post("/new-admin", "askNewAdmin", noRight, accepted, public, shownOnce).does(
+		"Ask the kepala balai for a new admin IT when none can sign in; for whoever may read the data folder. Everybody is told",
+		withBody(func(c call, b newAdminInBody) (access.AdminRequest, error) {
+			return accounts.AskNewAdmin(c, b.Token, b.Login, b.Name)
+		}))
 	r.post("/account-link", "behindLink", noRight, public, readOnly, shownOnce).does(
 		"What a link is for, and a secret for the authenticator app. It uses nothing up",
 		withBody(func(c call, b behindLinkInBody) (access.LinkedAccount, error) {
@@ -85,6 +90,8 @@ type Links interface {
 	// FirstLink gives whoever shows the token in the data folder a link for the
 	// first account. The error is Forbidden, or Conflict if there is one.
 	FirstLink(ctx context.Context, token string) (access.AccountLink, error)
+	// AskNewAdmin is for whoever shows the token in the data folder. The error is Forbidden or Invalid.
+	AskNewAdmin(ctx context.Context, token, login, name string) (access.AdminRequest, error)
 	// LinkFor gives admin IT a link for somebody else's account.
 	LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (access.AccountLink, error)
 	// BehindLink tells what a link is for, without using it up. The error is Forbidden or TooMany.
@@ -194,6 +201,12 @@ type tokensQuery struct {
 
 type firstLinkInBody struct {
 	Token string `json:"token" maxLength:"100" doc:"From status.token in the data folder"`
+}
+
+type newAdminInBody struct {
+	Token string `json:"token" maxLength:"100" doc:"From status.token in the data folder"`
+	Login string `json:"login" maxLength:"100" doc:"Of the admin IT who is locked out, or of a new one"`
+	Name  string `json:"name,omitempty" maxLength:"1000" doc:"For a new account"`
 }
 
 type behindLinkInBody struct {

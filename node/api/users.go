@@ -35,7 +35,7 @@ func (a *API) userRoutes() {
 		"Acts of admin IT that wait for a second person, or did; kepala balai, DPO, admin IT",
 		passActor(accounts.Seconds))
 	r.post("/seconds/{second}/confirm", "confirmSecond", casework.Confirm, shownOnce).does(
-		"Be the second person: who asked may then do it once. "+
+		"Be the second person: what was asked is then carried out. "+
 			"If that opens an account, the answer has a code for its owner",
 		noInput(func(c call) (access.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), true) }))
 	r.post("/seconds/{second}/refuse", "refuseSecond", casework.Confirm).does("Refuse it, or take back what you asked",

@@ -22,7 +22,6 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
-	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/store"
 	"serasi/replication/ledger"
@@ -54,7 +53,9 @@ type Keeper struct {
 
 // NewKeeper returns a keeper that makes no backup by itself before Run.
 func NewKeeper(f *folder.Folder, m *member.Member, accounts *access.Accounts, handoffs *handoff.Service) *Keeper {
-	return &Keeper{folder: f, member: m, accounts: accounts, handoffs: handoffs, turn: make(chan struct{}, 1), bell: make(chan struct{}, 1)}
+	k := &Keeper{folder: f, member: m, accounts: accounts, handoffs: handoffs, turn: make(chan struct{}, 1), bell: make(chan struct{}, 1)}
+	accounts.SetBackupHooks(access.BackupHooks{SetKey: k.storeKey, HeadAdded: k.wake})
+	return k
 }
 
 // Run makes a backup whenever one is due, until ctx ends.
@@ -185,21 +186,8 @@ func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string
 		return err
 	}
 	err = k.folder.SaveSetting(ctx, backedUpID, k.folder.Clock().UTC())
-	loop.Ring(k.bell)
+	k.wake()
 	return err
-}
-
-// chooseKey sets the recovery key of all later backups.
-func (k *Keeper) chooseKey(ctx context.Context, by casework.Actor, recipient string) error {
-	if err := store.CheckRecipients(recipient); err != nil {
-		return err
-	}
-	ask := access.Second{Act: access.SecondKey, About: KeyFingerprint(recipient)}
-	return k.accounts.ByTwo(ctx, by, ask, func(r *casework.Reader) error {
-		r.Line.Act, r.Line.Why = "set backup key", ask.About
-		// The backup itself has to know: a restored node goes on making them.
-		return r.Put(table.Settings, casework.NodeOwner, recipientID, recipient)
-	})
 }
 
 // askAboutKey asks the head once about a key that admin IT chose alone. The node uses
@@ -232,7 +220,9 @@ func lastBackups(f *folder.Folder) (made, proven time.Time) {
 func (k *Keeper) backUpIfDue(ctx context.Context) error {
 	kept, err := List(k.folder.Config.Dir)
 	fresh := func(file File) bool { return casework.Elapsed(k.folder.Clock(), file.Made) < backupEvery }
-	if err != nil || slices.ContainsFunc(kept, fresh) {
+	var newKey bool
+	err = cmp.Or(err, k.folder.Setting(newKeyID, &newKey))
+	if err != nil || !newKey && slices.ContainsFunc(kept, fresh) {
 		return err
 	}
 	to, err := k.Recipient()
@@ -295,12 +285,7 @@ func (k *Keeper) backUp(ctx context.Context, recipient string, line casework.Lin
 		}
 	}
 	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
-		now := k.folder.Clock().UTC()
-		err := tx.Put(table.Settings, casework.NodeOwner, backedUpID, now)
-		if key != "" {
-			err = errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, provenID, now))
-		}
-		return errors.Join(err, k.folder.Trail().Record(tx, line))
+		return errors.Join(k.noteBackup(tx, recipient, key != ""), k.folder.Trail().Record(tx, line))
 	})
 }
 

@@ -1267,6 +1267,12 @@ func (c *Client) Federation(ctx context.Context) (Realm, error) {
 	return call[Realm](ctx, c, Request{Method: "GET", Path: "/api/v1/federation"})
 }
 
+// NameOfficers calls POST /api/v1/federation/officer-names.
+// Hand in names that officers' keys have signed; they go to all members.
+func (c *Client) NameOfficers(ctx context.Context, in NameOfficersInput) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/federation/officer-names", Body: in}, nil)
+}
+
 // ClaimFirst calls POST /api/v1/first-admin.
 // Make the first account, with the code from the console.
 func (c *Client) ClaimFirst(ctx context.Context, in ClaimFirstInput) (User, error) {
@@ -1879,6 +1885,12 @@ func (c *Client) WithdrawBalaiTable(ctx context.Context, month string, in Withdr
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/national/" + segment(month) + "/withdrawal", Body: in}, nil)
 }
 
+// AskNewAdmin calls POST /api/v1/new-admin.
+// Ask the kepala balai for a new admin IT when none can sign in; for whoever may read the data folder. Everybody is told.
+func (c *Client) AskNewAdmin(ctx context.Context, in AskNewAdminInput) (AdminRequest, error) {
+	return call[AdminRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/new-admin", Body: in})
+}
+
 // Backup calls POST /api/v1/node/backup.
 // A consistent encrypted copy of this node's store, made while it runs (an age file).
 func (c *Client) Backup(ctx context.Context, in BackupInput) (io.ReadCloser, error) {
@@ -1895,6 +1907,12 @@ func (c *Client) Backups(ctx context.Context) (Backups, error) {
 // Make one more backup in the folder of the node; a copy elsewhere is still needed.
 func (c *Client) BackUp(ctx context.Context) (Backups, error) {
 	return call[Backups](ctx, c, Request{Method: "POST", Path: "/api/v1/node/backups"})
+}
+
+// SetBackupKey calls PUT /api/v1/node/backups/key.
+// Set the recovery key, which starts backups and backup peers. Once there is a kepala balai: with step-up and a second person.
+func (c *Client) SetBackupKey(ctx context.Context, in SetBackupKeyInput) (BackupKeyResult, error) {
+	return call[BackupKeyResult](ctx, c, Request{Method: "PUT", Path: "/api/v1/node/backups/key", Body: in})
 }
 
 // Footprint calls GET /api/v1/node/footprint.
@@ -2504,7 +2522,7 @@ func (c *Client) ListSeconds(ctx context.Context) (Page[Second], error) {
 }
 
 // ConfirmSecond calls POST /api/v1/seconds/{second}/confirm.
-// Be the second person: who asked may then do it once. If that opens an account, the answer has a code for its owner.
+// Be the second person: what was asked is then carried out. If that opens an account, the answer has a code for its owner.
 func (c *Client) ConfirmSecond(ctx context.Context, second string) (Second, error) {
 	return call[Second](ctx, c, Request{Method: "POST", Path: "/api/v1/seconds/" + segment(second) + "/confirm"})
 }

@@ -60,6 +60,13 @@ type Addressee struct {
 	Private bool   `json:"private,omitempty"`
 }
 
+// AdminRequest is the schema AdminRequest of the OpenAPI document.
+type AdminRequest struct {
+	Link  AccountLink `json:"link"`
+	Waits bool        `json:"waits"`          // The link works only after the kepala balai or the data protection officer has confirmed
+	Alone time.Time   `json:"alone,omitzero"` // The balai has neither: ask again from then on, and the link works without them
+}
+
 // Admission is the schema Admission of the OpenAPI document.
 type Admission struct {
 	Bed       string `json:"bed"`
@@ -362,6 +369,13 @@ type AskAroundInput struct {
 	To []string `json:"to"` // Codes of the balai to ask, at most 8
 }
 
+// AskNewAdminInput is the schema NewAdminInBody of the OpenAPI document.
+type AskNewAdminInput struct {
+	Login string `json:"login"`          // Of the admin IT who is locked out, or of a new one
+	Name  string `json:"name,omitempty"` // For a new account
+	Token string `json:"token"`          // From status.token in the data folder
+}
+
 // Asked is the schema Asked of the OpenAPI document.
 type Asked struct {
 	Balai   string       `json:"balai"`
@@ -425,6 +439,11 @@ type AuditQuery struct {
 // BackupInput is the schema BackupInBody of the OpenAPI document.
 type BackupInput struct {
 	Recipient string `json:"recipient,omitempty"` // age recipient; without it: the recovery key of this node
+}
+
+// BackupKeyResult is the schema BackupKeyResult of the OpenAPI document.
+type BackupKeyResult struct {
+	Waits bool `json:"waits"` // A second person was asked. The key is in force once they confirm
 }
 
 // BackupOnDisk is the schema BackupOnDisk of the OpenAPI document.
@@ -3665,6 +3684,11 @@ type MoveStageInput struct {
 	Why   string `json:"why,omitempty"` // Kept with the step; from stage 3 on, why there can be no consent
 }
 
+// NameOfficersInput is the schema NameOfficersInBody of the OpenAPI document.
+type NameOfficersInput struct {
+	Names []string `json:"names"` // The second line of each officer's .pub file. Those of other keys are skipped
+}
+
 // Need is the schema Need of the OpenAPI document.
 type Need struct {
 	Of     string `json:"of"`
@@ -4021,8 +4045,10 @@ type OfferGroupInput struct {
 
 // Officer is the schema Officer of the OpenAPI document.
 type Officer struct {
-	ID     string `json:"id"`
-	Public string `json:"public"` // Ed25519, hex
+	ID         string `json:"id"`
+	Public     string `json:"public"`               // Ed25519, hex
+	Name       string `json:"name,omitempty"`       // As the key names its holder; show it only beside the id
+	SignedName string `json:"signedName,omitempty"` // The name with the key's signature, as in the officer's .pub file
 }
 
 // OfficerApproval is the schema OfficerApproval of the OpenAPI document.
@@ -5398,19 +5424,32 @@ type SearchInput struct {
 
 // Second is the schema Second of the OpenAPI document.
 type Second struct {
-	ID        string    `json:"id"`
-	Act       string    `json:"act"`             // create account, change account, change unit, drop second factor, give account link, backup key, backup key in use, or account owner
-	About     string    `json:"about"`           // What exactly: an account, a login and its roles, or a key
-	Name      string    `json:"name,omitempty"`  // Of the person whose account it is
-	Roles     []string  `json:"roles,omitempty"` // That the account gets
-	Asked     time.Time `json:"asked"`
-	AskedBy   string    `json:"askedBy,omitempty"`
-	Asker     string    `json:"asker,omitempty"` // Name of who asked; empty: the node itself
-	Confirmed time.Time `json:"confirmed,omitzero"`
-	Second    string    `json:"second,omitempty"` // Who confirmed or refused it
-	Refused   time.Time `json:"refused,omitzero"`
-	Used      time.Time `json:"used,omitzero"`  // When it was done
-	Code      string    `json:"code,omitempty"` // Shown to who confirmed it, until the account is set up: they give it to its owner in person
+	ID         string       `json:"id"`
+	Act        string       `json:"act"`             // create account, change account, change unit, drop second factor, give account link, backup key, backup key in use, account owner, or new admin
+	About      string       `json:"about"`           // What exactly: an account, a login and its roles, or a key
+	Name       string       `json:"name,omitempty"`  // Of the person whose account it is
+	Roles      []string     `json:"roles,omitempty"` // That the account gets
+	Asked      time.Time    `json:"asked"`
+	AskedBy    string       `json:"askedBy,omitempty"`
+	Asker      string       `json:"asker,omitempty"` // Name of who asked; empty: the node itself
+	Confirmed  time.Time    `json:"confirmed,omitzero"`
+	Second     string       `json:"second,omitempty"` // Who confirmed or refused it
+	Refused    time.Time    `json:"refused,omitzero"`
+	Used       time.Time    `json:"used,omitzero"`        // When it was done
+	Code       string       `json:"code,omitempty"`       // Shown to who confirmed it, until the account is set up: they give it to its owner in person
+	Link       AccountLink  `json:"link,omitzero"`        // Shown to who asked, until the account is set up. It works for a day after the confirmation
+	Change     SecondChange `json:"change,omitzero"`      // What the confirmation carries out
+	Repeatable bool         `json:"repeatable,omitempty"` // It was carried out, and the same call by who asked succeeds once more without effect
+}
+
+// SecondChange is the schema SecondChange of the OpenAPI document.
+type SecondChange struct {
+	Account   string `json:"account,omitempty"` // Empty for a new account
+	Version   uint64 `json:"version,omitempty"` // Of the account when this was asked
+	Login     string `json:"login,omitempty"`
+	Name      string `json:"name,omitempty"`
+	Unit      string `json:"unit,omitempty"`
+	Recipient string `json:"recipient,omitempty"` // The public half of a recovery key
 }
 
 // SecondFactor is the schema SecondFactor of the OpenAPI document.
@@ -5494,6 +5533,11 @@ type ServiceSession struct {
 	Goal     string `json:"goal,omitempty"`     // Of the plan in force
 	Minutes  int    `json:"minutes,omitempty"`
 	Remark   string `json:"remark,omitempty"` // How it went; all who read the case read this
+}
+
+// SetBackupKeyInput is the schema BackupKeyInBody of the OpenAPI document.
+type SetBackupKeyInput struct {
+	Recipient string `json:"recipient"` // The public half of a recovery key
 }
 
 // SetCalendarInput is the schema CalendarInBody of the OpenAPI document.

@@ -99,6 +99,10 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 	if err != nil {
 		return out, err
 	}
+	names, err := c.officerNames()
+	if err != nil {
+		return out, err
+	}
 	heard := c.reachable()
 	err = c.ledger.View(func(v ledger.View) error {
 		realm, _ := v.Realm()
@@ -113,9 +117,12 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 		}
 		out.Quorum = quorumOf(out.Voters, heard)
 		for _, o := range realm.Officers {
+			public := hex.EncodeToString(o)
 			out.Officers = append(out.Officers, membership.Officer{
-				ID:     ledger.KeyIDOf(o).String(),
-				Public: hex.EncodeToString(o),
+				ID:         ledger.KeyIDOf(o).String(),
+				Public:     public,
+				Name:       names[public].Name,
+				SignedName: names[public].Signed,
 			})
 		}
 		for motion, approvals := range v.Motions() {

@@ -82,6 +82,9 @@ type Realm struct {
 type Officer struct {
 	ID     string `json:"id"`
 	Public string `json:"public" doc:"Ed25519, hex"`
+
+	Name       string `json:"name,omitempty" doc:"As the key names its holder; show it only beside the id"`
+	SignedName string `json:"signedName,omitempty" doc:"The name with the key's signature, as in the officer's .pub file"`
 }
 
 // An OpenMotion waits for more signatures.

@@ -22,6 +22,7 @@ type Settings struct {
 	Peers, Clock                string // files
 	Certificate, CertificateKey string // PEM files of the people's port
 	PeopleURL, PeopleProxy      string
+	PasswordDays                int
 	InsecureHTTP, HSTS          bool
 	Rehearsal                   bool
 	LogLevel, LogFormat, Traces string
@@ -258,6 +259,12 @@ var keys = []Key{
 		ID:   "alamat proksi di depan port petugas, yang X-Forwarded-For-nya dipercaya",
 		EN:   "addresses of proxies before the staff's port, whose X-Forwarded-For is trusted",
 		at:   func(s *Settings) value { return text{&s.PeopleProxy} },
+	},
+	{
+		Name: "password-days",
+		ID:   "sesudah sekian hari pegawai harus mengganti kata sandinya; 0: tidak pernah",
+		EN:   "after so many days staff must choose a new password; 0: never",
+		at:   func(s *Settings) value { return countOrOff{count{&s.PasswordDays, 3650}} },
 	},
 	{
 		Name: "hsts",

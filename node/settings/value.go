@@ -98,3 +98,14 @@ func (v size) Set(s string) error {
 	}
 	return errors.New("must be a number of bytes with its unit: B, KiB, MiB, GiB or TiB")
 }
+
+// countOrOff is a count that 0 switches off.
+type countOrOff struct{ count }
+
+func (v countOrOff) Set(s string) error {
+	if s == "0" {
+		*v.to = 0
+		return nil
+	}
+	return v.count.Set(s)
+}

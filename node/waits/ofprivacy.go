@@ -91,12 +91,15 @@ var seconds = []casework.Role{casework.Head, casework.AdminIT, casework.DPO}
 // nobody is there who could confirm it, all who work here see it.
 func ofSecond(s access.Second, staff Staff) []Wait {
 	if !s.Confirmed.IsZero() {
-		if !s.Used.IsZero() || s.Act == access.SecondKeyInUse {
+		until := s.Confirmed.Add(access.SecondFor)
+		if s.Link.Code != "" && s.AskedBy != "" {
+			until = s.Link.Expires // it is carried out, and the link has to reach its owner
+		} else if !s.Used.IsZero() || s.Act == access.SecondKeyInUse {
 			return nil
 		}
 		return []Wait{{
 			Errand: Errand{Kind: Seconded, Words: s.Name, Path: "/penegasan", Since: s.Confirmed},
-			For:    For{Users: []casework.UserID{s.AskedBy}}, Until: s.Confirmed.Add(access.SecondFor),
+			For:    For{Users: []casework.UserID{s.AskedBy}}, Until: until,
 		}}
 	}
 	if !s.Refused.IsZero() {

@@ -233,6 +233,10 @@ func (v *visit) noticePath(n access.Notice) string {
 		return "/pertanyaan/" + n.About
 	case n.Kind == access.NoticeWebhook, n.Kind == access.NoticeUndelivered:
 		return "/mitra/" + n.About + "/webhook"
+	case n.Kind == access.NoticeAdminAsked, n.Kind == access.NoticeAdminMade:
+		if v.may(casework.Confirm) {
+			return "/penegasan"
+		}
 	case n.Kind == access.NoticeCircular:
 		return "/edaran/" + n.About
 	case n.Kind == access.NoticeReport:

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/web/ui"
 )
@@ -22,6 +23,9 @@ func (v *visit) fail(err error) {
 	case errors.Is(err, errEnrol):
 		v.tell(v.t("factor.must"))
 		err = v.to("/akun/kode")
+	case errors.Is(err, access.ErrPasswordExpired):
+		v.tell(v.t("account.password.expired"))
+		err = v.to("/akun/sandi")
 	case errors.Is(err, errNobody), errors.Is(err, errLocked):
 		err = v.askSignIn()
 	}

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // secondsPage lists what an admin IT may not do alone.
@@ -33,14 +34,27 @@ func (v *visit) answerSecond() error {
 	}
 	told := v.t("second.refused.done")
 	switch {
+	case yes && s.AskedBy != "" && s.Used.IsZero(): // asked by an earlier release
+		told = v.t("second.confirmed.done", "name", s.Asker)
 	case s.Code != "":
 		told = v.t("second.code.done", "name", s.Asker, "owner", s.Name)
+	case yes && s.Act == access.SecondKey:
+		told = v.t("second.backups.done")
 	case yes && s.AskedBy != "":
-		told = v.t("second.confirmed.done", "name", s.Asker)
+		told = v.t("second.carried.done")
 	case yes:
 		told = v.t("second.key.done")
 	}
 	return v.done(nil, "/penegasan", told)
+}
+
+// secondNote has all else that a confirmation gives an account.
+func (v *visit) secondNote(s access.Second) string {
+	renamed := ""
+	if s.Change.Name != s.Name {
+		renamed = s.Change.Name
+	}
+	return words.Dotted(renamed, s.Change.Login, roleWords(v, s.Roles), s.Change.Unit)
 }
 
 // waitsForSecond reports whether only a second person is missing.

@@ -114,6 +114,9 @@ func (v *visit) identify(k routeKind) error {
 		if s.Enrol && !k.open && !strings.HasPrefix(v.r.URL.Path, "/akun") {
 			return errEnrol
 		}
+		if s.PasswordExpired && !k.open && !strings.HasPrefix(v.r.URL.Path, "/akun") {
+			return access.ErrPasswordExpired
+		}
 	}
 	if v.by.User == "" && !k.open {
 		return errNobody

@@ -459,7 +459,7 @@ func (w *bench) byTwoPages(admin, head *person) {
 	at := "/pengguna/" + string(all.Items[i].ID) + "/tautan"
 	post(admin, at, "beri=1", "orang kedua harus mengonfirmasi")
 	_, text := w.send(head, head.browser, "", http.MethodGet, "/penegasan", "", "")
-	code := part(`<code>([A-Z2-7-]{19})</code>`, post(head, part(`action="(/penegasan/[0-9a-f]{32})"`, text), "jawab=ya", "boleh melakukannya sekarang"))
+	code := part(`<code>([A-Z2-7-]{19})</code>`, post(head, part(`action="(/penegasan/[0-9a-f]{32})"`, text), "jawab=ya", "dikonfirmasi dan dilaksanakan"))
 	if _, text := w.send(admin, admin.browser, "", http.MethodGet, "/penegasan", "", ""); strings.Contains(text, code) {
 		w.t.Error("who asked reads the code of who confirmed")
 	}
