@@ -139,7 +139,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 		root.AddCommand(verbs...)
 	}
 	under("casework", a.t("Penanganan kasus:", "Casework:"),
-		a.signInVerb(), a.factorVerb(), a.todayVerb(), a.counterVerb(), a.requestVerb(),
+		a.signInVerb(), a.signOutVerb(), a.factorVerb(), a.todayVerb(), a.counterVerb(), a.requestVerb(),
 		a.caseVerb(), a.familyVerb(), a.teamVerb(), a.assistVerb(), a.tripVerb(), a.tracingVerb(),
 		a.handoffVerb(), a.directoryVerb(), a.partnerVerb(), a.partnerAppVerb(), a.letterVerb(), a.dispatchVerb(),
 		a.proposalVerb(), a.deviceVerb(), a.courseVerb(), a.siteVerb(), a.ownVerb(),
@@ -158,7 +158,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 	)
 	under("disasters", a.t("Gangguan dan pemulihan:", "Disasters and recovery:"),
 		a.doctorVerb(), a.watchVerb(), a.watchingVerb(), a.supportVerb(), a.offline(a.restoreVerb(), true), a.reviewVerb(),
-		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false), a.reassignVerb(), a.timeVerb(),
+		a.offline(a.recoverVerb(), false), a.offline(a.rejoinVerb(), false), a.newAdminVerb(), a.reassignVerb(), a.timeVerb(),
 	)
 	under("program", a.t("Program ini:", "This program:"), a.demoVerb(), a.benchVerb(), a.versionVerb(), a.releaseVerb(), a.upgradeVerb())
 	root.SetHelpCommandGroupID("program")

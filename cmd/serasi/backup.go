@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -27,6 +28,9 @@ func (a *app) backupVerb() *cobra.Command {
 			}
 			if _, err := os.Lstat(args[0]); err == nil {
 				return failed(args[0] + ": " + a.t("sudah ada; tidak ditimpa", "exists already; it is not overwritten"))
+			}
+			if _, err := os.Stat(filepath.Dir(args[0])); err != nil { // not made here: it may be a disk that is not mounted
+				return usage("FILE", a.t("%s; pasang disknya atau buat foldernya dahulu", "%s; mount the disk or make the folder first"), reason(err))
 			}
 			c, err := a.signedIn()
 			if err != nil {
@@ -52,7 +56,7 @@ func (a *app) backupVerb() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&recipient, "recipient", "", a.t("penerima age; tanpa ini kunci pemulih simpul", "age recipient; without it the node's recovery key"))
 	cmd.Flags().StringVar(&file, "recipient-file", "", a.t("berkas penerima, dari serasi recovery new", "file of the recipient, from serasi recovery new"))
-	cmd.AddCommand(a.backupList(), a.backupTest())
+	cmd.AddCommand(a.backupStart(), a.backupList(), a.backupTest())
 	return cmd
 }
 
@@ -143,7 +147,7 @@ func (a *app) backupList() *cobra.Command {
 				a.tell("%s", a.t("Salin ke disk lain: cadangan di disk yang sama hilang bersamanya.", "Copy them to another disk: a backup on the same disk is lost with it."))
 				a.next("backup", "test", kept[0].File, "--recovery", "FILE")
 			} else {
-				a.next("backup", "FILE", "--recipient-file", "recovery.key.pub")
+				a.next("backup", "start", "--recipient-file", "recovery.key.pub")
 			}
 			return nil
 		},

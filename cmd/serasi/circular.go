@@ -12,7 +12,7 @@ import (
 	"serasi/node/circular"
 	"serasi/node/client"
 	"serasi/node/council"
-	"serasi/node/web/words"
+	"serasi/node/officer"
 )
 
 func (a *app) circularVerb() *cobra.Command {
@@ -134,53 +134,22 @@ func (a *app) notAsSaid() error {
 		"what is to be signed is not what this node says it is: do not trust this node"))
 }
 
-// approveCircular shows the officer what is signed, read from the text and the file themselves, and signs it.
-func (a *app) approveCircular(p circular.Paper, v vote) (circular.Paper, error) {
-	t, content, err := p.Read()
-	if err != nil {
-		return p, err
-	}
-	a.tell("%s", p.Text)
-	a.tellContent(content)
-	a.tell(a.t("Sidiknya, untuk dibandingkan lewat telepon:\n  %s", "Its fingerprint, to compare by telephone:\n  %s"), a.paint(bold, words.InFours(t.ID())))
-	if err := a.confirm(t.Name, a.t("Setiap balai akan memakainya begitu cukup petugas menandatangani.", "Every balai puts it into use once enough officers have signed.")); err != nil {
-		return p, err
-	}
-	key, err := a.signingKey(v)
-	if err != nil {
-		return p, err
-	}
-	p.Approval = new(key.SignText(council.Text{Federation: p.Federation, Purpose: circular.Purpose, Body: p.Text}))
-	return p, nil
-}
-
 func (a *app) signCircular(ctx context.Context, c *client.Client, p circular.Paper, v vote) error {
-	p, err := a.approveCircular(p, v)
+	if _, _, err := p.Read(); err != nil {
+		return err
+	}
+	text := council.Text{Federation: p.Federation, Purpose: circular.Purpose, Body: p.Text}
+	if v.request != "" {
+		return a.thenSubmit(a.requestTexts(ctx, c, v.request, p.File, text))
+	}
+	answer, err := a.officerTerminal().Approve(officer.Request{Texts: []council.Text{text}, File: p.File}, v.officer, v.pass)
 	if err != nil {
 		return err
 	}
 	a.nameField("body.approval", "--officer")
-	x, err := c.SignCircular(ctx, client.CircularSignature{Text: p.Text, Approval: client.OfficerApproval(*p.Approval), File: p.File})
+	x, err := c.SignCircular(ctx, client.CircularSignature{Text: p.Text, Approval: client.OfficerApproval(answer.TextApproval(0)), File: p.File})
 	if err != nil {
 		return err
 	}
 	return a.showCirculars(x, x)
-}
-
-func (a *app) tellContent(c circular.Content) {
-	for _, h := range c.Holidays {
-		a.tell("  %s  %s, %s", h.Day, plainText(h.Name), h.Kind)
-	}
-	for _, l := range c.Laws {
-		a.tell("  %s  %s (%s – %s; %s)", plainText(l.Code), plainText(l.Title), l.From, l.Until, strings.Join(l.Use, " "))
-	}
-	for _, l := range c.Services {
-		a.tell("  %s  %s (%s – %s)", l.Component, plainText(l.Name), l.From, l.Until)
-	}
-	if c.Form != nil {
-		a.tell(a.t("  %s, mulai %s", "  %s, from %s"), plainText(a.t(c.Form.Title.ID, c.Form.Title.EN)), c.Form.From)
-		for _, s := range c.Form.Sections {
-			a.tell(a.t("  %s: %d pertanyaan", "  %s: %d questions"), plainText(a.t(s.Title.ID, s.Title.EN)), len(s.Fields))
-		}
-	}
 }

@@ -179,7 +179,7 @@ func (a *app) saveNewSignIn(t client.Issued, login string) error {
 		a.next("sign-in", "--login", login)
 		return nil
 	}
-	if err := writeFile(a.file("token"), []byte(t.Token+"\n"), 0o600); err != nil {
+	if _, err := a.storeToken(t.Token); err != nil {
 		a.tell("%s", reason(err))
 		a.next("sign-in", "--login", login)
 		return nil

@@ -127,7 +127,7 @@ func (a *app) signedIn() (*client.Client, error) {
 // is not used if the person named a token or a node.
 func (a *app) reader() (*client.Client, error) {
 	c, err := a.signedIn()
-	if c != nil && a.url == "" && a.tokenFile == "" && os.Getenv("SERASI_TOKEN") == "" {
+	if c != nil && a.url == "" && !a.namesToken() {
 		if b, err := readPlain(a.file("status.token")); err == nil {
 			c.Token = string(firstLine(b))
 			return c, nil
@@ -147,7 +147,7 @@ func (a *app) bearer() (string, error) {
 	case env != "":
 		path = env
 	default:
-		b, err := readPlain(a.file("token"))
+		b, err := a.storedToken()
 		if err != nil {
 			return "", &failure{
 				code: exitNotAllowed, words: a.t("belum masuk", "not signed in"),

@@ -3,10 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/hex"
 	"fmt"
-	"os"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -37,21 +34,28 @@ func (a *app) showFederation(r client.Realm, err error) error {
 		a.t("Federasi", "Federation"), r.ID,
 		a.t("Versi berlaku", "Version in force"), fmt.Sprintf(a.t("%d; program ini mengenal sampai %d", "%d; this program knows up to %d"), r.Version, r.Knows),
 		a.t("Petugas", "Officers"), fmt.Sprintf(a.t("%d dari %d memutuskan", "%d of %d decide"), r.K, len(r.Officers)),
+		a.t("Sidik dewan", "Council fingerprint"), councilOfRealm(r).Fingerprint(),
 		a.t("Pemilih", "Voters"), codesOf(r.Voters), a.t("Kursi pemilih", "Seats"), number(r.Seats),
 		a.t("Mayoritas", "Majority"), fmt.Sprintf(a.t("%d dari %d harus ada; %d terdengar, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), r.Quorum.Needed, r.Quorum.Voters, r.Quorum.Heard, r.Quorum.Bears))
 	if err != nil || a.output == "json" {
 		return err
 	}
 	var rows [][]string
+	names := map[string]string{}
 	for _, o := range r.Officers {
-		rows = append(rows, []string{o.ID, "serasi-officer-public-1:" + o.Public})
+		names[o.ID] = o.Name
+		rows = append(rows, []string{o.ID, "serasi-officer-public-1:" + o.Public, o.Name})
 	}
-	if err := a.table(a.columns("PETUGAS|KUNCI PUBLIK", "OFFICER|PUBLIC KEY"), rows); err != nil || len(r.Open) == 0 {
+	if err := a.table(a.columns("PETUGAS|KUNCI PUBLIK|NAMA", "OFFICER|PUBLIC KEY|NAME"), rows); err != nil || len(r.Open) == 0 {
 		return err
 	}
 	rows = nil
 	for _, m := range r.Open {
-		rows = append(rows, []string{m.Act, m.Subject, fmt.Sprintf("%d / %d", len(m.Signed), m.Need), strings.Join(m.Signed, " ")})
+		var signers []string
+		for _, id := range m.Signed {
+			signers = append(signers, strings.TrimSpace(id+" "+names[id]))
+		}
+		rows = append(rows, []string{m.Act, m.Subject, fmt.Sprintf("%d / %d", len(m.Signed), m.Need), strings.Join(signers, " ")})
 	}
 	return a.table(a.columns("KEPUTUSAN|TENTANG|TANDA TANGAN|OLEH", "MOTION|ABOUT|SIGNATURES|BY"), rows)
 }
@@ -79,52 +83,6 @@ func (a *app) showVoters(ctx context.Context, c *client.Client, _ []string) erro
 	}
 	return a.facts(r.Quorum, a.t("Pemilih", "Voters"), codesOf(r.Voters), a.t("Harus ada", "Must be there"), number(r.Quorum.Needed),
 		a.t("Terdengar", "Heard"), number(r.Quorum.Heard), a.t("Boleh hilang", "May be lost"), number(r.Quorum.Bears))
-}
-
-func (a *app) councilVerb() *cobra.Command {
-	var v vote
-	var keys []string
-	t := &client.MotionTerms{}
-	cmd := &cobra.Command{
-		Use: "council", Args: cobra.NoArgs,
-		Short: a.t("Ganti petugas federasi, berapa yang memutuskan, atau jumlah kursi pemilih (k petugas)", "Change the officers, how many decide, or the seats of voters (k officers)"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if len(keys) == 0 && t.K == 0 && t.Seats == 0 {
-				return usage("--officer-key", "%s", a.t("sebutkan apa yang berubah: petugas, --k atau --seats", "say what changes: the officers, --k or --seats"))
-			}
-			for _, path := range keys {
-				key, err := a.officerKey(path)
-				if err != nil {
-					return err
-				}
-				t.Officers = append(t.Officers, hex.EncodeToString(key))
-			}
-			slices.Sort(t.Officers)
-			return a.decide(cmd.Context(), client.Matter{Act: "council", Terms: t}, v)
-		},
-	}
-	a.voteFlags(cmd, &v)
-	f := cmd.Flags()
-	f.StringArrayVar(&keys, "officer-key", nil, a.t("berkas .pub setiap petugas sesudahnya, atau isinya; diulang", "file .pub of every officer after it, or what stands in it; repeated"))
-	f.IntVar(&t.K, "k", 0, a.t("berapa petugas memutuskan (0: tetap)", "how many officers decide (0: as before)"))
-	f.IntVar(&t.Seats, "seats", 0, a.t("jumlah kursi pemilih 1, 3, 5, 7 (0: tetap)", "seats of voters 1, 3, 5, 7 (0: as before)"))
-	return cmd
-}
-
-// officerKey reads the public key of an officer, from a file or as it stands.
-func (a *app) officerKey(text string) ([]byte, error) {
-	if !strings.HasPrefix(text, "serasi-officer-public-1:") {
-		b, err := os.ReadFile(text)
-		if err != nil {
-			return nil, usage("--officer-key", "%s", reason(err))
-		}
-		text = string(b)
-	}
-	key, err := node.ParseOfficerPublic(text)
-	if err != nil {
-		return nil, usage("--officer-key", "%s", err)
-	}
-	return key, nil
 }
 
 func (a *app) switchVerb() *cobra.Command {
@@ -202,6 +160,9 @@ func (a *app) reassign(ctx context.Context, c *client.Client, code string, h rea
 		a.tell(a.t("Terakhir terdengar %s; boleh sejak %s. Tidak ada yang diubah.", "Last heard %s; possible from %s on. Nothing was changed."), when(e.Heard), when(e.Free))
 		return nil
 	}
+	if h.request != "" {
+		return a.thenSubmit(a.requestAll(ctx, c, matters, h.request))
+	}
 	if h.motionOut != "" || h.signature != "" {
 		if len(matters) > 1 {
 			return usage("--only", "%s", a.t("satu berkas untuk satu keputusan: sebutkan satu id", "one file is for one motion: name one id"))
@@ -243,6 +204,23 @@ func (a *app) planReassignment(e client.Estate, h reassignFlags) (matters []clie
 		return nil, nil
 	}
 	return matters, a.show(e, a.columns("APA|ID|KEPADA", "WHAT|ID|TO"), rows)
+}
+
+// requestAll writes one request for many motions.
+func (a *app) requestAll(ctx context.Context, c *client.Client, matters []client.Matter, path string) error {
+	var motions []node.Motion
+	for _, matter := range matters {
+		motion, err := a.motion(ctx, c, matter)
+		if err != nil {
+			return err
+		}
+		motions = append(motions, motion)
+	}
+	request, err := motionRequest(ctx, c, motions...)
+	if err != nil {
+		return err
+	}
+	return a.writeRequest(request, path)
 }
 
 // decideAll signs many motions with one key. An officer may have 32 signed and

@@ -334,6 +334,7 @@ func (a *app) foundingOfficers(f *node.Founding, in initFlags) error {
 			return usage("--officer", "%s: %v", path, err)
 		}
 		f.Officers = append(f.Officers, key)
+		f.OfficerNames = append(f.OfficerNames, signedNameIn(string(b), key)...)
 	}
 	if len(in.officers) > 0 {
 		return nil

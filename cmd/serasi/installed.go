@@ -61,7 +61,7 @@ func (a *app) offline(cmd *cobra.Command, fresh bool) *cobra.Command {
 		if !ofPackage(a.dir) {
 			return a.asUnit(name)
 		}
-		looks := cmd.Flags().Changed("dry-run") || cmd.Flags().Changed("motion-out")
+		looks := cmd.Flags().Changed("dry-run") || cmd.Flags().Changed("motion-out") || cmd.Flags().Changed("request")
 		if err := a.withNodeStopped(cmd.Context(), fresh, looks, func() error { return a.asUnit(name) }); err != nil || !fresh {
 			return err
 		}

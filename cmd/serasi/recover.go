@@ -4,37 +4,43 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"serasi/node"
+	"serasi/node/officer"
 )
 
 // recoverFlags holds the flags of recover.
 type recoverFlags struct {
 	officers, passes, signatures []string
-	motionOut                    string
+	request, motionOut           string
 	dry                          bool
 }
 
 func (a *app) recoverVerb() *cobra.Command {
 	var in recoverFlags
 	cmd := &cobra.Command{
-		Use: "recover", Args: cobra.NoArgs,
+		Use: "recover [ANSWER...]", Args: cobra.ArbitraryArgs,
 		Short: a.t("Mayoritas pemilih hilang: mulai lagi dari simpul ini, dengan k petugas", "Most voters are lost: begin again from this node, with k officers"),
 		Long: a.t(
 			"Hentikan dulu simpul ini. Jalankan dengan --dry-run di setiap simpul yang selamat: yang TERM lalu ENTRI-nya tertinggi yang dipulihkan.\n"+
 				"Simpul lain, juga yang ternyata hanya terputus, kembali sebagai inkarnasi baru dengan: serasi rejoin",
 			"Stop this node first. Run it with --dry-run on every survivor: the one with the highest TERM, then ENTRY, is the one to recover.\n"+
 				"All other nodes, also those that were only cut off, return as new incarnations by: serasi rejoin"),
-		RunE: func(cmd *cobra.Command, _ []string) error { return a.recover(cmd, in) },
+		RunE: func(cmd *cobra.Command, answers []string) error {
+			in.signatures = append(in.signatures, answers...)
+			return a.recover(cmd, in)
+		},
 	}
 	a.settingsFlags(cmd.Flags())
 	f := cmd.Flags()
 	f.StringArrayVar(&in.officers, "officer", nil, a.t("berkas kunci petugas; boleh diulang", "file of an officer key; may be repeated"))
 	f.StringArrayVar(&in.passes, "officer-passphrase-file", nil, a.t("berkas sandinya, urutannya sama; satu cukup bila sama semua", "file of its passphrase, in the same order; one if all are the same"))
 	f.StringArrayVar(&in.signatures, "signature", nil, a.t("berkas dari serasi officer sign; boleh diulang", "file from serasi officer sign; may be repeated"))
-	f.StringVar(&in.motionOut, "motion-out", "", a.t("tulis yang harus ditandatangani ke berkas, untuk petugas di tempat lain", "write what is to be signed to a file, for officers elsewhere"))
+	f.StringVar(&in.motionOut, "motion-out", "", a.t("seperti --request, untuk petugas dengan program lama", "like --request, for officers with an earlier program"))
+	a.requestFlag(cmd, &in.request)
 	a.dryRunFlag(cmd, &in.dry)
 	return cmd
 }
@@ -56,9 +62,19 @@ func (a *app) recover(cmd *cobra.Command, in recoverFlags) error {
 			return err
 		}
 	}
-	if in.dry || in.motionOut != "" {
+	if in.dry {
 		a.tellUnchanged()
-		a.next("recover", "--officer", "FILE")
+		a.next("recover", "--request", "pulih"+officer.RequestSuffix)
+		return nil
+	}
+	if in.request != "" {
+		if err := a.writeRequest(officer.Request{Motions: []node.Motion{plan.Motion}}, in.request); err != nil {
+			return err
+		}
+	}
+	if in.request != "" || in.motionOut != "" {
+		a.tellUnchanged()
+		a.next("recover", yesNo(in.request != "", "*"+officer.AnswerSuffix, "FILE..."))
 		return nil
 	}
 	signatures, err := a.gatherSignatures(plan.Motion, in)
@@ -85,7 +101,7 @@ func (a *app) gatherSignatures(m node.Motion, in recoverFlags) (all []node.Signa
 		if len(in.passes) > 0 {
 			pass = in.passes[min(i, len(in.passes)-1)]
 		}
-		key, err := a.openOfficer(path, "--officer", pass)
+		key, err := a.officerTerminal().OpenKey(path, "--officer", pass)
 		if err != nil {
 			return nil, err
 		}
@@ -96,17 +112,21 @@ func (a *app) gatherSignatures(m node.Motion, in recoverFlags) (all []node.Signa
 		all = append(all, s)
 	}
 	for _, path := range in.signatures {
-		var s node.Signature
-		if err := readJSON(path, &s); err != nil {
-			return nil, usage("--signature", "%s", reason(err))
+		found, err := a.signaturesOn(m, path)
+		if err != nil {
+			return nil, err
 		}
-		all = append(all, s)
+		for _, signature := range found {
+			if !slices.Contains(all, signature) { // the same answer may have been saved twice
+				all = append(all, signature)
+			}
+		}
 	}
 	if len(all) < m.Need {
 		return nil, &failure{
 			code:  exitUsage,
 			words: fmt.Sprintf(a.t("--officer: perlu tanda tangan %d petugas, baru %d", "--officer: %d officers must sign, and %d have"), m.Need, len(all)),
-			hint:  a.t("Petugas di tempat lain: ", "Officers elsewhere: ") + a.command("recover", "--motion-out", "FILE"),
+			hint:  a.t("Petugas di tempat lain: ", "Officers elsewhere: ") + a.command("recover", "--request", "FILE"),
 		}
 	}
 	return all, nil

@@ -14,6 +14,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/council"
+	"serasi/node/officer"
 	"serasi/node/upgrade"
 )
 
@@ -79,12 +80,16 @@ func (a *app) releaseSign() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			question := a.t("Semua balai akan ditawari program ini.", "Every balai will be offered this program.")
-			if packages == nil {
-				question = a.t("Anda tidak membangunnya sendiri: bandingkan checksum lewat telepon dengan yang membangunnya.", "You have not built it yourself: compare the checksums by telephone with whoever did.")
-			}
 			officers := councilOf(all)
-			if all, err = a.signRelease(ctx, c, officers.Text(upgrade.ForRelease(officers), text), v, question); err != nil {
+			signed := officers.Text(upgrade.ForRelease(officers), text)
+			if v.request != "" {
+				var flags []string
+				if packages != nil {
+					flags = []string{"--packages", args[0]}
+				}
+				return a.thenSubmit(a.requestTexts(ctx, c, v.request, nil, signed), flags...)
+			}
+			if all, err = a.signRelease(ctx, c, signed, v); err != nil {
 				return err
 			}
 			if all, err = a.handIn(ctx, c, all, text, packages); err != nil {
@@ -118,9 +123,15 @@ func (a *app) releaseWithdraw() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			question := a.t("Tidak ada balai yang memasangnya lagi; yang sudah menjalankannya tetap menjalankannya.", "No balai installs it any more; those that run it go on running it.")
+			var withdrawals []council.Text
 			for _, text := range texts {
-				if all, err = a.signRelease(ctx, c, councilOf(all).Text(upgrade.ForWithdrawal, text), v, question); err != nil {
+				withdrawals = append(withdrawals, councilOf(all).Text(upgrade.ForWithdrawal, text))
+			}
+			if v.request != "" {
+				return a.thenSubmit(a.requestTexts(ctx, c, v.request, nil, withdrawals...))
+			}
+			for _, text := range withdrawals {
+				if all, err = a.signRelease(ctx, c, text, v); err != nil {
 					return err
 				}
 			}
@@ -220,21 +231,13 @@ func (a *app) packagesIn(dir string, m upgrade.Manifest) (map[upgrade.Build][]by
 }
 
 // signRelease shows the officer all that is signed, and hands the signature in.
-func (a *app) signRelease(ctx context.Context, c *client.Client, t council.Text, v vote, question string) (all client.ProgramReleases, err error) {
-	m, err := upgrade.ParseManifest(t.Body)
-	if err != nil {
-		return all, err
-	}
-	a.tell("%s", t.Body)
-	if err := a.confirm(m.Version, question); err != nil {
-		return all, err
-	}
-	key, err := a.signingKey(v)
+func (a *app) signRelease(ctx context.Context, c *client.Client, t council.Text, v vote) (all client.ProgramReleases, err error) {
+	answer, err := a.officerTerminal().Approve(officer.Request{Texts: []council.Text{t}}, v.officer, v.pass)
 	if err != nil {
 		return all, err
 	}
 	a.nameField("body.approval", "--officer")
-	return c.SignRelease(ctx, client.ReleaseSignature{Text: t.Body, Withdraw: t.Purpose == upgrade.ForWithdrawal, Approval: client.OfficerApproval(key.SignText(t))})
+	return c.SignRelease(ctx, client.ReleaseSignature{Text: t.Body, Withdraw: t.Purpose == upgrade.ForWithdrawal, Approval: client.OfficerApproval(answer.TextApproval(0))})
 }
 
 // handIn gives the node what it lacks of the packages. After an error the same command goes on there.

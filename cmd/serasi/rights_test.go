@@ -203,6 +203,7 @@ var asking = map[string]askingVerb{
 	"time show":      {casework.ManageNode, ""},
 	"time confirm":   {casework.ManageNode, ""},
 	"leave":          {casework.LeaveGroup, ""},
+	"officer submit": {casework.ManageNode, "KEY"},
 	"member suspend": {casework.ManageNode, "MGL --officer o.key --passphrase-file KEY"},
 
 	"release list": {casework.ReadStatus, ""},
@@ -224,12 +225,14 @@ var asking = map[string]askingVerb{
 var aside = map[string]string{
 	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
-		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show custody~verify demo init join ledger~verify letter~roster officer~new officer~show officer~sign recover recovery~new recovery~show
+		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show custody~verify demo init join ledger~verify letter~roster officer~name officer~new officer~show officer~sign recover recovery~new recovery~show
 		rejoin restore run version`,
-	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in second-factor token~list token~new token~revoke letter~verify support",
+	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in sign-out second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,
 
 	"takes a circular: see the script circular": "circular~file circular~publish circular~sign",
+
+	"see the script ask-once": "backup~start new-admin",
 
 	"see TestAPlaceIsFoundFromTheCommandLine": "place~offer",
 

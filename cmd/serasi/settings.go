@@ -173,6 +173,7 @@ func (c nodeSettings) node(a *app) (node.Config, error) {
 		CertKey:      c.CertificateKey,
 		InsecureHTTP: c.InsecureHTTP,
 		HSTS:         c.HSTS,
+		PasswordDays: c.PasswordDays,
 		PeopleURL:    c.PeopleURL,
 		PeopleProxy:  c.PeopleProxy,
 		Version:      version,

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"strings"
 
@@ -39,20 +38,11 @@ func (a *app) signInVerb() *cobra.Command {
 		Use: "sign-in", Aliases: []string{"masuk"}, Args: cobra.NoArgs,
 		Short: a.t("Masuk; token sehari disimpan di folder data", "Sign in; a token for a day is kept in the data folder"),
 		RunE: a.asGuest(func(ctx context.Context, c *client.Client, _ []string) error {
-			password, err := a.askPassword(&l)
+			t, err := a.signIn(ctx, c, l, stepUp)
 			if err != nil {
 				return err
 			}
-			if l.code == "" && a.typed != nil && !a.noInput {
-				if l.code, err = a.ask("code", a.t("Kode dari aplikasi autentikator (Enter bila belum ada)", "Code of the authenticator app (Enter if there is none yet)")); err != nil {
-					return err
-				}
-			}
-			t, err := c.SignIn(ctx, client.SignInInput{Login: l.name, Password: password, Code: l.code, StepUp: stepUp})
-			if err != nil {
-				return err
-			}
-			return a.saveToken(t, cmp.Or(out, a.file("token")))
+			return a.saveToken(t, out)
 		}),
 	}
 	a.loginFlags(cmd, &l)
@@ -61,9 +51,14 @@ func (a *app) signInVerb() *cobra.Command {
 	return cmd
 }
 
-// saveToken writes a token where only its owner reads it.
-func (a *app) saveToken(t client.Issued, path string) error {
-	if err := writeFile(path, []byte(t.Token+"\n"), 0o600); err != nil {
+// saveToken writes a token where only its owner reads it. Without a path it becomes the one that all commands use.
+func (a *app) saveToken(t client.Issued, path string) (err error) {
+	if path == "" {
+		path, err = a.storeToken(t.Token)
+	} else {
+		err = writeFile(path, []byte(t.Token+"\n"), 0o600)
+	}
+	if err != nil {
 		return usage("--out", "%s", reason(err))
 	}
 	a.tell(a.t("Token disimpan di %s, berlaku sampai %s.", "The token is in %s, good until %s."), path, when(t.Expires))

@@ -60,7 +60,7 @@ func (a *app) upgrade(ctx context.Context, u upgrading) error {
 		return err
 	}
 	if u.dry || s.inImage() {
-		return a.lookAtUpgrade(ctx, s, u.dry)
+		return a.lookAtUpgrade(ctx, s, u)
 	}
 	lock, err := s.lock()
 	if err != nil {
@@ -109,7 +109,7 @@ type offer struct {
 }
 
 // lookAtUpgrade shows what an upgrade would install, and changes nothing.
-func (a *app) lookAtUpgrade(ctx context.Context, s staging, dry bool) error {
+func (a *app) lookAtUpgrade(ctx context.Context, s staging, u upgrading) error {
 	c, err := a.reader()
 	if err != nil {
 		return err
@@ -118,10 +118,20 @@ func (a *app) lookAtUpgrade(ctx context.Context, s staging, dry bool) error {
 	if err != nil || o == nil {
 		return err
 	}
+	// In a container the commit that is shown is what gets installed. Nothing there outlasts the image
+	// but the node's own volume, so the fingerprint is asked for every time.
+	if s.inImage() && !u.dry || u.officers != "" {
+		if err := a.compareOfficers(o.officers, u.officers); err != nil {
+			return err
+		}
+	} else {
+		a.tell("%s", a.t("Sidik para petugas belum dibandingkan (--fingerprint): jangan membangun atau memasang berdasarkan ini saja.",
+			"The officers' fingerprint was not compared (--fingerprint): build or install nothing from this alone."))
+	}
 	if _, err := a.showOffer(ctx, c, *o); err != nil {
 		return err
 	}
-	if s.inImage() && !dry {
+	if s.inImage() && !u.dry {
 		return a.replaceImage(*o)
 	}
 	a.tellUnchanged()
@@ -299,6 +309,16 @@ func (a *app) confirmOfficers(s staging, c council.Council, heard string) error 
 		a.tell("%s", yesNo(known == "",
 			a.t("Komputer ini belum mengenal para petugas federasi.", "This machine does not know the officers yet."),
 			a.t("Menurut simpul, para petugas federasi telah berganti sejak pembaruan terakhir.", "The node says that the officers have changed since the last upgrade.")))
+	}
+	if err := a.compareOfficers(c, heard); err != nil {
+		return err
+	}
+	return writeSmall(s.file(knownOfficers), c.Fingerprint())
+}
+
+// compareOfficers holds the council that the node names against a fingerprint from elsewhere.
+func (a *app) compareOfficers(c council.Council, heard string) error {
+	if heard == "" {
 		a.tell("%s", a.t("Telepon petugas atau balai lain: serasi release list di sana menampilkan sidiknya.", "Telephone an officer or another balai: serasi release list shows their fingerprint there."))
 	}
 	if err := a.need(&heard, "fingerprint", a.t("Sidik para petugas", "Fingerprint of the officers")); err != nil {
@@ -312,7 +332,7 @@ func (a *app) confirmOfficers(s staging, c council.Council, heard string) error 
 				"If it was typed right, this node is behind the ledger or was broken into: tell the officers."),
 		}
 	}
-	return writeSmall(s.file(knownOfficers), c.Fingerprint())
+	return nil
 }
 
 // checkStaged asks the new program what it is. A later commit of an old branch knows fewer formats.

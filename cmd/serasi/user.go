@@ -56,14 +56,16 @@ func (a *app) userAdd() *cobra.Command {
 				}
 			}
 			in.Login, in.Password = args[0], string(secret)
-			u, err := c.CreateUser(cmd.Context(), in)
-			if err != nil {
-				return err
-			}
-			if len(secret) > 0 {
-				return a.showUser(u)
-			}
-			return a.invitePerson(cmd.Context(), c, u, here, stepUp)
+			return a.askOnce(cmd.Context(), c, in.Login, func(c *client.Client) error {
+				u, err := c.CreateUser(cmd.Context(), in)
+				if err != nil {
+					return err
+				}
+				if !u.Unclaimed { // it has a password, or this is a repetition and its owner was quicker
+					return a.showUser(u)
+				}
+				return a.invitePerson(cmd.Context(), c, u, here, stepUp)
+			})
 		},
 	}
 	f := cmd.Flags()
@@ -84,7 +86,7 @@ func (a *app) userLink() *cobra.Command {
 		Use: "link LOGIN", Args: cobra.ExactArgs(1),
 		Short: a.t("Beri tautan: pemilik akun memilih sandi dan kode kedua yang baru", "Give a link by which the owner of an account chooses a new password and second factor"),
 		RunE: onRecord(a, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
-			return a.invitePerson(ctx, c, u, here, stepUp)
+			return a.askOnce(ctx, c, u.Login, func(c *client.Client) error { return a.invitePerson(ctx, c, u, here, stepUp) })
 		}),
 	}
 	a.hereFlags(cmd, &here, &stepUp)
@@ -212,11 +214,13 @@ func (a *app) userSwitch(use string, off bool, short string) *cobra.Command {
 	return &cobra.Command{
 		Use: use + " LOGIN", Short: short, Args: cobra.ExactArgs(1),
 		RunE: onRecord(a, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
-			u, err := c.ChangeUser(ctx, u.ID, u.Version, client.UserPatch{Disabled: &off})
-			if err != nil {
-				return err
-			}
-			return a.showUser(u)
+			return a.askOnce(ctx, c, u.Login, func(c *client.Client) error {
+				u, err := c.ChangeUser(ctx, u.ID, u.Version, client.UserPatch{Disabled: &off})
+				if err != nil {
+					return err
+				}
+				return a.showUser(u)
+			})
 		}),
 	}
 }

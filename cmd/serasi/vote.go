@@ -12,25 +12,35 @@ import (
 
 	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/officer"
 )
 
-// vote is what an officer decides with: a key that is here, or a signature that
-// was made elsewhere.
+// vote is how a decision reaches the officers: by a request file, with a key that is here, or with a
+// signature that was made elsewhere.
 type vote struct {
-	officer, pass, signature, motionOut, fingerprint string
-	dry                                              bool
+	request, officer, pass, signature, motionOut, fingerprint string
+	dry                                                       bool
+	names                                                     []string // signed, of officers who are not in the council yet
 }
 
 func (a *app) officerFlags(cmd *cobra.Command, v *vote) {
+	a.requestFlag(cmd, &v.request)
 	cmd.Flags().StringVar(&v.officer, "officer", "", a.t("berkas kunci petugas", "file of the officer key"))
 	cmd.Flags().StringVar(&v.pass, "passphrase-file", "", a.t("berkas sandinya; - untuk stdin", "file of its passphrase; - for stdin"))
+	cmd.PreRunE = func(*cobra.Command, []string) error {
+		if v.request != "" && cmp.Or(v.officer, v.signature, v.motionOut) != "" {
+			return usage("--request", "%s", a.t("tidak bersama --officer, --signature atau --motion-out",
+				"not together with --officer, --signature or --motion-out"))
+		}
+		return nil
+	}
 }
 
 func (a *app) voteFlags(cmd *cobra.Command, v *vote) {
 	a.officerFlags(cmd, v)
 	f := cmd.Flags()
 	f.StringVar(&v.signature, "signature", "", a.t("berkas dari serasi officer sign, di tempat --officer", "file from serasi officer sign, in place of --officer"))
-	f.StringVar(&v.motionOut, "motion-out", "", a.t("tulis yang harus ditandatangani ke berkas, untuk petugas di tempat lain", "write what is to be signed to a file, for officers elsewhere"))
+	f.StringVar(&v.motionOut, "motion-out", "", a.t("seperti --request, untuk petugas dengan program lama", "like --request, for officers with an earlier program"))
 	a.dryRunFlag(cmd, &v.dry)
 }
 
@@ -41,6 +51,10 @@ func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 		return usage("--signature", "%s", a.t("tidak bersama --officer: satu tanda tangan sekali jalan", "not together with --officer: one signature at a time"))
 	}
 	c, err := a.signedIn()
+	if f := unreachable(err); f != nil && v.officer != "" {
+		f.list = append(f.list, a.t("Di laptop petugas: minta berkas --request dari sebuah balai, lalu serasi officer sign FILE",
+			"On an officer's laptop: get a --request file from a balai, then serasi officer sign FILE"))
+	}
 	if err != nil {
 		return err
 	}
@@ -49,14 +63,28 @@ func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 	if err != nil {
 		return err
 	}
-	a.preview(motion)
+	request, err := motionRequest(ctx, c, motion)
+	if err != nil {
+		return err
+	}
+	request.Names = append(request.Names, v.names...)
+	if v.request != "" && !v.dry {
+		a.previewEffect(motion)
+		return a.thenSubmit(a.writeRequest(request, v.request))
+	}
+	description, err := request.Describe(a.lang)
+	if err != nil {
+		return err
+	}
+	a.tell("%s", strings.Join(description.Lines, "\n"))
+	a.previewEffect(motion)
 	if v.dry || v.motionOut != "" {
 		return a.exportMotion(motion, v)
 	}
 	if motion.Act == "activate" {
 		err = a.compareFingerprint(motion, v)
 	} else {
-		err = a.confirm(cmp.Or(m.Code, m.Act), a.warning(motion))
+		err = a.confirm(description.Word, a.t("Setuju?", "Do you agree?"))
 	}
 	if err != nil {
 		return err
@@ -65,7 +93,21 @@ func (a *app) decide(ctx context.Context, m client.Matter, v vote) error {
 	if err != nil {
 		return err
 	}
-	return a.submitSignature(ctx, c, motion, sig)
+	if err := a.submitSignature(ctx, c, motion, sig); err != nil {
+		return err
+	}
+	a.shareNames(ctx, c, officer.FindNames(v.names...))
+	return nil
+}
+
+// motionRequest returns the request for motions, without what the node only says beside the signed bytes.
+func motionRequest(ctx context.Context, c *client.Client, motions ...node.Motion) (officer.Request, error) {
+	request, err := newRequest(ctx, c)
+	for _, m := range motions {
+		m.Effect, m.Standing, m.Have = nil, "", 0
+		request.Motions = append(request.Motions, m)
+	}
+	return request, err
 }
 
 // motion asks the node for a motion and checks it against the request and against the bytes
@@ -125,10 +167,14 @@ func (a *app) writeMotion(m node.Motion, file string) error {
 
 func (a *app) signature(m node.Motion, v vote) (s node.Signature, err error) {
 	if v.signature != "" {
-		if err := readJSON(v.signature, &s); err != nil {
-			return s, usage("--signature", "%s", reason(err))
+		found, err := a.signaturesOn(m, v.signature)
+		if err != nil {
+			return s, err
 		}
-		return s, nil
+		if len(found) != 1 {
+			return s, usage("--signature", "%s", a.t("harus berisi satu tanda tangan atas keputusan ini", "must have one signature on this motion"))
+		}
+		return found[0], nil
 	}
 	key, err := a.signingKey(v)
 	if err != nil {
@@ -141,7 +187,7 @@ func (a *app) signingKey(v vote) (key node.OfficerKey, err error) {
 	if err := a.need(&v.officer, "officer", a.t("Berkas kunci petugas", "File of the officer key")); err != nil {
 		return key, err
 	}
-	return a.openOfficer(v.officer, "--officer", v.pass)
+	return a.officerTerminal().OpenKey(v.officer, "--officer", v.pass)
 }
 
 func (a *app) submitSignature(ctx context.Context, c *client.Client, m node.Motion, sig node.Signature) error {
@@ -166,54 +212,20 @@ func (a *app) submitSignature(ctx context.Context, c *client.Client, m node.Moti
 	return err
 }
 
-// warning is the last sentence before the signature.
-func (a *app) warning(m node.Motion) string {
-	switch m.Act {
-	case "suspend", "revoke":
-		return fmt.Sprintf(a.t("Ini akan memutus %s (%s).", "This cuts %s off (%s)."), m.Code, m.Act)
-	case "succeed":
-		return fmt.Sprintf(a.t("%s melebur ke %s dan tidak menerima rujukan lagi.", "%s becomes part of %s and takes no handoffs any more."), m.Code, m.Terms.Successor)
-	case "council":
-		return a.t("Sejak itu hanya petugas ini yang memutuskan; tanda tangan yang terkumpul untuk hal lain batal, juga untuk rilis.", "From then on only these officers decide; signatures gathered for other matters are void, also those on a release.")
-	case "switch":
-		return a.t("Versi tidak pernah mundur; simpul yang belum dimutakhirkan berhenti mengikuti buku besar.", "A version never goes back; nodes that were not upgraded stop following the ledger.")
-	case "set-back":
-		return a.t("Waktu buku besar kembali ke jam para pemilih; yang sudah berakhir tetap berakhir.", "The ledger's time returns to the voters' clocks; what has ended stays ended.")
-	case "reassign":
-		return fmt.Sprintf(a.t("Sejak itu %s yang bertanggung jawab.", "From then on %s is responsible."), m.Terms.To)
-	default:
-		return a.t("Ini mengubah siapa yang memilih.", "This changes who votes.")
-	}
-}
-
-// preview shows a motion and what follows from it.
-func (a *app) preview(m node.Motion) {
+// previewEffect shows what follows from a motion, as far as the node can tell.
+func (a *app) previewEffect(m node.Motion) {
+	e := m.Effect
 	// For a newcomer only the fingerprint matters. With -o json only the decision is written.
-	if m.Act == "activate" || a.output == "json" {
+	if e == nil || m.Act == "activate" || a.output == "json" {
 		return
 	}
-	var what []string
-	if t := m.Terms; t != nil {
-		what = []string{
-			a.t("Pemilih", "Voters"), codesOf(t.Voters), a.t("Penerus", "Successor"), string(t.Successor), a.t("Kepada", "To"), string(t.To),
-			a.t("Kasus", "Case"), t.Case, a.t("Rujukan", "Handoff"), t.Handoff, a.t("Versi", "Version"), ifPositive(t.Version),
-		}
-		if t.K > 0 {
-			what = append(what, a.t("Petugas", "Officers"), fmt.Sprintf(a.t("%d dari %d memutuskan", "%d of %d decide"), t.K, len(t.Officers)), a.t("Kursi pemilih", "Seats"), number(t.Seats))
-		}
-	}
-	facts := append([]string{a.t("Keputusan", "Motion"), m.Act, "Balai", string(m.Code)}, what...)
-	e := m.Effect
-	if e != nil {
-		facts = append(facts, a.effect(*e)...)
-	}
-	a.tellFacts(facts)
-	if e != nil && m.Act == "seat" && e.After.Voters < e.Seats {
+	a.tellFacts(a.effect(*e))
+	if m.Act == "seat" && e.After.Voters < e.Seats {
 		a.tell("%s", a.paint(amber, fmt.Sprintf(a.t("Kelompok pemilih tumbuh lagi sendiri sampai %d kursi; kurangi dahulu: serasi council --seats N", "The voters grow again by themselves to %d seats; take some away first: serasi council --seats N"), e.Seats)))
 	}
-	if e != nil && e.After.Heard < e.After.Needed {
+	if e.After.Heard < e.After.Needed {
 		a.tell("%s", a.paint(red, a.t("Sesudah itu tidak ada mayoritas yang terdengar: buku besar berhenti.", "After it no majority is heard: the ledger stands still.")))
-	} else if e != nil && e.After.Bears == 0 && e.Before.Bears > 0 {
+	} else if e.After.Bears == 0 && e.Before.Bears > 0 {
 		a.tell("%s", a.paint(amber, a.t("Sesudah itu satu pemilih yang hilang menghentikan buku besar.", "After it the loss of one voter stops the ledger.")))
 	}
 }
