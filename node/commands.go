@@ -153,3 +153,13 @@ func VerifyLedgerAt(dir string, event uint64) (head Head, hash string, err error
 func FillInvented(ctx context.Context, cfg Config, n int) error {
 	return bench.FillInvented(ctx, cfg, n)
 }
+
+// RestoreUnfinished reports whether a restore into the data folder dir has begun and must be repeated.
+// No node starts from such a folder.
+func RestoreUnfinished(dir string) bool { return folder.RestoreUnfinished(dir) }
+
+// EndRestore ends a RestoreNewest that succeeded with Restoring.LeaveUnfinished.
+func EndRestore(dir string) error { return folder.EndRestore(dir) }
+
+// StandInState says who has dialled a machine that waits for the other balai: see Restoring.StandingIn.
+type StandInState = member.StandInState

@@ -82,6 +82,9 @@ func (a *app) showOverview(o client.Overview, err error) error {
 		a.t("Serah terima", "Handoff"), o.Case.Handoff, a.t("Dibuka", "Opened"), when(o.Case.Opened),
 		a.t("Catatan, dokumen, persetujuan", "Notes, documents, consents"), fmt.Sprintf("%d, %d, %d", o.Notes, o.Documents, o.Consents),
 	}
+	if o.Held != "" {
+		facts = append(facts, a.t("Ditahan", "On hold"), o.Held)
+	}
 	if o.Case.Died != "" {
 		facts = append(facts, a.t("Meninggal dunia", "Died"), o.Case.Died)
 	}

@@ -34,7 +34,8 @@ func (a *app) restoreVerb() *cobra.Command {
 			if r.Invitation, err = invited(); err != nil {
 				return err
 			}
-			if r.File == nil && (r.Invitation == "" || a.dry || r.FileOnly || r.UndoNoes) {
+			uninvited := r.Invitation == "" && !node.RestoreUnfinished(a.dir)
+			if r.File == nil && (uninvited || a.dry || r.FileOnly || r.UndoNoes) {
 				return usage("FILE", "%s", a.t("sebutkan cadangan, atau ambil dari balai penyimpan dengan --invitation (tanpa --dry-run)",
 					"name a backup, or fetch from the keepers with --invitation (and no --dry-run)"))
 			}
@@ -70,28 +71,38 @@ func (a *app) restore(cmd *cobra.Command, r node.Restoring) error {
 	r.Fetching = func() {
 		a.tell("%s", a.t("Disetujui. Mengambil dari balai penyimpan.", "Approved. Fetching from the keepers."))
 	}
+	r.StandingIn = a.tellStandIn
+	r.LeaveUnfinished = !a.dry // until the settings are written
 	var got node.Restored
 	made, err := a.makeNode(cmd, func(cfg node.Config) (_ node.Made, err error) {
 		got, err = node.RestoreNewest(cmd.Context(), cfg, r)
+		if node.RestoreUnfinished(cfg.Dir) {
+			a.created = nil // the next try needs the same root key
+		}
 		return got.Made, err
 	})
 	if err != nil {
 		return err
 	}
 	if !a.dry {
+		if err := node.EndRestore(a.dir); err != nil {
+			return err
+		}
 		a.tellRestored(got)
+		a.tellOfKeys(got)
 	}
 	return a.showMade(made)
 }
 
-// clearCutRestore lets a restore from the keepers go on: a folder with what it fetched and without settings
-// holds no node. It removes only what a restore makes. Any other folder must be empty.
+// clearCutRestore lets an interrupted restore go on. That of an earlier release left what it fetched, and no
+// settings. It removes only what a restore makes. Any other folder must be empty.
 func (a *app) clearCutRestore() error {
 	entries, _ := os.ReadDir(a.dir) // checkEmptyFolder says what is wrong
 	has := func(name string) bool {
 		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == name })
 	}
-	if !has(node.FetchedFolder) || has(settingsFile) || has(oldSettingsFile) {
+	ofEarlierRelease := has(node.FetchedFolder) && !has(settingsFile) && !has(oldSettingsFile)
+	if !node.RestoreUnfinished(a.dir) && !ofEarlierRelease {
 		return a.checkEmptyFolder()
 	}
 	if i := slices.IndexFunc(entries, func(e os.DirEntry) bool { return !isMadeByRestore(e.Name()) }); i >= 0 {
@@ -112,7 +123,7 @@ func (a *app) clearCutRestore() error {
 
 func isMadeByRestore(name string) bool {
 	return strings.HasPrefix(name, ".new-") || slices.Contains([]string{
-		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", settingsFile + ".tmp",
+		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", settingsFile, settingsFile + ".tmp",
 	}, name)
 }
 
@@ -127,18 +138,29 @@ func (a *app) tellRestored(got node.Restored) {
 			warn(a.t("%s punya pekerjaan lain, sampai %s; itu direlakan.", "%s has other work, until %s; that is given up."), s.Balai, when(s.Until))
 		case s.Silent:
 			warn(a.t("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
+		case s.Until.IsZero():
+			warn(a.t("%s tidak punya salinan lengkap: ruangnya penuh, atau disknya sendiri hilang.",
+				"%s has no complete copy: it had no room, or has lost its own disk."), s.Balai)
 		case s.Short:
 			warn(a.t("%s punya lebih sedikit daripada penyimpan lain: simpulnya sempat mati, atau bagian akhirnya ditahan.",
 				"%s has less than the other keeper: it was away, or it holds back the end."), s.Balai)
+		case got.Lacking > 0:
+			a.tell(a.t("%s punya semua catatan, tetapi tidak semua dokumen.", "%s has all records, but not all documents."), s.Balai)
 		default:
 			a.tell(a.t("%s punya semuanya.", "%s has it all."), s.Balai)
 		}
 	}
 	if got.Lacking > 0 {
-		warn(a.t("%d dokumen belum sampai ke penyimpan, dan hilang.", "%d documents had not reached a keeper, and are lost."), got.Lacking)
+		warn(a.t("%d dokumen belum sampai ke penyimpan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
+			"%d documents had not reached a keeper, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
 	}
 	a.tell("%s", a.t("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
 		"The node first asks the ledger what became of its cases before it edits them."))
+	if got.Lacking > 0 {
+		a.tell(a.t("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
+			"All other work until %s is back. Ask the staff what they wrote after that."), when(got.Until))
+		return
+	}
 	if len(got.Sources) > 0 {
 		a.tell(a.t("Semua pekerjaan sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
 			"All work until %s is back. Ask the staff what they wrote after that."), when(got.Until))
@@ -154,4 +176,39 @@ func (a *app) tellRestored(got node.Restored) {
 	}
 	a.tell("%s", a.t("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat simpul dinyalakan.",
 		"The erasures, withdrawn consents, new secrecy and ended access since this file are repeated when the node starts."))
+}
+
+// tellStandIn shows who has dialled the replacement of the only balai that can be dialled.
+func (a *app) tellStandIn(s node.StandInState) {
+	connected, missing := strings.Join(s.Connected, ", "), strings.Join(s.Missing, ", ")
+	switch {
+	case connected == "":
+		a.tell(a.t("Menunggu %s menghubungi %s. Alamat itu harus menuju %s di komputer ini: periksa router dan --listen.",
+			"Waiting for %s to dial %s. That address must lead to %s on this machine: check the router and --listen."),
+			missing, s.Address, s.Listen)
+	case missing != "":
+		a.tell(a.t("Tersambung: %s. Belum: %s. Bila tetap begini, tanyakan apakah simpulnya menyala.",
+			"Connected: %s. Not yet: %s. If it stays so, ask whether those nodes are on."), connected, missing)
+	default:
+		a.tell(a.t("Tersambung: %s.", "Connected: %s."), connected)
+	}
+}
+
+// tellOfKeys says when a node that came back from a file needs an invitation.
+func (a *app) tellOfKeys(got node.Restored) {
+	var warning string
+	switch {
+	case got.KeysRefused:
+		warning = a.t("Balai lain tidak lagi menerima kunci dalam berkas ini, jadi simpul ini terputus dan perlu undangan.",
+			"The other balai no longer accept the keys in this file, so this node is cut off and needs an invitation.")
+	case got.KeysUnconfirmed:
+		warning = a.t("Tidak ada balai yang menjawab. Bila simpul tetap terputus padahal jaringan baik, berkas ini terlalu lama dan simpul perlu undangan.",
+			"No balai answered. If the node stays cut off although the network works, this file is too old and the node needs an invitation.")
+	default:
+		return
+	}
+	file := got.Code + ".undangan"
+	a.tell("%s", a.paint(amber, warning))
+	a.tell("%s serasi invite %s --out %s", a.t("Di balai lain:", "At another balai:"), got.Code, file)
+	a.tell("%s %s", a.t("Lalu di sini:", "Then here:"), a.command("rejoin", "--invitation", "@"+file))
 }

@@ -19,6 +19,8 @@ type Conn struct {
 	via     string      // the carrier next to this end, or empty
 	taken   atomic.Bool // the other end has answered, and so takes our key
 
+	standInFor string // the member whose stand-in answered the handshake, or empty
+
 	// Set by Registry.admit, never changed afterwards.
 	proto string
 	peer  string
@@ -53,7 +55,7 @@ func (c *Conn) Exporter(label string) ([]byte, error) {
 // the handshake and then says so, where its first answer would be.
 func (c *Conn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
-	if c.port == nil || c.inbound || c.taken.Load() {
+	if c.port == nil || c.inbound || c.standInFor != "" || c.taken.Load() {
 		return n, err
 	}
 	var told *net.OpError

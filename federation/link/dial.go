@@ -93,7 +93,12 @@ func (p *Port) dialFirst(ctx context.Context, id, proto string, ways []way) (*Co
 	defer context.AfterFunc(p.ctx, cancel)()
 	return race(ctx, preferring(ways, p.routes.get(id).last), func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
 		wire := meter(raw, p.counters.bytes[Handshakes])
-		c := &Conn{Conn: tls.Client(wire, clientConfig(p.registry, *p.self.Load(), id, proto)), wire: wire, port: p, via: via}
+		c := &Conn{wire: wire, port: p, via: via}
+		conf := clientConfig(p.registry, *p.self.Load(), id, proto)
+		if proto == Carry && p.needsStandIn(id) {
+			p.allowStandIn(conf, c, id)
+		}
+		c.Conn = tls.Client(wire, conf)
 		if err := p.finishHandshake(ctx, c, dialTimeout); err != nil {
 			return nil, err
 		}

@@ -190,8 +190,11 @@ func (p *Port) openLine(code string) bool {
 		_ = c.bare().Close() // it was never used
 		return true
 	}
+	if len(l.held) == 0 {
+		p.routes.endBackoff() // the dials failed for lack of a relay
+	}
 	l.held[code] = c
-	p.log.Info("this node is carried", "by", code)
+	p.log.Info("this node is carried", "by", code, "stand-in", c.standInFor != "")
 	p.wg.Go(func() { p.holdLine(code, c) })
 	return true
 }

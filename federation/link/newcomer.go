@@ -31,11 +31,16 @@ type Newcomer struct {
 	Proxy Proxy // nil means none
 	// Prove returns what shows a carrier, on this connection alone, that the newcomer was invited.
 	Prove func(*Conn) ([]byte, error)
+	// StandIn is the port at which the inviter dials the newcomer, if it cannot be dialled itself; or nil.
+	StandIn *Port
 }
 
 // Join connects to an inviter over the Join protocol: at its addresses, or through carriers.
 func (n Newcomer) Join(ctx context.Context, inviter Host, carriers ...Host) (*Conn, error) {
 	ways := addressWays(n.Proxy, false, inviter.Addrs)
+	if n.StandIn != nil {
+		ways = []way{{open: func(ctx context.Context, _ func()) (net.Conn, error) { return n.StandIn.ring(ctx, inviter.ID) }}}
+	}
 	for _, carrier := range carriers {
 		ways = append(ways, way{via: carrier.ID, open: func(ctx context.Context, answered func()) (net.Conn, error) {
 			c, err := n.plead(ctx, carrier, plea{want: wantCall, to: inviter.ID}, answered)

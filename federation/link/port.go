@@ -40,6 +40,11 @@ type Config struct {
 	// nothing in. It is still reached through carriers.
 	Shut bool
 
+	// Federation is the id from which the keys of stand-ins follow: see standin.go. Zero accepts none.
+	Federation [32]byte
+	// StandIn makes the port answer as the stand-in of its balai. It still dials with Identity.
+	StandIn bool
+
 	Log *slog.Logger // nil means none
 }
 
@@ -86,6 +91,9 @@ type Port struct {
 	refusing  sync.Map                     // ids of peers that did not take our key when last dialled
 	deserted  sync.Map                     // ids of peers on whose machine nobody listened when last dialled
 
+	federation [32]byte
+	standIn    *Identity // nil unless this port is one
+
 	ctx  context.Context // ends with Close
 	stop context.CancelFunc
 	wg   sync.WaitGroup
@@ -109,6 +117,14 @@ func Listen(c Config) (*Port, error) {
 		ln: ln, registry: c.Registry, overrides: c.Overrides, proxy: c.Proxy, shut: c.Shut, log: c.Log,
 		counters: newCounters(), protos: map[string]*protocolListener{}, knock: make(chan struct{}, 1),
 		handshakesBySource: map[netip.Addr]int{},
+	}
+	p.federation = c.Federation
+	if c.StandIn {
+		standIn, err := standInIdentity(c.Federation, c.Identity.id)
+		if err != nil {
+			return nil, errors.Join(err, ln.Close())
+		}
+		p.standIn = &standIn
 	}
 	if p.log == nil {
 		p.log = slog.New(slog.DiscardHandler)
@@ -295,7 +311,7 @@ func sourceOf(c net.Conn) netip.Addr {
 func (p *Port) shakeHands(raw net.Conn, via string) *Conn {
 	wire := meter(raw, p.counters.bytes[Handshakes])
 	c := &Conn{
-		Conn: tls.Server(wire, serverConfig(p.registry, func() Identity { return *p.self.Load() })),
+		Conn: tls.Server(wire, serverConfig(p.registry, p.serverIdentity)),
 		wire: wire, port: p, inbound: true, via: via,
 	}
 	if err := p.finishHandshake(p.ctx, c, handshakeTimeout); err != nil {

@@ -62,8 +62,7 @@ func (r *Registry) Set(peers []Peer) error {
 		return nil
 	}
 	byID, byKey, pool, err := index(peers, r.checkedCertificate)
-	active := slices.DeleteFunc(slices.Collect(maps.Values(byID)), func(p Peer) bool { return !p.Active })
-	slices.SortFunc(active, func(a, b Peer) int { return cmp.Compare(a.ID, b.ID) })
+	active := activeByCode(byID)
 
 	r.mu.Lock()
 	r.byID, r.active, r.byKey, r.pool = byID, active, byKey, pool
@@ -71,12 +70,29 @@ func (r *Registry) Set(peers []Peer) error {
 	return err
 }
 
+func activeByCode(byID map[string]Peer) []Peer {
+	active := slices.DeleteFunc(slices.Collect(maps.Values(byID)), func(p Peer) bool { return !p.Active })
+	slices.SortFunc(active, func(a, b Peer) int { return cmp.Compare(a.ID, b.ID) })
+	return active
+}
+
+// allows reports whether an open connection may stay.
+func (r *Registry) allows(c *Conn) bool {
+	switch {
+	case c.via != "" && !r.byID[c.via].Active:
+		return false
+	case c.standInFor != "":
+		return r.byID[c.standInFor].Active
+	}
+	return forStrangers(c.proto) || r.byKey[c.key] == c.peer
+}
+
 // takeEffect cuts the connections that the registry does not allow, and tells whoever waits for a change.
 func (r *Registry) takeEffect() {
 	r.mu.Lock()
 	var cut []*Conn
 	for c := range r.conns {
-		if !forStrangers(c.proto) && r.byKey[c.key] != c.peer || c.via != "" && !r.byID[c.via].Active {
+		if !r.allows(c) {
 			cut = append(cut, c)
 			delete(r.conns, c)
 		}
@@ -220,7 +236,10 @@ func (r *Registry) admit(c *Conn) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	c.proto = cs.NegotiatedProtocol
-	if !forStrangers(c.proto) {
+	if c.standInFor != "" && !r.allows(c) {
+		return ErrStranger
+	}
+	if c.standInFor == "" && !forStrangers(c.proto) {
 		p, err := r.identify(cs)
 		if err != nil {
 			return err

@@ -20,6 +20,7 @@ const (
 	invitationPrefix  = "serasi-inv-"
 	invitationVersion = 1
 	withCarriers      = 2 // the version of one that names carriers; earlier releases do not read it
+	withStandIn       = 3 // the version of one that has a StandIn, and no carriers
 	maxCarriers       = 3
 	invitationCheck   = 4 // bytes of SHA-256 that detect a typo
 	maxEndpoints      = 8
@@ -38,6 +39,7 @@ type Invitation struct {
 	Code       string    // balai code of the newcomer
 	Expires    time.Time // to the minute
 	Carriers   []Carrier // through which the inviter can be reached, 0 to 3
+	StandIn    *StandIn  // nil, unless the inviter dials the newcomer
 }
 
 // A Carrier is a member that connects a newcomer to its inviter.
@@ -82,6 +84,12 @@ func (i Invitation) Check() error {
 			errs = append(errs, fmt.Errorf("carrier: %w", err))
 		}
 	}
+	if i.StandIn != nil {
+		errs = append(errs, i.StandIn.check())
+		if len(i.Carriers) > 0 {
+			errs = append(errs, errors.New("an invitation for a stand-in has no carriers"))
+		}
+	}
 	if m := i.Expires.Unix() / 60; m <= 0 || m > math.MaxUint32 {
 		errs = append(errs, errors.New("expiry is missing"))
 	}
@@ -110,6 +118,10 @@ func (i Invitation) Encode() (string, error) {
 			b = append(putShort(putShort(b, c.Code), c.Addr), c.Pin[:]...)
 		}
 	}
+	if i.StandIn != nil {
+		b[0] = withStandIn
+		b = i.StandIn.appendTo(b)
+	}
 	sum := sha256.Sum256(b)
 	return invitationPrefix + base64.RawURLEncoding.EncodeToString(append(b, sum[:invitationCheck]...)), nil
 }
@@ -132,7 +144,7 @@ func ParseInvitation(text string) (Invitation, error) {
 	r := link.Message{Rest: body}
 	var i Invitation
 	version := r.Byte()
-	if version != invitationVersion && version != withCarriers {
+	if version < invitationVersion || version > withStandIn {
 		return Invitation{}, Invalid.Because("the invitation is of another version")
 	}
 	copy(i.Federation[:], r.Take(len(i.Federation)))
@@ -150,6 +162,9 @@ func ParseInvitation(text string) (Invitation, error) {
 			copy(c.Pin[:], r.Take(len(c.Pin)))
 			i.Carriers = append(i.Carriers, c)
 		}
+	}
+	if version == withStandIn {
+		i.StandIn = readStandIn(&r)
 	}
 	if !r.Done() || i.Check() != nil || (version == withCarriers) != (len(i.Carriers) > 0) {
 		return Invitation{}, Invalid.Because("the invitation makes no sense")

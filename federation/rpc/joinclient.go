@@ -14,6 +14,7 @@ type Newcomer struct {
 	Self       link.Identity // that its entry names
 	Invitation Invitation
 	Proxy      link.Proxy // nil means none
+	StandIn    *link.Port // see link.Newcomer
 }
 
 // ErrSilent is part of the error of a newcomer to which nobody answered.
@@ -58,7 +59,7 @@ func (n Newcomer) hosts() (inviter link.Host, carriers []link.Host) {
 
 // dialler proves the invitation to a carrier by a question for progress.
 func (n Newcomer) dialler() link.Newcomer {
-	return link.Newcomer{Self: n.Self, Proxy: n.Proxy, Prove: func(c *link.Conn) ([]byte, error) {
+	return link.Newcomer{Self: n.Self, Proxy: n.Proxy, StandIn: n.StandIn, Prove: func(c *link.Conn) ([]byte, error) {
 		return n.message(c, guestLabel, wantProgress, nil)
 	}}
 }

@@ -76,6 +76,7 @@ func FuzzParseInvitation(f *testing.F) {
 	}
 	f.Add(text)
 	f.Add("serasi-inv-")
+	f.Add(goldenStandIn(f))
 	f.Fuzz(func(t *testing.T, text string) {
 		i, err := rpc.ParseInvitation(text)
 		if err != nil {

@@ -19,6 +19,8 @@ import (
 // dropped says what becomes of each part of a file that a node of 0.1.0 does not know, and that
 // has no wording.
 var dropped = map[string]string{
+	"documents.lost": "a lost document does not travel; a line of the history does",
+
 	"case.alert":     "in words",
 	"notes.corrects": "in words",
 

@@ -315,6 +315,8 @@ type Document struct {
 	Addendum bool       `json:"addendum,omitempty"`
 	Epoch    uint64     `json:"epoch,omitempty"`   // as in Note
 	Handoff  HandoffID  `json:"handoff,omitempty"` // as in Note
+
+	Lost time.Time `json:"lost,omitzero" doc:"When the node found that the content is lost; uploading the same file brings it back"`
 }
 
 // A Consent is one tick of form F4: processing, or sharing with one recipient.

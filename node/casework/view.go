@@ -42,6 +42,7 @@ type Card struct {
 	Age      string    `json:"age,omitempty" doc:"In years, or from and to: 34, 9-11"`
 	From     string    `json:"from,omitempty" doc:"The kabupaten or kota they come from"`
 	Shut     bool      `json:"shut,omitempty" doc:"You may not open the case"`
+	Checking bool      `json:"checking,omitempty" doc:"The node was restored and is checking who has the case; its state may be out of date"`
 	Stage    Stage     `json:"stage"`
 	State    State     `json:"state"`
 	Urgency  Urgency   `json:"urgency"`

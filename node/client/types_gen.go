@@ -689,9 +689,10 @@ type Card struct {
 	Letters  string    `json:"letters,omitempty"` // The first and the last letters of the words of a name that you may not read
 	Sex      string    `json:"sex,omitempty"`
 	AgeBand  string    `json:"ageBand,omitempty"`
-	Age      string    `json:"age,omitempty"`  // In years, or from and to: 34, 9-11
-	From     string    `json:"from,omitempty"` // The kabupaten or kota they come from
-	Shut     bool      `json:"shut,omitempty"` // You may not open the case
+	Age      string    `json:"age,omitempty"`      // In years, or from and to: 34, 9-11
+	From     string    `json:"from,omitempty"`     // The kabupaten or kota they come from
+	Shut     bool      `json:"shut,omitempty"`     // You may not open the case
+	Checking bool      `json:"checking,omitempty"` // The node was restored and is checking who has the case; its state may be out of date
 	Stage    uint8     `json:"stage"`
 	State    string    `json:"state"`
 	Urgency  string    `json:"urgency"`
@@ -1238,9 +1239,10 @@ type Counted struct {
 	Letters  string    `json:"letters,omitempty"` // The first and the last letters of the words of a name that you may not read
 	Sex      string    `json:"sex,omitempty"`
 	AgeBand  string    `json:"ageBand,omitempty"`
-	Age      string    `json:"age,omitempty"`  // In years, or from and to: 34, 9-11
-	From     string    `json:"from,omitempty"` // The kabupaten or kota they come from
-	Shut     bool      `json:"shut,omitempty"` // You may not open the case
+	Age      string    `json:"age,omitempty"`      // In years, or from and to: 34, 9-11
+	From     string    `json:"from,omitempty"`     // The kabupaten or kota they come from
+	Shut     bool      `json:"shut,omitempty"`     // You may not open the case
+	Checking bool      `json:"checking,omitempty"` // The node was restored and is checking who has the case; its state may be out of date
 	Stage    uint8     `json:"stage"`
 	State    string    `json:"state"`
 	Urgency  string    `json:"urgency"`
@@ -1779,6 +1781,7 @@ type Document struct {
 	Addendum bool      `json:"addendum,omitempty"`
 	Epoch    uint64    `json:"epoch,omitempty"`
 	Handoff  string    `json:"handoff,omitempty"`
+	Lost     time.Time `json:"lost,omitzero"` // When the node found that the content is lost; uploading the same file brings it back
 }
 
 // DoseSlot is the schema DoseSlot of the OpenAPI document.

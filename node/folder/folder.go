@@ -67,6 +67,9 @@ func Create(cfg Config) (*Folder, error) {
 // Open opens the folder of a node. The database calls fatal, unless it is nil, when
 // it stops for good.
 func Open(cfg Config, fatal func(error)) (*Folder, error) {
+	if err := checkRestoreEnded(cfg.Dir); err != nil {
+		return nil, err
+	}
 	f, err := unlock(cfg, "unlock the keys")
 	if err != nil {
 		return nil, err

@@ -171,7 +171,7 @@ func rest(ctx context.Context, d time.Duration) error {
 // errNobodyHas means that all keepers have answered, and none has the piece.
 var errNobodyHas = fmt.Errorf("no keeper has this piece: %w", fs.ErrNotExist)
 
-// best fetches the generation that reaches furthest among those whose pieces the keepers have between them.
+// best fetches the rows of the generation that reaches furthest among those whose pieces the keepers have between them.
 // A batch that nobody has ends its generation.
 func (f *fetch) best(ctx context.Context, links []link) (best generation, l list, err error) {
 	for _, g := range generationsOf(links) {
@@ -188,11 +188,39 @@ func (f *fetch) best(ctx context.Context, links []link) (best generation, l list
 		}
 	}
 	if best.base.signed == nil {
-		return best, l, casework.NotFound.Because("no balai that answers keeps a whole copy of %s; try again when its keepers are on, or restore from a file", f.balai)
+		return best, l, casework.NotFound.Because(
+			"no balai that answers has a copy of %s that can be restored: repeat the same command when its backup peers are on, or add a backup file to it (serasi restore FILE); the approval stays valid", f.balai)
 	}
 	f.judge(best)
-	documents := slices.DeleteFunc(best.pieces(l), func(p wanted) bool { return !p.document || f.inFiles(p.name) })
-	return best, l, f.all(ctx, documents)
+	return best, l, nil
+}
+
+// checkKey notices a wrong recovery key before the documents are fetched, which may take hours.
+func (f *fetch) checkKey(l list, recovery string) error {
+	key, err := f.shelf.read(l.parts[0])
+	if err != nil {
+		return err
+	}
+	if _, err := store.Unseal(recovery, key); err != nil {
+		return errors.Join(casework.Invalid.Because(
+			"the copy at the backup peers was made for another recovery key: repeat the same command with that key; the approval stays valid. If that key is lost, use serasi restore FILE --file-only"), err)
+	}
+	return nil
+}
+
+func (f *fetch) documentsOf(ctx context.Context, g generation, l list) error {
+	return f.all(ctx, slices.DeleteFunc(g.pieces(l), func(p wanted) bool { return !p.document || f.inFiles(p.name) }))
+}
+
+// interrupted says how to go on when a keeper fails in the middle of a restore.
+func interrupted(keeper casework.BalaiCode, cause error) error {
+	if _, ownDisk := errors.AsType[*fs.PathError](cause); ownDisk {
+		return errors.Join(casework.Unavailable.Because(
+			"what was fetched cannot be written to this disk: make room, and repeat the same command; the approval stays valid"), cause)
+	}
+	return errors.Join(casework.Unavailable.Because(
+		"%s has stopped answering: repeat the same command when it is on, or add --from and the other backup peer; the approval stays valid",
+		keeper), cause)
 }
 
 func (f *fetch) rowsOf(ctx context.Context, g *generation) (l list, err error) {
@@ -237,12 +265,13 @@ func (f *fetch) all(ctx context.Context, pieces []wanted) error {
 	return context.Cause(ctx)
 }
 
-// answering are the keepers to ask for a piece. Each gets its share of the work.
+// answering are the keepers to ask for a piece. Each gets its share of the work. One that never took a link,
+// because it was full or has lost its own disk, hands nothing out.
 func (f *fetch) answering(n name) (all []casework.BalaiCode) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
-		if !f.sources[code].Silent {
+		if !f.sources[code].Silent && f.holdings[code].Newest != nil {
 			all = append(all, code)
 		}
 	}
@@ -270,7 +299,7 @@ func (f *fetch) piece(ctx context.Context, p wanted) error {
 			case errors.Is(err, errDamaged), errors.Is(err, errMalformed):
 				f.blame(keeper)
 			case f.mayHave(keeper, err):
-				unknown = err
+				unknown = interrupted(keeper, err)
 			}
 		}
 		if unknown == nil {
@@ -360,7 +389,7 @@ func (f *fetch) document(ctx context.Context, blob string, take func(io.Reader) 
 	}
 	for _, keeper := range f.answering(n) {
 		if err := f.from(ctx, keeper, wanted{name: n, document: true}); err != nil && f.mayHave(keeper, err) {
-			return err
+			return interrupted(keeper, err)
 		} else if err != nil {
 			continue
 		}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
-	"encoding/json"
 	"errors"
 	"io"
 	"maps"
@@ -22,14 +21,13 @@ import (
 
 // FetchedFolder, in the data folder, holds what a restore has fetched, all of it sealed. It outlives
 // a restore that fails, so that the next one goes on there and the officers need not approve again.
-const FetchedFolder = "restoring"
+const FetchedFolder = folder.RestoreFolder
 
-const (
-	applicantFile = "applicant"
-	newerFile     = "newer" // how far the keepers were: once new keys are admitted, those of a file get no answer
-)
+// newerFile says how far the keepers were: once new keys are admitted, those of a file get no answer.
+const newerFile = "newer"
 
-// Restoring says from what a node is to come back. It needs a file or an invitation.
+// Restoring says from what a node is to come back. It needs a file or an invitation. The invitation
+// of an earlier try in the same folder counts too.
 type Restoring struct {
 	Recovery   string    // the recovery key
 	Invitation string    // with it the node draws new keys, and may fetch once the officers have admitted them
@@ -40,6 +38,11 @@ type Restoring struct {
 
 	Waiting  func(fingerprint string) // told once the request is filed; may be nil
 	Fetching func()                   // told once the officers have approved; may be nil
+	// StandingIn is told who has dialled this machine, while it waits for members that it cannot dial; may be nil.
+	StandingIn func(member.StandInState)
+
+	// LeaveUnfinished is for a caller that has more to write, such as the settings, and then calls folder.EndRestore.
+	LeaveUnfinished bool
 }
 
 // Restored says from what a node came back.
@@ -51,6 +54,10 @@ type Restored struct {
 	Newer   time.Time // how far the keepers are, if the node came from a file that is older
 	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
 
+	// Of a node that came back with the keys of its file: the members refuse them, or none answered. A node
+	// with void keys works alone until it rejoins with an invitation.
+	KeysRefused, KeysUnconfirmed bool
+
 	// Settings are those with which the lost node last ran: see folder.Config.Settings. The files that they
 	// name do not come back. It is nil if the copy is from a release that saved none.
 	Settings map[string]string
@@ -61,42 +68,78 @@ func Restore(ctx context.Context, cfg folder.Config, r Restoring) (out Restored,
 	if err := cfg.Check(); err != nil {
 		return out, err
 	}
-	if r.FileOnly = r.FileOnly || r.UndoNoes; r.File == nil {
-		return fromKeepers(ctx, cfg, r, nil)
+	if err := folder.BeginRestore(cfg.Dir); err != nil {
+		return out, err
 	}
+	r.FileOnly = r.FileOnly || r.UndoNoes
+	out, err = restore(ctx, cfg, r)
+	progress, _ := os.ReadDir(filepath.Join(cfg.Dir, FetchedFolder))
+	onlyMarker := len(progress) == 1
+	if err == nil && !r.LeaveUnfinished || err != nil && onlyMarker {
+		err = errors.Join(err, folder.EndRestore(cfg.Dir))
+	}
+	return out, err
+}
+
+func restore(ctx context.Context, cfg folder.Config, r Restoring) (out Restored, err error) {
+	var a *application
+	if r.Invitation == "" {
+		a = latestApplication(cfg, r.Recovery)
+	} else if a, err = applicationFor(cfg, r.Recovery, r.Invitation); err != nil {
+		return out, err
+	}
+	switch {
+	case r.File != nil:
+		return fromFile(ctx, cfg, r, a)
+	case a == nil:
+		return out, casework.Faulty(casework.Fault{Field: "invitation", Words: "is missing"})
+	}
+	return fromKeepers(ctx, cfg, r, a, nil)
+}
+
+// fromFile restores a backup file, and fetches from the keepers if a may get more there. a may be nil.
+func fromFile(ctx context.Context, cfg folder.Config, r Restoring, a *application) (out Restored, err error) {
 	f, err := folder.Restore(ctx, cfg, r.File, r.Recovery)
 	if err != nil {
 		return out, err
 	}
-	var was chain
-	var restored store.Restored
-	if err := errors.Join(f.Setting(chainRow, &was), f.Setting(store.RestoredID, &restored)); err != nil {
-		return out, errors.Join(err, f.Close())
+	mayBeMore, err := out.examineFile(ctx, f, r.UndoNoes)
+	if a != nil && r.Invitation == "" && !a.Filed && !out.KeysRefused { // an earlier try that got nowhere
+		a = nil
 	}
-	if out.Settings, err = f.SavedSettings(); err != nil {
-		return out, errors.Join(err, f.Close())
+	if a != nil && err == nil {
+		err = a.CheckBalai(f.ID)
 	}
-	out.Until = restored.Backup
-	answered := false
-	if r.UndoNoes {
-		err = f.SaveSetting(ctx, saltRow, rand.Text())
-	} else {
-		answered, err = out.askWithFile(ctx, f, was)
-	}
-	dir := filepath.Join(cfg.Dir, FetchedFolder)
-	_, notBegun := os.Stat(dir)
-	mayBeMore := !out.Newer.IsZero() || !answered && was.Chain != 0 // revoked keys get no answer
 	switch {
 	case err != nil:
-	case r.Invitation != "" && (notBegun == nil || mayBeMore && !r.FileOnly):
-		if err := noteNewer(dir, out.Newer); err != nil {
-			return out, errors.Join(err, f.Close())
+	case a == nil:
+		out.Made, err = member.ComeBack(ctx, f)
+	case a.ID.Admitted || a.StandsIn() || !r.FileOnly && (mayBeMore || a.Filed):
+		if err = noteNewer(filepath.Join(cfg.Dir, FetchedFolder), out.Newer); err == nil {
+			return fromKeepers(ctx, cfg, r, a, f)
 		}
-		return fromKeepers(ctx, cfg, r, f)
 	default:
-		out.Made, err = member.ComeBack(ctx, f, r.Invitation)
+		out.KeysRefused, out.KeysUnconfirmed = false, false
+		out.Made, err = a.comeBackPending(ctx, f, r)
 	}
 	return out, errors.Join(err, f.Close())
+}
+
+// examineFile fills in what a restored file tells, and reports whether the keepers may have later work.
+func (out *Restored) examineFile(ctx context.Context, f *folder.Folder, undoNoes bool) (mayBeMore bool, err error) {
+	var was chain
+	var restored store.Restored
+	out.Settings, err = f.SavedSettings()
+	if err := errors.Join(err, f.Setting(chainRow, &was), f.Setting(store.RestoredID, &restored)); err != nil {
+		return false, err
+	}
+	out.Until = restored.Backup
+	if undoNoes {
+		return false, f.SaveSetting(ctx, saltRow, rand.Text())
+	}
+	answered, err := out.askWithFile(ctx, f, was)
+	seenNewer := !out.Newer.IsZero() || !notedNewer(filepath.Join(f.Config.Dir, FetchedFolder)).IsZero()
+	return seenNewer || !answered && was.Chain != 0, err // revoked keys get no answer
 }
 
 // askWithFile asks the members, with the keys of the file, how far they are beyond it and for the noes since.
@@ -108,6 +151,10 @@ func (out *Restored) askWithFile(ctx context.Context, f *folder.Folder, was chai
 	}
 	defer line.Close() //nolint:errcheck // it has only asked
 	holdings := survey(ctx, line, line.Members)
+	if len(holdings) == 0 && len(line.Members) > 0 {
+		out.KeysRefused = line.Refused()
+		out.KeysUnconfirmed = !out.KeysRefused
+	}
 	keys := append(vouched(holdings, ""), f.ID.PublicKey())
 	for _, h := range holdings {
 		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(out.Newer) {
@@ -154,22 +201,24 @@ func notedNewer(dir string) time.Time {
 }
 
 // fromKeepers closes file, which is nil or the folder as a file has filled it.
-func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *folder.Folder) (out Restored, err error) {
+func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, a *application, file *folder.Folder) (out Restored, err error) {
 	defer func() {
 		if file != nil {
 			err = errors.Join(err, file.Close())
 		}
 	}()
 	dir := filepath.Join(cfg.Dir, FetchedFolder)
-	a, err := admit(ctx, cfg, r, dir)
-	if err != nil {
-		return out, err
-	}
-	line, err := member.Call(cfg, a.ID)
+	line, err := a.Call(cfg)
 	if err != nil {
 		return out, err
 	}
 	defer func() { err = errors.Join(err, line.Close()) }()
+	if err := a.admit(ctx, line, r); err != nil {
+		return out, err
+	}
+	if r.Fetching != nil {
+		r.Fetching()
+	}
 	f := &fetch{line: line, balai: a.ID.Balai(), chosen: casework.BalaiCode(r.From), rest: cmp.Or(max(cfg.Tuning.GossipInterval, 0), 5*time.Second)}
 	if f.shelf, err = openShelf(dir); err != nil {
 		return out, err
@@ -181,6 +230,10 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *fold
 	}
 	if err != nil {
 		return out, err
+	}
+	if len(f.holdings) == 0 && line.Refused() {
+		return out, casework.Forbidden.Because(
+			"the other balai do not accept the keys of this restore any more: ask one to run serasi invite %s, and repeat the command with the new invitation", f.balai)
 	}
 	node, err := f.newest(ctx, cfg, r.Recovery, file, &out)
 	if file = node; err != nil {
@@ -194,10 +247,8 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, file *fold
 	if out.Settings, err = node.SavedSettings(); err != nil {
 		return out, err
 	}
-	if out.Made, err = a.ComeBack(ctx, node); err != nil {
-		return out, err
-	}
-	return out, os.RemoveAll(dir)
+	out.Made, err = a.ComeBack(ctx, node)
+	return out, err
 }
 
 // newest returns the folder of the file if the keepers have no more, and else one of what they have.
@@ -226,6 +277,12 @@ func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, 
 	if err != nil {
 		return file, err
 	}
+	if err := f.checkKey(l, recovery); err != nil {
+		return file, err
+	}
+	if err := f.documentsOf(ctx, g, l); err != nil {
+		return file, err
+	}
 	if file != nil {
 		f.files = f.shelf.dir
 		if err := file.Discard(f.files); err != nil {
@@ -249,42 +306,4 @@ func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, 
 		now.Past = slices.Concat(now.Past, []position{now.position}, givenUp)
 	}
 	return node, node.SaveSetting(ctx, chainRow, now)
-}
-
-// admit returns new keys of the balai that the officers have admitted. They are on the disk before the
-// request leaves, because an invitation serves once.
-func admit(ctx context.Context, cfg folder.Config, r Restoring, dir string) (a member.Applicant, err error) {
-	recipient, err := store.RecipientOf(r.Recovery)
-	if err != nil {
-		return a, err
-	}
-	path := filepath.Join(dir, applicantFile)
-	if sealed, err := os.ReadFile(path); err == nil {
-		if text, err := store.Unseal(r.Recovery, sealed); err == nil {
-			_ = json.Unmarshal(text, &a) // then it asks anew
-		}
-	}
-	if a.ID.Invitation != r.Invitation || r.Invitation == "" {
-		if a, err = member.NewApplicant(cfg, r.Invitation); err != nil {
-			return a, err
-		}
-		text, _ := json.Marshal(a) // as the store writes it
-		sealed, err := store.SealFor(recipient, text)
-		if err == nil {
-			_, err = store.Unseal(r.Recovery, sealed) // the public half would do until here
-		}
-		if err == nil {
-			err = errors.Join(os.MkdirAll(dir, 0o700), writeSynced(path, os.O_TRUNC, sealed))
-		}
-		if err != nil {
-			return a, err
-		}
-	}
-	if err := a.Apply(ctx, cfg, r.Waiting); err != nil {
-		return a, err
-	}
-	if r.Fetching != nil {
-		r.Fetching()
-	}
-	return a, nil
 }

@@ -31,13 +31,18 @@ func (m *Member) Invite(
 			Words: "must be 3 to 8 capital letters and digits, a letter first",
 		})
 	}
-	if c.address.stranded() {
-		return membership.Invitation{}, casework.Unavailable.Because("nobody can dial this node and no balai carries it, so a newcomer would not reach it: invite at another balai")
-	}
 	expires := m.clock().Add(time.Duration(hours) * time.Hour).Truncate(time.Minute)
 	self, err := m.id.TLSKey()
 	if err != nil {
 		return membership.Invitation{}, err
+	}
+	standIn := c.standInFor(string(code), self.Key())
+	if standIn == nil && c.address.stranded() {
+		return membership.Invitation{}, casework.Unavailable.Because("nobody can dial this node and no balai carries it, so a newcomer would not reach it: invite at another balai")
+	}
+	noMajority := c.checkMajorityWithout(code)
+	if noMajority != nil && (standIn != nil || c.ledger.Status().Leader == "") {
+		return membership.Invitation{}, noMajority
 	}
 	dialledAt := c.port.Advertised()
 	if c.closed() {
@@ -51,7 +56,10 @@ func (m *Member) Invite(
 		Seed:       rpc.NewSeed(),
 		Code:       string(code),
 		Expires:    expires,
-		Carriers:   carriersToName(c.port.Registry(), dialledAt, c.port.Carriers(), c.gossip.Load().Carriers()),
+		StandIn:    standIn,
+	}
+	if standIn == nil {
+		inv.Carriers = carriersToName(c.port.Registry(), dialledAt, c.port.Carriers(), c.gossip.Load().Carriers())
 	}
 	text, err := inv.Encode()
 	if err != nil {
@@ -61,8 +69,13 @@ func (m *Member) Invite(
 	if err := m.record(ctx, by, "invite"); err != nil {
 		return membership.Invitation{}, err
 	}
-	if err := c.announce(ctx, ledger.NodeID(code), ledger.Invite, body); err != nil {
-		return membership.Invitation{}, err
+	if standIn != nil {
+		err = c.deferInvitation(ctx, inv)
+	} else {
+		err = c.announce(ctx, ledger.NodeID(code), ledger.Invite, body)
+	}
+	if err != nil {
+		return membership.Invitation{}, errors.Join(noMajority, err)
 	}
 	return membership.Invitation{Code: code, Text: text, Expires: expires}, nil
 }
@@ -100,6 +113,8 @@ type joinService struct {
 	ledger  *replication.Log
 	propose func(context.Context, ledger.Command) (ledger.Result, error)
 	clock   func() time.Time
+
+	proposeDeferred func(context.Context, rpc.JoinRequest) error
 }
 
 // Join files a request in the ledger, which judges it. The newcomer gets the same
@@ -116,6 +131,9 @@ func (s joinService) Join(ctx context.Context, r rpc.JoinRequest) (rpc.JoinReply
 	if err != nil || filed {
 		return reply, err
 	}
+	if err := s.proposeDeferred(ctx, r); err != nil {
+		return rpc.JoinReply{}, err
+	}
 	res, err := s.propose(ctx, ledger.Command{
 		Act:     ledger.Request,
 		Subject: ledger.MemberOf(entry.Code),
@@ -124,10 +142,10 @@ func (s joinService) Join(ctx context.Context, r rpc.JoinRequest) (rpc.JoinReply
 	if err != nil {
 		return rpc.JoinReply{}, toPeer(err)
 	}
-	if res.Refused != ledger.NotRefused {
+	reply, filed, err = s.standing(entry.Code, entry)
+	if res.Refused != ledger.NotRefused && !filed { // else an earlier try got through meanwhile
 		return rpc.JoinReply{}, rpc.Forbidden.Because("the ledger refused: %s", res.Refused)
 	}
-	reply, _, err = s.standing(entry.Code, entry)
 	return reply, err
 }
 
@@ -212,29 +230,29 @@ func (m *Member) AwaitAdmission(ctx context.Context) error {
 	if err != nil {
 		return errors.New("this node was never admitted and holds no invitation: make it anew")
 	}
-	reply, err := m.awaitOfficers(ctx, inv)
-	if err != nil || reply.State != rpc.JoinAdmitted {
+	self, err := m.id.TLSKey()
+	if err != nil {
 		return err
+	}
+	reply := m.awaitOfficers(ctx, rpc.Newcomer{Self: self, Invitation: inv, Proxy: m.cfg.Proxy()})
+	if reply.State != rpc.JoinAdmitted {
+		return nil
 	}
 	return m.admitted(ctx, reply)
 }
 
 // awaitOfficers returns the reply that admits this node, or an empty one when ctx ends.
-func (l *local) awaitOfficers(ctx context.Context, inv rpc.Invitation) (rpc.JoinReply, error) {
-	self, err := l.id.TLSKey()
-	if err != nil {
-		return rpc.JoinReply{}, err
-	}
+func (l *local) awaitOfficers(ctx context.Context, newcomer rpc.Newcomer) rpc.JoinReply {
 	for {
-		reply, err := rpc.Newcomer{Self: self, Invitation: inv, Proxy: l.cfg.Proxy()}.Progress(ctx)
+		reply, err := newcomer.Progress(ctx)
 		switch {
 		case err != nil && ctx.Err() == nil:
 			l.log.Info("the inviting balai cannot be asked", "err", err)
 		case err == nil && reply.State == rpc.JoinAdmitted:
-			return reply, nil
+			return reply
 		}
 		if !loop.Pause(ctx, l.retryInterval(), nil) {
-			return rpc.JoinReply{}, nil
+			return rpc.JoinReply{}
 		}
 	}
 }

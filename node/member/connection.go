@@ -42,6 +42,7 @@ type Connection struct {
 	versions  sync.Map                               // code -> version of its program, as it last said
 	asked     sync.Map                               // code -> when refreshVersions last asked it
 	reopening atomic.Bool                            // the node is about to open again
+	deferring sync.Mutex                             // held while deferred invitations are read and written again
 
 	done    context.Context // ends with close
 	stop    context.CancelFunc
@@ -94,11 +95,20 @@ func (c *Connection) openPort() (err error) {
 
 // listen opens the port between balai for the members in a registry.
 func listen(f *folder.Folder, id folder.Identity, registry *link.Registry) (*link.Port, error) {
-	self, err := id.TLSKey()
+	conf, err := portConfig(f, id, registry)
 	if err != nil {
 		return nil, err
 	}
-	port, err := link.Listen(link.Config{
+	port, err := link.Listen(conf)
+	if err != nil {
+		return nil, fmt.Errorf("open the port between balai: %w", err)
+	}
+	return port, nil
+}
+
+func portConfig(f *folder.Folder, id folder.Identity, registry *link.Registry) (link.Config, error) {
+	self, err := id.TLSKey()
+	return link.Config{
 		Listen:    f.Config.Listen,
 		Advertise: id.Advertise,
 		Identity:  self,
@@ -107,11 +117,9 @@ func listen(f *folder.Folder, id folder.Identity, registry *link.Registry) (*lin
 		Proxy:     f.Config.Proxy(),
 		Shut:      f.Config.RefuseDials,
 		Log:       f.Log,
-	})
-	if err != nil {
-		return nil, fmt.Errorf("open the port between balai: %w", err)
-	}
-	return port, nil
+
+		Federation: id.Federation,
+	}, err
 }
 
 func (c *Connection) openLedger() (err error) {
@@ -188,7 +196,7 @@ func (c *Connection) serve() (err error) {
 	if err != nil {
 		return fmt.Errorf("serve other balai: %w", err)
 	}
-	gate := joinService{c.ledger, c.propose, c.clock}
+	gate := joinService{c.ledger, c.propose, c.clock, c.proposeDeferred}
 	c.join, err = rpc.ServeJoin(rpc.JoinConfig{
 		Port:    c.port,
 		Gate:    gate,

@@ -220,6 +220,10 @@ func foundLedger(ctx context.Context, f *folder.Folder, id *folder.Identity, fou
 func askToJoin(
 	ctx context.Context, f *folder.Folder, id *folder.Identity, invitation string, inv rpc.Invitation,
 ) (Made, error) {
+	if inv.StandIn != nil {
+		return Made{}, casework.Conflict.Because(
+			"this invitation is for restoring %s, the only balai that the others can dial: use it with serasi restore --invitation", inv.Code)
+	}
 	id.Federation, id.Invitation = inv.Federation, invitation
 	entry, err := newEntry(ctx, f, *id)
 	if err != nil {

@@ -2,15 +2,9 @@ package member
 
 import (
 	"context"
-	"errors"
-	"slices"
-	"time"
 
-	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/casework"
-	"serasi/node/folder"
-	"serasi/node/handoff"
 	"serasi/replication/ledger"
 )
 
@@ -92,109 +86,3 @@ func (m *Member) IsSuspended(code casework.BalaiCode) (suspended bool) {
 	})
 	return suspended
 }
-
-// An Applicant is the new keys of a balai that has lost its node, before there is a store for them.
-type Applicant struct {
-	ID folder.Identity `json:"id"`
-}
-
-// NewApplicant draws keys for the balai of an invitation.
-func NewApplicant(cfg folder.Config, invitation string) (a Applicant, err error) {
-	inv, err := ParseInvitation(invitation)
-	if err != nil {
-		return a, err
-	}
-	if a.ID, err = NewIdentity(ledger.NodeID(inv.Code), "", advertised(cfg), time.Time{}); err != nil {
-		return a, err
-	}
-	a.ID.Federation, a.ID.Invitation = inv.Federation, invitation
-	a.ID.Seal, err = handoff.PassingSealKey()
-	return a, err
-}
-
-// Apply files the request, tells waiting the fingerprint, and returns when the officers have admitted
-// the keys. It can be repeated.
-func (a *Applicant) Apply(ctx context.Context, cfg folder.Config, waiting func(fingerprint string)) error {
-	inv, err := ParseInvitation(a.ID.Invitation)
-	if err != nil {
-		return err
-	}
-	entry, err := a.ID.Entry(a.ID.Seal)
-	if err != nil {
-		return err
-	}
-	f := folder.Unopened(cfg)
-	made, err := fileRequest(ctx, f, &a.ID, inv, entry)
-	if err != nil {
-		return err
-	}
-	if waiting != nil {
-		waiting(made.Fingerprint)
-	}
-	l := local{cfg: cfg, id: a.ID, log: f.Log}
-	reply, err := l.awaitOfficers(ctx, inv)
-	a.ID.Introduced = storedPeers(reply.Peers)
-	return errors.Join(err, ctx.Err())
-}
-
-// ComeBack makes a restored folder a new incarnation under the admitted keys.
-func (a Applicant) ComeBack(ctx context.Context, f *folder.Folder) (Made, error) {
-	id := f.ID
-	if id.Code != a.ID.Code || id.Federation != a.ID.Federation {
-		return Made{}, notInvited(id.Code)
-	}
-	id.Sign, id.TLS, id.TLSSince, id.Next = a.ID.Sign, a.ID.TLS, f.Clock().UTC(), nil
-	id.Admitted, id.Invitation, id.Advertise, id.Given, id.Closed = true, "", a.ID.Advertise, "", a.ID.Closed
-	return reincarnate(ctx, f, id, a.ID.Introduced, "")
-}
-
-// ComeBack makes a restored folder a new incarnation, as Restore does.
-func ComeBack(ctx context.Context, f *folder.Folder, invitation string) (Made, error) {
-	return reincarnate(ctx, f, f.ID, nil, invitation)
-}
-
-// A Caller asks the members that a stopped node was introduced to. Nobody can dial it.
-type Caller struct {
-	Members []casework.BalaiCode
-
-	port   *link.Port
-	client *rpc.Client
-}
-
-// Call opens a Caller with the keys of id.
-func Call(cfg folder.Config, id folder.Identity) (*Caller, error) {
-	registry := link.NewRegistry()
-	if err := registry.Set(linkPeers(id.Introduced)); err != nil {
-		return nil, err
-	}
-	cfg.Listen = "127.0.0.1:0"
-	port, err := listen(folder.Unopened(cfg), id, registry)
-	if err != nil {
-		return nil, err
-	}
-	c := &Caller{port: port, client: rpc.NewClient(port)}
-	var others anyCarrier
-	for _, p := range id.Introduced {
-		if p.Code != string(id.Code) {
-			c.Members, others = append(c.Members, casework.BalaiCode(p.Code)), append(others, p.Code)
-		}
-	}
-	port.SetGuide(others)
-	return c, nil
-}
-
-// anyCarrier leads to a member directly, or else through any other: without gossip nobody says who carries whom.
-type anyCarrier []string
-
-func (g anyCarrier) WayTo(string) link.Way { return link.Way{Carriers: slices.Clone(g)} }
-func (anyCarrier) Carriers() []string      { return nil }
-func (anyCarrier) Missed(string)           {}
-
-// AskKeeper is that of a Member.
-func (c *Caller) AskKeeper(ctx context.Context, keeper casework.BalaiCode, request []byte) ([]byte, error) {
-	answer, err := c.client.AskKeeper(ctx, string(keeper), request)
-	return answer, fromPeer(err)
-}
-
-// Close ends all calls.
-func (c *Caller) Close() error { return errors.Join(c.client.Close(), c.port.Close()) }

@@ -43,7 +43,7 @@ func (b *Balai) WaitKept() {
 	now := b.Now()
 	b.c.WaitFor("the keepers of "+b.Code+" to have all", func() bool {
 		all := b.Keepers().Keepers
-		return len(all) == 2 && !slices.ContainsFunc(all, func(k health.Keeper) bool {
+		return len(all) == min(2, len(b.c.Balai)-1) && !slices.ContainsFunc(all, func(k health.Keeper) bool {
 			return !k.Until.After(now) || k.Documents > 0 || k.Trouble != ""
 		})
 	})
@@ -63,6 +63,8 @@ type Comeback struct {
 	UndoNoes bool   //
 	Inviter  *Balai // nil: there is no invitation
 	Kept     Mark   // Check goes on asking for what was acknowledged before
+
+	Meanwhile func() // runs while the restore waits for the officers; may be nil
 }
 
 // ComeBack restores a stopped balai into a new folder, and has the officer approve if that is asked.
@@ -80,7 +82,13 @@ func (b *Balai) ComeBack(how Comeback) (got node.Restored, err error) {
 		r.File = bytes.NewReader(how.Key.file)
 	}
 	if how.Inviter != nil {
-		r.Invitation, r.Waiting = b.invitation(how.Inviter), func(print string) { b.approveAnew(how.Inviter, print) }
+		r.Invitation = b.invitation(how.Inviter)
+		r.Waiting = func(print string) {
+			if how.Meanwhile != nil {
+				how.Meanwhile()
+			}
+			b.approveAnew(how.Inviter, print)
+		}
 	}
 	// As an operator does: while a keeper is silent, the same command again.
 	b.c.WaitFor("the keepers of "+b.Code+" to answer", func() bool {
