@@ -212,13 +212,16 @@ func TestUnit(t *testing.T) {
 	if !is || !strings.Contains(unit, "\nLoadCredentialEncrypted="+name+"\n") {
 		t.Errorf("the unit has no credential for the key %q", conf.Key)
 	}
-	if !strings.Contains(unit, "run --config /etc/serasi/serasi.yaml") || !strings.Contains(string(read(t, "debian/nfpm.yaml")), "dst: /etc/serasi/serasi.yaml") {
+	if !strings.Contains(unit, "run --config /etc/serasi/serasi.yaml") || !strings.Contains(string(read(t, "debian/postinst")), "/etc/serasi/serasi.yaml") {
 		t.Error("unit and package disagree about the settings")
 	}
 	for _, list := range []string{"CapabilityBoundingSet", "AmbientCapabilities"} {
 		if !strings.Contains(unit, "\n"+list+"=CAP_NET_BIND_SERVICE\n") || strings.Contains(unit, "\nPrivateUsers=") {
 			t.Errorf("%s must allow port 443 and nothing else, in the machine's own user namespace", list)
 		}
+	}
+	if !regexp.MustCompile(`(?m)^RestrictAddressFamilies=.*\bAF_NETLINK\b`).MatchString(unit) {
+		t.Error("without AF_NETLINK the node cannot list its addresses for the certificate")
 	}
 	out, there := tool(t, ".", "systemd-analyze", "security", "--offline=true", "systemd/serasi.service")
 	if !there {
@@ -240,6 +243,7 @@ func TestKubernetes(t *testing.T) {
 		Kind string
 		Data map[string]string
 		Spec struct {
+			Type     string
 			Replicas int
 			Ports    []port
 			Template struct {
@@ -262,10 +266,10 @@ func TestKubernetes(t *testing.T) {
 		if err := d.Decode(&o); err != nil {
 			break
 		}
-		kinds[o.Kind] = o
+		kinds[o.Kind+o.Spec.Type] = o
 	}
 	set := kinds["StatefulSet"]
-	if len(kinds) != 4 || set.Spec.Replicas != 1 || len(set.Spec.Template.Spec.Containers) != 1 {
+	if len(kinds) != 5 || set.Spec.Replicas != 1 || len(set.Spec.Template.Spec.Containers) != 1 {
 		t.Fatalf("objects: %+v", kinds)
 	}
 	if links := set.Spec.Template.Spec.EnableServiceLinks; links == nil || *links {
@@ -279,6 +283,13 @@ func TestKubernetes(t *testing.T) {
 	conf := settled(t, "ConfigMap", []byte(kinds["ConfigMap"].Data["serasi.yaml"]), env)
 	ports(t, conf, c.Ports[0].ContainerPort, c.Ports[1].ContainerPort)
 	ports(t, conf, kinds["Service"].Spec.Ports[0].Port, kinds["Service"].Spec.Ports[1].Port)
+	outside := kinds["ServiceLoadBalancer"].Spec.Ports
+	if len(outside) != 1 || !strings.HasSuffix(conf.Advertise, ":"+strconv.Itoa(outside[0].Port)) {
+		t.Errorf("other balai dial %s, and the cluster lets in %+v", conf.Advertise, outside)
+	}
+	if conf.PeopleURL == "" {
+		t.Error("without people-url, links and certificate name the pod's address, which changes at each start")
+	}
 	if !slices.Equal(c.Args, []string{"run", "--config", "/etc/serasi/serasi.yaml"}) {
 		t.Errorf("args %q", c.Args)
 	}

@@ -107,7 +107,7 @@ func TestPackageKeepsTheData(t *testing.T) {
 	}
 	dpkg := func(args ...string) {
 		t.Helper()
-		all := append([]string{"--root=" + root, "--force-script-chrootless", "--force-depends", "--force-not-root", "--force-architecture", "--force-confold", "--log=" + box + "/log"}, args...)
+		all := append([]string{"--root=" + root, "--force-script-chrootless", "--force-depends", "--force-not-root", "--force-architecture", "--log=" + box + "/log"}, args...)
 		cmd := exec.CommandContext(t.Context(), "dpkg", all...)
 		cmd.Env = append(os.Environ(), "PATH="+stubs+":"+os.Getenv("PATH"))
 		if b, err := cmd.CombinedOutput(); err != nil {
@@ -124,6 +124,9 @@ func TestPackageKeepsTheData(t *testing.T) {
 	dpkg("-i", one)
 	if !strings.Contains(installed("usr/bin/serasi"), "1.0") || installed("usr/lib/systemd/system/serasi.service") == "" {
 		t.Fatal("the first version is not installed")
+	}
+	if installed("etc/serasi/serasi.yaml") != string(read(t, "debian/serasi.yaml")) {
+		t.Error("a new installation has no settings")
 	}
 	checkLinks(t, filepath.Join(root, "usr/share/doc/serasi"))
 	deb, err := os.ReadFile(one)
@@ -155,6 +158,37 @@ func TestPackageKeepsTheData(t *testing.T) {
 	kept("removal", "etc/serasi/serasi.yaml", "listen: 10.0.0.1:7400\n")
 	dpkg("-P", "serasi")
 	kept("purge", "var/lib/serasi/node.db", "cases")
+	kept("purge", "etc/serasi/serasi.yaml", "")
+
+	// Without a terminal, dpkg fails where it would ask whose settings to keep.
+	const shipped = "profile: wan\n"
+	earlier := packWithConffile(t, shipped)
+	for _, settings := range []string{shipped, "listen: 10.0.0.1:7400\n"} {
+		dpkg("-i", earlier)
+		must(t, os.WriteFile(filepath.Join(root, "etc/serasi/serasi.yaml"), []byte(settings), 0o644))
+		for _, next := range []string{one, two} {
+			dpkg("-i", next)
+			kept("an upgrade from a conffile", "etc/serasi/serasi.yaml", settings)
+		}
+		dpkg("-P", "serasi")
+	}
+}
+
+// packWithConffile makes a package that ships the settings as all releases up to fab82646 did.
+func packWithConffile(t *testing.T, settings string) string {
+	t.Helper()
+	box := t.TempDir()
+	for name, content := range map[string]string{
+		"DEBIAN/control":         "Package: serasi\nVersion: 0.9\nArchitecture: amd64\nMaintainer: SERASI\nDescription: earlier\n",
+		"DEBIAN/conffiles":       "/etc/serasi/serasi.yaml\n",
+		"etc/serasi/serasi.yaml": settings,
+	} {
+		path := filepath.Join(box, "tree", name)
+		must(t, os.MkdirAll(filepath.Dir(path), 0o755))
+		must(t, os.WriteFile(path, []byte(content), 0o644))
+	}
+	tool(t, box, "dpkg-deb", "--nocheck", "--root-owner-group", "--build", "tree", "earlier.deb")
+	return filepath.Join(box, "earlier.deb")
 }
 
 // pack makes the package of a program, as make dist does. Without nfpm it says so

@@ -32,9 +32,12 @@ contents:
   - dst: /etc/credstore.encrypted
     type: dir
     file_info: {mode: 0700}
+  - dst: /etc/serasi
+    type: dir
+    file_info: {mode: 0755}
+  # serasi setup rewrites the settings, so they must be no conffile (Debian Policy 10.7.3): postinst copies this once.
   - src: ./deploy/debian/serasi.yaml
-    dst: /etc/serasi/serasi.yaml
-    type: config|noreplace
+    dst: /usr/share/serasi/serasi.yaml
     file_info: {mode: 0644}
   - src: ./bin/debian/guide
     dst: /usr/share/doc/serasi

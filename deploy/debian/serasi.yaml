@@ -8,6 +8,8 @@ listen: 0.0.0.0:7400
 
 # For staff. Behind this address stand the pages and the REST door.
 people: 127.0.0.1:8400
+# What staff type. The links and the certificate are made for it.
+# people-url: https://serasi.balai.example:8400
 # certificate: /etc/serasi/people.crt
 # certificate-key: /etc/serasi/people.key
 

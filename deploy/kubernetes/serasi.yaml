@@ -1,6 +1,6 @@
 # A balai whose node is hosted. One replica, always: two processes on one data
 # folder are refused by the folder's lock, and a node is never scaled. Fill in
-# the address that other balai dial, and make the secret:
+# advertise and people-url before the first start, and make the secret:
 #   kubectl create secret generic serasi-root --from-file=passphrase=FILE
 # The first start is by hand (first.yaml), as the guide says under "Kubernetes".
 # For Kubernetes 1.32 and later.
@@ -11,8 +11,12 @@ metadata:
 data:
   serasi.yaml: |
     listen: 0.0.0.0:7400
+    # A name for the outside address of the Service serasi-balai.
     advertise: serasi.balai.example:7400
     people: 0.0.0.0:8400
+    # What staff type; links and certificate are made for it. If the ingress shows
+    # a certificate of its own, also name its addresses in people-proxy.
+    people-url: https://pegawai.balai.example
     # For families and partners; add the port to a Service and to the NetworkPolicy too.
     # public: 0.0.0.0:9400
     profile: wan
@@ -30,6 +34,19 @@ spec:
   ports:
     - {name: balai, port: 7400, targetPort: balai}
     - {name: people, port: 8400, targetPort: people}
+---
+# Other balai come in here, by plain TCP: the nodes check each other's keys.
+apiVersion: v1
+kind: Service
+metadata:
+  name: serasi-balai
+spec:
+  type: LoadBalancer
+  externalTrafficPolicy: Local # the node limits handshakes by the caller's address
+  publishNotReadyAddresses: true # it votes and relays before it can serve staff
+  selector: {app: serasi}
+  ports:
+    - {name: balai, port: 7400, targetPort: balai}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
