@@ -68,6 +68,7 @@ type Authority struct{ own *tls.Certificate }
 var nameForm = regexp.MustCompile(`^[a-z0-9_-]+(\.[a-z0-9_-]+)*$`)
 
 // NewAuthority makes the authority of a balai for host names and addresses. It leaves out what is neither.
+// Of two names of which one lies below the other it takes only the first: see OpenDomain.
 func NewAuthority(balai string, hosts []string, now time.Time) (Pair, error) {
 	key, stored, err := NewKey()
 	if err != nil {
@@ -103,7 +104,7 @@ func constrain(c *x509.Certificate, hosts []string) {
 		case slices.Contains(hosts[:i], hosts[i]):
 		case err == nil:
 			c.PermittedIPRanges = append(c.PermittedIPRanges, &net.IPNet{IP: addr.AsSlice(), Mask: net.CIDRMask(addr.BitLen(), addr.BitLen())})
-		case nameForm.MatchString(hosts[i]):
+		case nameForm.MatchString(hosts[i]) && OpenDomain(append(slices.Clone(c.PermittedDNSDomains), hosts[i])) == "":
 			c.PermittedDNSDomains = append(c.PermittedDNSDomains, hosts[i])
 		}
 	}
@@ -113,6 +114,18 @@ func constrain(c *x509.Certificate, hosts []string) {
 			c.ExcludedDNSDomains = append(c.ExcludedDNSDomains, "."+name)
 		}
 	}
+}
+
+// OpenDomain returns a name among hosts that has another below it, or "". Name constraints cannot permit both without
+// permitting every other host below that name. Below localhost there is only the device itself.
+func OpenDomain(hosts []string) string {
+	for _, name := range hosts {
+		isBelow := func(other string) bool { return strings.HasSuffix(other, "."+name) && net.ParseIP(other) == nil }
+		if name != "localhost" && slices.ContainsFunc(hosts, isBelow) {
+			return name
+		}
+	}
+	return ""
 }
 
 // Canonical returns a name or an address as an authority lists it.

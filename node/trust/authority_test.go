@@ -13,7 +13,8 @@ import (
 // Whoever steals the key can pose as this node, and as nothing else.
 func TestAnAuthoritySignsOnlyForItsHosts(t *testing.T) {
 	now := time.Date(2027, 3, 1, 0, 0, 0, 0, time.UTC)
-	pair, err := trust.NewAuthority("SRK", []string{"Serasi.Balai.test", "id", "192.168.1.10", "2001:db8::7", "no name", "localhost"}, now)
+	pair, err := trust.NewAuthority("SRK", []string{"Serasi.Balai.test", "id", "192.168.1.10", "2001:db8::7", "no name", "localhost",
+		"balai.test", "x.serasi.balai.test"}, now)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,6 +29,7 @@ func TestAnAuthoritySignsOnlyForItsHosts(t *testing.T) {
 	server, _ := issued.TLS()
 	for host, ours := range map[string]bool{
 		"serasi.balai.test": true, "id": true, "localhost": true, "192.168.1.10": true, "2001:db8::7": true, "127.0.0.1": true,
+		"mail.balai.test": false, "y.serasi.balai.test": false,
 		"bank.test": false, "bank.co.id": false, "balai.test": false, "x.serasi.balai.test": false, "192.168.1.11": false, "2001:db8::8": false,
 	} {
 		forged := &x509.Certificate{DNSNames: []string{host}, NotBefore: now, NotAfter: now.AddDate(1, 0, 0)}
