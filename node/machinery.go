@@ -36,6 +36,8 @@ func (n *Node) openAlerts() (err error) {
 	n.alerts, err = alert.Senders(alert.Config{
 		Roots:      n.folder.Config.Roots,
 		Settings:   n.folder.Config.Alerts,
+		Dial:       n.folder.Config.DialWeb,
+		Bell:       n.accounts.AlertAddressBell,
 		Store:      n.folder.DB,
 		Recipients: n.accounts.AlertRecipients,
 		Urgent:     n.waits.UrgentMarks,

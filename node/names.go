@@ -123,6 +123,33 @@ const (
 	Grave   = health.Grave
 )
 
+// The readiness list of a checkup.
+type (
+	ReadinessItem = health.ReadinessItem
+	ItemID        = health.ItemID
+	ItemState     = health.ItemState
+)
+
+// The items of the readiness list, and their states.
+const (
+	ItemAddress     = health.ItemAddress
+	ItemCertificate = health.ItemCertificate
+	ItemRecoveryKey = health.ItemRecoveryKey
+	ItemBackup      = health.ItemBackup
+	ItemBackupPeers = health.ItemBackupPeers
+	ItemDocuments   = health.ItemDocuments
+	ItemTestMessage = health.ItemTestMessage
+	ItemPhone       = health.ItemPhone
+	ItemWatched     = health.ItemWatched
+	ItemHolidays    = health.ItemHolidays
+
+	ItemOK            = health.ItemOK
+	ItemNotApplicable = health.ItemNotApplicable
+	ItemTodo          = health.ItemTodo
+	ItemWaiting       = health.ItemWaiting
+	ItemUnknown       = health.ItemUnknown
+)
+
 // KnownVersions are the newest versions of the ledger and of the store's format that
 // this program reads and writes.
 func KnownVersions() (ledgerVersion, storeFormat int) { return int(ledger.Version), store.Format }

@@ -13,15 +13,16 @@ import (
 )
 
 func (a *app) doctorVerb() *cobra.Command {
+	var strict bool
 	cmd := &cobra.Command{
 		Use: "doctor", Aliases: []string{"periksa"}, Args: cobra.NoArgs,
 		Short: a.t("Apa yang tidak beres, apa dampaknya, dan langkah pertama; juga saat simpul mati",
 			"What is wrong, what people notice, and the first step; also when the node is down"),
 		Long: a.t(
-			"Bertanya kepada simpul yang berjalan. Kalau tidak ada yang menjawab, folder data, disk, jam, setelan, alamat, dan kunci diperiksa langsung.\n\nKode keluar: 0 baik, 3 ada yang perlu dibereskan, 4 simpul tidak berjalan dan tidak ada sebab yang ditemukan, 6 tanpa mayoritas.",
-			"Asks the running node. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 well, 3 something needs mending, 4 the node does not run and no cause was found, 6 no majority."),
+			"Bertanya kepada simpul yang berjalan tentang gangguan dan daftar kesiapannya. Kalau tidak ada yang menjawab, folder data, disk, jam, setelan, alamat, dan kunci diperiksa langsung.\n\nKode keluar: 0 tanpa gangguan, 3 ada yang perlu dibereskan, 4 simpul tidak berjalan dan tidak ada sebab yang ditemukan, 6 tanpa mayoritas.",
+			"Asks the running node for its faults and its readiness list. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 no fault, 3 something needs mending, 4 the node does not run and no cause was found, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			err := a.checkRunningNode(cmd)
+			err := a.checkRunningNode(cmd, strict)
 			f := unreachable(err)
 			if a.url != "" || f == nil {
 				return err
@@ -35,14 +36,19 @@ func (a *app) doctorVerb() *cobra.Command {
 			return a.checkStoppedNode(cmd)
 		},
 	}
+	cmd.Flags().BoolVar(&strict, "strict", false,
+		a.t("keluar dengan 3 juga bila daftar kesiapan belum beres", "exit with 3 also while the readiness list has an open item"))
 	a.settingsFlags(cmd.Flags())
 	return cmd
 }
 
 // checkRunningNode has the running node examine itself.
-func (a *app) checkRunningNode(cmd *cobra.Command) error {
+func (a *app) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	answer, summarized, err := askAboutNode(cmd.Context(), a, (*client.Client).Health)
 	found, err := convert[node.Checkup](answer, err)
+	if summarized && err == nil && strict {
+		return &failure{code: exitUnhealthy, words: a.t("daftar kesiapan tidak dapat dibaca", "the readiness list cannot be read")}
+	}
 	if summarized || err != nil {
 		return err
 	}
@@ -52,7 +58,7 @@ func (a *app) checkRunningNode(cmd *cobra.Command) error {
 	switch {
 	case found.Lamp == node.CutOff:
 		return &failure{code: exitNoQuorum, words: found.Title}
-	case len(found.Ailments) > 0:
+	case len(found.Ailments) > 0, strict && (len(found.Unready()) > 0 || len(found.Readiness) == 0):
 		return &failure{code: exitUnhealthy, words: found.Title}
 	}
 	return nil
@@ -98,7 +104,7 @@ func (a *app) showCheckup(c node.Checkup) error {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) }
 	colour := green
-	if len(c.Ailments) > 0 {
+	if len(c.Ailments)+len(c.Unready()) > 0 {
 		colour = amber
 	}
 	line("%s", a.paint(colour, plainText(c.Title)))
@@ -122,6 +128,10 @@ func (a *app) showCheckup(c node.Checkup) error {
 		if len(x.Explains) > 0 {
 			line("  %s %s", a.t("Akibatnya:", "What follows:"), strings.Join(x.Explains, ", "))
 		}
+	}
+	if len(c.Readiness) > 0 {
+		line("\n%s", a.paint(bold, a.t("Kesiapan", "Readiness")))
+		b.WriteString(a.readinessText(c.Readiness))
 	}
 	for _, x := range c.Reminders {
 		line("")

@@ -33,7 +33,7 @@ func (a *app) statusVerb() *cobra.Command {
 			if err := a.showStatus(s); err != nil {
 				return err
 			}
-			return a.verdict(s.Ready, s.Lamp, s.Raft.Voters > 0 && !s.Raft.Quorum, s.Degraded)
+			return a.verdict(s.Ready, s.Lamp, s.Raft.Voters > 0 && !s.Raft.Quorum, s.Degraded, s.OpenItems)
 		},
 	}
 	cmd.Flags().BoolVar(&ready, "ready", false, a.t("hanya tanyakan apakah simpul dapat melayani orang: 0 ya, 3 belum, 4 tak terjangkau; untuk penjaga kontainer", "only ask whether the node can serve people: 0 yes, 3 not yet, 4 unreachable; for what watches a container"))
@@ -86,7 +86,7 @@ func (a *app) health(ctx context.Context, c *client.Client) error {
 		return err
 	}
 	a.tell("%s", a.t("Belum masuk: hanya ringkasan. Lengkapnya: ", "Not signed in: a summary only. For all of it: ")+a.command("sign-in"))
-	return a.verdict(h.Ready, h.Lamp, false, h.Flags)
+	return a.verdict(h.Ready, h.Lamp, false, h.Flags, h.OpenItems)
 }
 
 func (a *app) showStatus(s client.Status) error {
@@ -112,7 +112,7 @@ func (a *app) showStatus(s client.Status) error {
 
 // verdict turns a status into the exit code. It prints warnings but exits with 0 for them;
 // otherwise whoever watches the code would learn to ignore it.
-func (a *app) verdict(ready bool, lamp string, alone bool, faults []string) error {
+func (a *app) verdict(ready bool, lamp string, alone bool, faults []string, openItems int) error {
 	switch {
 	case alone:
 		return &failure{
@@ -132,6 +132,9 @@ func (a *app) verdict(ready bool, lamp string, alone bool, faults []string) erro
 		for _, f := range faults {
 			a.tell("  %s", plainText(f))
 		}
+		a.next("doctor")
+	case openItems > 0:
+		a.tell("%s", a.paint(amber, a.t("Simpul berjalan, tetapi balai belum siap.", "The node runs, but the balai is not ready.")))
 		a.next("doctor")
 	default:
 		a.tell("%s", a.paint(green, a.t("Semua baik.", "All is well.")))

@@ -66,6 +66,9 @@ func (a *app) watchRow(b client.Watched, days int) []string {
 		"critical": a.t("gawat", "grave"), "warning": a.t("perlu diurus", "to mend"), "well": a.t("sehat", "well"),
 		"unknown": a.t("tidak diketahui", "not known"), "unstated": a.t("belum berkabar", "says nothing yet"),
 	}[b.Condition]
+	if b.Condition == "well" && b.Ready != nil && !*b.Ready {
+		condition = a.t("belum siap", "not ready")
+	}
 	line, backup, disk, clock := a.t("langsung", "direct"), "", "", ""
 	switch {
 	case b.Silent:

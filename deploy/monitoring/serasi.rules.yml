@@ -54,6 +54,16 @@ groups:
           ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan sebab selama setengah jam'
           langkah: 'serasi doctor menyebut langkah pertama; tidak perlu malam ini.'
           runbook: 'serasi doctor names the first step; it can wait until morning.'
+      - alert: SerasiReadinessOpen
+        expr: 'max by (instance, item) (serasi_readiness_item{state=~"ok|not-applicable"}) == 0'
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The item {{ $labels.item }} of the readiness list is open'
+          ringkasan: 'Butir {{ $labels.item }} di daftar kesiapan belum beres'
+          langkah: 'serasi doctor menyebut siapa yang harus bertindak dan langkahnya.'
+          runbook: 'serasi doctor says who must act, and the next step.'
       - alert: SerasiNoLeader
         expr: 'serasi_raft_has_leader == 0'
         for: 2m
@@ -224,27 +234,27 @@ groups:
           langkah: 'timedatectl; hidupkan systemd-timesyncd atau chrony.'
           runbook: 'timedatectl; switch systemd-timesyncd or chrony on.'
       - alert: SerasiClockFar
-        expr: 'abs(serasi_clock_offset_seconds) > 120'
+        expr: 'abs(serasi_clock_offset_seconds) >= 60'
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: 'The clock is more than two minutes off'
-          ringkasan: 'Jam meleset lebih dari dua menit'
+          summary: 'The clock is a minute or more off, so sign-in refuses one-time codes'
+          ringkasan: 'Jam meleset semenit atau lebih, sehingga kode sekali pakai ditolak'
           langkah: 'timedatectl; betulkan jam, jangan matikan simpul.'
           runbook: 'timedatectl; set the clock, do not stop the node.'
       - alert: SerasiBackupOld
-        expr: 'serasi_backup_age_seconds > 26 * 3600 or serasi_backup_age_seconds == -1'
+        expr: 'serasi_backup_age_seconds > 26 * 3600 or serasi_backup_age_seconds < 0'
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: 'The newest backup is older than 26 hours'
-          ringkasan: 'Cadangan terbaru lebih tua dari 26 jam'
-          langkah: 'serasi backup FILE --recipient-file recovery.key.pub; lalu periksa jadwalnya.'
-          runbook: 'serasi backup FILE --recipient-file recovery.key.pub; then look at its schedule.'
+          summary: 'There is no backup of the last 26 hours'
+          ringkasan: 'Tidak ada cadangan dalam 26 jam terakhir'
+          langkah: 'serasi doctor menyebut apakah kunci pemulihan belum ada atau pencadangan gagal.'
+          runbook: 'serasi doctor says whether the recovery key is missing or the backup fails.'
       - alert: SerasiBackupUnproven
-        expr: 'serasi_backup_tested_age_seconds > 8 * 24 * 3600 or serasi_backup_tested_age_seconds == -1'
+        expr: 'serasi_backup_tested_age_seconds > 8 * 24 * 3600 or serasi_backup_tested_age_seconds < 0'
         for: 6h
         labels:
           severity: warning
@@ -411,3 +421,13 @@ groups:
           ringkasan: 'Rujukan ke {{ $labels.balai }} telat'
           langkah: 'Telepon balai itu; /pantau menyebut pengirimnya dan sejak kapan.'
           runbook: 'Telephone that balai; /pantau says who sent them, and since when.'
+      - alert: SerasiBalaiUnready
+        expr: 'min by (balai) (serasi_balai_readiness) == 0'
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The readiness list of {{ $labels.balai }} has open items'
+          ringkasan: 'Daftar kesiapan {{ $labels.balai }} belum beres'
+          langkah: 'Minta admin IT balai itu menjalankan serasi doctor.'
+          runbook: 'Ask the IT admin of that balai to run serasi doctor.'

@@ -478,7 +478,7 @@ tests:
     interval: 1m
     input_series:
       - series: 'serasi_clock_offset_seconds{instance="a"}'
-        values: '121x20'
+        values: '60x20'
     alert_rule_test:
       - eval_time: 10m
         alertname: SerasiClockFar
@@ -487,15 +487,15 @@ tests:
               instance: 'a'
               severity: 'critical'
             exp_annotations:
-              summary: 'The clock is more than two minutes off'
-              ringkasan: 'Jam meleset lebih dari dua menit'
+              summary: 'The clock is a minute or more off, so sign-in refuses one-time codes'
+              ringkasan: 'Jam meleset semenit atau lebih, sehingga kode sekali pakai ditolak'
               langkah: 'timedatectl; betulkan jam, jangan matikan simpul.'
               runbook: 'timedatectl; set the clock, do not stop the node.'
   - name: 'SerasiClockFar is silent'
     interval: 1m
     input_series:
       - series: 'serasi_clock_offset_seconds{instance="a"}'
-        values: '120x20'
+        values: '59x20'
     alert_rule_test:
       - eval_time: 10m
         alertname: SerasiClockFar
@@ -513,10 +513,10 @@ tests:
               instance: 'a'
               severity: 'warning'
             exp_annotations:
-              summary: 'The newest backup is older than 26 hours'
-              ringkasan: 'Cadangan terbaru lebih tua dari 26 jam'
-              langkah: 'serasi backup FILE --recipient-file recovery.key.pub; lalu periksa jadwalnya.'
-              runbook: 'serasi backup FILE --recipient-file recovery.key.pub; then look at its schedule.'
+              summary: 'There is no backup of the last 26 hours'
+              ringkasan: 'Tidak ada cadangan dalam 26 jam terakhir'
+              langkah: 'serasi doctor menyebut apakah kunci pemulihan belum ada atau pencadangan gagal.'
+              runbook: 'serasi doctor says whether the recovery key is missing or the backup fails.'
   - name: 'SerasiBackupOld is silent'
     interval: 1m
     input_series:
@@ -1010,4 +1010,57 @@ tests:
     alert_rule_test:
       - eval_time: 2m
         alertname: SerasiBalaiHandoffsLate
+        exp_alerts: []
+  - name: 'SerasiReadinessOpen fires'
+    interval: 1m
+    input_series:
+      - series: 'serasi_readiness_item{instance="a",item="backup",state="ok"}'
+        values: '0x70'
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: SerasiReadinessOpen
+        exp_alerts:
+          - exp_labels:
+              instance: 'a'
+              item: 'backup'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'The item backup of the readiness list is open'
+              ringkasan: 'Butir backup di daftar kesiapan belum beres'
+              langkah: 'serasi doctor menyebut siapa yang harus bertindak dan langkahnya.'
+              runbook: 'serasi doctor says who must act, and the next step.'
+  - name: 'SerasiReadinessOpen is silent'
+    interval: 1m
+    input_series:
+      - series: 'serasi_readiness_item{instance="a",item="backup",state="ok"}'
+        values: '1x70'
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: SerasiReadinessOpen
+        exp_alerts: []
+  - name: 'SerasiBalaiUnready fires'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_readiness{instance="a",balai="MGL"}'
+        values: '0x70'
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: SerasiBalaiUnready
+        exp_alerts:
+          - exp_labels:
+              balai: 'MGL'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'The readiness list of MGL has open items'
+              ringkasan: 'Daftar kesiapan MGL belum beres'
+              langkah: 'Minta admin IT balai itu menjalankan serasi doctor.'
+              runbook: 'Ask the IT admin of that balai to run serasi doctor.'
+  - name: 'SerasiBalaiUnready is silent'
+    interval: 1m
+    input_series:
+      - series: 'serasi_balai_readiness{instance="a",balai="MGL"}'
+        values: '1x70'
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: SerasiBalaiUnready
         exp_alerts: []

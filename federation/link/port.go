@@ -85,6 +85,7 @@ type Port struct {
 	carrier   carrier
 	passages  passages
 	dialled   atomic.Pointer[time.Time] // when a member last dialled this port directly
+	relayed   atomic.Bool               // a member has connected through a relay
 	counters  *counters
 	protos    map[string]*protocolListener // never written after Listen
 	knock     chan struct{}                // holds at most one token
@@ -278,6 +279,9 @@ func (p *Port) Dialled() time.Time {
 	return time.Time{}
 }
 
+// Relayed reports whether a member has connected to this port through a relay.
+func (p *Port) Relayed() bool { return p.relayed.Load() }
+
 // enter takes a place for one handshake, if there is one.
 func (p *Port) enter(from netip.Addr) bool {
 	p.mu.Lock()
@@ -328,6 +332,8 @@ func (p *Port) shakeHands(raw net.Conn, via string) *Conn {
 	}
 	if now := time.Now(); via == "" && c.peer != "" {
 		p.dialled.Store(&now)
+	} else if c.peer != "" {
+		p.relayed.Store(true)
 	}
 	p.Expect(c.peer)
 	return c

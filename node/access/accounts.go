@@ -60,6 +60,7 @@ type Accounts struct {
 	alertWays AlertWays
 	failing   sync.Map // AlertWays with one way: the []casework.UserID whose last message failed
 	delivered sync.Map // the same: the map[casework.UserID]time.Time of the last message that left
+	bells     sync.Map // its keys are the chan struct{} of AlertAddressBell
 	log       *slog.Logger
 	facts     *room.Facts
 	trail     Trail

@@ -93,6 +93,9 @@ func (a *Accounts) SetAlerts(ctx context.Context, by casework.Actor, to AlertAdd
 		row.Alerts = to
 		return putAccount(r, row)
 	})
+	if err == nil {
+		a.ringAlertAddressBells()
+	}
 	return stored.UnlessFailed(Alerts{Address: to, Ways: a.alertWays}, err)
 }
 

@@ -13,6 +13,7 @@ import (
 	"errors"
 	"log/slog"
 	"maps"
+	"net"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -37,6 +38,11 @@ type Config struct {
 	Log        *slog.Logger
 	Every      time.Duration                  // between two rounds; 0: 30 seconds
 	Roots      func() (*x509.CertPool, error) // asked for each message
+
+	// Dial connects to the call gateway; nil: directly.
+	Dial func(ctx context.Context, network, addr string) (net.Conn, error)
+	// Bell returns a new channel that rings when somebody changes their address; may be nil.
+	Bell func() <-chan struct{}
 }
 
 const (
@@ -121,7 +127,14 @@ func (s *Sender) LastDelivery() time.Time {
 
 // Run makes rounds until ctx ends.
 func (s *Sender) Run(ctx context.Context) {
-	for range loop.AfterEvery(ctx, cmp.Or(s.cfg.Every, 30*time.Second), nil) {
+	var bell <-chan struct{}
+	if s.cfg.Bell != nil {
+		bell = s.cfg.Bell()
+	}
+	if s.load() == nil { // so that a message from before the restart can be confirmed; a round reports the error
+		s.publish()
+	}
+	for range loop.AfterEvery(ctx, cmp.Or(s.cfg.Every, 30*time.Second), bell) {
 		if err := s.Round(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Error("alerts: the database failed", "way", s.Setting, "err", err)
 		}

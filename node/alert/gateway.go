@@ -135,7 +135,7 @@ func (c Config) sendCall(ctx context.Context, m message) error {
 	if name, value, _ := strings.Cut(format.Header, ": "); token != "" {
 		req.Header.Set(name, strings.ReplaceAll(value, "{token}", token))
 	}
-	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true}
+	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DialContext: c.Dial, DisableKeepAlives: true}
 	resp, err := transport.RoundTrip(req)
 	if err != nil {
 		return err

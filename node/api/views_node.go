@@ -24,9 +24,11 @@ type Status struct {
 	Indexed    bool               `json:"indexed" doc:"The search index is complete"`
 	Ready      bool               `json:"ready"`
 	Lamp       health.Lamp        `json:"lamp" enum:"healthy,not sure,cut off" doc:"How the node finds itself"`
-	Degraded   []string           `json:"degraded" doc:"What is not as it should be, in words; empty if all is well"`
+	Degraded   []string           `json:"degraded" doc:"What is not as it should be, in words; empty if no fault is known"`
 	Codes      []string           `json:"codes,omitempty" doc:"The same by the codes of the checks"`
 	Reached    string             `json:"reached,omitempty" doc:"How other balai reach this node, in one sentence"`
+
+	OpenItems int `json:"openItems,omitempty" doc:"Items of the readiness list that do not hold; ready and lamp ignore them"`
 }
 
 // RaftStatus is the node's part in the replication of the ledger.
@@ -68,4 +70,6 @@ type Health struct {
 	Lamp  health.Lamp `json:"lamp" enum:"healthy,not sure,cut off"`
 	Flags []string    `json:"flags,omitempty" doc:"What is not as it should be, in words"`
 	Codes []string    `json:"codes,omitempty" doc:"The same by the codes of the checks"`
+
+	OpenItems int `json:"openItems,omitempty" doc:"Items of the readiness list that do not hold; ready and lamp ignore them"`
 }

@@ -893,6 +893,7 @@ type Checkup struct {
 	WayIn      *WayIn               `json:"wayIn,omitempty"`      // How this node is reached; absent before admission
 	Carried    []Carried            `json:"carried,omitempty"`    // For whom this node carries, by code
 	Alerts     []AlertWay           `json:"alerts,omitempty"`     // The ways of mail and calls that are set up
+	Readiness  []ReadinessItem      `json:"readiness,omitempty"`  // What must be proven before the balai relies on this node
 	RoundTrips map[string][]float64 `json:"roundTrips,omitempty"` // Seconds, one figure an hour for a day, oldest first; 0: not measured
 }
 
@@ -2386,10 +2387,11 @@ type Head struct {
 
 // Health is the schema Health of the OpenAPI document.
 type Health struct {
-	Ready bool     `json:"ready"`
-	Lamp  string   `json:"lamp"`
-	Flags []string `json:"flags,omitempty"` // What is not as it should be, in words
-	Codes []string `json:"codes,omitempty"` // The same by the codes of the checks
+	Ready     bool     `json:"ready"`
+	Lamp      string   `json:"lamp"`
+	Flags     []string `json:"flags,omitempty"`     // What is not as it should be, in words
+	Codes     []string `json:"codes,omitempty"`     // The same by the codes of the checks
+	OpenItems int      `json:"openItems,omitempty"` // Items of the readiness list that do not hold; ready and lamp ignore them
 }
 
 // HeardInquiry is the schema HeardInquiry of the OpenAPI document.
@@ -4852,6 +4854,19 @@ type Readiness struct {
 	Next    string        `json:"next,omitempty"` // The work that takes the case on by itself: one of the milestones, or review
 }
 
+// ReadinessItem is the schema ReadinessItem of the OpenAPI document.
+type ReadinessItem struct {
+	ID       string    `json:"id"`    // Fixed name, for programs; a later program may have more
+	State    string    `json:"state"` // The first two hold
+	Title    string    `json:"title"`
+	Evidence string    `json:"evidence"`          // What the state rests on
+	Since    time.Time `json:"since,omitzero"`    // Since when it has been open, across restarts
+	Who      string    `json:"who,omitempty"`     // Who must act; absent if it holds
+	Step     string    `json:"step,omitempty"`    // What to do next
+	Command  string    `json:"command,omitempty"` // That step as a command line
+	Page     string    `json:"page,omitempty"`    // The page for that step
+}
+
 // ReadinessTo is the schema ReadinessTo of the OpenAPI document.
 type ReadinessTo struct {
 	Stage   uint8  `json:"stage"`
@@ -5727,21 +5742,23 @@ type StatedFinding struct {
 // StatedKeeper is the schema StatedKeeper of the OpenAPI document.
 type StatedKeeper struct {
 	Balai  string    `json:"balai"`
-	Whole  bool      `json:"whole,omitempty"` // It has a copy that can be restored
+	Whole  bool      `json:"whole,omitempty"` // It has a copy that can be restored, with its documents
 	Lacks  time.Time `json:"lacks,omitzero"`  // Since when it lacks what was written, if for more than a quarter of an hour
 	Proven time.Time `json:"proven,omitzero"` // When it last proved to have the copy
 }
 
 // Statement is the schema Statement of the OpenAPI document.
 type Statement struct {
-	V      int             `json:"v,omitempty"`      // 1; fields may be added within a format
-	At     time.Time       `json:"at"`               // When it was made, by the clock of that node
-	Grave  []StatedFinding `json:"grave,omitempty"`  // What that node finds grave
-	Mild   []StatedFinding `json:"mild,omitempty"`   // What else it finds wrong with itself
-	Term   uint64          `json:"term,omitempty"`   // In which that node leads and finds members astray
-	Astray []string        `json:"astray,omitempty"` // Members that do not follow the ledger, as the leader finds
-	Vitals *Vitals         `json:"vitals,omitempty"` // Its figures
-	Days   string          `json:"days,omitempty"`   // How it found itself on the last 90 days, a letter a day, ending on the day of at
+	V       int             `json:"v,omitempty"`      // 1; fields may be added within a format
+	At      time.Time       `json:"at"`               // When it was made, by the clock of that node
+	Grave   []StatedFinding `json:"grave,omitempty"`  // What that node finds grave
+	Mild    []StatedFinding `json:"mild,omitempty"`   // What else it finds wrong with itself
+	Term    uint64          `json:"term,omitempty"`   // In which that node leads and finds members astray
+	Astray  []string        `json:"astray,omitempty"` // Members that do not follow the ledger, as the leader finds
+	Vitals  *Vitals         `json:"vitals,omitempty"` // Its figures
+	Days    string          `json:"days,omitempty"`   // How it found itself on the last 90 days, a letter a day, ending on the day of at
+	Ready   *bool           `json:"ready,omitempty"`  // Its whole readiness list holds; absent if its program has no such list
+	Watches Watches         `json:"watches,omitzero"` // The other balai whose critical faults reach a person there
 }
 
 // Status is the schema Status of the OpenAPI document.
@@ -5759,10 +5776,11 @@ type Status struct {
 	Cases      map[string]int `json:"cases"`   // How many cases are in each state, apart from secret ones. Complete once indexed is true
 	Indexed    bool           `json:"indexed"` // The search index is complete
 	Ready      bool           `json:"ready"`
-	Lamp       string         `json:"lamp"`              // How the node finds itself
-	Degraded   []string       `json:"degraded"`          // What is not as it should be, in words; empty if all is well
-	Codes      []string       `json:"codes,omitempty"`   // The same by the codes of the checks
-	Reached    string         `json:"reached,omitempty"` // How other balai reach this node, in one sentence
+	Lamp       string         `json:"lamp"`                // How the node finds itself
+	Degraded   []string       `json:"degraded"`            // What is not as it should be, in words; empty if no fault is known
+	Codes      []string       `json:"codes,omitempty"`     // The same by the codes of the checks
+	Reached    string         `json:"reached,omitempty"`   // How other balai reach this node, in one sentence
+	OpenItems  int            `json:"openItems,omitempty"` // Items of the readiness list that do not hold; ready and lamp ignore them
 }
 
 // Stay is the schema Stay of the OpenAPI document.
@@ -6428,15 +6446,16 @@ type Warning struct {
 
 // Watch is the schema Watch of the OpenAPI document.
 type Watch struct {
-	Balai      string         `json:"balai"` // Whose node says this
-	At         time.Time      `json:"at"`
-	Title      string         `json:"title"`                // The state in one sentence
-	CutOff     bool           `json:"cutOff,omitempty"`     // This node hears nobody, so it cannot tell how the others are
-	Federation []Ailment      `json:"federation,omitempty"` // What is wrong with all together, and with no single balai
-	Balais     []Watched      `json:"balais"`               // All active members and this balai, the worst first
-	Late       []LateHandoffs `json:"late"`                 // By the ledger, the oldest first
-	Group      *Following     `json:"group,omitempty"`      // The ledger as this node sees it; absent before admission
-	Today      string         `json:"today"`                // In western Indonesian time: the last of each balai's days
+	Balai      string          `json:"balai"` // Whose node says this
+	At         time.Time       `json:"at"`
+	Title      string          `json:"title"`                // The state in one sentence
+	CutOff     bool            `json:"cutOff,omitempty"`     // This node hears nobody, so it cannot tell how the others are
+	Federation []Ailment       `json:"federation,omitempty"` // What is wrong with all together, and with no single balai
+	Balais     []Watched       `json:"balais"`               // All active members and this balai, the worst first
+	Late       []LateHandoffs  `json:"late"`                 // By the ledger, the oldest first
+	Group      *Following      `json:"group,omitempty"`      // The ledger as this node sees it; absent before admission
+	Today      string          `json:"today"`                // In western Indonesian time: the last of each balai's days
+	Readiness  []ReadinessItem `json:"readiness,omitempty"`  // Of the balai whose node says this
 }
 
 // Watched is the schema Watched of the OpenAPI document.
@@ -6461,6 +6480,13 @@ type Watched struct {
 	Late      int       `json:"late,omitempty"`     // Handoffs to it that are late
 	Stated    time.Time `json:"stated,omitzero"`    // When it signed its figures, by its own clock
 	Vitals    *Vitals   `json:"vitals,omitempty"`   // Absent if it says nothing of itself yet
+	Ready     *bool     `json:"ready,omitempty"`    // Its whole readiness list holds; absent if that is not known
+}
+
+// Watches is the schema Watches of the OpenAPI document.
+type Watches struct {
+	WithPhone    []string `json:"withPhone,omitempty"` // Their duty phone number is known there
+	WithoutPhone []string `json:"withoutPhone,omitempty"`
 }
 
 // Watching is the schema Watching of the OpenAPI document.

@@ -66,9 +66,9 @@ func (d *Directory) candidates() ([]Candidate, error) {
 		switch p, said := d.profileOf(kept, code); {
 		case code == "":
 		case code == d.cfg.Balai && own.saysSomething():
-			all[i].Profile, all[i].Described = own, true
+			all[i].Profile, all[i].Described = own, !own.onlyPhone()
 		case said:
-			all[i].Profile, all[i].Described = p, true
+			all[i].Profile, all[i].Described = p, !p.onlyPhone()
 		}
 	}
 	return all, nil

@@ -26,8 +26,9 @@ const profileRow = caseload.ProfileRow
 // A Directory is what this node knows of all balai. All methods may be called concurrently;
 // Run is called once.
 type Directory struct {
-	cfg  Config
-	bell chan struct{} // rings when a question or an answer wants to leave
+	cfg    Config
+	bell   chan struct{} // rings when a question or an answer wants to leave
+	edited chan struct{} // rings when the own profile has changed
 
 	sources  []func(*Registers) error
 	promises follow.Extracts[referral.Stored, bedPromise]
@@ -39,7 +40,7 @@ func Open(cfg Config) (*Directory, error) {
 		return nil, err
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
-	d := &Directory{cfg: cfg, bell: make(chan struct{}, 1)}
+	d := &Directory{cfg: cfg, bell: make(chan struct{}, 1), edited: make(chan struct{}, 1)}
 	d.AddSource(d.fillSiteChecks)
 	return d, nil
 }
@@ -52,7 +53,7 @@ func (d *Directory) Run(ctx context.Context) {
 	var carrier sync.WaitGroup
 	defer carrier.Wait()
 	carrier.Go(func() { d.deliverLoop(ctx) })
-	for range loop.Every(ctx, d.cfg.Poll, nil) {
+	for range loop.Every(ctx, d.cfg.Poll, d.edited) {
 		if err := d.Exchange(ctx); err != nil && ctx.Err() == nil {
 			d.cfg.Log.Warn("the directory could not be kept", "err", err)
 		}
@@ -213,6 +214,7 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 	if err != nil {
 		return Profile{}, err
 	}
+	loop.Ring(d.edited)
 	p.Registers = d.ownRegisters()
 	return p, nil
 }

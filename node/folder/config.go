@@ -37,7 +37,7 @@ type Config struct {
 	Peers     string // file of lines "CODE host:port": dial these peers elsewhere; empty for none
 	Clock     string // file with a duration, re-read while running, added to the wall clock; empty for none
 
-	DialProxy   string // URL of a web proxy through which other balai and webhooks are dialled; empty: HTTPS_PROXY, if any
+	DialProxy   string // URL of a web proxy through which other balai, webhooks, ACME and calls are dialled; empty: HTTPS_PROXY, if any
 	RefuseDials bool   // hang up on whoever dials Listen, as a router does that lets nothing in
 	NoCarry     bool   // pass nothing on between other balai
 	CarryPerDay uint64 // bytes that are passed on for the calls of one balai in a day; 0: the default
@@ -157,6 +157,9 @@ func (c Config) Check() error {
 	faults = append(faults, c.publicFaults()...)
 	return casework.Faulty(append(faults, c.Alerts.Faults()...)...)
 }
+
+// IsRehearsal reports whether the node is for practice: only then may its root key lie in a plain file.
+func (c Config) IsRehearsal() bool { return c.Tuning.LetAnybodyKey }
 
 // Roots returns whom the node trusts when it dials a server of others.
 func (c Config) Roots() (*x509.CertPool, error) { return trust.Roots(c.TrustedAuthority) }

@@ -22,7 +22,8 @@ type System struct {
 	Memory     func() (available, total uint64)                 // in bytes; a total of 0 is unknown
 	Networked  func() bool                                      // an interface other than the loopback has an address
 	Goroutines func() int
-	Disk       func() (string, error) // what tells the data folder from a copy of it
+	Disk       func() (string, error)     // what tells the data folder from a copy of it
+	Addresses  func() ([]net.Addr, error) // of the interfaces
 }
 
 // SystemOf returns c.Tuning.System with the operating system in place of nil fields.
@@ -37,6 +38,9 @@ func SystemOf(c Config) System {
 	}
 	if s.Networked == nil {
 		s.Networked = networked
+	}
+	if s.Addresses == nil {
+		s.Addresses = net.InterfaceAddrs
 	}
 	if s.Goroutines == nil {
 		s.Goroutines = runtime.NumGoroutine

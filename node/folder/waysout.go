@@ -1,6 +1,9 @@
 package folder
 
 import (
+	"context"
+	"errors"
+	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -23,6 +26,30 @@ func (c Config) Proxy() link.Proxy {
 		}
 		return at
 	}
+}
+
+// DialWeb connects to a web service that the settings name, such as ACME or the call gateway. It tries the proxy first,
+// if there is one, and then the direct way: proxies often refuse a server in the office's own network.
+func (c Config) DialWeb(ctx context.Context, network, addr string) (net.Conn, error) {
+	var refused error
+	if proxy := c.Proxy(); proxy(addr) != nil && !isLocalhost(addr) {
+		conn, err := proxy.Dial(ctx, addr, addr)
+		if err == nil {
+			return conn, nil
+		}
+		refused = err
+	}
+	conn, err := new(net.Dialer).DialContext(ctx, network, addr)
+	if err != nil {
+		return nil, errors.Join(refused, err)
+	}
+	return conn, nil
+}
+
+// isLocalhost reports whether host:port is one of those to which the settings allow plain HTTP. No proxy may see that.
+func isLocalhost(addr string) bool {
+	host, _, _ := net.SplitHostPort(addr)
+	return host == "localhost" || host == "127.0.0.1" || net.IPv6loopback.Equal(net.ParseIP(host))
 }
 
 // AllowedWebhooks reads c.WebhookAllow. It reports false unless each entry is one address with its port.

@@ -57,6 +57,9 @@ type History struct {
 	// says. Rehearsals have less.
 	Patience time.Duration
 
+	// Evidence is the part that the node stores, and gives back after a restart.
+	Evidence Evidence
+
 	since map[key]time.Time
 	terms []sample // one a term, of the last hour
 	free  []sample // of the disk, one in ten minutes, of a week
@@ -99,8 +102,9 @@ func (h *History) Examine(f Facts) Checkup {
 		Balais:   contacts(f),
 		Alone:    alone(f, h),
 	}
+	c.Readiness = h.Evidence.readiness(f)
 	if a := f.Address; a != nil {
-		c.WayIn, c.Carried = a.wayIn(), a.Carried
+		c.WayIn, c.Carried = a.wayIn(h.Evidence.Reached.proves(a)), a.Carried
 	}
 	if f.Work != nil {
 		c.Alerts = f.Work.Alerts
@@ -163,16 +167,20 @@ func (h *History) Examine(f Facts) Checkup {
 // recordOnset records when each fault began, and forgets those that are
 // gone.
 func (h *History) recordOnset(all []*fault, now time.Time) {
-	next := map[key]time.Time{}
+	next, durable := map[key]time.Time{}, map[string]time.Time{}
 	for _, x := range all {
 		k := key{subject{x.check.code, x.about}, x.repeats}
 		x.since = now
 		if t, ok := h.since[k]; ok && t.Before(now) {
 			x.since = t
 		}
+		if x.durable() {
+			x.since = earliest(h.Evidence.Onsets[x.onsetName()], x.since)
+			durable[x.onsetName()] = x.since
+		}
 		next[k] = x.since
 	}
-	h.since = next
+	h.since, h.Evidence.Onsets = next, durable
 }
 
 func (h *History) patience(k *check) time.Duration {
@@ -244,6 +252,9 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 var isolatingFaults = []string{"network.down", "wan.cut", "quorum.lost", "group.leaderless"}
 
 func verdict(c Checkup) (Lamp, string) {
+	if open := len(c.Unready()); open > 0 && len(c.Ailments) == 0 {
+		return Healthy, fmt.Sprintf("The node runs, but the balai is not ready: %d of %d items open.", open, len(c.Readiness))
+	}
 	if len(c.Ailments) == 0 {
 		return Healthy, "Everything works."
 	}

@@ -48,7 +48,8 @@ var strandedChecks = []check{
 		known:    stranded,
 		causes:   []string{"node.folder"},
 		impact:   "The node cannot start, so nobody can work here.",
-		step:     "Bring back the file or the credential of the root key. Without it only a backup and its recovery key help.",
+		step:     "Unlock the node with the recovery sheet from the safe, or bring back the file or the credential of the root key.",
+		command:  "recovery unlock",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Stranded.Key != "", "The root key cannot be read", f.Stranded.Key)
 		},
@@ -171,7 +172,7 @@ var machineChecks = []check{
 		severity: Mild,
 		after:    time.Minute,
 		known:    func(f Facts) bool { return f.Clock != nil && f.Clock.Known },
-		impact:   "Times on this node's pages and papers are wrong.",
+		impact:   wrongClock,
 		step:     "Set the clock of this machine, and keep it by NTP.",
 		find: func(f Facts, _ *History) []finding {
 			ahead := f.Clock.Ahead
@@ -180,17 +181,18 @@ var machineChecks = []check{
 				side = "behind"
 			}
 			found := findingIf(ahead.Abs() > 30*time.Second || f.Clock.Refuses, "The clock of this machine is wrong", fmt.Sprintf("%s %s of the other balai", span(ahead), side))
-			return graveIf(ahead.Abs() > 2*time.Minute || f.Clock.Refuses, found)
+			return graveIf(ahead.Abs() >= signInSkew || f.Clock.Refuses, found)
 		},
 	},
 	{
 		code:     "clock.moved",
 		severity: Mild,
 		known:    func(f Facts) bool { return f.Clock != nil },
-		impact:   "Times on this node's pages and papers are wrong.",
+		impact:   wrongClock,
 		step:     "Take the clock setting out of the settings: it is for rehearsals.",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Clock.Moved != 0, "The clock is moved for a test", fmt.Sprintf("by %s", span(f.Clock.Moved)))
+			found := findingIf(f.Clock.Moved != 0, "The clock is moved for a test", fmt.Sprintf("by %s", span(f.Clock.Moved)))
+			return graveIf(f.Clock.Moved.Abs() >= signInSkew && !f.Rehearsal, found) // a rehearsal asks for no codes
 		},
 	},
 	{

@@ -20,6 +20,14 @@ const (
 	timeIsAhead = "Invitations are refused, deadlines of handoffs stand still, and their dates are wrong."
 )
 
+const clocksApart = "clock.apart"
+
+// signInSkew is the error of a clock from which sign-in refuses every one-time code. It takes the codes of one
+// step of 30 seconds to either side, so it refuses some from half of this on.
+const signInSkew = time.Minute
+
+const wrongClock = "Sign-in can refuse the right code of an authenticator app, and always does from one minute on. Times on papers are wrong."
+
 // leapt finds a ledger whose time is ahead, where officers can set it back or cannot yet.
 func leapt(canSetBack bool) func(Facts, *History) []finding {
 	return func(f Facts, _ *History) []finding {
@@ -33,16 +41,16 @@ func leapt(canSetBack bool) func(Facts, *History) []finding {
 
 var timeChecks = []check{
 	{
-		code:     "clock.apart",
-		severity: Mild,
+		code:     clocksApart,
+		severity: Grave,
 		after:    time.Minute,
 		known:    peered,
 		call:     true,
-		impact:   "Times on the pages and papers of one of the two are wrong; handoffs may wait.",
+		impact:   "Where the clock is wrong, sign-in refuses the codes of authenticator apps, and times on papers are wrong. Handoffs may wait.",
 		step:     "Compare both clocks with a telephone's, and set the one that is wrong.",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			judged := f.Clock != nil && f.Clock.Known // then the one that is wrong says so itself
-			return findingIf(!judged && (p.Voter || f.Group.Votes) && !p.Silent(f) && p.Clock.Abs() > 5*time.Minute,
+			return findingIf(!judged && (p.Voter || f.Group.Votes) && !p.Silent(f) && p.Clock.Abs() >= signInSkew,
 				fmt.Sprintf("The clocks here and at %s differ", p.Code),
 				fmt.Sprintf("by %s, and no third voter tells which is right", span(p.Clock)))
 		}),

@@ -54,7 +54,7 @@ var trustChecks = []check{
 		causes:   []string{"public.unpassed", "acme.failed"},
 		known:    func(f Facts) bool { return f.Machine != nil },
 		impact:   "Families and partners meet a warning that fills the page, and many turn back.",
-		step:     "Set public-acme, or name a certificate from a public authority in public-certificate.",
+		step:     publicCertificateStep,
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Machine.PublicUntrusted, "Browsers do not trust the public port", "its certificate is signed by this node or by itself")
 		},

@@ -210,7 +210,7 @@ var workChecks = []check{
 		severity: Grave,
 		known:    backedUp,
 		impact:   "Some documents cannot be opened; only older backups still hold them.",
-		step:     "Copy the older backups to a safe place before they age out, and look at the disk.",
+		step:     damagedDocumentsStep,
 		page:     "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Backup.Damaged > 0, "The last backup lacks damaged documents", fmt.Sprintf("%d files on this disk do not open", f.Backup.Damaged))
@@ -233,7 +233,7 @@ var workChecks = []check{
 				x, age = finding{title: "There is no backup", evidence: "none was ever made on this node"}, b.Lived
 			}
 			switch {
-			case age <= 26*time.Hour:
+			case age <= backupAgeMost:
 				return nil
 			case age > 7*24*time.Hour:
 				x.severity = Grave
@@ -251,7 +251,7 @@ var workChecks = []check{
 		page:     "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			b := f.Backup
-			return findingIf(b.Age >= 0 && (b.Proven > 8*24*time.Hour || b.Proven < 0 && b.Lived > 8*24*time.Hour), "No backup was restored for a test lately", provenWords(b))
+			return findingIf(b.Age >= 0 && (b.Proven > provenAgeMost || b.Proven < 0 && b.Lived > provenAgeMost), "No backup was restored for a test lately", provenWords(b))
 		},
 	},
 }

@@ -162,6 +162,8 @@ type Checkup struct {
 	Carried   []Carried     `json:"carried,omitempty" doc:"For whom this node carries, by code"`
 	Alerts    []AlertWay    `json:"alerts,omitempty" doc:"The ways of mail and calls that are set up"`
 
+	Readiness []ReadinessItem `json:"readiness,omitempty" doc:"What must be proven before the balai relies on this node"`
+
 	RoundTrips map[casework.BalaiCode][]float64 `json:"roundTrips,omitempty" doc:"Seconds, one figure an hour for a day, oldest first; 0: not measured"`
 }
 
@@ -178,6 +180,7 @@ func (c Checkup) In(l casework.Language) Checkup {
 	for i, a := range c.Ailments {
 		c.Ailments[i] = a.In(l)
 	}
+	c.Readiness = readinessIn(l, c.Readiness)
 	c.Reminders = slices.Clone(c.Reminders)
 	for i, a := range c.Reminders {
 		c.Reminders[i] = a.In(l)
@@ -241,6 +244,9 @@ func (c Checkup) Report(l casework.Language, zone *time.Location) string {
 		if a.Command != "" {
 			line("    ", a.Command)
 		}
+	}
+	for _, item := range said.Unready() {
+		line("[", string(item.State), "] ", item.Title, " (", string(item.ID), "): ", item.Evidence)
 	}
 	return b.String()
 }

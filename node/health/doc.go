@@ -2,6 +2,9 @@
 // judges them by a table of checks, finds the root causes, and remembers when each began.
 // Pages, command line, /healthz and metrics all show the same checkup.
 //
+// A checkup also has the readiness list. A fault is reported when there is evidence of it; an item of that
+// list is open until there is evidence for it. "Everything works" needs both: no fault, and no open item.
+//
 // A node signs a Statement of its checkup for all others. A Watcher joins those of all members with what
 // this node hears of them into a Watch, and keeps their Days.
 //

@@ -129,6 +129,9 @@ var faulty = map[string]func(*health.Facts){
 	"keeper.behind": func(f *health.Facts) {
 		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now.Add(-time.Hour), LacksSince: f.Now.Add(-time.Hour)})
 	},
+	"keeper.documents": func(f *health.Facts) {
+		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Documents: 2, DocumentsSince: f.Now.Add(-time.Hour)})
+	},
 	"keeper.fails": func(f *health.Facts) {
 		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Trouble: health.KeeperFails})
 	},
@@ -279,7 +282,7 @@ func TestCausesHideWhatFollows(t *testing.T) {
 
 // What is due within weeks is told, and is no fault.
 func TestRemindersAreNoFaults(t *testing.T) {
-	f := well()
+	f := ready()
 	if c := new(health.History).Examine(f); len(c.Reminders) > 0 {
 		t.Fatalf("nothing is due: %+v", c.Reminders)
 	}

@@ -31,6 +31,9 @@ type Facts struct {
 	Backup   *Backup
 	Release  *Release  // nil: this node has no signed release
 	Stranded *Stranded // what a node that does not run was found to need
+
+	Setup     SetupFacts
+	Rehearsal bool // the node is for practice, on one machine
 }
 
 // Disk is the disk of the data folder.
@@ -74,6 +77,8 @@ type Machine struct {
 
 	CertificateLife, PublicCertificateLife time.Duration // from beginning to end; 0: long
 
+	Links           []Link         // that the node prints or sends
+	AuthorityWide   string         // a name below which the newest authority can sign for any host
 	AuthorityWaits  bool           // a new authority is prepared, and not in force
 	Uncovered       string         // a name or address of the staff's port for which the newest authority cannot sign
 	PublicUntrusted bool           // the public port shows a certificate that no visitor's browser trusts
@@ -91,6 +96,7 @@ type Address struct {
 	Lost    int    // balai that dialled it and did not find this node; 0: it is there, or nobody could say
 	Refused string // address that the settings name and that does not lead here; it does not count
 
+	Reached  bool                 // in this run a balai has dialled it or, if Closed, has connected through a relay
 	Closed   bool                 // nobody can dial this node
 	Carriers []casework.BalaiCode // that carry for it now
 	Declined []casework.BalaiCode // that were asked to, and said no
@@ -178,6 +184,7 @@ type UnsentAlert struct {
 
 // Backup is the state of the backups.
 type Backup struct {
+	Keyed  bool          // a recovery key is in use
 	Age    time.Duration // of the newest; negative: there is none
 	Proven time.Duration // since one was last restored for a test; negative: never
 	Lived  time.Duration // how long this node has been there

@@ -65,6 +65,7 @@ type KeepingFacts struct {
 	Keyed, Failed  bool
 	Every, Running time.Duration // between batches; since the node started
 	Keepers        []Keeper
+	Keeps          []casework.BalaiCode          // the balai that this node backs up
 	Returned       map[casework.BalaiCode]uint64 // balai whose copy was handed out lately, with the event that allowed it
 }
 
@@ -82,7 +83,7 @@ var keepingChecks = []check{
 		known:    kept,
 		causes:   []string{"disk.full", "store.stopped", "store.damaged"},
 		impact:   "If the disk is lost, only a backup that somebody has copied elsewhere brings the cases back.",
-		step:     "Copy the backups to another machine until another balai keeps this one.",
+		step:     copyElsewhereStep,
 		command:  "keeper list",
 		page:     "/titipan",
 		find: func(f Facts, _ *History) []finding {
@@ -99,14 +100,33 @@ var keepingChecks = []check{
 		known:    kept,
 		causes:   []string{"keeper.newer"},
 		impact:   "If the disk is lost now, that balai cannot give back the latest work.",
-		step:     "Ask that balai whether its node is on and has room, or choose another keeper.",
+		step:     askKeeperStep,
 		command:  "keeper list",
 		page:     "/titipan",
 		find: func(f Facts, _ *History) (all []finding) {
 			k := f.Backup.Keeping
 			for _, keeper := range k.Keepers {
-				if evidence := behindWords(keeper, f.Now, keeperPatience*k.Every); evidence != "" && k.settled() {
+				if evidence := k.behind(keeper, f.Now); evidence != "" {
 					all = append(all, finding{title: fmt.Sprintf("The copy at %s is behind", keeper.Balai), evidence: evidence})
+				}
+			}
+			return all
+		},
+	},
+	{
+		code:     "keeper.documents",
+		severity: Mild,
+		known:    kept,
+		impact:   "If the disk is lost now, that balai cannot give those documents back.",
+		step:     budgetStep,
+		command:  "keeper list",
+		page:     "/titipan",
+		find: func(f Facts, _ *History) (all []finding) {
+			k := f.Backup.Keeping
+			for _, keeper := range k.Keepers {
+				if k.lacksDocuments(keeper, f.Now) && k.behind(keeper, f.Now) == "" {
+					title := fmt.Sprintf("The copy at %s lacks documents", keeper.Balai)
+					all = append(all, finding{title: title, evidence: lackingWords(keeper)})
 				}
 			}
 			return all
@@ -117,7 +137,7 @@ var keepingChecks = []check{
 		severity: Mild,
 		known:    kept,
 		impact:   "That balai may not be able to give the copy back.",
-		step:     "What was damaged is sent again. If this stays, have its disk looked at and choose another keeper.",
+		step:     failingKeeperStep,
 		command:  "keeper list",
 		page:     "/titipan",
 		find: func(f Facts, _ *History) (all []finding) {
@@ -132,7 +152,7 @@ var keepingChecks = []check{
 		severity: Grave,
 		known:    kept,
 		impact:   "The work since the older state that this node came from is missing here, and that keeper gets no new work.",
-		step:     "Restore again with an invitation. Or the head gives up what the keepers have.",
+		step:     newerKeeperStep,
 		command:  "restore --recovery FILE --invitation @FILE",
 		page:     "/titipan",
 		find: func(f Facts, _ *History) []finding {
@@ -146,15 +166,35 @@ var keepingChecks = []check{
 	},
 }
 
-func behindWords(k Keeper, now time.Time, patience time.Duration) string {
+// overdue reports whether a gap is older than copying takes. Its beginning is stored, so a restart hides none.
+func (k KeepingFacts) overdue(since, now time.Time) bool {
+	return !since.IsZero() && casework.Since(now, since) > keeperPatience*k.Every
+}
+
+// behind says why the rows at a backup peer are behind, or returns "".
+func (k KeepingFacts) behind(peer Keeper, now time.Time) string {
+	overdue := k.overdue(peer.LacksSince, now)
 	switch {
-	case k.Trouble == KeeperNewer:
-	case k.Trouble == KeeperFull:
+	case peer.Trouble == KeeperNewer:
+	case peer.Trouble == KeeperFull:
 		return "it has no more room"
-	case k.Until.IsZero():
+	case peer.Until.IsZero() && (overdue || peer.LacksSince.IsZero() && k.settled()):
 		return "it has no whole copy yet"
-	case !k.LacksSince.IsZero() && casework.Since(now, k.LacksSince) > patience:
-		return fmt.Sprintf("it lacks the work of %s", span(casework.Since(now, k.LacksSince)))
+	case overdue:
+		return fmt.Sprintf("it lacks the work of %s", span(casework.Since(now, peer.LacksSince)))
 	}
 	return ""
+}
+
+func (k KeepingFacts) lacksDocuments(peer Keeper, now time.Time) bool {
+	return peer.Documents > 0 && k.overdue(peer.DocumentsSince, now)
+}
+
+func lackingWords(peer Keeper) string {
+	return fmt.Sprintf("it lacks documents (at most %d)", peer.Documents)
+}
+
+// documentsWaitFor reports whether a backup peer lacks any document.
+func (b *Backup) documentsWaitFor(peer casework.BalaiCode) bool {
+	return b.Keeping != nil && slices.ContainsFunc(b.Keeping.Keepers, func(k Keeper) bool { return k.Balai == peer && k.Documents > 0 })
 }

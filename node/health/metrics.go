@@ -219,6 +219,7 @@ type reader func() Reading
 var (
 	build    = prometheus.NewDesc("serasi_build_info", "Version of the program.", []string{"version"}, nil)
 	faulty   = prometheus.NewDesc("serasi_health_check", "1 if the check tells of a cause now, by its code and severity.", []string{"code", "severity"}, nil)
+	prepared = prometheus.NewDesc("serasi_readiness_item", "1 for the state of each item of the readiness list.", []string{"item", "state"}, nil)
 	state    = prometheus.NewDesc("serasi_health_state", "1 for the state in which the node finds itself.", []string{"state"}, nil)
 	peerAge  = prometheus.NewDesc("serasi_peer_heard_seconds", "Since a balai was last heard; -1 if never.", []string{"balai", "voter"}, nil)
 	peerLamp = prometheus.NewDesc("serasi_peer_state", "1 for the state in which this node holds a balai.", []string{"balai", "state"}, nil)
@@ -275,6 +276,11 @@ func collectHealth(c Checkup, gauge func(*prometheus.Desc, float64, ...string)) 
 		for _, s := range []Severity{Mild, Grave} {
 			told := slices.ContainsFunc(c.Ailments, func(a Ailment) bool { return a.Code == code && a.Severity == s })
 			gauge(faulty, flag(told), code, string(s))
+		}
+	}
+	for _, item := range c.Readiness {
+		for _, s := range itemStates {
+			gauge(prepared, flag(item.State == s), string(item.ID), string(s))
 		}
 	}
 	for _, l := range lamps {

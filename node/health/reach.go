@@ -34,17 +34,21 @@ func (w *WayIn) in(l casework.Language) *WayIn {
 }
 
 // wayIn says how this node is reached.
-func (a *Address) wayIn() *WayIn {
+func (a *Address) wayIn(dialled bool) *WayIn {
 	switch {
 	case a.carried():
 		return &WayIn{Closed: true, Carriers: a.Carriers, Words: fmt.Sprintf("Nobody can dial this node, so it is reached through %s.", casework.Joined(a.Carriers))}
-	case a.Closed || a.Lost > 0:
+	case a.unreachable():
 		return &WayIn{Closed: true, Words: "Nobody can dial this node, and no balai carries for it."}
+	case !dialled:
+		return &WayIn{Words: fmt.Sprintf("No other balai has dialled this node at %s yet.", a.At)}
 	}
 	return &WayIn{Words: fmt.Sprintf("Other balai dial this node at %s.", a.At)}
 }
 
 func (a *Address) carried() bool { return a.Closed && len(a.Carriers) > 0 }
+
+func (a *Address) unreachable() bool { return !a.carried() && (a.Closed || a.Lost > 0) }
 
 // wayIn says how p is reached; nil if it is dialled at its address.
 func (p Peer) wayIn() *WayIn {

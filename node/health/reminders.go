@@ -11,7 +11,7 @@ var reminders = []check{
 		severity: Mild,
 		known:    working,
 		impact:   "Until then only the holidays whose date never changes are counted, so some deadlines of that year fall on holidays.",
-		step:     "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar.",
+		step:     holidaysStep,
 		page:     "/kalender",
 		find: func(f Facts, _ *History) []finding {
 			year := f.Work.Holidays
@@ -35,6 +35,18 @@ var reminders = []check{
 		page:     "/sertifikat",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Machine.Uncovered != "", fmt.Sprintf("The authority of the balai cannot sign for %s", f.Machine.Uncovered), "it is limited to the names that the node had when it was made")
+		},
+	},
+	{
+		code:     "certificate.wide",
+		severity: Mild,
+		known:    func(f Facts) bool { return f.Machine != nil },
+		impact:   "Whoever steals its key can pose as those hosts to the devices of staff.",
+		step:     newAuthorityStep,
+		page:     "/sertifikat",
+		find: func(f Facts, _ *History) []finding {
+			title := fmt.Sprintf("The authority of the balai can sign for every host below %s", f.Machine.AuthorityWide)
+			return findingIf(f.Machine.AuthorityWide != "", title, "an earlier release made it for two names, one below the other")
 		},
 	},
 	{

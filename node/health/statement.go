@@ -24,6 +24,9 @@ type Statement struct {
 	Astray []casework.BalaiCode `json:"astray,omitempty" doc:"Members that do not follow the ledger, as the leader finds"`
 	Vitals *Vitals              `json:"vitals,omitempty" doc:"Its figures"`
 	Days   string               `json:"days,omitempty" doc:"How it found itself on the last 90 days, a letter a day, ending on the day of at"`
+
+	Ready   *bool   `json:"ready,omitempty" doc:"Its whole readiness list holds; absent if its program has no such list"`
+	Watches Watches `json:"watches,omitzero" doc:"The other balai whose critical faults reach a person there"`
 }
 
 // A StatedFinding is an ailment as other nodes are told of it.
@@ -53,7 +56,10 @@ var checkCode = regexp.MustCompile(`^[a-z][a-z0-9.-]{0,39}$`)
 
 // Statement returns what others should know of a checkup.
 func (h *History) Statement(f Facts, c Checkup) Statement {
-	s := Statement{Format: statementFormat, At: stamp(f.Now), Vitals: vitalsOf(f)}
+	s := Statement{Format: statementFormat, At: stamp(f.Now), Vitals: vitalsOf(f), Ready: new(len(c.Unready()) == 0)}
+	if a := f.Setup.Alerting; a != nil {
+		s.Watches = a.Watches.bounded()
+	}
 	for _, own := range []bool{true, false} { // if there are too many, what only this node can know comes first
 		for _, a := range c.Ailments {
 			lasts := casework.Elapsed(c.At, a.Since) >= h.patience(&check{after: settled})
@@ -100,7 +106,7 @@ func ReadStatement(body []byte) (Statement, error) {
 			good = good && checkCode.MatchString(x.Code) && (x.About == "" || casework.IsBalai(x.About)) && printable(x.Since)
 		}
 	}
-	if !good || !allBalai(s.Astray) {
+	if !good || !allBalai(s.Astray) || !s.Watches.valid() {
 		return Statement{}, errors.New("a statement of health is out of bounds")
 	}
 	return s, nil

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/health"
 )
 
@@ -30,8 +31,18 @@ func TestAStatementSaysHowItsNodeIs(t *testing.T) {
 	f.Backup.Keepers = []health.Keeping{{Balai: "GWA", Proven: day}, {Balai: "KDR", Behind: 50 * time.Minute, Proven: -1}, {Balai: "LMP", Behind: -1, Proven: -1}}
 	f.Machine.CertificateLeft, f.Machine.PublicCertificateLeft, f.Machine.AuthorityLeft = 20*day, 60*day, 3000*day
 	f.Work.Oldest["GWA"], f.Work.Oldest["KDR"] = 67*time.Minute, time.Minute
+	watches := health.Watches{WithPhone: []casework.BalaiCode{"GWA"}, WithoutPhone: []casework.BalaiCode{"KDR"}}
+	f.Setup.Alerting = &health.Alerting{Watches: watches}
 	_, said := lasting(t, f, time.Minute)
 	said.Days = "-.mG"
+	withReadiness, err := os.ReadFile("testdata/statement-1-readiness.json")
+	if body, _ := json.Marshal(said); err != nil || !bytes.Equal(body, bytes.TrimSpace(withReadiness)) {
+		t.Errorf("it says\n%s\n%v", body, err)
+	}
+	if _, err := health.ReadStatement(bytes.Replace(withReadiness, []byte(`["KDR"]`), []byte(`["no code"]`), 1)); err == nil {
+		t.Error("any text counts as a watched balai")
+	}
+	said.Ready, said.Watches = nil, health.Watches{} // the rest is what earlier releases read
 	if body, _ := json.Marshal(said); !bytes.Equal(body, golden(t)) {
 		t.Errorf("it says\n%s", body)
 	}

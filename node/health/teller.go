@@ -31,7 +31,11 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 	switch {
 	case t.last.At.IsZero() || rested >= statedEvery || s.worse(t.last):
 		return true
-	case !t.last.worse(s) && s.Vitals.like(t.last.Vitals):
+	case !s.Watches.equal(t.last.Watches): // another balai's readiness rests on it
+		return true
+	case isTrue(t.last.Ready) && !isTrue(s.Ready):
+		return true
+	case !t.last.worse(s) && s.Vitals.like(t.last.Vitals) && isTrue(s.Ready) == isTrue(t.last.Ready):
 		return false
 	}
 	return f.Local || t.owed-rested < changesInARow*rest(f)
@@ -42,6 +46,8 @@ func (t *Teller) Told(f Facts, s Statement) {
 	t.owed = min(max(0, t.owed-casework.Elapsed(s.At, t.last.At)), changesInARow*rest(f)) + rest(f)
 	t.last = s
 }
+
+func isTrue(b *bool) bool { return b != nil && *b }
 
 func rest(f Facts) time.Duration { return time.Duration(max(1, len(f.Peers))) * restPerPeer }
 

@@ -55,7 +55,7 @@ func (b *StatedBackup) Whole() (keepers []casework.BalaiCode) {
 // A StatedKeeper is a balai that keeps a copy of another.
 type StatedKeeper struct {
 	Balai  casework.BalaiCode `json:"balai"`
-	Whole  bool               `json:"whole,omitempty" doc:"It has a copy that can be restored"`
+	Whole  bool               `json:"whole,omitempty" doc:"It has a copy that can be restored, with its documents"`
 	Lacks  time.Time          `json:"lacks,omitzero" doc:"Since when it lacks what was written, if for more than a quarter of an hour"`
 	Proven time.Time          `json:"proven,omitzero" doc:"When it last proved to have the copy"`
 }
@@ -101,7 +101,8 @@ func vitalsOf(f Facts) *Vitals {
 		b := f.Backup
 		v.Backup = &StatedBackup{Made: ago(b.Age), Proven: ago(b.Proven)}
 		for _, k := range b.Keepers[:min(len(b.Keepers), balaiListMost)] {
-			v.Backup.Keepers = append(v.Backup.Keepers, StatedKeeper{Balai: k.Balai, Whole: k.Behind >= 0, Lacks: waiting(k.Behind), Proven: ago(k.Proven)})
+			whole := k.Behind >= 0 && !b.documentsWaitFor(k.Balai)
+			v.Backup.Keepers = append(v.Backup.Keepers, StatedKeeper{Balai: k.Balai, Whole: whole, Lacks: waiting(k.Behind), Proven: ago(k.Proven)})
 		}
 	}
 	if d := f.Disk; disk(f) {

@@ -36,6 +36,8 @@ type Watch struct {
 	Late       []LateHandoffs     `json:"late" doc:"By the ledger, the oldest first"`
 	Group      *Following         `json:"group,omitempty" doc:"The ledger as this node sees it; absent before admission"`
 	Today      casework.Day       `json:"today" doc:"In western Indonesian time: the last of each balai's days"`
+
+	Readiness []ReadinessItem `json:"readiness,omitempty" doc:"Of the balai whose node says this"`
 }
 
 // A Watched is one balai of a Watch.
@@ -59,7 +61,14 @@ type Watched struct {
 	Late      int                  `json:"late,omitempty" doc:"Handoffs to it that are late"`
 	Stated    time.Time            `json:"stated,omitzero" doc:"When it signed its figures, by its own clock"`
 	Vitals    *Vitals              `json:"vitals,omitempty" doc:"Absent if it says nothing of itself yet"`
+	Ready     *bool                `json:"ready,omitempty" doc:"Its whole readiness list holds; absent if that is not known"`
 }
+
+// IsReady reports whether the whole readiness list of b is known to hold.
+func (b Watched) IsReady() bool { return isTrue(b.Ready) }
+
+// IsUnready reports whether b is known to have an open item on its readiness list.
+func (b Watched) IsUnready() bool { return b.Ready != nil && !*b.Ready }
 
 // A Nameplate is how people know a balai, and reach it.
 type Nameplate struct {
@@ -92,9 +101,10 @@ func deaf(f Facts) bool {
 
 // judge finds the condition of every balai. For a while after this node was deaf, silence says nothing of others.
 func judge(f Facts, c Checkup, listened bool) Watch {
-	w := Watch{Balai: f.Balai, At: f.Now, CutOff: deaf(f), Late: []LateHandoffs{}, Group: c.Group}
+	w := Watch{Balai: f.Balai, At: f.Now, CutOff: deaf(f), Late: []LateHandoffs{}, Group: c.Group, Readiness: c.Readiness}
 	here := Watched{Balai: f.Balai, Heard: f.Now, Stated: stamp(f.Now), Vitals: vitalsOf(f), Version: f.Version, Astray: f.foundAstray(f.Balai)}
 	here.Event, here.Closed, here.Carriers = here.Vitals.Event, here.Vitals.Closed, here.Vitals.Carriers
+	here.Ready = new(len(c.Unready()) == 0)
 	here.Voter = f.Group != nil && f.Group.Votes
 	if f.Address != nil {
 		here.Address = f.Address.At
@@ -105,7 +115,7 @@ func judge(f Facts, c Checkup, listened bool) Watch {
 	}
 	for _, a := range c.Ailments {
 		switch {
-		case a.Balai != "":
+		case a.Balai != "" && a.Code != clocksApart: // either of the two clocks may be the wrong one
 		case !slices.Contains(foundByAll, a.Code):
 			here.Ailments = append(here.Ailments, a)
 		case !w.CutOff:
@@ -139,6 +149,7 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 	}
 	b.RoundTrip, b.Astray = p.RoundTrip.Seconds(), p.Astray(f)
 	if p.Said != nil {
+		b.Ready = p.Said.Ready
 		b.takeStated(f, c, Grave, p.Said.Grave)
 		b.takeStated(f, c, Mild, p.Said.Mild)
 	}
@@ -157,7 +168,7 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 // seenOfOthers are the checks of this node that say something of another balai which that one cannot state itself.
 var seenOfOthers = map[string]Severity{
 	"peer.odd": Grave, "peer.unwell": Grave, "peer.unreached": Mild, "peer.older": Mild, "group.unanswered": Mild,
-	"clock.apart": Mild, "outbox.old": Mild, "courier.old": Mild, "carry.spent": Mild,
+	clocksApart: Grave, "outbox.old": Mild, "courier.old": Mild, "carry.spent": Mild,
 }
 
 // takeStated adds what b finds wrong with itself. What this node finds of the federation too is not the fault of b.
@@ -264,6 +275,7 @@ func (w Watch) Completed(names map[casework.BalaiCode]Nameplate, late []LateHand
 
 func (w Watch) sentence() string {
 	ill, ailing := w.Those(Ill), w.Those(Ailing)
+	unready := slices.DeleteFunc(w.Those(Well), func(b Watched) bool { return !b.IsUnready() })
 	switch {
 	case w.CutOff:
 		return "This node hears no other balai"
@@ -281,7 +293,11 @@ func (w Watch) sentence() string {
 		return fmt.Sprintf("%d balai have something to mend", len(ailing))
 	case len(w.Federation) > 0:
 		return w.Federation[0].Title
-	case len(w.Those(Well)) < len(w.Balais):
+	case len(unready) == 1:
+		return fmt.Sprintf("No fault is known, but %s is not ready", unready[0].Name)
+	case len(unready) > 1:
+		return fmt.Sprintf("No fault is known, but %d balai are not ready", len(unready))
+	case slices.ContainsFunc(w.Balais, func(b Watched) bool { return b.Condition != Well || !b.IsReady() }):
 		return "No fault is known, but not every balai says how it is"
 	case len(w.Balais) == 1:
 		return "This balai is well"
@@ -299,6 +315,7 @@ func (w Watch) In(l casework.Language) Watch {
 		return all
 	}
 	w.Title, w.Federation, w.Balais = l.Words(w.Title), said(w.Federation), slices.Clone(w.Balais)
+	w.Readiness = readinessIn(l, w.Readiness)
 	for i, b := range w.Balais {
 		w.Balais[i].Ailments = said(b.Ailments)
 	}

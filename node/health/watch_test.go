@@ -30,10 +30,11 @@ func newLookout() *lookout {
 // pass looks every half minute for d. All say that they are well, unless spoil changes that.
 func (l *lookout) pass(d time.Duration, spoil func(*health.Facts)) health.Watch {
 	for end := l.now.Add(d); l.now.Before(end); l.now = l.now.Add(30 * time.Second) {
-		f := well()
+		f := ready()
 		f.Local, f.Now = false, l.now
 		for i := range f.Peers {
 			f.Peers[i].Said = &health.Statement{At: l.now, Vitals: &health.Vitals{Version: "1.0", Backup: &health.StatedBackup{Made: noon}}}
+			f.Peers[i].Said.Ready, f.Peers[i].Said.Watches = new(true), watchesSRK
 		}
 		if spoil != nil {
 			spoil(&f)

@@ -18,6 +18,7 @@ var (
 	balaiInfo        = ofBalai("info", "Name and program of a balai, and the newest signed release that it has fetched.", "name", "version", "fetched")
 	balaiCondition   = ofBalai("condition", "1 for the condition of a balai: critical, warning, unknown, unstated or well.", "condition")
 	balaiFinding     = ofBalai("finding", "1 for each check that tells of a fault at a balai; 0, without a code, if none does.", "code", "severity")
+	balaiReady       = ofBalai("readiness", "1 if the whole readiness list of a balai holds, 0 if not; absent if that is not known.")
 	balaiEvent       = ofBalai("ledger_event", "Last event of the ledger that a balai is known to have.")
 	balaiLate        = ofBalai("handoffs_late", "Handoffs to a balai that are late by the ledger.")
 	balaiStated      = ofBalai("statement_age_seconds", "Since a balai signed its figures. They are absent while it is not heard.")
@@ -50,6 +51,9 @@ func collectWatch(w Watch, gauge func(*prometheus.Desc, float64, ...string)) {
 		}
 		if len(told) == 0 {
 			gauge(balaiFinding, 0, code, "", "")
+		}
+		if b.Ready != nil {
+			gauge(balaiReady, flag(*b.Ready), code)
 		}
 		gauge(balaiEvent, float64(b.Event), code)
 		gauge(balaiLate, float64(b.Late), code)

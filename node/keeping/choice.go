@@ -311,6 +311,11 @@ func (s *Service) AddFacts(b *health.Backup, now time.Time) {
 	}
 	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), Returned: s.returned()}
 	b.Keeping.Keepers = s.keepers(s.settings())
+	for _, w := range s.allWards() {
+		if !w.released() {
+			b.Keeping.Keeps = append(b.Keeping.Keeps, w.code)
+		}
+	}
 	for _, k := range b.Keeping.Keepers {
 		fact := health.Keeping{Balai: k.Balai, Proven: -1}
 		if !k.Proven.IsZero() {

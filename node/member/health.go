@@ -65,6 +65,10 @@ func (c *Connection) healthOfOthers() map[string]heardHealth {
 // addCarrying adds who carries for this node, and for whom it carries.
 func (c *Connection) addCarrying(a *health.Address) {
 	a.Closed, a.Carriers, a.Declined = c.closed(), balaiCodes(c.port.Carriers()), balaiCodes(c.port.Declined())
+	a.Reached = !c.port.Dialled().IsZero()
+	if a.Closed {
+		a.Reached = c.port.Relayed()
+	}
 	a.Carries = !a.Closed && c.way.offer.Load().Lines
 	for _, l := range c.port.Loads() {
 		a.Carried = append(a.Carried, health.Carried{Balai: casework.BalaiCode(l.ID), Line: l.Line, Bytes: l.Bytes, Spent: l.Spent})

@@ -23,6 +23,7 @@ func Diagnose(cfg folder.Config, wrong string) health.Checkup {
 	f := health.Facts{
 		Now:      time.Now(),
 		Version:  cfg.Version,
+		NoCases:  cfg.NoCases,
 		Stranded: &health.Stranded{},
 		Machine:  &health.Machine{Starts: 1},
 	}
@@ -44,7 +45,11 @@ func Diagnose(cfg folder.Config, wrong string) health.Checkup {
 	if wrong == "" && !s.Locked {
 		s.Ports = takenPorts(cfg.Listen, cfg.People)
 	}
-	return new(health.History).Examine(f)
+	var history health.History
+	if f.Disk != nil && f.Disk.Hanging == 0 {
+		history.Evidence, _ = readEvidence(cfg.Dir) // without it, each item says that it has no result
+	}
+	return history.Examine(f)
 }
 
 // folderFault says what is wrong with the data folder, or nothing.

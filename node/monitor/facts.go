@@ -48,7 +48,11 @@ func (m *Monitor) gather() health.Facts {
 	}
 	f.Machine = m.machineFacts(f.Peers)
 	f.Backup = m.Keeper.Facts(f.Now)
+	recipient, _ := m.Keeper.Recipient() // an unreadable store has a check of its own
+	f.Backup.Keyed = recipient != ""
 	m.Kept(f.Backup, f.Now)
+	f.Rehearsal = m.Folder.Config.IsRehearsal()
+	f.Setup = m.setupFacts(f)
 	return f
 }
 

@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"maps"
+	"time"
 
 	"serasi/federation/link"
 	"serasi/node/casework"
@@ -37,8 +38,8 @@ func (m *Monitor) Reading() health.Reading {
 	set(health.Starts, float64(facts.Machine.Starts))
 	set(health.Indexed, float64(total))
 	if !facts.NoCases { // or the rules would ask for its backups
-		set(health.BackupAge, max(-1, facts.Backup.Age.Seconds()))
-		set(health.BackupProven, max(-1, facts.Backup.Proven.Seconds()))
+		set(health.BackupAge, ageSeconds(facts.Backup.Age))
+		set(health.BackupProven, ageSeconds(facts.Backup.Proven))
 	}
 	_ = m.Folder.DB.View(func(tx casework.Tx) error { // what cannot be read is absent
 		lines, _, err := m.Folder.Trail().Head(tx)
@@ -50,6 +51,14 @@ func (m *Monitor) Reading() health.Reading {
 		m.readFederation(conn, facts, &r)
 	}
 	return r
+}
+
+// ageSeconds is an age as a metric. The facts say "never" with any negative duration, and the alert rules expect -1.
+func ageSeconds(age time.Duration) float64 {
+	if age < 0 {
+		return -1
+	}
+	return age.Seconds()
 }
 
 func one(b bool) float64 {
@@ -74,7 +83,7 @@ func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 		health.LedgerUnread:   float64(handoffs.Head - min(handoffs.Cursor, handoffs.Head)),
 		health.Packets:        float64(handoffs.Fetching),
 		health.PacketAge:      max(0, w.Fetching.Seconds()),
-		health.SealKeyAge:     handoffs.KeyAge.Seconds(),
+		health.SealKeyAge:     ageSeconds(handoffs.KeyAge),
 		health.AnswersOverdue: float64(w.Overdue),
 		health.Approvals:      float64(w.Approvals),
 	})
@@ -83,10 +92,6 @@ func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 // readFederation adds the metrics of the node's part in the federation.
 func (m *Monitor) readFederation(conn *member.Connection, facts health.Facts, r *health.Reading) {
 	st, g := conn.Ledger().Status(), facts.Group
-	contact := st.LastContact.Seconds()
-	if st.LastContact < 0 {
-		contact = -1
-	}
 	alive := 0
 	for _, p := range facts.Peers {
 		if p.Alive {
@@ -108,7 +113,7 @@ func (m *Monitor) readFederation(conn *member.Connection, facts health.Facts, r 
 		health.RaftApplied:    float64(st.Applied),
 		health.RaftCommit:     float64(st.Commit),
 		health.RaftSnapshot:   float64(st.SnapshotIndex),
-		health.RaftContact:    contact,
+		health.RaftContact:    ageSeconds(st.LastContact),
 		health.RaftVoters:     float64(g.Voters),
 		health.RaftReachable:  float64(g.Reachable),
 		health.RaftQuorum:     one(2*g.Reachable > g.Voters),

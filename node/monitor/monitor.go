@@ -96,6 +96,7 @@ func (m *Monitor) examine() (health.Facts, health.Checkup) {
 func (m *Monitor) NoteStart() error {
 	m.started = m.Folder.Clock()
 	m.loadDays()
+	m.loadEvidence()
 	return m.Folder.NoteStart(m.started)
 }
 

@@ -43,6 +43,7 @@ func (m *Monitor) Status(ctx context.Context) (api.Status, error) {
 		s.Reached = checkup.WayIn.Words
 	}
 	s.Lamp, s.Degraded, s.Codes, s.Ready = checkup.Lamp, checkup.Titles(), checkup.Codes(), facts.Ready()
+	s.OpenItems = len(checkup.Unready())
 	return s, nil
 }
 
@@ -99,6 +100,8 @@ func (m *Monitor) Health(context.Context) api.Health {
 		Lamp:  checkup.Lamp,
 		Flags: checkup.Titles(),
 		Codes: checkup.Codes(),
+
+		OpenItems: len(checkup.Unready()),
 	}
 }
 

@@ -35,11 +35,13 @@ func (m *Monitor) loadDays() {
 	}
 }
 
-// KeepDays writes the days when they have changed, until ctx ends. It runs by itself, so that a disk which hangs
+// KeepDays writes the days and the evidence when they have changed, until ctx ends. It runs by itself, so that a disk which hangs
 // does not keep the node from saying so. A failed write is repeated; the checks of the disk report it.
 func (m *Monitor) KeepDays(ctx context.Context) {
+	var evidence []byte
 	for unsaved := []byte(nil); ctx.Err() == nil; {
 		loop.Pause(ctx, watchEvery, nil)
+		evidence = m.saveEvidence(evidence)
 		m.mu.Lock()
 		if body, changed := m.watcher.SaveDays(); changed {
 			unsaved = body
@@ -86,7 +88,7 @@ func (m *Monitor) Watching(ctx context.Context, by casework.Actor) (access.Watch
 	if err := m.Folder.Allow(ctx, by, access.Watch); err != nil {
 		return access.Watching{}, err
 	}
-	return m.Accounts.Watching(by.User, m.Folder.ID.Balai())
+	return m.watching(by.User)
 }
 
 // SetWatching replaces that. The error is Invalid for a code that is no member's.
@@ -117,7 +119,7 @@ func (m *Monitor) members() []casework.BalaiCode {
 // see it, and if the ledger of all stands still. Names are the ministry's: no word of another node gets into a message.
 func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 	here := m.Folder.ID.Balai()
-	watching, err := m.Accounts.Watching(by.User, here)
+	watching, err := m.watching(by.User)
 	if err != nil || !watching.All && len(watching.Balai) == 0 {
 		return nil, err
 	}

@@ -184,7 +184,7 @@ func (k *acmeKeeper) client(ctx context.Context) (_ *acme.Client, err error) {
 	parsed, err1 := x509.ParsePKCS8PrivateKey(s.AccountKey)
 	roots, err2 := k.folder.Config.Roots()
 	key, _ := parsed.(crypto.Signer)
-	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}
+	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DialContext: k.folder.Config.DialWeb, DisableKeepAlives: true}
 	return &acme.Client{
 		Key: key, KID: acme.KeyID(s.Account), DirectoryURL: s.Directory, UserAgent: "serasi", HTTPClient: &http.Client{Transport: transport},
 	}, errors.Join(err1, err2)

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -154,7 +153,12 @@ func (c *Certificates) choose(now time.Time) (*tls.Certificate, error) {
 
 // prepare makes the next authority, for the names that the node has now.
 func (c *Certificates) prepare(now time.Time) error {
-	hosts := slices.Concat(typedHosts(c.folder.Config), machineAddresses())
+	cfg := c.folder.Config
+	addresses, err := machineAddresses(cfg)
+	if err != nil {
+		c.folder.Log.Warn("the interfaces cannot be listed; the authority covers the node's links, but no other address", "err", err)
+	}
+	hosts := slices.Concat(linkHosts(cfg), []string{listenHost(cfg)}, addresses)
 	if name, err := os.Hostname(); err == nil {
 		hosts = append(hosts, name)
 	}
@@ -261,43 +265,8 @@ func (c *Certificates) addFacts(out *health.Machine, now time.Time) {
 	if newest := cmp.Or(s.Next, s.Authority); newest != nil {
 		out.AuthorityLeft, out.AuthorityWaits = casework.Left(now, cmp.Or(s.Authority, s.Next).Ends), s.Next != nil
 		out.Uncovered = uncovered(c.folder.Config, newest.Hosts)
+		out.AuthorityWide = trust.OpenDomain(newest.Hosts)
 	}
 }
 
 func lifeOf(c *x509.Certificate) time.Duration { return casework.Left(c.NotBefore, c.NotAfter) }
-
-// uncovered returns a name or address by which staff reach the node and that is not among hosts, or "".
-// A machine gains and loses addresses that nobody types, so one of them is enough.
-func uncovered(cfg folder.Config, hosts []string) string {
-	wanted := typedHosts(cfg)
-	if len(wanted) > 0 {
-		wanted = wanted[:1]
-	} else {
-		wanted = machineAddresses()
-	}
-	if cfg.PeopleProxy != "" || len(wanted) == 0 || slices.ContainsFunc(wanted, func(host string) bool { return slices.Contains(hosts, trust.Canonical(host)) }) {
-		return ""
-	}
-	return wanted[0]
-}
-
-// typedHosts are the hosts that the settings name for staff, that of people-url first.
-func typedHosts(cfg folder.Config) (hosts []string) {
-	listens, _, _ := net.SplitHostPort(cfg.People) // it was checked with the settings
-	for _, host := range []string{cfg.PeopleHost(), listens} {
-		if host != "" && !net.ParseIP(host).IsUnspecified() {
-			hosts = append(hosts, host)
-		}
-	}
-	return hosts
-}
-
-func machineAddresses() (hosts []string) {
-	found, _ := net.InterfaceAddrs() // without them the loopback will do
-	for _, a := range found {
-		if n, ok := a.(*net.IPNet); ok && n.IP.IsGlobalUnicast() {
-			hosts = append(hosts, n.IP.String())
-		}
-	}
-	return hosts
-}

@@ -78,7 +78,8 @@ func TestTheServerCertificateRenewsItselfUnderOneAuthority(t *testing.T) {
 		if (shown != before) != step.renewed || lifeOf(shown.Leaf) > 31*24*time.Hour || !strings.Contains(string(forCommands), fmt.Sprintf("%x", sha256.Sum256(shown.Leaf.Raw))) {
 			t.Errorf("after %d days it is good until %v, and commands are told %q", step.days, shown.Leaf.NotAfter, forCommands)
 		}
-		for _, host := range append(machineAddresses(), "serasi.balai.test") {
+		addresses, _ := machineAddresses(f.Config)
+		for _, host := range append(addresses, "serasi.balai.test") {
 			if _, err := shown.Leaf.Verify(x509.VerifyOptions{Roots: installed, DNSName: host, CurrentTime: f.Clock()}); err != nil {
 				t.Errorf("after %d days, %s: %v", step.days, host, err)
 			}

@@ -232,6 +232,7 @@ func (p *Public) Describe(out *request.PublicPort) {
 // AddFacts says what the operator must know about the certificates in force, and the way to the public port.
 func AddFacts(out *health.Machine, staff *Staff, public *Public, now time.Time) {
 	staff.Certificates.addFacts(out, now)
+	out.Links = append(staff.Certificates.links(now), public.links(now)...)
 	if cert := public.own(); cert != nil && public.URL() != "" {
 		out.PublicCertificateLeft, out.PublicCertificateLife = casework.Left(now, cert.Leaf.NotAfter), lifeOf(cert.Leaf)
 	}

@@ -109,7 +109,9 @@ func (p *Staff) Addressed(l access.AccountLink, err error) (access.AccountLink, 
 		return l, err
 	}
 	scheme, _, _ := strings.Cut(p.url, "://")
-	l.Address = cmp.Or(p.typed, scheme+"://"+networkAddress(p.ln.Addr())) + access.LinkPage + "#" + l.Code
+	_, port, _ := net.SplitHostPort(p.ln.Addr().String())
+	host := staffHost(p.Certificates.folder.Config)
+	l.Address = cmp.Or(p.typed, scheme+"://"+net.JoinHostPort(host, port)) + access.LinkPage + "#" + l.Code
 	return l, nil
 }
 

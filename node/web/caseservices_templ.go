@@ -15,7 +15,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func servicesTabBody(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -203,7 +202,6 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 	})
 }
 
-//go:noinline
 func servicesGiven(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -289,7 +287,6 @@ func servicesGiven(v *visit, t servicesTab) templ.Component {
 	})
 }
 
-//go:noinline
 func bedAtSide(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -472,8 +469,6 @@ func bedAtSide(v *visit, t servicesTab) templ.Component {
 }
 
 // recordsAtSide lists devices or programmes. Its children stand below them.
-//
-//go:noinline
 func recordsAtSide(v *visit, k careSheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,7 +15,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func consentForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -161,7 +160,6 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func consentLines(v *visit, f caseFile, list []casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -233,7 +231,6 @@ func consentLines(v *visit, f caseFile, list []casework.Consent) templ.Component
 	})
 }
 
-//go:noinline
 func consentTag(v *visit, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -298,7 +295,6 @@ func consentTag(v *visit, c casework.Consent) templ.Component {
 	})
 }
 
-//go:noinline
 func withdrawBody(v *visit, form *ui.Form, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

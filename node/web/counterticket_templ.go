@@ -19,8 +19,6 @@ import (
 )
 
 // ticketBody prints the slip alone.
-//
-//go:noinline
 func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -334,8 +332,6 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 }
 
 // missedCall offers the way back into the queue, and asks after somebody urgent.
-//
-//go:noinline
 func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -423,7 +419,6 @@ func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	})
 }
 
-//go:noinline
 func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -531,7 +526,6 @@ func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 	})
 }
 
-//go:noinline
 func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -579,7 +573,6 @@ func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	})
 }
 
-//go:noinline
 func ticketsBody(v *visit, f *ui.Form, q counter.Query, page casework.Page[counter.TicketFile], chips []ui.NavItem, desks []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

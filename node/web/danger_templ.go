@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func dangerBand(v *visit, id casework.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -100,8 +99,6 @@ func dangerBand(v *visit, id casework.CaseID, m danger.Mark, links []ui.NavItem)
 }
 
 // caseDanger is the band on every tab of a case.
-//
-//go:noinline
 func caseDanger(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -130,8 +127,6 @@ func caseDanger(v *visit, f caseFile) templ.Component {
 }
 
 // teamDanger is the band for a profession that helps with a case.
-//
-//go:noinline
 func teamDanger(v *visit, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -165,8 +160,6 @@ func teamDanger(v *visit, p caseload.Assisted) templ.Component {
 }
 
 // offerDanger is the band on the pages of a handoff: what is feared, and nothing that was written.
-//
-//go:noinline
 func offerDanger(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -226,8 +219,6 @@ func offerDanger(v *visit, h referral.Handoff) templ.Component {
 }
 
 // dangerTag stands in a row of a list. Others may see the screen, so it does not say what is feared.
-//
-//go:noinline
 func dangerTag(kinds []danger.Kind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -255,7 +246,6 @@ func dangerTag(kinds []danger.Kind) templ.Component {
 	})
 }
 
-//go:noinline
 func dangerBody(v *visit, form *ui.Form, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -401,7 +391,6 @@ func dangerBody(v *visit, form *ui.Form, d caseload.DangerView) templ.Component 
 	})
 }
 
-//go:noinline
 func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -447,7 +436,6 @@ func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
-//go:noinline
 func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -535,7 +523,6 @@ func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	})
 }
 
-//go:noinline
 func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -591,7 +578,6 @@ func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
-//go:noinline
 func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,7 +18,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func sheetBody(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -140,7 +139,6 @@ func sheetBody(v *visit, s foldedSheet) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetState(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -203,7 +201,6 @@ func sheetState(v *visit, s foldedSheet) templ.Component {
 	})
 }
 
-//go:noinline
 func sectionClass(v *visit, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -237,7 +234,6 @@ func sectionClass(v *visit, section forms.Section) templ.Component {
 	})
 }
 
-//go:noinline
 func sectionQuestions(v *visit, s foldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -357,8 +353,6 @@ func sectionQuestions(v *visit, s foldedSheet, section forms.Section) templ.Comp
 }
 
 // sectionAnswers is a section to read. Secret answers come only when the reader asks for that section.
-//
-//go:noinline
 func sectionAnswers(v *visit, s foldedSheet, i int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -418,7 +412,6 @@ func sectionAnswers(v *visit, s foldedSheet, i int) templ.Component {
 	})
 }
 
-//go:noinline
 func askAuthor(v *visit, f caseFile, a *forms.Answer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -446,7 +439,6 @@ func askAuthor(v *visit, f caseFile, a *forms.Answer) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetSignatures(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -588,8 +580,6 @@ func sheetSignatures(v *visit, s foldedSheet) templ.Component {
 }
 
 // afterSheet is what remains of the stage that a sheet belongs to.
-//
-//go:noinline
 func afterSheet(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -178,7 +177,6 @@ func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component 
 	})
 }
 
-//go:noinline
 func submissionFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -228,7 +226,6 @@ func submissionFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -292,7 +289,6 @@ func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func ratherTalk(v *visit, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -386,7 +382,6 @@ func ratherTalk(v *visit, p directory.Profile) templ.Component {
 	})
 }
 
-//go:noinline
 func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -479,8 +474,6 @@ func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 }
 
 // codeSlip is what somebody keeps or prints.
-//
-//go:noinline
 func codeSlip(v *visit, code, number string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -563,7 +556,6 @@ func codeSlip(v *visit, code, number string) templ.Component {
 	})
 }
 
-//go:noinline
 func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -785,7 +777,6 @@ func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) te
 	})
 }
 
-//go:noinline
 func askerForms(v *visit, f *ui.Form, st request.Status) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,7 +17,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -223,8 +222,6 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 }
 
 // firstQuestions are those that the short and the full form share.
-//
-//go:noinline
 func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -305,8 +302,6 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 }
 
 // secrecyAndAlert are folded, because others can see the screen of a counter.
-//
-//go:noinline
 func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -350,7 +345,6 @@ func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -380,7 +374,6 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 	})
 }
 
-//go:noinline
 func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -624,7 +617,6 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func caseQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -771,8 +763,6 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 }
 
 // intakeSections are the parts of form F1 in use, and a button for each other one.
-//
-//go:noinline
 func intakeSections(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -884,7 +874,6 @@ func intakeSections(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func intakeSection(v *visit, form *ui.Form, def forms.Form, s forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -934,7 +923,6 @@ func intakeSection(v *visit, form *ui.Form, def forms.Form, s forms.Section) tem
 	})
 }
 
-//go:noinline
 func intakePart(form *ui.Form, prefix, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -989,8 +977,6 @@ func intakePart(form *ui.Form, prefix, title string) templ.Component {
 
 // suspectList shows who may be registered already, before anything is opened. One press
 // says which of them it is, and goes on with what was typed.
-//
-//go:noinline
 func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1092,7 +1078,6 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 	})
 }
 
-//go:noinline
 func suspectLine(v *visit, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1190,7 +1175,6 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 	})
 }
 
-//go:noinline
 func registeredBody(v *visit, list []openedCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

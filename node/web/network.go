@@ -58,8 +58,11 @@ func (v *visit) watchProps(w health.Watch) ui.PageProps {
 func stateOf(w health.Watch) string {
 	sum := crc32.NewIEEE()
 	fmt.Fprint(sum, len(w.Federation))
+	for _, item := range w.Readiness {
+		fmt.Fprint(sum, item.Holds())
+	}
 	for _, b := range w.Balais {
-		fmt.Fprint(sum, b.Balai, b.Condition)
+		fmt.Fprint(sum, b.Balai, b.Condition, b.IsReady())
 		for _, a := range b.Ailments {
 			fmt.Fprint(sum, a.Code)
 		}
@@ -88,6 +91,9 @@ func (v *visit) watchPage() error {
 			counts = append(counts, v.n("watch.count."+string(c), n))
 		}
 	}
+	if n := countOf(w.Balais, health.Watched.IsUnready); n > 0 {
+		counts = append(counts, v.n("readiness.unready.count", n))
+	}
 	p := v.watchProps(w)
 	p.OwnHead = true
 	lead := v.t("watch.lead", "all", len(w.Balais), "counts", strings.Join(counts, ", "), "when", words.Time(v.ctx, w.At))
@@ -113,7 +119,7 @@ func (v *visit) watchedPage() error {
 		return err
 	}
 	p := v.watchProps(w)
-	p.Title, p.Head = p.Title+": "+string(b.Balai), v.t("watch.is."+string(b.Condition), "balai", b.Name)
+	p.Title, p.Head = p.Title+": "+string(b.Balai), v.conditionHeading(b)
 	p.Lead = words.Dotted(b.Town, string(b.Balai))
 	return v.show(p, watchedBody(v, w, b, own))
 }

@@ -36,6 +36,8 @@ func (v *visit) watchRows(w health.Watch) (rows, tiles []ui.WatchRow) {
 		}
 		if row.Note = row.Cells[1].Text; b.Condition == health.Unstated {
 			row.Note = v.t("watch.unstated")
+		} else if b.IsUnready() {
+			row.Note = v.t("readiness.unready")
 		}
 		if tiles = append(tiles, row); b.Balai == alike[0].Balai {
 			rows = append(rows, v.sumRow(w, alike))
@@ -85,6 +87,8 @@ func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
 	row.Cells = slices.Concat(v.reachCells(w, b), v.vitalCells(w, b), []ui.WatchCell{{Text: cmp.Or(b.Version, "–")}, lateCell(b.Late)})
 	if b.Condition == health.Unstated {
 		row.Says = v.t("watch.unstated.more")
+	} else if b.IsUnready() {
+		row.Says = v.t("readiness.unready.more")
 	}
 	if len(b.Ailments) > 0 {
 		first := b.Ailments[0]

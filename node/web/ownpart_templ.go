@@ -18,8 +18,6 @@ import (
 )
 
 // goalsGroup has a button for each goal, and one form for a session of which there is more to say.
-//
-//go:noinline
 func goalsGroup(v *visit, w sessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -128,7 +126,6 @@ func goalsGroup(v *visit, w sessionWork) templ.Component {
 	})
 }
 
-//go:noinline
 func sessionFields(v *visit, w sessionWork, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -237,8 +234,6 @@ func sessionFields(v *visit, w sessionWork, f *ui.Form) templ.Component {
 }
 
 // sessionLine is a service that was given. change is where it is corrected, if it may be.
-//
-//go:noinline
 func sessionLine(v *visit, s caseload.BriefSession, details, change string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -300,8 +295,6 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 }
 
 // ownWork is the goals and the sessions of a profession.
-//
-//go:noinline
 func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -382,7 +375,6 @@ func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

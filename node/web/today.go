@@ -210,12 +210,12 @@ func (v *visit) mildCheckup() health.Checkup {
 	return c
 }
 
-// checkupKind is red while a balai does not answer, and green only if nothing ails.
+// checkupKind is red while a balai does not answer, and green only if nothing ails and the balai is ready.
 func checkupKind(c health.Checkup) string {
 	switch {
 	case slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return b.Lamp == health.CutOff }):
 		return ui.Bad
-	case len(c.Ailments) > 0:
+	case len(c.Ailments)+len(c.Unready()) > 0:
 		return ui.Wait
 	}
 	return ui.Good

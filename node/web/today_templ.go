@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -71,7 +70,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Head(v.t("today.title"), v.dayLead(day, len(chores)+len(own.tasks)+len(own.letters))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Head(v.t("today.title"), v.dayLead(day, len(chores)+len(node.Unready())+len(own.tasks)+len(own.letters))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -155,12 +154,16 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+			templ_7745c5c3_Err = readinessList(v, node.Readiness, true).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			if v.onlyAssists() || v.onlyDispatches() {
 				templ_7745c5c3_Err = ownWorkOfDay(v, own).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-			} else if len(day.Sections)+len(chores) == 0 && !day.Partial && len(v.graveAilments()) == 0 {
+			} else if len(day.Sections)+len(chores)+len(node.Unready()) == 0 && !day.Partial && len(v.graveAilments()) == 0 {
 				templ_7745c5c3_Var6 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -305,7 +308,6 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 	})
 }
 
-//go:noinline
 func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -339,7 +341,6 @@ func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component
 	})
 }
 
-//go:noinline
 func partialDay(partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -367,7 +368,6 @@ func partialDay(partial bool) templ.Component {
 	})
 }
 
-//go:noinline
 func errandGroup(v *visit, title, kind string, sections []waits.DaySection, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -414,8 +414,6 @@ func errandGroup(v *visit, title, kind string, sections []waits.DaySection, work
 }
 
 // errandLines is one list of several sections, and the ways to the rest of each. Children are further lines.
-//
-//go:noinline
 func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -518,7 +516,6 @@ func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) t
 	})
 }
 
-//go:noinline
 func urgencyTag(u casework.Urgency) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -552,7 +549,6 @@ func urgencyTag(u casework.Urgency) templ.Component {
 	})
 }
 
-//go:noinline
 func daySchedule(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -625,7 +621,6 @@ func daySchedule(v *visit, list []waits.Errand) templ.Component {
 	})
 }
 
-//go:noinline
 func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -671,7 +666,6 @@ func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 	})
 }
 
-//go:noinline
 func dayNews(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -24,7 +24,6 @@ func roleWords(v *visit, list []casework.Role) string {
 	return strings.Join(v.codes("role", stringsIn(list)), ", ")
 }
 
-//go:noinline
 func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -215,7 +214,6 @@ func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) 
 	})
 }
 
-//go:noinline
 func policyBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -280,7 +278,6 @@ func policyBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func userFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -333,7 +330,6 @@ func userFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func unitField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -359,7 +355,6 @@ func unitField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func roleHelp(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -408,7 +403,6 @@ func roleHelp(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
 func newUserBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -540,7 +534,6 @@ func newUserBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -753,7 +746,6 @@ func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSessio
 	})
 }
 
-//go:noinline
 func signInHelp(v *visit, u casework.User, logins int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -838,8 +830,6 @@ func factorState(v *visit, u casework.User) string {
 }
 
 // tokenLines lists tokens that still work; each can be ended.
-//
-//go:noinline
 func tokenLines(v *visit, tokens []access.Token, action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

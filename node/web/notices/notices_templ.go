@@ -18,7 +18,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -199,7 +198,6 @@ func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -386,7 +384,6 @@ func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 func obstacle(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -431,7 +428,6 @@ func obstacle(v *visit, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -553,7 +549,6 @@ func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 func caseNotices(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -729,7 +724,6 @@ func caseNotices(v *visit, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -876,7 +870,6 @@ func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) temp
 	})
 }
 
-//go:noinline
 func detailFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -928,7 +921,6 @@ func detailFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1047,7 +1039,6 @@ func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) tem
 	})
 }
 
-//go:noinline
 func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1247,7 +1238,6 @@ func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 	})
 }
 
-//go:noinline
 func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1358,7 +1348,6 @@ func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	})
 }
 
-//go:noinline
 func budgetsBody(v *visit, list []tracing.Budget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

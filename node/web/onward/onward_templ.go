@@ -20,7 +20,6 @@ import (
 	"serasi/node/wishes"
 )
 
-//go:noinline
 func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -82,7 +81,6 @@ func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	})
 }
 
-//go:noinline
 func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -128,7 +126,6 @@ func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	})
 }
 
-//go:noinline
 func listBody(v *visit, list wishes.WishList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,7 +169,6 @@ func listBody(v *visit, list wishes.WishList) templ.Component {
 	})
 }
 
-//go:noinline
 func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -375,7 +371,6 @@ func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 	})
 }
 
-//go:noinline
 func ownLine(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -425,7 +420,6 @@ func ownLine(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
-//go:noinline
 func nextStep(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -486,7 +480,6 @@ func nextStep(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
-//go:noinline
 func step(title, what, more string, acts ...ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -543,7 +536,6 @@ func step(title, what, more string, acts ...ui.Act) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -731,7 +723,6 @@ func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -777,7 +768,6 @@ func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Comp
 	})
 }
 
-//go:noinline
 func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -942,7 +932,6 @@ func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	})
 }
 
-//go:noinline
 func letterPaper(v *visit, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -1,0 +1,53 @@
+package directory
+
+import (
+	"encoding/json"
+	"unicode"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// hasPhone reports whether p names a number. The field is free text, and people also write "-" or "belum ada".
+func (p Profile) hasPhone() bool {
+	const fewestDigits = 6
+	digits := 0
+	for _, r := range p.Phone {
+		if unicode.IsDigit(r) {
+			digits++
+		}
+	}
+	return digits >= fewestDigits
+}
+
+// onlyPhone reports whether p gives the duty phone number and says nothing yet of what the balai does.
+// That is how an IT admin leaves it, and the ministry's list should then still describe the balai.
+func (p Profile) onlyPhone() bool {
+	services := len(p.Clusters) + len(p.Components) + len(p.Capabilities) + len(p.Places) + len(p.Areas)
+	return p.Phone != "" && services == 0 && p.Mode == "" && p.Registers.IsZero()
+}
+
+// HasOwnPhone reports whether this balai has given its duty phone number. It is for the node's own work.
+func (d *Directory) HasOwnPhone() (bool, error) {
+	var own Profile
+	err := d.cfg.Plain(func(tx casework.Tx) error {
+		_, err := tx.Get(table.Settings, casework.NodeOwner, profileRow, &own)
+		return err
+	})
+	return own.hasPhone(), err
+}
+
+// WithPhone returns those of the wanted balai whose duty phone number has reached this node.
+func (d *Directory) WithPhone(wanted func(casework.BalaiCode) bool) (codes []casework.BalaiCode) {
+	gossip := d.cfg.Gossip()
+	if gossip == nil {
+		return nil
+	}
+	for _, e := range gossip.Entries() {
+		var p Profile
+		if wanted(e.Owner) && json.Unmarshal(e.Body, &p) == nil && p.hasPhone() {
+			codes = append(codes, e.Owner)
+		}
+	}
+	return codes
+}

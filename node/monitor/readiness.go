@@ -1,0 +1,124 @@
+package monitor
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/health"
+)
+
+// EvidenceFile, in the data folder, holds a health.Evidence.
+const EvidenceFile = "readiness.json"
+
+// readEvidence returns no evidence, and no error, for a node that has left none.
+func readEvidence(dir string) (health.Evidence, error) {
+	body, err := os.ReadFile(filepath.Join(dir, EvidenceFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return health.Evidence{}, nil
+	}
+	if err != nil {
+		return health.Evidence{}, err
+	}
+	return health.DecodeEvidence(body)
+}
+
+func (m *Monitor) loadEvidence() {
+	evidence, err := readEvidence(m.Folder.Config.Dir)
+	if err != nil {
+		m.Folder.Log.Warn("the evidence of readiness cannot be read, and is gathered anew", "err", err)
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.history.Evidence = evidence
+}
+
+// saveEvidence writes the evidence if it differs from saved, and returns what the file holds now.
+func (m *Monitor) saveEvidence(saved []byte) []byte {
+	m.mu.Lock()
+	body, err := m.history.Evidence.Encode()
+	m.mu.Unlock()
+	if err != nil || bytes.Equal(body, saved) {
+		return saved
+	}
+	if folder.ReplaceFile(filepath.Join(m.Folder.Config.Dir, EvidenceFile), string(body)) != nil {
+		return saved // the next turn tries again, and the checks of the disk report the fault
+	}
+	return body
+}
+
+// setupFacts leaves out what cannot be read, so that its item says so.
+func (m *Monitor) setupFacts(f health.Facts) (setup health.SetupFacts) {
+	if has, err := m.Names.HasOwnPhone(); err == nil {
+		setup.HasPhone = &has
+	}
+	_ = m.Folder.Guard().Plain(func(tx casework.Tx) error {
+		calendar, err := caseload.CalendarOf(tx)
+		if err == nil {
+			year := f.Now.In(m.Folder.Zone).Year()
+			setup.Holidays = &health.YearsHolidays{Year: year, Known: calendar.Knows(year)}
+		}
+		return err
+	})
+	setup.Alerting = m.alerting(f)
+	return setup
+}
+
+func (m *Monitor) alerting(f health.Facts) *health.Alerting {
+	if len(m.Alerts) == 0 {
+		return &health.Alerting{}
+	}
+	all, err := m.Accounts.WatchRecipients(watchedByDefault(f))
+	if err != nil {
+		return nil
+	}
+	a := &health.Alerting{Configured: true, Addressed: len(all) > 0}
+	for _, r := range all {
+		a.Sent = a.Sent || r.Sent
+		a.Failing = a.Failing || r.Failing
+		a.Confirmed = a.Confirmed || r.Confirmed
+	}
+	watched := func(code casework.BalaiCode) bool {
+		return slices.ContainsFunc(all, func(r access.WatchRecipient) bool { return r.Confirmed && r.Watching.Has(code) })
+	}
+	a.Muted = !watched(f.Balai)
+	phones := m.Names.WithPhone(watched)
+	for _, p := range f.Peers {
+		if slices.Contains(phones, p.Code) {
+			a.Watches.WithPhone = append(a.Watches.WithPhone, p.Code)
+		} else if watched(p.Code) {
+			a.Watches.WithoutPhone = append(a.Watches.WithoutPhone, p.Code)
+		}
+	}
+	slices.Sort(a.Watches.WithPhone)
+	slices.Sort(a.Watches.WithoutPhone)
+	return a
+}
+
+// watchedByDefault are the balai that an IT admin watches until they choose: this one, and the members that it backs up.
+// A dead node cannot send its own alert.
+func watchedByDefault(f health.Facts) []casework.BalaiCode {
+	codes := []casework.BalaiCode{f.Balai}
+	if f.Backup == nil || f.Backup.Keeping == nil {
+		return codes
+	}
+	for _, p := range f.Peers {
+		if slices.Contains(f.Backup.Keeping.Keeps, p.Code) {
+			codes = append(codes, p.Code)
+		}
+	}
+	slices.Sort(codes)
+	return codes
+}
+
+func (m *Monitor) watching(user casework.UserID) (access.Watching, error) {
+	facts, _ := m.examine()
+	return m.Accounts.Watching(user, watchedByDefault(facts)...)
+}
