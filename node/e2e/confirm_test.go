@@ -16,7 +16,7 @@ import (
 func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 	t.Parallel()
 	var dir string
-	c := nodetest.Start(t, nil, "SRK", "MGL")
+	c := nodetest.Start(t, nodetest.Keeping(200*time.Millisecond), "SRK", "MGL")
 	srk, ctx := c.Of("SRK"), t.Context()
 	srk.Adjust(func(cfg *node.Config) { dir = cfg.Dir })
 	require := func(err error) {
