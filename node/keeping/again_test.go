@@ -14,7 +14,7 @@ import (
 	"serasi/node/store"
 )
 
-// GWA has a folder for MGL and never had room for a link. SRK lacks one document.
+// GWA has some pieces of MGL and never had room for a link. SRK lacks one document.
 func TestAFullPeerDoesNotStopTheRestoreFromTheOther(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 20*time.Millisecond)
@@ -23,10 +23,9 @@ func TestAFullPeerDoesNotStopTheRestoreFromTheOther(t *testing.T) {
 	mgl.waitKept()
 	mgl.stop()
 	gwa.stop()
-	empty := filepath.Join(gwa.cfg.Dir, keptFolder, "MGL")
-	w.must(errors.Join(os.RemoveAll(empty), os.Mkdir(empty, 0o700)))
+	w.must(os.Remove(filepath.Join(gwa.cfg.Dir, keptFolder, "MGL", linksFile)))
 	w.must(os.Remove(filepath.Join(w.of("SRK").cfg.Dir, keptFolder, "MGL", piecesFolder, lost)))
-	gwa.start()
+	gwa.start().state()
 
 	back, got, err := w.burn()
 	w.must(err)
@@ -121,4 +120,27 @@ func TestSavedKeysOpenWithEitherTheRootKeyOrTheRecoveryKey(t *testing.T) {
 	if a, err := applicationFor(otherRoot, first, invitation); err != nil || !a.ID.PublicKey().Equal(saved.ID.PublicKey()) || a.save() != nil {
 		t.Errorf("with another root key: %v", err)
 	}
+}
+
+func FuzzSavedApplication(f *testing.F) {
+	w := &world{t: f}
+	golden, err := os.ReadFile("testdata/application-1/keys")
+	w.must(err)
+	recovery, err := os.ReadFile("testdata/application-1/recovery.txt")
+	w.must(err)
+	f.Add(golden)
+	f.Add(golden[:len(golden)/2])
+	f.Fuzz(func(t *testing.T, content []byte) {
+		a := &application{recovery: string(recovery), dir: t.TempDir()}
+		if err := os.WriteFile(filepath.Join(a.dir, applicationFile), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		err := a.load()
+		if err != nil && (string(content) == string(golden) || !errors.Is(err, casework.Invalid)) {
+			t.Fatal(err)
+		}
+		if err == nil && (a.ID.Code != "MGL" || a.ID.Advertise != "mgl.example:7400" || !a.Filed) {
+			t.Errorf("read the keys of %s at %s", a.ID.Code, a.ID.Advertise)
+		}
+	})
 }

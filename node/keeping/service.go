@@ -119,13 +119,17 @@ func (s *Service) repeat(ctx context.Context, every time.Duration, do func()) {
 	}
 }
 
-// look keeps this node's statement true, and begins soon after a recovery key and a keeper are there.
+// look keeps this node's statement true. It starts the next step early when there is a new recovery key, or a
+// further keeper for a balai that has too few.
 func (s *Service) look() {
 	s.state()
-	if s.offer.Load() != nil || s.failing.Load() || len(s.candidates()) == 0 {
+	recovery, _ := s.recovery() // step reports an error
+	candidates := len(s.candidates())
+	if recovery == "" || candidates == 0 || s.failing.Load() {
 		return
 	}
-	if recovery, _ := s.recovery(); recovery != "" { // step reports an error
+	o := s.offer.Load()
+	if o == nil || o.Recovery != nameOf([]byte(recovery)) || len(s.settings().InForce) < min(keepersWanted, candidates) {
 		loop.Ring(s.bell)
 	}
 }
