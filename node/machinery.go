@@ -56,6 +56,7 @@ func (n *Node) openAlerts() (err error) {
 func (n *Node) openMonitor() error {
 	n.house = &housekeeping.Housekeeper{
 		Folder: n.folder, Member: n.member, Index: n.index, Cases: n.cases, Waits: n.waits, Keepers: n.keepers, Privacy: n.privacy,
+		Accounts: n.accounts, Handoffs: n.handoffs,
 	}
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
 	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, func(ctx context.Context, no access.No) error {
@@ -84,6 +85,7 @@ func (n *Node) openMonitor() error {
 		Indexed:  n.house.Indexed.Load,
 		Started:  n.house.Started.Load,
 		Damage:   n.house.Damage.Load,
+		Lost:     n.house.LostDocuments.Load,
 		Fail:     n.fail,
 	}
 	return nil

@@ -186,6 +186,7 @@ func (n *Node) openCases() (err error) {
 	conf.Tell, conf.Off = n.accounts.TellLead, n.member.ClockIsOff
 	// Cases and handoffs call each other, and n.handoffs does not exist yet.
 	conf.Lets = func(c casework.Case) error { return n.handoffs.Editable(c) }
+	conf.CheckingCustody = func(c casework.Case) bool { return n.handoffs.CheckingCustody(c) }
 	conf.Went = func(tx casework.Tx, c casework.Case) casework.BalaiCode { return n.handoffs.Went(tx, c) }
 	if n.cases, err = caseload.New(conf); err != nil {
 		return fmt.Errorf("cases: %w", err)

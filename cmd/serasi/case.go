@@ -83,7 +83,7 @@ func (a *app) showOverview(o client.Overview, err error) error {
 		a.t("Catatan, dokumen, persetujuan", "Notes, documents, consents"), fmt.Sprintf("%d, %d, %d", o.Notes, o.Documents, o.Consents),
 	}
 	if o.Held != "" {
-		facts = append(facts, a.t("Ditahan", "On hold"), o.Held)
+		facts = append(facts, a.t("Ditahan", "On hold"), node.Language(a.lang).Words(o.Held))
 	}
 	if o.Case.Died != "" {
 		facts = append(facts, a.t("Meninggal dunia", "Died"), o.Case.Died)
@@ -115,7 +115,8 @@ func (a *app) showCards(p client.Page[client.Card], err error) error {
 	for _, c := range p.Items {
 		rows = append(rows, []string{
 			c.Number, cmp.Or(c.Letters, c.Name), c.Sex, cmp.Or(c.Age, c.AgeBand), c.From,
-			fmt.Sprintf("%d %s", c.Stage, a.stage(int(c.Stage))), a.code(c.State), a.code(c.Urgency), c.ID,
+			fmt.Sprintf("%d %s", c.Stage, a.stage(int(c.Stage))),
+			yesNo(c.Checking, a.t("penanggung jawab diperiksa", "custody is being checked"), a.code(c.State)), a.code(c.Urgency), c.ID,
 		})
 	}
 	columns := a.columns("NOMOR|NAMA|JK|UMUR|ASAL|TAHAP|KEADAAN|URGENSI|ID", "NUMBER|NAME|SEX|AGE|FROM|STAGE|STATE|URGENCY|ID")

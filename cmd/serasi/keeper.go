@@ -69,8 +69,10 @@ func (a *app) showKeepers(k client.Keepers, err error) error {
 	var rows [][]string
 	for _, keeper := range k.Keepers {
 		note := troubles[keeper.Trouble]
-		if keeper.Documents > 0 && note == "" {
-			note = fmt.Sprintf(a.t("%d dokumen menunggu", "%d documents wait"), keeper.Documents)
+		if keeper.Documents > 0 {
+			lacking := fmt.Sprintf(a.t("belum lengkap: %d dokumen menunggu sejak %s", "not complete: %d documents wait since %s"),
+				keeper.Documents, ever(keeper.DocumentsSince))
+			note = strings.TrimPrefix(note+"; "+lacking, "; ")
 		}
 		rows = append(rows, []string{keeper.Balai, a.t("menyimpan kita", "keeps us"), ever(keeper.Until), ever(keeper.Proven), note})
 	}

@@ -104,7 +104,7 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 
 // AddDocument adds a document with the content of r, at most MaxDocument bytes. The caller sets
 // Kind, Title, Addendum and optionally Media, which must match the content. The content is durable
-// before the row is.
+// before the row is. The content of a lost document brings that one back instead, also in a closed case.
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
@@ -131,6 +131,15 @@ func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework
 		return d, err
 	}
 	err = cs.write(ctx, by, casework.AddToCase, ofDocuments, id, func(f *caseTx) error {
+		lost, err := recoverableDocuments(f.tx, f.c)
+		if err != nil {
+			return err
+		}
+		if same, found := casework.First(lost, func(l casework.Document) bool { return l.Digest == d.Digest }); found {
+			err := f.recoverDocument(&same, d.Blob)
+			d = same
+			return errors.Join(err, f.save(true))
+		}
 		how, err := cs.addition(f.c, d.Addendum)
 		if err != nil {
 			return err
@@ -152,10 +161,17 @@ func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework
 func (cs *Cases) mayAdd(ctx context.Context, by casework.Actor, id casework.CaseID, addendum bool) error {
 	return cs.cfg.Peek(ctx, by, casework.AddToCase, ofDocuments, func(r *casework.Reader) error {
 		c, err := r.Case(casework.AddToCase, id)
-		if err == nil {
-			_, err = cs.addition(c, addendum)
+		if err != nil {
+			return err
 		}
-		return err
+		_, refusal := cs.addition(c, addendum)
+		if refusal == nil {
+			return nil
+		}
+		if lost, err := recoverableDocuments(r, c); err != nil || len(lost) > 0 { // only the content tells
+			return err
+		}
+		return refusal
 	})
 }
 

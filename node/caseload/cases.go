@@ -69,6 +69,10 @@ type Config struct {
 	// store. nil: always.
 	Lets func(c casework.Case) error
 
+	// CheckingCustody reports whether c may have been offered or handed over without this node knowing it,
+	// as after a restore. It must be quick. nil: never.
+	CheckingCustody func(c casework.Case) bool
+
 	// Off reports whether the clock is known to be wrong: a day that it gave is marked,
 	// and people correct it. It must be quick. nil: nobody knows.
 	Off func() bool

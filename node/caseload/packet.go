@@ -15,7 +15,8 @@ import (
 // Export returns the file of the released case as it would travel now: everything but the contents
 // of the documents. The caller has asked the gate.
 func (cs *Cases) Export(tx casework.Tx, r standing.Release) (Bundle, error) {
-	return cs.bundle(tx, r.Case().ID)
+	b, err := cs.bundle(tx, r.Case().ID)
+	return b.withoutLostDocuments(), err
 }
 
 // MarkOf returns the mark that the file of a case has now.

@@ -187,6 +187,9 @@ func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casewor
 		return casework.Document{}, nil, err
 	}
 	content, err := cs.cfg.Blobs.OpenBlob(string(id), d.Blob)
+	if errors.Is(err, casework.NotFound) {
+		err = errContentLost
+	}
 	if err != nil {
 		return casework.Document{}, nil, err
 	}

@@ -24,7 +24,9 @@ const (
 )
 
 // HasThumbnail reports whether Thumbnail can read documents like d.
-func HasThumbnail(d casework.Document) bool { return d.Media == "image/jpeg" || d.Media == "image/png" }
+func HasThumbnail(d casework.Document) bool {
+	return !isLost(d) && (d.Media == "image/jpeg" || d.Media == "image/png")
+}
 
 // Thumbnail returns a small JPEG of a document, or nil if that is no picture, is damaged or is too
 // large. Rights, audit line and errors are those of OpenDocument. The node decodes one picture at a

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"io"
 	"time"
 
@@ -134,15 +135,26 @@ func (r *room) fileDocuments(ctx context.Context, id ID) {
 	}
 }
 
-func (r *room) fileDocument(ctx context.Context, rec *record) error {
-	from := rec.file.Documents[rec.Filed]
+// copyToCase copies the content of a document. One that a restore has lost is filed as lost, or else it
+// would keep all later ones out of the case.
+func (r *room) copyToCase(ctx context.Context, rec *record, from ReferralDocument) (casework.Document, error) {
+	d := from.inCase(rec.Case)
 	content, err := r.cfg.Blobs.OpenBlob(string(rec.ID), from.Blob)
+	if errors.Is(err, casework.NotFound) {
+		d.Lost = r.cfg.Now().UTC()
+		return d, nil
+	}
 	if err != nil {
-		return err
+		return d, err
 	}
 	defer func() { _ = content.Close() }() // it was only read
-	d := from.inCase(rec.Case)
-	if d.Blob, _, _, err = r.cfg.Blobs.PutBlob(ctx, string(rec.Case), content); err != nil {
+	d.Blob, _, _, err = r.cfg.Blobs.PutBlob(ctx, string(rec.Case), content)
+	return d, err
+}
+
+func (r *room) fileDocument(ctx context.Context, rec *record) error {
+	d, err := r.copyToCase(ctx, rec, rec.file.Documents[rec.Filed])
+	if err != nil {
 		return err
 	}
 	err = r.cfg.Store.Update(ctx, func(tx casework.Tx) error {

@@ -46,6 +46,9 @@ func (f *Folder) finishRestore(ctx context.Context, cause string, made time.Time
 	if err := f.skipNumbers(ctx); err != nil {
 		return fmt.Errorf("skip numbers that may have been given: %w", err)
 	}
+	if err := f.markLostDocuments(ctx); err != nil { // the running node looks again
+		f.Log.Warn("not all lost documents are marked", "err", err)
+	}
 	if err := f.suspend(ctx, cause, made); err != nil {
 		return fmt.Errorf("suspend access: %w", err)
 	}
@@ -93,6 +96,15 @@ func (f *Folder) skipNumbers(ctx context.Context) error {
 		return err
 	}
 	return letters.SkipNumbers(ctx, skippedLetters, why)
+}
+
+func (f *Folder) markLostDocuments(ctx context.Context) error {
+	cases, err := caseload.New(f.CaseConfig(search.New()))
+	if err != nil {
+		return err
+	}
+	_, err = cases.MarkLostDocuments(ctx, f.DB.HasBlob)
+	return err
 }
 
 // TryRestore restores a backup into the scratch folder cfg.Dir, under a passphrase

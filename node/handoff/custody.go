@@ -42,7 +42,7 @@ func (svc *Service) Editable(c casework.Case) error {
 	switch {
 	case svc.diverged.Load():
 		return casework.Unavailable.Because("the ledger of this node contradicts what it showed before; editing stops until that is resolved")
-	case svc.restored.Load() && svc.mayHaveLeft(c):
+	case svc.CheckingCustody(c):
 		return casework.Frozen.Because("this node was restored, or its disk was copied, and it has not heard yet who has this case now; write an addendum, which follows the case")
 	}
 	known, err := svc.custodies(c.Handle)
@@ -62,6 +62,14 @@ func (svc *Service) Editable(c casework.Case) error {
 		return casework.Frozen.Because("this node has not heard of the others for %d days; until it does, only addenda are possible", int(Lease.Hours()/24))
 	}
 	return nil
+}
+
+// Restoring reports whether the node was restored and has yet to compare its cases with the ledger.
+func (svc *Service) Restoring() bool { return svc.restored.Load() }
+
+// CheckingCustody reports whether the state of c here may be out of date for that reason.
+func (svc *Service) CheckingCustody(c casework.Case) bool {
+	return svc.Restoring() && svc.mayHaveLeft(c)
 }
 
 // mayHaveLeft reports whether c may have left without this node knowing it, because the node

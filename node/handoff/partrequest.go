@@ -25,7 +25,7 @@ type partRequest struct {
 	Handoff casework.HandoffID `json:"handoff"` // a transfer of the case that it took part in
 	Handle  string             `json:"handle"`
 	Part    string             `json:"part"`          // late or copy
-	For     casework.HandoffID `json:"for,omitempty"` // of a copy: the handoff here whose file is lost
+	For     casework.HandoffID `json:"for,omitempty"` // of a copy: the handoff here whose file is lost; empty: only documents are
 	No      int                `json:"no,omitempty"`  // how often it said that there is none
 }
 
@@ -75,9 +75,12 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 	hid, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
 	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(hid, a.From, svc.cfg.Balai, a.Part))
 	if err == nil {
-		if a.Part == partLate {
+		switch {
+		case a.Part == partLate:
 			err = svc.takeLate(ctx, a, plain)
-		} else {
+		case a.For == "":
+			err = svc.takeLostDocuments(ctx, a, plain)
+		default:
 			err = svc.takeCopy(ctx, a, plain)
 		}
 	}

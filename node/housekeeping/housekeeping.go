@@ -33,10 +33,15 @@ type Housekeeper struct {
 	Keepers room.Keepers
 	Privacy *access.Privacy
 
+	Accounts *access.Accounts
+	Handoffs Handoffs
+
 	// What it tells the monitor.
 	Indexed atomic.Bool  // every readable case can be found
 	Started atomic.Bool  // and what waits is known
 	Damage  atomic.Int64 // faults that the last reading of the database found
+
+	LostDocuments atomic.Int64 // that nobody has brought again or given up
 }
 
 // Run works until ctx ends. It closes namesFound and then started, also if ctx ends first: other
@@ -47,6 +52,7 @@ func (h *Housekeeper) Run(ctx context.Context, namesFound, started chan struct{}
 	all.Go(func() { h.readAhead(ctx) })
 	all.Go(func() { h.buildIndex(ctx, func() { close(namesFound) }); close(started) })
 	all.Go(func() { h.mend(ctx, namesFound) })
+	all.Go(func() { <-started; h.watchDocuments(ctx) })
 	h.destroyOld(ctx)
 }
 

@@ -303,7 +303,9 @@ func (svc *Service) ofPapers(tx casework.Tx, c *casework.Case, f facts) error {
 	}
 	count := map[string]int{}
 	for _, v := range list {
-		count[v.Kind]++
+		if v.Lost.IsZero() {
+			count[v.Kind]++
+		}
 	}
 	var out []string
 	for _, kind := range casework.DocumentKinds {

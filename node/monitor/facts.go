@@ -51,6 +51,7 @@ func (m *Monitor) gather() health.Facts {
 	recipient, _ := m.Keeper.Recipient() // an unreadable store has a check of its own
 	f.Backup.Keyed = recipient != ""
 	m.Kept(f.Backup, f.Now)
+	f.Backup.LostDocuments = int(m.Lost())
 	f.Rehearsal = m.Folder.Config.IsRehearsal()
 	f.Setup = m.setupFacts(f)
 	return f

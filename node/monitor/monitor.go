@@ -42,6 +42,7 @@ type Monitor struct {
 	Public   *port.Public
 	Keeper   *backup.Keeper
 	Kept     func(*health.Backup, time.Time) // adds how other balai keep this one
+	Lost     func() int64                    // counts the lost documents
 	Release  func() health.Release
 	Meter    *health.Meter
 	Accounts *access.Accounts

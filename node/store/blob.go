@@ -122,6 +122,15 @@ func (db *DB) OpenBlob(owner, name string) (io.ReadCloser, error) {
 	return openBlob{db.cfg.Vault.OpenStream(f, key.box, blobPlace(name)), f}, nil
 }
 
+// HasBlob is false only if the file of a blob is surely not there. It does not read the content.
+func (db *DB) HasBlob(name string) bool {
+	if !isBlobName(name) {
+		return false
+	}
+	_, err := os.Stat(filepath.Join(db.path(blobFolder), name))
+	return !errors.Is(err, fs.ErrNotExist)
+}
+
 type openBlob struct {
 	io.Reader
 	io.Closer

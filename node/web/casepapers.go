@@ -218,3 +218,9 @@ func acceptedMedia() string {
 	}
 	return strings.Join(all, ",")
 }
+
+// mayRecover reports whether the reader can upload a lost document again although the case is closed.
+func (f caseFile) mayRecover(list []casework.Document) bool {
+	_, anyLost := casework.First(list, func(d casework.Document) bool { return !d.Lost.IsZero() })
+	return anyLost && f.Can(casework.AddToCase) && f.Case.State == casework.Closed
+}

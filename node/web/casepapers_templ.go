@@ -321,7 +321,16 @@ func documentsGroup(v *visit, form *ui.Form, f caseFile, page casework.Page[case
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
-							if canBeHeard(d) {
+							if !d.Lost.IsZero() {
+								templ_7745c5c3_Err = ui.Tag(ui.Bad, v.t("doc.lost")).Render(ctx, templ_7745c5c3_Buffer)
+								if templ_7745c5c3_Err != nil {
+									return templ_7745c5c3_Err
+								}
+								templ_7745c5c3_Err = ui.Hint(v.t("doc.lost.more")).Render(ctx, templ_7745c5c3_Buffer)
+								if templ_7745c5c3_Err != nil {
+									return templ_7745c5c3_Err
+								}
+							} else if canBeHeard(d) {
 								templ_7745c5c3_Err = ui.Player(d.Title, v.casePath("dokumen", string(d.ID))).Render(ctx, templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
@@ -359,7 +368,7 @@ func documentsGroup(v *visit, form *ui.Form, f caseFile, page casework.Page[case
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if f.mayAdd() {
+			if f.mayAdd() || f.mayRecover(page.Items) {
 				templ_7745c5c3_Var13 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)

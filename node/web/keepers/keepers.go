@@ -72,12 +72,23 @@ func amount(f *ui.Form, name string) int {
 }
 
 func state(v web.Visit, k health.Keepers) ui.Setting {
-	whole := len(slices.DeleteFunc(slices.Clone(k.Keepers), func(k health.Keeper) bool { return k.Until.IsZero() }))
+	var withRows, whole int
+	for _, keeper := range k.Keepers {
+		if keeper.Until.IsZero() {
+			continue
+		}
+		withRows++
+		if keeper.Documents == 0 {
+			whole++
+		}
+	}
 	switch {
 	case slices.ContainsFunc(k.Keepers, hasNewer):
 		return ui.Setting{State: v.T("keepers.newer"), Kind: ui.Bad}
-	case whole == 0:
+	case withRows == 0:
 		return ui.Setting{State: v.T("keepers.none"), Kind: ui.Bad}
+	case whole == 0:
+		return ui.Setting{State: v.T("keepers.incomplete.all"), Kind: ui.Wait}
 	}
 	return ui.Setting{State: words.N(v.Ctx, "keepers.some", whole)}
 }
@@ -89,11 +100,12 @@ func line(v web.Visit, k health.Keeper) ui.LineProps {
 	if !k.Until.IsZero() {
 		p.What, p.Tag, p.TagKind = v.T("keepers.until", "when", words.Time(v.Ctx, k.Until)), v.T("keepers.whole"), ui.Good
 	}
-	if !k.Proven.IsZero() {
+	if !k.Proven.IsZero() && k.Documents == 0 {
 		p.What = words.Sentences(p.What, v.T("keepers.proven", "when", words.Date(v.Ctx, k.Proven)))
 	}
 	if k.Documents > 0 {
 		p.What = words.Sentences(p.What, words.N(v.Ctx, "keepers.documents", k.Documents))
+		p.Tag, p.TagKind = v.T("keepers.incomplete"), ui.Wait
 	}
 	if k.Trouble != "" {
 		p.Tag, p.TagKind = words.Code(v.Ctx, "keepers.trouble", k.Trouble), ui.Bad

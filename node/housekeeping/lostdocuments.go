@@ -1,0 +1,60 @@
+package housekeeping
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/loop"
+)
+
+// Handoffs is what the search for lost documents needs of package handoff.
+type Handoffs interface {
+	// Restoring reports whether the node has yet to hear from the ledger which of its cases have left.
+	Restoring() bool
+	RequestLostDocuments(casework.Tx, []casework.Case) error
+}
+
+// watchDocuments looks at each start and once a day for documents without content.
+func (h *Housekeeper) watchDocuments(ctx context.Context) {
+	for range loop.Every(ctx, orphanAge, nil) {
+		lost, err := h.Cases.MarkLostDocuments(ctx, h.Folder.DB.HasBlob)
+		h.report(ctx, "not every document could be looked for", err)
+		today, cancel := context.WithTimeout(ctx, orphanAge)
+		h.followLostDocuments(today, lost)
+		cancel()
+	}
+}
+
+// followLostDocuments asks for the documents, and counts them until none is wanted any more. It asks only
+// once custody is known: a task in a case that has left would follow it to a balai that lacks nothing.
+func (h *Housekeeper) followLostDocuments(ctx context.Context, lost []caseload.LostDocument) {
+	asked := false
+	for range loop.Every(ctx, cmp.Or(h.Folder.Config.Tuning.RetryAtMost, 10*time.Second), nil) {
+		if wanted, err := h.Cases.StillWanted(lost); err == nil { // an unreadable store has a check of its own
+			lost = wanted
+		}
+		h.LostDocuments.Store(int64(len(lost)))
+		if len(lost) == 0 {
+			return
+		}
+		if !asked && !h.Handoffs.Restoring() {
+			err := h.Cases.AskForLostDocuments(ctx, lost, h.uploadersOf(lost), h.Handoffs.RequestLostDocuments)
+			h.report(ctx, "lost documents could not be asked for", err)
+			asked = err == nil
+		}
+	}
+}
+
+// uploadersOf leaves out those whose account has ended.
+func (h *Housekeeper) uploadersOf(lost []caseload.LostDocument) map[casework.UserID]casework.Actor {
+	all := map[casework.UserID]casework.Actor{}
+	for _, d := range lost {
+		if actor, err := h.Accounts.Actor(d.Uploader, "node"); err == nil {
+			all[d.Uploader] = actor
+		}
+	}
+	return all
+}
