@@ -191,7 +191,7 @@ func (b Bundle) withoutLostDocuments() Bundle {
 		}
 		line := casework.Step{
 			ID: idOfWords(b.Case, d.Lost, string(d.ID)), Case: b.Case.ID, At: d.Lost, Balai: b.Balai,
-			What: casework.WasEdited, Stage: b.Case.Stage, Words: "Dokumen hilang, tidak disertakan: " + d.Title,
+			What: casework.WasEdited, Stage: b.Case.Stage, Words: lostDocumentLine(d),
 		}
 		if !slices.ContainsFunc(b.Steps, func(s casework.Step) bool { return s.ID == line.ID }) { // it came back with the case
 			b.Steps = append(b.Steps, line)
@@ -199,4 +199,9 @@ func (b Bundle) withoutLostDocuments() Bundle {
 	}
 	b.Documents = slices.DeleteFunc(b.Documents, isLost)
 	return b
+}
+
+// lostDocumentLine is in Indonesian, as all of the file is.
+func lostDocumentLine(d casework.Document) string {
+	return "Dokumen hilang, tidak disertakan: " + d.Title
 }

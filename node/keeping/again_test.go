@@ -84,7 +84,7 @@ func TestARestartHidesNoLag(t *testing.T) {
 	was := gwa()
 	mgl.stop()
 	w.ahead.Add(int64(3 * time.Hour))
-	mgl = mgl.start()
+	mgl.start()
 	w.until("the next try", func() bool { return gwa().Trouble == health.KeeperSilent })
 	now := gwa()
 	if !now.Until.Equal(was.Until) || !now.LacksSince.Equal(was.LacksSince) || now.Documents != 1 || !now.DocumentsSince.Equal(was.DocumentsSince) {
