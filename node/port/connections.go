@@ -27,8 +27,10 @@ func withDeadlines(still time.Duration, next http.Handler) http.Handler {
 			b := &deadlineBody{ReadCloser: r.Body, c: c, still: still, began: time.Now()}
 			b.extend(nil)
 			r.Body = b
+			defer func() { r.Body = b.ReadCloser }() // net/http looks at its own type to skip a body that was refused unread
 		}
 		next.ServeHTTP(&deadlineWriter{ResponseWriter: w, c: c, still: still}, r)
+		_ = c.SetWriteDeadline(time.Now().Add(still)) // for what is still buffered, such as an answer without a body
 	})
 }
 
@@ -44,7 +46,7 @@ type deadlineBody struct {
 func (b *deadlineBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	b.came += int64(n)
-	if n > 0 || err != nil {
+	if n > 0 || errors.Is(err, io.EOF) {
 		b.extend(err)
 	}
 	return n, err
@@ -70,9 +72,18 @@ type deadlineWriter struct {
 	still time.Duration
 }
 
-func (a *deadlineWriter) Write(p []byte) (int, error) {
-	_ = a.c.SetWriteDeadline(time.Now().Add(a.still))
-	return a.ResponseWriter.Write(p)
+// writePiece is how much of an answer must leave within one deadline. That is about leastRate.
+const writePiece = 32 << 10
+
+func (a *deadlineWriter) Write(p []byte) (written int, _ error) {
+	for {
+		_ = a.c.SetWriteDeadline(time.Now().Add(a.still))
+		n, err := a.ResponseWriter.Write(p[written:min(len(p), written+writePiece)])
+		written += n
+		if err != nil || written == len(p) {
+			return written, err
+		}
+	}
 }
 
 // Unwrap lets http.ResponseController through.

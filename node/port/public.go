@@ -161,20 +161,9 @@ func (p *Public) open() (err error) {
 		scheme, ln = "https://", tls.NewListener(ln, p.tlsConfig())
 	}
 	proxies, _ := cfg.Public.TrustedProxies() // Config.Check has read them
-	unused, crowd := &unusedConns{}, newCrowd(maxPublicConns)
-	server := &http.Server{
-		Handler:           withClientAddress(proxies, p.Pages),
-		ReadHeaderTimeout: 15 * time.Second,
-		ReadTimeout:       standstill,
-		WriteTimeout:      2 * standstill,
-		IdleTimeout:       30 * time.Second,
-		MaxHeaderBytes:    8 << 10,
-		ErrorLog:          slog.NewLogLogger(slog.DiscardHandler, 0), // its lines name visitors, and strangers cause them
-		ConnState: func(c net.Conn, state http.ConnState) {
-			unused.follow(c, state)
-			crowd.follow(c, state)
-		},
-	}
+	unused := &unusedConns{}
+	noLog := slog.NewLogLogger(slog.DiscardHandler, 0) // its lines name visitors, and strangers cause them
+	server := newServer(publicLimits, withClientAddress(proxies, p.Pages), unused, noLog)
 	var serving sync.WaitGroup
 	serving.Go(func() {
 		if err := server.Serve(ln); !errors.Is(err, http.ErrServerClosed) {

@@ -60,14 +60,7 @@ func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onSh
 	if err != nil {
 		return errors.Join(err, p.ln.Close())
 	}
-	p.http = &http.Server{
-		Handler:           withDeadlines(standstill, behindStaffProxy(f.Config, doors)),
-		ReadHeaderTimeout: 10 * time.Second,
-		IdleTimeout:       2 * time.Minute,
-		MaxHeaderBytes:    32 << 10,
-		ErrorLog:          slog.NewLogLogger(f.Log.Handler(), slog.LevelInfo),
-		ConnState:         p.unused.follow,
-	}
+	p.http = newServer(staffLimits, behindStaffProxy(f.Config, doors), &p.unused, slog.NewLogLogger(f.Log.Handler(), slog.LevelInfo))
 	p.http.RegisterOnShutdown(onShutdown)
 	return nil
 }
