@@ -16,6 +16,11 @@ type Door struct {
 	Routes []Route
 	Refuse func(Refusal) any // the body of an error
 	Relays bool              // a central counter may name another balai, in the query parameter "balai"
+
+	// StrictQuery refuses a parameter that the route does not list in Query.
+	StrictQuery bool
+	// Credential finds the token of a request that has no bearer token. It must leave the body readable. It may be nil.
+	Credential func(*http.Request) string
 }
 
 // A Route is one thing that a door answers.

@@ -111,6 +111,9 @@ func (g *Gate) Before(next http.Handler) http.Handler {
 		if scheme, rest, _ := strings.Cut(r.Header.Get("Authorization"), " "); strings.EqualFold(scheme, "Bearer") {
 			token = strings.TrimSpace(rest)
 		}
+		if token == "" && d.Credential != nil {
+			token = d.Credential(r)
+		}
 		caller, refused := g.cfg.Apps.Admit(token)
 		out := g.answer(&visit{Call: Call{Request: r, Caller: caller}, door: d}, refused)
 		maps.Copy(w.Header(), out.Header)
@@ -169,6 +172,9 @@ func (g *Gate) serve(v *visit, refused error) (Answer, error) {
 		return Answer{}, WithStatus(http.StatusMethodNotAllowed, casework.Invalid.Because("this address takes only %s", allow))
 	case v.route == nil:
 		return Answer{}, casework.NotFound.Because("this door has no such address")
+	}
+	if err := v.checkUnderstood(); err != nil {
+		return Answer{}, err
 	}
 	release, err := g.readBody(v)
 	if err != nil {
@@ -291,6 +297,8 @@ func (g *Gate) refuse(v *visit, err error) Answer {
 	switch {
 	case r.Kind == casework.Internal:
 		g.cfg.Log.Error("a call of a program failed", "route", v.noted.Route, "err", err)
+	case r.Status == http.StatusUnauthorized && v.door.Credential != nil:
+		v.header.Set("WWW-Authenticate", `Basic realm="serasi"`)
 	case r.Status == http.StatusUnauthorized:
 		v.header.Set("WWW-Authenticate", "Bearer")
 	case v.header.Get("Retry-After") != "":

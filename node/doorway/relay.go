@@ -35,7 +35,7 @@ const (
 	maxRelayHead  = 16 << 10 // bytes
 	relaysAtOnce  = 16
 	relayPatience = 20 * time.Second // and a second more for each relayBytes
-	relayBytes    = 100 << 10
+	relayBytes    = 16 << 10         // half of what 256 kbit/s moves
 )
 
 // relayHead is the first line of a call between balai. The body follows it.

@@ -57,31 +57,40 @@ var about = map[string]string{
 // Door returns the door at /hsds.
 func Door(cfg Config) doorway.Door {
 	d := &door{cfg: cfg}
-	routes := []doorway.Route{route("", "", func(*doorway.Call) (any, error) { return about, nil })}
+	routes := []doorway.Route{route("", "", "", func(*doorway.Call) (any, error) { return about, nil })}
 	whole := partID(idOf("balai", string(cfg.Balai)), "balai", "", 1)
+	const ofBalai = "search taxonomy_id taxonomy_term_id organization_id"
 	for _, l := range []struct {
 		path, example string
 		list          list
+		filters       string
 	}{
-		{"/organizations", idOf("balai", string(cfg.Balai)), organizations},
-		{"/services", whole, services},
-		{"/service_at_locations", idOf(whole, "at main site"), servicesAtLocations},
-		{"/taxonomies", components.ID, allTaxonomies},
-		{"/taxonomy_terms", idOf(components.ID, "K1"), taxonomyTerms},
+		{"/organizations", idOf("balai", string(cfg.Balai)), organizations, ofBalai},
+		{"/services", whole, services, ofBalai + " modified_after"},
+		{"/service_at_locations", idOf(whole, "at main site"), servicesAtLocations, ofBalai + " modified_after postcode"},
+		{"/taxonomies", components.ID, allTaxonomies, "search"},
+		{"/taxonomy_terms", idOf(components.ID, "K1"), taxonomyTerms, "search taxonomy_id parent_id top_only"},
 	} {
 		routes = append(routes,
-			route(l.path, "", func(c *doorway.Call) (any, error) { return d.page(l.list, c.URL.RawQuery) }),
-			route(l.path+"/{uuid}", l.path+"/"+l.example, func(c *doorway.Call) (any, error) { return d.one(l.list, c.PathValue("uuid"), c.URL.RawQuery) }),
+			route(l.path, "", l.filters, func(c *doorway.Call) (any, error) { return d.page(l.list, c.URL.RawQuery) }),
+			route(l.path+"/{uuid}", l.path+"/"+l.example, "", func(c *doorway.Call) (any, error) {
+				return d.one(l.list, c.PathValue("uuid"), c.URL.RawQuery)
+			}),
 		)
 	}
 	return doorway.Door{Path: "/hsds", Type: "application/json", Routes: routes, Refuse: refusalOf}
 }
 
-func route(path, example string, get func(*doorway.Call) (any, error)) doorway.Route {
+// route refuses every filter but those named. The parameters that shape an answer are taken everywhere.
+func route(path, example, filters string, get func(*doorway.Call) (any, error)) doorway.Route {
+	applied := strings.Fields(filters + " page per_page minimal full full_service")
 	return doorway.Route{
 		Method: http.MethodGet, Path: path, Scope: partnerapp.Directory, Example: doorway.Example{Path: example},
 		Serve: func(c *doorway.Call) (doorway.Answer, error) {
 			body, err := get(c)
+			if err == nil {
+				err = c.CheckQuery(applied...)
+			}
 			if errors.Is(err, casework.Invalid) {
 				err = doorway.WithStatus(http.StatusBadRequest, err)
 			}

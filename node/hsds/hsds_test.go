@@ -70,7 +70,7 @@ func newWorld(t testing.TB) *world {
 
 // try calls the route of a path, as the gate does.
 func (w *world) try(path, query string) ([]byte, error) {
-	r := &http.Request{URL: &url.URL{RawQuery: query}}
+	r := &http.Request{Method: http.MethodGet, URL: &url.URL{RawQuery: query}}
 	if list, id, one := strings.Cut(strings.TrimPrefix(path, "/"), "/"); one {
 		path = "/" + list + "/{uuid}"
 		r.SetPathValue("uuid", id)
@@ -219,6 +219,24 @@ func TestPages(t *testing.T) {
 	}
 	if _, err := w.try("/services/"+w.first("/organizations", "srk").at("id").String(), ""); !errors.Is(err, casework.NotFound) {
 		t.Errorf("an organization as a service: %v", err)
+	}
+}
+
+func TestEveryFilterNarrowsOrIsRefusedByName(t *testing.T) {
+	w := newWorld(t)
+	for _, list := range []string{"/organizations", "/services", "/service_at_locations", "/taxonomies", "/taxonomy_terms"} {
+		all := w.get(list + "?format=json&full=true&_=1&utm_source=a").at("total_items").String()
+		for _, query := range strings.Fields(`search=zq taxonomy_id=zq taxonomy_term_id=zq organization_id=zq parent_id=zq top_only=true
+			postcode=0 proximity=1 modified_after=2999-01-01 status=inactive search=&search=zq`) {
+			name, _, _ := strings.Cut(query, "=")
+			_, err := w.try(list, query)
+			if err != nil && !strings.Contains(fmt.Sprint(casework.Faults(err)), name) {
+				t.Errorf("%s?%s: %v", list, query, err)
+			}
+			if err == nil && w.get(list+"?"+query).at("total_items").String() == all {
+				t.Errorf("%s?%s matches everything", list, query)
+			}
+		}
 	}
 }
 

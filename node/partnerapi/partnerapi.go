@@ -51,7 +51,7 @@ func Door(cfg Config) doorway.Door {
 	for _, more := range [][]doorway.Route{a.referralRoutes(), a.requestRoutes(), a.figureRoutes(), a.resultRoutes()} {
 		routes = append(routes, more...)
 	}
-	return doorway.Door{Path: Path, Type: "application/json", Relays: true, Refuse: problemOf, Routes: routes}
+	return doorway.Door{Path: Path, Type: "application/json", Relays: true, StrictQuery: true, Refuse: problemOf, Routes: routes}
 }
 
 // A Program is the caller, as the balai knows it.
