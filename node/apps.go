@@ -37,6 +37,7 @@ func (n *Node) openApps() (err error) {
 	n.doors.forPrograms(fhir.Door(fhir.Config{
 		Desk: n.district.Desk(), Balai: n.folder.ID.Balai(), Name: folder.BalaiName(n.folder.ID.Balai()), Zone: n.folder.Zone, Clock: n.folder.Clock,
 	}))
+	n.doors.forPrograms(fhir.TokenDoor(n.apps))
 	n.doors.forPrograms(n.webhooks.Door())
 	return nil
 }

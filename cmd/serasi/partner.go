@@ -113,6 +113,8 @@ func (a *app) partnerSettleVerb() *cobra.Command {
 			return a.showInbound(c.SettleInbound(ctx, args[0], in))
 		})
 	cmd.Flags().IntVar(&in.Seen, "seen", 0, a.t("jumlah kabar masuk menurut partner show", "the count of arrivals that partner show gave"))
+	cmd.Flags().BoolVar(&in.Reviewed, "reviewed", false,
+		a.t("rujukan dari --filter review sudah diperiksa", "a referral from --filter review has been checked"))
 	return cmd
 }
 
@@ -132,7 +134,7 @@ func (a *app) partnerSentVerb() *cobra.Command {
 			return []string{r.ID, r.PartnerName, r.Number, r.State, r.CaseNumber, r.Owed, when(r.Due)}
 		},
 	}.command(a, "sent", a.t("Kiriman mitra dan kewajiban balai", "What partners sent, and what the balai owes them"))
-	cmd.Flags().StringVar(&q.Filter, "filter", "", "owed, accepted, declined, withdrawn")
+	cmd.Flags().StringVar(&q.Filter, "filter", "", "owed, accepted, declined, withdrawn, review")
 	cmd.Flags().StringVar(&q.Partner, "partner", "", a.t("kode mitra", "code of a partner"))
 	cmd.Flags().StringVar(&q.Number, "number", "", a.t("nomor dari mitra", "the partner's own number"))
 	return cmd
@@ -188,6 +190,9 @@ func (a *app) showInbound(r client.InboundReferral, err error) error {
 		a.t("Kasus", "Case"), r.CaseNumber,
 		a.t("Kewajiban", "Owed"), r.Owed,
 		a.t("Batas", "Due"), when(r.Due),
+	}
+	if r.Review != "" {
+		pairs = append(pairs, a.t("Perlu diperiksa", "To check"), r.Review+" "+r.Twin)
 	}
 	for _, m := range r.Messages {
 		pairs = append(pairs, when(m.At), m.By+": "+m.Text)

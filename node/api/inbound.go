@@ -48,7 +48,7 @@ func (a *API) inboundRoutes() {
 
 // InboundFilter narrows the register of what partners sent.
 type InboundFilter struct {
-	Filter  string `query:"filter" enum:"all,owed,accepted,declined,withdrawn"`
+	Filter  string `query:"filter" enum:"all,owed,accepted,declined,withdrawn,review"`
 	Partner string `query:"partner" pattern:"^[A-Z0-9]{2,8}$" patternDescription:"the code of a partner"`
 	Number  string `query:"number" maxLength:"60" doc:"A part of the partner's number, or of that of the answer"`
 }

@@ -2607,6 +2607,7 @@ type InboundReferral struct {
 	RefusalConsent ReferralConsent    `json:"refusalConsent,omitzero"` // Who agreed that the partner hears of a refusal, and how
 	Visits         []Visit            `json:"visits,omitempty"`        // Those of the partner
 	Documents      []ReferralDocument `json:"documents,omitempty"`     // That the partner's program sent
+	Subject        []SubjectKey       `json:"subject,omitempty"`       // How the partner's program identifies the person; later messages are compared with it
 	Veiled         bool               `json:"veiled,omitempty"`        // You may not read it, or it was deleted: only its number is given
 	Progress       Progress           `json:"progress,omitzero"`       // What the partner may hear
 	Hears          bool               `json:"hears,omitempty"`         // The partner sees more than that it was received
@@ -2614,8 +2615,11 @@ type InboundReferral struct {
 	Recalled       bool               `json:"recalled,omitempty"` // The partner withdrew it without knowing that it was answered
 	Arrivals       int                `json:"arrivals,omitempty"` // How many messages, visits and withdrawals came from the partner
 	CaseNumber     string             `json:"caseNumber,omitempty"`
-	Owed           string             `json:"owed,omitempty"` // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
-	Due            time.Time          `json:"due,omitzero"`   // By when
+	Owed           string             `json:"owed,omitempty"`     // What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)
+	Due            time.Time          `json:"due,omitzero"`       // By when
+	Withheld       bool               `json:"withheld,omitempty"` // A program sent it, so only those who read cases see more than sender, number, urgency and deadline
+	Review         string             `json:"review,omitempty"`   // An earlier release may have filed it wrongly: mixed, split or cancelled
+	Twin           string             `json:"twin,omitempty"`     // With split: the number of the same person's referral that is not confidential
 }
 
 // InboundReferrals is the schema InboundReferrals of the OpenAPI document.
@@ -5124,7 +5128,8 @@ type ReferralDocument struct {
 
 // ReferralReading is the schema ReferralReading of the OpenAPI document.
 type ReferralReading struct {
-	Seen int `json:"seen,omitempty"` // The field arrivals as you read it; what came later stays unread
+	Reviewed bool `json:"reviewed,omitempty"` // In place of that: a supervisor or the head has checked what the field review names
+	Seen     int  `json:"seen,omitempty"`     // The field arrivals as you read it; what came later stays unread
 }
 
 // RegisterEntry is the schema RegisterEntry of the OpenAPI document.
@@ -5825,6 +5830,12 @@ type Stub struct {
 type SubjectAnswer struct {
 	Answer  string `json:"answer"`            // At least 10 characters
 	Refused bool   `json:"refused,omitempty"` // It was not done; the words say why
+}
+
+// SubjectKey is the schema SubjectKey of the OpenAPI document.
+type SubjectKey struct {
+	System string `json:"system"`
+	Value  string `json:"value"`
 }
 
 // SubjectRequest is the schema SubjectRequest of the OpenAPI document.

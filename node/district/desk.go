@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -294,12 +295,7 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 				return nil
 			}
 		case Sent, Received:
-			if rec.State == Sent {
-				rec.State = Withdrawn
-			} else {
-				rec.Recalled, rec.Consent = true, ""
-			}
-			rec.markUnread(d.now())
+			rec.withdraw(d.now())
 		case Withdrawn:
 			if a.Role == Program { // it sends again what got no answer
 				return errRepeated
@@ -316,16 +312,35 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 	return err
 }
 
+func (k *Card) withdraw(now time.Time) {
+	if k.State == Sent {
+		k.State = Withdrawn
+	} else {
+		k.Recalled, k.Consent = true, ""
+	}
+	k.markUnread(now)
+}
+
 // Write sends a message to the balai.
 func (d *Desk) Write(ctx context.Context, a Agent, id ID, text string) error {
 	return d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
-		return d.hearMessage(tx, rec, PartnerMessage{By: a.Name, Text: text})
+		if !rec.shown(true).TakesMessages() {
+			return errNoMessages
+		}
+		return d.hearMessage(tx, rec, PartnerMessage{By: a.Name, Text: text}, escalation{})
 	})
 }
 
-func (d *Desk) hearMessage(tx casework.Tx, rec *record, m PartnerMessage) error {
+// hearMessage files a message of the partner. The case is hidden before the words reach it.
+func (d *Desk) hearMessage(tx casework.Tx, rec *record, m PartnerMessage, raised escalation) error {
+	tx = casework.AsNode(tx)
 	rec.markUnread(d.now())
-	return d.addMessage(casework.AsNode(tx), rec, "", m)
+	if rec.Case != "" && raised.any() {
+		if err := d.cfg.Cases.Escalate(tx, rec.Case, raised.urgency, raised.groups); err != nil {
+			return err
+		}
+	}
+	return d.addMessage(tx, rec, "", m)
 }
 
 // Visit writes a visit of after-care into the case. It counts as that of month 3 or 6 if its day fits.

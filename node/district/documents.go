@@ -98,12 +98,14 @@ func (r *Register) Document(ctx context.Context, by casework.Actor, id ID, blob 
 			return err
 		}
 		tx.Line.Case, tx.Line.Why = rec.Case, string(id)
-		shown, err := r.shownTo(tx, rec)
+		shown, err := r.shownTo(tx, by, rec)
+		if shown.Withheld {
+			return errWithheld
+		}
 		if d, _ = casework.First(shown.Documents, func(d ReferralDocument) bool { return d.Blob == blob }); d.Blob == "" {
 			return cmp.Or(err, errNoReferral)
 		}
-		// The front desk reads a referral, but no letter of a doctor.
-		return tx.May(casework.ReadCase, &casework.Case{Lead: by.User, Unit: by.Unit})
+		return readsCases(tx, by)
 	})
 	if err != nil {
 		return casework.Document{}, nil, err

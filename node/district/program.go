@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"slices"
 	"strings"
 
 	"serasi/node/casework"
@@ -90,37 +89,35 @@ var errRepeated = errors.New("done before")
 // HandIn sends a referral under the partner's own number. The same delivery again returns that referral as it
 // stands now, and fresh is false. The error is Invalid, TooMany, or Conflict if the number has another referral.
 func (d *Desk) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundReferral, fresh bool, err error) {
-	in.Number = strings.TrimSpace(in.Number)
-	if err := cmp.Or(d.Admit(ctx, a, MaySign), in.Check(d.cfg.Today())); err != nil {
-		return out, false, err
-	}
-	// The print is on the card, so that an erasure changes no answer. It is too short to tell who was meant.
-	card := Card{ID: a.IDOf(in.Number), Partner: a.Partner.Code, Writer: a.actor.User, Discreet: in.isDiscreet(), Print: digestOf(in)[:6]}
-	if err = d.cfg.Plain(func(tx casework.Tx) error { return d.checkNew(tx, card) }); err == nil {
-		out, err = d.handIn(ctx, a, card, in)
-	}
-	if errors.Is(err, errRepeated) {
-		out, err = d.Get(ctx, a, card.ID)
-		return out, false, err
-	}
-	return out, err == nil, err
+	out, effect, err := d.Receive(ctx, a, Message{First: &in, Urgency: in.Urgency, Groups: in.Secrecy})
+	return out, effect == Created, err
 }
 
-func (d *Desk) checkNew(tx casework.Tx, k Card) error {
-	known, err1 := cardsByID(tx, []string{string(k.ID)})
-	gone, err2 := tx.Get(table.Settings, casework.NodeOwner, usedPrefix+string(k.ID), new(bool))
-	switch err := cmp.Or(err1, err2); {
-	case err != nil || known == nil && !gone:
-		return cmp.Or(err, checkRoom(tx, k.Partner))
-	case gone || d.cardIsOld(known[0]) || known[0].Print != k.Print:
-		return casework.Conflict.Because("you have sent another referral under this number; add to that one, or take a new number")
+var errNumberUsed = casework.Conflict.Because("you have sent another referral under this number; add to that one, or take a new number")
+
+// checkNew refuses the number of a referral whose card has expired, and a partner with too many unanswered referrals.
+func checkNew(tx casework.Tx, k Card) error {
+	gone, err := tx.Get(table.Settings, casework.NodeOwner, usedPrefix+string(k.ID), new(bool))
+	if err != nil || gone {
+		return cmp.Or(err, errNumberUsed)
 	}
-	return errRepeated
+	return checkRoom(tx, k.Partner)
 }
 
-func (d *Desk) handIn(ctx context.Context, a Agent, card Card, in Delivery) (out InboundReferral, err error) {
+// print is kept on the card, so that an erasure changes no answer. It is too short to tell who was meant.
+func (in Delivery) print() string { return digestOf(in)[:6] }
+
+// create makes a new referral of a message.
+func (d *Desk) create(ctx context.Context, a Agent, m Message) (out InboundReferral, err error) {
+	in := *m.First
+	card := Card{
+		ID: m.newID(a), Partner: a.Partner.Code, Writer: a.actor.User, Discreet: in.isDiscreet(), Print: in.print(), Format: cardFormat,
+	}
+	if err := d.cfg.Plain(func(tx casework.Tx) error { return checkNew(tx, card) }); err != nil {
+		return out, err
+	}
 	rec, by := &record{Card: card, sender: a.Partner}, cmp.Or(in.By, a.Name)
-	rec.Labels = in.Labels
+	rec.Labels, rec.file.Subject = in.Labels, m.Subject
 	rec.file.ReferralText, rec.file.Steps = in.ReferralText, []ChainStep{{From: Signing, By: by, At: d.now()}}
 	if strings.TrimSpace(in.Note) != "" {
 		rec.file.Messages = []PartnerMessage{{By: by, At: d.now(), Text: in.Note}}
@@ -130,7 +127,7 @@ func (d *Desk) handIn(ctx context.Context, a Agent, card Card, in Delivery) (out
 	}
 	err = d.write(ctx, a, MaySign, ofReferral, func(tx *casework.Reader) error {
 		tx.Line.Why = string(rec.ID)
-		return cmp.Or(d.checkNew(tx, card), d.send(tx, rec, d.now()), d.save(tx, rec))
+		return cmp.Or(checkNew(tx, card), d.send(tx, rec, d.now()), d.save(tx, rec))
 	})
 	return stored.UnlessFailed(rec.shownToPartner(), err)
 }
@@ -144,49 +141,19 @@ type Addition struct {
 	Labels    Labels // join those of the referral, and replace none
 }
 
-// AddTo sends a message and documents to the balai. The same addition again changes nothing, and fresh is false.
-// The error is Conflict where the partner may hear nothing, as for Write.
+func (in Addition) isEmpty() bool { return in.Text == "" && len(in.Documents) == 0 }
+
+// AddTo is Receive for words and documents alone. The same addition again changes nothing, and fresh is false.
+//
+// Deprecated: use Receive.
 func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out InboundReferral, fresh bool, err error) {
-	if out, err = d.Get(ctx, a, id); err != nil {
-		return out, false, err
-	}
-	m := PartnerMessage{By: cmp.Or(in.By, a.Name), Text: in.Text, Print: digestOf(in)}
-	if in.Text == "" && len(in.Documents) > 0 {
-		m.Text = "Dokumen menyusul."
-	}
-	repeats := func(old PartnerMessage) bool { return old.Print == m.Print }
-	if slices.ContainsFunc(out.Messages, repeats) {
-		return out, false, nil
-	}
-	f := checkDocuments(in.Documents, out.Documents)
-	f.Text("number", in.Number, MaxNumber)
-	f.Text("by", in.By, casework.MaxValue)
-	f.Prose("text", m.Text, MaxText, true)
-	if err := casework.Faulty(f...); err != nil || !out.TakesMessages() {
-		return InboundReferral{}, false, cmp.Or(err, errNoMessages)
-	}
-	docs, err := d.storeDocuments(ctx, id, in.Documents)
-	if err != nil {
-		return InboundReferral{}, false, err
-	}
-	err = d.change(ctx, a, id, ofMessage, func(tx casework.Tx, rec *record) error {
-		if slices.ContainsFunc(rec.file.Messages, repeats) {
-			return errRepeated
-		}
-		err := cmp.Or(casework.Faulty(checkDocuments(in.Documents, rec.file.Documents)...), d.hearMessage(tx, rec, m))
-		rec.file.Documents = append(rec.file.Documents, docs...)
-		rec.Labels = rec.Labels.with(in.Labels)
-		out = rec.shownToPartner()
-		return err
-	})
-	if errors.Is(err, errRepeated) {
-		out, err = d.Get(ctx, a, id)
-		return out, false, err
-	}
-	if out, err = stored.UnlessFailed(out, err); err == nil && len(docs) > 0 {
-		d.fileDocuments(ctx, id)
-	}
-	return out, err == nil, err
+	out, effect, err := d.Receive(ctx, a, Message{To: id, Later: in})
+	return out, effect != Unchanged, err
+}
+
+// NoteWrite runs f in one transaction with the audit line of a change that is about no person.
+func (d *Desk) NoteWrite(ctx context.Context, a Agent, what string, f func(casework.Tx) error) error {
+	return d.write(ctx, a, MayDraft, what, func(tx *casework.Reader) error { return f(tx) })
 }
 
 // NoteRead records that an agent is given something that is about no person, before it is.

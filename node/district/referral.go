@@ -153,6 +153,7 @@ type ReferralFile struct {
 	Visits   []care.Visit     `json:"visits,omitempty" doc:"Those of the partner"`
 
 	Documents []ReferralDocument `json:"documents,omitempty" doc:"That the partner's program sent"`
+	Subject   Subject            `json:"subject,omitempty" doc:"How the partner's program identifies the person; later messages are compared with it"`
 }
 
 // A Card is what lists and the index of waits need of a referral. It outlives the file, and names no person.
@@ -190,6 +191,13 @@ type Card struct {
 	Filed     int    `json:"filed,omitempty"`     // and how many of them its case
 	ByAge     bool   `json:"byAge,omitempty"`     // it counts as pending for discreetDays
 	Aged      bool   `json:"aged,omitempty"`      // and those are over
+
+	Format int            `json:"format,omitempty"` // of a card that a program made; see cardFormat
+	Later  []string       `json:"later,omitempty"`  // the prints of a program's later messages
+	ReadBy time.Time      `json:"readBy,omitzero"`  // something urgent came after the answer, and must be read by then
+	Erased *erasedSubject `json:"erased,omitempty"`
+	Review ReviewReason   `json:"review,omitempty"` // why a supervisor should check it
+	Twin   string         `json:"twin,omitempty"`   // for ReviewSplit: the number of the other referral
 }
 
 // Outsider is the partner of a card as consents name it.
@@ -205,7 +213,7 @@ func (k *Card) markUnread(now time.Time) { k.Unread, k.Arrivals = cmp.Or(k.Unrea
 // markRead does nothing if more has arrived than the reader saw.
 func (k *Card) markRead(seen int) {
 	if seen == k.Arrivals {
-		k.Unread = time.Time{}
+		k.Unread, k.ReadBy = time.Time{}, time.Time{}
 	}
 }
 
@@ -243,7 +251,7 @@ func (k Card) Owed(p caseload.Progress, zone *time.Location) (what string, due t
 	case k.State == Sent:
 		return OwesAnswer, k.Due
 	case !k.Unread.IsZero():
-		return OwesReading, k.Unread.AddDate(0, 0, newsDays)
+		return OwesReading, cmp.Or(k.ReadBy, k.Unread.AddDate(0, 0, newsDays))
 	case k.State == Declined && !k.Tells && k.Told == "":
 		return OwesRefusal, k.Answered.Add(k.Urgency.Term())
 	case k.Writer == "" && stage != "" && stage != k.Told:
@@ -270,6 +278,10 @@ type InboundReferral struct {
 	CaseNumber string            `json:"caseNumber,omitempty"`
 	Owed       string            `json:"owed,omitempty" doc:"What the balai owes the partner: answer, reading, news, or refusal (to be told to the person)"`
 	Due        time.Time         `json:"due,omitzero" doc:"By when"`
+
+	Withheld bool         `json:"withheld,omitempty" doc:"A program sent it, so only those who read cases see more than sender, number, urgency and deadline"`
+	Review   ReviewReason `json:"review,omitempty" doc:"An earlier release may have filed it wrongly: mixed, split or cancelled"`
+	Twin     string       `json:"twin,omitempty" doc:"With split: the number of the same person's referral that is not confidential"`
 
 	edits    int
 	standIns []casework.UserID

@@ -24,7 +24,7 @@ func (r *Register) Desk() *Desk { return &Desk{r.room} }
 
 // shownTo is a referral as the reader may see it. Once it is a case, only readers of that case see more
 // than its number. The error is errNoReferral if they may not know of it.
-func (r *Register) shownTo(tx *casework.Reader, rec *record) (out InboundReferral, err error) {
+func (r *Register) shownTo(tx *casework.Reader, by casework.Actor, rec *record) (out InboundReferral, err error) {
 	c, found := casework.Case{Secrecy: rec.Secrecy}, false
 	if rec.Case != "" {
 		c, found, err = tx.Listed(casework.Find, rec.Case)
@@ -38,16 +38,34 @@ func (r *Register) shownTo(tx *casework.Reader, rec *record) (out InboundReferra
 	if !found || rec.Sent.IsZero() {
 		return out, errNoReferral
 	}
+	if rec.Case == "" && rec.fromProgram() && readsCases(tx, by) != nil {
+		out = rec.shown(false)
+		out.Withheld, out.Urgency = true, rec.Urgency
+		out.Owed, out.Due = rec.Owed(rec.progress, r.cfg.Zone)
+		return out, nil
+	}
 	whole := rec.Case == "" || tx.May(casework.ReadCase, &c) == nil
 	out = rec.shown(whole)
 	out.Case, out.CaseNumber = c.ID, c.Number
 	if whole || c.State == casework.HandedOver && tx.May(casework.FollowUp, &c) == nil {
 		out.Progress = rec.progress // whoever handed the case over still tells the sender
 		out.Recalled, out.Arrivals = rec.Recalled, rec.Arrivals
+		out.Review, out.Twin = rec.Review, rec.Twin
 		out.Owed, out.Due = rec.Owed(rec.progress, r.cfg.Zone)
 	}
 	return out, nil
 }
+
+// fromProgram reports whether a program has written in the referral. Unlike a person at a form, a program is not
+// asked whether its text is confidential, so all of it is treated as such.
+func (k Card) fromProgram() bool { return k.Print != "" || len(k.Later) > 0 }
+
+// readsCases returns the refusal for somebody who could not read even a case of their own, such as the front desk.
+func readsCases(tx *casework.Reader, by casework.Actor) error {
+	return tx.May(casework.ReadCase, &casework.Case{Lead: by.User, Unit: by.Unit})
+}
+
+var errWithheld = casework.Forbidden.Because("a social worker, a supervisor or the kepala balai reads and answers this referral")
 
 // scopedOnce asks a token only for the scope of the use case, not for that of each look at a case in it.
 type scopedOnce struct{ casework.Gate }
@@ -75,7 +93,7 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 					return err
 				}
 			}
-			if one, err := r.shownTo(tx, rec); err == nil {
+			if one, err := r.shownTo(tx, by, rec); err == nil {
 				all = append(all, one)
 			} else if !errors.Is(err, errNoReferral) {
 				return err
@@ -83,7 +101,7 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 		}
 		page, err = q.page(all, RegisterFilters)
 		for i, one := range page.Items {
-			if page.Items[i], err = r.listLine(tx, *byID[one.ID], known); err != nil {
+			if page.Items[i], err = r.listLine(tx, by, *byID[one.ID], known); err != nil {
 				break
 			}
 		}
@@ -93,13 +111,14 @@ func (r *Register) List(ctx context.Context, by casework.Actor, q Query) (page I
 }
 
 // listLine leaves out the details, because the audit trail names a case only when its referral is opened.
-func (r *Register) listLine(tx *casework.Reader, k Card, known senders) (InboundReferral, error) {
+func (r *Register) listLine(tx *casework.Reader, by casework.Actor, k Card, known senders) (InboundReferral, error) {
 	rec, err := r.completeFrom(tx, k, known)
 	if err != nil {
 		return InboundReferral{}, err
 	}
-	one, err := r.shownTo(tx, rec)
+	one, err := r.shownTo(tx, by, rec)
 	one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps, one.Documents = "", "", "", nil, nil, nil, nil
+	one.Subject = nil
 	return one, err
 }
 
@@ -111,7 +130,7 @@ func (r *Register) Get(ctx context.Context, by casework.Actor, id ID) (out Inbou
 			return err
 		}
 		tx.Line.Case, tx.Line.Why = rec.Case, string(id)
-		out, err = r.shownTo(tx, rec)
+		out, err = r.shownTo(tx, by, rec)
 		return err
 	})
 	return stored.UnlessFailed(out, err)
@@ -162,10 +181,13 @@ func (r *Register) change(
 		if err != nil {
 			return err
 		}
-		if out, err = r.shownTo(tx, rec); err != nil {
+		if out, err = r.shownTo(tx, by, rec); err != nil {
 			return err
 		}
-		if out.Veiled && out.Owed == "" {
+		if out.Withheld {
+			return errWithheld
+		}
+		if out.Veiled && out.Owed == "" && (out.Review == "" || what != ofReview) {
 			return casework.Forbidden.Because("this case is not assigned to you")
 		}
 		if err := f(tx, rec); err != nil {
@@ -178,7 +200,7 @@ func (r *Register) change(
 		if rec, err = r.complete(tx, rec.Card); err != nil {
 			return err
 		}
-		if out, err = r.shownTo(tx, rec); errors.Is(err, errNoReferral) { // by has just made it secret
+		if out, err = r.shownTo(tx, by, rec); errors.Is(err, errNoReferral) { // by has just made it secret
 			out, err = rec.shown(false), nil
 		}
 		return err
@@ -359,6 +381,9 @@ func (r *Register) Write(ctx context.Context, by casework.Actor, id ID, in NewPa
 		return InboundReferral{}, err
 	}
 	return r.change(ctx, by, id, ofMessage, func(tx *casework.Reader, rec *record) error {
+		if !rec.shown(true).TakesMessages() {
+			return errNoMessages
+		}
 		rec.markRead(in.Seen)
 		return r.addMessage(tx, rec, by.User, m)
 	})
@@ -369,10 +394,15 @@ const ofMessage = "message about a referral"
 // A ReferralReading says how much of a referral its reader saw.
 type ReferralReading struct {
 	Seen int `json:"seen,omitempty" doc:"The field arrivals as you read it; what came later stays unread"`
+
+	Reviewed bool `json:"reviewed,omitempty" doc:"In place of that: a supervisor or the head has checked what the field review names"`
 }
 
 // Settle says that the reading or the news which the balai owed is done.
 func (r *Register) Settle(ctx context.Context, by casework.Actor, id ID, in ReferralReading) (InboundReferral, error) {
+	if in.Reviewed {
+		return r.endReview(ctx, by, id)
+	}
 	return r.change(ctx, by, id, ofReferral, func(_ *casework.Reader, rec *record) error {
 		switch owed, _ := rec.Owed(rec.progress, r.cfg.Zone); owed {
 		case OwesAnswer:

@@ -32,7 +32,7 @@ func (r *Register) Sweep(ctx context.Context) error {
 		for _, k := range cards {
 			over, err1 := r.fileIsOld(tx, &k)
 			file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
-			if err = cmp.Or(err, err1, err2); over || k.Shredded && (file != "" || r.cardIsOld(k)) {
+			if err = cmp.Or(err, err1, err2); over || k.Shredded && (file != "" || r.cardIsOld(k)) || r.erasedIsOld(k) {
 				ids = append(ids, string(k.ID))
 			}
 		}
@@ -50,7 +50,7 @@ func (r *Register) Sweep(ctx context.Context) error {
 }
 
 func (r *Register) fileIsOld(tx casework.Tx, k *Card) (bool, error) {
-	if owed, _ := k.Owed(caseload.Progress{}, r.cfg.Zone); k.Shredded || owed != "" {
+	if owed, _ := k.Owed(caseload.Progress{}, r.cfg.Zone); k.Shredded || owed != "" || k.Review != "" {
 		return false, nil
 	}
 	if k.Case == "" {
@@ -84,7 +84,9 @@ func (r *Register) Keepers() []rooms.Keeper {
 		Label: casework.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
 		Sweep: r.Sweep,
 		Files: keepDocuments,
-		Mend:  func(ctx context.Context) error { return r.cfg.Store.Update(ctx, r.passStepsOn) },
+		Mend: func(ctx context.Context) error {
+			return cmp.Or(r.cfg.Store.Update(ctx, r.passStepsOn), r.cfg.Store.Update(ctx, r.markForReview))
+		},
 		Search: func(tx casework.Tx, see func(rooms.Row)) error {
 			cards, err := allCards(tx)
 			for _, k := range cards {
@@ -104,6 +106,8 @@ func (r *Register) Keepers() []rooms.Keeper {
 			return rooms.Change(ctx, r.cfg.Store, rows, func(tx casework.Tx, row rooms.Row) error {
 				cards, err := cardsByID(tx, []string{row.ID})
 				for _, k := range cards { // after a crash, Sweep finds the file of a card that is marked
+					err = cmp.Or(err, r.eraseSubject(tx, &k))
+					k.Review, k.Twin = "", ""
 					k.Case, k.Consent, k.Secrecy, k.Told, k.Shredded, k.Unread = "", "", nil, "", true, time.Time{}
 					err = cmp.Or(err, putCard(tx, k))
 				}
@@ -123,6 +127,10 @@ func (r *Register) markShredded(ctx context.Context, ids []string) (owners []str
 			file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
 			if err = cmp.Or(err, err1, err2); picked {
 				k.Shredded, k.Unread = true, time.Time{}
+				err = cmp.Or(err, putCard(tx, k))
+			}
+			if r.erasedIsOld(k) {
+				k.Erased = nil
 				err = cmp.Or(err, putCard(tx, k))
 			}
 			if k.Shredded && file != "" {

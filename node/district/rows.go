@@ -3,6 +3,7 @@ package district
 import (
 	"cmp"
 	"errors"
+	"sync"
 	"time"
 
 	"serasi/node/access"
@@ -31,6 +32,8 @@ type room struct {
 	cfg    Config
 	agents *access.PartnerAccounts
 	cards  follow.Rows[Card]
+
+	receiving sync.Map // a *sync.Mutex for each partner; see Receive
 }
 
 // Open returns the side of the staff; Register.Desk returns that of the partners.
@@ -158,15 +161,16 @@ var errNoMessages = casework.Conflict.Because("no messages can be sent about thi
 
 // addMessage appends to the correspondence, and to the case if there is one.
 func (r *room) addMessage(tx casework.Tx, rec *record, staff casework.UserID, m PartnerMessage) error {
-	if !rec.shown(true).TakesMessages() {
-		return errNoMessages
-	}
 	m.At, m.FromBalai, rec.Asked = r.now(), staff != "", m.Due
 	rec.file.Messages = append(rec.file.Messages, m)
 	if err := m.check(); err != nil || rec.Case == "" {
 		return err
 	}
-	return r.noteMessage(tx, rec, staff, m)
+	err := r.noteMessage(tx, rec, staff, m)
+	if errors.Is(err, casework.Conflict) && !rec.partnerHears() { // a refusal would tell that there is a case, and that it has moved
+		return nil
+	}
+	return err
 }
 
 // noteMessage writes Indonesian, like all notes.
@@ -196,13 +200,13 @@ type InboundReferrals struct {
 
 // The views of the two lists.
 var (
-	RegisterFilters = []string{"all", "owed", string(Accepted), string(Declined), string(Withdrawn)}
+	RegisterFilters = []string{"all", "owed", string(Accepted), string(Declined), string(Withdrawn), "review"}
 	DeskFilters     = []string{"all", "unsent", string(Sent), string(Accepted), string(Declined)}
 )
 
 func (r InboundReferral) matches(filter string) bool {
 	return filter == "all" || filter == string(r.State) ||
-		filter == "owed" && r.Owed != "" || filter == "unsent" && r.State.Unsent()
+		filter == "owed" && r.Owed != "" || filter == "unsent" && r.State.Unsent() || filter == "review" && r.Review != ""
 }
 
 // page filters, counts and sorts by what the reader sees, so that no order tells more.

@@ -2,6 +2,7 @@ package fhir
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -47,13 +48,17 @@ func (h heard) to(kind string) reference { return reference{Reference: kind + "/
 func (h heard) identifiers(kind string) (all []identifier) {
 	if kind == "Patient" {
 		if nik, err := casework.ParseNIK(h.NIK); err == nil && nik != "" {
-			return []identifier{{nikSystem, string(nik)}}
+			all = []identifier{{nikSystem, string(nik)}}
 		}
-		return nil
+		return append(all, h.sendersIdentifiers()...)
 	}
-	for i := range maxIdentifiers {
-		if token := h.labels[identifierLabel(kind, i)]; token != "" {
-			all = append(all, identifierOf(token))
+	prefix := identifierPrefix(kind)
+	for _, name := range slices.Sorted(maps.Keys(h.labels)) {
+		if !strings.HasPrefix(name, prefix) {
+			continue
+		}
+		if id := identifierOf(h.labels[name]); !slices.Contains(all, id) {
+			all = append(all, id)
 		}
 	}
 	if number := casework.Visible(h.Number); number != "" {
@@ -74,6 +79,8 @@ func (h heard) plans() []reference {
 func (h heard) requester() reference {
 	return reference{Reference: h.labels[requesterLabel], Display: h.PartnerName}
 }
+
+func (h heard) encounter() reference { return reference{Reference: h.labels[encounterLabel]} }
 
 func (h heard) owner() reference {
 	return reference{h.labels[ownerLabel], identifier{balaiSystem, string(h.us.Code)}, h.us.Name}
@@ -124,6 +131,7 @@ func (h heard) task() *task {
 		Code:           coded(taskCodes, "fulfill", ""),
 		Focus:          h.to("ServiceRequest"),
 		For:            h.to("Patient"),
+		Encounter:      h.encounter(),
 		AuthoredOn:     instant(h.Sent),
 		LastModified:   instant(h.changed),
 		Requester:      h.requester(),
@@ -196,6 +204,7 @@ func (h heard) serviceRequest() *serviceRequest {
 		Category:   patientReferral(),
 		Priority:   priorities[h.Urgency],
 		Subject:    h.to("Patient"),
+		Encounter:  h.encounter(),
 		AuthoredOn: instant(h.Sent),
 		Requester:  h.requester(),
 		Performer:  []reference{h.owner()},
@@ -208,7 +217,10 @@ func (h heard) serviceRequest() *serviceRequest {
 
 func (h heard) carePlan() *carePlan {
 	_, s := h.stage()
-	return &carePlan{Status: s.request, Intent: "plan", Category: patientReferral(), Description: prose(h.Need), Subject: h.to("Patient"), Created: instant(h.Sent)}
+	return &carePlan{
+		Status: s.request, Intent: "plan", Category: patientReferral(), Description: prose(h.Need),
+		Subject: h.to("Patient"), Encounter: h.encounter(), Created: instant(h.Sent),
+	}
 }
 
 // patient is what the partner itself said of the person, never what the balai knows.

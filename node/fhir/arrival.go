@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,6 +24,9 @@ type arrival struct {
 	documents []district.NewDocument
 	labels    map[string]string
 	warnings  map[*entry]error
+
+	number     identifier // the first of the requests
+	numberKind string     // and the type of resource that has it
 
 	today        casework.Day
 	lines        []string
@@ -45,12 +49,13 @@ func readArrival(b *bundle, us balai, today casework.Day) (a *arrival, err error
 	for _, e := range a.requests {
 		e.fate = served
 	}
-	a.text.Urgency, a.text.Secrecy = casework.NotUrgent, secrecyIn(b.root)
+	a.leaveOutOthers()
+	a.text.Secrecy = a.secrecy()
+	if a.text.Urgency, err = a.urgency(); err != nil {
+		return nil, err
+	}
 	for _, e := range a.requests {
 		a.noteRequest(e)
-		if u, known := urgencies[e.text("priority")]; known && u.Rank() < a.text.Urgency.Rank() {
-			a.text.Urgency = u
-		}
 	}
 	a.takePerson(a.person)
 	a.noteContext()
@@ -62,16 +67,16 @@ func readArrival(b *bundle, us balai, today casework.Day) (a *arrival, err error
 	return a, nil
 }
 
-var urgencies = map[string]casework.Urgency{"stat": casework.Within24h, "asap": casework.Within24h, "urgent": casework.Within3d}
-
 // The labels that a referral keeps for this door. They are stored, and outlive an erasure like its number.
 const (
 	codeLabel      = "fhir code"
 	ownerLabel     = "fhir owner"
 	requesterLabel = "fhir requester"
+	encounterLabel = "fhir encounter"
 )
 
-func identifierLabel(kind string, i int) string { return fmt.Sprintf("fhir %s %d", kind, i) }
+func identifierPrefix(kind string) string       { return "fhir " + kind + " " }
+func identifierLabel(kind string, i int) string { return fmt.Sprint(identifierPrefix(kind), i) }
 
 const (
 	maxIdentifiers = 3   // of each type of resource
@@ -80,6 +85,7 @@ const (
 
 var (
 	organisation = regexp.MustCompile(`^Organization/[A-Za-z0-9.-]{1,64}$`)
+	encounter    = regexp.MustCompile(`^Encounter/[A-Za-z0-9._-]{1,64}$`)
 	// Hospitals also put the person's number of insurance among the identifiers of a ServiceRequest.
 	personalSystem = regexp.MustCompile(`(?i)/id/(nik|ihs-number|kk|paspor)|/mr/|subscriber|peserta`)
 )
@@ -100,16 +106,28 @@ func (a *arrival) takeNumbers() {
 				a.note("Nomor lain", id.Value)
 				continue
 			}
-			a.text.Number = cmp.Or(a.text.Number, id.Value)
+			if a.number.Value == "" && id.System != authorSystem {
+				a.number, a.numberKind = id, e.kind
+			}
 			if token, n := id.token(), len(kept[e.kind]); n < maxIdentifiers && len(token) <= maxLabel && id.System != numberSystem && !slices.Contains(kept[e.kind], token) {
 				a.labels[identifierLabel(e.kind, n)], kept[e.kind] = token, append(kept[e.kind], token)
 			}
 		}
 		a.takeShape(e)
+		if visit := a.encounterOf(e); visit != "" && !isPersonal(identifier{Value: strings.TrimPrefix(visit, "Encounter/")}) {
+			a.labels[encounterLabel] = cmp.Or(a.labels[encounterLabel], visit)
+		}
 	}
-	if id := identifierIn(a.root.get("identifier")); !isPersonal(id) {
-		a.text.Number = cmp.Or(a.text.Number, id.Value)
+	if id := identifierIn(a.root.get("identifier")); !isPersonal(id) && id.Value != "" {
+		a.number = cmp.Or(a.number, id)
 	}
+	if e := a.requests[0]; e.method() == http.MethodPut && e.text("id") != "" && !isPersonal(identifier{Value: e.text("id")}) {
+		a.number = cmp.Or(a.number, identifier{e.kind, e.text("id")}) // the next PUT to that id means the same request
+	}
+	if a.number.System == numberSystem { // the balai gave it to a number that had none
+		a.number.System = ""
+	}
+	a.text.Number = a.number.Value
 	if a.text.Number == "" { // then only the very same body is the same referral
 		a.text.Number = "FHIR-" + digestOf(a.root.value)
 	} else if long := []rune(a.text.Number); len(long) > district.MaxNumber {
@@ -122,8 +140,18 @@ func (e *entry) identifiers() (all []identifier) {
 	for _, id := range e.list("identifier") {
 		all = append(all, identifierIn(id))
 	}
-	all = append(all, identifierInQuery(e.request.text("ifNoneExist")), identifierOfReference(element{object{"reference": e.request.text("url")}}))
+	query, _ := e.condition()
+	all = append(all, identifierInQuery(query))
 	return slices.DeleteFunc(all, func(id identifier) bool { return id.Value == "" })
+}
+
+// encounterOf returns the sender's address of the visit that a request comes from, or "".
+func (a *arrival) encounterOf(e *entry) string {
+	address := keyOf(e.get("encounter"))
+	if to := a.resolve(e, e.get("encounter")); to != nil && !strings.HasPrefix(address, "#") {
+		address = to.kind + "/" + to.text("id")
+	}
+	return encounter.FindString(address)
 }
 
 func (a *arrival) takeShape(e *entry) {
@@ -143,56 +171,19 @@ func digestOf(v any) string {
 	return fmt.Sprintf("%.7X", sha256.Sum256(content))
 }
 
-// delivery is the arrival as a new referral. The error is Invalid if it only points to the person of another.
-func (a *arrival) delivery() (district.Delivery, error) {
-	for _, m := range a.person.mentions {
-		id, _ := strings.CutPrefix(m.key, "Patient/")
-		if a.person.patient == nil && a.text.Name == "" && casework.IsID(id) {
-			return district.Delivery{}, at(a.requests[0].at, casework.Invalid.Because("a Patient here belongs to one referral; send the Patient along with each"))
-		}
-	}
-	a.text.Need = a.fold()
-	return district.Delivery{ReferralText: a.text, Documents: a.documents, Labels: a.labels}, nil
-}
-
-// approved returns the referral whose CarePlan the arrival is based on. At SATUSEHAT a ServiceRequest
-// follows the approval, and is no second referral.
-func (a *arrival) approved() (id district.ID) {
-	for _, e := range a.requests {
-		if e.kind != "ServiceRequest" || len(a.text.Secrecy) > 0 { // a secret must not go into a referral that is none
-			return ""
-		}
-		for _, ref := range e.list("basedOn") {
-			if plan, ok := strings.CutPrefix(keyOf(ref), "CarePlan/"); ok && casework.IsID(plan) {
-				id = district.ID(plan)
-			}
-		}
-	}
-	return id
-}
-
-// addition is the arrival as more words about a referral that is there.
-func (a *arrival) addition() district.Addition {
-	t := a.text
-	a.lines = slices.Insert(a.lines, 0, "Rujukan diterbitkan dengan nomor "+t.Number+".")
-	a.note("Orangnya", joined(", ", t.Name, t.Born, t.NIK, t.Address, t.Phone))
-	text := a.fold()
-	return district.Addition{Number: t.Number, Text: text, Documents: a.documents, Labels: a.labels}
-}
-
-// fold returns the notes as one text. If they are too long for that, all of them become a document.
-func (a *arrival) fold() string {
+// fold returns lines as one text, with the documents. If they are too long for that, all of them become a document.
+func (a *arrival) fold(lines []string) (string, []district.NewDocument) {
+	all := joined("\n", slices.Clone(lines)...)
 	if a.shortened {
-		a.lines = append(a.lines, "(Keterangan dipotong; mintalah sisanya kepada pengirim.)")
+		all += "\n(Keterangan dipotong; mintalah sisanya kepada pengirim.)"
 		a.warnings[a.requests[0]] = casework.Invalid.Because("the notes were too long or too deep and were cut; send the rest as a document")
 	}
-	all := cmp.Or(strings.Join(a.lines, "\n"), "Rujukan tanpa keterangan.")
 	if utf8.RuneCountInString(all) <= district.MaxText {
-		return all
+		return all, a.documents
 	}
 	const title, seeDocument = "Keterangan lengkap", "\n(Selengkapnya ada di dokumen Keterangan lengkap.)"
-	a.documents = append(a.documents, district.NewDocument{Title: title, Content: []byte(title + "\n\n" + all + "\n")})
-	return shortened(all, district.MaxText-len(seeDocument)) + seeDocument
+	whole := district.NewDocument{Title: title, Content: []byte(title + "\n\n" + all + "\n")}
+	return shortened(all, district.MaxText-len(seeDocument)) + seeDocument, append(slices.Clip(a.documents), whole)
 }
 
 func shortened(s string, limit int) string {

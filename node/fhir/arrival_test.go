@@ -89,12 +89,12 @@ func TestWhatHasNoFieldIsANoteAndNoRefusal(t *testing.T) {
 		"Catatan: Belum bisa ber jalan":       sample("referral", "berjalan", `ber\u0000\u202e\njalan`),
 		"Waktu: dari 2026-04 sampai 2026-05":  sample("referral", `"priority"`, `"occurrencePeriod":{"start":"2026-04","end":"2026-05"},"_status":{"id":"a"},"extension":[{"url":"urn:x","valueString":"y"}],"doNotPerform":false,"priority"`),
 		"Pemeriksaan: Berat, 20.50 kg, final": withEntries(`{"resourceType":"Observation","status":"final","code":{"text":"Berat"},"valueQuantity":{"value":20.50,"unit":"kg"}}`, `{"resourceType":"Provenance"}`, `null`),
-		"Diagnosis (orang lain): Stroke, refuted": withEntries(`{"resourceType":"Patient","id":"ibu"}`,
-			`{"resourceType":"Condition","subject":{"reference":"Patient/ibu"},"code":{"text":"Stroke"},"verificationStatus":{"coding":[{"code":"refuted"}]}}`),
+		"Diagnosis: Stroke, refuted": withEntries(`{"resourceType":"Patient","id":"ibu"}`,
+			`{"resourceType":"Condition",`+toSari+`,"code":{"text":"Stroke"},"verificationStatus":{"coding":[{"code":"refuted"}]}}`),
 		"Isian: Berjalan: tidak":        withEntries(`{"resourceType":"QuestionnaireResponse","item":[{"linkId":"1","item":[{"linkId":"2","text":"Berjalan","answer":[{"valueBoolean":false}]}]}]}`),
 		"menandai rujukan ini terbatas": sample("referral", `"gender"`, `"meta":{"security":[{"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"}]},"gender"`),
 		"Alergi: Kacang":                withEntries(`{"resourceType":"Bundle","type":"document","entry":[{"resource":{"resourceType":"AllergyIntolerance","code":{"text":"Kacang"}}}]}`),
-		"Rencana lain (orang lain): Kehamilan": strings.Replace(withEntries(`{"resourceType":"CarePlan","id":"k","title":"Kehamilan","subject":{"reference":"Patient/ibu"}}`),
+		"Tidak disimpan: keterangan tentang orang lain": strings.Replace(withEntries(`{"resourceType":"CarePlan","id":"k","title":"Kehamilan","subject":{"reference":"Patient/ibu"}}`),
 			`"priority"`, `"basedOn":[{"reference":"CarePlan/k"}],"priority"`, 1),
 		"Diminta: Kursi roda":                       withEntries(`{"resourceType":"ServiceRequest","status":"active","code":{"text":"Kursi roda"},` + toSari + `}`),
 		"Permintaan terdahulu: Operasi, completed":  withEntries(`{"resourceType":"ServiceRequest","status":"completed","code":{"text":"Operasi"},` + toSari + `}`),
@@ -225,7 +225,7 @@ func TestARequestForApprovalIsAnsweredAsAtSatusehat(t *testing.T) {
 		t.Errorf("%d referrals, and the messages %+v", w.referrals(), m)
 	}
 
-	declined, untold := w.refer(sample("approval", "PRS-2", "PRS-3")), w.refer(sample("approval", "PRS-2", "PRS-4"))
+	declined, untold := w.refer(sample("approval", "PRS-2", "PRS-3", "Encounter/7", "Encounter/8")), w.refer(sample("approval", "PRS-2", "PRS-4", "Encounter/7", "Encounter/9"))
 	w.decide(declined, district.ReferralDecision{Text: "Penuh.", Agrees: "person"})
 	w.decide(untold, district.ReferralDecision{Accept: true})
 	w.get("/Task/"+declined).has("status", "completed", "output.0.valueCoding.code", "rejected", "statusReason.text", "Penuh.")

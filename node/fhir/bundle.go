@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/district"
 	"serasi/node/doorway"
 )
 
@@ -23,6 +24,7 @@ type entry struct {
 	request   element           // Bundle.entry.request
 	contained map[string]*entry // shared with the resources that it contains
 	fate      fate
+	ofAnother bool    // its subject is not the person of the referral
 	name      *string // in words, once something has pointed to it
 }
 
@@ -39,10 +41,16 @@ const (
 
 // A bundle is what one call brought.
 type bundle struct {
-	root    element
-	entries []*entry // as sent
-	all     []*entry // and what they contain
-	named   map[string]*entry
+	root     element
+	entries  []*entry // as sent
+	all      []*entry // and what they contain
+	named    map[string]*entry
+	patients map[*entry]district.Subject
+	patch    patch // zero unless the call is one
+}
+
+func newBundle(root element) *bundle {
+	return &bundle{root: root, named: map[string]*entry{}, patients: map[*entry]district.Subject{}}
 }
 
 // readBundle reads a transaction.
@@ -50,7 +58,7 @@ func readBundle(root element) (*bundle, error) {
 	if root.text("resourceType") != "Bundle" || root.text("type") != "transaction" {
 		return nil, badRequest(casework.Invalid.Because("this address takes a Bundle of the type transaction"))
 	}
-	b := &bundle{root: root, named: map[string]*entry{}}
+	b := newBundle(root)
 	for i, item := range root.list("entry") {
 		b.entries = append(b.entries, b.addEntry(item, fmt.Sprintf("Bundle.entry[%d].resource", i)))
 	}
@@ -85,12 +93,12 @@ func (b *bundle) addEntry(item element, at string) *entry {
 }
 
 // readAlone reads one resource as if it were the only entry of a transaction.
-func readAlone(root element, kind, ifNoneExist string) (*bundle, error) {
+func readAlone(root element, kind string, request object) (*bundle, error) {
 	if err := checkKind(root, kind); err != nil {
 		return nil, err
 	}
-	b := &bundle{root: root, named: map[string]*entry{}}
-	b.entries = []*entry{b.addEntry(element{object{"resource": root.value, "request": object{"ifNoneExist": ifNoneExist}}}, kind)}
+	b := newBundle(root)
+	b.entries = []*entry{b.addEntry(element{object{"resource": root.value, "request": request}}, kind)}
 	return b, b.check(kind)
 }
 
@@ -162,11 +170,6 @@ func identifierInQuery(query string) identifier {
 	return identifierOf(values.Get("identifier"))
 }
 
-// writes reports whether the entry brings a resource, and does not read or delete one.
-func (e *entry) writes() bool {
-	return e.kind != "" && slices.Contains([]string{"", http.MethodPost, http.MethodPut}, e.request.text("method"))
-}
-
 // subject is whom the resource is about.
 func (e *entry) subject() element {
 	for _, field := range []string{"subject", "for", "patient"} {
@@ -184,43 +187,16 @@ const (
 	asksApproval   = "referral-approval-request"
 )
 
-func (e *entry) hasEnded() bool {
-	return slices.Contains([]string{"completed", "cancelled", "revoked", "rejected", "failed", "entered-in-error"}, e.text("status"))
-}
-
-// requests returns what is asked of this balai: ServiceRequests, then Tasks, then their CarePlans.
-// Requests that have ended are history, unless there are no others.
-func (b *bundle) requests(us balai) ([]*entry, error) {
-	var asked []*entry
-	for _, e := range b.entries {
-		if e.writes() && (e.kind == "ServiceRequest" || e.kind == "Task" && !e.get("code").hasCode(asksCriteria, asksCandidates)) {
-			asked = append(asked, e)
-		}
-	}
-	if open := slices.DeleteFunc(slices.Clone(asked), (*entry).hasEnded); len(open) > 0 {
-		asked = open
-	}
-	if len(asked) == 0 {
-		return nil, casework.Invalid.Because("a referral needs a ServiceRequest, or a Task that asks to fulfil or approve it")
-	}
-	asked, err := b.withoutForeign(asked, us)
-	for i := 0; i < len(asked); i++ {
-		for _, to := range b.grounds(asked[i]) {
-			if !slices.Contains(asked, to) {
-				asked = append(asked, to)
-			}
-		}
-	}
-	order := []string{"ServiceRequest", "Task", "CarePlan"}
-	slices.SortStableFunc(asked, func(x, y *entry) int { return slices.Index(order, x.kind) - slices.Index(order, y.kind) })
-	return asked, err
-}
-
 // grounds returns the requests and plans that e carries out.
 func (b *bundle) grounds(e *entry) (all []*entry) {
 	for _, ref := range append(e.list("focus"), e.list("basedOn")...) {
 		if to := b.resolve(e, ref); to != nil && (to.kind == "CarePlan" || to.kind == "ServiceRequest" && e.kind == "Task") {
 			all = append(all, to)
+		}
+	}
+	if e.get("code").hasCode(asksApproval) && !e.get("basedOn").exists() { // some programs do not link the plan that they send along
+		if i := slices.IndexFunc(b.entries, func(to *entry) bool { return to.kind == "CarePlan" && !to.hasEnded() }); i >= 0 {
+			all = append(all, b.entries[i])
 		}
 	}
 	return all
@@ -237,7 +213,7 @@ func (b *bundle) withoutForeign(asked []*entry, us balai) ([]*entry, error) {
 		}
 		owner := e.get("owner")
 		owners[cmp.Or(owner.text("reference"), owner.text("identifier", "value"), owner.text("display"))] = true
-		if us.isNamedIn(owner) || us.isNamedIn(b.nameOf(e, owner)) || slices.ContainsFunc(e.list("input"), us.isTarget) {
+		if e.addressed() != "" || us.isNamedIn(owner) || us.isNamedIn(b.nameOf(e, owner)) || slices.ContainsFunc(e.list("input"), us.isTarget) {
 			ours = append(ours, e)
 		} else {
 			theirs = append(theirs, e)

@@ -13,39 +13,30 @@ import (
 	"serasi/node/doorway"
 )
 
-// A change is what a hospital wants of a referral that it has sent: to take it back, or to add words.
-type change struct {
-	status string
-	reason string
-	all    []string // a whole list of notes, old and new
-	added  []string
-}
+var errNotYours = casework.Forbidden.Because(
+	"the sender may set status to cancelled, raise priority, and add note, reasonCode or meta.security; the balai sets all else")
 
-var errNotYours = casework.Forbidden.Because("whoever sent a referral may only cancel it and add notes; the balai sets all else")
-
-// readChange reads the body of a PUT or a PATCH, and says whether it may be done to the side kind of h.
-func readChange(method string, body []byte, h heard, kind string) (c change, _ error) {
-	root, err := decode(body)
-	switch {
-	case err != nil:
-	case method == http.MethodPut:
-		c, err = readPut(root, kind, string(h.ID))
-	default:
-		c, err = readPatch(root, h.status(kind))
-	}
-	if method == http.MethodPut && h.couldHaveBeen(c.status) {
-		c.status = ""
-	}
-	if isSecret := len(secrecyIn(root)) > 0 || checkSecrecy(root) != nil; isSecret && !h.Veiled {
-		if c = (change{status: c.status}); !c.cancels() { // its words would stand in a referral that all staff read
-			err = cmp.Or(err, casework.Conflict.Because("a referral cannot be made secret afterwards; call the balai"))
+// messageTo is an arrival that updates h by its id. The fields that only the balai sets are passed over:
+// a hospital sends its own copy, which may be old.
+func (a *arrival) messageTo(h heard) (district.Message, error) {
+	m := a.common()
+	for _, e := range a.requests {
+		if err := e.checkVersion(h); err != nil {
+			return m, err
+		}
+		isOld := !a.patch.setsStatus && h.couldHaveBeen(e.status())
+		switch {
+		case e.status() == h.status(e.kind) && h.State == district.Declined: // revoked by the balai
+			m.Cancel = false
+		case e.status() != "" && e.status() != h.status(e.kind) && !e.cancels() && !isOld:
+			return m, at(e.at+".status", errNotYours)
 		}
 	}
-	// To name the status that it has asks for nothing. Only a cancelling that comes again stays one, with its notes.
-	if c.status == h.status(kind) && h.State != district.Withdrawn {
-		c.status = ""
+	if a.patch.setsPriority && h.Urgency.Rank() < m.Urgency.Rank() {
+		return m, casework.Conflict.Because("the priority of a referral can only be raised; say the rest in a note")
 	}
-	return c, cmp.Or(err, c.check(h))
+	m.To, m.Later = h.ID, a.news(h)
+	return m, nil
 }
 
 // couldHaveBeen reports whether an old copy of the referral may have a status.
@@ -54,50 +45,63 @@ func (h heard) couldHaveBeen(status string) bool {
 		h.State == district.Accepted && (status == "accepted" || status == "in-progress" && h.Progress.Served != "")
 }
 
-// readPut reads a whole Task or ServiceRequest. The fields that only the balai sets are passed over:
-// a hospital sends its own copy, which may be old.
-func readPut(root element, kind, id string) (change, error) {
-	if err := cmp.Or(checkKind(root, kind), checkModifiers(kind, root)); err != nil {
-		return change{}, err
-	}
-	if root.text("id") != id {
-		return change{}, badRequest(casework.Invalid.Because("the id in the body is not the id in the address"))
-	}
-	return change{status: root.text("status"), reason: reasonIn(root.get("statusReason")), all: notesIn(root.list("note"))}, nil
+// A patch is what a JSON Patch says beyond the fields that it sets.
+type patch struct {
+	setsStatus, setsPriority bool
+	added                    []string // notes that are new even if the same words were said before
 }
 
-var notePath = regexp.MustCompile(`^/note/(-|[0-9]+)$`)
+var listPath = regexp.MustCompile(`^/(note|reasonCode|reasonReference|meta/security)/(-|[0-9]+)$`)
 
-// readPatch reads a JSON Patch. Status is the one that the resource has now.
-func readPatch(root element, status string) (c change, _ error) {
+// readPatch reads a JSON Patch as the PUT of a resource that has only the fields that it sets.
+func readPatch(root element, h heard, kind string, request object) (*bundle, error) {
 	if _, isList := root.value.([]any); !isList {
-		return c, badRequest(casework.Invalid.Because("PATCH takes a JSON Patch, which is a list of operations"))
+		return nil, badRequest(casework.Invalid.Because("PATCH takes a JSON Patch, which is a list of operations"))
 	}
 	if err := checkModifiers("$this", root); err != nil {
-		return c, err
+		return nil, err
 	}
-	for _, step := range root.list() {
+	var p patch
+	resource := object{"resourceType": kind, "status": h.status(kind)}
+	for i, step := range root.list() {
 		op, path, value := step.text("op"), step.text("path"), step.get("value")
-		sets := op == "add" || op == "replace"
+		field, sets := strings.TrimPrefix(path, "/"), op == "add" || op == "replace"
+		item := listPath.FindStringSubmatch(path)
+		if op == "add" && item != nil {
+			field = item[1]
+		}
 		switch {
-		case op == "test" && path == "/status":
-			if value.text() != cmp.Or(c.status, status) {
-				return c, errChanged
+		case op == "test" && field == "status":
+			if value.text() != resource[field] {
+				return nil, errChanged
 			}
-		case sets && path == "/status" && value.text() != "":
-			c.status = value.text()
-		case sets && (path == "/statusReason" || path == "/statusReason/text"):
-			c.reason = reasonIn(value)
-		case sets && path == "/lastModified": // the balai has its own clock
-		case sets && path == "/note":
-			c.all = notesIn(value.list())
-		case op == "add" && notePath.MatchString(path):
-			c.added = append(c.added, notesIn(value.list())...)
+		case sets && field == "status" && value.text() != "":
+			resource[field], p.setsStatus = value.text(), true
+		case sets && field == "priority":
+			resource[field], p.setsPriority = value.value, true
+		case sets && (field == "statusReason" || field == "statusReason/text"):
+			resource["statusReason"] = value.value
+		case sets && field == "lastModified": // the balai has its own clock
+		case sets && field == "note" && item != nil:
+			p.added = append(p.added, notesIn(value.list())...)
+		case sets && slices.Contains([]string{"note", "reasonCode", "reasonReference", "meta/security"}, field):
+			list, _ := resource[field].([]any) // a security label counts wherever it stands
+			for _, one := range value.list() {
+				list = append(list, one.value)
+			}
+			resource[field] = list
 		default:
-			return c, errNotYours
+			return nil, at("$this["+strconv.Itoa(i)+"].path", errNotYours)
 		}
 	}
-	return c, nil
+	if !p.setsStatus {
+		delete(resource, "status")
+	}
+	b, err := readAlone(element{resource}, kind, request)
+	if err == nil {
+		b.patch = p
+	}
+	return b, err
 }
 
 var errChanged = doorway.WithStatus(http.StatusPreconditionFailed, casework.Conflict.Because("someone else changed this meanwhile"))
@@ -115,12 +119,17 @@ func notesIn(notes []element) (texts []string) {
 	return texts
 }
 
-func (c change) cancels() bool {
-	return slices.Contains([]string{"cancelled", "revoked", "entered-in-error"}, c.status)
+func (a *arrival) cancelReason() (line string) {
+	for _, e := range a.requests {
+		if e.cancels() {
+			line = cmp.Or(line, labelled("Alasan ditarik: ", reasonIn(e.get("statusReason"))))
+		}
+	}
+	return line
 }
 
-// news returns the one message that c adds to h. The same words count once until the balai has written again.
-func (c change) news(h heard) (more district.Addition) {
+// news returns the one message that the arrival adds to h. The same words count once until the balai has written again.
+func (a *arrival) news(h heard) (more district.Addition) {
 	said := map[string]int{}
 	count := func(text string) {
 		lines := strings.Split(strings.TrimSpace(text), "\n")
@@ -137,24 +146,28 @@ func (c change) news(h heard) (more district.Addition) {
 			more.Number = strconv.Itoa(i)
 		}
 	}
-	lines := slices.DeleteFunc(slices.Clone(c.all), func(note string) bool {
-		note = strings.TrimPrefix(note, "Catatan: ")
-		said[note]--
-		return said[note] >= 0
+	isSaid := func(line string) bool {
+		line = strings.TrimPrefix(line, "Catatan: ")
+		said[line]--
+		return said[line] >= 0
+	}
+	var notes []string
+	for _, e := range a.requests {
+		if e.addressed() != "" {
+			notes = append(notes, slices.DeleteFunc(notesIn(e.list("note")), isSaid)...)
+		}
+	}
+	notes = slices.Concat(notes, a.patch.added, []string{a.cancelReason()})
+	fields := slices.DeleteFunc(slices.Clone(a.lines), func(line string) bool {
+		return isSaid(line) || strings.HasPrefix(line, recordLabel)
 	})
-	if lines = append(lines, c.added...); c.cancels() {
-		lines = append(lines, labelled("Alasan ditarik: ", c.reason))
-	}
-	more.Text = joined("\n", lines...)
-	return more
-}
-
-func (c change) check(h heard) error {
 	switch {
-	case c.cancels() && !slices.Contains([]district.State{district.Sent, district.Received, district.Withdrawn}, h.State):
-		return casework.Conflict.Because("the balai has answered this referral, so it cannot be cancelled; add a note, or call the balai")
-	case !c.cancels() && c.status != "":
-		return errNotYours
+	case a.cancels(): // no reason stands in the way of cancelling
+		more.Text = shortened(joined("\n", append(notes, fields...)...), district.MaxText)
+	case len(fields) == 0:
+		more.Text, more.Documents = joined("\n", notes...), a.documents
+	default:
+		more.Text, more.Documents = a.fold(append(fields, notes...))
 	}
-	return nil
+	return more
 }

@@ -38,17 +38,10 @@ var documentKinds = map[string]string{"Consent": "consent", "Patient": "photo"}
 // takeDocuments keeps the contents that came along. Nothing is fetched from an address that a sender names.
 func (a *arrival) takeDocuments() error {
 	for _, e := range a.all {
-		if !e.writes() || e.fate == foreign || e.kind == "Patient" && e != a.person.patient || e.text("status") == "entered-in-error" {
+		if e.fate == foreign || e.kind == "Patient" && e != a.person.patient || e.text("status") == "entered-in-error" {
 			continue
 		}
 		for _, attachment := range attachmentsOf(e) {
-			if a.isAboutAnother(e) { // it would be filed in this person's case, where no erasure of the other finds it
-				a.warnings[e] = casework.Invalid.Because("this document is about somebody else, and was not kept")
-				if binary := a.binaryOf(e, attachment); binary != nil {
-					binary.fate = max(binary.fate, foreign)
-				}
-				continue
-			}
 			title := cmp.Or(attachment.text("title"), e.text("description"), a.wordsOf(e, e.element, "type"), "Dokumen dari pengirim")
 			if err := a.takeDocument(e, attachment, shortened(title, casework.MaxValue)); err != nil {
 				return err
@@ -56,7 +49,7 @@ func (a *arrival) takeDocuments() error {
 		}
 	}
 	for _, e := range a.all {
-		if e.kind == "Binary" && e.fate == passedOver && e.writes() {
+		if e.kind == "Binary" && e.fate == passedOver {
 			if err := a.takeDocument(e, e.element, "Dokumen dari pengirim"); err != nil {
 				return err
 			}

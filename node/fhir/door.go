@@ -2,10 +2,8 @@ package fhir
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -69,9 +67,9 @@ func (d *door) routesOf(kind string) []doorway.Route {
 		return routes
 	}
 	return append(routes,
-		doorway.Route{Method: http.MethodPost, Path: all, Serve: with(d.create), MaxBody: doorway.LargeBody, Example: doorway.Example{Body: exampleRequests[kind]}},
-		doorway.Route{Method: http.MethodPut, Path: one, Serve: with(d.update), MaxBody: maxUpdate, Example: doorway.Example{Body: fmt.Sprintf(exampleUpdate, kind)}},
-		doorway.Route{Method: http.MethodPatch, Path: one, Serve: with(d.update), Example: doorway.Example{Type: patchType, Body: examplePatch}},
+		doorway.Route{Method: http.MethodPost, Path: all, Serve: with(d.writeOne), MaxBody: doorway.LargeBody, Example: doorway.Example{Body: exampleRequests[kind]}},
+		doorway.Route{Method: http.MethodPut, Path: one, Serve: with(d.writeOne), MaxBody: maxUpdate, Example: doorway.Example{Body: fmt.Sprintf(exampleUpdate, kind)}},
+		doorway.Route{Method: http.MethodPatch, Path: one, Serve: with(d.writeOne), Example: doorway.Example{Type: patchType, Body: examplePatch}},
 	)
 }
 
@@ -102,15 +100,14 @@ func (d *door) heard(r district.InboundReferral, us balai) heard {
 }
 
 func (d *door) metadata(c *doorway.Call) (doorway.Answer, error) {
-	return doorway.Answer{Body: statement(d.us(), c.Base)}, nil
+	return doorway.Answer{Body: statement(d.us(), c.Base, c.Routes)}, nil
 }
 
-// get returns the referral of the address.
-func (d *door) get(c *doorway.Call) (heard, error) {
+func (d *door) get(c *doorway.Call, id district.ID) (heard, error) {
 	if err := d.Desk.KnowsNews(); err != nil {
 		return heard{}, err
 	}
-	r, err := d.Desk.Get(c.Context(), c.Caller.Agent, district.ID(c.PathValue("id")))
+	r, err := d.Desk.Get(c.Context(), c.Caller.Agent, id)
 	if err != nil {
 		return heard{}, err
 	}
@@ -128,8 +125,8 @@ func namesVersion(tags string, h heard) bool {
 }
 
 func (d *door) read(c *doorway.Call, kind string) (doorway.Answer, error) {
-	h, err := d.get(c)
-	if err != nil {
+	h, err := d.get(c, district.ID(c.PathValue("id")))
+	if err := cmp.Or(c.CheckQuery("_include", "_revinclude"), err); err != nil {
 		return doorway.Answer{}, err
 	}
 	out := tell(c, h, kind)
@@ -140,103 +137,90 @@ func (d *door) read(c *doorway.Call, kind string) (doorway.Answer, error) {
 }
 
 func (d *door) search(c *doorway.Call, kind string) (doorway.Answer, error) {
-	query, err := url.ParseQuery(c.URL.RawQuery + "&" + strings.TrimSpace(string(c.Data)))
-	if err != nil { // its words repeat the query
-		return doorway.Answer{}, badRequest(casework.Invalid.Because("the query is not written as the fields of a form"))
-	}
-	s, err := readSearch(kind, query, d.Zone)
+	s, err := parseSearch(kind, c.URL.RawQuery+"&"+strings.TrimSpace(string(c.Data)), d.Zone)
 	if err != nil {
 		return doorway.Answer{}, err
 	}
-	if s.unknown && strings.Contains(c.Header.Get("Prefer"), "handling=strict") {
-		return doorway.Answer{}, badRequest(errUnknownParameter)
+	if c.Prefers("handling=strict") {
+		s.unapplied = append(s.unapplied, s.ignored...)
 	}
-	var page casework.Page[heard]
-	total, us := 0, d.us()
-	given, err := d.Desk.Find(c.Context(), c.Caller.Agent, s.mayMatch, func(list []district.InboundReferral) (given []district.InboundReferral, err error) {
+	if len(s.unapplied) > 0 && !c.Lenient() {
+		return doorway.Answer{}, doorway.Unapplied(s.unapplied...)
+	}
+	page, total, err := d.find(c, s)
+	if err != nil {
+		return doorway.Answer{}, err
+	}
+	for _, h := range page.Items {
+		c.Gave(h.InboundReferral)
+	}
+	return doorway.Answer{Body: s.answer(page, total, c.Base)}, nil
+}
+
+func (d *door) find(c *doorway.Call, s *search) (page casework.Page[heard], total int, err error) {
+	pick := func(list []district.InboundReferral) (given []district.InboundReferral, err error) {
 		all := make([]heard, len(list))
 		for i, r := range list {
-			all[i] = d.heard(r, us)
+			all[i] = d.heard(r, d.us())
 		}
 		page, total, err = s.cut(all)
 		for _, h := range page.Items {
 			given = append(given, h.InboundReferral)
 		}
 		return given, err
-	})
-	if err != nil {
-		return doorway.Answer{}, err
 	}
-	c.Gave(given...)
-	return doorway.Answer{Body: s.answer(page, total, c.Base)}, nil
+	_, err = d.Desk.Find(c.Context(), c.Caller.Agent, s.mayMatch, pick)
+	return page, total, err
 }
 
-// take makes a referral of what has arrived, or adds it to the one that it follows.
-func (d *door) take(c *doorway.Call, read func(element) (*bundle, error)) (a *arrival, h heard, fresh bool, err error) {
+// write reads the body of any write as a bundle, and receives it. Kind is empty for a transaction.
+func (d *door) write(c *doorway.Call, kind string) (receipt, error) {
 	root, err := decode(c.Data)
-	if err != nil {
-		return nil, h, false, err
+	if err := cmp.Or(c.CheckQuery(), err); err != nil {
+		return receipt{}, err
 	}
-	b, err := read(root)
-	if err != nil {
-		return nil, h, false, err
-	}
-	us := d.us()
-	if a, err = readArrival(b, us, casework.DayOf(d.Clock().In(d.Zone))); err != nil {
-		return nil, h, false, err
-	}
-	r, fresh, err := d.file(c, a)
-	if err == nil && !fresh {
-		err = d.Desk.KnowsNews()
+	var b *bundle
+	switch {
+	case kind == "":
+		b, err = readBundle(root)
+	case c.Method == http.MethodPost:
+		b, err = readAlone(root, kind, object{"ifNoneExist": c.Header.Get("If-None-Exist")})
+	default:
+		b, err = d.readUpdate(c, root, kind)
 	}
 	if err != nil {
-		return nil, h, false, err
+		return receipt{}, err
 	}
-	if fresh {
-		c.Took()
-	}
-	return a, d.heard(r, us), fresh, nil
+	return d.receive(c, b)
 }
 
-func (d *door) file(c *doorway.Call, a *arrival) (r district.InboundReferral, fresh bool, err error) {
-	if id := a.approved(); id != "" {
-		if err = d.Desk.KnowsNews(); err == nil {
-			r, err = d.Desk.Get(c.Context(), c.Caller.Agent, id)
-		}
-		samePerson := r.NIK == "" || a.text.NIK == "" || r.NIK == a.text.NIK
-		if err == nil && r.Labels()[codeLabel] == asksApproval && samePerson {
-			return d.Desk.AddTo(c.Context(), c.Caller.Agent, id, a.addition())
-		}
-		if err != nil && !errors.Is(err, casework.NotFound) {
-			return r, false, err
-		}
-	}
-	in, err := a.delivery()
+func (d *door) readUpdate(c *doorway.Call, root element, kind string) (*bundle, error) {
+	h, err := d.get(c, district.ID(c.PathValue("id")))
 	if err != nil {
-		return r, false, err
+		return nil, err
 	}
-	return d.Desk.HandIn(c.Context(), c.Caller.Agent, in)
-}
-
-func statusOf(fresh bool) int {
-	if fresh {
-		return http.StatusCreated
+	request := object{"method": http.MethodPut, "url": h.to(kind).Reference, "ifMatch": c.Header.Get("If-Match")}
+	if c.Method == http.MethodPatch {
+		return readPatch(root, h, kind, request)
 	}
-	return http.StatusOK
+	if root.text("id") != string(h.ID) {
+		return nil, errOtherID
+	}
+	return readAlone(root, kind, request)
 }
 
 func (d *door) transaction(c *doorway.Call) (doorway.Answer, error) {
-	a, h, fresh, err := d.take(c, readBundle)
+	a, err := d.write(c, "")
 	if err != nil {
 		return doorway.Answer{}, err
 	}
+	h, status := a.referral, a.status
 	c.Gave(h.InboundReferral)
 	out := &sentBundle{head: head{ResourceType: "Bundle"}, Type: "transaction-response"}
 	given := map[string]bool{} // several requests of one person are one here, and no address may stand twice in a Bundle
 	for _, e := range a.entries {
 		sent := sentEntry{Response: response{Status: "200 OK"}}
 		if address := h.to(e.kind).Reference; e.fate == served {
-			status := statusOf(fresh)
 			sent.Response = response{Status: fmt.Sprint(status, " ", http.StatusText(status)), Location: address, ETag: h.etag(), LastModified: instant(h.changed)}
 			if !given[e.kind] && !strings.Contains(c.Header.Get("Prefer"), "return=minimal") {
 				sent.FullURL, sent.Resource, given[e.kind] = c.Base+"/"+address, h.as(e.kind), true
@@ -248,56 +232,16 @@ func (d *door) transaction(c *doorway.Call) (doorway.Answer, error) {
 	return doorway.Answer{Body: out}, nil
 }
 
-func (d *door) create(c *doorway.Call, kind string) (doorway.Answer, error) {
-	_, h, fresh, err := d.take(c, func(root element) (*bundle, error) { return readAlone(root, kind, c.Header.Get("If-None-Exist")) })
+// writeOne serves POST, PUT and PATCH of one resource.
+func (d *door) writeOne(c *doorway.Call, kind string) (doorway.Answer, error) {
+	done, err := d.write(c, kind)
 	if err != nil {
 		return doorway.Answer{}, err
 	}
-	out := tell(c, h, kind)
-	out.Status = statusOf(fresh)
-	out.Header.Set("Location", c.Base+"/"+h.to(kind).Reference)
+	out := tell(c, done.referral, kind)
+	out.Status = done.status
+	if c.Method == http.MethodPost {
+		out.Header.Set("Location", c.Base+"/"+done.referral.to(kind).Reference)
+	}
 	return out, nil
-}
-
-// update serves PUT and PATCH.
-func (d *door) update(c *doorway.Call, kind string) (doorway.Answer, error) {
-	h, err := d.get(c)
-	if err != nil {
-		return doorway.Answer{}, err
-	}
-	if tags := c.Header.Get("If-Match"); tags != "" && !namesVersion(tags, h) {
-		return doorway.Answer{}, errChanged
-	}
-	want, err := readChange(c.Method, c.Data, h, kind)
-	if err == nil {
-		err = d.apply(c, want, h)
-	}
-	if err == nil {
-		h, err = d.get(c)
-	}
-	if err != nil {
-		return doorway.Answer{}, err
-	}
-	return tell(c, h, kind), nil
-}
-
-// apply writes first, because a referral that was withdrawn takes no more words. No reason stands in the way of cancelling.
-func (d *door) apply(c *doorway.Call, want change, h heard) error {
-	more := want.news(h)
-	if want.cancels() {
-		more.Text = shortened(more.Text, district.MaxText)
-	}
-	if more.Text != "" && (h.TakesMessages() || !want.cancels()) {
-		_, fresh, err := d.Desk.AddTo(c.Context(), c.Caller.Agent, h.ID, more)
-		if err != nil && !(want.cancels() && errors.Is(err, casework.Conflict)) {
-			return err
-		}
-		if fresh {
-			c.Took()
-		}
-	}
-	if !want.cancels() {
-		return nil
-	}
-	return d.Desk.Withdraw(c.Context(), c.Caller.Agent, h.ID)
 }

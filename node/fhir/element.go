@@ -164,6 +164,9 @@ func checkModifiers(root string, e element) error {
 		return at(root+path+".modifierExtension",
 			casework.Invalid.Because("a modifier extension changes the meaning in a way that this balai does not know; send it without"))
 	}
+	if path, found := e.find(func(e element) bool { return e.text("implicitRules") != "" }); found {
+		return at(root+path+".implicitRules", casework.Invalid.Because("implicitRules names rules that this balai does not know; send it without"))
+	}
 	forbids := func(e element) bool { return e.get("doNotPerform").value == true || e.text("doNotPerform") == "true" }
 	if path, found := e.find(forbids); found {
 		return at(root+path+".doNotPerform",

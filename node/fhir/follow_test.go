@@ -124,7 +124,6 @@ func TestAHospitalCancelsAndSetsNothingElse(t *testing.T) {
 	w.call(422, "PATCH", task, addNote(strings.Repeat("a", 2001)))
 	w.call(412, "PATCH", task, cancel, "If-Match", `W/"1"`)
 	w.call(412, "PATCH", task, `[{"op":"test","path":"/status","value":"accepted"},`+cancel[1:])
-	w.call(409, "PUT", task, `{"resourceType":"Task","id":"`+id+`","meta":{"security":[{"system":"urn:serasi:secrecy","code":"HIV"}]},"note":[{"text":"Positif."}]}`)
 	w.call(405, "DELETE", task, "")
 	withReason := `[{"op":"add","path":"/statusReason","value":{"text":"Pulang."}},` + cancel[1:]
 	w.call(200, "PATCH", task, withReason, "If-Match", whole.Header().Get("Etag")).has("status", "cancelled")
@@ -186,7 +185,8 @@ func TestAHospitalFindsItsOwnReferralsOnly(t *testing.T) {
 		has("total", "1", "entry.#", "3", "entry.1.search.mode", "include", "entry.1.resource.resourceType", "ServiceRequest", "entry.2.resource.name.0.text", "Sari Dwi")
 	w.get("/ServiceRequest?identifier=RJK-1&_revinclude=Task:focus").has("entry.1.resource.status", "rejected")
 	w.get("/Task?_summary=count").has("total", "3", "entry", "")
-	w.get("/Task?status=rejected&colour=red").has("link.0.url", base+"/Task?status=rejected", "entry.1.search.mode", "outcome")
+	w.call(200, "GET", "/Task?status=rejected&colour=red", "", "Prefer", "handling=lenient").
+		has("link.0.url", base+"/Task?status=rejected", "entry.1.search.mode", "outcome")
 	w.call(400, "GET", "/Task?colour=red", "", "Prefer", "handling=strict")
 	for _, bad := range []string{"_count=-1", "_cursor=%21", "_lastUpdated=kemarin", "status:text=x", "a=%zz", "_id=" + strings.Repeat("a,", 200)} {
 		w.call(400, "GET", "/Task?"+bad, "")

@@ -18,9 +18,11 @@ import (
 
 var us = balai{"SRK", "Sentra Contoh"}
 
+const someID = "11111111111111111111111111111111"
+
 func someReferral(text district.ReferralText, labels district.Labels) heard {
 	h := heard{labels: labels, us: us, sighting: sighting{"1", time.Unix(1e9, 0)}}
-	h.ID, h.PartnerName, h.State, h.Hears, h.ReferralText = "1", "RSUD Contoh", district.Sent, true, text
+	h.ID, h.PartnerName, h.State, h.Hears, h.ReferralText = someID, "RSUD Contoh", district.Sent, true, text
 	return h
 }
 
@@ -57,10 +59,11 @@ func FuzzBundle(f *testing.F) {
 		if isRefusal(t, err) {
 			return
 		}
-		in, err := a.delivery()
-		if isRefusal(t, err) {
+		m, err := a.message()
+		if isRefusal(t, err) || isRefusal(t, m.NotFirst) {
 			return
 		}
+		in := m.First
 		if err := in.Check("2026-03-02"); err != nil && len(in.Documents) <= district.MaxDocuments {
 			t.Fatalf("the register refuses %+v: %v", in, err)
 		}
@@ -79,16 +82,34 @@ func FuzzBundle(f *testing.F) {
 func FuzzChange(f *testing.F) {
 	f.Add([]byte(examplePatch), false)
 	f.Add([]byte(`[{"op":"test","path":"/status","value":"requested"},{"op":"replace","path":"/status","value":"cancelled"}]`), false)
-	f.Add([]byte(`{"resourceType":"Task","id":"1","status":"cancelled","statusReason":{"text":"a"},"note":[{"text":"b"}]}`), true)
+	f.Add([]byte(`{"resourceType":"Task","status":"cancelled","statusReason":{"text":"a"},"note":[{"text":"b"}]}`), true)
 	f.Fuzz(func(t *testing.T, body []byte, whole bool) {
 		h := someReferral(district.ReferralText{Need: "Catatan: b"}, nil)
-		c, err := readChange(map[bool]string{true: http.MethodPut, false: http.MethodPatch}[whole], body, h, "Task")
+		root, err := decode(body)
+		if isRefusal(t, err) {
+			return
+		}
+		request := object{"method": http.MethodPut, "url": "Task/" + someID}
+		b, err := readPatch(root, h, "Task", request)
+		if whole {
+			b, err = readAlone(root, "Task", request)
+		}
+		if isRefusal(t, err) {
+			return
+		}
+		a, err := readArrival(b, us, "2026-03-02")
+		if isRefusal(t, err) {
+			return
+		}
+		m, err := a.messageTo(h)
 		if isRefusal(t, err) {
 			return
 		}
 		var faults casework.Checker
-		if faults.Prose("text", c.news(h).Text, len(body)+100, false); len(faults) > 0 || c.status != "" && !c.cancels() {
-			t.Fatalf("%+v passes: %v", c, faults)
+		faults.Prose("text", m.Later.Text, len(body)+district.MaxText, false)
+		status := b.entries[0].status()
+		if len(faults) > 0 || m.To != someID || status != "" && !m.Cancel && !h.couldHaveBeen(status) {
+			t.Fatalf("%+v passes: %v", m, faults)
 		}
 	})
 }

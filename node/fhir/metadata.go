@@ -4,16 +4,18 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"serasi/node/doorway"
 )
 
 // statementDate is when what the door can do last changed.
-const statementDate = "2026-12-26"
+const statementDate = "2026-12-28"
 
 // statement is the CapabilityStatement. It is drawn from the tables that the door works by.
-func statement(us balai, base string) object {
+func statement(us balai, base string, routes []doorway.Route) object {
 	var resources []object
 	for _, kind := range kinds {
-		resources = append(resources, capabilitiesOf(kind))
+		resources = append(resources, capabilitiesOf(kind, routes))
 	}
 	return object{
 		"resourceType":   "CapabilityStatement",
@@ -28,22 +30,28 @@ func statement(us balai, base string) object {
 		"rest": []object{{
 			"mode": "server",
 			"documentation": "A transaction is one referral of one person. A sender reads only its own. Without the person's consent, " +
-				"and in a secret case, the Task stays requested whatever the balai answered. No XML, history, batch or search across types.",
-			"security":    object{"description": "Authorization: Bearer, with the token that the head of the balai gives to a partner."},
+				"and in a secret case, the Task stays requested whatever the balai answered. No XML, history, batch or search across types. " +
+				"A filter that is not listed here is refused, unless the search has Prefer: handling=lenient.",
+			"security": object{"description": "Authorization: Bearer, with the token that the head of the balai gives to a partner. " +
+				"That is also the client secret for OAuth client credentials at " + strings.TrimSuffix(base, "/fhir") + oauthPath + tokenPath},
 			"interaction": []object{{"code": "transaction"}},
 			"resource":    resources,
 		}},
 	}
 }
 
-func capabilitiesOf(kind string) object {
-	codes := []string{"read", "search-type"}
-	if slices.Contains(bothRequests, kind) {
-		codes = append(codes, "create", "update", "patch")
-	}
+// interactionCodes name the routes of a type of resource.
+var interactionCodes = map[string]string{
+	"GET /{id}": "read", "GET ": "search-type", "POST ": "create", "PUT /{id}": "update", "PATCH /{id}": "patch",
+}
+
+func capabilitiesOf(kind string, routes []doorway.Route) object {
 	var interactions, searches []object
-	for _, code := range codes {
-		interactions = append(interactions, object{"code": code})
+	for _, r := range routes {
+		rest, own := strings.CutPrefix(r.Path, "/"+kind)
+		if code := interactionCodes[r.Method+" "+rest]; own && code != "" {
+			interactions = append(interactions, object{"code": code})
+		}
 	}
 	for _, p := range parameters {
 		if slices.Contains(p.of, kind) && !strings.Contains(p.name, ".") { // a chain is no parameter of its own
@@ -51,6 +59,7 @@ func capabilitiesOf(kind string) object {
 		}
 	}
 	out := object{"type": kind, "interaction": interactions, "versioning": "versioned", "readHistory": false, "updateCreate": false, "searchParam": searches}
+	out["conditionalCreate"] = slices.Contains(bothRequests, kind)
 	if own := slices.DeleteFunc(slices.Sorted(maps.Keys(includes)), func(s string) bool { return !strings.HasPrefix(s, kind+":") }); len(own) > 0 {
 		out["searchInclude"] = own
 	}

@@ -69,13 +69,17 @@ func (a *arrival) note(label, words string) {
 }
 
 func (a *arrival) noteRequest(e *entry) {
-	if status := e.text("status"); !slices.Contains([]string{"", "active", "requested", "ready"}, status) {
+	isCopy := e.addressed() != "" // its status and requester are what the balai sent, and news compares its notes
+	if status := e.text("status"); !isCopy && !slices.Contains([]string{"", "active", "requested", "ready"}, status) {
 		a.note("Keadaan di pengirim", status)
 	}
 	if intent := e.text("intent"); intent == "proposal" || intent == "option" {
 		a.note("Baru berupa usulan", intent)
 	}
 	for _, l := range requestLines[e.kind] {
+		if isCopy && (l.path == "note" || l.path == "requester") {
+			continue
+		}
 		for _, item := range fieldOf(e.element, l.path).list() {
 			a.note(l.label, a.words(e, item))
 		}
@@ -93,15 +97,25 @@ func (a *arrival) noteRequest(e *entry) {
 // noteContext gives each resource beside the requests one line, if people can read anything in it.
 func (a *arrival) noteContext() {
 	for _, e := range a.all {
-		s, known := summaries[e.kind]
-		if !known || e.fate != passedOver || !e.writes() {
-			continue
+		if e.isInquiry() && e.fate == passedOver {
+			a.noteDiagnoses(e)
 		}
-		if a.isAboutAnother(e) {
-			s.label += " (orang lain)"
+		s, known := summaries[e.kind]
+		if !known || e.fate != passedOver {
+			continue
 		}
 		if words := a.wordsOf(e, e.element, s.fields...); words != "" {
 			a.note(s.label, words)
+			e.fate = noted
+		}
+	}
+}
+
+// noteDiagnoses reads the search for candidates that goes with an approval. It alone has the coded diagnosis.
+func (a *arrival) noteDiagnoses(e *entry) {
+	for _, input := range e.list("input") {
+		if input.get("type").hasCode("primary-diagnosis", "secondary-diagnosis") {
+			a.note("Diagnosis", a.words(e, input.choice("value")))
 			e.fate = noted
 		}
 	}

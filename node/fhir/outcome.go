@@ -39,6 +39,10 @@ func outcomeOf(r doorway.Refusal) any {
 	whole := issue{Severity: "error", Code: cmp.Or(issueCodes[r.Status], "processing"), Details: concept{Text: r.Words}}
 	var parts []issue
 	for _, f := range r.Faults {
+		if f.Field == doorway.QueryField { // programs show only the first issue
+			whole.Code, whole.Details.Text = "not-supported", whole.Details.Text+". It "+f.Words
+			continue
+		}
 		if f.Words != "" { // the register's, in its own names
 			parts = append(parts, issue{Severity: "error", Code: "value", Details: concept{Text: f.Field + " " + f.Words}})
 			continue

@@ -6,12 +6,14 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/district"
 )
 
 // A person is whom a referral is about.
 type person struct {
 	patient  *entry // nil if the hospital only points to its record
 	mentions []mention
+	keys     district.Subject
 	others   []*entry // plans that are about somebody else
 }
 
@@ -26,7 +28,7 @@ func (b *bundle) personOf(requests []*entry) (p person, _ error) {
 		if to == nil && (strings.HasPrefix(ref.text("reference"), "urn:") || strings.HasPrefix(ref.text("reference"), "#")) {
 			return p, at(e.at, casework.Invalid.Because("the reference to the person points to nothing in this body"))
 		}
-		if another := p.isAnother(to, m); another && e.kind == "CarePlan" { // a mother's plan may ask for her child
+		if another := b.isAnother(p, to, m); another && e.kind == "CarePlan" { // a mother's plan may ask for her child
 			p.others = append(p.others, e)
 			continue
 		} else if another {
@@ -34,6 +36,7 @@ func (b *bundle) personOf(requests []*entry) (p person, _ error) {
 		}
 		if p.patient = cmp.Or(p.patient, to); !slices.Contains(p.mentions, m) {
 			p.mentions = append(p.mentions, m)
+			p.keys = p.keys.Merged(b.subjectOf(to, m))
 		}
 	}
 	if len(p.mentions) > 0 {
@@ -41,26 +44,43 @@ func (b *bundle) personOf(requests []*entry) (p person, _ error) {
 	}
 	patients := slices.DeleteFunc(slices.Clone(b.all), func(e *entry) bool { return e.kind != "Patient" })
 	if len(patients) != 1 {
-		return p, at(requests[0].at, casework.Invalid.Because("the referral is about nobody; give ServiceRequest.subject or Task.for"))
+		if i := slices.IndexFunc(b.all, func(e *entry) bool { return e.subject().exists() }); i >= 0 && len(patients) == 0 {
+			return b.personOf(b.all[i : i+1]) // such as the diagnosis that comes with an update
+		}
+		if len(patients) > 1 {
+			return p, at(requests[0].at, errNobody)
+		}
+		return p, nil // it can only add to a referral that it names
 	}
-	return person{patient: patients[0]}, nil
+	return person{patient: patients[0], keys: b.subjectOf(patients[0], mention{})}, nil
 }
+
+var errNobody = casework.Invalid.Because("the referral is about nobody; give ServiceRequest.subject or Task.for")
 
 // A mention is what a reference says of a person.
 type mention struct {
 	key, display string
+	server       string // of an absolute reference
 	id           identifier
 	conditional  bool
 }
 
 func mentionIn(ref element) mention {
-	return mention{keyOf(ref), ref.text("display"), identifierOfReference(ref), strings.Contains(ref.text("reference"), "?")}
+	address := ref.text("reference")
+	server, _, _ := strings.Cut(address, keyOf(ref))
+	return mention{keyOf(ref), ref.text("display"), server, identifierOfReference(ref), strings.Contains(address, "?")}
 }
 
 // isAnother reports whether a mention, which resolves to to, is known to mean somebody else.
-func (p person) isAnother(to *entry, m mention) bool {
+func (b *bundle) isAnother(p person, to *entry, m mention) bool {
 	if to != nil && p.patient != nil {
 		return to != p.patient
+	}
+	sameRecord := func(known mention) bool {
+		return m.key != "" && known.key == m.key && known.server == m.server && known.id == m.id
+	}
+	if !slices.ContainsFunc(p.mentions, sameRecord) && p.keys.Contradicts(b.subjectOf(to, m)) {
+		return true
 	}
 	differ := func(x, y string) bool { return x != "" && y != "" && x != y }
 	return slices.ContainsFunc(p.mentions, func(known mention) bool {
@@ -73,7 +93,7 @@ func (p person) isAnother(to *entry, m mention) bool {
 
 func (a *arrival) isAboutAnother(e *entry) bool {
 	ref := e.subject()
-	return ref.exists() && a.person.isAnother(a.resolve(e, ref), mentionIn(ref))
+	return ref.exists() && a.isAnother(a.person, a.resolve(e, ref), mentionIn(ref))
 }
 
 func keyOf(ref element) string { return keyIn(ref.text("reference")) }
@@ -101,6 +121,8 @@ func (p person) identifiers() (all []identifier) {
 
 var numberNames = map[string]string{nikSystem: "NIK", ihsSystem: "Nomor IHS", "https://fhir.kemkes.go.id/id/kk": "Nomor KK", "https://fhir.kemkes.go.id/id/nik-ibu": "NIK ibu"}
 
+const recordLabel = "Di sistem pengirim"
+
 // takePerson fills the fields of the person. What the register would refuse goes into the notes.
 func (a *arrival) takePerson(p person) {
 	for _, id := range p.identifiers() {
@@ -120,7 +142,7 @@ func (a *arrival) takePerson(p person) {
 	for _, m := range p.mentions {
 		a.claim(&a.text.Name, casework.ClaimName, "Nama lain", m.display)
 		if !m.conditional {
-			a.note("Di sistem pengirim", m.key)
+			a.note(recordLabel, m.key)
 		}
 	}
 }
@@ -135,7 +157,7 @@ func (a *arrival) takePatient(e *entry) {
 		}
 	}
 	a.claim(&a.text.Born, casework.ClaimBorn, "Tanggal lahir", e.text("birthDate"))
-	a.text.Sex = map[string]string{"male": "L", "female": "P"}[e.text("gender")]
+	a.text.Sex = sexes[e.text("gender")]
 	for _, address := range preferred(e.list("address"), "home", "") {
 		if address.text("use") == "old" {
 			a.note("Alamat lama", addressIn(address))

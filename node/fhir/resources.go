@@ -10,6 +10,7 @@ const (
 	nikSystem       = "https://fhir.kemkes.go.id/id/nik"
 	ihsSystem       = "https://fhir.kemkes.go.id/id/ihs-number"
 	regionExtension = "https://fhir.kemkes.go.id/r4/StructureDefinition/administrativeCode"
+	authorSystem    = "http://sys-ids.kemkes.go.id/careplan/authoring-organization" // the same for all plans of a hospital
 	kemkesCodes     = "http://terminology.kemkes.go.id"
 	taskCodes       = "http://hl7.org/fhir/CodeSystem/task-code"
 	taskStatuses    = "http://hl7.org/fhir/task-status"
@@ -114,6 +115,7 @@ type task struct {
 	Code            concept      `json:"code"`
 	Focus           reference    `json:"focus"`
 	For             reference    `json:"for"`
+	Encounter       reference    `json:"encounter,omitzero"`
 	ExecutionPeriod period       `json:"executionPeriod,omitzero"`
 	AuthoredOn      string       `json:"authoredOn"`
 	LastModified    string       `json:"lastModified"`
@@ -139,6 +141,7 @@ type serviceRequest struct {
 	Category   []concept    `json:"category"`
 	Priority   string       `json:"priority,omitempty"`
 	Subject    reference    `json:"subject"`
+	Encounter  reference    `json:"encounter,omitzero"`
 	AuthoredOn string       `json:"authoredOn"`
 	Requester  reference    `json:"requester"`
 	Performer  []reference  `json:"performer"`
@@ -152,6 +155,7 @@ type carePlan struct {
 	Category    []concept `json:"category"`
 	Description string    `json:"description,omitempty"`
 	Subject     reference `json:"subject"`
+	Encounter   reference `json:"encounter,omitzero"`
 	Created     string    `json:"created"`
 }
 

@@ -11,15 +11,17 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/district"
+	"serasi/node/doorway"
 )
 
 // A parameter is something to search by. It looks only at what the partner may hear.
 type parameter struct {
 	name   string
-	kind   string   // token, reference or date
+	kind   string   // token, reference, string or date
 	of     []string // the types of resource that have it
 	tokens func(h heard, kind string) []identifier
 	time   func(heard) time.Time
+	born   bool // it is the date of birth, which may be a whole year
 	early  bool // it needs only the id, the number and the labels, which spares opening the others
 }
 
@@ -27,6 +29,7 @@ var (
 	requestKinds = []string{"Task", "ServiceRequest", "CarePlan"}
 	onlyTask     = []string{"Task"}
 	onlyRequest  = []string{"ServiceRequest"}
+	onlyPatient  = []string{"Patient"}
 	bothRequests = []string{"Task", "ServiceRequest"}
 )
 
@@ -51,7 +54,7 @@ func sentAt(h heard) time.Time                    { return h.Sent }
 var parameters = []parameter{
 	{name: "_id", kind: "token", of: kinds, early: true, tokens: func(h heard, _ string) []identifier { return []identifier{{Value: string(h.ID)}} }},
 	{name: "_lastUpdated", kind: "date", of: kinds, time: changedAt},
-	{name: "identifier", kind: "token", of: []string{"Patient"}, tokens: personTokens},
+	{name: "identifier", kind: "token", of: onlyPatient, tokens: personTokens},
 	{name: "identifier", kind: "token", of: requestKinds, early: true, tokens: func(h heard, _ string) []identifier {
 		// A referral is found by any of its numbers, from either side.
 		return slices.Concat(h.identifiers("Task"), h.identifiers("ServiceRequest"), h.identifiers("CarePlan"))
@@ -79,13 +82,35 @@ var parameters = []parameter{
 		}
 		return tokensOf(h.to("CarePlan"))
 	}},
-	{name: "patient", kind: "reference", of: requestKinds, early: true, tokens: pointsTo("Patient")},
-	{name: "subject", kind: "reference", of: requestKinds, early: true, tokens: pointsTo("Patient")},
+	{name: "patient", kind: "reference", of: requestKinds, tokens: patientTokens},
+	{name: "subject", kind: "reference", of: requestKinds, tokens: patientTokens},
 	{name: "patient.identifier", kind: "token", of: requestKinds, tokens: personTokens},
 	{name: "subject.identifier", kind: "token", of: requestKinds, tokens: personTokens},
+	{name: "encounter", kind: "reference", of: requestKinds, early: true, tokens: func(h heard, _ string) []identifier {
+		return tokensOf(h.encounter())
+	}},
+	{name: "priority", kind: "token", of: bothRequests, tokens: func(h heard, _ string) []identifier {
+		const system = "http://hl7.org/fhir/request-priority"
+		if h.Urgency == casework.Within24h { // the balai does not tell the two apart
+			return []identifier{{system, "asap"}, {system, "stat"}}
+		}
+		return []identifier{{system, priorities[h.Urgency]}}
+	}},
+	{name: "name", kind: "string", of: onlyPatient, tokens: func(h heard, _ string) []identifier { return []identifier{{Value: h.Name}} }},
+	{name: "gender", kind: "token", of: onlyPatient, tokens: func(h heard, _ string) []identifier {
+		return []identifier{{"http://hl7.org/fhir/administrative-gender", h.patient().Gender}}
+	}},
+	{name: "birthdate", kind: "date", of: onlyPatient, born: true},
 	{name: "authored-on", kind: "date", of: onlyTask, time: sentAt},
 	{name: "authored", kind: "date", of: onlyRequest, time: sentAt},
 	{name: "modified", kind: "date", of: onlyTask, time: changedAt},
+}
+
+// modifiers are those that each kind of parameter takes.
+var modifiers = map[string][]string{
+	"token":     {"not"},
+	"string":    {"exact", "contains"},
+	"reference": append([]string{"identifier", "Organization", "Encounter"}, kinds...),
 }
 
 // includes are the values of _include, and the type of resource that each brings.
@@ -114,10 +139,26 @@ type search struct {
 	cursor   string
 	ofPerson bool
 	used     url.Values
-	unknown  bool // a parameter was passed over
+
+	unapplied []string // parameters that would have narrowed the result
+	ignored   []string // and those that would only have shaped it
 }
 
-// readSearch reads a query. No error repeats a name or a value of it: either may be a NIK.
+func parseSearch(kind, rawQuery string, zone *time.Location) (*search, error) {
+	query, err := url.ParseQuery(rawQuery)
+	if err != nil { // its words repeat the query
+		return nil, badRequest(casework.Invalid.Because("the query is not written as the fields of a form"))
+	}
+	return readSearch(kind, query, zone)
+}
+
+// shapesOnly reports whether a parameter leaves the set of matches as it is.
+func shapesOnly(parameter string) bool {
+	name, _, _ := strings.Cut(parameter, ":")
+	return doorway.Harmless(name) || slices.Contains([]string{"_sort", "_include", "_revinclude", "_count", "_cursor", "_containedType"}, name)
+}
+
+// readSearch reads a query. No error repeats a value of it, which may be a NIK.
 func readSearch(kind string, query url.Values, zone *time.Location) (*search, error) {
 	s := &search{kind: kind, zone: zone, count: usualCount, used: url.Values{}, key: orders["-authored-on"]}
 	terms := 0
@@ -126,7 +167,7 @@ func readSearch(kind string, query url.Values, zone *time.Location) (*search, er
 			if terms += 1 + strings.Count(value, ","); terms > maxTerms {
 				return nil, badRequest(casework.Invalid.Because("a search may have at most %d values", maxTerms))
 			}
-			if value == "" || name == "_format" || name == "_pretty" || name == "_total" {
+			if value == "" && shapesOnly(name) || name == "_format" || name == "_pretty" || name == "_total" {
 				continue
 			}
 			known, err := s.read(name, value)
@@ -134,8 +175,10 @@ func readSearch(kind string, query url.Values, zone *time.Location) (*search, er
 				return nil, err
 			}
 			switch {
+			case !known && shapesOnly(name):
+				s.ignored = append(s.ignored, name)
 			case !known:
-				s.unknown = true
+				s.unapplied = append(s.unapplied, name)
 			case s.namesPerson(name): // no link repeats it
 				s.ofPerson = true
 			default:
@@ -153,6 +196,8 @@ var orders = map[string]func(heard) listing.Key{
 	"-authored-on":  func(h heard) listing.Key { return listing.By.Newest(h.Sent).Text(string(h.ID)) },
 }
 
+var sortAliases = strings.NewReplacer("authored-on", "authored-on", "authored", "authored-on", "modified", "_lastUpdated")
+
 func (s *search) read(name, value string) (known bool, _ error) {
 	switch name {
 	case "_count":
@@ -169,6 +214,7 @@ func (s *search) read(name, value string) (known bool, _ error) {
 	case "_cursor":
 		s.cursor = value
 	case "_sort":
+		value = sortAliases.Replace(value)
 		if orders[value] == nil {
 			return false, nil
 		}
@@ -197,22 +243,23 @@ var chains = strings.NewReplacer("patient:identifier", "patient.identifier", "su
 
 func (s *search) namesPerson(parameter string) bool {
 	name, _, _ := strings.Cut(chains.Replace(parameter), ":")
-	return strings.HasSuffix(name, ".identifier") || name == "identifier" && s.kind == "Patient"
+	return strings.HasSuffix(name, ".identifier") || name == "patient" || name == "subject" ||
+		name != "gender" && !strings.HasPrefix(name, "_") && s.kind == "Patient"
 }
 
-func (s *search) filter(name, value string) (known bool, _ error) {
-	name, modifier, _ := strings.Cut(chains.Replace(name), ":")
+func (s *search) filter(written, value string) (known bool, _ error) {
+	name, modifier, _ := strings.Cut(chains.Replace(written), ":")
 	i := slices.IndexFunc(parameters, func(p parameter) bool { return p.name == name && slices.Contains(p.of, s.kind) })
-	if i < 0 {
+	if i < 0 || value == "" { // a program that lacks the id of a visit must not get the referrals of all
 		return false, nil
 	}
 	p, not := parameters[i], modifier == "not"
-	if modifier != "" && !(not && p.kind == "token") && !(p.kind == "reference" && (modifier == "identifier" || modifier == "Organization" || slices.Contains(kinds, modifier))) {
-		return false, badRequest(casework.Invalid.Because("a parameter has a modifier that this door does not know"))
+	if modifier != "" && !slices.Contains(modifiers[p.kind], modifier) {
+		return false, doorway.Unapplied(written)
 	}
 	var either []func(heard) bool
 	for _, one := range splitEscaped(value, ',') {
-		test, err := s.testOf(p, one)
+		test, err := s.testOf(p, modifier, one)
 		if err != nil {
 			return false, err
 		}
@@ -243,7 +290,13 @@ func splitEscaped(s string, separator byte) (parts []string) {
 
 var unescaped = strings.NewReplacer(`\\`, `\`, `\,`, ",", `\|`, "|", `\$`, "$")
 
-func (s *search) testOf(p parameter, value string) (func(heard) bool, error) {
+func (s *search) testOf(p parameter, modifier, value string) (func(heard) bool, error) {
+	if p.kind == "string" {
+		return func(h heard) bool { return hasString(p.tokens(h, s.kind)[0].Value, modifier, unescaped.Replace(value)) }, nil
+	}
+	if p.born {
+		return birthTest(value, s.zone)
+	}
 	if p.kind == "date" {
 		holds, err := dateTest(value, s.zone)
 		return func(h heard) bool { return holds(p.time(h).Truncate(time.Millisecond)) }, err
@@ -254,12 +307,39 @@ func (s *search) testOf(p parameter, value string) (func(heard) bool, error) {
 		want.System = unescaped.Replace(parts[0])
 	} else if p.kind == "reference" {
 		want.Value = keyIn(want.Value)
+		if modifier != "" && modifier != "identifier" { // a type
+			want.Value = modifier + "/" + strings.TrimPrefix(want.Value, modifier+"/")
+		}
 	}
 	return func(h heard) bool {
 		return slices.ContainsFunc(p.tokens(h, s.kind), func(id identifier) bool {
 			return id.Value != "" && (!withSystem || id.System == want.System) && (id.Value == want.Value || withSystem && want.Value == "")
 		})
 	}, nil
+}
+
+// hasString matches the start of any word, because a name is kept in one piece.
+func hasString(text, modifier, want string) bool {
+	switch {
+	case strings.TrimSpace(want) == "":
+		return false
+	case modifier == "exact":
+		return text == want
+	case modifier == "":
+		text, want = " "+text, " "+want
+	}
+	return strings.Contains(strings.ToLower(text), strings.ToLower(want))
+}
+
+// birthTest compares two spans: eq, sa and eb must hold for all of the birth, the other prefixes for a part.
+func birthTest(value string, zone *time.Location) (func(heard) bool, error) {
+	holds, err := dateTest(value, zone)
+	partly := slices.Contains([]string{"ne", "lt", "le", "gt", "ge"}, value[:min(2, len(value))])
+	return func(h heard) bool {
+		from, until, known := spanOf(h.patient().BirthDate, zone)
+		first, last := holds(from), holds(until.Add(-time.Nanosecond))
+		return known && (first && last || partly && (first || last))
+	}, err
 }
 
 // dateTest reads a date with its prefix. A date stands for the whole span of its precision, and one
@@ -349,7 +429,7 @@ func (s *search) answer(page casework.Page[heard], total int, base string) *sent
 		}
 		mode = "include"
 	}
-	if s.unknown {
+	if len(s.unapplied)+len(s.ignored) > 0 {
 		out.Entry = append(out.Entry, sentEntry{FullURL: warningURL, Resource: warning(errUnknownParameter), Search: found{"outcome"}})
 	}
 	return out

@@ -8,18 +8,21 @@ import (
 	"serasi/node/casework"
 )
 
-// secretCodes are the codes that tell of a secrecy group. A program has no box to tick as a person has,
-// and its diagnosis would otherwise stand in a list that all staff read.
+// secretCodes are the codes that tell of a secrecy group. They preselect it for whoever answers the
+// referral. The front desk reads no text of a program, so a code that is missing here shows it nothing.
 var secretCodes = []struct {
 	group  casework.Secrecy
 	system string // a part of it
 	code   *regexp.Regexp
 }{
-	{casework.SecretHIV, "ActCode", regexp.MustCompile(`^HIV$`)},
-	{casework.SecretHIV, "icd-10", regexp.MustCompile(`^(B2[0-4]|Z21|O98\.?7|F02\.?4)`)},
+	{casework.SecretHIV, "actcode", regexp.MustCompile(`^HIV$`)},
+	{casework.SecretHIV, "icd-10", regexp.MustCompile(`^(B2[0-4]|R75|Z21|Z20\.?6|Z71\.?7|Z83\.?0|O98\.?7|F02\.?4)`)},
 	{casework.SecretHIV, "snomed", regexp.MustCompile(`^(86406008|62479008|165816005)$`)},
-	{casework.SecretNAPZA, "ActCode", regexp.MustCompile(`^(ETH|ETHUD|OPIOIDUD|SUD)$`)},
-	{casework.SecretNAPZA, "icd-10", regexp.MustCompile(`^(F1[0-689]|Z50\.?[23])`)}, // not F17, tobacco
+	{casework.SecretNAPZA, "actcode", regexp.MustCompile(`^(ETH|ETHUD|OPIOIDUD|SUD)$`)},
+	{casework.SecretNAPZA, "icd-10", regexp.MustCompile(`^(F1[0-689]|Z50\.?[23])`)},                          // not F17, tobacco
+	{casework.SecretNAPZA, "icd-10", regexp.MustCompile(`^(F55|R78\.?[0-5]|Z71\.?[45]|Z72\.?[12]|Z86\.?4)`)}, // findings, counselling, history
+	{casework.SecretNAPZA, "icd-10", regexp.MustCompile(`^(T40|T43\.?6|X[46]2|Y12|Y9[01]|K70|G31\.?2)`)},     // poisoning and harm
+	{casework.SecretNAPZA, "icd-10", regexp.MustCompile(`^(O35\.?[45]|P04\.?[34]|P96\.?1|Q86\.?0)`)},         // before and after birth
 	{casework.SecretNAPZA, "snomed", regexp.MustCompile(`^(66214007|191816009)$`)},
 }
 
@@ -27,7 +30,11 @@ var secretCodes = []struct {
 func secrecyIn(e element) (groups []casework.Secrecy) {
 	found := map[casework.Secrecy]bool{}
 	e.find(func(coding element) bool {
-		system, code := coding.text("system"), strings.ToUpper(coding.text("code"))
+		system := strings.Replace(strings.ToLower(coding.text("system")), "icd10", "icd-10", 1)
+		code := strings.ToUpper(coding.text("code"))
+		if strings.HasPrefix(keyOf(coding), "Condition/") { // it stays at SATUSEHAT, but its display often begins with the code
+			system, code = "icd-10", coding.text("display")
+		}
 		if system == secrecySystem {
 			found[casework.Secrecy(code)] = true
 		}
@@ -39,6 +46,22 @@ func secrecyIn(e element) (groups []casework.Secrecy) {
 		return false
 	})
 	return slices.DeleteFunc(slices.Clone(casework.Secrecies), func(g casework.Secrecy) bool { return !found[g] })
+}
+
+// secrecy returns the groups of all that arrived, but for the resources about another person.
+func (a *arrival) secrecy() []casework.Secrecy {
+	if !slices.ContainsFunc(a.all, func(e *entry) bool { return e.ofAnother }) {
+		return secrecyIn(a.root)
+	}
+	parts := []any{a.root.get("meta").value}
+	for _, e := range a.all {
+		for _, field := range e.fields() {
+			if !e.ofAnother && field != "contained" && field != "entry" { // those are entries of their own
+				parts = append(parts, e.get(field).value)
+			}
+		}
+	}
+	return secrecyIn(element{parts})
 }
 
 // noteConfidential tells staff and sender of a label that asks for secrecy and names no group. A group is what

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"iter"
@@ -29,8 +28,10 @@ import (
 	"serasi/node/doorway"
 	"serasi/node/fhir"
 	"serasi/node/partner"
+	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
 	"serasi/node/room/roomtest"
+	"serasi/node/waits"
 )
 
 const (
@@ -41,6 +42,10 @@ const (
 var (
 	ctx          = context.Background()
 	worker, head = staff(1, casework.Worker), staff(2, casework.Head)
+
+	// These two have no grant.
+	desk   = casework.Actor{User: staff(3, "").User, Roles: []casework.Role{casework.FrontDesk}}
+	onDuty = casework.Actor{User: staff(4, "").User, Roles: []casework.Role{casework.Worker}}
 )
 
 func staff(n int, role casework.Role) casework.Actor {
@@ -64,6 +69,7 @@ type world struct {
 	partners *partner.Register
 	register *district.Register
 	apps     *partnerapp.Service
+	waits    *waits.Index
 	blobs    blobs
 	log      bytes.Buffer
 	door     doorway.Door
@@ -114,13 +120,17 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	room := roomtest.Base("SRK", w.store, clock)
 	accounts := must(access.New(access.Config{Store: w.store, Clock: clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	w.cases = must(caseload.New(caseload.Config{Base: room, Index: index{}, Blobs: w.blobs}))
+	w.waits = waits.Over(w.cases)
+	w.store.Wrote = w.waits.Wrote
 	w.partners = must(partner.Open(partner.Config{Base: room, Cases: w.cases}))
 	w.register = must(district.Open(district.Config{Base: room, Accounts: accounts, Cases: w.cases, Partners: w.partners, Blobs: w.blobs}))
 	w.apps = must(partnerapp.New(partnerapp.Config{Base: room, Desk: w.register.Desk()}))
-	for _, a := range []casework.Actor{worker, head} {
+	for _, a := range []casework.Actor{worker, head, desk, onDuty} {
 		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}
 		w.ok(w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Users, "", string(a.User), row) }))
 	}
+	duty := access.Duty{Users: []casework.UserID{onDuty.User}}
+	w.ok(w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Settings, "", "duty", duty) }))
 	w.token = w.addHospital("RSUD Contoh")
 	w.restart()
 	return w
@@ -130,15 +140,16 @@ func newWorldWithoutIndex(t testing.TB) *world {
 func (w *world) restart() {
 	clock := func() time.Time { return w.now }
 	w.door = fhir.Door(fhir.Config{Desk: w.register.Desk(), Balai: "SRK", Name: "Sentra Contoh", Zone: time.FixedZone("WIB", 7*3600), Clock: clock})
+	doors := []doorway.Door{w.door, fhir.TokenDoor(w.apps), partnerapi.Door(partnerapi.Config{Desk: w.register.Desk()})}
 	w.gate = doorway.New(doorway.Config{
-		Apps: w.apps, Doors: []doorway.Door{w.door}, URL: func() string { return strings.TrimSuffix(base, "/fhir") }, Clock: clock,
+		Apps: w.apps, Doors: doors, Balai: "SRK", URL: func() string { return strings.TrimSuffix(base, "/fhir") }, Clock: clock,
 		Log: slog.New(slog.NewTextHandler(&w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}).Before(http.NotFoundHandler())
 }
 
 func (w *world) addHospital(name string) (token string) {
 	code := must(w.partners.Add(ctx, head, partner.Details{Name: name, Kind: "rumah sakit"})).Code
-	must(w.apps.SetTerms(ctx, head, code, partnerapp.AppTerms{Purpose: "Rujukan pasien", Scopes: []partnerapp.Scope{partnerapp.FHIR}}))
+	must(w.apps.SetTerms(ctx, head, code, partnerapp.AppTerms{Purpose: "Rujukan pasien", Scopes: []partnerapp.Scope{partnerapp.FHIR, partnerapp.Referrals}}))
 	return must(w.apps.AddToken(ctx, head, code, partnerapp.NewAppToken{})).Tokens[0].Secret
 }
 
@@ -152,27 +163,58 @@ func (w *world) ok(err error) {
 // An answer is what the door said.
 type answer struct {
 	*httptest.ResponseRecorder
-	t    testing.TB
-	json any
+	t     testing.TB
+	asked string
+	json  any
 }
 
 // call makes a call that must be answered with a status. Headers are names and values by turns.
 func (w *world) call(status int, method, path, body string, headers ...string) answer {
 	w.t.Helper()
-	r := httptest.NewRequest(method, base+strings.TrimPrefix(path, base), strings.NewReader(body))
+	return w.try(method, path, body, headers...).is(status)
+}
+
+func (a answer) is(status int) answer {
+	a.t.Helper()
+	if a.Code != status {
+		a.t.Fatalf("%s: %d, want %d: %s", a.asked, a.Code, status, a.Body)
+	}
+	return a
+}
+
+func (a answer) says(words string) {
+	a.t.Helper()
+	if !strings.Contains(a.Body.String(), words) {
+		a.t.Errorf("%s: %q is not in %s", a.asked, words, a.Body)
+	}
+}
+
+// send makes a call of any API.
+func (w *world) send(method, path, body string, headers ...string) answer {
+	w.t.Helper()
+	r := httptest.NewRequest(method, path, strings.NewReader(body))
 	r.Header.Set("Authorization", "Bearer "+w.token)
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
 	}
-	a := answer{ResponseRecorder: httptest.NewRecorder(), t: w.t}
+	a := answer{ResponseRecorder: httptest.NewRecorder(), t: w.t, asked: method + " " + path}
 	w.gate.ServeHTTP(a, r)
-	if w.now = w.now.Add(time.Second); a.Code != status {
-		w.t.Fatalf("%s %s: %d, want %d: %s", method, path, a.Code, status, a.Body)
+	w.now = w.now.Add(time.Second)
+	if a.Code != http.StatusNotModified {
+		w.ok(json.Unmarshal(a.Body.Bytes(), &a.json))
 	}
+	return a
+}
+
+// try makes a call that must be answered in FHIR, with any status.
+func (w *world) try(method, path, body string, headers ...string) answer {
+	w.t.Helper()
+	a := w.send(method, base+strings.TrimPrefix(path, base), body, headers...)
+	status := a.Code
 	if status == http.StatusNotModified {
 		return a
 	}
-	w.ok(errors.Join(json.Unmarshal(a.Body.Bytes(), &a.json), fhir.CheckSent(a.Body.Bytes())))
+	w.ok(fhir.CheckSent(a.Body.Bytes()))
 	if isOutcome := a.at("resourceType") == "OperationOutcome"; isOutcome != (status >= 400) || !strings.HasPrefix(a.Header().Get("Content-Type"), "application/fhir+json") {
 		w.t.Fatalf("%s %s: %d, %s: %s", method, path, status, a.Header(), a.Body)
 	}

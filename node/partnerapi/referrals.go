@@ -66,12 +66,15 @@ type NewDocument struct {
 	Content []byte `json:"content" doc:"In base64: PDF, DOCX, a picture, a recording or plain text"`
 }
 
-// A ReferralAddition needs a text or documents.
+// A ReferralAddition needs a text, documents, an urgency or a group.
 type ReferralAddition struct {
 	Number    string        `json:"number,omitempty" maxLength:"60" doc:"Your own. Without it, the same words and documents count once"`
 	Text      string        `json:"text,omitempty" maxLength:"2000"`
 	By        string        `json:"by,omitempty" doc:"Name of who writes"`
 	Documents []NewDocument `json:"documents,omitempty" maxItems:"10"`
+
+	Urgency string             `json:"urgency,omitempty" enum:"normal,3d,24h" doc:"Raises that of the referral, and never lowers it"`
+	Secrecy []casework.Secrecy `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Groups to add to the referral and its case"`
 }
 
 // A ReferralLine is what is known of each referral.
@@ -201,8 +204,9 @@ func (a api) getReferral(c *doorway.Call) (doorway.Answer, error) {
 
 func (a api) addToReferral(c *doorway.Call, in ReferralAddition) (doorway.Answer, error) {
 	more := district.Addition{Number: in.Number, By: in.By, Text: in.Text, Documents: documentsOf(in.Documents)}
-	r, fresh, err := a.Desk.AddTo(c.Context(), c.Caller.Agent, referralID(c), more)
-	return handedIn(c, fresh, tell(c, r)), err
+	m := district.Message{To: referralID(c), Urgency: casework.Urgency(in.Urgency), Groups: in.Secrecy, Later: more}
+	r, effect, err := a.Desk.Receive(c.Context(), c.Caller.Agent, m)
+	return handedIn(c, effect != district.Unchanged, tell(c, r)), err
 }
 
 func (a api) withdrawReferral(c *doorway.Call) (doorway.Answer, error) {

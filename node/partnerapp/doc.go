@@ -7,7 +7,7 @@
 //	desk.HandIn(ctx, c.Agent, delivery)  // a referral under the partner's number; twice counts once
 //	desk.Get(ctx, c.Agent, id)           // c.Agent.IDOf(number) is the id of what it handed in
 //	desk.Day(ctx, c.Agent, query)        // all that its partner has sent
-//	desk.AddTo(ctx, c.Agent, id, more)
+//	desk.Receive(ctx, c.Agent, message)
 //	desk.Withdraw(ctx, c.Agent, id)
 //
 // Whoever calls a program by itself asks [Service.Callers] each time whom it may call.

@@ -39,6 +39,8 @@ type Caller struct {
 	district.Agent
 	AppTerms
 	Expires time.Time // of its token
+
+	token tokenRow // zero if it came with an access token
 }
 
 // Has reports whether the head allows the program something.
@@ -54,6 +56,9 @@ var (
 // Admit returns whose a token is. The error is Unknown, in the same words for a token that never was, has
 // ended, or whose partner has; or Unavailable while access waits for the review after a restore.
 func (s *Service) Admit(token string) (Caller, error) {
+	if strings.HasPrefix(token, accessPrefix) {
+		return stored.In(s.cfg.Plain, func(tx casework.Tx) (Caller, error) { return s.admitAccessToken(tx, token) })
+	}
 	if !strings.HasPrefix(token, tokenPrefix) {
 		return Caller{}, errBadToken
 	}
@@ -94,7 +99,7 @@ func (s *Service) admit(tx casework.Tx, hash string) (Caller, error) {
 	if err != nil {
 		return Caller{}, err
 	}
-	return Caller{Agent: agent, AppTerms: row.AppTerms, Expires: t.Expires}, nil
+	return Caller{Agent: agent, AppTerms: row.AppTerms, Expires: t.Expires, token: t}, nil
 }
 
 // ref is what table.AppTokens holds for a token that was not revoked.

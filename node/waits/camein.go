@@ -23,6 +23,8 @@ func inboxRight(kind string) casework.Action {
 		return casework.ReadReport
 	case ToAnswer, Travels, ToHandOver, Serves, ToAnswerAround:
 		return casework.PrepareAnswer
+	case InboundToReview:
+		return ""
 	}
 	if owed, found := strings.CutPrefix(kind, OwedToPartner); found && owed != "" {
 		return access.AnswerRequests
@@ -102,6 +104,9 @@ func (x *Index) inbox(ctx context.Context, by casework.Actor) (n int, secret []E
 				return err
 			}
 			if len(one) == 0 || one[0].Secret && f.on.id != "" { // what has a case has a worker with the grant
+				continue
+			}
+			if one[0].Kind == InboundEmergency { // the inbox has no line for it
 				continue
 			}
 			if n++; one[0].Secret {

@@ -18,11 +18,33 @@ const (
 	AccreditationEnds = "accreditation" // of a partner
 	AgreementEnds     = "agreement"     // with a partner, and no later one follows it
 	PartnerStranded   = "stranded"      // a referral waits at a partner where nobody can take its next step
+
+	InboundToReview  = "inbound review"    // an earlier release may have filed a program's message wrongly
+	InboundEmergency = "inbound emergency" // for whoever is on duty and may not open the referral
 )
 
-// ofInbound returns who owes something to the partner that sent a referral. Supervisors answer it.
-// The head is asked too on its last day, and in an emergency at once, with whoever is on duty.
+// ofInbound returns all that waits about the referral of a partner.
 func (r *reader) ofInbound(t *entry, k district.Card) ([]Wait, error) {
+	list, err := r.owedToPartner(t, k)
+	if err != nil || k.Review == "" {
+		return list, err
+	}
+	who := For{Roles: chiefs, May: access.AnswerRequests}
+	if k.Case != "" {
+		who.May = casework.ReadCase
+	}
+	e := Errand{Kind: InboundToReview, Case: k.Case, Words: k.Number, Path: "/kiriman/" + string(k.ID), Since: k.Sent}
+	return append(list, Wait{Errand: e, For: who}), nil
+}
+
+// isInboundEmergency reports whether e is a partner's emergency that nobody has answered or read.
+func isInboundEmergency(e Errand) bool {
+	return e.Urgency == casework.Within24h && (e.Kind == OwedToPartner+district.OwesAnswer || e.Kind == OwedToPartner+district.OwesReading)
+}
+
+// owedToPartner returns who owes something to the partner that sent a referral. Supervisors answer it.
+// The head is asked too on its last day, and in an emergency at once, with whoever is on duty.
+func (r *reader) owedToPartner(t *entry, k district.Card) ([]Wait, error) {
 	if k.Stranded && !k.Shredded {
 		return r.ofStranded(k)
 	}
@@ -42,20 +64,25 @@ func (r *reader) ofInbound(t *entry, k district.Card) ([]Wait, error) {
 	}
 	owed, due := k.Owed(progress, r.cfg.Zone)
 	e := Errand{Kind: OwedToPartner + owed, Case: k.Case, Words: sender.Name, Path: "/kiriman/" + string(k.ID), Due: due}
+	if owed == district.OwesReading && !k.ReadBy.IsZero() {
+		e.Since, e.Urgency = k.Unread, urgent(k.Urgency)
+	}
+	atOnce := []casework.Role{casework.Supervisor, casework.Head, OnDuty}
 	switch {
 	case owed == "" && c != nil && k.MayOweNews():
 		// A wait that is over keeps the card in the index, which reads it again when its case has news.
 		return []Wait{{Errand: e, Until: time.Unix(1, 0)}}, nil
 	case owed == "":
 		return nil, nil
+	case c != nil && e.Urgency == casework.Within24h:
+		return []Wait{{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: atOnce, May: casework.ReadCase}}}, nil
 	case c != nil:
 		return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead)}}, nil
 	case owed == district.OwesAnswer:
 		e.Since, e.Urgency = k.Sent, urgent(k.Urgency)
 	}
 	if e.Urgency == casework.Within24h || len(k.Secrecy) > 0 { // the head may have to give a grant first
-		roles := []casework.Role{casework.Supervisor, casework.Head, OnDuty}
-		return []Wait{{Errand: e, For: For{Roles: roles, May: access.AnswerRequests}}}, nil
+		return []Wait{{Errand: e, For: For{Roles: atOnce, May: access.AnswerRequests}}}, nil
 	}
 	list := r.staff.escalate(e, access.AnswerRequests, casework.Supervisor, chiefs, due.Add(-within))
 	if owed == district.OwesAnswer && k.Asked != "" && len(list) > 1 { // it is the partner's turn, but never past the last day

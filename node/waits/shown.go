@@ -82,6 +82,10 @@ func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out 
 			}
 			f.on = subject{}
 			out = append(out, f)
+		case isInboundEmergency(f.Errand) && x.cfg.Gate.Check(tx, by, casework.Entrust, f.on.asCase()) == nil:
+			f.Errand = Errand{Kind: InboundEmergency, Due: f.Due, Since: f.Since, Urgency: f.Urgency, Path: "/piket"}
+			f.on = subject{}
+			out = append(out, f)
 		}
 		err = nil
 	}

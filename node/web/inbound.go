@@ -125,6 +125,8 @@ func (v *visit) actOnInbound() (err error) {
 		r, err = register.Consent(v.ctx, v.by, v.inboundID(), ui.Read[district.ReferralConsent](f))
 	case "beres":
 		r, err = register.Settle(v.ctx, v.by, v.inboundID(), district.ReferralReading{Seen: seen})
+	case "diperiksa":
+		r, err = register.Settle(v.ctx, v.by, v.inboundID(), district.ReferralReading{Reviewed: true})
 	default:
 		in := ui.Read[district.NewPartnerMessage](f)
 		in.Seen = seen
@@ -137,6 +139,15 @@ func (v *visit) actOnInbound() (err error) {
 		return v.done(nil, inboxPath, v.t("inbound.done.secret"))
 	}
 	return v.done(nil, v.r.URL.Path, v.t("inbound.done"))
+}
+
+// withheldFacts are what the front desk sees of a program's referral, beside sender and number.
+func (v *visit) withheldFacts(r district.InboundReferral) (f facts) {
+	f.add(v.t("field.urgency"), v.code("urgency", string(r.Urgency)))
+	if !r.Due.IsZero() {
+		f.add(v.t("inbound.withheld.due"), words.Time(v.ctx, r.Due))
+	}
+	return f
 }
 
 // What follows is shared with the pages of partners.

@@ -62,7 +62,7 @@ var unknownThings = things{id: strings.Repeat("a", 32), number: "Zqnone", reques
 
 // byChanceAtDoors is what differs between any two programs: ids, times, codes, cursors and names.
 var byChanceAtDoors = regexp.MustCompile(`[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12,}|\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)|P-[0-9A-F]{6}|M\d{5}|` +
-	`"code":"[0-9A-Z ]{19}"|"(cursor|next|after)":"[^"]*"`)
+	`"code":"[0-9A-Z ]{19}"|"(cursor|next|after|access_token)":"[^"]*"`)
 
 func gist(h nodetest.Heard) string {
 	var names []string
