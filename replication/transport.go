@@ -41,6 +41,8 @@ type transport struct {
 	calls chan raft.RPC
 	gate  chan struct{} // holds a token while no call is between its judgement and raft's answer
 
+	installed lastSnapshot // guarded by gate
+
 	ctx  context.Context // ends with Close
 	stop context.CancelFunc
 	wg   sync.WaitGroup
@@ -277,6 +279,9 @@ func (t *transport) pass(peer string, call raft.RPC) {
 		return
 	}
 	defer func() { <-t.gate }()
+	if t.confirmSnapshot(peer, call) {
+		return
+	}
 	after, err := t.judge.check(peer, call.Command)
 	if err != nil {
 		t.refuse(peer, call, err)
@@ -303,6 +308,7 @@ func (t *transport) pass(peer string, call raft.RPC) {
 	select {
 	case r := <-answer:
 		drop()
+		t.installed.note(call.Command, r)
 		after(r)
 		call.Respond(r.Response, r.Error)
 	case <-t.ctx.Done():
