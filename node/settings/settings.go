@@ -121,8 +121,8 @@ var keys = []Key{
 	},
 	{
 		Name:    "dial-proxy",
-		ID:      "proksi web untuk menghubungi balai lain dan webhook, http://host:port; kosong: HTTPS_PROXY, bila ada",
-		EN:      "web proxy to dial other balai and webhooks through, http://host:port; empty: HTTPS_PROXY, if any",
+		ID:      "proksi web untuk menghubungi balai lain, webhook, ACME, dan gerbang telepon, http://host:port; kosong: HTTPS_PROXY, bila ada",
+		EN:      "web proxy to dial other balai, webhooks, ACME and the call gateway through, http://host:port; empty: HTTPS_PROXY, if any",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.DialProxy} },
 	},
