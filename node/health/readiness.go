@@ -140,13 +140,15 @@ type LinkFit int
 
 // The results for a link.
 const (
-	LinkFits       LinkFit = iota + 1
-	LinkPlain              // plain HTTP, on this machine
-	LinkProxied            // a proxy shows its own certificate
-	LinkLoopback           // only this machine can open it
-	LinkUncovered          // the balai's authority cannot sign for it
-	LinkNextFits           // only the authority that waits for the change-over can
-	LinkMismatched         // a certificate from elsewhere is for other names, is untrusted, or is not valid now
+	LinkFits         LinkFit = iota + 1
+	LinkPlain                // plain HTTP, on this machine
+	LinkProxied              // a proxy shows its own certificate, and the node has not looked yet
+	LinkUnreachable          // the node cannot connect to that proxy
+	LinkProxyRefused         // the certificate of that proxy does not verify
+	LinkLoopback             // only this machine can open it
+	LinkUncovered            // the balai's authority cannot sign for it
+	LinkNextFits             // only the authority that waits for the change-over can
+	LinkMismatched           // a certificate from elsewhere is for other names, is untrusted, or is not valid now
 )
 
 // A requirement is how one item is judged.

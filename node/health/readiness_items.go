@@ -92,29 +92,23 @@ func judgeCertificate(f Facts, _ *Evidence) ReadinessItem {
 		return pending("the port for staff is not open yet")
 	}
 	var hosts []string
-	proxied := false
 	for _, l := range f.Machine.Links {
 		switch l.Fit {
 		case LinkPlain:
-		case LinkProxied:
-			proxied = true
 		case LinkFits:
 			hosts = append(hosts, l.Host)
 		default:
-			return l.unfit()
+			return l.unfit(f.Rehearsal)
 		}
 	}
 	slices.Sort(hosts)
-	switch {
-	case proxied:
-		return notApplicable("a proxy shows its own certificate, which this node cannot see; check it in a browser")
-	case len(hosts) == 0:
+	if len(hosts) == 0 {
 		return notApplicable("the pages use plain HTTP, on this machine only")
 	}
 	return proven(fmt.Sprintf("the certificate is valid for %s", strings.Join(slices.Compact(hosts), ", ")))
 }
 
-func (l Link) unfit() ReadinessItem {
+func (l Link) unfit(rehearsal bool) ReadinessItem {
 	evidence := fmt.Sprintf("browsers refuse the certificate at %s", l.Host)
 	switch {
 	case l.Fit == LinkLoopback:
@@ -122,6 +116,16 @@ func (l Link) unfit() ReadinessItem {
 			text:    "Set people to 0.0.0.0:8400 and people-url to what staff type. Behind a proxy, set people-proxy and people-url.",
 			command: "serasi setup",
 		})
+	case l.Fit == LinkProxied && rehearsal:
+		return unknown("a rehearsal does not connect to the proxy", step{text: "Open the link in a browser."})
+	case l.Fit == LinkProxied:
+		return pending(fmt.Sprintf("the certificate of the proxy at %s is not checked yet", l.Host))
+	case l.Fit == LinkUnreachable:
+		next := step{text: "Check that the proxy runs, and that its name leads to it from this server too."}
+		return unknown(fmt.Sprintf("this node cannot connect to the proxy at %s", l.Host), next)
+	case l.Fit == LinkProxyRefused:
+		next := step{text: "Give the proxy a valid certificate. For an office's own authority, set trusted-authority."}
+		return todo(evidence, next)
 	case l.Public:
 		return todo(evidence, step{text: publicCertificateStep, command: "serasi public show"})
 	case l.Fit == LinkUncovered:
@@ -234,7 +238,7 @@ func judgeCopy(f Facts, k Keeper) ReadinessItem {
 
 func judgeDocuments(f Facts, _ *Evidence) ReadinessItem {
 	switch b := f.Backup; {
-	case b == nil || b.LostDocuments < 0:
+	case b == nil:
 		return unreadable()
 	case b.Damaged > 0:
 		return todo(fmt.Sprintf("%d files on this disk do not open", b.Damaged), step{text: damagedDocumentsStep, page: "/cadangan"})

@@ -76,11 +76,14 @@ var situations = map[health.ItemID]map[health.ItemState][]change{
 	health.ItemCertificate: {
 		health.ItemTodo: {
 			link(health.LinkLoopback, false), link(health.LinkUncovered, false), link(health.LinkNextFits, false),
-			link(health.LinkMismatched, false), link(health.LinkMismatched, true),
+			link(health.LinkMismatched, false), link(health.LinkMismatched, true), link(health.LinkProxyRefused, false),
 		},
-		health.ItemWaiting: {func(f *health.Facts) { f.Machine.Links = nil }},
+		health.ItemWaiting: {func(f *health.Facts) { f.Machine.Links = nil }, link(health.LinkProxied, false)},
+		health.ItemUnknown: {
+			link(health.LinkUnreachable, true),
+			func(f *health.Facts) { f.Rehearsal, f.Machine.Links[0].Fit = true, health.LinkProxied },
+		},
 		health.ItemNotApplicable: {
-			link(health.LinkProxied, false),
 			func(f *health.Facts) { f.Machine.Links[0].Fit = health.LinkPlain },
 		},
 	},

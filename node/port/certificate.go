@@ -45,6 +45,7 @@ type Certificates struct {
 	folder   *folder.Folder
 	announce func(*tls.Certificate) error // before it is shown
 	shown    atomic.Pointer[tls.Certificate]
+	proxies  proxyChecks
 
 	mu            sync.Mutex // guards what follows
 	files         *pemFiles

@@ -77,6 +77,12 @@ func validFor(leaf *x509.Certificate, host string, now time.Time) bool {
 // links compares each link to the staff's port with the certificate in force. There are none before the port is open.
 func (c *Certificates) links(now time.Time) (links []health.Link) {
 	cfg := c.folder.Config
+	if proxied := proxiedStaffLinks(cfg); proxied != nil {
+		for _, link := range proxied {
+			links = append(links, health.Link{Host: hostOf(link), Fit: c.proxies.fit(link)})
+		}
+		return links
+	}
 	if c.shown.Load() == nil && !cfg.InsecureHTTP {
 		return nil
 	}
@@ -91,8 +97,6 @@ func (c *Certificates) fit(host string, now time.Time) health.LinkFit {
 	localHost := folder.IsLoopback(net.JoinHostPort(host, "0"))
 	hasStaff := !cfg.NoCases && !cfg.IsRehearsal()
 	switch {
-	case cfg.PeopleProxy != "" && cfg.PeopleURL != "" && !localHost:
-		return health.LinkProxied
 	case hasStaff && (localHost || folder.IsLoopback(cfg.People)):
 		return health.LinkLoopback
 	case state.Source == trust.PlainHTTP:
@@ -113,8 +117,8 @@ func (p *Public) links(now time.Time) []health.Link {
 	switch cert := p.shown(); {
 	case link.Host == "":
 		return nil
-	case p.folder.Config.Public.Proxies != "":
-		link.Fit = health.LinkProxied
+	case proxiedPublicLink(p.folder.Config) != "":
+		link.Fit = p.staff.Certificates.proxies.fit(proxiedPublicLink(p.folder.Config))
 	case cert == nil:
 		link.Fit = health.LinkPlain
 	case validFor(cert.Leaf, link.Host, now) && !p.untrusted():

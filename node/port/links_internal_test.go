@@ -2,7 +2,10 @@ package port
 
 import (
 	"crypto/x509"
+	"encoding/pem"
 	"net"
+	"net/http/httptest"
+	"os"
 	"path/filepath"
 	"slices"
 	"syscall"
@@ -69,4 +72,27 @@ func TestEveryLinkIsComparedWithTheCertificateInForce(t *testing.T) {
 	expect("with files for other names", p.Certificates.Use(files), health.LinkMismatched, health.LinkMismatched)
 	f.Config.PeopleProxy = "10.0.0.5"
 	expect("behind a proxy", nil, health.LinkProxied, health.LinkProxied)
+}
+
+func TestTheCertificateOfAProxyIsCheckedByConnecting(t *testing.T) {
+	t.Parallel()
+	proxy := httptest.NewTLSServer(nil)
+	defer proxy.Close()
+	f, p := openStaff(t, folder.Config{PeopleURL: proxy.URL, PeopleProxy: "127.0.0.1"}, new(time.Duration))
+	expect := func(when string, want health.LinkFit) {
+		t.Helper()
+		allFit := p.Certificates.checkProxies(t.Context())
+		if got := fits(p, f.Clock()); got[0] != want || allFit != (want == health.LinkFits) {
+			t.Errorf("%s: %v, want %v", when, got, want)
+		}
+	}
+	expect("with an unknown authority", health.LinkProxyRefused)
+	f.Config.TrustedAuthority = filepath.Join(t.TempDir(), "office.crt")
+	office := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: proxy.Certificate().Raw})
+	if err := os.WriteFile(f.Config.TrustedAuthority, office, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	expect("with the office's authority", health.LinkFits)
+	proxy.Close()
+	expect("while the proxy is down", health.LinkUnreachable)
 }

@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"serasi/node/access"
@@ -128,6 +129,9 @@ func (p *Staff) Run(ctx context.Context, fail func(error)) {
 			fail(fmt.Errorf("the people's port: %w", err))
 		}
 	}()
+	var checks sync.WaitGroup
+	defer checks.Wait()
+	checks.Go(func() { p.Certificates.watchProxies(ctx) })
 	hourly := time.NewTicker(time.Hour)
 	defer hourly.Stop()
 	var told nag
