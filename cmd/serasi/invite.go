@@ -72,6 +72,7 @@ func (a *app) invite(ctx context.Context, c *client.Client, code string, flags i
 		text = "@" + flags.out
 	}
 	a.tell(a.t("Berlaku sampai %s, untuk %s saja, satu kali.", "Good until %s, for %s only, once."), when(inv.Expires), inv.Code)
+	a.warnOfUnprovenAddress(ctx, c)
 	member, _ := findMember(ctx, c, code) // the invitation is shown only once, so advice must not fail it
 	if member.Since.IsZero() {
 		a.tell("%s serasi join %s", a.t("Di balai itu:", "At that balai:"), text)

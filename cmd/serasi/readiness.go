@@ -1,10 +1,12 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"strings"
 
 	"serasi/node"
+	"serasi/node/client"
 )
 
 // readinessText is the readiness list: a line for each item, and for an open one who must do what.
@@ -46,4 +48,18 @@ func (a *app) readinessText(items []node.ReadinessItem) string {
 		detail(a.t("Halaman", "Page"), item.Page)
 	}
 	return text.String()
+}
+
+// warnOfUnprovenAddress says so if an invitation holds an address that must be corrected. It is no refusal: balai that
+// share a private network do reach each other.
+func (a *app) warnOfUnprovenAddress(ctx context.Context, c *client.Client) {
+	checkup, _ := c.Health(ctx) // the invitation is shown only once, so advice must not fail it
+	for _, item := range checkup.Readiness {
+		if node.ItemID(item.ID) != node.ItemAddress || !strings.HasPrefix(item.Command, "serasi address") {
+			continue
+		}
+		a.tell("%s %s.", a.paint(amber, a.t("Perhatian:", "Warning:")), plainText(item.Evidence))
+		a.tell("%s", plainText(item.Step))
+		a.tell(a.t("Jalankan %s, lalu undang lagi.", "Run %s, then invite again."), a.command("address", "HOST:PORT"))
+	}
 }

@@ -19,6 +19,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/health"
 	"serasi/node/loop"
 	"serasi/node/membership"
 	"serasi/replication"
@@ -281,6 +282,12 @@ func unanswered(inv rpc.Invitation, cause error) error {
 		return casework.Unavailable.Because("the balai that carry for %s did not connect to it; try again, or ask for a new invitation", inv.Inviter)
 	case errors.As(cause, &proxy):
 		return casework.Unavailable.Because("the proxy %s refused to connect to %s (status %d); many allow port 443 only: ask for an invitation from a balai that listens there", proxy.Proxy, tried, proxy.Status)
+	case !slices.ContainsFunc(addrs, func(addr string) bool { return !health.IsPrivateAddress(addr) }):
+		return casework.Unavailable.Because(
+			"no node of the invitation answered at %s, a private address. Unless you share a network with %s, "+
+				"ask them to set their outside address with serasi address, and to invite you again. "+
+				"Otherwise: is it on, and does this line let that port out? If only 443 may go out, "+
+				"ask for an invitation from a balai that listens there; for a proxy add --dial-proxy", tried, inv.Inviter)
 	}
 	return casework.Unavailable.Because("no node of the invitation answered at %s. Is it on, and does this line let that port out? If only 443 may go out, ask for an invitation from a balai that listens there; for a proxy add --dial-proxy", tried)
 }

@@ -3,6 +3,7 @@ package member
 import (
 	"context"
 	"errors"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -53,5 +54,15 @@ func TestANewcomerAsksAgainWithTheSameKeys(t *testing.T) {
 	}}, []byte("entry")))
 	if asked := gate.asked.Load(); asked != 2 {
 		t.Errorf("it asked %d times", asked)
+	}
+}
+
+// The test is internal so that it dials none of these addresses.
+func TestAnUnansweredNewcomerLearnsOfAPrivateAddress(t *testing.T) {
+	for addr, private := range map[string]bool{"192.168.10.10:7400": true, "srk.example:7400": false} {
+		err := unanswered(rpc.Invitation{Inviter: "SRK", Endpoints: []string{addr}}, context.DeadlineExceeded)
+		if strings.Contains(err.Error(), "serasi address") != private {
+			t.Errorf("%s: %v", addr, err)
+		}
 	}
 }
