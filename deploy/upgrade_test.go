@@ -4,24 +4,23 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
 
+	"serasi/node/nodetest/hosts"
 	"serasi/node/upgrade"
 )
 
 // serasi upgrade with real packages, apt and the hardened unit: one program does not start, the
 // machine dies during the trial of the next, and dpkg knows the installed file all the time.
 func TestThePackageUpgradesItself(t *testing.T) {
-	tree := os.Getenv("DEBIAN_TREE")
-	if _, err := exec.LookPath("systemd-nspawn"); err != nil || tree == "" || os.Getuid() != 0 || runtime.GOARCH != "amd64" {
-		t.Skip("not tried, for want of systemd-nspawn, root and a Debian in DEBIAN_TREE: serasi upgrade on a fresh Debian")
+	if os.Getenv("PROOF") == "" {
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
+	hosts.NeedDebian(t)
 	in := t.TempDir()
 	for n := 1; n <= 3; n++ {
 		version, made := fmt.Sprint("v", n), fmt.Sprintf("2026-01-0%dT00:00:00Z", n)
@@ -43,49 +42,46 @@ func TestThePackageUpgradesItself(t *testing.T) {
 		must(t, os.WriteFile(filepath.Join(dist, "RELEASE"), fmt.Appendf(nil, "SERASI release 1\nversion %s\ncommit %040d\nmade %s\ngo go1\nbuild linux/amd64 %d %s %s\n",
 			version, n, made, len(packed), upgrade.Checksum(packed), upgrade.Checksum(read(t, program))), 0o644))
 	}
-	m := boot(t, tree, in)
-	if m == nil {
-		return
-	}
+	m := boot(t, in)
 	installed := func(want string) {
 		t.Helper()
-		got := m.sh("dpkg --verify serasi | grep -v ' c /etc/'; dpkg-query --show --showformat '${Version} ${db:Status-Status}' serasi")
+		got := m.Run("dpkg --verify serasi | grep -v ' c /etc/'; dpkg-query --show --showformat '${Version} ${db:Status-Status}' serasi")
 		if got != want+" installed" {
 			t.Errorf("dpkg says %q, want %s", got, want)
 		}
 	}
-	m.sh("apt-get install -y /in/v1/serasi.deb; echo 'rehearsal: true' >>/etc/serasi/serasi.yaml")
-	m.sh("sed -i '/^listen:/d; s/^profile:.*/profile: lan/' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")
-	m.sh("echo sandi untuk uji coba >pass; serasi officer new --out A.key --passphrase-file pass; serasi recovery new --out recovery.key")
+	m.Run("apt-get install -y /in/v1/serasi.deb; echo 'rehearsal: true' >>/etc/serasi/serasi.yaml")
+	m.Run("sed -i '/^listen:/d; s/^profile:.*/profile: lan/' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")
+	m.Run("echo sandi untuk uji coba >pass; serasi officer new --out A.key --passphrase-file pass; serasi recovery new --out recovery.key")
 	var made struct{ FirstCode string }
-	must(t, json.Unmarshal([]byte(m.sh("serasi init --code SRK --zone WIB --officer A.key.pub -o json 2>/dev/null")), &made))
+	must(t, json.Unmarshal([]byte(m.Run("serasi init --code SRK --zone WIB --officer A.key.pub -o json 2>/dev/null")), &made))
 	m.up()
-	m.sh("serasi first-admin --code " + made.FirstCode + " --login admin --password-file pass && serasi sign-in --login admin --password-file pass")
-	m.sh("serasi backup first.age --recipient-file recovery.key.pub")
-	m.until(time.Minute, "the ledger", func() bool { _, err := m.try("serasi release list"); return err == nil })
+	m.Run("serasi first-admin --code " + made.FirstCode + " --login admin --password-file pass && serasi sign-in --login admin --password-file pass")
+	m.Run("serasi backup first.age --recipient-file recovery.key.pub")
+	m.until(time.Minute, "the ledger", func() bool { _, err := m.Try("serasi release list"); return err == nil })
 
-	officers := regexp.MustCompile(`[0-9a-f]{4}(-[0-9a-f]{4}){5}`).FindString(m.sh("serasi release sign /in/v2 --officer A.key --passphrase-file pass --yes"))
-	out, err := m.try("umask 077; serasi --lang en upgrade --yes --fingerprint " + officers)
+	officers := regexp.MustCompile(`[0-9a-f]{4}(-[0-9a-f]{4}){5}`).FindString(m.Run("serasi release sign /in/v2 --officer A.key --passphrase-file pass --yes"))
+	out, err := m.Try("umask 077; serasi --lang en upgrade --yes --fingerprint " + officers)
 	if err == nil || !strings.Contains(out, "back on v1") || !strings.Contains(out, "it is serasi who fails") {
 		t.Fatalf("%v: %s", err, out)
 	}
 	m.up()
 	installed("1.0")
-	if open := m.sh("find /var/lib/serasi-upgrade ! -user root -o -perm /022"); open != "" {
+	if open := m.Run("find /var/lib/serasi-upgrade ! -user root -o -perm /022"); open != "" {
 		t.Errorf("the node's account can write %s", open)
 	}
 
-	m.sh("serasi release sign /in/v3 --officer A.key --passphrase-file pass --yes")
-	m.sh(`serasi upgrade --yes >said 2>&1 & while kill -0 $! && ! grep -qs begun /var/lib/serasi/upgrade.json; do sleep 0.05; done
+	m.Run("serasi release sign /in/v3 --officer A.key --passphrase-file pass --yes")
+	m.Run(`serasi upgrade --yes >said 2>&1 & while kill -0 $! && ! grep -qs begun /var/lib/serasi/upgrade.json; do sleep 0.05; done
 		kill -KILL $! && systemctl kill --signal KILL serasi || { cat said; false; }`)
 	installed("1.0")
-	m.until(2*time.Minute, "the trial to go on", func() bool { _, err := m.try(`grep '"up"' /var/lib/serasi/upgrade.json`); return err == nil })
-	if out := m.sh("serasi --lang en upgrade --yes"); !strings.Contains(out, "The node runs v3") {
+	m.until(2*time.Minute, "the trial to go on", func() bool { _, err := m.Try(`grep '"up"' /var/lib/serasi/upgrade.json`); return err == nil })
+	if out := m.Run("serasi --lang en upgrade --yes"); !strings.Contains(out, "The node runs v3") {
 		t.Error(out)
 	}
 	installed("3.0")
-	if runs := m.sh("readlink /proc/" + m.up() + "/exe; serasi --lang en status 2>&1 | grep Version; ls /var/lib/serasi-upgrade"); !regexp.MustCompile(`^/usr/bin/serasi\nVersion +v3\n`).MatchString(runs) || strings.Contains(runs, ".deb") {
+	if runs := m.Run("readlink /proc/" + m.up() + "/exe; serasi --lang en status 2>&1 | grep Version; ls /var/lib/serasi-upgrade"); !regexp.MustCompile(`^/usr/bin/serasi\nVersion +v3\n`).MatchString(runs) || strings.Contains(runs, ".deb") {
 		t.Errorf("afterwards: %s", runs)
 	}
-	m.sh("grep -q rehearsal /etc/serasi/serasi.yaml && apt-get purge -y serasi && ! test -e /var/lib/serasi-upgrade")
+	m.Run("grep -q rehearsal /etc/serasi/serasi.yaml && apt-get purge -y serasi && ! test -e /var/lib/serasi-upgrade")
 }

@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
-	"golang.org/x/sys/unix"
+	"serasi/node/nodetest/hosts"
+	"serasi/node/nodetest/wait"
 )
 
 func TestCtrlCEndsAQuestionAtOnce(t *testing.T) {
@@ -22,29 +22,12 @@ func TestCtrlCEndsAQuestionAtOnce(t *testing.T) {
 		"a secret": {"officer new --out " + key, "Passphrase", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := openTerminal(t, tt.args, exec.Command("serasi", strings.Fields("--lang en "+tt.args)...))
-			echoes := func() bool {
-				state, err := unix.IoctlGetTermios(int(p.keys.Fd()), unix.TCGETS)
-				return err == nil && state.Lflag&unix.ECHO != 0
-			}
-			patience := time.After(time.Minute)
-			for !strings.Contains(p.text(), tt.question) || echoes() != tt.echo {
-				select {
-				case <-patience:
-					t.Fatalf("it does not ask: %s", p.text())
-				case <-time.After(10 * time.Millisecond):
-				}
-			}
-			if _, err := p.keys.WriteString("\x03"); err != nil {
-				t.Fatal(err)
-			}
-			select {
-			case <-patience:
-				t.Fatalf("it goes on asking: %s", p.text())
-			case <-p.closed:
-			}
-			if exit := code(p.cmd.Wait()); exit != exitFailed || !strings.Contains(p.text(), "interrupted") || !echoes() {
-				t.Errorf("exit code %d, echo %v: %s", exit, echoes(), p.text())
+			p := hosts.OpenTerminal(t, exec.Command("serasi", strings.Fields("--lang en "+tt.args)...))
+			p.Until(tt.question)
+			wait.For(t, "the terminal to read the answer", func() bool { return p.Echoes() == tt.echo })
+			p.Type("\x03")
+			if screen := p.Ends(exitFailed); !strings.Contains(screen, "interrupted") || !p.Echoes() {
+				t.Errorf("echo %v: %s", p.Echoes(), screen)
 			}
 			if _, err := os.Stat(key); err == nil {
 				t.Error("a key was made")

@@ -1,23 +1,18 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
-	"syscall"
 	"testing"
 	"time"
 
 	"github.com/pquerna/otp/totp"
-	"golang.org/x/sys/unix"
 
+	"serasi/node/nodetest/hosts"
 	"serasi/node/nodetest/wait"
 )
 
@@ -53,20 +48,7 @@ func TestReadmeFederationOnTwoServers(t *testing.T) {
 // and the id of the process that keeps this namespace until the test ends.
 func newServer(t *testing.T) (server *typist, pid string) {
 	t.Helper()
-	keeper := exec.Command("cat")
-	keeper.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET}
-	input, err := keeper.StdinPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := keeper.Start(); err != nil {
-		t.Skipf("not tried, for want of network namespaces (root): %s\n%v", t.Name(), err)
-	}
-	t.Cleanup(func() {
-		_ = input.Close()
-		_ = keeper.Wait()
-	})
-	home, pid := t.TempDir(), strconv.Itoa(keeper.Process.Pid)
+	home, pid := t.TempDir(), string(hosts.NewNamespace(t))
 	enter := []string{"nsenter", "--net", "--target", pid, "env", "HOME=" + home, "TMPDIR=" + home}
 	return &typist{t: t, dir: home, enter: enter}, pid
 }
@@ -97,8 +79,11 @@ func typeReadme(t *testing.T, srk, mgl *typist) {
 			switch {
 			case strings.Contains(line, "--run"):
 				n := who.open(line)
-				n.answer("/awal#") // a new node shows the link to its first account
-				t.Cleanup(n.end)
+				n.Until("/awal#") // a new node shows the link to its first account
+				t.Cleanup(func() {
+					n.Type("\x03")
+					n.Ends(exitGood)
+				})
 				continue
 			case strings.Contains(line, "handoff offer"): // a person types it later than this test
 				who.until("SRK .*active", "serasi --dir mgl member list")
@@ -124,72 +109,6 @@ func (d *typist) shell(line string) *exec.Cmd {
 	return cmd
 }
 
-// terminal is a pseudo-terminal in which one command runs.
-type terminal struct {
-	t      *testing.T
-	line   string
-	cmd    *exec.Cmd
-	keys   *os.File
-	closed chan struct{} // once all that was written is read
-
-	mu   sync.Mutex // guards both below
-	said bytes.Buffer
-	seen int // bytes that were answered
-}
-
-func (d *typist) open(line string) *terminal { return openTerminal(d.t, line, d.shell(line)) }
-
-func openTerminal(t *testing.T, line string, cmd *exec.Cmd) *terminal {
-	t.Helper()
-	keys, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	n, err := unix.IoctlGetInt(int(keys.Fd()), unix.TIOCGPTN)
-	if err == nil {
-		err = unix.IoctlSetPointerInt(int(keys.Fd()), unix.TIOCSPTLCK, 0)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	screen, err := os.OpenFile(fmt.Sprintf("/dev/pts/%d", n), os.O_RDWR|unix.O_NOCTTY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p := &terminal{t: t, line: strings.TrimSpace(line), cmd: cmd, keys: keys, closed: make(chan struct{})}
-	p.cmd.Env = append(os.Environ(), "TERM=xterm", "TZ=Asia/Jakarta")
-	p.cmd.Stdin, p.cmd.Stdout, p.cmd.Stderr = screen, screen, screen
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
-	if err := p.cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	if err := screen.Close(); err != nil {
-		t.Fatal(err)
-	}
-	go func() { // ends when the command has closed its terminal
-		defer close(p.closed)
-		_, _ = io.Copy(p, keys)
-	}()
-	t.Cleanup(func() {
-		_ = p.cmd.Process.Kill() // it has ended, if all went well
-		<-p.closed
-		_ = keys.Close()
-	})
-	return p
-}
-
-func (p *terminal) Write(b []byte) (int, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.said.Write(b)
-}
-
-func (p *terminal) text() string {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.said.String()
-}
-
 // answers are what somebody types whom the program asks. A code is that of the secret
 // which was shown last.
 var answers = []struct{ question, answer string }{
@@ -200,71 +119,33 @@ var answers = []struct{ question, answer string }{
 
 var secretLine = regexp.MustCompile(`(?m)^([A-Z2-7]{32})\r?$`)
 
-// answer types answers until the command has written some words, or without any until
-// it has ended.
-func (p *terminal) answer(words string) {
-	p.t.Helper()
-	last := ""
-	for began := time.Now(); ; {
-		said := p.text()
-		if words != "" && strings.Contains(said, words) {
-			return
-		}
-		_, question, _ := cutLast(said[p.seen:], "\n")
-		if strings.HasSuffix(question, ": ") {
-			for _, a := range answers {
-				if !strings.Contains(question, a.question) {
-					continue
-				}
-				text := a.answer
-				switch text {
-				case "again":
-					text = last
-				case "code":
-					shown := secretLine.FindAllStringSubmatch(said, -1)
-					code, err := totp.GenerateCode(shown[len(shown)-1][1], time.Now())
-					if err != nil {
-						p.t.Fatal(err)
-					}
-					text = code
-				}
-				last, p.seen = text, len(said)
-				if _, err := p.keys.WriteString(text + "\n"); err != nil {
-					p.t.Fatal(err)
-				}
-				break
+func (d *typist) open(line string) *hosts.Terminal {
+	p := hosts.OpenTerminal(d.t, d.shell(line))
+	var last string
+	p.Answer = func(question, screen string) (string, bool) {
+		for _, a := range answers {
+			if !strings.Contains(question, a.question) {
+				continue
 			}
-		}
-		select {
-		case <-p.closed:
-			if words != "" {
-				p.t.Fatalf("%s ended:\n%s", p.line, p.text())
+			switch a.answer {
+			case "again":
+			case "code":
+				shown := secretLine.FindAllStringSubmatch(screen, -1)
+				last, _ = totp.GenerateCode(shown[len(shown)-1][1], time.Now())
+			default:
+				last = a.answer
 			}
-			return
-		case <-time.After(wait.Pause(began)):
+			return last, true
 		}
-		if time.Since(began) > 2*time.Minute {
-			p.t.Fatalf("%s: gave up waiting:\n%s", p.line, p.text())
-		}
+		return "", false
 	}
-}
-
-func cutLast(s, sep string) (before, after string, found bool) {
-	i := strings.LastIndex(s, sep)
-	if i < 0 {
-		return "", s, false
-	}
-	return s[:i], s[i+len(sep):], true
+	return p
 }
 
 // run types a line and answers until it has ended well.
 func (d *typist) run(line string) {
 	d.t.Helper()
-	p := d.open(line)
-	p.answer("")
-	if err := p.cmd.Wait(); err != nil {
-		d.t.Fatalf("%s: %v\n%s", p.line, err, p.text())
-	}
+	d.open(line).Ends(exitGood)
 }
 
 // until repeats a command until what it writes fits a pattern.
@@ -279,16 +160,5 @@ func (d *typist) until(pattern, line string) {
 		if time.Since(began) > 2*time.Minute {
 			d.t.Fatalf("%s: gave up waiting for %s: %v\n%s", line, pattern, err, out)
 		}
-	}
-}
-
-// end presses Ctrl-C and waits.
-func (p *terminal) end() {
-	p.t.Helper()
-	if err := p.cmd.Process.Signal(os.Interrupt); err != nil {
-		p.t.Fatal(err)
-	}
-	if err := p.cmd.Wait(); err != nil {
-		p.t.Errorf("%s: %v\n%s", p.line, err, p.text())
 	}
 }

@@ -6,30 +6,27 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/nodetest/hosts"
 	"serasi/node/nodetest/wait"
 )
 
 // Two balai whose routers forward no port join with no setting, and work with each other.
 func TestRoutersNeedNoSetting(t *testing.T) {
 	w := newInternet(t, 7400)
-	w.join("MGL", w.office(letAllOut), "SRK", "carried")
-	w.join("GWA", w.office(letAllOut), "MGL", "carried") // a carried balai invites
+	w.join("MGL", w.office(hosts.LetAllOut), "SRK", "carried")
+	w.join("GWA", w.office(hosts.LetAllOut), "MGL", "carried") // a carried balai invites
 	w.workTogether("MGL", "GWA")
-	<-time.After(routerForgets + 10*time.Second) // whatever was silent meanwhile leads nowhere now
+	<-time.After(hosts.RouterForgets + 10*time.Second) // whatever was silent meanwhile leads nowhere now
 	w.workTogether("MGL", "GWA")
 }
 
@@ -50,14 +47,14 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 	w := newInternet(t, 7400, "tc")
 	ctx := t.Context()
 	w.join("BTR", w.server(), "SRK", "direct")
-	w.join("MGL", w.office(letAllOut), "SRK", "carried")
-	w.join("GWA", w.office(letAllOut), "SRK", "carried")
+	w.join("MGL", w.office(hosts.LetAllOut), "SRK", "carried")
+	w.join("GWA", w.office(hosts.LetAllOut), "SRK", "carried")
 	w.must(w.waitForVoters(ctx))
 	wait.For(t, "two carriers each", func() bool {
 		all, err := w.carriedMembers(ctx)
 		return err == nil && !slices.ContainsFunc(all, func(m client.Member) bool { return len(m.Carriers) != 2 })
 	})
-	w.sh(w.sites["MGL"].router, "tc qdisc add dev wan root tbf rate 16mbit burst 64k latency 100ms")
+	w.network.Run(w.sites["MGL"].router, "tc qdisc add dev wan root tbf rate 16mbit burst 64k latency 100ms")
 
 	s, err := w.newSending(ctx, "MGL", "GWA", 0)
 	w.must(err)
@@ -77,7 +74,7 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 	}
 
 	reach(size / 5)
-	w.sh(w.sites["GWA"].router, "ip address flush dev wan; ip address add %s/24 dev wan", w.nextAddress())
+	w.network.Run(w.sites["GWA"].router, "ip address flush dev wan; ip address add %s/24 dev wan", w.network.NextAddress())
 	reach(h.Got + size/5)
 	passedOn := func(code string) float64 {
 		n, err := w.passedOn(ctx, code)
@@ -90,7 +87,7 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 	if passedOn("BTR")-btr > passedOn("SRK")-srk {
 		carrier = "BTR"
 	}
-	w.sh(w.sites[carrier].host, "ip link set wan down")
+	w.network.Run(w.sites[carrier].host, "ip link set wan down")
 	w.must(w.children[carrier].cmd.Process.Kill())
 
 	h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Packet == "here" })
@@ -114,38 +111,17 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 // federation on them. Its first balai is SRK, which can be dialled.
 type internet struct {
 	*load
-	t         *testing.T
-	bridge    namespace
-	addresses int // that were given out
-	journeys  int // that were begun
-	sites     map[string]site
-	officer   node.OfficerKey
+	t        *testing.T
+	network  *hosts.Internet
+	journeys int // that were begun
+	sites    map[string]site
+	officer  node.OfficerKey
 }
 
 // A site is where a node stands.
 type site struct {
-	host, router namespace // no router: it can be dialled
-	proxy        string
-}
-
-// A namespace is named by the id of the process that keeps it.
-type namespace string
-
-// inside calls do on a thread in the namespace. Sockets and processes that it makes stay there.
-func (ns namespace) inside(do func() error) error {
-	done := make(chan error)
-	go func() {
-		runtime.LockOSThread() // for good, so that the thread ends with this goroutine
-		f, err := os.Open("/proc/" + string(ns) + "/ns/net")
-		if err == nil {
-			err = errors.Join(unix.Setns(int(f.Fd()), unix.CLONE_NEWNET), f.Close())
-		}
-		if err == nil {
-			err = do()
-		}
-		done <- err
-	}()
-	return <-done
+	host, router   hosts.Namespace // no router: it can be dialled
+	address, proxy string
 }
 
 func newInternet(t *testing.T, port int, tools ...string) *internet {
@@ -153,22 +129,12 @@ func newInternet(t *testing.T, port int, tools ...string) *internet {
 	if !wait.Proof() {
 		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
-	for _, tool := range append(tools, "ip", "nft") {
-		if _, err := exec.LookPath(tool); err != nil {
-			t.Skipf("not tried, for want of %s: %s", tool, t.Name())
-		}
-	}
+	hosts.Need(t, tools...)
 	t.Parallel()
 	d := &demo{app: &app{lang: "en", stderr: io.Discard}, dir: t.TempDir(), children: map[string]*child{}}
 	d.state = &demoState{Password: newPassword()}
 	w := &internet{load: &load{fleet: &fleet{demo: d, seats: 5}}, t: t, sites: map[string]site{}}
-	w.bridge = w.namespace()
-	if err := w.try(w.namespace(), `ip link add name one type veth peer name two; ip link add name three type bridge
-		nft 'add table ip t; add chain ip t c { type nat hook postrouting priority 100; }; add rule ip t c masquerade'
-		echo 1 >/proc/sys/net/ipv4/ip_forward`); err != nil {
-		t.Skipf("not tried, for want of a kernel that lets the test be a router: %s\n%v", t.Name(), err)
-	}
-	w.sh(w.bridge, "ip link add name internet type bridge; ip link set internet up")
+	w.network = hosts.NewInternet(t)
 	t.Cleanup(w.end)
 
 	officers, kept, err := w.newOfficers()
@@ -176,10 +142,10 @@ func newInternet(t *testing.T, port int, tools ...string) *internet {
 	w.must(kept())
 	w.officer = officers[0]
 	srk := w.place("SRK", w.server())
-	srk.Listen = fmt.Sprintf("198.51.100.%d:%d", w.addresses, port)
+	srk.Listen = fmt.Sprintf("%s:%d", w.sites["SRK"].address, port)
 	cfg, err := w.prepare(srk)
 	w.must(err)
-	w.must(w.sites["SRK"].host.inside(func() error {
+	w.must(w.sites["SRK"].host.Inside(func() error {
 		made, err := node.Init(t.Context(), cfg, node.Founding{Code: "SRK", Zone: "WIB", K: 1, Officers: [][]byte{w.officer.Public()}})
 		if err != nil {
 			return err
@@ -208,116 +174,41 @@ func (w *internet) must(err error) {
 	}
 }
 
-func (w *internet) try(ns namespace, script string) error {
-	return ns.inside(func() error {
-		if out, err := exec.Command("sh", "-ec", script).CombinedOutput(); err != nil {
-			return fmt.Errorf("%s: %w\n%s", script, err, out)
-		}
-		return nil
-	})
-}
-
-func (w *internet) sh(ns namespace, format string, args ...any) {
-	w.t.Helper()
-	w.must(w.try(ns, fmt.Sprintf(format, args...)))
-}
-
-func (w *internet) namespace() namespace {
-	_, pid := newServer(w.t)
-	return namespace(pid)
-}
-
-func (w *internet) nextAddress() string {
-	w.addresses++
-	return fmt.Sprint("198.51.100.", w.addresses)
-}
-
 // server is a machine with an address of its own on the internet.
 func (w *internet) server() site {
-	ns, address := w.namespace(), w.nextAddress()
-	w.sh(w.bridge, "ip link add name to%[1]d type veth peer name wan netns %[2]s; ip link set to%[1]d master internet up", w.addresses, ns)
-	w.sh(ns, "ip link set lo up; ip address add %s/24 dev wan; ip link set wan up", address)
-	return site{host: ns}
+	host, address := w.network.Server()
+	return site{host: host, address: address}
 }
 
-const (
-	letAllOut     = "accept"
-	routerForgets = time.Minute
-)
-
 // office is a machine behind a router that lets nobody in, and lets out what the rule says.
-// The router forgets a connection after a silent minute, and drops what belongs to none.
-// All offices have the same private addresses.
 func (w *internet) office(rule string) site {
-	s := site{host: w.namespace(), router: w.server().host}
-	w.sh(s.router, `ip link add name lan type veth peer name eth0 netns %s
-		ip address add 192.168.1.1/24 dev lan; ip link set lan up
-		echo 'table ip router {
-			chain hide { type nat hook postrouting priority 100; oifname "wan" masquerade; }
-			chain own { type filter hook input priority 0; iifname "wan" ct state != established drop; }
-			chain through {
-				type filter hook forward priority 0; policy drop
-				ct state established accept
-				iifname "lan" ct state new %s
-			}
-		}' | nft -f -
-		cd /proc/sys/net; echo 1 >ipv4/ip_forward
-		echo %.0f >netfilter/nf_conntrack_tcp_timeout_established; echo 0 >netfilter/nf_conntrack_tcp_loose`, s.host, rule, routerForgets.Seconds())
-	w.sh(s.host, "ip link set lo up; ip address add 192.168.1.2/24 dev eth0; ip link set eth0 up; ip route add default via 192.168.1.1")
-	return s
+	office := w.network.Office(rule)
+	host, address := office.Host()
+	return site{host: host, router: office.Router, address: address}
 }
 
 // startProxy runs a web proxy on a router, which connects to port 443 only.
-func (w *internet) startProxy(router namespace) (url string) {
+func (w *internet) startProxy(router hosts.Namespace) (url string) {
 	const address = "192.168.1.1:8888"
 	conf := filepath.Join(w.dir, "tinyproxy.conf")
 	w.must(os.WriteFile(conf, []byte("Listen 192.168.1.1\nPort 8888\nConnectPort 443\nTimeout 60\nMaxClients 100\n"), 0o600))
 	proxy := exec.CommandContext(w.t.Context(), "tinyproxy", "-d", "-c", conf)
-	w.must(router.inside(proxy.Start))
+	w.must(router.Inside(proxy.Start))
 	w.t.Cleanup(func() { _ = proxy.Wait() }) // killed by its context
 	wait.For(w.t, "the proxy", func() bool {
-		c, err := router.dial(address)
+		c, err := router.Dial(address)
 		return err == nil && c.Close() == nil
 	})
 	return "http://" + address
 }
 
-func (ns namespace) dial(address string) (c net.Conn, err error) {
-	err = ns.inside(func() (err error) {
-		c, err = net.Dial("tcp", address)
-		return err
-	})
-	return c, err
-}
-
 // place puts a balai at a site, where the next process starts. The test reaches its port
 // for people as if it sat there.
 func (w *internet) place(code string, s site) *demoNode {
-	door, err := net.Listen("tcp", "127.0.0.1:0")
-	w.must(err)
-	w.t.Cleanup(func() { _ = door.Close() })
-	n := &demoNode{Code: code, Zone: "WIB", People: door.Addr().String(), Closed: s.router != ""}
-	go func() {
-		for near, err := door.Accept(); err == nil; near, err = door.Accept() {
-			go s.host.forward(near, n.People)
-		}
-	}()
+	n := &demoNode{Code: code, Zone: "WIB", People: s.host.Expose(w.t), Closed: s.router != ""}
 	w.sites[code], w.state.Nodes = s, append(w.state.Nodes, n)
 	w.env = []string{"HTTPS_PROXY=" + s.proxy, "https_proxy=", "NO_PROXY=", "no_proxy="}
 	return n
-}
-
-func (ns namespace) forward(near net.Conn, address string) {
-	defer func() { _ = near.Close() }()
-	far, err := ns.dial(address)
-	if err != nil {
-		return
-	}
-	go func() {
-		_, _ = io.Copy(far, near)
-		_ = far.Close()
-	}()
-	_, _ = io.Copy(near, far)
 }
 
 // join types serasi join at a site, with no word about the network, and expects to be told the way.
@@ -334,11 +225,11 @@ func (w *internet) join(code string, s site, host, way string) {
 	var out, said strings.Builder
 	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), w.env...), &out, &said
 	var made struct{ Fingerprint, FirstCode, Way string }
-	if err := errors.Join(s.host.inside(cmd.Run), json.Unmarshal([]byte(out.String()), &made)); err != nil || made.Way != way {
+	if err := errors.Join(s.host.Inside(cmd.Run), json.Unmarshal([]byte(out.String()), &made)); err != nil || made.Way != way {
 		w.t.Fatalf("%s joins, and should be %s: %v\n%s%s", code, way, err, &out, &said)
 	}
 	w.must(w.approve(ctx, c, n, node.Made{Fingerprint: made.Fingerprint}, w.officer))
-	w.must(s.host.inside(func() error { return w.startWithAdmin(ctx, n, node.Made{FirstCode: made.FirstCode}) }))
+	w.must(s.host.Inside(func() error { return w.startWithAdmin(ctx, n, node.Made{FirstCode: made.FirstCode}) }))
 	w.must(w.accounts(ctx, n))
 	_, err = w.carriedMembers(ctx)
 	w.must(err)

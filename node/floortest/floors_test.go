@@ -24,10 +24,11 @@ const top = "../.."
 // review. Whoever may import node/casework may import its parts, too.
 var floors = map[string][]string{
 	"cmd/otherday":            {},
-	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/settings", "node/circular", "node/council", "node/officer", "cmd/internal/officercmd", "node/custody", "node/upgrade", "node/web/words", "testdata"},
+	"cmd/serasi":              {"node", "node/client", "node/nodetest/cable", "node/recoverysheet", "node/settings", "node/circular", "node/council", "node/officer", "cmd/internal/officercmd", "node/custody", "node/upgrade", "node/web/words", "testdata"},
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
+	"node/nodetest/hosts":     {"node/nodetest/wait"},
 	"node/nodetest/npm":       {"node/nodetest/wait"},
 	"node/nodetest/release":   {},
 	"node/nodetest/wait":      {},
