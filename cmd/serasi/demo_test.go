@@ -267,6 +267,7 @@ func lookAround(t *testing.T, f demoFile) {
 			t.Errorf("last month waits for %s: %t", login, month)
 		}
 		now, _, _ := strings.Cut(first, `id="nanti"`)
+		now = regexp.MustCompile(`(?s)id="kesiapan".*?</details>`).ReplaceAllString(now, "") // the readiness list holds no tasks
 		waits := strings.Count(now, "<h3>")
 		if month { // every head has it until the month is signed
 			waits--
