@@ -38,6 +38,9 @@ func ReadInvitation(text string) (Invitation, error) {
 	return Invitation{Code: casework.BalaiCode(inv.Code), Text: text, Expires: inv.Expires}, err
 }
 
+// MachineAddress returns the address at which other machines most likely reach this one.
+func MachineAddress() string { return member.MachineAddress() }
+
 // Fingerprint is what a newcomer and an officer compare on the telephone: ten
 // groups of four hex digits over all keys and the address of the newcomer.
 func Fingerprint(f ledger.Founding) string { return member.Fingerprint(f) }
@@ -88,6 +91,22 @@ func NewRecoveryKey() (recipient, identity string, err error) { return store.Rec
 
 // RecoveryRecipient returns the recipient of a recovery key, whichever half is given.
 func RecoveryRecipient(key string) (string, error) { return store.RecipientOf(key) }
+
+// AnswerChallenge decrypts the challenge by which a node checks that somebody holds its recovery key.
+func AnswerChallenge(recovery string, challenge []byte) ([]byte, error) {
+	return store.Unseal(recovery, challenge)
+}
+
+// ReplaceRootKey opens the folder of a stopped node with the recovery key, and puts it under the root key
+// that cfg names. The former root key is not needed. If it is cut short, call it again.
+func ReplaceRootKey(ctx context.Context, cfg Config, recovery string) error {
+	return folder.ReplaceRootKey(ctx, cfg, recovery)
+}
+
+// SavedSettings returns the settings with which the stopped node last ran, or nil if it saved none.
+func SavedSettings(cfg Config) (map[string]string, error) {
+	return folder.Use(cfg, (*folder.Folder).SavedSettings)
+}
 
 // KeyFingerprint tells recovery keys apart for people: it is made of the public half.
 func KeyFingerprint(recipient string) string { return backup.KeyFingerprint(recipient) }

@@ -40,7 +40,7 @@ func (n *Node) Routes() []web.Route { return n.doors.site.Routes() }
 // openDoors puts REST and the pages on the staff's port, and the public pages on theirs.
 func (n *Node) openDoors() error {
 	n.folder.WriteToken()
-	n.doors.calls = append(n.doors.calls, api.CertificateCalls(n.people.Certificates))
+	n.doors.calls = append(n.doors.calls, api.CertificateCalls(n.people.Certificates), api.RecoveryKeyCalls(n.backups))
 	ops := operations{n.monitor, n.backups, n.tail, auditTrail{n.folder}}
 	rest, err := n.restDoor(ops)
 	if err != nil {

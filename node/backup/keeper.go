@@ -46,6 +46,7 @@ type Keeper struct {
 	member   *member.Member
 	accounts *access.Accounts
 	handoffs *handoff.Service
+	escrow   escrowState
 	turn     chan struct{}         // holds a token while a backup is made
 	bell     chan struct{}         // rings when the recovery key becomes known
 	failure  atomic.Pointer[error] // of the last try in the node's folder
@@ -74,7 +75,7 @@ func (k *Keeper) Run(ctx context.Context) {
 		if err := k.askAboutKey(ctx); err != nil && ctx.Err() == nil {
 			k.folder.Log.Error("the head could not be asked about the recovery key", "err", err)
 		}
-		k.noteOutcome(ctx, k.backUpIfDue(ctx))
+		k.noteOutcome(ctx, errors.Join(k.escrowRootKey(), k.backUpIfDue(ctx)))
 		select {
 		case <-ctx.Done():
 			return

@@ -1927,6 +1927,18 @@ func (c *Client) Log(ctx context.Context) (LogOut, error) {
 	return call[LogOut](ctx, c, Request{Method: "GET", Path: "/api/v1/node/log"})
 }
 
+// GetRecoveryKey calls GET /api/v1/node/recovery-key.
+// The fingerprint of the recovery key, when it was typed back from paper, and a challenge that only it decrypts.
+func (c *Client) GetRecoveryKey(ctx context.Context) (RecoveryKey, error) {
+	return call[RecoveryKey](ctx, c, Request{Method: "GET", Path: "/api/v1/node/recovery-key"})
+}
+
+// ProveRecoveryKey calls POST /api/v1/node/recovery-key/proof.
+// Hand in the challenge, decrypted with the key as it was typed back from paper.
+func (c *Client) ProveRecoveryKey(ctx context.Context, in RecoveryKeyProof) (RecoveryKey, error) {
+	return call[RecoveryKey](ctx, c, Request{Method: "POST", Path: "/api/v1/node/recovery-key/proof", Body: in})
+}
+
 // NodeStatus calls GET /api/v1/node/status.
 // How this node is.
 func (c *Client) NodeStatus(ctx context.Context) (Status, error) {

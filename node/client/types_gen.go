@@ -5084,6 +5084,18 @@ type RecoveryCodes struct {
 	SignedIn Issued   `json:"signedIn"` // As from sign-in, which would not take the code again
 }
 
+// RecoveryKey is the schema RecoveryKey of the OpenAPI document.
+type RecoveryKey struct {
+	Fingerprint string    `json:"fingerprint,omitempty"`
+	TypedBack   time.Time `json:"typedBack,omitzero"`
+	Challenge   []byte    `json:"challenge,omitempty"`
+}
+
+// RecoveryKeyProof is the schema RecoveryKeyProof of the OpenAPI document.
+type RecoveryKeyProof struct {
+	Answer []byte `json:"answer"`
+}
+
 // RedateCaseInput is the schema RedateInBody of the OpenAPI document.
 type RedateCaseInput struct {
 	Day  string `json:"day"`            // 2006-01-02

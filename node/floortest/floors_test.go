@@ -61,6 +61,7 @@ var floors = map[string][]string{
 	"node/search":             {"node/casework"},
 	"node/store":              {"node/casework"},
 	"node/vault":              {},
+	"node/recoverysheet":      {},
 	"node/trace":              {},
 	"node/trust":              {},
 	"node/tracing/blind":      {},

@@ -58,8 +58,8 @@ type Restored struct {
 	// with void keys works alone until it rejoins with an invitation.
 	KeysRefused, KeysUnconfirmed bool
 
-	// Settings are those with which the lost node last ran: see folder.Config.Settings. The files that they
-	// name do not come back. It is nil if the copy is from a release that saved none.
+	// Settings are those with which the lost node last ran: see folder.Config.Settings.
+	// It is nil if the copy is from a release that saved none.
 	Settings map[string]string
 }
 

@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"io/fs"
 	"os"
@@ -56,6 +57,9 @@ func (m *Monitor) saveEvidence(saved []byte) []byte {
 
 // setupFacts leaves out what cannot be read, so that its item says so.
 func (m *Monitor) setupFacts(f health.Facts) (setup health.SetupFacts) {
+	if at, err := m.Keeper.KeyTypedBack(context.Background()); err == nil {
+		setup.KeyTypedBack = &at
+	}
 	if has, err := m.Names.HasOwnPhone(); err == nil {
 		setup.HasPhone = &has
 	}

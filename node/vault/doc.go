@@ -1,8 +1,8 @@
 // Package vault keeps the keys that everything on a node's disk is encrypted
 // with, and does the encrypting.
 //
-// There are three layers. A root secret comes from a [Source] and never lies in the data
-// folder (but with the file source, which is for development). Root and a small epoch file
+// There are three layers. A root secret comes from a [Source] and lies in the data
+// folder only encrypted for the recovery key. Root and a small epoch file
 // give the KEK of an epoch, which lives in memory only. The KEK wraps data keys, one per
 // owner, and data keys seal rows and files. Deleting a wrapped key from a database
 // destroys nothing, because old pages keep it; replacing the epoch file destroys every key

@@ -35,9 +35,9 @@ func (v *Vault) epochPath(n uint64) string {
 }
 
 // derive turns root and epoch secret into the KEK and the check of the file.
-func (v *Vault) derive(secret []byte) (kek cipher.AEAD, check []byte, err error) {
+func derive(root, secret []byte) (kek cipher.AEAD, check []byte, err error) {
 	const purpose = "serasi key-encryption key v1"
-	out, err := hkdf.Key(sha256.New, v.root, secret, purpose, 32+checkSize)
+	out, err := hkdf.Key(sha256.New, root, secret, purpose, 32+checkSize)
 	if err != nil {
 		return nil, nil, fmt.Errorf("derive the key-encryption key: %w", err)
 	}
@@ -49,7 +49,7 @@ func (v *Vault) derive(secret []byte) (kek cipher.AEAD, check []byte, err error)
 func (v *Vault) makeEpoch(n uint64) error {
 	secret := make([]byte, secretSize)
 	_, _ = rand.Read(secret) // never fails
-	kek, check, err := v.derive(secret)
+	kek, check, err := derive(v.root, secret)
 	if err != nil {
 		return err
 	}
@@ -73,15 +73,17 @@ func (v *Vault) loadEpoch(n uint64) error {
 	if !ok || len(data) != epochSize {
 		return fmt.Errorf("epoch %d: %s is damaged or from a newer program", n, v.epochPath(n))
 	}
-	kek, check, err := v.derive(body[:secretSize])
-	if err != nil {
-		return err
+	for _, root := range v.roots() {
+		kek, check, err := derive(root, body[:secretSize])
+		if err != nil {
+			return err
+		}
+		if bytes.Equal(check, body[secretSize:]) {
+			v.keks[n] = kek
+			return nil
+		}
 	}
-	if !bytes.Equal(check, body[secretSize:]) {
-		return fmt.Errorf("epoch %d: %w", n, ErrRoot)
-	}
-	v.keks[n] = kek
-	return nil
+	return fmt.Errorf("epoch %d: %w", n, ErrRoot)
 }
 
 // epochs lists the numbers of the epoch files in the folder, and removes what a

@@ -26,6 +26,8 @@ type Vault struct {
 	root []byte
 	kind string
 
+	formerRoots [][]byte // they open existing epochs while the root is being replaced
+
 	mu      sync.RWMutex           // guards what follows
 	keks    map[uint64]cipher.AEAD // by epoch; in memory only
 	current uint64                 // 0 until settled
@@ -61,12 +63,12 @@ func rootsOf(src Source) ([][]byte, error) {
 	return [][]byte{root}, err
 }
 
-func open(dir, kind string, root []byte) (*Vault, error) {
+func open(dir, kind string, root []byte, formerRoots ...[]byte) (*Vault, error) {
 	root, err := checkRoot(root)
 	if err != nil {
 		return nil, err
 	}
-	v := &Vault{dir: dir, root: bytes.Clone(root), kind: kind, keks: map[uint64]cipher.AEAD{}}
+	v := &Vault{dir: dir, root: bytes.Clone(root), kind: kind, formerRoots: formerRoots, keks: map[uint64]cipher.AEAD{}}
 	found, err := v.epochs()
 	if err != nil {
 		return nil, err

@@ -137,10 +137,11 @@ func TestABalaiBecomesReadyByEvidence(t *testing.T) {
 	checkSameListEverywhere(t, c, mgl)
 	checkAlertRules(t, mgl, "SerasiBackupOld", "SerasiBackupUnproven", "SerasiReadinessOpen", "SerasiBalaiUnready", "SerasiBalaiToMend")
 
-	mgl.Backup()
+	saved := mgl.Backup()
 	awaitItem(c, mgl, health.ItemBackup, health.ItemOK)
 	awaitItem(c, mgl, health.ItemBackupPeers, health.ItemOK)
-	awaitItem(c, mgl, health.ItemRecoveryKey, health.ItemUnknown)
+	awaitItem(c, mgl, health.ItemRecoveryKey, health.ItemTodo)
+	mgl.TypeKeyBack(saved)
 	mgl.EnterDecree()
 	confirmTestMessage(t, c, mgl)
 	confirmTestMessage(t, c, srk) // nobody there chooses whom to watch
@@ -148,10 +149,10 @@ func TestABalaiBecomesReadyByEvidence(t *testing.T) {
 		return strings.Contains(awaitItem(c, mgl, health.ItemWatched, health.ItemTodo).Evidence, "is not known at SRK")
 	})
 	giveDutyPhone(t, mgl)
-	c.WaitFor("everything to work", func() bool { return len(mgl.Checkup().Unready()) == 1 })
+	c.WaitFor("everything to work", func() bool { return mgl.Checkup().Title == "Everything works." })
 	checkSameListEverywhere(t, c, mgl)
-	checkAlertRules(t, mgl, "SerasiReadinessOpen", "SerasiBalaiUnready")
-	waitShown(t, c, srk, "/metrics", `serasi_balai_readiness{balai="MGL"} 0`, `serasi_balai_readiness{balai="GWA"} 0`)
+	checkAlertRules(t, mgl)
+	waitShown(t, c, srk, "/metrics", `serasi_balai_readiness{balai="MGL"} 1`, `serasi_balai_readiness{balai="GWA"} 0`)
 	var listed client.Page[client.ListedBalai]
 	mgl.Must("head", http.MethodGet, "/directory?q=MGL", nil, &listed)
 	if own := listed.Items[0]; own.Described || own.Profile.Phone == "" {
@@ -161,7 +162,7 @@ func TestABalaiBecomesReadyByEvidence(t *testing.T) {
 	mgl.Stop()
 	c.WaitFor("the admin of a backup peer to be told", func() bool { return calls.has("gangguan gawat pada Sentra Antasena") })
 	mgl.Start()
-	c.WaitFor("everything to work again, by itself", func() bool { return len(mgl.Checkup().Unready()) == 1 })
+	c.WaitFor("everything to work again, by itself", func() bool { return mgl.Checkup().Title == "Everything works." })
 }
 
 func TestGapsAtTheBackupPeersAreToldAcrossARestart(t *testing.T) {
