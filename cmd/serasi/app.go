@@ -50,6 +50,8 @@ type app struct {
 	verb  *cobra.Command // what runs
 	began bool           // the command line was understood
 
+	isStep bool // of another command, which says what comes next
+
 	// fieldName names a field that the node refused as the person typed it; nil is flagOf.
 	fieldName func(field string) string
 }
@@ -105,8 +107,8 @@ func (a *app) root() *cobra.Command {
 		Use:   "serasi",
 		Short: a.t("SERASI: satu pintu layanan sosial, tanpa pusat", "SERASI: one door to social services, without a centre"),
 		Long: a.t(
-			"SERASI menjalankan simpul sebuah balai dan semua alatnya.\n\nMulai cepat: serasi demo\nBalai pertama: serasi init, lalu serasi run",
-			"SERASI runs the node of a balai and all its tools.\n\nQuick start: serasi demo\nFirst balai: serasi init, then serasi run"),
+			"SERASI menjalankan simpul sebuah balai dan semua alatnya.\n\nMulai cepat: serasi demo\nMenyiapkan atau memulihkan balai: serasi setup",
+			"SERASI runs the node of a balai and all its tools.\n\nQuick start: serasi demo\nSet up or restore a balai: serasi setup"),
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return a.begin(cmd) },
 	}
@@ -122,6 +124,8 @@ func (a *app) root() *cobra.Command {
 	f.BoolVar(&a.plain, "plain", false, a.t("tanpa warna, kolom dipisah tab", "no colour, columns separated by tabs"))
 	f.BoolVar(&a.noInput, "no-input", false, a.t("jangan pernah bertanya", "never ask"))
 	f.BoolVar(&a.yes, "yes", false, a.t("jawab ya untuk semua konfirmasi", "confirm everything"))
+	f.BoolVar(&a.isStep, "as-step", false, "") // a flag, because a step may run as a systemd unit
+	f.Lookup("as-step").Hidden = true
 	a.addVerbs(root)
 	root.InitDefaultHelpFlag() // before a verb is looked for: --help takes no value
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return a.misused(cmd, err.Error()) })
@@ -147,7 +151,7 @@ func (a *app) addVerbs(root *cobra.Command) {
 		a.placeVerb(), a.custodyVerb(),
 	)
 	under("node", a.t("Menjalankan simpul:", "Running a node:"),
-		a.offline(a.initVerb(), true), a.runVerb(), a.configVerb(), a.statusVerb(), a.outboxVerb(),
+		a.setupVerb(), a.offline(a.initVerb(), true), a.runVerb(), a.configVerb(), a.statusVerb(), a.outboxVerb(),
 		a.firstAdminVerb(), a.userVerb(), a.secondVerb(), a.tokenVerb(),
 		a.certificateVerb(), a.publicVerb(), a.offlineVisitsVerb(), a.trainingVerb(), a.recoveryVerb(), a.backupVerb(), a.keeperVerb(),
 	)

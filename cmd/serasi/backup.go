@@ -115,17 +115,6 @@ func (a *app) openBackup(name, path, recovery string) (*os.File, string, error) 
 	return f, identity, nil
 }
 
-func (a *app) recoveryKey(path string) (string, error) {
-	if err := a.need(&path, "recovery", a.t("Berkas kunci pemulih", "File of the recovery key")); err != nil {
-		return "", err
-	}
-	identity, err := os.ReadFile(path)
-	if err != nil {
-		return "", usage("--recovery", "%s", reason(err))
-	}
-	return string(identity), nil
-}
-
 func (a *app) backupList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Args: cobra.NoArgs,

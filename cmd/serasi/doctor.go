@@ -29,8 +29,8 @@ func (a *app) doctorVerb() *cobra.Command {
 			}
 			a.tell("%s", f.Error())
 			if ofPackage(a.dir) && a.checkEmptyFolder() == nil {
-				f.hint = a.t("Buat: serasi init, serasi join atau serasi restore. Bila dulu ada simpul di sini, disknya belum terpasang.",
-					"Make one: serasi init, serasi join or serasi restore. If there was a node here, its disk is not mounted.")
+				f.hint = a.t("Buat atau pulihkan: serasi setup. Bila dulu ada simpul di sini, disknya belum terpasang.",
+					"Make or restore one: serasi setup. If there was a node here, its disk is not mounted.")
 				return f
 			}
 			return a.checkStoppedNode(cmd)

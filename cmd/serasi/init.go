@@ -262,6 +262,9 @@ func (a *app) showMade(made node.Made) error {
 	if a.dry {
 		made.Review = [2]string{} // they would open nothing
 	}
+	if a.isStep {
+		made.FirstCode, made.Review = "", [2]string{} // setup gives links when their turn has come
+	}
 	v := struct {
 		Code        string `json:"code"`
 		Federation  string `json:"federation"`

@@ -139,15 +139,21 @@ func (a *app) ensureCredential(name string, fresh bool) error {
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return nil // if it is unreadable, systemd reports why
 	}
-	encrypt := []string{"encrypt", "--name=" + name, "-", path}
-	if !fresh {
-		return &failure{
-			code:  exitFailed,
-			words: path + ": " + a.t("kunci akar simpul ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
-			hint:  a.t("Ketik kunci dari brankas, Enter, lalu Ctrl-D: ", "Type the one from the safe, Enter, then Ctrl-D: ") + "systemd-creds " + strings.Join(encrypt, " "),
-		}
+	if fresh {
+		return a.newCredential(name, path)
 	}
-	cmd := exec.Command("systemd-creds", encrypt...)
+	return &failure{
+		code:  exitFailed,
+		words: path + ": " + a.t("kunci akar simpul ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
+		hint: a.t("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.command("recovery", "unlock") + "\n" +
+			a.t("Bila di brankas ada kunci akar, ketik itu, Enter, lalu Ctrl-D: ", "If the safe has a root key, type it, Enter, then Ctrl-D: ") +
+			"systemd-creds encrypt --name=" + name + " - " + path,
+	}
+}
+
+// newCredential has systemd encrypt a random root key for this machine.
+func (a *app) newCredential(name, path string) error {
+	cmd := exec.Command("systemd-creds", "encrypt", "--name="+name, "-", path)
 	cmd.Stdin = strings.NewReader(rand.Text() + rand.Text() + "\n") // as somebody would type it from paper
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return &failure{
@@ -157,7 +163,6 @@ func (a *app) ensureCredential(name string, fresh bool) error {
 			cause: err,
 		}
 	}
-	a.tell(a.t("Kunci akar dibuat. Salinan untuk brankas: systemd-creds decrypt %s -", "A root key was made. The copy for the safe: systemd-creds decrypt %s -"), path)
 	return nil
 }
 
@@ -181,10 +186,11 @@ func (a *app) asUnit(name string) error {
 	if err != nil {
 		return err
 	}
+	const capabilities = "CAP_DAC_OVERRIDE CAP_CHOWN CAP_NET_BIND_SERVICE" // a restore leaves the settings file to root
 	line := []string{run, "--quiet", "--wait", "--collect", "--pty", "--pipe"}
 	for _, p := range []string{
 		"User=serasi", "StateDirectory=serasi", "StateDirectoryMode=0700", "UMask=0077", "LoadCredentialEncrypted=" + name,
-		"AmbientCapabilities=CAP_DAC_OVERRIDE CAP_NET_BIND_SERVICE", "CapabilityBoundingSet=CAP_DAC_OVERRIDE CAP_NET_BIND_SERVICE",
+		"AmbientCapabilities=" + capabilities, "CapabilityBoundingSet=" + capabilities,
 	} {
 		line = append(line, "--property="+p)
 	}
@@ -198,7 +204,7 @@ func (a *app) asUnit(name string) error {
 		line = append(line, strings.ReplaceAll(arg, "$", "$$")) // systemd would look for a variable
 	}
 	cmd := exec.Command(run, line[1:]...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, a.stdout, a.stderr
 	err = cmd.Run()
 	if ended, ok := errors.AsType[*exec.ExitError](err); ok {
 		return &failure{code: ended.ExitCode(), cause: err} // the unit has printed the reason

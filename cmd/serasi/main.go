@@ -32,7 +32,5 @@ func main() {
 func run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	a := newApp(args, stdin, stdout, stderr)
 	a.stdin.Reset(untilDone{ctx, stdin})
-	root := a.root()
-	root.SetArgs(args)
-	return a.finish(root.ExecuteContext(ctx))
+	return a.finish(a.execute(ctx))
 }

@@ -103,7 +103,7 @@ func (a *app) keysVerb() *cobra.Command {
 			return a.showKeys(m)
 		},
 	}
-	return a.group("keys", a.t("Kunci simpul ini", "The keys of this node"), list, a.keysRotate())
+	return a.group("keys", a.t("Kunci simpul ini", "The keys of this node"), list, a.keysRotate(), a.keysReplaceAll())
 }
 
 func (a *app) showKeys(m client.Membership) error {

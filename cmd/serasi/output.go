@@ -25,6 +25,9 @@ func (a *app) tellUnchanged() { a.tell("%s", a.t("Tidak ada yang diubah.", "Noth
 
 // next names the command that usually follows.
 func (a *app) next(words ...string) {
+	if a.isStep {
+		return
+	}
 	if words[0] == "run" && ofPackage(a.dir) && os.Getenv("CREDENTIALS_DIRECTORY") != "" {
 		return // whoever called this verb starts the node
 	}

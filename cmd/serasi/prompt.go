@@ -133,7 +133,7 @@ func (a *app) askSecret(flag, question string) ([]byte, error) {
 // newSecret is secret for one that is being chosen: typed twice.
 func (a *app) newSecret(path, flag, question string) ([]byte, error) {
 	first, err := a.secret(path, flag, question)
-	if err != nil || path != "" || a.typed == nil {
+	if err != nil || path != "" || a.typed == nil || len(first) == 0 {
 		return first, err
 	}
 	again, err := a.askSecret(flag, a.t("Sekali lagi", "Once more"))

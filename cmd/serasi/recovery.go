@@ -1,8 +1,6 @@
 package main
 
 import (
-	"os"
-
 	"github.com/spf13/cobra"
 
 	"serasi/node"
@@ -34,12 +32,13 @@ func (a *app) recoveryVerb() *cobra.Command {
 			a.tell(a.t("%s membuka cadangan: cetak, simpan di brankas, lalu hapus dari sini. %s.pub membuat cadangan.",
 				"%s opens backups: print it, put it in the safe, and delete it here. %s.pub makes backups."), out, out)
 			a.tell(a.t("Sidiknya, untuk ditulis di sampingnya: %s", "Its fingerprint, to write beside it: %s"), node.KeyFingerprint(recipient))
-			a.next("backup", "FILE", "--recipient-file", out+".pub")
+			a.next("backup", "start", "--recipient-file", out+".pub")
 			return nil
 		},
 	}
 	cmd.Flags().StringVar(&out, "out", "", a.t("berkas kunci", "file of the key"))
-	return a.group("recovery", a.t("Kunci yang membuka cadangan", "The key that opens backups"), cmd, a.recoveryShow())
+	return a.group("recovery", a.t("Kunci yang membuka cadangan", "The key that opens backups"),
+		cmd, a.recoveryShow(), a.recoveryCheck(), a.recoveryPrint(), a.recoveryReplace(), a.recoveryUnlock())
 }
 
 // recoveryShow tells which key somebody holds, as the page of second people names it.
@@ -48,11 +47,11 @@ func (a *app) recoveryShow() *cobra.Command {
 		Use: "show FILE", Args: cobra.ExactArgs(1),
 		Short: a.t("Sidik sebuah kunci pemulih, dari berkas mana pun dari keduanya", "The fingerprint of a recovery key, from either of its files"),
 		RunE: func(_ *cobra.Command, args []string) error {
-			text, err := os.ReadFile(args[0])
+			text, err := a.readRecoveryKey("FILE", args[0])
 			if err != nil {
-				return usage("FILE", "%s", reason(err))
+				return err
 			}
-			recipient, err := node.RecoveryRecipient(string(text))
+			recipient, err := node.RecoveryRecipient(text)
 			if err != nil {
 				return usage("FILE", "%s", a.t("bukan kunci pemulih", "is no recovery key"))
 			}

@@ -85,6 +85,7 @@ func (a *app) restore(cmd *cobra.Command, r node.Restoring) error {
 		return err
 	}
 	if !a.dry {
+		a.restoreSettings(cmd, got.Settings, &made)
 		if err := node.EndRestore(a.dir); err != nil {
 			return err
 		}
@@ -122,7 +123,7 @@ func (a *app) clearCutRestore() error {
 }
 
 func isMadeByRestore(name string) bool {
-	return strings.HasPrefix(name, ".new-") || slices.Contains([]string{
+	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, restoredPrefix) || slices.Contains([]string{
 		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", settingsFile, settingsFile + ".tmp",
 	}, name)
 }

@@ -139,6 +139,7 @@ var asking = map[string]askingVerb{
 	"offline-visits off":  {access.AllowOffline, ""},
 	"watch":               {access.Watch, ""},
 	"watching":            {access.Watch, ""},
+	"recovery check":      {casework.ManageNode, ""},
 	"keeper list":         {casework.ReadStatus, ""},
 	"keeper choose":       {access.ChooseKeepers, ""},
 	"keeper give-up":      {access.ChooseKeepers, ""},
@@ -223,9 +224,11 @@ var asking = map[string]askingVerb{
 
 // aside are the other verbs, by why they are not asked here.
 var aside = map[string]string{
-	"is for whoever serves the counter or reads reports: see node/counter": "counter~month",
+	"begins with the call of recovery check, and then needs a person at the terminal": "recovery~print recovery~replace keys~replace-all",
+	"runs other commands, on the server itself":                                       "setup",
+	"is for whoever serves the counter or reads reports: see node/counter":            "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
-		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show custody~verify demo init join ledger~verify letter~roster officer~name officer~new officer~show officer~sign recover recovery~new recovery~show
+		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show custody~verify demo init join ledger~verify letter~roster officer~name officer~new officer~show officer~sign recover recovery~new recovery~show recovery~unlock
 		rejoin restore run version`,
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in sign-out second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,

@@ -144,7 +144,7 @@ func (a *app) rootPassphrase(file string) (words []byte, err error) {
 	if a.rootKey == nil {
 		question := a.t("Sandi kunci akar", "Passphrase of the root key")
 		if a.makes {
-			a.tell("%s", a.t("Sandi kunci akar diminta setiap kali simpul dinyalakan. Tulis, dan simpan di brankas.", "The passphrase of the root key is asked for at each start. Write it down and put it in the safe."))
+			a.tell("%s", a.t("Sandi kunci akar diminta setiap kali simpul dinyalakan. Bila terlupa, lembar pemulihan dapat menggantinya.", "The passphrase of the root key is asked for at each start. If it is forgotten, the recovery sheet can replace it."))
 			a.rootKey, err = a.newSecret(file, flag, question)
 		} else {
 			a.rootKey, err = a.secret(file, flag, question)

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 )
@@ -8,19 +9,41 @@ import (
 // machineOnly are the settings that say how this machine unlocks its disk, or corrects its clock.
 var machineOnly = []string{"key", "passphrase-file", "clock"}
 
+// ContentSuffix follows the name of a setting in the entry of Portable that holds the text of its file.
+const ContentSuffix = ".content"
+
+// maxContent is far above any password, key or chain of certificates.
+const maxContent = 256 << 10
+
 // Portable returns the settings that a replacement machine should get, by name: those that differ from
-// the default. Paths are absolute. The files that they name are not included.
+// the default. Paths are absolute. The files that they name are included, since a node does not start without.
 func (s Settings) Portable() map[string]string {
 	values := map[string]string{}
 	for _, k := range keys {
-		if path, set, ok := s.pathOf(k.Name); ok {
-			if whole, err := filepath.Abs(path); err == nil {
-				set(whole)
-			}
+		value := k.at(&s).String()
+		if value == k.Default() || slices.Contains(machineOnly, k.Name) {
+			continue
 		}
-		if value := k.at(&s).String(); value != k.Default() && !slices.Contains(machineOnly, k.Name) {
-			values[k.Name] = value
+		values[k.Name] = value
+		path, _, isFile := s.pathOf(k.Name)
+		if !isFile {
+			continue
+		}
+		if whole, err := filepath.Abs(path); err == nil {
+			values[k.Name] = whole
+		}
+		if content, ok := readSmallFile(path); ok {
+			values[k.Name+ContentSuffix] = content
 		}
 	}
 	return values
+}
+
+func readSmallFile(path string) (string, bool) {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxContent {
+		return "", false
+	}
+	content, err := os.ReadFile(path)
+	return string(content), err == nil
 }
