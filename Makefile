@@ -17,7 +17,7 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test proof gate prove-races prove-deaths prove-histories prove-doors prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test proof gate prove-races prove-deaths prove-histories prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, invented people, a real handoff; stays up until Ctrl-C
 demo: build
@@ -54,13 +54,14 @@ bin/$(SUM)-$(SUM_VER):
 ## proof: all that can be proved, before a release: deploy/guide/testing.md says what each part
 ## proves. PROOF=1 tells a test to look as widely as it can.
 proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
+	PROOF=1 $(MAKE) prove-guide
 	$(MAKE) fuzz FUZZTIME=500x
 
 ## gate: the part of the proof that every change must pass after lint and test, chosen so that
 ## two slow cores do all three in 45 minutes
 GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^rollout$$
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff
-gate: prove-deaths prove-histories
+gate: prove-deaths prove-histories prove-guide
 	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
 	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
 
@@ -88,6 +89,12 @@ prove-histories:
 prove-doors: export PROOF = 1
 prove-doors:
 	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -timeout 40m -p 1; code=$$?; $(UNTRIED); $(CRASHES); exit $$code
+
+## prove-guide: type the operator's guide on the Debian package, under systemd and behind routers.
+## It needs root, and a folder from debootstrap in DEBIAN_TREE. PROOF=1 loses every machine and person.
+prove-guide: bin/$(SUM)-$(SUM_VER)
+	$(MAKE) -s dist ARCHES=amd64 LAPTOPS=
+	@DIST=$(CURDIR)/bin/dist $(SUMMED) serasi/node/e2e -- $(TESTFLAGS) -timeout 45m -run '^TestTheGuideOnThePackage$$'; code=$$?; $(UNTRIED); exit $$code
 
 DAYS ?= 2026-12-31T23:50+07:00 2028-02-29
 prove-days:

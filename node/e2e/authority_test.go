@@ -32,6 +32,11 @@ var chromiumPath string
 // browserThatTrusts starts a browser in whose home these authorities are installed. For it every name
 // under .test is this machine, and no other name exists.
 func browserThatTrusts(t *testing.T, authorities ...string) context.Context {
+	return startBrowser(t, chromiumPath, "127.0.0.1", authorities...)
+}
+
+// startBrowser is browserThatTrusts for any program, which may also open the addresses that fit a pattern.
+func startBrowser(t *testing.T, program, addresses string, authorities ...string) context.Context {
 	home := t.TempDir()
 	db := filepath.Join(home, ".pki", "nssdb")
 	os.MkdirAll(db, 0o700)
@@ -47,9 +52,9 @@ func browserThatTrusts(t *testing.T, authorities ...string) context.Context {
 		certutil(text, "-A", "-a", "-t", "C,,", "-n", fmt.Sprint("balai ", i))
 	}
 	alloc, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(chromiumPath), chromedp.NoSandbox, chromedp.Env("HOME="+home), chromedp.WSURLReadTimeout(time.Minute),
+		chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.Env("HOME="+home), chromedp.WSURLReadTimeout(time.Minute),
 		chromedp.Flag("accept-lang", "id,en"), chromedp.Flag("disable-features", unusedFeatures), chromedp.Flag("disable-gpu", true),
-		chromedp.Flag("no-proxy-server", true), chromedp.Flag("host-resolver-rules", "MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))...)
+		chromedp.Flag("no-proxy-server", true), chromedp.Flag("host-resolver-rules", "MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE "+addresses))...)
 	t.Cleanup(stop)
 	running, _ := chromedp.NewContext(alloc) // ends with the allocator
 	if err := chromedp.Do(running); err != nil {
