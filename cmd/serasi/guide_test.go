@@ -11,6 +11,14 @@ import (
 	"github.com/spf13/pflag"
 )
 
+// guidePages pairs each English page for operators with its Indonesian version.
+var guidePages = [][2]string{
+	{"deploy/guide/guide.md", "deploy/guide/panduan.md"},
+	{"deploy/guide/officers.md", "deploy/guide/petugas-federasi.md"},
+	{"deploy/guide/operations.md", "deploy/guide/operasional.md"},
+	{"deploy/guide/disasters.md", "deploy/guide/gangguan.md"},
+}
+
 // printed are the command lines of serasi in a text: in blocks and between
 // backquotes, with what stands before them taken away.
 func printed(text string) (all []string) {
@@ -61,7 +69,11 @@ func untrue(line string) string {
 // the README and of the alerts exists, with those flags.
 func TestEveryPrintedCommandExists(t *testing.T) {
 	count := 0
-	for _, path := range []string{"deploy/guide/guide.md", "deploy/guide/panduan.md", "deploy/monitoring/serasi.rules.yml", "README.md"} {
+	paths := []string{"deploy/monitoring/serasi.rules.yml", "README.md", "deploy/guide/README.id.md"}
+	for _, pair := range guidePages {
+		paths = append(paths, pair[0], pair[1])
+	}
+	for _, path := range paths {
 		b, err := os.ReadFile("../../" + path)
 		if err != nil {
 			t.Fatal(err)
@@ -85,7 +97,7 @@ func TestEveryPrintedCommandExists(t *testing.T) {
 
 // The guide's first command in a container makes a node. Here /data is a folder of the test.
 func TestTheGuidesContainerCommandMakesANode(t *testing.T) {
-	guide, err := os.ReadFile("../../deploy/guide/guide.md")
+	guide, err := os.ReadFile("../../deploy/guide/operations.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,9 +117,21 @@ func TestTheGuidesContainerCommandMakesANode(t *testing.T) {
 // The two guides are one: the same commands in the same order, and every
 // setting is explained by a name that exists.
 func TestGuidesSayTheSame(t *testing.T) {
+	count := 0
+	for _, pair := range guidePages {
+		count += compareCommands(t, pair)
+	}
+	if count < 40 {
+		t.Errorf("only %d lines of commands found", count)
+	}
+}
+
+// compareCommands checks one pair of pages, and returns its number of command lines.
+func compareCommands(t *testing.T, pair [2]string) int {
+	t.Helper()
 	var both [2][]string
-	for i, path := range []string{"../../deploy/guide/guide.md", "../../deploy/guide/panduan.md"} {
-		b, err := os.ReadFile(path)
+	for i, path := range pair {
+		b, err := os.ReadFile("../../" + path)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -118,13 +142,13 @@ func TestGuidesSayTheSame(t *testing.T) {
 			}
 		}
 	}
-	if len(both[0]) < 40 || !slices.Equal(both[0], both[1]) {
+	if len(both[0]) == 0 || !slices.Equal(both[0], both[1]) {
 		for i := range min(len(both[0]), len(both[1])) {
 			if both[0][i] != both[1][i] {
-				t.Fatalf("line %d: %q and %q", i, both[0][i], both[1][i])
+				t.Fatalf("%s, line %d: %q and %q", pair[0], i, both[0][i], both[1][i])
 			}
 		}
-		t.Errorf("%d and %d lines of commands", len(both[0]), len(both[1]))
+		t.Errorf("%s: %d and %d lines of commands", pair[0], len(both[0]), len(both[1]))
 	}
 	over := pflag.NewFlagSet("", pflag.ContinueOnError)
 	newApp(nil, strings.NewReader(""), &bytes.Buffer{}, &bytes.Buffer{}).settingsFlags(over)
@@ -135,4 +159,5 @@ func TestGuidesSayTheSame(t *testing.T) {
 			}
 		}
 	}
+	return len(both[0])
 }

@@ -57,7 +57,9 @@ func newPilot(t *testing.T) *pilot {
 	hosts.Need(t, "certutil", "chasquid")
 	needBrowser(t)
 	w := &pilot{t: t, dist: dist, internet: hosts.NewInternet(t)}
-	w.guide = w.read("../../deploy/guide/guide.md")
+	for _, page := range []string{"guide.md", "officers.md", "operations.md", "disasters.md"} {
+		w.guide += "\n" + w.read("../../deploy/guide/"+page)
+	}
 	w.startMailServer()
 	return w
 }
