@@ -72,14 +72,14 @@ func (a *app) invite(ctx context.Context, c *client.Client, code string, flags i
 		text = "@" + flags.out
 	}
 	a.tell(a.t("Berlaku sampai %s, untuk %s saja, satu kali.", "Good until %s, for %s only, once."), when(inv.Expires), inv.Code)
-	a.warnOfUnprovenAddress(ctx, c)
 	member, _ := findMember(ctx, c, code) // the invitation is shown only once, so advice must not fail it
 	if member.Since.IsZero() {
-		a.tell("%s serasi join %s", a.t("Di balai itu:", "At that balai:"), text)
+		a.warnOfUnprovenAddress(ctx, c) // a returning member may be the very relay that is missing
+		a.tell("%s serasi setup %s", a.t("Di balai itu:", "At that balai:"), text)
 		return inv, nil
 	}
-	a.tell(a.t("%s sudah pernah menjadi anggota. Di server barunya, agar kasus-kasusnya kembali: serasi restore --invitation %s",
-		"%s has been a member. On its new server, to get its cases back: serasi restore --invitation %s"), code, text)
+	a.tell(a.t("%s sudah pernah menjadi anggota. Di server barunya, agar kasus-kasusnya kembali: serasi setup --restore %s",
+		"%s has been a member. On its new server, to get its cases back: serasi setup --restore %s"), code, text)
 	a.tell(a.t("Bila folder datanya masih utuh: serasi rejoin --invitation %s",
 		"If its data folder is intact: serasi rejoin --invitation %s"), text)
 	return inv, nil

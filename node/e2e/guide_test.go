@@ -195,7 +195,9 @@ func (b *pilotBalai) burn(inviter *pilotBalai) {
 	setup.Until("Waiting for the review")
 	b.review(setup.Screen())
 	setup.Wait()
-	invite.Ends(0)
+	if said := invite.Ends(0); strings.Contains(said, "Warning") {
+		b.t.Errorf("the inviter was warned of an invitation that works:\n%s", said)
+	}
 }
 
 // awaitBackupPeers waits until they have all that was written so far. The guide promises nothing for the last minute.
