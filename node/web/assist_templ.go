@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -55,6 +56,7 @@ func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 	})
 }
 
+//go:noinline
 func ownTasks(v *visit, tasks []ownTask, withNames bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -100,6 +102,7 @@ func ownTasks(v *visit, tasks []ownTask, withNames bool) templ.Component {
 	})
 }
 
+//go:noinline
 func assistedLines(v *visit, people []caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,6 +175,7 @@ func assistedLines(v *visit, people []caseload.Assisted) templ.Component {
 	})
 }
 
+//go:noinline
 func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -206,6 +210,8 @@ func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, next
 }
 
 // briefFrame stands above every page of a profession about a person, as caseFrame does for those who read the file.
+//
+//go:noinline
 func briefFrame(v *visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -239,6 +245,7 @@ func briefFrame(v *visit, b caseload.Brief) templ.Component {
 	})
 }
 
+//go:noinline
 func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -406,6 +413,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 	})
 }
 
+//go:noinline
 func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -489,6 +497,7 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func dispatchLines(v *visit, title string, letters []letter.Dispatch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -534,6 +543,7 @@ func dispatchLines(v *visit, title string, letters []letter.Dispatch) templ.Comp
 	})
 }
 
+//go:noinline
 func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -567,6 +577,7 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, next 
 	})
 }
 
+//go:noinline
 func dispatchForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -31,6 +31,7 @@ func bidangOptions(ctx context.Context) (options []ui.Option) {
 
 func (f *facts) bidang(v *visit, b referral.Bidang) { f.add(v.t("field.bidang"), bidangName(v.ctx, b)) }
 
+//go:noinline
 func bidangField(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,6 +17,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func endBody(v *visit, file care.File, f *ui.Form, both []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -181,6 +182,7 @@ func endBody(v *visit, file care.File, f *ui.Form, both []difference) templ.Comp
 	})
 }
 
+//go:noinline
 func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -341,6 +343,7 @@ func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []difference) temp
 	})
 }
 
+//go:noinline
 func settleBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

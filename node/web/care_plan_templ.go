@@ -17,6 +17,8 @@ import (
 )
 
 // planStep says what the plan lacks or whom it waits for, and has the one button that takes it on.
+//
+//go:noinline
 func planStep(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -107,6 +109,8 @@ func planStep(v *visit, t planTab) templ.Component {
 }
 
 // sendPlanForm asks for what a plan lacks, and sends it. Away from the tab it shows the goals so far.
+//
+//go:noinline
 func sendPlanForm(v *visit, file care.File, f *ui.Form, withGoals bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -238,6 +242,7 @@ func sendPlanForm(v *visit, file care.File, f *ui.Form, withGoals bool) templ.Co
 	})
 }
 
+//go:noinline
 func planGroups(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -353,6 +358,7 @@ func planGroups(v *visit, file care.File) templ.Component {
 	})
 }
 
+//go:noinline
 func addGoalLink(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -381,6 +387,8 @@ func addGoalLink(v *visit, file care.File) templ.Component {
 }
 
 // goalLines shows the goals of one version. Those of the draft can be changed.
+//
+//go:noinline
 func goalLines(v *visit, file care.File, r *care.Record[care.Plan]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,6 +20,8 @@ import (
 )
 
 // whyReadOnly says why a page about care has no form, unless the frame says so.
+//
+//go:noinline
 func whyReadOnly(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -48,6 +50,8 @@ func whyReadOnly(v *visit, file care.File) templ.Component {
 }
 
 // recordsGroup lists the records of one kind in a tab, newest first. Its children stand below them.
+//
+//go:noinline
 func recordsGroup(v *visit, k careSheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -133,6 +137,8 @@ func recordsGroup(v *visit, k careSheet, file care.File) templ.Component {
 }
 
 // careFormBody is a form about care.
+//
+//go:noinline
 func careFormBody(v *visit, p careFormProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -262,6 +268,8 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 }
 
 // careConflict shows what a colleague wrote meanwhile, unless both is nil.
+//
+//go:noinline
 func careConflict(v *visit, inputs []careInput, both []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -296,6 +304,8 @@ func careConflict(v *visit, inputs []careInput, both []difference) templ.Compone
 }
 
 // careFields are the fields of a form: what most people need, then the rest folded.
+//
+//go:noinline
 func careFields(v *visit, f *ui.Form, inputs []careInput, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -344,6 +354,7 @@ func careFields(v *visit, f *ui.Form, inputs []careInput, file care.File) templ.
 	})
 }
 
+//go:noinline
 func careFieldRows(v *visit, f *ui.Form, rows [][]careInput, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -399,6 +410,8 @@ func careFieldRows(v *visit, f *ui.Form, rows [][]careInput, file care.File) tem
 }
 
 // careField is one field of a form about care.
+//
+//go:noinline
 func careField(v *visit, f *ui.Form, in careInput, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -453,6 +466,8 @@ func careField(v *visit, f *ui.Form, in careInput, file care.File) templ.Compone
 }
 
 // peopleField are the lines for those who took part.
+//
+//go:noinline
 func peopleField(v *visit, f *ui.Form, in careInput) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

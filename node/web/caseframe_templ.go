@@ -17,6 +17,8 @@ import (
 )
 
 // caseFrame stands above every page of a case.
+//
+//go:noinline
 func caseFrame(v *visit, f caseFile, tabs []ui.Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

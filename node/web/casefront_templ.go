@@ -16,6 +16,8 @@ import (
 )
 
 // caseBody says how the case stands, what comes next and what was written last.
+//
+//go:noinline
 func caseBody(v *visit, f caseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -238,6 +240,7 @@ func caseBody(v *visit, f caseFile, note *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func otherEpisodes(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -319,6 +322,7 @@ func otherEpisodes(v *visit, f caseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func caseNoteBox(v *visit, f caseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -400,6 +404,7 @@ func caseNoteBox(v *visit, f caseFile, note *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func latestHistory(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

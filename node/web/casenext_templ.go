@@ -14,6 +14,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func nextStep(v *visit, f caseFile, next caseTodo, form templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -98,6 +99,7 @@ func nextStep(v *visit, f caseFile, next caseTodo, form templ.Component) templ.C
 	})
 }
 
+//go:noinline
 func nextStepState(v *visit, f caseFile, next caseTodo) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -168,6 +170,7 @@ func nextStepState(v *visit, f caseFile, next caseTodo) templ.Component {
 	})
 }
 
+//go:noinline
 func otherWays(ways []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -195,6 +198,7 @@ func otherWays(ways []ui.NavItem) templ.Component {
 	})
 }
 
+//go:noinline
 func nextServices(v *visit, work sessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -245,6 +249,8 @@ func nextServices(v *visit, work sessionWork) templ.Component {
 }
 
 // agreementForm takes the consent to be served, and asks nothing that is known.
+//
+//go:noinline
 func agreementForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

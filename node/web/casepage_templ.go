@@ -17,6 +17,8 @@ import (
 )
 
 // caseState says why a case cannot be written to, and what can be done.
+//
+//go:noinline
 func caseState(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -153,6 +155,7 @@ func caseState(v *visit, f caseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func handoffLink(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -180,6 +183,7 @@ func handoffLink(v *visit, f caseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func versus(pairs []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -239,6 +243,7 @@ func versus(pairs []difference) templ.Component {
 	})
 }
 
+//go:noinline
 func editCaseBody(v *visit, form *ui.Form, pairs []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -376,6 +381,7 @@ func editCaseBody(v *visit, form *ui.Form, pairs []difference) templ.Component {
 	})
 }
 
+//go:noinline
 func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -423,6 +429,7 @@ func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -572,6 +579,7 @@ func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 	})
 }
 
+//go:noinline
 func claimForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -645,6 +653,7 @@ func claimForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func noteBody(v *visit, form *ui.Form, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

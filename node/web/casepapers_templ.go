@@ -18,6 +18,8 @@ import (
 )
 
 // papersBody has what is known of the person and the case, and what is on paper.
+//
+//go:noinline
 func papersBody(v *visit, form *ui.Form, f caseFile, p casePapers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -257,6 +259,7 @@ func papersBody(v *visit, form *ui.Form, f caseFile, p casePapers) templ.Compone
 	})
 }
 
+//go:noinline
 func documentsGroup(v *visit, form *ui.Form, f caseFile, page casework.Page[casework.Document]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -430,6 +433,7 @@ func documentsGroup(v *visit, form *ui.Form, f caseFile, page casework.Page[case
 	})
 }
 
+//go:noinline
 func documentForm(v *visit, form *ui.Form, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

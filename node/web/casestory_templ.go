@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func historyBody(v *visit, f caseFile, page casework.Page[caseload.Moment]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -78,6 +79,7 @@ func historyBody(v *visit, f caseFile, page casework.Page[caseload.Moment]) temp
 	})
 }
 
+//go:noinline
 func caseStory(v *visit, f caseFile, moments []caseload.Moment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -130,6 +132,7 @@ func caseStory(v *visit, f caseFile, moments []caseload.Moment) templ.Component 
 	})
 }
 
+//go:noinline
 func eventEntry(v *visit, f caseFile, m caseload.Moment, e storyEvent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -228,6 +231,7 @@ func eventEntry(v *visit, f caseFile, m caseload.Moment, e storyEvent) templ.Com
 	})
 }
 
+//go:noinline
 func noteEntry(v *visit, f caseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -306,6 +310,7 @@ func noteEntry(v *visit, f caseFile, n casework.Note) templ.Component {
 	})
 }
 
+//go:noinline
 func noteText(v *visit, f caseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

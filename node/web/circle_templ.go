@@ -20,6 +20,8 @@ import (
 )
 
 // circleBody says who is around the person, and what each may hear.
+//
+//go:noinline
 func circleBody(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -149,6 +151,7 @@ func circleBody(v *visit, c circleView) templ.Component {
 	})
 }
 
+//go:noinline
 func familyAndReferrers(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -308,6 +311,7 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 	})
 }
 
+//go:noinline
 func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -392,6 +396,7 @@ func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component 
 	})
 }
 
+//go:noinline
 func addSomeone(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -435,6 +440,7 @@ func addSomeone(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -528,6 +534,8 @@ func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 }
 
 // someoneFields leave out what is not shown of a.
+//
+//go:noinline
 func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -606,6 +614,7 @@ func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	})
 }
 
+//go:noinline
 func teamGroup(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func dangerBand(v *visit, id casework.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -99,6 +100,8 @@ func dangerBand(v *visit, id casework.CaseID, m danger.Mark, links []ui.NavItem)
 }
 
 // caseDanger is the band on every tab of a case.
+//
+//go:noinline
 func caseDanger(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -127,6 +130,8 @@ func caseDanger(v *visit, f caseFile) templ.Component {
 }
 
 // teamDanger is the band for a profession that helps with a case.
+//
+//go:noinline
 func teamDanger(v *visit, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -160,6 +165,8 @@ func teamDanger(v *visit, p caseload.Assisted) templ.Component {
 }
 
 // offerDanger is the band on the pages of a handoff: what is feared, and nothing that was written.
+//
+//go:noinline
 func offerDanger(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -219,6 +226,8 @@ func offerDanger(v *visit, h referral.Handoff) templ.Component {
 }
 
 // dangerTag stands in a row of a list. Others may see the screen, so it does not say what is feared.
+//
+//go:noinline
 func dangerTag(kinds []danger.Kind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -246,6 +255,7 @@ func dangerTag(kinds []danger.Kind) templ.Component {
 	})
 }
 
+//go:noinline
 func dangerBody(v *visit, form *ui.Form, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -391,6 +401,7 @@ func dangerBody(v *visit, form *ui.Form, d caseload.DangerView) templ.Component 
 	})
 }
 
+//go:noinline
 func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -436,6 +447,7 @@ func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
+//go:noinline
 func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -523,6 +535,7 @@ func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	})
 }
 
+//go:noinline
 func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -578,6 +591,7 @@ func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
+//go:noinline
 func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

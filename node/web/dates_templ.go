@@ -17,6 +17,8 @@ import (
 )
 
 // happenedField asks for the day on which something happened.
+//
+//go:noinline
 func happenedField(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -43,6 +45,8 @@ func happenedField(f *ui.Form) templ.Component {
 }
 
 // dayOfLife is a day, marked if it is of a clock that was wrong.
+//
+//go:noinline
 func dayOfLife(v *visit, at time.Time, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -75,6 +79,8 @@ func dayOfLife(v *visit, at time.Time, marked bool) templ.Component {
 }
 
 // stepDay says on which day a step happened, if it was written down later or by a wrong clock.
+//
+//go:noinline
 func stepDay(v *visit, s casework.Step) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -116,6 +122,7 @@ func stepDay(v *visit, s casework.Step) templ.Component {
 	})
 }
 
+//go:noinline
 func dateBody(v *visit, form *ui.Form, f caseFile, s *casework.Step) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -16,6 +16,8 @@ import (
 )
 
 // deathNotice stands on every tab of a case whose person has died.
+//
+//go:noinline
 func deathNotice(v *visit, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -64,6 +66,8 @@ func deathNotice(v *visit, f caseFile) templ.Component {
 }
 
 // deathLink leads from the end of a case, also a closed one, to where a death is recorded.
+//
+//go:noinline
 func deathLink(v *visit, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -91,6 +95,7 @@ func deathLink(v *visit, c casework.Case) templ.Component {
 	})
 }
 
+//go:noinline
 func deathBody(v *visit, form *ui.Form, f caseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -247,6 +252,7 @@ func deathBody(v *visit, form *ui.Form, f caseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func deathForm(v *visit, form *ui.Form, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -295,6 +301,8 @@ func deathForm(v *visit, form *ui.Form, button string) templ.Component {
 }
 
 // stayBehind names, before a handover, the relatives who remain in the care of this balai.
+//
+//go:noinline
 func stayBehind(v *visit, id casework.CaseID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -322,6 +330,7 @@ func stayBehind(v *visit, id casework.CaseID) templ.Component {
 	})
 }
 
+//go:noinline
 func thoseWhoStay(v *visit, title string, list []caseload.Relative) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

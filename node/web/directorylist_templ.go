@@ -17,6 +17,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -324,6 +325,8 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 }
 
 // balaiBody is all that is known of one balai.
+//
+//go:noinline
 func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -432,6 +435,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	})
 }
 
+//go:noinline
 func freePlacesPanel(v *visit, p directory.Profile, note string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -519,6 +523,7 @@ func freePlacesPanel(v *visit, p directory.Profile, note string) templ.Component
 	})
 }
 
+//go:noinline
 func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

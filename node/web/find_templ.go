@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func findBody(v *visit, list caseList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -219,6 +220,7 @@ func findBody(v *visit, list caseList) templ.Component {
 	})
 }
 
+//go:noinline
 func caseRow(v *visit, line waits.CaseLine, worker string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -453,6 +455,8 @@ func caseRow(v *visit, line waits.CaseLine, worker string) templ.Component {
 }
 
 // stateTag says where a case is, unless it is simply open.
+//
+//go:noinline
 func stateTag(v *visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -516,6 +520,8 @@ func stateTag(v *visit, c casework.Card) templ.Component {
 }
 
 // caseCard is the least that tells cases apart. It stands in ui.Lines.
+//
+//go:noinline
 func caseCard(v *visit, c casework.Card, more ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -565,6 +571,8 @@ func caseCard(v *visit, c casework.Card, more ...string) templ.Component {
 }
 
 // goOn is what somebody can do with a case that they may not open.
+//
+//go:noinline
 func goOn(v *visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -605,6 +613,8 @@ func goOn(v *visit, c casework.Card) templ.Component {
 }
 
 // findForm looks for people.
+//
+//go:noinline
 func findForm(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -631,6 +641,7 @@ func findForm(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func giveCasesBody(v *visit, f *ui.Form, list caseList, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

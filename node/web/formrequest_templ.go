@@ -17,6 +17,8 @@ import (
 )
 
 // sheetColleagues says who is asked for which section, and asks for another. Links reach it as ?minta=1#rekan.
+//
+//go:noinline
 func sheetColleagues(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -107,6 +109,7 @@ func sheetColleagues(v *visit, s foldedSheet) templ.Component {
 	})
 }
 
+//go:noinline
 func askFields(v *visit, s foldedSheet, f *ui.Form, colleagues []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -215,6 +218,7 @@ func askFields(v *visit, s foldedSheet, f *ui.Form, colleagues []ui.Option) temp
 	})
 }
 
+//go:noinline
 func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, refusal *ui.Form, conflicts []difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -428,6 +432,8 @@ func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, re
 }
 
 // ownRequests are the sections that the reader is asked for.
+//
+//go:noinline
 func ownRequests(v *visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

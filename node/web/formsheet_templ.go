@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func sheetBody(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -139,6 +140,7 @@ func sheetBody(v *visit, s foldedSheet) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetState(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -201,6 +203,7 @@ func sheetState(v *visit, s foldedSheet) templ.Component {
 	})
 }
 
+//go:noinline
 func sectionClass(v *visit, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -234,6 +237,7 @@ func sectionClass(v *visit, section forms.Section) templ.Component {
 	})
 }
 
+//go:noinline
 func sectionQuestions(v *visit, s foldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -353,6 +357,8 @@ func sectionQuestions(v *visit, s foldedSheet, section forms.Section) templ.Comp
 }
 
 // sectionAnswers is a section to read. Secret answers come only when the reader asks for that section.
+//
+//go:noinline
 func sectionAnswers(v *visit, s foldedSheet, i int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -412,6 +418,7 @@ func sectionAnswers(v *visit, s foldedSheet, i int) templ.Component {
 	})
 }
 
+//go:noinline
 func askAuthor(v *visit, f caseFile, a *forms.Answer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -439,6 +446,7 @@ func askAuthor(v *visit, f caseFile, a *forms.Answer) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetSignatures(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -580,6 +588,8 @@ func sheetSignatures(v *visit, s foldedSheet) templ.Component {
 }
 
 // afterSheet is what remains of the stage that a sheet belongs to.
+//
+//go:noinline
 func afterSheet(v *visit, s foldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,8 @@ import (
 
 // goneBody is what stays of a case that was handed over: where it went, when, whom
 // to call, and what is left to do here.
+//
+//go:noinline
 func goneBody(v *visit, f caseFile, late []casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -127,6 +129,8 @@ func goneBody(v *visit, f caseFile, late []casework.Note) templ.Component {
 
 // loosenBody asks why a case leaves its secrecy groups, or need not be in those of its
 // categories.
+//
+//go:noinline
 func loosenBody(v *visit, form *ui.Form, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

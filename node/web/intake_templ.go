@@ -17,6 +17,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -222,6 +223,8 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 }
 
 // firstQuestions are those that the short and the full form share.
+//
+//go:noinline
 func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -302,6 +305,8 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 }
 
 // secrecyAndAlert are folded, because others can see the screen of a counter.
+//
+//go:noinline
 func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -345,6 +350,7 @@ func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -374,6 +380,7 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 	})
 }
 
+//go:noinline
 func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -617,6 +624,7 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func caseQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -763,6 +771,8 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 }
 
 // intakeSections are the parts of form F1 in use, and a button for each other one.
+//
+//go:noinline
 func intakeSections(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -874,6 +884,7 @@ func intakeSections(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func intakeSection(v *visit, form *ui.Form, def forms.Form, s forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -923,6 +934,7 @@ func intakeSection(v *visit, form *ui.Form, def forms.Form, s forms.Section) tem
 	})
 }
 
+//go:noinline
 func intakePart(form *ui.Form, prefix, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -977,6 +989,8 @@ func intakePart(form *ui.Form, prefix, title string) templ.Component {
 
 // suspectList shows who may be registered already, before anything is opened. One press
 // says which of them it is, and goes on with what was typed.
+//
+//go:noinline
 func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1078,6 +1092,7 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 	})
 }
 
+//go:noinline
 func suspectLine(v *visit, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1175,6 +1190,7 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 	})
 }
 
+//go:noinline
 func registeredBody(v *visit, list []openedCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,8 @@ import (
 )
 
 // goalsGroup has a button for each goal, and one form for a session of which there is more to say.
+//
+//go:noinline
 func goalsGroup(v *visit, w sessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -126,6 +128,7 @@ func goalsGroup(v *visit, w sessionWork) templ.Component {
 	})
 }
 
+//go:noinline
 func sessionFields(v *visit, w sessionWork, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -234,6 +237,8 @@ func sessionFields(v *visit, w sessionWork, f *ui.Form) templ.Component {
 }
 
 // sessionLine is a service that was given. change is where it is corrected, if it may be.
+//
+//go:noinline
 func sessionLine(v *visit, s caseload.BriefSession, details, change string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -295,6 +300,8 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 }
 
 // ownWork is the goals and the sessions of a profession.
+//
+//go:noinline
 func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -375,6 +382,7 @@ func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

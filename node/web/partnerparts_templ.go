@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, warnings []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -128,6 +129,7 @@ func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, wa
 	})
 }
 
+//go:noinline
 func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -238,6 +240,7 @@ func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Co
 	})
 }
 
+//go:noinline
 func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, editable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -325,6 +328,7 @@ func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, e
 	})
 }
 
+//go:noinline
 func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []district.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -414,6 +418,7 @@ func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []distric
 	})
 }
 
+//go:noinline
 func partnerAccountFold(v *visit, f *ui.Form, a district.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -532,6 +537,7 @@ func partnerAccountFold(v *visit, f *ui.Form, a district.PartnerAccount) templ.C
 	})
 }
 
+//go:noinline
 func publicPortOffNotice(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -559,6 +565,7 @@ func publicPortOffNotice(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 func partnerLinkBody(v *visit, link access.AccountLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

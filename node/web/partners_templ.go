@@ -21,6 +21,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -124,6 +125,7 @@ func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, next 
 	})
 }
 
+//go:noinline
 func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -519,6 +521,7 @@ func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) te
 	})
 }
 
+//go:noinline
 func outsideFormBody(v *visit, f *ui.Form, all []partner.Partner) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -673,6 +676,7 @@ func outsideFormBody(v *visit, f *ui.Form, all []partner.Partner) templ.Componen
 	})
 }
 
+//go:noinline
 func outsideBody(v *visit, f *ui.Form, o referral.Outside, paper letter.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -793,6 +797,7 @@ func outsideBody(v *visit, f *ui.Form, o referral.Outside, paper letter.Card) te
 	})
 }
 
+//go:noinline
 func outsideNext(v *visit, o referral.Outside, paper letter.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -876,6 +881,7 @@ func outsideNext(v *visit, o referral.Outside, paper letter.Card) templ.Componen
 	})
 }
 
+//go:noinline
 func outsideAnswerForm(v *visit, f *ui.Form, o referral.Outside) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -974,6 +980,8 @@ func outsideAnswerForm(v *visit, f *ui.Form, o referral.Outside) templ.Component
 }
 
 // replyBody is the public page: a code, then an answer. It shows nothing of the person.
+//
+//go:noinline
 func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1079,6 +1087,8 @@ func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ
 }
 
 // replyForm takes the answer of a partner. At the desk it is known who answers, and to which letter.
+//
+//go:noinline
 func replyForm(v *visit, f *ui.Form, about facts, atDesk bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

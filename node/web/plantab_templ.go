@@ -19,6 +19,8 @@ import (
 )
 
 // planTabBody is in the order of the work, but a plan stands first once there is one.
+//
+//go:noinline
 func planTabBody(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -223,6 +225,7 @@ func planTabBody(v *visit, t planTab) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetsGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -327,6 +330,7 @@ func sheetsGroup(v *visit, t planTab) templ.Component {
 	})
 }
 
+//go:noinline
 func conferencesGroup(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -420,6 +424,7 @@ func conferencesGroup(v *visit, file care.File) templ.Component {
 	})
 }
 
+//go:noinline
 func endingGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

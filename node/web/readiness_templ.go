@@ -16,6 +16,8 @@ import (
 )
 
 // readinessList is the whole readiness list, the open items first. It starts unfolded if unfold is set and one is open.
+//
+//go:noinline
 func readinessList(v *visit, items []health.ReadinessItem, unfold bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -111,6 +113,7 @@ func readinessList(v *visit, items []health.ReadinessItem, unfold bool) templ.Co
 	})
 }
 
+//go:noinline
 func readinessItem(v *visit, item health.ReadinessItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,6 +17,8 @@ import (
 )
 
 // whereRequestWent answers a number whose request is not on the list any more.
+//
+//go:noinline
 func whereRequestWent(v *visit, to casework.BalaiCode, cases []casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -137,6 +139,8 @@ func whereRequestWent(v *visit, to casework.BalaiCode, cases []casework.Card) te
 }
 
 // foundRequests stand in the search for cases when it has found none.
+//
+//go:noinline
 func foundRequests(v *visit, page request.PublicRequests) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -16,6 +16,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func countryBody(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -340,6 +341,7 @@ func meanings(p sheet) (facts []ui.Fact) {
 	return facts
 }
 
+//go:noinline
 func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -436,6 +438,7 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	})
 }
 
+//go:noinline
 func charts(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -503,6 +506,7 @@ func charts(v *visit, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 func shares(caption, note string, rows []ui.Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -530,6 +534,7 @@ func shares(caption, note string, rows []ui.Share) templ.Component {
 	})
 }
 
+//go:noinline
 func amounts(v *visit, f national.Figures) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -558,6 +563,8 @@ func amounts(v *visit, f national.Figures) templ.Component {
 }
 
 // balaiTable gives a province a row of its own where it has several balai.
+//
+//go:noinline
 func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -743,6 +750,7 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 	})
 }
 
+//go:noinline
 func about(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -851,6 +859,7 @@ func about(v *visit, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -981,6 +990,7 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	})
 }
 
+//go:noinline
 func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1186,6 +1196,7 @@ func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, optional bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1233,6 +1244,7 @@ func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, option
 	})
 }
 
+//go:noinline
 func typedForm(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
