@@ -89,7 +89,7 @@ func (k *Keeper) ProveRecoveryKey(ctx context.Context, by casework.Actor, proof 
 		return key, err
 	}
 	if recipient == "" || subtle.ConstantTimeCompare(answer, proof.Answer) != 1 {
-		return key, casework.Conflict.Because("this is not the recovery key in force")
+		return key, casework.Faulty(casework.Fault{Field: "answer", Words: "this is not the recovery key in force"})
 	}
 	if err := k.escrowRootKey(); err != nil { // people will rely on this sheet alone from now on
 		return key, err
