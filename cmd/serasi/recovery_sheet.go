@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"os"
+	"os/signal"
 	"path/filepath"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -49,6 +51,11 @@ func (a *app) writeSheet(balai, identity, path string) (sheet sheetFile, err err
 }
 
 func (s sheetFile) discard() error { return os.RemoveAll(s.scratch) }
+
+// untilHangUp lets a command end in order when its terminal is closed, so that it leaves no sheet behind.
+func untilHangUp(ctx context.Context) (context.Context, context.CancelFunc) {
+	return signal.NotifyContext(ctx, syscall.SIGHUP)
+}
 
 // newSheet makes a recovery key and its sheet. A sheet that an interrupted command left at path is used again.
 func (a *app) newSheet(balai, path string) (sheetFile, error) {
@@ -151,7 +158,9 @@ func (a *app) asOperator(do action[client.RecoveryKey]) runFunc {
 		if err != nil {
 			return err
 		}
-		return do(cmd.Context(), c, key)
+		ctx, stop := untilHangUp(cmd.Context())
+		defer stop()
+		return do(ctx, c, key)
 	}
 }
 

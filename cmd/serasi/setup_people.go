@@ -103,6 +103,8 @@ func (s *setup) makeSheet(ctx context.Context) error {
 		return err
 	}
 	if key.Fingerprint == "" {
+		ctx, stop := untilHangUp(ctx)
+		defer stop()
 		sheet, err := s.replaceSheet(ctx, s.api, key, s.in.sheet)
 		return errors.Join(err, sheet.discard())
 	}
