@@ -8,8 +8,8 @@ import (
 	"serasi/node/casework"
 )
 
-// secretCodes are the codes that tell of a secrecy group. They preselect it for whoever answers the
-// referral. The front desk reads no text of a program, so a code that is missing here shows it nothing.
+// secretCodes are the codes that tell of a secrecy group. They put the referral into that
+// group. The front desk reads no text of a program, so a code that is missing here shows it nothing.
 var secretCodes = []struct {
 	group  casework.Secrecy
 	system string // a part of it
