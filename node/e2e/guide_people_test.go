@@ -77,7 +77,7 @@ func (w *pilot) step(what string) {
 
 // start has the IT admin type a line at the server.
 func (b *pilotBalai) start(line string) *hosts.Terminal {
-	return b.terminal(b.code, line, b.server.Shell("export LANG=C.UTF-8 SERASI_LANG=en; trap : INT; "+line), b.answer)
+	return b.terminal(b.code, line, b.server.Shell("export LANG=C.UTF-8 SERASI_LANG=en; "+line), b.answer)
 }
 
 func (b *pilotBalai) run(line string) string {

@@ -125,10 +125,13 @@ func firstProcess(parent int) int {
 // Path returns where the test finds a file of the Debian.
 func (d *Debian) Path(name string) string { return fmt.Sprintf("/proc/%d/root%s", d.init, name) }
 
-// Shell returns a command that runs a line as root, in root's home folder.
+// Shell returns a command that runs a line as root, in root's home folder. As in a login shell, Ctrl-C
+// reaches only the program in that line.
 func (d *Debian) Shell(line string) *exec.Cmd {
-	return exec.Command("nsenter", "--target", strconv.Itoa(d.init), "--mount", "--uts", "--ipc", "--net", "--pid", "--root",
-		"env", "--chdir=/root", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "DEBIAN_FRONTEND=noninteractive", "sh", "-c", line)
+	return exec.Command("env", "--ignore-signal=INT",
+		"nsenter", "--target", strconv.Itoa(d.init), "--mount", "--uts", "--ipc", "--net", "--pid", "--root",
+		"env", "--default-signal=INT", "--chdir=/root", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "DEBIAN_FRONTEND=noninteractive",
+		"sh", "-c", "trap : INT; "+line)
 }
 
 // Try runs a line and returns all that it wrote.
