@@ -85,7 +85,9 @@ func TestAwayVoterLosesItsRoleOnly(t *testing.T) {
 	t.Parallel()
 	early := time.Now().Add(-2 * ledger.SeatCooldown)
 	g := start(t, func(c *replication.Config) {
-		c.Timing.AwayAfter = 500 * time.Millisecond
+		// Longer than a call may take. Else a voter that is only slow after the restart loses its seat in
+		// place of the absent one, and the cool-down prevents a second exchange.
+		c.Timing.AwayAfter = wait.Stretch(2 * quick.RPC)
 		c.Clock = func() time.Time { return early }
 	}, five[:3]...)
 	n := g.leader()
