@@ -21,7 +21,10 @@ type machine struct {
 // boot shows it a folder as /in.
 func boot(t *testing.T, in string) *machine {
 	t.Helper()
-	return &machine{hosts.Boot(t, hosts.NewNamespace(t), in), t}
+	hosts.Need(t, "ip")
+	network := hosts.NewNamespace(t)
+	must(t, network.Inside(exec.Command("ip", "link", "set", "lo", "up").Run))
+	return &machine{hosts.Boot(t, network, in), t}
 }
 
 func (m *machine) until(patience time.Duration, what string, ready func() bool) {

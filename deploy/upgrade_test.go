@@ -60,7 +60,8 @@ func TestThePackageUpgradesItself(t *testing.T) {
 	m.Run("serasi backup first.age --recipient-file recovery.key.pub")
 	m.until(time.Minute, "the ledger", func() bool { _, err := m.Try("serasi release list"); return err == nil })
 
-	officers := regexp.MustCompile(`[0-9a-f]{4}(-[0-9a-f]{4}){5}`).FindString(m.Run("serasi release sign /in/v2 --officer A.key --passphrase-file pass --yes"))
+	m.Run("serasi release sign /in/v2 --officer A.key --passphrase-file pass --yes")
+	officers := regexp.MustCompile(`[0-9a-f]{4}(-[0-9a-f]{4}){5}`).FindString(m.Run("serasi release list"))
 	out, err := m.Try("umask 077; serasi --lang en upgrade --yes --fingerprint " + officers)
 	if err == nil || !strings.Contains(out, "back on v1") || !strings.Contains(out, "it is serasi who fails") {
 		t.Fatalf("%v: %s", err, out)
