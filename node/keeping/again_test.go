@@ -62,6 +62,23 @@ func TestAPeerThatFallsSilentIsNamedWithTheWayOn(t *testing.T) {
 	}
 }
 
+func TestAWaitingDocumentIsCountedOnce(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 20*time.Millisecond)
+	mgl := w.of("MGL")
+	mgl.waitKept()
+	w.change(func() {
+		w.tamper = func(_ casework.BalaiCode, r request, answer []byte) ([]byte, error) {
+			if waiting := mgl.view().Keepers[0].Documents; waiting > 1 {
+				t.Errorf("one document is counted as %d before the call %q", waiting, r.Ask)
+			}
+			return answer, nil
+		}
+	})
+	mgl.attach("a", "surat")
+	mgl.waitKept()
+}
+
 func TestARestartHidesNoLag(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 20*time.Millisecond)

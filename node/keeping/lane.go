@@ -218,8 +218,11 @@ func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 			return err
 		}
 		l.top = next.position()
+		if len(next.Documents) > 0 {
+			l.countWaiting(o) // counted anew, because the last count may include them
+		}
 		l.note(func(s *laneState) {
-			if s.documents += len(next.Documents); next.follows(s.whole.position()) {
+			if next.follows(s.whole.position()) {
 				s.whole = next
 			}
 		})
