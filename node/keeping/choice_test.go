@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/health"
+	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
 )
 
@@ -50,115 +51,125 @@ func (w *world) othersThan(codes []casework.BalaiCode) []casework.BalaiCode {
 
 func TestAFormerKeeperKeepsUntilTheNewOnesAreWholeAndThenForgets(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, tick, "BTR", "BKS")
-	mgl := w.of("MGL")
-	blob := mgl.attach("owner", "surat")
-	mgl.waitKept()
-	w.until("all to be candidates", func() bool { return len(mgl.candidates()) == 4 })
-	former := mgl.settings().InForce
-	fresh := w.othersThan(former)
-	w.until("both to say that they keep it", func() bool { return len(mgl.statedKeepersOf("MGL")) == 2 })
-	w.silence(true, fresh...)
-	w.must(mgl.choose(fresh...))
-	released := func(code casework.BalaiCode) bool { return w.wardAt(code).released() }
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick, "BTR", "BKS")
+		mgl := w.of("MGL")
+		blob := mgl.attach("owner", "surat")
+		mgl.waitKept()
+		w.until("all to be candidates", func() bool { return len(mgl.candidates()) == 4 })
+		former := mgl.settings().InForce
+		fresh := w.othersThan(former)
+		w.until("both to say that they keep it", func() bool { return len(mgl.statedKeepersOf("MGL")) == 2 })
+		w.silence(true, fresh...)
+		w.must(mgl.choose(fresh...))
+		released := func(code casework.BalaiCode) bool { return w.wardAt(code).released() }
 
-	mgl.waitKeptAt("selagi berganti", former...)
-	w.silence(false, fresh[0])
-	mgl.waitKeptAt("satu sudah utuh", fresh[0])
-	mgl.waitKeptAt("yang lain belum", former[0], former[1])
-	if slices.ContainsFunc(former, released) {
-		t.Fatal("a keeper was released before both new ones had a copy")
-	}
-	w.silence(false, fresh[1])
-	w.until("the release", func() bool { return released(former[0]) && released(former[1]) })
-	for _, code := range fresh {
-		if !w.wardAt(code).has(blobNames([]string{blob})[0]) {
-			t.Errorf("%s lacks a document, and the former keepers are released", code)
+		mgl.waitKeptAt("selagi berganti", former...)
+		w.silence(false, fresh[0])
+		mgl.waitKeptAt("satu sudah utuh", fresh[0])
+		mgl.waitKeptAt("yang lain belum", former[0], former[1])
+		if slices.ContainsFunc(former, released) {
+			t.Fatal("a keeper was released before both new ones had a copy")
 		}
-	}
+		w.silence(false, fresh[1])
+		w.until("the release", func() bool { return released(former[0]) && released(former[1]) })
+		for _, code := range fresh {
+			if !w.wardAt(code).has(blobNames([]string{blob})[0]) {
+				t.Errorf("%s lacks a document, and the former keepers are released", code)
+			}
+		}
 
-	w.ahead.Store(int64(36 * day))
-	mgl.waitKeptAt("sesudah berganti", fresh...)
-	for _, code := range former {
-		if w.of(code).expireAll(); w.wardAt(code) != nil {
-			t.Errorf("%s still has something after 35 days", code)
+		w.ahead.Store(int64(36 * day))
+		mgl.waitKeptAt("sesudah berganti", fresh...)
+		for _, code := range former {
+			if w.of(code).expireAll(); w.wardAt(code) != nil {
+				t.Errorf("%s still has something after 35 days", code)
+			}
 		}
-	}
-	if back, _, err := w.burn(); err != nil || noteOf(back, "owner") != "sesudah berganti" || documentOf(back, "owner", blob) != "surat" {
-		t.Errorf("from the new keepers: %v", err)
-	}
+		if back, _, err := w.burn(); err != nil || noteOf(back, "owner") != "sesudah berganti" || documentOf(back, "owner", blob) != "surat" {
+			t.Errorf("from the new keepers: %v", err)
+		}
+	})
 }
 
 func TestAKeeperThatLeavesOrIsSuspendedIsReplaced(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, tick, "BTR", "BKS")
-	mgl := w.of("MGL")
-	w.until("all to be candidates", func() bool { return len(mgl.candidates()) == 4 })
-	w.must(mgl.choose("GWA", "SRK"))
-	mgl.waitKeptAt("sebelumnya", "GWA", "SRK")
-	w.change(func() { w.standing["GWA"], w.standing["SRK"] = ledger.Left, ledger.Suspended })
-	mgl.waitKeptAt("sesudahnya", "BTR", "BKS")
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick, "BTR", "BKS")
+		mgl := w.of("MGL")
+		w.until("all to be candidates", func() bool { return len(mgl.candidates()) == 4 })
+		w.must(mgl.choose("GWA", "SRK"))
+		mgl.waitKeptAt("sebelumnya", "GWA", "SRK")
+		w.change(func() { w.standing["GWA"], w.standing["SRK"] = ledger.Left, ledger.Suspended })
+		mgl.waitKeptAt("sesudahnya", "BTR", "BKS")
 
-	w.ahead.Store(int64(36 * day))
-	if w.of("GWA").expireAll(); w.wardAt("GWA") != nil {
-		t.Error("a balai that has left keeps a copy beyond its term, and nobody can release it")
-	}
-	w.change(func() { w.standing["SRK"] = ledger.Active })
-	mgl.waitKeptAt("pilihan kepala berlaku lagi", "SRK")
+		w.ahead.Store(int64(36 * day))
+		if w.of("GWA").expireAll(); w.wardAt("GWA") != nil {
+			t.Error("a balai that has left keeps a copy beyond its term, and nobody can release it")
+		}
+		w.change(func() { w.standing["SRK"] = ledger.Active })
+		mgl.waitKeptAt("pilihan kepala berlaku lagi", "SRK")
+	})
 }
 
 func TestAKeeperThatLostItsDiskGetsAllAgain(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, tick)
-	mgl := w.of("MGL")
-	blob := mgl.attach("owner", "surat")
-	mgl.restrict("owner", true)
-	mgl.waitKept()
-	w.silence(true, "GWA")
-	gwa := w.of("GWA")
-	gwa.stop()
-	w.must(os.RemoveAll(filepath.Join(gwa.cfg.Dir, keptFolder))) // no backup has it
-	gwa.start()
-	w.silence(false, "GWA")
-	mgl.waitKeptAt("sesudahnya", "GWA")
-	mgl.waitKept()
-	mgl.waitNoesAt("GWA", 1)
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		blob := mgl.attach("owner", "surat")
+		mgl.restrict("owner", true)
+		mgl.waitKept()
+		w.silence(true, "GWA")
+		gwa := w.of("GWA")
+		gwa.stop()
+		w.must(os.RemoveAll(filepath.Join(gwa.cfg.Dir, keptFolder))) // no backup has it
+		gwa.start()
+		w.silence(false, "GWA")
+		mgl.waitKeptAt("sesudahnya", "GWA")
+		mgl.waitKept()
+		mgl.waitNoesAt("GWA", 1)
 
-	mgl.stop()
-	w.silence(true, "SRK")
-	w.change(func() { w.admitted++ })
-	if back, _, err := w.fetchFrom("GWA"); err != nil || noteOf(back, "owner") != "sesudahnya" || documentOf(back, "owner", blob) != "surat" {
-		t.Errorf("from that keeper alone: %v", err)
-	}
+		mgl.stop()
+		w.silence(true, "SRK")
+		w.change(func() { w.admitted++ })
+		if back, _, err := w.fetchFrom("GWA"); err != nil || noteOf(back, "owner") != "sesudahnya" || documentOf(back, "owner", blob) != "surat" {
+			t.Errorf("from that keeper alone: %v", err)
+		}
+	})
 }
 
 func TestAMemberThatSaysNothingOfKeepingCannotBeChosen(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, tick)
-	mgl, gwa := w.of("MGL"), w.of("GWA")
-	gwa.stop()
-	w.change(func() { delete(w.said, "GWA") }) // as a node of an earlier release
-	w.until("SRK to speak", func() bool { return len(mgl.candidates()) == 1 })
-	if err := mgl.choose("GWA"); !errors.Is(err, casework.Invalid) {
-		t.Errorf("the head chooses it: %v", err)
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl, gwa := w.of("MGL"), w.of("GWA")
+		gwa.stop()
+		w.change(func() { delete(w.said, "GWA") }) // as a node of an earlier release
+		w.until("SRK to speak", func() bool { return len(mgl.candidates()) == 1 })
+		if err := mgl.choose("GWA"); !errors.Is(err, casework.Invalid) {
+			t.Errorf("the head chooses it: %v", err)
+		}
+	})
 }
 
 func TestAMemberGetsNothingBySayingThatItIsAKeeper(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, tick, "BTR")
-	mgl := w.of("MGL")
-	mgl.waitKept()
-	keepers := mgl.settings().InForce
-	other := w.of(w.othersThan(keepers)[0])
-	w.until("its own statement", func() bool { return len(mgl.candidates()) == 3 })
-	w.silence(true, keepers[0]) // while a keeper has trouble, former ones go on
-	mgl.waitKeptAt("satu", keepers[1])
-	w.must(other.StateKeeping([]byte(`{"keeps":["MGL"],"handed":[{"balai":"MGL","admitted":7}]}`)))
-	w.until("it to be asked", func() (asked bool) { w.change(func() { asked = w.bytes[other.code] > 0 }); return asked })
-	mgl.waitKeptAt("dua", keepers[1])
-	mgl.waitKeptAt("tiga", keepers[1])
-	if w.wardAt(other.code) != nil || len(mgl.returned()) > 0 {
-		t.Errorf("it got a copy, or is believed: %v", mgl.returned())
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick, "BTR")
+		mgl := w.of("MGL")
+		mgl.waitKept()
+		keepers := mgl.settings().InForce
+		other := w.of(w.othersThan(keepers)[0])
+		w.until("its own statement", func() bool { return len(mgl.candidates()) == 3 })
+		w.silence(true, keepers[0]) // while a keeper has trouble, former ones go on
+		mgl.waitKeptAt("satu", keepers[1])
+		w.must(other.StateKeeping([]byte(`{"keeps":["MGL"],"handed":[{"balai":"MGL","admitted":7}]}`)))
+		w.until("it to be asked", func() (asked bool) { w.change(func() { asked = w.bytes[other.code] > 0 }); return asked })
+		mgl.waitKeptAt("dua", keepers[1])
+		mgl.waitKeptAt("tiga", keepers[1])
+		if w.wardAt(other.code) != nil || len(mgl.returned()) > 0 {
+			t.Errorf("it got a copy, or is believed: %v", mgl.returned())
+		}
+	})
 }

@@ -13,66 +13,71 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/nodetest/wait"
 )
 
 func TestARestoredNodeHearsAllKeepersFirst(t *testing.T) {
 	t.Parallel()
-	now, long := time.Now(), time.Now().Add(-61*time.Minute)
-	whole := link{signed: []byte{1}}
-	w := newWorld(t, -1)
-	for what, c := range map[string]struct {
-		lagging, other laneState
-		sure           bool
-	}{
-		"the other is silent":                              {laneState{heard: now, whole: whole}, laneState{}, false},
-		"the other is newer":                               {laneState{heard: long, whole: whole}, laneState{heard: now, whole: whole, newer: true}, false},
-		"the other has no more":                            {laneState{heard: now, whole: whole}, laneState{heard: now, whole: whole}, true},
-		"one has nothing, the other is silent for an hour": {laneState{heard: long}, laneState{}, true},
-		"the other is silent for an hour":                  {laneState{heard: long, whole: whole}, laneState{}, true},
-	} {
-		s := New(w.of("MGL").folder, w.of("MGL"), nil, nil)
-		s.every, s.begun = time.Minute, long
-		s.lanes["GWA"], s.lanes["SRK"] = &lane{keeper: "GWA", laneState: c.lagging}, &lane{keeper: "SRK", laneState: c.other}
-		if s.isSure(&offer{chain: chain{Unsure: true}}) != c.sure || s.sure.Load() != c.sure {
-			t.Errorf("%s, and sure is not %v", what, c.sure)
+	wait.Bubble(t, func(t *testing.T) {
+		now, long := time.Now(), time.Now().Add(-61*time.Minute)
+		whole := link{signed: []byte{1}}
+		w := newWorld(t, -1)
+		for what, c := range map[string]struct {
+			lagging, other laneState
+			sure           bool
+		}{
+			"the other is silent":                              {laneState{heard: now, whole: whole}, laneState{}, false},
+			"the other is newer":                               {laneState{heard: long, whole: whole}, laneState{heard: now, whole: whole, newer: true}, false},
+			"the other has no more":                            {laneState{heard: now, whole: whole}, laneState{heard: now, whole: whole}, true},
+			"one has nothing, the other is silent for an hour": {laneState{heard: long}, laneState{}, true},
+			"the other is silent for an hour":                  {laneState{heard: long, whole: whole}, laneState{}, true},
+		} {
+			s := New(w.of("MGL").folder, w.of("MGL"), nil, nil)
+			s.every, s.begun = time.Minute, long
+			s.lanes["GWA"], s.lanes["SRK"] = &lane{keeper: "GWA", laneState: c.lagging}, &lane{keeper: "SRK", laneState: c.other}
+			if s.isSure(&offer{chain: chain{Unsure: true}}) != c.sure || s.sure.Load() != c.sure {
+				t.Errorf("%s, and sure is not %v", what, c.sure)
+			}
 		}
-	}
+	})
 }
 
 func TestABaseThatFailsLeavesNothingAndHoldsNoBatchBack(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, -1)
-	mgl := w.of("MGL")
-	mgl.stop()
-	own := filepath.Join(mgl.cfg.Dir, ownFolder, piecesFolder)
-	count := func() int { all, _ := os.ReadDir(own); return len(all) }
-	var fullAt atomic.Int64 // pieces
-	mgl.cfg.Tuning.System.Room = func(string) (uint64, uint64, error) {
-		if n := fullAt.Load(); n > 0 && int64(count()) >= n {
-			return 2, 1e12, nil
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, -1)
+		mgl := w.of("MGL")
+		mgl.stop()
+		own := filepath.Join(mgl.cfg.Dir, ownFolder, piecesFolder)
+		count := func() int { all, _ := os.ReadDir(own); return len(all) }
+		var fullAt atomic.Int64 // pieces
+		mgl.cfg.Tuning.System.Room = func(string) (uint64, uint64, error) {
+			if n := fullAt.Load(); n > 0 && int64(count()) >= n {
+				return 2, 1e12, nil
+			}
+			return 1e12, 1e12, nil
 		}
-		return 1e12, 1e12, nil
-	}
-	mgl = mgl.start()
-	c, err := openCutter(mgl.folder)
-	w.must(err)
-	for i := range 200 {
-		mgl.write(strings.Repeat("o", 1+i%20)+string(rune('a'+i/20)), "catatan")
-	}
-	fullAt.Store(2) // the key and one part
-	if err := mgl.cut(t.Context(), c, w.recipient); !errors.Is(err, errNoRoom) || count() != 0 {
-		t.Fatalf("%d pieces stay: %v", count(), err)
-	}
-	fullAt.Store(0)
-	w.must(mgl.cut(t.Context(), c, w.recipient))
+		mgl = mgl.start()
+		c, err := openCutter(mgl.folder)
+		w.must(err)
+		for i := range 200 {
+			mgl.write(strings.Repeat("o", 1+i%20)+string(rune('a'+i/20)), "catatan")
+		}
+		fullAt.Store(2) // the key and one part
+		if err := mgl.cut(t.Context(), c, w.recipient); !errors.Is(err, errNoRoom) || count() != 0 {
+			t.Fatalf("%d pieces stay: %v", count(), err)
+		}
+		fullAt.Store(0)
+		w.must(mgl.cut(t.Context(), c, w.recipient))
 
-	before := count()
-	mgl.write("oa", "diubah")
-	w.ahead.Store(int64(29 * day))
-	fullAt.Store(int64(before + 1))
-	if err := mgl.cut(t.Context(), c, w.recipient); !errors.Is(err, errNoRoom) || count() != before+1 || mgl.offer.Load().N != 1 {
-		t.Errorf("%d pieces after %d, batch %d is offered: %v", count(), before, mgl.offer.Load().N, err)
-	}
+		before := count()
+		mgl.write("oa", "diubah")
+		w.ahead.Store(int64(29 * day))
+		fullAt.Store(int64(before + 1))
+		if err := mgl.cut(t.Context(), c, w.recipient); !errors.Is(err, errNoRoom) || count() != before+1 || mgl.offer.Load().N != 1 {
+			t.Errorf("%d pieces after %d, batch %d is offered: %v", count(), before, mgl.offer.Load().N, err)
+		}
+	})
 }
 
 // bareWard returns a ward, and what makes records whose piece it has.
@@ -141,11 +146,13 @@ func TestAMemberThatKnowsNoKeysHasNoVote(t *testing.T) {
 
 func TestNewerWorkThatWasSeenIsNotDroppedInSilence(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, -1)
-	sh, err := openShelf(t.TempDir())
-	w.must(errors.Join(err, noteNewer(sh.dir, time.Now()), noteNewer(sh.dir, time.Time{}))) // the second try hears nobody
-	_, err = (&fetch{shelf: sh}).newest(t.Context(), folder.Config{}, w.recovery, w.of("MGL").folder, new(Restored))
-	if !errors.Is(err, casework.Unavailable) || !strings.Contains(err.Error(), "--file-only") {
-		t.Errorf("with silent keepers: %v", err)
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, -1)
+		sh, err := openShelf(t.TempDir())
+		w.must(errors.Join(err, noteNewer(sh.dir, time.Now()), noteNewer(sh.dir, time.Time{}))) // the second try hears nobody
+		_, err = (&fetch{shelf: sh}).newest(t.Context(), folder.Config{}, w.recovery, w.of("MGL").folder, new(Restored))
+		if !errors.Is(err, casework.Unavailable) || !strings.Contains(err.Error(), "--file-only") {
+			t.Errorf("with silent keepers: %v", err)
+		}
+	})
 }

@@ -13,6 +13,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/nodetest/wait"
 )
 
 func (b *balai) restrict(id string, holds bool) {
@@ -37,67 +38,71 @@ func (w *world) waitNoesAt(keeper casework.BalaiCode, lines int) {
 
 func TestANodeOfAnOlderStateRepeatsTheNoesThatItLacks(t *testing.T) {
 	t.Parallel()
-	const consents = 800 // more than one answer holds
-	w := newWorld(t, tick)
-	mgl := w.of("MGL")
-	mgl.restrict("known", true)
-	mgl.restrict("restricted", false)
-	mgl.restrict("lifted", false)
-	mgl.waitKept()
-	w.waitNoesAt("GWA", 1)
-	image := mgl.image()
+	wait.Bubble(t, func(t *testing.T) {
+		const consents = 800 // more than one answer holds
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		mgl.restrict("known", true)
+		mgl.restrict("restricted", false)
+		mgl.restrict("lifted", false)
+		mgl.waitKept()
+		w.waitNoesAt("GWA", 1)
+		image := mgl.image()
 
-	w.silence(true, "SRK") // it learns of them from the node that has heard them
-	mgl = mgl.start()
-	mgl.restrict("restricted", true)
-	mgl.restrict("lifted", true)
-	w.waitNoesAt("GWA", 3)
-	mgl.restrict("lifted", false)
-	w.must(mgl.folder.DB.Update(t.Context(), func(tx casework.Tx) (err error) {
-		for i := range consents {
-			err = errors.Join(err, tx.Put(table.Consents, "restricted", fmt.Sprint(i), casework.Consent{Name: "Sumirah", Withdrawn: time.Now()}))
+		w.silence(true, "SRK") // it learns of them from the node that has heard them
+		mgl = mgl.start()
+		mgl.restrict("restricted", true)
+		mgl.restrict("lifted", true)
+		w.waitNoesAt("GWA", 3)
+		mgl.restrict("lifted", false)
+		w.must(mgl.folder.DB.Update(t.Context(), func(tx casework.Tx) (err error) {
+			for i := range consents {
+				err = errors.Join(err, tx.Put(table.Consents, "restricted", fmt.Sprint(i), casework.Consent{Name: "Sumirah", Withdrawn: time.Now()}))
+			}
+			return err
+		}))
+		w.waitNoesAt("GWA", 4+consents)
+		if mgl.stop(); bytes.Contains(w.noesAt("GWA"), []byte("restricted")) || len(w.repeated) > 0 {
+			t.Errorf("a keeper reads them, or the node repeats its own: %v", w.repeated)
 		}
-		return err
-	}))
-	w.waitNoesAt("GWA", 4+consents)
-	if mgl.stop(); bytes.Contains(w.noesAt("GWA"), []byte("restricted")) || len(w.repeated) > 0 {
-		t.Errorf("a keeper reads them, or the node repeats its own: %v", w.repeated)
-	}
 
-	mgl.cfg.Dir = image
-	w.silence(false, "SRK")
-	mgl = mgl.start()
-	w.waitNoesAt("SRK", 4+consents)
-	mgl.stop()
-	limits := slices.DeleteFunc(slices.Clone(w.repeated), func(n access.No) bool { return n.Table != table.Limits })
-	if len(w.repeated) != consents+1 || len(limits) != 1 || limits[0].Owner != "restricted" {
-		t.Errorf("%d were repeated, among them %v", len(w.repeated), limits)
-	}
-	if w.waitNoesAt("GWA", 4+consents); bytes.Contains(fmt.Append(nil, w.repeated), []byte("Sumirah")) {
-		t.Error("a no holds words of its row")
-	}
+		mgl.cfg.Dir = image
+		w.silence(false, "SRK")
+		mgl = mgl.start()
+		w.waitNoesAt("SRK", 4+consents)
+		mgl.stop()
+		limits := slices.DeleteFunc(slices.Clone(w.repeated), func(n access.No) bool { return n.Table != table.Limits })
+		if len(w.repeated) != consents+1 || len(limits) != 1 || limits[0].Owner != "restricted" {
+			t.Errorf("%d were repeated, among them %v", len(w.repeated), limits)
+		}
+		if w.waitNoesAt("GWA", 4+consents); bytes.Contains(fmt.Append(nil, w.repeated), []byte("Sumirah")) {
+			t.Error("a no holds words of its row")
+		}
+	})
 }
 
 func TestOnlyANoHurriesABatch(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, -1)
-	mgl := w.of("MGL")
-	list, err := openNoList(mgl.folder)
-	w.must(err)
-	w.must(mgl.folder.DB.Update(t.Context(), func(tx casework.Tx) error {
-		return errors.Join(
-			tx.Put(table.Tokens, casework.NodeOwner, "used", access.Token{Used: time.Now()}),
-			tx.Put(table.Users, casework.NodeOwner, "guessed", map[string]int{"failed": 3}),
-			tx.Put(table.Consents, "c", "given", casework.Consent{}),
-			tx.Put(table.Cases, "c", "c", casework.Case{ID: "c", State: casework.Open, Secrecy: []casework.Secrecy{casework.SecretHIV}}),
-		)
-	}))
-	for range 2 {
-		rows, err := list.subjects()
-		if w.must(errors.Join(err, list.note(t.Context(), rows))); list.count() != 1 {
-			t.Errorf("one secret case makes the lines %v", list.last)
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, -1)
+		mgl := w.of("MGL")
+		list, err := openNoList(mgl.folder)
+		w.must(err)
+		w.must(mgl.folder.DB.Update(t.Context(), func(tx casework.Tx) error {
+			return errors.Join(
+				tx.Put(table.Tokens, casework.NodeOwner, "used", access.Token{Used: time.Now()}),
+				tx.Put(table.Users, casework.NodeOwner, "guessed", map[string]int{"failed": 3}),
+				tx.Put(table.Consents, "c", "given", casework.Consent{}),
+				tx.Put(table.Cases, "c", "c", casework.Case{ID: "c", State: casework.Open, Secrecy: []casework.Secrecy{casework.SecretHIV}}),
+			)
+		}))
+		for range 2 {
+			rows, err := list.subjects()
+			if w.must(errors.Join(err, list.note(t.Context(), rows))); list.count() != 1 {
+				t.Errorf("one secret case makes the lines %v", list.last)
+			}
 		}
-	}
+	})
 }
 
 func FuzzLinesOfNoes(f *testing.F) {
@@ -127,36 +132,38 @@ func FuzzLinesOfNoes(f *testing.F) {
 
 func TestAnOlderStateDoesNotBringALiftedNoBack(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, tick)
-	mgl := w.of("MGL")
-	mgl.restrict("lifted", true)
-	mgl.waitKept()
-	w.waitNoesAt("GWA", 1)
-	image := mgl.image()
-	mgl = mgl.start()
-	mgl.restrict("lifted", false)
-	w.waitNoesAt("GWA", 2)
-	mgl.stop()
-
-	mgl.cfg.Dir = image
-	for _, other := range []string{"first start", "second start"} {
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		mgl.restrict("lifted", true)
+		mgl.waitKept()
+		w.waitNoesAt("GWA", 1)
+		image := mgl.image()
 		mgl = mgl.start()
-		l := mgl.noes.Load()
-		w.until("the lifting to be heard", func() bool { return l.count() >= 2 })
-		before := l.count()
-		mgl.restrict("lifted", true) // written again, as it was
-		mgl.restrict(other, true)
-		w.until("the next no", func() bool { return l.count() > before })
+		mgl.restrict("lifted", false)
+		w.waitNoesAt("GWA", 2)
 		mgl.stop()
-		if last := l.last[access.No{Table: table.Limits, Owner: "lifted", ID: "lifted"}]; last.Says != "" {
-			t.Fatalf("at the %s the list says %+v", other, last)
-		}
-	}
 
-	mgl = mgl.start()
-	mgl.restrict("lifted", false)
-	mgl.restrict("third start", true)
-	w.waitNoesAt("GWA", 5)
-	mgl.restrict("lifted", true) // now it is news
-	w.waitNoesAt("GWA", 6)
+		mgl.cfg.Dir = image
+		for _, other := range []string{"first start", "second start"} {
+			mgl = mgl.start()
+			l := mgl.noes.Load()
+			w.until("the lifting to be heard", func() bool { return l.count() >= 2 })
+			before := l.count()
+			mgl.restrict("lifted", true) // written again, as it was
+			mgl.restrict(other, true)
+			w.until("the next no", func() bool { return l.count() > before })
+			mgl.stop()
+			if last := l.last[access.No{Table: table.Limits, Owner: "lifted", ID: "lifted"}]; last.Says != "" {
+				t.Fatalf("at the %s the list says %+v", other, last)
+			}
+		}
+
+		mgl = mgl.start()
+		mgl.restrict("lifted", false)
+		mgl.restrict("third start", true)
+		w.waitNoesAt("GWA", 5)
+		mgl.restrict("lifted", true) // now it is news
+		w.waitNoesAt("GWA", 6)
+	})
 }
