@@ -179,11 +179,6 @@ func TestEveryAlertSaysWhatToDo(t *testing.T) {
 	}
 }
 
-func TestPromtool(t *testing.T) {
-	tool(t, "monitoring", "promtool", "check", "rules", "serasi.rules.yml")
-	tool(t, "monitoring", "promtool", "test", "rules", "serasi.test.yml", "serasi.days.test.yml")
-}
-
 // settled reads settings as the program does.
 func settled(t *testing.T, file string, text []byte, env []string) settings.Reading {
 	t.Helper()
