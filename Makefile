@@ -23,11 +23,9 @@ INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 demo: build
 	$(PROGRAM) demo --dir $(DEMO)
 
-## test: every package and every behaviour, once, built with the flags of the program.
-## The last lines name what was not tried for want of a tool; Chromium is one that
-## shows much (Debian: apt-get install chromium).
-## RAPID_SEED=0 tries the properties with other dice each time; a gate answers the
-## same twice.
+## test: all tests, once. The last lines name those that were skipped because a tool is missing,
+## such as Chromium (Debian: apt-get install chromium).
+## The property tests have a fixed seed; RAPID_SEED=0 draws a new one each time.
 export RAPID_SEED ?= 1
 SUM     := gotestsum
 SUM_VER := v1.13.0
@@ -40,25 +38,27 @@ TESTFLAGS := -vet=off -count=1 -timeout 20m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
 LEAKS   := serasi/node/leaktest
 QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(DOORS)))
-## The quick packages run one by one beside the whole nodes, the longest first. The doors
-## come afterwards: their many processes would starve the one that holds all whole nodes.
+## The nodes of the tests call fsync very often, so their folders are in memory if 4 GiB are free there.
+## The tests of `make gate` use the disk.
+IN_MEMORY = $(shell findmnt -bno AVAIL,OPTIONS /dev/shm 2>/dev/null | awk 'END { if ($$1 > 4 * 2^30 && $$2 ~ /^rw/ && $$2 !~ /noexec/) print "TMPDIR=/dev/shm" }')
+## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
+## processes come afterwards, because they run on the wall clock.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
-	$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
+	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	$(IN_MEMORY) $(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
 	$(INSTALL) gotest.tools/gotestsum@$(SUM_VER)
 	mv bin/$(SUM) $@
 
-## proof: all that can be proved, before a release: deploy/guide/testing.md says what each part
-## proves. PROOF=1 tells a test to look as widely as it can.
+## proof: every check, before a release; deploy/guide/testing.md describes the parts.
+## PROOF=1 makes a test try all its cases instead of a sample.
 proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
 	PROOF=1 $(MAKE) prove-guide
 	$(MAKE) fuzz FUZZTIME=500x
 
-## gate: the part of the proof that every change must pass after lint and test, chosen so that
-## two slow cores do all three in 45 minutes
+## gate: the required checks, which every change must pass after lint and test
 GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^rollout$$
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff
 gate: prove-deaths prove-histories prove-guide
@@ -73,7 +73,8 @@ prove-races:
 	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3 -skip '^TestPromisedNamesStay$$'
 	CGO_ENABLED=1 $(SUMMED) serasi/node/wholetest -- -race $(TESTFLAGS) -timeout 30m -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
 
-## prove-deaths: without the race detector, for they are many; node/handoff dies them with it
+## prove-deaths: kill whole nodes at every crash point, and search for leaks. Too slow for -race;
+## node/handoff's own crash tests run with it.
 prove-deaths: export PROOF = 1
 prove-deaths:
 	$(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
@@ -84,8 +85,8 @@ SEEDS ?= 980024787 4 5
 prove-histories:
 	SEED='$(SEEDS)' HISTORY=0s $(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -run '^TestHistories$$'
 
-## prove-doors: other programs do most of the work here: a browser, nodes, a Debian. Side by
-## side they would starve each other.
+## prove-doors: all cases of the browser, command-line and package tests. One package runs at a time,
+## because each starts many processes.
 prove-doors: export PROOF = 1
 prove-doors:
 	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -timeout 40m -p 1; code=$$?; $(UNTRIED); $(CRASHES); exit $$code
@@ -142,7 +143,7 @@ install: build
 release:
 	deploy/release.sh $(MODULE) $(TAG)
 
-## lint: house rules; the linter is built once into bin/
+## lint: the rules of .golangci.yml; the linter is built once into bin/
 lint: bin/$(LINT)-$(LINT_VER)
 	bin/$(LINT)-$(LINT_VER) run ./...
 
