@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"serasi/node"
@@ -95,13 +96,14 @@ func (f *fleet) takeIn(ctx context.Context, wave []*demoNode, asked map[*demoNod
 // are cheap, and is stopped again.
 func (f *fleet) letAsk(ctx context.Context, newcomers []*demoNode) (map[*demoNode]node.Made, error) {
 	asked := map[*demoNode]node.Made{}
+	var askedMu sync.Mutex
 	for few := range slices.Chunk(newcomers, 4) {
 		err := inParallel(few, func(n *demoNode) error {
 			made, err := f.askToJoin(ctx, f.state.Nodes[0], n)
 			if err == nil {
-				f.mu.Lock()
+				askedMu.Lock()
 				asked[n] = made
-				f.mu.Unlock()
+				askedMu.Unlock()
 				err = f.startWithAdmin(ctx, n, made)
 			}
 			if err == nil {

@@ -12,7 +12,7 @@ import (
 
 // onSIGHUP calls do at each SIGHUP, until the function it returns is called; that
 // one waits for a call under way.
-func (r *runner) onSIGHUP(do func()) (stop func()) {
+func onSIGHUP(do func()) (stop func()) {
 	hup, end := make(chan os.Signal, 1), make(chan struct{})
 	signal.Notify(hup, syscall.SIGHUP)
 	var all sync.WaitGroup

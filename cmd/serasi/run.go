@@ -71,7 +71,7 @@ type runner struct {
 	level *slog.LevelVar
 	log   *slog.Logger
 
-	trials trials
+	trials *supervisor
 }
 
 func (a *app) newRunner(cmd *cobra.Command, now nodeSettings) *runner {
@@ -83,6 +83,7 @@ func (a *app) newRunner(cmd *cobra.Command, now nodeSettings) *runner {
 	} else {
 		r.log = slog.New(slog.NewTextHandler(a.stderr, opts))
 	}
+	r.trials = a.newSupervisor(cmd, now, r.log)
 	return r
 }
 
@@ -93,16 +94,16 @@ func levelOf(name string) slog.Level {
 // run keeps a node running until ctx ends. It reopens a node that asks for it, lets a new
 // program have its trial, and returns if the node cannot go on.
 func (r *runner) run(ctx context.Context, cfg node.Config) error {
-	for due := r.resumeTrial(ctx); ; {
+	for due := r.trials.resumeTrial(ctx); ; {
 		if due {
-			if err := r.try(ctx); err != nil || ctx.Err() != nil {
+			if err := r.trials.try(ctx); err != nil || ctx.Err() != nil {
 				return err
 			}
 		}
 		err := r.openAndRun(ctx, &cfg)
 		switch due = errors.Is(err, errTrial); {
 		case due:
-			r.tell(r.t("Simpul mencoba program baru, %s.", "The node tries the new program, %s."), r.trials.last.Version)
+			r.tell(r.t("Simpul mencoba program baru, %s.", "The node tries the new program, %s."), r.trials.trialVersion())
 			debug.FreeOSMemory() // this process only watches now
 		case errors.Is(err, node.ErrAgain):
 			r.tell("%s", r.t("Simpul membuka diri lagi; sebabnya di log.", "The node opens again; its log says why."))
@@ -125,13 +126,13 @@ func (r *runner) run(ctx context.Context, cfg node.Config) error {
 func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
 	node.KeepWithinMemory()
 	n, err := node.Open(*cfg)
-	if err := r.wentBack(err); err != nil {
+	if err := r.trials.wentBack(err); err != nil {
 		return err
 	}
 	r.tell(r.t("Simpul %s berjalan di %s; Ctrl-C untuk berhenti.", "Node %s runs at %s; Ctrl-C to stop."), n.Code(), n.URL())
 	r.greet(ctx, n)
-	stop := r.onSIGHUP(func() { r.reload(n, cfg) })
-	err = r.runUntilTrial(ctx, n)
+	stop := onSIGHUP(func() { r.reload(n, cfg) })
+	err = r.trials.runUntilTrial(ctx, n)
 	stop()
 	return errors.Join(err, n.Close())
 }

@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"os/exec"
 	"strings"
 	"syscall"
 	"time"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"serasi/node"
@@ -27,48 +29,61 @@ const (
 	trialStop   = 45 * time.Second // for a program to stop before it is killed; systemd waits 60
 )
 
-// trials is the side of an upgrade that serasi run has.
-type trials struct {
+// A supervisor is the part of an upgrade that runs inside serasi run: it tries the staged program, and falls back if that fails.
+type supervisor struct {
+	*app
+	cmd      *cobra.Command
+	settings nodeSettings // as at the start; a reload changes none of those that a trial reads
+	log      *slog.Logger
+
 	stage   staging
 	last    trial   // the newest that this process has seen
 	outcome outcome // of the last, while it is not over
 }
 
+// newSupervisor returns the supervisor of the node that cmd runs.
+func (a *app) newSupervisor(cmd *cobra.Command, settings nodeSettings, log *slog.Logger) *supervisor {
+	return &supervisor{app: a, cmd: cmd, settings: settings, log: log}
+}
+
+// trialVersion returns the version of the program that is being tried.
+func (s *supervisor) trialVersion() string { return s.last.Version }
+
 // resumeTrial reports whether a crash or a restart has cut a trial short. One that this folder
 // has not begun is passed over: it may have been restored to get away from that program.
-func (r *runner) resumeTrial(ctx context.Context) bool {
-	s, err := findStage()
-	if err != nil || s.onTrial() {
+func (s *supervisor) resumeTrial(ctx context.Context) bool {
+	stage, err := findStage()
+	if err != nil || stage.onTrial() {
 		return false
 	}
-	r.trials.stage = s
-	t, asked := r.askedHere()
+	s.stage = stage
+	t, asked := s.askedHere()
 	if !asked {
-		_ = os.Remove(r.file(outcomeFile)) // tells serasi upgrade that the installed program runs
+		_ = os.Remove(s.file(outcomeFile)) // tells serasi upgrade that the installed program runs
 		return false
 	}
-	r.trials.last = t
+	s.last = t
 	o := outcomeOf(t)
-	if _, err := r.localStatus(ctx); o.State == "" || o.State == trialBack || err == nil { // or the node runs already
+	if _, err := s.localStatus(ctx); o.State == "" || o.State == trialBack || err == nil { // or the node runs already
 		return false
 	}
-	r.trials.outcome = o
+	s.outcome = o
 	return true
 }
 
-func (r *runner) askedHere() (trial, bool) {
-	t, asked := r.trials.stage.asked()
+func (s *supervisor) askedHere() (trial, bool) {
+	t, asked := s.stage.asked()
 	if !asked {
 		return t, false
 	}
-	ours, err := os.Stat(r.dir)
+	ours, err := os.Stat(s.dir)
 	theirs, also := os.Stat(t.Dir)
 	return t, err == nil && also == nil && os.SameFile(ours, theirs)
 }
 
 // runUntilTrial runs a node, and returns errTrial if it stopped for one.
-func (r *runner) runUntilTrial(ctx context.Context, n *node.Node) error {
-	if r.trials.stage.dir == "" {
+func (s *supervisor) runUntilTrial(ctx context.Context, n *node.Node) error {
+	if s.stage.dir == "" {
 		return n.Run(ctx)
 	}
 	running, stop := context.WithCancel(ctx)
@@ -81,40 +96,40 @@ func (r *runner) runUntilTrial(ctx context.Context, n *node.Node) error {
 			return err
 		case <-look:
 		}
-		t, asked := r.askedHere()
-		if !asked || t.ID == r.trials.last.ID {
+		t, asked := s.askedHere()
+		if !asked || t.ID == s.last.ID {
 			continue
 		}
-		r.trials.last, r.trials.outcome = t, outcome{Trial: t.ID}
-		if r.noteTrial(trialBegun) { // or a crash would forget it
+		s.last, s.outcome = t, outcome{Trial: t.ID}
+		if s.noteTrial(trialBegun) { // or a crash would forget it
 			stop()
 			return errors.Join(errTrial, <-ended)
 		}
-		r.trials.outcome = outcome{}
+		s.outcome = outcome{}
 	}
 }
 
-func (r *runner) noteTrial(state string) bool {
-	r.trials.outcome.State = state
-	err := writeSmall(r.file(outcomeFile), r.trials.outcome)
+func (s *supervisor) noteTrial(state string) bool {
+	s.outcome.State = state
+	err := writeSmall(s.file(outcomeFile), s.outcome)
 	if err != nil {
-		r.log.Error("the state of the upgrade cannot be written", "state", state, "err", err)
+		s.log.Error("the state of the upgrade cannot be written", "state", state, "err", err)
 	}
 	return err == nil
 }
 
 // try lets the new program run the node, as a child of this process. It returns when ctx ends or that
 // program has failed. If serasi upgrade ends the trial, the installed program takes this process over.
-func (r *runner) try(ctx context.Context) error {
-	t := r.trials.last
-	r.log.Warn("a new program is tried", "version", t.Version)
-	key, err := r.keyPipe()
+func (s *supervisor) try(ctx context.Context) error {
+	t := s.last
+	s.log.Warn("a new program is tried", "version", t.Version)
+	key, err := s.keyPipe()
 	if err != nil {
 		return err
 	}
 	var said lastWords
-	child := exec.Command(r.trials.stage.file(stagedProgram), r.runArgs(key, 3, true)...)
-	child.Stdout, child.Stderr, child.WaitDelay = r.stdout, io.MultiWriter(r.stderr, &said), time.Second
+	child := exec.Command(s.stage.file(stagedProgram), s.runArgs(key, 3, true)...)
+	child.Stdout, child.Stderr, child.WaitDelay = s.stdout, io.MultiWriter(s.stderr, &said), time.Second
 	if key != nil {
 		child.ExtraFiles = []*os.File{key}
 		defer func() { _ = key.Close() }()
@@ -124,37 +139,37 @@ func (r *runner) try(ctx context.Context) error {
 		err = child.Start()
 	}
 	if err == nil {
-		err = r.follow(ctx, child, leash)
+		err = s.follow(ctx, child, leash)
 	}
 	switch {
 	case ctx.Err() != nil:
 		return nil
 	case err == nil:
-		return r.handOver()
+		return s.handOver()
 	}
-	r.log.Error("the new program has failed; the installed one goes on", "version", t.Version, "err", err)
-	r.trials.outcome.Why = err.Error() + "\n" + said.String()
+	s.log.Error("the new program has failed; the installed one goes on", "version", t.Version, "err", err)
+	s.outcome.Why = err.Error() + "\n" + said.String()
 	return nil
 }
 
 // follow watches the new program until the trial ends, and stops it. The error says how it failed.
-func (r *runner) follow(ctx context.Context, child *exec.Cmd, leash io.Closer) error {
+func (s *supervisor) follow(ctx context.Context, child *exec.Cmd, leash io.Closer) error {
 	ended := make(chan struct{})
 	go func() { _ = child.Wait(); close(ended) }() // ProcessState says how
 	defer func() {
 		_ = leash.Close()
 		select {
 		case <-ended:
-		case <-time.After(min(trialStop, r.trials.last.Wait)):
+		case <-time.After(min(trialStop, s.last.Wait)):
 			_ = child.Process.Kill()
 			<-ended
 		}
 	}()
-	defer r.onSIGHUP(func() { _ = child.Process.Signal(syscall.SIGHUP) })()
-	t, began, ill, up := r.trials.last, time.Now(), time.Now(), false
-	patient := r.trials.outcome.State == trialStuck // there is nothing to go back to, and a migration takes its time
+	defer onSIGHUP(func() { _ = child.Process.Signal(syscall.SIGHUP) })()
+	t, began, ill, up := s.last, time.Now(), time.Now(), false
+	patient := s.outcome.State == trialStuck // there is nothing to go back to, and a migration takes its time
 	if !patient {
-		r.noteTrial(trialBegun)
+		s.noteTrial(trialBegun)
 	}
 	for look := time.Tick(trialLook); ; {
 		select {
@@ -165,15 +180,15 @@ func (r *runner) follow(ctx context.Context, child *exec.Cmd, leash io.Closer) e
 			return fmt.Errorf("it ended: %s", child.ProcessState)
 		case <-look:
 		}
-		if _, err := os.Lstat(r.trials.stage.file(stagedTrial)); errors.Is(err, os.ErrNotExist) {
+		if _, err := os.Lstat(s.stage.file(stagedTrial)); errors.Is(err, os.ErrNotExist) {
 			return nil
 		}
 		if up {
 			continue
 		}
-		switch err := r.isUp(ctx, t); {
-		case err == nil && time.Since(ill) >= r.steady():
-			up = r.noteTrial(trialUp)
+		switch err := s.isUp(ctx, t); {
+		case err == nil && time.Since(ill) >= s.steady():
+			up = s.noteTrial(trialUp)
 		case err != nil && time.Since(began) > t.Wait && !patient:
 			return fmt.Errorf("it is not up after %s: %w", t.Wait, err)
 		case err != nil:
@@ -182,8 +197,8 @@ func (r *runner) follow(ctx context.Context, child *exec.Cmd, leash io.Closer) e
 	}
 }
 
-func (r *runner) steady() time.Duration {
-	if r.now.Rehearsal {
+func (s *supervisor) steady() time.Duration {
+	if s.settings.Rehearsal {
 		return trialSteady / 10
 	}
 	return trialSteady
@@ -223,24 +238,24 @@ func (a *app) localStatus(ctx context.Context) (client.Status, error) {
 
 // wentBack takes note of how this program opened the folder after a trial had failed, and
 // returns that error with what to do about it.
-func (r *runner) wentBack(opened error) error {
-	o := &r.trials.outcome
+func (s *supervisor) wentBack(opened error) error {
+	o := &s.outcome
 	switch {
 	case o.State == "" || errors.Is(opened, node.ErrAgain) || errors.Is(opened, node.ErrRejoin):
 		return opened
 	case opened == nil:
-		r.noteTrial(trialBack)
+		s.noteTrial(trialBack)
 		*o = outcome{}
 		return nil
 	}
-	o.Stuck = cmp.Or(r.explain(opened).words, opened.Error())
-	r.noteTrial(trialStuck)
-	return r.stuck(r.trials.last, *o)
+	o.Stuck = cmp.Or(s.explain(opened).words, opened.Error())
+	s.noteTrial(trialStuck)
+	return s.stuck(s.last, *o)
 }
 
 // handOver makes this process the installed program, so that its terminal or service keeps it.
-func (r *runner) handOver() error {
-	key, err := r.keyPipe()
+func (s *supervisor) handOver() error {
+	key, err := s.keyPipe()
 	if err != nil {
 		return err
 	}
@@ -250,17 +265,17 @@ func (r *runner) handOver() error {
 			return err
 		}
 	}
-	attached, _ := r.cmd.Flags().GetBool("until-stdin-ends") // only run has the flag
-	program := r.trials.stage.program
-	return syscall.Exec(program, append([]string{program}, r.runArgs(key, fd, attached)...), os.Environ())
+	attached, _ := s.cmd.Flags().GetBool("until-stdin-ends") // only run has the flag
+	program := s.stage.program
+	return syscall.Exec(program, append([]string{program}, s.runArgs(key, fd, attached)...), os.Environ())
 }
 
 // keyPipe holds the passphrase of the root key, if there is one: nobody may be there to type it again.
-func (r *runner) keyPipe() (*os.File, error) {
-	if r.now.Key != "passphrase" {
+func (s *supervisor) keyPipe() (*os.File, error) {
+	if s.settings.Key != "passphrase" {
 		return nil, nil
 	}
-	words, err := r.rootPassphrase(r.now.PassphraseFile)
+	words, err := s.rootPassphrase(s.settings.PassphraseFile)
 	if err != nil {
 		return nil, err
 	}
@@ -274,9 +289,9 @@ func (r *runner) keyPipe() (*os.File, error) {
 
 // runArgs is the command line by which another program runs this node as this one does. It finds
 // the key, if there is one, under the descriptor fd.
-func (r *runner) runArgs(key *os.File, fd int, attached bool) []string {
-	args := []string{"--dir", r.dir, "--lang", r.lang, "run"}
-	r.cmd.Flags().Visit(func(f *pflag.Flag) {
+func (s *supervisor) runArgs(key *os.File, fd int, attached bool) []string {
+	args := []string{"--dir", s.dir, "--lang", s.lang, "run"}
+	s.cmd.Flags().Visit(func(f *pflag.Flag) {
 		if _, setting := f.Value.(*typedSetting); setting && f.Name != "passphrase-file" || f.Name == "config" {
 			args = append(args, "--"+f.Name+"="+f.Value.String())
 		}
