@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 )
@@ -21,7 +22,7 @@ func TestTheCounterOnTheCommandLine(t *testing.T) {
 		var out bytes.Buffer
 		code := run(t.Context(), append(common, strings.Fields(line)...), strings.NewReader(""), &out, &out)
 		found := regexp.MustCompile(pattern).FindString(out.String())
-		if code != exitGood || found == "" {
+		if code != exit.OK || found == "" {
 			t.Fatalf("counter %s: exit code %d, want %s in:\n%s", line, code, pattern, &out)
 		}
 		return found

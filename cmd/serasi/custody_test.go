@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -24,7 +25,7 @@ func verifyProof(t *testing.T, file []byte, flags string, code int, says ...stri
 			t.Fatalf("%s: exit code %d, want %d and %q:\n%s", flags, got, code, words, &out)
 		}
 	}
-	if code != exitGood && strings.Contains(out.String(), "olds until") {
+	if code != exit.OK && strings.Contains(out.String(), "olds until") {
 		t.Errorf("%s: a file that is refused holds:\n%s", flags, &out)
 	}
 	return out.String()
@@ -38,12 +39,12 @@ func TestACustodyFileIsCheckedWithoutANode(t *testing.T) {
 	}
 	inEmptyFolder(t)
 	const known = "--federation " + goldenFederation
-	verifyProof(t, golden, known, exitGood, "Whole", "It holds until 2026-03-1", "decision of the officers", "MGL, until")
-	verifyProof(t, golden, "", exitUsage, "anybody can found")
-	verifyProof(t, golden, "--federation "+strings.Repeat("0", 40), exitFailed, "of another federation")
-	verifyProof(t, golden, known[:len(known)-5], exitUsage, "40 or 64")
-	verifyProof(t, golden[:len(golden)-200], known, exitFailed, "its end is cut off")
-	verifyProof(t, bytes.Replace(golden, []byte("00007"), []byte("00008"), 1), known+" --lang id", exitFailed, "segelnya tidak cocok")
+	verifyProof(t, golden, known, exit.OK, "Whole", "It holds until 2026-03-1", "decision of the officers", "MGL, until")
+	verifyProof(t, golden, "", exit.Usage, "anybody can found")
+	verifyProof(t, golden, "--federation "+strings.Repeat("0", 40), exit.Failed, "of another federation")
+	verifyProof(t, golden, known[:len(known)-5], exit.Usage, "40 or 64")
+	verifyProof(t, golden[:len(golden)-200], known, exit.Failed, "its end is cut off")
+	verifyProof(t, bytes.Replace(golden, []byte("00007"), []byte("00008"), 1), known+" --lang id", exit.Failed, "segelnya tidak cocok")
 }
 
 func TestAFileWithoutAWitnessIsNoProof(t *testing.T) {
@@ -56,8 +57,8 @@ func TestAFileWithoutAWitnessIsNoProof(t *testing.T) {
 	}
 	defer content.Close()
 	file, _ := io.ReadAll(content)
-	verifyProof(t, file, "--federation "+realm.Federation, exitFailed, "not proven")
-	if said := verifyProof(t, file, "--without-witness --federation "+realm.Federation, exitGood, "the word of SRK alone"); strings.Contains(said, "Whole") {
+	verifyProof(t, file, "--federation "+realm.Federation, exit.Failed, "not proven")
+	if said := verifyProof(t, file, "--without-witness --federation "+realm.Federation, exit.OK, "the word of SRK alone"); strings.Contains(said, "Whole") {
 		t.Error(said)
 	}
 }

@@ -6,6 +6,10 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"serasi/cmd/serasi/internal/demo"
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/format"
 )
 
 // lookAtTheQueueTomorrow starts the demo of dir on the next day, and again some hours later.
@@ -15,14 +19,14 @@ func lookAtTheQueueTomorrow(t *testing.T, dir string) {
 		var out screen
 		at := filepath.Join(dir, "SRK")
 		args := append([]string{"--dir", at, "--token-file", filepath.Join(at, "tokens", token)}, verb...)
-		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code != exitGood {
+		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code != exit.OK {
 			t.Errorf("%v: exit code %d: %s", verb, code, &out)
 		}
 		return out.String()
 	}
-	year, month, day := time.Now().In(wib).Date()
+	year, month, day := time.Now().In(format.WIB).Date()
 	for _, hour := range []int{9, 14} {
-		_, stop := playDemo(t, demoFlags{dir: dir, day: time.Date(year, month, day+1, hour, 0, 0, 0, wib)})
+		_, stop := playDemo(t, demo.Options{Dir: dir, Day: time.Date(year, month, day+1, hour, 0, 0, 0, format.WIB)})
 		if queue := output("desk", "counter", "queue"); !regexp.MustCompile(`(?s)A 02\s+A 04, A 03.*D 01`).MatchString(queue) {
 			t.Errorf("the queue at %d:\n%s", hour, queue)
 		}

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/demo"
+	"serasi/cmd/serasi/internal/format"
 	"serasi/node/nodetest/wait"
 )
 
@@ -15,9 +17,9 @@ func seeTheExchange(t *testing.T, f demoFile, said string) {
 	t.Helper()
 	endsWithTheMinistry(t, said)
 	home := f.Nodes[0].URL
-	country := browseAs(t, home, ministry, f.Password)
+	country := browseAs(t, home, demo.MinistryLogin, f.Password)
 	for back := 1; back <= 3; back++ {
-		month := monthBefore(time.Now().In(wib), back)
+		month := demo.MonthBefore(time.Now().In(format.WIB), back)
 		if page := country("/nasional/" + month); !strings.Contains(page, "Kartini") || !strings.Contains(page, "/nasional/"+month+"/unduh") {
 			t.Errorf("the ministry has no figures of %s", month)
 		}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/web/words"
+	"serasi/cmd/serasi/internal/demo"
 )
 
 // enterByTheFirstPage presses each button of the stories, and one for each role and balai, in one browser.
@@ -41,7 +41,7 @@ func enterByTheFirstPage(t *testing.T, printed string) {
 		t.Fatalf("the first page, in either language:\n%s\n%s", first, english)
 	}
 	buttons := regexp.MustCompile(`name="as" value="([^"]+)"`).FindAllStringSubmatch(first, -1)
-	if len(buttons) < 5*len(cast)+9 {
+	if len(buttons) < 5*len(demo.Accounts)+9 {
 		t.Errorf("the first page has %d buttons", len(buttons))
 	}
 	for _, button := range buttons {
@@ -67,28 +67,12 @@ func enterByTheFirstPage(t *testing.T, printed string) {
 func askForOtherPorts(t *testing.T, dir string) {
 	t.Helper()
 	var said screen
-	d := &demo{app: newApp(nil, strings.NewReader(""), &said, &said), dir: dir, port: 31441}
-	if err := d.open(true); err != nil {
+	d := &demo.Cluster{App: newApp(nil, strings.NewReader(""), &said, &said), Dir: dir, Port: 31441}
+	if err := d.Open(true); err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = d.held.Close() }()
-	if at := d.state.Nodes[1].People; at != loopback(31442) && !strings.Contains(said.String(), loopback(31442)) {
+	defer func() { _ = d.FolderLock.Close() }()
+	if at := d.State.Nodes[1].People; at != demo.Loopback(31442) && !strings.Contains(said.String(), demo.Loopback(31442)) {
 		t.Errorf("the second balai stays at %s without a word", at)
-	}
-}
-
-func TestTheStoriesNameTextsOfThePages(t *testing.T) {
-	for _, tour := range demoTours {
-		for _, step := range tour.Steps {
-			ids := onScreen.FindAllString(step.Do[0], -1)
-			if other := onScreen.FindAllString(step.Do[1], -1); strings.Join(ids, "") != strings.Join(other, "") {
-				t.Errorf("%s: the languages name %s and %s", step.As, ids, other)
-			}
-			for _, id := range ids {
-				if id = strings.Trim(id, "{}"); words.T(t.Context(), id) == id {
-					t.Errorf("%s: no page has the text %s", step.As, id)
-				}
-			}
-		}
 	}
 }

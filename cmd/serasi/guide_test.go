@@ -9,6 +9,9 @@ import (
 	"testing"
 
 	"github.com/spf13/pflag"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/nodeconfig"
 )
 
 // guidePages pairs each English page for operators with its Indonesian version.
@@ -32,7 +35,7 @@ func printed(text string) (all []string) {
 // untrue returns what a printed command line names that the program has not.
 func untrue(line string) string {
 	words := strings.Fields(line)[1:]
-	root := newApp(nil, strings.NewReader(""), &bytes.Buffer{}, &bytes.Buffer{}).root()
+	root := newApp(nil, strings.NewReader(""), &bytes.Buffer{}, &bytes.Buffer{}).Root()
 	var names, flags []string
 	for i := 0; i < len(words); i++ {
 		w := strings.Trim(words[i], "\"'.,:()")
@@ -109,7 +112,7 @@ func TestTheGuidesContainerCommandMakesANode(t *testing.T) {
 	line := strings.ReplaceAll(string(m[1]), "/data/", "")
 	args := strings.Fields(line + " --dir srk --listen 127.0.0.1:0 --people 127.0.0.1:0 --officer KEY --no-input")
 	var said bytes.Buffer
-	if code := run(t.Context(), args, strings.NewReader(""), &said, &said); code != exitGood {
+	if code := run(t.Context(), args, strings.NewReader(""), &said, &said); code != exit.OK {
 		t.Errorf("serasi %s: exit code %d: %s", m[1], code, &said)
 	}
 }
@@ -151,7 +154,7 @@ func compareCommands(t *testing.T, pair [2]string) int {
 		t.Errorf("%s: %d and %d lines of commands", pair[0], len(both[0]), len(both[1]))
 	}
 	over := pflag.NewFlagSet("", pflag.ContinueOnError)
-	newApp(nil, strings.NewReader(""), &bytes.Buffer{}, &bytes.Buffer{}).settingsFlags(over)
+	nodeconfig.AddFlags(newApp(nil, strings.NewReader(""), &bytes.Buffer{}, &bytes.Buffer{}), over)
 	for _, lines := range both {
 		for _, line := range lines {
 			if m := regexp.MustCompile(`^([a-z-]+): \S`).FindStringSubmatch(line); m != nil && over.Lookup(m[1]) == nil {

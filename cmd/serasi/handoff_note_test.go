@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -21,7 +22,7 @@ func TestNotesOnAHandoffBetweenRealNodes(t *testing.T) {
 		var out bytes.Buffer
 		args := append([]string{"--lang", "en", "--url", b.URL(), "--token-file", tokens[b]}, strings.Fields(line)...)
 		c.WaitFor(line+" to print "+want, func() bool {
-			if out.Reset(); run(t.Context(), args, strings.NewReader(""), &out, &out) != exitGood {
+			if out.Reset(); run(t.Context(), args, strings.NewReader(""), &out, &out) != exit.OK {
 				t.Fatalf("%s: %s", line, &out)
 			}
 			return strings.Contains(out.String(), want)

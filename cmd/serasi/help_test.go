@@ -5,12 +5,14 @@ import (
 	"io"
 	"strings"
 	"testing"
+
+	"serasi/cmd/serasi/internal/exit"
 )
 
 func helpOf(t *testing.T, args ...string) string {
 	t.Helper()
 	var out, said bytes.Buffer
-	if code := run(t.Context(), append(args, "--help"), strings.NewReader(""), &out, &said); code != exitGood {
+	if code := run(t.Context(), append(args, "--help"), strings.NewReader(""), &out, &said); code != exit.OK {
 		t.Fatalf("%v: exit code %d: %s", args, code, &said)
 	}
 	return out.String()
@@ -40,7 +42,7 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 				t.Errorf("%s: %s stands under %q, want %q", lang, verb, under[verb], want)
 			}
 		}
-		root := newApp([]string{"--lang", lang}, nil, io.Discard, io.Discard).root()
+		root := newApp([]string{"--lang", lang}, nil, io.Discard, io.Discard).Root()
 		root.InitDefaultHelpCmd()
 		root.InitDefaultCompletionCmd()
 		groups := map[string]bool{}

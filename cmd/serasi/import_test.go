@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -22,7 +23,7 @@ func TestImportFromTheCommandLine(t *testing.T) {
 		var out bytes.Buffer
 		args := append([]string{"--lang", "en", "--yes", "--url", b.URL(), "--token-file", token, "import"}, strings.Fields(line)...)
 		code := run(t.Context(), args, strings.NewReader(""), &out, &out)
-		if code != exitGood || !strings.Contains(out.String(), want) || len(b.Cases()) != cases {
+		if code != exit.OK || !strings.Contains(out.String(), want) || len(b.Cases()) != cases {
 			t.Fatalf("import %s: exit code %d, %d cases\n%s", line, code, len(b.Cases()), &out)
 		}
 		return out.String()

@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"serasi/cmd/serasi/internal/demo"
 )
 
 // keepFolder plays the demo with a program and keeps all that it left, but what only
@@ -17,7 +19,7 @@ import (
 func keepFolder(t *testing.T, to, program string) {
 	t.Helper()
 	dir := t.TempDir()
-	_, stop := playDemo(t, demoFlags{dir: dir, once: true, keep: true, program: func(string) string { return program }})
+	_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Program: func(string) string { return program }})
 	answers, err := json.Marshal(inquire(t, readDemo(t, dir)))
 	stop()
 	if err = errors.Join(err, os.WriteFile(filepath.Join(dir, "answers.json"), answers, 0o600)); err != nil {

@@ -1,9 +1,8 @@
-// Command serasi is all of SERASI in one binary: a balai's node, the tools of
-// its operator and its caseworkers, and the demo.
+// Command serasi runs a balai's node, and has the tools of its operator and its caseworkers, and the demo.
 //
-// It is a door: it reads flags, speaks to package node or over REST to a node
-// that runs, prints, and ends the process. Data goes to stdout, words to stderr.
-// It decides nothing about cases, members or custody.
+// This package only lists the commands (commands.go) and ends the process. The commands are in the packages under
+// internal, which build on internal/cli. They read flags, call package node or the REST API of a running node, and
+// print. They decide nothing about cases, members or custody.
 package main
 
 import (
@@ -11,17 +10,14 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"syscall"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/terminal"
 )
 
-// version is set when a release is built, and else found in main.
-var version = "dev"
-
 func main() {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		version = versionOf(version, info)
-	}
+	setBuildInfo()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	code := run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
 	stop()
@@ -31,6 +27,13 @@ func main() {
 // run is the whole program; it returns the exit code.
 func run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	a := newApp(args, stdin, stdout, stderr)
-	a.stdin.Reset(untilDone{ctx, stdin})
-	return a.finish(a.execute(ctx))
+	a.Stdin.Reset(terminal.UntilDone(ctx, stdin))
+	return a.Finish(a.Execute(ctx))
+}
+
+// newApp returns a run of the program that knows all commands.
+func newApp(args []string, stdin io.Reader, stdout, stderr io.Writer) *cli.App {
+	a := cli.New(args, stdin, stdout, stderr)
+	a.AddCommands = addCommands
+	return a
 }

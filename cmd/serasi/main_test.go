@@ -18,6 +18,8 @@ import (
 	"github.com/pquerna/otp/totp"
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"serasi/cmd/serasi/internal/demo"
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/access"
 	"serasi/node/nodetest/wait"
 	"serasi/node/vault"
@@ -246,7 +248,7 @@ func ports(ts *testscript.TestScript, _ bool, args []string) {
 	for _, name := range args {
 		for {
 			port := int(30_000 + (int64(os.Getpid())*127+given.Add(1))%2_000)
-			if free(port) {
+			if demo.PortIsFree(port) {
 				ts.Setenv(name, strconv.Itoa(port))
 				break
 			}
@@ -355,7 +357,7 @@ func TestBadUsage(t *testing.T) {
 			inEmptyFolder(t)
 			var stdout, stderr bytes.Buffer
 			got := run(context.Background(), append([]string{"--no-input"}, tt.args...), strings.NewReader(""), &stdout, &stderr)
-			if got != exitUsage || !strings.Contains(stderr.String(), tt.names) {
+			if got != exit.Usage || !strings.Contains(stderr.String(), tt.names) {
 				t.Errorf("exit code %d, stderr %q; want 2 and %q", got, stderr.String(), tt.names)
 			}
 			if stdout.Len() > 0 {
@@ -389,17 +391,17 @@ func TestExitCodes(t *testing.T) {
 		args []string
 		want int
 	}{
-		"version":                     {[]string{"version"}, exitGood},
-		"help":                        {[]string{"--help"}, exitGood},
-		"help, then the language":     {[]string{"--help", "--lang", "en"}, exitGood},
-		"help of a verb":              {[]string{"case", "open", "--help"}, exitGood},
-		"completion":                  {[]string{"completion", "bash"}, exitGood},
-		"no node runs here":           {[]string{"status"}, exitUnreachable},
-		"nobody listens":              {[]string{"status", "--url", "http://127.0.0.1:1"}, exitUnreachable},
-		"not signed in":               {[]string{"case", "list", "--url", "http://127.0.0.1:1"}, exitNotAllowed},
-		"nothing to verify":           {[]string{"ledger", "verify"}, exitFailed},
-		"backup would overwrite":      {[]string{"backup", "KEY"}, exitFailed},
-		"officer key not overwritten": {[]string{"officer", "new", "--out", "KEY", "--passphrase-file", "TOKEN"}, exitFailed},
+		"version":                     {[]string{"version"}, exit.OK},
+		"help":                        {[]string{"--help"}, exit.OK},
+		"help, then the language":     {[]string{"--help", "--lang", "en"}, exit.OK},
+		"help of a verb":              {[]string{"case", "open", "--help"}, exit.OK},
+		"completion":                  {[]string{"completion", "bash"}, exit.OK},
+		"no node runs here":           {[]string{"status"}, exit.Unreachable},
+		"nobody listens":              {[]string{"status", "--url", "http://127.0.0.1:1"}, exit.Unreachable},
+		"not signed in":               {[]string{"case", "list", "--url", "http://127.0.0.1:1"}, exit.NotAllowed},
+		"nothing to verify":           {[]string{"ledger", "verify"}, exit.Failed},
+		"backup would overwrite":      {[]string{"backup", "KEY"}, exit.Failed},
+		"officer key not overwritten": {[]string{"officer", "new", "--out", "KEY", "--passphrase-file", "TOKEN"}, exit.Failed},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -437,17 +439,5 @@ func TestLanguage(t *testing.T) {
 				t.Errorf("stderr %q, want %q", stderr.String(), tt.want)
 			}
 		})
-	}
-}
-
-// Of 500 numbers drawn from 20,000, two are nearly always the same.
-func TestNoPortIsGivenTwice(t *testing.T) {
-	seen := map[string]bool{}
-	for range 500 {
-		addr, err := anyPort()
-		if err != nil || seen[addr] {
-			t.Fatalf("port %s after %d others: %v", addr, len(seen), err)
-		}
-		seen[addr] = true
 	}
 }

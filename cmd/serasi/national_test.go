@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -56,13 +57,13 @@ func TestTheCountryFromTheCommandLine(t *testing.T) {
 	say(0, "national verify month.json", `(?s)TOTAL[ -]+40 +>=9 +\? +49.*3 signatures fit.*was not checked`)
 	say(0, "national verify month.json --fingerprint "+shown.Fingerprint, "Genuine")
 	say(0, "national verify month.json --federation "+parts.Federation, "Genuine")
-	say(exitFailed, "national verify month.json --federation "+strings.Repeat("0", 40), "another federation")
-	say(exitUsage, "national verify month.json --federation=", "40 or 64")
-	say(exitFailed, "national verify bare.json", "history of keys")
-	say(exitFailed, "national verify forged.json --federation "+parts.Federation, "a key that this balai never had")
-	say(exitFailed, "national verify month.json --fingerprint 0000", "holds other reports")
-	say(exitFailed, "national verify changed.json", "was changed")
-	say(exitFailed, "national verify t.csv", "no file of signed months")
+	say(exit.Failed, "national verify month.json --federation "+strings.Repeat("0", 40), "another federation")
+	say(exit.Usage, "national verify month.json --federation=", "40 or 64")
+	say(exit.Failed, "national verify bare.json", "history of keys")
+	say(exit.Failed, "national verify forged.json --federation "+parts.Federation, "a key that this balai never had")
+	say(exit.Failed, "national verify month.json --fingerprint 0000", "holds other reports")
+	say(exit.Failed, "national verify changed.json", "was changed")
+	say(exit.Failed, "national verify t.csv", "no file of signed months")
 }
 
 // signedByAStranger returns the file with a first statement whose signature fits, but whose key is nobody's.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -45,7 +46,7 @@ func TestALetterOfAPartnerAtTheCommandLine(t *testing.T) {
 	} {
 		var out bytes.Buffer
 		args := append(before, strings.Fields(strings.Replace(step[0], " ID", " "+id, 1))...)
-		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code != exitGood || !strings.Contains(out.String(), step[1]) {
+		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code != exit.OK || !strings.Contains(out.String(), step[1]) {
 			t.Fatalf("%s ended with %d:\n%s", step[0], code, &out)
 		}
 		id = regexp.MustCompile(`[0-9a-f]{32,}`).FindString(out.String())

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -43,19 +44,19 @@ func TestAPlaceIsFoundFromTheCommandLine(t *testing.T) {
 	}
 	person := srk.Open("Paimin", map[string]any{"need": "kursi roda"}).ID
 	id := string(person)
-	must(srk, "worker", "place ask "+id+" MGL GWA", exitGood, "GWA")
-	must(srk, "head", "place offer "+id+" MGL", exitUsage, "has not said that it has a place")
+	must(srk, "worker", "place ask "+id+" MGL GWA", exit.OK, "GWA")
+	must(srk, "head", "place offer "+id+" MGL", exit.Usage, "has not said that it has a place")
 	for _, b := range []*nodetest.Balai{mgl, gwa} {
 		question := until(b, "place heard", `[0-9a-f]{32}`)
-		must(b, "worker", "place answer "+question+" place --hours 999", exitUsage, "--hours")
-		must(b, "worker", "place answer "+question+" place --hours 24", exitGood, "place")
+		must(b, "worker", "place answer "+question+" place --hours 999", exit.Usage, "--hours")
+		must(b, "worker", "place answer "+question+" place --hours 24", exit.OK, "place")
 		until(srk, "place list "+id, b.Code+`\tplace\t\S+\t\d{4}-`)
 	}
 	offer := "place offer " + id + " MGL --wanted asrama"
-	must(srk, "head", offer, exitUsage, "there is no consent")
+	must(srk, "head", offer, exit.Usage, "there is no consent")
 	srk.Consent(person, map[string]any{"scope": "sharing", "recipient": "MGL", "purpose": "rujukan", "how": "written", "givenBy": "person"})
-	must(srk, "worker", offer+" --ask-head", exitGood, "It waits for the head")
-	must(srk, "head", offer, exitGood, "kursi roda")
+	must(srk, "worker", offer+" --ask-head", exit.OK, "It waits for the head")
+	must(srk, "head", offer, exit.OK, "kursi roda")
 	until(gwa, "place heard", "no longer needed")
 	until(mgl, "place heard", "offered here")
 	until(srk, "place list "+id, `GWA\t.*told that the place is free`)

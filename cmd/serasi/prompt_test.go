@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/nodetest/wait"
 )
@@ -26,7 +27,7 @@ func TestCtrlCEndsAQuestionAtOnce(t *testing.T) {
 			p.Until(tt.question)
 			wait.For(t, "the terminal to read the answer", func() bool { return p.Echoes() == tt.echo })
 			p.Type("\x03")
-			if screen := p.Ends(exitFailed); !strings.Contains(screen, "interrupted") || !p.Echoes() {
+			if screen := p.Ends(exit.Failed); !strings.Contains(screen, "interrupted") || !p.Echoes() {
 				t.Errorf("echo %v: %s", p.Echoes(), screen)
 			}
 			if _, err := os.Stat(key); err == nil {

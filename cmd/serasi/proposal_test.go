@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -25,7 +26,7 @@ func TestProposalFromTheCommandLine(t *testing.T) {
 		}
 		var out bytes.Buffer
 		args := append([]string{"--lang", "en", "--yes", "--url", b.URL(), "--token-file", tokens[login]}, strings.Fields(line)...)
-		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); want == "" && code != exitGood || !strings.Contains(out.String(), want) {
+		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); want == "" && code != exit.OK || !strings.Contains(out.String(), want) {
 			t.Fatalf("%s: exit code %d\n%s", line, code, &out)
 		}
 		return out.String()

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/federation/rpc"
 	"serasi/node/nodetest"
 )
@@ -35,7 +36,7 @@ func TestJoinDialsThroughTheProxyOfItsFlag(t *testing.T) {
 		var out bytes.Buffer
 		args := []string{"--lang", "en", "--no-input", "--dir", t.TempDir(), "join", invitation, "--zone", "WIB", "--rehearsal", "--dial-proxy", setting}
 		args = append(args, "--listen", nodetest.FreePort(t), "--people", nodetest.FreePort(t))
-		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code == exitGood || !strings.Contains(out.String(), want) {
+		if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code == exit.OK || !strings.Contains(out.String(), want) {
 			t.Errorf("with %s it ended with %d:\n%s", setting, code, &out)
 		}
 	}

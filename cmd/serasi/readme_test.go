@@ -12,6 +12,7 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/nodetest/wait"
 )
@@ -82,7 +83,7 @@ func typeReadme(t *testing.T, srk, mgl *typist) {
 				n.Until("/awal#") // a new node shows the link to its first account
 				t.Cleanup(func() {
 					n.Type("\x03")
-					n.Ends(exitGood)
+					n.Ends(exit.OK)
 				})
 				continue
 			case strings.Contains(line, "handoff offer"): // a person types it later than this test
@@ -145,7 +146,7 @@ func (d *typist) open(line string) *hosts.Terminal {
 // run types a line and answers until it has ended well.
 func (d *typist) run(line string) {
 	d.t.Helper()
-	d.open(line).Ends(exitGood)
+	d.open(line).Ends(exit.OK)
 }
 
 // until repeats a command until what it writes fits a pattern.

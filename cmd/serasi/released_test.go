@@ -15,6 +15,8 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
@@ -49,7 +51,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 			delete(was, "now")
 			was.forgetLeft()
 			was.forgetPrograms()
-			_, stop := playDemo(t, demoFlags{dir: dir, again: true, day: written}) // terms that ran out since are no loss
+			_, stop := playDemo(t, demo.Options{Dir: dir, Again: true, Day: written}) // terms that ran out since are no loss
 			is := inquire(t, readDemo(t, dir))
 			stop()
 			for question, answer := range was {
@@ -87,7 +89,7 @@ func TestReleasesSideBySide(t *testing.T) {
 			dir := t.TempDir()
 			unpack(t, release.Kept(t, commit, ".tar.gz"), dir)
 			for _, upgraded := range []string{"SRK BKS", "SRK BKS GWA BTR"} {
-				_, stop := playDemo(t, demoFlags{dir: dir, once: true, keep: true, again: true, program: func(balai string) string {
+				_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Again: true, Program: func(balai string) string {
 					if strings.Contains(upgraded, balai) {
 						return today
 					}
@@ -204,14 +206,14 @@ var changes = map[string]bool{
 }
 
 // playDemo goes on with the demo in a folder until stop is called.
-func playDemo(t *testing.T, w demoFlags) (out *screen, stop func()) {
+func playDemo(t *testing.T, w demo.Options) (out *screen, stop func()) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	out = &screen{}
 	a := newApp(nil, strings.NewReader(""), out, out)
-	a.lang = "en"
+	a.Lang = "en"
 	ended := make(chan error, 1)
-	go func() { ended <- a.demo(ctx, w) }()
+	go func() { ended <- demo.New(a).Run(ctx, w) }()
 	wait.For(t, "the demo", func() bool {
 		select {
 		case err := <-ended:
@@ -238,20 +240,20 @@ var asked = []struct {
 	role, list string
 	each       []string
 }{
-	{head, "/cases", []string{"", "/civil-papers", "/conferences", "/consents", "/custody", "/documents", "/forms", "/incidents", "/notes", "/plan",
+	{demo.Head, "/cases", []string{"", "/civil-papers", "/conferences", "/consents", "/custody", "/documents", "/forms", "/incidents", "/notes", "/plan",
 		"/programmes", "/provisions", "/services", "/stays", "/tasks", "/team", "/visits"}},
-	{head, "/handoffs", []string{""}},
-	{head, "/letters", []string{""}},
-	{head, "/partners", nil},
-	{head, "/complaints", []string{""}},
-	{head, "/reports", nil},
-	{head, "/grants", nil},
-	{head, "/houses", nil},
-	{head, "/outside", nil},
-	{head, "/staff", nil},
-	{head, "/ledger/events", nil},
-	{admin, "/users", nil},
-	{admin, "/members", nil},
+	{demo.Head, "/handoffs", []string{""}},
+	{demo.Head, "/letters", []string{""}},
+	{demo.Head, "/partners", nil},
+	{demo.Head, "/complaints", []string{""}},
+	{demo.Head, "/reports", nil},
+	{demo.Head, "/grants", nil},
+	{demo.Head, "/houses", nil},
+	{demo.Head, "/outside", nil},
+	{demo.Head, "/staff", nil},
+	{demo.Head, "/ledger/events", nil},
+	{demo.Admin, "/users", nil},
+	{demo.Admin, "/members", nil},
 	{"ppdp", "/requests", nil},
 }
 
@@ -261,7 +263,7 @@ func inquire(t *testing.T, d demoFile) testimony {
 	all := testimony{"now": time.Now().UTC().Format(time.RFC3339)}
 	for _, n := range d.Nodes {
 		for _, q := range asked {
-			c := (&app{lang: "en"}).newClient(n.URL, keptConnections)
+			c := cli.Silent().NewClient(n.URL, demo.KeptConnections)
 			c.Token = n.Tokens[q.role]
 			defer c.HTTP.CloseIdleConnections()
 			get := func(path string, query url.Values) (said any) {

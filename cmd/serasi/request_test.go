@@ -1,9 +1,13 @@
 package main
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node/client"
 )
 
@@ -13,9 +17,13 @@ func TestARequestIsPrintedWithTheWarningsOfItsPage(t *testing.T) {
 		"GWA":     {Bounced: "GWA"},
 		"petugas": {Complaint: true, Said: client.Submission{Topic: "petugas"}},
 	} {
-		var out strings.Builder
-		if err := (&app{stdout: &out}).printRequest(r, nil); err != nil || !strings.Contains(out.String(), want) {
-			t.Errorf("no %s in %q: %v", want, out.String(), err)
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _ = terminal.WriteJSON(w, r) }))
+		t.Cleanup(server.Close)
+		var out, said strings.Builder
+		args := []string{"--url", server.URL, "--token-file", "-", "request", "show", strings.Repeat("a", 32)}
+		code := run(t.Context(), args, strings.NewReader("token\n"), &out, &said)
+		if code != exit.OK || !strings.Contains(out.String(), want) {
+			t.Errorf("no %s in %q: exit code %d: %s", want, &out, code, &said)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -268,7 +269,7 @@ func TestEveryVerbAsksTheTable(t *testing.T) {
 		code := run(t.Context(), append([]string{"--no-input"}, args...), strings.NewReader(""), &out, &said)
 		return code, said.String()
 	}
-	if code, said := say("officer", "new", "--out", "o.key", "--passphrase-file", "KEY"); code != exitGood {
+	if code, said := say("officer", "new", "--out", "o.key", "--passphrase-file", "KEY"); code != exit.OK {
 		t.Fatal(said)
 	}
 	h := other.Offer(other.Open("Sulastri", nil).ID, "SRK", nil)
@@ -276,7 +277,7 @@ func TestEveryVerbAsksTheTable(t *testing.T) {
 	id := func(name string) string { return string(b.Open(name, nil).ID) }
 	fill := strings.NewReplacer("{c}", id("Paimin"), "{x}", id("Tugiyem"), "{y}", id("Wagiman"), "{h}", string(h.ID))
 	apart := strings.Fields(strings.Join(slices.Collect(maps.Values(aside)), " "))
-	for _, verb := range leaves(newApp(nil, nil, io.Discard, io.Discard).root()) {
+	for _, verb := range leaves(newApp(nil, nil, io.Discard, io.Discard).Root()) {
 		if _, asks := asking[verb]; asks == slices.Contains(apart, strings.ReplaceAll(verb, " ", "~")) {
 			t.Errorf("serasi %s: say in one of the tables what it asks for, or why it is not asked", verb)
 		}
@@ -293,7 +294,7 @@ func TestEveryVerbAsksTheTable(t *testing.T) {
 			}
 			code, said := say(append([]string{"--url", b.URL(), "--token-file", token}, args...)...)
 			may := allowed(role, x.act, strings.HasPrefix(x.args, "{c}") || strings.HasPrefix(x.args, "{x}") || strings.Contains(x.args, "--case"))
-			if (code != exitNotAllowed) != may || code == exitUnreachable {
+			if (code != exit.NotAllowed) != may || code == exit.Unreachable {
 				t.Errorf("serasi %s by %s: exit code %d, the table says %v: %s", verb, login, code, may, said)
 			}
 		}

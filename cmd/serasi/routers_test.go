@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,6 +13,9 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/bench"
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/demo"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest/hosts"
@@ -49,21 +51,21 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 	w.join("BTR", w.server(), "SRK", "direct")
 	w.join("MGL", w.office(hosts.LetAllOut), "SRK", "carried")
 	w.join("GWA", w.office(hosts.LetAllOut), "SRK", "carried")
-	w.must(w.waitForVoters(ctx))
+	w.must(w.WaitForVoters(ctx))
 	wait.For(t, "two carriers each", func() bool {
-		all, err := w.carriedMembers(ctx)
+		all, err := w.RelayedMembers(ctx)
 		return err == nil && !slices.ContainsFunc(all, func(m client.Member) bool { return len(m.Carriers) != 2 })
 	})
 	w.network.Run(w.sites["MGL"].router, "tc qdisc add dev wan root tbf rate 16mbit burst 64k latency 100ms")
 
-	s, err := w.newSending(ctx, "MGL", "GWA", 0)
+	s, err := w.NewSending(ctx, "MGL", "GWA", 0)
 	w.must(err)
-	sent, err := w.attachTo(ctx, s, size)
+	sent, err := w.AttachTo(ctx, s, size)
 	w.must(err)
-	h, err := w.sendOne(ctx, s)
+	h, err := w.SendOne(ctx, s)
 	w.must(err)
 	before := w.cameOverGRPC("GWA")
-	_, err = w.act(ctx, "GWA", h.ID, "accept")
+	_, err = w.Act(ctx, "GWA", h.ID, "accept")
 	w.must(err)
 	reach := func(got int64) {
 		h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Got >= got || h.Packet == "here" })
@@ -77,7 +79,7 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 	w.network.Run(w.sites["GWA"].router, "ip address flush dev wan; ip address add %s/24 dev wan", w.network.NextAddress())
 	reach(h.Got + size/5)
 	passedOn := func(code string) float64 {
-		n, err := w.passedOn(ctx, code)
+		n, err := w.RelayedBytes(ctx, code)
 		w.must(err)
 		return n
 	}
@@ -88,7 +90,7 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 		carrier = "BTR"
 	}
 	w.network.Run(w.sites[carrier].host, "ip link set wan down")
-	w.must(w.children[carrier].cmd.Process.Kill())
+	w.must(w.Processes[carrier].Cmd.Process.Kill())
 
 	h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Packet == "here" })
 	came := w.cameOverGRPC("GWA") - before
@@ -96,11 +98,11 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 	if came < size || came > size+2*underWay {
 		t.Errorf("%.0f bytes came for a document of %d", came, size)
 	}
-	_, err = w.act(ctx, "GWA", h.ID, "receive")
+	_, err = w.Act(ctx, "GWA", h.ID, "receive")
 	w.must(err)
 	w.await("MGL", h.ID, func(h client.Handoff) bool { return h.Stage == "received" })
 	h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Stage == "received" && h.Case != "" })
-	documents, err := w.as("GWA", head).ListDocuments(ctx, h.Case, client.ListDocumentsQuery{})
+	documents, err := w.As("GWA", demo.Head).ListDocuments(ctx, h.Case, client.ListDocumentsQuery{})
 	w.must(err)
 	if !slices.ContainsFunc(documents.Items, func(d client.Document) bool { return d.Digest == sent.Digest && d.Size == size }) {
 		t.Errorf("the document is not among %+v", documents.Items)
@@ -110,7 +112,7 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 // internet is network namespaces that are joined by a bridge and lead nowhere else, with a
 // federation on them. Its first balai is SRK, which can be dialled.
 type internet struct {
-	*load
+	*bench.Load
 	t        *testing.T
 	network  *hosts.Internet
 	journeys int // that were begun
@@ -131,37 +133,37 @@ func newInternet(t *testing.T, port int, tools ...string) *internet {
 	}
 	hosts.Need(t, tools...)
 	t.Parallel()
-	d := &demo{app: &app{lang: "en", stderr: io.Discard}, dir: t.TempDir(), children: map[string]*child{}}
-	d.state = &demoState{Password: newPassword()}
-	w := &internet{load: &load{fleet: &fleet{demo: d, seats: 5}}, t: t, sites: map[string]site{}}
+	d := &demo.Cluster{App: cli.Silent(), Dir: t.TempDir(), Processes: map[string]*demo.Process{}}
+	d.State = &demo.State{Password: demo.NewPassword()}
+	w := &internet{Load: &bench.Load{Fleet: &bench.Fleet{Cluster: d, Seats: 5}}, t: t, sites: map[string]site{}}
 	w.network = hosts.NewInternet(t)
 	t.Cleanup(w.end)
 
-	officers, kept, err := w.newOfficers()
+	officers, kept, err := w.NewOfficers()
 	w.must(err)
 	w.must(kept())
 	w.officer = officers[0]
 	srk := w.place("SRK", w.server())
 	srk.Listen = fmt.Sprintf("%s:%d", w.sites["SRK"].address, port)
-	cfg, err := w.prepare(srk)
+	cfg, err := w.Prepare(srk)
 	w.must(err)
 	w.must(w.sites["SRK"].host.Inside(func() error {
 		made, err := node.Init(t.Context(), cfg, node.Founding{Code: "SRK", Zone: "WIB", K: 1, Officers: [][]byte{w.officer.Public()}})
 		if err != nil {
 			return err
 		}
-		return w.startWithAdmin(t.Context(), srk, made)
+		return w.StartWithAdmin(t.Context(), srk, made)
 	}))
 	return w
 }
 
 // end stops the nodes, and shows the end of their logs if the test has failed.
 func (w *internet) end() {
-	if err := w.stopAll(); err != nil {
+	if err := w.StopAll(); err != nil {
 		w.t.Error(err)
 	}
-	for _, n := range w.state.Nodes {
-		if log, err := os.ReadFile(w.folder(n.Code) + ".log"); err == nil && w.t.Failed() {
+	for _, n := range w.State.Nodes {
+		if log, err := os.ReadFile(w.Folder(n.Code) + ".log"); err == nil && w.t.Failed() {
 			w.t.Logf("%s:\n%s", n.Code, log[max(0, len(log)-6000):])
 		}
 	}
@@ -190,7 +192,7 @@ func (w *internet) office(rule string) site {
 // startProxy runs a web proxy on a router, which connects to port 443 only.
 func (w *internet) startProxy(router hosts.Namespace) (url string) {
 	const address = "192.168.1.1:8888"
-	conf := filepath.Join(w.dir, "tinyproxy.conf")
+	conf := filepath.Join(w.Dir, "tinyproxy.conf")
 	w.must(os.WriteFile(conf, []byte("Listen 192.168.1.1\nPort 8888\nConnectPort 443\nTimeout 60\nMaxClients 100\n"), 0o600))
 	proxy := exec.CommandContext(w.t.Context(), "tinyproxy", "-d", "-c", conf)
 	w.must(router.Inside(proxy.Start))
@@ -204,34 +206,34 @@ func (w *internet) startProxy(router hosts.Namespace) (url string) {
 
 // place puts a balai at a site, where the next process starts. The test reaches its port
 // for people as if it sat there.
-func (w *internet) place(code string, s site) *demoNode {
-	n := &demoNode{Code: code, Zone: "WIB", People: s.host.Expose(w.t), Closed: s.router != ""}
-	w.sites[code], w.state.Nodes = s, append(w.state.Nodes, n)
-	w.env = []string{"HTTPS_PROXY=" + s.proxy, "https_proxy=", "NO_PROXY=", "no_proxy="}
+func (w *internet) place(code string, s site) *demo.Node {
+	n := &demo.Node{Code: code, Zone: "WIB", People: s.host.Expose(w.t), Closed: s.router != ""}
+	w.sites[code], w.State.Nodes = s, append(w.State.Nodes, n)
+	w.Env = []string{"HTTPS_PROXY=" + s.proxy, "https_proxy=", "NO_PROXY=", "no_proxy="}
 	return n
 }
 
 // join types serasi join at a site, with no word about the network, and expects to be told the way.
 func (w *internet) join(code string, s site, host, way string) {
 	w.t.Helper()
-	ctx, c := w.t.Context(), w.as(host, admin)
-	invitation, err := retryUnavailable(ctx, func() (client.Invitation, error) {
+	ctx, c := w.t.Context(), w.As(host, demo.Admin)
+	invitation, err := demo.RetryUnavailable(ctx, func() (client.Invitation, error) {
 		return c.Invite(ctx, client.InviteInput{Code: code, Hours: 24})
 	})
 	w.must(err)
 	n := w.place(code, s)
-	cmd := exec.CommandContext(ctx, "serasi", "--dir", w.folder(code), "--lang", "en", "-o", "json", "join", invitation.Text,
+	cmd := exec.CommandContext(ctx, "serasi", "--dir", w.Folder(code), "--lang", "en", "-o", "json", "join", invitation.Text,
 		"--zone", "WIB", "--rehearsal", "--profile", "lan", "--people", n.People, "--insecure-http")
 	var out, said strings.Builder
-	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), w.env...), &out, &said
+	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), w.Env...), &out, &said
 	var made struct{ Fingerprint, FirstCode, Way string }
 	if err := errors.Join(s.host.Inside(cmd.Run), json.Unmarshal([]byte(out.String()), &made)); err != nil || made.Way != way {
 		w.t.Fatalf("%s joins, and should be %s: %v\n%s%s", code, way, err, &out, &said)
 	}
-	w.must(w.approve(ctx, c, n, node.Made{Fingerprint: made.Fingerprint}, w.officer))
-	w.must(s.host.Inside(func() error { return w.startWithAdmin(ctx, n, node.Made{FirstCode: made.FirstCode}) }))
-	w.must(w.accounts(ctx, n))
-	_, err = w.carriedMembers(ctx)
+	w.must(w.Approve(ctx, c, n, node.Made{Fingerprint: made.Fingerprint}, w.officer))
+	w.must(s.host.Inside(func() error { return w.StartWithAdmin(ctx, n, node.Made{FirstCode: made.FirstCode}) }))
+	w.must(w.CreateAllAccounts(ctx, n))
+	_, err = w.RelayedMembers(ctx)
 	w.must(err)
 	w.follow()
 }
@@ -241,7 +243,7 @@ func (w *internet) follow() {
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.t.Context(), 2*wait.Minute())
 	defer cancel()
-	_, err := w.agree(ctx)
+	_, err := w.Agree(ctx)
 	w.must(err)
 }
 
@@ -250,14 +252,14 @@ func (w *internet) await(balai, id string, yes func(client.Handoff) bool) client
 	ctx, cancel := context.WithTimeout(w.t.Context(), 2*wait.Minute())
 	defer cancel()
 	var last client.Handoff
-	if _, err := w.until(ctx, balai, id, "the handoff", func(h client.Handoff) bool { last = h; return yes(h) }); err != nil {
+	if _, err := w.AwaitHandoff(ctx, balai, id, "the handoff", func(h client.Handoff) bool { last = h; return yes(h) }); err != nil {
 		w.t.Fatalf("%s: %v: %s, packet %s, %d of %d, trouble %q", balai, err, last.Stage, last.Packet, last.Got, last.Of, last.Trouble)
 	}
 	return last
 }
 
 func (w *internet) cameOverGRPC(balai string) float64 {
-	m, err := w.scrape(w.t.Context(), balai)
+	m, err := w.Scrape(w.t.Context(), balai)
 	w.must(err)
 	return m[`serasi_port_bytes_total{direction="in",protocol="h2"}`]
 }
@@ -270,18 +272,18 @@ func (w *internet) workTogether(one, other string) {
 	for _, way := range [][2]string{{one, other}, {other, one}} {
 		from, to := way[0], way[1]
 		w.journeys++
-		s, err := w.newSending(ctx, from, to, w.journeys)
+		s, err := w.NewSending(ctx, from, to, w.journeys)
 		w.must(err)
-		_, err = w.journey(ctx, s)
+		_, err = w.Journey(ctx, s)
 		w.must(err)
 
 		need := fmt.Sprint("kursi roda ", w.journeys)
-		request, err := w.as(from, head).TakeDownPublicRequest(ctx, client.Submission{Need: need})
+		request, err := w.As(from, demo.Head).TakeDownPublicRequest(ctx, client.Submission{Need: need})
 		w.must(err)
-		_, err = w.as(from, head).PassPublicRequest(ctx, request.ID, 1, client.RequestPassing{To: to})
+		_, err = w.As(from, demo.Head).PassPublicRequest(ctx, request.ID, 1, client.RequestPassing{To: to})
 		w.must(err)
 		wait.For(w.t, "the request at "+to, func() bool {
-			all, err := w.as(to, head).ListPublicRequests(ctx, client.ListPublicRequestsQuery{})
+			all, err := w.As(to, demo.Head).ListPublicRequests(ctx, client.ListPublicRequestsQuery{})
 			return err == nil && slices.ContainsFunc(all.Items, func(r client.PublicRequest) bool { return r.Said.Need == need })
 		})
 	}

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
@@ -29,7 +31,7 @@ func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 	must(err)
 	old, dir, ctx := release.Program(t, release.First), t.TempDir(), t.Context()
 	unpack(t, release.Kept(t, release.First, ".tar.gz"), dir)
-	_, stop := playDemo(t, demoFlags{dir: dir, again: true, program: func(balai string) string {
+	_, stop := playDemo(t, demo.Options{Dir: dir, Again: true, Program: func(balai string) string {
 		if balai == "MGL" {
 			return old
 		}
@@ -39,12 +41,12 @@ func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 	heads := map[string]*client.Client{}
 	var writer client.Client
 	for _, n := range readDemo(t, dir).Nodes {
-		heads[n.Balai] = (&app{lang: "en"}).newClient(n.URL, keptConnections)
-		heads[n.Balai].Token = n.Tokens[head]
+		heads[n.Balai] = cli.Silent().NewClient(n.URL, demo.KeptConnections)
+		heads[n.Balai].Token = n.Tokens[demo.Head]
 		defer heads[n.Balai].HTTP.CloseIdleConnections()
 		if n.Balai == "SRK" {
 			writer = *heads[n.Balai]
-			writer.Token = n.Tokens[worker]
+			writer.Token = n.Tokens[demo.Worker]
 		}
 	}
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -17,7 +18,7 @@ func TestTodayTellsWhatWaits(t *testing.T) {
 	as := func(login string, args ...string) string {
 		var out, said bytes.Buffer
 		args = append([]string{"--no-input", "--url", b.URL(), "--token-file", tokenOf(t, b, login)}, args...)
-		if code := run(t.Context(), args, strings.NewReader(""), &out, &said); code != exitGood {
+		if code := run(t.Context(), args, strings.NewReader(""), &out, &said); code != exit.OK {
 			t.Fatalf("exit code %d: %s", code, said.String())
 		}
 		return out.String() + said.String()

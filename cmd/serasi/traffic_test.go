@@ -14,6 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
 )
 
@@ -68,8 +69,8 @@ func (t *traffic) begin(ts *testscript.TestScript, from, to string) {
 // as is somebody at a node, by the token that sign-in left.
 func (t *traffic) as(dir, who string) (*client.Client, error) {
 	a := newApp(nil, strings.NewReader(""), io.Discard, io.Discard)
-	a.dir, a.tokenFile = filepath.Join(t.work, dir), filepath.Join(t.work, dir+"."+who)
-	return a.signedIn()
+	a.Dir, a.TokenFile = filepath.Join(t.work, dir), filepath.Join(t.work, dir+"."+who)
+	return a.UserClient()
 }
 
 // insist posts until there is an answer, under one key: it is done once.
@@ -84,7 +85,7 @@ func (t *traffic) insist(ctx context.Context, dir, who string, write func(*clien
 		if err == nil || errors.As(err, &no) && no.Status < http.StatusInternalServerError {
 			return err
 		}
-		if pause(ctx, pace) != nil {
+		if poll.Pause(ctx, pace) != nil {
 			return fmt.Errorf("%s at %s: %w", who, dir, err)
 		}
 	}
@@ -118,7 +119,7 @@ func (t *traffic) send(ctx, enough context.Context) error {
 		}
 		t.offered = append(t.offered, h)
 		t.offers <- h
-		_ = pause(enough, pace)
+		_ = poll.Pause(enough, pace)
 	}
 	return nil
 }
@@ -152,7 +153,7 @@ func (t *traffic) receive(ctx context.Context, all <-chan int) error {
 		if sent >= 0 && arrived >= sent {
 			return nil
 		}
-		if pause(ctx, pace) != nil {
+		if poll.Pause(ctx, pace) != nil {
 			return fmt.Errorf("%d of %d arrived: %w", arrived, sent, last)
 		}
 	}

@@ -1,6 +1,8 @@
 package main
 
-import "serasi/node/access"
+import (
+	"serasi/node/access"
+)
 
 var _ = addAsking(map[string]askingVerb{
 	"trip list":     {access.Outreach, ""},

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -16,7 +17,7 @@ func TestUserEnableShowsTheNewState(t *testing.T) {
 		var out bytes.Buffer
 		args := []string{"--lang", "en", "--url", b.URL(), "--token-file", token, "user", verb, "desk"}
 		code := run(t.Context(), args, strings.NewReader(""), &out, &out)
-		if code != exitGood || strings.Contains(out.String(), "disabled") != (verb == "disable") {
+		if code != exit.OK || strings.Contains(out.String(), "disabled") != (verb == "disable") {
 			t.Errorf("user %s ended with %d:\n%s", verb, code, &out)
 		}
 	}
@@ -30,12 +31,12 @@ func TestUserAddRefusesAGrantAndNamesWhoGivesIt(t *testing.T) {
 	var out bytes.Buffer
 	code := run(t.Context(), append(args, "--grant", "HIV"), strings.NewReader(""), &out, &out)
 	for _, want := range []string{"without --grant", "kepala balai", "/izin"} {
-		if code != exitUsage || !strings.Contains(out.String(), want) {
-			t.Errorf("ended with %d, want %d and %q:\n%s", code, exitUsage, want, &out)
+		if code != exit.Usage || !strings.Contains(out.String(), want) {
+			t.Errorf("ended with %d, want %d and %q:\n%s", code, exit.Usage, want, &out)
 		}
 	}
 	// The login is still free, so the refusal made no account.
-	if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code != exitGood {
+	if code := run(t.Context(), args, strings.NewReader(""), &out, &out); code != exit.OK {
 		t.Errorf("without --grant it ended with %d:\n%s", code, &out)
 	}
 }

@@ -2,14 +2,16 @@ package main
 
 import (
 	"errors"
-	"regexp"
 	"runtime"
 	"runtime/debug"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/buildinfo"
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
 )
 
@@ -21,63 +23,29 @@ var released = ""
 // deploy/release.sh has said it.
 var committed = ""
 
-// madeAt is the time by which of two programs one is the newer; zero if this one does not know.
-func madeAt() time.Time {
-	text := committed
-	if info, ok := debug.ReadBuildInfo(); ok && text == "" {
-		for _, s := range info.Settings {
-			if s.Key == "vcs.time" {
-				text = s.Value
-			}
-		}
-	}
-	at, _ := time.Parse(time.RFC3339, text)
-	return at
+// version is set when a release is built, and else taken from Go's build information.
+var version = "dev"
+
+// installed is yes in a program that was built for the package. Other builds, above all
+// those of tests, never touch the machine's installed node.
+var installed string
+
+// setBuildInfo hands these variables to the other packages. They stay here because builds set them with -X main.NAME.
+func setBuildInfo() {
+	info, _ := debug.ReadBuildInfo()
+	buildinfo.Version = buildinfo.VersionOf(version, info)
+	buildinfo.Released = released
+	buildinfo.Committed = committed
+	buildinfo.Installed = installed == "yes"
 }
 
-// versionOf is the version of this program: what the Makefile said, else what the go
-// command noted, written as the Makefile would.
-func versionOf(made string, info *debug.BuildInfo) string {
-	if made != "dev" || info == nil || info.Main.Version == "" || info.Main.Version == "(devel)" {
-		return made
-	}
-	v, changed := strings.CutSuffix(info.Main.Version, "+dirty")
-	if m := unnamed.FindStringSubmatch(v); m != nil {
-		v = m[1][:7]
-	}
-	if changed {
-		v += "-dirty"
-	}
-	return v
-}
-
-// unnamed is the version that Go makes up for a commit without a tag.
-var unnamed = regexp.MustCompile(`[-.]\d{14}-([0-9a-f]{12})$`)
-
-// builtFrom is the commit that this program was built from, or empty.
-func builtFrom() string {
-	info, ok := debug.ReadBuildInfo()
-	if released != "" || !ok {
-		return released
-	}
-	for _, s := range info.Settings {
-		if s.Key == "vcs.revision" {
-			return s.Value
-		}
-	}
-	if m := unnamed.FindStringSubmatch(info.Main.Version); m != nil {
-		return m[1]
-	}
-	return ""
-}
-
-func (a *app) versionVerb() *cobra.Command {
+func versionCommand(a *cli.App) *cobra.Command {
 	var sbom bool
 	cmd := &cobra.Command{
-		Use: "version", Short: a.t("Versi program", "Version of the program"), Args: cobra.NoArgs,
+		Use: "version", Short: a.T("Versi program", "Version of the program"), Args: cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if sbom {
-				return a.writeSBOM()
+				return writeSBOM(a)
 			}
 			ledger, store := node.KnownVersions()
 			v := struct {
@@ -88,12 +56,12 @@ func (a *app) versionVerb() *cobra.Command {
 				System  string    `json:"system"`
 				Ledger  int       `json:"ledger"`
 				Store   int       `json:"store"`
-			}{version, builtFrom(), madeAt(), runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, ledger, store}
-			return a.facts(v, "SERASI", v.Version, "Commit", v.Commit, a.t("Dibuat", "Made"), when(v.Made), "Go", v.Go, a.t("Sistem", "System"), v.System,
-				a.t("Buku besar sampai versi", "Ledger up to version"), number(v.Ledger), a.t("Format data", "Format of the data"), number(v.Store))
+			}{buildinfo.Version, buildinfo.BuiltFrom(), buildinfo.MadeAt(), runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, ledger, store}
+			return a.Facts(v, "SERASI", v.Version, "Commit", v.Commit, a.T("Dibuat", "Made"), format.Time(v.Made), "Go", v.Go, a.T("Sistem", "System"), v.System,
+				a.T("Buku besar sampai versi", "Ledger up to version"), format.Number(v.Ledger), a.T("Format data", "Format of the data"), format.Number(v.Store))
 		},
 	}
-	cmd.Flags().BoolVar(&sbom, "sbom", false, a.t("bagian-bagian program sebagai CycloneDX JSON", "the parts of the program as CycloneDX JSON"))
+	cmd.Flags().BoolVar(&sbom, "sbom", false, a.T("bagian-bagian program sebagai CycloneDX JSON", "the parts of the program as CycloneDX JSON"))
 	return cmd
 }
 
@@ -106,7 +74,7 @@ type sbomComponent struct {
 }
 
 // writeSBOM writes what this program was built from, according to its own build information.
-func (a *app) writeSBOM() error {
+func writeSBOM(a *cli.App) error {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return errors.New("the program does not know its parts")
@@ -118,9 +86,9 @@ func (a *app) writeSBOM() error {
 		}
 		all = append(all, sbomComponent{"library", m.Path, m.Version, "pkg:golang/" + m.Path + "@" + m.Version})
 	}
-	return writeJSON(a.stdout, map[string]any{
+	return terminal.WriteJSON(a.Stdout, map[string]any{
 		"bomFormat": "CycloneDX", "specVersion": "1.5", "version": 1,
-		"metadata":   map[string]any{"component": sbomComponent{"application", "serasi", version, ""}},
+		"metadata":   map[string]any{"component": sbomComponent{"application", "serasi", buildinfo.Version, ""}},
 		"components": all,
 	})
 }

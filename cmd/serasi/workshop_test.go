@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/nodetest"
 )
 
@@ -17,7 +18,7 @@ func terminalAt(t *testing.T, c *nodetest.Cluster, balai, login string) func(lin
 		args := append([]string{"--lang", "en", "--url", c.Of(balai).URL(), "--token-file", token}, strings.Fields(line)...)
 		c.WaitFor(line+" to print "+want, func() bool {
 			var out bytes.Buffer
-			if run(t.Context(), args, strings.NewReader(""), &out, &out) != exitGood {
+			if run(t.Context(), args, strings.NewReader(""), &out, &out) != exit.OK {
 				t.Fatalf("%s: %s", line, &out)
 			}
 			found = regexp.MustCompile(want).FindString(out.String())

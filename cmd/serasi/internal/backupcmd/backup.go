@@ -1,0 +1,134 @@
+package backupcmd
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node"
+	"serasi/node/client"
+)
+
+func (a Commands) BackupCommand() *cobra.Command {
+	var recipient, file string
+	cmd := &cobra.Command{
+		Use: "backup FILE", Args: cobra.ExactArgs(1),
+		Short: a.T("Cadangkan simpul yang berjalan ke FILE (terenkripsi)", "Back up the running node to FILE (encrypted)"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if file != "" {
+				b, err := os.ReadFile(file)
+				if err != nil {
+					return exit.Usagef("--recipient-file", "%s", exit.Reason(err))
+				}
+				recipient = string(files.FirstLine(b))
+			}
+			if _, err := os.Lstat(args[0]); err == nil {
+				return exit.New(args[0] + ": " + a.T("sudah ada; tidak ditimpa", "exists already; it is not overwritten"))
+			}
+			if _, err := os.Stat(filepath.Dir(args[0])); err != nil { // not made here: it may be a disk that is not mounted
+				return exit.Usagef("FILE", a.T("%s; pasang disknya atau buat foldernya dahulu", "%s; mount the disk or make the folder first"), exit.Reason(err))
+			}
+			c, err := a.UserClient()
+			if err != nil {
+				return err
+			}
+			content, err := c.Backup(cmd.Context(), client.BackupInput{Recipient: recipient})
+			if err != nil {
+				return err
+			}
+			defer func() { _ = content.Close() }()
+			size, err := a.Download(content, args[0])
+			if err != nil {
+				return err
+			}
+			v := struct {
+				File  string `json:"file"`
+				Bytes int64  `json:"bytes"`
+			}{args[0], size}
+			err = a.Facts(v, a.T("Cadangan", "Backup"), v.File, a.T("Byte", "Bytes"), format.Number(v.Bytes))
+			a.SuggestNext("restore", args[0], "--recovery", "FILE")
+			return err
+		},
+	}
+	cmd.Flags().StringVar(&recipient, "recipient", "", a.T("penerima age; tanpa ini kunci pemulih simpul", "age recipient; without it the node's recovery key"))
+	cmd.Flags().StringVar(&file, "recipient-file", "", a.T("berkas penerima, dari serasi recovery new", "file of the recipient, from serasi recovery new"))
+	cmd.AddCommand(a.backupStart(), a.backupList(), a.backupTest())
+	return cmd
+}
+
+// OpenBackup opens a backup and reads the recovery key that goes with it.
+func (a Commands) OpenBackup(name, path, recovery string) (*os.File, string, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, "", exit.Usagef(name, "%s", exit.Reason(err))
+	}
+	identity, err := a.RecoveryKey(recovery)
+	if err != nil {
+		return nil, "", errors.Join(err, f.Close())
+	}
+	return f, identity, nil
+}
+
+func (a Commands) backupList() *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Args: cobra.NoArgs,
+		Short: a.T("Cadangan harian yang disimpan simpul di foldernya", "The daily backups that the node keeps in its folder"),
+		RunE: func(*cobra.Command, []string) error {
+			kept, err := node.Backups(a.Dir)
+			if err != nil {
+				return err
+			}
+			rows := [][]string{}
+			for _, k := range kept {
+				rows = append(rows, []string{k.File, format.Time(k.Made), format.Number(k.Bytes)})
+			}
+			list := client.Page[node.KeptBackup]{Items: append([]node.KeptBackup{}, kept...)}
+			if err := a.Show(list, a.Columns("BERKAS|DIBUAT|BYTE", "FILE|MADE|BYTES"), rows); err != nil {
+				return err
+			}
+			if len(kept) > 0 {
+				a.Tell("%s", a.T("Salin ke disk lain: cadangan di disk yang sama hilang bersamanya.", "Copy them to another disk: a backup on the same disk is lost with it."))
+				a.SuggestNext("backup", "test", kept[0].File, "--recovery", "FILE")
+			} else {
+				a.SuggestNext("backup", "start", "--recipient-file", "recovery.key.pub")
+			}
+			return nil
+		},
+	}
+}
+
+func (a Commands) backupTest() *cobra.Command {
+	var recovery string
+	cmd := &cobra.Command{
+		Use: "test FILE", Args: cobra.ExactArgs(1),
+		Short: a.T("Pulihkan FILE ke folder sementara, periksa seluruhnya, lalu buang", "Restore FILE into a scratch folder, check all of it, and throw it away"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			cfg, err := nodeconfig.Stored(a.App, cmd)
+			if err != nil {
+				return err
+			}
+			identity, err := a.RecoveryKey(recovery)
+			if err != nil {
+				return err
+			}
+			k, err := node.TestBackup(cmd.Context(), cfg, args[0], identity)
+			if err != nil {
+				return err
+			}
+			if err := a.Facts(k, a.T("Cadangan", "Backup"), k.File, a.T("Dibuat", "Made"), format.Time(k.Made), a.T("Byte", "Bytes"), format.Number(k.Bytes)); err != nil {
+				return err
+			}
+			a.Tell("%s", a.Paint(terminal.Green, a.T("Terbuka seluruhnya.", "All of it opens.")))
+			return nil
+		},
+	}
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
+	return cmd
+}

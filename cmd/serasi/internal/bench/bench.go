@@ -1,0 +1,143 @@
+package bench
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node"
+	"serasi/node/nodetest/cable"
+)
+
+// bench holds the flags of the benchmarks.
+type bench struct {
+	seconds         float64
+	at              string
+	dir             string
+	people, queries int
+}
+
+func (a Commands) BenchCommand() *cobra.Command {
+	return a.Group("bench", a.T("Ukur komputer ini, dengan fsync sungguhan", "Measure this machine, with real fsync"),
+		a.benchOne("ledger", "1,16,64,256", a.T("komit buku besar, 5 simpul", "ledger commits, 5 nodes"), node.Bench.Ledger),
+		a.benchOne("cases", "1,16,64", a.T("membuka kasus di antara 20.000, dengan pencarian data ganda", "opening cases among 20,000, with the search for doubles"), node.Bench.Cases),
+		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
+		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing())
+}
+
+func (a Commands) benchFlags(cmd *cobra.Command, b *bench) {
+	cmd.Flags().Float64Var(&b.seconds, "seconds", 5, a.T("lama tiap angka", "how long each figure is measured"))
+	cmd.Flags().StringVar(&b.dir, "in", os.TempDir(), a.T("disk yang diukur", "folder on the disk to measure"))
+	cmd.Flags().Bool("json", false, a.T("sama dengan -o json", "the same as -o json"))
+}
+
+// runBench runs one benchmark and prints its figures, the disk's first.
+func (a Commands) runBench(cmd *cobra.Command, b bench, do func(ctx context.Context, n node.Bench) error) error {
+	if b.seconds <= 0 || b.seconds > 3600 {
+		return exit.Usagef("--seconds", "%s", a.T("lebih dari 0, paling banyak 3600", "more than 0, at most 3600"))
+	}
+	if f, err := os.Stat(b.dir); err != nil || !f.IsDir() {
+		return exit.Usagef("--in", "%s: %s", b.dir, a.T("bukan folder", "is not a folder"))
+	}
+	if asJSON, err := cmd.Flags().GetBool("json"); err == nil && asJSON {
+		a.Output = "json"
+	}
+	var all []node.Figure
+	n := node.Bench{Dir: b.dir, Each: time.Duration(b.seconds * float64(time.Second)), Out: func(f node.Figure) {
+		all = append(all, f)
+		if a.Output != "json" {
+			node.WriteFigure(a.Stdout, f)
+		}
+	}}
+	if err := n.Disk(cmd.Context()); err != nil {
+		return err
+	}
+	if err := do(cmd.Context(), n); err != nil {
+		return err
+	}
+	if a.Output == "json" {
+		return terminal.WriteJSON(a.Stdout, map[string]any{"figures": all})
+	}
+	return nil
+}
+
+func (a Commands) benchOne(use, at, short string, do func(node.Bench, context.Context, []int) error) *cobra.Command {
+	var b bench
+	cmd := &cobra.Command{
+		Use: use, Short: short, Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			workers, err := parseCounts(b.at)
+			if err != nil {
+				return exit.Usagef("--at-once", "%q: 1-1024, %s", b.at, a.T("dipisah koma", "separated by commas"))
+			}
+			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return do(n, ctx, workers) })
+		},
+	}
+	a.benchFlags(cmd, &b)
+	cmd.Flags().StringVar(&b.at, "at-once", at, a.T("berapa sekaligus", "how many at once"))
+	return cmd
+}
+
+func (a Commands) benchSearch() *cobra.Command {
+	var b bench
+	cmd := &cobra.Command{
+		Use: "search", Short: a.T("mencari nama yang salah ketik", "finding misspelt names"), Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := cmp.Or(exit.CheckRange("--people", b.people, 1, 50_000_000), exit.CheckRange("--queries", b.queries, 1, b.people)); err != nil {
+				return err
+			}
+			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return n.Search(ctx, b.people, b.queries) })
+		},
+	}
+	a.benchFlags(cmd, &b)
+	cmd.Flags().IntVar(&b.people, "people", 1_600_000, a.T("banyaknya orang karangan", "invented people"))
+	cmd.Flags().IntVar(&b.queries, "queries", 2_000, a.T("banyaknya pencarian", "searches"))
+	return cmd
+}
+
+func (a Commands) benchCatchUp() *cobra.Command {
+	var b bench
+	var events, day int
+	var worst cable.Poor
+	cmd := &cobra.Command{
+		Use:   "catchup",
+		Short: a.T("simpul yang absen menyusul buku besar: lewat log, dan lewat snapshot", "a node that was away catches up with the ledger: by log, and by snapshot"),
+		Args:  cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			line, err := a.checkLine(worst)
+			if err := cmp.Or(exit.CheckRange("--events", events, 100, 1_000_000), exit.CheckRange("--day", day, 0, 100_000), err); err != nil {
+				return err
+			}
+			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error {
+				if err := n.CatchUp(ctx, events); err != nil || day == 0 {
+					return err
+				}
+				return n.Return(ctx, day, line)
+			})
+		},
+	}
+	a.benchFlags(cmd, &b)
+	cmd.Flags().IntVar(&events, "events", 10_000, a.T("kejadian selama simpul absen", "events while the node is away"))
+	a.dayAway(cmd, &day)
+	a.poorLine(cmd, &worst)
+	return cmd
+}
+
+// parseCounts reads 1,16,64.
+func parseCounts(s string) (list []int, err error) {
+	for part := range strings.SplitSeq(s, ",") {
+		n, err := strconv.Atoi(strings.TrimSpace(part))
+		if err != nil || n < 1 || n > 1024 {
+			return nil, strconv.ErrRange
+		}
+		list = append(list, n)
+	}
+	return list, nil
+}

@@ -1,0 +1,10 @@
+// Package bench implements serasi bench, the benchmarks of single components and of clusters of real processes.
+package bench
+
+import "serasi/cmd/serasi/internal/cli"
+
+// Commands builds and runs the commands of this package.
+type Commands struct{ *cli.App }
+
+// New returns the commands for one run of the program.
+func New(app *cli.App) Commands { return Commands{App: app} }

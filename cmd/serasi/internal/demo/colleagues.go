@@ -1,0 +1,64 @@
+package demo
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"serasi/cmd/serasi/internal/format"
+	"serasi/node/client"
+)
+
+// beginOwnPart gives a profession of the first balai the work that only it does.
+func (d *Cluster) beginOwnPart(ctx context.Context, role, user string) error {
+	switch role {
+	case "psikolog":
+		return d.askPsychologist(ctx, user)
+	case "perawat":
+		return d.listMedicines(ctx)
+	case "terapis":
+		return d.planTherapy(ctx, user)
+	}
+	return nil
+}
+
+func (d *Cluster) askPsychologist(ctx context.Context, user string) error {
+	lead, id := d.As(d.State.Nodes[0].Code, Worker), d.State.Cases["srk-arif"]
+	sheet, err := lead.BeginSheet(ctx, id, client.BeginSheetInput{Form: "F3"})
+	if err == nil {
+		question := "Arif tidak mau ke sekolah sejak sering digendong. Apakah ia perlu konseling?"
+		_, err = lead.AskForSection(ctx, id, sheet.ID, client.NewSectionRequest{Section: "psikologis", To: user, Question: question})
+	}
+	return err
+}
+
+// listMedicines has one dose due now, whenever the demo is started.
+func (d *Cluster) listMedicines(ctx context.Context) error {
+	lead, id := d.As(d.State.Nodes[0].Code, Worker), d.State.Cases["srk-bambang"]
+	_, err := lead.SetAllergies(ctx, id, 0, client.AllergyInput{To: "Amoksisilin"})
+	for _, m := range []client.NewPrescription{
+		{Name: "Baklofen 10 mg", Dose: "1 tablet, sesudah makan", Times: []string{d.now().In(format.WIB).Format("15") + ":00"}},
+		{Name: "Kalsium laktat 500 mg", Dose: "1 tablet", Times: []string{"07:00", "19:00"}},
+		{Name: "Parasetamol 500 mg", Dose: "1 tablet"},
+	} {
+		m.Prescriber = "dr. Laksmi, RSUD"
+		_, failed := lead.AddMedicine(ctx, id, m)
+		err = errors.Join(err, failed)
+	}
+	return err
+}
+
+func (d *Cluster) planTherapy(ctx context.Context, user string) error {
+	code, id, now := d.State.Nodes[0].Code, d.State.Cases["srk-salsa"], d.now().In(format.WIB)
+	plan, err := d.As(code, Worker).AddGoal(ctx, id, 0, client.PlanGoal{
+		Problem: "Belum dapat duduk sendiri.", Aim: "Duduk sendiri selama makan", Component: "K4a", Activity: "Latihan duduk", Base: "residensial",
+		Lead: user, From: now.Format(time.DateOnly), Until: now.AddDate(0, 2, 0).Format(time.DateOnly), Sessions: 16,
+	})
+	if err == nil {
+		plan, err = d.As(code, Worker).EditPlan(ctx, id, plan.Version, client.PlanHead{WithFamily: true})
+	}
+	if err == nil {
+		_, err = d.As(code, Head).ApprovePlan(ctx, id, plan.Version)
+	}
+	return err
+}

@@ -1,0 +1,343 @@
+package demo
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+	"unicode"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/testdata"
+)
+
+// A Cluster is real nodes on this machine, in processes of their own. That of the demo has five balai,
+// invented people, and the three stories.
+type Cluster struct {
+	*cli.App
+	Dir        string
+	typed      string   // dir as it was typed, for commands that are printed
+	FolderLock *os.File // keeps others out of dir
+	began      time.Time
+	Port       int
+	Profile    string                    // of the nodes; lan if empty
+	Production bool                      // nodes as in the field, not as in a rehearsal
+	LogLevel   string                    // of the nodes' logs; info if empty
+	Env        []string                  // of the nodes, beside one's own
+	TimerSlack time.Duration             // by which the timers of the nodes may be late
+	program    func(balai string) string // the program that a node runs, if not this one
+	day        time.Time                 // the date on the nodes' clocks; today if zero
+	State      *State
+
+	mu        sync.Mutex // guards children
+	Processes map[string]*Process
+	stateMu   sync.Mutex // guards the rounds and cases of state, and its file
+}
+
+// Options is what the flags say.
+type Options struct {
+	Dir               string
+	port              int
+	Once, Keep, Again bool
+	portGiven         bool
+	Program           func(balai string) string // the program that a node runs, if not this one
+	Day               time.Time                 // the date on the nodes' clocks; today if zero
+}
+
+func (a Commands) DemoCommand() *cobra.Command {
+	var w Options
+	cmd := &cobra.Command{
+		Use: "demo", Args: cobra.NoArgs,
+		Short: a.T("Lima balai di komputer ini, dengan orang karangan", "Five balai on this machine, with invented people"),
+		Long: a.T("Menjalankan lima balai percontohan sebagai lima simpul sungguhan di loopback, dengan sekitar lima puluh orang karangan dan pekerjaan\nsebelas pekan, memainkan satu serah terima di layar, lalu tetap hidup sampai Ctrl-C. Folder dipakai lagi pada jalan berikutnya.",
+			"Runs the five pilot balai as five real nodes on loopback, with about fifty invented people and eleven weeks of work, plays one\nhandoff on the screen, and stays up until Ctrl-C. The folder is used again next time."),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			w.portGiven = cmd.Flags().Changed("port")
+			return a.Run(cmd.Context(), w)
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&w.Dir, "dir", "demo-data", a.T("folder demo", "folder of the demo"))
+	f.IntVar(&w.port, "port", 8441, a.T("port pertama untuk petugas; 0: port bebas mana pun", "first port for people; 0: any that are free"))
+	f.BoolVar(&w.Once, "once", false, a.T("mainkan ketiga cerita, periksa, lalu selesai", "play all three stories, check, and end"))
+	f.BoolVar(&w.Keep, "keep", false, a.T("dengan --once: tetap hidup sesudahnya", "with --once: stay up afterwards"))
+	f.BoolVar(&w.Again, "again", false, a.T("mainkan lagi cerita yang sudah selesai, dengan kasus baru", "play stories that are done again, with new cases"))
+	return cmd
+}
+
+// Run plays the demo, and stops its nodes before it returns.
+func (a Commands) Run(ctx context.Context, w Options) error {
+	if w.port != 0 && (w.port < 1024 || w.port > 65000) {
+		return exit.Usagef("--port", "0, 1024-65000")
+	}
+	dir, err := filepath.Abs(w.Dir)
+	if err != nil {
+		return exit.Usagef("--dir", "%v", err)
+	}
+	d := &Cluster{
+		App:       a.App,
+		Dir:       dir,
+		typed:     w.Dir,
+		began:     time.Now(),
+		Port:      w.port,
+		program:   w.Program,
+		day:       w.Day,
+		Env:       relaxedGC(),
+		Processes: map[string]*Process{},
+	}
+	err = d.Open(w.portGiven)
+	if d.FolderLock != nil {
+		defer func() { _ = d.FolderLock.Close() }() // only its lock was wanted
+	}
+	if err != nil {
+		return err
+	}
+	err = d.perform(ctx, w)
+	if err != nil && ctx.Err() == nil {
+		err = errors.Join(err, d.exitReports())
+	}
+	err = errors.Join(err, d.StopAll())
+	if err == nil || errors.Is(err, context.Canceled) {
+		return err
+	}
+	return &exit.Error{Code: exit.Failed, Message: err.Error(), Cause: err}
+}
+
+// relaxedGC lets nodes that do eleven weeks of work in seconds use more memory for
+// it and less time, unless the user has set GOGC.
+func relaxedGC() []string {
+	if os.Getenv("GOGC") != "" {
+		return nil
+	}
+	return []string{"GOGC=400"}
+}
+
+// perform is the demo from the first node's start to the last one's end.
+func (d *Cluster) perform(ctx context.Context, w Options) error {
+	if err := d.bringUp(ctx); err != nil {
+		return err
+	}
+	if err := d.playDistrict(ctx); err != nil {
+		return err
+	}
+	if err := d.playApps(ctx); err != nil {
+		return err
+	}
+	if err := d.tellStories(ctx, w); err != nil {
+		return err
+	}
+	if err := d.check(ctx); err != nil {
+		return err
+	}
+	d.showTheCountry(ctx)
+	if err := d.welcome(ctx); err != nil || w.Once && !w.Keep {
+		return err
+	}
+	address, stop, err := d.openLobby()
+	if err != nil {
+		return err
+	}
+	defer stop()
+	d.Tell("")
+	d.Tell(d.T("Masuk dengan satu klik, dan ikuti ceritanya. Mulai di %s", "Sign in by a click, and follow the stories. Start at %s"), d.Paint(terminal.Bold, address))
+	return d.stay(ctx)
+}
+
+// tellStories plays all three, one after another with --once. Else the first is
+// followed on the screen, while the others happen.
+func (d *Cluster) tellStories(ctx context.Context, w Options) error {
+	if w.Once {
+		for n := range stories {
+			if err := d.play(ctx, n+1, w.Again, false); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return poll.InParallel([]int{1, 2, 3}, func(n int) error { return d.play(ctx, n, w.Again && n == 1, n > 1) })
+}
+
+// bringUp brings the five nodes up, founding them if they are not there yet.
+func (d *Cluster) bringUp(ctx context.Context) error {
+	if !d.State.Ready {
+		if err := d.found(ctx); err != nil {
+			return fmt.Errorf("%s: %w", d.T("menyiapkan demo", "set the demo up"), err)
+		}
+		d.State.Ready = true
+		if err := d.save(); err != nil {
+			return err
+		}
+	} else if err := errors.Join(d.moveClocks(), d.startAll(ctx)); err != nil {
+		return err
+	} else if err := poll.InParallel(d.State.Nodes, func(n *Node) error { return d.passReview(ctx, n) }); err != nil {
+		return err
+	}
+	if err := errors.Join(d.OpenPublicPorts(ctx), d.askFromHome(ctx), d.publish()); err != nil {
+		return err
+	}
+	return errors.Join(d.settle(ctx), d.fillQueue(ctx))
+}
+
+// welcome prints where everything is, how to sign in, and what to do first.
+func (d *Cluster) welcome(ctx context.Context) error {
+	carried, err := d.RelayedMembers(ctx)
+	if err != nil {
+		return err
+	}
+	var rows [][]string
+	for _, n := range d.State.Nodes {
+		rows = append(rows, []string{n.Code, d.Processes[n.Code].URL, n.Name})
+	}
+	d.Tell("")
+	d.Tell(d.Paint(terminal.Bold, d.T("Lima balai bekerja setelah %.1f detik.", "Five balai are at work after %.1f seconds.")), time.Since(d.began).Seconds())
+	d.Tell("")
+	if err := d.Table([]string{"BALAI", d.T("ALAMAT", "ADDRESS"), d.T("NAMA", "NAME")}, rows); err != nil {
+		return err
+	}
+	for _, m := range carried {
+		d.Tell(d.T("%s tidak dapat dihubungi langsung, seperti di balik router kantor: sambungannya dibawa oleh %s.",
+			"Nobody can dial %s, as behind an office router: it is carried by %s."), m.Code, strings.Join(m.Carriers, d.T(" dan ", " and ")))
+	}
+	rows = nil
+	for _, p := range Accounts {
+		rows = append(rows, []string{p.login, d.T(p.role, p.en), d.T(p.day[0], p.day[1])})
+	}
+	d.Tell("")
+	if err := d.Table([]string{d.T("AKUN", "LOGIN"), d.T("PERAN", "ROLE"), d.T("YANG TERLIHAT", "WHAT THERE IS TO SEE")}, rows); err != nil {
+		return err
+	}
+	d.tellProfessions()
+	first := d.State.Nodes[0]
+	at := filepath.Join(d.typed, first.Code)
+	d.Tell("")
+	d.tellPublicPages()
+	d.Tell("%s %s", d.T("Sandi semua akun, di semua balai:", "Password of every account, at every balai:"), d.Paint(terminal.Bold, d.State.Password))
+	d.tellQueueAddress()
+	d.tellOfDistrict()
+	d.tellOfApps()
+	d.Tell("%s %s --dir %s --token-file %s case list", d.T("Di terminal kedua:", "In a second terminal:"), program(), quoted(at), quoted(filepath.Join(at, "tokens", "worker")))
+	d.Tell(d.T("Untuk program: %s", "For programs: %s"), filepath.Join(d.typed, "demo.json"))
+	return nil
+}
+
+// program is how this program is called from the shell that called it.
+func program() string {
+	self, err := os.Executable()
+	if err != nil {
+		return "serasi"
+	}
+	if found, err := exec.LookPath("serasi"); err == nil {
+		one, err1 := os.Stat(self)
+		other, err2 := os.Stat(found)
+		if errors.Join(err1, err2) == nil && os.SameFile(one, other) {
+			return "serasi"
+		}
+	}
+	if strings.ContainsRune(os.Args[0], filepath.Separator) {
+		return quoted(os.Args[0])
+	}
+	return quoted(self)
+}
+
+// quoted is a path as a shell takes it.
+func quoted(path string) string {
+	if strings.IndexFunc(path, func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("/._-+:@%", r)
+	}) < 0 {
+		return path
+	}
+	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+}
+
+// stay keeps the nodes up until ctx ends, and says so if one dies.
+func (d *Cluster) stay(ctx context.Context) error {
+	d.Tell("%s", d.T("Ctrl-C menghentikan demo; perintah yang sama meneruskannya.", "Ctrl-C stops the demo; the same command goes on with it."))
+	told, round := map[string]bool{}, d.now().Truncate(queueRound)
+	for poll.Pause(ctx, 200*time.Millisecond) == nil {
+		if now := d.now().Truncate(queueRound); now.After(round) {
+			round = now
+			_ = d.fillQueue(ctx) // the user may have stopped that node; the next round tries again
+		}
+		for code, c := range d.Processes {
+			if c.ended() && !told[code] {
+				told[code] = true
+				d.Tell(d.T("Simpul %s berhenti (%v). Hidupkan lagi: serasi --dir %s run", "Node %s ended (%v). Start it again: serasi --dir %s run"), code, c.Err, d.Folder(code))
+			}
+		}
+	}
+	return nil
+}
+
+// exitReports returns the end of the log of those nodes that ended by themselves.
+func (d *Cluster) exitReports() (err error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, c := range d.Processes {
+		if c.ended() {
+			err = errors.Join(err, c.ExitReport())
+		}
+	}
+	return err
+}
+
+// Folder returns the data folder of a balai.
+func (d *Cluster) Folder(code string) string { return filepath.Join(d.Dir, code) }
+
+func (d *Cluster) tokenPath(code, file string) string {
+	return filepath.Join(d.Folder(code), "tokens", file)
+}
+
+// scene prints one thing that somebody does.
+func (d *Cluster) scene(balai, role, format string, args ...any) {
+	d.Tell("  %s %s %s", d.Paint(terminal.Blue, fmt.Sprintf("%-3s", balai)), d.Paint(terminal.Dim, fmt.Sprintf("%-17s", d.inWords(role))), fmt.Sprintf(format, args...))
+}
+
+// inWords is a role in the reader's language.
+func (d *Cluster) inWords(role string) string {
+	for _, p := range Accounts {
+		if p.role == role {
+			return d.T(p.role, p.en)
+		}
+	}
+	if role == "simpul" {
+		return d.T("simpul", "node")
+	}
+	return role
+}
+
+// openFolder makes the folder of the demo, or takes the one of an earlier start.
+// A folder with anything else in it is left alone.
+func openFolder(dir string) error {
+	entries, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return exit.Usagef("--dir", "%s", exit.Reason(err))
+	}
+	_, err = os.Stat(filepath.Join(dir, stateFile))
+	if len(entries) > 0 && err != nil {
+		return exit.Usagef("--dir", "%s: not empty, and not a demo", dir)
+	}
+	return os.MkdirAll(dir, 0o700)
+}
+
+// readTestdata decodes one of the embedded files of invented data.
+func readTestdata(name string, out any) error {
+	b, err := testdata.Files.ReadFile(name)
+	if err == nil {
+		err = json.Unmarshal(b, out)
+	}
+	if err != nil {
+		return fmt.Errorf("read %s: %w", name, err)
+	}
+	return nil
+}

@@ -1,0 +1,414 @@
+package demo
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/poll"
+	"serasi/node"
+	"serasi/node/client"
+	"serasi/node/settings"
+)
+
+// found makes the federation: the first balai founds it, the others are invited,
+// ask, and are approved by two of three officers, as it is done in the field.
+func (d *Cluster) found(ctx context.Context) (err error) {
+	d.Tell(d.T("Menyiapkan lima balai di %s …", "Setting five balai up in %s …"), d.typed)
+	officers, kept, err := d.NewOfficers()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, kept()) }()
+	first := d.State.Nodes[0]
+	cfg, err := d.Prepare(first)
+	if err != nil {
+		return err
+	}
+	first.clock = d.clockOf(first.Code)
+	if err := moveClock(first.clock, -longAgo); err != nil {
+		return err
+	}
+	cfg.Clock = first.clock
+	founding := node.Founding{Code: first.Code, Zone: first.Zone, K: 2, Seats: 5}
+	for _, o := range officers {
+		founding.Officers = append(founding.Officers, o.Public())
+	}
+	made, err := node.Init(ctx, cfg, founding)
+	if err != nil {
+		return err
+	}
+	d.scene(first.Code, Admin, d.T("mendirikan federasi %.8s", "founds the federation %.8s"), made.Federation)
+	if err := d.StartWithAdmin(ctx, first, made); err != nil {
+		return err
+	}
+	if err := d.CreateAllAccounts(ctx, first); err != nil {
+		return err
+	}
+	if err := d.playPast(ctx); err != nil {
+		return fmt.Errorf("%s: %w", first.Code, err)
+	}
+	if err := errors.Join(d.hireProfessions(ctx), d.showDanger(ctx), d.reportTheCountry(ctx), d.rotateAndBackUp(ctx, first)); err != nil {
+		return fmt.Errorf("%s: %w", first.Code, err)
+	}
+	d.scene(first.Code, Worker, "%s", d.T("sebelas pekan kerja: orang di asrama, surat, laporan", "eleven weeks of work: people in the beds, letters, reports"))
+	if err := d.admitAll(ctx, officers[:2]); err != nil {
+		return err
+	}
+	if err := errors.Join(d.keepEachOther(ctx), d.publishCircular(ctx, officers[:2]), d.writeTokens()); err != nil {
+		return err
+	}
+	return d.playTogether(ctx)
+}
+
+// rotateAndBackUp does for a node what its IT officer did in the weeks that the node
+// remembers: a new sealing key, and a backup for a key of its own.
+func (d *Cluster) rotateAndBackUp(ctx context.Context, n *Node) error {
+	c := d.As(n.Code, Admin)
+	if _, err := c.RotateKey(ctx, client.RotateKeyInput{Use: "seal"}); err != nil {
+		return err
+	}
+	return d.backUp(ctx, n)
+}
+
+// backUp leaves a backup and its recovery key beside the folder of a node. From then on other balai keep it.
+func (d *Cluster) backUp(ctx context.Context, n *Node) error {
+	recovery, backup, err := d.FirstBackup(ctx, n)
+	return errors.Join(err,
+		files.Write(d.Folder(n.Code)+".backup", backup, 0o600), files.Write(d.Folder(n.Code)+".recovery", []byte(recovery+"\n"), 0o600))
+}
+
+func (d *Cluster) FirstBackup(ctx context.Context, n *Node) (recovery string, backup []byte, err error) {
+	recipient, recovery, err := node.NewRecoveryKey()
+	if err != nil {
+		return "", nil, err
+	}
+	err = d.withSecondPerson(ctx, n, func() error {
+		backup, err = client.ReadAll(d.As(n.Code, Admin).Backup(ctx, client.BackupInput{Recipient: recipient}))
+		return err
+	})
+	return recovery, backup, err
+}
+
+// keepEachOther gives the other balai their recovery keys. Each finds its keepers by itself. The last has
+// made no backup yet, so that /pantau has something to mend.
+func (d *Cluster) keepEachOther(ctx context.Context) error {
+	last := len(d.State.Nodes) - 1
+	for _, n := range d.State.Nodes[1:last] {
+		if err := d.backUp(ctx, n); err != nil {
+			return fmt.Errorf("%s: %w", n.Code, err)
+		}
+	}
+	d.scene(d.State.Nodes[0].Code, Head, "%s", d.T("menitipkan salinan tersegel pada dua balai lain: /titipan", "has two other balai keep a sealed copy: /titipan"))
+	d.scene(d.State.Nodes[0].Code, Admin, d.T("melihat bahwa %s belum punya cadangan: /pantau", "sees that %s has no backup yet: /pantau"), d.State.Nodes[last].Code)
+	return nil
+}
+
+// withSecondPerson does what an admin IT may not do alone: the head confirms it.
+func (d *Cluster) withSecondPerson(ctx context.Context, n *Node, do func() error) error {
+	if err := do(); !client.IsStatus(err, http.StatusForbidden) {
+		return err
+	}
+	c := d.As(n.Code, Head)
+	all, err := c.ListSeconds(ctx)
+	for _, s := range all.Items {
+		if err == nil && s.Confirmed.IsZero() {
+			_, err = c.ConfirmSecond(ctx, s.ID)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return do()
+}
+
+// admitAll takes the other balai in, one after another, and lets each begin its
+// work while the next one joins.
+func (d *Cluster) admitAll(ctx context.Context, officers []node.OfficerKey) error {
+	first := d.State.Nodes[0]
+	all, err := people()
+	if err != nil {
+		return err
+	}
+	works := make(chan error, len(d.State.Nodes))
+	go func() { works <- d.furnish(ctx, first) }()
+	begun := 1
+	for _, n := range d.State.Nodes[1:] {
+		if err = d.Admit(ctx, first, n, officers); err != nil {
+			err = fmt.Errorf("%s: %w", n.Code, err)
+			break
+		}
+		begun++
+		go func() {
+			err := d.CreateAllAccounts(ctx, n)
+			if err == nil {
+				err = errors.Join(d.furnish(ctx, n), d.loadAt(ctx, n, all))
+			}
+			works <- err
+		}()
+	}
+	for range begun {
+		err = errors.Join(err, <-works)
+	}
+	return err
+}
+
+// longAgo is before everything that the diary tells.
+const longAgo = 80 * 24 * time.Hour
+
+// NewOfficers makes three keys and writes them into the folder. Locking a key is slow on
+// purpose, so it happens in the background; kept waits for it.
+func (d *Cluster) NewOfficers() (keys []node.OfficerKey, kept func() error, err error) {
+	for range 3 {
+		key, err := node.NewOfficerKey()
+		if err != nil {
+			return nil, nil, err
+		}
+		keys = append(keys, key)
+	}
+	done := make(chan error, 1)
+	go func() {
+		var all []error
+		for i, key := range keys {
+			locked, err := key.Lock([]byte(d.State.Password))
+			if err == nil {
+				err = files.Write(filepath.Join(d.Dir, fmt.Sprintf("officer-%d", i+1)), locked, 0o600)
+			}
+			all = append(all, err)
+		}
+		done <- errors.Join(all...)
+	}()
+	return keys, func() error { return <-done }, nil
+}
+
+// Prepare writes the settings of a node and returns them for package node.
+func (d *Cluster) Prepare(n *Node) (node.Config, error) {
+	var c nodeconfig.Settings
+	c.Settings = settings.Defaults()
+	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.Folder(n.Code)+".key", cmp.Or(d.Profile, "lan")
+	c.Public = d.publicAddress(n)
+	c.InsecureHTTP, c.Rehearsal, c.Peers = true, !d.Production, n.Peers
+	c.RefuseDials, c.Carry = n.Closed, !n.NoRelay
+	if err := errors.Join(os.MkdirAll(d.Folder(n.Code), 0o700), node.NewRootKey(d.Folder(n.Code)+".key")); err != nil {
+		return node.Config{}, err
+	}
+	here := *d.App
+	here.Dir = d.Folder(n.Code)
+	cfg, err := c.NodeConfig(&here)
+	return cfg, errors.Join(err, c.Save(here.Dir))
+}
+
+// StartWithAdmin starts a node and makes its first account with the console's code.
+func (d *Cluster) StartWithAdmin(ctx context.Context, n *Node, made node.Made) error {
+	n.Tokens, n.Users = map[string]string{}, map[string]string{}
+	if err := d.giveAPast(n); err != nil {
+		return err
+	}
+	if err := d.Start(ctx, n); err != nil {
+		return err
+	}
+	in := client.ClaimFirstInput{Code: made.FirstCode, Login: "admin", Password: d.State.Password}
+	u, err := d.As(n.Code, "").ClaimFirst(ctx, in)
+	if err != nil {
+		return fmt.Errorf("first account: %w", err)
+	}
+	return d.enrol(ctx, n, Admin, u.ID)
+}
+
+// enrol makes a token for the new account of a role, and remembers both.
+func (d *Cluster) enrol(ctx context.Context, n *Node, role, user string) error {
+	p := Accounts[slices.IndexFunc(Accounts, func(p Account) bool { return p.role == role })]
+	in := client.CreateTokenInput{
+		Login:    p.login,
+		Password: d.State.Password,
+		Label:    "demo",
+		Scopes:   p.scopes,
+		Days:     365,
+	}
+	t, err := d.As(n.Code, "").CreateToken(ctx, in)
+	if err != nil {
+		return fmt.Errorf("token of %s: %w", role, err)
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	n.Users[role], n.Tokens[role] = user, t.Token
+	return nil
+}
+
+// Admit takes one balai into the federation.
+func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []node.OfficerKey) error {
+	made, err := d.AskToJoin(ctx, host, n)
+	if err != nil {
+		return err
+	}
+	d.scene(n.Code, Admin, d.T("bergabung dengan undangan; sidik %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
+	for _, o := range officers {
+		if err := d.Approve(ctx, d.As(host.Code, Admin), n, made, o); err != nil {
+			return err
+		}
+	}
+	d.scene(host.Code, d.T("petugas fed.", "officers"), d.T("dua dari tiga petugas menyetujui %s", "two of three officers approve %s"), n.Code)
+	return d.StartWithAdmin(ctx, n, made)
+}
+
+// AskToJoin invites a balai, and makes its folder.
+func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (node.Made, error) {
+	inv, err := RetryUnavailable(ctx, func() (client.Invitation, error) {
+		return d.As(host.Code, Admin).Invite(ctx, client.InviteInput{Code: n.Code, Hours: 24})
+	})
+	if err != nil {
+		return node.Made{}, err
+	}
+	cfg, err := d.Prepare(n)
+	if err != nil {
+		return node.Made{}, err
+	}
+	return node.Join(ctx, cfg, n.Zone, inv.Text)
+}
+
+func (d *Cluster) Approve(ctx context.Context, c *client.Client, n *Node, made node.Made, o node.OfficerKey) error {
+	m, err := cli.Convert[node.Motion](c.Motion(ctx, n.Code, client.MotionQuery{Act: "activate"}))
+	if err != nil {
+		return err
+	}
+	if m.Content != made.Fingerprint {
+		return errors.New("the fingerprints differ")
+	}
+	sig, err := o.SignMotion(m)
+	if err != nil {
+		return err
+	}
+	_, err = RetryUnavailable(ctx, func() (client.Decision, error) { return c.ApproveMember(ctx, n.Code, client.Signature(sig)) })
+	return err
+}
+
+// RetryUnavailable repeats a call while the federation is unavailable. The node answers a
+// repetition of what it has done as a success.
+func RetryUnavailable[T any](ctx context.Context, call func() (T, error)) (answer T, err error) {
+	late := poll.Until(ctx, "an answer of the federation", func() (bool, error) {
+		answer, err = call()
+		return !client.IsStatus(err, http.StatusServiceUnavailable), nil
+	})
+	return answer, cmp.Or(late, err)
+}
+
+// CreateAllAccounts makes the accounts and tokens of all roles, side by side: each costs
+// the node two hashes of a password. The head comes last: from then on some accounts
+// take two people.
+func (d *Cluster) CreateAllAccounts(ctx context.Context, n *Node) error {
+	err := d.CreateAccounts(ctx, n, func(role string) bool { return role != Admin && role != Head })
+	if err != nil {
+		return err
+	}
+	if err := d.CreateAccounts(ctx, n, func(role string) bool { return role == Head }); err != nil {
+		return err
+	}
+	if _, err := d.As(n.Code, Head).SetDuty(ctx, client.Duty{Users: []string{n.Users[Worker]}}); err != nil {
+		return fmt.Errorf("%s: who is on duty: %w", n.Code, err)
+	}
+	return nil
+}
+
+// staffNames are invented. The accounts of a benchmark are called after their role.
+var staffNames = map[string]map[string]string{
+	"SRK": {
+		"peksos": "Ratna Kusuma", "kepala": "Haryo Wibowo", "supervisor": "Maria Goreti", "loket": "Tuti Sundari",
+		"ppdp": "Yusuf Rahman", "auditor": "Lina Marlina",
+	},
+	"MGL": {
+		"peksos": "Endah Pratiwi", "kepala": "Agus Prasetyo", "supervisor": "Wahyu Nugraheni", "loket": "Rini Astuti",
+		"ppdp": "Imam Fauzi", "auditor": "Hesti Utari",
+	},
+	"GWA": {
+		"peksos": "Andi Tenri", "kepala": "Syamsul Bahri", "supervisor": "Nurhayati Amir", "loket": "Hasnah Rahim",
+		"ppdp": "Ilham Mansur", "auditor": "Fatma Saleh",
+	},
+	"BTR": {
+		"peksos": "Teguh Santoso", "kepala": "Nining Lestari", "supervisor": "Kuswanto Adi", "loket": "Eni Purwati",
+		"ppdp": "Anang Setiadi", "auditor": "Titik Winarni",
+	},
+	"BKS": {
+		"peksos": "Euis Komala", "kepala": "Binsar Siregar", "supervisor": "Dadang Hermawan", "loket": "Neneng Hasanah",
+		"ppdp": "Rosa Manurung", "auditor": "Cecep Mulyadi",
+	},
+}
+
+func (d *Cluster) CreateAccounts(ctx context.Context, n *Node, wanted func(role string) bool) error {
+	return poll.InParallel(Accounts, func(p Account) error {
+		if !wanted(p.role) {
+			return nil
+		}
+		u, err := d.As(n.Code, Admin).CreateUser(ctx, client.NewUser{
+			Login:    p.login,
+			Name:     cmp.Or(staffNames[n.Code][p.login], p.role+" "+n.Code),
+			Roles:    []string{p.role},
+			Unit:     "rehabilitasi",
+			Password: d.State.Password,
+		})
+		if err != nil {
+			return fmt.Errorf("%s: account %s: %w", n.Code, p.login, err)
+		}
+		return d.enrol(ctx, n, p.role, u.ID)
+	})
+}
+
+// writeTokens puts each token in a file of its own, for --token-file, and that
+// of the admin IT where the other verbs look for one.
+func (d *Cluster) writeTokens() error {
+	for _, n := range d.State.Nodes {
+		if err := os.MkdirAll(filepath.Join(d.Folder(n.Code), "tokens"), 0o700); err != nil {
+			return err
+		}
+		for _, p := range Accounts {
+			if err := files.Write(d.tokenPath(n.Code, p.file), []byte(n.Tokens[p.role]+"\n"), 0o600); err != nil {
+				return err
+			}
+		}
+		if err := files.Write(filepath.Join(d.Folder(n.Code), "token"), []byte(n.Tokens[Admin]+"\n"), 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// settle waits until all five follow one leader and see each other.
+func (d *Cluster) settle(ctx context.Context) error {
+	return poll.Until(ctx, d.T("kelima simpul saling mengenal", "the five nodes know each other"), func() (bool, error) {
+		for _, n := range d.State.Nodes {
+			c := d.As(n.Code, Admin)
+			s, err := c.NodeStatus(ctx)
+			if client.IsStatus(err, http.StatusUnauthorized) {
+				return false, err
+			}
+			if err != nil || s.Raft.Leader == "" || !s.Indexed {
+				return false, nil
+			}
+			if l, err := c.ListMembers(ctx); err != nil || len(l.Items) != len(d.State.Nodes) {
+				return false, nil
+			}
+		}
+		return true, nil
+	})
+}
+
+// RelayedMembers waits until the first node lists each closed one with a carrier, and
+// returns all that it lists so.
+func (d *Cluster) RelayedMembers(ctx context.Context) (carried []client.Member, err error) {
+	err = poll.Until(ctx, d.T("pembawa bagi balai di balik router", "a carrier for each balai behind a router"), func() (bool, error) {
+		all, err := d.As(d.State.Nodes[0].Code, Admin).ListMembers(ctx)
+		carried = slices.DeleteFunc(all.Items, func(m client.Member) bool { return !m.Carried || len(m.Carriers) == 0 })
+		return !slices.ContainsFunc(d.State.Nodes, func(n *Node) bool {
+			return n.Closed && !slices.ContainsFunc(carried, func(m client.Member) bool { return m.Code == n.Code })
+		}), err
+	})
+	return carried, err
+}

@@ -1,0 +1,159 @@
+package demo
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"html/template"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"regexp"
+	"strings"
+	"time"
+
+	"serasi/cmd/serasi/internal/format"
+	"serasi/node/web/words"
+)
+
+//go:embed lobby.html
+var lobbyHTML string
+
+// A lobby is the first page of the demo. It belongs to the demo's own process: it signs a visitor in as
+// a browser does, with the ordinary password, and passes the cookies on, which hold for every port of a host.
+type lobby struct {
+	*Cluster
+	host  string
+	books words.Books
+	page  *template.Template
+}
+
+// openLobby serves the first page on the port below the first balai's, or on any. It returns its address.
+func (d *Cluster) openLobby() (address string, stop func(), err error) {
+	at := Loopback(0)
+	if staff, err := netip.ParseAddrPort(d.State.Nodes[0].People); err == nil && d.Port != 0 && PortIsFree(int(staff.Port())-1) {
+		at = Loopback(int(staff.Port()) - 1)
+	}
+	books, err1 := words.Open(format.WIB)
+	page, err2 := template.New("").Funcs((&lobby{}).helpers(context.Background())).Parse(lobbyHTML)
+	if err := errors.Join(err1, err2); err != nil {
+		return "", nil, err
+	}
+	ln, err := net.Listen("tcp", at)
+	if err != nil {
+		return "", nil, fmt.Errorf("the first page: %w", err)
+	}
+	l := &lobby{d, ln.Addr().String(), books, page}
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /{$}", l.show)
+	mux.HandleFunc("POST /masuk", l.signIn)
+	server := &http.Server{Handler: http.NewCrossOriginProtection().Handler(l.underItsName(mux)), ReadHeaderTimeout: time.Minute}
+	go func() { _ = server.Serve(ln) }() // ends with stop
+	return "http://" + l.host, func() { _ = server.Close() }, nil
+}
+
+// underItsName sends a visitor of another name, such as localhost, to the host for which the cookies hold.
+// That also keeps out a stranger's site whose name is made to point here.
+func (l *lobby) underItsName(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Host != l.host {
+			http.Redirect(w, r, "http://"+l.host, http.StatusSeeOther)
+			return
+		}
+		w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'")
+		next.ServeHTTP(w, r)
+	})
+}
+
+// onScreen is the id of a text in the catalogue of the pages, so that a step names a button as the page does.
+var onScreen = regexp.MustCompile(`\{[^{}]+\}`)
+
+func (l *lobby) helpers(ctx context.Context) template.FuncMap {
+	either := func(id, en string) string {
+		if words.Lang(ctx) == "en" {
+			return en
+		}
+		return id
+	}
+	return template.FuncMap{
+		"t":    either,
+		"lang": func() string { return string(words.Lang(ctx)) },
+		"role": func(role string) string { return words.Code(ctx, "role", role) },
+		"say": func(text [2]string) template.HTML {
+			return template.HTML(onScreen.ReplaceAllStringFunc(template.HTMLEscapeString(either(text[0], text[1])), func(id string) string {
+				return "<b>" + template.HTMLEscapeString(words.T(ctx, strings.Trim(id, "{}"))) + "</b>"
+			}))
+		},
+	}
+}
+
+// A lobbyRole is an account to sign in with.
+type lobbyRole struct {
+	Login, Role string
+	Day         [2]string
+}
+
+func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
+	ctx := words.With(r.Context(), l.books[words.Pick("", r)])
+	var roles, professions []lobbyRole
+	for _, p := range Accounts {
+		roles = append(roles, lobbyRole{p.login, p.role, p.day})
+	}
+	for _, p := range demoProfessions {
+		professions = append(professions, lobbyRole{Login: p.role, Role: p.role})
+	}
+	page, err := l.page.Clone()
+	if err == nil {
+		err = page.Funcs(l.helpers(ctx)).Execute(w, map[string]any{
+			"Balai": l.State.Nodes, "Roles": roles, "Professions": professions, "Tours": demoTours,
+			"Password": l.State.Password, "Code": l.State.HomeCode, "Partner": PartnerLogin,
+		})
+	}
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+	}
+}
+
+// SignIn takes "BALAI LOGIN /path". The login "-" is a visitor of the public pages.
+func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
+	as := strings.Fields(r.PostFormValue("as"))
+	if len(as) != 3 || l.Node(as[0]) == nil || !strings.HasPrefix(as[2], "/") {
+		http.Error(w, "no such balai or page", http.StatusBadRequest)
+		return
+	}
+	n, login, path := l.Node(as[0]), as[1], as[2]
+	origin, form := "http://"+n.People, "/masuk"
+	if login == PartnerLogin || login == "-" {
+		origin, form = n.Public, "/meja/masuk"
+	}
+	if login != "-" {
+		cookies, err := l.sendPassword(r.Context(), origin+form, login)
+		if err != nil {
+			http.Error(w, fmt.Sprintf(l.T("%s tidak dapat masuk di %s: %v. Coba sendiri di %s", "%s cannot sign in at %s: %v. Try by hand at %s"),
+				login, n.Code, err, origin+form), http.StatusBadGateway)
+			return
+		}
+		w.Header()["Set-Cookie"] = cookies
+	}
+	http.Redirect(w, r, origin+path, http.StatusSeeOther)
+}
+
+func (l *lobby) sendPassword(ctx context.Context, at, login string) (cookies []string, err error) {
+	form := url.Values{"login": {login}, "password": {l.State.Password}}
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, at, strings.NewReader(form.Encode()))
+	if err != nil {
+		return nil, err
+	}
+	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	resp, err := FreshConnections.Transport.RoundTrip(req) // follows no redirect
+	if err != nil {
+		return nil, errors.New(l.T("simpulnya tidak menjawab", "its node does not answer"))
+	}
+	_ = resp.Body.Close() // only its head is wanted
+	if resp.StatusCode != http.StatusSeeOther {
+		return nil, errors.New(l.T("sandi demo ditolak", "the demo's password was refused"))
+	}
+	return resp.Header["Set-Cookie"], nil
+}

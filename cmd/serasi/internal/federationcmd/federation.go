@@ -1,0 +1,265 @@
+package federationcmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/node"
+	"serasi/node/client"
+)
+
+// What officers decide about the federation as a whole, a command each. All of
+// them show what follows before anything is signed.
+
+func (a Commands) FederationCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "federation", Args: cobra.NoArgs,
+		Short: a.T("Siapa memutuskan, siapa memilih, versi yang berlaku", "Who decides, who votes, which version is in force"),
+		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, _ []string) error {
+			return a.showFederation(c.Federation(ctx))
+		}),
+	}
+}
+
+func (a Commands) showFederation(r client.Realm, err error) error {
+	if err != nil {
+		return err
+	}
+	err = a.Facts(r,
+		a.T("Federasi", "Federation"), r.ID,
+		a.T("Versi berlaku", "Version in force"), fmt.Sprintf(a.T("%d; program ini mengenal sampai %d", "%d; this program knows up to %d"), r.Version, r.Knows),
+		a.T("Petugas", "Officers"), fmt.Sprintf(a.T("%d dari %d memutuskan", "%d of %d decide"), r.K, len(r.Officers)),
+		a.T("Sidik dewan", "Council fingerprint"), councilOfRealm(r).Fingerprint(),
+		a.T("Pemilih", "Voters"), format.List(r.Voters), a.T("Kursi pemilih", "Seats"), format.Number(r.Seats),
+		a.T("Mayoritas", "Majority"), fmt.Sprintf(a.T("%d dari %d harus ada; %d terdengar, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), r.Quorum.Needed, r.Quorum.Voters, r.Quorum.Heard, r.Quorum.Bears))
+	if err != nil || a.Output == "json" {
+		return err
+	}
+	var rows [][]string
+	names := map[string]string{}
+	for _, o := range r.Officers {
+		names[o.ID] = o.Name
+		rows = append(rows, []string{o.ID, "serasi-officer-public-1:" + o.Public, o.Name})
+	}
+	if err := a.Table(a.Columns("PETUGAS|KUNCI PUBLIK|NAMA", "OFFICER|PUBLIC KEY|NAME"), rows); err != nil || len(r.Open) == 0 {
+		return err
+	}
+	rows = nil
+	for _, m := range r.Open {
+		var signers []string
+		for _, id := range m.Signed {
+			signers = append(signers, strings.TrimSpace(id+" "+names[id]))
+		}
+		rows = append(rows, []string{m.Act, m.Subject, fmt.Sprintf("%d / %d", len(m.Signed), m.Need), strings.Join(signers, " ")})
+	}
+	return a.Table(a.Columns("KEPUTUSAN|TENTANG|TANDA TANGAN|OLEH", "MOTION|ABOUT|SIGNATURES|BY"), rows)
+}
+
+func (a Commands) VotersCommand() *cobra.Command {
+	var v vote
+	cmd := &cobra.Command{
+		Use: "voters [CODE...]", Args: cobra.ArbitraryArgs,
+		Short: a.T("Siapa yang memilih; dengan kode-kode balai: ubah (k petugas)", "Who votes; with codes of balai: change it (k officers)"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return a.AsUser(a.showVoters)(cmd, args)
+			}
+			return a.decide(cmd.Context(), client.Matter{Act: "seat", Terms: &client.MotionTerms{Voters: args}}, v)
+		},
+	}
+	a.voteFlags(cmd, &v)
+	return cmd
+}
+
+func (a Commands) showVoters(ctx context.Context, c *client.Client, _ []string) error {
+	r, err := c.Federation(ctx)
+	if err != nil {
+		return err
+	}
+	return a.Facts(r.Quorum, a.T("Pemilih", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"), format.Number(r.Quorum.Needed),
+		a.T("Terdengar", "Heard"), format.Number(r.Quorum.Heard), a.T("Boleh hilang", "May be lost"), format.Number(r.Quorum.Bears))
+}
+
+func (a Commands) SwitchCommand() *cobra.Command {
+	var v vote
+	cmd := &cobra.Command{
+		Use: "switch VERSION", Args: cobra.ExactArgs(1),
+		Short: a.T("Berlakukan versi buku besar yang baru, setelah semua simpul dimutakhirkan (k petugas)", "Put a new version of the ledger in force, once all nodes are upgraded (k officers)"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			n, err := strconv.Atoi(args[0])
+			if err != nil || n < 1 {
+				return exit.Usagef("VERSION", "%s", a.T("harus angka", "must be a number"))
+			}
+			return a.decide(cmd.Context(), client.Matter{Act: "switch", Terms: &client.MotionTerms{Version: n}}, v)
+		},
+	}
+	a.voteFlags(cmd, &v)
+	return cmd
+}
+
+func (a Commands) memberSuccessor() *cobra.Command {
+	var v vote
+	cmd := &cobra.Command{
+		Use: "successor CODE SUCCESSOR", Args: cobra.ExactArgs(2),
+		Short: a.T("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k petugas)", "CODE becomes part of, or is now called, SUCCESSOR (k officers)"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			m := client.Matter{Act: "succeed", Code: args[0], Terms: &client.MotionTerms{Successor: args[1]}}
+			return a.decide(cmd.Context(), m, v)
+		},
+	}
+	a.voteFlags(cmd, &v)
+	return cmd
+}
+
+// reassignFlags is what is to become of the cases of a balai that is gone.
+type reassignFlags struct {
+	vote
+	to, one string
+}
+
+func (a Commands) ReassignCommand() *cobra.Command {
+	var h reassignFlags
+	cmd := &cobra.Command{
+		Use: "reassign CODE", Args: cobra.ExactArgs(1),
+		Short: a.T("Balai CODE hilang untuk selamanya: berikan kasusnya kepada balai lain (k petugas, 15 hari setelah terakhir terdengar)",
+			"The balai CODE is gone for ever: give its cases to others (k officers, 15 days after it was last heard)"),
+		Long: a.T(
+			"Setiap kasus yang menurut buku besar dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah.",
+			"Every case that CODE answers for by the ledger goes back to the balai that sent it, which still keeps the file; --to names another.\nService referrals that CODE accepted and has not reported on end; their cases never left the sender."),
+		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
+			return a.reassign(ctx, c, args[0], h)
+		}),
+	}
+	a.voteFlags(cmd, &h.vote)
+	f := cmd.Flags()
+	f.StringVar(&h.to, "to", "", a.T("balai yang menerima semua kasusnya", "balai that gets all the cases"))
+	f.StringVar(&h.one, "only", "", a.T("hanya kasus atau rujukan dengan id ini", "only the case or handoff with this id"))
+	return cmd
+}
+
+func (a Commands) reassign(ctx context.Context, c *client.Client, code string, h reassignFlags) error {
+	a.FieldName = a.matterFlag
+	e, err := c.Estate(ctx, code)
+	if err != nil {
+		return err
+	}
+	matters, err := a.planReassignment(e, h)
+	if err != nil {
+		return err
+	}
+	if len(matters) == 0 {
+		a.Tell(a.T("%s tidak memegang apa pun menurut buku besar.", "%s answers for nothing by the ledger."), code)
+		return nil
+	}
+	if h.dry {
+		a.Tell(a.T("Terakhir terdengar %s; boleh sejak %s. Tidak ada yang diubah.", "Last heard %s; possible from %s on. Nothing was changed."), format.Time(e.Heard), format.Time(e.Free))
+		return nil
+	}
+	if h.request != "" {
+		return a.thenSubmit(a.requestAll(ctx, c, matters, h.request))
+	}
+	if h.motionOut != "" || h.signature != "" {
+		if len(matters) > 1 {
+			return exit.Usagef("--only", "%s", a.T("satu berkas untuk satu keputusan: sebutkan satu id", "one file is for one motion: name one id"))
+		}
+		return a.decide(ctx, matters[0], h.vote)
+	}
+	question := fmt.Sprintf(a.T("%d keputusan: sejak itu %s tidak bertanggung jawab lagi.", "%d motions: from then on %s is not responsible any more."), len(matters), code)
+	if err := a.Confirm(code, question); err != nil {
+		return err
+	}
+	return a.decideAll(ctx, c, matters, h.vote)
+}
+
+// planReassignment lists what is to be decided and shows it.
+func (a Commands) planReassignment(e client.Estate, h reassignFlags) (matters []client.Matter, err error) {
+	var rows [][]string
+	for _, x := range e.Cases {
+		to := cmp.Or(h.to, x.Before)
+		if h.one != "" && h.one != x.Case {
+			continue
+		}
+		if to == "" {
+			return nil, exit.Usagef("--to", a.T("kasus %s tidak pernah dikirim balai lain: sebutkan penerimanya", "case %s was never sent by another balai: say who gets it"), x.Case)
+		}
+		rows = append(rows, []string{a.T("kasus", "case"), x.Case, to})
+		matters = append(matters, client.Matter{Act: "reassign", Terms: &client.MotionTerms{Case: x.Case, To: to}})
+	}
+	for _, x := range e.Referrals {
+		if h.one != "" && h.one != x.Handoff {
+			continue
+		}
+		rows = append(rows, []string{a.T("rujukan layanan", "referral"), x.Handoff, x.From})
+		matters = append(matters, client.Matter{
+			Act:   "reassign",
+			Terms: &client.MotionTerms{Handoff: x.Handoff, To: x.From},
+		})
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	return matters, a.Show(e, a.Columns("APA|ID|KEPADA", "WHAT|ID|TO"), rows)
+}
+
+// requestAll writes one request for many motions.
+func (a Commands) requestAll(ctx context.Context, c *client.Client, matters []client.Matter, path string) error {
+	var motions []node.Motion
+	for _, matter := range matters {
+		motion, err := a.motion(ctx, c, matter)
+		if err != nil {
+			return err
+		}
+		motions = append(motions, motion)
+	}
+	request, err := motionRequest(ctx, c, motions...)
+	if err != nil {
+		return err
+	}
+	return a.writeRequest(request, path)
+}
+
+// decideAll signs many motions with one key. An officer may have 32 signed and
+// not yet decided; the rest waits for the other officers.
+func (a Commands) decideAll(ctx context.Context, c *client.Client, matters []client.Matter, v vote) error {
+	key, err := a.signingKey(v)
+	if err != nil {
+		return err
+	}
+	done, waiting := 0, 0
+	for _, m := range matters {
+		motion, err := a.motion(ctx, c, m)
+		if err != nil {
+			return err
+		}
+		sig, err := key.SignMotion(motion)
+		if err != nil {
+			return err
+		}
+		d, err := c.SignMotion(ctx, client.SignMotionInput{Act: m.Act, Terms: m.Terms, Signature: client.Signature(sig)})
+		if err != nil {
+			a.tellReassigned(done, waiting)
+			return err
+		}
+		if d.Done {
+			done++
+		} else {
+			waiting++
+		}
+	}
+	a.tellReassigned(done, waiting)
+	return nil
+}
+
+func (a Commands) tellReassigned(done, waiting int) {
+	a.Tell(a.T("%d diputuskan, %d menunggu petugas lain, yang menjalankan perintah yang sama.", "%d decided, %d wait for other officers, who run the same command."), done, waiting)
+	if done > 0 {
+		a.SuggestNext("ledger", "log")
+	}
+}

@@ -1,0 +1,118 @@
+package federationcmd
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node"
+	"serasi/node/client"
+)
+
+type inviteFlags struct {
+	expires time.Duration
+	out     string
+	wait    bool
+	login   cli.Login
+}
+
+func (a Commands) InviteCommand() *cobra.Command {
+	var flags inviteFlags
+	cmd := &cobra.Command{
+		Use:   "invite CODE",
+		Short: a.T("Undang satu balai bergabung, atau kembali di server baru", "Invite one balai to join, or to return on a new server"),
+		Args:  cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if flags.expires < time.Hour || flags.expires > 168*time.Hour || flags.expires%time.Hour != 0 {
+				return exit.Usagef("--expires", "%s", a.T("1h sampai 168h, jam penuh", "1h to 168h, whole hours"))
+			}
+			c, err := a.SignedInOrAsk(cmd.Context(), flags.login)
+			if err != nil {
+				return err
+			}
+			if flags.wait {
+				flags.out = cmp.Or(flags.out, args[0]+".undangan")
+				return a.inviteAndWait(cmd.Context(), c, args[0], flags)
+			}
+			inv, err := a.invite(cmd.Context(), c, args[0], flags)
+			if err != nil {
+				return err
+			}
+			if a.Output == "json" {
+				return terminal.WriteJSON(a.Stdout, inv)
+			}
+			if flags.out == "" {
+				_, err = a.Stdout.Write([]byte(inv.Text + "\n"))
+			}
+			return err
+		},
+	}
+	f := cmd.Flags()
+	f.DurationVar(&flags.expires, "expires", 24*time.Hour, a.T("masa berlaku", "how long it is good"))
+	f.StringVar(&flags.out, "out", "", a.T("tulis undangan ke berkas", "write the invitation to a file"))
+	f.BoolVar(&flags.wait, "wait", false, a.T("lalu tunggu balai itu, tulis permintaan bagi para petugas, dan ambil jawaban mereka",
+		"then wait for that balai, write the request for the officers, and take their answers"))
+	a.LoginFlags(cmd, &flags.login)
+	return cmd
+}
+
+// invite makes an invitation, and says what the other balai does with it.
+func (a Commands) invite(ctx context.Context, c *client.Client, code string, flags inviteFlags) (client.Invitation, error) {
+	a.NameField("body.code", "CODE")
+	inv, err := c.Invite(ctx, client.InviteInput{Code: code, Hours: int(flags.expires.Hours())})
+	if err != nil {
+		return inv, err
+	}
+	text := "…"
+	if flags.out != "" {
+		if err := files.Write(flags.out, []byte(inv.Text+"\n"), 0o600); err != nil {
+			return inv, exit.Usagef("--out", "%s", exit.Reason(err))
+		}
+		text = "@" + flags.out
+	}
+	a.Tell(a.T("Berlaku sampai %s, untuk %s saja, satu kali.", "Good until %s, for %s only, once."), format.Time(inv.Expires), inv.Code)
+	member, _ := findMember(ctx, c, code) // the invitation is shown only once, so advice must not fail it
+	if member.Since.IsZero() {
+		a.warnOfUnprovenAddress(ctx, c) // a returning member may be the very relay that is missing
+		a.Tell("%s serasi setup %s", a.T("Di balai itu:", "At that balai:"), text)
+		return inv, nil
+	}
+	a.Tell(a.T("%s sudah pernah menjadi anggota. Di server barunya, agar kasus-kasusnya kembali: serasi setup --restore %s",
+		"%s has been a member. On its new server, to get its cases back: serasi setup --restore %s"), code, text)
+	a.Tell(a.T("Bila folder datanya masih utuh: serasi rejoin --invitation %s",
+		"If its data folder is intact: serasi rejoin --invitation %s"), text)
+	return inv, nil
+}
+
+// findMember returns the zero Member for a balai that the ledger does not know.
+func findMember(ctx context.Context, c *client.Client, code string) (client.Member, error) {
+	all, err := c.ListMembers(ctx)
+	for _, member := range all.Items {
+		if member.Code == code {
+			return member, nil
+		}
+	}
+	return client.Member{}, err
+}
+
+// warnOfUnprovenAddress says so if an invitation holds an address that must be corrected. It is no refusal: balai that
+// share a private network do reach each other.
+func (a Commands) warnOfUnprovenAddress(ctx context.Context, c *client.Client) {
+	checkup, _ := c.Health(ctx) // the invitation is shown only once, so advice must not fail it
+	for _, item := range checkup.Readiness {
+		if node.ItemID(item.ID) != node.ItemAddress || !strings.HasPrefix(item.Command, "serasi address") {
+			continue
+		}
+		a.Tell("%s %s.", a.Paint(terminal.Amber, a.T("Perhatian:", "Warning:")), format.Plain(item.Evidence))
+		a.Tell("%s", format.Plain(item.Step))
+		a.Tell(a.T("Jalankan %s, lalu undang lagi.", "Run %s, then invite again."), a.CommandLine("address", "HOST:PORT"))
+	}
+}

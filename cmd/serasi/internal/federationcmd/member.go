@@ -1,0 +1,115 @@
+package federationcmd
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/node/client"
+)
+
+func (a Commands) MemberCommand() *cobra.Command {
+	return a.Group("member", a.T("Balai anggota federasi", "Members of the federation"),
+		a.memberList(), a.memberShow(),
+		a.memberVerdict("suspend", a.T("Bekukan anggota selama 72 jam (2 petugas)", "Suspend a member for 72 hours (2 officers)")),
+		a.memberVerdict("revoke", a.T("Keluarkan anggota untuk selamanya (k petugas)", "Revoke a member for good (k officers)")),
+		a.memberSuccessor(),
+	)
+}
+
+type memberList struct {
+	Items []client.Member      `json:"items"`
+	Data  *client.DataVersions `json:"data,omitempty"` // an older node does not send them
+}
+
+func (a Commands) memberList() *cobra.Command {
+	return &cobra.Command{
+		Use: "list", Short: a.T("Daftar anggota", "List the members"), Args: cobra.NoArgs,
+		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, _ []string) error {
+			members, err := c.ListMembers(ctx)
+			if err != nil {
+				return err
+			}
+			checkup, _ := c.Health(ctx) // the list is of use without it
+			l := memberList{members.Items, checkup.Data}
+			var rows [][]string
+			for _, m := range l.Items {
+				rows = append(rows, []string{
+					m.Code, a.Translate(m.Standing), a.raftRole(m), format.Either(m.Reachable, a.T("terhubung", "connected"), a.T("tak terdengar", "not heard")),
+					format.IfPositive(m.Applied), a.wayTo(m), format.Either(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
+				})
+			}
+			columns := a.Columns(
+				"BALAI|KEADAAN|PERAN|HUBUNGAN|PERISTIWA|ALAMAT|SETUJU|VERSI",
+				"BALAI|STANDING|PART|LINK|EVENT|ADDRESS|APPROVED|VERSION")
+			err = a.Show(l, columns, rows)
+			if err != nil || a.Output == "json" {
+				return err
+			}
+			if d := l.Data; d != nil {
+				a.Tell(a.T("Buku besar: versi %d berlaku, simpul ini mengenal sampai %d. Format data: %d.", "Ledger: version %d is in force, this node knows up to %d. Format of the data: %d."), d.Ledger, d.Knows, d.Store)
+			}
+			return nil
+		}),
+	}
+}
+
+// wayTo is the address of a member, or who carries it if nobody can dial it.
+func (a Commands) wayTo(m client.Member) string {
+	switch {
+	case !m.Carried:
+		return m.Address
+	case len(m.Carriers) == 0:
+		return a.T("tak ada jalan masuk", "no way in")
+	}
+	return a.T("lewat ", "through ") + strings.Join(m.Carriers, ", ")
+}
+
+func (a Commands) raftRole(m client.Member) string {
+	switch {
+	case m.Leader:
+		return a.T("pemimpin", "leader")
+	case m.Voter:
+		return a.T("pemilih", "voter")
+	default:
+		return ""
+	}
+}
+
+func (a Commands) memberShow() *cobra.Command {
+	return &cobra.Command{
+		Use: "show CODE", Short: a.T("Satu anggota", "One member"), Args: cobra.ExactArgs(1),
+		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, args []string) error {
+			l, err := c.ListMembers(ctx)
+			if err != nil {
+				return err
+			}
+			var all []string
+			for _, m := range l.Items {
+				all = append(all, m.Code)
+				if m.Code == args[0] {
+					return a.Facts(m, "Balai", m.Code, a.T("Keadaan", "Standing"), a.Translate(m.Standing), a.T("Peran", "Part"), a.raftRole(m),
+						a.T("Alamat", "Address"), a.wayTo(m), a.T("Versi program", "Program version"), m.Version, a.T("Sejak", "Since"), format.Time(m.Since), a.T("Sampai", "Until"), format.Time(m.Until),
+						a.T("Terakhir terdengar", "Last heard"), format.Time(m.Heard), a.T("Kunci", "Key"), m.Key)
+				}
+			}
+			return exit.Errorf(a.T("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], format.List(all))
+		}),
+	}
+}
+
+func (a Commands) memberVerdict(act, short string) *cobra.Command {
+	var v vote
+	cmd := &cobra.Command{
+		Use: act + " CODE", Short: short, Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return a.decide(cmd.Context(), client.Matter{Act: act, Code: args[0]}, v)
+		},
+	}
+	a.voteFlags(cmd, &v)
+	return cmd
+}

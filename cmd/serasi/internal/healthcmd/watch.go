@@ -1,0 +1,173 @@
+package healthcmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node/client"
+)
+
+func (a Commands) WatchCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "watch [CODE]", Aliases: []string{"pantau"}, Args: cobra.MaximumNArgs(1),
+		Short: a.T("Keadaan semua balai, yang terparah di atas; dengan CODE: satu balai dan 90 harinya", "How all balai are, the worst first; with CODE: one balai and its 90 days"),
+		Long: a.T(
+			"Satu huruf satu hari, hari ini paling kanan: . sehat, m perlu diurus, G gawat, - tidak diketahui.\n\nKode keluar: 3 bila ada yang gawat.",
+			"A letter a day, today at the right: . well, m something to mend, G gravely ill, - not known.\n\nExit code: 3 if anything is grave."),
+		RunE: a.AsStatusReader(a.watch),
+	}
+}
+
+func (a Commands) watch(ctx context.Context, c *client.Client, args []string) error {
+	w, err := c.Watch(ctx)
+	if err != nil {
+		return err
+	}
+	days := 30
+	if len(args) > 0 {
+		code := strings.ToUpper(args[0])
+		w.Balais = slices.DeleteFunc(w.Balais, func(b client.Watched) bool { return b.Balai != code })
+		w.Late = slices.DeleteFunc(w.Late, func(l client.LateHandoffs) bool { return l.From != code && l.To != code })
+		if days = 90; len(w.Balais) == 0 {
+			return exit.Usagef("CODE", "%s", a.T("bukan anggota federasi ini", "is no member of this federation"))
+		}
+	}
+	if a.Output != "json" {
+		_, _ = fmt.Fprintf(a.Stdout, "%s\n\n", a.Paint(terminal.Bold, format.Plain(w.Title)))
+	}
+	var rows [][]string
+	for _, b := range w.Balais {
+		rows = append(rows, a.watchRow(b, days))
+	}
+	head := a.Columns("BALAI|NAMA|KEADAAN|SAMBUNGAN|CADANGAN|DISK|JAM|VERSI|TELAT|HARI", "BALAI|NAME|CONDITION|LINE|BACKUP|DISK|CLOCK|VERSION|LATE|DAYS")
+	if err := a.Show(w, head, rows); err != nil {
+		return err
+	}
+	if a.Output != "json" {
+		if err := a.showVitals(w.Balais[0], len(args) > 0); err != nil {
+			return err
+		}
+		_, _ = fmt.Fprint(a.Stdout, a.watchAdvice(w))
+	}
+	if w.Balais[0].Condition == "critical" || len(w.Federation) > 0 && w.Federation[0].Severity == "critical" {
+		return &exit.Error{Code: exit.Unhealthy, Message: w.Title}
+	}
+	return nil
+}
+
+func (a Commands) watchRow(b client.Watched, days int) []string {
+	condition := map[string]string{
+		"critical": a.T("gawat", "grave"), "warning": a.T("perlu diurus", "to mend"), "well": a.T("sehat", "well"),
+		"unknown": a.T("tidak diketahui", "not known"), "unstated": a.T("belum berkabar", "says nothing yet"),
+	}[b.Condition]
+	if b.Condition == "well" && b.Ready != nil && !*b.Ready {
+		condition = a.T("belum siap", "not ready")
+	}
+	line, backup, disk, clock := a.T("langsung", "direct"), "", "", ""
+	switch {
+	case b.Silent:
+		line = a.T("tidak terdengar", "not heard")
+	case len(b.Carriers) > 0:
+		line = a.T("lewat ", "through ") + format.List(b.Carriers)
+	case b.Closed:
+		line = a.T("tertutup", "closed")
+	}
+	if v := b.Vitals; v != nil && !b.Silent {
+		if disk = fmt.Sprint(v.Disk, "%"); v.Clock != nil {
+			clock = fmt.Sprintf("%+d s", *v.Clock)
+		}
+		if v.Backup != nil {
+			backup = a.T("belum pernah", "never")
+			if !v.Backup.Made.IsZero() {
+				backup = v.Backup.Made.Local().Format(time.DateOnly)
+			}
+		}
+	}
+	return []string{b.Balai, b.Name, condition, line, backup, disk, clock, b.Version, format.Number(b.Late), b.Days[max(0, len(b.Days)-days):]}
+}
+
+// showVitals adds all else that a balai has stated, if it alone was asked for.
+func (a Commands) showVitals(b client.Watched, alone bool) error {
+	v := b.Vitals
+	if !alone || v == nil {
+		return nil
+	}
+	backup, release := cmp.Or(v.Backup, &client.StatedBackup{}), cmp.Or(v.Release, &client.Release{})
+	facts := []string{
+		a.T("Angka ditandatangani", "Figures signed"), format.Time(b.Stated), a.T("Terakhir terdengar", "Last heard"), format.Time(b.Heard),
+		a.T("Peristiwa buku besar", "Event of the ledger"), fmt.Sprint(b.Event), a.T("Ruang disk tersisa", "Free on the disk"), fmt.Sprint(v.FreeMB, " MB"),
+		a.T("Rilis yang sudah diambil", "Release fetched"), release.Fetched,
+		a.T("Belum terkirim sejak", "Unsent since"), format.Time(v.Outbox), a.T("Pesan menunggu sejak", "Messages wait since"), format.Time(v.Courier),
+		a.T("Sertifikat berakhir", "Certificate ends"), format.Time(v.Certificate), a.T("Sertifikat publik berakhir", "Public certificate ends"), format.Time(v.PublicCertificate),
+		a.T("Otoritas berakhir", "Authority ends"), format.Time(v.Authority),
+		a.T("Cadangan terakhir", "Last backup"), format.Time(backup.Made), a.T("Cadangan terakhir diuji", "Backup last tested"), format.Time(backup.Proven),
+	}
+	for _, k := range backup.Keepers {
+		state := format.Either(k.Lacks.IsZero(), a.T("utuh dan terkini", "whole and current"), a.T("tertinggal sejak ", "behind since ")+format.Time(k.Lacks))
+		facts = append(facts, a.T("Salinan di ", "Copy at ")+format.Plain(k.Balai), format.Either(k.Whole, state, a.T("belum utuh", "not whole yet")))
+	}
+	_, _ = fmt.Fprintln(a.Stdout)
+	return a.Facts(b, facts...)
+}
+
+// watchAdvice names each fault with its first step and whom to telephone, and then the late handoffs.
+func (a Commands) watchAdvice(w client.Watch) string {
+	var text strings.Builder
+	advise := func(who, phone string, all []client.Ailment) {
+		for _, x := range all {
+			fmt.Fprintf(&text, "\n%s: %s  (%s)\n  %s %s\n", who, a.Paint(terminal.Bold, format.Plain(x.Title)), x.Code, a.T("Langkah pertama:", "First step:"), format.Plain(x.Step))
+		}
+		if len(all) > 0 && phone != "" {
+			fmt.Fprintf(&text, "  %s %s\n", a.T("Telepon:", "Telephone:"), format.Plain(phone))
+		}
+	}
+	advise(a.T("Federasi", "Federation"), "", w.Federation)
+	for _, b := range w.Balais {
+		advise(b.Balai, b.Phone, b.Ailments)
+	}
+	why := map[string]string{
+		"undelivered": a.T("belum sampai", "not arrived"), "unanswered": a.T("belum dijawab", "not answered"), "overdue": a.T("lewat tenggat", "past the deadline"),
+	}
+	for _, l := range w.Late {
+		fmt.Fprintf(&text, a.T("\nRujukan telat dari %s ke %s: %d %s, sejak %s\n", "\nLate handoffs from %s to %s: %d %s, since %s\n"), l.From, l.To, l.Count, cmp.Or(why[l.Why], l.Why), format.Time(l.Since))
+	}
+	return text.String()
+}
+
+func (a Commands) WatchingCommand() *cobra.Command {
+	var all, none bool
+	cmd := &cobra.Command{
+		Use: "watching [CODE...]", Args: cobra.ArbitraryArgs,
+		Short: a.T("Balai yang dikabarkan kepada Anda bila gawat; dengan kode-kode balai: ubah", "The balai of which you are told when they fall gravely ill; with codes: change that"),
+		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
+			if len(args) > 0 && (all || none) {
+				return exit.Usagef("CODE", "%s", a.T("tidak bisa bersama --all atau --none", "does not go with --all or --none"))
+			}
+			w, err := c.GetWatching(ctx)
+			if err == nil && (all || none || len(args) > 0) {
+				w, err = c.SetWatching(ctx, client.Watching{All: all, Balai: strings.Fields(strings.ToUpper(strings.Join(args, " ")))})
+			}
+			if err != nil {
+				return err
+			}
+			whom := cmp.Or(format.List(w.Balai), a.T("tidak ada", "none"))
+			if w.All {
+				whom = a.T("semua balai", "all balai")
+			}
+			return a.Facts(w, a.T("Dipantau", "Watched"), whom)
+		}),
+	}
+	cmd.Flags().BoolVar(&all, "all", false, a.T("semua balai, juga yang bergabung nanti", "all balai, also those that join later"))
+	cmd.Flags().BoolVar(&none, "none", false, a.T("tidak satu pun", "none"))
+	cmd.MarkFlagsMutuallyExclusive("all", "none")
+	return cmd
+}

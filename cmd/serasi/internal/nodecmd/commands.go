@@ -1,0 +1,10 @@
+// Package nodecmd implements the commands that create, restore, configure and run a node.
+package nodecmd
+
+import "serasi/cmd/serasi/internal/cli"
+
+// Commands builds and runs the commands of this package.
+type Commands struct{ *cli.App }
+
+// New returns the commands for one run of the program.
+func New(app *cli.App) Commands { return Commands{App: app} }

@@ -1,0 +1,73 @@
+package nodecmd
+
+import (
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/backupcmd"
+	"serasi/cmd/serasi/internal/federationcmd"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/node"
+)
+
+func (a Commands) JoinCommand() *cobra.Command {
+	var zone string
+	var o origin
+	cmd := &cobra.Command{
+		Use:   "join INVITATION | @FILE | -",
+		Short: a.T("Buat simpul dari undangan dan minta diterima", "Make a node from an invitation and ask to be admitted"),
+		Args:  cobra.MaximumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			invitation, err := federationcmd.New(a.App).Invitation(args)
+			if err != nil {
+				return err
+			}
+			if err := o.check(a, cmd); err != nil {
+				return err
+			}
+			do := func(cfg node.Config) (node.Made, error) { return node.Join(cmd.Context(), cfg, zone, invitation) }
+			if o.from != "" {
+				backup, recovery, err := backupcmd.New(a.App).OpenBackup("--from", o.from, o.recovery)
+				if err != nil {
+					return err
+				}
+				defer func() { _ = backup.Close() }()
+				do = func(cfg node.Config) (node.Made, error) {
+					return node.Move(cmd.Context(), cfg, backup, recovery, invitation)
+				}
+			} else if err := a.Need(&zone, "zone", a.T("Zona waktu (WIB, WITA, WIT)", "Time zone (WIB, WITA, WIT)")); err != nil {
+				return err
+			}
+			if err := nodeconfig.CheckEmptyFolder(a.App); err != nil {
+				return err
+			}
+			if a.DryRun {
+				return a.showInvitation(invitation)
+			}
+			made, err := a.makeNew(cmd, do)
+			if err != nil {
+				return err
+			}
+			a.Tell("%s", a.T("Permintaan terkirim. Bacakan sidik di bawah kepada petugas federasi lewat telepon.",
+				"The request is filed. Read the fingerprint below to the officers on the telephone."))
+			return a.madeAndRun(cmd, made)
+		},
+	}
+	nodeconfig.AddFlags(a.App, cmd.Flags())
+	cmd.Flags().StringVar(&zone, "zone", "", "WIB, WITA, WIT")
+	o.flags(a, cmd.Flags())
+	a.dryFlag(cmd)
+	a.runFlag(cmd)
+	return cmd
+}
+
+// showInvitation shows an invitation and does not use it: that would ask for admission.
+func (a Commands) showInvitation(invitation string) error {
+	i, err := node.ReadInvitation(invitation)
+	if err != nil {
+		return err
+	}
+	err = a.Facts(i, "Balai", string(i.Code), a.T("Berlaku sampai", "Good until"), format.Time(i.Expires))
+	a.TellUnchanged()
+	return err
+}

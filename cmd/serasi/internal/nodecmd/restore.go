@@ -1,0 +1,222 @@
+package nodecmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/accountcmd"
+	"serasi/cmd/serasi/internal/backupcmd"
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/federationcmd"
+	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node"
+)
+
+func (a Commands) RestoreCommand() *cobra.Command {
+	var recovery string
+	var r node.Restoring
+	var invited func() (string, error)
+	cmd := &cobra.Command{
+		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
+		Short: a.T("Bangun lagi simpul dari balai penyimpan atau dari cadangan, sebagai inkarnasi baru", "Build a node from its keepers or from a backup, as a new incarnation"),
+		Long: a.T(
+			"Dengan --invitation dan tanpa FILE: menunggu persetujuan petugas, lalu mengambil semuanya dari balai penyimpan.\nBila terputus, ulangi perintah yang sama.",
+			"With --invitation and no FILE it waits for the officers, and then fetches all from the keepers.\nIf it is cut short, repeat the same command."),
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if len(args) > 0 {
+				f, err := os.Open(args[0])
+				if err != nil {
+					return exit.Usagef("FILE", "%s", exit.Reason(err))
+				}
+				defer func() { _ = f.Close() }()
+				r.File = f
+			}
+			if r.Invitation, err = invited(); err != nil {
+				return err
+			}
+			uninvited := r.Invitation == "" && !node.RestoreUnfinished(a.Dir)
+			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoNoes) {
+				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari balai penyimpan dengan --invitation (tanpa --dry-run)",
+					"name a backup, or fetch from the keepers with --invitation (and no --dry-run)"))
+			}
+			if r.Recovery, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
+				return err
+			}
+			r.From = strings.ToUpper(r.From)
+			return a.restore(cmd, r)
+		},
+	}
+	nodeconfig.AddFlags(a.App, cmd.Flags())
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
+	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau balai penyimpan punya yang lebih baru", "with --invitation: take FILE although the keepers have newer work"))
+	cmd.Flags().BoolVar(&r.UndoNoes, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
+		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
+	cmd.Flags().StringVar(&r.From, "from", "", a.T("penyimpan yang salinannya berlaku, bila yang lain diam atau isinya berbeda", "the keeper whose copy counts, if the other is silent or differs"))
+	invited = federationcmd.New(a.App).InvitationFlag(cmd)
+	a.dryFlag(cmd)
+	return cmd
+}
+
+func (a Commands) restore(cmd *cobra.Command, r node.Restoring) error {
+	if err := a.clearCutRestore(); err != nil {
+		return err
+	}
+	if a.DryRun {
+		r.Invitation, r.UndoNoes = "", true // it asks nobody, for admission or else
+	}
+	r.Waiting = func(fingerprint string) {
+		a.Tell("%s %s", a.T("Menunggu petugas federasi. Bacakan sidik ini kepada mereka lewat telepon:",
+			"Waiting for the officers. Read this fingerprint to them on the telephone:"), fingerprint)
+	}
+	r.Fetching = func() {
+		a.Tell("%s", a.T("Disetujui. Mengambil dari balai penyimpan.", "Approved. Fetching from the keepers."))
+	}
+	r.StandingIn = a.tellStandIn
+	r.LeaveUnfinished = !a.DryRun // until the settings are written
+	var got node.Restored
+	made, err := a.makeNode(cmd, func(cfg node.Config) (_ node.Made, err error) {
+		got, err = node.RestoreNewest(cmd.Context(), cfg, r)
+		if node.RestoreUnfinished(cfg.Dir) {
+			a.CreatedFiles = nil // the next try needs the same root key
+		}
+		return got.Made, err
+	})
+	if err != nil {
+		return err
+	}
+	if !a.DryRun {
+		backupcmd.New(a.App).RestoreSettings(cmd, got.Settings, &made)
+		if err := node.EndRestore(a.Dir); err != nil {
+			return err
+		}
+		a.tellRestored(got)
+		a.tellOfKeys(got)
+	}
+	return a.showMade(made)
+}
+
+// clearCutRestore lets an interrupted restore go on. That of an earlier release left what it fetched, and no
+// settings. It removes only what a restore makes. Any other folder must be empty.
+func (a Commands) clearCutRestore() error {
+	entries, _ := os.ReadDir(a.Dir) // CheckEmptyFolder says what is wrong
+	has := func(name string) bool {
+		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == name })
+	}
+	ofEarlierRelease := has(node.FetchedFolder) && !has(nodeconfig.FileName) && !has(nodeconfig.OldFileName)
+	if !node.RestoreUnfinished(a.Dir) && !ofEarlierRelease {
+		return nodeconfig.CheckEmptyFolder(a.App)
+	}
+	if i := slices.IndexFunc(entries, func(e os.DirEntry) bool { return !isMadeByRestore(e.Name()) }); i >= 0 {
+		return exit.Usagef("--dir", a.T("%s bukan buatan pemulihan: pindahkan ke luar folder, lalu ulangi perintahnya",
+			"no restore has made %s: move it out of the folder, and repeat the command"), a.Path(entries[i].Name()))
+	}
+	if a.DryRun {
+		return nil
+	}
+	var err error
+	for _, e := range entries {
+		if e.Name() != node.FetchedFolder {
+			err = errors.Join(err, os.RemoveAll(a.Path(e.Name())))
+		}
+	}
+	return err
+}
+
+func isMadeByRestore(name string) bool {
+	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
+		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", nodeconfig.FileName, nodeconfig.FileName + ".tmp",
+	}, name)
+}
+
+func (a Commands) tellRestored(got node.Restored) {
+	warn := func(format string, args ...any) { a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(format, args...))) }
+	for _, s := range got.Sources {
+		switch {
+		case s.False:
+			warn(a.T("%s memberikan sesuatu yang tidak ditandatangani balai ini, atau tidak punya yang diakuinya. Beri tahu petugas.",
+				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the officers."), s.Balai)
+		case s.GivenUp:
+			warn(a.T("%s punya pekerjaan lain, sampai %s; itu direlakan.", "%s has other work, until %s; that is given up."), s.Balai, format.Time(s.Until))
+		case s.Silent:
+			warn(a.T("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
+		case s.Until.IsZero():
+			warn(a.T("%s tidak punya salinan lengkap: ruangnya penuh, atau disknya sendiri hilang.",
+				"%s has no complete copy: it had no room, or has lost its own disk."), s.Balai)
+		case s.Short:
+			warn(a.T("%s punya lebih sedikit daripada penyimpan lain: simpulnya sempat mati, atau bagian akhirnya ditahan.",
+				"%s has less than the other keeper: it was away, or it holds back the end."), s.Balai)
+		case got.Lacking > 0:
+			a.Tell(a.T("%s punya semua catatan, tetapi tidak semua dokumen.", "%s has all records, but not all documents."), s.Balai)
+		default:
+			a.Tell(a.T("%s punya semuanya.", "%s has it all."), s.Balai)
+		}
+	}
+	if got.Lacking > 0 {
+		warn(a.T("%d dokumen belum sampai ke penyimpan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
+			"%d documents had not reached a keeper, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
+	}
+	a.Tell("%s", a.T("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
+		"The node first asks the ledger what became of its cases before it edits them."))
+	if got.Lacking > 0 {
+		a.Tell(a.T("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
+			"All other work until %s is back. Ask the staff what they wrote after that."), format.Time(got.Until))
+		return
+	}
+	if len(got.Sources) > 0 {
+		a.Tell(a.T("Semua pekerjaan sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
+			"All work until %s is back. Ask the staff what they wrote after that."), format.Time(got.Until))
+		return
+	}
+	if !got.Newer.IsZero() {
+		warn(a.T("Balai penyimpan punya pekerjaan sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, pulihkan lagi ke folder kosong dengan --invitation sebelum ada yang bekerja di sini. Bila tidak, kepala balai merelakannya: serasi keeper give-up.",
+			"The keepers have work until %s, which this file lacks. To get it, restore again into an empty folder with --invitation before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), format.Time(got.Newer))
+	}
+	if !got.Heard {
+		accountcmd.New(a.App).RemindOfLostTime()
+		return
+	}
+	a.Tell("%s", a.T("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat simpul dinyalakan.",
+		"The erasures, withdrawn consents, new secrecy and ended access since this file are repeated when the node starts."))
+}
+
+// tellStandIn shows who has dialled the replacement of the only balai that can be dialled.
+func (a Commands) tellStandIn(s node.StandInState) {
+	connected, missing := strings.Join(s.Connected, ", "), strings.Join(s.Missing, ", ")
+	switch {
+	case connected == "":
+		a.Tell(a.T("Menunggu %s menghubungi %s. Alamat itu harus menuju %s di komputer ini: periksa router dan --listen.",
+			"Waiting for %s to dial %s. That address must lead to %s on this machine: check the router and --listen."),
+			missing, s.Address, s.Listen)
+	case missing != "":
+		a.Tell(a.T("Tersambung: %s. Belum: %s. Bila tetap begini, tanyakan apakah simpulnya menyala.",
+			"Connected: %s. Not yet: %s. If it stays so, ask whether those nodes are on."), connected, missing)
+	default:
+		a.Tell(a.T("Tersambung: %s.", "Connected: %s."), connected)
+	}
+}
+
+// tellOfKeys says when a node that came back from a file needs an invitation.
+func (a Commands) tellOfKeys(got node.Restored) {
+	var warning string
+	switch {
+	case got.KeysRefused:
+		warning = a.T("Balai lain tidak lagi menerima kunci dalam berkas ini, jadi simpul ini terputus dan perlu undangan.",
+			"The other balai no longer accept the keys in this file, so this node is cut off and needs an invitation.")
+	case got.KeysUnconfirmed:
+		warning = a.T("Tidak ada balai yang menjawab. Bila simpul tetap terputus padahal jaringan baik, berkas ini terlalu lama dan simpul perlu undangan.",
+			"No balai answered. If the node stays cut off although the network works, this file is too old and the node needs an invitation.")
+	default:
+		return
+	}
+	file := got.Code + ".undangan"
+	a.Tell("%s", a.Paint(terminal.Amber, warning))
+	a.Tell("%s serasi invite %s --out %s", a.T("Di balai lain:", "At another balai:"), got.Code, file)
+	a.Tell("%s %s", a.T("Lalu di sini:", "Then here:"), a.CommandLine("rejoin", "--invitation", "@"+file))
+}

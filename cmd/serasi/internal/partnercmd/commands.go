@@ -1,0 +1,10 @@
+// Package partnercmd implements the commands for partner organisations, their API clients and their webhooks.
+package partnercmd
+
+import "serasi/cmd/serasi/internal/cli"
+
+// Commands builds and runs the commands of this package.
+type Commands struct{ *cli.App }
+
+// New returns the commands for one run of the program.
+func New(app *cli.App) Commands { return Commands{App: app} }

@@ -1,0 +1,11 @@
+// Package privacycmd implements the commands for data protection: the audit trail, erasure and data subject
+// requests.
+package privacycmd
+
+import "serasi/cmd/serasi/internal/cli"
+
+// Commands builds and runs the commands of this package.
+type Commands struct{ *cli.App }
+
+// New returns the commands for one run of the program.
+func New(app *cli.App) Commands { return Commands{App: app} }

@@ -1,0 +1,11 @@
+// Package setupcmd implements serasi setup, the wizard that takes a new or restored balai through its readiness
+// list.
+package setupcmd
+
+import "serasi/cmd/serasi/internal/cli"
+
+// Commands builds and runs the commands of this package.
+type Commands struct{ *cli.App }
+
+// New returns the commands for one run of the program.
+func New(app *cli.App) Commands { return Commands{App: app} }

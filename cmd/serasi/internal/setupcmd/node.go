@@ -1,0 +1,254 @@
+package setupcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/cmd/serasi/internal/buildinfo"
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/systemd"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node"
+	"serasi/node/settings"
+)
+
+// ensureNode makes the node if the folder holds none, and sees that it runs with the settings that were typed.
+func (s *setup) ensureNode(ctx context.Context) error {
+	entries, err := os.ReadDir(s.Dir)
+	if err != nil && !os.IsNotExist(err) {
+		return &exit.Error{Code: exit.NotAllowed, Message: exit.Reason(err), Hint: s.SudoLine(), Cause: err}
+	}
+	unfinished := node.RestoreUnfinished(s.Dir)
+	if unfinished || !slices.ContainsFunc(entries, nodeconfig.BelongsToNode) {
+		s.in.restored = s.in.restored || unfinished || s.in.backup != ""
+		if err := s.createNode(ctx); err != nil {
+			return err
+		}
+		return s.startNode(ctx)
+	}
+	s.Tell(s.T("Folder %s sudah berisi simpul; setup melanjutkan dengan simpul itu.", "The folder %s holds a node; setup goes on with that one."), s.Dir)
+	if s.in.restored || s.in.backup != "" {
+		s.Tell("%s", s.Paint(terminal.Amber, s.T("Tidak ada yang dipulihkan ke atasnya. Untuk itu, hentikan simpul dan pindahkan folder itu dahulu.",
+			"Nothing is restored over it. For that, stop the node and move that folder aside first.")))
+	}
+	return s.applySettings(ctx)
+}
+
+func (s *setup) createNode(ctx context.Context) error {
+	if err := s.askKind(); err != nil {
+		return err
+	}
+	prepare := s.prepareJoin
+	if s.in.first {
+		prepare = s.prepareInit
+	} else if s.in.restored {
+		prepare = s.prepareRestore
+	}
+	args, err := prepare()
+	if err != nil {
+		return err
+	}
+	now, err := nodeconfig.Load(s.App, s.Cmd)
+	if err != nil {
+		return err
+	}
+	if now.ConfigFile != "" { // else the command writes them into the folder that it makes
+		if _, err := s.saveSettings(); err != nil {
+			return err
+		}
+	}
+	for _, key := range settings.Keys() {
+		args = append(args, s.passOn(key.Name)...)
+	}
+	return s.RunStep(ctx, append(args, s.passOn("config")...)...)
+}
+
+// askKind also asks somebody who has an invitation: a balai that lost its server gets one too, and must not
+// begin anew without its cases.
+func (s *setup) askKind() error {
+	if s.in.first || s.in.restored || s.NoInput && s.in.invited != "" {
+		return nil
+	}
+	s.Tell("%s", s.T(
+		"1  Balai baru yang bergabung dengan undangan\n2  Pemulihan balai yang servernya hilang atau rusak\n3  Balai pertama sebuah federasi baru",
+		"1  A new balai that joins with an invitation\n2  Restore a balai whose server is lost or broken\n3  The first balai of a new federation"))
+	for {
+		choice, err := s.Ask("first, --restore, INVITATION", s.T("Pilih 1, 2, atau 3", "Choose 1, 2 or 3"))
+		choice = strings.Trim(choice, " .")
+		s.in.restored = choice == "2"
+		s.in.first = choice == "3"
+		if err != nil || choice == "1" || s.in.restored || s.in.first {
+			return err
+		}
+	}
+}
+
+func (s *setup) prepareInit() ([]string, error) {
+	if len(s.in.officers) == 0 {
+		found, _ := filepath.Glob("*.pub")
+		found = slices.DeleteFunc(found, func(path string) bool {
+			text, _ := os.ReadFile(path)
+			_, err := node.ParseOfficerPublic(string(text))
+			return err != nil || s.NoInput // nobody becomes an officer unseen
+		})
+		question := s.T("Berkas kunci publik para petugas federasi", "Public key files of the federation officers")
+		files, err := s.answer("", "officer", question, strings.Join(found, " "))
+		if err != nil {
+			return nil, err
+		}
+		s.in.officers = strings.Fields(strings.ReplaceAll(files, ",", " "))
+	}
+	if len(s.in.officers) == 0 {
+		return nil, exit.Usagef("--officer", "%s", s.T("tiap petugas federasi menjalankan serasi officer new di laptopnya, lalu mengirim berkas .pub",
+			"each federation officer runs serasi officer new on their laptop, and sends the .pub file"))
+	}
+	if k, _ := s.Cmd.Flags().GetInt("k"); cmp.Or(k, len(s.in.officers)/2+1) >= len(s.in.officers) {
+		s.Tell("%s", s.Paint(terminal.Amber, s.T("Semua petugas harus menandatangani, jadi satu kunci yang hilang menghentikan semua keputusan.",
+			"All officers have to sign, so one lost key stops all decisions.")))
+	}
+	args := append([]string{"init"}, s.passOn("code", "zone", "k")...)
+	for _, file := range s.in.officers {
+		args = append(args, "--officer="+file)
+	}
+	if err := s.askOutsideAddress(); err != nil {
+		return nil, err
+	}
+	return args, s.askStaffAddress()
+}
+
+func (s *setup) prepareJoin() ([]string, error) {
+	if err := s.Need(&s.in.invited, "invitation", s.T("Berkas undangan, atau teksnya", "File of the invitation, or its text")); err != nil {
+		return nil, err
+	}
+	return append([]string{"join", s.invitationArgument()}, s.passOn("zone")...), s.askStaffAddress()
+}
+
+func (s *setup) prepareRestore() (args []string, err error) {
+	resumes := node.RestoreUnfinished(s.Dir) // the folder has the invitation of that try
+	if s.in.backup == "" && !resumes {
+		question := s.T("Berkas undangan dari balai lain (Enter: pakai berkas cadangan)", "File of the invitation from another balai (Enter: use a backup file)")
+		if s.in.invited, err = s.answer(s.in.invited, "backup", question, ""); err != nil {
+			return nil, err
+		}
+	}
+	args = append([]string{"restore"}, s.passOn("recovery", "from")...)
+	if s.in.invited != "" {
+		args = append(args, "--invitation="+s.invitationArgument())
+	} else if !resumes {
+		err = s.Need(&s.in.backup, "backup", s.T("Berkas cadangan", "Backup file"))
+	}
+	if s.in.backup != "" {
+		args = append(args, s.in.backup)
+	}
+	return args, err
+}
+
+// invitationArgument forgives a missing @ before the name of a file.
+func (s *setup) invitationArgument() string {
+	if _, err := os.Stat(s.in.invited); err == nil {
+		return "@" + s.in.invited
+	}
+	return s.in.invited
+}
+
+func (s *setup) nodeAnswers(ctx context.Context) bool {
+	c, err := s.GuestClient()
+	if err == nil {
+		_, err = c.Healthz(ctx)
+	}
+	return exit.AsUnreachable(err) == nil
+}
+
+// startNode has systemd start the package's node. Any other node runs in this process until setup ends.
+func (s *setup) startNode(ctx context.Context) error {
+	if s.nodeAnswers(ctx) {
+		return nil
+	}
+	now, err := nodeconfig.Load(s.App, s.Cmd)
+	if err != nil {
+		return err
+	}
+	if buildinfo.IsPackageDir(s.Dir) {
+		return s.startService(ctx, now)
+	}
+	if now.Key == "passphrase" { // asked here, because the node's output is not shown
+		if _, err := nodeconfig.RootPassphrase(s.App, now.PassphraseFile); err != nil {
+			return err
+		}
+	}
+	runner := s.NewStep(append([]string{"run"}, s.passOn("config")...))
+	runner.Stdout, runner.Stderr, runner.Keyboard = io.Discard, io.Discard, nil
+	running, cancel := context.WithCancel(ctx)
+	ended := make(chan error, 1)
+	go func() { ended <- runner.Execute(running) }()
+	s.stopNode = func() error {
+		s.stopNode = nil
+		cancel()
+		return <-ended
+	}
+	late := &exit.Error{Code: exit.Unreachable, Message: s.T("simpul tidak menjawab", "the node does not answer"), Hint: s.CommandLine("doctor")}
+	return poll.Every(ctx, 100*time.Millisecond, 10*time.Minute, late, func() (bool, error) {
+		if len(ended) > 0 {
+			return true, errors.Join(s.stopNode(), ctx.Err())
+		}
+		return s.nodeAnswers(ctx), nil
+	})
+}
+
+func (s *setup) startService(ctx context.Context, now nodeconfig.Settings) error {
+	name, kept := strings.CutPrefix(now.Key, "systemd:")
+	if kept && exec.Command("systemd-creds", "decrypt", "--name="+name, filepath.Join(systemd.CredentialDir, name), "-").Run() != nil {
+		s.Tell("%s", s.T("Komputer ini tidak punya kunci akar folder data ini.", "This machine does not have the root key of this data folder."))
+		return s.RunStep(ctx, append([]string{"recovery", "unlock"}, s.passOn("recovery")...)...)
+	}
+	if err := systemd.Control(s.App, "enable", "--now"); err != nil {
+		return err
+	}
+	return systemd.WaitForNode(ctx, s.App)
+}
+
+// applySettings writes the settings that were typed or answered, and sees that the node runs with them.
+func (s *setup) applySettings(ctx context.Context) error {
+	changed, err := s.saveSettings()
+	switch {
+	case err != nil || !changed:
+	case buildinfo.IsPackageDir(s.Dir):
+		err = systemd.Control(s.App, "stop")
+	case s.stopNode != nil:
+		err = s.stopNode()
+	case s.nodeAnswers(ctx):
+		words := s.T("setelan sudah ditulis; hentikan simpul agar setelan itu berlaku", "the settings are written; stop the node so that they take effect")
+		err = &exit.Error{Code: exit.Unhealthy, Message: words, Hint: s.resumeHint()}
+	}
+	if err != nil {
+		return err
+	}
+	if err := s.startNode(ctx); err != nil {
+		return err
+	}
+	return s.reconnect()
+}
+
+// reconnect follows a node whose address or certificate has changed.
+func (s *setup) reconnect() error {
+	if s.api == nil {
+		return nil
+	}
+	c, err := s.GuestClient()
+	if err != nil {
+		return err
+	}
+	c.Token = s.api.Token
+	s.api = c
+	return nil
+}
