@@ -251,7 +251,7 @@ func (f packetFiles) Partial(name string) (handoff.Partial, error) { return f.DB
 
 func (n *Node) openLetters() (err error) {
 	conf := n.folder.LetterConfig()
-	conf.Handoffs, conf.Keys = n.handoffs, n.member.SigningKeys
+	conf.Handoffs, conf.Keys, conf.KeyValidAt = n.handoffs, n.member.LetterKeys, n.member.KeyValidAt
 	n.letters, err = letter.New(conf)
 	return inRoom("letters", err)
 }

@@ -11,7 +11,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/custody"
 	"serasi/node/letter"
-	"serasi/node/member"
 	"serasi/node/national"
 	"serasi/replication"
 )
@@ -23,13 +22,13 @@ type Roster map[string][]ed25519.PublicKey
 // LedgerRoster reads the keys of all balai from the ledger in a data folder,
 // whether its node runs or not. The ledger is verified on the way.
 func LedgerRoster(dir string) (Roster, error) {
-	members, err := replication.Members(dir)
+	members, err := replication.SigningKeys(dir)
 	if err != nil {
 		return nil, fmt.Errorf("read the keys from the ledger: %w", err)
 	}
 	r := Roster{}
-	for _, m := range members {
-		r[string(m.Code)] = member.SigningKeysOf(m)
+	for code, keys := range members {
+		r[string(code)] = keys.All()
 	}
 	return r, nil
 }

@@ -44,6 +44,18 @@ func Members(dir string) (all []ledger.Member, err error) {
 	return all, err
 }
 
+// SigningKeys verifies the ledger in dir as Verify does, and returns all keys that each member ever had.
+func SigningKeys(dir string) (map[ledger.NodeID]ledger.Keys, error) {
+	all := map[ledger.NodeID]ledger.Keys{}
+	_, err := verify(dir, func(v ledger.View) error {
+		for _, m := range v.Members() {
+			all[m.Code] = v.Keys(m.Code)
+		}
+		return nil
+	})
+	return all, err
+}
+
 // verify replays the ledger in dir and shows it to look, once.
 func verify(dir string, look func(ledger.View) error) (h ledger.SnapshotHeader, err error) {
 	scratch, err := os.MkdirTemp("", "serasi-verify-")

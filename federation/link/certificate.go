@@ -80,8 +80,8 @@ func CheckCertificate(id string, der []byte) (Key, error) {
 	return keyOf(leaf), nil
 }
 
-// parseCertificate is strict: a certificate that newCertificate would not have made is refused, so
-// that a key has one certificate per name.
+// parseCertificate is strict: a certificate that newCertificate would not have made is refused.
+// Only its serial number is free, which SecondCertificate uses.
 func parseCertificate(id string, der []byte) (*x509.Certificate, error) {
 	if err := CheckID(id); err != nil {
 		return nil, err

@@ -18,6 +18,11 @@ func (*Cases) TakeCatalogue(tx casework.Tx, lines []care.CatalogueLine) error {
 	return put(tx, table.Settings, casework.NodeOwner, catalogueRow, lines)
 }
 
+// DropCatalogue returns to the program's own list of services.
+func (*Cases) DropCatalogue(tx casework.Tx) error {
+	return tx.Delete(table.Settings, casework.NodeOwner, catalogueRow)
+}
+
 // Catalogue returns the services that are proposed today to whoever writes a plan.
 func (k *Care) Catalogue(_ context.Context, by casework.Actor) ([]care.CatalogueLine, error) {
 	return setting(k.cs, by, func(tx casework.Tx) (lines []care.CatalogueLine, err error) {

@@ -47,13 +47,12 @@ func codesOf(forms []forms.Form) string {
 
 // library is the forms of the program, those that the officers published and those of this balai.
 func library(tx casework.Tx) ([]forms.Form, error) {
-	own, err := stored.Rows[forms.Form](tx, table.Forms, casework.NodeOwner)
-	return append(forms.BuiltIn(), own...), err
+	return forms.Available(tx)
 }
 
 // libraryFor is the library as one case sees it: what the officers published after it began does not change its forms.
 func (cs *Cases) libraryFor(tx casework.Tx, c casework.Case) ([]forms.Form, error) {
-	all, err := library(tx)
+	all, err := forms.AvailableTo(tx, c.ID)
 	if err != nil {
 		return nil, err
 	}

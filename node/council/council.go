@@ -3,6 +3,7 @@
 // A text counts while k of the officers of today have signed it, so the signature of an officer
 // who was removed since counts no more. What is signed names the federation and a purpose: a
 // signature is worth nothing in another federation, for another purpose, or as a motion.
+// A signature that has decided nothing ends when the council changes: see Council.Tally.
 package council
 
 import (
@@ -86,5 +87,5 @@ func (c Council) Valid(purpose, body string, approvals []Approval) (valid []Appr
 
 // Decided reports whether k officers of c have approved that body for that purpose.
 func (c Council) Decided(purpose, body string, approvals []Approval) bool {
-	return c.K > 0 && len(c.Valid(purpose, body, approvals)) >= c.K
+	return c.K > 0 && c.Tally(c.Today(), purpose, body, approvals).Outcome == Passed
 }

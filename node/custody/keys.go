@@ -34,7 +34,12 @@ type ProvenKeys struct {
 	Federation  string // its id, in hex
 	Fingerprint string
 	Of          map[casework.BalaiCode][]ed25519.PublicKey
+
+	periods map[casework.BalaiCode]ledger.Keys
 }
+
+// Keys says when each key of a balai was valid.
+func (k ProvenKeys) Keys(code casework.BalaiCode) ledger.Keys { return k.periods[code] }
 
 var errNoHistory = casework.Invalid.Because("the history of keys in this file is missing, or was changed")
 
@@ -51,10 +56,16 @@ func ReplayKeys(history json.RawMessage) (ProvenKeys, error) {
 		return ProvenKeys{}, errNoHistory
 	}
 	realm, _ := v.Realm()
-	keys := ProvenKeys{realm.ID.String(), membership.Fingerprint(realm.ID), map[casework.BalaiCode][]ed25519.PublicKey{}}
+	keys := ProvenKeys{
+		Federation:  realm.ID.String(),
+		Fingerprint: membership.Fingerprint(realm.ID),
+		Of:          map[casework.BalaiCode][]ed25519.PublicKey{},
+		periods:     map[casework.BalaiCode]ledger.Keys{},
+	}
 	for _, m := range v.Members() {
-		for _, s := range m.Sign {
-			keys.Of[casework.BalaiCode(m.Code)] = append(keys.Of[casework.BalaiCode(m.Code)], s.Key)
+		if code := casework.BalaiCode(m.Code); len(m.Sign) > 0 {
+			keys.periods[code] = v.Keys(m.Code)
+			keys.Of[code] = keys.periods[code].All()
 		}
 	}
 	return keys, nil

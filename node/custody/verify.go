@@ -69,7 +69,7 @@ func (b body) verify(key ed25519.PublicKey) (s membership.CustodySheet, err erro
 		return s, errLater
 	}
 	sum := digest(x)
-	if issuer, _ := v.Member(ledger.NodeID(b.Issuer.Balai)); !b.Issuer.holds(v, sum) || !key.Equal(issuer.SignKey()) {
+	if issuer, _ := v.Member(ledger.NodeID(b.Issuer.Balai)); !b.Issuer.holds(v, sum) || !key.Equal(issuer.CurrentKey()) {
 		return s, casework.Invalid.Because("this file is not sealed with the key that its balai had then")
 	}
 	realm, _ := v.Realm()
@@ -101,8 +101,8 @@ func (b body) verify(key ed25519.PublicKey) (s membership.CustodySheet, err erro
 // holds reports whether w is the word of a member on an excerpt, by the key that it has at the excerpt's end.
 func (w witness) holds(v ledger.View, excerpt ledger.Hash) bool {
 	m, _ := v.Member(ledger.NodeID(w.Balai))
-	return (m.Standing == ledger.Active || m.Standing == ledger.Merged) && m.SignKey() != nil &&
-		w.Until >= 0 && w.Until <= ledger.MaxStamp && ed25519.Verify(m.SignKey(), w.signed(excerpt), w.Signature)
+	key := m.CurrentKey()
+	return key != nil && w.Until >= 0 && w.Until <= ledger.MaxStamp && ed25519.Verify(key, w.signed(excerpt), w.Signature)
 }
 
 // tell writes the periods that the events of a case make.

@@ -85,7 +85,7 @@ var groupChecks = []check{
 	{
 		code: "member.out", severity: Grave, after: 10 * time.Second, known: peered,
 		impact: onlyLocal, command: "rejoin",
-		step: "Ask the officers why. If they revoked this balai, or its signing key was replaced after the backup that this node comes from, return with a new invitation.",
+		step: "Ask the officers why. If they revoked this balai, or one of its keys was replaced after the backup that this node comes from, return with a new invitation.",
 		find: func(f Facts, _ *History) []finding {
 			refuse := 0
 			for _, p := range f.Peers {

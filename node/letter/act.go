@@ -263,7 +263,7 @@ func (svc *Service) view(f *file, by casework.Actor) View {
 	v := View{Letter: f.l, Actions: []Act{}, Intact: f.l.Sound()}
 	if svc.checkIssuer(f.l) != nil {
 		if f.l.Seal != nil {
-			said := foreignVerdict(Verify(Proof{File: string(f.l.File())}, svc.cfg.Keys), Proof{Code: f.l.Code})
+			said := foreignVerdict(svc.verifySeal(Proof{File: string(f.l.File())}), Proof{Code: f.l.Code})
 			v.Verdict, v.QR = &said, qrOf(f.l) // our own address could not answer for it
 		}
 		return v

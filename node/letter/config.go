@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -27,6 +28,8 @@ type Config struct {
 	// Keys returns the keys a balai signs or signed with, as far as this node
 	// knows them.
 	Keys func(casework.BalaiCode) []ed25519.PublicKey
+	// KeyValidAt says whether one of those keys counted at a time. It is nil where there is no ledger.
+	KeyValidAt func(casework.BalaiCode, ed25519.PublicKey, time.Time) bool
 	// Name is what a balai is called on a day, 2006-01-02; its code if nobody
 	// knows.
 	Name func(code casework.BalaiCode, day string) string

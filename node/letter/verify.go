@@ -21,7 +21,7 @@ func (svc *Service) Verify(p Proof) (Verdict, error) {
 	}
 	var v Verdict
 	if p.QR != "" || p.File != "" {
-		v = Verify(p, svc.cfg.Keys)
+		v = svc.verifySeal(p)
 		if v.Result != Genuine {
 			return v, nil
 		}
@@ -52,7 +52,9 @@ func foreignVerdict(v Verdict, p Proof) Verdict {
 		v.Why = "another balai wrote this letter: show its QR code or file, or ask that balai"
 		return v
 	}
-	v.Why = "whether it was revoked since, only the balai that wrote it knows"
+	if v.Result == Genuine {
+		v.Why = "whether it was revoked since, only the balai that wrote it knows"
+	}
 	return v
 }
 

@@ -20,3 +20,30 @@ func (m *Member) Council() (c council.Council, err error) {
 	})
 	return c, err
 }
+
+type cachedSittings struct {
+	council, setBack ledger.Hash
+	all              council.Sittings
+}
+
+// Sittings returns the sittings of the council, up to today's. Callers share the result.
+func (m *Member) Sittings() (all council.Sittings, err error) {
+	err = m.view(func(_ *Connection, v ledger.View) error {
+		realm, _ := v.Realm()
+		setBack := v.HeadFor(ledger.SetBack, ledger.Federation())
+		if cached := m.history.sittings.Load(); cached != nil && cached.council == realm.Head && cached.setBack == setBack {
+			all = cached.all
+			return nil
+		}
+		for i, s := range v.Sittings() {
+			sitting := council.Sitting{ID: s.Head.String(), K: int(s.K)}
+			if i > 0 {
+				sitting.Began = s.Began.Time().UTC()
+			}
+			all = append(all, sitting)
+		}
+		m.history.sittings.Store(&cachedSittings{realm.Head, setBack, all})
+		return nil
+	})
+	return all, err
+}

@@ -23,6 +23,8 @@ type Member struct {
 	local
 	ledger *pendingLedger
 	conn   atomic.Pointer[Connection] // nil until admitted
+
+	history historyCache
 }
 
 // local is what a Member and its Connection know of their own node.

@@ -139,7 +139,7 @@ func (m *Member) decision(x motion, done bool) (membership.Decision, error) {
 }
 
 // officerActs are what officers decide.
-var officerActs = []string{"activate", "suspend", "revoke", "succeed", "seat", "council", "switch", "reassign", membership.SetBack}
+var officerActs = []string{"activate", "suspend", "revoke", "succeed", "seat", "council", "switch", "reassign", membership.SetBack, "void"}
 
 // prepare turns a matter into a motion. It refuses one that the ledger could not
 // carry out, so that nobody asks the officers in vain.
@@ -225,6 +225,11 @@ func (x *motion) withTerms(
 	t := *x.matter.Terms
 	if act == ledger.Council {
 		fillCouncil(&t, realm)
+	}
+	if act == ledger.Void {
+		if err := fillVoid(&t, v, x.matter.Code); err != nil {
+			return s, err
+		}
 	}
 	if s, x.body, err = officer.BodyOf(act, x.matter.Code, t); err != nil {
 		return s, err

@@ -71,7 +71,7 @@ func (c *Connection) takeKeys(members []ledger.Member) (all []link.Peer) {
 	for _, m := range members {
 		if p, known := peerOf(m); known {
 			all = append(all, p)
-			if key := m.SignKey(); p.Active && key != nil {
+			if key := m.CurrentKey(); key != nil {
 				keys[string(m.Code)] = key
 			}
 		}
@@ -122,30 +122,8 @@ func (c *Connection) verify(node string, msg, sig []byte) bool {
 	return ok && ed25519.Verify(key, msg, sig)
 }
 
-// SigningKeys returns all keys that a balai signs or signed letters with.
-func (m *Member) SigningKeys(code casework.BalaiCode) (keys []ed25519.PublicKey) {
-	if code == m.id.Balai() {
-		keys = append(keys, m.id.PublicKey())
-	}
-	err := m.ledger.View(func(v ledger.View) error {
-		if balai, found := v.Member(ledger.NodeID(code)); found {
-			keys = append(keys, SigningKeysOf(balai)...)
-		}
-		return nil
-	})
-	if err != nil {
-		m.log.Debug("the keys of a balai cannot be read", "err", err)
-	}
-	return keys
-}
-
-// SigningKeysOf returns the present and former signing keys of a member.
-func SigningKeysOf(m ledger.Member) (keys []ed25519.PublicKey) {
-	for _, s := range m.Sign {
-		keys = append(keys, s.Key)
-	}
-	return keys
-}
+// SigningKeys returns all keys that a balai ever had.
+func (m *Member) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey { return m.LetterKeys(code) }
 
 // peerOf is a member as the port knows it. A balai that was only invited has no
 // key and is left out.
@@ -154,7 +132,7 @@ func peerOf(m ledger.Member) (link.Peer, bool) {
 		ID:     string(m.Code),
 		Certs:  m.TLS,
 		Addr:   m.Addr,
-		Active: m.Standing == ledger.Active || m.Standing == ledger.Merged,
+		Active: m.Standing.MayAct(),
 		Voter:  m.Voter,
 		RaftID: m.Raft.String(),
 	}, len(m.TLS) > 0

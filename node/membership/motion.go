@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 )
@@ -49,9 +50,9 @@ func Fingerprint(digest [sha256.Size]byte) string {
 
 // A Matter is what officers are asked to decide.
 type Matter struct {
-	Act   string             `json:"act" enum:"activate,suspend,revoke,succeed,seat,council,switch,reassign,set-back"`
-	Code  casework.BalaiCode `json:"code,omitempty" pattern:"^[A-Z][A-Z0-9]{2,7}$" patternDescription:"the code of a balai: 3 to 8 capital letters and digits" doc:"activate, suspend, revoke, succeed: about whom"`
-	Terms *MotionTerms       `json:"terms,omitempty" doc:"seat, council, switch, succeed, reassign: what it would bring"`
+	Act   string             `json:"act" enum:"activate,suspend,revoke,succeed,seat,council,switch,reassign,set-back,void"`
+	Code  casework.BalaiCode `json:"code,omitempty" pattern:"^[A-Z][A-Z0-9]{2,7}$" patternDescription:"the code of a balai: 3 to 8 capital letters and digits" doc:"activate, suspend, revoke, succeed, void: about whom"`
+	Terms *MotionTerms       `json:"terms,omitempty" doc:"seat, council, switch, succeed, reassign, void: what it would bring"`
 }
 
 // An Effect is what follows from a motion, by what this node knows now.
@@ -87,8 +88,9 @@ type MotionTerms struct {
 	Case      string               `json:"case,omitempty" doc:"reassign: handle of the case in the ledger"`
 	Handoff   string               `json:"handoff,omitempty" doc:"reassign: id of a service referral that ends, in place of a case; to is its sender"`
 	Version   int                  `json:"version,omitempty" doc:"switch: the version of the ledger to put in force"`
-	Event     uint64               `json:"event,omitempty" doc:"recover: the last event of the survivor"`
+	Event     uint64               `json:"event,omitempty" doc:"recover: the last event of the survivor; void: the event from which signatures are void"`
 	EventHash string               `json:"eventHash,omitempty" doc:"recover: its hash"`
+	EventTime time.Time            `json:"eventTime,omitzero" doc:"void: the time of that event; told by the node"`
 }
 
 // A Signature is one officer's approval of a motion.

@@ -106,6 +106,12 @@ func (d *describer) motion(m membership.Motion) error {
 			d.say("Berikan kasus %s kepada %s, yang sejak itu bertanggung jawab.",
 				"Give the case %s to %s, which is responsible from then on.", signed.Subject, body.To)
 		}
+	case *ledger.VoidBody:
+		d.say("Batalkan yang ditandatangani kunci lama %s sejak peristiwa %d (%s UTC).",
+			"Void what the former keys of %s signed from event %d on (%s UTC).",
+			balai, body.From, body.Since.Time().UTC().Format("2006-01-02 15:04"))
+		d.say("Laporan bulanan dan surat sejak itu tidak berlaku lagi. Serah terima di buku besar tetap.",
+			"Monthly reports and letters since then count no more. Handoffs in the ledger stay.")
 	case *ledger.RecoverBody:
 		d.Word = string(body.Survivor)
 		d.say("Pulihkan federasi dari %s saja, mulai dari peristiwa %d.",
@@ -158,8 +164,8 @@ func (d *describer) council(body *ledger.CouncilBody) {
 		d.say("Peringatan: bila satu saja kunci ini hilang, tidak ada lagi yang dapat diputuskan.",
 			"Warning: if even one of these keys is lost, nothing can be decided any more.")
 	}
-	d.say("Tanda tangan yang terkumpul untuk hal lain batal, juga untuk rilis.",
-		"Signatures gathered for other matters are void, also those on a release.")
+	d.say("Tanda tangan yang terkumpul untuk hal lain batal, juga untuk rilis. Edaran yang belum terbit gugur.",
+		"Signatures gathered for other matters are void, also those on a release. Unpublished circulars lapse.")
 	d.Check = d.pick("Setiap kunci dapat mengaku bernama apa saja: minta tiap petugas di atas membacakan sidik kuncinya.",
 		"Any key can claim any name: have each officer above read out the fingerprint of their key.")
 

@@ -126,6 +126,8 @@ func BodyOf(act ledger.Act, code casework.BalaiCode, t membership.MotionTerms) (
 		return ledger.CaseOf(id), &ledger.ReassignBody{To: ledger.NodeID(t.To)}, nil
 	case ledger.Switch:
 		return s, &ledger.SwitchBody{Version: uint16(t.Version)}, nil
+	case ledger.Void:
+		return ledger.MemberOf(ledger.NodeID(code)), &ledger.VoidBody{From: t.Event, Since: ledger.At(t.EventTime)}, nil
 	case ledger.Recover:
 		b := &ledger.RecoverBody{Survivor: ledger.NodeID(code), Base: t.Event}
 		err := b.BaseHash.UnmarshalText([]byte(t.EventHash))

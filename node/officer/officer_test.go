@@ -53,6 +53,7 @@ func TestEveryDecisionIsPutIntoWords(t *testing.T) {
 		"as the balai MGL":             request(ledger.Activate, "MGL", nil),
 		"Suspend MGL":                  request(ledger.Suspend, "MGL", nil),
 		"Revoke MGL":                   request(ledger.Revoke, "MGL", nil),
+		"event 7 on (2026-11-02 03:00": request(ledger.Void, "MGL", &terms{Event: 7, EventTime: time.Unix(1793588400, 0)}),
 		"time returns":                 request(ledger.SetBack, "", nil),
 		"Successor: SRK":               request(ledger.Succeed, "MGL", &terms{Successor: "SRK"}),
 		"vote: GWA MGL SRK":            request(ledger.Seat, "", &terms{Voters: []casework.BalaiCode{"SRK", "MGL", "GWA"}}),

@@ -26,6 +26,7 @@ const (
 	Recover  Act = 19 // k officers: most voters are lost, and one survivor begins a new group
 	Leave    Act = 20 // the member: it goes, and answers for nothing any more. Version 2
 	SetBack  Act = 21 // k officers: a time that has leapt ahead returns to the voters' clocks. Version 3
+	Void     Act = 22 // k officers: what a member's retired keys signed from an event on counts no more. Version 4
 )
 
 // The acts on handoffs, that is transfers and referrals.
@@ -54,7 +55,7 @@ const (
 )
 
 // since is the version that brought an act; the others were always there.
-var since = map[Act]uint16{Leave: 2, SetBack: 3}
+var since = map[Act]uint16{Leave: 2, SetBack: 3, Void: 4}
 
 // Least is the lowest version of commands that has an act on a kind of subject. Members
 // that were not upgraded yet understand a command signed with it.
@@ -72,7 +73,7 @@ var actNames = map[Act]string{
 	SetBack: "set-back", Offer: "offer", Accept: "accept", Wait: "wait", Ask: "ask", Answer: "answer", Decline: "decline", Redirect: "redirect",
 	Withdraw: "withdraw", Expire: "expire", Depart: "depart", Cancel: "cancel", ConfirmCancel: "confirm-cancel",
 	Lapse: "lapse", Receive: "receive", Start: "start", Hold: "hold", Report: "report", Close: "close",
-	Deliver: "deliver", Read: "read", Fade: "fade",
+	Deliver: "deliver", Read: "read", Fade: "fade", Void: "void",
 }
 
 func (a Act) String() string {

@@ -135,6 +135,8 @@ func ruleFor(a Act) rule {
 		return (*turn).leave
 	case SetBack:
 		return (*turn).setBack
+	case Void:
+		return (*turn).void
 	case Offer:
 		return (*turn).offer
 	case Deliver, Read:
@@ -230,7 +232,7 @@ func (x *turn) identify() Reason {
 			return KeyRetired
 		case x.actor.Standing == Suspended:
 			return ActorSuspended
-		case x.actor.Standing != Active && x.actor.Standing != Merged:
+		case !x.actor.Standing.MayAct():
 			return KeyRetired
 		}
 		return NotRefused

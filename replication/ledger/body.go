@@ -48,6 +48,8 @@ func newBody(a Act) Body {
 		return &LeaveBody{}
 	case SetBack:
 		return &SetBackBody{}
+	case Void:
+		return &VoidBody{}
 	case Reassign:
 		return &ReassignBody{}
 	case Recover:

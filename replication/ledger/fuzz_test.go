@@ -13,6 +13,7 @@ import (
 
 // goldenCommands are the commands of the golden files, one of each act.
 func goldenCommands(f *testing.F) (all [][]byte) {
+	all = unlines(f, golden(f, "commands4.txt"))
 	for _, e := range append(unlines(f, golden(f, "entries.txt")), unlines(f, golden(f, "setback-entries.txt"))...) {
 		n, err := ledger.DecodeEntry(e)
 		if err != nil {

@@ -109,6 +109,11 @@ func table(v ledger.View) []byte {
 	fmt.Fprintf(&b, "events %d\nhead %s\ntime %d\nfederation %s\n", n, h, at, realm.ID)
 	for _, m := range v.Members() {
 		fmt.Fprintf(&b, "member %s %v voter %v raft %s keys %d seal %s heard %d\n", m.Code, m.Standing, m.Voter, m.Raft, len(m.Sign), m.SealKey(), v.Heard(m.Code))
+		for _, p := range v.Keys(m.Code).Periods {
+			if p.VoidFrom != 0 {
+				fmt.Fprintf(&b, "key %s void from %d since %d\n", ledger.KeyIDOf(p.Key), p.VoidFrom, p.VoidSince)
+			}
+		}
 	}
 	v.Custodies(func(c ledger.Custody) bool {
 		fmt.Fprintf(&b, "case %s owner %s epoch %d open %s head %s\n", c.Case, c.Owner, c.Epoch, c.Open, c.Head)
@@ -209,6 +214,10 @@ func TestGolden(t *testing.T) {
 	files["commands3.txt"] = fmt.Appendf(nil, "%d %v %x\n", ledger.SetBack, ledger.SetBack, back.state.Since(back.head()-2, 1)[0].Signed.Bytes)
 	files["setback-entries.txt"] = lines(back.entries)
 	files["setback-state.txt"] = table(back.state.View)
+	void := voided(t)
+	files["commands4.txt"] = fmt.Appendf(nil, "%d %v %x\n", ledger.Void, ledger.Void, void.state.Since(void.head()-1, 1)[0].Signed.Bytes)
+	files["void-entries.txt"] = lines(void.entries)
+	files["void-state.txt"] = table(void.state.View)
 	for name, got := range files {
 		if *update {
 			if err := os.MkdirAll(goldenDir, 0o755); err != nil {
@@ -246,7 +255,7 @@ func TestGoldenReplays(t *testing.T) {
 		}
 	}
 	restored.same(t, applied)
-	for _, story := range []string{"recovered", "setback"} {
+	for _, story := range []string{"recovered", "setback", "void"} {
 		after := newRows()
 		for i, e := range unlines(t, golden(t, story+"-entries.txt")) {
 			if r, err := ledger.New(after, nil).Apply(e); err != nil || r.Refused != 0 {
@@ -263,7 +272,7 @@ func TestGoldenReplays(t *testing.T) {
 func TestGoldenIsWhole(t *testing.T) {
 	have := map[string]bool{}
 	var all []byte
-	for _, name := range []string{"commands.txt", "commands2.txt", "commands3.txt", "recovered-commands.txt"} {
+	for _, name := range []string{"commands.txt", "commands2.txt", "commands3.txt", "commands4.txt", "recovered-commands.txt"} {
 		all = append(all, golden(t, name)...)
 	}
 	for line := range strings.Lines(string(all)) {

@@ -67,6 +67,8 @@ func ContentOf(b Body) Hash {
 		(&ReassignBody{To: b.To}).encode(&e)
 	case *RecoverBody:
 		(&RecoverBody{Survivor: b.Survivor, Base: b.Base, BaseHash: b.BaseHash}).encode(&e)
+	case *VoidBody:
+		(&VoidBody{From: b.From, Since: b.Since}).encode(&e)
 	case *VerdictBody, *SetBackBody:
 		return Hash{}
 	}
@@ -92,6 +94,8 @@ func Approved(b Body, by []Approval) {
 	case *VerdictBody:
 		b.Approvals = by
 	case *RecoverBody:
+		b.Approvals = by
+	case *VoidBody:
 		b.Approvals = by
 	case *SetBackBody:
 		b.Approvals = by
@@ -157,6 +161,7 @@ var byCouncil = map[Act]bool{
 	Reassign: true,
 	Recover:  true,
 	SetBack:  true,
+	Void:     true,
 }
 
 // motionsAnOfficer is how many live motions one officer may have signed.

@@ -118,8 +118,8 @@ type KeySpan struct {
 	From, Until uint64
 }
 
-// keySpans bounds the row of a member that never stops rotating its key. Of
-// keys before these the ledger only knows that they were replaced.
+// keySpans bounds the row of a member that never stops rotating its key.
+// View.Keys finds the keys before these in the events.
 const keySpans = 16
 
 // A Member is what the ledger knows of one balai.

@@ -42,6 +42,7 @@ const (
 	rowHeard    = 'l' // code -> time of the last event it signed, debt of its budget
 	rowInvite   = 'i' // key of the invitation -> code, expiry; one byte once used
 	rowHost     = 'j' // code -> the invitations it has open
+	rowVoid     = 'v' // code, zero, number of the event -> what officers voided
 	rowTaken    = 'x' // what may be used once only: see once.go
 )
 

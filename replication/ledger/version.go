@@ -8,13 +8,13 @@ var Version = known(before)
 const Initial uint16 = 2
 
 // before is set by the linker alone, with -X serasi/replication/ledger.before=yes:
-// such a binary knows one version less. It stands for the program before this
-// one, so that the two can be tried together.
+// such a binary knows only the initial version. It stands for an earlier
+// program, so that the two can be tried together.
 var before string
 
 func known(before string) uint16 {
 	if before != "" {
 		return 2
 	}
-	return 3
+	return 4
 }
