@@ -73,6 +73,7 @@ var floors = map[string][]string{
 	cliDir + "systemd":  commandsWith(cliDir + "nodeconfig"),
 	cliDir + "terminal": {cliDir + "exit", cliDir + "files", cliDir + "format"},
 
+	"cmd/mutants":             {},
 	"cmd/otherday":            {},
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
