@@ -105,32 +105,34 @@ func (w *world) received() (n int) {
 func TestCrashAtEachPoint(t *testing.T) {
 	for name, code := range points {
 		t.Run(name, func(t *testing.T) {
-			w := found(t, 1, "MGL", "SRK", "GWA")
-			var hits, crashes atomic.Int32
-			b := w.balai[code]
-			b.point = func(at string) bool {
-				if at != name {
-					return false
+			wait.Bubble(t, func(t *testing.T) {
+				w := found(t, 1, "MGL", "SRK", "GWA")
+				var hits, crashes atomic.Int32
+				b := w.balai[code]
+				b.point = func(at string) bool {
+					if at != name {
+						return false
+					}
+					n := hits.Add(1)
+					if n != 1 && n != 2 && n != 5 {
+						return false
+					}
+					crashes.Add(1)
+					return true
 				}
-				n := hits.Add(1)
-				if n != 1 && n != 2 && n != 5 {
-					return false
+				b.restart()
+				p := people{world: w}
+				p.work(5)
+				for more := 0; crashes.Load() < 3 && more < 5; more++ {
+					p.work(3) // what passed the point beside one that died was not counted
 				}
-				crashes.Add(1)
-				return true
-			}
-			b.restart()
-			p := people{world: w}
-			p.work(5)
-			for more := 0; crashes.Load() < 3 && more < 5; more++ {
-				p.work(3) // what passed the point beside one that died was not counted
-			}
-			if n := w.received(); n != len(p.cases) {
-				t.Errorf("custody moved %d times, want %d", n, len(p.cases))
-			}
-			if n := crashes.Load(); n != 3 {
-				t.Errorf("the node crashed %d times, want 3", n)
-			}
+				if n := w.received(); n != len(p.cases) {
+					t.Errorf("custody moved %d times, want %d", n, len(p.cases))
+				}
+				if n := crashes.Load(); n != 3 {
+					t.Errorf("the node crashed %d times, want 3", n)
+				}
+			})
 		})
 	}
 }
@@ -141,23 +143,26 @@ func TestCrashAtEachPoint(t *testing.T) {
 func TestStormsEndWell(t *testing.T) {
 	for seed := range uint64(6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			w := found(t, seed, "MGL", "SRK", "GWA")
-			w.with(faults{lost: 25, unanswered: 25, twice: 25})
-			for _, code := range []casework.BalaiCode{"MGL", "SRK"} {
-				b := w.balai[code]
-				var left atomic.Int32
-				left.Store(6)
-				b.point = func(string) bool { return w.roll(3) && left.Add(-1) >= 0 }
-				b.short = func(size int64) int64 { return 1 + size/3 }
-				b.restart()
-			}
-			p := people{world: w}
-			for range 2 {
-				p.work(3)
-			}
-			if n := w.received(); n != len(p.cases) {
-				t.Errorf("custody moved %d times, want %d", n, len(p.cases))
-			}
+			wait.Bubble(t, func(t *testing.T) {
+				w := found(t, seed, "MGL", "SRK", "GWA")
+				w.with(faults{lost: 25, unanswered: 25, twice: 25})
+				for _, code := range []casework.BalaiCode{"MGL", "SRK"} {
+					b := w.balai[code]
+					var left atomic.Int32
+					left.Store(6)
+					b.point = func(string) bool { return w.roll(3) && left.Add(-1) >= 0 }
+					b.short = func(size int64) int64 { return 1 + size/3 }
+					b.waits = 10 * time.Millisecond // the people look all the time, which costs CPU
+					b.restart()
+				}
+				p := people{world: w}
+				for range 2 {
+					p.work(3)
+				}
+				if n := w.received(); n != len(p.cases) {
+					t.Errorf("custody moved %d times, want %d", n, len(p.cases))
+				}
+			})
 		})
 	}
 }
@@ -165,104 +170,112 @@ func TestStormsEndWell(t *testing.T) {
 // custodyFaults notices when a node believes what the ledger does
 // not say.
 func TestTwoCustodiansAreNoticed(t *testing.T) {
-	w := found(t, 3, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	id := mgl.open("SRK")
-	h := mgl.offer(letter("SRK", id))
-	srk.sees(h, "offered")
-	srk.takes(h)
-	w.settled()
-	there := srk.get(h).Case
-	err := store{srk.disk, &life{}}.Update(t.Context(), func(tx casework.Tx) error {
-		_, err := srk.cases.TakeOver(tx, there, h, 2, time.Time{})
-		return err
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 3, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		id := mgl.open("SRK")
+		h := mgl.offer(letter("SRK", id))
+		srk.sees(h, "offered")
+		srk.takes(h)
+		w.settled()
+		there := srk.get(h).Case
+		err := store{srk.disk, &life{}}.Update(t.Context(), func(tx casework.Tx) error {
+			_, err := srk.cases.TakeOver(tx, there, h, 2, time.Time{})
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(w.custodyFaults()) == 0 {
+			t.Error("a node took a case over before the ledger said so, and nobody noticed")
+		}
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(w.custodyFaults()) == 0 {
-		t.Error("a node took a case over before the ledger said so, and nobody noticed")
-	}
 }
 
 // The destination dies after the receipt was committed and before it is pulled,
 // and so does the source: custody follows when they come back.
 func TestBothAsleepWhenCustodyMoves(t *testing.T) {
-	w := found(t, 4, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	id := mgl.open("SRK")
-	h := mgl.offer(letter("SRK", id))
-	srk.sees(h, "offered")
-	srk.act(h, "accept", referral.Said{})
-	mgl.sees(h, "accepted")
-	wait.For(t, "the packet", func() bool { return srk.get(h).Packet == "here" })
-	w.settled()
-	mgl.stop()
-	srk.point = func(at string) bool { return at == "outbox.after-send" && w.received() == 1 }
-	srk.restart()
-	srk.arm()
-	srk.act(h, "receive", referral.Said{})
-	wait.For(t, "the crash", srk.dead.Load)
-	srk.stop()
-	if n := w.received(); n != 1 {
-		t.Fatalf("custody moved %d times while both were asleep, want 1", n)
-	}
-	srk.point = nil
-	srk.start()
-	mgl.start()
-	mgl.sees(h, "received")
-	srk.sees(h, "received")
-	w.settled()
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 4, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		id := mgl.open("SRK")
+		h := mgl.offer(letter("SRK", id))
+		srk.sees(h, "offered")
+		srk.act(h, "accept", referral.Said{})
+		mgl.sees(h, "accepted")
+		wait.For(t, "the packet", func() bool { return srk.get(h).Packet == "here" })
+		w.settled()
+		mgl.stop()
+		srk.point = func(at string) bool { return at == "outbox.after-send" && w.received() == 1 }
+		srk.restart()
+		srk.arm()
+		srk.act(h, "receive", referral.Said{})
+		wait.For(t, "the crash", srk.dead.Load)
+		srk.stop()
+		if n := w.received(); n != 1 {
+			t.Fatalf("custody moved %d times while both were asleep, want 1", n)
+		}
+		srk.point = nil
+		srk.start()
+		mgl.start()
+		mgl.sees(h, "received")
+		srk.sees(h, "received")
+		w.settled()
+	})
 }
 
 // A receive that was asked for before the file is here waits visibly, and goes
 // by itself.
 func TestReceiveWaitsForTheFile(t *testing.T) {
-	w := found(t, 5, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	h := mgl.offer(letter("SRK", mgl.open("SRK")))
-	srk.sees(h, "offered")
-	srk.short = func(int64) int64 { return 0 }
-	srk.act(h, "accept", referral.Said{})
-	srk.sees(h, "accepted")
-	srk.act(h, "receive", referral.Said{})
-	wait.For(t, "words that say why it waits", func() bool {
-		rows := srk.outbox(handoff.Pending)
-		return len(rows) == 1 && rows[0].Act == "receive" && rows[0].Waits == "the file is still on its way here"
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 5, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(h, "offered")
+		srk.short = func(int64) int64 { return 0 }
+		srk.act(h, "accept", referral.Said{})
+		srk.sees(h, "accepted")
+		srk.act(h, "receive", referral.Said{})
+		wait.For(t, "words that say why it waits", func() bool {
+			rows := srk.outbox(handoff.Pending)
+			return len(rows) == 1 && rows[0].Act == "receive" && rows[0].Waits == "the file is still on its way here"
+		})
+		srk.stop()
+		srk.short = nil
+		srk.start()
+		srk.sees(h, "received")
+		mgl.sees(h, "received")
+		w.settled()
 	})
-	srk.stop()
-	srk.short = nil
-	srk.start()
-	srk.sees(h, "received")
-	mgl.sees(h, "received")
-	w.settled()
 }
 
 // A file that is not the one offered is never taken in.
 func TestForeignFileIsNotTakenIn(t *testing.T) {
-	w := found(t, 6, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	h := mgl.offer(letter("SRK", mgl.open("SRK")))
-	srk.sees(h, "offered")
-	mgl.drawer.mu.Lock()
-	for name, b := range mgl.drawer.blobs { // the source changes one byte of what it froze
-		changed := slices.Clone(b)
-		changed[len(changed)-1] ^= 1
-		mgl.drawer.blobs[name] = changed
-	}
-	mgl.drawer.mu.Unlock()
-	srk.act(h, "accept", referral.Said{})
-	srk.sees(h, "accepted")
-	var tries atomic.Int32
-	srk.stop()
-	srk.short = func(size int64) int64 { tries.Add(1); return size }
-	srk.start()
-	wait.For(t, "several tries", func() bool { return tries.Load() > 3 })
-	if got := srk.get(h); got.Packet != "fetching" || got.Case != "" {
-		t.Errorf("the packet is %s, the case %q: a changed file was taken in", got.Packet, got.Case)
-	}
-	w.pass(30 * 24 * time.Hour)
-	srk.sees(h, "lapsed")
-	mgl.sees(h, "lapsed")
-	w.settled()
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 6, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(h, "offered")
+		mgl.drawer.mu.Lock()
+		for name, b := range mgl.drawer.blobs { // the source changes one byte of what it froze
+			changed := slices.Clone(b)
+			changed[len(changed)-1] ^= 1
+			mgl.drawer.blobs[name] = changed
+		}
+		mgl.drawer.mu.Unlock()
+		srk.act(h, "accept", referral.Said{})
+		srk.sees(h, "accepted")
+		var tries atomic.Int32
+		srk.stop()
+		srk.short = func(size int64) int64 { tries.Add(1); return size }
+		srk.start()
+		wait.For(t, "several tries", func() bool { return tries.Load() > 3 })
+		if got := srk.get(h); got.Packet != "fetching" || got.Case != "" {
+			t.Errorf("the packet is %s, the case %q: a changed file was taken in", got.Packet, got.Case)
+		}
+		w.pass(30 * 24 * time.Hour)
+		srk.sees(h, "lapsed")
+		mgl.sees(h, "lapsed")
+		w.settled()
+	})
 }

@@ -90,57 +90,59 @@ func TestTheDiskIsOfAnEarlierDay(t *testing.T) {
 	for day, name := range days {
 		for _, how := range []string{"restored", "turned back", "copied"} {
 			t.Run(name+", "+how, func(t *testing.T) {
-				w := found(t, 61, "MGL", "SRK", "GWA")
-				mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
-				var disks []disk
-				save := func() { srk.level(); disks = append(disks, srk.snapshot()) }
-				home := mgl.open("SRK", "GWA")
-				save()
-				_, here := mgl.moves(home, srk)
-				save()
-				_, there := srk.moves(here, gwa)
-				save()
-				gwa.moves(there, srk)
-				save()
-				last := srk.offer(letter("GWA", here))
-				gwa.sees(last, "offered")
-				save()
-				gwa.takes(last)
-				gwa.act(last, "receive", referral.Said{})
-				srk.sees(last, "received")
-				w.settled()
+				wait.Bubble(t, func(t *testing.T) {
+					w := found(t, 61, "MGL", "SRK", "GWA")
+					mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
+					var disks []disk
+					save := func() { srk.level(); disks = append(disks, srk.snapshot()) }
+					home := mgl.open("SRK", "GWA")
+					save()
+					_, here := mgl.moves(home, srk)
+					save()
+					_, there := srk.moves(here, gwa)
+					save()
+					gwa.moves(there, srk)
+					save()
+					last := srk.offer(letter("GWA", here))
+					gwa.sees(last, "offered")
+					save()
+					gwa.takes(last)
+					gwa.act(last, "receive", referral.Said{})
+					srk.sees(last, "received")
+					w.settled()
 
-				srk.cable(false)
-				old := disks[day]
-				if how == "restored" {
-					maps.DeleteFunc(old.backup.rows, func(k rowKey, _ []byte) bool { return handoff.IsSealingKey(k.t, k.owner, k.id) })
-					srk.restore(old.backup)
-				} else {
-					srk.turnBack(old, how == "copied")
-				}
-				wrote := day > 0 // the case is on this disk
-				if wrote {
-					n := casework.Note{Kind: "progress", Text: "he called", At: srk.now(), Addendum: how != "turned back" || day == 4}
-					_, err := srk.cases.AddNote(t.Context(), head, here, n)
-					if day == 2 { // it knows that they are gone
-						wrote = false
-						if !errors.Is(err, casework.Conflict) {
-							t.Errorf("a note about somebody who is gone: %v", err)
-						}
-					} else if err != nil {
-						t.Fatalf("a note with no line: %v", err)
+					srk.cable(false)
+					old := disks[day]
+					if how == "restored" {
+						maps.DeleteFunc(old.backup.rows, func(k rowKey, _ []byte) bool { return handoff.IsSealingKey(k.t, k.owner, k.id) })
+						srk.restore(old.backup)
+					} else {
+						srk.turnBack(old, how == "copied")
 					}
-				}
-				srk.cable(true)
-				if how == "restored" {
-					srk.reconciled()
-				}
-				wait.For(t, "the case to stand right", func() bool { return len(w.custodyFaults()) == 0 })
-				w.settled()
-				if wrote {
-					gwa.waitsFor(there, "he called")
-				}
-				srk.note(srk.open(), "work goes on")
+					wrote := day > 0 // the case is on this disk
+					if wrote {
+						n := casework.Note{Kind: "progress", Text: "he called", At: srk.now(), Addendum: how != "turned back" || day == 4}
+						_, err := srk.cases.AddNote(t.Context(), head, here, n)
+						if day == 2 { // it knows that they are gone
+							wrote = false
+							if !errors.Is(err, casework.Conflict) {
+								t.Errorf("a note about somebody who is gone: %v", err)
+							}
+						} else if err != nil {
+							t.Fatalf("a note with no line: %v", err)
+						}
+					}
+					srk.cable(true)
+					if how == "restored" {
+						srk.reconciled()
+					}
+					wait.For(t, "the case to stand right", func() bool { return len(w.custodyFaults()) == 0 })
+					w.settled()
+					if wrote {
+						gwa.waitsFor(there, "he called")
+					}
+					srk.note(srk.open(), "work goes on")
+				})
 			})
 		}
 	}
@@ -150,102 +152,108 @@ func TestTheDiskIsOfAnEarlierDay(t *testing.T) {
 // left long ago. The ledger refuses, and the case is where it was; what the balai was
 // told of the person meanwhile is there, too.
 func TestOfferedFromAnEarlierDay(t *testing.T) {
-	w := found(t, 66, "MGL", "SRK", "GWA")
-	mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
-	id := srk.open("GWA", "MGL")
-	srk.level()
-	old := srk.snapshot()
-	_, there := srk.moves(id, gwa)
-	w.settled()
-	srk.cable(false)
-	srk.turnBack(old, false)
-	if _, _, err := srk.cases.AddClaims(t.Context(), head, id, []casework.Claim{{Kind: casework.ClaimAlias, Value: "Ujang"}}); err != nil {
-		t.Fatal(err)
-	}
-	h := srk.offer(letter("MGL", id))
-	srk.cable(true)
-	wait.For(t, "a word to who offered", func() bool { return srk.told(ledger.Offer, h) })
-	wait.For(t, "the case to stand right", func() bool { return srk.theCase(id).State == casework.HandedOver })
-	w.settled()
-	wait.For(t, "what was said", func() bool {
-		o, err := gwa.cases.Get(t.Context(), head, there)
-		return err == nil && o.Person.Value(casework.ClaimAlias) == "Ujang"
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 66, "MGL", "SRK", "GWA")
+		mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
+		id := srk.open("GWA", "MGL")
+		srk.level()
+		old := srk.snapshot()
+		_, there := srk.moves(id, gwa)
+		w.settled()
+		srk.cable(false)
+		srk.turnBack(old, false)
+		if _, _, err := srk.cases.AddClaims(t.Context(), head, id, []casework.Claim{{Kind: casework.ClaimAlias, Value: "Ujang"}}); err != nil {
+			t.Fatal(err)
+		}
+		h := srk.offer(letter("MGL", id))
+		srk.cable(true)
+		wait.For(t, "a word to who offered", func() bool { return srk.told(ledger.Offer, h) })
+		wait.For(t, "the case to stand right", func() bool { return srk.theCase(id).State == casework.HandedOver })
+		w.settled()
+		wait.For(t, "what was said", func() bool {
+			o, err := gwa.cases.Get(t.Context(), head, there)
+			return err == nil && o.Person.Value(casework.ClaimAlias) == "Ujang"
+		})
+		if got := mgl.get(h); got.ID != "" {
+			t.Errorf("the offer is %s at MGL", got.Stage)
+		}
 	})
-	if got := mgl.get(h); got.ID != "" {
-		t.Errorf("the offer is %s at MGL", got.Stage)
-	}
 }
 
 // A restored node without a line lets people write down care, and says why it lets
 // them do no more; whom it registers since is surely its own.
 func TestRestoredWithoutALine(t *testing.T) {
-	w := found(t, 62, "MGL", "SRK", "GWA")
-	mgl, gwa := w.balai["MGL"], w.balai["GWA"]
-	gone, kept := mgl.open("GWA"), mgl.open("GWA")
-	w.settled()
-	saved := mgl.backup()
-	_, there := mgl.moves(gone, gwa)
-	w.settled()
-	mgl.cable(false)
-	mgl.restore(saved)
-	for _, id := range []casework.CaseID{gone, kept} {
-		_, err := mgl.cases.AddNote(t.Context(), head, id, casework.Note{Kind: "progress", Text: "x", At: mgl.now()})
-		if !errors.Is(err, casework.Frozen) || !strings.Contains(err.Error(), "restored") {
-			t.Errorf("a note that is no addendum: %v", err)
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 62, "MGL", "SRK", "GWA")
+		mgl, gwa := w.balai["MGL"], w.balai["GWA"]
+		gone, kept := mgl.open("GWA"), mgl.open("GWA")
+		w.settled()
+		saved := mgl.backup()
+		_, there := mgl.moves(gone, gwa)
+		w.settled()
+		mgl.cable(false)
+		mgl.restore(saved)
+		for _, id := range []casework.CaseID{gone, kept} {
+			_, err := mgl.cases.AddNote(t.Context(), head, id, casework.Note{Kind: "progress", Text: "x", At: mgl.now()})
+			if !errors.Is(err, casework.Frozen) || !strings.Contains(err.Error(), "restored") {
+				t.Errorf("a note that is no addendum: %v", err)
+			}
+			mgl.addendum(id, "she slept badly")
+			service := care.Service{Day: casework.DayOf(mgl.now()), Component: care.Emergency, Activity: "makan", Base: "residensial"}
+			if _, err := mgl.cases.Care().Services.Add(t.Context(), head, id, service); err != nil {
+				t.Errorf("care that was given: %v", err)
+			}
 		}
-		mgl.addendum(id, "she slept badly")
-		service := care.Service{Day: casework.DayOf(mgl.now()), Component: care.Emergency, Activity: "makan", Base: "residensial"}
-		if _, err := mgl.cases.Care().Services.Add(t.Context(), head, id, service); err != nil {
-			t.Errorf("care that was given: %v", err)
+		mgl.restart()
+		fresh := mgl.open()
+		mgl.note(fresh, "came today")
+		need := "a bed"
+		if _, err := mgl.cases.Edit(t.Context(), head, fresh, mgl.theCase(fresh).Version, casework.Patch{Need: &need}); err != nil {
+			t.Errorf("who came after the restore: %v", err)
 		}
-	}
-	mgl.restart()
-	fresh := mgl.open()
-	mgl.note(fresh, "came today")
-	need := "a bed"
-	if _, err := mgl.cases.Edit(t.Context(), head, fresh, mgl.theCase(fresh).Version, casework.Patch{Need: &need}); err != nil {
-		t.Errorf("who came after the restore: %v", err)
-	}
-	mgl.cable(true)
-	mgl.reconciled()
-	gwa.waitsFor(there, "she slept badly")
-	if list, err := gwa.cases.Care().Services.List(t.Context(), head, there); err != nil || len(list) != 1 {
-		t.Errorf("%d services followed the case: %v", len(list), err)
-	}
-	mgl.note(kept, "and life goes on")
-	w.settled()
+		mgl.cable(true)
+		mgl.reconciled()
+		gwa.waitsFor(there, "she slept badly")
+		if list, err := gwa.cases.Care().Services.List(t.Context(), head, there); err != nil || len(list) != 1 {
+			t.Errorf("%d services followed the case: %v", len(list), err)
+		}
+		mgl.note(kept, "and life goes on")
+		w.settled()
+	})
 }
 
 // A note that is written while a person is on their way reaches whoever cares for
 // them, however fast they moved on, and with a document.
 func TestLateWordsFollow(t *testing.T) {
-	w := found(t, 63, "MGL", "SRK", "GWA", "BKS", "TMS")
-	mgl, srk, gwa, bks := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"], w.balai["BKS"]
-	home := mgl.open("SRK", "GWA", "BKS")
-	h := mgl.offer(letter("SRK", home))
-	srk.sees(h, "offered")
-	srk.takes(h)
-	mgl.cable(false)
-	mgl.addendum(home, "she needs insulin")
-	doc := casework.Document{Kind: "medical", Title: "letter", Media: "text/plain", Addendum: true}
-	if _, err := mgl.cases.AddDocument(t.Context(), head, home, doc, strings.NewReader("insulin, twice a day")); err != nil {
-		t.Fatal(err)
-	}
-	srk.act(h, "receive", referral.Said{})
-	srk.sees(h, "received")
-	_, second := srk.moves(srk.get(h).Case, gwa)
-	_, third := gwa.moves(second, bks)
-	mgl.cable(true)
-	bks.waitsFor(third, "she needs insulin")
-	wait.For(t, "its writer to see where it went", func() bool {
-		page, err := mgl.cases.Notes(t.Context(), head, home, "", 100)
-		return err == nil && slices.ContainsFunc(page.Items, func(n casework.Note) bool { return n.Addendum && n.Went == "BKS" })
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 63, "MGL", "SRK", "GWA", "BKS", "TMS")
+		mgl, srk, gwa, bks := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"], w.balai["BKS"]
+		home := mgl.open("SRK", "GWA", "BKS")
+		h := mgl.offer(letter("SRK", home))
+		srk.sees(h, "offered")
+		srk.takes(h)
+		mgl.cable(false)
+		mgl.addendum(home, "she needs insulin")
+		doc := casework.Document{Kind: "medical", Title: "letter", Media: "text/plain", Addendum: true}
+		if _, err := mgl.cases.AddDocument(t.Context(), head, home, doc, strings.NewReader("insulin, twice a day")); err != nil {
+			t.Fatal(err)
+		}
+		srk.act(h, "receive", referral.Said{})
+		srk.sees(h, "received")
+		_, second := srk.moves(srk.get(h).Case, gwa)
+		_, third := gwa.moves(second, bks)
+		mgl.cable(true)
+		bks.waitsFor(third, "she needs insulin")
+		wait.For(t, "its writer to see where it went", func() bool {
+			page, err := mgl.cases.Notes(t.Context(), head, home, "", 100)
+			return err == nil && slices.ContainsFunc(page.Items, func(n casework.Note) bool { return n.Addendum && n.Went == "BKS" })
+		})
+		w.settled()
+		docs, err := bks.cases.Documents(t.Context(), head, third, "", 50)
+		if err != nil || len(docs.Items) != 2 {
+			t.Errorf("%d documents, %v", len(docs.Items), err)
+		}
 	})
-	w.settled()
-	docs, err := bks.cases.Documents(t.Context(), head, third, "", 50)
-	if err != nil || len(docs.Items) != 2 {
-		t.Errorf("%d documents, %v", len(docs.Items), err)
-	}
 }
 
 // A sealed file that was lost with the disk of its sender is known to be lost, at
@@ -254,55 +262,57 @@ func TestLateWordsFollow(t *testing.T) {
 func TestASealedFileIsLost(t *testing.T) {
 	for name, younger := range map[string]bool{"the backup has the case": false, "the case is younger than the backup": true} {
 		t.Run(name, func(t *testing.T) {
-			w := found(t, 64, "MGL", "SRK", "GWA")
-			mgl, srk := w.balai["MGL"], w.balai["SRK"]
-			saved := mgl.backup()
-			id := mgl.open("SRK")
-			if !younger {
-				saved = mgl.backup()
-			}
-			h := mgl.offer(letter("SRK", id))
-			srk.sees(h, "offered")
-			mgl.cable(false)
-			srk.act(h, "accept", referral.Said{})
-			srk.sees(h, "accepted")
-			srk.act(h, "receive", referral.Said{})
-			if _, _, _, err := srk.desk.OpenPacket(t.Context(), "MGL", string(h)+"04"); !errors.Is(err, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
-				t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", err, srk.get(h).Packet)
-			}
-			mgl.restore(saved)
-			mgl.cable(true)
-			mgl.reconciled()
-			wait.For(t, "both ends to know", func() bool {
-				return srk.get(h).Packet == "lost" && srk.get(h).Trouble != "" && mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != ""
+			wait.Bubble(t, func(t *testing.T) {
+				w := found(t, 64, "MGL", "SRK", "GWA")
+				mgl, srk := w.balai["MGL"], w.balai["SRK"]
+				saved := mgl.backup()
+				id := mgl.open("SRK")
+				if !younger {
+					saved = mgl.backup()
+				}
+				h := mgl.offer(letter("SRK", id))
+				srk.sees(h, "offered")
+				mgl.cable(false)
+				srk.act(h, "accept", referral.Said{})
+				srk.sees(h, "accepted")
+				srk.act(h, "receive", referral.Said{})
+				if _, _, _, err := srk.desk.OpenPacket(t.Context(), "MGL", string(h)+"04"); !errors.Is(err, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
+					t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", err, srk.get(h).Packet)
+				}
+				mgl.restore(saved)
+				mgl.cable(true)
+				mgl.reconciled()
+				wait.For(t, "both ends to know", func() bool {
+					return srk.get(h).Packet == "lost" && srk.get(h).Trouble != "" && mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != ""
+				})
+				if !strings.Contains(srk.get(h).Trouble, "the balai that sends it") || !strings.Contains(mgl.get(h).Trouble, "cancel") {
+					t.Errorf("the sender reads %q, the other end %q", mgl.get(h).Trouble, srk.get(h).Trouble)
+				}
+				if !srk.told(ledger.Receive, h) {
+					t.Error("who recorded the arrival was not told")
+				}
+				if !younger {
+					w.settled()
+				}
+				mgl.restore(saved) // and the disk is lost once more, with what was known of that
+				mgl.reconciled()
+				wait.For(t, "the sender to know again", func() bool { return mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != "" })
+				if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{}); !errors.Is(err, casework.Conflict) {
+					t.Errorf("an arrival without a file: %v", err)
+				}
+				mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
+				srk.sees(h, "cancelling")
+				srk.act(h, "confirm-cancel", referral.Said{})
+				mgl.sees(h, "cancelled")
+				srk.sees(h, "cancelled")
+				if mgl.get(h).Trouble != "" && !younger || srk.get(h).Trouble != "" {
+					t.Errorf("trouble that is over: %q, %q", mgl.get(h).Trouble, srk.get(h).Trouble)
+				}
+				if !younger {
+					mgl.moves(id, srk)
+					w.settled()
+				}
 			})
-			if !strings.Contains(srk.get(h).Trouble, "the balai that sends it") || !strings.Contains(mgl.get(h).Trouble, "cancel") {
-				t.Errorf("the sender reads %q, the other end %q", mgl.get(h).Trouble, srk.get(h).Trouble)
-			}
-			if !srk.told(ledger.Receive, h) {
-				t.Error("who recorded the arrival was not told")
-			}
-			if !younger {
-				w.settled()
-			}
-			mgl.restore(saved) // and the disk is lost once more, with what was known of that
-			mgl.reconciled()
-			wait.For(t, "the sender to know again", func() bool { return mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != "" })
-			if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{}); !errors.Is(err, casework.Conflict) {
-				t.Errorf("an arrival without a file: %v", err)
-			}
-			mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
-			srk.sees(h, "cancelling")
-			srk.act(h, "confirm-cancel", referral.Said{})
-			mgl.sees(h, "cancelled")
-			srk.sees(h, "cancelled")
-			if mgl.get(h).Trouble != "" && !younger || srk.get(h).Trouble != "" {
-				t.Errorf("trouble that is over: %q, %q", mgl.get(h).Trouble, srk.get(h).Trouble)
-			}
-			if !younger {
-				mgl.moves(id, srk)
-				w.settled()
-			}
 		})
 	}
 }
@@ -310,33 +320,35 @@ func TestASealedFileIsLost(t *testing.T) {
 // Both balai lose their disks after a person was received. The one that has them
 // gets the file from those that still have copies.
 func TestCopiesOfALostFile(t *testing.T) {
-	w := found(t, 65, "MGL", "SRK", "GWA")
-	mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
-	empty := gwa.backup()
-	_, there := mgl.moves(mgl.open("SRK", "GWA", "MGL"), srk)
-	srk.note(there, "walks again")
-	w.settled()
-	before := srk.backup()
-	h, last := srk.moves(there, gwa)
-	gwa.note(last, "only here")
-	w.settled()
-	srk.restore(before)
-	srk.reconciled()
-	gwa.restore(empty)
-	gwa.reconciled()
-	wait.For(t, "the file to be put together", func() bool { return gwa.get(h).Packet == "here" })
-	w.settled()
-	last = gwa.get(h).Case
-	if c := gwa.theCase(last); c.State != casework.Open {
-		t.Errorf("the case is %s", c.State)
-	}
-	if got := gwa.notes(last); !slices.Equal(got, []string{"first " + canary, "walks again"}) {
-		t.Errorf("notes %q", got)
-	}
-	if gwa.get(h).Trouble == "" {
-		t.Error("nobody is told that something may be missing")
-	}
-	gwa.note(last, "goes on")
-	gwa.moves(last, mgl)
-	w.settled()
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 65, "MGL", "SRK", "GWA")
+		mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
+		empty := gwa.backup()
+		_, there := mgl.moves(mgl.open("SRK", "GWA", "MGL"), srk)
+		srk.note(there, "walks again")
+		w.settled()
+		before := srk.backup()
+		h, last := srk.moves(there, gwa)
+		gwa.note(last, "only here")
+		w.settled()
+		srk.restore(before)
+		srk.reconciled()
+		gwa.restore(empty)
+		gwa.reconciled()
+		wait.For(t, "the file to be put together", func() bool { return gwa.get(h).Packet == "here" })
+		w.settled()
+		last = gwa.get(h).Case
+		if c := gwa.theCase(last); c.State != casework.Open {
+			t.Errorf("the case is %s", c.State)
+		}
+		if got := gwa.notes(last); !slices.Equal(got, []string{"first " + canary, "walks again"}) {
+			t.Errorf("notes %q", got)
+		}
+		if gwa.get(h).Trouble == "" {
+			t.Error("nobody is told that something may be missing")
+		}
+		gwa.note(last, "goes on")
+		gwa.moves(last, mgl)
+		w.settled()
+	})
 }

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/nodetest/wait"
 )
 
 func (b *balai) mark(id casework.CaseID) {
@@ -51,65 +52,71 @@ func TestAMarkThatMayNotLeaveIsTelephonedAndFollows(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			mgl, srk, h := offeredTransfer(t)
-			srk.takes(h)
-			id := mgl.sees(h, "accepted").Case
-			mgl.act(h, "depart", referral.Said{})
-			mgl.sees(h, "departed")
-			mgl.mark(id)
-			for _, hindered := range []bool{true, false} {
-				hinder(mgl, id, hindered)
-				mgl.follows()
-				_, unheard := mgl.toldOf(h)
-				if there, _ := srk.toldOf(h); unheard != hindered || there == hindered {
-					t.Errorf("hindered %t: unheard %t, marked there %t", hindered, unheard, there)
+			wait.Bubble(t, func(t *testing.T) {
+				mgl, srk, h := offeredTransfer(t)
+				srk.takes(h)
+				id := mgl.sees(h, "accepted").Case
+				mgl.act(h, "depart", referral.Said{})
+				mgl.sees(h, "departed")
+				mgl.mark(id)
+				for _, hindered := range []bool{true, false} {
+					hinder(mgl, id, hindered)
+					mgl.follows()
+					_, unheard := mgl.toldOf(h)
+					if there, _ := srk.toldOf(h); unheard != hindered || there == hindered {
+						t.Errorf("hindered %t: unheard %t, marked there %t", hindered, unheard, there)
+					}
 				}
-			}
+			})
 		})
 	}
 }
 
 func TestAFullQueueHoldsBackNoMarkAndNoStop(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	srk.takes(h)
-	id := mgl.sees(h, "accepted").Case
-	mgl.act(h, "depart", referral.Said{})
-	mgl.sees(h, "departed")
-	mgl.write(func(tx casework.Tx) (err error) {
-		for i := 0; i < 1000 && err == nil; i++ {
-			row := fmt.Sprintf("SRK/%016x", i)
-			err = tx.Put(table.CourierQueue, casework.NodeOwner, row, map[string]string{"row": row, "to": "SRK"})
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.takes(h)
+		id := mgl.sees(h, "accepted").Case
+		mgl.act(h, "depart", referral.Said{})
+		mgl.sees(h, "departed")
+		mgl.write(func(tx casework.Tx) (err error) {
+			for i := 0; i < 1000 && err == nil; i++ {
+				row := fmt.Sprintf("SRK/%016x", i)
+				err = tx.Put(table.CourierQueue, casework.NodeOwner, row, map[string]string{"row": row, "to": "SRK"})
+			}
+			return err
+		})
+		mgl.mark(id)
+		mgl.wantError(mgl.desk.FollowStanding(t.Context()), nil)
+		mgl.restrict(id)
+		mgl.wantError(mgl.desk.FollowStanding(t.Context()), nil)
+		if _, unheard := mgl.toldOf(h); !unheard || mgl.get(h).Stopped.IsZero() {
+			t.Error("the mark or the stop was rolled back")
 		}
-		return err
 	})
-	mgl.mark(id)
-	mgl.wantError(mgl.desk.FollowStanding(t.Context()), nil)
-	mgl.restrict(id)
-	mgl.wantError(mgl.desk.FollowStanding(t.Context()), nil)
-	if _, unheard := mgl.toldOf(h); !unheard || mgl.get(h).Stopped.IsZero() {
-		t.Error("the mark or the stop was rolled back")
-	}
 }
 
 func TestANewMedicineThatAnOlderNodeDropsIsNoted(t *testing.T) {
-	w := found(t, 72, "MGL", "SRK", "GWA")
-	mgl := w.balai["MGL"]
-	for to, older := range map[casework.BalaiCode]bool{"GWA": true, "SRK": false} {
-		id := mgl.open(to)
-		h := mgl.offer(letter(to, id))
-		mgl.sees(h, "offered")
-		mgl.write(func(tx casework.Tx) error {
-			_, err := caseload.SaveRecord(mgl.cases, tx, head.User, table.Allergies, care.Record[care.Allergies]{Case: id, Data: care.Allergies{To: "udang"}})
-			return err
-		})
-		mgl.follows()
-		var row struct{ Withheld time.Time }
-		mgl.write(func(tx casework.Tx) error {
-			_, err := tx.Get(table.Handoffs, casework.NodeOwner, string(h), &row)
-			return err
-		})
-		if row.Withheld.IsZero() == older {
-			t.Errorf("to %s: withheld since %v", to, row.Withheld)
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 72, "MGL", "SRK", "GWA")
+		mgl := w.balai["MGL"]
+		for to, older := range map[casework.BalaiCode]bool{"GWA": true, "SRK": false} {
+			id := mgl.open(to)
+			h := mgl.offer(letter(to, id))
+			mgl.sees(h, "offered")
+			mgl.write(func(tx casework.Tx) error {
+				_, err := caseload.SaveRecord(mgl.cases, tx, head.User, table.Allergies, care.Record[care.Allergies]{Case: id, Data: care.Allergies{To: "udang"}})
+				return err
+			})
+			mgl.follows()
+			var row struct{ Withheld time.Time }
+			mgl.write(func(tx casework.Tx) error {
+				_, err := tx.Get(table.Handoffs, casework.NodeOwner, string(h), &row)
+				return err
+			})
+			if row.Withheld.IsZero() == older {
+				t.Errorf("to %s: withheld since %v", to, row.Withheld)
+			}
 		}
-	}
+	})
 }

@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/nodetest/wait"
 )
 
 func (b *balai) recordDeath(id casework.CaseID) {
@@ -18,32 +19,36 @@ func (b *balai) recordDeath(id casework.CaseID) {
 }
 
 func TestADeathWithdrawsAnOffer(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	id := mgl.sees(h, "offered").Case
-	mgl.recordDeath(id)
-	mgl.sees(h, "withdrawn")
-	there := srk.sees(h, "withdrawn")
-	if n := len(there.Talk); n == 0 || !strings.Contains(there.Talk[n-1].Text, "meninggal dunia") {
-		t.Errorf("the other balai is not told why: %+v", there)
-	}
-	_, err := mgl.desk.Offer(t.Context(), head, letter("SRK", id))
-	mgl.wantError(err, casework.Conflict)
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		id := mgl.sees(h, "offered").Case
+		mgl.recordDeath(id)
+		mgl.sees(h, "withdrawn")
+		there := srk.sees(h, "withdrawn")
+		if n := len(there.Talk); n == 0 || !strings.Contains(there.Talk[n-1].Text, "meninggal dunia") {
+			t.Errorf("the other balai is not told why: %+v", there)
+		}
+		_, err := mgl.desk.Offer(t.Context(), head, letter("SRK", id))
+		mgl.wantError(err, casework.Conflict)
+	})
 }
 
 func TestADeathOnTheRoadIsAnErrandOfBothHeads(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	srk.takes(h)
-	id := mgl.sees(h, "accepted").Case
-	mgl.act(h, "depart", referral.Said{})
-	mgl.sees(h, "departed")
-	srk.sees(h, "departed")
-	mgl.recordDeath(id)
-	if here, there := mgl.get(h), srk.get(h); !here.Died || !there.Died || there.Stopped.IsZero() {
-		t.Fatalf("the death has not reached both ends:\n%+v\n%+v", here, there)
-	}
-	_, err := mgl.cases.TakeBackDeath(t.Context(), head, id, "salah orang")
-	mgl.wantError(err, nil)
-	if mgl.follows(); srk.get(h).Died || !srk.get(h).Stopped.IsZero() {
-		t.Errorf("the mistake stays there: %+v", srk.get(h))
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.takes(h)
+		id := mgl.sees(h, "accepted").Case
+		mgl.act(h, "depart", referral.Said{})
+		mgl.sees(h, "departed")
+		srk.sees(h, "departed")
+		mgl.recordDeath(id)
+		if here, there := mgl.get(h), srk.get(h); !here.Died || !there.Died || there.Stopped.IsZero() {
+			t.Fatalf("the death has not reached both ends:\n%+v\n%+v", here, there)
+		}
+		_, err := mgl.cases.TakeBackDeath(t.Context(), head, id, "salah orang")
+		mgl.wantError(err, nil)
+		if mgl.follows(); srk.get(h).Died || !srk.get(h).Stopped.IsZero() {
+			t.Errorf("the mistake stays there: %+v", srk.get(h))
+		}
+	})
 }

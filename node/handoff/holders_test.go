@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/nodetest/wait"
 )
 
 // unaware says of each other balai with the file whether it lacks the secret of the case.
@@ -22,14 +23,16 @@ func (b *balai) unaware(id casework.CaseID) (said string) {
 
 // The first balai knows of the last only from the ledger. Taken for unaware, that one would hear "hide" in place of a withdrawal.
 func TestWhoGotTheFileLaterKnowsItsSecret(t *testing.T) {
-	w := found(t, 46, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	id := mgl.open("SRK", "GWA")
-	mgl.makeSecret(id)
-	_, there := mgl.moves(id, srk)
-	srk.moves(there, w.balai["GWA"])
-	w.settled()
-	if got := mgl.unaware(id); got != "GWA:false SRK:false " {
-		t.Errorf("unaware: %s", got)
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 46, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		id := mgl.open("SRK", "GWA")
+		mgl.makeSecret(id)
+		_, there := mgl.moves(id, srk)
+		srk.moves(there, w.balai["GWA"])
+		w.settled()
+		if got := mgl.unaware(id); got != "GWA:false SRK:false " {
+			t.Errorf("unaware: %s", got)
+		}
+	})
 }

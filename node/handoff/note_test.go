@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/courier"
+	"serasi/node/nodetest/wait"
 	"serasi/node/room"
 )
 
@@ -80,89 +81,99 @@ var (
 )
 
 func TestNotesOfAJourneyMoveNeitherStageNorCustody(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	mgl.wantError(mgl.sendNote(h, planNote), casework.Conflict)
-	srk.takes(h)
-	mgl.sees(h, "accepted")
-	srk.wantError(srk.sendNote(h, planNote), casework.Conflict)
-	mgl.wantError(mgl.sendNote(h, arrivalNote), casework.Conflict)
-	_, err := mgl.desk.AddNote(t.Context(), nobody, h, planNote)
-	mgl.wantError(err, casework.Forbidden)
-	for _, days := range []int{-1, 60} {
-		plan, arrival := planNote, arrivalNote
-		plan.When, arrival.When = start.AddDate(0, 0, days), start.AddDate(0, 0, days)
-		mgl.wantError(mgl.sendNote(h, plan), casework.Invalid)
-		srk.wantError(srk.sendNote(h, arrival), casework.Invalid)
-	}
-	mgl.wantError(mgl.sendNote(h, planNote), nil)
-	srk.wantListed("planned", 1)
-	srk.wantError(srk.sendNote(h, arrivalNote), nil)
-	for _, b := range []*balai{mgl, srk} {
-		b.wantListed("planned", 0)
-		b.wantListed("arrived", 1)
-		if got := b.get(h); got.Stage != "accepted" || len(got.Notes) != 2 || !got.Planned.Equal(planNote.When) {
-			t.Errorf("%s has %+v", b.code, got)
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		mgl.wantError(mgl.sendNote(h, planNote), casework.Conflict)
+		srk.takes(h)
+		mgl.sees(h, "accepted")
+		srk.wantError(srk.sendNote(h, planNote), casework.Conflict)
+		mgl.wantError(mgl.sendNote(h, arrivalNote), casework.Conflict)
+		_, err := mgl.desk.AddNote(t.Context(), nobody, h, planNote)
+		mgl.wantError(err, casework.Forbidden)
+		for _, days := range []int{-1, 60} {
+			plan, arrival := planNote, arrivalNote
+			plan.When, arrival.When = start.AddDate(0, 0, days), start.AddDate(0, 0, days)
+			mgl.wantError(mgl.sendNote(h, plan), casework.Invalid)
+			srk.wantError(srk.sendNote(h, arrival), casework.Invalid)
 		}
-	}
-	mgl.settled()
+		mgl.wantError(mgl.sendNote(h, planNote), nil)
+		srk.wantListed("planned", 1)
+		srk.wantError(srk.sendNote(h, arrivalNote), nil)
+		for _, b := range []*balai{mgl, srk} {
+			b.wantListed("planned", 0)
+			b.wantListed("arrived", 1)
+			if got := b.get(h); got.Stage != "accepted" || len(got.Notes) != 2 || !got.Planned.Equal(planNote.When) {
+				t.Errorf("%s has %+v", b.code, got)
+			}
+		}
+		mgl.settled()
+	})
 }
 
 func TestEachHeadReconcilesForTheirOwnBalai(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	srk.wantError(srk.sendNote(h, reconciledNote), casework.Conflict)
-	mgl.wantError(mgl.sendNote(h, differsNote), nil)
-	srk.wantListed("unreconciled", 1)
-	srk.wantError(srk.sendNote(h, reconciledNote), nil)
-	srk.wantListed("unreconciled", 0)
-	mgl.wantListed("unreconciled", 1)
-	mgl.wantError(mgl.sendNote(h, reconciledNote), nil)
-	mgl.wantListed("unreconciled", 0)
-	if notes := mgl.get(h).Notes; len(notes) != 3 || notes[0].Delivery != "delivered" {
-		t.Errorf("the notes are %+v", notes)
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.wantError(srk.sendNote(h, reconciledNote), casework.Conflict)
+		mgl.wantError(mgl.sendNote(h, differsNote), nil)
+		srk.wantListed("unreconciled", 1)
+		srk.wantError(srk.sendNote(h, reconciledNote), nil)
+		srk.wantListed("unreconciled", 0)
+		mgl.wantListed("unreconciled", 1)
+		mgl.wantError(mgl.sendNote(h, reconciledNote), nil)
+		mgl.wantListed("unreconciled", 0)
+		if notes := mgl.get(h).Notes; len(notes) != 3 || notes[0].Delivery != "delivered" {
+			t.Errorf("the notes are %+v", notes)
+		}
+	})
 }
 
 func TestOnlyTheOtherEndWritesNotes(t *testing.T) {
-	_, srk, h := offeredTransfer(t)
-	const differs = `"kind":"differs","text":"x","at":"2026-03-02T01:00:00Z"`
-	srk.wantError(srk.hearNote("GWA", h, differs), casework.NotFound)
-	srk.wantError(srk.hearNote("MGL", h, `"kind":"arrived","text":"x","when":"2026-03-02T01:00:00Z"`), casework.NotFound)
-	srk.wantError(srk.hearNote("MGL", h, `"kind":"differs","text":"`+strings.Repeat("x", 5000)+`"`), casework.NotFound)
-	for range 20 {
-		srk.wantError(srk.hearNote("MGL", h, differs), nil)
-	}
-	srk.wantError(srk.hearNote("MGL", h, differs), casework.NotFound)
-	unknown := casework.HandoffID(newID())
-	srk.wantError(srk.hearNote("MGL", unknown, differs), casework.TooMany) // not yet
+	wait.Bubble(t, func(t *testing.T) {
+		_, srk, h := offeredTransfer(t)
+		const differs = `"kind":"differs","text":"x","at":"2026-03-02T01:00:00Z"`
+		srk.wantError(srk.hearNote("GWA", h, differs), casework.NotFound)
+		srk.wantError(srk.hearNote("MGL", h, `"kind":"arrived","text":"x","when":"2026-03-02T01:00:00Z"`), casework.NotFound)
+		srk.wantError(srk.hearNote("MGL", h, `"kind":"differs","text":"`+strings.Repeat("x", 5000)+`"`), casework.NotFound)
+		for range 20 {
+			srk.wantError(srk.hearNote("MGL", h, differs), nil)
+		}
+		srk.wantError(srk.hearNote("MGL", h, differs), casework.NotFound)
+		unknown := casework.HandoffID(newID())
+		srk.wantError(srk.hearNote("MGL", unknown, differs), casework.TooMany) // not yet
+	})
 }
 
 func TestTheSenderLearnsThatANodeKnowsNoNotes(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	srk.post = srk.newCourier(store{srk.disk, &life{}})
-	mgl.wantError(mgl.sendNote(h, differsNote), nil)
-	if n := mgl.get(h).Notes[0]; n.Delivery != "unsupported" || !n.Undelivered() {
-		t.Errorf("the note is %q", n.Delivery)
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.post = srk.newCourier(store{srk.disk, &life{}})
+		mgl.wantError(mgl.sendNote(h, differsNote), nil)
+		if n := mgl.get(h).Notes[0]; n.Delivery != "unsupported" || !n.Undelivered() {
+			t.Errorf("the note is %q", n.Delivery)
+		}
+	})
 }
 
 func TestNotesGoWithTheCorrespondence(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	srk.act(h, "decline", referral.Said{Reason: "penuh"})
-	srk.sees(h, "declined")
-	id := mgl.sees(h, "declined").Case
-	mgl.wantError(mgl.sendNote(h, differsNote), nil)
-	srk.pass(100 * 24 * time.Hour)
-	srk.wantError(room.KeepersOf(srk.desk).Sweep(t.Context()), nil)
-	_, err := mgl.erase(id)
-	mgl.wantError(errors.Join(err, mgl.shredded(t.Context(), string(id), string(h))), nil)
-	for b, other := range map[*balai]*balai{mgl: srk, srk: mgl} {
-		b.wantError(b.hearNote(other.code, h, `"kind":"differs","text":"dua tas"`), casework.NotFound)
-		for key, row := range b.disk.now() {
-			if strings.Contains(string(row), "dua tas") || strings.Contains(string(row), "unreconciled") {
-				t.Errorf("%s keeps a note in %v", b.code, key)
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.act(h, "decline", referral.Said{Reason: "penuh"})
+		srk.sees(h, "declined")
+		id := mgl.sees(h, "declined").Case
+		mgl.wantError(mgl.sendNote(h, differsNote), nil)
+		srk.pass(100 * 24 * time.Hour)
+		srk.wantError(room.KeepersOf(srk.desk).Sweep(t.Context()), nil)
+		_, err := mgl.erase(id)
+		mgl.wantError(errors.Join(err, mgl.shredded(t.Context(), string(id), string(h))), nil)
+		for b, other := range map[*balai]*balai{mgl: srk, srk: mgl} {
+			b.wantError(b.hearNote(other.code, h, `"kind":"differs","text":"dua tas"`), casework.NotFound)
+			for key, row := range b.disk.now() {
+				if strings.Contains(string(row), "dua tas") || strings.Contains(string(row), "unreconciled") {
+					t.Errorf("%s keeps a note in %v", b.code, key)
+				}
 			}
 		}
-	}
+	})
 }
 
 // A note that passes its check can be stored, so none is tried again for ever.

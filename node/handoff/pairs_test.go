@@ -131,31 +131,33 @@ func (w *world) bring(all []*pair) {
 func TestEveryPairOfActs(t *testing.T) {
 	for _, first := range []ledger.Side{ledger.Source, ledger.Destination} {
 		t.Run(first.String()+" first", func(t *testing.T) {
-			w := found(t, 51, "MGL", "SRK", "GWA")
-			all := pairs(first)
-			if len(all) < 20 {
-				t.Fatalf("%d pairs only", len(all))
-			}
-			w.bring(all)
-			early, late := w.side(first), w.side(ledger.Source+ledger.Destination-first)
-			late.cable(false)
-			for _, p := range all {
-				early.act(p.id, p.first.Act.String(), said[p.first.Act])
-				late.act(p.id, p.then.Act.String(), said[p.then.Act])
-			}
-			for _, p := range all {
-				early.sees(p.id, p.first.To.String())
-			}
-			late.cable(true)
-			for _, p := range all {
-				stage, counts := p.ends()
-				early.sees(p.id, stage.String())
-				late.sees(p.id, stage.String())
-				if told := late.told(p.then.Act, p.id); told == (counts || p.quiet(stage)) {
-					t.Errorf("%v: ended as %v, told %v", p, stage, told)
+			wait.Bubble(t, func(t *testing.T) {
+				w := found(t, 51, "MGL", "SRK", "GWA")
+				all := pairs(first)
+				if len(all) < 20 {
+					t.Fatalf("%d pairs only", len(all))
 				}
-			}
-			w.settled()
+				w.bring(all)
+				early, late := w.side(first), w.side(ledger.Source+ledger.Destination-first)
+				late.cable(false)
+				for _, p := range all {
+					early.act(p.id, p.first.Act.String(), said[p.first.Act])
+					late.act(p.id, p.then.Act.String(), said[p.then.Act])
+				}
+				for _, p := range all {
+					early.sees(p.id, p.first.To.String())
+				}
+				late.cable(true)
+				for _, p := range all {
+					stage, counts := p.ends()
+					early.sees(p.id, stage.String())
+					late.sees(p.id, stage.String())
+					if told := late.told(p.then.Act, p.id); told == (counts || p.quiet(stage)) {
+						t.Errorf("%v: ended as %v, told %v", p, stage, told)
+					}
+				}
+				w.settled()
+			})
 		})
 	}
 }
@@ -163,44 +165,48 @@ func TestEveryPairOfActs(t *testing.T) {
 // The same with both sides acting at one moment: whoever is first, both see the same, and
 // whoever did not get their way knows it.
 func TestEveryPairAtOneMoment(t *testing.T) {
-	w := found(t, 52, "MGL", "SRK", "GWA")
-	all := pairs(ledger.Source)
-	w.bring(all)
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	for _, b := range []*balai{mgl, srk} {
-		b.cable(false)
-	}
-	for _, p := range all {
-		mgl.act(p.id, p.first.Act.String(), said[p.first.Act])
-		srk.act(p.id, p.then.Act.String(), said[p.then.Act])
-	}
-	for _, b := range []*balai{mgl, srk} {
-		b.cable(true)
-	}
-	w.settled()
-	for _, p := range all {
-		turned := pair{kind: p.kind, from: p.from, first: p.then, then: p.first}
-		one, _ := p.ends()
-		other, _ := turned.ends()
-		got := mgl.get(p.id).Stage
-		if got != srk.get(p.id).Stage || got != one.String() && got != other.String() {
-			t.Errorf("%v: %s at MGL, %s at SRK, want %v or %v", p, got, srk.get(p.id).Stage, one, other)
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 52, "MGL", "SRK", "GWA")
+		all := pairs(ledger.Source)
+		w.bring(all)
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		for _, b := range []*balai{mgl, srk} {
+			b.cable(false)
 		}
-	}
+		for _, p := range all {
+			mgl.act(p.id, p.first.Act.String(), said[p.first.Act])
+			srk.act(p.id, p.then.Act.String(), said[p.then.Act])
+		}
+		for _, b := range []*balai{mgl, srk} {
+			b.cable(true)
+		}
+		w.settled()
+		for _, p := range all {
+			turned := pair{kind: p.kind, from: p.from, first: p.then, then: p.first}
+			one, _ := p.ends()
+			other, _ := turned.ends()
+			got := mgl.get(p.id).Stage
+			if got != srk.get(p.id).Stage || got != one.String() && got != other.String() {
+				t.Errorf("%v: %s at MGL, %s at SRK, want %v or %v", p, got, srk.get(p.id).Stage, one, other)
+			}
+		}
+	})
 }
 
 // An acceptance that waited for a line until the offer had expired is no promise
 // that anybody comes.
 func TestAcceptedTooLate(t *testing.T) {
-	w := found(t, 53, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	h := mgl.offer(letter("SRK", mgl.open("SRK")))
-	srk.sees(h, "offered")
-	srk.cable(false)
-	srk.act(h, "accept", referral.Said{})
-	w.pass(30 * 24 * time.Hour)
-	mgl.sees(h, "expired")
-	srk.cable(true)
-	srk.sees(h, "expired")
-	wait.For(t, "a word to who accepted", func() bool { return srk.told(ledger.Accept, h) })
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 53, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(h, "offered")
+		srk.cable(false)
+		srk.act(h, "accept", referral.Said{})
+		w.pass(30 * 24 * time.Hour)
+		mgl.sees(h, "expired")
+		srk.cable(true)
+		srk.sees(h, "expired")
+		wait.For(t, "a word to who accepted", func() bool { return srk.told(ledger.Accept, h) })
+	})
 }

@@ -35,29 +35,31 @@ func TestEveryRefusalHasWords(t *testing.T) {
 // An answer of the ledger is here a moment before its effects. Whoever acts in between waits
 // for them, and is not told that somebody else was quicker.
 func TestActWaitsForThePull(t *testing.T) {
-	w := found(t, 41, "MGL", "SRK")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	id := mgl.open("SRK")
-	h := mgl.offer(letter("SRK", id))
-	srk.sees(h, "offered")
-	for _, text := range []string{"which size?", "and since when?"} {
-		srk.act(h, "ask", referral.Said{Text: text})
-		wait.For(t, "the question in the ledger", func() bool {
-			var stage ledger.Stage
-			w.view(func(v ledger.View) {
-				hid, _ := ledger.ParseID(string(h))
-				got, _ := v.Handoff(hid)
-				stage = got.Stage
-			})
-			return stage == ledger.Asked
-		})
-		mgl.sees(h, "asked")
-		mgl.act(h, "answer", referral.Said{Text: "as in the letter"})
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 41, "MGL", "SRK")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		id := mgl.open("SRK")
+		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
-	}
-	srk.act(h, "accept", referral.Said{})
-	srk.sees(h, "accepted")
-	if rows := srk.outbox(handoff.Rejected); len(rows) != 0 {
-		t.Errorf("%d acts were refused: %+v", len(rows), rows)
-	}
+		for _, text := range []string{"which size?", "and since when?"} {
+			srk.act(h, "ask", referral.Said{Text: text})
+			wait.For(t, "the question in the ledger", func() bool {
+				var stage ledger.Stage
+				w.view(func(v ledger.View) {
+					hid, _ := ledger.ParseID(string(h))
+					got, _ := v.Handoff(hid)
+					stage = got.Stage
+				})
+				return stage == ledger.Asked
+			})
+			mgl.sees(h, "asked")
+			mgl.act(h, "answer", referral.Said{Text: "as in the letter"})
+			srk.sees(h, "offered")
+		}
+		srk.act(h, "accept", referral.Said{})
+		srk.sees(h, "accepted")
+		if rows := srk.outbox(handoff.Rejected); len(rows) != 0 {
+			t.Errorf("%d acts were refused: %+v", len(rows), rows)
+		}
+	})
 }

@@ -103,167 +103,175 @@ func (f *fork) back(code casework.BalaiCode) {
 // Nothing is lost that a balai knows which returns after a recovery: what it did
 // is done again, once, and nobody has to do anything.
 func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
-	w := found(t, 31, "SRK", "MGL", "GWA")
-	srk, mgl, gwa := w.balai["SRK"], w.balai["MGL"], w.balai["GWA"]
-	old, moved, declined, unheard, home := mgl.open("GWA"), mgl.open("GWA"), mgl.open("GWA"), mgl.open("SRK"), srk.open("MGL")
-	before := mgl.offer(letter("GWA", old))
-	gwa.sees(before, "offered")
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 31, "SRK", "MGL", "GWA")
+		srk, mgl, gwa := w.balai["SRK"], w.balai["MGL"], w.balai["GWA"]
+		old, moved, declined, unheard, home := mgl.open("GWA"), mgl.open("GWA"), mgl.open("GWA"), mgl.open("SRK"), srk.open("MGL")
+		before := mgl.offer(letter("GWA", old))
+		gwa.sees(before, "offered")
 
-	receive := func(id casework.HandoffID) {
-		gwa.sees(id, "offered")
-		gwa.act(id, "accept", referral.Said{Text: "selamat datang"})
-		wait.For(t, "the packet", func() bool { return gwa.get(id).Packet == "here" })
-		gwa.act(id, "receive", referral.Said{})
-		mgl.sees(id, "received")
-	}
-	var whole, no, late casework.HandoffID
-	talk := map[casework.HandoffID][2]int{}
-	f := w.splits("SRK", func() {
-		receive(before)
-		whole = mgl.offer(letter("GWA", moved))
-		receive(whole)
-		no = mgl.offer(letter("GWA", declined))
-		gwa.sees(no, "offered")
-		gwa.act(no, "decline", referral.Said{Reason: "penuh"})
-		mgl.sees(no, "declined")
-		late = mgl.offer(letter("SRK", unheard))
-		mgl.sees(late, "offered")
-		for _, id := range []casework.HandoffID{before, whole, no} {
-			talk[id] = [2]int{len(mgl.get(id).Talk), len(gwa.get(id).Talk)}
+		receive := func(id casework.HandoffID) {
+			gwa.sees(id, "offered")
+			gwa.act(id, "accept", referral.Said{Text: "selamat datang"})
+			wait.For(t, "the packet", func() bool { return gwa.get(id).Packet == "here" })
+			gwa.act(id, "receive", referral.Said{})
+			mgl.sees(id, "received")
 		}
-	})
-	mine := srk.offer(letter("MGL", home)) // the survivor goes on, too
-	srk.sees(mine, "offered")
-	for _, code := range f.away {
-		f.back(code)
-	}
-	srk.sees(late, "offered")
-	mgl.sees(mine, "offered")
-	w.settled()
-	for id, stage := range map[casework.HandoffID]string{before: "received", whole: "received", no: "declined"} {
-		for i, b := range []*balai{mgl, gwa} {
-			h := b.sees(id, stage)
-			if len(h.Talk) != talk[id][i] || h.Trouble != "" {
-				t.Errorf("%s: %s has %d remarks, had %d, trouble %q", b.code, stage, len(h.Talk), talk[id][i], h.Trouble)
+		var whole, no, late casework.HandoffID
+		talk := map[casework.HandoffID][2]int{}
+		f := w.splits("SRK", func() {
+			receive(before)
+			whole = mgl.offer(letter("GWA", moved))
+			receive(whole)
+			no = mgl.offer(letter("GWA", declined))
+			gwa.sees(no, "offered")
+			gwa.act(no, "decline", referral.Said{Reason: "penuh"})
+			mgl.sees(no, "declined")
+			late = mgl.offer(letter("SRK", unheard))
+			mgl.sees(late, "offered")
+			for _, id := range []casework.HandoffID{before, whole, no} {
+				talk[id] = [2]int{len(mgl.get(id).Talk), len(gwa.get(id).Talk)}
+			}
+		})
+		mine := srk.offer(letter("MGL", home)) // the survivor goes on, too
+		srk.sees(mine, "offered")
+		for _, code := range f.away {
+			f.back(code)
+		}
+		srk.sees(late, "offered")
+		mgl.sees(mine, "offered")
+		w.settled()
+		for id, stage := range map[casework.HandoffID]string{before: "received", whole: "received", no: "declined"} {
+			for i, b := range []*balai{mgl, gwa} {
+				h := b.sees(id, stage)
+				if len(h.Talk) != talk[id][i] || h.Trouble != "" {
+					t.Errorf("%s: %s has %d remarks, had %d, trouble %q", b.code, stage, len(h.Talk), talk[id][i], h.Trouble)
+				}
 			}
 		}
-	}
-	for id, want := range map[casework.CaseID]casework.State{old: casework.HandedOver, moved: casework.HandedOver, declined: casework.Open, unheard: casework.OnOffer} {
-		if c := mgl.theCase(id); c.State != want {
-			t.Errorf("case %s is %s, want %s", c.Number, c.State, want)
+		for id, want := range map[casework.CaseID]casework.State{old: casework.HandedOver, moved: casework.HandedOver, declined: casework.Open, unheard: casework.OnOffer} {
+			if c := mgl.theCase(id); c.State != want {
+				t.Errorf("case %s is %s, want %s", c.Number, c.State, want)
+			}
 		}
-	}
-	srk.takes(late)
-	srk.act(late, "receive", referral.Said{})
-	mgl.sees(late, "received")
-	w.settled()
+		srk.takes(late)
+		srk.act(late, "receive", referral.Said{})
+		mgl.sees(late, "received")
+		w.settled()
+	})
 }
 
 // Where the survivor decided otherwise, its word stands; the others are told, and
 // every case has one custodian.
 func TestTheSurvivorsWordStands(t *testing.T) {
-	w := found(t, 32, "SRK", "MGL", "GWA")
-	srk, mgl := w.balai["SRK"], w.balai["MGL"]
-	taken, gone, kept := mgl.open("SRK"), srk.open("MGL"), srk.open("MGL")
-	withdrawn, received, accepted := mgl.offer(letter("SRK", taken)), srk.offer(letter("MGL", gone)), srk.offer(letter("MGL", kept))
-	srk.sees(withdrawn, "offered")
-	mgl.sees(received, "offered")
-	mgl.sees(accepted, "offered")
-	f := w.splits("SRK", func() {
-		mgl.act(withdrawn, "withdraw", referral.Said{Reason: "rencana berubah"})
-		mgl.sees(withdrawn, "withdrawn")
-		if err := mgl.desk.KeepHouse(t.Context()); err != nil { // it must spare the packet
-			t.Fatal(err)
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 32, "SRK", "MGL", "GWA")
+		srk, mgl := w.balai["SRK"], w.balai["MGL"]
+		taken, gone, kept := mgl.open("SRK"), srk.open("MGL"), srk.open("MGL")
+		withdrawn, received, accepted := mgl.offer(letter("SRK", taken)), srk.offer(letter("MGL", gone)), srk.offer(letter("MGL", kept))
+		srk.sees(withdrawn, "offered")
+		mgl.sees(received, "offered")
+		mgl.sees(accepted, "offered")
+		f := w.splits("SRK", func() {
+			mgl.act(withdrawn, "withdraw", referral.Said{Reason: "rencana berubah"})
+			mgl.sees(withdrawn, "withdrawn")
+			if err := mgl.desk.KeepHouse(t.Context()); err != nil { // it must spare the packet
+				t.Fatal(err)
+			}
+			mgl.act(received, "accept", referral.Said{})
+			mgl.act(accepted, "accept", referral.Said{})
+			mgl.sees(received, "accepted")
+			mgl.sees(accepted, "accepted")
+		})
+		srk.act(withdrawn, "accept", referral.Said{})
+		srk.act(received, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
+		srk.act(accepted, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
+		srk.sees(withdrawn, "accepted")
+		srk.sees(received, "withdrawn")
+		srk.sees(accepted, "withdrawn")
+		for _, code := range f.away {
+			f.back(code)
 		}
-		mgl.act(received, "accept", referral.Said{})
-		mgl.act(accepted, "accept", referral.Said{})
-		mgl.sees(received, "accepted")
-		mgl.sees(accepted, "accepted")
+		mgl.sees(withdrawn, "accepted")
+		mgl.sees(received, "withdrawn")
+		w.settled()
+		wait.For(t, "the packet", func() bool { return srk.get(withdrawn).Packet == "here" })
+		srk.act(withdrawn, "receive", referral.Said{})
+		mgl.sees(withdrawn, "received")
+		w.settled()
+		if c := mgl.theCase(taken); c.State != casework.HandedOver {
+			t.Errorf("the case that the survivor received is %s at its source", c.State)
+		}
 	})
-	srk.act(withdrawn, "accept", referral.Said{})
-	srk.act(received, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
-	srk.act(accepted, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
-	srk.sees(withdrawn, "accepted")
-	srk.sees(received, "withdrawn")
-	srk.sees(accepted, "withdrawn")
-	for _, code := range f.away {
-		f.back(code)
-	}
-	mgl.sees(withdrawn, "accepted")
-	mgl.sees(received, "withdrawn")
-	w.settled()
-	wait.For(t, "the packet", func() bool { return srk.get(withdrawn).Packet == "here" })
-	srk.act(withdrawn, "receive", referral.Said{})
-	mgl.sees(withdrawn, "received")
-	w.settled()
-	if c := mgl.theCase(taken); c.State != casework.HandedOver {
-		t.Errorf("the case that the survivor received is %s at its source", c.State)
-	}
 }
 
 // A case was received by a balai that the survivor did not hear any more, and the
 // transfer has lapsed since: the ledger's custodian is the only one.
 func TestACaseThatTwoHistoriesGiveToTwo(t *testing.T) {
-	w := found(t, 34, "SRK", "MGL", "GWA")
-	srk, mgl := w.balai["SRK"], w.balai["MGL"]
-	id := srk.open("MGL")
-	h := srk.offer(letter("MGL", id))
-	mgl.sees(h, "offered")
-	mgl.takes(h)
-	f := w.splits("SRK", func() {
-		mgl.act(h, "receive", referral.Said{})
-		mgl.sees(h, "received")
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 34, "SRK", "MGL", "GWA")
+		srk, mgl := w.balai["SRK"], w.balai["MGL"]
+		id := srk.open("MGL")
+		h := srk.offer(letter("MGL", id))
+		mgl.sees(h, "offered")
+		mgl.takes(h)
+		f := w.splits("SRK", func() {
+			mgl.act(h, "receive", referral.Said{})
+			mgl.sees(h, "received")
+		})
+		w.pass(60 * 24 * time.Hour)
+		srk.sees(h, "lapsed")
+		for _, code := range f.away {
+			f.back(code)
+		}
+		mgl.sees(h, "lapsed")
+		w.settled()
+		if c := mgl.theCase(mgl.get(h).Case); c.State != casework.HandedOver || c.To != "SRK" {
+			t.Errorf("the case is %s here, at %q; want it to be at SRK", c.State, c.To)
+		}
+		srk.note(id, "goes on here")
 	})
-	w.pass(60 * 24 * time.Hour)
-	srk.sees(h, "lapsed")
-	for _, code := range f.away {
-		f.back(code)
-	}
-	mgl.sees(h, "lapsed")
-	w.settled()
-	if c := mgl.theCase(mgl.get(h).Case); c.State != casework.HandedOver || c.To != "SRK" {
-		t.Errorf("the case is %s here, at %q; want it to be at SRK", c.State, c.To)
-	}
-	srk.note(id, "goes on here")
 }
 
 // A backup knows the history it was made in. It may be restored into a
 // federation that was recovered from an earlier event.
 func TestABackupFromBeforeARecovery(t *testing.T) {
-	w := found(t, 33, "SRK", "MGL", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	home, away := mgl.open("SRK"), mgl.open("GWA")
-	var saved backup
-	var id casework.HandoffID
-	f := w.splits("SRK", func() {
-		id = mgl.offer(letter("GWA", away))
-		mgl.sees(id, "offered")
-		mgl.level()
-		err := store{mgl.disk, &life{}}.Update(context.Background(), func(tx casework.Tx) error {
-			mgl.logMu.Lock()
-			defer mgl.logMu.Unlock()
-			return handoff.RecordHistory(tx, ledger.On(mgl.rows), 1<<60)
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 33, "SRK", "MGL", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		home, away := mgl.open("SRK"), mgl.open("GWA")
+		var saved backup
+		var id casework.HandoffID
+		f := w.splits("SRK", func() {
+			id = mgl.offer(letter("GWA", away))
+			mgl.sees(id, "offered")
+			mgl.level()
+			err := store{mgl.disk, &life{}}.Update(context.Background(), func(tx casework.Tx) error {
+				mgl.logMu.Lock()
+				defer mgl.logMu.Unlock()
+				return handoff.RecordHistory(tx, ledger.On(mgl.rows), 1<<60)
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			mgl.addendum(away, "while the backup is made")
+			w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})
+			mgl.level()
+			saved = mgl.backup()
 		})
-		if err != nil {
-			t.Fatal(err)
+		mgl.cable(true)
+		mgl.restore(saved)
+		f.here["MGL"] = true
+		if r := mgl.reconciled(); len(r.Astray) != 1 || r.Astray[0] != id {
+			t.Errorf("astray are %v, want the offer that nobody knows", r.Astray)
 		}
-		mgl.addendum(away, "while the backup is made")
-		w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})
-		mgl.level()
-		saved = mgl.backup()
+		if c := mgl.theCase(away); c.State != casework.Open {
+			t.Errorf("the case of an offer that nobody knows is %s", c.State)
+		}
+		srk.sees(mgl.offer(letter("SRK", home)), "offered")
+		f.back("GWA")
+		w.settled()
 	})
-	mgl.cable(true)
-	mgl.restore(saved)
-	f.here["MGL"] = true
-	if r := mgl.reconciled(); len(r.Astray) != 1 || r.Astray[0] != id {
-		t.Errorf("astray are %v, want the offer that nobody knows", r.Astray)
-	}
-	if c := mgl.theCase(away); c.State != casework.Open {
-		t.Errorf("the case of an offer that nobody knows is %s", c.State)
-	}
-	srk.sees(mgl.offer(letter("SRK", home)), "offered")
-	f.back("GWA")
-	w.settled()
 }
 
 func (b *balai) level() {

@@ -55,10 +55,12 @@ func (b *balai) follows() {
 func eachStop(t *testing.T, f func(t *testing.T, mgl, srk *balai, id casework.CaseID, stop func(), reason string)) {
 	for reason, stop := range map[string]func(*balai, casework.CaseID){"lainnya": (*balai).restrict, "persetujuan ditarik": (*balai).withdrawConsent} {
 		t.Run(reason, func(t *testing.T) {
-			w := found(t, 37, "MGL", "SRK", "GWA")
-			mgl := w.balai["MGL"]
-			id := mgl.open("SRK")
-			f(t, mgl, w.balai["SRK"], id, func() { stop(mgl, id) }, reason)
+			wait.Bubble(t, func(t *testing.T) {
+				w := found(t, 37, "MGL", "SRK", "GWA")
+				mgl := w.balai["MGL"]
+				id := mgl.open("SRK")
+				f(t, mgl, w.balai["SRK"], id, func() { stop(mgl, id) }, reason)
+			})
 		})
 	}
 }
@@ -122,104 +124,114 @@ func TestAStopKeepsTheFileOfAnAcceptedOfferHere(t *testing.T) {
 }
 
 func TestAStopOnTheRoadIsAnErrandOfBothHeads(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	srk.takes(h)
-	id := mgl.sees(h, "accepted").Case
-	mgl.act(h, "depart", referral.Said{})
-	mgl.sees(h, "departed")
-	there := srk.sees(h, "departed").Case
-	want := func(stopped bool) {
-		t.Helper()
-		mgl.follows()
-		a, b := mgl.get(h), srk.get(h)
-		if a.Pending != "" || a.Stage != "departed" || a.Stopped.IsZero() == stopped || b.Stopped.IsZero() == stopped || !srk.isRestricted(there) { // nothing is lifted from afar
-			t.Fatalf("want stopped %v at both ends, and restricted there:\n%+v\n%+v", stopped, a, b)
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.takes(h)
+		id := mgl.sees(h, "accepted").Case
+		mgl.act(h, "depart", referral.Said{})
+		mgl.sees(h, "departed")
+		there := srk.sees(h, "departed").Case
+		want := func(stopped bool) {
+			t.Helper()
+			mgl.follows()
+			a, b := mgl.get(h), srk.get(h)
+			if a.Pending != "" || a.Stage != "departed" || a.Stopped.IsZero() == stopped || b.Stopped.IsZero() == stopped || !srk.isRestricted(there) { // nothing is lifted from afar
+				t.Fatalf("want stopped %v at both ends, and restricted there:\n%+v\n%+v", stopped, a, b)
+			}
 		}
-	}
-	mgl.restrict(id)
-	want(true)
-	srk.write(func(tx casework.Tx) error { // as after the word of a wish, a letter for their care may still leave
-		_, err := standing.MayLeave(tx, there, standing.Addressee(), time.Now())
-		return err
+		mgl.restrict(id)
+		want(true)
+		srk.write(func(tx casework.Tx) error { // as after the word of a wish, a letter for their care may still leave
+			_, err := standing.MayLeave(tx, there, standing.Addressee(), time.Now())
+			return err
+		})
+		mgl.lift(id)
+		want(false)
+		mgl.restrict(id)
+		want(true)
+		mgl.act(h, "cancel", referral.Said{Reason: "rencana berubah"})
+		srk.sees(h, "cancelling")
 	})
-	mgl.lift(id)
-	want(false)
-	mgl.restrict(id)
-	want(true)
-	mgl.act(h, "cancel", referral.Said{Reason: "rencana berubah"})
-	srk.sees(h, "cancelling")
 }
 
 func TestTakingBackDoesNotWaitForTheStepBefore(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	srk.takes(h)
-	mgl.sees(h, "accepted")
-	mgl.cable(false)
-	mgl.act(h, "depart", referral.Said{})
-	mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
-	mgl.cable(true)
-	srk.sees(h, "cancelling")
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.takes(h)
+		mgl.sees(h, "accepted")
+		mgl.cable(false)
+		mgl.act(h, "depart", referral.Said{})
+		mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
+		mgl.cable(true)
+		srk.sees(h, "cancelling")
+	})
 }
 
 func TestUnderARestrictionAServiceOnlyEnds(t *testing.T) {
-	w := found(t, 44, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	id := mgl.open("SRK")
-	offer := letter("SRK", id)
-	offer.Kind, offer.Residential = referral.Referral, false
-	h := mgl.offer(offer)
-	srk.sees(h, "offered")
-	srk.act(h, "accept", referral.Said{})
-	mgl.sees(h, "accepted")
-	srk.sees(h, "accepted")
-	mgl.restrict(id)
-	mgl.follows()
-	_, err := srk.desk.Act(t.Context(), head, h, "start", referral.Said{})
-	srk.wantError(err, casework.Forbidden)
-	_, err = srk.desk.Act(t.Context(), head, h, "report", referral.Said{Reason: "selesai", Text: "Hasil asesmen"})
-	srk.wantError(err, casework.Invalid)
-	srk.act(h, "report", referral.Said{Reason: "tidak dapat dilayani"})
-	mgl.sees(h, "reported")
-	mgl.act(h, "close", referral.Said{})
-	srk.sees(h, "closed")
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 44, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		id := mgl.open("SRK")
+		offer := letter("SRK", id)
+		offer.Kind, offer.Residential = referral.Referral, false
+		h := mgl.offer(offer)
+		srk.sees(h, "offered")
+		srk.act(h, "accept", referral.Said{})
+		mgl.sees(h, "accepted")
+		srk.sees(h, "accepted")
+		mgl.restrict(id)
+		mgl.follows()
+		_, err := srk.desk.Act(t.Context(), head, h, "start", referral.Said{})
+		srk.wantError(err, casework.Forbidden)
+		_, err = srk.desk.Act(t.Context(), head, h, "report", referral.Said{Reason: "selesai", Text: "Hasil asesmen"})
+		srk.wantError(err, casework.Invalid)
+		srk.act(h, "report", referral.Said{Reason: "tidak dapat dilayani"})
+		mgl.sees(h, "reported")
+		mgl.act(h, "close", referral.Said{})
+		srk.sees(h, "closed")
+	})
 }
 
 func TestARestrictionOvertakesAStepThatWaits(t *testing.T) {
-	w := found(t, 45, "MGL", "SRK", "GWA")
-	mgl, srk := w.balai["MGL"], w.balai["SRK"]
-	id := mgl.open("SRK")
-	offer := letter("SRK", id)
-	offer.Kind, offer.Residential = referral.Referral, false
-	h := mgl.offer(offer)
-	srk.sees(h, "offered")
-	srk.act(h, "accept", referral.Said{})
-	srk.sees(h, "accepted")
-	srk.act(h, "report", referral.Said{Reason: "selesai"})
-	mgl.sees(h, "reported")
-	w.settled()
-	mgl.cable(false)
-	mgl.act(h, "close", referral.Said{Text: "Ia kini tinggal di Selo"})
-	mgl.stop()
-	mgl.write(func(tx casework.Tx) error { return handoff.Unsign(tx, h) })
-	mgl.restrict(id)
-	mgl.start()
-	mgl.cable(true)
-	wait.For(t, "the step to be given up", func() bool { return mgl.get(h).Pending == "" })
-	mgl.act(h, "close", referral.Said{})
-	if talk := fmt.Sprint(srk.sees(h, "closed").Talk); strings.Contains(talk, "Selo") {
-		t.Errorf("the words have left: %s", talk)
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 45, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		id := mgl.open("SRK")
+		offer := letter("SRK", id)
+		offer.Kind, offer.Residential = referral.Referral, false
+		h := mgl.offer(offer)
+		srk.sees(h, "offered")
+		srk.act(h, "accept", referral.Said{})
+		srk.sees(h, "accepted")
+		srk.act(h, "report", referral.Said{Reason: "selesai"})
+		mgl.sees(h, "reported")
+		w.settled()
+		mgl.cable(false)
+		mgl.act(h, "close", referral.Said{Text: "Ia kini tinggal di Selo"})
+		mgl.stop()
+		mgl.write(func(tx casework.Tx) error { return handoff.Unsign(tx, h) })
+		mgl.restrict(id)
+		mgl.start()
+		mgl.cable(true)
+		wait.For(t, "the step to be given up", func() bool { return mgl.get(h).Pending == "" })
+		mgl.act(h, "close", referral.Said{})
+		if talk := fmt.Sprint(srk.sees(h, "closed").Talk); strings.Contains(talk, "Selo") {
+			t.Errorf("the words have left: %s", talk)
+		}
+	})
 }
 
 func TestAStopHoldsBackANoteThatWaits(t *testing.T) {
-	mgl, srk, h := offeredTransfer(t)
-	_, err := mgl.desk.AddNote(t.Context(), head, h, differsNote)
-	mgl.wantError(err, nil)
-	mgl.restrict(mgl.get(h).Case)
-	mgl.wantError(mgl.post.Deliver(t.Context()), nil)
-	if here, there := mgl.get(h).Notes, srk.get(h).Notes; here[0].Delivery != "stopped" || len(there) > 0 {
-		t.Errorf("the note is %+v here and %+v there", here, there)
-	}
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		_, err := mgl.desk.AddNote(t.Context(), head, h, differsNote)
+		mgl.wantError(err, nil)
+		mgl.restrict(mgl.get(h).Case)
+		mgl.wantError(mgl.post.Deliver(t.Context()), nil)
+		if here, there := mgl.get(h).Notes, srk.get(h).Notes; here[0].Delivery != "stopped" || len(there) > 0 {
+			t.Errorf("the note is %+v here and %+v there", here, there)
+		}
+	})
 }
 
 // Whatever a third balai says, it stops no handoff and hides no case.
@@ -243,20 +255,22 @@ func FuzzStopAndHide(f *testing.F) {
 }
 
 func TestWhoPreparesIsAskedForTheConsent(t *testing.T) {
-	mgl := found(t, 42, "MGL", "SRK", "GWA").balai["MGL"]
-	offer := letter("SRK", mgl.open())
-	_, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer, Complete: true})
-	if !standing.ObstacleIn(err).LacksConsent() {
-		t.Errorf("what must be complete, without a consent: %v", err)
-	}
-	p, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
-	mgl.wantError(err, nil)
-	if p, err = mgl.desk.Prepared(t.Context(), head, p.ID); err != nil || !p.LacksConsent {
-		t.Errorf("the head is not told of the missing consent: %+v, %v", p, err)
-	}
-	mgl.restrict(p.Case)
-	_, err = mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
-	mgl.wantError(err, casework.Forbidden)
-	_, err = mgl.desk.DropPrepared(t.Context(), head, p.ID, p.Version)
-	mgl.wantError(err, nil)
+	wait.Bubble(t, func(t *testing.T) {
+		mgl := found(t, 42, "MGL", "SRK", "GWA").balai["MGL"]
+		offer := letter("SRK", mgl.open())
+		_, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer, Complete: true})
+		if !standing.ObstacleIn(err).LacksConsent() {
+			t.Errorf("what must be complete, without a consent: %v", err)
+		}
+		p, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+		mgl.wantError(err, nil)
+		if p, err = mgl.desk.Prepared(t.Context(), head, p.ID); err != nil || !p.LacksConsent {
+			t.Errorf("the head is not told of the missing consent: %+v, %v", p, err)
+		}
+		mgl.restrict(p.Case)
+		_, err = mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+		mgl.wantError(err, casework.Forbidden)
+		_, err = mgl.desk.DropPrepared(t.Context(), head, p.ID, p.Version)
+		mgl.wantError(err, nil)
+	})
 }

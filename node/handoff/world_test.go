@@ -1,6 +1,7 @@
 package handoff_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -442,10 +443,6 @@ func (b *balai) start() {
 		b.t.Fatal(err)
 	}
 	point := b.point
-	backoff, most := 2*time.Millisecond, 20*time.Millisecond
-	if b.waits > 0 {
-		backoff, most = b.waits, b.waits
-	}
 	b.post = b.newCourier(s)
 	desk, err := handoff.Open(handoff.Config{
 		Base: room.Base{
@@ -461,7 +458,8 @@ func (b *balai) start() {
 				alive.dead.Store(true)
 			}
 		},
-		Poll: 5 * time.Millisecond, Backoff: backoff, MaxBackoff: most, KeepHouse: time.Hour, AnchorEvery: 1000 * time.Hour,
+		// With random faults, the shipped longest wait would now and then outlast a test's patience.
+		Backoff: b.waits, MaxBackoff: cmp.Or(b.waits, time.Second), KeepHouse: time.Hour, AnchorEvery: 1000 * time.Hour,
 	})
 	if err != nil {
 		b.t.Fatal(err)
