@@ -14,6 +14,7 @@ import (
 	"serasi/node/keeping"
 	"serasi/node/member"
 	"serasi/node/monitor"
+	"serasi/node/peer"
 	"serasi/node/trace"
 	"serasi/node/web/keepers"
 )
@@ -97,14 +98,19 @@ func (n *Node) openMember() error {
 		Directory:    n.directory,
 		Courier:      n.courier,
 		Tracer:       n.tracer,
-		GiveRelease:  firstOf(n.custody.Give, n.tracing.Give, n.circulars.Give, n.releases.Give),
-		GiveMonths:   n.national.Give,
 		CaseStates:   n.cases.States,
 		Keep:         n.keeping.Answer,
 		Relay:        n.doors.gate.Hear,
 		CannotStore:  n.monitor.CannotStore,
 		LedgerFailed: n.monitor.LedgerFailed,
 		Fail:         n.fail,
+		Fetchable: []member.Fetchable{
+			{Call: peer.CustodyWitness, Give: n.custody.Give},
+			{Call: peer.TracingEvaluation, Give: n.tracing.Give},
+			{Call: peer.Months, Give: n.national.Give},
+			{Call: peer.Circulars, Give: n.circulars.Give},
+			{Call: peer.Releases, Give: n.releases.Give},
+		},
 	})
 }
 

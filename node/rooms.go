@@ -300,7 +300,7 @@ func (n *Node) openDirectory() (err error) {
 		Members: n.member.Codes,
 		Older:   n.member.RunsEarlierRelease,
 		Silent:  func() map[casework.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
-		Tell:    n.member.Tell,
+		Courier: n.courier,
 		TellFreed: func(tx casework.Tx, q directory.HeardInquiry) error {
 			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: folder.BalaiName(q.From)}, q.By)
 		},

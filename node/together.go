@@ -75,21 +75,6 @@ func (n *Node) openCustody() error {
 	return nil
 }
 
-// A giver answers other members that ask for a packet by name, if the name is one of its own.
-type giver = func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
-
-// firstOf asks givers in turn.
-func firstOf(givers ...giver) giver {
-	return func(to casework.BalaiCode, name string) ([]byte, bool, error) {
-		for _, give := range givers {
-			if content, ours, err := give(to, name); ours {
-				return content, true, err
-			}
-		}
-		return nil, false, nil
-	}
-}
-
 // openCirculars builds what the officers say once for all balai.
 func (n *Node) openCirculars() error {
 	n.circulars = circular.New(circular.Config{

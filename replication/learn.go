@@ -257,12 +257,16 @@ func (l *Log) tryOut(s *stack, entry []byte) (news bool, err error) {
 		return false, errFalseLesson
 	}
 	before, _, _ := state.Head()
+	listed := l.isListedIn(state.View)
 	r, err := state.Apply(entry)
 	if err != nil {
 		return false, err
 	}
 	if realm, founded := state.Realm(); !founded || realm.ID != l.conf.Federation {
 		return false, errFalseLesson
+	}
+	if listed && !l.isListedIn(state.View) {
+		l.endedAt.Store(&n.Stamp)
 	}
 	return r.Event > before, nil
 }

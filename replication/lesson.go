@@ -2,6 +2,7 @@ package replication
 
 import (
 	"encoding/binary"
+	"math"
 
 	"serasi/replication/ledger"
 )
@@ -37,12 +38,15 @@ func entryAboutMembers(entry []byte) bool {
 // each with its time. The commands prove themselves; this node need not be
 // believed. Whoever claims to be beyond the last recovery is told it first, since
 // its history may be another.
-func (l *Log) Events(from uint64) ([]byte, error) {
+func (l *Log) Events(from uint64) ([]byte, error) { return l.eventsUpTo(from, math.MaxUint64) }
+
+func (l *Log) eventsUpTo(from, last uint64) ([]byte, error) {
 	var upto uint64
 	var told []byte
 	err := l.View(func(v ledger.View) error {
 		head, _, _ := v.Head()
-		if c, any := v.Cluster(); any && c.Event <= from {
+		head = min(head, last)
+		if c, any := v.Cluster(); any && c.Event <= min(from, last) {
 			if e, ok := v.Event(c.Event); ok {
 				told = appendEntry(told, e)
 			}

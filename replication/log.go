@@ -65,6 +65,9 @@ type Log struct {
 	bells  map[chan struct{}]struct{}
 	claims map[string]*claim // what others say their history is
 	closed bool
+
+	endedAt    atomic.Pointer[ledger.Time] // of the act that ended this incarnation, if a member has told of one
+	beginnings sync.Map                    // what beginningOf has found
 }
 
 // Open starts taking part. Nothing listens or votes before the files are found

@@ -7,3 +7,4 @@ lint:
     - SERVICE_SUFFIX # the services are called by their plain names
     - RPC_REQUEST_STANDARD_NAME # Fetch of packets and of events differ by service
     - RPC_RESPONSE_STANDARD_NAME
+    - RPC_REQUEST_RESPONSE_UNIQUE # calls of the same shape share their messages

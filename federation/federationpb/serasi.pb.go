@@ -1,5 +1,11 @@
 // The services that nodes offer each other over the port between balai. Who
-// calls is known from the connection and never stands in a message.
+// calls is known from the connection and never stands in a message. The metadata
+// of a call names the caller's incarnation (serasi-from) and the one that it
+// expects to reach (serasi-to). A former incarnation gets the status ABORTED.
+//
+// federation/rpc/calls.go says for each call who may ask, its size limits and its
+// cost. Releases up to fab82646 lack Courier and the five services that take a
+// NamedRequest; federation/rpc/released.go translates for them.
 //
 // Field numbers are only ever added. A field that is no longer used keeps its
 // number, reserved.
@@ -27,6 +33,102 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+type NamedRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Offset        uint64                 `protobuf:"varint,2,opt,name=offset,proto3" json:"offset,omitempty"` // bytes the caller has already
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NamedRequest) Reset() {
+	*x = NamedRequest{}
+	mi := &file_serasi_proto_msgTypes[0]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NamedRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NamedRequest) ProtoMessage() {}
+
+func (x *NamedRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_serasi_proto_msgTypes[0]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NamedRequest.ProtoReflect.Descriptor instead.
+func (*NamedRequest) Descriptor() ([]byte, []int) {
+	return file_serasi_proto_rawDescGZIP(), []int{0}
+}
+
+func (x *NamedRequest) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *NamedRequest) GetOffset() uint64 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
+}
+
+type Payload struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Value         []byte                 `protobuf:"bytes,1,opt,name=value,proto3" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Payload) Reset() {
+	*x = Payload{}
+	mi := &file_serasi_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Payload) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Payload) ProtoMessage() {}
+
+func (x *Payload) ProtoReflect() protoreflect.Message {
+	mi := &file_serasi_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Payload.ProtoReflect.Descriptor instead.
+func (*Payload) Descriptor() ([]byte, []int) {
+	return file_serasi_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Payload) GetValue() []byte {
+	if x != nil {
+		return x.Value
+	}
+	return nil
+}
+
 type ProposeRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Entry         []byte                 `protobuf:"bytes,1,opt,name=entry,proto3" json:"entry,omitempty"`
@@ -36,7 +138,7 @@ type ProposeRequest struct {
 
 func (x *ProposeRequest) Reset() {
 	*x = ProposeRequest{}
-	mi := &file_serasi_proto_msgTypes[0]
+	mi := &file_serasi_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -48,7 +150,7 @@ func (x *ProposeRequest) String() string {
 func (*ProposeRequest) ProtoMessage() {}
 
 func (x *ProposeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[0]
+	mi := &file_serasi_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -61,7 +163,7 @@ func (x *ProposeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProposeRequest.ProtoReflect.Descriptor instead.
 func (*ProposeRequest) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{0}
+	return file_serasi_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *ProposeRequest) GetEntry() []byte {
@@ -80,7 +182,7 @@ type ProposeResponse struct {
 
 func (x *ProposeResponse) Reset() {
 	*x = ProposeResponse{}
-	mi := &file_serasi_proto_msgTypes[1]
+	mi := &file_serasi_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -92,7 +194,7 @@ func (x *ProposeResponse) String() string {
 func (*ProposeResponse) ProtoMessage() {}
 
 func (x *ProposeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[1]
+	mi := &file_serasi_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -105,7 +207,7 @@ func (x *ProposeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProposeResponse.ProtoReflect.Descriptor instead.
 func (*ProposeResponse) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{1}
+	return file_serasi_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *ProposeResponse) GetResult() []byte {
@@ -123,7 +225,7 @@ type ReadIndexRequest struct {
 
 func (x *ReadIndexRequest) Reset() {
 	*x = ReadIndexRequest{}
-	mi := &file_serasi_proto_msgTypes[2]
+	mi := &file_serasi_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -135,7 +237,7 @@ func (x *ReadIndexRequest) String() string {
 func (*ReadIndexRequest) ProtoMessage() {}
 
 func (x *ReadIndexRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[2]
+	mi := &file_serasi_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -148,7 +250,7 @@ func (x *ReadIndexRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadIndexRequest.ProtoReflect.Descriptor instead.
 func (*ReadIndexRequest) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{2}
+	return file_serasi_proto_rawDescGZIP(), []int{4}
 }
 
 type ReadIndexResponse struct {
@@ -162,7 +264,7 @@ type ReadIndexResponse struct {
 
 func (x *ReadIndexResponse) Reset() {
 	*x = ReadIndexResponse{}
-	mi := &file_serasi_proto_msgTypes[3]
+	mi := &file_serasi_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -174,7 +276,7 @@ func (x *ReadIndexResponse) String() string {
 func (*ReadIndexResponse) ProtoMessage() {}
 
 func (x *ReadIndexResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[3]
+	mi := &file_serasi_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -187,7 +289,7 @@ func (x *ReadIndexResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadIndexResponse.ProtoReflect.Descriptor instead.
 func (*ReadIndexResponse) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{3}
+	return file_serasi_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ReadIndexResponse) GetTerm() uint64 {
@@ -221,7 +323,7 @@ type FetchRequest struct {
 
 func (x *FetchRequest) Reset() {
 	*x = FetchRequest{}
-	mi := &file_serasi_proto_msgTypes[4]
+	mi := &file_serasi_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -233,7 +335,7 @@ func (x *FetchRequest) String() string {
 func (*FetchRequest) ProtoMessage() {}
 
 func (x *FetchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[4]
+	mi := &file_serasi_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -246,7 +348,7 @@ func (x *FetchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchRequest.ProtoReflect.Descriptor instead.
 func (*FetchRequest) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{4}
+	return file_serasi_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *FetchRequest) GetFrom() uint64 {
@@ -272,7 +374,7 @@ type FetchResponse struct {
 
 func (x *FetchResponse) Reset() {
 	*x = FetchResponse{}
-	mi := &file_serasi_proto_msgTypes[5]
+	mi := &file_serasi_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -284,7 +386,7 @@ func (x *FetchResponse) String() string {
 func (*FetchResponse) ProtoMessage() {}
 
 func (x *FetchResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[5]
+	mi := &file_serasi_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -297,7 +399,7 @@ func (x *FetchResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchResponse.ProtoReflect.Descriptor instead.
 func (*FetchResponse) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{5}
+	return file_serasi_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *FetchResponse) GetEvents() [][]byte {
@@ -317,7 +419,7 @@ type PacketRequest struct {
 
 func (x *PacketRequest) Reset() {
 	*x = PacketRequest{}
-	mi := &file_serasi_proto_msgTypes[6]
+	mi := &file_serasi_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -329,7 +431,7 @@ func (x *PacketRequest) String() string {
 func (*PacketRequest) ProtoMessage() {}
 
 func (x *PacketRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[6]
+	mi := &file_serasi_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -342,7 +444,7 @@ func (x *PacketRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PacketRequest.ProtoReflect.Descriptor instead.
 func (*PacketRequest) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{6}
+	return file_serasi_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *PacketRequest) GetHandoff() string {
@@ -372,7 +474,7 @@ type PacketPart struct {
 
 func (x *PacketPart) Reset() {
 	*x = PacketPart{}
-	mi := &file_serasi_proto_msgTypes[7]
+	mi := &file_serasi_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -384,7 +486,7 @@ func (x *PacketPart) String() string {
 func (*PacketPart) ProtoMessage() {}
 
 func (x *PacketPart) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[7]
+	mi := &file_serasi_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -397,7 +499,7 @@ func (x *PacketPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PacketPart.ProtoReflect.Descriptor instead.
 func (*PacketPart) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{7}
+	return file_serasi_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *PacketPart) GetPart() isPacketPart_Part {
@@ -451,7 +553,7 @@ type PacketHeader struct {
 
 func (x *PacketHeader) Reset() {
 	*x = PacketHeader{}
-	mi := &file_serasi_proto_msgTypes[8]
+	mi := &file_serasi_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -463,7 +565,7 @@ func (x *PacketHeader) String() string {
 func (*PacketHeader) ProtoMessage() {}
 
 func (x *PacketHeader) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[8]
+	mi := &file_serasi_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -476,7 +578,7 @@ func (x *PacketHeader) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PacketHeader.ProtoReflect.Descriptor instead.
 func (*PacketHeader) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{8}
+	return file_serasi_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *PacketHeader) GetSize() uint64 {
@@ -502,7 +604,7 @@ type TellRequest struct {
 
 func (x *TellRequest) Reset() {
 	*x = TellRequest{}
-	mi := &file_serasi_proto_msgTypes[9]
+	mi := &file_serasi_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -514,7 +616,7 @@ func (x *TellRequest) String() string {
 func (*TellRequest) ProtoMessage() {}
 
 func (x *TellRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[9]
+	mi := &file_serasi_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -527,7 +629,7 @@ func (x *TellRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellRequest.ProtoReflect.Descriptor instead.
 func (*TellRequest) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{9}
+	return file_serasi_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *TellRequest) GetMessage() []byte {
@@ -545,7 +647,7 @@ type TellResponse struct {
 
 func (x *TellResponse) Reset() {
 	*x = TellResponse{}
-	mi := &file_serasi_proto_msgTypes[10]
+	mi := &file_serasi_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -557,7 +659,7 @@ func (x *TellResponse) String() string {
 func (*TellResponse) ProtoMessage() {}
 
 func (x *TellResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[10]
+	mi := &file_serasi_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -570,7 +672,7 @@ func (x *TellResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellResponse.ProtoReflect.Descriptor instead.
 func (*TellResponse) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{10}
+	return file_serasi_proto_rawDescGZIP(), []int{12}
 }
 
 type PingRequest struct {
@@ -581,7 +683,7 @@ type PingRequest struct {
 
 func (x *PingRequest) Reset() {
 	*x = PingRequest{}
-	mi := &file_serasi_proto_msgTypes[11]
+	mi := &file_serasi_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -593,7 +695,7 @@ func (x *PingRequest) String() string {
 func (*PingRequest) ProtoMessage() {}
 
 func (x *PingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[11]
+	mi := &file_serasi_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -606,7 +708,7 @@ func (x *PingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PingRequest.ProtoReflect.Descriptor instead.
 func (*PingRequest) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{11}
+	return file_serasi_proto_rawDescGZIP(), []int{13}
 }
 
 type PingResponse struct {
@@ -625,7 +727,7 @@ type PingResponse struct {
 
 func (x *PingResponse) Reset() {
 	*x = PingResponse{}
-	mi := &file_serasi_proto_msgTypes[12]
+	mi := &file_serasi_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -637,7 +739,7 @@ func (x *PingResponse) String() string {
 func (*PingResponse) ProtoMessage() {}
 
 func (x *PingResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[12]
+	mi := &file_serasi_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -650,7 +752,7 @@ func (x *PingResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PingResponse.ProtoReflect.Descriptor instead.
 func (*PingResponse) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{12}
+	return file_serasi_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *PingResponse) GetEvent() uint64 {
@@ -705,7 +807,7 @@ type NotLeader struct {
 
 func (x *NotLeader) Reset() {
 	*x = NotLeader{}
-	mi := &file_serasi_proto_msgTypes[13]
+	mi := &file_serasi_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -717,7 +819,7 @@ func (x *NotLeader) String() string {
 func (*NotLeader) ProtoMessage() {}
 
 func (x *NotLeader) ProtoReflect() protoreflect.Message {
-	mi := &file_serasi_proto_msgTypes[13]
+	mi := &file_serasi_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -730,7 +832,7 @@ func (x *NotLeader) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotLeader.ProtoReflect.Descriptor instead.
 func (*NotLeader) Descriptor() ([]byte, []int) {
-	return file_serasi_proto_rawDescGZIP(), []int{13}
+	return file_serasi_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *NotLeader) GetLeader() string {
@@ -744,7 +846,12 @@ var File_serasi_proto protoreflect.FileDescriptor
 
 const file_serasi_proto_rawDesc = "" +
 	"\n" +
-	"\fserasi.proto\x12\x14serasi.federation.v1\"&\n" +
+	"\fserasi.proto\x12\x14serasi.federation.v1\":\n" +
+	"\fNamedRequest\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\x1f\n" +
+	"\aPayload\x12\x14\n" +
+	"\x05value\x18\x01 \x01(\fR\x05value\"&\n" +
 	"\x0eProposeRequest\x12\x14\n" +
 	"\x05entry\x18\x01 \x01(\fR\x05entry\")\n" +
 	"\x0fProposeResponse\x12\x16\n" +
@@ -790,9 +897,26 @@ const file_serasi_proto_rawDesc = "" +
 	"\aPackets\x12P\n" +
 	"\x05Fetch\x12#.serasi.federation.v1.PacketRequest\x1a .serasi.federation.v1.PacketPart0\x012W\n" +
 	"\x06Status\x12M\n" +
-	"\x04Ping\x12!.serasi.federation.v1.PingRequest\x1a\".serasi.federation.v1.PingResponse2Z\n" +
+	"\x04Ping\x12!.serasi.federation.v1.PingRequest\x1a\".serasi.federation.v1.PingResponse2[\n" +
+	"\aCourier\x12P\n" +
+	"\aDeliver\x12!.serasi.federation.v1.TellRequest\x1a\".serasi.federation.v1.TellResponse2Z\n" +
 	"\tInquiries\x12M\n" +
-	"\x04Tell\x12!.serasi.federation.v1.TellRequest\x1a\".serasi.federation.v1.TellResponseB Z\x1eserasi/federation/federationpbb\x06proto3"
+	"\x04Tell\x12!.serasi.federation.v1.TellRequest\x1a\".serasi.federation.v1.TellResponse2N\n" +
+	"\x06Keeper\x12D\n" +
+	"\x04Keep\x12\x1d.serasi.federation.v1.Payload\x1a\x1d.serasi.federation.v1.Payload2Q\n" +
+	"\x05Relay\x12H\n" +
+	"\x04Call\x12\x1d.serasi.federation.v1.Payload\x1a\x1d.serasi.federation.v1.Payload(\x010\x012\\\n" +
+	"\aCustody\x12Q\n" +
+	"\aWitness\x12\".serasi.federation.v1.NamedRequest\x1a .serasi.federation.v1.PacketPart0\x012_\n" +
+	"\aTracing\x12T\n" +
+	"\n" +
+	"Evaluation\x12\".serasi.federation.v1.NamedRequest\x1a .serasi.federation.v1.PacketPart0\x012Y\n" +
+	"\x06Months\x12O\n" +
+	"\x05Fetch\x12\".serasi.federation.v1.NamedRequest\x1a .serasi.federation.v1.PacketPart0\x012\\\n" +
+	"\tCirculars\x12O\n" +
+	"\x05Fetch\x12\".serasi.federation.v1.NamedRequest\x1a .serasi.federation.v1.PacketPart0\x012[\n" +
+	"\bReleases\x12O\n" +
+	"\x05Fetch\x12\".serasi.federation.v1.NamedRequest\x1a .serasi.federation.v1.PacketPart0\x01B Z\x1eserasi/federation/federationpbb\x06proto3"
 
 var (
 	file_serasi_proto_rawDescOnce sync.Once
@@ -806,39 +930,57 @@ func file_serasi_proto_rawDescGZIP() []byte {
 	return file_serasi_proto_rawDescData
 }
 
-var file_serasi_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
+var file_serasi_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
 var file_serasi_proto_goTypes = []any{
-	(*ProposeRequest)(nil),    // 0: serasi.federation.v1.ProposeRequest
-	(*ProposeResponse)(nil),   // 1: serasi.federation.v1.ProposeResponse
-	(*ReadIndexRequest)(nil),  // 2: serasi.federation.v1.ReadIndexRequest
-	(*ReadIndexResponse)(nil), // 3: serasi.federation.v1.ReadIndexResponse
-	(*FetchRequest)(nil),      // 4: serasi.federation.v1.FetchRequest
-	(*FetchResponse)(nil),     // 5: serasi.federation.v1.FetchResponse
-	(*PacketRequest)(nil),     // 6: serasi.federation.v1.PacketRequest
-	(*PacketPart)(nil),        // 7: serasi.federation.v1.PacketPart
-	(*PacketHeader)(nil),      // 8: serasi.federation.v1.PacketHeader
-	(*TellRequest)(nil),       // 9: serasi.federation.v1.TellRequest
-	(*TellResponse)(nil),      // 10: serasi.federation.v1.TellResponse
-	(*PingRequest)(nil),       // 11: serasi.federation.v1.PingRequest
-	(*PingResponse)(nil),      // 12: serasi.federation.v1.PingResponse
-	(*NotLeader)(nil),         // 13: serasi.federation.v1.NotLeader
+	(*NamedRequest)(nil),      // 0: serasi.federation.v1.NamedRequest
+	(*Payload)(nil),           // 1: serasi.federation.v1.Payload
+	(*ProposeRequest)(nil),    // 2: serasi.federation.v1.ProposeRequest
+	(*ProposeResponse)(nil),   // 3: serasi.federation.v1.ProposeResponse
+	(*ReadIndexRequest)(nil),  // 4: serasi.federation.v1.ReadIndexRequest
+	(*ReadIndexResponse)(nil), // 5: serasi.federation.v1.ReadIndexResponse
+	(*FetchRequest)(nil),      // 6: serasi.federation.v1.FetchRequest
+	(*FetchResponse)(nil),     // 7: serasi.federation.v1.FetchResponse
+	(*PacketRequest)(nil),     // 8: serasi.federation.v1.PacketRequest
+	(*PacketPart)(nil),        // 9: serasi.federation.v1.PacketPart
+	(*PacketHeader)(nil),      // 10: serasi.federation.v1.PacketHeader
+	(*TellRequest)(nil),       // 11: serasi.federation.v1.TellRequest
+	(*TellResponse)(nil),      // 12: serasi.federation.v1.TellResponse
+	(*PingRequest)(nil),       // 13: serasi.federation.v1.PingRequest
+	(*PingResponse)(nil),      // 14: serasi.federation.v1.PingResponse
+	(*NotLeader)(nil),         // 15: serasi.federation.v1.NotLeader
 }
 var file_serasi_proto_depIdxs = []int32{
-	8,  // 0: serasi.federation.v1.PacketPart.header:type_name -> serasi.federation.v1.PacketHeader
-	0,  // 1: serasi.federation.v1.Ledger.Propose:input_type -> serasi.federation.v1.ProposeRequest
-	2,  // 2: serasi.federation.v1.Ledger.ReadIndex:input_type -> serasi.federation.v1.ReadIndexRequest
-	4,  // 3: serasi.federation.v1.Ledger.Fetch:input_type -> serasi.federation.v1.FetchRequest
-	6,  // 4: serasi.federation.v1.Packets.Fetch:input_type -> serasi.federation.v1.PacketRequest
-	11, // 5: serasi.federation.v1.Status.Ping:input_type -> serasi.federation.v1.PingRequest
-	9,  // 6: serasi.federation.v1.Inquiries.Tell:input_type -> serasi.federation.v1.TellRequest
-	1,  // 7: serasi.federation.v1.Ledger.Propose:output_type -> serasi.federation.v1.ProposeResponse
-	3,  // 8: serasi.federation.v1.Ledger.ReadIndex:output_type -> serasi.federation.v1.ReadIndexResponse
-	5,  // 9: serasi.federation.v1.Ledger.Fetch:output_type -> serasi.federation.v1.FetchResponse
-	7,  // 10: serasi.federation.v1.Packets.Fetch:output_type -> serasi.federation.v1.PacketPart
-	12, // 11: serasi.federation.v1.Status.Ping:output_type -> serasi.federation.v1.PingResponse
-	10, // 12: serasi.federation.v1.Inquiries.Tell:output_type -> serasi.federation.v1.TellResponse
-	7,  // [7:13] is the sub-list for method output_type
-	1,  // [1:7] is the sub-list for method input_type
+	10, // 0: serasi.federation.v1.PacketPart.header:type_name -> serasi.federation.v1.PacketHeader
+	2,  // 1: serasi.federation.v1.Ledger.Propose:input_type -> serasi.federation.v1.ProposeRequest
+	4,  // 2: serasi.federation.v1.Ledger.ReadIndex:input_type -> serasi.federation.v1.ReadIndexRequest
+	6,  // 3: serasi.federation.v1.Ledger.Fetch:input_type -> serasi.federation.v1.FetchRequest
+	8,  // 4: serasi.federation.v1.Packets.Fetch:input_type -> serasi.federation.v1.PacketRequest
+	13, // 5: serasi.federation.v1.Status.Ping:input_type -> serasi.federation.v1.PingRequest
+	11, // 6: serasi.federation.v1.Courier.Deliver:input_type -> serasi.federation.v1.TellRequest
+	11, // 7: serasi.federation.v1.Inquiries.Tell:input_type -> serasi.federation.v1.TellRequest
+	1,  // 8: serasi.federation.v1.Keeper.Keep:input_type -> serasi.federation.v1.Payload
+	1,  // 9: serasi.federation.v1.Relay.Call:input_type -> serasi.federation.v1.Payload
+	0,  // 10: serasi.federation.v1.Custody.Witness:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 11: serasi.federation.v1.Tracing.Evaluation:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 12: serasi.federation.v1.Months.Fetch:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 13: serasi.federation.v1.Circulars.Fetch:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 14: serasi.federation.v1.Releases.Fetch:input_type -> serasi.federation.v1.NamedRequest
+	3,  // 15: serasi.federation.v1.Ledger.Propose:output_type -> serasi.federation.v1.ProposeResponse
+	5,  // 16: serasi.federation.v1.Ledger.ReadIndex:output_type -> serasi.federation.v1.ReadIndexResponse
+	7,  // 17: serasi.federation.v1.Ledger.Fetch:output_type -> serasi.federation.v1.FetchResponse
+	9,  // 18: serasi.federation.v1.Packets.Fetch:output_type -> serasi.federation.v1.PacketPart
+	14, // 19: serasi.federation.v1.Status.Ping:output_type -> serasi.federation.v1.PingResponse
+	12, // 20: serasi.federation.v1.Courier.Deliver:output_type -> serasi.federation.v1.TellResponse
+	12, // 21: serasi.federation.v1.Inquiries.Tell:output_type -> serasi.federation.v1.TellResponse
+	1,  // 22: serasi.federation.v1.Keeper.Keep:output_type -> serasi.federation.v1.Payload
+	1,  // 23: serasi.federation.v1.Relay.Call:output_type -> serasi.federation.v1.Payload
+	9,  // 24: serasi.federation.v1.Custody.Witness:output_type -> serasi.federation.v1.PacketPart
+	9,  // 25: serasi.federation.v1.Tracing.Evaluation:output_type -> serasi.federation.v1.PacketPart
+	9,  // 26: serasi.federation.v1.Months.Fetch:output_type -> serasi.federation.v1.PacketPart
+	9,  // 27: serasi.federation.v1.Circulars.Fetch:output_type -> serasi.federation.v1.PacketPart
+	9,  // 28: serasi.federation.v1.Releases.Fetch:output_type -> serasi.federation.v1.PacketPart
+	15, // [15:29] is the sub-list for method output_type
+	1,  // [1:15] is the sub-list for method input_type
 	1,  // [1:1] is the sub-list for extension type_name
 	1,  // [1:1] is the sub-list for extension extendee
 	0,  // [0:1] is the sub-list for field type_name
@@ -849,7 +991,7 @@ func file_serasi_proto_init() {
 	if File_serasi_proto != nil {
 		return
 	}
-	file_serasi_proto_msgTypes[7].OneofWrappers = []any{
+	file_serasi_proto_msgTypes[9].OneofWrappers = []any{
 		(*PacketPart_Header)(nil),
 		(*PacketPart_Data)(nil),
 	}
@@ -859,9 +1001,9 @@ func file_serasi_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_serasi_proto_rawDesc), len(file_serasi_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   14,
+			NumMessages:   16,
 			NumExtensions: 0,
-			NumServices:   4,
+			NumServices:   12,
 		},
 		GoTypes:           file_serasi_proto_goTypes,
 		DependencyIndexes: file_serasi_proto_depIdxs,

@@ -10,17 +10,19 @@ import (
 // The limits of a carrier. They bind the caller, so that nobody can use up what another
 // member may receive.
 const (
-	callsAMember = 256 // at once; a leader keeps about five to each member
-	callsAGuest  = 4
-	guestCall    = time.Minute
-	guestPerDay  = 256 << 20 // bytes; a newcomer asks every few seconds until it is admitted
+	callsAMember  = 256 // at once; a leader keeps about five to each member
+	callsAGuest   = 4
+	originsARelay = 4 // all that one relay passes on may use the limits of so many members
+	guestCall     = time.Minute
+	guestPerDay   = 256 << 20 // bytes; a newcomer asks every few seconds until it is admitted
 )
 
 // accounts count what a carrier moves for each balai.
 type accounts struct {
-	mu     sync.Mutex // guards all
-	perDay uint64
-	all    map[string]*account
+	mu       sync.Mutex // guards all
+	perDay   uint64
+	all      map[string]*account
+	passedOn map[payer]*account // without an origin: all calls that this relay passes on
 }
 
 type account struct {
@@ -37,13 +39,36 @@ func (a *accounts) setLimit(perDay uint64) {
 
 // of returns the account of a balai as of today. Callers hold mu.
 func (a *accounts) of(id string) *account {
-	if a.all == nil {
-		a.all = map[string]*account{}
+	return today(&a.all, id)
+}
+
+// A payer is whom a call is charged to. A call that another relay passes on is charged to its origin, apart
+// from that member's own calls: only the relay says who the origin is, and it must not be able to use up their day.
+type payer struct{ from, origin string }
+
+func (c *call) payer() payer { return payer{c.from, c.origin} }
+
+// anyNewcomer is the origin of all calls that are passed on for somebody who is no member.
+const anyNewcomer = "*"
+
+func (p *Port) originOf(asked plea) string {
+	if asked.onward || len(asked.proof) == 0 {
+		return ""
 	}
-	one := a.all[id]
+	if origin, member := p.registry.Find(string(asked.proof)); member {
+		return origin.ID
+	}
+	return anyNewcomer
+}
+
+func today[K comparable](all *map[K]*account, key K) *account {
+	if *all == nil {
+		*all = map[K]*account{}
+	}
+	one := (*all)[key]
 	if one == nil {
 		one = &account{}
-		a.all[id] = one
+		(*all)[key] = one
 	}
 	if time.Since(one.day) >= 24*time.Hour {
 		one.day, one.spent = time.Now(), 0
@@ -55,15 +80,20 @@ func (a *accounts) of(id string) *account {
 func (a *accounts) charge(c *call, n uint64) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	from, limit := a.of(c.from), a.perDay
-	if c.guest {
+	limit := a.perDay
+	if c.guest || c.origin == anyNewcomer {
 		limit = min(limit, guestPerDay)
 	}
-	if from.spent >= limit {
+	paying, relay := a.of(c.from), &account{}
+	if c.origin != "" {
+		paying, relay = today(&a.passedOn, c.payer()), today(&a.passedOn, payer{from: c.from})
+	}
+	if paying.spent >= limit || relay.spent/originsARelay >= a.perDay {
 		return false
 	}
-	from.spent += n
-	from.bytes += n
+	paying.spent += n
+	relay.spent += n
+	a.of(c.from).bytes += n
 	if n > 0 { // else any code that is asked for would get an account
 		a.of(c.to).bytes += n
 	}

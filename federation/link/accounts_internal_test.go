@@ -21,3 +21,15 @@ func TestADayOfBytesBindsOnlyItsCaller(t *testing.T) {
 		}
 	}
 }
+
+func TestARelayCannotNameOriginsWithoutEnd(t *testing.T) {
+	a := accounts{perDay: 100}
+	for i, origin := range []string{"A", "B", "C", "D", "E"} {
+		if a.charge(&call{from: "MID", origin: origin, to: "GAU"}, 100) != (i < originsARelay) {
+			t.Errorf("origin number %d", i+1)
+		}
+		if !a.charge(&call{from: origin, to: "GAU"}, 1) {
+			t.Errorf("MID has used up the day of %s", origin)
+		}
+	}
+}

@@ -51,6 +51,7 @@ type ring struct {
 // A call is two connections that are joined.
 type call struct {
 	from, to string
+	origin   string // for whom from, itself a relay, says that it calls; or empty
 	guest    bool
 	end      context.CancelFunc
 }
@@ -101,7 +102,7 @@ func (p *Port) servePlea(c *Conn) {
 			p.take(c.bare(), c.peer)
 		}
 	case asked.want == wantCall:
-		err = p.serveCall(c, &call{from: c.peer, to: asked.to}, asked.onward)
+		err = p.serveCall(c, &call{from: c.peer, to: asked.to, origin: p.originOf(asked)}, asked.onward)
 	default:
 		err = ErrNotCarrying
 	}
@@ -243,7 +244,7 @@ func (p *Port) serveCall(c *Conn, one *call, onward bool) error {
 	}
 	defer p.carrier.finish(one)
 	p.registry.forget(c) // calls have a limit of their own
-	far, err := p.reach(ctx, one.to, onward)
+	far, err := p.reach(ctx, one, onward)
 	if err != nil {
 		p.guided().Missed(one.to)
 		return errors.Join(ErrNoWay, err)
@@ -271,7 +272,8 @@ func (p *Port) serveCall(c *Conn, one *call, onward bool) error {
 // reach returns a bare connection to a member: by its line, by its address, or by its carriers.
 // Whoever is dialled proves its key first, so that no member can have a carrier open a way to
 // another machine by naming that as its address.
-func (p *Port) reach(ctx context.Context, id string, onward bool) (net.Conn, error) {
+func (p *Port) reach(ctx context.Context, one *call, onward bool) (net.Conn, error) {
+	id := one.to
 	if p.carrier.lineOf(id) != nil {
 		return p.ring(ctx, id)
 	}
@@ -293,7 +295,7 @@ func (p *Port) reach(ctx context.Context, id string, onward bool) (net.Conn, err
 		deadline, _ := ctx.Deadline()
 		ctx, cancel := context.WithTimeout(ctx, time.Until(deadline)/time.Duration(len(through)-i))
 		var c net.Conn
-		c, err = p.callThrough(ctx, code, plea{want: wantCall, to: id}, func() {})
+		c, err = p.callThrough(ctx, code, plea{want: wantCall, to: id, proof: []byte(one.from)}, func() {})
 		cancel()
 		if err == nil {
 			return c, nil
@@ -327,19 +329,23 @@ func (p *Port) pass(one *call, to, from net.Conn) {
 func (k *carrier) begin(one *call) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	open, limit := 0, callsAMember
+	limit := callsAMember
 	if one.guest {
 		limit = callsAGuest
 	}
+	open, passedOn := 0, 0
 	for other := range k.calls {
-		if other.from == one.from && other.guest == one.guest {
+		if other.payer() == one.payer() && other.guest == one.guest {
 			open++
+		}
+		if other.from == one.from && other.origin != "" && one.origin != "" {
+			passedOn++
 		}
 	}
 	switch {
 	case !k.offer.Calls:
 		return ErrNotCarrying
-	case open >= limit || !k.accounts.charge(one, 0):
+	case open >= limit || passedOn >= originsARelay*limit || !k.accounts.charge(one, 0):
 		return ErrOverLimit
 	}
 	if k.calls == nil {

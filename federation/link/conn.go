@@ -69,6 +69,18 @@ func (c *Conn) Read(b []byte) (int, error) {
 	return n, err
 }
 
+// IsOpen reports whether a connection of a port was neither closed nor cut.
+func (c *Conn) IsOpen() bool {
+	if c.port == nil {
+		return false
+	}
+	r := c.port.registry
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	_, open := r.conns[c]
+	return open
+}
+
 // Close closes the connection and forgets it.
 func (c *Conn) Close() error {
 	if c.port != nil {

@@ -33,9 +33,11 @@ const (
 	Guest = "serasi-guest/1"
 	// Visit waits at a carrier for a stranger who wants the public pages of the caller: see passage.go.
 	Visit = "serasi-visit/1"
+	// Former is for a machine whose keys were replaced. Any key gets in, and one that was a member's learns why.
+	Former = "serasi-former/1"
 )
 
-var protocols = []string{GRPC, Raft, Gossip, Join, Carry, Guest, Visit}
+var protocols = []string{GRPC, Raft, Gossip, Join, Carry, Guest, Visit, Former}
 
 // forStrangers reports whether any key gets in by a protocol.
-func forStrangers(proto string) bool { return proto == Join || proto == Guest }
+func forStrangers(proto string) bool { return proto == Join || proto == Guest || proto == Former }

@@ -18,7 +18,7 @@ type plea struct {
 	onward bool   // wantCall: the carrier may ask the carriers of that member
 	ticket uint64 // wantAnswer: of the ring
 	port   uint16 // wantTrial: at which the newcomer listens
-	proof  []byte // of a newcomer: that it was invited
+	proof  []byte // of a newcomer: that it was invited; of a relay that passes a call on: the code of the caller
 }
 
 const (

@@ -133,7 +133,7 @@ func Listen(c Config) (*Port, error) {
 	c.Advertise = cmp.Or(c.Advertise, ln.Addr().String())
 	p.advertise.Store(&c.Advertise)
 	p.self.Store(&c.Identity)
-	for _, proto := range []string{GRPC, Raft, Gossip, Join} {
+	for _, proto := range []string{GRPC, Raft, Gossip, Join, Former} {
 		p.protos[proto] = newProtocolListener(ln.Addr())
 	}
 	p.ctx, p.stop = context.WithCancel(context.Background())

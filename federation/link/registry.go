@@ -40,6 +40,7 @@ type Registry struct {
 	pool    *x509.CertPool // certificates of active members
 	conns   map[*Conn]struct{}
 	changed chan struct{} // closed by the next Set
+	retired bool          // see DistrustAll
 }
 
 // NewRegistry returns a registry without members: it trusts nobody.
@@ -65,9 +66,20 @@ func (r *Registry) Set(peers []Peer) error {
 	active := activeByCode(byID)
 
 	r.mu.Lock()
-	r.byID, r.active, r.byKey, r.pool = byID, active, byKey, pool
+	if !r.retired {
+		r.byID, r.active, r.byKey, r.pool = byID, active, byKey, pool
+	}
 	r.mu.Unlock()
 	return err
+}
+
+// DistrustAll empties the registry for good, and cuts the connections of all members. Set has no effect afterwards.
+func (r *Registry) DistrustAll() {
+	r.mu.Lock()
+	r.retired = true
+	r.byID, r.active, r.byKey, r.pool = nil, nil, nil, x509.NewCertPool()
+	r.mu.Unlock()
+	r.takeEffect()
 }
 
 func activeByCode(byID map[string]Peer) []Peer {
@@ -208,7 +220,7 @@ func (r *Registry) Identify(cs tls.ConnectionState) (Peer, error) {
 
 func (r *Registry) identify(cs tls.ConnectionState) (Peer, error) {
 	switch cs.NegotiatedProtocol {
-	case GRPC, Raft, Gossip, Carry, Visit:
+	case GRPC, Raft, Gossip, Carry, Visit, Former:
 	default:
 		return Peer{}, fmt.Errorf("protocol %q is not for members: %w", cs.NegotiatedProtocol, ErrStranger)
 	}

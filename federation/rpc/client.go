@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,8 @@ import (
 	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/connectivity"
 	"google.golang.org/grpc/keepalive"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/protobuf/proto"
 
 	"serasi/federation/federationpb"
 	"serasi/federation/link"
@@ -22,9 +25,12 @@ import (
 // call, and closes it when the peer stops being a member. Every call ends with
 // its ctx, which should have a deadline. Use it from any goroutine.
 type Client struct {
-	port *link.Port
-	stop context.CancelFunc
-	wg   sync.WaitGroup
+	port        *link.Port
+	incarnation string
+	replaced    chan struct{} // holds at most one token
+	earlier     sync.Map      // codes of members whose release lacks the newer calls
+	stop        context.CancelFunc
+	wg          sync.WaitGroup
 
 	mu     sync.Mutex // guards conns and closed
 	conns  map[string]peerConn
@@ -32,10 +38,17 @@ type Client struct {
 }
 
 // NewClient returns a client that dials through port. Close ends it; the port
-// stays open.
-func NewClient(port *link.Port) *Client {
+// stays open. Every call states incarnation, which is this node's raft id in hex,
+// or empty on a machine that is not a running node.
+func NewClient(port *link.Port, incarnation string) *Client {
 	ctx, stop := context.WithCancel(context.Background())
-	c := &Client{port: port, stop: stop, conns: map[string]peerConn{}}
+	c := &Client{
+		port:        port,
+		incarnation: cmp.Or(incarnation, unlisted),
+		replaced:    make(chan struct{}, 1),
+		stop:        stop,
+		conns:       map[string]peerConn{},
+	}
 	c.wg.Go(func() { c.follow(ctx) })
 	return c
 }
@@ -128,6 +141,7 @@ func (c *Client) open(node string, lost *atomic.Bool) (*grpc.ClientConn, error) 
 		grpc.WithTransportCredentials(portCredentials{}),
 		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) {
 			lost.Store(false)
+			c.earlier.Delete(node)
 			conn, err := c.port.Dial(ctx, node, link.GRPC)
 			lost.Store(err != nil)
 			return conn, err
@@ -147,18 +161,53 @@ func (c *Client) open(node string, lost *atomic.Bool) (*grpc.ClientConn, error) 
 	)
 }
 
+// introduce adds the incarnations of both ends to a call.
+func (c *Client) introduce(ctx context.Context, node string) context.Context {
+	expected, _ := c.port.Registry().Find(node)
+	return metadata.AppendToOutgoingContext(ctx, fromHeader, c.incarnation, toHeader, expected.RaftID)
+}
+
+func (c *Client) invoke(ctx context.Context, node string, call Name, request, answer proto.Message) error {
+	cc, err := c.conn(node)
+	if err != nil {
+		return err
+	}
+	limit := grpc.MaxCallRecvMsgSize(int(calls[call].maxAnswer))
+	return c.failure(node, cc.Invoke(c.introduce(ctx, node), call.path(), request, answer, limit))
+}
+
+func (c *Client) stream(ctx context.Context, node string, call Name) (grpc.ClientStream, error) {
+	cc, err := c.conn(node)
+	if err != nil {
+		return nil, err
+	}
+	shape := &grpc.StreamDesc{ClientStreams: call == RelayCall, ServerStreams: true}
+	stream, err := cc.NewStream(c.introduce(ctx, node), shape, call.path())
+	return stream, c.failure(node, err)
+}
+
+func (c *Client) failure(node string, err error) error {
+	err = fromWire(node, err)
+	if errors.Is(err, Replaced) {
+		select {
+		case c.replaced <- struct{}{}:
+		default:
+		}
+	}
+	return err
+}
+
+// ToldReplaced receives after a member has answered that this incarnation was replaced.
+func (c *Client) ToldReplaced() <-chan struct{} { return c.replaced }
+
 // Propose hands a signed entry to node, which should be the leader, and returns
 // what the ledger answered. A *NotLeader had no effect and names who may lead;
 // Invalid and Forbidden had none either. After any other error nobody knows:
 // send the same bytes again.
 func (c *Client) Propose(ctx context.Context, node string, entry []byte) ([]byte, error) {
-	cc, err := c.conn(node)
-	if err != nil {
+	r := new(federationpb.ProposeResponse)
+	if err := c.invoke(ctx, node, LedgerPropose, &federationpb.ProposeRequest{Entry: entry}, r); err != nil {
 		return nil, err
-	}
-	r, err := federationpb.NewLedgerClient(cc).Propose(ctx, &federationpb.ProposeRequest{Entry: entry})
-	if err != nil {
-		return nil, fromWire(node, err)
 	}
 	return r.GetResult(), nil
 }
@@ -166,13 +215,9 @@ func (c *Client) Propose(ctx context.Context, node string, entry []byte) ([]byte
 // ReadIndex asks node, which should be the leader, how far a strong read must
 // wait. A *NotLeader names who may lead.
 func (c *Client) ReadIndex(ctx context.Context, node string) (ReadIndex, error) {
-	cc, err := c.conn(node)
-	if err != nil {
+	r := new(federationpb.ReadIndexResponse)
+	if err := c.invoke(ctx, node, LedgerReadIndex, &federationpb.ReadIndexRequest{}, r); err != nil {
 		return ReadIndex{}, err
-	}
-	r, err := federationpb.NewLedgerClient(cc).ReadIndex(ctx, &federationpb.ReadIndexRequest{})
-	if err != nil {
-		return ReadIndex{}, fromWire(node, err)
 	}
 	return ReadIndex{Term: r.GetTerm(), Index: r.GetIndex(), Event: r.GetEvent()}, nil
 }
@@ -181,14 +226,10 @@ func (c *Client) ReadIndex(ctx context.Context, node string) (ReadIndex, error) 
 // returns at most limit, or fewer if they do not fit in one message; 0 means as
 // many as fit. What comes is as good as the signatures in it.
 func (c *Client) FetchEvents(ctx context.Context, node string, from uint64, limit int) ([][]byte, error) {
-	cc, err := c.conn(node)
-	if err != nil {
-		return nil, err
-	}
 	limit = max(0, min(limit, maxEvents))
-	r, err := federationpb.NewLedgerClient(cc).Fetch(ctx, &federationpb.FetchRequest{From: from, Limit: uint32(limit)})
-	if err != nil {
-		return nil, fromWire(node, err)
+	r := new(federationpb.FetchResponse)
+	if err := c.invoke(ctx, node, LedgerFetch, &federationpb.FetchRequest{From: from, Limit: uint32(limit)}, r); err != nil {
+		return nil, err
 	}
 	if n := len(r.GetEvents()); limit > 0 && n > limit || n > maxEvents {
 		return nil, fmt.Errorf("%s: %w", node, Invalid.Because("more events than were asked for"))
@@ -196,28 +237,11 @@ func (c *Client) FetchEvents(ctx context.Context, node string, from uint64, limi
 	return r.GetEvents(), nil
 }
 
-// Tell gives node a question or an answer. After an error nobody knows: tell it
-// again.
-func (c *Client) Tell(ctx context.Context, node string, message []byte) error {
-	cc, err := c.conn(node)
-	if err != nil {
-		return err
-	}
-	if _, err := federationpb.NewInquiriesClient(cc).Tell(ctx, &federationpb.TellRequest{Message: message}); err != nil {
-		return fromWire(node, err)
-	}
-	return nil
-}
-
 // Ping asks node where it stands.
 func (c *Client) Ping(ctx context.Context, node string) (Position, error) {
-	cc, err := c.conn(node)
-	if err != nil {
+	r := new(federationpb.PingResponse)
+	if err := c.invoke(ctx, node, StatusPing, &federationpb.PingRequest{}, r); err != nil {
 		return Position{}, err
-	}
-	r, err := federationpb.NewStatusClient(cc).Ping(ctx, &federationpb.PingRequest{})
-	if err != nil {
-		return Position{}, fromWire(node, err)
 	}
 	return Position{
 		Event:   r.GetEvent(),

@@ -5,9 +5,7 @@ import (
 	"errors"
 	"net"
 
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
-	"google.golang.org/grpc/peer"
 
 	"serasi/federation/link"
 )
@@ -48,73 +46,4 @@ func prove(c net.Conn) (net.Conn, credentials.AuthInfo, error) {
 	}
 	secure := credentials.CommonAuthInfo{SecurityLevel: credentials.PrivacyAndIntegrity}
 	return c, portAuthInfo{secure, known}, nil
-}
-
-type callerKey struct{}
-
-// callerOf returns the balai code of the caller. Only contexts that passed the
-// authenticator have one.
-func callerOf(ctx context.Context) string {
-	id, _ := ctx.Value(callerKey{}).(string)
-	return id
-}
-
-// authenticator identifies the caller of every call and of every message of a
-// stream. It looks at the key of the connection and at the registry as it is
-// now, never at the path of the call.
-type authenticator struct{ registry *link.Registry }
-
-func (d authenticator) identify(ctx context.Context) (string, error) {
-	p, ok := peer.FromContext(ctx)
-	if !ok {
-		return "", Forbidden.Because("the caller is unknown")
-	}
-	who, ok := p.AuthInfo.(portAuthInfo)
-	if !ok {
-		return "", Forbidden.Because("the caller is unknown")
-	}
-	member, err := d.registry.Identify(who.conn.ConnectionState())
-	if err != nil || member.ID != who.conn.Peer() {
-		return "", Forbidden.Because("the caller is no active member")
-	}
-	return member.ID, nil
-}
-
-func (d authenticator) unary(ctx context.Context, req any, _ *grpc.UnaryServerInfo, h grpc.UnaryHandler) (any, error) {
-	id, err := d.identify(ctx)
-	if err != nil {
-		return nil, toWire(err)
-	}
-	return h(context.WithValue(ctx, callerKey{}, id), req)
-}
-
-func (d authenticator) stream(srv any, s grpc.ServerStream, _ *grpc.StreamServerInfo, h grpc.StreamHandler) error {
-	id, err := d.identify(s.Context())
-	if err != nil {
-		return toWire(err)
-	}
-	return h(srv, &authenticatedStream{s, d, context.WithValue(s.Context(), callerKey{}, id)})
-}
-
-// authenticatedStream is a stream that ends when its caller stops being a member.
-type authenticatedStream struct {
-	grpc.ServerStream
-	door authenticator
-	ctx  context.Context // the stream's own, with its caller
-}
-
-func (w *authenticatedStream) Context() context.Context { return w.ctx }
-
-func (w *authenticatedStream) SendMsg(m any) error {
-	if _, err := w.door.identify(w.ctx); err != nil {
-		return toWire(err)
-	}
-	return w.ServerStream.SendMsg(m)
-}
-
-func (w *authenticatedStream) RecvMsg(m any) error {
-	if _, err := w.door.identify(w.ctx); err != nil {
-		return toWire(err)
-	}
-	return w.ServerStream.RecvMsg(m)
 }

@@ -3,9 +3,7 @@
 // Client asks. It also holds the join protocol, which newcomers speak before
 // they are members: Invitation, Newcomer and ServeJoin.
 //
-// The room carries bytes and says who sent them. It does not know what a
-// command, an entry or a case is, and decides nothing that the ledger decides:
-// whoever implements Ledger, Packets, Status and Gate does. The caller of every
-// call is the key of the connection, looked up in the registry as it is at that
-// moment.
+// The package carries bytes and says who sent them. calls.go is the table of all
+// calls, caller.go checks who is calling, and released.go translates for earlier
+// releases. What a command, an entry or a case is, only the handlers know.
 package rpc

@@ -24,7 +24,11 @@ const (
 	TooMany     Kind = "too many"    // slow down and try again
 	Unavailable Kind = "unavailable" // not now, or not reachable; after a proposal the outcome is open
 	Lost        Kind = "lost"        // it was there and will never be again; an older node treats it as a reason to retry
+	Replaced    Kind = "replaced"    // the caller is a former incarnation, says the other node; only the ledger proves it
 )
+
+// errNoSuchCall is the answer of a release from before a call.
+var errNoSuchCall = errors.New("its release does not know this call")
 
 // maxErrorText bounds what another node may write into our log, in characters.
 const maxErrorText = 200
@@ -66,6 +70,7 @@ var onTheWire = map[Kind]codes.Code{
 	TooMany:     codes.ResourceExhausted,
 	Unavailable: codes.Unavailable,
 	Lost:        codes.DataLoss,
+	Replaced:    codes.Aborted,
 }
 
 // toWire turns the error of a handler into a status. The text of an error without a kind
@@ -113,6 +118,8 @@ func fromWire(node string, err error) error {
 	switch s.Code() {
 	case codes.DeadlineExceeded:
 		return fmt.Errorf("%s: %w", node, context.DeadlineExceeded)
+	case codes.Unimplemented:
+		return fmt.Errorf("%s: %w", node, errNoSuchCall)
 	case codes.Canceled:
 		return fmt.Errorf("%s: %w", node, context.Canceled)
 	default:

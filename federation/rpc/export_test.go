@@ -1,8 +1,15 @@
 package rpc
 
 import (
+	"context"
 	"crypto/ed25519"
+	"errors"
+	"io"
 	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"serasi/federation/federationpb"
 )
 
 // What the tests of the wire formats need from inside.
@@ -42,3 +49,39 @@ func (t Tries) Try(source string) bool {
 
 // Sources is how many sources are remembered.
 func (t Tries) Sources() int { return len(t.t.at) }
+
+// Table returns the name of each call, and how many bytes its request may have.
+func Table() map[Name]int64 {
+	all := map[Name]int64{}
+	for name, r := range calls {
+		all[name] = r.maxRequest
+	}
+	return all
+}
+
+// Send makes a call with any request, and reads the answer to its end.
+func (c *Client) Send(ctx context.Context, node string, call Name, request proto.Message) error {
+	stream, err := c.stream(ctx, node, call)
+	if err != nil {
+		return err
+	}
+	_, _ = stream.SendMsg(request), stream.CloseSend() // reading tells
+	for err == nil {
+		err = stream.RecvMsg(new(federationpb.TellResponse))
+	}
+	if errors.Is(err, io.EOF) {
+		return nil
+	}
+	return c.failure(node, err)
+}
+
+// AsEarlierRelease makes c state no incarnation.
+func (c *Client) AsEarlierRelease() { c.incarnation = "" }
+
+// The translations for earlier releases.
+var (
+	FromReleasedName    = fromReleasedName
+	ToReleasedName      = toReleasedName
+	FromReleasedMessage = fromReleasedMessage
+	ToReleasedMessage   = toReleasedMessage
+)

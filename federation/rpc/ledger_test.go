@@ -273,7 +273,7 @@ func (throughPort) OverrideServerName(string) error           { return nil }
 
 func TestServerConfigTellsAllFaults(t *testing.T) {
 	_, err := rpc.Serve(rpc.ServerConfig{})
-	for _, what := range []string{"port", "ledger", "packets", "status", "inquiries"} {
+	for _, what := range []string{"port", "handlers"} {
 		if err == nil || !strings.Contains(err.Error(), what) {
 			t.Errorf("Serve without %s: %v", what, err)
 		}

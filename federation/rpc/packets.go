@@ -1,64 +1,101 @@
 package rpc
 
 import (
+	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"io"
-	"log/slog"
+
+	"google.golang.org/grpc"
 
 	"serasi/federation/federationpb"
 )
 
 const maxHandoffID = 64 // hex digits
 
-type packetServer struct {
-	federationpb.UnimplementedPacketsServer
-	packets Packets
-	log     *slog.Logger
+// A Packet is the open answer to a call that fetches by name.
+type Packet struct {
+	Content io.ReadSeekCloser
+	Size    int64             // in bytes
+	Digest  [sha256.Size]byte // of all of Content
 }
 
-// Fetch sends the header and then what the caller lacks.
-func (s *packetServer) Fetch(r *federationpb.PacketRequest, out federationpb.Packets_FetchServer) (err error) {
-	ctx := out.Context()
-	if !isHandoffID(r.GetHandoff()) {
-		return toWire(Invalid.Because("a handoff id is lower-case hex"))
-	}
-	p, err := s.packets.OpenPacket(ctx, callerOf(ctx), r.GetHandoff())
-	if err != nil {
-		return refuse(ctx, s.log, "fetch packet", err)
-	}
-	defer func() {
-		if closeErr := p.Content.Close(); closeErr != nil {
-			s.log.Warn("packet did not close", "err", closeErr)
+// An Opener opens what a caller asks for by name. The server closes it.
+type Opener func(ctx context.Context, caller Caller, name string) (Packet, error)
+
+// HandlePackets returns the handler that sends the sealed parts of case files. open must refuse
+// every member that has no right to that file.
+func HandlePackets(open Opener) Handler {
+	return Handler{name: PacketsFetch, serve: func(x *exchange) error {
+		r := new(federationpb.PacketRequest)
+		if err := x.receive(r); err != nil {
+			return err
 		}
-	}()
-	if r.GetOffset() > uint64(p.Size) {
-		return toWire(Invalid.Because("the packet has %d bytes only", p.Size))
+		if !isHandoffID(r.GetHandoff()) {
+			return Invalid.Because("a handoff id is lower-case hex")
+		}
+		if meant, name := fromReleasedName(r.GetHandoff()); len(meant) > 0 {
+			return x.sendReleased(meant, name, r.GetOffset())
+		}
+		return x.sendPacket(open, r.GetHandoff(), r.GetOffset())
+	}}
+}
+
+// HandleFetch returns the handler of a call that takes a NamedRequest.
+func HandleFetch(call Name, give func(ctx context.Context, caller Caller, name string) ([]byte, error)) Handler {
+	open := func(ctx context.Context, caller Caller, name string) (Packet, error) {
+		content, err := give(ctx, caller, name)
+		return Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, err
 	}
-	header := &federationpb.PacketHeader{Size: uint64(p.Size), Digest: p.Digest[:]}
-	if err := out.Send(&federationpb.PacketPart{Part: &federationpb.PacketPart_Header{Header: header}}); err != nil {
+	return Handler{name: call, open: open, serve: func(x *exchange) error {
+		r := new(federationpb.NamedRequest)
+		if err := x.receive(r); err != nil {
+			return err
+		}
+		return x.sendPacket(open, r.GetName(), r.GetOffset())
+	}}
+}
+
+type inMemory struct{ *bytes.Reader }
+
+func (inMemory) Close() error { return nil }
+
+// sendPacket sends the header and then what the caller lacks.
+func (x *exchange) sendPacket(open Opener, name string, offset uint64) error {
+	p, err := open(x.stream.Context(), x.caller, name)
+	if err != nil {
 		return err
 	}
-	if _, err := p.Content.Seek(int64(r.GetOffset()), io.SeekStart); err != nil {
-		return refuse(ctx, s.log, "fetch packet", err)
+	defer func() {
+		if err := p.Content.Close(); err != nil {
+			x.server.cfg.Log.Warn("packet did not close", "err", err)
+		}
+	}()
+	if offset > uint64(p.Size) {
+		return Invalid.Because("the packet has %d bytes only", p.Size)
 	}
-	if err := send(out, io.LimitReader(p.Content, p.Size-int64(r.GetOffset()))); err != nil {
-		return refuse(ctx, s.log, "fetch packet", err)
+	header := &federationpb.PacketHeader{Size: uint64(p.Size), Digest: p.Digest[:]}
+	if err := x.send(&federationpb.PacketPart{Part: &federationpb.PacketPart_Header{Header: header}}); err != nil {
+		return err
 	}
-	return nil
+	if _, err := p.Content.Seek(int64(offset), io.SeekStart); err != nil {
+		return err
+	}
+	return send(x, io.LimitReader(p.Content, p.Size-int64(offset)))
 }
 
 // send cuts content into chunks. Only whole chunks count after a cut, so they
 // are small: on a line of 32 kbit/s this one takes two seconds. Each chunk has a
 // buffer of its own: gRPC may still read it when Send has returned.
-func send(out federationpb.Packets_FetchServer, content io.Reader) error {
+func send(out *exchange, content io.Reader) error {
 	for {
 		b := make([]byte, chunk)
 		n, err := io.ReadFull(content, b)
 		if n > 0 {
 			part := &federationpb.PacketPart{Part: &federationpb.PacketPart_Data{Data: b[:n]}}
-			if err := out.Send(part); err != nil {
+			if err := out.send(part); err != nil {
 				return err
 			}
 		}
@@ -91,23 +128,59 @@ type PacketInfo struct {
 // Download. The kinds are Forbidden (we are not the destination), NotFound,
 // Invalid (offset is beyond the end) and Unavailable (cut off: resume).
 func (c *Client) FetchPacket(ctx context.Context, node, handoff string, offset int64, w io.Writer, accept func(PacketInfo) error) (int64, error) {
+	request := &federationpb.PacketRequest{Handoff: handoff, Offset: uint64(offset)}
+	return c.fetch(ctx, node, PacketsFetch, request, w, func(p PacketInfo) error {
+		if err := calls[PacketsFetch].checkAnswer(p); err != nil {
+			return err
+		}
+		return accept(p)
+	})
+}
+
+// Fetch makes a call that takes a NamedRequest, and returns the answer from offset on. With an error it
+// returns what had arrived by then.
+func (c *Client) Fetch(ctx context.Context, node string, call Name, name string, offset int64) ([]byte, error) {
+	var answer bytes.Buffer
+	fetch := func(through Name, r fetchRequest) error {
+		answer.Reset()
+		_, err := c.fetch(ctx, node, through, r, &answer, calls[call].checkAnswer)
+		return err
+	}
+	err := c.orReleased(node,
+		func() error { return fetch(call, &federationpb.NamedRequest{Name: name, Offset: uint64(offset)}) },
+		func() error {
+			return fetch(PacketsFetch, &federationpb.PacketRequest{Handoff: toReleasedName(call, name), Offset: uint64(offset)})
+		},
+	)
+	return answer.Bytes(), err
+}
+
+func (r rule) checkAnswer(p PacketInfo) error {
+	if p.Size > r.maxAnswer {
+		return Invalid.Because("an answer of %d bytes is too large for this call", p.Size)
+	}
+	return nil
+}
+
+type fetchRequest interface{ GetOffset() uint64 }
+
+func (c *Client) fetch(
+	ctx context.Context, node string, call Name, r fetchRequest, w io.Writer, accept func(PacketInfo) error,
+) (int64, error) {
 	ctx, cancel := context.WithCancel(ctx) // ends the stream however we leave
 	defer cancel()
-	cc, err := c.conn(node)
+	in, err := c.stream(ctx, node, call)
 	if err != nil {
 		return 0, err
 	}
-	in, err := federationpb.NewPacketsClient(cc).Fetch(ctx, &federationpb.PacketRequest{
-		Handoff: handoff,
-		Offset:  uint64(offset),
-	})
-	if err != nil {
-		return 0, fromWire(node, err)
+	if err := in.SendMsg(r); err != nil && !errors.Is(err, io.EOF) { // after EOF, reading tells why
+		return 0, c.failure(node, err)
 	}
-	first, err := in.Recv()
-	if err != nil {
-		return 0, fromWire(node, err)
+	first := new(federationpb.PacketPart)
+	if err := in.RecvMsg(first); err != nil {
+		return 0, c.failure(node, err)
 	}
+	offset := int64(r.GetOffset())
 	info, err := infoOf(first.GetHeader(), offset)
 	if err != nil {
 		return 0, err
@@ -127,9 +200,10 @@ func infoOf(h *federationpb.PacketHeader, offset int64) (info PacketInfo, err er
 }
 
 // receive writes exactly want bytes to w.
-func receive(node string, in federationpb.Packets_FetchClient, want int64, w io.Writer) (got int64, err error) {
+func receive(node string, in grpc.ClientStream, want int64, w io.Writer) (got int64, err error) {
 	for {
-		part, err := in.Recv()
+		part := new(federationpb.PacketPart)
+		err := in.RecvMsg(part)
 		switch {
 		case errors.Is(err, io.EOF) && got == want:
 			return got, nil

@@ -4,47 +4,32 @@ import (
 	"context"
 	"errors"
 	"io"
-	"log/slog"
 	"slices"
 
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
-	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"serasi/federation/federationpb"
 )
 
-// Relay answers a call that a partner's program has made at the proven balai caller. Request and answer are
-// bytes that only it reads. It need not read the request to its end, and must bound what it does read.
-// Errors are as those of a Ledger.
-type Relay func(ctx context.Context, caller string, request io.Reader) ([]byte, error)
+const relayPiece = 256 << 10 // bytes
 
-const (
-	relayService   = "serasi.federation.v1.Relay"
-	relayPiece     = 256 << 10 // bytes
-	maxRelayAnswer = 8 << 20
-)
-
-func relayStream() grpc.StreamDesc {
-	return grpc.StreamDesc{StreamName: "Call", ClientStreams: true, ServerStreams: true}
-}
-
-func registerRelay(s *grpc.Server, relay Relay, log *slog.Logger) {
-	call := relayStream()
-	call.Handler = func(_ any, stream grpc.ServerStream) error {
-		ctx := stream.Context()
-		answer, err := relay(ctx, callerOf(ctx), &pieceReader{receive: stream.RecvMsg})
+// HandleRelay returns the handler of calls that a partner's program has made at another balai.
+// relay need not read the request to its end.
+func HandleRelay(relay func(ctx context.Context, caller Caller, request io.Reader) ([]byte, error)) Handler {
+	return Handler{name: RelayCall, serve: func(x *exchange) error {
+		answer, err := relay(x.stream.Context(), x.caller, &pieceReader{receive: x.receive})
 		if err != nil {
-			return refuse(ctx, log, "answer a program", err)
+			return err
 		}
-		return sendPieces(stream.SendMsg, answer)
-	}
-	s.RegisterService(&grpc.ServiceDesc{ServiceName: relayService, Streams: []grpc.StreamDesc{call}}, nil)
+		return sendPieces(x.send, answer)
+	}}
 }
 
 func sendPieces(send func(any) error, parts ...[]byte) error {
 	for _, part := range parts {
 		for piece := range slices.Chunk(part, relayPiece) {
-			if err := send(wrapperspb.Bytes(piece)); err != nil {
+			if err := send(&federationpb.Payload{Value: piece}); err != nil {
 				return err
 			}
 		}
@@ -60,7 +45,7 @@ type pieceReader struct {
 
 func (r *pieceReader) Read(p []byte) (int, error) {
 	if len(r.rest) == 0 {
-		piece := new(wrapperspb.BytesValue)
+		piece := new(federationpb.Payload)
 		if err := r.receive(piece); err != nil {
 			return 0, err
 		}
@@ -76,24 +61,20 @@ func (r *pieceReader) Read(p []byte) (int, error) {
 // Relay gives node a request, in parts, for its Relay. The error is NotFound if the node is of a release that
 // has none. After any other, nobody knows whether it was done.
 func (c *Client) Relay(ctx context.Context, node string, request ...[]byte) ([]byte, error) {
-	cc, err := c.conn(node)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	stream, err := c.stream(ctx, node, RelayCall)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	stream, err := cc.NewStream(ctx, new(relayStream()), "/"+relayService+"/Call")
-	if err != nil {
-		return nil, fromWire(node, err)
-	}
 	// EOF says that the other end has answered early, and reading tells how.
 	if err := sendPieces(stream.SendMsg, request...); err != nil && !errors.Is(err, io.EOF) {
-		return nil, fromWire(node, err)
+		return nil, c.failure(node, err)
 	}
 	_ = stream.CloseSend() // never fails
-	answer, err := io.ReadAll(io.LimitReader(&pieceReader{receive: stream.RecvMsg}, maxRelayAnswer))
+	answer, err := io.ReadAll(io.LimitReader(&pieceReader{receive: stream.RecvMsg}, calls[RelayCall].maxAnswer))
 	if status.Code(err) == codes.Unimplemented {
 		return nil, NotFound.Because("%s takes no calls of programs", node)
 	}
-	return answer, fromWire(node, err)
+	return answer, c.failure(node, err)
 }

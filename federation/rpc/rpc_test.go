@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"io"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -25,6 +26,7 @@ type node struct {
 	port   *link.Port
 	client *rpc.Client
 	back   *backend
+	serves rpc.ServerConfig // without handlers: those of back
 }
 
 // start opens nodes that know and serve each other.
@@ -52,11 +54,16 @@ func (n *node) listen(t *testing.T, overrides string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server, err := rpc.Serve(rpc.ServerConfig{Port: port, Ledger: n.back, Packets: n.back, Status: n.back, Inquiries: n.back})
+	conf := n.serves
+	conf.Port = port
+	if conf.Handlers == nil {
+		conf.Handlers = n.back.handlers()
+	}
+	server, err := rpc.Serve(conf)
 	if err != nil {
 		t.Fatal(err)
 	}
-	n.port, n.client = port, rpc.NewClient(port)
+	n.port, n.client = port, rpc.NewClient(port, "")
 	client := n.client
 	t.Cleanup(func() {
 		if err := errors.Join(client.Close(), server.Close(), port.Close()); err != nil {
@@ -96,15 +103,19 @@ type stored struct {
 	gate    io.Reader // read instead of content, if set
 }
 
-func (b *backend) Propose(ctx context.Context, caller string, entry []byte) ([]byte, error) {
-	return b.propose(ctx, caller, entry)
+func (b *backend) handlers() []rpc.Handler {
+	return append(slices.Concat(rpc.HandleLedger(b), rpc.HandleCourier(b.Hear)), rpc.HandlePackets(b.OpenPacket), rpc.HandlePing(b.Position))
 }
 
-func (b *backend) ReadIndex(ctx context.Context, caller string) (rpc.ReadIndex, error) {
-	return b.readIndex(ctx, caller)
+func (b *backend) Propose(ctx context.Context, caller rpc.Caller, entry []byte) ([]byte, error) {
+	return b.propose(ctx, caller.Member, entry)
 }
 
-func (b *backend) Fetch(_ context.Context, _ string, from uint64, limit int) ([][]byte, error) {
+func (b *backend) ReadIndex(ctx context.Context, caller rpc.Caller) (rpc.ReadIndex, error) {
+	return b.readIndex(ctx, caller.Member)
+}
+
+func (b *backend) Fetch(_ context.Context, _ rpc.Caller, from uint64, limit int) ([][]byte, error) {
 	if from == 0 || from > uint64(len(b.events)) {
 		return nil, rpc.NotFound.Because("there is no event %d", from)
 	}
@@ -112,10 +123,10 @@ func (b *backend) Fetch(_ context.Context, _ string, from uint64, limit int) ([]
 	return rest[:min(limit, len(rest))], nil
 }
 
-func (b *backend) Hear(_ context.Context, caller string, message []byte) error {
+func (b *backend) Hear(_ context.Context, caller rpc.Caller, message []byte) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.heard = append(b.heard, caller+": "+string(message))
+	b.heard = append(b.heard, caller.Member+": "+string(message))
 	return nil
 }
 
@@ -123,14 +134,14 @@ func (b *backend) Position(context.Context) rpc.Position {
 	return rpc.Position{Event: 7, Hash: []byte("hash"), Wall: time.UnixMilli(1234567), Term: 3, Entry: 9, Version: "1.2"}
 }
 
-func (b *backend) OpenPacket(_ context.Context, caller, handoff string) (rpc.Packet, error) {
+func (b *backend) OpenPacket(_ context.Context, caller rpc.Caller, handoff string) (rpc.Packet, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	p, ok := b.packets[handoff]
 	switch {
 	case !ok:
 		return rpc.Packet{}, rpc.NotFound.Because("no such handoff")
-	case caller != p.to:
+	case caller.Member != p.to:
 		return rpc.Packet{}, rpc.Forbidden.Because("the packet is for another balai")
 	}
 	content := readSeeker{bytes.NewReader(p.content), p.gate}

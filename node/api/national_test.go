@@ -12,6 +12,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/national"
+	"serasi/node/peer"
 	"serasi/node/report"
 	"serasi/node/room/roomtest"
 )
@@ -25,8 +26,8 @@ func (onlyMember) StatedMonths() (map[casework.BalaiCode][]byte, []casework.Bala
 	return nil, nil, nil
 }
 
-func (onlyMember) FetchPacket(context.Context, casework.BalaiCode, string, int64, io.Writer, func(int64, [32]byte) error) (int64, error) {
-	return 0, io.EOF
+func (onlyMember) Fetch(context.Context, casework.BalaiCode, peer.Call, string, int64) ([]byte, error) {
+	return nil, io.EOF
 }
 
 func (w *world) newNational() *national.Service {

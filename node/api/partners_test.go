@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
+	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/partner"
 	"serasi/node/room"
@@ -23,6 +24,14 @@ import (
 func (w *world) rooms() (*directory.Directory, *partner.Register) {
 	w.t.Helper()
 	trail, gate := access.Trail{Clock: w.clock.now}, access.Gate{Clock: w.clock.now}
+	places, err := courier.New(courier.Config{
+		Self: "SRK", Store: w.store, NewID: w.disk.newID, Clock: w.clock.now,
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "BTR"} },
+		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return errors.New("away") },
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
 	dir, err := directory.Open(directory.Config{
 		Base: room.Base{
 			Guard: casework.Guard{Store: w.store, Gate: gate, Trail: trail},
@@ -31,7 +40,7 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 		Files:   exporter{},
 		Gossip:  func() directory.Gossip { return nil },
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "BTR"} },
-		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return errors.New("away") },
+		Courier: places,
 	})
 	if err != nil {
 		w.t.Fatal(err)

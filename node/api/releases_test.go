@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/json"
-	"io"
 	"log/slog"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/council"
+	"serasi/node/peer"
 	"serasi/node/upgrade"
 	"serasi/node/upgrade/upgradetest"
 )
@@ -29,8 +29,8 @@ func (alone) StateReleases([]byte) error { return nil }
 
 func (alone) StatedReleases() (map[casework.BalaiCode][]byte, []casework.BalaiCode) { return nil, nil }
 
-func (alone) FetchPacket(context.Context, casework.BalaiCode, string, int64, io.Writer, func(int64, [32]byte) error) (int64, error) {
-	return 0, casework.NotFound
+func (alone) Fetch(context.Context, casework.BalaiCode, peer.Call, string, int64) ([]byte, error) {
+	return nil, casework.NotFound
 }
 
 func (a alone) Allow(ctx context.Context, by casework.Actor, act casework.Action) error {

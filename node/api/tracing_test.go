@@ -10,6 +10,7 @@ import (
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/courier"
+	"serasi/node/peer"
 	"serasi/node/room"
 	"serasi/node/tracing"
 )
@@ -31,7 +32,7 @@ func (w *world) newTracing() *tracing.Service {
 			Guard: casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
 			Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID,
 		},
-		Cases: w.cases, Courier: post, Members: both, Peers: struct{ tracing.Peers }{}, // no other balai answers
+		Cases: w.cases, Courier: post, Members: both, Peers: struct{ peer.Fetcher }{}, // no other balai answers
 		Phone: func(casework.BalaiCode) string { return "0271 000" },
 		State: func([]byte) error { return nil },
 		Stated: func() map[casework.BalaiCode][]byte {
@@ -63,7 +64,7 @@ func everyTracingCall(w *world, do doer) {
 	do(w, "desk", "GET", at, "", 403)
 	do(w, "budi", "POST", at+"/notices/"+notice.ID+"/judge", `{"balai":"MGL","notice":"`+soughtAtMGL+`","maybe":true}`, 204)
 	word := fmt.Sprintf(`{"courier":%q,"kind":"tracing contact","body":{"to":%q,"from":%q,"who":{"phone":"021 000"}}}`, newTripID(), notice.ID, soughtAtMGL)
-	if _, err := w.tracingCourier.Hear(w.t.Context(), "MGL", []byte(word)); err != nil {
+	if err := w.tracingCourier.Hear(w.t.Context(), "MGL", []byte(word)); err != nil {
 		w.t.Fatal(err)
 	}
 	var file struct{ Contacts []struct{ ID string } }

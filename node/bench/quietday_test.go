@@ -22,6 +22,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/national"
+	"serasi/node/peer"
 	"serasi/node/report"
 )
 
@@ -103,7 +104,7 @@ func newQuietDay(b *testing.B) *quietDay {
 	d.must(d.start(b.Context(), dir, 41))
 	for _, t := range d.balai {
 		n, base := &quietBalai{tracer: t, d: d, key: keyOf(string(t.code))}, t.folder.Base()
-		base.Balai, base.Zone, t.giveOther = t.code, time.UTC, n.give
+		base.Balai, base.Zone = t.code, time.UTC
 		var err error
 		n.reports, err = report.New(report.Config{Base: base, Spread: exchange.WriteSheets, Calendar: caseload.CalendarOf})
 		d.must(err)
@@ -117,6 +118,7 @@ func newQuietDay(b *testing.B) *quietDay {
 			Base: base, Members: n, Fresh: func(context.Context) (uint64, error) { return 0, nil },
 			Tell: func(casework.Tx, access.Notice, ...casework.UserID) error { return nil },
 		})
+		t.others = map[peer.Call]peer.Handler{peer.Months: n.national.Give, peer.Circulars: n.circulars.Give}
 		d.all = append(d.all, n)
 	}
 	d.must(Bench{Out: func(Figure) {}}.makeLists(b.Context(), d.country, 1))
@@ -227,11 +229,3 @@ func (n *quietBalai) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey {
 var theOfficers = council.Council{Federation: "f0", K: 1, Officers: []string{council.Text{}.Sign(keyOf("officer")).Officer}}
 
 func (*quietBalai) Council() (council.Council, error) { return theOfficers, nil }
-
-func (n *quietBalai) give(to casework.BalaiCode, name string) ([]byte, error) {
-	content, ours, err := n.national.Give(to, name)
-	if !ours {
-		content, _, err = n.circulars.Give(to, name)
-	}
-	return content, err
-}

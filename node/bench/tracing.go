@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -26,6 +24,7 @@ import (
 	"serasi/node/courier"
 	"serasi/node/folder"
 	"serasi/node/member"
+	"serasi/node/peer"
 	"serasi/node/tracing"
 	"serasi/replication/ledger"
 )
@@ -70,11 +69,8 @@ type country struct {
 	stated map[casework.BalaiCode][]byte
 }
 
-// A tracer is one of them. Of the calls between balai it answers only Hear and OpenPacket.
+// A tracer is one of them. Of the calls between balai it answers only those of the courier and those that fetch by name.
 type tracer struct {
-	rpc.Ledger
-	rpc.Status
-
 	code    casework.BalaiCode
 	folder  *folder.Folder
 	port    *link.Port
@@ -83,30 +79,25 @@ type tracer struct {
 	courier *courier.Courier
 	room    *tracing.Service
 
-	giveOther func(to casework.BalaiCode, name string) ([]byte, error) // the packets of further rooms, if it has any
+	others map[peer.Call]peer.Handler // of further rooms, if it has any
 }
 
-func (t *tracer) Hear(ctx context.Context, caller string, message []byte) error {
-	_, err := t.courier.Hear(ctx, casework.BalaiCode(caller), message)
-	return err
-}
-
-func (t *tracer) OpenPacket(_ context.Context, caller, name string) (rpc.Packet, error) {
-	content, ours, err := t.room.Give(casework.BalaiCode(caller), name)
-	if !ours && t.giveOther != nil {
-		content, err = t.giveOther(casework.BalaiCode(caller), name)
+func (t *tracer) handlers() []rpc.Handler {
+	all := rpc.HandleCourier(func(ctx context.Context, caller rpc.Caller, envelope []byte) error {
+		return t.courier.Hear(ctx, casework.BalaiCode(caller.Member), envelope)
+	})
+	all = append(all, member.Fetchable{Call: peer.TracingEvaluation, Give: t.room.Give}.Handler())
+	for _, call := range []peer.Call{peer.Months, peer.Circulars} {
+		give := func(ctx context.Context, from peer.Caller, name string) ([]byte, error) {
+			return t.others[call](ctx, from, name)
+		}
+		all = append(all, member.Fetchable{Call: call, Give: give}.Handler())
 	}
-	return rpc.Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, err
+	return all
 }
 
-type inMemory struct{ *bytes.Reader }
-
-func (inMemory) Close() error { return nil }
-
-func (t *tracer) FetchPacket(
-	ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error,
-) (int64, error) {
-	return t.client.Load().FetchPacket(ctx, string(from), name, offset, w, func(p rpc.PacketInfo) error { return accept(p.Size, p.Digest) })
+func (t *tracer) Fetch(ctx context.Context, from casework.BalaiCode, call peer.Call, name string, offset int64) ([]byte, error) {
+	return t.client.Load().Fetch(ctx, string(from), rpc.Name(call), name, offset)
 }
 
 func (c *country) fill(ctx context.Context, dir string, n int) error {
@@ -215,7 +206,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 	base := t.folder.Base()
 	base.Balai, base.Zone = t.code, time.UTC
 	base.Clock = func() time.Time { return time.Now().Add(time.Duration(c.ahead.Load())) }
-	t.client.Store(rpc.NewClient(t.port))
+	t.client.Store(rpc.NewClient(t.port, ""))
 	t.courier, err = courier.New(courier.Config{
 		Self: t.code, Store: t.folder.DB, Members: c.members, NewID: folder.NewID, Clock: time.Now,
 		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
@@ -244,7 +235,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 			c.matches.Add(1)
 		}
 	})
-	t.server, err = rpc.Serve(rpc.ServerConfig{Port: t.port, Ledger: t, Packets: t, Status: t, Inquiries: t})
+	t.server, err = rpc.Serve(rpc.ServerConfig{Port: t.port, Handlers: t.handlers()})
 	return err
 }
 
@@ -269,7 +260,7 @@ func (c *country) close() (err error) {
 // hangUp closes all connections, as half an hour without a call does.
 func (c *country) hangUp() (err error) {
 	for _, t := range c.balai {
-		err = errors.Join(err, t.client.Swap(rpc.NewClient(t.port)).Close())
+		err = errors.Join(err, t.client.Swap(rpc.NewClient(t.port, "")).Close())
 	}
 	return err
 }

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -22,6 +21,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/circular"
 	"serasi/node/council"
+	"serasi/node/peer"
 	"serasi/node/room/roomtest"
 	"serasi/node/spread"
 )
@@ -125,18 +125,13 @@ func (b *balai) StatedCirculars() (map[casework.BalaiCode][]byte, []casework.Bal
 	return b.f.stated, slices.DeleteFunc(b.Codes(), func(code casework.BalaiCode) bool { return code == b.code || b.f.all[code].away })
 }
 
-func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, _ int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
-	content, ours, _ := b.f.all[from].Give(b.code, name)
-	if b.f.fetched++; !ours {
-		return 0, casework.NotFound
-	}
-	if b.f.all[from].spoils && content[0] != '[' {
+func (b *balai) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, _ int64) ([]byte, error) {
+	b.f.fetched++
+	content, err := b.f.all[from].Give(ctx, peer.Caller{Balai: b.code}, name)
+	if err == nil && b.f.all[from].spoils && content[0] != '[' {
 		content = bytes.Replace(content, []byte("-03-"), []byte("-04-"), 1)
 	}
-	if err := accept(int64(len(content)), [32]byte{}); err != nil {
-		return 0, err
-	}
-	return io.Copy(w, bytes.NewReader(content))
+	return content, err
 }
 
 func (f *federation) settle() {
@@ -402,7 +397,7 @@ func TestAListOfFormat1IsReadAndWhatIsUnknownPassedOn(t *testing.T) {
 	gwa.away = true
 	f.settle()
 	f.all["MGL"].has("[1 published 2 1 unreadable 2] [2027-03-10]")
-	if again, _, _ := srk.Give("MGL", spread.Checksum(golden)); !bytes.Equal(again, golden) || len(srk.told) != 2 {
+	if again, _ := srk.Give(t.Context(), peer.Caller{Balai: "MGL"}, spread.Checksum(golden)); !bytes.Equal(again, golden) || len(srk.told) != 2 {
 		t.Errorf("told %v; passed on:\n%s", srk.told, again)
 	}
 }

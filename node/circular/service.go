@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/council"
+	"serasi/node/peer"
 	"serasi/node/room"
 	"serasi/node/spread"
 )
@@ -32,7 +33,7 @@ type Config struct {
 
 // Members is the federation as this room needs it.
 type Members interface {
-	spread.Fetcher
+	peer.Fetcher
 	Council() (council.Council, error)
 	Codes() []casework.BalaiCode
 	// StateCirculars signs what this node has, for all others to keep.

@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/council"
 	"serasi/node/loop"
+	"serasi/node/peer"
 	"serasi/node/spread"
 )
 
@@ -83,7 +84,7 @@ func (s *Service) Exchange(ctx context.Context) error {
 	}
 	s.lists.Judged(c, own.List)
 	stated := func(code casework.BalaiCode) string { return stocks[code].List }
-	return errors.Join(err, s.lists.ReadOne(ctx, s.cfg.Members, heard, stated, func(from casework.BalaiCode, text []byte) error {
+	return errors.Join(err, s.lists.ReadOne(ctx, s.cfg.Members, peer.Circulars, heard, stated, func(from casework.BalaiCode, text []byte) error {
 		return s.takeList(ctx, from, text)
 	}))
 }
@@ -156,11 +157,11 @@ func (s *Service) takeList(ctx context.Context, from casework.BalaiCode, text []
 
 // fileFor returns the file of a text, from here or from a member.
 func (s *Service) fileFor(ctx context.Context, from casework.BalaiCode, t Text) ([]byte, error) {
-	file, _, err := s.Give(from, t.Checksum)
-	if file != nil || err != nil {
+	file, err := s.Give(ctx, peer.Caller{}, t.Checksum)
+	if !errors.Is(err, casework.NotFound) {
 		return file, err
 	}
-	if file, err = spread.Fetch(ctx, s.cfg.Members, from, t.Checksum, 0, MaxFile); err == nil && spread.Checksum(file) != t.Checksum {
+	if file, err = spread.Fetch(ctx, s.cfg.Members, from, peer.Circulars, t.Checksum, 0, MaxFile); err == nil && spread.Checksum(file) != t.Checksum {
 		err = errors.New("it is not the one that was signed")
 	}
 	if err != nil {
@@ -169,10 +170,10 @@ func (s *Service) fileFor(ctx context.Context, from casework.BalaiCode, t Text) 
 	return file, nil
 }
 
-// Give returns the list or the file that a member asks for by its checksum. It reports false if the name is none of these.
-func (s *Service) Give(_ casework.BalaiCode, name string) (content []byte, ours bool, err error) {
+// Give returns the list or the file that a member asks for by its checksum.
+func (s *Service) Give(_ context.Context, _ peer.Caller, name string) (content []byte, err error) {
 	if len(name) != 2*sha256.Size {
-		return nil, false, nil
+		return nil, peer.ErrNotFound
 	}
 	err = s.cfg.Plain(func(tx casework.Tx) error {
 		l, err := listOf(tx)
@@ -182,7 +183,10 @@ func (s *Service) Give(_ casework.BalaiCode, name string) (content []byte, ours 
 		return err
 	})
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
-	return content, content != nil, nil
+	if content == nil {
+		return nil, peer.ErrNotFound
+	}
+	return content, nil
 }

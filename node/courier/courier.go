@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/peer"
 	"serasi/node/room"
 )
 
@@ -27,7 +28,6 @@ const (
 	MaxBody = 256 << 10
 
 	maxQueued = 1000 // messages that wait for one balai
-	maxPerDay = 5000 // messages that one balai may bring in a day
 
 	// It counts time that was seen to pass.
 	giveUpAfter = 30 * 24 * time.Hour
@@ -104,6 +104,7 @@ type Courier struct {
 	wake     chan struct{} // something is queued
 	look     chan struct{} // another balai asks to hear all again
 	seen     seenTime
+	budget   *peer.Budget
 
 	// Only Watch uses these.
 	lifeNoted bool
@@ -142,11 +143,11 @@ func New(cfg Config) (*Courier, error) {
 		rounds:   map[casework.BalaiCode]*round{},
 	}
 	Handle(&Post{courier: c}, kindAgain, Handler[struct{}]{Receive: c.receiveAgain})
+	c.loadBudget()
 	return c, nil
 }
 
-// An envelope is a message on the wire. It shares the channel with the questions of the
-// directory and has none of their fields, so an older node answers Invalid.
+// An envelope is a message on the wire.
 type envelope struct {
 	ID   string          `json:"courier"`
 	Kind Kind            `json:"kind"`

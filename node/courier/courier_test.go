@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/peer"
 )
 
 // A pair is MGL, which sends, and SRK, which receives.
@@ -69,8 +70,7 @@ func (p *pair) open(self casework.BalaiCode, store casework.Store) *courier.Cour
 }
 
 func (p *pair) hear(ctx context.Context, _ casework.BalaiCode, text []byte) error {
-	_, err := p.srk.Hear(ctx, "MGL", text)
-	return err
+	return p.srk.Hear(ctx, "MGL", text)
 }
 
 func (p *pair) must(err error) {
@@ -173,7 +173,7 @@ func TestWhatIsVitalIsQueuedHoweverMuchWaits(t *testing.T) {
 func TestOneBalaiCannotFillTheDisk(t *testing.T) {
 	p := newPair(t)
 	var err error
-	for i := 0; err == nil && i <= 5000; i++ {
+	for i := 0; err == nil && i <= peer.MaxRows; i++ {
 		p.stored.Drop(func(k caseworktest.Key) bool { return k.Table == table.CourierReceipts }) // keeps the test quick
 		err = p.hear(t.Context(), "SRK", fmt.Appendf(nil, `{"courier":"%032x","kind":"list","body":"a"}`, i))
 	}
@@ -210,9 +210,9 @@ func FuzzHear(f *testing.F) {
 	f.Add([]byte(`{"id":"00000000000000000000000000000001","question":{}}`))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		p := newPair(t)
-		taken, err := p.srk.Hear(t.Context(), "MGL", text)
-		if stored := len(p.stored.Rows()) > 0; stored != (taken && err == nil) {
-			t.Errorf("taken %v, error %v, stored %v", taken, err, stored)
+		err := p.srk.Hear(t.Context(), "MGL", text)
+		if stored := len(p.stored.Rows()) > 0; stored != (err == nil) {
+			t.Errorf("error %v, stored %v", err, stored)
 		}
 	})
 }

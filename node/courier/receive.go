@@ -1,6 +1,7 @@
 package courier
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/peer"
 	"serasi/node/room"
 )
 
@@ -24,59 +26,84 @@ var (
 var errNotYet = casework.TooMany.Because("this balai does not take this message")
 
 // Hear gives a message of the proven balai from to its room, once however often it comes.
-// taken is false if text is not meant for the courier.
-func (c *Courier) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (taken bool, err error) {
+func (c *Courier) Hear(ctx context.Context, from casework.BalaiCode, text []byte) error {
 	var e envelope
-	if json.Unmarshal(text, &e) != nil || e.ID == "" {
-		return false, nil
+	if json.Unmarshal(text, &e) != nil {
+		return errUnknownKind
 	}
 	handler, known := c.handlers[e.Kind]
 	if !known {
-		return true, errUnknownKind
+		return errUnknownKind
 	}
 	if !casework.IsID(e.ID) || len(e.Body) > MaxBody {
-		return true, errRefused
+		return errRefused
 	}
+	err := c.receive(ctx, from, e, handler)
+	switch kind, _ := casework.Explain(err); kind {
+	case casework.Invalid, casework.Forbidden, casework.NotFound, casework.Conflict:
+		c.cfg.Log.Info("a message of another balai was refused", "balai", from, "kind", e.Kind, "why", kind)
+		return errRefused
+	case casework.Unavailable, casework.Frozen:
+		return errNotYet
+	}
+	return err
+}
+
+func (c *Courier) receive(ctx context.Context, from casework.BalaiCode, e envelope, handler Handler[json.RawMessage]) error {
 	receipt := string(from) + "/" + e.ID
-	err = c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if seen, err := tx.Get(table.CourierReceipts, casework.NodeOwner, receipt, new(time.Time)); err != nil || seen {
+	hasReceipt := func(tx casework.Tx) (bool, error) {
+		return tx.Get(table.CourierReceipts, casework.NodeOwner, receipt, new(time.Time))
+	}
+	payer, cost := from, peer.Cost{Rows: 1, Bytes: int64(len(e.Body))}
+	seen, err := stored.In(c.cfg.Store.View, func(tx casework.Tx) (bool, error) {
+		if seen, err := hasReceipt(tx); seen || err != nil {
+			return seen, err
+		}
+		payer = cmp.Or(handler.Origin(tx, from, e.Body), from)
+		if err := c.budget.Check(payer, cost); err != nil && !handler.Urgent(tx, from, e.Body) {
+			return false, err
+		}
+		return false, nil
+	})
+	if seen || err != nil {
+		return err
+	}
+	if wanted, err := handler.Screen(from, e.Body); !wanted || err != nil {
+		return err
+	}
+	return c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if seen, err := hasReceipt(tx); seen || err != nil {
 			return err
 		}
 		now, err := c.keepTime(tx)
-		if err == nil {
-			err = countArrival(tx, from, now)
-		}
 		if err != nil {
 			return err
 		}
 		if err := handler.Receive(tx, from, e.Body); err != nil {
 			return err
 		}
-		return tx.Put(table.CourierReceipts, casework.NodeOwner, receipt, now)
+		if err := tx.Put(table.CourierReceipts, casework.NodeOwner, receipt, now); err != nil {
+			return err
+		}
+		return tx.Put(table.CourierCounts, casework.NodeOwner, string(payer), dayCount{c.budget.Charge(payer, cost)})
 	})
-	switch kind, _ := casework.Explain(err); kind {
-	case casework.Invalid, casework.Forbidden, casework.NotFound, casework.Conflict:
-		c.cfg.Log.Info("a message of another balai was refused", "balai", from, "kind", e.Kind, "why", kind)
-		return true, errRefused
-	case casework.Unavailable, casework.Frozen:
-		return true, errNotYet
-	}
-	return true, err
 }
 
-// countArrival bounds the receipts that one balai can leave here.
-func countArrival(tx casework.Tx, from casework.BalaiCode, now time.Time) error {
-	var count dayCount
-	if _, err := tx.Get(table.CourierCounts, casework.NodeOwner, string(from), &count); err != nil {
-		return err
+// Budget returns the budget of all other members. A member's usage is stored with each of its messages.
+func (c *Courier) Budget() *peer.Budget { return c.budget }
+
+func (c *Courier) loadBudget() {
+	saved := map[casework.BalaiCode]peer.Usage{}
+	err := c.cfg.Store.View(func(tx casework.Tx) error {
+		return stored.Each(tx, table.CourierCounts, casework.NodeOwner, "", func(member string, row dayCount) error {
+			saved[casework.BalaiCode(member)] = row.Usage
+			return nil
+		})
+	})
+	if err != nil { // no reason to keep staff from their files
+		c.cfg.Log.Warn("the budgets of other members begin anew", "err", err)
 	}
-	if today := now.Format(time.DateOnly); count.Day != today {
-		count.Day, count.Messages = today, 0
-	}
-	if count.Messages++; count.Messages > maxPerDay {
-		return casework.TooMany.Because("this balai has sent too many messages today")
-	}
-	return tx.Put(table.CourierCounts, casework.NodeOwner, string(from), count)
+	c.budget = peer.NewBudget(c.cfg.Clock, saved)
 }
 
 // Keepers look after the receipts.
@@ -105,8 +132,5 @@ func (c *Courier) Sweep(ctx context.Context) error {
 	})
 }
 
-// dayCount is how many messages of a balai came on one day.
-type dayCount struct {
-	Day      string `json:"day"`
-	Messages int    `json:"messages"`
-}
+// dayCount is a row of CourierCounts.
+type dayCount struct{ peer.Usage }

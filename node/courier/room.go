@@ -2,6 +2,7 @@ package courier
 
 import (
 	"encoding/json"
+	"slices"
 
 	"serasi/node/casework"
 )
@@ -53,6 +54,18 @@ type Handler[T any] struct {
 	// Stalled learns, once, that the other node has said "not yet" for long. The courier
 	// goes on trying. It may be nil if people see anyway that the thing waits.
 	Stalled func(tx casework.Tx, m Message) error
+
+	// What follows may be nil. It runs before Receive, outside its transaction.
+
+	// Urgent is asked when the sender's budget is spent. It reports whether the message would revoke
+	// something or protect somebody, and has not had that effect yet. Such a message is always received.
+	Urgent func(tx casework.Tx, from casework.BalaiCode, body T) bool
+	// Origin names the member to charge for a record that from only passes on; "" means from. It must
+	// check that this member has signed the record and that it is new here, or from could use up another's budget.
+	Origin func(tx casework.Tx, from casework.BalaiCode, body T) casework.BalaiCode
+	// Screen is for checks that read too much for a write transaction. Its errors count as those of
+	// Receive. A message that is not wanted counts as delivered.
+	Screen func(from casework.BalaiCode, body T) (wanted bool, err error)
 }
 
 // Handle registers the handler of a kind, while the node is wired.
@@ -67,7 +80,33 @@ func Handle[T any](p *Post, kind Kind, h Handler[T]) {
 			}
 			return h.Receive(tx, from, body)
 		},
+		Urgent: decoding(h.Urgent),
+		Origin: decoding(h.Origin),
+		Screen: func(from casework.BalaiCode, text json.RawMessage) (bool, error) {
+			var body T
+			if h.Screen == nil || json.Unmarshal(text, &body) != nil {
+				return true, nil
+			}
+			return h.Screen(from, body)
+		},
 	}
+}
+
+// decoding lets f take a body as it travels. The answer is zero if f is nil or the body is no T.
+func decoding[T, R any](f func(casework.Tx, casework.BalaiCode, T) R) func(casework.Tx, casework.BalaiCode, json.RawMessage) R {
+	return func(tx casework.Tx, from casework.BalaiCode, text json.RawMessage) (answer R) {
+		var body T
+		if f == nil || json.Unmarshal(text, &body) != nil {
+			return answer
+		}
+		return f(tx, from, body)
+	}
+}
+
+// Queued reports whether a message of a kind about a thing waits for a balai.
+func (*Post) Queued(tx casework.Tx, to casework.BalaiCode, kind Kind, about string) (bool, error) {
+	list, err := queuedFor(tx, to)
+	return slices.ContainsFunc(list, func(q queued) bool { return q.Kind == kind && q.About == about }), err
 }
 
 // Unfinished names the rooms in which somebody waits for another member, and "messages" if the

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"slices"
@@ -20,6 +19,7 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
 	"serasi/node/membership"
+	"serasi/node/peer"
 	"serasi/node/room/roomtest"
 	"serasi/replication/ledger"
 )
@@ -176,15 +176,11 @@ func (w *world) Heard() []casework.BalaiCode {
 	return []casework.BalaiCode{"MGL", "GWA"}
 }
 
-func (w *world) FetchPacket(_ context.Context, from casework.BalaiCode, name string, _ int64, to io.Writer, accept func(int64, [32]byte) error) (int64, error) {
-	content, ours, err := w.at(from).Give("SRK", name)
-	if !ours || from == w.earlier {
-		return 0, casework.NotFound
+func (w *world) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, _ int64) ([]byte, error) {
+	if from == w.earlier {
+		return nil, casework.NotFound
 	}
-	if err = errors.Join(err, accept(int64(len(content)), [32]byte{})); err != nil {
-		return 0, err
-	}
-	return io.Copy(to, bytes.NewReader(content))
+	return w.at(from).Give(ctx, peer.Caller{Balai: "SRK"}, name)
 }
 
 func (w *world) at(code casework.BalaiCode) *Service {

@@ -1,29 +1,25 @@
 package custody
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/ed25519"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/membership"
+	"serasi/node/peer"
 	"serasi/node/room"
 	"serasi/replication/ledger"
 )
 
 const (
-	askedAs      = "637573746f6479" // and the handle: the packet with a witness's word. Names are hex, and this is "custody"
-	witnessBytes = 1 << 10
 	eventsAtOnce = 20_000 // that one look at the ledger passes over
 
 	leaderPatience  = 3 * time.Second
@@ -55,7 +51,7 @@ type Key interface {
 type Peers interface {
 	// Heard returns those that can be asked now.
 	Heard() []casework.BalaiCode
-	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
+	peer.Fetcher
 }
 
 // A Service makes sheets and files. Use it from any goroutine.
@@ -209,38 +205,30 @@ func (s *Service) witnesses(ctx context.Context, b body, sheet membership.Custod
 }
 
 func (s *Service) ask(ctx context.Context, code casework.BalaiCode, handle ledger.ID) (w witness, err error) {
-	var text bytes.Buffer
-	_, err = s.cfg.Peers.FetchPacket(ctx, code, askedAs+handle.String(), 0, &text, func(size int64, _ [32]byte) error {
-		if size > witnessBytes {
-			return fmt.Errorf("%d bytes are no word of a witness", size)
-		}
-		return nil
-	})
+	text, err := s.cfg.Peers.Fetch(ctx, code, peer.CustodyWitness, handle.String(), 0)
 	if err == nil {
-		err = json.Unmarshal(text.Bytes(), &w)
+		err = json.Unmarshal(text, &w)
 	}
 	return w, err
 }
 
-// Give returns this balai's word as a witness to a member that asks for it by name. It reports false if the
-// name is of something else. The word rests on the ledger alone, which the member has too.
-func (s *Service) Give(_ casework.BalaiCode, name string) (content []byte, ours bool, err error) {
-	name, ours = strings.CutPrefix(name, askedAs)
+// Give returns this balai's word as a witness to a member that asks for it by name. The word rests on the ledger alone, which the member has too.
+func (s *Service) Give(ctx context.Context, _ peer.Caller, name string) (content []byte, err error) {
 	handle, err := ledger.ParseID(name)
-	if !ours || err != nil {
-		return nil, false, nil
+	if err != nil {
+		return nil, peer.ErrNotFound
 	}
-	ctx, stop := context.WithTimeout(context.Background(), witnessPatience)
+	ctx, stop := context.WithTimeout(ctx, witnessPatience)
 	defer stop()
 	select {
 	case s.turn <- struct{}{}:
 		defer func() { <-s.turn }()
 	case <-ctx.Done():
-		return nil, true, casework.TooMany.Because("this node is a witness for others now")
+		return nil, casework.TooMany.Because("this node is a witness for others now")
 	}
 	_, w, err := s.vouch(ctx, handle)
 	if err == nil {
 		content, err = json.Marshal(w)
 	}
-	return content, true, err
+	return content, err
 }

@@ -1,7 +1,6 @@
 package directory
 
 import (
-	"context"
 	"errors"
 	"time"
 
@@ -9,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/courier"
 	"serasi/node/room"
 )
 
@@ -49,9 +49,8 @@ type Config struct {
 	Older func(casework.BalaiCode) bool
 	// Silent returns the balai whose nodes nobody reaches now, and when each was last heard.
 	Silent func() map[casework.BalaiCode]time.Time
-	// Tell gives another balai's node a question or an answer, over a connection
-	// that only the two can read. An error means: try again.
-	Tell func(ctx context.Context, to casework.BalaiCode, text []byte) error
+	// Courier carries questions and answers.
+	Courier *courier.Courier
 	// TellFreed tells whoever answered a question that the place is not needed any more.
 	TellFreed func(tx casework.Tx, q HeardInquiry) error
 	Poll      time.Duration // how often gossip is looked through; 0: 15 s
@@ -63,7 +62,7 @@ func (c Config) Check() error {
 		"Files":   c.Files == nil,
 		"Gossip":  c.Gossip == nil,
 		"Members": c.Members == nil,
-		"Tell":    c.Tell == nil,
+		"Courier": c.Courier == nil,
 	})}
 	if c.Poll < 0 {
 		errs = append(errs, errors.New("directory: Poll is negative"))

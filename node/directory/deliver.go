@@ -1,8 +1,6 @@
 package directory
 
 import (
-	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,14 +9,12 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
-	"serasi/node/loop"
+	"serasi/node/courier"
 )
 
 const (
-	// maxTold is how many bytes a question or an answer may have.
-	maxTold = 4 << 10
-	// tellTime is how long one node may take to hear one of them.
-	tellTime = 10 * time.Second
+	kindPlace courier.Kind = "place"
+
 	// keepHeard is how long a question stays here. Whoever asked has found a
 	// place by then, or asks again.
 	keepHeard = 90 * 24 * time.Hour
@@ -32,6 +28,7 @@ type message struct {
 	Question *Question    `json:"question,omitempty"`
 	Answer   *PlaceAnswer `json:"answer,omitempty"`
 	End      *ending      `json:"end,omitempty"`
+	Again    bool         `json:"again,omitempty"` // after a restore, so the answer may be out of date
 }
 
 // An outgoing is a message on its way.
@@ -39,120 +36,88 @@ type outgoing struct {
 	to      casework.BalaiCode
 	release standing.Release
 	message
-	unknown bool // the other node does not know this kind of message
 }
 
-// ring wakes deliverLoop.
-func (d *Directory) ring() { loop.Ring(d.bell) }
+// What a message is, as its Ref tells done.
+const (
+	refQuestion = "question"
+	refAnswer   = "answer"
+	refEnding   = "ending"
+)
 
-// deliverLoop brings questions and answers to the others until ctx ends. A balai that cannot
-// be reached is tried again at the next turn.
-func (d *Directory) deliverLoop(ctx context.Context) {
-	for range loop.Every(ctx, d.cfg.Poll, d.bell) {
-		if err := d.Deliver(ctx); err != nil && ctx.Err() == nil {
-			d.cfg.Log.Warn("questions to other balai could not be looked through", "err", err)
-		}
+// send queues a message in place of an earlier one of the same search. So a balai that was away until
+// the search is over never gets the question.
+func (d *Directory) send(tx casework.Tx, o outgoing) error {
+	m := courier.Message{To: o.to, Kind: kindPlace, About: o.ID, Body: o.message, Replaces: true, Vital: true}
+	switch {
+	case o.Question != nil:
+		m.Ref, m.Owner = refQuestion, string(o.release.Case().ID)
+	case o.Answer != nil:
+		m.Ref = refAnswer
+	default:
+		m.Ref = refEnding
 	}
-}
-
-// Deliver tries once to bring everybody what waits for them.
-func (d *Directory) Deliver(ctx context.Context) error {
-	if err := d.endSearches(ctx); err != nil {
-		d.cfg.Log.Warn("the end of a search for a place could not be noted", "err", err)
-	}
-	letters, err := d.undelivered(ctx)
-	if err != nil {
+	if err := d.post.Send(tx, o.release, m); !errors.Is(err, casework.Invalid) { // Invalid: it is no member now
 		return err
-	}
-	away := map[casework.BalaiCode]bool{}
-	for _, l := range letters {
-		if away[l.to] || !l.release.Reaches(l.to) {
-			continue
-		}
-		text, err := json.Marshal(l.message)
-		if err != nil {
-			return fmt.Errorf("encode a question: %w", err)
-		}
-		try, stop := context.WithTimeout(ctx, tellTime)
-		err = d.cfg.Tell(try, l.to, text)
-		stop()
-		if l.unknown = l.End != nil && errors.Is(err, casework.Invalid); err != nil && !l.unknown {
-			away[l.to] = true
-			d.cfg.Log.Debug("a balai does not hear a question now", "balai", l.to, "err", err)
-			continue
-		}
-		if err := d.markDelivered(ctx, l); err != nil {
-			return err
-		}
 	}
 	return nil
 }
 
-// undelivered returns what still has to reach others, and forgets what is old.
-func (d *Directory) undelivered(ctx context.Context) (out []outgoing, err error) {
-	var old []string
-	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		err := tx.Each(table.InquiryIndex, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
-			var q openInquiry
-			err := decode(&q)
-			out = append(out, d.endings(id, q)...)
-			for _, to := range q.Waits {
-				switch release, refused := standing.MayLeave(tx, q.Case, standing.Balai(to, ""), d.now()); {
-				case refused == nil:
-					out = append(out, outgoing{to: to, release: release, message: message{ID: id, Question: &q.Question}})
-				case standing.ObstacleIn(refused) == 0 && !errors.Is(refused, casework.NotFound):
-					return false, refused
-				}
-			}
-			return true, err
-		})
-		if err != nil {
-			return fmt.Errorf("read the questions to other balai: %w", err)
-		}
-		theirs, err := heardInquiries(tx)
-		for _, q := range theirs {
-			switch {
-			case q.At.Add(keepHeard).Before(d.now()):
-				old = append(old, q.ID)
-			case q.Answer != nil && q.Told.IsZero():
-				out = append(out, outgoing{to: q.From, release: standing.NothingOfAPerson(), message: message{ID: q.ID, Answer: q.Answer}})
-			}
-		}
-		return err
-	})
-	if err != nil || len(old) == 0 {
-		return out, err
-	}
-	return out, d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		for _, id := range old {
-			if err := tx.Delete(table.HeardInquiries, casework.NodeOwner, id); err != nil {
-				return fmt.Errorf("forget an old question: %w", err)
-			}
-		}
-		return nil
-	})
+func answerTo(q HeardInquiry) outgoing {
+	return outgoing{to: q.From, release: standing.NothingOfAPerson(), message: message{ID: q.ID, Answer: q.Answer}}
 }
 
-// markDelivered notes that a message has arrived.
-func (d *Directory) markDelivered(ctx context.Context, l outgoing) error {
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if l.End != nil {
-			return d.markEnded(tx, l)
+// owed returns what the asked balai have still to hear of a search, and may hear now.
+func (d *Directory) owed(tx casework.Tx, id string, row openInquiry) ([]outgoing, error) {
+	all := d.endings(id, row)
+	for _, to := range row.Waits {
+		release, err := standing.MayLeave(tx, row.Case, standing.Balai(to, ""), d.now())
+		if standing.ObstacleIn(err) != 0 || errors.Is(err, casework.NotFound) {
+			continue
 		}
-		if l.Answer != nil {
-			var q HeardInquiry
-			found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, l.ID, &q)
-			if err != nil || !found || q.Answer == nil || !q.Answer.At.Equal(l.Answer.At) { // another answer was given meanwhile
-				return err
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, outgoing{to: to, release: release, message: message{ID: id, Question: &row.Question}})
+	}
+	return all, nil
+}
+
+func (d *Directory) sendOwed(tx casework.Tx, id string, row openInquiry) error {
+	all, err := d.owed(tx, id, row)
+	for _, o := range all {
+		err = errors.Join(err, d.send(tx, o))
+	}
+	return err
+}
+
+// done notes how a message has ended. One that was stopped or has expired stays owed.
+func (d *Directory) done(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	arrived := outcome == courier.Delivered
+	switch {
+	case outcome == courier.Stopped || outcome == courier.Expired:
+		return nil
+	case m.Ref == refEnding:
+		return d.markEnded(tx, m.About, m.To, arrived)
+	case m.Ref == refQuestion:
+		return d.updateAsked(tx, m.About, m.To, func(a *Asked, row *openInquiry) {
+			if arrived {
+				a.Arrived = d.now()
 			}
-			q.Told = d.now()
-			return tx.Put(table.HeardInquiries, casework.NodeOwner, l.ID, q)
-		}
-		return d.updateAsked(tx, l.ID, l.to, func(a *Asked, row *openInquiry) {
-			a.Arrived = d.now()
-			row.Waits = slices.DeleteFunc(row.Waits, func(b casework.BalaiCode) bool { return b == l.to })
+			row.Waits = slices.DeleteFunc(row.Waits, func(b casework.BalaiCode) bool { return b == m.To })
 		})
-	})
+	}
+	var q HeardInquiry
+	found, err := tx.Get(table.HeardInquiries, casework.NodeOwner, m.About, &q)
+	if err != nil || !found {
+		return err
+	}
+	if arrived {
+		q.Told = d.now()
+	} else if q.Over.IsZero() { // that balai will never take the answer, so no place is held for it
+		q.Over = d.now()
+	}
+	return tx.Put(table.HeardInquiries, casework.NodeOwner, q.ID, q)
 }
 
 // updateAsked changes what is known of one balai that was asked. A question whose case
@@ -181,57 +146,55 @@ func (d *Directory) updateAsked(tx casework.Tx, id string, balai casework.BalaiC
 	return tx.Put(table.InquiryIndex, casework.NodeOwner, id, row)
 }
 
-// Hear keeps what another balai asks or answers. from is proven by its
-// connection. The same may come again and is kept once.
-//
-// The error is Invalid, or TooMany if that balai has too many questions here.
-func (d *Directory) Hear(ctx context.Context, from casework.BalaiCode, text []byte) error {
-	var m message
-	whole := len(text) <= maxTold && json.Unmarshal(text, &m) == nil && casework.IsID(m.ID)
-	if whole && m.End != nil && (m.End.Handoff == "" || casework.IsID(string(m.End.Handoff))) {
-		return d.cfg.Store.Update(ctx, func(tx casework.Tx) error { return d.hearEnding(tx, from, m.ID, *m.End) })
+// receive keeps what another balai asks or answers. The same may come again and is kept once.
+func (d *Directory) receive(tx casework.Tx, from casework.BalaiCode, m message) error {
+	switch {
+	case !casework.IsID(m.ID):
+	case m.End != nil && (m.End.Handoff == "" || casework.IsID(string(m.End.Handoff))):
+		return d.hearEnding(tx, from, m.ID, *m.End)
+	case m.Answer != nil && m.Question == nil:
+		return d.hearAnswer(tx, from, m)
+	case m.Question != nil && m.Answer == nil:
+		return d.hearQuestion(tx, from, m)
 	}
-	if !whole || (m.Question == nil) == (m.Answer == nil) {
-		return casework.Invalid.Because("this is neither a question nor an answer")
+	return casework.Invalid.Because("this is neither a question nor an answer")
+}
+
+func (d *Directory) hearAnswer(tx casework.Tx, from casework.BalaiCode, m message) error {
+	if err := casework.Faulty(m.Answer.Check()...); err != nil {
+		return err
 	}
-	if m.Answer != nil {
-		if err := casework.Faulty(m.Answer.Check()...); err != nil {
-			return err
+	return d.updateAsked(tx, m.ID, from, func(a *Asked, row *openInquiry) {
+		if m.Again && a.Answer != nil && m.Answer.At.Before(a.Answer.At) {
+			return
 		}
-		return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-			return d.updateAsked(tx, m.ID, from, func(a *Asked, row *openInquiry) {
-				if row.Over.IsZero() && (a.Answer == nil || !a.Answer.At.Equal(m.Answer.At)) { // it may come twice
-					row.Unread = append(row.Unread, from)
-				}
-				a.Answer = m.Answer
-			})
-		})
-	}
+		isNews := a.Answer == nil || !a.Answer.At.Equal(m.Answer.At)
+		if isNews && row.Over.IsZero() && !slices.Contains(row.Unread, from) {
+			row.Unread = append(row.Unread, from)
+		}
+		a.Answer = m.Answer
+	})
+}
+
+func (d *Directory) hearQuestion(tx casework.Tx, from casework.BalaiCode, m message) error {
 	if err := casework.Faulty(m.Question.Check()...); err != nil {
 		return err
 	}
-	return d.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		theirs, err := heardInquiries(tx)
-		if err != nil {
-			return err
+	theirs, err := heardInquiries(tx)
+	if err != nil {
+		return err
+	}
+	open := 0
+	for _, q := range theirs {
+		if q.ID == m.ID { // it came before
+			return nil
 		}
-		open := 0
-		for _, q := range theirs {
-			if q.ID == m.ID { // it came before
-				return nil
-			}
-			if q.From == from && q.Waits() {
-				open++
-			}
+		if q.From == from && q.Waits() {
+			open++
 		}
-		if open >= maxHeard {
-			return casework.TooMany.Because("too many questions of this balai wait here")
-		}
-		return tx.Put(table.HeardInquiries, casework.NodeOwner, m.ID, HeardInquiry{
-			ID:       m.ID,
-			From:     from,
-			Question: *m.Question,
-			At:       d.now(),
-		})
-	})
+	}
+	if open >= maxHeard {
+		return casework.TooMany.Because("too many questions of this balai wait here")
+	}
+	return tx.Put(table.HeardInquiries, casework.NodeOwner, m.ID, HeardInquiry{ID: m.ID, From: from, Question: *m.Question, At: d.now()})
 }

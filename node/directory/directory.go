@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
 	"time"
 
 	"serasi/node/caseload"
@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/courier"
 	"serasi/node/loop"
 )
 
@@ -27,7 +28,7 @@ const profileRow = caseload.ProfileRow
 // Run is called once.
 type Directory struct {
 	cfg    Config
-	bell   chan struct{} // rings when a question or an answer wants to leave
+	post   *courier.Post
 	edited chan struct{} // rings when the own profile has changed
 
 	sources  []func(*Registers) error
@@ -40,7 +41,9 @@ func Open(cfg Config) (*Directory, error) {
 		return nil, err
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
-	d := &Directory{cfg: cfg, bell: make(chan struct{}, 1), edited: make(chan struct{}, 1)}
+	d := &Directory{cfg: cfg, edited: make(chan struct{}, 1)}
+	d.post = cfg.Courier.Join("places", openSearches{d})
+	courier.Handle(d.post, kindPlace, courier.Handler[message]{Receive: d.receive, Done: d.done})
 	d.AddSource(d.fillSiteChecks)
 	return d, nil
 }
@@ -48,13 +51,10 @@ func Open(cfg Config) (*Directory, error) {
 func (d *Directory) now() time.Time { return d.cfg.Clock().UTC().Round(0) }
 
 // Run tells the others what this balai says of itself, keeps what they say, and
-// carries questions and answers, until ctx ends.
+// follows the searches for a place, until ctx ends.
 func (d *Directory) Run(ctx context.Context) {
-	var carrier sync.WaitGroup
-	defer carrier.Wait()
-	carrier.Go(func() { d.deliverLoop(ctx) })
 	for range loop.Every(ctx, d.cfg.Poll, d.edited) {
-		if err := d.Exchange(ctx); err != nil && ctx.Err() == nil {
+		if err := errors.Join(d.FollowSearches(ctx), d.Exchange(ctx)); err != nil && ctx.Err() == nil {
 			d.cfg.Log.Warn("the directory could not be kept", "err", err)
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
+	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/room"
 )
@@ -27,11 +28,12 @@ var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
 
 // street is the gossip between the balai of a test: what one says all hear.
 type street struct {
-	earlier casework.BalaiCode // runs an earlier release
-	mu      sync.Mutex         // guards all below
-	entries map[casework.BalaiCode]directory.Entry
-	houses  map[casework.BalaiCode]*directory.Directory // who can be reached
-	texts   [][]byte                                    // what was told
+	earlier      casework.BalaiCode // runs an earlier release
+	mu           sync.Mutex         // guards all below
+	entries      map[casework.BalaiCode]directory.Entry
+	houses       map[casework.BalaiCode]*balai // who can be reached
+	texts        [][]byte                      // what was told
+	incarnations map[casework.BalaiCode]string
 }
 
 // ear is one balai's place in it.
@@ -96,11 +98,22 @@ type balai struct {
 	lines *[]casework.Line
 	now   time.Time
 	ids   int
+	post  *courier.Courier
 }
 
 func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 	t.Helper()
 	b := &balai{store: &caseworktest.Store{}, lines: &[]casework.Line{}, now: start}
+	members := func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "QQQ"} }
+	post, err := courier.New(courier.Config{
+		Self: self, Store: b.store, Members: members, NewID: newMessageID, Clock: func() time.Time { return b.now },
+		Incarnations: func() map[casework.BalaiCode]string { return s.incarnations },
+		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
+			return s.tell(ctx, self, to, text)
+		},
+	})
+	ok(t, err)
+	b.post = post
 	d, err := directory.Open(directory.Config{
 		Base: room.Base{
 			Guard: casework.Guard{Store: caseworktest.NoScans(b.store, table.Handoffs), Gate: gate{}, Trail: trail{b.lines}},
@@ -108,10 +121,8 @@ func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 		},
 		Files:   files{},
 		Gossip:  func() directory.Gossip { return ear{s, self} },
-		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "QQQ"} },
-		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
-			return s.tell(ctx, self, to, text)
-		},
+		Members: members,
+		Courier: post,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -120,9 +131,9 @@ func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.houses == nil {
-		s.houses = map[casework.BalaiCode]*directory.Directory{}
+		s.houses = map[casework.BalaiCode]*balai{}
 	}
-	s.houses[self] = d
+	s.houses[self] = b
 	return b
 }
 

@@ -125,7 +125,8 @@ func (d *Directory) endSearch(tx casework.Tx, id string, offer referral.Handoff)
 			q.Asked[i].End = Freed
 		}
 	}
-	return errors.Join(tx.Put(table.Inquiries, string(row.Case), id, q), tx.Put(table.InquiryIndex, casework.NodeOwner, id, row))
+	return errors.Join(tx.Put(table.Inquiries, string(row.Case), id, q), tx.Put(table.InquiryIndex, casework.NodeOwner, id, row),
+		d.sendOwed(tx, id, row))
 }
 
 // endings returns what those who were asked have still to hear. It is ids only, and tells the others
@@ -144,13 +145,13 @@ func (d *Directory) endings(id string, row openInquiry) (out []outgoing) {
 	return out
 }
 
-// markEnded notes that a balai has heard the end of a search, or that its program does not know that word.
-func (d *Directory) markEnded(tx casework.Tx, l outgoing) error {
-	return d.updateAsked(tx, l.ID, l.to, func(a *Asked, row *openInquiry) {
-		row.Tells = slices.DeleteFunc(row.Tells, func(b casework.BalaiCode) bool { return b == l.to })
+// markEnded notes that a balai has heard the end of a search, or that it cannot be told.
+func (d *Directory) markEnded(tx casework.Tx, id string, to casework.BalaiCode, heard bool) error {
+	return d.updateAsked(tx, id, to, func(a *Asked, row *openInquiry) {
+		row.Tells = slices.DeleteFunc(row.Tells, func(b casework.BalaiCode) bool { return b == to })
 		switch {
 		case a.End == Chosen:
-		case l.unknown:
+		case !heard:
 			a.End = Untold
 		default:
 			a.End = Freed

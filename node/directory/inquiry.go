@@ -61,20 +61,16 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 		for _, one := range to {
 			q.Asked = append(q.Asked, Asked{Balai: one})
 		}
+		row := openInquiry{Case: id, By: by.User, Waits: to, Question: q.Question}
 		return errors.Join(
 			tx.Put(table.Inquiries, string(id), q.ID, q),
-			tx.Put(table.InquiryIndex, casework.NodeOwner, q.ID, openInquiry{
-				Case:     id,
-				By:       by.User,
-				Waits:    to,
-				Question: q.Question,
-			}),
+			tx.Put(table.InquiryIndex, casework.NodeOwner, q.ID, row),
+			d.sendOwed(tx, q.ID, row),
 		)
 	})
 	if err != nil {
 		return Inquiry{}, err
 	}
-	d.ring()
 	return q, nil
 }
 
@@ -151,12 +147,11 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by casework.Actor, id str
 			a.Hours, a.HeldUntil = hours, a.At.Add(time.Duration(hours)*time.Hour)
 		}
 		q.Answer, q.By, q.Told = &a, by.User, time.Time{}
-		return tx.Put(table.HeardInquiries, casework.NodeOwner, id, q)
+		return errors.Join(tx.Put(table.HeardInquiries, casework.NodeOwner, id, q), d.send(tx, answerTo(q)))
 	})
 	if err != nil {
 		return HeardInquiry{}, err
 	}
-	d.ring()
 	return q, nil
 }
 

@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -23,10 +25,23 @@ func (s *street) tell(ctx context.Context, from, to casework.BalaiCode, text []b
 	if d == nil {
 		return errors.New("cannot be reached")
 	}
-	if to == s.earlier { // it passes over the field that it does not know
-		text = bytes.Replace(text, []byte(`"end"`), []byte(`"unknown"`), 1)
+	if to == s.earlier && bytes.Contains(text, []byte(`"end"`)) {
+		return casework.Invalid.Because("this is neither a question nor an answer")
 	}
-	return d.Hear(ctx, from, text)
+	return d.post.Hear(ctx, from, text)
+}
+
+var messages atomic.Int64
+
+func newMessageID() string { return fmt.Sprintf("%032x", messages.Add(1)) }
+
+// Deliver does once what the directory and its courier do in the background.
+func (b *balai) Deliver(ctx context.Context) error {
+	return errors.Join(b.FollowSearches(ctx), b.post.Watch(ctx), b.post.Deliver(ctx))
+}
+
+func (b *balai) Hear(ctx context.Context, from casework.BalaiCode, body []byte) error {
+	return b.post.Hear(ctx, from, fmt.Appendf(nil, `{"courier":%q,"kind":"place","body":%s}`, newMessageID(), body))
 }
 
 func ok(t *testing.T, err error) {
@@ -106,9 +121,9 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 	}
 	for name, text := range map[string]string{
 		"no id": `{"question":{"urgency":"3d"}}`, "text in a band": `{"id":"` + asked[0].ID + `","question":{"urgency":"3d","ageBand":"Rara"}}`,
-		"too long": strings.Repeat(" ", 5000), "neither": `{"id":"` + asked[0].ID + `"}`,
+		"too long": `{"id":"` + asked[0].ID + `","answer":{"answer":"no","text":"` + strings.Repeat("x", 50_000) + `"}}`, "neither": `{"id":"` + asked[0].ID + `"}`,
 	} {
-		if err := srk.Hear(t.Context(), "MGL", []byte(text)); !errors.Is(err, casework.Invalid) {
+		if err := srk.Hear(t.Context(), "MGL", []byte(text)); !errors.Is(err, casework.NotFound) { // refused for good
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -137,7 +137,7 @@ var floors = map[string][]string{
 	"node/tracing":   {"node/casework", "node/caseload", "node/courier", "node/search", "node/tracing/blind"},
 	"node/caseload":  {"node/casework", "node/access", "node/letter"},
 	"node/counter":   {"node/casework", "node/access", "node/caseload", "node/report", "node/request"},
-	"node/directory": {"node/casework", "node/caseload"},
+	"node/directory": {"node/casework", "node/caseload", "node/courier"},
 	"node/workshop":  {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory"},
 	"node/partner":   {"node/casework", "node/access", "node/caseload", "node/letter"},
 	"node/training":  {"node/casework", "node/access", "node/caseload", "node/partner"},
@@ -180,6 +180,7 @@ var floors = map[string][]string{
 	"node/casework/table":        {},
 	"node/room":                  {"node/casework"},
 	"node/loop":                  {},
+	"node/peer":                  {"node/casework"},
 
 	"node/bench": {
 		"node/waits", "node/courier", "node/tracing", "federation/rpc",
@@ -421,7 +422,7 @@ func faults(room string, file *ast.File) (all []string) {
 
 func importFaults(room, imp string, may []string) (all []string) {
 	if slices.Contains(may, "node/casework") {
-		may = slices.Concat(may, caseworkParts, []string{"node/room", "node/loop"})
+		may = slices.Concat(may, caseworkParts, []string{"node/room", "node/loop", "node/peer"})
 	}
 	if ours, is := strings.CutPrefix(imp, "serasi/"); is && !slices.Contains(may, ours) && !slices.Contains(may, "*") {
 		all = append(all, fmt.Sprintf("%s must not import %s", room, ours))

@@ -133,9 +133,6 @@ type Partial interface {
 
 // Peers are the other nodes. rpc.Client is one, apart from the types.
 type Peers interface {
-	// Tell gives a node a short text. Invalid is the answer of one whose program
-	// knows no such text.
-	Tell(ctx context.Context, to casework.BalaiCode, text []byte) error
 	// FetchPacket asks a node for a sealed packet from offset on and writes it to w. Before the
 	// first byte accept is told the size and SHA-256 of the whole packet; its error ends the call.
 	// The name is that of the handoff, with a suffix for other parts (see OpenPacket). NotFound,

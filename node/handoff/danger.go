@@ -200,7 +200,9 @@ type openDangers struct{ *Service }
 
 func (svc *Service) joinDangers() {
 	svc.dangers = svc.cfg.Courier.Join("marks", openDangers{svc})
-	courier.Handle(svc.dangers, kindDanger, courier.Handler[dangerMessage]{Receive: svc.receiveDanger, Done: svc.dangerDone})
+	courier.Handle(svc.dangers, kindDanger, courier.Handler[dangerMessage]{
+		Receive: svc.receiveDanger, Done: svc.dangerDone, Urgent: dangerIsNews,
+	})
 }
 
 func (svc openDangers) Open(tx casework.Tx) (open []courier.Thing, err error) {

@@ -17,8 +17,6 @@ import (
 // It tells from whom. Other errands run likewise.
 func (svc *Service) fetchAll(ctx context.Context, id casework.HandoffID) (from casework.BalaiCode, err error) {
 	switch kind, about := errandOf(id); kind {
-	case tellErrand:
-		return svc.tellLate(ctx, about)
 	case askErrand:
 		return svc.fetchAsked(ctx, about)
 	case lostErrand:

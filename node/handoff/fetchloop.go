@@ -79,10 +79,6 @@ func (svc *Service) loadWanted() error {
 			tx.Each(table.FilesAsked, casework.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
 				want(casework.HandoffID(askErrand + id))
 				return true, nil
-			}),
-			tx.Each(table.LateAddenda, casework.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
-				want(casework.HandoffID(tellErrand + id)) // if it was told already, it ends at once
-				return true, nil
 			}))
 	})
 }

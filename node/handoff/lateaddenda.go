@@ -2,7 +2,6 @@ package handoff
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -10,6 +9,8 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/replication/ledger"
@@ -35,10 +36,11 @@ const forgottenMargin = 30 * 24 * time.Hour
 
 // Errands of the fetch loop beside handoffs, by how their ids begin.
 const (
-	tellErrand = "tell " // followed by the handle of a case
 	askErrand  = "ask "  // followed by the id of a row of FilesAsked
 	lostErrand = "lost " // followed by the id of a handoff to us whose file was lost
 )
+
+const kindLate courier.Kind = "late notice"
 
 // lateNotice is what a balai is told that has a case: there is something for it.
 type lateNotice struct {
@@ -70,8 +72,7 @@ func (svc *Service) forwardAddenda(tx casework.Tx, c casework.Case, at time.Time
 		row.Since = at
 	}
 	delete(known.Ready, partLate) // it was sealed without this
-	svc.scheduleFetch(tx, casework.HandoffID(tellErrand+c.Handle))
-	return errors.Join(putRecord(tx, known), tx.Put(table.LateAddenda, casework.NodeOwner, c.Handle, row))
+	return errors.Join(putRecord(tx, known), svc.sendLate(tx, c.Handle, row))
 }
 
 // Went returns the balai that has got the addenda written here since a case went on offer, or
@@ -108,44 +109,74 @@ func transferOf(tx casework.Tx, c casework.Case) (last record, found bool, err e
 	return last, found, err
 }
 
-// tellLate tells the balai that has a case that there is something to fetch.
-func (svc *Service) tellLate(ctx context.Context, handle string) (to casework.BalaiCode, err error) {
+func (svc *Service) joinAddenda() {
+	svc.addenda = svc.cfg.Courier.Join("addenda", openAddenda{svc})
+	courier.Handle(svc.addenda, kindLate, courier.Handler[lateNotice]{Screen: svc.screenLate, Receive: svc.receiveLate, Done: svc.lateDone})
+}
+
+func (svc *Service) ownerOf(handle string) (casework.BalaiCode, error) {
 	known, err := svc.custodies(handle)
+	return casework.BalaiCode(known[handle].Owner), err
+}
+
+// sendLate stores row, and tells the balai that has the case that there is something to fetch.
+func (svc *Service) sendLate(tx casework.Tx, handle string, row lateAddenda) error {
+	owner, err := svc.ownerOf(handle)
 	if err != nil {
-		return "", err
+		return err
 	}
-	to = casework.BalaiCode(known[handle].Owner)
-	var row lateAddenda
-	found, err := svc.readRow(table.LateAddenda, handle, &row)
-	if err != nil || !found || row.To == to {
-		return to, err
+	if owner == svc.cfg.Balai && svc.writable() == nil { // the case came back, and what was written is with it
+		return tx.Delete(table.LateAddenda, casework.NodeOwner, handle)
 	}
-	if to != svc.cfg.Balai {
-		text, err := json.Marshal(lateNotice{Late: row.Handoff})
-		if err == nil {
-			err = svc.cfg.Peers.Tell(ctx, to, text)
-		}
-		if errors.Is(err, casework.Invalid) && svc.followedPacket(row, to) { // its program is older
-			err = nil
-		}
-		if err != nil {
-			return to, fmt.Errorf("tell %s that there is more of a case: %w", to, err)
-		}
-	}
-	return to, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		var now lateAddenda
-		found, err := tx.Get(table.LateAddenda, casework.NodeOwner, handle, &now)
-		switch {
-		case err != nil || !found:
-			return err
-		case to == svc.cfg.Balai: // the case came back, and what was written is with it
-			return tx.Delete(table.LateAddenda, casework.NodeOwner, handle)
-		case now != row: // there is more since
-			return nil
-		}
-		now.To = to
-		return tx.Put(table.LateAddenda, casework.NodeOwner, handle, now)
+	err = svc.addenda.Send(tx, standing.NothingOfAPerson(), courier.Message{
+		To: owner, Kind: kindLate, About: handle, Body: lateNotice{Late: row.Handoff}, Replaces: true, Vital: true,
 	})
+	if err != nil && !errors.Is(err, casework.Invalid) { // the owner is no member now: see readdressLate
+		return err
+	}
+	return tx.Put(table.LateAddenda, casework.NodeOwner, handle, row)
+}
+
+// lateDone notes who knows of the addenda. A notice that a later one has replaced does not come here.
+func (svc *Service) lateDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	var row lateAddenda
+	if found, err := tx.Get(table.LateAddenda, casework.NodeOwner, m.About, &row); !found {
+		return err
+	}
+	knows := outcome == courier.Delivered || outcome == courier.Unsupported && followedPacket(tx, row, m.To)
+	owner, err := svc.ownerOf(m.About)
+	if err != nil || !knows || m.To != owner {
+		return err
+	}
+	row.To = m.To
+	return tx.Put(table.LateAddenda, casework.NodeOwner, m.About, row)
+}
+
+// readdressLate queues the notices that the present owner of a case neither has nor is about to get.
+// The case may have moved on while the notice waited, and earlier releases queued none.
+func (svc *Service) readdressLate(ctx context.Context) error {
+	var handles []string
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		return stored.Each(tx, table.LateAddenda, casework.NodeOwner, "", func(handle string, row lateAddenda) error {
+			if row.To != "" {
+				return nil
+			}
+			owner, err := svc.ownerOf(handle)
+			if err != nil {
+				return err
+			}
+			queued, err := svc.addenda.Queued(tx, owner, kindLate, handle)
+			if !queued {
+				handles = append(handles, handle)
+			}
+			return err
+		})
+	})
+	for _, handle := range handles {
+		repeat := func(tx casework.Tx) error { return openAddenda{svc}.Repeat(tx, courier.Thing{ID: handle}) }
+		err = errors.Join(err, svc.cfg.Store.Update(ctx, repeat))
+	}
+	return err
 }
 
 // openAddenda are the late addenda that are still kept here. They are open with the balai that was
@@ -178,9 +209,8 @@ func (svc openAddenda) Repeat(tx casework.Tx, t courier.Thing) error {
 	if found, err := tx.Get(table.LateAddenda, casework.NodeOwner, t.ID, &row); !found {
 		return err
 	}
-	row.To, row.At = "", row.At.Add(time.Nanosecond) // a telling that is under way does not count
-	svc.scheduleFetch(tx, casework.HandoffID(tellErrand+t.ID))
-	return tx.Put(table.LateAddenda, casework.NodeOwner, t.ID, row)
+	row.To = ""
+	return svc.sendLate(tx, t.ID, row)
 }
 
 // End gives nothing up: the words belong to the case, and go to the balai that the officers give it to.
@@ -188,53 +218,57 @@ func (svc openAddenda) End(tx casework.Tx, t courier.Thing) error { return svc.R
 
 // followedPacket reports whether a balai has fetched with the addenda of its transfer
 // what was written here.
-func (svc *Service) followedPacket(row lateAddenda, to casework.BalaiCode) (did bool) {
-	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		c, err := casework.CaseOf(tx, row.Case)
-		if err != nil {
-			return err
-		}
-		took, _, err := loadRecord(tx, c.Handoff)
-		_, fetched := took.Ready[partAddenda]
-		did = fetched && took.To == to && row.Since.IsZero()
-		return err
-	})
-	return err == nil && did
+func followedPacket(tx casework.Tx, row lateAddenda, to casework.BalaiCode) bool {
+	c, err := casework.CaseOf(tx, row.Case)
+	if err != nil {
+		return false
+	}
+	took, _, err := loadRecord(tx, c.Handoff)
+	_, fetched := took.Ready[partAddenda]
+	return err == nil && fetched && took.To == to && row.Since.IsZero()
 }
 
-// Hear takes what another node told this one, if it is about handoffs; else mine is
-// false. The error is NotFound if that balai has no part in a case that is here, and
-// Unavailable while the file of the case is still to come.
-func (svc *Service) Hear(ctx context.Context, from casework.BalaiCode, text []byte) (mine bool, err error) {
-	var b lateNotice
-	if json.Unmarshal(text, &b) != nil || b.Late == "" {
-		return false, nil
-	}
-	id, err := ledger.ParseID(string(b.Late))
+// handleOfLate returns the handle of the case that a notice is about, if its sender had that file.
+func (svc *Service) handleOfLate(from casework.BalaiCode, n lateNotice) (string, error) {
+	id, err := ledger.ParseID(string(n.Late))
 	if err != nil {
-		return true, casework.Invalid.Because("this is not the id of a handoff")
+		return "", casework.Invalid.Because("this is not the id of a handoff")
 	}
-	h, _, err := svc.ledgerHandoff(id)
+	h, known, err := svc.ledgerHandoff(id)
+	switch {
+	case err != nil:
+		return "", fmt.Errorf("read the ledger: %w", err)
+	case heldFile(h, ledger.NodeID(from)):
+		return h.Case.String(), nil
+	case !known || !h.Stage.Ended(): // the notice may overtake the ledger
+		return "", errNotSeenYet
+	}
+	return "", casework.NotFound.Because("there is no such handoff of this balai")
+}
+
+// screenLate puts a notice off while the file of its case is still to come.
+func (svc *Service) screenLate(from casework.BalaiCode, n lateNotice) (wanted bool, err error) {
+	handle, err := svc.handleOfLate(from, n)
 	if err != nil {
-		return true, fmt.Errorf("read the ledger: %w", err)
+		return false, err
 	}
-	if !heldFile(h, ledger.NodeID(from)) {
-		return true, casework.NotFound.Because("there is no such handoff of this balai")
-	}
-	here, err := svc.caseNow(h.Case.String()) // takeLate looks again before it adds anything
-	if err == nil && here == "" {
-		erased, also := svc.recordsNow(func(r record) bool { return r.Erased && r.Handle == h.Case.String() })
-		if also != nil || len(erased) > 0 { // nothing is fetched, and the other balai does not learn why
-			return true, also
-		}
-		err = casework.Unavailable.Because("the file of this case is not here yet")
-	}
-	if err != nil {
+	here, err := svc.caseNow(handle) // takeLate looks again before it adds anything
+	if err != nil || here != "" {
 		return true, err
 	}
-	return true, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		return svc.requestPart(tx, partRequest{From: from, Handoff: b.Late, Handle: h.Case.String(), Part: partLate})
-	})
+	erased, err := svc.recordsNow(func(r record) bool { return r.Erased && r.Handle == handle })
+	if err != nil || len(erased) > 0 { // nothing is fetched, and the other balai does not learn why
+		return false, err
+	}
+	return false, casework.Unavailable.Because("the file of this case is not here yet")
+}
+
+func (svc *Service) receiveLate(tx casework.Tx, from casework.BalaiCode, n lateNotice) error {
+	handle, err := svc.handleOfLate(from, n)
+	if err != nil {
+		return err
+	}
+	return svc.requestPart(tx, partRequest{From: from, Handoff: n.Late, Handle: handle, Part: partLate})
 }
 
 // heldFile reports whether a balai had the file of the case that h moves.
@@ -251,7 +285,7 @@ func heldFile(h ledger.Handoff, code ledger.NodeID) bool {
 
 // errandOf splits the id of what the fetch loop does.
 func errandOf(id casework.HandoffID) (kind, about string) {
-	for _, kind := range []string{tellErrand, askErrand, lostErrand} {
+	for _, kind := range []string{askErrand, lostErrand} {
 		if about, is := strings.CutPrefix(string(id), kind); is {
 			return kind, about
 		}

@@ -33,7 +33,8 @@ func TestNoWriteListsCasesOrHandoffs(t *testing.T) {
 		mgl.sees(h, "received")
 		srk.waitsFor(srk.get(h).Case, "she needs insulin")
 		w.settled()
-		if _, err := gwa.desk.Hear(t.Context(), "MGL", fmt.Appendf(nil, `{"late":%q}`, h)); !errors.Is(err, casework.Unavailable) {
+		notice := fmt.Appendf(nil, `{"courier":%q,"kind":"late notice","body":{"late":%q}}`, newID(), h)
+		if err := gwa.post.Hear(t.Context(), "MGL", notice); !errors.Is(err, casework.TooMany) { // "not yet"
 			t.Errorf("a notice about a file that is not here: %v", err)
 		}
 		srk.cable(false)

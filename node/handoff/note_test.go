@@ -1,7 +1,6 @@
 package handoff_test
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -28,10 +27,7 @@ func (b *balai) newCourier(s casework.Store) *courier.Courier {
 		Incarnations: func() map[casework.BalaiCode]string {
 			return map[casework.BalaiCode]string{"MGL": "1", "SRK": "1", "GWA": "1"}
 		},
-		Tell: func(ctx context.Context, to casework.BalaiCode, text []byte) error {
-			_, err := b.balai[to].post.Hear(ctx, b.code, text)
-			return err
-		},
+		Tell: b.carry,
 	})
 	b.wantError(err, nil)
 	return post
@@ -52,8 +48,7 @@ func (b *balai) sendNote(id casework.HandoffID, n referral.NewHandoffNote) error
 
 func (b *balai) hearNote(from casework.BalaiCode, id casework.HandoffID, fields string) error {
 	text := fmt.Appendf(nil, `{"courier":%q,"kind":"handoff note","body":{"handoff":%q,%s}}`, newID(), id, fields)
-	_, err := b.post.Hear(b.t.Context(), from, text)
-	return err
+	return b.post.Hear(b.t.Context(), from, text)
 }
 
 func (b *balai) wantListed(state string, n int) {

@@ -33,7 +33,7 @@ func (svc *Service) joinCourier() {
 	stalled := func(tx casework.Tx, m courier.Message) error { return svc.recordDelivery(tx, m, noteStalled) }
 	courier.Handle(svc.post, kindNote, courier.Handler[noteMessage]{Receive: svc.receiveNote, Done: svc.recordDelivery, Stalled: stalled})
 	courier.Handle(svc.post, kindNoteAgain, courier.Handler[noteAgain]{Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone, Stalled: stalled})
-	svc.cfg.Courier.Join("addenda", openAddenda{svc})
+	svc.joinAddenda()
 	svc.joinDangers()
 }
 

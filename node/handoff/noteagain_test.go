@@ -36,7 +36,7 @@ func FuzzNoteAgain(f *testing.F) {
 		mgl.wantError(mgl.sendNote(h, differsNote), nil)
 		for range 2 {
 			text := fmt.Appendf(nil, `{"courier":%q,"kind":"handoff note again","body":{"handoff":%q,%s}}`, newID(), h, fields)
-			_, _ = srk.post.Hear(t.Context(), "MGL", text) // most are refused
+			_ = srk.post.Hear(t.Context(), "MGL", text) // most are refused
 		}
 		if notes := srk.get(h).Notes; len(notes) < 1 || len(notes) > 2 {
 			t.Errorf("the notes are %+v", notes)

@@ -29,6 +29,7 @@ type Service struct {
 	post      *courier.Post
 	standings *courier.Post
 	dangers   *courier.Post
+	addenda   *courier.Post
 	listed    follow.Extracts[record, listEntry]
 
 	arrivals     chan struct{} // rings when there may be a packet to fetch
@@ -108,8 +109,13 @@ func (svc *Service) nextTry(failures int) time.Time {
 // pullLoop follows the ledger. It looks once before it waits.
 func (svc *Service) pullLoop(ctx context.Context, bell <-chan struct{}, rung chan struct{}) {
 	var said string
+	var addressed uint64 // the event as of which the late notices go to the right balai
 	for {
 		err := svc.Pull(ctx)
+		if event := svc.heardEvent.Load(); err == nil && event != addressed && svc.writable() == nil {
+			addressed = event
+			err = svc.readdressLate(ctx)
+		}
 		if err != nil && ctx.Err() == nil && err.Error() != said {
 			said = err.Error()
 			svc.cfg.Log.Error("the inbox is behind the ledger", "err", err)

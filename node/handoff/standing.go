@@ -133,9 +133,11 @@ type openStandings struct{ *Service }
 
 func (svc *Service) joinStandings() {
 	svc.standings = svc.cfg.Courier.Join("stops", openStandings{svc})
-	courier.Handle(svc.standings, kindStop, courier.Handler[stopMessage]{Receive: svc.receiveStop, Done: svc.stopDone})
-	courier.Handle(svc.standings, kindHide, courier.Handler[hideMessage]{Receive: svc.receiveHide, Done: svc.hideDone})
-	courier.Handle(svc.standings, kindStillHidden, courier.Handler[stillHiddenMessage]{Receive: svc.receiveStillHidden})
+	courier.Handle(svc.standings, kindStop, courier.Handler[stopMessage]{Receive: svc.receiveStop, Done: svc.stopDone, Urgent: stopIsNews})
+	courier.Handle(svc.standings, kindHide, courier.Handler[hideMessage]{Receive: svc.receiveHide, Done: svc.hideDone, Urgent: svc.hideIsNews})
+	courier.Handle(svc.standings, kindStillHidden, courier.Handler[stillHiddenMessage]{
+		Receive: svc.receiveStillHidden, Urgent: stillHiddenIsNews,
+	})
 }
 
 func (svc openStandings) Open(tx casework.Tx) (open []courier.Thing, err error) {

@@ -8,6 +8,8 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -91,8 +93,6 @@ func (svc *Service) Status() (s Status, err error) {
 			s.Fetching++
 		case askErrand:
 			s.Fetching++
-		case tellErrand:
-			s.Late++
 		}
 	}
 	svc.fetchMu.Unlock()
@@ -101,6 +101,11 @@ func (svc *Service) Status() (s Status, err error) {
 		if err != nil {
 			return err
 		}
+		untold, err := stored.IDsWhere(tx, table.LateAddenda, func(row lateAddenda) bool { return row.To == "" })
+		if err != nil {
+			return err
+		}
+		s.Late = len(untold)
 		s.Cursor, s.Waiting = at.N, map[casework.BalaiCode]time.Time{}
 		rows, err := pendingOf(tx, func(outRow) bool { return true })
 		for _, r := range rows {

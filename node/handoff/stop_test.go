@@ -245,8 +245,8 @@ func FuzzStopAndHide(f *testing.F) {
 		h, there := mgl.moves(id, srk)
 		for _, kind := range []string{"handoff stop", "hide case", "still hidden"} {
 			text := fmt.Appendf(nil, `{"courier":%q,"kind":%q,"body":{"handoff":%q,"handle":%q,%s}}`, newID(), kind, h, mgl.theCase(id).Handle, fields)
-			_, _ = mgl.post.Hear(t.Context(), "GWA", text) // all are refused or ignored
-			_, _ = srk.post.Hear(t.Context(), "GWA", text)
+			_ = mgl.post.Hear(t.Context(), "GWA", text) // all are refused or ignored
+			_ = srk.post.Hear(t.Context(), "GWA", text)
 		}
 		if mgl.isHidden(id) || srk.theCase(there).NeedsGrant() || srk.isRestricted(there) || !srk.get(h).Stopped.IsZero() {
 			t.Error("a stranger to the case was believed")

@@ -1,6 +1,7 @@
 package handoff_test
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/ed25519"
@@ -27,6 +28,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/handoff"
+	"serasi/node/loop"
 	"serasi/node/nodetest/wait"
 	"serasi/node/room"
 	"serasi/replication/ledger"
@@ -100,12 +102,13 @@ type balai struct {
 	desk  *handoff.Service
 	cases *caseload.Cases
 
-	post  *courier.Courier  // delivers only when a test says so
-	point func(string) bool // true: the node crashes there
-	armed atomic.Bool       // point is asked
-	stop  func()
-	short func(int64) int64 // how much of a packet gets through; nil: all
-	waits time.Duration     // between two tries, if not 0
+	post    *courier.Courier                // delivers only when a test says so
+	started atomic.Pointer[courier.Courier] // post, for other goroutines
+	point   func(string) bool               // true: the node crashes there
+	armed   atomic.Bool                     // point is asked
+	stop    func()
+	short   func(int64) int64 // how much of a packet gets through; nil: all
+	waits   time.Duration     // between two tries, if not 0
 }
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -389,17 +392,29 @@ func (p peers) FetchPacket(ctx context.Context, from casework.BalaiCode, name st
 	return done, err
 }
 
-func (p peers) Tell(ctx context.Context, to casework.BalaiCode, text []byte) error {
-	there := p.balai.world.balai[to]
-	desk, alive := there.current()
-	if err := p.err(); err != nil || p.isCut() || there.isCut() || alive.err() != nil {
-		return errors.Join(errors.New("not reachable"), err)
+// onlyLate marks the context of deliverLate.
+type onlyLate struct{}
+
+// deliverLate lets late notices travel by themselves. All other messages wait until a test delivers them.
+func deliverLate(ctx context.Context, desk *handoff.Service, post *courier.Courier) {
+	ctx = context.WithValue(ctx, onlyLate{}, true)
+	for range loop.Every(ctx, 10*time.Millisecond, nil) {
+		if s, err := desk.Status(); err == nil && s.Late > 0 {
+			_ = post.Deliver(ctx) // fails while the node lies dead
+		}
 	}
-	mine, err := desk.Hear(ctx, p.code, text)
-	if !mine {
-		return casework.Invalid.Because("this is neither a question nor an answer")
+}
+
+func (b *balai) carry(ctx context.Context, to casework.BalaiCode, text []byte) error {
+	there := b.balai[to]
+	late := bytes.Contains(text, []byte(`"kind":"late notice"`))
+	if !late && ctx.Value(onlyLate{}) == nil {
+		return there.post.Hear(ctx, b.code, text)
 	}
-	return err
+	if !late || b.isCut() || there.isCut() {
+		return errors.New("not reachable")
+	}
+	return there.started.Load().Hear(ctx, b.code, text)
 }
 
 // current is the incarnation of a node as others meet it.
@@ -468,12 +483,12 @@ func (b *balai) start() {
 	b.life, b.desk, b.cases = alive, desk, cases
 	b.incMu.Unlock()
 	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		desk.Run(ctx)
-	}()
-	b.stop = sync.OnceFunc(func() { cancel(); <-done })
+	post := b.post
+	b.started.Store(post)
+	var running sync.WaitGroup
+	running.Go(func() { desk.Run(ctx) })
+	running.Go(func() { deliverLate(ctx, desk, post) })
+	b.stop = sync.OnceFunc(func() { cancel(); running.Wait() })
 	b.t.Cleanup(b.stop)
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/peer"
 )
 
 const (
@@ -47,7 +48,8 @@ type ward struct {
 }
 
 // Answer does what another balai asks of its keeper. The caller is proven, and reaches only its own shelf.
-func (s *Service) Answer(ctx context.Context, caller casework.BalaiCode, message []byte) ([]byte, error) {
+func (s *Service) Answer(ctx context.Context, from peer.Caller, message []byte) ([]byte, error) {
+	caller := from.Balai
 	var r request
 	data, err := decodeMessage(message, &r)
 	if err != nil || r.From < 0 || len(r.Links) > linksACall || !casework.IsBalai(caller) {
@@ -55,6 +57,9 @@ func (s *Service) Answer(ctx context.Context, caller casework.BalaiCode, message
 	}
 	if s.every < 0 {
 		return nil, errNothingKept()
+	}
+	if !from.MayAct && !slices.Contains(asksOfARestore, r.Ask) {
+		return nil, casework.Unavailable.Because("this node was restored and is still catching up with the ledger")
 	}
 	w, err := s.ward(caller, r.Ask == askPut)
 	if err != nil {

@@ -24,6 +24,9 @@ const (
 	askNoes    = "noes"     // give that list, from a byte on
 )
 
+// asksOfARestore only read. A machine may ask them before the ledger lists it.
+var asksOfARestore = []string{askHolding, askNoes, askLinks, askGet}
+
 const (
 	chunkBytes  = 32 << 10  // 8 s on the poorest line; a batch waits for one at most
 	handedBytes = 256 << 10 // in one answer to a balai that has nothing else to do

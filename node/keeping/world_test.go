@@ -22,6 +22,7 @@ import (
 	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/nodetest/wait"
+	"serasi/node/peer"
 	"serasi/node/store"
 	"serasi/node/vault"
 	"serasi/replication/ledger"
@@ -126,7 +127,7 @@ func (b *balai) AskKeeper(ctx context.Context, keeper casework.BalaiCode, messag
 	if b.change(func() { silent = b.silent[keeper] || b.standing[keeper] != ledger.Active }); silent {
 		return nil, casework.Unavailable.Because("the line is cut")
 	}
-	answer, err := b.of(keeper).Answer(ctx, b.code, message)
+	answer, err := b.of(keeper).Answer(ctx, peer.Caller{Balai: b.code, Incarnation: "1", MayAct: true}, message)
 	b.mu.Lock()
 	b.bytes[keeper] += len(message) + len(answer)
 	tamper := b.tamper

@@ -57,7 +57,7 @@ func (a Applicant) Call(cfg folder.Config) (*Caller, error) {
 }
 
 func newCaller(cfg folder.Config, port *link.Port, members []folder.Peer) (*Caller, error) {
-	c := &Caller{cfg: cfg, port: port, client: rpc.NewClient(port)}
+	c := &Caller{cfg: cfg, port: port, client: rpc.NewClient(port, "")}
 	if len(members) == 0 {
 		return c, nil
 	}

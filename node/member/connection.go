@@ -89,7 +89,7 @@ func (c *Connection) openPort() (err error) {
 	c.way.surveyed = time.Now()
 	c.SetCarrying(c.cfg)
 	c.port.SeekCarriers(c.id.Closed)
-	c.public, c.cert, c.client = c.id.PublicKey(), certificateOf(c.id.Code, c.id.TLS), rpc.NewClient(c.port)
+	c.public, c.cert, c.client = c.id.PublicKey(), certificateOf(c.id.Code, c.id.TLS), rpc.NewClient(c.port, c.id.Raft.String())
 	return nil
 }
 
@@ -124,7 +124,7 @@ func portConfig(f *folder.Folder, id folder.Identity, registry *link.Registry) (
 
 func (c *Connection) openLedger() (err error) {
 	conf := ledgerConfig(c.folder, c.id)
-	conf.Network, conf.Forward = RaftNetwork{c.port}, forwarder{c.client}
+	conf.Network, conf.Forward = RaftNetwork{c.port}, forwarder{c.client, c.port}
 	conf.Skew, conf.Foremost, conf.Closed = c.ClockSkew, c.foremostClock, c.isClosed
 	conf.Fatal, conf.Log = c.rooms.LedgerFailed, c.log
 	c.ledger, err = replication.Open(conf)
@@ -184,14 +184,12 @@ func ledgerConfig(f *folder.Folder, id folder.Identity) replication.Config {
 // serve answers other members and newcomers.
 func (c *Connection) serve() (err error) {
 	c.server, err = rpc.Serve(rpc.ServerConfig{
-		Port:      c.port,
-		Ledger:    ledgerService{c.ledger, c.rooms.Tracer},
-		Packets:   releasePackets{c.rooms.GiveRelease, releasePackets{c.rooms.GiveMonths, packetService{c.rooms.Handoffs, c.rooms.Tracer}}},
-		Status:    statusService{c.ledger, c.clock, c.cfg.Version},
-		Inquiries: inquiryService{c.rooms.Directory, c.rooms.Handoffs, c.rooms.Courier},
-		Keeper:    keeperService(c.rooms.Keep),
-		Relay:     relayService(c.rooms.Relay),
-		Log:       c.log,
+		Port:         c.port,
+		Handlers:     c.handlers(),
+		Incarnations: ledgerIncarnations{c.ledger, c.id.Raft},
+		Budget:       callBudget{c.rooms.Courier.Budget()},
+		FormerKeys:   c.ledger.EventsForFormer,
+		Log:          c.log,
 	})
 	if err != nil {
 		return fmt.Errorf("serve other balai: %w", err)

@@ -31,6 +31,7 @@
 //	way.go                 whether they can, and carrying for those who cannot
 //	statements.go          what each member states of itself, and all keep
 //	releases.go            how new programs get from member to member
+//	calls.go               which feature answers each call of another member
 //	peers.go, gossip.go    calls between nodes, and what they tell each other unasked
 //	keepers.go             calls to the keepers, also of a machine that has no store yet
 //	views.go, impact.go    members, history and the effect of a motion, for people

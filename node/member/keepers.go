@@ -3,24 +3,12 @@ package member
 import (
 	"context"
 
-	"serasi/federation/rpc"
 	"serasi/node/casework"
 	"serasi/replication/ledger"
 )
 
 // keepingTopic is the topic under which members state whose copies they keep.
 const keepingTopic = "keeping"
-
-// keeperService answers a balai that this one keeps.
-type keeperService func(context.Context, casework.BalaiCode, []byte) ([]byte, error)
-
-func (s keeperService) Keep(ctx context.Context, caller string, request []byte) ([]byte, error) {
-	if s == nil {
-		return nil, rpc.NotFound.Because("this node keeps no copies")
-	}
-	answer, err := s(ctx, casework.BalaiCode(caller), request)
-	return answer, toPeer(err)
-}
 
 // AskKeeper carries a request to a balai that keeps this one.
 func (m *Member) AskKeeper(ctx context.Context, keeper casework.BalaiCode, request []byte) ([]byte, error) {

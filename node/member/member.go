@@ -14,6 +14,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/peer"
 	"serasi/node/trace"
 	"serasi/replication/ledger"
 )
@@ -43,10 +44,9 @@ type Rooms struct {
 	Directory    *directory.Directory
 	Courier      *courier.Courier
 	Tracer       *trace.Tracer
-	GiveRelease  func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
-	GiveMonths   func(to casework.BalaiCode, name string) (content []byte, ours bool, err error)
+	Fetchable    []Fetchable
 	CaseStates   func() (map[casework.State]int, error)                               // counts the local cases
-	Keep         func(context.Context, casework.BalaiCode, []byte) ([]byte, error)    // answers a balai that this one keeps
+	Keep         func(context.Context, peer.Caller, []byte) ([]byte, error)           // answers a balai that this one keeps
 	Relay        func(context.Context, casework.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
 	CannotStore  func() bool                                                          // the disk is full or hangs
 	LedgerFailed func(error)                                                          // the replicated log stopped for good

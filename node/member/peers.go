@@ -6,10 +6,9 @@ import (
 	"io"
 	"time"
 
+	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/casework"
-	"serasi/node/courier"
-	"serasi/node/directory"
 	"serasi/node/handoff"
 	"serasi/node/trace"
 	"serasi/replication"
@@ -83,7 +82,10 @@ func toPeer(err error) error {
 }
 
 // forwarder calls other nodes for the replicated log.
-type forwarder struct{ client *rpc.Client }
+type forwarder struct {
+	client *rpc.Client
+	port   *link.Port
+}
 
 func (f forwarder) Propose(ctx context.Context, leader string, proposal []byte) ([]byte, error) {
 	b, err := f.client.Propose(ctx, leader, proposal)
@@ -97,6 +99,9 @@ func (f forwarder) ReadIndex(ctx context.Context, leader string) (replication.Re
 
 func (f forwarder) Events(ctx context.Context, peer string, from uint64) ([]byte, error) {
 	parts, err := f.client.FetchEvents(ctx, peer, from, 1)
+	if err != nil && f.port.Refuses(peer) {
+		return f.client.FetchAsFormer(ctx, peer, from)
+	}
 	if err != nil || len(parts) == 0 {
 		return nil, err
 	}
@@ -117,9 +122,9 @@ type ledgerService struct {
 	tracer *trace.Tracer
 }
 
-func (s ledgerService) Propose(ctx context.Context, caller string, entry []byte) ([]byte, error) {
+func (s ledgerService) Propose(ctx context.Context, caller rpc.Caller, entry []byte) ([]byte, error) {
 	end := s.order(entry)
-	b, err := s.log.Receive(ctx, caller, entry)
+	b, err := s.log.Receive(ctx, caller.Member, entry)
 	end(err)
 	return b, toPeer(err)
 }
@@ -136,36 +141,17 @@ func (s ledgerService) order(entry []byte) (end func(error)) {
 	return func(error) {}
 }
 
-func (s ledgerService) ReadIndex(ctx context.Context, _ string) (rpc.ReadIndex, error) {
+func (s ledgerService) ReadIndex(ctx context.Context, _ rpc.Caller) (rpc.ReadIndex, error) {
 	r, err := s.log.ReadIndex(ctx)
 	return rpc.ReadIndex{Term: s.log.Status().Term, Index: r.Index, Event: r.Event}, toPeer(err)
 }
 
-func (s ledgerService) Fetch(_ context.Context, _ string, from uint64, _ int) ([][]byte, error) {
+func (s ledgerService) Fetch(_ context.Context, _ rpc.Caller, from uint64, _ int) ([][]byte, error) {
 	b, err := s.log.Events(from)
 	if err != nil || len(b) == 0 {
 		return nil, toPeer(err)
 	}
 	return [][]byte{b}, nil
-}
-
-// inquiryService receives what other balai ask before a handoff, their notices
-// that a case which came from them has additions, and the messages of their courier.
-type inquiryService struct {
-	directory *directory.Directory
-	handoffs  *handoff.Service
-	courier   *courier.Courier
-}
-
-func (s inquiryService) Hear(ctx context.Context, caller string, message []byte) error {
-	taken, err := s.handoffs.Hear(ctx, casework.BalaiCode(caller), message)
-	if !taken {
-		taken, err = s.courier.Hear(ctx, casework.BalaiCode(caller), message)
-	}
-	if !taken {
-		err = s.directory.Hear(ctx, casework.BalaiCode(caller), message)
-	}
-	return toPeer(err)
 }
 
 // packetService opens sealed packets for other nodes.
@@ -174,9 +160,9 @@ type packetService struct {
 	tracer   *trace.Tracer
 }
 
-func (s packetService) OpenPacket(ctx context.Context, caller, name string) (rpc.Packet, error) {
+func (s packetService) OpenPacket(ctx context.Context, caller rpc.Caller, name string) (rpc.Packet, error) {
 	end := s.tracer.Step(name, "give packet")
-	content, size, digest, err := s.handoffs.OpenPacket(ctx, casework.BalaiCode(caller), name)
+	content, size, digest, err := s.handoffs.OpenPacket(ctx, callerOf(caller).Balai, name)
 	if errors.Is(err, handoff.ErrLost) {
 		err = rpc.Lost.Because("the packet of this handoff is not here any more")
 	}

@@ -206,7 +206,7 @@ func pingMembers(ctx context.Context, f *folder.Folder, members []ledger.Member)
 	}
 	port.SetGuide(ways)
 	port.SetOffer(offerOf(f.Config)) // this may be the only survivor that they can dial
-	client := rpc.NewClient(port)
+	client := rpc.NewClient(port, "")
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
 	defer cancel()
 	var asking sync.WaitGroup

@@ -1,12 +1,7 @@
 package member
 
 import (
-	"bytes"
-	"context"
-	"crypto/sha256"
-
 	"serasi/federation"
-	"serasi/federation/rpc"
 	"serasi/node/casework"
 )
 
@@ -54,21 +49,3 @@ func (m *Member) Heard() (heard []casework.BalaiCode) {
 	}
 	return heard
 }
-
-// releasePackets answers for the pieces of a release or the months of the country, and passes all other names on.
-type releasePackets struct {
-	give   func(to casework.BalaiCode, name string) ([]byte, bool, error)
-	others rpc.Packets
-}
-
-func (r releasePackets) OpenPacket(ctx context.Context, caller, name string) (rpc.Packet, error) {
-	content, ours, err := r.give(casework.BalaiCode(caller), name)
-	if !ours {
-		return r.others.OpenPacket(ctx, caller, name)
-	}
-	return rpc.Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, toPeer(err)
-}
-
-type inMemory struct{ *bytes.Reader }
-
-func (inMemory) Close() error { return nil }

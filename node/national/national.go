@@ -10,12 +10,12 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/json"
-	"io"
 	"sync/atomic"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/directory"
+	"serasi/node/peer"
 	"serasi/node/report"
 	"serasi/node/room"
 )
@@ -35,8 +35,7 @@ type Members interface {
 	// StatedMonths returns what each member told last, and the others that are heard now. Members of
 	// an earlier release tell nothing. The error says that this node is no member yet.
 	StatedMonths() (notices map[casework.BalaiCode][]byte, heard []casework.BalaiCode, err error)
-	// FetchPacket asks Give of another member.
-	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
+	peer.Fetcher
 }
 
 // Config is what a Service needs. All but Poll and GoBetween is required.

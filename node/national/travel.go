@@ -1,7 +1,6 @@
 package national
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/ed25519"
@@ -19,6 +18,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/loop"
+	"serasi/node/peer"
 	"serasi/node/report"
 )
 
@@ -26,19 +26,17 @@ import (
 // signer or its go-between, or with anybody if the signer cannot be reached; and everybody compares with somebody at the
 // start and four times a day. A comparison only fetches, in three steps:
 //
-//	nas:            a line for each month: the month and a digest of its ids
-//	nas:MONTH       the ids of that month
-//	nas:MONTH + ID  one statement
+//	(nothing)   a line for each month: the month and a digest of its ids
+//	MONTH       the ids of that month
+//	MONTH + ID  one statement
 const (
-	namePrefix = "nas:"
 	monthChars = len(firstMonth)
 
 	compareEvery  = 1440             // looks: six hours
 	lostAfter     = 4 * compareEvery // a statement of this node that nobody has brought back
 	fewToCompare  = 3                // members, after a start
 	goBetweenLags = 2                // looks that a go-between is given to fetch a month itself
-	maxAnswer     = 1 << 20
-	patience      = time.Minute // for one answer
+	patience      = time.Minute      // for one answer
 
 	noticeRow = "national notice" // in Settings
 )
@@ -282,14 +280,7 @@ func (s *Service) take(ctx context.Context, m Month, text []byte) (signer casewo
 func (s *Service) ask(ctx context.Context, from casework.BalaiCode, what string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	var answer bytes.Buffer
-	_, err := s.cfg.Members.FetchPacket(ctx, from, hex.EncodeToString([]byte(namePrefix+what)), 0, &answer, func(size int64, _ [32]byte) error {
-		if size > maxAnswer {
-			return fmt.Errorf("an answer of %d bytes", size)
-		}
-		return nil
-	})
-	return answer.Bytes(), err
+	return s.cfg.Members.Fetch(ctx, from, peer.Months, what, 0)
 }
 
 // ids returns those of the statements whose rows begin so, by month.
@@ -310,25 +301,23 @@ func digestOf(ids []string) string {
 	return fmt.Sprintf("%x-%x-%x-%x-%x-%x", s[0:2], s[2:4], s[4:6], s[6:8], s[8:10], s[10:12])
 }
 
-// Give answers a member that compares. It reports false if the name is none of this room's.
-func (s *Service) Give(_ casework.BalaiCode, name string) (content []byte, ours bool, err error) {
-	plain, _ := hex.DecodeString(name) // what is no hex has no prefix either
-	what, ours := strings.CutPrefix(string(plain), namePrefix)
-	if !ours || !slices.Contains([]int{0, monthChars, monthChars + idDigits}, len(what)) {
-		return nil, false, nil
+// Give answers a member that compares.
+func (s *Service) Give(_ context.Context, _ peer.Caller, what string) (content []byte, err error) {
+	if !slices.Contains([]int{0, monthChars, monthChars + idDigits}, len(what)) {
+		return nil, peer.ErrNotFound
 	}
 	if len(what) > monthChars {
 		content, err = s.giveStatement(what[:monthChars], what[monthChars:])
-		return content, true, err
+		return content, err
 	}
 	all, err := s.ids(what)
 	if what != "" {
-		return []byte(strings.Join(all[Month(what)], "\n") + "\n"), true, err
+		return []byte(strings.Join(all[Month(what)], "\n") + "\n"), err
 	}
 	for _, m := range slices.Backward(slices.Sorted(maps.Keys(all))) {
 		content = fmt.Appendln(content, m, digestOf(all[m]))
 	}
-	return append(content, '\n'), true, err
+	return append(content, '\n'), err
 }
 
 func (s *Service) giveStatement(month, id string) ([]byte, error) {

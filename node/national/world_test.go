@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"testing"
@@ -22,6 +21,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/national"
+	"serasi/node/peer"
 	"serasi/node/report"
 	"serasi/node/room/roomtest"
 )
@@ -146,17 +146,12 @@ func (b *balai) StatedMonths() (notices map[casework.BalaiCode][]byte, heard []c
 	return maps.Clone(b.w.notices), heard, nil
 }
 
-func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, _ int64, to io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+func (b *balai) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, _ int64) ([]byte, error) {
 	b.asked[from]++
-	content, ours, err := b.w.of(from).Give(b.code, name)
-	if !ours || len(name) > 64 || b.w.of(from).older {
+	if !slices.Contains([]int{0, 7, 27}, len(name)) || b.w.of(from).older {
 		b.w.Fatalf("%s asks for %q", b.code, name)
 	}
-	if err = errors.Join(err, accept(int64(len(content)), sha256.Sum256(content))); err != nil {
-		return 0, err
-	}
-	n, err := to.Write(content)
-	return int64(n), err
+	return b.w.of(from).Give(ctx, peer.Caller{Balai: b.code}, name)
 }
 
 func (w *world) settle() {

@@ -168,7 +168,7 @@ func (c *Cluster) open(r *Rogue, self link.Identity) {
 	if r.Port, err = link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: self, Registry: registry}); err != nil {
 		c.T.Fatal(err)
 	}
-	r.Client = rpc.NewClient(r.Port)
+	r.Client = rpc.NewClient(r.Port, r.Raft.String())
 	c.T.Cleanup(func() {
 		if err := errors.Join(r.Client.Close(), r.Port.Close()); err != nil {
 			c.T.Error(err)

@@ -57,7 +57,7 @@ func FuzzListReturn(f *testing.F) {
 			return tx.Put(table.Settings, casework.NodeOwner, "courier life", courier.Life{Incarnation: "an earlier one"})
 		}), nil)
 		text := fmt.Appendf(nil, `{"courier":%q,"kind":"disaster list returned","body":{"trip":%q,%s}}`, d.newID(), d.ID, fields)
-		_, _ = srk.courier.Hear(t.Context(), "MGL", text) // most are refused
+		_ = srk.courier.Hear(t.Context(), "MGL", text) // most are refused
 		if _, p, err := srk.Person(t.Context(), head, d.ID, "SRK-001"); err != nil || p.Initials != "K." || p.Need != "device" {
 			t.Error(p, err)
 		}

@@ -80,8 +80,7 @@ func (d *disaster) newBalai(self code) *balai {
 		if d.wire += string(text); d.old == to && !strings.Contains(string(text), `"kind":"disaster list"`) {
 			return casework.Invalid
 		}
-		_, err := d.at[to].courier.Hear(ctx, self, text)
-		return err
+		return d.at[to].courier.Hear(ctx, self, text)
 	}
 	var err error
 	b.courier, err = courier.New(courier.Config{
@@ -235,7 +234,7 @@ func FuzzListUpdate(f *testing.F) {
 		d.meet("SRK")
 		send := func(from code) {
 			text := fmt.Appendf(nil, `{"courier":%q,"kind":"disaster list","body":{"trip":%q,%s}}`, d.newID(), d.ID, fields)
-			_, _ = d.at["SRK"].courier.Hear(t.Context(), from, text) // most are refused
+			_ = d.at["SRK"].courier.Hear(t.Context(), from, text) // most are refused
 		}
 		send("BKS") // not invited
 		d.wantList("SRK", "SRK-001 K.Karto[]")

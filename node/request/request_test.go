@@ -221,7 +221,7 @@ func FuzzMessagesOfAnotherBalai(f *testing.F) {
 		body = strings.ReplaceAll(body, "ID", string(b.list(desk)[0].ID))
 		for i, kind := range []string{"public request", "public request news", "public request check"} {
 			text, _ := json.Marshal(map[string]any{"courier": fmt.Sprintf("%032d", i), "kind": kind, "body": json.RawMessage(body)})
-			_, _ = b.post.Hear(ctx, "SRK", text)
+			_ = b.post.Hear(ctx, "SRK", text)
 		}
 		b.pass(0)
 		b.list(head)

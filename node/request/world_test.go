@@ -121,7 +121,7 @@ func (b *balai) startWithoutIndex(self casework.BalaiCode) {
 				return w.line
 			}
 			w.wire += string(text)
-			return errOf(map[casework.BalaiCode]*balai{"BKS": w.bks, "GWA": w.gwa, "SRK": w.srk}[to].post.Hear(ctx, self, text))
+			return map[casework.BalaiCode]*balai{"BKS": w.bks, "GWA": w.gwa, "SRK": w.srk}[to].post.Hear(ctx, self, text)
 		},
 	}))
 	b.Service = must(request.New(request.Config{

@@ -5,28 +5,22 @@
 package spread
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"io"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/council"
+	"serasi/node/peer"
 )
 
 const (
 	listBytes = 512 << 10
 	patience  = 2 * time.Minute // a line of 32 kbit/s needs a quarter of it for 128 KiB
 )
-
-// A Fetcher copies a packet from another member.
-type Fetcher interface {
-	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
-}
 
 // Checksum is the SHA-256 of b in hex, and the name by which it is fetched.
 func Checksum(b []byte) string {
@@ -35,17 +29,14 @@ func Checksum(b []byte) string {
 }
 
 // Fetch returns a packet of at most so many bytes from offset on, also what came of it before an error.
-func Fetch(ctx context.Context, f Fetcher, from casework.BalaiCode, name string, offset, most int64) ([]byte, error) {
+func Fetch(ctx context.Context, f peer.Fetcher, from casework.BalaiCode, call peer.Call, name string, offset, most int64) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	var got bytes.Buffer
-	_, err := f.FetchPacket(ctx, from, name, offset, &got, func(size int64, _ [32]byte) error {
-		if size > most {
-			return fmt.Errorf("%s offers %d bytes where %d are the most", from, size, most)
-		}
-		return nil
-	})
-	return got.Bytes(), err
+	got, err := f.Fetch(ctx, from, call, name, offset)
+	if size := offset + int64(len(got)); size > most {
+		return nil, fmt.Errorf("%s offers %d bytes where %d are the most", from, size, most)
+	}
+	return got, err
 }
 
 // Lists remembers which lists add nothing any more. The zero value has read none. One goroutine uses it.
@@ -66,7 +57,7 @@ func (l *Lists) Judged(officers council.Council, own string) {
 // ReadOne gives take the first list that a member states and that was not read yet: most of the others have
 // the same. stated returns a member's checksum, or "". If take fails the list is read again. Call Judged first.
 func (l *Lists) ReadOne(
-	ctx context.Context, f Fetcher, heard []casework.BalaiCode, stated func(casework.BalaiCode) string,
+	ctx context.Context, f peer.Fetcher, call peer.Call, heard []casework.BalaiCode, stated func(casework.BalaiCode) string,
 	take func(from casework.BalaiCode, list []byte) error,
 ) error {
 	i := slices.IndexFunc(heard, func(code casework.BalaiCode) bool { return stated(code) != "" && !l.read[stated(code)] })
@@ -74,7 +65,7 @@ func (l *Lists) ReadOne(
 		return nil
 	}
 	checksum := stated(heard[i])
-	text, err := Fetch(ctx, f, heard[i], checksum, 0, listBytes)
+	text, err := Fetch(ctx, f, heard[i], call, checksum, 0, listBytes)
 	if err != nil || Checksum(text) != checksum {
 		return nil // it is away, or has a newer list and will say so; another may have this one
 	}

@@ -1,50 +1,39 @@
 package tracing
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"io"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/peer"
 )
 
 // The asker fetches each evaluation over the connection that has brought its blinded keys. If the holder
 // sent it, that would take a second connection, whose handshake costs more bytes than the whole question.
 const (
-	evaluationName = "747261636521" // and the id of the question. Names are hex, and this is "trace!"
-	maxEvaluation  = 1 << 10
-	fetchPatience  = 30 * time.Second
-	maxMissed      = 5
+	fetchPatience = 30 * time.Second
+	maxMissed     = 5
 )
 
-// Peers are the other balai.
-type Peers interface {
-	// FetchPacket asks Give of one of them.
-	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
-}
-
-// Give returns to a balai the evaluation of its own question. It reports false if the name is of something else.
-func (s *Service) Give(to casework.BalaiCode, name string) (content []byte, ours bool, err error) {
-	id, ours := strings.CutPrefix(name, evaluationName)
-	if !ours || !casework.IsID(id) {
-		return nil, false, nil
+// Give returns to a balai the evaluation of its own question.
+func (s *Service) Give(_ context.Context, from peer.Caller, id string) (content []byte, err error) {
+	if !casework.IsID(id) {
+		return nil, peer.ErrNotFound
 	}
 	var h heardRow
 	err = s.cfg.Store.View(func(tx casework.Tx) error {
-		_, err := tx.Get(table.TracingHeard, casework.NodeOwner, heardID(to, id), &h)
+		_, err := tx.Get(table.TracingHeard, casework.NodeOwner, heardID(from.Balai, id), &h)
 		return err
 	})
 	if err == nil && h.Evaluated == nil {
 		err = errNoMatter
 	}
-	return h.Evaluated, true, err
+	return h.Evaluated, err
 }
 
 // Fetch gets the evaluations that are ready, and queues the seal for each. Run calls it; it must not be called concurrently.
@@ -80,18 +69,12 @@ func (s *Service) Fetch(ctx context.Context) error {
 func (s *Service) fetchOne(ctx context.Context, from casework.BalaiCode, id string) []byte {
 	ctx, cancel := context.WithTimeout(ctx, fetchPatience)
 	defer cancel()
-	var evaluated bytes.Buffer
-	_, err := s.cfg.Peers.FetchPacket(ctx, from, evaluationName+id, 0, &evaluated, func(size int64, _ [32]byte) error {
-		if size > maxEvaluation {
-			return errBadMessage
-		}
-		return nil
-	})
+	evaluated, err := s.cfg.Peers.Fetch(ctx, from, peer.TracingEvaluation, id, 0)
 	if err != nil {
 		s.cfg.Log.Info("the evaluation of a question did not come", "balai", from, "err", err)
 		return nil
 	}
-	return evaluated.Bytes()
+	return evaluated
 }
 
 // takeEvaluation leaves the waiting for a line to the courier: if none has come, the blinded keys go again.

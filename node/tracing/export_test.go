@@ -4,5 +4,3 @@ import "serasi/node/casework"
 
 // KeyTexts are what a question blinds. If search.Fold changed them, balai of two releases would miss each other.
 func KeyTexts(k Keys) []string { return casework.StringsOf(k.all()...) }
-
-const EvaluationName = evaluationName

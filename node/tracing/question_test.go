@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/peer"
 	"serasi/node/room"
 	"serasi/node/tracing"
 	"serasi/node/tracing/blind"
@@ -298,10 +299,10 @@ func TestAQuestionIsLookedUpOnce(t *testing.T) {
 	w.is(say("blinded", make([]byte, 128)), casework.NotFound)
 	request := blind.NewRequest(slices.Repeat([][]byte{[]byte("nik " + nik)}, blind.Inputs), blind.NewSeed())
 	w.is(say("blinded", must(request.Blinded())), nil)
-	if _, _, err := w.bks.Give("OLD", tracing.EvaluationName+id); err == nil {
+	if _, err := w.bks.Give(t.Context(), peer.Caller{Balai: "OLD"}, id); err == nil {
 		t.Error("another balai gets the evaluation")
 	}
-	evaluated, _, err := w.bks.Give("SRK", tracing.EvaluationName+id)
+	evaluated, err := w.bks.Give(t.Context(), peer.Caller{Balai: "SRK"}, id)
 	var stated struct{ Key []byte }
 	w.is(cmp.Or(err, json.Unmarshal(w.stated["BKS"], &stated)), nil)
 	sealed := must(blind.Seal(must(request.Finalize(stated.Key, evaluated)), []byte("consent\n0271\nRatna")))

@@ -22,6 +22,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/loop"
+	"serasi/node/peer"
 	"serasi/node/room"
 )
 
@@ -45,7 +46,7 @@ type Config struct {
 	room.Base
 	Cases   *caseload.Cases
 	Courier *courier.Courier
-	Peers   Peers
+	Peers   peer.Fetcher
 	Members func() []casework.BalaiCode // the balai that have a node and cases
 	// State signs and spreads this balai's statement, and Stated returns the newest of each balai.
 	State  func(body []byte) error

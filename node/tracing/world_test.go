@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"iter"
 	"maps"
 	"slices"
@@ -20,6 +19,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/peer"
 	"serasi/node/room"
 	"serasi/node/room/roomtest"
 	"serasi/node/tracing"
@@ -135,7 +135,7 @@ func (b *balai) start() {
 		Incarnations: func() map[code]string { return map[code]string{"SRK": b.srk.life, "BKS": b.bks.life, "OLD": "1"} },
 	}))
 	b.Service = must(tracing.New(tracing.Config{
-		Base: base, Cases: b.cases, Courier: b.courier, Peers: b, Members: members, Phone: func(code) string { return "0271 000" },
+		Base: base, Cases: b.cases, Courier: b.courier, Peers: fetcher{b}, Members: members, Phone: func(code) string { return "0271 000" },
 		Stated: func() map[code][]byte { return maps.Clone(b.stated) },
 		State: func(body []byte) error {
 			b.stated[b.code], b.wire = body, append(b.wire, fmt.Sprintf("%s states %s", b.code, body))
@@ -154,23 +154,22 @@ func (b *balai) tell(ctx context.Context, to code, text []byte) error {
 	case b.cut:
 		return errors.New("no line")
 	}
-	_, err := other.courier.Hear(ctx, b.code, text)
+	err := other.courier.Hear(ctx, b.code, text)
 	b.wire = append(b.wire, fmt.Sprintf("%s says %s: %v", b.code, text, err))
 	return err
 }
 
-func (b *balai) FetchPacket(_ context.Context, from code, name string, _ int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+// fetcher is the connection over which a balai fetches evaluations.
+type fetcher struct{ *balai }
+
+func (b fetcher) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, _ int64) ([]byte, error) {
 	if b.cut || b.dropping {
-		return 0, errors.New("no line")
+		return nil, errors.New("no line")
 	}
 	other, _ := casework.First(b.both(), func(other *balai) bool { return other.code == from })
-	content, ours, err := other.Give(b.code, name)
-	b.wire = append(b.wire, fmt.Sprintf("%s gives %x: %v, %v", from, content, ours, err))
-	if err = errors.Join(err, accept(int64(len(content)), [32]byte{})); err != nil {
-		return 0, err
-	}
-	n, err := w.Write(content)
-	return int64(n), err
+	content, err := other.Give(ctx, peer.Caller{Balai: b.code}, name)
+	b.wire = append(b.wire, fmt.Sprintf("%s gives %x: %v", from, content, err))
+	return content, err
 }
 
 // A watchedStore notes each commit, and each table that is read.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"io"
 	"log/slog"
 	"os"
 	"reflect"
@@ -17,6 +16,7 @@ import (
 	"serasi/node/council"
 	"serasi/node/health"
 	"serasi/node/loop"
+	"serasi/node/peer"
 )
 
 // Config is what a Service needs.
@@ -40,7 +40,7 @@ type Members interface {
 	StateReleases(body []byte) error
 	// StatedReleases returns what each member last stated, and which of them can be asked now.
 	StatedReleases() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode)
-	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error)
+	peer.Fetcher
 }
 
 // Node decides who may do what, and keeps the audit trail.

@@ -14,6 +14,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/loop"
+	"serasi/node/peer"
 	"serasi/node/spread"
 )
 
@@ -117,7 +118,7 @@ func (s *Service) look(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	s.trip.lists.Judged(officers, own.List)
-	err = s.trip.lists.ReadOne(ctx, s.cfg.Members, heard, func(code casework.BalaiCode) string { return stocks[code].List }, s.takeList)
+	err = s.trip.lists.ReadOne(ctx, s.cfg.Members, peer.Releases, heard, func(code casework.BalaiCode) string { return stocks[code].List }, s.takeList)
 	b, built := current.For(Platform)
 	if !built || own.holds(b) || !current.Made.After(s.cfg.Made) {
 		return false, err
@@ -164,7 +165,7 @@ func (s *Service) fetchPiece(ctx context.Context, b Build, holders []casework.Ba
 		return false, errNoRoom
 	}
 	from, start := t.source, have-have%pieceBytes
-	data, err := spread.Fetch(ctx, s.cfg.Members, from, fmt.Sprintf("%s%08x", b.Package[:markDigits], have/pieceBytes), have-start, min(pieceBytes, b.Bytes-start))
+	data, err := spread.Fetch(ctx, s.cfg.Members, from, peer.Releases, fmt.Sprintf("%s%08x", b.Package[:markDigits], have/pieceBytes), have-start, min(pieceBytes, b.Bytes-start))
 	if err != nil || have+int64(len(data)) != min(start+pieceBytes, b.Bytes) {
 		t.source = "" // busy, away or slow
 	}
@@ -188,29 +189,28 @@ func (s *Service) fetchPiece(ctx context.Context, b Build, holders []casework.Ba
 	return err == nil, err
 }
 
-// Give returns the list or the piece that a member asks for by name. It reports false if the
-// name is none of these. Only the packages of the current release leave.
-func (s *Service) Give(to casework.BalaiCode, name string) (content []byte, ours bool, err error) {
+// Give returns the list or the piece that a member asks for by name. Only the packages of the current release leave.
+func (s *Service) Give(_ context.Context, from peer.Caller, name string) (content []byte, err error) {
 	if len(name) != nameDigits {
-		return nil, false, nil
+		return nil, peer.ErrNotFound
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.take() != nil {
-		return nil, false, nil
+		return nil, peer.ErrNotFound
 	}
 	if name == Checksum(s.text) {
-		return s.text, true, nil
+		return s.text, nil
 	}
 	current, _ := s.list.current()
 	for _, b := range current.Builds {
 		n, err := strconv.ParseUint(name[markDigits:], 16, 32)
 		if start := int64(n) * pieceBytes; err == nil && b.Package[:markDigits] == name[:markDigits] && start < b.Bytes && s.shelf.has(b) == b.Bytes {
-			content, err = s.piece(to, b, start)
-			return content, true, err
+			content, err = s.piece(from.Balai, b, start)
+			return content, err
 		}
 	}
-	return nil, false, nil
+	return nil, peer.ErrNotFound
 }
 
 // piece reads one piece for a member that has a place, or gets one. The caller holds mu.

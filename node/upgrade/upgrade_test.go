@@ -19,6 +19,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/council"
+	"serasi/node/peer"
 	"serasi/node/upgrade"
 	"serasi/node/upgrade/upgradetest"
 )
@@ -115,18 +116,15 @@ func (b *balai) StatedReleases() (stated map[casework.BalaiCode][]byte, heard []
 	return stated, slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return code == b.cfg.Self })
 }
 
-func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
+func (b *balai) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, offset int64) ([]byte, error) {
 	var other *balai
 	b.f.with(func() { other = b.f.nodes[from] })
 	if other == nil {
-		return 0, casework.Unavailable
+		return nil, casework.Unavailable
 	}
-	content, ours, err := other.Give(b.cfg.Self, name)
-	if !ours || err != nil {
-		return 0, errors.Join(casework.NotFound, err)
-	}
-	if err := accept(int64(len(content)), [32]byte{}); err != nil {
-		return 0, err
+	content, err := other.Give(ctx, peer.Caller{Balai: b.cfg.Self}, name)
+	if err != nil {
+		return nil, err
 	}
 	rest := slices.Clone(content[offset:])
 	b.f.with(func() {
@@ -137,7 +135,7 @@ func (b *balai) FetchPacket(_ context.Context, from casework.BalaiCode, name str
 			b.f.moved += len(rest)
 		}
 	})
-	return io.Copy(w, bytes.NewReader(rest))
+	return rest, nil
 }
 
 // A built release has three pieces.
@@ -189,7 +187,7 @@ func (b *balai) packages() []string {
 }
 
 func (b *balai) gives(to casework.BalaiCode, r built) bool {
-	piece, _, _ := b.Give(to, upgrade.Checksum(r.deb)[:56]+"00000000")
+	piece, _ := b.Give(context.Background(), peer.Caller{Balai: to}, upgrade.Checksum(r.deb)[:56]+"00000000")
 	return len(piece) > 0
 }
 

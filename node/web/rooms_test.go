@@ -19,6 +19,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
+	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/letter"
@@ -88,6 +89,12 @@ func newRooms(t *testing.T) *rooms {
 		Letters: r.letters,
 	})
 	r.ok(err)
+	places, err := courier.New(courier.Config{
+		Self: "SRK", Store: r.shelf, NewID: r.newID, Clock: r.clock,
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
+		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return nil },
+	})
+	r.ok(err)
 	r.directory, err = directory.Open(directory.Config{
 		Base: room.Base{
 			Guard: guard,
@@ -97,7 +104,7 @@ func newRooms(t *testing.T) *rooms {
 		Gossip:  func() directory.Gossip { return nil },
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
 		Older:   func(code casework.BalaiCode) bool { return code == "GWA" },
-		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return nil },
+		Courier: places,
 	})
 	r.ok(err)
 	account := casework.User{ID: ani.User, Name: "Ani Pekerja", Roles: ani.Roles}

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/courier"
+	"serasi/node/peer"
 	"serasi/node/room"
 	"serasi/node/tracing"
 )
@@ -20,7 +21,7 @@ func (r *rooms) newTracing() *tracing.Service {
 	r.ok(err)
 	s, err := tracing.New(tracing.Config{
 		Base:  room.Base{Guard: casework.Guard{Store: r.shelf, Gate: r.gate, Trail: noTrail{}}, Balai: "SRK", Zone: wib, Clock: r.clock, NewID: r.newID},
-		Cases: r.load, Courier: post, Members: both, Peers: struct{ tracing.Peers }{}, // no other balai answers
+		Cases: r.load, Courier: post, Members: both, Peers: struct{ peer.Fetcher }{}, // no other balai answers
 		Phone:  func(casework.BalaiCode) string { return "0271 000" },
 		State:  func([]byte) error { return nil },
 		Stated: func() map[casework.BalaiCode][]byte { return nil },

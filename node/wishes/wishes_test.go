@@ -296,7 +296,7 @@ func TestAnAnswerDoesNotTellThatACaseIsSecretThere(t *testing.T) {
 
 // hears has b hear a message that no honest node would send.
 func (b *balai) hears(from casework.BalaiCode, kind, body string) {
-	_, err := b.courier.Hear(ctx, from, fmt.Appendf(nil, `{"courier":%q,"kind":%q,"body":%s}`, strings.Repeat("7", 32), kind, body))
+	err := b.courier.Hear(ctx, from, fmt.Appendf(nil, `{"courier":%q,"kind":%q,"body":%s}`, strings.Repeat("7", 32), kind, body))
 	b.is(nil, err)
 }
 
@@ -369,7 +369,7 @@ func TestAWordCountsOnlyFromABalaiThatHadTheCase(t *testing.T) {
 	word := strings.SplitN(first.wire[0], " ", 2)[1]
 	w, mgl, _, _ := newWorld(t)
 	w.add("GWA")
-	_, err := mgl.courier.Hear(ctx, "GWA", []byte(word))
+	err := mgl.courier.Hear(ctx, "GWA", []byte(word))
 	w.is(casework.NotFound, err)
 	w.want("0 0", mgl.store.Count(table.Wishes), mgl.store.Count(table.Limits))
 }
@@ -408,7 +408,7 @@ func FuzzAWordOfAnotherBalai(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		w, mgl, _, _ := newWorld(t)
-		if _, err := mgl.courier.Hear(ctx, "SRK", []byte(text)); err != nil {
+		if err := mgl.courier.Hear(ctx, "SRK", []byte(text)); err != nil {
 			if kind, _ := casework.Explain(err); kind == casework.Internal {
 				t.Fatal(err)
 			}

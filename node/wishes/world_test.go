@@ -156,8 +156,7 @@ func (b *balai) tell(ctx context.Context, to casework.BalaiCode, text []byte) er
 		return casework.Invalid
 	}
 	b.wire = append(b.wire, fmt.Sprintf("%s>%s %s", b.code, to, text))
-	_, err := other.courier.Hear(ctx, b.code, text)
-	return err
+	return other.courier.Hear(ctx, b.code, text)
 }
 
 // Shares stand in for the handoffs and the partners, whose own the tests of whole nodes try.

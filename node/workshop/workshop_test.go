@@ -182,7 +182,7 @@ func TestABalaiCanTouchOnlyItsOwnOrders(t *testing.T) {
 	w.settle()
 	send := func(to *balai, kind, order, rest string) string {
 		const text = `{"courier":%q,"kind":"workshop %s","body":{"order":%q,%s}}`
-		return refusal(to.cfg.Courier.Hear(w.ctx, "OLD", fmt.Appendf(nil, text, w.newID(), kind, order, rest)))
+		return refusal(0, to.cfg.Courier.Hear(w.ctx, "OLD", fmt.Appendf(nil, text, w.newID(), kind, order, rest)))
 	}
 	order := w.mgl.get(id).Order.ID
 	send(w.srk, "order", order, `"withdrawn":true`)

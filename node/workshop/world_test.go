@@ -131,8 +131,7 @@ func (b *balai) tell(ctx context.Context, to casework.BalaiCode, text []byte) er
 	if there == nil {
 		return casework.Invalid
 	}
-	_, err := there.cfg.Courier.Hear(ctx, b.cfg.Balai, text)
-	return err
+	return there.cfg.Courier.Hear(ctx, b.cfg.Balai, text)
 }
 
 func (b *balai) shred(_ context.Context, owners ...string) error {

@@ -1,0 +1,38 @@
+package link_test
+
+import (
+	"io"
+	"slices"
+	"testing"
+
+	"serasi/federation/link"
+	"serasi/node/nodetest/wait"
+)
+
+// ANT reaches GAU through MID and then SOE, and uses up a day there.
+func TestARelayIsNotChargedForWhatItPassesOn(t *testing.T) {
+	all := start(t, "ANT", "MID", "SOE", "GAU")
+	ant, mid, soe, gau := all[0], all[1], all[2], all[3]
+	gau.reopen(t, link.Config{Shut: true})
+	for _, n := range all {
+		set(t, n, peers(all))
+	}
+	mid.port.SetOffer(link.Offer{Calls: true, PerDay: 1 << 30})
+	soe.port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: 64 << 10})
+	ant.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"MID"}}})
+	mid.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"SOE"}}})
+	gau.port.SeekCarriers(true)
+	wait.For(t, "a line", func() bool { return slices.Equal(gau.port.Carriers(), []string{"SOE"}) })
+	echo(t, gau, link.GRPC)
+
+	c := dial(t, ant, "GAU", link.GRPC)
+	var err error
+	for i := 0; i < 100 && err == nil; i++ {
+		c.Write(make([]byte, 1<<10))
+		_, err = io.ReadFull(c, make([]byte, 1<<10))
+	}
+	if err == nil {
+		t.Fatal("ANT has no limit at SOE")
+	}
+	roundTrip(t, dial(t, mid, "GAU", link.GRPC))
+}
