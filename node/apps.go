@@ -55,7 +55,7 @@ func (n *Node) openWebhooks() error {
 		Desk:    n.district.Desk(),
 		Callers: n.apps.Callers,
 		Tell:    n.accounts.Tell,
-		Line:    webhook.SystemLine(allowed, roots, f.Config.Proxy().Dial),
+		Line:    webhook.SystemLine(allowed, roots, f.Config.Network().DialContext, f.Config.DialNamed),
 		Point:   f.Config.Point,
 	})
 	n.doors.add(api.WebhookCalls(n.webhooks), webhooks.Pages(n.webhooks))

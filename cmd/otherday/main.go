@@ -77,10 +77,10 @@ func moment(s string) (time.Time, error) {
 const shiftName = "OTHERDAY_SHIFT"
 
 // The line of time.Now that reads the clock, and what follows it here. The clock of
-// a testing/synctest bubble stands in the year 2000 and is left alone.
+// a testing/synctest bubble has no monotonic reading, and is left alone.
 const (
 	reads = "func Now() Time {\n\tsec, nsec, mono := runtimeNow()\n"
-	moves = "\tif sec > 1_700_000_000 {\n\t\tsec += otherDay\n\t}\n"
+	moves = "\tif mono != 0 {\n\t\tsec += otherDay\n\t}\n"
 	shift = `package time
 
 import "syscall"

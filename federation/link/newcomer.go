@@ -27,8 +27,9 @@ type Host struct {
 // A Newcomer dials members before it is one. It needs no port. Self may be any identity;
 // the key in it is what the newcomer will be known by.
 type Newcomer struct {
-	Self  Identity
-	Proxy Proxy // nil means none
+	Self    Identity
+	Proxy   Proxy   // nil means none
+	Network Network // nil means the operating system's
 	// Prove returns what shows a carrier, on this connection alone, that the newcomer was invited.
 	Prove func(*Conn) ([]byte, error)
 	// StandIn is the port at which the inviter dials the newcomer, if it cannot be dialled itself; or nil.
@@ -37,7 +38,7 @@ type Newcomer struct {
 
 // Join connects to an inviter over the Join protocol: at its addresses, or through carriers.
 func (n Newcomer) Join(ctx context.Context, inviter Host, carriers ...Host) (*Conn, error) {
-	ways := addressWays(n.Proxy, false, inviter.Addrs)
+	ways := addressWays(n.Network, n.Proxy, false, inviter.Addrs)
 	if n.StandIn != nil {
 		ways = []way{{open: func(ctx context.Context, _ func()) (net.Conn, error) { return n.StandIn.ring(ctx, inviter.ID) }}}
 	}
@@ -61,7 +62,7 @@ func (n Newcomer) Join(ctx context.Context, inviter Host, carriers ...Host) (*Co
 // address at which it was found: the one in its request, or the one that it calls from. It
 // is empty if it was found at neither. After an error nothing is known.
 func (n Newcomer) Trial(ctx context.Context, by Host, listen string, shut bool) (found string, err error) {
-	port, err := Listen(Config{Listen: listen, Identity: n.Self, Registry: NewRegistry(), Shut: shut})
+	port, err := Listen(Config{Listen: listen, Identity: n.Self, Registry: NewRegistry(), Shut: shut, Network: n.Network})
 	if err != nil {
 		return "", err
 	}
@@ -85,7 +86,7 @@ func (n Newcomer) Trial(ctx context.Context, by Host, listen string, shut bool) 
 
 // plead asks a member something as its guest.
 func (n Newcomer) plead(ctx context.Context, of Host, p plea, answered func()) (*Conn, error) {
-	c, err := n.dial(ctx, of, Guest, addressWays(n.Proxy, false, of.Addrs))
+	c, err := n.dial(ctx, of, Guest, addressWays(n.Network, n.Proxy, false, of.Addrs))
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +161,7 @@ func (p *Port) serveTrial(c *Conn, code, filed string, port uint16) error {
 	}
 	ctx, cancel := context.WithTimeout(p.ctx, trialTimeout)
 	defer cancel()
-	self, found := Newcomer{Self: *p.self.Load(), Proxy: p.proxy}, make([]string, len(addrs))
+	self, found := Newcomer{Self: *p.self.Load(), Proxy: p.proxy, Network: p.network}, make([]string, len(addrs))
 	var trying sync.WaitGroup
 	for i, addr := range addrs {
 		trying.Go(func() {

@@ -35,7 +35,8 @@ type Config struct {
 	// never who must be at the other end. Empty means none.
 	Overrides string
 
-	Proxy Proxy // nil means none
+	Proxy   Proxy   // nil means none
+	Network Network // nil means the operating system's
 	// Shut makes the port hang up on whoever dials it, as a router does that lets
 	// nothing in. It is still reached through carriers.
 	Shut bool
@@ -75,6 +76,7 @@ type Port struct {
 	registry  *Registry
 	overrides string
 	proxy     Proxy
+	network   Network
 	shut      bool
 	log       *slog.Logger
 	self      atomic.Pointer[Identity]
@@ -110,12 +112,12 @@ func Listen(c Config) (*Port, error) {
 	if err := c.Check(); err != nil {
 		return nil, fmt.Errorf("port between balai: %w", err)
 	}
-	ln, err := net.Listen("tcp", c.Listen)
+	ln, err := OrSystem(c.Network).Listen("tcp", c.Listen)
 	if err != nil {
 		return nil, fmt.Errorf("port between balai: %w", err)
 	}
 	p := &Port{
-		ln: ln, registry: c.Registry, overrides: c.Overrides, proxy: c.Proxy, shut: c.Shut, log: c.Log,
+		ln: ln, registry: c.Registry, overrides: c.Overrides, proxy: c.Proxy, network: c.Network, shut: c.Shut, log: c.Log,
 		counters: newCounters(), protos: map[string]*protocolListener{}, knock: make(chan struct{}, 1),
 		handshakesBySource: map[netip.Addr]int{},
 	}

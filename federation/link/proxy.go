@@ -27,10 +27,15 @@ func (p Proxy) forAddr(addr string) *url.URL {
 
 // Dial connects to addr, through the proxy for name if there is one. Both are host:port.
 func (p Proxy) Dial(ctx context.Context, name, addr string) (net.Conn, error) {
+	return p.DialOn(ctx, nil, name, addr)
+}
+
+// DialOn is Dial on a given network.
+func (p Proxy) DialOn(ctx context.Context, network Network, name, addr string) (net.Conn, error) {
 	if at := p.forAddr(name); at != nil {
-		return tunnel(ctx, at, addr)
+		return tunnel(ctx, network, at, addr)
 	}
-	return new(net.Dialer).DialContext(ctx, "tcp", addr)
+	return OrSystem(network).DialContext(ctx, "tcp", addr)
 }
 
 // ParseProxy reads http://[user:password@]host[:port], or the same with https. The error
@@ -56,13 +61,14 @@ func (r *ProxyRefusal) Error() string {
 const maxProxyAnswer = 16 << 10 // bytes
 
 // tunnel has a proxy connect to addr.
-func tunnel(ctx context.Context, proxy *url.URL, addr string) (net.Conn, error) {
+func tunnel(ctx context.Context, network Network, proxy *url.URL, addr string) (net.Conn, error) {
 	at := net.JoinHostPort(proxy.Hostname(), cmp.Or(proxy.Port(), proxy.Scheme))
-	dial := new(net.Dialer).DialContext
-	if proxy.Scheme == "https" {
-		dial = new(tls.Dialer).DialContext
+	c, err := OrSystem(network).DialContext(ctx, "tcp", at)
+	if err == nil && proxy.Scheme == "https" {
+		secure := tls.Client(c, &tls.Config{ServerName: proxy.Hostname()})
+		err = within(ctx, c, secure.Handshake)
+		c = secure
 	}
-	c, err := dial(ctx, "tcp", at)
 	if err != nil {
 		// Not wrapped: a proxy that refuses says nothing of the member's machine.
 		return nil, errors.New("reach the proxy: " + err.Error())

@@ -61,18 +61,18 @@ type way struct {
 
 // directWays are the ways to addresses that need no carrier.
 func (p *Port) directWays(addrs ...string) []way {
-	return addressWays(p.proxy, p.routes.proxied.Load(), addrs)
+	return addressWays(p.network, p.proxy, p.routes.proxied.Load(), addrs)
 }
 
 // addressWays tries each address by itself, and through the proxy if there is one for it.
-func addressWays(proxy Proxy, proxyAtOnce bool, addrs []string) (all []way) {
+func addressWays(network Network, proxy Proxy, proxyAtOnce bool, addrs []string) (all []way) {
 	for _, addr := range addrs {
 		all = append(all, way{name: addr, open: func(ctx context.Context, _ func()) (net.Conn, error) {
-			return new(net.Dialer).DialContext(ctx, "tcp", addr)
+			return OrSystem(network).DialContext(ctx, "tcp", addr)
 		}})
 		if at := proxy.forAddr(addr); at != nil {
 			all = append(all, way{name: "proxy " + addr, proxy: true, atOnce: proxyAtOnce, open: func(ctx context.Context, _ func()) (net.Conn, error) {
-				return tunnel(ctx, at, addr)
+				return tunnel(ctx, network, at, addr)
 			}})
 		}
 	}

@@ -13,8 +13,9 @@ import (
 type Newcomer struct {
 	Self       link.Identity // that its entry names
 	Invitation Invitation
-	Proxy      link.Proxy // nil means none
-	StandIn    *link.Port // see link.Newcomer
+	Proxy      link.Proxy   // nil means none
+	StandIn    *link.Port   // see link.Newcomer
+	Network    link.Network // nil means the operating system's
 }
 
 // ErrSilent is part of the error of a newcomer to which nobody answered.
@@ -59,7 +60,7 @@ func (n Newcomer) hosts() (inviter link.Host, carriers []link.Host) {
 
 // dialler proves the invitation to a carrier by a question for progress.
 func (n Newcomer) dialler() link.Newcomer {
-	return link.Newcomer{Self: n.Self, Proxy: n.Proxy, StandIn: n.StandIn, Prove: func(c *link.Conn) ([]byte, error) {
+	return link.Newcomer{Self: n.Self, Proxy: n.Proxy, Network: n.Network, StandIn: n.StandIn, Prove: func(c *link.Conn) ([]byte, error) {
 		return n.message(c, guestLabel, wantProgress, nil)
 	}}
 }

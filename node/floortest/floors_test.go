@@ -79,6 +79,8 @@ var floors = map[string][]string{
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
 	"node/nodetest/hosts":     {"node/nodetest/wait"},
+	"node/nodetest/memnet":    {},
+	"node/nodetest/virtual":   {"federation/link", "node/nodetest/memnet", "node/nodetest/wait"},
 	"node/nodetest/npm":       {"node/nodetest/wait"},
 	"node/nodetest/release":   {},
 	"node/nodetest/wait":      {},

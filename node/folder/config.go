@@ -100,6 +100,7 @@ type Tuning struct {
 	Silence        time.Duration // how long a balai may be silent before the node reports it; 0: as the profile says
 	Behind         uint64        // ledger entries that may be missing before the node reports it; 0: the default
 	System         System
+	Network        link.Network // on which the node dials and listens
 
 	ClockOffset func() time.Duration // in place of the file Config.Clock, which is slow to read
 }

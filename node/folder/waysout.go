@@ -12,6 +12,14 @@ import (
 	"serasi/federation/link"
 )
 
+// Network returns the network on which the node dials and listens.
+func (c Config) Network() link.Network { return link.OrSystem(c.Tuning.Network) }
+
+// DialNamed connects to addr, through the proxy for name if there is one. Both are host:port.
+func (c Config) DialNamed(ctx context.Context, name, addr string) (net.Conn, error) {
+	return c.Proxy().DialOn(ctx, c.Network(), name, addr)
+}
+
 // Proxy returns the proxy of the settings, or else that of the environment (HTTPS_PROXY,
 // NO_PROXY). Check has passed.
 func (c Config) Proxy() link.Proxy {
@@ -33,13 +41,13 @@ func (c Config) Proxy() link.Proxy {
 func (c Config) DialWeb(ctx context.Context, network, addr string) (net.Conn, error) {
 	var refused error
 	if proxy := c.Proxy(); proxy(addr) != nil && !isLocalhost(addr) {
-		conn, err := proxy.Dial(ctx, addr, addr)
+		conn, err := c.DialNamed(ctx, addr, addr)
 		if err == nil {
 			return conn, nil
 		}
 		refused = err
 	}
-	conn, err := new(net.Dialer).DialContext(ctx, network, addr)
+	conn, err := c.Network().DialContext(ctx, network, addr)
 	if err != nil {
 		return nil, errors.Join(refused, err)
 	}

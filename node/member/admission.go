@@ -234,7 +234,7 @@ func (m *Member) AwaitAdmission(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	reply := m.awaitOfficers(ctx, rpc.Newcomer{Self: self, Invitation: inv, Proxy: m.cfg.Proxy()})
+	reply := m.awaitOfficers(ctx, rpc.Newcomer{Self: self, Invitation: inv, Proxy: m.cfg.Proxy(), Network: m.cfg.Network()})
 	if reply.State != rpc.JoinAdmitted {
 		return nil
 	}

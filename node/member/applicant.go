@@ -56,7 +56,7 @@ func (a Applicant) CheckBalai(id folder.Identity) error {
 
 func (a Applicant) newcomer(c *Caller) (rpc.Newcomer, error) {
 	self, err := a.ID.TLSKey()
-	n := rpc.Newcomer{Self: self, Invitation: a.invitation(), Proxy: c.cfg.Proxy()}
+	n := rpc.Newcomer{Self: self, Invitation: a.invitation(), Proxy: c.cfg.Proxy(), Network: c.cfg.Network()}
 	if a.StandsIn() {
 		n.StandIn = c.port
 	}

@@ -115,6 +115,7 @@ func portConfig(f *folder.Folder, id folder.Identity, registry *link.Registry) (
 		Registry:  registry,
 		Overrides: f.Config.Peers,
 		Proxy:     f.Config.Proxy(),
+		Network:   f.Config.Network(),
 		Shut:      f.Config.RefuseDials,
 		Log:       f.Log,
 

@@ -239,7 +239,7 @@ func fileRequest(ctx context.Context, f *folder.Folder, id *folder.Identity, inv
 	if err != nil {
 		return Made{}, err
 	}
-	newcomer := rpc.Newcomer{Self: self, Invitation: inv, Proxy: f.Config.Proxy()}
+	newcomer := rpc.Newcomer{Self: self, Invitation: inv, Proxy: f.Config.Proxy(), Network: f.Config.Network()}
 	if err := askPatiently(ctx, newcomer, joinEntry(inv, entry)); errors.Is(err, rpc.ErrSilent) {
 		return Made{}, errors.Join(unanswered(inv, err), err)
 	} else if err != nil {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -43,7 +42,7 @@ func Diagnose(cfg folder.Config, wrong string) health.Checkup {
 		s.Key = keyFault(cfg)
 	}
 	if wrong == "" && !s.Locked {
-		s.Ports = takenPorts(cfg.Listen, cfg.People)
+		s.Ports = takenPorts(cfg)
 	}
 	var history health.History
 	if f.Disk != nil && f.Disk.Hanging == 0 {
@@ -129,12 +128,12 @@ func keyFault(cfg folder.Config) string {
 	return ""
 }
 
-// takenPorts says which of the addresses another program holds. Whether the service may open a
+// takenPorts says which of the node's addresses another program holds. Whether the service may open a
 // low port, such as 443, cannot be told from here: its unit has a right that a shell lacks.
-func takenPorts(addrs ...string) string {
+func takenPorts(cfg folder.Config) string {
 	var taken []string
-	for _, addr := range addrs {
-		ln, err := net.Listen("tcp", addr)
+	for _, addr := range []string{cfg.Listen, cfg.People} {
+		ln, err := cfg.Network().Listen("tcp", addr)
 		if err == nil {
 			_ = ln.Close()
 		} else if !errors.Is(err, os.ErrPermission) {

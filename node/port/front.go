@@ -33,7 +33,7 @@ type front struct {
 }
 
 func openFront(p *Public) (*front, error) {
-	ln, err := net.Listen("tcp", p.folder.Config.Public.Listen)
+	ln, err := p.folder.Config.Network().Listen("tcp", p.folder.Config.Public.Listen)
 	if err != nil {
 		return nil, err
 	}

@@ -45,7 +45,7 @@ func NewStaff(f *folder.Folder) *Staff { return &Staff{Certificates: &Certificat
 
 // Open binds the port, which takes connections from now on; Run answers them.
 func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onShutdown func()) error {
-	ln, err := net.Listen("tcp", f.Config.People)
+	ln, err := f.Config.Network().Listen("tcp", f.Config.People)
 	if err != nil {
 		return fmt.Errorf("open the people's port: %w", err)
 	}

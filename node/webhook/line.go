@@ -40,8 +40,12 @@ type Line struct {
 }
 
 // SystemLine uses this machine's resolver and routes. dial may go through a proxy, which is then given the address that
-// was checked and no name. An address that the operator has allowed is near, and is dialled without it.
-func SystemLine(allowed []netip.AddrPort, roots *x509.CertPool, dial func(ctx context.Context, name, addr string) (net.Conn, error)) Line {
+// was checked and no name. An address that the operator has allowed is near, and is dialled with direct.
+func SystemLine(
+	allowed []netip.AddrPort, roots *x509.CertPool,
+	direct func(ctx context.Context, network, addr string) (net.Conn, error),
+	dial func(ctx context.Context, name, addr string) (net.Conn, error),
+) Line {
 	return Line{
 		Allowed: allowed,
 		Roots:   roots,
@@ -51,7 +55,7 @@ func SystemLine(allowed []netip.AddrPort, roots *x509.CertPool, dial func(ctx co
 		Source: sourceFor,
 		Dial: func(ctx context.Context, host string, to netip.AddrPort) (net.Conn, error) {
 			if slices.Contains(allowed, to) {
-				return new(net.Dialer).DialContext(ctx, "tcp", to.String())
+				return direct(ctx, "tcp", to.String())
 			}
 			return dial(ctx, net.JoinHostPort(host, strconv.Itoa(int(to.Port()))), to.String())
 		},

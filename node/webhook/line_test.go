@@ -120,7 +120,7 @@ func TestNoRedirectIsFollowed(t *testing.T) {
 func TestTheProxyGetsTheCheckedAddressAndNoAllowedOne(t *testing.T) {
 	near, far := newReceiver(t).addr(), newReceiver(t).addr()
 	var asked []string
-	l := webhook.SystemLine([]netip.AddrPort{near}, nil, func(_ context.Context, name, addr string) (net.Conn, error) {
+	l := webhook.SystemLine([]netip.AddrPort{near}, nil, new(net.Dialer).DialContext, func(_ context.Context, name, addr string) (net.Conn, error) {
 		asked = append(asked, name, addr)
 		return nil, io.EOF
 	})

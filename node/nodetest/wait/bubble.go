@@ -10,9 +10,21 @@ import (
 // cannot make it miss a time-out. The clock starts at the real time, not in 2000.
 func Bubble(t *testing.T, test func(t *testing.T)) {
 	t.Helper()
-	now := time.Now()
-	synctest.Test(t, func(t *testing.T) {
-		<-time.After(time.Until(now.Round(0)))
-		test(t)
+	BubbleAt(t, time.Now(), test)
+}
+
+// BubbleAt is Bubble with a clock that starts at a given time. If the clock stands still, or a goroutine outlives
+// the test, the test fails with the stacks of those goroutines.
+func BubbleAt(t *testing.T, start time.Time, test func(t *testing.T)) {
+	t.Helper()
+	err := watch(5*time.Second, func(entered func()) {
+		synctest.Test(t, func(t *testing.T) {
+			entered()
+			<-time.After(time.Until(start.Round(0)))
+			test(t)
+		})
 	})
+	if err != nil {
+		t.Fatal(err)
+	}
 }
