@@ -21,7 +21,7 @@ func BenchmarkPropose(b *testing.B) {
 	for _, proposers := range []int{1, 16, 64, 256} {
 		b.Run(fmt.Sprintf("%d", proposers), func(b *testing.B) {
 			g := start(b, func(c *replication.Config) {
-				c.Timing = replication.Timing{}
+				c.Profile = replication.LAN
 				c.Budget = replication.Budget{PerSecond: 1e9, Burst: 1e9}
 			}, five...)
 			leader := g.leader()

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -47,7 +48,7 @@ func stampTheFuture(g *group, k *clocks) (n *node) {
 		n = g.leader()
 		last := n.Status().Last
 		k.set(65*time.Hour, n.conf.Self)
-		ctx, cancel := context.WithTimeout(g.t.Context(), 2*quick.Election)
+		ctx, cancel := context.WithTimeout(g.t.Context(), 2*wanTimeout)
 		defer cancel()
 		if r, err := n.Propose(ctx, g.anchor(n, 1000)); err == nil && r.Time > ledger.At(time.Now().Add(time.Hour)) {
 			g.t.Fatal("one clock has moved the ledger's time")
@@ -61,7 +62,10 @@ func stampTheFuture(g *group, k *clocks) (n *node) {
 // With one of three away nobody can replace the entry. The leader gives up and says so, and
 // the ledger goes on when the third is back.
 func TestALeaderThatCommitsNothingStepsDown(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testALeaderThatCommitsNothingStepsDown)
+}
+
+func testALeaderThatCommitsNothingStepsDown(t *testing.T) {
 	var k clocks
 	g := start(t, k.tune, five[:3]...)
 	away := g.follower().conf.Self
@@ -77,7 +81,10 @@ func TestALeaderThatCommitsNothingStepsDown(t *testing.T) {
 }
 
 func TestAStampOfTheFutureAfterAPowerCut(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAStampOfTheFutureAfterAPowerCut)
+}
+
+func testAStampOfTheFutureAfterAPowerCut(t *testing.T) {
 	var k clocks
 	g := start(t, k.tune, five...)
 	var all sync.WaitGroup
@@ -102,7 +109,10 @@ func TestAStampOfTheFutureAfterAPowerCut(t *testing.T) {
 }
 
 func TestARecoveryLeavesOutAStampOfTheFuture(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testARecoveryLeavesOutAStampOfTheFuture)
+}
+
+func testARecoveryLeavesOutAStampOfTheFuture(t *testing.T) {
 	var k clocks
 	g := start(t, k.tune, five[:3]...)
 	g.settled(g.must(g.leader(), g.anchor(g.leader(), 1)).Event)
@@ -150,7 +160,10 @@ func (g *group) setBack(n *node) ledger.Proposal {
 }
 
 func TestTheTimeIsSetBackToTheVotersClocksOnly(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheTimeIsSetBackToTheVotersClocksOnly)
+}
+
+func testTheTimeIsSetBackToTheVotersClocksOnly(t *testing.T) {
 	var k clocks
 	g := start(t, k.tune, five[:3]...)
 	k.set(9600*time.Hour, five[:3]...)
@@ -166,7 +179,7 @@ func TestTheTimeIsSetBackToTheVotersClocksOnly(t *testing.T) {
 	p := g.setBack(g.leader())
 	n := g.leader()
 	k.set(-720*time.Hour, n.conf.Self)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*quick.Election)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*wanTimeout)
 	defer cancel()
 	if r, err := n.Propose(ctx, p); err == nil && time.Since(r.Time.Time()) > time.Hour {
 		t.Fatalf("one clock has set the time back to %v", r.Time.Time())
@@ -176,8 +189,9 @@ func TestTheTimeIsSetBackToTheVotersClocksOnly(t *testing.T) {
 	g.timeIsRight()
 }
 
-func TestTheOnlyVoterAsksBeforeALeap(t *testing.T) {
-	t.Parallel()
+func TestTheOnlyVoterAsksBeforeALeap(t *testing.T) { virtual.Test(t, testTheOnlyVoterAsksBeforeALeap) }
+
+func testTheOnlyVoterAsksBeforeALeap(t *testing.T) {
 	var k clocks
 	g := start(t, k.tune, "AAA")
 	count := uint64(0)

@@ -13,6 +13,7 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -27,7 +28,6 @@ type fuse struct {
 
 func (f *fuse) on(code ledger.NodeID) func(*replication.Config) {
 	return func(c *replication.Config) {
-		c.Timing.StallAfter = time.Second
 		if c.Self != code {
 			return
 		}
@@ -56,7 +56,7 @@ func TestDiskFaultStopsTheNodeOnly(t *testing.T) {
 		"term cannot be stored":    {"wal.stable", func(chan struct{}) error { return broken() }, replication.ErrDisk},
 	}
 	for name, row := range rows {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			release := make(chan struct{})
 			f := &fuse{point: row.point, how: func() error { return row.how(release) }}
 			g := start(t, f.on("AAA"), five[:3]...)
@@ -104,6 +104,9 @@ func TestDiskFaultStopsTheNodeOnly(t *testing.T) {
 func far(t *testing.T) (g *group, late ledger.NodeID) {
 	t.Helper()
 	g = start(t, func(c *replication.Config) {
+		if !wait.Virtual() {
+			c.Profile, c.Timing.Snapshot = replication.LAN, 50*time.Millisecond
+		}
 		c.SnapshotThreshold, c.TrailingLogs, c.WALSegment = 20, 1, 8<<10
 	}, five[:3]...)
 	late = g.follower().conf.Self
@@ -118,6 +121,7 @@ func far(t *testing.T) (g *group, late ledger.NodeID) {
 	return g, late
 }
 
+// On the wall clock: bbolt waits for the slow reader with a mutex, which would stop virtual time.
 func TestFarBehindFollowerTakesASnapshot(t *testing.T) {
 	t.Parallel()
 	g, late := far(t)
@@ -152,7 +156,10 @@ func TestFarBehindFollowerTakesASnapshot(t *testing.T) {
 // A long history reaches a slow disk in pieces, each of which the watchdog lets
 // pass.
 func TestARebuiltLedgerIsSyncedOnTheWay(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testARebuiltLedgerIsSyncedOnTheWay)
+}
+
+func testARebuiltLedgerIsSyncedOnTheWay(t *testing.T) {
 	var syncs atomic.Int64
 	g := start(t, func(c *replication.Config) {
 		c.SnapshotThreshold, c.TrailingLogs, c.WALSegment = 20, 1, 8<<10
@@ -167,7 +174,7 @@ func TestARebuiltLedgerIsSyncedOnTheWay(t *testing.T) {
 	}, five[:3]...)
 	g.close("CCC")
 	n := g.leader()
-	for range 100 { // one by one: on a slow machine megabytes at once outlast a call, and are all sent again
+	for range 100 {
 		g.settle(n, g.fed.offer(t, n.conf.Self, "CCC", 64<<10))
 	}
 	wait.For(t, "a snapshot", func() bool { return n.Status().SnapshotIndex > 80 })
@@ -180,8 +187,9 @@ func TestARebuiltLedgerIsSyncedOnTheWay(t *testing.T) {
 
 // A crash while a snapshot is installed leaves a log that ends before it, and
 // would never take the entry after the gap.
-func TestInstallationThatACrashEnded(t *testing.T) {
-	t.Parallel()
+func TestInstallationThatACrashEnded(t *testing.T) { virtual.Test(t, testInstallationThatACrashEnded) }
+
+func testInstallationThatACrashEnded(t *testing.T) {
 	g, late := far(t)
 	conf := &g.nodes[late].conf
 	f := &fuse{point: "snapshot.before-rename", how: func() error { return errors.New("power cut") }}
@@ -205,7 +213,10 @@ func TestInstallationThatACrashEnded(t *testing.T) {
 }
 
 func TestSnapshotsCompactTheLogOfALoneNode(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testSnapshotsCompactTheLogOfALoneNode)
+}
+
+func testSnapshotsCompactTheLogOfALoneNode(t *testing.T) {
 	g := start(t, func(c *replication.Config) {
 		c.SnapshotThreshold, c.TrailingLogs, c.WALSegment = 10, 1, 8<<10
 	}, "AAA")
@@ -225,7 +236,10 @@ func TestSnapshotsCompactTheLogOfALoneNode(t *testing.T) {
 }
 
 func TestNewerVersionStopsFollowingNotTheNode(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testNewerVersionStopsFollowingNotTheNode)
+}
+
+func testNewerVersionStopsFollowingNotTheNode(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	n := g.leader()
 	p := g.motion(n, ledger.Switch, ledger.Federation(), func(a []ledger.Approval) ledger.Body {
@@ -260,7 +274,10 @@ func TestNewerVersionStopsFollowingNotTheNode(t *testing.T) {
 // stores another entry, else that entry carries a term that is not its own.
 // Raft's fast path for heartbeats breaks this; ours has none.
 func TestOldLeaderStoresNothingUnderANewTerm(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testOldLeaderStoresNothingUnderANewTerm)
+}
+
+func testOldLeaderStoresNothingUnderANewTerm(t *testing.T) {
 	for range 3 {
 		g := start(t, nil, five[:3]...)
 		old, other := g.leader(), g.follower()
@@ -273,6 +290,7 @@ func TestOldLeaderStoresNothingUnderANewTerm(t *testing.T) {
 			wg.Go(func() {
 				for ctx.Err() == nil {
 					_, _ = old.Propose(ctx, g.fed.offer(t, old.conf.Self, other.conf.Self, 16))
+					virtual.Sleep(100 * time.Millisecond)
 				}
 			})
 		}

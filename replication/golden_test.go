@@ -16,6 +16,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
@@ -143,8 +144,7 @@ func TestLedgerFilesOfEachFormat(t *testing.T) {
 		keepGolden(t, goldenFile(*keepFormat))
 	}
 	for format := 1; format <= newestFormat; format++ {
-		t.Run(fmt.Sprint(format), func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, fmt.Sprint(format), func(t *testing.T) {
 			dir := unpackGolden(t, format)
 			srk := filepath.Join(dir, "SRK")
 			stoppedHolds := func(format, cases int) {
@@ -179,7 +179,10 @@ func TestLedgerFilesOfEachFormat(t *testing.T) {
 }
 
 func TestALedgerFileOfALaterFormatIsRefused(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testALedgerFileOfALaterFormatIsRefused)
+}
+
+func testALedgerFileOfALaterFormatIsRefused(t *testing.T) {
 	dir := unpackGolden(t, newestFormat)
 	srk := filepath.Join(dir, "SRK")
 	changeBook(t, srk, func(tx *bbolt.Tx) error {
@@ -213,8 +216,7 @@ func TestDamagedCustodyIsMadeAnew(t *testing.T) {
 		"a slot far beyond": {2, func(tx *bbolt.Tx) error { return tx.Bucket([]byte("custody")).Put([]byte{1, 7: 0}, make([]byte, 99)) }},
 		"a short row":       {2, func(tx *bbolt.Tx) error { return tx.Bucket([]byte("custody")).Put([]byte{7: 9}, []byte("cut")) }},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			dir := unpackGolden(t, tt.format)
 			changeBook(t, filepath.Join(dir, "SRK"), tt.damage)
 			g := goldenGroup(t, dir)

@@ -4,15 +4,17 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 )
 
 // A quiet leader spares the lines to members without a vote, and they miss
 // nothing by it.
-func TestWhoHasNoVoteIsSpared(t *testing.T) {
+func TestWhoHasNoVoteIsSpared(t *testing.T) { virtual.Test(t, testWhoHasNoVoteIsSpared) }
+
+func testWhoHasNoVoteIsSpared(t *testing.T) {
 	g := start(t, func(c *replication.Config) {
-		c.Timing.Heartbeat, c.Timing.Election, c.Timing.Lease = time.Second, time.Second, time.Second
 		c.Timing.PromoteAfter = time.Hour
 	}, "AAA", "BBB", "CCC")
 	leader, voter := g.leader(), g.follower()

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -37,8 +38,9 @@ func lesson(upto uint64, entries ...ledger.Entry) []byte {
 
 // What a member is told of the others comes in pieces that a poor line carries,
 // and without what says nothing about members.
-func TestLessonsAreSmall(t *testing.T) {
-	t.Parallel()
+func TestLessonsAreSmall(t *testing.T) { virtual.Test(t, testLessonsAreSmall) }
+
+func testLessonsAreSmall(t *testing.T) {
 	g := start(t, nil, "AAA")
 	n := g.nodes["AAA"]
 	for i := range 100 {
@@ -66,8 +68,9 @@ func TestLessonsAreSmall(t *testing.T) {
 
 // A member that teaches others can say true things too early or too late. It
 // cannot hide that somebody was turned away, for whatever number it gives.
-func TestNoLessonHidesARevocation(t *testing.T) {
-	t.Parallel()
+func TestNoLessonHidesARevocation(t *testing.T) { virtual.Test(t, testNoLessonHidesARevocation) }
+
+func testNoLessonHidesARevocation(t *testing.T) {
 	g := start(t, nil, five...)
 	victim, liar := g.nodes["AAA"], g.nodes["EEE"]
 	extra := ledger.Entry{Stamp: ledger.At(time.Now()), Proposal: g.relocate(liar, "elsewhere.test:1")}
@@ -89,7 +92,10 @@ func TestNoLessonHidesARevocation(t *testing.T) {
 
 // Each question is a handshake, and after a power cut all ask at once.
 func TestANewcomerAsksUntilItFindsItself(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testANewcomerAsksUntilItFindsItself)
+}
+
+func testANewcomerAsksUntilItFindsItself(t *testing.T) {
 	g := start(t, nil, five...)
 	g.invite(g.leader(), "FFF")
 	for _, n := range g.running() { // a lesson has only what is in ledger.db

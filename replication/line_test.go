@@ -5,29 +5,21 @@ import (
 	"testing"
 	"time"
 
-	wire "serasi/node/nodetest/cable"
+	"serasi/node/nodetest/memnet"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
 
-// poorLine is the worst line between two balai, where 32 kbit/s have to do and a
-// call has ten seconds, made ten times as quick in all: quicker, and a call would run
-// out of time whenever the processor is busy elsewhere.
-var (
-	poorCall = wait.Stretch(time.Second)
-	poorLine = wire.Quality{Delay: 2 * time.Millisecond, Rate: int(40_000 / poorCall.Seconds())}
-)
-
 // A member that was away has all that it missed soon after its poor line is back,
 // which is cut again and again, and hardly anything goes over it twice.
 func TestCatchUpOverAPoorLine(t *testing.T) {
+	t.Parallel()
 	const threshold = 5
 	for name, trims := range map[string]bool{"from the log": false, "from a snapshot": true} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			g := start(t, func(c *replication.Config) {
-				c.Timing.RPC = poorCall
 				if trims {
 					c.SnapshotThreshold, c.TrailingLogs, c.WALSegment = threshold, 1, 8<<10
 				}
@@ -88,43 +80,39 @@ func (g *group) say(lead *node, size int) int {
 
 // poor is the one line to a member.
 type poor struct {
-	*wire.Cable
-	g    *group
-	to   ledger.NodeID
-	cuts atomic.Int64
+	g      *group
+	to     ledger.NodeID
+	before uint64 // bytes that it carried while it was good
+	cuts   atomic.Int64
 }
 
-// behind lays a poor line to a member that is closed.
+// behind gives a member that is closed the worst line between balai, of 32 kbit/s.
 func (g *group) behind(to ledger.NodeID) *poor {
-	g.t.Helper()
-	there, err := wire.New()
-	if err != nil {
-		g.t.Fatal(err)
-	}
-	g.t.Cleanup(there.Close)
-	back, err := wire.New()
-	if err != nil {
-		g.t.Fatal(err)
-	}
-	g.t.Cleanup(back.Close)
-	wire.Slow(poorLine, there, back)
+	p := &poor{g: g, to: to}
+	p.each(func(other, far *memnet.Host) { other.Shape(far, 300*time.Millisecond, 4000) })
+	p.before = p.Carried()
 	g.mesh.set(string(to), true)
-	return &poor{Cable: there, g: g, to: to}
+	return p
 }
 
-// join puts the line between its member and all others, and cuts it for a moment
-// when it has carried so many bytes.
+func (p *poor) each(do func(other, far *memnet.Host)) {
+	for _, code := range five {
+		do(p.g.mesh.network.Host(string(code)), p.g.mesh.network.Host(string(p.to)))
+	}
+}
+
+func (p *poor) Carried() (bytes uint64) {
+	p.each(func(other, far *memnet.Host) { bytes += other.Carried(far) })
+	return bytes - p.before
+}
+
+// join connects the member, and cuts its line for a moment when it has carried so many bytes.
 func (p *poor) join(cuts ...uint64) {
-	m := p.g.mesh
-	m.mu.Lock()
-	p.Lead(m.addrs[string(p.to)])
-	m.addrs[string(p.to)] = p.Addr()
-	m.mu.Unlock()
-	m.set(string(p.to), false)
+	p.g.mesh.set(string(p.to), false)
 	stop, ended := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(ended)
-		look := time.NewTicker(time.Millisecond)
+		look := time.NewTicker(50 * time.Millisecond)
 		defer look.Stop()
 		for len(cuts) > 0 {
 			select {
@@ -133,8 +121,10 @@ func (p *poor) join(cuts ...uint64) {
 			case <-look.C:
 			}
 			if p.Carried() > cuts[0] {
-				p.Cut(true)
-				p.Cut(false)
+				p.each(func(other, far *memnet.Host) {
+					other.Set(far, memnet.Down)
+					other.Set(far, memnet.Up)
+				})
 				p.cuts.Add(1)
 				cuts = cuts[1:]
 			}

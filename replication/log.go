@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+	"golang.org/x/sync/semaphore"
 
 	"serasi/replication/ledger"
 )
@@ -47,10 +48,10 @@ type Log struct {
 	lacking  chan struct{} // has a token when we met a leader we do not know
 	doubt    atomic.Bool   // perhaps there is another group now
 
-	// intake is held for reading while a proposal enters the log, and for
-	// writing while the leader changes the raft configuration: nothing may come
-	// between the state it looked at and the change.
-	intake sync.RWMutex
+	// Of intake a proposal holds one share while it enters the log, and the leader all
+	// while it changes the raft configuration: nothing may come between the state it
+	// looked at and the change. That takes round trips, so whoever waits can give up.
+	intake *semaphore.Weighted
 
 	ctx      context.Context // ends with Close and with a fault
 	stop     context.CancelFunc
@@ -69,6 +70,9 @@ type Log struct {
 	endedAt    atomic.Pointer[ledger.Time] // of the act that ended this incarnation, if a member has told of one
 	beginnings sync.Map                    // what beginningOf has found
 }
+
+// allShares is more than there can be proposals at once.
+const allShares = 1 << 40
 
 // Open starts taking part. Nothing listens or votes before the files are found
 // to be whole: the error wraps ErrRejoin if this incarnation is over, and
@@ -114,6 +118,7 @@ func newLog(c Config) *Log {
 		conf: c, log: c.Log, verified: &signatureCache{}, introduced: c.Introduced, lacking: make(chan struct{}, 1),
 		bells: map[chan struct{}]struct{}{}, claims: map[string]*claim{},
 	}
+	l.intake = semaphore.NewWeighted(allShares)
 	l.budgets.limit = c.Budget
 	l.leadership.Store(newLeadership())
 	l.ctx, l.stop = context.WithCancel(context.Background())
@@ -216,6 +221,9 @@ func (l *Log) apply(es []*raft.Log) []any {
 func (l *Log) capture() (raft.FSMSnapshot, error) {
 	if why := l.haltedBy(); why != "" {
 		return nil, fmt.Errorf("%w: %s", ErrStopped, why) // else raft drops entries that were never applied
+	}
+	if l.started.Load() && l.trans.hold.putsOff(l.leads()) {
+		return nil, errHeld
 	}
 	l.book.flush()
 	if l.book.flushed.Load().index < l.book.applied.Load() {

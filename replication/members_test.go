@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -29,8 +30,9 @@ func voters(n *node) (codes []ledger.NodeID) {
 	return codes
 }
 
-func TestGroupGrowsFromOneToFive(t *testing.T) {
-	t.Parallel()
+func TestGroupGrowsFromOneToFive(t *testing.T) { virtual.Test(t, testGroupGrowsFromOneToFive) }
+
+func testGroupGrowsFromOneToFive(t *testing.T) {
 	g := start(t, nil, "AAA")
 	first := g.leader()
 	g.join(first, "BBB")
@@ -52,8 +54,9 @@ func TestGroupGrowsFromOneToFive(t *testing.T) {
 // for each newcomer, two seats, one anchor.
 const first5 = 1 + 4*3 + 2 + 1
 
-func TestRevokedMemberLeavesTheGroup(t *testing.T) {
-	t.Parallel()
+func TestRevokedMemberLeavesTheGroup(t *testing.T) { virtual.Test(t, testRevokedMemberLeavesTheGroup) }
+
+func testRevokedMemberLeavesTheGroup(t *testing.T) {
 	g := start(t, nil, five...)
 	n := g.leader()
 	gone := g.follower()
@@ -81,13 +84,11 @@ func TestRevokedMemberLeavesTheGroup(t *testing.T) {
 	}
 }
 
-func TestAwayVoterLosesItsRoleOnly(t *testing.T) {
-	t.Parallel()
+func TestAwayVoterLosesItsRoleOnly(t *testing.T) { virtual.Test(t, testAwayVoterLosesItsRoleOnly) }
+
+func testAwayVoterLosesItsRoleOnly(t *testing.T) {
 	early := time.Now().Add(-2 * ledger.SeatCooldown)
 	g := start(t, func(c *replication.Config) {
-		// Longer than a call may take. Else a voter that is only slow after the restart loses its seat in
-		// place of the absent one, and the cool-down prevents a second exchange.
-		c.Timing.AwayAfter = wait.Stretch(2 * quick.RPC)
 		c.Clock = func() time.Time { return early }
 	}, five[:3]...)
 	n := g.leader()
@@ -130,8 +131,9 @@ func TestAwayVoterLosesItsRoleOnly(t *testing.T) {
 
 // A member that was away while all voters it knew were replaced learns of the
 // new ones from a member it knows, and catches up.
-func TestLateMemberLearnsNewVoters(t *testing.T) {
-	t.Parallel()
+func TestLateMemberLearnsNewVoters(t *testing.T) { virtual.Test(t, testLateMemberLearnsNewVoters) }
+
+func testLateMemberLearnsNewVoters(t *testing.T) {
 	g := start(t, func(c *replication.Config) { c.Timing.PromoteAfter = time.Hour }, "AAA")
 	first := g.leader()
 	late := g.join(first, "BBB")
@@ -139,7 +141,7 @@ func TestLateMemberLearnsNewVoters(t *testing.T) {
 	g.settled(7)
 	g.close(late.conf.Self)
 	g.close("AAA")
-	g.nodes["AAA"].conf.Timing.PromoteAfter = quick.PromoteAfter
+	g.nodes["AAA"].conf.Timing.PromoteAfter = 0
 	first = g.open("AAA")
 	g.leader()
 	g.join(first, "CCC")
@@ -155,9 +157,16 @@ func TestLateMemberLearnsNewVoters(t *testing.T) {
 	g.settled(r.Event)
 }
 
-func TestTickPassesTime(t *testing.T) {
-	t.Parallel()
-	g := start(t, func(c *replication.Config) { c.Timing.TickEvery = 50 * time.Millisecond }, "AAA")
+func TestTickPassesTime(t *testing.T) { virtual.Test(t, testTickPassesTime) }
+
+func testTickPassesTime(t *testing.T) {
+	g := start(t, nil, "AAA")
+	for day := range uint64(2) {
+		g.close("AAA")
+		virtual.Sleep(24*time.Hour - 10*time.Minute)
+		g.open("AAA")
+		g.settled(2 + day)
+	}
 	g.settled(3)
 	events, err := g.leader().Since(1, 1)
 	if err != nil || len(events) != 1 || events[0].Act != ledger.Tick {
@@ -165,8 +174,9 @@ func TestTickPassesTime(t *testing.T) {
 	}
 }
 
-func TestDeadlineIsClosedByTheClock(t *testing.T) {
-	t.Parallel()
+func TestDeadlineIsClosedByTheClock(t *testing.T) { virtual.Test(t, testDeadlineIsClosedByTheClock) }
+
+func testDeadlineIsClosedByTheClock(t *testing.T) {
 	g := start(t, nil, "AAA", "BBB", "CCC")
 	n := g.leader()
 	to := g.follower().conf.Self
@@ -195,8 +205,9 @@ func TestDeadlineIsClosedByTheClock(t *testing.T) {
 	}
 }
 
-func TestSkewedClockDoesNotLead(t *testing.T) {
-	t.Parallel()
+func TestSkewedClockDoesNotLead(t *testing.T) { virtual.Test(t, testSkewedClockDoesNotLead) }
+
+func testSkewedClockDoesNotLead(t *testing.T) {
 	g := start(t, func(c *replication.Config) {
 		if c.Self != "CCC" {
 			c.Skew = func() (time.Duration, bool) { return 2 * time.Minute, true }
@@ -214,7 +225,10 @@ func TestSkewedClockDoesNotLead(t *testing.T) {
 // A leader whose clock runs away takes nobody with it: the others give its
 // entries no vote, and it steps down when it hears how far it is off.
 func TestStampsFromTheFutureAreRefused(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testStampsFromTheFutureAreRefused)
+}
+
+func testStampsFromTheFutureAreRefused(t *testing.T) {
 	var astray atomic.Value // code of the node whose clock is off
 	var aware atomic.Bool
 	astray.Store(ledger.NodeID(""))
@@ -237,7 +251,7 @@ func TestStampsFromTheFutureAreRefused(t *testing.T) {
 	n := g.leader()
 	r := g.must(n, g.anchor(n, 1)) // the control: with the right time it is decided
 	astray.Store(n.conf.Self)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*quick.Election)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*wanTimeout)
 	defer cancel()
 	if _, err := n.Propose(ctx, g.anchor(n, 2)); err == nil {
 		t.Error("an entry of the next hour was decided")
@@ -259,8 +273,9 @@ func TestStampsFromTheFutureAreRefused(t *testing.T) {
 
 // A clock that ran away is set right before anybody noticed. The others still give no
 // vote to what the leader stamped in the meantime, and it must not lead on for that.
-func TestAClockIsMendedInTime(t *testing.T) {
-	t.Parallel()
+func TestAClockIsMendedInTime(t *testing.T) { virtual.Test(t, testAClockIsMendedInTime) }
+
+func testAClockIsMendedInTime(t *testing.T) {
 	var astray atomic.Value
 	astray.Store(ledger.NodeID(""))
 	g := start(t, func(c *replication.Config) {
@@ -276,7 +291,7 @@ func TestAClockIsMendedInTime(t *testing.T) {
 	n := g.leader()
 	r := g.must(n, g.anchor(n, 1))
 	astray.Store(n.conf.Self)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*quick.Election)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*wanTimeout)
 	defer cancel()
 	if _, err := n.Propose(ctx, g.anchor(n, 2)); err == nil {
 		t.Error("an entry of tomorrow was decided")
@@ -286,8 +301,9 @@ func TestAClockIsMendedInTime(t *testing.T) {
 	g.settled(r.Event + 1)
 }
 
-func TestHistoryThatDiffers(t *testing.T) {
-	t.Parallel()
+func TestHistoryThatDiffers(t *testing.T) { virtual.Test(t, testHistoryThatDiffers) }
+
+func testHistoryThatDiffers(t *testing.T) {
 	g := start(t, nil, five...)
 	n := g.nodes["AAA"]
 	g.must(n, g.anchor(n, 1))
@@ -298,7 +314,7 @@ func TestHistoryThatDiffers(t *testing.T) {
 		want  bool
 	}{{0, false}, {1, false}, {2, false}, {3, true}}
 	for _, row := range rows {
-		t.Run(fmt.Sprintf("%d of five differ", row.liars), func(t *testing.T) {
+		virtual.Step(t, fmt.Sprintf("%d of five differ", row.liars), func(t *testing.T) {
 			for i, code := range five[1:] {
 				said := [8]byte(events[0].Hash[:8])
 				if i < row.liars {

@@ -108,9 +108,11 @@ func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledge
 	if err := l.conf.Point("leader.before-append"); err != nil {
 		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
-	l.intake.RLock()
+	if err := l.intake.Acquire(ctx, 1); err != nil {
+		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
+	}
 	f := l.raft.Apply(entry, enqueueTimeout)
-	l.intake.RUnlock()
+	l.intake.Release(1)
 	if err := l.await(ctx, f); err != nil {
 		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err) // raft's errors do not say whether it was taken
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -60,8 +61,9 @@ func (g *group) reborn(code ledger.NodeID, by *node) *node {
 // Three of five voters are lost. The survivor that has most begins a new group;
 // the other survivor, and one of the lost that was only cut off, are refused
 // until they come back as new incarnations.
-func TestMajorityIsLostAndRecovered(t *testing.T) {
-	t.Parallel()
+func TestMajorityIsLostAndRecovered(t *testing.T) { virtual.Test(t, testMajorityIsLostAndRecovered) }
+
+func testMajorityIsLostAndRecovered(t *testing.T) {
 	g := start(t, nil, five...)
 	for i := range uint64(20) {
 		n := g.running()[i%5]
@@ -143,8 +145,9 @@ func TestMajorityIsLostAndRecovered(t *testing.T) {
 // The voters that were thought lost went on, and had another council by then;
 // and the federation was recovered twice before they heard of it. They stop all
 // the same, and know what they have in common with the first recovery.
-func TestRecoveryThatTheOthersOutran(t *testing.T) {
-	t.Parallel()
+func TestRecoveryThatTheOthersOutran(t *testing.T) { virtual.Test(t, testRecoveryThatTheOthersOutran) }
+
+func testRecoveryThatTheOthersOutran(t *testing.T) {
 	g := start(t, nil, five...)
 	g.must(g.leader(), g.anchor(g.leader(), 1))
 	g.settled(2)
@@ -196,8 +199,9 @@ func TestRecoveryThatTheOthersOutran(t *testing.T) {
 
 // Whoever signs a recovery with the keys of a council that is no more stops nobody who
 // knows the present one.
-func TestNoRecoveryByFormerOfficers(t *testing.T) {
-	t.Parallel()
+func TestNoRecoveryByFormerOfficers(t *testing.T) { virtual.Test(t, testNoRecoveryByFormerOfficers) }
+
+func testNoRecoveryByFormerOfficers(t *testing.T) {
 	g := start(t, nil, five...)
 	first := five[4]
 	g.mesh.set(string(first), true)
@@ -256,8 +260,9 @@ func (g *group) recover(code ledger.NodeID) (from replication.Remains) {
 }
 
 // What lies in a folder without a whole raft log is no ground to go on from.
-func TestNothingIsRecoveredFromHalf(t *testing.T) {
-	t.Parallel()
+func TestNothingIsRecoveredFromHalf(t *testing.T) { virtual.Test(t, testNothingIsRecoveredFromHalf) }
+
+func testNothingIsRecoveredFromHalf(t *testing.T) {
 	g := start(t, nil, "AAA")
 	g.must(g.leader(), g.anchor(g.nodes["AAA"], 1))
 	g.close("AAA")

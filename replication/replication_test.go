@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -20,7 +21,7 @@ var five = []ledger.NodeID{"AAA", "BBB", "CCC", "DDD", "EEE"}
 func TestGroupsDecideFromAnyNode(t *testing.T) {
 	t.Parallel()
 	for name, size := range map[string]int{"one": 1, "three": 3, "five": 5} {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			g := start(t, nil, five[:size]...)
 			for _, n := range g.running() {
 				first := g.must(n, g.anchor(n, 1))
@@ -34,7 +35,10 @@ func TestGroupsDecideFromAnyNode(t *testing.T) {
 }
 
 func TestTheSameBytesAgainGetTheFirstAnswer(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheSameBytesAgainGetTheFirstAnswer)
+}
+
+func testTheSameBytesAgainGetTheFirstAnswer(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	leader, other := g.leader(), g.follower()
 	p := g.anchor(leader, 1)
@@ -47,7 +51,10 @@ func TestTheSameBytesAgainGetTheFirstAnswer(t *testing.T) {
 }
 
 func TestIntakeRefusesWhatGuardsWouldRefuse(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testIntakeRefusesWhatGuardsWouldRefuse)
+}
+
+func testIntakeRefusesWhatGuardsWouldRefuse(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	n := g.leader()
 	altered := g.anchor(n, 1)
@@ -66,7 +73,7 @@ func TestIntakeRefusesWhatGuardsWouldRefuse(t *testing.T) {
 		"payload cut":           {short, ledger.Malformed},
 	}
 	for name, row := range rows {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			before := n.Status().Last
 			g.refused(n, row.p, row.why)
 			if after := n.Status().Last; after != before {
@@ -77,8 +84,9 @@ func TestIntakeRefusesWhatGuardsWouldRefuse(t *testing.T) {
 	g.must(n, g.anchor(n, 1)) // the control
 }
 
-func TestLeaderDiesAndNothingIsLost(t *testing.T) {
-	t.Parallel()
+func TestLeaderDiesAndNothingIsLost(t *testing.T) { virtual.Test(t, testLeaderDiesAndNothingIsLost) }
+
+func testLeaderDiesAndNothingIsLost(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	old := g.leader()
 	p := g.anchor(old, 1)
@@ -96,7 +104,10 @@ func TestLeaderDiesAndNothingIsLost(t *testing.T) {
 
 // Whoever asked a leader that then stands still is answered by the next one.
 func TestNobodyWaitsForALeaderThatStandsStill(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testNobodyWaitsForALeaderThatStandsStill)
+}
+
+func testNobodyWaitsForALeaderThatStandsStill(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	leader, other := g.leader(), g.follower()
 	g.mesh.freeze(string(leader.conf.Self))
@@ -107,8 +118,9 @@ func TestNobodyWaitsForALeaderThatStandsStill(t *testing.T) {
 
 // A quiet group is level, though raft's own entries, as that of a new term, never
 // come to the state machine.
-func TestAQuietGroupIsLevel(t *testing.T) {
-	t.Parallel()
+func TestAQuietGroupIsLevel(t *testing.T) { virtual.Test(t, testAQuietGroupIsLevel) }
+
+func testAQuietGroupIsLevel(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	first := g.leader()
 	term := first.Status().Term
@@ -124,8 +136,9 @@ func TestAQuietGroupIsLevel(t *testing.T) {
 	}
 }
 
-func TestAllRestartAndGoOn(t *testing.T) {
-	t.Parallel()
+func TestAllRestartAndGoOn(t *testing.T) { virtual.Test(t, testAllRestartAndGoOn) }
+
+func testAllRestartAndGoOn(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	for i := range uint64(3) {
 		g.must(g.leader(), g.anchor(g.nodes["AAA"], i+1))
@@ -141,8 +154,9 @@ func TestAllRestartAndGoOn(t *testing.T) {
 
 // A node that starts without a majority still has all it ever showed, and does
 // not lead.
-func TestRestartedAloneKeepsItsState(t *testing.T) {
-	t.Parallel()
+func TestRestartedAloneKeepsItsState(t *testing.T) { virtual.Test(t, testRestartedAloneKeepsItsState) }
+
+func testRestartedAloneKeepsItsState(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	g.must(g.leader(), g.anchor(g.nodes["BBB"], 1))
 	g.settled(2)
@@ -153,7 +167,7 @@ func TestRestartedAloneKeepsItsState(t *testing.T) {
 	if s := n.Status(); s.Event != 2 || s.Head.IsZero() {
 		t.Errorf("alone it shows %d events", s.Event)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 3*quick.Election)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*wanTimeout)
 	defer cancel()
 	if _, err := n.Propose(ctx, g.anchor(n, 2)); !errors.Is(err, replication.ErrUnknown) {
 		t.Errorf("a proposal without a majority: %v, want ErrUnknown", err)
@@ -167,7 +181,10 @@ func TestRestartedAloneKeepsItsState(t *testing.T) {
 }
 
 func TestFreshShowsWhatOthersWereTold(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testFreshShowsWhatOthersWereTold)
+}
+
+func testFreshShowsWhatOthersWereTold(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	leader, other := g.leader(), g.follower()
 	for i := range uint64(10) {
@@ -184,11 +201,11 @@ func TestFreshShowsWhatOthersWereTold(t *testing.T) {
 
 // Members without a vote still answer a leader that no other voter hears. Raft
 // takes that for a majority, while the voters may have chosen another.
-func TestFreshAsksThoseWhoVote(t *testing.T) {
-	t.Parallel()
+func TestFreshAsksThoseWhoVote(t *testing.T) { virtual.Test(t, testFreshAsksThoseWhoVote) }
+
+func testFreshAsksThoseWhoVote(t *testing.T) {
 	g := start(t, func(c *replication.Config) {
 		c.Timing.PromoteAfter = time.Hour
-		c.Timing.Heartbeat, c.Timing.Election, c.Timing.Lease = 2*time.Second, 2*time.Second, 2*time.Second
 	}, five[:3]...)
 	leader := g.leader()
 	for _, code := range five[3:] {
@@ -207,8 +224,9 @@ func TestFreshAsksThoseWhoVote(t *testing.T) {
 	g.answered(leader, func(ctx context.Context) error { _, err := leader.Fresh(ctx); return err })
 }
 
-func TestSubscribersAreWokenApart(t *testing.T) {
-	t.Parallel()
+func TestSubscribersAreWokenApart(t *testing.T) { virtual.Test(t, testSubscribersAreWokenApart) }
+
+func testSubscribersAreWokenApart(t *testing.T) {
 	g := start(t, nil, five[:1]...)
 	n := g.leader()
 	one, stopOne := n.Subscribe()
@@ -261,7 +279,7 @@ func TestFilesThatDoNotFitAreRefused(t *testing.T) {
 		}, replication.ErrRejoin},
 	}
 	for name, row := range rows {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			g := start(t, nil, "AAA")
 			n := g.leader()
 			g.must(n, g.anchor(n, 1))
@@ -295,7 +313,10 @@ func remove(t *testing.T, path string) {
 
 // Raft still has the log: the ledger is applied again from it.
 func TestLostLedgerIsRebuiltFromTheLog(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testLostLedgerIsRebuiltFromTheLog)
+}
+
+func testLostLedgerIsRebuiltFromTheLog(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	g.must(g.leader(), g.anchor(g.nodes["CCC"], 1))
 	g.settled(2)
@@ -306,8 +327,9 @@ func TestLostLedgerIsRebuiltFromTheLog(t *testing.T) {
 }
 
 // Raft forgets whom it owes an answer when it shuts down.
-func TestCloseAnswersWhoeverWaits(t *testing.T) {
-	t.Parallel()
+func TestCloseAnswersWhoeverWaits(t *testing.T) { virtual.Test(t, testCloseAnswersWhoeverWaits) }
+
+func testCloseAnswersWhoeverWaits(t *testing.T) {
 	for range 3 {
 		g := start(t, nil, five[:3]...)
 		n := g.leader()

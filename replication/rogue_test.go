@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -92,8 +93,6 @@ func newSiege(t *testing.T) *siege {
 	t.Helper()
 	g := start(t, func(c *replication.Config) {
 		c.Timing.PromoteAfter = time.Hour
-		// One election on a busy machine, and the attacker speaks for a term that is over.
-		c.Timing.Heartbeat, c.Timing.Election, c.Timing.Lease = 2*time.Second, 2*time.Second, 2*time.Second
 		c.Skew = func() (time.Duration, bool) { return 0, true }
 	}, five[:3]...)
 	leader := g.leader()
@@ -145,8 +144,9 @@ func configuration(servers ...raft.Server) []byte {
 	return raft.EncodeConfiguration(raft.Configuration{Servers: servers})
 }
 
-func TestHostileAppendsAreRefused(t *testing.T) {
-	t.Parallel()
+func TestHostileAppendsAreRefused(t *testing.T) { virtual.Test(t, testHostileAppendsAreRefused) }
+
+func testHostileAppendsAreRefused(t *testing.T) {
 	s := newSiege(t)
 	voter := func(code ledger.NodeID) raft.Server {
 		return raft.Server{ID: raft.ServerID(raftID(code, 1).String()), Address: raft.ServerAddress(code)}
@@ -238,7 +238,7 @@ func TestHostileAppendsAreRefused(t *testing.T) {
 		},
 	}
 	for name, row := range rows {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			from, req := row()
 			before := s.victim.Status()
 			r := s.newRogue(from, raftID(from, 1), s.state.Term+5, s.state.Last+100)
@@ -263,8 +263,9 @@ func TestHostileAppendsAreRefused(t *testing.T) {
 	s.holds(s.victim.Status())
 }
 
-func TestHostileCallsAreRefused(t *testing.T) {
-	t.Parallel()
+func TestHostileCallsAreRefused(t *testing.T) { virtual.Test(t, testHostileCallsAreRefused) }
+
+func testHostileCallsAreRefused(t *testing.T) {
 	s := newSiege(t)
 	before := s.victim.Status()
 	to := raft.ServerAddress(s.victim.conf.Self)
@@ -288,7 +289,7 @@ func TestHostileCallsAreRefused(t *testing.T) {
 		},
 	}
 	for name, call := range rows {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			if err := call(); err == nil || !strings.Contains(err.Error(), "refused") {
 				t.Errorf("answer: %v, want a refusal", err)
 			}
@@ -297,8 +298,9 @@ func TestHostileCallsAreRefused(t *testing.T) {
 	s.holds(before)
 }
 
-func TestHostileSnapshotsAreRefused(t *testing.T) {
-	t.Parallel()
+func TestHostileSnapshotsAreRefused(t *testing.T) { virtual.Test(t, testHostileSnapshotsAreRefused) }
+
+func testHostileSnapshotsAreRefused(t *testing.T) {
 	s := newSiege(t)
 	before := s.victim.Status()
 	foreign := start(t, nil, "ZZZ")
@@ -339,7 +341,7 @@ func TestHostileSnapshotsAreRefused(t *testing.T) {
 		"not a snapshot":             {ahead, 1, configuration(self), bytes.Repeat([]byte("x"), 4000)},
 	}
 	for name, row := range rows {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			r := s.newRogue(s.fallen, raftID(s.fallen, 1), s.state.Term+5, s.state.Last+100)
 			req := &raft.InstallSnapshotRequest{
 				RPCHeader: r.header(), SnapshotVersion: row.version, Term: s.state.Term, LastLogIndex: row.index, LastLogTerm: s.state.Term,
@@ -359,8 +361,9 @@ func TestHostileSnapshotsAreRefused(t *testing.T) {
 }
 
 // A peer that comes back with less than it once said is turned away, for good.
-func TestRegressedPeerIsTurnedAway(t *testing.T) {
-	t.Parallel()
+func TestRegressedPeerIsTurnedAway(t *testing.T) { virtual.Test(t, testRegressedPeerIsTurnedAway) }
+
+func testRegressedPeerIsTurnedAway(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	victim, peer := g.leader().conf.Self, g.follower().conf.Self
 	g.close(peer)
@@ -382,7 +385,7 @@ func TestRegressedPeerIsTurnedAway(t *testing.T) {
 		return err != nil && strings.Contains(err.Error(), "refused") // it got as far as the guard
 	}
 	for _, row := range rows {
-		t.Run(row.name, func(t *testing.T) {
+		virtual.Step(t, row.name, func(t *testing.T) {
 			if got := try(peer, row.term, row.last); got != row.welcome {
 				t.Errorf("welcome: %v, want %v", got, row.welcome)
 			}

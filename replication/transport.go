@@ -34,6 +34,7 @@ type transport struct {
 	peers                  contacts
 	away                   unreachablePeers
 	loads                  loads
+	hold                   snapshotHold
 	noBatches              sync.Map // addresses of peers whose program is older
 	arriving               *partialSnapshot
 	beat                   time.Duration // the longest pause of raft between two heartbeats to a peer that is away
@@ -132,6 +133,9 @@ func (t *transport) append(id raft.ServerID, to raft.ServerAddress, req *raft.Ap
 	case resp.Success && !heartbeat:
 		match := req.PrevLogEntry + uint64(len(req.Entries))
 		t.peers.heard(string(to), match)
+		if match >= req.LeaderCommitIndex {
+			t.hold.end(string(to))
+		}
 		if len(req.Entries) > 0 {
 			t.peers.took(string(to))
 		}
@@ -147,6 +151,9 @@ func (t *transport) InstallSnapshot(
 	id raft.ServerID, to raft.ServerAddress, req *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
 	t.away.wait(t.ctx, string(to), t.leads, t.beat)
+	if !t.away.gone(string(to)) {
+		t.hold.begin(string(to))
+	}
 	s := snapshotSender{t, id, to, req}
 	err := s.bring(data)
 	switch {

@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -35,7 +36,9 @@ type quietListener struct{ net.Listener }
 func (quietListener) Close() error { return nil }
 
 // Without a pipeline one failed append holds up no other.
-func TestOneCallInFlight(t *testing.T) {
+func TestOneCallInFlight(t *testing.T) { virtual.Test(t, testOneCallInFlight) }
+
+func testOneCallInFlight(t *testing.T) {
 	tr := newTransport("AAA", Config{Network: &deadLine{ln: quietListener{}}}, hclog.NewNullLogger())
 	if _, err := tr.AppendEntriesPipeline("b", "BBB"); !errors.Is(err, raft.ErrPipelineReplicationNotSupported) {
 		t.Errorf("a pipeline: %v", err)
@@ -46,13 +49,13 @@ func TestOneCallInFlight(t *testing.T) {
 }
 
 func TestEntriesWaitForAHeartbeat(t *testing.T) {
+	t.Parallel()
 	for name, end := range map[string]func(*transport, *atomic.Bool){
 		"the peer answers":    func(tr *transport, _ *atomic.Bool) { tr.away.note("BBB", true) },
 		"another leads":       func(_ *transport, leads *atomic.Bool) { leads.Store(false) },
 		"the node is closing": func(tr *transport, _ *atomic.Bool) { tr.stop() },
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			line := &deadLine{ln: quietListener{}}
 			tr := newTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 10 * time.Millisecond}}, hclog.NewNullLogger())
 			var leads atomic.Bool
@@ -111,6 +114,10 @@ func TestEntriesWaitForAHeartbeat(t *testing.T) {
 // A short cut is over as soon as the line is back: raft's own pause would be half of
 // what a peer waits before it stands for election.
 func TestAHeartbeatIsTriedAgainAtOnce(t *testing.T) {
+	virtual.Test(t, testAHeartbeatIsTriedAgainAtOnce)
+}
+
+func testAHeartbeatIsTriedAgainAtOnce(t *testing.T) {
 	line := &deadLine{ln: quietListener{}}
 	tr := newTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 200 * time.Millisecond}}, hclog.NewNullLogger())
 	defer func() { _ = tr.Close() }()

@@ -7,14 +7,17 @@ import (
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
+
+	"serasi/node/nodetest/virtual"
 )
 
 // A follower drops the end of its log when a new leader's differs. The next
 // start must find what is left: raft-wal v0.4.0 marked the segment as complete
 // without writing its index, and the node could not start again.
 func TestLogWhoseEndWasDroppedOpensAgain(t *testing.T) {
+	t.Parallel()
 	for name, keep := range map[string]uint64{"one is left": 1, "half is left": 20, "all but one are left": 39} {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			dir := t.TempDir()
 			log, meta := openWAL(t, dir)
 			storeLogs(t, log, 1, 40, "first")

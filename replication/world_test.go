@@ -17,6 +17,9 @@ import (
 	"testing"
 	"time"
 
+	"serasi/federation/link"
+	"serasi/node/nodetest/memnet"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -123,7 +126,8 @@ func (f *federation) offer(t testing.TB, from, to ledger.NodeID, size int) ledge
 
 // mesh is the network between the nodes of one test.
 type mesh struct {
-	name  string     // tells it from that of another test, which may be given a port that was ours
+	network *memnet.Network // nil in a benchmark, which uses TCP
+
 	mu    sync.Mutex // guards what follows
 	addrs map[string]string
 	logs  map[string]*replication.Log
@@ -133,11 +137,19 @@ type mesh struct {
 	wrote map[[2]string]int                   // writes from one to another, as the caller of the connection
 }
 
-func newMesh() *mesh {
+func newMesh(t testing.TB) *mesh {
 	return &mesh{
-		name: rand.Text()[:8], addrs: map[string]string{}, logs: map[string]*replication.Log{}, cut: map[string]bool{}, still: map[string]bool{},
+		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]*replication.Log{}, cut: map[string]bool{}, still: map[string]bool{},
 		lies: map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
 	}
+}
+
+// host returns the machine of a node, and where it listens.
+func (m *mesh) host(code string) (link.Network, string) {
+	if m.network == nil {
+		return link.OrSystem(nil), "127.0.0.1:0"
+	}
+	return m.network.Host(code), ":0"
 }
 
 func (m *mesh) find(from, to string) (addr string, log *replication.Log) {
@@ -170,7 +182,7 @@ func (m *mesh) calls(from, to ledger.NodeID) int {
 	return m.wrote[[2]string{string(from), string(to)}]
 }
 
-// port is one node's end of the mesh: plain TCP, and a line with the mesh and the
+// port is one node's end of the mesh: plain connections that begin with the
 // caller's code, which the tests believe.
 type port struct {
 	*mesh
@@ -180,7 +192,8 @@ type port struct {
 
 func (m *mesh) open(t testing.TB, code string) *port {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	host, addr := m.host(code)
+	ln, err := host.Listen("tcp", addr)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -201,12 +214,12 @@ func (p *port) Dial(ctx context.Context, code string) (net.Conn, error) {
 }
 
 func dialAs(ctx context.Context, m *mesh, from, to, addr string) (net.Conn, error) {
-	var d net.Dialer
-	c, err := d.DialContext(ctx, "tcp", addr)
+	host, _ := m.host(from)
+	c, err := host.DialContext(ctx, "tcp", addr)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := fmt.Fprintf(c, "%s%-8s", m.name, from); err != nil {
+	if _, err := fmt.Fprintf(c, "%-8s", from); err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
 	return &cable{c, m, from, to}, nil
@@ -242,9 +255,9 @@ func (l identifying) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		line := make([]byte, 16)
-		if _, err := io.ReadFull(c, line); err == nil && string(line[:8]) == l.p.name {
-			return &cable{c, l.p.mesh, strings.TrimSpace(string(line[8:])), l.p.code}, nil
+		line := make([]byte, 8)
+		if _, err := io.ReadFull(c, line); err == nil {
+			return &cable{c, l.p.mesh, strings.TrimSpace(string(line)), l.p.code}, nil
 		}
 		_ = c.Close()
 	}
@@ -253,6 +266,9 @@ func (l identifying) Accept() (net.Conn, error) {
 // The port is a Forwarder that calls the other logs directly.
 
 func (p *port) reach(to string) (*replication.Log, error) {
+	if p.network != nil {
+		virtual.Sleep(memnet.Delay)
+	}
 	if _, l := p.find(p.code, to); l != nil {
 		return l, nil
 	}
@@ -312,15 +328,11 @@ type group struct {
 	tune  func(*replication.Config)
 }
 
-// quick are time-outs with room for a slow disk, and for whoever else is at work on
-// the machine.
-var quick = replication.Timing{
-	Heartbeat: wait.Stretch(250 * time.Millisecond), Election: wait.Stretch(250 * time.Millisecond), Lease: wait.Stretch(200 * time.Millisecond), Commit: 20 * time.Millisecond,
-	RPC: 2 * time.Second, Housekeeping: 25 * time.Millisecond, PromoteAfter: 100 * time.Millisecond, Snapshot: 50 * time.Millisecond,
-}
+// wanTimeout is the shipped time-out of a heartbeat, an election and a call.
+const wanTimeout = 10 * time.Second
 
 func newGroup(t testing.TB, founders ...ledger.NodeID) *group {
-	return &group{t: t, fed: newFederation(t, founders...), mesh: newMesh(), nodes: map[ledger.NodeID]*node{}}
+	return &group{t: t, fed: newFederation(t, founders...), mesh: newMesh(t), nodes: map[ledger.NodeID]*node{}}
 }
 
 // start founds a group and waits until all have the genesis.
@@ -344,7 +356,7 @@ func (g *group) config(code ledger.NodeID) replication.Config {
 	}
 	n := &node{fatal: make(chan error, 1)}
 	n.conf = replication.Config{
-		Dir: g.t.TempDir(), Self: code, Federation: g.fed.id, Raft: raftID(code, 1), Profile: replication.LAN, Timing: quick,
+		Dir: g.t.TempDir(), Self: code, Federation: g.fed.id, Raft: raftID(code, 1), Profile: replication.WAN,
 		Sign: func(c ledger.Command) (ledger.Signed, error) {
 			c.Version, c.Federation, c.Actor, c.ID = 1, g.fed.id, code, randomID()
 			return ledger.Sign(key("sign"+string(code)), c)
@@ -510,6 +522,7 @@ func (g *group) answered(n *node, ask func(context.Context) error) {
 		if !errors.Is(err, replication.ErrUnknown) || ctx.Err() != nil {
 			g.t.Fatalf("%s answers: %v", n.conf.Self, err)
 		}
+		<-time.After(time.Second)
 	}
 }
 
