@@ -8,6 +8,7 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -40,7 +41,7 @@ func startLarge(t *testing.T, idle time.Duration) (l large) {
 			peers[i].Addr = n.port.Advertised()
 		}
 	}
-	timing := quick // only beats tell of a position
+	timing := shipped // only beats tell of a position
 	timing.PushPull, timing.Spread, timing.Idle = time.Hour, 1000*time.Hour, idle
 	for _, n := range all[:3] {
 		if err := n.reg.Set(peers); err != nil {
@@ -63,7 +64,10 @@ func startLarge(t *testing.T, idle time.Duration) (l large) {
 }
 
 func TestALargeFederationGossipsThroughGoBetweens(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testALargeFederationGossipsThroughGoBetweens)
+}
+
+func testALargeFederationGossipsThroughGoBetweens(t *testing.T) {
 	l := startLarge(t, time.Hour)
 	from, to := l.sender, l.receiver
 	wait.For(t, "the direct connection to be given up", func() bool { return !from.gossip.HasBox(to.id) })
@@ -90,7 +94,10 @@ func TestALargeFederationGossipsThroughGoBetweens(t *testing.T) {
 }
 
 func TestAnEarlierReleaseIsToldDirectly(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAnEarlierReleaseIsToldDirectly)
+}
+
+func testAnEarlierReleaseIsToldDirectly(t *testing.T) {
 	l := startLarge(t, time.Hour)
 	g := l.sender.gossip
 	g.Pass(federation.WayTopic, federation.Entry{Owner: l.neighbour.id, Version: 1, Body: []byte{1, 0, 0}}, l.neighbour.sign)
@@ -103,7 +110,10 @@ func TestAnEarlierReleaseIsToldDirectly(t *testing.T) {
 
 // No member can make another dial the whole federation, or work that it has not offered.
 func TestAGoBetweenServesOnlyItsCircle(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAGoBetweenServesOnlyItsCircle)
+}
+
+func testAGoBetweenServesOnlyItsCircle(t *testing.T) {
 	l := startLarge(t, time.Second)
 	for _, c := range []struct {
 		at, to *node
@@ -118,8 +128,9 @@ func TestAGoBetweenServesOnlyItsCircle(t *testing.T) {
 	}
 }
 
-func TestABeatAtSecondHand(t *testing.T) {
-	t.Parallel()
+func TestABeatAtSecondHand(t *testing.T) { virtual.Test(t, testABeatAtSecondHand) }
+
+func testABeatAtSecondHand(t *testing.T) {
 	l := startLarge(t, time.Hour)
 	now := time.Now()
 	for i, c := range []struct {

@@ -9,6 +9,7 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -36,7 +37,9 @@ func timed(t *testing.T, all group) map[string]*watch {
 }
 
 // A clock that is wrong is told, whichever way, and one that was set right is not.
-func TestWrongClocksAreFound(t *testing.T) {
+func TestWrongClocksAreFound(t *testing.T) { virtual.Test(t, testWrongClocksAreFound) }
+
+func testWrongClocksAreFound(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	clocks := timed(t, all)
 	all.allSee(t)
@@ -57,6 +60,7 @@ func TestWrongClocksAreFound(t *testing.T) {
 // Messages that were long on their way, or signed long before, as released nodes
 // send them, make no clock wrong; not even while nobody can be asked.
 func TestOldMessagesAreNoWrongClock(t *testing.T) {
+	t.Parallel()
 	for name, ask := range map[string]func(context.Context, string) (time.Time, error){
 		"the clock can be asked for": func(context.Context, string) (time.Time, error) { return time.Now(), nil },
 		"the answer takes a minute": func(context.Context, string) (time.Time, error) {
@@ -64,7 +68,7 @@ func TestOldMessagesAreNoWrongClock(t *testing.T) {
 		},
 		"nobody asks": nil,
 	} {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			all := ports(t, "SOE", "ANT", "GAU")
 			c := all[0].config()
 			c.Clock = ask
@@ -95,7 +99,9 @@ func TestOldMessagesAreNoWrongClock(t *testing.T) {
 }
 
 // A node that hears all voters tells the others whom it misses, and takes it back.
-func TestMissingVotersAreTold(t *testing.T) {
+func TestMissingVotersAreTold(t *testing.T) { virtual.Test(t, testMissingVotersAreTold) }
+
+func testMissingVotersAreTold(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	var gone atomic.Bool
 	for i, n := range all {

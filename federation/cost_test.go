@@ -48,9 +48,9 @@ func BenchmarkStatementsOfADay(t *testing.B) {
 	for i := range 41 {
 		codes = append(codes, fmt.Sprint("B", 10+i))
 	}
-	all, silent := ports(t, codes...), quick
+	all, silent := ports(t, codes...), shipped
 	silent.Probe, silent.PushPull, silent.Beat, silent.Spread, silent.Idle = time.Hour, time.Hour, time.Hour, time.Hour, time.Hour
-	silent.Rejoin, silent.RejoinMax = 2*time.Second, 2*time.Second
+	silent.Rejoin, silent.RejoinMin, silent.RejoinMax, silent.Gossip = 2*time.Second, time.Second, 2*time.Second, 50*time.Millisecond
 	topics := []string{federation.WayTopic, "health", "releases", "keeping"}
 	for _, n := range all {
 		c := n.config()

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/federation"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -19,8 +20,9 @@ func (n *node) entry(owner string) []byte {
 	return nil
 }
 
-func TestDirectoryReachesEverybody(t *testing.T) {
-	t.Parallel()
+func TestDirectoryReachesEverybody(t *testing.T) { virtual.Test(t, testDirectoryReachesEverybody) }
+
+func testDirectoryReachesEverybody(t *testing.T) {
 	all := start(t, "SOE", "ANT", "GAU")
 	big := bytes.Repeat([]byte("x"), federation.MaxEntry)
 	for _, body := range [][]byte{[]byte("40 beds"), []byte("39 beds"), big} {
@@ -45,7 +47,9 @@ func TestDirectoryReachesEverybody(t *testing.T) {
 
 // The newest version wins, whatever the order; a bad entry does not take the
 // others with it.
-func TestDirectoryMerge(t *testing.T) {
+func TestDirectoryMerge(t *testing.T) { virtual.Test(t, testDirectoryMerge) }
+
+func testDirectoryMerge(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[0].open(t, all[0].config())
 	signed := func(owner string, version uint64, body, key string) []byte {
@@ -74,7 +78,7 @@ func TestDirectoryAfterALoss(t *testing.T) {
 		"published anew": {"after", "after"},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			all := ports(t, "SOE", "ANT")
 			e := federation.Entry{Owner: "SOE", Version: 1 << 60, Body: []byte("before")} // by a clock far ahead
 			c := all[1].config()
@@ -100,6 +104,10 @@ func TestDirectoryAfterALoss(t *testing.T) {
 // in which it publishes anew, or corrects what came back. The newest word of this
 // life still stands in the end.
 func TestPublishingWhileTheOldEntryComes(t *testing.T) {
+	virtual.Test(t, testPublishingWhileTheOldEntryComes)
+}
+
+func testPublishingWhileTheOldEntryComes(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	old := func(version uint64) []byte {
 		return federation.EncodeEntry(federation.SignEntry(federation.Entry{Owner: "SOE", Version: version, Body: []byte("before")}, all[0].sign))

@@ -3,31 +3,19 @@ package federation_test
 import (
 	"crypto/ed25519"
 	"crypto/sha256"
-	"io"
-	"net"
-	"os"
-	"path/filepath"
 	"sync"
 	"testing"
-	"time"
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
 func TestMain(m *testing.M) { wait.Main(m) }
 
-// quick are intervals for tests: what takes minutes in the country takes
-// fractions of a second. A handshake and an answer to a probe may take much longer
-// than on a quiet machine, or members would find and lose each other for ever.
-var quick = federation.Timing{
-	Probe: 400 * time.Millisecond, ProbeTimeout: wait.Stretch(400 * time.Millisecond), Gossip: 50 * time.Millisecond,
-	PushPull: 500 * time.Millisecond, Forget: time.Millisecond, Patience: wait.Stretch(5 * time.Second),
-	Beat: 100 * time.Millisecond, Spread: 300 * time.Millisecond,
-	Rejoin: 200 * time.Millisecond, RejoinMin: 100 * time.Millisecond, RejoinMax: 400 * time.Millisecond,
-	Idle: 30 * time.Second, Suspicion: 4,
-}
+// shipped are the intervals of the country.
+var shipped, _ = federation.WAN.Timing()
 
 // node is one balai that gossips.
 type node struct {
@@ -79,16 +67,24 @@ func ports(t testing.TB, codes ...string) group {
 			t.Fatal(err)
 		}
 		n := &node{id: id, self: self, key: keyOf(id), reg: link.NewRegistry()}
-		n.listen(t, "")
+		n.listen(t)
 		all = append(all, n)
 	}
 	all.know(t)
 	return all
 }
 
-func (n *node) listen(t testing.TB, overrides string) {
+// host is the machine of n; nil in a benchmark, which uses TCP.
+func (n *node) host(t testing.TB) link.Network {
+	if network := virtual.Network(t); network != nil {
+		return network.Host(n.id)
+	}
+	return nil
+}
+
+func (n *node) listen(t testing.TB) {
 	t.Helper()
-	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides})
+	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Network: n.host(t)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,7 +119,7 @@ func (n *node) knows(t testing.TB, g group) {
 
 func (n *node) config() federation.Config {
 	return federation.Config{
-		Port: n.port, Incarnation: 1, Timing: &quick, Position: n.position, Sign: n.sign, Verify: verify,
+		Port: n.port, Incarnation: 1, Profile: federation.WAN, Position: n.position, Sign: n.sign, Verify: verify,
 	}
 }
 
@@ -178,84 +174,4 @@ func (g group) allSee(t *testing.T) {
 			}
 		}
 	}
-}
-
-// line is a way to one address that can be cut and healed.
-type line struct {
-	ln net.Listener
-	wg sync.WaitGroup
-
-	mu   sync.Mutex // guards all below
-	to   string
-	down bool
-	open map[net.Conn]bool
-}
-
-func newLine(t *testing.T) *line {
-	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	l := &line{ln: ln, open: map[net.Conn]bool{}}
-	l.wg.Go(l.accept)
-	t.Cleanup(func() {
-		_ = ln.Close()
-		l.set(true)
-		l.wg.Wait()
-	})
-	return l
-}
-
-// lead says where the line ends.
-func (l *line) lead(to string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.to = to
-}
-
-// set cuts the line, or heals it.
-func (l *line) set(down bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.down = down
-	for c := range l.open {
-		_ = c.Close()
-	}
-	clear(l.open)
-}
-
-func (l *line) accept() {
-	for {
-		in, err := l.ln.Accept()
-		if err != nil {
-			return
-		}
-		l.mu.Lock()
-		to := l.to
-		l.mu.Unlock()
-		out, err := net.Dial("tcp", to)
-		if err != nil {
-			_ = in.Close()
-			continue
-		}
-		l.mu.Lock()
-		if l.down {
-			_, _ = in.Close(), out.Close()
-		}
-		l.open[in], l.open[out] = true, true
-		l.mu.Unlock()
-		stop := func() { _, _ = in.Close(), out.Close() }
-		l.wg.Go(func() { _, _ = io.Copy(out, in); stop() })
-		l.wg.Go(func() { _, _ = io.Copy(in, out); stop() })
-	}
-}
-
-func writeFile(t *testing.T, text string) string {
-	t.Helper()
-	name := filepath.Join(t.TempDir(), "peers")
-	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	return name
 }

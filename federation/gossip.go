@@ -68,7 +68,7 @@ type Gossip struct {
 	between goBetweens
 	at      atomic.Pointer[Position] // where this node last was
 
-	updating sync.Mutex // two calls of memberlist's UpdateNode race with each other
+	updating chan struct{} // holds a token during one: two calls of memberlist's UpdateNode race with each other
 
 	ctx  context.Context // ends with Close
 	stop context.CancelFunc
@@ -87,7 +87,7 @@ func Open(c Config) (*Gossip, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	g := &Gossip{self: c.Port.Self(), conf: c, timing: c.timing(), log: c.Log}
+	g := &Gossip{self: c.Port.Self(), conf: c, timing: c.timing(), log: c.Log, updating: make(chan struct{}, 1)}
 	g.ctx, g.stop = context.WithCancel(context.Background())
 	g.view = newView(c, nodeName(g.self, c.Incarnation))
 	if err := g.renew(); err != nil {
@@ -271,8 +271,8 @@ func (g *Gossip) spread() {
 
 // updateMeta has memberlist spread the meta of this node.
 func (g *Gossip) updateMeta() {
-	g.updating.Lock()
-	defer g.updating.Unlock()
+	g.updating <- struct{}{}
+	defer func() { <-g.updating }()
 	// The error says that nobody has taken it yet; gossip goes on trying.
 	_ = g.list.UpdateNode(g.timing.Gossip)
 }

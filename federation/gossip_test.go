@@ -11,11 +11,14 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/node/nodetest/memnet"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
-func TestMembersFindEachOther(t *testing.T) {
-	t.Parallel()
+func TestMembersFindEachOther(t *testing.T) { virtual.Test(t, testMembersFindEachOther) }
+
+func testMembersFindEachOther(t *testing.T) {
 	all := start(t, "SOE", "ANT", "GAU", "SAT", "PLB")
 	all.allSee(t)
 	want := federation.Position{Event: 42, Hash8: [8]byte{1, 2}, Applied: 77, Flags: federation.Degraded}
@@ -39,38 +42,29 @@ func TestMembersFindEachOther(t *testing.T) {
 
 // Both sides of a cut have forgotten each other; only the rejoin loop brings
 // them together again.
-func TestGossipHealsAfterACut(t *testing.T) {
-	t.Parallel()
-	all := ports(t, "SOE", "ANT")
-	var lines []*line
-	for i, n := range all {
-		l := newLine(t)
-		lines = append(lines, l)
-		n.listen(t, writeFile(t, all[1-i].id+" "+l.ln.Addr().String()+"\n"))
-	}
-	lines[0].lead(all[1].port.Advertised())
-	lines[1].lead(all[0].port.Advertised())
-	for _, n := range all {
-		n.open(t, n.config())
-	}
+func TestGossipHealsAfterACut(t *testing.T) { virtual.Test(t, testGossipHealsAfterACut) }
+
+func testGossipHealsAfterACut(t *testing.T) {
+	all := start(t, "SOE", "ANT")
+	soe, ant := virtual.Network(t).Host("SOE"), virtual.Network(t).Host("ANT")
 	all.allSee(t)
-	for range 2 {
-		for _, l := range lines {
-			l.set(true)
-		}
+	for _, cut := range []memnet.State{memnet.Down, memnet.Silent} {
+		soe.Set(ant, cut)
+		ant.Set(soe, cut)
 		for i, n := range all {
 			wait.For(t, n.id+" to miss the other", func() bool { return n.sees(all[1-i].id).State == federation.Away })
 		}
-		for _, l := range lines {
-			l.set(false)
-		}
+		virtual.Sleep(2 * shipped.Forget)
+		soe.Set(ant, memnet.Up)
+		ant.Set(soe, memnet.Up)
 		all.allSee(t)
 	}
 }
 
 // A revoked member is out of sight at once, and cannot speak to anybody.
-func TestRevokedMemberLeavesGossip(t *testing.T) {
-	t.Parallel()
+func TestRevokedMemberLeavesGossip(t *testing.T) { virtual.Test(t, testRevokedMemberLeavesGossip) }
+
+func testRevokedMemberLeavesGossip(t *testing.T) {
 	all := start(t, "SOE", "ANT", "GAU")
 	all.allSee(t)
 	rest := group{all[0], all[2]}
@@ -89,8 +83,9 @@ func TestRevokedMemberLeavesGossip(t *testing.T) {
 
 // A name that is not in the registry stays out, also when a good member spreads
 // it.
-func TestUnknownNamesStayOut(t *testing.T) {
-	t.Parallel()
+func TestUnknownNamesStayOut(t *testing.T) { virtual.Test(t, testUnknownNamesStayOut) }
+
+func testUnknownNamesStayOut(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[1].knows(t, all[:2]) // ANT has never heard of GAU
 	for _, n := range all {
@@ -110,8 +105,9 @@ func TestUnknownNamesStayOut(t *testing.T) {
 }
 
 // A member whose key signs nothing is not believed to be alive.
-func TestUnsignedMetaStaysOut(t *testing.T) {
-	t.Parallel()
+func TestUnsignedMetaStaysOut(t *testing.T) { virtual.Test(t, testUnsignedMetaStaysOut) }
+
+func testUnsignedMetaStaysOut(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[1].key = keyOf("somebody else")
 	for _, n := range all {
@@ -124,7 +120,9 @@ func TestUnsignedMetaStaysOut(t *testing.T) {
 	}
 }
 
-func TestAliveMessagesAreChecked(t *testing.T) {
+func TestAliveMessagesAreChecked(t *testing.T) { virtual.Test(t, testAliveMessagesAreChecked) }
+
+func testAliveMessagesAreChecked(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[0].open(t, all[0].config())
 	now := time.Now()
@@ -155,7 +153,7 @@ func TestAliveMessagesAreChecked(t *testing.T) {
 		"altered":                    {"ANT-3", alter(good), true, false},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			if err := all[0].gossip.Hear(tt.name, tt.meta, tt.placeholder); (err == nil) != tt.ok {
 				t.Errorf("heard %s: %v", tt.name, err)
 			}
@@ -164,8 +162,9 @@ func TestAliveMessagesAreChecked(t *testing.T) {
 }
 
 // A restored node is let in when its old life is over, and nobody has two.
-func TestOneIncarnationAtATime(t *testing.T) {
-	t.Parallel()
+func TestOneIncarnationAtATime(t *testing.T) { virtual.Test(t, testOneIncarnationAtATime) }
+
+func testOneIncarnationAtATime(t *testing.T) {
 	all := start(t, "SOE", "ANT")
 	all.allSee(t)
 	next, err := federation.SignedMeta("ANT", 2, "10.0.0.1:7443", federation.Position{}, time.Now(), all[1].sign)
@@ -190,8 +189,9 @@ func alter(b []byte) []byte {
 
 // A beat counts only from the node that signed it: over another's connection it
 // would move that node's clock.
-func TestBeatsAreBoundToTheirSender(t *testing.T) {
-	t.Parallel()
+func TestBeatsAreBoundToTheirSender(t *testing.T) { virtual.Test(t, testBeatsAreBoundToTheirSender) }
+
+func testBeatsAreBoundToTheirSender(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[0].open(t, all[0].config())
 	beat := func(id string, event uint64) []byte {
@@ -230,8 +230,9 @@ func TestBeatsAreBoundToTheirSender(t *testing.T) {
 	}
 }
 
-func TestClockIsTheMedianOfVoters(t *testing.T) {
-	t.Parallel()
+func TestClockIsTheMedianOfVoters(t *testing.T) { virtual.Test(t, testClockIsTheMedianOfVoters) }
+
+func testClockIsTheMedianOfVoters(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU", "SAT")
 	for i, ahead := range []time.Duration{0, 90 * time.Second, 80 * time.Second, -100 * time.Hour} {
 		c := all[i].config()
@@ -256,8 +257,9 @@ func TestClockIsTheMedianOfVoters(t *testing.T) {
 }
 
 // A node that comes back is known as what it is now, at its new address.
-func TestNodeComesBack(t *testing.T) {
-	t.Parallel()
+func TestNodeComesBack(t *testing.T) { virtual.Test(t, testNodeComesBack) }
+
+func testNodeComesBack(t *testing.T) {
 	all := start(t, "SOE", "ANT")
 	all.allSee(t)
 	all[1].close(t)
@@ -265,7 +267,7 @@ func TestNodeComesBack(t *testing.T) {
 	if err := all[1].port.Close(); err != nil {
 		t.Fatal(err)
 	}
-	all[1].listen(t, "")
+	all[1].listen(t)
 	all.know(t)
 	c := all[1].config()
 	c.Incarnation = 2
@@ -279,8 +281,9 @@ func TestNodeComesBack(t *testing.T) {
 
 // A member that was moved without anybody being told is found by what it says
 // of itself.
-func TestGossipKnowsTheNewAddress(t *testing.T) {
-	t.Parallel()
+func TestGossipKnowsTheNewAddress(t *testing.T) { virtual.Test(t, testGossipKnowsTheNewAddress) }
+
+func testGossipKnowsTheNewAddress(t *testing.T) {
 	all := start(t, "SOE", "ANT")
 	all.allSee(t)
 	stale := []link.Peer{
@@ -298,10 +301,11 @@ func TestGossipKnowsTheNewAddress(t *testing.T) {
 }
 
 // Packets to a member that does not answer are dropped, and never waited for.
-func TestDeadPeerBlocksNobody(t *testing.T) {
-	t.Parallel()
+func TestDeadPeerBlocksNobody(t *testing.T) { virtual.Test(t, testDeadPeerBlocksNobody) }
+
+func testDeadPeerBlocksNobody(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
-	deaf, err := net.Listen("tcp", "127.0.0.1:0") // takes connections and says nothing
+	deaf, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0") // takes connections and says nothing
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -312,11 +316,7 @@ func TestDeadPeerBlocksNobody(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	slow := quick
-	slow.Patience = 30 * time.Second
-	c := all[0].config()
-	c.Timing = &slow
-	all[0].open(t, c)
+	all[0].open(t, all[0].config())
 	began := time.Now()
 	for range 1000 {
 		if err := all[0].gossip.Send("ANT-1", []byte("packet")); err != nil {
@@ -326,7 +326,7 @@ func TestDeadPeerBlocksNobody(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if took := time.Since(began); took > slow.Patience {
+	if took := time.Since(began); took > 0 {
 		t.Errorf("a dead peer was waited for: %v", took)
 	}
 	if n := all[0].gossip.Boxes(); n != 1 {
@@ -337,24 +337,24 @@ func TestDeadPeerBlocksNobody(t *testing.T) {
 	wait.For(t, "the outbox to be forgotten", func() bool { return all[0].gossip.Boxes() == 0 })
 }
 
-func TestIdleConnectionsAreForgotten(t *testing.T) {
-	t.Parallel()
+func TestIdleConnectionsAreForgotten(t *testing.T) { virtual.Test(t, testIdleConnectionsAreForgotten) }
+
+func testIdleConnectionsAreForgotten(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
-	brief := quick
-	brief.Idle, brief.Rejoin, brief.RejoinMin, brief.RejoinMax = 200*time.Millisecond, time.Hour, time.Hour, time.Hour
-	c := all[0].config()
-	c.Timing = &brief
-	all[0].open(t, c) // ANT does not gossip, so nothing but this goes to it
+	all[0].open(t, all[0].config()) // ANT does not gossip, so nothing but this goes to it
 	if err := all[0].gossip.Send("ANT-1", []byte("packet")); err != nil {
 		t.Fatal(err)
 	}
 	if all[0].gossip.Boxes() != 1 {
 		t.Fatal("there is no outbox")
 	}
+	virtual.Sleep(shipped.Idle)
 	wait.For(t, "the outbox to be forgotten", func() bool { return all[0].gossip.Boxes() == 0 })
 }
 
-func TestProfiles(t *testing.T) {
+func TestProfiles(t *testing.T) { virtual.Test(t, testProfiles) }
+
+func testProfiles(t *testing.T) {
 	for _, p := range []federation.Profile{federation.LAN, federation.WAN} {
 		n := ports(t, "SOE")[0]
 		c := n.config()
@@ -370,14 +370,16 @@ func TestProfiles(t *testing.T) {
 	}
 }
 
-func TestConfigTellsAllFaults(t *testing.T) {
+func TestConfigTellsAllFaults(t *testing.T) { virtual.Test(t, testConfigTellsAllFaults) }
+
+func testConfigTellsAllFaults(t *testing.T) {
 	_, err := federation.Open(federation.Config{Profile: "moon"})
 	for _, what := range []string{"port", "position", "sign", "verify", "moon"} {
 		if err == nil || !strings.Contains(err.Error(), what) {
 			t.Errorf("no word of %s: %v", what, err)
 		}
 	}
-	broken := quick
+	broken := shipped
 	broken.Beat = 0
 	c := ports(t, "SOE")[0].config()
 	c.Timing = &broken

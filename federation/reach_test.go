@@ -2,22 +2,24 @@ package federation_test
 
 import (
 	"errors"
-	"net"
 	"strings"
 	"testing"
 	"time"
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
 // A member that is asked dials the address and knows who answers there.
-func TestMembersTryAnAddress(t *testing.T) {
+func TestMembersTryAnAddress(t *testing.T) { virtual.Test(t, testMembersTryAnAddress) }
+
+func testMembersTryAnAddress(t *testing.T) {
 	all := start(t, "SOE", "ANT", "GAU")
 	all.allSee(t)
 	soe := all[0]
-	closed, err := net.Listen("tcp", "127.0.0.1:0")
+	closed, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +36,7 @@ func TestMembersTryAnAddress(t *testing.T) {
 		"by a name":  {strings.Replace(soe.port.Advertised(), "127.0.0.1", "localhost", 1), true},
 		"no address": {"here", false},
 	} {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			found, seen, err := soe.gossip.Reach(t.Context(), "ANT", tt.addr)
 			if found != tt.found || (err != nil) != (name == "no address") || err == nil && seen != "127.0.0.1" {
 				t.Errorf("found %v, seen at %q, error %v", found, seen, err)
@@ -47,7 +49,9 @@ func TestMembersTryAnAddress(t *testing.T) {
 }
 
 // Released nodes hang up at a question that they do not know.
-func TestOldMembersCannotTry(t *testing.T) {
+func TestOldMembersCannotTry(t *testing.T) { virtual.Test(t, testOldMembersCannotTry) }
+
+func testOldMembersCannotTry(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	all[0].open(t, all[0].config())
 	ln := all[1].port.Listener(link.Gossip)
@@ -72,9 +76,11 @@ func TestOldMembersCannotTry(t *testing.T) {
 }
 
 // A node that has moved says so itself, long before its next beat.
-func TestMovedNodeIsHeardAtOnce(t *testing.T) {
+func TestMovedNodeIsHeardAtOnce(t *testing.T) { virtual.Test(t, testMovedNodeIsHeardAtOnce) }
+
+func testMovedNodeIsHeardAtOnce(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
-	slow := quick
+	slow := shipped
 	slow.Beat = time.Hour
 	for _, n := range all {
 		c := n.config()

@@ -9,12 +9,16 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
 // A newcomer would have to refuse every name in the answer, and so would go on to the next member, and the next.
 func TestNobodyIsJoinedBeforeSignaturesCanBeChecked(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testNobodyIsJoinedBeforeSignaturesCanBeChecked)
+}
+
+func testNobodyIsJoinedBeforeSignaturesCanBeChecked(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	var exchanges, checks atomic.Int32
 	ln, done := all[1].port.Listener(link.Gossip), make(chan struct{})
@@ -66,7 +70,10 @@ func TestAMissingMemberIsNotDialledByAll(t *testing.T) {
 }
 
 func TestAStatementIsNotSentToAllWhoAreAway(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAStatementIsNotSentToAllWhoAreAway)
+}
+
+func testAStatementIsNotSentToAllWhoAreAway(t *testing.T) {
 	var codes []string
 	for i := range 30 {
 		codes = append(codes, fmt.Sprintf("N%02d", i))

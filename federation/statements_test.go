@@ -10,6 +10,7 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -25,7 +26,9 @@ func (n *node) hasStatement(owner, body string) bool {
 }
 
 // A statement reaches all, also a member that comes when its owner has gone; a long one too.
-func TestStatementsAreKeptByAll(t *testing.T) {
+func TestStatementsAreKeptByAll(t *testing.T) { virtual.Test(t, testStatementsAreKeptByAll) }
+
+func testStatementsAreKeptByAll(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	keeping(t, all[0])
 	keeping(t, all[1])
@@ -48,6 +51,10 @@ func TestStatementsAreKeptByAll(t *testing.T) {
 
 // What a member signed for the directory is no statement under another topic.
 func TestAStatementCountsUnderItsOwnTopic(t *testing.T) {
+	virtual.Test(t, testAStatementCountsUnderItsOwnTopic)
+}
+
+func testAStatementCountsUnderItsOwnTopic(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	keeping(t, all[0], federation.SignEntry(federation.Entry{Owner: "ANT", Version: 1, Body: []byte("rain")}, all[1].sign))
 	if got := all[0].gossip.Statements("weather"); len(got) > 0 {
@@ -56,7 +63,9 @@ func TestAStatementCountsUnderItsOwnTopic(t *testing.T) {
 }
 
 // Earlier releases hang up at a comparison, and are known by that.
-func TestAnEarlierReleaseIsKnown(t *testing.T) {
+func TestAnEarlierReleaseIsKnown(t *testing.T) { virtual.Test(t, testAnEarlierReleaseIsKnown) }
+
+func testAnEarlierReleaseIsKnown(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	keeping(t, all[0])
 	ln, done := all[1].port.Listener(link.Gossip), make(chan struct{})
@@ -83,9 +92,11 @@ func FuzzWay(f *testing.F) {
 }
 
 // A member that the owner does not reach hears from the others that there is news, and fetches it.
-func TestANoticeBringsAStatement(t *testing.T) {
+func TestANoticeBringsAStatement(t *testing.T) { virtual.Test(t, testANoticeBringsAStatement) }
+
+func testANoticeBringsAStatement(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
-	rare := quick
+	rare := shipped
 	rare.PushPull = time.Hour // and so are comparisons
 	for _, n := range all {
 		c := n.config()
@@ -108,6 +119,10 @@ func TestANoticeBringsAStatement(t *testing.T) {
 
 // A node that lost its disk and got a new key does not know how high its former life counted.
 func TestWhatAFormerKeySignedOutranksNothing(t *testing.T) {
+	virtual.Test(t, testWhatAFormerKeySignedOutranksNothing)
+}
+
+func testWhatAFormerKeySignedOutranksNothing(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	var key atomic.Value
 	key.Store("SOE")
@@ -128,8 +143,9 @@ func TestWhatAFormerKeySignedOutranksNothing(t *testing.T) {
 }
 
 // A node that is new or was away learns much that all others have.
-func TestOldNewsIsNotAllPassedOn(t *testing.T) {
-	t.Parallel()
+func TestOldNewsIsNotAllPassedOn(t *testing.T) { virtual.Test(t, testOldNewsIsNotAllPassedOn) }
+
+func testOldNewsIsNotAllPassedOn(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	c := all[0].config()
 	c.Statements = map[string][]federation.Entry{}

@@ -2,17 +2,18 @@ package link_test
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
-	"net"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -44,7 +45,8 @@ func carried(t *testing.T) (caller, carrier, shut *node, all []*node) {
 
 func (n *node) reopen(t *testing.T, c link.Config) {
 	t.Helper()
-	c.Listen, c.Identity, c.Registry = "127.0.0.1:0", n.self, n.reg
+	c.Listen, c.Identity, c.Registry = cmp.Or(c.Listen, "127.0.0.1:0"), n.self, n.reg
+	c.Network = virtual.Host(t)
 	port, err := link.Listen(c)
 	if err != nil {
 		t.Fatal(err)
@@ -54,7 +56,9 @@ func (n *node) reopen(t *testing.T, c link.Config) {
 }
 
 // The two ends prove their own keys to each other, and the carrier counts what it passes on.
-func TestACarrierJoinsTwoEnds(t *testing.T) {
+func TestACarrierJoinsTwoEnds(t *testing.T) { virtual.Test(t, testACarrierJoinsTwoEnds) }
+
+func testACarrierJoinsTwoEnds(t *testing.T) {
 	caller, carrier, shut, _ := carried(t)
 	c := dial(t, caller, "GAU", link.GRPC)
 	roundTrip(t, c)
@@ -70,6 +74,10 @@ func TestACarrierJoinsTwoEnds(t *testing.T) {
 
 // Newcomers have heard no offer yet. By chance, eight take the same two of eight once in ten thousand million runs.
 func TestNewcomersDoNotAllTakeTheSameCarriers(t *testing.T) {
+	virtual.Test(t, testNewcomersDoNotAllTakeTheSameCarriers)
+}
+
+func testNewcomersDoNotAllTakeTheSameCarriers(t *testing.T) {
 	all := start(t, "C1", "C2", "C3", "C4", "C5", "C6", "C7", "C8", "N1", "N2", "N3", "N4", "N5", "N6", "N7", "N8")
 	for _, n := range all[:8] {
 		n.port.SetOffer(generous)
@@ -88,7 +96,9 @@ func TestNewcomersDoNotAllTakeTheSameCarriers(t *testing.T) {
 }
 
 // A carrier that answers in the place of the member that was wanted is found out.
-func TestACarrierSpeaksForNobody(t *testing.T) {
+func TestACarrierSpeaksForNobody(t *testing.T) { virtual.Test(t, testACarrierSpeaksForNobody) }
+
+func testACarrierSpeaksForNobody(t *testing.T) {
 	caller, carrier, _, all := carried(t)
 	echo(t, carrier, link.GRPC)
 	forged := peers(all)
@@ -100,6 +110,7 @@ func TestACarrierSpeaksForNobody(t *testing.T) {
 }
 
 func TestACarrierHasLimits(t *testing.T) {
+	t.Parallel()
 	for name, tt := range map[string]struct {
 		change func(t *testing.T, carrier *node, all []*node)
 		want   error
@@ -110,7 +121,7 @@ func TestACarrierHasLimits(t *testing.T) {
 		}, link.ErrOverLimit},
 		"the caller is revoked": {func(t *testing.T, k *node, all []*node) { set(t, k, peers(all[1:])) }, nil},
 	} {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			caller, carrier, _, all := carried(t)
 			c := dial(t, caller, "GAU", link.GRPC)
 			roundTrip(t, c)
@@ -124,12 +135,13 @@ func TestACarrierHasLimits(t *testing.T) {
 }
 
 // Whoever names another machine as its address gets no connection to it from a carrier.
-func TestACarrierOpensNoWayElsewhere(t *testing.T) {
+func TestACarrierOpensNoWayElsewhere(t *testing.T) { virtual.Test(t, testACarrierOpensNoWayElsewhere) }
+
+func testACarrierOpensNoWayElsewhere(t *testing.T) {
 	all := start(t, "ANT", "SOE", "GAU")
-	printer := httptest.NewServer(http.NotFoundHandler())
-	defer printer.Close()
+	printer := virtual.Serve(t, http.NotFoundHandler())
 	named := peers(all)
-	named[2].Addr = printer.Listener.Addr().String()
+	named[2].Addr = strings.TrimPrefix(printer, "http://")
 	for _, n := range all {
 		set(t, n, named)
 	}
@@ -141,6 +153,10 @@ func TestACarrierOpensNoWayElsewhere(t *testing.T) {
 }
 
 func TestOnlyInvitedNewcomersAreCarried(t *testing.T) {
+	virtual.Test(t, testOnlyInvitedNewcomersAreCarried)
+}
+
+func testOnlyInvitedNewcomersAreCarried(t *testing.T) {
 	_, carrier, shut, _ := carried(t)
 	echo(t, shut, link.Join)
 	carrier.port.SetHosts(func(_ *link.Conn, proof []byte) (string, string, bool) { return "BUD", "", string(proof) == "undangan" })
@@ -148,7 +164,7 @@ func TestOnlyInvitedNewcomersAreCarried(t *testing.T) {
 		return link.Host{ID: n.id, Addrs: []string{n.port.Advertised()}, Pin: n.self.Key()}
 	}
 	showing := func(proof string) link.Newcomer {
-		return link.Newcomer{Self: identity(t, "BUD"), Prove: func(*link.Conn) ([]byte, error) { return []byte(proof), nil }}
+		return link.Newcomer{Network: virtual.Host(t), Self: identity(t, "BUD"), Prove: func(*link.Conn) ([]byte, error) { return []byte(proof), nil }}
 	}
 	if _, err := showing("tebakan").Join(t.Context(), host(shut), host(carrier)); !errors.Is(err, link.ErrNotInvited) {
 		t.Errorf("a stranger: %v", err)
@@ -167,16 +183,18 @@ func TestOnlyInvitedNewcomersAreCarried(t *testing.T) {
 }
 
 // An address that only the proxy can dial is reached through it, with the proxy's password.
-func TestDialThroughAProxy(t *testing.T) {
+func TestDialThroughAProxy(t *testing.T) { virtual.Test(t, testDialThroughAProxy) }
+
+func testDialThroughAProxy(t *testing.T) {
 	all := start(t, "ANT", "SOE")
 	echo(t, all[1], link.GRPC)
 	var open atomic.Bool
-	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	proxy := virtual.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodConnect || r.Header.Get("Proxy-Authorization") != "Basic YW5pOnNhbmRp" || !open.Load() {
 			w.WriteHeader(http.StatusForbidden)
 			return
 		}
-		far, err := net.Dial("tcp", all[1].port.Advertised())
+		far, err := virtual.Dial(t, all[1].port.Advertised())
 		near, _, err2 := http.NewResponseController(w).Hijack()
 		if err := errors.Join(err, err2); err != nil {
 			t.Error(err)
@@ -187,8 +205,7 @@ func TestDialThroughAProxy(t *testing.T) {
 		io.Copy(near, far)
 		near.Close()
 	}))
-	defer proxy.Close()
-	at, err := link.ParseProxy("http://ani:sandi@" + proxy.Listener.Addr().String())
+	at, err := link.ParseProxy("http://ani:sandi@" + strings.TrimPrefix(proxy, "http://"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -37,7 +38,9 @@ func withLines(t *testing.T, n int) (caller, carrier *node, shut []*node) {
 	return caller, carrier, shut
 }
 
-func TestACarrierHoldsSoManyLines(t *testing.T) {
+func TestACarrierHoldsSoManyLines(t *testing.T) { virtual.Test(t, testACarrierHoldsSoManyLines) }
+
+func testACarrierHoldsSoManyLines(t *testing.T) {
 	_, _, shut := withLines(t, 65)
 	for i, one := range shut {
 		if carried := len(one.port.Carriers()) > 0; carried != (i < 64) {
@@ -50,7 +53,9 @@ func TestACarrierHoldsSoManyLines(t *testing.T) {
 	wait.For(t, "the last to get the line that is free", func() bool { return len(shut[64].port.Carriers()) > 0 })
 }
 
-func TestAMemberHasSoManyCallsAtOnce(t *testing.T) {
+func TestAMemberHasSoManyCallsAtOnce(t *testing.T) { virtual.Test(t, testAMemberHasSoManyCallsAtOnce) }
+
+func testAMemberHasSoManyCallsAtOnce(t *testing.T) {
 	caller, _, shut := withLines(t, 8) // none of them takes that many from one member
 	for _, one := range shut {
 		echo(t, one, link.GRPC)
@@ -74,12 +79,14 @@ func guests(t *testing.T) (join func(code string) (*link.Conn, error), member *n
 	echo(t, shut, link.Join)
 	carrier.port.SetHosts(func(_ *link.Conn, proof []byte) (string, string, bool) { return string(proof), "", true })
 	return func(code string) (*link.Conn, error) {
-		n := link.Newcomer{Self: identity(t, code), Prove: func(*link.Conn) ([]byte, error) { return []byte(code), nil }}
+		n := link.Newcomer{Network: virtual.Host(t), Self: identity(t, code), Prove: func(*link.Conn) ([]byte, error) { return []byte(code), nil }}
 		return n.Join(t.Context(), link.Host{ID: shut.id, Pin: shut.self.Key()}, link.Host{ID: carrier.id, Addrs: []string{carrier.port.Advertised()}, Pin: carrier.self.Key()})
 	}, member
 }
 
-func TestANewcomerHasFourCallsAtOnce(t *testing.T) {
+func TestANewcomerHasFourCallsAtOnce(t *testing.T) { virtual.Test(t, testANewcomerHasFourCallsAtOnce) }
+
+func testANewcomerHasFourCallsAtOnce(t *testing.T) {
 	join, member := guests(t)
 	for i, code := range []string{"BUD", "BUD", "BUD", "BUD", "BUD", "KDR"} {
 		c, err := join(code)
@@ -94,10 +101,10 @@ func TestANewcomerHasFourCallsAtOnce(t *testing.T) {
 }
 
 func TestANewcomersCallEndsAfterAMinute(t *testing.T) {
-	t.Parallel()
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	virtual.Test(t, testANewcomersCallEndsAfterAMinute)
+}
+
+func testANewcomersCallEndsAfterAMinute(t *testing.T) {
 	join, _ := guests(t)
 	c, err := join("BUD")
 	if err != nil {

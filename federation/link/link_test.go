@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -40,7 +41,7 @@ func start(t *testing.T, codes ...string) []*node {
 
 func (n *node) open(t *testing.T, overrides string) {
 	t.Helper()
-	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides})
+	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides, Network: virtual.Host(t)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,6 +69,10 @@ func set(t *testing.T, n *node, peers []link.Peer) {
 	if err := n.reg.Set(peers); err != nil {
 		t.Fatal(err)
 	}
+}
+
+func asNewcomer(t *testing.T, self link.Identity) link.Newcomer {
+	return link.Newcomer{Self: self, Network: virtual.Host(t)}
 }
 
 func identity(t *testing.T, id string) link.Identity {

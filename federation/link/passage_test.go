@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -33,11 +34,12 @@ func receive(t *testing.T, member *node, serve func(net.Conn)) {
 func echoVisitor(c net.Conn) { io.Copy(c, c) }
 
 func TestAVisitorComesThroughWithTheirNetwork(t *testing.T) {
+	t.Parallel()
 	for name, end := range map[string]func(*testing.T, *node, []*node){
 		"the operator says no":  func(_ *testing.T, k *node, _ []*node) { k.port.SetPassages(nil) },
 		"the member is revoked": func(t *testing.T, k *node, all []*node) { set(t, k, peers(all[:2])) },
 	} {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			other, carrier, shut, all := carried(t)
 			carrier.port.SetPassages([]string{"GAU"})
 			if _, err := other.port.AwaitVisitor(t.Context(), "SOE", func() {}); !errors.Is(err, link.ErrNotCarrying) {
@@ -64,6 +66,10 @@ func TestAVisitorComesThroughWithTheirNetwork(t *testing.T) {
 
 // One network takes all the visits that it gets, and all the bytes.
 func TestStrangersStarveNeitherTheLedgerNorEachOther(t *testing.T) {
+	virtual.Test(t, testStrangersStarveNeitherTheLedgerNorEachOther)
+}
+
+func testStrangersStarveNeitherTheLedgerNorEachOther(t *testing.T) {
 	caller, carrier, shut, _ := carried(t)
 	carrier.port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: 100 << 10})
 	carrier.port.SetPassages([]string{"GAU"})

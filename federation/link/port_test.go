@@ -9,10 +9,13 @@ import (
 	"time"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
-func TestEverythingOverOnePort(t *testing.T) {
+func TestEverythingOverOnePort(t *testing.T) { virtual.Test(t, testEverythingOverOnePort) }
+
+func testEverythingOverOnePort(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU", "SAT")
 	members := []string{link.GRPC, link.Raft, link.Gossip}
 	for _, n := range nodes {
@@ -45,7 +48,9 @@ func TestEverythingOverOnePort(t *testing.T) {
 	}
 }
 
-func TestServerKnowsWhoCalls(t *testing.T) {
+func TestServerKnowsWhoCalls(t *testing.T) { virtual.Test(t, testServerKnowsWhoCalls) }
+
+func testServerKnowsWhoCalls(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	c := dial(t, nodes[1], "SOE", link.Raft)
 	in, err := nodes[0].port.Listener(link.Raft).Accept()
@@ -67,7 +72,9 @@ func TestServerKnowsWhoCalls(t *testing.T) {
 	}
 }
 
-func TestStrangersAreRefused(t *testing.T) {
+func TestStrangersAreRefused(t *testing.T) { virtual.Test(t, testStrangersAreRefused) }
+
+func testStrangersAreRefused(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	for _, proto := range []string{link.GRPC, link.Raft, link.Gossip, link.Join} {
 		echo(t, nodes[0], proto)
@@ -95,13 +102,13 @@ func TestStrangersAreRefused(t *testing.T) {
 		"the control: thief to join": {who: thief, protos: []string{link.Join}},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			before := nodes[0].port.Stats().Refused[tt.want]
 			conf := &tls.Config{InsecureSkipVerify: true, NextProtos: tt.protos, MaxVersion: tt.max} // the stranger does not care whom it reaches
 			if !tt.none {
 				conf.Certificates = []tls.Certificate{certificate(t, tt.who)}
 			}
-			c, err := tls.Dial("tcp", nodes[0].port.Addr().String(), conf)
+			c, err := dialTLS(t, virtual.Host(t), nodes[0].port.Addr().String(), conf)
 			if err == nil {
 				defer func() { _ = c.Close() }()
 				err = tryRoundTrip(c) // in TLS 1.3 the client learns of it here
@@ -125,6 +132,15 @@ func TestStrangersAreRefused(t *testing.T) {
 	}
 }
 
+func dialTLS(t *testing.T, from link.Network, addr string, conf *tls.Config) (*tls.Conn, error) {
+	raw, err := from.DialContext(t.Context(), "tcp", addr)
+	if err != nil {
+		return nil, err
+	}
+	c := tls.Client(raw, conf)
+	return c, c.Handshake()
+}
+
 // certificate is an identity in the hands of a program of somebody else.
 func certificate(t *testing.T, i link.Identity) tls.Certificate {
 	t.Helper()
@@ -141,7 +157,9 @@ func certificate(t *testing.T, i link.Identity) tls.Certificate {
 
 // Whoever answers a dial must hold a key of the member that was dialled, wherever the
 // bytes went.
-func TestDialMeetsWhomItMeant(t *testing.T) {
+func TestDialMeetsWhomItMeant(t *testing.T) { virtual.Test(t, testDialMeetsWhomItMeant) }
+
+func testDialMeetsWhomItMeant(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU")
 	impostor := &node{id: "ANT", self: identity(t, "ANT"), reg: link.NewRegistry()}
 	impostor.open(t, "")
@@ -158,7 +176,7 @@ func TestDialMeetsWhomItMeant(t *testing.T) {
 		"an impostor":                 {impostor.port.Advertised(), false},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			caller := &node{id: "SOE", self: nodes[0].self, reg: link.NewRegistry()}
 			caller.open(t, writeFile(t, "# diverted\nGAU 127.0.0.1:1\nANT\t"+tt.addr+"\nbroken line here\n"))
 			set(t, caller, peers(nodes))
@@ -178,7 +196,9 @@ func TestDialMeetsWhomItMeant(t *testing.T) {
 }
 
 // When the registry's address is out of date, what gossip has heard helps.
-func TestHintIsTheLastResort(t *testing.T) {
+func TestHintIsTheLastResort(t *testing.T) { virtual.Test(t, testHintIsTheLastResort) }
+
+func testHintIsTheLastResort(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	echo(t, nodes[1], link.GRPC)
 	moved := nodes[1].peer()
@@ -193,10 +213,13 @@ func TestHintIsTheLastResort(t *testing.T) {
 
 // Whoever only opens connections gets no crypto done for him, and does not keep
 // others out.
-func TestPortShedsLoadBeforeCrypto(t *testing.T) {
+func TestPortShedsLoadBeforeCrypto(t *testing.T) { virtual.Test(t, testPortShedsLoadBeforeCrypto) }
+
+func testPortShedsLoadBeforeCrypto(t *testing.T) {
 	n := start(t, "SOE")[0]
+	n.reopen(t, link.Config{Listen: ":0"})
 	for range 100 { // well over the handshakes that one source may have at once
-		c, err := net.Dial("tcp", n.port.Addr().String())
+		c, err := virtual.Dial(t, n.port.Addr().String())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -204,7 +227,7 @@ func TestPortShedsLoadBeforeCrypto(t *testing.T) {
 	}
 	wait.For(t, "load to be shed", func() bool { return n.port.Stats().Refused[link.RefusedShed] >= 50 })
 
-	late, err := net.Dial("tcp", n.port.Addr().String())
+	late, err := virtual.Dial(t, n.port.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -213,8 +236,7 @@ func TestPortShedsLoadBeforeCrypto(t *testing.T) {
 		t.Error("one more connection was kept waiting")
 	}
 
-	elsewhere := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2)}}
-	c, err := tls.DialWithDialer(&elsewhere, "tcp", n.port.Addr().String(), &tls.Config{
+	c, err := dialTLS(t, virtual.Network(t).Host("elsewhere"), n.port.Addr().String(), &tls.Config{
 		InsecureSkipVerify: true, NextProtos: []string{link.Join}, Certificates: []tls.Certificate{certificate(t, n.self)},
 	})
 	if err != nil {
@@ -225,6 +247,10 @@ func TestPortShedsLoadBeforeCrypto(t *testing.T) {
 
 // Not even a member may take all our file descriptors.
 func TestOnePeerHoldsSoManyConnections(t *testing.T) {
+	virtual.Test(t, testOnePeerHoldsSoManyConnections)
+}
+
+func testOnePeerHoldsSoManyConnections(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	echo(t, nodes[0], link.Raft)
 	refused := func() bool { return nodes[0].port.Stats().Refused[link.RefusedTooMany] > 0 }
@@ -241,7 +267,9 @@ func TestOnePeerHoldsSoManyConnections(t *testing.T) {
 	}
 }
 
-func TestCloseCutsEverything(t *testing.T) {
+func TestCloseCutsEverything(t *testing.T) { virtual.Test(t, testCloseCutsEverything) }
+
+func testCloseCutsEverything(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	echo(t, nodes[0], link.GRPC)
 	out := dial(t, nodes[1], "SOE", link.GRPC)
@@ -263,13 +291,15 @@ func TestCloseCutsEverything(t *testing.T) {
 	}
 }
 
-func TestJoinPinsTheInviter(t *testing.T) {
+func TestJoinPinsTheInviter(t *testing.T) { virtual.Test(t, testJoinPinsTheInviter) }
+
+func testJoinPinsTheInviter(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	newcomer := identity(t, "BUD")
 	echo(t, nodes[0], link.Join)
 	addr := nodes[0].port.Advertised()
 
-	c, err := (link.Newcomer{Self: newcomer}).Join(t.Context(), link.Host{ID: "SOE", Addrs: []string{addr}, Pin: nodes[0].self.Key()})
+	c, err := asNewcomer(t, newcomer).Join(t.Context(), link.Host{ID: "SOE", Addrs: []string{addr}, Pin: nodes[0].self.Key()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -287,8 +317,8 @@ func TestJoinPinsTheInviter(t *testing.T) {
 		"a name that is no balai's code": {"", nodes[0].self.Key()},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
-			if c, err := (link.Newcomer{Self: newcomer}).Join(t.Context(), link.Host{ID: tt.id, Addrs: []string{addr}, Pin: tt.pin}); err == nil {
+		virtual.Step(t, name, func(t *testing.T) {
+			if c, err := asNewcomer(t, newcomer).Join(t.Context(), link.Host{ID: tt.id, Addrs: []string{addr}, Pin: tt.pin}); err == nil {
 				_ = c.Close()
 				t.Error("connected")
 			}
@@ -297,10 +327,12 @@ func TestJoinPinsTheInviter(t *testing.T) {
 }
 
 // A guest that joins is shown to the server by its certificate only.
-func TestGuestHasNoName(t *testing.T) {
+func TestGuestHasNoName(t *testing.T) { virtual.Test(t, testGuestHasNoName) }
+
+func testGuestHasNoName(t *testing.T) {
 	n := start(t, "SOE")[0]
 	guest := identity(t, "SOE")
-	c, err := (link.Newcomer{Self: guest}).Join(t.Context(), link.Host{ID: "SOE", Addrs: []string{n.port.Advertised()}, Pin: n.self.Key()})
+	c, err := asNewcomer(t, guest).Join(t.Context(), link.Host{ID: "SOE", Addrs: []string{n.port.Advertised()}, Pin: n.self.Key()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -329,9 +361,11 @@ func TestConfigTellsAllFaults(t *testing.T) {
 	}
 }
 
-func TestSlowHandshakeEnds(t *testing.T) {
+func TestSlowHandshakeEnds(t *testing.T) { virtual.Test(t, testSlowHandshakeEnds) }
+
+func testSlowHandshakeEnds(t *testing.T) {
 	n := start(t, "SOE")[0]
-	c, err := net.Dial("tcp", n.port.Addr().String())
+	c, err := virtual.Dial(t, n.port.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}

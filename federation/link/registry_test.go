@@ -7,16 +7,18 @@ import (
 	"testing"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 )
 
 func TestRevokedMemberIsCutOff(t *testing.T) {
+	t.Parallel()
 	tests := map[string]func(link.Peer) []link.Peer{
 		"suspended": func(p link.Peer) []link.Peer { p.Active = false; return []link.Peer{p} },
 		"gone":      func(link.Peer) []link.Peer { return nil },
 		"new key":   func(p link.Peer) []link.Peer { p.Certs = nil; return []link.Peer{p} },
 	}
 	for name, change := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			nodes := start(t, "SOE", "ANT", "GAU")
 			for _, n := range nodes {
 				echo(t, n, link.GRPC)
@@ -53,7 +55,9 @@ func TestRevokedMemberIsCutOff(t *testing.T) {
 
 // While a key is replaced both are valid; then the old one ends and the new one
 // goes on.
-func TestKeyIsReplacedWithoutAGap(t *testing.T) {
+func TestKeyIsReplacedWithoutAGap(t *testing.T) { virtual.Test(t, testKeyIsReplacedWithoutAGap) }
+
+func testKeyIsReplacedWithoutAGap(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	echo(t, nodes[0], link.GRPC)
 	old := dial(t, nodes[1], "SOE", link.GRPC)

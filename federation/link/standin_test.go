@@ -5,10 +5,15 @@ import (
 	"testing"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
 func TestAStandInRelaysAndIsTrustedWithNothingElse(t *testing.T) {
+	virtual.Test(t, testAStandInRelaysAndIsTrustedWithNothingElse)
+}
+
+func testAStandInRelaysAndIsTrustedWithNothingElse(t *testing.T) {
 	federation := [32]byte{1}
 	all := start(t, "MGL", "GWA", "BTR", "SRK")
 	mgl, gwa, unnamed := all[0], all[1], all[2]

@@ -14,6 +14,7 @@ import (
 
 	"serasi/federation/link"
 	"serasi/federation/rpc"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -86,6 +87,10 @@ func inviter(t *testing.T, tries int) (*gate, rpc.Invitation) {
 	return g, inv
 }
 
+func invited(t *testing.T, self link.Identity, inv rpc.Invitation) rpc.Newcomer {
+	return rpc.Newcomer{Self: self, Invitation: inv, Network: virtual.Host(t)}
+}
+
 func newcomer(t *testing.T, id string) link.Identity {
 	t.Helper()
 	i, err := link.NewIdentity(id, nil)
@@ -95,7 +100,9 @@ func newcomer(t *testing.T, id string) link.Identity {
 	return i
 }
 
-func TestNewcomerIsAdmitted(t *testing.T) {
+func TestNewcomerIsAdmitted(t *testing.T) { virtual.Test(t, testNewcomerIsAdmitted) }
+
+func testNewcomerIsAdmitted(t *testing.T) {
 	g, inv := inviter(t, 0)
 	self := newcomer(t, "BUD")
 	text, err := inv.Encode()
@@ -105,7 +112,7 @@ func TestNewcomerIsAdmitted(t *testing.T) {
 	if inv, err = rpc.ParseInvitation(text); err != nil {
 		t.Fatal(err)
 	}
-	got, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry of BUD"))
+	got, err := invited(t, self, inv).Ask(within(t), []byte("entry of BUD"))
 	if err != nil || got.State != rpc.JoinWaiting || got.Needed != 3 {
 		t.Fatalf("asked: %+v, %v", got, err)
 	}
@@ -116,7 +123,7 @@ func TestNewcomerIsAdmitted(t *testing.T) {
 		g.mu.Lock()
 		g.approved = approved
 		g.mu.Unlock()
-		if got, err = (rpc.Newcomer{Self: self, Invitation: inv}).Progress(within(t)); err != nil || got.Approved != approved {
+		if got, err = invited(t, self, inv).Progress(within(t)); err != nil || got.Approved != approved {
 			t.Fatalf("after %d approvals: %+v, %v", approved, got, err)
 		}
 	}
@@ -134,6 +141,7 @@ func TestNewcomerIsAdmitted(t *testing.T) {
 
 // Whatever is wrong with an invitation, the answer is the same.
 func TestEveryRefusalIsAlike(t *testing.T) {
+	t.Parallel()
 	said := map[string]string{}
 	tests := map[string]func(g *gate, inv *rpc.Invitation){
 		"unknown":            func(_ *gate, inv *rpc.Invitation) { inv.Seed = rpc.NewSeed() },
@@ -143,10 +151,10 @@ func TestEveryRefusalIsAlike(t *testing.T) {
 		"another federation": func(_ *gate, inv *rpc.Invitation) { inv.Federation[0] ^= 1 },
 	}
 	for name, spoil := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Run(t, name, func(t *testing.T) {
 			g, inv := inviter(t, 0)
 			spoil(g, &inv)
-			_, err := (rpc.Newcomer{Self: newcomer(t, inv.Code), Invitation: inv}).Ask(within(t), []byte("entry"))
+			_, err := invited(t, newcomer(t, inv.Code), inv).Ask(within(t), []byte("entry"))
 			if !errors.Is(err, rpc.Forbidden) {
 				t.Fatalf("%v, want Forbidden", err)
 			}
@@ -158,19 +166,23 @@ func TestEveryRefusalIsAlike(t *testing.T) {
 	}
 }
 
-func TestInviterIsPinned(t *testing.T) {
+func TestInviterIsPinned(t *testing.T) { virtual.Test(t, testInviterIsPinned) }
+
+func testInviterIsPinned(t *testing.T) {
 	_, inv := inviter(t, 0)
 	inv.Pin[0] ^= 1
-	if _, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Unavailable) {
+	if _, err := invited(t, newcomer(t, "BUD"), inv).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Unavailable) {
 		t.Errorf("asked somebody who is not the inviter: %v", err)
 	}
 }
 
 // A newcomer tries the endpoints in turn.
-func TestDeadEndpointIsPassedOver(t *testing.T) {
+func TestDeadEndpointIsPassedOver(t *testing.T) { virtual.Test(t, testDeadEndpointIsPassedOver) }
+
+func testDeadEndpointIsPassedOver(t *testing.T) {
 	_, inv := inviter(t, 0)
 	inv.Endpoints = append([]string{"127.0.0.1:1"}, inv.Endpoints...)
-	if _, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), []byte("entry")); err != nil {
+	if _, err := invited(t, newcomer(t, "BUD"), inv).Ask(within(t), []byte("entry")); err != nil {
 		t.Error(err)
 	}
 }
@@ -178,11 +190,15 @@ func TestDeadEndpointIsPassedOver(t *testing.T) {
 // The signature counts on one connection only, so a man in the middle cannot
 // carry a request over to his own.
 func TestRequestIsBoundToItsConnection(t *testing.T) {
+	virtual.Test(t, testRequestIsBoundToItsConnection)
+}
+
+func testRequestIsBoundToItsConnection(t *testing.T) {
 	g, inv := inviter(t, 100)
 	self := newcomer(t, "BUD")
 	for name, honest := range map[string]bool{"carried over": false, "the control": true} {
-		t.Run(name, func(t *testing.T) {
-			c, err := link.Newcomer{Self: self}.Join(within(t), link.Host{ID: inv.Inviter, Addrs: inv.Endpoints, Pin: inv.Pin})
+		virtual.Step(t, name, func(t *testing.T) {
+			c, err := link.Newcomer{Network: virtual.Host(t), Self: self}.Join(within(t), link.Host{ID: inv.Inviter, Addrs: inv.Endpoints, Pin: inv.Pin})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -231,7 +247,9 @@ func exchange(t *testing.T, c net.Conn, message []byte) string {
 	return string(b[:n])
 }
 
-func TestTriesAreCounted(t *testing.T) {
+func TestTriesAreCounted(t *testing.T) { virtual.Test(t, testTriesAreCounted) }
+
+func testTriesAreCounted(t *testing.T) {
 	g, inv := inviter(t, 0)
 	self := newcomer(t, "BUD")
 	wrong := inv
@@ -239,15 +257,15 @@ func TestTriesAreCounted(t *testing.T) {
 	for i := range 5 {
 		// Good ones in between cost nothing: more balai may come from this address.
 		for range 2 {
-			if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry")); err != nil {
+			if _, err := invited(t, self, inv).Ask(within(t), []byte("entry")); err != nil {
 				t.Fatalf("a good try after %d bad ones: %v", i, err)
 			}
 		}
-		if _, err := (rpc.Newcomer{Self: self, Invitation: wrong}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Forbidden) {
+		if _, err := invited(t, self, wrong).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Forbidden) {
 			t.Fatalf("bad try %d: %v", i+1, err)
 		}
 	}
-	if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.TooMany) {
+	if _, err := invited(t, self, inv).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.TooMany) {
 		t.Errorf("after five bad ones: %v, want TooMany", err)
 	}
 	if g.filed.Entry == nil {
@@ -256,42 +274,48 @@ func TestTriesAreCounted(t *testing.T) {
 }
 
 // Asking for progress costs no try, or nobody could wait for officers.
-func TestProgressIsFree(t *testing.T) {
+func TestProgressIsFree(t *testing.T) { virtual.Test(t, testProgressIsFree) }
+
+func testProgressIsFree(t *testing.T) {
 	_, inv := inviter(t, 1)
 	self := newcomer(t, "BUD")
-	if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Ask(within(t), []byte("entry")); err != nil {
+	if _, err := invited(t, self, inv).Ask(within(t), []byte("entry")); err != nil {
 		t.Fatal(err)
 	}
 	for i := range 10 {
-		if _, err := (rpc.Newcomer{Self: self, Invitation: inv}).Progress(within(t)); err != nil {
+		if _, err := invited(t, self, inv).Progress(within(t)); err != nil {
 			t.Fatalf("question %d: %v", i+1, err)
 		}
 	}
 	// But a guess does.
 	wrong := inv
 	wrong.Seed = rpc.NewSeed()
-	_, first := (rpc.Newcomer{Self: self, Invitation: wrong}).Progress(within(t))
-	_, second := (rpc.Newcomer{Self: self, Invitation: wrong}).Progress(within(t))
+	_, first := invited(t, self, wrong).Progress(within(t))
+	_, second := invited(t, self, wrong).Progress(within(t))
 	if !errors.Is(first, rpc.Forbidden) || !errors.Is(second, rpc.TooMany) {
 		t.Errorf("guesses: %v, then %v", first, second)
 	}
 }
 
-func TestFaultOfOursIsNoRefusal(t *testing.T) {
+func TestFaultOfOursIsNoRefusal(t *testing.T) { virtual.Test(t, testFaultOfOursIsNoRefusal) }
+
+func testFaultOfOursIsNoRefusal(t *testing.T) {
 	g, inv := inviter(t, 0)
 	g.broken = true
-	_, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), []byte("entry"))
+	_, err := invited(t, newcomer(t, "BUD"), inv).Ask(within(t), []byte("entry"))
 	if !errors.Is(err, rpc.Unavailable) || strings.Contains(err.Error(), "secret") {
 		t.Errorf("%v, want Unavailable and no details", err)
 	}
 }
 
-func TestWrongNewcomerDoesNotAsk(t *testing.T) {
+func TestWrongNewcomerDoesNotAsk(t *testing.T) { virtual.Test(t, testWrongNewcomerDoesNotAsk) }
+
+func testWrongNewcomerDoesNotAsk(t *testing.T) {
 	_, inv := inviter(t, 0)
-	if _, err := (rpc.Newcomer{Self: newcomer(t, "GAU"), Invitation: inv}).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Invalid) {
+	if _, err := invited(t, newcomer(t, "GAU"), inv).Ask(within(t), []byte("entry")); !errors.Is(err, rpc.Invalid) {
 		t.Errorf("asked with the invitation of another: %v", err)
 	}
-	if _, err := (rpc.Newcomer{Self: newcomer(t, "BUD"), Invitation: inv}).Ask(within(t), nil); !errors.Is(err, rpc.Invalid) {
+	if _, err := invited(t, newcomer(t, "BUD"), inv).Ask(within(t), nil); !errors.Is(err, rpc.Invalid) {
 		t.Errorf("asked without an entry: %v", err)
 	}
 }
@@ -371,7 +395,9 @@ func TestInvitationIsChecked(t *testing.T) {
 }
 
 // Only an invitation that names carriers has the form that earlier releases do not read.
-func TestAnInvitationNamesCarriers(t *testing.T) {
+func TestAnInvitationNamesCarriers(t *testing.T) { virtual.Test(t, testAnInvitationNamesCarriers) }
+
+func testAnInvitationNamesCarriers(t *testing.T) {
 	_, inv := inviter(t, 0)
 	for version, carriers := range map[string][]rpc.Carrier{"AQ": nil, "Ag": {{Code: "ANT", Addr: "ant.balai.test:443", Pin: link.Key{7}}}} {
 		inv.Carriers = carriers

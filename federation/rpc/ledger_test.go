@@ -19,10 +19,13 @@ import (
 	"serasi/federation/federationpb"
 	"serasi/federation/link"
 	"serasi/federation/rpc"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
-func TestProposalReachesTheLeader(t *testing.T) {
+func TestProposalReachesTheLeader(t *testing.T) { virtual.Test(t, testProposalReachesTheLeader) }
+
+func testProposalReachesTheLeader(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	nodes[0].back.propose = func(_ context.Context, caller string, entry []byte) ([]byte, error) {
 		return append([]byte(caller+" said "), entry...), nil
@@ -35,7 +38,9 @@ func TestProposalReachesTheLeader(t *testing.T) {
 
 // What a handler says is what the caller hears: kinds and the leader's name
 // cross the wire, private words do not.
-func TestErrorsCrossTheWire(t *testing.T) {
+func TestErrorsCrossTheWire(t *testing.T) { virtual.Test(t, testErrorsCrossTheWire) }
+
+func testErrorsCrossTheWire(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	tests := map[string]struct {
 		say   error
@@ -55,7 +60,7 @@ func TestErrorsCrossTheWire(t *testing.T) {
 	}
 	kinds := []error{rpc.Invalid, rpc.Forbidden, rpc.NotFound, rpc.TooMany, rpc.Unavailable, rpc.Lost, context.DeadlineExceeded}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			nodes[0].back.propose = func(context.Context, string, []byte) ([]byte, error) { return nil, tt.say }
 			_, err := nodes[1].client.Propose(within(t), "SOE", []byte("x"))
 			if err == nil || !strings.Contains(err.Error(), tt.words) || strings.Contains(err.Error(), "secret") {
@@ -74,7 +79,9 @@ func TestErrorsCrossTheWire(t *testing.T) {
 	}
 }
 
-func TestEntryIsBounded(t *testing.T) {
+func TestEntryIsBounded(t *testing.T) { virtual.Test(t, testEntryIsBounded) }
+
+func testEntryIsBounded(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	nodes[0].back.propose = func(_ context.Context, _ string, e []byte) ([]byte, error) { return e[:1], nil }
 	tests := map[string]struct {
@@ -87,7 +94,7 @@ func TestEntryIsBounded(t *testing.T) {
 		"far too big":   {3 * rpc.MaxMessage, false},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			_, err := nodes[1].client.Propose(within(t), "SOE", make([]byte, tt.size))
 			if (err == nil) != tt.ok {
 				t.Errorf("Propose of %d bytes: %v", tt.size, err)
@@ -96,7 +103,9 @@ func TestEntryIsBounded(t *testing.T) {
 	}
 }
 
-func TestReadIndexAndPing(t *testing.T) {
+func TestReadIndexAndPing(t *testing.T) { virtual.Test(t, testReadIndexAndPing) }
+
+func testReadIndexAndPing(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	want := rpc.ReadIndex{Term: 3, Index: 99, Event: 42}
 	nodes[0].back.readIndex = func(context.Context, string) (rpc.ReadIndex, error) { return want, nil }
@@ -110,7 +119,9 @@ func TestReadIndexAndPing(t *testing.T) {
 }
 
 // Events that do not fit in one message come in several, without a gap.
-func TestEventsComeInPieces(t *testing.T) {
+func TestEventsComeInPieces(t *testing.T) { virtual.Test(t, testEventsComeInPieces) }
+
+func testEventsComeInPieces(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	for i := range 3000 {
 		nodes[0].back.events = append(nodes[0].back.events, bytes.Repeat([]byte{byte(i)}, 1+i))
@@ -141,6 +152,10 @@ func TestEventsComeInPieces(t *testing.T) {
 
 // A member is cut off in the middle of a call, and of none of the others.
 func TestRevokedMemberIsCutOffInMidCall(t *testing.T) {
+	virtual.Test(t, testRevokedMemberIsCutOffInMidCall)
+}
+
+func testRevokedMemberIsCutOffInMidCall(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU")
 	began := make(chan string, 2)
 	free := make(chan struct{})
@@ -178,7 +193,9 @@ func TestRevokedMemberIsCutOffInMidCall(t *testing.T) {
 }
 
 // The client keeps one connection a peer, and finds a peer again that was away.
-func TestClientKeepsItsConnections(t *testing.T) {
+func TestClientKeepsItsConnections(t *testing.T) { virtual.Test(t, testClientKeepsItsConnections) }
+
+func testClientKeepsItsConnections(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	open := func() int { return nodes[1].port.Stats().Open[link.GRPC] }
 	for range 5 {
@@ -203,8 +220,12 @@ func TestClientKeepsItsConnections(t *testing.T) {
 
 // Nobody is told an old error: the first call finds a peer that is back.
 func TestAPeerThatIsBackAnswersAtOnce(t *testing.T) {
+	virtual.Test(t, testAPeerThatIsBackAnswersAtOnce)
+}
+
+func testAPeerThatIsBackAnswersAtOnce(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
-	nobody, err := net.Listen("tcp", "127.0.0.1:0")
+	nobody, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err = errors.Join(err, nobody.Close()); err != nil {
 		t.Fatal(err)
 	}
@@ -225,7 +246,9 @@ func TestAPeerThatIsBackAnswersAtOnce(t *testing.T) {
 
 // The caller is the key of the connection, so whatever path a call has, a
 // connection that did not come through the port has no caller.
-func TestOddPathsAreNoWayIn(t *testing.T) {
+func TestOddPathsAreNoWayIn(t *testing.T) { virtual.Test(t, testOddPathsAreNoWayIn) }
+
+func testOddPathsAreNoWayIn(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	called := false
 	nodes[0].back.propose = func(context.Context, string, []byte) ([]byte, error) { called = true; return nil, nil }
@@ -249,7 +272,7 @@ func TestOddPathsAreNoWayIn(t *testing.T) {
 		"real one (control)": {real, codes.OK},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			called = false
 			err := cc.Invoke(within(t), tt.path, &federationpb.ProposeRequest{Entry: []byte("x")}, &federationpb.ProposeResponse{})
 			if status.Code(err) != tt.want || called != (tt.want == codes.OK) {

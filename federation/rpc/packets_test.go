@@ -13,7 +13,9 @@ import (
 	"sync"
 	"testing"
 
+	"serasi/federation/link"
 	"serasi/federation/rpc"
+	"serasi/node/nodetest/virtual"
 )
 
 const handoff = "00112233445566778899aabbccddeeff"
@@ -27,10 +29,12 @@ func noise(n int) []byte {
 
 func anything(rpc.PacketInfo) error { return nil }
 
-func TestPacketArrives(t *testing.T) {
+func TestPacketArrives(t *testing.T) { virtual.Test(t, testPacketArrives) }
+
+func testPacketArrives(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	for name, size := range map[string]int{"nothing": 0, "one byte": 1, "a chunk": 8 << 10, "a chunk and one": 8<<10 + 1, "some chunks": 1 << 20} {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			content := noise(size)
 			nodes[0].back.put(handoff, "ANT", content)
 			var got bytes.Buffer
@@ -46,7 +50,9 @@ func TestPacketArrives(t *testing.T) {
 	}
 }
 
-func TestPacketIsForOneBalai(t *testing.T) {
+func TestPacketIsForOneBalai(t *testing.T) { virtual.Test(t, testPacketIsForOneBalai) }
+
+func testPacketIsForOneBalai(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU")
 	nodes[0].back.put(handoff, "ANT", noise(10))
 	tests := map[string]struct {
@@ -68,7 +74,7 @@ func TestPacketIsForOneBalai(t *testing.T) {
 		"no id":                     {nodes[1], "", 0, rpc.Invalid},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			var got bytes.Buffer
 			_, err := tt.who.client.FetchPacket(within(t), "SOE", tt.handoff, tt.offset, &got, anything)
 			if !errors.Is(err, tt.want) || (err == nil) != (tt.want == nil) {
@@ -83,7 +89,9 @@ func TestPacketIsForOneBalai(t *testing.T) {
 
 // The line is cut at random places, again and again; what came is never asked
 // for twice, and the file is whole in the end.
-func TestDownloadResumesAfterCuts(t *testing.T) {
+func TestDownloadResumesAfterCuts(t *testing.T) { virtual.Test(t, testDownloadResumesAfterCuts) }
+
+func testDownloadResumesAfterCuts(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	content := noise(3 << 20)
 	nodes[0].back.put(handoff, "ANT", content)
@@ -119,7 +127,9 @@ func TestDownloadResumesAfterCuts(t *testing.T) {
 	}
 }
 
-func TestDownloadChecksWhatComes(t *testing.T) {
+func TestDownloadChecksWhatComes(t *testing.T) { virtual.Test(t, testDownloadChecksWhatComes) }
+
+func testDownloadChecksWhatComes(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	content := noise(200 << 10)
 	right := sha256.Sum256(content)
@@ -141,7 +151,7 @@ func TestDownloadChecksWhatComes(t *testing.T) {
 		"more is here":            {content, right, append(bytes.Clone(content), 1), rpc.Invalid, 0},
 	}
 	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
+		virtual.Step(t, name, func(t *testing.T) {
 			nodes[0].back.put(handoff, "ANT", tt.there)
 			nodes[0].back.packets[handoff] = stored{to: "ANT", content: tt.there, digest: tt.says}
 			file := tempFile(t)
@@ -160,7 +170,9 @@ func TestDownloadChecksWhatComes(t *testing.T) {
 }
 
 // A source that does not keep to its header is noticed before its bytes count.
-func TestPacketShorterThanAnnounced(t *testing.T) {
+func TestPacketShorterThanAnnounced(t *testing.T) { virtual.Test(t, testPacketShorterThanAnnounced) }
+
+func testPacketShorterThanAnnounced(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	nodes[0].back.packets[handoff] = stored{to: "ANT", content: noise(100), gate: bytes.NewReader(noise(60))}
 	var got bytes.Buffer
@@ -171,7 +183,9 @@ func TestPacketShorterThanAnnounced(t *testing.T) {
 }
 
 // A member that is revoked while a packet flows gets no more of it.
-func TestRevokedMemberLosesItsStream(t *testing.T) {
+func TestRevokedMemberLosesItsStream(t *testing.T) { virtual.Test(t, testRevokedMemberLosesItsStream) }
+
+func testRevokedMemberLosesItsStream(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	r, w := io.Pipe()
 	nodes[0].back.packets[handoff] = stored{to: "ANT", content: noise(1 << 20), gate: r}
@@ -243,9 +257,10 @@ func writeFile(t *testing.T, text string) string {
 
 // cutter is a line to one address that breaks after so many bytes.
 type cutter struct {
-	ln net.Listener
-	to string
-	wg sync.WaitGroup
+	ln   net.Listener
+	to   string
+	host link.Network
+	wg   sync.WaitGroup
 
 	mu   sync.Mutex // guards room and open
 	room int
@@ -254,11 +269,11 @@ type cutter struct {
 
 func newCutter(t *testing.T, to string) *cutter {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	ln, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &cutter{ln: ln, to: to, open: map[net.Conn]bool{}}
+	c := &cutter{ln: ln, to: to, host: virtual.Host(t), open: map[net.Conn]bool{}}
 	c.wg.Go(c.accept)
 	t.Cleanup(func() {
 		_ = ln.Close()
@@ -287,7 +302,7 @@ func (c *cutter) accept() {
 		if err != nil {
 			return
 		}
-		out, err := new(net.Dialer).DialContext(context.Background(), "tcp", c.to)
+		out, err := c.host.DialContext(context.Background(), "tcp", c.to)
 		if err != nil {
 			_ = in.Close()
 			continue

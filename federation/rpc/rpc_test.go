@@ -13,6 +13,7 @@ import (
 
 	"serasi/federation/link"
 	"serasi/federation/rpc"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -50,7 +51,7 @@ func start(t *testing.T, codes ...string) []*node {
 
 func (n *node) listen(t *testing.T, overrides string) {
 	t.Helper()
-	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides})
+	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides, Network: virtual.Host(t)})
 	if err != nil {
 		t.Fatal(err)
 	}

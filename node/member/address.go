@@ -94,7 +94,7 @@ func (c *Connection) checkAddress(ctx context.Context, address string) error {
 
 // addressState is what other balai found when they dialled this node as a trial.
 type addressState struct {
-	telling  sync.Mutex  // held by tellAddress, so that an older address cannot overtake a newer one
+	telling  loop.Mutex  // held by tellAddress, so that an older address cannot overtake a newer one
 	stranded func() bool // nobody can dial the node, and no carrier holds it
 
 	mu      sync.Mutex // guards what follows

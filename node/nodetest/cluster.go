@@ -1,6 +1,8 @@
-// Package nodetest runs whole balai in one process, over real TCP: a federation
-// of nodes with their own folders, ports and disks, tied by lines that a test
-// can cut and heal. Tests talk to a node as people do, through its REST door.
+// Package nodetest runs whole balai in one process: a federation of nodes with their own folders,
+// ports and disks, on a network that a test can cut and heal. Tests talk to a node through REST.
+//
+// Under virtual.Test the nodes have the shipped timings, and a network in memory. Otherwise they
+// use TCP on loopback and short timings, so that a browser or another program can reach them.
 //
 // It is for tests only. After a test it checks the promises of deploy/guide/promises.md.
 package nodetest
@@ -21,10 +23,9 @@ import (
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/nodetest/cable"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/node/vault"
-	"serasi/replication"
 )
 
 // A Cluster is a federation under test, as one test sees it.
@@ -38,7 +39,7 @@ type Cluster struct {
 type clusterState struct {
 	unharmed bool // other tests use it, so no test may harm it
 	officer  node.OfficerKey
-	lines    map[[2]string]*cable.Cable
+	wiring   wiring
 	dir      string
 	seats    int                // 0: as a federation has by default
 	quick    func(*node.Config) // the test's changes to the settings
@@ -65,6 +66,12 @@ func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 	return StartWithSeats(t, 0, adjust, codes...)
 }
 
+// Copy is Start without changed settings.
+func Copy(t testing.TB, codes ...string) *Cluster {
+	t.Helper()
+	return Start(t, nil, codes...)
+}
+
 // StartWithSeats is Start for a federation that grows to so many voters; 0 means five.
 func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ...string) *Cluster {
 	t.Helper()
@@ -78,11 +85,13 @@ func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ..
 // that the seats go to the codes that the test named first.
 func (c *Cluster) begin(codes []string) {
 	c.T.Helper()
-	if len(codes) > 1 {
+	c.wiring, c.passed = cables{}, map[string]int{}
+	if network := virtual.Network(c.T); network != nil {
+		c.wiring = inMemory{network}
+	} else if len(codes) > 1 {
 		wait.Turn()
 	}
 	begun := time.Now()
-	c.lines, c.passed = map[[2]string]*cable.Cable{}, map[string]int{}
 	var err error
 	if c.officer, err = node.NewOfficerKey(); err != nil {
 		c.T.Fatal(err)
@@ -122,13 +131,17 @@ func (c *Cluster) sideBySide(all []*Balai, do func(*Balai)) {
 func (c *Cluster) WaitFor(what string, yes func() bool) {
 	c.T.Helper()
 	begun := time.Now()
-	for patience := wait.Patience(2 * time.Minute); ; {
+	for patience := wait.Limit(2 * time.Minute); ; {
 		asked := time.Now()
 		if yes() {
 			break
 		}
 		took := time.Since(asked)
-		if !patience.Rest(took, min(max(20*time.Millisecond, took, time.Since(begun)/20), 200*time.Millisecond)) {
+		rest := min(max(20*time.Millisecond, took, time.Since(begun)/20), 200*time.Millisecond)
+		if wait.Virtual() {
+			rest = max(100*time.Millisecond, wait.Pause(begun))
+		}
+		if !patience.Rest(took, rest) {
 			c.T.Fatalf("gave up waiting for %s\n%s", what, c.report())
 		}
 	}
@@ -158,46 +171,6 @@ func (c *Cluster) Of(code string) *Balai {
 	return nil
 }
 
-// Cut disconnects a balai from all others; Heal connects it again.
-func (c *Cluster) Cut(code string)  { c.isolate(code, true) }
-func (c *Cluster) Heal(code string) { c.isolate(code, false) }
-
-func (c *Cluster) isolate(code string, cut bool) {
-	c.harms("cut a line")
-	c.lineMu.Lock()
-	defer c.lineMu.Unlock()
-	for pair, l := range c.lines {
-		haunted := c.Of(pair[0]).ghost.Load() || c.Of(pair[1]).ghost.Load() // lines to a killed node stay cut
-		if pair[0] == code || pair[1] == code {
-			l.Cut(cut || haunted)
-		}
-	}
-}
-
-// CutOneWay cuts the line on which from dials to; the other direction stays.
-func (c *Cluster) CutOneWay(from, to string) { c.lines[[2]string{from, to}].Cut(true) }
-
-// Shut cuts the lines on which others dial a balai, as a router does that stops forwarding.
-// Heal ends that.
-func (c *Cluster) Shut(code string) {
-	c.harms("cut a line")
-	for _, b := range c.Balai {
-		if b.Code != code {
-			c.CutOneWay(b.Code, code)
-		}
-	}
-}
-
-// Slow makes every line between two balai one of that quality, for connections
-// that are made from now on.
-func (c *Cluster) Slow(q cable.Quality) {
-	for i, a := range c.Balai {
-		for _, b := range c.Balai[:i] {
-			cable.Slow(q, c.lines[[2]string{a.Code, b.Code}], c.lines[[2]string{b.Code, a.Code}])
-		}
-	}
-}
-
 func (c *Cluster) stop() {
 	c.dying.Wait()
 	var wg sync.WaitGroup
@@ -205,16 +178,12 @@ func (c *Cluster) stop() {
 		wg.Go(b.Stop)
 	}
 	wg.Wait()
-	for _, l := range c.lines {
-		l.Close()
-	}
+	c.wiring.close()
 }
 
 func (c *Cluster) newBalai(code string) *Balai {
 	c.T.Helper()
 	b := &Balai{c: c, balaiState: &balaiState{Code: code, Dir: filepath.Join(c.dir, code)}}
-	b.http.Transport = anyCertificate
-	listen, people := FreePort(c.T), FreePort(c.T)
 	if err := os.MkdirAll(b.Dir, 0o700); err != nil {
 		c.T.Fatal(err)
 	}
@@ -222,49 +191,26 @@ func (c *Cluster) newBalai(code string) *Balai {
 	if err := vault.NewFile(root); err != nil {
 		c.T.Fatal(err)
 	}
-	beat := wait.Stretch(1200 * time.Millisecond)
 	b.config = node.Config{
-		Dir: b.Dir, Key: "file:" + root, Listen: listen, People: people, InsecureHTTP: true, Profile: replication.LAN, Version: "test",
-		Peers: filepath.Join(c.dir, code+".peers"), Public: node.Public{Listen: "127.0.0.1:0"},
+		Dir: b.Dir, Key: "file:" + root, InsecureHTTP: true, Version: "test", Public: node.Public{Listen: "127.0.0.1:0"},
 		Tuning: node.Tuning{
-			// A call may take longer than an election, so that a slow machine keeps
-			// the connections it has just made, and elects somebody in the end.
-			Raft: replication.Timing{
-				Heartbeat: beat, Election: beat, Lease: beat,
-				Commit: 40 * time.Millisecond, Housekeeping: 100 * time.Millisecond, RPC: 5 * time.Second,
+			WALSegment: 1 << 20, MinFree: 1, LetAnybodyKey: true, NoSecondFactor: true, KeepEvery: -1,
+			Password:    access.Cost{Time: 1, Memory: 64, Threads: 1},
+			ClockOffset: func() time.Duration { return time.Duration(b.clockOffset.Load()) },
+			System: node.System{
+				Disk: func() (string, error) { return "of " + code, nil }, // Kill copies the folder, and the node must not notice
+				// What else runs on this machine must not make a node ill.
+				Memory:     func() (available, total uint64) { return 4e9, 8e9 },
+				Networked:  func() bool { return true },
+				Goroutines: func() int { return 100 },
 			},
-			PromoteAfter: 100 * time.Millisecond, SwapAfter: time.Hour, WALSegment: 1 << 20, MinFree: 1, LetAnybodyKey: true, NoSecondFactor: true,
-			Password: access.Cost{Time: 1, Memory: 64, Threads: 1}, GossipInterval: 500 * time.Millisecond,
-			KeepEvery: -1, RetryAtMost: 500 * time.Millisecond, ClockOffset: func() time.Duration { return time.Duration(b.clockOffset.Load()) },
-			System: node.System{Disk: func() (string, error) { return "of " + code, nil }}, // Kill copies the folder, and the node must not notice
 		},
 	}
-	for _, other := range c.Balai {
-		c.tie(b, other)
-		c.tie(other, b)
-	}
+	c.wiring.attach(b)
 	if c.quick != nil {
 		c.quick(&b.config)
 	}
 	return b
-}
-
-// tie makes the line by which from dials to, and tells from about it.
-func (c *Cluster) tie(from, to *Balai) {
-	l, err := cable.New()
-	if err != nil {
-		c.T.Fatal(err)
-	}
-	l.Lead(to.config.Listen)
-	c.lines[[2]string{from.Code, to.Code}] = l
-	f, err := os.OpenFile(from.config.Peers, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		c.T.Fatal(err)
-	}
-	_, err = fmt.Fprintf(f, "%s %s\n", to.Code, l.Addr())
-	if cerr := f.Close(); err != nil || cerr != nil {
-		c.T.Fatal(err, cerr)
-	}
 }
 
 func (b *Balai) found() {

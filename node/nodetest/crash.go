@@ -159,18 +159,16 @@ func (l *life) kill() bool {
 // at one moment.
 func (l *life) freeze() {
 	defer close(l.frozen)
-	tick := time.NewTicker(5 * time.Millisecond)
-	defer tick.Stop()
 	if l.left, l.err = os.MkdirTemp(l.b.c.dir, l.b.Code+"-left-"); l.err != nil {
 		return
 	}
 	copied := map[string]glance{}
-	for deadline := time.Now().Add(quit()); ; <-tick.C {
+	for deadline := realNow().Add(5 * time.Minute); ; realPause() {
 		var whole bool
 		if whole, l.err = l.copyChanges(copied); whole || l.err != nil {
 			return
 		}
-		if time.Now().After(deadline) {
+		if realNow().After(deadline) {
 			l.err = errors.New("the dying node never stops writing")
 			return
 		}
@@ -206,7 +204,7 @@ const grain = 20 * time.Millisecond
 // look returns what is in a folder, or nothing if it changed so lately that the
 // next change could not be told from the last.
 func look(dir string) (map[string]glance, error) {
-	now, tree := time.Now(), map[string]glance{}
+	now, tree := realNow(), map[string]glance{}
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err

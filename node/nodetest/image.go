@@ -13,11 +13,11 @@ type Image struct {
 // Image copies the disk of a balai that has stopped.
 func (b *Balai) Image() Image {
 	b.c.T.Helper()
-	tree, err := map[string]glance(nil), error(nil)
-	b.c.WaitFor("the disk of "+b.Code+" to be quiet", func() bool {
+	tree, err := look(b.Dir)
+	for tree == nil && err == nil {
+		realPause()
 		tree, err = look(b.Dir)
-		return tree != nil || err != nil
-	})
+	}
 	dir := ""
 	if err == nil {
 		dir, err = os.MkdirTemp(b.c.dir, b.Code+"-left-")

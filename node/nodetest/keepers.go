@@ -19,6 +19,9 @@ func Keeping(tick time.Duration) func(*node.Config) {
 	return func(c *node.Config) { c.Tuning.KeepEvery = tick }
 }
 
+// WithBackupPeers is Keeping at the shipped interval.
+func WithBackupPeers(c *node.Config) { c.Tuning.KeepEvery = 0 }
+
 // Keepers says how a balai is kept; nothing if it cannot be asked now.
 func (b *Balai) Keepers() (k health.Keepers) {
 	_ = b.Do("admin", http.MethodGet, "/keepers", nil, &k)

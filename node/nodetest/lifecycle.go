@@ -49,17 +49,6 @@ func (c *Cluster) Leader() (leader *Balai) {
 	return leader
 }
 
-// Lines returns how many connections between a balai and others are open, in
-// either direction.
-func (c *Cluster) Lines(code string) (open int) {
-	for pair, l := range c.lines {
-		if pair[0] == code || pair[1] == code {
-			open += l.Open()
-		}
-	}
-	return open
-}
-
 // A Saved is a backup of a balai, and what opens it.
 type Saved struct {
 	file     []byte

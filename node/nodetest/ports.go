@@ -6,6 +6,8 @@ import (
 	"os"
 	"sync"
 	"testing"
+
+	"serasi/node/nodetest/virtual"
 )
 
 // ports are those that this process gave to nodes. A stopped node will want its TCP
@@ -21,6 +23,9 @@ var ports struct {
 // those that the system gives to connections by itself.
 func FreePort(t testing.TB) string {
 	t.Helper()
+	if network := virtual.Network(t); network != nil {
+		return network.FreeAddr()
+	}
 	const first, count = 10_000, 20_000
 	ports.Lock()
 	defer ports.Unlock()

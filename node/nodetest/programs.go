@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/doorway"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/node/partnerapp"
 )
@@ -70,7 +71,7 @@ func (p Program) Send(method, path, media, body string) Heard {
 	if req.Header.Set("Content-Type", media); p.Token != "" {
 		req.Header.Set("Authorization", "Bearer "+p.Token)
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := virtual.Client(t).Do(req)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -81,12 +81,13 @@ func (c *Cluster) burnt(handle string) bool {
 // WaitLate waits until notes that were written after a case had left have followed it, so that
 // Check finds them there.
 func (c *Cluster) WaitLate() {
-	for patience := wait.Patience(30 * time.Second); ; {
+	begun := time.Now()
+	for patience := wait.Limit(30 * time.Second); ; {
 		asked, heard := time.Now(), &listener{}
 		var looking sync.WaitGroup // a listener that gives up ends its goroutine
 		looking.Go(func() { v := c.seenBy(heard); v.nothingLost(v.oneCustodian()) })
 		looking.Wait()
-		if len(heard.faults) == 0 || !patience.Rest(4*time.Since(asked), time.Second) {
+		if len(heard.faults) == 0 || !patience.Rest(4*time.Since(asked), max(time.Second, time.Since(begun)/2)) {
 			return
 		}
 	}

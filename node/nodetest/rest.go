@@ -38,7 +38,7 @@ func (w whileAlive) RoundTrip(req *http.Request) (*http.Response, error) {
 	if life == nil {
 		return nil, errors.New("the node never ran")
 	}
-	ctx, cancel := context.WithTimeout(life.ctx, wait.Stretch(30*time.Second))
+	ctx, cancel := context.WithTimeout(life.ctx, wait.Stretch(time.Minute))
 	defer cancel()
 	defer context.AfterFunc(req.Context(), cancel)()
 	resp, err := w.balai.http.Do(req.WithContext(ctx))

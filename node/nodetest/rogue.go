@@ -23,6 +23,7 @@ import (
 	"serasi/federation/rpc"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -165,7 +166,8 @@ func (c *Cluster) open(r *Rogue, self link.Identity) {
 		c.T.Fatal(err)
 	}
 	var err error
-	if r.Port, err = link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: self, Registry: registry}); err != nil {
+	conf := link.Config{Listen: "127.0.0.1:0", Identity: self, Registry: registry, Network: virtual.Host(c.T)}
+	if r.Port, err = link.Listen(conf); err != nil {
 		c.T.Fatal(err)
 	}
 	r.Client = rpc.NewClient(r.Port, r.Raft.String())
@@ -220,7 +222,6 @@ func (r *Rogue) Propose(ctx context.Context, to string, proposal []byte) (ledger
 // until what it returns is called.
 func (r *Rogue) Gossip(at func() federation.Position) (hush func()) {
 	timing, _ := federation.LAN.Timing()
-	timing.Beat, timing.Spread, timing.Rejoin = 200*time.Millisecond, 200*time.Millisecond, 200*time.Millisecond
 	g, err := federation.Open(federation.Config{
 		Port: r.Port, Incarnation: r.life, Profile: federation.LAN, Timing: &timing, Position: at,
 		Sign: func(msg []byte) []byte { return ed25519.Sign(r.sign, msg) }, Verify: func(string, []byte, []byte) bool { return true },

@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"sync"
 	"testing"
+
+	"serasi/node/nodetest/wait"
 )
 
 // shared is the one federation of this program for tests that harm nobody.
@@ -25,6 +27,9 @@ var shared struct {
 // The program's TestMain calls EndShared.
 func Shared(t testing.TB) *Cluster {
 	t.Helper()
+	if wait.Virtual() { // nothing can be shared between two clocks
+		return Start(t, nil, "SRK", "MGL", "GWA", "BTR", "BKS")
+	}
 	shared.Lock()
 	defer shared.Unlock()
 	if shared.failed {

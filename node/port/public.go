@@ -45,7 +45,7 @@ type Public struct {
 	heard    atomic.Value  // the state of the passage by the carrier's last answer
 	wake     chan struct{} // of keepPassage; holds at most one token
 
-	mu       sync.Mutex // guards what follows
+	mu       loop.Mutex // guards what follows
 	settings folder.Public
 	files    *pemFiles
 	front    *front

@@ -2,7 +2,6 @@ package request
 
 import (
 	"context"
-	"sync"
 	"time"
 
 	"serasi/node/caseload"
@@ -10,6 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/courier"
 	"serasi/node/directory"
+	"serasi/node/loop"
 	"serasi/node/room"
 )
 
@@ -28,7 +28,7 @@ type Config struct {
 type Service struct {
 	cfg       Config
 	post      *courier.Post
-	switching sync.Mutex // keeps the port and its stored switch in step
+	switching loop.Mutex // keeps the port and its stored switch in step
 }
 
 // New returns the service. Nothing is relayed or deleted before Run.
