@@ -67,7 +67,7 @@ func OnlyMatch[T any](a *App, found []T, noun string) (none T, _ error) {
 	return none, &exit.Error{
 		Code:    exit.Failed,
 		Message: a.T("tidak ada yang bernama itu, atau ada beberapa", "nothing has that name, or several have"),
-		Hint:    a.T("Lihat: ", "See: ") + a.CommandLine(noun, "list", "--json"),
+		Hint:    a.T("Lihat: ", "See: ") + a.CommandLine(noun, "list", "-o", "json"),
 	}
 }
 
