@@ -27,8 +27,8 @@ type agentVisit struct {
 
 // agentRoute adds a page for agents with a right or, if right is empty, for anybody.
 func (s *Site) agentRoute(pattern string, right district.Right, p func(*agentVisit) error) {
-	s.add(pattern, func(plain *visit) (err error) {
-		v := &agentVisit{visit: plain, desk: s.cfg.District.Desk()}
+	s.open(pattern, func(plain *visit) (err error) {
+		v := &agentVisit{visit: plain, desk: plain.cfg.District.Desk()}
 		v.token = v.cookieValue(v.agentCookie())
 		page := func(*visit) error { return p(v) }
 		if right == "" {
@@ -43,24 +43,30 @@ func (s *Site) agentRoute(pattern string, right district.Right, p func(*agentVis
 			return err
 		}
 		return v.onceFor(v.agent.ID(), page)
-	}, onlyPublic, routeKind{open: true}, noRight)
+	}, onlyPublic)
 }
 
-func (v *agentVisit) agentCookie() string { return v.cookieName() + "-mitra" }
+// agentCookie is the name of the cookie that holds the session of a partner's agent.
+func (v *visit) agentCookie() string { return v.cookieName() + "-mitra" }
 
 // showInFrame shows a page with the agent's menu.
 func (v *agentVisit) showInFrame(p ui.PageProps, body templ.Component) error {
-	p.User, p.SignOut = v.agent.Name, "/meja/keluar"
-	p.Nav = []ui.NavItem{{Href: "/meja", Label: v.t("agent.list"), Count: v.waits}}
-	if v.agent.May(district.MayCount) {
+	return v.show(v.withAgentMenu(p, v.agent, v.token, v.waits), body)
+}
+
+// withAgentMenu gives a page the menu and the flash of the partner's agent whose session is token.
+func (v *visit) withAgentMenu(p ui.PageProps, agent district.Agent, token string, waiting int) ui.PageProps {
+	p.User, p.SignOut = agent.Name, "/meja/keluar"
+	p.Nav = []ui.NavItem{{Href: "/meja", Label: v.t("agent.list"), Count: waiting}}
+	if agent.May(district.MayCount) {
 		p.Nav = append(p.Nav, ui.NavItem{Href: "/meja/tempat", Label: v.t("partner.places")})
 	}
 	p.Nav = append(p.Nav, ui.NavItem{Href: "/meja/akun", Label: v.t("account.password")})
 	for i, item := range p.Nav {
 		p.Nav[i].Current = item.Href == v.r.URL.Path
 	}
-	p.Flash, _ = v.desk.Sessions().Pop(v.ctx, v.token, "flash") // the page is right without it
-	return v.show(p, body)
+	p.Flash, _ = v.cfg.District.Desk().Sessions().Pop(v.ctx, token, "flash") // the page is right without it
+	return p
 }
 
 // finish shows a form again with its faults, or leads on to a page that says what was done.

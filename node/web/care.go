@@ -22,6 +22,7 @@ func (s *Site) careRoutes() {
 	s.endRoutes()
 	s.page("GET /kalender", (*visit).calendarPage, "getCalendar", casework.ReadStatus)
 	s.page("POST /kalender", (*visit).saveCalendar, "setCalendar listBooked", casework.SetUp)
+	s.setting("/kalender", (*visit).calendarState)
 }
 
 // casePath is the address of a page under a case.

@@ -50,6 +50,7 @@ func (s *Site) planRoutes() {
 	s.page("POST "+at+"/tujuan/{row}/hapus", (*visit).dropGoal, "dropGoal", casework.WriteCase)
 	s.page("GET "+at+"/tujuan/{row}/hasil", func(v *visit) error { return v.resultPage(nil, nil) }, "getPlan", casework.WriteCase)
 	s.page("POST "+at+"/tujuan/{row}/hasil", (*visit).saveResult, "endGoal", casework.WriteCase)
+	s.page("POST /kasus/{id}/formulir", (*visit).beginSheet, "beginSheet", casework.AddToCase)
 }
 
 // planBase is the version of the plan that the next change starts from.

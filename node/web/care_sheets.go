@@ -18,7 +18,7 @@ type careSheet struct {
 	path, name, part string
 	inputs           []careInput
 	rows             func(care.Care) []careRow
-	save             func(v *visit, row care.ID, version uint64, f *ui.Form) error
+	save             func(v *visit, kept care.Sheets, row care.ID, version uint64, f *ui.Form) error
 }
 
 // A careRow is one record of any kind.
@@ -43,12 +43,12 @@ func sheetOf[T care.Checked](
 			}
 			return out
 		},
-		save: func(v *visit, row care.ID, version uint64, f *ui.Form) error {
+		save: func(v *visit, kept care.Sheets, row care.ID, version uint64, f *ui.Form) error {
 			data, err := readCare[T](f, inputs)
 			if err != nil {
 				return err
 			}
-			sheet := pick(v.cfg.Care.Kept())
+			sheet := pick(kept)
 			if row == "" {
 				_, err = sheet.Add(v.ctx, v.by, v.caseID(), data)
 			} else if data, err = withStoredWords(v, sheet, name, row, data); err == nil {
@@ -213,7 +213,7 @@ func (v *visit) saveRecord(k careSheet) error {
 	f := v.form("care "+k.name+" "+string(row), v.caseID())
 	err := v.askIfSureOfMember(k, row, f)
 	if err == nil {
-		err = k.save(v, row, v.version(), f)
+		err = k.save(v, v.cfg.Care.Kept(), row, v.version(), f)
 	}
 	again := func(f *ui.Form, both []difference) error { return v.recordPage(k, f, both) }
 	return v.finishEdit(f, err, again, v.afterSaving(cmp.Or(sheetPlaces[k.path], k.path)), v.t("care.saved"))

@@ -15,9 +15,6 @@ import (
 func (s *Site) caseAccessRoutes() {
 	s.page("GET /kasus/{id}/akses", (*visit).looksPage, "listLooks audit", casework.ReadAudit)
 	s.page("GET /kasus/{id}/akses/cetak", (*visit).looksPaper, "listLooks", casework.ReadAudit)
-	s.leadsTo("GET /kasus/{id}/tim", "orang#tim", "listTeam", casework.ReadCase)
-	s.page("POST /kasus/{id}/tim", (*visit).addMember, "addMember", casework.Assign)
-	s.page("POST /kasus/{id}/tim/keluar", (*visit).dropMember, "dropMember", casework.Assign)
 	s.page("GET /kasus/{id}/darurat", unfilled((*visit).showGlass), OnlyForm, casework.BreakGlass)
 	s.page("POST /kasus/{id}/darurat", (*visit).breakGlass, "breakGlass", casework.BreakGlass)
 	s.page("GET /kasus/{id}/rahasia", (*visit).loosenPage, "getCase", casework.GrantSecrecy)
@@ -27,6 +24,7 @@ func (s *Site) caseAccessRoutes() {
 	s.page("POST /izin/cabut", (*visit).endGrant, "endGrant", casework.GrantSecrecy)
 	s.page("GET /pemberitahuan", (*visit).noticesPage, "listNotices", noRight)
 	s.page("POST /pemberitahuan", (*visit).dropNotice, "dropNotice", noRight)
+	s.setting("/izin", (*visit).grantsState)
 }
 
 // looksPage shows who looked at a case, newest first.

@@ -15,6 +15,7 @@ const certificatePath = "/sertifikat"
 func (s *Site) certificateRoutes() {
 	s.open("GET "+certificatePath, (*visit).certificatePage, "getCertificate")
 	s.withoutSession("GET "+certificatePath+"/balai.crt", (*visit).authorityFile, "getCertificate")
+	s.setting(certificatePath, (*visit).certificateState)
 }
 
 func (v *visit) certificate() trust.StaffCertificate {

@@ -18,6 +18,9 @@ func (s *Site) circleRoutes() {
 	s.page("POST /kasus/{id}/orang", (*visit).changeCircle, "addSomeone changeSomeone recordNewsAnswer", casework.WriteCase)
 	s.leadsTo("GET /kasus/{id}/kode", "orang#keluarga", "getCircle", casework.ReadCase)
 	s.page("POST /kasus/{id}/kode", (*visit).giveCode, "giveCaseCode giveCodeToSomeone", access.AnswerRequests)
+	s.leadsTo("GET /kasus/{id}/tim", "orang#tim", "listTeam", casework.ReadCase)
+	s.page("POST /kasus/{id}/tim", (*visit).addMember, "addMember", casework.Assign)
+	s.page("POST /kasus/{id}/tim/keluar", (*visit).dropMember, "dropMember", casework.Assign)
 }
 
 // The forms of the tab. One is open at a time, because they have fields of the same names.

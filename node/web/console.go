@@ -60,6 +60,8 @@ func (s *Site) consoleRoutes() {
 	s.page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode)
 	s.page("GET /cadangan", unfilled((*visit).showBackups), "backups", casework.ManageNode)
 	s.page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
+	s.setting("/akun/kabar", (*visit).alertsState)
+	s.setting("/cadangan", (*visit).backupsState)
 }
 
 // checkup is the state of the node, in the visitor's language.

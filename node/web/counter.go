@@ -29,6 +29,7 @@ func (s *Site) counterRoutes() {
 	s.withoutSession("GET /layar", (*visit).screenPage, "listAnnouncements")
 	s.withoutSession("GET /layar/berikut", (*visit).nextScreen, "listAnnouncements")
 	s.withoutSession("GET /layar/suara/{kata}", (*visit).screenSound, onlyAsset)
+	s.setting("/loket/meja", (*visit).desksState)
 }
 
 // A counterView is what the page of the counter shows around its form.

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"bytes"
 	"embed"
 	"strconv"
 	"strings"
@@ -26,12 +25,7 @@ func (v *visit) screenPage() error {
 	for i, a := range list {
 		calls[i] = ui.Call{Number: a.Number, Place: a.Place, Serial: serialOf(a), Sounds: strings.Join(a.Sounds(), " ")}
 	}
-	wall := ui.Wall(calls, v.hourAndMinute(v.now()))
-	var page bytes.Buffer
-	if err := ui.WriteWallPage(v.ctx, &page, styleFile, v.practises(), wall); err != nil {
-		return err
-	}
-	return v.sendBytes("text/html; charset=utf-8", withParts(page.Bytes()))
+	return v.showWall(ui.Wall(calls, v.hourAndMinute(v.now())))
 }
 
 func serialOf(a counter.Announcement) string { return strconv.FormatUint(a.Serial, 10) }
@@ -50,7 +44,7 @@ func (v *visit) nextScreen() error {
 		select {
 		case <-next:
 		case <-time.After(screenWait):
-		case <-v.ended:
+		case <-v.stopping():
 		case <-v.ctx.Done():
 		}
 	}
@@ -68,13 +62,9 @@ func (v *visit) screenSound() error {
 
 // becomeScreen signs out first: whoever walks up to the display must find no session on it.
 func (v *visit) becomeScreen() error {
-	if v.cookie != "" {
-		if err := v.cfg.Sessions.SignOut(v.ctx, v.cookie); err != nil {
-			return err
-		}
+	if err := v.signOut(); err != nil {
+		return err
 	}
-	v.setCookie("")
-	v.w.Header().Set("Clear-Site-Data", `"cache"`)
 	return v.to("/layar")
 }
 

@@ -20,6 +20,7 @@ func (s *Site) courseRoutes() {
 	s.page("POST /kursus/{row}", (*visit).setParticipant, "setParticipant", access.RunCourses)
 	s.page("GET /kursus/{row}/ubah", (*visit).courseFormPage, OnlyForm, access.RunCourses)
 	s.page("POST /kursus/{row}/ubah", (*visit).saveCourse, "addCourse changeCourse", access.RunCourses)
+	s.setting("/kursus", (*visit).coursesState)
 }
 
 func (v *visit) courseID() care.ID { return care.ID(v.part("row")) }

@@ -24,6 +24,10 @@ func (s *Site) directoryRoutes() {
 	s.page("GET /direktori/lokasi/periksa", (*visit).siteCheckPage, OnlyForm, casework.SetUp)
 	s.page("POST /direktori/lokasi/periksa", (*visit).saveSiteCheck, "checkSite", casework.SetUp)
 	s.page("POST /direktori/lokasi/{row}/hapus", (*visit).dropSiteCheck, "dropSiteCheck", casework.SetUp)
+	s.open("GET /layanan", (*visit).servicesPage, "ownProfile")
+	s.public.open("GET /layanan", (*visit).servicesPage, "ownProfile")
+	s.setting("/direktori/balai", (*visit).profileState)
+	s.setting("/hunian/asrama", (*visit).housesState)
 }
 
 // showAmongOthers shows a page of the section Balai lain under its tabs.

@@ -71,3 +71,12 @@ func (v *visit) saveLook() error {
 	v.ctx = words.With(v.ctx, v.books[look.Lang])
 	return v.done(nil, localPath(f.Value(fieldBack)), v.t("look.saved"))
 }
+
+// useLanguage draws this one page in another language. An unknown language changes nothing.
+func (v *visit) useLanguage(lang casework.Language) {
+	if v.books[lang] != nil {
+		look := v.display
+		look.Lang = lang
+		v.useDisplay(look)
+	}
+}

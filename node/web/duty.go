@@ -18,6 +18,7 @@ func (s *Site) dutyRoutes() {
 	s.page("POST /kasus/{id}/piket", (*visit).giveWorker, "giveWorker", casework.Entrust)
 	s.page("GET /rahasia", (*visit).classesPage, "listErrands", noRight)
 	s.page("POST /rahasia", (*visit).classify, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
+	s.setting("/piket", (*visit).dutyState)
 }
 
 // showDuty says who is on duty to all who work here.

@@ -26,6 +26,7 @@ func (s *Site) fieldVisitRoutes() {
 	s.page("POST /lapangan/kirim", (*visit).receiveSealedVisit, "sendSealedVisit", access.Assist)
 	s.page("POST /lapangan/izin", (*visit).allowOffline, "setOfflineRule", access.AllowOffline)
 	s.page("POST /lapangan/alihkan", (*visit).passVisit, "passVisit", access.AllowOffline)
+	s.setting(fieldVisitPath, (*visit).offlineState)
 }
 
 // fieldState is what a page knows about the visits of its reader.

@@ -23,7 +23,7 @@ func (s *Site) findRoutes() {
 // address.
 func (v *visit) find() error {
 	f := v.plain()
-	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "find", f.Trim("text")); err != nil {
+	if err := v.sessionPut("find", f.Trim("text")); err != nil {
 		return err
 	}
 	if f.Trim("text") == "" {
@@ -110,9 +110,9 @@ func (v *visit) readFoundCases(list *caseList) error {
 func (v *visit) findQuery(f *ui.Form) (casework.Query, error) {
 	q := casework.Query{Limit: perPage, Cursor: v.query("dari")}
 	if v.query("cari") != "" {
-		text, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "find")
+		text, err := v.sessionPop("find")
 		if err == nil {
-			err = v.cfg.Sessions.Put(v.ctx, v.cookie, "find", text) // it is asked for again when the reader comes back
+			err = v.sessionPut("find", text) // it is asked for again when the reader comes back
 		}
 		if err != nil {
 			return q, err

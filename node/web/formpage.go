@@ -16,7 +16,6 @@ import (
 
 func (s *Site) formRoutes() {
 	s.leadsTo("GET /kasus/{id}/formulir", "rencana#formulir", "listSheets", casework.ReadCase)
-	s.page("POST /kasus/{id}/formulir", (*visit).beginSheet, "beginSheet", casework.AddToCase)
 	s.page("GET /kasus/{id}/formulir/{sheet}", (*visit).sheetPage, "getSheet", casework.ReadCase)
 	s.page("GET /kasus/{id}/formulir/{sheet}/{section}", (*visit).sectionPage, "getSheet", casework.ReadCase)
 	s.page("POST /kasus/{id}/formulir/{sheet}/{section}", (*visit).saveSection, "saveSection", casework.AddToCase)
@@ -25,6 +24,7 @@ func (s *Site) formRoutes() {
 	s.page("GET /formulir", unfilled((*visit).showLibrary), "listForms", casework.ReadStatus)
 	s.page("POST /formulir", (*visit).putForm, "putForm previewForm", casework.SetUp)
 	s.page("GET /formulir/{code}/{version}", (*visit).downloadForm, "listForms", casework.ReadStatus)
+	s.setting("/formulir", (*visit).formsState)
 }
 
 // formOf leads to the newest sheet of a form. If there is none, it shows the first questions.

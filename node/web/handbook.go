@@ -16,7 +16,6 @@ func (s *Site) handbookRoutes() {
 	s.open("GET /bantuan", (*visit).handbookIndex, onlyHelp)
 	s.open("GET /bantuan/cara/{tugas}", (*visit).handbookTask, onlyHelp)
 	s.open("GET /bantuan/untuk/{pembaca}", (*visit).handbookPart, onlyHelp)
-	s.mux.Handle("GET "+handbook.PicturePath+"{name}", handbook.Pictures(s.isPublic))
 }
 
 // ownReader is the visitor's part of the handbook. It is empty for whoever is not signed in.
@@ -42,10 +41,7 @@ func (v *visit) helpForPage() string {
 // openHandbook returns the parts that this port serves, the visitor's first. It also takes the
 // language from the address, so that a look at the other one changes no setting.
 func (v *visit) openHandbook() []handbook.Reader {
-	if look := v.display; v.books[casework.Language(v.query("bahasa"))] != nil {
-		look.Lang = casework.Language(v.query("bahasa"))
-		v.useDisplay(look)
-	}
+	v.useLanguage(casework.Language(v.query("bahasa")))
 	own := v.ownReader()
 	others := slices.DeleteFunc(slices.Clone(handbook.Readers), func(r handbook.Reader) bool { return v.isPublic || r.Name == own.Name })
 	if own.Name == "" {
@@ -85,11 +81,9 @@ func (v *visit) showHandbook(title string, body templ.Component) error {
 	if !v.isPublic {
 		return v.show(p, body)
 	}
-	at := &agentVisit{visit: v, desk: v.cfg.District.Desk()}
-	if c, err := v.r.Cookie(at.agentCookie()); err == nil {
-		if at.agent, err = at.desk.Agent(v.ctx, c.Value); err == nil {
-			at.token = c.Value
-			return at.showInFrame(p, body)
+	if c, err := v.r.Cookie(v.agentCookie()); err == nil {
+		if agent, err := v.cfg.District.Desk().Agent(v.ctx, c.Value); err == nil {
+			p = v.withAgentMenu(p, agent, c.Value, 0)
 		}
 	}
 	return v.show(p, body)

@@ -39,6 +39,10 @@ func (s *Site) handoffRoutes() {
 	s.page("GET /antrean", (*visit).queuePage, "outbox", casework.ReadStatus)
 	s.page("POST /antrean", (*visit).queueDecide, "decide", casework.Offer, casework.Answer, casework.Arrive)
 	s.page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", casework.ReadStatus)
+	s.page("GET /rujukan/luar/{id}", unfilled((*visit).showOutside), "getOutside", casework.ReadCase, casework.FollowUp)
+	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)
+	s.page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, OnlyForm, casework.PrepareOffer)
+	s.page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", casework.PrepareOffer, casework.Offer)
 }
 
 // handoffsBulk does one thing to all handoffs that were ticked. Nobody accepts

@@ -10,9 +10,9 @@ import (
 
 func (s *Site) helpRoutes() {
 	s.handbookRoutes()
+	s.public.handbookRoutes()
 	s.open("GET /bantuan/istilah", (*visit).wordsPage, onlyHelp)
 	s.open("GET /bantuan/dasar", (*visit).lawsPage, onlyHelp)
-	s.open("GET /layanan", (*visit).servicesPage, "ownProfile")
 }
 
 // wordsPage is the glossary, a part at a time. Terms with a definition come first.

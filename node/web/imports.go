@@ -31,6 +31,7 @@ func (s *Site) importRoutes() {
 	s.upload("POST /kasus/{id}/arsip", (*visit).archive, "archiveCase", casework.Export, casework.KeepPrivacy)
 	s.page("GET /laporan/{bulan}/register", (*visit).registerPage, OnlyForm, casework.ReadReport)
 	s.page("POST /laporan/{bulan}/register", (*visit).feedRegister, "feedRegister", casework.ReadReport, casework.FeedRegister)
+	s.setting("/impor", (*visit).importsState)
 }
 
 func (v *visit) importID() exchange.ImportID { return exchange.ImportID(v.part("impor")) }

@@ -413,12 +413,12 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket cou
 	if err != nil {
 		return fmt.Errorf("tell what was opened: %w", err)
 	}
-	v.warnIf(v.cfg.Sessions.Put(v.ctx, v.cookie, "terdaftar", string(raw)), "what was opened could not be kept")
+	v.warnIf(v.sessionPut("terdaftar", string(raw)), "what was opened could not be kept")
 	return v.done(form, "/kasus/terdaftar", v.n("intake.done", len(list)))
 }
 
 func (v *visit) registeredPage() error {
-	raw, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "terdaftar")
+	raw, err := v.sessionPop("terdaftar")
 	if err != nil {
 		return err
 	}
@@ -429,7 +429,7 @@ func (v *visit) registeredPage() error {
 	if err := json.Unmarshal([]byte(raw), &list); err != nil {
 		return fmt.Errorf("read what was opened: %w", err)
 	}
-	if err := v.cfg.Sessions.Put(v.ctx, v.cookie, "terdaftar", raw); err != nil {
+	if err := v.sessionPut("terdaftar", raw); err != nil {
 		return err
 	}
 	return v.show(ui.PageProps{Title: v.t("intake.registered")}, registeredBody(v, list))

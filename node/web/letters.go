@@ -33,6 +33,10 @@ func (s *Site) letterRoutes() {
 	s.open("GET /v", unfilled((*visit).showVerify), OnlyForm)
 	s.open("POST /v", (*visit).verify, "verifyLetter")
 	s.open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
+	s.public.open("GET /v", unfilled((*visit).showVerify), OnlyForm)
+	s.public.open("POST /v", (*visit).verify, "verifyLetter")
+	s.public.open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
+	s.setting("/surat/pengaturan", (*visit).lettersState)
 }
 
 // letterID is the {surat} of the address.

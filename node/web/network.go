@@ -26,14 +26,16 @@ func (s *Site) watchRoutes() {
 	s.page("GET "+watchPath+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
 	s.page("GET "+watchingPath, unfilled((*visit).showWatching), "getWatching", access.Watch)
 	s.page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
-	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/" + string(s.cfg.Balai) + "#hijau"} {
+	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/{own}#hijau"} {
 		s.page("GET "+old, func(v *visit) error {
 			if _, err := v.watch(); err != nil {
 				return err
 			}
-			return v.to(watchPath + place + url.PathEscape(v.part("balai")))
+			below := strings.Replace(place, "{own}", string(v.cfg.Balai), 1)
+			return v.to(watchPath + below + url.PathEscape(v.part("balai")))
 		}, "watch", access.Watch)
 	}
+	s.liveState((*visit).tellState)
 }
 
 // watch is how all balai are, in the visitor's language.

@@ -46,12 +46,12 @@ func (v *visit) stream() error {
 	}()
 	pace := beat
 	told := ""
-	if v.query("keadaan") != "" {
+	if v.query("keadaan") != "" && v.tellLive != nil {
 		pace = refreshEvery
 	}
 	for last := time.Now(); ctx.Err() == nil; {
 		if pace < beat {
-			if told, err = v.tellState(told); err != nil {
+			if told, err = v.tellLive(v, told); err != nil {
 				return nil
 			}
 		}
@@ -77,3 +77,6 @@ func (v *visit) stream() error {
 	}
 	return nil
 }
+
+// stopping is closed when the server stops. A handler that waits for long must then return.
+func (v *visit) stopping() <-chan struct{} { return v.ended }

@@ -23,6 +23,7 @@ func (s *Site) officeRoutes() {
 	s.page("POST /pengaduan/baru", (*visit).complain, "complain", casework.Register)
 	s.page("GET /pengaduan/{aduan}", unfilled((*visit).showComplaint), "getComplaint", casework.ReadReport)
 	s.page("POST /pengaduan/{aduan}", (*visit).answerComplaint, "answerComplaint", casework.WriteReport)
+	s.setting("/pegawai", (*visit).staffState)
 }
 
 func (v *visit) thisDay() casework.Day { return casework.DayOf(v.now().In(v.cfg.Zone)) }

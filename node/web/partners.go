@@ -28,12 +28,12 @@ func (s *Site) partnerRoutes() {
 	s.page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
 	s.page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount, "addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
 	s.inboundRoutes()
-	s.page("GET /rujukan/luar/{id}", unfilled((*visit).showOutside), "getOutside", casework.ReadCase, casework.FollowUp)
-	s.page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)
-	s.page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, OnlyForm, casework.PrepareOffer)
-	s.page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", casework.PrepareOffer, casework.Offer)
 	s.open("GET /balas", (*visit).replyPage, "lookUpReply")
 	s.open("POST /balas", (*visit).reply, "lookUpReply reply")
+	s.public.open("GET /balas", (*visit).replyPage, "lookUpReply")
+	s.public.open("POST /balas", (*visit).reply, "lookUpReply reply")
+	s.public.agentRoutes()
+	s.setting("/mitra", (*visit).partnersState)
 }
 
 // outsideTitle is what the timeline of a case calls a letter to a partner, or its

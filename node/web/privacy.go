@@ -32,6 +32,7 @@ func (s *Site) privacyRoutes() {
 	s.page("POST /kasus/{id}/privasi/cabut", (*visit).lift, "liftRestriction", casework.KeepPrivacy)
 	s.page("POST /kasus/{id}/privasi/hapus", (*visit).askErasure, "askErasure", casework.Erase)
 	s.page("POST /kasus/{id}/privasi/simpan", (*visit).hold, "holdCase endHold getHold", casework.KeepPrivacy)
+	s.setting("/privasi", (*visit).privacyState)
 }
 
 // dueTag says how long is left until due, if it is still to be done.

@@ -24,6 +24,7 @@ func (s *Site) proposalRoutes() {
 	s.page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", casework.PrepareOffer)
 	s.page("GET /daftar-balai", (*visit).ownListsPage, "getOwnLists", casework.ReadStatus)
 	s.page("POST /daftar-balai", (*visit).changeOwnLists, "setOwnLists", casework.SetUp)
+	s.setting("/daftar-balai", (*visit).ownListsState)
 }
 
 func (v *visit) proposalsPage() error {

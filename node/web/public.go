@@ -12,26 +12,6 @@ import (
 	"time"
 )
 
-// publicRoutes lists all that answers at the public port. The site there has its own mux and
-// never reads the session of a member of staff.
-func (s *Site) publicRoutes() {
-	s.homeRoutes()
-	s.open("GET /tutup", (*visit).closedPage, quickExit)
-
-	// These answer at both ports.
-	s.displayRoutes()
-	s.open("GET /layanan", (*visit).servicesPage, "ownProfile")
-	s.open("GET /v", unfilled((*visit).showVerify), OnlyForm)
-	s.open("POST /v", (*visit).verify, "verifyLetter")
-	s.open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
-	s.open("GET /balas", (*visit).replyPage, "lookUpReply")
-	s.open("POST /balas", (*visit).reply, "lookUpReply reply")
-
-	// The pages of partners.
-	s.agentRoutes()
-	s.handbookRoutes()
-}
-
 // Limits of the public port.
 const (
 	maxPublicForm  = 64 << 10 // bytes

@@ -26,6 +26,8 @@ func (s *Site) publicRequestRoutes() {
 	s.page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, casework.SetUp)
 	s.page("GET /permintaan/{request}", unfilled((*visit).showPublicRequest), "getPublicRequest", access.AnswerRequests)
 	s.page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
+	s.public.homeRoutes()
+	s.setting(requestsPath+"/pengaturan", (*visit).publicState)
 }
 
 // closeAsSpam closes only what the page showed, as it was then: an honest family may share the network.

@@ -4,6 +4,7 @@ package web
 func (s *Site) addRoutes() {
 	s.signInRoutes()
 	s.displayRoutes()
+	s.public.displayRoutes()
 	s.draftRoutes()
 	s.newsRoutes()
 	s.todayRoutes()
@@ -28,7 +29,9 @@ func (s *Site) addRoutes() {
 	s.assistRoutes()
 	s.dangerRoutes()
 	s.fieldVisitRoutes()
-	s.trainingRoutes()
+	if s.cfg.Training != nil {
+		s.trainingRoutes()
+	}
 	s.privacyRoutes()
 	s.careRoutes()
 	s.workshopRoutes()

@@ -15,8 +15,7 @@ import (
 // A Section is the pages of one room, which live in a package of their own; package trips is the model.
 // This file is all that they get of the site, so they reach no other room.
 type Section struct {
-	adds     []func(*Site)
-	settings map[string]func(Visit) (ui.Setting, error) // by address
+	adds []func(*Site)
 }
 
 // Page adds a page for people who are signed in. The pattern is one of http.ServeMux with a

@@ -17,43 +17,43 @@ const settingsPath = "/pengaturan"
 
 func (s *Site) settingsRoutes() {
 	s.page("GET "+settingsPath, (*visit).settingsPage, "ownProfile getCalendar getDuty getPublicPort listDesks listForms", noRight)
+	s.setting("/penjangkauan", (*visit).outreachState)
 }
 
 // A settingLine leads to one setting of the balai, and is shown to those who have the right to change it.
 type settingLine struct {
 	group, words, href string
 	right              casework.Action
-	state              func(*visit) (ui.Setting, error) // only State, and Kind if something is amiss or switched on
 }
 
 // settingLines are all that a balai sets, in the order of the page.
 func settingLines() []settingLine {
 	return []settingLine{
-		{"balai", "settings.profile", "/direktori/balai", casework.SetUp, (*visit).profileState},
-		{"balai", "care.board", "/hunian/asrama", casework.SetUp, (*visit).housesState},
-		{"balai", "settings.calendar", "/kalender", casework.SetUp, (*visit).calendarState},
-		{"balai", "settings.letters", "/surat/pengaturan", casework.Offer, (*visit).lettersState},
-		{"balai", "ownlists.title", "/daftar-balai", casework.SetUp, (*visit).ownListsState},
-		{"staff", "settings.accounts", "/pengguna", casework.ManageUsers, (*visit).accountsState},
-		{"staff", "staff.title", "/pegawai", casework.WriteReport, (*visit).staffState},
-		{"staff", "duty.nav", "/piket", casework.SetDuty, (*visit).dutyState},
-		{"staff", "settings.grants", "/izin", casework.Oversee, (*visit).grantsState},
-		{"staff", "offline.rule", fieldVisitPath, access.AllowOffline, (*visit).offlineState},
-		{"staff", "alerts.setting", "/akun/kabar", casework.ManageNode, (*visit).alertsState},
-		{"staff", "trust.setting", certificatePath, casework.ManageNode, (*visit).certificateState},
-		{"doors", "counter.title", "/loket/meja", casework.SetUp, (*visit).desksState},
-		{"doors", "settings.public", requestsPath + "/pengaturan", casework.SetUp, (*visit).publicState},
-		{"doors", "settings.partners", "/mitra", casework.SetUp, (*visit).partnersState},
-		{"doors", "app.title", "/aplikasi", access.OpenPublicPort, stateInSection("/aplikasi")},
-		{"activities", "workshop.title", "/bengkel/janji", casework.SetUp, (*visit).workshopState},
-		{"activities", "course.title", "/kursus", access.RunCourses, (*visit).coursesState},
-		{"activities", "trip.title", "/penjangkauan", access.Outreach, (*visit).outreachState},
-		{"data", "form.nav", "/formulir", casework.SetUp, (*visit).formsState},
-		{"data", "circular.title", "/edaran", casework.SetUp, stateInSection("/edaran")},
-		{"data", "import.nav", "/impor", casework.PrepareImport, (*visit).importsState},
-		{"data", "privacy.nav", "/privasi", casework.Oversee, (*visit).privacyState},
-		{"data", "keepers.title", "/titipan", access.ChooseKeepers, stateInSection("/titipan")},
-		{"data", "console.backups", "/cadangan", casework.ManageNode, (*visit).backupsState},
+		{"balai", "settings.profile", "/direktori/balai", casework.SetUp},
+		{"balai", "care.board", "/hunian/asrama", casework.SetUp},
+		{"balai", "settings.calendar", "/kalender", casework.SetUp},
+		{"balai", "settings.letters", "/surat/pengaturan", casework.Offer},
+		{"balai", "ownlists.title", "/daftar-balai", casework.SetUp},
+		{"staff", "settings.accounts", "/pengguna", casework.ManageUsers},
+		{"staff", "staff.title", "/pegawai", casework.WriteReport},
+		{"staff", "duty.nav", "/piket", casework.SetDuty},
+		{"staff", "settings.grants", "/izin", casework.Oversee},
+		{"staff", "offline.rule", fieldVisitPath, access.AllowOffline},
+		{"staff", "alerts.setting", "/akun/kabar", casework.ManageNode},
+		{"staff", "trust.setting", certificatePath, casework.ManageNode},
+		{"doors", "counter.title", "/loket/meja", casework.SetUp},
+		{"doors", "settings.public", requestsPath + "/pengaturan", casework.SetUp},
+		{"doors", "settings.partners", "/mitra", casework.SetUp},
+		{"doors", "app.title", "/aplikasi", access.OpenPublicPort},
+		{"activities", "workshop.title", "/bengkel/janji", casework.SetUp},
+		{"activities", "course.title", "/kursus", access.RunCourses},
+		{"activities", "trip.title", "/penjangkauan", access.Outreach},
+		{"data", "form.nav", "/formulir", casework.SetUp},
+		{"data", "circular.title", "/edaran", casework.SetUp},
+		{"data", "import.nav", "/impor", casework.PrepareImport},
+		{"data", "privacy.nav", "/privasi", casework.Oversee},
+		{"data", "keepers.title", "/titipan", access.ChooseKeepers},
+		{"data", "console.backups", "/cadangan", casework.ManageNode},
 	}
 }
 
@@ -76,7 +76,7 @@ func (v *visit) settingsPage() error {
 		if !v.may(line.right) {
 			continue
 		}
-		s, err := line.state(v)
+		s, err := v.settingState(line.href)
 		if err != nil {
 			v.cfg.Log.Warn("a setting could not be read", "request", v.id, "setting", line.href, "err", err)
 			s = ui.Setting{State: v.t("settings.unknown")}
@@ -260,4 +260,12 @@ func (v *visit) alertsState() (ui.Setting, error) {
 		return ui.Setting{State: v.t("alerts.last", "when", v.dayAndTime(last)), Kind: ui.Good}, err
 	}
 	return ui.Setting{State: v.t("alerts.untried")}, err
+}
+
+// settingState asks the area that has the page of a setting.
+func (v *visit) settingState(href string) (ui.Setting, error) {
+	if state := v.settings[href]; state != nil {
+		return state(v)
+	}
+	return ui.Setting{State: v.t("settings.none")}, nil
 }

@@ -22,6 +22,7 @@ func (s *Site) signInRoutes() {
 	s.open("POST /keluar", (*visit).leave, "endLogin")
 	s.open("GET /tutup", (*visit).closedPage, quickExit)
 	s.linkRoutes()
+	s.public.open("GET /tutup", (*visit).closedPage, quickExit)
 }
 
 // cookieName has the code of the balai in it: browsers keep cookies apart by
@@ -228,3 +229,25 @@ func (v *visit) first() error {
 
 // year is a long time for a cookie that holds no secret.
 const year = 365 * 24 * time.Hour
+
+// signOut ends the session of this browser, if it has one.
+func (v *visit) signOut() error {
+	if v.cookie != "" {
+		if err := v.cfg.Sessions.SignOut(v.ctx, v.cookie); err != nil {
+			return err
+		}
+	}
+	v.setCookie("")
+	v.w.Header().Set("Clear-Site-Data", `"cache"`)
+	return nil
+}
+
+// sessionPut keeps a small value with the session, for what must not stand in an address.
+func (v *visit) sessionPut(key, value string) error {
+	return v.cfg.Sessions.Put(v.ctx, v.cookie, key, value)
+}
+
+// sessionPop takes a value out of the session. It is "" if there is none.
+func (v *visit) sessionPop(key string) (string, error) {
+	return v.cfg.Sessions.Pop(v.ctx, v.cookie, key)
+}

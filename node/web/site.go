@@ -12,6 +12,8 @@ import (
 
 	"github.com/klauspost/compress/gzhttp"
 
+	"serasi/node/web/handbook"
+	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
@@ -26,6 +28,9 @@ type Site struct {
 	pages map[string]Route // by pattern
 	outer http.Handler
 	ended chan struct{} // closed by Stop
+
+	settings map[string]func(*visit) (ui.Setting, error) // the state of each setting, by its address
+	tellLive func(v *visit, told string) (string, error) // nil: no page follows the cluster
 
 	public   *Site // the site at the public port; nil in that site itself
 	isPublic bool
@@ -50,13 +55,13 @@ func New(cfg Config) (*Site, error) {
 		cfg.Name = string(cfg.Balai)
 	}
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), pages: map[string]Route{}, ended: make(chan struct{})}
+	s.settings = map[string]func(*visit) (ui.Setting, error){}
 	var err error
 	if s.books, err = words.Open(cfg.Zone); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
 	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), pages: map[string]Route{}, isPublic: true}
 	s.addRoutes()
-	s.public.publicRoutes()
 	if err := cmp.Or(s.assets(), s.wrap(), s.public.assets(), s.public.wrap()); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
@@ -103,6 +108,7 @@ func (s *Site) assets() error {
 	if err != nil {
 		return err
 	}
+	s.mux.Handle("GET "+handbook.PicturePath+"{name}", handbook.Pictures(s.isPublic))
 	server := http.StripPrefix("/aset/", http.FileServerFS(files))
 	s.mux.HandleFunc("GET /aset/{name}", func(w http.ResponseWriter, r *http.Request) {
 		name := r.PathValue("name")

@@ -27,9 +27,6 @@ const (
 var realPages = []string{"latihan", "masuk", "keluar", "tutup", "awal", "akun", "tampilan", "aset"}
 
 func (s *Site) trainingRoutes() {
-	if s.cfg.Training == nil {
-		return
-	}
 	s.page("GET /latihan", (*visit).trainingPage, "getTraining", casework.ReadStatus)
 	s.page("POST /latihan", (*visit).switchTraining, "switchTraining resetTraining", access.RunTraining)
 	s.page("POST /latihan/peran", (*visit).chooseTrainingRole, onlyPractice, noRight)

@@ -25,6 +25,7 @@ func (s *Site) userRoutes() {
 	s.page("POST /pengguna/{id}/token", (*visit).revokeUserToken, "revokeToken", casework.ManageUsers)
 	s.page("GET /penegasan", (*visit).secondsPage, "listSeconds", casework.Confirm)
 	s.page("POST /penegasan/{tegas}", (*visit).answerSecond, "confirmSecond refuseSecond", casework.Confirm)
+	s.setting("/pengguna", (*visit).accountsState)
 }
 
 // allRoles are all there are, in the order of the page.

@@ -392,3 +392,12 @@ func (v *visit) say(err error) string {
 	_, said := casework.Say(v.display.Lang, err)
 	return said
 }
+
+// showWall writes the page of a wall display, which has no frame.
+func (v *visit) showWall(wall templ.Component) error {
+	var page bytes.Buffer
+	if err := ui.WriteWallPage(v.ctx, &page, styleFile, v.practises(), wall); err != nil {
+		return err
+	}
+	return v.sendBytes("text/html; charset=utf-8", withParts(page.Bytes()))
+}

@@ -23,6 +23,7 @@ func (s *Site) workshopRoutes() {
 	s.page("POST /bengkel/baru", (*visit).askDevice, "askDevice", access.RunWorkshop)
 	s.page("GET /bengkel/{row}", unfilled((*visit).showDevice), "getDevice", access.RunWorkshop)
 	s.page("POST /bengkel/{row}", (*visit).changeDevice, "changeDevice orderDevice", access.RunWorkshop)
+	s.setting("/bengkel/janji", (*visit).workshopState)
 }
 
 func (v *visit) workshopQuery() workshop.Query {
