@@ -17,6 +17,24 @@ import (
 	"serasi/node/store"
 	"serasi/node/waits"
 	"serasi/node/web"
+	"serasi/node/web/accounts"
+	"serasi/node/web/assessments"
+	"serasi/node/web/casecare"
+	"serasi/node/web/casefile"
+	"serasi/node/web/centres"
+	"serasi/node/web/family"
+	"serasi/node/web/frontdesk"
+	"serasi/node/web/help"
+	"serasi/node/web/imports"
+	"serasi/node/web/letters"
+	"serasi/node/web/nodeadmin"
+	"serasi/node/web/partners"
+	"serasi/node/web/privacy"
+	"serasi/node/web/referrals"
+	"serasi/node/web/reports"
+	"serasi/node/web/requests"
+	"serasi/node/web/today"
+	"serasi/node/web/workshops"
 )
 
 // doors is what a node keeps of REST and the pages.
@@ -107,30 +125,39 @@ func (n *Node) restDoor(ops operations) (*api.API, error) {
 
 func (n *Node) pagesDoor(ops operations) (*web.Site, error) {
 	f := n.folder
+	console := console{ops, f, n.member}
+	n.doors.sections = append(n.doors.sections,
+		accounts.Pages(n.cases, n.privacy, n.accounts.Sessions()),
+		nodeadmin.Pages(n.privacy, console),
+		privacy.Pages(n.cases, n.privacy, n.partners),
+		casefile.Pages(n.cases, n.cases.Forms(), n.cases.Care(), n.privacy, n.waits, n.directory, n.partners, n.letters, n.proposals, n.reports),
+		family.Pages(n.cases, n.cases.Care(), n.privacy, n.partners, n.requests),
+		casecare.Pages(n.cases, n.cases.Forms(), n.cases.Care(), n.privacy, n.waits, n.handoffs, n.directory, n.letters, n.proposals),
+		assessments.Pages(n.cases, n.cases.Forms(), n.cases.Care(), n.privacy),
+		frontdesk.Pages(n.cases, n.cases.Forms(), n.waits, n.directory, n.partners, n.requests, n.counter, n.reports),
+		referrals.Pages(n.cases, n.cases.Care(), n.waits, n.handoffs, n.directory, n.partners, n.letters),
+		centres.Pages(n.directory, n.requests),
+		partners.Pages(n.cases, n.directory, n.partners, n.district, n.requests, n.exchange),
+		requests.Pages(n.cases, n.waits, n.handoffs, n.directory, n.partners, n.district, n.requests, n.reports),
+		letters.Pages(n.cases, n.cases.Care(), n.privacy, n.waits, n.handoffs, n.partners, n.letters, n.proposals),
+		reports.Pages(n.privacy, n.reports),
+		imports.Pages(n.cases, n.privacy, n.exchange),
+		workshops.Pages(n.cases, n.cases.Care(), n.directory, n.workshop),
+		today.Pages(n.cases, n.cases.Care(), n.waits, n.directory, n.letters, n.reports, console),
+		help.Pages(n.district, n.letters),
+	)
 	return web.New(web.Config{
-		Letters:     n.letters,
 		Sessions:    n.pageSessions(),
 		Training:    n.training,
 		Practice:    n.ground != nil,
 		Certificate: n.people.Certificates.State,
 		Cases:       n.cases,
-		Forms:       n.cases.Forms(),
-		Counter:     n.counter,
-		Care:        n.cases.Care(),
 		Sections:    n.doors.sections,
 		News:        inboxNews{f.DB, n.waits},
-		Logins:      n.accounts.Sessions(),
 		People:      n.privacy,
-		Console:     console{ops, f, n.member},
 		Handoffs:    n.handoffs,
 		Workshop:    n.workshop,
-		Directory:   n.directory,
-		Partners:    n.partners,
-		District:    n.district,
-		Reports:     n.reports,
-		Requests:    n.requests,
 		Imports:     n.exchange,
-		Proposals:   n.proposals,
 		Waits:       n.waits,
 		Once:        n.once,
 		Allowed:     f.Gate().Ever,

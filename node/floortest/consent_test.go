@@ -9,12 +9,12 @@ import (
 	"testing"
 )
 
-// Ways of asking for a consent that go around askConsent, or answer for the person.
+// Ways of asking for a consent that go around consentparts.Ask, or answer for the person.
 var otherWaysToAsk = map[string]*regexp.Regexp{
 	"draws a field of a consent":      regexp.MustCompile(`ui\.\w+\((\w+, )?[^,()]*"(\w+\.)?(givenBy|agrees|agreedBy|agreesHow|agreedHow)"`),
 	"lists givers or ways of its own": regexp.MustCompile(`\b(ConsentGivers|NewsGivers|ConsentWays|AnswerWays|AllWays)\b`),
 	"draws the frame of a consent":    regexp.MustCompile(`ui\.Consent\(`),
-	"words the question itself":       regexp.MustCompile(`consentQuestion\{|"consent\.(question|givenby|answer)\b`),
+	"words the question itself":       regexp.MustCompile(`(consentparts\.|[^.\w])Question\{|"consent\.(question|givenby|answer)\b`),
 	"chooses an answer":               regexp.MustCompile(`\.Set\("(\w+\.)?(givenBy|agrees|agreedBy|agreesHow|agreedHow|how)", "\w`),
 }
 
@@ -31,10 +31,10 @@ func TestOnePartTakesConsent(t *testing.T) {
 			return nil
 		}
 		text, err := os.ReadFile(path)
-		asking += strings.Count(string(text), "@askConsent(")
+		asking += strings.Count(string(text), "@consentparts.Ask(")
 		for what, pattern := range otherWaysToAsk {
 			if found := pattern.Find(text); found != nil {
-				t.Errorf("%s %s (%s); draw askConsent instead", path, what, found)
+				t.Errorf("%s %s (%s); draw consentparts.Ask instead", path, what, found)
 			}
 		}
 		return err

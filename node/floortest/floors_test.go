@@ -22,7 +22,7 @@ const top = "../.."
 // floors lists, for each room of the house, every room of ours it may import.
 // A new arrow is a change to this table, and so a thing to talk about in
 // review. Whoever may import node/casework may import its parts, too.
-var floors = map[string][]string{
+var floors = withPages(map[string][]string{
 	"cmd/serasi": commandsWith(
 		cliDir+"accountcmd", cliDir+"backupcmd", cliDir+"balaicmd", cliDir+"bench", cliDir+"casecmd",
 		cliDir+"demo", cliDir+"federationcmd", cliDir+"handoffcmd", cliDir+"healthcmd", cliDir+"importcmd",
@@ -88,18 +88,9 @@ var floors = map[string][]string{
 	"node/nodetest/zone":      {},
 	"node/membership":         {"node/casework"},
 	"node/once":               {"node/casework"},
-	"node/web":                append([]string{"node/web/handbook", "node/web/ui", "node/web/words"}, forDoors...),
 	"node/web/handbook":       {"node/casework", "node/access", "node/web/words"},
-	"node/web/country":        pagesOf("node/national"),
-	"node/web/notices":        pagesOf("node/tracing"),
-	"node/web/trips":          pagesOf("node/outreach"),
-	"node/web/onward":         pagesOf("node/wishes"),
 	"node/web/ui":             {"node/casework", "node/web/words"},
 	"node/web/words":          {"node/casework", "node/waits"},
-	"node/web/keepers":        pagesOf("node/health"),
-	"node/web/circulars":      pagesOf("node/circular"),
-	"node/web/custodies":      pagesOf("node/membership"),
-	"node/web/webhooks":       append(pagesOf("node/webhook"), "node/partnerapp"),
 	"node/web/gen":            {},
 	"node/web/gen/outline":    {},
 	"node/exchange/sheet":     {},
@@ -158,7 +149,6 @@ var floors = map[string][]string{
 	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
 	"node/hsds":       {"node/casework", "node/directory", "node/doorway", "node/partnerapp"},
 	"node/partnerapi": {"node/casework", "node/caseload", "node/directory", "node/district", "node/doorway", "node/national", "node/partnerapp", "node/programme", "node/request"},
-	"node/web/apps":   pagesOf("node/partnerapp"),
 	"node/webhook":    {"node/casework", "node/access", "node/district", "node/doorway", "node/partner", "node/partnerapp"},
 	"node/doorway":    {"node/casework", "node/district", "node/partnerapp"},
 
@@ -205,14 +195,9 @@ var floors = map[string][]string{
 		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
 		"node/alert", "node/store", "node/trace", "node/trust", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
-}
+})
 
-// pagesOf is what the pages of one room may import. Of node/access they need the name of their right.
-func pagesOf(room string) []string {
-	return []string{room, "node/casework", "node/access", "node/web", "node/web/ui", "node/web/words"}
-}
-
-// forDoors are the rooms that REST and the pages may import. None of them
+// forDoors are the rooms that REST may import. None of them
 // reaches the store, the vault or the ledger.
 var forDoors = []string{
 	"node/trust",
@@ -316,6 +301,7 @@ func TestFloorsNoticeFaults(t *testing.T) {
 		"an arrow up":             {"replication", `package p; import _ "serasi/node/store"`},
 		"an arrow sideways":       {"node/api", `package p; import _ "serasi/node/store"`},
 		"pages of another room":   {"node/web/trips", `package p; import _ "serasi/node/caseload"`},
+		"pages of another area":   {"node/web/letters", `package p; import _ "serasi/node/web/reports"`},
 		"a library out":           {"node/api", `package p; import _ "go.etcd.io/bbolt"`},
 		"a part of a library out": {"node/api", `package p; import _ "google.golang.org/grpc/codes"`},
 		"a pure room's dice":      {"replication/ledger", `package p; import _ "crypto/rand"`},

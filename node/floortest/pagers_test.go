@@ -39,7 +39,7 @@ func TestOnlyListingReadsACursor(t *testing.T) {
 func TestAPagerByHandIsNoticed(t *testing.T) {
 	for src, noticed := range map[string]bool{
 		`strconv.Atoi(cmp.Or(q.Cursor, "0"))`:    true,
-		`strconv.Atoi(v.query("dari"))`:          true,
+		`strconv.Atoi(v.Query("dari"))`:          true,
 		`string(r.ID) == q.Cursor`:               true,
 		`key > cursor`:                           true,
 		`q.Cursor != ""`:                         false,
@@ -53,7 +53,7 @@ func TestAPagerByHandIsNoticed(t *testing.T) {
 }
 
 var (
-	isCursor  = regexp.MustCompile(`^(cursor|\w+\.Cursor|v\.query\("dari"\))$`)
+	isCursor  = regexp.MustCompile(`^(cursor|\w+\.Cursor|v\.Query\("dari"\))$`)
 	readsText = regexp.MustCompile(`^(len|(strconv|strings|slices|cmp)\.\w+|fmt\.Sscan\w*|\w+\.MatchString)$`)
 )
 

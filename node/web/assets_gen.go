@@ -8,8 +8,8 @@ const (
 	scriptFile = "/aset/app.b9d4f750e55f.js"
 )
 
-// partFiles are the addresses of what only some pages load.
-var partFiles = map[string]string{
+// PartFiles are the addresses of what only some pages load.
+var PartFiles = map[string]string{
 	"alarm.css":    "/aset/app-alarm.1b6594d89076.css",
 	"beds.css":     "/aset/app-beds.481e01581e80.css",
 	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",

@@ -8,7 +8,11 @@ import (
 	"github.com/a-h/templ"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/waits"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -18,17 +22,17 @@ type caseTab struct {
 	path  string   // under the case
 	words string   // "tab." and this
 	pages []string // the other paths that belong to it
-	count func(caseFile) int
+	count func(CaseFile) int
 }
 
 // caseTabs are in the order of the work. A page that none of them names belongs to the first.
 var caseTabs = []caseTab{
-	{"", "summary", nil, func(caseFile) int { return 0 }},
-	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "tugas", "terminasi", "pascalayanan", "kematian"}, func(f caseFile) int { return f.Counts.Plan }},
-	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f caseFile) int { return f.Counts.Services }},
-	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan", "telusur"}, func(f caseFile) int { return f.Counts.People }},
-	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f caseFile) int { return f.Counts.Papers }},
-	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia"}, func(f caseFile) int { return f.Counts.Privacy }},
+	{"", "summary", nil, func(CaseFile) int { return 0 }},
+	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "tugas", "terminasi", "pascalayanan", "kematian"}, func(f CaseFile) int { return f.Counts.Plan }},
+	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f CaseFile) int { return f.Counts.Services }},
+	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan", "telusur"}, func(f CaseFile) int { return f.Counts.People }},
+	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f CaseFile) int { return f.Counts.Papers }},
+	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia"}, func(f CaseFile) int { return f.Counts.Privacy }},
 }
 
 // unframed are the pages under a case for people who may not know yet whose it is.
@@ -52,29 +56,17 @@ func tabOf(page string) string {
 	return caseTabs[max(i, 0)].path
 }
 
-// leadsTo keeps the address of a list that is now a part of a tab, such as "orang#tim".
-func (s *Site) leadsTo(pattern, place, calls string, right casework.Action, or ...casework.Action) {
-	tab, part, _ := strings.Cut(place, "#")
-	s.page(pattern, func(v *visit) error {
-		to := casePath(v.caseID(), tab)
-		if query := v.r.URL.RawQuery; query != "" {
-			to += "?" + query
-		}
-		return v.to(strings.TrimSuffix(to+"#"+part, "#"))
-	}, calls, right, or...)
-}
-
-// showInCase has a page with an address of its own, such as a new letter, stand in the frame of a case.
-func (v *visit) showInCase(id casework.CaseID, page string) {
+// ShowInCase has a page with an address of its own, such as a new letter, stand in the frame of a case.
+func (v *Visit) ShowInCase(id casework.CaseID, page string) {
 	if id != "" {
-		v.r.SetPathValue("id", string(id))
+		v.Request.SetPathValue("id", string(id))
 		v.casePart = page
 	}
 }
 
 // frame returns the frame of the case that this page is about. It is nil for any other page, for a
 // paper, and for a visitor who may not read the case.
-func (v *visit) frame(p ui.PageProps) templ.Component {
+func (v *Visit) frame(p ui.PageProps) templ.Component {
 	if p.Frame != nil {
 		return p.Frame
 	}
@@ -84,12 +76,12 @@ func (v *visit) frame(p ui.PageProps) templ.Component {
 	} else if page == "" {
 		return nil
 	}
-	if p.Number != "" || slices.Contains(unframed, page) || !v.may(casework.ReadCase) && v.framed == nil {
+	if p.Number != "" || slices.Contains(unframed, page) || !v.May(casework.ReadCase) && v.framed == nil {
 		return nil
 	}
-	f, err := v.fileWithWaits()
+	f, err := v.CaseFileWithWaits()
 	if err != nil {
-		v.cfg.Log.Warn("a page cannot say whose case it is about", "request", v.id, "err", err)
+		v.Log.Warn("a page cannot say whose case it is about", "request", v.RequestID, "err", err)
 		return nil
 	}
 	if p.Print { // it goes to people outside the balai
@@ -99,35 +91,20 @@ func (v *visit) frame(p ui.PageProps) templ.Component {
 	return caseFrame(v, f, v.tabs(f, tabOf(page)))
 }
 
-// fileWithWaits reads the case of this visit and what waits in it, unless the page has done so.
-func (v *visit) fileWithWaits() (f caseFile, err error) {
-	if v.framed == nil {
-		if _, err := v.file(); err != nil {
-			return f, err
-		}
-	}
-	if f = *v.framed; f.Initials == "" && f.waits.Items == nil {
-		f.waits, err = v.cfg.Waits.Errands(v.ctx, v.by, waits.ErrandQuery{Case: v.caseID()})
-		f.waits.Items = append([]waits.Errand{}, f.waits.Items...)
-		v.framed = &f
-	}
-	return f, err
-}
-
 // isTab reports whether this is the page of a tab itself, which needs no heading but the tab.
-func (v *visit) isTab() bool {
-	return slices.ContainsFunc(caseTabs, func(t caseTab) bool { return v.route == "GET "+casePath("{id}", t.path) }) && !v.asksForHistory()
+func (v *Visit) isTab() bool {
+	return slices.ContainsFunc(caseTabs, func(t caseTab) bool { return v.route == "GET "+paths.Case("{id}", t.path) }) && !v.AsksForHistory()
 }
 
-func (v *visit) tabs(f caseFile, current string) (tabs []ui.Tab) {
+func (v *Visit) tabs(f CaseFile, current string) (tabs []ui.Tab) {
 	waiting := map[string]int{}
-	for _, e := range f.waits.Items {
-		if page, ok := pageUnderCase(errandPath(e)); ok && e.Kind != waits.HalfTyped && page != "tugas" && tabOf(page) != "" { // the first page has the tasks that are due
+	for _, e := range f.Waits.Items {
+		if page, ok := pageUnderCase(paths.Errand(e)); ok && e.Kind != waits.HalfTyped && page != "tugas" && tabOf(page) != "" { // the first page has the tasks that are due
 			waiting[tabOf(page)]++
 		}
 	}
 	for _, t := range caseTabs {
-		tab := ui.Tab{Href: casePath(f.Case.ID, t.path), Label: v.t("tab." + t.words), Count: t.count(f), Waits: waiting[t.path], Current: t.path == current}
+		tab := ui.Tab{Href: paths.Case(f.Case.ID, t.path), Label: v.T("tab." + t.words), Count: t.count(f), Waits: waiting[t.path], Current: t.path == current}
 		gone := f.Initials != "" && t.path != "" && t.path != "privasi"
 		if !gone {
 			tabs = append(tabs, tab)
@@ -136,28 +113,88 @@ func (v *visit) tabs(f caseFile, current string) (tabs []ui.Tab) {
 	return tabs
 }
 
-func (v *visit) personHead(f caseFile) ui.PersonProps {
+func (v *Visit) personHead(f CaseFile) ui.PersonProps {
 	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(cmp.Or(f.Initials, f.Person.Initials())))
-	head := ui.PersonProps{Initials: string(firstItems(initials, 2)), Details: f.Case.Number}
+	head := ui.PersonProps{Initials: string(sliceutil.Take(initials, 2)), Details: f.Case.Number}
 	if f.Initials != "" {
 		return head
 	}
-	sex, age := v.code("sex", f.Person.Value(casework.ClaimSex)), ""
+	sex, age := v.Code("sex", f.Person.Value(casework.ClaimSex)), ""
 	if born, known := f.Person.Born(); known {
-		age = v.ageWords(born)
+		age = v.AgeWords(born)
 	}
-	about := []string{cmp.Or(v.householdWords(f), withCapital(joinNonEmpty(sex, age))), excerpt(f.Case.Need, frontNeedLetters)}
-	about = append(about, v.tOf("front.speaks", "language", f.Person.Value(casework.ClaimLanguage)))
+	about := []string{cmp.Or(v.HouseholdWords(f), format.Capitalize(format.JoinNonEmpty(sex, age))), format.Excerpt(f.Case.Need, FrontNeedLetters)}
+	about = append(about, v.TOf("front.speaks", "language", f.Person.Value(casework.ClaimLanguage)))
 	if f.Person.Unborn {
-		about = append(about, v.t("casefile.unborn"))
+		about = append(about, v.T("casefile.unborn"))
 	}
-	head.About, head.Care, head.Details = words.Sentences(about...), f.Case.Alert, words.Dotted(f.Case.Number, f.Bed, v.ledBy(f.who[f.Case.Lead]))
-	if f.mayAdd() && f.Case.State != casework.Arriving {
-		head.Acts = append(head.Acts, ui.GoTo(v.casePath("kejadian", "baru"), v.t("front.incident")))
+	head.About, head.Care, head.Details = words.Sentences(about...), f.Case.Alert, words.Dotted(f.Case.Number, f.Bed, v.LedBy(f.Names[f.Case.Lead]))
+	if f.MayAdd() && f.Case.State != casework.Arriving {
+		head.Acts = append(head.Acts, ui.GoTo(v.CasePath("kejadian", "baru"), v.T("front.incident")))
 	}
 	if f.Can(casework.PrepareOffer) && f.Editable() && f.Case.Died == "" {
-		head.Acts = append(head.Acts, ui.GoTo(v.casePath("rujuk"), v.t("casefile.refer")))
+		head.Acts = append(head.Acts, ui.GoTo(v.CasePath("rujuk"), v.T("casefile.refer")))
 	}
-	head.Acts = slices.DeleteFunc(head.Acts, func(a ui.Act) bool { return a.LeadsTo(v.r.URL.Path) })
+	head.Acts = slices.DeleteFunc(head.Acts, func(a ui.Act) bool { return a.LeadsTo(v.Request.URL.Path) })
 	return head
+}
+
+// glassPath is where a page of a case that was refused can be opened in an
+// emergency, or "".
+func (v *Visit) glassPath(kind casework.Kind) string {
+	rest, ok := strings.CutPrefix(v.Request.URL.Path, "/kasus/")
+	id, _, _ := strings.Cut(rest, "/")
+	if !ok || kind != casework.Forbidden || !casework.IsID(id) || strings.HasSuffix(rest, "/darurat") || !v.May(casework.BreakGlass) {
+		return ""
+	}
+	return "/kasus/" + id + "/darurat"
+}
+
+const FrontNeedLetters = 120
+
+// AsksForHistory reports whether the address asks for the history of the case instead of its summary.
+func (v *Visit) AsksForHistory() bool {
+	q := v.Request.URL.Query()
+	return v.Request.URL.Path == v.CasePath() && (q.Has("jenis") || q.Has("dari") || q.Has("semua"))
+}
+
+// formsForTheLiving are the pages under a case that begin something which a death has made pointless.
+var formsForTheLiving = []string{
+	"rujuk", "rujuk/mitra", "rujuk/tinjau", "selesai", "rencana/tujuan", "hunian/pindah", "hunian/pergi", "hunian/kembali", "hunian/keluar",
+}
+
+// unlessDead has such a page lead to what is left to do. What is posted is still judged by its use case.
+func unlessDead(pattern string, page func(*Visit) error) func(*Visit) error {
+	if rest, under := strings.CutPrefix(pattern, "GET /kasus/{id}/"); !under || !slices.Contains(formsForTheLiving, rest) {
+		return page
+	}
+	return func(v *Visit) error {
+		if v.May(casework.ReadCase) {
+			if f, err := v.CaseFile(); err == nil && f.Case.Died != "" {
+				return v.Redirect(v.CasePath("kematian"))
+			}
+		}
+		return page(v)
+	}
+}
+
+// HouseholdWords say that a case is for a family or community; "" for one person.
+func (v *Visit) HouseholdWords(f CaseFile) string {
+	switch unit, people := care.HouseholdOn(v.Today(), f.Case.PPKS, f.Members); {
+	case unit == care.ForPerson:
+		return ""
+	case people == 0:
+		return v.T("family.unit." + unit)
+	default:
+		return format.JoinNonEmpty(v.T("family.unit."+unit), v.N("family.people", people))
+	}
+}
+
+// offerState says how far the offer of a case has come.
+func (v *Visit) offerState(c casework.Case) string {
+	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, c.Handoff)
+	if err == nil && (h.Stage == "accepted" || h.Stage == "departed") {
+		return v.T("casefile.frozen.accepted", "balai", BalaiWords(h.To))
+	}
+	return v.T("casefile.frozen")
 }

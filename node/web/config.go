@@ -8,50 +8,29 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/counter"
-	"serasi/node/directory"
-	"serasi/node/district"
+	"serasi/node/casework/referral"
 	"serasi/node/exchange"
-	"serasi/node/letter"
 	"serasi/node/once"
-	"serasi/node/partner"
-	"serasi/node/programme"
-	"serasi/node/report"
-	"serasi/node/request"
 	"serasi/node/training"
 	"serasi/node/trust"
 	"serasi/node/waits"
 	"serasi/node/workshop"
 )
 
-// Config is what the pages need. Every room is required.
+// Config is what the server and the page frame need. An area gets its services from the node, not from here.
 type Config struct {
-	Cases     *caseload.Cases
-	Forms     *caseload.Forms
-	Counter   *counter.Service
-	Care      *caseload.Care
-	Workshop  *workshop.Service
-	Directory *directory.Directory
-	Partners  *partner.Register
-	District  *district.Register
-	Letters   *letter.Service
-	Reports   *report.Service
-	Requests  *request.Service
-	Imports   *exchange.Service
-	Proposals *programme.Service
-	People    *access.Privacy  // accounts, teams, grants and privacy
-	Logins    *access.Sessions // lists and ends the sessions of an account
-	Waits     *waits.Index
-	Once      *once.Book // remembers the forms that were sent
+	Sections []Section // the pages of the areas
 
-	Sections []Section // the pages of the rooms that are not named above
-
-	// These are interfaces because the node builds them from parts that the pages
-	// must not import: metrics, the store and the ledger.
 	Sessions Sessions
-	Handoffs Handoffs
-	Console  Console
 	News     News
+	Once     *once.Book // remembers the forms that were sent
+
+	Cases    *caseload.Cases   // drafts, and the frame of a case
+	People   *access.Privacy   // the names of colleagues
+	Waits    *waits.Index      // the counts on the tabs of a case
+	Handoffs referral.Service  // how far the offer of a case has come
+	Workshop *workshop.Service // whether the menu leads to a workshop
+	Imports  *exchange.Service // lists as CSV
 
 	Training *training.Mode // nil: there is no training mode
 	Practice bool           // these are the pages of its practice ground
@@ -79,24 +58,12 @@ type Config struct {
 func (c Config) Check() error {
 	return casework.Lacking("web", map[string]bool{
 		"Cases":       c.Cases == nil,
-		"Forms":       c.Forms == nil,
-		"Counter":     c.Counter == nil,
-		"Care":        c.Care == nil,
 		"Workshop":    c.Workshop == nil,
-		"Directory":   c.Directory == nil,
-		"Partners":    c.Partners == nil,
-		"District":    c.District == nil,
-		"Letters":     c.Letters == nil,
-		"Reports":     c.Reports == nil,
-		"Requests":    c.Requests == nil,
 		"Imports":     c.Imports == nil,
-		"Proposals":   c.Proposals == nil,
 		"People":      c.People == nil,
-		"Logins":      c.Logins == nil,
 		"Waits":       c.Waits == nil,
 		"Sessions":    c.Sessions == nil,
 		"Handoffs":    c.Handoffs == nil,
-		"Console":     c.Console == nil,
 		"News":        c.News == nil,
 		"Once":        c.Once == nil,
 		"Allowed":     c.Allowed == nil,

@@ -4,13 +4,14 @@ import (
 	"net/http"
 
 	"serasi/node/casework"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-func (s *Site) displayRoutes() {
-	s.open("GET /tampilan", (*visit).lookPage, "getDisplay")
-	s.open("POST /tampilan", (*visit).saveLook, "setDisplay")
+func displayRoutes(r router) {
+	r.Open("GET /tampilan", (*Visit).lookPage, "getDisplay")
+	r.Open("POST /tampilan", (*Visit).saveLook, "setDisplay")
 }
 
 // sharedDisplayCookie was the name of the cookie below at every balai once; it is still
@@ -40,41 +41,42 @@ func withLanguage(d casework.Display, r *http.Request) casework.Display {
 }
 
 // useDisplay applies the account's display settings, if it has any.
-func (v *visit) useDisplay(d casework.Display) {
+func (v *Visit) useDisplay(d casework.Display) {
 	if d != (casework.Display{}) {
-		v.display = withLanguage(d, v.r)
-		v.ctx = words.With(v.ctx, v.books[v.display.Lang])
+		v.display = withLanguage(d, v.Request)
+		v.Lang = v.display.Lang
+		v.Ctx = words.With(v.Ctx, v.site.books[v.Lang])
 	}
 }
 
-func (v *visit) lookPage() error {
-	f := v.plain()
+func (v *Visit) lookPage() error {
+	f := v.Form()
 	now := v.display.Parts()
 	for i, p := range casework.DisplayParts {
 		f.Set(p.Name, now[i])
 	}
-	f.Set(fieldBack, localPath(v.query("kembali")))
-	return v.show(ui.PageProps{Title: v.t("look.title"), Lead: v.t("look.why")}, lookBody(f))
+	f.Set(FieldBack, paths.Local(v.Query("kembali")))
+	return v.Show(ui.PageProps{Title: v.T("look.title"), Lead: v.T("look.why")}, lookBody(f))
 }
 
 // saveLook takes the whole form, or only a language.
-func (v *visit) saveLook() error {
-	f := v.plain()
+func (v *Visit) saveLook() error {
+	f := v.Form()
 	look := v.display.With(f.Value)
-	if v.signedIn() {
-		if err := v.cfg.Sessions.KeepDisplay(v.ctx, v.by, look); err != nil {
+	if v.SignedIn() {
+		if err := v.site.cfg.Sessions.KeepDisplay(v.Ctx, v.By, look); err != nil {
 			return err
 		}
 	} else {
-		v.keepCookie(v.displayCookie(), look.String(), year)
+		v.KeepCookie(v.site.displayCookie(), look.String(), CookieYear)
 	}
-	v.ctx = words.With(v.ctx, v.books[look.Lang])
-	return v.done(nil, localPath(f.Value(fieldBack)), v.t("look.saved"))
+	v.Ctx = words.With(v.Ctx, v.site.books[look.Lang])
+	return v.Done(paths.Local(f.Value(FieldBack)), v.T("look.saved"))
 }
 
-// useLanguage draws this one page in another language. An unknown language changes nothing.
-func (v *visit) useLanguage(lang casework.Language) {
-	if v.books[lang] != nil {
+// UseLanguage draws this one page in another language. An unknown language changes nothing.
+func (v *Visit) UseLanguage(lang casework.Language) {
+	if v.site.books[lang] != nil {
 		look := v.display
 		look.Lang = lang
 		v.useDisplay(look)

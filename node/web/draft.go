@@ -8,10 +8,10 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (s *Site) draftRoutes() {
-	s.page("GET /draf", (*visit).draftPage, onlyDraft, noRight)
-	s.page("POST /draf", (*visit).saveDraft, onlyDraft, noRight)
-	s.page("POST /draf/buang", (*visit).dropDraft, onlyDraft, noRight)
+func draftRoutes(r router) {
+	r.Page("GET /draf", (*Visit).draftPage, onlyDraft, NoRight)
+	r.Page("POST /draf", (*Visit).saveDraft, onlyDraft, NoRight)
+	r.Page("POST /draf/buang", (*Visit).dropDraft, onlyDraft, NoRight)
 }
 
 // fieldPage is the field of a draft with the page that it was typed on.
@@ -22,22 +22,22 @@ const fieldPage = "_halaman"
 const fieldBoxes = "_kotak"
 
 // saveDraft keeps what stands in a form while it is being typed.
-func (v *visit) saveDraft() error {
-	if err := v.keepDraft(v.r.PostForm, v.back()); err != nil {
+func (v *Visit) saveDraft() error {
+	if err := v.KeepDraft(v.Request.PostForm, v.back()); err != nil {
 		return err
 	}
-	v.w.WriteHeader(http.StatusNoContent)
+	v.Response.WriteHeader(http.StatusNoContent)
 	return nil
 }
 
-// keepDraft stores sent fields as the draft that they name, typed on a page.
-func (v *visit) keepDraft(sent url.Values, page string) error {
+// KeepDraft stores sent fields as the draft that they name, typed on a page.
+func (v *Visit) KeepDraft(sent url.Values, page string) error {
 	fields := map[string][]string{}
 	for _, name := range sent[fieldBoxes] {
 		fields[name] = []string{""}
 	}
 	for name, values := range sent {
-		if name != fieldBoxes && name != "_draf" && name != "_kasus" && name != fieldNumber {
+		if name != fieldBoxes && name != "_draf" && name != "_kasus" && name != FieldNumber {
 			fields[name] = values
 		}
 	}
@@ -47,30 +47,30 @@ func (v *visit) keepDraft(sent url.Values, page string) error {
 	if page != "/" {
 		fields[fieldPage] = []string{page}
 	}
-	return v.cfg.Cases.SaveDraft(v.ctx, v.by, sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")), fields)
+	return v.site.cfg.Cases.SaveDraft(v.Ctx, v.By, sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")), fields)
 }
 
-// draftPath is the page of one draft.
-func draftPath(name string, id casework.CaseID) string {
+// DraftPath is the page of one draft.
+func DraftPath(name string, id casework.CaseID) string {
 	return "/draf?" + url.Values{"nama": {name}, "kasus": {string(id)}}.Encode()
 }
 
 // draftPage shows what somebody typed, also if they may no longer send it: the words
 // stay theirs, to copy or to pass on.
-func (v *visit) draftPage() error {
-	f := v.plain()
+func (v *Visit) draftPage() error {
+	f := v.Form()
 	f.Action = "/draf/buang"
-	f.Set("_draf", v.query("nama"))
-	f.Set("_kasus", v.query("kasus"))
-	d, err := v.cfg.Cases.Draft(v.ctx, v.by, f.Value("_draf"), casework.CaseID(f.Value("_kasus")))
+	f.Set("_draf", v.Query("nama"))
+	f.Set("_kasus", v.Query("kasus"))
+	d, err := v.site.cfg.Cases.Draft(v.Ctx, v.By, f.Value("_draf"), casework.CaseID(f.Value("_kasus")))
 	if err != nil {
 		return err
 	}
 	page := url.Values(d.Fields).Get(fieldPage)
-	return v.show(ui.PageProps{Title: v.t("draft.title")}, draftBody(f, d, v.writtenIn(d.Form, d.Fields), page))
+	return v.Show(ui.PageProps{Title: v.T("draft.title")}, draftBody(f, d, v.writtenIn(d.Form, d.Fields), page))
 }
 
-func (v *visit) dropDraft() error {
-	err := v.cfg.Cases.DropDraft(v.ctx, v.by, v.r.PostForm.Get("_draf"), casework.CaseID(v.r.PostForm.Get("_kasus")))
-	return v.pressed(err, "/", v.t("draft.dropped"))
+func (v *Visit) dropDraft() error {
+	err := v.site.cfg.Cases.DropDraft(v.Ctx, v.By, v.Request.PostForm.Get("_draf"), casework.CaseID(v.Request.PostForm.Get("_kasus")))
+	return v.Pressed(err, "/", v.T("draft.dropped"))
 }

@@ -9,23 +9,24 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
 
 // fail shows an error once, as a page of its kind: what, why, and what to do.
-func (v *visit) fail(err error) {
+func (v *Visit) fail(err error) {
 	switch {
-	case v.cfg.NeedsStepUp(err):
-		err = v.askStepUp()
+	case v.site.cfg.NeedsStepUp(err):
+		err = v.AskStepUp()
 	case waitsForSecond(err):
-		v.tell(v.say(err))
-		err = v.to("/penegasan")
+		v.Flash(v.ErrorText(err))
+		err = v.Redirect("/penegasan")
 	case errors.Is(err, errEnrol):
-		v.tell(v.t("factor.must"))
-		err = v.to("/akun/kode")
+		v.Flash(v.T("factor.must"))
+		err = v.Redirect("/akun/kode")
 	case errors.Is(err, access.ErrPasswordExpired):
-		v.tell(v.t("account.password.expired"))
-		err = v.to("/akun/sandi")
+		v.Flash(v.T("account.password.expired"))
+		err = v.Redirect("/akun/sandi")
 	case errors.Is(err, errNobody), errors.Is(err, errLocked):
 		err = v.askSignIn()
 	}
@@ -33,13 +34,13 @@ func (v *visit) fail(err error) {
 		return
 	}
 	kind, _ := casework.Explain(err)
-	if over := v.ctx.Err(); over != nil {
+	if over := v.Ctx.Err(); over != nil {
 		if errors.Is(err, over) {
 			kind = casework.Unavailable
 		}
 		// Neither can a page be drawn when its time is over, nor what was typed be kept.
 		var cancel func()
-		v.ctx, cancel = context.WithTimeout(context.WithoutCancel(v.ctx), pageTime)
+		v.Ctx, cancel = context.WithTimeout(context.WithoutCancel(v.Ctx), pageTime)
 		defer cancel()
 	}
 	status := kind.HTTPStatus()
@@ -47,12 +48,12 @@ func (v *visit) fail(err error) {
 		kind, status = casework.Internal, http.StatusInternalServerError
 	}
 	if status >= http.StatusInternalServerError {
-		v.cfg.Log.Error("a page failed", "request", v.id, "route", v.route, "err", err)
+		v.Log.Error("a page failed", "request", v.RequestID, "route", v.route, "err", err)
 	}
-	p := ui.PageProps{Title: v.t("fail." + kindID(kind)), Number: v.id}
-	if shown := v.write(status, p, failBody(v, kind, v.say(err), bothTexts(err), v.typed(), v.keepRefused(err))); shown != nil {
-		v.cfg.Log.Error("an error page failed", "request", v.id, "err", shown)
-		http.Error(v.w, http.StatusText(http.StatusInternalServerError), http.StatusInternalServerError)
+	p := ui.PageProps{Title: v.T("fail." + kindID(kind)), Number: v.RequestID}
+	if shown := v.ShowStatus(status, p, failBody(v, kind, v.ErrorText(err), BothTexts(err), v.typed(), v.keepRefused(err))); shown != nil {
+		v.Log.Error("an error page failed", "request", v.RequestID, "err", shown)
+		http.Error(v.Response, http.StatusText(http.StatusInternalServerError), http.StatusInternalServerError)
 	}
 }
 
@@ -62,10 +63,16 @@ func kindID(k casework.Kind) string {
 }
 
 // back is the page that an error leads back to.
-func (v *visit) back() string {
-	u, err := url.Parse(v.r.Referer())
-	if err != nil || u.Host != v.r.Host || u.Path == v.r.URL.Path && v.r.Method == http.MethodGet {
+func (v *Visit) back() string {
+	u, err := url.Parse(v.Request.Referer())
+	if err != nil || u.Host != v.Request.Host || u.Path == v.Request.URL.Path && v.Request.Method == http.MethodGet {
 		return "/"
 	}
-	return localPath(u.RequestURI())
+	return paths.Local(u.RequestURI())
+}
+
+// waitsForSecond reports whether only a second person is missing.
+func waitsForSecond(err error) bool {
+	var s interface{ Second() bool }
+	return errors.As(err, &s) && s.Second()
 }

@@ -15,7 +15,7 @@ import (
 )
 
 //go:noinline
-func failBody(v *visit, kind casework.Kind, why string, both []difference, typed []written, draft string) templ.Component {
+func failBody(v *Visit, kind casework.Kind, why string, both []Difference, typed []written, draft string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -36,7 +36,7 @@ func failBody(v *visit, kind casework.Kind, why string, both []difference, typed
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.t("fail.next"), v.t("fail."+kindID(kind)+".next")).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("fail.next"), v.T("fail."+kindID(kind)+".next")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -46,7 +46,7 @@ func failBody(v *visit, kind casework.Kind, why string, both []difference, typed
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var2 string
-			templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("fail.both"))
+			templ_7745c5c3_Var2, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("fail.both"))
 			if templ_7745c5c3_Err != nil {
 				return templ.Error{Err: templ_7745c5c3_Err, FileName: `fail.templ`, Line: 12, Col: 23}
 			}
@@ -59,13 +59,13 @@ func failBody(v *visit, kind casework.Kind, why string, both []difference, typed
 				return templ_7745c5c3_Err
 			}
 			for _, p := range both {
-				templ_7745c5c3_Err = ui.Versus(v.code("field", p.label), p.theirs, p.yours).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Versus(v.Code("field", p.Label), p.Theirs, p.Yours).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
 		}
-		templ_7745c5c3_Err = ui.More(v.glassPath(kind), v.t("glass.offer")).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.More(v.glassPath(kind), v.T("glass.offer")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -79,7 +79,7 @@ func failBody(v *visit, kind casework.Kind, why string, both []difference, typed
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var3 string
-			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("typed.kept"))
+			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("typed.kept"))
 			if templ_7745c5c3_Err != nil {
 				return templ.Error{Err: templ_7745c5c3_Err, FileName: `fail.templ`, Line: 21, Col: 22}
 			}
@@ -100,7 +100,7 @@ func failBody(v *visit, kind casework.Kind, why string, both []difference, typed
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Link(draft, v.t("typed.open")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Link(draft, v.T("typed.open")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -114,7 +114,7 @@ func failBody(v *visit, kind casework.Kind, why string, both []difference, typed
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var5 string
-			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("typed.unkept"))
+			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("typed.unkept"))
 			if templ_7745c5c3_Err != nil {
 				return templ.Error{Err: templ_7745c5c3_Err, FileName: `fail.templ`, Line: 26, Col: 26}
 			}
@@ -127,7 +127,7 @@ func failBody(v *visit, kind casework.Kind, why string, both []difference, typed
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.Buttons(ui.GoTo(v.back(), v.t("fail.back")).Filled(), ui.Leave("/", v.t("fail.home"))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Buttons(ui.GoTo(v.back(), v.T("fail.back")).Filled(), ui.Leave("/", v.T("fail.home"))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

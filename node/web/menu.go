@@ -5,9 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/web/handbook"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
 
@@ -22,17 +26,17 @@ var (
 	toToday      = &menuEntry{"/", "today.title", nil}
 	toCounter    = &menuEntry{"/loket", "counter.title", nil}
 	toCases      = &menuEntry{"/kasus", "find.title", []string{"/usulan"}}
-	toInbox      = &menuEntry{inboxPath, "menu.inbox", []string{requestsPath, "/kiriman", "/pengaduan"}}
+	toInbox      = &menuEntry{paths.Inbox, "menu.inbox", []string{paths.Requests, "/kiriman", "/pengaduan"}}
 	toBeds       = &menuEntry{"/hunian", "care.board", nil}
-	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra", "/rujukan", "/antrean", noticesPath, questionsPath}}
+	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra", "/rujukan", "/antrean", paths.Notices, paths.Questions}}
 	toActivities = &menuEntry{"", "menu.activities", []string{"/bengkel", "/kursus", "/penjangkauan"}}
 	toReports    = &menuEntry{"/laporan", "report.nav", []string{NationalPath}}
 	toOwnReport  = &menuEntry{"/laporan/saya", "report.mine.nav", nil}
 	toSettings   = &menuEntry{settingsPath, "settings.title", nil}
 	toLetters    = &menuEntry{"/surat", "letter.nav", nil}
-	toDispatch   = &menuEntry{dispatchPath, "letter.nav", nil}
-	toOwnPeople  = &menuEntry{assistedPath, "assist.nav", []string{fieldVisitPath}}
-	toWatch      = &menuEntry{watchPath, "watch.title", []string{"/konsensus", "/jejak"}}
+	toDispatch   = &menuEntry{paths.Dispatch, "letter.nav", nil}
+	toOwnPeople  = &menuEntry{paths.Assisted, "assist.nav", []string{paths.FieldVisit}}
+	toWatch      = &menuEntry{paths.ClusterHealth, "watch.title", []string{"/konsensus", "/jejak"}}
 	toNational   = &menuEntry{NationalPath, "national.nav", nil}
 	toMembers    = &menuEntry{"/anggota", "console.fellows", nil}
 	toUsers      = &menuEntry{"/pengguna", "user.nav", nil}
@@ -71,32 +75,32 @@ func menuOf(role casework.Role, mode casework.Mode) []*menuEntry {
 	return []*menuEntry{toToday, toOwnPeople, toActivities, toOwnReport}
 }
 
-// activities are the pages behind Kegiatan that the balai has and the visitor may open, and the one that is open.
-func (v *visit) activities(has caseload.Facilities) (tabs []ui.Tab) {
-	promises, err := v.cfg.Workshop.Promises(v.ctx, v.by)
-	instructs := slices.Contains(v.by.Roles, access.Instructor) // somebody has to enter the first course
+// Activities are the pages behind Kegiatan that the balai has and the visitor may open, and the one that is open.
+func (v *Visit) Activities(has caseload.Facilities) (tabs []ui.Tab) {
+	promises, err := v.site.cfg.Workshop.Promises(v.Ctx, v.By)
+	instructs := slices.Contains(v.By.Roles, access.Instructor) // somebody has to enter the first course
 	for i, kept := range []bool{err == nil && len(promises.Items) > 0, has.Courses || instructs, has.Outreach} {
 		href := toActivities.under[i]
-		if here := v.r.URL.Path == href; (kept || here) && v.opens(href) {
-			tabs = append(tabs, ui.Tab{Href: href, Label: v.t([]string{"workshop.title", "course.title", "trip.title"}[i]), Current: here})
+		if here := v.Request.URL.Path == href; (kept || here) && v.Opens(href) {
+			tabs = append(tabs, ui.Tab{Href: href, Label: v.T([]string{"workshop.title", "course.title", "trip.title"}[i]), Current: here})
 		}
 	}
 	return tabs
 }
 
 // drawMenu fills in the top line, what hangs under the visitor's name, and the tabs of Kegiatan.
-func (v *visit) drawMenu(p *ui.PageProps) {
-	has, err := v.cfg.Cases.Facilities()
-	v.warnIf(err, "what the balai has could not be read")
-	activities := v.activities(has)
+func (v *Visit) drawMenu(p *ui.PageProps) {
+	has, err := v.site.cfg.Cases.Facilities()
+	v.WarnIf(err, "what the balai has could not be read")
+	activities := v.Activities(has)
 	if len(activities) > 1 && slices.ContainsFunc(activities, func(t ui.Tab) bool { return t.Current }) {
 		p.Tabs = activities
 	}
 	var entries []*menuEntry
-	for _, role := range v.by.Roles {
+	for _, role := range v.By.Roles {
 		for _, e := range menuOf(role, has.Mode) {
-			lacking := e == toBeds && !has.Beds || e == toActivities && len(activities) == 0 || e == toDispatch && !v.onlyDispatches()
-			if !lacking && !slices.Contains(entries, e) && (e == toActivities || v.opens(e.href)) {
+			lacking := e == toBeds && !has.Beds || e == toActivities && len(activities) == 0 || e == toDispatch && !v.OnlyDispatches()
+			if !lacking && !slices.Contains(entries, e) && (e == toActivities || v.Opens(e.href)) {
 				entries = append(entries, e)
 			}
 		}
@@ -107,16 +111,16 @@ func (v *visit) drawMenu(p *ui.PageProps) {
 }
 
 // menuItems marks the entry whose address is nearest to that of this page.
-func (v *visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui.NavItem) {
-	nearest, length, here := -1, 0, cmp.Or(v.under, v.r.URL.Path)
+func (v *Visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui.NavItem) {
+	nearest, length, here := -1, 0, cmp.Or(v.MenuPath, v.Request.URL.Path)
 	for i, e := range entries {
-		item := ui.NavItem{Href: e.href, Label: v.t(e.words)}
+		item := ui.NavItem{Href: e.href, Label: v.T(e.words)}
 		switch e {
 		case toActivities:
 			item.Href = activities[0].Href
 		case toInbox:
-			news, err := v.cfg.News.Now(v.ctx, v.by)
-			v.warnIf(err, "what waits could not be counted")
+			news, err := v.site.cfg.News.Now(v.Ctx, v.By)
+			v.WarnIf(err, "what waits could not be counted")
 			item.Count, item.Live = news.Inbox, true
 		}
 		for _, path := range append(v.settingsUnder(e), item.Href) {
@@ -132,10 +136,58 @@ func (v *visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui
 	return items
 }
 
-func (v *visit) ownMenu(here string) []ui.NavItem {
-	own := []ui.NavItem{{Href: "/akun", Label: v.t("account.nav")}, {Href: ui.LookHref(here), Label: v.t("ui.look")}}
-	if t := v.cfg.Training; t != nil && (v.cfg.Practice || v.may(access.RunTraining) || t.IsOn()) {
-		own = append(own, ui.NavItem{Href: trainingPath, Label: v.t("training.nav")})
+func (v *Visit) ownMenu(here string) []ui.NavItem {
+	own := []ui.NavItem{{Href: "/akun", Label: v.T("account.nav")}, {Href: ui.LookHref(here), Label: v.T("ui.look")}}
+	if t := v.site.cfg.Training; t != nil && (v.Practice || v.May(access.RunTraining) || t.IsOn()) {
+		own = append(own, ui.NavItem{Href: trainingPath, Label: v.T("training.nav")})
 	}
-	return append(own, ui.NavItem{Href: "/bantuan", Label: v.t("ui.help")})
+	return append(own, ui.NavItem{Href: "/bantuan", Label: v.T("ui.help")})
 }
+
+func (v *Visit) OnlyDispatches() bool {
+	return v.May(casework.KeepLetters) && !v.May(casework.ReadCase)
+}
+
+// ShowAmongOthers shows a page of the section Balai lain under its tabs.
+func (v *Visit) ShowAmongOthers(p ui.PageProps, body templ.Component) error {
+	for _, tab := range []struct {
+		href, label string
+		right       casework.Action
+	}{
+		{"/direktori", "others.directory", casework.ReadStatus},
+		{paths.SentList, "inbox.title.out", casework.PrepareAnswer},
+		{paths.Questions, "others.questions", casework.PrepareAnswer},
+		{paths.Notices, "tracing.board.tab", casework.Find},
+		{"/mitra", "partner.title", casework.Find},
+		{"/direktori/lks", "others.institutions", casework.ReadStatus},
+		{"/antrean", "queue.title", casework.ReadStatus},
+	} {
+		if v.May(tab.right) {
+			p.Tabs = append(p.Tabs, ui.Tab{Href: tab.href, Label: v.T(tab.label), Current: tab.href == v.Request.URL.Path})
+		}
+	}
+	return v.Show(p, body)
+}
+
+// OwnReader is the visitor's part of the handbook. It is empty for whoever is not signed in.
+func (v *Visit) OwnReader() handbook.Reader {
+	if v.PublicPort {
+		return handbook.Partner
+	}
+	return handbook.ReaderWith(v.By.Roles)
+}
+
+// helpForPage is where the foot of this page leads. The pages of families have no such link.
+func (v *Visit) helpForPage() string {
+	task := v.OwnReader().TaskAt(v.site.pages[v.route].Path)
+	switch {
+	case v.PublicPort && !handbook.Partner.Has(task):
+		return ""
+	case task == "":
+		return "/bantuan"
+	}
+	return "/bantuan/cara/" + task
+}
+
+// NationalPath is the page of the whole country.
+const NationalPath = "/nasional"

@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -26,15 +25,15 @@ const (
 	pageTime = 30 * time.Second
 )
 
-var errNoPage = casework.NotFound.Because("there is no page at this address")
+var ErrNoPage = casework.NotFound.Because("there is no page at this address")
 
 type visitKey struct{}
 
-func visitOf(r *http.Request) *visit {
-	if v, ok := r.Context().Value(visitKey{}).(*visit); ok {
+func visitOf(r *http.Request) *Visit {
+	if v, ok := r.Context().Value(visitKey{}).(*Visit); ok {
 		return v
 	}
-	return &visit{}
+	return &Visit{}
 }
 
 // guard is what every request goes through: it is named, gets strict headers,
@@ -43,7 +42,7 @@ func visitOf(r *http.Request) *visit {
 func (s *Site) guard(next http.Handler) http.Handler {
 	cross := http.NewCrossOriginProtection()
 	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		visitOf(r).serve(w, r, func(*visit) error {
+		visitOf(r).serve(w, r, func(*Visit) error {
 			return casework.Forbidden.Because("this form was not sent from a page of this balai")
 		}, routeKind{open: true})
 	}))
@@ -54,20 +53,20 @@ func (s *Site) guard(next http.Handler) http.Handler {
 	}
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		began := time.Now()
-		v := &visit{Site: s, id: strings.ToUpper(rand.Text()[:8])}
+		v := s.newVisit()
 		w := &loggedResponse{ResponseWriter: rw}
 		s.setSecurityHeaders(w.Header())
-		w.Header().Set("X-Request-Id", v.id)
+		w.Header().Set("X-Request-Id", v.RequestID)
 		r = r.WithContext(context.WithValue(r.Context(), visitKey{}, v))
 		defer func() {
 			cause := recover()
 			if err, _ := cause.(error); cause != nil && !errors.Is(err, http.ErrAbortHandler) {
-				s.cfg.Log.Error("a page panicked", "request", v.id, "route", v.route, "cause", fmt.Sprintf("%T", cause), "stack", string(debug.Stack()))
+				s.cfg.Log.Error("a page panicked", "request", v.RequestID, "route", v.route, "cause", fmt.Sprintf("%T", cause), "stack", string(debug.Stack()))
 				if w.status == 0 {
-					v.serve(w, r, func(*visit) error { return casework.Internal }, routeKind{open: true})
+					v.serve(w, r, func(*Visit) error { return casework.Internal }, routeKind{open: true})
 				}
 			}
-			s.cfg.Log.Log(r.Context(), level, "page", "request", v.id, "method", r.Method, "route", v.route,
+			s.cfg.Log.Log(r.Context(), level, "page", "request", v.RequestID, "method", r.Method, "route", v.route,
 				"status", w.status, "bytes", w.bytes, "took", time.Since(began))
 		}()
 		next.ServeHTTP(w, r)
@@ -94,12 +93,12 @@ func (s *Site) setSecurityHeaders(h http.Header) {
 func (s *Site) route(w http.ResponseWriter, r *http.Request) {
 	v := visitOf(r)
 	if r.URL.Path == "" || path.Clean(r.URL.Path) != r.URL.Path || len(r.URL.RawQuery) > maxQuery {
-		v.serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
+		v.serve(w, r, func(*Visit) error { return ErrNoPage }, routeKind{open: true})
 		return
 	}
 	_, v.route = s.mux.Handler(r)
 	if v.route == "" {
-		v.serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
+		v.serve(w, r, func(*Visit) error { return ErrNoPage }, routeKind{open: true})
 		return
 	}
 	s.mux.ServeHTTP(w, r)
@@ -143,7 +142,8 @@ func acceptsEncoding(r *http.Request, encoding string) bool {
 	return false
 }
 
-func typeOf(name string) string {
+// MediaTypeOf is the Content-Type of a style or script.
+func MediaTypeOf(name string) string {
 	switch path.Ext(name) {
 	case ".css":
 		return "text/css; charset=utf-8"

@@ -11,8 +11,8 @@ import (
 
 const streamPath = "/aliran"
 
-func (s *Site) newsRoutes() {
-	s.add("GET "+streamPath, (*visit).stream, onlyNews, routeKind{span: streamTime}, noRight)
+func newsRoutes(r router) {
+	r.add("GET "+streamPath, (*Visit).stream, onlyNews, routeKind{span: streamTime}, NoRight)
 }
 
 // A stream sends heartbeats to detect dead connections, and ends after a while so that
@@ -25,33 +25,33 @@ const (
 
 // stream tells an open page how many handoffs wait, and tells a console page the state of
 // the network.
-func (v *visit) stream() error {
-	after, err := strconv.ParseUint(v.r.Header.Get("Last-Event-ID"), 10, 64)
+func (v *Visit) stream() error {
+	after, err := strconv.ParseUint(v.Request.Header.Get("Last-Event-ID"), 10, 64)
 	if err != nil {
 		after = 0
 	}
-	h := v.w.Header()
+	h := v.Response.Header()
 	h.Set("Content-Type", "text/event-stream")
 	h.Set("X-Accel-Buffering", "no")
-	v.w.WriteHeader(http.StatusOK)
-	out := http.NewResponseController(v.w)
-	ctx, stop := context.WithCancel(v.ctx)
+	v.Response.WriteHeader(http.StatusOK)
+	out := http.NewResponseController(v.Response)
+	ctx, stop := context.WithCancel(v.Ctx)
 	defer stop()
 	go func() { // ends with this call, by stop
 		select {
-		case <-v.ended:
+		case <-v.site.ended:
 			stop()
 		case <-ctx.Done():
 		}
 	}()
 	pace := beat
 	told := ""
-	if v.query("keadaan") != "" && v.tellLive != nil {
+	if v.Query("keadaan") != "" && v.site.tellLive != nil {
 		pace = refreshEvery
 	}
 	for last := time.Now(); ctx.Err() == nil; {
 		if pace < beat {
-			if told, err = v.tellLive(v, told); err != nil {
+			if told, err = v.site.tellLive(v, told); err != nil {
 				return nil
 			}
 		}
@@ -59,17 +59,17 @@ func (v *visit) stream() error {
 			return nil // fails only if the reader has gone
 		}
 		wait, cancel := context.WithTimeout(ctx, pace)
-		news, err := v.cfg.News.Watch(wait, v.by, after)
+		news, err := v.site.cfg.News.Watch(wait, v.By, after)
 		cancel()
 		switch {
 		case errors.Is(err, context.DeadlineExceeded) && time.Since(last) < beat:
 			err = nil
 		case errors.Is(err, context.DeadlineExceeded):
 			last = time.Now()
-			_, err = fmt.Fprint(v.w, ": \n\n")
+			_, err = fmt.Fprint(v.Response, ": \n\n")
 		case err == nil:
 			after = news.Mark
-			_, err = fmt.Fprintf(v.w, "id: %d\nevent: inbox\ndata: %d\n\n", news.Mark, news.Inbox)
+			_, err = fmt.Fprintf(v.Response, "id: %d\nevent: inbox\ndata: %d\n\n", news.Mark, news.Inbox)
 		}
 		if err != nil {
 			return nil // the answer has begun; the browser asks again
@@ -78,5 +78,5 @@ func (v *visit) stream() error {
 	return nil
 }
 
-// stopping is closed when the server stops. A handler that waits for long must then return.
-func (v *visit) stopping() <-chan struct{} { return v.ended }
+// Stopping is closed when the server stops. A handler that waits for long must then return.
+func (v *Visit) Stopping() <-chan struct{} { return v.site.ended }

@@ -24,8 +24,8 @@ import (
 // that no page can forget it. What is sent under a number is done once: whoever
 // presses twice, goes back, or loads again is led to where the first one led.
 
-// fieldNumber is the hidden field with the number of a form.
-const fieldNumber = "_nomor"
+// FieldNumber is the hidden field with the number of a form.
+const FieldNumber = "_nomor"
 
 // repeatable are the routes that may be sent as often as one likes: they change nothing
 // of the work, or set what is there already.
@@ -60,7 +60,7 @@ func (s *Site) numberForms(page []byte) []byte {
 		}
 		at += bytes.IndexByte(page[at:], '>') + 1 // in a value it is written as &gt;
 		out.Write(page[:at])
-		out.WriteString(`<input type="hidden" name="` + fieldNumber + `" value="` + number + strconv.Itoa(n) + `">`)
+		out.WriteString(`<input type="hidden" name="` + FieldNumber + `" value="` + number + strconv.Itoa(n) + `">`)
 		page = page[at:]
 	}
 	out.Write(page)
@@ -88,61 +88,61 @@ const (
 )
 
 // once runs a page that writes, or tells what came of it before.
-func (v *visit) once(p func(*visit) error) error {
-	if strings.HasPrefix(v.route, "POST "+partnerPrefix) { // agentRoute calls onceFor when it knows the agent
+func (v *Visit) once(p func(*Visit) error) error {
+	if strings.HasPrefix(v.route, "POST "+partnerPrefix) { // agentRoute calls OnceFor when it knows the agent
 		return p(v)
 	}
-	return v.onceFor(v.by.User, p)
+	return v.OnceFor(v.By.User, p)
 }
 
-// onceFor is once for an account of the staff or of a partner or, if user is empty, for a stranger.
-func (v *visit) onceFor(user casework.UserID, p func(*visit) error) error {
-	number := v.r.PostForm.Get(fieldNumber)
-	if v.r.Method != http.MethodPost || number == "" || len(number) > maxFormNumber || repeatable[v.route] {
+// OnceFor is once for an account of the staff or of a partner or, if user is empty, for a stranger.
+func (v *Visit) OnceFor(user casework.UserID, p func(*Visit) error) error {
+	number := v.Request.PostForm.Get(FieldNumber)
+	if v.Request.Method != http.MethodPost || number == "" || len(number) > maxFormNumber || repeatable[v.route] {
 		return p(v)
 	}
-	key, mine := string(user)+" "+number, &sending{done: make(chan struct{}), digest: v.digest(v.r.PostForm)}
+	key, mine := string(user)+" "+number, &sending{done: make(chan struct{}), digest: v.digest(v.Request.PostForm)}
 	for {
-		was, busy := v.sendings.LoadOrStore(key, mine)
+		was, busy := v.site.sendings.LoadOrStore(key, mine)
 		if !busy {
 			break
 		}
 		first := was.(*sending)
 		select {
 		case <-first.done:
-		case <-v.ctx.Done():
+		case <-v.Ctx.Done():
 			return casework.Unavailable.Because("the first sending of this form still runs; look in a moment")
 		}
-		if first.digest == mine.digest && v.sent == nil && (first.led != "" || first.page != nil) {
+		if first.digest == mine.digest && v.Upload == nil && (first.led != "" || first.page != nil) {
 			return v.repeat(first)
 		}
-		v.sendings.CompareAndDelete(key, first)
+		v.site.sendings.CompareAndDelete(key, first)
 	}
 	defer func() {
-		mine.at = v.now()
+		mine.at = v.Now()
 		close(mine.done)
 		kept := 0
-		v.sendings.Range(func(key, old any) bool {
+		v.site.sendings.Range(func(key, old any) bool {
 			kept++
-			if s := old.(*sending); s == mine && s.led == "" && s.page == nil || s.over(v.now()) {
-				v.sendings.CompareAndDelete(key, s)
+			if s := old.(*sending); s == mine && s.led == "" && s.page == nil || s.over(v.Now()) {
+				v.site.sendings.CompareAndDelete(key, s)
 			}
 			return true
 		})
 		if kept > maxSendings && user == "" {
-			v.sendings.CompareAndDelete(key, mine)
+			v.site.sendings.CompareAndDelete(key, mine)
 		}
 	}()
 	// A closed connection must not cancel a write halfway and leave its outcome unknown. A
 	// browser closes the connection when its user presses the button again.
-	ctx, cancel := context.WithCancel(context.WithoutCancel(v.ctx))
+	ctx, cancel := context.WithCancel(context.WithoutCancel(v.Ctx))
 	defer cancel()
-	if until, bounded := v.ctx.Deadline(); bounded {
+	if until, bounded := v.Ctx.Deadline(); bounded {
 		ctx, cancel = context.WithDeadline(ctx, until)
 		defer cancel()
 	}
-	defer func(ctx context.Context, r *http.Request) { v.ctx, v.r = ctx, r }(v.ctx, v.r) // an error page comes after
-	v.ctx, v.r = ctx, v.r.WithContext(ctx)
+	defer func(ctx context.Context, r *http.Request) { v.Ctx, v.Request = ctx, r }(v.Ctx, v.Request) // an error page comes after
+	v.Ctx, v.Request = ctx, v.Request.WithContext(ctx)
 	if user == "" { // the book records signed-in users only
 		_, err := v.runAndObserve(mine, p)
 		return err
@@ -161,13 +161,13 @@ func (s *sending) over(now time.Time) bool {
 }
 
 // runAndObserve runs a page and returns what came of it.
-func (v *visit) runAndObserve(s *sending, p func(*visit) error) (o once.Outcome, err error) {
+func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o once.Outcome, err error) {
 	err = p(v)
 	kind, _ := casework.Explain(err)
 	switch {
 	case waitsForSecond(err):
 		s.led = "/penegasan"
-	case err != nil && kind == casework.Internal && !v.cfg.NeedsStepUp(err):
+	case err != nil && kind == casework.Internal && !v.site.cfg.NeedsStepUp(err):
 		return once.Outcome{State: once.Unknown}, err
 	case err != nil:
 		return o, err // refused: nothing has changed
@@ -177,31 +177,31 @@ func (v *visit) runAndObserve(s *sending, p func(*visit) error) (o once.Outcome,
 	switch {
 	case s.led != "":
 		o.State, o.Status, o.Header = once.Done, http.StatusSeeOther, http.Header{"Location": {s.led}}
-		if v.stored {
+		if v.FormStored {
 			o.Status = http.StatusCreated
 		}
 	case v.made != nil:
 		o.State, o.Shown = once.Done, true
 		s.page = v.made
 	}
-	s.cookies = v.w.Header().Values("Set-Cookie")
+	s.cookies = v.Response.Header().Values("Set-Cookie")
 	return o, err
 }
 
 // runAndRecord runs a page under the number of its form, which the node remembers for a day.
-func (v *visit) runAndRecord(user casework.UserID, number string, s *sending, p func(*visit) error) error {
+func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p func(*Visit) error) error {
 	number = "form " + number // no program can name such a key
-	old, found, err := v.cfg.Once.Reserve(v.ctx, user, number, v.route)
+	old, found, err := v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)
 	if found && old.State == once.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
 		number += " " + s.digest // it led on, and another way was chosen after going back
-		old, found, err = v.cfg.Once.Reserve(v.ctx, user, number, v.route)
+		old, found, err = v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)
 	}
 	if err != nil {
 		return fmt.Errorf("note that a form is being done: %w", err)
 	}
 	content := sha256.New()
-	if v.sent != nil {
-		v.sent.Reader = io.TeeReader(v.sent.Reader, content)
+	if v.Upload != nil {
+		v.Upload.Reader = io.TeeReader(v.Upload.Reader, content)
 	}
 	whole := func() string { return s.digest + hex.EncodeToString(content.Sum(nil)) }
 	if found {
@@ -211,8 +211,8 @@ func (v *visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 	o, route := once.Outcome{State: once.Unknown}, v.route
 	defer func() { // also if p panics
 		o.Route, o.Digest = route, whole()
-		if err := v.cfg.Once.Settle(v.ctx, user, number, o); err != nil {
-			v.cfg.Log.Error("what came of a form was not stored", "request", v.id, "err", err)
+		if err := v.site.cfg.Once.Settle(v.Ctx, user, number, o); err != nil {
+			v.Log.Error("what came of a form was not stored", "request", v.RequestID, "err", err)
 		}
 	}()
 	o, err = v.runAndObserve(s, p)
@@ -220,7 +220,7 @@ func (v *visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 }
 
 // answerResent answers a form that was sent before.
-func (v *visit) answerResent(old once.Outcome, digest string) error {
+func (v *Visit) answerResent(old once.Outcome, digest string) error {
 	switch {
 	case old.State != once.Done:
 		return v.showSent("sent.unknown", "")
@@ -233,34 +233,34 @@ func (v *visit) answerResent(old once.Outcome, digest string) error {
 }
 
 // repeat gives the answer of the first sending.
-func (v *visit) repeat(s *sending) error {
+func (v *Visit) repeat(s *sending) error {
 	for _, c := range s.cookies {
-		v.w.Header().Add("Set-Cookie", c)
+		v.Response.Header().Add("Set-Cookie", c)
 	}
 	if s.page != nil {
-		v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-		_, err := v.w.Write(s.page)
+		v.Response.Header().Set("Content-Type", "text/html; charset=utf-8")
+		_, err := v.Response.Write(s.page)
 		return err
 	}
-	told, _ := v.cfg.Sessions.Pop(v.ctx, v.cookie, "flash") // nobody saw it yet, if the browser hung up
-	v.tell(cmp.Or(told, v.t("sent.already")))
-	return v.to(s.led)
+	told, _ := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, "flash") // nobody saw it yet, if the browser hung up
+	v.Flash(cmp.Or(told, v.T("sent.already")))
+	return v.Redirect(s.led)
 }
 
 // digest tells apart what was typed, without giving it away: the number of the form
 // is in it, which is kept nowhere.
-func (v *visit) digest(fields url.Values) string {
+func (v *Visit) digest(fields url.Values) string {
 	sum := sha256.New()
 	_, _ = io.WriteString(sum, fields.Encode())
-	if v.sent != nil {
-		_, _ = io.WriteString(sum, "\n"+v.sent.name)
+	if v.Upload != nil {
+		_, _ = io.WriteString(sum, "\n"+v.Upload.Name)
 	}
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// earlierRedirect returns where a form led that was sent before the session ended, or "".
-func (v *visit) earlierRedirect(user casework.UserID, fields url.Values) string {
-	old, found, err := v.cfg.Once.Known(user, "form "+fields.Get(fieldNumber))
+// EarlierRedirect returns where a form led that was sent before the session ended, or "".
+func (v *Visit) EarlierRedirect(user casework.UserID, fields url.Values) string {
+	old, found, err := v.site.cfg.Once.Known(user, "form "+fields.Get(FieldNumber))
 	if err != nil || !found || old.State != once.Done || !strings.HasPrefix(old.Digest, v.digest(fields)) {
 		return ""
 	}
@@ -268,6 +268,6 @@ func (v *visit) earlierRedirect(user casework.UserID, fields url.Values) string 
 }
 
 // showSent says that a form was sent before, and lets the reader decide.
-func (v *visit) showSent(why, led string) error {
-	return v.write(http.StatusConflict, ui.PageProps{Title: v.t("sent.title")}, sentBody(v, why, led, v.typed()))
+func (v *Visit) showSent(why, led string) error {
+	return v.ShowStatus(http.StatusConflict, ui.PageProps{Title: v.T("sent.title")}, sentBody(v, why, led, v.typed()))
 }

@@ -1,58 +1,57 @@
 package web
 
 import (
+	"serasi/node/casework"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-// options are stored words to choose from.
-func (v *visit) options(list string, all ...string) []ui.Option {
-	return namedOptions(all, func(word string) string { return v.code(list, word) })
+// Options are stored words to choose from.
+func (v *Visit) Options(list string, all ...string) []ui.Option {
+	return NamedOptions(all, func(word string) string { return v.Code(list, word) })
 }
 
-func (v *visit) wordOptions(prefix string, codes []string) []ui.Option {
-	return namedOptions(codes, func(code string) string { return v.t(prefix + code) })
+func (v *Visit) WordOptions(prefix string, codes []string) []ui.Option {
+	return NamedOptions(codes, func(code string) string { return v.T(prefix + code) })
 }
 
-// listOptions are the entries of a short list, by their words in the catalogue.
-func (v *visit) listOptions(group string, codes []string) []ui.Option {
-	return withBlank(v.t("outside.choose"), v.wordOptions(group, codes))
+// ListOptions are the entries of a short list, by their words in the catalogue.
+func (v *Visit) ListOptions(group string, codes []string) []ui.Option {
+	return WithBlank(v.T("outside.choose"), v.WordOptions(group, codes))
 }
 
-// withBlank puts a choice without a value, such as "all" or "not said", before the others.
-func withBlank(label string, options []ui.Option) []ui.Option {
+// WithBlank puts a choice without a value, such as "all" or "not said", before the others.
+func WithBlank(label string, options []ui.Option) []ui.Option {
 	return append([]ui.Option{{Label: label}}, options...)
 }
 
-// withEmpty is a list that need not be chosen from.
-func (v *visit) withEmpty(options []ui.Option) []ui.Option {
-	return withBlank(v.t("casefile.notsaid"), options)
+// WithEmpty is a list that need not be chosen from.
+func (v *Visit) WithEmpty(options []ui.Option) []ui.Option {
+	return WithBlank(v.T("casefile.notsaid"), options)
 }
 
-// navLinks gathers the links of a page, as facts does its facts.
-type navLinks []ui.NavItem
+// Code is a stored word in the visitor's language; one nobody knows stays.
+func (v *Visit) Code(list, word string) string {
+	return words.Code(v.Ctx, list, word)
+}
 
-func (l *navLinks) add(shown bool, href, label string) {
-	if shown {
-		*l = append(*l, ui.NavItem{Href: href, Label: label})
+// NamedOptions are codes to choose from that the catalogue does not name.
+func NamedOptions(codes []string, name func(code string) string) []ui.Option {
+	return sliceutil.Map(codes, func(code string) ui.Option { return ui.Option{Value: code, Label: name(code)} })
+}
+
+// PPKSOptions are the categories of PPKS.
+func (v *Visit) PPKSOptions() (out []ui.Option) {
+	for _, c := range casework.Categories() {
+		out = append(out, ui.Option{
+			Value: c.Code,
+			Label: c.Code + " " + c.Name.In(v.Lang),
+			Hint:  c.Rule.In(v.Lang),
+		})
 	}
+	return out
 }
 
-// code is a stored word in the visitor's language; one nobody knows stays.
-func (v *visit) code(list, word string) string {
-	return words.Code(v.ctx, list, word)
-}
-
-// codes are stored words in the visitor's language.
-func (v *visit) codes(list string, all []string) []string {
-	return mapped(all, func(word string) string { return v.code(list, word) })
-}
-
-func stringsIn[T ~string](list []T) []string {
-	return mapped(list, func(s T) string { return string(s) })
-}
-
-// namedOptions are codes to choose from that the catalogue does not name.
-func namedOptions(codes []string, name func(code string) string) []ui.Option {
-	return mapped(codes, func(code string) ui.Option { return ui.Option{Value: code, Label: name(code)} })
-}
+// CategoryOptions are the categories of PPKS, of which none need be chosen.
+func (v *Visit) CategoryOptions() []ui.Option { return v.WithEmpty(v.PPKSOptions()) }

@@ -17,13 +17,13 @@ import (
 // A page asks once for the styles of all its parts: on a poor line a request costs more than a style.
 
 // withParts adds to a finished page the files that its components use.
-func withParts(page []byte) []byte { return ui.LinkParts(page, partFiles, joinedAddress) }
+func withParts(page []byte) []byte { return ui.LinkParts(page, PartFiles, joinedAddress) }
 
 // joinedAddress names the styles of several parts, and by a mark what is in them.
 func joinedAddress(parts []string) string {
 	sum := sha256.New()
 	for _, part := range parts {
-		_, _ = sum.Write([]byte(partFiles[part+".css"])) // a hash takes all
+		_, _ = sum.Write([]byte(PartFiles[part+".css"])) // a hash takes all
 	}
 	return fmt.Sprintf("/aset/app-%s.%x.css", strings.Join(parts, "_"), sum.Sum(nil)[:6])
 }
@@ -36,7 +36,7 @@ func joinedStyles(files fs.FS, name string) (styles []byte) {
 		return nil
 	}
 	for _, part := range parts {
-		style, err := fs.ReadFile(files, path.Base(partFiles[part+".css"]))
+		style, err := fs.ReadFile(files, path.Base(PartFiles[part+".css"]))
 		if err != nil {
 			return nil
 		}
@@ -46,7 +46,7 @@ func joinedStyles(files fs.FS, name string) (styles []byte) {
 }
 
 func sendStyles(w http.ResponseWriter, r *http.Request, styles []byte) {
-	w.Header().Set("Content-Type", typeOf(".css"))
+	w.Header().Set("Content-Type", MediaTypeOf(".css"))
 	if acceptsEncoding(r, "gzip") {
 		var packed bytes.Buffer
 		z := gzip.NewWriter(&packed)

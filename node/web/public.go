@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"serasi/node/web/internal/paths"
 )
 
 // Limits of the public port.
@@ -47,7 +49,7 @@ func inTurns(next http.Handler) http.Handler {
 				return
 			}
 			defer func() { <-large }()
-			limit += maxProof
+			limit += MaxProof
 		}
 		if r.ContentLength != 0 {
 			// The limited reader repeats its error after the bytes, and the page reports it.
@@ -69,7 +71,7 @@ func inTurns(next http.Handler) http.Handler {
 		// A visitor who hangs up must not cause an error line in the log. Site.guard recovers from panics.
 		next.ServeHTTP(answer, r.WithContext(context.WithoutCancel(r.Context())))
 		<-lane
-		if r.URL.Path == statusPath || r.URL.Path == askPath && r.Method == http.MethodPost {
+		if r.URL.Path == paths.Status || r.URL.Path == paths.Ask && r.Method == http.MethodPost {
 			<-earliest
 		}
 		w.WriteHeader(cmp.Or(answer.status, http.StatusOK))
@@ -95,3 +97,6 @@ type bufferedResponse struct {
 
 func (b *bufferedResponse) Header() http.Header    { return b.header }
 func (b *bufferedResponse) WriteHeader(status int) { b.status = cmp.Or(b.status, status) }
+
+// MaxProof bounds the file of a letter that somebody wants checked, in bytes.
+const MaxProof = 500_000

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"serasi/node/web/internal/paths"
 )
 
 // A request without a turn would leave every goroutine blocked, which fails the test.
@@ -19,7 +21,7 @@ func TestSlowVisitorsTakeNoTurnsFromOthers(t *testing.T) {
 		}))
 		post := func(from, path string, body io.Reader) int {
 			r, w := httptest.NewRequest(http.MethodPost, path, body), httptest.NewRecorder()
-			r.RemoteAddr, r.ContentLength = from, maxProof
+			r.RemoteAddr, r.ContentLength = from, MaxProof
 			site.ServeHTTP(w, r)
 			return w.Code
 		}
@@ -31,7 +33,7 @@ func TestSlowVisitorsTakeNoTurnsFromOthers(t *testing.T) {
 		}
 		synctest.Wait()
 		began := time.Now()
-		for _, path := range []string{"/v", "/meja", statusPath} {
+		for _, path := range []string{"/v", "/meja", paths.Status} {
 			if status := post("192.0.2.2:0", path, nil); status != http.StatusOK {
 				t.Errorf("%s: %d", path, status)
 			}

@@ -26,17 +26,17 @@ const OnlyForm = "- an empty form, or a look at one before it is sent"
 
 // Other reasons why a page has no call.
 const (
-	onlyHelp     = "- help for readers"
+	OnlyHelp     = "- help for readers"
 	onlyDraft    = "- what is half typed is a matter of a page"
-	onlyAsset    = "- a script or a sound"
+	OnlyAsset    = "- a script or a sound"
 	onlyNews     = "- it keeps an open page up to date"
 	onlyPractice = "- people practise on the pages"
-	onlyPublic   = "- families and partners have the public port only, where REST does not answer"
-	quickExit    = "- the quick exit hides a page from whoever comes in"
+	OnlyPublic   = "- families and partners have the public port only, where REST does not answer"
+	QuickExit    = "- the quick exit hides a page from whoever comes in"
 )
 
-// noRight is the right of a page that is for everybody, or only about the visitor's own account.
-const noRight casework.Action = ""
+// NoRight is the right of a page that is for everybody, or only about the visitor's own account.
+const NoRight casework.Action = ""
 
 // Routes returns the pages of the staff's port, and then those of the public port.
 func (s *Site) Routes() (all []Route) {
@@ -46,26 +46,6 @@ func (s *Site) Routes() (all []Route) {
 		}
 	}
 	return all
-}
-
-// page adds a page for people who are signed in. The pattern is one of http.ServeMux with a method.
-func (s *Site) page(pattern string, p func(*visit) error, calls string, right casework.Action, or ...casework.Action) {
-	s.add(pattern, unlessDead(pattern, p), calls, routeKind{}, right, or...)
-}
-
-// upload adds a page that takes files.
-func (s *Site) upload(pattern string, p func(*visit) error, calls string, right casework.Action, or ...casework.Action) {
-	s.add(pattern, p, calls, routeKind{body: maxUpload, span: noTimeLimit}, right, or...)
-}
-
-// open adds a page for everybody.
-func (s *Site) open(pattern string, p func(*visit) error, calls string) {
-	s.add(pattern, p, calls, routeKind{open: true}, noRight)
-}
-
-// withoutSession adds a page that ignores cookies, so that it neither uses nor prolongs a session.
-func (s *Site) withoutSession(pattern string, p func(*visit) error, calls string) {
-	s.add(pattern, p, calls, routeKind{open: true, noCookies: true}, noRight)
 }
 
 // routeKind is what sets a route apart.
@@ -78,7 +58,7 @@ type routeKind struct {
 // noTimeLimit is the span of a file, which takes its time on a poor line.
 const noTimeLimit time.Duration = -1
 
-func (s *Site) add(pattern string, p func(*visit) error, calls string, k routeKind, right casework.Action, or ...casework.Action) {
+func (s *Site) add(pattern string, p func(*Visit) error, calls string, k routeKind, right casework.Action, or ...casework.Action) {
 	method, path, _ := strings.Cut(pattern, " ")
 	s.pages[pattern] = Route{method, path, calls, append([]casework.Action{right}, or...), k.open, s.isPublic}
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
@@ -89,24 +69,24 @@ func (s *Site) add(pattern string, p func(*visit) error, calls string, k routeKi
 	})
 }
 
-// routeOf returns the page that a link leads to, if it is one of ours.
-func (v *visit) routeOf(href string) (Route, bool) {
+// RouteOf returns the page that a link leads to, if it is one of ours.
+func (v *Visit) RouteOf(href string) (Route, bool) {
 	path, _, _ := strings.Cut(href, "?")
-	_, pattern := v.mux.Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}, Host: v.r.Host})
-	r, found := v.pages[pattern]
+	_, pattern := v.site.mux.Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}, Host: v.Request.Host})
+	r, found := v.site.pages[pattern]
 	return r, found
 }
 
-// opens reports whether a link is of use to the visitor; see ui.WithLeads.
-func (v *visit) opens(href string) bool {
-	r, found := v.routeOf(href)
-	return !found || r.Rights[0] == noRight || slices.ContainsFunc(r.Rights, v.may)
+// Opens reports whether a link is of use to the visitor; see ui.WithLeads.
+func (v *Visit) Opens(href string) bool {
+	r, found := v.RouteOf(href)
+	return !found || r.Rights[0] == NoRight || slices.ContainsFunc(r.Rights, v.May)
 }
 
-// opensUnder reports whether the reader of f may open a page under it. For the acts that not
+// OpensUnder reports whether the reader of f may open a page under it. For the acts that not
 // all readers of a case may do, f knows better than the visitor's roles.
-func (v *visit) opensUnder(f caseFile, href string) bool {
+func (v *Visit) OpensUnder(f CaseFile, href string) bool {
 	byCase := []casework.Action{casework.PrepareOffer, casework.ReadAudit, casework.WriteCase, casework.Assign}
-	r, found := v.routeOf(href)
+	r, found := v.RouteOf(href)
 	return !found || slices.ContainsFunc(r.Rights, func(act casework.Action) bool { return f.Can(act) || !slices.Contains(byCase, act) })
 }

@@ -2,22 +2,18 @@ package web
 
 import (
 	"slices"
-	"strings"
 
 	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/counter"
-	"serasi/node/health"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 const settingsPath = "/pengaturan"
 
-func (s *Site) settingsRoutes() {
-	s.page("GET "+settingsPath, (*visit).settingsPage, "ownProfile getCalendar getDuty getPublicPort listDesks listForms", noRight)
-	s.setting("/penjangkauan", (*visit).outreachState)
+func settingsRoutes(r router) {
+	r.Page("GET "+settingsPath, (*Visit).settingsPage, "ownProfile getCalendar getDuty getPublicPort listDesks listForms", NoRight)
+	r.Setting("/penjangkauan", (*Visit).outreachState)
 }
 
 // A settingLine leads to one setting of the balai, and is shown to those who have the right to change it.
@@ -38,11 +34,11 @@ func settingLines() []settingLine {
 		{"staff", "staff.title", "/pegawai", casework.WriteReport},
 		{"staff", "duty.nav", "/piket", casework.SetDuty},
 		{"staff", "settings.grants", "/izin", casework.Oversee},
-		{"staff", "offline.rule", fieldVisitPath, access.AllowOffline},
+		{"staff", "offline.rule", paths.FieldVisit, access.AllowOffline},
 		{"staff", "alerts.setting", "/akun/kabar", casework.ManageNode},
-		{"staff", "trust.setting", certificatePath, casework.ManageNode},
+		{"staff", "trust.setting", paths.Certificate, casework.ManageNode},
 		{"doors", "counter.title", "/loket/meja", casework.SetUp},
-		{"doors", "settings.public", requestsPath + "/pengaturan", casework.SetUp},
+		{"doors", "settings.public", paths.Requests + "/pengaturan", casework.SetUp},
 		{"doors", "settings.partners", "/mitra", casework.SetUp},
 		{"doors", "app.title", "/aplikasi", access.OpenPublicPort},
 		{"activities", "workshop.title", "/bengkel/janji", casework.SetUp},
@@ -58,7 +54,7 @@ func settingLines() []settingLine {
 }
 
 // settingsUnder are the other addresses that belong to an entry of the menu.
-func (v *visit) settingsUnder(e *menuEntry) []string {
+func (v *Visit) settingsUnder(e *menuEntry) []string {
 	under := slices.Clone(e.under)
 	if e == toSettings {
 		for _, line := range settingLines() {
@@ -69,203 +65,61 @@ func (v *visit) settingsUnder(e *menuEntry) []string {
 }
 
 // settingsPage shows every line even if the state of one cannot be read: its own page may mend it.
-func (v *visit) settingsPage() error {
+func (v *Visit) settingsPage() error {
 	var groups []ui.SettingGroup
 	amiss := 0
 	for _, line := range settingLines() {
-		if !v.may(line.right) {
+		if !v.May(line.right) {
 			continue
 		}
 		s, err := v.settingState(line.href)
 		if err != nil {
-			v.cfg.Log.Warn("a setting could not be read", "request", v.id, "setting", line.href, "err", err)
-			s = ui.Setting{State: v.t("settings.unknown")}
+			v.Log.Warn("a setting could not be read", "request", v.RequestID, "setting", line.href, "err", err)
+			s = ui.Setting{State: v.T("settings.unknown")}
 		}
-		if s.Label, s.Href = v.t(line.words), line.href; s.Kind == ui.Bad {
+		if s.Label, s.Href = v.T(line.words), line.href; s.Kind == ui.Bad {
 			amiss++
 		}
-		if title := v.t("settings.group." + line.group); len(groups) == 0 || groups[len(groups)-1].Title != title {
+		if title := v.T("settings.group." + line.group); len(groups) == 0 || groups[len(groups)-1].Title != title {
 			groups = append(groups, ui.SettingGroup{Title: title})
 		}
 		groups[len(groups)-1].Lines = append(groups[len(groups)-1].Lines, s)
 	}
 	if len(groups) == 0 {
-		return v.to("/akun")
+		return v.Redirect("/akun")
 	}
-	lead := v.t("settings.complete")
+	lead := v.T("settings.complete")
 	if amiss > 0 {
-		lead = v.n("settings.amiss", amiss)
+		lead = v.N("settings.amiss", amiss)
 	}
-	return v.show(ui.PageProps{Title: v.t("settings.title"), Lead: lead}, ui.Settings(groups))
+	return v.Show(ui.PageProps{Title: v.T("settings.title"), Lead: lead}, ui.Settings(groups))
 }
 
-// counted is the state of a setting that is a list; none is the kind of an empty one.
-func (v *visit) counted(id string, n int, none string) ui.Setting {
+// CountedSetting is the state of a setting that is a list; none is the kind of an empty one.
+func (v *Visit) CountedSetting(id string, n int, none string) ui.Setting {
 	if n == 0 {
-		return ui.Setting{State: v.t("settings.none"), Kind: none}
+		return ui.Setting{State: v.T("settings.none"), Kind: none}
 	}
-	return ui.Setting{State: v.n(id, n)}
+	return ui.Setting{State: v.N(id, n)}
 }
 
-func (v *visit) switched(on bool, ifOn, ifOff string) ui.Setting {
+// SwitchedSetting is the state of a setting that is on or off. It takes the ids of both texts.
+func (v *Visit) SwitchedSetting(on bool, ifOn, ifOff string) ui.Setting {
 	if on {
-		return ui.Setting{State: v.t(ifOn), Kind: ui.Good}
+		return ui.Setting{State: v.T(ifOn), Kind: ui.Good}
 	}
-	return ui.Setting{State: v.t(ifOff)}
+	return ui.Setting{State: v.T(ifOff)}
 }
 
-func countOf[T any](list []T, counts func(T) bool) (n int) {
-	for _, item := range list {
-		if counts(item) {
-			n++
-		}
-	}
-	return n
-}
-
-func (v *visit) profileState() (ui.Setting, error) {
-	p, err := v.cfg.Directory.Profile(v.ctx, v.by)
-	if p.Phone == "" {
-		return ui.Setting{State: v.t("settings.profile.phone"), Kind: ui.Bad}, err
-	}
-	return ui.Setting{State: words.Dotted(v.code("mode", string(p.Mode)), v.t("settings.profile.number", "phone", p.Phone))}, err
-}
-
-func (v *visit) housesState() (ui.Setting, error) {
-	p, err := v.cfg.Directory.Profile(v.ctx, v.by)
-	_, beds := p.FreeFor("", -1)
-	return v.counted("settings.beds", beds, ""), err
-}
-
-func (v *visit) calendarState() (ui.Setting, error) {
-	c, err := v.cfg.Care.Calendar(v.ctx, v.by)
-	if year := c.Missing(v.thisDay()); year != 0 {
-		return ui.Setting{State: v.t("settings.calendar.missing", "year", year), Kind: ui.Bad}, err
-	}
-	return ui.Setting{State: v.t("settings.calendar.known")}, err
-}
-
-func (v *visit) lettersState() (ui.Setting, error) {
-	s, err := v.cfg.Letters.Settings(v.ctx, v.by)
-	if head, _ := s.HeadOn(string(v.thisDay())); len(head.Lines) > 0 {
-		return ui.Setting{State: v.t("settings.letters.known", "place", head.Place)}, err
-	}
-	return ui.Setting{State: v.t("settings.none"), Kind: ui.Bad}, err
-}
-
-func (v *visit) ownListsState() (ui.Setting, error) {
-	own, err := v.cfg.Proposals.Lists(v.ctx, v.by)
-	return v.counted("settings.ownlists", len(own.Programmes)+len(own.Laws), ""), err
-}
-
-func (v *visit) accountsState() (ui.Setting, error) {
-	all, err := v.cfg.People.List(v.by)
-	return v.counted("settings.accounts.active", countOf(all, func(u casework.User) bool { return !u.Disabled }), ""), err
-}
-
-func (v *visit) staffState() (ui.Setting, error) {
-	all, err := v.cfg.Reports.Staff(v.ctx, v.by, false)
-	return v.counted("settings.staff", len(all), ""), err
-}
-
-func (v *visit) dutyState() (ui.Setting, error) {
-	d, err := v.cfg.People.Duty(v.ctx, v.by)
-	if len(d.Users) == 0 {
-		return ui.Setting{State: v.t("settings.duty.none"), Kind: ui.Bad}, err
-	}
-	names, _ := v.people()
-	var who []string
-	for _, id := range d.Users {
-		who = append(who, names[id])
-	}
-	return ui.Setting{State: strings.Join(who, ", ")}, err
-}
-
-func (v *visit) grantsState() (ui.Setting, error) {
-	all, err := v.cfg.People.Grants(v.ctx, v.by)
-	return v.counted("settings.grants.held", countOf(all, func(g access.Grant) bool { return g.Holds(v.now()) }), ""), err
-}
-
-func (v *visit) offlineState() (ui.Setting, error) {
-	rule, err := v.cfg.Cases.Assistance().Offline(v.ctx, v.by)
-	return v.switched(rule.Allowed, "settings.allowed", "settings.forbidden"), err
-}
-
-func (v *visit) desksState() (ui.Setting, error) {
-	list, err := v.cfg.Counter.Desks(v.ctx, v.by)
-	return v.counted("settings.desks", countOf(list.Desks, func(d counter.Desk) bool { return !d.Closed }), ui.Bad), err
-}
-
-func (v *visit) publicState() (ui.Setting, error) {
-	port, err := v.cfg.Requests.PublicPort(v.ctx, v.by)
-	return v.switched(port.On, "settings.open", "settings.closed"), err
-}
-
-func (v *visit) partnersState() (ui.Setting, error) {
-	all, err := v.cfg.Partners.Partners(v.ctx, v.by, "")
-	return v.counted("settings.partners.known", len(all), ""), err
-}
-
-func (v *visit) workshopState() (ui.Setting, error) {
-	p, err := v.cfg.Workshop.Promises(v.ctx, v.by)
-	return v.counted("settings.devices", len(p.Items), ""), err
-}
-
-func (v *visit) coursesState() (ui.Setting, error) {
-	has, err := v.cfg.Cases.Facilities()
-	return v.switched(has.Courses, "settings.kept", "settings.none"), err
-}
-
-func (v *visit) outreachState() (ui.Setting, error) {
-	has, err := v.cfg.Cases.Facilities()
-	return v.switched(has.Outreach, "settings.kept", "settings.none"), err
-}
-
-func (v *visit) formsState() (ui.Setting, error) {
-	all, err := v.cfg.Forms.Library(v.ctx, v.by)
-	own := countOf(all, forms.Form.IsOwn)
-	return ui.Setting{State: v.t("settings.forms", "national", len(all)-own, "own", own)}, err
-}
-
-func (v *visit) importsState() (ui.Setting, error) {
-	all, err := v.cfg.Imports.Uploads(v.ctx, v.by)
-	return v.counted("settings.imports", len(all), ""), err
-}
-
-func (v *visit) privacyState() (ui.Setting, error) {
-	all, err := v.privacyMatters()
-	if open := countOf(all, func(m privacyMatter) bool { return m.outcome == "" }); open > 0 {
-		return ui.Setting{State: v.n("privacy.waiting", open)}, err
-	}
-	return ui.Setting{State: v.t("privacy.clear")}, err
-}
-
-func (v *visit) backupsState() (ui.Setting, error) {
-	b, err := v.cfg.Console.Backups(v.ctx, v.by)
-	if b.Made.IsZero() {
-		return ui.Setting{State: v.t("settings.none"), Kind: ui.Bad}, err
-	}
-	return ui.Setting{State: v.t("settings.backups.made", "when", words.Time(v.ctx, b.Made))}, err
-}
-
-func (v *visit) alertsState() (ui.Setting, error) {
-	c, err := v.cfg.Console.Checkup(v.ctx, v.by)
-	if len(c.Alerts) == 0 {
-		return ui.Setting{State: v.t("settings.none")}, err
-	}
-	switch last := slices.MaxFunc(c.Alerts, func(a, b health.AlertWay) int { return a.Delivered.Compare(b.Delivered) }).Delivered; {
-	case slices.ContainsFunc(c.Alerts, func(w health.AlertWay) bool { return w.Failing }):
-		return ui.Setting{State: v.t("alerts.failing"), Kind: ui.Bad}, err
-	case !last.IsZero():
-		return ui.Setting{State: v.t("alerts.last", "when", v.dayAndTime(last)), Kind: ui.Good}, err
-	}
-	return ui.Setting{State: v.t("alerts.untried")}, err
+func (v *Visit) outreachState() (ui.Setting, error) {
+	has, err := v.site.cfg.Cases.Facilities()
+	return v.SwitchedSetting(has.Outreach, "settings.kept", "settings.none"), err
 }
 
 // settingState asks the area that has the page of a setting.
-func (v *visit) settingState(href string) (ui.Setting, error) {
-	if state := v.settings[href]; state != nil {
+func (v *Visit) settingState(href string) (ui.Setting, error) {
+	if state := v.site.settings[href]; state != nil {
 		return state(v)
 	}
-	return ui.Setting{State: v.t("settings.none")}, nil
+	return ui.Setting{State: v.T("settings.none")}, nil
 }

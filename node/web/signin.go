@@ -9,20 +9,22 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/trust"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
 
-func (s *Site) signInRoutes() {
-	s.open("GET /masuk", (*visit).signInPage, OnlyForm)
-	s.open("POST /masuk", (*visit).signIn, "signIn")
-	s.open("GET /masuk/pertama", unfilled((*visit).showFirst), OnlyForm)
-	s.open("POST /masuk/pertama", (*visit).first, "claimFirst")
-	s.page("GET /masuk/ulang", (*visit).againPage, OnlyForm, noRight)
-	s.page("POST /masuk/ulang", (*visit).again, "createToken", noRight)
-	s.open("POST /keluar", (*visit).leave, "endLogin")
-	s.open("GET /tutup", (*visit).closedPage, quickExit)
-	s.linkRoutes()
-	s.public.open("GET /tutup", (*visit).closedPage, quickExit)
+func signInRoutes(r router) {
+	r.Open("GET /masuk", (*Visit).signInPage, OnlyForm)
+	r.Open("POST /masuk", (*Visit).signIn, "signIn")
+	r.Open("GET /masuk/pertama", Unfilled((*Visit).showFirst), OnlyForm)
+	r.Open("POST /masuk/pertama", (*Visit).first, "claimFirst")
+	r.Page("GET /masuk/ulang", (*Visit).againPage, OnlyForm, NoRight)
+	r.Page("POST /masuk/ulang", (*Visit).again, "createToken", NoRight)
+	r.Open("POST /keluar", (*Visit).leave, "endLogin")
+	r.Open("GET /tutup", (*Visit).closedPage, QuickExit)
+	linkRoutes(r)
+	r.Public().Open("GET /tutup", (*Visit).closedPage, QuickExit)
 }
 
 // cookieName has the code of the balai in it: browsers keep cookies apart by
@@ -39,22 +41,23 @@ func (s *Site) sharedCookie() string {
 	return "serasi"
 }
 
-func (v *visit) setCookie(value string) {
-	v.sendCookie(v.cookieName(), value)
+func (v *Visit) setCookie(value string) {
+	v.SendCookie(v.site.cookieName(), value)
 	if v.shared { // else signing out would lead back into that session
-		v.sendCookie(v.sharedCookie(), "")
+		v.SendCookie(v.site.sharedCookie(), "")
 	}
 }
 
-func (v *visit) sendCookie(name, value string) { v.keepCookie(name, value, 0) }
+// SendCookie sets a cookie until the browser closes. An empty value deletes it.
+func (v *Visit) SendCookie(name, value string) { v.KeepCookie(name, value, 0) }
 
-// keepCookie sends a cookie that a browser keeps for so long; zero: until it closes.
-func (v *visit) keepCookie(name, value string, span time.Duration) {
+// KeepCookie sends a cookie that a browser keeps for so long; zero: until it closes.
+func (v *Visit) KeepCookie(name, value string, span time.Duration) {
 	c := &http.Cookie{
 		Name:     name,
 		Value:    value,
 		Path:     "/",
-		Secure:   v.cfg.Secure,
+		Secure:   v.Secure,
 		HttpOnly: true,
 		SameSite: http.SameSiteLaxMode,
 		MaxAge:   int(span.Seconds()),
@@ -62,33 +65,33 @@ func (v *visit) keepCookie(name, value string, span time.Duration) {
 	if value == "" {
 		c.MaxAge = -1
 	}
-	http.SetCookie(v.w, c)
+	http.SetCookie(v.Response, c)
 }
 
-// browserCookie ends the name of the cookie by which a browser is known again after
+// BrowserCookie ends the name of the cookie by which a browser is known again after
 // its session: somebody who guesses the password elsewhere cannot lock its owner out.
-const browserCookie = "-kenal"
+const BrowserCookie = "-kenal"
 
-// browser is the secret of the visitor's browser, a new one if it has none.
-func (v *visit) browser() string {
-	if c, err := v.r.Cookie(v.cookieName() + browserCookie); err == nil && c.Value != "" {
+// BrowserSecret is the secret of the visitor's browser, a new one if it has none.
+func (v *Visit) BrowserSecret() string {
+	if c, err := v.Request.Cookie(v.site.cookieName() + BrowserCookie); err == nil && c.Value != "" {
 		return c.Value
 	}
 	return rand.Text() + rand.Text()
 }
 
 // findSession reads who the visitor is. If the session is over, the actor is zero.
-func (v *visit) findSession() (by casework.Actor, s access.Session, err error) {
-	for _, name := range []string{v.cookieName(), v.sharedCookie()} {
-		c, missing := v.r.Cookie(name)
+func (v *Visit) findSession() (by casework.Actor, s access.Session, err error) {
+	for _, name := range []string{v.site.cookieName(), v.site.sharedCookie()} {
+		c, missing := v.Request.Cookie(name)
 		if missing != nil || c.Value == "" {
 			continue
 		}
-		by, s, err = v.cfg.Sessions.Session(v.ctx, c.Value)
+		by, s, err = v.site.cfg.Sessions.Session(v.Ctx, c.Value)
 		if errors.Is(err, casework.Unknown) {
 			continue
 		}
-		v.cookie, v.shared = c.Value, name == v.sharedCookie()
+		v.cookie, v.shared = c.Value, name == v.site.sharedCookie()
 		return by, s, err
 	}
 	return casework.Actor{}, access.Session{}, nil
@@ -97,157 +100,176 @@ func (v *visit) findSession() (by casework.Actor, s access.Session, err error) {
 // Hidden fields of the sign-in page: where to go on, and what was being sent
 // when the session ended.
 const (
-	fieldBack = "_kembali"
-	fieldKept = "_isi"
+	FieldBack = "_kembali"
+	FieldKept = "_isi"
 )
 
-func (v *visit) signInPage() error {
-	if v.signedIn() {
-		return v.to(localPath(v.query("kembali")))
+func (v *Visit) signInPage() error {
+	if v.SignedIn() {
+		return v.Redirect(paths.Local(v.Query("kembali")))
 	}
-	f := v.plain()
-	f.Set(fieldBack, localPath(v.query("kembali")))
+	f := v.Form()
+	f.Set(FieldBack, paths.Local(v.Query("kembali")))
 	return v.showSignIn(f, http.StatusOK)
 }
 
-func (v *visit) showSignIn(f *ui.Form, status int) error {
+func (v *Visit) showSignIn(f *ui.Form, status int) error {
 	f.Action = "/masuk"
-	title := v.t("door.title")
+	title := v.T("door.title")
 	if v.session.Locked {
-		title = v.t("door.locked")
+		title = v.T("door.locked")
 	}
 	if f.Bad() {
 		status = http.StatusUnprocessableEntity
 	}
-	return v.write(status, ui.PageProps{Title: title, Lead: v.cfg.Name, Form: f}, signInBody(f, v.session.Locked, f.Value(fieldKept) != ""))
+	return v.ShowStatus(status, ui.PageProps{Title: title, Lead: v.SiteName, Form: f}, signInBody(f, v.session.Locked, f.Value(FieldKept) != ""))
 }
 
 // askSignIn shows the sign-in page in place of a page, and keeps what was sent:
 // after signing in it stands in its form again.
-func (v *visit) askSignIn() error {
+func (v *Visit) askSignIn() error {
 	f := ui.NewForm(nil)
-	if v.r.Method != http.MethodPost {
-		if v.r.Method == http.MethodGet && v.r.URL.Path != "/" {
-			return v.to("/masuk?kembali=" + url.QueryEscape(v.r.URL.Path))
+	if v.Request.Method != http.MethodPost {
+		if v.Request.Method == http.MethodGet && v.Request.URL.Path != "/" {
+			return v.Redirect("/masuk?kembali=" + url.QueryEscape(v.Request.URL.Path))
 		}
-		return v.to("/masuk")
+		return v.Redirect("/masuk")
 	}
-	f.Set(fieldBack, v.back())
-	if sent := v.r.PostForm; !repeatable[v.route] && (sent.Get("_draf") != "" || len(v.writtenIn("", sent)) > 0) {
-		f.Set(fieldKept, v.r.PostForm.Encode())
+	f.Set(FieldBack, v.back())
+	if sent := v.Request.PostForm; !repeatable[v.route] && (sent.Get("_draf") != "" || len(v.writtenIn("", sent)) > 0) {
+		f.Set(FieldKept, v.Request.PostForm.Encode())
 	}
 	return v.showSignIn(f, http.StatusUnauthorized)
 }
 
-func (v *visit) signIn() error {
-	f := v.plain()
+func (v *Visit) signIn() error {
+	f := v.Form()
 	in := access.SignIn{
 		Login:    f.Value("login"),
 		Password: f.Value("password"),
 		Code:     f.Trim("code"),
-		Source:   v.source(),
-		Browser:  v.browser(),
+		Source:   v.RemoteHost(),
+		Browser:  v.BrowserSecret(),
 	}
 	var err error
 	if v.session.Locked {
-		err = v.cfg.Sessions.StepUp(v.ctx, v.cookie, in)
-	} else if v.cookie, v.session, err = v.cfg.Sessions.SignIn(v.ctx, in); err == nil {
+		err = v.site.cfg.Sessions.StepUp(v.Ctx, v.cookie, in)
+	} else if v.cookie, v.session, err = v.site.cfg.Sessions.SignIn(v.Ctx, in); err == nil {
 		v.setCookie(v.cookie)
-		v.keepCookie(v.cookieName()+browserCookie, in.Browser, year)
+		v.KeepCookie(v.site.cookieName()+BrowserCookie, in.Browser, CookieYear)
 	}
 	switch {
 	case errors.Is(err, casework.Unknown), errors.Is(err, casework.TooMany), errors.Is(err, casework.Invalid):
-		f.Words = v.say(err)
+		f.Words = v.ErrorText(err)
 		return v.showSignIn(f, http.StatusUnprocessableEntity)
 	case err != nil:
 		return err
 	}
-	back := localPath(f.Value(fieldBack))
-	kept, err := url.ParseQuery(f.Value(fieldKept))
+	back := paths.Local(f.Value(FieldBack))
+	kept, err := url.ParseQuery(f.Value(FieldKept))
 	if err != nil || len(kept) == 0 {
-		return v.to(back)
+		return v.Redirect(back)
 	}
-	if v.by, _, err = v.cfg.Sessions.Session(v.ctx, v.cookie); err != nil {
+	if v.By, _, err = v.site.cfg.Sessions.Session(v.Ctx, v.cookie); err != nil {
 		return err
 	}
-	if led := v.earlierRedirect(v.by.User, kept); led != "" { // it was sent, and only the answer was lost
-		v.tell(v.t("sent.already"))
-		return v.to(led)
+	if led := v.EarlierRedirect(v.By.User, kept); led != "" { // it was sent, and only the answer was lost
+		v.Flash(v.T("sent.already"))
+		return v.Redirect(led)
 	}
-	if kept.Get("_draf") != "" && v.keepDraft(kept, back) == nil {
-		return v.to(back)
+	if kept.Get("_draf") != "" && v.KeepDraft(kept, back) == nil {
+		return v.Redirect(back)
 	}
-	return v.show(ui.PageProps{Title: v.t("typed.title")}, keptBody(v.writtenIn(kept.Get("_draf"), kept), back))
+	return v.Show(ui.PageProps{Title: v.T("typed.title")}, keptBody(v.writtenIn(kept.Get("_draf"), kept), back))
 }
 
 // leave signs out, or locks the session and shows a neutral page.
-func (v *visit) leave() error {
-	quick := v.r.PostForm.Get("cara") == "tutup"
+func (v *Visit) leave() error {
+	quick := v.Request.PostForm.Get("cara") == "tutup"
 	if v.cookie != "" {
-		act := v.cfg.Sessions.SignOut
+		act := v.site.cfg.Sessions.SignOut
 		if quick {
-			act = v.cfg.Sessions.Lock
+			act = v.site.cfg.Sessions.Lock
 		}
-		if err := act(v.ctx, v.cookie); err != nil {
+		if err := act(v.Ctx, v.cookie); err != nil {
 			return err
 		}
 	}
 	if quick {
-		return v.to("/tutup")
+		return v.Redirect("/tutup")
 	}
 	v.setCookie("")
 	v.leaveTraining()
-	v.w.Header().Set("Clear-Site-Data", `"cache"`)
-	return v.to("/masuk")
+	v.Response.Header().Set("Clear-Site-Data", `"cache"`)
+	return v.Redirect("/masuk")
 }
 
 // closedPage says nothing about what was on the screen.
-func (v *visit) closedPage() error {
-	v.by = casework.Actor{}
-	return v.show(ui.PageProps{Title: v.t("door.neutral")}, neutralBody(v.now()))
+func (v *Visit) closedPage() error {
+	v.By = casework.Actor{}
+	return v.Show(ui.PageProps{Title: v.T("door.neutral")}, neutralBody(v.Now()))
 }
 
-func (v *visit) showFirst(f *ui.Form) error {
-	return v.show(ui.PageProps{Title: v.t("door.first"), Lead: v.t("door.first.why"), Form: f}, firstBody(f))
+func (v *Visit) showFirst(f *ui.Form) error {
+	return v.Show(ui.PageProps{Title: v.T("door.first"), Lead: v.T("door.first.why"), Form: f}, firstBody(f))
 }
 
-func (v *visit) first() error {
-	f := v.plain()
-	err := v.cfg.Sessions.ClaimFirst(v.ctx, f.Trim("code"), f.Trim("login"), f.Value("password"))
-	if v.markFaults(f, err) {
+func (v *Visit) first() error {
+	f := v.Form()
+	err := v.site.cfg.Sessions.ClaimFirst(v.Ctx, f.Trim("code"), f.Trim("login"), f.Value("password"))
+	if v.MarkFaults(f, err) {
 		return v.showFirst(f)
 	}
 	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.TooMany) {
-		f.Words = v.say(err)
+		f.Words = v.ErrorText(err)
 		return v.showFirst(f)
 	}
 	if err != nil {
 		return err
 	}
-	return v.to("/masuk")
+	return v.Redirect("/masuk")
 }
 
-// year is a long time for a cookie that holds no secret.
-const year = 365 * 24 * time.Hour
+// CookieYear is a long time for a cookie that holds no secret.
+const CookieYear = 365 * 24 * time.Hour
 
-// signOut ends the session of this browser, if it has one.
-func (v *visit) signOut() error {
+// SignOut ends the session of this browser, if it has one.
+func (v *Visit) SignOut() error {
 	if v.cookie != "" {
-		if err := v.cfg.Sessions.SignOut(v.ctx, v.cookie); err != nil {
+		if err := v.site.cfg.Sessions.SignOut(v.Ctx, v.cookie); err != nil {
 			return err
 		}
 	}
 	v.setCookie("")
-	v.w.Header().Set("Clear-Site-Data", `"cache"`)
+	v.Response.Header().Set("Clear-Site-Data", `"cache"`)
 	return nil
 }
 
-// sessionPut keeps a small value with the session, for what must not stand in an address.
-func (v *visit) sessionPut(key, value string) error {
-	return v.cfg.Sessions.Put(v.ctx, v.cookie, key, value)
+// SessionPut keeps a small value with the session, for what must not stand in an address.
+func (v *Visit) SessionPut(key, value string) error {
+	return v.site.cfg.Sessions.Put(v.Ctx, v.cookie, key, value)
 }
 
-// sessionPop takes a value out of the session. It is "" if there is none.
-func (v *visit) sessionPop(key string) (string, error) {
-	return v.cfg.Sessions.Pop(v.ctx, v.cookie, key)
+// SessionPop takes a value out of the session. It is "" if there is none.
+func (v *Visit) SessionPop(key string) (string, error) {
+	return v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, key)
 }
+
+// Certificate describes the certificate of the staff's port.
+func (v *Visit) Certificate() trust.StaffCertificate {
+	if v.site.cfg.Certificate == nil {
+		return trust.StaffCertificate{Source: trust.PlainHTTP}
+	}
+	return v.site.cfg.Certificate()
+}
+
+// CookieValue is "" for a cookie that the browser did not send.
+func (v *Visit) CookieValue(name string) string {
+	if c, err := v.Request.Cookie(name); err == nil {
+		return c.Value
+	}
+	return ""
+}
+
+// CookieName is the name of the session's cookie. The names of an area's own cookies begin with it.
+func (v *Visit) CookieName() string { return v.site.cookieName() }

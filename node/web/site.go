@@ -29,8 +29,8 @@ type Site struct {
 	outer http.Handler
 	ended chan struct{} // closed by Stop
 
-	settings map[string]func(*visit) (ui.Setting, error) // the state of each setting, by its address
-	tellLive func(v *visit, told string) (string, error) // nil: no page follows the cluster
+	settings map[string]func(*Visit) (ui.Setting, error) // the state of each setting, by its address
+	tellLive func(v *Visit, told string) (string, error) // nil: no page follows the cluster
 
 	public   *Site // the site at the public port; nil in that site itself
 	isPublic bool
@@ -55,7 +55,7 @@ func New(cfg Config) (*Site, error) {
 		cfg.Name = string(cfg.Balai)
 	}
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), pages: map[string]Route{}, ended: make(chan struct{})}
-	s.settings = map[string]func(*visit) (ui.Setting, error){}
+	s.settings = map[string]func(*Visit) (ui.Setting, error){}
 	var err error
 	if s.books, err = words.Open(cfg.Zone); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
@@ -115,7 +115,7 @@ func (s *Site) assets() error {
 		var joined []byte
 		if _, err := fs.Stat(files, name); err != nil {
 			if joined = joinedStyles(files, name); joined == nil {
-				visitOf(r).serve(w, r, func(*visit) error { return errNoPage }, routeKind{open: true})
+				visitOf(r).serve(w, r, func(*Visit) error { return ErrNoPage }, routeKind{open: true})
 				return
 			}
 		}
@@ -131,7 +131,7 @@ func (s *Site) assets() error {
 			encoding, suffix = "gzip", ".gz"
 		}
 		if packed, err := fs.ReadFile(files, name+suffix); err == nil && acceptsEncoding(r, encoding) {
-			h.Set("Content-Type", typeOf(name))
+			h.Set("Content-Type", MediaTypeOf(name))
 			h.Set("Content-Encoding", encoding)
 			_, _ = w.Write(packed) // fails only if the reader has gone
 			return

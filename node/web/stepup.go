@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
 
@@ -41,110 +42,110 @@ var stepUpActs = map[string]string{
 }
 
 // pendingActName is what the visitor is about to do, in words.
-func (v *visit) pendingActName() string {
-	step := cmp.Or(v.part("langkah"), v.r.PostForm.Get("langkah"))
-	about := v.whose
+func (v *Visit) pendingActName() string {
+	step := cmp.Or(v.Part("langkah"), v.Request.PostForm.Get("langkah"))
+	about := v.Subject
 	id, known := stepUpActs[v.route]
 	switch {
 	case known:
 		id = "again.act." + id
 	case step != "" && strings.HasPrefix(v.route, "POST /rujukan/{id}"):
 		id = "handoff.step." + step
-		if h, err := v.cfg.Handoffs.Get(v.ctx, v.by, casework.HandoffID(v.part("id"))); err == nil {
-			about = v.handoffSubject(h)
+		if h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, casework.HandoffID(v.Part("id"))); err == nil {
+			about = v.HandoffSubject(h)
 		}
-	case v.r.Method == http.MethodGet:
+	case v.Request.Method == http.MethodGet:
 		id = "again.act.see"
 	default:
 		id = "again.act.other"
 	}
 	if about == "" {
-		return v.t(id)
+		return v.T(id)
 	}
-	return v.t(id) + ": " + about
+	return v.T(id) + ": " + about
 }
 
-// askStepUp stores the request as a draft and leads to the page that asks for
+// AskStepUp stores the request as a draft and leads to the page that asks for
 // the password once more.
-func (v *visit) askStepUp() error {
+func (v *Visit) AskStepUp() error {
 	fields := url.Values{}
-	maps.Copy(fields, v.r.PostForm)
-	fields[fieldWay] = []string{v.r.Method, v.r.URL.RequestURI(), v.back()}
-	if v.sent != nil {
+	maps.Copy(fields, v.Request.PostForm)
+	fields[fieldWay] = []string{v.Request.Method, v.Request.URL.RequestURI(), v.back()}
+	if v.Upload != nil {
 		fields[fieldWay] = []string{http.MethodGet, v.back(), v.back()} // files are not kept
 	}
 	fields[fieldNamed] = []string{v.pendingActName()}
-	number := strings.ToLower(v.id)
-	if err := v.cfg.Cases.SaveDraft(v.ctx, v.by, pendingDraft+number, "", fields); err != nil {
+	number := strings.ToLower(v.RequestID)
+	if err := v.site.cfg.Cases.SaveDraft(v.Ctx, v.By, pendingDraft+number, "", fields); err != nil {
 		return err
 	}
-	return v.to("/masuk/ulang?" + fieldPending + "=" + number)
+	return v.Redirect("/masuk/ulang?" + fieldPending + "=" + number)
 }
 
 // pendingAct returns what a page that asks for the password is for; nothing if it was done.
-func (v *visit) pendingAct(number string) (way []string, fields url.Values, err error) {
+func (v *Visit) pendingAct(number string) (way []string, fields url.Values, err error) {
 	if number == "" || strings.Trim(number, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
 		return nil, nil, nil
 	}
-	d, err := v.cfg.Cases.Draft(v.ctx, v.by, pendingDraft+number, "")
+	d, err := v.site.cfg.Cases.Draft(v.Ctx, v.By, pendingDraft+number, "")
 	if way = d.Fields[fieldWay]; len(way) != 3 {
 		way = nil
 	}
 	return way, d.Fields, err
 }
 
-func (v *visit) againPage() error {
-	f := v.plain()
-	f.Set(fieldPending, v.query(fieldPending))
+func (v *Visit) againPage() error {
+	f := v.Form()
+	f.Set(fieldPending, v.Query(fieldPending))
 	return v.showStepUp(f)
 }
 
-func (v *visit) showStepUp(f *ui.Form) error {
+func (v *Visit) showStepUp(f *ui.Form) error {
 	way, fields, err := v.pendingAct(f.Value(fieldPending))
 	if err != nil {
 		return err
 	}
 	if way == nil {
-		return v.to("/")
+		return v.Redirect("/")
 	}
-	return v.show(ui.PageProps{Title: v.t("door.again"), Form: f}, againBody(f, fields.Get(fieldNamed), way[2]))
+	return v.Show(ui.PageProps{Title: v.T("door.again"), Form: f}, againBody(f, fields.Get(fieldNamed), way[2]))
 }
 
 // again checks the password and then does the act that was waiting for it.
-func (v *visit) again() error {
-	f := v.plain()
+func (v *Visit) again() error {
+	f := v.Form()
 	way, fields, err := v.pendingAct(f.Value(fieldPending))
 	if err != nil {
 		return err
 	}
 	if way == nil {
-		return v.to("/")
+		return v.Redirect("/")
 	}
-	err = v.cfg.Sessions.StepUp(v.ctx, v.cookie, access.SignIn{
+	err = v.site.cfg.Sessions.StepUp(v.Ctx, v.cookie, access.SignIn{
 		Password: f.Value("password"),
 		Code:     f.Trim("code"),
-		Source:   v.source(),
+		Source:   v.RemoteHost(),
 	})
 	switch {
 	case errors.Is(err, casework.Unknown), errors.Is(err, casework.TooMany), errors.Is(err, casework.Invalid):
-		f.Words = v.say(err)
+		f.Words = v.ErrorText(err)
 		return v.showStepUp(f)
 	case err != nil:
 		return err
 	}
-	if err := v.cfg.Cases.DropDraft(v.ctx, v.by, pendingDraft+f.Value(fieldPending), ""); err != nil {
+	if err := v.site.cfg.Cases.DropDraft(v.Ctx, v.By, pendingDraft+f.Value(fieldPending), ""); err != nil {
 		return err
 	}
-	to, err := url.ParseRequestURI(localPath(way[1]))
+	to, err := url.ParseRequestURI(paths.Local(way[1]))
 	if err != nil || way[0] != http.MethodPost {
-		return v.to(localPath(way[1]))
+		return v.Redirect(paths.Local(way[1]))
 	}
 	delete(fields, fieldWay)
 	delete(fields, fieldNamed)
-	r := v.r.Clone(v.r.Context())
+	r := v.Request.Clone(v.Request.Context())
 	r.URL, r.Form, r.PostForm, r.Body = to, nil, fields, http.NoBody
-	r.Header.Set("Referer", (&url.URL{Scheme: "http", Host: v.r.Host, Path: localPath(way[2])}).String())
+	r.Header.Set("Referer", (&url.URL{Scheme: "http", Host: v.Request.Host, Path: paths.Local(way[2])}).String())
 	v.route = ""
-	v.Site.route(v.w, r)
+	v.site.route(v.Response, r)
 	return nil
 }

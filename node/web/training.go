@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/training"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -26,10 +27,10 @@ const (
 // realPages are about the trainee's own account, so the real site serves them and all below them.
 var realPages = []string{"latihan", "masuk", "keluar", "tutup", "awal", "akun", "tampilan", "aset"}
 
-func (s *Site) trainingRoutes() {
-	s.page("GET /latihan", (*visit).trainingPage, "getTraining", casework.ReadStatus)
-	s.page("POST /latihan", (*visit).switchTraining, "switchTraining resetTraining", access.RunTraining)
-	s.page("POST /latihan/peran", (*visit).chooseTrainingRole, onlyPractice, noRight)
+func trainingRoutes(r router) {
+	r.Page("GET /latihan", (*Visit).trainingPage, "getTraining", casework.ReadStatus)
+	r.Page("POST /latihan", (*Visit).switchTraining, "switchTraining resetTraining", access.RunTraining)
+	r.Page("POST /latihan/peran", (*Visit).chooseTrainingRole, onlyPractice, NoRight)
 }
 
 func (s *Site) trainingCookie() string { return s.cookieName() + "-latihan" }
@@ -107,84 +108,87 @@ func (s *Site) formMark() string {
 
 // checkFormOrigin refuses a form that the other site drew. All tabs of a browser share the cookie, so
 // an old tab could put an invented person into the real register, or lose a real note in training.
-func (v *visit) checkFormOrigin() error {
-	sent := v.r.PostForm
+func (v *Visit) checkFormOrigin() error {
+	sent := v.Request.PostForm
 	foreign := func(form url.Values) bool {
-		return strings.HasPrefix(form.Get(fieldNumber), practiceMark) != v.cfg.Practice
+		return strings.HasPrefix(form.Get(FieldNumber), practiceMark) != v.Practice
 	}
-	if kept, _ := url.ParseQuery(sent.Get(fieldKept)); foreign(kept) {
-		sent.Del(fieldKept) // signing in would store it as a draft
+	if kept, _ := url.ParseQuery(sent.Get(FieldKept)); foreign(kept) {
+		sent.Del(FieldKept) // signing in would store it as a draft
 	}
-	if v.r.Method != http.MethodPost || !foreign(sent) || isRealPage(v.r.URL.Path) {
+	if v.Request.Method != http.MethodPost || !foreign(sent) || isRealPage(v.Request.URL.Path) {
 		return nil
 	}
 	sent.Del("_draf") // the error page would store it too
-	if v.cfg.Practice {
+	if v.Practice {
 		return casework.Conflict.Because("this form is from your real work, and you are in training now; leave the training and send it again")
 	}
 	return casework.Conflict.Because("this form is from the training, which you have left; nothing was stored")
 }
 
 // practises reports whether a page bears the marks of training.
-func (v *visit) practises() bool {
-	return v.cfg.Practice || (v.r.URL.Path == trainingPath || v.r.URL.Path == "/tampilan") && v.traineeRole(v.r) != ""
+func (v *Visit) practises() bool {
+	return v.Practice || (v.Request.URL.Path == trainingPath || v.Request.URL.Path == "/tampilan") && v.site.traineeRole(v.Request) != ""
 }
 
-func (v *visit) leaveTraining() {
-	if v.traineeRole(v.r) != "" {
-		v.sendCookie(v.trainingCookie(), "")
+func (v *Visit) leaveTraining() {
+	if v.site.traineeRole(v.Request) != "" {
+		v.SendCookie(v.site.trainingCookie(), "")
 	}
 }
 
-func (v *visit) trainingPage() error {
-	setting, err := v.cfg.Training.Setting(v.ctx, v.by)
+func (v *Visit) trainingPage() error {
+	setting, err := v.site.cfg.Training.Setting(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
-	f := v.plain()
+	f := v.Form()
 	f.Action = "/latihan/peran"
 	for _, role := range training.Roles {
-		if role == v.traineeRole(v.r) || f.Value("role") == "" && slices.Contains(v.by.Roles, role) {
+		if role == v.site.traineeRole(v.Request) || f.Value("role") == "" && slices.Contains(v.By.Roles, role) {
 			f.Set("role", string(role))
 		}
 	}
-	props := ui.PageProps{Title: v.t("training.title"), Lead: v.t("training.lead")}
-	return v.show(props, trainingBody(v, f, setting.On, v.options("role", stringsIn(training.Roles)...)))
+	props := ui.PageProps{Title: v.T("training.title"), Lead: v.T("training.lead")}
+	return v.Show(props, trainingBody(v, f, setting.On, v.Options("role", sliceutil.Strings(training.Roles)...)))
 }
 
-func (v *visit) switchTraining() (err error) {
-	step := v.plain().Value("langkah")
+func (v *Visit) switchTraining() (err error) {
+	step := v.Form().Value("langkah")
 	switch step {
 	case "reset":
-		err = v.cfg.Training.Reset(v.ctx, v.by)
+		err = v.site.cfg.Training.Reset(v.Ctx, v.By)
 	case "on", "off":
-		_, err = v.cfg.Training.Switch(v.ctx, v.by, training.Setting{On: step == "on"})
+		_, err = v.site.cfg.Training.Switch(v.Ctx, v.By, training.Setting{On: step == "on"})
 	default:
-		err = errNoPage
+		err = ErrNoPage
 	}
-	return v.pressed(err, trainingPath, v.t("training.done."+step))
+	return v.Pressed(err, trainingPath, v.T("training.done."+step))
 }
 
 // chooseTrainingRole enters the training, or leaves it if no role was sent.
-func (v *visit) chooseTrainingRole() error {
-	role := v.plain().Value("role")
+func (v *Visit) chooseTrainingRole() error {
+	role := v.Form().Value("role")
 	if role == "" {
 		v.leaveTraining()
-		return v.done(nil, "/", v.t("training.left"))
+		return v.Done("/", v.T("training.left"))
 	}
 	if !slices.Contains(training.Roles, casework.Role(role)) {
-		return errNoPage
+		return ErrNoPage
 	}
-	if _, err := v.cfg.Training.Ground(v.ctx); err != nil {
+	if _, err := v.site.cfg.Training.Ground(v.Ctx); err != nil {
 		return err
 	}
 	// It holds no secret, and the script of the offline form must be able to read it.
-	http.SetCookie(v.w, &http.Cookie{
-		Name:     v.trainingCookie(),
+	http.SetCookie(v.Response, &http.Cookie{
+		Name:     v.site.trainingCookie(),
 		Value:    role,
 		Path:     "/",
-		Secure:   v.cfg.Secure,
+		Secure:   v.Secure,
 		SameSite: http.SameSiteLaxMode,
 	})
-	return v.to("/")
+	return v.Redirect("/")
 }
+
+// TrainingCookie is the name of the cookie that says in which role a browser practises.
+func (v *Visit) TrainingCookie() string { return v.site.trainingCookie() }

@@ -15,7 +15,7 @@ import (
 )
 
 //go:noinline
-func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Component {
+func trainingBody(v *Visit, f *ui.Form, on bool, roles []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -33,22 +33,22 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if v.practises() && !on {
-			templ_7745c5c3_Err = ui.NextStep(v.t("training.off"), v.t("training.ended"), ui.PostTo(f.Action, v.t("training.leave")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(v.T("training.off"), v.T("training.ended"), ui.PostTo(f.Action, v.T("training.leave")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		} else if v.practises() {
-			templ_7745c5c3_Err = ui.NextStep(v.t("training.now"), v.code("role", f.Value("role")), ui.PostTo(f.Action, v.t("training.leave"))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(v.T("training.now"), v.Code("role", f.Value("role")), ui.PostTo(f.Action, v.T("training.leave"))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		} else if !on && v.may(access.RunTraining) {
-			templ_7745c5c3_Err = ui.NextStep(v.t("training.off"), v.t("training.invite"), ui.PostTo(trainingPath, v.t("training.switch.on"), "langkah", "on").Filled()).Render(ctx, templ_7745c5c3_Buffer)
+		} else if !on && v.May(access.RunTraining) {
+			templ_7745c5c3_Err = ui.NextStep(v.T("training.off"), v.T("training.invite"), ui.PostTo(trainingPath, v.T("training.switch.on"), "langkah", "on").Filled()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		} else if !on {
-			templ_7745c5c3_Err = ui.NextStep(v.t("training.off"), v.t("training.ask")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(v.T("training.off"), v.T("training.ask")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -78,13 +78,13 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.Select(f, "role", v.t("training.role"), roles, ui.FieldProps{Hint: v.t("training.role.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Select(f, "role", v.T("training.role"), roles, ui.FieldProps{Hint: v.T("training.role.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.SendForm(f, v.t("training.enter")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.SendForm(f, v.T("training.enter")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -110,7 +110,7 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var5 string
-				templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("training.about.apart"))
+				templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("training.about.apart"))
 				if templ_7745c5c3_Err != nil {
 					return templ.Error{Err: templ_7745c5c3_Err, FileName: `training.templ`, Line: 25, Col: 35}
 				}
@@ -123,7 +123,7 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var6 string
-				templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("training.about.shared"))
+				templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("training.about.shared"))
 				if templ_7745c5c3_Err != nil {
 					return templ.Error{Err: templ_7745c5c3_Err, FileName: `training.templ`, Line: 26, Col: 36}
 				}
@@ -136,7 +136,7 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var7 string
-				templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("training.about.alone"))
+				templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("training.about.alone"))
 				if templ_7745c5c3_Err != nil {
 					return templ.Error{Err: templ_7745c5c3_Err, FileName: `training.templ`, Line: 27, Col: 35}
 				}
@@ -150,11 +150,11 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Section(v.t("training.about")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Section(v.T("training.about")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if on && v.may(access.RunTraining) {
+			if on && v.May(access.RunTraining) {
 				templ_7745c5c3_Var8 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -172,7 +172,7 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var9 string
-					templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(v.t("training.manage.what"))
+					templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("training.manage.what"))
 					if templ_7745c5c3_Err != nil {
 						return templ.Error{Err: templ_7745c5c3_Err, FileName: `training.templ`, Line: 31, Col: 36}
 					}
@@ -196,11 +196,11 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = ui.Button(ui.PostTo(trainingPath, v.t("training.switch.reset"), "langkah", "reset")).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Button(ui.PostTo(trainingPath, v.T("training.switch.reset"), "langkah", "reset")).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Button(ui.PostTo(trainingPath, v.t("training.switch.off"), "langkah", "off").Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Button(ui.PostTo(trainingPath, v.T("training.switch.off"), "langkah", "off").Dangerous()).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -212,7 +212,7 @@ func trainingBody(v *visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.SidePanel(v.t("training.manage")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.SidePanel(v.T("training.manage")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -21,18 +21,18 @@ type written struct{ label, text string }
 var idIn = regexp.MustCompile(`[0-9a-f]{32}|-\d{4}-\d{2}`)
 
 // formKey names the form of a draft, whatever it is about, in the visitor's language.
-func (v *visit) formKey(draft string) string {
+func (v *Visit) formKey(draft string) string {
 	if draft == "" {
 		_, draft, _ = strings.Cut(v.route, " ")
 	}
-	return string(v.display.Lang) + " " + idIn.ReplaceAllString(draft, "")
+	return string(v.Lang) + " " + idIn.ReplaceAllString(draft, "")
 }
 
 // rememberTextLabels notes what a form calls its fields for text, so that an error page
 // can label what was typed.
-func (v *visit) rememberTextLabels(f *ui.Form) {
+func (v *Visit) rememberTextLabels(f *ui.Form) {
 	if f != nil && len(f.Texts()) > 0 {
-		v.texts.Store(v.formKey(f.Draft), f.Texts())
+		v.site.texts.Store(v.formKey(f.Draft), f.Texts())
 	}
 }
 
@@ -41,8 +41,8 @@ var secret = []string{"password", "again", "old", "code", "first", "link"}
 
 // writtenIn are the texts among sent fields. If nobody saw their form since the node
 // was started, they are those that look like text, the longest first.
-func (v *visit) writtenIn(draft string, fields map[string][]string) (out []written) {
-	known, found := v.texts.Load(v.formKey(draft))
+func (v *Visit) writtenIn(draft string, fields map[string][]string) (out []written) {
+	known, found := v.site.texts.Load(v.formKey(draft))
 	if found {
 		for _, f := range known.([]ui.TextField) {
 			if text := strings.TrimSpace(strings.Join(fields[f.Name], "\n")); text != "" && !slices.Contains(secret, f.Name) {
@@ -62,25 +62,25 @@ func (v *visit) writtenIn(draft string, fields map[string][]string) (out []writt
 }
 
 // typed are the texts that came with this request.
-func (v *visit) typed() []written {
-	if v.r.Method != http.MethodPost || !v.signedIn() || repeatable[v.route] {
+func (v *Visit) typed() []written {
+	if v.Request.Method != http.MethodPost || !v.SignedIn() || repeatable[v.route] {
 		return nil
 	}
-	return v.writtenIn(v.r.PostForm.Get("_draf"), v.r.PostForm)
+	return v.writtenIn(v.Request.PostForm.Get("_draf"), v.Request.PostForm)
 }
 
 // keepRefused keeps a refused form as its writer's draft and returns its page, or ""
 // if there is none.
-func (v *visit) keepRefused(why error) string {
-	sent := v.r.PostForm
-	if sent.Get("_draf") == "" || !v.signedIn() || repeatable[v.route] {
+func (v *Visit) keepRefused(why error) string {
+	sent := v.Request.PostForm
+	if sent.Get("_draf") == "" || !v.SignedIn() || repeatable[v.route] {
 		return ""
 	}
 	if errors.Is(why, casework.Conflict) {
 		sent.Del("_versi") // the writer has seen both texts and may now overwrite the newer one
 	}
-	if err := v.keepDraft(sent, v.back()); err != nil {
+	if err := v.KeepDraft(sent, v.back()); err != nil {
 		return ""
 	}
-	return draftPath(sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")))
+	return DraftPath(sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")))
 }

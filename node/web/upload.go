@@ -11,10 +11,10 @@ import (
 	"serasi/node/casework"
 )
 
-// sentFile is the file of a form as it comes in. The node streams it: a buffer would cost
+// Upload is the file of a form as it comes in. The node streams it: a buffer would cost
 // memory, and a temporary file would be unencrypted.
-type sentFile struct {
-	name string
+type Upload struct {
+	Name string
 	io.Reader
 	all io.Reader // also what is too large
 }
@@ -26,12 +26,12 @@ const maxUpload = 1 << 30
 // parse reads what was typed into a form, up to its file, which is the last field.
 // The file waits in v.sent for a handler that wants it: whoever is not let in has
 // sent it for nothing.
-func (v *visit) parse() error {
+func (v *Visit) parse() error {
 	var err error
-	if strings.HasPrefix(v.r.Header.Get("Content-Type"), "multipart/") {
+	if strings.HasPrefix(v.Request.Header.Get("Content-Type"), "multipart/") {
 		err = v.parseParts()
 	} else {
-		err = v.r.ParseForm()
+		err = v.Request.ParseForm()
 	}
 	var large *http.MaxBytesError
 	switch {
@@ -40,7 +40,7 @@ func (v *visit) parse() error {
 	case err != nil:
 		return casework.Invalid.Because("what was sent is no form")
 	}
-	for name, values := range v.r.PostForm {
+	for name, values := range v.Request.PostForm {
 		for i, s := range values {
 			if !slices.Contains(secretFields, name) {
 				values[i] = casework.StripInvisible(s)
@@ -55,12 +55,12 @@ var secretFields = []string{"password", "again", "old"}
 
 var errLarge = casework.Invalid.Because("what was sent is too large")
 
-func (v *visit) parseParts() error {
-	parts, err := v.r.MultipartReader()
+func (v *Visit) parseParts() error {
+	parts, err := v.Request.MultipartReader()
 	if err != nil {
 		return err
 	}
-	v.r.PostForm = url.Values{}
+	v.Request.PostForm = url.Values{}
 	for left := int64(maxForm); ; {
 		part, err := parts.NextPart()
 		if errors.Is(err, io.EOF) {
@@ -70,7 +70,7 @@ func (v *visit) parseParts() error {
 			return err
 		}
 		if part.FileName() != "" {
-			v.sent = &sentFile{part.FileName(), &limitedUpload{Reader: part}, part}
+			v.Upload = &Upload{part.FileName(), &limitedUpload{Reader: part}, part}
 			return nil
 		}
 		text, err := io.ReadAll(io.LimitReader(part, left+1))
@@ -80,7 +80,7 @@ func (v *visit) parseParts() error {
 		if left -= int64(len(text)); left < 0 {
 			return errLarge
 		}
-		v.r.PostForm.Add(part.FormName(), string(text))
+		v.Request.PostForm.Add(part.FormName(), string(text))
 	}
 }
 
@@ -101,10 +101,18 @@ func (s *limitedUpload) Read(b []byte) (int, error) {
 
 // drainUpload takes the rest of a file that nobody wanted: a browser that is still
 // sending does not show the answer.
-func (v *visit) drainUpload() {
-	if v.sent != nil && v.signedIn() {
-		_, _ = io.Copy(io.Discard, v.sent) // for the digest of a form that is sent twice
-		_, _ = io.Copy(io.Discard, v.sent.all)
-		v.sent = nil
+func (v *Visit) drainUpload() {
+	if v.Upload != nil && v.SignedIn() {
+		_, _ = io.Copy(io.Discard, v.Upload) // for the digest of a form that is sent twice
+		_, _ = io.Copy(io.Discard, v.Upload.all)
+		v.Upload = nil
 	}
+}
+
+// SentFile is the file of the form that was sent as a plain reader, or nil.
+func (v *Visit) SentFile() io.Reader {
+	if v.Upload == nil {
+		return nil
+	}
+	return v.Upload
 }

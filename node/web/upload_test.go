@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/web/internal/webtest"
 )
 
 // fileForm is a form with a file of so many bytes.
@@ -45,13 +46,13 @@ func (c *counted) Read(b []byte) (int, error) {
 }
 
 func TestFilesOfStrangersAreNotRead(t *testing.T) {
-	w := newCaseWorld(t)
+	w := webtest.NewCaseWorld(t)
 	body, media := fileForm(t, casework.MaxDocument, "_draf", "note", "_kasus", "c1", "text", "Ibu datang pagi")
 	sent := &counted{Reader: body}
-	req := httptest.NewRequest(http.MethodPost, w.at+"/dokumen", sent)
+	req := httptest.NewRequest(http.MethodPost, w.At+"/dokumen", sent)
 	req.Header.Set("Content-Type", media)
 	got := httptest.NewRecorder()
-	w.srv.Config.Handler.ServeHTTP(got, req)
+	w.Server.Config.Handler.ServeHTTP(got, req)
 	if got.Code != http.StatusUnauthorized || sent.n > 64<<10 {
 		t.Errorf("answered %d after %d bytes", got.Code, sent.n)
 	}
@@ -61,17 +62,17 @@ func TestFilesOfStrangersAreNotRead(t *testing.T) {
 }
 
 func TestNoFormLiesOnTheDisk(t *testing.T) {
-	w := newCaseWorld(t)
+	w := webtest.NewCaseWorld(t)
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
 	for size, want := range map[int]int{casework.MaxDocument: http.StatusOK, casework.MaxDocument + 10<<10: http.StatusUnprocessableEntity} {
 		body, media := fileForm(t, size, "kind", "letter", "title", "Surat")
-		req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, w.srv.URL+w.at+"/dokumen", body)
+		req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, w.Server.URL+w.At+"/dokumen", body)
 		if err != nil {
 			t.Fatal(err)
 		}
 		req.Header.Set("Content-Type", media)
-		if a := w.do(req); a.StatusCode != want {
+		if a := w.Do(req); a.StatusCode != want {
 			t.Errorf("a file of %d bytes: %d", size, a.StatusCode)
 		}
 	}
@@ -84,7 +85,7 @@ func TestNoFormLiesOnTheDisk(t *testing.T) {
 var spools = regexp.MustCompile(`\.(ParseMultipartForm|FormFile|FormValue|PostFormValue)\(`)
 
 func TestNobodySpools(t *testing.T) {
-	for _, pattern := range []string{"*.go", "*/*.go", "../api/*.go"} {
+	for _, pattern := range []string{"*.go", "*/*.go", "internal/*/*.go", "../api/*.go"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) < 20 {
 			t.Fatalf("%d files, %v", len(files), err)
@@ -102,10 +103,10 @@ func TestNobodySpools(t *testing.T) {
 }
 
 func TestAFileThatIsTooLargeLosesNoText(t *testing.T) {
-	w := newCaseWorld(t)
+	w := webtest.NewCaseWorld(t)
 	body, media := fileForm(t, casework.MaxDocument+1<<20, "kind", "letter", "title", "Surat dari desa")
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, w.srv.URL+w.at+"/dokumen", body)
-	w.ok(err)
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, w.Server.URL+w.At+"/dokumen", body)
+	w.OK(err)
 	req.Header.Set("Content-Type", media)
-	w.see(w.do(req), `role="alert"`, "25 M", `value="Surat dari desa"`)
+	w.See(w.Do(req), `role="alert"`, "25 M", `value="Surat dari desa"`)
 }

@@ -4,12 +4,11 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
+	"crypto/rand"
+	"log/slog"
 	"net"
 	"net/http"
-	"net/url"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -21,37 +20,62 @@ import (
 	"serasi/node/web/words"
 )
 
-// visit is one request of somebody: who it is, how they want the pages, and
-// what was sent. A handler is a method of it.
-type visit struct {
-	*Site
-	w       http.ResponseWriter
-	r       *http.Request
-	ctx     context.Context // with the words of the visitor's language
-	by      casework.Actor
-	session access.Session
-	cookie  string // of a valid session
-	shared  bool   // it came under the name that all balai had once
-	display casework.Display
-	id      string // number of the event
-	route   string
-	led     string // where the answer leads to
-	stored  bool   // what was typed into a form with a draft is stored
-	fresh   bool   // the page shows what was just made, and is shown this once
-	made    []byte // that page
-	whose   string // person and number of the case that this page is about
-	alert   string // what must be known at once about that person
-	under   string // the address that the menu marks, if it is not this page's own
-	sent    *sentFile
+// A Visit is one request for a page: who asks, how they want the pages, and what was sent. It gives
+// a handler no service; the visit type of each area embeds it and adds those.
+type Visit struct {
+	Ctx       context.Context // with the words of the visitor's language
+	By        casework.Actor  // empty unless a member of staff is signed in
+	Lang      casework.Language
+	Request   *http.Request
+	Response  http.ResponseWriter
+	RequestID string  // stands in the log and on an error page
+	Upload    *Upload // the file of the form that was sent, or nil
 
-	framed   *caseFile // the case of this page, once it is read
-	casePart string    // see showInCase
+	// The site, as Config describes it.
+	Balai      casework.BalaiCode
+	SiteName   string
+	Zone       *time.Location
+	Log        *slog.Logger
+	Secure     bool
+	Practice   bool
+	PublicPort bool
 
-	drawnAt time.Time // all lines of a page count from this one moment
+	// A handler may set these before it answers.
+	Subject    string // person and number of the case that this page is about
+	MenuPath   string // the address that the menu marks, if it is not this page's own
+	ShownOnce  bool   // the page shows what was just made, and is shown this once
+	FormStored bool   // what was typed into a form with a draft is stored
+
+	site     *Site
+	session  access.Session
+	cookie   string // of a valid session
+	shared   bool   // it came under the name that all balai had once
+	display  casework.Display
+	route    string
+	led      string    // where the answer leads to
+	made     []byte    // the page that is ShownOnce
+	alert    string    // what must be known at once about the Subject
+	framed   *CaseFile // the case of this page, once it is read
+	casePart string    // see ShowInCase
+	drawnAt  time.Time // all lines of a page count from this one moment
+}
+
+func (s *Site) newVisit() *Visit {
+	return &Visit{
+		RequestID:  strings.ToUpper(rand.Text()[:8]),
+		Balai:      s.cfg.Balai,
+		SiteName:   s.cfg.Name,
+		Zone:       s.cfg.Zone,
+		Log:        s.cfg.Log,
+		Secure:     s.cfg.Secure,
+		Practice:   s.cfg.Practice,
+		PublicPort: s.isPublic,
+		site:       s,
+	}
 }
 
 // serve lets the visitor in, runs a page, and shows its error if it has one.
-func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) error, k routeKind) {
+func (v *Visit) serve(w http.ResponseWriter, r *http.Request, p func(*Visit) error, k routeKind) {
 	span := cmp.Or(k.span, pageTime)
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
@@ -59,8 +83,9 @@ func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) err
 		ctx, cancel = context.WithTimeout(ctx, span)
 		defer cancel()
 	}
-	v.w, v.r, v.display = w, r, v.displayOf(r)
-	v.ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.books[v.display.Lang]), v.now()), v.opens)
+	v.Response, v.Request, v.display = w, r, v.site.displayOf(r)
+	v.Lang = v.display.Lang
+	v.Ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.site.books[v.Lang]), v.Now()), v.Opens)
 	err := v.enter(k)
 	if err == nil {
 		err = v.once(p)
@@ -72,14 +97,14 @@ func (v *visit) serve(w http.ResponseWriter, r *http.Request, p func(*visit) err
 
 // enter finds out who is asking, and reads what was typed. A file is for those who
 // were let in: see parse.
-func (v *visit) enter(k routeKind) error {
+func (v *Visit) enter(k routeKind) error {
 	refused := v.identify(k)
 	limit := k.body
-	if limit == 0 || refused != nil || !strings.HasPrefix(v.r.Header.Get("Content-Type"), "multipart/") {
+	if limit == 0 || refused != nil || !strings.HasPrefix(v.Request.Header.Get("Content-Type"), "multipart/") {
 		limit = maxForm
 	}
-	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, limit)
-	if v.r.Method == http.MethodPost && v.r.PostForm == nil {
+	v.Request.Body = http.MaxBytesReader(v.Response, v.Request.Body, limit)
+	if v.Request.Method == http.MethodPost && v.Request.PostForm == nil {
 		if err := v.parse(); err != nil && refused == nil {
 			return err
 		}
@@ -88,10 +113,10 @@ func (v *visit) enter(k routeKind) error {
 }
 
 // identify returns nil if the visitor may have pages of kind k.
-func (v *visit) identify(k routeKind) error {
-	if v.isPublic { // a browser sends the cookies of staff to every port of a host
+func (v *Visit) identify(k routeKind) error {
+	if v.PublicPort { // a browser sends the cookies of staff to every port of a host
 		if !k.open {
-			return errNoPage
+			return ErrNoPage
 		}
 		return nil
 	}
@@ -108,17 +133,17 @@ func (v *visit) identify(k routeKind) error {
 		v.session = s
 		v.useDisplay(s.Display)
 	default:
-		v.by, v.session = by, s
-		v.by.Via = "web"
+		v.By, v.session = by, s
+		v.By.Via = "web"
 		v.useDisplay(s.Display)
-		if s.Enrol && !k.open && !strings.HasPrefix(v.r.URL.Path, "/akun") {
+		if s.Enrol && !k.open && !strings.HasPrefix(v.Request.URL.Path, "/akun") {
 			return errEnrol
 		}
-		if s.PasswordExpired && !k.open && !strings.HasPrefix(v.r.URL.Path, "/akun") {
+		if s.PasswordExpired && !k.open && !strings.HasPrefix(v.Request.URL.Path, "/akun") {
 			return access.ErrPasswordExpired
 		}
 	}
-	if v.by.User == "" && !k.open {
+	if v.By.User == "" && !k.open {
 		return errNobody
 	}
 	return nil
@@ -130,198 +155,95 @@ var (
 	errLocked = casework.Unknown.Because("the session is locked; prove who you are")
 )
 
-// signedIn reports whether the visitor is signed in.
-func (v *visit) signedIn() bool { return v.by.User != "" }
+// SignedIn reports whether the visitor is signed in.
+func (v *Visit) SignedIn() bool { return v.By.User != "" }
 
-// may reports whether the visitor may ever do act.
-func (v *visit) may(act casework.Action) bool { return v.signedIn() && v.cfg.Allowed(v.by, act) }
+// May reports whether the visitor may ever do act.
+func (v *Visit) May(act casework.Action) bool { return v.SignedIn() && v.site.cfg.Allowed(v.By, act) }
 
-// t and n are texts in the visitor's language.
-func (v *visit) t(id string, pairs ...any) string        { return words.T(v.ctx, id, pairs...) }
-func (v *visit) n(id string, n int, pairs ...any) string { return words.N(v.ctx, id, n, pairs...) }
+// T and N are texts in the visitor's language.
+func (v *Visit) T(id string, pairs ...any) string        { return words.T(v.Ctx, id, pairs...) }
+func (v *Visit) N(id string, n int, pairs ...any) string { return words.N(v.Ctx, id, n, pairs...) }
 
-// tOf is a text about one value. Without the value it is "", which the parts of a page leave out.
-func (v *visit) tOf(id, name, value string) string {
+// TOf is a text about one value. Without the value it is "", which the parts of a page leave out.
+func (v *Visit) TOf(id, name, value string) string {
 	if value == "" {
 		return ""
 	}
-	return v.t(id, name, value)
+	return v.T(id, name, value)
 }
 
-// warnIf logs an error that the page can do without.
-func (v *visit) warnIf(err error, what string) {
+// WarnIf logs an error that the page can do without.
+func (v *Visit) WarnIf(err error, what string) {
 	if err != nil {
-		v.cfg.Log.Warn(what, "request", v.id, "err", err)
+		v.Log.Warn(what, "request", v.RequestID, "err", err)
 	}
 }
 
-// now is the time of the node.
-func (v *visit) now() time.Time {
+// Now is the time of the node.
+func (v *Visit) Now() time.Time {
 	if !v.drawnAt.IsZero() {
 		return v.drawnAt
 	}
-	return v.cfg.Clock()
+	return v.site.cfg.Clock()
 }
 
-// part is a part of the address: {id} of the pattern.
-func (v *visit) part(name string) string { return v.r.PathValue(name) }
+// Part is a part of the address: {id} of the pattern.
+func (v *Visit) Part(name string) string { return v.Request.PathValue(name) }
 
-// caseID is the {id} of the address.
-func (v *visit) caseID() casework.CaseID { return casework.CaseID(v.r.PathValue("id")) }
+// CaseID is the {id} of the address.
+func (v *Visit) CaseID() casework.CaseID { return casework.CaseID(v.Request.PathValue("id")) }
 
-// query is a field of a plain GET form.
-func (v *visit) query(name string) string {
-	return strings.TrimSpace(casework.StripInvisible(v.r.URL.Query().Get(name)))
+// Query is a field of a plain GET form.
+func (v *Visit) Query(name string) string {
+	return strings.TrimSpace(casework.StripInvisible(v.Request.URL.Query().Get(name)))
 }
 
-// version is what a form was made from: its hidden field "_versi".
-func (v *visit) version() uint64 {
-	n, err := strconv.ParseUint(v.r.PostForm.Get("_versi"), 10, 64)
-	if err != nil {
-		return 0
-	}
-	return n
-}
-
-// formVersion is the version that a form is made from. A draft keeps the version that it
-// began with, so that its writer sees later changes before overwriting them.
-func (v *visit) formVersion(f *ui.Form, now uint64) string {
-	if f.Found && f.Value("_versi") != "" {
-		return f.Value("_versi")
-	}
-	return strconv.FormatUint(now, 10)
-}
-
-// form returns the form of this page: what was sent, else the draft that is
-// kept under name, else nothing. id is the case it is about, if it is known.
-func (v *visit) form(name string, id casework.CaseID) *ui.Form {
-	f := v.plain()
-	f.Draft, f.Case = name, id
-	if v.r.Method == http.MethodPost || !v.signedIn() {
-		return f
-	}
-	d, err := v.cfg.Cases.Draft(v.ctx, v.by, name, id)
-	if err != nil && !errors.Is(err, casework.NotFound) && !errors.Is(err, casework.Forbidden) {
-		v.cfg.Log.Warn("a draft could not be read", "request", v.id, "err", err)
-	}
-	for field, values := range d.Fields {
-		// What the page itself decides, by its address or its state, was decided
-		// after the draft.
-		if !strings.HasPrefix(field, "_") || field == "_versi" {
-			f.Values[field], f.Found = values, true
-		}
-	}
-	return f
-}
-
-// plain is a form without a draft.
-func (v *visit) plain() *ui.Form {
-	f := ui.NewForm(nil)
-	if v.r.Method == http.MethodPost {
-		f.Values = v.r.PostForm
-	}
-	f.Action = v.r.URL.Path
-	return f
-}
-
-// faults are the fields that err names. For a choice it does not list the allowed codes:
-// they mean nothing to people, and the page shows the options.
-func (v *visit) faults(err error) []casework.Fault {
-	said := casework.SayFaults(v.display.Lang, err)
-	for i, f := range casework.Faults(err) {
-		if f.OneOf() {
-			said[i].Words = v.t("ui.chooseone")
-		}
-	}
-	return said
-}
-
-// markFaults reports whether err is about what was typed, and puts it at the fields.
-// The page is then shown again.
-func (v *visit) markFaults(f *ui.Form, err error) bool {
-	if !errors.Is(err, casework.Invalid) {
-		return false
-	}
-	f.Faults = v.faults(err)
-	if len(f.Faults) == 0 {
-		f.Words = v.say(err)
-	}
-	return f.Bad()
-}
-
-// showFaults shows a form again if err is about what was typed, and otherwise returns err.
-func (v *visit) showFaults(f *ui.Form, err error, show func(*ui.Form) error) error {
-	if v.markFaults(f, err) {
-		return show(f)
-	}
-	return err
-}
-
-// finish ends the handler of a form: it shows the form again with its faults, or is done.
-func (v *visit) finish(f *ui.Form, err error, show func(*ui.Form) error, path, told string) error {
-	if err != nil {
-		return v.showFaults(f, err, show)
-	}
-	return v.done(f, path, told)
-}
-
-// pressed is finish for a button, which has no fields to mend.
-func (v *visit) pressed(err error, path, told string) error {
-	if err != nil {
-		return err
-	}
-	return v.done(nil, path, told)
-}
-
-// unfilled is the handler of a page whose form starts empty.
-func unfilled[V interface{ plain() *ui.Form }](show func(V, *ui.Form) error) func(V) error {
-	return func(v V) error { return show(v, v.plain()) }
-}
-
-// show writes a page: 200, or 422 if its form must be mended.
-func (v *visit) show(p ui.PageProps, body templ.Component) error {
+// Show writes a page: 200, or 422 if its form must be mended.
+func (v *Visit) Show(p ui.PageProps, body templ.Component) error {
 	status := http.StatusOK
 	if p.Form.Bad() {
 		status = http.StatusUnprocessableEntity
 	}
-	return v.write(status, p, body)
+	return v.ShowStatus(status, p, body)
 }
 
-// present is show for a page whose last read may have failed.
-func (v *visit) present(err error, p ui.PageProps, body templ.Component) error {
+// Present is show for a page whose last read may have failed.
+func (v *Visit) Present(err error, p ui.PageProps, body templ.Component) error {
 	if err != nil {
 		return err
 	}
-	return v.show(p, body)
+	return v.Show(p, body)
 }
 
 // caseNumberInWhose finds the only part of visit.whose that a title may hold: it tells
 // tabs apart, and the history of a shared computer keeps no name.
 var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$| · )`)
 
-func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
-	v.drawnAt, p.Practice = v.cfg.Clock(), v.practises()
-	p.Public, p.Help = v.isPublic, v.helpForPage()
-	p.Look, p.Balai, p.Style, p.Script = v.display, v.cfg.Name, styleFile, scriptFile
-	if v.r.Method == http.MethodGet {
-		p.Here = v.r.URL.Path
+// ShowStatus is Show with an HTTP status of the caller's choice.
+func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) error {
+	v.drawnAt, p.Practice = v.site.cfg.Clock(), v.practises()
+	p.Public, p.Help = v.PublicPort, v.helpForPage()
+	p.Look, p.Balai, p.Style, p.Script = v.display, v.SiteName, styleFile, scriptFile
+	if v.Request.Method == http.MethodGet {
+		p.Here = v.Request.URL.Path
 	}
 	var inner, page bytes.Buffer // the fields tell their labels to the summary above them
 	frame := v.frame(p)
-	ctx := ui.WithSubject(v.ctx, strings.TrimPrefix(v.whose, p.Head+" · "), v.alert) // the head of a case is the name
+	ctx := ui.WithSubject(v.Ctx, strings.TrimPrefix(v.Subject, p.Head+" · "), v.alert) // the head of a case is the name
 	if frame != nil {
-		p.Frame, p.OwnHead, ctx = frame, p.OwnHead || v.isTab(), ui.InFrame(v.ctx)
+		p.Frame, p.OwnHead, ctx = frame, p.OwnHead || v.isTab(), ui.InFrame(v.Ctx)
 	}
-	if number := caseNumberInWhose.FindStringSubmatch(v.whose); number != nil && !strings.Contains(p.Title, number[1]) {
+	if number := caseNumberInWhose.FindStringSubmatch(v.Subject); number != nil && !strings.Contains(p.Title, number[1]) {
 		p.Title, p.Head = words.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
 	}
-	if v.signedIn() {
-		p.User, p.Live = v.by.Name, true
+	if v.SignedIn() {
+		p.User, p.Live = v.By.Name, true
 		v.drawMenu(&p)
-		if !v.cfg.Practice { // the script would touch what this browser keeps for the real balai
-			p.Account = string(v.by.User)
+		if !v.Practice { // the script would touch what this browser keeps for the real balai
+			p.Account = string(v.By.User)
 		}
-		if flash, err := v.cfg.Sessions.Pop(v.ctx, v.cookie, "flash"); err == nil {
+		if flash, err := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, "flash"); err == nil {
 			p.Flash = flash
 		}
 	}
@@ -333,71 +255,51 @@ func (v *visit) write(status int, p ui.PageProps, body templ.Component) error {
 	}
 	v.drainUpload()
 	v.rememberTextLabels(p.Form)
-	whole := v.numberForms(withParts(page.Bytes()))
-	if v.fresh {
+	whole := v.site.numberForms(withParts(page.Bytes()))
+	if v.ShownOnce {
 		v.made = whole
 	}
-	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	v.w.WriteHeader(status)
-	_, _ = v.w.Write(whole) // fails only if the reader has gone
+	v.Response.Header().Set("Content-Type", "text/html; charset=utf-8")
+	v.Response.WriteHeader(status)
+	_, _ = v.Response.Write(whole) // fails only if the reader has gone
 	return nil
 }
 
-// to redirects after a form was sent.
-func (v *visit) to(path string) error {
+// Redirect redirects after a form was sent.
+func (v *Visit) Redirect(path string) error {
 	v.drainUpload()
 	v.led = path
-	http.Redirect(v.w, v.r, path, http.StatusSeeOther)
+	http.Redirect(v.Response, v.Request, path, http.StatusSeeOther)
 	return nil
 }
 
-// done drops the draft of a form and leads on to a page, which tells once what
-// was done. f may be nil.
-func (v *visit) done(f *ui.Form, path, told string) error {
-	if f != nil && f.Draft != "" && v.signedIn() {
-		v.stored = !f.Values.Has("_versi") // else a stale edit is noticed
-		v.warnIf(v.cfg.Cases.DropDraft(v.ctx, v.by, f.Draft, f.Case), "a draft could not be dropped")
-	}
-	v.tell(told)
-	return v.to(path)
-}
-
-// tell keeps words for the next page.
-func (v *visit) tell(told string) {
+// Flash keeps words for the next page.
+func (v *Visit) Flash(told string) {
 	if told != "" && v.cookie != "" {
-		v.warnIf(v.cfg.Sessions.Put(v.ctx, v.cookie, "flash", told), "a notice could not be kept")
+		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, "flash", told), "a notice could not be kept")
 	}
 }
 
-// source is where the visitor comes from, for throttling sign-ins.
-func (v *visit) source() string {
-	host, _, err := net.SplitHostPort(v.r.RemoteAddr)
+// RemoteHost is where the visitor comes from, for throttling sign-ins.
+func (v *Visit) RemoteHost() string {
+	host, _, err := net.SplitHostPort(v.Request.RemoteAddr)
 	if err != nil {
-		return v.r.RemoteAddr
+		return v.Request.RemoteAddr
 	}
 	return host
 }
 
-// localPath returns path if it leads to a page of ours, else "/".
-func localPath(path string) string {
-	u, err := url.Parse(path)
-	if err != nil || u.Host != "" || u.Scheme != "" || !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") || strings.ContainsAny(path, "\\\r\n") {
-		return "/"
-	}
-	return path
-}
-
-// say is what the visitor may read of an error.
-func (v *visit) say(err error) string {
-	_, said := casework.Say(v.display.Lang, err)
+// ErrorText is what the visitor may read of an error.
+func (v *Visit) ErrorText(err error) string {
+	_, said := casework.Say(v.Lang, err)
 	return said
 }
 
-// showWall writes the page of a wall display, which has no frame.
-func (v *visit) showWall(wall templ.Component) error {
+// ShowWall writes the page of a wall display, which has no frame.
+func (v *Visit) ShowWall(wall templ.Component) error {
 	var page bytes.Buffer
-	if err := ui.WriteWallPage(v.ctx, &page, styleFile, v.practises(), wall); err != nil {
+	if err := ui.WriteWallPage(v.Ctx, &page, styleFile, v.practises(), wall); err != nil {
 		return err
 	}
-	return v.sendBytes("text/html; charset=utf-8", withParts(page.Bytes()))
+	return v.SendBytes("text/html; charset=utf-8", withParts(page.Bytes()))
 }

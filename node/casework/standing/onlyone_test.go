@@ -23,12 +23,12 @@ var ownAnswers = []struct {
 		regexp.MustCompile(`(len\(|range |ContainsFunc\(|Concat\()\*?[\w.]+\.(Secrecy|Cleared|Assessed)\b`),
 		"len(c.Secrecy) > 0", "standing.Secret, or NeedsGrant and OpensTo of the case",
 		[]string{
-			"casework/intake.go", "web/duty.go", "web/gone.templ", // they edit the groups
+			"casework/intake.go", "web/casefile/duty.go", "web/privacy/caseaccess.templ", // they edit the groups
 			"caseload/sharedpersons.go", // a migration
 			"caseload/dropped.go",       // it lists the fields that an older release drops
 			// Forms, and what partners and visitors say before there is a case.
 			"casework/forms/form.go", "counter/arrive.go", "district/desk.go", "district/register.go", "waits/ofdistrict.go",
-			"fhir/secrecy.go", "inbox/sources.go", "web/inbound.go", "web/inbound.templ",
+			"fhir/secrecy.go", "inbox/sources.go", "web/partners/inbound.go", "web/partners/inbound.templ",
 		},
 	},
 	{
@@ -37,7 +37,7 @@ var ownAnswers = []struct {
 		[]string{
 			// The head's decision about the groups: its errand, its form and its check.
 			"casework/doubts.go", "casework/intake.go", "casework/forms/secrecy.go", "caseload/edit.go", "caseload/read.go",
-			"waits/ofcase.go", "waits/read.go", "waits/shown.go", "web/duty.go", "web/gone.templ",
+			"waits/ofcase.go", "waits/read.go", "waits/shown.go", "web/casefile/duty.go", "web/privacy/caseaccess.templ",
 			"casework/episodes.go", "caseload/sharedpersons.go", // whose claims a case shows
 			"casework/referral/handoff.go", // the offer of an older release names no groups
 		},

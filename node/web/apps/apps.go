@@ -16,21 +16,19 @@ import (
 const listPath = "/aplikasi"
 
 // Pages returns the pages of room. publicURL is "" while the public port is closed.
-func Pages(room *partnerapp.Service, publicURL func() string, parts ...Part) (s web.Section) {
-	page := func(pattern string, p func(*visit) error, calls string) {
-		s.Page(pattern, func(v web.Visit) error { return p(&visit{v, room, publicURL(), parts}) }, calls, partnerapp.Right)
-	}
-	page("GET /aplikasi", (*visit).listPage, "listApps")
-	page("POST /aplikasi", (*visit).switchOpenData, "setOpenData")
-	page("GET /mitra/{mitra}/aplikasi", func(v *visit) error { return v.showApp(v.Form()) }, "getApp")
-	page("POST /mitra/{mitra}/aplikasi", (*visit).act, "setAppTerms addAppToken switchAppOff revokeAppToken")
-	s.Setting(listPath, func(v web.Visit) (ui.Setting, error) { return (&visit{Visit: v, room: room}).setting() })
-	return s
+func Pages(room *partnerapp.Service, publicURL func() string, parts ...Part) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room, publicURL(), parts} })
+	r.Page("GET /aplikasi", (*visit).listPage, "listApps", partnerapp.Right)
+	r.Page("POST /aplikasi", (*visit).switchOpenData, "setOpenData", partnerapp.Right)
+	r.Page("GET /mitra/{mitra}/aplikasi", func(v *visit) error { return v.showApp(v.Form()) }, "getApp", partnerapp.Right)
+	r.Page("POST /mitra/{mitra}/aplikasi", (*visit).act, "setAppTerms addAppToken switchAppOff revokeAppToken", partnerapp.Right)
+	r.Setting(listPath, (*visit).setting)
+	return r.Section()
 }
 
 // visit is a request, and the one room that these pages reach.
 type visit struct {
-	web.Visit
+	*web.Visit
 	room   *partnerapp.Service
 	public string
 	parts  []Part

@@ -18,7 +18,7 @@ import (
 
 // A Part is what another room shows on the page of a program, such as the address and the log of its webhook. It
 // may return nil. Its forms go to pages of that room.
-type Part func(web.Visit, partnerapp.App) (templ.Component, error)
+type Part func(*web.Visit, partnerapp.App) (templ.Component, error)
 
 func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
 	var drawn []templ.Component

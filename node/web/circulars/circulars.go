@@ -18,33 +18,34 @@ import (
 const path = "/edaran"
 
 // Pages returns the pages of the circulars of room.
-func Pages(room *circular.Service) (s web.Section) {
-	s.Page("GET "+path, func(v web.Visit) error {
-		all, err := room.List(v.Ctx, v.By)
+func Pages(room *circular.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET "+path, func(v *visit) error {
+		all, err := v.room.List(v.Ctx, v.By)
 		if err != nil {
 			return err
 		}
-		return v.Show(ui.PageProps{Title: v.T("circular.title"), Lead: v.T("circular.about")}, listBody(v, all))
+		return v.Show(ui.PageProps{Title: v.T("circular.title"), Lead: v.T("circular.about")}, listBody(v.Visit, all))
 	}, "listCirculars", casework.ReadStatus)
-	s.Page("GET "+path+"/{edaran}", func(v web.Visit) error {
-		c, err := room.Get(v.Ctx, v.By, v.Part("edaran"))
+	r.Page("GET "+path+"/{edaran}", func(v *visit) error {
+		c, err := v.room.Get(v.Ctx, v.By, v.Part("edaran"))
 		switch {
 		case err != nil:
 			return err
 		case v.Query("unduh") != "":
 			return v.SendFile(fileName(c.Circular), "application/octet-stream", c.File)
 		case v.Query("petugas") != "":
-			all, err := room.ToSign(v.Ctx, v.By)
+			all, err := v.room.ToSign(v.Ctx, v.By)
 			if err != nil {
 				return err
 			}
-			return sendPaper(v, circular.Paper{Federation: all.Council.Federation, Text: c.Signed, File: c.File})
+			return sendPaper(v.Visit, circular.Paper{Federation: all.Council.Federation, Text: c.Signed, File: c.File})
 		}
-		return v.Show(ui.PageProps{Title: v.T("circular.one"), Head: c.Title, Lead: subject(v, c.Circular)}, oneBody(v, c))
+		return v.Show(ui.PageProps{Title: v.T("circular.one"), Head: c.Title, Lead: subject(v.Visit, c.Circular)}, oneBody(v.Visit, c))
 	}, "getCircular", casework.ReadStatus)
-	signingPages(&s, room)
-	s.Setting(path, func(v web.Visit) (ui.Setting, error) {
-		all, err := room.List(v.Ctx, v.By)
+	signingPages(r)
+	r.Setting(path, func(v *visit) (ui.Setting, error) {
+		all, err := v.room.List(v.Ctx, v.By)
 		switch n := len(inState(all, circular.Published)); {
 		case len(inState(all, circular.Unreadable)) > 0:
 			return ui.Setting{State: v.T("circular.state.unreadable"), Kind: ui.Bad}, err
@@ -53,7 +54,13 @@ func Pages(room *circular.Service) (s web.Section) {
 		}
 		return ui.Setting{State: v.T("settings.none")}, err
 	})
-	return s
+	return r.Section()
+}
+
+// visit is a request, with the service that these pages use.
+type visit struct {
+	*web.Visit
+	room *circular.Service
 }
 
 func inState(all circular.Circulars, states ...string) []circular.Circular {
@@ -69,14 +76,14 @@ func fileName(c circular.Circular) string {
 }
 
 // subject says what a circular is about.
-func subject(v web.Visit, c circular.Circular) string {
+func subject(v *web.Visit, c circular.Circular) string {
 	if !slices.Contains(circular.Kinds, c.Kind) {
 		return v.T("circular.kind.other", "version", c.Version)
 	}
 	return v.T("circular.kind."+c.Kind, "name", c.Name, "version", c.Version)
 }
 
-func line(v web.Visit, c circular.Circular) ui.LineProps {
+func line(v *web.Visit, c circular.Circular) ui.LineProps {
 	p := ui.LineProps{Href: path + "/" + c.ID, What: subject(v, c), When: v.T("circular.state." + c.State), Late: c.State == circular.Unreadable}
 	if c.State == circular.Gathering {
 		p.WhenNote = signatures(v, c)
@@ -86,7 +93,7 @@ func line(v web.Visit, c circular.Circular) ui.LineProps {
 	return p
 }
 
-func signatures(v web.Visit, c circular.Circular) string {
+func signatures(v *web.Visit, c circular.Circular) string {
 	return v.T("circular.signed", "n", c.Signatures, "needed", c.Needed)
 }
 
@@ -98,7 +105,7 @@ func spoken(codes []casework.BalaiCode) string {
 	return strings.Join(names, ", ")
 }
 
-func facts(v web.Visit, c circular.CircularView) []ui.Fact {
+func facts(v *web.Visit, c circular.CircularView) []ui.Fact {
 	all := []ui.Fact{{Label: v.T("circular.signatures"), Value: signatures(v, c.Circular)}}
 	if !c.Arrived.IsZero() {
 		all = append(all, ui.Fact{Label: v.T("circular.arrived"), Value: words.Time(v.Ctx, c.Arrived)})
@@ -112,7 +119,7 @@ func facts(v web.Visit, c circular.CircularView) []ui.Fact {
 	return append(all, ui.Fact{Label: v.T("circular.print"), Value: words.InFours(c.ID)})
 }
 
-func whoseVersion(v web.Visit, ref forms.Ref) string {
+func whoseVersion(v *web.Visit, ref forms.Ref) string {
 	switch _, version, balai, _ := ref.Split(); balai {
 	case "":
 		return v.T("circular.form.builtin")
@@ -129,7 +136,7 @@ func lacksSignatures(c circular.Circular) bool {
 }
 
 // lawDay writes a day. If only its year is known, that stands alone.
-func lawDay(v web.Visit, day string) string {
+func lawDay(v *web.Visit, day string) string {
 	if d := casework.Day(day); d.Valid() {
 		return v.Day(d)
 	}

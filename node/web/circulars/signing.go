@@ -22,22 +22,14 @@ const (
 )
 
 // signingPages are for the IT admin, who carries papers between node and officer. A program makes the paper itself.
-func signingPages(s *web.Section, room *circular.Service) {
-	page := func(pattern string, serve func(signing) error, calls string) {
-		s.Page(pattern, func(v web.Visit) error { return serve(signing{v, room}) }, calls, casework.ManageNode)
-	}
-	page("GET "+newPath, func(v signing) error { return v.showNew(v.Form()) }, "signCircular")
-	page("POST "+newPath, signing.propose, "signCircular")
-	page("GET "+signPath, func(v signing) error { return v.showHandIn(v.Form()) }, "signCircular")
-	page("POST "+signPath, signing.handIn, "signCircular")
+func signingPages(r web.Router[*visit]) {
+	r.Page("GET "+newPath, func(v *visit) error { return v.showNew(v.Form()) }, "signCircular", casework.ManageNode)
+	r.Page("POST "+newPath, (*visit).propose, "signCircular", casework.ManageNode)
+	r.Page("GET "+signPath, func(v *visit) error { return v.showHandIn(v.Form()) }, "signCircular", casework.ManageNode)
+	r.Page("POST "+signPath, (*visit).handIn, "signCircular", casework.ManageNode)
 }
 
-type signing struct {
-	web.Visit
-	room *circular.Service
-}
-
-func (v signing) showNew(f *ui.Form) error {
+func (v *visit) showNew(f *ui.Form) error {
 	all, err := v.room.ToSign(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -46,7 +38,7 @@ func (v signing) showNew(f *ui.Form) error {
 }
 
 // placeFaults puts what is wrong inside the file at its field, each with its place and the values that would do.
-func (v signing) placeFaults(f *ui.Form, err error) {
+func (v *visit) placeFaults(f *ui.Form, err error) {
 	for i, fault := range casework.SayFaults(v.Lang, err) {
 		where := fault.Field
 		if where == "kind" || where == "title" || where == "file" {
@@ -60,7 +52,7 @@ func (v signing) placeFaults(f *ui.Form, err error) {
 	}
 }
 
-func (v signing) propose() error {
+func (v *visit) propose() error {
 	f := v.Form()
 	file, err := v.sent(circular.MaxFile + 1)
 	if err != nil {
@@ -76,7 +68,7 @@ func (v signing) propose() error {
 	return sendPaper(v.Visit, p)
 }
 
-func sendPaper(v web.Visit, p circular.Paper) error {
+func sendPaper(v *web.Visit, p circular.Paper) error {
 	text, err := json.MarshalIndent(p, "", "  ")
 	if err != nil {
 		return err
@@ -84,7 +76,7 @@ func sendPaper(v web.Visit, p circular.Paper) error {
 	return v.SendFile(paperName, "application/json", text)
 }
 
-func (v signing) showHandIn(f *ui.Form) error {
+func (v *visit) showHandIn(f *ui.Form) error {
 	if _, err := v.room.ToSign(v.Ctx, v.By); err != nil {
 		return err
 	}
@@ -93,7 +85,7 @@ func (v signing) showHandIn(f *ui.Form) error {
 
 var errUnsigned = casework.Faulty(casework.Fault{Field: "file", Words: "is not a circular that an officer has signed"})
 
-func (v signing) handIn() error {
+func (v *visit) handIn() error {
 	f := v.Form()
 	text, err := v.sent(circular.MaxPaper)
 	if err != nil {
@@ -115,14 +107,14 @@ func (v signing) handIn() error {
 }
 
 // sent returns the beginning of the form's file, or nothing.
-func (v signing) sent(most int64) ([]byte, error) {
+func (v *visit) sent(most int64) ([]byte, error) {
 	if file := v.SentFile(); file != nil {
 		return io.ReadAll(io.LimitReader(file, most))
 	}
 	return nil, nil
 }
 
-func kindOptions(v web.Visit) (options []ui.Option) {
+func kindOptions(v *web.Visit) (options []ui.Option) {
 	for _, kind := range circular.Kinds {
 		options = append(options, ui.Option{Value: kind, Label: v.T("circular.new.kind." + kind), Hint: v.T("circular.new.file." + kind)})
 	}

@@ -15,23 +15,21 @@ import (
 )
 
 // Pages returns the pages of room.
-func Pages(room *national.Service) (s web.Section) {
-	page := func(pattern string, p func(*visit) error, calls string, right casework.Action) {
-		s.Page(pattern, func(v web.Visit) error { return p(&visit{v, room}) }, calls, right)
-	}
-	page("GET /nasional", (*visit).countryPage, "getLatestCountry", access.ReadNational)
-	page("GET /nasional/{bulan}", (*visit).countryPage, "getCountry listCountryColumns", access.ReadNational)
-	page("GET /nasional/{bulan}/unduh", (*visit).download, "downloadCountry downloadCountryStatements getBlankBalaiTable", access.ReadNational)
-	page("GET /nasional/{bulan}/ralat", (*visit).ownPage, "getOwnMonth", casework.ReadReport)
-	page("POST /nasional/{bulan}/ralat", (*visit).correct, "correctOwnMonth", casework.SignReport)
-	page("GET /nasional/{bulan}/tabel", (*visit).tablesPage, "getCountry", access.ReadNational)
-	page("POST /nasional/{bulan}/tabel", (*visit).enter, "enterBalaiTables uploadBalaiTables withdrawBalaiTable", casework.SignReport)
-	return s
+func Pages(room *national.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET /nasional", (*visit).countryPage, "getLatestCountry", access.ReadNational)
+	r.Page("GET /nasional/{bulan}", (*visit).countryPage, "getCountry listCountryColumns", access.ReadNational)
+	r.Page("GET /nasional/{bulan}/unduh", (*visit).download, "downloadCountry downloadCountryStatements getBlankBalaiTable", access.ReadNational)
+	r.Page("GET /nasional/{bulan}/ralat", (*visit).ownPage, "getOwnMonth", casework.ReadReport)
+	r.Page("POST /nasional/{bulan}/ralat", (*visit).correct, "correctOwnMonth", casework.SignReport)
+	r.Page("GET /nasional/{bulan}/tabel", (*visit).tablesPage, "getCountry", access.ReadNational)
+	r.Page("POST /nasional/{bulan}/tabel", (*visit).enter, "enterBalaiTables uploadBalaiTables withdrawBalaiTable", casework.SignReport)
+	return r.Section()
 }
 
 // visit is a request, and the one room that these pages reach.
 type visit struct {
-	web.Visit
+	*web.Visit
 	room *national.Service
 }
 

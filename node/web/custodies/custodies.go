@@ -13,25 +13,32 @@ const verifyCommand = "serasi custody verify FILE --federation FINGERPRINT"
 
 // Pages returns the sheet and the file of each case. They do not lie under the case's address, where
 // every page says whose it is.
-func Pages(room membership.Custodies) (s web.Section) {
-	s.Page("GET /tanggung-jawab/{id}", func(v web.Visit) error {
-		sheet, err := room.Sheet(v.Ctx, v.By, casework.CaseID(v.Part("id")))
+func Pages(room membership.Custodies) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET /tanggung-jawab/{id}", func(v *visit) error {
+		sheet, err := v.room.Sheet(v.Ctx, v.By, casework.CaseID(v.Part("id")))
 		if err != nil {
 			return err
 		}
-		return v.Show(ui.PageProps{Title: v.T("custody.title"), Lead: answer(v, sheet), Print: true}, sheetBody(v, sheet))
+		return v.Show(ui.PageProps{Title: v.T("custody.title"), Lead: answer(v.Visit, sheet), Print: true}, sheetBody(v.Visit, sheet))
 	}, "getCustodySheet", casework.ReadCase, casework.FollowUp)
-	s.Page("GET /tanggung-jawab/{id}/berkas", func(v web.Visit) error {
-		name, content, err := room.File(v.Ctx, v.By, casework.CaseID(v.Part("id")))
+	r.Page("GET /tanggung-jawab/{id}/berkas", func(v *visit) error {
+		name, content, err := v.room.File(v.Ctx, v.By, casework.CaseID(v.Part("id")))
 		if err != nil {
 			return err
 		}
 		return v.SendFile(name, "application/octet-stream", content)
 	}, "getCustodyFile", casework.ReadCase, casework.FollowUp)
-	return s
+	return r.Section()
 }
 
-func periodEnd(v web.Visit, s membership.CustodySheet, p membership.CustodyPeriod) string {
+// visit is a request, with the service that these pages use.
+type visit struct {
+	*web.Visit
+	room membership.Custodies
+}
+
+func periodEnd(v *web.Visit, s membership.CustodySheet, p membership.CustodyPeriod) string {
 	switch {
 	case !p.Until.IsZero():
 		return words.Time(v.Ctx, p.Until)
@@ -41,7 +48,7 @@ func periodEnd(v web.Visit, s membership.CustodySheet, p membership.CustodyPerio
 	return v.T("custody.still")
 }
 
-func signer(v web.Visit, sig membership.CustodySignature) string {
+func signer(v *web.Visit, sig membership.CustodySignature) string {
 	if sig.Balai == "" {
 		return v.T("custody.officer")
 	}
@@ -49,7 +56,7 @@ func signer(v web.Visit, sig membership.CustodySignature) string {
 }
 
 // proofFacts leave out the fingerprint of the federation, so that nobody takes it from the issuer.
-func proofFacts(v web.Visit, s membership.CustodySheet) []ui.Fact {
+func proofFacts(v *web.Visit, s membership.CustodySheet) []ui.Fact {
 	return []ui.Fact{
 		{Label: v.T("custody.issuer"), Value: web.BalaiWords(s.Issuer)},
 		{Label: v.T("custody.holds"), Value: words.Time(v.Ctx, s.Until)},
@@ -59,7 +66,7 @@ func proofFacts(v web.Visit, s membership.CustodySheet) []ui.Fact {
 }
 
 // answer says who has the case at the end.
-func answer(v web.Visit, s membership.CustodySheet) string {
+func answer(v *web.Visit, s membership.CustodySheet) string {
 	last, id := s.Periods[len(s.Periods)-1], "custody.lead"
 	if !s.Closed.IsZero() {
 		id = "custody.lead.closed"

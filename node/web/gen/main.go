@@ -21,7 +21,7 @@ import (
 )
 
 func main() {
-	err := errors.Join(run("assets", "static", "assets_gen.go"), keepApart("*_templ.go", "*/*_templ.go"))
+	err := errors.Join(run("assets", "static", "assets_gen.go"), keepApart("*_templ.go", "*/*_templ.go", "internal/*/*_templ.go"))
 	if err != nil {
 		panic(err) // go generate shows it and stops
 	}
@@ -74,7 +74,7 @@ func run(from, to, list string) error {
 		}
 		fmt.Fprintf(&code, "\t%-10s = %q\n", a.name+"File", "/aset/"+name)
 	}
-	code.WriteString(")\n\n// partFiles are the addresses of what only some pages load.\nvar partFiles = map[string]string{\n")
+	code.WriteString(")\n\n// PartFiles are the addresses of what only some pages load.\nvar PartFiles = map[string]string{\n")
 	from = filepath.Join(from, "parts")
 	parts, err := os.ReadDir(from)
 	if err != nil {

@@ -24,17 +24,24 @@ type Keeping interface {
 }
 
 // Pages returns the page of the keepers of room.
-func Pages(room Keeping) (s web.Section) {
-	s.Page("GET "+path, func(v web.Visit) error { return show(v, room, v.Form()) }, "listKeepers", casework.ReadStatus)
-	s.Page("POST "+path, func(v web.Visit) error { return choose(v, room) }, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
-	s.Setting(path, func(v web.Visit) (ui.Setting, error) {
-		k, err := room.Keepers(v.Ctx, v.By)
-		return state(v, k), err
+func Pages(room Keeping) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET "+path, func(v *visit) error { return show(v.Visit, v.room, v.Form()) }, "listKeepers", casework.ReadStatus)
+	r.Page("POST "+path, func(v *visit) error { return choose(v.Visit, v.room) }, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
+	r.Setting(path, func(v *visit) (ui.Setting, error) {
+		k, err := v.room.Keepers(v.Ctx, v.By)
+		return state(v.Visit, k), err
 	})
-	return s
+	return r.Section()
 }
 
-func show(v web.Visit, room Keeping, f *ui.Form) error {
+// visit is a request, with the service that these pages use.
+type visit struct {
+	*web.Visit
+	room Keeping
+}
+
+func show(v *web.Visit, room Keeping, f *ui.Form) error {
 	k, err := room.Keepers(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -50,7 +57,7 @@ func show(v web.Visit, room Keeping, f *ui.Form) error {
 	return v.Show(p, body(v, f, k))
 }
 
-func choose(v web.Visit, room Keeping) (err error) {
+func choose(v *web.Visit, room Keeping) (err error) {
 	f := v.Form()
 	if f.Value("langkah") == "lepas" {
 		err = room.GiveUpNewer(v.Ctx, v.By)
@@ -71,7 +78,7 @@ func amount(f *ui.Form, name string) int {
 	return -1
 }
 
-func state(v web.Visit, k health.Keepers) ui.Setting {
+func state(v *web.Visit, k health.Keepers) ui.Setting {
 	var withRows, whole int
 	for _, keeper := range k.Keepers {
 		if keeper.Until.IsZero() {
@@ -95,7 +102,7 @@ func state(v web.Visit, k health.Keepers) ui.Setting {
 
 func hasNewer(k health.Keeper) bool { return k.Trouble == health.KeeperNewer }
 
-func line(v web.Visit, k health.Keeper) ui.LineProps {
+func line(v *web.Visit, k health.Keeper) ui.LineProps {
 	p := ui.LineProps{What: v.T("keepers.coming")}
 	if !k.Until.IsZero() {
 		p.What, p.Tag, p.TagKind = v.T("keepers.until", "when", words.Time(v.Ctx, k.Until)), v.T("keepers.whole"), ui.Good
@@ -113,7 +120,7 @@ func line(v web.Visit, k health.Keeper) ui.LineProps {
 	return p
 }
 
-func candidates(v web.Visit, k health.Keepers) []ui.Option {
+func candidates(v *web.Visit, k health.Keepers) []ui.Option {
 	options := []ui.Option{{Label: v.T("keepers.any")}}
 	for _, code := range k.Candidates {
 		options = append(options, ui.Option{Value: string(code), Label: v.BalaiName(code)})

@@ -13,28 +13,26 @@ import (
 )
 
 // Pages returns the pages of room.
-func Pages(room *tracing.Service) (s web.Section) {
-	page := func(pattern string, p func(*visit) error, calls string, right casework.Action) {
-		s.Page(pattern, func(v web.Visit) error { return p(&visit{v, room}) }, calls, right)
-	}
-	page("GET /telusur", (*visit).boardPage, "listTracingNotices", casework.Find)
-	page("GET /telusur/jatah", (*visit).budgetsPage, "listTracingBudgets", casework.ReadStatus)
-	page("GET /kasus/{id}/telusur", (*visit).casePage, "getTracing", casework.ReadCase)
-	page("POST /kasus/{id}/telusur", (*visit).ask, "askForPerson", tracing.Right)
-	page("POST /kasus/{id}/telusur/kehendak", (*visit).setWish, "setTracingWish", tracing.Right)
-	page("GET /kasus/{id}/telusur/pengumuman", (*visit).postingPage, "getTracing", tracing.Right)
-	page("POST /kasus/{id}/telusur/pengumuman", (*visit).post, "postTracingNotice", tracing.Right)
-	page("GET /kasus/{id}/telusur/{matter}", (*visit).contactPage, "getTracing", casework.ReadCase)
-	page("POST /kasus/{id}/telusur/{matter}", (*visit).agree, "agreeToContact", tracing.Right)
-	page("POST /kasus/{id}/telusur/{matter}/nilai", (*visit).judge, "judgeTracingNotice", tracing.Right)
-	page("POST /kasus/{id}/telusur/{matter}/bertemu", (*visit).reunite, "recordReunion", tracing.Right)
-	page("POST /kasus/{id}/telusur/{matter}/akhiri", (*visit).end, "endTracing", tracing.Right)
-	return s
+func Pages(room *tracing.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET /telusur", (*visit).boardPage, "listTracingNotices", casework.Find)
+	r.Page("GET /telusur/jatah", (*visit).budgetsPage, "listTracingBudgets", casework.ReadStatus)
+	r.Page("GET /kasus/{id}/telusur", (*visit).casePage, "getTracing", casework.ReadCase)
+	r.Page("POST /kasus/{id}/telusur", (*visit).ask, "askForPerson", tracing.Right)
+	r.Page("POST /kasus/{id}/telusur/kehendak", (*visit).setWish, "setTracingWish", tracing.Right)
+	r.Page("GET /kasus/{id}/telusur/pengumuman", (*visit).postingPage, "getTracing", tracing.Right)
+	r.Page("POST /kasus/{id}/telusur/pengumuman", (*visit).post, "postTracingNotice", tracing.Right)
+	r.Page("GET /kasus/{id}/telusur/{matter}", (*visit).contactPage, "getTracing", casework.ReadCase)
+	r.Page("POST /kasus/{id}/telusur/{matter}", (*visit).agree, "agreeToContact", tracing.Right)
+	r.Page("POST /kasus/{id}/telusur/{matter}/nilai", (*visit).judge, "judgeTracingNotice", tracing.Right)
+	r.Page("POST /kasus/{id}/telusur/{matter}/bertemu", (*visit).reunite, "recordReunion", tracing.Right)
+	r.Page("POST /kasus/{id}/telusur/{matter}/akhiri", (*visit).end, "endTracing", tracing.Right)
+	return r.Section()
 }
 
 // visit is a request, and the one room that these pages reach.
 type visit struct {
-	web.Visit
+	*web.Visit
 	room *tracing.Service
 }
 

@@ -12,23 +12,21 @@ import (
 const listPath = "/privasi/terusan"
 
 // Pages returns the pages of the wishes of room.
-func Pages(room *wishes.Service) (s web.Section) {
-	page := func(pattern string, p func(*visit) error, calls string, right casework.Action) {
-		s.Page(pattern, func(v web.Visit) error { return p(&visit{v, room}) }, calls, right)
-	}
-	page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", casework.KeepPrivacy)
-	page("GET /privasi/terusan", (*visit).listPage, "listWishes", casework.Oversee)
-	page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", casework.Oversee)
-	page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", casework.KeepPrivacy)
-	page("GET /privasi/terusan/{wish}/lembar", (*visit).sheetPage, "getWishSheet", casework.Oversee)
-	page("GET /privasi/terusan/{wish}/surat/{holder}", (*visit).letterPage, "getWishLetter", casework.KeepPrivacy)
-	page("POST /privasi/terusan/{wish}/surat/{holder}", (*visit).noteReply, "noteWishReply", casework.KeepPrivacy)
-	return s
+func Pages(room *wishes.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", casework.KeepPrivacy)
+	r.Page("GET /privasi/terusan", (*visit).listPage, "listWishes", casework.Oversee)
+	r.Page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", casework.Oversee)
+	r.Page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", casework.KeepPrivacy)
+	r.Page("GET /privasi/terusan/{wish}/lembar", (*visit).sheetPage, "getWishSheet", casework.Oversee)
+	r.Page("GET /privasi/terusan/{wish}/surat/{holder}", (*visit).letterPage, "getWishLetter", casework.KeepPrivacy)
+	r.Page("POST /privasi/terusan/{wish}/surat/{holder}", (*visit).noteReply, "noteWishReply", casework.KeepPrivacy)
+	return r.Section()
 }
 
 // visit is a request, and the one room that these pages reach.
 type visit struct {
-	web.Visit
+	*web.Visit
 	room *wishes.Service
 }
 

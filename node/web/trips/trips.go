@@ -15,27 +15,25 @@ import (
 )
 
 // Pages returns the pages of the trips of room.
-func Pages(room *outreach.Service) (s web.Section) {
-	page := func(pattern string, p func(*visit) error, calls string) {
-		s.Page(pattern, func(v web.Visit) error { return p(&visit{v, room}) }, calls, access.Outreach)
-	}
-	page("GET /penjangkauan", (*visit).tripsPage, "listTrips listTripsCSV")
-	page("GET /penjangkauan/baru", (*visit).tripPlanPage, "getTrip")
-	page("POST /penjangkauan/baru", (*visit).saveTripPlan, "planTrip replanTrip")
-	page("GET /penjangkauan/{trip}", (*visit).tripPage, "getTrip listPeopleMet listPeopleMetCSV")
-	page("POST /penjangkauan/{trip}", (*visit).meetPerson, "meetPerson")
-	page("GET /penjangkauan/{trip}/ubah", (*visit).tripPlanPage, "getTrip")
-	page("POST /penjangkauan/{trip}/ubah", (*visit).saveTripPlan, "planTrip replanTrip")
-	page("GET /penjangkauan/{trip}/tutup", (*visit).tripReportPage, web.OnlyForm)
-	page("POST /penjangkauan/{trip}/tutup", (*visit).closeTrip, "closeTrip")
-	page("GET /penjangkauan/{trip}/orang/{number}", (*visit).personMetPage, "listPeopleMet")
-	page("POST /penjangkauan/{trip}/orang/{number}", (*visit).takePersonOn, "helpPersonMet registerPersonMet")
-	return s
+func Pages(room *outreach.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET /penjangkauan", (*visit).tripsPage, "listTrips listTripsCSV", access.Outreach)
+	r.Page("GET /penjangkauan/baru", (*visit).tripPlanPage, "getTrip", access.Outreach)
+	r.Page("POST /penjangkauan/baru", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}", (*visit).tripPage, "getTrip listPeopleMet listPeopleMetCSV", access.Outreach)
+	r.Page("POST /penjangkauan/{trip}", (*visit).meetPerson, "meetPerson", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}/ubah", (*visit).tripPlanPage, "getTrip", access.Outreach)
+	r.Page("POST /penjangkauan/{trip}/ubah", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}/tutup", (*visit).tripReportPage, web.OnlyForm, access.Outreach)
+	r.Page("POST /penjangkauan/{trip}/tutup", (*visit).closeTrip, "closeTrip", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}/orang/{number}", (*visit).personMetPage, "listPeopleMet", access.Outreach)
+	r.Page("POST /penjangkauan/{trip}/orang/{number}", (*visit).takePersonOn, "helpPersonMet registerPersonMet", access.Outreach)
+	return r.Section()
 }
 
 // visit is a request, and the one room that these pages reach.
 type visit struct {
-	web.Visit
+	*web.Visit
 	room *outreach.Service
 }
 

@@ -21,17 +21,18 @@ func pathOf(code casework.BalaiCode) string { return "/mitra/" + string(code) + 
 func programPath(code casework.BalaiCode) string { return "/mitra/" + string(code) + "/aplikasi" }
 
 // Pages returns the pages of room.
-func Pages(room *webhook.Service) (s web.Section) {
-	s.Page("GET /mitra/{mitra}/webhook", func(v web.Visit) error { return (&visit{v, room}).show(v.Form()) },
+func Pages(room *webhook.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET /mitra/{mitra}/webhook", func(v *visit) error { return v.show(v.Form()) },
 		"getWebhook listWebhookDeliveries", partnerapp.Right)
-	s.Page("POST /mitra/{mitra}/webhook", func(v web.Visit) error { return (&visit{v, room}).act() },
+	r.Page("POST /mitra/{mitra}/webhook", (*visit).act,
 		"setWebhook removeWebhook renewWebhookSecret sendWebhookAgain", partnerapp.Right)
-	return s
+	return r.Section()
 }
 
 // Part returns what the page of a program says of its webhook.
-func Part(room *webhook.Service) func(web.Visit, partnerapp.App) (templ.Component, error) {
-	return func(v web.Visit, app partnerapp.App) (templ.Component, error) {
+func Part(room *webhook.Service) func(*web.Visit, partnerapp.App) (templ.Component, error) {
+	return func(v *web.Visit, app partnerapp.App) (templ.Component, error) {
 		w, err := room.Get(v.Ctx, v.By, app.Partner)
 		if err != nil || w.URL == "" && !slices.Contains(app.Scopes, partnerapp.Changes) {
 			return nil, err
@@ -42,7 +43,7 @@ func Part(room *webhook.Service) func(web.Visit, partnerapp.App) (templ.Componen
 
 // visit is a request, and the one room that these pages reach.
 type visit struct {
-	web.Visit
+	*web.Visit
 	room *webhook.Service
 }
 

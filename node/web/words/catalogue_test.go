@@ -104,8 +104,8 @@ func TestWhoeverCameTooLateIsAdvised(t *testing.T) {
 // An id is asked for as a whole literal, or as a literal that ends in a dot and
 // something behind it: words.T(ctx, "stage."+n), words.Code(ctx, "sex", code).
 var (
-	asked  = regexp.MustCompile(`\b(?:[TN]\((?:v\.)?[cC]tx, |v\.(?:[tnT]|tOf)\(|words\.[TN]\([^"()]*\(?\)?, )"([a-z0-9_ .-]+)"(\s*\+)?`)
-	coded  = regexp.MustCompile(`(?:words\.Code\([^"]*?, |v\.(?:codes?|[oO]ptions)\()"([a-z0-9_ .-]+)",`)
+	asked  = regexp.MustCompile(`\b(?:[TN]\((?:v\.)?[cC]tx, |v\.(?:[TN]|TOf)\(|words\.[TN]\([^"()]*\(?\)?, )"([a-z0-9_ .-]+)"(\s*\+)?`)
+	coded  = regexp.MustCompile(`(?:words\.Code\([^"]*?, |v\.(?:Code|Options)\(|\bCodes\(v(?:\.Visit)?, )"([a-z0-9_ .-]+)",`)
 	quoted = regexp.MustCompile(`"([a-z0-9_]+(?:\.[a-z0-9_ -]+)+\.?)"`)
 )
 
@@ -121,7 +121,7 @@ func sources(t *testing.T) usage {
 	u := usage{map[string]string{}, map[string]string{}, map[string]bool{}}
 	err := filepath.WalkDir("..", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, ".templ") ||
-			strings.HasSuffix(path, "_templ.go") || strings.HasSuffix(path, "_test.go") {
+			strings.HasSuffix(path, "_templ.go") || strings.HasSuffix(path, "_test.go") || strings.Contains(path, "webtest") {
 			return err
 		}
 		raw, err := os.ReadFile(path)
@@ -190,8 +190,9 @@ func unmet(have map[string][]string, u usage) (faults []string) {
 // A rule that never fails may not be looking.
 func TestMissingIDsAreNoticed(t *testing.T) {
 	for name, src := range map[string]string{
-		"in a template": `{ words.T(ctx, "no.such") }`, "in Go": `v.t("no.such", "n", 1)`, "a number": `words.N(v.ctx, "no.such", n)`,
-		"a list": `words.Code(ctx, "nolist", s)`, "made": `v.t("nolist."+s)`,
+		"in a template": `{ words.T(ctx, "no.such") }`, "in Go": `v.T("no.such", "n", 1)`, "a number": `words.N(v.Ctx, "no.such", n)`,
+		"a list": `words.Code(ctx, "nolist", s)`, "made": `v.T("nolist."+s)`,
+		"a value": `v.TOf("no.such", "x", s)`, "a code": `v.Code("nolist", s)`, "codes": `parts.Codes(v.Visit, "nolist", all)`,
 	} {
 		u := usage{map[string]string{}, map[string]string{}, map[string]bool{}}
 		u.read("x", src)

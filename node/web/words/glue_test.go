@@ -22,10 +22,11 @@ func TestNoSentenceIsGlued(t *testing.T) {
 	texts, _ := catalogue(t, "id")
 	files, _ := filepath.Glob("../*.go")
 	below, _ := filepath.Glob("../*/*.go")
-	if len(files) == 0 || len(below) == 0 {
+	shared, _ := filepath.Glob("../internal/*/*.go")
+	if len(files) == 0 || len(below) == 0 || len(shared) == 0 {
 		t.Fatal("no source")
 	}
-	for _, name := range slices.Concat(files, below) {
+	for _, name := range slices.Concat(files, below, shared) {
 		if !strings.HasSuffix(name, "_test.go") {
 			for _, fault := range glued(t, texts, name, nil) {
 				t.Error(fault)
@@ -37,15 +38,15 @@ func TestNoSentenceIsGlued(t *testing.T) {
 func TestGlueIsNoticed(t *testing.T) {
 	texts := map[string][]string{"a.label": {"Mulai"}, "a.whole": {"Sudah siap."}}
 	for src, want := range map[string]int{
-		`v.t("a.whole", "x", v.code("step", s))`:                       1,
-		`words.T(ctx, "a.whole", "x", cmp.Or(name, v.t("a.label")))`:   1,
-		`said := v.t("a.label"); v.t("a.whole", "x", said)`:            1,
-		`_ = v.t("a.label") + " " + day`:                               1,
-		`_ = day + " " + strings.ToLower(v.t("a.label"))`:              1,
-		`title += " " + v.t("a.label")`:                                1,
-		`_ = v.t("a.label") + ": " + day`:                              0,
-		`_ = v.t("a.whole") + " " + v.t("a.whole")`:                    0,
-		`v.t("a.whole", "x", name); words.Dotted(v.t("a.label"), day)`: 0,
+		`v.T("a.whole", "x", v.Code("step", s))`:                       1,
+		`words.T(ctx, "a.whole", "x", cmp.Or(name, v.T("a.label")))`:   1,
+		`said := v.T("a.label"); v.T("a.whole", "x", said)`:            1,
+		`_ = v.T("a.label") + " " + day`:                               1,
+		`_ = day + " " + strings.ToLower(v.T("a.label"))`:              1,
+		`title += " " + v.T("a.label")`:                                1,
+		`_ = v.T("a.label") + ": " + day`:                              0,
+		`_ = v.T("a.whole") + " " + v.T("a.whole")`:                    0,
+		`v.T("a.whole", "x", name); words.Dotted(v.T("a.label"), day)`: 0,
 	} {
 		if got := glued(t, texts, "x.go", "package p\nfunc f() { "+src+" }"); len(got) != want {
 			t.Errorf("%s: %q, want %d", src, got, want)
@@ -150,7 +151,7 @@ func (g glueFinder) isWhole(call ast.Expr) bool {
 // idOf returns the id, or its beginning, if e is a call of the catalogue.
 func idOf(e ast.Expr) (id string, is bool) {
 	call, ok := e.(*ast.CallExpr)
-	if !ok || !slices.Contains([]string{"t", "tOf", "n", "code", "T", "N", "Code"}, calledName(call)) {
+	if !ok || !slices.Contains([]string{"T", "TOf", "N", "Code"}, calledName(call)) {
 		return "", false
 	}
 	ast.Inspect(call, func(n ast.Node) bool {

@@ -63,7 +63,7 @@ package web
 const (
 	mapScale, mapWest, mapNorth = %d, %d, %d
 
-	mapOutline = %q
+	MapOutline = %q
 )
 `, scale, west, north, path.String()), 0o644)
 }

@@ -1,0 +1,145 @@
+package casecare
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/ui"
+)
+
+func (v *visit) boardPage() error {
+	board, err := v.care.BoardAndUnhoused(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("care.board"), OwnHead: true}, boardBody(v, board, v.expectedResidents()))
+}
+
+// expectedResidents are the accepted offers of people who will live here. The beds are shown even
+// if these cannot be read.
+func (v *visit) expectedResidents() []referral.Handoff {
+	if !v.May(casework.ReadCase) {
+		return nil
+	}
+	page, err := v.handoffs.List(v.Ctx, v.By, referral.HandoffQuery{Box: referral.In, State: "accepted"})
+	if err != nil && !errors.Is(err, casework.Forbidden) {
+		v.Log.Warn("the expected residents could not be read", "request", v.RequestID, "err", err)
+	}
+	return slices.DeleteFunc(page.Items, func(h referral.Handoff) bool { return !h.Residential || h.Secret || h.Summary == nil })
+}
+
+// boardHead says how many beds are free, and what became of the others.
+func (v *visit) boardHead(houses []care.HouseView) (heading, lead string) {
+	var all, taken, free int
+	for _, h := range houses {
+		all, taken, free = all+len(h.Beds), taken+h.Taken, free+h.Free
+	}
+	if all == 0 {
+		return v.T("care.board"), ""
+	}
+	lead = v.T("care.board.taken", "taken", taken, "all", all)
+	if closed := all - taken - free; closed > 0 {
+		lead += " " + v.T("care.board.closed", "n", closed)
+	}
+	if free == 0 {
+		return v.T("care.board.full"), lead
+	}
+	return v.N("care.board.free", free), lead
+}
+
+// freeBedsByLimits adds up the free beds of houses that are for the same people.
+func (v *visit) freeBedsByLimits(houses []care.HouseView) map[string]int {
+	free := map[string]int{}
+	for _, h := range houses {
+		if h.Free > 0 {
+			free[v.limits(h.House)] += h.Free
+		}
+	}
+	return free
+}
+
+// bedsByRoom keeps the order in which the rooms were entered.
+func bedsByRoom(h care.HouseView) (rooms [][]care.BedView) {
+	for _, b := range h.Beds {
+		at := slices.IndexFunc(rooms, func(room []care.BedView) bool { return room[0].Bed.Room == b.Bed.Room })
+		if at < 0 {
+			at, rooms = len(rooms), append(rooms, nil)
+		}
+		rooms[at] = append(rooms[at], b)
+	}
+	return rooms
+}
+
+// bedNumber names the room too if another bed of the house has the same name.
+func bedNumber(h care.House, b care.Bed) string {
+	if b.Room != "" && slices.ContainsFunc(h.Beds, func(x care.Bed) bool { return x.Name == b.Name && x.ID != b.ID }) {
+		return b.Room + " / " + b.Name
+	}
+	return b.Name
+}
+
+// bedTile returns the arguments of ui.Bed.
+func (v *visit) bedTile(b care.BedView) (state ui.BedState, number, text, href string) {
+	state, text = ui.BedTaken, v.occupant(b)
+	switch {
+	case b.Free():
+		state, text = ui.BedFree, v.T("care.bed.free")
+	case !b.Taken:
+		state, text = ui.BedOutOfUse, v.T("care.bed.closed")
+	case b.Away != "":
+		state, text = ui.BedReserved, format.JoinNonEmpty(text, v.T("care.bed.away"))
+	case b.OnOffer:
+		state, text = ui.BedReserved, format.JoinNonEmpty(text, v.T("care.bed.offered"))
+	}
+	return state, b.Bed.Name, text, occupantPath(b)
+}
+
+func (v *visit) occupant(b care.BedView) string {
+	return cmp.Or(b.Name, format.JoinNonEmpty(b.Initials, v.AgeAndSex(casework.Card{Age: b.Age, Sex: b.Sex})), v.T("care.bed.taken"))
+}
+
+func occupantPath(b care.BedView) string {
+	if b.Name == "" {
+		return ""
+	}
+	return paths.Case(b.Case, stayPlace)
+}
+
+// A bedInHouse is a bed outside the plan, where its house must be named.
+type bedInHouse struct {
+	care.BedView
+	place string
+}
+
+func bedsWhere(houses []care.HouseView, wanted func(care.BedView) bool) (beds []bedInHouse) {
+	for _, h := range houses {
+		for _, b := range h.Beds {
+			if wanted(b) {
+				beds = append(beds, bedInHouse{b, h.House.Name + " " + bedNumber(h.House, b.Bed)})
+			}
+		}
+	}
+	return beds
+}
+
+// admitActs give a person the suggested bed with one click, or lead to the choice of a bed.
+func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
+	if !p.Admit || len(bedsWhere(houses, care.BedView.Free)) == 0 {
+		return []ui.Act{ui.GoTo(paths.Case(p.Case, ""), v.T("care.board.case"))}
+	}
+	form := paths.Case(p.Case, "hunian/masuk")
+	suggested := bedsWhere(houses, func(b care.BedView) bool { return b.Bed.ID == p.Bed })
+	if len(suggested) == 0 {
+		return []ui.Act{ui.GoTo(form, v.T("care.stay.admit")).Filled()}
+	}
+	year, month, day := v.Now().In(v.Zone).Date()
+	admit := ui.PostTo(form, v.T("care.board.admit", "bed", suggested[0].place),
+		"bed", string(p.Bed), "from.d", format.Number(day), "from.m", format.Number(int(month)), "from.y", format.Number(year))
+	return []ui.Act{admit.Filled(), ui.GoTo(form, v.T("care.board.other"))}
+}

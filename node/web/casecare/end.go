@@ -1,0 +1,221 @@
+package casecare
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+var endInputs = []careparts.Input{
+	{Name: "reason", Kind: careparts.InPick, List: "reason", Codes: casework.Endings},
+	{Name: "outcome", Kind: careparts.InPick, List: "outcome", Label: "outcome.all", Codes: care.Outcomes, Beside: true},
+	{Name: "results", Kind: careparts.InText, Optional: true},
+	{Name: "functioning", Kind: careparts.InNumber, Optional: true},
+	{Name: "destination"},
+	{Name: "with", Optional: true, Beside: true, Unfolded: true},
+	{Name: "papers", Kind: careparts.InLines, Optional: true},
+	{Name: "after", Kind: careparts.InText, Optional: true, Unfolded: true},
+	{Name: "noAfter", Kind: careparts.InText, Optional: true, Beside: true, Unfolded: true},
+	{Name: "day", Kind: careparts.InDay, Label: "leftday", Optional: true},
+}
+
+func endRoutes(r router) {
+	r.Page("GET /kasus/{id}/terminasi", func(v *visit) error { return v.endPage(nil, nil) }, "getEnding", casework.ReadCase)
+	r.Page("POST /kasus/{id}/terminasi", (*visit).endCase, "dischargeCase", casework.WriteCase)
+	r.Page("GET /kasus/{id}/selesai", (*visit).settlePage, web.OnlyForm, casework.WriteCase)
+	r.Page("POST /kasus/{id}/selesai", (*visit).settle, "settleCase", casework.WriteCase)
+}
+
+// endingPlace is where a case shows how it ended, and the visits after that.
+const endingPlace = "rencana#terminasi"
+
+// endPage takes the record of termination.
+func (v *visit) endPage(f *ui.Form, both []web.Difference) error {
+	file, err := careparts.ReadPart(v.Visit, v.care, care.PartEnding)
+	if err != nil {
+		return err
+	}
+	if may := v.mayEndCase(); !may && f != nil { // the place to go on to is also that of success
+		return casework.Conflict.Because("someone else changed this meanwhile")
+	} else if !may {
+		return v.Redirect(v.CasePath(endingPlace))
+	}
+	if f == nil {
+		f = v.DraftForm("care ending", v.CaseID())
+		if file.Case.Died != "" {
+			f.Set("reason", care.EndedByDeath)
+			f.SetDate("day", string(file.Case.Died))
+		}
+	}
+	return v.ShowEdit(v.T("care.ending"), f, both, endBody(v, file, f, both))
+}
+
+func (v *visit) endCase() error {
+	f := v.DraftForm("care ending", v.CaseID())
+	d, err := careparts.Read[care.Discharge](f, endInputs)
+	if err == nil {
+		_, err = v.care.Discharge(v.Ctx, v.By, v.CaseID(), v.Version(), d)
+	}
+	return v.FinishEdit(f, web.FaultsAt(err, "papers", "papers"), v.endPage, v.CasePath(endingPlace), v.T("care.ending.done"))
+}
+
+// settlePage ends a case on the spot, the other main verb beside a handoff.
+func (v *visit) settlePage() error {
+	o, err := v.cases.Get(v.Ctx, v.By, v.CaseID())
+	if err != nil {
+		return err
+	}
+	f := v.DraftForm("selesai", v.CaseID())
+	f.SetVersion(o.Case.Version)
+	f.Set("destination", v.T("care.settle.home"))
+	return v.showSettle(f)
+}
+
+func (v *visit) showSettle(f *ui.Form) error {
+	return v.Show(ui.PageProps{Title: v.T("care.settle"), Form: f}, settleBody(v, f))
+}
+
+func (v *visit) settle() error {
+	f := v.DraftForm("selesai", v.CaseID())
+	_, err := v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), ui.Read[care.Settlement](f))
+	return v.Finish(f, err, v.showSettle, v.CasePath(), v.T("care.settle.done"))
+}
+
+// dischargeOf is the record of how the case ended, the last one, or nil.
+func dischargeOf(file care.File) *care.Record[care.Discharge] {
+	if n := len(file.Care.Discharges); n > 0 && file.Case.State != casework.Open {
+		return &file.Care.Discharges[n-1]
+	}
+	return nil
+}
+
+func (v *visit) endFacts(r *care.Record[care.Discharge]) (f parts.Facts) {
+	d := r.Data
+	for _, x := range [][2]string{
+		{"reason", v.Code("care.reason", d.Reason)}, {"outcome.all", v.Code("care.outcome", d.Outcome)},
+		{"results", d.Results}, {"functioning", format.CountNote(d.Functioning)}, {"destination", d.Destination}, {"with", d.With},
+		{"papers", strings.Join(d.Papers, ", ")}, {"after", d.After}, {"noAfter", d.NoAfter},
+	} {
+		f.Add(v.T("care.f."+x[0]), x[1])
+	}
+	f.Add(v.T("care.by"), words.Dotted(v.NameOf(r.By), v.Day(v.DayOf(r.Written))))
+	return f
+}
+
+var calendarInputs = []careparts.Input{
+	{Name: "holidays", Kind: careparts.InText, Lines: 10},
+	{Name: "deadlines.access", Kind: careparts.InNumber, Label: "deadline.access"},
+	{Name: "deadlines.agreement", Kind: careparts.InNumber, Label: "deadline.agreement", Beside: true},
+	{Name: "deadlines.assessment", Kind: careparts.InNumber, Label: "deadline.assessment"},
+	{Name: "deadlines.planning", Kind: careparts.InNumber, Label: "deadline.planning", Beside: true},
+	{Name: "deadlines.review", Kind: careparts.InNumber, Label: "deadline.review"},
+	{Name: "deadlines.consent", Kind: careparts.InNumber, Label: "deadline.consent", Beside: true},
+}
+
+// deadlinesOf are in the order of calendarInputs.
+func deadlinesOf(c *care.Calendar) []*int {
+	d := &c.Deadlines
+	return []*int{&d.Access, &d.Agreement, &d.Assessment, &d.Planning, &d.Review, &d.Consent}
+}
+
+// holidayLines writes the holidays, one a line: day, kind, name.
+func holidayLines(list []care.Holiday) string {
+	var b strings.Builder
+	for _, h := range list {
+		b.WriteString(string(h.Day) + "; " + h.Kind + "; " + h.Name + "\n")
+	}
+	return strings.TrimSpace(b.String())
+}
+
+// readHolidays reads what holidayLines wrote, and what is pasted from a sheet.
+func readHolidays(text string) []care.Holiday {
+	out := []care.Holiday{}
+	for _, line := range format.Entries(text) {
+		parts := append(strings.SplitN(strings.ReplaceAll(line, "\t", ";"), ";", 3), "", "")
+		out = append(out, care.Holiday{
+			Day:  casework.Day(strings.TrimSpace(parts[0])),
+			Kind: strings.TrimSpace(parts[1]),
+			Name: strings.TrimSpace(parts[2]),
+		})
+	}
+	return out
+}
+
+func (v *visit) calendarPage() error { return v.calendarAgain(nil, nil) }
+
+func (v *visit) calendarAgain(f *ui.Form, both []web.Difference) error {
+	c, err := v.care.Calendar(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	if f == nil {
+		f = v.DraftForm("care calendar", "")
+		if v.Query("perkiraan") != "" { // to be corrected by the decree
+			f.Values.Set("holidays", holidayLines(slices.Concat(c.Holidays, c.ExpectedHolidays)))
+		}
+		f.Set("holidays", holidayLines(c.Holidays))
+		for i, days := range deadlinesOf(&c) {
+			f.Set(calendarInputs[i+1].Name, strconv.Itoa(*days))
+		}
+	}
+	return v.ShowEdit(v.T("care.calendar"), f, both, calendarBody(v, c, f, both))
+}
+
+func (v *visit) saveCalendar() error {
+	f := v.DraftForm("care calendar", "")
+	c := care.Calendar{Holidays: readHolidays(f.Trim("holidays"))}
+	var faults []casework.Fault
+	for i, days := range deadlinesOf(&c) {
+		name := calendarInputs[i+1].Name
+		n, err := strconv.Atoi(f.Trim(name))
+		if *days = n; err != nil {
+			faults = append(faults, casework.Fault{Field: name, Words: "is not a number"})
+		}
+	}
+	err := casework.Faulty(faults...)
+	if err == nil && len(c.Check()) == 0 {
+		if asked, err := v.askBeforeClosingDays(f, c); asked || err != nil {
+			return err
+		}
+	}
+	if err == nil {
+		_, err = v.care.SetCalendar(v.Ctx, v.By, v.Version(), c)
+	}
+	if faults := casework.Faults(err); len(faults) > 0 {
+		err = casework.Faulty(v.lineFaults(faults)...)
+	}
+	return v.FinishEdit(f, err, v.calendarAgain, "/kalender", v.T("care.saved"))
+}
+
+// lineFaults says of the faults in a list of holidays in which line they are.
+func (v *visit) lineFaults(list []casework.Fault) []casework.Fault {
+	out := make([]casework.Fault, len(list))
+	for i, x := range list {
+		if rest, ok := strings.CutPrefix(x.Field, "holidays."); ok {
+			at, _, _ := strings.Cut(rest, ".")
+			if n, err := strconv.Atoi(at); err == nil {
+				x.Words = v.T("care.line", "n", n+1, "what", v.Lang.Words(x.Words))
+			}
+			x.Field = "holidays"
+		}
+		out[i] = x
+	}
+	return out
+}
+
+// deadlineFacts say how fast this balai means to work.
+func (v *visit) deadlineFacts(c care.Calendar) (facts []ui.Fact) {
+	for i, days := range deadlinesOf(&c) {
+		facts = append(facts, ui.Fact{Label: careparts.InputLabel(v.Visit, calendarInputs[i+1]), Value: v.N("care.days", *days)})
+	}
+	return facts
+}

@@ -1,0 +1,314 @@
+package casecare
+
+import (
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// A stayStep is one thing that can be done about where somebody lives.
+type stayStep struct {
+	path   string
+	words  string // "care.stay." and this
+	inputs []careparts.Input
+	living bool // for a person who has a bed here; otherwise for one who has none
+	away   bool // for a person who is away; with living
+	do     func(v *visit, f *ui.Form, inputs []careparts.Input) error
+}
+
+var (
+	bedInputs = []careparts.Input{
+		{Name: "bed", Kind: careparts.InBed},
+		{Name: "from", Kind: careparts.InDay, Label: "sincewhen"},
+		{Name: "companion", Kind: careparts.InCheck},
+	}
+	awayInputs = []careparts.Input{
+		{Name: "kind", Kind: careparts.InPick, Label: "absence.kind", List: "absence", Codes: care.AbsenceKinds},
+		{Name: "where", Optional: true, Unfolded: true, Beside: true},
+		{Name: "from", Kind: careparts.InDay, Label: "sincewhen"},
+	}
+	backInputs  = []careparts.Input{{Name: "day", Kind: careparts.InDay}}
+	leaveInputs = []careparts.Input{
+		{Name: "left", Kind: careparts.InPick, List: "left", Codes: care.LeavingKinds},
+		{Name: "day", Kind: careparts.InDay},
+	}
+)
+
+type onDay struct {
+	Day  casework.Day `json:"day"`
+	Left string       `json:"left"`
+}
+
+// staySteps are all of them; which are offered follows from where the person is.
+var staySteps = []stayStep{
+	{path: "masuk", words: "admit", inputs: bedInputs, do: stayChange(func(v *visit, a care.Admission) (any, error) {
+		return v.care.Admit(v.Ctx, v.By, v.CaseID(), a)
+	})},
+	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: stayChange(func(v *visit, a care.Admission) (any, error) {
+		return v.care.MoveBed(v.Ctx, v.By, v.CaseID(), v.Version(), a)
+	})},
+	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: stayChange(func(v *visit, a care.Absence) (any, error) {
+		return v.care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a)
+	})},
+	{path: "kembali", words: "back", inputs: backInputs, living: true, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
+		return v.care.ComeBack(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day)
+	})},
+	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *visit, d onDay) (any, error) {
+		return v.care.Leave(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, d.Left)
+	})},
+}
+
+// stayChange reads the form of a step, and calls its use case.
+func stayChange[T any](call func(*visit, T) (any, error)) func(*visit, *ui.Form, []careparts.Input) error {
+	return func(v *visit, f *ui.Form, inputs []careparts.Input) error {
+		typed, err := careparts.Read[T](f, inputs)
+		if err == nil {
+			_, err = call(v, typed)
+		}
+		return err
+	}
+}
+
+// stayPlace is where a case shows the bed and the earlier stays.
+const stayPlace = "layanan#hunian"
+
+func stayRoutes(r router) {
+	r.LeadsTo("GET /kasus/{id}/hunian", stayPlace, "getStays", casework.ReadCase)
+	for _, step := range staySteps {
+		at := "/kasus/{id}/hunian/" + step.path
+		r.Page("GET "+at, func(v *visit) error { return v.stayForm(step, nil, nil) }, "getStays", casework.AddToCase)
+		r.Page("POST "+at, func(v *visit) error { return v.saveStay(step) }, "admit moveBed goAway comeBack leave", casework.AddToCase)
+	}
+	r.Page("GET /hunian", (*visit).boardPage, "listHouses", casework.Find)
+	r.Page("GET /hunian/asrama", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", casework.Find, casework.SetUp)
+	r.Page("POST /hunian/asrama", (*visit).saveHouse, "addHouse editHouse", casework.SetUp)
+	r.Page("GET /hunian/asrama/{row}", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", casework.Find, casework.SetUp)
+	r.Page("POST /hunian/asrama/{row}", (*visit).saveHouse, "addHouse editHouse", casework.SetUp)
+}
+
+func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error {
+	file, err := careparts.ReadPart(v.Visit, v.care, care.PartStay)
+	if err != nil {
+		return err
+	}
+	now, _ := care.CurrentStay(file.Care.Stays, file.Here)
+	if f == nil {
+		f = v.DraftForm("care stay "+step.path, v.CaseID())
+		v.fillToday(f, step.inputs)
+	}
+	return v.careForm(careFormProps{
+		title:   v.T("care.stay." + step.words),
+		file:    file,
+		f:       f,
+		inputs:  step.inputs,
+		version: now.Version,
+		both:    both,
+	})
+}
+
+func (v *visit) saveStay(step stayStep) error {
+	f := v.DraftForm("care stay "+step.path, v.CaseID())
+	err := step.do(v, f, step.inputs)
+	if both, stale := casework.BothVersions(err); stale {
+		return v.stayForm(step, f, v.bothStays(both))
+	}
+	return v.Finish(f, err, func(f *ui.Form) error { return v.stayForm(step, f, nil) }, v.CasePath(stayPlace), v.T("care.saved"))
+}
+
+// bothStays is where somebody lives by what a colleague wrote meanwhile, beside
+// what the step would have made of it.
+func (v *visit) bothStays(both casework.Versions) []web.Difference {
+	theirs, known := both.Current.(care.Stay)
+	yours, same := both.Yours.(care.Stay)
+	out := []web.Difference{}
+	if !known || !same {
+		return out
+	}
+	a, b := v.stayWords(theirs), v.stayWords(yours)
+	for i, name := range []string{"place", "sincewhen", "away", "until", "left"} {
+		if a[i] != b[i] {
+			out = append(out, web.Difference{Label: v.T("care.f." + name), Theirs: a[i], Yours: b[i]})
+		}
+	}
+	return out
+}
+
+// stayWords are the parts of a stay that steps change, as they are read.
+func (v *visit) stayWords(s care.Stay) [5]string {
+	away := sliceutil.Map(s.Away, func(a care.Absence) string { return careparts.Absence(v.Visit, a) })
+	return [5]string{s.Place, v.Day(s.From), strings.Join(away, "; "), v.Day(s.Until), words.Code(v.Ctx, "care.left", s.Left)}
+}
+
+// bedOptions are the free beds of the houses in which p may live.
+func (v *visit) bedOptions(p casework.Person) []ui.Option {
+	out := []ui.Option{{Label: v.T("care.choose")}}
+	board, err := v.care.Board(v.Ctx, v.By)
+	v.WarnIf(err, "the beds could not be read")
+	for _, h := range board {
+		for _, b := range h.Beds {
+			if b.Free() && len(h.House.Suits(p, v.Now())) == 0 {
+				out = append(out, ui.Option{
+					Value: string(b.Bed.ID),
+					Label: bedName(h.House, b.Bed) + " (" + v.limits(h.House) + ")",
+				})
+			}
+		}
+	}
+	if len(out) == 1 && err == nil {
+		out[0].Label = v.T("care.bed.nonefree")
+	}
+	return out
+}
+
+// bedName is house, room and bed.
+func bedName(h care.House, b care.Bed) string {
+	return format.JoinNonEmpty(h.Site, h.Name, b.Room, b.Name)
+}
+
+// limits say for whom a house is.
+func (v *visit) limits(h care.House) string {
+	var parts []string
+	if h.Sex != "" {
+		parts = append(parts, v.T("sex."+h.Sex))
+	}
+	switch {
+	case h.AgeMin > 0 && h.AgeMax > 0:
+		parts = append(parts, v.T("care.house.ages", "from", h.AgeMin, "until", h.AgeMax))
+	case h.AgeMin > 0:
+		parts = append(parts, v.T("care.house.agemin", "from", h.AgeMin))
+	case h.AgeMax > 0:
+		parts = append(parts, v.T("care.house.agemax", "until", h.AgeMax))
+	}
+	if len(parts) == 0 {
+		return v.T("care.house.all")
+	}
+	return strings.Join(parts, ", ")
+}
+
+var houseInputs = []careparts.Input{
+	{Name: "name", Label: "house.name"},
+	{Name: "site", Optional: true, Unfolded: true, Beside: true},
+	{Name: "sex", Kind: careparts.InPick, Label: "house.sex", List: "house.sex", Codes: []string{"L", "P"}, Optional: true, Unfolded: true},
+	{Name: "ageMin", Kind: careparts.InNumber, Optional: true, Unfolded: true},
+	{Name: "ageMax", Kind: careparts.InNumber, Optional: true, Unfolded: true, Beside: true},
+	{Name: "beds", Kind: careparts.InText, Lines: 8},
+}
+
+// closedMark stands behind a bed that is out of use.
+const closedMark = "*"
+
+// bedLines writes the beds of a house, one a line: room / bed.
+func bedLines(list []care.Bed) string {
+	var b strings.Builder
+	for _, x := range list {
+		if x.Room != "" {
+			b.WriteString(x.Room + " / ")
+		}
+		b.WriteString(x.Name)
+		if x.Closed {
+			b.WriteString(" " + closedMark)
+		}
+		b.WriteString("\n")
+	}
+	return strings.TrimSpace(b.String())
+}
+
+// readBeds reads what bedLines wrote. A bed of the same room and name is the
+// same bed.
+func readBeds(text string, was []care.Bed) []care.Bed {
+	out := []care.Bed{}
+	for _, line := range format.Entries(text) {
+		line, closed := strings.CutSuffix(line, closedMark)
+		room, name, two := strings.Cut(line, "/")
+		if !two {
+			room, name = "", line
+		}
+		b := care.Bed{Room: strings.TrimSpace(room), Name: strings.TrimSpace(name), Closed: closed}
+		for _, old := range was {
+			if old.Room == b.Room && old.Name == b.Name {
+				b.ID = old.ID
+			}
+		}
+		out = append(out, b)
+	}
+	return out
+}
+
+// house returns the house of the address, or an empty one.
+func (v *visit) house() (care.House, error) {
+	row := care.ID(v.Part("row"))
+	if row == "" {
+		return care.House{}, nil
+	}
+	board, err := v.care.Board(v.Ctx, v.By)
+	h, err := sliceutil.Find(board, err, casework.NotFound.Because("there is no such house"), func(h care.HouseView) bool { return h.House.ID == row })
+	return h.House, err
+}
+
+func (v *visit) housePage(f *ui.Form, both []web.Difference) error {
+	if !v.May(casework.Find) && !v.May(casework.SetUp) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
+	h, err := v.house()
+	if err != nil {
+		return err
+	}
+	title := v.T("care.house.new")
+	if h.ID != "" {
+		title = v.T("care.house.edit")
+	}
+	if f == nil {
+		f = v.DraftForm("care house "+string(h.ID), "")
+		f.Set("beds", bedLines(h.Beds))
+		fillCare(f, houseInputs[:5], h)
+	}
+	return v.careForm(careFormProps{title: title, f: f, inputs: houseInputs, version: h.Version, both: both})
+}
+
+func (v *visit) saveHouse() error {
+	was, err := v.house()
+	if err != nil {
+		return err
+	}
+	f := v.DraftForm("care house "+string(was.ID), "")
+	h, err := careparts.Read[care.House](f, houseInputs[:5])
+	if err == nil {
+		h.ID, h.Beds = was.ID, readBeds(f.Trim("beds"), was.Beds)
+		_, err = v.care.PutHouse(v.Ctx, v.By, v.Version(), h)
+	}
+	return v.FinishEdit(f, web.FaultsAt(err, "beds", "beds"), v.housePage, "/hunian", v.T("care.saved"))
+}
+
+// stayLinks are the steps that somebody may take from where they are.
+func (v *visit) stayLinks(file care.File) (links []ui.NavItem) {
+	now, living := care.CurrentStay(file.Care.Stays, file.Here)
+	away := living && now.Data.NowAway() != nil
+	for _, s := range staySteps {
+		switch {
+		case file.Write != nil, file.Case.Died != "", s.living != living, s.away && !away, s.path == "pergi" && away:
+		default:
+			links = append(links, ui.NavItem{Href: v.CasePath("hunian", s.path), Label: v.T("care.stay." + s.words)})
+		}
+	}
+	return links
+}
+
+// stayPeriod says from when until when a stay lasted, and why it ended.
+func (v *visit) stayPeriod(s care.Stay) string {
+	if s.Until == "" {
+		return format.Capitalize(v.T("front.since", "day", v.Day(s.From)))
+	}
+	return format.JoinNonEmpty(parts.DaySpan(v.Visit, s.From, s.Until), words.Code(v.Ctx, "care.left", s.Left))
+}
+
+func houseName(h care.House) string {
+	return format.JoinNonEmpty(h.Site, h.Name)
+}

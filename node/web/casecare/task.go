@@ -1,0 +1,96 @@
+package casecare
+
+import (
+	"cmp"
+	"net/http"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+var taskInputs = []careparts.Input{
+	{Name: "what"},
+	{Name: "due", Kind: careparts.InDay},
+	{Name: "at", Kind: careparts.InTime, Optional: true, Unfolded: true},
+	{Name: "place", Optional: true},
+	{Name: "for", Kind: careparts.InUser, Optional: true},
+}
+
+const taskDraft = "care task"
+
+func taskRoutes(r router) {
+	r.Page("GET /tugas", (*visit).toAllTasks, "listTasks", casework.Find)
+	r.LeadsTo("GET /kasus/{id}/tugas", paths.TasksPlace, "getTasks", casework.ReadCase)
+	r.Page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", casework.AddToCase)
+	r.Page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask, "finishTask", casework.AddToCase)
+}
+
+func (v *visit) toAllTasks() error {
+	query := v.Request.URL.Query()
+	query.Set("bagian", paths.LaterPart)
+	return v.Redirect(paths.WithQuery("/", query))
+}
+
+// caseTaskLine is a task on the page of its case, where it can be marked as done.
+func (v *visit) caseTaskLine(file care.File, d care.Due) ui.LineProps {
+	_, when := taskparts.Lateness(v.Visit, d)
+	line := ui.LineProps{What: format.JoinNonEmpty(v.Day(d.Due), taskparts.TaskDetails(v.Visit, d)), When: when, Late: d.Late > 0}
+	if d.Kind != care.DueTask && d.Kind != care.DueFeedback {
+		line.Href = taskparts.DuePage(d)
+	}
+	if file.Write == nil {
+		line.Act = ui.PostTo(paths.Case(file.Case.ID, "tugas/"+string(d.ID)+"/selesai"), v.T("care.task.finish"))
+	}
+	return line
+}
+
+// taskForm is sent if that is the form of a task, and else a new one or the draft.
+func (v *visit) taskForm(sent *ui.Form) *ui.Form {
+	if sent.Draft == taskDraft {
+		return sent
+	}
+	f := ui.NewForm(nil)
+	if v.Request.Method == http.MethodGet {
+		f = v.DraftForm(taskDraft, v.CaseID())
+	}
+	f.Action = v.CasePath("tugas")
+	return f
+}
+
+func (v *visit) addTask() error {
+	f := v.DraftForm(taskDraft, v.CaseID())
+	t, err := careparts.Read[care.Task](f, taskInputs)
+	if err == nil && t.At != "" { // only then is it an appointment
+		err = careparts.DoubtsDay(v.Visit, v.care, f, "due", t.Due, t.At)
+	}
+	if err == nil {
+		_, err = v.care.AddTask(v.Ctx, v.By, v.CaseID(), t)
+	}
+	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("care.saved"))
+}
+
+func (v *visit) finishTask() error {
+	f := v.Form()
+	_, err := v.care.FinishTask(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), f.Trim("result"))
+	return v.Pressed(err, paths.Local(cmp.Or(f.Value("kembali"), v.CasePath(paths.TasksPlace))), v.T("care.task.done"))
+}
+
+// doneTasks are those that were done, the last one first.
+func doneTasks(file care.File) []care.Record[care.Task] {
+	return sliceutil.Filter(sliceutil.Reversed(file.Care.Tasks), func(r care.Record[care.Task]) bool { return !r.Data.Done.IsZero() })
+}
+
+// doneWords say what was done.
+func (v *visit) doneWords(t care.Task) string {
+	if t.Kind == "" || t.Kind == care.DueTask {
+		return t.What
+	}
+	return words.Code(v.Ctx, "care.due", t.Kind)
+}

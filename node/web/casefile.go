@@ -1,0 +1,156 @@
+package web
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/waits"
+	"serasi/node/web/internal/sliceutil"
+)
+
+// CaseFileWithWaits reads the case of this visit and what waits in it, unless the page has done so.
+func (v *Visit) CaseFileWithWaits() (f CaseFile, err error) {
+	if v.framed == nil {
+		if _, err := v.CaseFile(); err != nil {
+			return f, err
+		}
+	}
+	if f = *v.framed; f.Initials == "" && f.Waits.Items == nil {
+		f.Waits, err = v.site.cfg.Waits.Errands(v.Ctx, v.By, waits.ErrandQuery{Case: v.CaseID()})
+		f.Waits.Items = append([]waits.Errand{}, f.Waits.Items...)
+		v.framed = &f
+	}
+	return f, err
+}
+
+const FrontNotes = 4
+
+// MayEdit reports whether the reader may change the case now.
+func (f CaseFile) MayEdit() bool { return f.Can(casework.WriteCase) && f.Editable() }
+
+// MayAdd reports whether the reader may add to the case now.
+func (f CaseFile) MayAdd() bool {
+	return f.Can(casework.AddToCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
+}
+
+// PlanErrand is the errand to approve the plan, if that waits for somebody.
+func (f CaseFile) PlanErrand() (waits.Errand, bool) {
+	return casework.First(f.Waits.Items, func(e waits.Errand) bool { return e.Kind == waits.ToApprove })
+}
+
+func (f CaseFile) IsUnread(n casework.Note) bool {
+	return slices.ContainsFunc(f.Dues, func(d care.Due) bool { return d.ID == care.ID(n.ID) })
+}
+
+// CasePath is the address of a page of the case of this visit.
+func (v *Visit) CasePath(parts ...string) string {
+	return "/kasus/" + strings.Join(append([]string{string(v.CaseID())}, parts...), "/")
+}
+
+// CaseFile is a case as its pages show it, with the names of its authors.
+type CaseFile struct {
+	caseload.Frame
+	caseload.Situation // only on pages that read it
+
+	Names      map[casework.UserID]string
+	Colleagues []casework.Colleague
+
+	Waits     waits.Errands // see CaseFileWithWaits
+	ShortPath *ShortPath    // on the first page of the case only; nil: all seven stages
+}
+
+// CaseFile reads the case of this visit.
+func (v *Visit) CaseFile() (CaseFile, error) {
+	o, err := v.site.cfg.Cases.Frame(v.Ctx, v.By, v.CaseID())
+	if err != nil {
+		return CaseFile{}, err
+	}
+	v.NameCase(o.Case, o.Person, o.Initials)
+	f := CaseFile{Frame: o}
+	f.Names, f.Colleagues = v.ColleaguesByID()
+	v.framed = &f
+	return f, nil
+}
+
+// NameCase makes the page say whose file it is. A caseworker with forty tabs open must
+// not write into the wrong file. Of somebody who was handed over only initials are known.
+func (v *Visit) NameCase(c casework.Case, p casework.Person, initials string) {
+	parts := []string{cmp.Or(initials, p.Name()), c.Number}
+	if b, known := p.Born(); known && initials == "" {
+		parts = append(parts, v.AgeWords(b))
+	}
+	v.Subject, v.alert = strings.Join(parts, " · "), c.Alert
+}
+
+// AboutCase has the page say whose file a case is, to whoever may read it.
+func (v *Visit) AboutCase(id casework.CaseID) {
+	if !v.May(casework.ReadCase) {
+		return
+	}
+	o, err := v.site.cfg.Cases.Get(v.Ctx, v.By, id)
+	if err != nil {
+		v.Log.Warn("a page cannot say whose case it is about", "request", v.RequestID, "err", err)
+		return
+	}
+	v.NameCase(o.Case, o.Person, o.Initials)
+}
+
+// MayRecover reports whether the reader can upload a lost document again although the case is closed.
+func (f CaseFile) MayRecover(list []casework.Document) bool {
+	_, anyLost := casework.First(list, func(d casework.Document) bool { return !d.Lost.IsZero() })
+	return anyLost && f.Can(casework.AddToCase) && f.Case.State == casework.Closed
+}
+
+func (f CaseFile) MomentsOf(kind string) []caseload.Moment {
+	return sliceutil.Filter(f.Moments, func(m caseload.Moment) bool { return m.Kind() == kind })
+}
+
+// turns reports whether a moment changes the story so much that it stands among the notes.
+func turns(m caseload.Moment) bool {
+	if m.Step != nil {
+		return slices.Contains([]string{casework.WasReceived, casework.WentAway, casework.WentBack, casework.WasClosed, casework.WasReopened}, m.Step.What)
+	}
+	return m.Care != nil && m.Care.What == care.MomentIncident
+}
+
+// LatestStory is the newest notes with the turns between them, and apart from these all else that happened.
+func (f CaseFile) LatestStory() (story, rest []caseload.Moment) {
+	notes, others := 0, 0
+	for _, m := range f.Moments {
+		switch {
+		case m.Note != nil:
+			if notes++; notes <= FrontNotes {
+				story = append(story, m)
+			}
+		case turns(m) && notes < FrontNotes && others < FrontNotes:
+			story, others = append(story, m), others+1
+		default:
+			rest = append(rest, m)
+		}
+	}
+	return story, rest
+}
+
+func (f CaseFile) TakesConsent() bool {
+	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
+}
+
+// AnswersForPerson reports whether this balai answers for the person, and the reader for the case.
+func (f CaseFile) AnswersForPerson() bool {
+	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Arriving
+}
+
+// A ShortPath is what the page of a case shows in a mode that does not walk all of ATENSI.
+type ShortPath struct {
+	Steps    []string // ids of their words
+	Assesses bool     // a rapid assessment comes before the referral
+}
+
+// RefersNext reports whether all that the mode does before a referral is done.
+func (f CaseFile) RefersNext() bool {
+	return f.ShortPath != nil && (!f.ShortPath.Assesses || f.Reached[casework.RapidAssessed])
+}

@@ -1,0 +1,25 @@
+package casefile
+
+import (
+	"serasi/node/casework"
+	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/nextstep"
+	"serasi/node/web/ui"
+)
+
+// agreedPurpose is what the consent to be served is for. The file is Indonesian.
+const agreedPurpose = "Layanan rehabilitasi sosial"
+
+func (v *visit) saveAgreement() error {
+	form := v.Form()
+	c := ui.Read[casework.Consent](form, "how", "givenBy", "name", "witness")
+	c.Scope, c.Purpose, c.Text = casework.ForProcessing, agreedPurpose, consentparts.Text
+	var err error
+	if c.At, err = v.Moment(form, "at"); err == nil {
+		_, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
+	}
+	if v.MarkFaults(form, err) {
+		return v.Show(ui.PageProps{Title: v.T("front.do.agreement"), Form: form}, nextstep.AgreementForm(v.Visit, form))
+	}
+	return v.Pressed(err, v.CasePath(), v.T("consent.added"))
+}

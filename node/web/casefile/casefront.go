@@ -1,0 +1,140 @@
+package casefile
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// How much the first page of a case shows; links lead to the rest.
+const (
+	frontEvents = 8
+	frontTasks  = 4
+)
+
+func (v *visit) casePage() error {
+	f, err := v.CaseFile()
+	if err != nil {
+		return err
+	}
+	if f.Initials != "" {
+		late, err := v.cases.Notes(v.Ctx, v.By, v.CaseID(), "", web.PerPage)
+		if err != nil {
+			return err
+		}
+		return v.Show(ui.PageProps{Title: v.T("casefile.title"), OwnHead: true}, goneBody(v, f, late.Items))
+	}
+	if v.AsksForHistory() {
+		return v.historyPage(f)
+	}
+	if f, err = v.CaseFileWithWaits(); err != nil {
+		return err
+	}
+	if f.Situation, err = v.cases.Situation(v.Ctx, v.By, v.CaseID(), v.Lang); err != nil {
+		return err
+	}
+	if f.ShortPath, err = v.shortPathOf(f); err != nil {
+		return err
+	}
+	note := v.DraftForm(noteDraft(""), v.CaseID())
+	note.Action = v.CasePath("catatan")
+	return v.Show(ui.PageProps{Title: v.T("casefile.title"), OwnHead: true}, caseBody(v, f, note))
+}
+
+func stopAt(progress ui.Progress, place, note string) referralparts.RouteStop {
+	return referralparts.RouteStop{Progress: progress, Title: place, Note: note}
+}
+
+// journey is how the person came, which balai were responsible, and where the person is to go.
+func (v *visit) journey(f web.CaseFile) []referralparts.RouteStop {
+	c := f.Case
+	var stops []referralparts.RouteStop
+	var offeredTo casework.BalaiCode
+	since := ""
+	if c.Source != casework.FromBalai {
+		since = words.ShortDate(v.Ctx, c.Opened)
+		if c.Source != "" {
+			stops = append(stops, stopAt(ui.Done, format.Capitalize(v.Code("source", c.Source)), since))
+		}
+	}
+	until := func(end time.Time) string {
+		if since == "" {
+			return v.T("front.until", "day", words.ShortDate(v.Ctx, end))
+		}
+		return v.T("care.span", "from", since, "until", words.ShortDate(v.Ctx, end))
+	}
+	for _, m := range slices.Backward(f.MomentsOf("step")) {
+		switch s := m.Step; s.What {
+		case casework.WasOffered:
+			offeredTo = s.Other
+		case casework.WasReceived:
+			stops = append(stops, stopAt(ui.Done, web.BalaiWords(s.Other), until(s.At)))
+			since = words.ShortDate(v.Ctx, s.At)
+		}
+	}
+	here := stopAt(ui.Now, v.SiteName, v.T("front.since", "day", cmp.Or(since, words.ShortDate(v.Ctx, c.Opened))))
+	left := stopAt(ui.Done, v.SiteName, until(c.Ended))
+	switch c.State {
+	case casework.Arriving:
+		here.Progress, here.Note = ui.Later, v.T("front.expected")
+		return append(stops, stopAt(ui.Now, web.BalaiWords(c.From), v.T("front.responsible")), here)
+	case casework.OnOffer:
+		return append(stops, here, stopAt(ui.Later, web.BalaiWords(offeredTo), v.T("front.offered")))
+	case casework.HandedOver:
+		return append(stops, left, stopAt(ui.Now, web.BalaiWords(c.To), ""))
+	case casework.Closed:
+		return append(stops, left)
+	}
+	return append(stops, here)
+}
+
+// readerOptions are the colleagues whom a note may be for.
+func (v *visit) readerOptions(f web.CaseFile) []ui.Option {
+	options := []ui.Option{{Label: v.T("front.for.nobody")}}
+	for _, c := range f.Colleagues {
+		if slices.Contains(f.Readers, c.ID) {
+			options = append(options, ui.Option{Value: string(c.ID), Label: v.T("front.for", "name", c.Name)})
+		}
+	}
+	return options
+}
+
+// carriedNoteFields are those fields of a draft that only the long form of a note shows. The
+// note box sends them along, so that a note begun as confidential stays so.
+func carriedNoteFields(note *ui.Form) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(note.Values)), func(name string) bool {
+		return note.Value(name) == "" || slices.Contains([]string{"text", "kind", "for", "addendum"}, name)
+	})
+}
+
+func (v *visit) beneficiaryStatus(f web.CaseFile) string {
+	if f.Beneficiary {
+		return v.T("casefile.beneficiary")
+	}
+	return v.T("casefile.prospective")
+}
+
+// caseChanges are the links that change how a case stands.
+func (v *visit) caseChanges(f web.CaseFile) (links parts.NavLinks) {
+	c := f.Case
+	ended := c.State == casework.Closed || c.State == casework.HandedOver
+	registers := f.Can(casework.AddToCase) && v.May(casework.Register) && c.State != casework.Arriving
+	mother := !ended && f.Person.Value(casework.ClaimSex) == "P" && forms.Childbearing.To(forms.TraitsOf(c, f.Person, v.Now()))
+	links.Add(f.MayEdit(), v.CasePath("tahap"), v.T("casefile.stage"))
+	links.Add(f.MayEdit(), v.CasePath("ubah"), v.T("front.edit"))
+	links.Add(f.Can(casework.Assign) && !ended, v.CasePath("tugaskan"), v.T("casefile.assign"))
+	links.Add(f.MayEdit() && c.Died == "" && c.Stage < casework.Implementation, v.CasePath("selesai"), v.T("care.settle"))
+	links.Add(registers && ended, "/kasus/baru?lagi="+string(c.ID), v.T("casefile.newepisode"))
+	links.Add(registers && mother, "/kasus/baru?ibu="+string(c.ID), v.T("casefile.newborn"))
+	return links
+}

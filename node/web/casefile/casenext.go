@@ -1,0 +1,107 @@
+package casefile
+
+import (
+	"context"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/waits"
+	"serasi/node/web"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/nextstep"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// caseNextStep draws the next step, with its form if that is short.
+func caseNextStep(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) (err error) {
+		var form templ.Component
+		if next.Form != nil && next.Href != "" {
+			if form, err = next.Form(); err != nil {
+				return err
+			}
+		}
+		return nextStep(v, f, next, form).Render(ctx, w)
+	})
+}
+
+// caseTodos picks the next step, and returns what else waits. First comes what is urgent or waits
+// for the reader, then a task that is due, then the work of the stage, then what waits for others
+// and later tasks. A case that cannot be edited has no next step: its notice says why.
+func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep.Todo) {
+	var pressing, ofOthers, later, messages []nextstep.Todo
+	for _, e := range f.Waits.Items {
+		switch {
+		case strings.HasPrefix(e.Kind, waits.IsDue), e.Kind == waits.Resting, e.Kind == waits.HalfTyped:
+		case e.Kind == waits.AskForFamily, e.Kind == waits.AskForPartner: // somebody too ill to answer must not hold up the case
+			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
+		case e.Urgency != "" || nextstep.IsWaitedFor(v.Visit, e) || e.Kind == waits.ToApprove && f.Next == casework.PlanApproved:
+			pressing = append(pressing, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
+		default:
+			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
+		}
+	}
+	notes := f.MomentsOf("note")
+	for _, d := range f.Dues {
+		switch {
+		case d.Kind == care.DueStage, asksToRead(d, sliceutil.Take(notes, web.FrontNotes)): // the page shows these elsewhere
+		case d.Kind == care.DueConsent && d.Due > v.Today() && f.Next == casework.Agreed: // it is the work of the stage
+		case asksToRead(d, notes):
+			messages = append(messages, v.dueTodo(f, d))
+		case d.Due <= v.Today() && d.For != "" && d.For != v.By.User && d.Late == 0: // it is a colleague's next step
+			ofOthers = append(ofOthers, v.dueTodo(f, d))
+		case d.Due <= v.Today():
+			pressing = append(pressing, v.dueTodo(f, d))
+		default:
+			later = append(later, v.dueTodo(f, d))
+		}
+	}
+	later = append(ofOthers, sliceutil.Take(later, frontTasks)...)
+	if !f.Editable() && len(f.Waits.Items) > 0 && f.Waits.Items[0].Kind == waits.ToProtect { // safety waits for no handoff
+		next, pressing = pressing[0], pressing[1:]
+	}
+	if !f.Editable() || f.Case.Died != "" && len(pressing) == 0 {
+		return next, slices.Concat(messages, pressing, later)
+	}
+	if _, sent := f.PlanErrand(); f.Case.Died == "" && (!sent || f.Next != casework.PlanApproved) {
+		pressing = append(pressing, nextstep.StageTodo(v.Visit, v.care, v.people, f))
+	}
+	all := append(pressing, later...)
+	return all[0], append(messages, all[1:]...)
+}
+
+func asksToRead(d care.Due, notes []caseload.Moment) bool {
+	return slices.ContainsFunc(notes, func(m caseload.Moment) bool { return care.ID(m.Note.ID) == d.ID })
+}
+
+func (v *visit) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
+	todo := nextstep.Todo{What: taskparts.DueWords(v.Visit, d), Day: words.Day(v.Ctx, d.Due.In(v.Zone)), Button: v.T("front.task")}
+	todo.Detail = format.JoinNonEmpty(strings.Replace(d.At, ":", ".", 1), d.Place)
+	if d.For != v.By.User {
+		todo.Detail, todo.Button = words.Dotted(todo.Detail, f.Names[d.For]), v.T("front.open")
+	}
+	if f.Can(casework.AddToCase) {
+		todo.Href = taskparts.DuePage(d)
+	}
+	switch {
+	case d.Kind == care.DueTask && d.For == v.By.User && f.MayAdd():
+		todo.Press = ui.PostTo(v.CasePath("tugas", string(d.ID), "selesai"), v.T("today.task.finish"), "kembali", v.CasePath())
+	case !f.MayEdit():
+	case d.Kind == care.DueConsent:
+		todo.Button, todo.Form = v.T("next.open.agreement"), func() (templ.Component, error) { return nextstep.AgreementInPlace(v.Visit) }
+	case d.Kind == care.DueReview:
+		todo.Button, todo.Form = v.T("next.open.review"), func() (templ.Component, error) { return careparts.ConferenceInPlace(v.Visit, v.people, f) }
+	}
+	todo.TagKind, todo.Tag = taskparts.Lateness(v.Visit, d)
+	return todo
+}

@@ -1,0 +1,79 @@
+package casefile
+
+import (
+	"errors"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/danger"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func dangerRoutes(r router) {
+	r.Page("GET /kasus/{id}/bahaya", web.Unfilled((*visit).showDanger), "getDanger", casework.ReadCase)
+	r.Page("POST /kasus/{id}/bahaya", (*visit).lowerDanger, "lowerDanger", casework.Assign)
+	r.Page("GET /bahaya/{id}", (*visit).dangerNotice, "getDanger", casework.ReadCase, access.Assist, casework.Entrust)
+	r.Page("POST /bahaya/{id}", (*visit).knowDanger, "knowDanger", access.Assist, casework.Assign, casework.Entrust)
+}
+
+func (v *visit) showDanger(form *ui.Form) error {
+	d, err := v.cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
+	if err != nil {
+		return err
+	}
+	if !d.Reads {
+		return v.Redirect(paths.Danger(d.Case))
+	}
+	if len(form.Values) == 0 {
+		form.Values["signs"] = web.SignIDs(d.Mark)
+	}
+	return v.Show(ui.PageProps{Title: v.T("danger.title"), Form: form}, dangerBody(v, form, d))
+}
+
+// dangerNotice says who is in danger, where, and what to do, to somebody who may know no more.
+func (v *visit) dangerNotice() error {
+	d, err := v.cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
+	if err != nil {
+		return err
+	}
+	if d.Reads {
+		return v.Redirect(paths.Case(d.Case, "bahaya"))
+	}
+	return v.Show(ui.PageProps{Title: words.Dotted(v.T("danger.title"), d.Number), OwnHead: true}, dangerNoticeBody(v, d))
+}
+
+func (v *visit) knowDanger() error {
+	form := v.Form()
+	err := v.cases.KnowDanger(v.Ctx, v.By, v.CaseID(), strings.Fields(form.Value("signs")))
+	return v.Pressed(err, paths.Local(form.Value("kembali")), v.T("danger.known"))
+}
+
+func (v *visit) lowerDanger() error {
+	form := v.Form()
+	l := ui.Read[danger.Lowering](form, "signs", "reason")
+	l.Words = parts.LongText(form, "words")
+	left, err := v.cases.LowerDanger(v.Ctx, v.By, v.CaseID(), l)
+	switch {
+	case errors.Is(err, casework.Conflict):
+		form.Words = v.ErrorText(err)
+		return v.showDanger(form)
+	case err != nil:
+		return v.ShowFaults(form, err, v.showDanger)
+	case left.Stands():
+		return v.Done(v.CasePath("bahaya"), v.T("danger.lowered.some"))
+	}
+	return v.Done(v.CasePath(), v.T("danger.lowered"))
+}
+
+func (v *visit) signOptions(m danger.Mark) (options []ui.Option) {
+	for _, s := range m.Signs {
+		options = append(options, ui.Option{Value: s.ID, Label: format.Capitalize(s.Kind.Name().In(v.Lang)), Hint: v.SignOrigin(s)})
+	}
+	return options
+}

@@ -1,0 +1,67 @@
+package casefile_test
+
+import (
+	"testing"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web/internal/webtest"
+)
+
+func TestAfterADeathNoFormForTheLivingOpens(t *testing.T) {
+	w := webtest.NewCaseWorld(t)
+	_, err := w.Cases.RecordDeath(t.Context(), webtest.Ani, w.C.ID, caseload.DeathReport{Day: "2026-11-22"})
+	w.OK(err)
+	for _, page := range []string{"rujuk", "rujuk/mitra", "selesai", "rencana/tujuan", "hunian/pindah"} {
+		if led := w.Ask(w.At + "/" + page).Request.URL.Path; led != w.At+"/kematian" {
+			t.Errorf("%s leads to %s", page, led)
+		}
+		for _, tab := range []string{"", "/rencana", "/layanan"} {
+			if w.Ask(w.At + tab).Has(`href="` + w.At + "/" + page + `"`) {
+				t.Errorf("%s offers %s", tab, page)
+			}
+		}
+	}
+}
+
+func TestNoKindOfNoteRepeatsAForm(t *testing.T) {
+	w := webtest.NewCaseWorld(t)
+	for _, kind := range []string{"incident", "conference", "rapid assessment"} {
+		for _, page := range []string{"", "/catatan"} {
+			if w.Ask(w.At + page).Has(`value="` + kind + `"`) {
+				t.Errorf("%s offers a note of the kind %s", page, kind)
+			}
+		}
+	}
+	w.Send(w.At+"/catatan", w.At, "kind", "conference", "text", "Dari formulir yang masih terbuka")
+}
+
+func TestADueTaskIsDoneOnItsCase(t *testing.T) {
+	w := webtest.NewCaseWorld(t)
+	c := w.OpenCase(casework.NotUrgent, webtest.Named("Paimin"))
+	at := "/kasus/" + string(c.ID)
+	w.AddTask(c, care.Task{What: "Telepon Dinsos", Due: "2026-11-22"})
+	task := webtest.Between(w.Ask(at).HTML, `action="`+at+"/tugas/", `"`)
+	if w.Send(at+"/tugas/"+task, at, "kembali", at).Has(task) {
+		t.Error("the task is still to be done")
+	}
+}
+
+// The menu has six entries. What else is daily work opens from the first page.
+func TestDailyWorkOpensFromTheDay(t *testing.T) {
+	for role, pages := range map[casework.Role][]string{
+		casework.Head:       {"/hunian", "/surat", "/usulan", "/izin", "/piket"},
+		casework.Supervisor: {"/loket", "/surat", "/usulan", "/piket", "/?bagian=nanti"},
+		casework.Worker:     {"/loket", "/surat", "/usulan", "/piket", "/laporan/saya", "/?bagian=nanti"},
+		casework.FrontDesk:  {"/loket", "/hunian", "/surat", "/piket"},
+	} {
+		w := webtest.NewStrict(t, webtest.Actor(0xa8, "Dian", role))
+		day := webtest.Answer{HTML: webtest.Between(w.Get("/").HTML, "<main", "</main>")}
+		for _, page := range pages {
+			if !day.Has(`href="` + page + `"`) {
+				t.Errorf("the day of the %s has no way to %s", role, page)
+			}
+		}
+	}
+}

@@ -1,0 +1,108 @@
+package casefile
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// namedWork is the work that each stage is known by once it is done.
+var namedWork = map[casework.Stage]casework.Milestone{
+	casework.Access:         casework.RapidAssessed,
+	casework.Agreement:      casework.Agreed,
+	casework.Assessment:     casework.Assessed,
+	casework.Planning:       casework.PlanApproved,
+	casework.Implementation: casework.Served,
+}
+
+// stageLine names for each stage the work that moved the case. A case that ended early has skipped
+// the stages between.
+func (v *visit) stageLine(f web.CaseFile) (line []ui.Stage) {
+	entered, furthest := map[casework.Stage]time.Time{}, casework.Access
+	if f.Case.From == "" {
+		entered[casework.Access] = f.Case.Opened
+	}
+	for _, m := range slices.Backward(f.MomentsOf("step")) {
+		s := m.Step
+		if s.What == casework.WasOpened || s.What == casework.WasMoved || s.What == casework.WasClosed {
+			entered[s.Stage] = s.At
+		}
+		if s.Stage != casework.Termination {
+			furthest = max(furthest, s.Stage)
+		}
+	}
+	for s := casework.Access; s <= casework.Termination; s++ {
+		stage := ui.Stage{Name: parts.ShortStageName(v.Visit, s), Skipped: f.Case.Stage == casework.Termination && s > furthest}
+		if !stage.Skipped || s == f.Case.Stage {
+			stage.Note = v.stageNote(f, s, entered[s])
+		}
+		line = append(line, stage)
+	}
+	return line
+}
+
+func (v *visit) stageNote(f web.CaseFile, s casework.Stage, entered time.Time) string {
+	worked, number := f.Days[namedWork[s]], strconv.Itoa(int(s))
+	switch now := f.Case.Stage; {
+	case s > now:
+		return v.T("line.ahead." + number)
+	case !worked.IsZero() && (s < now || s == casework.Implementation):
+		return v.T("line.work."+number, "day", words.ShortDate(v.Ctx, worked))
+	case entered.IsZero():
+		return ""
+	case s == now:
+		return v.T("front.since", "day", words.ShortDate(v.Ctx, entered))
+	case s == casework.Access:
+		return v.T("line.registered", "day", words.ShortDate(v.Ctx, entered))
+	}
+	return words.ShortDate(v.Ctx, entered) // it was moved on by hand
+}
+
+var shortPaths = map[casework.Mode]*web.ShortPath{
+	casework.SRP: {
+		Steps: []string{"path.register", "path.inform", "path.done"},
+	},
+	casework.SEP: {
+		Steps:    []string{"path.register", "path.assess", "path.help", "path.done"},
+		Assesses: true,
+	},
+}
+
+// shortPathOf is nil for a case that shows all seven stages. A mode never hides work that has begun.
+func (v *visit) shortPathOf(f web.CaseFile) (*web.ShortPath, error) {
+	c := f.Case
+	if c.Stage != casework.Access && (c.Stage != casework.Termination || f.Beneficiary) || f.Reached[casework.Planned] {
+		return nil, nil
+	}
+	ofBalai, err := v.cases.BalaiMode()
+	mode := caseload.ModeOfCase(c, ofBalai)
+	if mode == casework.SRP && f.Bed != "" {
+		mode = casework.SEP
+	}
+	return shortPaths[mode], err
+}
+
+// caseSteps are the arguments of ui.Stages.
+func (v *visit) caseSteps(f web.CaseFile) (label string, now int, steps []ui.Stage) {
+	if f.ShortPath == nil {
+		return v.T("front.stages"), int(f.Case.Stage), v.stageLine(f)
+	}
+	for _, id := range f.ShortPath.Steps {
+		steps = append(steps, ui.Stage{Name: v.T(id), Skipped: id == "path.assess" && !f.RefersNext()})
+	}
+	switch now = len(steps); {
+	case f.Case.State == casework.Closed:
+	case f.RefersNext():
+		now--
+	default:
+		now -= 2
+	}
+	return v.T("path.title"), now, steps
+}

@@ -1,0 +1,133 @@
+package family_test
+
+import (
+	"reflect"
+	"testing"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/outreach"
+	"serasi/node/room"
+	"serasi/node/web/internal/webtest"
+)
+
+func TestATripFromPlanToReport(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	at := w.Post("/penjangkauan/baru", "kind", "natural", "place", "Selo", "day.d", "21", "day.m", "11", "day.y", "2026").Request.URL.Path
+	w.See(w.Post(at, "name", "Karto Wiyono", "need", "device", "age", "70", "sex", "L", "urgent", "1"), "SRK-001", "Karto Wiyono")
+	w.See(w.Post(at, "name", "Lastri", "need", "basic", "helped", "1"), "SRK-002")
+	w.Become(webtest.Head)
+	w.See(w.Get("/"), "Tangani orang yang ditemui", "Selo")
+	w.Become(webtest.Ani)
+	list := w.Post(at+"/orang/SRK-001", "category", "17")
+	if w.See(list, "SRK-2026-00001", "K. W."); list.Has("Karto") || list.Has("Lastri") {
+		t.Error("the list keeps the name of somebody who no longer waits")
+	}
+	if again := w.Post(at+"/orang/SRK-001", "name", "Karto"); again.StatusCode != 409 {
+		t.Errorf("a second case: %d", again.StatusCode)
+	}
+	w.See(w.Get("/kasus"), "Karto Wiyono", "70")
+	w.Become(webtest.Supervisor) // who has no grant for the group of category 17
+	for _, path := range []string{at, at + "/orang/SRK-001"} {
+		if a := w.Get(path); a.StatusCode != 200 || a.Has("SRK-2026") || a.Has(`"/kasus/`) {
+			t.Errorf("%s: %d, or it tells of a secret case", path, a.StatusCode)
+		}
+	}
+	w.See(w.Post(at+"/tutup", "report", "Dua orang dibantu."), "Ditutup pada", "Dua orang dibantu.")
+	month, err := w.Reports.Get(t.Context(), webtest.Head, "2026-11", false)
+	if trips, met := month.Figure("outreach.trips"), month.Figure("outreach.met"); err != nil || trips.Value != 1 || met.Value != 2 {
+		t.Errorf("the month counts %+v and %+v: %v", trips, met, err)
+	}
+}
+
+func TestAHouseholdShowsItsMembers(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	at := "/kasus/" + string(w.OpenCase(casework.NotUrgent, webtest.Named("Keluarga Darmo")).ID)
+	add := func(pairs ...string) {
+		w.Post(at+"/anggota/baru", append(pairs, "since.d", "1", "since.m", "11", "since.y", "2026")...)
+	}
+	add("name", "Darmo", "role", "head")
+	add("name", "Wati", "role", "child", "born", "2019")
+	add("name", "Pindah", "role", "child", "until.d", "22", "until.m", "11", "until.y", "2026")
+	w.See(w.Get(at+"/orang"), "Keluarga, 2 jiwa", "Wati", "2019")
+	w.See(w.Get(at+"/anggota?lihat=former"), "Pindah", "Sekarang <b>2</b>", "Sebelumnya <b>1</b>", "bentuk=csv")
+	add("name", "Rumah sebelah", "role", "resident", "persons", "7")
+	w.See(w.Get(at), "Komunitas, 9 jiwa")
+}
+
+func TestARelationShowsOnlyToWhoeverReadsBothCases(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	open := func(name string, in casework.Intake) casework.CaseID {
+		in.Claims, in.Urgency, in.Basis = []casework.Claim{webtest.Named(name)}, casework.NotUrgent, casework.ByPublicTask
+		c, _, _, err := w.Cases.Open(t.Context(), webtest.Ani, in)
+		w.OK(err)
+		return c.ID
+	}
+	mother, son := open("Marni", casework.Intake{}), open("Bagus", casework.Intake{PPKS: []string{"17"}})
+	withoutGrant := func() []any {
+		overview, err := w.Cases.Get(t.Context(), webtest.Supervisor, mother)
+		w.OK(err)
+		situation, err := w.Cases.Situation(t.Context(), webtest.Supervisor, mother, casework.Indonesian)
+		w.OK(err)
+		return []any{overview, situation}
+	}
+	before, at := withoutGrant(), "/kasus/"+string(mother)+"/kerabat"
+	w.See(w.Post(at, "q", "bagus"), string(son))
+	w.See(w.Post(at, "other", string(son), "kind", "child"), "Bagus", "anaknya")
+	w.See(w.Get("/kasus/"+string(son)+"/orang"), "Marni", "orang tuanya")
+	if after := withoutGrant(); !reflect.DeepEqual(before, after) {
+		t.Errorf("a hidden relation changed\n%+v\nto\n%+v", before, after)
+	}
+	hidden := w.Cases.Relate(t.Context(), webtest.Supervisor, mother, caseload.Relation{Other: son, Kind: "child"})
+	absent := w.Cases.Relate(t.Context(), webtest.Supervisor, mother, caseload.Relation{Other: casework.CaseID(w.NewID()), Kind: "child"})
+	if hidden == nil || hidden.Error() != absent.Error() {
+		t.Errorf("a secret case: %v; no case: %v", hidden, absent)
+	}
+
+	open("Bayi Marni", casework.Intake{Mother: mother})
+	w.See(w.Get("/kasus/"+string(open("Marni", casework.Intake{Again: mother}))+"/kerabat"), "Bagus", "Bayi Marni")
+	double := open("Marnie", casework.Intake{})
+	_, err := w.Cases.Judge(t.Context(), webtest.Ani, mother, double, casework.Judgement{Verdict: casework.SameOne})
+	w.OK(err)
+	w.See(w.Get("/kasus/"+string(double)+"/kerabat"), "Bagus")
+	if w.Post(at, "hapus", string(son)).Has("Bagus") || w.Get("/kasus/"+string(son)+"/orang").Has("Marni") {
+		t.Error("a removed relation is still shown")
+	}
+}
+
+func TestChildrenInCourtAndAddictionAreSecretAtOnce(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	for code, group := range map[string]casework.Secrecy{"03": casework.SecretABH, "17": casework.SecretNAPZA} {
+		in := casework.Intake{PPKS: []string{code}, Urgency: casework.NotUrgent, Basis: casework.ByPublicTask}
+		if c, _, _, err := w.Cases.Open(t.Context(), webtest.Ani, in); err != nil || !reflect.DeepEqual(c.Secrecy, []casework.Secrecy{group}) {
+			t.Errorf("category %s gives %v, %v", code, c.Secrecy, err)
+		}
+	}
+}
+
+func TestErasureFindsLinesByEarlierCaseAndByName(t *testing.T) {
+	w, ctx := webtest.NewStrict(t, webtest.Ani), t.Context()
+	trips := w.NewOutreach()
+	trip, err := trips.Plan(ctx, webtest.Ani, outreach.TripPlan{Kind: "visit", Place: "Selo", Day: "2026-11-21"})
+	w.OK(err)
+	at := "/penjangkauan/" + trip.ID
+	w.Post(at, "name", "Mbah Karto", "need", "basic", "where", "Tenda 2")
+	w.Post(at, "name", "karto  wiyono", "need", "basic")
+	w.Post(at, "name", "Lastri", "need", "basic")
+	first, err := trips.OpenCase(ctx, webtest.Ani, trip.ID, "SRK-001", outreach.TripIntake{Name: "Karto Wiyono"})
+	w.OK(err)
+	w.OK(trips.SetHelped(ctx, webtest.Ani, trip.ID, "SRK-001", false))
+	if w.Store.Holds(table.TripPeople, "Mbah") || w.Store.Holds(table.TripPeople, "Tenda 2") || !w.Store.Holds(table.Persons, "Tenda 2") {
+		t.Error("the words of the line have not moved into its case")
+	}
+	w.See(w.Post(at+"/orang/SRK-001"), "SRK-2026-00002")
+	_, err = room.KeepersOf(trips).Erase(ctx, w.Store, []casework.CaseID{first.Case.ID}, nil)
+	w.OK(err)
+	for _, text := range []string{"arto", "Tenda 2", string(first.Case.ID)} {
+		if w.Store.Holds(table.TripPeople, text) {
+			t.Errorf("the list still holds %q", text)
+		}
+	}
+	w.See(w.Get(at), "Lastri", "Menunggu <b>2</b>")
+}

@@ -1,0 +1,138 @@
+package web
+
+import (
+	"errors"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/web/ui"
+)
+
+// FormTo is an empty form that is sent to another page.
+func FormTo(action string) *ui.Form {
+	f := ui.NewForm(nil)
+	f.Action = action
+	return f
+}
+
+// Version is what a form was made from: its hidden field "_versi".
+func (v *Visit) Version() uint64 {
+	n, err := strconv.ParseUint(v.Request.PostForm.Get("_versi"), 10, 64)
+	if err != nil {
+		return 0
+	}
+	return n
+}
+
+// FormVersion is the version that a form is made from. A draft keeps the version that it
+// began with, so that its writer sees later changes before overwriting them.
+func (v *Visit) FormVersion(f *ui.Form, now uint64) string {
+	if f.Found && f.Value("_versi") != "" {
+		return f.Value("_versi")
+	}
+	return strconv.FormatUint(now, 10)
+}
+
+// DraftForm returns the form of this page: what was sent, else the draft that is
+// kept under name, else nothing. id is the case it is about, if it is known.
+func (v *Visit) DraftForm(name string, id casework.CaseID) *ui.Form {
+	f := v.Form()
+	f.Draft, f.Case = name, id
+	if v.Request.Method == http.MethodPost || !v.SignedIn() {
+		return f
+	}
+	d, err := v.site.cfg.Cases.Draft(v.Ctx, v.By, name, id)
+	if err != nil && !errors.Is(err, casework.NotFound) && !errors.Is(err, casework.Forbidden) {
+		v.Log.Warn("a draft could not be read", "request", v.RequestID, "err", err)
+	}
+	for field, values := range d.Fields {
+		// What the page itself decides, by its address or its state, was decided
+		// after the draft.
+		if !strings.HasPrefix(field, "_") || field == "_versi" {
+			f.Values[field], f.Found = values, true
+		}
+	}
+	return f
+}
+
+// Form is a form without a draft.
+func (v *Visit) Form() *ui.Form {
+	f := ui.NewForm(nil)
+	if v.Request.Method == http.MethodPost {
+		f.Values = v.Request.PostForm
+	}
+	f.Action = v.Request.URL.Path
+	return f
+}
+
+// faults are the fields that err names. For a choice it does not list the allowed codes:
+// they mean nothing to people, and the page shows the options.
+func (v *Visit) faults(err error) []casework.Fault {
+	said := casework.SayFaults(v.Lang, err)
+	for i, f := range casework.Faults(err) {
+		if f.OneOf() {
+			said[i].Words = v.T("ui.chooseone")
+		}
+	}
+	return said
+}
+
+// MarkFaults reports whether err is about what was typed, and puts it at the fields.
+// The page is then shown again.
+func (v *Visit) MarkFaults(f *ui.Form, err error) bool {
+	if !errors.Is(err, casework.Invalid) {
+		return false
+	}
+	f.Faults = v.faults(err)
+	if len(f.Faults) == 0 {
+		f.Words = v.ErrorText(err)
+	}
+	return f.Bad()
+}
+
+// ShowFaults shows a form again if err is about what was typed, and otherwise returns err.
+func (v *Visit) ShowFaults(f *ui.Form, err error, show func(*ui.Form) error) error {
+	if v.MarkFaults(f, err) {
+		return show(f)
+	}
+	return err
+}
+
+// Finish ends the handler of a form: it shows the form again with its faults, or is done.
+func (v *Visit) Finish(f *ui.Form, err error, show func(*ui.Form) error, path, told string) error {
+	if err != nil {
+		return v.ShowFaults(f, err, show)
+	}
+	return v.FormDone(f, path, told)
+}
+
+// Pressed is finish for a button, which has no fields to mend.
+func (v *Visit) Pressed(err error, path, told string) error {
+	if err != nil {
+		return err
+	}
+	return v.Done(path, told)
+}
+
+// Unfilled is the handler of a page whose form starts empty.
+func Unfilled[V interface{ Form() *ui.Form }](show func(V, *ui.Form) error) func(V) error {
+	return func(v V) error { return show(v, v.Form()) }
+}
+
+// FormDone drops the draft of a form and leads on to a page, which tells once what
+// was done. f may be nil.
+func (v *Visit) FormDone(f *ui.Form, path, told string) error {
+	if f != nil && f.Draft != "" && v.SignedIn() {
+		v.FormStored = !f.Values.Has("_versi") // else a stale edit is noticed
+		v.WarnIf(v.site.cfg.Cases.DropDraft(v.Ctx, v.By, f.Draft, f.Case), "a draft could not be dropped")
+	}
+	return v.Done(path, told)
+}
+
+// Done leads on to a page, which tells once what was done.
+func (v *Visit) Done(path, told string) error {
+	v.Flash(told)
+	return v.Redirect(path)
+}

@@ -1,0 +1,201 @@
+package frontdesk
+
+import (
+	"errors"
+	"slices"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/counter"
+	"serasi/node/request"
+	"serasi/node/web"
+	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func counterRoutes(r router) {
+	r.Page("GET /loket", (*visit).counterPage, "listQueues", access.ServeCounter)
+	r.Page("POST /loket", (*visit).admitVisitor, "giveTicket searchCases register", access.ServeCounter)
+	r.Page("POST /loket/panggil", (*visit).callNextVisitor, "callNext", access.ServeCounter)
+	r.Page("POST /loket/janji", (*visit).admitExpectedVisitor, "listExpectedVisitors giveAppointmentTicket", access.ServeCounter)
+	r.Page("GET /loket/nomor", (*visit).ticketsPage, "listTickets ticketTable", access.ServeCounter)
+	r.Page("GET /loket/nomor/{tiket}", web.Unfilled((*visit).showTicket), "getTicket", access.ServeCounter)
+	r.Page("POST /loket/nomor/{tiket}", (*visit).ticketAct, "callTicket moveTicket endTicket", access.ServeCounter)
+	r.Page("GET /loket/bulan", (*visit).counterMonthPage, "getCounterMonth counterMonthTable", casework.ReadReport, access.ServeCounter)
+	r.Page("GET /loket/meja", (*visit).counterDesksPage, "listDesks", casework.SetUp, access.ServeCounter)
+	r.Page("GET /loket/meja/{huruf}", (*visit).counterDeskPage, "listDesks", casework.SetUp)
+	r.Page("POST /loket/meja/{huruf}", (*visit).saveCounterDesk, "setDesk", casework.SetUp)
+	r.Open("POST /layar", (*visit).becomeScreen, "endLogin listAnnouncements")
+	r.WithoutSession("GET /layar", (*visit).screenPage, "listAnnouncements")
+	r.WithoutSession("GET /layar/berikut", (*visit).nextScreen, "listAnnouncements")
+	r.WithoutSession("GET /layar/suara/{kata}", (*visit).screenSound, web.OnlyAsset)
+	r.Setting("/loket/meja", (*visit).desksState)
+}
+
+// A counterView is what the page of the counter shows around its form.
+type counterView struct {
+	queues []counter.DeskQueue
+	mine   counter.DeskQueue // of the desk at which the reader sits
+	known  []casework.Card   // who the visitor may be
+	mode   casework.Mode
+
+	expected []counter.ExpectedVisitor
+}
+
+// The form of the counter keeps no draft: the next visitor must not find the words of the last.
+func (v *visit) counterPage() error { return v.showCounter(v.Form()) }
+
+func (v *visit) showCounter(f *ui.Form) (err error) {
+	var c counterView
+	if c.queues, err = v.counter.Queues(v.Ctx, v.By); err != nil {
+		return err
+	}
+	if c.expected, err = v.counter.Expected(v.Ctx, v.By); err != nil {
+		return err
+	}
+	if c.mode, err = v.cases.BalaiMode(); err != nil {
+		return err
+	}
+	if name := f.Trim("name"); name != "" && f.Value("cari")+f.Value("case") != "" {
+		found, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: name, Limit: 5})
+		if err != nil && !errors.Is(err, casework.Invalid) {
+			return err
+		}
+		c.known = found.Items
+	}
+	letter := v.ownDesk()
+	c.mine = c.queues[max(0, slices.IndexFunc(c.queues, func(q counter.DeskQueue) bool { return q.Desk.Letter == letter }))]
+	f.Set("desk", c.mine.Desk.Letter)
+	f.Set("urgency", string(casework.NotUrgent))
+	f.Set("case", "")
+	return v.Show(ui.PageProps{Title: v.T("counter.title"), OwnHead: true, Form: f}, counterBody(v, f, c))
+}
+
+func (v *visit) counterLead() string {
+	if parts.AtCounter(v.Visit) {
+		return v.T("counter.intro")
+	}
+	return v.T("intake.intro")
+}
+
+// ownDesk is the letter of the desk that was last chosen in this browser.
+func (v *visit) ownDesk() string {
+	name := v.CookieName() + "-loket"
+	if letter := v.Query("meja"); len(letter) == 1 && letter >= "A" && letter <= "Z" {
+		v.SendCookie(name, letter)
+		return letter
+	}
+	if c, err := v.Request.Cookie(name); err == nil {
+		return c.Value
+	}
+	return ""
+}
+
+func (v *visit) admitVisitor() error {
+	f := v.Form()
+	if f.Value("cari") != "" {
+		return v.showCounter(f)
+	}
+	toIntake := f.Value("lengkap")+f.Value("daftar") != ""
+	if err := tidyAge(f); err != nil && toIntake { // else Arrive names it, with all other faults
+		return v.ShowFaults(f, err, v.showCounter)
+	}
+	a := ui.Read[counter.Arrival](f, "name", "sex", "broughtBy", "disabled", "alert", "desk", "urgency", "secrecy", "case", "state")
+	a.Need = parts.LongText(f, "need")
+	if f.Trim("age") != "" {
+		a.Age = new(parts.NumberOrInvalid(f, "age"))
+	}
+	if toIntake {
+		return v.intakeOfArrival(f, a)
+	}
+	asked := v.Now()
+	t, err := v.counter.Arrive(v.Ctx, v.By, a)
+	if err != nil {
+		return v.ShowFaults(f, err, v.showCounter)
+	}
+	told := ""
+	if t.HasCase {
+		told = v.T("counter.incase.told")
+	}
+	if t.Came.Before(asked) {
+		told = words.Sentences(v.T("counter.held", "number", t.Number), told)
+	}
+	if !t.Open() {
+		return v.Done("/loket", v.endedWords(t)+" "+told)
+	}
+	return v.Done(ticketPath(t), told)
+}
+
+func (v *visit) admitExpectedVisitor() error {
+	t, err := v.counter.ArriveByAppointment(v.Ctx, v.By, request.ID(v.Form().Value("request")))
+	return v.Pressed(err, ticketPath(t), "")
+}
+
+func (v *visit) callNextVisitor() error {
+	t, err := v.counter.CallNext(v.Ctx, v.By, v.Form().Value("desk"))
+	if errors.Is(err, casework.Conflict) { // a colleague was quicker
+		return v.Done("/loket", v.T("counter.nobody"))
+	}
+	return v.Pressed(err, ticketPath(t), "")
+}
+
+// callNextAct is offered for an empty queue too: somebody may have come since the page was drawn.
+func (v *visit) callNextAct(q counter.DeskQueue) ui.Act {
+	if len(q.Waiting) == 0 {
+		return ui.PostTo("/loket/panggil", v.T("counter.call.next"), "desk", q.Desk.Letter)
+	}
+	return ui.PostTo("/loket/panggil", v.T("counter.call", "number", q.Waiting[0].Number), "desk", q.Desk.Letter).Filled()
+}
+
+func numberAtDesk(q counter.DeskQueue) string {
+	if len(q.Called) == 0 {
+		return "–"
+	}
+	return q.Called[0].Number
+}
+
+// allWaiting lists who waits at any desk, the longest wait first.
+func allWaiting(queues []counter.DeskQueue) (all []counter.Ticket) {
+	for _, q := range queues {
+		all = append(all, q.Waiting...)
+	}
+	slices.SortFunc(all, func(a, b counter.Ticket) int { return a.Queued.Compare(b.Queued) })
+	return all
+}
+
+func (v *visit) minutesWaited(t counter.Ticket) string {
+	return v.N("counter.minutes", int(casework.Since(v.Now(), t.Queued).Minutes()))
+}
+
+func counterDeskName(d counter.Desk) string { return words.Dotted(d.Letter, d.Name) }
+
+func deskOption(d counter.Desk) ui.Option {
+	return ui.Option{Value: d.Letter, Label: counterDeskName(d)}
+}
+
+func openDeskOptions(queues []counter.DeskQueue) (options []ui.Option) {
+	for _, q := range queues {
+		if !q.Desk.Closed {
+			options = append(options, deskOption(q.Desk))
+		}
+	}
+	return options
+}
+
+func (v *visit) knownVisitorOptions(cards []casework.Card) (options []ui.Option) {
+	for _, c := range cards {
+		hint := words.Dotted(v.AgeAndSex(c), caseparts.ComesFrom(v.Visit, c), c.Number)
+		options = append(options, ui.Option{Value: string(c.ID), Label: caseparts.CardName(c), Hint: hint})
+	}
+	return append(options, ui.Option{Label: v.T("counter.known.none")})
+}
+
+// counterLinks lead to the other pages of the counter.
+func (v *visit) counterLinks() []ui.NavItem {
+	return []ui.NavItem{
+		{Href: "/loket/bulan", Label: v.T("counter.month")},
+		{Href: "/loket/meja", Label: v.T("counter.desks")},
+	}
+}

@@ -1,0 +1,209 @@
+package frontdesk
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/counter"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func ticketPath(t counter.Ticket) string { return "/loket/nomor/" + string(t.ID) }
+
+func (v *visit) ticketID() counter.TicketID { return counter.TicketID(v.Part("tiket")) }
+
+// A ticketView is one visit, and what can be done with it.
+type ticketView struct {
+	counter.TicketFile
+	desk    counter.Desk
+	queues  []counter.DeskQueue
+	targets []ui.Option
+	mode    casework.Mode
+}
+
+// openDesk is the letter of the visitor's desk, or "" for the first open one if that has closed.
+func (t ticketView) openDesk() string {
+	if t.desk.Closed {
+		return ""
+	}
+	return t.Desk
+}
+
+func (v *visit) showTicket(f *ui.Form) (err error) {
+	var t ticketView
+	if t.TicketFile, err = v.counter.Ticket(v.Ctx, v.By, v.ticketID()); err != nil {
+		return err
+	}
+	desks, err := v.counter.Desks(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	t.desk, _ = desks.Desk(t.Desk)
+	if t.queues, err = v.counter.Queues(v.Ctx, v.By); err != nil {
+		return err
+	}
+	if t.mode, err = v.cases.BalaiMode(); err != nil {
+		return err
+	}
+	if t.targets, err = v.deskTargets(t.desk); err != nil {
+		return err
+	}
+	f.Set("desk", t.Desk)
+	return v.Show(ui.PageProps{Title: v.T("ticket.title", "number", t.Number), OwnHead: true, Form: f}, ticketBody(v, f, t))
+}
+
+// deskTargets are the offices that a desk refers to, and the partners in its field of the ministry or in none.
+func (v *visit) deskTargets(d counter.Desk) ([]ui.Option, error) {
+	partners, err := v.partners.Partners(v.Ctx, v.By, "")
+	names := slices.Clone(d.Targets)
+	for _, p := range partners {
+		if !p.Ended && (p.Bidang == "" || p.Bidang == d.Bidang) {
+			names = append(names, format.Excerpt(format.JoinNonEmpty(p.Name, p.Address), web.FrontNeedLetters))
+		}
+	}
+	return web.WithBlank(v.T("outside.choose"), web.NamedOptions(names, strings.TrimSpace)), err
+}
+
+func (v *visit) ratingOptions() []ui.Option {
+	return web.WithBlank(v.T("ticket.rating.none"), []ui.Option{
+		{Value: "4", Label: v.T("ticket.rating.best")},
+		{Value: "3", Label: v.T("ticket.rating.good")},
+		{Value: "2", Label: v.T("ticket.rating.poor")},
+		{Value: "1", Label: v.T("ticket.rating.worst")},
+	})
+}
+
+func (v *visit) ticketAct() (err error) {
+	f := v.Form()
+	var t counter.Ticket
+	switch state := counter.State(f.Value("state")); state {
+	case counter.Called:
+		t, err = v.counter.Call(v.Ctx, v.By, v.ticketID())
+	case counter.Waiting:
+		t, err = v.counter.Move(v.Ctx, v.By, v.ticketID(), f.Value("desk"))
+	default:
+		end := counter.TicketEnd{State: state, Answer: parts.LongText(f, "answer"), To: cmp.Or(f.Trim("elsewhere"), f.Value("to"))}
+		if end.Rating, err = strconv.Atoi(cmp.Or(f.Value("rating"), "0")); err != nil {
+			end.Rating = -1 // End refuses it, together with any other fault
+		}
+		t, err = v.counter.End(v.Ctx, v.By, v.ticketID(), end)
+	}
+	switch {
+	case err != nil:
+		return v.ShowFaults(f, err, v.showTicket)
+	case t.Open(), t.FollowUp, t.State == counter.Referred: // the slip now says where to go
+		return v.Redirect(ticketPath(t))
+	}
+	return v.Done("/loket", v.endedWords(t))
+}
+
+func (v *visit) ticketState(s counter.State) string { return v.Code("ticket.state", string(s)) }
+
+func (v *visit) endedWords(t counter.Ticket) string {
+	return v.T("ticket.ended", "number", t.Number, "how", v.ticketState(t.State))
+}
+
+// placeInQueue says how many will be called before a waiting visitor.
+func (v *visit) placeInQueue(t ticketView) string {
+	for _, q := range t.queues {
+		if ahead := slices.IndexFunc(q.Waiting, func(w counter.Ticket) bool { return w.ID == t.ID }); ahead > 0 {
+			return v.N("ticket.ahead", ahead)
+		}
+	}
+	return v.T("ticket.next")
+}
+
+// slipLines hold no name and no need: slips are left lying about.
+func (v *visit) slipLines(t ticketView) []string {
+	where := t.desk.Place
+	if t.To != "" {
+		where = v.T("ticket.to") + ": " + t.To
+	}
+	return []string{where, words.Time(v.Ctx, t.Came)}
+}
+
+func (v *visit) visitorAgeAndSex(who counter.Visitor) string {
+	return v.AgeAndSex(casework.Card{Age: who.Years(), Sex: who.Sex})
+}
+
+func (v *visit) ticketFacts(t ticketView) (f parts.Facts) {
+	if who := t.Visitor; who != nil {
+		f.Add(v.T("ticket.who"), format.JoinNonEmpty(who.Name, v.visitorAgeAndSex(*who)))
+		f.Prose(v.T("field.need"), who.Need)
+		f.Add(v.T("ticket.brought"), who.BroughtBy)
+	}
+	if t.Case != "" {
+		f.Link(v.T("ticket.who"), v.T("handoff.case.open"), "/kasus/"+string(t.Case))
+	} else if t.HasCase {
+		f.Add(v.T("ticket.who"), v.T("ticket.incase"))
+	}
+	f.Add(v.T("ticket.times"), v.ticketTimes(t.Ticket))
+	f.Prose(v.T("ticket.answer"), t.Answer)
+	f.Add(v.T("ticket.to"), t.To)
+	return f
+}
+
+func (v *visit) ticketTimes(t counter.Ticket) string {
+	times := []string{v.T("ticket.came", "at", v.HourAndMinute(t.Came))}
+	if !t.Called.IsZero() {
+		times = append(times, v.T("ticket.called", "at", v.HourAndMinute(t.Called)))
+	}
+	if !t.Ended.IsZero() {
+		times = append(times, v.T("ticket.over", "at", v.HourAndMinute(t.Ended)))
+	}
+	return format.JoinNonEmpty(times...)
+}
+
+func (v *visit) ticketsPage() error {
+	f := v.FilterForm("meja", "day.d", "day.m", "day.y")
+	if f.Date("day") == "" {
+		f = v.FilterForm("meja")
+		f.SetDate("day", string(v.Today()))
+	}
+	q := counter.Query{
+		Day:    casework.Day(f.Date("day")),
+		Desk:   f.Value("meja"),
+		State:  counter.State(v.Query("keadaan")),
+		Cursor: v.Query("dari"),
+		Limit:  web.PerPage,
+	}
+	if v.WantsTable() {
+		return v.TakeAway(v.counter.TicketTable(v.Ctx, v.By, q, v.Lang))
+	}
+	page, counts, err := v.counter.Tickets(v.Ctx, v.By, q)
+	if err != nil && !v.MarkFaults(f, err) {
+		return err
+	}
+	desks, err := v.counter.Desks(v.Ctx, v.By)
+	options := web.WithBlank(v.T("counter.all"), sliceutil.Map(desks.Desks, deskOption))
+	return v.Present(err, ui.PageProps{Title: v.T("counter.list"), Form: f}, ticketsBody(v, f, q, page, v.ticketChips(q, counts), options))
+}
+
+func (v *visit) ticketChips(q counter.Query, counts map[counter.State]int) []ui.NavItem {
+	states := slices.DeleteFunc(slices.Clone(counter.States), func(s counter.State) bool { return counts[s] == 0 && s != q.State })
+	return parts.ChipsOf(v.Visit, "keadaan", v.T("counter.all"), states, counts, v.ticketState)
+}
+
+func (v *visit) ticketLine(t counter.TicketFile) ui.LineProps {
+	line := ui.LineProps{Href: ticketPath(t.Ticket), When: v.ticketState(t.State), WhenNote: v.HourAndMinute(cmp.Or(t.Ended, t.Called))}
+	if who := t.Visitor; who != nil {
+		line.Note, line.What = format.JoinNonEmpty(who.Name, v.visitorAgeAndSex(*who)), format.Excerpt(who.Need, web.FrontNeedLetters)
+	} else if t.HasCase {
+		line.What = v.T("ticket.incase")
+	}
+	if t.State == counter.Waiting {
+		line.WhenNote = v.minutesWaited(t.Ticket)
+		if line.Late = v.Now().After(t.Due); line.Late {
+			line.When = v.T("ticket.late")
+		}
+	}
+	return line
+}

@@ -1,0 +1,94 @@
+package frontdesk
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// broughtByField is the question of form F1 that the short form asks.
+const broughtByField = "f1.pelapor.nama"
+
+func asksWhoBrought(def forms.Form) bool {
+	return slices.ContainsFunc(def.Sections, func(s forms.Section) bool {
+		return slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return sectionPrefix(s)+f.Key == broughtByField })
+	})
+}
+
+// shortIntakeFields are the questions, hidden fields and buttons of the short form.
+var shortIntakeFields = []string{
+	"name", "sex", "age", "need", "urgency", broughtByField, "secrecy", "alert",
+	"basis", "standing", "nobody", "tua", "simpan", "cari", "ganda", "ini", "sini", "lanjut",
+}
+
+// needsFullIntake reports whether the visitor asked for the full form, or the short one would lose
+// an answer or hide a fault. A child of a known mother may be unborn, which only the full form asks.
+func needsFullIntake(form *ui.Form) bool {
+	names := slices.Collect(maps.Keys(form.Values))
+	for _, f := range form.Faults {
+		names = append(names, f.Field)
+	}
+	return form.Value("_ibu") != "" || slices.ContainsFunc(names, func(name string) bool {
+		return !strings.HasPrefix(name, "_") && !slices.Contains(shortIntakeFields, name)
+	})
+}
+
+// lookUpNewcomer shows who may be known already, and registers nobody.
+func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
+	suspects, err := v.suspects(r)
+	if err != nil && !v.MarkFaults(form, err) {
+		return err
+	}
+	if name := form.Trim("name"); name != "" && err == nil && len(suspects) == 0 { // a part of a name is no double yet
+		page, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: name, Limit: 5})
+		if err != nil {
+			return err
+		}
+		for _, card := range page.Items {
+			suspects = append(suspects, caseload.Double{Card: card, Verdict: casework.Undecided})
+		}
+	}
+	return v.showIntake(form, suspects)
+}
+
+// knownLine is somebody whom looking up has found, with the one way to go on.
+func (v *visit) knownLine(c casework.Card) ui.LineProps {
+	act := ui.GoTo(paths.Card(c), v.T("intake.open"))
+	if !caseparts.IsActive(c) {
+		act = ui.Press("lanjut", string(c.ID), v.T("counter.again"))
+	} else if c.Shut {
+		act = ui.Press("sini", string(c.ID), v.T("counter.here"))
+	}
+	return ui.LineProps{Note: v.AgeAndSex(c), What: words.Dotted(c.Number, caseparts.ComesFrom(v.Visit, c)), Act: act.About(c.Number)}
+}
+
+// continueWithKnown asks the other questions about somebody whom looking up has found. It drops
+// what was typed to find them: half a name must not become their name.
+func (v *visit) continueWithKnown(form *ui.Form, id string) error {
+	form.Values.Set("_lagi", id)
+	if !parts.AtCounter(v.Visit) { // a new episode of the counter holds only what it typed
+		form.Values.Del("name")
+	}
+	return v.showIntake(form, nil)
+}
+
+// openedSectionID marks the part of form F1 that was just asked for, so that the browser goes there.
+const openedSectionID = "bagian"
+
+// drawsPart reports whether the fields with a prefix were asked for, were on the page, or have a
+// fault. All parts together would make the page too heavy for a slow line.
+func drawsPart(form *ui.Form, prefix string) bool {
+	return form.Value("lengkap") == prefix || inUse(form, prefix) || form.Values.Has("bagian."+prefix)
+}
+
+// sectionPrefix begins the names of the fields of a part of form F1.
+func sectionPrefix(s forms.Section) string { return "f1." + s.Key + "." }

@@ -1,0 +1,283 @@
+package imports
+
+import (
+	"cmp"
+	"context"
+	"mime"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/exchange"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func importRoutes(r router) {
+	r.Page("GET /impor", web.Unfilled((*visit).importsForm), "listImports", casework.PrepareImport)
+	r.Upload("POST /impor", (*visit).uploadTable, "uploadTable", casework.PrepareImport)
+	r.Page("GET /impor/templat", (*visit).importTemplate, "getImportTemplate", casework.PrepareImport)
+	r.Page("GET /impor/{impor}/perbaikan", (*visit).importCorrections, "getImportCorrections", casework.PrepareImport)
+	r.Page("GET /impor/{impor}", (*visit).importPage, "getImport", casework.PrepareImport)
+	r.Page("GET /impor/{impor}/kolom", (*visit).mappingPage, "getImport", casework.PrepareImport)
+	r.Page("POST /impor/{impor}/kolom", (*visit).mapImport, "mapImport", casework.PrepareImport)
+	r.Page("GET /impor/{impor}/baris", (*visit).importRowsPage, "listImportRows", casework.PrepareImport)
+	r.Page("POST /impor/{impor}/jalankan", (*visit).runImport, "runImport", casework.Import)
+	r.Page("POST /impor/{impor}/batalkan", (*visit).undoImport, "undoImport", casework.Import)
+	r.Page("POST /impor/{impor}/buang", (*visit).discardImport, "discardImport", casework.PrepareImport)
+	r.Page("GET /kasus/{id}/arsip", (*visit).archivePage, web.OnlyForm, casework.Export, casework.KeepPrivacy)
+	r.Upload("POST /kasus/{id}/arsip", (*visit).archive, "archiveCase", casework.Export, casework.KeepPrivacy)
+	r.Page("GET /laporan/{bulan}/register", (*visit).registerPage, web.OnlyForm, casework.ReadReport)
+	r.Page("POST /laporan/{bulan}/register", (*visit).feedRegister, "feedRegister", casework.ReadReport, casework.FeedRegister)
+	r.Setting("/impor", (*visit).importsState)
+}
+
+func (v *visit) importID() exchange.ImportID { return exchange.ImportID(v.Part("impor")) }
+
+func importPath(id exchange.ImportID, parts ...string) string {
+	return strings.Join(append([]string{"/impor", string(id)}, parts...), "/")
+}
+
+func (v *visit) importsForm(f *ui.Form) error {
+	list, err := v.exchange.Uploads(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	if kind := v.importKind(); kind != exchange.OfPeople {
+		f.Action = "/impor?jenis=" + kind
+	}
+	return v.Show(ui.PageProps{Title: v.T("import.title"), Lead: v.T("import.what"), Form: f}, importsBody(v, f, list))
+}
+
+func (v *visit) uploadTable() error {
+	f := v.Form()
+	if v.Upload == nil {
+		f.Faults = []casework.Fault{{Field: "file", Words: v.T("import.file.missing")}}
+		return v.importsForm(f)
+	}
+	u, err := v.exchange.Upload(v.Ctx, v.By, v.importKind(), v.Upload.Name, v.Upload)
+	return v.Finish(f, err, v.importsForm, importPath(u.ID, "kolom"), "")
+}
+
+// importPatience is how long a page waits for the node to be done.
+const importPatience = 1500 * time.Millisecond
+
+func (v *visit) importPage() error {
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importPatience)
+	if err != nil {
+		return err
+	}
+	if u.State == exchange.ImportMapping {
+		return v.Redirect(importPath(u.ID, "kolom"))
+	}
+	first, err := v.exchange.Rows(v.Ctx, v.By, u.ID, "", "", 5)
+	if err != nil {
+		return err
+	}
+	lead := words.Dotted(v.T("import.kind."+u.Holds()), words.N(v.Ctx, "import.count", u.Rows), u.ByName)
+	page := ui.PageProps{Title: v.T("import.one"), Head: u.Name, Lead: lead}
+	if u.Working() && v.Query("diam") == "" {
+		page.Again = 3
+	}
+	return v.Show(page, importBody(u, first.Items, page.Again > 0))
+}
+
+// importReloadAct can stop the reloading, which would interrupt a screen reader.
+func importReloadAct(ctx context.Context, u exchange.Upload, reloads bool) ui.Act {
+	if reloads {
+		return ui.GoTo(importPath(u.ID)+"?diam=1", words.T(ctx, "import.refresh.stop"))
+	}
+	return ui.GoTo(importPath(u.ID)+"?diam=1", words.T(ctx, "import.refresh")).Filled()
+}
+
+func (v *visit) mappingPage() error {
+	f := v.Form()
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), 0)
+	if err != nil {
+		return err
+	}
+	for i, t := range u.Targets {
+		f.Set("targets."+strconv.Itoa(i), string(t))
+	}
+	f.Set("defaults.urgency", string(u.Defaults.Urgency))
+	f.Set("defaults.basis", string(u.Defaults.Basis))
+	f.Set("defaults.cluster", u.Defaults.Cluster)
+	f.Set("defaults.source", u.Defaults.Source)
+	f.Set("defaults.unit", u.Defaults.Unit)
+	f.Set("dayOrder", u.DayOrder)
+	for i, s := range u.Sheets {
+		if s.Left == "" {
+			f.Values.Add("sheets", strconv.Itoa(i))
+		}
+	}
+	for i, w := range u.Words {
+		f.Set("words."+strconv.Itoa(i), w.Code)
+	}
+	for i, q := range u.Questions {
+		if q.About == exchange.AskDay {
+			f.SetDate(answerField(i), q.Answer)
+		} else {
+			f.Set(answerField(i), q.Answer)
+		}
+	}
+	f.SetVersion(u.Version)
+	return v.mappingForm(f, u)
+}
+
+func (v *visit) mappingForm(f *ui.Form, u exchange.Upload) error {
+	if u.State != exchange.ImportMapping && u.State != exchange.ImportChecked {
+		return v.Redirect(importPath(u.ID))
+	}
+	page, err := v.exchange.Rows(v.Ctx, v.By, u.ID, "", "", 4)
+	if err != nil {
+		return err
+	}
+	lead := v.T("import.columns.what", "name", u.Name, "rows", words.Of(v.Ctx).Int(u.Rows))
+	return v.Show(ui.PageProps{Title: v.T("import.columns"), Lead: lead, Form: f}, mappingBody(v, f, u, page.Items))
+}
+
+func (v *visit) mapImport() error {
+	f := v.Form()
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), 0)
+	if err != nil {
+		return err
+	}
+	m := exchange.Mapping{Defaults: ui.Read[exchange.ImportDefaults](f.Under("defaults."))}
+	m.Defaults.Lead = u.Defaults.Lead // the page does not offer it
+	for i := range u.Headings {
+		m.Targets = append(m.Targets, exchange.Target(f.Value("targets."+strconv.Itoa(i))))
+	}
+	if m.DayOrder = f.Value("dayOrder"); !u.OfPeople() {
+		m.Defaults = u.Defaults
+	}
+	if f.Value("sheetsAsked") != "" {
+		m.Sheets = []int{}
+	}
+	for i := range u.Sheets {
+		if f.Has("sheets", strconv.Itoa(i)) {
+			m.Sheets = append(m.Sheets, i)
+		}
+	}
+	for i, w := range u.Words {
+		if name := "words." + strconv.Itoa(i); f.Values.Has(name) {
+			w.Code = f.Value(name)
+		}
+		m.Words = append(m.Words, w)
+	}
+	for i, q := range u.Questions {
+		m.Answers = append(m.Answers, exchange.ImportAnswer{Key: q.Key, Answer: cmp.Or(f.Value(answerField(i)), f.Date(answerField(i)), q.Answer)})
+	}
+	_, err = v.exchange.Map(v.Ctx, v.By, u.ID, v.Version(), m)
+	return v.Finish(f, err, func(f *ui.Form) error { return v.mappingForm(f, u) }, importPath(u.ID), "")
+}
+
+func (v *visit) runImport() error {
+	f := v.Form()
+	u, err := v.exchange.Start(v.Ctx, v.By, v.importID(), v.Version(), exchange.RunChoice{
+		Doubles:   f.Value("doubles") == "1",
+		OnlyReady: f.Value("onlyReady") == "1",
+	})
+	return v.Pressed(err, importPath(u.ID), "")
+}
+
+func (v *visit) undoImport() error {
+	u, err := v.exchange.Undo(v.Ctx, v.By, v.importID(), v.Version())
+	return v.Pressed(err, importPath(u.ID), "")
+}
+
+func (v *visit) discardImport() error {
+	err := v.exchange.Discard(v.Ctx, v.By, v.importID(), v.Version())
+	return v.Pressed(err, "/impor", v.T("import.discarded"))
+}
+
+func (v *visit) importRowsPage() error {
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), 0)
+	if err != nil {
+		return err
+	}
+	page, err := v.exchange.Rows(v.Ctx, v.By, u.ID, v.Query("keadaan"), v.Query("dari"), 0)
+	return v.Present(err, ui.PageProps{Title: v.T("import.rows"), Lead: u.Name}, importRowsBody(v, u, page))
+}
+
+func (v *visit) importTemplate() error {
+	return v.SendMade(v.exchange.Template(v.Ctx, v.By, v.importKind(), words.Lang(v.Ctx)))
+}
+
+func (v *visit) importCorrections() error {
+	return v.SendMade(v.exchange.Corrections(v.Ctx, v.By, v.importID(), words.Lang(v.Ctx)))
+}
+
+func (v *visit) archivePage() error {
+	if !v.May(casework.ReadCase) && v.May(casework.KeepPrivacy) { // a privacy officer who returns after giving the person a copy
+		return v.Redirect(v.CasePath("privasi"))
+	}
+	o, err := v.cases.Get(v.Ctx, v.By, v.CaseID())
+	if err != nil {
+		return err
+	}
+	_, restricted, err := v.people.Restriction(v.Ctx, v.By, v.CaseID())
+	return v.Present(err, ui.PageProps{Title: v.T("archive.title")}, archiveBody(v, o, restricted))
+}
+
+func (v *visit) archive() error {
+	a, err := v.exchange.Archive(v.Ctx, v.By, v.CaseID(), v.Form().Value("kind"))
+	if err != nil {
+		return err
+	}
+	h := v.Response.Header()
+	h.Set("Content-Type", a.Media)
+	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": a.Name}))
+	if err := a.Write(v.Response); err != nil {
+		v.Log.Error("an archive broke off", "request", v.RequestID, "err", err)
+		panic(http.ErrAbortHandler) // so that the browser does not keep a partial archive as complete
+	}
+	return nil
+}
+
+// registerPage offers what a central register is fed with.
+func (v *visit) registerPage() error {
+	f := v.Form()
+	f.Set("people", "no")
+	return v.registerForm(f)
+}
+
+func (v *visit) registerForm(f *ui.Form) error {
+	return v.Show(ui.PageProps{Title: v.T("register.title", "month", format.MonthName(v.Ctx, parts.MonthInPath(v.Visit))), Form: f}, registerBody(v, f))
+}
+
+func (v *visit) feedRegister() error {
+	f := v.Form()
+	file, err := v.exchange.Feed(v.Ctx, v.By, exchange.FeedOrder{
+		Month:  parts.MonthInPath(v.Visit),
+		People: f.Value("people") == "yes",
+		Format: f.Value("format"),
+		Basis:  f.Trim("basis"),
+		Reason: f.Trim("reason"),
+	})
+	if err != nil {
+		return v.ShowFaults(f, err, v.registerForm)
+	}
+	return v.Send(file)
+}
+
+func archiveForm(id casework.CaseID) *ui.Form {
+	f := web.FormTo("/kasus/" + string(id) + "/arsip")
+	f.Set("kind", exchange.WholeCase)
+	return f
+}
+
+// columnNames are the headings of some columns of an import.
+func columnNames(u exchange.Upload, columns []int) string {
+	return strings.Join(sliceutil.Map(columns, func(n int) string { return columnLabel(u, n) }), ", ")
+}
+
+func (v *visit) importsState() (ui.Setting, error) {
+	all, err := v.exchange.Uploads(v.Ctx, v.By)
+	return v.CountedSetting("settings.imports", len(all), ""), err
+}

@@ -1,0 +1,66 @@
+package caseparts
+
+import (
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+)
+
+// IsSecretToVisitor reports whether a case is secret to the visitor, who has just changed it.
+func IsSecretToVisitor(v *web.Visit, c casework.Case) bool {
+	return c.Lead != v.By.User && !c.OpensTo(v.By.Grants)
+}
+
+// FileWithSituation reads the case of this visit, and how it stands.
+func FileWithSituation(v *web.Visit, cases *caseload.Cases) (web.CaseFile, error) {
+	f, err := v.CaseFile()
+	if err == nil && f.Initials == "" {
+		f.Situation, err = cases.Situation(v.Ctx, v.By, v.CaseID(), v.Lang)
+	}
+	return f, err
+}
+
+// Author names who wrote something: somebody here, or the balai it came from.
+func Author(v *web.Visit, f web.CaseFile, by casework.UserID, balai casework.BalaiCode) string {
+	if balai != "" && balai != v.Balai {
+		return web.SpokenBalai(balai)
+	}
+	return f.Names[by]
+}
+
+// ClaimKinds are the kinds of claim in the order of form F1.
+var ClaimKinds = []casework.ClaimKind{
+	casework.ClaimName, casework.ClaimAlias, casework.ClaimNIK, casework.ClaimKK, casework.ClaimSex, casework.ClaimBorn, casework.ClaimBirthplace,
+	casework.ClaimMother, casework.ClaimAddress, casework.ClaimDomicile, casework.ClaimRegion, casework.ClaimPhone, casework.ClaimBPJS,
+	casework.ClaimLanguage, casework.ClaimMarks, casework.ClaimFound,
+}
+
+// StandingOptions are how sure something can be, the usual one first.
+func StandingOptions(v *web.Visit) []ui.Option {
+	all := []casework.Standing{
+		casework.Stated, casework.Documented, casework.Estimated, casework.Verified, casework.Recording, casework.NotKnown,
+	}
+	return v.Options("standing", sliceutil.Strings(all)...)
+}
+
+func MessagePath(v *web.Visit, to casework.UserID) string {
+	return v.CasePath("catatan") + "?untuk=" + string(to)
+}
+
+// PlainNoteKinds are the kinds of note that a form offers. An incident, a conference and a rapid
+// assessment have forms of their own, so only a correction keeps such a kind.
+func PlainNoteKinds(v *web.Visit, kinds []string) []string {
+	return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return kind != "progress" && kind != "visit" && v.Query("perbaiki") == "" })
+}
+
+// CaseFieldsOf reads the fields that the intake shares with the form that edits a case.
+func CaseFieldsOf(form *ui.Form) casework.Intake {
+	in := ui.Read[casework.Intake](form, "mode", "cluster", "ppks", "ragam", "secrecy", "urgency", "basis", "source")
+	in.Need = parts.LongText(form, "need")
+	return in
+}

@@ -1,0 +1,65 @@
+package consentparts
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/partner"
+	"serasi/node/web"
+	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// Words is a consent in one line.
+func Words(v *web.Visit, partners *partner.Register, c casework.Consent) string {
+	parts := []string{Title(v, partners, c)}
+	if _, news := caseload.ProgressRecipient(c); !news { // its title says the purpose
+		parts = append(parts, c.Purpose)
+	}
+	parts = append(parts, v.Code("consent.way", caseload.WayOf(c)))
+	if !c.Withdrawn.IsZero() {
+		parts = append(parts, v.T("consent.withdrawn", "date", words.Date(v.Ctx, c.Withdrawn)))
+	} else if !c.Valid(v.Now()) {
+		parts = append(parts, v.T("consent.over"))
+	}
+	return strings.Join(parts, " · ")
+}
+
+// GroundOptions are the bases that need words instead of a consent, behind the choice of none.
+func GroundOptions(ctx context.Context, none string) []ui.Option {
+	return web.WithBlank(none, sliceutil.Map([]casework.Basis{casework.ByLegalDuty, casework.ByVitalInterest, casework.ByPublicTask}, func(b casework.Basis) ui.Option {
+		return ui.Option{Value: string(b), Label: words.Code(ctx, "refer.ground", string(b))}
+	}))
+}
+
+// Text is the version of the text that people are read out or sign.
+const Text = "UU 27/2022, naskah 1"
+
+func Title(v *web.Visit, partners *partner.Register, c casework.Consent) string {
+	if name, ok := caseload.ProgressRecipient(c); ok {
+		return v.T("consent.hears."+caseload.HeardUnder(c), "name", name)
+	}
+	to := cmp.Or(referralparts.PartnerName(v, partners, partner.ConsentAt(v.Balai, c).Recipient), web.SpokenBalai(c.Recipient), c.Partner)
+	if to != "" && c.Scope == casework.ForSharing {
+		return v.T("consent.shared", "to", to)
+	}
+	return words.Dotted(v.Code("consent.scope", c.Scope), to)
+}
+
+// GivesConsent reports whether f says that consent is given now.
+func GivesConsent(f *ui.Form) bool {
+	return f.Value("givenBy") != "" || f.Value("how") != ""
+}
+
+// Record stores the consent that was ticked on a form, in place.
+func Record(v *web.Visit, cases *caseload.Cases, f *ui.Form, id casework.CaseID, to casework.BalaiCode, purpose string) error {
+	return cases.ConsentOnce(v.Ctx, v.By, id, casework.Consent{
+		Scope: casework.ForSharing, Recipient: to, Purpose: purpose,
+		How: f.Value("how"), GivenBy: f.Value("givenBy"), Witness: f.Trim("witness"), At: v.Now(),
+	})
+}

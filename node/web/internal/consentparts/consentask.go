@@ -1,0 +1,97 @@
+package consentparts
+
+import (
+	"cmp"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/ui"
+)
+
+// A Question is what Ask reads out. The functions below make one, so that the same
+// matter is asked in the same words on every page.
+type Question struct {
+	words   string
+	Person  string // who is asked, if the page knows the name
+	Hint    string
+	givers  []string
+	Answers []string // if a "no" is kept too; without them, whoever is named has said yes
+
+	optional             bool   // the form may be sent without a consent
+	giverField, wayField string // if the page has other forms that ask; else givenBy and how
+}
+
+// ToBeServed asks for the consent to processing.
+func ToBeServed(v *web.Visit) Question {
+	return Question{words: v.T("consent.question.service"), Hint: v.T("consent.onlyyes"), givers: casework.ConsentGivers}
+}
+
+// ToShareFile asks whether the file may go to a balai, a partner or an office. Without a name it is the one that the form chooses.
+func ToShareFile(v *web.Visit, to string) Question {
+	q := ToBeServed(v)
+	q.words = cmp.Or(v.TOf("consent.question.share", "to", to), v.T("consent.question.share.chosen"))
+	return q
+}
+
+// ToTell asks whether somebody may hear how the person is. Without a name it is whoever holds the code.
+func ToTell(v *web.Visit, name string) Question {
+	question := cmp.Or(v.TOf("consent.question.tell", "name", name), v.T("consent.question.tell.holder"))
+	return Question{words: question, Hint: v.T("consent.onlyyes"), givers: caseload.NewsGivers}
+}
+
+func (q Question) WithHint(hint string) Question {
+	q.Hint = cmp.Or(hint, q.Hint)
+	return q
+}
+
+func (q Question) In(giverField, wayField string) Question {
+	q.giverField, q.wayField = giverField, wayField
+	return q
+}
+
+// OrLater lets somebody take back a click, which radio buttons alone do not.
+func (q Question) OrLater() Question {
+	q.optional = true
+	return q
+}
+
+func whomToAsk(v *web.Visit, person string) string {
+	return cmp.Or(v.TOf("consent.askname", "name", person), v.T("consent.askthem"))
+}
+
+func giverOptions(v *web.Visit, q Question) []ui.Option {
+	options := v.Options("consent.givenby", q.givers...)
+	if q.optional {
+		options = append(options, ui.Option{Label: v.T("consent.notyet")})
+	}
+	return options
+}
+
+// WholeConsent refuses half an answer. Programs may leave the way out, but a page assumes none.
+func WholeConsent(f *ui.Form, giverField, wayField string) error {
+	var missing casework.Checker
+	switch giver, way := f.Value(giverField), f.Value(wayField); {
+	case giver != "":
+		missing.Need(wayField, way, casework.MaxValue)
+	case way != "" && !f.Values.Has(giverField):
+		missing.Need(giverField, giver, casework.MaxValue)
+	}
+	return casework.Faulty(missing...)
+}
+
+// GivenWords say who answered, and how.
+func GivenWords(v *web.Visit, givenBy, way string) string {
+	if givenBy == "" {
+		return ""
+	}
+	return format.JoinNonEmpty(v.Code("consent.givenby", givenBy), v.Code("consent.way", way))
+}
+
+// ToAgree asks about the matter that the form names.
+func ToAgree(v *web.Visit) Question {
+	q := ToBeServed(v)
+	q.words = v.T("consent.question.named")
+	return q
+}

@@ -1,0 +1,2 @@
+// Package consentparts asks for and records consent. No page asks in any other way.
+package consentparts

@@ -1,0 +1,121 @@
+// Package format writes numbers, names and lists as text, without knowing the visitor.
+package format
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/report"
+	"serasi/node/web/words"
+)
+
+// ShortTown cuts a location to the name that people say: "Cibinong, Kab. Bogor" is Cibinong.
+func ShortTown(location string) string {
+	if i := strings.IndexAny(location, ",("); i > 0 {
+		location = strings.TrimSpace(location[:i])
+	}
+	return strings.TrimPrefix(strings.TrimPrefix(location, "Kota "), "Kab. ")
+}
+
+// TownOrCode calls a balai by its town if it is one of the Sentra.
+func TownOrCode(code casework.BalaiCode) string {
+	s, _ := casework.First(directory.Sentras(), func(s directory.Sentra) bool { return s.Code == code && code != "" })
+	return cmp.Or(ShortTown(s.Location), string(code))
+}
+
+// CountNote is a count behind a heading. Nothing is not counted.
+func CountNote(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return Number(n)
+}
+
+// Entries are the entries of a text with one a line.
+func Entries(s string) []string {
+	return append([]string{}, Lines(s)...)
+}
+
+// Number writes n in decimal.
+func Number(n int) string { return strconv.Itoa(n) }
+
+// Excerpt shortens a text to about so many letters.
+func Excerpt(text string, letters int) string {
+	all := []rune(casework.Visible(text))
+	if len(all) <= letters {
+		return string(all)
+	}
+	return string(all[:letters]) + "…"
+}
+
+// Capitalize makes the first letter upper case.
+func Capitalize(text string) string {
+	_, size := utf8.DecodeRuneInString(text)
+	return strings.ToUpper(text[:size]) + text[size:]
+}
+
+// DialNumber is a telephone number as a link has it.
+func DialNumber(phone string) string {
+	return strings.Map(func(r rune) rune {
+		if r == '+' || '0' <= r && r <= '9' {
+			return r
+		}
+		return -1
+	}, phone)
+}
+
+// FirstWords cuts a text to what fits into a column of a list.
+func FirstWords(text string) string {
+	const most = 30
+	letters := []rune(text)
+	if len(letters) <= most {
+		return text
+	}
+	text = string(letters[:most])
+	if i := strings.LastIndexByte(text, ' '); i > 0 {
+		text = text[:i]
+	}
+	return strings.TrimRight(text, ",;:.· ") + "…"
+}
+
+// Lines are the trimmed lines of s that are not empty.
+func Lines(s string) (out []string) {
+	for line := range strings.Lines(s) {
+		if line = strings.TrimSpace(line); line != "" {
+			out = append(out, line)
+		}
+	}
+	return out
+}
+
+// JoinNonEmpty lists the parts that are not empty.
+func JoinNonEmpty(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ", ")
+}
+
+// MonthName writes a month as people do: November 2026.
+func MonthName(ctx context.Context, m report.Month) string {
+	from, _ := m.Bounds(time.UTC)
+	return words.Of(ctx).Month(from.Month()) + " " + strconv.Itoa(from.Year())
+}
+
+var (
+	phonePunctuation = strings.NewReplacer(" ", "", "-", "", "(", "", ")", "", ".", "")
+	onePhoneNumber   = regexp.MustCompile(`^\+?\d{3,15}$`)
+)
+
+// DialAddress is the link to a typed telephone number, or "" if the text is anything but one number.
+func DialAddress(phone string) string {
+	if number := phonePunctuation.Replace(phone); onePhoneNumber.MatchString(number) {
+		return "tel:" + number
+	}
+	return ""
+}

@@ -1,0 +1,2 @@
+// Package formparts draws the questions of an assessment form and reads their answers.
+package formparts

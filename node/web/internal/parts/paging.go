@@ -1,0 +1,34 @@
+package parts
+
+import (
+	"serasi/node/casework/listing"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+)
+
+// PageOf returns the visitor's page of a list that a room gave whole and in order.
+func PageOf[T any](v *web.Visit, all []T, id func(T) string) (rows []T, next string) {
+	return LongPageOf(v, all, id, web.PerPage)
+}
+
+func LongPageOf[T any](v *web.Visit, all []T, id func(T) string, length int) (rows []T, next string) {
+	page, err := listing.CutSorted(all, id, v.Query("dari"), length)
+	if err != nil { // an old bookmark leads to the top
+		page, _ = listing.CutSorted(all, id, "", length)
+	}
+	return page.Items, page.Next
+}
+
+// ChipsOf are the views of a list by one field of its address, behind the view of all.
+func ChipsOf[T ~string](v *web.Visit, field, all string, views []T, counts map[T]int, label func(T) string) []ui.NavItem {
+	chips := []ui.NavItem{v.FilterChip(field, "", all)}
+	for _, view := range views {
+		chip := v.FilterChip(field, string(view), label(view))
+		chip.Count, chips[0].Count = counts[view], chips[0].Count+counts[view]
+		chips = append(chips, chip)
+	}
+	return chips
+}
+
+// MostErrands is how many errands the page of the day shows at once.
+const MostErrands = 25

@@ -1,0 +1,91 @@
+package parts
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/letter"
+	"serasi/node/report"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// DaySpan writes from when until when.
+func DaySpan(v *web.Visit, from, until casework.Day) string {
+	return v.T("care.span", "from", v.Day(from), "until", v.Day(until))
+}
+
+// GroupNames names what a case belongs to: clusters or categories.
+func GroupNames(v *web.Visit, by string, codes ...string) string {
+	name := func(code string) string { return cmp.Or(report.GroupName(v.Lang, by, code), code) }
+	return strings.Join(sliceutil.Map(codes, name), ", ")
+}
+
+func StageName(v *web.Visit, s casework.Stage) string { return v.T("stage." + strconv.Itoa(int(s))) }
+
+// BornWords is a birth date as far as it is known.
+func BornWords(v *web.Visit, s string) string {
+	b, err := casework.ParseBorn(s)
+	if err != nil {
+		return s
+	}
+	age := v.AgeWords(b)
+	if b.First.Equal(b.Last) {
+		return words.Date(v.Ctx, b.First) + ", " + age
+	}
+	return strings.ReplaceAll(s, "..", "–") + ", " + age
+}
+
+// AsWritten is when something was handed over, as somebody wrote it or as an older
+// program did: 2026-12-20 14.30.
+func AsWritten(v *web.Visit, text string) string {
+	day, rest, _ := strings.Cut(text, " ")
+	if said := v.Day(casework.Day(day)); said != "" {
+		return strings.TrimSuffix(said+", "+rest, ", ")
+	}
+	return text
+}
+
+func BasisName(v *web.Visit, b casework.Basis) string {
+	return v.Code("refer.ground", string(cmp.Or(b, casework.ByConsent)))
+}
+
+// LawDay writes the date of a law in words. If only its year is known, that stands alone.
+func LawDay(v *web.Visit, day string) string {
+	if letter.IsDay(day) {
+		return v.Day(casework.Day(day))
+	}
+	return day
+}
+
+func CountUnlessZero(v *web.Visit, id string, n int) string {
+	if n == 0 {
+		return ""
+	}
+	return v.N(id, n)
+}
+
+// DialAct is absent where format.DialAddress is empty.
+func DialAct(phone, label string) ui.Act {
+	if address := format.DialAddress(phone); address != "" {
+		return ui.GoTo(address, label).Filled()
+	}
+	return ui.Act{}
+}
+
+func ShortStageName(v *web.Visit, s casework.Stage) string {
+	return v.T("front.stage." + strconv.Itoa(int(s)))
+}
+
+// AtCounter reports whether the visitor registers people and opens no case.
+func AtCounter(v *web.Visit) bool { return v.May(casework.Register) && !v.May(casework.ReadCase) }
+
+// RoleWords are roles as people read them.
+func RoleWords(v *web.Visit, list []casework.Role) string {
+	return strings.Join(Codes(v, "role", sliceutil.Strings(list)), ", ")
+}

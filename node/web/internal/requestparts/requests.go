@@ -1,0 +1,78 @@
+package requestparts
+
+import (
+	"cmp"
+
+	"serasi/node/casework"
+	"serasi/node/inbox"
+	"serasi/node/request"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// PublicAddress is the whole address of a public page, or "" while the port is closed.
+func PublicAddress(v *web.Visit, requests *request.Service, path string) string {
+	if base := requests.PublicURL(); base != "" {
+		return base + path
+	}
+	return ""
+}
+
+func ItemTitle(v *web.Visit, it inbox.Item) string {
+	switch {
+	case it.Secret:
+		return v.T("handoff.secret")
+	case it.Door == inbox.Complaints:
+		return v.T("inbox.complaint." + cmp.Or(it.Topic, "lainnya"))
+	case it.Type == "prepared" && it.Handoff != "":
+		return v.T("inbox.answer", "balai", web.BalaiWords(it.Balai))
+	case it.Type == "prepared":
+		return v.T("prepared.offer", "balai", cmp.Or(it.Words, web.BalaiWords(it.Balai)))
+	}
+	return cmp.Or(it.Name, v.T("inbox.unnamed."+it.Type))
+}
+
+// ItemLine says who it is, by which door it came, by when it is due, and what to do.
+func ItemLine(v *web.Visit, it inbox.Item) (title string, p ui.LineProps) {
+	if it.Sex == casework.NotYet {
+		it.Sex = ""
+	}
+	p = ui.LineProps{Href: it.Path, What: it.Words, Door: v.Code("inbox.door", it.Door), Late: taskparts.IsLate(v, it.Errand)}
+	p.Note = words.Dotted(format.JoinNonEmpty(v.Code("sex", it.Sex), v.YearsOld(it.Age)), requestNumbers(v, it.Number, it.Askers))
+	p.DoorNote = cmp.Or(it.Party, web.SpokenBalai(it.Balai), v.Code("complaint.way", it.Way))
+	switch {
+	case it.Secret:
+		p.Href = ""
+	case it.Type == "handoff":
+		p.Href = "/rujukan/" + it.ID
+	case it.Type == "prepared":
+		p.What = ""
+	}
+	if it.NeedsBed {
+		p.What = v.T("handoff.bed.asked")
+	} else if it.Reason != "" {
+		p.What = words.Reason(v.Ctx, it.Reason)
+	}
+	if p.When, p.WhenNote = taskparts.ErrandWhen(v, it.Errand); it.State == inbox.Ended {
+		p.WhenNote = words.ShortDate(v.Ctx, cmp.Or(it.Closed, it.Since))
+	} else if p.Act = ui.GoTo(it.Path, taskparts.ErrandAct(v, it.Errand)); it.Urgency == casework.Within24h && it.Kind != "" {
+		p.Act = p.Act.Filled()
+	}
+	return ItemTitle(v, it), p
+}
+
+func ShowIssuedCode(v *web.Visit, requests *request.Service, issued request.IssuedCode, back ui.NavItem) error {
+	v.ShownOnce = true
+	return v.Show(ui.PageProps{Title: v.T("requests.code"), Lead: v.T("requests.code.once")}, issuedCodeBody(v, requests, issued, back))
+}
+
+// requestNumbers has the number that the family reads out too, if another balai gave it.
+func requestNumbers(v *web.Visit, here, askers string) string {
+	if askers == "" || askers == here {
+		return here
+	}
+	return v.T("requests.numbers", "here", here, "theirs", askers)
+}

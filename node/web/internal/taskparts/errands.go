@@ -1,0 +1,160 @@
+package taskparts
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/danger"
+	"serasi/node/directory"
+	"serasi/node/report"
+	"serasi/node/waits"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/words"
+)
+
+// Awaited says for whom the errand of a kind at a page waits, or that nobody can do it. It is "" if
+// nothing waits.
+func Awaited(v *web.Visit, tasks *waits.Index, kind, page string) (sentence string, somebody bool) {
+	names, waiting, err := tasks.Awaited(v.Ctx, kind, page)
+	switch {
+	case err != nil:
+		v.Log.Warn("who is waited for is not known", "request", v.RequestID, "err", err)
+		return "", false
+	case !waiting:
+		return "", false
+	case len(names) == 0:
+		return v.T("awaited.nobody"), false
+	}
+	return v.T("awaited.names", "who", format.JoinNonEmpty(names...)), true
+}
+
+// SavedFor is the notice after something was saved for somebody else to act on. promise names them.
+func SavedFor(v *web.Visit, tasks *waits.Index, promise, kind, page string) string {
+	if _, somebody := Awaited(v, tasks, kind, page); !somebody {
+		return v.T("care.saved")
+	}
+	return promise
+}
+
+// dangerDetail is ErrandDetail for an errand about danger or an incident, or "".
+func dangerDetail(v *web.Visit, dir *directory.Directory, e waits.Errand) string {
+	switch {
+	case e.Kind == waits.IncidentOpen && e.Words != "":
+		return v.T("incident.by", "who", e.Words)
+	case e.Kind == waits.DangerUnheard:
+		return callAdvice(v, dir, "danger.call", e.Balai)
+	case e.Kind == waits.InDanger:
+		return danger.Advice(e.Dangers, v.Lang)
+	}
+	return ""
+}
+
+// ErrandAct is the label of the button of an errand: that of its kind, else of the first word of
+// its kind.
+func ErrandAct(v *web.Visit, e waits.Errand) string {
+	if e.Secret && e.Name == "" {
+		return v.T("today.act.grant")
+	}
+	family, _, _ := strings.Cut(e.Kind, " ")
+	for _, kind := range []string{e.Kind, family} {
+		if words.Has(v.Ctx, "today.act."+kind) {
+			return v.T("today.act." + kind)
+		}
+	}
+	return v.T("today.act.open")
+}
+
+// ErrandWhat says what waits, without the name of the person.
+func ErrandWhat(v *web.Visit, e waits.Errand) string {
+	switch {
+	case e.Kind == waits.IsDue && e.Words != "":
+		return words.Stored(v.Ctx, e.Words)
+	case e.Kind == waits.MonthToSign:
+		return v.T("month.sign", "month", format.MonthName(v.Ctx, report.Month(e.Words)))
+	case e.Kind == waits.ToGiveDose:
+		return v.T("dose.errand", "time", v.HourAndMinute(e.At))
+	case strings.HasPrefix(e.Kind, "section "):
+		return v.T("ask.errand."+e.Kind, "name", e.Words)
+	case e.Stage != 0:
+		return v.T("today.stage", "stage", parts.ShortStageName(v, e.Stage))
+	case words.Has(v.Ctx, "today.what."+e.Kind):
+		return v.T("today.what."+e.Kind, "balai", web.SpokenBalai(e.Balai))
+	}
+	return words.Dotted(v.Code("errand", e.Kind), web.SpokenBalai(e.Balai))
+}
+
+// ErrandDetail is what ErrandWhat leaves out.
+func ErrandDetail(v *web.Visit, dir *directory.Directory, e waits.Errand) string {
+	if detail := dangerDetail(v, dir, e); detail != "" {
+		return detail
+	}
+	detail := e.Words
+	switch {
+	case e.Secret && e.Name != "": // whoever reads this gives the case a worker, and needs no grant
+		detail = v.T("casefile.secret")
+	case e.Secret:
+		detail = v.T("errand.secret")
+	case e.Count > 0:
+		detail = v.N("classes.count", e.Count)
+	case e.Reason != "":
+		detail = words.Reason(v.Ctx, e.Reason)
+	case e.Kind == waits.IsDue, e.Kind == waits.MonthToSign, strings.HasPrefix(e.Kind, "section "):
+		detail = ""
+	case e.Kind == waits.ToKnow+access.NoticeWebhook:
+		detail = e.Words
+	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
+		detail = v.T("today.by", "who", e.Words)
+	}
+	if e.NeedsBed && e.Kind != waits.BedAhead {
+		detail = words.Dotted(detail, v.T("handoff.bed.asked"))
+	}
+	if e.Kind == waits.ToTelephone && e.Balai != "" {
+		return words.Dotted(detail, callAdvice(v, dir, "today.telephone", e.Balai))
+	}
+	return words.Dotted(detail, words.Advice(v.Ctx, e.Kind))
+}
+
+// callAdvice is the text id, which says why to call a balai, and then its number.
+func callAdvice(v *web.Visit, dir *directory.Directory, id string, balai casework.BalaiCode) string {
+	return words.Sentences(v.T(id), cmp.Or(v.TOf("agent.dial", "phone", dir.Phone(balai)), v.T("today.telephone.none")))
+}
+
+// ErrandWhen says by when an errand is due: in short, and exactly.
+func ErrandWhen(v *web.Visit, e waits.Errand) (short, exact string) {
+	if e.Due.IsZero() {
+		if !e.Since.IsZero() {
+			exact = v.T("today.from", "when", v.NearMoment(e.Since))
+		}
+		return "", exact
+	}
+	left, days := casework.Left(v.Now(), e.Due), v.DaysUntil(e.Due)
+	wholeDay := v.DaysUntil(e.Due.Add(time.Minute)) > days // a task may be done until its day is over
+	switch {
+	case days < 0:
+		return v.N("today.overdue", -days), v.T("today.from", "when", v.NearMoment(e.Due))
+	case left < 0:
+		return v.T("today.late"), v.T("today.from", "when", v.NearMoment(e.Due))
+	case days == 0 && !e.At.IsZero():
+		return v.T("today.at", "when", v.HourAndMinute(e.At)), e.Where
+	case days == 0 && wholeDay:
+		return v.T("today.title"), e.Where
+	case left < time.Hour:
+		return v.N("today.minutes", int(left.Minutes())), v.T("today.until", "when", v.HourAndMinute(e.Due))
+	case left < 24*time.Hour && days > 0:
+		return v.N("today.hours", int(left.Hours())), v.T("today.until.tomorrow", "when", v.HourAndMinute(e.Due))
+	case left < 24*time.Hour:
+		return v.N("today.hours", int(left.Hours())), v.T("today.until", "when", v.HourAndMinute(e.Due))
+	}
+	exact = words.Dotted(v.NearMoment(e.Due), v.HourAndMinute(e.At), e.Where)
+	if days == 1 {
+		return v.T("today.tomorrow"), exact
+	}
+	return v.N("today.days", days), exact
+}
+
+func IsLate(v *web.Visit, e waits.Errand) bool { return !e.Due.IsZero() && e.Due.Before(v.Now()) }

@@ -1,0 +1,72 @@
+package taskparts
+
+import (
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// TaskDetails are time and place of a task, and who does it if that is not the reader.
+func TaskDetails(v *web.Visit, d care.Due) string {
+	var clock, who string
+	if at, err := time.ParseInLocation("2006-01-02 15:04", string(d.Due)+" "+d.At, v.Zone); err == nil {
+		clock = words.Of(v.Ctx).Clock(at)
+	}
+	if d.For != "" && d.For != v.By.User {
+		who = v.NameOf(d.For)
+	}
+	return format.JoinNonEmpty(clock, d.Place, who)
+}
+
+// DueWords say what is due.
+func DueWords(v *web.Visit, d care.Due) string {
+	switch d.Kind {
+	case care.DueTask:
+		return d.What
+	case care.DueStage:
+		return v.T("care.due.stage.of", "stage", parts.ShortStageName(v, casework.Stage(d.Step)))
+	case care.DueGoal:
+		return v.T("care.due.goal.of", "activity", d.What)
+	case care.DueFeedback:
+		return v.T("care.due.feedback.of", "n", format.Number(d.Step), "balai", web.BalaiWords(casework.BalaiCode(d.What)))
+	case care.DueAftercare:
+		return v.T("care.due.aftercare.of", "n", format.Number(d.Step))
+	}
+	return words.Code(v.Ctx, "care.due", d.Kind)
+}
+
+// DuePage is the page on which a worker does a task that the node created.
+func DuePage(d care.Due) string {
+	page := map[string]string{
+		care.DueTask:      paths.TasksPlace,
+		care.DueStage:     "",
+		care.DueConsent:   "persetujuan",
+		care.DueReview:    "konferensi/baru",
+		care.DueGoal:      "rencana",
+		care.DueFeedback:  paths.TasksPlace,
+		care.DueDouble:    "ganda",
+		care.DueAftercare: "pascalayanan/baru",
+	}[d.Kind]
+	return paths.Case(d.Case, page)
+}
+
+// Lateness says how a deadline stands, and how that is shown.
+func Lateness(v *web.Visit, d care.Due) (kind, said string) {
+	left := v.Today().Until(d.Due)
+	switch {
+	case d.Late > 0:
+		return ui.Bad, v.N("care.late", d.Late)
+	case left == 0:
+		return ui.Wait, v.T("care.due.today")
+	case left <= 3:
+		return ui.Wait, v.N("care.left", left)
+	}
+	return ui.Plain, v.N("care.left", left)
+}

@@ -1,0 +1,80 @@
+package webtest
+
+import (
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/counter"
+	"serasi/node/directory"
+	"serasi/node/district"
+	"serasi/node/letter"
+	"serasi/node/partner"
+	"serasi/node/programme"
+	"serasi/node/report"
+	"serasi/node/request"
+	"serasi/node/web"
+	"serasi/node/web/accounts"
+	"serasi/node/web/assessments"
+	"serasi/node/web/casecare"
+	"serasi/node/web/casefile"
+	"serasi/node/web/centres"
+	"serasi/node/web/family"
+	"serasi/node/web/frontdesk"
+	"serasi/node/web/help"
+	"serasi/node/web/imports"
+	"serasi/node/web/internal/healthparts"
+	"serasi/node/web/letters"
+	"serasi/node/web/nodeadmin"
+	"serasi/node/web/partners"
+	"serasi/node/web/privacy"
+	"serasi/node/web/referrals"
+	"serasi/node/web/reports"
+	"serasi/node/web/requests"
+	"serasi/node/web/today"
+	"serasi/node/web/workshops"
+)
+
+// Config is the server's Config and the services of all areas. A test may replace any of them.
+type Config struct {
+	web.Config
+
+	Forms     *caseload.Forms
+	Care      *caseload.Care
+	Logins    *access.Sessions
+	Handoffs  referrals.Handoffs
+	Directory *directory.Directory
+	Partners  *partner.Register
+	District  *district.Register
+	Requests  *request.Service
+	Counter   *counter.Service
+	Letters   *letter.Service
+	Proposals *programme.Service
+	Reports   *report.Service
+	Console   healthparts.Console
+}
+
+// Site serves all areas, because a saved form often leads to a page of another one.
+func (c Config) Site() (*web.Site, error) {
+	server := c.Config
+	server.Handoffs = c.Handoffs
+	server.Sections = append([]web.Section{
+		accounts.Pages(c.Cases, c.People, c.Logins),
+		nodeadmin.Pages(c.People, c.Console),
+		privacy.Pages(c.Cases, c.People, c.Partners),
+		casefile.Pages(c.Cases, c.Forms, c.Care, c.People, c.Waits, c.Directory, c.Partners, c.Letters, c.Proposals, c.Reports),
+		family.Pages(c.Cases, c.Care, c.People, c.Partners, c.Requests),
+		casecare.Pages(c.Cases, c.Forms, c.Care, c.People, c.Waits, c.Handoffs, c.Directory, c.Letters, c.Proposals),
+		assessments.Pages(c.Cases, c.Forms, c.Care, c.People),
+		frontdesk.Pages(c.Cases, c.Forms, c.Waits, c.Directory, c.Partners, c.Requests, c.Counter, c.Reports),
+		referrals.Pages(c.Cases, c.Care, c.Waits, c.Handoffs, c.Directory, c.Partners, c.Letters),
+		centres.Pages(c.Directory, c.Requests),
+		partners.Pages(c.Cases, c.Directory, c.Partners, c.District, c.Requests, c.Imports),
+		requests.Pages(c.Cases, c.Waits, c.Handoffs, c.Directory, c.Partners, c.District, c.Requests, c.Reports),
+		letters.Pages(c.Cases, c.Care, c.People, c.Waits, c.Handoffs, c.Partners, c.Letters, c.Proposals),
+		reports.Pages(c.People, c.Reports),
+		imports.Pages(c.Cases, c.People, c.Imports),
+		workshops.Pages(c.Cases, c.Care, c.Directory, c.Workshop),
+		today.Pages(c.Cases, c.Care, c.Waits, c.Directory, c.Letters, c.Reports, c.Console),
+		help.Pages(c.District, c.Letters),
+	}, c.Sections...)
+	return web.New(server)
+}

@@ -1,0 +1,108 @@
+package webtest
+
+import (
+	"context"
+	"html"
+	"net/http/httptest"
+	"regexp"
+	"testing"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/courier"
+	"serasi/node/district"
+	"serasi/node/partner"
+	"serasi/node/request"
+	"serasi/node/room"
+)
+
+func (w *World) newDistrict() *district.Register {
+	accounts, err := access.New(access.Config{Store: w.Store, Clock: w.Clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}})
+	w.OK(err)
+	register, err := district.Open(district.Config{
+		Blobs: struct{ caseload.Blobs }{},
+		Base: room.Base{
+			Guard: casework.Guard{Store: w.Store, Gate: w.Gate, Trail: access.Trail{Clock: w.Clock}},
+			Balai: "SRK",
+			Zone:  WIB,
+			Clock: w.Clock,
+			NewID: w.NewID,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
+		Accounts: accounts,
+		Cases:    w.Cases,
+		Partners: w.Partners,
+	})
+	w.OK(err)
+	return register
+}
+
+const AgentPassword = "sebelas ikan di kolam"
+
+// TwoPorts returns a supervisor at the staff's port, and a stranger at the public one.
+func TwoPorts(t *testing.T) (staff, public *World) {
+	var cfg *Config
+	staff = NewStrict(t, Supervisor, func(c *Config) { cfg = c })
+	site, err := cfg.Site()
+	staff.OK(err)
+	public = &World{Services: staff.Services, Server: httptest.NewServer(site.PublicHandler())}
+	t.Cleanup(public.Server.Close)
+	public.NewBrowser()
+	for _, name := range []string{"LKS Kasih", "LKS Lain"} {
+		_, err := staff.Partners.Add(t.Context(), Head, partner.Details{Name: name, Kind: "lks"})
+		staff.OK(err)
+	}
+	return staff, public
+}
+
+// NewAgent makes an account on the staff's pages, and returns the browser in which its owner has set it up.
+func NewAgent(staff, public *World, code, login string, role district.Role) *World {
+	staff.T.Helper()
+	given := staff.Post("/mitra/"+code+"/akun", "login", login, "name", login, "role", string(role))
+	agent := *public
+	agent.NewBrowser()
+	link := regexp.MustCompile(`/meja/awal#[\w-]+`).FindString(given.HTML)
+	agent.See(agent.Post("/meja/awal", "link", link, "password", AgentPassword, "again", AgentPassword), "Rujuk seseorang")
+	return &agent
+}
+
+func WithHiddenFields(a Answer, pairs ...string) []string {
+	for _, m := range regexp.MustCompile(`type="hidden" name="(.*?)" value="(.*?)"`).FindAllStringSubmatch(a.HTML, -1) {
+		pairs = append(pairs, m[1], html.UnescapeString(m[2]))
+	}
+	return pairs
+}
+
+type fakePort struct{}
+
+func (fakePort) Configured() bool  { return true }
+func (fakePort) Listen(bool) error { return nil }
+func (fakePort) URL() string       { return "https://balai.example" }
+
+func (r *Services) newRequests() *request.Service {
+	post, err := courier.New(courier.Config{
+		Self:    "SRK",
+		Store:   r.Store,
+		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"BTR"} },
+		Tell:    func(context.Context, casework.BalaiCode, []byte) error { return nil },
+		NewID:   r.NewID,
+		Clock:   r.Clock,
+	})
+	r.OK(err)
+	s, err := request.New(request.Config{
+		Base: room.Base{
+			Guard: casework.Guard{Store: r.Store, Gate: access.Gate{Clock: r.Clock}, Trail: noTrail{}},
+			Balai: "SRK",
+			Zone:  WIB,
+			Clock: r.Clock,
+			Shred: func(context.Context, ...string) error { return nil },
+		},
+		Port:      fakePort{},
+		Cases:     r.Cases,
+		Courier:   post,
+		Directory: r.Directory.All,
+	})
+	r.OK(err)
+	return s
+}

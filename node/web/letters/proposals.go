@@ -1,0 +1,257 @@
+package letters
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/letter"
+	"serasi/node/programme"
+	"serasi/node/waits"
+	"serasi/node/web"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func proposalRoutes(r router) {
+	r.Page("GET /usulan", (*visit).proposalsPage, "listProposals listProposalsCSV", casework.Find)
+	r.Page("GET /usulan/baru", web.Unfilled((*visit).proposalForm), web.OnlyForm, casework.PrepareOffer)
+	r.Page("POST /usulan/baru", (*visit).proposePeople, "proposePeople", casework.PrepareOffer)
+	r.Page("GET /usulan/{usulan}", web.Unfilled((*visit).showProposal), "getProposal", casework.Find)
+	r.Page("POST /usulan/{usulan}", (*visit).actOnProposal, "signProposal answerProposal", casework.Offer, casework.AddToCase, casework.PrepareOffer)
+	r.Page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", casework.PrepareOffer)
+	r.Page("GET /daftar-balai", (*visit).ownListsPage, "getOwnLists", casework.ReadStatus)
+	r.Page("POST /daftar-balai", (*visit).changeOwnLists, "setOwnLists", casework.SetUp)
+	r.Setting("/daftar-balai", (*visit).ownListsState)
+}
+
+func (v *visit) proposalsPage() error {
+	q := programme.Query{
+		State:     v.Query("keadaan"),
+		Programme: v.Query("program"),
+		Case:      casework.CaseID(v.Query("kasus")),
+		Cursor:    v.Query("dari"),
+		Limit:     web.PerPage,
+	}
+	if v.WantsTable() {
+		return v.TakeAway(v.proposals.Table(v.Ctx, v.By, q, v.Lang))
+	}
+	list, err := v.proposals.List(v.Ctx, v.By, q)
+	return v.Present(err, ui.PageProps{Title: v.T("proposal.title"), OwnHead: true}, proposalsBody(v, list))
+}
+
+func (v *visit) proposalChips(counts map[string]int) []ui.NavItem {
+	return parts.ChipsOf(v.Visit, "keadaan", v.T("proposal.all"), programme.States, counts, v.proposalState)
+}
+
+// proposalTag returns the arguments of ui.Tag for the state of a proposal or a person.
+func (v *visit) proposalTag(state string) (kind, text string) {
+	switch state {
+	case programme.Granted, programme.Done:
+		kind = ui.Good
+	case programme.Overdue, programme.Refused, programme.LeftOut:
+		kind = ui.Bad
+	case programme.Draft, programme.Sent:
+		kind = ui.Wait
+	}
+	return kind, v.proposalState(state)
+}
+
+func (v *visit) proposalLine(p programme.Proposal) (string, ui.LineProps) {
+	line := ui.LineProps{Href: "/usulan/" + p.ID, Note: v.N("proposal.people", len(p.People)), What: p.Office}
+	if len(p.People) == 1 && !p.Secret {
+		line.Note = p.People[0].Name
+	}
+	if n := p.Count(programme.Granted); n > 0 {
+		line.What = words.Dotted(line.What, v.T("proposal.granted", "n", n))
+	}
+	if p.Count(programme.Sent) > 0 {
+		line.When, line.WhenNote, line.Late = v.Day(p.Due), v.T("outside.due"), p.State == programme.Overdue
+	}
+	return programme.Title(p.Programme), line
+}
+
+func (v *visit) nomineeLine(n programme.Nominee) (string, ui.LineProps) {
+	line := ui.LineProps{Href: "/kasus/" + string(n.Case), Note: n.Number, What: words.Dotted(v.Day(n.Answered), n.Source)}
+	if n.State == programme.Draft {
+		line.What = words.Dotted(parts.BasisName(v.Visit, n.Basis), n.BasisWhy)
+	}
+	if n.NoNIK {
+		line.What = words.Dotted(line.What, v.T("proposal.nonik"))
+	}
+	return cmp.Or(n.Name, n.Number), line
+}
+
+func nomineeOptions(p programme.Proposal, states ...string) (out []ui.Option) {
+	for _, n := range p.People {
+		if slices.Contains(states, n.State) {
+			out = append(out, ui.Option{Value: string(n.Case), Label: words.Dotted(n.Name, n.Number)})
+		}
+	}
+	return out
+}
+
+func (v *visit) allProgrammeOptions(blank string) []ui.Option {
+	return web.WithBlank(blank, append(web.NamedOptions(caseload.BuiltInProgrammes(), programme.Title), careparts.OwnProgrammeOptions(v.Visit, v.proposals)...))
+}
+
+// proposalChoices are what the form for a new proposal offers: one case, or a page of them.
+type proposalChoices struct {
+	offices, people []ui.Option
+	next            string
+	one             care.File
+}
+
+func (v *visit) proposalForm(f *ui.Form) error {
+	partners, err := v.partners.Partners(v.Ctx, v.By, "")
+	if err != nil {
+		return err
+	}
+	var c proposalChoices
+	var others []ui.Option
+	for _, p := range partners {
+		switch option := (ui.Option{Value: string(p.Code), Label: p.Name}); {
+		case p.Ended:
+		case p.Kind == "dinsos" || p.Kind == "dukcapil":
+			c.offices = append(c.offices, option)
+		default:
+			others = append(others, option)
+		}
+	}
+	c.offices, f.Action = append(c.offices, others...), paths.WithQuery(v.Request.URL.Path, v.Request.URL.Query())
+	page := ui.PageProps{Title: v.T("proposal.new"), Lead: v.T("proposal.new.lead"), Form: f}
+	if id := v.Query("kasus"); id != "" {
+		c.one, err = v.care.File(v.Ctx, v.By, casework.CaseID(id), care.PartWelfare)
+		page.Head = v.T("proposal.new.for", "name", c.one.Person.Name())
+	} else {
+		c.people, c.next, err = v.proposalCandidates()
+	}
+	return v.Present(err, page, proposalFormBody(v, f, c))
+}
+
+func (v *visit) proposalCandidates() (people []ui.Option, next string, err error) {
+	q := casework.Query{State: casework.Open, Cursor: v.Query("dari"), Limit: 2 * web.PerPage}
+	if !v.May(casework.Assign) {
+		q.Lead = v.By.User
+	}
+	page, err := v.cases.List(v.Ctx, v.By, q)
+	for _, card := range page.Items {
+		if !card.Shut {
+			people = append(people, ui.Option{Value: string(card.ID), Label: words.Dotted(card.Name, card.Number)})
+		}
+	}
+	slices.SortFunc(people, func(a, b ui.Option) int { return cmp.Compare(a.Label, b.Label) })
+	return people, page.Next, err
+}
+
+// knownProgrammes is the newest record of each programme, beginning with what intake heard.
+func (v *visit) knownProgrammes(file care.File) (known parts.Facts) {
+	for _, r := range slices.Backward(file.Care.Programmes) {
+		title, state := programme.Title(cmp.Or(r.Data.Name, r.Data.Code)), v.Code("care.programme.state", r.Data.State)
+		if r.Data.Decile > 0 {
+			state = words.Dotted(state, v.T("proposal.decile", "n", r.Data.Decile))
+		}
+		if !slices.ContainsFunc(known, func(f ui.Fact) bool { return f.Label == title }) {
+			known.Add(title, state)
+		}
+	}
+	return known
+}
+
+func (v *visit) proposePeople() error {
+	f := v.Form()
+	in := programme.NewProposal{
+		Programme: f.Value("programme"),
+		Partner:   casework.BalaiCode(f.Value("partner")),
+		Cases:     ui.Chosen[casework.CaseID](f, "cases"),
+	}
+	if !consentparts.GivesConsent(f) {
+		in.Basis, in.BasisWhy = casework.Basis(f.Value("basis")), f.Trim("basisWhy")
+	} else if err := v.recordProposalConsent(f, in); err != nil {
+		return v.ShowFaults(f, err, v.proposalForm)
+	}
+	made, err := v.proposals.Propose(v.Ctx, v.By, in)
+	if err != nil {
+		return v.ShowFaults(f, err, v.proposalForm)
+	}
+	at := "/usulan/" + made[0].ID
+	notice := taskparts.SavedFor(v.Visit, v.waits, v.T("proposal.made"), waits.ProposalToSign, at)
+	if len(made) > 1 {
+		at = "/usulan?keadaan=draft"
+	}
+	return v.Done(at, notice)
+}
+
+// recordProposalConsent is for one person only: nobody consents for a list.
+func (v *visit) recordProposalConsent(f *ui.Form, in programme.NewProposal) error {
+	if len(in.Cases) != 1 || in.Programme == "" || in.Partner == "" {
+		return nil // Propose says what is missing
+	}
+	return consentparts.Record(v.Visit, v.cases, f, in.Cases[0], in.Partner, v.T("proposal.head", "programme", programme.Title(in.Programme)))
+}
+
+func (v *visit) showProposal(f *ui.Form) error {
+	p, err := v.proposals.Get(v.Ctx, v.By, v.Part("usulan"))
+	if err != nil {
+		return err
+	}
+	f.SetDate("due", string(v.Today().Plus(programme.AnswerDays)))
+	f.SetDate("day", string(v.Today()))
+	if len(p.People) == 1 {
+		f.Set("cases", string(p.People[0].Case))
+	}
+	head := v.T("proposal.head", "programme", programme.Title(p.Programme))
+	return v.Show(ui.PageProps{Title: v.T("proposal.title"), Head: head, Lead: p.Office, Form: f}, proposalBody(v, f, p))
+}
+
+func (v *visit) actOnProposal() (err error) {
+	f, id := v.Form(), v.Part("usulan")
+	if f.Value("buat") == "tandatangan" {
+		_, err = v.proposals.Sign(v.Ctx, v.By, id, v.Version(), programme.ProposalSigning{Due: casework.Day(f.Date("due"))})
+	} else {
+		err = v.proposals.Answer(v.Ctx, v.By, id, programme.ProposalAnswer{
+			Cases:  ui.Chosen[casework.CaseID](f, "cases"),
+			Answer: f.Value("answer"),
+			Day:    casework.Day(f.Date("day")),
+			Remark: f.Trim("remark"),
+		})
+	}
+	if err != nil {
+		return v.ShowFaults(f, err, v.showProposal)
+	}
+	if _, err := v.proposals.Get(v.Ctx, v.By, id); errors.Is(err, casework.NotFound) { // its last person was withdrawn
+		return v.Done("/usulan", v.T("care.saved"))
+	}
+	return v.Done("/usulan/"+id, v.T("care.saved"))
+}
+
+func (v *visit) proposalAnswerOptions() []ui.Option {
+	return web.NamedOptions([]string{programme.Granted, programme.Refused, programme.Withdrawn}, v.proposalState)
+}
+
+func (v *visit) proposalState(state string) string { return programme.StateName(state, v.Lang) }
+
+func (v *visit) proposalAnnexPage() error {
+	id := v.Part("usulan")
+	if v.WantsTable() {
+		return v.TakeAway(v.proposals.AnnexTable(v.Ctx, v.By, id))
+	}
+	annex, err := v.proposals.Annex(v.Ctx, v.By, id)
+	if err != nil {
+		return err
+	}
+	cover, err := v.letters.Print(v.Ctx, v.By, letter.ID(id))
+	if err != nil {
+		return err
+	}
+	cover.Letter.Parts = append(cover.Letter.Parts, annex.Parts()...)
+	return v.Show(ui.PageProps{Title: v.T("proposal.annex"), OwnHead: true, Print: true}, proposalAnnexBody(v, cover))
+}

@@ -1,0 +1,124 @@
+package nodeadmin
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/health"
+	"serasi/node/membership"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func consoleRoutes(r router) {
+	watchRoutes(r)
+	r.Page("GET /anggota", (*visit).membersPage, "listMembers", casework.ManageNode)
+	r.Page("POST /anggota", (*visit).invite, "invite", casework.ManageNode)
+	r.Page("GET /anggota/{balai}", web.Unfilled((*visit).showVerdict), "prepareMotion", casework.ManageNode, casework.LeaveGroup)
+	r.Page("GET /anggota/{balai}/berkas", (*visit).motionFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
+	r.Page("POST /anggota/{balai}", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
+	r.Page("GET /konsensus/waktu", web.Unfilled((*visit).showTime), "ledgerTime", casework.ManageNode)
+	r.Page("POST /konsensus/waktu", (*visit).confirmTime, "confirmTime", casework.ManageNode)
+	r.Page("GET /konsensus/waktu/berkas", (*visit).motionFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
+	r.Page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
+	r.Page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode)
+	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode)
+	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups", casework.ManageNode)
+	r.Page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
+	r.Setting("/akun/kabar", (*visit).alertsState)
+	r.Setting("/cadangan", (*visit).backupsState)
+}
+
+func (v *visit) membersPage() error { return v.showMembers(v.Form(), membership.Invitation{}) }
+
+func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
+	list, err := v.console.Members(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	w, err := v.watch()
+	if err != nil {
+		return err
+	}
+	p := ui.PageProps{Title: v.T("console.fellows"), Lead: v.majorityWords(w.Group), Form: f}
+	return v.Show(p, membersBody(v, f, list, w, invitation))
+}
+
+// invite shows the invitation on the page itself: it is shown once and kept
+// nowhere.
+func (v *visit) invite() error {
+	f := v.Form()
+	invitation, err := v.console.Invite(v.Ctx, v.By, casework.BalaiCode(strings.ToUpper(f.Trim("code"))))
+	if err != nil && !v.MarkFaults(f, err) {
+		return err
+	}
+	v.ShownOnce = err == nil
+	return v.showMembers(f, invitation)
+}
+
+func (v *visit) majorityWords(g *health.Following) string {
+	if g == nil {
+		return ""
+	}
+	return v.T("console.majority", "need", g.Voters/2+1, "all", g.Voters)
+}
+
+func (v *visit) trailPage() error {
+	if _, err := v.console.Checkup(v.Ctx, v.By); err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("console.trail"), Head: v.T("network.trail")}, trailBody(v))
+}
+
+func (v *visit) verifyTrail() error {
+	lines, head, err := v.console.VerifyTrail(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	return v.Done("/jejak", v.N("console.trail.good", int(lines), "head", head[:min(16, len(head))]))
+}
+
+func (v *visit) showBackups(f *ui.Form) error {
+	b, err := v.console.Backups(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	p := ui.PageProps{Title: v.T("console.backups"), Head: v.T("console.backup.none"), Form: f}
+	if !b.Made.IsZero() {
+		p.Head, p.Lead = v.T("console.backup.last")+": "+words.Time(v.Ctx, b.Made), v.T("console.backup.never")
+	}
+	if !b.Proven.IsZero() {
+		p.Lead = v.T("console.backup.proven") + ": " + words.Time(v.Ctx, b.Proven)
+	}
+	return v.Show(p, backupsBody(v, b))
+}
+
+func (v *visit) backUp() error {
+	f := v.Form()
+	err := v.console.BackUp(v.Ctx, v.By)
+	return v.Finish(f, err, v.showBackups, "/cadangan", v.T("console.backup.made"))
+}
+
+func (v *visit) backupsState() (ui.Setting, error) {
+	b, err := v.console.Backups(v.Ctx, v.By)
+	if b.Made.IsZero() {
+		return ui.Setting{State: v.T("settings.none"), Kind: ui.Bad}, err
+	}
+	return ui.Setting{State: v.T("settings.backups.made", "when", words.Time(v.Ctx, b.Made))}, err
+}
+
+func (v *visit) alertsState() (ui.Setting, error) {
+	c, err := v.console.Checkup(v.Ctx, v.By)
+	if len(c.Alerts) == 0 {
+		return ui.Setting{State: v.T("settings.none")}, err
+	}
+	switch last := slices.MaxFunc(c.Alerts, func(a, b health.AlertWay) int { return a.Delivered.Compare(b.Delivered) }).Delivered; {
+	case slices.ContainsFunc(c.Alerts, func(w health.AlertWay) bool { return w.Failing }):
+		return ui.Setting{State: v.T("alerts.failing"), Kind: ui.Bad}, err
+	case !last.IsZero():
+		return ui.Setting{State: v.T("alerts.last", "when", v.DayAndTime(last)), Kind: ui.Good}, err
+	}
+	return ui.Setting{State: v.T("alerts.untried")}, err
+}

@@ -1,0 +1,163 @@
+package nodeadmin
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/health"
+	"serasi/node/web"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+const watchingPath = paths.ClusterHealth + "/kabar"
+
+func watchRoutes(r router) {
+	r.Page("GET "+paths.ClusterHealth, (*visit).watchPage, "watch", access.Watch)
+	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
+	r.Page("GET "+watchingPath, web.Unfilled((*visit).showWatching), "getWatching", access.Watch)
+	r.Page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
+	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/{own}#hijau"} {
+		r.Page("GET "+old, func(v *visit) error {
+			if _, err := v.watch(); err != nil {
+				return err
+			}
+			below := strings.Replace(place, "{own}", string(v.Balai), 1)
+			return v.Redirect(paths.ClusterHealth + below + url.PathEscape(v.Part("balai")))
+		}, "watch", access.Watch)
+	}
+	r.LiveState((*visit).tellState)
+}
+
+// watch is how all balai are, in the visitor's language.
+func (v *visit) watch() (health.Watch, error) {
+	w, err := v.console.Watch(v.Ctx, v.By)
+	return w.In(v.Lang), err
+}
+
+// watchProps make a page follow the federation: it says when it is outdated, and reloads itself for a reader who asked.
+func (v *visit) watchProps(w health.Watch) ui.PageProps {
+	p := ui.PageProps{Title: v.T("watch.title"), State: stateOf(w)}
+	if v.Query("tiap") == "30" {
+		p.Again = 30
+	}
+	return p
+}
+
+// stateOf names all that is wrong. An open page is told when that changes, and does not move under its reader.
+func stateOf(w health.Watch) string {
+	sum := crc32.NewIEEE()
+	fmt.Fprint(sum, len(w.Federation))
+	for _, item := range w.Readiness {
+		fmt.Fprint(sum, item.Holds())
+	}
+	for _, b := range w.Balais {
+		fmt.Fprint(sum, b.Balai, b.Condition, b.IsReady())
+		for _, a := range b.Ailments {
+			fmt.Fprint(sum, a.Code)
+		}
+	}
+	return fmt.Sprintf("%x", sum.Sum32())
+}
+
+// tellState writes the state if it differs from what was told, and returns it. Whoever may not watch is told nothing.
+func (v *visit) tellState(told string) (string, error) {
+	w, err := v.watch()
+	if err != nil || stateOf(w) == told {
+		return told, nil
+	}
+	_, err = fmt.Fprintf(v.Response, "event: state\ndata: %s\n\n", stateOf(w))
+	return stateOf(w), err
+}
+
+func (v *visit) watchPage() error {
+	w, err := v.watch()
+	if err != nil {
+		return err
+	}
+	var counts []string
+	for _, c := range []health.Condition{health.Ill, health.Ailing, health.Unheard, health.Unstated, health.Well} {
+		if n := len(w.Those(c)); n > 0 {
+			counts = append(counts, v.N("watch.count."+string(c), n))
+		}
+	}
+	if n := sliceutil.Count(w.Balais, health.Watched.IsUnready); n > 0 {
+		counts = append(counts, v.N("readiness.unready.count", n))
+	}
+	p := v.watchProps(w)
+	p.OwnHead = true
+	lead := v.T("watch.lead", "all", len(w.Balais), "counts", strings.Join(counts, ", "), "when", words.Time(v.Ctx, w.At))
+	return v.Show(p, watchBody(v, w, lead))
+}
+
+// watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.
+func (v *visit) watchedPage() error {
+	w, err := v.watch()
+	b, found := w.Of(casework.BalaiCode(v.Part("balai")))
+	if err == nil && !found {
+		err = casework.NotFound.Because("there is no such balai")
+	}
+	var own *ownNode
+	if err == nil && b.Balai == w.Balai && v.May(casework.ManageNode) {
+		own = &ownNode{}
+		if own.Checkup, err = v.console.Checkup(v.Ctx, v.By); err == nil {
+			own.report, own.Checkup = own.Report(v.Lang, v.Zone), own.In(v.Lang)
+			own.used, err = v.console.Footprint(v.Ctx, v.By)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	p := v.watchProps(w)
+	p.Title, p.Head = p.Title+": "+string(b.Balai), v.conditionHeading(b)
+	p.Lead = words.Dotted(b.Town, string(b.Balai))
+	return v.Show(p, watchedBody(v, w, b, own))
+}
+
+type ownNode struct {
+	health.Checkup
+	used   health.Footprint
+	report string // to send to whoever helps
+}
+
+func (v *visit) showWatching(f *ui.Form) error {
+	w, err := v.watch()
+	chosen, also := v.console.Watching(v.Ctx, v.By)
+	alerts, too := v.people.Alerts(v.Ctx, v.By)
+	if err = cmp.Or(err, also, too); err != nil {
+		return err
+	}
+	all := sliceutil.Map(w.Balais, func(b health.Watched) ui.Option {
+		return ui.Option{Value: string(b.Balai), Label: words.Dotted(b.Name, b.Town)}
+	})
+	if !f.Bad() {
+		ui.Fill(f, chosen, "balai")
+		f.Set("all", strconv.FormatBool(chosen.All))
+	}
+	slices.SortFunc(all, func(a, b ui.Option) int { return cmp.Compare(a.Label, b.Label) })
+	return v.Show(ui.PageProps{Title: v.T("watch.tell"), Lead: v.T("watch.tell.lead"), Form: f}, watchingBody(v, f, all, alerts))
+}
+
+func (v *visit) saveWatching() error {
+	f := v.Form()
+	chosen := access.Watching{All: f.Has("all", "true"), Balai: ui.Chosen[casework.BalaiCode](f, "balai")}
+	_, err := v.console.SetWatching(v.Ctx, v.By, chosen)
+	return v.Finish(f, err, v.showWatching, paths.ClusterHealth, v.T("watch.tell.saved"))
+}
+
+// conditionHeading calls a balai well only if its readiness list holds.
+func (v *visit) conditionHeading(b health.Watched) string {
+	if b.Condition == health.Well && !b.IsReady() {
+		return v.T("readiness.unproven", "balai", b.Name)
+	}
+	return v.T("watch.is."+string(b.Condition), "balai", b.Name)
+}

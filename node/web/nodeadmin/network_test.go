@@ -1,0 +1,93 @@
+package nodeadmin_test
+
+import (
+	"bufio"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/health"
+	"serasi/node/web/internal/webtest"
+)
+
+func saysInOrder(t *testing.T, page string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		var found bool
+		if _, page, found = strings.Cut(page, part); !found {
+			t.Errorf("%q is missing or too early", part)
+			return
+		}
+	}
+}
+
+func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
+	c := webtest.NewConsole()
+	w := webtest.New(t, forAdmin(c))
+	w.SignIn()
+	page := w.Get("/pantau").HTML
+	saysInOrder(t, page, "<h1>Antasena dan Pangudi Luhur perlu segera ditolong", "Dari 41 balai: 2 gawat, 3 perlu diurus, 1 belum mengabarkan keadaannya, 35 sehat",
+		"/pantau/MGL", "100 %", "30 hari: 29 sehat, 0 perlu diurus, 1 gawat", "Disk penuh", `href="tel:0800`,
+		"/pantau/BKS", "Tidak terdengar", "sudah 14 jam", "Simpulnya tidak menjawab. Telepon balai itu", ">Belum ada<",
+		"Balai ini belum mengabarkan keadaannya", "35 sehat", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
+		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai", "Semua angka", "3 dari 5 pemilih harus hidup", "Salin laporan")
+	if table, _, _ := strings.Cut(page, "</table>"); strings.Count(table, "<tbody") != 7 || strings.Contains(page, "http-equiv") {
+		t.Errorf("%d rows stand open, or the page reloads unasked", strings.Count(table, "<tbody"))
+	}
+	saysInOrder(t, w.Get("/pantau?tiap=30").HTML, `http-equiv="refresh" content="30"`)
+	saysInOrder(t, w.Get("/pantau/MGL").HTML, "<h1>Antasena perlu segera ditolong", "Disk penuh", "tel:0800", "90 hari", "Salinan di ", "Utuh dan terkini")
+	saysInOrder(t, w.Get("/pantau/SRK").HTML, "[warning] BKS tidak menjawab", "13 hari", `href="/cadangan"`, `href="/jejak"`, `id="hijau"`, "12 s")
+	if a := w.Get("/pantau/XXX"); a.StatusCode != http.StatusNotFound {
+		t.Errorf("a balai that is none: %d", a.StatusCode)
+	}
+	c.Cluster = webtest.WatchOf(func(f *health.Facts) {
+		for i := range f.Peers {
+			f.Peers[i].Ledger, f.Peers[i].Gossip = time.Minute, time.Minute+time.Duration(i)
+		}
+	})
+	w.English()
+	saysInOrder(t, w.Get("/pantau").HTML, "<h1>This node hears no other balai", "Look at the line to the internet", "40 not heard from here", "</table>")
+}
+
+func TestOldAddressesLeadToTheWatch(t *testing.T) {
+	w := webtest.New(t, forAdmin(webtest.NewConsole()))
+	w.SignIn()
+	for path, want := range map[string]string{
+		"/simpul": "Dari 41 balai", "/simpul/MGL": "<h1>Antasena perlu", "/konsensus": `open id="konsensus"`, "/hijau": "Waktu prosesor",
+	} {
+		if a := w.Get(path); !a.Has(want) {
+			t.Errorf("%s: %d, no %q", path, a.StatusCode, want)
+		}
+	}
+}
+
+func TestChoosingWhomToWatch(t *testing.T) {
+	c := webtest.NewConsole()
+	w := webtest.New(t, forAdmin(c))
+	w.SignIn()
+	if a := w.Post("/pantau/kabar", "all", "false", "balai", "MGL"); !a.Has("Pilihan Anda disimpan") || c.Watched.All || !c.Watched.Has("MGL") {
+		t.Errorf("%d: %+v", a.StatusCode, c.Watched)
+	}
+	saysInOrder(t, w.Get("/pantau/kabar").HTML, "Pesan belum bisa sampai", `value="false" checked`, `value="MGL" checked`)
+}
+
+// An open page is told what it is about, and so can say when that changes.
+func TestTheWatchIsStreamed(t *testing.T) {
+	w := webtest.New(t, forAdmin(webtest.NewConsole()))
+	w.SignIn()
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.Server.URL+"/aliran?keadaan=1", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	resp, err := w.Client.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	lines := bufio.NewScanner(resp.Body)
+	for lines.Scan() && lines.Text() != "event: state" {
+	}
+	lines.Scan()
+	saysInOrder(t, w.Get("/pantau").HTML, `data-state="`+strings.TrimPrefix(lines.Text(), "data: ")+`"`)
+}

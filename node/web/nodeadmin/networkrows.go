@@ -1,0 +1,263 @@
+package nodeadmin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/a-h/templ"
+
+	"serasi/node/casework"
+	"serasi/node/health"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// fewBalai is up to how many balai in one condition have a row each, although nothing is known to be wrong with them.
+const fewBalai = 6
+
+func (v *visit) watchColumns() []string {
+	return parts.Codes(v.Visit, "watch.column", []string{"balai", "ledger", "line", "backup", "disk", "clock", "version", "late", "days"})
+}
+
+// watchRows returns a row for each balai that needs a look. Many that need none get one row together, and a tile each.
+func (v *visit) watchRows(w health.Watch) (rows, tiles []ui.WatchRow) {
+	var alike []health.Watched
+	for _, b := range w.Balais {
+		if len(alike) == 0 || alike[0].Condition != b.Condition {
+			alike = w.Those(b.Condition)
+		}
+		row := v.watchRow(w, b)
+		if len(b.Ailments) > 0 || len(alike) <= fewBalai {
+			rows = append(rows, row)
+			continue
+		}
+		if row.Note = row.Cells[1].Text; b.Condition == health.Unstated {
+			row.Note = v.T("watch.unstated")
+		} else if b.IsUnready() {
+			row.Note = v.T("readiness.unready")
+		}
+		if tiles = append(tiles, row); b.Balai == alike[0].Balai {
+			rows = append(rows, v.sumRow(w, alike))
+		}
+	}
+	return rows, tiles
+}
+
+// sumRow has the worst figures of many balai.
+func (v *visit) sumRow(w health.Watch, all []health.Watched) ui.WatchRow {
+	row := ui.WatchRow{Name: v.N("watch.count."+string(all[0].Condition), len(all)), Cells: make([]ui.WatchCell, 7)}
+	if all[0].Condition != health.Well {
+		return row
+	}
+	carried := sliceutil.Count(all, func(b health.Watched) bool { return b.Closed })
+	disk, late, oldest := 0, 0, time.Time{}
+	for _, b := range all {
+		disk, late = max(disk, b.Vitals.Disk), late+b.Late
+		if k := b.Vitals.Backup; k != nil && !k.Proven.IsZero() && (oldest.IsZero() || k.Proven.Before(oldest)) {
+			oldest = k.Proven
+		}
+	}
+	version := groupsOf(all, func(b health.Watched) string { return b.Version })[0]
+	row.Kind, row.Cells = ui.Good, []ui.WatchCell{
+		{Text: v.T("watch.follows")},
+		{Text: v.N("watch.sum.direct", len(all)-carried), Note: parts.CountUnlessZero(v.Visit, "watch.sum.carried", carried)},
+		{Text: cmp.Or(words.ShortDate(v.Ctx, oldest), "–"), Note: v.T("watch.sum.oldest")},
+		{Text: fmt.Sprint(disk, " %"), Note: v.T("watch.sum.fullest")},
+		{Text: v.T("watch.clock.right")},
+		{Text: version.what, Note: parts.CountUnlessZero(v.Visit, "watch.sum.others", len(all)-len(version.who))},
+		lateCell(late),
+	}
+	return row
+}
+
+var watchKinds = map[health.Severity]string{health.Grave: ui.Urgent, health.Mild: ui.Bad}
+
+func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
+	row := ui.WatchRow{Name: b.Name, Note: b.Town, Href: paths.ClusterHealth + "/" + string(b.Balai), Days: v.strip(b.Days[max(0, len(b.Days)-30):])}
+	row.Cells = slices.Concat(v.reachCells(w, b), v.vitalCells(w, b), []ui.WatchCell{{Text: cmp.Or(b.Version, "–")}, lateCell(b.Late)})
+	if b.Condition == health.Unstated {
+		row.Says = v.T("watch.unstated.more")
+	} else if b.IsUnready() {
+		row.Says = v.T("readiness.unready.more")
+	}
+	if len(b.Ailments) > 0 {
+		first := b.Ailments[0]
+		if first.By != w.Balai { // its words speak of "this machine"
+			first.Title = v.T("watch.reports", "what", first.Title)
+		}
+		row.Kind, row.Says = watchKinds[first.Severity], words.Sentences(first.Title, first.Step, parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1))
+		row.Phone, row.Dial = b.Phone, "tel:"+format.DialNumber(b.Phone)
+	}
+	if b.Balai == w.Balai {
+		row.Note, row.Phone = words.Dotted(b.Town, v.T("network.here")), ""
+	}
+	return row
+}
+
+func lateCell(n int) ui.WatchCell {
+	if n == 0 {
+		return ui.WatchCell{Text: "0"}
+	}
+	return ui.WatchCell{Text: fmt.Sprint(n), Kind: ui.Bad}
+}
+
+// reachCells say whether a balai follows the ledger, and how it is reached.
+func (v *visit) reachCells(w health.Watch, b health.Watched) []ui.WatchCell {
+	ledger := ui.WatchCell{Text: v.T("watch.follows"), Kind: watchKinds[b.Finds("ledger.", "peer.torn", "peer.odd", "version.old", "node.")]}
+	line := ui.WatchCell{Text: v.T("watch.direct"), Kind: watchKinds[b.Finds("peer.silent", "peer.unreached", "wan.", "network.", "address.lost", "member.")]}
+	if ledger.Kind != "" {
+		ledger.Text = v.T("watch.behind")
+	}
+	switch {
+	case b.Silent:
+		ledger.Text, line.Text = "–", v.T("watch.silent")
+		if !b.Heard.IsZero() {
+			line.Note = v.T("watch.for", "span", v.howLong(casework.Since(w.At, b.Heard)))
+		}
+	case line.Kind != "":
+		line.Text = v.T("watch.broken")
+	case len(b.Carriers) > 0:
+		line.Text = v.T("watch.through", "balai", namesIn(w, b.Carriers[0]))
+	}
+	return []ui.WatchCell{ledger, line}
+}
+
+// vitalCells are backup, disk and clock. Of a silent balai only the backup is still true.
+func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
+	backup, disk, clock := ui.WatchCell{Text: "–"}, ui.WatchCell{Text: "–"}, ui.WatchCell{Text: "–"}
+	x := b.Vitals
+	if x == nil {
+		return []ui.WatchCell{backup, disk, clock}
+	}
+	if k := x.Backup; k != nil {
+		backup = ui.WatchCell{Text: cmp.Or(words.ShortDate(v.Ctx, k.Proven), v.T("watch.unproven")), Note: v.T("watch.unkept"), Kind: watchKinds[b.Finds("backup.", "keeper.")]}
+		if k.Made.IsZero() {
+			backup.Text = v.T("watch.never")
+		}
+		if keepers := k.Whole(); len(keepers) > 0 {
+			backup.Note = v.T("watch.kept", "balai", namesIn(w, keepers...))
+		}
+	}
+	if !b.Silent {
+		disk = ui.WatchCell{Text: fmt.Sprint(x.Disk, " %"), Kind: watchKinds[b.Finds("disk.", "store.")]}
+	}
+	if clock.Kind = watchKinds[b.Finds("clock.")]; x.Clock != nil && !b.Silent {
+		off := time.Duration(*x.Clock) * time.Second
+		if clock.Text = v.T("watch.clock.right"); off.Abs() > 30*time.Second {
+			clock.Text = map[bool]string{true: "+", false: "−"}[off > 0] + v.howLong(off.Abs())
+		}
+	}
+	return []ui.WatchCell{backup, disk, clock}
+}
+
+func (v *visit) howLong(d time.Duration) string {
+	switch {
+	case d < 2*time.Hour:
+		return v.N("watch.minutes", max(1, int(d.Round(time.Minute).Minutes())))
+	case d < 48*time.Hour:
+		return v.N("watch.hours", int(d.Hours()))
+	}
+	return v.N("watch.days", int(d.Hours()/24))
+}
+
+func (v *visit) strip(days string) templ.Component {
+	count := func(letter rune) int { return strings.Count(days, string(letter)) }
+	return ui.Strip(days, v.T("watch.strip", "all", len(days), "well", count(health.DayWell), "ailing", count(health.DayAiling), "ill", count(health.DayIll)))
+}
+
+func namesIn(w health.Watch, codes ...casework.BalaiCode) string {
+	return strings.Join(sliceutil.Map(codes, func(code casework.BalaiCode) string {
+		b, _ := w.Of(code)
+		return b.Name
+	}), ", ")
+}
+
+// A balaiGroup is the balai of which the same is true.
+type balaiGroup struct {
+	what string
+	who  []casework.BalaiCode
+}
+
+// groupsOf sorts balai by what is true of them, the largest group first.
+func groupsOf(all []health.Watched, what func(health.Watched) string) (groups []balaiGroup) {
+	for _, b := range all {
+		i := slices.IndexFunc(groups, func(g balaiGroup) bool { return g.what == what(b) })
+		if i < 0 {
+			i, groups = len(groups), append(groups, balaiGroup{what: what(b)})
+		}
+		groups[i].who = append(groups[i].who, b.Balai)
+	}
+	slices.SortStableFunc(groups, func(a, b balaiGroup) int { return len(b.who) - len(a.who) })
+	return groups
+}
+
+// versionGroups says who runs what. While this node holds a signed release that not all run, it says how far each is with that.
+func (v *visit) versionGroups(w health.Watch) (title string, groups []balaiGroup) {
+	release := func(b health.Watched) health.Release {
+		if b.Vitals == nil || b.Vitals.Release == nil {
+			return health.Release{}
+		}
+		return *b.Vitals.Release
+	}
+	here, _ := w.Of(w.Balai)
+	next := cmp.Or(release(here).Fetched, release(here).Running)
+	if next == "" || !slices.ContainsFunc(w.Balais, func(b health.Watched) bool { return b.Version != next }) {
+		return v.T("watch.column.version"), groupsOf(w.Balais, func(b health.Watched) string { return cmp.Or(b.Version, v.T("console.unknown")) })
+	}
+	return v.T("watch.release", "version", next), groupsOf(w.Balais, func(b health.Watched) string {
+		switch next {
+		case b.Version, release(b).Running:
+			return v.T("watch.release.running")
+		case release(b).Fetched:
+			return v.T("watch.release.fetched")
+		}
+		return v.T("watch.release.lacking")
+	})
+}
+
+func carrierGroups(w health.Watch) []balaiGroup {
+	carried := slices.DeleteFunc(slices.Clone(w.Balais), func(b health.Watched) bool { return len(b.Carriers) == 0 })
+	return groupsOf(carried, func(b health.Watched) string { return namesIn(w, b.Carriers[0]) })
+}
+
+// watchedFacts are all figures of one balai.
+func (v *visit) watchedFacts(w health.Watch, b health.Watched) []ui.Fact {
+	var all parts.Facts
+	when := func(id string, t time.Time) { all.Add(v.T(id), words.Time(v.Ctx, t)) }
+	for i, c := range v.watchRow(w, b).Cells {
+		all.Add(v.watchColumns()[i+1], words.Dotted(c.Text, c.Note))
+	}
+	all.Add(v.T("watch.carriers"), namesIn(w, b.Carriers...))
+	all.Add(v.T("console.address"), b.Address)
+	all.Add(v.T("console.event"), fmt.Sprint(b.Event))
+	when("console.heard", b.Heard)
+	if b.RoundTrip > 0 {
+		all.Add(v.T("console.trip"), fmt.Sprintf("%.0f ms", max(1, b.RoundTrip*1000)))
+	}
+	when("watch.stated", b.Stated)
+	if x := b.Vitals; x != nil {
+		all.Add(v.T("watch.free"), words.Of(v.Ctx).Number(float64(x.FreeMB)/1000, 1)+" GB")
+		when("watch.outbox", x.Outbox)
+		when("watch.courier", x.Courier)
+		when("watch.certificate", x.Certificate)
+		when("watch.certificate.public", x.PublicCertificate)
+		when("watch.authority", x.Authority)
+		backup := cmp.Or(x.Backup, &health.StatedBackup{})
+		when("console.backup.last", backup.Made)
+		for _, k := range backup.Keepers {
+			how := "watch.keeper.none"
+			if k.Whole {
+				how = map[bool]string{true: "watch.keeper.level", false: "watch.keeper.behind"}[k.Lacks.IsZero()]
+			}
+			all.Add(v.T("watch.keeper", "balai", namesIn(w, k.Balai)), v.T(how, "when", words.Time(v.Ctx, k.Lacks)))
+		}
+	}
+	return all
+}

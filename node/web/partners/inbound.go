@@ -1,0 +1,269 @@
+package partners
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/district"
+	"serasi/node/web"
+	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// inboundRoutes are the staff's pages about the people whom partners send.
+func inboundRoutes(r router) {
+	r.Page("GET /kiriman/baru", web.Unfilled((*visit).showPaperInbound), web.OnlyForm, access.AnswerRequests)
+	r.Page("POST /kiriman/baru", (*visit).enterInbound, "enterInbound", access.AnswerRequests)
+	r.Page("GET /kiriman/{kiriman}", web.Unfilled((*visit).showInbound), "getInbound", access.AnswerRequests)
+	r.Page("GET /kiriman/{kiriman}/dokumen/{doc}", (*visit).openInboundDocument, "getInboundDocument", access.AnswerRequests)
+	r.Page("POST /kiriman/{kiriman}", (*visit).actOnInbound, "decideInbound consentInbound writeInbound settleInbound", access.AnswerRequests)
+}
+
+func (v *visit) inboundID() district.ID { return district.ID(v.Part("kiriman")) }
+
+func (v *visit) openInboundDocument() error {
+	return v.SendDocument(v.district.Document(v.Ctx, v.By, v.inboundID(), v.Part("doc")))
+}
+
+func (v *visit) inboundDocuments(r district.InboundReferral) (links []ui.NavItem) {
+	for _, d := range r.Documents {
+		if v.May(casework.ReadCase) {
+			links = append(links, ui.NavItem{Href: "/kiriman/" + string(r.ID) + "/dokumen/" + d.Blob, Label: d.Title})
+		}
+	}
+	return links
+}
+
+func (v *visit) inboundQuery() district.Query {
+	return district.Query{
+		Filter:  v.Query("saring"),
+		Partner: casework.BalaiCode(v.Query("mitra")),
+		Number:  v.Query("nomor"),
+		Cursor:  v.Query("dari"),
+		Limit:   web.PerPage,
+	}
+}
+
+func (v *visit) inboundChips(filters []string, counts map[string]int) (chips []ui.NavItem) {
+	q := v.Request.URL.Query()
+	q.Del("dari")
+	for _, name := range filters {
+		q.Set("saring", name)
+		if current := name == cmp.Or(v.Query("saring"), "all"); current || counts[name] > 0 {
+			href := paths.WithQuery(v.Request.URL.Path, q)
+			chips = append(chips, ui.NavItem{Href: href, Label: v.Code("inbound.stage", name), Count: counts[name], Current: current})
+		}
+	}
+	return chips
+}
+
+func (v *visit) showPaperInbound(f *ui.Form) error {
+	all, err := v.partners.Partners(v.Ctx, v.By, "")
+	if err != nil {
+		return err
+	}
+	if !v.May(access.AnswerRequests) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
+	senders := web.WithBlank(v.T("outside.choose"), sliceutil.Map(all, partnerOption))
+	f.SetDate("day", string(v.Today()))
+	return v.Show(ui.PageProps{Title: v.T("inbound.paper"), Form: f}, paperInboundBody(v, f, senders))
+}
+
+func (v *visit) enterInbound() error {
+	f := v.Form()
+	in := ui.Read[district.PaperReferral](f)
+	in.Born = f.Date("born")
+	r, err := v.district.Enter(v.Ctx, v.By, in)
+	if err != nil {
+		return v.ShowFaults(f, err, v.showPaperInbound)
+	}
+	if len(r.Secrecy) > 0 { // whoever typed it may lack the grant to open it
+		return v.Done(paths.Inbox, v.T("inbound.done.secret"))
+	}
+	return v.Done("/kiriman/"+string(r.ID), v.T("inbound.done"))
+}
+
+func (v *visit) showInbound(f *ui.Form) error {
+	r, err := v.district.Get(v.Ctx, v.By, v.inboundID())
+	if err != nil {
+		return err
+	}
+	var known []ui.Option
+	if r.State == district.Sent && len(r.Claims()) > 0 {
+		doubles, err := v.cases.Suspects(v.Ctx, v.By, r.Claims())
+		if err != nil {
+			return err
+		}
+		for _, d := range doubles {
+			label := words.Dotted(d.Card.Name, v.YearsOld(d.Card.Age), d.Card.From, d.Card.Number)
+			known = append(known, ui.Option{Value: string(d.Card.ID), Label: label})
+		}
+	}
+	f.Set("known", "")
+	lead := words.Dotted(v.inboundAbout(r), r.PartnerName, r.Number)
+	page := ui.PageProps{Title: v.T("inbound.title"), Head: v.inboundName(r), Lead: lead, Form: f}
+	return v.Show(page, inboundBody(v, f, r, known))
+}
+
+func (v *visit) actOnInbound() (err error) {
+	f, register := v.Form(), v.district
+	seen, _ := strconv.Atoi(f.Value("seen")) // a wrong count marks nothing as read
+	if err := consentparts.WholeConsent(f, "agrees", "agreesHow"); err != nil {
+		return v.ShowFaults(f, err, v.showInbound)
+	}
+	var r district.InboundReferral
+	switch do := f.Value("buat"); do {
+	case "terima", "tolak":
+		in := ui.Read[district.ReferralDecision](f)
+		in.Accept, in.Seen = do == "terima", seen
+		r, err = register.Decide(v.Ctx, v.By, v.inboundID(), in)
+	case "setuju":
+		r, err = register.Consent(v.Ctx, v.By, v.inboundID(), ui.Read[district.ReferralConsent](f))
+	case "beres":
+		r, err = register.Settle(v.Ctx, v.By, v.inboundID(), district.ReferralReading{Seen: seen})
+	case "diperiksa":
+		r, err = register.Settle(v.Ctx, v.By, v.inboundID(), district.ReferralReading{Reviewed: true})
+	default:
+		in := ui.Read[district.NewPartnerMessage](f)
+		in.Seen = seen
+		r, err = register.Write(v.Ctx, v.By, v.inboundID(), in)
+	}
+	if err != nil {
+		return v.ShowFaults(f, err, v.showInbound)
+	}
+	if r.Veiled && r.Case == "" {
+		return v.Done(paths.Inbox, v.T("inbound.done.secret"))
+	}
+	return v.Done(v.Request.URL.Path, v.T("inbound.done"))
+}
+
+// withheldFacts are what the front desk sees of a program's referral, beside sender and number.
+func (v *visit) withheldFacts(r district.InboundReferral) (f parts.Facts) {
+	f.Add(v.T("field.urgency"), v.Code("urgency", string(r.Urgency)))
+	if !r.Due.IsZero() {
+		f.Add(v.T("inbound.withheld.due"), words.Time(v.Ctx, r.Due))
+	}
+	return f
+}
+
+// What follows is shared with the pages of partners.
+
+func (v *visit) inboundName(r district.InboundReferral) string {
+	if r.Veiled {
+		return v.T("inbound.veiled", "number", r.Number)
+	}
+	return cmp.Or(r.Name, v.T("inbound.nameless"))
+}
+
+func (v *visit) inboundAbout(r district.InboundReferral) string {
+	card := casework.Card{}.Known(casework.Person{Claims: r.Claims()}, v.Now().In(v.Zone))
+	return words.Dotted(v.YearsOld(card.Age), strings.TrimPrefix(r.Sex, casework.NotYet))
+}
+
+// inboundStage is how many of the four stations a referral has reached, and that in words.
+func (v *visit) inboundStage(r district.InboundReferral) (station int, label string) {
+	stage, _ := r.Stage()
+	stations := map[string]int{"sent": 1, "received": 1, "accepted": 2, "served": 3, "referred": 5, "left": 5}
+	if stage == "served" && r.Progress.Housed != "" {
+		return stations[stage], v.T("home.is.housed")
+	}
+	return stations[stage], v.Code("inbound.stage", stage)
+}
+
+func (v *visit) inboundDay(d casework.Day) string {
+	if !d.Valid() {
+		return ""
+	}
+	return words.ShortDate(v.Ctx, d.In(v.Zone))
+}
+
+func (v *visit) inboundStations(r district.InboundReferral) []ui.Stage {
+	p := r.Progress
+	last := ui.Stage{Name: v.T("inbound.stage.left"), Note: v.inboundDay(p.Left)}
+	if p.Referred != "" {
+		last = ui.Stage{Name: v.T("inbound.stage.referred"), Note: v.inboundDay(p.Referred)}
+	}
+	return []ui.Stage{
+		{Name: v.T("inbound.stage.sent"), Note: words.ShortDate(v.Ctx, r.Sent)},
+		{Name: v.T("inbound.stage.accepted"), Note: v.inboundDay(p.Accepted)},
+		{Name: v.T("inbound.stage.served"), Note: v.inboundDay(p.Served), Skipped: p.Served == ""},
+		last,
+	}
+}
+
+func (v *visit) inboundFacts(r district.InboundReferral) (f parts.Facts) {
+	f = parts.Facts{{Label: v.T("field.need"), Value: r.Need, Body: ui.Text(r.Need)}} // the page keeps its lines apart; the letter reads Value
+	f.Add(v.T("field.urgency"), v.Code("urgency", string(r.Urgency)))
+	f.Bidang(v.Visit, r.Bidang)
+	if r.Born != "" {
+		f.Add(v.T("claim.born"), parts.BornWords(v.Visit, r.Born))
+	}
+	if r.NIK != "" {
+		f.Add(v.T("claim.nik"), words.Masked(r.NIK))
+	}
+	f.Add(v.T("partner.address"), r.Address)
+	f.Add(v.T("claim.phone"), r.Phone)
+	f.Add(v.T("field.secrecy"), strings.Join(parts.Codes(v.Visit, "secrecy", sliceutil.Strings(r.Secrecy)), ", "))
+	return f
+}
+
+func (v *visit) inboundKind(r district.InboundReferral) string {
+	if r.Recommends {
+		return v.T("inbound.recommendation")
+	}
+	return v.T("inbound.referral")
+}
+
+// lastRound returns the steps since a referral was last sent back, and the step that did so.
+func lastRound(r district.InboundReferral) (steps []district.ChainStep, returned district.ChainStep) {
+	for i, s := range slices.Backward(r.Steps) {
+		if s.Why != "" {
+			return r.Steps[i+1:], s
+		}
+	}
+	return r.Steps, returned
+}
+
+// inboundChain is the way of a referral through the partner's office.
+func (v *visit) inboundChain(r district.InboundReferral) (stops []referralparts.RouteStop) {
+	if r.Paper || r.Veiled {
+		return nil
+	}
+	steps, _ := lastRound(r)
+	if len(steps) == 1 && steps[0].From == district.Signing { // checked and signed in the partner's own system
+		return []referralparts.RouteStop{{Progress: ui.Done, Title: v.T("inbound.chain.program"), Note: words.Dotted(steps[0].By, words.ShortDate(v.Ctx, steps[0].At))}}
+	}
+	for i, state := range district.Chain[:len(district.Chain)-1] {
+		stop := referralparts.RouteStop{Progress: ui.Later, Title: v.Code("inbound.chain", string(state))}
+		if i < len(steps) {
+			stop.Progress, stop.Note = ui.Done, words.Dotted(steps[i].By, words.ShortDate(v.Ctx, steps[i].At))
+		} else if i == len(steps) {
+			stop.Progress = ui.Now
+		}
+		stops = append(stops, stop)
+	}
+	return stops
+}
+
+func (v *visit) toTellPartner(name string) consentparts.Question {
+	return consentparts.ToTell(v.Visit, name).In("agrees", "agreesHow")
+}
+
+// partnersWord is shown beside the question, and is no consent by itself.
+func (v *visit) partnersWord(r district.InboundReferral) string {
+	said := v.T("inbound.agrees.none")
+	if r.Agrees != "" {
+		said = v.T("inbound.agrees.by", "who", consentparts.GivenWords(v.Visit, r.Agrees, r.AgreesHow))
+	}
+	return words.Sentences(said, v.T("inbound.agrees.hint"))
+}

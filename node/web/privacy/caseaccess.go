@@ -1,0 +1,237 @@
+package privacy
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/web"
+	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func caseAccessRoutes(r router) {
+	r.Page("GET /kasus/{id}/akses", (*visit).looksPage, "listLooks audit", casework.ReadAudit)
+	r.Page("GET /kasus/{id}/akses/cetak", (*visit).looksPaper, "listLooks", casework.ReadAudit)
+	r.Page("GET /kasus/{id}/darurat", web.Unfilled((*visit).showGlass), web.OnlyForm, casework.BreakGlass)
+	r.Page("POST /kasus/{id}/darurat", (*visit).breakGlass, "breakGlass", casework.BreakGlass)
+	r.Page("GET /kasus/{id}/rahasia", (*visit).loosenPage, "getCase", casework.GrantSecrecy)
+	r.Page("POST /kasus/{id}/rahasia", (*visit).loosen, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
+	r.Page("GET /izin", web.Unfilled((*visit).showGrants), "listGrants", casework.Oversee)
+	r.Page("POST /izin", (*visit).grant, "createGrant", casework.GrantSecrecy)
+	r.Page("POST /izin/cabut", (*visit).endGrant, "endGrant", casework.GrantSecrecy)
+	r.Page("GET /pemberitahuan", (*visit).noticesPage, "listNotices", web.NoRight)
+	r.Page("POST /pemberitahuan", (*visit).dropNotice, "dropNotice", web.NoRight)
+	r.Setting("/izin", (*visit).grantsState)
+}
+
+// looksPage shows who looked at a case, newest first.
+func (v *visit) looksPage() error {
+	page, err := v.cases.WhoLooked(v.Ctx, v.By, v.CaseID(), v.Query("dari"), web.PerPage)
+	return v.Present(err, ui.PageProps{Title: v.T("looks.title")}, looksBody(v, page))
+}
+
+// oneLook is how long somebody may take over one look at a case.
+const oneLook = 10 * time.Minute
+
+// mergeAccessLines merges consecutive lines of one user and one act, and translates the
+// names of the parts that the user accessed.
+func (v *visit) mergeAccessLines(lines []casework.Line) (out []casework.Line) {
+	var whats []string // of the last line
+	for _, l := range lines {
+		what := v.accessedPart(l.What)
+		if n := len(out); n > 0 {
+			last := &out[n-1]
+			if last.User == l.User && last.Via == l.Via && last.Act == l.Act && last.Outcome == l.Outcome && casework.Elapsed(last.At, l.At) < oneLook {
+				if what != "" && !slices.Contains(whats, what) {
+					whats = append(whats, what)
+					last.What = strings.Join(whats, ", ")
+				}
+				continue
+			}
+		}
+		l.What, whats = what, []string{what}
+		out = append(out, l)
+	}
+	return out
+}
+
+// accessedPart is a part of a case as the trail calls it. What has no word of its own
+// has that of its kind, or none.
+func (v *visit) accessedPart(what string) string {
+	kind, _, _ := strings.Cut(what, " ")
+	for _, code := range []string{what, kind} {
+		if code != "" && words.Has(v.Ctx, "actwhat."+code) {
+			return v.T("actwhat." + code)
+		}
+	}
+	return ""
+}
+
+// looksPaper is what the person of a case is given.
+func (v *visit) looksPaper() error {
+	looks, err := v.people.Looks(v.Ctx, v.By, v.CaseID())
+	return v.Present(err, ui.PageProps{Title: v.T("looks.paper"), Print: true}, looksPaperBody(v, looks))
+}
+
+// showGlass asks why somebody must see a case that is not theirs.
+func (v *visit) showGlass(f *ui.Form) error {
+	if !v.May(casework.BreakGlass) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
+	return v.Show(ui.PageProps{Title: v.T("glass.title"), Form: f}, glassBody(v, f))
+}
+
+func (v *visit) breakGlass() error {
+	f := v.Form()
+	_, err := v.people.BreakGlass(v.Ctx, v.By, v.CaseID(), ui.Read[access.NewGlass](f))
+	if v.MarkFaults(f, err) {
+		return v.showGlass(f)
+	}
+	if errors.Is(err, casework.Conflict) {
+		return v.Redirect("/kasus/" + v.Part("id"))
+	}
+	return v.Pressed(err, "/kasus/"+v.Part("id"), v.T("glass.opened"))
+}
+
+// loosenPage takes a case out of a secrecy group, so that more people can find it.
+func (v *visit) loosenPage() error {
+	if !v.May(casework.GrantSecrecy) {
+		return casework.Forbidden.Because("only the kepala balai may do this, and says why")
+	}
+	return v.showLoosen(v.Form())
+}
+
+func (v *visit) showLoosen(form *ui.Form) error {
+	f, err := v.CaseFile()
+	if err != nil {
+		return err
+	}
+	if !form.Bad() {
+		form.SetVersion(f.Case.Version)
+		ui.Fill(form, f.Case, "secrecy")
+	}
+	return v.Show(ui.PageProps{Title: v.T("loosen.title"), Form: form}, loosenBody(v, form, f.Case))
+}
+
+func (v *visit) loosen() error {
+	form := v.Form()
+	stays := ui.Chosen[casework.Secrecy](form, "secrecy")
+	c, err := v.cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), casework.Patch{
+		Secrecy: &stays,
+		Why:     form.Trim("why"),
+	})
+	if err != nil {
+		return v.ShowFaults(form, err, v.showLoosen)
+	}
+	if caseparts.IsSecretToVisitor(v.Visit, c) {
+		return v.Done("/rahasia", v.T("loosen.done"))
+	}
+	return v.Done(v.CasePath(), v.T("loosen.done"))
+}
+
+func (v *visit) showGrants(f *ui.Form) error {
+	grants, err := v.people.Grants(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	names, list, err := v.AllNames()
+	if err != nil {
+		return err
+	}
+	page, next := parts.PageOf(v.Visit, grants, func(g access.Grant) string { return g.ID })
+	return v.Show(ui.PageProps{Title: v.T("grant.title"), Form: f}, grantsBody(v, f, page, next, names, parts.ColleagueOptions(v.Visit, list)))
+}
+
+func (v *visit) grant() error {
+	f := v.Form()
+	in := ui.Read[access.NewGrant](f)
+	if day := parts.DayIn(v.Visit, f, "until"); !day.IsZero() {
+		in.Until = day.Add(24*time.Hour - time.Second) // to the end of that day
+	}
+	_, err := v.people.Grant(v.Ctx, v.By, in)
+	return v.Finish(f, err, v.showGrants, "/izin", v.T("grant.made"))
+}
+
+func (v *visit) endGrant() error {
+	err := v.people.EndGrant(v.Ctx, v.By, v.Form().Value("izin"))
+	return v.Pressed(err, "/izin", v.T("grant.ended"))
+}
+
+func (v *visit) noticesPage() error {
+	all, err := v.people.Notices(v.Ctx, v.By)
+	page, next := parts.PageOf(v.Visit, all, func(n access.Notice) string { return n.ID })
+	return v.Present(err, ui.PageProps{Title: v.T("notice.title")}, noticesBody(v, page, next))
+}
+
+func (v *visit) dropNotice() error {
+	err := v.people.DropNotice(v.Ctx, v.By, v.Form().Value("id"))
+	return v.Pressed(err, "/pemberitahuan", "")
+}
+
+// noticePath is where a notice leads: to what it is about, for those who watch
+// over it, and else to the record of who looked at the case.
+func (v *visit) noticePath(n access.Notice) string {
+	watches := v.May(casework.Oversee)
+	switch {
+	case strings.HasPrefix(n.Kind, access.NoticeRefused):
+		return "/rujukan/" + n.About
+	case n.Kind == access.NoticeAsked && n.About != "": // what was opened stands there, to be joined
+		return "/kasus/" + string(n.Case) + "/ganda"
+	case n.Kind == access.NoticeIncident:
+		return "/privasi/insiden/" + n.About
+	case n.Kind == access.NoticeClosed:
+		return n.About
+	case n.Kind == access.NoticeFreed:
+		return "/pertanyaan/" + n.About
+	case n.Kind == access.NoticeWebhook, n.Kind == access.NoticeUndelivered:
+		return "/mitra/" + n.About + "/webhook"
+	case n.Kind == access.NoticeAdminAsked, n.Kind == access.NoticeAdminMade:
+		if v.May(casework.Confirm) {
+			return "/penegasan"
+		}
+	case n.Kind == access.NoticeCircular:
+		return "/edaran/" + n.About
+	case n.Kind == access.NoticeReport:
+		return "/laporan/" + n.About
+	case n.Kind == access.NoticeLetter:
+		return "/rujukan/luar/" + n.About
+	case n.Kind == access.NoticeErasure:
+		return "/privasi/hapus/" + n.About
+	case n.Kind == access.NoticeRequest && watches:
+		return "/privasi/permintaan/" + string(n.Case) + "/" + n.About
+	case n.Kind != access.NoticeGlass && n.Kind != access.NoticeMisused && n.Case != "":
+		return "/kasus/" + string(n.Case)
+	case watches:
+		return "/privasi/darurat/" + string(n.Case) + "/" + n.About
+	case n.Case != "":
+		return "/kasus/" + string(n.Case) + "/akses"
+	}
+	return "/pemberitahuan"
+}
+
+func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {
+	line := ui.LineProps{
+		Note:     v.Code("secrecy", string(g.Group)),
+		What:     words.Dotted(g.Why, v.T("grant.by", "name", grantor)),
+		When:     v.T("grant.holds"),
+		WhenNote: v.T("front.until", "day", words.Date(v.Ctx, g.Until)),
+	}
+	if !g.Holds(v.Now()) {
+		line.When = v.T("grant.over")
+	} else if v.May(casework.GrantSecrecy) {
+		line.Act = ui.PostTo("/izin/cabut", v.T("grant.end"), "izin", g.ID)
+	}
+	return line
+}
+
+func (v *visit) grantsState() (ui.Setting, error) {
+	all, err := v.people.Grants(v.Ctx, v.By)
+	return v.CountedSetting("settings.grants.held", sliceutil.Count(all, func(g access.Grant) bool { return g.Holds(v.Now()) }), ""), err
+}

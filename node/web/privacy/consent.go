@@ -1,0 +1,129 @@
+package privacy
+
+import (
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/web"
+	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func consentRoutes(r router) {
+	r.Page("GET /kasus/{id}/persetujuan", (*visit).consentPage, "listConsents", casework.ReadCase, casework.FollowUp)
+	r.Page("POST /kasus/{id}/persetujuan", (*visit).addConsent, "addConsent", casework.WriteCase, casework.Offer)
+	r.Page("GET /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdrawPage, web.OnlyForm, casework.WriteCase)
+	r.Page("POST /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdraw, "withdrawConsent", casework.WriteCase)
+}
+
+func (v *visit) consentPage() error {
+	form := v.DraftForm("persetujuan", v.CaseID())
+	if scope := v.Query("hal"); scope != "" {
+		form.Set("scope", scope)
+	}
+	form.Set("text", consentparts.Text)
+	if to := v.Query("untuk"); to != "" { // also over a draft: it was chosen just now
+		form.Values.Set("recipient", to)
+		form.Values.Set("scope", casework.ForSharing)
+	}
+	return v.showConsent(form)
+}
+
+func (v *visit) showConsent(form *ui.Form) error {
+	f, err := v.CaseFile()
+	if err != nil {
+		return err
+	}
+	if !f.TakesConsent() && !form.Bad() {
+		return v.Redirect(v.CasePath(paths.ConsentPlace))
+	}
+	return v.Show(ui.PageProps{Title: v.T("consent.add"), Lead: v.T("consent.intro"), Form: form}, consentForm(v, form))
+}
+
+func (v *visit) addConsent() error {
+	form := v.DraftForm("persetujuan", v.CaseID())
+	c := ui.Read[casework.Consent](form, "scope", "recipient", "partner", "purpose", "how", "givenBy",
+		"name", "witness", "text", "language", "means", "why")
+	if c.Scope != casework.ForSharing {
+		c.Recipient, c.Partner = "", "" // the fields are there for sharing only
+	}
+	var err error
+	if c.At, err = v.Moment(form, "at"); err == nil {
+		c.Until, err = v.dayAfter(form, "until")
+	}
+	if err == nil {
+		_, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
+	}
+	next := v.CasePath(paths.ConsentPlace)
+	if c.Scope == casework.ForProcessing { // the work on the case goes on from it
+		next = v.CasePath()
+	}
+	return v.Finish(form, err, v.showConsent, next, v.T("consent.added"))
+}
+
+// dayAfter is the end of the day that stands in a field, or zero.
+func (v *visit) dayAfter(form *ui.Form, name string) (time.Time, error) {
+	day := form.Date(name)
+	if day == "" {
+		return time.Time{}, nil
+	}
+	t, err := time.ParseInLocation(time.DateOnly, day, v.Zone)
+	if err != nil {
+		return t, casework.Faulty(casework.Fault{Field: name, Words: "is not a date such as 2026-08-17"})
+	}
+	return t.AddDate(0, 0, 1).UTC(), nil
+}
+
+func (v *visit) withdrawPage() error {
+	list, err := v.cases.Consents(v.Ctx, v.By, v.CaseID())
+	c, err := sliceutil.Find(list, err, casework.NotFound.Because("there is no such consent"), func(c casework.Consent) bool {
+		return string(c.ID) == v.Part("consent")
+	})
+	return v.Present(err, ui.PageProps{Title: v.T("consent.withdraw")}, withdrawBody(v, v.Form(), c))
+}
+
+func (v *visit) withdraw() error {
+	_, err := v.cases.WithdrawConsent(v.Ctx, v.By, v.CaseID(), casework.ConsentID(v.Part("consent")))
+	return v.Pressed(err, v.CasePath(paths.ConsentPlace), v.T("consent.withdrawn.done"))
+}
+
+// balaiOptions are the units that a file may be shared with.
+func (v *visit) balaiOptions() []ui.Option {
+	out := []ui.Option{{Label: v.T("casefile.notsaid")}}
+	for _, s := range directory.Sentras() {
+		if s.Code != "" && s.Code != v.Balai {
+			out = append(out, ui.Option{Value: string(s.Code), Label: s.Name + " (" + string(s.Code) + ")"})
+		}
+	}
+	return out
+}
+
+// consentState is how a consent stands, and how that is shown.
+func (v *visit) consentState(c casework.Consent) (kind, text string) {
+	switch {
+	case !c.Withdrawn.IsZero():
+		return ui.Bad, v.T("consent.is.withdrawn")
+	case !c.Valid(v.Now()):
+		return ui.Plain, v.T("consent.over")
+	}
+	return ui.Good, v.T("consent.is.valid")
+}
+
+func (v *visit) consentLine(f web.CaseFile, c casework.Consent) ui.LineProps {
+	line := ui.LineProps{
+		What:     words.Dotted(c.Purpose, consentparts.GivenWords(v.Visit, c.GivenBy, caseload.WayOf(c))),
+		When:     words.ShortDate(v.Ctx, c.At),
+		WhenNote: caseparts.Author(v.Visit, f, c.By, c.Balai),
+	}
+	line.What = words.Dotted(line.What, v.TOf("consent.seen", "who", c.Witness))
+	if c.Withdrawn.IsZero() && f.Can(casework.WriteCase) {
+		line.Act = ui.GoTo(v.CasePath("persetujuan", string(c.ID), "tarik"), v.T("consent.withdraw")).About(consentparts.Words(v.Visit, v.partners, c))
+	}
+	return line
+}

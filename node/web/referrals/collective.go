@@ -1,0 +1,146 @@
+package referrals
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+)
+
+// collectivePage offers several people at once: one letter, an answer for each.
+func (v *visit) collectivePage() error {
+	f := v.DraftForm("kolektif", "")
+	f.Set("kind", string(referral.Transfer))
+	return v.showCollective(f)
+}
+
+func (v *visit) showCollective(f *ui.Form) error {
+	page, err := v.cases.List(v.Ctx, v.By, casework.Query{State: casework.Open, Limit: referral.MaxGroup})
+	if err != nil {
+		return err
+	}
+	options := sliceutil.Map(page.Items, func(c casework.Card) ui.Option { return ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number} })
+	parted := v.partingsOf(referral.HandoffKind(f.Value("kind")), ui.Chosen[casework.CaseID](f, "cases"))
+	return v.Show(ui.PageProps{Title: v.T("collective.title"), Form: f}, collectiveBody(v, f, options, askedForGround(f, options), parted))
+}
+
+// A parting is somebody of a group, and their relatives who do not travel with it.
+type parting struct {
+	name string
+	stay []caseload.Relative
+}
+
+// partingsOf returns whom the handover of a group would part from whom.
+func (v *visit) partingsOf(kind referral.HandoffKind, group []casework.CaseID) (parted []parting) {
+	if kind != referral.Transfer {
+		return nil
+	}
+	for _, id := range sliceutil.Take(group, referral.MaxGroup) {
+		stay := slices.DeleteFunc(v.whoStays(id), func(r caseload.Relative) bool {
+			return slices.Contains(group, r.Other) || slices.Contains(group, r.Card.ID)
+		})
+		if len(stay) == 0 {
+			continue
+		}
+		if o, err := v.cases.Get(v.Ctx, v.By, id); err == nil { // else the offer says what is wrong with the case
+			parted = append(parted, parting{cmp.Or(o.Initials, o.Person.Name(), o.Case.Number), stay})
+		}
+	}
+	return parted
+}
+
+// markOfPartings changes with who stays, so that another choice of people is asked about again.
+func markOfPartings(parted []parting) string {
+	sum := sha256.New()
+	for _, p := range parted {
+		for _, r := range p.stay {
+			sum.Write([]byte(r.Case + r.Other))
+		}
+	}
+	return fmt.Sprintf("%.8x", sum.Sum(nil))
+}
+
+// Names of the fields that say what the sending of one person rests on.
+const (
+	groundField = "dasar."
+	whyField    = "alasan."
+)
+
+// askedForGround returns the ticked people for whom the page asks for a legal basis:
+// those without a consent, and those for whom the form already has a basis.
+func askedForGround(f *ui.Form, people []ui.Option) (out []ui.Option) {
+	for _, p := range people {
+		if f.Has("cases", p.Value) && (f.Fault(groundField+p.Value) != "" || f.Fault(whyField+p.Value) != "" || f.Value(groundField+p.Value) != "") {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// setGrounds reads the legal basis that the form gives for each person.
+func setGrounds(f *ui.Form, o *referral.NewOffer) {
+	for _, id := range o.Cases {
+		basis := casework.Basis(f.Value(groundField + string(id)))
+		if basis == "" {
+			continue
+		}
+		if o.Grounds == nil {
+			o.Grounds = map[casework.CaseID]referral.Ground{}
+		}
+		o.Grounds[id] = referral.Ground{Basis: basis, Why: f.Trim(whyField + string(id))}
+	}
+}
+
+// markGroundFaults turns faults of one person into faults of their field.
+func (v *visit) markGroundFaults(f *ui.Form, err error) bool {
+	if !v.MarkFaults(f, err) {
+		return false
+	}
+	if cases := f.Values["cases"]; standing.ObstacleIn(err).LacksConsent() && len(cases) == 1 {
+		f.Faults = []casework.Fault{{Field: groundField + cases[0], Words: v.T("consent.ask.many")}}
+	}
+	for i, x := range f.Faults {
+		rest, of := strings.CutPrefix(x.Field, "grounds.")
+		id, part, _ := strings.Cut(rest, ".")
+		switch {
+		case of && part == "why":
+			f.Faults[i].Field = whyField + id
+		case of:
+			f.Faults[i].Field = groundField + id
+		}
+	}
+	return true
+}
+
+// collective sends the letter for all who were ticked, or asks the head to.
+func (v *visit) collective() error {
+	f := v.DraftForm("kolektif", "")
+	o := v.offerOf(f)
+	o.Cases = ui.Chosen[casework.CaseID](f, "cases")
+	setGrounds(f, &o)
+	if faults := v.offerFaults(f, o); v.markGroundFaults(f, casework.Faulty(faults...)) {
+		return v.showCollective(f)
+	}
+	if parted := v.partingsOf(o.Kind, o.Cases); len(parted) > 0 && f.Value(careparts.FieldAnyway) != markOfPartings(parted) {
+		f.Faults = []casework.Fault{{Field: careparts.FieldAnyway, Words: v.T("collective.behind.ask")}}
+		return v.showCollective(f)
+	}
+	err := v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true})
+	if errors.Is(err, casework.Conflict) {
+		f.Words = v.ErrorText(err)
+	}
+	if f.Bad() || v.markGroundFaults(f, err) {
+		return v.showCollective(f)
+	}
+	return err
+}

@@ -1,0 +1,92 @@
+package referrals
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/ui"
+)
+
+// noteSlugs are the words by which the notes on a handoff stand among its steps in an address.
+var noteSlugs = map[referral.NoteKind]string{
+	referral.NotePlanned:    "jadwalkan",
+	referral.NoteArrived:    "tiba",
+	referral.NoteDiffers:    "berbeda",
+	referral.NoteReconciled: "cocokkan",
+}
+
+// shownStage is the stage of h, or what a note has added to it.
+func shownStage(h referral.Handoff) string { return cmp.Or(string(h.JourneyState()), h.Stage) }
+
+func (h handoffView) mayNote(kind referral.NoteKind) bool { return slices.Contains(h.MayNote, kind) }
+
+func (v *visit) noteAct(h handoffView, kind referral.NoteKind) ui.Act {
+	return ui.GoTo(h.path()+"/"+noteSlugs[kind], v.T("handoff.step."+noteSlugs[kind]))
+}
+
+// askedNote returns the kind of note that the address names, if the visitor may write it now.
+func (v *visit) askedNote(h referral.Handoff) (referral.NoteKind, bool) {
+	return casework.First(h.MayNote, func(k referral.NoteKind) bool { return noteSlugs[k] == v.Part("langkah") })
+}
+
+// beginHandoffNote shows the form of a note. A journey's form begins with the note that it replaces.
+func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) error {
+	f := v.Form()
+	if kind.OfJourney() {
+		last := h.LastNote(kind)
+		when := cmp.Or(last.When, v.Now()).In(v.Zone)
+		f.SetDate("when", when.Format(time.DateOnly))
+		if kind == referral.NoteArrived || !last.When.IsZero() { // a plan for now would be late at once
+			f.Set("clock", when.Format("15.04"))
+		}
+		f.Set("escort", last.Escort)
+		f.Set("text", last.Text)
+	}
+	return v.showHandoffNote(f, h, kind)
+}
+
+func (v *visit) showHandoffNote(f *ui.Form, h referral.Handoff, kind referral.NoteKind) error {
+	return v.showAboutHandoff(f, h, noteSlugs[kind], handoffNoteForm(v, f, h, kind))
+}
+
+func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err error) {
+	f, path := v.Form(), "/rujukan/"+string(h.ID)
+	in := referral.NewHandoffNote{Kind: kind, Escort: f.Trim("escort"), Text: f.Trim("text")}
+	if kind.OfJourney() {
+		typed := f.Date("when") + " " + parts.TypedTimeOfDay(f.Trim("clock"))
+		in.When, err = time.ParseInLocation("2006-01-02 15:04", typed, v.Zone)
+	}
+	if err != nil {
+		err = casework.Faulty(in.Check()...)
+	} else {
+		_, err = v.handoffs.AddNote(v.Ctx, v.By, h.ID, in)
+	}
+	if errors.Is(err, casework.Conflict) {
+		return v.Done(path, v.ErrorText(err))
+	}
+	return v.Finish(f, err, func(f *ui.Form) error { return v.showHandoffNote(f, h, kind) }, path, v.T("handoff.note.done"))
+}
+
+func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
+	if n.Kind.OfJourney() {
+		f.At(v.T("handoff.note.when."+string(n.Kind)), n.When)
+	}
+	f.Add(v.T("handoff.note.escort"), n.Escort)
+	f.Add(v.T("handoff.note.text."+string(n.Kind)), n.Text)
+	return f
+}
+
+// undeliveredNote returns the newest note of this balai, if the other balai did not get it.
+func (h handoffView) undeliveredNote() (referral.HandoffNote, bool) {
+	for _, n := range slices.Backward(h.Notes) {
+		if n.Delivery != "" {
+			return n, n.Undelivered()
+		}
+	}
+	return referral.HandoffNote{}, false
+}

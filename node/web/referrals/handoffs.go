@@ -1,0 +1,111 @@
+package referrals
+
+import (
+	"cmp"
+	"context"
+	"net/url"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/inbox"
+	"serasi/node/web"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+)
+
+// Handoffs can also say what would be sent before it is sent.
+type Handoffs interface {
+	referral.Service
+	// Onward is the offer that sends on somebody who was received here.
+	Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward) (referral.NewOffer, error)
+}
+
+func handoffRoutes(r router) {
+	r.Page("POST /rujukan", (*visit).handoffsBulk, "assignHandoffs readHandoff", casework.PrepareAnswer)
+	r.Page("GET /rujukan/kolektif", (*visit).collectivePage, "listCases directory", casework.Find)
+	r.Page("POST /rujukan/kolektif", (*visit).collective, "offerGroup prepare", casework.PrepareOffer, casework.Offer)
+	r.Page("GET /rujukan/cetak", (*visit).handoffsPrint, "getHandoff", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("GET /rujukan/kelompok/{group}", (*visit).groupPage, "listHandoffs", casework.PrepareAnswer)
+	r.Page("GET /rujukan/pengantar/{id}", (*visit).driverPage, "getHandoff getCase directory", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("GET /rujukan/{id}", (*visit).handoffPage, "getHandoff custody listCarers", casework.ReadCase, casework.PrepareAnswer)
+	r.Page("POST /rujukan/{id}", (*visit).step, "actOnHandoff layAside", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer)
+	r.Page("GET /rujukan/{id}/{langkah}", (*visit).stepPage, "getHandoff listCarers", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("POST /rujukan/{id}/{langkah}", (*visit).step, "actOnHandoff addHandoffNote sendOn prepare", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer, casework.PrepareAnswer)
+	r.Page("GET /rujukan/disiapkan/{siapan}", (*visit).preparedPage, "getPrepared", casework.PrepareOffer, casework.PrepareAnswer)
+	r.Page("POST /rujukan/disiapkan/{siapan}", (*visit).preparedAct, "changePrepared signPrepared returnPrepared dropPrepared", casework.PrepareOffer, casework.PrepareAnswer, casework.Offer, casework.Answer, casework.Arrive)
+	r.Page("GET /kasus/{id}/rujuk", (*visit).referPage, "advice directory", casework.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk", (*visit).refer, "offerTransfer offerReferral prepare", casework.PrepareOffer, casework.Offer)
+	r.LeadsTo("GET /kasus/{id}/rujuk/tinjau", "rujuk", web.OnlyForm, casework.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk/tinjau", (*visit).referReview, "offerTransfer offerReferral prepare", casework.PrepareOffer, casework.Offer)
+	r.Page("GET /antrean", (*visit).queuePage, "outbox", casework.ReadStatus)
+	r.Page("POST /antrean", (*visit).queueDecide, "decide", casework.Offer, casework.Answer, casework.Arrive)
+	r.Page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", casework.ReadStatus)
+	r.Page("GET /rujukan/luar/{id}", web.Unfilled((*visit).showOutside), "getOutside", casework.ReadCase, casework.FollowUp)
+	r.Page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)
+	r.Page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, web.OnlyForm, casework.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", casework.PrepareOffer, casework.Offer)
+}
+
+// handoffsBulk does one thing to all handoffs that were ticked. Nobody accepts
+// or declines in bulk.
+func (v *visit) handoffsBulk() error {
+	f := v.Form()
+	ids := ui.Chosen[casework.HandoffID](f, "h")
+	back := paths.Local(cmp.Or(f.Value("kembali"), "/rujukan?"+f.Value("asal")))
+	if len(ids) == 0 {
+		return v.Done(back, v.T("handoff.bulk.none"))
+	}
+	switch f.Value("buat") {
+	case "tugaskan":
+		err := v.handoffs.Assign(v.Ctx, v.By, ids, casework.UserID(f.Value("petugas")))
+		return v.Pressed(err, back, v.N("handoff.bulk.assigned", len(ids)))
+	case "dibaca":
+		for _, id := range ids {
+			if _, err := v.handoffs.Read(v.Ctx, v.By, id); err != nil {
+				return err
+			}
+		}
+		return v.Done(back, v.N("handoff.bulk.read", len(ids)))
+	}
+	return v.Redirect(paths.WithQuery("/rujukan/cetak", url.Values{"h": sliceutil.Strings(ids)}))
+}
+
+// handoffsPrint shows what was ticked, to be printed. Each is read with its
+// line in the trail.
+func (v *visit) handoffsPrint() error {
+	if !v.May(casework.PrepareAnswer) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
+	var list []referral.Handoff
+	for _, id := range sliceutil.Take(v.Request.URL.Query()["h"], web.PerPage) {
+		h, err := v.handoffs.Get(v.Ctx, v.By, casework.HandoffID(id))
+		if err != nil {
+			return err
+		}
+		list = append(list, h)
+	}
+	return v.Show(ui.PageProps{Title: v.T("handoff.print.title"), Print: true}, handoffsPrintBody(v, list))
+}
+
+// groupPage leads to the handoffs of one collective letter, on whichever side this balai is.
+func (v *visit) groupPage() error {
+	page, err := v.handoffs.List(v.Ctx, v.By, referral.HandoffQuery{Group: v.Part("group"), Limit: 1})
+	if err != nil || len(page.Items) == 0 {
+		return cmp.Or(err, casework.NotFound.Because("there is no such handoff"))
+	}
+	return v.Redirect(paths.WithQuery(listOf(page.Items[0]), url.Values{"pintu": {inbox.Balai}, "lihat": {inbox.All}, "kelompok": {v.Part("group")}}))
+}
+
+// listOf is the address of the list in which h stands.
+func listOf(h referral.Handoff) string {
+	return map[referral.Box]string{referral.In: paths.Inbox, referral.Out: paths.SentList}[h.Box]
+}
+
+// otherBalai is the balai at the other end.
+func otherBalai(h referral.Handoff) casework.BalaiCode {
+	if h.Box == referral.In {
+		return h.From
+	}
+	return h.To
+}

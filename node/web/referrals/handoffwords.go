@@ -1,0 +1,128 @@
+package referrals
+
+import (
+	"cmp"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/report"
+	"serasi/node/web"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// This file says handoffs in words: facts of a page, a line each.
+
+// textLabel is what the text of a step is for.
+func (v *visit) textLabel(s stepLink) string {
+	if id := "handoff.text." + s.Slug; v.HasText(id) {
+		return v.T(id)
+	}
+	return v.T("handoff.text")
+}
+
+func preparedName(v *visit, p referral.Prepared) string {
+	if p.What.Act != "" {
+		return v.T("prepared.act."+p.What.Act, "balai", web.BalaiWords(p.To))
+	}
+	return v.T("prepared.offer", "balai", cmp.Or(p.Partner, web.BalaiWords(p.To)))
+}
+
+// handoffFacts are what few need beside standingFacts.
+func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []ui.Fact {
+	var f parts.Facts
+	f.Add(v.T("handoff.fact.from"), web.BalaiWords(h.From))
+	f.Add(v.T("handoff.fact.to"), web.BalaiWords(h.To))
+	if h.Case != "" {
+		f.Link(v.T("handoff.fact.case"), v.T("handoff.case.open"), "/kasus/"+string(h.Case))
+	}
+	if h.Conditional {
+		f.Add(v.T("handoff.fact.conditional"), v.T("handoff.yes"))
+	}
+	f.Bed(v.Visit, h.Kind, h.Residential)
+	f.Add(v.T("handoff.fact.packet"), v.packetWords(h))
+	f.Add(v.T("handoff.fact.staff"), web.NameOf(staff, h.Staff))
+	if h.Group != "" {
+		f.Link(v.T("handoff.group"), v.T("handoff.group.open"), "/rujukan/kelompok/"+h.Group)
+	}
+	if h.Follows != "" {
+		f.Link(v.T("handoff.fact.follows"), v.T("handoff.open"), "/rujukan/"+string(h.Follows))
+	}
+	if h.Next != "" {
+		f.Link(v.T("handoff.fact.next"), v.T("handoff.open"), "/rujukan/"+string(h.Next))
+	}
+	f.At(v.T("handoff.fact.created"), h.Created)
+	f.At(v.T("handoff.fact.aside"), h.Aside)
+	return f
+}
+
+// summaryFacts are what the destination decides on. They hold no name.
+func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
+	var f parts.Facts
+	cluster, categories := parts.GroupNames(v.Visit, report.ByCluster, s.Cluster), parts.GroupNames(v.Visit, report.ByPPKS, s.PPKS...)
+	if strings.Contains(categories, cluster) {
+		cluster = ""
+	}
+	f.Add(v.T("f7.groups"), words.Dotted(cluster, categories, strings.Join(parts.Codes(v.Visit, "ragam", s.Ragam), ", ")))
+	f.Add(v.T("f7.region"), casework.Place(s.Region))
+	f.Letter(v.Visit, s.Reason, s.Wanted, s.Given, s.Health, s.Journey, s.Contact)
+	f.Bidang(v.Visit, s.Bidang)
+	f.Add(v.T("field.basis"), parts.BasisName(v.Visit, s.Basis))
+	if s.Pages > 0 {
+		f.Add(v.T("f7.pages"), v.N("f7.pages.n", s.Pages))
+	}
+	return f
+}
+
+// recordFacts is a handover record in the order of its form.
+func (v *visit) recordFacts(form map[string]string) []ui.Fact {
+	var f parts.Facts
+	for _, k := range referral.RecordFields {
+		text := form[k]
+		if k == "time" {
+			text = parts.AsWritten(v.Visit, text)
+		}
+		f.Add(v.T("f8."+k), text)
+	}
+	return f
+}
+
+// preparedFacts are what waits for the head.
+func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
+	var f parts.Facts
+	basis := func(b casework.Basis, why string) {
+		f.Add(v.T("field.basis"), cmp.Or(v.WordsIf(lacks, "consent.lacks"), parts.BasisName(v.Visit, b)))
+		f.Prose(v.T("refer.basis.why"), why)
+	}
+	switch w := p.What; {
+	case w.Offer != nil:
+		o := w.Offer
+		if len(o.Cases) > 1 {
+			f.Add(v.T("handoff.group"), v.T("prepared.people", "people", len(o.Cases)))
+		}
+		f.Link(v.T("handoff.fact.case"), v.T("handoff.case.open"), "/kasus/"+string(p.Case))
+		f.Add(v.T("refer.kind"), v.T("handoff.kind."+string(o.Kind)))
+		f.Bed(v.Visit, o.Kind, o.Residential)
+		f.Letter(v.Visit, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
+		f.Bidang(v.Visit, o.Bidang)
+		basis(o.Basis, o.BasisWhy)
+	case w.Outside != nil:
+		o := w.Outside
+		f.Link(v.T("handoff.fact.case"), v.T("handoff.case.open"), "/kasus/"+string(p.Case))
+		f.Letter(v.Visit, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
+		f.Bidang(v.Visit, o.Bidang)
+		f.Add(v.T("outside.due"), v.Day(o.AnswerBy))
+		basis(o.Basis, o.BasisWhy)
+	default:
+		f.Link(v.T("handoff.one"), v.T("handoff.open"), "/rujukan/"+string(w.Handoff))
+		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, w.Said.Reason))
+		f.Prose(v.T("handoff.text"), w.Said.Text)
+		f.Add(v.T("handoff.fact.redirect"), web.BalaiWords(w.Said.Redirect))
+		f.At(v.T("handoff.fact.expected"), w.Said.Expected)
+		f = append(f, v.recordFacts(w.Said.Form)...)
+	}
+	f.Prose(v.T("prepared.note"), p.What.Note)
+	return f
+}

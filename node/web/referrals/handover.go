@@ -1,0 +1,63 @@
+package referrals
+
+import (
+	"cmp"
+	"time"
+
+	"serasi/node/casework/referral"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// arrivedWell is the condition that the receiver states with one button. The record is
+// Indonesian whatever the language of the page.
+const arrivedWell = "Baik, tanpa keluhan"
+
+// fillRecord begins the handover record with what is known: time, place and receiver, and
+// what the sender wrote at the departure. Only the receiver can tell the condition.
+func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
+	came := cmp.Or(h.Arrived, v.Now()).In(v.Zone)
+	f.SetDate("day", came.Format(time.DateOnly))
+	f.Set("clock", came.Format("15.04"))
+	f.Set("form.place", v.SiteName)
+	f.Set("form.receivedBy", v.By.Name)
+	f.Set("form.condition", h.LastNote(referral.NoteArrived).Text)
+	sent := departureRecord(h)
+	for _, k := range referral.DepartureFields {
+		f.Set("form."+k, sent[k])
+	}
+}
+
+// departureRecord is the sender's part of the handover record; nil if they wrote none.
+func departureRecord(h referral.Handoff) map[string]string {
+	for _, r := range h.Talk {
+		if r.Act == "depart" {
+			return r.Form
+		}
+	}
+	return nil
+}
+
+// setRecordTime writes the day and the hour of an arrival into its record. If either cannot be read
+// the record lacks its time, and is refused at these fields.
+func (v *visit) setRecordTime(f *ui.Form) {
+	day := cmp.Or(f.Date("day"), string(v.Today()))
+	if at, err := time.ParseInLocation("2006-01-02 15:04", day+" "+parts.TypedTimeOfDay(f.Trim("clock")), v.Zone); err == nil {
+		f.Values.Set("form.time", words.Time(v.Ctx, at))
+	}
+}
+
+// recordOf reads the handover record from a form.
+func recordOf(f *ui.Form) map[string]string {
+	if f.Value("tiba") == "baik" && f.Trim("form.condition") == "" {
+		f.Values.Set("form.condition", arrivedWell)
+	}
+	record := map[string]string{}
+	for _, k := range referral.RecordFields {
+		if text := f.Trim("form." + k); text != "" {
+			record[k] = text
+		}
+	}
+	return record
+}

@@ -1,0 +1,120 @@
+package referrals
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/waits"
+	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+)
+
+func (v *visit) preparedPage() error { return v.showPrepared(nil) }
+
+// showPrepared shows what waits for the head, with the form that was sent, or else its draft.
+func (v *visit) showPrepared(f *ui.Form) error {
+	p, err := v.handoffs.Prepared(v.Ctx, v.By, v.Part("siapan"))
+	if err != nil {
+		return err
+	}
+	if f == nil {
+		f = v.DraftForm("siapan-"+p.ID, p.Case)
+	}
+	f.Case = p.Case
+	lacks := p.LacksConsent && len(p.What.About()) == 1 && v.May(casework.Offer)
+	if h, err := v.handoffs.Get(v.Ctx, v.By, p.What.Handoff); p.What.Handoff != "" && err == nil {
+		v.Subject = v.HandoffSubject(h)
+	} else if p.Case != "" {
+		v.AboutCase(p.Case)
+	}
+	page := ui.PageProps{Title: v.T("prepared.title"), Head: preparedName(v, p), Form: f}
+	return v.Show(page, preparedBody(v, f, p, lacks))
+}
+
+// signPrepared sends what was prepared, once what it rests on is recorded: the
+// consent that was given just now, or another basis.
+func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (p referral.Prepared, err error) {
+	if consentparts.GivesConsent(f) || f.Value("basis") != "" {
+		if p, err = v.handoffs.Prepared(v.Ctx, v.By, id); err != nil || len(p.What.About()) == 0 {
+			return p, err
+		}
+		if !consentparts.GivesConsent(f) {
+			p, err = v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, withBasis(p.What, casework.Basis(f.Value("basis")), f.Trim("basisWhy")))
+			version = p.Version
+		} else if p.Version == version { // another version may name somebody else than the page did
+			err = consentparts.Record(v.Visit, v.cases, f, p.What.About()[0], p.To, v.T("refer.purpose"))
+		}
+	}
+	if err != nil {
+		return p, err
+	}
+	return v.handoffs.SignPrepared(v.Ctx, v.By, id, version)
+}
+
+func withBasis(what referral.NewPrepared, basis casework.Basis, why string) referral.NewPrepared {
+	if what.Offer != nil {
+		o := *what.Offer
+		o.Basis, o.BasisWhy, what.Offer = basis, why, &o
+	} else {
+		o := *what.Outside
+		o.Basis, o.BasisWhy, what.Outside = basis, why, &o
+	}
+	return what
+}
+
+// preparedAct signs, sends back or drops it.
+func (v *visit) preparedAct() (err error) {
+	id, version := v.Part("siapan"), v.Version()
+	f := v.DraftForm("siapan-"+id, "")
+	var p referral.Prepared
+	switch f.Value("buat") {
+	case "kirim":
+		p, err = v.signPrepared(f, id, version)
+	case "kembalikan":
+		p, err = v.handoffs.ReturnPrepared(v.Ctx, v.By, id, version, f.Trim("text"))
+	case "batal":
+		p, err = v.handoffs.DropPrepared(v.Ctx, v.By, id, version)
+	default:
+		return casework.Invalid.Because("there is no such step of a handoff")
+	}
+	f.Case = p.Case // the draft lies under the case, so that it is erased with it
+	if err != nil {
+		return v.ShowFaults(f, err, v.showPrepared)
+	}
+	return v.donePrepared(f, p)
+}
+
+// donePrepared leads on to what has become of a preparation.
+func (v *visit) donePrepared(f *ui.Form, p referral.Prepared) error {
+	switch {
+	case len(p.Sent) > 0 && p.What.Outside != nil:
+		return v.FormDone(f, sentPath(p, p.Sent[0]), v.referralNotice(p.Sent[0]))
+	case len(p.Sent) > 0:
+		return v.FormDone(f, sentPath(p, p.Sent[0]), v.T("prepared.done."+p.State))
+	case p.State == referral.PreparedReturned || p.State == referral.PreparedDropped:
+		return v.FormDone(f, paths.SentList, v.T("prepared.done."+p.State))
+	}
+	return v.FormDone(f, preparedPath(p), v.preparedNotice(p))
+}
+
+// sentPath is the page of what became of a preparation.
+func sentPath(p referral.Prepared, id casework.HandoffID) string {
+	if p.What.Outside != nil {
+		return "/rujukan/luar/" + string(id)
+	}
+	return "/rujukan/" + string(id)
+}
+
+// No page says by itself who is waited for. It asks package waits, which also makes the page of the day.
+
+func (v *visit) awaitedWords(kind, page string) string {
+	sentence, _ := taskparts.Awaited(v.Visit, v.waits, kind, page)
+	return sentence
+}
+
+func preparedPath(p referral.Prepared) string { return "/rujukan/disiapkan/" + p.ID }
+
+func (v *visit) preparedNotice(p referral.Prepared) string {
+	return taskparts.SavedFor(v.Visit, v.waits, v.T("prepared.asked"), waits.ToSign, preparedPath(p))
+}

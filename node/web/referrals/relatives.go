@@ -1,0 +1,28 @@
+package referrals
+
+import (
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/web/internal/format"
+)
+
+// whoStays returns the relatives who stay at this balai if the person of a case is handed over. The page
+// works without them.
+func (v *visit) whoStays(id casework.CaseID) []caseload.Relative {
+	list, err := v.cases.StayBehind(v.Ctx, v.By, id)
+	v.WarnIf(err, "a page cannot say who stays behind")
+	return list
+}
+
+// kinWords say all that a relative is to the person, and how old they are.
+func (v *visit) kinWords(r caseload.Relative) string {
+	var parts []string
+	for _, one := range r.Relations() {
+		if caseload.InFamilyView("present", one.Until, v.Today()) {
+			parts = append(parts, strings.ToLower(v.T("family.kind."+one.Kind)))
+		}
+	}
+	return format.JoinNonEmpty(append(parts, v.YearsOld(r.Card.Age))...)
+}

@@ -1,0 +1,26 @@
+// Package reports serves the monthly report, and the registers of staff and complaints.
+package reports
+
+import (
+	"serasi/node/access"
+	"serasi/node/report"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	people  *access.Privacy
+	reports *report.Service
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(people *access.Privacy, reports *report.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, people, reports}
+	})
+	reportRoutes(r)
+	return r.Section()
+}

@@ -1,0 +1,95 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/report"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// unknownFigure says why a figure is not there.
+func unknownFigure(ctx context.Context, r report.Report, f report.Figure) string {
+	switch {
+	case f.ByHand:
+		return words.T(ctx, "report.notentered")
+	case r.Outside:
+		return words.T(ctx, "report.few")
+	}
+	return words.T(ctx, "report.nothing")
+}
+
+// whole reports whether a figure is a count, so that a zero has no list behind it.
+func whole(ctx context.Context, code string) bool {
+	u := indicator(ctx, code).Unit
+	return u != "%" && u != "jam"
+}
+
+func orNone(ctx context.Context, s string) string {
+	return cmp.Or(s, words.T(ctx, "report.notentered"))
+}
+
+func outsideOf(r report.Report) string {
+	if r.Outside {
+		return "&untuk=luar"
+	}
+	return ""
+}
+
+func outsideQuery(r report.Report) string {
+	return strings.Replace(outsideOf(r), "&", "?", 1)
+}
+
+func entryLabel(ctx context.Context, i report.Indicator) string {
+	u := unit(ctx, i.Code)
+	if i.Unit == "%" {
+		u = "%"
+	}
+	if u == "" {
+		return i.Name(words.Lang(ctx))
+	}
+	return i.Name(words.Lang(ctx)) + " (" + u + ")"
+}
+
+func (v *visit) monthForm(m report.Month) *ui.Form {
+	f := ui.NewForm(nil)
+	f.Set("bulan", string(m))
+	return f
+}
+
+// monthOptions are this month and the twelve before it.
+func monthOptions(ctx context.Context, now time.Time) (out []ui.Option) {
+	this := report.MonthOf(now)
+	for i := range 13 {
+		m := this.Add(-i)
+		out = append(out, ui.Option{Value: string(m), Label: format.MonthName(ctx, m)})
+	}
+	return out
+}
+
+// groupBars are the groups at the end of the month, but for those that an
+// outsider may not see.
+func groupBars(ctx context.Context, r report.Report, by string) (out []ui.Bar) {
+	for _, f := range r.Breakdown(by) {
+		if !f.Hidden {
+			out = append(out, ui.Bar{Label: groupName(ctx, by, f.Group), Value: f.Closing})
+		}
+	}
+	return out
+}
+
+// addsUp reports whether all four columns of a month are there to be added up: from what
+// leaves the balai small ones are left out.
+func addsUp(r report.Report) bool {
+	return !slices.ContainsFunc([]string{"open", "in", "out", "close"}, func(code string) bool { return !r.Figure(code).Known })
+}
+
+// flowColumns are the headings of a table of opening, in, out and closing.
+func (v *visit) flowColumns(first string) []string {
+	return []string{first, v.T("report.column.opening"), v.T("report.column.in"), v.T("report.column.out"), v.T("report.column.closing")}
+}

@@ -1,0 +1,47 @@
+package requests_test
+
+import (
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/district"
+	"serasi/node/web/internal/webtest"
+)
+
+func TestTheFrontDeskSeesOnlyTheHeadingOfAProgramsReferral(t *testing.T) {
+	w, register := newFullInbox(t)
+	program, err := stored.In(w.Store.View, func(tx casework.Tx) (district.Agent, error) {
+		return register.Desk().Program(tx, "M00001", "token", "rujukan")
+	})
+	w.OK(err)
+	text := district.ReferralText{Number: "RJK-7", Name: "Zqnama", Need: "Zqdiagnosis", Urgency: casework.Within24h}
+	r, _, err := register.Desk().HandIn(t.Context(), program, district.Delivery{ReferralText: text, Note: "Zqcatatan"})
+	w.OK(err)
+	page := "/kiriman/" + string(r.ID)
+
+	w.Become(webtest.Actor(0xb1, "Orang", casework.FrontDesk))
+	for _, path := range []string{page, "/kotak"} {
+		a := w.Get(path)
+		w.See(a, "Puskesos Contoh", "RJK-7")
+		if a.Has("Zq") || a.Has("Terima dan buka kasus") {
+			t.Errorf("the front desk reads or answers it at %s", path)
+		}
+	}
+	w.See(w.Get(page), "ditangani pekerja sosial", "Batas waktu")
+
+	t.Log("a supervisor reads it, and ends a review")
+	w.OK(w.Store.Update(t.Context(), func(tx casework.Tx) error {
+		k, err := stored.Row[district.Card](tx, table.PartnerReferralCards, casework.NodeOwner, string(r.ID))
+		w.OK(err)
+		k.Review = district.ReviewMixed
+		return tx.Put(table.PartnerReferralCards, casework.NodeOwner, string(r.ID), k)
+	}))
+	w.Become(webtest.Actor(0xb2, "Orang", casework.Supervisor))
+	w.See(w.Get(page), "Zqdiagnosis", "Zqcatatan", "tentang pasien lain", "Sudah diperiksa")
+	w.Post(page, "buat", "diperiksa")
+	if w.Get(page).Has("tentang pasien lain") {
+		t.Error("the review has not ended")
+	}
+}

@@ -1,0 +1,86 @@
+package today
+
+import (
+	"cmp"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// tasksPage is the last part of Hari ini in full: all that is due, late first.
+func (v *visit) tasksPage() error {
+	f := v.FilterForm("milik", "terlambat", "jenis")
+	q := care.TaskQuery{
+		Whose:  f.Value("milik"),
+		Late:   f.Value("terlambat") != "",
+		Kind:   f.Value("jenis"),
+		Cursor: v.Query("dari"),
+		Limit:  web.PerPage,
+	}
+	page, counts, err := v.care.TasksAndCounts(v.Ctx, v.By, q)
+	return v.Present(err, ui.PageProps{Title: v.T("today.tasks.all")}, tasksBody(v, q, page, counts))
+}
+
+// taskChips choose whose tasks are listed. The last one switches "only late" on and off.
+func (v *visit) taskChips(q care.TaskQuery, counts caseload.TaskCounts) []ui.NavItem {
+	late := v.FilterChip("terlambat", "1", v.T("care.tasks.late"))
+	if late.Count = counts.Late; q.Late {
+		late.Href, late.Current = v.UrlWithout("terlambat"), true
+	}
+	chips := []ui.NavItem{
+		v.FilterChip("milik", "", v.T("care.tasks.mine")),
+		v.FilterChip("milik", care.TasksUnit, v.T("care.tasks.unit")),
+		v.FilterChip("milik", care.TasksAll, v.T("care.tasks.balai")),
+	}
+	for i := range chips {
+		if chips[i].Current { // counting the others would read every case of the balai
+			chips[i].Count = counts.Listed
+		}
+	}
+	return append(chips, late)
+}
+
+func (v *visit) taskKindChips(counts caseload.TaskCounts) (chips []ui.NavItem) {
+	for _, kind := range append([]string{""}, care.DueKinds...) {
+		chip := v.FilterChip("jenis", kind, cmp.Or(v.Code("care.due", kind), v.T("care.tasks.all")))
+		if chip.Count = counts.Kinds[kind]; chip.Count > 0 || chip.Current || kind == "" {
+			chips = append(chips, chip)
+		}
+	}
+	return chips
+}
+
+// A taskGroup is the tasks that are late, due today, or due later.
+type taskGroup struct {
+	title, kind string
+	dues        []care.Due
+}
+
+func (v *visit) taskGroups(dues []care.Due) []taskGroup {
+	groups := []taskGroup{
+		{title: v.T("care.tasks.late"), kind: ui.Bad},
+		{title: v.T("care.due.today"), kind: ui.Wait},
+		{title: v.T("today.part.later")},
+	}
+	for _, d := range dues {
+		g := &groups[1+cmp.Compare(d.Due, v.Today())]
+		g.dues = append(g.dues, d)
+	}
+	return slices.DeleteFunc(groups, func(g taskGroup) bool { return len(g.dues) == 0 })
+}
+
+// taskLine is a task among those of many cases: who, what and when, in three lines on a telephone.
+func (v *visit) taskLine(d care.Due) ui.LineProps {
+	_, when := taskparts.Lateness(v.Visit, d)
+	line := ui.LineProps{Href: taskparts.DuePage(d), What: taskparts.DueWords(v.Visit, d), When: when, WhenNote: taskparts.TaskDetails(v.Visit, d), Late: d.Late > 0}
+	if line.Note = d.Number; d.Urgency != casework.NotUrgent && d.Urgency != "" {
+		line.Note = words.Code(v.Ctx, "urgency", string(d.Urgency))
+	}
+	return line
+}

@@ -1,0 +1,154 @@
+package web
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// Day writes a day of the calendar.
+func (v *Visit) Day(d casework.Day) string {
+	if !d.Valid() {
+		return ""
+	}
+	return words.Date(v.Ctx, d.In(v.Zone))
+}
+
+// DayOf is the day of t at this balai.
+func (v *Visit) DayOf(t time.Time) casework.Day {
+	if t.IsZero() {
+		return ""
+	}
+	return casework.DayOf(t.In(v.Zone))
+}
+
+// Moment reads a day and a time of day, in the zone of the node. Without a day
+// it is zero: now. The error is Invalid and names the field.
+func (v *Visit) Moment(form *ui.Form, name string) (time.Time, error) {
+	day, clock := form.Date(name), strings.ReplaceAll(form.Trim(name+".t"), ".", ":")
+	if day == "" && clock == "" {
+		return time.Time{}, nil
+	}
+	day, clock = cmp.Or(day, string(v.Today())), cmp.Or(clock, "12:00")
+	t, err := time.ParseInLocation("2006-01-02 15:04", day+" "+clock, v.Zone)
+	if err != nil {
+		return t, casework.Faulty(casework.Fault{Field: name, Words: "is not a day and a time such as 14.30"})
+	}
+	if now := v.Now(); form.Trim(name+".t") == "" && t.After(now) && casework.Left(now, t) < 12*time.Hour {
+		t = now.UTC() // today, though it is not noon yet
+	}
+	return t, nil
+}
+
+// AgeWords is an age as far as it is known.
+func (v *Visit) AgeWords(b casework.Born) string {
+	young, old := b.Age(v.Now().In(v.Zone))
+	if old != young {
+		return v.T("claim.between", "young", young, "old", old)
+	}
+	return v.N("claim.years", young)
+}
+
+// DayAndTime is a moment as people say it: "hari ini 09.40".
+func (v *Visit) DayAndTime(t time.Time) string {
+	if v.DaysUntil(t) == 0 {
+		return v.T("danger.today", "time", v.HourAndMinute(t))
+	}
+	return v.NearMoment(t) + " " + v.HourAndMinute(t)
+}
+
+// SpokenBalai is a balai as colleagues call it: "Satria" for "Sentra Satria (BTR)".
+func SpokenBalai(code casework.BalaiCode) string {
+	return strings.TrimPrefix(strings.TrimPrefix(BalaiWords(code), "Sentra "), "Terpadu ")
+}
+
+// DaysUntil counts as people do: the 26th is seven days after the 19th.
+func (v *Visit) DaysUntil(t time.Time) int { return v.Today().Until(v.DayOf(t)) }
+
+// NearMoment is the time of a moment today, and else its day, without the year if it is this one.
+func (v *Visit) NearMoment(t time.Time) string {
+	switch v.DaysUntil(t) {
+	case 0:
+		return v.HourAndMinute(t)
+	case -1:
+		return v.T("today.yesterday")
+	}
+	day, _, _ := strings.Cut(words.Time(v.Ctx, t), ",")
+	return strings.TrimSuffix(day, " "+strconv.Itoa(v.Now().In(v.Zone).Year()))
+}
+
+// HourAndMinute writes the time of day at the balai, or "" for the zero time.
+func (v *Visit) HourAndMinute(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.In(v.Zone).Format("15.04")
+}
+
+// YearsOld writes the age of a card, "" if it is not known.
+func (v *Visit) YearsOld(age string) string {
+	return v.TOf("find.age", "band", strings.Replace(age, "-", "–", 1))
+}
+
+// HandoffSubject tells the people of a list of handoffs apart, without a name.
+func (v *Visit) HandoffSubject(h referral.Handoff) string {
+	if h.Secret {
+		return v.T("handoff.secret")
+	}
+	if h.Summary == nil {
+		return v.T("handoff.one")
+	}
+	return format.JoinNonEmpty(h.Summary.Initials, v.BandWords(h.Summary.AgeBand), v.Code("sex", h.Summary.Sex), h.Summary.Number)
+}
+
+func (v *Visit) BandWords(band string) string {
+	return v.TOf("handoff.years", "band", band)
+}
+
+// HasText reports whether the catalogue has a text.
+func (v *Visit) HasText(id string) bool { return words.Has(v.Ctx, id) }
+
+// BalaiWords is a balai by its name, if it is one of the Sentra, and else its code.
+func BalaiWords(code casework.BalaiCode) string {
+	s, _ := casework.First(directory.Sentras(), func(s directory.Sentra) bool { return s.Code == code && code != "" })
+	return cmp.Or(s.Name, string(code))
+}
+
+// AgeAndSex writes what a card says of them.
+func (v *Visit) AgeAndSex(c casework.Card) string {
+	age := v.YearsOld(cmp.Or(c.Age, c.AgeBand))
+	if c.Sex != "L" && c.Sex != "P" {
+		return age
+	}
+	return format.JoinNonEmpty(age, v.Code("sex", c.Sex))
+}
+
+// Today is the day at the balai.
+func (v *Visit) Today() casework.Day { return casework.DayOf(v.Now().In(v.Zone)) }
+
+// WordsIf is a text of the catalogue if the condition holds, and else "".
+func (v *Visit) WordsIf(condition bool, id string) string {
+	if !condition {
+		return ""
+	}
+	return v.T(id)
+}
+
+// BriefDay fits into the narrow column of a line: "17 Nov", "kemarin".
+func (v *Visit) BriefDay(d casework.Day) string {
+	if d == v.Today() {
+		return strings.ToLower(v.T("today.title"))
+	}
+	return v.NearMoment(d.In(v.Zone))
+}
+
+// BalaiName is BalaiWords.
+func (v *Visit) BalaiName(code casework.BalaiCode) string { return BalaiWords(code) }
