@@ -2,12 +2,14 @@ package node
 
 import (
 	"context"
+	"slices"
 
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/api"
 	"serasi/node/backup"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/health"
 	"serasi/node/housekeeping"
@@ -60,12 +62,12 @@ func (n *Node) openMonitor() error {
 		Accounts: n.accounts, Handoffs: n.handoffs,
 	}
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
-	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, func(ctx context.Context, no access.No) error {
-		if no.Table == table.Wishes {
-			return n.wishes.Repeat(ctx, no)
-		}
-		return n.privacy.Repeat(ctx, no, n.cases)
-	})
+	repeat := func(ctx context.Context, e revocation.Effect) error { return n.privacy.Repeat(ctx, e, n.cases) }
+	rules := slices.Concat(access.RevocationRules(repeat), n.cases.RevocationRules(), n.wishes.RevocationRules())
+	if err := rules.Check(table.All()); err != nil {
+		return err
+	}
+	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, rules)
 	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
 	n.monitor = &monitor.Monitor{
 		Folder:   n.folder,

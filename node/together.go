@@ -2,7 +2,9 @@ package node
 
 import (
 	"context"
+	"crypto/ed25519"
 	"encoding/json"
+	"time"
 
 	"serasi/node/api"
 	"serasi/node/casework"
@@ -60,6 +62,11 @@ func (n *Node) openWishes() (err error) {
 		PartnerName: func(tx casework.Tx, code casework.BalaiCode) string {
 			p, _ := partner.Load(tx, code) // one that was added after the backup has no name
 			return p.Name
+		},
+		Signer: n.folder.ID.RevocationSigner(),
+		KeyWasValid: func(code casework.BalaiCode, key ed25519.PublicKey, at time.Time) bool {
+			keys := n.member.Keys(code)
+			return keys.MaySign(key) || keys.ValidAtTime(key, at)
 		},
 		Poll: 5 * n.folder.Config.Tuning.GossipInterval,
 	})

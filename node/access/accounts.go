@@ -143,6 +143,7 @@ func (a *Accounts) Actor(id casework.UserID, via string) (casework.Actor, error)
 		if row, err = getAccount(tx, id); err != nil {
 			return err
 		}
+		row.Disabled = isClosed(tx, row)
 		by, err = a.actorAt(tx, row, via)
 		return err
 	})

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 )
 
@@ -39,11 +40,11 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (casework.Ac
 		if err != nil {
 			return err
 		}
-		if !found || t.Revoked || !now.Before(t.Expires) {
+		if !found || t.Revoked || !now.Before(t.Expires) || revocation.IsEnding(tx, table.Tokens, hash) {
 			return refused
 		}
 		row, err := getAccount(tx, t.User)
-		if err != nil || row.Disabled {
+		if err != nil || isClosed(tx, row) {
 			return refused
 		}
 		if err := cmp.Or(admitToken(tx, t), a.needSecondFactor(tx, row)); err != nil {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
@@ -195,9 +196,15 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 	return p.finishErasure(ctx, e)
 }
 
-// finishErasure erases what two people decided. It may be done again.
-func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error) {
+// finishErasure erases what two people decided. It may be done again. If it fails, the cases stay closed to everybody.
+func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err error) {
 	ctx = context.WithoutCancel(ctx) // an erasure must not stop half-way
+	pending := revocation.Pending{Effect: erasureEffect(e, nil), Kind: table.Erasure, Failed: true}
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, p.store.Update(ctx, func(tx casework.Tx) error { return revocation.Mark(tx, pending) }))
+		}
+	}()
 	stays := func(trace string) bool { return !slices.Contains(e.Shown, trace) || slices.Contains(e.Spared, trace) }
 	owners, err := p.cfg.Keepers().Erase(ctx, p.store, e.Cases, stays)
 	if err != nil {
@@ -226,7 +233,7 @@ func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (Erasure, error)
 			Outcome: casework.Done,
 			Why:     "erasure " + e.ID,
 		}
-		return errors.Join(putErasure(tx, e), p.trail.Record(tx, line))
+		return errors.Join(putErasure(tx, e), revocation.Clear(tx, pending.Effect), p.trail.Record(tx, line))
 	})
 	return e, err
 }

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 )
 
@@ -47,6 +48,7 @@ func TestErasureTakesTwo(t *testing.T) {
 	if _, err := o.ConfirmErasure(ctx, o.dpo, e.ID); err == nil {
 		t.Fatal("an erasure that failed was told as done")
 	}
+	wants(t, "reading a case whose erasure failed", o.check(o.head, casework.ReadCase, &closed), casework.Forbidden)
 	if err := o.FinishErasures(ctx); err != nil { // as at the next start
 		t.Fatal(err)
 	}
@@ -176,7 +178,7 @@ func (h *hider) Hide(_ casework.Tx, id casework.CaseID) error {
 // Whoever has an old disk can write such a line at the keepers.
 func TestAnErasureThatAHealthyNodeHearsOfOnlyHides(t *testing.T) {
 	o, cases := newOffice(t), new(hider)
-	no := access.No{Table: table.Erasures, Owner: casework.NodeOwner, ID: "e1", Says: `{"cases":["` + string(o.c.ID) + `"]}`}
+	no := revocation.Effect{Table: table.Erasures, Owner: casework.NodeOwner, ID: "e1", Says: `{"cases":["` + string(o.c.ID) + `"]}`}
 	if err := o.Repeat(t.Context(), no, cases); err != nil || len(o.shredded) > 0 || !slices.Equal(cases.hidden, []casework.CaseID{o.c.ID}) {
 		t.Errorf("shredded %v and hid %v: %v", o.shredded, cases.hidden, err)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -70,7 +71,7 @@ func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Ac
 // GroupsGranted returns the secrecy groups that a user may see at a time.
 func GroupsGranted(tx casework.Tx, user casework.UserID, at time.Time) (groups []casework.Secrecy, err error) {
 	err = eachRow(tx, table.Grants, string(user), func(_ string, g Grant) {
-		if g.Holds(at) && !slices.Contains(groups, g.Group) {
+		if g.Holds(at) && !slices.Contains(groups, g.Group) && !revocation.IsEnding(tx, table.Grants, grantRow(g)) {
 			groups = append(groups, g.Group)
 		}
 	})

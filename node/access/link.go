@@ -243,7 +243,7 @@ func (a *Accounts) findLink(tx casework.Tx, code string) (l link, row account, e
 		row.Login, row.Name, row.Roles = l.Login, l.Name, []casework.Role{casework.AdminIT}
 		return l, row, err
 	}
-	if row, err = getAccount(tx, l.User); err == nil && (row.Disabled || row.Era != l.Era) {
+	if row, err = getAccount(tx, l.User); err == nil && (isClosed(tx, row) || row.Era != l.Era) {
 		err = casework.Forbidden.Because(deadLink)
 	}
 	return l, row, err

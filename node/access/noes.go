@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,34 +9,12 @@ import (
 	"strconv"
 
 	"serasi/node/casework"
-	"serasi/node/casework/standing"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
-// A No is what one row ends, restricts or hides. A node that has come back from an older state repeats it.
-// It outlives an erasure, so it holds ids and numbers: no text, and no secrecy group.
-type No struct {
-	Table table.Name `json:"t"`
-	Owner string     `json:"o"`
-	ID    string     `json:"i"`
-	Says  string     `json:"s,omitempty"` // empty: it was lifted
-}
-
-// TablesOfNoes are those whose rows can say no.
-var TablesOfNoes = []table.Name{
-	table.Erasures, table.Consents, table.Limits, table.Cases, table.Wishes,
-	table.Users, table.PartnerUsers, table.Tokens, table.AppTokens, table.Grants, table.Teams,
-}
-
-// ended is what most noes say; the word is stored. A secret case says in how many groups it is, an open
-// account its era, an erasure what went, and a restriction from afar the balai that told of it.
-const ended = "ended"
-
-// Saying is the part of a row in which its room keeps the row's no. That room also repeats it.
-type Saying struct {
-	Says string `json:"no,omitempty"`
-}
+// What a node does again that has come back from an older state: see package revocation.
 
 // IsUnderReview reports whether this node knows that it was restored or copied, and the review is still open.
 func IsUnderReview(tx casework.Tx) (bool, error) {
@@ -45,84 +22,8 @@ func IsUnderReview(tx casework.Tx) (bool, error) {
 	return on, err
 }
 
-type erased struct {
-	Cases  []casework.CaseID `json:"cases"`
-	Traces []string          `json:"traces,omitempty"`
-}
-
 // erasedTracesRow is the row of Settings with the ids of the traces that went with an erasure.
 func erasedTracesRow(erasure string) string { return "erased traces " + erasure }
-
-// Now returns n with what its row says now. It is not known if the store has nothing of its subject, or
-// nothing but a yes that never follows a no.
-func (n No) Now(tx casework.Tx) (_ No, known bool, err error) {
-	says, closes := ended, false
-	switch n.Table {
-	case table.Erasures:
-		n.Says, err = erasureSays(tx, n.ID)
-		return n, n.Says != "", err
-	case table.Wishes:
-		var row Saying
-		_, err = tx.Get(table.Wishes, n.Owner, n.ID, &row)
-		says, closes = row.Says, row.Says != ""
-	case table.Consents:
-		var c casework.Consent
-		_, err = tx.Get(n.Table, n.Owner, n.ID, &c)
-		closes = !c.Withdrawn.IsZero()
-	case table.Tokens:
-		var t Token
-		_, err = tx.Get(n.Table, n.Owner, n.ID, &t)
-		closes = t.Revoked
-	case table.AppTokens: // the review deletes the row, and its room empties it
-		var opens string
-		known, err = tx.Get(n.Table, n.Owner, n.ID, &opens)
-		closes = opens == ""
-	case table.Grants:
-		var g Grant
-		_, err = tx.Get(n.Table, n.Owner, n.ID, &g)
-		closes = !g.Ended.IsZero()
-	case table.Users, table.PartnerUsers:
-		var row account
-		known, err = tx.Get(n.Table, n.Owner, n.ID, &row)
-		if closes = row.Disabled || row.Era > 0; !row.Disabled {
-			says = strconv.FormatUint(row.Era, 10)
-		}
-	case table.Cases, table.Limits, table.Teams:
-		says, closes, known, err = n.ofCase(tx)
-	}
-	if n.Says = ""; closes {
-		n.Says = says
-	}
-	return n, (known || closes) && err == nil, err
-}
-
-func (n No) ofCase(tx casework.Tx) (says string, closes, known bool, err error) {
-	var c casework.Case
-	if known, err = tx.Get(table.Cases, n.Owner, n.Owner, &c); !known || err != nil {
-		return "", false, false, err
-	}
-	if n.Table == table.Cases {
-		return strconv.Itoa(len(c.Groups())), c.NeedsGrant(), true, nil
-	}
-	if n.Table == table.Teams {
-		there, err := tx.Get(n.Table, n.Owner, n.ID, new(struct{}))
-		return ended, !there, true, err
-	}
-	var told standing.Source
-	there, err := tx.Get(table.Limits, n.Owner, n.ID, &told)
-	return cmp.Or(string(told.From), ended), there, true, err
-}
-
-func erasureSays(tx casework.Tx, id string) (string, error) {
-	var e Erasure
-	if _, err := tx.Get(table.Erasures, casework.NodeOwner, id, &e); err != nil || e.Done.IsZero() {
-		return "", err
-	}
-	what := erased{Cases: e.Cases}
-	_, err := tx.Get(table.Settings, casework.NodeOwner, erasedTracesRow(id), &what.Traces)
-	text, _ := json.Marshal(what) // of words
-	return string(text), err
-}
 
 // CaseNoes repeats what only the room of the cases may write. Each changes nothing the second time.
 type CaseNoes interface {
@@ -131,17 +32,17 @@ type CaseNoes interface {
 	CloseForErasure(casework.Tx, casework.CaseID) error
 }
 
-// repeatedWhy stands where the reason stood, which no No carries.
+// repeatedWhy stands where the reason stood, which no revocation carries.
 const repeatedWhy = "Diulang oleh simpul sesudah pemulihan"
 
 // Repeat does again what n says, if this store is from before it. It opens nothing. The error is
 // Unavailable while an erasure waits for the ledger to say where a case is.
-func (p *Privacy) Repeat(ctx context.Context, n No, cases CaseNoes) error {
+func (p *Privacy) Repeat(ctx context.Context, n revocation.Effect, cases CaseNoes) error {
 	if n.Table == table.Erasures {
 		return p.repeatErasure(ctx, n, cases)
 	}
 	return p.store.Update(ctx, func(tx casework.Tx) error {
-		if now, _, err := n.Now(tx); err != nil || n.Says == "" || now.Says == n.Says {
+		if now, _, err := RevocationRules(nil).Read(tx, n); err != nil || n.Says == "" || now.Says == n.Says {
 			return err
 		}
 		var err error
@@ -157,7 +58,7 @@ func (p *Privacy) Repeat(ctx context.Context, n No, cases CaseNoes) error {
 	})
 }
 
-func (p *Privacy) repeatInCase(tx casework.Tx, n No, cases CaseNoes) error {
+func (p *Privacy) repeatInCase(tx casework.Tx, n revocation.Effect, cases CaseNoes) error {
 	c, err := casework.CaseOf(tx, casework.CaseID(n.Owner))
 	if err != nil {
 		return err
@@ -173,7 +74,7 @@ func (p *Privacy) repeatInCase(tx casework.Tx, n No, cases CaseNoes) error {
 		return cases.RepeatWithdrawal(tx, c.ID, casework.ConsentID(n.ID))
 	case table.Limits:
 		line.Act, line.What = string(casework.KeepPrivacy), "restriction"
-		if n.Says == ended {
+		if n.Says == revocation.Ended {
 			err = tx.Put(table.Limits, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: repeatedWhy})
 		} else { // as this balai's own it would stop care
 			err = TakeRestriction(tx, c.ID, casework.BalaiCode(n.Says), p.clock())
@@ -187,7 +88,7 @@ func (p *Privacy) repeatInCase(tx casework.Tx, n No, cases CaseNoes) error {
 	return errors.Join(err, p.trail.Record(tx, line))
 }
 
-func (p *Privacy) repeatEnd(tx casework.Tx, n No) (err error) {
+func (p *Privacy) repeatEnd(tx casework.Tx, n revocation.Effect) (err error) {
 	missing, now, what := casework.NotFound.Because("there is no such record"), p.clock().UTC(), ""
 	switch n.Table {
 	case table.Tokens:
@@ -217,13 +118,13 @@ func (p *Privacy) repeatEnd(tx casework.Tx, n No) (err error) {
 
 // repeatOnAccount closes it, or ends its sessions. Its roles and its password are left to the review: without
 // the new ones nobody might be able to do that.
-func (p *Privacy) repeatOnAccount(tx casework.Tx, n No) (what string, err error) {
+func (p *Privacy) repeatOnAccount(tx casework.Tx, n revocation.Effect) (what string, err error) {
 	row, err := getAccount(tx, casework.UserID(n.ID))
 	era, _ := strconv.ParseUint(n.Says, 10, 64)
 	switch {
 	case err != nil || row.Disabled:
 		return "", err
-	case n.Says == ended:
+	case n.Says == revocation.Ended:
 		list, now := entranceList{facts: p.facts}, p.clock().UTC()
 		return "account:" + row.Login, list.shutOut(row.ID, func(row *account) { row.Disabled, row.Left = true, now })(tx)
 	case row.Era < era:
@@ -235,10 +136,10 @@ func (p *Privacy) repeatOnAccount(tx casework.Tx, n No) (what string, err error)
 
 var errCaseMoves = casework.Unavailable.Because("an erased case is still on its way here; it is erased once the ledger has been heard")
 
-// repeatErasure destroys only while the review after a restore or a copy is open. A node that knows of
+// repeatErasure destroys only what was heard during the review after a restore or a copy. A node that knows of
 // neither only hides the cases: whoever has stolen an old disk can write such a line.
-func (p *Privacy) repeatErasure(ctx context.Context, n No, cases CaseNoes) error {
-	var what erased
+func (p *Privacy) repeatErasure(ctx context.Context, n revocation.Effect, cases CaseNoes) error {
+	var what revocation.Erased
 	if err := json.Unmarshal([]byte(n.Says), &what); err != nil {
 		return fmt.Errorf("repeat an erasure: %w", err)
 	}
@@ -248,7 +149,7 @@ func (p *Privacy) repeatErasure(ctx context.Context, n No, cases CaseNoes) error
 		if err != nil || !e.Done.IsZero() {
 			return err
 		}
-		if _, restored, err := suspensionOf(tx); err != nil || !restored {
+		if restored, err := mayEraseAgain(tx, what.Cases); err != nil || !restored {
 			return errors.Join(err, hideAll(tx, what.Cases, cases))
 		}
 		for _, id := range what.Cases {

@@ -194,7 +194,7 @@ func (s *Sessions) find(ctx context.Context, tx casework.Tx, cookie string, now 
 		return one, row, sessionEnded()
 	}
 	row, err = getAccount(tx, one.User)
-	if errors.Is(err, casework.NotFound) || err == nil && (row.Disabled || row.Era != one.Era) {
+	if errors.Is(err, casework.NotFound) || err == nil && (isClosed(tx, row) || row.Era != one.Era) {
 		return one, row, sessionEnded()
 	}
 	return one, row, err

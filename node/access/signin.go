@@ -157,7 +157,7 @@ func (a *Accounts) recordTry(ctx context.Context, in Credentials, act string, se
 		if by, err = a.actorAt(tx, row, in.Via); err != nil {
 			return err
 		}
-		if good = good && !row.Disabled && row.Password == seen.Password; good {
+		if good = good && !isClosed(tx, row) && row.Password == seen.Password; good {
 			used := false
 			if good, used = row.takeCode(in.Code, a.clock()); used {
 				refusal = casework.Unknown.Because(spent)

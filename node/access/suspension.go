@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -127,7 +128,7 @@ func refuseIfSuspended(tx casework.Tx, words string) error {
 // NotFound if that is nothing. A code that is right, but was made before access was suspended, gets
 // its id and an error that is Invalid with the field "code".
 func OpenCode(tx casework.Tx, k room.Keeper, hash string) (id string, err error) {
-	if found, err := tx.Get(k.Table, casework.NodeOwner, hash, &id); err != nil || !found {
+	if found, err := tx.Get(k.Table, casework.NodeOwner, hash, &id); err != nil || !found || revocation.IsEnding(tx, k.Table, hash) {
 		return "", cmp.Or(err, casework.NotFound.Because("there is no such record"))
 	}
 	_, made, err := k.Opens(tx, id)

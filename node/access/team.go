@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -65,7 +66,11 @@ func (n NewTeamMember) Check(at time.Time) []casework.Fault {
 // inTeam reports whether an account helps with a case now, closely enough for act.
 func inTeam(tx casework.Tx, user casework.UserID, act casework.Action, id casework.CaseID, at time.Time) (bool, error) {
 	m, found, err := teamMemberOf(tx, user, id)
-	return found && m.Holds(at) && (!m.Narrow || act == Assist), err
+	if !found || !m.Holds(at) || m.Narrow && act != Assist {
+		return false, err
+	}
+	pending, err := revocation.PendingFor(tx, id)
+	return err == nil && pending.Says(table.Teams, string(user)) == "", err
 }
 
 func teamMemberOf(tx casework.Tx, user casework.UserID, id casework.CaseID) (m TeamMember, found bool, err error) {

@@ -2,12 +2,14 @@ package api_test
 
 import (
 	"context"
+	"crypto/ed25519"
 	"strings"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/api"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
@@ -51,6 +53,8 @@ func (w *world) newWishes() *wishes.Service {
 		Cases: w.cases, Courier: post, Sharers: []room.Sharer{hospital{}}, AskErasure: privacy.AskErasure,
 		Keepers: func() room.Keepers { return nil },
 		Office:  wishOffice{}, PartnerName: func(casework.Tx, casework.BalaiCode) string { return "RSUD" },
+		Signer:      revocation.Signer{Origin: "SRK", Key: ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))},
+		KeyWasValid: func(casework.BalaiCode, ed25519.PublicKey, time.Time) bool { return true },
 	})
 	if err != nil {
 		w.t.Fatal(err)

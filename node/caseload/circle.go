@@ -135,7 +135,7 @@ func (cs *Cases) circleOf(
 	consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
 	circle := Circle{People: intake.with(c, withConsentsOnly(c, rows, consents))}
-	if err := cmp.Or(err1, err2, err3); err != nil || len(circle.People) == 0 {
+	if err := cmp.Or(err1, err2, err3, obeyPendingBans(tx, c, circle.People)); err != nil || len(circle.People) == 0 {
 		return circle, err
 	}
 	person, err := standing.Of(tx, c.ID)

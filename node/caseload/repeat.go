@@ -7,7 +7,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// What a node does again that has come back from an older state: see access.No.
+// What a node does again that has come back from an older state: see package revocation.
 
 // RepeatWithdrawal ends a consent that was withdrawn in the lost time. A second call changes nothing.
 // It raises no wish: the one of that time is repeated too.

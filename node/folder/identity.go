@@ -11,6 +11,7 @@ import (
 
 	"serasi/federation/link"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
@@ -80,6 +81,11 @@ func (id Identity) PublicKey() ed25519.PublicKey { return id.PrivateKey().Public
 
 // SignBytes signs a message with the signing key.
 func (id Identity) SignBytes(message []byte) []byte { return ed25519.Sign(id.PrivateKey(), message) }
+
+// RevocationSigner signs revocations as this incarnation.
+func (id Identity) RevocationSigner() revocation.Signer {
+	return revocation.Signer{Origin: id.Balai(), Incarnation: id.Raft.String(), Key: id.PrivateKey()}
+}
 
 // SignCommand completes a command in the node's name and signs it.
 func (id Identity) SignCommand(c ledger.Command) (ledger.Signed, error) {

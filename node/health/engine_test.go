@@ -138,6 +138,7 @@ var faulty = map[string]func(*health.Facts){
 	"keeper.newer": func(f *health.Facts) {
 		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Trouble: health.KeeperNewer})
 	},
+	"revocation.failed": func(f *health.Facts) { f.Store.FailedRevocations = 1 },
 	"backup.incomplete": func(f *health.Facts) { f.Backup.Damaged = 2 },
 	"backup.unproven":   func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },
 }

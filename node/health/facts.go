@@ -51,6 +51,8 @@ type Disk struct {
 type Store struct {
 	Stopped bool // a write failed
 	Damaged int  // places that do not open
+
+	FailedRevocations int // heard, and not carried out
 }
 
 // Clock is the node's clock beside those of the voters.

@@ -77,6 +77,7 @@ func kept(f Facts) bool { return backedUp(f) && f.Backup.Keeping != nil && f.Bac
 func (k KeepingFacts) settled() bool { return k.Running > keeperPatience*k.Every }
 
 var keepingChecks = []check{
+	failedRevocationCheck,
 	{
 		code:     "keeper.none",
 		severity: Mild,

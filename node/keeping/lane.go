@@ -138,7 +138,11 @@ func (l *lane) round(ctx context.Context) error {
 		l.service.breakChain(o, l.top.Rank+1)
 		return nil
 	}
-	return l.sendAll(ctx, o)
+	err := l.sendAll(ctx, o)
+	if errors.Is(err, casework.TooMany) { // the list has room of its own
+		err = errors.Join(err, l.sendNoes(ctx, l.sendSomeNoes))
+	}
+	return err
 }
 
 func (l *lane) sendAll(ctx context.Context, o *offer) error {
@@ -181,7 +185,7 @@ func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, e
 	if a.Holding.Newest == nil && l.state().former { // it never was a keeper, and has nothing to tell
 		a.Holding.Noes = tally{}
 	}
-	return links[0], links[1], a.Holding.Base, l.hearNoes(ctx, a.Holding.Noes)
+	return links[0], links[1], a.Holding.Base, l.hearNoes(ctx, a.Holding.Noes, links[0])
 }
 
 func (l *lane) learn(ctx context.Context, o *offer) error {

@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
 )
@@ -71,7 +72,7 @@ func TestANodeOfAnOlderStateRepeatsTheNoesThatItLacks(t *testing.T) {
 		mgl = mgl.start()
 		w.waitNoesAt("SRK", 4+consents)
 		mgl.stop()
-		limits := slices.DeleteFunc(slices.Clone(w.repeated), func(n access.No) bool { return n.Table != table.Limits })
+		limits := slices.DeleteFunc(slices.Clone(w.repeated), func(n revocation.Effect) bool { return n.Table != table.Limits })
 		if len(w.repeated) != consents+1 || len(limits) != 1 || limits[0].Owner != "restricted" {
 			t.Errorf("%d were repeated, among them %v", len(w.repeated), limits)
 		}
@@ -86,7 +87,7 @@ func TestOnlyANoHurriesABatch(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, -1)
 		mgl := w.of("MGL")
-		list, err := openNoList(mgl.folder)
+		list, err := openNoList(mgl.folder, mgl.writes.rules)
 		w.must(err)
 		w.must(mgl.folder.DB.Update(t.Context(), func(tx casework.Tx) error {
 			return errors.Join(
@@ -111,7 +112,7 @@ func FuzzLinesOfNoes(f *testing.F) {
 		f.Fatal(err)
 	}
 	golden, err := os.ReadFile("testdata/no-1") // keepers of a later release hold lines of this one
-	want := said{access.No{Table: table.Limits, Owner: "c", ID: "c", Says: "ended"}, 3}
+	want := revocation.Record{Effect: revocation.Effect{Table: table.Limits, Owner: "c", ID: "c", Says: "ended"}, N: 3}
 	if got, genuine := box.open(golden); err != nil || !genuine || got != want {
 		f.Fatalf("%+v, %v; today it is %s", got, err, box.seal(want))
 	}
@@ -154,7 +155,7 @@ func TestAnOlderStateDoesNotBringALiftedNoBack(t *testing.T) {
 			mgl.restrict(other, true)
 			w.until("the next no", func() bool { return l.count() > before })
 			mgl.stop()
-			if last := l.last[access.No{Table: table.Limits, Owner: "lifted", ID: "lifted"}]; last.Says != "" {
+			if last := l.last[revocation.Effect{Table: table.Limits, Owner: "lifted", ID: "lifted"}]; last.Says != "" {
 				t.Fatalf("at the %s the list says %+v", other, last)
 			}
 		}

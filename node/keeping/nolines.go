@@ -18,6 +18,7 @@ import (
 	"path/filepath"
 
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/folder"
 	"serasi/node/loop"
 )
@@ -26,11 +27,11 @@ import (
 
 const (
 	noesFile  = "noes"
-	noesAWard = 64 << 20 // bytes: 170,000 lines
+	noesAWard = 64 << 20 // bytes: 90,000 lines
 	noPadding = 256
 )
 
-// A noBox seals lines with a key that every backup of the balai has. The same said gives the same line.
+// A noBox seals lines with a key that every backup of the balai has. The same record gives the same line.
 type noBox struct {
 	aead   cipher.AEAD
 	nonces []byte // key
@@ -58,7 +59,7 @@ func newNoBox(secret []byte) (b noBox, err error) {
 	return b, err
 }
 
-func (b noBox) seal(s said) []byte {
+func (b noBox) seal(s revocation.Record) []byte {
 	text, _ := json.Marshal(s) // of words and a number
 	text = append(text, bytes.Repeat([]byte{' '}, (noPadding-len(text)%noPadding)%noPadding)...)
 	mac := hmac.New(sha256.New, b.nonces)
@@ -67,7 +68,7 @@ func (b noBox) seal(s said) []byte {
 	return base64.RawStdEncoding.AppendEncode(nil, b.aead.Seal(bytes.Clone(nonce), nonce, text, nil))
 }
 
-func (b noBox) open(line []byte) (s said, genuine bool) {
+func (b noBox) open(line []byte) (s revocation.Record, genuine bool) {
 	sealed, err := base64.RawStdEncoding.AppendDecode(nil, line)
 	if err != nil || len(sealed) < b.aead.NonceSize() {
 		return s, false
@@ -117,13 +118,13 @@ func tallyOf(dir string) (t tally) {
 
 // takeNoes adds lines at the end, which the balai must know: so none comes twice.
 func (s *Service) takeNoes(w *ward, r request, text []byte) error {
-	room, limit := s.freeRoom(), s.settings().limit()
+	room := s.freeRoom()
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch size := int64(len(text)); {
 	case size == 0 || size > handedBytes || text[0] != '\n' || r.From != w.noes.Size:
 		return errBadRequest()
-	case size > min(room, limit-w.used, noesAWard-w.noes.Size):
+	case size > min(room, noesAWard-w.noes.Size): // a full shelf holds no revocation back
 		return errFull()
 	}
 	err := writeSynced(filepath.Join(w.dir, noesFile), os.O_APPEND, text)
@@ -148,8 +149,8 @@ func (w *ward) giveNoes(r request) ([]byte, error) {
 }
 
 // askForNoes returns the genuine lines among the first bytes of a keeper's file.
-func askForNoes(ctx context.Context, line Line, keeper casework.BalaiCode, box noBox, size int64) (map[name]said, error) {
-	all, unread := map[name]said{}, []byte(nil)
+func askForNoes(ctx context.Context, line Line, keeper casework.BalaiCode, box noBox, size int64) (map[name]revocation.Record, error) {
+	all, unread := map[name]revocation.Record{}, []byte(nil)
 	for from := int64(0); from < size; {
 		_, text, err := ask(ctx, line, keeper, request{Ask: askNoes, From: from}, nil)
 		if err != nil {
@@ -176,26 +177,32 @@ func askForNoes(ctx context.Context, line Line, keeper casework.BalaiCode, box n
 type laneNoes struct {
 	known bool
 	tally
-	sent   int           // it has so many of this node's lines from the first on
-	beyond map[name]said // and these, which may not be in the list yet
+	sent   int                        // it has so many of this node's lines from the first on
+	beyond map[name]revocation.Record // and these, which may not be in the list yet
 	full   bool
 }
 
 // hearNoes reads the keeper's file only if that is not simply the beginning of this node's list.
-func (l *lane) hearNoes(ctx context.Context, there tally) error {
+func (l *lane) hearNoes(ctx context.Context, there tally, newest link) error {
 	list := l.service.noes.Load()
 	if list == nil || l.noes.known && l.noes.tally == there {
 		return nil
 	}
-	if count, found := list.beginning(there.Sum); found {
-		l.noes = laneNoes{known: true, tally: there, sent: count}
-		return nil
+	from := source{l.keeper, newest}
+	count, found := list.beginning(there.Sum)
+	var lines map[name]revocation.Record
+	var err error
+	if !found {
+		count = 0
+		lines, err = askForNoes(ctx, l.service.federation, l.keeper, list.box, there.Size)
 	}
-	lines, err := askForNoes(ctx, l.service.federation, l.keeper, list.box, there.Size)
 	if err == nil {
-		err = list.hear(ctx, lines)
+		err = list.hear(ctx, lines, from)
 	}
-	l.noes = laneNoes{known: err == nil, tally: there, beyond: lines}
+	if err == nil {
+		err = list.noteHeard(ctx, from)
+	}
+	l.noes = laneNoes{known: err == nil, tally: there, sent: count, beyond: lines}
 	loop.Ring(l.service.writes.bell)
 	return err
 }
@@ -213,7 +220,7 @@ func (l *lane) sendSomeNoes(ctx context.Context) error {
 	}
 	list, sent, text := l.service.noes.Load(), l.noes.sent, []byte(nil)
 	var passed []name
-	err := list.each(noRow, rowOfNo(sent), func(s said) bool {
+	err := list.each(noRow, rowOfNo(sent), func(s revocation.Record) bool {
 		line := list.box.seal(s)
 		if _, there := l.noes.beyond[nameOf(line)]; there {
 			passed = append(passed, nameOf(line))

@@ -169,7 +169,7 @@ func (out *Restored) askWithFile(ctx context.Context, f *folder.Folder, was chai
 func hearKeepers(
 	ctx context.Context, line Line, holdings map[casework.BalaiCode]*holding, keys []ed25519.PublicKey, f *folder.Folder,
 ) (heard bool, err error) {
-	list, err := openNoList(f)
+	list, err := openNoList(f, nil)
 	if err != nil {
 		return false, err
 	}
@@ -180,8 +180,11 @@ func hearKeepers(
 		if _, known := list.beginning(h.Noes.Sum); known {
 			heard = true
 		} else if lines, failed := askForNoes(ctx, line, code, list.box, h.Noes.Size); failed == nil {
-			heard, err = true, errors.Join(err, list.hear(ctx, lines))
+			heard, err = true, errors.Join(err, list.hear(ctx, lines, source{}))
 		}
+	}
+	if heard && err == nil {
+		err = noteRestoreHeard(ctx, f)
 	}
 	return heard, err
 }

@@ -4,7 +4,7 @@
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	lane.go    one keeper gets them, and proves each week that it has them
 //	keeper.go  this node as a keeper
-//	noes.go    the list of erasures, withdrawals and ended access; nolines.go carries it
+//	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
 //	choice.go  who keeps this balai, and what people see of it; lag.go says how far each is behind
 //	fetch.go   an empty machine gets them back; copies.go compares the keepers; restore.go makes a node
 package keeping
@@ -21,8 +21,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/folder"
 	"serasi/node/loop"
 )
@@ -50,8 +50,7 @@ type Service struct {
 	folder     *folder.Folder
 	federation Federation
 	recovery   func() (string, error) // recipient of the recovery key; empty while there is none
-	repeatNo   func(context.Context, access.No) error
-	every      time.Duration // between batches; negative: this node takes no part
+	every      time.Duration          // between batches; negative: this node takes no part
 	begun      time.Time
 
 	bell    chan struct{} // cut now
@@ -75,13 +74,13 @@ type Service struct {
 	stated []byte
 }
 
-// New returns a service that answers other balai, and sends nothing before Run. repeat does again what
+// New returns a service that answers other balai, and sends nothing before Run. The rules do again what
 // a keeper tells of and the store is too old to know.
-func New(f *folder.Folder, federation Federation, recovery func() (string, error), repeat func(context.Context, access.No) error) *Service {
+func New(f *folder.Folder, federation Federation, recovery func() (string, error), rules revocation.Rules) *Service {
 	s := &Service{
-		folder: f, federation: federation, recovery: recovery, repeatNo: repeat,
+		folder: f, federation: federation, recovery: recovery,
 		every: cmp.Or(f.Config.Tuning.KeepEvery, time.Minute), begun: time.Now(),
-		bell: make(chan struct{}, 1), writes: writes{bell: make(chan struct{}, 1)},
+		bell: make(chan struct{}, 1), writes: writes{rules: rules, bell: make(chan struct{}, 1)},
 		lanes: map[casework.BalaiCode]*lane{}, wards: map[casework.BalaiCode]*ward{},
 	}
 	if s.every > 0 && !f.Config.NoCases {

@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/health"
@@ -43,7 +44,7 @@ type world struct {
 	said     map[casework.BalaiCode][]byte
 	standing map[casework.BalaiCode]ledger.Standing
 	silent   map[casework.BalaiCode]bool
-	repeated []access.No
+	repeated []revocation.Effect
 	admitted uint64                     // of MGL
 	bytes    map[casework.BalaiCode]int // between MGL and each keeper, both ways
 	tamper   func(keeper casework.BalaiCode, r request, answer []byte) ([]byte, error)
@@ -109,7 +110,7 @@ func (old *balai) start() *balai {
 	b := &balai{world: old.world, code: old.code, cfg: old.cfg, key: old.key}
 	f, err := folder.Open(b.cfg, nil)
 	b.must(err)
-	b.Service = New(f, b, func() (string, error) { return map[casework.BalaiCode]string{"MGL": b.recipient}[b.code], nil }, b.repeatInStore)
+	b.Service = New(f, b, func() (string, error) { return map[casework.BalaiCode]string{"MGL": b.recipient}[b.code], nil }, access.RevocationRules(b.repeatInStore))
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait(); b.must(f.Close()) })
@@ -169,7 +170,7 @@ func (w *world) Incarnations() map[casework.BalaiCode]string {
 }
 
 // repeatInStore knows one no: a restriction.
-func (b *balai) repeatInStore(ctx context.Context, no access.No) error {
+func (b *balai) repeatInStore(ctx context.Context, no revocation.Effect) error {
 	b.change(func() { b.repeated = append(b.repeated, no) })
 	if no.Table != table.Limits {
 		return nil

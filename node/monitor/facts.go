@@ -35,6 +35,7 @@ func (m *Monitor) gather() health.Facts {
 	f.Disk = diskFacts(m.Folder.Config, st.MinFree)
 	f.Disk.WriteP99, f.Disk.Hanging = st.CommitP99, st.Hanging
 	f.Store.Stopped, f.Store.Damaged = st.Stopped, int(m.Damage())
+	f.Store.FailedRevocations = m.failedRevocations()
 	f.Clock.Moved = folder.ClockOffset(m.Folder.Config)
 	handoffs, err := m.Handoffs.Status()
 	if err == nil {

@@ -31,7 +31,7 @@ func TestAFactIsKeptWithAllThatFollowsOrNotAtAll(t *testing.T) {
 	var refusal error
 	writes, fails := room.NothingFollows("none"), room.NothingFollows("none")
 	writes.ClosedAccount = room.Follows(func(tx casework.Tx, f room.ClosedAccount) error {
-		return tx.Put(table.Settings, casework.NodeOwner, string(f.User), true)
+		return tx.Put(table.RequestLoads, casework.NodeOwner, string(f.User), true)
 	})
 	fails.ClosedAccount = room.Follows(func(casework.Tx, room.ClosedAccount) error { return refusal })
 	facts, store := new(room.Facts), &caseworktest.Store{}
@@ -40,12 +40,12 @@ func TestAFactIsKeptWithAllThatFollowsOrNotAtAll(t *testing.T) {
 	}
 	raise := func(tx casework.Tx) error { return room.Raise(facts, tx, room.ClosedAccount{User: "u"}) }
 	refusal = errors.New("the disk is full")
-	if err := store.Update(t.Context(), raise); !errors.Is(err, refusal) || store.Count(table.Settings) != 0 {
-		t.Errorf("an answer that fails: %v, with %d rows", err, store.Count(table.Settings))
+	if err := store.Update(t.Context(), raise); !errors.Is(err, refusal) || store.Count(table.RequestLoads) != 0 {
+		t.Errorf("an answer that fails: %v, with %d rows", err, store.Count(table.RequestLoads))
 	}
 	refusal = nil
-	if err := store.Update(t.Context(), raise); err != nil || store.Count(table.Settings) != 1 {
-		t.Errorf("%v, with %d rows", err, store.Count(table.Settings))
+	if err := store.Update(t.Context(), raise); err != nil || store.Count(table.RequestLoads) != 1 {
+		t.Errorf("%v, with %d rows", err, store.Count(table.RequestLoads))
 	}
 	if err := store.View(func(tx casework.Tx) error { return room.Raise(facts, tx, "a rumour") }); err == nil {
 		t.Error("what is no fact was raised")

@@ -32,7 +32,7 @@ func backUp(t testing.TB) saved {
 	t.Helper()
 	c := config(t, t.TempDir(), rootFile(t))
 	c.NoBackup = func(name table.Name, owner, id string) bool {
-		return name == table.Settings && (strings.HasPrefix(id, "seal/") || owner == "sealing")
+		return name == table.Settings && (strings.HasPrefix(id, "statements ") || owner == "sealing")
 	}
 	db := open(t, c)
 	update(t, db, func(tx casework.Tx) error {
@@ -43,9 +43,9 @@ func backUp(t testing.TB) saved {
 		}
 		return errors.Join(err,
 			tx.Put(table.Outbox, "", "o1", "offer"),
-			tx.Put(table.Settings, "", "seal/1", "secret-of-the-node"),
-			tx.Put(table.Settings, "sealing", "k", "secret-of-the-key"),
-			tx.Put(table.Settings, "", "cursor", 7))
+			tx.Put(table.Settings, "", "statements 1", "secret-of-the-node"),
+			tx.Put(table.Settings, "sealing", "key", "secret-of-the-key"),
+			tx.Put(table.Settings, "", "handoff cursor", 7))
 	})
 	s := saved{}
 	var err error
@@ -127,7 +127,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if err != nil || n != 50 {
 		t.Errorf("%d cases, %v: those written after the backup began do not belong to it", n, err)
 	}
-	for _, at := range [][2]string{{"", "seal/1"}, {"sealing", "k"}} {
+	for _, at := range [][2]string{{"", "statements 1"}, {"sealing", "key"}} {
 		if _, found := get[string](t, db, table.Settings, at[0], at[1]); found {
 			t.Errorf("%v was in the backup", at)
 		}

@@ -35,14 +35,14 @@ func TestWhatWasAcknowledgedSurvivesACrash(t *testing.T) {
 		update(t, db, func(tx casework.Tx) error {
 			return errors.Join(
 				tx.Put(table.Cases, owner, owner, i),
-				tx.Put(table.Settings, casework.NodeOwner, "count", i+1),
+				tx.Put(table.RequestLoads, casework.NodeOwner, "count", i+1),
 				tx.Put(table.Notes, owner, "n", strings.Repeat(fmt.Sprint(i), 300)))
 		})
 		if i%7 != 0 {
 			continue
 		}
 		again := open(t, config(t, copyDir(t, dir), root))
-		if count, _ := get[int](t, again, table.Settings, "", "count"); count != i+1 {
+		if count, _ := get[int](t, again, table.RequestLoads, "", "count"); count != i+1 {
 			t.Fatalf("after crash at %d the count is %d", i, count)
 		}
 		for k := range i + 1 {

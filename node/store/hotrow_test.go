@@ -22,9 +22,9 @@ func (c tally) CopyOfRow() any { return maps.Clone(c) }
 func countIn(t *testing.T, tx casework.Tx) int {
 	var kept tally
 	var plain, walked map[string]int
-	_, errKept := tx.Get(table.Settings, casework.NodeOwner, "tally", &kept)
-	_, errPlain := tx.Get(table.Settings, casework.NodeOwner, "tally", &plain)
-	errWalked := tx.Each(table.Settings, casework.NodeOwner, "tally", func(_ string, decode func(any) error) (bool, error) {
+	_, errKept := tx.Get(table.RequestLoads, casework.NodeOwner, "tally", &kept)
+	_, errPlain := tx.Get(table.RequestLoads, casework.NodeOwner, "tally", &plain)
+	errWalked := tx.Each(table.RequestLoads, casework.NodeOwner, "tally", func(_ string, decode func(any) error) (bool, error) {
 		return false, decode(&walked)
 	})
 	if err := errors.Join(errKept, errPlain, errWalked); err != nil || !maps.Equal(kept, plain) || !maps.Equal(kept, walked) {
@@ -41,9 +41,9 @@ func TestARowKeptDecodedCountsWhatWasCommitted(t *testing.T) {
 		all.Go(func() {
 			err := db.Update(t.Context(), func(tx casework.Tx) error {
 				row := tally{}
-				_, err := tx.Get(table.Settings, casework.NodeOwner, "tally", &row)
+				_, err := tx.Get(table.RequestLoads, casework.NodeOwner, "tally", &row)
 				row["n"]++
-				err = errors.Join(err, tx.Put(table.Settings, casework.NodeOwner, "tally", row))
+				err = errors.Join(err, tx.Put(table.RequestLoads, casework.NodeOwner, "tally", row))
 				if got := countIn(t, tx); got != row["n"] {
 					t.Errorf("wrote %v and read %d", row, got)
 				}

@@ -26,7 +26,7 @@ func TestAnOlderPartIsNoticed(t *testing.T) {
 			t.Fatal(err)
 		}
 		put(t, db, table.Consents, "c1", "k1", text)
-		put(t, db, table.Settings, casework.NodeOwner, "s1", text)
+		put(t, db, table.RequestLoads, casework.NodeOwner, "s1", text)
 		if err := db.Close(); err != nil {
 			t.Fatal(err)
 		}

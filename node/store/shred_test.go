@@ -158,7 +158,7 @@ func TestCompactWhileWriting(t *testing.T) {
 				}
 				owner := fmt.Sprintf("w%d-%06d", w, counts[w])
 				err := db.Update(context.Background(), func(tx casework.Tx) error {
-					return errors.Join(tx.Put(table.Notes, owner, "n", counts[w]), tx.Put(table.Settings, "", fmt.Sprint("w", w), counts[w]+1))
+					return errors.Join(tx.Put(table.Notes, owner, "n", counts[w]), tx.Put(table.RequestLoads, "", fmt.Sprint("w", w), counts[w]+1))
 				})
 				if err != nil {
 					t.Error(err)
@@ -204,7 +204,7 @@ func TestCompactWhileWriting(t *testing.T) {
 	c.Vault = openVault(t, c.Dir, root(c))
 	db = open(t, c)
 	for w, n := range counts {
-		if stored, _ := get[int](t, db, table.Settings, "", fmt.Sprint("w", w)); stored != n || n == 0 {
+		if stored, _ := get[int](t, db, table.RequestLoads, "", fmt.Sprint("w", w)); stored != n || n == 0 {
 			t.Errorf("writer %d was told %d, stored are %d", w, n, stored)
 		}
 		for i := range n {

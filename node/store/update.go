@@ -115,7 +115,7 @@ func (v *view) storedKey(owner string) (dataKey, error) {
 }
 
 func (u *update) Put(t table.Name, owner, id string, value any) error {
-	if err := cmp.Or(u.check(t, owner, id), t.Admits(owner)); err != nil {
+	if err := cmp.Or(u.check(t, owner, id), t.AdmitsRow(owner, id)); err != nil {
 		return err
 	}
 	if u.group.low && !u.db.cfg.Reserve(t) {

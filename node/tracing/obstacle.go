@@ -7,6 +7,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
@@ -72,6 +73,9 @@ func refusal(obstacle string, err error) error {
 func isUnwilling(tx casework.Tx, cases ...casework.Case) (bool, error) {
 	var newest care.Record[care.TracingWish]
 	for _, c := range cases {
+		if pending, err := revocation.PendingFor(tx, c.ID); err != nil || pending.Has(table.TracingOptOut) {
+			return true, err
+		}
 		wishes, err := care.RecordsOf[care.TracingWish](tx, table.TracingWishes, c.ID)
 		if err != nil {
 			return false, err

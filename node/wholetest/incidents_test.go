@@ -567,6 +567,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "release.withdrawn")                                            // in release_test.go
 	covered = append(covered, "keeper.none", "keeper.behind", "keeper.newer", "keeper.fails") // in keepers_test.go
 	covered = append(covered, "keeper.documents")                                             // in readiness_test.go
+	covered = append(covered, "revocation.failed")                                            // in revocation_test.go
 	covered = append(covered, "courier.old")                                                  // in delivered_test.go
 	covered = append(covered, "access.suspended")                                             // in review_test.go
 	covered = append(covered, "alert.unsent", "traces.unsent")                                // in alerts_test.go

@@ -51,6 +51,8 @@ func (n *noes) say() {
 		n.Must("head", http.MethodPut, "/cases/"+string(c.ID)+"/restriction", map[string]string{"why": "diminta oleh orangnya"}, nil)
 	}
 	n.Must("worker", http.MethodPost, n.ofOrdinary("/consents/"+n.consent+"/withdraw"), nil, nil)
+	n.Must("worker", http.MethodPost, n.ofOrdinary("/tracing/wish"), client.TracingWish{Unwilling: true}, nil)
+	n.Must("worker", http.MethodPost, n.ofOrdinary("/people"), client.SomeoneDetails{Name: "Zqcalo", Barred: true}, nil)
 	n.Must("head", http.MethodDelete, "/grants/"+n.grant, nil, nil)
 	n.Must("head", http.MethodDelete, n.ofOrdinary("/team/"+string(n.helper)), nil, nil)
 	n.Must("admin", http.MethodDelete, "/tokens/"+n.token, nil, nil)
@@ -85,6 +87,8 @@ func (n *noes) undone() (all []string) {
 		"secrecy":                !strings.Contains(seenByOthers, "Zqrahasia"),
 		"restriction":            strings.Contains(n.read("head", "/cases/"+string(n.restricted.ID)+"/restriction"), `"since"`),
 		"withdrawal":             strings.Contains(n.read("worker", n.ofOrdinary("/consents")), `"withdrawn"`),
+		"ban on contact":         strings.Contains(n.read("worker", n.ofOrdinary("/people")), `"barred":true`),
+		"do not look for me":     strings.Contains(n.read("worker", n.ofOrdinary("/tracing")), `"obstacle":"unwilling"`),
 		"end of a grant":         strings.Contains(n.read("dpo", "/grants"), `"ended"`),
 		"end in a team":          !strings.Contains(n.read("head", n.ofOrdinary("/team")), string(n.helper)),
 		"end of a token":         client.IsStatus(n.Do("pembantu", http.MethodGet, "/me", nil, nil), http.StatusUnauthorized),
@@ -109,7 +113,7 @@ func TestANoOutlivesEveryWayBack(t *testing.T) {
 	mgl.Stop()
 	image := mgl.Image()
 	mgl.Start()
-	if undone := n.undone(); len(undone) != 8 {
+	if undone := n.undone(); len(undone) != 10 {
 		t.Fatalf("before anybody said no, only these do not hold: %q", undone)
 	}
 	n.say()
@@ -165,7 +169,7 @@ func TestANoOutlivesEveryWayBack(t *testing.T) {
 	})
 	mgl.Must("head", http.MethodPost, "/keepers/give-up", nil, nil)
 	mgl.WaitKept()
-	if undone := n.undone(); len(undone) != 8 {
+	if undone := n.undone(); len(undone) != 10 {
 		t.Errorf("only these are undone: %q", undone)
 	}
 	c.Check()

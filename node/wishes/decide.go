@@ -32,6 +32,7 @@ func (s *Service) Decide(ctx context.Context, by casework.Actor, id string, in W
 		if r, c, err = s.open(tx, by, casework.KeepPrivacy, id); err != nil {
 			return err
 		}
+		r.Unlisted = false
 		if err := s.decide(tx, by, &r, c, in.Refuse); err != nil {
 			return err
 		}
@@ -143,6 +144,7 @@ func (s *Service) NoteReply(ctx context.Context, by casework.Actor, id string, h
 		if err != nil {
 			return err
 		}
+		r.Unlisted = false
 		if in.State == Numbered {
 			return s.numberLetter(tx, &r, holder)
 		}

@@ -29,7 +29,7 @@ type pending struct {
 }
 
 func pendingOf(r row) *pending {
-	p := &pending{id: r.ID, undecided: isOpen(r.State), unsaid: r.Unsaid}
+	p := &pending{id: r.ID, undecided: isOpen(r.State) || r.hasFailed(), unsaid: r.Unsaid}
 	for _, l := range r.Lines {
 		p.toWrite = p.toWrite || l.State == ToWrite && isNews(r.Kind)
 		if said := r.Given[l.Holder].Said; l.IsOpen() && !l.IsPartner && (p.said.IsZero() || said.Before(p.said)) {
@@ -92,7 +92,9 @@ func (s *Service) change(ctx context.Context, id string, f func(casework.Tx, *ro
 		if !found {
 			return err
 		}
-		if err := f(tx, &r); err != nil {
+		if err := f(tx, &r); errors.Is(err, errUnchanged) {
+			return nil
+		} else if err != nil {
 			return err
 		}
 		return s.save(tx, &r)
@@ -126,6 +128,9 @@ func (s *Service) remind(tx casework.Tx, r *row) error {
 
 // jobFor returns what the node has to do about its own part of a wish, or nil.
 func (s *Service) jobFor(ctx context.Context, tx casework.Tx, r row) (func() error, error) {
+	if r.hasFailed() {
+		return func() error { return s.change(ctx, r.ID, s.retry) }, nil
+	}
 	c, err := caseHere(tx, r.Case)
 	if err != nil || !isOpen(r.State) {
 		return nil, err
@@ -262,7 +267,7 @@ func (s *Service) Sweep(ctx context.Context) error {
 	limit := s.now().AddDate(0, 0, -table.Wishes.Days())
 	isOld := func(r row) bool {
 		recent := func(l WishLine) bool { return l.Decided.After(limit) }
-		return !r.IsOpen() && r.At.Before(limit) && r.Decided.Before(limit) && !slices.ContainsFunc(r.Lines, recent)
+		return !r.IsOpen() && !r.hasFailed() && r.At.Before(limit) && r.Decided.Before(limit) && !slices.ContainsFunc(r.Lines, recent)
 	}
 	var old []row
 	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {

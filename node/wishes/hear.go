@@ -46,39 +46,70 @@ func (s *Service) find(tx casework.Tx, from casework.BalaiCode, w word) (found [
 	return found, unknown, nil
 }
 
-// rowID is the same for all who tell of one file. Any other thing is between two balai.
-func (w word) rowID(from casework.BalaiCode) string {
-	file, _ := casework.First(w.Things, isFile)
-	return digest(w.Wire, string(w.Kind), cmp.Or(file.Ref, string(from)))
-}
-
-func (s *Service) hear(tx casework.Tx, from casework.BalaiCode, w word) error {
+func (s *Service) hear(tx casework.Tx, from casework.BalaiCode, w word) (err error) {
 	if err := w.check(s.cfg.Today()); err != nil {
 		return err
 	}
+	w.Signature, err = s.checkSignature(from, w)
+	if err != nil {
+		return err
+	}
 	found, unknown, err1 := s.find(tx, from, w)
-	r, known, err2 := load(tx, w.rowID(from))
-	switch {
-	case cmp.Or(err1, err2) != nil:
-		return cmp.Or(err1, err2)
-	case w.Back && (known && !r.Lost || len(found) == 0):
-		return nil
-	case !known && len(found) == 0:
-		return s.sendAnswer(tx, from, answer{Row: w.Row, Outcome: Outcome{State: Nothing, Decided: s.now()}, Unknown: unknown})
-	case !known:
-		r = s.rowOf(from, w)
+	r, known, err2 := loadFor(tx, from, w)
+	if err := cmp.Or(err1, err2); err != nil {
+		return err
 	}
-	if !w.Back {
-		r.Askers = slices.DeleteFunc(r.Askers, func(a asker) bool { return a.Balai == from })
-		r.Askers = append(r.Askers, asker{Balai: from, Row: w.Row, First: w.First, Tells: w.Told, Unknown: unknown})
-	}
-	found = slices.DeleteFunc(found, func(f find) bool { return !f.isNewTo(r) })
-	if r.First = r.First || w.Back; len(found) > 0 {
-		if err := s.take(tx, &r, from, w, found); err != nil {
+	if w.Back {
+		replaced, err := s.isOfReplacedMachine(tx, w)
+		if err != nil || replaced || known && !r.Lost || len(found) == 0 {
 			return err
 		}
 	}
-	return s.save(tx, &r)
+	sender := asker{Balai: from, Row: w.Row, Name: w.name(from), First: w.First, Tells: w.Told, Unknown: unknown}
+	switch {
+	case known:
+		return s.hearInRow(tx, &r, sender, w, found)
+	case len(found) == 0:
+		nothing := Outcome{State: Nothing, Decided: s.now()}
+		return s.sendAnswer(tx, from, answer{Row: w.Row, Name: sender.Name, Outcome: nothing, Unknown: unknown})
+	}
+	r, isRepeat, err := repeatOf(tx, from, w, found)
+	if err != nil {
+		return err
+	}
+	if !isRepeat {
+		r = s.rowOf(from, w)
+	}
+	return s.hearInRow(tx, &r, sender, w, found)
+}
+
+func (s *Service) hearInRow(tx casework.Tx, r *row, sender asker, w word, found []find) (err error) {
+	isSender := func(a asker) bool { return a.Balai == sender.Balai }
+	fromOrigin := w.First && !w.Back && !isNews(w.Kind) && !slices.ContainsFunc(r.Askers, isSender)
+	if fromOrigin {
+		r.takeFromOrigin(w)
+	}
+	if !w.Back {
+		r.Askers = append(slices.DeleteFunc(r.Askers, isSender), sender)
+	}
+	isDecided := r.State == Agreed || r.State == Refused
+	found = slices.DeleteFunc(found, func(f find) bool {
+		stillStands := r.Kind == room.Withdrawal && isUnprotected(tx, r.Kind, r.Consent, f.Case)
+		takesEffect := f.isNewTo(*r) || stillStands || fromOrigin && !isDecided
+		return !takesEffect
+	})
+	r.First = r.First || w.Back
+	switch {
+	case len(found) == 0:
+	case isNews(r.Kind):
+		err = s.take(tx, r, sender.Balai, w.News, found)
+	default:
+		err = s.carryOut(tx, r, sender.Balai, found)
+	}
+	if err != nil {
+		return err
+	}
+	return s.saveFor(tx, r, sender.Balai)
 }
 
 func (s *Service) rowOf(from casework.BalaiCode, w word) row {
@@ -87,13 +118,13 @@ func (s *Service) rowOf(from casework.BalaiCode, w word) row {
 		at = s.now()
 	}
 	return row{
-		Wish: Wish{ID: w.rowID(from), Kind: w.Kind, From: from, At: at, Due: at.Add(access.SubjectTime)},
-		Wire: w.Wire, Consent: w.Consent, AllUse: w.AllUse, Told: w.Told,
+		Wish: Wish{ID: w.name(from), Kind: w.Kind, From: from, At: at, Due: at.Add(access.SubjectTime)},
+		Wire: w.Wire, Consent: w.Consent, AllUse: w.AllUse, Told: slices.Clone(w.Told), Signature: w.Signature,
 	}
 }
 
 // take does at once what protects, leaves the rest to a person, and tells those who hold something from here.
-func (s *Service) take(tx casework.Tx, r *row, from casework.BalaiCode, w word, found []find) (err error) {
+func (s *Service) take(tx casework.Tx, r *row, from casework.BalaiCode, news News, found []find) (err error) {
 	var o occasion
 	var onward []room.Holding
 	for _, f := range found {
@@ -104,7 +135,7 @@ func (s *Service) take(tx casework.Tx, r *row, from casework.BalaiCode, w word, 
 		onward = append(onward, slices.DeleteFunc(f.Onward, func(h room.Holding) bool { return h.Holder == from })...)
 		err = errors.Join(err, s.protect(tx, r, from, f, &o))
 	}
-	waits, also := s.changes(tx, r, w.News, found)
+	waits, also := s.changes(tx, r, news, found)
 	if err = errors.Join(err, also); err != nil {
 		return err
 	}
@@ -118,7 +149,7 @@ func (s *Service) take(tx casework.Tx, r *row, from casework.BalaiCode, w word, 
 	line := casework.Actor{Via: "node"}.Did(casework.KeepPrivacy, ofHeard)
 	line.Case, line.Person = o.c.ID, o.c.Person                      // and not the sender, which may be where a hidden person is
 	if err := s.cfg.Record(tx, line); err != nil || isNews(r.Kind) { // news go on once a person has taken them
-		return cmp.Or(err, s.keepNews(tx, r, from, w.News))
+		return cmp.Or(err, s.keepNews(tx, r, from, news))
 	}
 	if o.c.ID != "" {
 		if o.c, err = casework.CaseOf(tx, o.c.ID); err != nil { // it may be hidden now
@@ -144,19 +175,18 @@ func (r *row) keep(from casework.BalaiCode, f find) {
 	}
 }
 
-// protect never hides a case for which this balai answers, or those who look after the person could not read
-// it. It restricts that one, so that no outsider hears of them.
+// protect does what needs no person's decision.
 func (s *Service) protect(tx casework.Tx, r *row, from casework.BalaiCode, f find, o *occasion) (err error) {
-	switch id := f.Case.ID; {
-	case r.Kind == room.Hide && f.share.Hide != nil:
+	if r.Kind == room.Hide && f.share.Hide != nil {
 		return f.share.Hide(tx, f.Ref)
-	case id == "":
-	case r.Kind == room.Hide && f.Case.State == casework.HandedOver:
-		return s.cfg.Cases.Hide(tx, id)
-	case r.Kind == room.Withdrawal && r.Consent != "":
-		o.consent, err = s.cfg.Cases.TakeWithdrawal(tx, id, r.Consent)
-	case r.Kind == room.Restriction, r.Kind == room.Hide:
-		return access.TakeRestriction(tx, id, from, s.now())
+	}
+	switch effectOn(f.Case, r.Kind, r.Consent, from).Table {
+	case table.Cases:
+		err = s.cfg.Cases.Hide(tx, f.Case.ID)
+	case table.Consents:
+		o.consent, err = s.cfg.Cases.TakeWithdrawal(tx, f.Case.ID, r.Consent)
+	case table.Limits:
+		err = access.TakeRestriction(tx, f.Case.ID, from, s.now())
 	}
 	return err
 }

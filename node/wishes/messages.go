@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/courier"
 	"serasi/node/room"
 )
@@ -37,6 +38,8 @@ type word struct {
 
 	AllUse bool `json:"allUse,omitempty"`
 	News   News `json:"news,omitzero"`
+
+	Signature revocation.Signature `json:"sig,omitzero"` // see record.go
 }
 
 func (w word) check(today casework.Day) error {
@@ -73,7 +76,8 @@ func (w word) check(today casework.Day) error {
 
 // An answer says how far a wish is at a balai, and at those whom it has told. It takes the place of the one before.
 type answer struct {
-	Row string `json:"row"`
+	Row  string `json:"row"`
+	Name string `json:"name,omitempty"` // of the revocation whose outcome this is
 	Outcome
 	Lines   []WishLine `json:"lines,omitempty"`
 	Unknown bool       `json:"unknown,omitempty"` // its program cannot find one of the things

@@ -50,13 +50,14 @@ func (s *Service) answerWish(tx casework.Tx, w room.Wish) (err error) {
 func (s *Service) newRow(kind room.WishKind, c casework.Case, sheet string) *row {
 	now, wire := s.now(), s.cfg.NewID()
 	return &row{Wire: wire, Sheet: sheet, First: true, Hidden: c.Hidden, Wish: Wish{
-		ID: digest(wire, string(kind), c.Handle), Kind: kind, Case: c.ID, Number: c.Number, Secret: c.NeedsGrant(),
+		Kind: kind, Case: c.ID, Number: c.Number, Secret: c.NeedsGrant(),
 		At: now, Due: now.Add(access.SubjectTime), Outcome: Outcome{State: Done, Decided: now},
 	}}
 }
 
 // begin stores nothing of a wish that concerns nobody else, as most do not.
 func (s *Service) begin(tx casework.Tx, r *row, o occasion) error {
+	s.originate(r, o.c)
 	if isNews(r.Kind) {
 		r.Owner = string(o.c.ID)
 	}
@@ -109,6 +110,7 @@ func (s *Service) beginErasure(tx casework.Tx, fresh *row, c casework.Case, loca
 	asked := false
 	for _, r := range earlier {
 		if r.Secret, r.Hidden = c.NeedsGrant(), c.Hidden; r.Kind == room.Erasure {
+			r.Unlisted = false
 			if asked = true; r.State != Agreed {
 				r.Outcome = Outcome{State: Agreed}
 			}

@@ -11,6 +11,9 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
 	"serasi/node/room"
 )
 
@@ -25,7 +28,7 @@ func (r *row) asNo() (string, error) {
 		return "", nil
 	}
 	kept := *r
-	kept.Saying, kept.Unsaid, kept.Lost = access.Saying{}, false, false
+	kept.Says, kept.Unlisted, kept.Unsaid, kept.Lost = "", false, false, false
 	kept.Lines, kept.Given = slices.Clone(r.Lines), map[casework.BalaiCode]given{}
 	for i := range kept.Lines {
 		l := &kept.Lines[i]
@@ -40,11 +43,20 @@ func (r *row) asNo() (string, error) {
 	return string(text), err
 }
 
+// RevocationRules returns the rule by which wishes outlive a restore.
+func (s *Service) RevocationRules() revocation.Rules {
+	read := func(tx casework.Tx, e revocation.Effect) (string, bool, error) {
+		r, err := stored.Row[row](tx, table.Wishes, e.Owner, e.ID)
+		return r.Says, r.Says != "", err
+	}
+	return revocation.Rules{{Table: table.Wishes, Read: read, Apply: s.Repeat}}
+}
+
 // Repeat brings back a wish that this store is from before, and has Follow tell its holders again.
 //
 // Whoever has stolen an old disk can write such a line. So a node that does not know that it was restored
 // replaces no wish, and leaves an erasure to a person.
-func (s *Service) Repeat(ctx context.Context, n access.No) error {
+func (s *Service) Repeat(ctx context.Context, n revocation.Effect) error {
 	var r row
 	if err := json.Unmarshal([]byte(n.Says), &r); err != nil {
 		return fmt.Errorf("repeat a wish: %w", err)
@@ -70,6 +82,7 @@ func (s *Service) Repeat(ctx context.Context, n access.No) error {
 			}
 		}
 		r.Unsaid, r.Lost = true, r.Case != "" && c.ID == ""
+		r.Pending = cmp.Or(was.Pending, r.Pending) // or nothing would clear its mark
 		tx.After(s.ring)
 		return r.put(tx)
 	})

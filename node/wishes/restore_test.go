@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/room"
@@ -83,7 +84,7 @@ func TestARepeatedWishReachesAFileThatComesAnew(t *testing.T) {
 func TestAnErasureThatAHealthyNodeHearsOfWaitsForAPerson(t *testing.T) {
 	first, there, _, _ := newWorld(t)
 	there.erase(access.ErasedOnRequest)
-	no, _ := casework.First(there.noes(), func(n access.No) bool { return n.Table == table.Wishes })
+	no, _ := casework.First(there.noes(), func(n revocation.Effect) bool { return n.Table == table.Wishes })
 	first.want("true", no.Says != "")
 
 	w, mgl, _, _ := newWorld(t)

@@ -30,7 +30,7 @@ func (s *Service) say(tx casework.Tx, r *row, holder casework.BalaiCode, news Ne
 	l, g := r.line(holder), r.Given[holder]
 	g.Said = s.now()
 	r.Given[holder] = g
-	m := courier.Message{To: holder, Kind: kindWord, About: r.ID, Ref: r.ID, Body: s.wordFor(r, *l, news)}
+	m := courier.Message{To: holder, Kind: kindWord, About: r.ID, Ref: r.ID, Body: s.signed(s.wordFor(r, *l, news), r)}
 	if isOfLife(*r) { // a death that still waits for the line gives way to its correction
 		m.About = "life of " + string(r.Case)
 	}
@@ -114,7 +114,7 @@ func (s *Service) changeLine(tx casework.Tx, id string, balai casework.BalaiCode
 	if err := cmp.Or(err1, err2); err != nil || bytes.Equal(before, after) {
 		return err
 	}
-	return s.save(tx, &r)
+	return s.saveFor(tx, &r, balai)
 }
 
 // wordDone leaves a word alone that was delivered or has expired: it is said again until its answer is here.
@@ -135,7 +135,7 @@ func (s *Service) answer(tx casework.Tx, r *row, to asker) error {
 	if err != nil {
 		return err
 	}
-	a := answer{Row: to.Row, Outcome: r.Outcome, Unknown: to.Unknown}
+	a := answer{Row: to.Row, Name: to.Name, Outcome: r.Outcome, Unknown: to.Unknown}
 	a.Lines = r.allLines(func(l WishLine) bool {
 		return !l.hasFile() || to.First && l.Holder != to.Balai && !slices.Contains(to.Tells, l.Holder)
 	})
@@ -214,7 +214,7 @@ func (s *Service) hearAnswer(tx casework.Tx, from casework.BalaiCode, a answer) 
 		return err
 	}
 	return s.changeLine(tx, a.Row, from, func(r *row, l *WishLine) {
-		if r.State == Dropped {
+		if r.State == Dropped || s.answersOther(r, *l, a) {
 			return
 		}
 		g := r.Given[from]

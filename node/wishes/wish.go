@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -163,9 +163,13 @@ type row struct {
 
 	Given map[casework.BalaiCode]given `json:"given,omitempty"` // by the holder of a line
 
-	access.Saying
-	Unsaid bool `json:"unsaid,omitempty"` // it was repeated after a restore, and its holders are yet to hear it
-	Lost   bool `json:"lost,omitempty"`   // and the restored store did not have its case
+	Signature revocation.Signature `json:"sig,omitzero"`     // of the origin
+	Pending   revocation.Pending   `json:"pending,omitzero"` // what could not be carried out
+
+	Says     string `json:"no,omitempty"`       // its line in the list at the backup peers: see asNo
+	Unlisted bool   `json:"unlisted,omitempty"` // that line is not renewed: see saveFor
+	Unsaid   bool   `json:"unsaid,omitempty"`   // it was repeated after a restore, and its holders are yet to hear it
+	Lost     bool   `json:"lost,omitempty"`     // and the restored store did not have its case
 }
 
 type keptThing struct {
@@ -178,7 +182,8 @@ type keptThing struct {
 // An asker is a balai that waits for the answer of this one.
 type asker struct {
 	Balai   casework.BalaiCode   `json:"balai"`
-	Row     string               `json:"row"` // its id there
+	Row     string               `json:"row"`            // its id there
+	Name    string               `json:"name,omitempty"` // of what it asked for
 	First   bool                 `json:"first,omitempty"`
 	Tells   []casework.BalaiCode `json:"tells,omitempty"`   // it has their answers from themselves
 	Unknown bool                 `json:"unknown,omitempty"` // it named a way that this program does not know
@@ -218,7 +223,10 @@ func load(tx casework.Tx, id string) (r row, found bool, err error) {
 }
 
 func (r *row) put(tx casework.Tx) (err error) {
-	if r.Says, err = r.asNo(); err != nil {
+	if !r.Unlisted {
+		r.Says, err = r.asNo()
+	}
+	if err != nil {
 		return err
 	}
 	return tx.Put(table.Wishes, casework.NodeOwner, r.ID, r)

@@ -8,7 +8,8 @@
 //  2. tell.go. A balai gets a word by the courier: ids only, but for a correction or a death. The balai at which
 //     the person spoke tells all that had the file, so it needs none in between. A partner gets a letter.
 //  3. hear.go. The room that keeps the thing checks the sender. What protects is done at once, and the holder
-//     tells those to whom it has given something itself.
+//     tells those to whom it has given something itself. record.go checks the origin's signature, carryout.go
+//     keeps what fails, and bounds.go limits what one balai can make this one store.
 //  4. decide.go and follow.go. What changes or destroys a record waits for a person, and the node carries it out.
 //  5. tell.go. Each step is answered, with the lines of those who were told in turn. papers.go makes the sheet.
 //  6. restore.go. A wish that protects or erases is among the noes that outlive a restore.
@@ -18,6 +19,7 @@ package wishes
 
 import (
 	"context"
+	"crypto/ed25519"
 	"sync"
 	"time"
 
@@ -25,6 +27,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
+	"serasi/node/casework/revocation"
 	"serasi/node/courier"
 	"serasi/node/letter"
 	"serasi/node/room"
@@ -42,6 +45,9 @@ type Config struct {
 	Office     Office
 	// PartnerName returns "" for a partner that is not in the register.
 	PartnerName func(casework.Tx, casework.BalaiCode) string
+	Signer      revocation.Signer
+	// KeyWasValid reports whether the ledger gives a signing key to a balai at a time. It is called inside transactions.
+	KeyWasValid func(casework.BalaiCode, ed25519.PublicKey, time.Time) bool
 	Poll        time.Duration // between two looks at what is left to do; 0: 15 s
 }
 
@@ -68,6 +74,7 @@ func New(cfg Config) (*Service, error) {
 	err := casework.Lacking("wishes", map[string]bool{
 		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Keepers": cfg.Keepers == nil,
 		"AskErasure": cfg.AskErasure == nil, "Office": cfg.Office == nil, "PartnerName": cfg.PartnerName == nil,
+		"Signer": cfg.Signer.Key == nil, "KeyWasValid": cfg.KeyWasValid == nil,
 	})
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package wishes_test
 
 import (
 	"context"
+	"crypto/ed25519"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -138,6 +140,10 @@ func (w *world) add(code casework.BalaiCode) *balai {
 		Base: base, Cases: b.cases, Courier: b.courier, Sharers: []room.Sharer{b}, AskErasure: b.privacy.AskErasure,
 		Keepers: func() room.Keepers { return nil },
 		Office:  b, PartnerName: func(casework.Tx, casework.BalaiCode) string { return "RSUD" },
+		Signer: signerOf(code),
+		KeyWasValid: func(code casework.BalaiCode, key ed25519.PublicKey, _ time.Time) bool {
+			return key.Equal(signerOf(code).Key.Public())
+		},
 	}))
 	w.is(nil, base.Facts.Reach(b.cases, b.room))
 	for _, a := range []casework.Actor{head, dpo, worker, supervisor} {
@@ -328,7 +334,7 @@ func (b *balai) errands(by casework.Actor) (kinds []string) {
 }
 
 // backup returns what puts the store back as it is now, under a new incarnation, and repeats noes.
-func (b *balai) backup() (restore func(noes ...access.No)) {
+func (b *balai) backup() (restore func(noes ...revocation.Effect)) {
 	type saved struct {
 		caseworktest.Key
 		text json.RawMessage
@@ -345,7 +351,7 @@ func (b *balai) backup() (restore func(noes ...access.No)) {
 		}
 		return err
 	}))
-	return func(noes ...access.No) {
+	return func(noes ...revocation.Effect) {
 		b.store.Drop(func(caseworktest.Key) bool { return true })
 		b.is(nil, b.store.Update(ctx, func(tx casework.Tx) (err error) {
 			for _, s := range all {
@@ -360,35 +366,30 @@ func (b *balai) backup() (restore func(noes ...access.No)) {
 }
 
 // noes are what the keepers have of this balai.
-func (b *balai) noes() (all []access.No) {
+func (b *balai) noes() (all []revocation.Effect) {
 	b.is(nil, b.store.View(func(tx casework.Tx) (err error) {
-		for _, t := range access.TablesOfNoes {
-			err = errors.Join(err, tx.All(t, func(owner, id string, _ func(any) error) (bool, error) {
-				all = append(all, access.No{Table: t, Owner: owner, ID: id})
-				return true, nil
-			}))
-		}
-		for i := range all {
-			var failed error
-			all[i], _, failed = all[i].Now(tx)
-			err = errors.Join(err, failed)
-		}
+		all, err = b.rules().InForce(tx)
 		return err
 	}))
-	return slices.DeleteFunc(all, func(n access.No) bool { return n.Says == "" })
+	return all
+}
+
+func (b *balai) rules() revocation.Rules {
+	repeat := func(ctx context.Context, e revocation.Effect) error { return b.privacy.Repeat(ctx, e, b.cases) }
+	return slices.Concat(access.RevocationRules(repeat), b.cases.RevocationRules(), b.room.RevocationRules())
+}
+
+func signerOf(code casework.BalaiCode) revocation.Signer {
+	return revocation.Signer{Origin: code, Incarnation: handle, Key: ed25519.NewKeyFromSeed(fmt.Appendf(nil, "%32s", code))}
 }
 
 // repeat does so during the review that follows a restore.
-func (b *balai) repeat(noes []access.No) {
+func (b *balai) repeat(noes []revocation.Effect) {
 	b.is(nil, b.store.Update(ctx, func(tx casework.Tx) error {
 		return tx.Put(table.Settings, casework.NodeOwner, access.SuspensionRow, struct{}{})
 	}))
 	for _, n := range noes {
-		if n.Table == table.Wishes {
-			b.is(nil, b.room.Repeat(ctx, n))
-		} else {
-			b.is(nil, b.privacy.Repeat(ctx, n, b.cases))
-		}
+		b.is(nil, b.rules().Apply(ctx, n))
 	}
 	b.is(nil, b.store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(table.Settings, casework.NodeOwner, access.SuspensionRow) }))
 }

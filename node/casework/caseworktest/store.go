@@ -125,7 +125,7 @@ func (x *tx) Put(t table.Name, owner, id string, v any) error {
 	if x.view {
 		return errView
 	}
-	if err := t.Admits(owner); err != nil {
+	if err := t.AdmitsRow(owner, id); err != nil {
 		return err
 	}
 	b, err := json.Marshal(v)

@@ -18,8 +18,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
+	"serasi/node/casework/revocation"
 )
 
 // Secret is the one definition of the word: c needs a grant, or its categories or assessments call
@@ -29,8 +28,9 @@ func Secret(tx casework.Tx, c casework.Case) bool {
 	if LooksSecret(c) || c.ID == "" { // without an id it stands in for one that is not here
 		return LooksSecret(c)
 	}
-	assessed, err := forms.AssessedGroups(casework.AsNode(tx), c.ID)
-	return err != nil || len(assessed) > 0
+	assessed, err1 := forms.AssessedGroups(casework.AsNode(tx), c.ID)
+	pending, err2 := revocation.PendingFor(tx, c.ID)
+	return cmp.Or(err1, err2) != nil || len(assessed) > 0 || pending.Hides()
 }
 
 // LooksSecret is Secret for a page, as far as c was given to its reader. It decides nothing that leaves.
@@ -68,18 +68,16 @@ func Of(tx casework.Tx, id casework.CaseID) (Standing, error) {
 		return Standing{}, err
 	}
 	var s Standing
-	for _, one := range all {
-		var limit Source
-		restricted, err1 := tx.Get(table.Limits, string(one.ID), string(one.ID), &limit)
-		consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, one.ID)
-		if one.Assessed, err = forms.AssessedGroups(tx, one.ID); cmp.Or(err, err1, err2) != nil {
-			return Standing{}, cmp.Or(err, err1, err2)
+	for _, episode := range all {
+		one, err := ofOneCase(tx, episode)
+		if err != nil {
+			return Standing{}, err
 		}
-		s.Restricted, s.restrictedByUs = s.Restricted || restricted, s.restrictedByUs || restricted && limit.From == ""
-		if one.ID == id {
-			s.Case, s.Secret, s.restrictedHere, s.consents = one, LooksSecret(one), restricted, consents
+		s.Restricted, s.restrictedByUs = s.Restricted || one.Restricted, s.restrictedByUs || one.restrictedByUs
+		if episode.ID == id {
+			s.Case, s.Secret, s.restrictedHere, s.consents = one.Case, one.Secret, one.Restricted, one.consents
 		} else {
-			s.secretElsewhere, s.elsewhere = s.secretElsewhere || LooksSecret(one), slices.Concat(s.elsewhere, consents)
+			s.secretElsewhere, s.elsewhere = s.secretElsewhere || one.Secret, slices.Concat(s.elsewhere, one.consents)
 		}
 	}
 	return s, nil

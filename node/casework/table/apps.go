@@ -2,7 +2,8 @@ package table
 
 // The programs of partners.
 var (
-	Apps      = ofNobody("apps", "partnerapp.appRow", keptFor(30)) // code of the partner; the term is that of a token that has ended
-	AppUse    = ofNobody("app use", "partnerapp.useRow")           // the same
-	AppTokens = ofCodes("app tokens", "string", "app-token")       // hash of a token; empty once it is revoked
+	// Code of the partner; the term is that of a token that has ended.
+	Apps      = ofNobody("apps", "partnerapp.appRow", keptFor(30))
+	AppUse    = ofNobody("app use", "partnerapp.useRow")                           // the same
+	AppTokens = ofCodes("app tokens", "string", "app-token", revokes(EndedAccess)) // hash of a token; empty once it is revoked
 )

@@ -2,22 +2,22 @@ package table
 
 // The node and its staff. A comment says what the id of a row is, unless the row has its own.
 var (
-	Settings = ofNobody("settings", "any", ownedBy(Varies)) // each sealing key has an owner of its own
-	Users    = ofNobody("users", "access.account", holds(Colleagues), personal)
-	Tokens   = ofNobody("tokens", "access.Token", holds(Colleagues))             // hash of the token
-	Sessions = ofNobody("sessions", "access.session", holds(Colleagues))         // hash of the cookie; in no backup
-	Grants   = ofNobody("grants", "access.Grant", holds(Colleagues))             // UserID and the grant's own
-	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues), personal) // UserID and the notice's own
-	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues))           // acts that need a second person
-	Audit    = ofNobody("audit", "casework.Line", holds(Colleagues))             // 16 hex digits, counting up from 1
-	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues))              // who works here, with certificates
+	Settings = ofNobody("settings", "any", ownedBy(Varies)) // see settings.go; each sealing key has an owner of its own
+	Users    = ofNobody("users", "access.account", holds(Colleagues), personal, revokes(EndedAccess))
+	Tokens   = ofNobody("tokens", "access.Token", holds(Colleagues), revokes(EndedAccess))       // hash of the token
+	Sessions = ofNobody("sessions", "access.session", holds(Colleagues), revokesNothing)         // hash of the cookie; in no backup
+	Grants   = ofNobody("grants", "access.Grant", holds(Colleagues), revokes(EndedAccess))       // UserID and the grant's own
+	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues), personal, revokesNothing) // UserID and the notice's own
+	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues), revokesNothing)           // acts that need a second person
+	Audit    = ofNobody("audit", "casework.Line", holds(Colleagues), revokesNothing)             // 16 hex digits, counting up from 1
+	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues), revokesNothing)              // who works here, with certificates
 
-	PartnerUsers    = ofNobody(OfPartners+"users", "access.account", holds(Colleagues))
-	PartnerSessions = ofNobody(OfPartners+"sessions", "access.session", holds(Colleagues))
+	PartnerUsers    = ofNobody(OfPartners+"users", "access.account", holds(Colleagues), revokes(EndedAccess))
+	PartnerSessions = ofNobody(OfPartners+"sessions", "access.session", holds(Colleagues), revokesNothing)
 	PartnerSettings = ofNobody(OfPartners+"settings", "any")
 
 	Incidents = ofNobody("incidents", "access.Breach")
-	Erasures  = ofNobody("erasures", "access.Erasure")
+	Erasures  = ofNobody("erasures", "access.Erasure", revokes(Erasure))
 )
 
 // What points to cases, and what the balai has for them.

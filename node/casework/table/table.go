@@ -1,6 +1,6 @@
 // Package table declares the tables of a node's store: whose their rows are, what they hold of a
-// person, how long they are kept, and whether they travel. The store refuses any other table, and a
-// node does not start while a declaration asks for something that no room does (see package room).
+// person, how long they are kept, whether they travel, and what they revoke. The store refuses any other table,
+// and a node does not start while a declaration asks for something that no room does (see package room).
 package table
 
 import (
@@ -47,6 +47,8 @@ type Table struct {
 	Holds Content
 	Days  int    // how long a row is kept after its matter has ended; 0: as long as its key
 	Stays string // of a case: why it stays behind; empty: it travels, and is in the person's copy
+
+	Revokes Revocation // what its rows can take away; only a table that holds Nothing may leave it empty
 
 	Searched bool // an erasure must find rows that the keys of the erased cases do not reach
 	Files    bool // rows name files, which would otherwise be swept away as orphans
@@ -146,8 +148,8 @@ func ofNobody(name Name, row string, more ...func(*Table)) Name {
 }
 
 // ofCodes declares the table by which a room finds what a code opens. Only access.OpenCode reads it.
-func ofCodes(name Name, row, kind string) Name {
-	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing, Codes: kind})
+func ofCodes(name Name, row, kind string, more ...func(*Table)) Name {
+	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing, Codes: kind}, more...)
 }
 
 func holds(h Content) func(*Table)  { return func(t *Table) { t.Holds = h } }

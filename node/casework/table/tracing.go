@@ -2,13 +2,13 @@ package table
 
 // Asking other balai whether they know a person, and notices without a name.
 var (
-	TracingWishes    = ofCase("tracing wishes", "care.TracingWish", travels) // rows are only added
-	TracingQuestions = ofCase("tracing questions", "tracing.questionRow", aboutThisBalai)
-	TracingNotices   = ofCase("tracing notices", "tracing.noticeRow", aboutThisBalai)
-	TracingContacts  = ofCase("tracing contacts", "tracing.contactRow", aboutThisBalai)
+	TracingWishes    = ofCase("tracing wishes", "care.TracingWish", travels, revokes(TracingOptOut)) // rows are only added
+	TracingQuestions = ofCase("tracing questions", "tracing.questionRow", aboutThisBalai, revokesNothing)
+	TracingNotices   = ofCase("tracing notices", "tracing.noticeRow", aboutThisBalai, revokesNothing)
+	TracingContacts  = ofCase("tracing contacts", "tracing.contactRow", aboutThisBalai, revokesNothing)
 
 	// TracingMatters has a row for each of the last three. It outlives an erasure, which other balai must hear of.
-	TracingMatters = ofNobody("tracing matters", "tracing.Matter", holds(Unnamed), keptFor(30), searched)
-	TracingHeard   = ofNobody("tracing heard", "tracing.heardRow", holds(Unnamed), keptFor(30)) // asker/question
-	TracingCounts  = ofNobody("tracing counts", "tracing.countRow")                             // asker
+	TracingMatters = ofNobody("tracing matters", "tracing.Matter", holds(Unnamed), keptFor(30), searched, revokesNothing)
+	TracingHeard   = ofNobody("tracing heard", "tracing.heardRow", holds(Unnamed), keptFor(30), revokesNothing) // asker/question
+	TracingCounts  = ofNobody("tracing counts", "tracing.countRow")                                             // asker
 )

@@ -1,0 +1,33 @@
+package standing
+
+import (
+	"cmp"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/revocation"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// ofOneCase reads the standing of c alone, as it will be once its pending revocations are carried out.
+func ofOneCase(tx casework.Tx, c casework.Case) (Standing, error) {
+	var limit Source
+	restricted, err1 := tx.Get(table.Limits, string(c.ID), string(c.ID), &limit)
+	consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
+	assessed, err3 := forms.AssessedGroups(tx, c.ID)
+	pending, err4 := revocation.PendingFor(tx, c.ID)
+	c.Assessed = assessed
+	for i, consent := range consents {
+		if consent.Withdrawn.IsZero() && pending.Says(table.Consents, string(consent.ID)) != "" {
+			consents[i].Withdrawn = consent.At
+		}
+	}
+	return Standing{
+		Case:           c,
+		Secret:         LooksSecret(c) || pending.Hides(),
+		Restricted:     restricted || pending.Has(table.Restriction),
+		restrictedByUs: restricted && limit.From == "" || pending.Says(table.Limits, string(c.ID)) == revocation.Ended,
+		consents:       consents,
+	}, cmp.Or(err1, err2, err3, err4)
+}

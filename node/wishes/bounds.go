@@ -1,0 +1,93 @@
+package wishes
+
+import (
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// What another balai can make this one store is bounded here. Neither bound refuses or delays a revocation.
+
+const (
+	// maxRepeats is how many rows one balai gets for the same revocation of the same thing.
+	maxRepeats = 8
+	// listBytesAMonth is how much one balai can add to the list at the backup peers, which never shrinks.
+	listBytesAMonth = 128 << 10
+	// lineOverhead is what a line of that list takes beside its text, with signature and padding.
+	lineOverhead = 800
+
+	listUseRow = "revocation list use " // in Settings; and the balai
+)
+
+// repeatOf returns the row that answers for a message which changes nothing here, once its sender has said
+// the same too often.
+func repeatOf(tx casework.Tx, from casework.BalaiCode, w word, found []find) (_ row, isRepeat bool, _ error) {
+	if isNews(w.Kind) || len(found) == 0 {
+		return row{}, false, nil
+	}
+	file, _ := casework.First(found, func(f find) bool { return f.Case.ID != "" })
+	same, err := rowsWhere(tx, func(r row) bool {
+		isAboutIt := slices.ContainsFunc(found, func(f find) bool { return slices.ContainsFunc(r.Things, f.is) })
+		return r.From == from && r.Kind == w.Kind && r.AllUse == w.AllUse && isAboutIt &&
+			knownConsent(tx, file.Case.ID, r.Consent).ID == knownConsent(tx, file.Case.ID, w.Consent).ID
+	})
+	if err != nil || len(same) < maxRepeats {
+		return row{}, false, err
+	}
+	if failed, found := casework.First(same, row.hasFailed); found {
+		return failed, true, nil
+	}
+	return same[len(same)-1], !isUnprotected(tx, w.Kind, w.Consent, file.Case), nil
+}
+
+// knownConsent is zero for an id that the case does not have. One that cannot be read counts as standing.
+func knownConsent(tx casework.Tx, c casework.CaseID, id casework.ConsentID) casework.Consent {
+	if c == "" || id == "" {
+		return casework.Consent{}
+	}
+	consent, err := stored.Row[casework.Consent](tx, table.Consents, string(c), string(id))
+	if err != nil {
+		return casework.Consent{ID: id}
+	}
+	return consent
+}
+
+// listUse is what one balai has added to the list in one month.
+type listUse struct {
+	Month string `json:"month"`
+	Bytes int    `json:"bytes"`
+}
+
+// saveFor is save for a change that another balai has caused. Beyond its allowance the row stays off the list
+// until a person here acts on it. What it did to a case is listed anyway, and its sender repeats it after a restore.
+func (s *Service) saveFor(tx casework.Tx, r *row, cause casework.BalaiCode) error {
+	says, err := r.asNo()
+	if err != nil {
+		return err
+	}
+	if says != r.Says {
+		fits, err := s.chargeList(tx, cause, 2*len(says)+lineOverhead) // it is quoted, sealed and encoded
+		if err != nil {
+			return err
+		}
+		r.Unlisted = !fits
+	}
+	return s.save(tx, r)
+}
+
+func (s *Service) chargeList(tx casework.Tx, balai casework.BalaiCode, bytes int) (fits bool, _ error) {
+	use, err := stored.Row[listUse](tx, table.Settings, casework.NodeOwner, listUseRow+string(balai))
+	if month := s.now().Format("2006-01"); use.Month != month {
+		use = listUse{Month: month}
+	}
+	if err != nil || use.Bytes > listBytesAMonth {
+		return false, err
+	}
+	use.Bytes += bytes
+	if use.Bytes > listBytesAMonth {
+		s.cfg.Log.Warn("a balai has used up this month's share of the list of revocations", "balai", balai)
+	}
+	return use.Bytes <= listBytesAMonth, tx.Put(table.Settings, casework.NodeOwner, listUseRow+string(balai), use)
+}
