@@ -42,6 +42,38 @@ func repeatOf(tx casework.Tx, from casework.BalaiCode, w word, found []find) (_ 
 	return same[len(same)-1], !isUnprotected(tx, w.Kind, w.Consent, file.Case), nil
 }
 
+// isNewRevocation reports whether a message revokes something that is here, and is no mere repeat. It gets
+// through even if its sender's budget is spent. What a holder gives back after a restore can wait:
+// the backup peers have it too.
+func (s *Service) isNewRevocation(tx casework.Tx, from casework.BalaiCode, w word) bool {
+	if isNews(w.Kind) || w.Back || w.check(s.cfg.Today()) != nil {
+		return false
+	}
+	found, _, err1 := s.find(tx, from, w)
+	r, known, err2 := loadFor(tx, from, w)
+	if err1 != nil || err2 != nil || len(found) == 0 {
+		return false
+	}
+	if !known {
+		r, known, err1 = repeatOf(tx, from, w, found)
+	}
+	isAsker := slices.ContainsFunc(r.Askers, func(a asker) bool { return a.Balai == from })
+	return err1 == nil && (!known || !isAsker)
+}
+
+// payerOf charges a revocation that another balai passes on to its origin. It does so only the first time,
+// or whoever has a copy could spend the origin's budget.
+func (s *Service) payerOf(tx casework.Tx, from casework.BalaiCode, w word) casework.BalaiCode {
+	if origin := w.Signature.Origin; origin == from || origin == s.cfg.Balai {
+		return from
+	}
+	sig, err := s.checkSignature(from, w)
+	if err != nil || sig.Origin == "" || !s.isNewRevocation(tx, from, w) {
+		return from
+	}
+	return sig.Origin
+}
+
 // knownConsent is zero for an id that the case does not have. One that cannot be read counts as standing.
 func knownConsent(tx casework.Tx, c casework.CaseID, id casework.ConsentID) casework.Consent {
 	if c == "" || id == "" {

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/revocation"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -32,15 +33,15 @@ func effectOn(c casework.Case, kind room.WishKind, consent casework.ConsentID, f
 
 // isUnprotected reports whether a wish would change c now.
 func isUnprotected(tx casework.Tx, kind room.WishKind, consent casework.ConsentID, c casework.Case) bool {
-	switch e := effectOn(c, kind, consent, ""); e.Table {
+	switch effectOn(c, kind, consent, "").Table {
 	case table.Cases:
 		return !c.Hidden
 	case table.Consents:
 		known := knownConsent(tx, c.ID, consent)
 		return known.ID != "" && known.Withdrawn.IsZero()
 	case table.Limits:
-		restricted, err := tx.Get(table.Limits, e.Owner, e.ID, new(struct{}))
-		return !restricted || err != nil
+		person, err := standing.Of(tx, c.ID)
+		return !person.Restricted || err != nil
 	}
 	return false
 }

@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/peer"
 	"serasi/node/room"
 )
 
@@ -88,6 +89,7 @@ func TestABalaiInBetweenCannotKeepAWithdrawalFromAThird(t *testing.T) {
 	w.settle()
 	w.want("false 1", gwa.consentStands(), btr.count())
 
+	w.want("1 0", gwa.courier.Budget().Of("SRK").Rows, gwa.courier.Budget().Of("BTR").Rows)
 	signature := original["sig"].(map[string]any)
 	w.want(fmt.Sprint("SRK ", signature), signature["by"], w.lastWish("BTR>GWA")["sig"])
 	w.want("true", strings.Contains(fmt.Sprint(gwa.noes()), signature["val"].(string)))
@@ -128,8 +130,9 @@ func TestOneBalaiCannotFillTheListOfAnother(t *testing.T) {
 	w, mgl, btr, srk := newWorld(t)
 	things := []room.Thing{{Way: room.TheFile, Ref: handle}}
 	lines := map[revocation.Effect]bool{}
+	var junk message
 	for i := range 300 {
-		junk := message{"row": someID(i), "wire": someID(i), "kind": "withdrawal", "consent": someID(i), "at": w.now, "things": things}
+		junk = message{"row": someID(i), "wire": someID(i), "kind": "withdrawal", "consent": someID(i), "at": w.now, "things": things}
 		w.is(nil, srk.says(btr, "wish", junk.with(message{"told": w.chain})))
 		for _, e := range btr.noes() {
 			lines[e] = true
@@ -140,6 +143,8 @@ func TestOneBalaiCannotFillTheListOfAnother(t *testing.T) {
 		t.Errorf("300 messages made %d rows and %d lines", btr.count(), len(lines))
 	}
 
+	btr.courier.Budget().Charge("SRK", peer.Cost{Rows: peer.MaxRows})
+	w.is(casework.TooMany, srk.says(btr, "wish", junk))
 	restore := btr.backup()
 	srk.withdraw(w.consent.ID)
 	mgl.restrict()

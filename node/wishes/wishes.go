@@ -84,7 +84,7 @@ func New(cfg Config) (*Service, error) {
 		s.shares = append(s.shares, sharer.Shares()...)
 	}
 	s.post = cfg.Courier.Join("wishes", openWishes{s})
-	courier.Handle(s.post, kindWord, courier.Handler[word]{Receive: s.hear, Done: s.wordDone})
+	courier.Handle(s.post, kindWord, courier.Handler[word]{Receive: s.hear, Done: s.wordDone, Urgent: s.isNewRevocation, Origin: s.payerOf})
 	courier.Handle(s.post, kindAnswer, courier.Handler[answer]{Receive: s.hearAnswer})
 	return s, nil
 }
