@@ -59,6 +59,9 @@ type balai struct {
 	facts   *room.Facts
 	doubles []casework.CaseID // what the search takes for the same person
 	touched []string          // what its rooms have done with the store
+
+	indexing bool // a start leaves the search index to the test
+	alone    bool // it knows no other member
 }
 
 type index struct {
@@ -124,12 +127,19 @@ func (w *world) settle() {
 }
 
 func (b *balai) start() {
-	members := func() []code { return []code{"SRK", "BKS", "OLD"} }
+	members := func() []code {
+		if b.alone {
+			return []code{b.code}
+		}
+		return []code{"SRK", "BKS", "OLD"}
+	}
 	b.facts = new(room.Facts)
 	base := roomtest.Base(b.code, b.store, b.clock)
 	base.NewID, base.Facts, base.Store = b.newID, b.facts, watchedStore{b.store, b}
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: index{b: b}, Blobs: struct{ caseload.Blobs }{}}))
-	b.is(b.cases.Rebuild(b.Context(), nil), nil)
+	if !b.indexing {
+		b.is(b.cases.Rebuild(b.Context(), nil), nil)
+	}
 	b.courier = must(courier.New(courier.Config{
 		Self: b.code, Store: base.Store, Members: members, Tell: b.tell, NewID: b.newID, Clock: b.clock, Life: courier.Life{Incarnation: b.life},
 		Incarnations: func() map[code]string { return map[code]string{"SRK": b.srk.life, "BKS": b.bks.life, "OLD": "1"} },
