@@ -98,3 +98,31 @@ func Unsign(tx casework.Tx, id casework.HandoffID) error {
 	r.forget()
 	return errors.Join(err, putOut(tx, r))
 }
+
+// Record is the stored row of a handoff.
+type Record = record
+
+// EditRecord puts a handoff into a state that otherwise takes a long history to reach.
+func EditRecord(tx casework.Tx, id casework.HandoffID, edit func(*Record)) error {
+	rec, err := needRecord(tx, id)
+	edit(&rec)
+	return errors.Join(err, putRecord(tx, rec))
+}
+
+// ErrPacket is what a malformed packet answers.
+var ErrPacket = errPacket
+
+// SkimPacket reads a packet that is said to hold these documents, and keeps nothing.
+func SkimPacket(packet io.Reader, docs ...casework.Document) error {
+	list := func() ([]casework.Document, error) { return docs, nil }
+	return readPacket(packet, packetLine, new(struct{}), list, func(_ casework.Document, r io.Reader) error {
+		_, err := io.Copy(io.Discard, r)
+		return err
+	})
+}
+
+// OpenMessage opens what travels with a command.
+func (k TestKey) OpenMessage(sealed []byte) error {
+	_, err := openText(sealed, func(ledger.KeyID) hpke.PrivateKey { return k.key }, k.at, new(message))
+	return err
+}

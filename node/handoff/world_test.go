@@ -80,6 +80,10 @@ type balai struct {
 	*world
 	noScans []table.Name // that no update may list, from the next start on
 
+	configure func(*handoff.Config) // changes the next start, if not nil
+	paused    bool                  // the next start runs nothing in the background
+	sending   func()                // is called while a message is on its way, if not nil
+
 	code     casework.BalaiCode
 	sign     ed25519.PrivateKey
 	disk     *memory
@@ -398,7 +402,7 @@ type onlyLate struct{}
 // deliverLate lets late notices travel by themselves. All other messages wait until a test delivers them.
 func deliverLate(ctx context.Context, desk *handoff.Service, post *courier.Courier) {
 	ctx = context.WithValue(ctx, onlyLate{}, true)
-	for range loop.Every(ctx, 10*time.Millisecond, nil) {
+	for range loop.Every(ctx, 100*time.Millisecond, nil) {
 		if s, err := desk.Status(); err == nil && s.Late > 0 {
 			_ = post.Deliver(ctx) // fails while the node lies dead
 		}
@@ -409,6 +413,9 @@ func (b *balai) carry(ctx context.Context, to casework.BalaiCode, text []byte) e
 	there := b.balai[to]
 	late := bytes.Contains(text, []byte(`"kind":"late notice"`))
 	if !late && ctx.Value(onlyLate{}) == nil {
+		if b.sending != nil {
+			b.sending()
+		}
 		return there.post.Hear(ctx, b.code, text)
 	}
 	if !late || b.isCut() || there.isCut() {
@@ -459,7 +466,7 @@ func (b *balai) start() {
 	}
 	point := b.point
 	b.post = b.newCourier(s)
-	desk, err := handoff.Open(handoff.Config{
+	cfg := handoff.Config{
 		Base: room.Base{
 			Guard: casework.Guard{Store: s, Gate: gate{}, Trail: trail{}},
 			Balai: b.code, Zone: time.UTC, Clock: b.now, NewID: newID, Shred: b.shredded, Log: slog.New(slog.DiscardHandler),
@@ -475,7 +482,11 @@ func (b *balai) start() {
 		},
 		// With random faults, the shipped longest wait would now and then outlast a test's patience.
 		Backoff: b.waits, MaxBackoff: cmp.Or(b.waits, time.Second), KeepHouse: time.Hour, AnchorEvery: 1000 * time.Hour,
-	})
+	}
+	if b.configure != nil {
+		b.configure(&cfg)
+	}
+	desk, err := handoff.Open(cfg)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -486,8 +497,10 @@ func (b *balai) start() {
 	post := b.post
 	b.started.Store(post)
 	var running sync.WaitGroup
-	running.Go(func() { desk.Run(ctx) })
-	running.Go(func() { deliverLate(ctx, desk, post) })
+	if !b.paused {
+		running.Go(func() { desk.Run(ctx) })
+		running.Go(func() { deliverLate(ctx, desk, post) })
+	}
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait() })
 	b.t.Cleanup(b.stop)
 }
