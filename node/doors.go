@@ -47,9 +47,9 @@ type doors struct {
 	gate       *doorway.Gate
 }
 
-// add gives a room both its doors, before openDoors.
-func (d *doors) add(calls api.Calls, pages web.Section) {
-	d.calls, d.sections = append(d.calls, calls), append(d.sections, pages)
+// add is the one way to serve a feature: its REST calls, and its pages if it has any.
+func (d *doors) add(calls api.Calls, pages ...web.Section) {
+	d.calls, d.sections = append(d.calls, calls), append(d.sections, pages...)
 }
 
 // Routes are the pages that the node serves, at both ports.
@@ -58,13 +58,13 @@ func (n *Node) Routes() []web.Route { return n.doors.site.Routes() }
 // openDoors puts REST and the pages on the staff's port, and the public pages on theirs.
 func (n *Node) openDoors() error {
 	n.folder.WriteToken()
-	n.doors.calls = append(n.doors.calls, api.CertificateCalls(n.people.Certificates), api.RecoveryKeyCalls(n.backups))
 	ops := operations{n.monitor, n.backups, n.tail, auditTrail{n.folder}}
+	n.addAreas(ops)
 	rest, err := n.restDoor(ops)
 	if err != nil {
 		return fmt.Errorf("the people's port: %w", err)
 	}
-	pages, err := n.pagesDoor(ops)
+	pages, err := n.pagesDoor()
 	if err != nil {
 		return fmt.Errorf("the people's port: pages: %w", err)
 	}
@@ -78,6 +78,42 @@ func (n *Node) openDoors() error {
 	return n.people.Open(n.folder, n.once, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
 }
 
+// addAreas serves the areas that use several services, once all are open. A feature whose calls and
+// pages use only its own service is added where that service is opened.
+func (n *Node) addAreas(ops operations) {
+	forms, care, logins := n.cases.Forms(), n.cases.Care(), n.accounts.Sessions()
+	admin := console{ops, n.folder, n.member}
+	n.doors.add(api.AccountCalls(n.privacy, logins), accounts.Pages(n.cases, n.privacy, logins))
+	n.doors.add(api.PrivacyCalls(n.cases, n.privacy, ops.auditTrail), privacy.Pages(n.cases, n.privacy, n.partners))
+	n.doors.add(api.CaseCalls(n.cases, n.exchange, n.waits),
+		casefile.Pages(n.cases, forms, care, n.privacy, n.waits, n.directory, n.partners, n.letters, n.proposals, n.reports))
+	n.doors.add(api.FormCalls(forms), assessments.Pages(n.cases, forms, care, n.privacy))
+	n.doors.add(api.CounterCalls(n.counter),
+		frontdesk.Pages(n.cases, forms, n.waits, n.directory, n.partners, n.requests, n.counter, n.reports))
+	n.doors.add(api.CareCalls(n.cases, forms, care, n.letters, n.waits),
+		casecare.Pages(n.cases, forms, care, n.privacy, n.waits, n.handoffs, n.directory, n.letters, n.proposals))
+	n.doors.add(api.FamilyCalls(n.cases, care, n.requests), family.Pages(n.cases, care, n.privacy, n.partners, n.requests))
+	n.doors.add(api.DayCalls(n.waits),
+		today.Pages(n.cases, care, n.waits, n.directory, n.letters, n.reports, admin),
+		help.Pages(n.district, n.letters))
+	n.doors.add(api.WorkshopCalls(n.workshop), workshops.Pages(n.cases, care, n.directory, n.workshop))
+	n.doors.add(api.HandoffCalls(n.handoffs, n.waits),
+		referrals.Pages(n.cases, care, n.waits, n.handoffs, n.directory, n.partners, n.letters))
+	n.doors.add(api.DirectoryCalls(n.directory), centres.Pages(n.directory, n.requests))
+	n.doors.add(api.PartnerCalls(n.partners, n.district),
+		partners.Pages(n.cases, n.directory, n.partners, n.district, n.requests, n.exchange))
+	n.doors.add(api.LetterCalls(n.letters, n.proposals),
+		letters.Pages(n.cases, care, n.privacy, n.waits, n.handoffs, n.partners, n.letters, n.proposals))
+	n.doors.add(api.MemberCalls(n.member, n.member, n.member), nodeadmin.Pages(n.privacy, admin))
+	n.doors.add(api.ReportCalls(n.reports, n.exchange), reports.Pages(n.privacy, n.reports))
+	n.doors.add(api.RequestCalls(n.handoffs, n.directory, n.partners, n.district, n.reports, n.requests, n.waits),
+		requests.Pages(n.cases, n.waits, n.handoffs, n.directory, n.partners, n.district, n.requests, n.reports))
+	n.doors.add(api.ImportCalls(n.exchange), imports.Pages(n.cases, n.privacy, n.exchange))
+	n.doors.add(api.TrainingCalls(n.training))
+	n.doors.add(api.CertificateCalls(n.people.Certificates))
+	n.doors.add(api.RecoveryKeyCalls(n.backups))
+}
+
 // operations is what both doors offer to whoever runs the node.
 type operations struct {
 	*monitor.Monitor
@@ -89,63 +125,20 @@ type operations struct {
 func (n *Node) restDoor(ops operations) (*api.API, error) {
 	f := n.folder
 	return api.New(api.Config{
-		Cases:     n.cases,
-		Forms:     n.cases.Forms(),
-		Counter:   n.counter,
-		Care:      n.cases.Care(),
-		Rooms:     n.doors.calls,
-		Handoffs:  n.handoffs,
-		Workshop:  n.workshop,
-		Directory: n.directory,
-		Partners:  n.partners,
-		District:  n.district,
-		Access:    auth{n.accounts, f, n.monitor.Meter, n.people},
-		People:    n.privacy,
-		Logins:    n.accounts.Sessions(),
-		Privacy:   n.privacy,
-		Letters:   n.letters,
-		Reports:   n.reports,
-		Requests:  n.requests,
-		Imports:   n.exchange,
-		Proposals: n.proposals,
-		Ledger:    n.member,
-		Members:   n.member,
-		Own:       n.member,
-		Node:      ops,
-		Trail:     ops.auditTrail,
-		Waits:     n.waits,
-		Training:  n.training,
-		Replays:   n.once,
-		Metrics:   n.monitor.Meter.Handler(n.monitor.Reading),
-		Version:   f.Config.Version,
-		Log:       f.Log,
-		Clock:     f.Clock,
+		Rooms:   n.doors.calls,
+		Access:  auth{n.accounts, f, n.monitor.Meter, n.people},
+		Imports: n.exchange,
+		Node:    ops,
+		Replays: n.once,
+		Metrics: n.monitor.Meter.Handler(n.monitor.Reading),
+		Version: f.Config.Version,
+		Log:     f.Log,
+		Clock:   f.Clock,
 	})
 }
 
-func (n *Node) pagesDoor(ops operations) (*web.Site, error) {
+func (n *Node) pagesDoor() (*web.Site, error) {
 	f := n.folder
-	console := console{ops, f, n.member}
-	n.doors.sections = append(n.doors.sections,
-		accounts.Pages(n.cases, n.privacy, n.accounts.Sessions()),
-		nodeadmin.Pages(n.privacy, console),
-		privacy.Pages(n.cases, n.privacy, n.partners),
-		casefile.Pages(n.cases, n.cases.Forms(), n.cases.Care(), n.privacy, n.waits, n.directory, n.partners, n.letters, n.proposals, n.reports),
-		family.Pages(n.cases, n.cases.Care(), n.privacy, n.partners, n.requests),
-		casecare.Pages(n.cases, n.cases.Forms(), n.cases.Care(), n.privacy, n.waits, n.handoffs, n.directory, n.letters, n.proposals),
-		assessments.Pages(n.cases, n.cases.Forms(), n.cases.Care(), n.privacy),
-		frontdesk.Pages(n.cases, n.cases.Forms(), n.waits, n.directory, n.partners, n.requests, n.counter, n.reports),
-		referrals.Pages(n.cases, n.cases.Care(), n.waits, n.handoffs, n.directory, n.partners, n.letters),
-		centres.Pages(n.directory, n.requests),
-		partners.Pages(n.cases, n.directory, n.partners, n.district, n.requests, n.exchange),
-		requests.Pages(n.cases, n.waits, n.handoffs, n.directory, n.partners, n.district, n.requests, n.reports),
-		letters.Pages(n.cases, n.cases.Care(), n.privacy, n.waits, n.handoffs, n.partners, n.letters, n.proposals),
-		reports.Pages(n.privacy, n.reports),
-		imports.Pages(n.cases, n.privacy, n.exchange),
-		workshops.Pages(n.cases, n.cases.Care(), n.directory, n.workshop),
-		today.Pages(n.cases, n.cases.Care(), n.waits, n.directory, n.letters, n.reports, console),
-		help.Pages(n.district, n.letters),
-	)
 	return web.New(web.Config{
 		Sessions:    n.pageSessions(),
 		Training:    n.training,

@@ -111,6 +111,6 @@ func (n *Node) openReleases() error {
 		Hurry:   cfg.Profile == replication.LAN,
 		Log:     n.folder.Log,
 	})
-	n.doors.calls = append(n.doors.calls, api.ReleaseCalls(n.releases))
+	n.doors.add(api.ReleaseCalls(n.releases))
 	return nil
 }

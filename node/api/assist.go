@@ -8,8 +8,8 @@ import (
 	"serasi/node/training"
 )
 
-func (a *API) assistRoutes() {
-	r, assistance, letters := a.chapter("professions"), a.cfg.Cases.Assistance(), a.cfg.Letters
+func (a careCalls) assistRoutes() {
+	r, assistance, letters := a.chapter("professions"), a.cases.Assistance(), a.letters
 	r.get("/assisted", "listAssisted", access.Assist).does("The people whom the caller helps, with the caller's tasks",
 		passActor(assistance.People))
 	r.get("/assisted.csv", "listAssistedCSV", access.Assist, streams).does("The same as a table, without names",
@@ -59,8 +59,18 @@ func (a *API) assistRoutes() {
 		}))
 }
 
-func (a *API) trainingRoutes() {
-	r, mode := a.chapter("training"), a.cfg.Training
+// TrainingCalls returns the calls about the training mode.
+func TrainingCalls(training *training.Mode) Calls {
+	return func(a *API) { trainingCalls{a, training}.trainingRoutes() }
+}
+
+type trainingCalls struct {
+	*API
+	training *training.Mode
+}
+
+func (a trainingCalls) trainingRoutes() {
+	r, mode := a.chapter("training"), a.training
 	r.get("/training", "getTraining", casework.ReadStatus).does("Whether staff can practise on invented people",
 		noInput(func(c call) (trainingSetting, error) {
 			s, err := mode.Setting(c, c.by)

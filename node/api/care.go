@@ -3,14 +3,43 @@ package api
 import (
 	"cmp"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/letter"
+	"serasi/node/waits"
 )
 
 type planRecord = care.Record[care.Plan]
 
-func (a *API) careRoutes() {
-	r, records := a.chapter("plan and services"), a.cfg.Care
+// CareCalls returns the calls about plans, services, tasks, beds and the assisting professions.
+func CareCalls(
+	cases *caseload.Cases,
+	forms *caseload.Forms,
+	care *caseload.Care,
+	letters *letter.Service,
+	waits *waits.Index,
+) Calls {
+	return func(a *API) {
+		calls := careCalls{a, cases, forms, care, letters, waits}
+		calls.careRoutes()
+		calls.taskRoutes()
+		calls.assistRoutes()
+		calls.stayRoutes()
+	}
+}
+
+type careCalls struct {
+	*API
+	cases   *caseload.Cases
+	forms   *caseload.Forms
+	care    *caseload.Care
+	letters *letter.Service
+	waits   *waits.Index
+}
+
+func (a careCalls) careRoutes() {
+	r, records := a.chapter("plan and services"), a.care
 	sheets := records.Kept()
 	recordRoutes(r, sheets.Conferences, "conferences", "Conference", casework.WriteCase, "a case conference (pembahasan kasus)")
 	recordRoutes(r, sheets.Services, "services", "Service", casework.AddToCase,
@@ -72,8 +101,8 @@ func recordRoutes[T care.Checked](r chapter, sheet care.Sheet[T], path, name str
 func recordETag[T any]() option { return etag(func(r care.Record[T]) uint64 { return r.Version }) }
 
 // carePart answers with one part of the care of a case.
-func (a *API) carePart(part string) handler {
-	return noInput(func(c call) (care.File, error) { return a.cfg.Care.File(c, c.by, c.caseID(), part) })
+func (a careCalls) carePart(part string) handler {
+	return noInput(func(c call) (care.File, error) { return a.care.File(c, c.by, c.caseID(), part) })
 }
 
 func caseVersion(f care.File) uint64 { return f.Case.Version }

@@ -5,12 +5,31 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/exchange"
+	"serasi/node/waits"
 )
 
 var caseETag = etag(func(c casework.Case) uint64 { return c.Version })
 
-func (a *API) caseRoutes() {
-	r, cases := a.chapter("cases"), a.cfg.Cases
+// CaseCalls returns the calls about cases, their documents and danger.
+func CaseCalls(cases *caseload.Cases, imports *exchange.Service, waits *waits.Index) Calls {
+	return func(a *API) {
+		calls := caseCalls{a, cases, imports, waits}
+		calls.caseRoutes()
+		calls.paperRoutes()
+		calls.dangerRoutes()
+	}
+}
+
+type caseCalls struct {
+	*API
+	cases   *caseload.Cases
+	imports *exchange.Service
+	waits   *waits.Index
+}
+
+func (a caseCalls) caseRoutes() {
+	r, cases := a.chapter("cases"), a.cases
 	openedETag := etag(func(o openedCase) uint64 { return o.Case.Version })
 	openedURL := location(func(o openedCase) string { return "/cases/" + string(o.Case.ID) })
 	overviewETag := etag(func(o caseload.Overview) uint64 { return o.Case.Version })
@@ -96,27 +115,27 @@ func (a *API) caseRoutes() {
 		}))
 }
 
-func (a *API) openCase(c call, b intakeInput) (o openedCase, err error) {
-	if o.Case, o.Person, o.Warnings, err = a.cfg.Cases.Open(c, c.by, into[casework.Intake](b)); err != nil {
+func (a caseCalls) openCase(c call, b intakeInput) (o openedCase, err error) {
+	if o.Case, o.Person, o.Warnings, err = a.cases.Open(c, c.by, into[casework.Intake](b)); err != nil {
 		return o, err
 	}
 	o.Warnings = orEmpty(o.Warnings)
 	if o.Case.Lead != c.by.User {
-		if o.Told, err = a.cfg.Waits.Told(c, c.by, o.Case.ID); err != nil { // the case is open all the same
+		if o.Told, err = a.waits.Told(c, c.by, o.Case.ID); err != nil { // the case is open all the same
 			a.cfg.Log.Error("it is not known who was told of a new case", "err", err)
 		}
 	}
 	return o, nil
 }
 
-func (a *API) findCases(c call, f Filters, q casework.Query) (casework.Page[casework.Card], error) {
+func (a caseCalls) findCases(c call, f Filters, q casework.Query) (casework.Page[casework.Card], error) {
 	q.Stage, q.Lead = casework.Stage(f.Stage), casework.UserID(f.Lead)
 	if f.State != "" {
 		if err := q.State.UnmarshalText([]byte(f.State)); err != nil {
 			return casework.Page[casework.Card]{}, err
 		}
 	}
-	return a.cfg.Cases.List(c, c.by, q)
+	return a.cases.List(c, c.by, q)
 }
 
 // claimInput is what a caller may write of a claim. The node adds who made it and when.

@@ -8,8 +8,24 @@ import (
 	asking "serasi/node/request"
 )
 
-func (a *API) circleRoutes() {
-	r, cases := a.chapter("care"), a.cfg.Cases
+// FamilyCalls returns the calls about the people around a person.
+func FamilyCalls(cases *caseload.Cases, care *caseload.Care, requests *asking.Service) Calls {
+	return func(a *API) {
+		calls := familyCalls{a, cases, care, requests}
+		calls.circleRoutes()
+		calls.familyRoutes()
+	}
+}
+
+type familyCalls struct {
+	*API
+	cases    *caseload.Cases
+	care     *caseload.Care
+	requests *asking.Service
+}
+
+func (a familyCalls) circleRoutes() {
+	r, cases := a.chapter("care"), a.cases
 	row := func(c call) care.ID { return care.ID(c.param("row")) }
 	version := etag(func(x caseload.Around) uint64 { return x.Version })
 	r.get("/cases/{id}/people", "getCircle", casework.ReadCase).does("The people around the person, and what each may hear",
@@ -25,5 +41,5 @@ func (a *API) circleRoutes() {
 		}))
 	r.post("/cases/{id}/people/{row}/code", "giveCodeToSomeone", access.AnswerRequests, created, shownOnce).does(
 		"Make a code for one who may hear, in place of any earlier one",
-		noInput(func(c call) (asking.IssuedCode, error) { return a.cfg.Requests.GiveCodeTo(c, c.by, c.caseID(), row(c)) }))
+		noInput(func(c call) (asking.IssuedCode, error) { return a.requests.GiveCodeTo(c, c.by, c.caseID(), row(c)) }))
 }

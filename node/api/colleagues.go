@@ -10,8 +10,8 @@ import (
 
 type medicineRecord = care.Record[care.Medicine]
 
-func (a *API) medicineRoutes() {
-	r, medicines, at := a.chapter("professions"), a.cfg.Cases.Medicines(), "/cases/{id}/medicines"
+func (a careCalls) medicineRoutes() {
+	r, medicines, at := a.chapter("professions"), a.cases.Medicines(), "/cases/{id}/medicines"
 	step := etag(func(m medicineRecord) uint64 { return m.Data.Step })
 	r.get(at, "getMedicines", access.Assist, or(casework.ReadCase)).does("The medicines that you may know of, and the doses of a day",
 		withParams(func(c call, q chartQuery) (caseload.MedicineChart, error) {
@@ -40,8 +40,8 @@ func (a *API) medicineRoutes() {
 		passIDBody(medicines.WriteDose))
 }
 
-func (a *API) ownPartRoutes() {
-	r, assistance, sheets := a.chapter("professions"), a.cfg.Cases.Assistance(), a.cfg.Forms
+func (a careCalls) ownPartRoutes() {
+	r, assistance, sheets := a.chapter("professions"), a.cases.Assistance(), a.forms
 	request := func(c call) forms.RequestID { return forms.RequestID(c.row()) }
 	r.post("/assisted/{id}/sessions", "recordSession", access.Assist).does("Record a service from its goal, once a day unless you say again",
 		passIDBody(assistance.RecordSession))

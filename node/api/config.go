@@ -5,56 +5,21 @@ import (
 	"net/http"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/counter"
-	"serasi/node/directory"
-	"serasi/node/district"
 	"serasi/node/exchange"
-	"serasi/node/letter"
 	"serasi/node/once"
-	"serasi/node/partner"
-	"serasi/node/programme"
-	"serasi/node/report"
-	asking "serasi/node/request"
-	"serasi/node/training"
-	"serasi/node/waits"
-	"serasi/node/workshop"
 )
 
-// Config is what an API needs. All but Rooms, Log, Clock and MaxBody is required.
+// Config is what the REST server needs. A feature gets its services from the node, not from here.
+// All but Rooms, Log, Clock and MaxBody is required.
 type Config struct {
-	Cases     *caseload.Cases
-	Forms     *caseload.Forms
-	Counter   *counter.Service
-	Care      *caseload.Care
-	Workshop  *workshop.Service
-	Handoffs  referral.Service
-	Directory *directory.Directory
-	Partners  *partner.Register
-	District  *district.Register
-	Letters   *letter.Service
-	Reports   *report.Service
-	Requests  *asking.Service
-	Imports   *exchange.Service
-	Proposals *programme.Service
-	Access    Access
-	People    *access.Privacy
-	Logins    *access.Sessions
-	Privacy   *access.Privacy
-	Ledger    Ledger
-	Members   Members
-	Own       Own
-	Node      Node
-	Trail     Trail
-	Waits     *waits.Index
-	Training  *training.Mode
-	Replays   *once.Book   // remembers the writes that name an Idempotency-Key
-	Metrics   http.Handler // Prometheus text
+	Rooms []Calls // the calls of the features
 
-	Rooms []Calls // of the rooms that are not named above
+	Access  Access
+	Node    Node
+	Imports *exchange.Service // lists as CSV
+	Replays *once.Book        // remembers the writes that name an Idempotency-Key
+	Metrics http.Handler      // Prometheus text
 
 	Version string           // of the program, for the OpenAPI document
 	Log     *slog.Logger     // nil: discard
@@ -70,16 +35,13 @@ const defaultMaxBody = 1 << 20
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return casework.Lacking("api", map[string]bool{
-		"Counter": c.Counter == nil,
-		"Cases":   c.Cases == nil, "Forms": c.Forms == nil, "Care": c.Care == nil, "Workshop": c.Workshop == nil,
-		"Handoffs":  c.Handoffs == nil,
-		"Directory": c.Directory == nil, "Partners": c.Partners == nil, "District": c.District == nil, "Letters": c.Letters == nil,
-		"Imports": c.Imports == nil, "Access": c.Access == nil, "People": c.People == nil, "Logins": c.Logins == nil,
-		"Proposals": c.Proposals == nil,
-		"Privacy":   c.Privacy == nil, "Ledger": c.Ledger == nil, "Members": c.Members == nil, "Own": c.Own == nil,
-		"Requests": c.Requests == nil,
-		"Node":     c.Node == nil, "Trail": c.Trail == nil, "Waits": c.Waits == nil, "Replays": c.Replays == nil,
-		"Metrics": c.Metrics == nil, "Reports": c.Reports == nil, "Version": c.Version == "", "MaxBody": c.MaxBody < 0,
+		"Access":  c.Access == nil,
+		"Node":    c.Node == nil,
+		"Imports": c.Imports == nil,
+		"Replays": c.Replays == nil,
+		"Metrics": c.Metrics == nil,
+		"Version": c.Version == "",
+		"MaxBody": c.MaxBody < 0,
 	})
 }
 

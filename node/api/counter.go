@@ -8,8 +8,18 @@ import (
 
 var ticketSchema = matching(counter.TicketPattern, "a day and a number, such as 2026-11-23-A014")
 
-func (a *API) counterRoutes() {
-	r, desks := a.chapter("counter"), a.cfg.Counter
+// CounterCalls returns the calls about the counter.
+func CounterCalls(counter *counter.Service) Calls {
+	return func(a *API) { counterCalls{a, counter}.counterRoutes() }
+}
+
+type counterCalls struct {
+	*API
+	counter *counter.Service
+}
+
+func (a counterCalls) counterRoutes() {
+	r, desks := a.chapter("counter"), a.counter
 	desksETag := etag(func(l counter.DeskList) uint64 { return l.Version })
 	r.get("/counter/desks", "listDesks", casework.SetUp, or(access.ServeCounter), desksETag).does("The desks and their service standards", passActor(desks.Desks))
 	r.post("/counter/desks", "setDesk", casework.SetUp, ifMatch, desksETag).does("Add a desk, or replace the one with its letter",

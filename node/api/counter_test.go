@@ -20,7 +20,7 @@ func (w *world) newCounter() *counter.Service {
 			Shred: func(context.Context, ...string) error { return nil },
 		},
 		Cases:    w.cases,
-		Requests: w.conf.Requests,
+		Requests: w.requests,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -6,8 +6,8 @@ import (
 	"serasi/node/casework"
 )
 
-func (a *API) dangerRoutes() {
-	r, cases := a.chapter("danger and incidents"), a.cfg.Cases
+func (a caseCalls) dangerRoutes() {
+	r, cases := a.chapter("danger and incidents"), a.cases
 	r.get("/cases/{id}/danger", "getDanger", casework.ReadCase, or(access.Assist), or(casework.Entrust)).does(
 		"The mark of danger on the person, who knows of it, and the safety plan; also for the team and whoever is on duty",
 		noInput(func(c call) (caseload.DangerView, error) { return cases.Danger(c, c.by, c.caseID(), c.lang) }))

@@ -5,13 +5,23 @@ import (
 	"serasi/node/waits"
 )
 
-func (a *API) dayRoutes() {
+// DayCalls returns the calls about a user's task list.
+func DayCalls(waits *waits.Index) Calls {
+	return func(a *API) { dayCalls{a, waits}.dayRoutes() }
+}
+
+type dayCalls struct {
+	*API
+	waits *waits.Index
+}
+
+func (a dayCalls) dayRoutes() {
 	r := a.chapter("cases")
 	r.get("/day", "getDay", noRight).does("Your first page: what waits in sections, the schedule of today, and news",
-		passActor(a.cfg.Waits.Day))
+		passActor(a.waits.Day))
 	r.get("/worklist", "getWorklist", casework.Find).does("Open cases, the most urgent first, and how many each filter shows",
 		withParams(func(c call, q worklistQuery) (waits.Worklist, error) {
-			return a.cfg.Waits.Worklist(c, c.by, into[waits.WorklistQuery](q))
+			return a.waits.Worklist(c, c.by, into[waits.WorklistQuery](q))
 		}))
 }
 

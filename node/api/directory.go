@@ -5,8 +5,22 @@ import (
 	"serasi/node/directory"
 )
 
-func (a *API) directoryRoutes() {
-	r, dir := a.chapter("directory"), a.cfg.Directory
+// DirectoryCalls returns the calls about the directory of balai.
+func DirectoryCalls(directory *directory.Directory) Calls {
+	return func(a *API) {
+		calls := directoryCalls{a, directory}
+		calls.directoryRoutes()
+		calls.siteCheckRoutes()
+	}
+}
+
+type directoryCalls struct {
+	*API
+	directory *directory.Directory
+}
+
+func (a directoryCalls) directoryRoutes() {
+	r, dir := a.chapter("directory"), a.directory
 	profileETag := etag(func(p directory.Profile) uint64 { return p.Version })
 	r.get("/directory", "directory", casework.ReadStatus).does("All balai, with what they say of themselves; places are as of placesAt",
 		withParams(a.listBalai))
@@ -32,8 +46,8 @@ func (a *API) directoryRoutes() {
 		}))
 }
 
-func (a *API) listBalai(c call, q directoryQuery) (list []listedBalai, err error) {
-	all, err := a.cfg.Directory.All(c, c.by)
+func (a directoryCalls) listBalai(c call, q directoryQuery) (list []listedBalai, err error) {
+	all, err := a.directory.All(c, c.by)
 	for _, b := range all {
 		if !b.Called(q.Q) {
 			continue

@@ -8,8 +8,18 @@ import (
 	"serasi/node/casework/forms"
 )
 
-func (a *API) formRoutes() {
-	r, library := a.chapter("forms"), a.cfg.Forms
+// FormCalls returns the calls about forms and assessments.
+func FormCalls(forms *caseload.Forms) Calls {
+	return func(a *API) { formCalls{a, forms}.formRoutes() }
+}
+
+type formCalls struct {
+	*API
+	forms *caseload.Forms
+}
+
+func (a formCalls) formRoutes() {
+	r, library := a.chapter("forms"), a.forms
 	sheetID := func(c call) forms.SheetID { return forms.SheetID(c.param("sheet")) }
 	answerETag := etag(func(f forms.Answer) uint64 { return f.Version })
 	r.get("/forms", "listForms", casework.ReadStatus).does("Every form this node knows, with all its versions and questions",

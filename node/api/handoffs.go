@@ -6,10 +6,26 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/waits"
 )
 
-func (a *API) handoffRoutes() {
-	r, handoffs := a.chapter("handoffs"), a.cfg.Handoffs
+// HandoffCalls returns the calls about handoffs.
+func HandoffCalls(handoffs referral.Service, waits *waits.Index) Calls {
+	return func(a *API) {
+		calls := handoffCalls{a, handoffs, waits}
+		calls.handoffRoutes()
+		calls.preparedRoutes()
+	}
+}
+
+type handoffCalls struct {
+	*API
+	handoffs referral.Service
+	waits    *waits.Index
+}
+
+func (a handoffCalls) handoffRoutes() {
+	r, handoffs := a.chapter("handoffs"), a.handoffs
 	handoffURL := location(func(h referral.Handoff) string { return "/handoffs/" + string(h.ID) })
 	r.post("/cases/{id}/transfers", "offerTransfer", casework.Offer, accepted, handoffURL).does(
 		"Offer a case to another balai; 202, it waits in the outbox", a.offerOne(referral.Transfer))
@@ -52,7 +68,7 @@ func (a *API) handoffRoutes() {
 		}))
 	r.get("/handoffs/{id}/carers", "listCarers", casework.PrepareAnswer).does(
 		"Who here could look after the person, the best first; worker of accept and receive takes one",
-		passID(a.cfg.Waits.Carers))
+		passID(a.waits.Carers))
 	r.get("/cases/{id}/custody", "custody", casework.ReadCase, or(casework.FollowUp)).does("Which balai is responsible; strong asks a majority",
 		withParams(func(c call, q custodyQuery) (referral.Custody, error) {
 			return handoffs.Custody(c, c.by, c.caseID(), q.Consistency == "strong")
@@ -72,11 +88,11 @@ func (a *API) handoffRoutes() {
 		}))
 }
 
-func (a *API) offerOne(kind referral.HandoffKind) handler {
+func (a handoffCalls) offerOne(kind referral.HandoffKind) handler {
 	return withBody(func(c call, b Terms) (referral.Handoff, error) {
 		offer := offerOf(b)
 		offer.Kind, offer.Cases = kind, []casework.CaseID{c.caseID()}
-		made, err := a.cfg.Handoffs.Offer(c, c.by, offer)
+		made, err := a.handoffs.Offer(c, c.by, offer)
 		if err != nil {
 			return referral.Handoff{}, err
 		}
@@ -92,13 +108,13 @@ func offerOf(terms any) referral.NewOffer {
 	return offer
 }
 
-func (a *API) listHandoffs(c call, q handoffsQuery) (page casework.Page[referral.Handoff], err error) {
+func (a handoffCalls) listHandoffs(c call, q handoffsQuery) (page casework.Page[referral.Handoff], err error) {
 	query := into[referral.HandoffQuery](q.HandoffFilters)
 	query.Late, query.Cursor, query.Limit = q.Late != "", q.Cursor, q.Limit
 	if query.Within, err = daysOf(q.Days); err != nil {
 		return page, err
 	}
-	return a.cfg.Handoffs.List(c, c.by, query)
+	return a.handoffs.List(c, c.by, query)
 }
 
 // Terms are the content of an offer: the letter (form F7), the legal basis and the deadlines.

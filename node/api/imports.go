@@ -16,8 +16,18 @@ import (
 // importWait is how long getImport waits for work under way to end.
 const importWait = 2 * time.Second
 
-func (a *API) importRoutes() {
-	r, imports := a.chapter("imports"), a.cfg.Imports
+// ImportCalls returns the calls about importing tables.
+func ImportCalls(imports *exchange.Service) Calls {
+	return func(a *API) { importCalls{a, imports}.importRoutes() }
+}
+
+type importCalls struct {
+	*API
+	imports *exchange.Service
+}
+
+func (a importCalls) importRoutes() {
+	r, imports := a.chapter("imports"), a.imports
 	importETag := etag(func(u exchange.Upload) uint64 { return u.Version })
 	tableForm := form(map[string]*huma.Schema{
 		"kind": {Type: huma.TypeString, Description: "people (if left out), partners, staff, houses, plans, documents or programmes"},
@@ -60,7 +70,7 @@ func (a *API) importRoutes() {
 		noInput(func(c call) (noContent, error) { return done(imports.Discard(c, c.by, c.importID(), c.version)) }))
 }
 
-func (a *API) uploadTable(c call) (u exchange.Upload, err error) {
+func (a importCalls) uploadTable(c call) (u exchange.Upload, err error) {
 	boundary, ok := formBoundary(c.media)
 	if !ok {
 		return u, httpProblem(http.StatusUnsupportedMediaType, "send the table as "+multipartType)
@@ -81,7 +91,7 @@ func (a *API) uploadTable(c call) (u exchange.Upload, err error) {
 	case part.FormName() != "file":
 		return u, fault("body."+plainLocation(part.FormName()), "unexpected property; the form has file")
 	}
-	u, err = a.cfg.Imports.Upload(c, c.by, string(kind), part.FileName(), &lastPart{from: sum.file("file", part), rest: parts})
+	u, err = a.imports.Upload(c, c.by, string(kind), part.FileName(), &lastPart{from: sum.file("file", part), rest: parts})
 	c.digest = sum.end()
 	return u, err
 }

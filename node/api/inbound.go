@@ -8,8 +8,8 @@ import (
 )
 
 // inboundRoutes are the calls of staff about what partners send. Partners come in at the public port.
-func (a *API) inboundRoutes() {
-	r, register := a.chapter("partners"), a.cfg.District
+func (a partnerCalls) inboundRoutes() {
+	r, register := a.chapter("partners"), a.district
 	url := location(func(in district.InboundReferral) string { return "/inbound/" + string(in.ID) })
 	r.get("/inbound", "listInbound", access.AnswerRequests).does("What partners sent: first what the balai owes them, by its date",
 		withParams(func(c call, q inboundQuery) (district.InboundReferrals, error) {

@@ -23,7 +23,7 @@ func (w *world) newDistrict() *district.Register {
 		},
 		Accounts: w.accounts.Accounts,
 		Cases:    w.cases,
-		Partners: w.conf.Partners,
+		Partners: w.partners,
 	})
 	if err != nil {
 		w.t.Fatal(err)

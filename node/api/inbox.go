@@ -6,11 +6,11 @@ import (
 	"serasi/node/inbox"
 )
 
-func (a *API) inboxRoutes() {
+func (a requestCalls) inboxRoutes() {
 	r := a.chapter("cases")
 	rooms := inbox.Rooms{
-		Requests: a.cfg.Requests, District: a.cfg.District, Reports: a.cfg.Reports, Directory: a.cfg.Directory,
-		Partners: a.cfg.Partners, Handoffs: a.cfg.Handoffs, Waits: a.cfg.Waits,
+		Requests: a.requests, District: a.district, Reports: a.reports, Directory: a.directory,
+		Partners: a.partners, Handoffs: a.handoffs, Waits: a.waits,
 	}
 	list := func(box string) func(call, inboxQuery) (inbox.Items, error) {
 		return func(c call, in inboxQuery) (inbox.Items, error) {

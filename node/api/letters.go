@@ -5,10 +5,26 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/letter"
+	"serasi/node/programme"
 )
 
-func (a *API) letterRoutes() {
-	r, letters := a.chapter("letters"), a.cfg.Letters
+// LetterCalls returns the calls about letters and proposals.
+func LetterCalls(letters *letter.Service, proposals *programme.Service) Calls {
+	return func(a *API) {
+		calls := letterCalls{a, letters, proposals}
+		calls.letterRoutes()
+		calls.proposalRoutes()
+	}
+}
+
+type letterCalls struct {
+	*API
+	letters   *letter.Service
+	proposals *programme.Service
+}
+
+func (a letterCalls) letterRoutes() {
+	r, letters := a.chapter("letters"), a.letters
 	letterETag := etag(func(v letter.View) uint64 { return v.Letter.Version })
 	letterURL := location(func(v letter.View) string { return "/letters/" + string(v.Letter.ID) })
 	r.post("/letters", "beginLetter", casework.PrepareOffer, or(casework.PrepareAnswer), created, letterETag, letterURL).does(
@@ -78,8 +94,8 @@ func (a *API) letterRoutes() {
 		}))
 }
 
-func (a *API) letterFile(c call) (download, error) {
-	v, err := a.cfg.Letters.Print(c, c.by, c.letterID())
+func (a letterCalls) letterFile(c call) (download, error) {
+	v, err := a.letters.Print(c, c.by, c.letterID())
 	if err != nil {
 		return download{}, err
 	}
@@ -89,16 +105,16 @@ func (a *API) letterFile(c call) (download, error) {
 	return attachment("text/plain; charset=utf-8", "surat-"+v.Letter.Code+".txt", writeBytes(v.Letter.File())), nil
 }
 
-func (a *API) letterBraille(c call) (download, error) {
-	v, err := a.cfg.Letters.Print(c, c.by, c.letterID())
+func (a letterCalls) letterBraille(c call) (download, error) {
+	v, err := a.letters.Print(c, c.by, c.letterID())
 	if err != nil {
 		return download{}, err
 	}
 	return attachment("application/octet-stream", "surat.brf", writeBytes([]byte(v.Letter.Braille()))), nil
 }
 
-func (a *API) letterText(c call, q letterTextQuery) (download, error) {
-	v, err := a.cfg.Letters.Print(c, c.by, c.letterID())
+func (a letterCalls) letterText(c call, q letterTextQuery) (download, error) {
+	v, err := a.letters.Print(c, c.by, c.letterID())
 	if err != nil {
 		return download{}, err
 	}

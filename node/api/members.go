@@ -8,8 +8,20 @@ import (
 	"serasi/node/membership"
 )
 
-func (a *API) memberRoutes() {
-	r, members, own := a.chapter("members"), a.cfg.Members, a.cfg.Own
+// MemberCalls returns the calls about the members and the ledger.
+func MemberCalls(ledger Ledger, members Members, own Own) Calls {
+	return func(a *API) { memberCalls{a, ledger, members, own}.memberRoutes() }
+}
+
+type memberCalls struct {
+	*API
+	ledger  Ledger
+	members Members
+	own     Own
+}
+
+func (a memberCalls) memberRoutes() {
+	r, members, own := a.chapter("members"), a.members, a.own
 	r.get("/members", "listMembers", casework.ReadStatus, folderToken, checkedHere).does("The balai of the federation",
 		noInput(func(c call) ([]membership.Member, error) { return members.List(c) }))
 	r.post("/invitations", "invite", casework.ManageNode, created, shownOnce, checkedHere).does(
@@ -79,7 +91,7 @@ func (a *API) memberRoutes() {
 	r.get("/ledger/events", "ledgerEvents", casework.ReadStatus, checkedHere, header("Link", nextEventsLink)).does(
 		"The history all balai share, oldest first: ids, balai and digests",
 		withParams(func(c call, q eventsQuery) (events, error) {
-			list, err := a.cfg.Ledger.Events(c, q.From, q.Limit)
+			list, err := a.ledger.Events(c, q.From, q.Limit)
 			if len(list) != q.Limit {
 				return events{Items: list}, err
 			}
@@ -92,7 +104,7 @@ func (a *API) memberRoutes() {
 			return own.ConfirmTime(c, c.by, b.Now)
 		}))
 	r.get("/ledger/head", "ledgerHead", casework.ReadStatus, checkedHere).does("How far this node has followed the ledger",
-		noInput(func(c call) (membership.Head, error) { return a.cfg.Ledger.Head(c) }))
+		noInput(func(c call) (membership.Head, error) { return a.ledger.Head(c) }))
 }
 
 func nextEventsLink(c call, e events) string {

@@ -5,8 +5,8 @@ import (
 	"serasi/node/report"
 )
 
-func (a *API) officeRoutes() {
-	r, office := a.chapter("office"), a.cfg.Reports
+func (a reportCalls) officeRoutes() {
+	r, office := a.chapter("office"), a.reports
 	staffETag := etag(func(s report.Staff) uint64 { return s.Version })
 	staffURL := location(func(s report.Staff) string { return "/staff/" + s.ID })
 	r.get("/staff", "listStaff", casework.ReadReport).does("Who works at this balai, with their certificates",

@@ -7,9 +7,9 @@ import (
 	"serasi/node/outreach"
 )
 
-func (a *API) familyRoutes() {
-	r, cases := a.chapter("care"), a.cfg.Cases
-	recordRoutes(r, a.cfg.Care.Kept().Members, "members", "HouseholdMember", casework.AddToCase, "a member of the household or community")
+func (a familyCalls) familyRoutes() {
+	r, cases := a.chapter("care"), a.cases
+	recordRoutes(r, a.care.Kept().Members, "members", "HouseholdMember", casework.AddToCase, "a member of the household or community")
 	r.get("/cases/{id}/household/doubts", "listHouseholdDoubts", casework.ReadCase).does("Members who seem to be there twice, or a second head",
 		noInput(func(c call) (casework.Page[caseload.MemberDoubt], error) {
 			return onePage(cases.HouseholdDoubts(c, c.by, c.caseID()))

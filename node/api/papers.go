@@ -13,8 +13,8 @@ import (
 	"serasi/node/casework"
 )
 
-func (a *API) paperRoutes() {
-	r, cases := a.chapter("papers"), a.cfg.Cases
+func (a caseCalls) paperRoutes() {
+	r, cases := a.chapter("papers"), a.cases
 	r.post("/cases/{id}/notes", "addNote", casework.AddToCase, created).does("Add a note; while the case is on its way, an addendum",
 		withBody(func(c call, b noteInput) (casework.Note, error) {
 			return cases.AddNote(c, c.by, c.caseID(), into[casework.Note](b))
@@ -53,13 +53,13 @@ func (a *API) paperRoutes() {
 	r.post("/cases/{id}/archive", "archiveCase", casework.Export, or(casework.KeepPrivacy), readOnly, streams).does(
 		"A case as a ZIP that is readable without this program; an export, recorded as one",
 		withBody(func(c call, b archiveInBody) (download, error) {
-			f, err := a.cfg.Imports.Archive(c, c.by, c.caseID(), b.Kind)
+			f, err := a.imports.Archive(c, c.by, c.caseID(), b.Kind)
 			h := http.Header{"Content-Type": {f.Media}, "Content-Disposition": {disposition(f.Name)}}
 			return download{h, f.Write}, err
 		}))
 }
 
-func (a *API) addDocument(c call) (doc casework.Document, err error) {
+func (a caseCalls) addDocument(c call) (doc casework.Document, err error) {
 	boundary, ok := formBoundary(c.media)
 	if !ok {
 		return doc, httpProblem(http.StatusUnsupportedMediaType, "send the document as "+multipartType)
@@ -69,13 +69,13 @@ func (a *API) addDocument(c call) (doc casework.Document, err error) {
 	if err != nil {
 		return doc, err
 	}
-	doc, err = a.cfg.Cases.AddDocument(c, c.by, c.caseID(), u.doc, file)
+	doc, err = a.cases.AddDocument(c, c.by, c.caseID(), u.doc, file)
 	c.digest = u.sum.end()
 	return doc, err
 }
 
-func (a *API) getDocument(c call) (download, error) {
-	return documentDownload(a.cfg.Cases.OpenDocument(c, c.by, c.caseID(), casework.DocumentID(c.param("document"))))
+func (a caseCalls) getDocument(c call) (download, error) {
+	return documentDownload(a.cases.OpenDocument(c, c.by, c.caseID(), casework.DocumentID(c.param("document"))))
 }
 
 func documentDownload(doc casework.Document, content io.ReadCloser, err error) (download, error) {

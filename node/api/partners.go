@@ -9,11 +9,23 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/district"
 	"serasi/node/partner"
 )
 
-func (a *API) partnerRoutes() {
-	r, partners := a.chapter("partners"), a.cfg.Partners
+// PartnerCalls returns the calls about partners and what they send.
+func PartnerCalls(partners *partner.Register, district *district.Register) Calls {
+	return func(a *API) { partnerCalls{a, partners, district}.partnerRoutes() }
+}
+
+type partnerCalls struct {
+	*API
+	partners *partner.Register
+	district *district.Register
+}
+
+func (a partnerCalls) partnerRoutes() {
+	r, partners := a.chapter("partners"), a.partners
 	partnerETag := etag(func(p knownPartner) uint64 { return p.Version })
 	partnerURL := location(func(p knownPartner) string { return "/partners/" + string(p.Code) })
 	r.get("/partners", "listPartners", casework.Find, or(casework.SetUp)).does("Organisations that run no node",
@@ -87,7 +99,7 @@ func (a *API) partnerRoutes() {
 		}))
 }
 
-func (a *API) addPartnerScan(c call) (scan partner.AgreementScan, err error) {
+func (a partnerCalls) addPartnerScan(c call) (scan partner.AgreementScan, err error) {
 	boundary, ok := formBoundary(c.media)
 	if !ok {
 		return scan, httpProblem(http.StatusUnsupportedMediaType, "send the document as "+multipartType)
@@ -97,13 +109,13 @@ func (a *API) addPartnerScan(c call) (scan partner.AgreementScan, err error) {
 	if err != nil {
 		return scan, err
 	}
-	scan, err = a.cfg.Partners.AddScan(c, c.by, c.code(), u.doc.Title, file)
+	scan, err = a.partners.AddScan(c, c.by, c.code(), u.doc.Title, file)
 	c.digest = u.sum.end()
 	return scan, err
 }
 
-func (a *API) getPartnerScan(c call) (download, error) {
-	scan, content, err := a.cfg.Partners.OpenScan(c, c.by, c.code(), c.param("scan"))
+func (a partnerCalls) getPartnerScan(c call) (download, error) {
+	scan, content, err := a.partners.OpenScan(c, c.by, c.code(), c.param("scan"))
 	return attachment(scan.Media, scan.FileName(), func(w io.Writer) error {
 		defer func() { _ = content.Close() }() // only read
 		_, err := io.Copy(w, content)

@@ -5,8 +5,8 @@ import (
 	"serasi/node/casework"
 )
 
-func (a *API) peopleRoutes() {
-	r, people := a.chapter("people"), a.cfg.People
+func (a accountCalls) peopleRoutes() {
+	r, people := a.chapter("people"), a.people
 	r.get("/colleagues", "listColleagues", casework.ReadStatus).does("Who works here", passActor(people.Colleagues))
 	r.get("/duty", "getDuty", casework.ReadStatus).does("Who is on duty",
 		noInput(func(c call) (access.Duty, error) {

@@ -7,8 +7,8 @@ import (
 	"serasi/node/casework/referral"
 )
 
-func (a *API) preparedRoutes() {
-	r, handoffs := a.chapter("handoffs"), a.cfg.Handoffs
+func (a handoffCalls) preparedRoutes() {
+	r, handoffs := a.chapter("handoffs"), a.handoffs
 	preparedETag := etag(func(p preparedView) uint64 { return p.Version })
 	preparedURL := location(func(p preparedView) string { return "/prepared/" + p.ID })
 	view := func(p referral.Prepared, err error) (preparedView, error) { return viewPrepared(p), err }

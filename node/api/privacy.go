@@ -2,11 +2,24 @@ package api
 
 import (
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
-func (a *API) privacyRoutes() {
-	r, privacy := a.chapter("privacy"), a.cfg.Privacy
+// PrivacyCalls returns the calls about data protection and the audit trail.
+func PrivacyCalls(cases *caseload.Cases, people *access.Privacy, trail Trail) Calls {
+	return func(a *API) { privacyCalls{a, cases, people, trail}.privacyRoutes() }
+}
+
+type privacyCalls struct {
+	*API
+	cases  *caseload.Cases
+	people *access.Privacy
+	trail  Trail
+}
+
+func (a privacyCalls) privacyRoutes() {
+	r, privacy := a.chapter("privacy"), a.people
 	r.get("/cases/{id}/looks", "listLooks", casework.ReadAudit).does(
 		"What the person is told about who saw their file: day by day, in which role and for what, without names",
 		passID(privacy.Looks))
@@ -75,9 +88,9 @@ func (a *API) privacyRoutes() {
 		withParams(func(c call, q auditQuery) (casework.Page[casework.Line], error) {
 			f := LineFilter{Case: casework.CaseID(q.Case), User: casework.UserID(q.User)}
 			if f.Case != "" && f.User == "" { // only caseload knows who may see the trail of one case
-				return a.cfg.Cases.WhoLooked(c, c.by, f.Case, q.Cursor, q.Limit)
+				return a.cases.WhoLooked(c, c.by, f.Case, q.Cursor, q.Limit)
 			}
-			return a.cfg.Trail.Lines(c, c.by, f, q.Cursor, q.Limit)
+			return a.trail.Lines(c, c.by, f, q.Cursor, q.Limit)
 		}))
 }
 

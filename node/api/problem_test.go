@@ -160,7 +160,7 @@ func TestConfigSaysAllThatIsMissing(t *testing.T) {
 	if err == nil {
 		t.Fatal("an empty Config is taken")
 	}
-	for _, name := range []string{"Cases", "Handoffs", "Access", "Ledger", "Members", "Node", "Trail", "Replays", "Metrics", "Version", "MaxBody"} {
+	for _, name := range []string{"Access", "Node", "Imports", "Replays", "Metrics", "Version", "MaxBody"} {
 		if !strings.Contains(err.Error(), name) {
 			t.Errorf("%s is not named: %v", name, err)
 		}

@@ -5,8 +5,8 @@ import (
 	"serasi/node/programme"
 )
 
-func (a *API) proposalRoutes() {
-	r, proposals := a.chapter("programmes"), a.cfg.Proposals
+func (a letterCalls) proposalRoutes() {
+	r, proposals := a.chapter("programmes"), a.proposals
 	proposalETag := etag(func(p programme.Proposal) uint64 { return p.Version })
 	r.post("/proposals", "proposePeople", casework.PrepareOffer, created).does(
 		"Add people to the draft for a programme and an office; a secret case gets its own", passBody(proposals.Propose))

@@ -18,7 +18,7 @@ func newProposals(t testing.TB, w *world) *programme.Service {
 			Balai: "SRK", Clock: w.clock.now, Zone: time.UTC, NewID: w.disk.newID,
 		},
 		Cases:   w.cases,
-		Letters: w.conf.Letters,
+		Letters: w.letters,
 	})
 	if err != nil {
 		t.Fatal(err)

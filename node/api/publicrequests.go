@@ -3,13 +3,45 @@ package api
 import (
 	"serasi/node/access"
 	"serasi/node/casework"
-
+	"serasi/node/casework/referral"
+	"serasi/node/directory"
+	"serasi/node/district"
+	"serasi/node/partner"
+	"serasi/node/report"
 	asking "serasi/node/request"
+	"serasi/node/waits"
 )
 
-func (a *API) publicRequestRoutes() {
-	a.circleRoutes()
-	r, requests := a.chapter("public"), a.cfg.Requests
+// RequestCalls returns the calls about requests from home and the inbox.
+func RequestCalls(
+	handoffs referral.Service,
+	directory *directory.Directory,
+	partners *partner.Register,
+	district *district.Register,
+	reports *report.Service,
+	requests *asking.Service,
+	waits *waits.Index,
+) Calls {
+	return func(a *API) {
+		calls := requestCalls{a, handoffs, directory, partners, district, reports, requests, waits}
+		calls.publicRequestRoutes()
+		calls.inboxRoutes()
+	}
+}
+
+type requestCalls struct {
+	*API
+	handoffs  referral.Service
+	directory *directory.Directory
+	partners  *partner.Register
+	district  *district.Register
+	reports   *report.Service
+	requests  *asking.Service
+	waits     *waits.Index
+}
+
+func (a requestCalls) publicRequestRoutes() {
+	r, requests := a.chapter("public"), a.requests
 	r.get("/public-port", "getPublicPort", casework.ReadStatus).does("Whether families and partners can reach this balai, and where",
 		passActor(requests.PublicPort))
 	r.put("/public-port", "switchPublicPort", access.OpenPublicPort).does("Open or close the public port",

@@ -40,7 +40,7 @@ func (w *world) newRequests() *asking.Service {
 		Port:      fakePort{},
 		Cases:     w.cases,
 		Courier:   post,
-		Directory: w.conf.Directory.All,
+		Directory: w.directory.All,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -7,8 +7,23 @@ import (
 	"serasi/node/report"
 )
 
-func (a *API) reportRoutes() {
-	r, reports := a.chapter("reports"), a.cfg.Reports
+// ReportCalls returns the calls about the monthly report, staff and complaints.
+func ReportCalls(reports *report.Service, imports *exchange.Service) Calls {
+	return func(a *API) {
+		calls := reportCalls{a, reports, imports}
+		calls.reportRoutes()
+		calls.officeRoutes()
+	}
+}
+
+type reportCalls struct {
+	*API
+	reports *report.Service
+	imports *exchange.Service
+}
+
+func (a reportCalls) reportRoutes() {
+	r, reports := a.chapter("reports"), a.reports
 	entriesETag := etag(func(e report.Entries) uint64 { return e.Version })
 	r.get("/reports", "listReports", casework.ReadReport).does(
 		"Thirteen months up to one, newest first: how they add up, and which are signed",
@@ -64,7 +79,7 @@ func (a *API) reportRoutes() {
 		withBody(func(c call, b feedInBody) (download, error) {
 			order := into[exchange.FeedOrder](b)
 			order.Month = c.month()
-			return sendFile(a.cfg.Imports.Feed(c, c.by, order))
+			return sendFile(a.imports.Feed(c, c.by, order))
 		}))
 }
 

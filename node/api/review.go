@@ -7,8 +7,8 @@ import (
 	"serasi/node/casework"
 )
 
-func (a *API) reviewRoutes() {
-	r, people := a.chapter("users"), a.cfg.People
+func (a accountCalls) reviewRoutes() {
+	r, people := a.chapter("users"), a.people
 	r.get("/restore-review", "getRestoreReview", casework.ReadStatus).does(
 		"Whether access is suspended after a restore, and for which time the node knows nothing", passActor(people.RestoreReview))
 	r.post("/restore-review/entrances", "listEntrances", casework.Confirm, readOnly).does(

@@ -16,41 +16,9 @@ import (
 // prefix begins the path of every call of this version.
 const prefix = "/api/v1"
 
-// addRoutes adds every call. Each subject has its rows in a file of its own. A new room brings Calls instead.
+// addRoutes adds the node's own calls, and those of every feature.
 func (a *API) addRoutes() {
-	a.signInRoutes()
-	a.userRoutes()
-	a.reviewRoutes()
-	a.peopleRoutes()
-	a.privacyRoutes()
-	a.caseRoutes()
-	a.paperRoutes()
-	a.formRoutes()
-	a.counterRoutes()
-	a.careRoutes()
-	a.familyRoutes()
-	a.taskRoutes()
-	a.dayRoutes()
-	a.inboxRoutes()
-	a.assistRoutes()
-	a.dangerRoutes()
-	a.trainingRoutes()
-	a.stayRoutes()
-	a.workshopRoutes()
-	a.courseRoutes()
-	a.siteCheckRoutes()
-	a.handoffRoutes()
-	a.preparedRoutes()
-	a.directoryRoutes()
-	a.partnerRoutes()
-	a.letterRoutes()
-	a.proposalRoutes()
-	a.memberRoutes()
 	a.nodeRoutes()
-	a.officeRoutes()
-	a.reportRoutes()
-	a.publicRequestRoutes()
-	a.importRoutes()
 	for _, add := range a.cfg.Rooms {
 		add(a)
 	}

@@ -9,8 +9,25 @@ import (
 	"serasi/node/casework"
 )
 
-func (a *API) signInRoutes() {
-	r, accounts, logins := a.chapter("door"), a.cfg.Access, a.cfg.Logins
+// AccountCalls returns the calls about signing in, accounts and who may work on what.
+func AccountCalls(people *access.Privacy, logins *access.Sessions) Calls {
+	return func(a *API) {
+		calls := accountCalls{a, people, logins}
+		calls.signInRoutes()
+		calls.userRoutes()
+		calls.reviewRoutes()
+		calls.peopleRoutes()
+	}
+}
+
+type accountCalls struct {
+	*API
+	people *access.Privacy
+	logins *access.Sessions
+}
+
+func (a accountCalls) signInRoutes() {
+	r, accounts, logins := a.chapter("door"), a.cfg.Access, a.logins
 	r.post("/first-admin", "claimFirst", noRight, created, public).does("Make the first account, with the code from the console",
 		withBody(func(c call, b firstInBody) (User, error) {
 			return accounts.ClaimFirst(c, b.Code, b.Login, b.Password)
@@ -45,10 +62,10 @@ func (a *API) signInRoutes() {
 		withBody(func(c call, b casework.Display) (casework.Display, error) {
 			return b, logins.KeepDisplay(c, c.by, b)
 		}))
-	r.get("/me/alerts", "getAlerts", noRight).does("Where you hear that something urgent waits", passActor(a.cfg.People.Alerts))
+	r.get("/me/alerts", "getAlerts", noRight).does("Where you hear that something urgent waits", passActor(a.people.Alerts))
 	r.put("/me/alerts", "setAlerts", noRight).does("Give your mail address or telephone number for that; with step-up",
-		passBody(a.cfg.People.SetAlerts))
-	r.post("/me/alerts/arrived", "confirmAlerts", noRight).does("Say that a message has reached you in these ways; with step-up", passBody(a.cfg.People.ConfirmAlerts))
+		passBody(a.people.SetAlerts))
+	r.post("/me/alerts/arrived", "confirmAlerts", noRight).does("Say that a message has reached you in these ways; with step-up", passBody(a.people.ConfirmAlerts))
 
 	r.post("/first-link", "firstLink", noRight, created, public, shownOnce).does(
 		"A link for the first account, for whoever may read the data folder of the node",

@@ -7,8 +7,8 @@ import (
 
 type stayRecord = care.Record[care.Stay]
 
-func (a *API) stayRoutes() {
-	r, records := a.chapter("places"), a.cfg.Care
+func (a careCalls) stayRoutes() {
+	r, records := a.chapter("places"), a.care
 	stayETag := recordETag[care.Stay]()
 	r.get("/cases/{id}/stays", "getStays", casework.ReadCase, etag(currentStayVersion)).does(
 		"Where a person lived and lives; the ETag is that of the stay under way", a.carePart(care.PartStay))

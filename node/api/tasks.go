@@ -8,8 +8,8 @@ import (
 	"serasi/node/waits"
 )
 
-func (a *API) taskRoutes() {
-	r, records := a.chapter("tasks"), a.cfg.Care
+func (a careCalls) taskRoutes() {
+	r, records := a.chapter("tasks"), a.care
 	taskETag := recordETag[care.Task]()
 	r.get("/tasks", "listTasks", casework.Find).does("What is due in the cases you may read, late first", withParams(a.listTasks))
 	r.get("/cases/{id}/tasks", "getTasks", casework.ReadCase, etag(caseVersion)).does("What is due in a case, and its tasks",
@@ -27,7 +27,7 @@ func (a *API) taskRoutes() {
 		"All that waits for you, what is urgent first and then by deadline: "+
 			"handoffs, cases without a worker, signatures, tasks, notices, drafts",
 		withParams(func(c call, q errandsQuery) (waits.Errands, error) {
-			return a.cfg.Waits.Errands(c, c.by, into[waits.ErrandQuery](q))
+			return a.waits.Errands(c, c.by, into[waits.ErrandQuery](q))
 		}))
 
 	calendarETag := etag(func(c care.Calendar) uint64 { return c.Version })
@@ -43,20 +43,20 @@ func (a *API) taskRoutes() {
 			for day := range strings.FieldsFuncSeq(q.Days, func(r rune) bool { return r == ',' }) {
 				days = append(days, casework.Day(day))
 			}
-			list, err := a.cfg.Waits.Booked(c, c.by, days)
+			list, err := a.waits.Booked(c, c.by, days)
 			return append([]care.Booking{}, list...), err
 		}))
 }
 
 // setCalendar asks who is booked first, because the change calls their appointments off.
-func (a *API) setCalendar(c call, next care.Calendar) (care.Calendar, error) {
+func (a careCalls) setCalendar(c call, next care.Calendar) (care.Calendar, error) {
 	var booked []care.Booking
-	if was, err := a.cfg.Care.Calendar(c, c.by); err == nil && next.Check() == nil { // else SetCalendar says what is wrong
-		if booked, err = a.cfg.Waits.BookedIfClosed(c, c.by, was, next); err != nil {
+	if was, err := a.care.Calendar(c, c.by); err == nil && next.Check() == nil { // else SetCalendar says what is wrong
+		if booked, err = a.waits.BookedIfClosed(c, c.by, was, next); err != nil {
 			return care.Calendar{}, err
 		}
 	}
-	saved, err := a.cfg.Care.SetCalendar(c, c.by, c.version, next)
+	saved, err := a.care.SetCalendar(c, c.by, c.version, next)
 	if err == nil {
 		saved.Booked = booked
 	}
@@ -67,12 +67,12 @@ type bookedQuery struct {
 	Days string `query:"days" maxLength:"4000" doc:"Such as 2026-12-30,2026-12-31"`
 }
 
-func (a *API) listTasks(c call, q tasksQuery) (page casework.Page[care.Due], err error) {
+func (a careCalls) listTasks(c call, q tasksQuery) (page casework.Page[care.Due], err error) {
 	query := care.TaskQuery{Whose: q.Whose, Late: q.Late != "", Kind: q.Kind, Cursor: q.Cursor, Limit: q.Limit}
 	if query.Within, err = daysOf(q.Within); err != nil {
 		return page, err
 	}
-	return a.cfg.Care.Tasks(c, c.by, query)
+	return a.care.Tasks(c, c.by, query)
 }
 
 type tasksQuery struct {

@@ -7,8 +7,8 @@ import (
 	"serasi/node/casework"
 )
 
-func (a *API) userRoutes() {
-	r, accounts, logins, people := a.chapter("users"), a.cfg.Access, a.cfg.Logins, a.cfg.People
+func (a accountCalls) userRoutes() {
+	r, accounts, logins, people := a.chapter("users"), a.cfg.Access, a.logins, a.people
 	userETag := etag(func(u User) uint64 { return u.Version })
 	r.get("/users", "listUsers", casework.ManageUsers).does("All accounts; admin IT", passActor(accounts.Users))
 	r.post("/users", "createUser", casework.ManageUsers, created, userETag).does("Make an account; admin IT", passBody(accounts.CreateUser))

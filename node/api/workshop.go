@@ -6,8 +6,22 @@ import (
 	"serasi/node/workshop"
 )
 
-func (a *API) workshopRoutes() {
-	r, w := a.chapter("workshop"), a.cfg.Workshop
+// WorkshopCalls returns the calls about assistive devices and courses.
+func WorkshopCalls(workshop *workshop.Service) Calls {
+	return func(a *API) {
+		calls := workshopCalls{a, workshop}
+		calls.workshopRoutes()
+		calls.courseRoutes()
+	}
+}
+
+type workshopCalls struct {
+	*API
+	workshop *workshop.Service
+}
+
+func (a workshopCalls) workshopRoutes() {
+	r, w := a.chapter("workshop"), a.workshop
 	deviceETag := etag(func(d workshop.Device) uint64 { return d.Version })
 	r.get("/devices", "listDevices", access.RunWorkshop).does("The assistive devices of all cases and orders, the longest wait first",
 		withParams(func(c call, q deviceQuery) (workshop.DeviceList, error) {
@@ -31,8 +45,8 @@ func (a *API) workshopRoutes() {
 		}))
 }
 
-func (a *API) courseRoutes() {
-	r, w := a.chapter("workshop"), a.cfg.Workshop
+func (a workshopCalls) courseRoutes() {
+	r, w := a.chapter("workshop"), a.workshop
 	courseETag := etag(func(v workshop.CourseView) uint64 { return v.Version })
 	r.get("/courses", "listCourses", access.RunCourses).does("The courses, with their free places",
 		withParams(func(c call, q courseQuery) (workshop.CourseList, error) {
@@ -54,8 +68,8 @@ func (a *API) courseRoutes() {
 		}))
 }
 
-func (a *API) siteCheckRoutes() {
-	r, dir := a.chapter("directory"), a.cfg.Directory
+func (a directoryCalls) siteCheckRoutes() {
+	r, dir := a.chapter("directory"), a.directory
 	r.get("/directory/own/sites.csv", "listSitesCSV", casework.ReadStatus, streams).does("The sites and their last checks as a table",
 		withParams(func(c call, q SiteFilter) (download, error) {
 			return c.takeAway(dir.SiteTable(c, c.by, q.Show, c.lang))

@@ -22,7 +22,11 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
 	"serasi/node/courier"
+	"serasi/node/directory"
+	"serasi/node/letter"
 	"serasi/node/once"
+	"serasi/node/partner"
+	"serasi/node/request"
 	"serasi/node/waits"
 )
 
@@ -77,6 +81,11 @@ type world struct {
 	logs     *lockedBuffer
 	conf     api.Config
 
+	directory *directory.Directory
+	partners  *partner.Register
+	letters   *letter.Service
+	requests  *request.Service
+
 	tracingCourier *courier.Courier
 
 	users  map[string]api.User
@@ -127,30 +136,53 @@ func newWorld(t testing.TB) *world {
 	w.cases = w.newCases()
 	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]referral.Said{}}
 	w.conf = api.Config{
-		Cases: w.cases, Handoffs: w.handoffs, Access: w.accounts, Ledger: w.node, Members: w.node, Own: fakeOwn{w.node}, Node: w.node, Trail: w.node,
+		Access: w.accounts, Node: w.node,
 		Metrics: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "serasi_up 1\n") }),
 		MaxBody: 64 << 10, Version: "1.0", Log: slog.New(slog.NewTextHandler(w.logs, nil)), Clock: w.clock.now,
 	}
-	w.conf.Directory, w.conf.Partners = w.rooms()
-	w.conf.District = w.newDistrict()
-	w.conf.Letters = w.newLetters()
-	w.conf.People, w.conf.Logins, w.conf.Privacy = w.newPrivacy()
-	w.conf.Training = w.newTraining()
-	w.conf.Care = w.cases.Care()
-	w.conf.Workshop = w.newWorkshop()
-	w.conf.Forms = w.cases.Forms()
-	w.conf.Reports = newReports(t, w.store, w.clock)
-	w.conf.Requests = w.newRequests()
-	w.conf.Counter = w.newCounter()
-	w.conf.Imports = newImports(t, w)
-	w.conf.Proposals = newProposals(t, w)
-	w.conf.Waits = waits.Over(w.cases)
+	w.addCaseworkCalls()
 	for _, room := range addedRooms {
 		w.conf.Rooms = append(w.conf.Rooms, room.calls(w))
 	}
 	w.restart()
 	w.populate()
 	return w
+}
+
+// addCaseworkCalls builds the services that share their calls, each after those that it needs.
+func (w *world) addCaseworkCalls() {
+	w.directory, w.partners = w.rooms()
+	district := w.newDistrict()
+	w.letters = w.newLetters()
+	privacy, logins, _ := w.newPrivacy()
+	training := w.newTraining()
+	workshop := w.newWorkshop()
+	reports := newReports(w.t, w.store, w.clock)
+	w.requests = w.newRequests()
+	counter := w.newCounter()
+	w.conf.Imports = newImports(w.t, w)
+	proposals := newProposals(w.t, w)
+	tasks := waits.Over(w.cases)
+	w.conf.Rooms = []api.Calls{
+		api.AccountCalls(privacy, logins),
+		api.PrivacyCalls(w.cases, privacy, w.node),
+		api.CaseCalls(w.cases, w.conf.Imports, tasks),
+		api.FormCalls(w.cases.Forms()),
+		api.CounterCalls(counter),
+		api.CareCalls(w.cases, w.cases.Forms(), w.cases.Care(), w.letters, tasks),
+		api.FamilyCalls(w.cases, w.cases.Care(), w.requests),
+		api.DayCalls(tasks),
+		api.WorkshopCalls(workshop),
+		api.HandoffCalls(w.handoffs, tasks),
+		api.DirectoryCalls(w.directory),
+		api.PartnerCalls(w.partners, district),
+		api.LetterCalls(w.letters, proposals),
+		api.MemberCalls(w.node, w.node, fakeOwn{w.node}),
+		api.ReportCalls(reports, w.conf.Imports),
+		api.RequestCalls(w.handoffs, w.directory, w.partners, district, reports, w.requests, tasks),
+		api.ImportCalls(w.conf.Imports),
+		api.TrainingCalls(training),
+	}
 }
 
 // restart makes a new API on the same store, as a new process does.
