@@ -80,46 +80,47 @@ func cellOf(role casework.Role, act string) string {
 
 const guideHead = `# Who may do what
 
-One table decides for the pages, for REST and for the command line. What it does not name is refused. The table is ` + "`node/access/table.go`" + `;
-this page is drawn from it by ` + "`go test ./node/wholetest -run TestGuideOfRights -update`" + `.
+This page shows the head what each role may do. One permission table applies to the pages, REST and the command line. Anything else is refused. The table is ` + "`node/access/table.go`" + `;
+this page is generated from it by ` + "`go test ./node/wholetest -run TestGuideOfRights -update`" + `.
 
 | word | which cases |
 |---|---|
 | yes | any, or none in particular |
-| balai | one that is named, of this balai |
+| balai | a specific case of this balai |
 | duty | any, while one is on duty |
 | unit | those of one's unit |
 | team | those one leads or helps with |
 | lead | those one leads |
 | own | those one leads, and what one did oneself |
-| * | after proving once more who one is |
+| * | after authenticating again (step-up) |
 
 `
 
 const guideNarrow = `
 ## What narrows the table
 
-- **The minimum card** is what *find* shows of somebody whose case one may not open: number, stage and state of the case, who has it, sex, age, the kabupaten
-  they come from, and the ends of the words of their name (*S…mo W…jo*). Whoever sits at the counter has to tell two people called S. W. apart, and can open neither case.
-- **Secrecy groups** (ABH, NAPZA, HIV, TPPO). A category that belongs to a group puts the case into it, by whatever door. Whoever lacks the grant of a
-  group does not even find its cases, offers and letters. To ask for such a person is answered as if nobody knew them; whoever has the case gets a notice that
-  somebody asked, and can join the two records. Exempt are the lead of the case, whoever opened it and reads cases, as long as nobody leads it, and
-  those who watch without seeing a case: *oversee*, *review*, *keep privacy*, and *read audit* of auditor and PPDP. The kepala balai gives grants, and alone
-  takes a case out of a group, with a reason.
-- **On duty** is whom the kepala balai or a supervisor names. *Entrust* shows that a case waits for a worker, how urgent it is and the person's initials. It
-  needs no grant; whoever is given the case reads it.
-- **The person.** To lead one case of somebody opens no other. A new episode, opened by somebody who may not read the former one, shows what was typed; who leads
-  the former one is told, unless the new one is more secret. [Nothing of a secret episode](../../node/web/handbook/en/kasus-rahasia.md) shows through another.
-- **A case that was handed over** ends *read case*. *Follow up* stays: where it went, when, whom to call, the receipt, consents to withdraw. The
-  sealed copy opens by *export*, by *break glass*, and to the PPDP for a person who asked for a copy.
-- **Parts of a case** of the class *specific* are not for members of the team who do not work with them, and secret ones need the grant of their group.
-- **The other professions** never read a case. *Assist* gives [a narrow view](../../node/web/handbook/en/dampingan.md), which ends when the case is closed or handed over.
-- **Erasure** takes two people, and waits while a court needs the case.
-- **Tokens** do only what their scopes name.
+- **Search cards.** *Find* shows only a card of a case that the user may not open. It has the number, stage, state, lead worker, sex, age and home regency.
+  It also has a masked name (*S…mo W…jo*), because the front desk must tell apart two people with the same initials.
+- **Confidentiality groups** are ABH, NAPZA, HIV and TPPO. A case joins a group when it gets one of that group's categories. The head gives grants. Only the head
+  can take a case out of a group, and must give a reason.
+- **Without the grant**, a user cannot find the group's cases, offers or letters. The person appears unknown. The case's worker is notified that somebody asked,
+  and can merge the two records.
+- **No grant is needed** by the lead worker. Until there is one, the user who opened the case needs none, if their role reads cases. Nor is one needed for
+  *oversee*, *review* and *keep privacy*, or for *read audit* by an auditor or the data protection officer. These show no case content.
+- **Duty.** The head or a supervisor says who is on duty. *Entrust* needs no grant, and shows only the urgency and initials of a case that waits for a worker.
+  The worker who gets the case can read it.
+- **Several cases of one person.** Leading one gives no access to another. A user who opens a new case without access to the former one sees only what they typed.
+  The former lead worker is notified, unless the new case is more confidential. [A confidential case](../../node/web/handbook/en/kasus-rahasia.md) never shows through another.
+- **After a handoff**, *read case* ends. *Follow up* still shows the destination, the date, whom to call, the receipt and the consents. The remaining copy opens only
+  by *export*, by *break glass*, or for the data protection officer when the person asks for a copy.
+- **Sensitive parts of a case** (class *specific*) are hidden from team members who do not work with them. Confidential parts need the group's grant.
+- **The other professions** never read a whole case. *Assist* gives [a limited view](../../node/web/handbook/en/dampingan.md) until the case is closed or handed over.
+- **Erasure** needs two people, and waits while a court needs the case.
+- **Tokens** are limited to their scopes.
 
 ## What each call asks for
 
-A call in several rows asks for one of them, by what is in the request or by how the case stands. The OpenAPI document says the same under ` + "`x-right`" + `.
+A call in several rows needs one of those permissions, depending on the request and the state of the case. The OpenAPI document says the same under ` + "`x-right`" + `.
 
 | right | calls |
 |---|---|
