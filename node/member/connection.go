@@ -71,6 +71,7 @@ func (m *Member) connect(id folder.Identity) error {
 		}
 		c.stayReachable()
 	})
+	c.workers.Go(c.watchPreviousTLSKey)
 	m.conn.Store(c)
 	m.ledger.arrive(c.ledger)
 	return nil

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"bytes"
 	"context"
 	"errors"
 
@@ -85,12 +86,13 @@ func keysOf(v ledger.View, m ledger.Member, id folder.Identity) []membership.Mem
 		}
 	}
 	tls := membership.MemberKey{Use: "tls", Since: tlsSince(id)}
-	for i, cert := range m.TLS {
-		if fingerprint := ledger.KeyIDOf(cert).String(); i == 0 {
-			tls.Fingerprint = fingerprint
-		} else {
-			tls.Before = fingerprint
-		}
+	if len(m.TLS) > 0 {
+		tls.Fingerprint = ledger.KeyIDOf(m.TLS[0]).String()
+	}
+	if previous := previousTLSKey(m); previous != nil {
+		tls.Before = ledger.KeyIDOf(previous).String()
+	} else if inUse := certificateOf(id.Code, id.TLS); len(m.TLS) > 1 && bytes.Equal(m.TLS[1], inUse) {
+		tls.Fingerprint = ledger.KeyIDOf(inUse).String() // its second certificate comes first for a moment
 	}
 	return []membership.MemberKey{sign, tls, {
 		Use:         "seal",

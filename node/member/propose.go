@@ -14,6 +14,11 @@ import (
 
 // announce proposes a command about a member, and turns a refusal into an error.
 func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledger.Act, body ledger.Body) error {
+	if about == c.id.Code { // or the two would race for the member's head
+		if err := c.endPreviousTLSKey(ctx); err != nil {
+			return err
+		}
+	}
 	res, err := c.propose(ctx, ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body})
 	if err != nil {
 		return err

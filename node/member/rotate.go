@@ -22,6 +22,8 @@ import (
 //  1. rotate draws the key and stores it as Identity.Next.
 //  2. The ledger takes the key.
 //  3. adoptKeys sees it there, makes it the current key, and has the node open again.
+//
+// Then the node ends its previous TLS key: see previouskey.go.
 
 // Rotate replaces one key of the node: sign, tls or seal.
 func (m *Member) Rotate(ctx context.Context, by casework.Actor, use string) (out membership.Membership, err error) {
@@ -48,14 +50,24 @@ func (m *Member) Rotate(ctx context.Context, by casework.Actor, use string) (out
 
 // RotateIfOld replaces a TLS key that is a year old.
 func (m *Member) RotateIfOld(ctx context.Context) error {
-	const year = 365 * 24 * time.Hour
 	c := m.Connection()
 	id, err := m.folder.Identity()
-	if err != nil || c == nil || casework.Elapsed(m.clock(), tlsSince(id)) < year {
+	if err != nil || c == nil || !rotationIsDue(casework.Elapsed(m.clock(), tlsSince(id)), c.peers()) {
 		return err
 	}
 	m.log.Info("the TLS key is a year old and is replaced")
 	return c.rotate(ctx, "tls")
+}
+
+// rotationIsDue waits up to 90 days for a member that is away. That member learns the new keys from one
+// whose key it still knows, and balai that began together would otherwise all rotate in the same week.
+func rotationIsDue(age time.Duration, peers []federation.Peer) bool {
+	const day = 24 * time.Hour
+	due := 365 * day
+	if slices.ContainsFunc(peers, func(p federation.Peer) bool { return p.State == federation.Away }) {
+		due += 90 * day
+	}
+	return age >= due
 }
 
 func tlsSince(id folder.Identity) time.Time {
