@@ -4,8 +4,6 @@ import (
 	"crypto/ed25519"
 	"encoding/hex"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"serasi/node/casework"
@@ -90,13 +88,9 @@ func VerifyMonth(content []byte) (VerifiedMonth, custody.ProvenKeys, error) {
 	if err != nil {
 		return VerifiedMonth{}, proven, err
 	}
-	for _, code := range slices.Sorted(maps.Keys(v.Keys)) {
-		unknown := func(key string) bool {
-			return !slices.ContainsFunc(proven.Of[code], func(k ed25519.PublicKey) bool { return hex.EncodeToString(k) == key })
-		}
-		if v.Federation != proven.Federation || slices.ContainsFunc(v.Keys[code], unknown) {
-			return VerifiedMonth{}, custody.ProvenKeys{}, casework.Invalid.Because("a report of %s is signed with a key that this balai never had", code)
-		}
+	v, err = v.WithKeys(proven.Federation, proven.Keys)
+	if err != nil {
+		return VerifiedMonth{}, custody.ProvenKeys{}, err
 	}
 	return v, proven, nil
 }

@@ -34,6 +34,7 @@ func (n *Node) openNational() (err error) {
 		Key:        f.ID.PrivateKey(),
 		Members:    n.member,
 		GoBetween:  n.member.GoBetween,
+		Budget:     n.courier.Budget(),
 		Reports:    n.reports,
 		KeyHistory: func(ctx context.Context) (json.RawMessage, error) { return custody.KeyHistory(ctx, n.member.Ledger()) },
 		Directory:  n.directory.Roll,

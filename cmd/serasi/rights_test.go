@@ -234,7 +234,7 @@ var aside = map[string]string{
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in sign-out second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,
 
-	"takes a circular: see the script circular": "circular~file circular~publish circular~sign",
+	"takes a circular: see the script circular": "circular~file circular~publish circular~sign circular~withdraw",
 
 	"see the script ask-once": "backup~start new-admin",
 
@@ -250,7 +250,7 @@ var aside = map[string]string{
 	"reads the directory of all balai":           "partner~lks",
 	"is done as partner invite is":               "partner~link partner~disable",
 	"takes either of two rights":                 "partner~list partner~scans partner~scan",
-	"is done as member suspend is":               "approve council member~revoke member~successor reassign switch time~set-back voters",
+	"is done as member suspend is":               "approve council member~revoke member~successor member~void reassign switch time~set-back voters",
 	"see TestProposalFromTheCommandLine":         "proposal~add proposal~annex proposal~answer proposal~show proposal~sign own~form",
 	"looks its record up in the list first":      "device~show device~change device~order course~change course~show course~enrol site~drop",
 	"reads an import first, as import list does": "import~corrections import~discard import~show import~undo",

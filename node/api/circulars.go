@@ -12,6 +12,9 @@ func CircularCalls(circulars *circular.Service) Calls {
 		r.get("/circulars", "listCirculars", casework.ReadStatus).does(
 			"Forms, laws, services and holidays that the officers have published or are signing", passActor(circulars.List))
 		r.get("/circulars/{circular}", "getCircular", casework.ReadStatus).does("One circular, with its file and what that says", passID(circulars.Get))
+		r.get("/circulars/{circular}/withdrawal", "proposeCircularWithdrawal", casework.ManageNode).does(
+			"What officers sign to withdraw a published circular; hand each signature in with signCircular",
+			passID(circulars.ProposeWithdrawal))
 		r.post("/circulars/signatures", "signCircular", casework.ManageNode).does(
 			"Hand in an officer's signature on a circular; it goes to all members", passBody(circulars.Sign))
 	}

@@ -15,9 +15,10 @@ import (
 
 func (alone) Codes() []casework.BalaiCode { return []casework.BalaiCode{"SRK"} }
 
-func (alone) StateCirculars([]byte) error { return nil }
-
-func (alone) StatedCirculars() (map[casework.BalaiCode][]byte, []casework.BalaiCode) { return nil, nil }
+func (a alone) Sittings() (council.Sittings, error) {
+	c, err := a.Council()
+	return council.Sittings{c.Today()}, err
+}
 
 func (w *world) newCirculars() *circular.Service {
 	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
@@ -44,5 +45,15 @@ func everyCircularCall(w *world, do doer) {
 	do(w, "budi", "GET", base+"/circulars/"+text.ID(), "", 200).into(&one)
 	if len(all.Items) != 1 || one.State != circular.Published || len(one.Laws) != 1 {
 		w.t.Errorf("%+v %+v", all, one)
+	}
+	var paper circular.Paper
+	do(w, "budi", "GET", base+"/circulars/"+text.ID()+"/withdrawal", "", 403)
+	do(w, "sari", "GET", base+"/circulars/"+text.ID()+"/withdrawal", "", 200).into(&paper)
+	approval = council.Text{Federation: paper.Federation, Purpose: circular.Purpose, Body: paper.Text}.Sign(onlyOfficer)
+	signature, _ = json.Marshal(circular.CircularSignature{Text: paper.Text, Approval: approval, File: paper.File})
+	do(w, "sari", "POST", base+"/circulars/signatures", string(signature), 200)
+	do(w, "budi", "GET", base+"/circulars/"+text.ID(), "", 200).into(&one)
+	if one.State != circular.Withdrawn {
+		w.t.Errorf("after its withdrawal it is %s", one.State)
 	}
 }

@@ -15,16 +15,12 @@ import (
 	"serasi/node/peer"
 	"serasi/node/report"
 	"serasi/node/room/roomtest"
+	"serasi/node/spread"
+	"serasi/replication/ledger"
 )
 
 // onlyMember is a federation of one.
 type onlyMember struct{}
-
-func (onlyMember) SigningKeys(casework.BalaiCode) []ed25519.PublicKey { return nil }
-func (onlyMember) StateMonths([]byte) error                           { return nil }
-func (onlyMember) StatedMonths() (map[casework.BalaiCode][]byte, []casework.BalaiCode, error) {
-	return nil, nil, nil
-}
 
 func (onlyMember) Fetch(context.Context, casework.BalaiCode, peer.Call, string, int64) ([]byte, error) {
 	return nil, io.EOF
@@ -68,3 +64,8 @@ func everyNationalCall(w *world, do doer) {
 	do(w, "head", "POST", at+"/tables/file", form, 200, media("multipart/form-data; boundary=x"))
 	w.do("head", "POST", at+"/tables/file", `{}`, media("application/json")).want(415)
 }
+
+func (onlyMember) Announce(string, []byte) error    { return nil }
+func (onlyMember) Announcements(string) spread.View { return spread.View{Member: true} }
+
+func (onlyMember) Keys(casework.BalaiCode) ledger.Keys { return ledger.Keys{} }

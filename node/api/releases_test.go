@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/council"
 	"serasi/node/peer"
+	"serasi/node/spread"
 	"serasi/node/upgrade"
 	"serasi/node/upgrade/upgradetest"
 )
@@ -24,10 +25,6 @@ type alone struct{ guard casework.Guard }
 func (alone) Council() (council.Council, error) {
 	return council.Council{Federation: "f", K: 1, Officers: []string{council.Text{}.Sign(onlyOfficer).Officer}}, nil
 }
-
-func (alone) StateReleases([]byte) error { return nil }
-
-func (alone) StatedReleases() (map[casework.BalaiCode][]byte, []casework.BalaiCode) { return nil, nil }
 
 func (alone) Fetch(context.Context, casework.BalaiCode, peer.Call, string, int64) ([]byte, error) {
 	return nil, casework.NotFound
@@ -68,3 +65,6 @@ func everyReleaseCall(w *world, do doer) {
 		w.t.Errorf("%+v", all)
 	}
 }
+
+func (alone) Announce(string, []byte) error    { return nil }
+func (alone) Announcements(string) spread.View { return spread.View{Member: true} }

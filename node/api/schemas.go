@@ -54,6 +54,8 @@ var publishedNames = map[string]string{
 	"tracing.Details":        "TracingDetails",
 	"tracing.File":           "TracingFile",
 	"tracing.Judgement":      "TracingJudgement",
+	"circular.Paper":         "CircularPaper",
+	"circular.Text":          "CircularText",
 	"tracing.Keys":           "TracingKeys",
 	"tracing.Notice":         "TracingNotice",
 	"tracing.Posted":         "TracingPosted",

@@ -24,6 +24,8 @@ import (
 	"serasi/node/national"
 	"serasi/node/peer"
 	"serasi/node/report"
+	"serasi/node/spread"
+	"serasi/replication/ledger"
 )
 
 // BenchmarkQuietDay counts the calls that the country's months, tracing and circulars add to the day of a balai that
@@ -208,24 +210,27 @@ func (n *quietBalai) saidBy(topic string) (said map[casework.BalaiCode][]byte, o
 	return said, slices.DeleteFunc(slices.Collect(maps.Keys(said)), func(code casework.BalaiCode) bool { return code == n.code })
 }
 
-func (n *quietBalai) StateMonths(notice []byte) error  { n.said.Store("months", notice); return nil }
-func (n *quietBalai) StateCirculars(body []byte) error { n.said.Store("circulars", body); return nil }
-func (n *quietBalai) Codes() []casework.BalaiCode      { return n.d.members() }
+func (n *quietBalai) Codes() []casework.BalaiCode { return n.d.members() }
 
-func (n *quietBalai) StatedMonths() (map[casework.BalaiCode][]byte, []casework.BalaiCode, error) {
-	said, others := n.saidBy("months")
-	return said, others, nil
-}
-
-func (n *quietBalai) StatedCirculars() (map[casework.BalaiCode][]byte, []casework.BalaiCode) {
-	return n.saidBy("circulars")
-}
-
-func (n *quietBalai) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey {
+func (n *quietBalai) Keys(code casework.BalaiCode) ledger.Keys {
 	other, _ := casework.First(n.d.all, func(n *quietBalai) bool { return n.code == code })
-	return []ed25519.PublicKey{other.key.Public().(ed25519.PublicKey)}
+	return ledger.Keys{Standing: ledger.Active, Periods: []ledger.KeyPeriod{{Key: other.key.Public().(ed25519.PublicKey)}}}
 }
 
 var theOfficers = council.Council{Federation: "f0", K: 1, Officers: []string{council.Text{}.Sign(keyOf("officer")).Officer}}
 
 func (*quietBalai) Council() (council.Council, error) { return theOfficers, nil }
+
+func (*quietBalai) Sittings() (council.Sittings, error) {
+	return council.Sittings{theOfficers.Today()}, nil
+}
+
+func (n *quietBalai) Announce(topic string, notice []byte) error {
+	n.said.Store(topic, notice)
+	return nil
+}
+
+func (n *quietBalai) Announcements(topic string) spread.View {
+	said, others := n.saidBy(topic)
+	return spread.View{Notices: said, Heard: others, Member: true}
+}

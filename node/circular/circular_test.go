@@ -41,11 +41,12 @@ func holidays(day string) string { return "day,name,kind\n" + day + ",Idulfitri,
 
 // federation is balai that hear each other, under two of three officers.
 type federation struct {
-	t       *testing.T
-	council council.Council
-	all     map[casework.BalaiCode]*balai
-	stated  map[casework.BalaiCode][]byte
-	fetched int
+	t        *testing.T
+	council  council.Council
+	sittings council.Sittings
+	all      map[casework.BalaiCode]*balai
+	stated   map[casework.BalaiCode][]byte
+	fetched  int
 }
 
 type balai struct {
@@ -69,8 +70,13 @@ func found(t *testing.T, codes ...casework.BalaiCode) *federation {
 	return f
 }
 
-func (f *federation) appoint(officers ...byte) {
-	f.council = council.Council{Federation: "f", K: 2}
+func (f *federation) appoint(officers ...byte) { f.appointWith(2, officers...) }
+
+// appointWith begins a sitting, each a moment after the last.
+func (f *federation) appointWith(k int, officers ...byte) {
+	f.council = council.Council{Federation: "f", K: k, Sitting: f.council.Sitting + "I"}
+	began := today.Add(time.Duration(len(f.sittings)) * 1500 * time.Millisecond)
+	f.sittings = append(f.sittings, council.Sitting{ID: f.council.Sitting, K: k, Began: began})
 	for _, n := range officers {
 		f.council.Officers = append(f.council.Officers, council.Text{}.Sign(officer(n)).Officer)
 	}
@@ -111,8 +117,16 @@ func (b *balai) TakeDecree(_ casework.Tx, days []care.Holiday) error {
 
 func (b *balai) TakeCatalogue(casework.Tx, []care.CatalogueLine) error { return nil }
 
-func (b *balai) Council() (council.Council, error) { return b.f.council, nil }
-func (b *balai) StateCirculars(body []byte) error  { b.f.stated[b.code] = body; return nil }
+func (b *balai) DropCatalogue(casework.Tx) error { return nil }
+
+func (b *balai) DropDecree(_ casework.Tx, year string) error {
+	b.days = append(b.days, casework.Day("built-in "+year))
+	return nil
+}
+
+func (b *balai) Sittings() (council.Sittings, error)  { return b.f.sittings, nil }
+func (b *balai) Council() (council.Council, error)    { return b.f.council, nil }
+func (b *balai) Announce(_ string, body []byte) error { b.f.stated[b.code] = body; return nil }
 
 func (b *balai) Codes() (codes []casework.BalaiCode) {
 	for code := range b.f.all {
@@ -121,8 +135,9 @@ func (b *balai) Codes() (codes []casework.BalaiCode) {
 	return codes
 }
 
-func (b *balai) StatedCirculars() (map[casework.BalaiCode][]byte, []casework.BalaiCode) {
-	return b.f.stated, slices.DeleteFunc(b.Codes(), func(code casework.BalaiCode) bool { return code == b.code || b.f.all[code].away })
+func (b *balai) Announcements(string) spread.View {
+	heard := slices.DeleteFunc(b.Codes(), func(code casework.BalaiCode) bool { return code == b.code || b.f.all[code].away })
+	return spread.View{Notices: b.f.stated, Heard: heard}
 }
 
 func (b *balai) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, _ int64) ([]byte, error) {
@@ -441,10 +456,14 @@ func FuzzRead(f *testing.F) {
 			f.Fatal(kind, err)
 		}
 		f.Add(kind, text.String(), file)
+		f.Add(circular.Withdrawal, "", []byte(text.String()))
 	}
 	f.Fuzz(func(t *testing.T, kind, text string, file []byte) {
 		if parsed, err := circular.ParseText(text); err == nil && parsed.String() != text {
 			t.Errorf("%q is read as %q", text, parsed)
+		}
+		if _, err := circular.Read(kind, file); err != nil && !errors.Is(err, casework.Invalid) {
+			t.Error(err)
 		}
 		if _, err := circular.Compose(kind, "Judul", file, today); err != nil && !errors.Is(err, casework.Invalid) {
 			t.Error(err)

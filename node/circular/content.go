@@ -22,7 +22,7 @@ const (
 	Services = "services"
 )
 
-// Kinds are all that this program can put into use.
+// Kinds are all that can be published from a file. See also Withdrawal.
 var Kinds = []string{Form, Laws, Holidays, Services}
 
 const (
@@ -36,10 +36,14 @@ type Content struct {
 	Laws     []letter.Law         `json:"laws,omitempty"`
 	Holidays []care.Holiday       `json:"holidays,omitempty"`
 	Services []care.CatalogueLine `json:"services,omitempty"`
+
+	withdraws *Text
 }
 
 func (c Content) name() string {
 	switch {
+	case c.withdraws != nil:
+		return c.withdraws.ID()
 	case c.Form != nil:
 		return c.Form.Code
 	case c.Holidays != nil:
@@ -67,6 +71,8 @@ func Read(kind string, file []byte) (c Content, err error) {
 		c.Holidays, err = readHolidays(file)
 	case Services:
 		c.Services, err = readServices(file)
+	case Withdrawal:
+		c.withdraws, err = readWithdrawal(file)
 	default:
 		err = casework.Invalid.Because("this program does not know that kind of circular")
 	}
@@ -193,6 +199,8 @@ func (s *Service) use(tx casework.Tx, c Content) error {
 		return s.cfg.Care.TakeDecree(tx, c.Holidays)
 	case c.Services != nil:
 		return s.cfg.Care.TakeCatalogue(tx, c.Services)
+	case c.withdraws != nil:
+		return withdrawForm(tx, *c.withdraws)
 	case c.Laws != nil:
 		return letter.PublishLaws(tx, c.Laws)
 	}

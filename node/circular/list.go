@@ -25,23 +25,32 @@ type signed struct {
 	Approvals []council.Approval `json:"approvals"`
 }
 
-// An entry is a circular as this node keeps it. Its file is always here.
+// An entry is a circular as this node keeps it. Its file is here unless it has lapsed.
 type entry struct {
 	Signed    signed    `json:"signed"`
-	Published time.Time `json:"published,omitzero"` // when this node first saw k signatures
-	Used      bool      `json:"used,omitempty"`     // it was put into use here
-	Told      bool      `json:"told,omitempty"`     // the head was told of it
+	Published time.Time `json:"published,omitzero"`  // when this node first saw k signatures
+	Used      bool      `json:"used,omitempty"`      // it was put into use here
+	Told      bool      `json:"told,omitempty"`      // the head was told of it
+	SeenIn    string    `json:"seenIn,omitempty"`    // the council's sitting when this node first saw it
+	Withdraws *Text     `json:"withdraws,omitempty"` // of a withdrawal that was put into use
 
-	text Text
+	text      Text
+	withdrawn bool
 }
 
 func (e entry) published() bool { return !e.Published.IsZero() }
+
+// counts reports whether e is published and not withdrawn.
+func (e entry) counts() bool { return e.published() && !e.withdrawn }
+
+// lapsed reports whether e is only kept so that it cannot return.
+func (e entry) lapsed() bool { return !e.published() && len(e.Signed.Approvals) == 0 }
 
 // A list is in the order of subjects, and the newest version of each comes first.
 type list []entry
 
 // with returns what counts of l and more before a council.
-func (l list) with(c council.Council, now time.Time, more ...signed) (next list) {
+func (l list) with(c officers, now time.Time, more ...signed) (next list) {
 	byText := map[string]entry{}
 	for _, e := range l {
 		byText[e.Signed.Text] = e
@@ -57,11 +66,7 @@ func (l list) with(c council.Council, now time.Time, more ...signed) (next list)
 		if e.text, err = ParseText(e.Signed.Text); err != nil {
 			continue
 		}
-		e.Signed.Approvals = c.Valid(Purpose, e.Signed.Text, e.Signed.Approvals)
-		if !e.published() && len(e.Signed.Approvals) >= max(c.K, 1) {
-			e.Published = now
-		}
-		if e.published() || len(e.Signed.Approvals) > 0 {
+		if c.judge(&e, now) {
 			next = append(next, e)
 		}
 	}
@@ -70,19 +75,16 @@ func (l list) with(c council.Council, now time.Time, more ...signed) (next list)
 
 // bounded drops old versions, and proposals that a published version has overtaken.
 func (l list) bounded() (kept list) {
-	newest := map[string]int{}
-	for _, e := range l {
-		if e.published() {
-			newest[e.text.subject()] = max(newest[e.text.subject()], e.text.Version)
-		}
-	}
+	l.markWithdrawn()
+	newest, inForce := l.versions(entry.published), l.versions(entry.counts)
 	slices.SortFunc(l, func(a, b entry) int {
 		return cmp.Or(b.text.Made.Compare(a.text.Made), cmp.Compare(a.Signed.Text, b.Signed.Text))
 	})
 	gathering := map[string]int{}
 	for _, e := range l {
-		keep := e.published() && e.text.Version > newest[e.text.subject()]-versionsKept
+		keep := e.published() && e.text.Version > inForce[e.text.subject()]-versionsKept
 		if !e.published() && e.text.Version > newest[e.text.subject()] {
+			keep = e.lapsed()
 			for _, a := range e.Signed.Approvals {
 				gathering[a.Officer]++
 				keep = keep || gathering[a.Officer] <= gatheringEach
@@ -98,6 +100,17 @@ func (l list) bounded() (kept list) {
 	return kept
 }
 
+// versions returns the highest version of each subject among some entries.
+func (l list) versions(among func(entry) bool) map[string]int {
+	highest := map[string]int{}
+	for _, e := range l {
+		if among(e) {
+			highest[e.text.subject()] = max(highest[e.text.subject()], e.text.Version)
+		}
+	}
+	return highest
+}
+
 // newest returns the last version of t's subject that is published, or 0.
 func (l list) newest(t Text) int {
 	e, _ := casework.First(l, func(e entry) bool { return e.published() && e.text.subject() == t.subject() })
@@ -106,13 +119,13 @@ func (l list) newest(t Text) int {
 
 // isNewest reports whether e is the published version of its subject that counts.
 func (l list) isNewest(e entry) bool {
-	i := slices.IndexFunc(l, func(x entry) bool { return x.published() && x.text.subject() == e.text.subject() })
+	i := slices.IndexFunc(l, func(x entry) bool { return x.counts() && x.text.subject() == e.text.subject() })
 	return i >= 0 && l[i].Signed.Text == e.Signed.Text
 }
 
 // clashes reports whether officers have published another text as the same version.
 func (l list) clashes(e entry) bool {
-	return e.published() && slices.ContainsFunc(l, func(x entry) bool {
+	return e.published() && e.text.Kind != Withdrawal && slices.ContainsFunc(l, func(x entry) bool {
 		return x.published() && x.text.subject() == e.text.subject() && x.text.Version == e.text.Version && x.Signed.Text != e.Signed.Text
 	})
 }
@@ -125,14 +138,14 @@ func (l list) find(id string) (entry, bool) {
 }
 
 func (l list) hasFile(checksum string) bool {
-	return slices.ContainsFunc(l, func(e entry) bool { return e.text.Checksum == checksum })
+	return slices.ContainsFunc(l, func(e entry) bool { return e.text.Checksum == checksum && !e.lapsed() })
 }
 
 // travelling is the list as others get it: the same bytes at all nodes that have heard the same.
 func (l list) travelling() []byte {
 	all := []signed{}
 	for _, e := range l {
-		if len(e.Signed.Approvals) > 0 {
+		if len(e.Signed.Approvals) > 0 && !e.withdrawn {
 			all = append(all, e.Signed)
 		}
 	}

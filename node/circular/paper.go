@@ -43,7 +43,15 @@ func (s *Service) Propose(ctx context.Context, by casework.Actor, kind, title st
 		return Paper{}, err
 	}
 	t, err := Compose(kind, title, file, s.cfg.Clock())
-	return Paper{Federation: all.Council.Federation, Text: t.Next(all.Items).String(), File: file}, err
+	return all.PaperFor(t, file), err
+}
+
+// PaperFor makes t the next version of its subject, and dates it within today's sitting even if the clock is behind.
+func (all Circulars) PaperFor(t Text, file []byte) Paper {
+	if t.Made.Before(all.Since) {
+		t.Made = all.Since
+	}
+	return Paper{Federation: all.Council.Federation, Text: t.Next(all.Items).String(), File: file}
 }
 
 // ToSign is List for those who may hand in signatures, once this node knows the officers.

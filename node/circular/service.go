@@ -33,13 +33,10 @@ type Config struct {
 
 // Members is the federation as this room needs it.
 type Members interface {
-	peer.Fetcher
+	spread.Members
 	Council() (council.Council, error)
+	Sittings() (council.Sittings, error)
 	Codes() []casework.BalaiCode
-	// StateCirculars signs what this node has, for all others to keep.
-	StateCirculars(body []byte) error
-	// StatedCirculars returns what each member last stated, and which of them can be asked now.
-	StatedCirculars() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode)
 }
 
 // Care has the balai's calendar and its list of services.
@@ -48,22 +45,28 @@ type Care interface {
 	TakeDecree(tx casework.Tx, days []care.Holiday) error
 	// TakeCatalogue puts these services in place of those that were proposed.
 	TakeCatalogue(tx casework.Tx, lines []care.CatalogueLine) error
+	// DropDecree and DropCatalogue return to what came with the program.
+	DropDecree(tx casework.Tx, year string) error
+	DropCatalogue(tx casework.Tx) error
 }
 
 // A Service keeps the circulars of one node. Use it from any goroutine.
 type Service struct {
-	cfg  Config
-	bell chan struct{} // rings when the others should hear something new
+	cfg      Config
+	exchange *spread.Exchange
 
-	// Only Run uses these.
-	lists  spread.Lists
+	// Only Run uses this.
 	judged council.Council // before whom the list was last judged; none since the start
 }
 
 // New returns the service. It fetches nothing before Run.
 func New(c Config) *Service {
 	c.Every = cmp.Or(max(c.Every, 0), 10*time.Second)
-	return &Service{cfg: c, bell: make(chan struct{}, 1)}
+	s := &Service{cfg: c}
+	s.exchange = spread.NewList(
+		spread.Config{Topic: spread.Circulars, Call: peer.Circulars, Self: c.Balai, Members: c.Members, Every: c.Every, Log: c.Log},
+		spread.List{Own: s.ownStock, Merge: s.takeList})
+	return s
 }
 
 // Answers say that no fact about a person concerns a circular.
@@ -83,17 +86,8 @@ func fileOf(tx casework.Tx, checksum string) ([]byte, error) {
 	return stored.Row[[]byte](tx, table.CircularFiles, casework.NodeOwner, checksum)
 }
 
-// officers returns the council of today.
-func (s *Service) officers() (council.Council, error) {
-	c, err := s.cfg.Members.Council()
-	if err == nil && c.K == 0 {
-		err = casework.Unavailable.Because("this node has not heard yet who the officers are")
-	}
-	return c, err
-}
-
 // take adds signatures to the list, and puts into use what is published by them. file is that of more, unless it is here.
-func (s *Service) take(tx casework.Tx, c council.Council, file []byte, more ...signed) (list, error) {
+func (s *Service) take(tx casework.Tx, c officers, file []byte, more ...signed) (list, error) {
 	was, err := listOf(tx)
 	if err != nil {
 		return nil, err
@@ -110,18 +104,19 @@ func (s *Service) take(tx casework.Tx, c council.Council, file []byte, more ...s
 			err = errors.Join(err, tx.Delete(table.CircularFiles, casework.NodeOwner, e.text.Checksum))
 		}
 	}
+	err = errors.Join(err, s.revertWithdrawn(tx, next))
 	for i := range next {
 		err = errors.Join(err, s.carryOut(tx, &next[i], next.isNewest(next[i])))
 		err = errors.Join(err, tx.Put(table.Circulars, casework.NodeOwner, next[i].text.ID(), next[i]))
 	}
-	tx.After(s.ring)
+	tx.After(s.exchange.Ring)
 	return next, err
 }
 
 // carryOut puts a published circular into use and tells the head, each once. What only a later program can read
 // waits for that program.
 func (s *Service) carryOut(tx casework.Tx, e *entry, newest bool) error {
-	if !e.published() || e.Used || !newest && e.text.Kind != Form {
+	if !e.counts() || e.Used || !newest && e.text.Kind != Form {
 		return nil
 	}
 	file, err := fileOf(tx, e.text.Checksum)
@@ -129,6 +124,7 @@ func (s *Service) carryOut(tx casework.Tx, e *entry, newest bool) error {
 		return err
 	}
 	if content, unread := contentOf(e.text, file); unread == nil {
+		e.Withdraws = content.withdraws
 		e.Used, err = true, s.use(tx, content)
 	}
 	if err != nil || e.Told || !newest {
@@ -150,6 +146,7 @@ const (
 	Gathering  = "gathering" // fewer than k of today's officers have signed it
 	Published  = "published"
 	Replaced   = "replaced"   // by a later version
+	Withdrawn  = "withdrawn"  // by k officers
 	Unreadable = "unreadable" // published, and only a later program can put it into use
 )
 
@@ -158,6 +155,7 @@ type Circulars struct {
 	Council council.Council      `json:"council" doc:"Whose signatures count"`
 	Items   []Circular           `json:"items" doc:"The newest first"`
 	Differ  []casework.BalaiCode `json:"differ,omitempty" doc:"Members that do not say that they have the same in force: away, or of an earlier release"`
+	Since   time.Time            `json:"since,omitzero" doc:"When the council last changed. A proposal made earlier has lapsed"`
 }
 
 // A Circular is a text, and how it stands at this node.
@@ -165,19 +163,22 @@ type Circular struct {
 	ID string `json:"id"`
 	Text
 	Signed     string    `json:"text" doc:"What officers sign"`
-	State      string    `json:"state" enum:"gathering,published,replaced,unreadable"`
+	State      string    `json:"state" enum:"gathering,published,replaced,unreadable,withdrawn"`
 	Signatures int       `json:"signatures" doc:"Of today's officers. If they are too few, a balai that lacks it does not get it"`
 	Needed     int       `json:"needed"`
 	Arrived    time.Time `json:"arrived,omitzero" doc:"When it was published at this node"`
 	Clash      bool      `json:"clash,omitempty" doc:"Another text was published as the same version, so balai may differ: publish the next"`
+	Withdraws  *Text     `json:"withdraws,omitempty" doc:"Of a published withdrawal: what it took back"`
 }
 
-func (l list) shown(e entry, c council.Council) Circular {
+func (l list) shown(e entry, c officers) Circular {
 	x := Circular{
-		ID: e.text.ID(), Text: e.text, Signed: e.Signed.Text, State: Published,
-		Signatures: len(e.Signed.Approvals), Needed: c.K, Arrived: e.Published, Clash: l.clashes(e),
+		ID: e.text.ID(), Text: e.text, Signed: e.Signed.Text, State: Published, Withdraws: e.Withdraws,
+		Signatures: len(e.Signed.Approvals), Needed: c.tally(e, nil).Needed, Arrived: e.Published, Clash: l.clashes(e),
 	}
 	switch {
+	case e.withdrawn:
+		x.State = Withdrawn
 	case !e.published():
 		x.State = Gathering
 	case !l.isNewest(e):
@@ -189,8 +190,8 @@ func (l list) shown(e entry, c council.Council) Circular {
 }
 
 // read is for all who work here. A circular is about no person, so it leaves no line in the trail.
-func (s *Service) read(by casework.Actor, f func(casework.Tx, list, council.Council) error) error {
-	c, _ := s.cfg.Members.Council() // what is here can be read before the ledger is back
+func (s *Service) read(by casework.Actor, f func(casework.Tx, list, officers) error) error {
+	c, _ := s.officers() // what is here can be read before the ledger is back
 	return s.cfg.Plain(func(tx casework.Tx) error {
 		if err := s.cfg.Gate.Check(tx, by, casework.ReadStatus, nil); err != nil {
 			return err
@@ -199,16 +200,16 @@ func (s *Service) read(by casework.Actor, f func(casework.Tx, list, council.Coun
 		if err != nil {
 			return err
 		}
-		return f(tx, l, c)
+		return f(tx, slices.DeleteFunc(l, entry.lapsed), c)
 	})
 }
 
 // List returns all circulars that this node knows.
 func (s *Service) List(_ context.Context, by casework.Actor) (all Circulars, err error) {
-	stocks, _ := s.stocks()
+	stocks := spread.Notices[stock](s.exchange.View())
 	members := s.cfg.Members.Codes()
-	err = s.read(by, func(_ casework.Tx, l list, c council.Council) error {
-		all.Council = c
+	err = s.read(by, func(_ casework.Tx, l list, c officers) error {
+		all.Council, all.Since = c.Council, c.earliestDate()
 		for _, e := range l {
 			all.Items = append(all.Items, l.shown(e, c))
 		}
@@ -237,7 +238,7 @@ var errNoCircular = casework.NotFound.Because("there is no such circular here, o
 
 // Get returns one circular.
 func (s *Service) Get(_ context.Context, by casework.Actor, id string) (v CircularView, err error) {
-	err = s.read(by, func(tx casework.Tx, l list, c council.Council) (err error) {
+	err = s.read(by, func(tx casework.Tx, l list, c officers) (err error) {
 		e, found := l.find(id)
 		if !found {
 			return errNoCircular
@@ -256,8 +257,7 @@ func (s *Service) Get(_ context.Context, by casework.Actor, id string) (v Circul
 
 // compare says what a form changes, and whether it is the one that this balai fills in.
 func (s *Service) compare(tx casework.Tx, v *CircularView) error {
-	stored, err := stored.Rows[forms.Form](tx, table.Forms, casework.NodeOwner)
-	all := append(forms.BuiltIn(), stored...)
+	all, err := forms.Available(tx)
 	if now, is := forms.Current(all, v.Name, s.cfg.Now()); is {
 		v.InUse = now.Ref()
 	}
@@ -277,7 +277,8 @@ type CircularSignature struct {
 
 // Sign takes an officer's signature to all members. The node only carries it.
 //
-// The error is Invalid, Forbidden, Unavailable while there is no leader, or Conflict if the version is not the next.
+// The error is Invalid, Forbidden, Unavailable while there is no leader, or Conflict if the version is not the next
+// or the proposal has lapsed.
 func (s *Service) Sign(ctx context.Context, by casework.Actor, sig CircularSignature) (signedNow Circular, err error) {
 	c, unknown := s.officersOfToday(ctx)
 	err = s.cfg.Write(ctx, by, casework.ManageNode, "circular", func(tx *casework.Reader) error {
@@ -288,7 +289,8 @@ func (s *Service) Sign(ctx context.Context, by casework.Actor, sig CircularSigna
 		if len(c.Valid(Purpose, sig.Text, []council.Approval{sig.Approval})) == 0 {
 			return casework.Faulty(casework.Fault{Field: "approval", Words: "is not that of an officer of this federation on this circular"})
 		}
-		if err := cmp.Or(checkFile(tx, t, &sig.File), checkLeap(tx, t)); err != nil {
+		known, err := listOf(tx)
+		if err := cmp.Or(err, c.checkDate(known, t, s.cfg.Clock()), checkFile(tx, t, &sig.File), checkLeap(known, t)); err != nil {
 			return err
 		}
 		tx.Line.Why = fmt.Sprint(t.subject(), " ", t.Version)
@@ -308,12 +310,11 @@ const longestLeap = 50
 
 // checkLeap keeps honest officers from publishing the last possible version, which one stolen key can propose,
 // and which nothing could follow.
-func checkLeap(tx casework.Tx, t Text) error {
-	l, err := listOf(tx)
-	if err == nil && t.Version > l.newest(t)+longestLeap {
+func checkLeap(l list, t Text) error {
+	if t.Version > l.newest(t)+longestLeap {
 		return casework.Conflict.Because("this version leaps far beyond the last that was published: publish the file anew")
 	}
-	return err
+	return nil
 }
 
 // checkFile sees that the file of a text was given or is here, and that this program can read it.

@@ -25,8 +25,8 @@ const (
 
 // A Text is what officers sign.
 type Text struct {
-	Kind     string    `json:"kind" doc:"form, laws, holidays or services; a later release may know more"`
-	Name     string    `json:"name" doc:"The code of the form, the year of the holidays, or the kind"`
+	Kind     string    `json:"kind" doc:"form, laws, holidays, services or withdrawal; a later release may know more"`
+	Name     string    `json:"name" doc:"The code of the form, the year of the holidays, the id of what is withdrawn, or the kind"`
 	Version  int       `json:"version" doc:"Counts up for each kind and name"`
 	Made     time.Time `json:"made"`
 	Title    string    `json:"title"`
@@ -78,6 +78,9 @@ func (t Text) Next(known []Circular) Text {
 	for _, x := range known {
 		if x.subject() == t.subject() && x.State != Gathering {
 			t.Version = max(t.Version, x.Version+1)
+		}
+		if x.Withdraws != nil && x.Withdraws.subject() == t.subject() { // a newcomer never gets that version itself
+			t.Version = max(t.Version, x.Withdraws.Version+1)
 		}
 	}
 	for _, x := range known {

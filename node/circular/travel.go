@@ -7,23 +7,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"reflect"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/council"
-	"serasi/node/loop"
 	"serasi/node/peer"
 	"serasi/node/spread"
 )
 
-const (
-	leaderPatience = 10 * time.Second
-	// longestRest is how many looks are left out after failures, at most: a node with a full disk would else fetch the same file all day.
-	longestRest = 30
-)
+const leaderPatience = 10 * time.Second
 
 // A stock is what a member states. Nothing is stated before the first circular.
 type stock struct {
@@ -31,62 +25,23 @@ type stock struct {
 	InForce string `json:"inForce,omitempty"`
 }
 
-// stocks returns what the members have stated, and in no order those who can be asked.
-func (s *Service) stocks() (map[casework.BalaiCode]stock, []casework.BalaiCode) {
-	stated, heard := s.cfg.Members.StatedCirculars()
-	all := map[casework.BalaiCode]stock{}
-	for code, body := range stated {
-		var k stock
-		if json.Unmarshal(body, &k) == nil && len(k.List) == 2*sha256.Size {
-			all[code] = k
-		}
-	}
-	rand.Shuffle(len(heard), func(i, j int) { heard[i], heard[j] = heard[j], heard[i] })
-	return all, heard
-}
-
-func (s *Service) ring() { loop.Ring(s.bell) }
-
 // Run exchanges circulars with the other members until ctx ends.
-func (s *Service) Run(ctx context.Context) {
-	for failure, rest := "", s.cfg.Every; ; {
-		err := s.Exchange(ctx)
-		if rest = min(2*rest, longestRest*s.cfg.Every); err == nil {
-			rest = s.cfg.Every
-		} else if ctx.Err() == nil && err.Error() != failure {
-			failure = err.Error()
-			s.cfg.Log.Warn("a circular does not arrive", "err", err)
-		}
-		if !loop.Pause(ctx, rest, s.bell) {
-			return
-		}
-	}
-}
+func (s *Service) Run(ctx context.Context) { s.exchange.Run(ctx) }
 
 // Exchange does once what Run does again and again.
-func (s *Service) Exchange(ctx context.Context) error {
-	stocks, heard := s.stocks()
+func (s *Service) Exchange(ctx context.Context) error { return s.exchange.Look(ctx) }
+
+// ownStock is spread.List.Own.
+func (s *Service) ownStock(ctx context.Context, announced bool) (any, council.Council, error) {
 	l, err := s.stored()
-	if err != nil || len(stocks)+len(l) == 0 {
-		return err
+	if err != nil || len(l) == 0 && !announced {
+		return nil, council.Council{}, err
 	}
 	c, err := s.officers()
 	if err == nil {
 		l, err = s.judgedBefore(ctx, c, l)
 	}
-	if err != nil {
-		return err
-	}
-	own := stock{List: spread.Checksum(l.travelling()), InForce: l.inForce()}
-	if own != stocks[s.cfg.Balai] {
-		body, _ := json.Marshal(own) // only strings
-		err = s.cfg.Members.StateCirculars(body)
-	}
-	s.lists.Judged(c, own.List)
-	stated := func(code casework.BalaiCode) string { return stocks[code].List }
-	return errors.Join(err, s.lists.ReadOne(ctx, s.cfg.Members, peer.Circulars, heard, stated, func(from casework.BalaiCode, text []byte) error {
-		return s.takeList(ctx, from, text)
-	}))
+	return stock{List: spread.Checksum(l.travelling()), InForce: l.inForce()}, s.judged, err
 }
 
 func (s *Service) stored() (list, error) {
@@ -94,8 +49,8 @@ func (s *Service) stored() (list, error) {
 }
 
 // judgedBefore judges the list anew after a start, when this may be a later program, and when the officers have changed.
-func (s *Service) judgedBefore(ctx context.Context, c council.Council, l list) (_ list, err error) {
-	if reflect.DeepEqual(c, s.judged) {
+func (s *Service) judgedBefore(ctx context.Context, c officers, l list) (_ list, err error) {
+	if reflect.DeepEqual(c.Council, s.judged) {
 		return l, nil
 	}
 	if len(l) > 0 {
@@ -104,23 +59,23 @@ func (s *Service) judgedBefore(ctx context.Context, c council.Council, l list) (
 		}
 	}
 	if err == nil {
-		s.judged = c
+		s.judged = c.Council
 	}
 	return l, err
 }
 
 // officersOfToday asks the leader first. A node that is restored, or was long away, would else take the officers of
 // years ago for those of today.
-func (s *Service) officersOfToday(ctx context.Context) (council.Council, error) {
+func (s *Service) officersOfToday(ctx context.Context) (officers, error) {
 	ctx, stop := context.WithTimeout(ctx, leaderPatience)
 	defer stop()
 	if _, err := s.cfg.Fresh(ctx); err != nil {
-		return council.Council{}, casework.Unavailable.Because("this server cannot ask the other balai who the officers are today; try again later")
+		return officers{}, casework.Unavailable.Because("this server cannot ask the other balai who the officers are today; try again later")
 	}
 	return s.officers()
 }
 
-func (s *Service) keep(ctx context.Context, c council.Council, file []byte, more ...signed) (l list, err error) {
+func (s *Service) keep(ctx context.Context, c officers, file []byte, more ...signed) (l list, err error) {
 	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		l, err = s.take(tx, c, file, more...)
 		return err
@@ -143,6 +98,9 @@ func (s *Service) takeList(ctx context.Context, from casework.BalaiCode, text []
 		return err
 	}
 	for _, e := range have.with(c, s.cfg.Clock(), theirs...) {
+		if e.withdrawn { // an earlier release still passes it on
+			continue
+		}
 		if was, _ := have.find(e.text.ID()); len(was.Signed.Approvals) == len(e.Signed.Approvals) {
 			continue
 		}
@@ -161,7 +119,7 @@ func (s *Service) fileFor(ctx context.Context, from casework.BalaiCode, t Text) 
 	if !errors.Is(err, casework.NotFound) {
 		return file, err
 	}
-	if file, err = spread.Fetch(ctx, s.cfg.Members, from, peer.Circulars, t.Checksum, 0, MaxFile); err == nil && spread.Checksum(file) != t.Checksum {
+	if file, err = s.exchange.Fetch(ctx, from, t.Checksum, 0); err == nil && spread.Checksum(file) != t.Checksum {
 		err = errors.New("it is not the one that was signed")
 	}
 	if err != nil {

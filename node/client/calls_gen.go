@@ -997,6 +997,12 @@ func (c *Client) GetCircular(ctx context.Context, circular string) (CircularView
 	return call[CircularView](ctx, c, Request{Method: "GET", Path: "/api/v1/circulars/" + segment(circular)})
 }
 
+// ProposeCircularWithdrawal calls GET /api/v1/circulars/{circular}/withdrawal.
+// What officers sign to withdraw a published circular; hand each signature in with signCircular.
+func (c *Client) ProposeCircularWithdrawal(ctx context.Context, circular string) (CircularPaper, error) {
+	return call[CircularPaper](ctx, c, Request{Method: "GET", Path: "/api/v1/circulars/" + segment(circular) + "/withdrawal"})
+}
+
 // ListColleagues calls GET /api/v1/colleagues.
 // Who works here.
 func (c *Client) ListColleagues(ctx context.Context) (Page[Colleague], error) {

@@ -932,19 +932,28 @@ type Circle struct {
 
 // Circular is the schema Circular of the OpenAPI document.
 type Circular struct {
-	ID         string    `json:"id"`
-	Kind       string    `json:"kind"`    // form, laws, holidays or services; a later release may know more
-	Name       string    `json:"name"`    // The code of the form, the year of the holidays, or the kind
-	Version    int       `json:"version"` // Counts up for each kind and name
-	Made       time.Time `json:"made"`
-	Title      string    `json:"title"`
-	Checksum   string    `json:"checksum"` // SHA-256 of the file
-	Text       string    `json:"text"`     // What officers sign
-	State      string    `json:"state"`
-	Signatures int       `json:"signatures"` // Of today's officers. If they are too few, a balai that lacks it does not get it
-	Needed     int       `json:"needed"`
-	Arrived    time.Time `json:"arrived,omitzero"` // When it was published at this node
-	Clash      bool      `json:"clash,omitempty"`  // Another text was published as the same version, so balai may differ: publish the next
+	ID         string        `json:"id"`
+	Kind       string        `json:"kind"`    // form, laws, holidays, services or withdrawal; a later release may know more
+	Name       string        `json:"name"`    // The code of the form, the year of the holidays, the id of what is withdrawn, or the kind
+	Version    int           `json:"version"` // Counts up for each kind and name
+	Made       time.Time     `json:"made"`
+	Title      string        `json:"title"`
+	Checksum   string        `json:"checksum"` // SHA-256 of the file
+	Text       string        `json:"text"`     // What officers sign
+	State      string        `json:"state"`
+	Signatures int           `json:"signatures"` // Of today's officers. If they are too few, a balai that lacks it does not get it
+	Needed     int           `json:"needed"`
+	Arrived    time.Time     `json:"arrived,omitzero"`    // When it was published at this node
+	Clash      bool          `json:"clash,omitempty"`     // Another text was published as the same version, so balai may differ: publish the next
+	Withdraws  *CircularText `json:"withdraws,omitempty"` // Of a published withdrawal: what it took back
+}
+
+// CircularPaper is the schema CircularPaper of the OpenAPI document.
+type CircularPaper struct {
+	Federation string           `json:"federation"`
+	Text       string           `json:"text"`
+	File       []byte           `json:"file"`
+	Approval   *OfficerApproval `json:"approval,omitempty"`
 }
 
 // CircularSignature is the schema CircularSignature of the OpenAPI document.
@@ -954,11 +963,21 @@ type CircularSignature struct {
 	Text     string          `json:"text"`
 }
 
+// CircularText is the schema CircularText of the OpenAPI document.
+type CircularText struct {
+	Kind     string    `json:"kind"`    // form, laws, holidays, services or withdrawal; a later release may know more
+	Name     string    `json:"name"`    // The code of the form, the year of the holidays, the id of what is withdrawn, or the kind
+	Version  int       `json:"version"` // Counts up for each kind and name
+	Made     time.Time `json:"made"`
+	Title    string    `json:"title"`
+	Checksum string    `json:"checksum"` // SHA-256 of the file
+}
+
 // CircularView is the schema CircularView of the OpenAPI document.
 type CircularView struct {
 	ID         string          `json:"id"`
-	Kind       string          `json:"kind"`    // form, laws, holidays or services; a later release may know more
-	Name       string          `json:"name"`    // The code of the form, the year of the holidays, or the kind
+	Kind       string          `json:"kind"`    // form, laws, holidays, services or withdrawal; a later release may know more
+	Name       string          `json:"name"`    // The code of the form, the year of the holidays, the id of what is withdrawn, or the kind
 	Version    int             `json:"version"` // Counts up for each kind and name
 	Made       time.Time       `json:"made"`
 	Title      string          `json:"title"`
@@ -967,8 +986,9 @@ type CircularView struct {
 	State      string          `json:"state"`
 	Signatures int             `json:"signatures"` // Of today's officers. If they are too few, a balai that lacks it does not get it
 	Needed     int             `json:"needed"`
-	Arrived    time.Time       `json:"arrived,omitzero"` // When it was published at this node
-	Clash      bool            `json:"clash,omitempty"`  // Another text was published as the same version, so balai may differ: publish the next
+	Arrived    time.Time       `json:"arrived,omitzero"`    // When it was published at this node
+	Clash      bool            `json:"clash,omitempty"`     // Another text was published as the same version, so balai may differ: publish the next
+	Withdraws  *CircularText   `json:"withdraws,omitempty"` // Of a published withdrawal: what it took back
 	Form       *Form           `json:"form,omitempty"`
 	Laws       []Law           `json:"laws,omitempty"`
 	Holidays   []Holiday       `json:"holidays,omitempty"`
@@ -983,6 +1003,7 @@ type Circulars struct {
 	Council Council    `json:"council"`          // Whose signatures count
 	Items   []Circular `json:"items"`            // The newest first
 	Differ  []string   `json:"differ,omitempty"` // Members that do not say that they have the same in force: away, or of an earlier release
+	Since   time.Time  `json:"since,omitzero"`   // When the council last changed. A proposal made earlier has lapsed
 }
 
 // CivilPaper is the schema CivilPaper of the OpenAPI document.
@@ -3509,8 +3530,8 @@ type Mark struct {
 // Matter is the schema Matter of the OpenAPI document.
 type Matter struct {
 	Act   string       `json:"act"`
-	Code  string       `json:"code,omitempty"`  // activate, suspend, revoke, succeed: about whom
-	Terms *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign: what it would bring
+	Code  string       `json:"code,omitempty"`  // activate, suspend, revoke, succeed, void: about whom
+	Terms *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign, void: what it would bring
 }
 
 // Medicine is the schema Medicine of the OpenAPI document.
@@ -3681,7 +3702,7 @@ type MotionTerms struct {
 	Case      string    `json:"case,omitempty"`      // reassign: handle of the case in the ledger
 	Handoff   string    `json:"handoff,omitempty"`   // reassign: id of a service referral that ends, in place of a case; to is its sender
 	Version   int       `json:"version,omitempty"`   // switch: the version of the ledger to put in force
-	Event     uint64    `json:"event,omitempty"`     // recover: the last event of the survivor
+	Event     uint64    `json:"event,omitempty"`     // recover: the last event of the survivor; void: the event from which signatures are void
 	EventHash string    `json:"eventHash,omitempty"` // recover: its hash
 	EventTime time.Time `json:"eventTime,omitzero"`  // void: the time of that event; told by the node
 }
@@ -5644,9 +5665,9 @@ type SignInInput struct {
 // SignMotionInput is the schema SignMotionInBody of the OpenAPI document.
 type SignMotionInput struct {
 	Act       string       `json:"act"`
-	Code      string       `json:"code,omitempty"` // activate, suspend, revoke, succeed: about whom
+	Code      string       `json:"code,omitempty"` // activate, suspend, revoke, succeed, void: about whom
 	Signature Signature    `json:"signature"`
-	Terms     *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign: what it would bring
+	Terms     *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign, void: what it would bring
 }
 
 // SignReportInput is the schema SignReportInBody of the OpenAPI document.

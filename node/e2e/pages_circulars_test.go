@@ -6,6 +6,7 @@ var circularPages = []pageRow{
 	{name: "circulars", as: "head", path: "/edaran", says: "Libur nasional 2040"},
 	{name: "circular, holidays", as: "head", path: "/edaran/{holidays}", says: "Idulfitri"},
 	{name: "circular, form", as: "head", path: "/edaran/{nationalForm}", says: "Yang berubah"},
+	{name: "circular, withdraw", as: "admin", path: "/edaran/{holidays}", says: "Unduh berkas penarikan"},
 	{name: "circular, new", as: "admin", path: "/edaran/baru", says: "Apa isinya?"},
 	{name: "circular, hand in", as: "admin", path: "/edaran/tandatangan", says: "diteruskan ke semua balai"},
 }

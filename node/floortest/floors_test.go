@@ -138,7 +138,7 @@ var floors = withPages(map[string][]string{
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
 	"node/report":    {"node/casework", "node/outreach", "node/access", "node/partner"},
-	"node/national":  {"node/casework", "node/access", "node/directory", "node/report"},
+	"node/national":  {"node/casework", "node/access", "node/directory", "node/report", "node/spread", "replication/ledger"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},
 	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
 	"node/wishes":    {"node/casework", "node/access", "node/caseload", "node/courier", "node/letter"},
@@ -181,7 +181,7 @@ var floors = withPages(map[string][]string{
 		"federation/link", "replication", "replication/ledger",
 	},
 	"node/member": {
-		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership",
+		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership", "node/spread",
 		"node/council", "node/officer", "node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
 	},
 	"node/port":         {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once", "node/request", "node/trust", "federation/link"},

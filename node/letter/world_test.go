@@ -49,6 +49,7 @@ type world struct {
 	handoffs handoffs
 	key      ed25519.PrivateKey
 	keys     map[casework.BalaiCode][]ed25519.PublicKey
+	keysEnd  time.Time // of all keys, unless it is zero
 	now      time.Time
 	ids      int
 	mu       sync.Mutex // guards ids
@@ -73,6 +74,9 @@ func (w *world) open() *letter.Service {
 		Handoffs: w.handoffs,
 		Sign:     func(b []byte) []byte { return ed25519.Sign(w.key, b) },
 		Keys:     func(c casework.BalaiCode) []ed25519.PublicKey { return w.keys[c] }, Defaults: defaults(),
+		KeyValidAt: func(_ casework.BalaiCode, _ ed25519.PublicKey, at time.Time) bool {
+			return w.keysEnd.IsZero() || at.Before(w.keysEnd)
+		},
 		Name: func(c casework.BalaiCode, _ string) string { return "Sentra " + string(c) },
 	})
 	if err != nil {

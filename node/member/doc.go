@@ -15,6 +15,7 @@
 //	connection.go  the admitted node opens port, ledger and gossip
 //	trust.go       each node trusts the keys in the ledger, and cuts off revoked ones
 //	rotate.go      the node replaces a key
+//	previouskey.go it ends its previous TLS key
 //	restore.go     it returns from a backup, or with new keys after a revocation
 //	rejoin.go      it returns after it lost its raft files
 //	renew.go       it tells the ledger that it has returned
@@ -30,7 +31,8 @@
 //	address.go             where others dial this node
 //	way.go                 whether they can, and carrying for those who cannot
 //	statements.go          what each member states of itself, and all keep
-//	releases.go            how new programs get from member to member
+//	spread.go              what members announce of circulars, releases and months
+//	keys.go, void.go       whose key counts, and how officers void one
 //	calls.go               which feature answers each call of another member
 //	peers.go, gossip.go    calls between nodes, and what they tell each other unasked
 //	keepers.go             calls to the keepers, also of a machine that has no store yet

@@ -8,6 +8,7 @@ import (
 	"serasi/federation"
 	"serasi/node/folder"
 	"serasi/node/loop"
+	"serasi/node/spread"
 )
 
 // healthTopic is the topic under which members state how they are.
@@ -15,7 +16,9 @@ const healthTopic = "health"
 
 // topics are those under which every node keeps a signed statement of each member. A name here
 // is all that a new kind of statement needs: gossip spreads it, and it outlives a restart.
-var topics = []string{federation.WayTopic, healthTopic, releasesTopic, circularsTopic, keepingTopic, monthsTopic, tracingTopic, officerNamesTopic}
+var topics = []string{
+	federation.WayTopic, healthTopic, spread.Releases, spread.Circulars, keepingTopic, spread.Months, tracingTopic, officerNamesTopic,
+}
 
 // statementsRow is the row of Settings with the statements of one topic.
 func statementsRow(topic string) string { return "statements " + topic }

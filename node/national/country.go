@@ -119,12 +119,12 @@ func (s *Service) gather(m Month, read func(func(casework.Tx) error) error) (c C
 			return err
 		}
 		for back := range report.TrendMonths {
-			all, err := statementsOf(tx, c.Month.Add(-back))
+			all, err := s.statementsOf(tx, c.Month.Add(-back))
 			if err != nil {
 				return err
 			}
 			if past = append(past, current(all)); back == 0 {
-				c.Fingerprint = fingerprintOf(all)
+				c.Fingerprint = fingerprintOf(withoutVoid(all))
 			}
 		}
 		return nil

@@ -71,7 +71,7 @@ func (s *Service) enter(
 }
 
 func (s *Service) enterAll(tx casework.Tx, m Month, r roll, tables []BalaiTable, where func(int, casework.Fault) casework.Fault) ([]CountryBalai, error) {
-	all, err := shelfOf(tx, m)
+	all, err := s.shelfOf(tx, m)
 	if err := errors.Join(err, s.mayCorrect()); err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func (s *Service) enterAll(tx casework.Tx, m Month, r roll, tables []BalaiTable,
 			return nil, err
 		}
 	}
-	after, err := statementsOf(tx, m)
+	after, err := s.statementsOf(tx, m)
 	if err != nil || len(faults) > 0 {
 		return nil, errors.Join(err, casework.Faulty(faults...))
 	}
@@ -184,7 +184,7 @@ func (s *Service) Withdraw(ctx context.Context, by casework.Actor, m Month, bala
 		return err
 	}
 	return s.cfg.Write(ctx, by, casework.SignReport, "withdraw national "+string(m), func(tx *casework.Reader) error {
-		all, err := shelfOf(tx, m)
+		all, err := s.shelfOf(tx, m)
 		if err != nil {
 			return err
 		}

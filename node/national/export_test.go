@@ -5,7 +5,6 @@ import (
 	"crypto/ed25519"
 
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 )
 
 // Plant stores a statement as a faulty or hostile node would, whatever it says and whoever signs it.
@@ -14,11 +13,5 @@ func (s *Service) Plant(ctx context.Context, st Statement, key ed25519.PrivateKe
 	if err != nil {
 		return err
 	}
-	s.untold.Store(true)
-	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := keep(tx, st, t); err != nil {
-			return err
-		}
-		return tx.Put(table.Settings, casework.NodeOwner, noticeRow, string(st.Month)+"/"+t.id())
-	})
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return s.publish(tx, st, t) })
 }

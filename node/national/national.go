@@ -18,6 +18,8 @@ import (
 	"serasi/node/peer"
 	"serasi/node/report"
 	"serasi/node/room"
+	"serasi/node/spread"
+	"serasi/replication/ledger"
 )
 
 // A Month is one of the calendar, as 2026-11.
@@ -28,17 +30,12 @@ type File = report.File
 
 // Members is what the room needs of the federation.
 type Members interface {
-	// SigningKeys returns the present and former keys of a balai.
-	SigningKeys(casework.BalaiCode) []ed25519.PublicKey
-	// StateMonths tells all members a few bytes, in place of the last.
-	StateMonths(notice []byte) error
-	// StatedMonths returns what each member told last, and the others that are heard now. Members of
-	// an earlier release tell nothing. The error says that this node is no member yet.
-	StatedMonths() (notices map[casework.BalaiCode][]byte, heard []casework.BalaiCode, err error)
-	peer.Fetcher
+	spread.Members
+	// Keys returns the signing keys of a balai.
+	Keys(casework.BalaiCode) ledger.Keys
 }
 
-// Config is what a Service needs. All but Poll and GoBetween is required.
+// Config is what a Service needs. All but Poll, GoBetween and Budget is required.
 type Config struct {
 	room.Base
 	Federation string // its id, in hex
@@ -56,18 +53,20 @@ type Config struct {
 	// federation a connection from everybody to every signer would cost more than all months together.
 	GoBetween func(signer casework.BalaiCode) casework.BalaiCode
 	Poll      time.Duration // between two looks at the notices; 0: 15 s
+	Budget    *peer.Budget  // is charged for what other members have signed
 }
 
 // Service holds the use cases. All methods may be called concurrently, Run and Step apart.
 type Service struct {
-	cfg  Config
-	wake chan struct{}
+	cfg      Config
+	exchange *spread.Exchange
 	// informed is true once this node has heard what the others hold. Until then it may have been
 	// restored, and must not say a month a second time as if it were the first.
 	informed atomic.Bool
 	unstated atomic.Bool // a signed month may lack its statement
-	untold   atomic.Bool // the notice may be out of date
 	travel   travelState
+
+	formerKeys *peer.Budget // for statements under keys that may not sign now
 }
 
 // New returns the use cases. Nothing leaves before Run.
@@ -87,9 +86,12 @@ func New(c Config) (*Service, error) {
 	if c.Poll <= 0 {
 		c.Poll = 15 * time.Second
 	}
-	s := &Service{cfg: c, wake: make(chan struct{}, 1), travel: travelState{asked: map[string]*attempts{}, compared: map[casework.BalaiCode]bool{}}}
+	s := &Service{cfg: c, formerKeys: peer.NewBudget(c.Clock, nil), travel: travelState{compared: map[casework.BalaiCode]bool{}}}
+	s.exchange = spread.New(spread.Config{
+		Topic: spread.Months, Call: peer.Months, Self: c.Balai, Members: c.Members, Every: c.Poll, MaxWait: maxWait, Log: c.Log,
+		Prepare: s.compareIfDue, Names: rowNamedBy, Pull: s.pull, Notice: s.notice,
+	})
 	s.unstated.Store(true)
-	s.untold.Store(true)
 	return s, nil
 }
 

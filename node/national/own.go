@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/replication/ledger"
 )
 
 // A toldRow holds the true counts behind the last figures that left this node for a balai and month.
@@ -26,21 +27,22 @@ type toldRow struct {
 type history struct {
 	balai   listed
 	month   Month
-	last    Statement // Revision 0: nothing
+	last    Statement // the one that counts, or else a void one. Revision 0: nothing
+	latest  Statement // the highest revision under any key, which is what earlier releases count
 	first   Statement // the first with figures
 	figured Statement // the last with figures
 	truth   counts    // behind those, if they left this node and it has not lost them
-	signed  int       // how many of them this balai has
+	signed  int       // how many of them this node's key has
 	near    neighbours
 }
 
 // A shelf has the statements of a month, and of those before and after it.
 type shelf struct{ earlier, now, later []Statement }
 
-func shelfOf(tx casework.Tx, m Month) (shelf, error) {
-	earlier, err1 := statementsOf(tx, m.Add(-1))
-	now, err2 := statementsOf(tx, m)
-	later, err3 := statementsOf(tx, m.Add(1))
+func (s *Service) shelfOf(tx casework.Tx, m Month) (shelf, error) {
+	earlier, err1 := s.statementsOf(tx, m.Add(-1))
+	now, err2 := s.statementsOf(tx, m)
+	later, err3 := s.statementsOf(tx, m.Add(1))
 	return shelf{earlier, now, later}, errors.Join(err1, err2, err3)
 }
 
@@ -64,25 +66,33 @@ func (s *Service) saidOf(tx casework.Tx, all []Statement, b listed, m Month) (hi
 		if one.Balai != b.id || one.entered() != (b.id != string(s.cfg.Balai)) {
 			continue
 		}
-		if one.Signer == s.cfg.Balai {
+		if one.signed.publicKey().Equal(s.ownKey()) {
 			h.signed++
 		}
-		if h.last.Revision == 0 || one.outranks(h.last) {
-			h.last = one
-		}
-		if one.Figures != nil && (h.figured.Revision == 0 || one.outranks(h.figured)) {
-			h.figured = one
-		}
-		if one.Figures != nil && (h.first.Revision == 0 || h.first.outranks(one)) {
-			h.first = one
-		}
+		h.add(one)
 	}
 	var told toldRow
 	_, err := tx.Get(table.NationalCounts, casework.NodeOwner, h.row(), &told)
-	if told.Statement == h.figured.id {
+	if slices.ContainsFunc(all, func(st Statement) bool { return st.id == told.Statement && st.signed.Text == h.figured.signed.Text }) {
 		h.truth = told.Counts
 	}
 	return h, err
+}
+
+// add minds void statements too: their figures have left, and a correction must not uncover what they hid.
+func (h *history) add(one Statement) {
+	if h.last.Revision == 0 || one.outranks(h.last) {
+		h.last = one
+	}
+	if one.follows(h.latest) {
+		h.latest = one
+	}
+	if one.Figures != nil && one.follows(h.figured) {
+		h.figured = one
+	}
+	if one.Figures != nil && (h.first.Revision == 0 || h.first.follows(one)) {
+		h.first = one
+	}
 }
 
 func (h history) row() string { return string(h.month) + "/" + h.balai.id }
@@ -90,11 +100,11 @@ func (h history) row() string { return string(h.month) + "/" + h.balai.id }
 // says reports whether the last statement stands for these counts already.
 func (h history) says(c counts) bool {
 	switch {
-	case h.last.Revision == 0 || h.last.Withdrawn:
+	case h.last.Revision == 0 || h.last.Withdrawn || h.last.void:
 		return false
 	case h.last.Flaw != "":
 		return h.last.Flaw == c.flaw()
-	case h.truth != nil:
+	case h.truth != nil && h.last.signed.Text == h.figured.signed.Text:
 		return maps.Equal(h.truth.withoutZeros(), c.withoutZeros())
 	}
 	// Which neighbours had left before it is lost with the counts.
@@ -115,11 +125,11 @@ func (s *Service) next(h history, c counts) Statement {
 	st := Statement{
 		Format: statementFormat, Federation: s.cfg.Federation, Month: h.month,
 		Balai: h.balai.id, Name: h.balai.name, Region: h.balai.region, Signer: s.cfg.Balai,
-		Revision: h.last.Revision + 1, At: s.cfg.Clock().UTC().Truncate(time.Second), Withdrawn: c == nil,
+		Revision: h.latest.Revision + 1, At: s.cfg.Clock().UTC().Truncate(time.Second), Withdrawn: c == nil,
 	}
 	if st.Revision > maxRevision { // another has taken the last, and among equals the later counts
-		if st.Revision = maxRevision; !st.At.After(h.last.At) {
-			st.At = h.last.At.Add(time.Second)
+		if st.Revision = maxRevision; !st.At.After(h.latest.At) {
+			st.At = h.latest.At.Add(time.Second)
 		}
 	}
 	if st.Flaw = c.flaw(); st.Flaw == "" && c != nil {
@@ -139,23 +149,28 @@ func (s *Service) say(tx casework.Tx, h history, c counts) error {
 		_, err = t.read()
 	}
 	if err == nil {
-		err = keep(tx, st, t)
+		err = s.publish(tx, st, t)
 	}
-	if err == nil {
-		err = tx.Put(table.Settings, casework.NodeOwner, noticeRow, string(st.Month)+"/"+t.id())
-	}
-	if err != nil {
+	if err != nil || st.Figures == nil {
 		return err
-	}
-	tx.After(func() { s.untold.Store(true); s.ring() })
-	if st.Figures == nil {
-		return nil
 	}
 	return tx.Put(table.NationalCounts, casework.NodeOwner, h.row(), toldRow{t.id(), c})
 }
 
+// publish keeps a statement of this node, and names it in the next notice.
+func (s *Service) publish(tx casework.Tx, st Statement, t signedText) error {
+	if err := keep(tx, st, t, true); err != nil {
+		return err
+	}
+	tx.After(s.exchange.Ring)
+	return tx.Put(table.Settings, casework.NodeOwner, noticeRow, string(st.Month)+"/"+t.id())
+}
+
 // mayCorrect refuses while this node cannot know what has left before.
 func (s *Service) mayCorrect() error {
+	if s.keyIsBarred() {
+		return casework.Unavailable.Because("the federation does not take this from this node: %s", ledger.KeyRetired)
+	}
 	if s.informed.Load() || s.isAlone() {
 		return nil
 	}
@@ -166,7 +181,7 @@ func (s *Service) mayCorrect() error {
 func (s *Service) Wrote(t table.Name, _, _ string) {
 	if t == table.Reports {
 		s.unstated.Store(true)
-		s.ring()
+		s.exchange.Ring()
 	}
 }
 
@@ -175,7 +190,7 @@ func (s *Service) stateSigned(ctx context.Context) error {
 	var months []Month
 	err := s.cfg.Store.View(func(tx casework.Tx) error {
 		return tx.Each(table.Reports, casework.NodeOwner, string(firstMonth), func(month string, _ func(any) error) (bool, error) {
-			all, err := statementsOf(tx, Month(month))
+			all, err := s.statementsOf(tx, Month(month))
 			if own, found := current(all)[string(s.cfg.Balai)]; !found || own.entered() {
 				months = append(months, Month(month))
 			}
@@ -192,7 +207,8 @@ func (s *Service) stateSigned(ctx context.Context) error {
 		}
 		err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 			h, err := s.ownHistory(tx, self, m)
-			if err != nil || h.last.Revision > 0 {
+			forged := h.last.void && h.last.signed.Unvouched // what officers voided of this node's own is for the head to send again
+			if err != nil || h.last.Revision > 0 && !forged {
 				return err
 			}
 			totals, _, err := s.cfg.Reports.SignedTotals(tx, m)
@@ -206,7 +222,7 @@ func (s *Service) stateSigned(ctx context.Context) error {
 }
 
 func (s *Service) ownHistory(tx casework.Tx, self listed, m Month) (history, error) {
-	all, err := shelfOf(tx, m)
+	all, err := s.shelfOf(tx, m)
 	if err != nil {
 		return history{}, err
 	}

@@ -31,7 +31,10 @@ func (s *Service) Proof(ctx context.Context, by casework.Actor, m Month) (File, 
 	}
 	p := proofFile{Format: proofFormat, Federation: s.cfg.Federation, Month: m}
 	err := s.read(ctx, by, m, "export statements "+string(m), func(tx *casework.Reader) (err error) {
-		p.Statements, err = textsOf(tx, m)
+		all, err := s.statementsOf(tx, m)
+		for _, st := range withoutVoid(all) {
+			p.Statements = append(p.Statements, st.signed.forOthers())
+		}
 		return err
 	})
 	if err == nil {
@@ -57,7 +60,9 @@ type Verified struct {
 	Total       Figures                         `json:"total"`
 	Balai       []CountryBalai                  `json:"balai"`
 
-	KeyHistory json.RawMessage `json:"-"` // as it stands in the file: the caller holds Keys against it
+	KeyHistory json.RawMessage `json:"-"` // as it stands in the file: the caller replays it for WithKeys
+
+	statements []Statement
 }
 
 // Verify checks each signature in a file that Proof made. It needs no node and no network.
@@ -80,7 +85,12 @@ func Verify(content []byte) (Verified, error) {
 		}
 		all, seen[st.id] = append(all, st), true
 	}
+	v.addUp(all)
+	return v, nil
+}
+
+func (v *Verified) addUp(all []Statement) {
+	v.statements = all
 	v.Fingerprint, v.Balai = fingerprintOf(all), linesOf(nil, current(all), nil)
 	v.Total = sumOf(v.Balai).Figures
-	return v, nil
 }

@@ -48,16 +48,29 @@ type Statement struct {
 	Flaw       string             `json:"flaw,omitempty"`      // the true counts did not add up, so none has left
 	Withdrawn  bool               `json:"withdrawn,omitempty"` // the table was entered by mistake
 
-	id string
+	id         string
+	signed     signedText
+	generation int  // of its key among those of its signer
+	void       bool // its key was not valid, so it is in no sum
 }
 
 func (s Statement) entered() bool { return s.Balai != string(s.Signer) }
 
 // outranks reports whether s counts instead of o. A balai's own word beats what others entered.
 func (s Statement) outranks(o Statement) bool {
-	if s.entered() != o.entered() {
+	switch {
+	case s.void != o.void:
+		return o.void
+	case s.entered() != o.entered():
 		return o.entered()
+	case !s.entered() && s.generation != o.generation:
+		return s.generation > o.generation
 	}
+	return s.follows(o)
+}
+
+// follows reports whether s is a later revision than o.
+func (s Statement) follows(o Statement) bool {
 	return cmp.Or(cmp.Compare(s.Revision, o.Revision), s.At.Compare(o.At), strings.Compare(s.id, o.id)) > 0
 }
 
@@ -86,6 +99,15 @@ type signedText struct {
 	Text      string `json:"text"`
 	Key       string `json:"key"`       // Ed25519, in hex
 	Signature string `json:"signature"` // over signedDomain and Text, in hex
+
+	// Unvouched marks a statement in this balai's name that came from another member, under a key that this
+	// node did not have then. It may be a thief's, so it is never signed again. The mark is only stored.
+	Unvouched bool `json:"unvouched,omitempty"`
+}
+
+func (t signedText) forOthers() signedText {
+	t.Unvouched = false
+	return t
 }
 
 func sign(s Statement, key ed25519.PrivateKey) (signedText, error) {
@@ -93,8 +115,12 @@ func sign(s Statement, key ed25519.PrivateKey) (signedText, error) {
 	if err != nil {
 		return signedText{}, fmt.Errorf("write a statement: %w", err)
 	}
-	signature := ed25519.Sign(key, append([]byte(signedDomain), text...))
-	return signedText{string(text), hex.EncodeToString(key.Public().(ed25519.PublicKey)), hex.EncodeToString(signature)}, nil
+	return signText(string(text), key), nil
+}
+
+func signText(text string, key ed25519.PrivateKey) signedText {
+	signature := ed25519.Sign(key, []byte(signedDomain+text))
+	return signedText{Text: text, Key: hex.EncodeToString(key.Public().(ed25519.PublicKey)), Signature: hex.EncodeToString(signature)}
 }
 
 func (t signedText) id() string {
@@ -112,7 +138,7 @@ func (t signedText) read() (s Statement, err error) {
 	if len(t.Text) > MaxStatement || json.Unmarshal([]byte(t.Text), &s) != nil || !s.sound() {
 		return Statement{}, errUnreadable
 	}
-	s.id = t.id()
+	s.id, s.signed = t.id(), t
 	return s, nil
 }
 
@@ -136,15 +162,19 @@ type place struct {
 
 func (p place) row() string { return string(p.month) + "/" + string(p.signer) + "/" + p.id }
 
+func placeOf(row string) place {
+	month, rest, _ := strings.Cut(row, "/")
+	signer, id, _ := strings.Cut(rest, "/")
+	return place{Month(month), casework.BalaiCode(signer), id}
+}
+
 // eachKept walks the statements whose rows begin with prefix, in order. It decodes none.
 func eachKept(tx casework.Tx, prefix string, f func(place, func(any) error) error) error {
 	return tx.Each(table.NationalMonths, casework.NodeOwner, prefix, func(row string, decode func(any) error) (bool, error) {
 		if !strings.HasPrefix(row, prefix) {
 			return false, nil
 		}
-		month, rest, _ := strings.Cut(row, "/")
-		signer, id, _ := strings.Cut(rest, "/")
-		return true, f(place{Month(month), casework.BalaiCode(signer), id}, decode)
+		return true, f(placeOf(row), decode)
 	})
 }
 
@@ -156,40 +186,44 @@ func placesOf(tx casework.Tx, prefix string) (list []place, err error) {
 	return list, err
 }
 
-func textsOf(tx casework.Tx, m Month) (list []signedText, err error) {
-	err = eachKept(tx, string(m)+"/", func(_ place, decode func(any) error) error {
-		var t signedText
-		err := decode(&t)
-		list = append(list, t)
-		return err
-	})
-	return list, err
+// statementsOf returns all revisions of all balai, also the void ones. Their signatures were checked when they came.
+func (s *Service) statementsOf(tx casework.Tx, m Month) ([]Statement, error) {
+	return s.statementsAt(tx, string(m)+"/")
 }
 
-// statementsOf returns all revisions of all balai. Their signatures were checked when they came.
-func statementsOf(tx casework.Tx, m Month) (list []Statement, err error) {
-	texts, err := textsOf(tx, m)
-	if err != nil {
-		return nil, fmt.Errorf("read the statements of %s: %w", m, err)
-	}
-	for _, t := range texts {
-		s, err := t.read()
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", m, err)
+func (s *Service) statementsAt(tx casework.Tx, prefix string) (list []Statement, err error) {
+	err = eachKept(tx, prefix, func(p place, decode func(any) error) error {
+		var t signedText
+		if err := decode(&t); err != nil {
+			return err
 		}
-		list = append(list, s)
+		st, err := t.read()
+		if err != nil {
+			return err
+		}
+		st.judge(s.cfg.Members.Keys(p.signer))
+		list = append(list, st)
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the statements of %s: %w", prefix, err)
 	}
 	return list, nil
 }
 
-// keep stores a statement, unless its signer has filled the month.
-func keep(tx casework.Tx, s Statement, t signedText) error {
+// keep stores a statement, unless its signer has filled the month. Some room is reserved for a balai's own
+// figures under a key that may sign now, so that a former key cannot crowd them out.
+func keep(tx casework.Tx, s Statement, t signedText, maySign bool) error {
+	limit := maxOfSigner
+	if maySign && !s.entered() {
+		limit += maxRevision
+	}
 	at := place{s.Month, s.Signer, ""}
 	kept, err := placesOf(tx, at.row())
 	if err != nil {
 		return err
 	}
-	if len(kept) >= maxOfSigner {
+	if len(kept) >= limit {
 		return casework.TooMany.Because("this balai has entered too many tables for one month")
 	}
 	at.id = t.id()
@@ -217,7 +251,7 @@ func current(all []Statement) map[string]Statement {
 		}
 	}
 	for id, s := range now {
-		if s.Withdrawn {
+		if s.Withdrawn || s.void {
 			delete(now, id)
 		}
 	}

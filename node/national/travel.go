@@ -3,9 +3,7 @@ package national
 import (
 	"cmp"
 	"context"
-	"crypto/ed25519"
 	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -13,13 +11,12 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
-	"serasi/node/loop"
 	"serasi/node/peer"
 	"serasi/node/report"
+	"serasi/node/spread"
 )
 
 // A member's notice names the statement that it signed last. Whoever lacks that one compares with the
@@ -34,9 +31,9 @@ const (
 
 	compareEvery  = 1440             // looks: six hours
 	lostAfter     = 4 * compareEvery // a statement of this node that nobody has brought back
+	maxWait       = compareEvery / 4 // after failures
 	fewToCompare  = 3                // members, after a start
-	goBetweenLags = 2                // looks that a go-between is given to fetch a month itself
-	patience      = time.Minute      // for one answer
+	goBetweenLags = 2                // failures that a go-between is allowed while it fetches a month itself
 
 	noticeRow = "national notice" // in Settings
 )
@@ -45,108 +42,80 @@ const (
 type travelState struct {
 	looks      int
 	triedFresh bool
-	routine    attempts
+	routine    spread.Backoff
 	compared   map[casework.BalaiCode]bool // since the start; all that they hold of this balai is here
-	asked      map[string]*attempts        // by signer and notice
+	heard      []casework.BalaiCode        // at this look, without those of a release that keeps no statements
 	thisLook   map[casework.BalaiCode]bool // compared for a notice, and whether all was taken
 }
 
-// attempts wait twice as long after each failure.
-type attempts struct {
-	next, wait int  // in looks
-	away       bool // the signer was, at the last look
-}
-
-func (a *attempts) note(now int, succeeded bool) {
-	if succeeded {
-		a.wait, a.next = 0, now+compareEvery
-		return
-	}
-	a.wait = min(max(1, 2*a.wait), compareEvery/4)
-	a.next = now + a.wait
-}
-
-func (s *Service) ring() { loop.Ring(s.wake) }
-
 // Run sends and fetches statements until ctx ends.
-func (s *Service) Run(ctx context.Context) {
-	for range loop.Every(ctx, s.cfg.Poll, s.wake) {
-		if err := s.Step(ctx); err != nil && ctx.Err() == nil {
-			s.cfg.Log.Error("the month did not leave for the other balai; it is tried again", "err", err)
-		}
-	}
-}
+func (s *Service) Run(ctx context.Context) { s.exchange.Run(ctx) }
 
 // Step looks once. A member that does not answer is no error: it is asked later.
-func (s *Service) Step(ctx context.Context) error {
-	notices, heard, err := s.cfg.Members.StatedMonths()
-	if err != nil {
-		return nil // no member yet
-	}
-	heard = slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return notices[code] == nil })
-	s.fetch(ctx, notices, heard)
-	informed := s.informed.Load() || s.isAlone()
-	if informed && s.unstated.Swap(false) {
-		if err = s.stateSigned(ctx); err != nil {
-			s.unstated.Store(true)
-		}
-	}
-	// The notice from before a restore is what tells this node that it lacks something.
-	if _, named := placeIn(s.cfg.Balai, notices); (informed || !named) && s.untold.Swap(false) {
-		if failed := s.tellNotice(notices[s.cfg.Balai]); failed != nil {
-			s.untold.Store(true)
-			err = errors.Join(err, failed)
-		}
-	}
-	return err
-}
+func (s *Service) Step(ctx context.Context) error { return s.exchange.Look(ctx) }
 
 // isAlone reports whether this is a member, and no other keeps statements.
 func (s *Service) isAlone() bool {
-	notices, _, err := s.cfg.Members.StatedMonths()
-	delete(notices, s.cfg.Balai)
-	return err == nil && len(notices) == 0
+	view := s.exchange.View()
+	delete(view.Notices, s.cfg.Balai)
+	return view.Member && len(view.Notices) == 0
 }
 
-// tellNotice says "-" until this node has signed something, so that the others know that it can be asked.
-func (s *Service) tellNotice(told []byte) error {
+// compareIfDue begins a look.
+func (s *Service) compareIfDue(ctx context.Context, view spread.View) (bool, error) {
+	if !view.Member {
+		return false, nil
+	}
+	t := &s.travel
+	t.looks++
+	t.heard = slices.DeleteFunc(slices.Clone(view.Heard), func(code casework.BalaiCode) bool { return view.Notices[code] == nil })
+	t.thisLook = map[casework.BalaiCode]bool{}
+	switch {
+	case len(t.heard) == 0 || !t.routine.Due(t.looks):
+	case s.compareSome(ctx, t.heard):
+		t.routine.RestUntil(t.looks + compareEvery)
+	default:
+		t.routine.Fail(t.looks, maxWait)
+	}
+	return true, nil
+}
+
+// notice signs what is due, and names the last statement. It is "-" until there is one, so that the others
+// know that this node can be asked.
+func (s *Service) notice(ctx context.Context, view spread.View) (notice []byte, err error) {
+	t := &s.travel
+	own := rowNamedBy(s.cfg.Balai, view.Notices[s.cfg.Balai])
+	if len(t.heard) > 0 && len(t.compared) >= enoughOf(t.heard) && (own == "" || t.looks > lostAfter || s.holds(own)) {
+		s.informed.Store(true)
+	}
+	informed := s.informed.Load() || s.isAlone()
+	if !informed && own != "" { // the notice from before a restore is what tells this node that it lacks something
+		return nil, nil
+	}
+	if informed && !s.keyIsBarred() && s.unstated.Swap(false) {
+		err = errors.Join(s.signAgain(ctx), s.stateSigned(ctx))
+	}
+	if err != nil {
+		s.unstated.Store(true)
+	}
 	last := "-"
-	err := s.cfg.Store.View(func(tx casework.Tx) error {
+	failed := s.cfg.Store.View(func(tx casework.Tx) error {
 		_, err := tx.Get(table.Settings, casework.NodeOwner, noticeRow, &last)
 		return err
 	})
-	if err != nil || last == string(told) {
-		return err
+	if failed != nil {
+		return nil, failed
 	}
-	return s.cfg.Members.StateMonths([]byte(last))
+	return []byte(last), err
 }
 
-func (s *Service) fetch(ctx context.Context, notices map[casework.BalaiCode][]byte, heard []casework.BalaiCode) {
-	t := &s.travel
-	if t.looks++; len(heard) == 0 {
-		return
+// rowNamedBy returns the row of the statement that a member's notice names, or "".
+func rowNamedBy(signer casework.BalaiCode, notice []byte) string {
+	month, id, named := strings.Cut(string(notice), "/")
+	if !named {
+		return ""
 	}
-	if t.looks >= t.routine.next {
-		t.routine.note(t.looks, s.compareSome(ctx, heard))
-	}
-	asked := map[string]*attempts{}
-	t.thisLook = map[casework.BalaiCode]bool{}
-	for signer := range notices {
-		if at, named := placeIn(signer, notices); named {
-			asked[at.row()] = cmp.Or(t.asked[at.row()], &attempts{})
-			s.follow(ctx, at, asked[at.row()], heard)
-		}
-	}
-	t.asked = asked
-	if own, named := placeIn(s.cfg.Balai, notices); len(t.compared) >= enoughOf(heard) && (!named || t.looks > lostAfter || s.holds(own.row())) {
-		s.informed.Store(true)
-	}
-}
-
-// placeIn returns the statement that the notice of a member names, if it does.
-func placeIn(signer casework.BalaiCode, notices map[casework.BalaiCode][]byte) (at place, named bool) {
-	month, id, named := strings.Cut(string(notices[signer]), "/")
-	return place{Month(month), signer, id}, named
+	return place{Month(month), signer, id}.row()
 }
 
 // enoughOf is more than one where there are several: that one may be a newcomer, or be restored too.
@@ -171,30 +140,29 @@ func (t *travelState) anyOf(codes []casework.BalaiCode) casework.BalaiCode {
 	return codes[rand.IntN(len(codes))]
 }
 
-// follow fetches the statement that a notice names, if that is due.
-func (s *Service) follow(ctx context.Context, at place, a *attempts, heard []casework.BalaiCode) {
-	there, failed := slices.Contains(heard, at.signer), a.wait > 0
-	back := there && a.away && failed
-	if a.away = !there; s.travel.looks < a.next && !back {
-		return
+// pull fetches the statement that a notice names, and all that its source has besides.
+func (s *Service) pull(ctx context.Context, want spread.Want) (bool, error) {
+	t := &s.travel
+	if want.Failures == 0 && s.holds(want.Name) { // a comparison that was cut may have brought it, and not those signed before it
+		return true, nil
 	}
-	if !failed && s.holds(at.row()) { // a comparison that was cut may have brought it, and not those signed before it
-		a.note(s.travel.looks, true)
-		return
+	if len(t.heard) == 0 {
+		return false, nil
 	}
-	from := at.signer
-	if s.cfg.GoBetween != nil && a.wait <= goBetweenLags {
-		from = cmp.Or(s.cfg.GoBetween(at.signer), from)
+	signer := placeOf(want.Name).signer
+	from := signer
+	if s.cfg.GoBetween != nil && want.Failures <= goBetweenLags {
+		from = cmp.Or(s.cfg.GoBetween(signer), signer)
 	}
-	if !slices.Contains(heard, from) || from == at.signer && failed && !back && rand.IntN(2) == 0 {
-		from = s.travel.anyOf(heard)
+	if !slices.Contains(t.heard, from) || from == signer && want.Failures > 0 && !want.Returned && rand.IntN(2) == 0 {
+		from = t.anyOf(t.heard)
 	}
-	whole, compared := s.travel.thisLook[from]
+	whole, compared := t.thisLook[from]
 	if !compared {
 		whole = s.compare(ctx, from)
-		s.travel.thisLook[from] = whole
+		t.thisLook[from] = whole
 	}
-	a.note(s.travel.looks, whole && s.holds(at.row()))
+	return whole && s.holds(want.Name), nil
 }
 
 func (s *Service) holds(row string) (found bool) {
@@ -223,7 +191,7 @@ func (s *Service) fetchAll(ctx context.Context, from casework.BalaiCode) (refuse
 	if err != nil {
 		return nil, err
 	}
-	index, err := s.ask(ctx, from, "")
+	index, err := s.exchange.Fetch(ctx, from, "", 0)
 	if err != nil {
 		return nil, err
 	}
@@ -234,7 +202,7 @@ func (s *Service) fetchAll(ctx context.Context, from casework.BalaiCode) (refuse
 		if len(m.Check()) > 0 || m < firstMonth || m > latest || digest == digestOf(ours[m]) {
 			continue
 		}
-		theirs, err := s.ask(ctx, from, month)
+		theirs, err := s.exchange.Fetch(ctx, from, month, 0)
 		if err != nil {
 			return refused, err
 		}
@@ -242,7 +210,7 @@ func (s *Service) fetchAll(ctx context.Context, from casework.BalaiCode) (refuse
 			if slices.Contains(ours[m], id) || len(id) != idDigits {
 				continue
 			}
-			text, err := s.ask(ctx, from, month+id)
+			text, err := s.exchange.Fetch(ctx, from, month+id, 0)
 			if err != nil {
 				return refused, err
 			}
@@ -259,28 +227,34 @@ func (s *Service) fetchAll(ctx context.Context, from casework.BalaiCode) (refuse
 }
 
 // take keeps a statement that a member of this federation has signed, whoever brings it.
-func (s *Service) take(ctx context.Context, m Month, text []byte) (signer casework.BalaiCode, taken bool, err error) {
+func (s *Service) take(ctx context.Context, m Month, text []byte) (casework.BalaiCode, bool, error) {
 	var t signedText
 	if len(text) > MaxStatement || json.Unmarshal(text, &t) != nil {
 		return "", false, nil
 	}
 	st, err := t.open()
-	isKey := func(key ed25519.PublicKey) bool { return hex.EncodeToString(key) == t.Key }
+	keys := s.cfg.Members.Keys(st.Signer)
 	ahead := st.At.After(s.cfg.Clock().AddDate(1, 0, 0)) // no correction could be later
-	if err != nil || ahead || st.Month != m || st.Federation != s.cfg.Federation || !slices.ContainsFunc(s.cfg.Members.SigningKeys(st.Signer), isKey) {
+	if err != nil || ahead || st.Month != m || st.Federation != s.cfg.Federation || keys.Generation(t.publicKey()) == 0 {
 		return st.Signer, false, nil
 	}
-	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return keep(tx, st, t) })
+	t.Unvouched = st.Signer == s.cfg.Balai && !s.ownKey().Equal(t.publicKey())
+	maySign := keys.MaySign(t.publicKey())
+	budget := s.cfg.Budget
+	if !maySign { // a stolen former key must not spend the budget of its balai
+		budget = s.formerKeys
+	}
+	err = s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		err := keep(tx, st, t, maySign)
+		if err != nil || budget == nil || s.ownKey().Equal(t.publicKey()) {
+			return err
+		}
+		return budget.Spend(st.Signer, peer.Cost{Rows: 1, Bytes: int64(len(text))})
+	})
 	if errors.Is(err, casework.TooMany) {
 		return st.Signer, false, nil
 	}
 	return st.Signer, err == nil, err
-}
-
-func (s *Service) ask(ctx context.Context, from casework.BalaiCode, what string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	return s.cfg.Members.Fetch(ctx, from, peer.Months, what, 0)
 }
 
 // ids returns those of the statements whose rows begin so, by month.
@@ -336,5 +310,5 @@ func (s *Service) giveStatement(month, id string) ([]byte, error) {
 	if t.Text == "" {
 		return nil, casework.NotFound.Because("this node holds no such month")
 	}
-	return json.Marshal(t)
+	return json.Marshal(t.forOthers())
 }

@@ -132,8 +132,17 @@ func (v veiling) routes(flowIsTold bool) {
 			named += n
 		}
 	}
-	if v.out[Moved] = atLeast(named); flowIsTold && v.before == nil && !small(moved-named) {
+	rest := moved - named
+	v.out[Moved] = atLeast(named)
+	switch {
+	case !flowIsTold || v.before != nil:
+	case rest == 0 && named == v.truth[Out]: // Out tells that anyway
 		v.out[Moved] = Count{N: moved}
+	case rest < few: // also for a rest of none, or the words "at least" would tell of the few
+	case len(withPrefix(v.truth, routePrefix)) == 0: // a table that counts no routes
+		v.out[Moved] = Count{N: moved}
+	default: // 5, 9, 13 and so on: an exact eight on two hidden routes would be four on each
+		v.out[Moved] = atLeast(moved - (rest-1)%(few-1))
 	}
 }
 

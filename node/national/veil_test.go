@@ -131,6 +131,25 @@ func TestNoHiddenFlowFollowsFromTheMarginsOrAnotherTable(t *testing.T) {
 	d.check(t, func(string, string) int { return 4 })
 }
 
+// The reader knows that there are only three other balai, and that whoever moved has left.
+func TestNoHiddenRouteFollowsFromTheTotal(t *testing.T) {
+	t.Parallel()
+	d := doubt{}
+	for out := range 18 {
+		for a := range out + 1 {
+			for b := range out + 1 - a {
+				for c := range out + 1 - a - b {
+					routes := counts{"to.AAA": a, "to.BBB": b, "to.CCC": c}
+					truth := counts{Opening: 40, In: out, Out: out, Closing: 40, Moved: a + b + c}
+					maps.Copy(truth, routes.withoutZeros())
+					d.note(written(veil(truth, nil, nil)), "", routes)
+				}
+			}
+		}
+	}
+	d.check(t, func(string, string) int { return 2 })
+}
+
 // The reader has two months, of which either may have left first, and takes nobody to change clusters. The node
 // may have lost the counts behind the first.
 func TestNoHiddenClusterFollowsFromTheNeighbouringMonth(t *testing.T) {

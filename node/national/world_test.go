@@ -24,6 +24,8 @@ import (
 	"serasi/node/peer"
 	"serasi/node/report"
 	"serasi/node/room/roomtest"
+	"serasi/node/spread"
+	"serasi/replication/ledger"
 )
 
 const month national.Month = "2026-11"
@@ -41,6 +43,7 @@ func actor(role casework.Role) casework.Actor {
 // A world is some balai whose rooms call each other directly, one step at a time.
 type world struct {
 	*testing.T
+	passed  time.Duration // since today
 	members []*balai
 	listed  []directory.Candidate
 	notices map[casework.BalaiCode][]byte
@@ -51,6 +54,8 @@ type balai struct {
 	w       *world
 	code    casework.BalaiCode
 	key     ed25519.PrivateKey
+	periods []ledger.KeyPeriod
+	budget  *peer.Budget
 	store   *caseworktest.Store
 	reports *report.Service
 	away    bool
@@ -70,6 +75,8 @@ func newWorld(t *testing.T, members, withoutNode int) *world {
 			p.Code = casework.BalaiCode(fmt.Sprintf("B%02d", i+1))
 			seed := sha256.Sum256([]byte(p.Code))
 			b := &balai{w: w, code: p.Code, key: ed25519.NewKeyFromSeed(seed[:])}
+			b.periods = []ledger.KeyPeriod{{Key: b.key.Public().(ed25519.PublicKey), From: 1}}
+			b.budget = peer.NewBudget(w.now, nil)
 			b.start(new(caseworktest.Store))
 			w.members = append(w.members, b)
 		}
@@ -87,7 +94,7 @@ func (w *world) must(err error) {
 }
 
 func (b *balai) start(store *caseworktest.Store) {
-	base := roomtest.Base(b.code, store, func() time.Time { return today })
+	base := roomtest.Base(b.code, store, b.w.now)
 	var err error
 	b.store, b.asked = store, map[casework.BalaiCode]int{}
 	b.reports, err = report.New(report.Config{
@@ -96,6 +103,7 @@ func (b *balai) start(store *caseworktest.Store) {
 	b.w.must(err)
 	b.Service, err = national.New(national.Config{
 		Base: base, Federation: "f0", Key: b.key, Members: b, Reports: b.reports, Spread: exchange.WriteSheets, ReadSheets: exchange.ReadSheets,
+		Budget:     b.budget,
 		KeyHistory: func(context.Context) (json.RawMessage, error) { return nil, nil },
 		Directory:  func() ([]directory.Candidate, error) { return b.w.listed, nil },
 		GoBetween:  func(casework.BalaiCode) casework.BalaiCode { return b.via },
@@ -125,25 +133,28 @@ func (w *world) of(code casework.BalaiCode) *balai {
 	return b
 }
 
-func (b *balai) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey {
+func (w *world) now() time.Time { return today.Add(w.passed) }
+
+func (b *balai) Keys(code casework.BalaiCode) ledger.Keys {
 	if other := b.w.of(code); other != nil {
-		return []ed25519.PublicKey{other.key.Public().(ed25519.PublicKey)}
+		return ledger.Keys{Standing: ledger.Active, Periods: other.periods}
 	}
-	return nil
+	return ledger.Keys{}
 }
 
-func (b *balai) StateMonths(notice []byte) error {
+func (b *balai) Announce(_ string, notice []byte) error {
 	b.w.notices[b.code] = notice
 	return nil
 }
 
-func (b *balai) StatedMonths() (notices map[casework.BalaiCode][]byte, heard []casework.BalaiCode, err error) {
+func (b *balai) Announcements(string) spread.View {
+	var heard []casework.BalaiCode
 	for _, other := range b.w.members {
 		if other != b && !other.away && !b.away {
 			heard = append(heard, other.code)
 		}
 	}
-	return maps.Clone(b.w.notices), heard, nil
+	return spread.View{Notices: maps.Clone(b.w.notices), Heard: heard, Member: true}
 }
 
 func (b *balai) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, _ int64) ([]byte, error) {

@@ -16,6 +16,9 @@ func (b *Balai) Publish(kind, title, file string) string {
 		b.c.T.Fatal(err)
 	}
 	all, err := b.As("admin").ListCirculars(background)
+	if text.Made.Before(all.Since) {
+		text.Made = all.Since
+	}
 	if err == nil {
 		approval := client.OfficerApproval(b.c.officer.SignText(council.Council(all.Council).Text(circular.Purpose, text.String())))
 		_, err = b.As("admin").SignCircular(background, client.CircularSignature{Text: text.String(), Approval: approval, File: []byte(file)})

@@ -64,6 +64,9 @@ func (d *describer) circular(text string) error {
 	if hex.EncodeToString(sum[:]) != checksum {
 		return casework.Faulty(casework.Fault{Field: "file", Words: "is missing, or is not the one that the text names"})
 	}
+	if kind == "withdrawal" {
+		return d.withdrawal(text, name, checksum)
+	}
 	d.Word = name
 	d.say("Terbitkan edaran “%s”. Setiap balai akan memakainya.", "Publish the circular “%s”. Every balai puts it into use.", title)
 	d.quote(text)
@@ -73,6 +76,23 @@ func (d *describer) circular(text string) error {
 		return d.form(file)
 	}
 	return d.table(file)
+}
+
+// withdrawal describes the circular that is taken back. The file is its text, and the signed name is its id.
+func (d *describer) withdrawal(text, id, checksum string) error {
+	const idDigits = 32
+	target := circularText.FindStringSubmatch(string(d.request.File))
+	if target == nil || id != checksum[:idDigits] {
+		return errUnknown
+	}
+	d.Word = target[2]
+	d.say("Tarik edaran “%s”. Setiap balai kembali ke versi sebelumnya, atau ke bawaan program.",
+		"Withdraw the circular “%s”. Every balai returns to the version before, or to the program's own.", target[3])
+	d.say("Kasus tetap memakai formulir yang sudah diisi.", "Cases keep the form that they were filled in with.")
+	d.quote(text)
+	d.say("Yang ditarik:", "What is withdrawn:")
+	d.quote(target[0])
+	return nil
 }
 
 func (d *describer) form(file []byte) error {

@@ -62,8 +62,10 @@ func (e *entry) judge(c council.Council) bool {
 	if e.Manifest, err = ParseManifest(e.Text); err != nil {
 		return false
 	}
-	e.Approvals, e.Withdrawals = c.Valid(ForRelease(c), e.Text, e.Approvals), c.Valid(ForWithdrawal, e.Text, e.Withdrawals)
-	switch e.decided = len(e.Approvals) >= max(c.K, 1); {
+	tally := c.Tally(c.Today(), ForRelease(c), e.Text, e.Approvals) // the purpose names the sitting
+	e.Approvals, e.Withdrawals = tally.Valid, c.Valid(ForWithdrawal, e.Text, e.Withdrawals)
+	e.decided = tally.Outcome == council.Passed
+	switch {
 	case len(e.Withdrawals) > 0:
 		e.state = Withdrawn
 	case e.decided:

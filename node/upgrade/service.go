@@ -15,8 +15,8 @@ import (
 	"serasi/node/casework"
 	"serasi/node/council"
 	"serasi/node/health"
-	"serasi/node/loop"
 	"serasi/node/peer"
+	"serasi/node/spread"
 )
 
 // Config is what a Service needs.
@@ -35,12 +35,8 @@ type Config struct {
 
 // Members is the federation as this room needs it.
 type Members interface {
+	spread.Members
 	Council() (council.Council, error)
-	// StateReleases signs what this node has, for all others to keep.
-	StateReleases(body []byte) error
-	// StatedReleases returns what each member last stated, and which of them can be asked now.
-	StatedReleases() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode)
-	peer.Fetcher
 }
 
 // Node decides who may do what, and keeps the audit trail.
@@ -51,10 +47,10 @@ type Node interface {
 
 // A Service keeps the releases of one node. Use it from any goroutine.
 type Service struct {
-	cfg   Config
-	shelf shelf
-	bell  chan struct{} // rings when the others should hear something new
-	trip  trip          // only Run uses it
+	cfg      Config
+	shelf    shelf
+	exchange *spread.Exchange
+	trip     trip // only Run uses it
 
 	mu      sync.Mutex // guards the shelf and all below
 	council council.Council
@@ -66,8 +62,11 @@ type Service struct {
 // New returns the service of a data folder. It fetches nothing before Run.
 func New(c Config) *Service {
 	c.Every = cmp.Or(max(c.Every, 0), 10*time.Second)
-	s := &Service{cfg: c, shelf: shelfOf(c.Dir), bell: make(chan struct{}, 1), served: map[casework.BalaiCode]time.Time{}}
+	s := &Service{cfg: c, shelf: shelfOf(c.Dir), served: map[casework.BalaiCode]time.Time{}}
 	s.trip = trip{shunned: map[casework.BalaiCode]bool{}}
+	s.exchange = spread.NewList(spread.Config{
+		Topic: spread.Releases, Call: peer.Releases, Self: c.Self, Members: c.Members, Every: c.Every, Log: c.Log, Download: s.download,
+	}, spread.List{Own: s.ownStock, Merge: s.takeList})
 	text, err := os.ReadFile(s.shelf.path(listFile))
 	if err == nil {
 		err = json.Unmarshal(text, &s.list)
@@ -99,13 +98,11 @@ func (s *Service) take(more ...entry) error {
 		if err := s.shelf.clear(next.shelved()); err != nil {
 			s.cfg.Log.Warn("an old package stays on the disk", "err", err)
 		}
-		s.ring()
+		s.exchange.Ring()
 	}
 	s.council, s.list, s.text = c, next, text
 	return nil
 }
-
-func (s *Service) ring() { loop.Ring(s.bell) }
 
 // Releases are what a node knows of new programs.
 type Releases struct {
@@ -137,7 +134,7 @@ func (s *Service) Releases(ctx context.Context, by casework.Actor) (Releases, er
 
 // Known is Releases for a caller that has asked for the right itself.
 func (s *Service) Known() (Releases, error) {
-	stocks, _ := s.stocks()
+	stocks := spread.Notices[stock](s.exchange.View())
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := s.take(); err != nil {
@@ -265,7 +262,7 @@ func (s *Service) add(p PackagePiece) error {
 		return errNoRoom
 	}
 	if p.Offset+int64(len(p.Data)) == b.Bytes {
-		defer s.ring()
+		defer s.exchange.Ring()
 	}
 	return s.shelf.add(b, p.Offset, p.Data)
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/council"
 	"serasi/node/loop"
 	"serasi/node/peer"
 	"serasi/node/spread"
@@ -54,91 +55,47 @@ func (s *Service) stock() stock {
 	return k
 }
 
-// stocks returns what the members have stated, and in no order those who can be asked.
-func (s *Service) stocks() (map[casework.BalaiCode]stock, []casework.BalaiCode) {
-	stated, heard := s.cfg.Members.StatedReleases()
-	all := map[casework.BalaiCode]stock{}
-	for code, body := range stated {
-		var k stock
-		if json.Unmarshal(body, &k) == nil && len(k.List) == nameDigits {
-			all[code] = k
-		}
-	}
-	rand.Shuffle(len(heard), func(i, j int) { heard[i], heard[j] = heard[j], heard[i] })
-	return all, heard
-}
-
 // A trip is what Run remembers between two looks.
 type trip struct {
-	lists   spread.Lists
 	source  casework.BalaiCode          // gave the last piece
 	gave    []casework.BalaiCode        // all who gave a piece of the package that is under way
 	shunned map[casework.BalaiCode]bool // gave pieces of a package that was wrong
-	failure string                      // the last one, which is logged once
 }
 
 // Run exchanges the list with the other members, and fetches the current release, until ctx ends.
-func (s *Service) Run(ctx context.Context) {
-	for {
-		began := time.Now()
-		gotPiece, err := s.look(ctx)
-		if err != nil && ctx.Err() == nil && err.Error() != s.trip.failure {
-			s.trip.failure = err.Error()
-			s.cfg.Log.Warn("a release does not arrive", "err", err)
-		}
-		rest, bell := s.cfg.Every, s.bell
-		switch {
-		case gotPiece && s.cfg.Hurry:
-			rest = 0
-		case gotPiece: // as long as the piece took: half of a slow line stays free
-			rest, bell = max(pieceRest, time.Since(began)), nil
-		}
-		if !loop.Pause(ctx, rest, bell) {
-			return
-		}
-	}
-}
+func (s *Service) Run(ctx context.Context) { s.exchange.Run(ctx) }
 
-// look does what there is to do once, and reports whether a piece has come.
-func (s *Service) look(ctx context.Context) (bool, error) {
-	stocks, heard := s.stocks()
+// ownStock is spread.List.Own.
+func (s *Service) ownStock(_ context.Context, announced bool) (any, council.Council, error) {
 	s.mu.Lock()
-	if len(stocks)+len(s.list) == 0 {
-		s.mu.Unlock()
-		return false, nil
+	defer s.mu.Unlock()
+	if len(s.list) == 0 && !announced {
+		return nil, s.council, nil
 	}
 	err := s.take()
-	own, officers := s.stock(), s.council
+	return s.stock(), s.council, err
+}
+
+// download fetches the next piece of the current release, and reports whether one has come.
+func (s *Service) download(ctx context.Context, view spread.View) (bool, error) {
+	s.mu.Lock()
 	current, _ := s.list.current()
 	s.mu.Unlock()
-	if err != nil {
-		return false, err
-	}
-	if err := s.state(own, stocks[s.cfg.Self]); err != nil {
-		return false, err
-	}
-	s.trip.lists.Judged(officers, own.List)
-	err = s.trip.lists.ReadOne(ctx, s.cfg.Members, peer.Releases, heard, func(code casework.BalaiCode) string { return stocks[code].List }, s.takeList)
 	b, built := current.For(Platform)
-	if !built || own.holds(b) || !current.Made.After(s.cfg.Made) {
-		return false, err
+	if !built || s.shelf.has(b) == b.Bytes || !current.Made.After(s.cfg.Made) {
+		return false, nil
 	}
-	got, also := s.fetchPiece(ctx, b, slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return !stocks[code].holds(b) }))
-	return got, errors.Join(err, also)
+	stocks := spread.Notices[stock](view)
+	holders := slices.DeleteFunc(view.Heard, func(code casework.BalaiCode) bool { return !stocks[code].holds(b) })
+	began := time.Now()
+	got, err := s.fetchPiece(ctx, b, holders)
+	if got && !s.cfg.Hurry { // as long as the piece took: half of a slow line stays free
+		loop.Pause(ctx, max(pieceRest, time.Since(began)), nil)
+	}
+	return got, err
 }
 
-func (s *Service) state(now, before stock) error {
-	if now.List == before.List && now.Runs == before.Runs && now.Platform == before.Platform && slices.Equal(now.Holds, before.Holds) {
-		return nil
-	}
-	body, err := json.Marshal(now)
-	if err != nil {
-		return err
-	}
-	return s.cfg.Members.StateReleases(body)
-}
-
-func (s *Service) takeList(_ casework.BalaiCode, text []byte) error {
+func (s *Service) takeList(_ context.Context, _ casework.BalaiCode, text []byte) error {
 	var theirs list
 	if json.Unmarshal(text, &theirs) != nil {
 		return nil
@@ -158,14 +115,17 @@ func (s *Service) fetchPiece(ctx context.Context, b Build, holders []casework.Ba
 		return false, nil
 	}
 	if !slices.Contains(holders, t.source) {
-		t.source = holders[0]
+		t.source = holders[rand.IntN(len(holders))]
 	}
 	have := s.shelf.has(b)
 	if !s.hasRoom(b) {
 		return false, errNoRoom
 	}
 	from, start := t.source, have-have%pieceBytes
-	data, err := spread.Fetch(ctx, s.cfg.Members, from, peer.Releases, fmt.Sprintf("%s%08x", b.Package[:markDigits], have/pieceBytes), have-start, min(pieceBytes, b.Bytes-start))
+	data, err := s.exchange.Fetch(ctx, from, fmt.Sprintf("%s%08x", b.Package[:markDigits], have/pieceBytes), have-start)
+	if have+int64(len(data)) > min(start+pieceBytes, b.Bytes) {
+		data = nil // more than a piece
+	}
 	if err != nil || have+int64(len(data)) != min(start+pieceBytes, b.Bytes) {
 		t.source = "" // busy, away or slow
 	}

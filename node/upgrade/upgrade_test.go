@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/council"
 	"serasi/node/peer"
+	"serasi/node/spread"
 	"serasi/node/upgrade"
 	"serasi/node/upgrade/upgradetest"
 )
@@ -106,14 +107,15 @@ func (b *balai) Council() (c council.Council, _ error) {
 	return c, nil
 }
 
-func (b *balai) StateReleases(body []byte) error {
+func (b *balai) Announce(_ string, body []byte) error {
 	b.f.with(func() { b.f.stated[b.cfg.Self] = body })
 	return nil
 }
 
-func (b *balai) StatedReleases() (stated map[casework.BalaiCode][]byte, heard []casework.BalaiCode) {
-	b.f.with(func() { stated, heard = maps.Clone(b.f.stated), slices.Collect(maps.Keys(b.f.nodes)) })
-	return stated, slices.DeleteFunc(heard, func(code casework.BalaiCode) bool { return code == b.cfg.Self })
+func (b *balai) Announcements(string) (v spread.View) {
+	b.f.with(func() { v.Notices, v.Heard = maps.Clone(b.f.stated), slices.Collect(maps.Keys(b.f.nodes)) })
+	v.Heard = slices.DeleteFunc(v.Heard, func(code casework.BalaiCode) bool { return code == b.cfg.Self })
+	return v
 }
 
 func (b *balai) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call, name string, offset int64) ([]byte, error) {

@@ -21,9 +21,10 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 		before := gwa.Image()
 		gwa.Start()
 		gwa.WaitLevel()
-		gwa.Must("admin", http.MethodPost, "/membership/keys", map[string]any{"use": use}, nil)
-		if use != "seal" {
-			c.WaitFor("it to open again with its new key", func() bool { return c.Revive() > 0 })
+		if use == "seal" {
+			gwa.Must("admin", http.MethodPost, "/membership/keys", map[string]any{"use": use}, nil)
+		} else {
+			rotateKey(c, gwa, use)
 		}
 		given(c, srk, gwa, srk.Open("Dengan kunci baru", nil).ID)
 		gwa.Stop()
@@ -32,8 +33,10 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 			gwa.Rejoin()
 		}
 		gwa.Start()
-		c.WaitFor("it to be level again", func() bool { c.Revive(); return status(t, gwa).Ready })
-		if use == "sign" { // which only officers can put right
+		if use != "tls" { // no member speaks with the previous TLS key
+			c.WaitFor("it to be level again", func() bool { c.Revive(); return status(t, gwa).Ready })
+		}
+		if use != "seal" { // which only officers can put right
 			c.WaitFor("it to say so", func() bool { return gwa.Checkup().Has("member.out") })
 			gwa.Stop()
 			gwa.Readmit(srk)

@@ -34,6 +34,12 @@ func Pages(room *circular.Service) web.Section {
 			return err
 		case v.Query("unduh") != "":
 			return v.SendFile(fileName(c.Circular), "application/octet-stream", c.File)
+		case v.Query("tarik") != "":
+			paper, err := v.room.ProposeWithdrawal(v.Ctx, v.By, c.ID)
+			if err != nil {
+				return err
+			}
+			return sendPaper(v.Visit, paper)
 		case v.Query("petugas") != "":
 			all, err := v.room.ToSign(v.Ctx, v.By)
 			if err != nil {
@@ -69,7 +75,10 @@ func inState(all circular.Circulars, states ...string) []circular.Circular {
 
 func fileName(c circular.Circular) string {
 	ending := "csv"
-	if c.Kind == circular.Form {
+	switch c.Kind {
+	case circular.Withdrawal:
+		ending = "txt"
+	case circular.Form:
 		ending = "json"
 	}
 	return fmt.Sprintf("edaran-%s-%d.%s", c.Name, c.Version, ending)
@@ -77,6 +86,9 @@ func fileName(c circular.Circular) string {
 
 // subject says what a circular is about.
 func subject(v *web.Visit, c circular.Circular) string {
+	if c.Kind == circular.Withdrawal {
+		return v.T("circular.kind.withdrawal")
+	}
 	if !slices.Contains(circular.Kinds, c.Kind) {
 		return v.T("circular.kind.other", "version", c.Version)
 	}
@@ -132,7 +144,7 @@ func whoseVersion(v *web.Visit, ref forms.Ref) string {
 
 // lacksSignatures reports whether a balai that does not have c yet would not get it.
 func lacksSignatures(c circular.Circular) bool {
-	return c.Signatures < c.Needed && c.State != circular.Replaced
+	return c.Signatures < c.Needed && c.State != circular.Replaced && c.State != circular.Withdrawn
 }
 
 // lawDay writes a day. If only its year is known, that stands alone.

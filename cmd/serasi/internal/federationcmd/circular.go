@@ -30,7 +30,7 @@ func (a Commands) CircularCommand() *cobra.Command {
 			}
 			return err
 		}),
-		a.circularPublish(), a.circularSign())
+		a.circularPublish(), a.circularSign(), a.circularWithdraw())
 }
 
 func (a Commands) listCirculars(ctx context.Context, c *client.Client, _ []string) error {
@@ -53,6 +53,7 @@ func (a Commands) showCirculars(whole any, list ...client.Circular) error {
 		circular.Gathering:  a.T("menunggu tanda tangan", "gathering"),
 		circular.Published:  a.T("terbit", "published"),
 		circular.Replaced:   a.T("diganti", "replaced"),
+		circular.Withdrawn:  a.T("ditarik", "withdrawn"),
 		circular.Unreadable: a.T("perlu program lebih baru", "needs a later program"),
 	}
 	var rows [][]string
@@ -64,7 +65,7 @@ func (a Commands) showCirculars(whole any, list ...client.Circular) error {
 		switch {
 		case x.Clash && x.State == circular.Published:
 			a.Tell(a.Paint(terminal.Amber, a.T("%.8s: dua teks terbit sebagai versi yang sama; terbitkan versi berikutnya", "%.8s: two texts were published as one version; publish the next")), x.ID)
-		case x.Signatures < x.Needed && x.State != circular.Replaced:
+		case x.Signatures < x.Needed && x.State != circular.Replaced && x.State != circular.Withdrawn:
 			a.Tell(a.T("Perlu %d tanda tangan lagi agar sampai ke semua balai. Petugas, di simpul mana pun: serasi circular sign %.8s",
 				"%d more signatures are needed for it to reach all balai. Officers, at any node: serasi circular sign %.8s"), x.Needed-x.Signatures, x.ID)
 		}
@@ -110,7 +111,7 @@ func (a Commands) circularPublish() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return a.signCircular(ctx, c, circular.Paper{Federation: all.Council.Federation, Text: t.Next(all.Items).String(), File: file}, v)
+		return a.signCircular(ctx, c, all.PaperFor(t, file), v)
 	})
 	cmd.Flags().StringVar(&title, "title", "", a.T("judul yang dibaca kepala balai", "the title that heads read"))
 	a.officerFlags(cmd, &v)
@@ -129,6 +130,27 @@ func (a Commands) circularSign() *cobra.Command {
 			return a.notAsSaid()
 		}
 		return a.signCircular(ctx, c, circular.Paper{Federation: all.Council.Federation, Text: x.Text, File: x.File}, v)
+	})
+	a.officerFlags(cmd, &v)
+	return cmd
+}
+
+func (a Commands) circularWithdraw() *cobra.Command {
+	var v vote
+	short := a.T("Tarik edaran yang sudah terbit (k petugas)", "Withdraw a published circular (k officers)")
+	cmd := a.SignedInCommand("withdraw ID", short, func(ctx context.Context, c *client.Client, args []string) error {
+		_, target, err := a.circularNamed(ctx, c, args[0])
+		if err != nil {
+			return err
+		}
+		paper, err := cli.Convert[circular.Paper](c.ProposeCircularWithdrawal(ctx, target.ID))
+		if err != nil {
+			return err
+		}
+		if t, _ := circular.ParseText(paper.Text); t.Kind != circular.Withdrawal || t.Name != target.ID {
+			return a.notAsSaid()
+		}
+		return a.signCircular(ctx, c, paper, v)
 	})
 	a.officerFlags(cmd, &v)
 	return cmd

@@ -74,9 +74,8 @@ func (a Commands) replaceAllKeys(ctx context.Context, former client.RecoveryKey,
 	return nil
 }
 
-// replaceNodeKeys rotates the TLS key twice, because the members accept the previous one until the next rotation.
 func (a Commands) replaceNodeKeys(ctx context.Context) error {
-	for _, use := range []string{"sign", "tls", "tls", "seal"} {
+	for _, use := range []string{"sign", "tls", "seal"} {
 		a.Tell(a.T("Mengganti kunci simpul: %s", "Replacing the node's key: %s"), use)
 		late := &exit.Error{Code: exit.NoQuorum, Message: a.T("federasi tidak menjawab", "the federation does not answer"), Hint: a.CommandLine("doctor")}
 		err := poll.Every(ctx, time.Second, 5*time.Minute, late, func() (bool, error) {

@@ -18,6 +18,7 @@ func (a Commands) MemberCommand() *cobra.Command {
 		a.memberVerdict("suspend", a.T("Bekukan anggota selama 72 jam (2 petugas)", "Suspend a member for 72 hours (2 officers)")),
 		a.memberVerdict("revoke", a.T("Keluarkan anggota untuk selamanya (k petugas)", "Revoke a member for good (k officers)")),
 		a.memberSuccessor(),
+		a.memberVoid(),
 	)
 }
 

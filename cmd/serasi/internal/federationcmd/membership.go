@@ -143,16 +143,21 @@ func (a Commands) keysRotate() *cobra.Command {
 				m, err = c.RotateKey(cmd.Context(), client.RotateKeyInput{Use: args[0]})
 				return err
 			}
+			former := tlsKeyOf(m).Fingerprint
 			if args[0] == "seal" { // the only one that the node takes without opening again
 				err = rotate()
 			} else if err = a.reopening(cmd.Context(), c, rotate); err == nil {
 				_, m, err = a.ownMembership(cmd.Context(), a.UserClient)
 			}
+			if err == nil && args[0] == "tls" {
+				m, err = a.awaitEndOfPreviousKey(cmd.Context())
+				tlsKeyOf(m).Before = former
+			}
 			if err != nil {
 				return err
 			}
 			err = a.showKeys(m)
-			if args[0] == "sign" {
+			if args[0] != "seal" {
 				a.SuggestNext("backup", "FILE")
 			} else {
 				a.SuggestNext("keys", "list")
@@ -162,6 +167,35 @@ func (a Commands) keysRotate() *cobra.Command {
 	}
 	a.DryRunFlag(cmd, &dry)
 	return cmd
+}
+
+// tlsKeyOf points into the keys of m.
+func tlsKeyOf(m client.Membership) *client.MemberKey {
+	for i, key := range m.Keys {
+		if key.Use == "tls" {
+			return &m.Keys[i]
+		}
+	}
+	return &client.MemberKey{}
+}
+
+// awaitEndOfPreviousKey waits until the ledger lists only the new TLS key.
+func (a Commands) awaitEndOfPreviousKey(ctx context.Context) (m client.Membership, err error) {
+	late := &exit.Error{
+		Code: exit.NoQuorum,
+		Message: a.T("kunci baru sudah dipakai; kunci sebelumnya berakhir sendiri begitu federasi menjawab",
+			"the new key is in use; the previous one ends by itself as soon as the federation answers"),
+		Hint: a.CommandLine("keys", "list"),
+	}
+	err = poll.Every(ctx, 500*time.Millisecond, 2*time.Minute, late, func() (bool, error) {
+		_, m, err = a.ownMembership(ctx, a.UserClient)
+		return tlsKeyOf(m).Before == "", err
+	})
+	if err == nil {
+		a.Tell("%s", a.T("Kunci sebelumnya sudah berakhir. Cadangan yang lebih tua tidak dapat kembali ke federasi tanpa petugas.",
+			"The previous key has ended. An older backup cannot return to the federation without the officers."))
+	}
+	return m, err
 }
 
 func (a Commands) LeaveCommand() *cobra.Command {

@@ -1,0 +1,43 @@
+package caseload_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+)
+
+func TestOnlyACaseThatFilledItInKeepsAWithdrawnForm(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	withdraw := func(ref forms.Ref) {
+		ok(t, d.store.Update(ctx, func(tx casework.Tx) error { return forms.Withdraw(tx, ref) }))
+	}
+	publish(t, d, "F2", 1, "2020-01-01", "")
+	publish(t, d, "F2", 2, "2020-01-01", "")
+	filledIn, untouched := opened(t, d), opened(t, d)
+	gets(t, d, filledIn, "F2/2@NASIONAL")
+	withdraw("F2/2@NASIONAL")
+	gets(t, d, filledIn, "F2/2@NASIONAL")
+	gets(t, d, untouched, "F2/1@NASIONAL")
+	withdraw("F2/1@NASIONAL")
+	gets(t, d, opened(t, d), "F2/1")
+}
+
+func TestWithdrawnHolidaysGiveWayToThoseOfTheProgram(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
+		for _, year := range []string{"2026", "2040"} {
+			wrong := []care.Holiday{{Day: casework.Day(year + "-07-07"), Name: "Salah", Kind: "libur nasional"}}
+			ok(t, errors.Join(d.TakeDecree(tx, wrong), d.DropDecree(tx, year)))
+		}
+		calendar, err := caseload.CalendarOf(tx)
+		if !slices.Equal(calendar.Holidays, care.DefaultCalendar().Sorted().Holidays) {
+			t.Errorf("%v", calendar.Holidays)
+		}
+		return err
+	}))
+}
