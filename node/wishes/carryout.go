@@ -2,6 +2,7 @@ package wishes
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -58,7 +59,7 @@ func (s *Service) carryOut(tx casework.Tx, r *row, from casework.BalaiCode, foun
 		}
 		s.cfg.Log.Error("a revocation from another balai could not be carried out", "err", failure)
 	}
-	effect := revocation.Effect{Table: table.Wishes, ID: r.ID, Says: revocation.Ended}
+	effect := r.ownEffect()
 	for _, f := range found {
 		r.keep(from, f)
 		effect = cmp.Or(effectOn(f.Case, r.Kind, r.Consent, from), effect)
@@ -80,16 +81,30 @@ func (s *Service) carryOut(tx casework.Tx, r *row, from casework.BalaiCode, foun
 var errUnchanged = errors.New("wishes: the row has not changed")
 
 // retry carries out a pending revocation.
-func (s *Service) retry(tx casework.Tx, r *row) error {
-	pending := r.Pending
-	failure, err := attempt(tx, r, s.takeAgain)
-	if err != nil {
-		return err
-	}
-	if failure != nil {
-		return cmp.Or(revocation.Mark(tx, pending), errUnchanged) // a restore may have lost the mark
-	}
-	return revocation.Clear(tx, pending.Effect)
+func (s *Service) retry(ctx context.Context, id string) error {
+	var failure error
+	err := s.change(ctx, id, func(tx casework.Tx, r *row) (err error) {
+		pending := r.Pending
+		failure, err = attempt(tx, r, s.takeAgain)
+		switch {
+		case err != nil:
+			return err
+		case failure != nil:
+			return cmp.Or(revocation.Mark(tx, pending), errUnchanged) // a restore may have lost the mark
+		}
+		return revocation.Clear(tx, pending.Effect)
+	})
+	return errors.Join(failure, err)
+}
+
+// ownEffect stands for a revocation that changes no case.
+func (r *row) ownEffect() revocation.Effect {
+	return revocation.Effect{Table: table.Wishes, ID: r.ID, Says: revocation.Ended}
+}
+
+// markFailed is a change that only tells doctor.
+func markFailed(tx casework.Tx, r *row) error {
+	return cmp.Or(revocation.Mark(tx, revocation.Pending{Effect: r.ownEffect(), Kind: table.Notification, Failed: true}), errUnchanged)
 }
 
 func (s *Service) takeAgain(tx casework.Tx, r *row) error {

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/loop"
@@ -129,7 +130,7 @@ func (s *Service) remind(tx casework.Tx, r *row) error {
 // jobFor returns what the node has to do about its own part of a wish, or nil.
 func (s *Service) jobFor(ctx context.Context, tx casework.Tx, r row) (func() error, error) {
 	if r.hasFailed() {
-		return func() error { return s.change(ctx, r.ID, s.retry) }, nil
+		return func() error { return s.retry(ctx, r.ID) }, nil
 	}
 	c, err := caseHere(tx, r.Case)
 	if err != nil || !isOpen(r.State) {
@@ -195,18 +196,18 @@ func (s *Service) erasing(ctx context.Context, tx casework.Tx, r row) (func() er
 	return func() error {
 		if len(left) > 0 {
 			more, err := s.cfg.Keepers().Erase(ctx, s.cfg.Store, nil, nil, links...)
-			if err != nil {
-				return err
+			if err == nil {
+				err = s.cfg.Shred(ctx, append(keys, more...)...)
 			}
-			if err := s.cfg.Shred(ctx, append(keys, more...)...); err != nil {
-				return err
+			if err != nil {
+				return errors.Join(err, s.change(ctx, r.ID, markFailed))
 			}
 		}
-		return s.change(ctx, r.ID, func(_ casework.Tx, now *row) error {
+		return s.change(ctx, r.ID, func(tx casework.Tx, now *row) error {
 			if len(now.Things) == len(r.Things) { // else another balai has named more meanwhile
 				now.Outcome = Outcome{State: Done, By: now.By, Decided: s.now(), BackupsEnd: s.now().Add(access.BackupsKept)}
 			}
-			return nil
+			return revocation.Clear(tx, now.ownEffect())
 		})
 	}, nil
 }

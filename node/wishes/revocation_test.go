@@ -1,7 +1,9 @@
 package wishes_test
 
 import (
+	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"strings"
@@ -116,8 +118,10 @@ func TestAWithdrawalThatFailsIsObeyedReportedAndTriedAgain(t *testing.T) {
 	toHospital := standing.Partner("BTR", hospital, "RSUD", casework.ByConsent)
 	w.want("true", btr.mayLeave(toHospital))
 	btr.put(table.Holders, "damaged", "not a holding")
-	srk.withdraw(consent.ID)
-	w.want("done, MGL:done, BTR:agreed, M00001:to write", srk.states(room.Withdrawal))
+	must(srk.cases.WithdrawConsent(ctx, worker, srk.id, consent.ID))
+	w.is(nil, errors.Join(srk.courier.Deliver(ctx), btr.courier.Deliver(ctx)))
+	w.want("true", btr.room.Follow(ctx) != nil)
+	w.want("done, MGL:sent, BTR:agreed, M00001:to write", srk.states(room.Withdrawal))
 	w.want("false 1 true", btr.mayLeave(toHospital), btr.failed(), rows[casework.Consent](btr, table.Consents)[1].Withdrawn.IsZero())
 
 	w.is(nil, btr.store.Update(ctx, func(tx casework.Tx) error { return tx.Delete(table.Holders, string(btr.id), "damaged") }))
@@ -162,6 +166,17 @@ func TestARestrictionHoldsHoweverOftenItWasLifted(t *testing.T) {
 		w.is(nil, srk.privacy.Lift(ctx, dpo, srk.id))
 		w.is(nil, btr.privacy.Lift(ctx, dpo, btr.id))
 	}
+}
+
+func TestAWishThatAnEarlierReleaseStoredIsNotHeardTwice(t *testing.T) {
+	w, _, btr, srk := newWorld(t)
+	id := fmt.Sprintf("%.16x", sha256.Sum256([]byte("wish\x00"+handle+"\x00restriction\x00"+handle)))
+	wish := message{"wire": handle, "kind": "restriction", "at": w.now, "things": []room.Thing{{Way: room.TheFile, Ref: handle}}}
+	w.is(nil, btr.store.Update(ctx, func(tx casework.Tx) error { // its restriction was lifted since
+		return tx.Put(table.Wishes, casework.NodeOwner, id, wish.with(message{"id": id, "case": btr.id, "state": "done"}))
+	}))
+	w.is(nil, srk.says(btr, "wish", wish.with(message{"row": id})))
+	w.want("1 true", btr.count(), btr.mayLeave(standing.Register()))
 }
 
 func TestAHolderGivesBackNothingOfAReplacedMachine(t *testing.T) {
