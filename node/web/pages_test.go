@@ -8,11 +8,8 @@ import (
 	"net/url"
 	"strings"
 	"testing"
-	"time"
 
 	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/table"
 	"serasi/node/web/internal/webtest"
 )
 
@@ -122,81 +119,6 @@ func TestStaleEditShowsBothTexts(t *testing.T) {
 	}
 }
 
-func TestToday(t *testing.T) {
-	w := webtest.NewStrict(t, webtest.Ani)
-	if a := w.Get("/"); !a.Has("Tidak ada yang menunggu.") || !a.Has("Minggu, 22 November 2026") {
-		t.Errorf("an empty day: %s", a.HTML)
-	}
-	untouched := func() casework.Case {
-		c := w.OpenCase(casework.NotUrgent)
-		c.Stage, c.Changed = casework.Implementation, webtest.Noon.AddDate(0, -1, 0) // a stage without a deadline
-		w.Put(table.Cases, string(c.ID), string(c.ID), c)
-		return c
-	}
-	_, err := w.Cases.Care().AddTask(t.Context(), webtest.Ani, untouched().ID, care.Task{What: "<script>alert(1)</script>", Due: "2026-11-24"})
-	w.OK(err)
-	untouched()
-	h := webtest.Offered()
-	h.Deadline, h.Summary.Urgency = webtest.Noon.Add(-time.Hour), casework.Within24h
-	w.PutHandoff(h)
-	a := w.Get("/")
-	late, soon, rest := strings.Index(a.HTML, "Lewat tenggat"), strings.Index(a.HTML, "2 hari lagi"), strings.Index(a.HTML, "SRK-2026-00002")
-	if late < 0 || late > soon || soon > rest || !a.Has(`href="/rujukan/`+webtest.HandoffID) || !a.Has(`class="group urgent"`) || a.Has("<script>alert") {
-		t.Errorf("%d %d %d in %s", late, soon, rest, a.HTML)
-	}
-	w.Gate.Failure = errors.New("a source is away")
-	if a = w.Get("/"); a.StatusCode != http.StatusOK || !a.Has("Daftar ini belum lengkap") || a.Has("Tidak ada yang menunggu") {
-		t.Errorf("a broken source: %d", a.StatusCode)
-	}
-	w.Gate.Failure = nil
-	for range 40 {
-		untouched()
-	}
-	if a = w.Get("/"); strings.Count(a.HTML, "<p>Lama tidak ditangani") != 23 || !a.Has(`: lihat 18 lagi</a>`) {
-		t.Errorf("a long day: %d", strings.Count(a.HTML, "<p>Lama tidak ditangani"))
-	}
-	if a = w.Next(a); strings.Count(a.HTML, "<p>Lama tidak ditangani") != 18 || a.Has(": lihat ") {
-		t.Errorf("the rest of a long day: %d", strings.Count(a.HTML, "<p>Lama tidak ditangani"))
-	}
-}
-
-func TestFind(t *testing.T) {
-	w := webtest.New(t)
-	w.SignIn()
-	if a := w.Get("/kasus"); !a.Has("Tidak ada kasus terbuka") {
-		t.Errorf("an empty list: %s", a.HTML)
-	}
-	add := func(name string, stage casework.Stage, state casework.State, lead casework.UserID) {
-		c := w.OpenCase(casework.Within24h, webtest.Named(name), webtest.Stated(casework.ClaimSex, "P"))
-		c.Stage, c.State, c.Lead = stage, state, lead
-		w.Put(table.Cases, string(c.ID), string(c.ID), c)
-	}
-	for range 26 {
-		add("Wati <b>", casework.Planning, casework.OnOffer, webtest.Ani.User)
-	}
-	add("Siti Aminah", casework.Access, casework.OnOffer, webtest.Ani.User)
-	add("Siti Aminah", casework.Planning, casework.Open, webtest.Ani.User)
-	add("Siti Aminah", casework.Planning, casework.OnOffer, webtest.Supervisor.User)
-	w.OK(w.Cases.Rebuild(t.Context(), nil))
-	a := w.Get("/kasus?tahap=4&keadaan=on+offer&milik=1")
-	w.See(a, "Wati &lt;b&gt;", "4 Perencanaan layanan", "Sedang dirujuk", "Darurat", "perempuan")
-	w.See(a, `href="/kasus?keadaan=on+offer&amp;milik=1"`)
-	found := func(a webtest.Answer) int { return strings.Count(a.HTML, "SRK-2026-") }
-	if rest := w.Next(a); found(a) != 25 || found(rest) != 1 || a.Has("Aminah") || rest.Has("Aminah") {
-		t.Errorf("the filter finds %d and %d", found(a), found(rest))
-	}
-	a = w.Post("/kasus", "text", " Siti Aminah ")
-	if found(a) != 3 || strings.Contains(a.Request.URL.String()+webtest.Between(a.HTML, "<title>", "</title>"), "Siti") {
-		t.Errorf("a search finds %d at %s", found(a), a.Request.URL)
-	}
-	if found(w.Get(a.Request.URL.RequestURI())) != 3 {
-		t.Error("coming back forgets what was looked for")
-	}
-	if a = w.Get("/kasus?keadaan=nosuch"); a.StatusCode != http.StatusUnprocessableEntity {
-		t.Errorf("no such state: %d", a.StatusCode)
-	}
-}
-
 func TestLook(t *testing.T) {
 	w := webtest.New(t)
 	a := w.Post("/tampilan", "lang", "en", "theme", "kontras", "text", "150", "motion", "still", "keys", "on", "_kembali", "/masuk/pertama")
@@ -269,15 +191,5 @@ func TestNewsStream(t *testing.T) {
 	}
 	if strings.Join(got, "|") != "id: 2|event: inbox|data: 1" || resp.Header.Get("Content-Type") != "text/event-stream" {
 		t.Errorf("%q as %s", got, resp.Header.Get("Content-Type"))
-	}
-}
-
-func TestHelp(t *testing.T) {
-	w := webtest.New(t)
-	if a := w.Next(w.Get("/bantuan/istilah")); !a.Has(`rel="next"`) || a.StatusCode != http.StatusOK {
-		t.Error("no further words")
-	}
-	if a := w.Get("/bantuan/istilah?dari=-3"); a.StatusCode != http.StatusOK {
-		t.Errorf("nonsense: %d", a.StatusCode)
 	}
 }

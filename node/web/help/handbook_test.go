@@ -66,3 +66,13 @@ func TestThePublicPortHasOnlyThePartForPartners(t *testing.T) {
 		}
 	}
 }
+
+func TestHelp(t *testing.T) {
+	w := webtest.New(t)
+	if a := w.Next(w.Get("/bantuan/istilah")); !a.Has(`rel="next"`) || a.StatusCode != http.StatusOK {
+		t.Error("no further words")
+	}
+	if a := w.Get("/bantuan/istilah?dari=-3"); a.StatusCode != http.StatusOK {
+		t.Errorf("nonsense: %d", a.StatusCode)
+	}
+}

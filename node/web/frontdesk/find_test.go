@@ -1,0 +1,48 @@
+package frontdesk_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/web/internal/webtest"
+)
+
+func TestFind(t *testing.T) {
+	w := webtest.New(t)
+	w.SignIn()
+	if a := w.Get("/kasus"); !a.Has("Tidak ada kasus terbuka") {
+		t.Errorf("an empty list: %s", a.HTML)
+	}
+	add := func(name string, stage casework.Stage, state casework.State, lead casework.UserID) {
+		c := w.OpenCase(casework.Within24h, webtest.Named(name), webtest.Stated(casework.ClaimSex, "P"))
+		c.Stage, c.State, c.Lead = stage, state, lead
+		w.Put(table.Cases, string(c.ID), string(c.ID), c)
+	}
+	for range 26 {
+		add("Wati <b>", casework.Planning, casework.OnOffer, webtest.Ani.User)
+	}
+	add("Siti Aminah", casework.Access, casework.OnOffer, webtest.Ani.User)
+	add("Siti Aminah", casework.Planning, casework.Open, webtest.Ani.User)
+	add("Siti Aminah", casework.Planning, casework.OnOffer, webtest.Supervisor.User)
+	w.OK(w.Cases.Rebuild(t.Context(), nil))
+	a := w.Get("/kasus?tahap=4&keadaan=on+offer&milik=1")
+	w.See(a, "Wati &lt;b&gt;", "4 Perencanaan layanan", "Sedang dirujuk", "Darurat", "perempuan")
+	w.See(a, `href="/kasus?keadaan=on+offer&amp;milik=1"`)
+	found := func(a webtest.Answer) int { return strings.Count(a.HTML, "SRK-2026-") }
+	if rest := w.Next(a); found(a) != 25 || found(rest) != 1 || a.Has("Aminah") || rest.Has("Aminah") {
+		t.Errorf("the filter finds %d and %d", found(a), found(rest))
+	}
+	a = w.Post("/kasus", "text", " Siti Aminah ")
+	if found(a) != 3 || strings.Contains(a.Request.URL.String()+webtest.Between(a.HTML, "<title>", "</title>"), "Siti") {
+		t.Errorf("a search finds %d at %s", found(a), a.Request.URL)
+	}
+	if found(w.Get(a.Request.URL.RequestURI())) != 3 {
+		t.Error("coming back forgets what was looked for")
+	}
+	if a = w.Get("/kasus?keadaan=nosuch"); a.StatusCode != http.StatusUnprocessableEntity {
+		t.Errorf("no such state: %d", a.StatusCode)
+	}
+}
