@@ -216,9 +216,9 @@ func (v *Visit) Present(err error, p ui.PageProps, body templ.Component) error {
 	return v.Show(p, body)
 }
 
-// caseNumberInWhose finds the only part of visit.whose that a title may hold: it tells
+// caseNumberInSubject finds the only part of Visit.Subject that a title may hold: it tells
 // tabs apart, and the history of a shared computer keeps no name.
-var caseNumberInWhose = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$| · )`)
+var caseNumberInSubject = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:$| · )`)
 
 // ShowStatus is Show with an HTTP status of the caller's choice.
 func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) error {
@@ -234,7 +234,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	if frame != nil {
 		p.Frame, p.OwnHead, ctx = frame, p.OwnHead || v.isTab(), ui.InFrame(v.Ctx)
 	}
-	if number := caseNumberInWhose.FindStringSubmatch(v.Subject); number != nil && !strings.Contains(p.Title, number[1]) {
+	if number := caseNumberInSubject.FindStringSubmatch(v.Subject); number != nil && !strings.Contains(p.Title, number[1]) {
 		p.Title, p.Head = words.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
 	}
 	if v.SignedIn() {

@@ -13,7 +13,7 @@ import (
 )
 
 // The page of a node whose access is suspended after a restore. A link of the review reaches it as an
-// account link does: see link.go. Its code waits in a cookie while its owner signs in.
+// account link does: see ../link.go. Its code waits in a cookie while its owner signs in.
 
 const reviewPath = "/pemulihan"
 

@@ -22,7 +22,8 @@ func userRoutes(r router) {
 	r.Page("POST /pengguna/kode", (*visit).policy, "setFactorPolicy", casework.ManageUsers)
 	r.Page("GET /pengguna/{id}", web.Unfilled((*visit).showUser), "listUsers listLogins listTokens", casework.ManageUsers)
 	r.Page("POST /pengguna/{id}", (*visit).changeUser, "changeUser", casework.ManageUsers)
-	r.Page("GET /pengguna/{id}/sandi", web.Unfilled((*visit).showUser), "listUsers listLogins listTokens", casework.ManageUsers) // an old address: a password is for its owner to choose
+	r.Page("GET /pengguna/{id}/sandi", web.Unfilled((*visit).showUser),
+		"listUsers listLogins listTokens", casework.ManageUsers) // an old address: a password is for its owner to choose
 	r.Page("POST /pengguna/{id}/kode", (*visit).dropFactor, "dropSecondFactor", casework.ManageUsers)
 	r.Page("POST /pengguna/{id}/tautan", (*visit).giveLink, "linkUser", casework.ManageUsers)
 	r.Page("POST /pengguna/{id}/sesi", (*visit).endUserLogins, "endLogins", casework.ManageUsers)

@@ -31,7 +31,8 @@ var conferenceSheet = careparts.SheetOf("konferensi", "conferences", care.PartCo
 func conferenceRoutes(r router) {
 	const at = "/kasus/{id}/konferensi"
 	r.LeadsTo("GET "+at, sheetPlaces[conferenceSheet.Path], "listConferences", casework.ReadCase)
-	r.Page("GET "+at+"/baru", func(v *visit) error { return v.showConference(careparts.ConferenceDraft(v.Visit)) }, web.OnlyForm, casework.WriteCase, casework.AddToCase)
+	r.Page("GET "+at+"/baru", func(v *visit) error { return v.showConference(careparts.ConferenceDraft(v.Visit)) },
+		web.OnlyForm, casework.WriteCase, casework.AddToCase)
 	r.Page("POST "+at+"/baru", (*visit).saveConference, "addConference addTask", casework.WriteCase)
 	r.Page("GET "+at+"/{row}", func(v *visit) error { return v.recordPage(conferenceSheet, nil, nil) }, web.OnlyForm, casework.WriteCase)
 	r.Page("POST "+at+"/{row}", func(v *visit) error { return v.saveRecord(conferenceSheet) }, "editConference", casework.WriteCase)

@@ -27,7 +27,8 @@ func incidentRoutes(r router) {
 	r.Page("GET /kasus/{id}/kejadian/baru", (*visit).incidentFormPage, web.OnlyForm, casework.AddToCase)
 	r.Page("POST /kasus/{id}/kejadian/baru", (*visit).reportIncident, "reportIncident addCaseIncident", casework.AddToCase)
 	r.Page("GET /kasus/{id}/kejadian/{row}", (*visit).reportedIncidentPage, "listIncidentReports", casework.ReadCase)
-	r.Page("POST /kasus/{id}/kejadian/{row}", func(v *visit) error { return v.saveRecord(incidentRegister) }, "editCaseIncident", casework.AddToCase)
+	r.Page("POST /kasus/{id}/kejadian/{row}", func(v *visit) error { return v.saveRecord(incidentRegister) },
+		"editCaseIncident", casework.AddToCase)
 	r.Page("POST /kasus/{id}/kejadian/{row}/tindakan", (*visit).handleIncident, "handleIncident", casework.AddToCase)
 	r.Page("GET /dampingan/{id}/kejadian", (*visit).incidentFormPage, "getBrief", access.Assist)
 	r.Page("POST /dampingan/{id}/kejadian", (*visit).reportIncident, "reportIncident", access.Assist)

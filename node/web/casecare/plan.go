@@ -42,7 +42,8 @@ var resultInputs = []careparts.Input{
 
 func planRoutes(r router) {
 	at := "/kasus/{id}/rencana"
-	r.Page("GET "+at, func(v *visit) error { return v.showPlanTab(v.Form()) }, "getPlan listSheets listConferences getTasks getEnding", casework.ReadCase)
+	r.Page("GET "+at, func(v *visit) error { return v.showPlanTab(v.Form()) },
+		"getPlan listSheets listConferences getTasks getEnding", casework.ReadCase)
 	r.Page("POST "+at, (*visit).savePlan, "editPlan addGoal", casework.WriteCase)
 	r.Page("POST "+at+"/setujui", (*visit).approvePlan, "approvePlan", casework.Assign)
 	r.Page("GET "+at+"/tujuan", func(v *visit) error { return v.goalPage(nil, nil) }, "getPlan", casework.WriteCase)

@@ -100,7 +100,8 @@ func (v *visit) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
 	case d.Kind == care.DueConsent:
 		todo.Button, todo.Form = v.T("next.open.agreement"), func() (templ.Component, error) { return nextstep.AgreementInPlace(v.Visit) }
 	case d.Kind == care.DueReview:
-		todo.Button, todo.Form = v.T("next.open.review"), func() (templ.Component, error) { return careparts.ConferenceInPlace(v.Visit, v.people, f) }
+		todo.Button = v.T("next.open.review")
+		todo.Form = func() (templ.Component, error) { return careparts.ConferenceInPlace(v.Visit, v.people, f) }
 	}
 	todo.TagKind, todo.Tag = taskparts.Lateness(v.Visit, d)
 	return todo

@@ -13,7 +13,8 @@ import (
 )
 
 func paperRoutes(r router) {
-	r.Page("GET /kasus/{id}/berkas", web.Unfilled((*visit).showPapers), "getCase listDocuments listLetters listCivilPapers listDoubles", casework.ReadCase)
+	r.Page("GET /kasus/{id}/berkas", web.Unfilled((*visit).showPapers),
+		"getCase listDocuments listLetters listCivilPapers listDoubles", casework.ReadCase)
 	r.LeadsTo("GET /kasus/{id}/dokumen", "berkas#dokumen", "listDocuments", casework.ReadCase)
 	r.LeadsTo("GET /kasus/{id}/surat", "berkas#surat", "listLetters", casework.ReadCase)
 	r.Upload("POST /kasus/{id}/dokumen", (*visit).addDocument, "addDocument", casework.AddToCase)

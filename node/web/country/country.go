@@ -19,7 +19,8 @@ func Pages(room *national.Service) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
 	r.Page("GET /nasional", (*visit).countryPage, "getLatestCountry", access.ReadNational)
 	r.Page("GET /nasional/{bulan}", (*visit).countryPage, "getCountry listCountryColumns", access.ReadNational)
-	r.Page("GET /nasional/{bulan}/unduh", (*visit).download, "downloadCountry downloadCountryStatements getBlankBalaiTable", access.ReadNational)
+	r.Page("GET /nasional/{bulan}/unduh", (*visit).download,
+		"downloadCountry downloadCountryStatements getBlankBalaiTable", access.ReadNational)
 	r.Page("GET /nasional/{bulan}/ralat", (*visit).ownPage, "getOwnMonth", casework.ReadReport)
 	r.Page("POST /nasional/{bulan}/ralat", (*visit).correct, "correctOwnMonth", casework.SignReport)
 	r.Page("GET /nasional/{bulan}/tabel", (*visit).tablesPage, "getCountry", access.ReadNational)

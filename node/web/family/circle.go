@@ -19,7 +19,8 @@ import (
 )
 
 func circleRoutes(r router) {
-	r.Page("GET /kasus/{id}/orang", (*visit).circlePage, "getCircle listRelatives listHouseholdMembers listTeam listConsents", casework.ReadCase)
+	r.Page("GET /kasus/{id}/orang", (*visit).circlePage,
+		"getCircle listRelatives listHouseholdMembers listTeam listConsents", casework.ReadCase)
 	r.Page("POST /kasus/{id}/orang", (*visit).changeCircle, "addSomeone changeSomeone recordNewsAnswer", casework.WriteCase)
 	r.LeadsTo("GET /kasus/{id}/kode", "orang#keluarga", "getCircle", casework.ReadCase)
 	r.Page("POST /kasus/{id}/kode", (*visit).giveCode, "giveCaseCode giveCodeToSomeone", access.AnswerRequests)

@@ -26,14 +26,19 @@ func letterRoutes(r router) {
 	r.Page("GET /surat/pengaturan", web.Unfilled((*visit).showLetterSettings), "letterSettings", casework.Find)
 	r.Page("POST /surat/pengaturan", (*visit).changeLetterSettings, "setUpLetters", casework.Offer, casework.SetUp)
 	r.Page("GET /surat/{surat}", web.Unfilled((*visit).showLetter), "getLetter", casework.ReadCase, casework.PrepareAnswer)
-	r.Page("POST /surat/{surat}", (*visit).actOnLetter, "actOnLetter", casework.Assign, casework.PrepareOffer, casework.Offer, casework.PrepareAnswer, casework.Answer, casework.SetUp)
+	r.Page("POST /surat/{surat}", (*visit).actOnLetter,
+		"actOnLetter", casework.Assign, casework.PrepareOffer, casework.Offer, casework.PrepareAnswer, casework.Answer, casework.SetUp)
 	r.Page("GET /surat/{surat}/ubah", (*visit).editLetterPage, "getLetter", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	r.Page("POST /surat/{surat}/ubah", (*visit).editLetter, "editLetter actOnLetter", casework.PrepareOffer, casework.PrepareAnswer, casework.Assign, casework.Offer, casework.Answer, casework.SetUp)
+	r.Page("POST /surat/{surat}/ubah", (*visit).editLetter,
+		"editLetter actOnLetter", casework.PrepareOffer, casework.PrepareAnswer, casework.Assign, casework.Offer, casework.Answer, casework.SetUp)
 	r.Page("POST /surat/{surat}/perbaiki", (*visit).correctLetter, "correctLetter", casework.PrepareOffer)
 	r.Upload("POST /surat/{surat}/pindai", (*visit).scanLetter, "attachScan", casework.PrepareOffer)
-	r.Page("GET /surat/{surat}/teks", letterAs((*visit).letterText), "letterText", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	r.Page("GET /surat/{surat}/braille", letterAs((*visit).letterBraille), "letterBraille", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	r.Page("GET /surat/{surat}/berkas", letterAs((*visit).letterFile), "letterFile", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("GET /surat/{surat}/teks", letterAs((*visit).letterText),
+		"letterText", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("GET /surat/{surat}/braille", letterAs((*visit).letterBraille),
+		"letterBraille", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("GET /surat/{surat}/berkas", letterAs((*visit).letterFile),
+		"letterFile", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
 	r.Open("GET /v", web.Unfilled((*visit).showVerify), web.OnlyForm)
 	r.Open("POST /v", (*visit).verify, "verifyLetter")
 	r.Open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")

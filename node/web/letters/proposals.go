@@ -26,7 +26,8 @@ func proposalRoutes(r router) {
 	r.Page("GET /usulan/baru", web.Unfilled((*visit).proposalForm), web.OnlyForm, casework.PrepareOffer)
 	r.Page("POST /usulan/baru", (*visit).proposePeople, "proposePeople", casework.PrepareOffer)
 	r.Page("GET /usulan/{usulan}", web.Unfilled((*visit).showProposal), "getProposal", casework.Find)
-	r.Page("POST /usulan/{usulan}", (*visit).actOnProposal, "signProposal answerProposal", casework.Offer, casework.AddToCase, casework.PrepareOffer)
+	r.Page("POST /usulan/{usulan}", (*visit).actOnProposal,
+		"signProposal answerProposal", casework.Offer, casework.AddToCase, casework.PrepareOffer)
 	r.Page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", casework.PrepareOffer)
 	r.Page("GET /daftar-balai", (*visit).ownListsPage, "getOwnLists", casework.ReadStatus)
 	r.Page("POST /daftar-balai", (*visit).changeOwnLists, "setOwnLists", casework.SetUp)

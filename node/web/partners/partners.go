@@ -28,7 +28,8 @@ func partnerRoutes(r router) {
 	r.Page("GET /mitra/{mitra}/tempat", (*visit).toPartner, "getPartner", casework.Find, casework.SetUp)
 	r.Page("POST /mitra/{mitra}/tempat", (*visit).setPartnerPlaces, "setPartnerPlaces", casework.SetUp)
 	r.Page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
-	r.Page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount, "addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
+	r.Page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount,
+		"addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
 	inboundRoutes(r)
 	r.Open("GET /balas", (*visit).replyPage, "lookUpReply")
 	r.Open("POST /balas", (*visit).reply, "lookUpReply reply")

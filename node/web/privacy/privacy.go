@@ -29,7 +29,8 @@ func privacyRoutes(r router) {
 	r.Page("GET /privasi/insiden/{incident}", web.Unfilled((*visit).showIncident), "listIncidents listAffected", casework.KeepPrivacy)
 	r.Page("POST /privasi/insiden/{incident}", (*visit).changeIncident, "changeIncident", casework.KeepPrivacy)
 	r.Page("GET /privasi/insiden/{incident}/daftar", (*visit).affectedList, "listAffected", casework.KeepPrivacy)
-	r.Page("GET /kasus/{id}/privasi", web.Unfilled((*visit).showCasePrivacy), "getRestriction listRequests listConsents", casework.ReadCase, casework.KeepPrivacy)
+	r.Page("GET /kasus/{id}/privasi", web.Unfilled((*visit).showCasePrivacy),
+		"getRestriction listRequests listConsents", casework.ReadCase, casework.KeepPrivacy)
 	r.Page("POST /kasus/{id}/privasi/permintaan", (*visit).askRequest, "askRequest", casework.KeepPrivacy)
 	r.Page("POST /kasus/{id}/privasi/batasi", (*visit).restrict, "restrictCase", casework.KeepPrivacy)
 	r.Page("POST /kasus/{id}/privasi/cabut", (*visit).lift, "liftRestriction", casework.KeepPrivacy)

@@ -27,13 +27,18 @@ func handoffRoutes(r router) {
 	r.Page("POST /rujukan/kolektif", (*visit).collective, "offerGroup prepare", casework.PrepareOffer, casework.Offer)
 	r.Page("GET /rujukan/cetak", (*visit).handoffsPrint, "getHandoff", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
 	r.Page("GET /rujukan/kelompok/{group}", (*visit).groupPage, "listHandoffs", casework.PrepareAnswer)
-	r.Page("GET /rujukan/pengantar/{id}", (*visit).driverPage, "getHandoff getCase directory", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("GET /rujukan/pengantar/{id}", (*visit).driverPage,
+		"getHandoff getCase directory", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
 	r.Page("GET /rujukan/{id}", (*visit).handoffPage, "getHandoff custody listCarers", casework.ReadCase, casework.PrepareAnswer)
-	r.Page("POST /rujukan/{id}", (*visit).step, "actOnHandoff layAside", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer)
-	r.Page("GET /rujukan/{id}/{langkah}", (*visit).stepPage, "getHandoff listCarers", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	r.Page("POST /rujukan/{id}/{langkah}", (*visit).step, "actOnHandoff addHandoffNote sendOn prepare", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer, casework.PrepareAnswer)
+	r.Page("POST /rujukan/{id}", (*visit).step,
+		"actOnHandoff layAside", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer)
+	r.Page("GET /rujukan/{id}/{langkah}", (*visit).stepPage,
+		"getHandoff listCarers", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
+	r.Page("POST /rujukan/{id}/{langkah}", (*visit).step,
+		"actOnHandoff addHandoffNote sendOn prepare", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer, casework.PrepareAnswer)
 	r.Page("GET /rujukan/disiapkan/{siapan}", (*visit).preparedPage, "getPrepared", casework.PrepareOffer, casework.PrepareAnswer)
-	r.Page("POST /rujukan/disiapkan/{siapan}", (*visit).preparedAct, "changePrepared signPrepared returnPrepared dropPrepared", casework.PrepareOffer, casework.PrepareAnswer, casework.Offer, casework.Answer, casework.Arrive)
+	r.Page("POST /rujukan/disiapkan/{siapan}", (*visit).preparedAct,
+		"changePrepared signPrepared returnPrepared dropPrepared", casework.PrepareOffer, casework.PrepareAnswer, casework.Offer, casework.Answer, casework.Arrive)
 	r.Page("GET /kasus/{id}/rujuk", (*visit).referPage, "advice directory", casework.PrepareOffer)
 	r.Page("POST /kasus/{id}/rujuk", (*visit).refer, "offerTransfer offerReferral prepare", casework.PrepareOffer, casework.Offer)
 	r.LeadsTo("GET /kasus/{id}/rujuk/tinjau", "rujuk", web.OnlyForm, casework.PrepareOffer)

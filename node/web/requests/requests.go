@@ -27,9 +27,11 @@ func publicRequestRoutes(r router) {
 	r.Page("GET /permintaan/baru", web.Unfilled((*visit).showTakeDown), web.OnlyForm, access.AnswerRequests)
 	r.Page("POST /permintaan/baru", (*visit).takeDown, "takeDownPublicRequest", access.AnswerRequests)
 	r.Page("GET /permintaan/pengaturan", web.Unfilled((*visit).showPublicPort), "getPublicPort getBookingHours", casework.ReadStatus)
-	r.Page("POST /permintaan/pengaturan", (*visit).savePublicPort, "switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, casework.SetUp)
+	r.Page("POST /permintaan/pengaturan", (*visit).savePublicPort,
+		"switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, casework.SetUp)
 	r.Page("GET /permintaan/{request}", web.Unfilled((*visit).showPublicRequest), "getPublicRequest", access.AnswerRequests)
-	r.Page("POST /permintaan/{request}", (*visit).actOnPublicRequest, "replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
+	r.Page("POST /permintaan/{request}", (*visit).actOnPublicRequest,
+		"replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
 	homeRoutes(r.Public())
 	r.Setting(paths.Requests+"/pengaturan", (*visit).publicState)
 }

@@ -128,7 +128,8 @@ func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy
 			{Href: v.CasePath("selesai"), Label: v.T("care.settle")}, {Href: v.CasePath("rencana") + "#formulir", Label: v.T("next.decide")},
 		}
 	case casework.Agreed:
-		todo.Href, todo.Form, todo.OtherWays = v.CasePath("persetujuan"), func() (templ.Component, error) { return AgreementInPlace(v) }, withReason
+		todo.Href, todo.OtherWays = v.CasePath("persetujuan"), withReason
+		todo.Form = func() (templ.Component, error) { return AgreementInPlace(v) }
 	case casework.Conferred:
 		todo.Href, todo.OtherWays = v.CasePath("konferensi", "baru"), withReason
 		todo.Form = func() (templ.Component, error) { return careparts.ConferenceInPlace(v, accounts, f) }
@@ -136,7 +137,8 @@ func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy
 		todo.OtherWays = withReason
 		colleagueTodo(v, f, &todo)
 	default:
-		todo.Href, todo.Form = v.CasePath("rencana", "tujuan"), func() (templ.Component, error) { return careparts.PlanInPlace(v, careService) }
+		todo.Href = v.CasePath("rencana", "tujuan")
+		todo.Form = func() (templ.Component, error) { return careparts.PlanInPlace(v, careService) }
 	}
 	if f.Reached[f.Next] { // the case was taken back, and the work is to be done anew
 		todo.Detail, todo.OtherWays = v.T("next.anew"), []ui.NavItem{{Href: v.CasePath("tahap"), Label: v.T("next.asitis")}}

@@ -13,7 +13,9 @@ import (
 func AgentCookie(v *web.Visit) string { return v.CookieName() + "-mitra" }
 
 // WithAgentMenu gives a page the menu and the flash of the partner's agent whose session is token.
-func WithAgentMenu(v *web.Visit, register *district.Register, p ui.PageProps, agent district.Agent, token string, waiting int) ui.PageProps {
+func WithAgentMenu(
+	v *web.Visit, register *district.Register, p ui.PageProps, agent district.Agent, token string, waiting int,
+) ui.PageProps {
 	p.User, p.SignOut = agent.Name, "/meja/keluar"
 	p.Nav = []ui.NavItem{{Href: "/meja", Label: v.T("agent.list"), Count: waiting}}
 	if agent.May(district.MayCount) {

@@ -55,7 +55,9 @@ func (c *FakeConsole) Motion(_ context.Context, _ casework.Actor, m membership.M
 	return membership.Motion{Code: m.Code, Act: m.Act, Standing: "active", Have: c.signed, Need: 2, Effect: effect}, c.Err
 }
 
-func (c *FakeConsole) Sign(_ context.Context, by casework.Actor, m membership.Matter, typed, signature string) (membership.Decision, error) {
+func (c *FakeConsole) Sign(
+	_ context.Context, by casework.Actor, m membership.Matter, typed, signature string,
+) (membership.Decision, error) {
 	if !by.StepUp {
 		return membership.Decision{}, stepUpError{}
 	}

@@ -13,7 +13,9 @@ import (
 	"serasi/node/web/referrals"
 )
 
-func (d *FakeHandoffs) AddNote(_ context.Context, _ casework.Actor, _ casework.HandoffID, in referral.NewHandoffNote) (referral.Handoff, error) {
+func (d *FakeHandoffs) AddNote(
+	_ context.Context, _ casework.Actor, _ casework.HandoffID, in referral.NewHandoffNote,
+) (referral.Handoff, error) {
 	d.H.Notes = append(d.H.Notes, referral.HandoffNote{NewHandoffNote: in, By: "SRK", At: Noon, Delivery: "unsupported"})
 	d.H.Arrived = in.When
 	return d.H, casework.Faulty(in.Check()...)
@@ -89,7 +91,9 @@ func (d *FakeHandoffs) Prepare(_ context.Context, _ casework.Actor, in referral.
 	return referral.Prepared{ID: HandoffID}, nil
 }
 
-func (d *FakeHandoffs) Act(_ context.Context, _ casework.Actor, _ casework.HandoffID, act string, in referral.Said) (referral.Handoff, error) {
+func (d *FakeHandoffs) Act(
+	_ context.Context, _ casework.Actor, _ casework.HandoffID, act string, in referral.Said,
+) (referral.Handoff, error) {
 	if d.Refused != nil {
 		return d.H, d.Refused
 	}
