@@ -11,7 +11,7 @@
 //
 // # From a click on Kirim rujukan (send referral) to the handover
 //
-//  1. Source, offer.go. The page (referReview in node/web) calls [Service.Offer]. If
+//  1. Source, offer.go. The page (refer in node/web/referrals) calls [Service.Offer]. If
 //     the user may not sign, it calls Prepare, and the head's SignPrepared offers.
 //     draft packs the file. queueOffer freezes the case and writes the handoff and an
 //     outbox row. The request ends here, without having used the network.

@@ -36,7 +36,7 @@ type Partner struct {
 }
 
 // Details are what people write about a partner. The store, REST and the page share this
-// type, so a new text, day or check box is one line here and one in web/partners.templ.
+// type, so a new text, day or check box is one line here and one in web/partners/partners.templ.
 type Details struct {
 	Name       string          `json:"name"`
 	Kind       string          `json:"kind" doc:"dinsos, puskesos, slrt, lks, rumah sakit, puskesmas, polisi, ..."`

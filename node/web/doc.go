@@ -1,29 +1,29 @@
-// Package web serves the pages. The server renders them, and they work without
-// script. The package knows no store and no rule: a page calls a use case, which
-// decides and writes the audit line, and shows the answer.
+// Package web is the server of the HTML pages: sessions, routing, error pages and the page frame.
+// Pages are rendered on the server and work without script. They know no store and no rule: a
+// handler calls a use case, which decides and writes the audit line, and shows the answer.
 //
-// The pages of a new room get a package of their own: see Section. To add a page
-// to this one, with partners.go as the model:
+// Each area's pages are a package below this one, with their handlers, templates and tests. Its
+// function Pages takes the services that it uses and returns a [Section]. No area imports another
+// one; what several show is under internal. To add a page, with package partners as the model:
 //
-//  1. Add its routes to the routes function of its file; routes.go calls these. Each
-//     names the REST calls that do the same, and its right: see Route.
-//  2. Write the handlers as methods of visit. A returned error becomes an error
-//     page. A step-up needs no code: the site asks for the password and repeats
-//     the request.
-//  3. Write the body in a templ file from the components of package ui.
-//     visit.show adds the frame, the h1, the summary of faults and the flash.
-//  4. Put every text into words/catalogue, in both languages; a test checks this.
-//  5. Run go generate ./node/web/... and commit what it writes. Add a row to
-//     node/e2e/pages_test.go.
+//  1. Add its route to the area's [Router], with the REST calls that do the same and its right.
+//  2. Write the handler as a method of the area's type visit, which embeds [Visit]. A returned
+//     error becomes an error page. If the use case wants the password again, the server asks for
+//     it and repeats the request.
+//  3. Write the body in a templ file from the components of package ui. [Visit.Show] adds the
+//     frame, the heading, the summary of faults and the flash message.
+//  4. Put every text into words/catalogue, in both languages.
+//  5. Run go generate ./node/web/... and commit what it writes.
+//  6. Test it with package internal/webtest, and add a row to node/e2e/pages_test.go.
 //
 // A handler that stores a form looks like this:
 //
-//	f := v.form("mitra", "") // what was sent, else the draft
-//	p, err := v.cfg.Partners.Add(v.ctx, v.by, ui.Read[partner.Details](f))
-//	return v.finish(f, err, showForm, "/mitra/"+string(p.Code), v.t("partner.saved"))
+//	f := v.DraftForm("mitra", "") // what was sent, else the draft
+//	p, err := v.partners.Add(v.Ctx, v.By, ui.Read[partner.Details](f))
+//	return v.Finish(f, err, showForm, "/mitra/"+string(p.Code), v.T("partner.saved"))
 //
-// ui.Read and ui.Fill match form fields to JSON names, so a new text, day or check
-// box of a partner needs no Go code here, only a line in partners.templ.
+// ui.Read and ui.Fill match form fields to JSON names, so a new text, day or check box of a
+// partner needs only a line in partners/partners.templ. deploy/guide/pages.md lists the areas.
 package web
 
 //go:generate go tool templ generate
