@@ -159,6 +159,15 @@ HISTORY ?= 1h
 histories:
 	HISTORY=$(HISTORY) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node/wholetest
 
+## mutants: disable each guard in turn, and list those that no test of their package misses.
+## MUTANTS='-sample 100' draws a sample; go doc ./cmd/mutants says what a guard is.
+GUARDED ?= ./node/access ./node/casework/standing ./node/handoff ./node/tracing ./node/keeping ./replication/ledger
+.PHONY: mutants
+mutants:
+	@mkdir -p bin
+	@$(GO) run ./cmd/mutants $(MUTANTS) $(GUARDED) >bin/mutants.new; code=$$?; \
+	mv bin/mutants.new bin/mutants.txt; grep -v '^caught' bin/mutants.txt; exit $$code
+
 ## fuzz: every fuzz target for FUZZTIME each; a package is linked once for all its targets
 FUZZTIME ?= 10s
 fuzz:

@@ -5,7 +5,6 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -272,7 +271,7 @@ func (f *finder) add(e ast.Expr, to change) {
 		text = types.ExprString(e.(*ast.CallExpr).Fun) + "()"
 	}
 	text = strings.Join(strings.Fields(text), " ")
-	m.name = fmt.Sprintf("%s.%s: %s => %s", path.Base(f.importPath), f.function.Name.Name, text, to)
+	m.name = fmt.Sprintf("%s.%s: %s => %s", f.name, f.function.Name.Name, text, to)
 	f.names[m.name]++
 	if n := f.names[m.name]; n > 1 {
 		m.name += fmt.Sprintf(" #%d", n)

@@ -92,7 +92,7 @@ func measure(report io.Writer, o options, patterns []string) error {
 			total[r.outcome]++
 			fmt.Fprintf(report, "%s\t%s:%d\t%s\t%s\n", r.outcome, filepath.Base(r.start.Filename), r.start.Line, r.name, r.by)
 		}
-		fmt.Fprintf(report, "# %s: %s\n", src.importPath, counts)
+		fmt.Fprintf(report, "# %s: %s\n", src.name, counts)
 	}
 	fmt.Fprintf(report, "# total: %s\n", total)
 	return errors.Join(errs...)
