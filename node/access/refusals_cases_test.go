@@ -98,7 +98,8 @@ func TestAGrantEndsOnce(t *testing.T) {
 
 func (w *ward) inviteGuest(id casework.UserID, disabled bool, roles ...casework.Role) error {
 	return w.store.Update(w.t.Context(), func(tx casework.Tx) error {
-		return errorOf(access.JoinAsGuest(tx, wardCase, casework.User{ID: id, Roles: roles, Disabled: disabled}, w.budi.User, w.clock.now()))
+		guest := casework.User{ID: id, Roles: roles, Disabled: disabled}
+		return errorOf(access.JoinAsGuest(tx, wardCase, guest, w.budi.User, w.clock.now()))
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/room"
 )
@@ -102,7 +103,9 @@ func TestACodeFromBeforeARestoreWaits(t *testing.T) {
 	h := newHouse(t)
 	codes := h.replyCodes()
 	suspend(h, h.clock.now())
-	for code, kind := range map[string]casework.Kind{"new": "", "old": casework.Invalid, "ended": casework.NotFound, "guessed": casework.NotFound} {
+	for code, kind := range map[string]casework.Kind{
+		"new": "", "old": casework.Invalid, "ended": casework.NotFound, "guessed": casework.NotFound,
+	} {
 		wants(t, code, errorOf(access.OpenCode(&memoryTx{m: h.store}, codes, code)), kind)
 	}
 }
@@ -136,4 +139,36 @@ func TestWhoIsNoSecondReviewer(t *testing.T) {
 		t.Error("the review waits for somebody who cannot do it")
 	}
 	s.refuses("the head again", w.head, 1, casework.Forbidden)
+}
+
+func TestAnErasureIsNotRepeatedWhileItsCaseIsOnOffer(t *testing.T) {
+	o, cases := newOffice(t), new(hider)
+	o.c.State = casework.OnOffer
+	o.put(o.c, wardCase)
+	suspend(o.house, o.clock.now())
+	erasure := revocation.Effect{Table: table.Erasures, ID: "e1", Says: `{"cases":["` + string(wardCase) + `"]}`}
+	refused := o.refusals()
+	refused("repeating it", o.Repeat(t.Context(), erasure, cases), casework.Unavailable)
+	if len(cases.hidden) != 1 {
+		t.Error("the case is not hidden meanwhile")
+	}
+}
+
+func TestAPendingRevocationEndsACode(t *testing.T) {
+	h := newHouse(t)
+	codes := h.replyCodes()
+	ended := revocation.Effect{Table: codes.Table, ID: "old", Says: revocation.Ended}
+	wants(t, "the code", h.store.Update(t.Context(), func(tx casework.Tx) error {
+		wants(t, "hearing of its end", access.MarkHeard(tx, ended, false), "")
+		return errorOf(access.OpenCode(tx, codes, "old"))
+	}), casework.NotFound)
+}
+
+func TestNoErasureIsRepeatedOnADamagedSuspension(t *testing.T) {
+	o := newOffice(t)
+	o.putRow(table.Settings, casework.NodeOwner, access.SuspensionRow, "damaged")
+	erasure := revocation.Effect{Table: table.Erasures, ID: "e1", Says: `{"cases":["` + string(wardCase) + `"]}`}
+	if err := o.Repeat(t.Context(), erasure, new(hider)); err == nil || len(o.shredded) > 0 {
+		t.Errorf("erased %v: %v", o.shredded, err)
+	}
 }

@@ -347,3 +347,11 @@ func TestAMalformedMessageDoesNotOpen(t *testing.T) {
 		}
 	}
 }
+
+func TestACaseThatNoReceiverCouldReadIsNotPacked(t *testing.T) {
+	bundle, contents := sample()
+	bundle.Case.Alert = strings.Repeat("x", 64<<20)
+	if packet, err := handoff.WritePacket(bundle, contents); !errors.Is(err, casework.Invalid) || len(packet) > 0 {
+		t.Errorf("%d bytes: %v", len(packet), err)
+	}
+}

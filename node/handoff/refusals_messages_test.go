@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
+	"serasi/node/peer"
 	"serasi/node/room"
 	"serasi/replication/ledger"
 )
@@ -254,6 +255,30 @@ func TestAHiddenCaseIsNewsEvenIfAllGroupsWereTold(t *testing.T) {
 			c := mgl.editCase(id, func(c *casework.Case) { c.Hidden = hidden })
 			holders := must(mgl.desk.Shares()[1].Given(&memoryTx{rows: mgl.disk.now()}, c))
 			mgl.wantEqual("SRK has to be told", holders[0].Unaware, hidden)
+		}
+	})
+}
+
+func TestAReminderToHidePassesASpentBudget(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "received")
+		s.srk.post.Budget().Charge("MGL", peer.Cost{Rows: 1_000_000})
+		s.srk.asIs().refuses("a note", s.srk.hearNote("MGL", s.h, `"kind":"differs","text":"x"`), casework.TooMany)
+		s.wantError(s.srk.hear("MGL", "still hidden", fields{"handoff": s.h}), nil)
+		s.wantEqual("confidential", s.srk.theCase(s.there).NeedsGrant(), true)
+	})
+}
+
+func TestAHeldBackDangerLeavesWhenTheRestrictionIsLifted(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := handoffAt(t, referral.Referral, "accepted")
+		s.mgl.restrict(s.here)
+		s.mgl.mark(s.here)
+		for _, want := range []bool{false, true} {
+			s.mgl.follows()
+			marked, _ := s.srk.toldOf(s.h)
+			s.wantEqual("SRK knows of the danger", marked, want)
+			s.mgl.lift(s.here)
 		}
 	})
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -65,7 +67,8 @@ func TestAnUndecidedCommandOfAConfidentialCaseLooksUnknown(t *testing.T) {
 		mgl.offer(letter("SRK", id))
 		mgl.restore(mgl.backup())
 		for _, row := range []string{mgl.outbox(handoff.Undecided)[0].ID, "unknown"} {
-			mgl.asIs().refuses(row, mgl.desk.Decide(t.Context(), withoutGrants(casework.Head), row, true), casework.NotFound, "no such command")
+			by := withoutGrants(casework.Head)
+			mgl.asIs().refuses(row, mgl.desk.Decide(t.Context(), by, row, true), casework.NotFound, "no such command")
 		}
 	})
 }
@@ -77,5 +80,54 @@ func TestAnOfferWithdrawnWhileItIsSignedDoesNotLeave(t *testing.T) {
 		mgl.onceAt("outbox.before-store", func() { mgl.act(h, "withdraw", sentByMistake) })
 		mgl.resume()
 		mgl.wantEqual("the offer", mgl.get(h).Stage, "rejected")
+	})
+}
+
+func TestAnOlderFileWaitsForTheNewerOne(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "received")
+		var newer handoff.Record
+		s.srk.editRecord(s.h, func(r *handoff.Record) {
+			r.Packet = "fetching"
+			newer = *r
+		})
+		newer.ID, newer.Epoch = unknownHandoff, newer.Epoch+2 // nobody serves it
+		s.srk.putRow(table.Handoffs, casework.NodeOwner, string(newer.ID), newer)
+		s.srk.resume()
+		s.wantEqual("the older file", s.srk.get(s.h).Packet, "fetching")
+	})
+}
+
+func TestARebuiltCaseOnOfferMustBeOfferedAgain(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "offered")
+		saved := s.srk.backup()
+		s.mgl.resume()
+		s.srk.resume()
+		s.srk.takes(s.h)
+		s.srk.act(s.h, "receive", referral.Said{})
+		onward := s.srk.offer(letter("GWA", s.srk.sees(s.h, "received").Case))
+		idle()
+		s.mgl.editRecord(s.h, func(r *handoff.Record) { r.Packed, r.Ready = nil, nil })
+		s.srk.paused = true
+		s.srk.restore(saved)
+		s.srk.cable(false) // it follows the ledger, and cannot finish the restore yet
+		s.wantText(s.srk.desk.Pull(t.Context()), "waits for a leader")
+		s.srk.editRecord(s.h, func(r *handoff.Record) { r.Packet = "lost" })
+		s.srk.cable(true)
+		s.srk.resume()
+		s.wantText(s.srk.get(onward).Trouble, "cancel, and offer again")
+	})
+}
+
+func TestARecoveryIsNotFinishedWhileACaseStillArrives(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "accepted")
+		s.srk.editRecord(s.h, func(r *handoff.Record) { r.ID = unknownHandoff }) // a copy that the ledger does not know
+		s.srk.write(handoff.BeginNewFederation)
+		s.srk.configure = withFaultyCases
+		s.srk.pauseAsRestored()
+		s.wantError(s.srk.desk.Pull(t.Context()), errDisk)
+		s.wantEqual("still restoring", s.srk.desk.Restoring(), true)
 	})
 }

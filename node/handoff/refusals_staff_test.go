@@ -77,7 +77,9 @@ func TestOnlyWhoCanGrantAccessLearnsOfAConfidentialOffer(t *testing.T) {
 		mgl.makeSecret(id)
 		h := mgl.offer(letter("SRK", id))
 		idle()
-		for lacks, want := range map[casework.Action]error{"": casework.Forbidden, casework.PrepareAnswer: casework.NotFound, casework.GrantSecrecy: casework.NotFound} {
+		for lacks, want := range map[casework.Action]error{
+			"": casework.Forbidden, casework.PrepareAnswer: casework.NotFound, casework.GrantSecrecy: casework.NotFound,
+		} {
 			srk.without(lacks)
 			srk.asIs().refuses("without "+string(lacks), errorOf(srk.desk.Get(t.Context(), withoutGrants(casework.Head), h)), want)
 		}
@@ -203,7 +205,8 @@ func (w *world) decide(act ledger.Act, about ledger.NodeID) {
 	w.view(func(v ledger.View) {
 		copy(approval.Sig[:], ed25519.Sign(officer, v.MotionFor(act, ledger.MemberOf(about), ledger.Hash{}).Bytes()))
 	})
-	w.command("GWA", ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: &ledger.VerdictBody{Approvals: []ledger.Approval{approval}}})
+	body := &ledger.VerdictBody{Approvals: []ledger.Approval{approval}}
+	w.command("GWA", ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body})
 }
 
 func TestOnlyAMemberThatTakesCasesIsOfferedOne(t *testing.T) {
@@ -215,7 +218,8 @@ func TestOnlyAMemberThatTakesCasesIsOfferedOne(t *testing.T) {
 		refused := func(what string, to casework.BalaiCode) {
 			o := letter(to, id)
 			mgl.asIs().refuses(what, mgl.tryOffer(o), casework.Invalid, "to: ")
-			mgl.asIs().refuses(what+", a draft", errorOf(mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &o})), casework.Invalid, "to: ")
+			draft := referral.NewPrepared{Offer: &o}
+			mgl.asIs().refuses(what+", a draft", errorOf(mgl.desk.Prepare(t.Context(), head, draft)), casework.Invalid, "to: ")
 		}
 		refused("a relay", "GWA")
 
@@ -272,7 +276,7 @@ func TestADraftIsDecidedOnceAndAsItWasRead(t *testing.T) {
 		changed := must(srk.desk.ChangePrepared(ctx, worker, read.ID, read.Version, in))
 		srk.asIs().refuses("signing an old version", errorOf(srk.desk.SignPrepared(ctx, head, read.ID, read.Version)), casework.Conflict)
 		dropped := must(srk.desk.DropPrepared(ctx, head, read.ID, changed.Version))
-		srk.asIs().refuses("changing it afterwards", errorOf(srk.desk.ChangePrepared(ctx, worker, read.ID, dropped.Version, in)), casework.Conflict)
+		srk.asIs().refuses("a late change", errorOf(srk.desk.ChangePrepared(ctx, worker, read.ID, dropped.Version, in)), casework.Conflict)
 	})
 }
 

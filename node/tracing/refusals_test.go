@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
+	"serasi/node/peer"
 	"serasi/node/tracing"
 )
 
@@ -252,4 +253,11 @@ func TestTheIndexReadsNoNameOfAConfidentialCase(t *testing.T) {
 	if reads[true] >= reads[false] {
 		t.Errorf("%d reads of the person, and %d if the case is confidential", reads[false], reads[true])
 	}
+}
+
+func TestAnEvaluationIsFetchedOnlyByItsID(t *testing.T) {
+	b := newWorld(t).bks
+	b.touched = nil
+	b.is(errorOf(b.Give(t.Context(), peer.Caller{Balai: "SRK", MayAct: true}, "../x")), casework.NotFound)
+	b.equal(b.touched, "[]")
 }

@@ -96,3 +96,23 @@ func TestARefusedSnapshotSaysWhatIsWrong(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExcerptHoldsNoEventOfAnotherCase(t *testing.T) {
+	w := found(t, "MGL")
+	x := w.excerpt(7)
+	motion := w.state.MotionFor(ledger.Reassign, ledger.CaseOf(ledger.ID{8}), ledger.Hash{})
+	x.Events = append(x.Events, ledger.ExcerptEvent{N: 2, Time: w.now, Signed: w.approve("MGL", motion, w.officers[0])})
+	if _, _, err := ledger.ReplayExcerpt(x); !errors.Is(err, ledger.BrokenExcerpt{Event: 2, Why: ledger.BadTerms}) {
+		t.Error(err)
+	}
+}
+
+func TestASnapshotThatLacksAFinalZeroIsRefused(t *testing.T) {
+	p := apart(t, found(t, "MGL").snapshot())
+	for term := uint64(0); !bytes.HasSuffix(p.together(), []byte{0}); term++ {
+		binary.BigEndian.PutUint64(p.header[headerSize-48:], term)
+	}
+	if _, err := restore(ledger.Replay{}, bytes.TrimSuffix(p.together(), []byte{0})); !errors.Is(err, ledger.ErrSnapshot) {
+		t.Error(err)
+	}
+}

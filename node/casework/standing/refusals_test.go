@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 )
@@ -94,6 +95,16 @@ func TestAGroupMakesACaseConfidentialWithoutAnAssessment(t *testing.T) {
 	withCases(t, episode{}, episode{}, func(tx casework.Tx) {
 		if !standing.Secret(tx, casework.Case{ID: "this", Secrecy: []casework.Secrecy{casework.SecretHIV}}) {
 			t.Error("the case is not confidential")
+		}
+	})
+}
+
+func TestAPendingRevocationMakesACaseConfidential(t *testing.T) {
+	withCases(t, episode{}, episode{}, func(tx casework.Tx) {
+		hide := revocation.Effect{Table: table.Cases, Owner: "this", ID: "this", Says: revocation.Ended}
+		err := revocation.Mark(tx, revocation.Pending{Effect: hide, Kind: table.Secrecy})
+		if err != nil || !standing.Secret(tx, casework.Case{ID: "this"}) {
+			t.Errorf("the case is not confidential: %v", err)
 		}
 	})
 }
