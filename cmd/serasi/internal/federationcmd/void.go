@@ -22,7 +22,6 @@ func (a Commands) memberVoid() *cobra.Command {
 				return exit.Usagef("EVENT", "%s", a.T("harus nomor peristiwa; lihat serasi ledger log",
 					"must be the number of an event; see serasi ledger log"))
 			}
-			a.NameField("body.event", "EVENT")
 			return a.decide(cmd.Context(), client.Matter{Act: "void", Code: args[0], Terms: &client.MotionTerms{Event: event}}, v)
 		},
 	}

@@ -128,7 +128,7 @@ func (a Commands) motion(ctx context.Context, c *client.Client, m client.Matter)
 }
 
 // sameTerms reports whether the node left what was asked for as it was. It may
-// only add to what a council leaves open.
+// only add to what a council leaves open, and the time of a void's event.
 func sameTerms(m client.Matter, motion node.Motion) bool {
 	if m.Terms == nil || motion.Terms == nil {
 		return m.Terms == nil
@@ -137,6 +137,9 @@ func sameTerms(m client.Matter, motion node.Motion) bool {
 		set := func(keys []string) []string { return slices.Compact(slices.Sorted(slices.Values(keys))) }
 		return (len(asked.Officers) == 0 || slices.Equal(set(asked.Officers), set(got.Officers))) &&
 			(asked.K == 0 || asked.K == got.K) && (asked.Seats == 0 || asked.Seats == got.Seats)
+	}
+	if m.Act == "void" {
+		return m.Terms.Event == motion.Terms.Event
 	}
 	want, err1 := json.Marshal(m.Terms)
 	got, err2 := json.Marshal(motion.Terms)
@@ -261,6 +264,8 @@ func (a Commands) matterFlag(field string) string {
 		return "SUCCESSOR"
 	case strings.HasPrefix(field, "officers"):
 		return "--officer-key"
+	case field == "event":
+		return "EVENT"
 	case field == "version":
 		return "VERSION"
 	}
