@@ -143,6 +143,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Sessions:    n.pageSessions(),
 		Training:    n.training,
 		Practice:    n.ground != nil,
+		Replaced:    n.member.IsReplaced,
 		Certificate: n.people.Certificates.State,
 		Cases:       n.cases,
 		Sections:    n.doors.sections,

@@ -19,6 +19,7 @@ import (
 	"serasi/node/peer"
 	"serasi/node/trace"
 	"serasi/node/web/keepers"
+	"serasi/node/web/replaced"
 )
 
 // The wiring of what keeps a node running, and does no casework.
@@ -69,6 +70,7 @@ func (n *Node) openMonitor() error {
 	}
 	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, rules)
 	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
+	n.doors.add(api.ReplacedCalls(n.privacy), replaced.Pages(n.privacy))
 	n.monitor = &monitor.Monitor{
 		Folder:   n.folder,
 		Member:   n.member,

@@ -108,15 +108,9 @@ func (n *Node) Run(ctx context.Context) error {
 	defer stop()
 	namesFound, started := make(chan struct{}), make(chan struct{})
 	all.Go(func() { n.house.Run(ctx, namesFound, started) })
-	for _, r := range roomsThatAre[interface{ Run(context.Context) }](n) {
-		all.Go(func() { r.Run(ctx) })
-	}
+	all.Go(func() { n.runUntilReplaced(ctx, namesFound) })
 	all.Go(func() { n.months.Run(ctx, started) })
 	all.Go(func() { n.people.Run(ctx, n.fail) })
-	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
-	all.Go(func() { n.backups.Run(ctx) })
-	all.Go(func() { <-namesFound; n.keeping.Run(ctx) })
-	all.Go(func() { n.releases.Run(ctx) })
 	all.Go(func() { n.monitor.Run(ctx) })
 	all.Go(func() { n.monitor.ProbeDisk(ctx) })
 	all.Go(func() { n.monitor.KeepDays(ctx) })
@@ -135,6 +129,34 @@ func (n *Node) Run(ctx context.Context) error {
 		return nil
 	case err := <-n.dead:
 		return withRemedy(err)
+	}
+}
+
+// runUntilReplaced runs what acts in the balai's name: towards other balai, partners, the public and the
+// folder of backups. A replaced machine must leave all that to the new one.
+func (n *Node) runUntilReplaced(ctx context.Context, namesFound <-chan struct{}) {
+	if n.member.IsReplaced() {
+		return
+	}
+	var all sync.WaitGroup
+	defer all.Wait()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	for _, r := range roomsThatAre[interface{ Run(context.Context) }](n) {
+		all.Go(func() { r.Run(ctx) })
+	}
+	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
+	all.Go(func() { n.backups.Run(ctx) })
+	all.Go(func() { <-namesFound; n.keeping.Run(ctx) })
+	all.Go(func() { n.releases.Run(ctx) })
+	select {
+	case <-ctx.Done():
+	case <-n.member.Replaced():
+		stop()
+		all.Wait()
+		if err := n.public.Close(); err != nil {
+			n.folder.Log.Error("the public port of a replaced machine did not close", "err", err)
+		}
 	}
 }
 

@@ -84,6 +84,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		backupcmd.New(a).RecoveryCommand(),
 		backupcmd.New(a).BackupCommand(),
 		backupcmd.New(a).KeeperCommand(),
+		backupcmd.New(a).ReplacedCommand(),
 	)
 	under("federation", a.T("Federasi:", "The federation:"),
 		federationcmd.New(a).InviteCommand(),

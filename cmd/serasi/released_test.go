@@ -95,6 +95,9 @@ func TestReleasesSideBySide(t *testing.T) {
 					}
 					return before
 				}})
+				if strings.Contains(upgraded, "BTR") && !slices.Contains(onlyHandoffs, commit) {
+					t.Run("all features", func(t *testing.T) { exchangeEverything(t, dir, "SRK", "MGL") })
+				}
 				stop()
 			}
 		})

@@ -141,6 +141,8 @@ var asking = map[string]askingVerb{
 	"watch":               {access.Watch, ""},
 	"watching":            {access.Watch, ""},
 	"recovery check":      {casework.ManageNode, ""},
+	"replaced list":       {casework.Oversee, ""},
+	"replaced export":     {casework.Oversee, "tertinggal"},
 	"keeper list":         {casework.ReadStatus, ""},
 	"keeper choose":       {access.ChooseKeepers, ""},
 	"keeper give-up":      {access.ChooseKeepers, ""},

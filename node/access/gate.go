@@ -31,6 +31,9 @@ func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 	if err := g.judge(casework.AsNode(tx), by, act, c); err != nil {
 		return hide(err, by, act, c)
 	}
+	if by.Replaced && endsWithReplacement[act] {
+		return ErrReplaced
+	}
 	return checkScope(tx, by, act)
 }
 
@@ -172,7 +175,7 @@ func (g Gate) Ever(by casework.Actor, act casework.Action) bool {
 	by.StepUp = true
 	for _, rel := range []Relation{NoRelation, SameBalai, OnDuty, Assigned, Own} {
 		if g.Rule(by, act, rel) == nil {
-			return !by.Suspended || goesOn[act]
+			return (!by.Suspended || goesOn[act]) && !(by.Replaced && endsWithReplacement[act])
 		}
 	}
 	return false

@@ -61,6 +61,11 @@ const maxGrantDays = 366
 // actorAt is row as an actor, with the secrecy groups granted to it now: none while access is suspended.
 func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Actor, error) {
 	by := row.actor(via)
+	replacement, err := ReplacementOf(tx)
+	if err != nil {
+		return by, err
+	}
+	by.Replaced = replacement != nil
 	_, suspended, err := suspensionOf(tx)
 	if by.Suspended = suspended; err == nil && !suspended {
 		by.Grants, err = GroupsGranted(tx, row.ID, a.clock())

@@ -78,6 +78,7 @@ type Actor struct {
 	Via     string    // api, web, cli, node, folder
 
 	Suspended bool // access waits for its review after a restore; for what pages offer, and not for decisions
+	Replaced  bool // the node was replaced, and changes nothing any more
 	TakesBack bool // set by a use case that stops something, which no suspension may refuse
 	OnlyAdds  bool // set by a use case that adds to a case and gives nothing of it back
 }

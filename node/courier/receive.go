@@ -85,7 +85,7 @@ func (c *Courier) receive(ctx context.Context, from casework.BalaiCode, e envelo
 		if err := tx.Put(table.CourierReceipts, casework.NodeOwner, receipt, now); err != nil {
 			return err
 		}
-		return tx.Put(table.CourierCounts, casework.NodeOwner, string(payer), dayCount{c.budget.Charge(payer, cost)})
+		return tx.Put(table.CourierCounts, casework.NodeOwner, string(payer), c.budget.Charge(payer, cost))
 	})
 }
 
@@ -95,8 +95,8 @@ func (c *Courier) Budget() *peer.Budget { return c.budget }
 func (c *Courier) loadBudget() {
 	saved := map[casework.BalaiCode]peer.Usage{}
 	err := c.cfg.Store.View(func(tx casework.Tx) error {
-		return stored.Each(tx, table.CourierCounts, casework.NodeOwner, "", func(member string, row dayCount) error {
-			saved[casework.BalaiCode(member)] = row.Usage
+		return stored.Each(tx, table.CourierCounts, casework.NodeOwner, "", func(member string, used peer.Usage) error {
+			saved[casework.BalaiCode(member)] = used
 			return nil
 		})
 	})
@@ -131,6 +131,3 @@ func (c *Courier) Sweep(ctx context.Context) error {
 		return err
 	})
 }
-
-// dayCount is a row of CourierCounts.
-type dayCount struct{ peer.Usage }

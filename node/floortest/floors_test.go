@@ -187,7 +187,7 @@ var floors = withPages(map[string][]string{
 	"node/port":         {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once", "node/request", "node/trust", "federation/link"},
 	"node/backup":       {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
 	"node/housekeeping": {"node/access", "node/caseload", "node/casework", "node/folder", "node/member", "node/search", "node/waits"},
-	"node/keeping":      {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/store"},
+	"node/keeping":      {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/store", "replication/ledger"},
 	"node/monitor": {
 		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/directory", "node/folder", "node/handoff", "node/health", "node/member",
 		"node/port", "node/search", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",

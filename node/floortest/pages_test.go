@@ -25,6 +25,7 @@ var pageAreas = map[string][]string{
 	},
 	"help":      {"node/district", "node/letter", "node/web/handbook"},
 	"imports":   {"node/caseload", "node/exchange"},
+	"replaced":  {},
 	"keepers":   {"node/health"},
 	"letters":   {"node/caseload", "node/letter", "node/partner", "node/programme", "node/waits"},
 	"nodeadmin": {"node/health", "node/membership", "node/trust"},

@@ -102,7 +102,9 @@ func (h *History) Examine(f Facts) Checkup {
 		Balais:   contacts(f),
 		Alone:    alone(f, h),
 	}
-	c.Readiness = h.Evidence.readiness(f)
+	if !f.Replaced {
+		c.Readiness = h.Evidence.readiness(f)
+	}
 	if a := f.Address; a != nil {
 		c.WayIn, c.Carried = a.wayIn(h.Evidence.Reached.proves(a)), a.Carried
 	}
@@ -124,7 +126,7 @@ func (h *History) Examine(f Facts) Checkup {
 	var all []*fault
 	for i := range checks {
 		k := &checks[i]
-		if !k.known(f) {
+		if !k.known(f) || f.Replaced && k.code != codeReplaced { // nobody should repair a machine that was replaced
 			continue
 		}
 		c.Checked = append(c.Checked, k.code)

@@ -262,20 +262,9 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code:     "ledger.replaced",
-		severity: Grave,
-		known:    grouped,
-		impact:   onlyLocal,
-		step:     "Stop this node and let it return as a new incarnation; its cases stay.",
-		command:  "rejoin",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Replaced, "This node comes from an earlier day", "its balai has begun anew since")
-		},
-	},
-	{
 		code:     "ledger.halted",
 		severity: Grave,
-		causes:   []string{"ledger.superseded", "ledger.replaced", "disk.full", "store.stopped", "disk.stalled", "disk.slow"},
+		causes:   []string{"ledger.superseded", "disk.full", "store.stopped", "disk.stalled", "disk.slow"},
 		known:    grouped,
 		impact:   onlyLocal,
 		step:     "Restart the node; if it halts again, keep a support bundle and ask for help.",

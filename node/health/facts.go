@@ -33,6 +33,7 @@ type Facts struct {
 	Stranded *Stranded // what a node that does not run was found to need
 
 	Setup     SetupFacts
+	Replaced  bool // the balai was restored on another machine
 	Rehearsal bool // the node is for practice, on one machine
 }
 
@@ -124,6 +125,7 @@ type Peer struct {
 	Match     uint64
 	Degraded  bool
 	Refuses   bool // it ends our connections because of our key
+	Budget    Budget
 	Deserted  bool // its machine answers, and no node runs there
 	Address   string
 	Version   string // of its program, when last asked; empty: unknown
@@ -142,7 +144,6 @@ type Peer struct {
 type Group struct {
 	Halted     string // why the ledger is not followed any more
 	Superseded bool   // the federation was recovered without this node
-	Replaced   bool   // the balai has begun anew since this folder was current
 	Newer      bool   // a version above ours is in force
 	Diverged   bool   // most voters tell another history
 	Leader     casework.BalaiCode

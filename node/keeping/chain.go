@@ -86,7 +86,9 @@ func openCutter(f *folder.Folder) (c *cutter, err error) {
 	if err := f.Setting(chainRow, &c.chain); err != nil {
 		return nil, err
 	}
-	if g, l, ok := c.generation(); ok && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String() {
+	g, l, ok := c.generation()
+	sameKey := g.base.signer().Equal(f.ID.PublicKey()) // backup peers take nothing under a former key
+	if ok && sameKey && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String() {
 		c.named = map[string]bool{}
 		for _, p := range g.pieces(l) {
 			if p.document {

@@ -49,6 +49,8 @@ type statement struct {
 	Keeps  []casework.BalaiCode `json:"keeps,omitempty"`
 	Full   bool                 `json:"full,omitempty"`
 	Handed []handed             `json:"handed,omitempty"`
+
+	Gigabytes map[casework.BalaiCode]uint32 `json:"gigabytes,omitempty"` // that each balai has here
 }
 
 type handed struct {
@@ -82,7 +84,7 @@ func (s *Service) statedKeepersOf(balai casework.BalaiCode) (keepers []casework.
 func (s *Service) state() {
 	s.rowMu.Lock()
 	defer s.rowMu.Unlock()
-	said := statement{Full: s.freeRoom() < s.spare(), Handed: s.handedLately()}
+	said := statement{Full: s.freeRoom() < s.spare(), Handed: s.handedLately(), Gigabytes: s.gigabytesKept()}
 	for _, w := range s.allWards() {
 		if !w.released() {
 			said.Keeps = append(said.Keeps, w.code)

@@ -24,6 +24,7 @@ func (f *fetch) copyOf(from *Source, signed [][]byte, keys []ed25519.PublicKey) 
 			from.False = true
 		}
 	}
+	c.links = f.withoutTakeovers(from, c.links)
 	all := generationsOf(c.links)
 	if len(all) == 0 {
 		return c, false
@@ -61,6 +62,9 @@ func (f *fetch) doubt() error {
 		return nil
 	}
 	best := whole[0]
+	if err := f.doubtKeys(best, whole); err != nil {
+		return err
+	}
 	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
 		other, has := f.copies[code]
 		switch {

@@ -59,7 +59,7 @@ func (s *Service) Answer(ctx context.Context, from peer.Caller, message []byte) 
 		return nil, errNothingKept()
 	}
 	if !from.MayAct && !slices.Contains(asksOfARestore, r.Ask) {
-		return nil, casework.Unavailable.Because("this node was restored and is still catching up with the ledger")
+		return nil, casework.Unavailable.Because("the ledger here does not list the calling machine yet")
 	}
 	w, err := s.ward(caller, r.Ask == askPut)
 	if err != nil {
@@ -68,7 +68,7 @@ func (s *Service) Answer(ctx context.Context, from peer.Caller, message []byte) 
 	var a answer
 	switch {
 	case r.Ask == askHolding:
-		a.Holding = &holding{Keys: s.federation.SigningKeys(caller), Keepers: s.statedKeepersOf(caller)}
+		a.Holding = &holding{Keys: s.federation.Keys(caller).All(), Keepers: s.statedKeepersOf(caller)}
 		if w != nil {
 			w.describe(a.Holding)
 		}
@@ -76,7 +76,7 @@ func (s *Service) Answer(ctx context.Context, from peer.Caller, message []byte) 
 	case w == nil:
 		err = errNothingKept()
 	default:
-		a, data, err = s.serve(ctx, w, r, data)
+		a, data, err = s.serve(ctx, from, w, r, data)
 	}
 	if err != nil {
 		return nil, err
@@ -88,10 +88,10 @@ func errBadRequest() error  { return casework.Invalid.Because("the keeper does n
 func errFull() error        { return casework.TooMany.Because("the keeper has no more room for this balai") }
 func errNothingKept() error { return casework.NotFound.Because("the keeper does not have this") }
 
-func (s *Service) serve(ctx context.Context, w *ward, r request, data []byte) (a answer, out []byte, err error) {
+func (s *Service) serve(ctx context.Context, from peer.Caller, w *ward, r request, data []byte) (a answer, out []byte, err error) {
 	switch r.Ask {
 	case askPut:
-		a, err = s.take(w, r, data)
+		a, err = s.take(from, w, r, data)
 	case askPutNoes:
 		err = s.takeNoes(w, r, data)
 	case askNoes:
@@ -170,9 +170,9 @@ func (w *ward) isWhole(g generation) bool {
 }
 
 // take answers only when all that is whole is durable.
-func (s *Service) take(w *ward, r request, data []byte) (a answer, err error) {
-	room, limit := s.freeRoom(), s.settings().limit()
-	keys, admitted := s.federation.SigningKeys(w.code), s.federation.Admission(w.code)
+func (s *Service) take(from peer.Caller, w *ward, r request, data []byte) (a answer, err error) {
+	room, limit := s.freeRoom(), s.limitFor(w.code)
+	keys, admitted := s.federation.Keys(w.code), s.federation.Admission(w.code)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	finished := false
@@ -193,11 +193,11 @@ func (s *Service) take(w *ward, r request, data []byte) (a answer, err error) {
 		err = w.syncPieces()
 	}
 	for _, signed := range r.Links {
-		l, bad := genuineLink(signed, w.code, keys)
+		l, bad := genuineLink(signed, w.code, keys.All())
 		switch {
 		case err != nil:
 			return a, err
-		case bad != nil:
+		case bad != nil || !w.maySign(from, keys, admitted, l):
 			return a, errBadRequest()
 		case int64(len(signed)) > min(room, limit-w.used):
 			return a, errFull()

@@ -173,12 +173,13 @@ func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, e
 		return newest, whole, base, err
 	}
 	self := l.service.folder.ID.Balai()
+	keys := append(l.service.federation.Keys(self).All(), l.service.folder.ID.PublicKey())
 	var links [2]link
 	for i, signed := range [][]byte{a.Holding.Newest, a.Holding.Whole} {
 		if signed == nil {
 			continue
 		}
-		if links[i], err = genuineLink(signed, self, l.service.federation.SigningKeys(self)); err != nil {
+		if links[i], err = genuineLink(signed, self, keys); err != nil {
 			return newest, whole, base, err
 		}
 	}

@@ -12,7 +12,6 @@ package keeping
 import (
 	"cmp"
 	"context"
-	"crypto/ed25519"
 	"errors"
 	"os"
 	"path/filepath"
@@ -25,13 +24,14 @@ import (
 	"serasi/node/casework/revocation"
 	"serasi/node/folder"
 	"serasi/node/loop"
+	"serasi/replication/ledger"
 )
 
 // Federation is what keeping needs of the other members. Package member has it.
 type Federation interface {
 	Line
-	// SigningKeys are those with which a balai signs or signed.
-	SigningKeys(casework.BalaiCode) []ed25519.PublicKey
+	// Keys are all signing keys that a balai ever had.
+	Keys(casework.BalaiCode) ledger.Keys
 	// Admission is the event by which officers last admitted a balai; 0 for a founder.
 	Admission(casework.BalaiCode) uint64
 	// HasLeft reports whether a balai has left or was merged into another.

@@ -35,7 +35,10 @@ func TestMain(m *testing.M) { wait.Main(m) }
 type world struct {
 	t                   testing.TB
 	recipient, recovery string
-	ahead               atomic.Int64 // all clocks
+	ahead               atomic.Int64                     // all clocks
+	rotated             atomic.Pointer[ledger.KeyPeriod] // the second key of MGL
+	takesAnyKey         atomic.Bool                      // the former key of MGL passes for its current one
+	earlier             atomic.Bool                      // callers state no incarnation
 	tick                time.Duration
 	codes               []casework.BalaiCode
 
@@ -128,7 +131,11 @@ func (b *balai) AskKeeper(ctx context.Context, keeper casework.BalaiCode, messag
 	if b.change(func() { silent = b.silent[keeper] || b.standing[keeper] != ledger.Active }); silent {
 		return nil, casework.Unavailable.Because("the line is cut")
 	}
-	answer, err := b.of(keeper).Answer(ctx, peer.Caller{Balai: b.code, Incarnation: "1", MayAct: true}, message)
+	from := peer.Caller{Balai: b.code, Incarnation: "1", MayAct: true}
+	if b.earlier.Load() {
+		from.Incarnation = ""
+	}
+	answer, err := b.of(keeper).Answer(ctx, from, message)
 	b.mu.Lock()
 	b.bytes[keeper] += len(message) + len(answer)
 	tamper := b.tamper
@@ -139,8 +146,17 @@ func (b *balai) AskKeeper(ctx context.Context, keeper casework.BalaiCode, messag
 	return answer, err
 }
 
-func (w *world) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey {
-	return []ed25519.PublicKey{w.of(code).key}
+func (w *world) Keys(code casework.BalaiCode) ledger.Keys {
+	keys := ledger.Keys{Standing: ledger.Active, Periods: []ledger.KeyPeriod{{Key: w.of(code).key, From: 1}}}
+	if next := w.rotated.Load(); next != nil && code == "MGL" {
+		if w.takesAnyKey.Load() {
+			keys.Periods = slices.Insert(keys.Periods, 0, *next)
+			return keys
+		}
+		keys.Periods[0].Until, keys.Periods[0].Ended = next.From, next.Began
+		keys.Periods = append(keys.Periods, *next)
+	}
+	return keys
 }
 
 func (w *world) Admission(casework.BalaiCode) uint64 {

@@ -223,7 +223,7 @@ func approvalsToJoin(v ledger.View, m ledger.Member) int {
 // AwaitAdmission asks the inviter about this node's request until the officers have
 // admitted it, and then connects. For an admitted node it returns at once.
 func (m *Member) AwaitAdmission(ctx context.Context) error {
-	if m.Connection() != nil {
+	if m.Connection() != nil || m.IsReplaced() {
 		return nil
 	}
 	inv, err := rpc.ParseInvitation(m.id.Invitation)

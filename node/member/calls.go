@@ -4,9 +4,11 @@ import (
 	"context"
 	"io"
 	"slices"
+	"time"
 
 	"serasi/federation/rpc"
 	"serasi/node/casework"
+	"serasi/node/health"
 	"serasi/node/peer"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -97,4 +99,12 @@ func (b callBudget) Affords(member string, bytes int64) bool {
 
 func (b callBudget) Charge(member string, bytes int64) {
 	b.budget.Charge(casework.BalaiCode(member), peer.Cost{Bytes: bytes})
+}
+
+func (c *Connection) budgetOf(member casework.BalaiCode, now time.Time) health.Budget {
+	used := c.rooms.Courier.Budget().Of(member)
+	return health.Budget{
+		Rows: used.Rows, MaxRows: peer.MaxRows, Bytes: uint64(used.Bytes), MaxBytes: peer.MaxBytes,
+		Spent: !used.Refused.IsZero() && casework.Elapsed(now, used.Refused) < 24*time.Hour,
+	}
 }

@@ -72,6 +72,7 @@ func (m *Member) connect(id folder.Identity) error {
 		c.stayReachable()
 	})
 	c.workers.Go(c.watchPreviousTLSKey)
+	c.workers.Go(func() { m.watchReplacement(c) })
 	m.conn.Store(c)
 	m.ledger.arrive(c.ledger)
 	return nil

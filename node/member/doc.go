@@ -19,6 +19,7 @@
 //	restore.go     it returns from a backup, or with new keys after a revocation
 //	rejoin.go      it returns after it lost its raft files
 //	renew.go       it tells the ledger that it has returned
+//	replaced.go    its former machine learns of that, and stops
 //	recover.go     one survivor goes on after most voters are lost
 //	leave.go       the balai leaves
 //

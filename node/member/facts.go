@@ -23,7 +23,6 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	g := &health.Group{
 		Halted:     st.Halted,
 		Superseded: st.Halted == replication.ErrSuperseded.Error(),
-		Replaced:   st.Halted == replication.ErrReplaced.Error(),
 		Newer:      st.Newer,
 		Diverged:   st.Diverge,
 		Leader:     casework.BalaiCode(st.Leader),
@@ -77,6 +76,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		if !p.LastHeard.IsZero() {
 			x.Gossip = p.Quiet
 		}
+		x.Budget = c.budgetOf(x.Code, f.Now)
 		x.MissedBy, x.Missed = missedBy(p, st)
 		if r, in := raft[ledger.NodeID(p.ID)]; in {
 			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, r.Astray

@@ -25,6 +25,8 @@ type Member struct {
 	ledger *pendingLedger
 	conn   atomic.Pointer[Connection] // nil until admitted
 
+	replaced chan struct{} // see Replaced
+
 	history historyCache
 }
 
@@ -65,15 +67,19 @@ func New(f *folder.Folder) *Member {
 		applyAddress(&id, f.Config.Advertise)
 	}
 	return &Member{
-		local:  local{folder: f, cfg: f.Config, id: id, clock: f.Clock, log: f.Log},
-		ledger: &pendingLedger{arrived: make(chan struct{})},
+		local:    local{folder: f, cfg: f.Config, id: id, clock: f.Clock, log: f.Log},
+		ledger:   &pendingLedger{arrived: make(chan struct{})},
+		replaced: make(chan struct{}),
 	}
 }
 
 // Open connects a member that is admitted. AwaitAdmission connects any other.
 func (m *Member) Open(rooms Rooms) error {
 	m.rooms = rooms
-	if !m.id.Admitted {
+	if err := m.recallReplacement(); err != nil {
+		return err
+	}
+	if !m.id.Admitted || m.IsReplaced() {
 		return nil
 	}
 	return m.connect(m.id)
@@ -95,6 +101,9 @@ func (m *Member) Connection() *Connection { return m.conn.Load() }
 
 // connected returns the connection, or why there is none.
 func (m *Member) connected() (*Connection, error) {
+	if m.IsReplaced() {
+		return nil, casework.Unavailable.Because("this server was replaced and is no part of the federation any more")
+	}
 	if c := m.Connection(); c != nil {
 		return c, nil
 	}

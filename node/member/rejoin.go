@@ -15,11 +15,12 @@ import (
 // A Return describes what Rejoin would do to a node.
 type Return struct {
 	Code        string     `json:"code"`
-	Incarnation uint32     `json:"incarnation"`    // the one to come
-	Superseded  bool       `json:"superseded"`     // the federation was recovered without this node
-	Event       uint64     `json:"event"`          // the last event this node has
-	Base        uint64     `json:"base,omitempty"` // the last that the recovered federation has in common with it, at most
-	Lost        []Affected `json:"lost"`           // handoffs that went on after that, here and not in the federation
+	Incarnation uint32     `json:"incarnation"`        // the one to come
+	Superseded  bool       `json:"superseded"`         // the federation was recovered without this node
+	Replaced    bool       `json:"replaced,omitempty"` // the balai runs on another machine, which a return would replace in turn
+	Event       uint64     `json:"event"`              // the last event this node has
+	Base        uint64     `json:"base,omitempty"`     // the last that the recovered federation has in common with it, at most
+	Lost        []Affected `json:"lost"`               // handoffs that went on after that, here and not in the federation
 }
 
 // PlanReturn describes what Rejoin would do, and changes nothing.
@@ -29,6 +30,9 @@ func PlanReturn(f *folder.Folder, invitation string) (r Return, err error) {
 		return r, casework.Conflict.Because("this node was never admitted: it waits for the officers")
 	}
 	r = Return{Code: string(id.Code), Incarnation: id.Incarnation + 1, Lost: []Affected{}}
+	if r.Replaced, _, err = storedReplacement(f); err != nil {
+		return r, err
+	}
 	if r.Base, r.Superseded, err = replication.Superseded(f.Config.Dir); err != nil {
 		return r, errors.Join(casework.Conflict.Because("what the others told this node of a recovery is damaged: start it once, and they tell it again"), err)
 	}

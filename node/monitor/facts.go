@@ -41,7 +41,8 @@ func (m *Monitor) gather() health.Facts {
 	if err == nil {
 		f.Work = m.workFacts(handoffs, f.Now)
 	}
-	if conn := m.Member.Connection(); conn != nil {
+	f.Replaced = m.Member.IsReplaced()
+	if conn := m.Member.Connection(); conn != nil && !f.Replaced {
 		conn.AddFacts(handoffs, &f)
 	}
 	if r := m.Release(); r != (health.Release{}) {

@@ -144,7 +144,7 @@ type toldHealth struct {
 // tell signs how the node is for all others, when that is due.
 func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 	conn := m.Member.Connection()
-	if conn == nil {
+	if conn == nil || facts.Replaced {
 		return
 	}
 	m.mu.Lock()
@@ -175,6 +175,9 @@ func (m *Monitor) CannotStore() bool {
 // full is no reason to take the pages away: the node stays, says what is wrong, and
 // opens again when the disk is back.
 func (m *Monitor) LedgerFailed(err error) {
+	if m.Member.IsReplaced() { // an automatic rejoin would replace the working machine
+		return
+	}
 	if errors.Is(err, replication.ErrStalled) || store.Full(err) {
 		m.ledgerDown.Store(true)
 		return

@@ -60,7 +60,7 @@ func (m *Monitor) ordinaryCases() (byState map[string]int, total int) {
 
 func (m *Monitor) raftStatus(facts health.Facts, s *api.Status) {
 	conn := m.Member.Connection()
-	if conn == nil {
+	if conn == nil || facts.Replaced {
 		s.Raft.Role = "waiting"
 		return
 	}

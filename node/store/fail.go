@@ -115,8 +115,11 @@ func (db *DB) low() (bool, error) {
 	return low, nil
 }
 
-// roomLeft returns an error when the disk is low.
+// roomLeft returns an error when the disk is low, or the store read-only.
 func (db *DB) roomLeft() error {
+	if err := db.refusal(""); err != nil {
+		return err
+	}
 	low, err := db.low()
 	if err == nil && low {
 		err = errFull()

@@ -78,6 +78,8 @@ type DB struct {
 	tidy    chan struct{} // one token: the janitor has work
 	written chan struct{} // closed when the writer has ended
 	cleaned chan struct{} // closed when the janitor has ended
+
+	readOnly atomic.Pointer[readOnly]
 }
 
 var _ casework.Store = (*DB)(nil)

@@ -30,6 +30,9 @@ func (db *DB) Shred(ctx context.Context, owners ...string) error {
 	if len(owners) == 0 {
 		return nil
 	}
+	if err := db.refusal(""); err != nil {
+		return err
+	}
 	select {
 	case <-db.chore:
 	case <-ctx.Done():

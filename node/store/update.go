@@ -118,6 +118,9 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 	if err := cmp.Or(u.check(t, owner, id), t.AdmitsRow(owner, id)); err != nil {
 		return err
 	}
+	if err := u.db.refusal(t); err != nil {
+		return err
+	}
 	if u.group.low && !u.db.cfg.Reserve(t) {
 		u.lack = errFull()
 		return u.lack
@@ -143,7 +146,7 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 }
 
 func (u *update) Delete(t table.Name, owner, id string) error {
-	if err := u.check(t, owner, id); err != nil {
+	if err := cmp.Or(u.check(t, owner, id), u.db.refusal(t)); err != nil {
 		return err
 	}
 	u.set(&item{key: itemKey(t, owner, id)})

@@ -34,6 +34,7 @@ type Config struct {
 
 	Training *training.Mode // nil: there is no training mode
 	Practice bool           // these are the pages of its practice ground
+	Replaced func() bool    // reports whether this machine was replaced; nil: it never is
 
 	Certificate func() trust.StaffCertificate // nil: plain HTTP
 

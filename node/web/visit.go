@@ -223,6 +223,7 @@ var caseNumberInSubject = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:
 // ShowStatus is Show with an HTTP status of the caller's choice.
 func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) error {
 	v.drawnAt, p.Practice = v.site.cfg.Clock(), v.practises()
+	p.Replaced = v.site.cfg.Replaced != nil && v.site.cfg.Replaced()
 	p.Public, p.Help = v.PublicPort, v.helpForPage()
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.SiteName, styleFile, scriptFile
 	if v.Request.Method == http.MethodGet {

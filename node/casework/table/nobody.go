@@ -87,6 +87,6 @@ var (
 
 	CourierQueue    = ofNobody("courier queue", "courier.queued")            // receiver/serial
 	CourierReceipts = ofNobody("courier receipts", "time.Time", keptFor(90)) // sender/message
-	CourierCounts   = ofNobody("courier counts", "courier.dayCount")         // sender
+	CourierCounts   = ofNobody("courier counts", "peer.Usage")               // sender
 	CourierPeers    = ofNobody("courier peers", "courier.pairing")           // another balai
 )

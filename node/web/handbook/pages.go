@@ -126,13 +126,14 @@ var tasksOfPages = map[string]string{
 
 	"/kasus/{id}/privasi/pemegang": "diteruskan",
 
-	"/antrean":   "gangguan",
-	"/pemulihan": "gangguan",
-	"/pantau":    "gangguan",
-	"/anggota":   "gangguan",
-	"/konsensus": "gangguan",
-	"/cadangan":  "gangguan",
-	"/titipan":   "gangguan",
+	"/antrean":     "gangguan",
+	"/pemulihan":   "gangguan",
+	"/pantau":      "gangguan",
+	"/anggota":     "gangguan",
+	"/konsensus":   "gangguan",
+	"/cadangan":    "gangguan",
+	"/server-lama": "gangguan",
+	"/titipan":     "gangguan",
 
 	"/meja":                             "mitra-kabar",
 	"/meja/masuk":                       "mitra-masuk",

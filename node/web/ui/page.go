@@ -38,6 +38,7 @@ type PageProps struct {
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
 
+	Replaced bool   // the balai has another server now
 	Practice bool   // a page of the training mode
 	Public   bool   // served at the public port
 	SignOut  string // where a partner signs out there

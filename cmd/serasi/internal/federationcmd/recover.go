@@ -221,6 +221,11 @@ func (a Commands) RejoinCommand() *cobra.Command {
 					return err
 				}
 			}
+			if plan.Replaced {
+				a.Tell("%s", a.Paint(terminal.Amber, a.T(
+					"Server ini sudah diganti. Jika ia bergabung ulang, server yang baru berhenti, dan pekerjaan di sana tidak ada di sini.",
+					"This server was replaced. If it rejoins, the new server stops, and the work done there is missing here.")))
+			}
 			if dry {
 				a.SuggestNext("rejoin")
 				return nil
