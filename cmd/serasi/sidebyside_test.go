@@ -149,7 +149,7 @@ func (n neighbour) asksForPlace(at neighbour) (done func() bool) {
 
 // restricts takes one of the cases that went between the two, and waits until the other has confirmed.
 func (n neighbour) restricts(other neighbour, which int) (done func() bool) {
-	all, err := n.head.ListHandoffs(n.t.Context(), client.ListHandoffsQuery{Limit: 100})
+	all, err := n.head.ListHandoffs(n.t.Context(), client.ListHandoffsQuery{Limit: new(100)})
 	n.ok(all, err)
 	shared := slices.DeleteFunc(all.Items, func(h client.Handoff) bool {
 		return h.Stage != "received" || h.From != other.code && h.To != other.code

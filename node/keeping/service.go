@@ -122,6 +122,7 @@ func (s *Service) repeat(ctx context.Context, every time.Duration, do func()) {
 // further keeper for a balai that has too few.
 func (s *Service) look() {
 	s.state()
+	s.retryAfterStart()
 	recovery, _ := s.recovery() // step reports an error
 	candidates := len(s.candidates())
 	if recovery == "" || candidates == 0 || s.failing.Load() {
@@ -130,6 +131,16 @@ func (s *Service) look() {
 	o := s.offer.Load()
 	if o == nil || o.Recovery != nameOf([]byte(recovery)) || len(s.settings().InForce) < min(keepersWanted, candidates) {
 		loop.Ring(s.bell)
+	}
+}
+
+// retryAfterStart does not wait for the next batch: a backup peer refuses a new incarnation or key
+// only for the moments until its ledger has it.
+func (s *Service) retryAfterStart() {
+	for _, l := range s.allLanes() {
+		if time.Since(s.begun) < s.every && l.state().trouble != "" {
+			loop.Ring(l.bell)
+		}
 	}
 }
 

@@ -45,7 +45,7 @@ func (v *visit) period(since casework.Day) string {
 	if since == "" {
 		return v.T("replaced.all")
 	}
-	return v.T("replaced.since", "day", words.Day(v.Ctx, since))
+	return v.T("replaced.since", "day", v.Day(since))
 }
 
 func (v *visit) line(work access.LeftWork) ui.LineProps {
