@@ -1945,6 +1945,12 @@ func (c *Client) ProveRecoveryKey(ctx context.Context, in RecoveryKeyProof) (Rec
 	return call[RecoveryKey](ctx, c, Request{Method: "POST", Path: "/api/v1/node/recovery-key/proof", Body: in})
 }
 
+// GetLeftBehind calls GET /api/v1/node/replaced.
+// Whether this machine was replaced, and what was written on it since the backup.
+func (c *Client) GetLeftBehind(ctx context.Context, q GetLeftBehindQuery) (LeftBehind, error) {
+	return call[LeftBehind](ctx, c, Request{Method: "GET", Path: "/api/v1/node/replaced", Query: values(q)})
+}
+
 // NodeStatus calls GET /api/v1/node/status.
 // How this node is.
 func (c *Client) NodeStatus(ctx context.Context) (Status, error) {

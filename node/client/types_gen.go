@@ -2230,6 +2230,11 @@ type GetImportTemplateQuery struct {
 	Kind string `url:"kind"`
 }
 
+// GetLeftBehindQuery is the query of [Client.GetLeftBehind].
+type GetLeftBehindQuery struct {
+	Since string `url:"since"` // Day of the restored backup; left out: of the last one made here
+}
+
 // GetMedicinesQuery is the query of [Client.GetMedicines].
 type GetMedicinesQuery struct {
 	Day string `url:"day"` // 2006-01-02; without it: today
@@ -2955,6 +2960,23 @@ type LedgerTime struct {
 	AheadSeconds int64     `json:"aheadSeconds"`    // How far the ledger's time has leapt ahead of the voters' clocks; 0: it has not
 	CanSetBack   bool      `json:"canSetBack"`      // A version of the ledger is in force in which officers can set its time back
 	LeapSeconds  int64     `json:"leapSeconds"`     // How far the clock of the only voter lies beyond what it saw pass, until a person confirms it; 0: nobody is asked
+}
+
+// LeftBehind is the schema LeftBehind of the OpenAPI document.
+type LeftBehind struct {
+	Replaced bool       `json:"replaced"`        // The balai was restored on another machine. If not, the rest is empty
+	At       time.Time  `json:"at,omitzero"`     // When it was replaced
+	Since    string     `json:"since,omitempty"` // The first day that is listed; absent: all
+	Items    []LeftWork `json:"items"`           // The newest first. Only cases whose audit trail the reader may see
+}
+
+// LeftWork is the schema LeftWork of the OpenAPI document.
+type LeftWork struct {
+	Case   string    `json:"case,omitempty"`
+	Number string    `json:"number,omitempty"`
+	Acts   []string  `json:"acts"` // As the audit trail names them
+	Times  int       `json:"times"`
+	Last   time.Time `json:"last"`
 }
 
 // Letter is the schema Letter of the OpenAPI document.

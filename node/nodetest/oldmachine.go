@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"net"
 	"sync/atomic"
 	"time"
 
@@ -18,10 +17,7 @@ import (
 // switch it on beside the new one. It listens elsewhere, shares the balai's connections, and Check does not know it.
 func (b *Balai) OldMachine() *Balai {
 	old := &Balai{c: b.c, balaiState: &balaiState{Code: b.Code, Dir: b.Dir, config: b.config, http: b.http}}
-	for _, address := range []*string{&old.config.Listen, &old.config.People} {
-		host, _, _ := net.SplitHostPort(*address) // the node has run with it
-		*address = net.JoinHostPort(host, "0")
-	}
+	old.config.Listen, old.config.People = FreePort(b.c.T), FreePort(b.c.T)
 	for login, token := range b.tokens.Range {
 		old.tokens.Store(login, token)
 	}
