@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"serasi/federation/link"
-	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/replication/ledger"
 )
@@ -121,9 +120,6 @@ func (c *Connection) verify(node string, msg, sig []byte) bool {
 	key, ok := (*keys)[node]
 	return ok && ed25519.Verify(key, msg, sig)
 }
-
-// SigningKeys returns all keys that a balai ever had.
-func (m *Member) SigningKeys(code casework.BalaiCode) []ed25519.PublicKey { return m.LetterKeys(code) }
 
 // peerOf is a member as the port knows it. A balai that was only invited has no
 // key and is left out.

@@ -50,7 +50,14 @@ func testOldMachine(t *testing.T, fromFile bool) {
 	t.Log("the old machine is used without a network")
 	c.Cut("MGL")
 	old.Start()
-	eraseCase(t, old, erased)
+	old.Close(erased)
+	erasure, err := old.As("head").AskErasure(t.Context(), string(erased.ID), client.NewErasure{Reason: "masa simpan habis", Letter: "7/2026"})
+	if err == nil {
+		_, err = old.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 	old.Must("head", http.MethodPut, restriction(restricted), why, nil)
 	old.Must("head", http.MethodDelete, restriction(lifted), nil, nil)
 	late := old.Open("Zqterlambat", nil)

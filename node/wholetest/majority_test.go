@@ -14,6 +14,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // Whoever runs a node reads on the first page that the majority is lost, whom to
@@ -81,7 +82,7 @@ func pageOf(t *testing.T, b *nodetest.Balai, login, path string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	browser := &http.Client{Jar: jar}
+	browser := &http.Client{Transport: virtual.Transport(t), Jar: jar}
 	defer browser.CloseIdleConnections()
 	form := url.Values{"login": {login}, "password": {nodetest.Password}, "_kembali": {path}}
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, b.URL()+"/masuk", strings.NewReader(form.Encode()))
