@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/base64"
 	"fmt"
 	"maps"
 	"os"
@@ -10,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/crypto/argon2"
+
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node"
@@ -17,6 +20,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/council"
 	"serasi/node/nodetest/wait"
+	"serasi/node/vault"
 )
 
 // onlyHandoffs are the releases from before backup peers, monthly reports, tracing and circulars.
@@ -56,9 +60,7 @@ func exchangeEverything(t *testing.T, dir, one, other string) {
 	for _, name := range []string{"officer-1", "officer-2"} {
 		file, err := os.ReadFile(filepath.Join(dir, name))
 		a.ok(file, err)
-		key, err := node.UnlockOfficerKey(file, []byte(d.Password))
-		a.ok(key, err)
-		officers = append(officers, key)
+		officers = append(officers, a.unlockOfficer(file, []byte(d.Password)))
 	}
 	awaited := map[string]func() bool{}
 	for i, pair := range [][2]neighbour{{a, b}, {b, a}} {
@@ -167,4 +169,22 @@ func (n neighbour) restricts(other neighbour, which int) (done func() bool) {
 			return w.Case == id && w.Kind == "restriction" && !w.Heard && slices.ContainsFunc(w.Lines, confirmed)
 		})
 	}
+}
+
+// unlockOfficer also opens a key that was kept with cheap hashes. It locks that one anew, because other
+// tests run meanwhile and vault.LockMemory must stay as it is.
+func (n neighbour) unlockOfficer(file, password []byte) node.OfficerKey {
+	const prefix, headBytes, cheapMemory = "serasi-officer-1:", 17, 64
+	locked, err := base64.RawURLEncoding.DecodeString(strings.TrimSpace(strings.TrimPrefix(string(file), prefix)))
+	n.ok(locked, err)
+	box, err := vault.Box(argon2.IDKey(password, locked[1:headBytes], 3, cheapMemory, 2, vault.KeySize))
+	n.ok(box, err)
+	if seed, err := box.Open(nil, nil, locked[headBytes:], locked[:headBytes]); err == nil {
+		locked, err = vault.Lock(password, seed)
+		n.ok(locked, err)
+		file = []byte(prefix + base64.RawURLEncoding.EncodeToString(locked))
+	}
+	key, err := node.UnlockOfficerKey(file, password)
+	n.ok(key, err)
+	return key
 }

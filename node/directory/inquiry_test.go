@@ -121,7 +121,8 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 	}
 	for name, text := range map[string]string{
 		"no id": `{"question":{"urgency":"3d"}}`, "text in a band": `{"id":"` + asked[0].ID + `","question":{"urgency":"3d","ageBand":"Rara"}}`,
-		"too long": `{"id":"` + asked[0].ID + `","answer":{"answer":"no","text":"` + strings.Repeat("x", 50_000) + `"}}`, "neither": `{"id":"` + asked[0].ID + `"}`,
+		"too long": `{"id":"` + asked[0].ID + `","answer":{"answer":"no","text":"` + strings.Repeat("x", 50_000) + `"}}`,
+		"neither":  `{"id":"` + asked[0].ID + `"}`,
 	} {
 		if err := srk.Hear(t.Context(), "MGL", []byte(text)); !errors.Is(err, casework.NotFound) { // refused for good
 			t.Errorf("%s: %v", name, err)

@@ -16,8 +16,8 @@ const (
 )
 
 // checks are all checks, in the order in which causes are looked for.
-var checks = slices.Concat(strandedChecks, diskChecks, machineChecks, groupChecks, reachChecks, timeChecks, workChecks, trustChecks, releaseChecks, keepingChecks,
-	callerChecks)
+var checks = slices.Concat(strandedChecks, diskChecks, machineChecks, groupChecks, reachChecks, timeChecks, workChecks,
+	trustChecks, releaseChecks, keepingChecks, callerChecks)
 
 // strandedChecks are for a node that does not run.
 var strandedChecks = []check{

@@ -89,6 +89,10 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	}
 	g.Keyless = c.hasStaleKey()
 	c.countVoters(st, f)
+	// Until the ledger lists this incarnation, the members refuse it and would still obey the old machine.
+	if c.id.Renew && !g.Keyless && g.Halted == "" && !c.ledger.IsCurrent(c.id.Code, c.id.Raft) {
+		g.Restoring = true
+	}
 }
 
 // hasStaleKey reports whether the ledger lists another signing key than the node has.

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"errors"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -113,7 +112,8 @@ func checkReplaced(t *testing.T, old *nodetest.Balai, late casework.Case) {
 		}
 	}
 	list := pageOf(t, old, "head", "/server-lama")
-	for _, page := range []string{string(old.Page("/masuk")), pageOf(t, old, "worker", "/"), pageOf(t, old, "worker", "/kasus/"+string(late.ID)), list} {
+	today, file := pageOf(t, old, "worker", "/"), pageOf(t, old, "worker", "/kasus/"+string(late.ID))
+	for _, page := range []string{string(old.Page("/masuk")), today, file, list} {
 		if !strings.Contains(page, "Server ini sudah diganti") {
 			t.Errorf("a page does not say it: %.300s", page)
 		}
@@ -121,7 +121,6 @@ func checkReplaced(t *testing.T, old *nodetest.Balai, late casework.Case) {
 	if !strings.Contains(list, late.Number) || !strings.Contains(list, "menghapus") {
 		t.Errorf("the list lacks the new case or the erasure: %s", list)
 	}
-	os.WriteFile("/tmp/cl/page.html", []byte(list), 0o600) //SHOT
 	packed, err := client.ReadAll(old.As("head").ArchiveCase(t.Context(), string(late.ID), client.ArchiveCaseInput{Kind: "whole"}))
 	if err != nil {
 		t.Fatal(err)

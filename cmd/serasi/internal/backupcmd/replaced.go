@@ -24,7 +24,8 @@ func (a Commands) ReplacedCommand() *cobra.Command {
 			_, err := a.showLeftBehind(ctx, c, query)
 			return err
 		})
-	export := a.SignedInCommand("export FOLDER", a.T("Simpan arsip tiap kasus itu dalam satu folder", "Save an archive of each such case in a folder"),
+	export := a.SignedInCommand("export FOLDER",
+		a.T("Simpan arsip tiap kasus itu dalam satu folder", "Save an archive of each such case in a folder"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			left, err := a.showLeftBehind(ctx, c, query)
 			if err != nil || !left.Replaced {
@@ -33,7 +34,8 @@ func (a Commands) ReplacedCommand() *cobra.Command {
 			return a.exportLeftBehind(ctx, c, left, args[0])
 		})
 	for _, cmd := range []*cobra.Command{list, export} {
-		cmd.Flags().StringVar(&query.Since, "since", "", a.T("tanggal cadangan yang dipulihkan, 2026-01-31", "day of the restored backup, 2026-01-31"))
+		cmd.Flags().StringVar(&query.Since, "since", "",
+			a.T("tanggal cadangan yang dipulihkan, 2026-01-31", "day of the restored backup, 2026-01-31"))
 	}
 	return a.Group("replaced", a.T("Yang tertinggal di server yang sudah diganti", "Work left on a server that was replaced"), list, export)
 }
