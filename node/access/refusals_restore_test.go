@@ -164,6 +164,22 @@ func TestAPendingRevocationEndsACode(t *testing.T) {
 	}), casework.NotFound)
 }
 
+func TestAReplacedServerListsItsWritesAndTakesNoMore(t *testing.T) {
+	o := newOffice(t)
+	record(t, o.store,
+		casework.Line{Case: wardCase, Act: string(casework.WriteCase), Outcome: casework.Done},
+		casework.Line{Case: wardCase, Act: string(casework.WriteCase), Outcome: casework.Denied},
+		casework.Line{Case: wardCase, Act: string(casework.ReadCase), Outcome: casework.Done},
+	)
+	o.putRow(table.Settings, casework.NodeOwner, access.ReplacementRow, access.Replacement{At: o.clock.now()})
+	lead := o.signIn("budi", goodPassword)
+	wants(t, "reading", o.may(lead, casework.ReadCase), "")
+	wants(t, "writing", o.may(lead, casework.WriteCase), casework.Forbidden)
+	if work := must(o.LeftBehind(t.Context(), o.head, "")).Items[0]; work.Case != wardCase || work.Times != 1 {
+		t.Errorf("left behind: %+v, want one write to the case", work)
+	}
+}
+
 func TestNoErasureIsRepeatedOnADamagedSuspension(t *testing.T) {
 	o := newOffice(t)
 	o.putRow(table.Settings, casework.NodeOwner, access.SuspensionRow, "damaged")

@@ -166,6 +166,21 @@ func TestAnotherRecoveryKeyIsNoticedBeforeAnythingIsReplaced(t *testing.T) {
 	})
 }
 
+func TestARestoreDoesNotChooseAFormerKeyUnasked(t *testing.T) {
+	former, current := linkHead{Signer: [32]byte{1}}, linkHead{Signer: [32]byte{2}}
+	f := &fetch{
+		holdings: map[casework.BalaiCode]*holding{"SRK": {Keys: []ed25519.PublicKey{former.Signer[:], current.Signer[:]}}},
+		sources:  map[casework.BalaiCode]*Source{"GWA": {Until: time.Now()}, "SRK": {Until: time.Now()}},
+		copies: map[casework.BalaiCode]keptCopy{
+			"GWA": {top: generation{base: link{linkHead: former}}},
+			"SRK": {top: generation{base: link{linkHead: current}}},
+		},
+	}
+	if err := f.doubt(); !errors.Is(err, casework.Conflict) || !strings.Contains(err.Error(), "--from SRK") {
+		t.Error(err)
+	}
+}
+
 // On the wall clock, because a restore opens real ports.
 func TestARestoreThatCannotApplyFetchesNothing(t *testing.T) {
 	t.Parallel()

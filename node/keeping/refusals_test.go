@@ -18,6 +18,7 @@ import (
 	"serasi/node/health"
 	"serasi/node/nodetest/wait"
 	"serasi/node/peer"
+	"serasi/replication/ledger"
 )
 
 // An idlePeer is GWA with nothing running in the background. It holds one base of MGL.
@@ -108,6 +109,8 @@ func TestABackupPeerRefusesMalformedRequests(t *testing.T) {
 		} {
 			p.refuses(what, r, []byte("data"), casework.Invalid)
 		}
+		p.earlier.Store(true)
+		p.refuses("a stranger's link from an earlier release", putLink(link{linkHead: next}.sign("MGL", stranger)), nil, casework.Invalid)
 		p.refuses("no revocations", request{Ask: askPutNoes}, nil, casework.Invalid)
 		p.refuses("too many revocations", request{Ask: askPutNoes}, bytes.Repeat([]byte("\n"), handedBytes+1), casework.Invalid)
 		p.refuses("revocations after a gap", request{Ask: askPutNoes, From: 1}, []byte("\nline"), casework.Invalid)
@@ -156,6 +159,34 @@ func TestAFullBackupPeerStoresNothingMore(t *testing.T) {
 	})
 }
 
+func TestWhenAFormerKeyMaySignABackup(t *testing.T) {
+	at := time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC)
+	former, current := linkHead{Signer: [32]byte{1}}, linkHead{Signer: [32]byte{2}}
+	keys := ledger.Keys{Standing: ledger.Active, Periods: []ledger.KeyPeriod{
+		{Key: former.Signer[:], From: 1, Until: 9, Ended: ledger.At(at)},
+		{Key: current.Signer[:], From: 9, Began: ledger.At(at)},
+	}}
+	for what, tt := range map[string]struct {
+		incarnation string
+		admitted    uint64
+		days        int
+		held        []record
+		want        bool
+	}{
+		"an earlier release catches up": {days: -30, want: true},
+		"this release":                  {days: -30, incarnation: "1"},
+		"after a new admission":         {days: -30, admitted: 9},
+		"after the key's end":           {days: 30},
+		"after the new key has signed":  {days: -30, held: []record{{link: link{linkHead: current}}}},
+	} {
+		former.Made = at.AddDate(0, 0, tt.days).UnixMilli()
+		kept := &ward{shelf: &shelf{records: tt.held}}
+		if got := kept.maySign(peer.Caller{Incarnation: tt.incarnation}, keys, tt.admitted, link{linkHead: former}); got != tt.want {
+			t.Errorf("%s: %v", what, got)
+		}
+	}
+}
+
 func TestMalformedLinksAndListsAreNotRead(t *testing.T) {
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	batch := func(n uint64, documents int) []byte {
@@ -201,6 +232,14 @@ func TestStaffRequestsAboutBackupPeersThatAreRefused(t *testing.T) {
 		if mgl.goOn.Load() || mgl.settings().LimitGB != 0 {
 			t.Error("a refused request took effect")
 		}
+	})
+}
+
+func TestABackupPeerTakesNoLinkOfAFormerKey(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		p := newIdlePeer(t)
+		p.rotated.Store(&ledger.KeyPeriod{Key: p.key, From: 9, Began: ledger.At(time.Now())})
+		p.refuses("the next batch", putLink(p.signed(linkHead{Chain: 1, Rank: 1, N: 1, Body: p.base.Body})), nil, casework.Invalid)
 	})
 }
 
