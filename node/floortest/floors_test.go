@@ -23,6 +23,8 @@ const top = "../.."
 // A new arrow is a change to this table, and so a thing to talk about in
 // review. Whoever may import node/casework may import its parts, too.
 var floors = withPages(map[string][]string{
+	"cmd/mutants/testdata/archive": {},
+
 	"cmd/serasi": commandsWith(
 		cliDir+"accountcmd", cliDir+"backupcmd", cliDir+"balaicmd", cliDir+"bench", cliDir+"casecmd",
 		cliDir+"demo", cliDir+"federationcmd", cliDir+"handoffcmd", cliDir+"healthcmd", cliDir+"importcmd",
