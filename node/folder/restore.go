@@ -107,17 +107,23 @@ func (f *Folder) markLostDocuments(ctx context.Context) error {
 	return err
 }
 
-// TryRestore restores a backup into the scratch folder cfg.Dir, under a passphrase
+// scratchRoot is a random root key. Unlike a passphrase it needs no stretching, which takes 64 MiB.
+type scratchRoot string
+
+func (r scratchRoot) Root() ([]byte, error) { return []byte(r), nil }
+func (scratchRoot) String() string          { return "memory" }
+
+// TryRestore restores a backup into the scratch folder cfg.Dir, under a root key
 // that exists only in memory, and returns when the backup was made.
 func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (made time.Time, err error) {
 	if err := os.Mkdir(filepath.Join(cfg.Dir, "kek"), 0o700); err != nil {
 		return made, err
 	}
-	passphrase := rand.Text()
-	cfg.Key, cfg.Ask, cfg.Log = vault.KindPassphrase, func() ([]byte, error) { return []byte(passphrase), nil }, nil
-	f, err := unlock(cfg, "make keys for the test")
+	cfg.Log = nil
+	f := Unopened(cfg)
+	f.Vault, err = vault.Open(filepath.Join(cfg.Dir, "kek"), scratchRoot(rand.Text()))
 	if err != nil {
-		return made, err
+		return made, fmt.Errorf("make keys for the test: %w", err)
 	}
 	info, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery)
 	return info.Made, err
