@@ -6,11 +6,16 @@ import (
 	"testing"
 
 	"serasi/federation/link"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
 // ANT reaches GAU through MID and then SOE, and uses up a day there.
 func TestARelayIsNotChargedForWhatItPassesOn(t *testing.T) {
+	virtual.Test(t, testARelayIsNotChargedForWhatItPassesOn)
+}
+
+func testARelayIsNotChargedForWhatItPassesOn(t *testing.T) {
 	all := start(t, "ANT", "MID", "SOE", "GAU")
 	ant, mid, soe, gau := all[0], all[1], all[2], all[3]
 	gau.reopen(t, link.Config{Shut: true})

@@ -16,6 +16,7 @@ import (
 	"serasi/federation/federationpb"
 	"serasi/federation/link"
 	"serasi/federation/rpc"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -150,6 +151,10 @@ func TestTheTableAndTheProtoFileHaveTheSameCalls(t *testing.T) {
 }
 
 func TestACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
+	virtual.Test(t, testACallThatIsRegisteredTwiceOrUnknownStopsTheStart)
+}
+
+func testACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
 	o := newOffice(t)
 	for call, want := range map[rpc.Name]string{rpc.MonthsFetch: "registered twice", "Months/Smuggle": "not in the table"} {
 		_, err := rpc.Serve(rpc.ServerConfig{Port: o.soe.port, Handlers: append(o.handlers(), rpc.HandleFetch(call, nil))})
@@ -160,6 +165,7 @@ func TestACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
 }
 
 func TestEveryCallChecksItsCaller(t *testing.T) {
+	t.Parallel()
 	every := slices.Collect(maps.Keys(rpc.Table()))
 	ofARestore := []rpc.Name{rpc.LedgerFetch, rpc.LedgerPropose, rpc.LedgerReadIndex, rpc.StatusPing, rpc.KeeperKeep}
 	asListed := func(*link.Peer) {}
@@ -179,7 +185,7 @@ func TestEveryCallChecksItsCaller(t *testing.T) {
 		"a machine in its restore":     {"", asListed, "old", ofARestore, rpc.Unavailable},
 		"one that wants our successor": {"now", asListed, "next", ofARestore, rpc.Unavailable},
 	} {
-		t.Run(who, func(t *testing.T) {
+		virtual.Run(t, who, func(t *testing.T) {
 			o := newOffice(t)
 			lists(t, o.soe, "ANT", tt.listed)
 			lists(t, o.ant, "SOE", func(p *link.Peer) { p.RaftID = tt.expects })
@@ -205,6 +211,10 @@ func TestEveryCallChecksItsCaller(t *testing.T) {
 }
 
 func TestAnEarlierReleaseActsUnlessTheCurrentIncarnationIsConnected(t *testing.T) {
+	virtual.Test(t, testAnEarlierReleaseActsUnlessTheCurrentIncarnationIsConnected)
+}
+
+func testAnEarlierReleaseActsUnlessTheCurrentIncarnationIsConnected(t *testing.T) {
 	o := newOffice(t)
 	earlier, current := o.client(""), o.client("now")
 	earlier.AsEarlierRelease()
@@ -219,7 +229,9 @@ func TestAnEarlierReleaseActsUnlessTheCurrentIncarnationIsConnected(t *testing.T
 	wait.For(t, "a node that went back to the earlier release to act", func() bool { return acts(earlier) })
 }
 
-func TestSizesAreLimitedByTheTable(t *testing.T) {
+func TestSizesAreLimitedByTheTable(t *testing.T) { virtual.Test(t, testSizesAreLimitedByTheTable) }
+
+func testSizesAreLimitedByTheTable(t *testing.T) {
 	o := newOffice(t)
 	c := o.client("now")
 	for call, limit := range rpc.Table() {
@@ -238,6 +250,10 @@ func TestSizesAreLimitedByTheTable(t *testing.T) {
 }
 
 func TestASpentBudgetStopsNoEssentialCall(t *testing.T) {
+	virtual.Test(t, testASpentBudgetStopsNoEssentialCall)
+}
+
+func testASpentBudgetStopsNoEssentialCall(t *testing.T) {
 	o := newOffice(t)
 	c := o.client("now")
 	for call := range rpc.Table() {
@@ -256,7 +272,9 @@ func TestASpentBudgetStopsNoEssentialCall(t *testing.T) {
 	}
 }
 
-func TestReleasedNamesWorkBothWays(t *testing.T) {
+func TestReleasedNamesWorkBothWays(t *testing.T) { virtual.Test(t, testReleasedNamesWorkBothWays) }
+
+func testReleasedNamesWorkBothWays(t *testing.T) {
 	o := newOffice(t)
 	id, sum, piece := strings.Repeat("1", 32), strings.Repeat("a", 64), strings.Repeat("b", 64)
 	c := o.client("now")

@@ -370,13 +370,29 @@ func quit() time.Duration { return wait.Stretch(20 * time.Second) }
 // Start opens and runs the node.
 func (b *Balai) Start() {
 	b.c.T.Helper()
+	b.require("open the node", b.start())
+}
+
+// StartAsAdvised is Start by an operator who runs serasi rejoin if the error says so.
+func (b *Balai) StartAsAdvised() {
+	b.c.T.Helper()
+	err := b.start()
+	if errors.Is(err, node.ErrRejoin) {
+		b.Rejoin()
+		err = b.start()
+	}
+	b.require("open the node", err)
+}
+
+func (b *Balai) start() error {
+	b.c.T.Helper()
 	l := b.newLife()
 	b.life.Store(l)
 	cfg := b.config
 	cfg.Point = l.pass
 	n, err := node.Open(cfg)
 	if err != nil {
-		b.c.T.Fatalf("open %s: %v", b.Code, err)
+		return err
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
@@ -386,6 +402,7 @@ func (b *Balai) Start() {
 		b.review = false
 		b.PassReview()
 	}
+	return nil
 }
 
 // Stop ends the node as an operator does; a second call does nothing.

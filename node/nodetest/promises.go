@@ -15,9 +15,10 @@ import (
 // A paper is a write that a balai acknowledged: a case, a note, a document or an offer. It
 // must never be lost, wherever the case goes.
 type paper struct {
-	no int    // how many papers came before it
-	of string // handle of the case; empty for an offer
-	at string // balai that acknowledged it
+	no   int    // how many papers came before it
+	of   string // handle of the case; empty for an offer
+	at   string // balai that acknowledged it
+	when time.Time
 
 	opened   casework.CaseID
 	note     casework.NoteID
@@ -30,7 +31,7 @@ type paper struct {
 func (c *Cluster) keep(p paper) {
 	c.paperMu.Lock()
 	defer c.paperMu.Unlock()
-	p.no = c.given
+	p.no, p.when = c.given, time.Now()
 	c.given++
 	c.papers = append(c.papers, p)
 }
@@ -83,14 +84,23 @@ func (c *Cluster) burnt(handle string) bool {
 func (c *Cluster) WaitLate() {
 	begun := time.Now()
 	for patience := wait.Limit(30 * time.Second); ; {
-		asked, heard := time.Now(), &listener{}
-		var looking sync.WaitGroup // a listener that gives up ends its goroutine
-		looking.Go(func() { v := c.seenBy(heard); v.nothingLost(v.oneCustodian()) })
-		looking.Wait()
-		if len(heard.faults) == 0 || !patience.Rest(4*time.Since(asked), max(time.Second, time.Since(begun)/2)) {
+		asked := time.Now()
+		if len(c.Missing()) == 0 || !patience.Rest(4*time.Since(asked), max(time.Second, time.Since(begun)/2)) {
 			return
 		}
 	}
+}
+
+// Missing lists what Check would find lost, doubled or without a custodian now.
+func (c *Cluster) Missing() (all []string) {
+	heard := &listener{}
+	var looking sync.WaitGroup // a listener that gives up ends its goroutine
+	looking.Go(func() { v := c.seenBy(heard); v.nothingLost(v.oneCustodian()) })
+	looking.Wait()
+	for _, fault := range heard.faults {
+		all = append(all, fault.Error())
+	}
+	return all
 }
 
 // holding is where a case can be edited or ended.

@@ -26,6 +26,8 @@ import (
 	"serasi/node/nodetest/zone"
 )
 
+// These tests run on the wall clock: pebble is another program.
+
 const (
 	publicName    = "layanan.gowa.test"
 	publicAddress = publicName + ". A 127.0.0.1"

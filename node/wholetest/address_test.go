@@ -3,7 +3,6 @@ package wholetest_test
 import (
 	"net"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -12,14 +11,18 @@ import (
 	"serasi/node"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // An address counts once another balai has reached the node there. A mistyped address changes
 // nothing, and the node replaces an outdated one by itself.
 func TestAddressIsTriedBeforeItCounts(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAddressIsTriedBeforeItCounts)
+}
+
+func testAddressIsTriedBeforeItCounts(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) {
-		cfg.Peers = os.DevNull // they dial what the ledger and gossip say
+		cfg.Listen = nodetest.FreePort(t) // on loopback, which has a second name
 		cfg.Tuning.Patience = time.Millisecond
 	}, "SRK", "MGL", "BKS")
 	mgl := c.Of("MGL")

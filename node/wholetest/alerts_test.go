@@ -18,14 +18,16 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // The head gets one call about an urgent offer, and none about an ordinary one.
-func TestAnUrgentOfferCausesOneCall(t *testing.T) {
-	t.Parallel()
+func TestAnUrgentOfferCausesOneCall(t *testing.T) { virtual.Test(t, testAnUrgentOfferCausesOneCall) }
+
+func testAnUrgentOfferCausesOneCall(t *testing.T) {
 	var down atomic.Bool
 	calls := make(chan map[string]string, 100)
-	gateway := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	gateway := virtual.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var call map[string]string
 		if down.Load() || json.NewDecoder(r.Body).Decode(&call) != nil {
 			w.WriteHeader(http.StatusServiceUnavailable)
@@ -33,10 +35,9 @@ func TestAnUrgentOfferCausesOneCall(t *testing.T) {
 		}
 		calls <- call
 	}))
-	t.Cleanup(gateway.Close)
 	c := nodetest.Start(t, func(cfg *node.Config) {
-		cfg.Alerts = node.Alerts{Gateway: gateway.URL, SignIn: "https://balai.test"}
-		cfg.Tuning.AlertEvery, cfg.Tuning.Patience = 50*time.Millisecond, time.Millisecond
+		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+		cfg.Tuning.Patience = time.Millisecond
 	}, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	expect := func(to, text string) {
@@ -89,7 +90,7 @@ func saveNumberOnPage(t *testing.T, b *nodetest.Balai, number, says string) {
 	t.Helper()
 	jar, _ := cookiejar.New(nil) // without options it cannot fail
 	post := func(path string, form url.Values) string {
-		answer, err := (&http.Client{Jar: jar}).PostForm(b.URL()+path, form)
+		answer, err := (&http.Client{Transport: virtual.Transport(t), Jar: jar}).PostForm(b.URL()+path, form)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -106,6 +107,7 @@ func saveNumberOnPage(t *testing.T, b *nodetest.Balai, number, says string) {
 	}
 }
 
+// On the wall clock: the exporter of traces opens its own sockets.
 func TestTracesThatDoNotArriveAreTold(t *testing.T) {
 	t.Parallel()
 	collector := httptest.NewUnstartedServer(nil)

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -163,9 +164,10 @@ func tally(b *nodetest.Balai) string {
 
 // Every call refuses a body that its description does not allow: it names the field, and
 // changes nothing.
-func TestBadInputChangesNothing(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL")
+func TestBadInputChangesNothing(t *testing.T) { virtual.Test(t, testBadInputChangesNothing) }
+
+func testBadInputChangesNothing(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk := c.Of("SRK")
 	opened := srk.Open("Paimin", nil)
 	other := srk.Open("Ponirah", nil)

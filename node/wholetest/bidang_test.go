@@ -5,12 +5,16 @@ import (
 
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	reports "serasi/node/report"
 )
 
 func TestAReferralCarriesItsFieldOfTheMinistry(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+	virtual.Test(t, testAReferralCarriesItsFieldOfTheMinistry)
+}
+
+func testAReferralCarriesItsFieldOfTheMinistry(t *testing.T) {
+	c := nodetest.Start(t, nil, "BTR", "BKS")
 	from, to := c.Of("BTR"), c.Of("BKS")
 	id := from.Open("Sugeng Bidang", nil).ID
 	if _, err := from.TryOffer(id, "BKS", map[string]any{"bidang": "olahraga"}); err == nil {

@@ -6,13 +6,15 @@ import (
 
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // The plan, the services and the stay of a case go with it, and the bed it had
 // is free once another balai has received it.
-func TestCareGoesWithTheCase(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestCareGoesWithTheCase(t *testing.T) { virtual.Test(t, testCareGoesWithTheCase) }
+
+func testCareGoesWithTheCase(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	left := srk.Open("Fitri", nil)
 	at := "/cases/" + string(left.ID)

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // behindRouters makes some balai hang up on whoever dials them.
@@ -42,8 +43,9 @@ func waitCarriedBy(c *nodetest.Cluster, seenAt *nodetest.Balai, code string, car
 
 // Two balai that nobody can dial join, the second by the invitation of the first, hand a case over
 // both ways and pass a request. The one that can be dialled keeps the lead.
-func TestTwoBalaiThatNobodyCanDial(t *testing.T) {
-	t.Parallel()
+func TestTwoBalaiThatNobodyCanDial(t *testing.T) { virtual.Test(t, testTwoBalaiThatNobodyCanDial) }
+
+func testTwoBalaiThatNobodyCanDial(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("MGL", "GWA"), "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	waitCarriedBy(c, mgl, "MGL", "SRK")
@@ -72,10 +74,10 @@ func TestTwoBalaiThatNobodyCanDial(t *testing.T) {
 
 // A leader that loses its way in finds that out, is carried, gives up the lead and then its seat,
 // takes another carrier when one dies, and is dialled directly again when that is possible.
-func TestALeaderLosesItsWayIn(t *testing.T) {
-	t.Parallel()
+func TestALeaderLosesItsWayIn(t *testing.T) { virtual.Test(t, testALeaderLosesItsWayIn) }
+
+func testALeaderLosesItsWayIn(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) {
-		cfg.Tuning.SwapAfter = time.Second
 		cfg.NoCases = filepath.Base(cfg.Dir) == "BTR"
 	}, "SRK", "MGL", "GWA", "BTR")
 	shut := c.Leader()
@@ -126,8 +128,9 @@ func TestALeaderLosesItsWayIn(t *testing.T) {
 }
 
 // A balai whose line lets it dial only one member reaches all others through that one.
-func TestALineThatLetsLittleOut(t *testing.T) {
-	t.Parallel()
+func TestALineThatLetsLittleOut(t *testing.T) { virtual.Test(t, testALineThatLetsLittleOut) }
+
+func testALineThatLetsLittleOut(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("GWA"), "SRK", "MGL", "GWA")
 	c.CutOneWay("GWA", "SRK")
 	waitCarriedBy(c, c.Of("SRK"), "GWA", "MGL")
@@ -137,7 +140,10 @@ func TestALineThatLetsLittleOut(t *testing.T) {
 
 // The only voter is lost for good, and the survivor that the officers choose cannot be dialled.
 func TestACarriedSurvivorRecoversTheFederation(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testACarriedSurvivorRecoversTheFederation)
+}
+
+func testACarriedSurvivorRecoversTheFederation(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, behindRouters("MGL"), "SRK", "MGL", "BTR")
 	srk, mgl, btr := c.Of("SRK"), c.Of("MGL"), c.Of("BTR")
 	waitCarriedBy(c, mgl, "MGL", "BTR", "SRK")

@@ -26,6 +26,8 @@ import (
 	"serasi/replication"
 )
 
+// These tests run on the wall clock: they use TLS clients on real sockets.
+
 // foundedAlone returns the settings of a node that has not run yet.
 func foundedAlone(t *testing.T) node.Config {
 	t.Helper()

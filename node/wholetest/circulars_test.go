@@ -16,6 +16,7 @@ import (
 	"serasi/node/circular"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 const nationalForm = `{"code": "F3", "from": "2020-01-01", "title": {"id": "Asesmen nasional", "en": "National assessment"}, "sections": [
@@ -23,7 +24,10 @@ const nationalForm = `{"code": "F3", "from": "2020-01-01", "title": {"id": "Ases
 
 // MGL is behind a router, and GWA is restored from before the circulars.
 func TestCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testCircularsReachEveryBalaiAndCasesKeepTheirVersion)
+}
+
+func testCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
 	begin := func(b *nodetest.Balai, id casework.CaseID) forms.Ref {

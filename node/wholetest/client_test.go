@@ -12,12 +12,16 @@ import (
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // A program that knows only package client does a day's work on a case.
 func TestAProgramWorksThroughTheClient(t *testing.T) {
-	t.Parallel()
-	b := nodetest.Shared(t).Of("SRK")
+	virtual.Test(t, testAProgramWorksThroughTheClient)
+}
+
+func testAProgramWorksThroughTheClient(t *testing.T) {
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
 	ctx, c := t.Context(), &client.Client{URL: b.URL(), Token: b.As("worker").Token}
 	check := func(err error) {
 		t.Helper()

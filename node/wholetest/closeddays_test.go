@@ -10,11 +10,13 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
 )
 
-func TestAClosedDayReachesAllRooms(t *testing.T) {
-	t.Parallel()
+func TestAClosedDayReachesAllRooms(t *testing.T) { virtual.Test(t, testAClosedDayReachesAllRooms) }
+
+func testAClosedDayReachesAllRooms(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b, ctx := c.Of("SRK"), t.Context()
 	head, worker := b.As("head"), b.As("worker")

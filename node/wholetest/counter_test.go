@@ -11,6 +11,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
 )
 
@@ -69,8 +70,11 @@ func surname() string {
 // Whoever searches at the counter for a person in a secrecy group gets the same answer as for
 // an unknown person. The node tells that person's caseworker, who joins the two records.
 func TestTheCounterKnowsOfNoSecretPerson(t *testing.T) {
-	t.Parallel()
-	srk := nodetest.Shared(t).Of("SRK")
+	virtual.Test(t, testTheCounterKnowsOfNoSecretPerson)
+}
+
+func testTheCounterKnowsOfNoSecretPerson(t *testing.T) {
+	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
 	let(srk, casework.SecretHIV) // the last look at this cluster is the head's
 	const nik = "3372045703910087"
 	name, other := surname()+" "+surname(), surname()+" "+surname()
@@ -132,9 +136,10 @@ func TestTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 }
 
 // The counter tells two people of like names apart, and says that one of them is here.
-func TestTheCounterKnowsWhoIsWho(t *testing.T) {
-	t.Parallel()
-	srk := nodetest.Shared(t).Of("SRK")
+func TestTheCounterKnowsWhoIsWho(t *testing.T) { virtual.Test(t, testTheCounterKnowsWhoIsWho) }
+
+func testTheCounterKnowsWhoIsWho(t *testing.T) {
+	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
 	claims := append(called("Soetrimo Wirjohandojo"), map[string]string{"kind": "sex", "value": "L", "standing": "stated"},
 		map[string]string{"kind": "region", "value": "33.10.05", "standing": "stated"}, map[string]string{"kind": "born", "value": "1950", "standing": "stated"})
 	c := srk.Open("", map[string]any{"claims": claims})

@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -130,12 +131,17 @@ type job struct {
 // ends are the ways in which handoffs end here, in turn.
 var ends = []string{"received", "declined", "received", "closed", "withdrawn"}
 
-// eager makes nodes write snapshots and trim their logs all the time. They must keep more
+// smallLog makes nodes trim their logs whenever a snapshot is due. They must keep more
 // entries than a leader sends at once: raft cannot go on with a follower that has trimmed
 // entries before the leader knows that they arrived.
-func eager(c *node.Config) {
+func smallLog(c *node.Config) {
 	c.Tuning.SnapshotAfter, c.Tuning.TrailingLogs, c.Tuning.WALSegment = 12, 32, 16<<10
-	c.Tuning.Raft.Snapshot = 200 * time.Millisecond
+}
+
+// eager makes them pass the points of a snapshot in each round.
+func eager(c *node.Config) {
+	smallLog(c)
+	c.Tuning.Raft.Snapshot = 2 * time.Second
 }
 
 func newShift(t *testing.T) *shift {
@@ -379,7 +385,7 @@ func TestCrashAtEachPoint(t *testing.T) {
 	for _, dying := range shifts {
 		names = append(names, strings.Join(dying, "+"))
 	}
-	wait.SideBySide(t, names, func(t *testing.T, name string) {
+	virtual.Each(t, names, func(t *testing.T, name string) {
 		dying := strings.Split(name, "+")
 		s := newShift(t)
 		var traps []*nodetest.Trap

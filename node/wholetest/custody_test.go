@@ -11,12 +11,16 @@ import (
 	"serasi/node/custody"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // A case goes through three balai while one changes its key and the federation is recovered. The first
 // balai, restored and behind a router, proves it all.
 func TestCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testCustodyIsProvenAfterANewKeyARecoveryAndARestore)
+}
+
+func testCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
 	opened := mgl.Open("Paimin Sastro", nil)

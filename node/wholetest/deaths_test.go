@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func status(t *testing.T, b *nodetest.Balai) api.Status {
@@ -66,9 +67,10 @@ func pushAll(all []move) (received int) {
 
 // The destination dies while it accepts, while the file comes, and while it
 // confirms the receipt; each time the transfer goes on when it is back.
-func TestTheDestinationDies(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestTheDestinationDies(t *testing.T) { virtual.Test(t, testTheDestinationDies) }
+
+func testTheDestinationDies(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, gwa := c.Of("MGL"), c.Of("GWA")
 	for _, death := range []struct {
 		name, stage, point string
@@ -105,7 +107,10 @@ func TestTheDestinationDies(t *testing.T) {
 
 // The leader is cut off and later killed in the middle of thirty transfers.
 func TestLeadersDieAmongThirtyTransfers(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testLeadersDieAmongThirtyTransfers)
+}
+
+func testLeadersDieAmongThirtyTransfers(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA", "BTR", "BKS")
 	var all []move
 	for i := range 30 {
@@ -130,8 +135,9 @@ func TestLeadersDieAmongThirtyTransfers(t *testing.T) {
 
 // All five nodes lose power at one moment, and later all are stopped at once.
 // Transfers of every stage are under way; nothing is lost, and all go on.
-func TestFiveNodesDieAtOnce(t *testing.T) {
-	t.Parallel()
+func TestFiveNodesDieAtOnce(t *testing.T) { virtual.Test(t, testFiveNodesDieAtOnce) }
+
+func testFiveNodesDieAtOnce(t *testing.T) {
 	codes := []string{"SRK", "MGL", "GWA", "BTR", "BKS"}
 	c := nodetest.Start(t, nil, codes...)
 	ring := func(stage string) (all []move) {
@@ -177,8 +183,9 @@ func TestFiveNodesDieAtOnce(t *testing.T) {
 // A revoked balai is cut off at once: no line to it stays open, nothing it
 // proposes is taken, and the others go on. What was offered to it can be taken
 // back.
-func TestARevokedBalaiIsCutOff(t *testing.T) {
-	t.Parallel()
+func TestARevokedBalaiIsCutOff(t *testing.T) { virtual.Test(t, testARevokedBalaiIsCutOff) }
+
+func testARevokedBalaiIsCutOff(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA", "BTR")
 	srk, mgl, btr := c.Of("SRK"), c.Of("MGL"), c.Of("BTR")
 	_, theirs := given(c, mgl, btr, mgl.Open("Tinggal di sana", nil).ID)
@@ -224,8 +231,9 @@ func TestARevokedBalaiIsCutOff(t *testing.T) {
 
 // A node is killed after the ledger has its new key and before it has noted that itself. It
 // must not restart with the retired key.
-func TestCrashWhileAKeyIsReplaced(t *testing.T) {
-	t.Parallel()
+func TestCrashWhileAKeyIsReplaced(t *testing.T) { virtual.Test(t, testCrashWhileAKeyIsReplaced) }
+
+func testCrashWhileAKeyIsReplaced(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	var replaced atomic.Bool

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // A postRound is what SRK has open with MGL.
@@ -22,7 +23,7 @@ type postRound struct {
 
 func newPostRound(t *testing.T) *postRound {
 	t.Helper()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	p := &postRound{c, t, c.Of("SRK"), c.Of("MGL")}
 	p.ok(errOf(p.mgl.As("head").SetPromises(t.Context(), 0, client.Promises{Items: []client.Promise{{Device: "kruk", Days: 9}}})))
 	return p
@@ -119,7 +120,10 @@ func (p *postRound) offer() casework.HandoffID {
 
 // The sender is off while the receiver is restored, and says all again when it is back.
 func TestARestoredReceiverHearsAllAgain(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testARestoredReceiverHearsAllAgain)
+}
+
+func testARestoredReceiverHearsAllAgain(t *testing.T) {
 	p := newPostRound(t)
 	h := p.offer()
 	hasNotes := func(n int) { p.WaitFor("the notes", func() bool { return len(p.mgl.Handoff(h).Notes) == n }) }
@@ -152,7 +156,10 @@ func TestARestoredReceiverHearsAllAgain(t *testing.T) {
 }
 
 func TestARestoredSenderOverwritesNothing(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testARestoredSenderOverwritesNothing)
+}
+
+func testARestoredSenderOverwritesNothing(t *testing.T) {
 	p := newPostRound(t)
 	trip := p.plan()
 	p.Cut("SRK")
@@ -180,7 +187,10 @@ func TestARestoredSenderOverwritesNothing(t *testing.T) {
 }
 
 func TestAWrongClockEndsNothingThatWaits(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAWrongClockEndsNothingThatWaits)
+}
+
+func testAWrongClockEndsNothingThatWaits(t *testing.T) {
 	p := newPostRound(t)
 	p.Cut("SRK")
 	p.order("90 cm")
@@ -191,7 +201,10 @@ func TestAWrongClockEndsNothingThatWaits(t *testing.T) {
 }
 
 func TestWhatWaitsEndsWithTheMembership(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testWhatWaitsEndsWithTheMembership)
+}
+
+func testWhatWaitsEndsWithTheMembership(t *testing.T) {
 	p := newPostRound(t)
 	h, trip := p.offer(), p.plan()
 	p.order("90 cm")
@@ -215,7 +228,10 @@ func TestWhatWaitsEndsWithTheMembership(t *testing.T) {
 }
 
 func TestALateNoteComesAgainToARestoredCustodian(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testALateNoteComesAgainToARestoredCustodian)
+}
+
+func testALateNoteComesAgainToARestoredCustodian(t *testing.T) {
 	p := newPostRound(t)
 	gwa, c := p.Of("GWA"), p.srk.Open("Ponirah", nil)
 	h := p.srk.Offer(c.ID, "MGL", nil)
@@ -242,8 +258,9 @@ func TestALateNoteComesAgainToARestoredCustodian(t *testing.T) {
 }
 
 // A list that cannot be taken yet holds back no other, and its team is told.
-func TestALostListHoldsBackNoOther(t *testing.T) {
-	t.Parallel()
+func TestALostListHoldsBackNoOther(t *testing.T) { virtual.Test(t, testALostListHoldsBackNoOther) }
+
+func testALostListHoldsBackNoOther(t *testing.T) {
 	p := newPostRound(t)
 	gwa, day := p.Of("GWA"), time.Now().AddDate(0, 0, -1).Format(time.DateOnly)
 	saved := p.mgl.Backup()
@@ -269,7 +286,10 @@ func TestALostListHoldsBackNoOther(t *testing.T) {
 
 // What was done after the sender's backup goes on at the other balai.
 func TestARestoredSenderRecallsNothing(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testARestoredSenderRecallsNothing)
+}
+
+func testARestoredSenderRecallsNothing(t *testing.T) {
 	p := newPostRound(t)
 	head := p.srk.As("head")
 	asked, err := head.TakeDownPublicRequest(t.Context(), client.Submission{Need: "kursi"})
@@ -286,7 +306,10 @@ func TestARestoredSenderRecallsNothing(t *testing.T) {
 
 // The workshop goes on with the old measures before it hears the corrected ones again.
 func TestARestoredWorkshopOverwritesNoMeasures(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testARestoredWorkshopOverwritesNoMeasures)
+}
+
+func testARestoredWorkshopOverwritesNoMeasures(t *testing.T) {
 	p := newPostRound(t)
 	ctx := t.Context()
 	device := func(b *nodetest.Balai) client.Device {
@@ -313,8 +336,9 @@ func TestARestoredWorkshopOverwritesNoMeasures(t *testing.T) {
 }
 
 // The ledger tells of no new incarnation here, so the node itself asks the others.
-func TestACopiedFolderHearsAllAgain(t *testing.T) {
-	t.Parallel()
+func TestACopiedFolderHearsAllAgain(t *testing.T) { virtual.Test(t, testACopiedFolderHearsAllAgain) }
+
+func testACopiedFolderHearsAllAgain(t *testing.T) {
 	p := newPostRound(t)
 	p.order("90 cm")
 	p.shows(p.srk, "none", "90 cm taken")
@@ -333,7 +357,10 @@ func TestACopiedFolderHearsAllAgain(t *testing.T) {
 
 // A start in the wrong year ends no message that waits, and destroys nothing for its age.
 func TestAStartInTheWrongYearDestroysNothing(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAStartInTheWrongYearDestroysNothing)
+}
+
+func testAStartInTheWrongYearDestroysNothing(t *testing.T) {
 	p := newPostRound(t)
 	head, trip := p.srk.As("head"), p.plan()
 	p.ok(head.HelpPersonMet(t.Context(), trip, client.HelpPersonMetInput{Number: p.meet(trip, "tenda A")}))
@@ -350,8 +377,9 @@ func TestAStartInTheWrongYearDestroysNothing(t *testing.T) {
 }
 
 // The letter was sealed to a key that is lost with the disk, so the note has no place until the file is back.
-func TestANoteWaitsForItsFile(t *testing.T) {
-	t.Parallel()
+func TestANoteWaitsForItsFile(t *testing.T) { virtual.Test(t, testANoteWaitsForItsFile) }
+
+func testANoteWaitsForItsFile(t *testing.T) {
 	p := newPostRound(t)
 	saved := p.mgl.Backup()
 	restore := func() {
@@ -376,7 +404,10 @@ func TestANoteWaitsForItsFile(t *testing.T) {
 
 // Letter and case are both lost, so nobody there knows any more who may read the note.
 func TestANoteThatDidNotStayIsNotDelivered(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testANoteThatDidNotStayIsNotDelivered)
+}
+
+func testANoteThatDidNotStayIsNotDelivered(t *testing.T) {
 	p := newPostRound(t)
 	saved := p.mgl.Backup()
 	restore := func() {
@@ -401,14 +432,17 @@ func TestANoteThatDidNotStayIsNotDelivered(t *testing.T) {
 
 // The other balai is on, and its disk is full.
 func TestDoctorTellsOfAMessageThatIsStuck(t *testing.T) {
-	t.Parallel()
-	s := newScene(t, 0, "SRK", "MGL")
+	virtual.Test(t, testDoctorTellsOfAMessageThatIsStuck)
+}
+
+func testDoctorTellsOfAMessageThatIsStuck(t *testing.T) {
+	s := newScene(t, "SRK", "MGL")
 	p := &postRound{s.Cluster, t, s.Of("SRK"), s.Of("MGL")}
 	s.computer(p.mgl, func(c *computer) { c.free = 0 })
 	s.sees(p.mgl, []string{"disk.full"}, nil)
 	p.pass("kursi roda")
 	s.sees(p.srk, []string{"courier.old"}, nil)
-	if waited := courierWaited(p.srk); waited < time.Second {
+	if waited := courierWaited(t, p.srk); waited < time.Second {
 		t.Errorf("by the metrics it has waited for %v", waited)
 	}
 	s.computer(p.mgl, func(c *computer) { c.free = 50e9 })

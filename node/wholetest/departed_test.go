@@ -14,12 +14,14 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // Each role at both balai tries to answer an offer, and to follow a case that was handed over.
-func TestWhoAnswersAndFollowsUp(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestWhoAnswersAndFollowsUp(t *testing.T) { virtual.Test(t, testWhoAnswersAndFollowsUp) }
+
+func testWhoAnswersAndFollowsUp(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	from, to := c.Of("SRK"), c.Of("MGL")
 	staff := func(b *nodetest.Balai, id casework.CaseID, h casework.HandoffID) (*bench, []*person) {
 		w := &bench{t: t, b: b, truth: truthOf(t), fill: strings.NewReplacer("{c}", string(id), "{h}", string(h))}
@@ -87,7 +89,10 @@ func TestWhoAnswersAndFollowsUp(t *testing.T) {
 // Emergency access opens a case for half an hour, and an erasure takes two people and leaves
 // no name.
 func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAnEmergencyAndAnErasureOnAWholeNode)
+}
+
+func testAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	opened := b.Open("Paimin Rahasia", nil)
@@ -120,7 +125,7 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	head := w.enter("head", casework.Head, access.SameBalai)
 	w.byTwoPages(w.enter("admin", casework.AdminIT, access.SameBalai), head)
 	ask := right{rest: "POST /cases/{c}/erasure", body: `{"reason":"masa simpan habis","letter":"7/2026"}`}
-	if status, _ := w.send(head, http.DefaultClient, head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusConflict {
+	if status, _ := w.send(head, virtual.Client(t), head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusConflict {
 		t.Errorf("an open case can be erased: %d", status)
 	}
 	over, err := b.Case(opened.ID)
@@ -129,14 +134,14 @@ func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	}
 	shut(w, head, over.Case)
 	var e access.Erasure
-	if status, text := w.send(head, http.DefaultClient, head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusCreated || json.Unmarshal([]byte(text), &e) != nil {
+	if status, text := w.send(head, virtual.Client(t), head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusCreated || json.Unmarshal([]byte(text), &e) != nil {
 		t.Fatalf("ask for the erasure: %d %s", status, text)
 	}
 	confirm := right{rest: "POST /erasures/" + e.ID + "/confirm"}
 	if w.rest(head, head.sure, confirm) {
 		t.Fatal("one person alone erased somebody")
 	}
-	status, text := w.send(dpo, http.DefaultClient, dpo.sure, "POST", "/api/v1/erasures/"+e.ID+"/confirm", "", "")
+	status, text := w.send(dpo, virtual.Client(t), dpo.sure, "POST", "/api/v1/erasures/"+e.ID+"/confirm", "", "")
 	if status != http.StatusOK || json.Unmarshal([]byte(text), &e) != nil || e.Gone.Sub(e.Done) != access.BackupsKept {
 		t.Fatalf("confirm: %d %s", status, text)
 	}
@@ -166,7 +171,7 @@ func shut(w *bench, p *person, c casework.Case) {
 	req.Header.Set("Content-Type", "application/json")
 	req.Header.Set("If-Match", fmt.Sprintf(`"%d"`, c.Version))
 	req.Header.Set("Authorization", "Bearer "+worker.plain)
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := virtual.Client(w.t).Do(req)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -19,6 +19,8 @@ import (
 	"serasi/node/trust"
 )
 
+// These tests run on the wall clock: the proxy and the servers have real sockets.
+
 // serveOutside serves HTTPS at a loopback address that the node takes for another machine. It returns that address and
 // the file of its authority.
 func serveOutside(t *testing.T, handler http.Handler) (addr, authorityFile string) {

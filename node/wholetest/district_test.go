@@ -13,6 +13,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/district"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -42,9 +43,10 @@ func guideOfPartnerRights() string {
 
 // An LKS shows at other balai without its contact person, its number travels with the case, and
 // an erasure takes its referral along.
-func TestAnLKSAcrossTwoBalai(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL")
+func TestAnLKSAcrossTwoBalai(t *testing.T) { virtual.Test(t, testAnLKSAcrossTwoBalai) }
+
+func testAnLKSAcrossTwoBalai(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	srk.Must("head", http.MethodPost, "/partners", client.PartnerBody{Name: "LKS Kasih", Kind: "lks", Contact: "Bu Endah"}, nil)
 	srk.Must("head", http.MethodPut, "/partners/M00001/places", client.FreePlaces{Total: 90, Free: 77}, nil)

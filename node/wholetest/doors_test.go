@@ -12,12 +12,13 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // sharedBench is for tests that only ask a node which doors it has.
 func sharedBench(t *testing.T) *bench {
 	t.Helper()
-	return &bench{t: t, b: nodetest.Shared(t).Of("SRK")}
+	return &bench{t: t, b: nodetest.Start(t, nil, "SRK").Of("SRK")}
 }
 
 // callRights returns the rights that each call of the OpenAPI document asks for.
@@ -30,8 +31,9 @@ func (w *bench) callRights() map[string][]string {
 }
 
 // What a page shows or does, a program can ask for, also through package client.
-func TestProgramsCanWhatPagesCan(t *testing.T) {
-	t.Parallel()
+func TestProgramsCanWhatPagesCan(t *testing.T) { virtual.Test(t, testProgramsCanWhatPagesCan) }
+
+func testProgramsCanWhatPagesCan(t *testing.T) {
 	w := sharedBench(t)
 	calls, pages := w.callRights(), w.b.Routes()
 	for _, page := range pages {
@@ -60,8 +62,9 @@ func TestProgramsCanWhatPagesCan(t *testing.T) {
 // The use cases decide, so a door could name one right while its use case asks for another, or for none.
 // Each door must refuse the roles that never have its right, and show what it has to those who do.
 // The search for leaks does the same with bodies that the calls take.
-func TestEveryDoorAsksItsRight(t *testing.T) {
-	t.Parallel()
+func TestEveryDoorAsksItsRight(t *testing.T) { virtual.Test(t, testEveryDoorAsksItsRight) }
+
+func testEveryDoorAsksItsRight(t *testing.T) {
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
 	w := &bench{t: t, b: b, truth: truthOf(t)}
 	id := string(b.Open("Paimin", nil).ID)
@@ -113,8 +116,9 @@ func TestEveryDoorAsksItsRight(t *testing.T) {
 
 // Whoever is let in by a code, or needs no right, comes through one of these doors. So a new way of that
 // kind is seen in a review, and with it whether a restore suspends it.
-func TestDoorsWithoutARightAreListed(t *testing.T) {
-	t.Parallel()
+func TestDoorsWithoutARightAreListed(t *testing.T) { virtual.Test(t, testDoorsWithoutARightAreListed) }
+
+func testDoorsWithoutARightAreListed(t *testing.T) {
 	text, err := os.ReadFile("testdata/norights.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // rare is a word that occurs only in texts about one person.
@@ -45,9 +46,10 @@ var saidOf = [][3]string{
 
 // An erasure removes all that any call wrote about a person: from each row (opened with the
 // node's own key), from each file, and from the search.
-func TestWhatWasErasedIsGone(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL")
+func TestWhatWasErasedIsGone(t *testing.T) { virtual.Test(t, testWhatWasErasedIsGone) }
+
+func testWhatWasErasedIsGone(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	b, there := c.Of("SRK"), c.Of("MGL")
 	id, other := b.Open(rare+" Kencana", nil).ID, b.Open("Budi Contoh", nil).ID
 	var partner struct{ Code string }
@@ -101,7 +103,7 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 	if status, text = w.once(people["dpo"], "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
 		t.Fatalf("confirm: %d %s", status, text)
 	}
-	if _, text := w.send(people["head"], http.DefaultClient, people["head"].plain, http.MethodGet, "/api/v1/cases?q="+rare, "", ""); strings.Contains(text, rare) {
+	if _, text := w.send(people["head"], virtual.Client(t), people["head"].plain, http.MethodGet, "/api/v1/cases?q="+rare, "", ""); strings.Contains(text, rare) {
 		t.Error("the search finds them")
 	}
 	b.Stop()
@@ -124,14 +126,22 @@ func TestWhatWasErasedIsGone(t *testing.T) {
 // once makes a REST call with an Idempotency-Key.
 func (w *bench) once(p *person, key, method, path, body string) (int, string) {
 	w.t.Helper()
-	return w.send(p, &http.Client{Transport: keyed(key)}, p.sure, method, "/api/v1"+path, body, "application/json")
+	return w.send(p, withHeader(w.t, "Idempotency-Key", key), p.sure, method, "/api/v1"+path, body, "application/json")
 }
 
-type keyed string
+// withHeader is a client that adds a header to each request.
+func withHeader(t testing.TB, name, value string) *http.Client {
+	return &http.Client{Transport: headerSetter{virtual.Transport(t), name, value}}
+}
 
-func (k keyed) RoundTrip(r *http.Request) (*http.Response, error) {
-	r.Header.Set("Idempotency-Key", string(k))
-	return http.DefaultTransport.RoundTrip(r)
+type headerSetter struct {
+	next        http.RoundTripper
+	name, value string
+}
+
+func (s headerSetter) RoundTrip(r *http.Request) (*http.Response, error) {
+	r.Header.Set(s.name, s.value)
+	return s.next.RoundTrip(r)
 }
 
 // nothingSays looks for a word in every row there is.
@@ -161,9 +171,10 @@ func (w *bench) nothingSays(tx casework.Tx, word string) error {
 
 // Three people of a family are offered with one letter, and two of them go. When one is
 // erased, at either end, the others keep that letter without the name, and can travel on.
-func TestErasedFromACollectiveOffer(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestErasedFromACollectiveOffer(t *testing.T) { virtual.Test(t, testErasedFromACollectiveOffer) }
+
+func testErasedFromACollectiveOffer(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	ids := []casework.CaseID{srk.Open(rare+" Kencana", nil).ID, srk.Open("Budi Kencana", nil).ID, srk.Open("Tono Kencana", nil).ID}
 	group := srk.OfferGroup(ids, "MGL", map[string]any{

@@ -6,11 +6,15 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func TestMembersTravelWithTheirHouseholdAndBack(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+	virtual.Test(t, testMembersTravelWithTheirHouseholdAndBack)
+}
+
+func testMembersTravelWithTheirHouseholdAndBack(t *testing.T) {
+	c := nodetest.Start(t, nil, "BTR", "BKS")
 	from, to := c.Of("BTR"), c.Of("BKS")
 	id := from.Open("Keluarga Darmo", nil).ID
 	member := client.HouseholdMember{Name: "Wati", Role: "child", Since: "2020-01-02"}

@@ -15,6 +15,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/npm"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/partnerapp"
 )
 
@@ -40,7 +41,10 @@ func answerHospital(t *testing.T, b *nodetest.Balai, what, id string) {
 }
 
 func TestAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAHospitalRefersByFHIRAndNoLogHasTheNIK)
+}
+
+func testAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 	const nik, sought = "3372015708150001", "3372015708159999"
 	diary := &nodetest.Diary{}
 	c := nodetest.Start(t, func(cfg *node.Config) {
@@ -103,7 +107,10 @@ func TestAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 }
 
 func TestAFHIRClientThatOthersWroteRefersAndFollows(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAFHIRClientThatOthersWroteRefersAndFollows)
+}
+
+func testAFHIRClientThatOthersWroteRefersAndFollows(t *testing.T) {
 	others := npm.Install(t, "fhir-kit-client@2.0.3", "@medplum/core@4.5.2", "@medplum/definitions@4.5.2")
 	others.Copy(fhirSamples+"hospital.mjs", fhirSamples+"valid.mjs", fhirSamples+"referral.json", fhirSamples+"approval.json")
 	c := nodetest.Start(t, nil, "SRK")

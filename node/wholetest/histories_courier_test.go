@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
 )
 
 // A postman gives the courier work at all balai of a history: orders, passed requests, lines of a
@@ -19,6 +18,7 @@ type postman struct {
 	h    *history
 	dice *rand.Rand
 	trip string
+	sent int
 }
 
 // newPostman prepares what must be in every backup.
@@ -36,21 +36,22 @@ func newPostman(h *history) *postman {
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	return &postman{h, rand.New(rand.NewPCG(h.seed, 100)), trip.ID}
+	return &postman{h, rand.New(rand.NewPCG(h.seed, 100)), trip.ID, 0}
 }
 
 // work goes on until stop is closed. Each thing has words that no other has.
 func (p *postman) work(stop <-chan struct{}) {
-	for n := 0; ; n++ {
+	for {
+		p.sent++
 		at, to := p.dice.IntN(len(p.h.Balai)), p.h.Balai[p.dice.IntN(len(p.h.Balai))]
 		if who := p.h.people[at]; who.at != to {
 			kind := []string{"order", "request", "note", "line"}[p.dice.IntN(4)]
-			who.heard(p.send(who, kind, to.Code, fmt.Sprintf("%s %s %d", kind, who.at.Code, n)))
+			who.heard(p.send(who, kind, to.Code, fmt.Sprintf("%s %s %d", kind, who.at.Code, p.sent)))
 		}
 		select {
 		case <-stop:
 			return
-		case <-time.After(time.Duration(100+p.dice.IntN(200)) * time.Millisecond):
+		case <-time.After(time.Duration(5000+p.dice.IntN(15_000)) * time.Millisecond):
 		}
 	}
 }
@@ -139,35 +140,19 @@ func (p *postman) look(b *nodetest.Balai, sent map[parcel]bool, got map[parcel]i
 	}
 }
 
-// check waits until all that is open at one end is, once, at the other. A machine that was put back
-// does not notice that here, so its operator has it rejoin first.
-func (p *postman) check() {
-	p.h.t.Helper()
-	if b := p.h.unlucky; p.h.putBack {
-		b.Stop()
-		b.Rejoin()
-		b.Start()
-		b.WaitLevel()
+// undelivered lists what is open at one end, and not exactly once at the other.
+func (p *postman) undelivered() (left []string) {
+	if p == nil {
+		return nil
 	}
-	for patience := wait.Patience(30 * time.Second); ; {
-		p.h.watchLamps()
-		asked, sent, got := time.Now(), map[parcel]bool{}, map[parcel]int{}
-		for _, b := range p.h.Balai {
-			p.look(b, sent, got)
-		}
-		var wrong []string
-		for x, open := range sent {
-			if open && got[x] != 1 {
-				wrong = append(wrong, fmt.Sprintf("%q is %d times at %s", x.words, got[x], x.at))
-			}
-		}
-		if len(wrong) == 0 {
-			p.h.t.Logf("the courier has carried %d things", len(got))
-			return
-		}
-		if !patience.Rest(time.Since(asked), 500*time.Millisecond) {
-			p.h.t.Errorf("what the courier carried differs at its two ends:\n%s", strings.Join(wrong, "\n"))
-			return
+	sent, got := map[parcel]bool{}, map[parcel]int{}
+	for _, b := range p.h.Balai {
+		p.look(b, sent, got)
+	}
+	for x, open := range sent {
+		if open && got[x] != 1 {
+			left = append(left, fmt.Sprintf("%q, which is %d times at %s", x.words, got[x], x.at))
 		}
 	}
+	return left
 }

@@ -2,7 +2,6 @@ package wholetest_test
 
 import (
 	"io"
-	"net/http"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,7 +9,7 @@ import (
 	"time"
 
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/nodetest/virtual"
 )
 
 // lamps watches whether a balai says that everything works while its outbox or its courier stands still.
@@ -87,9 +86,8 @@ func TestAGreenLampOverWorkThatStandsStillIsNoticed(t *testing.T) {
 var courierMetric = regexp.MustCompile(`(?m)^serasi_courier_oldest_seconds (\S+)$`)
 
 // courierWaited is 0 also if the node does not answer.
-func courierWaited(b *nodetest.Balai) time.Duration {
-	once := http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: wait.Minute()}
-	resp, err := once.Get(b.URL() + "/metrics")
+func courierWaited(t *testing.T, b *nodetest.Balai) time.Duration {
+	resp, err := virtual.Client(t).Get(b.URL() + "/metrics")
 	if err != nil {
 		return 0
 	}
@@ -103,7 +101,7 @@ func courierWaited(b *nodetest.Balai) time.Duration {
 }
 
 func (h *history) watchLamps() {
-	if time.Since(h.lamps.looked) < time.Second {
+	if time.Since(h.lamps.looked) < 20*time.Second {
 		return
 	}
 	all := map[string]glance{}
@@ -112,14 +110,14 @@ func (h *history) watchLamps() {
 			continue
 		}
 		if s, err := b.Status(); err == nil && len(s.Codes) == 0 {
-			g := glance{green: true, courier: courierWaited(b)}
+			g := glance{green: true, courier: courierWaited(h.t, b)}
 			if s.Outbox.Pending > 0 {
 				g.outbox = s.Outbox.Oldest
 			}
 			all[b.Code] = g
 		}
 	}
-	h.lamps.see(time.Now(), all, wait.Stretch(45*time.Second))
+	h.lamps.see(time.Now(), all, 3*time.Minute)
 }
 
 // checkLampsAndTime fails if a lamp was green while work stood still, or a wrong clock has moved

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -25,13 +26,11 @@ type colleague struct {
 // work goes on until stop is closed.
 func (p *colleague) work(stop <-chan struct{}) {
 	for {
-		if !p.h.resting.Load() {
-			p.act(stop)
-		}
+		p.act(stop)
 		select {
 		case <-stop:
 			return
-		case <-time.After(time.Duration(10+p.dice.IntN(60)) * time.Millisecond):
+		case <-time.After(time.Duration(2000+p.dice.IntN(12_000)) * time.Millisecond):
 		}
 	}
 }
@@ -48,10 +47,13 @@ func (p *colleague) act(stop <-chan struct{}) {
 			}
 			return err
 		})
-	case roll < 55:
+	case roll < 12:
+		c := p.cases[p.dice.IntN(len(p.cases))]
+		p.heard(p.at.TryDocument(c.ID, c.Handle, strings.Repeat("Surat "+key+"\n", 100)))
+	case roll < 45:
 		c := p.cases[p.dice.IntN(len(p.cases))]
 		p.insist(stop, func() error { return p.at.TryNote(key, c.ID, c.Handle, "Catatan "+key) })
-	case roll < 70:
+	case roll < 60:
 		c, to := p.cases[p.dice.IntN(len(p.cases))], p.h.Balai[p.dice.IntN(len(p.h.Balai))]
 		if to != p.at {
 			p.heard(errOf(p.at.TryOffer(c.ID, to.Code, nil)))
@@ -119,7 +121,6 @@ func (p *colleague) answer(h referral.Handoff, last bool) {
 
 // finish takes one step of each open handoff, and reports what was open.
 func (p *colleague) finish() (left []string) {
-	left = decide(p.at)
 	for _, h := range p.handoffs() {
 		p.answer(h, true)
 		left = append(left, fmt.Sprintf("%s: %s to %s of %s is %s, packet %s, may %v, %q waits; %s", p.at.Code, h.ID, h.To, h.Handle, h.Stage, h.Packet, h.Actions, h.Pending, h.Trouble))

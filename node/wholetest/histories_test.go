@@ -1,10 +1,13 @@
 package wholetest_test
 
 import (
+	"fmt"
+	"iter"
 	"math/rand/v2"
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,91 +17,162 @@ import (
 	"time"
 
 	"serasi/node"
+	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/nodetest/virtual"
 )
 
-// A history is one random run: people at five balai work all the time, while their nodes
-// suffer one failure after another.
+var historyBalai = []string{"SRK", "MGL", "GWA", "BTR", "BKS"}
+
+// A history is one run of a plan: people at five balai work, while their nodes suffer one fault after another.
 type history struct {
 	*nodetest.Cluster
 	t         *testing.T
 	seed      uint64
-	dice      *rand.Rand // chooses the failures
-	computers map[string]*computer
-	people    []*colleague
-	begun     time.Time
-	done      atomic.Int64 // acts that were acknowledged
-	resting   atomic.Bool  // people do nothing for now
-	unlucky   *nodetest.Balai
-	backups   []nodetest.Saved // of the unlucky one, oldest first
-	images    []nodetest.Image
-	open      []func()          // ends the failures that still last
-	troubled  []*nodetest.Balai // by a failure that still lasts
-	putBack   bool              // the last disk of the unlucky one is an image, which nothing tells from the real one
+	dice      *rand.Rand // of the current step
 	voters    int
-	lamps     lamps
+	computers map[string]*computer
+	begun     time.Time
+	skipped   time.Duration // while all nodes were off
+
+	people []*colleague
+	post   *postman
+	goHome func()       // returns when nobody works any more
+	done   atomic.Int64 // acts that were acknowledged
+
+	unlucky             *nodetest.Balai  // the only one whose disk is ever lost
+	backups             []nodetest.Saved // of the unlucky one, oldest first
+	images              []nodetest.Image
+	toErase, toRestrict casework.Case
+
+	open     []func()          // ends the faults that still last
+	troubled []*nodetest.Balai // by a fault that still lasts
+	wanted   []func() []string // each lists what of an action has not come true yet
+	lamps    lamps
 }
 
-// TestHistories checks after a random history that every acknowledged write is there, and that
-// each case had one custodian at every index. SEED repeats one, or several side by side; HISTORY=1h
-// runs one after another for that long, as make histories does.
+// TestHistories runs a short history. SEED="7 8" runs whole ones, HISTORY=1h new ones for that long, and
+// REPLAY=FILE the plan that a failed one has printed.
 func TestHistories(t *testing.T) {
 	t.Parallel()
-	next, misfortunes := uint64(3), 4 // make test must be repeatable, and has no time for lost disks
-	long, err := time.ParseDuration(os.Getenv("HISTORY"))
-	if err == nil {
-		next, misfortunes = uint64(time.Now().UnixNano())%1e9, len(fates)
+	var acts, faults, simulated atomic.Int64
+	run := func(p plan) {
+		virtual.Run(t, fmt.Sprint("SEED=", p.seed), func(t *testing.T) {
+			t.Logf("save these lines to replay them with REPLAY=FILE:\n%v", p)
+			h := newHistory(t, p.seed)
+			h.run(p)
+			acts.Add(h.done.Load())
+			faults.Add(int64(p.faults()))
+			simulated.Add(int64(h.elapsed()))
+		})
 	}
-	var acts, happened atomic.Int64
-	run := func(t *testing.T, name string) {
-		seed, err := strconv.ParseUint(strings.TrimPrefix(name, "SEED="), 10, 64)
-		if err != nil {
-			t.Fatal(err)
-		}
-		h := newHistory(t, seed, misfortunes == len(fates))
-		defer func() { acts.Add(h.done.Load()); happened.Add(int64(misfortunes)) }()
-		h.unfold(misfortunes)
+	var running sync.WaitGroup
+	cores := make(chan struct{}, runtime.GOMAXPROCS(0))
+	for p := range chosenPlans(t) {
+		cores <- struct{}{}
+		running.Go(func() { run(p); <-cores })
 	}
-	var names []string
-	for seed := range strings.FieldsSeq(os.Getenv("SEED")) {
-		names = append(names, "SEED="+seed)
-	}
-	begun := time.Now()
-	wait.SideBySide(t, names, run)
-	for first := len(names) == 0; (first || time.Since(begun) < long) && !t.Failed(); first, next = false, next+1 {
-		wait.SideBySide(t, []string{"SEED=" + strconv.FormatUint(next, 10)}, run)
-	}
-	t.Logf("%d acts acknowledged, %d misfortunes", acts.Load(), happened.Load())
+	running.Wait()
+	t.Logf("%d acts and %d faults in %.1f simulated hours with running nodes", acts.Load(), faults.Load(), time.Duration(simulated.Load()).Hours())
 }
 
-func newHistory(t *testing.T, seed uint64, losesDisks bool) *history {
+func chosenPlans(t *testing.T) iter.Seq[plan] {
+	var named []plan
+	if file := os.Getenv("REPLAY"); file != "" {
+		text := okOf[[]byte](t)(os.ReadFile(file))
+		named = append(named, okOf[plan](t)(parsePlan(string(text))))
+	}
+	for seed := range strings.FieldsSeq(os.Getenv("SEED")) {
+		named = append(named, newPlan(okOf[uint64](t)(strconv.ParseUint(seed, 10, 64)), true))
+	}
+	if named != nil {
+		return slices.Values(named)
+	}
+	if os.Getenv("HISTORY") == "" {
+		return slices.Values([]plan{newPlan(3, false)})
+	}
+	end := time.Now().Add(okOf[time.Duration](t)(time.ParseDuration(os.Getenv("HISTORY"))))
+	return func(yield func(plan) bool) {
+		for time.Now().Before(end) && !t.Failed() && yield(newPlan(rand.Uint64N(1e9), true)) {
+		}
+	}
+}
+
+func newHistory(t *testing.T, seed uint64) *history {
 	t.Helper()
 	h := &history{t: t, begun: time.Now(), seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), computers: map[string]*computer{}}
 	h.voters = []int{5, 3, 1}[seed%3]
-	t.Logf("%d of the five vote, and nobody can dial BKS", h.voters)
 	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *node.Config) {
-		eager(c)
+		smallLog(c)
 		behindRouters("BKS")(c)
-		if losesDisks {
-			nodetest.Keeping(historyTick)(c)
-		}
-		c.Tuning.Patience = 5 * time.Second
+		nodetest.WithBackupPeers(c)
 		own := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		h.computers[filepath.Base(c.Dir)], c.Tuning.System = own, own.system()
-	}, "SRK", "MGL", "GWA", "BTR", "BKS")
+		c.Tuning.PromoteAfter = 0
+		c.Tuning.Patience = 30 * time.Second // faults are short here, and a report that stays green must still be caught
+	}, historyBalai...)
 	h.unlucky = h.dispensable()
+	h.logf("%d of the five vote, nobody can dial BKS, and only the disk of %s is ever lost", h.voters, h.unlucky.Code)
 	for i, b := range h.Balai {
 		h.people = append(h.people, &colleague{h: h, at: b, dice: rand.New(rand.NewPCG(seed, uint64(i+1)))})
 	}
+	h.post = newPostman(h)
+	h.toErase, h.toRestrict = h.unlucky.Open("Zqdihapus", nil), h.unlucky.Open("Zqdibatasi", nil)
+	for _, b := range h.Balai {
+		if saved := b.Backup(); b == h.unlucky {
+			h.backups = append(h.backups, saved)
+		}
+	}
 	return h
+}
+
+func (h *history) run(p plan) {
+	h.goToWork()
+	defer func() {
+		h.goHome()
+		if h.t.Failed() {
+			h.complaints()
+			h.tell()
+		}
+	}()
+	for _, s := range p.steps {
+		h.logf("%s", s.action)
+		h.dice = rand.New(rand.NewPCG(h.seed, s.seed))
+		a, _ := s.find()
+		if end := a.do(h); end != nil {
+			h.open = append(h.open, end)
+		}
+		if h.t.Failed() {
+			return
+		}
+		h.work(s.work)
+	}
+}
+
+func (h *history) elapsed() time.Duration { return time.Since(h.begun) - h.skipped }
+
+func (h *history) logf(format string, args ...any) {
+	h.t.Helper()
+	h.t.Logf("%s %s", time.Now().UTC().Format(time.TimeOnly), fmt.Sprintf(format, args...))
+}
+
+func (h *history) must(err error) {
+	h.t.Helper()
+	if err != nil {
+		h.t.Fatal(err)
+	}
+}
+
+func (h *history) neighbour(b *nodetest.Balai) *nodetest.Balai {
+	return h.Balai[(slices.Index(h.Balai, b)+1)%len(h.Balai)]
 }
 
 // any chooses a random balai for the next failure.
 func (h *history) any() *nodetest.Balai {
 	for {
 		if b := h.Balai[h.dice.IntN(len(h.Balai))]; !slices.Contains(h.troubled, b) {
+			h.logf("  at %s", b.Code)
 			h.troubled = append(h.troubled, b)
 			return b
 		}
@@ -114,52 +188,58 @@ func (h *history) dispensable() *nodetest.Balai {
 	return h.Balai[h.dice.IntN(len(h.Balai))]
 }
 
-// unfold causes n failures while people work, and then ends them all.
-func (h *history) unfold(n int) {
-	h.t.Helper()
+func (h *history) goToWork() {
 	stop := make(chan struct{})
 	var working sync.WaitGroup
 	for _, p := range h.people {
 		working.Go(func() { p.work(stop) })
 	}
-	post := newPostman(h)
-	working.Go(func() { post.work(stop) })
-	end := sync.OnceFunc(func() { close(stop); working.Wait() })
-	defer end()
-	h.t.Logf("only the disk of %s is ever lost", h.unlucky.Code)
-	h.meanwhile(40)
-	crowded, all := false, n == len(fates)
-	for _, i := range h.dice.Perm(len(fates)) {
-		f := fates[i]
-		if n == 0 || f.disk && !all {
-			continue
-		}
-		n--
-		if f.alone || crowded || h.dice.IntN(2) == 0 {
-			h.mend()
-		}
-		crowded = f.alone || len(h.open) > 0
-		h.keepCopies()
-		h.t.Logf("%s, after %d acts and %.0f s", f.name, h.done.Load(), time.Since(h.begun).Seconds())
-		h.open = append(h.open, f.happens(h))
-		h.meanwhile(10 + h.dice.Int64N(60))
+	if post := h.post; post != nil {
+		working.Go(func() { post.work(stop) })
 	}
-	if h.mend(); all {
-		h.burn()
+	h.goHome = sync.OnceFunc(func() { close(stop); working.Wait() })
+}
+
+// work lets time pass. The operator looks at the nodes every five seconds.
+func (h *history) work(d time.Duration) {
+	h.t.Helper()
+	for end := time.Now().Add(d); time.Now().Before(end); {
+		virtual.Sleep(min(time.Until(end), 5*time.Second))
+		h.operate()
 	}
-	h.meanwhile(20)
-	end()
+}
+
+// endFaults ends the newest first.
+func (h *history) endFaults() {
+	h.t.Helper()
+	for _, end := range slices.Backward(h.open) {
+		end()
+	}
+	h.open, h.troubled = nil, nil
+	h.Revive()
+}
+
+// checkAll has people finish what they began, and then checks the promises.
+func (h *history) checkAll() func() {
+	h.endFaults()
+	h.goHome()
 	quiet := time.Now()
-	h.settle()
-	settled := time.Now()
-	post.check()
-	h.WaitLate()
-	h.t.Logf("handoffs ended after %.1f s, late words arrived after %.1f s", settled.Sub(quiet).Seconds(), time.Since(quiet).Seconds())
+	for _, left := range slices.Concat(h.wanted, []func() []string{h.unfinished, h.post.undelivered, h.Missing}) {
+		h.awaitNone(quiet, h.unrecovered)
+		h.awaitNone(quiet, left)
+	}
+	h.logf("  all had finished after %v", time.Since(quiet).Round(time.Second))
 	h.Check()
 	h.checkLampsAndTime()
-	if h.t.Failed() {
-		h.tell()
+	h.goToWork()
+	return nil
+}
+
+func (h *history) unfinished() (left []string) {
+	for _, p := range h.people {
+		left = append(left, p.finish()...)
 	}
+	return append(left, h.unrecovered()...)
 }
 
 // tell shows what became of the cases that left their balai, for whoever looks for the
@@ -177,117 +257,19 @@ func (h *history) tell() {
 	}
 }
 
-// readmit follows the advice of a node whose disk was set back: it returns as a new
-// incarnation, or the officers admit it again if the disk is older than its signing key.
-func (h *history) readmit() {
-	h.t.Helper()
-	for i, b := range h.Balai {
-		ails := b.Checkup()
-		if ails.Has("ledger.replaced") {
-			h.t.Logf("%s hears that it has begun anew since, and rejoins", b.Code)
-			b.Stop()
-			b.Rejoin()
-			b.Start()
-		} else if ails.Has("member.out") {
-			h.t.Logf("%s has lost its signing key and is admitted anew", b.Code)
-			b.Stop()
-			b.Readmit(h.Balai[(i+1)%len(h.Balai)])
-		}
-	}
-}
-
 // complaints shows what the nodes say of themselves, and the end of what they logged.
 func (h *history) complaints() {
 	h.t.Helper()
 	for _, b := range h.Balai {
+		if !b.Alive() {
+			continue
+		}
 		s, err := b.Status()
-		h.t.Logf("%s: %+v, %v\n%+v", b.Code, s.Raft, err, b.Checkup())
+		h.t.Logf("%s: %+v, %+v, %v\n%+v", b.Code, s.Raft, s.Outbox, err, b.Checkup().Ailments)
 		var log struct{ Lines []any }
 		_ = b.Do("admin", http.MethodGet, "/node/log", nil, &log)
 		for _, line := range log.Lines[max(0, len(log.Lines)-40):] {
 			h.t.Logf("%s logged %v", b.Code, line)
 		}
 	}
-}
-
-// keepCopies makes a backup and an image of the unlucky balai now and then.
-func (h *history) keepCopies() {
-	h.t.Helper()
-	b := h.unlucky
-	if len(h.open) > 0 || h.dice.IntN(3) > 0 && len(h.backups) > 0 {
-		return
-	}
-	h.Revive()
-	h.backups = append(h.backups, b.Backup())
-	b.Stop()
-	h.images = append(h.images, b.Image())
-	b.Start()
-}
-
-// mend ends all failures, the newest first.
-func (h *history) mend() {
-	h.t.Helper()
-	for _, over := range slices.Backward(h.open) {
-		if over != nil {
-			over()
-		}
-	}
-	h.open, h.troubled = nil, nil
-	h.Revive()
-}
-
-// meanwhile lets people work until that many more writes are acknowledged, or none has been
-// for a while. It restarts each node that asks to be opened again.
-func (h *history) meanwhile(acts int64) {
-	h.t.Helper()
-	until, last, since := h.done.Load()+acts, int64(-1), time.Now()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for now := h.done.Load(); now < until && time.Since(since) < 2*time.Second; now = h.done.Load() {
-		if now != last {
-			last, since = now, time.Now()
-		}
-		<-tick.C
-		h.Revive()
-		h.watchLamps()
-	}
-}
-
-// settle lets people finish what they began, now that all is well.
-func (h *history) settle() {
-	h.t.Helper()
-	for last, patience := "", wait.Patience(time.Minute); ; {
-		asked := time.Now()
-		h.Revive()
-		h.readmit()
-		h.watchLamps()
-		var all []string
-		for _, p := range h.people {
-			all = append(all, p.finish()...)
-		}
-		if len(all) == 0 {
-			return
-		}
-		left := strings.Join(all, "\n")
-		if left != last { // something moves
-			last, patience = left, wait.Patience(time.Minute)
-		}
-		if !patience.Rest(time.Since(asked), 100*time.Millisecond) {
-			h.complaints()
-			h.t.Fatalf("all is well, and this does not end:\n%s", left)
-		}
-	}
-}
-
-// decide confirms all that a restored balai asks about.
-func decide(b *nodetest.Balai) (left []string) {
-	var page struct{ Items []struct{ ID string } }
-	if b.Do("head", http.MethodGet, "/outbox?state=undecided&limit=100", nil, &page) != nil {
-		return []string{b.Code + " does not answer"}
-	}
-	for _, row := range page.Items {
-		_ = b.Do("head", http.MethodPost, "/outbox/"+row.ID+"/decide", map[string]any{"send": true}, nil)
-		left = append(left, b.Code+" asks about "+row.ID)
-	}
-	return left
 }

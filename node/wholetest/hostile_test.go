@@ -18,6 +18,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/replication/ledger"
 )
 
@@ -35,10 +36,7 @@ type siege struct {
 func newSiege(t *testing.T) *siege {
 	t.Helper()
 	c := nodetest.Start(t, func(cfg *node.Config) {
-		cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, 50*time.Millisecond
-		// An election on a busy machine would leave the attacker with an outdated term.
-		beat := max(4*time.Second, cfg.Tuning.Raft.Heartbeat)
-		cfg.Tuning.Raft.Heartbeat, cfg.Tuning.Raft.Election, cfg.Tuning.Raft.Lease = beat, beat, beat
+		cfg.Tuning.SnapshotAfter = 1
 	}, "SRK", "MGL", "GWA", "BTR")
 	s := &siege{Cluster: c, t: t, leader: c.Leader()}
 	var fallen *nodetest.Balai
@@ -144,16 +142,17 @@ func (s *siege) accept(actor string) ledger.Command {
 
 // The healthy nodes refuse whatever an attacker sends with stolen keys, do not panic, and go
 // on working.
-func TestHostileMembers(t *testing.T) {
-	t.Parallel()
+func TestHostileMembers(t *testing.T) { virtual.Test(t, testHostileMembers) }
+
+func testHostileMembers(t *testing.T) {
 	s := newSiege(t)
-	t.Run("strangers", func(t *testing.T) { s.strangers(t) })
-	t.Run("proposals", func(t *testing.T) { s.proposals(t) })
-	t.Run("appends", func(t *testing.T) { s.appends(t) })
-	t.Run("snapshots", func(t *testing.T) { s.snapshots(t) })
-	t.Run("noise", func(t *testing.T) { s.noise(t) })
+	virtual.Step(t, "strangers", func(t *testing.T) { s.strangers(t) })
+	virtual.Step(t, "proposals", func(t *testing.T) { s.proposals(t) })
+	virtual.Step(t, "appends", func(t *testing.T) { s.appends(t) })
+	virtual.Step(t, "snapshots", func(t *testing.T) { s.snapshots(t) })
+	virtual.Step(t, "noise", func(t *testing.T) { s.noise(t) })
 	s.lives()
-	t.Run("revoked", func(t *testing.T) { s.revoked(t) })
+	virtual.Step(t, "revoked", func(t *testing.T) { s.revoked(t) })
 	s.lives()
 	s.Of(string(s.guest.Code)).Start()
 	s.Of(string(s.guest.Code)).WaitLevel()

@@ -18,6 +18,7 @@ import (
 
 	"serasi/node"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/vault"
 	"serasi/replication"
 )
@@ -108,7 +109,7 @@ var alone = []incident{
 			s.at.Start()
 			s.at.Open("Sesudah Rusak", nil) // for everybody else work goes on
 			s.WaitFor("people to be let in", func() bool {
-				a, err := http.Get(s.at.URL() + "/readyz")
+				a, err := virtual.Client(s.t).Get(s.at.URL() + "/readyz")
 				return err == nil && a.Body.Close() == nil && a.StatusCode == http.StatusOK
 			})
 			s.later(s.at.Start)
@@ -118,9 +119,10 @@ var alone = []incident{
 	},
 }
 
-func TestIncidentsOfANodeAlone(t *testing.T) {
-	t.Parallel()
-	newScene(t, 0, "SRK").run(alone)
+func TestIncidentsOfANodeAlone(t *testing.T) { virtual.Test(t, testIncidentsOfANodeAlone) }
+
+func testIncidentsOfANodeAlone(t *testing.T) {
+	newScene(t, "SRK").run(alone)
 }
 
 // breakFiles makes every open file in a folder read-only to this process, as a failing disk

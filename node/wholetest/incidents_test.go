@@ -16,7 +16,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/health"
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/nodetest/virtual"
 )
 
 // An incident is a real fault, with what the health checks must then report. The incidents of
@@ -70,23 +70,15 @@ func (c *computer) system() node.System {
 	}
 }
 
-// newScene starts nodes that report faults at once. A leader counts as gone after beat; 0 is
-// as in other tests.
-func newScene(t *testing.T, beat time.Duration, codes ...string) *scene {
+// newScene starts nodes that report faults at once.
+func newScene(t *testing.T, codes ...string) *scene {
 	t.Helper()
 	s := &scene{t: t, computers: map[string]*computer{}}
 	s.Cluster = nodetest.Start(t, func(cfg *node.Config) {
 		c := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		s.computers[filepath.Base(cfg.Dir)] = c
-		cfg.Tuning.Patience, cfg.Tuning.Silence, cfg.Tuning.Behind, cfg.Tuning.System = time.Millisecond, 3*time.Second, 5, c.system()
-		cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, 50*time.Millisecond // so that a stolen snapshot holds the whole ledger
-		cfg.Tuning.GossipInterval = 200 * time.Millisecond
-		if beat > 0 {
-			cfg.Tuning.Raft.Heartbeat, cfg.Tuning.Raft.Election, cfg.Tuning.Raft.Lease = beat, beat, beat
-		}
-		if filepath.Base(cfg.Dir) == "GWA" {
-			cfg.Advertise = "gwa.balai.test:7000" // not on this machine, as far as others can tell
-		}
+		cfg.Tuning.Patience, cfg.Tuning.Silence, cfg.Tuning.Behind, cfg.Tuning.System = time.Millisecond, shortSilence, 5, c.system()
+		cfg.Tuning.SnapshotAfter = 1 // so that a stolen snapshot holds the whole ledger
 	}, codes...)
 	s.at = s.Balai[0]
 	return s
@@ -154,30 +146,23 @@ func (s *scene) forgets(b *nodetest.Balai, codes []string) {
 }
 
 func (s *scene) run(all []incident) {
-	for _, i := range all {
-		ok := s.t.Run(i.name, func(t *testing.T) {
-			outer, begun := s.t, time.Now()
-			s.t, s.T, s.undo = t, t, nil
-			defer func() {
-				if t.Failed() && s.at.Alive() {
-					t.Logf("%s tells: %+v", s.at.Code, s.at.Checkup())
-				}
-			}()
-			defer func() { s.t, s.T = outer, outer; outer.Logf("%-40s %.1f s", i.name, time.Since(begun).Seconds()) }()
-			i.happens(s)
-			s.sees(s.at, i.told, i.hides)
-			slices.Reverse(s.undo)
-			for _, f := range s.undo {
-				f()
-			}
-			if i.mended != nil {
-				i.mended(s)
-			}
-			s.forgets(s.at, append(slices.Clone(i.told), i.hides...))
-		})
-		if !ok {
-			s.t.FailNow() // later incidents would fail because of this one
+	defer func() {
+		if s.t.Failed() && s.at.Alive() {
+			s.t.Logf("%s tells: %+v", s.at.Code, s.at.Checkup().Ailments)
 		}
+	}()
+	for _, i := range all {
+		s.t.Log(i.name)
+		s.undo = nil
+		i.happens(s)
+		s.sees(s.at, i.told, i.hides)
+		for _, f := range slices.Backward(s.undo) {
+			f()
+		}
+		if i.mended != nil {
+			i.mended(s)
+		}
+		s.forgets(s.at, slices.Concat(i.told, i.hides))
 	}
 }
 
@@ -461,7 +446,7 @@ var regrouped = []incident{
 	},
 }
 
-// restless are the incidents of a federation that elects quickly.
+// restless are the incidents of a federation that elects often.
 var restless = []incident{
 	{
 		name: "a leader goes again and again", told: []string{"group.elections"},
@@ -517,35 +502,21 @@ func (s *scene) restart(code, version string) {
 	b.Start()
 }
 
-// runScenes runs each list on a federation of its own, at the same time, because an incident
-// is mostly waiting. Under PROOF the lists run in turn: the race detector leaves no processor
-// idle.
-func runScenes(t *testing.T, beat time.Duration, lists ...[]incident) {
-	var all sync.WaitGroup
+// runScenes runs each list on a federation of its own.
+func runScenes(t *testing.T, lists ...[]incident) {
 	for _, list := range lists {
-		all.Go(func() { newScene(t, beat, "SRK", "MGL", "GWA", "BKS").run(list) })
-		if wait.Proof() {
-			all.Wait()
-		}
+		virtual.Run(t, list[0].name, func(t *testing.T) { newScene(t, "SRK", "MGL", "GWA", "BKS").run(list) })
 	}
-	all.Wait()
 }
 
 func TestIncidentsInAFederation(t *testing.T) {
 	t.Parallel()
-	runScenes(t, 0, federated[:7], federated[7:])
+	runScenes(t, federated[:7], federated[7:])
 }
 
 func TestIncidentsOfMembers(t *testing.T) {
 	t.Parallel()
-	if wait.Proof() {
-		runScenes(t, 0, regrouped, restless)
-		return
-	}
-	var quick sync.WaitGroup
-	quick.Go(func() { runScenes(t, wait.Stretch(300*time.Millisecond), restless) })
-	runScenes(t, 0, regrouped[:3], regrouped[3:])
-	quick.Wait()
+	runScenes(t, regrouped[:3], regrouped[3:], restless)
 }
 
 // upgrades are left out: two programs take part in them, as in the script upgrade of

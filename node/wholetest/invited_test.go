@@ -3,9 +3,7 @@ package wholetest_test
 import (
 	"errors"
 	"io"
-	"net"
 	"net/http"
-	"net/http/httptest"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,11 +17,15 @@ import (
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // SRK carries for MGL, which invites. SRK goes by its own ledger, and MGL by whether it is carried.
 func TestACarrierTakesOnlyAGoodInvitation(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testACarrierTakesOnlyAGoodInvitation)
+}
+
+func testACarrierTakesOnlyAGoodInvitation(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("MGL"), "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	waitCarriedBy(c, mgl, "MGL", "SRK")
@@ -44,7 +46,7 @@ func TestACarrierTakesOnlyAGoodInvitation(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return errOf(rpc.Newcomer{Self: self, Invitation: inv}.Progress(t.Context()))
+		return errOf(rpc.Newcomer{Self: self, Invitation: inv, Network: virtual.Host(t)}.Progress(t.Context()))
 	}
 	if err := ask(good); !errors.Is(err, rpc.Forbidden) || errors.Is(err, rpc.ErrSilent) { // MGL's own answer: nothing is filed yet
 		t.Errorf("with the invitation: %v", err)
@@ -70,10 +72,13 @@ func TestACarrierTakesOnlyAGoodInvitation(t *testing.T) {
 
 // Nobody dials MGL, and its only way out is the proxy of its settings.
 func TestABalaiDialsThroughTheProxyOfItsSettings(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testABalaiDialsThroughTheProxyOfItsSettings)
+}
+
+func testABalaiDialsThroughTheProxyOfItsSettings(t *testing.T) {
 	only := nodetest.FreePort(t)
-	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		far, err := net.Dial("tcp", only)
+	proxy := virtual.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		far, err := virtual.Dial(t, only)
 		if err != nil {
 			w.WriteHeader(http.StatusBadGateway)
 			return
@@ -86,10 +91,9 @@ func TestABalaiDialsThroughTheProxyOfItsSettings(t *testing.T) {
 			_, _ = io.Copy(near, far)
 		}
 	}))
-	t.Cleanup(proxy.Close)
 	c := nodetest.Start(t, func(cfg *node.Config) {
 		if cfg.RefuseDials = filepath.Base(cfg.Dir) == "MGL"; cfg.RefuseDials {
-			cfg.DialProxy = proxy.URL
+			cfg.DialProxy = proxy
 		} else {
 			cfg.Listen = only
 		}
@@ -102,7 +106,10 @@ func TestABalaiDialsThroughTheProxyOfItsSettings(t *testing.T) {
 }
 
 func TestAMemberWithoutCasesIsInNoDirectory(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAMemberWithoutCasesIsInNoDirectory)
+}
+
+func testAMemberWithoutCasesIsInNoDirectory(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) { cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA" }, "SRK", "MGL", "SEWA")
 	srk := c.Of("SRK")
 	c.WaitFor("SRK to hear what SEWA is", func() bool { return srk.Member("SEWA").NoCases })
@@ -122,8 +129,11 @@ func TestAMemberWithoutCasesIsInNoDirectory(t *testing.T) {
 }
 
 func TestABalaiSaysHourlyThatNothingHasChanged(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+	virtual.Test(t, testABalaiSaysHourlyThatNothingHasChanged)
+}
+
+func testABalaiSaysHourlyThatNothingHasChanged(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	saidSince := func(code casework.BalaiCode, since time.Time) func() bool {
 		return func() bool {
 			return slices.ContainsFunc(c.Leader().Checkup().Balais, func(b health.Contact) bool {

@@ -15,17 +15,21 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // An ordinary day: 200 writes on 60 of a balai's cases, each in a batch of its own, and 10 documents of 100 KB.
 // The base that follows is counted whole against this one day, although there is one in 28 days: a month of
 // work changes at most 28 times as many parts.
 func TestWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
+	virtual.Test(t, testWhatAnOrdinaryDayCostsAKeeper)
+}
+
+func testWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
 	if os.Getenv("PROOF") == "" {
 		t.Skip("only with PROOF=1")
 	}
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(100*time.Millisecond), "SRK", "MGL", "GWA")
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	mgl := c.Of("MGL")
 	mgl.Stop()
 	mgl.Adjust(func(cfg *node.Config) {

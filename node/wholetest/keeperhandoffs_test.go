@@ -8,12 +8,16 @@ import (
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // MGL burns as the sender of two handoffs and as the receiver of two. It has also erased somebody who came from SRK.
 func TestHandoffsUnderWayOutliveAFire(t *testing.T) {
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
+	virtual.Test(t, testHandoffsUnderWayOutliveAFire)
+}
+
+func testHandoffsUnderWayOutliveAFire(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	key := mgl.Backup()
 	open := func(b *nodetest.Balai, name string) casework.CaseID {

@@ -12,6 +12,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // noes is a balai with one of each thing that can be ended, under a marker word.
@@ -103,9 +104,10 @@ func (n *noes) undone() (all []string) {
 	return all
 }
 
-func TestANoOutlivesEveryWayBack(t *testing.T) {
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
+func TestANoOutlivesEveryWayBack(t *testing.T) { virtual.Test(t, testANoOutlivesEveryWayBack) }
+
+func testANoOutlivesEveryWayBack(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	mgl := c.Of("MGL")
 	n := beforeTheNoes(t, mgl)
 	file := mgl.Backup()

@@ -3,7 +3,6 @@ package wholetest_test
 import (
 	"encoding/json"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,25 +16,26 @@ import (
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 const keepTick = 200 * time.Millisecond
 
 // One federation goes through both ways back, because founding costs more than either. GWA keeps
 // MGL although nobody can dial it.
-func TestNoCaseDiesWithADisk(t *testing.T) {
-	t.Parallel()
+func TestNoCaseDiesWithADisk(t *testing.T) { virtual.Test(t, testNoCaseDiesWithADisk) }
+
+func testNoCaseDiesWithADisk(t *testing.T) {
 	calls := make(chan string, 100)
-	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+	gateway := virtual.Serve(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var call map[string]string
 		if json.NewDecoder(r.Body).Decode(&call) == nil && strings.Contains(call["text"], "salinan Sentra Antasena diserahkan") {
 			calls <- call["text"]
 		}
 	}))
-	t.Cleanup(gateway.Close)
 	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
-		cfg.Alerts, cfg.Tuning.AlertEvery = node.Alerts{Gateway: gateway.URL, SignIn: "https://balai.test"}, keepTick
-		nodetest.Keeping(keepTick)(cfg)
+		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+		nodetest.WithBackupPeers(cfg)
 		behindRouters("GWA")(cfg)
 	}, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
@@ -107,9 +107,10 @@ func TestNoCaseDiesWithADisk(t *testing.T) {
 	c.Check()
 }
 
-func TestTheDoctorSeesWhoDoesNotKeep(t *testing.T) {
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL")
+func TestTheDoctorSeesWhoDoesNotKeep(t *testing.T) { virtual.Test(t, testTheDoctorSeesWhoDoesNotKeep) }
+
+func testTheDoctorSeesWhoDoesNotKeep(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL")
 	srk := c.Of("SRK")
 	srk.Backup()
 	c.WaitFor("a whole copy", func() bool {
@@ -132,10 +133,13 @@ func TestTheDoctorSeesWhoDoesNotKeep(t *testing.T) {
 
 // MGL says nothing of keeping, as a node of an earlier release.
 func TestTheDoctorSeesThatNobodyKeeps(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheDoctorSeesThatNobodyKeeps)
+}
+
+func testTheDoctorSeesThatNobodyKeeps(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
 		if filepath.Base(cfg.Dir) == "SRK" {
-			nodetest.Keeping(keepTick)(cfg)
+			nodetest.WithBackupPeers(cfg)
 		}
 	}, "SRK", "MGL")
 	srk := c.Of("SRK")

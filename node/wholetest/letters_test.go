@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
 )
 
@@ -76,8 +77,11 @@ func letterOf(t *testing.T, b *nodetest.Balai, h casework.HandoffID) *letter.Vie
 // it genuine by its QR code and by its file, and notices a change. The issuing balai knows
 // when it is revoked.
 func TestALetterIsGenuineAtEveryBalai(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL")
+	virtual.Test(t, testALetterIsGenuineAtEveryBalai)
+}
+
+func testALetterIsGenuineAtEveryBalai(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	child := mgl.Open("Rahmat Contoh", nil)
 	h := mgl.Offer(child.ID, "SRK", map[string]any{"wanted": "fisioterapi tiga bulan"})
@@ -130,9 +134,10 @@ func TestALetterIsGenuineAtEveryBalai(t *testing.T) {
 // Letters travel with the file: the one in the packet, and the one that was
 // signed after it was packed. The receiver reads both, finds them genuine, and
 // changes neither.
-func TestLettersTravelWithTheFile(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestLettersTravelWithTheFile(t *testing.T) { virtual.Test(t, testLettersTravelWithTheFile) }
+
+func testLettersTravelWithTheFile(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	v := report(t, mgl, "Rahmat Contoh")
 	toSign(t, mgl, v)
@@ -177,9 +182,10 @@ func TestLettersTravelWithTheFile(t *testing.T) {
 
 // The node dies again and again while letters are signed. In the end every
 // letter has one number, and the numbers run without a gap.
-func TestLetterNumbersOverDeaths(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL")
+func TestLetterNumbersOverDeaths(t *testing.T) { virtual.Test(t, testLetterNumbersOverDeaths) }
+
+func testLetterNumbersOverDeaths(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	var waiting []*letter.View
 	for i := range 24 {
@@ -224,9 +230,10 @@ func TestLetterNumbersOverDeaths(t *testing.T) {
 }
 
 // A node restored from an old backup reuses no number that a letter may already have.
-func TestLetterNumbersAfterARestore(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL")
+func TestLetterNumbersAfterARestore(t *testing.T) { virtual.Test(t, testLetterNumbersAfterARestore) }
+
+func testLetterNumbersAfterARestore(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	sign := func(name string) letter.Letter {
 		v := report(t, mgl, name)

@@ -7,24 +7,21 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/cable"
+	"serasi/node/nodetest/virtual"
 )
 
 // A handoff with a large attachment goes over a poor line that is cut while its
 // packet is on the way, and goes on where it was cut.
-func TestAPacketOverAPoorLine(t *testing.T) {
-	t.Parallel()
+func TestAPacketOverAPoorLine(t *testing.T) { virtual.Test(t, testAPacketOverAPoorLine) }
+
+func testAPacketOverAPoorLine(t *testing.T) {
 	const size, cuts = 200 << 10, 2
-	c := nodetest.Start(t, slowPulse, "SRK", "MGL", "GWA")
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, gwa := c.Of("MGL"), c.Of("GWA")
-	c.Slow(cable.Quality{Delay: 20 * time.Millisecond, Rate: 128 << 10})
-	for _, b := range c.Balai { // from now on all go over slow lines
-		c.Cut(b.Code)
-		c.Heal(b.Code)
-	}
+	c.Slow(cable.Quality{Delay: 300 * time.Millisecond, Rate: 4000})
 	picture := make([]byte, size)
 	_, _ = rand.NewChaCha8([32]byte{7}).Read(picture)
 	copy(picture, "\x89PNG\r\n\x1a\n")
@@ -80,6 +77,3 @@ func received(t *testing.T, at *nodetest.Balai) float64 {
 	}
 	return n
 }
-
-// slowPulse makes heartbeats rare, so that they leave a slow line to the packet.
-func slowPulse(cfg *node.Config) { cfg.Tuning.Raft.Commit = 500 * time.Millisecond }

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // custodian is the ledger's register for one case: which balai is responsible, and how often
@@ -97,7 +98,7 @@ func (c *chronicle) add(do deed, out outcome, call int64) {
 
 // patience is how long a client waits for the answer to a write before it says
 // that it does not know.
-const patience = 250 * time.Millisecond
+const patience = 3 * time.Second
 
 // traveller is a case that two balai send back and forth.
 type traveller struct {
@@ -154,7 +155,7 @@ func (v *traveller) write(stop <-chan struct{}, do deed, act func() error, done 
 
 // until asks until the answer is yes, or stop is closed.
 func until(stop <-chan struct{}, yes func() bool) bool {
-	tick := time.NewTicker(5 * time.Millisecond)
+	tick := time.NewTicker(250 * time.Millisecond)
 	defer tick.Stop()
 	for !yes() {
 		select {
@@ -180,9 +181,10 @@ func (v *traveller) watch(stop <-chan struct{}, at *nodetest.Balai, id casework.
 
 // Custody is linearizable, however often the leader is cut off: all strong reads and all
 // transfers of a case fit one order in time.
-func TestCustodyIsLinearizable(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestCustodyIsLinearizable(t *testing.T) { virtual.Test(t, testCustodyIsLinearizable) }
+
+func testCustodyIsLinearizable(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	seen := &chronicle{start: time.Now()}
 	born := map[string]string{}
 	var cases []*traveller

@@ -15,11 +15,15 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func TestLostDocumentsAreShownAskedForAndBlockNothing(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Start(t, nodetest.Keeping(keepTick), "SRK", "MGL")
+	virtual.Test(t, testLostDocumentsAreShownAskedForAndBlockNothing)
+}
+
+func testLostDocumentsAreShownAskedForAndBlockNothing(t *testing.T) {
+	c := nodetest.Start(t, nodetest.WithBackupPeers, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	must := func(err error) {
 		t.Helper()

@@ -5,12 +5,9 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
-	"os"
 	"strings"
 	"testing"
-	"time"
 
-	"serasi/node"
 	"serasi/node/directory"
 	"serasi/node/health"
 	"serasi/node/nodetest"
@@ -20,11 +17,11 @@ import (
 // Whoever runs a node reads on the first page that the majority is lost, whom to
 // telephone, and that work goes on; the checkup says the same.
 func TestLostMajorityStandsOnTheFirstPage(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Start(t, func(cfg *node.Config) {
-		cfg.Peers = os.DevNull // nodes dial each other directly: a cable would accept calls for a stopped node
-		cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, 3*time.Second
-	}, "SRK", "MGL", "BKS")
+	virtual.Test(t, testLostMajorityStandsOnTheFirstPage)
+}
+
+func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "BKS")
 	const phone = "0293 555 0101"
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	mgl.Must("head", http.MethodPut, "/directory/own", nodetest.At{Body: map[string]any{"code": "MGL", "name": "Balai Rekaan", "phone": phone}}, nil)
@@ -107,7 +104,10 @@ func pageOf(t *testing.T, b *nodetest.Balai, login, path string) string {
 // The others can return to a survivor that joined late. It sends them the history in
 // parts, although the first parts do not list it as a member yet.
 func TestAllReturnToASurvivorThatJoinedLate(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAllReturnToASurvivorThatJoinedLate)
+}
+
+func testAllReturnToASurvivorThatJoinedLate(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	before := len(srk.Events())

@@ -8,14 +8,16 @@ import (
 	"testing"
 
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // TestMetricsAreDocumented compares what running nodes tell Prometheus with the
 // list that rules and dashboards are checked against. Names are only ever added:
 // set SERASI_METRICS=write to write the list anew.
-func TestMetricsAreDocumented(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestMetricsAreDocumented(t *testing.T) { virtual.Test(t, testMetricsAreDocumented) }
+
+func testMetricsAreDocumented(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA", "BTR", "BKS")
 	b := c.Of("SRK")
 	b.Offer(b.Open("Ani Contoh", nil).ID, "MGL", nil)
 	var page string

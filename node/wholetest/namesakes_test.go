@@ -11,13 +11,17 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // Of somebody without NIK only the name is known. The two who erase see what bears it, and say
 // what is about a namesake.
 func TestTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
-	t.Parallel()
-	b := nodetest.Copy(t, "SRK", "MGL").Of("SRK")
+	virtual.Test(t, testTheTwoWhoEraseJudgeTheNamesakes)
+}
+
+func testTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
+	b := nodetest.Start(t, nil, "SRK", "MGL").Of("SRK")
 	w := &bench{t: t, b: b, fill: strings.NewReplacer()}
 	worker, head, dpo := w.enter("worker", casework.Worker, access.Assigned), w.enter("head", casework.Head, access.SameBalai), w.enter("dpo", casework.DPO, access.SameBalai)
 	c := b.Open(rare+" Kencana", nil)
@@ -26,7 +30,7 @@ func TestTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
 		var got struct{ ID string }
 		b.Must("head", http.MethodPost, "/complaints", map[string]any{"at": time.Now().Add(-time.Hour), "way": "surat", "topic": "layanan", "from": rare + " kencana", "words": words}, &got)
 		if answered {
-			if status, text := w.send(head, &http.Client{Transport: matching(`"1"`)}, head.sure, http.MethodPut, "/api/v1/complaints/"+got.ID+"/answer", `{"answer":"maaf"}`, "application/json"); status != http.StatusOK {
+			if status, text := w.send(head, withHeader(t, "If-Match", `"1"`), head.sure, http.MethodPut, "/api/v1/complaints/"+got.ID+"/answer", `{"answer":"maaf"}`, "application/json"); status != http.StatusOK {
 				t.Fatalf("answer: %d %s", status, text)
 			}
 		}
@@ -71,11 +75,4 @@ func TestTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
 	if _, page := w.send(worker, worker.browser, "", http.MethodGet, "/kasus/baru", "", ""); len(left.Items) != 4 || strings.Contains(page, rare) {
 		t.Errorf("%d complaints are left, or the draft is", len(left.Items))
 	}
-}
-
-type matching string
-
-func (m matching) RoundTrip(r *http.Request) (*http.Response, error) {
-	r.Header.Set("If-Match", string(m))
-	return http.DefaultTransport.RoundTrip(r)
 }

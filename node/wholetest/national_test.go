@@ -13,6 +13,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/national"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func signJanuary(b *nodetest.Balai, people int) {
@@ -33,7 +34,10 @@ func admitInJanuary(b *nodetest.Balai, people int) {
 
 // GWA is carried, and SEWA holds no cases.
 func TestEveryNodeShowsTheSameCountry(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testEveryNodeShowsTheSameCountry)
+}
+
+func testEveryNodeShowsTheSameCountry(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
 		behindRouters("GWA")(cfg)
 		cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA"

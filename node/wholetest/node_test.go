@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
 
@@ -19,9 +20,10 @@ func TestMain(m *testing.M) {
 // A case opened at one balai is offered, accepted, travels and is received at
 // another, and every node agrees who is responsible. Where the person is known
 // already, somebody is asked to look.
-func TestATransferFromKnockToReceipt(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestATransferFromKnockToReceipt(t *testing.T) { virtual.Test(t, testATransferFromKnockToReceipt) }
+
+func testATransferFromKnockToReceipt(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	from, to := c.Of("MGL"), c.Of("SRK")
 	known := map[string]any{"claims": []map[string]string{
 		{"kind": "name", "value": "Ngatimin Dikenal", "standing": "stated"}, {"kind": "nik", "value": "3307041708650001", "standing": "stated"},

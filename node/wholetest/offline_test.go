@@ -8,14 +8,16 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // A balai that is cut off works on: fifty edits and twenty offers. Its power
 // fails, it starts again, still cut off, is stopped and started once more, and
 // when the line is back each offer is in the ledger once.
-func TestABalaiWorksAlone(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestABalaiWorksAlone(t *testing.T) { virtual.Test(t, testABalaiWorksAlone) }
+
+func testABalaiWorksAlone(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	c.Cut("MGL")
 
@@ -81,9 +83,10 @@ func killAlone(c *nodetest.Cluster, b *nodetest.Balai) {
 // The two sides of a cut line act on the same handoff. The one that reaches the
 // ledger first is right; the other hears why its act was refused, and what it wrote
 // meanwhile is not lost.
-func TestBothSidesActAcrossACutLine(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestBothSidesActAcrossACutLine(t *testing.T) { virtual.Test(t, testBothSidesActAcrossACutLine) }
+
+func testBothSidesActAcrossACutLine(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	opened := mgl.Open("Wagiyem", nil)
 	h := mgl.Offer(opened.ID, "SRK", nil)

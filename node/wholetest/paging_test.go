@@ -9,11 +9,13 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // Whoever works through a list of those who wait takes each page out of that list.
-func TestNoListLosesThoseWhoWait(t *testing.T) {
-	t.Parallel()
+func TestNoListLosesThoseWhoWait(t *testing.T) { virtual.Test(t, testNoListLosesThoseWhoWait) }
+
+func testNoListLosesThoseWhoWait(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	type row struct{ ID, Number string }

@@ -17,6 +17,8 @@ import (
 	"serasi/node/partnerapp"
 )
 
+// These tests run on the wall clock: other programs call the node.
+
 var guideBlock = regexp.MustCompile("(?ms)^```(sh|json)\n(.*?)^```$")
 
 // The blocks marked sh run one after the other in one shell. A block marked json says a part of what the one

@@ -13,6 +13,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/doorway"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
 )
@@ -76,7 +77,10 @@ func gist(h nodetest.Heard) string {
 }
 
 func TestEveryDoorOfProgramsAsksItsRight(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testEveryDoorOfProgramsAsksItsRight)
+}
+
+func testEveryDoorOfProgramsAsksItsRight(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	routes, stranger := programRoutes(b), b.Stranger()
@@ -149,7 +153,10 @@ func TestEveryDoorOfProgramsAsksItsRight(t *testing.T) {
 // A program refers somebody in each of several worlds. In the first the balai has never had a case, and declines.
 // In the others the person is hidden in one way or another. Every route must answer alike in all, but for ids and times.
 func TestAHiddenPersonLooksUnknownAtEveryDoor(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAHiddenPersonLooksUnknownAtEveryDoor)
+}
+
+func testAHiddenPersonLooksUnknownAtEveryDoor(t *testing.T) {
 	c, ctx := nodetest.Start(t, nil, "SRK"), t.Context()
 	b := c.Of("SRK")
 	staff, secret := b.As("worker"), []casework.Secrecy{casework.SecretNAPZA}

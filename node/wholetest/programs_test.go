@@ -17,6 +17,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/doorway"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
 )
@@ -83,8 +84,9 @@ func requestCalled(t *testing.T, b *nodetest.Balai, number string) client.Public
 	return found
 }
 
-func TestAProgramRefersAndFollows(t *testing.T) {
-	t.Parallel()
+func TestAProgramRefersAndFollows(t *testing.T) { virtual.Test(t, testAProgramRefersAndFollows) }
+
+func testAProgramRefersAndFollows(t *testing.T) {
 	diary, ctx := &nodetest.Diary{}, t.Context()
 	c := nodetest.Start(t, func(cfg *node.Config) {
 		cfg.Log = slog.New(slog.NewTextHandler(diary, &slog.HandlerOptions{Level: slog.LevelDebug}))
@@ -172,7 +174,10 @@ func TestAProgramRefersAndFollows(t *testing.T) {
 }
 
 func TestAProgramPassesOnRequestsAndResults(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAProgramPassesOnRequestsAndResults)
+}
+
+func testAProgramPassesOnRequestsAndResults(t *testing.T) {
 	c, ctx := nodetest.Start(t, nil, "SRK"), t.Context()
 	b := c.Of("SRK")
 	p, staff := b.Connect("Loket Contoh", partnerapp.Requests, partnerapp.Results, partnerapp.Referrals), b.As("worker")
@@ -244,8 +249,9 @@ func TestAProgramPassesOnRequestsAndResults(t *testing.T) {
 	c.Check()
 }
 
-func TestTheTokenOfAProgramEnds(t *testing.T) {
-	t.Parallel()
+func TestTheTokenOfAProgramEnds(t *testing.T) { virtual.Test(t, testTheTokenOfAProgramEnds) }
+
+func testTheTokenOfAProgramEnds(t *testing.T) {
 	c, ctx := nodetest.Start(t, nil, "SRK"), t.Context()
 	b := c.Of("SRK")
 	head, first := b.As("head"), b.Connect("Dinsos Contoh", partnerapp.Referrals)
@@ -287,8 +293,11 @@ func TestTheTokenOfAProgramEnds(t *testing.T) {
 }
 
 func TestATokenOfAProgramAfterARestore(t *testing.T) {
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
+	virtual.Test(t, testATokenOfAProgramAfterARestore)
+}
+
+func testATokenOfAProgramAfterARestore(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	b := c.Of("MGL")
 	stays, revoked, overlooked := b.Connect("Satu", partnerapp.Referrals), b.Connect("Dua", partnerapp.Referrals), b.Connect("Tiga", partnerapp.Referrals)
 	b.Must("head", http.MethodPut, "/open-data", map[string]bool{"on": true}, nil)
@@ -330,8 +339,11 @@ func TestATokenOfAProgramAfterARestore(t *testing.T) {
 }
 
 func TestACentralCounterSendsThroughABalai(t *testing.T) {
-	t.Parallel()
-	c, ctx := nodetest.Copy(t, "SRK", "MGL", "GWA"), t.Context()
+	virtual.Test(t, testACentralCounterSendsThroughABalai)
+}
+
+func testACentralCounterSendsThroughABalai(t *testing.T) {
+	c, ctx := nodetest.Start(t, nil, "SRK", "MGL", "GWA"), t.Context()
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	counter, local := srk.Connect("Loket Pusat", partnerapp.Central), srk.Connect("Dinsos Contoh", partnerapp.Referrals)
 	second := srk.Connect("Loket lain", partnerapp.Central)

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // A homeBrowser keeps cookies and, like a real one, sends them to every port of a host.
@@ -20,7 +21,7 @@ type homeBrowser struct {
 
 func newHomeBrowser(t *testing.T) homeBrowser {
 	jar, _ := cookiejar.New(nil)
-	return homeBrowser{t, &http.Client{Jar: jar}}
+	return homeBrowser{t, &http.Client{Transport: virtual.Transport(t), Jar: jar}}
 }
 
 func (b homeBrowser) send(method, address string, form url.Values) (status int, page string) {
@@ -40,8 +41,11 @@ func (b homeBrowser) send(method, address string, form url.Values) (status int, 
 }
 
 func TestNothingOfStaffAnswersAtThePublicPort(t *testing.T) {
-	t.Parallel()
-	srk := nodetest.Shared(t).Of("SRK")
+	virtual.Test(t, testNothingOfStaffAnswersAtThePublicPort)
+}
+
+func testNothingOfStaffAnswersAtThePublicPort(t *testing.T) {
+	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
 	public, head := srk.PublicURL(), newHomeBrowser(t)
 	_, page := head.send("POST", srk.URL()+"/masuk", url.Values{"login": {"head"}, "password": {nodetest.Password}})
 	if !strings.Contains(page, `href="/akun"`) {
@@ -73,7 +77,10 @@ func TestNothingOfStaffAnswersAtThePublicPort(t *testing.T) {
 }
 
 func TestOnlyTheHeadOpensThePublicPort(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testOnlyTheHeadOpensThePublicPort)
+}
+
+func testOnlyTheHeadOpensThePublicPort(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	address := func() string {

@@ -3,19 +3,17 @@ package wholetest_test
 import (
 	"net/http"
 	"testing"
-	"time"
 
-	"serasi/node"
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/nodetest/virtual"
 )
 
 // A machine is put back to a day before its balai had a new key. It notices that the
 // others use a key that it does not have, and makes another.
 func TestPutBackBeforeANewKey(t *testing.T) {
 	t.Parallel()
-	wait.SideBySide(t, []string{"seal", "sign", "tls"}, func(t *testing.T, use string) {
-		c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+	virtual.Each(t, []string{"seal", "sign", "tls"}, func(t *testing.T, use string) {
+		c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 		srk, gwa := c.Of("SRK"), c.Of("GWA")
 		gwa.Stop()
 		before := gwa.Image()
@@ -50,9 +48,10 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 
 // A machine that is cut off is put back to a day before its balai rejoined. When the line
 // returns, the node learns that the others no longer accept it, and says what to do.
-func TestPutBackBeforeItBeganAnew(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestPutBackBeforeItBeganAnew(t *testing.T) { virtual.Test(t, testPutBackBeforeItBeganAnew) }
+
+func testPutBackBeforeItBeganAnew(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, gwa := c.Of("SRK"), c.Of("GWA")
 	gwa.Stop()
 	before := gwa.Image()
@@ -62,17 +61,11 @@ func TestPutBackBeforeItBeganAnew(t *testing.T) {
 	given(c, srk, gwa, srk.Open("Sesudah mulai lagi", nil).ID)
 	gwa.Stop()
 	gwa.PutBack(before)
-	// The leader's entries must be able to arrive before the first round of housekeeping.
-	var usual time.Duration
-	gwa.Adjust(func(cfg *node.Config) {
-		usual, cfg.Tuning.Raft.Housekeeping = cfg.Tuning.Raft.Housekeeping, 3*time.Second
-	})
 	c.Cut("GWA")
 	gwa.Start()
 	c.Heal("GWA")
 	c.WaitFor("it to say that it comes from an earlier day", func() bool { return gwa.Checkup().Has("ledger.replaced") })
 	gwa.Stop()
-	gwa.Adjust(func(cfg *node.Config) { cfg.Tuning.Raft.Housekeeping = usual })
 	gwa.Rejoin()
 	gwa.Start()
 	gwa.WaitLevel()

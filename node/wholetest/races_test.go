@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // atOnce runs both at the same time and returns when both are done.
@@ -32,9 +33,10 @@ func atOnce(first, second func()) {
 
 // The destination accepts while the source withdraws. One of them is first, and
 // both sides say which.
-func TestAcceptAgainstWithdraw(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestAcceptAgainstWithdraw(t *testing.T) { virtual.Test(t, testAcceptAgainstWithdraw) }
+
+func testAcceptAgainstWithdraw(t *testing.T) {
+	c := nodetest.Start(t, nil, "MGL", "GWA")
 	mgl, gwa := c.Of("MGL"), c.Of("GWA")
 	won := map[string]int{}
 	for i := range 8 {
@@ -75,9 +77,10 @@ func TestAcceptAgainstWithdraw(t *testing.T) {
 }
 
 // A case is offered to two balai at once; it goes to one of them.
-func TestTwoOffersOfOneCase(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestTwoOffersOfOneCase(t *testing.T) { virtual.Test(t, testTwoOffersOfOneCase) }
+
+func testTwoOffersOfOneCase(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl := c.Of("MGL")
 	for i := range 4 {
 		opened := mgl.Open(fmt.Sprintf("Klien %d", i+1), nil)
@@ -110,9 +113,10 @@ func TestTwoOffersOfOneCase(t *testing.T) {
 
 // An offer is accepted just as its time runs out. Either that was in time, or the case is back
 // and can be edited; a deadline never accepts an offer.
-func TestAcceptAtTheDeadline(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestAcceptAtTheDeadline(t *testing.T) { virtual.Test(t, testAcceptAtTheDeadline) }
+
+func testAcceptAtTheDeadline(t *testing.T) {
+	c := nodetest.Start(t, nil, "MGL", "GWA")
 	mgl, gwa := c.Of("MGL"), c.Of("GWA")
 	tests := []struct {
 		name   string

@@ -12,15 +12,16 @@ import (
 	"testing"
 
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // The token in the data folder allows questions about the node and the federation, and no
 // other REST call.
-func TestReaderOfTheFolderOnlyAsks(t *testing.T) {
-	t.Parallel()
-	b := nodetest.Shared(t).Of("SRK")
-	reader := &http.Client{Transport: &http.Transport{}}
-	defer reader.CloseIdleConnections()
+func TestReaderOfTheFolderOnlyAsks(t *testing.T) { virtual.Test(t, testReaderOfTheFolderOnlyAsks) }
+
+func testReaderOfTheFolderOnlyAsks(t *testing.T) {
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	reader := virtual.Client(t)
 	token, err := os.ReadFile(filepath.Join(b.Dir, "status.token"))
 	if err != nil {
 		t.Fatal(err)

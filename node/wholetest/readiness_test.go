@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"html"
 	"net/http"
-	"net/http/httptest"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,7 +18,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/nodetest/virtual"
 )
 
 func awaitItem(c *nodetest.Cluster, b *nodetest.Balai, id health.ItemID, state health.ItemState) (item health.ReadinessItem) {
@@ -113,14 +112,15 @@ func checkSameListEverywhere(t *testing.T, c *nodetest.Cluster, b *nodetest.Bala
 
 // MGL stands behind a router. Each step of its IT admin turns an item, and only the last makes everything work.
 func TestABalaiBecomesReadyByEvidence(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testABalaiBecomesReadyByEvidence)
+}
+
+func testABalaiBecomesReadyByEvidence(t *testing.T) {
 	calls := &callLog{}
-	gateway := httptest.NewServer(calls)
-	t.Cleanup(gateway.Close)
+	gateway := virtual.Serve(t, calls)
 	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
-		cfg.Alerts = node.Alerts{Gateway: gateway.URL, SignIn: "https://balai.test"}
-		cfg.Tuning.KeepEvery, cfg.Tuning.AlertEvery = keepTick, 200*time.Millisecond
-		cfg.Tuning.Patience, cfg.Tuning.Silence = time.Second, wait.Stretch(5*time.Second)
+		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) { return 50e9, 100e9, nil }
 		if filepath.Base(cfg.Dir) == "MGL" {
 			cfg.RefuseDials = true
@@ -166,8 +166,11 @@ func TestABalaiBecomesReadyByEvidence(t *testing.T) {
 }
 
 func TestGapsAtTheBackupPeersAreToldAcrossARestart(t *testing.T) {
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
+	virtual.Test(t, testGapsAtTheBackupPeersAreToldAcrossARestart)
+}
+
+func testGapsAtTheBackupPeersAreToldAcrossARestart(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	srk := c.Of("SRK")
 	srk.Must("head", http.MethodPut, "/keepers", health.KeeperChoice{BudgetMB: 1}, nil)
 	srk.Backup()
@@ -187,7 +190,6 @@ func TestGapsAtTheBackupPeersAreToldAcrossARestart(t *testing.T) {
 	before := awaitItem(c, srk, health.ItemBackupPeers, health.ItemTodo)
 
 	srk.Stop()
-	srk.Adjust(nodetest.Keeping(time.Minute)) // a new gap is now told only after a quarter of an hour
 	srk.SetClock(3 * time.Hour)
 	srk.Start()
 	after := awaitItem(c, srk, health.ItemBackupPeers, health.ItemTodo)

@@ -8,12 +8,16 @@ import (
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/upgrade"
 	"serasi/node/upgrade/upgradetest"
 )
 
 func TestEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testEveryBalaiSeesHowFarAReleaseHasCome)
+}
+
+func testEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	made := time.Date(2026, 1, 2, 0, 0, 0, 0, time.UTC)

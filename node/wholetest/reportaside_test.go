@@ -9,12 +9,16 @@ import (
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	monthly "serasi/node/report"
 )
 
 // After a kill and after a restore the node counts anew, so there a kept figure meets a fresh one.
 func TestTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheReportIsTheSameAfterAStopAKillAndARestore)
+}
+
+func testTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	srk.Stop()

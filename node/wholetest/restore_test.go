@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // given hands a case over from one balai to another, without a journey.
@@ -38,9 +39,10 @@ func decline(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) 
 
 // A balai's disk dies. It comes back from an old backup as a new incarnation,
 // and learns from the ledger what became of its cases since.
-func TestRestoredFromAnOldBackup(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestRestoredFromAnOldBackup(t *testing.T) { virtual.Test(t, testRestoredFromAnOldBackup) }
+
+func testRestoredFromAnOldBackup(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	kept, gone, waiting := mgl.Open("Suparmi", nil), mgl.Open("Wagino", nil), mgl.Open("Tukijo", nil)
 	mgl.Note(kept.ID, "progress", "Sebelum cadangan.")
@@ -106,8 +108,11 @@ func TestRestoredFromAnOldBackup(t *testing.T) {
 // What waited in the outbox of a backup, and never reached the ledger, is shown
 // to people. They send it or drop it; a case that left meanwhile is archived.
 func TestRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+	virtual.Test(t, testRestoredWithCommandsNobodyKnowsOf)
+}
+
+func testRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, srk, gwa := c.Of("MGL"), c.Of("SRK"), c.Of("GWA")
 	sent, dropped, gone := mgl.Open("Kirim", nil), mgl.Open("Batal", nil), mgl.Open("Pergi", nil)
 	h := mgl.Offer(gone.ID, "SRK", nil)
@@ -150,9 +155,10 @@ func TestRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
 
 // The raft files are lost and the cases are not. The node says what to do, and
 // comes back under a new raft id with all it had.
-func TestTheRaftFolderIsLost(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestTheRaftFolderIsLost(t *testing.T) { virtual.Test(t, testTheRaftFolderIsLost) }
+
+func testTheRaftFolderIsLost(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	kept := mgl.Open("Sukinem", nil)
 	mgl.Note(kept.ID, "progress", "Tetap ada.")

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/node/waits"
 )
@@ -115,7 +116,10 @@ func (w waysIn) waitsForReview(what string, err error) {
 }
 
 func TestARestoreLetsNobodyBackInUnseen(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testARestoreLetsNobodyBackInUnseen)
+}
+
+func testARestoreLetsNobodyBackInUnseen(t *testing.T) {
 	w, ctx := newWaysIn(t), t.Context()
 	before := time.Now()
 	saved := w.Backup()
@@ -200,8 +204,9 @@ func TestARestoreLetsNobodyBackInUnseen(t *testing.T) {
 }
 
 // A copy holds sessions too, and nobody has printed links for it.
-func TestWhatIsEndedInACopyStaysOut(t *testing.T) {
-	t.Parallel()
+func TestWhatIsEndedInACopyStaysOut(t *testing.T) { virtual.Test(t, testWhatIsEndedInACopyStaysOut) }
+
+func testWhatIsEndedInACopyStaysOut(t *testing.T) {
 	w, ctx, browser := newWaysIn(t), t.Context(), newHomeBrowser(t)
 	signedIn := func(method, path string, form url.Values) bool {
 		_, page := browser.send(method, w.URL()+path, form)

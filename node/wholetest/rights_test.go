@@ -18,6 +18,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // right is one thing somebody may do, at both doors. An empty method or page is
@@ -159,8 +160,9 @@ func isTried(rows []right, act casework.Action, d sweptDoor) bool {
 
 // Each right is asked for by REST, and on a page if one has it. A verb of the command line is a
 // call; TestEveryVerbAsksTheTable looks whether each is refused as the table says.
-func TestEveryDoorOfARightIsTried(t *testing.T) {
-	t.Parallel()
+func TestEveryDoorOfARightIsTried(t *testing.T) { virtual.Test(t, testEveryDoorOfARightIsTried) }
+
+func testEveryDoorOfARightIsTried(t *testing.T) {
 	w := sharedBench(t)
 	rows := slices.Concat(rights, elsewhere, w.listRights())
 	for _, d := range w.doors() {
@@ -250,7 +252,7 @@ func (w *bench) rest(p *person, bearer string, r right) bool {
 	if r.body != "" {
 		media = "application/json"
 	}
-	status, text := w.send(p, http.DefaultClient, bearer, method, "/api/v1"+path, w.fill.Replace(r.body), media)
+	status, text := w.send(p, virtual.Client(w.t), bearer, method, "/api/v1"+path, w.fill.Replace(r.body), media)
 	if status == http.StatusUnauthorized || status == http.StatusUnprocessableEntity && !r.bad || status >= 500 {
 		w.t.Errorf("%s by %s: %d %s", r.rest, p.role, status, text)
 	}
@@ -286,7 +288,7 @@ func (w *bench) enter(login string, role casework.Role, rel access.Relation) *pe
 		}, &out)
 		return out.Token
 	}
-	p := &person{role: role, relation: rel, plain: token(), sure: token("stepup"), browser: &http.Client{Jar: fresh(w.t)}}
+	p := &person{role: role, relation: rel, plain: token(), sure: token("stepup"), browser: &http.Client{Transport: virtual.Transport(w.t), Jar: fresh(w.t)}}
 	form := url.Values{"login": {login}, "password": {nodetest.Password}}
 	if status, text := w.send(p, p.browser, "", http.MethodPost, "/masuk", form.Encode(), "application/x-www-form-urlencoded"); status != http.StatusOK {
 		w.t.Fatalf("%s signs in: %d %.300s", login, status, text)
@@ -297,8 +299,9 @@ func (w *bench) enter(login string, role casework.Role, rel access.Relation) *pe
 // Every role asks for every right of the table, at the REST door without and
 // with step-up, and on the page of somebody who has just signed in. The answers
 // are those of the one table that the use cases are tested with.
-func TestEveryRoleAtEveryDoor(t *testing.T) {
-	t.Parallel()
+func TestEveryRoleAtEveryDoor(t *testing.T) { virtual.Test(t, testEveryRoleAtEveryDoor) }
+
+func testEveryRoleAtEveryDoor(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	opened := b.Open("Paimin Rahasia", nil)
@@ -383,7 +386,7 @@ func (w *bench) addresses() (paths []string) {
 func (w *bench) open(p *person, path string) (status int, text string) {
 	w.t.Helper()
 	if strings.HasPrefix(path, "/api/") {
-		return w.send(p, http.DefaultClient, p.sure, http.MethodGet, path, "", "")
+		return w.send(p, virtual.Client(w.t), p.sure, http.MethodGet, path, "", "")
 	}
 	return w.send(p, p.browser, "", http.MethodGet, path, "", "")
 }
@@ -464,7 +467,7 @@ func (w *bench) byTwoPages(admin, head *person) {
 		w.t.Error("who asked reads the code of who confirmed")
 	}
 	link := part(`/awal#([A-Z2-7-]{19})`, post(admin, at, "beri=1", "memegang sebuah kode"))
-	owner := &person{browser: &http.Client{Jar: fresh(w.t)}}
+	owner := &person{browser: &http.Client{Transport: virtual.Transport(w.t), Jar: fresh(w.t)}}
 	post(owner, "/awal/buka", "link="+link, "Kode dari ")
 	typed := "password=sepeda+biru+di+kebun&again=sepeda+biru+di+kebun&second=" + link
 	if status, text := w.send(owner, owner.browser, "", http.MethodPost, "/awal", typed, "application/x-www-form-urlencoded"); status != http.StatusUnprocessableEntity || !strings.Contains(text, "bukan kode dari orang yang mengonfirmasi") {

@@ -11,11 +11,13 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/nodetest/virtual"
 )
 
 // Each door names rights of the permission table, and no right is without a call.
-func TestEveryCallIsInTheTable(t *testing.T) {
-	t.Parallel()
+func TestEveryCallIsInTheTable(t *testing.T) { virtual.Test(t, testEveryCallIsInTheTable) }
+
+func testEveryCallIsInTheTable(t *testing.T) {
 	acts, asked := meanings(t), map[string]bool{}
 	for _, d := range sharedBench(t).doors() {
 		for _, act := range d.rights {
@@ -127,7 +129,9 @@ A call in several rows needs one of those permissions, depending on the request 
 `
 
 // The guide says what the program does.
-func TestGuideOfRights(t *testing.T) {
+func TestGuideOfRights(t *testing.T) { virtual.Test(t, testGuideOfRights) }
+
+func testGuideOfRights(t *testing.T) {
 	acts, calls := meanings(t), sharedBench(t).callRights()
 	roles := access.Roles
 	var b strings.Builder

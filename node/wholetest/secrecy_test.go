@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // canaries are one person's values for each field that could leak. No two share a word, so
@@ -53,8 +54,9 @@ func openedWithCanaries(b *nodetest.Balai) casework.Case {
 
 // A person's file goes from Surakarta to Magelang, and Gowa takes no part. No plain text of it
 // is on any of the three disks, in a log, in the metrics, or in a backup.
-func TestNothingLeaks(t *testing.T) {
-	t.Parallel()
+func TestNothingLeaks(t *testing.T) { virtual.Test(t, testNothingLeaks) }
+
+func testNothingLeaks(t *testing.T) {
 	diary := &nodetest.Diary{}
 	c := nodetest.Start(t, func(cfg *node.Config) {
 		cfg.Log = slog.New(slog.NewTextHandler(diary, &slog.HandlerOptions{Level: slog.LevelDebug}))
@@ -198,8 +200,11 @@ func let(b *nodetest.Balai, group casework.Secrecy) {
 // An offer of a secret case is for those with the grant: its letter, its lists, its
 // answer. The head, who gives grants, is told that there is one.
 func TestASecretOfferIsForThoseWithTheGrant(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+	virtual.Test(t, testASecretOfferIsForThoseWithTheGrant)
+}
+
+func testASecretOfferIsForThoseWithTheGrant(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	let(srk, casework.SecretHIV)
 	told := srk.Open("Sri Rahayu", map[string]any{"ppks": []string{"16"}}) // which makes it secret
@@ -243,8 +248,11 @@ func TestASecretOfferIsForThoseWithTheGrant(t *testing.T) {
 // Somebody with HIV comes to the counter at night, and nobody there has a grant. Whoever
 // is on duty sees that a person waits, and takes the case; the counter reads who was told.
 func TestASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
-	t.Parallel()
-	srk := nodetest.Shared(t).Of("SRK")
+	virtual.Test(t, testASecretEmergencyWaitsForNobodysGrant)
+}
+
+func testASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
+	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
 	duty := fmt.Sprintf("jaga-%d", time.Now().UnixNano())
 	jaga := srk.Hire(duty, casework.Worker, "read", "write")
 	srk.Must("supervisor", http.MethodPut, "/duty", access.Duty{Users: []casework.UserID{jaga}}, nil)

@@ -7,11 +7,13 @@ import (
 
 	"serasi/node"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // Every account reads the status. A count that rose with a secret case would tell when such a person came.
-func TestNobodyCountsTheSecretCases(t *testing.T) {
-	t.Parallel()
+func TestNobodyCountsTheSecretCases(t *testing.T) { virtual.Test(t, testNobodyCountsTheSecretCases) }
+
+func testNobodyCountsTheSecretCases(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	counts := func(open int, inMetrics string) {

@@ -7,19 +7,23 @@ import (
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/replication"
 )
 
 // onlySRKIsReachable also turns backup peers on.
 func onlySRKIsReachable(cfg *node.Config) {
-	nodetest.Keeping(keepTick)(cfg)
+	nodetest.WithBackupPeers(cfg)
 	behindRouters("MGL", "GWA")(cfg)
 	cfg.Settings = map[string]string{"mail-from": "serasi@balai.test"}
 }
 
 // All three vote. The two survivors are a majority, but reach each other only through the new machine.
 func TestTheOnlyReachableBalaiComesBack(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheOnlyReachableBalaiComesBack)
+}
+
+func testTheOnlyReachableBalaiComesBack(t *testing.T) {
 	c := nodetest.Start(t, onlySRKIsReachable, "SRK", "MGL", "GWA")
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
 	waitCarriedBy(c, mgl, "MGL", "SRK")
@@ -45,7 +49,10 @@ func TestTheOnlyReachableBalaiComesBack(t *testing.T) {
 
 // Of two balai only the first votes, so the survivor has to recover the federation before it invites.
 func TestTheOnlyReachableBalaiOfTwoComesBack(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheOnlyReachableBalaiOfTwoComesBack)
+}
+
+func testTheOnlyReachableBalaiOfTwoComesBack(t *testing.T) {
 	c := nodetest.Start(t, onlySRKIsReachable, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	waitCarriedBy(c, mgl, "MGL", "SRK")
@@ -67,7 +74,10 @@ func TestTheOnlyReachableBalaiOfTwoComesBack(t *testing.T) {
 
 // GWA hears of the recovery at MGL only through the new machine, and rejoins while that waits for the officers.
 func TestTheOnlyReachableBalaiWasTheOnlyVoter(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheOnlyReachableBalaiWasTheOnlyVoter)
+}
+
+func testTheOnlyReachableBalaiWasTheOnlyVoter(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, onlySRKIsReachable, "SRK", "MGL", "GWA")
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
 	waitCarriedBy(c, mgl, "MGL", "SRK")

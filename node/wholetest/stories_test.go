@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // moved checks a case after a transfer: it is open at the destination in a later epoch, and
@@ -62,8 +63,11 @@ func here(c *nodetest.Cluster, to *nodetest.Balai, h casework.HandoffID) casewor
 // A child with a disability goes from Magelang to Surakarta. The acceptance has
 // conditions, the X-ray follows the file, the population number is told later.
 func TestAChildGoesFromMagelangToSurakarta(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+	virtual.Test(t, testAChildGoesFromMagelangToSurakarta)
+}
+
+func testAChildGoesFromMagelangToSurakarta(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl, srk := c.Of("MGL"), c.Of("SRK")
 	child := mgl.Open("Rahmat", client.IntakeInput{
 		Urgency: "24h",
@@ -143,7 +147,10 @@ func TestAChildGoesFromMagelangToSurakarta(t *testing.T) {
 // An older woman with dementia goes from Bekasi to Gowa. She is handed over on
 // paper while the link is down, and both sides write on meanwhile.
 func TestAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAnOlderWomanGoesFromBekasiToGowa)
+}
+
+func testAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "BKS", "GWA")
 	bks, gwa := c.Of("BKS"), c.Of("GWA")
 	woman := bks.Open("Tidak dikenal", client.IntakeInput{
@@ -214,9 +221,10 @@ func TestAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 
 // Ten unknown men go from a full shelter to Baturraden under one letter. Each is
 // answered for himself, and one who was taken in is sent back.
-func TestTenMenGoUnderOneLetter(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestTenMenGoUnderOneLetter(t *testing.T) { virtual.Test(t, testTenMenGoUnderOneLetter) }
+
+func testTenMenGoUnderOneLetter(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "BTR", "BKS")
 	bks, btr := c.Of("BKS"), c.Of("BTR")
 	var men []casework.CaseID
 	for i := range 10 {

@@ -24,8 +24,10 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/folder"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
+// On the wall clock: it needs real IPv6.
 func TestBalaiMeetOverIPv6(t *testing.T) {
 	t.Parallel()
 	probe, err := net.Listen("tcp", "[::1]:0")
@@ -49,8 +51,11 @@ func TestBalaiMeetOverIPv6(t *testing.T) {
 
 // Browsers do not keep cookies apart by port.
 func TestOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
-	t.Parallel()
-	c, browser := nodetest.Shared(t), &http.Client{Jar: fresh(t)}
+	virtual.Test(t, testOneBrowserIsSignedInAtTwoBalaiOfOneHost)
+}
+
+func testOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
+	c, browser := nodetest.Start(t, nil, "SRK", "MGL"), &http.Client{Transport: virtual.Transport(t), Jar: fresh(t)}
 	endsAt := func(resp *http.Response, err error) string {
 		t.Helper()
 		if err != nil {
@@ -70,6 +75,7 @@ func TestOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
 	}
 }
 
+// On the wall clock: the proxy is a real TLS server.
 func TestAProxyInFront(t *testing.T) {
 	t.Parallel()
 	c := nodetest.Start(t, func(c *node.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }, "SRK")
@@ -113,9 +119,10 @@ func TestAProxyInFront(t *testing.T) {
 
 // TestMain watches the temporary folder during all tests. These are the requests that libraries
 // like to spool: larger than any document, and from somebody who is not signed in.
+// On the wall clock: the network in memory would buffer the uploads whole.
 func TestLargeUploadsOfStrangersLeaveNothing(t *testing.T) {
 	t.Parallel()
-	srk := nodetest.Shared(t).Of("SRK")
+	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
 	content := bytes.Repeat([]byte("a"), casework.MaxDocument+10<<10)
 	for _, address := range []string{srk.URL() + "/impor", srk.URL() + "/masuk", srk.URL() + "/api/v1/imports", srk.PublicURL() + "/balas"} {
 		body := io.MultiReader(
@@ -124,7 +131,7 @@ func TestLargeUploadsOfStrangersLeaveNothing(t *testing.T) {
 		req, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, address, body)
 		req.Header.Set("Content-Type", "multipart/form-data; boundary=b")
 		req.Close = true
-		if resp, err := http.DefaultClient.Do(req); err == nil { // the node may hang up while this still sends
+		if resp, err := virtual.Client(t).Do(req); err == nil { // the node may hang up while this still sends
 			if _ = resp.Body.Close(); resp.StatusCode/100 != 4 {
 				t.Errorf("%s: %d", address, resp.StatusCode)
 			}
@@ -133,7 +140,10 @@ func TestLargeUploadsOfStrangersLeaveNothing(t *testing.T) {
 }
 
 func TestABackupTellsOfADamagedDocument(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testABackupTellsOfADamagedDocument)
+}
+
+func testABackupTellsOfADamagedDocument(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	srk.Document(srk.Open("Paimin", nil).ID, "letter", "Surat", "Yth. Kepala Balai")

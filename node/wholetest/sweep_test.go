@@ -18,6 +18,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/web"
 )
 
@@ -135,7 +136,10 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 // Somebody without an account, a partner and each profession try every page and call, on a case that they
 // help with and on another. Without PROOF=1 they take the doors by turns.
 func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testNobodyGetsMoreThanTheTableSays)
+}
+
+func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	w := &bench{t: t, b: b, truth: truthOf(t)}
@@ -147,7 +151,7 @@ func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 		b.Claim(id, casework.ClaimMother, unseenWord, casework.Stated, "")
 		cases[relation] = id
 	}
-	people := []*person{{role: "stranger", browser: &http.Client{}}, w.enterAsPartner()}
+	people := []*person{{role: "stranger", browser: virtual.Client(t)}, w.enterAsPartner()}
 	for _, role := range access.Roles[slices.Index(access.Roles, access.Psychologist):] {
 		member := access.NewTeamMember{User: b.Hire(string(role), role), As: string(role)}
 		if role == access.Secretariat || role == access.Watcher || role == access.Ministry {
@@ -200,7 +204,7 @@ func (w *bench) knock(p *person, d sweptDoor, caseID string) (status int, text s
 	w.t.Helper()
 	sender, media := p.browser, "application/x-www-form-urlencoded"
 	if d.name != "" {
-		sender, media = http.DefaultClient, "application/json" // REST refuses cookies
+		sender, media = virtual.Client(w.t), "application/json" // REST refuses cookies
 	}
 	return w.send(p, sender, cmp.Or(p.sure, p.plain), d.method, d.address(caseID), d.body, media)
 }
@@ -252,7 +256,7 @@ func (w *bench) enterAsPartner() *person {
 	w.b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Puskesos Contoh", "kind": "puskesos"}, nil)
 	owner := client.NewPartnerAccount{Login: "endah", Name: "Endah", Role: "manajer"}
 	w.b.Must("head", http.MethodPost, "/partners/M00001/accounts", owner, &account)
-	p := &person{role: "partner", browser: &http.Client{Jar: fresh(w.t)}}
+	p := &person{role: "partner", browser: &http.Client{Transport: virtual.Transport(w.t), Jar: fresh(w.t)}}
 	form := url.Values{"link": {account.Link.Code}, "password": {nodetest.Password}, "again": {nodetest.Password}}
 	answer, err := p.browser.PostForm(public+"/meja/awal", form)
 	if err != nil || answer.Body.Close() != nil || answer.Request.URL.Path != "/meja" {

@@ -8,11 +8,13 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
-func TestListPagesCanBeTakenAway(t *testing.T) {
-	t.Parallel()
-	b := nodetest.Copy(t, "SRK").Of("SRK")
+func TestListPagesCanBeTakenAway(t *testing.T) { virtual.Test(t, testListPagesCanBeTakenAway) }
+
+func testListPagesCanBeTakenAway(t *testing.T) {
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
 	var course struct{ ID string }
 	b.Must("head", http.MethodPost, "/courses",
 		map[string]any{"name": "Pijat", "trade": "pijat", "from": "2020-01-01", "until": "2099-01-01", "places": 3}, &course)

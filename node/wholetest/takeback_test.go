@@ -11,10 +11,14 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func TestASecretCaseIsTakenBackDuringTheReview(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testASecretCaseIsTakenBackDuringTheReview)
+}
+
+func testASecretCaseIsTakenBackDuringTheReview(t *testing.T) {
 	c, ctx := nodetest.Start(t, nil, "MGL", "SRK"), t.Context()
 	w := waysIn{Balai: c.Of("SRK"), t: t}
 	me, err := w.As("head").Me(ctx)
@@ -65,8 +69,11 @@ func TestASecretCaseIsTakenBackDuringTheReview(t *testing.T) {
 
 // The head ticks a consent on a page that names one balai, while the worker has chosen another.
 func TestAStalePreparationRecordsNoConsent(t *testing.T) {
-	t.Parallel()
-	c, ctx := nodetest.Shared(t), t.Context()
+	virtual.Test(t, testAStalePreparationRecordsNoConsent)
+}
+
+func testAStalePreparationRecordsNoConsent(t *testing.T) {
+	c, ctx := nodetest.Start(t, nil, "SRK", "MGL", "GWA"), t.Context()
 	w := waysIn{Balai: c.Of("SRK"), t: t}
 	id := string(w.Open("Wagiyem", nil).ID)
 	offer := func(to string) client.PreparedBody {

@@ -11,6 +11,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 const farAhead = 400 * 24 * time.Hour
@@ -28,8 +29,9 @@ func tryInvite(b *nodetest.Balai, code string) error {
 
 // Two of three voters start, and the clock of the one that leads runs away. The other takes
 // over, and work goes on at the right time.
-func TestOneClockOfTwoMovesNothing(t *testing.T) {
-	t.Parallel()
+func TestOneClockOfTwoMovesNothing(t *testing.T) { virtual.Test(t, testOneClockOfTwoMovesNothing) }
+
+func testOneClockOfTwoMovesNothing(t *testing.T) {
 	c := nodetest.Start(t, tellsAtOnce, "SRK", "MGL", "GWA")
 	c.Kill("SRK", "MGL", "GWA")
 	wrong, right := c.Of("SRK"), c.Of("MGL")
@@ -51,7 +53,10 @@ func TestOneClockOfTwoMovesNothing(t *testing.T) {
 }
 
 func TestTheOnlyVoterAfterALongWeekend(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTheOnlyVoterAfterALongWeekend)
+}
+
+func testTheOnlyVoterAfterALongWeekend(t *testing.T) {
 	const weekend = 64 * time.Hour
 	c := nodetest.Start(t, tellsAtOnce, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
@@ -79,8 +84,9 @@ func TestTheOnlyVoterAfterALongWeekend(t *testing.T) {
 	c.Check()
 }
 
-func TestOfficersSetTheTimeBack(t *testing.T) {
-	t.Parallel()
+func TestOfficersSetTheTimeBack(t *testing.T) { virtual.Test(t, testOfficersSetTheTimeBack) }
+
+func testOfficersSetTheTimeBack(t *testing.T) {
 	c := nodetest.Start(t, tellsAtOnce, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	setBack := membership.Matter{Act: membership.SetBack}
@@ -122,8 +128,9 @@ func TestOfficersSetTheTimeBack(t *testing.T) {
 }
 
 // A key is replaced for its age when the ledger agrees that it is old, and not on the word of one clock.
-func TestAKeyIsReplacedAfterAYear(t *testing.T) {
-	t.Parallel()
+func TestAKeyIsReplacedAfterAYear(t *testing.T) { virtual.Test(t, testAKeyIsReplacedAfterAYear) }
+
+func testAKeyIsReplacedAfterAYear(t *testing.T) {
 	c := nodetest.Start(t, tellsAtOnce, "SRK")
 	srk := c.Of("SRK")
 	srk.Stop()

@@ -6,17 +6,21 @@ import (
 	"time"
 
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // All balai see the handle of a case, so it must not tell when the person came.
 func TestIDsOfHandoffsBeginWithTheTimeAndThoseOfCasesDoNot(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testIDsOfHandoffsBeginWithTheTimeAndThoseOfCasesDoNot)
+}
+
+func testIDsOfHandoffsBeginWithTheTimeAndThoseOfCasesDoNot(t *testing.T) {
 	isTimed := func(id string) bool {
 		millis, err := strconv.ParseUint(id[:8], 16, 32)
 		age := time.Duration(int32(uint32(time.Now().UnixMilli())-uint32(millis))) * time.Millisecond
 		return err == nil && age.Abs() < 10*time.Minute
 	}
-	c := nodetest.Shared(t)
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	// One random id in 3,600 looks timed, so it takes two to fail.
 	a, b := mgl.Open("Tukiran", nil), mgl.Open("Sarmini", nil)

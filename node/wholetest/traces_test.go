@@ -17,6 +17,8 @@ import (
 	"serasi/node/nodetest"
 )
 
+// These tests run on the wall clock: the exporter of traces opens its own sockets.
+
 // A listening post is a trace collector that keeps all spans.
 type listeningPost struct {
 	collector.UnimplementedTraceServiceServer

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func openTraceable(b *nodetest.Balai, name string) casework.Case {
@@ -36,8 +37,10 @@ func hasErrand(b *nodetest.Balai, kind string) bool {
 
 // MGL is behind a router, and is restored from before the question.
 func TestAFamilyIsFoundThroughACarriedBalai(t *testing.T) {
-	t.Parallel()
-	nodetest.AvoidMidnight(2 * time.Minute)
+	virtual.Test(t, testAFamilyIsFoundThroughACarriedBalai)
+}
+
+func testAFamilyIsFoundThroughACarriedBalai(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("MGL"), "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	waitCarriedBy(c, srk, "MGL", "SRK")
@@ -84,9 +87,10 @@ func TestAFamilyIsFoundThroughACarriedBalai(t *testing.T) {
 	c.Check()
 }
 
-func TestTheWishNotToBeFoundTravels(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestTheWishNotToBeFoundTravels(t *testing.T) { virtual.Test(t, testTheWishNotToBeFoundTravels) }
+
+func testTheWishNotToBeFoundTravels(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	here := openTraceable(srk, "Wagirah")
 	srk.Must("worker", "POST", "/cases/"+string(here.ID)+"/tracing/wish", client.TracingWish{Unwilling: true}, nil)

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // trainee is a browser that sends forms with the number of the page that it saw last.
@@ -43,7 +44,10 @@ func (x *trainee) browse(path string, status int, words string, fields ...string
 }
 
 func TestTrainingStaysApartFromTheRealBalai(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testTrainingStaysApartFromTheRealBalai)
+}
+
+func testTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	actual := "/kasus/" + string(b.Open("Paimin Nyata", nil).ID)

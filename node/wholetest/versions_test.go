@@ -10,6 +10,7 @@ import (
 
 	"serasi/node"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/store"
 	"serasi/replication/ledger"
 )
@@ -17,7 +18,10 @@ import (
 // Whoever upgrades a federation reads on one page which program each balai runs, and the
 // versions of the ledger and of the store.
 func TestThePageOfTheNodeShowsAllVersions(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testThePageOfTheNodeShowsAllVersions)
+}
+
+func testThePageOfTheNodeShowsAllVersions(t *testing.T) {
 	versions := map[string]string{"SRK": "v0.7.1", "MGL": "v0.7.2", "GWA": "v0.7.3"}
 	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Version = versions[filepath.Base(cfg.Dir)] }, "SRK", "MGL", "GWA")
 	page := ""

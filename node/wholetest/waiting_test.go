@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
 )
 
@@ -33,9 +34,10 @@ func waiting(b *nodetest.Balai, role string, ids ...string) (kinds []string) {
 }
 
 // However a handoff ends, the right people at both balai get a notice.
-func TestBothEndsAreTold(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Shared(t)
+func TestBothEndsAreTold(t *testing.T) { virtual.Test(t, testBothEndsAreTold) }
+
+func testBothEndsAreTold(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	from, to := c.Of("SRK"), c.Of("MGL")
 	told := func(when string, b *nodetest.Balai, role, want string, ids ...string) {
 		t.Helper()
@@ -112,8 +114,11 @@ func TestBothEndsAreTold(t *testing.T) {
 
 // A social worker prepares a letter to a hospital, and the head signs it as any referral.
 func TestALetterToAPartnerWaitsForTheHead(t *testing.T) {
-	t.Parallel()
-	b := nodetest.Shared(t).Of("SRK")
+	virtual.Test(t, testALetterToAPartnerWaitsForTheHead)
+}
+
+func testALetterToAPartnerWaitsForTheHead(t *testing.T) {
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
 	id := b.Open("Wagiyem", nil).ID
 	var p struct{ Code casework.BalaiCode }
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, &p)

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,8 +19,7 @@ import (
 	"serasi/node/health"
 	"serasi/node/monitor"
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
-	"serasi/replication"
+	"serasi/node/nodetest/virtual"
 )
 
 func watchAt(b *nodetest.Balai) (w health.Watch) {
@@ -43,28 +41,14 @@ func disksThatFill(code string, free *atomic.Uint64) func(*node.Config) {
 	}
 }
 
-// With PROOF=1 nothing is tuned, and the log says how long the country would take.
+// Nothing is tuned, and the log says how long the country would take.
 func TestDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testDiskBackupAndClockAreKnownAtEveryOtherNode)
+}
+
+func testDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 	var free atomic.Uint64
-	disks := disksThatFill("BKS", &free)
-	c := nodetest.Start(t, func(cfg *node.Config) {
-		if disks(cfg); !wait.Proof() {
-			impatient(cfg)
-		}
-	}, "SRK", "MGL", "GWA", "BKS")
-	if wait.Proof() {
-		for _, b := range c.Balai {
-			b.Stop()
-			b.Adjust(func(cfg *node.Config) {
-				cfg.Profile, cfg.Tuning.Raft, cfg.Tuning.GossipInterval, cfg.Tuning.RetryAtMost = replication.WAN, replication.Timing{}, 0, 0
-			})
-		}
-		for _, b := range c.Balai {
-			b.Start()
-		}
-		c.Leader()
-	}
+	c := nodetest.Start(t, disksThatFill("BKS", &free), "SRK", "MGL", "GWA", "BKS")
 	bks, others, began := c.Of("BKS"), c.Balai[:3], time.Now()
 	allKnow := func(what string, is func(health.Watched) bool) {
 		t.Helper()
@@ -106,21 +90,22 @@ func TestDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 }
 
 func TestAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAWatcherIsToldOnceAndReadsNothingElse)
+}
+
+func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	calls := make(chan string, 100)
-	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+	gateway := virtual.Serve(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var call map[string]string
 		if json.NewDecoder(r.Body).Decode(&call) == nil {
 			calls <- call["text"]
 		}
 	}))
-	t.Cleanup(gateway.Close)
 	var free atomic.Uint64
 	disks := disksThatFill("MGL", &free)
 	c := nodetest.Start(t, func(cfg *node.Config) {
 		disks(cfg)
-		cfg.Alerts = node.Alerts{Gateway: gateway.URL, SignIn: "https://balai.test"}
-		cfg.Tuning.AlertEvery, cfg.Tuning.Patience, cfg.Tuning.Silence = 100*time.Millisecond, 3*time.Second, wait.Stretch(3*time.Second)
+		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
 	}, "SRK", "MGL", "GWA")
 	gwa := c.Of("GWA")
 	gwa.Hire("pantau", access.Watcher, "read", "stepup")
@@ -171,9 +156,10 @@ func TestAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 }
 
 // A third balai sees that an offer has not arrived, and nothing else of it.
-func TestLateHandoffsAreSeenByAll(t *testing.T) {
-	t.Parallel()
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+func TestLateHandoffsAreSeenByAll(t *testing.T) { virtual.Test(t, testLateHandoffsAreSeenByAll) }
+
+func testLateHandoffsAreSeenByAll(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, gwa := c.Of("SRK"), c.Of("GWA")
 	c.Kill("MGL")
 	offer := srk.Offer(srk.Open("Paimin", nil).ID, "MGL", nil)

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -24,6 +23,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/npm"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
 	"serasi/node/webhook"
@@ -31,7 +31,7 @@ import (
 
 // A hookReceiver checks signatures by the text of Standard Webhooks, and not by the library that made them.
 type hookReceiver struct {
-	*httptest.Server
+	URL    string
 	mu     sync.Mutex
 	secret string
 	events []webhook.Event
@@ -39,7 +39,7 @@ type hookReceiver struct {
 
 func newHookReceiver(t *testing.T) *hookReceiver {
 	r := &hookReceiver{}
-	r.Server = httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, req *http.Request) {
+	r.URL = virtual.Serve(t, http.HandlerFunc(func(_ http.ResponseWriter, req *http.Request) {
 		body, err := io.ReadAll(req.Body)
 		if err != nil { // the node was killed
 			return
@@ -56,7 +56,6 @@ func newHookReceiver(t *testing.T) *hookReceiver {
 		}
 		r.events = append(r.events, e)
 	}))
-	t.Cleanup(r.Close)
 	return r
 }
 
@@ -70,10 +69,11 @@ func referAs(t *testing.T, p nodetest.Program, number string) string {
 	return asProgram[partnerapi.Referral](t, p, 201, "POST", "/referrals", `{"number":"`+number+`","name":"Zqwagiman`+number+`","need":"Zqperlu"}`).ID
 }
 
-func TestAWebhookOutlivesAPowerCut(t *testing.T) {
-	t.Parallel()
+func TestAWebhookOutlivesAPowerCut(t *testing.T) { virtual.Test(t, testAWebhookOutlivesAPowerCut) }
+
+func testAWebhookOutlivesAPowerCut(t *testing.T) {
 	r, beside, ctx := newHookReceiver(t), newHookReceiver(t), t.Context()
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.WebhookAllow = r.Listener.Addr().String() }, "SRK")
+	c := nodetest.Start(t, func(cfg *node.Config) { cfg.WebhookAllow = strings.TrimPrefix(r.URL, "http://") }, "SRK")
 	b := c.Of("SRK")
 	p := b.Connect("RSUD Contoh", partnerapp.Referrals, partnerapp.Changes)
 	refused(t, errOf(b.As("head").SetWebhook(ctx, p.Partner, client.WebhookAddress{Url: beside.URL})), http.StatusUnprocessableEntity, "")
@@ -115,7 +115,10 @@ func TestAWebhookOutlivesAPowerCut(t *testing.T) {
 
 // The receiver is the one of the guide.
 func TestOthersLibrariesReceiveAWebhook(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testOthersLibrariesReceiveAWebhook)
+}
+
+func testOthersLibrariesReceiveAWebhook(t *testing.T) {
 	folder, ctx := npm.Install(t, "standardwebhooks@1.4.2", "cloudevents@10.0.0"), t.Context()
 	write := func(name string, content []byte) {
 		if err := os.WriteFile(filepath.Join(folder.Dir, name), content, 0o600); err != nil {

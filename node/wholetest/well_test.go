@@ -12,13 +12,15 @@ import (
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
-	"serasi/replication"
+	"serasi/node/nodetest/virtual"
 )
+
+// shortSilence stands for the 11 minutes after which a member without a vote is reported as silent.
+const shortSilence = 35 * time.Second
 
 // impatient makes a node report faults at once.
 func impatient(cfg *node.Config) {
-	cfg.Tuning.Patience, cfg.Tuning.Silence, cfg.Tuning.GossipInterval = time.Millisecond, 3*time.Second, 200*time.Millisecond
+	cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, shortSilence
 }
 
 // ailmentOf returns what a node finds under a code about a balai, or about itself.
@@ -52,7 +54,10 @@ func waitShown(t *testing.T, c *nodetest.Cluster, b *nodetest.Balai, path string
 }
 
 func TestAGraveFindingIsKnownToTheOthers(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAGraveFindingIsKnownToTheOthers)
+}
+
+func testAGraveFindingIsKnownToTheOthers(t *testing.T) {
 	var full atomic.Bool
 	c := nodetest.Start(t, func(cfg *node.Config) {
 		impatient(cfg)
@@ -87,7 +92,10 @@ func TestAGraveFindingIsKnownToTheOthers(t *testing.T) {
 // A node that nobody can dial is ill at all others while nobody carries for it, and well,
 // and said to be carried, as soon as somebody does.
 func TestWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testWhoCannotBeReachedIsIllUntilItIsCarried)
+}
+
+func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
 	srk, bks := c.Of("SRK"), c.Of("BKS")
 	bks.Stop()
@@ -141,7 +149,10 @@ func TestWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 }
 
 func TestALeaderThatTakesNothingIsGrave(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testALeaderThatTakesNothingIsGrave)
+}
+
+func testALeaderThatTakesNothingIsGrave(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	file := mgl.Open("Tidak Dijawab", nil)
@@ -158,20 +169,11 @@ func TestALeaderThatTakesNothingIsGrave(t *testing.T) {
 
 // Nothing is tuned here, so the log has the figure of deploy/guide/figures.md.
 func TestIllnessSpreadsAtTheCountrysPace(t *testing.T) {
-	t.Parallel()
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	virtual.Test(t, testIllnessSpreadsAtTheCountrysPace)
+}
+
+func testIllnessSpreadsAtTheCountrysPace(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) { cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
-	for _, b := range c.Balai {
-		b.Stop()
-		b.Adjust(func(cfg *node.Config) {
-			cfg.Profile, cfg.Tuning.Raft, cfg.Tuning.GossipInterval, cfg.Tuning.RetryAtMost = replication.WAN, replication.Timing{}, 0, 0
-		})
-	}
-	for _, b := range c.Balai {
-		b.Start()
-	}
 	others := c.Balai[:3]
 	allSee := func(well bool) func() bool {
 		return func() bool {

@@ -12,6 +12,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // A wishRound is balai between which a person's wishes travel.
@@ -90,7 +91,10 @@ func (r wishRound) nowhere(word string) {
 // A case went through three balai and a hospital, and a fourth balai declined it. The person withdraws, and
 // asks for erasure while the balai in between is off and the first is restored from an old backup.
 func TestAnErasureReachesEverybodyWhoHadTheCase(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAnErasureReachesEverybodyWhoHadTheCase)
+}
+
+func testAnErasureReachesEverybodyWhoHadTheCase(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("BTR"), "SRK", "MGL", "GWA", "BTR", "BKS")
 	r, ctx := wishRound{c, t}, t.Context()
 	mgl, btr, srk, gwa := c.Of("MGL"), c.Of("BTR"), c.Of("SRK"), c.Of("GWA")
@@ -151,7 +155,10 @@ func TestAnErasureReachesEverybodyWhoHadTheCase(t *testing.T) {
 
 // What a balai was given without the file goes too: a service referral, an order, and a request that it passed on.
 func TestAnErasureReachesWhoeverGotAPart(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAnErasureReachesWhoeverGotAPart)
+}
+
+func testAnErasureReachesWhoeverGotAPart(t *testing.T) {
 	p := newPostRound(t)
 	r, ctx, srk, mgl, gwa := wishRound{p.Cluster, t}, t.Context(), p.srk, p.mgl, p.Of("GWA")
 	asked, err := gwa.As("head").TakeDownPublicRequest(ctx, client.Submission{Need: "kruk untuk " + rare, Name: rare})
@@ -205,8 +212,11 @@ func TestAnErasureReachesWhoeverGotAPart(t *testing.T) {
 
 // Both ends come back from a file that is older than the wishes. Their keepers have the noes, and among them whom to tell.
 func TestAWishOutlivesARestoreOfBothEnds(t *testing.T) {
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
+	virtual.Test(t, testAWishOutlivesARestoreOfBothEnds)
+}
+
+func testAWishOutlivesARestoreOfBothEnds(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	r, ctx, mgl, gwa := wishRound{c, t}, t.Context(), c.Of("MGL"), c.Of("GWA")
 	first := mgl.Open(rare, nil)
 	mgl.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)

@@ -43,6 +43,13 @@ func Run(t *testing.T, name string, test func(*testing.T)) {
 	t.Run(name, func(t *testing.T) { run(t, test) })
 }
 
+// Each runs one subtest for each name, in parallel.
+func Each(t *testing.T, names []string, test func(t *testing.T, name string)) {
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) { Test(t, func(t *testing.T) { test(t, name) }) })
+	}
+}
+
 // Step stands in for t.Run inside a test in virtual time, where Go allows no subtests.
 func Step(t *testing.T, name string, step func(*testing.T)) {
 	t.Helper()
