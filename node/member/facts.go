@@ -98,11 +98,21 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 // hasStaleKey reports whether the ledger lists another signing key than the node has.
 // That happens when somebody sets the disk back to a day before a rotation.
 func (c *Connection) hasStaleKey() (stale bool) {
+	var self ledger.Member
 	c.ledger.Present(func(v ledger.View) {
-		m, _ := v.Member(c.id.Code)
-		stale = m.SignKey() != nil && !bytes.Equal(m.SignKey(), c.public)
+		self, _ = v.Member(c.id.Code)
+		stale = self.SignKey() != nil && !bytes.Equal(self.SignKey(), c.public)
 	})
-	return stale
+	if !stale {
+		return false
+	}
+	// During a rotation the node has the listed key, and has yet to open again with it.
+	id, err := c.folder.Identity()
+	if err != nil {
+		return true
+	}
+	promoteKeys(&id, self, c.clock())
+	return !bytes.Equal(self.SignKey(), id.PublicKey())
 }
 
 // countVoters counts the voters and the reachable ones by the rule of the health

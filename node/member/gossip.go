@@ -189,20 +189,25 @@ func (m *Member) ClockIsOff() bool {
 
 // askVersionsDaily asks the others which program they run. Each question opens a connection, so once a day must do,
 // and after a start, when all may be dialling all, it goes by what they state of their health.
+// A member that states another version than it last answered is asked at once.
 func (c *Connection) askVersionsDaily() {
-	for wait, first := 10*c.retryInterval(), true; loop.Pause(c.done, wait, nil); first = false {
+	var askedAll time.Time
+	for loop.Pause(c.done, 10*c.retryInterval(), nil) {
+		first, due := askedAll.IsZero(), time.Since(askedAll) >= 24*time.Hour || c.cfg.Tuning.GossipInterval != 0
+		if due {
+			askedAll = time.Now()
+		}
 		said := c.healthOfOthers()
 		for _, p := range c.peers() {
-			switch h := said[p.ID]; {
+			h := said[p.ID]
+			stated := !p.Older && h.holds(p.Signed) && h.Vitals != nil && h.Vitals.Version != ""
+			switch {
 			case p.State == federation.Away:
-			case first && !p.Older && h.holds(p.Signed) && h.Vitals != nil && h.Vitals.Version != "":
+			case first && stated:
 				c.versions.LoadOrStore(p.ID, h.Vitals.Version)
-			default:
+			case due || stated && h.Vitals.Version != c.versionOf(ledger.NodeID(p.ID)):
 				c.askVersion(c.done, p.ID, 5*time.Second)
 			}
-		}
-		if c.cfg.Tuning.GossipInterval == 0 {
-			wait = 24 * time.Hour
 		}
 	}
 }
