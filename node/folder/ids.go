@@ -32,7 +32,11 @@ func NewTimedID() (id ledger.ID) {
 	_, _ = rand.Read(id[4:])
 	lastTimed.Lock()
 	defer lastTimed.Unlock()
-	lastTimed.millis = max(lastTimed.millis+1, time.Now().UnixMilli())
+	now := time.Now().UnixMilli()
+	if lastTimed.millis > now+(5*time.Minute).Milliseconds() { // the clock was set back
+		lastTimed.millis = 0
+	}
+	lastTimed.millis = max(lastTimed.millis+1, now)
 	binary.BigEndian.PutUint32(id[:], uint32(lastTimed.millis))
 	return id
 }
