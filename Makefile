@@ -61,6 +61,7 @@ proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-pac
 ## gate: the required checks, which every change must pass after lint and test
 GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^rollout$$
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff
+gate: SEEDS = 980024787
 gate: prove-deaths prove-histories prove-guide
 	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
 	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
@@ -83,7 +84,7 @@ prove-deaths:
 ## prove-histories: whole random histories with five, three and one voter, side by side
 SEEDS ?= 980024787 4 5
 prove-histories:
-	SEED='$(SEEDS)' HISTORY=0s $(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -run '^TestHistories$$'
+	SEED='$(SEEDS)' $(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -run '^TestHistories$$'
 
 ## prove-doors: all cases of the browser, command-line and package tests. One package runs at a time,
 ## because each starts many processes.
@@ -153,11 +154,11 @@ bin/$(LINT)-$(LINT_VER):
 	$(INSTALL) github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(LINT_VER)
 	mv bin/$(LINT) $@
 
-## histories: one random history of five nodes after the other, for HISTORY; SEED=N
-## repeats one
+## histories: random histories of five nodes in virtual time, for HISTORY of real time. SEED=N runs
+## one plan, and REPLAY=FILE one that was printed
 HISTORY ?= 1h
 histories:
-	HISTORY=$(HISTORY) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node/wholetest
+	HISTORY=$(HISTORY) REPLAY=$(abspath $(REPLAY)) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node/wholetest
 
 ## mutants: disable each guard in turn, and list those that no test of their package misses.
 ## MUTANTS='-sample 100' draws a sample; go doc ./cmd/mutants says what a guard is.

@@ -218,7 +218,12 @@ func usualTerms(to string) client.Terms {
 // Act takes a step of a handoff as the head. in is nil, a client.Said or a map.
 func (b *Balai) Act(id casework.HandoffID, act string, in any) {
 	b.c.T.Helper()
-	if err := b.TryAct(id, act, in); err != nil {
+	var err error
+	b.c.WaitFor("the answer to the step before", func() bool {
+		err = b.TryAct(id, act, in)
+		return err == nil || !strings.Contains(err.Error(), "wait for its answer")
+	})
+	if err != nil {
 		b.c.T.Fatalf("%s: %s: %v", b.Code, act, err)
 	}
 }

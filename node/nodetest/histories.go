@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/membership"
-	"serasi/node/nodetest/virtual"
 )
 
 // TryDocument adds a document to a case with a handle, like TryNote.
@@ -42,22 +41,6 @@ func (c *Cluster) ReplaceOfficer(through *Balai) {
 	terms := membership.MotionTerms{Officers: []string{hex.EncodeToString(next.Public())}, K: 1, Seats: cmp.Or(c.seats, 5)}
 	c.DecideMatter(through, membership.Matter{Act: "council", Terms: &terms})
 	c.officer = next
-}
-
-// SecondMachine returns another machine with an image of the balai's disk, in virtual time. It is not started,
-// and Check does not look at it.
-func (b *Balai) SecondMachine(disk Image) *Balai {
-	network := virtual.Network(b.c.T)
-	host := network.Host(disk.dir)
-	second := &Balai{c: b.c, balaiState: &balaiState{Code: b.Code, Dir: disk.dir, config: b.config}}
-	second.http.Transport = b.http.Transport
-	second.config.Dir, second.config.Key, second.config.Tuning.Network = disk.dir, disk.key, host
-	second.config.Listen, second.config.People = host.Addr(7400), network.FreeAddr()
-	for login, token := range b.tokens.Range {
-		second.tokens.Store(login, token)
-	}
-	b.c.T.Cleanup(second.Stop)
-	return second
 }
 
 // MarkAt is Mark for a moment in the past.

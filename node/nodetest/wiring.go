@@ -34,7 +34,7 @@ func (w inMemory) attach(b *Balai) {
 	b.http.Transport = virtual.Transport(b.c.T)
 	b.config.Listen, b.config.People = host.Addr(7400), w.FreeAddr()
 	b.config.Profile, b.config.Tuning.Network = replication.WAN, host
-	// Ten idle minutes at each founding would cost more than most tests. The histories wait for them.
+	// Ten idle minutes at each founding would cost more than most tests. The tests of replication wait for them.
 	b.config.Tuning.PromoteAfter = time.Second
 }
 

@@ -102,6 +102,7 @@ func (h *history) makeCopies() func() {
 }
 
 func (h *history) restoreBackup() func() {
+	h.awaitVoters()
 	h.unlucky.Stop()
 	h.unlucky.Restore(h.backups[h.dice.IntN(len(h.backups))])
 	h.unlucky.Start()
@@ -113,6 +114,7 @@ func (h *history) revertToImage() func() {
 		h.t.Fatal("the plan has made no image")
 	}
 	i := h.dice.IntN(len(h.images))
+	h.awaitVoters()
 	h.unlucky.Stop()
 	h.unlucky.PutBack(h.images[i])
 	h.images = slices.Delete(h.images, i, i+1)
@@ -121,6 +123,7 @@ func (h *history) revertToImage() func() {
 }
 
 func (h *history) loseRaftFiles() func() {
+	h.awaitVoters()
 	b := h.dispensable()
 	b.Stop()
 	h.must(os.RemoveAll(filepath.Join(b.Dir, "raft")))

@@ -23,7 +23,7 @@ func saysBackedUp(b *nodetest.Balai) bool {
 // the outage, so a fire at that moment would have lost the same.
 func (h *history) burn(outage time.Duration) func() {
 	b := h.unlucky
-	h.awaitRecovery()
+	h.awaitVoters()
 	h.await(b.Code+" to say that it is backed up", func() bool { return saysBackedUp(b) })
 	lastSaid := time.Now()
 	h.Silence(b.Code)

@@ -32,6 +32,7 @@ func (h *history) skipDays(days int) {
 
 // fortyDaysOff has the other balai work on two days in between.
 func (h *history) fortyDaysOff() func() {
+	h.awaitVoters()
 	restart := h.stop(h.dispensable())
 	for range 2 {
 		h.skipDays(20)

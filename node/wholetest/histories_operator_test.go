@@ -103,6 +103,13 @@ func (h *history) awaitRecovery() {
 	h.awaitNone(time.Now(), h.unrecovered)
 }
 
+// awaitVoters comes before a ledger is lost. A second loss while a seat is empty could take the majority, and
+// then the officers have to recover the federation, which other tests do.
+func (h *history) awaitVoters() {
+	h.t.Helper()
+	h.await("all seats to be taken", func() bool { return len(h.unrecovered()) == 0 && status(h.t, h.leader()).Raft.Voters == h.voters })
+}
+
 // unrecovered lists the running nodes that do not follow the ledger, or cannot write to it.
 func (h *history) unrecovered() (left []string) {
 	heads := map[string]bool{}

@@ -57,6 +57,8 @@ var solitary = []action{
 	{"a sealing key is rotated", func(h *history) func() { return h.rotate("seal") }},
 	{"a TLS key is rotated", func(h *history) func() { return h.rotate("tls") }},
 	{"the council changes", (*history).changeCouncil},
+	{"a replaced machine is used", (*history).useOldMachine},
+	{"a member floods another", (*history).flood},
 	{"a balai burns", func(h *history) func() { return h.burn(0) }},
 	{"a balai burns during an outage", func(h *history) func() { return h.burn(time.Duration(30+h.dice.IntN(240)) * time.Second) }},
 }

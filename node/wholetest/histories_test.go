@@ -3,8 +3,8 @@ package wholetest_test
 import (
 	"fmt"
 	"iter"
+	"log/slog"
 	"math/rand/v2"
-	"net/http"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -49,6 +49,7 @@ type history struct {
 	open     []func()          // ends the faults that still last
 	troubled []*nodetest.Balai // by a fault that still lasts
 	wanted   []func() []string // each lists what of an action has not come true yet
+	warnings nodetest.Diary
 	lamps    lamps
 }
 
@@ -107,9 +108,9 @@ func newHistory(t *testing.T, seed uint64) *history {
 		smallLog(c)
 		behindRouters("BKS")(c)
 		nodetest.WithBackupPeers(c)
+		c.Log = slog.New(slog.NewTextHandler(&h.warnings, &slog.HandlerOptions{Level: slog.LevelWarn})).With("at", filepath.Base(c.Dir))
 		own := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		h.computers[filepath.Base(c.Dir)], c.Tuning.System = own, own.system()
-		c.Tuning.PromoteAfter = 0
 		c.Tuning.Patience = 30 * time.Second // faults are short here, and a report that stays green must still be caught
 	}, historyBalai...)
 	h.unlucky = h.dispensable()
@@ -266,10 +267,7 @@ func (h *history) complaints() {
 		}
 		s, err := b.Status()
 		h.t.Logf("%s: %+v, %+v, %v\n%+v", b.Code, s.Raft, s.Outbox, err, b.Checkup().Ailments)
-		var log struct{ Lines []any }
-		_ = b.Do("admin", http.MethodGet, "/node/log", nil, &log)
-		for _, line := range log.Lines[max(0, len(log.Lines)-40):] {
-			h.t.Logf("%s logged %v", b.Code, line)
-		}
 	}
+	logged := h.warnings.Text()
+	h.t.Logf("the last warnings:\n%s", logged[max(0, len(logged)-30_000):])
 }

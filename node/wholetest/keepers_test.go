@@ -19,8 +19,6 @@ import (
 	"serasi/node/nodetest/virtual"
 )
 
-const keepTick = 200 * time.Millisecond
-
 // One federation goes through both ways back, because founding costs more than either. GWA keeps
 // MGL although nobody can dial it.
 func TestNoCaseDiesWithADisk(t *testing.T) { virtual.Test(t, testNoCaseDiesWithADisk) }

@@ -155,7 +155,7 @@ func (v *traveller) write(stop <-chan struct{}, do deed, act func() error, done 
 
 // until asks until the answer is yes, or stop is closed.
 func until(stop <-chan struct{}, yes func() bool) bool {
-	tick := time.NewTicker(250 * time.Millisecond)
+	tick := time.NewTicker(700 * time.Millisecond)
 	defer tick.Stop()
 	for !yes() {
 		select {

@@ -118,6 +118,9 @@ func testAllReturnToASurvivorThatJoinedLate(t *testing.T) {
 		return len(srk.Events()) > before+16
 	})
 	late := c.Join("GWA")
+	for _, b := range c.Balai {
+		c.WaitFor("three voters", func() bool { return status(t, b).Raft.Voters == 3 })
+	}
 	late.WaitLevel()
 	for _, b := range c.Balai {
 		b.Stop()

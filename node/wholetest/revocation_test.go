@@ -13,11 +13,15 @@ import (
 	"serasi/node/client"
 	"serasi/node/folder"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func TestAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
-	t.Parallel()
-	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(keepTick), "SRK", "MGL", "GWA")
+	virtual.Test(t, testAnErasureThatCannotBeRepeatedIsObeyedAndReported)
+}
+
+func testAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	mgl := &noes{Balai: c.Of("MGL"), t: t}
 	erased := mgl.Open("Zqdihapus", nil)
 	file := mgl.Backup()

@@ -1,6 +1,7 @@
 package wait
 
 import (
+	"runtime"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -17,6 +18,11 @@ func Bubble(t *testing.T, test func(t *testing.T)) {
 // the test, the test fails with the stacks of those goroutines.
 func BubbleAt(t *testing.T, start time.Time, test func(t *testing.T)) {
 	t.Helper()
+	if raceDetector {
+		// The timers of a bubble share one context of the race detector, which crashes
+		// when two cores use it at once (golang/go issue 78156).
+		runtime.GOMAXPROCS(1)
+	}
 	err := watch(5*time.Second, func(entered func()) {
 		synctest.Test(t, func(t *testing.T) {
 			entered()

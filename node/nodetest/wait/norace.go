@@ -4,3 +4,5 @@ package wait
 
 // slowed is how many times as long as usual this program takes at least.
 const slowed = 1
+
+const raceDetector = false
