@@ -22,7 +22,7 @@ func TestAProgramWorksThroughTheClient(t *testing.T) {
 
 func testAProgramWorksThroughTheClient(t *testing.T) {
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
-	ctx, c := t.Context(), &client.Client{URL: b.URL(), Token: b.As("worker").Token}
+	ctx, c := t.Context(), &client.Client{URL: b.URL(), Token: b.As("worker").Token, HTTP: virtual.Client(t)}
 	check := func(err error) {
 		t.Helper()
 		if err != nil {

@@ -10,7 +10,6 @@ import (
 	"serasi/federation/rpc"
 	"serasi/node"
 	"serasi/node/casework"
-	"serasi/node/nodetest"
 )
 
 // useOldMachine moves a balai to a new machine, and then somebody restricts a case on the old one.
@@ -21,7 +20,6 @@ func (h *history) useOldMachine() func() {
 	saved := b.BackupAgain(h.backups[0])
 	b.Stop()
 	old := b.OldMachine()
-	old.Adjust(func(cfg *node.Config) { cfg.People = nodetest.FreePort(h.t) })
 	b.Restore(saved)
 	b.Start()
 	h.awaitRecovery()

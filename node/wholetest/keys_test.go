@@ -98,7 +98,10 @@ func testOfficersVoidTheMonthOfARevokedMember(t *testing.T) {
 }
 
 func TestAWithdrawnFormStaysOnlyWithItsCases(t *testing.T) {
-	t.Parallel()
+	virtual.Test(t, testAWithdrawnFormStaysOnlyWithItsCases)
+}
+
+func testAWithdrawnFormStaysOnlyWithItsCases(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	begin := func(path string) forms.Ref {

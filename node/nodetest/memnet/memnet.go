@@ -67,7 +67,8 @@ func (n *Network) FreeAddr() string {
 }
 
 func (n *Network) freePort(ip netip.Addr) netip.AddrPort {
-	const first, count = 20_000, 40_000
+	// Above the ports that Linux or other tests hand out, so that a real client that is given one by mistake finds nobody.
+	const first, count = 61_000, 4_000
 	for {
 		n.lastPort = (n.lastPort + 1) % count
 		if at := netip.AddrPortFrom(ip, first+n.lastPort); n.listeners[at] == nil {
