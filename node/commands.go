@@ -132,6 +132,12 @@ func Rejoin(ctx context.Context, cfg Config, invitation string) (Made, error) {
 	return folder.Use(cfg, func(f *folder.Folder) (Made, error) { return member.Rejoin(ctx, f, invitation) })
 }
 
+// RejoinUnattended is Rejoin for a program that answers ErrRejoin without an operator. If the balai was
+// restored on another machine meanwhile, this node does not take its place, and turns read-only.
+func RejoinUnattended(ctx context.Context, cfg Config) (Made, error) {
+	return folder.Use(cfg, func(f *folder.Folder) (Made, error) { return member.RejoinUnattended(ctx, f) })
+}
+
 // PlanRecovery looks at the ledger in cfg.Dir, whose node must not run, and asks
 // the other members whether they are there. It changes nothing. The error is
 // Conflict if the federation needs no recovery, or not at this node.

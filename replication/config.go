@@ -112,6 +112,9 @@ type Config struct {
 	Network    Network   // not needed to Found
 	Forward    Forwarder // nil on a node that is all alone
 
+	// Succeeds are earlier incarnations on this machine, if this one may follow only those.
+	Succeeds []ledger.RaftID
+
 	// Sign completes a command with version, federation, id and actor and
 	// signs it in the node's name. A leader needs it for ticks and seats.
 	Sign func(ledger.Command) (ledger.Signed, error)

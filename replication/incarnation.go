@@ -2,6 +2,7 @@ package replication
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"serasi/replication/ledger"
@@ -30,7 +31,7 @@ func (l *Log) IsFormer(code ledger.NodeID, id ledger.RaftID) bool {
 
 // Replaced reports whether this node is a former incarnation, and since when.
 func (l *Log) Replaced() (since time.Time, replaced bool) {
-	if !l.IsFormer(l.conf.Self, l.conf.Raft) {
+	if !l.IsFormer(l.conf.Self, l.conf.Raft) && !l.predecessorWasReplaced() {
 		return since, false
 	}
 	if at := l.endedAt.Load(); at != nil {
@@ -45,7 +46,22 @@ func (l *Log) Replaced() (since time.Time, replaced bool) {
 
 func (l *Log) isListedIn(v ledger.View) bool {
 	self, _ := v.Member(l.conf.Self)
-	return self.Raft == l.conf.Raft
+	return l.isOfThisMachine(self.Raft)
+}
+
+func (l *Log) isOfThisMachine(id ledger.RaftID) bool {
+	return id == l.conf.Raft || slices.Contains(l.conf.Succeeds, id)
+}
+
+// MayFollow reports whether this incarnation may take the place of the listed one. A recovery leaves none listed.
+func (l *Log) MayFollow(listed ledger.RaftID) bool {
+	return len(l.conf.Succeeds) == 0 || listed == ledger.RaftID{} || l.isOfThisMachine(listed)
+}
+
+// predecessorWasReplaced reports whether signed acts prove that another machine has followed this one.
+// An unknown incarnation alone proves nothing: the history known here may end before this machine's began.
+func (l *Log) predecessorWasReplaced() bool {
+	return l.endedAt.Load() != nil && !l.MayFollow(l.present().members[l.conf.Self].Raft)
 }
 
 // beginningOf returns the event with which the newest incarnation of a member began; none for a founder's first.

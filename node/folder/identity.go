@@ -43,6 +43,9 @@ type Identity struct {
 	Overruled   string        `json:"overruled,omitempty"` // the setting that the operator overruled with another address
 	Given       string        `json:"given,omitempty"`     // the operator's address, while it fails and a guessed one is in force
 	Closed      bool          `json:"closed,omitempty"`    // nobody could dial it when that was last tried
+
+	// Succeeds goes with Renew if the node rejoins by itself: the only incarnations that it may replace.
+	Succeeds []ledger.RaftID `json:"succeeds,omitempty"`
 }
 
 // NextKeys replace the current keys as soon as the ledger has them.

@@ -158,6 +158,7 @@ func ledgerConfig(f *folder.Folder, id folder.Identity) replication.Config {
 		Self:              id.Code,
 		Federation:        id.Federation,
 		Raft:              id.Raft,
+		Succeeds:          id.Succeeds,
 		Profile:           f.Config.Profile,
 		Timing:            timing,
 		Network:           noNetwork{},

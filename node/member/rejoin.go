@@ -69,6 +69,19 @@ func touchedSince(v ledger.View, n uint64) []Affected {
 
 // Rejoin makes a new incarnation of a node whose raft files are of no use any more.
 func Rejoin(ctx context.Context, f *folder.Folder, invitation string) (Made, error) {
+	return rejoin(ctx, f, invitation, nil)
+}
+
+// RejoinUnattended is Rejoin for a node that nobody has told to. It never takes the place of another
+// machine, because a damaged disk is a common reason why the balai was restored elsewhere.
+func RejoinUnattended(ctx context.Context, f *folder.Folder) (Made, error) {
+	if f.ID.Renew && len(f.ID.Succeeds) == 0 { // an operator's restore or rejoin is still under way
+		return Rejoin(ctx, f, "")
+	}
+	return rejoin(ctx, f, "", append([]ledger.RaftID{f.ID.Raft}, f.ID.Succeeds...))
+}
+
+func rejoin(ctx context.Context, f *folder.Folder, invitation string, succeeds []ledger.RaftID) (Made, error) {
 	r, err := PlanReturn(f, invitation)
 	if err != nil {
 		return Made{}, err
@@ -79,7 +92,7 @@ func Rejoin(ctx context.Context, f *folder.Folder, invitation string) (Made, err
 			return Made{}, fmt.Errorf("keep what the federation lost: %w", err)
 		}
 	}
-	return reincarnate(ctx, f, f.ID, known, invitation)
+	return reincarnate(ctx, f, f.ID, known, invitation, succeeds...)
 }
 
 // doubtfulEvents is how many events before a recovery may differ at the survivor: it

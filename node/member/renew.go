@@ -20,6 +20,9 @@ import (
 func (c *Connection) renew() {
 	body := &ledger.RenewBody{Raft: c.id.Raft, TLS: c.cert, Seal: c.id.Seal, Addr: c.id.Advertise}
 	for ; c.done.Err() == nil; loop.Pause(c.done, c.retryInterval(), nil) {
+		if _, replaced := c.ledger.Replaced(); replaced {
+			return
+		}
 		// This comes first, while the messages of others are still sealed to keys that are in force.
 		err, done := c.resendLost(), false
 		if err == nil {
@@ -29,7 +32,7 @@ func (c *Connection) renew() {
 			c.log.Info("the ledger does not have this incarnation yet", "err", err)
 		}
 		if done {
-			renewed := func(id *folder.Identity) { id.Renew, id.Seal = false, nil }
+			renewed := func(id *folder.Identity) { id.Renew, id.Seal, id.Succeeds = false, nil, nil }
 			if err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), renewed); err != nil {
 				c.rooms.Fail(fmt.Errorf("note that this incarnation is in the ledger: %w", err))
 			}
@@ -46,13 +49,19 @@ func (c *Connection) renewOnce(body *ledger.RenewBody) (done bool, err error) {
 		Body:    body,
 		Minute:  c.clock().Unix() / 60,
 	}
+	var listed ledger.RaftID
 	known := c.ledger.Present(func(v ledger.View) {
 		m, _ := v.Member(c.id.Code)
-		done = m.Raft == c.id.Raft
+		listed = m.Raft
 		cmd.Prev = v.HeadFor(cmd.Act, cmd.Subject)
 	})
+	done = listed == c.id.Raft
 	if done || !known {
 		return done, nil
+	}
+	if !c.ledger.MayFollow(listed) {
+		c.ledger.Learn()
+		return false, errors.New("it lists another machine of this balai; only serasi rejoin takes its place")
 	}
 	signed, err := c.id.SignCommand(cmd)
 	if err != nil {

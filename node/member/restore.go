@@ -91,8 +91,9 @@ func initFromBackup(ctx context.Context, cfg folder.Config, founding Founding) (
 // that the node was introduced to. The identity is durable before the files go, so
 // that openLedger can finish the removal after a crash.
 func reincarnate(
-	ctx context.Context, f *folder.Folder, id folder.Identity, known []folder.Peer, invitation string,
+	ctx context.Context, f *folder.Folder, id folder.Identity, known []folder.Peer, invitation string, succeeds ...ledger.RaftID,
 ) (made Made, err error) {
+	id.Succeeds = succeeds
 	applyAddress(&id, f.Config.Advertise)
 	if invitation != "" {
 		id, made, err = askWithNewKeys(ctx, f, id, invitation)

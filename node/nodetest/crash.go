@@ -325,7 +325,7 @@ func (b *Balai) endedAlone() bool {
 	b.Stop()
 	switch {
 	case errors.Is(err, node.ErrRejoin):
-		b.Rejoin()
+		b.RejoinUnattended()
 	case !errors.Is(err, node.ErrAgain):
 		b.c.T.Fatalf("%s ended: %v", b.Code, err)
 	}

@@ -125,6 +125,13 @@ func (b *Balai) Rejoin() {
 	}
 }
 
+// RejoinUnattended does what serasi run does when the node ends with ErrRejoin.
+func (b *Balai) RejoinUnattended() {
+	b.c.T.Helper()
+	_, err := node.RejoinUnattended(b.c.T.Context(), b.config)
+	b.require("rejoin", err)
+}
+
 // Readmit gives a stopped balai that was revoked new keys, starts it, and has it
 // approved.
 func (b *Balai) Readmit(inviter *Balai) {

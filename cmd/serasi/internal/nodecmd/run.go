@@ -117,7 +117,7 @@ func (r *runner) run(ctx context.Context, cfg node.Config) error {
 		case errors.Is(err, node.ErrRejoin):
 			r.Tell("%s", r.T("Simpul bergabung ulang ke buku besar; sebabnya di log.", "The node rejoins the ledger; its log says why."))
 			r.log.Warn("the node rejoins the ledger", "why", err)
-			if _, err := node.Rejoin(ctx, cfg, ""); err != nil {
+			if _, err := node.RejoinUnattended(ctx, cfg); err != nil {
 				return err
 			}
 		default:
