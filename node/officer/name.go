@@ -30,15 +30,18 @@ const (
 	timeSize   = 8
 )
 
+// maxNameLength is not part of validName, where it would cost each start of the program 10 ms.
+const maxNameLength = 80
+
 var (
 	// Brackets are left out, so that a name cannot imitate the fingerprint that follows it.
-	validName  = regexp.MustCompile(`^\pL[\pL\pM\pN .,'’-]{0,79}$`)
+	validName  = regexp.MustCompile(`^\pL[\pL\pM\pN .,'’-]*$`)
 	signedName = regexp.MustCompile(namePrefix + `([\w-]{139,600})`)
 )
 
 // CheckName returns an Invalid error unless a key may have this name.
 func CheckName(name string) error {
-	if !utf8.ValidString(name) || !validName.MatchString(name) {
+	if !utf8.ValidString(name) || utf8.RuneCountInString(name) > maxNameLength || !validName.MatchString(name) {
 		return casework.Faulty(casework.Fault{
 			Field: "name",
 			Words: "begins with a letter and has at most 80 letters, digits, blanks, dots, commas, apostrophes and dashes",
