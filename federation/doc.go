@@ -1,7 +1,6 @@
-// Package federation says who is here: which members can be reached, how far
-// each has followed the ledger, how their clocks stand, and what each offers
-// (the directory). It keeps a signed statement of each member under each topic:
-// see Gossip.State. Open starts it, Gossip answers.
+// Package federation tracks cluster membership by gossip: which members are reachable, how far each has applied
+// the ledger, their clock offsets, and the services that each offers (the directory). It keeps a signed
+// statement of each member under each topic: see Gossip.State. Open starts it, Gossip answers.
 //
 // All of it is a claim or a hint. Gossip never says who is a member, whose key
 // is whose, who votes, or who is responsible for a case: the registry and the

@@ -1,5 +1,5 @@
-// Package node is one balai's node: it knows all rooms, connects them to each other,
-// starts them in order and stops them in reverse.
+// Package node assembles one balai's server: it wires all features together, starts them in order and stops them
+// in reverse.
 //
 // Init and Join make the data folder of a node, Open starts from it, Run works
 // until it is told to stop, Close ends. Everything a node must know to run

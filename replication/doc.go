@@ -1,7 +1,6 @@
-// Package replication keeps one ledger alike on all nodes. It is the raft group:
-// it orders commands, stores them on a majority of voters, applies them to the
-// state machine of replication/ledger, and lets the node pull what came of it.
-// Most callers want Open, Propose, Since and Subscribe.
+// Package replication replicates the ledger to all nodes by Raft consensus. It orders commands, stores them on a
+// majority of voters, applies them to the state machine of replication/ledger, and lets the node pull what came
+// of it. Most callers want Open, Propose, Since and Subscribe.
 //
 // It has no rules of its own about members, handoffs or custody, and may not know what a
 // case or a person is. It does not know certificates either: its Network says who is at

@@ -1,5 +1,5 @@
-// Package testdata holds the five pilot balai and the people of the demo, none
-// of whom exists. It only hands the files out; it knows no other room.
+// Package testdata embeds the fixtures of the demo: the five pilot balai and invented people. It only hands the
+// files out; it knows no other package.
 package testdata
 
 import "embed"

@@ -1,6 +1,5 @@
-// Command otherday runs a command that believes it is another day: whatever it
-// builds with go, and what that starts, reads a clock that was moved. A test or a
-// program that depends on the calendar fails here before it fails on that day.
+// Command otherday runs a command with a fake date: every Go program that it builds reads a shifted clock. A
+// test or a program that depends on the calendar fails here before it fails on that day.
 //
 //	go run ./cmd/otherday 2028-02-29 go test ./node/caseload
 //	go run ./cmd/otherday 2026-12-31T23:50+07:00 go test ./node/caseload

@@ -1,6 +1,5 @@
-// Package link is the one port between balai: TLS 1.3 over TCP, with gRPC,
-// raft, gossip and join requests told apart by ALPN. Most callers want Listen,
-// Port.Listener and Port.Dial.
+// Package link is the transport between balai: one TLS 1.3 port that multiplexes gRPC, raft, gossip and join
+// requests by ALPN, with relays for nodes behind NAT. Most callers want Listen, Port.Listener and Port.Dial.
 //
 // There is no certificate authority. A node is its Ed25519 key; a self-signed certificate
 // without an end date only carries that key through TLS. Only the Registry says which keys

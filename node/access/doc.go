@@ -1,7 +1,6 @@
-// Package access answers two questions and keeps the record of the answers: who
-// is asking, and may they. It holds the accounts and API tokens of one balai,
-// the one permission table that pages, REST and the command line all obey, and
-// the trail of who did what.
+// Package access implements authentication, authorization and the audit log. It holds the accounts and API
+// tokens of one balai, the one permission table that pages, REST and the command line all obey, and the trail of
+// who did what.
 //
 // Gate decides, Trail records, Accounts knows people, Sessions their browsers, and Privacy serves
 // the data protection officer. After a restore all access is suspended until its review: see suspension.go.

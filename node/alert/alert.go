@@ -1,4 +1,4 @@
-// Package alert tells people by mail or telephone that something urgent waits for them.
+// Package alert notifies staff of urgent tasks by email or phone.
 //
 // Package waits decides what is urgent and gives this package only opaque marks, so a message
 // cannot name a person, a case or a category. There is no queue: each round compares what waits

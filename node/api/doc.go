@@ -1,6 +1,7 @@
-// Package api serves programs: REST and JSON under /api/v1, described by OpenAPI 3.1, and /healthz, /readyz and
+// Package api serves the REST API under /api/v1, its OpenAPI 3.1 description, and /healthz, /readyz and
 // /metrics. It reads a request strictly, finds out who is asking, calls a use case, and turns the result or the
-// error into HTTP. It decides nothing about cases, handoffs or permissions, and does not know how they are stored.
+// error into HTTP. It decides nothing about cases, handoffs or permissions, and does not know how they are
+// stored.
 //
 // Each call is one row in the file of its subject: path, operation id, right, options (routes.go, result.go), summary
 // and handler (handler.go).

@@ -1,5 +1,5 @@
-// Package backup decides when a node is backed up and for which key, keeps the files, and tests that
-// they restore. What is in a backup is the matter of package store.
+// Package backup schedules a node's encrypted backups, retains the files, and tests that they restore. What is
+// in a backup is the matter of package store.
 package backup
 
 import (

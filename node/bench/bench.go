@@ -1,5 +1,5 @@
-// Package bench holds what serasi bench measures in one process: the disk, opening
-// and finding cases, commits of the ledger, and a node that catches up.
+// Package bench implements the in-process benchmarks of serasi bench: the disk, opening and finding cases,
+// ledger commits, and a node that catches up.
 package bench
 
 import (

@@ -1,6 +1,5 @@
-// Package caseload holds the use cases on the cases of this balai: open, read,
-// find, edit, note, attach, consent, close, and what custody does to a case
-// when it moves between balai.
+// Package caseload implements case management for one balai: opening, finding, editing and closing cases, their
+// notes, documents and consents, and the changes that a transfer makes.
 //
 // One use case is one transaction of a casework.Reader, written with its
 // line in the audit trail. What is read is given out only once that line is

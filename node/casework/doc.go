@@ -1,7 +1,7 @@
-// Package casework holds the types that several rooms share: a Case and its Person,
-// the Actor who asks, the kinds of error, and the interfaces to the store and the audit
-// trail. It says what a valid record is and which step may follow which. The use cases
-// are in node/caseload and its neighbours; a type that one room alone needs lives there.
+// Package casework defines the domain model that all features share: a Case and its Person, the Actor who asks,
+// the kinds of error, and the interfaces to the store and the audit log. It says what a valid record is and
+// which step may follow which. The use cases are in node/caseload and its neighbours; a type that only one
+// feature needs lives there.
 //
 // It is ground floor: of our packages it imports only table and lists, and it does no
 // I/O, reads no clock and draws no random number. Times and ids come in as arguments.

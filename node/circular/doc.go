@@ -1,4 +1,5 @@
-// Package circular says a thing once for all balai: a form, the list of laws or of services, or a year's holidays.
+// Package circular distributes signed reference data to all balai: a form, the list of laws or of services, or a
+// year's holidays.
 //
 //	text.go     what officers sign: kind, name, version, title and the checksum of the file
 //	content.go  the kinds of file, and how each is put into use here

@@ -1,4 +1,4 @@
-// Package council checks texts that the federation's officers sign outside the ledger.
+// Package council verifies that enough federation officers have signed a text that is kept outside the ledger.
 //
 // A text counts while k of the officers of today have signed it, so the signature of an officer
 // who was removed since counts no more. What is signed names the federation and a purpose: a

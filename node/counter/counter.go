@@ -1,5 +1,5 @@
-// Package counter runs the front door of a balai: its desks, a number for each visitor, the order
-// in which they are called, and how each visit ended. It needs no other balai and no network.
+// Package counter manages the front desk queue of a balai: desks, ticket numbers, the order of calls, and the
+// outcome of each visit. It needs no other balai and no network.
 //
 // A visit is not a case. A Ticket holds a number and times. What the visitor said lies under a key
 // of its own, moves into the case if one is opened, and is destroyed after the following month.

@@ -1,4 +1,4 @@
-// Package courier carries small messages between the same room of two balai.
+// Package courier is a durable message queue between the same feature at two balai.
 //
 // A room queues a message inside its own transaction. The courier tries until the other
 // node has stored it, and the room there receives it once, with a sender that the link has

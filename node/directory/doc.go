@@ -1,6 +1,5 @@
-// Package directory is what balai tell each other about themselves: whom they
-// serve, what they can do, how many places are free and since when that is
-// known. From it comes the advice where a case could go, with the reasons.
+// Package directory maintains the service directory of all balai: whom each serves, what it offers, and its free
+// places with the date of that figure. From it comes the advice where a case could go, with the reasons.
 //
 // A [Directory] keeps this balai's own profile and those of the others as they
 // came by gossip, signed by their owners. It knows nothing of any person beyond

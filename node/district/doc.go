@@ -1,5 +1,5 @@
-// Package district keeps the people whom partners send to this balai: the desks of a district (SLRT,
-// Puskesos), the social office (Dinsos) and welfare institutions (LKS).
+// Package district handles incoming referrals from partners: the desks of a district (SLRT, Puskesos), the
+// social office (Dinsos) and welfare institutions (LKS).
 //
 // A [Register] is the side of the staff. A [Desk] is the side of the partners, who have accounts
 // and a permission table of their own. The Desk takes an [Agent] and never a casework.Actor, so

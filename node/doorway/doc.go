@@ -1,4 +1,5 @@
-// Package doorway is the one gate through which other people's programs come in at the public port.
+// Package doorway is the API gateway at the public port: it authenticates, rate-limits and logs the requests of
+// external programs.
 //
 // A [Door] is a value: its path, its routes as data, and its way to write a refusal. It is plugged in by
 // one line in node/apps.go, n.doors.forPrograms(door); doors with the same path are joined.

@@ -1,4 +1,3 @@
-// Package e2e walks through the pages of whole balai in a real Chromium, as the
-// people do who work with them. It holds tests only; it knows no room but
-// nodetest, and asks for nothing that a person cannot see or type.
+// Package e2e holds the end-to-end browser tests, which use the pages of whole nodes in a real Chromium. It
+// holds tests only; it knows no package but nodetest, and asks for nothing that a person cannot see or type.
 package e2e

@@ -1,6 +1,6 @@
-// Package fhir is the door by which hospitals and Puskesmas refer people in FHIR R4. The words of that
-// standard end here: what arrives becomes one referral of district.Desk, and what leaves is made of
-// what a person at that partner would hear of it. The package stores nothing.
+// Package fhir serves the FHIR R4 API through which hospitals and Puskesmas refer people. The words of that
+// standard end here: what arrives becomes one referral of district.Desk, and what leaves is made of what a
+// person at that partner would hear of it. The package stores nothing.
 //
 // A body is read without types (element.go), so that no descriptive field is a reason to refuse. A filter, method,
 // status, priority or modifier is applied, or refused by name. Every write is read as a Bundle: requests.go finds

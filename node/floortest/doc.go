@@ -1,3 +1,3 @@
-// Package floortest holds the floor plan: which room may import which, and what no room may do.
+// Package floortest holds the architecture tests: which package may import which, and what no package may do.
 // Its tests only read the source, so they run without building the program.
 package floortest

@@ -1,5 +1,4 @@
-// Package folder is the data folder of a node: its settings, its root key, its
-// database, and the identity stored there.
+// Package folder opens a node's data directory: its settings, root key, database and identity.
 //
 // Only this package opens the database. A running node, or a command that works on
 // a stopped one, gets one Folder from Create, Open or Restore, passes it to whatever

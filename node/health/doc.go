@@ -1,6 +1,6 @@
-// Package health is the one model of how a node is. The rooms report facts; the engine
-// judges them by a table of checks, finds the root causes, and remembers when each began.
-// Pages, command line, /healthz and metrics all show the same checkup.
+// Package health evaluates a node's health checks. The features report facts; the engine judges them by a table
+// of checks, finds the root causes, and remembers when each began. Pages, command line, /healthz and metrics all
+// show the same checkup.
 //
 // A checkup also has the readiness list. A fault is reported when there is evidence of it; an item of that
 // list is open until there is evidence for it. "Everything works" needs both: no fault, and no open item.

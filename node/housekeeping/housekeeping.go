@@ -1,5 +1,5 @@
-// Package housekeeping does the slow work in the background of a node: the first pass over all cases,
-// what an earlier start left, the weekly reading of the database, and the daily sweep.
+// Package housekeeping runs a node's background maintenance: the first pass over all cases, cleanup after an
+// earlier start, the weekly database check, and the daily retention sweep.
 package housekeeping
 
 import (

@@ -1,5 +1,5 @@
-// Package inbox joins the lists of several rooms into one: what came in by any door, and what was sent
-// to other balai and to partners.
+// Package inbox merges the lists of several features into one inbox and one list of what was sent to other balai
+// and to partners.
 //
 // It stores nothing and decides nothing. Each room says what the reader may see and records the read,
 // and package waits says what comes first.

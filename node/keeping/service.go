@@ -1,5 +1,5 @@
-// Package keeping lets two other balai keep a sealed copy of this one, up to the last minute, keeps
-// theirs in turn, and brings a lost node back from them. DESIGN.md says who can do what.
+// Package keeping continuously replicates an encrypted backup of this balai to two backup peers (keepers),
+// stores backups for other balai, and restores a lost node from its peers. DESIGN.md says who can do what.
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	lane.go    one keeper gets them, and proves each week that it has them

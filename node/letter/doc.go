@@ -1,7 +1,6 @@
-// Package letter writes the letters of a balai and keeps its register: drafts filled from what
-// the case already holds, the way through the office (draf, periksa, paraf, tanda tangan,
-// arsip, serahkan), numbers without gaps, the seal that proves a letter genuine, and the
-// answer to whoever wants to know whether one is.
+// Package letter manages a balai's official letters: drafts filled from the case, the approval workflow (draf,
+// periksa, paraf, tanda tangan, arsip, serahkan), numbering without gaps, digital signatures and their
+// verification.
 //
 // One use case is one transaction, decided by the Gate and written with its
 // line in the audit trail. The room does not know how rows are stored, who has

@@ -1,5 +1,5 @@
-// Package loop paces the work that rooms do in the background. A bell is a channel with room for one
-// token, and a nil bell never rings.
+// Package loop schedules background work by a timer or a wake-up signal (a bell). A bell is a channel with room
+// for one token, and a nil bell never rings.
 package loop
 
 import (

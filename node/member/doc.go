@@ -1,5 +1,5 @@
-// Package member is this balai as a member of the federation: how it gets its keys,
-// how the others come to trust them, and how that trust changes and ends.
+// Package member manages this balai's membership of the federation: creating its keys, joining, key rotation and
+// revocation.
 //
 // A node has three keys. It signs commands and letters with its signing key, shows
 // its TLS key to other nodes, and opens what they send with its sealing key, which

@@ -1,6 +1,6 @@
-// Package membership holds the types in which REST, the pages and package member
-// speak of the federation: its members, its history and the motions of its
-// officers. It is pure, so that a door can import it without reaching the ledger.
+// Package membership defines the federation's types for the REST API, the pages and package member: members,
+// history and the motions of federation officers. It is pure, so that the API and the pages can import it
+// without reaching the ledger.
 //
 // The name of each type is also the name of a schema in the OpenAPI document.
 package membership

@@ -1,4 +1,5 @@
-// Package national adds up the months of all balai, without a case leaving its home.
+// Package national aggregates the signed monthly reports of all balai into national statistics, without sharing
+// any case.
 //
 // A month that the head has signed leaves as a Statement: a few counts, veiled so that nobody can be
 // recognised (veil.go), under the signature of the node. Every member keeps all statements and passes

@@ -1,5 +1,5 @@
-// Package officer has what a federation officer needs on a laptop without a node: the key and its
-// name, the request that a server writes, its description in plain words, and the answer.
+// Package officer implements offline signing for federation officers: the key and its name, the request that a
+// server writes, its description in plain words, and the signed answer.
 //
 // A request comes from a server that may be compromised. Its description is therefore derived from
 // the bytes that are signed, and says where something is only the server's claim.

@@ -1,6 +1,5 @@
-// Package once ensures that a write with a unique number is done once, however often it is sent: by
-// a program that names an Idempotency-Key, or by a browser that sends a form again. It keeps what
-// came of it for a day, and knows neither programs nor pages.
+// Package once makes a write idempotent when a program repeats an Idempotency-Key or a browser resubmits a form.
+// It keeps what came of it for a day, and knows neither programs nor pages.
 package once
 
 import (

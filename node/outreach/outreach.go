@@ -1,5 +1,5 @@
-// Package outreach keeps the trips on which staff go to people who do not come by themselves,
-// and the list of the people met. After a disaster several balai keep one such list together.
+// Package outreach records outreach trips and the list of the people met on each. After a disaster several balai
+// keep one such list together.
 //
 // A list shows name and whereabouts only while the person waits, and never sends a name. Afterwards it
 // says the same of everybody, whether or not a case was opened, so it cannot reveal a secret case.

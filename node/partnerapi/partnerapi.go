@@ -1,6 +1,7 @@
-// Package partnerapi is the REST door for the systems of districts and of the ministry: /partner/v1 at the public
-// port, with an OpenAPI document of its own. Its types are the whole contract, and no room's type is published
-// through it. It decides nothing: package doorway lets a program in, and the rooms say what it hears.
+// Package partnerapi serves the REST API for the systems of districts and of the ministry: /partner/v1 at the
+// public port, with its own OpenAPI document. Its types are the whole contract, and no feature's type is
+// published through it. It decides nothing: package doorway lets a program in, and the features say what it
+// hears.
 package partnerapi
 
 import (

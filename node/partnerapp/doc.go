@@ -1,5 +1,5 @@
-// Package partnerapp keeps the programs that partners connect to this balai: what the head allows each,
-// for what purpose, its tokens, and what it was given. A partner has at most one [App].
+// Package partnerapp manages the API clients of partners: the scopes and purpose that the head approved, their
+// tokens, and the log of what each received. A partner has at most one [App].
 //
 // [Service.Admit] turns a token into a [Caller]. Its Agent calls the same use cases of district.Desk as a
 // person at that partner, so it hears no more than they do, and its reads are in the audit trail:

@@ -1,5 +1,5 @@
-// Package port holds the two ports at which people reach a node: that of the staff and that of the
-// public, with their certificates, deadlines and proxies. What is served there, it does not know.
+// Package port runs a node's two HTTP servers, for staff and for the public, with their TLS certificates,
+// timeouts and trusted proxies. What is served there, it does not know.
 package port
 
 import (

@@ -1,6 +1,5 @@
-// Package report counts the month of a balai: the figures of form F12, the
-// tables behind them, and for each figure the list of the cases it counts. A
-// month that the kepala balai has signed is frozen; what changes afterwards is
+// Package report computes a balai's monthly report: the figures of form F12, the tables behind them, and the
+// cases that each figure counts. A month that the kepala balai has signed is frozen; what changes afterwards is
 // shown beside it as a correction.
 //
 // Two registers that belong to no case live here, because the month counts them:

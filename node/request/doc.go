@@ -1,4 +1,5 @@
-// Package request takes what people ask for from home, and keeps the head's switch of the public port.
+// Package request handles service requests and complaints from the public, and stores whether the head has
+// opened the public port.
 //
 // The asker has no account, only a code (asker.go). Staff answer a request, open a case from it
 // (answer.go), or pass it to another balai, whose news comes back to the same code (pass.go).

@@ -1,7 +1,7 @@
-// Package room is what every room gets from the node, its Base, and what it owes.
-// The declaration of a table says what has to be
-// done for its rows, and a Keeper how its room does it. Erasure, retention and the sweep of files
-// follow from the two, so no room is named in them. Each room also answers the facts in facts.go.
+// Package room defines the contract between the node and a feature package (a room): the dependencies that it
+// gets in Base, and the hooks that it must implement. The declaration of a table says what has to be done for
+// its rows, and a Keeper how its feature does it. Erasure, retention and the sweep of files follow from the two,
+// so no feature is named in them. Each feature also answers the facts in facts.go.
 package room
 
 import (

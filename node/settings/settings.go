@@ -1,6 +1,5 @@
-// Package settings reads how a node runs from a file, the environment and the
-// command line, the later over the earlier, and remembers where each value came
-// from. It is strict: what it does not know is a fault, and all faults are
+// Package settings loads a node's configuration from a file, the environment and flags, in rising precedence,
+// and records the source of each value. It is strict: what it does not know is a fault, and all faults are
 // reported at once with the place of each.
 //
 // There is one table of settings; file keys, variables, flags and what is

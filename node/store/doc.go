@@ -1,6 +1,5 @@
-// Package store keeps what a node knows: rows in one bbolt file, encrypted row
-// by row, and files beside it for content and packets. See DESIGN.md for the
-// layout and what was given up for it.
+// Package store is a node's database: individually encrypted rows in one bbolt file, and files beside it for
+// documents and packets. See DESIGN.md for the layout and what was given up for it.
 //
 // [Open] gives a [DB], which is a casework.Store: most callers need its Update
 // and View and nothing else. One goroutine writes, and many updates share one

@@ -1,8 +1,7 @@
-// Package trace tells an OpenTelemetry collector how a handoff goes from balai to
-// balai, if its operator named one. A handoff is one trace, whose number is the
-// handoff's own random number: so every node knows it without being told, after
-// a restart, a cut line and days of waiting alike, and nothing more travels
-// between them.
+// Package trace exports distributed traces of handoffs to an OpenTelemetry collector, if the operator configured
+// one. A handoff is one trace, whose number is the handoff's own random number: so every node knows it without
+// being told, after a restart, a network outage and days of waiting alike, and nothing more travels between
+// them.
 //
 // A span says which balai did what, how long that took, and whether it worked.
 // It holds no text that people wrote: an error sets the status, without its message.

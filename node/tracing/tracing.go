@@ -1,6 +1,6 @@
-// Package tracing helps people who have lost each other: it asks other balai whether they know the person of
-// a case, and keeps notices without a name of who was found and who is sought. No machine answers. A match
-// or a pair only brings two colleagues into contact, and each of them decides.
+// Package tracing implements family tracing: it asks other balai whether they know the person of a case, and
+// matches anonymous notices of found and missing people. No machine answers. A match or a pair only brings two
+// colleagues into contact, and each of them decides.
 //
 // A question takes three steps with each balai (question.go, holder.go): blinded keys, their evaluation,
 // and a seal that opens only over a case with one of the keys. They are the same whether or not there is one.

@@ -1,5 +1,5 @@
-// Package trust says whom a node trusts when it dials a server of others, and holds the authority
-// by which the telephones of a balai trust the node.
+// Package trust provides the root certificates for a node's outgoing TLS connections, and the local certificate
+// authority that a balai's phones trust.
 package trust
 
 import (

@@ -1,4 +1,4 @@
-// Package upgrade brings a new program to every member, once k officers have signed it.
+// Package upgrade distributes software releases to every member, once k federation officers have signed them.
 //
 //	manifest.go  the text that officers sign: version, commit and checksums
 //	list.go      all such texts with their signatures, which every node keeps and none can forge

@@ -1,5 +1,4 @@
-// Package vault keeps the keys that everything on a node's disk is encrypted
-// with, and does the encrypting.
+// Package vault implements encryption at rest, and manages its keys.
 //
 // There are three layers. A root secret comes from a [Source] and lies in the data
 // folder only encrypted for the recovery key. Root and a small epoch file

@@ -1,4 +1,4 @@
-// Package waits knows what waits for whom.
+// Package waits builds each user's task list from the stored cases, handoffs and letters.
 //
 // The first half decides: each function named of… takes a thing that can wait as it is stored, and
 // says who is waited for, by when, how urgent it is, and which page helps. It is the one place

@@ -1,5 +1,5 @@
-// Package webhook tells the program of a partner that one of its referrals has changed: in a feed that the program
-// reads from a cursor, and by a signed call to the address that the head has entered.
+// Package webhook notifies a partner's API client of changes to its referrals, through an event feed with a
+// cursor and through signed webhooks.
 //
 // No room raises an event. look.go compares what each program can read, district.Desk.NewsFor, with the events that
 // there are. News without an event gets one, and an event whose news can be read no more is deleted in silence: an

@@ -1,5 +1,5 @@
-// Package wholetest holds the tests of whole nodes: several balai in one process, started by
-// node/nodetest, which are used through REST and the pages while power, lines and clocks fail.
+// Package wholetest holds the integration tests: node/nodetest starts several balai in one process, and tests
+// use them through REST and the pages during crashes, network faults and clock faults.
 //
 // The package has no code but its tests. deploy/guide/testing.md says how to write one.
 package wholetest

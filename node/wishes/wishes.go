@@ -1,5 +1,5 @@
-// Package wishes tells whoever holds something of a person what that person wants of their data, or what
-// has changed: a withdrawn consent, a restriction, a corrected name or birth, a death, an erasure.
+// Package wishes forwards data subject requests and correction notices (wishes) to every recipient of a person's
+// data: a withdrawn consent, a restriction, a corrected name or birth, a death, an erasure.
 //
 // # From the wish to the sheet
 //

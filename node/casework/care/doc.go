@@ -1,4 +1,3 @@
-// Package care holds the records of what is planned and done for a person: plans,
-// services, stays, tasks, endings, and the calendar that their deadlines follow.
-// It is ground floor: no I/O, no clock. The use cases are in node/caseload.
+// Package care defines the records of care for a person: plans, services, stays, tasks, terminations, and the
+// calendar for their deadlines. It uses no I/O and no clock. The use cases are in node/caseload.
 package care

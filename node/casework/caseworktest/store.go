@@ -1,5 +1,4 @@
-// Package caseworktest gives the tests of rooms a casework.Store that needs no
-// disk, so that each room is tested without the room that keeps its rows.
+// Package caseworktest provides an in-memory casework.Store for unit tests.
 //
 // It is for tests only, and promises what node/store does: one writer, nothing
 // of a failed transaction kept, views that stay as they were.

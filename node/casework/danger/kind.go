@@ -1,4 +1,4 @@
-// Package danger has the words for a person who is in danger, or is a danger to others.
+// Package danger defines the safeguarding risks of a person who is in danger, or is a danger to others.
 //
 // A [Sign] is one reason to think so: an answer that its form calls dangerous, or a serious incident. All
 // signs that nobody has lowered are the one [Mark] on the person. Signs are read from the answers

@@ -1,6 +1,6 @@
-// Package follow lets a room keep in memory what it made of rows, and read again only the rows that
-// were written since. The room catches up inside the view of whoever asks, so an answer is never
-// older than that view.
+// Package follow maintains a feature's in-memory cache of values derived from rows, and rereads only the rows
+// that changed. The feature catches up inside the view of whoever asks, so an answer is never older than that
+// view.
 package follow
 
 import (

@@ -1,5 +1,4 @@
-// Package listing cuts the lists of all rooms into pages, and turns a paged list into a table that
-// people take away.
+// Package listing implements cursor pagination for all lists, and exports a paged list as a table.
 //
 // Whoever may see a list may take it. A table therefore names a person by the number of the case
 // or ticket, never by name, NIK or address: those leave only with the right casework.Export.

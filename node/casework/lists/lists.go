@@ -1,5 +1,5 @@
-// Package lists reads the lists that the program carries as CSV files: categories,
-// balai, laws, holidays, indicators. The room that uses a list gives it its type.
+// Package lists loads the reference data that is embedded as CSV files: categories, balai, laws, holidays and
+// indicators. The feature that uses a list gives it its type.
 package lists
 
 import (

@@ -1,4 +1,5 @@
-// Package standing says how a person stands, and what may leave the balai because of that.
+// Package standing decides which of a person's data may be disclosed outside the balai, given their
+// confidentiality, restrictions and consent.
 //
 // [Of] reads secrecy, restriction and consents over all cases of a person. [MayLeave] is the one
 // question "may this leave, to them, now?". Only it makes a [Release] of a case, and whatever packs

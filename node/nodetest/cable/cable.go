@@ -1,7 +1,5 @@
-// Package cable is the line from one node to another: a TCP proxy on loopback,
-// for one direction of dialling, that can be cut and healed, and made as slow as
-// the worst lines between balai. It is for tests and benchmarks, and knows
-// nothing of what it carries.
+// Package cable injects network faults between two nodes: it is a proxy for one direction of dialling that can
+// be cut, restored and slowed down. It is for tests and benchmarks, and knows nothing of what it carries.
 package cable
 
 import (

@@ -1,5 +1,5 @@
-// Package npm lets a proof run programs that others wrote. It installs them into a temporary folder, so
-// that nothing of theirs is committed.
+// Package npm provides third-party npm packages to tests. It installs them into a temporary folder, so that
+// nothing of theirs is committed.
 package npm
 
 import (

@@ -1,5 +1,4 @@
-// Package wait is the clock of tests that run several things at once: they wait
-// for a state, with a deadline, and never for a time.
+// Package wait lets concurrent tests wait for a condition with a deadline, instead of sleeping.
 package wait
 
 import (

@@ -1,5 +1,5 @@
-// Package roomtest gives the tests of a room its base: the real gate and trail over a store
-// without a disk.
+// Package roomtest builds a room.Base for a feature's unit tests: the real access checks and audit log over an
+// in-memory store.
 package roomtest
 
 import (

@@ -1,6 +1,7 @@
-// Package blind lets one balai learn what another's key makes of some texts, without showing the texts
-// and without learning the key: the VOPRF of RFC 9497 with ristretto255 and SHA-512. With the results it
-// seals a few words that open only for whoever has one of the same texts.
+// Package blind implements private matching of texts between two balai with an oblivious pseudorandom function,
+// the VOPRF of RFC 9497 with ristretto255 and SHA-512. One balai learns what the other's key makes of its texts,
+// without showing the texts or learning the key. With the results it seals a few words that open only for
+// whoever has one of the same texts.
 //
 // Whoever has the key can try guesses against what was sealed. That is the limit of the mathematics,
 // and deploy/guide/tracing.md says what the rules do about it.

@@ -1,4 +1,4 @@
-// Package upgradetest makes what make dist makes, of any program, for tests.
+// Package upgradetest builds a release manifest and package around any program, for tests.
 package upgradetest
 
 import (

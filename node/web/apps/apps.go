@@ -1,5 +1,5 @@
-// Package apps is the head's pages about the programs of partners: what each may do, its key, what it was given,
-// its last errors, and its switch.
+// Package apps serves the head's pages for the API clients of partners: permissions, tokens, disclosures, recent
+// errors, and switching a client off.
 package apps
 
 import (

@@ -1,5 +1,5 @@
-// Package circulars is the pages of what the officers publish for all balai. An officer's key never
-// comes near a browser: the pages give out what is to be signed, and take it back signed.
+// Package circulars serves the pages for the reference data that federation officers publish for all balai. An
+// officer's key never comes near a browser: the pages give out what is to be signed, and take it back signed.
 package circulars
 
 import (

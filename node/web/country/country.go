@@ -1,5 +1,5 @@
-// Package country is the pages of the whole country: its sums, the correction of this balai's month,
-// and the tables of balai that have no node.
+// Package country serves the pages of national statistics: the totals, corrections to this balai's monthly
+// report, and the reports of balai without a node.
 package country
 
 import (

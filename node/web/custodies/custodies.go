@@ -1,4 +1,4 @@
-// Package custodies is the sheet that says who was responsible for a case, and the file that proves it.
+// Package custodies serves the page that shows a case's chain of custody, and the signed file that proves it.
 package custodies
 
 import (

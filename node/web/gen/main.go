@@ -1,6 +1,6 @@
-// Command gen finishes what the pages are made from. It bundles the style and the
-// script: minified for the oldest browsers we serve, named by their content,
-// compressed beforehand. And it keeps the compiler from inlining templates.
+// Command gen builds the static assets of the pages. It bundles the style and the script: minified for the
+// oldest browsers we serve, named by their content, compressed beforehand. And it keeps the compiler from
+// inlining templates.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Package keepers is the page of who keeps a sealed copy of this balai.
+// Package keepers serves the page that shows this balai's backup peers.
 package keepers
 
 import (

@@ -1,5 +1,5 @@
-// Package notices is the pages of tracing: the question whether a person is known elsewhere, the notices
-// without a name, and the contacts to which both lead. It reaches package tracing and no other room.
+// Package notices serves the pages of family tracing: inquiries to other balai, anonymous notices, and the
+// contacts that result. It reaches package tracing and no other feature.
 package notices
 
 import (

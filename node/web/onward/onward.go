@@ -1,5 +1,5 @@
-// Package onward is the pages of the wishes and corrections that travel: who holds something of a person,
-// what each was told, the person's sheet, and the letter to a holder without a program.
+// Package onward serves the pages for forwarded data subject requests and correction notices: the recipients of
+// a person's data, what each was told, the person's summary, and letters to recipients without an API client.
 package onward
 
 import (

@@ -1,5 +1,5 @@
-// Package trips is the pages of outreach: trips, and the people met on them. It reaches package
-// outreach and, through web.Visit, the frame of the site. The pages of a new room are made like these.
+// Package trips serves the pages of outreach: trips, and the people met on them. It reaches package outreach
+// and, through web.Visit, the frame of the site. The pages of a new feature are made like these.
 package trips
 
 import (

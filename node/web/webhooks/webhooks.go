@@ -1,5 +1,5 @@
-// Package webhooks is the head's page about the address at which a partner's program is told of changes: whether that
-// works, its secret, and the log from which an event is sent again.
+// Package webhooks serves the head's page for a partner's webhook: its status, its secret, and the delivery log
+// from which an event can be resent.
 package webhooks
 
 import (

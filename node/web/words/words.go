@@ -1,5 +1,5 @@
-// Package words holds what the pages say, in Indonesian and in English: the
-// catalogues, and how dates, numbers and identity numbers are written.
+// Package words localizes the pages in Indonesian and English: message catalogues, and the formats of dates,
+// numbers and identity numbers.
 //
 // It knows no page and no case. A text is asked for by its id; a test proves
 // that both catalogues have every id that is used, with the same placeholders.
