@@ -29,7 +29,9 @@ func TestTheGateObeysARevocationThatIsNotCarriedOutYet(t *testing.T) {
 	}
 	hasGrant := func() bool { return len(w.signIn("psi", goodPassword).Grants) > 0 }
 	leaves := func() bool {
-		return w.store.View(func(tx casework.Tx) error { return errorOf(standing.MayLeave(tx, wardCase, standing.Register(), until)) }) == nil
+		return w.store.View(func(tx casework.Tx) error {
+			return errorOf(standing.MayLeave(tx, wardCase, standing.Register(), until))
+		}) == nil
 	}
 	ended := func(t table.Name, owner, id string) revocation.Effect {
 		return revocation.Effect{Table: t, Owner: owner, ID: id, Says: revocation.Ended}
