@@ -9,7 +9,7 @@ import (
 
 func TestGoalsReferralsAndTheReportByTheCommandLine(t *testing.T) {
 	inEmptyFolder(t)
-	c := nodetest.Copy(t, "SRK")
+	c := nodetest.Start(t, nil, "SRK")
 	b, head, worker := c.Of("SRK"), terminalAt(t, c, "SRK", "head"), terminalAt(t, c, "SRK", "worker")
 	b.Open("Rizal", nil)
 	const goal = "case goal Rizal --problem kaki --activity latihan --component K4a --base harian --from 2098-01-01 --until 2098-06-01"

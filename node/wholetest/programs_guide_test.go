@@ -34,7 +34,7 @@ func TestTheGuideForProgrammersRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := nodetest.Copy(t, "SRK", "MGL", "GWA")
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	p, person := srk.Connect("Dinsos Contoh", partnerapp.Scopes...), srk.Open("Suparmi", nil)
 	okOf[client.App](t)(mgl.As("head").AddAppToken(t.Context(), mgl.Allow("Loket Pusat", partnerapp.Referrals), client.NewAppToken{Through: "SRK/" + p.Partner}))
