@@ -144,9 +144,11 @@ install: build
 release:
 	deploy/release.sh $(MODULE) $(TAG)
 
-## lint: the rules of .golangci.yml; the linter is built once into bin/
+## lint: the rules of .golangci.yml, and limits for new code; the linter is built once into bin/
+NEW_RULES := .ci/golangci-new.yml
 lint: bin/$(LINT)-$(LINT_VER)
 	bin/$(LINT)-$(LINT_VER) run ./...
+	bin/$(LINT)-$(LINT_VER) run --config $(NEW_RULES) --new-from-rev $$(git log -1 --diff-filter=A --format=%H -- $(NEW_RULES)) ./...
 
 linter: bin/$(LINT)-$(LINT_VER)
 bin/$(LINT)-$(LINT_VER):
