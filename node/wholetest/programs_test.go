@@ -320,16 +320,17 @@ func testATokenOfAProgramAfterARestore(t *testing.T) {
 	nobody.URL, nobody.Token = waysIn{Balai: b, t: t}.public(), ""
 	refusesProgram(t, nobody, 401, "GET", "/places", "", "token")
 	c.WaitFor("the keeper to say that a token was revoked", func() bool { return status(revoked) == http.StatusUnauthorized })
-	list := okOf[client.Entrances](t)(b.SignIn("admin").ListEntrances(t.Context(), client.BehindLinkInput{Code: b.ReviewCodes()[0]}))
-	tokens := map[string]string{}
-	for _, e := range list.Entrances {
-		if e.Kind == "app-token" {
-			tokens[e.What] = e.ID
+	admin, tokens := b.SignIn("admin"), map[string]string{}
+	c.WaitFor("the revocation, which is obeyed already, to be carried out", func() bool {
+		clear(tokens)
+		list := okOf[client.Entrances](t)(admin.ListEntrances(t.Context(), client.BehindLinkInput{Code: b.ReviewCodes()[0]}))
+		for _, e := range list.Entrances {
+			if e.Kind == "app-token" {
+				tokens[e.What] = e.ID
+			}
 		}
-	}
-	if len(tokens) != 2 {
-		t.Fatalf("the review lists %v", tokens)
-	}
+		return len(tokens) == 2
+	})
 	b.PassReview(tokens["Tiga: referrals"])
 	if got := []int{status(stays), status(revoked), status(overlooked)}; !slices.Equal(got, []int{200, 401, 401}) {
 		t.Errorf("after the review: %v", got)
