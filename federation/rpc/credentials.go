@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"net"
+	"sync/atomic"
+	"syscall"
 
 	"google.golang.org/grpc/credentials"
 
@@ -27,7 +29,35 @@ func (portCredentials) ServerHandshake(c net.Conn) (net.Conn, credentials.AuthIn
 }
 
 func (portCredentials) ClientHandshake(_ context.Context, _ string, c net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	return prove(c)
+	conn, info, err := prove(c)
+	if err != nil {
+		return nil, nil, err
+	}
+	return &alertReadingConn{Conn: conn}, info, nil
+}
+
+// A member that refuses our key sends a TLS alert and hangs up. The port learns of the refusal only if the alert is
+// read, but gRPC stops reading when a write fails. So an alertReadingConn reads once more before it reports a reset.
+type alertReadingConn struct {
+	net.Conn
+	answered atomic.Bool // then no alert is due, and all that comes belongs to gRPC
+}
+
+func (c *alertReadingConn) Read(b []byte) (int, error) {
+	n, err := c.Conn.Read(b)
+	if n > 0 {
+		c.answered.Store(true)
+	}
+	return n, err
+}
+
+func (c *alertReadingConn) Write(b []byte) (int, error) {
+	n, err := c.Conn.Write(b)
+	reset := errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.ECONNRESET)
+	if reset && !c.answered.Load() {
+		_, _ = c.Read(make([]byte, 1)) // never waits after a reset
+	}
+	return n, err
 }
 
 func (portCredentials) Info() credentials.ProtocolInfo {
