@@ -64,7 +64,7 @@ func (s *Service) keyIsBarred() bool {
 // toSignAgain returns the statement that this node vouches for in a month, if only a former key has signed it.
 func (s *Service) toSignAgain(all []Statement) (best Statement, found bool) {
 	for _, st := range all {
-		ours := st.Signer == s.cfg.Balai && !st.entered() && !st.void && !st.signed.Unvouched
+		ours := st.Federation == s.cfg.Federation && st.Signer == s.cfg.Balai && !st.entered() && !st.void && !st.signed.Unvouched
 		if ours && (!found || st.outranks(best)) {
 			best, found = st, true
 		}

@@ -150,3 +150,20 @@ func TestAMonthIsChargedToItsSigner(t *testing.T) {
 		t.Errorf("%+v; the relay has paid %+v", reader.line("B01"), reader.budget.Of(relay.code))
 	}
 }
+
+func TestAReportFromBeforeAMoveDoesNotOutrankALaterOne(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1, 0)
+	b := w.members[0]
+	b.admit(some(30, "anak")...)
+	b.sign(month)
+	w.allShow(30)
+	earlier := b.statement(forged)
+	earlier.Federation = "f1"
+	unknownHere := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	want := b.line("B01").Figures
+	w.must(b.Plant(t.Context(), earlier, unknownHere))
+	if got := b.line("B01").Figures; !reflect.DeepEqual(got, want) {
+		t.Errorf("it shows %v, want %v", got, want)
+	}
+}

@@ -201,7 +201,9 @@ func (s *Service) statementsAt(tx casework.Tx, prefix string) (list []Statement,
 		if err != nil {
 			return err
 		}
-		st.judge(s.cfg.Members.Keys(p.signer))
+		if st.Federation == s.cfg.Federation { // one from before a move ranks below every key of this federation
+			st.judge(s.cfg.Members.Keys(p.signer))
+		}
 		list = append(list, st)
 		return nil
 	})
