@@ -148,7 +148,12 @@ func (svc *Service) KeepHouse(ctx context.Context) error {
 	if svc.diverged.Load() || svc.restored.Load() {
 		return nil
 	}
-	return errors.Join(svc.rotateIfOld(ctx), svc.anchorIfDue(ctx), svc.dropExpired(ctx), svc.destroyOldKeys(ctx))
+	err := errors.Join(svc.rotateIfOld(ctx), svc.anchorIfDue(ctx), svc.dropExpired(ctx), svc.destroyOldKeys(ctx))
+	if svc.writable() != nil {
+		return err
+	}
+	// An earlier release refuses a late notice while its ledger lags, and the next event may be a day away.
+	return errors.Join(err, svc.readdressLate(ctx))
 }
 
 // member returns what the ledger knows of a balai.
