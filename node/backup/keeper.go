@@ -220,7 +220,11 @@ func lastBackups(f *folder.Folder) (made, proven time.Time) {
 
 func (k *Keeper) backUpIfDue(ctx context.Context) error {
 	kept, err := List(k.folder.Config.Dir)
-	fresh := func(file File) bool { return casework.Elapsed(k.folder.Clock(), file.Made) < backupEvery }
+	now, rotated := k.folder.Clock(), k.folder.ID.TLSSince.Truncate(time.Second)
+	fresh := func(file File) bool {
+		hasFormerKey := file.Made.Before(rotated) && !rotated.After(now) // restoring it would need the officers
+		return !hasFormerKey && casework.Elapsed(now, file.Made) < backupEvery
+	}
 	var newKey bool
 	err = cmp.Or(err, k.folder.Setting(newKeyID, &newKey))
 	if err != nil || !newKey && slices.ContainsFunc(kept, fresh) {

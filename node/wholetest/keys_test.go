@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node"
+	"serasi/node/backup"
 	"serasi/node/casework/forms"
 	"serasi/node/circular"
 	"serasi/node/client"
@@ -126,4 +128,19 @@ func testAWithdrawnFormStaysOnlyWithItsCases(t *testing.T) {
 	if page := adminPage(t, srk, "/edaran/"+id); !strings.Contains(page, "Sudah ditarik") {
 		t.Errorf("its page: %s", page)
 	}
+}
+
+func TestANewTLSKeyIsBackedUpAtOnce(t *testing.T) { virtual.Test(t, testANewTLSKeyIsBackedUpAtOnce) }
+
+func testANewTLSKeyIsBackedUpAtOnce(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK")
+	srk := c.Of("SRK")
+	srk.Backup()
+	virtual.Sleep(time.Minute)
+	before := time.Now().Add(-time.Second)
+	rotateKey(c, srk, "tls")
+	c.WaitFor("a backup with the new key", func() bool {
+		files, _ := backup.List(srk.Dir)
+		return slices.ContainsFunc(files, func(f backup.File) bool { return f.Made.After(before) })
+	})
 }
