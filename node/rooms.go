@@ -240,6 +240,8 @@ func (n *Node) openHandoffs() (err error) {
 		Point:      f.Config.Point,
 		Step:       func(id casework.HandoffID, name string) func(error) { return n.tracer.Step(string(id), name) },
 		MaxBackoff: f.Config.Tuning.RetryAtMost,
+
+		Incarnation: f.ID.Raft,
 	})
 	return inRoom("handoffs", err)
 }

@@ -174,6 +174,9 @@ type Config struct {
 	Sign func(ledger.Command) (ledger.Signed, error)
 	// TrailHead returns how many lines the audit trail has and the hash of the last, in hex.
 	TrailHead func(tx casework.Tx) (count uint64, hash string, err error)
+	// Incarnation is this node's raft id. If it is zero, whichever the ledger lists counts as this node.
+	Incarnation ledger.RaftID
+
 	// NewTimedID draws the id of a handoff or a command, which begins with the time.
 	NewTimedID func() ledger.ID
 

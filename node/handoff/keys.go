@@ -93,7 +93,7 @@ func (svc *Service) keys() keyring {
 // or is not here because this node was restored from a backup.
 func (svc *Service) rotateIfOld(ctx context.Context) error {
 	self, ok, err := svc.member(svc.cfg.Balai)
-	if err != nil || !ok || self.Standing != ledger.Active {
+	if err != nil || !ok || self.Standing != ledger.Active || !svc.isThisIncarnation(self) {
 		return err
 	}
 	here := svc.keys()(self.SealKey()) != nil
@@ -101,6 +101,12 @@ func (svc *Service) rotateIfOld(ctx context.Context) error {
 		return err
 	}
 	return svc.newSealKey(ctx, self, here)
+}
+
+// isThisIncarnation is false until the ledger here has this node's restore, which brings a sealing key of its own.
+// A key that overtook that one would have it destroyed before it comes into force.
+func (svc *Service) isThisIncarnation(self ledger.Member) bool {
+	return svc.cfg.Incarnation == ledger.RaftID{} || self.Raft == svc.cfg.Incarnation
 }
 
 // RotateKey queues a new sealing key for the ledger, however old the one in
@@ -150,7 +156,7 @@ func (svc *Service) newSealKey(ctx context.Context, self ledger.Member, here boo
 // sealed to them, on whatever disk a copy lies, cannot be opened from then on.
 func (svc *Service) destroyOldKeys(ctx context.Context) error {
 	self, ok, err := svc.member(svc.cfg.Balai)
-	if err != nil || !ok {
+	if err != nil || !ok || !svc.isThisIncarnation(self) {
 		return err
 	}
 	if behind, err := svc.behind(); err != nil || behind {

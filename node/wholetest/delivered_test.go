@@ -448,3 +448,24 @@ func testDoctorTellsOfAMessageThatIsStuck(t *testing.T) {
 	s.computer(p.mgl, func(c *computer) { c.free = 50e9 })
 	s.forgets(p.srk, []string{"courier.old"})
 }
+
+func TestAnOfferRightAfterARestoreCanBeRead(t *testing.T) {
+	virtual.Test(t, testAnOfferRightAfterARestoreCanBeRead)
+}
+
+func testAnOfferRightAfterARestoreCanBeRead(t *testing.T) {
+	p := newPostRound(t)
+	saved := p.mgl.Backup()
+	p.mgl.Stop()
+	p.mgl.Restore(saved)
+	p.mgl.Start()
+	p.mgl.WaitLevel()
+	if offer := p.mgl.Handoff(p.offer()); offer.Summary == nil {
+		t.Errorf("the offer says %+v", offer.Talk)
+	}
+	for _, e := range p.srk.Events() {
+		if e.Act == "rotate" {
+			t.Error("a further sealing key has raced with that of the restore")
+		}
+	}
+}
