@@ -407,6 +407,12 @@ func (s *shift) stir(part string) {
 		by.Stop()
 		by.Rejoin()
 		by.Start()
+		// A round can be shorter than a rejoin, and the next one would begin it again.
+		s.WaitFor("the leader to add the new incarnation", func() bool {
+			s.revive()
+			st, err := by.Status()
+			return err == nil && st.Raft.Leader != ""
+		})
 	case "bystander":
 		s.Cut(by.Code)
 		for range 18 { // three entries each: more than eager keeps behind and after a snapshot
