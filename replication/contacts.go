@@ -48,6 +48,11 @@ func (c *contacts) heard(code string, match uint64) {
 	c.update(code, func(k *contact) { k.at, k.match = time.Now(), max(k.match, match) })
 }
 
+// hasAtMost notes where the log of a peer that refused entries ends. A new machine has less than the one it replaces.
+func (c *contacts) hasAtMost(code string, last uint64) {
+	c.update(code, func(k *contact) { k.at, k.match = time.Now(), min(k.match, last) })
+}
+
 // took notes that a peer has more of the log than before.
 func (c *contacts) took(code string) { c.update(code, func(k *contact) { k.took = time.Now() }) }
 

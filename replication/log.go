@@ -69,6 +69,8 @@ type Log struct {
 
 	endedAt    atomic.Pointer[ledger.Time] // of the act that ended this incarnation, if a member has told of one
 	beginnings sync.Map                    // what beginningOf has found
+
+	snapshotReplaced atomic.Pointer[time.Time] // when replaceSnapshot last did
 }
 
 // allShares is more than there can be proposals at once.

@@ -129,6 +129,9 @@ func (c capture) Persist(to raft.SnapshotSink) error {
 	if c.tx.DB() != c.book.db.Load() {
 		return errors.New("another snapshot took the place of this state") // raft would believe itself back there
 	}
+	if hasFormerVoter(k.conf, viewOnce(c.tx)) {
+		return errFormerVoter
+	}
 	k.own = true
 	at := readMark(c.tx)
 	if k.index > at.index { // what lies between never reaches the state machine

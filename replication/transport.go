@@ -140,6 +140,8 @@ func (t *transport) append(id raft.ServerID, to raft.ServerAddress, req *raft.Ap
 			t.peers.took(string(to))
 		}
 		t.peers.noteCommit(string(to), min(match, req.LeaderCommitIndex))
+	case !heartbeat:
+		t.peers.hasAtMost(string(to), resp.LastLog)
 	default:
 		t.peers.heard(string(to), 0)
 	}
@@ -165,6 +167,10 @@ func (t *transport) InstallSnapshot(
 		err = t.NetworkTransport.InstallSnapshot(id, to, &whole, resp, bytes.NewReader(nil))
 	}
 	t.away.note(string(to), err == nil)
+	if isSnapshotRefusal(err) {
+		t.hold.end(string(to))
+		t.judge.replaceSnapshot(req.LastLogIndex)
+	}
 	return err
 }
 
