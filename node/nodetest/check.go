@@ -23,33 +23,41 @@ func (c *Cluster) Check() {
 	if c.unharmed {
 		return
 	}
-	c.WaitFor("every outbox to be empty", func() bool {
-		for _, b := range c.running() {
-			if s, err := b.Status(); err != nil || s.Outbox.Pending > 0 {
-				return false
-			}
-		}
-		return true
-	})
-	c.WaitFor("the same history everywhere", func() bool {
-		var first membership.Head
-		for i, b := range c.running() {
-			var h membership.Head
-			if b.Do("admin", http.MethodGet, "/ledger/head", nil, &h) != nil {
-				return false
-			}
-			if i == 0 {
-				first = h
-			}
-			if h.Index != first.Index || h.Hash != first.Hash {
-				return false
-			}
-		}
-		return true
+	// A balai answers an event when it hears of it, so the outboxes count only once all have the same history.
+	c.WaitFor("the same history everywhere, and every outbox to be empty", func() bool {
+		head, same := c.commonHead()
+		return same && c.idleAt(head)
 	})
 	c.sameChain()
 	c.nothingLost(c.oneCustodian())
 	c.rowsEnded()
+}
+
+// commonHead returns the head of the ledger, if all running balai have the same.
+func (c *Cluster) commonHead() (first membership.Head, same bool) {
+	for i, b := range c.running() {
+		var h membership.Head
+		if b.Do("admin", http.MethodGet, "/ledger/head", nil, &h) != nil {
+			return first, false
+		}
+		if i == 0 {
+			first = h
+		}
+		if h.Index != first.Index || h.Hash != first.Hash {
+			return first, false
+		}
+	}
+	return first, true
+}
+
+// idleAt reports whether all running balai are still at head, with nothing to send.
+func (c *Cluster) idleAt(head membership.Head) bool {
+	for _, b := range c.running() {
+		if s, err := b.Status(); err != nil || s.Outbox.Pending > 0 || s.Ledger.Hash != head.Hash {
+			return false
+		}
+	}
+	return true
 }
 
 func (c *Cluster) running() (all []*Balai) {

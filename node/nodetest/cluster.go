@@ -66,12 +66,6 @@ func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 	return StartWithSeats(t, 0, adjust, codes...)
 }
 
-// Copy is Start without changed settings.
-func Copy(t testing.TB, codes ...string) *Cluster {
-	t.Helper()
-	return Start(t, nil, codes...)
-}
-
 // StartWithSeats is Start for a federation that grows to so many voters; 0 means five.
 func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ...string) *Cluster {
 	t.Helper()
@@ -200,6 +194,7 @@ func (c *Cluster) newBalai(code string) *Balai {
 			System: node.System{
 				Disk: func() (string, error) { return "of " + code, nil }, // Kill copies the folder, and the node must not notice
 				// What else runs on this machine must not make a node ill.
+				Room:       func(string) (free, total uint64, _ error) { return 50e9, 100e9, nil },
 				Memory:     func() (available, total uint64) { return 4e9, 8e9 },
 				Networked:  func() bool { return true },
 				Goroutines: func() int { return 100 },
