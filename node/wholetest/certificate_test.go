@@ -31,13 +31,10 @@ import (
 // foundedAlone returns the settings of a node that has not run yet.
 func foundedAlone(t *testing.T) node.Config {
 	t.Helper()
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err = errors.Join(err, free.Close()); err != nil {
-		t.Fatal(err)
-	}
 	home := t.TempDir()
 	cfg := node.Config{
-		Dir: filepath.Join(home, "data"), Key: "file:" + filepath.Join(home, "root"), Listen: free.Addr().String(), People: "127.0.0.1:0", Profile: replication.LAN,
+		Dir: filepath.Join(home, "data"), Key: "file:" + filepath.Join(home, "root"),
+		Listen: nodetest.FreePort(t), People: "127.0.0.1:0", Profile: replication.LAN,
 		Version: "test", Tuning: node.Tuning{MinFree: 1, LetAnybodyKey: true},
 	}
 	officer, err := node.NewOfficerKey()

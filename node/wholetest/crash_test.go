@@ -404,6 +404,7 @@ func (s *shift) stir(part string) {
 	by := s.Of("BTR")
 	switch part {
 	case "leader":
+		s.revive() // a killed node that is only stopped stays cut off
 		by.Stop()
 		by.Rejoin()
 		by.Start()

@@ -44,6 +44,7 @@ func testCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
 	srk.WaitLevel()
 	mgl.WaitLevel()
 	given(c, srk, gwa, atSRK)
+	mgl.WaitLevel() // it took no part in that handoff, and may not have heard its end
 	c.Shut("MGL")
 	c.WaitFor("MGL to be carried", func() bool { return gwa.Member("MGL").Carried })
 

@@ -106,11 +106,9 @@ func testAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 	c.Check()
 }
 
+// On the wall clock: the client is another program.
 func TestAFHIRClientThatOthersWroteRefersAndFollows(t *testing.T) {
-	virtual.Test(t, testAFHIRClientThatOthersWroteRefersAndFollows)
-}
-
-func testAFHIRClientThatOthersWroteRefersAndFollows(t *testing.T) {
+	t.Parallel()
 	others := npm.Install(t, "fhir-kit-client@2.0.3", "@medplum/core@4.5.2", "@medplum/definitions@4.5.2")
 	others.Copy(fhirSamples+"hospital.mjs", fhirSamples+"valid.mjs", fhirSamples+"referral.json", fhirSamples+"approval.json")
 	c := nodetest.Start(t, nil, "SRK")

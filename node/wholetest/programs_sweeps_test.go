@@ -61,6 +61,9 @@ func (of *things) handInBoth(t *testing.T, p nodetest.Program, number, person st
 
 var unknownThings = things{id: strings.Repeat("a", 32), number: "Zqnone", request: strings.Repeat("b", 32), letter: "1", theCase: "1", unused: "2"}
 
+// anyMarker needs more than the first two letters, which the checksum of a cursor can have too.
+var anyMarker = regexp.MustCompile(`Zq(perlu|pertama|nomor|wagiman)`)
+
 // byChanceAtDoors is what differs between any two programs: ids, times, codes, cursors and names.
 var byChanceAtDoors = regexp.MustCompile(`[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12,}|\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)|P-[0-9A-F]{6}|M\d{5}|` +
 	`"code":"[0-9A-Z ]{19}"|"(cursor|next|after|access_token)":"[^"]*"`)
@@ -122,7 +125,8 @@ func testEveryDoorOfProgramsAsksItsRight(t *testing.T) {
 		if r.Scope == "" && r.writes() {
 			t.Errorf("%s writes for anybody", r)
 		}
-		if theirs := r.try(neighbour, of); strings.Contains(theirs.Body, "Zq") && !strings.Contains(r.Example.Path+r.Example.Body, "{number}") ||
+		theirs := r.try(neighbour, of)
+		if anyMarker.MatchString(theirs.Body) && !strings.Contains(r.Example.Path+r.Example.Body, "{number}") ||
 			strings.Contains(theirs.Body, "Zqwagiman") || theirs.Status < 400 && strings.Contains(r.Path, "{id}") && r.Scope != partnerapp.Directory {
 			t.Errorf("%s, as another partner: %+v", r, theirs)
 		}

@@ -95,6 +95,7 @@ func testNothingLeaks(t *testing.T) {
 	form["belongings"] = canaries["belongings"]
 	mgl.Act(h.ID, "receive", map[string]any{"form": form})
 	moved(t, srk, told.ID, mgl, h.ID)
+	c.WaitLate() // the addendum is fetched after the receipt
 	c.Check()
 
 	for _, by := range []string{"worker", "supervisor", "head"} {

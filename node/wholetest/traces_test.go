@@ -69,7 +69,8 @@ func TestAHandoffIsOneTrace(t *testing.T) {
 	collector.RegisterTraceServiceServer(server, post)
 	go func() { _ = server.Serve(ln) }()
 	t.Cleanup(server.Stop)
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Traces = "http://" + ln.Addr().String() }, "SRK", "MGL", "GWA")
+	// With one voter, a busy machine cannot change who orders the steps.
+	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) { cfg.Traces = "http://" + ln.Addr().String() }, "SRK", "MGL", "GWA")
 	leader := c.Leader()
 	var sides []*nodetest.Balai
 	for _, b := range c.Balai {

@@ -114,11 +114,9 @@ func testAWebhookOutlivesAPowerCut(t *testing.T) {
 }
 
 // The receiver is the one of the guide.
+// On the wall clock: the receiver is another program.
 func TestOthersLibrariesReceiveAWebhook(t *testing.T) {
-	virtual.Test(t, testOthersLibrariesReceiveAWebhook)
-}
-
-func testOthersLibrariesReceiveAWebhook(t *testing.T) {
+	t.Parallel()
 	folder, ctx := npm.Install(t, "standardwebhooks@1.4.2", "cloudevents@10.0.0"), t.Context()
 	write := func(name string, content []byte) {
 		if err := os.WriteFile(filepath.Join(folder.Dir, name), content, 0o600); err != nil {
