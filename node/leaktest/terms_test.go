@@ -16,7 +16,8 @@ import (
 )
 
 // aYearLater is past the age at which a node replaces its key, which it does after its sweeps.
-const aYearLater = 400 * 24 * time.Hour
+// That includes the 90 days that it waits for a member that is away: the other balai may be restarting just then.
+const aYearLater = 460 * 24 * time.Hour
 
 // passAYear finds a sweep that destroys nothing, and a keeper that lets a file go which a row still names.
 func (w *world) passAYear() (faults []string) {
