@@ -134,14 +134,15 @@ func TestABalaiSaysHourlyThatNothingHasChanged(t *testing.T) {
 
 func testABalaiSaysHourlyThatNothingHasChanged(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	// Neither is chosen by its role: the leap of the clocks can cost the leader its lead.
+	listener, other := c.Of("SRK"), c.Of("MGL")
 	saidSince := func(code casework.BalaiCode, since time.Time) func() bool {
 		return func() bool {
-			return slices.ContainsFunc(c.Leader().Checkup().Balais, func(b health.Contact) bool {
+			return slices.ContainsFunc(listener.Checkup().Balais, func(b health.Contact) bool {
 				return b.Balai == code && b.Said != nil && len(b.Said.Grave) == 0 && b.Said.At.After(since)
 			})
 		}
 	}
-	other, _ := casework.First(c.Balai, func(b *nodetest.Balai) bool { return b != c.Leader() })
 	c.WaitFor("its first statement", saidSince(casework.BalaiCode(other.Code), time.Time{}))
 	hour := time.Now().Add(time.Hour)
 	for _, b := range c.Balai {
