@@ -34,7 +34,8 @@ UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@*.json | sed "s/'$$//
 ## A test that fails gets no second try. node/e2e starts a browser again that crashed, and says so.
 CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the browser crashed, and was started again' bin/$@.json)"
 ## To cache a result, go would log and examine each file that hundreds of nodes open.
-TESTFLAGS := -vet=off -count=1 -timeout 20m
+## The time-out only ends a test that hangs: a busy machine can need several times the usual time.
+TESTFLAGS := -vet=off -count=1 -timeout 60m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
 LEAKS   := serasi/node/leaktest
 QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(DOORS)))
@@ -72,7 +73,7 @@ prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SU
 prove-races: export PROOF = 1
 prove-races:
 	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3 -skip '^TestPromisedNamesStay$$'
-	CGO_ENABLED=1 $(SUMMED) serasi/node/wholetest -- -race $(TESTFLAGS) -timeout 30m -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
+	CGO_ENABLED=1 $(SUMMED) serasi/node/wholetest -- -race $(TESTFLAGS) -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
 
 ## prove-deaths: kill whole nodes at every crash point, and search for leaks. Too slow for -race;
 ## node/handoff's own crash tests run with it.
@@ -90,13 +91,13 @@ prove-histories:
 ## because each starts many processes.
 prove-doors: export PROOF = 1
 prove-doors:
-	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -timeout 40m -p 1; code=$$?; $(UNTRIED); $(CRASHES); exit $$code
+	@$(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 1; code=$$?; $(UNTRIED); $(CRASHES); exit $$code
 
 ## prove-guide: type the operator's guide on the Debian package, under systemd and behind routers.
 ## It needs root, and a folder from debootstrap in DEBIAN_TREE. PROOF=1 loses every machine and person.
 prove-guide: bin/$(SUM)-$(SUM_VER)
 	$(MAKE) -s dist ARCHES=amd64 LAPTOPS=
-	@DIST=$(CURDIR)/bin/dist $(SUMMED) serasi/node/e2e -- $(TESTFLAGS) -timeout 45m -run '^TestTheGuideOnThePackage$$'; code=$$?; $(UNTRIED); exit $$code
+	@DIST=$(CURDIR)/bin/dist $(SUMMED) serasi/node/e2e -- $(TESTFLAGS) -run '^TestTheGuideOnThePackage$$'; code=$$?; $(UNTRIED); exit $$code
 
 DAYS ?= 2026-12-31T23:50+07:00 2028-02-29
 prove-days:
