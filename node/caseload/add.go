@@ -105,6 +105,7 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 // AddDocument adds a document with the content of r, at most MaxDocument bytes. The caller sets
 // Kind, Title, Addendum and optionally Media, which must match the content. The content is durable
 // before the row is. The content of a lost document brings that one back instead, also in a closed case.
+// Any other picture loses its GPS position.
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
@@ -115,7 +116,8 @@ func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework
 	d.ID, d.Case, d.At, d.By, d.Balai = casework.DocumentID(cs.cfg.NewID()), id, cs.now(), by.User, cs.cfg.Balai
 	d.Size, d.Digest = 0, ""
 	// What cannot be added must not be received either: ask before the upload.
-	if err := cs.mayAdd(ctx, by, id, d.Addendum); err != nil {
+	recoverable, err := cs.mayAdd(ctx, by, id, d.Addendum)
+	if err != nil {
 		return d, err
 	}
 	body := bufio.NewReaderSize(&repeatsError{r: r}, 32<<10)
@@ -127,7 +129,11 @@ func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework
 	if err := casework.Faulty(d.Check()...); err != nil {
 		return d, err
 	}
-	if d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(id), &cappedReader{r: body, left: casework.MaxDocument}); err != nil {
+	content, err := contentToStore(&cappedReader{r: body, left: casework.MaxDocument}, d.Media, recoverable)
+	if err != nil {
+		return d, err
+	}
+	if d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(id), content); err != nil {
 		return d, err
 	}
 	err = cs.write(ctx, by, casework.AddToCase, ofDocuments, id, func(f *caseTx) error {
@@ -158,21 +164,21 @@ func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework
 	return d, err
 }
 
-func (cs *Cases) mayAdd(ctx context.Context, by casework.Actor, id casework.CaseID, addendum bool) error {
-	return cs.cfg.Peek(ctx, by, casework.AddToCase, ofDocuments, func(r *casework.Reader) error {
+// mayAdd also returns the lost documents that an upload may bring back.
+func (cs *Cases) mayAdd(ctx context.Context, by casework.Actor, id casework.CaseID, addendum bool) (lost []casework.Document, err error) {
+	err = cs.cfg.Peek(ctx, by, casework.AddToCase, ofDocuments, func(r *casework.Reader) error {
 		c, err := r.Case(casework.AddToCase, id)
 		if err != nil {
 			return err
 		}
-		_, refusal := cs.addition(c, addendum)
-		if refusal == nil {
-			return nil
-		}
-		if lost, err := recoverableDocuments(r, c); err != nil || len(lost) > 0 { // only the content tells
+		lost, err = recoverableDocuments(r, c)
+		if err != nil || len(lost) > 0 { // only the content tells
 			return err
 		}
+		_, refusal := cs.addition(c, addendum)
 		return refusal
 	})
+	return lost, err
 }
 
 // repeatsError goes on failing once r has failed. Peek uses an error up, and a document that broke

@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/photo"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -152,10 +153,10 @@ func (cs *Cases) WithdrawGoal(tx casework.Tx, by casework.Actor, id casework.Cas
 // StoreContent keeps the content of a document of d.Case, outside any transaction, for EnterDocument. If that
 // never follows, housekeeping removes the content.
 func (cs *Cases) StoreContent(ctx context.Context, by casework.Actor, d casework.Document, content []byte) (_ casework.Document, err error) {
-	if err := cs.mayAdd(ctx, by, d.Case, d.Addendum); err != nil {
+	if _, err := cs.mayAdd(ctx, by, d.Case, d.Addendum); err != nil {
 		return d, err
 	}
-	d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(d.Case), bytes.NewReader(content))
+	d.Blob, d.Size, d.Digest, err = cs.cfg.Blobs.PutBlob(ctx, string(d.Case), bytes.NewReader(photo.WithoutPosition(content)))
 	return d, err
 }
 

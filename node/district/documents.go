@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/photo"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -72,7 +73,8 @@ func (r *room) storeDocuments(ctx context.Context, id ID, list []NewDocument) (s
 	for _, n := range list {
 		medium, _ := n.medium()
 		d := ReferralDocument{Kind: cmp.Or(n.Kind, "other"), Title: n.Title, Media: medium.Type, At: r.now()}
-		if d.Blob, d.Size, d.Digest, err = r.cfg.Blobs.PutBlob(ctx, string(id), bytes.NewReader(n.Content)); err != nil {
+		content := bytes.NewReader(photo.WithoutPosition(n.Content))
+		if d.Blob, d.Size, d.Digest, err = r.cfg.Blobs.PutBlob(ctx, string(id), content); err != nil {
 			return nil, err
 		}
 		stored = append(stored, d)

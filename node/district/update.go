@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/photo"
 )
 
 // An escalation is what a message adds to the urgency and confidentiality of a referral.
@@ -91,8 +92,9 @@ func (d *Desk) storeNewDocuments(ctx context.Context, a Agent, id ID, m Message)
 }
 
 func (f ReferralFile) hasDocument(n NewDocument) bool {
-	digest := fmt.Sprintf("%x", sha256.Sum256(n.Content))
-	return slices.ContainsFunc(f.Documents, func(d ReferralDocument) bool { return d.Digest == digest })
+	asSent := fmt.Sprintf("%x", sha256.Sum256(n.Content)) // earlier releases stored a photo with its position
+	asStored := fmt.Sprintf("%x", sha256.Sum256(photo.WithoutPosition(n.Content)))
+	return slices.ContainsFunc(f.Documents, func(d ReferralDocument) bool { return d.Digest == asSent || d.Digest == asStored })
 }
 
 func (d *Desk) fileMessage(tx casework.Tx, a Agent, rec *record, m Message, docs []ReferralDocument) error {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/photo"
 	"serasi/node/casework/table"
 	"serasi/node/exchange/sheet"
 )
@@ -110,6 +111,7 @@ func (svc *Service) putFiles(ctx context.Context, id ImportID, z *zippedFolder, 
 		if err != nil {
 			return err
 		}
+		content = photo.WithoutPosition(content) // before the digest, by which duplicates are found
 		named[f], t.rows[i].File = true, &RowFile{Size: len(content), Digest: digestOf(content)}
 		if medium, known := casework.Sniff(content[:min(len(content), 32<<10)]); known && len(content) > 0 {
 			t.rows[i].File.Media = medium.Type

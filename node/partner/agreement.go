@@ -2,6 +2,7 @@ package partner
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/photo"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
@@ -99,6 +101,16 @@ func (r *Register) AddScan(ctx context.Context, by casework.Actor, code casework
 	}
 	if err := casework.Faulty(f...); err != nil {
 		return s, err
+	}
+	if photo.IsPicture(medium.Type) {
+		picture, err := io.ReadAll(body)
+		if err != nil {
+			return s, err
+		}
+		if len(picture) > casework.MaxDocument {
+			return s, casework.Faulty(casework.Fault{Field: "file", Words: "is larger than 25 MiB"})
+		}
+		body.Reset(bytes.NewReader(photo.WithoutPosition(picture)))
 	}
 	s = AgreementScan{Title: title, Media: medium.Type, At: r.now()}
 	if s.ID, s.Size, _, err = r.cfg.Blobs.PutBlob(ctx, casework.NodeOwner, body); err != nil {
