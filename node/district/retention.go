@@ -108,13 +108,23 @@ func (r *Register) Keepers() []rooms.Keeper {
 				for _, k := range cards { // after a crash, Sweep finds the file of a card that is marked
 					err = cmp.Or(err, r.eraseSubject(tx, &k))
 					k.Review, k.Twin = "", ""
-					k.Case, k.Consent, k.Secrecy, k.Told, k.Shredded, k.Unread = "", "", nil, "", true, time.Time{}
+					k.Secrecy = k.secrecyAfterErasure()
+					k.Case, k.Consent, k.Told, k.Shredded, k.Unread = "", "", "", true, time.Time{}
 					err = cmp.Or(err, putCard(tx, k))
 				}
 				return err
 			})
 		},
 	}}
+}
+
+// secrecyAfterErasure keeps a confidential card closed without saying which group the person was in.
+// The card of an accepted referral needs none, because nobody sees it without its case.
+func (k Card) secrecyAfterErasure() []casework.Secrecy {
+	if k.State == Accepted || len(k.Secrecy) == 0 {
+		return nil
+	}
+	return slices.Clone(casework.Secrecies)
 }
 
 // markShredded marks those of some cards whose time is over, and returns all marked ones that still have a file.

@@ -13,6 +13,9 @@ var errNoHandoff = casework.NotFound.Because("there is no such handoff")
 
 // judged is what the gate judges for a handoff.
 func judged(tx casework.Tx, rec record) (casework.Unopened, error) {
+	if rec.Erased && rec.Case == "" { // the groups that kept the offer confidential were erased with it
+		return casework.Unopened{}, errNoHandoff
+	}
 	c, err := referral.About(tx, rec.Case, rec.ID)
 	if errors.Is(err, casework.NotFound) { // erased
 		err = errNoHandoff

@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
-	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -62,11 +61,16 @@ func (svc *Service) lists(q Query, k Filing) bool {
 
 // listed hides the letters of a case that by may not even find, those about an offer whose secrecy
 // groups are closed to them, and drafts that nobody can finish because the case was handed over.
+// An erased letter is listed for nobody, because nothing says any more who was allowed to see it.
 func (svc *Service) listed(tx casework.Tx, by casework.Actor, k Filing) (shown bool, err error) {
 	of, c, err := about(tx, k.Case, k.Handoff)
 	if errors.Is(err, casework.NotFound) { // erased
-		of = ""
-		c, err = referral.About(tx, "", k.Handoff)
+		return false, nil
+	}
+	if err == nil && of == "" && k.Handoff != "" {
+		if f, err := kept(tx, k.ID); f == nil { // erased with its offer
+			return false, err
+		}
 	}
 	switch {
 	case err != nil, of == "" && k.Handoff == "":
