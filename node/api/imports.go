@@ -117,7 +117,7 @@ type importRowsQuery struct {
 }
 
 type mapImportInBody struct {
-	Targets []string `json:"targets" doc:"One for each column; empty: left out" maxItems:"100"`
+	Targets []string `json:"targets" doc:"One for each column; empty: left out" maxItems:"300"`
 	Urgency string   `json:"urgency" doc:"Of rows that do not say it"`
 	Basis   string   `json:"basis"`
 	Cluster string   `json:"cluster,omitempty"`
@@ -128,7 +128,7 @@ type mapImportInBody struct {
 	Sheets   []int                   `json:"sheets,omitempty" maxItems:"100" doc:"The sheets to take, from 0; left out: as the import has them"`
 	DayOrder string                  `json:"dayOrder,omitempty" doc:"day or month: which comes first in the unsure columns"`
 	Words    []exchange.WordMeaning  `json:"words,omitempty" maxItems:"2100" doc:"Words to teach; later imports know them too"`
-	Answers  []exchange.ImportAnswer `json:"answers,omitempty" maxItems:"300" doc:"To the questions of the import. They set the targets that belong to them, and are remembered for tables with the same headings"`
+	Answers  []exchange.ImportAnswer `json:"answers,omitempty" maxItems:"900" doc:"To the questions of the import. They set the targets that belong to them, and are remembered for tables with the same headings"`
 }
 
 type runImportInBody struct {

@@ -18,6 +18,8 @@ type Legacy struct {
 	Reason string         // one of Endings
 	Note   string         // what has no field of its own, with its headings
 	House  care.ID        // where the person gets a bed, or ""
+
+	Allergies string // "": the records do not say
 }
 
 // ofImport is the word of the audit trail for a case that came from a table.
@@ -40,6 +42,8 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	}
 	in.Claims = cs.stampClaims(in.Claims, by.User, now)
 	faults := append(in.Check(casework.Listed(now.In(cs.cfg.Zone))), casework.CheckBirths("claims", in.Claims, cs.day(now))...)
+	allergies := care.Allergies{To: l.Allergies, Step: 1}
+	faults = append(faults, allergies.Check()...)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, Mark{}, err
 	}
@@ -59,6 +63,11 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	}
 	if err := f.saveNew(); err != nil {
 		return f.c, Mark{}, err
+	}
+	if l.Allergies != "" {
+		if err := saveRecord(f, table.Allergies, newRecord(f, allergies)); err != nil {
+			return f.c, Mark{}, err
+		}
 	}
 	if l.House != "" && f.c.State == casework.Open {
 		line, err := f.admitToHouse(l.House)

@@ -2574,9 +2574,9 @@ type ImportRow struct {
 	Hidden     bool        `json:"hidden,omitempty"`
 	Struck     []int       `json:"struck,omitempty"`   // Columns, from 0, whose text is struck through
 	Stray      bool        `json:"stray,omitempty"`    // It stands apart from the list, and has nothing but a name to show that it is somebody
-	Signs      []string    `json:"signs,omitempty"`    // What its title, group, sheet or file name speaks of: a secrecy group, died or left
+	Signs      []string    `json:"signs,omitempty"`    // What its title, group, sheet or file name speaks of: a secrecy group, died, left or danger
 	Overlong   bool        `json:"overlong,omitempty"` // It has more cells than there are headings
-	Aside      string      `json:"aside,omitempty"`    // Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file
+	Aside      string      `json:"aside,omitempty"`    // Why it is nobody: title, headings, numbers, group, total, signature, remark, example, sheet or file
 	Group      string      `json:"group,omitempty"`    // The group or house that it stands under
 	House      *RowHouse   `json:"house,omitempty"`    // Where the person gets a bed
 	For        string      `json:"for,omitempty"`      // The case that a goal or a document goes to

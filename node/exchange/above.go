@@ -74,11 +74,14 @@ func handDownSigns(u Upload, rows []ImportRow) {
 	if rows[0].Sheet < len(u.Sheets) {
 		labels.ofSheet = withSigns(labels.ofSheet, signsAbove(u.Sheets[rows[0].Sheet].Name)...)
 	}
-	secrecyOf := func(r ImportRow) []string { return secrecyAmong(signsAbove(strings.Join(r.Cells, " "))) }
+	secrecyOf := func(r ImportRow) []string { return secrecyAbove(strings.Join(r.Cells, " ")) }
 	end := len(rows)
 	for ; end > 0 && rows[end-1].Aside != "" && rows[end-1].Aside != AsideSheet; end-- {
-		if rows[end-1].Aside == AsideRemark {
-			labels.ofSheet = withSigns(labels.ofSheet, secrecyOf(rows[end-1])...)
+		switch r := rows[end-1]; r.Aside {
+		case AsideRemark:
+			labels.ofSheet = withSigns(labels.ofSheet, secrecyOf(r)...)
+		case AsideTitle: // see outsideRows
+			labels.ofSheet = withSigns(labels.ofSheet, signsAbove(strings.Join(r.Cells, " "))...)
 		}
 	}
 	now := labels.all()
@@ -88,7 +91,7 @@ func handDownSigns(u Upload, rows []ImportRow) {
 			r.Signs = now
 		}
 		switch {
-		case r.Aside == AsideHeadings || r.Aside == AsideTotal:
+		case r.Aside == AsideHeadings || r.Aside == AsideTotal || r.Aside == AsideExample:
 		case r.Aside == AsideRemark && i > 0 && rows[i-1].Aside == "" && rows[i-1].No+1 == r.No && filled(r.Cells[:min(2, len(r.Cells))]) == 0:
 			rows[i-1].Signs = withSigns(rows[i-1].Signs, signsAbove(strings.Join(r.Cells, " "))...) // its text runs on
 			labels.ofTable = withSigns(labels.ofTable, secrecyOf(*r)...)

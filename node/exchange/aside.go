@@ -19,8 +19,9 @@ const (
 	AsideTotal     = "total"
 	AsideSignature = "signature"
 	AsideRemark    = "remark"
-	AsideSheet     = "sheet" // its sheet was not chosen
-	AsideFile      = "file"  // a file of the folder that the list does not name
+	AsideExample   = "example" // of a template
+	AsideSheet     = "sheet"   // its sheet was not chosen
+	AsideFile      = "file"    // a file of the folder that the list does not name
 )
 
 var (
@@ -123,6 +124,8 @@ func whyNobody(u Upload, cells []string, signed bool) string {
 	switch {
 	case numbersColumns(cells):
 		return AsideNumbers
+	case isExampleRow(u, cells):
+		return AsideExample
 	case isTotal(cells) && !casework.IsDigits(cells[0]): // a numbered row is marked instead
 		return AsideTotal
 	case len(names) > 0 && hasData || filled(cells) > 3 && hasData:

@@ -23,6 +23,7 @@ type tableReader struct {
 	order          map[Target]int // of the values that are shown
 	labels         map[Target]casework.Label
 	signColumns    []signColumn
+	riskColumns    []riskColumn
 	addressColumns []addressColumn
 }
 
@@ -34,6 +35,7 @@ func newTableReader(u Upload, today time.Time) *tableReader {
 	}
 	t.severalSheets = slices.ContainsFunc(u.Sheets, func(s ImportSheet) bool { return s.After > 0 })
 	t.order, t.signColumns, t.addressColumns = orderOfValues(u.Kind), signColumnsOf(u), addressColumnsOf(u)
+	t.riskColumns = riskColumnsOf(u, t.signColumns)
 	return t
 }
 
@@ -48,6 +50,7 @@ type rowReader struct {
 	unlisted []WordMeaning
 	notes    []noteLine
 	gone     bool // something says that the person died or left
+	unnamed  bool // the row says that the name is not known
 
 	legacy caseload.Legacy // of a person
 	nik    casework.NIK    // to compare with, even if its last digit is lost

@@ -33,7 +33,7 @@ type Target string
 const Ignored Target = ""
 
 var (
-	repeatedFields = wordsOf("note legacy address domicile phone ppks month year enrolled")
+	repeatedFields = wordsOf("note legacy address domicile phone ppks month year enrolled alert allergy")
 	personalFields = wordsOf("nik kk born age ageMonths ageDays birthplace sex address domicile phone bpjs")
 	tellingFields  = wordsOf("nik kk born age ageMonths ageDays sex phone bpjs opened ended from until decile")
 )

@@ -113,7 +113,7 @@ func (u Upload) saidAbove(r ImportRow) string {
 	answer, _ := u.answerTo(keySecretTitle)
 	for _, s := range r.Signs {
 		if !isSecrecy(s) || answer != answerNo {
-			words = append(words, cmp.Or(map[string]string{signDied: "meninggal", signLeft: "sudah keluar"}[s], s))
+			words = append(words, cmp.Or(signWording[s], s))
 		}
 	}
 	if slices.ContainsFunc(r.Struck, func(i int) bool { return u.Targets[i].identifies() }) {

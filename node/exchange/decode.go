@@ -16,7 +16,8 @@ const (
 	MaxFile = 25 << 20 // bytes
 	MaxRows = sheet.MaxRows
 
-	maxTables = 300 // with headings of their own
+	maxTables = 300           // with headings of their own
+	maxCells  = 100 * MaxRows // every row takes memory for all columns, also for its empty ones
 )
 
 // A parsedTable is a file as it was read. All its sheets share one list of columns.
@@ -47,6 +48,7 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 			best = max(best, found[i].score)
 		}
 	}
+	shareOutsideText(&book, found, best)
 	known := slices.ContainsFunc(found, func(h headingRows) bool { return h.score > 0 })
 	for i, s := range book.Sheets {
 		h := found[i]
@@ -77,6 +79,9 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 		}
 		if len(t.headings) > sheet.MaxColumns {
 			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooWide})
+		}
+		if len(t.rows)*len(t.headings) > 3*maxCells {
+			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooLarge})
 		}
 	}
 	switch n := t.dataRows(); {
@@ -119,7 +124,7 @@ func (g headingGuesser) blocksOf(s sheet.Sheet, h headingRows) (blocks []*block,
 		why := ""
 		if i < h.first {
 			why = AsideTitle
-		} else if i >= h.end && mayBeHeadings(r.Cells, h.words) {
+		} else if i >= h.end && mayBeHeadings(r.Cells, h.words) && !g.explainsName(h.words, r.Cells) {
 			if next := g.headingsAt(s.Rows, i, false); next.score > 1 || slices.Equal(next.words, h.words) {
 				h, why, now = next, AsideHeadings, nil
 			}
@@ -152,6 +157,10 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 	t.sheets[index].After = before
 	above := foldWords(s.Name + " " + titleText(s, h))
 	blocks, rows := g.blocksOf(s, h)
+	var comments map[int][]string
+	if g.kind == OfPeople {
+		comments = commentsThatMatter(s)
+	}
 	repeated := 0 // bytes
 	if t.tables += len(blocks); t.tables > maxTables {
 		return
@@ -166,6 +175,7 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 				overlong[r.No] = true
 			}
 		}
+		b.takeComments(comments)
 		g.joinRows(b)
 		fillMergedCells(b, s.Merges, g, &repeated)
 		g.partColumns(b)
@@ -176,6 +186,9 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 			row.placeCells(from, places, len(t.headings))
 			rows = append(rows, row)
 		}
+	}
+	if g.kind == OfPeople {
+		rows = append(rows, outsideRows(s, comments)...)
 	}
 	slices.SortStableFunc(rows, func(a, b ImportRow) int { return a.Line - b.Line })
 	for i := range rows {
@@ -188,7 +201,7 @@ func (t *parsedTable) addSheet(index int, s sheet.Sheet, h headingRows, g headin
 }
 
 func titleText(s sheet.Sheet, h headingRows) string {
-	var titles []string
+	titles := slices.Clone(s.Titles)
 	for _, r := range s.Rows[:h.first] {
 		titles = append(titles, r.Cells...)
 	}

@@ -56,7 +56,7 @@ func TestDecodeRefuses(t *testing.T) {
 		"nothing": nil, "blanks": []byte(" \n \n"), "headings only": []byte("Nama;NIK\n"), "one word": []byte("halo"),
 		"binary": []byte("GIF89a\x00\x00\x01"), "an old workbook": []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "a broken zip": []byte("PK\x03\x04nonsense"),
 		"too many rows":                 []byte("Nama;NIK\n" + strings.Repeat("a;b\n", exchange.MaxRows+1)),
-		"too many columns":              []byte("Nama" + strings.Repeat(";x", 101) + "\n" + strings.Repeat("y;", 101) + "z\n"),
+		"too many columns":              []byte("Nama" + strings.Repeat(";x", 300) + "\n" + strings.Repeat("y;", 300) + "z\n"),
 		"a line of ten million columns": append([]byte("Nama;NIK\n"), bytes.Repeat([]byte("x;"), 5<<20)...),
 		"headings of a million columns": bytes.Repeat([]byte("x;"), 1_000_000),
 		"empty cells without end":       append([]byte("Nama;NIK\n1;2"), bytes.Repeat([]byte(";"), 1_000_000)...),

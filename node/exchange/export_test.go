@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -51,4 +52,13 @@ func TryTable(kind, name string, content []byte, today time.Time) (u Upload, row
 		}
 	}
 	return u, rows, nil
+}
+
+// Finish does the work of Run in the caller's goroutine, until none is left.
+func (svc *Service) Finish(ctx context.Context) error {
+	for {
+		if busy, err := svc.work(ctx); !busy || err != nil {
+			return err
+		}
+	}
 }

@@ -63,6 +63,9 @@ func readBook(content []byte) (sheet.Book, error) {
 				return sheet.Book{}, &sheet.Refusal{Cause: sheet.TooWide}
 			}
 		}
+		if len(feed.People)*len(table.Columns) > maxCells {
+			return sheet.Book{}, &sheet.Refusal{Cause: sheet.TooLarge}
+		}
 		row := make([]report.Cell, len(table.Columns))
 		for i, name := range table.Columns {
 			row[i].Text = jsonText(fields[name])

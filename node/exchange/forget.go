@@ -15,18 +15,26 @@ import (
 // struck replaces a removed row, so that the uploader notices if it was about somebody else.
 const struck = "this row was about somebody who is erased; if it was somebody else, upload them again"
 
-// Keepers look after the rows of uploads that were never opened as a case.
+// Keepers look after the rows of uploads that were never opened as a case, and the names of all uploads.
 func (svc *Service) Keepers() []room.Keeper {
+	eraseWith := func(erase func(casework.Tx, room.Who, room.Row) error) func(context.Context, room.Who, []room.Row) error {
+		return func(ctx context.Context, erased room.Who, rows []room.Row) error {
+			svc.writing.Lock()
+			defer svc.writing.Unlock()
+			return room.Change(ctx, svc.cfg.Store, rows, func(tx casework.Tx, r room.Row) error { return erase(tx, erased, r) })
+		}
+	}
 	return []room.Keeper{{
 		Table:  table.ImportRows,
 		Label:  casework.Label{ID: "Tabel yang diunggah, baris", EN: "An uploaded table, row"},
 		Sweep:  svc.sweep,
 		Search: svc.searchRows,
-		Erase: func(ctx context.Context, _ room.Who, rows []room.Row) error {
-			svc.writing.Lock()
-			defer svc.writing.Unlock()
-			return room.Change(ctx, svc.cfg.Store, rows, svc.eraseRow)
-		},
+		Erase:  eraseWith(svc.eraseRow),
+	}, {
+		Table:  table.ImportRows,
+		Label:  casework.Label{ID: "Nama tabel yang diunggah", EN: "The name of an uploaded table"},
+		Search: svc.searchLabels,
+		Erase:  eraseWith(svc.eraseLabels),
 	}}
 }
 
@@ -58,7 +66,7 @@ func (t *tableReader) about(r ImportRow) (w room.Who) {
 	return w
 }
 
-func (svc *Service) eraseRow(tx casework.Tx, found room.Row) error {
+func (svc *Service) eraseRow(tx casework.Tx, erased room.Who, found room.Row) error {
 	id := ImportID(found.Owner)
 	u, err := svc.load(tx, id)
 	if errors.Is(err, casework.NotFound) { // thrown away meanwhile
@@ -68,7 +76,8 @@ func (svc *Service) eraseRow(tx casework.Tx, found room.Row) error {
 	if there, failed := tx.Get(table.ImportRows, found.Owner, found.ID, &r); err != nil || !there {
 		return errors.Join(err, failed)
 	}
-	gone := ImportRow{No: r.No, Sheet: r.Sheet, State: RowBad, Faults: []CellFault{{Column: -1, Words: struck}}}
+	u.redactLabels(erased)
+	gone := u.erasedRow(r)
 	if u.State != ImportMapping {
 		u.count(r, -1)
 		u.count(gone, 1)

@@ -52,6 +52,9 @@ func (g headingGuesser) headingsAt(rows []sheet.Row, i int, groupsAbove bool) he
 		return h
 	}
 	below := rows[i+1].Cells
+	if g.explainsName(h.words, below) { // a template's instructions
+		return h
+	}
 	if stacked, ok := g.stackHeadings(h.words, below); ok {
 		return headingRows{first: i, end: i + 2, words: stacked, score: g.score(stacked)}
 	}

@@ -32,6 +32,8 @@ func (s wordSet) all(words []string) bool {
 var (
 	family = wordsOf(`ibu ayah bapak wali ortu orangtua tua suami istri pasangan keluarga saudara kk krt kakak adik nenek kakek
 		mother father guardian`)
+	// A spouse may be whom the person fled from, so their address and phone do not pass for those of the household.
+	spouses   = wordsOf("suami istri pasangan")
 	strangers = wordsOf(`pendamping petugas peksos penanggung penjamin pengampu pengantar pelapor pengasuh pj pelaku terlapor
 		tersangka saksi dokter perujuk darurat`)
 	// roles may be the person or somebody else: a child is the person in one register, and next of kin in another.
@@ -99,9 +101,16 @@ func (g headingGuesser) sense(heading string) (s headingSense) {
 	if heading == "" || len(heading) > 200 {
 		return s
 	}
+	if t := g.taught[g.kind+" "+foldKey(heading)]; t == Ignored {
+		heading = asOnCard.ReplaceAllString(withoutExample(heading), "")
+	}
 	words := foldWords(heading)
 	s.role, _ = casework.First(words, roles.has)
 	if s.target, s.leads = g.find(words), true; s.target != Ignored {
+		return s
+	}
+	if g.kind == OfPeople && namesCategory(words) {
+		s.target = "ppks"
 		return s
 	}
 	if strings.ContainsAny(heading, "=:") && strings.ContainsAny(heading, "012") {
@@ -125,6 +134,19 @@ func (g headingGuesser) sense(heading string) (s headingSense) {
 		s.target = cmp.Or(ageUnits[words[len(words)-1]], s.target)
 	}
 	return s
+}
+
+var (
+	// asOnCard says where a value was copied from: "Identitas di Kartu Peserta".
+	asOnCard = regexp.MustCompile(`(?i) (?:di|pada|sesuai) kartu\b`)
+	// categoryLists are the present and the former name of the list of categories.
+	categoryLists  = wordsOf("ppks pmks")
+	besideCategory = wordsOf("kode kd jenis kategori kriteria golongan klasifikasi tipe utama")
+)
+
+// namesCategory finds "Kode PMKS" and "Kode Jenis PPKS". In "Nama PPKS" the same word means the person.
+func namesCategory(words []string) bool {
+	return categoryLists.any(words) && besideCategory.all(slices.DeleteFunc(slices.Clone(words), categoryLists.has))
 }
 
 var ageUnits = map[string]Target{"bulan": "ageMonths", "hari": "ageDays"}
@@ -156,7 +178,7 @@ func (g headingGuesser) guess(heading string) (t Target, whole bool) {
 func (g headingGuesser) score(headings []string) (n int) {
 	identified := false
 	for _, h := range headings {
-		if t, whole := g.guess(h); t != Ignored && t != "note" && !strings.Contains(h, ": ") {
+		if t, whole := g.guess(h); t != Ignored && t != "note" && !strings.Contains(withoutExample(h), ": ") {
 			identified = identified || t.identifies() && (whole || strings.HasPrefix(foldKey(h), "nama"))
 			n++
 		}

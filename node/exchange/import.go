@@ -260,9 +260,9 @@ type ImportRow struct {
 	Hidden     bool            `json:"hidden,omitempty"`
 	Struck     []int           `json:"struck,omitempty" doc:"Columns, from 0, whose text is struck through"`
 	Stray      bool            `json:"stray,omitempty" doc:"It stands apart from the list, and has nothing but a name to show that it is somebody"`
-	Signs      []string        `json:"signs,omitempty" doc:"What its title, group, sheet or file name speaks of: a secrecy group, died or left"`
+	Signs      []string        `json:"signs,omitempty" doc:"What its title, group, sheet or file name speaks of: a secrecy group, died, left or danger"`
 	Overlong   bool            `json:"overlong,omitempty" doc:"It has more cells than there are headings"`
-	Aside      string          `json:"aside,omitempty" doc:"Why it is nobody: title, headings, numbers, group, total, signature, remark, sheet or file"`
+	Aside      string          `json:"aside,omitempty" doc:"Why it is nobody: title, headings, numbers, group, total, signature, remark, example, sheet or file"`
 	Group      string          `json:"group,omitempty" doc:"The group or house that it stands under"`
 	House      *RowHouse       `json:"house,omitempty" doc:"Where the person gets a bed"`
 	For        casework.CaseID `json:"for,omitempty" doc:"The case that a goal or a document goes to"`

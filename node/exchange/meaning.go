@@ -62,7 +62,7 @@ func (g headingGuesser) newJudge(headings []string, rows []sheet.Row, hidden []i
 		}
 	}
 	for i, h := range headings {
-		c := tableColumn{headingSense: g.sense(h), heading: h, words: foldWords(h), hidden: slices.Contains(hidden, i)}
+		c := tableColumn{headingSense: g.sense(h), heading: h, words: foldWords(withoutExample(h)), hidden: slices.Contains(hidden, i)}
 		for _, cells := range j.rows {
 			if s := clean(cellAt(cells, i)); s != "" && !saysNo(s) && !saysNone.MatchString(s) {
 				if c.cells = append(c.cells, s); len(c.cells) == enoughCells {
@@ -162,7 +162,7 @@ func (j *columnJudge) nameColumns() []int {
 		case c.target != "name":
 		case c.whole():
 			whole = append(whole, i)
-		case c.words[0] == "nama" && j.namesSomebody(i) && !namesSomebodyElse(c.rest) && c.fits("name"):
+		case slices.Contains(c.words, "nama") && j.namesSomebody(i) && !namesSomebodyElse(c.rest) && c.fits("name"):
 			partly = append(partly, i)
 		}
 	}
@@ -328,7 +328,7 @@ func (j *columnJudge) askWhich(t Target, rivals []int) {
 }
 
 // asGoodAsNotes are the fields whose text loses little as a note, so that nobody is asked about them.
-var asGoodAsNotes = wordsOf("note legacy number language marks unit source need urgency stage region alias found male female")
+var asGoodAsNotes = wordsOf("note legacy number language marks unit source need urgency stage region alias found male female alert allergy")
 
 // askAboutTheRest asks about a column that may hold a field which no other column fills.
 func (j *columnJudge) askAboutTheRest(suspect map[int]suspicion) {

@@ -105,11 +105,19 @@ func (j *columnJudge) holdAgainstNeighbours() map[int]suspicion {
 			if s, doubtful := j.afterSomebodyElse(i, owner, suspect); doubtful {
 				suspect[i] = s
 			}
+		case j.beforeSomebodyElse(i):
+			suspect[i] = suspicion{why: WhyNeighbour}
 		case j.afterOrganisation(i):
 			suspect[i] = suspicion{WhyNeighbour, true}
 		}
 	}
 	return suspect
+}
+
+// beforeSomebodyElse finds the NIK of "NIK, Kepala Keluarga, Nama", unless the person's birthday confirms it.
+func (j *columnJudge) beforeSomebodyElse(i int) bool {
+	return j.columns[i].target == "nik" && i+1 < j.name && j.namesSomebody(i+1) && namesSomebodyElse(j.columns[i+1].words) &&
+		!j.agreesWithPerson(i, i+1)
 }
 
 // afterOrganisation finds "Sekolah, Alamat, Telp".
@@ -129,6 +137,9 @@ func (j *columnJudge) afterSomebodyElse(i, owner int, before map[int]suspicion) 
 	c, words := j.columns[i], j.columns[owner].words
 	kin := family.any(words) && !strangers.any(words)
 	ofHousehold := c.target == "address" || c.target == "domicile" || c.target == "phone" || c.target == "kk"
+	if spouses.any(words) && ofHousehold && c.target != "kk" {
+		kin = false
+	}
 	var rival, hasDetails bool // as a husband who is the offender has: his age, then his address
 	for k, other := range j.columns {
 		hasDetails = hasDetails || k > owner && before[k].why == WhyNeighbour && !before[k].likely && other.target != "nik"
@@ -429,7 +440,7 @@ func (j *columnJudge) addressOfRun(from, end int) Target {
 	}
 	for i := from - 1; i > j.name; i-- {
 		c := j.columns[i]
-		if j.namesSomebody(i) && !family.any(c.words) || c.target == "address" && c.taken != "address" {
+		if j.namesSomebody(i) && (!family.any(c.words) || spouses.any(c.words)) || c.target == "address" && c.taken != "address" {
 			return Ignored
 		}
 	}

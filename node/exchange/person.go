@@ -56,6 +56,8 @@ func (r *rowReader) readPerson() {
 	}
 	r.checkStay()
 	r.readSigns()
+	r.markRisks()
+	r.markExample()
 	r.readAge()
 	r.compareWithNIK()
 	r.checkPerson(said)
@@ -72,6 +74,11 @@ func (r *rowReader) claim(kind casework.ClaimKind, value string, standing casewo
 
 func (r *rowReader) personCell(t Target, s string) {
 	in := &r.legacy.Intake
+	if (t == "name" || t == "mother") && standsForNoName(s) {
+		r.unnamed = r.unnamed || t == "name"
+		r.keepAsNote()
+		return
+	}
 	switch t {
 	case "name", "alias":
 		if !hasLetter(s) {
@@ -126,6 +133,10 @@ func (r *rowReader) personCell(t Target, s string) {
 		in.Unit = cmp.Or(r.shortText(s), in.Unit)
 	case "need":
 		in.Need = s
+	case "alert":
+		r.readAlert(s)
+	case "allergy":
+		r.readAllergy(s)
 	case "number":
 		r.note("Nomor lama", s)
 	case "legacy":
@@ -280,6 +291,8 @@ func (r *rowReader) checkPerson(said int) {
 	l, p := &r.legacy, r.person()
 	r.seek("name")
 	switch {
+	case r.unnamed && len(p.Claims) > 0: // as on the intake form, somebody may be known only by sex or age
+		r.doubt("has no name")
 	case !slices.ContainsFunc(p.Claims, func(c casework.Claim) bool { return Target(c.Kind).identifies() }):
 		r.fault("has no name, no NIK and no place where somebody was found")
 	case p.Value(casework.ClaimName)+p.Value(casework.ClaimAlias) == "":

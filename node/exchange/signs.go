@@ -11,8 +11,9 @@ import (
 
 // Beside the secrecy groups, a text may be a sign of these. The words are stored.
 const (
-	signDied = "died"
-	signLeft = "left"
+	signDied   = "died"
+	signLeft   = "left"
+	signDanger = "danger" // only of a title or group; markRisks reads the cells
 )
 
 // A signPhrase is a run of words that says something which must not be missed, wherever it stands.
@@ -146,7 +147,7 @@ func denied(sign string, before, after []string) bool {
 
 var ofKin = wordsOf("ibu ayah bapak suami istri ortu orangtua tua anaknya ibunya ayahnya suaminya istrinya tuanya")
 
-func isSecrecy(sign string) bool { return sign != signDied && sign != signLeft }
+func isSecrecy(sign string) bool { return sign != signDied && sign != signLeft && sign != signDanger }
 
 func secrecyAmong(signs []string) []string {
 	return slices.DeleteFunc(slices.Clone(signs), func(s string) bool { return !isSecrecy(s) })
@@ -166,7 +167,10 @@ func signsAbove(text string) []string {
 	signs := signsIn(strings.NewReplacer("_", " ", ".", " ").Replace(text), false)
 	words := foldWords(text)
 	if slices.Contains(words, "masuk") || slices.Contains(words, "aktif") && !slices.Contains(words, "tidak") && !slices.Contains(words, "non") {
-		return secrecyAmong(signs) // "Buku masuk dan keluar" has both
+		signs = secrecyAmong(signs) // "Buku masuk dan keluar" has both
+	}
+	if mentions(strings.Join(words, " "), dangerPhrases) {
+		signs = append(signs, signDanger)
 	}
 	return signs
 }
@@ -206,8 +210,10 @@ func signColumnsOf(u Upload) []signColumn {
 			t == "reason" || t == "stage" && !slices.Contains(words, "status") || slices.Contains(words, "perkawinan")
 		if t != "ppks" && t != "ragam" && t != "cluster" && t != "ended" {
 			onlyStatus := !slices.ContainsFunc(words, func(w string) bool { return !ofStatus[w] && signPhrases()[w] == nil })
+			ofDeath := slices.Contains(signsIn(heading, false), signDied) // "Tempat Meninggal", "No. Akta Kematian"
 			// A known day of leaving is a note only because it is asked about, or somebody has said so.
-			if c.ofHeading = signsIn(heading, false); !onlyStatus || t != "note" || (headingGuesser{kind: OfPeople}).find(words) == "ended" {
+			c.ofHeading = signsIn(heading, false)
+			if !onlyStatus && !ofDeath || t != "note" || (headingGuesser{kind: OfPeople}).find(words) == "ended" {
 				c.ofHeading = secrecyAmong(c.ofHeading)
 			}
 		}
@@ -360,6 +366,9 @@ func (r *rowReader) readSigns() {
 	}
 	r.column = -1
 	above := r.row.Signs
+	if slices.Contains(above, signDanger) {
+		r.doubt(markDanger)
+	}
 	if slices.ContainsFunc(r.Presence, func(i int) bool { return saysStillHere(cellAt(r.row.Cells, i)) }) { // it knows better
 		above = secrecyAmong(above)
 	}
@@ -384,6 +393,7 @@ func (r *rowReader) actOn(signs []string, question string) {
 	for _, s := range signs {
 		group := casework.Secrecy(s)
 		switch {
+		case s == signDanger:
 		case s == signDied && !l.Ended.IsZero() && l.Reason != reasonDied && !r.gone:
 			r.gone = true
 			r.doubt("says that the person died, and the reason of leaving does not")

@@ -63,6 +63,8 @@ func (r *rowReader) keepPerson() {
 	r.keep("cluster", in.Cluster)
 	r.keep("source", in.Source)
 	r.keep("need", in.Need)
+	r.keep("alert", in.Alert)
+	r.keep("allergy", l.Allergies)
 	r.keep("reason", l.Reason)
 	r.keep("note", l.Note)
 }

@@ -11,6 +11,7 @@ type htmlReader struct {
 	row, column int
 	span        int // columns of the open cell; 0 if none is open
 	text        []byte
+	outside     []byte // text in no cell, since the last table began or ended
 	struckCell  bool
 	struckRow   bool
 	coveredTo   [MaxColumns]int // the last row that a cell from above reaches
@@ -23,10 +24,10 @@ func readHTML(page string) (Book, error) {
 	for h.err == nil && s.next() {
 		switch tag := strings.ToLower(string(s.name)); {
 		case s.isText():
-			if h.span > 0 {
-				h.text = s.appendText(h.text)
-			}
-		case s.opens && (tag == "script" || tag == "style" || tag == "comment"):
+			h.readText(s)
+		case s.opens && tag == "comment":
+			h.addComment(h.row, s.innerText())
+		case s.opens && (tag == "script" || tag == "style"):
 			s.skip()
 		case tag == "table" && s.opens:
 			// A table inside a cell of data is text of that cell; one inside a frame of the page is a sheet.
@@ -36,10 +37,12 @@ func readHTML(page string) (Book, error) {
 			}
 			h.closeRow()
 			h.beginSheet(strconv.Itoa(len(h.book.Sheets)+1), false)
+			h.takeTitle()
 			h.row, h.coveredTo = 1, [MaxColumns]int{}
 			open++
 		case tag == "table":
 			h.closeRow()
+			h.takeTitle() // its caption
 			open--
 		case tag == "tr":
 			h.closeRow()
@@ -49,12 +52,12 @@ func readHTML(page string) (Book, error) {
 				h.openCell(s.count("rowspan", 1), s.count("colspan", 1))
 				h.struckCell = strikesThrough(s)
 			}
-		case tag == "br" || tag == "p" || tag == "div" || tag == "li":
-			h.text = appendBounded(h.text, " ")
 		case s.opens && (tag == "s" || tag == "strike" || tag == "del" || strikesThrough(s)):
 			h.struckCell = true
 		}
+		h.separateWords(s)
 	}
+	h.addOutside(&h.book.Notes, h.outside)
 	switch {
 	case h.err != nil:
 		return Book{}, h.err
@@ -64,6 +67,35 @@ func readHTML(page string) (Book, error) {
 		return Book{}, refusal(NoTable)
 	}
 	return h.book, nil
+}
+
+func (h *htmlReader) readText(s *tagScanner) {
+	if h.span > 0 {
+		h.text = s.appendText(h.text)
+	} else {
+		h.outside = s.appendLongText(h.outside)
+	}
+}
+
+func (h *htmlReader) takeTitle() {
+	if h.sheet != nil {
+		h.addTitle(h.outside)
+		h.outside = h.outside[:0]
+	}
+}
+
+// separateWords keeps "<h1>DATA</h1><h2>ODHA</h2>" from reading as one word.
+func (h *htmlReader) separateWords(s *tagScanner) {
+	switch strings.ToLower(string(s.name)) {
+	case "", "a", "b", "i", "u", "s", "em", "strong", "span", "font", "sub", "sup":
+	case "br", "p", "div", "li", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "center":
+		h.text = appendBounded(h.text, " ")
+		fallthrough
+	default:
+		if len(h.outside) > 0 {
+			h.outside = append(h.outside, ' ')
+		}
+	}
 }
 
 func strikesThrough(s *tagScanner) bool {

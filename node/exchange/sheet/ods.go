@@ -25,7 +25,7 @@ func readODS(parts *zippedParts) (Book, error) {
 			down, across := s.count("number-rows-spanned", 1), s.count("number-columns-spanned", 1)
 			b.merge(Merge{row, column, row + down - 1, column + across - 1})
 			own := s.attribute("style-name")
-			kind, text, struck := odsCell(s, looks.struck)
+			kind, text, struck := b.odsCell(s, row, looks.struck)
 			for i := 0; text != "" && i < min(repeats, MaxColumns+1); i++ {
 				b.setCell(column+i, kind, text)
 				if struck || looks.strikes(own, column+i) {
@@ -33,6 +33,8 @@ func readODS(parts *zippedParts) (Book, error) {
 				}
 			}
 			column = min(column+repeats, lastColumn)
+		case s.start("shapes"):
+			b.addTitle(s.innerText())
 		case s.start("table-column"):
 			looks.addColumns(s, b)
 		case s.start("table-row"):
@@ -62,6 +64,9 @@ func readODS(parts *zippedParts) (Book, error) {
 	if err = cmp.Or(err, b.err); err == nil && !whole {
 		err = refusal(Broken)
 	}
+	if err == nil {
+		err = b.readPageStyles(parts)
+	}
 	return b.book, err
 }
 
@@ -90,7 +95,7 @@ func (l *odsLooks) strikes(own string, column int) bool {
 }
 
 // odsCell reads to the end of the cell that has just begun.
-func odsCell(s *tagScanner, struckStyles map[string]bool) (kind Kind, value string, struck bool) {
+func (b *bookBuilder) odsCell(s *tagScanner, row int, struckStyles map[string]bool) (kind Kind, value string, struck bool) {
 	element, day, number := string(s.name), s.attribute("date-value"), s.attribute("value")
 	isText := s.attribute("value-type") == "string"
 	var text []byte
@@ -99,8 +104,10 @@ func odsCell(s *tagScanner, struckStyles map[string]bool) (kind Kind, value stri
 		switch {
 		case s.isText() && inside:
 			text = s.appendText(text)
-		case s.start("annotation"), s.start("frame"):
-			s.skip()
+		case s.start("annotation"):
+			b.addComment(row, s.innerText())
+		case s.start("frame"), s.start("custom-shape"):
+			b.addTitle(s.innerText())
 		case s.start("s"), s.start("tab"):
 			text = appendBounded(text, " ")
 		case s.start("line-break"), s.end("p"):

@@ -18,7 +18,7 @@ import (
 // Limits on a file. They are far above what a balai has and far below what would hurt its node.
 const (
 	MaxRows    = 20_000 // rows of data; spareRows more are read for titles and totals
-	MaxColumns = 100
+	MaxColumns = 300
 	MaxCell    = 4000 // characters
 
 	spareRows   = 500
@@ -78,6 +78,10 @@ type Sheet struct {
 	// Cut is the limit that the sheet passed; Rows are then only its beginning. A long list of codes beside the
 	// register must not make the whole workbook unreadable.
 	Cut *Refusal
+
+	Titles   []string // page headers, text boxes, and the text before a table of a web page
+	Notes    []string // page footers
+	Comments []Comment
 }
 
 // A Book is a file as it was read.
@@ -86,6 +90,7 @@ type Book struct {
 	Separator string // of a CSV
 	From1904  bool   // plain numbers that mean days count from 1904
 	Sheets    []Sheet
+	Notes     []string // text that belongs to no one sheet
 }
 
 // A Cause is why a file cannot be read.
@@ -148,16 +153,17 @@ func Read(content []byte) (Book, error) {
 
 // A bookBuilder collects cells for all decoders and holds them to the limits.
 type bookBuilder struct {
-	book    Book
-	sheet   *Sheet
-	cells   []string // of the row being read
-	kinds   []byte
-	struck  []int
-	rowCut  Cause
-	nCells  int
-	nBytes  int
-	nMerges int
-	err     error
+	book     Book
+	sheet    *Sheet
+	cells    []string // of the row being read
+	kinds    []byte
+	struck   []int
+	rowCut   Cause
+	nCells   int
+	nBytes   int
+	nMerges  int
+	nOutside int
+	err      error
 }
 
 func (b *bookBuilder) beginSheet(name string, hidden bool) {

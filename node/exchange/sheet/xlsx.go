@@ -42,10 +42,7 @@ func readXLSX(parts *zippedParts) (Book, error) {
 	paths := map[string]string{"styles": "xl/styles.xml", "sharedStrings": "xl/sharedStrings.xml"} // by id and by type
 	err = cmp.Or(err, parts.scan("xl/_rels/workbook.xml.rels", func(s *tagScanner) bool {
 		if s.start("Relationship") {
-			target, absolute := strings.CutPrefix(s.attribute("Target"), "/")
-			if !absolute {
-				target = path.Join("xl", target)
-			}
+			target := targetOf(s, "xl")
 			paths[s.attribute("Id")], paths[path.Base(s.attribute("Type"))] = target, target
 		}
 		return len(paths) < maxEntries
@@ -55,7 +52,7 @@ func readXLSX(parts *zippedParts) (Book, error) {
 	}
 	for _, one := range sheets {
 		if x.beginSheet(one.name, one.state != "" && one.state != "visible"); x.wantsRows() {
-			if err := x.readSheet(paths[one.id]); err != nil {
+			if err := cmp.Or(x.readSheet(paths[one.id]), x.readAttached(paths[one.id])); err != nil {
 				return Book{}, err
 			}
 		}
@@ -165,6 +162,10 @@ func (x *xlsxReader) readSheet(part string) error {
 			left, top := cellAddress(from)
 			right, bottom := cellAddress(to)
 			x.merge(Merge{top, left, bottom, right})
+		case s.start("oddHeader"), s.start("evenHeader"), s.start("firstHeader"):
+			x.addTitle(printedText(s))
+		case s.start("oddFooter"), s.start("evenFooter"), s.start("firstFooter"):
+			x.addOutside(&x.sheet.Notes, printedText(s))
 		case s.end("worksheet"), s.end("chartsheet"), s.end("dialogsheet"), s.end("macrosheet"):
 			whole = true
 		}
