@@ -105,7 +105,12 @@ func testOfficersSetTheTimeBack(t *testing.T) {
 	}
 	mgl.WaitStage(before.ID, "expired")
 	tells(c, mgl, "time.stuck", true)
-	refused(t, tryInvite(srk, "BKS"), http.StatusUnprocessableEntity, "")
+	var answer error
+	c.WaitFor("an answer of the ledger", func() bool { // a leap of the clocks can cause an election
+		answer = tryInvite(srk, "BKS")
+		return !client.IsStatus(answer, http.StatusServiceUnavailable)
+	})
+	refused(t, answer, http.StatusUnprocessableEntity, "")
 	refused(t, srk.Do("admin", http.MethodPost, "/motions", setBack, nil), http.StatusConflict, "")
 	during := srk.Offer(srk.Open("Suparmi", nil).ID, "MGL", map[string]any{"answerIn": 86400})
 	mgl.WaitStage(during.ID, "offered")
