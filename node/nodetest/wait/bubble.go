@@ -23,7 +23,8 @@ func BubbleAt(t *testing.T, start time.Time, test func(t *testing.T)) {
 		// when two cores use it at once (golang/go issue 78156).
 		runtime.GOMAXPROCS(1)
 	}
-	err := watch(5*time.Second, func(entered func()) {
+	// Not more often: each look stops all tests, and a bubble may wait a while for a sync.Once of another.
+	err := watch(15*time.Second, func(entered func()) {
 		synctest.Test(t, func(t *testing.T) {
 			entered()
 			<-time.After(time.Until(start.Round(0)))
