@@ -84,7 +84,7 @@ func (c console) ConfirmTime(ctx context.Context, by casework.Actor, now time.Ti
 // checkOffered refuses the acts that the pages do not offer.
 func checkOffered(m membership.Matter) error {
 	if !slices.Contains(membership.Sanctions, m.Act) && m != (membership.Matter{Act: membership.SetBack}) {
-		return casework.NotFound.Because("officers do not decide that")
+		return casework.NotFound.Because("federation officers do not decide that")
 	}
 	return nil
 }

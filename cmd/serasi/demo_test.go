@@ -46,7 +46,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "demo")
 	out, stop := playDemo(t, demo.Options{Dir: dir})
 	at := readDemo(t, dir)
-	carried := regexp.MustCompile(`Nobody can dial (\w+), .* carried by (SRK|MGL|GWA|BTR)`).FindAllStringSubmatch(out.String(), -1)
+	carried := regexp.MustCompile(`Nobody can dial (\w+), .* relayed by (SRK|MGL|GWA|BTR)`).FindAllStringSubmatch(out.String(), -1)
 	if len(carried) != 1 || carried[0][1] != "BKS" {
 		t.Errorf("BKS alone is carried, and the demo says %q", carried)
 	}

@@ -3,6 +3,8 @@ package main
 import (
 	"bytes"
 	"io"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -53,6 +55,23 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 			if !groups[under[verb.Name()]] {
 				t.Errorf("%s: serasi %s is in no group of the help: add it in addVerbs", lang, verb.Name())
 			}
+		}
+	}
+}
+
+func TestHelpOpensWithTheOperatorsCommands(t *testing.T) {
+	want := []string{"demo", "setup", "doctor", "watch", "backup", "invite", "upgrade"}
+	for lang, usage := range map[string]string{"id": "Pemakaian:", "en": "Usage:"} {
+		intro, rest, _ := strings.Cut(helpOf(t, "--lang", lang), usage)
+		var got []string
+		for _, match := range regexp.MustCompile(`(?m)^  serasi (\S+)`).FindAllStringSubmatch(intro, -1) {
+			got = append(got, match[1])
+			if headingsOfVerbs(rest)[match[1]] == "" {
+				t.Errorf("%s: the full list lacks %s", lang, match[1])
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: the help opens with %v, want %v", lang, got, want)
 		}
 	}
 }

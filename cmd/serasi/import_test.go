@@ -33,7 +33,7 @@ func TestImportFromTheCommandLine(t *testing.T) {
 	id := regexp.MustCompile(`[0-9a-f]{32}`).FindString(do("run a.csv --first month --only-ready", "1 imported", 1))
 	do("list", id, 1)
 	do("corrections --out b.csv "+id, "b.csv", 1)
-	do("try b.csv", "0 ready, 1 marked, 0 possible doubles", 1)
+	do("try b.csv", "0 ready, 1 marked, 0 possible duplicates", 1)
 	do("undo "+id, "undone", 0)
 	do("discard "+id, "", 0)
 	if err := os.WriteFile("c.csv", []byte("Nama;Alamat Kos;Gol\nSiti;Jl. Satu;Wanita\nBambang;Jl. Dua;P\n"), 0o600); err != nil {

@@ -78,7 +78,7 @@ func (row *account) newRecovery() (codes []string) {
 func (a *Accounts) DropSecondFactor(ctx context.Context, by casework.Actor, id casework.UserID) error {
 	return a.manage(ctx, by, "drop second factor", func(tx casework.Tx) (casework.UserID, error) {
 		if id == by.User {
-			return id, casework.Forbidden.Because("another admin IT has to do this")
+			return id, casework.Forbidden.Because("another IT admin has to do this")
 		}
 		row, err := getAccount(tx, id)
 		if err != nil {

@@ -102,7 +102,7 @@ func (a *Accounts) Grant(ctx context.Context, by casework.Actor, in NewGrant) (G
 			return err
 		}
 		if slices.Contains(row.Roles, casework.AdminIT) {
-			return casework.Faulty(casework.Fault{Field: "user", Words: "an admin it never sees a case"})
+			return casework.Faulty(casework.Fault{Field: "user", Words: "an IT admin never sees a case"})
 		}
 		r.Line.Why = "account " + string(g.User)
 		return putRow(r, table.Grants, grantRow(g), g)

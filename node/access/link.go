@@ -129,7 +129,7 @@ func (a *Accounts) FirstLink(ctx context.Context) (out AccountLink, err error) {
 			return err
 		}
 		if taken {
-			return casework.Conflict.Because("this balai has its first account already; its admin IT makes the others. If no admin IT can sign in: serasi new-admin LOGIN")
+			return casework.Conflict.Because("this balai has its first account already; its IT admin makes the others. If no IT admin can sign in: serasi new-admin LOGIN")
 		}
 		out, err = a.addLink(tx, link{Until: a.clock().UTC().Add(firstLinkFor)}, "admin")
 		return err
@@ -145,7 +145,7 @@ func (a *Accounts) FirstLink(ctx context.Context) (out AccountLink, err error) {
 func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.UserID) (out AccountLink, err error) {
 	err = a.manage(ctx, by, "give account link", func(tx casework.Tx) (casework.UserID, error) {
 		if id == by.User {
-			return id, casework.Forbidden.Because("another admin IT has to do this")
+			return id, casework.Forbidden.Because("another IT admin has to do this")
 		}
 		row, err := getAccount(tx, id)
 		if err != nil {
@@ -166,7 +166,7 @@ func (a *Accounts) LinkFor(ctx context.Context, by casework.Actor, id casework.U
 		case err != nil:
 			return id, err
 		case s.Code != "" && s.Second == by.User:
-			return id, casework.Forbidden.Because("you have the code of this account, so another admin IT gives the link")
+			return id, casework.Forbidden.Because("you have the code of this account, so another IT admin gives the link")
 		case repeated && a.linkWorks(tx, s): // its owner may have it already
 			out = s.Link
 			out.Second = who

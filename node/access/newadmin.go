@@ -54,7 +54,7 @@ func (a *Accounts) openAdminRequest(tx casework.Tx, login, name string) (Second,
 	case row.Disabled || !slices.Contains(row.Roles, casework.AdminIT):
 		return Second{}, casework.Faulty(casework.Fault{
 			Field: "login",
-			Words: "is taken by an account that is disabled or no admin IT; choose a new one",
+			Words: "is taken by an account that is disabled or no IT admin; choose a new one",
 		})
 	}
 	confirmed, _, err := secondOf(tx, row)

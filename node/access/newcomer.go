@@ -69,7 +69,7 @@ func needConfirmedOwner(tx casework.Tx, id casework.UserID) error {
 	case err != nil || row.SoleAdmin == "":
 		return err
 	case row.GivenPassword:
-		return casework.Forbidden.Because("an admin IT knows your password; choose your own, and have the kepala balai confirm your account. If it cannot wait, ask a supervisor to add you to the team of the case")
+		return casework.Forbidden.Because("an IT admin knows your password; choose your own, and have the kepala balai confirm your account. If it cannot wait, ask a supervisor to add you to the team of the case")
 	}
 	ask, err := ownerQuestion(tx, row)
 	if err != nil {

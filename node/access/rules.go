@@ -83,7 +83,7 @@ func roleFaults(roles []casework.Role) []casework.Fault {
 	}
 	if slices.Contains(roles, casework.AdminIT) {
 		if len(roles) > 1 {
-			add("roles", "admin it cannot be joined with another role")
+			add("roles", "the role of IT admin cannot be combined with another role")
 		}
 	}
 	return faults

@@ -21,9 +21,9 @@ var (
 	unit     = permission{may: true, near: SameUnit, words: "this case is not in your unit"}
 	balai    = permission{may: true, near: SameBalai, words: "name the case this is about"}
 	prepare  = permission{words: "you may prepare this; the kepala balai decides"}
-	approve  = permission{words: "the admin IT does this"}
+	approve  = permission{words: "the IT admin does this"}
 	headOnly = permission{words: "only the kepala balai may do this, and says why"}
-	never    = permission{never: true, words: "an admin IT runs the node and never sees a case"}
+	never    = permission{never: true, words: "an IT admin runs the node and never sees a case"}
 	ownLines = permission{may: true, near: Own, words: "you may see the record of your own cases and your own work"}
 	unitLine = permission{may: true, near: SameUnit, words: "you may see the record of the cases of your unit"}
 	watch    = permission{may: true, near: NoRelation, blind: true}

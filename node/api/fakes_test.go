@@ -308,7 +308,7 @@ type fakeOwn struct{ s *fakeNode }
 
 func (o fakeOwn) Membership(_ context.Context, by casework.Actor) (membership.Membership, error) {
 	if !slices.Contains(by.Roles, casework.AdminIT) {
-		return membership.Membership{}, casework.Forbidden.Because("the admin IT does this")
+		return membership.Membership{}, casework.Forbidden.Because("the IT admin does this")
 	}
 	return membership.Membership{Code: "SRK", Standing: "active"}, nil
 }

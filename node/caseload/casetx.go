@@ -172,7 +172,7 @@ func (f *caseTx) save(touched bool) error {
 		return err
 	}
 	if f.cfg.NoCases {
-		return casework.Conflict.Because("this node only carries and votes (no-cases); cases are kept at a balai")
+		return casework.Conflict.Because("this node only relays and votes (no-cases); cases are kept at a balai")
 	}
 	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), &f.c); err != nil {
 		return err

@@ -95,7 +95,7 @@ func (f *caseTx) checkSecrecyEdit(act casework.Action, p casework.Patch) error {
 	case act != casework.GrantSecrecy && !loosens:
 		return nil
 	case act != casework.GrantSecrecy || !reflect.DeepEqual(rest, f.was):
-		return casework.Conflict.Because("take the case out of its secrecy group by itself, then change the rest")
+		return casework.Conflict.Because("take the case out of its confidentiality group by itself, then change the rest")
 	case !loosens && len(f.c.Undecided()) == 0:
 		return nil
 	}

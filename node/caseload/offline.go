@@ -200,7 +200,7 @@ func (a Assistance) fileVisit(r *casework.Reader, by casework.Actor, id casework
 		return err
 	}
 	if a.cs.day(visit.At) < a.cs.day(c.Opened) {
-		return casework.Invalid.Because("the clock of the telephone was wrong")
+		return casework.Invalid.Because("the clock of the phone was wrong")
 	}
 	_, err = a.cs.caseIn(r, c, by.User).addOwnNote(by, OwnNote{Kind: "visit", Text: visit.Text, At: visit.At})
 	return err

@@ -149,7 +149,7 @@ func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Per
 	if f.c.Covers(former) {
 		own.Claims = slices.Concat(identityFor(f.c, p, known), in.Claims)
 	} else if hasName(known) && !hasName(p) {
-		return typed, casework.Faulty(casework.Fault{Field: "claims", Words: "needs a name: a new episode takes none from a secret case"})
+		return typed, casework.Faulty(casework.Fault{Field: "claims", Words: "needs a name: a new episode takes none from a confidential case"})
 	}
 	if err := f.putEpisode(own, earlier); err != nil {
 		return typed, err

@@ -46,10 +46,10 @@ func (cat Category) doubts(c Case, p Person, at time.Time) []Warning {
 		warn("ragam", "ragam", "category %s needs the kind of disability", cat.Code)
 	}
 	if slices.Contains(c.Undecided(), cat.Secrecy) {
-		warn("secrecy", "secrecy", "category %s is secret: the kepala balai decides whether the case is in group %s", cat.Code, cat.Secrecy)
+		warn("secrecy", "secrecy", "category %s is confidential: the kepala balai decides whether the case is in group %s", cat.Code, cat.Secrecy)
 	}
 	if slices.Contains(violence, cat.Code) && !slices.Contains(c.Secrecy, SecretTPPO) {
-		warn("secrecy", "secrecy", "if the violence was sexual, keep the case in secrecy group TPPO")
+		warn("secrecy", "secrecy", "if the violence was sexual, keep the case in confidentiality group TPPO")
 	}
 	return out
 }

@@ -18,6 +18,9 @@ import (
 // tables in say/: the English sentence is the key, so change both together. The command
 // line (cmd/serasi) keeps both languages as a pair in the code, beside the flag or the
 // output that they describe.
+//
+// When you reword a text that nodes store or send to each other, such as the title of a health
+// finding, keep its old line in say/released.json.
 
 // Language is a language of the user interface.
 type Language string

@@ -13,7 +13,7 @@ type officers struct {
 	sittings council.Sittings
 }
 
-var errNoOfficers = casework.Unavailable.Because("this node has not heard yet who the officers are")
+var errNoOfficers = casework.Unavailable.Because("this node has not heard yet who the federation officers are")
 
 func (s *Service) officers() (o officers, err error) {
 	o.Council, err = s.cfg.Members.Council()

@@ -70,7 +70,7 @@ func (s *Service) officersOfToday(ctx context.Context) (officers, error) {
 	ctx, stop := context.WithTimeout(ctx, leaderPatience)
 	defer stop()
 	if _, err := s.cfg.Fresh(ctx); err != nil {
-		return officers{}, casework.Unavailable.Because("this server cannot ask the other balai who the officers are today; try again later")
+		return officers{}, casework.Unavailable.Because("this server cannot ask the other balai who the federation officers are today; try again later")
 	}
 	return s.officers()
 }

@@ -69,7 +69,7 @@ func loadWithoutCase(tx casework.Tx, id TicketID) (t Ticket, row visitorRow, err
 		return t, row, casework.Conflict.Because("the visitor with number %s has a case already", t.Number)
 	}
 	if row, err = loadVisitor(tx, id); row.Request != "" {
-		err = casework.Conflict.Because("this visitor asked from home; open the case from that request")
+		err = casework.Conflict.Because("this visitor has sent a public request; open the case from that request")
 	}
 	return t, row, err
 }

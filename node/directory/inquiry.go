@@ -40,7 +40,7 @@ func (d *Directory) AskAround(ctx context.Context, by casework.Actor, id casewor
 	members := d.cfg.Members()
 	for _, b := range to {
 		if !slices.Contains(members, b) {
-			faults = append(faults, casework.Fault{Field: "to", Words: "has no node; ask it by telephone"})
+			faults = append(faults, casework.Fault{Field: "to", Words: "has no node; ask it by phone"})
 		}
 	}
 	if err := casework.Faulty(faults...); err != nil {

@@ -98,7 +98,7 @@ func (r *room) completeFrom(tx casework.Tx, k Card, known senders) (rec *record,
 
 func (r *room) save(tx casework.Tx, rec *record) error {
 	if max(len(rec.file.Steps), len(rec.file.Messages), len(rec.file.Visits)) > maxEntries {
-		return casework.Conflict.Because("this referral holds as many entries as it can; use the telephone")
+		return casework.Conflict.Because("this referral holds as many entries as it can; use the phone")
 	}
 	// Just after a start an accepted referral looks unanswered, and a withdrawal would end its news for good.
 	// Every withdrawal waits, so that the refusal tells nothing.

@@ -171,7 +171,7 @@ func (g *Gate) serve(v *visit, refused error) (Answer, error) {
 		v.header.Set("Allow", allow)
 		return Answer{}, WithStatus(http.StatusMethodNotAllowed, casework.Invalid.Because("this address takes only %s", allow))
 	case v.route == nil:
-		return Answer{}, casework.NotFound.Because("this door has no such address")
+		return Answer{}, casework.NotFound.Because("this API has no such address")
 	}
 	if err := v.checkUnderstood(); err != nil {
 		return Answer{}, err
@@ -235,7 +235,7 @@ func (g *Gate) admit(v *visit, to casework.BalaiCode, refused error) error {
 	case err != nil:
 		return err
 	case !v.door.isOn(append(toSome, toAll...)):
-		return casework.NotFound.Because("this balai has not opened this door")
+		return casework.NotFound.Because("this balai has not opened this API")
 	case scope == "", v.Caller.Has(scope), slices.Contains(toAll, scope):
 		return nil
 	case refused != nil:

@@ -52,7 +52,7 @@ func mayOpenSecrets(by casework.Actor, u Upload, after []ImportQuestion) error {
 		opens := q.Answer == answerNo && was != answerNo && lacksGrant ||
 			q.About == AskRemarks && q.Answer != was && namesSecrecy(was) && !slices.Contains(by.Grants, casework.Secrecy(was))
 		if opens && u.By != by.User {
-			return casework.Forbidden.Because("only whoever uploaded the file, or has the grant, can say that these cases are not secret")
+			return casework.Forbidden.Because("only whoever uploaded the file, or has the grant, can say that these cases are not confidential")
 		}
 	}
 	return nil

@@ -408,7 +408,7 @@ func (r *rowReader) actOn(signs []string, question string) {
 		default:
 			r.keep("secrecy", s)
 			if l.Intake.Secrecy = append(l.Intake.Secrecy, group); answer == "" {
-				r.doubt("points to a secrecy group that the category does not name; the case will be kept secret unless you answer no")
+				r.doubt("points to a confidentiality group that the category does not name; the case will be kept confidential unless you answer no")
 			}
 		}
 	}

@@ -30,7 +30,7 @@ func openToTake(r *casework.Reader, by casework.Actor, id casework.CaseID, kind 
 	case !asked:
 		return casework.Forbidden.Because("nobody has asked for a copy of this case; write the request down first")
 	case !c.OpensTo(by.Grants):
-		return casework.Forbidden.Because("this case is of a secrecy group; the head makes its copy")
+		return casework.Forbidden.Because("this case is of a confidentiality group; the head makes its copy")
 	case !by.StepUp:
 		return stepUpError{casework.Forbidden.Because("sign in again to confirm this")}
 	}

@@ -82,7 +82,7 @@ func inJSON(serve func(*doorway.Call) (doorway.Answer, error)) func(*doorway.Cal
 		return strings.Contains(types, "xml") && !strings.Contains(types, "json") && !strings.Contains(types, "*/*")
 	}
 	return func(c *doorway.Call) (doorway.Answer, error) {
-		refusal := casework.Invalid.Because("this door speaks JSON only")
+		refusal := casework.Invalid.Because("this API supports only JSON")
 		switch {
 		case len(c.Data) > 0 && onlyXML(c.Header.Get("Content-Type")):
 			return doorway.Answer{}, doorway.WithStatus(http.StatusUnsupportedMediaType, refusal)

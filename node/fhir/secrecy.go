@@ -81,7 +81,7 @@ func checkSecrecy(e element) error {
 	if _, found := e.find(func(coding element) bool {
 		return coding.text("system") == secrecySystem && !slices.Contains(casework.Secrecies, casework.Secrecy(strings.ToUpper(coding.text("code"))))
 	}); found {
-		return casework.Invalid.Because("a label of secrecy must be one of: %s", casework.Joined(casework.Secrecies))
+		return casework.Invalid.Because("a confidentiality label must be one of: %s", casework.Joined(casework.Secrecies))
 	}
 	return nil
 }

@@ -180,7 +180,7 @@ func (svc *Service) checkDestination(to casework.BalaiCode) error {
 		})
 	}
 	if svc.cfg.NoCases != nil && svc.cfg.NoCases(to) {
-		return casework.Faulty(casework.Fault{Field: "to", Words: "is a server that only carries and votes; it takes no cases"})
+		return casework.Faulty(casework.Fault{Field: "to", Words: "is a server that only relays and votes; it takes no cases"})
 	}
 	if m.Standing.Out() || m.Standing == ledger.Merged {
 		return casework.Faulty(casework.Fault{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})

@@ -271,7 +271,7 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 		}
 		for _, h := range []casework.HandoffID{unsure, unsent} {
 			mgl.act(h, "withdraw", why)
-			if h := mgl.get(h); h.Pending != "withdraw" || !strings.Contains(h.Trouble, "telephone") {
+			if h := mgl.get(h); h.Pending != "withdraw" || !strings.Contains(h.Trouble, "phone") {
 				t.Errorf("an offer that the lost disk may have sent seems withdrawn: %+v", h)
 			}
 		}

@@ -271,9 +271,9 @@ func (svc *Service) resolveStray(tx casework.Tx, s stray) error {
 	switch {
 	case s.known:
 		rec.Stage, rec.Head, rec.Deadline = s.h.Stage.String(), s.h.Head, wallTime(s.h.Deadline)
-		rec.Trouble = inWords(casework.Conflict.Because("the last step of this handoff was lost when the federation was recovered: settle it with the other balai by telephone"))
+		rec.Trouble = inWords(casework.Conflict.Because("the last step of this handoff was lost when the federation was recovered: settle it with the other balai by phone"))
 	case rec.Stage == ledger.Received.String():
-		rec.Trouble = inWords(casework.Conflict.Because("the federation does not know that this case has moved, since it was recovered: settle it with the other balai by telephone"))
+		rec.Trouble = inWords(casework.Conflict.Because("the federation does not know that this case has moved, since it was recovered: settle it with the other balai by phone"))
 	case rec.ended():
 		return nil
 	default:

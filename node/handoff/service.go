@@ -194,7 +194,7 @@ func (svc *Service) behind() (bool, error) {
 func (svc *Service) writable() error {
 	if svc.diverged.Load() {
 		return casework.Unavailable.Because(
-			"the ledger of this node contradicts what it showed before; no handoff is possible until that is resolved; to stop one, telephone the other balai")
+			"the ledger of this node contradicts what it showed before; no handoff is possible until that is resolved; to stop one, phone the other balai")
 	}
 	if svc.restored.Load() {
 		return casework.Unavailable.Because("this node was restored and is still catching up with the ledger")

@@ -664,7 +664,7 @@ func TestDivergedLedgerStopsEverything(t *testing.T) {
 			t.Errorf("acting goes on: %v", err)
 		}
 		back, err := mgl.desk.Act(t.Context(), head, h, "withdraw", referral.Said{Reason: "salah kirim"})
-		if err != nil || back.Pending != "withdraw" || !strings.Contains(back.Trouble, "telephone") {
+		if err != nil || back.Pending != "withdraw" || !strings.Contains(back.Trouble, "phone") {
 			t.Errorf("taking back is refused, or seems to have worked: %+v, %v", back, err)
 		}
 	})

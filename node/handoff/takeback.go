@@ -18,7 +18,7 @@ func takesBack(a ledger.Act) bool {
 
 // errNotSentYet is shown beside such a step, which would otherwise seem to have worked.
 var errNotSentYet = casework.Unavailable.Because(
-	"this node can send nothing now, so the other balai does not know that this was taken back: telephone it")
+	"this node can send nothing now, so the other balai does not know that this was taken back: phone it")
 
 // yieldsTo reports whether a may be taken while r waits in the outbox.
 func (r outRow) yieldsTo(a ledger.Act) bool {

@@ -8,8 +8,8 @@ import (
 
 // Texts for what caseworkers notice, shared by several checks.
 const (
-	nothingWritten = "Nobody can save anything on this node until this is mended; reading works."
-	nothingAtAll   = "Nobody can open a file or save anything on this node until this is mended."
+	nothingWritten = "Nobody can save anything on this node until this is fixed; reading works."
+	nothingAtAll   = "Nobody can open a file or save anything on this node until this is fixed."
 	onlyLocal      = "Work on cases here goes on; handoffs wait in the outbox and leave by themselves."
 	nothingYet     = "Nobody notices anything yet."
 	slowPages      = "Saving takes long."
@@ -26,7 +26,7 @@ var strandedChecks = []check{
 		severity: Grave,
 		known:    stranded,
 		impact:   "The node cannot start, so nobody can work here.",
-		step:     "Mend what is named, or name another folder with --dir.",
+		step:     "Fix what is named, or name another folder with --dir.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Stranded.Folder != "", "The data folder cannot be used", f.Stranded.Folder)
 		},
@@ -37,7 +37,7 @@ var strandedChecks = []check{
 		known:    stranded,
 		causes:   []string{"node.folder", "node.key"},
 		impact:   "The node cannot start, so nobody can work here.",
-		step:     "Mend the settings that are named.",
+		step:     "Fix the settings that are named.",
 		command:  "run",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Stranded.Settings != "", "The settings are wrong", f.Stranded.Settings)
@@ -94,7 +94,7 @@ const (
 var diskChecks = []check{
 	{
 		code: "disk.full", severity: Grave, known: disk, impact: nothingWritten,
-		step: "Make room on the disk of the data folder, or let the setting min-free keep less; the node goes on by itself.",
+		step: "Free some space on the disk of the data folder, or lower the setting min-free. The node resumes by itself.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Disk.Full, "The disk is full: nothing is written", fmt.Sprintf("%s; %s must stay free (min-free)", roomWords(f), size(f.Disk.Reserve)))
 		},
@@ -106,7 +106,7 @@ var diskChecks = []check{
 		after:    time.Minute,
 		impact:   nothingYet,
 		causes:   []string{"disk.full"},
-		step:     "Make room on the disk of the data folder.",
+		step:     "Free some space on the disk of the data folder.",
 		find: func(f Facts, _ *History) []finding {
 			d := f.Disk
 			found := findingIf(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
@@ -136,7 +136,7 @@ var diskChecks = []check{
 		after:    time.Minute,
 		impact:   slowPages,
 		causes:   []string{"disk.full", "disk.stalled"},
-		step:     "Look what else writes to this disk, and whether it reports errors.",
+		step:     "Check what else writes to this disk, and whether it reports errors.",
 		find: func(f Facts, _ *History) []finding {
 			worst := max(f.Disk.WriteP99, f.Disk.AppendP99)
 			found := findingIf(worst > 500*time.Millisecond, "The disk is slow", fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
@@ -174,7 +174,7 @@ var machineChecks = []check{
 		after:    time.Minute,
 		known:    func(f Facts) bool { return f.Clock != nil && f.Clock.Known },
 		impact:   wrongClock,
-		step:     "Set the clock of this machine, and keep it by NTP.",
+		step:     "Set the clock of this machine, and synchronise it with NTP.",
 		find: func(f Facts, _ *History) []finding {
 			ahead := f.Clock.Ahead
 			side := "ahead"
@@ -202,7 +202,7 @@ var machineChecks = []check{
 		after:    2 * time.Minute,
 		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.Memory > 0 },
 		impact:   "Pages take long; the system may end the node.",
-		step:     "Look what else runs on this machine.",
+		step:     "Check what else runs on this machine.",
 		find: func(f Facts, _ *History) []finding {
 			m := f.Machine
 			found := findingIf(m.Available*10 < m.Memory, "Memory is short", fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
@@ -226,7 +226,7 @@ var machineChecks = []check{
 		after:    2 * time.Minute,
 		known:    func(f Facts) bool { return f.Machine != nil },
 		impact:   slowPages,
-		step:     "Keep a support bundle, then restart the node.",
+		step:     "Save a support bundle, then restart the node.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Machine.Goroutines > 20_000, "The node does more at once than it ever should", fmt.Sprintf("%d goroutines", f.Machine.Goroutines))

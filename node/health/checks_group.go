@@ -76,7 +76,7 @@ var groupChecks = []check{
 		severity: Mild,
 		known:    func(f Facts) bool { return f.Group == nil && f.Stranded == nil },
 		impact:   onlyLocal,
-		step:     "Ask the officers to approve this balai, and read them the fingerprint.",
+		step:     "Ask the federation officers to approve this balai, and read them the fingerprint.",
 		command:  "status",
 		find: func(Facts, *History) []finding {
 			return findingIf(true, "This node waits for the officers to admit it", "it is not a member of the federation yet")
@@ -85,7 +85,7 @@ var groupChecks = []check{
 	{
 		code: "member.out", severity: Grave, after: 10 * time.Second, known: peered,
 		impact: onlyLocal, command: "rejoin",
-		step: "Ask the officers why. If they revoked this balai, or one of its keys was replaced after the backup that this node comes from, return with a new invitation.",
+		step: "Ask the federation officers why. If they revoked this balai, or one of its keys was replaced after the backup that this node comes from, return with a new invitation.",
 		find: func(f Facts, _ *History) []finding {
 			refuse := 0
 			for _, p := range f.Peers {
@@ -105,13 +105,13 @@ var groupChecks = []check{
 		severity: Grave,
 		causes:   []string{"network.down", "member.out"},
 		known:    addressed,
-		impact:   "Other balai cannot begin to speak with this node: handoffs to it wait, and it may not follow the ledger.",
-		step:     "Forward the port of this node at the router, or have a balai that can be dialled carry for it.",
+		impact:   "Other balai cannot connect to this node. Handoffs to it wait, and it may not follow the ledger.",
+		step:     "Forward the port of this node at the router, or ask a reachable balai to relay for it.",
 		find:     lostAddress,
 	},
 	{
 		code: "address.refused", severity: Mild, causes: []string{"network.down", "address.lost"}, known: addressed,
-		impact: nothingYet, step: "Mend advertise in the settings; another balai tries it before it counts.",
+		impact: nothingYet, step: "Fix advertise in the settings. Another balai tests the address before it takes effect.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Address.Refused != "", "The address in the settings does not lead here", fmt.Sprintf("nobody found this node at %s; %s stays in force", f.Address.Refused, f.Address.At))
 		},
@@ -123,7 +123,7 @@ var groupChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   onlyLocal,
-		step:     "Look at the line to the internet: router, credit, provider. If it works, the others are off: telephone them.",
+		step:     "Check the internet connection: router, credit, provider. If it works, the other nodes are off: phone them.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			title := "No other balai can be reached from here"
@@ -140,7 +140,7 @@ var groupChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
-		step:     "Telephone that balai: is its node on, is its line up?",
+		step:     "Phone that balai: is its node on, and is its network up?",
 		page:     "/pantau",
 		find:     silentPeers(true),
 	},
@@ -151,7 +151,7 @@ var groupChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
-		step:     "Telephone that balai: is its node on, is its line up?",
+		step:     "Phone that balai: is its node on, and is its network up?",
 		page:     "/pantau",
 		find:     silentPeers(false),
 	},
@@ -162,7 +162,7 @@ var groupChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   "Work at that balai is hindered; handoffs with it may wait.",
-		step:     "Telephone that balai: its own node says what is wrong.",
+		step:     "Phone that balai: its own node says what is wrong.",
 		page:     "/pantau",
 		find:     eachPeer(reported),
 	},
@@ -174,7 +174,7 @@ var groupChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   "That balai learns of no handoff; if it votes, one voter fewer can be counted on.",
-		step:     "Telephone that balai: is its node on? If so, serasi doctor there says what is wrong.",
+		step:     "Phone that balai: is its node on? If so, serasi doctor there says what is wrong.",
 		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Astray(f) && !p.Silent(f), fmt.Sprintf("%s does not follow the ledger", p.Code), astrayEvidence(f))
@@ -188,7 +188,7 @@ var groupChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.",
-		step:     "Telephone that balai: its own node says what is wrong.",
+		step:     "Phone that balai: its own node says what is wrong.",
 		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Degraded && !p.Silent(f),
@@ -203,7 +203,7 @@ var groupChecks = []check{
 		known:    grouped,
 		call:     true,
 		impact:   onlyLocal,
-		step:     "Telephone the silent balai and have their nodes started; that is all it takes. Only if they are gone for good do the officers begin anew with what is left: serasi recover.",
+		step:     "Phone the silent balai and have their nodes started. Only if they are permanently lost, the federation officers use serasi recover.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
@@ -233,7 +233,7 @@ var groupChecks = []check{
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			failed, left := spareVoters(f)
-			found := findingIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unwell", failed, f.Group.Voters))
+			found := findingIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unhealthy", failed, f.Group.Voters))
 			return graveIf(left <= 0, found)
 		},
 	},
@@ -243,7 +243,7 @@ var groupChecks = []check{
 		causes:   append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, connectionFaults...),
 		known:    grouped,
 		impact:   "Handoffs may take some seconds longer.",
-		step:     "Look at the lines and disks of the voters; a shaky line needs the profile wan.",
+		step:     "Check the connections and disks of the voters. An unstable connection needs the profile wan.",
 		page:     "/pantau",
 		find: func(_ Facts, h *History) []finding {
 			n := h.Elections()
@@ -255,10 +255,10 @@ var groupChecks = []check{
 		severity: Grave,
 		known:    grouped,
 		impact:   onlyLocal,
-		step:     "Stop this node and let it return as a new incarnation; its cases stay.",
+		step:     "Stop this node and let it return as a new instance; its cases stay.",
 		command:  "rejoin",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Superseded, "The federation was recovered without this node", fmt.Sprintf("officers began a new group of voters; this node stopped at event %d", f.Group.Event))
+			return findingIf(f.Group.Superseded, "The federation was recovered without this node", fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},
 	{
@@ -270,7 +270,7 @@ var groupChecks = []check{
 		step:     "Restart the node; if it halts again, keep a support bundle and ask for help.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Halted != "", "The ledger is not followed here any more", "the log stopped: its last words are in the log of the node")
+			return findingIf(f.Group.Halted != "", "The ledger is not followed here any more", "replication stopped; the log of the node has the cause")
 		},
 	},
 	{
@@ -278,7 +278,7 @@ var groupChecks = []check{
 		severity: Grave,
 		known:    grouped,
 		impact:   "Shared cases cannot be edited here.",
-		step:     "Do not restart. Keep a support bundle and tell the officers.",
+		step:     "Do not restart. Keep a support bundle and tell the federation officers.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Diverged || f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
@@ -290,7 +290,7 @@ var groupChecks = []check{
 		causes:   []string{"ledger.diverged"},
 		known:    peered,
 		impact:   nothingYet,
-		step:     "Tell the officers and that balai at once: its disk or its administrator is not to be trusted.",
+		step:     "Tell the federation officers and that balai at once: its disk or its administrator is not to be trusted.",
 		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Odd || p.Forgot,
@@ -311,7 +311,7 @@ var groupChecks = []check{
 		after:    24 * time.Hour,
 		known:    peered,
 		impact:   nothingYet,
-		step:     "Upgrade the older of the two; what is new can be put in force only when all have it.",
+		step:     "Upgrade the older of the two. A new ledger version can be activated only when all nodes have it.",
 		command:  "version",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Version != "" && p.Version != f.Version,
@@ -326,7 +326,7 @@ var groupChecks = []check{
 		known:    grouped,
 		causes:   append([]string{"ledger.halted", "version.old", "quorum.lost", "group.leaderless", "disk.stalled", "disk.slow"}, connectionFaults...),
 		impact:   "What others did lately is not shown here yet.",
-		step:     "Wait; the node catches up by itself. Look at its line if the number grows.",
+		step:     "Wait; the node catches up by itself. Check its connection if the number grows.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			behind := f.Group.Lag
@@ -345,7 +345,7 @@ var groupChecks = []check{
 		causes:   append([]string{"clock.off", "time.unconfirmed", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, connectionFaults...),
 		known:    grouped,
 		impact:   "After 14 days without news only addenda are possible on cases that the ledger knows.",
-		step:     "Get the line to the other balai back.",
+		step:     "Restore the connection to the other balai.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			old := f.Group.Applied
@@ -359,7 +359,7 @@ var groupChecks = []check{
 		causes:   append([]string{"quorum.lost", "group.leaderless"}, connectionFaults...),
 		known:    grouped,
 		impact:   "Cases that the ledger knows can be read and not yet edited.",
-		step:     "Wait until the node is level with the ledger.",
+		step:     "Wait until the node has caught up with the ledger.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Restoring, "Back from a backup and not yet level with the ledger", fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))

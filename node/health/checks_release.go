@@ -9,11 +9,11 @@ var releaseChecks = []check{
 		code:     "release.withdrawn",
 		severity: Mild,
 		known:    released,
-		impact:   "An officer has found a fault in this version of the program.",
-		step:     "Ask an officer what to watch for, and upgrade as soon as a later release is signed.",
+		impact:   "A federation officer has found a fault in this version of the program.",
+		step:     "Ask a federation officer what to watch for, and upgrade as soon as a later release is signed.",
 		command:  "release list",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Release.Withdrawn, "This node runs a release that was withdrawn", fmt.Sprintf("an officer has withdrawn version %s", f.Version))
+			return findingIf(f.Release.Withdrawn, "This node runs a release that was withdrawn", fmt.Sprintf("a federation officer has withdrawn version %s", f.Version))
 		},
 	},
 }
@@ -22,10 +22,10 @@ var releaseWaits = check{
 	code:     "release.waiting",
 	severity: Mild,
 	known:    released,
-	impact:   "Until somebody installs it, this balai goes without what it mends.",
+	impact:   "Until somebody installs it, this balai lacks its fixes.",
 	step:     "Install it on the node's machine, at a quiet hour.",
 	command:  "upgrade",
 	find: func(f Facts, _ *History) []finding {
-		return findingIf(f.Release.Waits, "A new version of the program has arrived", fmt.Sprintf("the officers have signed version %s", f.Release.Fetched))
+		return findingIf(f.Release.Waits, "A new version of the program has arrived", fmt.Sprintf("the federation officers have signed version %s", f.Release.Fetched))
 	},
 }

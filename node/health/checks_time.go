@@ -47,7 +47,7 @@ var timeChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   "Where the clock is wrong, sign-in refuses the codes of authenticator apps, and times on papers are wrong. Handoffs may wait.",
-		step:     "Compare both clocks with a telephone's, and set the one that is wrong.",
+		step:     "Compare both clocks with a phone's, and set the one that is wrong.",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			judged := f.Clock != nil && f.Clock.Known // then the one that is wrong says so itself
 			return findingIf(!judged && (p.Voter || f.Group.Votes) && !p.Silent(f) && p.Clock.Abs() >= signInSkew,
@@ -75,7 +75,7 @@ var timeChecks = []check{
 		causes:   []string{"clock.apart"},
 		known:    timed,
 		impact:   timeIsAhead,
-		step:     "Look at the date and time of this machine. If they are right, the officers set the ledger's time back.",
+		step:     "Look at the date and time of this machine. If they are right, the federation officers set the ledger's time back.",
 		command:  "time set-back",
 		page:     timePage,
 		find:     leapt(true),
@@ -87,7 +87,7 @@ var timeChecks = []check{
 		causes:   []string{"clock.apart"},
 		known:    timed,
 		impact:   timeIsAhead,
-		step:     "Look at the date and time of this machine. If they are right, upgrade every node; then the officers put version 3 in force, and set the time back with serasi time set-back.",
+		step:     "Look at the date and time of this machine. If they are right, upgrade every node; then the federation officers put version 3 in force, and set the time back with serasi time set-back.",
 		command:  "switch 3",
 		page:     timePage,
 		find:     leapt(false),

@@ -32,7 +32,7 @@ var trustChecks = []check{
 		causes:   []string{"network.down"},
 		known:    func(f Facts) bool { return f.Machine != nil },
 		impact:   "Families and partners do not reach the public pages.",
-		step:     "Telephone that balai: its node must run, and list this balai and its name in carry-public.",
+		step:     "Phone that balai: its node must run, and list this balai and its name in carry-public.",
 		command:  "public show",
 		find:     func(f Facts, _ *History) []finding { return f.Machine.Passage.findings() },
 	},
@@ -42,7 +42,7 @@ var trustChecks = []check{
 		causes:   []string{"network.down"},
 		known:    func(f Facts) bool { return f.Machine != nil },
 		impact:   "The public port keeps the certificate that it has until that ends. The node tries again by itself.",
-		step:     "Check that port 443 at the name in public-url leads to the public port. The log has the words of the authority.",
+		step:     "Check that port 443 at the name in public-url leads to the public port. The log has the answer of the certificate authority.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Machine.ACMEFailure != "", "ACME gave no certificate for the public port", f.Machine.ACMEFailure)
 		},

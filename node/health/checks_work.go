@@ -28,7 +28,7 @@ var workChecks = []check{
 		causes:   noPeer(),
 		known:    working,
 		impact:   "A handoff that somebody sent has not left yet.",
-		step:     "Try again now, and telephone that balai if it does not leave.",
+		step:     "Try again now, and phone that balai if it does not leave.",
 		page:     "/antrean",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, to := range slices.Sorted(maps.Keys(f.Work.Oldest)) {
@@ -59,7 +59,7 @@ var workChecks = []check{
 		causes:   noPeer(),
 		known:    working,
 		impact:   "An order, a passed request, a list or a note has not reached that balai.",
-		step:     "Telephone that balai: say what is urgent, and have serasi doctor run there. This node tries again by itself.",
+		step:     "Phone that balai: say what is urgent, and have serasi doctor run there. This node tries again by itself.",
 		call:     true,
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
@@ -91,7 +91,7 @@ var workChecks = []check{
 		code:     "access.suspended",
 		severity: Mild,
 		known:    working,
-		impact:   "Secret cases, offers, exports, older tokens, partners' accounts and codes are closed.",
+		impact:   "Confidential cases, offers, exports, older tokens, partners' accounts and codes are closed.",
 		step:     "Give one link each to the head and to a second person, who check who has access.",
 		command:  "review links",
 		page:     "/pemulihan",
@@ -118,7 +118,7 @@ var workChecks = []check{
 		causes:   noPeer(),
 		known:    working,
 		impact:   "A file that belongs to an accepted handoff is not here yet.",
-		step:     "Telephone the balai that sends it: its node must be on.",
+		step:     "Phone the balai that sends it: its node must be on.",
 		page:     "/kotak?pintu=balai&lihat=all",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Work.Fetching > waitsLong, "A packet does not arrive", fmt.Sprintf("the oldest was accepted %s ago", span(f.Work.Fetching)))
@@ -130,7 +130,7 @@ var workChecks = []check{
 		causes:   noLedger(),
 		known:    working,
 		impact:   "A handoff is past the date of its next step.",
-		step:     "Open the handoffs and telephone the other balai.",
+		step:     "Open the handoffs and phone the other balai.",
 		page:     "/direktori/keluar",
 		find: func(f Facts, _ *History) []finding {
 			var parts []string
@@ -155,10 +155,10 @@ var workChecks = []check{
 		causes:   noLedger(),
 		known:    working,
 		impact:   nothingYet,
-		step:     "Wait for the next turn of the key; look at the outbox if it does not come.",
+		step:     "Wait for the next key rotation. Check the outbox if it does not happen.",
 		page:     "/antrean",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old", fmt.Sprintf("it was made %s ago; it should turn every week", span(f.Work.SealKey)))
+			return findingIf(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old", fmt.Sprintf("it was made %s ago; it should be rotated every week", span(f.Work.SealKey)))
 		},
 	},
 	{
@@ -167,7 +167,7 @@ var workChecks = []check{
 		after:    24 * time.Hour,
 		known:    working,
 		impact:   "A balai that wants to join waits.",
-		step:     "Officers compare the fingerprint by telephone and approve or refuse.",
+		step:     "Federation officers compare the fingerprint by phone and approve or refuse.",
 		command:  "approve CODE --officer FILE",
 		page:     "/anggota",
 		find: func(f Facts, _ *History) []finding {
@@ -196,7 +196,7 @@ var workChecks = []check{
 		known:    backedUp,
 		causes:   []string{"disk.full", "disk.stalled", "store.stopped", "store.damaged"},
 		impact:   "If the disk fails now, the work since the last backup is lost.",
-		step:     "Mend the cause, then make a backup.",
+		step:     "Fix the cause, then make a backup.",
 		page:     "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			if f.Backup.NoRoom {

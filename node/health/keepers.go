@@ -152,7 +152,7 @@ var keepingChecks = []check{
 		code:     "keeper.newer",
 		severity: Grave,
 		known:    kept,
-		impact:   "The work since the older state that this node came from is missing here, and that keeper gets no new work.",
+		impact:   "This node was restored to an older state and lacks the later work. That backup peer gets no new work.",
 		step:     newerKeeperStep,
 		command:  "restore --recovery FILE --invitation @FILE",
 		page:     "/titipan",
@@ -162,7 +162,7 @@ var keepingChecks = []check{
 			if i < 0 {
 				return nil
 			}
-			return findingIf(true, "A keeper has work that this node lacks", fmt.Sprintf("%s has it until %s", keepers[i].Balai, keepers[i].Until.Format(time.RFC3339)))
+			return findingIf(true, "A backup peer has work that this node lacks", fmt.Sprintf("%s has it until %s", keepers[i].Balai, keepers[i].Until.Format(time.RFC3339)))
 		},
 	},
 }

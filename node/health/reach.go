@@ -39,7 +39,7 @@ func (a *Address) wayIn(dialled bool) *WayIn {
 	case a.carried():
 		return &WayIn{Closed: true, Carriers: a.Carriers, Words: fmt.Sprintf("Nobody can dial this node, so it is reached through %s.", casework.Joined(a.Carriers))}
 	case a.unreachable():
-		return &WayIn{Closed: true, Words: "Nobody can dial this node, and no balai carries for it."}
+		return &WayIn{Closed: true, Words: "Nobody can dial this node, and no balai relays for it."}
 	case !dialled:
 		return &WayIn{Words: fmt.Sprintf("No other balai has dialled this node at %s yet.", a.At)}
 	}
@@ -56,7 +56,7 @@ func (p Peer) wayIn() *WayIn {
 	case !p.Closed:
 		return nil
 	case len(p.Carriers) == 0:
-		return &WayIn{Closed: true, Words: "Nobody can dial it, and no balai carries for it."}
+		return &WayIn{Closed: true, Words: "Nobody can dial it, and no balai relays for it."}
 	}
 	return &WayIn{Closed: true, Carriers: p.Carriers, Words: fmt.Sprintf("Reached through %s.", casework.Joined(p.Carriers))}
 }
@@ -79,13 +79,13 @@ func lostAddress(f Facts, _ *History) []finding {
 	x := finding{
 		title:    fmt.Sprintf("Nobody reaches this node at %s", a.At),
 		evidence: fmt.Sprintf("%d balai dialled it and did not find this node", a.Lost),
-		step:     fmt.Sprintf("Forward TCP port %s at the router to this machine, or have a balai that can be dialled carry for this one (its setting carry). If only the address is wrong, mend the setting advertise and restart the node.", a.port()),
+		step:     fmt.Sprintf("Forward TCP port %s at the router to this machine, or have a balai that can be dialled relay for this one (its setting carry). If only the address is wrong, fix the setting advertise and restart the node.", a.port()),
 	}
 	if slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Older }) {
-		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or have the other balai upgraded: an earlier release carries for nobody.", a.port())
+		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or have the other balai upgraded: an earlier release relays for nobody.", a.port())
 	}
 	if len(a.Declined) > 0 {
-		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or telephone a balai that declined to carry for this one (its setting carry): %s.", a.port(), casework.Joined(a.Declined))
+		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or phone a balai that declined to relay for this one (its setting carry): %s.", a.port(), casework.Joined(a.Declined))
 	}
 	return []finding{x}
 }
@@ -103,7 +103,7 @@ func fewCarriers(f Facts, _ *History) []finding {
 	slices.Sort(carry)
 	slices.Sort(closed)
 	return findingIf(len(closed) > 0 && (len(carry) == 1 || len(carry) == 2),
-		fmt.Sprintf("Everything hangs on %s", casework.Joined(carry)), fmt.Sprintf("nobody else carries for %s", casework.Joined(closed)))
+		fmt.Sprintf("The federation depends on %s", casework.Joined(carry)), fmt.Sprintf("nobody else relays for %s", casework.Joined(closed)))
 }
 
 var reachChecks = []check{
@@ -119,7 +119,7 @@ var reachChecks = []check{
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			mayLead := p.Leads || p.Voter && f.Group != nil && f.Group.Leader == "" // a leader that cannot reach this node never tells it
 			return graveIf(mayLead, findingIf(p.Older && f.Address.Closed,
-				fmt.Sprintf("%s cannot reach this node", p.Code), "its program is an earlier release, which knows no carriers"))
+				fmt.Sprintf("%s cannot reach this node", p.Code), "its program is an earlier release, which knows no relays"))
 		}),
 	},
 	{
@@ -130,7 +130,7 @@ var reachChecks = []check{
 		known:    func(f Facts) bool { return grouped(f) && working(f) },
 		call:     true,
 		impact:   onlyLocal,
-		step:     "Look whether the line here lets the port of that balai out. If it does, telephone them: when their node is restarted, another voter takes over.",
+		step:     "Check that your network allows outgoing connections to that balai's port. If it does, phone them: when their node is restarted, another voter takes over.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			g := f.Group
@@ -152,7 +152,7 @@ var reachChecks = []check{
 		known:    peered,
 		call:     true,
 		impact:   "Handoffs to that balai wait; all else goes on.",
-		step:     "Look whether the line here lets the port of that balai out. If it does, telephone them: serasi doctor there says how their node is reached.",
+		step:     "Check that your network allows outgoing connections to that balai's port. If it does, phone them: serasi doctor there says how their node is reached.",
 		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.unreached(f) && !p.Silent(f),
@@ -163,14 +163,14 @@ var reachChecks = []check{
 		code:     "carry.spent",
 		severity: Mild,
 		known:    addressed,
-		impact:   "What that balai sends through this node waits for the next day, unless another member carries it.",
-		step:     "Raise the setting carry-per-day if the line here can bear it.",
+		impact:   "What that balai sends through this node waits for the next day, unless another member relays it.",
+		step:     "Raise the setting carry-per-day if your connection has the capacity.",
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, c := range f.Address.Carried {
 				if c.Spent {
 					out = append(out, finding{
 						about:    c.Balai,
-						title:    fmt.Sprintf("This node has carried for %s all that a day allows", c.Balai),
+						title:    fmt.Sprintf("%s has used up its daily relay quota at this node", c.Balai),
 						evidence: fmt.Sprintf("%s since this node started", size(c.Bytes)),
 					})
 				}

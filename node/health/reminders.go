@@ -22,7 +22,7 @@ var reminders = []check{
 		code:     "carriers.few",
 		severity: Mild,
 		known:    addressed,
-		impact:   "While no member that carries is on, the balai that nobody can dial hand nothing over.",
+		impact:   "While no relay is running, the balai behind NAT cannot hand cases over.",
 		step:     "Forward the port at the router of one more balai, or add a small rented server as a member without cases (the setting no-cases).",
 		find:     fewCarriers,
 	},
@@ -53,7 +53,7 @@ var reminders = []check{
 		code:     "certificate.waiting",
 		severity: Mild,
 		known:    func(f Facts) bool { return f.Machine != nil },
-		impact:   "Until then the old certificate stays in force, and a telephone that has installed only the new authority still warns.",
+		impact:   "Until then the old certificate stays in force, and a phone that has installed only the new authority still warns.",
 		step:     changeOverStep,
 		page:     "/sertifikat",
 		find: func(f Facts, _ *History) []finding {

@@ -187,7 +187,7 @@ func (b *Watched) ails(f Facts, code string, severity Severity, title string, si
 	if since.IsZero() || since.After(f.Now) {
 		a.Since = f.Now
 	}
-	a.Step = "Telephone that balai: its own node says what is wrong."
+	a.Step = "Phone that balai: its own node says what is wrong."
 	if i := slices.IndexFunc(checks, func(k check) bool { return k.code == code }); i >= 0 {
 		a.Impact, a.Step = checks[i].impact, checks[i].step
 		if b.Balai == f.Balai {
@@ -288,9 +288,9 @@ func (w Watch) sentence() string {
 	case len(ill) > 2:
 		return fmt.Sprintf("%d balai need help now", len(ill))
 	case len(ailing) == 1:
-		return fmt.Sprintf("%s has something to mend", ailing[0].Name)
+		return fmt.Sprintf("%s has something to fix", ailing[0].Name)
 	case len(ailing) > 1:
-		return fmt.Sprintf("%d balai have something to mend", len(ailing))
+		return fmt.Sprintf("%d balai have something to fix", len(ailing))
 	case len(w.Federation) > 0:
 		return w.Federation[0].Title
 	case len(unready) == 1:

@@ -70,7 +70,7 @@ func TestTheConditionOfABalai(t *testing.T) {
 		"two are silent":  {func(f *health.Facts) { hush(f, "LMP", "BKS") }, health.Ill, "BKS and LMP need help now"},
 		"just gone":       {func(f *health.Facts) { f.Peers[4].Alive, f.Peers[4].Ledger, f.Peers[4].Gossip = false, -1, time.Minute }, health.Unheard, "No fault is known, but not every balai says how it is"},
 		"an older one":    {func(f *health.Facts) { f.Peers[4].Said = nil }, health.Unstated, "No fault is known, but not every balai says how it is"},
-		"never backed up": {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup.Made = time.Time{} }, health.Ailing, "LMP has something to mend"},
+		"never backed up": {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup.Made = time.Time{} }, health.Ailing, "LMP has something to fix"},
 		"keeps no cases":  {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup = nil }, health.Well, "All 6 balai are well"},
 		"astray": {func(f *health.Facts) {
 			f.Peers[0].Said.Term, f.Peers[0].Said.Astray = f.Group.Term, []casework.BalaiCode{"LMP"}
@@ -78,7 +78,7 @@ func TestTheConditionOfABalai(t *testing.T) {
 		"blamed by another": {func(f *health.Facts) { f.Peers[1].Said.Grave = says("peer.odd", "LMP", "a").Grave }, health.Well, "All 6 balai are well"},
 		"a check of a later program": {func(f *health.Facts) {
 			f.Peers[4].Said.Mild = []health.StatedFinding{{Code: "moon.full", Title: "a"}}
-		}, health.Ailing, "LMP has something to mend"},
+		}, health.Ailing, "LMP has something to fix"},
 		"all find the majority lost": {func(f *health.Facts) {
 			faulty["quorum.lost"](f)
 			f.Peers[4].Said.Grave = says("quorum.lost", "", "a").Grave

@@ -163,7 +163,7 @@ func TestHowANodeIsReached(t *testing.T) {
 	f.Peers[0].Carries, f.Peers[1].Carries = true, true
 	f.Peers[4].Closed, f.Peers[4].Carriers = true, []casework.BalaiCode{"MGL"}
 	c, _ := lasting(t, f, time.Hour)
-	if len(c.Ailments) > 0 || !slices.Equal(titles(c.Reminders), []string{"Everything hangs on BKS, MGL"}) {
+	if len(c.Ailments) > 0 || !slices.Equal(titles(c.Reminders), []string{"The federation depends on BKS, MGL"}) {
 		t.Fatalf("%v, %+v", c.Codes(), c.Reminders)
 	}
 	told(t, c.Reminders[0])

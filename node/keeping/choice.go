@@ -240,7 +240,7 @@ func (s *Service) GiveUpNewer(ctx context.Context, by casework.Actor) error {
 			return err
 		}
 		if r.Line.Act = "give up newer copy"; !slices.ContainsFunc(s.allLanes(), func(l *lane) bool { return l.state().newer }) {
-			return casework.Conflict.Because("no keeper has anything that this node lacks")
+			return casework.Conflict.Because("no backup peer has anything that this node lacks")
 		}
 		return nil
 	})

@@ -74,7 +74,7 @@ func (f *fetch) doubt() error {
 				best, minute(f.sources[best].Until), code, best)
 		case has && !f.copies[best].covers(other) && !other.covers(f.copies[best]):
 			return casework.Conflict.Because(
-				"each keeper has work that the other lacks, %s until %s and %s until %s, because a node went on from an older state: ask the head which is to count, and repeat the command with --from and that keeper",
+				"each backup peer has work that the other lacks, %s until %s and %s until %s, because a node went on from an older state: ask the head which is to count, and repeat the command with --from and that backup peer",
 				best, minute(f.sources[best].Until), code, minute(other.top.last().made()))
 		}
 	}

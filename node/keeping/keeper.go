@@ -84,9 +84,13 @@ func (s *Service) Answer(ctx context.Context, from peer.Caller, message []byte) 
 	return encodeMessage(a, data), nil
 }
 
-func errBadRequest() error  { return casework.Invalid.Because("the keeper does not understand this") }
-func errFull() error        { return casework.TooMany.Because("the keeper has no more room for this balai") }
-func errNothingKept() error { return casework.NotFound.Because("the keeper does not have this") }
+func errBadRequest() error {
+	return casework.Invalid.Because("the backup peer does not understand this")
+}
+func errFull() error {
+	return casework.TooMany.Because("the backup peer has no more room for this balai")
+}
+func errNothingKept() error { return casework.NotFound.Because("the backup peer does not have this") }
 
 func (s *Service) serve(ctx context.Context, from peer.Caller, w *ward, r request, data []byte) (a answer, out []byte, err error) {
 	switch r.Ask {
@@ -272,7 +276,7 @@ func (w *ward) takeLink(r record) error {
 	}
 	fits := r.follows(top) || r.Base && (r.Rank > top.Rank || r.Rank == top.Rank && r.Chain == top.Chain)
 	if !fits || !w.has(r.Body) || r.Base && len(r.Documents) > 2*pastChains*namesAPosition {
-		return casework.Invalid.Because("this does not follow what the keeper has")
+		return casework.Invalid.Because("this does not follow what the backup peer has")
 	}
 	if r.Base && !w.hasRoomForBase(r.link) || !r.Base && w.weight+r.weight() > weightAWard {
 		return errFull()
@@ -395,7 +399,7 @@ func (s *Service) mayHandOut(ctx context.Context, w *ward) error {
 	approved := len(w.records) > 0 && !slices.ContainsFunc(w.records, func(r record) bool { return r.admitted >= admitted })
 	w.mu.Unlock()
 	if !approved {
-		return casework.Forbidden.Because("a keeper hands a copy out only after the officers have admitted its balai anew")
+		return casework.Forbidden.Because("a backup peer hands a copy out only after the federation officers have admitted its balai anew")
 	}
 	return s.noteHandedOut(ctx, w.code, admitted)
 }

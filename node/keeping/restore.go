@@ -272,7 +272,7 @@ func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, 
 	if file != nil && (errors.Is(err, casework.NotFound) || err == nil && was.includes(g.last().position(), nil)) {
 		if newer := notedNewer(f.shelf.dir); newer.After(out.Until) {
 			return file, casework.Unavailable.Because(
-				"the keepers had the work until %s, and none that answers has it now: repeat the same command when they are on, or go back to the file on purpose with --file-only",
+				"the backup peers had the work until %s, and none that answers has it now: repeat the same command when they are on, or go back to the file on purpose with --file-only",
 				newer.In(file.Zone).Format("2006-01-02 15:04 MST"))
 		}
 		return file, nil

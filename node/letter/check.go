@@ -160,7 +160,7 @@ func checkCover(f *casework.Checker, l Letter, names, telling []string) {
 		}
 		for _, t := range telling {
 			if slices.Contains(words, strings.ToLower(t)) {
-				f.Addf(field, "tells why the letter is secret; that belongs on the annex")
+				f.Addf(field, "tells why the letter is confidential; that belongs on the annex")
 				return
 			}
 		}

@@ -264,7 +264,7 @@ func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 		return nil
 	}
 	if f.c != nil && f.c.NeedsGrant() && *p.Nature != SecretLetter {
-		return casework.Faulty(casework.Fault{Field: "nature", Words: "must be secret: the case is"})
+		return casework.Faulty(casework.Fault{Field: "nature", Words: "must be confidential, because the case is"})
 	}
 	l.Nature = *p.Nature
 	initials, err := svc.initials(f)

@@ -117,7 +117,7 @@ func (svc *Service) number(f *file, s Settings) error {
 		return err
 	}
 	if taken != "" {
-		return casework.Conflict.Because("another letter has the number %s already; mend the pattern in the settings of letters", f.l.Number)
+		return casework.Conflict.Because("another letter has the number %s already; fix the pattern in the settings of letters", f.l.Number)
 	}
 	return n.write(f.tx)
 }

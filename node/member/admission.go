@@ -38,7 +38,7 @@ func (m *Member) Invite(
 	}
 	standIn := c.standInFor(string(code), self.Key())
 	if standIn == nil && c.address.stranded() {
-		return membership.Invitation{}, casework.Unavailable.Because("nobody can dial this node and no balai carries it, so a newcomer would not reach it: invite at another balai")
+		return membership.Invitation{}, casework.Unavailable.Because("nobody can dial this node and no balai relays for it, so a newcomer would not reach it: invite at another balai")
 	}
 	noMajority := c.checkMajorityWithout(code)
 	if noMajority != nil && (standIn != nil || c.ledger.Status().Leader == "") {

@@ -59,7 +59,7 @@ func (f *Founding) check() error {
 		blame(err != nil, "zone", "must be WIB, WITA or WIT")
 	}
 	blame(len(f.Officers) == 0, "officer", "name at least one officer key")
-	blame(f.K < 1 || f.K > len(f.Officers), "k", "must be at least 1 and at most the number of officers")
+	blame(f.K < 1 || f.K > len(f.Officers), "k", "must be at least 1 and at most the number of federation officers")
 	blame(f.Seats%2 == 0 || f.Seats < 1 || f.Seats > 7, "seats", "must be 1, 3, 5 or 7")
 	for _, o := range f.Officers {
 		blame(len(o) != ed25519.PublicKeySize, "officer", "is not the public key of an officer")
@@ -279,17 +279,17 @@ func unanswered(inv rpc.Invitation, cause error) error {
 	tried := strings.Join(addrs, ", ")
 	switch {
 	case errors.As(cause, &refusal):
-		return casework.Unavailable.Because("the balai that carry for %s did not connect to it; try again, or ask for a new invitation", inv.Inviter)
+		return casework.Unavailable.Because("the balai that relay for %s did not connect to it; try again, or ask for a new invitation", inv.Inviter)
 	case errors.As(cause, &proxy):
 		return casework.Unavailable.Because("the proxy %s refused to connect to %s (status %d); many allow port 443 only: ask for an invitation from a balai that listens there", proxy.Proxy, tried, proxy.Status)
 	case !slices.ContainsFunc(addrs, func(addr string) bool { return !health.IsPrivateAddress(addr) }):
 		return casework.Unavailable.Because(
 			"no node of the invitation answered at %s, a private address. Unless you share a network with %s, "+
 				"ask them to set their outside address with serasi address, and to invite you again. "+
-				"Otherwise: is it on, and does this line let that port out? If only 443 may go out, "+
+				"Otherwise: is it on, and does this network let that port out? If only 443 may go out, "+
 				"ask for an invitation from a balai that listens there; for a proxy add --dial-proxy", tried, inv.Inviter)
 	}
-	return casework.Unavailable.Because("no node of the invitation answered at %s. Is it on, and does this line let that port out? If only 443 may go out, ask for an invitation from a balai that listens there; for a proxy add --dial-proxy", tried)
+	return casework.Unavailable.Because("no node of the invitation answered at %s. Is it on, and does this network let that port out? If only 443 may go out, ask for an invitation from a balai that listens there; for a proxy add --dial-proxy", tried)
 }
 
 // Fingerprint covers all keys and the address of a newcomer.

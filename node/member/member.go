@@ -107,7 +107,7 @@ func (m *Member) connected() (*Connection, error) {
 	if c := m.Connection(); c != nil {
 		return c, nil
 	}
-	return nil, casework.Unavailable.Because("this node waits for the officers to admit it; local work goes on")
+	return nil, casework.Unavailable.Because("this node waits for the federation officers to admit it; local work goes on")
 }
 
 // authorize returns the connection if by may do act.

@@ -111,7 +111,7 @@ func refusal(r ledger.Reason) error {
 	case ledger.BadTerms, ledger.BadInvitation:
 		return casework.Invalid.Because("the ledger refused: %s", r)
 	case ledger.TooFewOfficers:
-		return casework.Forbidden.Because("too few officers have signed")
+		return casework.Forbidden.Because("too few federation officers have signed")
 	case ledger.StillNeeded:
 		return casework.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
 	case ledger.NotInForce:

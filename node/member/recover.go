@@ -112,7 +112,7 @@ func survey(
 	realm, founded := v.Realm()
 	self, member := v.Member(f.ID.Code)
 	if !founded || !member || self.Raft != f.ID.Raft || self.Standing != ledger.Active {
-		return r, nil, casework.Conflict.Because("this node is no member in its present incarnation: recover at another one")
+		return r, nil, casework.Conflict.Because("this node is no member in its present instance: recover at another one")
 	}
 	body = &ledger.RecoverBody{Survivor: f.ID.Code, Base: at.Event, BaseHash: at.Head}
 	motion := v.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))

@@ -27,7 +27,7 @@ type Return struct {
 func PlanReturn(f *folder.Folder, invitation string) (r Return, err error) {
 	id := f.ID
 	if !id.Admitted && invitation == "" {
-		return r, casework.Conflict.Because("this node was never admitted: it waits for the officers")
+		return r, casework.Conflict.Because("this node was never admitted: it waits for the federation officers")
 	}
 	r = Return{Code: string(id.Code), Incarnation: id.Incarnation + 1, Lost: []Affected{}}
 	if r.Replaced, _, err = storedReplacement(f); err != nil {

@@ -29,7 +29,7 @@ func (c *Connection) renew() {
 			done, err = c.renewOnce(body)
 		}
 		if err != nil {
-			c.log.Info("the ledger does not have this incarnation yet", "err", err)
+			c.log.Info("the ledger does not have this instance yet", "err", err)
 		}
 		if done {
 			renewed := func(id *folder.Identity) { id.Renew, id.Seal, id.Succeeds = false, nil, nil }

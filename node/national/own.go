@@ -174,7 +174,7 @@ func (s *Service) mayCorrect() error {
 	if s.informed.Load() || s.isAlone() {
 		return nil
 	}
-	return casework.Unavailable.Because("this node has not yet heard which months the other balai hold; try again when its line is back")
+	return casework.Unavailable.Because("this node has not yet heard which monthly reports the other balai hold; try again when its network is back")
 }
 
 // Wrote learns of each row that the store has written.

@@ -100,7 +100,7 @@ func BodyOf(act ledger.Act, code casework.BalaiCode, t membership.MotionTerms) (
 			return s, nil, wrong("officers", "is not the public key of an officer")
 		}
 		if t.K < 1 || t.K > len(b.Officers) {
-			return s, nil, wrong("k", "must be at least 1 and at most the number of officers")
+			return s, nil, wrong("k", "must be at least 1 and at most the number of federation officers")
 		}
 		if t.Seats%2 == 0 || t.Seats < 1 || t.Seats > 7 {
 			return s, nil, wrong("seats", "must be 1, 3, 5 or 7")
@@ -133,6 +133,6 @@ func BodyOf(act ledger.Act, code casework.BalaiCode, t membership.MotionTerms) (
 		err := b.BaseHash.UnmarshalText([]byte(t.EventHash))
 		return s, b, err
 	default:
-		return s, nil, wrong("act", "is not one that officers decide")
+		return s, nil, wrong("act", "is not one that federation officers decide")
 	}
 }

@@ -69,7 +69,7 @@ func (s *Service) Admit(token string) (Caller, error) {
 func (s *Service) AdmitThrough(balai, code casework.BalaiCode) (Caller, error) {
 	c, err := s.admitHash(hashThrough(string(balai + "/" + code)))
 	if errors.Is(err, casework.Unknown) {
-		err = casework.Forbidden.Because("that balai has not opened its door to you; ask its kepala balai to admit the central counter %s/%s", balai, code)
+		err = casework.Forbidden.Because("that balai has not opened its API to you; ask its kepala balai to admit the central counter %s/%s", balai, code)
 	}
 	return c, err
 }

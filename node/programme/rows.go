@@ -159,7 +159,7 @@ func (s *Service) release(tx casework.Tx, b Batch, n Nomination) (r standing.Rel
 	case !inCare:
 		return r, "the person is no longer with this balai", nil
 	case person.Secret && !b.Secret && !person.Restricted:
-		return r, "a secret case needs a proposal of its own", nil
+		return r, "a confidential case needs a proposal of its own", nil
 	}
 	r, err = standing.MayLeave(tx, n.Case, standing.Office(s.cfg.Balai, b.Partner, b.Office, n.Basis), s.cfg.Clock())
 	switch standing.ObstacleIn(err) {

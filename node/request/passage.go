@@ -59,7 +59,7 @@ func (s *Service) AcceptRisk(ctx context.Context, by casework.Actor, words strin
 		switch {
 		case words == "":
 		case s.cfg.Way == nil || s.cfg.Way.Risk() == "":
-			return casework.Conflict.Because("the settings name no carrier for the public port")
+			return casework.Conflict.Because("the settings name no relay for the public port")
 		case !slices.ContainsFunc([]string{RiskWords.ID, RiskWords.EN}, func(w string) bool { return strings.EqualFold(w, words) }):
 			return casework.Faulty(casework.Fault{Field: "words", Words: "must be the words: I accept the risk"})
 		default:

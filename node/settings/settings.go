@@ -7,6 +7,8 @@
 // address can be listened on is for package node to say.
 package settings
 
+//go:generate go test -run ^TestSettingsPageIsCurrent$ . -update
+
 import (
 	"slices"
 	"strings"
@@ -115,13 +117,13 @@ var keys = []Key{
 	{
 		Name: "peers",
 		ID:   "berkas KODE host:port bila balai dihubungi lewat alamat lain; dibaca ulang setiap kali menghubungi",
-		EN:   "file of CODE host:port to dial balai elsewhere; read again at each dial",
+		EN:   "file with lines of CODE host:port that override the addresses of other balai; read at each dial",
 		at:   func(s *Settings) value { return text{&s.Peers} },
 	},
 	{
 		Name:    "dial-proxy",
 		ID:      "proksi web untuk menghubungi balai lain, webhook, ACME, dan gerbang telepon, http://host:port; kosong: HTTPS_PROXY, bila ada",
-		EN:      "web proxy to dial other balai, webhooks, ACME and the call gateway through, http://host:port; empty: HTTPS_PROXY, if any",
+		EN:      "web proxy for connections to other balai, webhooks, ACME and the call gateway, http://host:port; empty: HTTPS_PROXY, if any",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.DialProxy} },
 	},
@@ -135,32 +137,32 @@ var keys = []Key{
 	{
 		Name: "carry",
 		ID:   "teruskan sambungan bagi balai yang tidak dapat dihubungi langsung",
-		EN:   "pass connections on for balai that nobody can dial",
+		EN:   "relay connections for balai behind NAT",
 		Live: true,
 		at:   func(s *Settings) value { return boolValue{&s.Carry} },
 	},
 	{
 		Name: "carry-per-day",
 		ID:   "paling banyak yang diteruskan bagi satu balai dalam sehari, mis. 500MiB; 0: 2GiB",
-		EN:   "the most that is passed on for one balai in a day, such as 500MiB; 0: 2GiB",
+		EN:   "daily relay quota for each balai, such as 500MiB; 0: 2GiB",
 		Live: true,
 		at:   func(s *Settings) value { return size{&s.CarryPerDay} },
 	},
 	{
 		Name: "no-cases",
 		ID:   "anggota tanpa kasus: hanya meneruskan dan memilih, dan tidak ada di direktori",
-		EN:   "a member without cases: it only carries and votes, and is in no directory",
+		EN:   "a member without cases: it only relays and votes, and is in no directory",
 		at:   func(s *Settings) value { return boolValue{&s.NoCases} },
 	},
 	{
 		Name: "refuse-dials",
 		ID:   "tolak semua sambungan langsung dari balai lain, seperti di balik router",
-		EN:   "hang up on other balai that dial this node, as behind a router",
+		EN:   "refuse incoming connections from other balai, and use relays",
 		at:   func(s *Settings) value { return boolValue{&s.RefuseDials} },
 	},
 	{Name: "clock", ID: "berkas geseran jam, untuk latihan", EN: "file with a clock offset, for rehearsals",
 		at: func(s *Settings) value { return text{&s.Clock} }},
-	{Name: "certificate", ID: "sertifikat PEM untuk petugas", EN: "PEM certificate for people", Live: true,
+	{Name: "certificate", ID: "sertifikat PEM untuk petugas", EN: "PEM certificate of the staff port", Live: true,
 		at: func(s *Settings) value { return text{&s.Certificate} }},
 	{
 		Name: "certificate-key",
@@ -224,7 +226,7 @@ var keys = []Key{
 	{
 		Name: "public-carrier",
 		ID:   "kode balai yang meneruskan pengunjung ke port publik ini",
-		EN:   "code of the balai that passes visitors on to this public port",
+		EN:   "code of the balai that relays visitors to this public port",
 		at:   func(s *Settings) value { return text{&s.PublicCarrier} },
 	},
 	{
@@ -236,7 +238,7 @@ var keys = []Key{
 	{
 		Name: "carry-public",
 		ID:   "nama publik balai lain yang diteruskan simpul ini, mis. GWA=layanan.gowa.example",
-		EN:   "public names of other balai that this node passes on, such as GWA=layanan.gowa.example",
+		EN:   "public names of other balai that this node relays, such as GWA=layanan.gowa.example",
 		Live: true,
 		at:   func(s *Settings) value { return text{&s.CarryPublic} },
 	},
@@ -262,7 +264,7 @@ var keys = []Key{
 	{
 		Name: "password-days",
 		ID:   "sesudah sekian hari pegawai harus mengganti kata sandinya; 0: tidak pernah",
-		EN:   "after so many days staff must choose a new password; 0: never",
+		EN:   "days after which staff must choose a new password; 0: never",
 		at:   func(s *Settings) value { return countOrOff{count{&s.PasswordDays, 3650}} },
 	},
 	{
@@ -274,7 +276,7 @@ var keys = []Key{
 	{
 		Name: "rehearsal",
 		ID:   "simpul latihan: cepat dan murah, bukan untuk data sungguhan",
-		EN:   "a node to practise with: quick and cheap, not for real data",
+		EN:   "practice mode, not for real data",
 		at:   func(s *Settings) value { return boolValue{&s.Rehearsal} },
 	},
 	{Name: "log-level", ID: "debug, info, warn, error", EN: "debug, info, warn, error", Live: true,
@@ -311,14 +313,14 @@ var keys = []Key{
 	{
 		Name:    "call-gateway",
 		ID:      "URL gerbang telepon untuk kabar mendesak; kosong: tanpa telepon",
-		EN:      "URL of a telephone gateway for alerts; empty: no calls",
+		EN:      "URL of a phone gateway for alerts; empty: no calls",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.CallGateway} },
 	},
 	{
 		Name:    "call-token-file",
 		ID:      "berkas token untuk gerbang telepon",
-		EN:      "file with the token for the telephone gateway",
+		EN:      "file with the token for the phone gateway",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.CallTokenFile} },
 	},
@@ -351,7 +353,7 @@ var keys = []Key{
 	{
 		Name: "call-success",
 		ID:   "tanda pesan diterima gerbang: kolom=nilai dalam JSON, atau teks dalam jawabannya",
-		EN:   "sign that the gateway took a message: field=value in JSON, or a text in its answer",
+		EN:   "how the gateway reports success: field=value in JSON, or a text in its answer",
 		at:   func(s *Settings) value { return text{&s.CallSuccess} },
 	},
 	{
@@ -370,14 +372,14 @@ var keys = []Key{
 	{
 		Name: "proposals-per-second",
 		ID:   "usulan satu balai per detik di pemimpin",
-		EN:   "proposals of one balai a second at the leader",
+		EN:   "ledger proposals per second that the leader accepts from one balai",
 		Live: true,
 		at:   func(s *Settings) value { return count{&s.PerSecond, 1_000_000} },
 	},
 	{
 		Name: "proposals-burst",
 		ID:   "usulan satu balai sekaligus di pemimpin",
-		EN:   "proposals of one balai at once at the leader",
+		EN:   "largest burst of ledger proposals that the leader accepts from one balai",
 		Live: true,
 		at:   func(s *Settings) value { return count{&s.Burst, 10_000_000} },
 	},

@@ -23,10 +23,10 @@ const (
 )
 
 var refusals = map[string]error{
-	Secret:     casework.Conflict.Because("no other balai is asked or told about a secret case"),
+	Secret:     casework.Conflict.Because("no other balai is asked or told about a confidential case"),
 	Restricted: casework.Conflict.Because("the person asked to restrict the use of their data; ask the head"),
 	Unwilling:  casework.Conflict.Because("this person does not want to be looked for at other balai"),
-	Unclassed:  casework.Conflict.Because("give the case its category first: until then nobody knows whether it is secret"),
+	Unclassed:  casework.Conflict.Because("give the case its category first: until then nobody knows whether it is confidential"),
 	Elsewhere:  casework.Conflict.Because("another balai answers for this case"),
 	NotOpen:    casework.Conflict.Because("other balai are asked only from an open case"),
 }

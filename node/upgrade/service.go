@@ -81,7 +81,7 @@ func New(c Config) *Service {
 func (s *Service) take(more ...entry) error {
 	c, err := s.cfg.Members.Council()
 	if err == nil && c.K == 0 {
-		err = casework.Unavailable.Because("this node has not heard yet who the officers are")
+		err = casework.Unavailable.Because("this node has not heard yet who the federation officers are")
 	}
 	if err != nil || len(more) == 0 && reflect.DeepEqual(c, s.council) {
 		return err
@@ -222,7 +222,7 @@ func (s *Service) sign(ctx context.Context, by casework.Actor, sig ReleaseSignat
 	next := merged(s.council, slices.Concat(s.list, list{e}))
 	switch i := slices.IndexFunc(next, func(x entry) bool { return x.Text == e.Text }); {
 	case i < 0:
-		return casework.Conflict.Because("officers have signed later releases than %s", m.Version)
+		return casework.Conflict.Because("federation officers have signed later releases than %s", m.Version)
 	case next[i].state == Withdrawn && !sig.Withdraw:
 		return casework.Conflict.Because("%s was withdrawn: release a later commit", m.Version)
 	}
@@ -256,7 +256,7 @@ func (s *Service) add(p PackagePiece) error {
 	}
 	b, wanted := s.list.shelved()[p.Package]
 	if !wanted {
-		return casework.NotFound.Because("no release that officers have signed names this package")
+		return casework.NotFound.Because("no release that federation officers have signed names this package")
 	}
 	if !s.hasRoom(b) {
 		return errNoRoom

@@ -20,7 +20,7 @@ const (
 )
 
 // ErrChecksum says that a file is not the one which the officers signed.
-var ErrChecksum = casework.Invalid.Because("the package does not have the checksum that the officers signed")
+var ErrChecksum = casework.Invalid.Because("the package does not have the checksum that the federation officers signed")
 
 // A shelf is the folder of packages. A package gets the name of a whole one only after it was checked.
 type shelf string

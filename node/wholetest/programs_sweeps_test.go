@@ -88,7 +88,7 @@ func testEveryDoorOfProgramsAsksItsRight(t *testing.T) {
 	b := c.Of("SRK")
 	routes, stranger := programRoutes(b), b.Stranger()
 	for _, r := range routes {
-		if got := r.try(stranger, unknownThings); got.Status != http.StatusNotFound || !strings.Contains(got.Body, "has not opened this door") {
+		if got := r.try(stranger, unknownThings); got.Status != http.StatusNotFound || !strings.Contains(got.Body, "has not opened this API") {
 			t.Errorf("%s, while the door is off: %+v", r, got)
 		}
 	}

@@ -28,7 +28,7 @@ func knows(by casework.Actor, r row, c casework.Case) bool {
 // the secret is, or where the person is.
 func isVeiled(by casework.Actor, c casework.Case) bool { return c.ID != "" && !c.OpensTo(by.Grants) }
 
-var errNeedsGrant = casework.Forbidden.Because("this case is secret; ask the head for the grant")
+var errNeedsGrant = casework.Forbidden.Because("this case is confidential; ask the head for the grant")
 
 // open returns a wish and its case, which is zero if there is none or it was erased.
 func (s *Service) open(tx *casework.Reader, by casework.Actor, act casework.Action, id string) (r row, c casework.Case, err error) {

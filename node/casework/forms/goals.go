@@ -56,7 +56,7 @@ func (g ProposedGoal) check(f Form) []casework.Fault {
 	case !known:
 		out.Addf("section", "is not a section of this form")
 	case section.Secrecy != "":
-		out.Addf("section", "is secret, and every reader of a case reads its plan")
+		out.Addf("section", "is confidential, and every reader of a case reads its plan")
 	case !asked:
 		out.Addf("field", "is not a field of that section")
 	case len(f.options(field)) > 0:

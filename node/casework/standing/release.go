@@ -112,7 +112,7 @@ func MayLeave(tx casework.Tx, id casework.CaseID, to Recipient, now time.Time) (
 	return Release{true, s.Case, to}, nil
 }
 
-var errSecret error = refusal{casework.Forbidden.Because("cases of secrecy groups go to no register"), IsSecret}
+var errSecret error = refusal{casework.Forbidden.Because("cases of confidentiality groups go to no register"), IsSecret}
 
 func (s Standing) refusalFor(to Recipient, now time.Time) error {
 	spared := !s.restrictedByUs && s.Case.State != casework.HandedOver && to.isForCare() // no word from afar stops care

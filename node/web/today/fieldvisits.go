@@ -162,7 +162,7 @@ func (v *visit) offlinePage() error {
 		return err
 	}
 	if state.Key == "" || v.Practice || !v.May(access.Assist) {
-		return casework.Forbidden.Because("this balai does not let your telephone keep visits")
+		return casework.Forbidden.Because("this balai does not let your phone keep visits")
 	}
 	f := v.Form()
 	writer := casework.Person{Claims: []casework.Claim{{Kind: casework.ClaimName, Value: v.By.Name}}}.Initials()

@@ -21,7 +21,7 @@ func (a Commands) ReviewCommand() *cobra.Command {
 func (a Commands) reviewShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show", Args: cobra.NoArgs,
-		Short: a.T("Apakah akses ditangguhkan, dan masa mana yang tidak diketahui simpul", "Whether access is suspended, and of which time the node knows nothing"),
+		Short: a.T("Apakah akses ditangguhkan, dan masa mana yang tidak diketahui simpul", "Show whether access is suspended, and which period the restore lacks"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			state, err := c.GetRestoreReview(ctx)
 			if err != nil {
@@ -52,7 +52,7 @@ func CodeOfLink(link string) string { return link[strings.LastIndex(link, "#")+1
 func (a Commands) reviewList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list LINK", Args: cobra.ExactArgs(1),
-		Short: a.T("Semua yang memberi akses: akun, token, izin, tim, kode", "All that lets somebody in: accounts, tokens, grants, teams, codes"),
+		Short: a.T("Semua yang memberi akses: akun, token, izin, tim, kode", "List everything that gives access: accounts, tokens, grants, teams, codes"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			all, err := c.ListEntrances(ctx, client.BehindLinkInput{Code: CodeOfLink(args[0])})
 			if err != nil {
@@ -73,7 +73,7 @@ func (a Commands) reviewConfirm() *cobra.Command {
 	var end []string
 	cmd := &cobra.Command{
 		Use: "confirm LINK", Args: cobra.ExactArgs(1),
-		Short: a.T("Akhiri yang tidak boleh kembali, dan konfirmasi semua yang lain", "End what must not come back, and confirm all else"),
+		Short: a.T("Akhiri yang tidak boleh kembali, dan konfirmasi semua yang lain", "Revoke the access that must not return, and confirm the rest"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			state, err := c.ConfirmReview(ctx, client.ReviewAnswer{Code: CodeOfLink(args[0]), End: end})
 			if err != nil {
@@ -89,14 +89,14 @@ func (a Commands) reviewConfirm() *cobra.Command {
 
 func (a Commands) RemindOfLostTime() {
 	a.Tell("%s", a.T("Beri tahu kepala balai: penghapusan, penarikan persetujuan, dan kerahasiaan baru sejak cadangan dibuat harus diulangi.",
-		"Tell the head of the balai: erasures, withdrawals of consent and new secrecy since the backup must be repeated."))
+		"Tell the head of the balai: erasures, withdrawals of consent and changes of confidentiality since the backup must be repeated."))
 }
 
 func (a Commands) reviewLinks() *cobra.Command {
 	var putBack bool
 	cmd := &cobra.Command{
 		Use: "links", Args: cobra.NoArgs,
-		Short: a.T("Dua tautan baru, di komputer simpul; kedua orang mulai lagi", "Two new links, on the machine of the node; both people begin again"),
+		Short: a.T("Dua tautan baru, di komputer simpul; kedua orang mulai lagi", "Restart the review with two new links; run this on the server"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := a.GuestClient()
 			if err != nil {
@@ -125,5 +125,5 @@ func AskReviewLinks(ctx context.Context, c *client.Client, tokenFile string, put
 
 func (a Commands) TellOfReview() {
 	a.Tell("%s", a.T("Akses ditangguhkan sampai dua orang memeriksanya: kepala balai atau pejabat pelindungan data, dan satu lagi dari mereka atau admin IT. Berikan kepada masing-masing satu tautan.",
-		"Access is suspended until two people have gone through it: the head or the data protection officer, and the other of them or an admin IT. Give each of them one link."))
+		"Access is suspended until two people have gone through it: the head or the data protection officer, and the other of them or an IT admin. Give each of them one link."))
 }

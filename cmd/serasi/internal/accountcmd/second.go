@@ -20,7 +20,7 @@ import (
 )
 
 func (a Commands) SecondCommand() *cobra.Command {
-	return a.Group("second", a.T("Jadi orang kedua untuk yang tidak boleh dilakukan admin IT sendirian", "Be the second person for what an admin IT may not do alone"),
+	return a.Group("second", a.T("Jadi orang kedua untuk yang tidak boleh dilakukan admin IT sendirian", "Be the second person for what an IT admin may not do alone"),
 		a.secondList(), a.secondAnswer("confirm", a.T("Konfirmasi; yang diminta langsung dilaksanakan", "Confirm; what was asked is then carried out")),
 		a.secondAnswer("refuse", a.T("Tolak, atau tarik kembali permintaan sendiri", "Refuse, or take back what you asked")))
 }
@@ -29,7 +29,7 @@ func (a Commands) secondList() *cobra.Command {
 	return &cobra.Command{
 		Use:   "list",
 		Args:  cobra.NoArgs,
-		Short: a.T("Yang menunggu orang kedua, yang terbaru dahulu", "What waits for a second person, newest first"),
+		Short: a.T("Yang menunggu orang kedua, yang terbaru dahulu", "List the changes that await confirmation, newest first"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			all, err := c.ListSeconds(ctx)
 			if err != nil {

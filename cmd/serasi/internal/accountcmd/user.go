@@ -14,7 +14,7 @@ import (
 )
 
 func (a Commands) UserCommand() *cobra.Command {
-	return a.Group("user", a.T("Akun petugas (admin IT)", "Accounts of the staff (admin IT)"),
+	return a.Group("user", a.T("Akun petugas (admin IT)", "Manage staff accounts (IT admin)"),
 		a.userAdd(), a.userList(), a.userLink(), a.userPassword(),
 		a.userSwitch("disable", true, a.T("Nonaktifkan akun", "Disable an account")),
 		a.userSwitch("enable", false, a.T("Aktifkan akun lagi", "Enable an account again")))
@@ -77,7 +77,7 @@ func (a Commands) userAdd() *cobra.Command {
 	f.StringVar(&in.Unit, "unit", "", a.T("unit kerja", "work unit"))
 	f.StringArrayVar(&grants, "grant", nil, a.T(
 		"selalu ditolak: kepala balai memberi izin kelompok rahasia di halaman /izin",
-		"always refused: the kepala balai grants secrecy groups on the page /izin"))
+		"always refused: the kepala balai grants confidentiality groups on the page /izin"))
 	f.StringVar(&pass, "password-file", "", a.T("berkas sandi; - untuk stdin", "file of the password; - for stdin"))
 	a.hereFlags(cmd, &here, &stepUp)
 	return cmd
@@ -122,7 +122,7 @@ func (a Commands) refuseGrant() error {
 		Code: exit.Usage,
 		Message: "--grant: " + a.T(
 			"hanya kepala balai yang memberi izin kelompok rahasia, bukan admin IT; akun belum dibuat",
-			"only the kepala balai grants a secrecy group, never the admin IT; no account was made"),
+			"only the kepala balai grants a confidentiality group, never the IT admin; no account was made"),
 		Hint: a.T(
 			"Ulangi tanpa --grant. Lalu kepala balai memberi izinnya di halaman Izin rahasia (/izin).",
 			"Repeat without --grant. Then the kepala balai grants the group on the page Secrecy grants (/izin)."),
@@ -165,7 +165,7 @@ func (a Commands) userPassword() *cobra.Command {
 	var oldFile, newFile string
 	cmd := &cobra.Command{
 		Use:   "set-password [LOGIN]",
-		Short: a.T("Ganti sandi sendiri, atau (admin IT) pasang sandi pertama akun lain", "Change your password, or (admin IT) set the first one of another's"),
+		Short: a.T("Ganti sandi sendiri, atau (admin IT) pasang sandi pertama akun lain", "Change your password, or set another account's first one (IT admin)"),
 		Args:  cobra.MaximumNArgs(1),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			a.FieldName = func(field string) string {

@@ -16,7 +16,7 @@ import (
 func (a Commands) KeeperCommand() *cobra.Command {
 	list := &cobra.Command{
 		Use: "list", Args: cobra.NoArgs,
-		Short: a.T("Siapa menyimpan salinan balai ini dan sampai kapan; salinan siapa disimpan di sini", "Who keeps this balai and how far, and whom it keeps"),
+		Short: a.T("Siapa menyimpan salinan balai ini dan sampai kapan; salinan siapa disimpan di sini", "List this balai's backup peers, and the balai that it backs up"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := a.UserClient()
 			if err != nil {
@@ -25,9 +25,9 @@ func (a Commands) KeeperCommand() *cobra.Command {
 			return a.showKeepers(c.ListKeepers(cmd.Context()))
 		},
 	}
-	giveUp := a.SignedInCommand("give-up", a.T("Sesudah pemulihan dari berkas lama: relakan pekerjaan lebih baru yang ada pada penyimpan", "After a restore from an old file: give up the newer work that the keepers have"),
+	giveUp := a.SignedInCommand("give-up", a.T("Sesudah pemulihan dari berkas lama: relakan pekerjaan lebih baru yang ada pada penyimpan", "After a restore from an old file: give up the newer work that the backup peers have"),
 		func(ctx context.Context, c *client.Client, _ []string) error { return c.GiveUpNewerCopy(ctx) })
-	return a.Group("keeper", a.T("Balai lain yang menyimpan salinan tersegel balai ini", "The other balai that keep a sealed copy of this one"), list, a.keeperChoose(), giveUp)
+	return a.Group("keeper", a.T("Balai lain yang menyimpan salinan tersegel balai ini", "Backup peers: the balai that hold an encrypted copy of this one"), list, a.keeperChoose(), giveUp)
 }
 
 func (a Commands) keeperChoose() *cobra.Command {
@@ -35,7 +35,7 @@ func (a Commands) keeperChoose() *cobra.Command {
 	var byNode bool
 	cmd := &cobra.Command{
 		Use: "choose [BALAI [BALAI]]", Args: cobra.MaximumNArgs(2),
-		Short: a.T("Pilih penyimpan; yang tidak disebut tetap seperti semula", "Choose the keepers; what is not named stays as it is"),
+		Short: a.T("Pilih penyimpan; yang tidak disebut tetap seperti semula", "Choose the backup peers; options that you leave out stay unchanged"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := a.UserClient()
 			if err != nil {
@@ -53,8 +53,8 @@ func (a Commands) keeperChoose() *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&byNode, "any", false, a.T("biar simpul yang memilih", "let the node choose"))
-	cmd.Flags().IntVar(&limit, "limit-gb", 0, a.T("ruang untuk tiap balai yang disimpan di sini", "space for each balai that is kept here"))
-	cmd.Flags().IntVar(&budget, "budget-mb", 0, a.T("dokumen yang dikirim ke tiap penyimpan dalam sehari", "documents that go to each keeper in a day"))
+	cmd.Flags().IntVar(&limit, "limit-gb", 0, a.T("ruang untuk tiap balai yang disimpan di sini", "storage for each balai that this node backs up"))
+	cmd.Flags().IntVar(&budget, "budget-mb", 0, a.T("dokumen yang dikirim ke tiap penyimpan dalam sehari", "documents that go to each backup peer in a day"))
 	return cmd
 }
 
@@ -87,7 +87,7 @@ func (a Commands) showKeepers(k client.Keepers, err error) error {
 		a.Tell(a.T("%s: %s menyerahkan salinan %s, sesudah persetujuan petugas.", "%s: %s handed out the copy of %s, after the officers approved."), format.Time(h.At), h.By, h.Balai)
 	}
 	if !k.Keyed {
-		a.Tell("%s", a.T("Tanpa kunci pemulih tidak ada yang dititipkan.", "Without a recovery key nothing is kept."))
+		a.Tell("%s", a.T("Tanpa kunci pemulih tidak ada yang dititipkan.", "Without a recovery key nothing is backed up."))
 		a.SuggestNext("backup", "FILE", "--recipient-file", "recovery.key.pub")
 	}
 	return nil

@@ -10,7 +10,7 @@ import (
 )
 
 func (a Commands) OfflineVisitsCommand() *cobra.Command {
-	return a.onOffVerb("offline-visits", a.T("Kunjungan di telepon tanpa jaringan", "Visits on a telephone without network"),
+	return a.onOffVerb("offline-visits", a.T("Kunjungan di telepon tanpa jaringan", "Visits on a phone without network"),
 		func(ctx context.Context, c *client.Client) (bool, error) {
 			rule, err := c.GetOfflineRule(ctx)
 			return rule.Allowed, err
@@ -31,7 +31,7 @@ func (a Commands) TrainingCommand() *cobra.Command {
 			_, err := c.SwitchTraining(ctx, client.TrainingSetting{On: on})
 			return err
 		})
-	cmd.AddCommand(a.SignedInCommand("reset", a.T("Hapus hasil latihan, mulai dari awal", "Delete what was practised, and begin anew"),
+	cmd.AddCommand(a.SignedInCommand("reset", a.T("Hapus hasil latihan, mulai dari awal", "Delete the training data and start again"),
 		func(ctx context.Context, c *client.Client, _ []string) error { return c.ResetTraining(ctx) }))
 	return cmd
 }

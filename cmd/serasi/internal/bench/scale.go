@@ -33,9 +33,9 @@ func (a Commands) benchScale() *cobra.Command {
 	var statements bool
 	cmd := &cobra.Command{
 		Use:   "scale",
-		Short: a.T("seluruh federasi sekaligus: 41 anggota atau lebih, separuhnya lewat pembawa", "a whole federation at once: 41 members or more, half of them carried"),
+		Short: a.T("seluruh federasi sekaligus: 41 anggota atau lebih, separuhnya lewat pembawa", "a whole federation at once: 41 members or more, half of them relayed"),
 		Long: a.T("Mendirikan federasi dari simpul sungguhan, tiap simpul satu proses, menyalakannya kembali seperti di lapangan, mengirim rujukan,\nmelihat apakah gosip dan buku besar tenang, dan menyebarkan pernyataan dan laporan bulanan tiap anggota.",
-			"Founds a federation of real nodes, each a process, starts it again as it runs in the field, sends handoffs, watches\nwhether gossip and ledger are steady, and spreads a statement and a month of each member."),
+			"Starts a federation of real nodes, one process each, restarts it with production settings, and sends handoffs.\nChecks that gossip and ledger are stable, and distributes each member's health report and monthly report."),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&nodes, "nodes", 41, a.T("banyaknya simpul", "how many nodes"))

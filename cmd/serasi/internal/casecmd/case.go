@@ -23,7 +23,7 @@ func (a Commands) CaseCommand() *cobra.Command {
 func (a Commands) caseHere() *cobra.Command {
 	return &cobra.Command{
 		Use:   "here CASE",
-		Short: a.T("Beri tahu PJ bahwa orangnya menunggu di loket", "Tell who looks after a case that its person is at the counter"),
+		Short: a.T("Beri tahu PJ bahwa orangnya menunggu di loket", "Notify a case's worker that the person is at the front desk"),
 		Args:  cobra.ExactArgs(1),
 		RunE: a.OnCase(func(ctx context.Context, c *client.Client, id string) error {
 			card, err := c.Announce(ctx, id, client.Message{})

@@ -72,7 +72,7 @@ func (a Commands) colleague(ctx context.Context, c *client.Client, who string) (
 func (a Commands) caseAssign() *cobra.Command {
 	var lead, unit string
 	cmd := &cobra.Command{
-		Use: "assign CASE", Short: a.T("Tetapkan PJ kasus atau unit", "Say who has the case"), Args: cobra.ExactArgs(1),
+		Use: "assign CASE", Short: a.T("Tetapkan PJ kasus atau unit", "Assign a case to a worker"), Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if lead == "" && unit == "" {
 				return exit.Usagef("--lead", "%s", a.T("beri --lead atau --unit", "give --lead or --unit"))
@@ -120,7 +120,7 @@ func (a Commands) caseClaim() *cobra.Command {
 	var in client.AddClaimsInput
 	cmd := &cobra.Command{
 		Use:   "claim CASE",
-		Short: a.T("Tambah keterangan identitas; yang lama tetap ada", "Add a claim about the person; nothing is overwritten"),
+		Short: a.T("Tambah keterangan identitas; yang lama tetap ada", "Add an identity detail, such as a name; nothing is overwritten"),
 		Args:  cobra.ExactArgs(1),
 		PreRunE: func(*cobra.Command, []string) (err error) {
 			if len(claims) == 0 {

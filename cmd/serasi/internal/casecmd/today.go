@@ -15,7 +15,7 @@ func (a Commands) TodayCommand() *cobra.Command {
 	var q client.ListErrandsQuery
 	cmd := &cobra.Command{
 		Use:   "today",
-		Short: a.T("Yang menunggu Anda, yang mendesak dulu", "What waits for you, the urgent first"),
+		Short: a.T("Yang menunggu Anda, yang mendesak dulu", "List your tasks, the most urgent first"),
 		Args:  cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showErrands(cli.Convert[node.Errands](c.ListErrands(ctx, q)))

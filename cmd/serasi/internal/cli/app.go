@@ -66,11 +66,9 @@ func (a *App) Translate(word string) string { return node.Language(a.Lang).Words
 // Root is the whole tree of commands.
 func (a *App) Root() *cobra.Command {
 	root := &cobra.Command{
-		Use:   "serasi",
-		Short: a.T("SERASI: satu pintu layanan sosial, tanpa pusat", "SERASI: one door to social services, without a centre"),
-		Long: a.T(
-			"SERASI menjalankan simpul sebuah balai dan semua alatnya.\n\nMulai cepat: serasi demo\nMenyiapkan atau memulihkan balai: serasi setup",
-			"SERASI runs the node of a balai and all its tools.\n\nQuick start: serasi demo\nSet up or restore a balai: serasi setup"),
+		Use:           "serasi",
+		Short:         a.T("SERASI: satu pintu layanan sosial, tanpa pusat", "SERASI: one door to social services, without a centre"),
+		Long:          a.T(introID, introEN),
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return a.begin(cmd) },
 	}

@@ -7,6 +7,31 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// The help opens with the few commands that an operator needs, before the full list.
+const (
+	introID = `SERASI menjalankan simpul sebuah balai dan semua alatnya.
+
+Mulai dari sini:
+  serasi demo      Coba SERASI dengan lima balai di komputer ini
+  serasi setup     Siapkan atau pulihkan sebuah balai
+  serasi doctor    Cari apa yang tidak beres, dan langkah pertamanya
+  serasi watch     Lihat kesehatan semua balai
+  serasi backup    Buat atau uji cadangan
+  serasi invite    Undang balai lain bergabung
+  serasi upgrade   Pasang rilis baru`
+
+	introEN = `SERASI runs the node of a balai and all its tools.
+
+Start here:
+  serasi demo      Try SERASI with five balai on this machine
+  serasi setup     Set up or restore a balai
+  serasi doctor    Find out what is wrong, and what to do first
+  serasi watch     Show the health of all balai
+  serasi backup    Make or test a backup
+  serasi invite    Invite another balai to join
+  serasi upgrade   Install a new release`
+)
+
 // usageTemplates are cobra's form of the help, in both languages. They are made once,
 // because cobra keeps the functions of all templates in one map.
 var usageTemplates = sync.OnceValues(func() (id, en string) {

@@ -207,7 +207,7 @@ func (d *Cluster) welcome(ctx context.Context) error {
 	}
 	for _, m := range carried {
 		d.Tell(d.T("%s tidak dapat dihubungi langsung, seperti di balik router kantor: sambungannya dibawa oleh %s.",
-			"Nobody can dial %s, as behind an office router: it is carried by %s."), m.Code, strings.Join(m.Carriers, d.T(" dan ", " and ")))
+			"Nobody can dial %s, as behind an office router: it is relayed by %s."), m.Code, strings.Join(m.Carriers, d.T(" dan ", " and ")))
 	}
 	rows = nil
 	for _, p := range Accounts {

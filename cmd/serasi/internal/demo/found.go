@@ -108,7 +108,7 @@ func (d *Cluster) keepEachOther(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
 	}
-	d.scene(d.State.Nodes[0].Code, Head, "%s", d.T("menitipkan salinan tersegel pada dua balai lain: /titipan", "has two other balai keep a sealed copy: /titipan"))
+	d.scene(d.State.Nodes[0].Code, Head, "%s", d.T("menitipkan salinan tersegel pada dua balai lain: /titipan", "has two other balai keep an encrypted copy: /titipan"))
 	d.scene(d.State.Nodes[0].Code, Admin, d.T("melihat bahwa %s belum punya cadangan: /pantau", "sees that %s has no backup yet: /pantau"), d.State.Nodes[last].Code)
 	return nil
 }
@@ -403,7 +403,7 @@ func (d *Cluster) settle(ctx context.Context) error {
 // RelayedMembers waits until the first node lists each closed one with a carrier, and
 // returns all that it lists so.
 func (d *Cluster) RelayedMembers(ctx context.Context) (carried []client.Member, err error) {
-	err = poll.Until(ctx, d.T("pembawa bagi balai di balik router", "a carrier for each balai behind a router"), func() (bool, error) {
+	err = poll.Until(ctx, d.T("pembawa bagi balai di balik router", "a relay for each balai behind a router"), func() (bool, error) {
 		all, err := d.As(d.State.Nodes[0].Code, Admin).ListMembers(ctx)
 		carried = slices.DeleteFunc(all.Items, func(m client.Member) bool { return !m.Carried || len(m.Carriers) == 0 })
 		return !slices.ContainsFunc(d.State.Nodes, func(n *Node) bool {

@@ -65,7 +65,7 @@ var story2 = []func(*stage){
 		if !s.quiet {
 			s.fail(s.Processes["BKS"].Stop())
 		}
-		s.say("BKS", "simpul", "mati: sambungan putus malam itu", "is off: the line is down that night")
+		s.say("BKS", "simpul", "mati: sambungan putus malam itu", "is off: the network is down that night")
 		s.act("GWA", Worker, "elder", "receive", s.record("WITA", "Sentra Gau Mabaji, Gowa", "peksos Pangudi Luhur", "peksos Gau Mabaji",
 			"memar lengan kiri, difoto", "uang Rp47.000, satu cincin", "BAST di atas kertas, dipindai kemudian."))
 		s.reaches("GWA", "elder", "received")

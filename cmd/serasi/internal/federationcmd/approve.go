@@ -27,7 +27,7 @@ func (a Commands) ApproveCommand() *cobra.Command {
 		},
 	}
 	a.voteFlags(cmd, &v)
-	cmd.Flags().StringVar(&v.fingerprint, "fingerprint", "", a.T("sidik yang dibacakan balai itu lewat telepon", "fingerprint that the balai read out on the telephone"))
+	cmd.Flags().StringVar(&v.fingerprint, "fingerprint", "", a.T("sidik yang dibacakan balai itu lewat telepon", "fingerprint that the balai read out on the phone"))
 	return cmd
 }
 
@@ -44,7 +44,7 @@ func (a Commands) ownOfficer() string {
 func (a Commands) compareFingerprint(m node.Motion, v vote) error {
 	if !slices.Contains([]string{"", "invited", "requested"}, m.Standing) { // a node of an earlier release does not say
 		a.Tell(a.T("%s sudah pernah menjadi anggota. Dengan persetujuan ini komputer itu menggantikan simpulnya, dan boleh mengambil salinannya dari balai penyimpan.",
-			"%s has been a member before. With this approval that machine replaces its node, and may fetch its copy from the keepers."), m.Code)
+			"%s has been a member before. With this approval that machine replaces its node, and may fetch its copy from the backup peers."), m.Code)
 	}
 	if v.fingerprint != "" {
 		if PlainHex(v.fingerprint) != PlainHex(m.Content) {

@@ -40,7 +40,7 @@ func (a Commands) listCirculars(ctx context.Context, c *client.Client, _ []strin
 	}
 	err = a.showCirculars(all, all.Items...)
 	if len(all.Items) == 0 {
-		a.Tell("%s", a.T("Petugas federasi belum menerbitkan edaran.", "The officers have published no circular yet."))
+		a.Tell("%s", a.T("Petugas federasi belum menerbitkan edaran.", "The federation officers have published no circular yet."))
 	}
 	if len(all.Differ) > 0 {
 		a.Tell(a.T("Belum memakai edaran yang sama: %s", "Not on the same circulars yet: %s"), format.List(all.Differ))
@@ -137,7 +137,7 @@ func (a Commands) circularSign() *cobra.Command {
 
 func (a Commands) circularWithdraw() *cobra.Command {
 	var v vote
-	short := a.T("Tarik edaran yang sudah terbit (k petugas)", "Withdraw a published circular (k officers)")
+	short := a.T("Tarik edaran yang sudah terbit (k petugas)", "Withdraw a published circular (federation officers decide)")
 	cmd := a.SignedInCommand("withdraw ID", short, func(ctx context.Context, c *client.Client, args []string) error {
 		_, target, err := a.circularNamed(ctx, c, args[0])
 		if err != nil {

@@ -26,7 +26,7 @@ func (a Commands) CouncilCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "council", Args: cobra.NoArgs,
 		Short: a.T("Ganti petugas federasi, berapa yang memutuskan, atau jumlah kursi pemilih (k petugas)",
-			"Change the officers, how many decide, or the seats of voters (k officers)"),
+			"Change the federation officers, their quorum, or the number of voters (they decide)"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.changeCouncil(cmd.Context(), flags) },
 	}
 	a.voteFlags(cmd, &flags.vote)
@@ -37,7 +37,7 @@ func (a Commands) CouncilCommand() *cobra.Command {
 		"name or fingerprint of an officer who goes; may be repeated"))
 	f.StringArrayVar(&flags.all, "officer-key", nil, a.T("berkas .pub setiap petugas sesudahnya, atau isinya; diulang",
 		"file .pub of every officer after it, or what stands in it; repeated"))
-	f.IntVar(&flags.terms.K, "k", 0, a.T("berapa petugas memutuskan (0: tetap)", "how many officers decide (0: as before)"))
+	f.IntVar(&flags.terms.K, "k", 0, a.T("berapa petugas memutuskan (0: tetap)", "how many federation officers decide (0: as before)"))
 	f.IntVar(&flags.terms.Seats, "seats", 0, a.T("jumlah kursi pemilih 1, 3, 5, 7 (0: tetap)", "seats of voters 1, 3, 5, 7 (0: as before)"))
 	return cmd
 }

@@ -21,7 +21,7 @@ import (
 func (a Commands) FederationCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "federation", Args: cobra.NoArgs,
-		Short: a.T("Siapa memutuskan, siapa memilih, versi yang berlaku", "Who decides, who votes, which version is in force"),
+		Short: a.T("Siapa memutuskan, siapa memilih, versi yang berlaku", "Show the federation officers, the voters and the ledger version"),
 		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showFederation(c.Federation(ctx))
 		}),
@@ -66,7 +66,7 @@ func (a Commands) VotersCommand() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "voters [CODE...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Siapa yang memilih; dengan kode-kode balai: ubah (k petugas)", "Who votes; with codes of balai: change it (k officers)"),
+		Short: a.T("Siapa yang memilih; dengan kode-kode balai: ubah (k petugas)", "List the Raft voters; with codes, change them (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return a.AsUser(a.showVoters)(cmd, args)
@@ -91,7 +91,7 @@ func (a Commands) SwitchCommand() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "switch VERSION", Args: cobra.ExactArgs(1),
-		Short: a.T("Berlakukan versi buku besar yang baru, setelah semua simpul dimutakhirkan (k petugas)", "Put a new version of the ledger in force, once all nodes are upgraded (k officers)"),
+		Short: a.T("Berlakukan versi buku besar yang baru, setelah semua simpul dimutakhirkan (k petugas)", "Activate a new ledger version after all nodes are upgraded (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n, err := strconv.Atoi(args[0])
 			if err != nil || n < 1 {
@@ -108,7 +108,7 @@ func (a Commands) memberSuccessor() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "successor CODE SUCCESSOR", Args: cobra.ExactArgs(2),
-		Short: a.T("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k petugas)", "CODE becomes part of, or is now called, SUCCESSOR (k officers)"),
+		Short: a.T("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k petugas)", "CODE becomes part of, or is now called, SUCCESSOR (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			m := client.Matter{Act: "succeed", Code: args[0], Terms: &client.MotionTerms{Successor: args[1]}}
 			return a.decide(cmd.Context(), m, v)
@@ -129,7 +129,7 @@ func (a Commands) ReassignCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "reassign CODE", Args: cobra.ExactArgs(1),
 		Short: a.T("Balai CODE hilang untuk selamanya: berikan kasusnya kepada balai lain (k petugas, 15 hari setelah terakhir terdengar)",
-			"The balai CODE is gone for ever: give its cases to others (k officers, 15 days after it was last heard)"),
+			"Reassign the cases of a balai that is gone, after 15 days of silence (federation officers decide)"),
 		Long: a.T(
 			"Setiap kasus yang menurut buku besar dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah.",
 			"Every case that CODE answers for by the ledger goes back to the balai that sent it, which still keeps the file; --to names another.\nService referrals that CODE accepted and has not reported on end; their cases never left the sender."),

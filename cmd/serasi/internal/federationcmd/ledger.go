@@ -53,7 +53,7 @@ func (a Commands) ledgerLog() *cobra.Command {
 func (a Commands) ledgerHead() *cobra.Command {
 	return &cobra.Command{
 		Use:   "head",
-		Short: a.T("Sampai mana simpul ini mengikuti", "How far this node has followed"),
+		Short: a.T("Sampai mana simpul ini mengikuti", "Show the newest ledger event that this node has"),
 		Args:  cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showHead(c.LedgerHead(ctx))

@@ -15,8 +15,8 @@ import (
 func (a Commands) MemberCommand() *cobra.Command {
 	return a.Group("member", a.T("Balai anggota federasi", "Members of the federation"),
 		a.memberList(), a.memberShow(),
-		a.memberVerdict("suspend", a.T("Bekukan anggota selama 72 jam (2 petugas)", "Suspend a member for 72 hours (2 officers)")),
-		a.memberVerdict("revoke", a.T("Keluarkan anggota untuk selamanya (k petugas)", "Revoke a member for good (k officers)")),
+		a.memberVerdict("suspend", a.T("Bekukan anggota selama 72 jam (2 petugas)", "Suspend a member for 72 hours (2 federation officers)")),
+		a.memberVerdict("revoke", a.T("Keluarkan anggota untuk selamanya (k petugas)", "Revoke a member for good (federation officers decide)")),
 		a.memberSuccessor(),
 		a.memberVoid(),
 	)

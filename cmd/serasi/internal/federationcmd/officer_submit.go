@@ -45,7 +45,7 @@ type submission struct {
 func (a Commands) officerSubmit() *cobra.Command {
 	s := submission{app: a}
 	short := a.T("Di server: serahkan jawaban para petugas, atau berkas .pub dengan nama baru",
-		"At a server: hand in the officers' answers, or a .pub file with a new name")
+		"At a server: hand in the federation officers' answers, or a .pub file with a new name")
 	cmd := a.SignedInCommand("submit FILE...", short, func(ctx context.Context, c *client.Client, paths []string) error {
 		s.client = c
 		return s.submitFiles(ctx, paths)

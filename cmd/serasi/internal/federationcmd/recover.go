@@ -27,12 +27,12 @@ func (a Commands) RecoverCommand() *cobra.Command {
 	var in recoverFlags
 	cmd := &cobra.Command{
 		Use: "recover [ANSWER...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Mayoritas pemilih hilang: mulai lagi dari simpul ini, dengan k petugas", "Most voters are lost: begin again from this node, with k officers"),
+		Short: a.T("Mayoritas pemilih hilang: mulai lagi dari simpul ini, dengan k petugas", "Restart the federation from this node after most voters are lost (federation officers decide)"),
 		Long: a.T(
 			"Hentikan dulu simpul ini. Jalankan dengan --dry-run di setiap simpul yang selamat: yang TERM lalu ENTRI-nya tertinggi yang dipulihkan.\n"+
 				"Simpul lain, juga yang ternyata hanya terputus, kembali sebagai inkarnasi baru dengan: serasi rejoin",
 			"Stop this node first. Run it with --dry-run on every survivor: the one with the highest TERM, then ENTRY, is the one to recover.\n"+
-				"All other nodes, also those that were only cut off, return as new incarnations by: serasi rejoin"),
+				"All other nodes, also those that were only cut off, return as new instances by: serasi rejoin"),
 		RunE: func(cmd *cobra.Command, answers []string) error {
 			in.signatures = append(in.signatures, answers...)
 			return a.recover(cmd, in)
@@ -85,7 +85,7 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if err != nil {
 		return err
 	}
-	warning := fmt.Sprintf(a.T("Federasi mulai lagi dari %s saja; %d simpul lain harus kembali sebagai inkarnasi baru.", "The federation begins again from %s alone; %d other nodes must return as new incarnations."),
+	warning := fmt.Sprintf(a.T("Federasi mulai lagi dari %s saja; %d simpul lain harus kembali sebagai inkarnasi baru.", "The federation begins again from %s alone; %d other nodes must return as new instances."),
 		plan.Code, len(plan.Members))
 	if err := a.Confirm(string(plan.Code), warning); err != nil {
 		return err
@@ -171,7 +171,7 @@ func (a Commands) showRecovery(p node.Recovery) error {
 	}
 	if silent {
 		a.Tell("%s", a.Paint(terminal.Amber, a.T("Yang diam belum tentu hilang; mungkin hanya terputus. Teleponlah dulu: bila mereka masih bekerja bersama, jangan pulihkan di sini.",
-			"Who is silent may not be lost, only cut off. Telephone first: if they still work together, do not recover here.")))
+			"A silent node may only be offline. Phone first: if the others still work together, do not recover here.")))
 	}
 	if len(p.Handoffs) == 0 {
 		return nil
@@ -194,7 +194,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 	var invited func() (string, error)
 	cmd := &cobra.Command{
 		Use: "rejoin", Args: cobra.NoArgs,
-		Short: a.T("Kembali ke federasi sebagai inkarnasi baru; semua kasus tetap", "Return to the federation as a new incarnation; all cases stay"),
+		Short: a.T("Kembali ke federasi sebagai inkarnasi baru; semua kasus tetap", "Return to the federation as a new instance; all cases stay"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			cfg, err := nodeconfig.Stored(a.App, cmd)
 			if err != nil {
@@ -208,7 +208,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			err = a.Facts(plan, "Balai", plan.Code, a.T("Inkarnasi baru", "New incarnation"), fmt.Sprint(plan.Incarnation),
+			err = a.Facts(plan, "Balai", plan.Code, a.T("Inkarnasi baru", "New instance"), fmt.Sprint(plan.Incarnation),
 				a.T("Peristiwa terakhir di sini", "Last event here"), format.Number(plan.Event),
 				a.T("Federasi dipulihkan dari peristiwa", "The federation was recovered from event"), format.Either(plan.Superseded, format.Number(plan.Base), ""))
 			if err != nil {
@@ -230,7 +230,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 				a.SuggestNext("rejoin")
 				return nil
 			}
-			question := a.T("Inkarnasi lama simpul ini berakhir; kasus, antrean dan kuncinya tetap.", "The old incarnation of this node ends; its cases, outbox and keys stay.")
+			question := a.T("Inkarnasi lama simpul ini berakhir; kasus, antrean dan kuncinya tetap.", "The old instance of this node ends; its cases, outbox and keys stay.")
 			if err := a.Confirm(plan.Code, question); err != nil {
 				return err
 			}
@@ -240,7 +240,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 			}
 			if made.Fingerprint != "" {
 				a.Tell("%s %s", a.T("Permintaan terkirim. Bacakan sidik ini kepada petugas federasi lewat telepon:",
-					"The request is filed. Read this fingerprint to the officers on the telephone:"), made.Fingerprint)
+					"The request is filed. Read this fingerprint to the federation officers on the phone:"), made.Fingerprint)
 			}
 			a.SuggestNext("run")
 			return nil

@@ -22,7 +22,7 @@ import (
 )
 
 func (a Commands) ReleaseCommand() *cobra.Command {
-	return a.Group("release", a.T("Versi baru program, ditandatangani petugas federasi", "New versions of the program, signed by the officers"),
+	return a.Group("release", a.T("Versi baru program, ditandatangani petugas federasi", "New versions of the program, signed by the federation officers"),
 		a.releaseList(), a.releaseSign(), a.releaseWithdraw())
 }
 
@@ -53,7 +53,7 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 	}
 	err := a.Show(all, a.Columns("VERSI|DIBUAT|KEADAAN|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN", "VERSION|MADE|STATE|SIGNATURES|FETCHED BY|RUN BY"), rows)
 	if len(rows) == 0 {
-		a.Tell("%s", a.T("Petugas federasi belum menandatangani rilis.", "The officers have signed no release yet."))
+		a.Tell("%s", a.T("Petugas federasi belum menandatangani rilis.", "The federation officers have signed no release yet."))
 	}
 	a.WarnIfWithdrawn(all)
 	a.Tell(a.T("Sidik para petugas, untuk dibacakan kepada balai lain: %s", "Fingerprint of the officers, to read out to another balai: %s"), CouncilOf(all).Fingerprint())
@@ -63,7 +63,7 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 func (a Commands) WarnIfWithdrawn(all client.ProgramReleases) {
 	if slices.ContainsFunc(all.Items, func(r client.ProgramRelease) bool { return r.State == upgrade.Withdrawn && r.Version == all.Version }) {
 		a.Tell("%s", a.Paint(terminal.Amber, a.T("Simpul ini menjalankan rilis yang ditarik. Tanyakan sebabnya kepada petugas federasi, dan perbarui begitu ada penggantinya.",
-			"This node runs a release that was withdrawn. Ask an officer why, and upgrade as soon as there is a later one.")))
+			"This node runs a release that was withdrawn. Ask a federation officer why, and upgrade as soon as there is a later one.")))
 	}
 }
 

@@ -42,7 +42,7 @@ func (a Commands) handoffOffer() *cobra.Command {
 	var l offerTerms
 	cmd := &cobra.Command{
 		Use: "offer CASE...", Args: cobra.MinimumNArgs(1),
-		Short: a.T("Tawarkan kasus ke balai lain; jalan walau jaringan putus", "Offer cases to another balai; works with every cable cut"),
+		Short: a.T("Tawarkan kasus ke balai lain; jalan walau jaringan putus", "Offer cases to another balai; also works offline"),
 		PreRunE: func(*cobra.Command, []string) error {
 			for _, q := range []struct {
 				value          *string

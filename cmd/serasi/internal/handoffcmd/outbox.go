@@ -14,7 +14,7 @@ func (a Commands) OutboxCommand() *cobra.Command {
 	var q client.OutboxQuery
 	cmd := &cobra.Command{
 		Use:   "outbox",
-		Short: a.T("Kotak keluar: yang masih menuju buku besar", "The outbox: what is on its way to the ledger"),
+		Short: a.T("Kotak keluar: yang masih menuju buku besar", "List what waits to be sent to the ledger"),
 		Args:  cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			p, err := c.Outbox(ctx, q)

@@ -53,7 +53,7 @@ func (a Commands) showAsked(whole any, list ...client.Inquiry) error {
 		"chosen":  a.T("dirujuk ke sana", "offered there"),
 		"freeing": a.T("sedang dikabari", "being told"),
 		"freed":   a.T("sudah dikabari", "told that the place is free"),
-		"untold":  a.T("programnya lama: kabari lewat telepon", "older program: tell them by telephone"),
+		"untold":  a.T("programnya lama: kabari lewat telepon", "older program: tell them by phone"),
 	}
 	var rows [][]string
 	for _, q := range list {

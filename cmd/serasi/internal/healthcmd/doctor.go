@@ -24,10 +24,10 @@ func (a Commands) DoctorCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "doctor", Aliases: []string{"periksa"}, Args: cobra.NoArgs,
 		Short: a.T("Apa yang tidak beres, apa dampaknya, dan langkah pertama; juga saat simpul mati",
-			"What is wrong, what people notice, and the first step; also when the node is down"),
+			"Diagnose faults and show the first step; also works when the node is down"),
 		Long: a.T(
 			"Bertanya kepada simpul yang berjalan tentang gangguan dan daftar kesiapannya. Kalau tidak ada yang menjawab, folder data, disk, jam, setelan, alamat, dan kunci diperiksa langsung.\n\nKode keluar: 0 tanpa gangguan, 3 ada yang perlu dibereskan, 4 simpul tidak berjalan dan tidak ada sebab yang ditemukan, 6 tanpa mayoritas.",
-			"Asks the running node for its faults and its readiness list. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 no fault, 3 something needs mending, 4 the node does not run and no cause was found, 6 no majority."),
+			"Asks the running node for its faults and its readiness list. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 no fault, 3 something needs fixing, 4 the node does not run and no cause was found, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			err := a.checkRunningNode(cmd, strict)
 			f := exit.AsUnreachable(err)
@@ -126,7 +126,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		line("  %s %s (%s %s)", a.T("Bukti:", "Evidence:"), format.Plain(x.Evidence), cmp.Or(string(x.By), a.T("mesin ini", "this machine")), format.Time(x.At))
 		line("  %s %s", a.T("Sejak:", "Since:"), format.Time(x.Since))
 		for _, s := range x.Silent {
-			line("  %s %s", a.T("Telepon:", "Telephone:"), format.Plain(a.phoneLine(s)))
+			line("  %s %s", a.T("Telepon:", "Phone:"), format.Plain(a.phoneLine(s)))
 		}
 		line("  %s %s", a.T("Langkah pertama:", "First step:"), format.Plain(x.Step))
 		if x.Command != "" {
@@ -161,7 +161,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		}
 	}
 	for _, x := range c.Carried {
-		line(a.T("Diteruskan untuk %s sejak simpul ini hidup: %.1f MB", "Carried for %s since this node started: %.1f MB"), format.Plain(string(x.Balai)), float64(x.Bytes)/1e6)
+		line(a.T("Diteruskan untuk %s sejak simpul ini hidup: %.1f MB", "Relayed for %s since this node started: %.1f MB"), format.Plain(string(x.Balai)), float64(x.Bytes)/1e6)
 	}
 	if c.Alone.Limit != "" && c.Balai != "" {
 		line("")

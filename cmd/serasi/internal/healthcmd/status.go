@@ -21,10 +21,10 @@ func (a Commands) StatusCommand() *cobra.Command {
 	var ready bool
 	cmd := &cobra.Command{
 		Use: "status", Args: cobra.NoArgs,
-		Short: a.T("Keadaan simpul: 0 baik, 3 sakit, 4 tak terjangkau, 6 tanpa mayoritas", "How the node is: 0 well, 3 unhealthy, 4 unreachable, 6 no majority"),
+		Short: a.T("Keadaan simpul: 0 baik, 3 sakit, 4 tak terjangkau, 6 tanpa mayoritas", "Show the node's status; exits with 0 healthy, 3 unhealthy, 4 unreachable, 6 no majority"),
 		Long: a.T(
 			"Keadaan simpul dalam angka. Yang masih dapat menunggu ditulis, tetapi tidak membuat simpul sakit; langkahnya ada di serasi doctor.\n\nKode keluar: 0 baik, 3 belum siap atau ada yang gawat, 4 tak terjangkau, 6 tanpa mayoritas.",
-			"How the node is, in figures. What can wait is named and does not make a node unhealthy; serasi doctor says what to do.\n\nExit codes: 0 well, 3 not ready or something is grave, 4 unreachable, 6 no majority."),
+			"Shows the node's figures. A warning does not make it unhealthy; serasi doctor says what to do.\n\nExit codes: 0 healthy, 3 not ready or a critical fault, 4 unreachable, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if ready {
 				return a.AsGuest(a.ready)(cmd, nil)

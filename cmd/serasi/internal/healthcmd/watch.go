@@ -19,10 +19,10 @@ import (
 func (a Commands) WatchCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "watch [CODE]", Aliases: []string{"pantau"}, Args: cobra.MaximumNArgs(1),
-		Short: a.T("Keadaan semua balai, yang terparah di atas; dengan CODE: satu balai dan 90 harinya", "How all balai are, the worst first; with CODE: one balai and its 90 days"),
+		Short: a.T("Keadaan semua balai, yang terparah di atas; dengan CODE: satu balai dan 90 harinya", "Show cluster health, the worst balai first; with CODE, its last 90 days"),
 		Long: a.T(
 			"Satu huruf satu hari, hari ini paling kanan: . sehat, m perlu diurus, G gawat, - tidak diketahui.\n\nKode keluar: 3 bila ada yang gawat.",
-			"A letter a day, today at the right: . well, m something to mend, G gravely ill, - not known.\n\nExit code: 3 if anything is grave."),
+			"Each character is one day, with today at the right: . healthy, m needs fixing, G critical, - unknown.\n\nExit code: 3 if anything is critical."),
 		RunE: a.AsStatusReader(a.watch),
 	}
 }
@@ -66,7 +66,7 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 
 func (a Commands) watchRow(b client.Watched, days int) []string {
 	condition := map[string]string{
-		"critical": a.T("gawat", "grave"), "warning": a.T("perlu diurus", "to mend"), "well": a.T("sehat", "well"),
+		"critical": a.T("gawat", "critical"), "warning": a.T("perlu diurus", "needs fixing"), "well": a.T("sehat", "well"),
 		"unknown": a.T("tidak diketahui", "not known"), "unstated": a.T("belum berkabar", "says nothing yet"),
 	}[b.Condition]
 	if b.Condition == "well" && b.Ready != nil && !*b.Ready {
@@ -127,7 +127,7 @@ func (a Commands) watchAdvice(w client.Watch) string {
 			fmt.Fprintf(&text, "\n%s: %s  (%s)\n  %s %s\n", who, a.Paint(terminal.Bold, format.Plain(x.Title)), x.Code, a.T("Langkah pertama:", "First step:"), format.Plain(x.Step))
 		}
 		if len(all) > 0 && phone != "" {
-			fmt.Fprintf(&text, "  %s %s\n", a.T("Telepon:", "Telephone:"), format.Plain(phone))
+			fmt.Fprintf(&text, "  %s %s\n", a.T("Telepon:", "Phone:"), format.Plain(phone))
 		}
 	}
 	advise(a.T("Federasi", "Federation"), "", w.Federation)
@@ -147,7 +147,7 @@ func (a Commands) WatchingCommand() *cobra.Command {
 	var all, none bool
 	cmd := &cobra.Command{
 		Use: "watching [CODE...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Balai yang dikabarkan kepada Anda bila gawat; dengan kode-kode balai: ubah", "The balai of which you are told when they fall gravely ill; with codes: change that"),
+		Short: a.T("Balai yang dikabarkan kepada Anda bila gawat; dengan kode-kode balai: ubah", "List the balai whose critical faults alert you; with codes, change the list"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			if len(args) > 0 && (all || none) {
 				return exit.Usagef("CODE", "%s", a.T("tidak bisa bersama --all atau --none", "does not go with --all or --none"))

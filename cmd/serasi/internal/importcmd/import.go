@@ -18,10 +18,10 @@ import (
 const importKinds = "people, partners, staff, houses, plans, documents, programmes"
 
 func (a Commands) ImportCommand() *cobra.Command {
-	return a.Group("import", a.T("Masukkan daftar dari Excel, ODS atau CSV", "Take in lists from Excel, ODS or CSV"),
+	return a.Group("import", a.T("Masukkan daftar dari Excel, ODS atau CSV", "Import lists from Excel, ODS or CSV"),
 		a.importTemplate(), a.importTry(), a.importRun(), a.importList(), a.importCorrections(),
 		a.onImport("show", a.T("Satu impor dengan semua barisnya", "One import with all its rows"), a.showImport),
-		a.onImport("undo", a.T("Tarik kembali yang belum disentuh", "Take back what nobody has touched"), a.undoImport),
+		a.onImport("undo", a.T("Tarik kembali yang belum disentuh", "Undo an import, except for what was edited since"), a.undoImport),
 		a.onImport("discard", a.T("Buang unggahan; hasilnya tetap", "Throw the upload away; what it made stays"),
 			func(ctx context.Context, c *client.Client, u client.Upload) error {
 				question := a.T("Setelah itu impor ini tidak dapat dibatalkan.", "Afterwards this import cannot be taken back.")

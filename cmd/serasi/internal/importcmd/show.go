@@ -156,6 +156,6 @@ func (a Commands) tellImportSummary(u client.Upload) {
 	}
 	a.tellImportQuestions(u)
 	a.Tell(a.T("%d siap, %d perlu dilihat, %d mungkin ganda, %d perlu diperbaiki, %d disisihkan; %d diimpor.",
-		"%d ready, %d marked, %d possible doubles, %d bad, %d set aside; %d imported."),
+		"%d ready, %d marked, %d possible duplicates, %d bad, %d set aside; %d imported."),
 		u.Good-u.Marked, u.Marked, u.Doubles, u.Bad, u.Aside, u.Opened)
 }

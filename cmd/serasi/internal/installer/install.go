@@ -90,7 +90,7 @@ func (a Commands) stuck(t trial, o outcome) error {
 2. Bila tidak, minta rilis yang sudah diperbaiki kepada petugas federasi, dan pasang dengan tangan. Dengan cara ini tidak ada yang hilang.
 3. Bila tidak dapat menunggu, kembali ke cadangan dari sebelum pembaruan. Yang ditulis sesudahnya hilang, dan akses perlu ditinjau:`,
 			`1. Each start of the node tries %[1]s again, without a time limit. If serasi status turns good, finish with: serasi upgrade
-2. If not, ask the officers for a mended release, and install it by hand. Nothing is lost that way.
+2. If not, ask the federation officers for a fixed release, and install it by hand. Nothing is lost that way.
 3. If that cannot wait, go back to the backup from before the upgrade. What was written since is lost, and access must be reviewed:`)+
 			"\n     %[2]s\n     mv %[3]s %[4]s\n     %[5]s", t.Version, stop, t.Dir, aside, restore),
 	}
@@ -115,7 +115,7 @@ func (a Commands) install(ctx context.Context, s staging, t trial) error {
 			Code:    exit.Failed,
 			Message: fmt.Sprintf(a.T("%s tidak dapat dipasang; simpul tetap menjalankannya", "%s could not be installed; the node goes on running it"), t.Version),
 			Details: plainLines(err.Error()),
-			Hint:    a.T("Perbaiki itu, lalu selesaikan: ", "Mend that, then finish: ") + a.CommandLine("upgrade"),
+			Hint:    a.T("Perbaiki itu, lalu selesaikan: ", "Fix that, then finish: ") + a.CommandLine("upgrade"),
 			Cause:   err,
 		}
 	}

@@ -39,14 +39,14 @@ func (a Commands) UpgradeCommand() *cobra.Command {
 	var u upgrading
 	cmd := &cobra.Command{
 		Use: "upgrade", Args: cobra.NoArgs,
-		Short: a.T("Pasang rilis yang ditandatangani petugas federasi", "Install the release that the officers have signed"),
+		Short: a.T("Pasang rilis yang ditandatangani petugas federasi", "Install the release that the federation officers have signed"),
 		Long: a.T(
 			"Memeriksa tanda tangan, bertanya, mencadangkan, lalu mencoba program baru. Bila program itu tidak hidup, simpul kembali sendiri ke program lama; bila hidup, program itu dipasang. Bila perintah ini terputus, jalankan lagi.",
 			"Checks the signatures, asks, backs up, and tries the new program. If that does not come up, the node goes back to the old one by itself; if it does, it is installed. If this command is cut short, run it again."),
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.upgrade(cmd.Context(), u) },
 	}
 	f := cmd.Flags()
-	f.StringVar(&u.officers, "fingerprint", "", a.T("sidik para petugas, seperti dibacakan balai lain", "fingerprint of the officers, as another balai reads it out"))
+	f.StringVar(&u.officers, "fingerprint", "", a.T("sidik para petugas, seperti dibacakan balai lain", "fingerprint of the federation officers, as another balai reads it out"))
 	f.DurationVar(&u.wait, "wait", 10*time.Minute, a.T("berapa lama program baru boleh bersiap", "how long the new program may take to come up"))
 	f.BoolVar(&u.noBackup, "no-backup", false, a.T("tanpa cadangan, untuk simpul tanpa kasus", "without a backup, for a node that holds no cases"))
 	a.DryRunFlag(cmd, &u.dry)
@@ -196,7 +196,7 @@ func (a Commands) choose(all client.ProgramReleases, installed time.Time) (*offe
 		}
 		var built bool
 		if o.build, built = m.For(upgrade.Platform); !built {
-			return nil, exit.Errorf(a.T("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi", "%s was not built for %s: tell the officers"), m.Version, upgrade.Platform)
+			return nil, exit.Errorf(a.T("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi", "%s was not built for %s: tell the federation officers"), m.Version, upgrade.Platform)
 		}
 		if here := r.Here[upgrade.Platform]; here != o.build.Bytes {
 			return nil, exit.Errorf(a.T("%s masih dalam perjalanan: %d%% sudah sampai. Coba lagi nanti", "%s is still on its way: %d%% have come. Try again later"), m.Version, 100*here/o.build.Bytes)
@@ -312,8 +312,8 @@ func (a Commands) confirmOfficers(s staging, c council.Council, heard string) er
 	}
 	if heard == "" {
 		a.Tell("%s", format.Either(known == "",
-			a.T("Komputer ini belum mengenal para petugas federasi.", "This machine does not know the officers yet."),
-			a.T("Menurut simpul, para petugas federasi telah berganti sejak pembaruan terakhir.", "The node says that the officers have changed since the last upgrade.")))
+			a.T("Komputer ini belum mengenal para petugas federasi.", "This machine does not know the federation officers yet."),
+			a.T("Menurut simpul, para petugas federasi telah berganti sejak pembaruan terakhir.", "The node says that the federation officers have changed since the last upgrade.")))
 	}
 	if err := a.compareOfficers(c, heard); err != nil {
 		return err
@@ -324,7 +324,7 @@ func (a Commands) confirmOfficers(s staging, c council.Council, heard string) er
 // compareOfficers holds the council that the node names against a fingerprint from elsewhere.
 func (a Commands) compareOfficers(c council.Council, heard string) error {
 	if heard == "" {
-		a.Tell("%s", a.T("Telepon petugas atau balai lain: serasi release list di sana menampilkan sidiknya.", "Telephone an officer or another balai: serasi release list shows their fingerprint there."))
+		a.Tell("%s", a.T("Telepon petugas atau balai lain: serasi release list di sana menampilkan sidiknya.", "Phone a federation officer or another balai: serasi release list shows their fingerprint there."))
 	}
 	if err := a.Need(&heard, "fingerprint", a.T("Sidik para petugas", "Fingerprint of the officers")); err != nil {
 		return err
@@ -334,7 +334,7 @@ func (a Commands) compareOfficers(c council.Council, heard string) error {
 			Code:    exit.Failed,
 			Message: a.T("sidik tidak cocok: tidak ada yang dipasang", "the fingerprints differ: nothing was installed"),
 			Hint: a.T("Bila tidak salah ketik, simpul ini tertinggal dari buku besar atau telah dibobol: beri tahu petugas federasi.",
-				"If it was typed right, this node is behind the ledger or was broken into: tell the officers."),
+				"If it was typed right, this node is behind the ledger or was broken into: tell the federation officers."),
 		}
 	}
 	return nil

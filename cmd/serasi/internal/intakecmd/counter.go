@@ -17,7 +17,7 @@ import (
 )
 
 func (a Commands) CounterCommand() *cobra.Command {
-	return a.Group("counter", a.T("Loket: nomor antrean, panggilan, meja", "The counter: queue numbers, calls, desks"),
+	return a.Group("counter", a.T("Loket: nomor antrean, panggilan, meja", "The front desk: queue numbers, calls, desks"),
 		a.giveTicketVerb(),
 		a.SignedInCommand("queue", a.T("Antrean setiap meja hari ini", "Today's queue of each desk"), a.showQueues),
 		a.SignedInCommand("call DESK|ID", a.T("Panggil yang berikutnya di satu meja, atau satu nomor", "Call the next at a desk, or one number"),

@@ -36,7 +36,7 @@ func (a Commands) publicRisk() *cobra.Command {
 		func(ctx context.Context, c *client.Client, _ []string) error {
 			if (in.Words == "") != withdraw {
 				return exit.Usagef("--words", "%s", a.T("tanpa CAA, balai penerus dapat menyamar sebagai balai ini dan membaca kiriman pengunjung. Beri --words 'saya menerima risikonya', atau --withdraw",
-					"without CAA the carrier could pose as this balai and read what visitors send. Give --words 'I accept the risk', or --withdraw"))
+					"without CAA the relay could pose as this balai and read what visitors send. Give --words 'I accept the risk', or --withdraw"))
 			}
 			return a.showPublicPort(c.AcceptPublicRisk(ctx, in))
 		})

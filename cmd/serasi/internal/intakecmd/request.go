@@ -17,7 +17,7 @@ import (
 const requestBidangHelp = "rehabilitasi, jaminan, pemberdayaan, kemiskinan"
 
 func (a Commands) RequestCommand() *cobra.Command {
-	return a.Group("request", a.T("Permintaan dan keluhan dari rumah", "Requests and complaints from home"),
+	return a.Group("request", a.T("Permintaan dan keluhan dari rumah", "Requests and complaints from the public"),
 		a.requestList(), a.requestShow(), a.requestAdd(), a.requestReply(), a.requestPass(), a.requestClose(), a.requestCase(),
 		a.requestConsent(), a.requestCode())
 }

@@ -55,7 +55,7 @@ func (a Commands) InitCommand() *cobra.Command {
 	f.StringArrayVar(&in.officers, "officer", nil, a.T("berkas kunci publik petugas federasi; boleh diulang", "file of an officer's public key; may be repeated"))
 	f.StringVar(&in.officerOut, "officer-out", "", a.T("tempat kunci petugas baru bila --officer tidak diberi", "where a new officer key goes without --officer"))
 	f.StringVar(&in.officerPass, "officer-passphrase-file", "", a.T("berkas sandi kunci petugas baru; - untuk stdin", "file of the new officer key's passphrase; - for stdin"))
-	f.IntVar(&in.k, "k", 0, a.T("berapa petugas harus menyetujui (0: mayoritas)", "how many officers must approve (0: a majority)"))
+	f.IntVar(&in.k, "k", 0, a.T("berapa petugas harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
 	in.flags(a, f)
 	a.dryFlag(cmd)
 	a.runFlag(cmd)
@@ -275,7 +275,7 @@ func (a Commands) showMade(made node.Made) error {
 	err := a.Facts(v,
 		a.T("Balai", "Balai"), made.Code,
 		a.T("Federasi", "Federation"), made.Federation,
-		a.T("Sidik (bacakan lewat telepon)", "Fingerprint (read it out on the telephone)"), made.Fingerprint,
+		a.T("Sidik (bacakan lewat telepon)", "Fingerprint (read it out on the phone)"), made.Fingerprint,
 		a.T("Alamat bagi balai lain", "Address for other balai"), made.Address,
 		a.T("Dihubungi", "Reached"), reached,
 		a.T("Kode akun pertama", "Code of the first account"), made.FirstCode,

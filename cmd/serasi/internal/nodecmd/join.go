@@ -49,7 +49,7 @@ func (a Commands) JoinCommand() *cobra.Command {
 				return err
 			}
 			a.Tell("%s", a.T("Permintaan terkirim. Bacakan sidik di bawah kepada petugas federasi lewat telepon.",
-				"The request is filed. Read the fingerprint below to the officers on the telephone."))
+				"The request is filed. Read the fingerprint below to the federation officers on the phone."))
 			return a.madeAndRun(cmd, made)
 		},
 	}

@@ -25,10 +25,10 @@ func (a Commands) RestoreCommand() *cobra.Command {
 	var invited func() (string, error)
 	cmd := &cobra.Command{
 		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
-		Short: a.T("Bangun lagi simpul dari balai penyimpan atau dari cadangan, sebagai inkarnasi baru", "Build a node from its keepers or from a backup, as a new incarnation"),
+		Short: a.T("Bangun lagi simpul dari balai penyimpan atau dari cadangan, sebagai inkarnasi baru", "Build a node from its backup peers or from a backup, as a new instance"),
 		Long: a.T(
 			"Dengan --invitation dan tanpa FILE: menunggu persetujuan petugas, lalu mengambil semuanya dari balai penyimpan.\nBila terputus, ulangi perintah yang sama.",
-			"With --invitation and no FILE it waits for the officers, and then fetches all from the keepers.\nIf it is cut short, repeat the same command."),
+			"With --invitation and no FILE it waits for the federation officers, and then fetches all from the backup peers.\nIf it is cut short, repeat the same command."),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) > 0 {
 				f, err := os.Open(args[0])
@@ -44,7 +44,7 @@ func (a Commands) RestoreCommand() *cobra.Command {
 			uninvited := r.Invitation == "" && !node.RestoreUnfinished(a.Dir)
 			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoNoes) {
 				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari balai penyimpan dengan --invitation (tanpa --dry-run)",
-					"name a backup, or fetch from the keepers with --invitation (and no --dry-run)"))
+					"name a backup, or fetch from the backup peers with --invitation (and no --dry-run)"))
 			}
 			if r.Recovery, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
 				return err
@@ -55,10 +55,10 @@ func (a Commands) RestoreCommand() *cobra.Command {
 	}
 	nodeconfig.AddFlags(a.App, cmd.Flags())
 	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
-	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau balai penyimpan punya yang lebih baru", "with --invitation: take FILE although the keepers have newer work"))
+	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau balai penyimpan punya yang lebih baru", "with --invitation: take FILE although the backup peers have newer work"))
 	cmd.Flags().BoolVar(&r.UndoNoes, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
 		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
-	cmd.Flags().StringVar(&r.From, "from", "", a.T("penyimpan yang salinannya berlaku, bila yang lain diam atau isinya berbeda", "the keeper whose copy counts, if the other is silent or differs"))
+	cmd.Flags().StringVar(&r.From, "from", "", a.T("penyimpan yang salinannya berlaku, bila yang lain diam atau isinya berbeda", "the backup peer whose copy counts, if the other is silent or differs"))
 	invited = federationcmd.New(a.App).InvitationFlag(cmd)
 	a.dryFlag(cmd)
 	return cmd
@@ -73,10 +73,10 @@ func (a Commands) restore(cmd *cobra.Command, r node.Restoring) error {
 	}
 	r.Waiting = func(fingerprint string) {
 		a.Tell("%s %s", a.T("Menunggu petugas federasi. Bacakan sidik ini kepada mereka lewat telepon:",
-			"Waiting for the officers. Read this fingerprint to them on the telephone:"), fingerprint)
+			"Waiting for the federation officers. Read this fingerprint to them on the phone:"), fingerprint)
 	}
 	r.Fetching = func() {
-		a.Tell("%s", a.T("Disetujui. Mengambil dari balai penyimpan.", "Approved. Fetching from the keepers."))
+		a.Tell("%s", a.T("Disetujui. Mengambil dari balai penyimpan.", "Approved. Fetching from the backup peers."))
 	}
 	r.StandingIn = a.tellStandIn
 	r.LeaveUnfinished = !a.DryRun // until the settings are written
@@ -141,7 +141,7 @@ func (a Commands) tellRestored(got node.Restored) {
 		switch {
 		case s.False:
 			warn(a.T("%s memberikan sesuatu yang tidak ditandatangani balai ini, atau tidak punya yang diakuinya. Beri tahu petugas.",
-				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the officers."), s.Balai)
+				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the federation officers."), s.Balai)
 		case s.GivenUp:
 			warn(a.T("%s punya pekerjaan lain, sampai %s; itu direlakan.", "%s has other work, until %s; that is given up."), s.Balai, format.Time(s.Until))
 		case s.Silent:
@@ -151,7 +151,7 @@ func (a Commands) tellRestored(got node.Restored) {
 				"%s has no complete copy: it had no room, or has lost its own disk."), s.Balai)
 		case s.Short:
 			warn(a.T("%s punya lebih sedikit daripada penyimpan lain: simpulnya sempat mati, atau bagian akhirnya ditahan.",
-				"%s has less than the other keeper: it was away, or it holds back the end."), s.Balai)
+				"%s has less than the other backup peer: it was away, or it holds back the end."), s.Balai)
 		case got.Lacking > 0:
 			a.Tell(a.T("%s punya semua catatan, tetapi tidak semua dokumen.", "%s has all records, but not all documents."), s.Balai)
 		default:
@@ -160,7 +160,7 @@ func (a Commands) tellRestored(got node.Restored) {
 	}
 	if got.Lacking > 0 {
 		warn(a.T("%d dokumen belum sampai ke penyimpan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
-			"%d documents had not reached a keeper, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
+			"%d documents had not reached a backup peer, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
 	}
 	a.Tell("%s", a.T("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
 		"The node first asks the ledger what became of its cases before it edits them."))
@@ -176,14 +176,14 @@ func (a Commands) tellRestored(got node.Restored) {
 	}
 	if !got.Newer.IsZero() {
 		warn(a.T("Balai penyimpan punya pekerjaan sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, pulihkan lagi ke folder kosong dengan --invitation sebelum ada yang bekerja di sini. Bila tidak, kepala balai merelakannya: serasi keeper give-up.",
-			"The keepers have work until %s, which this file lacks. To get it, restore again into an empty folder with --invitation before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), format.Time(got.Newer))
+			"The backup peers have work until %s, which this file lacks. To get it, restore again into an empty folder with --invitation before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), format.Time(got.Newer))
 	}
 	if !got.Heard {
 		accountcmd.New(a.App).RemindOfLostTime()
 		return
 	}
 	a.Tell("%s", a.T("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat simpul dinyalakan.",
-		"The erasures, withdrawn consents, new secrecy and ended access since this file are repeated when the node starts."))
+		"The erasures, withdrawn consents, changes of confidentiality and ended access since this file are repeated when the node starts."))
 }
 
 // tellStandIn shows who has dialled the replacement of the only balai that can be dialled.

@@ -65,7 +65,7 @@ func (a Commands) partnerTextFlags(p *client.PartnerBody) []partnerTextFlag {
 		{"village", a.T("kode kelurahan atau desa", "code of the kelurahan or desa"), &p.Village},
 		{"address", a.T("alamat", "address"), &p.Address},
 		{"contact", a.T("narahubung utama", "main contact person"), &p.Contact},
-		{"phone", a.T("nomor telepon", "telephone number"), &p.Phone},
+		{"phone", a.T("nomor telepon", "phone number"), &p.Phone},
 		{"services", a.T("layanannya", "its services"), &p.Services},
 		{"grade", a.T("akreditasi: A, B, C", "accreditation: A, B, C"), &p.Grade},
 		{"grade-number", a.T("nomor akreditasi", "number of the accreditation"), &p.GradeNo},

@@ -14,7 +14,7 @@ import (
 
 func (a Commands) WishCommand() *cobra.Command {
 	return a.Group("wish",
-		a.T("Penarikan, perbaikan dan penghapusan yang diteruskan ke pemegang data", "Withdrawals, corrections and erasures that travel to whoever holds the data"),
+		a.T("Penarikan, perbaikan dan penghapusan yang diteruskan ke pemegang data", "Data subject requests: withdrawals, corrections and erasures, forwarded to all who hold the data"),
 		a.wishHolders(), a.wishList(), a.wishShow(), a.wishDecide(), a.wishLetter(), a.wishReply(), a.wishSheet())
 }
 
@@ -51,7 +51,7 @@ func (a Commands) wishList() *cobra.Command {
 			}
 			return []string{w.ID, w.Kind, w.Number, w.From, format.Time(w.At), w.State, strings.Join(lines, ", ")}
 		},
-	}.Command(a.App, "list", a.T("Semua yang diteruskan, yang terbuka dahulu", "All that was passed on, open ones first"))
+	}.Command(a.App, "list", a.T("Semua yang diteruskan, yang terbuka dahulu", "List the forwarded requests, open ones first"))
 	cmd.Flags().StringVar(&view, "view", "", "open, overdue, ended")
 	return cmd
 }
@@ -104,7 +104,7 @@ func (a Commands) wishShow() *cobra.Command {
 
 func (a Commands) wishDecide() *cobra.Command {
 	var in client.WishDecision
-	cmd := a.SignedInCommand("decide WISH", a.T("Laksanakan permintaan dari balai lain, atau tolak", "Carry out what another balai has told of, or refuse it"),
+	cmd := a.SignedInCommand("decide WISH", a.T("Laksanakan permintaan dari balai lain, atau tolak", "Carry out or refuse a request that another balai has forwarded"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return a.showWish(c.DecideWish(ctx, args[0], in))
 		})

@@ -77,7 +77,7 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.String("zone", "", "WIB, WITA, WIT")
 	f.StringArrayVar(&s.in.officers, "officer", nil,
 		s.T("balai pertama: berkas kunci publik petugas federasi; boleh diulang", "first balai: a federation officer's public key file; may be repeated"))
-	f.Int("k", 0, s.T("berapa petugas harus menyetujui (0: mayoritas)", "how many officers must approve (0: a majority)"))
+	f.Int("k", 0, s.T("berapa petugas harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
 	f.StringVar(&s.in.backup, "backup", "", s.T("pemulihan: berkas cadangan", "restore: a backup file"))
 	f.String("recovery", "", s.T("pemulihan: berkas kunci pemulih", "restore: file of the recovery key"))
 	f.String("from", "", s.T("pemulihan: balai penyimpan yang salinannya berlaku", "restore: the backup peer whose copy counts"))
