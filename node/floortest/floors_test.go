@@ -80,6 +80,7 @@ var floors = withPages(map[string][]string{
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
+	"node/nodetest/guidepage": {},
 	"node/nodetest/hosts":     {"node/nodetest/wait"},
 	"node/nodetest/memnet":    {},
 	"node/nodetest/virtual":   {"federation/link", "node/nodetest/memnet", "node/nodetest/wait"},

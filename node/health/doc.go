@@ -12,3 +12,5 @@
 // handoff; the code of a balai is the finest detail. It asks no room and reads no clock:
 // node hands it the facts of a moment.
 package health
+
+//go:generate go test -run ^TestHealthPageIsCurrent$ . -update

@@ -18,15 +18,18 @@ func TestGuideOfLimits(t *testing.T) {
 		t.Fatal(err)
 	}
 	head, _, _ := strings.Cut(string(page), mark)
-	want := head + mark + "\nThis table is drawn from [the exceptions](../../node/leaktest/testdata/exceptions.txt) of [the search for leaks](testing.md#the-search-for-leaks). " +
-		"That file also has what is meant to show, and who sees what where.\n\n| when a person is | what still shows |\n|---|---|\n"
-	words := strings.NewReplacer("*", "", absence, "secret", "secret with", "secret", "secret episode", "secret in another episode", "restored: ", "")
+	want := head + mark + "\nThis table lists the known limits. It is generated from " +
+		"[the leak test's exceptions](../../node/leaktest/testdata/exceptions.txt).\n" +
+		"That file also lists what is visible by design, and to whom. [Testing](testing.md#the-search-for-leaks) describes the test.\n\n" +
+		"| when a case is | what remains visible |\n|---|---|\n"
+	words := strings.NewReplacer("*", "", "restored: ", "", absence, "confidential", "later secret", "made confidential later",
+		"secret with", "confidential", "secret episode", "beside a confidential case of the same person", "secret", "confidential")
 	for _, l := range linesOf(t, "exceptions.txt") {
 		switch c := l.columns(t, 6); c[4] {
 		case "limit":
 			want += fmt.Sprintf("| %s | %s |\n", words.Replace(c[0]), c[5])
 		case "leak":
-			want += fmt.Sprintf("| %s | **not mended yet**: %s |\n", words.Replace(c[0]), c[5])
+			want += fmt.Sprintf("| %s | **not fixed yet**: %s |\n", words.Replace(c[0]), c[5])
 		}
 	}
 	if *update {

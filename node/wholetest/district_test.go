@@ -21,17 +21,18 @@ import (
 func guideOfPartnerRights() string {
 	meanings := map[district.Right]string{
 		district.MayDraft:   "write a referral, follow it, write to the balai about it",
-		district.MaySeeAll:  "also the referrals of colleagues",
+		district.MaySeeAll:  "see the referrals of colleagues",
 		district.MayCheck:   "check a draft, or send it back",
-		district.MayInitial: "give the initials",
-		district.MaySign:    "sign and send, withdraw, see secret referrals",
-		district.MayVisit:   "write a visit of after-care",
+		district.MayInitial: "initial a draft before it is signed",
+		district.MaySign:    "sign and send, withdraw, see confidential referrals",
+		district.MayVisit:   "record an aftercare visit",
 		district.MayReply:   "read and answer what the balai referred to the partner",
 		district.MayCount:   "enter the free places, at an LKS",
 	}
-	text := "\n## Partners\n\n[Partners](../../node/web/handbook/en/kiriman-mitra.md) sign in at the public port only. They have none of the rights above, and no REST of staff; [their programs](programs.md) have scopes. " +
-		"Their table is `node/district/rights.go`;\nno right in it reaches beyond their own organisation.\n\n" +
-		"| right | " + strings.Join(casework.StringsOf(district.Roles...), " | ") + " |\n|---|" + strings.Repeat("---|", len(district.Roles))
+	text := "\n## Partners\n\n[Partners](../../node/web/handbook/en/kiriman-mitra.md) sign in at the public port only. " +
+		"They have none of the permissions above, and cannot use the staff's REST API. [Their programs](programs.md) have scopes. " +
+		"Their table is `node/district/rights.go`.\nEach permission applies only within their own organisation.\n\n" +
+		"| permission | " + strings.Join(casework.StringsOf(district.Roles...), " | ") + " |\n|---|" + strings.Repeat("---|", len(district.Roles))
 	for _, right := range district.Rights {
 		text += fmt.Sprintf("\n| **%s**: %s |", right, meanings[right])
 		for _, role := range district.Roles {

@@ -85,7 +85,7 @@ const guideHead = `# Who may do what
 This page shows the head what each role may do. One permission table applies to the pages, REST and the command line. Anything else is refused. The table is ` + "`node/access/table.go`" + `;
 this page is generated from it by ` + "`go test ./node/wholetest -run TestGuideOfRights -update`" + `.
 
-| word | which cases |
+| entry | which cases it covers |
 |---|---|
 | yes | any, or none in particular |
 | balai | a specific case of this balai |
@@ -124,7 +124,7 @@ const guideNarrow = `
 
 A call in several rows needs one of those permissions, depending on the request and the state of the case. The OpenAPI document says the same under ` + "`x-right`" + `.
 
-| right | calls |
+| permission | REST calls |
 |---|---|
 `
 
@@ -135,7 +135,7 @@ func testGuideOfRights(t *testing.T) {
 	acts, calls := meanings(t), sharedBench(t).callRights()
 	roles := access.Roles
 	var b strings.Builder
-	b.WriteString(guideHead + "| right |")
+	b.WriteString(guideHead + "| permission |")
 	for _, role := range roles {
 		fmt.Fprintf(&b, " %s |", role)
 	}

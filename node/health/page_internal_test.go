@@ -1,0 +1,67 @@
+package health
+
+import (
+	stdflag "flag"
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+	"text/template"
+	"time"
+
+	"serasi/node/nodetest/guidepage"
+)
+
+var update = stdflag.Bool("update", false, "rewrite deploy/guide/health.md")
+
+// The template gives each code's meaning, and the checks give all other columns. It must list each code exactly once.
+func TestHealthPageIsCurrent(t *testing.T) {
+	unlisted := map[string]string{} // the columns after the meaning, by code
+	for _, c := range checks {
+		severity := string(c.severity)
+		if c.after > 0 {
+			severity += ", after " + guidepage.Duration(c.after)
+		}
+		unlisted[c.code] = severity + " | " + adviceColumns(c)
+	}
+	for _, c := range reminders {
+		unlisted[c.code] = adviceColumns(c)
+	}
+	for _, item := range requirements {
+		applies := "every node"
+		if item.needsCase {
+			applies = "nodes with cases"
+		}
+		unlisted[string(item.id)] = item.title + " | " + applies
+	}
+	row := func(code, meaning string, values ...any) (string, error) {
+		columns, ok := unlisted[code]
+		if !ok {
+			return "", fmt.Errorf("%s is not a code, or is listed twice", code)
+		}
+		delete(unlisted, code)
+		return fmt.Sprintf("| `%s` | %s | %s |", code, fmt.Sprintf(meaning, values...), columns), nil
+	}
+	periods := map[string]string{}
+	for name, period := range map[string]time.Duration{
+		"backupAgeMost": backupAgeMost, "provenAgeMost": provenAgeMost, "signInSkew": signInSkew,
+		"waitsLong": waitsLong, "waitsTooLong": waitsTooLong, "lease": lease,
+	} {
+		periods[name] = guidepage.Duration(period)
+	}
+	guidepage.Check(t, "health.md", template.FuncMap{"code": row}, periods, *update)
+	if len(unlisted) > 0 {
+		t.Errorf("add to testdata/health.md.tmpl: %v", slices.Sorted(maps.Keys(unlisted)))
+	}
+}
+
+func adviceColumns(c check) string {
+	columns := c.impact + " | " + c.step
+	if c.command != "" {
+		columns += " Command: `serasi " + c.command + "`."
+	}
+	if c.page != "" {
+		columns += " Page: `" + c.page + "`."
+	}
+	return columns
+}

@@ -1,0 +1,57 @@
+// Package guidepage generates reference pages of the guide from templates, and tests that they are current.
+package guidepage
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"text/template"
+	"time"
+)
+
+// Check renders testdata/NAME.tmpl and compares the result with deploy/guide/NAME. With update it writes the page.
+// The calling test's package must be directly below node.
+func Check(t *testing.T, name string, funcs template.FuncMap, data any, update bool) {
+	t.Helper()
+	source := name + ".tmpl"
+	page, err := template.New(source).Option("missingkey=error").Funcs(funcs).ParseFiles(filepath.Join("testdata", source))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var want strings.Builder
+	if err := page.Execute(&want, data); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join("..", "..", "deploy", "guide", name)
+	if update {
+		if err := os.WriteFile(path, []byte(want.String()), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	got, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if string(got) != want.String() {
+		t.Errorf("deploy/guide/%s differs from the code and testdata/%s: run make generate", name, source)
+	}
+}
+
+// Duration writes d in the largest unit that needs no rounding.
+func Duration(d time.Duration) string {
+	units := []struct {
+		name   string
+		length time.Duration
+	}{{"day", 24 * time.Hour}, {"hour", time.Hour}, {"minute", time.Minute}, {"second", time.Second}}
+	for _, unit := range units {
+		if d == unit.length {
+			return "1 " + unit.name
+		}
+		if d%unit.length == 0 {
+			return fmt.Sprintf("%d %ss", int64(d/unit.length), unit.name)
+		}
+	}
+	return d.String()
+}
