@@ -289,6 +289,7 @@ func TestBadUsage(t *testing.T) {
 		"run: log level":         {[]string{"run", "--key", "file:x", "--log-level", "loud"}, "--log-level"},
 		"run: log format":        {[]string{"run", "--key", "file:x", "--log-format", "xml"}, "--log-format"},
 		"invite: expires":        {[]string{"invite", "MGL", "--expires", "10m"}, "--expires"},
+		"invite: too long":       {[]string{"invite", "MGL", "--expires", "25h"}, "--expires"},
 		"invite: no code":        {[]string{"invite"}, "CODE"},
 		"join: no invitation":    {[]string{"join"}, "--invitation"},
 		"join: no file":          {[]string{"join", "@nothing"}, "INVITATION"},

@@ -31,8 +31,8 @@ func (a Commands) InviteCommand() *cobra.Command {
 		Short: a.T("Undang satu balai bergabung, atau kembali di server baru", "Invite one balai to join, or to return on a new server"),
 		Args:  cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if flags.expires < time.Hour || flags.expires > 168*time.Hour || flags.expires%time.Hour != 0 {
-				return exit.Usagef("--expires", "%s", a.T("1h sampai 168h, jam penuh", "1h to 168h, whole hours"))
+			if flags.expires < time.Hour || flags.expires > 24*time.Hour || flags.expires%time.Hour != 0 {
+				return exit.Usagef("--expires", "%s", a.T("1h sampai 24h, jam penuh", "1h to 24h, whole hours"))
 			}
 			c, err := a.SignedInOrAsk(cmd.Context(), flags.login)
 			if err != nil {
