@@ -20,6 +20,7 @@ var guidePages = [][2]string{
 	{"deploy/guide/officers.md", "deploy/guide/petugas-federasi.md"},
 	{"deploy/guide/operations.md", "deploy/guide/operasional.md"},
 	{"deploy/guide/disasters.md", "deploy/guide/gangguan.md"},
+	{"deploy/guide/public.md", "deploy/guide/port-publik.md"},
 }
 
 // printed are the command lines of serasi in a text: in blocks and between

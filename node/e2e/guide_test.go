@@ -231,7 +231,7 @@ func (b *pilotBalai) loseMachineButNotDisk() {
 	b.server.Destroy()
 	b.newServer()
 	b.must(exec.Command("cp", "-a", filepath.Join(disk, "serasi"), b.server.Path("/var/lib")).Run())
-	setup := b.start(b.block("The machine is broken, its disk is well", 1)[0])
+	setup := b.start(b.block("The machine is broken, its disk is intact", 1)[0])
 	setup.Until("Waiting for the review")
 	b.review(setup.Screen())
 	setup.Wait()
