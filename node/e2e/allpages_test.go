@@ -8,7 +8,6 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
-	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
 
@@ -258,7 +257,7 @@ func (p *tab) breaches(without []string) (all []string) {
 func TestFaultsAreNoticed(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	p := open(t, nodetest.Shared(t).Of("SRK"))
+	p := open(t, startChecked(t, "SRK").Of("SRK"))
 	faint := func() []string { return p.faint("dark") }
 	for name, fault := range map[string]struct {
 		spoil string

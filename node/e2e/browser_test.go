@@ -38,14 +38,9 @@ var chromium struct {
 	broken     error // why it does not start
 }
 
-// TestMain fails if the tests together broke a promise on the federation that they
-// share.
 func TestMain(m *testing.M) {
 	wait.Parallel(4)
 	withBrowser(m)
-	if err := nodetest.EndShared(); err != nil {
-		panic(err)
-	}
 }
 
 // unusedFeatures of Chromium cost processor time and change nothing on a page: to keep

@@ -14,7 +14,7 @@ import (
 func TestDoorWithoutScript(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	srk := nodetest.Shared(t).Of("SRK")
+	srk := startChecked(t, "SRK").Of("SRK")
 	srk.Open("Ani Contoh", nil)
 	p := open(t, srk).withoutScript()
 	p.visit("/kasus")
@@ -42,7 +42,7 @@ func TestDoorWithoutScript(t *testing.T) {
 func TestDoorByKeyboard(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	p := open(t, nodetest.Shared(t).Of("SRK"))
+	p := open(t, startChecked(t, "SRK").Of("SRK"))
 	p.visit("/masuk")
 	for focus := ""; focus != "login"; p.must("document.activeElement.name || ''", &focus) {
 		p.do(chromedp.KeyEvent(kb.Tab))

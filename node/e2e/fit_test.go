@@ -8,13 +8,12 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/letter"
-	"serasi/node/nodetest"
 )
 
 func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	srk := nodetest.Shared(t).Of("SRK")
+	srk := startChecked(t, "SRK").Of("SRK")
 	const sentence = "Perlu latihan berjalan dan pendampingan keluarga setiap hari. "
 	c := srk.Edit(srk.Open("Wagiyo Contoh", map[string]any{"need": sentence}), casework.Patch{Alert: new("Mudah kejang.")})
 	p := open(t, srk)

@@ -13,7 +13,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
 	"serasi/node/web/handbook"
 )
 
@@ -206,7 +205,7 @@ func TestEveryPageHasItsTask(t *testing.T) {
 	t.Parallel()
 	forFamilies := []string{"/{$}", "/minta", "/adu", "/status", "/layanan", "/tampilan", "/tutup", "/v", "/v/{kode}"} // they explain themselves
 	var paths []string
-	for _, r := range nodetest.Shared(t).Of("SRK").Routes() {
+	for _, r := range startChecked(t, "SRK").Of("SRK").Routes() {
 		if r.Method != http.MethodGet || unseen[r.Path] != "" || strings.HasPrefix(r.Path, "/bantuan") || r.PublicPort && slices.Contains(forFamilies, r.Path) {
 			continue
 		}
@@ -229,7 +228,7 @@ const mostPart = 32 << 10
 func TestAPartOfTheHandbookPrints(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	p := open(t, nodetest.Shared(t).Of("SRK"))
+	p := open(t, startChecked(t, "SRK").Of("SRK"))
 	p.width(320)
 	p.visit("/bantuan/untuk/peksos") // the longest
 	if l := p.loaded(); l.bytes > mostPart {

@@ -192,7 +192,7 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 func TestPreparedForTheHead(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	c := nodetest.Shared(t)
+	c := startChecked(t, "SRK", "MGL")
 	srk := c.Of("SRK")
 	ani := srk.Open("Ani Contoh", map[string]any{"need": "kursi roda"})
 	worker, head := open(t, srk), open(t, srk)
@@ -232,7 +232,7 @@ func TestPreparedForTheHead(t *testing.T) {
 func TestLetterToAPartner(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	c := nodetest.Shared(t)
+	c := startChecked(t, "SRK")
 	srk := c.Of("SRK")
 	ani := srk.Open("Ani Contoh", nil)
 	head, hospital := open(t, srk), open(t, srk).withoutScript()
@@ -278,7 +278,7 @@ func TestLetterToAPartner(t *testing.T) {
 func TestDirectorySpreads(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	c := nodetest.Shared(t)
+	c := startChecked(t, "SRK", "MGL")
 	head := open(t, c.Of("MGL"))
 	head.signIn("head")
 	head.visit("/direktori/balai")

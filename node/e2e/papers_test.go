@@ -6,15 +6,13 @@ import (
 	"encoding/binary"
 	"fmt"
 	"testing"
-
-	"serasi/node/nodetest"
 )
 
 // A consent that was spoken is heard, a scan is read, and nothing in either runs.
 func TestDocumentsOpen(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	srk := nodetest.Shared(t).Of("SRK")
+	srk := startChecked(t, "SRK").Of("SRK")
 	c := srk.Open("Ani Contoh", nil)
 	p := open(t, srk)
 	p.signIn("worker")

@@ -16,10 +16,10 @@ import (
 func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	c := nodetest.Shared(t)
+	c := startChecked(t, "SRK", "BTR")
 	srk := c.Of("SRK")
 	offer := map[string]any{
-		"kind": "transfer", "cases": []casework.CaseID{srk.Open("Sukinem", nil).ID}, "to": "BTR", // other tests of these balai find theirs by "Antasena"
+		"kind": "transfer", "cases": []casework.CaseID{srk.Open("Sukinem", nil).ID}, "to": "BTR",
 		"reason": "salah ketik", "wanted": "fisioterapi", "basis": "vital interest", "basisWhy": "tidak dapat menyatakan kehendak",
 	}
 	var p referral.Prepared

@@ -31,7 +31,7 @@ func (w *world) lists() {
 	w.ids["import"], w.ids["imported"] = string(checked.ID), string(done.ID)
 	w.ids["asking"] = string(w.srk.Upload(doubtfulFile).ID)
 	w.ids["complaint"] = time.Now().In(time.FixedZone("WIB", 7*3600)).Format("2006") + "-00001"
-	w.ids["last"] = string(report.MonthOf(time.Now()).Add(-1))
+	w.ids["last"] = string(report.MonthOf(time.Now().In(jakarta)).Add(-1))
 }
 
 // reportPages are the pages of reports, imports and archives.

@@ -15,7 +15,6 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 
-	"serasi/node/nodetest"
 	"serasi/node/web/handbook"
 )
 
@@ -166,7 +165,7 @@ func TestAPageIsWeighedOnce(t *testing.T) {
 func TestBudgets(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	srk := nodetest.Shared(t).Of("SRK")
+	srk := startChecked(t, "SRK").Of("SRK")
 	of := srk.Open("Ani Contoh", nil)
 	p := open(t, srk)
 	p.signIn("worker")

@@ -9,12 +9,28 @@ import (
 	"serasi/node/nodetest"
 )
 
+// jakarta is the zone of SRK and MGL, whose day and month may not be those of this machine.
+var jakarta = time.FixedZone("WIB", 7*3600)
+
 // world is two balai with something to see on every page. Whoever adds a page
 // that needs more fills it here, and names it in ids.
 type world struct {
 	c        *nodetest.Cluster
 	srk, mgl *nodetest.Balai
 	ids      map[string]string // {name} in the path of a row of pages
+}
+
+// startChecked starts a federation, and checks its promises when the test ends. That is cheaper than
+// nodetest.Shared, whose five nodes use a seventh of a core until the last test has ended.
+func startChecked(t *testing.T, codes ...string) *nodetest.Cluster {
+	t.Helper()
+	c := nodetest.Start(t, nil, codes...)
+	t.Cleanup(func() {
+		if !t.Failed() && !t.Skipped() {
+			c.Check()
+		}
+	})
+	return c
 }
 
 func newWorld(t testing.TB) *world {
@@ -45,7 +61,7 @@ func buildWorld(t testing.TB) *world {
 	h := w.srk.Offer(away.ID, "MGL", nil)
 	w.mgl.WaitStage(h.ID, "offered")
 	w.handOn(string(ani.ID))
-	w.ids["month"] = time.Now().Format("2006-01")
+	w.ids["month"] = time.Now().In(jakarta).Format("2006-01")
 	w.ids["frozen"], w.ids["handoff"] = string(away.ID), string(h.ID)
 	w.goOnTrip()
 	w.trace()
