@@ -79,15 +79,41 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	if code := run(t.Context(), []string{"demo", "--dir", moved, "--once", "--lang", "en"}, strings.NewReader(""), &again, &again); code != 0 {
 		t.Fatalf("code %d:\n%s", code, &again)
 	}
-	for _, want := range []string{"is taken; SRK uses", "is taken; MGL uses", "played already", "Nobody can dial BKS", "Checked on all five nodes: 12 cases"} {
+	for _, want := range []string{
+		"is taken; SRK uses", "is taken; MGL uses", "Story 3", "played already",
+		"Nobody can dial BKS", "Checked on all five nodes: 12 cases",
+	} {
 		if !strings.Contains(again.String(), want) {
 			t.Errorf("%q is not said:\n%s", want, &again)
 		}
 	}
 	endsWithTheMinistry(t, again.String())
+	checkEndedDemo(t, moved, out.String()+again.String())
 	askForOtherPorts(t, moved)
 	if os.Getenv("PROOF") != "" { // two more starts of five nodes
 		lookAtTheQueueTomorrow(t, moved)
+	}
+}
+
+// checkEndedDemo looks at what a demo has printed and left in its folder.
+func checkEndedDemo(t *testing.T, dir, printed string) {
+	t.Helper()
+	published, err := os.ReadFile(filepath.Join(dir, "demo.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for pattern, text := range map[string]string{
+		`Sentra Antasena`:                       printed,
+		`at least \d+ people in 27 of 31 balai`: printed,
+		`"balai": "GWA"`:                        string(published),
+		`"kepala balai": "srs_`:                 string(published),
+	} {
+		if !regexp.MustCompile(pattern).MatchString(text) {
+			t.Errorf("no %s in:\n%s", pattern, text)
+		}
+	}
+	if _, err := os.Stat(filepath.Join(dir, "SRK", "people.url")); err == nil {
+		t.Error("SRK did not stop cleanly")
 	}
 }
 

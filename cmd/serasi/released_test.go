@@ -217,14 +217,17 @@ func playDemo(t *testing.T, w demo.Options) (out *screen, stop func()) {
 	a.Lang = "en"
 	ended := make(chan error, 1)
 	go func() { ended <- demo.New(a).Run(ctx, w) }()
-	wait.For(t, "the demo", func() bool {
+	// Each of its many steps has a time limit of its own. Together they take over a minute on a slow machine.
+	for patience := wait.Patience(10 * time.Minute); !strings.Contains(out.String(), "Ctrl-C stops the demo"); {
 		select {
 		case err := <-ended:
 			t.Fatalf("ended: %v\n%s", err, out)
 		default:
 		}
-		return strings.Contains(out.String(), "Ctrl-C stops the demo")
-	})
+		if !patience.Rest(0, 100*time.Millisecond) {
+			t.Fatalf("gave up waiting for the demo:\n%s", out)
+		}
+	}
 	return out, func() {
 		cancel()
 		if err := <-ended; err != nil && !errors.Is(err, context.Canceled) {

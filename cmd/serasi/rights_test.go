@@ -289,7 +289,8 @@ func TestEveryVerbAsksTheTable(t *testing.T) {
 	}
 	for _, login := range []string{"worker", "desk", "dpo", "supervisor", "admin", "head"} { // whom the head takes in is somebody's case then
 		token, role := tokenOf(t, b, login), roles[login]
-		for verb, x := range asking {
+		for _, verb := range slices.Sorted(maps.Keys(asking)) { // the commands change cases that later ones use
+			x := asking[verb]
 			args := strings.Fields(verb + " " + fill.Replace(x.args))
 			for i := range args {
 				args[i] = strings.ReplaceAll(args[i], "~", " ")
