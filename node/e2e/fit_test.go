@@ -13,7 +13,7 @@ import (
 func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	srk := startChecked(t, "SRK").Of("SRK")
+	srk := startChecked(t, "SRK", "MGL", "GWA", "BTR", "BKS").Of("SRK")
 	const sentence = "Perlu latihan berjalan dan pendampingan keluarga setiap hari. "
 	c := srk.Edit(srk.Open("Wagiyo Contoh", map[string]any{"need": sentence}), casework.Patch{Alert: new("Mudah kejang.")})
 	p := open(t, srk)

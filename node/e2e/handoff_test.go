@@ -278,7 +278,7 @@ func TestLetterToAPartner(t *testing.T) {
 func TestDirectorySpreads(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
-	c := startChecked(t, "SRK", "MGL")
+	c := startChecked(t, "SRK", "MGL", "GWA", "BTR", "BKS")
 	head := open(t, c.Of("MGL"))
 	head.signIn("head")
 	head.visit("/direktori/balai")
