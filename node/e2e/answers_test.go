@@ -97,6 +97,7 @@ var answers = []struct {
 // sendOpenAnswer presses the button of the answer to an offer that is unfolded.
 func (p *tab) sendOpenAnswer() {
 	p.leave(func() { p.hit(`document.querySelector(".opens[open] button.main")`, "the open answer") })
+	p.proveAgain()
 }
 
 // tenAtOnce is one letter for ten people, and an answer for each of them.
