@@ -106,6 +106,7 @@ func far(t *testing.T) (g *group, late ledger.NodeID) {
 	g = start(t, func(c *replication.Config) {
 		if !wait.Virtual() {
 			c.Profile, c.Timing.Snapshot = replication.LAN, 50*time.Millisecond
+			c.Timing.StallAfter = wait.Minute() // other tests use the disk too
 		}
 		c.SnapshotThreshold, c.TrailingLogs, c.WALSegment = 20, 1, 8<<10
 	}, five[:3]...)
@@ -122,8 +123,8 @@ func far(t *testing.T) (g *group, late ledger.NodeID) {
 }
 
 // On the wall clock: bbolt waits for the slow reader with a mutex, which would stop virtual time.
+// Not in parallel: under the race detector the tests in virtual time would leave it a share of one core.
 func TestFarBehindFollowerTakesASnapshot(t *testing.T) {
-	t.Parallel()
 	g, late := far(t)
 	n := g.open(late)
 	reading, read := make(chan struct{}), make(chan struct{})

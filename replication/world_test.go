@@ -363,6 +363,9 @@ func (g *group) config(code ledger.NodeID) replication.Config {
 		},
 		Fatal: func(err error) { n.fatal <- err },
 	}
+	if wait.Virtual() {
+		n.conf.WALSegment = 1 << 20 // filling the default of 64 MiB with zeros would take most of a test's time
+	}
 	if g.tune != nil {
 		g.tune(&n.conf)
 	}
