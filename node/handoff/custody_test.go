@@ -79,7 +79,7 @@ func (b *balai) notes(id casework.CaseID) (texts []string) {
 
 func (b *balai) waitsFor(id casework.CaseID, text string) {
 	b.t.Helper()
-	wait.For(b.t, text+" at "+string(b.code), func() bool { return slices.Contains(b.notes(id), text) })
+	b.until(text+" at "+string(b.code), func() bool { return slices.Contains(b.notes(id), text) })
 }
 
 // A person came to a balai, left, came again and left again. Whatever day the disk

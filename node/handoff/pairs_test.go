@@ -120,7 +120,7 @@ func (w *world) bring(all []*pair) {
 	}
 	for _, p := range all {
 		if p.kind == ledger.Transfer && p.from >= ledger.Accepted {
-			wait.For(w.t, "the packet", func() bool { return srk.get(p.id).Packet == "here" })
+			w.until("the packet", func() bool { return srk.get(p.id).Packet == "here" })
 		}
 	}
 }

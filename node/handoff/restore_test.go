@@ -72,7 +72,7 @@ func (b *balai) lose(id casework.HandoffID) {
 func (b *balai) reconciled() handoff.Reconciled {
 	b.t.Helper()
 	var r handoff.Reconciled
-	wait.For(b.t, "the restore to be reconciled", func() bool {
+	b.until("the restore to be reconciled", func() bool {
 		var ok bool
 		var err error
 		r, ok, err = b.desk.LastReconciled()

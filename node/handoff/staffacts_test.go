@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
-	"serasi/node/nodetest/wait"
 )
 
 // open opens a case with a note, a document and the consent to share it.
@@ -85,14 +84,14 @@ func (b *balai) get(id casework.HandoffID) referral.Handoff {
 func (b *balai) takes(id casework.HandoffID) {
 	b.t.Helper()
 	b.act(id, "accept", referral.Said{})
-	wait.For(b.t, "the packet", func() bool { return b.get(id).Packet == "here" })
+	b.until("the packet", func() bool { return b.get(id).Packet == "here" })
 }
 
 // sees waits until the handoff is at a stage here and nothing waits.
 func (b *balai) sees(id casework.HandoffID, stage string) referral.Handoff {
 	b.t.Helper()
 	var h referral.Handoff
-	wait.For(b.t, fmt.Sprintf("%s to see %s", b.code, stage), func() bool {
+	b.until(fmt.Sprintf("%s to see %s", b.code, stage), func() bool {
 		h = b.get(id)
 		return h.Stage == stage && h.Pending == ""
 	})

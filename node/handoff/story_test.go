@@ -177,7 +177,7 @@ func TestEndsThatMoveNothing(t *testing.T) {
 		}},
 		"lapsed": {"lapsed", func(w *world, h casework.HandoffID) {
 			w.balai["SRK"].act(h, "accept", referral.Said{})
-			wait.For(w.t, "the packet", func() bool { return w.balai["SRK"].get(h).Packet == "here" })
+			w.until("the packet", func() bool { return w.balai["SRK"].get(h).Packet == "here" })
 			w.balai["SRK"].addendum(w.balai["SRK"].get(h).Case, "she is at the door")
 			w.pass(15 * 24 * time.Hour)
 		}},
@@ -185,7 +185,7 @@ func TestEndsThatMoveNothing(t *testing.T) {
 			mgl, srk := w.balai["MGL"], w.balai["SRK"]
 			srk.act(h, "accept", referral.Said{})
 			mgl.sees(h, "accepted")
-			wait.For(w.t, "the packet", func() bool { return srk.get(h).Packet == "here" })
+			w.until("the packet", func() bool { return srk.get(h).Packet == "here" })
 			srk.addendum(srk.get(h).Case, "she is at the door")
 			mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
 			srk.sees(h, "cancelling")

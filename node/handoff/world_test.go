@@ -543,13 +543,23 @@ var (
 // canary is in the case and nowhere else.
 const canary = "Kanari Rahasia"
 
+// until is wait.For, but first lets all nodes finish what they are doing. Otherwise the scheduler would
+// decide whether the next step meets the other nodes before or after they have followed the ledger.
+func (w *world) until(what string, yes func() bool) {
+	w.t.Helper()
+	wait.For(w.t, what, func() bool {
+		<-time.After(time.Nanosecond) // unlike synctest.Wait, this also works in crash points and fuzz tests
+		return yes()
+	})
+}
+
 // settled waits until every row of every outbox has ended and all has been
 // pulled, then checks that each case that travels has one custodian.
 func (w *world) settled() {
 	w.t.Helper()
 	for _, code := range slices.Sorted(maps.Keys(w.balai)) {
 		b := w.balai[code]
-		wait.For(w.t, "the outbox of "+string(code)+" to empty", func() bool {
+		w.until("the outbox of "+string(code)+" to empty", func() bool {
 			s, err := b.desk.Status()
 			return err == nil && s.Pending == 0 && s.Fetching == 0 && s.Late == 0 && s.Cursor == s.Head && len(b.outbox(handoff.Pending)) == 0
 		})

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"serasi/node/casework"
@@ -98,6 +99,7 @@ func TestOneBalaiCannotTakeTheLimitAtEveryNode(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, time.Minute, "BTR", "BKS", "ANT", "GAU")
+		synctest.Wait() // MGL sends its first copy, and its backup peers must not be stopped in the middle
 		var got []int64
 		for _, code := range w.codes[1:] {
 			b := w.of(code)

@@ -62,7 +62,8 @@ func TestAllComesBackAndAKeeperReadsNothing(t *testing.T) {
 		}
 		w.must(filepath.WalkDir(w.of("GWA").cfg.Dir, func(path string, _ fs.DirEntry, err error) error {
 			content, _ := os.ReadFile(path)
-			for _, word := range []string{"Sumirah", "Paimin", "first-owner", "SRB1"} {
+			// The last is the header of a document. Its four letters alone can occur in ciphertext.
+			for _, word := range []string{"Sumirah", "Paimin", "first-owner", "SRB1\x00\x00\x00"} {
 				if bytes.Contains(content, []byte(word)) {
 					t.Errorf("%s holds %q", path, word)
 				}

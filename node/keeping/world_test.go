@@ -12,6 +12,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"serasi/node/access"
@@ -207,9 +208,17 @@ func (w *world) KeepingStatements() map[casework.BalaiCode][]byte {
 	return said
 }
 
+// until asks only while all nodes rest. In virtual time it wakes at the same instant as their timers,
+// and would see a round that is half done.
 func (w *world) until(what string, yes func() bool) {
 	w.t.Helper()
-	for patience := wait.Patience(time.Minute); !yes(); {
+	for patience := wait.Patience(time.Minute); ; {
+		if wait.Virtual() {
+			synctest.Wait()
+		}
+		if yes() {
+			return
+		}
 		if !patience.Rest(0, 5*time.Millisecond) {
 			w.t.Fatalf("gave up waiting for %s: %+v", what, w.of("MGL").view())
 		}
