@@ -146,7 +146,21 @@ type Answer struct {
 	HTML string
 }
 
-func (a Answer) Has(s string) bool { return strings.Contains(a.HTML, s) }
+var formNumber = regexp.MustCompile(`name="_nomor" value="[^"]*"`)
+
+// Has reports whether the page contains s. A short text such as "ARV" does not count inside the random
+// number of a form or of the request, where it occurs by chance.
+func (a Answer) Has(s string) bool {
+	const short = 5
+	if len(s) > short {
+		return strings.Contains(a.HTML, s)
+	}
+	page := formNumber.ReplaceAllString(a.HTML, "")
+	if a.Response != nil {
+		page = strings.ReplaceAll(page, a.Header.Get("X-Request-Id"), "")
+	}
+	return strings.Contains(page, s)
+}
 
 func (w *World) Do(req *http.Request) Answer {
 	w.T.Helper()
