@@ -140,6 +140,7 @@ func TestShredRefusesTheNode(t *testing.T) {
 // was told must be there, and a view begun before must not change.
 func TestCompactWhileWriting(t *testing.T) {
 	c := config(t, t.TempDir(), rootFile(t))
+	c.Mmap = 0 // as shipped: with a small mapping, a file that grows would wait for the view below, and that for its write
 	db, err := store.Open(c)
 	if err != nil {
 		t.Fatal(err)
@@ -147,8 +148,10 @@ func TestCompactWhileWriting(t *testing.T) {
 	put(t, db, table.Notes, "old", "n", "first")
 	stop := make(chan struct{})
 	counts := make([]int, 4)
-	var wg sync.WaitGroup
+	var wg, underWay sync.WaitGroup
 	for w := range counts {
+		underWay.Add(1)
+		wrote := sync.OnceFunc(underWay.Done)
 		wg.Go(func() {
 			for {
 				select {
@@ -160,6 +163,7 @@ func TestCompactWhileWriting(t *testing.T) {
 				err := db.Update(context.Background(), func(tx casework.Tx) error {
 					return errors.Join(tx.Put(table.Notes, owner, "n", counts[w]), tx.Put(table.RequestLoads, "", fmt.Sprint("w", w), counts[w]+1))
 				})
+				wrote()
 				if err != nil {
 					t.Error(err)
 					return
@@ -168,21 +172,19 @@ func TestCompactWhileWriting(t *testing.T) {
 			}
 		})
 	}
+	underWay.Wait() // on a fast disk all compactions could end before a writer has had its turn
 	err = db.View(func(tx casework.Tx) error {
 		put(t, db, table.Notes, "old", "n", "second")
-		done := make(chan error)
-		go func() { done <- db.Compact(context.Background()) }()
+		wg.Go(func() {
+			if err := db.Compact(context.Background()); err != nil {
+				t.Error(err)
+			}
+		})
 		var v string
 		_, err := tx.Get(table.Notes, "old", "n", &v)
 		if v != "first" {
 			t.Errorf("a view changed to %q", v)
 		}
-		go func() {
-			if err := <-done; err != nil {
-				t.Error(err)
-			}
-			close(done)
-		}()
 		return err
 	})
 	if err != nil {
