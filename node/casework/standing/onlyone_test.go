@@ -28,7 +28,7 @@ var ownAnswers = []struct {
 			"caseload/dropped.go",       // it lists the fields that an older release drops
 			// Forms, and what partners and visitors say before there is a case.
 			"casework/forms/form.go", "counter/arrive.go", "district/desk.go", "district/register.go", "waits/ofdistrict.go",
-			"fhir/secrecy.go", "inbox/sources.go", "web/partners/inbound.go", "web/partners/inbound.templ",
+			"district/retention.go", "fhir/secrecy.go", "inbox/sources.go", "web/partners/inbound.go", "web/partners/inbound.templ",
 		},
 	},
 	{
