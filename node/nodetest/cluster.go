@@ -66,6 +66,14 @@ func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 	return StartWithSeats(t, 0, adjust, codes...)
 }
 
+// Copy is Start without changed settings.
+//
+// Deprecated: use Start.
+func Copy(t testing.TB, codes ...string) *Cluster {
+	t.Helper()
+	return Start(t, nil, codes...)
+}
+
 // StartWithSeats is Start for a federation that grows to so many voters; 0 means five.
 func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ...string) *Cluster {
 	t.Helper()
