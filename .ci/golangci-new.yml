@@ -19,3 +19,6 @@ linters:
       # A message is easier to find and translate in one piece.
       - linters: [lll]
         source: '"[^"]{80,}"|`[^`]{80,}`'
+issues:
+  max-issues-per-linter: 0
+  max-same-issues: 0

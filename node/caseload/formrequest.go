@@ -142,7 +142,8 @@ func (fs *Forms) letIn(f *caseTx, by casework.Actor, s forms.Sheet, form forms.F
 	case f.gate.Check(f.tx, her, access.Assist, &f.c) != nil:
 		err = casework.Faulty(casework.Fault{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
 	case fs.maySee(f.tx, her, f.c, section, answer) != nil:
-		err = casework.Faulty(casework.Fault{Field: "to", Words: "may not see this section: it is confidential, or for those who work with health"})
+		err = casework.Faulty(casework.Fault{Field: "to",
+			Words: "may not see this section: it is confidential, or for those who work with health"})
 	}
 	return as, err
 }

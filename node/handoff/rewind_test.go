@@ -276,5 +276,8 @@ func TestABackupFromBeforeARecovery(t *testing.T) {
 
 func (b *balai) level() {
 	b.t.Helper()
-	b.until(string(b.code)+" to be level", func() bool { s, err := b.desk.Status(); return err == nil && s.Cursor == s.Head && s.Pending == 0 })
+	b.until(string(b.code)+" to be level", func() bool {
+		s, err := b.desk.Status()
+		return err == nil && s.Cursor == s.Head && s.Pending == 0
+	})
 }

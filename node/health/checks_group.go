@@ -233,7 +233,8 @@ var groupChecks = []check{
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			failed, left := spareVoters(f)
-			found := findingIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left", fmt.Sprintf("%d of %d voters are silent or unhealthy", failed, f.Group.Voters))
+			found := findingIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left",
+				fmt.Sprintf("%d of %d voters are silent or unhealthy", failed, f.Group.Voters))
 			return graveIf(left <= 0, found)
 		},
 	},
@@ -258,7 +259,8 @@ var groupChecks = []check{
 		step:     "Stop this node and let it return as a new instance; its cases stay.",
 		command:  "rejoin",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Superseded, "The federation was recovered without this node", fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))
+			return findingIf(f.Group.Superseded, "The federation was recovered without this node",
+				fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},
 	{
@@ -270,7 +272,8 @@ var groupChecks = []check{
 		step:     "Restart the node; if it halts again, keep a support bundle and ask for help.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Halted != "", "The ledger is not followed here any more", "replication stopped; the log of the node has the cause")
+			return findingIf(f.Group.Halted != "", "The ledger is not followed here any more",
+				"replication stopped; the log of the node has the cause")
 		},
 	},
 	{

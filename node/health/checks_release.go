@@ -13,7 +13,8 @@ var releaseChecks = []check{
 		step:     "Ask a federation officer what to watch for, and upgrade as soon as a later release is signed.",
 		command:  "release list",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Release.Withdrawn, "This node runs a release that was withdrawn", fmt.Sprintf("a federation officer has withdrawn version %s", f.Version))
+			return findingIf(f.Release.Withdrawn, "This node runs a release that was withdrawn",
+				fmt.Sprintf("a federation officer has withdrawn version %s", f.Version))
 		},
 	},
 }
@@ -26,6 +27,7 @@ var releaseWaits = check{
 	step:     "Install it on the node's machine, at a quiet hour.",
 	command:  "upgrade",
 	find: func(f Facts, _ *History) []finding {
-		return findingIf(f.Release.Waits, "A new version of the program has arrived", fmt.Sprintf("the federation officers have signed version %s", f.Release.Fetched))
+		return findingIf(f.Release.Waits, "A new version of the program has arrived",
+			fmt.Sprintf("the federation officers have signed version %s", f.Release.Fetched))
 	},
 }

@@ -158,7 +158,8 @@ var workChecks = []check{
 		step:     "Wait for the next key rotation. Check the outbox if it does not happen.",
 		page:     "/antrean",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old", fmt.Sprintf("it was made %s ago; it should be rotated every week", span(f.Work.SealKey)))
+			return findingIf(f.Work.SealKey > 8*24*time.Hour, "The sealing key is old",
+				fmt.Sprintf("it was made %s ago; it should be rotated every week", span(f.Work.SealKey)))
 		},
 	},
 	{

@@ -162,7 +162,8 @@ var keepingChecks = []check{
 			if i < 0 {
 				return nil
 			}
-			return findingIf(true, "A backup peer has work that this node lacks", fmt.Sprintf("%s has it until %s", keepers[i].Balai, keepers[i].Until.Format(time.RFC3339)))
+			return findingIf(true, "A backup peer has work that this node lacks",
+				fmt.Sprintf("%s has it until %s", keepers[i].Balai, keepers[i].Until.Format(time.RFC3339)))
 		},
 	},
 }

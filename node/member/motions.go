@@ -331,7 +331,8 @@ func reassignable(v ledger.View, realm ledger.Realm, s ledger.Subject, to ledger
 		return casework.Faulty(casework.Fault{Field: "to", Words: "is no active member"})
 	}
 	if now < v.Heard(gone).Add(ledger.Lease) {
-		return casework.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", gone, v.Heard(gone).Time().Format("2006-01-02"))
+		return casework.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", gone,
+			v.Heard(gone).Time().Format("2006-01-02"))
 	}
 	return nil
 }

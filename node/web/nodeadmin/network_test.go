@@ -47,7 +47,8 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 		}
 	})
 	w.English()
-	saysInOrder(t, w.Get("/pantau").HTML, "<h1>This node hears no other balai", "Check the internet connection", "40 not heard from here", "</table>")
+	saysInOrder(t, w.Get("/pantau").HTML, "<h1>This node hears no other balai", "Check the internet connection", "40 not heard from here",
+		"</table>")
 }
 
 func TestOldAddressesLeadToTheWatch(t *testing.T) {

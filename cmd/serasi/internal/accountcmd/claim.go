@@ -42,7 +42,8 @@ func (a Commands) ClaimAccount(ctx context.Context, c *client.Client, code strin
 		return err
 	}
 	if a.NoInput && l.Demands {
-		return exit.Usagef("--no-input", "%s", a.T("peran ini memerlukan kode dari telepon; --link memberi tautan", "this role needs a code from a phone; --link gives a link"))
+		return exit.Usagef("--no-input", "%s",
+			a.T("peran ini memerlukan kode dari telepon; --link memberi tautan", "this role needs a code from a phone; --link gives a link"))
 	}
 	a.FieldName = a.questionOf
 	body := &client.ClaimLinkInput{Code: code, StepUp: in.StepUp}

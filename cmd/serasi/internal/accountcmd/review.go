@@ -21,7 +21,8 @@ func (a Commands) ReviewCommand() *cobra.Command {
 func (a Commands) reviewShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show", Args: cobra.NoArgs,
-		Short: a.T("Apakah akses ditangguhkan, dan masa mana yang tidak diketahui simpul", "Show whether access is suspended, and which period the restore lacks"),
+		Short: a.T("Apakah akses ditangguhkan, dan masa mana yang tidak diketahui simpul",
+			"Show whether access is suspended, and which period the restore lacks"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			state, err := c.GetRestoreReview(ctx)
 			if err != nil {
@@ -52,7 +53,8 @@ func CodeOfLink(link string) string { return link[strings.LastIndex(link, "#")+1
 func (a Commands) reviewList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list LINK", Args: cobra.ExactArgs(1),
-		Short: a.T("Semua yang memberi akses: akun, token, izin, tim, kode", "List everything that gives access: accounts, tokens, grants, teams, codes"),
+		Short: a.T("Semua yang memberi akses: akun, token, izin, tim, kode",
+			"List everything that gives access: accounts, tokens, grants, teams, codes"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			all, err := c.ListEntrances(ctx, client.BehindLinkInput{Code: CodeOfLink(args[0])})
 			if err != nil {
@@ -73,7 +75,8 @@ func (a Commands) reviewConfirm() *cobra.Command {
 	var end []string
 	cmd := &cobra.Command{
 		Use: "confirm LINK", Args: cobra.ExactArgs(1),
-		Short: a.T("Akhiri yang tidak boleh kembali, dan konfirmasi semua yang lain", "Revoke the access that must not return, and confirm the rest"),
+		Short: a.T("Akhiri yang tidak boleh kembali, dan konfirmasi semua yang lain",
+			"Revoke the access that must not return, and confirm the rest"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			state, err := c.ConfirmReview(ctx, client.ReviewAnswer{Code: CodeOfLink(args[0]), End: end})
 			if err != nil {
@@ -96,7 +99,8 @@ func (a Commands) reviewLinks() *cobra.Command {
 	var putBack bool
 	cmd := &cobra.Command{
 		Use: "links", Args: cobra.NoArgs,
-		Short: a.T("Dua tautan baru, di komputer simpul; kedua orang mulai lagi", "Restart the review with two new links; run this on the server"),
+		Short: a.T("Dua tautan baru, di komputer simpul; kedua orang mulai lagi",
+			"Restart the review with two new links; run this on the server"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := a.GuestClient()
 			if err != nil {

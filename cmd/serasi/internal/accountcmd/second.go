@@ -20,7 +20,8 @@ import (
 )
 
 func (a Commands) SecondCommand() *cobra.Command {
-	return a.Group("second", a.T("Jadi orang kedua untuk yang tidak boleh dilakukan admin IT sendirian", "Be the second person for what an IT admin may not do alone"),
+	return a.Group("second", a.T("Jadi orang kedua untuk yang tidak boleh dilakukan admin IT sendirian",
+		"Be the second person for what an IT admin may not do alone"),
 		a.secondList(), a.secondAnswer("confirm", a.T("Konfirmasi; yang diminta langsung dilaksanakan", "Confirm; what was asked is then carried out")),
 		a.secondAnswer("refuse", a.T("Tolak, atau tarik kembali permintaan sendiri", "Refuse, or take back what you asked")))
 }

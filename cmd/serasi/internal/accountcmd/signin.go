@@ -135,7 +135,8 @@ func (a Commands) FirstAdminCommand() *cobra.Command {
 	var link bool
 	cmd := &cobra.Command{
 		Use: "first-admin", Args: cobra.NoArgs,
-		Short: a.T("Buat akun pertama (admin IT), di sini atau lewat tautan di peramban", "Make the first account (IT admin), here or by a link in the browser"),
+		Short: a.T("Buat akun pertama (admin IT), di sini atau lewat tautan di peramban",
+			"Make the first account (IT admin), here or by a link in the browser"),
 		Long: a.T("Siapa yang boleh membaca folder data simpul ini boleh membuat akun pertamanya. Dengan --code: kode sekali pakai dari init atau join, juga dari komputer lain.",
 			"Whoever may read the data folder of this node may make its first account. With --code: the one-time code from init or join, from another machine too."),
 		RunE: func(cmd *cobra.Command, _ []string) error {

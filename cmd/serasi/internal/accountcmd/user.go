@@ -164,9 +164,10 @@ func (a Commands) account(ctx context.Context, c *client.Client, ref string) (cl
 func (a Commands) userPassword() *cobra.Command {
 	var oldFile, newFile string
 	cmd := &cobra.Command{
-		Use:   "set-password [LOGIN]",
-		Short: a.T("Ganti sandi sendiri, atau (admin IT) pasang sandi pertama akun lain", "Change your password, or set another account's first one (IT admin)"),
-		Args:  cobra.MaximumNArgs(1),
+		Use: "set-password [LOGIN]",
+		Short: a.T("Ganti sandi sendiri, atau (admin IT) pasang sandi pertama akun lain",
+			"Change your password, or set another account's first one (IT admin)"),
+		Args: cobra.MaximumNArgs(1),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			a.FieldName = func(field string) string {
 				return format.Either(field == "body.old", "--old-password-file", a.passwordFlag(field))

@@ -27,7 +27,8 @@ func (a Commands) KeeperCommand() *cobra.Command {
 	}
 	giveUp := a.SignedInCommand("give-up", a.T("Sesudah pemulihan dari berkas lama: relakan pekerjaan lebih baru yang ada pada penyimpan", "After a restore from an old file: give up the newer work that the backup peers have"),
 		func(ctx context.Context, c *client.Client, _ []string) error { return c.GiveUpNewerCopy(ctx) })
-	return a.Group("keeper", a.T("Balai lain yang menyimpan salinan tersegel balai ini", "Backup peers: the balai that hold an encrypted copy of this one"), list, a.keeperChoose(), giveUp)
+	return a.Group("keeper", a.T("Balai lain yang menyimpan salinan tersegel balai ini",
+		"Backup peers: the balai that hold an encrypted copy of this one"), list, a.keeperChoose(), giveUp)
 }
 
 func (a Commands) keeperChoose() *cobra.Command {
@@ -35,7 +36,8 @@ func (a Commands) keeperChoose() *cobra.Command {
 	var byNode bool
 	cmd := &cobra.Command{
 		Use: "choose [BALAI [BALAI]]", Args: cobra.MaximumNArgs(2),
-		Short: a.T("Pilih penyimpan; yang tidak disebut tetap seperti semula", "Choose the backup peers; options that you leave out stay unchanged"),
+		Short: a.T("Pilih penyimpan; yang tidak disebut tetap seperti semula",
+			"Choose the backup peers; options that you leave out stay unchanged"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := a.UserClient()
 			if err != nil {
@@ -53,8 +55,10 @@ func (a Commands) keeperChoose() *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&byNode, "any", false, a.T("biar simpul yang memilih", "let the node choose"))
-	cmd.Flags().IntVar(&limit, "limit-gb", 0, a.T("ruang untuk tiap balai yang disimpan di sini", "storage for each balai that this node backs up"))
-	cmd.Flags().IntVar(&budget, "budget-mb", 0, a.T("dokumen yang dikirim ke tiap penyimpan dalam sehari", "documents that go to each backup peer in a day"))
+	cmd.Flags().IntVar(&limit, "limit-gb", 0,
+		a.T("ruang untuk tiap balai yang disimpan di sini", "storage for each balai that this node backs up"))
+	cmd.Flags().IntVar(&budget, "budget-mb", 0,
+		a.T("dokumen yang dikirim ke tiap penyimpan dalam sehari", "documents that go to each backup peer in a day"))
 	return cmd
 }
 

@@ -27,7 +27,8 @@ type bench struct {
 func (a Commands) BenchCommand() *cobra.Command {
 	return a.Group("bench", a.T("Ukur komputer ini, dengan fsync sungguhan", "Measure this machine, with real fsync"),
 		a.benchOne("ledger", "1,16,64,256", a.T("komit buku besar, 5 simpul", "ledger commits, 5 nodes"), node.Bench.Ledger),
-		a.benchOne("cases", "1,16,64", a.T("membuka kasus di antara 20.000, dengan pencarian data ganda", "opening cases among 20,000, with the search for duplicates"), node.Bench.Cases),
+		a.benchOne("cases", "1,16,64", a.T("membuka kasus di antara 20.000, dengan pencarian data ganda",
+			"opening cases among 20,000, with the search for duplicates"), node.Bench.Cases),
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
 		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing())
 }

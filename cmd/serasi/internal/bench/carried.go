@@ -20,8 +20,9 @@ func (a Commands) benchCarried() *cobra.Command {
 	var handoffs, kib int
 	line := cable.Poor{Whole: time.Hour} // it is never cut
 	cmd := &cobra.Command{
-		Use:   "carried",
-		Short: a.T("rujukan berlampiran lewat pembawa, dibanding yang langsung", "a handoff with an attachment through a relay, beside a direct one"),
+		Use: "carried",
+		Short: a.T("rujukan berlampiran lewat pembawa, dibanding yang langsung",
+			"a handoff with an attachment through a relay, beside a direct one"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&handoffs, "handoffs", 7, a.T("banyaknya rujukan lewat tiap jalan", "how many handoffs on each way"))

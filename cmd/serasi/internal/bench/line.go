@@ -26,7 +26,8 @@ import (
 func (a Commands) poorLine(cmd *cobra.Command, p *cable.Poor) {
 	cmd.Flags().IntVar(&p.Rate, "kbit", 32, a.T("kecepatan saluran tiap arah, kbit/s", "bandwidth of a connection each way, kbit/s"))
 	cmd.Flags().DurationVar(&p.Delay, "delay", 60*time.Millisecond, a.T("jeda tiap arah", "delay each way"))
-	cmd.Flags().DurationVar(&p.Whole, "whole", 40*time.Second, a.T("lama saluran utuh di antara dua putus", "how long a connection stays up between two outages"))
+	cmd.Flags().DurationVar(&p.Whole, "whole", 40*time.Second,
+		a.T("lama saluran utuh di antara dua putus", "how long a connection stays up between two outages"))
 	cmd.Flags().DurationVar(&p.Severed, "cut", 5*time.Second, a.T("lama putus", "how long a cut lasts"))
 }
 
@@ -49,8 +50,9 @@ func (a Commands) benchLine() *cobra.Command {
 	var nodes, handoffs, atOnce, kib, day int
 	var worst cable.Poor
 	cmd := &cobra.Command{
-		Use:   "line",
-		Short: a.T("rujukan berlampiran lewat saluran buruk yang sering putus", "handoffs with an attachment over a poor connection that often drops"),
+		Use: "line",
+		Short: a.T("rujukan berlampiran lewat saluran buruk yang sering putus",
+			"handoffs with an attachment over a poor connection that often drops"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&nodes, "nodes", 5, a.T("banyaknya simpul, tiap simpul satu proses", "how many nodes, each a process"))

@@ -20,7 +20,8 @@ import (
 func (a Commands) benchRestore() *cobra.Command {
 	var in string
 	var cases int
-	cmd := &cobra.Command{Use: "restore", Short: a.T("dari komputer kosong sampai bekerja lagi, lewat balai penyimpan", "from an empty machine to work, through the backup peers")}
+	cmd := &cobra.Command{Use: "restore", Short: a.T("dari komputer kosong sampai bekerja lagi, lewat balai penyimpan",
+		"from an empty machine to work, through the backup peers")}
 	cmd.Flags().IntVar(&cases, "cases", 20_000, a.T("banyaknya kasus karangan", "invented cases"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		if err := exit.CheckRange("--cases", cases, 1, 2_000_000); err != nil {

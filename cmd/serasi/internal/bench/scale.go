@@ -32,8 +32,9 @@ func (a Commands) benchScale() *cobra.Command {
 	var seconds float64
 	var statements bool
 	cmd := &cobra.Command{
-		Use:   "scale",
-		Short: a.T("seluruh federasi sekaligus: 41 anggota atau lebih, separuhnya lewat pembawa", "a whole federation at once: 41 members or more, half of them relayed"),
+		Use: "scale",
+		Short: a.T("seluruh federasi sekaligus: 41 anggota atau lebih, separuhnya lewat pembawa",
+			"a whole federation at once: 41 members or more, half of them relayed"),
 		Long: a.T("Mendirikan federasi dari simpul sungguhan, tiap simpul satu proses, menyalakannya kembali seperti di lapangan, mengirim rujukan,\nmelihat apakah gosip dan buku besar tenang, dan menyebarkan pernyataan dan laporan bulanan tiap anggota.",
 			"Starts a federation of real nodes, one process each, restarts it with production settings, and sends handoffs.\nChecks that gossip and ledger are stable, and distributes each member's health report and monthly report."),
 	}

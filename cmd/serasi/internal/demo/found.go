@@ -108,7 +108,8 @@ func (d *Cluster) keepEachOther(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
 	}
-	d.scene(d.State.Nodes[0].Code, Head, "%s", d.T("menitipkan salinan tersegel pada dua balai lain: /titipan", "has two other balai keep an encrypted copy: /titipan"))
+	d.scene(d.State.Nodes[0].Code, Head, "%s",
+		d.T("menitipkan salinan tersegel pada dua balai lain: /titipan", "has two other balai keep an encrypted copy: /titipan"))
 	d.scene(d.State.Nodes[0].Code, Admin, d.T("melihat bahwa %s belum punya cadangan: /pantau", "sees that %s has no backup yet: /pantau"), d.State.Nodes[last].Code)
 	return nil
 }

@@ -27,7 +27,8 @@ func (a Commands) ApproveCommand() *cobra.Command {
 		},
 	}
 	a.voteFlags(cmd, &v)
-	cmd.Flags().StringVar(&v.fingerprint, "fingerprint", "", a.T("sidik yang dibacakan balai itu lewat telepon", "fingerprint that the balai read out on the phone"))
+	cmd.Flags().StringVar(&v.fingerprint, "fingerprint", "",
+		a.T("sidik yang dibacakan balai itu lewat telepon", "fingerprint that the balai read out on the phone"))
 	return cmd
 }
 

@@ -66,7 +66,8 @@ func (a Commands) VotersCommand() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "voters [CODE...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Siapa yang memilih; dengan kode-kode balai: ubah (k petugas)", "List the Raft voters; with codes, change them (federation officers decide)"),
+		Short: a.T("Siapa yang memilih; dengan kode-kode balai: ubah (k petugas)",
+			"List the Raft voters; with codes, change them (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return a.AsUser(a.showVoters)(cmd, args)
@@ -108,7 +109,8 @@ func (a Commands) memberSuccessor() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "successor CODE SUCCESSOR", Args: cobra.ExactArgs(2),
-		Short: a.T("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k petugas)", "CODE becomes part of, or is now called, SUCCESSOR (federation officers decide)"),
+		Short: a.T("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k petugas)",
+			"CODE becomes part of, or is now called, SUCCESSOR (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			m := client.Matter{Act: "succeed", Code: args[0], Terms: &client.MotionTerms{Successor: args[1]}}
 			return a.decide(cmd.Context(), m, v)

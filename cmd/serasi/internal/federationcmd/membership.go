@@ -202,7 +202,8 @@ func (a Commands) LeaveCommand() *cobra.Command {
 	var dry bool
 	cmd := &cobra.Command{
 		Use: "leave", Args: cobra.NoArgs,
-		Short: a.T("Balai ini keluar dari federasi untuk selamanya; kasus di sini tetap", "Leave the federation permanently; the cases here stay"),
+		Short: a.T("Balai ini keluar dari federasi untuk selamanya; kasus di sini tetap",
+			"Leave the federation permanently; the cases here stay"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, m, err := a.ownMembership(cmd.Context(), a.UserClient)
 			if err != nil {

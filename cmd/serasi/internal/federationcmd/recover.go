@@ -230,7 +230,8 @@ func (a Commands) RejoinCommand() *cobra.Command {
 				a.SuggestNext("rejoin")
 				return nil
 			}
-			question := a.T("Inkarnasi lama simpul ini berakhir; kasus, antrean dan kuncinya tetap.", "The old instance of this node ends; its cases, outbox and keys stay.")
+			question := a.T("Inkarnasi lama simpul ini berakhir; kasus, antrean dan kuncinya tetap.",
+				"The old instance of this node ends; its cases, outbox and keys stay.")
 			if err := a.Confirm(plan.Code, question); err != nil {
 				return err
 			}

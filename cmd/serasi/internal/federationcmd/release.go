@@ -22,7 +22,8 @@ import (
 )
 
 func (a Commands) ReleaseCommand() *cobra.Command {
-	return a.Group("release", a.T("Versi baru program, ditandatangani petugas federasi", "New versions of the program, signed by the federation officers"),
+	return a.Group("release",
+		a.T("Versi baru program, ditandatangani petugas federasi", "New versions of the program, signed by the federation officers"),
 		a.releaseList(), a.releaseSign(), a.releaseWithdraw())
 }
 

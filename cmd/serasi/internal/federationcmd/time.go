@@ -73,7 +73,8 @@ func (a Commands) timeSetBack() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "set-back", Args: cobra.NoArgs,
-		Short: a.T("Mundurkan waktu buku besar yang melompat ke jam para pemilih (k petugas)", "Set the ledger's time back to the voters' clocks (federation officers decide)"),
+		Short: a.T("Mundurkan waktu buku besar yang melompat ke jam para pemilih (k petugas)",
+			"Set the ledger's time back to the voters' clocks (federation officers decide)"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			t, err := c.LedgerTime(ctx)
 			if err != nil {

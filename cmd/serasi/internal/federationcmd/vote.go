@@ -168,7 +168,8 @@ func (a Commands) writeMotion(m node.Motion, file string) error {
 	if err != nil {
 		return exit.Usagef("--motion-out", "%s", exit.Reason(err))
 	}
-	a.Tell(a.T("Sidiknya; petugas melihat yang sama dan membandingkannya lewat telepon:\n  %s", "Its fingerprint; the officer sees the same and compares it by phone:\n  %s"),
+	a.Tell(a.T("Sidiknya; petugas melihat yang sama dan membandingkannya lewat telepon:\n  %s",
+		"Its fingerprint; the officer sees the same and compares it by phone:\n  %s"),
 		a.Paint(terminal.Bold, node.MotionFingerprint(m)))
 	return nil
 }

@@ -161,7 +161,8 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		}
 	}
 	for _, x := range c.Carried {
-		line(a.T("Diteruskan untuk %s sejak simpul ini hidup: %.1f MB", "Relayed for %s since this node started: %.1f MB"), format.Plain(string(x.Balai)), float64(x.Bytes)/1e6)
+		line(a.T("Diteruskan untuk %s sejak simpul ini hidup: %.1f MB", "Relayed for %s since this node started: %.1f MB"),
+			format.Plain(string(x.Balai)), float64(x.Bytes)/1e6)
 	}
 	if c.Alone.Limit != "" && c.Balai != "" {
 		line("")

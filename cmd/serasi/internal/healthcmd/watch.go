@@ -147,7 +147,8 @@ func (a Commands) WatchingCommand() *cobra.Command {
 	var all, none bool
 	cmd := &cobra.Command{
 		Use: "watching [CODE...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Balai yang dikabarkan kepada Anda bila gawat; dengan kode-kode balai: ubah", "List the balai whose critical faults alert you; with codes, change the list"),
+		Short: a.T("Balai yang dikabarkan kepada Anda bila gawat; dengan kode-kode balai: ubah",
+			"List the balai whose critical faults alert you; with codes, change the list"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			if len(args) > 0 && (all || none) {
 				return exit.Usagef("CODE", "%s", a.T("tidak bisa bersama --all atau --none", "does not go with --all or --none"))

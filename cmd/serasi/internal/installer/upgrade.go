@@ -46,7 +46,8 @@ func (a Commands) UpgradeCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.upgrade(cmd.Context(), u) },
 	}
 	f := cmd.Flags()
-	f.StringVar(&u.officers, "fingerprint", "", a.T("sidik para petugas, seperti dibacakan balai lain", "fingerprint of the federation officers, as another balai reads it out"))
+	f.StringVar(&u.officers, "fingerprint", "",
+		a.T("sidik para petugas, seperti dibacakan balai lain", "fingerprint of the federation officers, as another balai reads it out"))
 	f.DurationVar(&u.wait, "wait", 10*time.Minute, a.T("berapa lama program baru boleh bersiap", "how long the new program may take to come up"))
 	f.BoolVar(&u.noBackup, "no-backup", false, a.T("tanpa cadangan, untuk simpul tanpa kasus", "without a backup, for a node that holds no cases"))
 	a.DryRunFlag(cmd, &u.dry)
@@ -196,7 +197,8 @@ func (a Commands) choose(all client.ProgramReleases, installed time.Time) (*offe
 		}
 		var built bool
 		if o.build, built = m.For(upgrade.Platform); !built {
-			return nil, exit.Errorf(a.T("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi", "%s was not built for %s: tell the federation officers"), m.Version, upgrade.Platform)
+			return nil, exit.Errorf(a.T("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi",
+				"%s was not built for %s: tell the federation officers"), m.Version, upgrade.Platform)
 		}
 		if here := r.Here[upgrade.Platform]; here != o.build.Bytes {
 			return nil, exit.Errorf(a.T("%s masih dalam perjalanan: %d%% sudah sampai. Coba lagi nanti", "%s is still on its way: %d%% have come. Try again later"), m.Version, 100*here/o.build.Bytes)
@@ -313,7 +315,8 @@ func (a Commands) confirmOfficers(s staging, c council.Council, heard string) er
 	if heard == "" {
 		a.Tell("%s", format.Either(known == "",
 			a.T("Komputer ini belum mengenal para petugas federasi.", "This machine does not know the federation officers yet."),
-			a.T("Menurut simpul, para petugas federasi telah berganti sejak pembaruan terakhir.", "The node says that the federation officers have changed since the last upgrade.")))
+			a.T("Menurut simpul, para petugas federasi telah berganti sejak pembaruan terakhir.",
+				"The node says that the federation officers have changed since the last upgrade.")))
 	}
 	if err := a.compareOfficers(c, heard); err != nil {
 		return err

@@ -35,7 +35,8 @@ func (a Commands) CertificateCommand() *cobra.Command {
 		}),
 	}
 	show.Flags().BoolVar(&asPEM, "pem", false, a.T("hanya sertifikat otoritasnya, untuk dipasang", "only the certificates of the authorities, to install"))
-	return a.Group("certificate", a.T("Otoritas balai, yang membuat telepon memercayai simpul", "The balai's certificate authority, which staff install on their devices"),
+	return a.Group("certificate", a.T("Otoritas balai, yang membuat telepon memercayai simpul",
+		"The balai's certificate authority, which staff install on their devices"),
 		show,
 		a.SignedInCommand("new", a.T("Siapkan otoritas baru untuk nama simpul sekarang; belum berlaku", "Prepare a new authority for the node's present names; it is not in force yet"),
 			func(ctx context.Context, c *client.Client, _ []string) error {

@@ -55,10 +55,12 @@ func (a Commands) RestoreCommand() *cobra.Command {
 	}
 	nodeconfig.AddFlags(a.App, cmd.Flags())
 	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
-	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau balai penyimpan punya yang lebih baru", "with --invitation: take FILE although the backup peers have newer work"))
+	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau balai penyimpan punya yang lebih baru",
+		"with --invitation: take FILE although the backup peers have newer work"))
 	cmd.Flags().BoolVar(&r.UndoNoes, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
 		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
-	cmd.Flags().StringVar(&r.From, "from", "", a.T("penyimpan yang salinannya berlaku, bila yang lain diam atau isinya berbeda", "the backup peer whose copy counts, if the other is silent or differs"))
+	cmd.Flags().StringVar(&r.From, "from", "", a.T("penyimpan yang salinannya berlaku, bila yang lain diam atau isinya berbeda",
+		"the backup peer whose copy counts, if the other is silent or differs"))
 	invited = federationcmd.New(a.App).InvitationFlag(cmd)
 	a.dryFlag(cmd)
 	return cmd

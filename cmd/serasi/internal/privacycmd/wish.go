@@ -104,7 +104,8 @@ func (a Commands) wishShow() *cobra.Command {
 
 func (a Commands) wishDecide() *cobra.Command {
 	var in client.WishDecision
-	cmd := a.SignedInCommand("decide WISH", a.T("Laksanakan permintaan dari balai lain, atau tolak", "Carry out or refuse a request that another balai has forwarded"),
+	cmd := a.SignedInCommand("decide WISH",
+		a.T("Laksanakan permintaan dari balai lain, atau tolak", "Carry out or refuse a request that another balai has forwarded"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return a.showWish(c.DecideWish(ctx, args[0], in))
 		})

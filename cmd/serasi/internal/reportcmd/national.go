@@ -21,7 +21,8 @@ import (
 )
 
 func (a Commands) NationalCommand() *cobra.Command {
-	return a.Group("national", a.T("Angka seluruh Indonesia, dari laporan semua balai", "National figures, from the monthly reports of all balai"),
+	return a.Group("national",
+		a.T("Angka seluruh Indonesia, dari laporan semua balai", "National figures, from the monthly reports of all balai"),
 		a.nationalShow(), a.nationalFile(), a.nationalOwn(), a.nationalCorrect(), a.nationalEnter(), a.nationalWithdraw(), a.nationalVerify())
 }
 
@@ -155,7 +156,8 @@ func (a Commands) nationalVerify() *cobra.Command {
 	var federation, fingerprint string
 	cmd := &cobra.Command{
 		Use: "verify FILE", Args: cobra.ExactArgs(1),
-		Short: a.T("Periksa tanda tangan di berkas satu bulan, tanpa simpul", "Check the signatures in a file of monthly reports, without a node"),
+		Short: a.T("Periksa tanda tangan di berkas satu bulan, tanpa simpul",
+			"Check the signatures in a file of monthly reports, without a node"),
 		Long: a.T(
 			"Memeriksa setiap tanda tangan di berkas dari /nasional dan menjumlah lagi angkanya, tanpa simpul dan tanpa jaringan. Siapa pun bisa\nmendirikan federasi, jadi tambahkan --federation, atau --fingerprint dari halaman di balai mana pun, yang juga menunjukkan\nlaporan yang dihilangkan.",
 			"Checks each signature in a file from /nasional and adds the figures up anew, with no node and no network. Anybody can found a\nfederation, so add --federation, or the --fingerprint from the page at any balai, which also shows a report that was left out."),

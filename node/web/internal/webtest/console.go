@@ -29,10 +29,12 @@ func NewConsole() *FakeConsole {
 		Balai: "SRK", Version: "1.0", At: Noon, Lamp: health.Unsure, Title: "BKS does not answer",
 		Ailments: []health.Ailment{{
 			Code: "outbox.old", Severity: health.Mild, Balai: "MGL", Title: "Something for MGL does not leave the outbox", Impact: "A handoff that somebody sent has not left yet.",
-			Evidence: "the oldest command has waited for 5 hours", By: "SRK", At: Noon, Since: Noon, Step: "Try again now, and phone that balai if it does not leave.", Page: "/antrean",
+			Evidence: "the oldest command has waited for 5 hours", By: "SRK", At: Noon, Since: Noon,
+			Step: "Try again now, and phone that balai if it does not leave.", Page: "/antrean",
 		}, {
 			Code: "voter.silent", Severity: health.Mild, Balai: "BKS", Title: "BKS does not answer", Impact: "Handoffs to that balai wait; all else goes on.",
-			Evidence: "last heard 12 seconds ago, by gossip", By: "SRK", At: Noon, Since: Noon.Add(-time.Hour), Step: "Phone that balai: is its node on, and is its network up?", Page: "/konsensus",
+			Evidence: "last heard 12 seconds ago, by gossip", By: "SRK", At: Noon, Since: Noon.Add(-time.Hour),
+			Step: "Phone that balai: is its node on, and is its network up?", Page: "/konsensus",
 		}},
 		Balais: []health.Contact{
 			{Balai: "BKS", Lamp: health.CutOff, Voter: true, Heard: Noon.Add(-time.Hour), By: "SRK", Way: "gossip", Event: 40},
