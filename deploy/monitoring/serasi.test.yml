@@ -541,8 +541,8 @@ tests:
             exp_annotations:
               summary: 'No backup was restored for a test in eight days'
               ringkasan: 'Delapan hari tanpa uji pemulihan'
-              langkah: 'serasi restore ke folder kosong di komputer lain, lalu hapus.'
-              runbook: 'serasi restore into an empty folder on another machine, then remove it.'
+              langkah: 'Buat cadangan di /cadangan; simpul mengujinya. Bila gagal, jalankan serasi doctor.'
+              runbook: 'Make a backup at /cadangan; the node tests it. If that fails, run serasi doctor.'
   - name: 'SerasiBackupUnproven is silent'
     interval: 1m
     input_series:

@@ -248,7 +248,7 @@ var workChecks = []check{
 		known:    backedUp,
 		causes:   []string{"clock.off", "backup.old"},
 		impact:   "Nobody knows whether the backup can be restored.",
-		step:     "Restore the last backup into an empty folder to see that it opens.",
+		step:     "Make a backup on the backup page now. The node tests it by itself.",
 		page:     "/cadangan",
 		find: func(f Facts, _ *History) []finding {
 			b := f.Backup
