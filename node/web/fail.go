@@ -25,7 +25,6 @@ func (v *Visit) fail(err error) {
 		v.Flash(v.T("factor.must"))
 		err = v.Redirect("/akun/kode")
 	case errors.Is(err, access.ErrPasswordExpired):
-		v.Flash(v.T("account.password.expired"))
 		err = v.Redirect("/akun/sandi")
 	case errors.Is(err, errNobody), errors.Is(err, errLocked):
 		err = v.askSignIn()

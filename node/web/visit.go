@@ -247,6 +247,9 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 		if flash, err := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, "flash"); err == nil {
 			p.Flash = flash
 		}
+		if p.Flash == "" && v.session.PasswordExpired { // no stored notice, which a background request could use up
+			p.Flash = v.T("account.password.expired")
+		}
 	}
 	if err := ui.Body(body).Render(ctx, &inner); err != nil {
 		return err
