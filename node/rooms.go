@@ -133,7 +133,8 @@ func (n *Node) openRooms() error {
 // something that no room does for it.
 func (n *Node) checkRooms() error {
 	n.keepers = room.KeepersOf(roomsThatAre[room.Room](n)...)
-	return errors.Join(n.keepers.Check(table.All()), care.CheckKinds(table.All()), n.folder.Facts.Reach(n.all()...))
+	tables := table.All()
+	return errors.Join(n.keepers.Check(tables), table.CheckScopes(tables), care.CheckKinds(tables), n.folder.Facts.Reach(n.all()...))
 }
 
 func (n *Node) openCourier() (err error) {

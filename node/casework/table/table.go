@@ -47,6 +47,7 @@ type Table struct {
 	Holds Content
 	Days  int    // how long a row is kept after its matter has ended; 0: as long as its key
 	Stays string // of a case: why it stays behind; empty: it travels, and is in the person's copy
+	Scope Scope  // of a case: whether its rows also count in the other cases of the person
 
 	Revokes Revocation // what its rows can take away; only a table that holds Nothing may leave it empty
 

@@ -2,10 +2,10 @@ package table
 
 // Asking other balai whether they know a person, and notices without a name.
 var (
-	TracingWishes    = ofCase("tracing wishes", "care.TracingWish", travels, revokes(TracingOptOut)) // rows are only added
-	TracingQuestions = ofCase("tracing questions", "tracing.questionRow", aboutThisBalai, revokesNothing)
-	TracingNotices   = ofCase("tracing notices", "tracing.noticeRow", aboutThisBalai, revokesNothing)
-	TracingContacts  = ofCase("tracing contacts", "tracing.contactRow", aboutThisBalai, revokesNothing)
+	TracingWishes    = ofCase("tracing wishes", "care.TracingWish", travels, aboutPerson, revokes(TracingOptOut)) // rows are only added
+	TracingQuestions = ofCase("tracing questions", "tracing.questionRow", aboutThisBalai, aboutCase, revokesNothing)
+	TracingNotices   = ofCase("tracing notices", "tracing.noticeRow", aboutThisBalai, aboutCase, revokesNothing)
+	TracingContacts  = ofCase("tracing contacts", "tracing.contactRow", aboutThisBalai, aboutCase, revokesNothing)
 
 	// TracingMatters has a row for each of the last three. It outlives an erasure, which other balai must hear of.
 	TracingMatters = ofNobody("tracing matters", "tracing.Matter", holds(Unnamed), keptFor(30), searched, revokesNothing)
