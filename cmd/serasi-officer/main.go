@@ -54,7 +54,7 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	understood := false
 	root := &cobra.Command{
 		Use:               "serasi-officer",
-		Short:             c.pick("SERASI untuk laptop petugas federasi", "SERASI for the laptop of a federation officer"),
+		Short:             c.pick("SERASI untuk laptop admin pusat", "SERASI for the laptop of a federation officer"),
 		Version:           version,
 		SilenceErrors:     true,
 		SilenceUsage:      true,

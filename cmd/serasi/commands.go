@@ -66,7 +66,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		handoffcmd.New(a).PlaceCommand(),
 		handoffcmd.New(a).CustodyCommand(),
 	)
-	under("node", a.T("Menjalankan simpul:", "Running a node:"),
+	under("node", a.T("Menjalankan server:", "Running a node:"),
 		setupcmd.New(a).SetupCommand(),
 		systemd.Offline(a, nodecmd.New(a).InitCommand(), true),
 		nodecmd.New(a).RunCommand(),

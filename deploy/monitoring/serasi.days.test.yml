@@ -17,8 +17,8 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'A balai has waited a day for the officers'
-              ringkasan: 'Sebuah balai menunggu petugas federasi sehari'
-              langkah: 'serasi member list; petugas: serasi approve KODE --officer officer.key setelah mencocokkan sidik lewat telepon.'
+              ringkasan: 'Sebuah balai menunggu admin pusat sehari'
+              langkah: 'serasi member list; petugas: serasi approve KODE --officer officer.key setelah mencocokkan kode verifikasi lewat telepon.'
               runbook: 'serasi member list; officers: serasi approve CODE --officer officer.key after comparing the fingerprint by telephone.'
   - name: 'SerasiApprovals is silent'
     interval: 1m
@@ -45,7 +45,7 @@ tests:
             exp_annotations:
               summary: 'Two versions have run side by side for a week'
               ringkasan: 'Dua versi berjalan berdampingan selama seminggu'
-              langkah: 'Perbarui simpul yang tertinggal: panduan, "Memperbarui".'
+              langkah: 'Perbarui server yang tertinggal: panduan, "Memperbarui".'
               runbook: 'Upgrade those that stayed behind: guide, "Upgrading".'
   - name: 'SerasiVersions is silent'
     interval: 4m

@@ -21,7 +21,7 @@ groups:
           severity: critical
         annotations:
           summary: 'The node does not answer'
-          ringkasan: 'Simpul tidak menjawab'
+          ringkasan: 'Server tidak menjawab'
           langkah: 'Di komputer balai itu: systemctl status serasi; journalctl -u serasi -n 50; serasi doctor --lang id. Bila berhenti: systemctl start serasi.'
           runbook: 'On that machine: systemctl status serasi, journalctl -u serasi -n 50, serasi doctor. If it stopped: systemctl start serasi.'
       - alert: SerasiNotReady
@@ -31,7 +31,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The node answers and is not ready'
-          ringkasan: 'Simpul menjawab tetapi belum siap'
+          ringkasan: 'Server menjawab tetapi belum siap'
           langkah: 'serasi doctor menyebut sebabnya dan langkah pertama.'
           runbook: 'serasi doctor names the cause and the first step.'
       - alert: SerasiHealthCritical
@@ -41,7 +41,7 @@ groups:
           severity: critical
         annotations:
           summary: 'The check {{ $labels.code }} tells of a grave cause'
-          ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan sebab gawat'
+          ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan gangguan kritis'
           langkah: 'serasi doctor; halaman /pantau memperlihatkan sebab, dampak, dan langkah pertama.'
           runbook: 'serasi doctor; the page /pantau shows cause, impact and first step.'
       - alert: SerasiHealthWarning
@@ -72,7 +72,7 @@ groups:
         annotations:
           summary: 'No leader is known; handoffs wait in the outbox'
           ringkasan: 'Tidak ada pemimpin; serah terima menunggu di kotak keluar'
-          langkah: 'Kerja lokal jalan terus. serasi status: pemilih mana yang hilang? Telepon balai itu; nyalakan simpulnya. Bila mayoritas hilang untuk selamanya: panduan, "Mayoritas hilang".'
+          langkah: 'Kerja lokal jalan terus. serasi status: server inti mana yang hilang? Telepon balai itu; nyalakan servernya. Bila mayoritas hilang untuk selamanya: panduan, "Mayoritas hilang".'
           runbook: 'Local work goes on. serasi status: which voters are missing? Call them. If a majority is gone for ever: guide, "A majority is lost".'
       - alert: SerasiNoSpareVoter
         expr: '(serasi_raft_voters_reachable - floor(serasi_raft_voters / 2) - 1) == 0 and serasi_raft_voters >= 3'
@@ -81,8 +81,8 @@ groups:
           severity: critical
         annotations:
           summary: 'One more voter down stops the ledger'
-          ringkasan: 'Satu pemilih lagi mati maka buku besar berhenti'
-          langkah: 'Jangan matikan simpul mana pun. serasi member list: hidupkan pemilih yang hilang dahulu.'
+          ringkasan: 'Satu server inti lagi mati maka sinkronisasi berhenti'
+          langkah: 'Jangan matikan server mana pun. serasi member list: hidupkan server inti yang hilang dahulu.'
           runbook: 'Stop no node. serasi member list: bring the missing voters back first.'
       - alert: SerasiVoterAway
         expr: 'serasi_raft_voters_reachable < serasi_raft_voters'
@@ -91,8 +91,8 @@ groups:
           severity: warning
         annotations:
           summary: 'A voter has not been heard'
-          ringkasan: 'Sebuah pemilih tidak terdengar'
-          langkah: 'serasi member list menyebut balai mana. Listrik, jaringan, atau simpulnya? Kursinya pindah sendiri setelah 15 menit.'
+          ringkasan: 'Sebuah server inti tidak terhubung'
+          langkah: 'serasi member list menyebut balai mana. Listrik, jaringan, atau servernya? Server inti diganti otomatis setelah 15 menit.'
           runbook: 'serasi member list names it. Power, network or node? Its seat moves by itself after 15 minutes.'
       - alert: SerasiElections
         expr: 'serasi_raft_elections_last_hour > 3'
@@ -102,7 +102,7 @@ groups:
         annotations:
           summary: 'The leader changes too often'
           ringkasan: 'Pemimpin terlalu sering berganti'
-          langkah: 'Disk lambat atau jaringan putus-putus di pemilih: lihat SerasiSlowDisk dan serasi_peer_round_trip_seconds. Pakai profile: wan.'
+          langkah: 'Disk lambat atau jaringan putus-putus di server inti: lihat SerasiSlowDisk dan serasi_peer_round_trip_seconds. Pakai profile: wan.'
           runbook: 'A slow disk or a flapping line at a voter: see SerasiSlowDisk and serasi_peer_round_trip_seconds. Use profile: wan.'
       - alert: SerasiLeaderFar
         expr: 'serasi_raft_last_contact_seconds > 5'
@@ -111,7 +111,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The leader was last heard more than half a lease ago'
-          ringkasan: 'Pemimpin lama tidak terdengar'
+          ringkasan: 'Pemimpin lama tidak terhubung'
           langkah: 'serasi status; periksa jalur ke pemimpin.'
           runbook: 'serasi status; look at the line to the leader.'
       - alert: SerasiLagging
@@ -121,7 +121,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The node is behind the ledger'
-          ringkasan: 'Simpul tertinggal dari buku besar'
+          ringkasan: 'Server tertinggal dari catatan antarbalai'
           langkah: 'Biasanya jalur lambat setelah lama putus: biarkan mengejar. Bila tidak berkurang: serasi doctor.'
           runbook: 'Usually a slow line after a long cut: let it catch up. If it does not shrink: serasi doctor.'
       - alert: SerasiUnread
@@ -131,7 +131,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Events of the ledger are not taken into node.db'
-          ringkasan: 'Peristiwa buku besar belum masuk ke node.db'
+          ringkasan: 'Peristiwa catatan antarbalai belum masuk ke node.db'
           langkah: 'serasi doctor; disk penuh?'
           runbook: 'serasi doctor; is the disk full?'
       - alert: SerasiCommitSlow
@@ -142,7 +142,7 @@ groups:
         annotations:
           summary: 'Commits take more than two seconds'
           ringkasan: 'Komit lebih dari dua detik'
-          langkah: 'Disk pemilih (SerasiSlowDisk) atau jalur antar-pemilih.'
+          langkah: 'Disk server inti (SerasiSlowDisk) atau jalur antarserver inti.'
           runbook: 'The voters'' disks (SerasiSlowDisk) or the lines between them.'
       - alert: SerasiDiverged
         expr: 'serasi_ledger_diverged == 1'
@@ -150,8 +150,8 @@ groups:
           severity: critical
         annotations:
           summary: 'Most voters tell another history than this node'
-          ringkasan: 'Sejarah buku besar simpul ini berbeda dari mayoritas'
-          langkah: 'Segera. Jangan salin atau pulihkan folder data apa pun. serasi ledger verify di sini dan di satu pemilih; lalu panduan, "Sejarah berbeda".'
+          ringkasan: 'Sejarah catatan antarbalai di server ini berbeda dari mayoritas'
+          langkah: 'Segera. Jangan salin atau pulihkan folder data apa pun. serasi ledger verify di sini dan di satu server inti; lalu panduan, "Sejarah berbeda".'
           runbook: 'At once. Copy or restore no data folder. serasi ledger verify here and at a voter; then the guide, "Histories differ".'
       - alert: SerasiHalted
         expr: 'serasi_ledger_halted == 1'
@@ -160,7 +160,7 @@ groups:
           severity: critical
         annotations:
           summary: 'The ledger is no longer followed here'
-          ringkasan: 'Buku besar tidak lagi diikuti di sini'
+          ringkasan: 'Sinkronisasi berhenti di sini'
           langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (panduan, "Disk rusak").'
           runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (guide, "A broken disk").'
       - alert: SerasiOutboxOld
@@ -170,7 +170,7 @@ groups:
           severity: warning
         annotations:
           summary: 'A handoff has waited for the ledger for four hours'
-          ringkasan: 'Sebuah serah terima menunggu buku besar empat jam'
+          ringkasan: 'Sebuah serah terima menunggu catatan antarbalai empat jam'
           langkah: 'serasi outbox; jaringan atau mayoritas? Tidak ada yang hilang.'
           runbook: 'serasi outbox; network or majority? Nothing is lost.'
       - alert: SerasiOutboxStuck
@@ -180,7 +180,7 @@ groups:
           severity: critical
         annotations:
           summary: 'A handoff has waited for the ledger for a day'
-          ringkasan: 'Sebuah serah terima menunggu buku besar sehari'
+          ringkasan: 'Sebuah serah terima menunggu catatan antarbalai sehari'
           langkah: 'Beri tahu kepala balai: telepon balai tujuan. serasi outbox; serasi doctor.'
           runbook: 'Tell the head of the balai to call the destination. serasi outbox; serasi doctor.'
       - alert: SerasiOutboxUndecided
@@ -241,7 +241,7 @@ groups:
         annotations:
           summary: 'The clock is a minute or more off, so sign-in refuses one-time codes'
           ringkasan: 'Jam meleset semenit atau lebih, sehingga kode sekali pakai ditolak'
-          langkah: 'timedatectl; betulkan jam, jangan matikan simpul.'
+          langkah: 'timedatectl; betulkan jam, jangan matikan server.'
           runbook: 'timedatectl; set the clock, do not stop the node.'
       - alert: SerasiBackupOld
         expr: 'serasi_backup_age_seconds > 26 * 3600 or serasi_backup_age_seconds < 0'
@@ -261,7 +261,7 @@ groups:
         annotations:
           summary: 'No backup was restored for a test in eight days'
           ringkasan: 'Delapan hari tanpa uji pemulihan'
-          langkah: 'Buat cadangan di /cadangan; simpul mengujinya. Bila gagal, jalankan serasi doctor.'
+          langkah: 'Buat cadangan di /cadangan; server mengujinya. Bila gagal, jalankan serasi doctor.'
           runbook: 'Make a backup at /cadangan; the node tests it. If that fails, run serasi doctor.'
       - alert: SerasiDiskLow
         expr: 'serasi_disk_free_bytes / serasi_disk_total_bytes < 0.20'
@@ -281,7 +281,7 @@ groups:
         annotations:
           summary: 'Less than 10 % of the disk is free'
           ringkasan: 'Sisa disk kurang dari 10 %'
-          langkah: 'Segera: di bawah min-free simpul berhenti menulis. df -h.'
+          langkah: 'Segera: di bawah min-free server berhenti menulis. df -h.'
           runbook: 'Now: below min-free the node stops writing. df -h.'
       - alert: SerasiDiskFills
         expr: 'predict_linear(serasi_disk_free_bytes[12h], 7 * 24 * 3600) < 0'
@@ -301,7 +301,7 @@ groups:
         annotations:
           summary: 'Writing to the disk takes more than half a second'
           ringkasan: 'Menulis ke disk lebih dari setengah detik'
-          langkah: 'Cadangan atau pemindai sedang berjalan? SMART disk? Pemilih dengan disk lambat sebaiknya tidak memilih.'
+          langkah: 'Cadangan atau pemindai sedang berjalan? SMART disk? Server inti dengan disk lambat sebaiknya diganti.'
           runbook: 'A backup or scanner at work? The disk''s SMART? A voter with a slow disk had better not vote.'
       - alert: SerasiStoreStopped
         expr: 'serasi_store_stopped == 1'
@@ -327,7 +327,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The node starts again and again'
-          ringkasan: 'Simpul berulang kali dijalankan ulang'
+          ringkasan: 'Server berulang kali dijalankan ulang'
           langkah: 'journalctl -u serasi -b -n 100 --no-pager'
           runbook: 'journalctl -u serasi -b -n 100 --no-pager'
       - alert: SerasiVersions
@@ -338,7 +338,7 @@ groups:
         annotations:
           summary: 'Two versions have run side by side for a week'
           ringkasan: 'Dua versi berjalan berdampingan selama seminggu'
-          langkah: 'Perbarui simpul yang tertinggal: panduan, "Memperbarui".'
+          langkah: 'Perbarui server yang tertinggal: panduan, "Memperbarui".'
           runbook: 'Upgrade those that stayed behind: guide, "Upgrading".'
       - alert: SerasiSealKeyOld
         expr: 'serasi_sealing_key_age_seconds > 8 * 24 * 3600'
@@ -348,7 +348,7 @@ groups:
         annotations:
           summary: 'The sealing key is older than eight days'
           ringkasan: 'Kunci segel lebih tua dari delapan hari'
-          langkah: 'Kunci berganti sendiri bila buku besar terjangkau: lihat SerasiNoLeader, SerasiHalted.'
+          langkah: 'Kunci berganti sendiri bila catatan antarbalai terjangkau: lihat SerasiNoLeader, SerasiHalted.'
           runbook: 'It changes by itself when the ledger can be reached: see SerasiNoLeader, SerasiHalted.'
       - alert: SerasiApprovals
         expr: 'serasi_approvals_pending > 0'
@@ -357,8 +357,8 @@ groups:
           severity: warning
         annotations:
           summary: 'A balai has waited a day for the officers'
-          ringkasan: 'Sebuah balai menunggu petugas federasi sehari'
-          langkah: 'serasi member list; petugas: serasi approve KODE --officer officer.key setelah mencocokkan sidik lewat telepon.'
+          ringkasan: 'Sebuah balai menunggu admin pusat sehari'
+          langkah: 'serasi member list; petugas: serasi approve KODE --officer officer.key setelah mencocokkan kode verifikasi lewat telepon.'
           runbook: 'serasi member list; officers: serasi approve CODE --officer officer.key after comparing the fingerprint by telephone.'
       - alert: SerasiSignInsRefused
         expr: 'increase(serasi_sign_ins_total{outcome=~"refused|throttled"}[15m]) > 30'
@@ -398,7 +398,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.balai }} is gravely ill'
-          ringkasan: '{{ $labels.balai }} dalam keadaan gawat'
+          ringkasan: '{{ $labels.balai }} mengalami gangguan'
           langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
           runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
       - alert: SerasiBalaiToMend
@@ -408,7 +408,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.balai }} has something to mend: {{ $labels.code }}'
-          ringkasan: 'Ada yang perlu diurus di {{ $labels.balai }}: {{ $labels.code }}'
+          ringkasan: 'Ada yang perlu perhatian di {{ $labels.balai }}: {{ $labels.code }}'
           langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
           runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
       - alert: SerasiBalaiHandoffsLate

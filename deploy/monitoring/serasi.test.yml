@@ -18,7 +18,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'The node does not answer'
-              ringkasan: 'Simpul tidak menjawab'
+              ringkasan: 'Server tidak menjawab'
               langkah: 'Di komputer balai itu: systemctl status serasi; journalctl -u serasi -n 50; serasi doctor --lang id. Bila berhenti: systemctl start serasi.'
               runbook: 'On that machine: systemctl status serasi, journalctl -u serasi -n 50, serasi doctor. If it stopped: systemctl start serasi.'
   - name: 'SerasiDown is silent'
@@ -44,7 +44,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The node answers and is not ready'
-              ringkasan: 'Simpul menjawab tetapi belum siap'
+              ringkasan: 'Server menjawab tetapi belum siap'
               langkah: 'serasi doctor menyebut sebabnya dan langkah pertama.'
               runbook: 'serasi doctor names the cause and the first step.'
   - name: 'SerasiNotReady is silent'
@@ -71,7 +71,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'The check disk.full tells of a grave cause'
-              ringkasan: 'Pemeriksaan disk.full menemukan sebab gawat'
+              ringkasan: 'Pemeriksaan disk.full menemukan gangguan kritis'
               langkah: 'serasi doctor; halaman /pantau memperlihatkan sebab, dampak, dan langkah pertama.'
               runbook: 'serasi doctor; the page /pantau shows cause, impact and first step.'
   - name: 'SerasiHealthCritical is silent'
@@ -125,7 +125,7 @@ tests:
             exp_annotations:
               summary: 'No leader is known; handoffs wait in the outbox'
               ringkasan: 'Tidak ada pemimpin; serah terima menunggu di kotak keluar'
-              langkah: 'Kerja lokal jalan terus. serasi status: pemilih mana yang hilang? Telepon balai itu; nyalakan simpulnya. Bila mayoritas hilang untuk selamanya: panduan, "Mayoritas hilang".'
+              langkah: 'Kerja lokal jalan terus. serasi status: server inti mana yang hilang? Telepon balai itu; nyalakan servernya. Bila mayoritas hilang untuk selamanya: panduan, "Mayoritas hilang".'
               runbook: 'Local work goes on. serasi status: which voters are missing? Call them. If a majority is gone for ever: guide, "A majority is lost".'
   - name: 'SerasiNoLeader is silent'
     interval: 1m
@@ -151,7 +151,7 @@ tests:
             exp_annotations:
               summary: 'The leader changes too often'
               ringkasan: 'Pemimpin terlalu sering berganti'
-              langkah: 'Disk lambat atau jaringan putus-putus di pemilih: lihat SerasiSlowDisk dan serasi_peer_round_trip_seconds. Pakai profile: wan.'
+              langkah: 'Disk lambat atau jaringan putus-putus di server inti: lihat SerasiSlowDisk dan serasi_peer_round_trip_seconds. Pakai profile: wan.'
               runbook: 'A slow disk or a flapping line at a voter: see SerasiSlowDisk and serasi_peer_round_trip_seconds. Use profile: wan.'
   - name: 'SerasiElections is silent'
     interval: 1m
@@ -176,7 +176,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The leader was last heard more than half a lease ago'
-              ringkasan: 'Pemimpin lama tidak terdengar'
+              ringkasan: 'Pemimpin lama tidak terhubung'
               langkah: 'serasi status; periksa jalur ke pemimpin.'
               runbook: 'serasi status; look at the line to the leader.'
   - name: 'SerasiLeaderFar is silent'
@@ -202,7 +202,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The node is behind the ledger'
-              ringkasan: 'Simpul tertinggal dari buku besar'
+              ringkasan: 'Server tertinggal dari catatan antarbalai'
               langkah: 'Biasanya jalur lambat setelah lama putus: biarkan mengejar. Bila tidak berkurang: serasi doctor.'
               runbook: 'Usually a slow line after a long cut: let it catch up. If it does not shrink: serasi doctor.'
   - name: 'SerasiLagging is silent'
@@ -228,7 +228,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'Events of the ledger are not taken into node.db'
-              ringkasan: 'Peristiwa buku besar belum masuk ke node.db'
+              ringkasan: 'Peristiwa catatan antarbalai belum masuk ke node.db'
               langkah: 'serasi doctor; disk penuh?'
               runbook: 'serasi doctor; is the disk full?'
   - name: 'SerasiUnread is silent'
@@ -255,7 +255,7 @@ tests:
             exp_annotations:
               summary: 'Commits take more than two seconds'
               ringkasan: 'Komit lebih dari dua detik'
-              langkah: 'Disk pemilih (SerasiSlowDisk) atau jalur antar-pemilih.'
+              langkah: 'Disk server inti (SerasiSlowDisk) atau jalur antarserver inti.'
               runbook: 'The voters'' disks (SerasiSlowDisk) or the lines between them.'
   - name: 'SerasiCommitSlow is silent'
     interval: 1m
@@ -280,8 +280,8 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'Most voters tell another history than this node'
-              ringkasan: 'Sejarah buku besar simpul ini berbeda dari mayoritas'
-              langkah: 'Segera. Jangan salin atau pulihkan folder data apa pun. serasi ledger verify di sini dan di satu pemilih; lalu panduan, "Sejarah berbeda".'
+              ringkasan: 'Sejarah catatan antarbalai di server ini berbeda dari mayoritas'
+              langkah: 'Segera. Jangan salin atau pulihkan folder data apa pun. serasi ledger verify di sini dan di satu server inti; lalu panduan, "Sejarah berbeda".'
               runbook: 'At once. Copy or restore no data folder. serasi ledger verify here and at a voter; then the guide, "Histories differ".'
   - name: 'SerasiDiverged is silent'
     interval: 1m
@@ -306,7 +306,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'The ledger is no longer followed here'
-              ringkasan: 'Buku besar tidak lagi diikuti di sini'
+              ringkasan: 'Sinkronisasi berhenti di sini'
               langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (panduan, "Disk rusak").'
               runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (guide, "A broken disk").'
   - name: 'SerasiHalted is silent'
@@ -332,7 +332,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'A handoff has waited for the ledger for four hours'
-              ringkasan: 'Sebuah serah terima menunggu buku besar empat jam'
+              ringkasan: 'Sebuah serah terima menunggu catatan antarbalai empat jam'
               langkah: 'serasi outbox; jaringan atau mayoritas? Tidak ada yang hilang.'
               runbook: 'serasi outbox; network or majority? Nothing is lost.'
   - name: 'SerasiOutboxOld is silent'
@@ -358,7 +358,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'A handoff has waited for the ledger for a day'
-              ringkasan: 'Sebuah serah terima menunggu buku besar sehari'
+              ringkasan: 'Sebuah serah terima menunggu catatan antarbalai sehari'
               langkah: 'Beri tahu kepala balai: telepon balai tujuan. serasi outbox; serasi doctor.'
               runbook: 'Tell the head of the balai to call the destination. serasi outbox; serasi doctor.'
   - name: 'SerasiOutboxStuck is silent'
@@ -489,7 +489,7 @@ tests:
             exp_annotations:
               summary: 'The clock is a minute or more off, so sign-in refuses one-time codes'
               ringkasan: 'Jam meleset semenit atau lebih, sehingga kode sekali pakai ditolak'
-              langkah: 'timedatectl; betulkan jam, jangan matikan simpul.'
+              langkah: 'timedatectl; betulkan jam, jangan matikan server.'
               runbook: 'timedatectl; set the clock, do not stop the node.'
   - name: 'SerasiClockFar is silent'
     interval: 1m
@@ -541,7 +541,7 @@ tests:
             exp_annotations:
               summary: 'No backup was restored for a test in eight days'
               ringkasan: 'Delapan hari tanpa uji pemulihan'
-              langkah: 'Buat cadangan di /cadangan; simpul mengujinya. Bila gagal, jalankan serasi doctor.'
+              langkah: 'Buat cadangan di /cadangan; server mengujinya. Bila gagal, jalankan serasi doctor.'
               runbook: 'Make a backup at /cadangan; the node tests it. If that fails, run serasi doctor.'
   - name: 'SerasiBackupUnproven is silent'
     interval: 1m
@@ -567,7 +567,7 @@ tests:
             exp_annotations:
               summary: 'Writing to the disk takes more than half a second'
               ringkasan: 'Menulis ke disk lebih dari setengah detik'
-              langkah: 'Cadangan atau pemindai sedang berjalan? SMART disk? Pemilih dengan disk lambat sebaiknya tidak memilih.'
+              langkah: 'Cadangan atau pemindai sedang berjalan? SMART disk? Server inti dengan disk lambat sebaiknya diganti.'
               runbook: 'A backup or scanner at work? The disk''s SMART? A voter with a slow disk had better not vote.'
   - name: 'SerasiSlowDisk is silent'
     interval: 1m
@@ -644,7 +644,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The node starts again and again'
-              ringkasan: 'Simpul berulang kali dijalankan ulang'
+              ringkasan: 'Server berulang kali dijalankan ulang'
               langkah: 'journalctl -u serasi -b -n 100 --no-pager'
               runbook: 'journalctl -u serasi -b -n 100 --no-pager'
   - name: 'SerasiRestarts is silent'
@@ -671,7 +671,7 @@ tests:
             exp_annotations:
               summary: 'The sealing key is older than eight days'
               ringkasan: 'Kunci segel lebih tua dari delapan hari'
-              langkah: 'Kunci berganti sendiri bila buku besar terjangkau: lihat SerasiNoLeader, SerasiHalted.'
+              langkah: 'Kunci berganti sendiri bila catatan antarbalai terjangkau: lihat SerasiNoLeader, SerasiHalted.'
               runbook: 'It changes by itself when the ledger can be reached: see SerasiNoLeader, SerasiHalted.'
   - name: 'SerasiSealKeyOld is silent'
     interval: 1m
@@ -752,8 +752,8 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'One more voter down stops the ledger'
-              ringkasan: 'Satu pemilih lagi mati maka buku besar berhenti'
-              langkah: 'Jangan matikan simpul mana pun. serasi member list: hidupkan pemilih yang hilang dahulu.'
+              ringkasan: 'Satu server inti lagi mati maka sinkronisasi berhenti'
+              langkah: 'Jangan matikan server mana pun. serasi member list: hidupkan server inti yang hilang dahulu.'
               runbook: 'Stop no node. serasi member list: bring the missing voters back first.'
   - name: 'SerasiNoSpareVoter is silent'
     interval: 1m
@@ -782,8 +782,8 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'A voter has not been heard'
-              ringkasan: 'Sebuah pemilih tidak terdengar'
-              langkah: 'serasi member list menyebut balai mana. Listrik, jaringan, atau simpulnya? Kursinya pindah sendiri setelah 15 menit.'
+              ringkasan: 'Sebuah server inti tidak terhubung'
+              langkah: 'serasi member list menyebut balai mana. Listrik, jaringan, atau servernya? Server inti diganti otomatis setelah 15 menit.'
               runbook: 'serasi member list names it. Power, network or node? Its seat moves by itself after 15 minutes.'
   - name: 'SerasiVoterAway is silent'
     interval: 1m
@@ -873,7 +873,7 @@ tests:
             exp_annotations:
               summary: 'Less than 10 % of the disk is free'
               ringkasan: 'Sisa disk kurang dari 10 %'
-              langkah: 'Segera: di bawah min-free simpul berhenti menulis. df -h.'
+              langkah: 'Segera: di bawah min-free server berhenti menulis. df -h.'
               runbook: 'Now: below min-free the node stops writing. df -h.'
   - name: 'SerasiDiskVeryLow is silent'
     interval: 1m
@@ -936,7 +936,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'MGL is gravely ill'
-              ringkasan: 'MGL dalam keadaan gawat'
+              ringkasan: 'MGL mengalami gangguan'
               langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
               runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
   - name: 'SerasiBalaiIll is silent'
@@ -967,7 +967,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'MGL has something to mend: backup.old'
-              ringkasan: 'Ada yang perlu diurus di MGL: backup.old'
+              ringkasan: 'Ada yang perlu perhatian di MGL: backup.old'
               langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
               runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
   - name: 'SerasiBalaiToMend is silent'

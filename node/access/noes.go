@@ -33,7 +33,7 @@ type CaseNoes interface {
 }
 
 // repeatedWhy stands where the reason stood, which no revocation carries.
-const repeatedWhy = "Diulang oleh simpul sesudah pemulihan"
+const repeatedWhy = "Diulang oleh server sesudah pemulihan"
 
 // Repeat does again what n says, if this store is from before it. It opens nothing. The error is
 // Unavailable while an erasure waits for the ledger to say where a case is.

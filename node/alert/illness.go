@@ -23,7 +23,7 @@ type Ward struct {
 const namesMost = 5
 
 var (
-	illWords    = casework.Label{ID: "gangguan gawat pada %s", EN: "a critical fault at %s"}
+	illWords    = casework.Label{ID: "gangguan kritis pada %s", EN: "a critical fault at %s"}
 	wellWords   = casework.Label{ID: "%s sudah pulih", EN: "well again: %s"}
 	wasIllWords = casework.Label{ID: "%s sempat terganggu dan sudah pulih", EN: "had a critical fault, and is well again: %s"}
 	handedWords = casework.Label{ID: "salinan %s diserahkan untuk pemulihan", EN: "handed out for a restore: the copy of %s"}

@@ -34,7 +34,7 @@ var (
 		EN: "An emergency still waits for you in SERASI",
 	}
 	trialWords = casework.Label{
-		ID: "Pesan uji: SERASI akan mengabari Anda di sini",
+		ID: "Pesan uji: SERASI akan mengirim notifikasi ke sini",
 		EN: "Test message: SERASI will alert you here",
 	}
 	signInWords = casework.Label{ID: "Masuk di", EN: "Sign in at"}

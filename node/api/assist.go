@@ -29,9 +29,9 @@ func (a careCalls) assistRoutes() {
 	a.medicineRoutes()
 	a.ownPartRoutes()
 
-	r.get("/offline", "getOfflineRule", casework.ReadStatus).does("Whether telephones may keep visits, and the key to seal them to",
+	r.get("/offline", "getOfflineRule", casework.ReadStatus).does("Whether phones may keep visits, and the key to seal them to",
 		passActor(assistance.Offline))
-	r.put("/offline", "setOfflineRule", access.AllowOffline).does("Allow or forbid that telephones keep visits",
+	r.put("/offline", "setOfflineRule", access.AllowOffline).does("Allow or forbid that phones keep visits",
 		withBody(func(c call, b offlineSwitch) (caseload.OfflineRule, error) {
 			return assistance.AllowOffline(c, c.by, b.Allowed)
 		}))
@@ -100,7 +100,7 @@ type sealedVisit struct {
 }
 
 type dispatchNote struct {
-	Note string `json:"note" doc:"How it went out: the carrier, the receipt"`
+	Note string `json:"note" doc:"How it went out: the relay, the receipt"`
 }
 
 type visitRecipient struct {

@@ -18,7 +18,7 @@ type Certificates interface {
 func CertificateCalls(certs Certificates) Calls {
 	return func(a *API) {
 		r := a.chapter("node")
-		r.get("/certificate", "getCertificate", noRight, public).does("What the staff's port shows, and the authority that telephones install",
+		r.get("/certificate", "getCertificate", noRight, public).does("What the staff's port shows, and the authority that phones install",
 			noInput(func(call) (trust.StaffCertificate, error) { return certs.State(), nil }))
 		r.post("/certificate/next", "prepareAuthority", casework.ManageNode).does("Make a new authority for the node's present names; it is not in force yet",
 			passActor(certs.Prepare))

@@ -17,7 +17,7 @@ type dayCalls struct {
 
 func (a dayCalls) dayRoutes() {
 	r := a.chapter("cases")
-	r.get("/day", "getDay", noRight).does("Your first page: what waits in sections, the schedule of today, and news",
+	r.get("/day", "getDay", noRight).does("Your first page: what waits in sections, the schedule of today, and notifications",
 		passActor(a.waits.Day))
 	r.get("/worklist", "getWorklist", casework.Find).does("Open cases, the most urgent first, and how many each filter shows",
 		withParams(func(c call, q worklistQuery) (waits.Worklist, error) {

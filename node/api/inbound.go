@@ -31,7 +31,7 @@ func (a partnerCalls) inboundRoutes() {
 	r.post("/inbound/{id}/consent", "consentInbound", access.AnswerRequests).does("The person agrees now that the partner hears back",
 		passIDBody(register.Consent))
 	r.post("/inbound/{id}/messages", "writeInbound", access.AnswerRequests).does("Tell or ask the partner something", passIDBody(register.Write))
-	r.post("/inbound/{id}/settle", "settleInbound", access.AnswerRequests).does("The reading or the news that was owed is done",
+	r.post("/inbound/{id}/settle", "settleInbound", access.AnswerRequests).does("The reading or the update that was owed is done",
 		passIDBody(register.Settle))
 
 	r.get("/partners/{partner}/accounts", "listPartnerAccounts", access.KeepPartnerAccounts).does("Who of a partner can sign in at the public port",

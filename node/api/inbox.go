@@ -21,7 +21,7 @@ func (a requestCalls) inboxRoutes() {
 	}
 	others := or(casework.PrepareAnswer, casework.ReadReport)
 	r.get("/inbox", "listInbox", access.AnswerRequests, others).does(
-		"What came in by any door: what is urgent first, then by deadline", withParams(list(inbox.In)))
+		"What came in by any channel: what is urgent first, then by deadline", withParams(list(inbox.In)))
 	r.post("/inbox/search", "searchInbox", access.AnswerRequests, others, readOnly).does(
 		"What came in, answered or not, with a name or with the number of any balai or partner; 100 a page",
 		withBody(func(c call, b inboxSearch) (inbox.Items, error) {

@@ -28,7 +28,7 @@ func (a *API) nodeRoutes() {
 			w, err := node.Watch(c, c.by)
 			return w.In(c.lang), err
 		}))
-	r.get("/me/watching", "getWatching", access.Watch).does("Of which balai you are told when they fall gravely ill, and are well again",
+	r.get("/me/watching", "getWatching", access.Watch).does("Of which balai you are told when they have a critical fault, and when they recover",
 		passActor(node.Watching))
 	r.put("/me/watching", "setWatching", access.Watch).does("Choose those balai, with step-up; the messages go where /me/alerts says", passBody(node.SetWatching))
 	r.get("/node/log", "log", casework.ManageNode, folderToken, checkedHere).does(

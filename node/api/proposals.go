@@ -9,7 +9,7 @@ func (a letterCalls) proposalRoutes() {
 	r, proposals := a.chapter("programmes"), a.proposals
 	proposalETag := etag(func(p programme.Proposal) uint64 { return p.Version })
 	r.post("/proposals", "proposePeople", casework.PrepareOffer, created).does(
-		"Add people to the draft for a programme and an office; a secret case gets its own", passBody(proposals.Propose))
+		"Add people to the draft for a programme and an office; a confidential case gets its own", passBody(proposals.Propose))
 	r.get("/proposals", "listProposals", casework.Find).does("Proposals with somebody whose case you may read, the overdue first",
 		withParams(func(c call, q proposalsQuery) (programme.ProposalList, error) {
 			return proposals.List(c, c.by, into[programme.Query](q))

@@ -46,16 +46,16 @@ func (a requestCalls) publicRequestRoutes() {
 		passActor(requests.PublicPort))
 	r.put("/public-port", "switchPublicPort", access.OpenPublicPort).does("Open or close the public port",
 		withBody(func(c call, b portSwitchBody) (asking.PublicPort, error) { return requests.SwitchPort(c, c.by, b.On) }))
-	r.put("/public-port/risk", "acceptPublicRisk", access.OpenPublicPort).does("Let visitors come through the carrier without a CAA record, or take that back",
+	r.put("/public-port/risk", "acceptPublicRisk", access.OpenPublicPort).does("Let visitors come through the relay without a CAA record, or take that back",
 		withBody(func(c call, b publicRiskBody) (asking.PublicPort, error) {
 			return requests.AcceptRisk(c, c.by, b.Words)
 		}))
-	r.get("/booking-hours", "getBookingHours", casework.ReadStatus).does("The appointments that people can book from home",
+	r.get("/booking-hours", "getBookingHours", casework.ReadStatus).does("The appointments that people can book online",
 		passActor(requests.Hours))
 	r.put("/booking-hours", "setBookingHours", casework.SetUp).does("Change them", passBody(requests.SetHours))
 
 	version := etag(func(q asking.PublicRequest) uint64 { return q.Version })
-	r.get("/public-requests", "listPublicRequests", access.AnswerRequests).does("Requests and complaints from home, the oldest waiting first",
+	r.get("/public-requests", "listPublicRequests", access.AnswerRequests).does("Online requests and complaints, the oldest waiting first",
 		withParams(func(c call, q publicRequestsQuery) (asking.PublicRequests, error) {
 			return requests.List(c, c.by, into[asking.Query](q))
 		}))
@@ -64,7 +64,7 @@ func (a requestCalls) publicRequestRoutes() {
 			return c.takeAway(requests.Table(c, c.by, into[asking.Query](q), c.lang))
 		}))
 	r.post("/public-requests", "takeDownPublicRequest", access.AnswerRequests, created, shownOnce).does(
-		"Enter one that came by telephone or from another system; the answer holds its code", passBody(requests.TakeDown))
+		"Enter one that came by phone or from another system; the answer holds its code", passBody(requests.TakeDown))
 	r.get("/public-requests/{id}", "getPublicRequest", access.AnswerRequests, version).does("One of them", passID(requests.Get))
 	r.post("/public-requests/{id}/reply", "replyToPublicRequest", access.AnswerRequests, ifMatch, version).does(
 		"Write to the asker, or give an appointment", passIDVersionBody(requests.Reply))
@@ -77,7 +77,7 @@ func (a requestCalls) publicRequestRoutes() {
 	r.post("/public-requests/{id}/consent", "agreeToNews", access.AnswerRequests, ifMatch, version).does(
 		"Record that the asker may follow the case", passIDVersionBody(requests.Agree))
 	r.post("/cases/{id}/codes", "giveCaseCode", access.AnswerRequests, created, shownOnce).does(
-		"Make a code with which somebody follows a case from home", passIDBody(requests.GiveCode))
+		"Make a code with which somebody follows a case online", passIDBody(requests.GiveCode))
 }
 
 // PublicRequestFilter narrows the list of requests from home.

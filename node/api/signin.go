@@ -63,7 +63,7 @@ func (a accountCalls) signInRoutes() {
 			return b, logins.KeepDisplay(c, c.by, b)
 		}))
 	r.get("/me/alerts", "getAlerts", noRight).does("Where you hear that something urgent waits", passActor(a.people.Alerts))
-	r.put("/me/alerts", "setAlerts", noRight).does("Give your mail address or telephone number for that; with step-up",
+	r.put("/me/alerts", "setAlerts", noRight).does("Give your mail address or phone number for that; with step-up",
 		passBody(a.people.SetAlerts))
 	r.post("/me/alerts/arrived", "confirmAlerts", noRight).does("Say that a message has reached you in these ways; with step-up", passBody(a.people.ConfirmAlerts))
 

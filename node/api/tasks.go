@@ -97,8 +97,8 @@ type taskDoneInBody struct {
 
 type errandsQuery struct {
 	Case    string `query:"case" pattern:"^([0-9a-f]{32})?$" patternDescription:"an id of 32 hex digits" doc:"Only what waits in this case, whoever is waited for"`
-	Kind    string `query:"kind" maxLength:"100" doc:"Only errands of this kind; secrecy: each case of a secret category that is in no secrecy group"`
-	Section string `query:"section" maxLength:"100" doc:"Only errands of this section of GET /day"`
+	Kind    string `query:"kind" maxLength:"100" doc:"Only tasks of this kind; secrecy: each case of a secret category that is in no confidentiality group"`
+	Section string `query:"section" maxLength:"100" doc:"Only tasks of this section of GET /day"`
 	Cursor  string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 	Limit   int    `query:"limit" minimum:"1" maximum:"200" default:"200"`
 }

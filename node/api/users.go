@@ -52,10 +52,10 @@ func (a accountCalls) userRoutes() {
 		withBody(func(c call, b access.FactorPolicy) (noContent, error) {
 			return done(people.SetFactorPolicy(c, c.by, b))
 		}))
-	r.get("/grants", "listGrants", casework.Oversee).does("Who may see which secrecy group, now and in the past",
+	r.get("/grants", "listGrants", casework.Oversee).does("Who may see which confidentiality group, now and in the past",
 		passActor(people.Grants))
 	r.post("/grants", "createGrant", casework.GrantSecrecy, created).does(
-		"Let somebody see the cases of a secrecy group; kepala balai, with step-up", passBody(people.Grant))
+		"Let somebody see the cases of a confidentiality group; kepala balai, with step-up", passBody(people.Grant))
 	r.delete("/grants/{grant}", "endGrant", casework.GrantSecrecy).does("Take a grant back", passIDNoContent(people.EndGrant))
 }
 

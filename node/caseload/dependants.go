@@ -160,7 +160,7 @@ func (f *caseTx) noteWhoStays() error {
 	n := casework.Note{
 		ID: casework.NoteID(idAbout(f.c, "stay behind "+string(f.c.Handoff))), Case: f.c.ID, At: f.now, Written: f.now,
 		Balai: f.cfg.Balai, Kind: "progress", Addendum: true, Handoff: f.c.Handoff, Epoch: f.c.Epoch, Version: 1,
-		Text: fmt.Sprintf("Saat kasus ini ditawarkan, %d orang yang bergantung padanya dilayani di %s. Bila tidak ikut pindah, tanyakan kabarnya ke sana.",
+		Text: fmt.Sprintf("Saat kasus ini dirujuk, %d orang yang bergantung padanya dilayani di %s. Bila tidak ikut pindah, tanyakan kondisinya ke sana.",
 			len(counted), f.cfg.Balai),
 	}
 	return put(f.tx, table.Notes, f.c.ID, string(n.ID), n)

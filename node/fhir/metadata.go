@@ -30,7 +30,7 @@ func statement(us balai, base string, routes []doorway.Route) object {
 		"rest": []object{{
 			"mode": "server",
 			"documentation": "A transaction is one referral of one person. A sender reads only its own. Without the person's consent, " +
-				"and in a secret case, the Task stays requested whatever the balai answered. No XML, history, batch or search across types. " +
+				"and in a confidential case, the Task stays requested whatever the balai answered. No XML, history, batch or search across types. " +
 				"A filter that is not listed here is refused, unless the search has Prefer: handling=lenient.",
 			"security": object{"description": "Authorization: Bearer, with the token that the head of the balai gives to a partner. " +
 				"That is also the client secret for OAuth client credentials at " + strings.TrimSuffix(base, "/fhir") + oauthPath + tokenPath},

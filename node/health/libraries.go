@@ -41,9 +41,9 @@ var libraries = []struct {
 	{"memberlist_degraded_probe", growing, "Probes made while this node took itself for slow."},
 	{"memberlist_gossip", sampled, "Milliseconds of a round of gossip."},
 	{"memberlist_health_score", standing, "0 if this node finds itself quick; grows while its own probes come late."},
-	{"memberlist_msg_alive", growing, "News that a node is there, as told to this one."},
-	{"memberlist_msg_dead", growing, "News that a node is gone."},
-	{"memberlist_msg_suspect", growing, "News that a node may be gone."},
+	{"memberlist_msg_alive", growing, "Reports that a node is there, as told to this one."},
+	{"memberlist_msg_dead", growing, "Reports that a node is gone."},
+	{"memberlist_msg_suspect", growing, "Reports that a node may be gone."},
 	{"memberlist_probeNode", sampled, "Milliseconds of a probe of another node."},
 	{"memberlist_pushPullNode", sampled, "Milliseconds of a full exchange with another node."},
 }

@@ -166,7 +166,7 @@ func NewMeter() *Meter {
 		registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "serasi_requests_total",
-			Help: "Answers to people and programs, by door (pages, api or public) and class of status.",
+			Help: "Answers to people and programs, by interface (pages, api or public) and class of status.",
 		}, []string{"door", "status"}),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "serasi_request_seconds",
@@ -224,8 +224,8 @@ var (
 	peerAge  = prometheus.NewDesc("serasi_peer_heard_seconds", "Since a balai was last heard; -1 if never.", []string{"balai", "voter"}, nil)
 	peerLamp = prometheus.NewDesc("serasi_peer_state", "1 for the state in which this node holds a balai.", []string{"balai", "state"}, nil)
 	peerTrip = prometheus.NewDesc("serasi_peer_round_trip_seconds", "To a balai's node and back; absent while unknown.", []string{"balai"}, nil)
-	peerSays = prometheus.NewDesc("serasi_peer_finding", "1 for each check by which a balai reports a grave cause; 0, without a code, if it reports none.", []string{"balai", "code"}, nil)
-	carried  = prometheus.NewDesc("serasi_carried_bytes_total", "Bytes that this node passed on to and from a balai as a carrier.", []string{"balai"}, nil)
+	peerSays = prometheus.NewDesc("serasi_peer_finding", "1 for each check by which a balai reports a critical fault; 0, without a code, if it reports none.", []string{"balai", "code"}, nil)
+	carried  = prometheus.NewDesc("serasi_carried_bytes_total", "Bytes that this node passed on to and from a balai as a relay.", []string{"balai"}, nil)
 	carriers = prometheus.NewDesc("serasi_carriers", "Members that carry for this node; 0 if it is dialled, or nobody does.", nil, nil)
 	cases    = prometheus.NewDesc("serasi_cases", "Cases by state, apart from secret ones.", []string{"state"}, nil)
 	handoffs = prometheus.NewDesc("serasi_handoffs_open", "Open handoffs of this balai, by box (in or out) and stage.", []string{"box", "stage"}, nil)

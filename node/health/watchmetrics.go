@@ -25,7 +25,7 @@ var (
 	balaiBackup      = ofBalai("backup_age_seconds", "Since the newest backup of a balai; -1 if there is none.")
 	balaiProven      = ofBalai("backup_tested_age_seconds", "Since a balai last restored a backup for a test; -1 if never.")
 	balaiKeepers     = ofBalai("keepers", "Other balai that keep a whole copy of a balai.")
-	balaiKeeperLag   = ofBalai("keeper_lag_seconds", "How long the keeper that is furthest behind lacks what a balai wrote; 0 below a quarter of an hour.")
+	balaiKeeperLag   = ofBalai("keeper_lag_seconds", "How long the backup peer that is furthest behind lacks what a balai wrote; 0 below a quarter of an hour.")
 	balaiDisk        = ofBalai("disk_used_ratio", "Share of the disk of a balai that is used; 1 while nothing is written.")
 	balaiClock       = ofBalai("clock_offset_seconds", "Seconds that the clock of a balai is ahead of the voters' median; 0 if not known.")
 	balaiQueue       = ofBalai("queue_oldest_seconds", "How long the oldest in the outbox or with the courier of a balai has waited; 0 below a quarter of an hour.", "queue")

@@ -208,9 +208,9 @@ func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 		if h.Box == referral.In {
 			f.set("numberThere", s.Number)
 		}
-		f.set("dataKind", "Berkas kasus digital tersegel untuk balai tujuan, beserta lampirannya")
+		f.set("dataKind", "Berkas kasus digital terenkripsi untuk balai tujuan, beserta lampirannya")
 		f.set("dataVolume", strconv.Itoa(s.Pages)+" dokumen, "+strconv.FormatInt(s.Bytes/1024, 10)+" KiB")
-		f.set("dataWay", "Dikirim langsung antarbalai, diperiksa terhadap sidik digital di catatan antarbalai")
+		f.set("dataWay", "Dikirim langsung antarbalai, diperiksa terhadap kode verifikasi di catatan antarbalai")
 	}
 	for _, r := range h.Talk {
 		if r.Act != "receive" { // what was said to go along may not have arrived

@@ -125,7 +125,7 @@ func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 	}
 	names := map[casework.BalaiCode]casework.Label{
 		health.OwnLine:    {ID: "sambungan " + string(here) + " ke balai lain", EN: "the line of " + string(here) + " to the other balai"},
-		health.Federation: {ID: "buku besar bersama", EN: "the ledger of all balai"},
+		health.Federation: {ID: "catatan antarbalai", EN: "the ledger of all balai"},
 	}
 	for _, code := range m.members() {
 		if name := folder.BalaiName(code); watching.Has(code) {

@@ -104,13 +104,13 @@ func clusterColumns(m Month) (list []described) {
 		if report.IsOpenCluster(c.Code) {
 			list = append(list, describe(clusterPrefix+c.Code, c.Name.ID, c.Name.EN,
 				"Penerima manfaat di klaster ini pada akhir bulan, tanpa kategori rahasia.",
-				"Beneficiaries in this cluster at the end of the month, without the secret categories."))
+				"Beneficiaries in this cluster at the end of the month, without the confidential categories."))
 		}
 	}
 	return append(list,
 		describe(clusterPrefix+report.SecretGroup, "Kategori rahasia", "Secret categories",
 			"Semua kategori rahasia sebagai satu angka pada akhir bulan, dari klaster mana pun.",
-			"All secret categories as one number at the end of the month, from whichever cluster."),
+			"All confidential categories as one number at the end of the month, from whichever cluster."),
 		describe(NoCluster, "Tanpa klaster", "No cluster",
 			"Penerima manfaat pada akhir bulan yang klasternya belum diisi atau tidak berlaku lagi.",
 			"Beneficiaries at the end of the month whose cluster is not filled in or no longer in use."))

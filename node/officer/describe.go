@@ -22,7 +22,7 @@ type Description struct {
 // if the request cannot be put into words, or if its readable fields differ from what would be signed.
 func (r Request) Describe(language string) (Description, error) {
 	d := describer{request: r, english: language == "en", names: FindNames(r.Names...)}
-	d.Check = d.pick("Bandingkan sidiknya lewat telepon dengan yang meminta.", "Compare the fingerprint by phone with who asks.")
+	d.Check = d.pick("Bandingkan kode verifikasinya lewat telepon dengan yang meminta.", "Compare the fingerprint by phone with who asks.")
 	if (len(r.Motions) == 0) == (len(r.Texts) == 0) {
 		return Description{}, errUnknown
 	}
@@ -89,14 +89,14 @@ func (d *describer) motion(m membership.Motion) error {
 	case *ledger.CouncilBody:
 		d.council(body)
 	case *ledger.SeatBody:
-		d.say("Ubah pemilih. Sesudahnya hanya balai ini yang memilih: %s",
+		d.say("Ubah server inti. Sesudahnya hanya balai ini yang menjadi server inti: %s",
 			"Change the voters. Afterwards only these balai vote: %s", strings.Trim(fmt.Sprint(body.Voters), "[]"))
 	case *ledger.SucceedBody:
 		d.say("%s melebur ke balai lain dan tidak menerima rujukan lagi. Penerus: %s",
 			"%s becomes part of another balai and takes no handoffs any more. Successor: %s", balai, body.Successor)
 	case *ledger.SwitchBody:
-		d.say("Berlakukan buku besar versi %d.", "Put version %d of the ledger in force.", body.Version)
-		d.say("Versi tidak pernah mundur; simpul yang belum dimutakhirkan berhenti mengikuti buku besar.",
+		d.say("Berlakukan catatan antarbalai versi %d.", "Put version %d of the ledger in force.", body.Version)
+		d.say("Versi tidak pernah mundur; server yang belum dimutakhirkan berhenti tersinkron.",
 			"A version never goes back; nodes that were not upgraded stop following the ledger.")
 	case *ledger.ReassignBody:
 		if signed.Subject.Kind == ledger.OfHandoff {
@@ -110,13 +110,13 @@ func (d *describer) motion(m membership.Motion) error {
 		d.say("Batalkan yang ditandatangani kunci lama %s sejak peristiwa %d (%s UTC).",
 			"Void what the former keys of %s signed from event %d on (%s UTC).",
 			balai, body.From, body.Since.Time().UTC().Format("2006-01-02 15:04"))
-		d.say("Laporan bulanan dan surat sejak itu tidak berlaku lagi. Serah terima di buku besar tetap.",
+		d.say("Laporan bulanan dan surat sejak itu tidak berlaku lagi. Serah terima di catatan antarbalai tetap.",
 			"Monthly reports and letters since then count no more. Handoffs in the ledger stay.")
 	case *ledger.RecoverBody:
 		d.Word = string(body.Survivor)
 		d.say("Pulihkan federasi dari %s saja, mulai dari peristiwa %d.",
 			"Recover the federation from %s alone, beginning at event %d.", body.Survivor, body.Base)
-		d.say("Semua balai lain terputus sampai menjalankan serasi rejoin. Setujui hanya bila mayoritas pemilih hilang.",
+		d.say("Semua balai lain terputus sampai menjalankan serasi rejoin. Setujui hanya bila mayoritas server inti hilang.",
 			"All other balai are cut off until they run serasi rejoin. Agree only if a majority of the voters is lost.")
 	default:
 		return d.motionWithoutTerms(signed.Act, balai)
@@ -129,9 +129,9 @@ func (d *describer) motionWithoutTerms(act ledger.Act, balai string) error {
 	case ledger.Activate:
 		d.say("Terima sebuah server ke federasi sebagai balai %s.", "Admit a server to the federation as the balai %s.", balai)
 		// The signed bytes do not tell the two cases apart in a way that a laptop can check.
-		d.say("Bila %s sudah menjadi anggota, server ini menggantikan simpulnya dan boleh mengambil cadangannya.",
+		d.say("Bila %s sudah menjadi anggota, server ini menggantikan server lamanya dan boleh mengambil cadangannya.",
 			"If %s is a member already, this server replaces its node and can fetch its backup.", balai)
-		d.Check = d.pick("Telepon balai itu dan minta sidiknya dibacakan.", "Call that balai and have its fingerprint read out.")
+		d.Check = d.pick("Telepon balai itu dan minta kode verifikasinya dibacakan.", "Call that balai and have its fingerprint read out.")
 	case ledger.Suspend:
 		d.say("Bekukan %s: balai itu terputus dari federasi untuk sementara.",
 			"Suspend %s: it is cut off from the federation for a time.", balai)
@@ -139,7 +139,7 @@ func (d *describer) motionWithoutTerms(act ledger.Act, balai string) error {
 		d.say("Cabut keanggotaan %s: balai itu terputus, dan hanya kembali dengan undangan baru.",
 			"Revoke %s: it is cut off, and returns only with a new invitation.", balai)
 	case ledger.SetBack:
-		d.say("Waktu buku besar kembali ke jam para pemilih; yang sudah berakhir tetap berakhir.",
+		d.say("Waktu catatan antarbalai kembali ke jam server inti; yang sudah berakhir tetap berakhir.",
 			"The ledger's time returns to the voters' clocks; what has ended stays ended.")
 	default:
 		return errUnknown
@@ -148,7 +148,7 @@ func (d *describer) motionWithoutTerms(act ledger.Act, balai string) error {
 }
 
 func (d *describer) council(body *ledger.CouncilBody) {
-	d.say("Ubah dewan petugas. Sesudahnya %d dari %d petugas ini memutuskan, dan tidak ada yang lain:",
+	d.say("Ubah susunan admin pusat. Sesudahnya %d dari %d admin pusat ini memutuskan, dan tidak ada yang lain:",
 		"Change the council. Afterwards %d of these %d officers decide, and nobody else:", body.K, len(body.Officers))
 	var after []string
 	for _, public := range body.Officers {
@@ -156,9 +156,9 @@ func (d *describer) council(body *ledger.CouncilBody) {
 		after = append(after, key)
 		d.add("  " + d.names.Label(key))
 	}
-	d.say("Kursi pemilih: %d", "Seats of voters: %d", body.Seats)
+	d.say("Jumlah server inti: %d", "Seats of voters: %d", body.Seats)
 	if body.Daily > 0 {
-		d.say("Poin buku besar per balai per hari: %d", "Ledger points for each balai and day: %d", body.Daily)
+		d.say("Poin catatan antarbalai per balai per hari: %d", "Ledger points for each balai and day: %d", body.Daily)
 	}
 	if int(body.K) == len(after) {
 		d.say("Peringatan: bila satu saja kunci ini hilang, tidak ada lagi yang dapat diputuskan.",
@@ -166,14 +166,14 @@ func (d *describer) council(body *ledger.CouncilBody) {
 	}
 	d.say("Tanda tangan yang terkumpul untuk hal lain batal, juga untuk rilis. Edaran yang belum terbit gugur.",
 		"Signatures gathered for other matters are void, also those on a release. Unpublished circulars lapse.")
-	d.Check = d.pick("Setiap kunci dapat mengaku bernama apa saja: minta tiap petugas di atas membacakan sidik kuncinya.",
+	d.Check = d.pick("Setiap kunci dapat mengaku bernama apa saja: minta tiap admin pusat di atas membacakan kode verifikasi kuncinya.",
 		"Any key can claim any name: have each officer above read out the fingerprint of their key.")
 
 	today := d.request.Council
 	if len(today.Officers) == 0 {
 		return
 	}
-	d.say("Dibandingkan dengan dewan sekarang menurut server (%d dari %d, sidik dewan %s):",
+	d.say("Dibandingkan dengan dewan sekarang menurut server (%d dari %d, kode verifikasi dewan %s):",
 		"Compared with today's council as the server lists it (%d of %d, council fingerprint %s):",
 		today.K, len(today.Officers), today.Fingerprint())
 	d.say("  Masuk: %s", "  Comes: %s", d.missing(after, today.Officers))

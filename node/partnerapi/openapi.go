@@ -16,7 +16,7 @@ import (
 const about = `For the systems of districts and of the ministry. The kepala balai gives a token and its scopes.
 
 The same message twice counts once: after a timeout, 429 or 5xx, send it again as it was. Without the consent of the person, ` +
-	`and of every secret case, you hear only that a referral was received. Answers may get new fields.`
+	`and of every confidential case, you hear only that a referral was received. Answers may get new fields.`
 
 // documentRoutes serve the document in both versions: many gateways and generators read only the older.
 func documentRoutes() []doorway.Route {

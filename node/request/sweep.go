@@ -117,7 +117,7 @@ func retire(tx casework.Tx, c storedCard) (bool, error) {
 func (s *Service) Keepers() []room.Keeper {
 	return []room.Keeper{requestCodes, {
 		Table: table.PublicRequests,
-		Label: casework.Label{ID: "Permintaan dari rumah", EN: "A request from home"},
+		Label: casework.Label{ID: "Permohonan layanan daring", EN: "An online request"},
 		Sweep: s.Sweep,
 		Search: room.Each(table.PublicRequests, func(tx casework.Tx, c content, r *room.Row) error {
 			var k storedCard

@@ -102,13 +102,13 @@ var keys = []Key{
 		at: func(s *Settings) value { return text{&s.People} }},
 	{
 		Name: "key",
-		ID:   "kunci akar: passphrase, systemd:NAMA, atau file:BERKAS (hanya uji coba)",
+		ID:   "kunci induk: passphrase, systemd:NAMA, atau file:BERKAS (hanya uji coba)",
 		EN:   "root key: passphrase, systemd:NAME, or file:PATH (for trials only)",
 		at:   func(s *Settings) value { return text{&s.Key} },
 	},
 	{
 		Name: "passphrase-file",
-		ID:   "berkas sandi kunci akar; - untuk stdin",
+		ID:   "berkas sandi kunci induk; - untuk stdin",
 		EN:   "file of the root key's passphrase; - for stdin",
 		at:   func(s *Settings) value { return text{&s.PassphraseFile} },
 	},
@@ -150,7 +150,7 @@ var keys = []Key{
 	},
 	{
 		Name: "no-cases",
-		ID:   "anggota tanpa kasus: hanya meneruskan dan memilih, dan tidak ada di direktori",
+		ID:   "anggota tanpa kasus: hanya menjadi perantara dan server inti, dan tidak ada di direktori",
 		EN:   "a member without cases: it only relays and votes, and is in no directory",
 		at:   func(s *Settings) value { return boolValue{&s.NoCases} },
 	},
@@ -237,7 +237,7 @@ var keys = []Key{
 	},
 	{
 		Name: "carry-public",
-		ID:   "nama publik balai lain yang diteruskan simpul ini, mis. GWA=layanan.gowa.example",
+		ID:   "nama publik balai lain yang diteruskan server ini, mis. GWA=layanan.gowa.example",
 		EN:   "public names of other balai that this node relays, such as GWA=layanan.gowa.example",
 		Live: true,
 		at:   func(s *Settings) value { return text{&s.CarryPublic} },
@@ -275,7 +275,7 @@ var keys = []Key{
 	},
 	{
 		Name: "rehearsal",
-		ID:   "simpul latihan: cepat dan murah, bukan untuk data sungguhan",
+		ID:   "server latihan: cepat dan murah, bukan untuk data sungguhan",
 		EN:   "practice mode, not for real data",
 		at:   func(s *Settings) value { return boolValue{&s.Rehearsal} },
 	},
@@ -291,7 +291,7 @@ var keys = []Key{
 	},
 	{
 		Name:    "mail-relay",
-		ID:      "server email untuk kabar mendesak, smtp://[pengguna@]host:port atau smtps://…; kosong: tanpa email",
+		ID:      "server email untuk notifikasi mendesak, smtp://[pengguna@]host:port atau smtps://…; kosong: tanpa email",
 		EN:      "mail server for alerts, smtp://[user@]host:port or smtps://…; empty: no mail",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.MailRelay} },
@@ -312,7 +312,7 @@ var keys = []Key{
 	},
 	{
 		Name:    "call-gateway",
-		ID:      "URL gerbang telepon untuk kabar mendesak; kosong: tanpa telepon",
+		ID:      "URL gerbang telepon untuk notifikasi mendesak; kosong: tanpa telepon",
 		EN:      "URL of a phone gateway for alerts; empty: no calls",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.CallGateway} },
@@ -364,7 +364,7 @@ var keys = []Key{
 	},
 	{
 		Name:    "sign-in-url",
-		ID:      "alamat halaman yang disebut dalam kabar mendesak",
+		ID:      "alamat halaman yang disebut dalam notifikasi mendesak",
 		EN:      "address of the pages, as alerts name it",
 		Private: true,
 		at:      func(s *Settings) value { return text{&s.SignInURL} },
@@ -385,7 +385,7 @@ var keys = []Key{
 	},
 	{
 		Name: "min-free",
-		ID:   "sisa disk yang membuat simpul berhenti menulis, mis. 200MiB; 0: bawaan",
+		ID:   "sisa disk yang membuat server berhenti menulis, mis. 200MiB; 0: bawaan",
 		EN:   "free disk below which nothing is written, such as 200MiB; 0: the default",
 		Live: true,
 		at:   func(s *Settings) value { return size{&s.MinFree} },

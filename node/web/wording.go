@@ -65,9 +65,9 @@ func (v *Visit) DayAndTime(t time.Time) string {
 	return v.NearMoment(t) + " " + v.HourAndMinute(t)
 }
 
-// SpokenBalai is a balai as colleagues call it: "Satria" for "Sentra Satria (BTR)".
+// SpokenBalai is the short name of a balai. It keeps "Sentra", because many are named after a person.
 func SpokenBalai(code casework.BalaiCode) string {
-	return strings.TrimPrefix(strings.TrimPrefix(BalaiWords(code), "Sentra "), "Terpadu ")
+	return strings.Replace(BalaiWords(code), "Sentra Terpadu ", "Sentra ", 1)
 }
 
 // DaysUntil counts as people do: the 26th is seven days after the 19th.

@@ -17,7 +17,7 @@ func (t Terminal) newCommand() *cobra.Command {
 	in := NewKey{PathFlag: "out", PassphraseFlag: "passphrase-file"}
 	cmd := &cobra.Command{
 		Use:   "new --out FILE",
-		Short: t.pick("Buat kunci petugas; bagian publiknya ke FILE.pub", "Make an officer key; its public half goes to FILE.pub"),
+		Short: t.pick("Buat kunci admin pusat; bagian publiknya ke FILE.pub", "Make an officer key; its public half goes to FILE.pub"),
 		Args:  cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if err := t.Need(&in.Path, "out", t.pick("Berkas kunci", "File of the key")); err != nil {
@@ -65,7 +65,7 @@ func (t Terminal) CreateKey(in NewKey) (key officer.Key, err error) {
 		return key, err
 	}
 	passphrase, err := t.NewSecret(in.PassphraseFile, in.PassphraseFlag,
-		t.pick("Sandi kunci petugas (minimal 8 karakter)", "Passphrase of the officer key (at least 8 characters)"))
+		t.pick("Sandi kunci admin pusat (minimal 8 karakter)", "Passphrase of the officer key (at least 8 characters)"))
 	if err != nil {
 		return key, err
 	}
@@ -108,7 +108,7 @@ func (t Terminal) OpenKey(path, flag, passphraseFile string) (key officer.Key, e
 	if err != nil {
 		return key, t.BadInput(flag, err)
 	}
-	passphrase, err := t.Secret(passphraseFile, "passphrase-file", t.pick("Sandi kunci petugas", "Passphrase of the officer key"))
+	passphrase, err := t.Secret(passphraseFile, "passphrase-file", t.pick("Sandi kunci admin pusat", "Passphrase of the officer key"))
 	if err != nil {
 		return key, err
 	}
@@ -160,7 +160,7 @@ func (t Terminal) showCommand() *cobra.Command {
 	var passphraseFile string
 	cmd := &cobra.Command{
 		Use:   "show FILE",
-		Short: t.pick("Tampilkan nama, sidik dan bagian publik sebuah kunci", "Show the name, fingerprint and public half of a key"),
+		Short: t.pick("Tampilkan nama, kode verifikasi dan bagian publik sebuah kunci", "Show the name, fingerprint and public half of a key"),
 		Args:  cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			key, err := t.OpenKey(args[0], "FILE", passphraseFile)

@@ -29,7 +29,7 @@ func (t Terminal) signCommand() *cobra.Command {
 		RunE:  func(_ *cobra.Command, args []string) error { return t.sign(args[0], flags) },
 	}
 	f := cmd.Flags()
-	f.StringVar(&flags.key, "officer", "", t.pick("berkas kunci petugas; tanpa ini ", "file of the officer key; without it ")+usualKey)
+	f.StringVar(&flags.key, "officer", "", t.pick("berkas kunci admin pusat; tanpa ini ", "file of the officer key; without it ")+usualKey)
 	f.StringVar(&flags.out, "out", "", t.pick("berkas jawaban; - untuk stdout", "file of the answer; - for stdout"))
 	f.StringVar(&flags.build, "build", "", t.pick("untuk rilis: folder hasil make dist Anda sendiri, yang harus sama",
 		"for a release: the folder of your own make dist, which must be the same"))
@@ -57,7 +57,7 @@ func (t Terminal) Show(request officer.Request) (officer.Description, error) {
 		return description, err
 	}
 	t.Tell("%s", strings.Join(description.Lines, "\n"))
-	t.Tell("%s\n  %s", t.pick("Sidik:", "Fingerprint:"), request.Fingerprint())
+	t.Tell("%s\n  %s", t.pick("Kode verifikasi:", "Fingerprint:"), request.Fingerprint())
 	return description, nil
 }
 
@@ -70,7 +70,7 @@ func (t Terminal) Approve(request officer.Request, keyFile, passphraseFile strin
 	if err := t.Confirm(description.Word, description.Check); err != nil {
 		return answer, err
 	}
-	if err := t.Need(&keyFile, "officer", t.pick("Berkas kunci petugas", "File of the officer key")); err != nil {
+	if err := t.Need(&keyFile, "officer", t.pick("Berkas kunci admin pusat", "File of the officer key")); err != nil {
 		return answer, err
 	}
 	key, err := t.OpenKey(keyFile, "--officer", passphraseFile)
@@ -103,7 +103,7 @@ func (t Terminal) sign(path string, flags signFlags) error {
 	}
 	if council := request.Council.Officers; len(council) > 0 && !slices.Contains(council, answer.Officer) {
 		return t.NotAllowed(answer.Signer(), errors.New(t.pick(
-			"kunci ini bukan milik petugas federasi yang sekarang; sebutkan kunci lain dengan --officer",
+			"kunci ini bukan milik admin pusat yang sekarang; sebutkan kunci lain dengan --officer",
 			"this key is not in today's council; name another one with --officer")))
 	}
 	if plainJSON {

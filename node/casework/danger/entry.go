@@ -62,9 +62,9 @@ func (e Entry) InWords() string {
 	case e.Raised != nil:
 		return Warning([]Kind{e.Raised.Kind}) + " Sejak " + e.Raised.Since.UTC().Format("02-01-2006 15.04 UTC") + "."
 	case e.Lowered != nil && e.Lowered.Reason == Slip:
-		return "Tanda bahaya dicabut karena salah isi. " + e.Lowered.Words
+		return "Tanda risiko tinggi dicabut karena salah isi. " + e.Lowered.Words
 	case e.Lowered != nil:
-		return "Tanda bahaya dicabut sesudah asesmen baru. " + e.Lowered.Words
+		return "Tanda risiko tinggi dicabut sesudah asesmen baru. " + e.Lowered.Words
 	case e.Handled != nil:
 		return "Kejadian sudah ditangani. " + e.Handled.Done
 	}

@@ -36,9 +36,9 @@ var Kinds = []Kind{SuicidePlan, SuicideAttempt, SuicideThoughts, Medical, Threat
 // What to do. Several kinds share one advice, so that it tells a driver no diagnosis.
 var (
 	stayClose = casework.Label{ID: "Jangan ditinggal sendiri.", EN: "Do not leave them alone."}
-	shield    = casework.Label{ID: "Jangan beri tahu siapa pun di mana ia berada.", EN: "Tell nobody where they are."}
+	shield    = casework.Label{ID: "Jangan beri tahu siapa pun di mana PM berada.", EN: "Tell nobody where they are."}
 	getHelp   = casework.Label{ID: "Awasi terus, dan telepon 119 bila memburuk.", EN: "Keep watch, and call 119 if it gets worse."}
-	keepWatch = casework.Label{ID: "Awasi ia dengan saksama.", EN: "Watch them closely."}
+	keepWatch = casework.Label{ID: "Awasi dengan saksama.", EN: "Watch them closely."}
 )
 
 var wordings = map[Kind]struct{ name, advice casework.Label }{

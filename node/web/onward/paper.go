@@ -19,7 +19,7 @@ const (
 	paperOpens  = "Lembaga Saudara pernah menerima dari kami data pribadi orang berikut."
 	paperPassOn = "Apabila data itu pernah Saudara berikan kepada pihak lain, mohon sampaikan juga hal ini kepada mereka."
 	paperCloses = "Mohon beri tahu kami secara tertulis dalam 14 hari bahwa hal ini sudah dilaksanakan, atau dasar hukum yang menghalanginya. " +
-		"Jawaban Saudara kami sampaikan kepada yang berhak. Surat ini tidak menghentikan perawatan yang sedang ia terima."
+		"Jawaban Saudara kami sampaikan kepada yang berhak. Surat ini tidak menghentikan perawatan yang sedang diterimanya."
 )
 
 // paperAsks are the subject and the body of each letter. The articles are those of UU 27/2022.
@@ -31,7 +31,7 @@ var paperAsks = map[room.WishKind][2]string{
 	},
 	room.Restriction: {
 		"Pembatasan pemrosesan data",
-		"Yang bersangkutan meminta agar pemakaian datanya dibatasi. Sesuai Pasal 11 dan Pasal 41 Undang-Undang Nomor 27 Tahun 2022, " +
+		"Yang bersangkutan meminta agar pemrosesan datanya dibatasi. Sesuai Pasal 11 dan Pasal 41 Undang-Undang Nomor 27 Tahun 2022, " +
 			"mohon data yang kami berikan hanya disimpan, dan tidak diteruskan kepada siapa pun.",
 	},
 	room.Hide: {

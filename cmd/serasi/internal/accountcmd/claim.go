@@ -29,7 +29,7 @@ type NewAccount struct {
 func (a Commands) FirstLink(ctx context.Context, c *client.Client) (l client.AccountLink, err error) {
 	token, err := os.ReadFile(a.Path("status.token"))
 	if a.URL != "" || err != nil {
-		return l, exit.Usagef("--code", "%s", a.T("wajib untuk simpul di komputer lain", "is needed for a node on another machine"))
+		return l, exit.Usagef("--code", "%s", a.T("wajib untuk server di komputer lain", "is needed for a node on another machine"))
 	}
 	return c.FirstLink(ctx, client.FirstLinkInput{Token: string(files.FirstLine(token))})
 }
@@ -163,7 +163,7 @@ func (a Commands) showNewAccount(done client.Admitted) error {
 
 func (a Commands) showCodes(codes []string, v any) error {
 	if len(codes) > 0 {
-		a.Tell("%s", a.T("Kode kedua aktif. Simpan kode cadangan ini di tempat aman; masing-masing berlaku sekali:", "The second factor is on. Keep these recovery codes in a safe place; each is good once:"))
+		a.Tell("%s", a.T("Kode OTP aktif. Simpan kode cadangan ini di tempat aman; masing-masing berlaku sekali:", "The second factor is on. Keep these recovery codes in a safe place; each is good once:"))
 	}
 	if a.Output == "json" {
 		return terminal.WriteJSON(a.Stdout, v)

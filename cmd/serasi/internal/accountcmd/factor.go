@@ -20,7 +20,7 @@ func (a Commands) FactorCommand() *cobra.Command {
 	var stepUp bool
 	cmd := &cobra.Command{
 		Use: "second-factor", Aliases: []string{"faktor-kedua"}, Args: cobra.NoArgs,
-		Short: a.T("Aktifkan kode kedua untuk akun sendiri", "Set up a second factor for your own account"),
+		Short: a.T("Aktifkan kode OTP untuk akun sendiri", "Set up a second factor for your own account"),
 		RunE: a.AsGuest(func(ctx context.Context, c *client.Client, _ []string) error {
 			password, err := a.AskPassword(&l)
 			if err != nil {

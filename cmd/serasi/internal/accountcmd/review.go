@@ -21,7 +21,7 @@ func (a Commands) ReviewCommand() *cobra.Command {
 func (a Commands) reviewShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show", Args: cobra.NoArgs,
-		Short: a.T("Apakah akses ditangguhkan, dan masa mana yang tidak diketahui simpul",
+		Short: a.T("Apakah akses ditangguhkan, dan masa mana yang tidak diketahui server",
 			"Show whether access is suspended, and which period the restore lacks"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			state, err := c.GetRestoreReview(ctx)
@@ -99,7 +99,7 @@ func (a Commands) reviewLinks() *cobra.Command {
 	var putBack bool
 	cmd := &cobra.Command{
 		Use: "links", Args: cobra.NoArgs,
-		Short: a.T("Dua tautan baru, di komputer simpul; kedua orang mulai lagi",
+		Short: a.T("Dua tautan baru, di komputer server; kedua orang mulai lagi",
 			"Restart the review with two new links; run this on the server"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := a.GuestClient()

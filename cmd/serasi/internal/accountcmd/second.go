@@ -43,7 +43,7 @@ func (a Commands) secondList() *cobra.Command {
 				}
 				rows = append(rows, []string{s.ID, s.Act, cmp.Or(s.Name, s.About), s.Asker, format.Time(s.Asked), a.secondState(s)})
 			}
-			columns := a.Columns("ID|APA|UNTUK|DIMINTA OLEH|DIMINTA|KEADAAN", "ID|WHAT|FOR|ASKED BY|ASKED|STATE")
+			columns := a.Columns("ID|APA|UNTUK|DIMINTA OLEH|DIMINTA|STATUS", "ID|WHAT|FOR|ASKED BY|ASKED|STATE")
 			return a.Show(all, columns, rows)
 		}),
 	}
@@ -101,7 +101,7 @@ func (a Commands) answerSecond(ctx context.Context, c *client.Client, id string,
 		a.Tell("%s", a.T("Berikan kodenya langsung kepada pemilik akun. Bersihkan layar sebelum admin IT kembali.",
 			"Give the code to the account's owner in person. Clear the screen before the IT admin returns."))
 	}
-	outcome := []string{a.T("Keadaan", "State"), a.secondState(s), a.T("Kode untuk pemiliknya", "Code for its owner"), s.Code}
+	outcome := []string{a.T("Status", "State"), a.secondState(s), a.T("Kode untuk pemiliknya", "Code for its owner"), s.Code}
 	return a.Facts(s, append(a.secondFacts(s), outcome...)...)
 }
 

@@ -137,7 +137,7 @@ func (a Commands) FirstAdminCommand() *cobra.Command {
 		Use: "first-admin", Args: cobra.NoArgs,
 		Short: a.T("Buat akun pertama (admin IT), di sini atau lewat tautan di peramban",
 			"Make the first account (IT admin), here or by a link in the browser"),
-		Long: a.T("Siapa yang boleh membaca folder data simpul ini boleh membuat akun pertamanya. Dengan --code: kode sekali pakai dari init atau join, juga dari komputer lain.",
+		Long: a.T("Siapa yang boleh membaca folder data server ini boleh membuat akun pertamanya. Dengan --code: kode sekali pakai dari init atau join, juga dari komputer lain.",
 			"Whoever may read the data folder of this node may make its first account. With --code: the one-time code from init or join, from another machine too."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if code != "" {
@@ -197,7 +197,7 @@ func (a Commands) ShowLink(l client.AccountLink) error {
 		return terminal.WriteJSON(a.Stdout, l)
 	}
 	if l.Second != "" {
-		a.Tell(a.T("Orangnya juga memerlukan kode dari %s, yang mengonfirmasinya.", "They need the code of %s, too, who confirmed it."), l.Second)
+		a.Tell(a.T("Pemilik akun juga memerlukan kode dari %s, yang mengonfirmasinya.", "They need the code of %s, too, who confirmed it."), l.Second)
 	}
 	a.Tell(a.T("Berlaku satu kali, sampai %s:", "Good once, until %s:"), format.Time(l.Expires))
 	_, err := a.Stdout.Write([]byte(l.Address + "\n"))
@@ -213,5 +213,5 @@ func (a Commands) passwordFlag(field string) string {
 
 func (a Commands) showUser(u client.User) error {
 	return a.Facts(u, "Id", u.ID, "Login", u.Login, a.T("Nama", "Name"), u.Name, a.T("Peran", "Roles"), strings.Join(u.Roles, ", "),
-		"Unit", u.Unit, a.T("Keadaan", "State"), format.Either(u.Disabled, a.T("dinonaktifkan", "disabled"), ""))
+		"Unit", u.Unit, a.T("Status", "State"), format.Either(u.Disabled, a.T("dinonaktifkan", "disabled"), ""))
 }

@@ -27,7 +27,7 @@ func (a Commands) userAdd() *cobra.Command {
 	var here, stepUp bool
 	cmd := &cobra.Command{
 		Use: "add LOGIN", Short: a.T("Buat akun", "Make an account"), Args: cobra.ExactArgs(1),
-		Long: a.T("Tanpa sandi, perintah ini memberi tautan: orangnya memilih sendiri sandi dan kode keduanya. Dengan --here ia melakukannya sekarang, di terminal ini.",
+		Long: a.T("Tanpa sandi, perintah ini memberi tautan: pemilik akun memilih sendiri sandi dan kode OTP-nya. Dengan --here hal itu dilakukan sekarang, di terminal ini.",
 			"Without a password this gives a link by which they choose password and second factor by themselves. With --here they do that now, at this terminal."),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(grants) > 0 {
@@ -54,7 +54,7 @@ func (a Commands) userAdd() *cobra.Command {
 			}
 			var secret []byte
 			if !here && (pass != "" || !a.NoInput) {
-				if secret, err = a.NewSecret(pass, "password-file", a.T("Sandi baru (Enter: beri tautan, orangnya memilih sendiri)", "New password (Enter: give a link, they choose their own)")); err != nil {
+				if secret, err = a.NewSecret(pass, "password-file", a.T("Sandi baru (Enter: beri tautan, pemilik akun memilih sendiri)", "New password (Enter: give a link, they choose their own)")); err != nil {
 					return err
 				}
 			}
@@ -87,7 +87,7 @@ func (a Commands) userLink() *cobra.Command {
 	var here, stepUp bool
 	cmd := &cobra.Command{
 		Use: "link LOGIN", Args: cobra.ExactArgs(1),
-		Short: a.T("Beri tautan: pemilik akun memilih sandi dan kode kedua yang baru", "Give a link by which the owner of an account chooses a new password and second factor"),
+		Short: a.T("Beri tautan: pemilik akun memilih sandi dan kode OTP yang baru", "Give a link by which the owner of an account chooses a new password and second factor"),
 		RunE: cli.OnRecord(a.App, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
 			return a.askOnce(ctx, c, u.Login, func(c *client.Client) error { return a.invitePerson(ctx, c, u, here, stepUp) })
 		}),
@@ -97,7 +97,7 @@ func (a Commands) userLink() *cobra.Command {
 }
 
 func (a Commands) hereFlags(cmd *cobra.Command, here, stepUp *bool) {
-	cmd.Flags().BoolVar(here, "here", false, a.T("orangnya ada di sini: ia memilih sandi dan masuk, menggantikan Anda", "they are here: they choose a password and are signed in, in your place"))
+	cmd.Flags().BoolVar(here, "here", false, a.T("pemilik akun ada di sini untuk memilih sandi dan masuk, menggantikan Anda", "they are here: they choose a password and are signed in, in your place"))
 	cmd.Flags().BoolVar(stepUp, "step-up", false, a.T("bersama --here: token yang boleh mengonfirmasi (kepala balai)", "with --here: a token that may confirm (kepala balai)"))
 }
 
@@ -124,8 +124,8 @@ func (a Commands) refuseGrant() error {
 			"hanya kepala balai yang memberi izin kelompok rahasia, bukan admin IT; akun belum dibuat",
 			"only the kepala balai grants a confidentiality group, never the IT admin; no account was made"),
 		Hint: a.T(
-			"Ulangi tanpa --grant. Lalu kepala balai memberi izinnya di halaman Izin rahasia (/izin).",
-			"Repeat without --grant. Then the kepala balai grants the group on the page Secrecy grants (/izin)."),
+			"Ulangi tanpa --grant. Lalu kepala balai memberi izinnya di halaman Izin kasus rahasia (/izin).",
+			"Repeat without --grant. Then the kepala balai grants the group on the page Grants for confidential cases (/izin)."),
 	}
 }
 

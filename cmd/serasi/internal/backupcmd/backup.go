@@ -20,7 +20,7 @@ func (a Commands) BackupCommand() *cobra.Command {
 	var recipient, file string
 	cmd := &cobra.Command{
 		Use: "backup FILE", Args: cobra.ExactArgs(1),
-		Short: a.T("Cadangkan simpul yang berjalan ke FILE (terenkripsi)", "Back up the running node to FILE (encrypted)"),
+		Short: a.T("Cadangkan server yang berjalan ke FILE (terenkripsi)", "Back up the running node to FILE (encrypted)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if file != "" {
 				b, err := os.ReadFile(file)
@@ -57,7 +57,7 @@ func (a Commands) BackupCommand() *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&recipient, "recipient", "", a.T("penerima age; tanpa ini kunci pemulih simpul", "age recipient; without it the node's recovery key"))
+	cmd.Flags().StringVar(&recipient, "recipient", "", a.T("penerima age; tanpa ini kunci pemulihan server", "age recipient; without it the node's recovery key"))
 	cmd.Flags().StringVar(&file, "recipient-file", "", a.T("berkas penerima, dari serasi recovery new", "file of the recipient, from serasi recovery new"))
 	cmd.AddCommand(a.backupStart(), a.backupList(), a.backupTest())
 	return cmd
@@ -79,7 +79,7 @@ func (a Commands) OpenBackup(name, path, recovery string) (*os.File, string, err
 func (a Commands) backupList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Args: cobra.NoArgs,
-		Short: a.T("Cadangan harian yang disimpan simpul di foldernya", "The daily backups that the node keeps in its folder"),
+		Short: a.T("Cadangan harian yang disimpan server di foldernya", "The daily backups that the node keeps in its folder"),
 		RunE: func(*cobra.Command, []string) error {
 			kept, err := node.Backups(a.Dir)
 			if err != nil {
@@ -129,6 +129,6 @@ func (a Commands) backupTest() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
 	return cmd
 }

@@ -22,10 +22,10 @@ func (a Commands) backupStart() *cobra.Command {
 	var wait bool
 	cmd := &cobra.Command{
 		Use: "start", Args: cobra.NoArgs,
-		Short: a.T("Tetapkan kunci pemulih; cadangan harian dan salinan di balai lain mulai sendiri",
+		Short: a.T("Tetapkan kunci pemulihan; cadangan harian dan salinan di balai lain mulai sendiri",
 			"Set the recovery key; daily backups and backup peers then start by themselves"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := a.Need(&file, "recipient-file", a.T("Berkas .pub kunci pemulih", "File .pub of the recovery key")); err != nil {
+			if err := a.Need(&file, "recipient-file", a.T("Berkas .pub kunci pemulihan", "File .pub of the recovery key")); err != nil {
 				return err
 			}
 			text, err := os.ReadFile(file)
@@ -34,7 +34,7 @@ func (a Commands) backupStart() *cobra.Command {
 			}
 			recipient, err := node.RecoveryRecipient(string(text)) // the secret half is never sent, also if that file was named
 			if err != nil {
-				return exit.Usagef("--recipient-file", "%s", a.T("bukan kunci pemulih", "is no recovery key"))
+				return exit.Usagef("--recipient-file", "%s", a.T("bukan kunci pemulihan", "is no recovery key"))
 			}
 			c, err := a.SignedInOrAsk(cmd.Context(), cli.Login{})
 			if err != nil {
@@ -64,12 +64,12 @@ func (a Commands) startBackups(ctx context.Context, c *client.Client, recipient 
 	case err != nil:
 		return false, err
 	case waits:
-		a.Tell(a.T("Kunci %s belum berlaku. Kepala balai membandingkan sidik ini dengan yang di brankas, di halaman Konfirmasi.",
+		a.Tell(a.T("Kunci %s belum berlaku. Kepala balai membandingkan kode verifikasi ini dengan yang di brankas, di halaman Konfirmasi.",
 			"The key %s is not in force yet. The head compares this fingerprint with the one in the safe, on the page Confirmations."),
 			fingerprint)
 		a.Tell("%s", a.T("Konfirmasi itu langsung memulai pencadangan.", "That confirmation starts the backups."))
 	default:
-		a.Tell(a.T("Kunci pemulih %s berlaku.", "The recovery key %s is in force."), fingerprint)
+		a.Tell(a.T("Kunci pemulihan %s berlaku.", "The recovery key %s is in force."), fingerprint)
 	}
 	return waits, nil
 }

@@ -25,9 +25,9 @@ func (a Commands) KeeperCommand() *cobra.Command {
 			return a.showKeepers(c.ListKeepers(cmd.Context()))
 		},
 	}
-	giveUp := a.SignedInCommand("give-up", a.T("Sesudah pemulihan dari berkas lama: relakan pekerjaan lebih baru yang ada pada penyimpan", "After a restore from an old file: give up the newer work that the backup peers have"),
+	giveUp := a.SignedInCommand("give-up", a.T("Sesudah pemulihan dari berkas lama: abaikan cadangan yang lebih baru di balai lain", "After a restore from an old file: give up the newer work that the backup peers have"),
 		func(ctx context.Context, c *client.Client, _ []string) error { return c.GiveUpNewerCopy(ctx) })
-	return a.Group("keeper", a.T("Balai lain yang menyimpan salinan tersegel balai ini",
+	return a.Group("keeper", a.T("Balai lain yang menyimpan salinan terenkripsi balai ini",
 		"Backup peers: the balai that hold an encrypted copy of this one"), list, a.keeperChoose(), giveUp)
 }
 
@@ -36,7 +36,7 @@ func (a Commands) keeperChoose() *cobra.Command {
 	var byNode bool
 	cmd := &cobra.Command{
 		Use: "choose [BALAI [BALAI]]", Args: cobra.MaximumNArgs(2),
-		Short: a.T("Pilih penyimpan; yang tidak disebut tetap seperti semula",
+		Short: a.T("Pilih server cadangan; yang tidak disebut tetap seperti semula",
 			"Choose the backup peers; options that you leave out stay unchanged"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := a.UserClient()
@@ -54,11 +54,11 @@ func (a Commands) keeperChoose() *cobra.Command {
 			return a.showKeepers(c.ChooseKeepers(cmd.Context(), in))
 		},
 	}
-	cmd.Flags().BoolVar(&byNode, "any", false, a.T("biar simpul yang memilih", "let the node choose"))
+	cmd.Flags().BoolVar(&byNode, "any", false, a.T("biar server yang memilih", "let the node choose"))
 	cmd.Flags().IntVar(&limit, "limit-gb", 0,
 		a.T("ruang untuk tiap balai yang disimpan di sini", "storage for each balai that this node backs up"))
 	cmd.Flags().IntVar(&budget, "budget-mb", 0,
-		a.T("dokumen yang dikirim ke tiap penyimpan dalam sehari", "documents that go to each backup peer in a day"))
+		a.T("dokumen yang dikirim ke tiap server cadangan dalam sehari", "documents that go to each backup peer in a day"))
 	return cmd
 }
 
@@ -69,7 +69,7 @@ func (a Commands) showKeepers(k client.Keepers, err error) error {
 	ever := func(t time.Time) string { return format.Either(t.IsZero(), "-", format.Time(t)) }
 	troubles := map[string]string{
 		"silent": a.T("tidak menjawab", "does not answer"), "full": a.T("penuh", "is full"),
-		"fails": a.T("gagal membuktikan", "failed the proof"), "newer": a.T("lebih baru dari simpul ini", "has more than this node"),
+		"fails": a.T("verifikasi gagal", "failed the proof"), "newer": a.T("lebih baru dari server ini", "has more than this node"),
 	}
 	var rows [][]string
 	for _, keeper := range k.Keepers {
@@ -79,7 +79,7 @@ func (a Commands) showKeepers(k client.Keepers, err error) error {
 				keeper.Documents, ever(keeper.DocumentsSince))
 			note = strings.TrimPrefix(note+"; "+lacking, "; ")
 		}
-		rows = append(rows, []string{keeper.Balai, a.T("menyimpan kita", "keeps us"), ever(keeper.Until), ever(keeper.Proven), note})
+		rows = append(rows, []string{keeper.Balai, a.T("menyimpan cadangan kita", "keeps us"), ever(keeper.Until), ever(keeper.Proven), note})
 	}
 	for _, kept := range k.Kept {
 		rows = append(rows, []string{kept.Balai, a.T("disimpan di sini", "is kept here"), ever(kept.Until), "", fmt.Sprintf("%.1f MB", float64(kept.Bytes)/1e6)})
@@ -88,10 +88,10 @@ func (a Commands) showKeepers(k client.Keepers, err error) error {
 		return err
 	}
 	for _, h := range k.HandedOut {
-		a.Tell(a.T("%s: %s menyerahkan salinan %s, sesudah persetujuan petugas.", "%s: %s handed out the copy of %s, after the officers approved."), format.Time(h.At), h.By, h.Balai)
+		a.Tell(a.T("%s: %s menyerahkan salinan %s, sesudah persetujuan admin pusat.", "%s: %s handed out the copy of %s, after the officers approved."), format.Time(h.At), h.By, h.Balai)
 	}
 	if !k.Keyed {
-		a.Tell("%s", a.T("Tanpa kunci pemulih tidak ada yang dititipkan.", "Without a recovery key nothing is backed up."))
+		a.Tell("%s", a.T("Tanpa kunci pemulihan tidak ada yang dicadangkan.", "Without a recovery key nothing is backed up."))
 		a.SuggestNext("backup", "FILE", "--recipient-file", "recovery.key.pub")
 	}
 	return nil

@@ -12,7 +12,7 @@ func (a Commands) RecoveryCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "new --out FILE",
-		Short: a.T("Buat kunci pemulih; bagian publiknya ke FILE.pub", "Make a recovery key; its public half goes to FILE.pub"),
+		Short: a.T("Buat kunci pemulihan; bagian publiknya ke FILE.pub", "Make a recovery key; its public half goes to FILE.pub"),
 		Args:  cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if err := a.Need(&out, "out", a.T("Berkas kunci", "File of the key")); err != nil {
@@ -33,7 +33,7 @@ func (a Commands) RecoveryCommand() *cobra.Command {
 			}
 			a.Tell(a.T("%s membuka cadangan: cetak, simpan di brankas, lalu hapus dari sini. %s.pub membuat cadangan.",
 				"%s opens backups: print it, put it in the safe, and delete it here. %s.pub makes backups."), out, out)
-			a.Tell(a.T("Sidiknya, untuk ditulis di sampingnya: %s", "Its fingerprint, to write beside it: %s"), node.KeyFingerprint(recipient))
+			a.Tell(a.T("Kode verifikasinya, untuk ditulis di sampingnya: %s", "Its fingerprint, to write beside it: %s"), node.KeyFingerprint(recipient))
 			a.SuggestNext("backup", "start", "--recipient-file", out+".pub")
 			return nil
 		},
@@ -47,7 +47,7 @@ func (a Commands) RecoveryCommand() *cobra.Command {
 func (a Commands) recoveryShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show FILE", Args: cobra.ExactArgs(1),
-		Short: a.T("Sidik sebuah kunci pemulih, dari berkas mana pun dari keduanya", "The fingerprint of a recovery key, from either of its files"),
+		Short: a.T("Kode verifikasi sebuah kunci pemulihan, dari berkas mana pun dari keduanya", "The fingerprint of a recovery key, from either of its files"),
 		RunE: func(_ *cobra.Command, args []string) error {
 			text, err := a.readRecoveryKey("FILE", args[0])
 			if err != nil {
@@ -55,12 +55,12 @@ func (a Commands) recoveryShow() *cobra.Command {
 			}
 			recipient, err := node.RecoveryRecipient(text)
 			if err != nil {
-				return exit.Usagef("FILE", "%s", a.T("bukan kunci pemulih", "is no recovery key"))
+				return exit.Usagef("FILE", "%s", a.T("bukan kunci pemulihan", "is no recovery key"))
 			}
 			v := struct {
 				Fingerprint string `json:"fingerprint"`
 			}{node.KeyFingerprint(recipient)}
-			return a.Facts(v, a.T("Sidik", "Fingerprint"), v.Fingerprint)
+			return a.Facts(v, a.T("Kode verifikasi", "Fingerprint"), v.Fingerprint)
 		},
 	}
 }

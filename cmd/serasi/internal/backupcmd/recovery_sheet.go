@@ -36,7 +36,7 @@ func (a Commands) writeSheet(balai, identity, path string) (sheet SheetFile, err
 	page := recoverysheet.Page{Balai: balai, Printed: time.Now(), Fingerprint: node.KeyFingerprint(sheet.recipient), Identity: identity}
 	text, err := page.Text()
 	if err != nil {
-		return sheet, exit.Usagef("--recovery", "%s", a.T("bukan bagian rahasia sebuah kunci pemulih", "is not the secret half of a recovery key"))
+		return sheet, exit.Usagef("--recovery", "%s", a.T("bukan bagian rahasia sebuah kunci pemulihan", "is not the secret half of a recovery key"))
 	}
 	if path == "" {
 		if sheet.scratch, err = os.MkdirTemp("/dev/shm", "serasi-"); err != nil {
@@ -89,7 +89,7 @@ func (a Commands) haveSheetPrinted(sheet SheetFile) error {
 		if recipient, _ := node.RecoveryRecipient(typed); recipient == sheet.recipient {
 			break
 		}
-		a.Tell(a.T("Itu lembar lain. Lembar yang baru bersidik %s.", "That is another sheet. The new one has the fingerprint %s."),
+		a.Tell(a.T("Itu lembar lain. Kode verifikasi lembar yang baru: %s.", "That is another sheet. The new one has the fingerprint %s."),
 			node.KeyFingerprint(sheet.recipient))
 	}
 	return nil
@@ -127,7 +127,7 @@ func (a Commands) proveSheet(ctx context.Context, c *client.Client, identity str
 	if err != nil {
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: a.T("cadangan dibuat untuk kunci lain, bersidik ", "backups are made for another key, with the fingerprint ") + key.Fingerprint,
+			Message: a.T("cadangan dibuat untuk kunci lain, dengan kode verifikasi ", "backups are made for another key, with the fingerprint ") + key.Fingerprint,
 			Hint:    a.T("Bila lembar itu hilang: ", "If that sheet is lost: ") + a.CommandLine("recovery", "replace"),
 		}
 	}
@@ -164,14 +164,14 @@ func (a Commands) AsOperator(do cli.Action[client.RecoveryKey]) cli.RunFunc {
 func (a Commands) recoveryCheck() *cobra.Command {
 	return &cobra.Command{
 		Use: "check", Args: cobra.NoArgs,
-		Short: a.T("Ketik lembar dari brankas, untuk membuktikan bahwa ia berlaku", "Type the sheet from the safe, to prove that it is the one in force"),
+		Short: a.T("Ketik lembar dari brankas, untuk membuktikan bahwa lembar itu berlaku", "Type the sheet from the safe, to prove that it is the one in force"),
 		RunE:  a.AsOperator(a.CheckSheet),
 	}
 }
 
 func (a Commands) CheckSheet(ctx context.Context, c *client.Client, key client.RecoveryKey) error {
 	if key.Fingerprint == "" {
-		return &exit.Error{Code: exit.Failed, Message: a.T("belum ada kunci pemulih", "there is no recovery key yet"), Hint: a.CommandLine("setup")}
+		return &exit.Error{Code: exit.Failed, Message: a.T("belum ada kunci pemulihan", "there is no recovery key yet"), Hint: a.CommandLine("setup")}
 	}
 	identity, err := a.askSheet()
 	if err != nil {
@@ -184,7 +184,7 @@ func (a Commands) recoveryPrint() *cobra.Command {
 	var recovery, path string
 	cmd := &cobra.Command{
 		Use: "print", Args: cobra.NoArgs,
-		Short: a.T("Cetak lembar untuk kunci pemulih yang sudah ada", "Print a sheet for the existing recovery key"),
+		Short: a.T("Cetak lembar untuk kunci pemulihan yang sudah ada", "Print a sheet for the existing recovery key"),
 		RunE: a.AsOperator(func(ctx context.Context, c *client.Client, _ client.RecoveryKey) (err error) {
 			if path == "" && a.NoInput {
 				return exit.Usagef("--sheet", "%s", a.T("wajib diisi (--no-input)", "is needed (--no-input)"))
@@ -208,7 +208,7 @@ func (a Commands) recoveryPrint() *cobra.Command {
 			return a.proveSheet(ctx, c, identity)
 		}),
 	}
-	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
 	a.SheetFlag(cmd, &path)
 	return cmd
 }
@@ -217,7 +217,7 @@ func (a Commands) recoveryReplace() *cobra.Command {
 	var path string
 	cmd := &cobra.Command{
 		Use: "replace", Args: cobra.NoArgs,
-		Short: a.T("Buat kunci pemulih dan lembar yang baru, bila yang lama hilang", "Make a new recovery key and sheet, if the old one is lost"),
+		Short: a.T("Buat kunci pemulihan dan lembar yang baru, bila yang lama hilang", "Make a new recovery key and sheet, if the old one is lost"),
 		RunE: a.AsOperator(func(ctx context.Context, c *client.Client, key client.RecoveryKey) error {
 			sheet, err := a.ReplaceSheet(ctx, c, key, path)
 			return errors.Join(err, sheet.Discard())
@@ -244,7 +244,7 @@ func (a Commands) ReplaceSheet(ctx context.Context, c *client.Client, former cli
 		err = a.adoptSheet(ctx, c, sheet)
 	}
 	if err == nil && former.Fingerprint != "" {
-		a.Tell("%s", a.T("Simpan lembar lama 35 hari lagi: hanya ia yang membuka cadangan terdahulu.",
+		a.Tell("%s", a.T("Simpan lembar lama 35 hari lagi: hanya lembar itu yang membuka cadangan terdahulu.",
 			"Keep the old sheet for 35 more days: only it opens the earlier backups."))
 	}
 	return sheet, err

@@ -22,14 +22,14 @@ func (a Commands) recoveryUnlock() *cobra.Command {
 	var recovery string
 	cmd := &cobra.Command{
 		Use: "unlock", Args: cobra.NoArgs,
-		Short: a.T("Buka folder data dengan lembar pemulihan, dan beri kunci akar baru",
+		Short: a.T("Buka folder data dengan lembar pemulihan, dan beri kunci induk baru",
 			"Open the data folder with the recovery sheet, and give it a new root key"),
 		Long: a.T("Untuk disk yang pindah ke komputer lain, atau sandi yang terlupa. Bila terputus, ulangi perintahnya.",
 			"For a disk that has moved to another machine, or a forgotten passphrase. If it is cut short, repeat it."),
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.unlock(cmd, recovery) },
 	}
 	nodeconfig.AddFlags(a.App, cmd.Flags())
-	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
 	return cmd
 }
 
@@ -90,7 +90,7 @@ func (a Commands) replaceRootKey(cmd *cobra.Command, s nodeconfig.Settings, reco
 	if err := node.ReplaceRootKey(cmd.Context(), cfg, identity); err != nil {
 		return err
 	}
-	a.Tell("%s", a.T("Folder data kini memakai kunci akar baru. Kunci yang lama tidak membukanya lagi.",
+	a.Tell("%s", a.T("Folder data kini memakai kunci induk baru. Kunci yang lama tidak membukanya lagi.",
 		"The data folder has a new root key. The old one no longer opens it."))
 	if s.ConfigFile != "" { // that file may have stayed on the old machine
 		saved, _ := node.SavedSettings(cfg) // the new root key must be kept even without them

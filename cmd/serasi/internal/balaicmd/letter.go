@@ -32,7 +32,7 @@ func (a Commands) letterVerify() *cobra.Command {
 		Use: "verify [FILE|-]", Args: cobra.MaximumNArgs(1),
 		Short: a.T("Periksa keaslian surat: dari berkas, teks kode QR, atau nomor dan kode", "Check a letter: by its file, the text of its QR code, or number and code"),
 		Long: a.T(
-			"Tanpa --roster dan --offline simpul yang berjalan ditanya; ia juga tahu surat mana yang dicabut.\nDengan --roster FILE cukup daftar kunci (serasi letter roster), tanpa simpul dan tanpa jaringan.",
+			"Tanpa --roster dan --offline server yang berjalan ditanya; server itu juga tahu surat mana yang dicabut.\nDengan --roster FILE cukup daftar kunci (serasi letter roster), tanpa server dan tanpa jaringan.",
 			"Without --roster and --offline the running node is asked, which also knows what was revoked.\nWith --roster FILE a list of keys is enough (serasi letter roster): no node, no network."),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 {
@@ -57,7 +57,7 @@ func (a Commands) letterVerify() *cobra.Command {
 	f.StringVar(&p.Number, "number", "", a.T("nomor surat", "number of the letter"))
 	f.StringVar(&p.Code, "code", "", a.T("kode surat, misalnya SRK-7K3M9Q2X", "code of the letter, such as SRK-7K3M9Q2X"))
 	f.StringVar(&roster, "roster", "", a.T("berkas kunci balai", "file with the keys of balai"))
-	f.BoolVar(&offline, "offline", false, a.T("pakai buku besar di folder data, tanpa simpul", "use the ledger in the data folder, without a node"))
+	f.BoolVar(&offline, "offline", false, a.T("pakai catatan antarbalai di folder data, tanpa server", "use the ledger in the data folder, without a node"))
 	return cmd
 }
 
@@ -85,7 +85,7 @@ func (a Commands) letterFile(path string) (string, error) {
 func (a Commands) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster string, offline bool) (v node.LetterVerdict, err error) {
 	sealed := p.File != "" || p.QR != ""
 	if !sealed && (roster != "" || offline) {
-		return v, exit.Usagef("--code", "%s", a.T("nomor dan kode hanya dikenal simpul balai penerbit", "number and code are known to the node of the balai that wrote it"))
+		return v, exit.Usagef("--code", "%s", a.T("nomor dan kode hanya dikenal server balai penerbit", "number and code are known to the node of the balai that wrote it"))
 	}
 	switch {
 	case roster != "":
@@ -111,7 +111,7 @@ func (a Commands) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster st
 		v, err = cli.Convert[node.LetterVerdict](c.VerifyLetter(cmd.Context(), in))
 	}
 	if f := exit.AsUnreachable(err); f != nil && sealed {
-		f.Hint = a.T("Tanpa simpul: tambahkan --offline, atau --roster FILE", "Without a node: add --offline, or --roster FILE")
+		f.Hint = a.T("Tanpa server: tambahkan --offline, atau --roster FILE", "Without a node: add --offline, or --roster FILE")
 	}
 	return v, err
 }
@@ -137,7 +137,7 @@ func (a Commands) tellVerdict(v node.LetterVerdict) error {
 func (a Commands) letterRoster() *cobra.Command {
 	return &cobra.Command{
 		Use: "roster", Args: cobra.NoArgs,
-		Short: a.T("Kunci semua balai dari buku besar, untuk memeriksa surat tanpa simpul", "The keys of all balai from the ledger, to check letters without a node"),
+		Short: a.T("Kunci semua balai dari catatan antarbalai, untuk memeriksa surat tanpa server", "The keys of all balai from the ledger, to check letters without a node"),
 		RunE: func(*cobra.Command, []string) error {
 			r, err := node.LedgerRoster(a.Dir)
 			if err != nil {

@@ -51,7 +51,7 @@ func (a Commands) listSites(ctx context.Context, c *client.Client) error {
 			rows = append(rows, []string{check.Site, check.Day, found.Item, found.Condition})
 		}
 	}
-	return a.Show(checks, a.Columns("LOKASI|TANGGAL|BUTIR|KEADAAN", "SITE|DAY|ITEM|CONDITION"), rows)
+	return a.Show(checks, a.Columns("LOKASI|TANGGAL|BUTIR|STATUS", "SITE|DAY|ITEM|CONDITION"), rows)
 }
 
 func (a Commands) dropSite(ctx context.Context, c *client.Client, args []string) error {

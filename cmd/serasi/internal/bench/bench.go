@@ -26,7 +26,7 @@ type bench struct {
 
 func (a Commands) BenchCommand() *cobra.Command {
 	return a.Group("bench", a.T("Ukur komputer ini, dengan fsync sungguhan", "Measure this machine, with real fsync"),
-		a.benchOne("ledger", "1,16,64,256", a.T("komit buku besar, 5 simpul", "ledger commits, 5 nodes"), node.Bench.Ledger),
+		a.benchOne("ledger", "1,16,64,256", a.T("komit catatan antarbalai, 5 server", "ledger commits, 5 nodes"), node.Bench.Ledger),
 		a.benchOne("cases", "1,16,64", a.T("membuka kasus di antara 20.000, dengan pencarian data ganda",
 			"opening cases among 20,000, with the search for duplicates"), node.Bench.Cases),
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
@@ -109,7 +109,7 @@ func (a Commands) benchCatchUp() *cobra.Command {
 	var worst cable.Poor
 	cmd := &cobra.Command{
 		Use:   "catchup",
-		Short: a.T("simpul yang absen menyusul buku besar: lewat log, dan lewat snapshot", "a node that was away catches up with the ledger: by log, and by snapshot"),
+		Short: a.T("server yang absen menyusul catatan antarbalai: lewat log, dan lewat snapshot", "a node that was away catches up with the ledger: by log, and by snapshot"),
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			line, err := a.checkLine(worst)
@@ -125,7 +125,7 @@ func (a Commands) benchCatchUp() *cobra.Command {
 		},
 	}
 	a.benchFlags(cmd, &b)
-	cmd.Flags().IntVar(&events, "events", 10_000, a.T("kejadian selama simpul absen", "events while the node is away"))
+	cmd.Flags().IntVar(&events, "events", 10_000, a.T("kejadian selama server absen", "events while the node is away"))
 	a.dayAway(cmd, &day)
 	a.poorLine(cmd, &worst)
 	return cmd

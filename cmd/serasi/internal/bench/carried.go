@@ -21,7 +21,7 @@ func (a Commands) benchCarried() *cobra.Command {
 	line := cable.Poor{Whole: time.Hour} // it is never cut
 	cmd := &cobra.Command{
 		Use: "carried",
-		Short: a.T("rujukan berlampiran lewat pembawa, dibanding yang langsung",
+		Short: a.T("rujukan berlampiran lewat perantara, dibanding yang langsung",
 			"a handoff with an attachment through a relay, beside a direct one"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))

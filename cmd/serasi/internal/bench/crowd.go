@@ -26,7 +26,7 @@ func (a Commands) checkRoomFor(nodes int, dir string) error {
 		return err
 	}
 	if free, needed := float64(fs.Bavail)*float64(fs.Bsize), float64(nodes+2)*diskOfANode; free < needed {
-		return exit.Errorf(a.T("%d simpul perlu %.1f GB, dan di %s tersisa %.1f GB: kurangi --nodes, atau pilih disk lain dengan --in",
+		return exit.Errorf(a.T("%d server perlu %.1f GB, dan di %s tersisa %.1f GB: kurangi --nodes, atau pilih disk lain dengan --in",
 			"%d nodes need %.1f GB, and %s has %.1f GB free: take fewer --nodes, or another disk with --in"), nodes, needed/1e9, dir, free/1e9)
 	}
 	return nil

@@ -20,7 +20,7 @@ func (a Commands) benchFailover() *cobra.Command {
 	var rounds int
 	cmd := &cobra.Command{
 		Use:   "failover",
-		Short: a.T("pemimpin dibunuh (kill -9) sampai komit berikutnya, 5 proses", "kill -9 of the leader to the next commit, 5 processes"),
+		Short: a.T("pemimpin dihentikan (kill -9) sampai komit berikutnya, 5 proses", "kill -9 of the leader to the next commit, 5 processes"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "lan", a.T("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&rounds, "rounds", 10, a.T("berapa kali", "how many times"))

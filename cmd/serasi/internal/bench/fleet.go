@@ -91,7 +91,7 @@ func (a Commands) withSeats(
 	if err = f.ChoosePorts(); err != nil {
 		return nil, err
 	}
-	a.Tell(a.T("menyiapkan %d simpul di %s", "setting up %d nodes in %s"), n, dir)
+	a.Tell(a.T("menyiapkan %d server di %s", "setting up %d nodes in %s"), n, dir)
 	began := time.Now()
 	if err = f.federate(ctx); err != nil {
 		return nil, err

@@ -21,10 +21,10 @@ func (a Commands) benchIdle() *cobra.Command {
 	var seconds float64
 	cmd := &cobra.Command{
 		Use:   "idle",
-		Short: a.T("byte yang dikirim simpul yang menganggur", "bytes that idle nodes send"),
+		Short: a.T("byte yang dikirim server yang menganggur", "bytes that idle nodes send"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))
-	cmd.Flags().IntVar(&nodes, "nodes", 5, a.T("banyaknya simpul, tiap simpul satu proses", "how many nodes, each a process"))
+	cmd.Flags().IntVar(&nodes, "nodes", 5, a.T("banyaknya server, tiap server satu proses", "how many nodes, each a process"))
 	cmd.Flags().Float64Var(&seconds, "seconds", 1200, a.T("lama pengukuran; pertukaran penuh terjadi tiap 15 menit", "how long to measure; full exchanges come every 15 minutes"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		if err := cmp.Or(a.checkProfile(profile), exit.CheckRange("--nodes", nodes, 1, 200), exit.CheckRange("--seconds", seconds, 1, 86400)); err != nil {

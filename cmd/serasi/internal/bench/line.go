@@ -55,7 +55,7 @@ func (a Commands) benchLine() *cobra.Command {
 			"handoffs with an attachment over a poor connection that often drops"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))
-	cmd.Flags().IntVar(&nodes, "nodes", 5, a.T("banyaknya simpul, tiap simpul satu proses", "how many nodes, each a process"))
+	cmd.Flags().IntVar(&nodes, "nodes", 5, a.T("banyaknya server, tiap server satu proses", "how many nodes, each a process"))
 	cmd.Flags().IntVar(&handoffs, "handoffs", 10, a.T("banyaknya rujukan", "how many handoffs"))
 	cmd.Flags().IntVar(&atOnce, "at-once", 5, a.T("berapa sekaligus", "how many at once"))
 	cmd.Flags().IntVar(&kib, "attachment", 200, a.T("besar lampiran, KiB", "size of the attachment, KiB"))
@@ -89,7 +89,7 @@ func (a Commands) benchLine() *cobra.Command {
 
 // dayAway adds the flag that says how much a balai missed.
 func (a Commands) dayAway(cmd *cobra.Command, day *int) {
-	cmd.Flags().IntVar(day, "day", 300, a.T("kejadian buku besar selama satu balai absen sehari; 0: tidak diukur", "events of the ledger while a balai was away for a day; 0: not measured"))
+	cmd.Flags().IntVar(day, "day", 300, a.T("kejadian catatan antarbalai selama satu balai absen sehari; 0: tidak diukur", "events of the ledger while a balai was away for a day; 0: not measured"))
 }
 
 // line puts the fleet on poor lines, as it runs in the field, and runs handoffs from offer

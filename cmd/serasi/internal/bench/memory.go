@@ -19,7 +19,7 @@ func (a Commands) benchMemory() *cobra.Command {
 	var cases int
 	cmd := &cobra.Command{
 		Use:   "memory",
-		Short: a.T("memori simpul menganggur yang memegang banyak kasus", "memory of an idle node that holds many cases"),
+		Short: a.T("memori server menganggur yang memegang banyak kasus", "memory of an idle node that holds many cases"),
 	}
 	cmd.Flags().IntVar(&cases, "cases", 20_000, a.T("banyaknya kasus karangan", "invented cases"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {

@@ -20,7 +20,7 @@ import (
 func (a Commands) benchRestore() *cobra.Command {
 	var in string
 	var cases int
-	cmd := &cobra.Command{Use: "restore", Short: a.T("dari komputer kosong sampai bekerja lagi, lewat balai penyimpan",
+	cmd := &cobra.Command{Use: "restore", Short: a.T("dari komputer kosong sampai bekerja lagi, lewat server cadangan",
 		"from an empty machine to work, through the backup peers")}
 	cmd.Flags().IntVar(&cases, "cases", 20_000, a.T("banyaknya kasus karangan", "invented cases"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {

@@ -50,7 +50,7 @@ func (a Commands) caseNote() *cobra.Command {
 	f.StringVar(&file, "text-file", "", a.T("berkas isi; - untuk stdin", "file of the text; - for stdin"))
 	f.StringVar(&at, "at", "", a.T("kapan terjadi", "when it happened"))
 	f.BoolVar(&in.Confidential, "confidential", false, a.T("rahasia", "confidential"))
-	f.BoolVar(&in.Addendum, "addendum", false, a.T("catatan susulan saat kasus sedang ditawarkan", "addendum while the case is on its way"))
+	f.BoolVar(&in.Addendum, "addendum", false, a.T("catatan susulan saat kasus sedang dirujuk", "addendum while the case is on its way"))
 	return cmd
 }
 

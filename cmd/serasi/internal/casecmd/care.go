@@ -20,7 +20,7 @@ func (a Commands) caseSettle() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&in.Given, "given", "", a.T("apa yang diberikan atau dijelaskan", "what was given or explained"))
-	f.StringVar(&in.Destination, "destination", "", a.T("ke mana orangnya pergi", "where the person goes now"))
+	f.StringVar(&in.Destination, "destination", "", a.T("ke mana PM pergi", "where the person goes now"))
 	f.StringVar(&in.Component, "component", "", a.T("K1 sampai K7; kosong: hanya informasi", "K1 to K7; none: information only"))
 	f.StringVar(&in.Day, "day", "", a.T("tanggal, bila bukan hari ini", "the day, if not today"))
 	return cmd
@@ -30,7 +30,7 @@ func (a Commands) caseGoal() *cobra.Command {
 	var in client.PlanGoal
 	cmd := &cobra.Command{
 		Use:   "goal CASE",
-		Short: a.T("Tambah tujuan pada rancangan rencana layanan", "Add a goal to the draft of the service plan"),
+		Short: a.T("Tambah tujuan pada draf rencana layanan", "Add a goal to the draft of the service plan"),
 		Args:  cobra.ExactArgs(1),
 		RunE: a.OnCase(func(ctx context.Context, c *client.Client, id string) error {
 			file, err := c.GetPlan(ctx, id)

@@ -23,7 +23,7 @@ func (a Commands) CaseCommand() *cobra.Command {
 func (a Commands) caseHere() *cobra.Command {
 	return &cobra.Command{
 		Use:   "here CASE",
-		Short: a.T("Beri tahu PJ bahwa orangnya menunggu di loket", "Notify a case's worker that the person is at the front desk"),
+		Short: a.T("Beri tahu PJ bahwa PM menunggu di loket", "Notify a case's worker that the person is at the front desk"),
 		Args:  cobra.ExactArgs(1),
 		RunE: a.OnCase(func(ctx context.Context, c *client.Client, id string) error {
 			card, err := c.Announce(ctx, id, client.Message{})
@@ -48,7 +48,7 @@ func (a Commands) showOverview(o client.Overview, err error) error {
 	}
 	facts := []string{
 		a.T("Nomor", "Number"), o.Case.Number, "Id", o.Case.ID, a.T("Nama", "Name"), cmp.Or(o.Initials, person.Name()),
-		a.T("Keadaan", "State"), a.Translate(o.Case.State), a.T("Tahap", "Stage"), fmt.Sprintf("%d %s", o.Case.Stage, a.stage(int(o.Case.Stage))),
+		a.T("Status", "State"), a.Translate(o.Case.State), a.T("Tahap", "Stage"), fmt.Sprintf("%d %s", o.Case.Stage, a.stage(int(o.Case.Stage))),
 		a.T("Urgensi", "Urgency"), a.Translate(o.Case.Urgency), a.T("Dasar", "Basis"), a.Translate(o.Case.Basis), a.T("Kebutuhan", "Need"), o.Case.Need,
 		"PPKS", strings.Join(o.Case.PPKS, ", "), a.T("Dari balai", "From balai"), o.Case.From, a.T("Ke balai", "To balai"), o.Case.To,
 		a.T("Serah terima", "Handoff"), o.Case.Handoff, a.T("Dibuka", "Opened"), format.Time(o.Case.Opened),
@@ -91,7 +91,7 @@ func (a Commands) ShowCards(p client.Page[client.Card], err error) error {
 			format.Either(c.Checking, a.T("penanggung jawab diperiksa", "custody is being checked"), a.Translate(c.State)), a.Translate(c.Urgency), c.ID,
 		})
 	}
-	columns := a.Columns("NOMOR|NAMA|JK|UMUR|ASAL|TAHAP|KEADAAN|URGENSI|ID", "NUMBER|NAME|SEX|AGE|FROM|STAGE|STATE|URGENCY|ID")
+	columns := a.Columns("NOMOR|NAMA|JK|UMUR|ASAL|TAHAP|STATUS|URGENSI|ID", "NUMBER|NAME|SEX|AGE|FROM|STAGE|STATE|URGENCY|ID")
 	return a.ShowPage(p, p.Next, columns, rows)
 }
 

@@ -13,7 +13,7 @@ func (a Commands) caseDeath() *cobra.Command {
 	var mistake string
 	cmd := &cobra.Command{
 		Use:   "death CASE",
-		Short: a.T("Catat bahwa orangnya meninggal dunia, atau tarik catatan itu", "Record that the person has died, or take that back"),
+		Short: a.T("Catat bahwa PM meninggal dunia, atau tarik catatan itu", "Record that the person has died, or take that back"),
 		Args:  cobra.ExactArgs(1),
 		PreRunE: func(*cobra.Command, []string) error {
 			if mistake != "" {
@@ -34,7 +34,7 @@ func (a Commands) caseDeath() *cobra.Command {
 		}),
 	}
 	cmd.Flags().StringVar(&in.Day, "day", "", a.T("tanggal meninggal, mis. 2026-03-19", "day of death, such as 2026-03-19"))
-	cmd.Flags().StringVar(&in.Note, "note", "", a.T("di mana, dan siapa yang mengabarkan", "where, and who told it"))
+	cmd.Flags().StringVar(&in.Note, "note", "", a.T("di mana, dan siapa yang melaporkan", "where, and who told it"))
 	cmd.Flags().StringVar(&mistake, "take-back", "", a.T("tarik catatan yang keliru, dengan alasan ini", "take a mistake back, for this reason"))
 	cmd.MarkFlagsMutuallyExclusive("day", "take-back")
 	return cmd

@@ -97,7 +97,7 @@ func (a Commands) DispatchCommand() *cobra.Command {
 			return c.ListDispatches(ctx)
 		},
 		CSV:     func(ctx context.Context, c *client.Client) (io.ReadCloser, error) { return c.ListDispatchesCSV(ctx) },
-		Columns: []string{"ID", a.T("NOMOR", "NUMBER"), a.T("KEPADA", "TO"), a.T("KEADAAN", "STATE")},
+		Columns: []string{"ID", a.T("NOMOR", "NUMBER"), a.T("KEPADA", "TO"), a.T("STATUS", "STATE")},
 		Row: func(d client.Dispatch) []string {
 			if d.Sent {
 				return []string{d.ID, d.Number, d.To, a.T("terkirim", "sent")}

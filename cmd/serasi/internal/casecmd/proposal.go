@@ -26,7 +26,7 @@ func (a Commands) ProposalCommand() *cobra.Command {
 }
 
 func (a Commands) proposalColumns() []string {
-	return a.Columns("ID|PROGRAM|INSTANSI|ORANG|KEADAAN|BATAS", "ID|PROGRAMME|OFFICE|PEOPLE|STATE|DUE")
+	return a.Columns("ID|PROGRAM|INSTANSI|ORANG|STATUS|BATAS", "ID|PROGRAMME|OFFICE|PEOPLE|STATE|DUE")
 }
 
 func (a Commands) proposalRow(p client.Proposal) []string {
@@ -42,7 +42,7 @@ func (a Commands) showProposal(p client.Proposal, err error) error {
 		rows = append(rows, []string{n.Number, n.Name, node.ProposalState(n.State, a.Lang), a.Translate(n.Obstacle)})
 	}
 	a.Tell("%s", format.Plain(p.Programme+", "+p.Office))
-	return a.Show(p, a.Columns("KASUS|NAMA|KEADAAN|HALANGAN", "CASE|NAME|STATE|OBSTACLE"), rows)
+	return a.Show(p, a.Columns("KASUS|NAMA|STATUS|HALANGAN", "CASE|NAME|STATE|OBSTACLE"), rows)
 }
 
 func (a Commands) proposalList() *cobra.Command {

@@ -63,7 +63,7 @@ func tracingRows(f client.TracingFile) (rows [][]string) {
 }
 
 func (a Commands) tracingShow() *cobra.Command {
-	return a.tracingCaseVerb("show CASE", a.T("Pertanyaan, pengumuman, dan hubungan dalam satu kasus", "The questions, notices and contacts of a case"),
+	return a.tracingCaseVerb("show CASE", a.T("Pertanyaan, pengumuman, dan penelusuran dalam satu kasus", "The questions, notices and contacts of a case"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			f, err := c.GetTracing(ctx, args[0])
 			if err != nil {
@@ -72,7 +72,7 @@ func (a Commands) tracingShow() *cobra.Command {
 			if f.Obstacle != "" {
 				a.Tell(a.T("Tidak bisa bertanya atau memasang pengumuman: %s", "Nothing can be asked or posted: %s"), f.Obstacle)
 			}
-			return a.Show(f, a.Columns("ID|JENIS|BALAI|KEADAAN|SAMPAI|TENTANG", "ID|KIND|BALAI|STATE|UNTIL|ABOUT"), tracingRows(f))
+			return a.Show(f, a.Columns("ID|JENIS|BALAI|STATUS|SAMPAI|TENTANG", "ID|KIND|BALAI|STATE|UNTIL|ABOUT"), tracingRows(f))
 		})
 }
 
@@ -96,7 +96,7 @@ func (a Commands) tracingAsk() *cobra.Command {
 			return a.Facts(q, "ID", q.ID, "Balai", format.Number(len(q.Reach)), a.T("Sampai", "Until"), q.Until)
 		})
 	f := cmd.Flags()
-	f.StringVar(&in.Basis, "basis", "", a.T("consent: ia sendiri ingin tahu; vital interest: ia tidak bisa menjelaskan",
+	f.StringVar(&in.Basis, "basis", "", a.T("consent: PM sendiri ingin tahu; vital interest: PM tidak bisa menjelaskan",
 		"consent: the person wants to know; vital interest: they cannot explain"))
 	f.StringVar(&in.Name, "name", "", a.T("nama, bila bukan yang ada di kasus", "a name other than that in the case"))
 	f.StringVar(&in.Year, "year", "", a.T("tahun lahir, bila bukan yang ada di kasus", "a year of birth other than that in the case"))
@@ -132,19 +132,19 @@ func (a Commands) tracingJudge() *cobra.Command {
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return c.JudgeTracingNotice(ctx, args[0], args[1], client.TracingJudgement{Balai: strings.ToUpper(args[2]), Notice: args[3], Maybe: maybe})
 		})
-	cmd.Flags().BoolVar(&maybe, "maybe", false, a.T("mungkin orangnya sama; tanpa ini: bukan", "it may be the same person; without this: it is not"))
+	cmd.Flags().BoolVar(&maybe, "maybe", false, a.T("mungkin orang yang sama; tanpa ini: bukan", "it may be the same person; without this: it is not"))
 	return cmd
 }
 
 func (a Commands) tracingAgree() *cobra.Command {
 	var in client.TracingAgreement
-	cmd := a.tracingCaseVerb("agree CASE CONTACT", a.T("Setujui hubungan dengan rekan di balai lain", "Agree to a contact with a colleague at another balai"),
+	cmd := a.tracingCaseVerb("agree CASE CONTACT", a.T("Bagikan kontak dengan rekan di balai lain", "Agree to a contact with a colleague at another balai"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			contact, err := c.AgreeToContact(ctx, args[0], args[1], in)
 			if err != nil {
 				return err
 			}
-			return a.Facts(contact, a.T("Keadaan", "State"), contact.State, a.T("Sampai", "Until"), contact.Until)
+			return a.Facts(contact, a.T("Status", "State"), contact.State, a.T("Sampai", "Until"), contact.Until)
 		})
 	a.marksFlags(cmd, &in.Marks, &in.Place)
 	a.phoneFlag(cmd, &in.Phone)
@@ -153,7 +153,7 @@ func (a Commands) tracingAgree() *cobra.Command {
 
 func (a Commands) tracingReunion() *cobra.Command {
 	var in client.TracingReunion
-	cmd := a.tracingCaseVerb("reunion CASE CONTACT", a.T("Catat bahwa keluarganya ditemukan", "Record that the family was found"),
+	cmd := a.tracingCaseVerb("reunion CASE CONTACT", a.T("Catat reunifikasi", "Record that the family was found"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return c.RecordReunion(ctx, args[0], args[1], in)
 		})
@@ -162,7 +162,7 @@ func (a Commands) tracingReunion() *cobra.Command {
 }
 
 func (a Commands) tracingEnd() *cobra.Command {
-	return a.tracingCaseVerb("end CASE ID", a.T("Akhiri pertanyaan, pengumuman, atau hubungan", "End a question, a notice or a contact"),
+	return a.tracingCaseVerb("end CASE ID", a.T("Akhiri pertanyaan, pengumuman, atau penelusuran", "End a question, a notice or a contact"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return c.EndTracing(ctx, args[0], args[1])
 		})
@@ -170,11 +170,11 @@ func (a Commands) tracingEnd() *cobra.Command {
 
 func (a Commands) tracingWish() *cobra.Command {
 	var wish client.TracingWish
-	cmd := a.tracingCaseVerb("wish CASE", a.T("Catat bahwa ia tidak mau dicari", "Write down that the person does not want to be traced"),
+	cmd := a.tracingCaseVerb("wish CASE", a.T("Catat bahwa PM menolak penelusuran", "Write down that the person does not want to be traced"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return c.SetTracingWish(ctx, args[0], wish)
 		})
-	cmd.Flags().BoolVar(&wish.Unwilling, "unwilling", true, a.T("=false: sekarang ia bersedia", "=false: now they agree"))
+	cmd.Flags().BoolVar(&wish.Unwilling, "unwilling", true, a.T("=false: sekarang PM bersedia", "=false: now they agree"))
 	return cmd
 }
 
@@ -209,6 +209,6 @@ func (a Commands) tracingBudgets() *cobra.Command {
 			for _, b := range page.Items {
 				rows = append(rows, []string{b.Balai, format.Number(b.Today), format.Number(b.Daily), format.Number(b.Month), spaced(format.Number(b.Most), b.MostAt)})
 			}
-			return a.Show(page, a.Columns("BALAI|HARI INI|JATAH|30 HARI|TERTINGGI", "BALAI|TODAY|BUDGET|30 DAYS|HIGHEST"), rows)
+			return a.Show(page, a.Columns("BALAI|HARI INI|KUOTA|30 HARI|TERTINGGI", "BALAI|TODAY|BUDGET|30 DAYS|HIGHEST"), rows)
 		})
 }

@@ -83,7 +83,7 @@ func (a *App) GuestClient() (*client.Client, error) {
 		if err != nil {
 			return nil, &exit.Error{
 				Code:    exit.Unreachable,
-				Message: fmt.Sprintf(a.T("tidak ada simpul yang berjalan di folder %s", "no node runs in the folder %s"), a.Dir),
+				Message: fmt.Sprintf(a.T("tidak ada server yang berjalan di folder %s", "no node runs in the folder %s"), a.Dir),
 				Hint:    a.T("Hidupkan: ", "Start it: ") + a.CommandLine("run") + a.T(", atau beri --url", ", or give --url"),
 				Cause:   err,
 			}

@@ -118,12 +118,12 @@ func (a *App) callFailure(base string, err error) error {
 	if errors.Is(err, client.ErrUnreadable) {
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: a.T("jawaban simpul tidak terbaca", "the answer of the node cannot be read"),
+			Message: a.T("jawaban server tidak terbaca", "the answer of the node cannot be read"),
 			Cause:   err,
 		}
 	}
 	if u, ok := errors.AsType[*url.Error](err); ok && !errors.Is(err, context.Canceled) {
-		words := fmt.Sprintf(a.T("simpul di %s tidak menjawab", "the node at %s does not answer"), base)
+		words := fmt.Sprintf(a.T("server di %s tidak menjawab", "the node at %s does not answer"), base)
 		return &exit.Error{Code: exit.Unreachable, Message: words, Details: []string{u.Err.Error()}, Cause: err}
 	}
 	return err
@@ -141,7 +141,7 @@ var exits = map[int]int{
 
 func (a *App) refusal(p *client.Problem) *exit.Error {
 	if p.Title == "" {
-		words := fmt.Sprintf(a.T("simpul menjawab %d %s", "the node answered %d %s"), p.Status, http.StatusText(p.Status))
+		words := fmt.Sprintf(a.T("server menjawab %d %s", "the node answered %d %s"), p.Status, http.StatusText(p.Status))
 		return exit.New(words)
 	}
 	f := &exit.Error{Code: cmp.Or(exits[p.Status], exit.Failed), Message: format.Plain(cmp.Or(p.Detail, p.Title)), Cause: p}

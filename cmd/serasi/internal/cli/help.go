@@ -9,7 +9,7 @@ import (
 
 // The help opens with the few commands that an operator needs, before the full list.
 const (
-	introID = `SERASI menjalankan simpul sebuah balai dan semua alatnya.
+	introID = `SERASI menjalankan server sebuah balai dan semua alatnya.
 
 Mulai dari sini:
   serasi demo      Coba SERASI dengan lima balai di komputer ini

@@ -58,7 +58,7 @@ func (d *Cluster) askAppsBack(ctx context.Context, staff *client.Client) error {
 	for _, r := range all.Items {
 		if r.State == "sent" && r.PartnerName != demoDistrictDesk && err == nil {
 			_, err = staff.WriteInbound(ctx, r.ID, client.NewPartnerMessage{
-				Message: "Kapan ia dapat datang, dan siapa yang mengantar?",
+				Message: "Kapan PM dapat datang, dan siapa yang mengantar?",
 				Due:     d.now().In(format.WIB).AddDate(0, 0, 3).Format(time.DateOnly),
 			})
 		}

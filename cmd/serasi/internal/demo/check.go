@@ -60,7 +60,7 @@ func (d *Cluster) check(ctx context.Context) error {
 		}
 	}
 	d.Tell("")
-	d.Tell("%s", d.Paint(terminal.Green, fmt.Sprintf(d.T("Diperiksa di kelima simpul: %d kasus di tempat yang benar, epoch sama, hash buku besar sama (peristiwa %d, %.12s).",
+	d.Tell("%s", d.Paint(terminal.Green, fmt.Sprintf(d.T("Diperiksa di kelima server: %d kasus di tempat yang benar, epoch sama, hash catatan antarbalai sama (peristiwa %d, %.12s).",
 		"Checked on all five nodes: %d cases where they belong, one epoch, one ledger (event %d, %.12s)."), checked, first.head, first.hash)))
 	return nil
 }
@@ -92,7 +92,7 @@ func (d *Cluster) replayLedgers(ctx context.Context) (map[string]ledgerReplay, e
 	}
 	told := map[string]ledgerReplay{}
 	for _, n := range d.State.Nodes {
-		err := poll.Until(ctx, n.Code+": "+d.T("buku besar menyusul", "the ledger catches up"), func() (bool, error) {
+		err := poll.Until(ctx, n.Code+": "+d.T("sinkronisasi", "the ledger catches up"), func() (bool, error) {
 			h, err := d.As(n.Code, Admin).LedgerHead(ctx)
 			return err == nil && h.Index >= upto, err
 		})

@@ -26,7 +26,7 @@ func (d *Cluster) askPsychologist(ctx context.Context, user string) error {
 	lead, id := d.As(d.State.Nodes[0].Code, Worker), d.State.Cases["srk-arif"]
 	sheet, err := lead.BeginSheet(ctx, id, client.BeginSheetInput{Form: "F3"})
 	if err == nil {
-		question := "Arif tidak mau ke sekolah sejak sering digendong. Apakah ia perlu konseling?"
+		question := "Arif tidak mau ke sekolah sejak sering digendong. Apakah PM perlu konseling?"
 		_, err = lead.AskForSection(ctx, id, sheet.ID, client.NewSectionRequest{Section: "psikologis", To: user, Question: question})
 	}
 	return err

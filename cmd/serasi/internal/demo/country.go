@@ -25,7 +25,7 @@ var countryTour = demoTour{[2]string{"Seluruh Indonesia dalam satu halaman", "Th
 		"Surakarta is in the sums already, and not one case has left it. See who is still under {national.gaps}.",
 	}},
 	{"SRK " + MinistryLogin + " /nasional", [2]string{"Jadilah kementerian", "Be the ministry"}, [2]string{
-		"Angkanya sama di balai mana pun, dan hanya ini yang dapat ia baca. Tekan {report.xlsx}.",
+		"Angkanya sama di balai mana pun, dan hanya ini yang dapat dibaca kementerian. Tekan {report.xlsx}.",
 		"The sums are the same at any balai, and they are all that it can read. Press {report.xlsx}.",
 	}},
 }}

@@ -27,7 +27,7 @@ func (s *stage) askForBed(balai, id, first, second string) {
 			return err == nil, err
 		}))
 	}
-	s.say(balai, Worker, "bertanya tanpa nama: %s dan %s menahan tempat dua hari; yang tidak dipilih dikabari",
+	s.say(balai, Worker, "bertanya tanpa nama: %s dan %s menahan tempat dua hari; yang tidak dipilih diberi tahu",
 		"asks without a name: %s and %s hold a place for two days; the one not chosen will be told", first, second)
 }
 

@@ -41,7 +41,7 @@ func (d *Cluster) showDanger(ctx context.Context) error {
 	_, err1 := lead.HandleIncident(ctx, id, fall.ID, client.IncidentHandling{Done: "Sudah diperiksa dokter.", Next: "Pasang pegangan", Due: nextWeek})
 	err2 := answer("F2", "keselamatan", map[string][]string{"ancaman": {"no"}, "bunuh_diri": {"pikiran"}, "kekerasan": {"no"}})
 	err3 := answer("RK", "rencana", map[string][]string{
-		"tanda":  {"Malam hari, saat sendirian dan merasa menjadi beban. Ia tidak mau makan."},
+		"tanda":  {"Malam hari, saat sendirian dan merasa menjadi beban. PM tidak mau makan."},
 		"tenang": {"Bekerja di bengkel kayu, dan menelepon kakaknya."},
 		"aman":   {"obat", "kamar"},
 		"teman":  {"Painem, pengasuh malam"},

@@ -60,7 +60,7 @@ func (a Commands) DemoCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "demo", Args: cobra.NoArgs,
 		Short: a.T("Lima balai di komputer ini, dengan orang karangan", "Five balai on this machine, with invented people"),
-		Long: a.T("Menjalankan lima balai percontohan sebagai lima simpul sungguhan di loopback, dengan sekitar lima puluh orang karangan dan pekerjaan\nsebelas pekan, memainkan satu serah terima di layar, lalu tetap hidup sampai Ctrl-C. Folder dipakai lagi pada jalan berikutnya.",
+		Long: a.T("Menjalankan lima balai percontohan sebagai lima server sungguhan di loopback, dengan sekitar lima puluh orang karangan dan pekerjaan\nsebelas pekan, memainkan satu serah terima di layar, lalu tetap hidup sampai Ctrl-C. Folder dipakai lagi pada jalan berikutnya.",
 			"Runs the five pilot balai as five real nodes on loopback, with about fifty invented people and eleven weeks of work, plays one\nhandoff on the screen, and stays up until Ctrl-C. The folder is used again next time."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			w.portGiven = cmd.Flags().Changed("port")
@@ -206,7 +206,7 @@ func (d *Cluster) welcome(ctx context.Context) error {
 		return err
 	}
 	for _, m := range carried {
-		d.Tell(d.T("%s tidak dapat dihubungi langsung, seperti di balik router kantor: sambungannya dibawa oleh %s.",
+		d.Tell(d.T("%s tidak dapat dihubungi langsung, seperti di balik router kantor: sambungannya diteruskan oleh %s.",
 			"Nobody can dial %s, as behind an office router: it is relayed by %s."), m.Code, strings.Join(m.Carriers, d.T(" dan ", " and ")))
 	}
 	rows = nil
@@ -272,7 +272,7 @@ func (d *Cluster) stay(ctx context.Context) error {
 		for code, c := range d.Processes {
 			if c.ended() && !told[code] {
 				told[code] = true
-				d.Tell(d.T("Simpul %s berhenti (%v). Hidupkan lagi: serasi --dir %s run", "Node %s ended (%v). Start it again: serasi --dir %s run"), code, c.Err, d.Folder(code))
+				d.Tell(d.T("Server %s berhenti (%v). Hidupkan lagi: serasi --dir %s run", "Node %s ended (%v). Start it again: serasi --dir %s run"), code, c.Err, d.Folder(code))
 			}
 		}
 	}
@@ -310,8 +310,8 @@ func (d *Cluster) inWords(role string) string {
 			return d.T(p.role, p.en)
 		}
 	}
-	if role == "simpul" {
-		return d.T("simpul", "node")
+	if role == "server" {
+		return d.T("server", "node")
 	}
 	return role
 }

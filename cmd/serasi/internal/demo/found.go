@@ -109,7 +109,7 @@ func (d *Cluster) keepEachOther(ctx context.Context) error {
 		}
 	}
 	d.scene(d.State.Nodes[0].Code, Head, "%s",
-		d.T("menitipkan salinan tersegel pada dua balai lain: /titipan", "has two other balai keep an encrypted copy: /titipan"))
+		d.T("menyimpan cadangan terenkripsi pada dua balai lain: /titipan", "has two other balai keep an encrypted copy: /titipan"))
 	d.scene(d.State.Nodes[0].Code, Admin, d.T("melihat bahwa %s belum punya cadangan: /pantau", "sees that %s has no backup yet: /pantau"), d.State.Nodes[last].Code)
 	return nil
 }
@@ -251,13 +251,13 @@ func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []node.Offi
 	if err != nil {
 		return err
 	}
-	d.scene(n.Code, Admin, d.T("bergabung dengan undangan; sidik %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
+	d.scene(n.Code, Admin, d.T("bergabung dengan undangan; kode verifikasi %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
 	for _, o := range officers {
 		if err := d.Approve(ctx, d.As(host.Code, Admin), n, made, o); err != nil {
 			return err
 		}
 	}
-	d.scene(host.Code, d.T("petugas fed.", "officers"), d.T("dua dari tiga petugas menyetujui %s", "two of three officers approve %s"), n.Code)
+	d.scene(host.Code, d.T("admin pusat", "officers"), d.T("dua dari tiga admin pusat menyetujui %s", "two of three officers approve %s"), n.Code)
 	return d.StartWithAdmin(ctx, n, made)
 }
 
@@ -383,7 +383,7 @@ func (d *Cluster) writeTokens() error {
 
 // settle waits until all five follow one leader and see each other.
 func (d *Cluster) settle(ctx context.Context) error {
-	return poll.Until(ctx, d.T("kelima simpul saling mengenal", "the five nodes know each other"), func() (bool, error) {
+	return poll.Until(ctx, d.T("kelima server saling mengenal", "the five nodes know each other"), func() (bool, error) {
 		for _, n := range d.State.Nodes {
 			c := d.As(n.Code, Admin)
 			s, err := c.NodeStatus(ctx)
@@ -404,7 +404,7 @@ func (d *Cluster) settle(ctx context.Context) error {
 // RelayedMembers waits until the first node lists each closed one with a carrier, and
 // returns all that it lists so.
 func (d *Cluster) RelayedMembers(ctx context.Context) (carried []client.Member, err error) {
-	err = poll.Until(ctx, d.T("pembawa bagi balai di balik router", "a relay for each balai behind a router"), func() (bool, error) {
+	err = poll.Until(ctx, d.T("perantara bagi balai di balik router", "a relay for each balai behind a router"), func() (bool, error) {
 		all, err := d.As(d.State.Nodes[0].Code, Admin).ListMembers(ctx)
 		carried = slices.DeleteFunc(all.Items, func(m client.Member) bool { return !m.Carried || len(m.Carriers) == 0 })
 		return !slices.ContainsFunc(d.State.Nodes, func(n *Node) bool {

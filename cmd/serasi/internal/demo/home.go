@@ -50,7 +50,7 @@ func (d *Cluster) askFromHome(ctx context.Context) error {
 		Reach:    "0800 0000 0142",
 	})
 	issued, err2 := c.TakeDownPublicRequest(ctx, client.Submission{
-		Need:     "Kursi rodanya sudah kekecilan, jadi ia tidak bisa berangkat sekolah.",
+		Need:     "Kursi rodanya sudah kekecilan, jadi tidak bisa berangkat sekolah.",
 		Age:      "child",
 		Place:    "Sukoharjo",
 		Relation: "volunteer",

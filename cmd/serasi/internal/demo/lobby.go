@@ -149,7 +149,7 @@ func (l *lobby) sendPassword(ctx context.Context, at, login string) (cookies []s
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	resp, err := FreshConnections.Transport.RoundTrip(req) // follows no redirect
 	if err != nil {
-		return nil, errors.New(l.T("simpulnya tidak menjawab", "its node does not answer"))
+		return nil, errors.New(l.T("servernya tidak menjawab", "its node does not answer"))
 	}
 	_ = resp.Body.Close() // only its head is wanted
 	if resp.StatusCode != http.StatusSeeOther {

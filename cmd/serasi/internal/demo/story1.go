@@ -57,7 +57,7 @@ var story1 = []func(*stage){
 		s.reaches("SRK", "child", "offered")
 		s.showTicks(s.await("MGL", "child", "delivered", func(h client.Handoff) bool { return !h.Ticks.Delivered.IsZero() }))
 		s.act("SRK", Head, "child", "read", client.Said{})
-		s.say("SRK", Head, "membaca ringkasan tersegel: inisial, umur, kebutuhan; tanpa nama", "reads the sealed summary: initials, age, needs; no name")
+		s.say("SRK", Head, "membaca ringkasan terenkripsi: inisial, umur, kebutuhan; tanpa nama", "reads the sealed summary: initials, age, needs; no name")
 		s.showTicks(s.await("MGL", "child", "read", func(h client.Handoff) bool { return !h.Ticks.Read.IsZero() }))
 	},
 	func(s *stage) {
@@ -67,7 +67,7 @@ var story1 = []func(*stage){
 	},
 	func(s *stage) {
 		h := s.await("SRK", "child", "packet", packetIsHere)
-		s.say("SRK", "simpul", "mengambil berkas lengkap langsung dari MGL: tersegel, utuh menurut buku besar", "fetches the whole file straight from MGL: sealed, and whole by the ledger")
+		s.say("SRK", "server", "mengambil berkas lengkap langsung dari MGL: terenkripsi, utuh menurut catatan antarbalai", "fetches the whole file straight from MGL: sealed, and whole by the ledger")
 		s.assign("SRK", h.Case)
 		s.say("SRK", Head, "disposisi: kasus dipegang peksos SRK", "assigns the case to a social worker of SRK")
 	},
@@ -88,7 +88,7 @@ var story1 = []func(*stage){
 		s.reaches("SRK", "child", "received")
 		s.reaches("MGL", "child", "received")
 		s.r.Owners[child1] = "SRK"
-		s.say("SRK", Worker, "tiba dan BAST ditandatangani: tanggung jawab pindah ke SRK, di kelima simpul pada nomor yang sama",
+		s.say("SRK", Worker, "tiba dan BAST ditandatangani: tanggung jawab pindah ke SRK, di kelima server pada nomor yang sama",
 			"arrived, record signed: responsibility moves to SRK, on all five nodes at the same number")
 	},
 	afterChild,

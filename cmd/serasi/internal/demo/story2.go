@@ -65,7 +65,7 @@ var story2 = []func(*stage){
 		if !s.quiet {
 			s.fail(s.Processes["BKS"].Stop())
 		}
-		s.say("BKS", "simpul", "mati: sambungan putus malam itu", "is off: the network is down that night")
+		s.say("BKS", "server", "mati: sambungan putus malam itu", "is off: the network is down that night")
 		s.act("GWA", Worker, "elder", "receive", s.record("WITA", "Sentra Gau Mabaji, Gowa", "peksos Pangudi Luhur", "peksos Gau Mabaji",
 			"memar lengan kiri, difoto", "uang Rp47.000, satu cincin", "BAST di atas kertas, dipindai kemudian."))
 		s.reaches("GWA", "elder", "received")
@@ -76,7 +76,7 @@ var story2 = []func(*stage){
 		}
 		s.reaches("BKS", "elder", "received")
 		s.r.Owners[elder] = "GWA"
-		s.say("BKS", "simpul", "hidup lagi dan mengetahuinya sendiri", "is back and learns it by itself")
+		s.say("BKS", "server", "hidup lagi dan mengetahuinya sendiri", "is back and learns it by itself")
 	},
 	func(s *stage) {
 		h := s.handoff("GWA", "elder")

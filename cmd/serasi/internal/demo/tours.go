@@ -19,7 +19,7 @@ var demoTours = []demoTour{
 			"Mbah Karto is about 72 and lives alone. Write his name, age and need, and press {ticket.register}.",
 		}},
 		{"SRK kepala /", [2]string{"Jadilah kepala balai", "Be the head"}, [2]string{
-			"Ia sudah ada di {today.title}, dengan usulan petugasnya. Tugaskan Ratna Kusuma dengan satu klik.",
+			"Mbah Karto sudah ada di {today.title}, dengan usulan petugasnya. Tugaskan Ratna Kusuma dengan satu klik.",
 			"He stands on {today.title} already, with a worker proposed. Give him to Ratna Kusuma by one click.",
 		}},
 		{"SRK peksos /", [2]string{"Jadilah Ratna, pekerja sosial", "Be Ratna, the social worker"}, [2]string{
@@ -29,7 +29,7 @@ var demoTours = []demoTour{
 	}},
 	{[2]string{"Suparti pindah ke Gowa", "Suparti moves to Gowa"}, []tourStep{
 		{"SRK peksos /kasus", [2]string{"Jadilah pekerja sosial", "Be the social worker"}, [2]string{
-			"Bekasi penuh. Buka Suparti, tekan {casefile.refer}, catat bahwa ia setuju, lalu {prepared.ask}.",
+			"Bekasi penuh. Buka Suparti, tekan {casefile.refer}, catat persetujuannya, lalu {prepared.ask}.",
 			"Bekasi is full. Open Suparti, press {casefile.refer}, note that she agrees, and then {prepared.ask}.",
 		}},
 		{"SRK kepala /", [2]string{"Jadilah kepala di Surakarta", "Be the head at Surakarta"}, [2]string{
@@ -37,21 +37,21 @@ var demoTours = []demoTour{
 			"In Suparti's row press {today.act.sign}, and then {prepared.sign}.",
 		}},
 		{"GWA kepala /", [2]string{"Jadilah kepala di Gowa", "Be the head at Gowa"}, [2]string{
-			"Di sini ia baru inisial. Tekan {today.act.answer}, lalu {handoff.step.terima}. Setelah {today.act.travels}, seluruh berkasnya ada di Gowa.",
+			"Di sini baru inisialnya yang tampil. Tekan {today.act.answer}, lalu {handoff.step.terima}. Setelah {today.act.travels}, seluruh berkasnya ada di Gowa.",
 			"Here she is only an initial so far. Press {today.act.answer}, then {handoff.step.terima}. After {today.act.travels} her whole file is at Gowa.",
 		}},
 	}},
-	{[2]string{"Keluarga meminta dari rumah", "A family asks from home"}, []tourStep{
+	{[2]string{"Keluarga mengajukan permohonan daring", "A family asks online"}, []tourStep{
 		{"SRK - /minta", [2]string{"Jadilah anaknya", "Be the daughter"}, [2]string{
 			"Ceritakan bahwa ibu Anda di Surakarta jatuh, lalu tekan {home.ask}. Catat kode yang muncul.",
 			"Say that your mother in Surakarta has fallen, and press {home.ask}. Note the code that you get.",
 		}},
 		{"SRK loket /kotak", [2]string{"Jadilah petugas loket", "Be the counter"}, [2]string{
-			"Permintaannya ada di {menu.inbox}. Buka, tulis jawaban, dan pilih waktu untuk datang.",
+			"Permohonannya ada di {menu.inbox}. Buka, tulis jawaban, dan pilih waktu untuk datang.",
 			"Her request is in the {menu.inbox}. Open it, write an answer, and choose a time to come.",
 		}},
 		{"SRK - /status", [2]string{"Jadilah anaknya lagi", "Be the daughter again"}, [2]string{
-			"Kodenya membuka jawaban dan janji temu itu. Ia tidak perlu akun.",
+			"Kodenya membuka jawaban dan janji temu itu. Tidak perlu akun.",
 			"Her code opens the answer and the appointment. She needs no account.",
 		}},
 	}},

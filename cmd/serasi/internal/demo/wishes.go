@@ -27,7 +27,7 @@ func withdrawal(s *stage) {
 		s.must(s.writer("SRK", Worker).WithdrawConsent(s.ctx, id, c.ID))
 	}
 	s.must(s.writer("SRK", Head).RecallOutside(s.ctx, sent.ID, client.RecallOutsideInput{Text: "Wali menarik persetujuannya."}))
-	s.say("SRK", Worker, "nenek menarik izin foto dan izin untuk klinik: MGL tahu dengan sendirinya, klinik menunggu surat (Privasi, Yang diteruskan)",
+	s.say("SRK", Worker, "nenek menarik izin foto dan izin untuk klinik: MGL tahu dengan sendirinya, klinik menunggu surat (Privasi)",
 		"the grandmother withdraws two consents: MGL hears by itself, and the clinic waits for a letter (Privacy, Passed on)")
 }
 

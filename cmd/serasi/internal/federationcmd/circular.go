@@ -40,7 +40,7 @@ func (a Commands) listCirculars(ctx context.Context, c *client.Client, _ []strin
 	}
 	err = a.showCirculars(all, all.Items...)
 	if len(all.Items) == 0 {
-		a.Tell("%s", a.T("Petugas federasi belum menerbitkan edaran.", "The federation officers have published no circular yet."))
+		a.Tell("%s", a.T("Admin pusat belum menerbitkan edaran.", "The federation officers have published no circular yet."))
 	}
 	if len(all.Differ) > 0 {
 		a.Tell(a.T("Belum memakai edaran yang sama: %s", "Not on the same circulars yet: %s"), format.List(all.Differ))
@@ -60,13 +60,13 @@ func (a Commands) showCirculars(whole any, list ...client.Circular) error {
 	for _, x := range list {
 		rows = append(rows, []string{format.Prefix(x.ID, 8), x.Kind, x.Name, format.Number(x.Version), states[x.State], fmt.Sprintf("%d / %d", x.Signatures, x.Needed), x.Title})
 	}
-	err := a.Show(whole, a.Columns("ID|JENIS|NAMA|VERSI|KEADAAN|TANDA TANGAN|JUDUL", "ID|KIND|NAME|VERSION|STATE|SIGNATURES|TITLE"), rows)
+	err := a.Show(whole, a.Columns("ID|JENIS|NAMA|VERSI|STATUS|TANDA TANGAN|JUDUL", "ID|KIND|NAME|VERSION|STATE|SIGNATURES|TITLE"), rows)
 	for _, x := range list {
 		switch {
 		case x.Clash && x.State == circular.Published:
 			a.Tell(a.Paint(terminal.Amber, a.T("%.8s: dua teks terbit sebagai versi yang sama; terbitkan versi berikutnya", "%.8s: two texts were published as one version; publish the next")), x.ID)
 		case x.Signatures < x.Needed && x.State != circular.Replaced && x.State != circular.Withdrawn:
-			a.Tell(a.T("Perlu %d tanda tangan lagi agar sampai ke semua balai. Petugas, di simpul mana pun: serasi circular sign %.8s",
+			a.Tell(a.T("Perlu %d tanda tangan lagi agar sampai ke semua balai. Admin pusat, di server mana pun: serasi circular sign %.8s",
 				"%d more signatures are needed for it to reach all balai. Officers, at any node: serasi circular sign %.8s"), x.Needed-x.Signatures, x.ID)
 		}
 	}
@@ -82,7 +82,7 @@ func (a Commands) circularNamed(ctx context.Context, c *client.Client, id string
 	if len(named) != 1 {
 		return all, x, &exit.Error{
 			Code:    exit.Usage,
-			Message: fmt.Sprintf(a.T("%d edaran di simpul ini berawalan %q", "%d circulars at this node begin with %q"), len(named), id),
+			Message: fmt.Sprintf(a.T("%d edaran di server ini berawalan %q", "%d circulars at this node begin with %q"), len(named), id),
 			Hint:    a.T("Lihat: ", "See: ") + a.CommandLine("circular", "list"),
 		}
 	}
@@ -120,7 +120,7 @@ func (a Commands) circularPublish() *cobra.Command {
 
 func (a Commands) circularSign() *cobra.Command {
 	var v vote
-	short := a.T("Tanda tangani edaran yang diajukan petugas lain", "Sign a circular that another officer has proposed")
+	short := a.T("Tanda tangani edaran yang diajukan admin pusat lain", "Sign a circular that another officer has proposed")
 	cmd := a.SignedInCommand("sign ID", short, func(ctx context.Context, c *client.Client, args []string) error {
 		all, x, err := a.circularNamed(ctx, c, args[0])
 		if err != nil {
@@ -137,7 +137,7 @@ func (a Commands) circularSign() *cobra.Command {
 
 func (a Commands) circularWithdraw() *cobra.Command {
 	var v vote
-	short := a.T("Tarik edaran yang sudah terbit (k petugas)", "Withdraw a published circular (federation officers decide)")
+	short := a.T("Tarik edaran yang sudah terbit (k admin pusat)", "Withdraw a published circular (federation officers decide)")
 	cmd := a.SignedInCommand("withdraw ID", short, func(ctx context.Context, c *client.Client, args []string) error {
 		_, target, err := a.circularNamed(ctx, c, args[0])
 		if err != nil {
@@ -157,7 +157,7 @@ func (a Commands) circularWithdraw() *cobra.Command {
 }
 
 func (a Commands) notAsSaid() error {
-	return exit.New(a.T("yang akan ditandatangani tidak sama dengan yang dikatakan simpul ini: jangan percayai simpul ini",
+	return exit.New(a.T("yang akan ditandatangani tidak sama dengan yang dikatakan server ini: jangan percayai server ini",
 		"what is to be signed is not what this node says it is: do not trust this node"))
 }
 

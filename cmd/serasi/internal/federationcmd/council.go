@@ -25,20 +25,20 @@ func (a Commands) CouncilCommand() *cobra.Command {
 	var flags councilFlags
 	cmd := &cobra.Command{
 		Use: "council", Args: cobra.NoArgs,
-		Short: a.T("Ganti petugas federasi, berapa yang memutuskan, atau jumlah kursi pemilih (k petugas)",
+		Short: a.T("Ganti admin pusat, berapa yang memutuskan, atau jumlah server inti (k admin pusat)",
 			"Change the federation officers, their quorum, or the number of voters (they decide)"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.changeCouncil(cmd.Context(), flags) },
 	}
 	a.voteFlags(cmd, &flags.vote)
 	f := cmd.Flags()
-	f.StringArrayVar(&flags.add, "add", nil, a.T("berkas .pub petugas yang masuk; boleh diulang",
+	f.StringArrayVar(&flags.add, "add", nil, a.T("berkas .pub admin pusat yang masuk; boleh diulang",
 		"file .pub of an officer who comes; may be repeated"))
-	f.StringArrayVar(&flags.remove, "remove", nil, a.T("nama atau sidik petugas yang keluar; boleh diulang",
+	f.StringArrayVar(&flags.remove, "remove", nil, a.T("nama atau kode verifikasi admin pusat yang keluar; boleh diulang",
 		"name or fingerprint of an officer who goes; may be repeated"))
-	f.StringArrayVar(&flags.all, "officer-key", nil, a.T("berkas .pub setiap petugas sesudahnya, atau isinya; diulang",
+	f.StringArrayVar(&flags.all, "officer-key", nil, a.T("berkas .pub setiap admin pusat sesudahnya, atau isinya; diulang",
 		"file .pub of every officer after it, or what stands in it; repeated"))
-	f.IntVar(&flags.terms.K, "k", 0, a.T("berapa petugas memutuskan (0: tetap)", "how many federation officers decide (0: as before)"))
-	f.IntVar(&flags.terms.Seats, "seats", 0, a.T("jumlah kursi pemilih 1, 3, 5, 7 (0: tetap)", "seats of voters 1, 3, 5, 7 (0: as before)"))
+	f.IntVar(&flags.terms.K, "k", 0, a.T("berapa admin pusat memutuskan (0: tetap)", "how many federation officers decide (0: as before)"))
+	f.IntVar(&flags.terms.Seats, "seats", 0, a.T("jumlah server inti 1, 3, 5, 7 (0: tetap)", "seats of voters 1, 3, 5, 7 (0: as before)"))
 	return cmd
 }
 
@@ -67,7 +67,7 @@ func (a Commands) changeCouncil(ctx context.Context, flags councilFlags) error {
 		}
 		terms.Officers = append(terms.Officers, staying...)
 		if len(terms.Officers) == 0 {
-			return exit.Usagef("--remove", "%s", a.T("tidak ada petugas yang tersisa", "no officer would be left"))
+			return exit.Usagef("--remove", "%s", a.T("tidak ada admin pusat yang tersisa", "no officer would be left"))
 		}
 	}
 	slices.Sort(terms.Officers)
@@ -90,7 +90,7 @@ func (a Commands) officersWithout(ctx context.Context, leaving []string) ([]stri
 			return o.ID == PlainHex(who) || o.Name != "" && strings.EqualFold(o.Name, strings.TrimSpace(who))
 		})
 		if found := before - len(realm.Officers); found != 1 {
-			return nil, exit.Usagef("--remove", a.T("cocok dengan %d petugas; ambil sidiknya dari serasi federation",
+			return nil, exit.Usagef("--remove", a.T("cocok dengan %d admin pusat; ambil kode verifikasinya dari serasi federation",
 				"fits %d officers; take the fingerprint from serasi federation"), found)
 		}
 	}

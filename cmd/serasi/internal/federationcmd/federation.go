@@ -21,7 +21,7 @@ import (
 func (a Commands) FederationCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "federation", Args: cobra.NoArgs,
-		Short: a.T("Siapa memutuskan, siapa memilih, versi yang berlaku", "Show the federation officers, the voters and the ledger version"),
+		Short: a.T("Siapa memutuskan, server inti, versi yang berlaku", "Show the federation officers, the voters and the ledger version"),
 		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showFederation(c.Federation(ctx))
 		}),
@@ -36,9 +36,9 @@ func (a Commands) showFederation(r client.Realm, err error) error {
 		a.T("Federasi", "Federation"), r.ID,
 		a.T("Versi berlaku", "Version in force"), fmt.Sprintf(a.T("%d; program ini mengenal sampai %d", "%d; this program knows up to %d"), r.Version, r.Knows),
 		a.T("Petugas", "Officers"), fmt.Sprintf(a.T("%d dari %d memutuskan", "%d of %d decide"), r.K, len(r.Officers)),
-		a.T("Sidik dewan", "Council fingerprint"), councilOfRealm(r).Fingerprint(),
-		a.T("Pemilih", "Voters"), format.List(r.Voters), a.T("Kursi pemilih", "Seats"), format.Number(r.Seats),
-		a.T("Mayoritas", "Majority"), fmt.Sprintf(a.T("%d dari %d harus ada; %d terdengar, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), r.Quorum.Needed, r.Quorum.Voters, r.Quorum.Heard, r.Quorum.Bears))
+		a.T("Kode verifikasi dewan", "Council fingerprint"), councilOfRealm(r).Fingerprint(),
+		a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Jumlah server inti", "Seats"), format.Number(r.Seats),
+		a.T("Mayoritas", "Majority"), fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), r.Quorum.Needed, r.Quorum.Voters, r.Quorum.Heard, r.Quorum.Bears))
 	if err != nil || a.Output == "json" {
 		return err
 	}
@@ -48,7 +48,7 @@ func (a Commands) showFederation(r client.Realm, err error) error {
 		names[o.ID] = o.Name
 		rows = append(rows, []string{o.ID, "serasi-officer-public-1:" + o.Public, o.Name})
 	}
-	if err := a.Table(a.Columns("PETUGAS|KUNCI PUBLIK|NAMA", "OFFICER|PUBLIC KEY|NAME"), rows); err != nil || len(r.Open) == 0 {
+	if err := a.Table(a.Columns("ADMIN PUSAT|KUNCI PUBLIK|NAMA", "OFFICER|PUBLIC KEY|NAME"), rows); err != nil || len(r.Open) == 0 {
 		return err
 	}
 	rows = nil
@@ -66,7 +66,7 @@ func (a Commands) VotersCommand() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "voters [CODE...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Siapa yang memilih; dengan kode-kode balai: ubah (k petugas)",
+		Short: a.T("Daftar server inti; dengan kode-kode balai: ubah (k admin pusat)",
 			"List the Raft voters; with codes, change them (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -84,7 +84,7 @@ func (a Commands) showVoters(ctx context.Context, c *client.Client, _ []string) 
 	if err != nil {
 		return err
 	}
-	return a.Facts(r.Quorum, a.T("Pemilih", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"), format.Number(r.Quorum.Needed),
+	return a.Facts(r.Quorum, a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"), format.Number(r.Quorum.Needed),
 		a.T("Terdengar", "Heard"), format.Number(r.Quorum.Heard), a.T("Boleh hilang", "May be lost"), format.Number(r.Quorum.Bears))
 }
 
@@ -92,7 +92,7 @@ func (a Commands) SwitchCommand() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "switch VERSION", Args: cobra.ExactArgs(1),
-		Short: a.T("Berlakukan versi buku besar yang baru, setelah semua simpul dimutakhirkan (k petugas)", "Activate a new ledger version after all nodes are upgraded (federation officers decide)"),
+		Short: a.T("Berlakukan versi catatan antarbalai yang baru, setelah semua server dimutakhirkan (k admin pusat)", "Activate a new ledger version after all nodes are upgraded (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n, err := strconv.Atoi(args[0])
 			if err != nil || n < 1 {
@@ -109,7 +109,7 @@ func (a Commands) memberSuccessor() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "successor CODE SUCCESSOR", Args: cobra.ExactArgs(2),
-		Short: a.T("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k petugas)",
+		Short: a.T("CODE melebur ke, atau berganti nama menjadi, SUCCESSOR (k admin pusat)",
 			"CODE becomes part of, or is now called, SUCCESSOR (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			m := client.Matter{Act: "succeed", Code: args[0], Terms: &client.MotionTerms{Successor: args[1]}}
@@ -130,10 +130,10 @@ func (a Commands) ReassignCommand() *cobra.Command {
 	var h reassignFlags
 	cmd := &cobra.Command{
 		Use: "reassign CODE", Args: cobra.ExactArgs(1),
-		Short: a.T("Balai CODE hilang untuk selamanya: berikan kasusnya kepada balai lain (k petugas, 15 hari setelah terakhir terdengar)",
+		Short: a.T("Balai CODE hilang untuk selamanya: berikan kasusnya kepada balai lain (k admin pusat, 15 hari setelah terakhir terhubung)",
 			"Reassign the cases of a balai that is gone, after 15 days of silence (federation officers decide)"),
 		Long: a.T(
-			"Setiap kasus yang menurut buku besar dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah.",
+			"Setiap kasus yang menurut catatan antarbalai dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah.",
 			"Every case that CODE answers for by the ledger goes back to the balai that sent it, which still keeps the file; --to names another.\nService referrals that CODE accepted and has not reported on end; their cases never left the sender."),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			return a.reassign(ctx, c, args[0], h)
@@ -157,11 +157,11 @@ func (a Commands) reassign(ctx context.Context, c *client.Client, code string, h
 		return err
 	}
 	if len(matters) == 0 {
-		a.Tell(a.T("%s tidak memegang apa pun menurut buku besar.", "%s answers for nothing by the ledger."), code)
+		a.Tell(a.T("%s tidak memegang apa pun menurut catatan antarbalai.", "%s answers for nothing by the ledger."), code)
 		return nil
 	}
 	if h.dry {
-		a.Tell(a.T("Terakhir terdengar %s; boleh sejak %s. Tidak ada yang diubah.", "Last heard %s; possible from %s on. Nothing was changed."), format.Time(e.Heard), format.Time(e.Free))
+		a.Tell(a.T("Terakhir terhubung %s; boleh sejak %s. Tidak ada yang diubah.", "Last heard %s; possible from %s on. Nothing was changed."), format.Time(e.Heard), format.Time(e.Free))
 		return nil
 	}
 	if h.request != "" {
@@ -260,7 +260,7 @@ func (a Commands) decideAll(ctx context.Context, c *client.Client, matters []cli
 }
 
 func (a Commands) tellReassigned(done, waiting int) {
-	a.Tell(a.T("%d diputuskan, %d menunggu petugas lain, yang menjalankan perintah yang sama.", "%d decided, %d wait for other officers, who run the same command."), done, waiting)
+	a.Tell(a.T("%d diputuskan, %d menunggu admin pusat lain, yang menjalankan perintah yang sama.", "%d decided, %d wait for other officers, who run the same command."), done, waiting)
 	if done > 0 {
 		a.SuggestNext("ledger", "log")
 	}

@@ -58,7 +58,7 @@ func (a Commands) InviteCommand() *cobra.Command {
 	f := cmd.Flags()
 	f.DurationVar(&flags.expires, "expires", 24*time.Hour, a.T("masa berlaku", "how long it is good"))
 	f.StringVar(&flags.out, "out", "", a.T("tulis undangan ke berkas", "write the invitation to a file"))
-	f.BoolVar(&flags.wait, "wait", false, a.T("lalu tunggu balai itu, tulis permintaan bagi para petugas, dan ambil jawaban mereka",
+	f.BoolVar(&flags.wait, "wait", false, a.T("lalu tunggu balai itu, tulis permintaan bagi admin pusat, dan ambil jawaban mereka",
 		"then wait for that balai, write the request for the federation officers, and take their answers"))
 	a.LoginFlags(cmd, &flags.login)
 	return cmd

@@ -55,7 +55,7 @@ func (a Commands) inviteAndWait(ctx context.Context, c *client.Client, code stri
 	}
 	_, _ = os.Remove(flags.out), os.Remove(w.requestFile) // both are used up, and harmless if they stay
 	a.Tell(a.Paint(terminal.Green, a.T("%s sudah diterima.", "%s is admitted.")), code)
-	return a.Facts(member, "Balai", member.Code, a.T("Keadaan", "Standing"), member.Standing)
+	return a.Facts(member, "Balai", member.Code, a.T("Status", "Standing"), member.Standing)
 }
 
 // inviteOrResume keeps the invitation of an interrupted run where it is certain to serve. A second one

@@ -23,7 +23,7 @@ func (a Commands) keysReplaceAll() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "replace-all", Args: cobra.NoArgs,
 		Short: a.T("Ganti semua kunci yang pernah dilihat admin IT yang pergi", "Replace every key that a departing IT admin has seen"),
-		Long: a.T("Mengganti kunci simpul, lembar pemulihan, dan kunci akar, dan menyiapkan otoritas sertifikat baru. Bila terputus, ulangi.",
+		Long: a.T("Mengganti kunci server, lembar pemulihan, dan kunci induk, dan menyiapkan otoritas sertifikat baru. Bila terputus, ulangi.",
 			"Replaces the node's keys, the recovery sheet and the root key, and prepares a new certificate authority. If it is cut short, repeat it."),
 		RunE: backupcmd.New(a.App).AsOperator(func(ctx context.Context, _ *client.Client, key client.RecoveryKey) error {
 			return a.replaceAllKeys(ctx, key, leaver, sheetPath)
@@ -40,7 +40,7 @@ func (a Commands) replaceAllKeys(ctx context.Context, former client.RecoveryKey,
 	if err != nil {
 		return err
 	}
-	question := a.T("Perlu printer dan kepala balai. Simpul akan dimulai ulang beberapa kali.",
+	question := a.T("Perlu printer dan kepala balai. Server akan dimulai ulang beberapa kali.",
 		"This needs a printer and the head. The node will restart several times.")
 	if err := a.Confirm(own.Code, question); err != nil {
 		return err
@@ -63,7 +63,7 @@ func (a Commands) replaceAllKeys(ctx context.Context, former client.RecoveryKey,
 		return err
 	}
 	if !buildinfo.IsPackageDir(a.Dir) {
-		left = append(left, a.T("Hentikan simpul, lalu ganti kunci akarnya: ", "Stop the node, and replace its root key: ")+a.CommandLine("recovery", "unlock"))
+		left = append(left, a.T("Hentikan server, lalu ganti kunci induknya: ", "Stop the node, and replace its root key: ")+a.CommandLine("recovery", "unlock"))
 	} else if err := a.RunStep(ctx, "recovery", "unlock", "--recovery", sheet.Path); err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func (a Commands) replaceAllKeys(ctx context.Context, former client.RecoveryKey,
 
 func (a Commands) replaceNodeKeys(ctx context.Context) error {
 	for _, use := range []string{"sign", "tls", "seal"} {
-		a.Tell(a.T("Mengganti kunci simpul: %s", "Replacing the node's key: %s"), use)
+		a.Tell(a.T("Mengganti kunci server: %s", "Replacing the node's key: %s"), use)
 		late := &exit.Error{Code: exit.NoQuorum, Message: a.T("federasi tidak menjawab", "the federation does not answer"), Hint: a.CommandLine("doctor")}
 		err := poll.Every(ctx, time.Second, 5*time.Minute, late, func() (bool, error) {
 			err := a.RunStepQuietly(ctx, "keys", "rotate", use, "--yes")

@@ -16,7 +16,7 @@ import (
 )
 
 func (a Commands) LedgerCommand() *cobra.Command {
-	return a.Group("ledger", a.T("Buku besar bersama", "The shared ledger"), a.ledgerLog(), a.ledgerHead(), a.ledgerVerify())
+	return a.Group("ledger", a.T("Catatan antarbalai", "The shared ledger"), a.ledgerLog(), a.ledgerHead(), a.ledgerVerify())
 }
 
 func (a Commands) ledgerLog() *cobra.Command {
@@ -53,7 +53,7 @@ func (a Commands) ledgerLog() *cobra.Command {
 func (a Commands) ledgerHead() *cobra.Command {
 	return &cobra.Command{
 		Use:   "head",
-		Short: a.T("Sampai mana simpul ini mengikuti", "Show the newest ledger event that this node has"),
+		Short: a.T("Sampai mana server ini tersinkron", "Show the newest ledger event that this node has"),
 		Args:  cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			return a.showHead(c.LedgerHead(ctx))
@@ -72,8 +72,8 @@ func (a Commands) ledgerVerify() *cobra.Command {
 	var told string
 	cmd := &cobra.Command{
 		Use: "verify", Args: cobra.NoArgs,
-		Short: a.T("Putar ulang seluruh buku besar dan periksa setiap tanda tangan", "Replay the whole ledger and check every signature"),
-		Long: a.T("Memutar ulang seluruh buku besar di folder data dan memeriksa setiap tanda tangan. Dengan --checkpoint juga dibandingkan dengan balai lain:\nminta nomor peristiwa dan hash dari serasi ledger head di sana.",
+		Short: a.T("Putar ulang seluruh catatan antarbalai dan periksa setiap tanda tangan", "Replay the whole ledger and check every signature"),
+		Long: a.T("Memutar ulang seluruh catatan antarbalai di folder data dan memeriksa setiap tanda tangan. Dengan --checkpoint juga dibandingkan dengan balai lain:\nminta nomor peristiwa dan hash dari serasi ledger head di sana.",
 			"Replays the whole ledger in the data folder and checks every signature. --checkpoint compares it with another balai, too: ask for the\nevent and the hash that serasi ledger head says there."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			event, hash, err := checkpoint(told)
@@ -86,15 +86,15 @@ func (a Commands) ledgerVerify() *cobra.Command {
 			}
 			switch {
 			case told != "" && here == "":
-				return exit.Errorf(a.T("buku besar di sini baru sampai peristiwa %d; bandingkan lagi setelah menyusul", "the ledger here goes up to event %d only; compare again when it has caught up"), h.Index)
+				return exit.Errorf(a.T("catatan antarbalai di sini baru sampai peristiwa %d; bandingkan lagi setelah menyusul", "the ledger here goes up to event %d only; compare again when it has caught up"), h.Index)
 			case !strings.HasPrefix(here, hash):
 				return &exit.Error{
 					Code:    exit.Failed,
 					Message: fmt.Sprintf(a.T("di peristiwa %d hash di sini %.12s, di balai lain %.12s: sejarahnya berbeda", "at event %d the hash is %.12s here and %.12s at the other balai: their histories differ"), event, here, hash),
-					Hint:    a.T("Tanyakan balai ketiga, dan beri tahu petugas federasi.", "Ask a third balai, and tell the officers of the federation."),
+					Hint:    a.T("Tanyakan balai ketiga, dan beri tahu admin pusat.", "Ask a third balai, and tell the officers of the federation."),
 				}
 			case h.Index == 0:
-				a.Tell("%s", a.T("Buku besar masih kosong.", "The ledger is still empty."))
+				a.Tell("%s", a.T("Catatan antarbalai masih kosong.", "The ledger is still empty."))
 				return nil
 			}
 			a.Tell("%s", a.Paint(terminal.Green, a.T("Utuh: setiap perintah dan hash cocok.", "Whole: every command and hash fits.")))

@@ -15,8 +15,8 @@ import (
 func (a Commands) MemberCommand() *cobra.Command {
 	return a.Group("member", a.T("Balai anggota federasi", "Members of the federation"),
 		a.memberList(), a.memberShow(),
-		a.memberVerdict("suspend", a.T("Bekukan anggota selama 72 jam (2 petugas)", "Suspend a member for 72 hours (2 federation officers)")),
-		a.memberVerdict("revoke", a.T("Keluarkan anggota untuk selamanya (k petugas)", "Revoke a member for good (federation officers decide)")),
+		a.memberVerdict("suspend", a.T("Bekukan anggota selama 72 jam (2 admin pusat)", "Suspend a member for 72 hours (2 federation officers)")),
+		a.memberVerdict("revoke", a.T("Keluarkan anggota untuk selamanya (k admin pusat)", "Revoke a member for good (federation officers decide)")),
 		a.memberSuccessor(),
 		a.memberVoid(),
 	)
@@ -40,19 +40,19 @@ func (a Commands) memberList() *cobra.Command {
 			var rows [][]string
 			for _, m := range l.Items {
 				rows = append(rows, []string{
-					m.Code, a.Translate(m.Standing), a.raftRole(m), format.Either(m.Reachable, a.T("terhubung", "connected"), a.T("tak terdengar", "not heard")),
+					m.Code, a.Translate(m.Standing), a.raftRole(m), format.Either(m.Reachable, a.T("terhubung", "connected"), a.T("tidak terhubung", "not heard")),
 					format.IfPositive(m.Applied), a.wayTo(m), format.Either(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
 				})
 			}
 			columns := a.Columns(
-				"BALAI|KEADAAN|PERAN|HUBUNGAN|PERISTIWA|ALAMAT|SETUJU|VERSI",
+				"BALAI|STATUS|PERAN|HUBUNGAN|PERISTIWA|ALAMAT|SETUJU|VERSI",
 				"BALAI|STANDING|PART|LINK|EVENT|ADDRESS|APPROVED|VERSION")
 			err = a.Show(l, columns, rows)
 			if err != nil || a.Output == "json" {
 				return err
 			}
 			if d := l.Data; d != nil {
-				a.Tell(a.T("Buku besar: versi %d berlaku, simpul ini mengenal sampai %d. Format data: %d.", "Ledger: version %d is in force, this node knows up to %d. Format of the data: %d."), d.Ledger, d.Knows, d.Store)
+				a.Tell(a.T("Catatan antarbalai: versi %d berlaku, server ini mengenal sampai %d. Format data: %d.", "Ledger: version %d is in force, this node knows up to %d. Format of the data: %d."), d.Ledger, d.Knows, d.Store)
 			}
 			return nil
 		}),
@@ -75,7 +75,7 @@ func (a Commands) raftRole(m client.Member) string {
 	case m.Leader:
 		return a.T("pemimpin", "leader")
 	case m.Voter:
-		return a.T("pemilih", "voter")
+		return a.T("server inti", "voter")
 	default:
 		return ""
 	}
@@ -93,9 +93,9 @@ func (a Commands) memberShow() *cobra.Command {
 			for _, m := range l.Items {
 				all = append(all, m.Code)
 				if m.Code == args[0] {
-					return a.Facts(m, "Balai", m.Code, a.T("Keadaan", "Standing"), a.Translate(m.Standing), a.T("Peran", "Part"), a.raftRole(m),
+					return a.Facts(m, "Balai", m.Code, a.T("Status", "Standing"), a.Translate(m.Standing), a.T("Peran", "Part"), a.raftRole(m),
 						a.T("Alamat", "Address"), a.wayTo(m), a.T("Versi program", "Program version"), m.Version, a.T("Sejak", "Since"), format.Time(m.Since), a.T("Sampai", "Until"), format.Time(m.Until),
-						a.T("Terakhir terdengar", "Last heard"), format.Time(m.Heard), a.T("Kunci", "Key"), m.Key)
+						a.T("Terakhir terhubung", "Last heard"), format.Time(m.Heard), a.T("Kunci", "Key"), m.Key)
 				}
 			}
 			return exit.Errorf(a.T("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], format.List(all))

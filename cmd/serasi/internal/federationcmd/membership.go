@@ -77,10 +77,10 @@ func (a Commands) reopening(ctx context.Context, c *client.Client, do func() err
 	if err := do(); err != nil {
 		return err
 	}
-	a.Tell("%s", a.T("Simpul membuka diri lagi…", "The node opens again…"))
+	a.Tell("%s", a.T("Server membuka diri lagi…", "The node opens again…"))
 	late := &exit.Error{
 		Code:    exit.Unreachable,
-		Message: a.T("sudah diterima federasi, tetapi simpul belum terbuka lagi", "the federation has it, but the node has not opened again"),
+		Message: a.T("sudah diterima federasi, tetapi server belum terbuka lagi", "the federation has it, but the node has not opened again"),
 		Hint:    a.CommandLine("doctor"),
 	}
 	return poll.Every(ctx, 200*time.Millisecond, time.Minute, late, func() (bool, error) {
@@ -97,7 +97,7 @@ func (a Commands) KeysCommand() *cobra.Command {
 	list := &cobra.Command{
 		Use:   "list",
 		Args:  cobra.NoArgs,
-		Short: a.T("Kunci simpul ini yang berlaku", "The keys of this node that are in force"),
+		Short: a.T("Kunci server ini yang berlaku", "The keys of this node that are in force"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, m, err := a.ownMembership(cmd.Context(), a.StatusClient)
 			if err != nil {
@@ -106,7 +106,7 @@ func (a Commands) KeysCommand() *cobra.Command {
 			return a.showKeys(m)
 		},
 	}
-	return a.Group("keys", a.T("Kunci simpul ini", "The keys of this node"), list, a.keysRotate(), a.keysReplaceAll())
+	return a.Group("keys", a.T("Kunci server ini", "The keys of this node"), list, a.keysRotate(), a.keysReplaceAll())
 }
 
 func (a Commands) showKeys(m client.Membership) error {
@@ -114,14 +114,14 @@ func (a Commands) showKeys(m client.Membership) error {
 	for _, k := range m.Keys {
 		rows = append(rows, []string{k.Use, k.Fingerprint, format.Time(k.Since), k.Before})
 	}
-	return a.Show(m.Keys, a.Columns("GUNA|SIDIK|SEJAK|SEBELUMNYA", "USE|FINGERPRINT|SINCE|BEFORE"), rows)
+	return a.Show(m.Keys, a.Columns("GUNA|KODE VERIFIKASI|SEJAK|SEBELUMNYA", "USE|FINGERPRINT|SINCE|BEFORE"), rows)
 }
 
 func (a Commands) keysRotate() *cobra.Command {
 	var dry bool
 	cmd := &cobra.Command{
 		Use: "rotate sign|tls|seal", Args: cobra.ExactArgs(1), ValidArgs: []string{"sign", "tls", "seal"},
-		Short: a.T("Ganti satu kunci simpul ini sekarang; tls dan seal juga diganti sendiri", "Replace one key of this node now; tls and seal are also replaced by themselves"),
+		Short: a.T("Ganti satu kunci server ini sekarang; tls dan seal juga diganti sendiri", "Replace one key of this node now; tls and seal are also replaced by themselves"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, m, err := a.ownMembership(cmd.Context(), a.UserClient)
 			if err != nil {
@@ -132,7 +132,7 @@ func (a Commands) keysRotate() *cobra.Command {
 				return a.showKeys(m)
 			}
 			if args[0] == "sign" {
-				question := a.T("Cadangan yang lebih tua tidak dapat kembali ke federasi tanpa petugas: buat cadangan sesudahnya.",
+				question := a.T("Cadangan yang lebih tua tidak dapat kembali ke federasi tanpa admin pusat: buat cadangan sesudahnya.",
 					"An older backup cannot return to the federation without the officers: make a backup after it.")
 				if err := a.Confirm(m.Code, question); err != nil {
 					return err
@@ -192,7 +192,7 @@ func (a Commands) awaitEndOfPreviousKey(ctx context.Context) (m client.Membershi
 		return tlsKeyOf(m).Before == "", err
 	})
 	if err == nil {
-		a.Tell("%s", a.T("Kunci sebelumnya sudah berakhir. Cadangan yang lebih tua tidak dapat kembali ke federasi tanpa petugas.",
+		a.Tell("%s", a.T("Kunci sebelumnya sudah berakhir. Cadangan yang lebih tua tidak dapat kembali ke federasi tanpa admin pusat.",
 			"The previous key has ended. An older backup cannot return to the federation without the officers."))
 	}
 	return m, err
@@ -209,8 +209,8 @@ func (a Commands) LeaveCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			err = a.Facts(m, "Balai", m.Code, a.T("Keadaan", "Standing"), m.Standing,
-				a.T("Kasus yang dipegang menurut buku besar", "Cases it answers for by the ledger"), format.Number(m.Cases),
+			err = a.Facts(m, "Balai", m.Code, a.T("Status", "Standing"), m.Standing,
+				a.T("Kasus yang dipegang menurut catatan antarbalai", "Cases it answers for by the ledger"), format.Number(m.Cases),
 				a.T("Rujukan berjalan", "Handoffs under way"), format.Number(m.Handoffs), a.T("Menunggu di antrean", "Waiting in the outbox"), format.Number(m.Waiting),
 				a.T("Kasus terbuka di sini", "Cases open here"), format.Number(m.Files))
 			if err != nil {
@@ -242,16 +242,16 @@ func (a Commands) LeaveCommand() *cobra.Command {
 // reasonsToStay says what keeps a balai in the federation, and what to do about it.
 func (a Commands) reasonsToStay(why []string) string {
 	words := map[string]string{
-		"cases":    a.T("ia memegang kasus (serasi handoff offer)", "it answers for cases (serasi handoff offer)"),
+		"cases":    a.T("balai ini memegang kasus (serasi handoff offer)", "it answers for cases (serasi handoff offer)"),
 		"files":    a.T("ada kasus terbuka di sini: serahkan atau akhiri (serasi case list --state open)", "cases are open here: hand them on or end them (serasi case list --state open)"),
 		"handoffs": a.T("ada rujukan yang belum selesai (serasi handoff list)", "handoffs are not over (serasi handoff list)"),
 		"outbox":   a.T("ada yang belum terkirim (serasi outbox)", "the outbox holds something (serasi outbox)"),
 		"orders":   a.T("ada pesanan alat bantu yang masih berjalan (serasi device list)", "orders of devices are open (serasi device list)"),
 		"requests": a.T("ada permintaan yang diteruskan dan belum dijawab (serasi request list)", "passed requests have no answer (serasi request list)"),
 		"lists":    a.T("ada daftar bencana yang belum ditutup (serasi trip list)", "a disaster list is not closed (serasi trip list)"),
-		"addenda":  a.T("ada adendum yang belum sampai ke balai pemegang kasus", "addenda have not reached the balai that has their case"),
+		"addenda":  a.T("ada catatan susulan yang belum sampai ke balai pemegang kasus", "addenda have not reached the balai that has their case"),
 		"messages": a.T("ada pesan yang belum sampai ke balai lain", "messages have not reached another balai"),
-		"voter":    a.T("ia satu-satunya pemilih (serasi voters)", "it is the only voter (serasi voters)"),
+		"voter":    a.T("ini satu-satunya server inti (serasi voters)", "it is the only voter (serasi voters)"),
 		"version":  a.T("versi 2 belum berlaku (serasi switch 2)", "version 2 is not in force (serasi switch 2)"),
 	}
 	var all []string

@@ -16,7 +16,7 @@ import (
 )
 
 func (a Commands) OfficerCommand() *cobra.Command {
-	short := a.T("Petugas federasi: kunci, permintaan dan jawaban", "Federation officers: keys, requests and answers")
+	short := a.T("Admin pusat: kunci, permintaan dan jawaban", "Federation officers: keys, requests and answers")
 	return a.Group("officer", short, append(a.officerTerminal().Commands(), a.officerSubmit())...)
 }
 
@@ -47,7 +47,7 @@ func (a Commands) NewOfficer(path, pathFlag, passFile, flag string) (node.Office
 }
 
 func (a Commands) requestFlag(cmd *cobra.Command, file *string) {
-	cmd.Flags().StringVar(file, "request", "", a.T("tulis permintaan bagi para petugas federasi ke berkas ini; - untuk stdout",
+	cmd.Flags().StringVar(file, "request", "", a.T("tulis permintaan bagi admin pusat ke berkas ini; - untuk stdout",
 		"write the request for the federation officers to this file; - for stdout"))
 }
 
@@ -96,7 +96,7 @@ func (a Commands) writeRequest(request officer.Request, path string) error {
 	if err != nil {
 		return exit.Usagef("--request", "%s", exit.Reason(err))
 	}
-	a.Tell(a.T("Kirim permintaan ini kepada para petugas federasi. Di laptopnya masing-masing: serasi officer sign %s",
+	a.Tell(a.T("Kirim permintaan ini kepada admin pusat. Di laptopnya masing-masing: serasi officer sign %s",
 		"Send this request to the federation officers. Each runs on their own laptop: serasi officer sign %s"), path)
 	names := officer.FindNames(request.Names...)
 	for _, key := range request.Council.Officers {

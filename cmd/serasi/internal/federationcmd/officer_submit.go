@@ -44,7 +44,7 @@ type submission struct {
 
 func (a Commands) officerSubmit() *cobra.Command {
 	s := submission{app: a}
-	short := a.T("Di server: serahkan jawaban para petugas, atau berkas .pub dengan nama baru",
+	short := a.T("Di server: serahkan jawaban admin pusat, atau berkas .pub dengan nama baru",
 		"At a server: hand in the federation officers' answers, or a .pub file with a new name")
 	cmd := a.SignedInCommand("submit FILE...", short, func(ctx context.Context, c *client.Client, paths []string) error {
 		s.client = c
@@ -98,7 +98,7 @@ func (s *submission) showReceipts() error {
 		rows = append(rows, []string{r.About, r.Officer, fmt.Sprintf("%d / %d", r.Have, r.Need), state})
 	}
 	all := client.Page[receipt]{Items: append([]receipt{}, s.receipts...)}
-	return a.Show(all, a.Columns("TENTANG|PETUGAS|TANDA TANGAN|KEADAAN", "ABOUT|OFFICER|SIGNATURES|STATE"), rows)
+	return a.Show(all, a.Columns("TENTANG|ADMIN PUSAT|TANDA TANGAN|STATUS", "ABOUT|OFFICER|SIGNATURES|STATE"), rows)
 }
 
 func (s *submission) submitFile(ctx context.Context, path string) error {
@@ -143,9 +143,9 @@ func (s *submission) submitPublicFile(ctx context.Context, names officer.Names) 
 	}
 	for key := range names {
 		if !slices.Contains(today.Council.Officers, key) {
-			return exit.Errorf(s.app.T("%s bukan petugas federasi; lihat serasi council", "%s is not an officer; see serasi council"), names.Label(key))
+			return exit.Errorf(s.app.T("%s bukan admin pusat; lihat serasi council", "%s is not an officer; see serasi council"), names.Label(key))
 		}
-		s.app.Tell(s.app.T("Petugas: %s", "Officer: %s"), officer.FindNames(today.Names...).Label(key))
+		s.app.Tell(s.app.T("Admin pusat: %s", "Officer: %s"), officer.FindNames(today.Names...).Label(key))
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func submitNames(ctx context.Context, c *client.Client, names officer.Names) err
 // shareNames passes on the names that came with a decision, which counts whether or not this works.
 func (a Commands) shareNames(ctx context.Context, c *client.Client, names officer.Names) {
 	if err := submitNames(ctx, c, names); err != nil {
-		a.Tell(a.T("Nama para petugas tidak tersimpan: %s", "The officers' names were not stored: %s"), a.Explain(err))
+		a.Tell(a.T("Nama admin pusat tidak tersimpan: %s", "The officers' names were not stored: %s"), a.Explain(err))
 	}
 }
 

@@ -27,10 +27,10 @@ func (a Commands) RecoverCommand() *cobra.Command {
 	var in recoverFlags
 	cmd := &cobra.Command{
 		Use: "recover [ANSWER...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Mayoritas pemilih hilang: mulai lagi dari simpul ini, dengan k petugas", "Restart the federation from this node after most voters are lost (federation officers decide)"),
+		Short: a.T("Mayoritas server inti hilang: mulai lagi dari server ini, dengan k admin pusat", "Restart the federation from this node after most voters are lost (federation officers decide)"),
 		Long: a.T(
-			"Hentikan dulu simpul ini. Jalankan dengan --dry-run di setiap simpul yang selamat: yang TERM lalu ENTRI-nya tertinggi yang dipulihkan.\n"+
-				"Simpul lain, juga yang ternyata hanya terputus, kembali sebagai inkarnasi baru dengan: serasi rejoin",
+			"Hentikan dulu server ini. Jalankan dengan --dry-run di setiap server yang selamat: yang TERM lalu ENTRI-nya tertinggi yang dipulihkan.\n"+
+				"Server lain, juga yang ternyata hanya terputus, kembali sebagai generasi baru dengan: serasi rejoin",
 			"Stop this node first. Run it with --dry-run on every survivor: the one with the highest TERM, then ENTRY, is the one to recover.\n"+
 				"All other nodes, also those that were only cut off, return as new instances by: serasi rejoin"),
 		RunE: func(cmd *cobra.Command, answers []string) error {
@@ -40,10 +40,10 @@ func (a Commands) RecoverCommand() *cobra.Command {
 	}
 	nodeconfig.AddFlags(a.App, cmd.Flags())
 	f := cmd.Flags()
-	f.StringArrayVar(&in.officers, "officer", nil, a.T("berkas kunci petugas; boleh diulang", "file of an officer key; may be repeated"))
+	f.StringArrayVar(&in.officers, "officer", nil, a.T("berkas kunci admin pusat; boleh diulang", "file of an officer key; may be repeated"))
 	f.StringArrayVar(&in.passes, "officer-passphrase-file", nil, a.T("berkas sandinya, urutannya sama; satu cukup bila sama semua", "file of its passphrase, in the same order; one if all are the same"))
 	f.StringArrayVar(&in.signatures, "signature", nil, a.T("berkas dari serasi officer sign; boleh diulang", "file from serasi officer sign; may be repeated"))
-	f.StringVar(&in.motionOut, "motion-out", "", a.T("seperti --request, untuk petugas dengan program lama", "like --request, for officers with an earlier program"))
+	f.StringVar(&in.motionOut, "motion-out", "", a.T("seperti --request, untuk admin pusat dengan program lama", "like --request, for officers with an earlier program"))
 	a.requestFlag(cmd, &in.request)
 	a.DryRunFlag(cmd, &in.dry)
 	return cmd
@@ -85,7 +85,7 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if err != nil {
 		return err
 	}
-	warning := fmt.Sprintf(a.T("Federasi mulai lagi dari %s saja; %d simpul lain harus kembali sebagai inkarnasi baru.", "The federation begins again from %s alone; %d other nodes must return as new instances."),
+	warning := fmt.Sprintf(a.T("Federasi mulai lagi dari %s saja; %d server lain harus kembali sebagai generasi baru.", "The federation begins again from %s alone; %d other nodes must return as new instances."),
 		plan.Code, len(plan.Members))
 	if err := a.Confirm(string(plan.Code), warning); err != nil {
 		return err
@@ -93,7 +93,7 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if _, err := node.Recover(cmd.Context(), cfg, signatures); err != nil {
 		return err
 	}
-	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah simpul ini berjalan: serasi rejoin di setiap simpul lain.", "Recovered. Once this node runs: serasi rejoin at every other one.")))
+	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah server ini berjalan: serasi rejoin di setiap server lain.", "Recovered. Once this node runs: serasi rejoin at every other one.")))
 	a.SuggestNext("run")
 	return nil
 }
@@ -129,8 +129,8 @@ func (a Commands) gatherSignatures(m node.Motion, in recoverFlags) (all []node.S
 	if len(all) < m.Need {
 		return nil, &exit.Error{
 			Code:    exit.Usage,
-			Message: fmt.Sprintf(a.T("--officer: perlu tanda tangan %d petugas, baru %d", "--officer: %d officers must sign, and %d have"), m.Need, len(all)),
-			Hint:    a.T("Petugas di tempat lain: ", "Officers elsewhere: ") + a.CommandLine("recover", "--request", "FILE"),
+			Message: fmt.Sprintf(a.T("--officer: perlu tanda tangan %d admin pusat, baru %d", "--officer: %d officers must sign, and %d have"), m.Need, len(all)),
+			Hint:    a.T("Admin pusat di tempat lain: ", "Officers elsewhere: ") + a.CommandLine("recover", "--request", "FILE"),
 		}
 	}
 	return all, nil
@@ -153,7 +153,7 @@ func (a Commands) showRecovery(p node.Recovery) error {
 		a.T("Peristiwa", "Event"), format.Number(p.Event), a.T("Waktu", "Time"), format.Time(p.Time),
 		a.T("Belum pernah pasti", "Never decided"), format.IfPositive(p.Unheard),
 		a.T("Dibuang karena dari masa depan (benarkah jam di sini?)", "Left out as from the future (is this clock right?)"), format.IfPositive(p.Future),
-		a.T("Petugas yang harus menandatangani", "Officers who must sign"), format.Number(p.Need))
+		a.T("Admin pusat yang harus menandatangani", "Officers who must sign"), format.Number(p.Need))
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (a Commands) showRecovery(p node.Recovery) error {
 	for _, m := range p.Members {
 		silent = silent || !m.Answers
 		rows = append(rows, []string{
-			m.Code, format.Either(m.Voter, a.T("pemilih", "voter"), ""), format.Either(m.Answers, a.T("menjawab", "answers"), a.T("diam", "silent")),
+			m.Code, format.Either(m.Voter, a.T("server inti", "voter"), ""), format.Either(m.Answers, a.T("menjawab", "answers"), a.T("diam", "silent")),
 			format.Either(m.Answers, format.Number(m.Event), ""), m.Address,
 		})
 	}
@@ -170,13 +170,13 @@ func (a Commands) showRecovery(p node.Recovery) error {
 		return err
 	}
 	if silent {
-		a.Tell("%s", a.Paint(terminal.Amber, a.T("Yang diam belum tentu hilang; mungkin hanya terputus. Teleponlah dulu: bila mereka masih bekerja bersama, jangan pulihkan di sini.",
+		a.Tell("%s", a.Paint(terminal.Amber, a.T("Yang tidak menjawab belum tentu hilang; mungkin hanya terputus. Teleponlah dulu: bila mereka masih bekerja bersama, jangan pulihkan di sini.",
 			"A silent node may only be offline. Phone first: if the others still work together, do not recover here.")))
 	}
 	if len(p.Handoffs) == 0 {
 		return nil
 	}
-	a.Tell("%s", a.T("Rujukan yang belum selesai. Langkah terakhirnya mungkin hanya ada di simpul yang hilang; tanyakan kepada kedua balai:",
+	a.Tell("%s", a.T("Rujukan yang belum selesai. Langkah terakhirnya mungkin hanya ada di server yang hilang; tanyakan kepada kedua balai:",
 		"Handoffs that are not over. Their last step may be only at nodes that are lost; ask both balai:"))
 	return a.showAffected(p.Handoffs)
 }
@@ -194,7 +194,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 	var invited func() (string, error)
 	cmd := &cobra.Command{
 		Use: "rejoin", Args: cobra.NoArgs,
-		Short: a.T("Kembali ke federasi sebagai inkarnasi baru; semua kasus tetap", "Return to the federation as a new instance; all cases stay"),
+		Short: a.T("Kembali ke federasi sebagai generasi baru; semua kasus tetap", "Return to the federation as a new instance; all cases stay"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			cfg, err := nodeconfig.Stored(a.App, cmd)
 			if err != nil {
@@ -208,14 +208,14 @@ func (a Commands) RejoinCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			err = a.Facts(plan, "Balai", plan.Code, a.T("Inkarnasi baru", "New instance"), fmt.Sprint(plan.Incarnation),
+			err = a.Facts(plan, "Balai", plan.Code, a.T("Generasi baru", "New instance"), fmt.Sprint(plan.Incarnation),
 				a.T("Peristiwa terakhir di sini", "Last event here"), format.Number(plan.Event),
 				a.T("Federasi dipulihkan dari peristiwa", "The federation was recovered from event"), format.Either(plan.Superseded, format.Number(plan.Base), ""))
 			if err != nil {
 				return err
 			}
 			if len(plan.Lost) > 0 && a.Output != "json" {
-				a.Tell("%s", a.Paint(terminal.Amber, a.T("Rujukan ini maju sesudah itu, dan federasi belum mengetahuinya. Simpul ini memberitahukannya saat kembali; yang tidak diterima lagi diberi tanda:",
+				a.Tell("%s", a.Paint(terminal.Amber, a.T("Rujukan ini maju sesudah itu, dan federasi belum mengetahuinya. Server ini memberitahukannya saat kembali; yang tidak diterima lagi diberi tanda:",
 					"These handoffs went on after it, and the federation does not know yet. This node tells it when it returns; what is not taken any more is marked:")))
 				if err := a.showAffected(plan.Lost); err != nil {
 					return err
@@ -223,14 +223,14 @@ func (a Commands) RejoinCommand() *cobra.Command {
 			}
 			if plan.Replaced {
 				a.Tell("%s", a.Paint(terminal.Amber, a.T(
-					"Server ini sudah diganti. Jika ia bergabung ulang, server yang baru berhenti, dan pekerjaan di sana tidak ada di sini.",
+					"Server ini sudah diganti. Jika server ini bergabung ulang, server yang baru berhenti, dan pekerjaan di sana tidak ada di sini.",
 					"This server was replaced. If it rejoins, the new server stops, and the work done there is missing here.")))
 			}
 			if dry {
 				a.SuggestNext("rejoin")
 				return nil
 			}
-			question := a.T("Inkarnasi lama simpul ini berakhir; kasus, antrean dan kuncinya tetap.",
+			question := a.T("Generasi lama server ini berakhir; kasus, antrean dan kuncinya tetap.",
 				"The old instance of this node ends; its cases, outbox and keys stay.")
 			if err := a.Confirm(plan.Code, question); err != nil {
 				return err
@@ -240,7 +240,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 				return err
 			}
 			if made.Fingerprint != "" {
-				a.Tell("%s %s", a.T("Permintaan terkirim. Bacakan sidik ini kepada petugas federasi lewat telepon:",
+				a.Tell("%s %s", a.T("Permintaan terkirim. Bacakan kode verifikasi ini kepada admin pusat lewat telepon:",
 					"The request is filed. Read this fingerprint to the federation officers on the phone:"), made.Fingerprint)
 			}
 			a.SuggestNext("run")

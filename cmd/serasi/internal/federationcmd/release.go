@@ -23,7 +23,7 @@ import (
 
 func (a Commands) ReleaseCommand() *cobra.Command {
 	return a.Group("release",
-		a.T("Versi baru program, ditandatangani petugas federasi", "New versions of the program, signed by the federation officers"),
+		a.T("Versi baru program, ditandatangani admin pusat", "New versions of the program, signed by the federation officers"),
 		a.releaseList(), a.releaseSign(), a.releaseWithdraw())
 }
 
@@ -52,18 +52,18 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 		signatures := format.Either(r.State == upgrade.Withdrawn, "", fmt.Sprintf("%d / %d", len(r.Approvals), all.Council.K))
 		rows = append(rows, []string{r.Version, format.Time(r.Made), states[r.State], signatures, format.List(r.Fetched), format.List(r.Running)})
 	}
-	err := a.Show(all, a.Columns("VERSI|DIBUAT|KEADAAN|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN", "VERSION|MADE|STATE|SIGNATURES|FETCHED BY|RUN BY"), rows)
+	err := a.Show(all, a.Columns("VERSI|DIBUAT|STATUS|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN", "VERSION|MADE|STATE|SIGNATURES|FETCHED BY|RUN BY"), rows)
 	if len(rows) == 0 {
-		a.Tell("%s", a.T("Petugas federasi belum menandatangani rilis.", "The federation officers have signed no release yet."))
+		a.Tell("%s", a.T("Admin pusat belum menandatangani rilis.", "The federation officers have signed no release yet."))
 	}
 	a.WarnIfWithdrawn(all)
-	a.Tell(a.T("Sidik para petugas, untuk dibacakan kepada balai lain: %s", "Fingerprint of the officers, to read out to another balai: %s"), CouncilOf(all).Fingerprint())
+	a.Tell(a.T("Kode verifikasi admin pusat, untuk dibacakan kepada balai lain: %s", "Fingerprint of the officers, to read out to another balai: %s"), CouncilOf(all).Fingerprint())
 	return err
 }
 
 func (a Commands) WarnIfWithdrawn(all client.ProgramReleases) {
 	if slices.ContainsFunc(all.Items, func(r client.ProgramRelease) bool { return r.State == upgrade.Withdrawn && r.Version == all.Version }) {
-		a.Tell("%s", a.Paint(terminal.Amber, a.T("Simpul ini menjalankan rilis yang ditarik. Tanyakan sebabnya kepada petugas federasi, dan perbarui begitu ada penggantinya.",
+		a.Tell("%s", a.Paint(terminal.Amber, a.T("Server ini menjalankan rilis yang ditarik. Tanyakan sebabnya kepada admin pusat, dan perbarui begitu ada penggantinya.",
 			"This node runs a release that was withdrawn. Ask a federation officer why, and upgrade as soon as there is a later one.")))
 	}
 }
@@ -74,7 +74,7 @@ func (a Commands) releaseSign() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "sign FOLDER|VERSION", Args: cobra.ExactArgs(1),
-		Short: a.T("Tanda tangani hasil make dist, atau rilis yang sudah ditandatangani petugas lain", "Sign what make dist has built, or a release that another officer has signed"),
+		Short: a.T("Tanda tangani hasil make dist, atau rilis yang sudah ditandatangani admin pusat lain", "Sign what make dist has built, or a release that another officer has signed"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			all, err := c.ListReleases(ctx)
 			if err != nil {
@@ -101,10 +101,10 @@ func (a Commands) releaseSign() *cobra.Command {
 			}
 			err = a.showReleases(all)
 			if r := releaseOf(all, text); r.State == upgrade.Gathering {
-				a.Tell(a.T("Perlu %d tanda tangan lagi. Petugas lain, di simpul mana pun: serasi release sign %s", "%d more signatures are needed. Other officers, at any node: serasi release sign %s"),
+				a.Tell(a.T("Perlu %d tanda tangan lagi. Admin pusat lain, di server mana pun: serasi release sign %s", "%d more signatures are needed. Other officers, at any node: serasi release sign %s"),
 					all.Council.K-len(r.Approvals), r.Version)
 			} else {
-				a.Tell("%s", a.T("Rilis berangkat ke semua balai. Di sana seseorang memasangnya: serasi upgrade", "The release travels to every balai. There a person installs it: serasi upgrade"))
+				a.Tell("%s", a.T("Rilis dikirim ke semua balai. Di sana seseorang memasangnya: serasi upgrade", "The release travels to every balai. There a person installs it: serasi upgrade"))
 			}
 			return err
 		}),
@@ -117,7 +117,7 @@ func (a Commands) releaseWithdraw() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "withdraw VERSION", Args: cobra.ExactArgs(1),
-		Short: a.T("Tarik rilis yang buruk; satu petugas cukup", "Withdraw a bad release; one officer is enough"),
+		Short: a.T("Tarik rilis yang buruk; satu admin pusat cukup", "Withdraw a bad release; one officer is enough"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			all, err := c.ListReleases(ctx)
 			if err != nil {
@@ -163,7 +163,7 @@ func (a Commands) manifestsOf(all client.ProgramReleases, name string) (texts []
 	if texts == nil {
 		return nil, &exit.Error{
 			Code:    exit.Usage,
-			Message: fmt.Sprintf(a.T("rilis %s tidak dikenal simpul ini, atau sudah ditarik", "this node knows no release %s, or it was withdrawn"), name),
+			Message: fmt.Sprintf(a.T("rilis %s tidak dikenal server ini, atau sudah ditarik", "this node knows no release %s, or it was withdrawn"), name),
 			Hint:    a.T("Lihat: ", "See: ") + a.CommandLine("release", "list"),
 		}
 	}

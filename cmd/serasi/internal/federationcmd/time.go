@@ -13,22 +13,22 @@ import (
 func (a Commands) TimeCommand() *cobra.Command {
 	show := &cobra.Command{
 		Use: "show", Args: cobra.NoArgs,
-		Short: a.T("Waktu buku besar di samping jam para pemilih", "The ledger's time beside the voters' clocks"),
+		Short: a.T("Waktu catatan antarbalai di samping jam server inti", "The ledger's time beside the voters' clocks"),
 		RunE:  a.AsUser(a.showTime),
 	}
 	confirm := &cobra.Command{
 		Use: "confirm", Args: cobra.NoArgs,
-		Short: a.T("Konfirmasikan jam satu-satunya pemilih setelah melompat lebih dari sehari", "Confirm the clock of the only voter after a leap of more than a day"),
+		Short: a.T("Konfirmasikan jam satu-satunya server inti setelah melompat lebih dari sehari", "Confirm the clock of the only voter after a leap of more than a day"),
 		RunE:  a.AsUser(a.confirmTime),
 	}
-	return a.Group("time", a.T("Waktu buku besar", "The ledger's time"), show, confirm, a.timeSetBack())
+	return a.Group("time", a.T("Waktu catatan antarbalai", "The ledger's time"), show, confirm, a.timeSetBack())
 }
 
 func (a Commands) timeFacts(t client.LedgerTime) []string {
 	return []string{
 		a.T("Peristiwa terakhir", "Last event"), format.Time(t.Ledger),
-		a.T("Jam simpul ini", "Clock of this node"), format.Time(t.Clock),
-		a.T("Jam para pemilih", "Clocks of the voters"), format.Time(t.Voters),
+		a.T("Jam server ini", "Clock of this node"), format.Time(t.Clock),
+		a.T("Jam server inti", "Clocks of the voters"), format.Time(t.Voters),
 	}
 }
 
@@ -58,14 +58,14 @@ func (a Commands) confirmTime(ctx context.Context, c *client.Client, _ []string)
 		a.Tell("%s", a.T("Tidak ada yang perlu dikonfirmasi.", "There is nothing to confirm."))
 		return a.Facts(t, a.timeFacts(t)...)
 	}
-	question := a.T("Jam simpul ini menunjukkan %s. Jika benar, semua tenggat sampai saat itu berakhir.", "The clock of this node shows %s. If that is right, all deadlines until then are over.")
+	question := a.T("Jam server ini menunjukkan %s. Jika benar, semua tenggat sampai saat itu berakhir.", "The clock of this node shows %s. If that is right, all deadlines until then are over.")
 	if err := a.Confirm(a.T("benar", "right"), fmt.Sprintf(question, format.Time(t.Clock))); err != nil {
 		return err
 	}
 	if t, err = c.ConfirmTime(ctx, client.ConfirmTimeInput{Now: t.Clock}); err != nil {
 		return err
 	}
-	a.Tell("%s", a.T("Sudah dikonfirmasi; yang menunggu berangkat sendiri.", "Confirmed; what has waited leaves by itself."))
+	a.Tell("%s", a.T("Sudah dikonfirmasi; yang menunggu terkirim otomatis.", "Confirmed; what has waited leaves by itself."))
 	return a.Facts(t, a.timeFacts(t)...)
 }
 
@@ -73,7 +73,7 @@ func (a Commands) timeSetBack() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
 		Use: "set-back", Args: cobra.NoArgs,
-		Short: a.T("Mundurkan waktu buku besar yang melompat ke jam para pemilih (k petugas)",
+		Short: a.T("Mundurkan waktu catatan antarbalai yang melompat ke jam server inti (k admin pusat)",
 			"Set the ledger's time back to the voters' clocks (federation officers decide)"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			t, err := c.LedgerTime(ctx)

@@ -14,7 +14,7 @@ func (a Commands) memberVoid() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:  "void CODE EVENT",
 		Args: cobra.ExactArgs(2),
-		Short: a.T("Batalkan yang ditandatangani kunci lama CODE sejak peristiwa EVENT (k petugas)",
+		Short: a.T("Batalkan yang ditandatangani kunci lama CODE sejak peristiwa EVENT (k admin pusat)",
 			"Void what the former keys of CODE signed from EVENT on (federation officers decide)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			event, err := strconv.ParseUint(args[1], 10, 63)

@@ -30,7 +30,7 @@ type vote struct {
 
 func (a Commands) officerFlags(cmd *cobra.Command, v *vote) {
 	a.requestFlag(cmd, &v.request)
-	cmd.Flags().StringVar(&v.officer, "officer", "", a.T("berkas kunci petugas", "file of the officer key"))
+	cmd.Flags().StringVar(&v.officer, "officer", "", a.T("berkas kunci admin pusat", "file of the officer key"))
 	cmd.Flags().StringVar(&v.pass, "passphrase-file", "", a.T("berkas sandinya; - untuk stdin", "file of its passphrase; - for stdin"))
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		if v.request != "" && cmp.Or(v.officer, v.signature, v.motionOut) != "" {
@@ -45,7 +45,7 @@ func (a Commands) voteFlags(cmd *cobra.Command, v *vote) {
 	a.officerFlags(cmd, v)
 	f := cmd.Flags()
 	f.StringVar(&v.signature, "signature", "", a.T("berkas dari serasi officer sign, di tempat --officer", "file from serasi officer sign, in place of --officer"))
-	f.StringVar(&v.motionOut, "motion-out", "", a.T("seperti --request, untuk petugas dengan program lama", "like --request, for officers with an earlier program"))
+	f.StringVar(&v.motionOut, "motion-out", "", a.T("seperti --request, untuk admin pusat dengan program lama", "like --request, for officers with an earlier program"))
 	a.DryRunFlag(cmd, &v.dry)
 }
 
@@ -57,7 +57,7 @@ func (a Commands) decide(ctx context.Context, m client.Matter, v vote) error {
 	}
 	c, err := a.UserClient()
 	if f := exit.AsUnreachable(err); f != nil && v.officer != "" {
-		f.Details = append(f.Details, a.T("Di laptop petugas: minta berkas --request dari sebuah balai, lalu serasi officer sign FILE",
+		f.Details = append(f.Details, a.T("Di laptop admin pusat: minta berkas --request dari sebuah balai, lalu serasi officer sign FILE",
 			"On an officer's laptop: get a --request file from a balai, then serasi officer sign FILE"))
 	}
 	if err != nil {
@@ -122,7 +122,7 @@ func (a Commands) motion(ctx context.Context, c *client.Client, m client.Matter)
 		return motion, err
 	}
 	if motion.Act != m.Act || string(motion.Code) != m.Code || !sameTerms(m, motion) {
-		return motion, exit.New(a.T("simpul memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for"))
+		return motion, exit.New(a.T("server memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for"))
 	}
 	return motion, node.CheckMotion(motion)
 }
@@ -168,7 +168,7 @@ func (a Commands) writeMotion(m node.Motion, file string) error {
 	if err != nil {
 		return exit.Usagef("--motion-out", "%s", exit.Reason(err))
 	}
-	a.Tell(a.T("Sidiknya; petugas melihat yang sama dan membandingkannya lewat telepon:\n  %s",
+	a.Tell(a.T("Kode verifikasinya; admin pusat melihat yang sama dan membandingkannya lewat telepon:\n  %s",
 		"Its fingerprint; the officer sees the same and compares it by phone:\n  %s"),
 		a.Paint(terminal.Bold, node.MotionFingerprint(m)))
 	return nil
@@ -193,7 +193,7 @@ func (a Commands) signature(m node.Motion, v vote) (s node.Signature, err error)
 }
 
 func (a Commands) signingKey(v vote) (key node.OfficerKey, err error) {
-	if err := a.Need(&v.officer, "officer", a.T("Berkas kunci petugas", "File of the officer key")); err != nil {
+	if err := a.Need(&v.officer, "officer", a.T("Berkas kunci admin pusat", "File of the officer key")); err != nil {
 		return key, err
 	}
 	return a.officerTerminal().OpenKey(v.officer, "--officer", v.pass)
@@ -210,9 +210,9 @@ func (a Commands) submitSignature(ctx context.Context, c *client.Client, m node.
 		return err
 	}
 	err = a.Facts(d, a.T("Keputusan", "Motion"), d.Act, "Balai", d.Code, a.T("Tanda tangan", "Signatures"), fmt.Sprintf("%d / %d", d.Have, d.Need),
-		a.T("Keadaan", "Standing"), d.Standing)
+		a.T("Status", "Standing"), d.Standing)
 	if !d.Done {
-		a.Tell(a.T("Perlu %d tanda tangan lagi: petugas lain menjalankan perintah yang sama di simpul mana pun.", "%d more signatures are needed: other officers run the same command at any node."), d.Need-d.Have)
+		a.Tell(a.T("Perlu %d tanda tangan lagi: admin pusat lain menjalankan perintah yang sama di server mana pun.", "%d more signatures are needed: other officers run the same command at any node."), d.Need-d.Have)
 	} else if m.Code != "" {
 		a.SuggestNext("member", "list")
 	} else {
@@ -230,25 +230,25 @@ func (a Commands) previewEffect(m node.Motion) {
 	}
 	a.TellFacts(a.effect(*e))
 	if m.Act == "seat" && e.After.Voters < e.Seats {
-		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(a.T("Kelompok pemilih tumbuh lagi sendiri sampai %d kursi; kurangi dahulu: serasi council --seats N", "The voters grow again by themselves to %d seats; take some away first: serasi council --seats N"), e.Seats)))
+		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(a.T("Kelompok server inti bertambah otomatis sampai %d server; kurangi dahulu: serasi council --seats N", "The voters grow again by themselves to %d seats; take some away first: serasi council --seats N"), e.Seats)))
 	}
 	if e.After.Heard < e.After.Needed {
-		a.Tell("%s", a.Paint(terminal.Red, a.T("Sesudah itu tidak ada mayoritas yang terdengar: buku besar berhenti.", "After it no majority is heard: the ledger stands still.")))
+		a.Tell("%s", a.Paint(terminal.Red, a.T("Sesudah itu tidak ada mayoritas yang terhubung: sinkronisasi berhenti.", "After it no majority is heard: the ledger stands still.")))
 	} else if e.After.Bears == 0 && e.Before.Bears > 0 {
-		a.Tell("%s", a.Paint(terminal.Amber, a.T("Sesudah itu satu pemilih yang hilang menghentikan buku besar.", "After it the loss of one voter stops the ledger.")))
+		a.Tell("%s", a.Paint(terminal.Amber, a.T("Sesudah itu satu server inti yang hilang menghentikan sinkronisasi.", "After it the loss of one voter stops the ledger.")))
 	}
 }
 
 func (a Commands) effect(e node.Effect) []string {
 	quorum := func(q node.Quorum) string {
-		return fmt.Sprintf(a.T("%d dari %d harus ada; %d terdengar, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), q.Needed, q.Voters, q.Heard, q.Bears)
+		return fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), q.Needed, q.Voters, q.Heard, q.Bears)
 	}
 	facts := []string{a.T("Sekarang", "Now"), quorum(e.Before)}
 	if e.Before != e.After {
 		facts = append(facts, a.T("Sesudahnya", "After"), quorum(e.After))
 	}
 	return append(facts,
-		a.T("Mendapat suara", "Gain a vote"), format.List(e.Gain), a.T("Kehilangan suara", "Lose it"), format.List(e.Lose), a.T("Tidak terdengar", "Not heard"), format.List(e.Silent),
+		a.T("Menjadi server inti", "Gain a vote"), format.List(e.Gain), a.T("Tidak lagi menjadi server inti", "Lose it"), format.List(e.Lose), a.T("Tidak terhubung", "Not heard"), format.List(e.Silent),
 		a.T("Kasus yang dipegangnya", "Cases it answers for"), format.IfPositive(e.Cases),
 		a.T("Rujukan berjalan", "Handoffs under way"), format.IfPositive(e.Handoffs))
 }

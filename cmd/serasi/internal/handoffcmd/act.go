@@ -33,7 +33,7 @@ var acts = []act{
 	{name: "answer", id: "Jawab permintaan kelengkapan", en: "Answer what was asked"},
 	{name: "wait", id: "Masukkan daftar tunggu", en: "Put on the waiting list", expected: true},
 	{name: "redirect", id: "Alihkan ke balai lain", en: "Point to another balai", reason: true, redirect: true},
-	{name: "withdraw", id: "Tarik penawaran", en: "Withdraw the offer", reason: true},
+	{name: "withdraw", id: "Tarik rujukan", en: "Withdraw the offer", reason: true},
 	{name: "depart", id: "Catat keberangkatan", en: "Record the departure"},
 	{name: "cancel", id: "Minta pembatalan setelah diterima", en: "Ask to cancel after acceptance", reason: true},
 	{name: "confirm-cancel", id: "Setujui pembatalan", en: "Confirm that it is cancelled"},
@@ -55,7 +55,7 @@ func (a Commands) handoffAct(x act) *cobra.Command {
 		RunE: a.act(x.name, &in),
 	}
 	f := cmd.Flags()
-	f.StringVar(&in.Text, "text", "", a.T("pesan untuk balai lain (tersegel)", "message to the other balai (sealed)"))
+	f.StringVar(&in.Text, "text", "", a.T("pesan untuk balai lain (terenkripsi)", "message to the other balai (sealed)"))
 	if x.reason {
 		f.StringVar(&in.Reason, "reason", "", a.T("alasan: ", "reason: ")+node.ActReasons(x.name))
 	}

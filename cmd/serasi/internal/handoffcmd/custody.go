@@ -48,19 +48,19 @@ func (a Commands) custodyVerify() *cobra.Command {
 	var alone bool
 	cmd := &cobra.Command{
 		Use: "verify FILE", Args: cobra.ExactArgs(1),
-		Short:   a.T("Periksa berkas bukti; tanpa simpul dan tanpa jaringan", "Check such a file; needs no node and no network"),
+		Short:   a.T("Periksa berkas bukti; tanpa server dan tanpa jaringan", "Check such a file; needs no node and no network"),
 		Example: "  serasi custody verify SRK-2026-00012.serasi --federation FINGERPRINT",
 		RunE:    func(_ *cobra.Command, args []string) error { return a.verifyCustody(args[0], federation, alone) },
 	}
 	f := cmd.Flags()
-	f.StringVar(&federation, "federation", "", a.T("sidik federasi, dari serasi federation di balai lain; wajib", "fingerprint of the federation, from serasi federation at another balai; needed"))
+	f.StringVar(&federation, "federation", "", a.T("kode verifikasi federasi, dari serasi federation di balai lain; wajib", "fingerprint of the federation, from serasi federation at another balai; needed"))
 	f.BoolVar(&alone, "without-witness", false, a.T("terima berkas yang hanya ditandatangani penerbitnya", "accept a file that only its issuer has signed"))
 	return cmd
 }
 
 func (a Commands) verifyCustody(path, federation string, alone bool) error {
 	if federation == "" {
-		return exit.Usagef("--federation", "%s", a.T("wajib diisi, sebab siapa pun bisa mendirikan federasi dan membuat berkas seperti ini. Mintalah sidiknya dari balai lain, bukan dari penerbit berkas",
+		return exit.Usagef("--federation", "%s", a.T("wajib diisi, sebab siapa pun bisa mendirikan federasi dan membuat berkas seperti ini. Mintalah kode verifikasinya dari balai lain, bukan dari penerbit berkas",
 			"is needed, because anybody can found a federation and make such a file. Get the fingerprint from another balai than the issuer"))
 	}
 	if err := custody.CheckFingerprint(federation); err != nil {
@@ -123,7 +123,7 @@ func (a Commands) showCustody(s client.CustodySheet, err error) error {
 		"opened":     a.T("membuka kasus, menurut keterangannya sendiri", "opened the case, by its own word"),
 		"first":      a.T("sudah memegangnya sebelum ini", "had it already before this"),
 		"received":   a.T("serah terima", "handover"),
-		"reassigned": a.T("keputusan petugas federasi", "decision of the officers"),
+		"reassigned": a.T("keputusan admin pusat", "decision of the officers"),
 	}
 	var periods, signatures [][]string
 	for _, p := range s.Periods {

@@ -17,7 +17,7 @@ func (a Commands) handoffNote() *cobra.Command {
 	var moment string
 	cmd := &cobra.Command{
 		Use:   "note HANDOFF",
-		Short: a.T("Kabarkan jadwal, kedatangan, atau beda dengan kertas", "Send travel details, or report that the paper differs"),
+		Short: a.T("Sampaikan jadwal, kedatangan, atau beda dengan kertas", "Send travel details, or report that the paper differs"),
 		Args:  cobra.ExactArgs(1),
 		PreRunE: func(*cobra.Command, []string) (err error) {
 			in.When, err = cli.ParseTime(a.App, "when", moment)

@@ -32,7 +32,7 @@ func (a Commands) offerFlags(f *pflag.FlagSet, l *offerTerms) {
 	f.StringVar(&l.Bidang, "bidang", "", "rehabilitasi, jaminan, pemberdayaan, kemiskinan")
 	f.StringVar(&l.Basis, "basis", "", "consent, legal duty, vital interest, public task")
 	f.StringVar(&l.BasisWhy, "basis-why", "", a.T("penjelasan bila bukan consent", "why, unless it is consent"))
-	f.BoolVar(&l.Residential, "residential", false, a.T("orangnya ikut pindah; perlu BAST", "the person travels; needs a record"))
+	f.BoolVar(&l.Residential, "residential", false, a.T("PM ikut pindah; perlu BAST", "the person travels; needs a record"))
 	f.BoolVar(&l.referral, "referral", false, a.T("rujukan layanan: tanggung jawab tetap di sini", "a referral: responsibility stays here"))
 	f.DurationVar(&l.answerIn, "answer-in", 0, a.T("tenggat jawaban (kosong: 1, 3, atau 7 hari menurut kemendesakan; lebih lama bila ada hari libur)", "time to answer (none: 1, 3 or 7 days, as urgent as the case is; longer over holidays)"))
 	f.DurationVar(&l.arriveIn, "arrive-in", 0, a.T("tenggat tiba (kosong: 14 hari)", "time to arrive (none: 14 days)"))
@@ -42,7 +42,7 @@ func (a Commands) handoffOffer() *cobra.Command {
 	var l offerTerms
 	cmd := &cobra.Command{
 		Use: "offer CASE...", Args: cobra.MinimumNArgs(1),
-		Short: a.T("Tawarkan kasus ke balai lain; jalan walau jaringan putus", "Offer cases to another balai; also works offline"),
+		Short: a.T("Rujuk kasus ke balai lain; jalan walau jaringan putus", "Offer cases to another balai; also works offline"),
 		PreRunE: func(*cobra.Command, []string) error {
 			for _, q := range []struct {
 				value          *string
@@ -71,7 +71,7 @@ func (a Commands) handoffOffer() *cobra.Command {
 // tellDrops warns of what the other node may drop of the file.
 func (a Commands) tellDrops(h client.Handoff) {
 	if len(h.Drops) > 0 {
-		a.Tell(a.T("%s: jika simpul %s memakai 0.1.0, ini tidak ikut sampai: %s", "%s: if the node of %s runs 0.1.0, this does not arrive: %s"), h.ID, h.To, strings.Join(h.Drops, ", "))
+		a.Tell(a.T("%s: jika server %s memakai 0.1.0, ini tidak ikut sampai: %s", "%s: if the node of %s runs 0.1.0, this does not arrive: %s"), h.ID, h.To, strings.Join(h.Drops, ", "))
 	}
 }
 
@@ -93,7 +93,7 @@ func (a Commands) offer(ctx context.Context, c *client.Client, l offerTerms, ref
 		if err != nil {
 			return err
 		}
-		a.Tell("%s", a.T("Masuk kotak keluar; berangkat sendiri begitu ada jaringan.", "It is in the outbox and leaves by itself."))
+		a.Tell("%s", a.T("Masuk kotak keluar; terkirim otomatis begitu ada jaringan.", "It is in the outbox and leaves by itself."))
 		a.tellDrops(h)
 		return a.showHandoff(h, nil)
 	}

@@ -14,7 +14,7 @@ func (a Commands) OutboxCommand() *cobra.Command {
 	var q client.OutboxQuery
 	cmd := &cobra.Command{
 		Use:   "outbox",
-		Short: a.T("Kotak keluar: yang masih menuju buku besar", "List what waits to be sent to the ledger"),
+		Short: a.T("Kotak keluar: yang masih menuju catatan antarbalai", "List what waits to be sent to the ledger"),
 		Args:  cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			p, err := c.Outbox(ctx, q)
@@ -28,7 +28,7 @@ func (a Commands) OutboxCommand() *cobra.Command {
 				})
 			}
 			columns := a.Columns(
-				"DIBUAT|LANGKAH|KE|KEADAAN|SEBAB|COBA|SERAH TERIMA",
+				"DIBUAT|LANGKAH|KE|STATUS|SEBAB|COBA|SERAH TERIMA",
 				"MADE|ACT|TO|STATE|WHY|TRIES|HANDOFF")
 			return a.ShowPage(p, p.Next, columns, rows)
 		}),

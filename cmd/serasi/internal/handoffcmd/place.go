@@ -51,9 +51,9 @@ func (a Commands) PlaceCommand() *cobra.Command {
 func (a Commands) showAsked(whole any, list ...client.Inquiry) error {
 	ends := map[string]string{
 		"chosen":  a.T("dirujuk ke sana", "offered there"),
-		"freeing": a.T("sedang dikabari", "being told"),
-		"freed":   a.T("sudah dikabari", "told that the place is free"),
-		"untold":  a.T("programnya lama: kabari lewat telepon", "older program: tell them by phone"),
+		"freeing": a.T("sedang diberi tahu", "being told"),
+		"freed":   a.T("sudah diberi tahu", "told that the place is free"),
+		"untold":  a.T("programnya lama: beri tahu lewat telepon", "older program: tell them by phone"),
 	}
 	var rows [][]string
 	for _, q := range list {

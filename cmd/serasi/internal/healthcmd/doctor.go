@@ -23,10 +23,10 @@ func (a Commands) DoctorCommand() *cobra.Command {
 	var strict bool
 	cmd := &cobra.Command{
 		Use: "doctor", Aliases: []string{"periksa"}, Args: cobra.NoArgs,
-		Short: a.T("Apa yang tidak beres, apa dampaknya, dan langkah pertama; juga saat simpul mati",
+		Short: a.T("Apa yang tidak beres, apa dampaknya, dan langkah pertama; juga saat server mati",
 			"Diagnose faults and show the first step; also works when the node is down"),
 		Long: a.T(
-			"Bertanya kepada simpul yang berjalan tentang gangguan dan daftar kesiapannya. Kalau tidak ada yang menjawab, folder data, disk, jam, setelan, alamat, dan kunci diperiksa langsung.\n\nKode keluar: 0 tanpa gangguan, 3 ada yang perlu dibereskan, 4 simpul tidak berjalan dan tidak ada sebab yang ditemukan, 6 tanpa mayoritas.",
+			"Bertanya kepada server yang berjalan tentang gangguan dan daftar kesiapannya. Kalau tidak ada yang menjawab, folder data, disk, jam, setelan, alamat, dan kunci diperiksa langsung.\n\nKode keluar: 0 tanpa gangguan, 3 ada yang perlu dibereskan, 4 server tidak berjalan dan tidak ada sebab yang ditemukan, 6 tanpa mayoritas.",
 			"Asks the running node for its faults and its readiness list. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 no fault, 3 something needs fixing, 4 the node does not run and no cause was found, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			err := a.checkRunningNode(cmd, strict)
@@ -36,7 +36,7 @@ func (a Commands) DoctorCommand() *cobra.Command {
 			}
 			a.Tell("%s", f.Error())
 			if buildinfo.IsPackageDir(a.Dir) && nodeconfig.CheckEmptyFolder(a.App) == nil {
-				f.Hint = a.T("Buat atau pulihkan: serasi setup. Bila dulu ada simpul di sini, disknya belum terpasang.",
+				f.Hint = a.T("Buat atau pulihkan: serasi setup. Bila dulu ada server di sini, disknya belum terpasang.",
 					"Make or restore one: serasi setup. If there was a node here, its disk is not mounted.")
 				return f
 			}
@@ -155,18 +155,18 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 	}
 	for _, x := range c.Alerts {
 		if x.Delivered.IsZero() {
-			line(a.T("Lewat %s belum ada kabar yang terkirim.", "No alert has left through %s yet."), format.Plain(x.Setting))
+			line(a.T("Lewat %s belum ada notifikasi yang terkirim.", "No alert has left through %s yet."), format.Plain(x.Setting))
 		} else {
-			line(a.T("Kabar terakhir lewat %s terkirim %s.", "The last alert through %s left %s."), format.Plain(x.Setting), format.Time(x.Delivered))
+			line(a.T("Notifikasi terakhir lewat %s terkirim %s.", "The last alert through %s left %s."), format.Plain(x.Setting), format.Time(x.Delivered))
 		}
 	}
 	for _, x := range c.Carried {
-		line(a.T("Diteruskan untuk %s sejak simpul ini hidup: %.1f MB", "Relayed for %s since this node started: %.1f MB"),
+		line(a.T("Diteruskan untuk %s sejak server ini hidup: %.1f MB", "Relayed for %s since this node started: %.1f MB"),
 			format.Plain(string(x.Balai)), float64(x.Bytes)/1e6)
 	}
 	if c.Alone.Limit != "" && c.Balai != "" {
 		line("")
-		line(a.T("Simpul ini dapat bekerja sendiri %d hari; batasnya: %s.", "This node can work alone for %d days; limit: %s."), c.Alone.Days, c.Alone.Limit)
+		line(a.T("Server ini dapat bekerja sendiri %d hari; batasnya: %s.", "This node can work alone for %d days; limit: %s."), c.Alone.Days, c.Alone.Limit)
 	}
 	_, err := fmt.Fprint(a.Stdout, b.String())
 	return err
@@ -176,7 +176,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 func (a Commands) phoneLine(s node.Silent) string {
 	out := string(s.Balai) + " " + cmp.Or(s.Phone, a.T("(belum menulis nomor di direktori)", "(no number in the directory)"))
 	if !s.Heard.IsZero() {
-		out += fmt.Sprintf(a.T(", simpulnya terakhir terdengar %s", ", its node was last heard %s"), format.Time(s.Heard))
+		out += fmt.Sprintf(a.T(", servernya terakhir terhubung %s", ", its node was last heard %s"), format.Time(s.Heard))
 	}
 	return out
 }

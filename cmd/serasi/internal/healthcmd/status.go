@@ -21,9 +21,9 @@ func (a Commands) StatusCommand() *cobra.Command {
 	var ready bool
 	cmd := &cobra.Command{
 		Use: "status", Args: cobra.NoArgs,
-		Short: a.T("Keadaan simpul: 0 baik, 3 sakit, 4 tak terjangkau, 6 tanpa mayoritas", "Show the node's status; exits with 0 healthy, 3 unhealthy, 4 unreachable, 6 no majority"),
+		Short: a.T("Status server: 0 baik, 3 gangguan, 4 tak terjangkau, 6 tanpa mayoritas", "Show the node's status; exits with 0 healthy, 3 unhealthy, 4 unreachable, 6 no majority"),
 		Long: a.T(
-			"Keadaan simpul dalam angka. Yang masih dapat menunggu ditulis, tetapi tidak membuat simpul sakit; langkahnya ada di serasi doctor.\n\nKode keluar: 0 baik, 3 belum siap atau ada yang gawat, 4 tak terjangkau, 6 tanpa mayoritas.",
+			"Status server dalam angka. Yang masih dapat menunggu ditulis, tetapi tidak dihitung sebagai gangguan; langkahnya ada di serasi doctor.\n\nKode keluar: 0 baik, 3 belum siap atau ada gangguan, 4 tak terjangkau, 6 tanpa mayoritas.",
 			"Shows the node's figures. A warning does not make it unhealthy; serasi doctor says what to do.\n\nExit codes: 0 healthy, 3 not ready or a critical fault, 4 unreachable, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if ready {
@@ -39,7 +39,7 @@ func (a Commands) StatusCommand() *cobra.Command {
 			return a.verdict(s.Ready, s.Lamp, s.Raft.Voters > 0 && !s.Raft.Quorum, s.Degraded, s.OpenItems)
 		},
 	}
-	cmd.Flags().BoolVar(&ready, "ready", false, a.T("hanya tanyakan apakah simpul dapat melayani orang: 0 ya, 3 belum, 4 tak terjangkau; untuk penjaga kontainer", "only ask whether the node can serve people: 0 yes, 3 not yet, 4 unreachable; for what watches a container"))
+	cmd.Flags().BoolVar(&ready, "ready", false, a.T("hanya tanyakan apakah server dapat melayani orang: 0 ya, 3 belum, 4 tak terjangkau; untuk penjaga kontainer", "only ask whether the node can serve people: 0 yes, 3 not yet, 4 unreachable; for what watches a container"))
 	return cmd
 }
 
@@ -53,7 +53,7 @@ func (a Commands) ready(ctx context.Context, c *client.Client, _ []string) error
 	if !h.Ready {
 		return &exit.Error{
 			Code:    exit.Unhealthy,
-			Message: a.T("simpul belum dapat melayani orang", "the node cannot serve people yet"),
+			Message: a.T("server belum dapat melayani orang", "the node cannot serve people yet"),
 			Details: h.Flags,
 		}
 	}
@@ -102,9 +102,9 @@ func (a Commands) showStatus(s client.Status) error {
 	return a.Facts(s,
 		"Balai", s.Balai, a.T("Versi", "Version"), s.Version, a.T("Federasi", "Federation"), s.Federation,
 		a.T("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.T("Peran", "Role"), a.Translate(s.Raft.Role), a.T("Pemimpin", "Leader"), s.Raft.Leader,
-		a.T("Pemilih terjangkau", "Voters reachable"), fmt.Sprintf("%d / %d", s.Raft.Reachable, s.Raft.Voters),
+		a.T("Server inti terjangkau", "Voters reachable"), fmt.Sprintf("%d / %d", s.Raft.Reachable, s.Raft.Voters),
 		a.T("Jalan masuk", "Way in"), s.Reached,
-		a.T("Buku besar", "Ledger"), fmt.Sprintf("%d  %.16s", s.Ledger.Index, s.Ledger.Hash),
+		a.T("Sinkronisasi", "Ledger"), fmt.Sprintf("%d  %.16s", s.Ledger.Index, s.Ledger.Hash),
 		a.T("Tertinggal", "Lag"), format.IfPositive(s.Raft.Lag),
 		a.T("Kotak keluar", "Outbox"), format.Number(s.Outbox.Pending), a.T("Kasus", "Cases"), strings.Join(cases, ", "),
 		a.T("Ruang disk", "Disk free"), fmt.Sprintf("%.1f GB / %.1f GB", float64(s.Disk.Free)/1e9, float64(s.Disk.Total)/1e9),
@@ -120,7 +120,7 @@ func (a Commands) verdict(ready bool, lamp string, alone bool, faults []string, 
 	case alone:
 		return &exit.Error{
 			Code:    exit.NoQuorum,
-			Message: a.T("mayoritas pemilih tidak terjangkau; kerja lokal tetap jalan", "no majority of the voters can be reached; local work goes on"),
+			Message: a.T("mayoritas server inti tidak terjangkau; kerja lokal tetap jalan", "no majority of the voters can be reached; local work goes on"),
 			Details: faults,
 		}
 	case !ready || node.Lamp(lamp) != node.Healthy:
@@ -131,13 +131,13 @@ func (a Commands) verdict(ready bool, lamp string, alone bool, faults []string, 
 			Hint:    a.T("Sebab dan langkahnya: ", "The cause and what to do: ") + a.CommandLine("doctor"),
 		}
 	case len(faults) > 0:
-		a.Tell("%s", a.Paint(terminal.Green, a.T("Simpul bekerja. Yang perlu dilihat:", "The node works. To look at:")))
+		a.Tell("%s", a.Paint(terminal.Green, a.T("Server bekerja. Yang perlu dilihat:", "The node works. To look at:")))
 		for _, f := range faults {
 			a.Tell("  %s", format.Plain(f))
 		}
 		a.SuggestNext("doctor")
 	case openItems > 0:
-		a.Tell("%s", a.Paint(terminal.Amber, a.T("Simpul berjalan, tetapi balai belum siap.", "The node runs, but the balai is not ready.")))
+		a.Tell("%s", a.Paint(terminal.Amber, a.T("Server berjalan, tetapi balai belum siap.", "The node runs, but the balai is not ready.")))
 		a.SuggestNext("doctor")
 	default:
 		a.Tell("%s", a.Paint(terminal.Green, a.T("Semua baik.", "All is well.")))

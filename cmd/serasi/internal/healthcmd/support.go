@@ -26,7 +26,7 @@ func (a Commands) SupportCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use: "support", Args: cobra.NoArgs,
-		Short: a.T("Kumpulkan keadaan simpul ke satu berkas zip yang aman dikirim: tanpa data orang, tanpa rahasia",
+		Short: a.T("Kumpulkan status server ke satu berkas zip yang aman dikirim: tanpa data orang, tanpa rahasia",
 			"Collect the state of the node in one zip that is safe to send: no personal data, no secrets"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			out = cmp.Or(out, "serasi-support-"+time.Now().UTC().Format("20060102-150405")+".zip")

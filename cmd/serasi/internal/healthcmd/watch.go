@@ -19,9 +19,9 @@ import (
 func (a Commands) WatchCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "watch [CODE]", Aliases: []string{"pantau"}, Args: cobra.MaximumNArgs(1),
-		Short: a.T("Keadaan semua balai, yang terparah di atas; dengan CODE: satu balai dan 90 harinya", "Show cluster health, the worst balai first; with CODE, its last 90 days"),
+		Short: a.T("Status semua balai, yang terparah di atas; dengan CODE: satu balai dan 90 harinya", "Show cluster health, the worst balai first; with CODE, its last 90 days"),
 		Long: a.T(
-			"Satu huruf satu hari, hari ini paling kanan: . sehat, m perlu diurus, G gawat, - tidak diketahui.\n\nKode keluar: 3 bila ada yang gawat.",
+			"Satu huruf satu hari, hari ini paling kanan: . normal, m perlu perhatian, G gangguan, - tidak diketahui.\n\nKode keluar: 3 bila ada gangguan.",
 			"Each character is one day, with today at the right: . healthy, m needs fixing, G critical, - unknown.\n\nExit code: 3 if anything is critical."),
 		RunE: a.AsStatusReader(a.watch),
 	}
@@ -48,7 +48,7 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 	for _, b := range w.Balais {
 		rows = append(rows, a.watchRow(b, days))
 	}
-	head := a.Columns("BALAI|NAMA|KEADAAN|SAMBUNGAN|CADANGAN|DISK|JAM|VERSI|TELAT|HARI", "BALAI|NAME|CONDITION|LINE|BACKUP|DISK|CLOCK|VERSION|LATE|DAYS")
+	head := a.Columns("BALAI|NAMA|STATUS|SAMBUNGAN|CADANGAN|DISK|JAM|VERSI|TERLAMBAT|HARI", "BALAI|NAME|CONDITION|LINE|BACKUP|DISK|CLOCK|VERSION|LATE|DAYS")
 	if err := a.Show(w, head, rows); err != nil {
 		return err
 	}
@@ -66,8 +66,8 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 
 func (a Commands) watchRow(b client.Watched, days int) []string {
 	condition := map[string]string{
-		"critical": a.T("gawat", "critical"), "warning": a.T("perlu diurus", "needs fixing"), "well": a.T("sehat", "well"),
-		"unknown": a.T("tidak diketahui", "not known"), "unstated": a.T("belum berkabar", "says nothing yet"),
+		"critical": a.T("gangguan", "critical"), "warning": a.T("perlu perhatian", "needs fixing"), "well": a.T("normal", "healthy"),
+		"unknown": a.T("tidak diketahui", "not known"), "unstated": a.T("belum melapor", "says nothing yet"),
 	}[b.Condition]
 	if b.Condition == "well" && b.Ready != nil && !*b.Ready {
 		condition = a.T("belum siap", "not ready")
@@ -75,7 +75,7 @@ func (a Commands) watchRow(b client.Watched, days int) []string {
 	line, backup, disk, clock := a.T("langsung", "direct"), "", "", ""
 	switch {
 	case b.Silent:
-		line = a.T("tidak terdengar", "not heard")
+		line = a.T("tidak terhubung", "not heard")
 	case len(b.Carriers) > 0:
 		line = a.T("lewat ", "through ") + format.List(b.Carriers)
 	case b.Closed:
@@ -103,8 +103,8 @@ func (a Commands) showVitals(b client.Watched, alone bool) error {
 	}
 	backup, release := cmp.Or(v.Backup, &client.StatedBackup{}), cmp.Or(v.Release, &client.Release{})
 	facts := []string{
-		a.T("Angka ditandatangani", "Figures signed"), format.Time(b.Stated), a.T("Terakhir terdengar", "Last heard"), format.Time(b.Heard),
-		a.T("Peristiwa buku besar", "Event of the ledger"), fmt.Sprint(b.Event), a.T("Ruang disk tersisa", "Free on the disk"), fmt.Sprint(v.FreeMB, " MB"),
+		a.T("Angka ditandatangani", "Figures signed"), format.Time(b.Stated), a.T("Terakhir terhubung", "Last heard"), format.Time(b.Heard),
+		a.T("Peristiwa catatan antarbalai", "Event of the ledger"), fmt.Sprint(b.Event), a.T("Ruang disk tersisa", "Free on the disk"), fmt.Sprint(v.FreeMB, " MB"),
 		a.T("Rilis yang sudah diambil", "Release fetched"), release.Fetched,
 		a.T("Belum terkirim sejak", "Unsent since"), format.Time(v.Outbox), a.T("Pesan menunggu sejak", "Messages wait since"), format.Time(v.Courier),
 		a.T("Sertifikat berakhir", "Certificate ends"), format.Time(v.Certificate), a.T("Sertifikat publik berakhir", "Public certificate ends"), format.Time(v.PublicCertificate),
@@ -138,7 +138,7 @@ func (a Commands) watchAdvice(w client.Watch) string {
 		"undelivered": a.T("belum sampai", "not arrived"), "unanswered": a.T("belum dijawab", "not answered"), "overdue": a.T("lewat tenggat", "past the deadline"),
 	}
 	for _, l := range w.Late {
-		fmt.Fprintf(&text, a.T("\nRujukan telat dari %s ke %s: %d %s, sejak %s\n", "\nLate handoffs from %s to %s: %d %s, since %s\n"), l.From, l.To, l.Count, cmp.Or(why[l.Why], l.Why), format.Time(l.Since))
+		fmt.Fprintf(&text, a.T("\nRujukan terlambat dari %s ke %s: %d %s, sejak %s\n", "\nLate handoffs from %s to %s: %d %s, since %s\n"), l.From, l.To, l.Count, cmp.Or(why[l.Why], l.Why), format.Time(l.Since))
 	}
 	return text.String()
 }
@@ -147,7 +147,7 @@ func (a Commands) WatchingCommand() *cobra.Command {
 	var all, none bool
 	cmd := &cobra.Command{
 		Use: "watching [CODE...]", Args: cobra.ArbitraryArgs,
-		Short: a.T("Balai yang dikabarkan kepada Anda bila gawat; dengan kode-kode balai: ubah",
+		Short: a.T("Balai yang gangguannya diberitahukan kepada Anda; dengan kode-kode balai: ubah",
 			"List the balai whose critical faults alert you; with codes, change the list"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			if len(args) > 0 && (all || none) {

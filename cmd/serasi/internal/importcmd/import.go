@@ -86,7 +86,7 @@ func (a Commands) importList() *cobra.Command {
 			for _, u := range page.Items {
 				rows = append(rows, []string{u.ID, format.Time(u.At), a.importWord(u.State), strconv.Itoa(u.Rows), u.Name})
 			}
-			return a.Show(page, a.Columns("ID|WAKTU|KEADAAN|BARIS|BERKAS", "ID|WHEN|STATE|ROWS|FILE"), rows)
+			return a.Show(page, a.Columns("ID|WAKTU|STATUS|BARIS|BERKAS", "ID|WHEN|STATE|ROWS|FILE"), rows)
 		}),
 	}
 }

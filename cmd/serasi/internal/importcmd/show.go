@@ -73,7 +73,7 @@ func (a Commands) showImport(ctx context.Context, c *client.Client, u client.Upl
 	if err != nil {
 		return err
 	}
-	return a.Table(a.Columns("BARIS|KEADAAN|DIPAHAMI|TEMUAN", "ROW|STATE|UNDERSTOOD|FINDINGS"), lines)
+	return a.Table(a.Columns("BARIS|STATUS|DIPAHAMI|TEMUAN", "ROW|STATE|UNDERSTOOD|FINDINGS"), lines)
 }
 
 func (a Commands) importLines(u client.Upload, rows []client.ImportRow) (lines [][]string, err error) {

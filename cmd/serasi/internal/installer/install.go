@@ -27,28 +27,28 @@ const trialNoticed = 30 * time.Second
 // conclude waits for the trial, and installs the program if it has come up.
 func (a Commands) conclude(ctx context.Context, s staging, t trial) error {
 	a.Dir = t.Dir
-	a.Tell(a.T("Simpul mencoba %s...", "The node tries %s..."), t.Version)
+	a.Tell(a.T("Server mencoba %s...", "The node tries %s..."), t.Version)
 	o, err := a.awaitOutcome(ctx, t)
 	switch {
 	case err != nil:
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: a.T("pembaruan belum selesai; bila program baru gagal, simpul kembali sendiri", "the upgrade is not finished; if the new program fails, the node goes back by itself"),
-			Hint:    a.T("Pastikan simpul berjalan, lalu selesaikan: ", "See that the node runs, then finish it: ") + a.CommandLine("upgrade"),
+			Message: a.T("pembaruan belum selesai; bila program baru gagal, server kembali sendiri", "the upgrade is not finished; if the new program fails, the node goes back by itself"),
+			Hint:    a.T("Pastikan server berjalan, lalu selesaikan: ", "See that the node runs, then finish it: ") + a.CommandLine("upgrade"),
 			Cause:   err,
 		}
 	case o.State == "":
 		return errors.Join(s.clear(), &exit.Error{
 			Code:    exit.Failed,
-			Message: a.T("simpul tidak memulai percobaan; tidak ada yang dipasang", "the node has not begun the trial; nothing was installed"),
-			Hint:    fmt.Sprintf(a.T("Apakah ia dijalankan dari %s, dan disknya tidak penuh?", "Does it run from %s, and has its disk room?"), s.program),
+			Message: a.T("server tidak memulai percobaan; tidak ada yang dipasang", "the node has not begun the trial; nothing was installed"),
+			Hint:    fmt.Sprintf(a.T("Apakah server dijalankan dari %s, dan disknya tidak penuh?", "Does it run from %s, and has its disk room?"), s.program),
 		})
 	case o.State == trialBack:
 		return errors.Join(s.clear(), &exit.Error{
 			Code:    exit.Failed,
-			Message: fmt.Sprintf(a.T("%s tidak hidup; simpul berjalan lagi dengan %s, dan tidak ada yang hilang", "%s did not come up; the node is back on %s, and nothing is lost"), t.Version, buildinfo.Version),
+			Message: fmt.Sprintf(a.T("%s tidak hidup; server berjalan lagi dengan %s, dan tidak ada yang hilang", "%s did not come up; the node is back on %s, and nothing is lost"), t.Version, buildinfo.Version),
 			Details: plainLines(o.Why),
-			Hint:    a.T("Sampaikan baris di atas kepada petugas federasi, yang dapat menarik rilis ini.", "Tell the officers the lines above: they can withdraw the release."),
+			Hint:    a.T("Sampaikan baris di atas kepada admin pusat, yang dapat menarik rilis ini.", "Tell the officers the lines above: they can withdraw the release."),
 		})
 	case o.State == trialStuck:
 		return a.stuck(t, o)
@@ -77,7 +77,7 @@ func (a Commands) stuck(t trial, o outcome) error {
 	if t.Backup != "" {
 		backup = filepath.Join(aside, "backups", t.Backup)
 	}
-	stop := format.Either(buildinfo.IsPackageDir(t.Dir), "systemctl stop serasi", a.T("(hentikan simpul)", "(stop the node)"))
+	stop := format.Either(buildinfo.IsPackageDir(t.Dir), "systemctl stop serasi", a.T("(hentikan server)", "(stop the node)"))
 	restore := fmt.Sprintf("serasi --dir %s restore %s --recovery recovery.key", t.Dir, backup)
 	if _, err := os.Stat(filepath.Join(t.Dir, nodeconfig.FileName)); err == nil { // they go aside with the folder
 		restore += fmt.Sprintf(" --config %[1]s\n     cp %[1]s %[2]s", filepath.Join(aside, nodeconfig.FileName), t.Dir)
@@ -86,8 +86,8 @@ func (a Commands) stuck(t trial, o outcome) error {
 		Code:    exit.Unhealthy,
 		Message: fmt.Sprintf(a.T("%s tidak hidup, dan %s tidak dapat lagi membuka data", "%s did not come up, and %s cannot open the data any more"), t.Version, buildinfo.Version),
 		Details: append(plainLines(o.Why), buildinfo.Version+": "+format.Plain(o.Stuck)),
-		Hint: fmt.Sprintf(a.T(`1. Setiap kali simpul dinyalakan, %[1]s dicoba lagi tanpa batas waktu. Bila serasi status menjadi baik, selesaikan: serasi upgrade
-2. Bila tidak, minta rilis yang sudah diperbaiki kepada petugas federasi, dan pasang dengan tangan. Dengan cara ini tidak ada yang hilang.
+		Hint: fmt.Sprintf(a.T(`1. Setiap kali server dinyalakan, %[1]s dicoba lagi tanpa batas waktu. Bila serasi status menjadi baik, selesaikan: serasi upgrade
+2. Bila tidak, minta rilis yang sudah diperbaiki kepada admin pusat, dan pasang secara manual. Dengan cara ini tidak ada yang hilang.
 3. Bila tidak dapat menunggu, kembali ke cadangan dari sebelum pembaruan. Yang ditulis sesudahnya hilang, dan akses perlu ditinjau:`,
 			`1. Each start of the node tries %[1]s again, without a time limit. If serasi status turns good, finish with: serasi upgrade
 2. If not, ask the federation officers for a fixed release, and install it by hand. Nothing is lost that way.
@@ -113,7 +113,7 @@ func (a Commands) install(ctx context.Context, s staging, t trial) error {
 	if err := put(); err != nil {
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: fmt.Sprintf(a.T("%s tidak dapat dipasang; simpul tetap menjalankannya", "%s could not be installed; the node goes on running it"), t.Version),
+			Message: fmt.Sprintf(a.T("%s tidak dapat dipasang; server tetap menjalankannya", "%s could not be installed; the node goes on running it"), t.Version),
 			Details: plainLines(err.Error()),
 			Hint:    a.T("Perbaiki itu, lalu selesaikan: ", "Fix that, then finish: ") + a.CommandLine("upgrade"),
 			Cause:   err,
@@ -129,7 +129,7 @@ func (a Commands) install(ctx context.Context, s staging, t trial) error {
 			return a.notUpAgain(s, t)
 		}
 	}
-	a.Tell("%s", a.Paint(terminal.Green, fmt.Sprintf(a.T("Simpul menjalankan %s.", "The node runs %s."), t.Version)))
+	a.Tell("%s", a.Paint(terminal.Green, fmt.Sprintf(a.T("Server menjalankan %s.", "The node runs %s."), t.Version)))
 	return a.Facts(struct {
 		Version string `json:"version"`
 		Backup  string `json:"backup,omitempty"`
@@ -139,7 +139,7 @@ func (a Commands) install(ctx context.Context, s staging, t trial) error {
 func (a Commands) notUpAgain(s staging, t trial) error {
 	f := &exit.Error{
 		Code:    exit.Unhealthy,
-		Message: fmt.Sprintf(a.T("%s terpasang, tetapi simpul belum hidup lagi", "%s is installed, but the node is not up again"), t.Version),
+		Message: fmt.Sprintf(a.T("%s terpasang, tetapi server belum hidup lagi", "%s is installed, but the node is not up again"), t.Version),
 		Hint:    a.T("Sebab dan langkahnya: ", "The cause and what to do: ") + a.CommandLine("doctor"),
 	}
 	if s.packaged {

@@ -215,11 +215,11 @@ func (a Commands) isUp(ctx context.Context, t trial) error {
 	case err != nil:
 		return err
 	case s.Version != t.Version:
-		return fmt.Errorf(a.T("simpul menjalankan %s", "the node runs %s"), s.Version)
+		return fmt.Errorf(a.T("server menjalankan %s", "the node runs %s"), s.Version)
 	case !s.Ready:
-		return errors.New(a.T("simpul belum dapat melayani orang", "the node cannot serve people yet"))
+		return errors.New(a.T("server belum dapat melayani orang", "the node cannot serve people yet"))
 	case t.Leader && s.Raft.Leader == "":
-		return errors.New(a.T("simpul tidak mendengar pemimpin", "the node hears no leader"))
+		return errors.New(a.T("server tidak terhubung dengan pemimpin", "the node hears no leader"))
 	}
 	return nil
 }

@@ -39,24 +39,24 @@ func (a Commands) UpgradeCommand() *cobra.Command {
 	var u upgrading
 	cmd := &cobra.Command{
 		Use: "upgrade", Args: cobra.NoArgs,
-		Short: a.T("Pasang rilis yang ditandatangani petugas federasi", "Install the release that the federation officers have signed"),
+		Short: a.T("Pasang rilis yang ditandatangani admin pusat", "Install the release that the federation officers have signed"),
 		Long: a.T(
-			"Memeriksa tanda tangan, bertanya, mencadangkan, lalu mencoba program baru. Bila program itu tidak hidup, simpul kembali sendiri ke program lama; bila hidup, program itu dipasang. Bila perintah ini terputus, jalankan lagi.",
+			"Memeriksa tanda tangan, bertanya, mencadangkan, lalu mencoba program baru. Bila program itu tidak hidup, server kembali sendiri ke program lama; bila hidup, program itu dipasang. Bila perintah ini terputus, jalankan lagi.",
 			"Checks the signatures, asks, backs up, and tries the new program. If that does not come up, the node goes back to the old one by itself; if it does, it is installed. If this command is cut short, run it again."),
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.upgrade(cmd.Context(), u) },
 	}
 	f := cmd.Flags()
 	f.StringVar(&u.officers, "fingerprint", "",
-		a.T("sidik para petugas, seperti dibacakan balai lain", "fingerprint of the federation officers, as another balai reads it out"))
+		a.T("kode verifikasi admin pusat, seperti dibacakan balai lain", "fingerprint of the federation officers, as another balai reads it out"))
 	f.DurationVar(&u.wait, "wait", 10*time.Minute, a.T("berapa lama program baru boleh bersiap", "how long the new program may take to come up"))
-	f.BoolVar(&u.noBackup, "no-backup", false, a.T("tanpa cadangan, untuk simpul tanpa kasus", "without a backup, for a node that holds no cases"))
+	f.BoolVar(&u.noBackup, "no-backup", false, a.T("tanpa cadangan, untuk server tanpa kasus", "without a backup, for a node that holds no cases"))
 	a.DryRunFlag(cmd, &u.dry)
 	return cmd
 }
 
 func (a Commands) upgrade(ctx context.Context, u upgrading) error {
 	if a.URL != "" {
-		return exit.Usagef("--url", "%s", a.T("pembaruan dijalankan di komputer simpul itu, dengan --dir", "an upgrade runs on the node's own machine, with --dir"))
+		return exit.Usagef("--url", "%s", a.T("pembaruan dijalankan di komputer server itu, dengan --dir", "an upgrade runs on the node's own machine, with --dir"))
 	}
 	if u.wait < time.Second {
 		return exit.Usagef("--wait", "%s", a.T("paling sedikit 1s", "is at least 1s"))
@@ -131,7 +131,7 @@ func (a Commands) lookAtUpgrade(ctx context.Context, s staging, u upgrading) err
 			return err
 		}
 	} else {
-		a.Tell("%s", a.T("Sidik para petugas belum dibandingkan (--fingerprint): jangan membangun atau memasang berdasarkan ini saja.",
+		a.Tell("%s", a.T("Kode verifikasi admin pusat belum dibandingkan (--fingerprint): jangan membangun atau memasang berdasarkan ini saja.",
 			"The officers' fingerprint was not compared (--fingerprint): build or install nothing from this alone."))
 	}
 	if _, err := a.showOffer(ctx, c, *o); err != nil {
@@ -168,7 +168,7 @@ func (a Commands) offered(ctx context.Context, c *client.Client) (*offer, error)
 		a.Tell(a.T("Program ini %s; tidak ada rilis lebih baru yang sudah ditandatangani.", "This program is %s; no later release is signed."), buildinfo.Version)
 		federationcmd.New(a.App).WarnIfWithdrawn(all)
 		if all.Made.Before(buildinfo.MadeAt()) {
-			a.Tell(a.T("Simpul masih menjalankan %s: jalankan ulang.", "The node still runs %s: restart it."), format.Plain(all.Version))
+			a.Tell(a.T("Server masih menjalankan %s: jalankan ulang.", "The node still runs %s: restart it."), format.Plain(all.Version))
 		}
 	}
 	return o, err
@@ -177,7 +177,7 @@ func (a Commands) offered(ctx context.Context, c *client.Client) (*offer, error)
 // choose believes the node only in who the officers are, which confirmOfficers checks.
 func (a Commands) choose(all client.ProgramReleases, installed time.Time) (*offer, error) {
 	if installed.IsZero() && len(all.Items) > 0 {
-		return nil, exit.New(a.T("program ini tidak tahu kapan ia dibuat, jadi tidak tahu mana yang lebih baru: pasang satu rilis dengan tangan",
+		return nil, exit.New(a.T("program ini tidak tahu tanggal pembuatannya, jadi tidak tahu mana yang lebih baru: pasang satu rilis secara manual",
 			"this program does not know when it was made, and so not what is newer: install one release by hand"))
 	}
 	var waiting error
@@ -192,12 +192,12 @@ func (a Commands) choose(all client.ProgramReleases, installed time.Time) (*offe
 		}
 		o := offer{Manifest: m, officers: federationcmd.CouncilOf(all)}
 		if o.signed = len(o.officers.Valid(upgrade.ForRelease(o.officers), r.Text, approvals)); o.signed < max(o.officers.K, 1) {
-			waiting = exit.Errorf(a.T("%s baru ditandatangani %d dari %d petugas yang diperlukan", "%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
+			waiting = exit.Errorf(a.T("%s baru ditandatangani %d dari %d admin pusat yang diperlukan", "%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
 			continue
 		}
 		var built bool
 		if o.build, built = m.For(upgrade.Platform); !built {
-			return nil, exit.Errorf(a.T("%s tidak dibangun untuk %s: sampaikan kepada petugas federasi",
+			return nil, exit.Errorf(a.T("%s tidak dibangun untuk %s: sampaikan kepada admin pusat",
 				"%s was not built for %s: tell the federation officers"), m.Version, upgrade.Platform)
 		}
 		if here := r.Here[upgrade.Platform]; here != o.build.Bytes {
@@ -220,7 +220,7 @@ func (a Commands) showOffer(ctx context.Context, c *client.Client, o offer) (led
 	}
 	a.TellFacts([]string{
 		a.T("Sekarang", "Now"), buildinfo.Version, a.T("Baru", "New"), o.Version + ", " + format.Time(o.Made),
-		a.T("Ditandatangani", "Signed by"), fmt.Sprintf(a.T("%d dari %d petugas", "%d of %d officers"), o.signed, len(o.officers.Officers)),
+		a.T("Ditandatangani", "Signed by"), fmt.Sprintf(a.T("%d dari %d admin pusat", "%d of %d officers"), o.signed, len(o.officers.Officers)),
 		a.T("SHA-256 program", "SHA-256 of the program"), o.build.Program, a.T("SHA-256 paket", "SHA-256 of the package"), o.build.Package,
 		a.T("Siapa pun dapat membangunnya lagi", "Anybody can build it again"), fmt.Sprintf("git checkout %s && GOTOOLCHAIN=%s make dist VERSION=%s", o.Commit, o.Go, o.Version),
 	})
@@ -243,13 +243,13 @@ func (a Commands) badTime(s client.Status, members []client.Member) (warnings []
 		}
 	}
 	if len(down) > 0 {
-		warnings = append(warnings, fmt.Sprintf(a.T("Pemilih lain sedang mati: %s. Lebih baik tunggu sampai kembali.", "Another voter is down: %s. Better wait until it is back."), format.List(down)))
+		warnings = append(warnings, fmt.Sprintf(a.T("Server inti lain sedang mati: %s. Lebih baik tunggu sampai kembali.", "Another voter is down: %s. Better wait until it is back."), format.List(down)))
 	}
 	if votes && 2*(voters-len(down)-1) <= voters {
-		warnings = append(warnings, a.T("Tanpa simpul ini tidak ada mayoritas: rujukan semua balai menunggu sampai ia kembali.", "Without this node there is no majority: the handoffs of all balai wait until it is back."))
+		warnings = append(warnings, a.T("Tanpa server ini tidak ada mayoritas: rujukan semua balai menunggu sampai server ini aktif lagi.", "Without this node there is no majority: the handoffs of all balai wait until it is back."))
 	}
 	if s.Raft.Leader == "" {
-		warnings = append(warnings, a.T("Simpul ini tidak mendengar pemimpin, jadi mungkin belum tahu bila rilis ini ditarik.", "This node hears no leader, so it may not know if this release was withdrawn."))
+		warnings = append(warnings, a.T("Server ini tidak terhubung dengan pemimpin, jadi mungkin belum tahu bila rilis ini ditarik.", "This node hears no leader, so it may not know if this release was withdrawn."))
 	}
 	return warnings
 }
@@ -272,7 +272,7 @@ func (a Commands) prepareTrial(ctx context.Context, s staging, u upgrading) (t t
 		return t, err
 	}
 	if err := s.put(upgrade.PackageFile(a.Dir, o.build), o.build); errors.Is(err, upgrade.ErrChecksum) {
-		hint := fmt.Sprintf(a.T("Hapus %s; simpul mengambilnya lagi.", "Remove %s; the node fetches it again."), upgrade.PackageFile(a.Dir, o.build))
+		hint := fmt.Sprintf(a.T("Hapus %s; server mengambilnya lagi.", "Remove %s; the node fetches it again."), upgrade.PackageFile(a.Dir, o.build))
 		return t, &exit.Error{Code: exit.Failed, Message: a.Explain(err).Message, Hint: hint}
 	} else if err != nil {
 		return t, err
@@ -281,7 +281,7 @@ func (a Commands) prepareTrial(ctx context.Context, s staging, u upgrading) (t t
 	if t.Leader, err = a.showOffer(ctx, c, *o); err != nil {
 		return t, err
 	}
-	if err := a.Confirm(o.Version, a.T("Simpul berhenti dua kali, sebentar.", "The node stops twice, for a moment.")); err != nil {
+	if err := a.Confirm(o.Version, a.T("Server berhenti dua kali, sebentar.", "The node stops twice, for a moment.")); err != nil {
 		return t, err
 	}
 	if err := a.checkStaged(ctx, s, *o); err != nil {
@@ -314,8 +314,8 @@ func (a Commands) confirmOfficers(s staging, c council.Council, heard string) er
 	}
 	if heard == "" {
 		a.Tell("%s", format.Either(known == "",
-			a.T("Komputer ini belum mengenal para petugas federasi.", "This machine does not know the federation officers yet."),
-			a.T("Menurut simpul, para petugas federasi telah berganti sejak pembaruan terakhir.",
+			a.T("Komputer ini belum mengenal admin pusat.", "This machine does not know the federation officers yet."),
+			a.T("Menurut server, admin pusat telah berganti sejak pembaruan terakhir.",
 				"The node says that the federation officers have changed since the last upgrade.")))
 	}
 	if err := a.compareOfficers(c, heard); err != nil {
@@ -327,16 +327,16 @@ func (a Commands) confirmOfficers(s staging, c council.Council, heard string) er
 // compareOfficers holds the council that the node names against a fingerprint from elsewhere.
 func (a Commands) compareOfficers(c council.Council, heard string) error {
 	if heard == "" {
-		a.Tell("%s", a.T("Telepon petugas atau balai lain: serasi release list di sana menampilkan sidiknya.", "Phone a federation officer or another balai: serasi release list shows their fingerprint there."))
+		a.Tell("%s", a.T("Telepon admin pusat atau balai lain: serasi release list di sana menampilkan kode verifikasinya.", "Phone a federation officer or another balai: serasi release list shows their fingerprint there."))
 	}
-	if err := a.Need(&heard, "fingerprint", a.T("Sidik para petugas", "Fingerprint of the officers")); err != nil {
+	if err := a.Need(&heard, "fingerprint", a.T("Kode verifikasi admin pusat", "Fingerprint of the officers")); err != nil {
 		return err
 	}
 	if federationcmd.PlainHex(heard) != federationcmd.PlainHex(c.Fingerprint()) {
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: a.T("sidik tidak cocok: tidak ada yang dipasang", "the fingerprints differ: nothing was installed"),
-			Hint: a.T("Bila tidak salah ketik, simpul ini tertinggal dari buku besar atau telah dibobol: beri tahu petugas federasi.",
+			Message: a.T("kode verifikasi tidak cocok: tidak ada yang dipasang", "the fingerprints differ: nothing was installed"),
+			Hint: a.T("Bila tidak salah ketik, server ini tertinggal dari catatan antarbalai atau telah dibobol: beri tahu admin pusat.",
 				"If it was typed right, this node is behind the ledger or was broken into: tell the federation officers."),
 		}
 	}
@@ -376,7 +376,7 @@ func (a Commands) backUpFirst(ctx context.Context, c *client.Client) (string, er
 		if err != nil {
 			f.Details = []string{a.Explain(err).Message}
 		}
-		f.Hint = a.T("Untuk simpul tanpa kasus, atau sesudah serasi backup FILE: --no-backup", "For a node without cases, or after serasi backup FILE: --no-backup")
+		f.Hint = a.T("Untuk server tanpa kasus, atau sesudah serasi backup FILE: --no-backup", "For a node without cases, or after serasi backup FILE: --no-backup")
 		return "", f
 	}
 	newest := slices.MaxFunc(made.Kept, func(x, y client.BackupOnDisk) int { return x.Made.Compare(y.Made) })

@@ -59,7 +59,7 @@ func (a Commands) showTicket(t client.Ticket, err error) error {
 		return err
 	}
 	return a.Facts(t, a.T("Nomor", "Number"), t.Number, "ID", t.ID, a.T("Meja", "Desk"), t.Desk,
-		a.T("Keadaan", "State"), a.ticketState(t.State))
+		a.T("Status", "State"), a.ticketState(t.State))
 }
 
 func (a Commands) showVisitor(ctx context.Context, c *client.Client, args []string) error {
@@ -70,7 +70,7 @@ func (a Commands) showVisitor(ctx context.Context, c *client.Client, args []stri
 	who := cmp.Or(t.Visitor, &client.Visitor{})
 	return a.Facts(t,
 		a.T("Nomor", "Number"), t.Number,
-		a.T("Keadaan", "State"), a.ticketState(t.State),
+		a.T("Status", "State"), a.ticketState(t.State),
 		a.T("Nama", "Name"), who.Name,
 		a.T("Kebutuhan", "Need"), who.Need,
 		a.T("Harus segera diketahui", "To be known at once"), who.Alert,
@@ -197,7 +197,7 @@ func (a Commands) listTicketsVerb() *cobra.Command {
 			return c.ListTickets(ctx, client.ListTicketsQuery{Day: q.Day, Desk: q.Desk, State: q.State, Cursor: cursor})
 		},
 		CSV:     func(ctx context.Context, c *client.Client) (io.ReadCloser, error) { return c.TicketTable(ctx, q) },
-		Columns: a.Columns("ID|MEJA|KEADAAN|DATANG", "ID|DESK|STATE|CAME"),
+		Columns: a.Columns("ID|MEJA|STATUS|DATANG", "ID|DESK|STATE|CAME"),
 		Row: func(t client.TicketFile) []string {
 			return []string{t.ID, t.Desk, a.ticketState(t.State), format.Clock(t.Came)}
 		},

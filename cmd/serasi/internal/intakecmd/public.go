@@ -23,7 +23,7 @@ func (a Commands) showPublicPort(p client.PublicPort, err error) error {
 			a.T("Risiko diterima", "Risk accepted"), format.Either(through.RiskAccepted, a.T("ya", "yes"), a.T("tidak", "no")))
 	}
 	if p.Untrusted {
-		a.Tell("%s", a.Paint(terminal.Amber, a.T("Peramban pengunjung belum memercayai sertifikat port ini. Ia perlu public-acme atau public-certificate.",
+		a.Tell("%s", a.Paint(terminal.Amber, a.T("Peramban pengunjung belum memercayai sertifikat port ini. Isi public-acme atau public-certificate.",
 			"The browsers of visitors do not trust the certificate of this port yet. It needs public-acme or public-certificate.")))
 	}
 	return a.Facts(p, facts...)

@@ -17,7 +17,7 @@ import (
 const requestBidangHelp = "rehabilitasi, jaminan, pemberdayaan, kemiskinan"
 
 func (a Commands) RequestCommand() *cobra.Command {
-	return a.Group("request", a.T("Permintaan dan keluhan dari rumah", "Requests and complaints from the public"),
+	return a.Group("request", a.T("Permohonan layanan dan pengaduan daring", "Requests and complaints from the public"),
 		a.requestList(), a.requestShow(), a.requestAdd(), a.requestReply(), a.requestPass(), a.requestClose(), a.requestCase(),
 		a.requestConsent(), a.requestCode())
 }
@@ -32,11 +32,11 @@ func (a Commands) requestList() *cobra.Command {
 		CSV: func(ctx context.Context, c *client.Client) (io.ReadCloser, error) {
 			return c.ListPublicRequestsCSV(ctx, client.ListPublicRequestsCSVQuery{State: state})
 		},
-		Columns: a.Columns("NOMOR|MASUK|KEADAAN|BATAS|TEMPAT", "NUMBER|RECEIVED|STATE|DUE|PLACE"),
+		Columns: a.Columns("NOMOR|MASUK|STATUS|BATAS|TEMPAT", "NUMBER|RECEIVED|STATE|DUE|PLACE"),
 		Row: func(r client.PublicRequest) []string {
 			return []string{r.Number, format.Time(r.At), r.State, format.Time(r.Due), r.Said.Place}
 		},
-	}.Command(a.App, "list", a.T("Daftar permintaan", "List the requests"))
+	}.Command(a.App, "list", a.T("Daftar permohonan", "List the requests"))
 	cmd.Flags().StringVar(&state, "state", "", "waiting, appointments, passed, answered")
 	return cmd
 }
@@ -52,7 +52,7 @@ func (a Commands) findRequest(ctx context.Context, c *client.Client, name string
 			return none, err
 		}
 		if len(page.Items) != 1 {
-			return none, exit.Usagef("NUMBER", a.T("cocok dengan %d permintaan", "fits %d requests"), len(page.Items))
+			return none, exit.Usagef("NUMBER", a.T("cocok dengan %d permohonan", "fits %d requests"), len(page.Items))
 		}
 		name = page.Items[0].ID
 	}
@@ -65,7 +65,7 @@ func (a Commands) printRequest(r client.PublicRequest, err error) error {
 	}
 	pairs := []string{
 		a.T("Nomor", "Number"), r.Number,
-		a.T("Keadaan", "State"), strings.TrimSpace(r.State + " " + r.Outcome + " " + r.To),
+		a.T("Status", "State"), strings.TrimSpace(r.State + " " + r.Outcome + " " + r.To),
 		a.T("Ditarik", "Withdrawn"), format.Either(r.Withdrawn, a.T("ya", "yes"), ""),
 		a.T("Diambil kembali oleh", "Taken back by"), format.Either(r.Recalled, r.From, ""),
 		a.T("Tidak sampai ke", "Did not reach"), r.Bounced,
@@ -86,7 +86,7 @@ func (a Commands) printRequest(r client.PublicRequest, err error) error {
 }
 
 func (a Commands) requestShow() *cobra.Command {
-	return a.SignedInCommand("show NUMBER", a.T("Satu permintaan", "Show a request"),
+	return a.SignedInCommand("show NUMBER", a.T("Satu permohonan", "Show a request"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return a.printRequest(a.findRequest(ctx, c, args[0]))
 		})
@@ -94,7 +94,7 @@ func (a Commands) requestShow() *cobra.Command {
 
 func (a Commands) requestAdd() *cobra.Command {
 	var in client.Submission
-	cmd := a.SignedInCommand("add NEED", a.T("Catat permintaan dan tampilkan kodenya", "Take down a request and print its code"),
+	cmd := a.SignedInCommand("add NEED", a.T("Catat permohonan dan tampilkan kodenya", "Take down a request and print its code"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			in.Need = args[0]
 			return a.printIssuedCode(c.TakeDownPublicRequest(ctx, in))
@@ -103,9 +103,9 @@ func (a Commands) requestAdd() *cobra.Command {
 	f.StringVar(&in.Name, "name", "", a.T("yang perlu bantuan", "who needs help"))
 	f.StringVar(&in.Age, "age", "", "child, adult, older")
 	f.StringVar(&in.Relation, "relation", "", "self, family, neighbour, volunteer")
-	f.BoolVar(&in.Complaint, "complaint", false, a.T("ini keluhan", "it is a complaint"))
+	f.BoolVar(&in.Complaint, "complaint", false, a.T("ini pengaduan", "it is a complaint"))
 	f.StringVar(&in.Topic, "topic", "", "layanan, petugas, fasilitas, bantuan, data pribadi, lainnya")
-	f.StringVar(&in.Place, "place", "", a.T("tempat orangnya", "where the person is"))
+	f.StringVar(&in.Place, "place", "", a.T("tempat calon PM", "where the person is"))
 	f.StringVar(&in.Asker, "asker", "", a.T("yang meminta", "who asks"))
 	f.StringVar(&in.Reach, "reach", "", a.T("cara menghubunginya", "how to reach the asker"))
 	return cmd
@@ -120,7 +120,7 @@ func (a Commands) requestStep(verb, short string, do cli.Action[client.PublicReq
 			return err
 		}
 		if (seen != 0 || r.Withdrawn || r.Recalled || len(r.Added) > 0) && seen != r.Version {
-			return exit.Usagef("--seen", "%s", a.T("permintaan ini berubah; baca dengan request show, lalu sebut versinya",
+			return exit.Usagef("--seen", "%s", a.T("permohonan ini berubah; baca dengan request show, lalu sebut versinya",
 				"the request has changed; read it with request show, then give its version"))
 		}
 		return do(ctx, c, r)
@@ -164,7 +164,7 @@ func (a Commands) requestClose() *cobra.Command {
 	f.StringVar(&in.Answer, "answer", "", a.T("untuk pemegang kode", "for whoever holds the code"))
 	f.StringVar(&in.AgreedBy, "consent-by", "", a.T("yang setuju hasilnya terlihat: person atau guardian",
 		"who agrees that the outcome is shown: person or guardian"))
-	f.StringVar(&in.Known, "known", "", a.T("id kasus yang sudah dimiliki orangnya", "id of the case that the person has already"))
+	f.StringVar(&in.Known, "known", "", a.T("id kasus yang sudah dimiliki PM", "id of the case that the person has already"))
 	return cmd
 }
 
@@ -185,8 +185,8 @@ func (a Commands) requestCase() *cobra.Command {
 	f.StringVar(&in.Urgency, "urgency", "normal", "24h, 3d, normal")
 	f.StringVar(&in.Bidang, "bidang", "", requestBidangHelp)
 	f.StringSliceVar(&in.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")
-	f.StringVar(&in.Consent.GivenBy, "consent-by", "", a.T("yang setuju pemohon mendapat kabar: person atau guardian",
-		"who agrees that the asker gets news: person or guardian"))
+	f.StringVar(&in.Consent.GivenBy, "consent-by", "", a.T("yang setuju pemohon mendapat informasi: person atau guardian",
+		"who agrees that the requester gets updates: person or guardian"))
 	return cmd
 }
 

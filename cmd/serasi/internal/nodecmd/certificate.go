@@ -24,7 +24,7 @@ func (a Commands) CertificateCommand() *cobra.Command {
 				return a.showCertificate(s, err)
 			}
 			if s.Authority == nil && s.Next == nil {
-				return exit.Errorf(a.T("simpul ini tidak memakai otoritas sendiri: %s", "this node uses no authority of its own: %s"), a.sourceOf(s))
+				return exit.Errorf(a.T("server ini tidak memakai otoritas sendiri: %s", "this node uses no authority of its own: %s"), a.sourceOf(s))
 			}
 			for _, authority := range []*client.BalaiAuthority{s.Authority, s.Next} {
 				if authority != nil && err == nil {
@@ -35,10 +35,10 @@ func (a Commands) CertificateCommand() *cobra.Command {
 		}),
 	}
 	show.Flags().BoolVar(&asPEM, "pem", false, a.T("hanya sertifikat otoritasnya, untuk dipasang", "only the certificates of the authorities, to install"))
-	return a.Group("certificate", a.T("Otoritas balai, yang membuat telepon memercayai simpul",
+	return a.Group("certificate", a.T("Otoritas balai, yang membuat telepon memercayai server",
 		"The balai's certificate authority, which staff install on their devices"),
 		show,
-		a.SignedInCommand("new", a.T("Siapkan otoritas baru untuk nama simpul sekarang; belum berlaku", "Prepare a new authority for the node's present names; it is not in force yet"),
+		a.SignedInCommand("new", a.T("Siapkan otoritas baru untuk nama server sekarang; belum berlaku", "Prepare a new authority for the node's present names; it is not in force yet"),
 			func(ctx context.Context, c *client.Client, _ []string) error {
 				return a.showCertificate(c.PrepareAuthority(ctx))
 			}),
@@ -48,7 +48,7 @@ func (a Commands) CertificateCommand() *cobra.Command {
 func (a Commands) switchAuthority(ctx context.Context, c *client.Client, _ []string) error {
 	s, err := c.GetCertificate(ctx)
 	if err == nil && s.Next != nil {
-		err = a.Confirm(a.T("ganti", "switch"), a.T("Peramban dan program yang belum memasang otoritas baru tidak lagi memercayai simpul ini.",
+		err = a.Confirm(a.T("ganti", "switch"), a.T("Peramban dan program yang belum memasang otoritas baru tidak lagi memercayai server ini.",
 			"Browsers and programs that have not installed the new authority will no longer trust this node."))
 	}
 	if err != nil {

@@ -11,14 +11,14 @@ import (
 )
 
 func (a Commands) ConfigCommand() *cobra.Command {
-	return a.Group("config", a.T("Setelan simpul: berkas, lingkungan, dan bendera", "Settings of the node: file, environment and flags"),
+	return a.Group("config", a.T("Setelan server: berkas, lingkungan, dan opsi", "Settings of the node: file, environment and flags"),
 		a.configCheck(), a.configShow())
 }
 
 func (a Commands) configCheck() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "check", Args: cobra.NoArgs,
-		Short: a.T("Periksa setelan dan berkas yang disebutnya, tanpa menjalankan simpul", "Check the settings and the files they name, without running the node"),
+		Short: a.T("Periksa setelan dan berkas yang disebutnya, tanpa menjalankan server", "Check the settings and the files they name, without running the node"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, err := nodeconfig.Check(a.App, cmd)
 			if err == nil {

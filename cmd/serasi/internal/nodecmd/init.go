@@ -36,15 +36,15 @@ type initFlags struct {
 type origin struct{ from, recovery string }
 
 func (o *origin) flags(a Commands, f *pflag.FlagSet) {
-	f.StringVar(&o.from, "from", "", a.T("cadangan balai yang federasinya sudah tidak ada: simpul mulai dengan kasusnya", "backup of a balai whose federation is gone: the node begins with its cases"))
-	f.StringVar(&o.recovery, "recovery", "", a.T("berkas kunci pemulih, bersama --from", "file of the recovery key, with --from"))
+	f.StringVar(&o.from, "from", "", a.T("cadangan balai yang federasinya sudah tidak ada: server mulai dengan kasusnya", "backup of a balai whose federation is gone: the node begins with its cases"))
+	f.StringVar(&o.recovery, "recovery", "", a.T("berkas kunci pemulihan, bersama --from", "file of the recovery key, with --from"))
 }
 
 func (a Commands) InitCommand() *cobra.Command {
 	var in initFlags
 	cmd := &cobra.Command{
 		Use:   "init",
-		Short: a.T("Buat simpul pertama sebuah federasi", "Make the first node of a federation"),
+		Short: a.T("Buat server pertama sebuah federasi", "Make the first node of a federation"),
 		Args:  cobra.NoArgs,
 		RunE:  func(cmd *cobra.Command, _ []string) error { return a.init(cmd, in) },
 	}
@@ -52,14 +52,14 @@ func (a Commands) InitCommand() *cobra.Command {
 	nodeconfig.AddFlags(a.App, f)
 	f.StringVar(&in.code, "code", "", a.T("kode balai, mis. SRK", "code of the balai, such as SRK"))
 	f.StringVar(&in.zone, "zone", "", "WIB, WITA, WIT")
-	f.StringArrayVar(&in.officers, "officer", nil, a.T("berkas kunci publik petugas federasi; boleh diulang", "file of an officer's public key; may be repeated"))
-	f.StringVar(&in.officerOut, "officer-out", "", a.T("tempat kunci petugas baru bila --officer tidak diberi", "where a new officer key goes without --officer"))
-	f.StringVar(&in.officerPass, "officer-passphrase-file", "", a.T("berkas sandi kunci petugas baru; - untuk stdin", "file of the new officer key's passphrase; - for stdin"))
-	f.IntVar(&in.k, "k", 0, a.T("berapa petugas harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
+	f.StringArrayVar(&in.officers, "officer", nil, a.T("berkas kunci publik admin pusat; boleh diulang", "file of an officer's public key; may be repeated"))
+	f.StringVar(&in.officerOut, "officer-out", "", a.T("tempat kunci admin pusat baru bila --officer tidak diberi", "where a new officer key goes without --officer"))
+	f.StringVar(&in.officerPass, "officer-passphrase-file", "", a.T("berkas sandi kunci admin pusat baru; - untuk stdin", "file of the new officer key's passphrase; - for stdin"))
+	f.IntVar(&in.k, "k", 0, a.T("berapa admin pusat harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
 	in.flags(a, f)
 	a.dryFlag(cmd)
 	a.runFlag(cmd)
-	f.IntVar(&in.seats, "seats", 5, a.T("jumlah pemilih yang dituju: 1, 3, 5, 7", "voters to grow to: 1, 3, 5, 7"))
+	f.IntVar(&in.seats, "seats", 5, a.T("jumlah server inti yang dituju: 1, 3, 5, 7", "voters to grow to: 1, 3, 5, 7"))
 	return cmd
 }
 
@@ -132,7 +132,7 @@ func (a Commands) avoidBusyPorts(c *nodeconfig.Settings) {
 		at           *string
 	}{{"listen", "untuk balai lain", "for other balai", &c.Listen}, {"people", "untuk petugas", "for people", &c.People}} {
 		if free := freeFrom(*port.at); c.From(port.name) == "" && free != *port.at {
-			a.Tell(a.T("%s sudah dipakai di komputer ini; simpul ini memakai %s %s.", "%s is taken on this machine; this node uses %s %s."), *port.at, free, a.T(port.id, port.en))
+			a.Tell(a.T("%s sudah dipakai di komputer ini; server ini memakai %s %s.", "%s is taken on this machine; this node uses %s %s."), *port.at, free, a.T(port.id, port.en))
 			*port.at = free
 		}
 	}
@@ -275,7 +275,7 @@ func (a Commands) showMade(made node.Made) error {
 	err := a.Facts(v,
 		a.T("Balai", "Balai"), made.Code,
 		a.T("Federasi", "Federation"), made.Federation,
-		a.T("Sidik (bacakan lewat telepon)", "Fingerprint (read it out on the phone)"), made.Fingerprint,
+		a.T("Kode verifikasi (bacakan lewat telepon)", "Fingerprint (read it out on the phone)"), made.Fingerprint,
 		a.T("Alamat bagi balai lain", "Address for other balai"), made.Address,
 		a.T("Dihubungi", "Reached"), reached,
 		a.T("Kode akun pertama", "Code of the first account"), made.FirstCode,
@@ -334,7 +334,7 @@ func (a Commands) foundingOfficers(f *node.Founding, in initFlags) error {
 	if err != nil {
 		return err
 	}
-	a.Tell(a.T("Kunci petugas federasi: %s. Simpan di luar komputer ini.", "Officer key: %s. Keep it away from this computer."), path)
+	a.Tell(a.T("Kunci admin pusat: %s. Simpan di luar komputer ini.", "Officer key: %s. Keep it away from this computer."), path)
 	f.Officers = [][]byte{key.Public()}
 	return nil
 }

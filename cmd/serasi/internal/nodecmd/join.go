@@ -15,7 +15,7 @@ func (a Commands) JoinCommand() *cobra.Command {
 	var o origin
 	cmd := &cobra.Command{
 		Use:   "join INVITATION | @FILE | -",
-		Short: a.T("Buat simpul dari undangan dan minta diterima", "Make a node from an invitation and ask to be admitted"),
+		Short: a.T("Buat server dari undangan dan minta diterima", "Make a node from an invitation and ask to be admitted"),
 		Args:  cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			invitation, err := federationcmd.New(a.App).Invitation(args)
@@ -48,7 +48,7 @@ func (a Commands) JoinCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			a.Tell("%s", a.T("Permintaan terkirim. Bacakan sidik di bawah kepada petugas federasi lewat telepon.",
+			a.Tell("%s", a.T("Permintaan terkirim. Bacakan kode verifikasi di bawah kepada admin pusat lewat telepon.",
 				"The request is filed. Read the fingerprint below to the federation officers on the phone."))
 			return a.madeAndRun(cmd, made)
 		},

@@ -33,7 +33,7 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 		r.Tell(r.T("Setelan baru berlaku: %s", "New settings are in force: %s"), strings.Join(live, ", "))
 	}
 	if len(restart) > 0 {
-		r.Tell(r.T("Baru berlaku setelah simpul dijalankan ulang: %s", "In force after a restart of the node: %s"), strings.Join(restart, ", "))
+		r.Tell(r.T("Baru berlaku setelah server dijalankan ulang: %s", "In force after a restart of the node: %s"), strings.Join(restart, ", "))
 	}
 	if len(live)+len(restart) == 0 {
 		r.Tell("%s", r.T("Setelan dibaca ulang; tidak ada yang berubah. Sertifikat dibaca ulang.", "The settings were read again; nothing changed. The certificate was read again."))

@@ -25,9 +25,9 @@ func (a Commands) RestoreCommand() *cobra.Command {
 	var invited func() (string, error)
 	cmd := &cobra.Command{
 		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
-		Short: a.T("Bangun lagi simpul dari balai penyimpan atau dari cadangan, sebagai inkarnasi baru", "Build a node from its backup peers or from a backup, as a new instance"),
+		Short: a.T("Pulihkan server dari cadangan di balai lain atau dari berkas, sebagai generasi baru", "Build a node from its backup peers or from a backup, as a new instance"),
 		Long: a.T(
-			"Dengan --invitation dan tanpa FILE: menunggu persetujuan petugas, lalu mengambil semuanya dari balai penyimpan.\nBila terputus, ulangi perintah yang sama.",
+			"Dengan --invitation dan tanpa FILE: menunggu persetujuan admin pusat, lalu mengambil semuanya dari server cadangan.\nBila terputus, ulangi perintah yang sama.",
 			"With --invitation and no FILE it waits for the federation officers, and then fetches all from the backup peers.\nIf it is cut short, repeat the same command."),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) > 0 {
@@ -43,7 +43,7 @@ func (a Commands) RestoreCommand() *cobra.Command {
 			}
 			uninvited := r.Invitation == "" && !node.RestoreUnfinished(a.Dir)
 			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoNoes) {
-				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari balai penyimpan dengan --invitation (tanpa --dry-run)",
+				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari server cadangan dengan --invitation (tanpa --dry-run)",
 					"name a backup, or fetch from the backup peers with --invitation (and no --dry-run)"))
 			}
 			if r.Recovery, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
@@ -54,12 +54,12 @@ func (a Commands) RestoreCommand() *cobra.Command {
 		},
 	}
 	nodeconfig.AddFlags(a.App, cmd.Flags())
-	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulih", "file of the recovery key"))
-	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau balai penyimpan punya yang lebih baru",
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
+	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau server cadangan punya yang lebih baru",
 		"with --invitation: take FILE although the backup peers have newer work"))
 	cmd.Flags().BoolVar(&r.UndoNoes, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
 		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
-	cmd.Flags().StringVar(&r.From, "from", "", a.T("penyimpan yang salinannya berlaku, bila yang lain diam atau isinya berbeda",
+	cmd.Flags().StringVar(&r.From, "from", "", a.T("server cadangan yang salinannya berlaku, bila yang lain tidak menjawab atau isinya berbeda",
 		"the backup peer whose copy counts, if the other is silent or differs"))
 	invited = federationcmd.New(a.App).InvitationFlag(cmd)
 	a.dryFlag(cmd)
@@ -74,11 +74,11 @@ func (a Commands) restore(cmd *cobra.Command, r node.Restoring) error {
 		r.Invitation, r.UndoNoes = "", true // it asks nobody, for admission or else
 	}
 	r.Waiting = func(fingerprint string) {
-		a.Tell("%s %s", a.T("Menunggu petugas federasi. Bacakan sidik ini kepada mereka lewat telepon:",
+		a.Tell("%s %s", a.T("Menunggu admin pusat. Bacakan kode verifikasi ini kepada mereka lewat telepon:",
 			"Waiting for the federation officers. Read this fingerprint to them on the phone:"), fingerprint)
 	}
 	r.Fetching = func() {
-		a.Tell("%s", a.T("Disetujui. Mengambil dari balai penyimpan.", "Approved. Fetching from the backup peers."))
+		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
 	}
 	r.StandingIn = a.tellStandIn
 	r.LeaveUnfinished = !a.DryRun // until the settings are written
@@ -142,17 +142,17 @@ func (a Commands) tellRestored(got node.Restored) {
 	for _, s := range got.Sources {
 		switch {
 		case s.False:
-			warn(a.T("%s memberikan sesuatu yang tidak ditandatangani balai ini, atau tidak punya yang diakuinya. Beri tahu petugas.",
+			warn(a.T("%s memberikan sesuatu yang tidak ditandatangani balai ini, atau tidak punya yang diakuinya. Beri tahu admin pusat.",
 				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the federation officers."), s.Balai)
 		case s.GivenUp:
-			warn(a.T("%s punya pekerjaan lain, sampai %s; itu direlakan.", "%s has other work, until %s; that is given up."), s.Balai, format.Time(s.Until))
+			warn(a.T("%s punya data lain, sampai %s; itu diabaikan.", "%s has other work, until %s; that is given up."), s.Balai, format.Time(s.Until))
 		case s.Silent:
 			warn(a.T("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
 		case s.Until.IsZero():
 			warn(a.T("%s tidak punya salinan lengkap: ruangnya penuh, atau disknya sendiri hilang.",
 				"%s has no complete copy: it had no room, or has lost its own disk."), s.Balai)
 		case s.Short:
-			warn(a.T("%s punya lebih sedikit daripada penyimpan lain: simpulnya sempat mati, atau bagian akhirnya ditahan.",
+			warn(a.T("%s punya lebih sedikit daripada server cadangan lain: servernya sempat mati, atau bagian akhirnya ditahan.",
 				"%s has less than the other backup peer: it was away, or it holds back the end."), s.Balai)
 		case got.Lacking > 0:
 			a.Tell(a.T("%s punya semua catatan, tetapi tidak semua dokumen.", "%s has all records, but not all documents."), s.Balai)
@@ -161,10 +161,10 @@ func (a Commands) tellRestored(got node.Restored) {
 		}
 	}
 	if got.Lacking > 0 {
-		warn(a.T("%d dokumen belum sampai ke penyimpan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
+		warn(a.T("%d dokumen belum sampai ke server cadangan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
 			"%d documents had not reached a backup peer, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
 	}
-	a.Tell("%s", a.T("Simpul menanyakan buku besar dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
+	a.Tell("%s", a.T("Server menanyakan catatan antarbalai dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
 		"The node first asks the ledger what became of its cases before it edits them."))
 	if got.Lacking > 0 {
 		a.Tell(a.T("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
@@ -177,14 +177,14 @@ func (a Commands) tellRestored(got node.Restored) {
 		return
 	}
 	if !got.Newer.IsZero() {
-		warn(a.T("Balai penyimpan punya pekerjaan sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, pulihkan lagi ke folder kosong dengan --invitation sebelum ada yang bekerja di sini. Bila tidak, kepala balai merelakannya: serasi keeper give-up.",
+		warn(a.T("Server cadangan punya data sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, pulihkan lagi ke folder kosong dengan --invitation sebelum ada yang bekerja di sini. Bila tidak, kepala balai mengabaikannya: serasi keeper give-up.",
 			"The backup peers have work until %s, which this file lacks. To get it, restore again into an empty folder with --invitation before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), format.Time(got.Newer))
 	}
 	if !got.Heard {
 		accountcmd.New(a.App).RemindOfLostTime()
 		return
 	}
-	a.Tell("%s", a.T("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat simpul dinyalakan.",
+	a.Tell("%s", a.T("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat server dinyalakan.",
 		"The erasures, withdrawn consents, changes of confidentiality and ended access since this file are repeated when the node starts."))
 }
 
@@ -197,7 +197,7 @@ func (a Commands) tellStandIn(s node.StandInState) {
 			"Waiting for %s to dial %s. That address must lead to %s on this machine: check the router and --listen."),
 			missing, s.Address, s.Listen)
 	case missing != "":
-		a.Tell(a.T("Tersambung: %s. Belum: %s. Bila tetap begini, tanyakan apakah simpulnya menyala.",
+		a.Tell(a.T("Tersambung: %s. Belum: %s. Bila tetap begini, tanyakan apakah servernya menyala.",
 			"Connected: %s. Not yet: %s. If it stays so, ask whether those nodes are on."), connected, missing)
 	default:
 		a.Tell(a.T("Tersambung: %s.", "Connected: %s."), connected)
@@ -209,10 +209,10 @@ func (a Commands) tellOfKeys(got node.Restored) {
 	var warning string
 	switch {
 	case got.KeysRefused:
-		warning = a.T("Balai lain tidak lagi menerima kunci dalam berkas ini, jadi simpul ini terputus dan perlu undangan.",
+		warning = a.T("Balai lain tidak lagi menerima kunci dalam berkas ini, jadi server ini terputus dan perlu undangan.",
 			"The other balai no longer accept the keys in this file, so this node is cut off and needs an invitation.")
 	case got.KeysUnconfirmed:
-		warning = a.T("Tidak ada balai yang menjawab. Bila simpul tetap terputus padahal jaringan baik, berkas ini terlalu lama dan simpul perlu undangan.",
+		warning = a.T("Tidak ada balai yang menjawab. Bila server tetap terputus padahal jaringan baik, berkas ini terlalu lama dan server perlu undangan.",
 			"No balai answered. If the node stays cut off although the network works, this file is too old and the node needs an invitation.")
 	default:
 		return

@@ -23,8 +23,8 @@ func (a Commands) RunCommand() *cobra.Command {
 	var attached bool
 	cmd := &cobra.Command{
 		Use:   "run",
-		Short: a.T("Jalankan simpul di folder data", "Run the node in the data folder"),
-		Long: a.T("Menjalankan simpul sampai SIGTERM atau Ctrl-C. SIGHUP membaca ulang setelan: serasi config show menandai yang berlaku tanpa menjalankan ulang.",
+		Short: a.T("Jalankan server di folder data", "Run the node in the data folder"),
+		Long: a.T("Menjalankan server sampai SIGTERM atau Ctrl-C. SIGHUP membaca ulang setelan: serasi config show menandai yang berlaku tanpa menjalankan ulang.",
 			"Runs the node until SIGTERM or Ctrl-C. SIGHUP reads the settings again: serasi config show marks those that need no restart."),
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -49,7 +49,7 @@ func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
 		return err
 	}
 	if now.Key == "" || nodeconfig.CheckEmptyFolder(a.App) == nil { // a file written here would make init and join refuse the folder
-		return exit.Usagef("--key", "%s", a.T("folder ini belum berisi simpul: serasi init, atau serasi join", "this folder holds no node yet: serasi init, or serasi join"))
+		return exit.Usagef("--key", "%s", a.T("folder ini belum berisi server: serasi init, atau serasi join", "this folder holds no node yet: serasi init, or serasi join"))
 	}
 	if a.RunAfterwards && now.From("log-level") == "" {
 		now.LogLevel = "warn" // the fingerprint and the link stay in sight
@@ -66,7 +66,7 @@ func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
 // runFlag is --run for a verb that makes a node: it goes on as serasi run does, in the
 // same terminal. The package's node runs by itself.
 func (a Commands) runFlag(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&a.RunAfterwards, "run", false, a.T("langsung jalankan simpulnya di terminal ini", "go on and run the node in this terminal"))
+	cmd.Flags().BoolVar(&a.RunAfterwards, "run", false, a.T("langsung jalankan servernya di terminal ini", "go on and run the node in this terminal"))
 }
 
 // runner keeps one node running, with settings that may change meanwhile.
@@ -109,13 +109,13 @@ func (r *runner) run(ctx context.Context, cfg node.Config) error {
 		err := r.openAndRun(ctx, &cfg)
 		switch due = errors.Is(err, installer.ErrTrial); {
 		case due:
-			r.Tell(r.T("Simpul mencoba program baru, %s.", "The node tries the new program, %s."), r.trials.TrialVersion())
+			r.Tell(r.T("Server mencoba program baru, %s.", "The node tries the new program, %s."), r.trials.TrialVersion())
 			debug.FreeOSMemory() // this process only watches now
 		case errors.Is(err, node.ErrAgain):
-			r.Tell("%s", r.T("Simpul membuka diri lagi; sebabnya di log.", "The node opens again; its log says why."))
+			r.Tell("%s", r.T("Server membuka diri lagi; sebabnya di log.", "The node opens again; its log says why."))
 			r.log.Warn("the node is opened again", "why", err)
 		case errors.Is(err, node.ErrRejoin):
-			r.Tell("%s", r.T("Simpul bergabung ulang ke buku besar; sebabnya di log.", "The node rejoins the ledger; its log says why."))
+			r.Tell("%s", r.T("Server bergabung ulang ke catatan antarbalai; sebabnya di log.", "The node rejoins the ledger; its log says why."))
 			r.log.Warn("the node rejoins the ledger", "why", err)
 			if _, err := node.RejoinUnattended(ctx, cfg); err != nil {
 				return err
@@ -135,7 +135,7 @@ func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
 	if err := r.trials.NoteFallback(err); err != nil {
 		return err
 	}
-	r.Tell(r.T("Simpul %s berjalan di %s; Ctrl-C untuk berhenti.", "Node %s runs at %s; Ctrl-C to stop."), n.Code(), n.URL())
+	r.Tell(r.T("Server %s berjalan di %s; Ctrl-C untuk berhenti.", "Node %s runs at %s; Ctrl-C to stop."), n.Code(), n.URL())
 	r.greet(ctx, n)
 	stop := cli.OnSIGHUP(func() { r.reload(n, cfg) })
 	err = r.trials.RunUntilTrial(ctx, n)

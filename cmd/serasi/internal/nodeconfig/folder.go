@@ -24,7 +24,7 @@ func Stored(a *cli.App, cmd *cobra.Command) (node.Config, error) {
 		return node.Config{}, err
 	}
 	if s.Key == "" {
-		return node.Config{}, exit.Usagef("--dir", a.T("folder %s tidak berisi simpul", "the folder %s holds no node"), a.Dir)
+		return node.Config{}, exit.Usagef("--dir", a.T("folder %s tidak berisi server", "the folder %s holds no node"), a.Dir)
 	}
 	return s.NodeConfig(a)
 }
@@ -51,7 +51,7 @@ func CheckEmptyFolder(a *cli.App) error {
 		return nil
 	}
 	if slices.ContainsFunc(entries, BelongsToNode) {
-		return exit.Errorf(a.T("folder %s sudah berisi sebuah simpul", "the folder %s holds a node already"), a.Dir)
+		return exit.Errorf(a.T("folder %s sudah berisi sebuah server", "the folder %s holds a node already"), a.Dir)
 	}
 	return exit.Usagef("--dir", a.T("folder %s tidak kosong", "the folder %s is not empty"), a.Dir)
 }

@@ -137,7 +137,7 @@ func (c *Settings) MakeKey(a *cli.App) error {
 	if _, err := os.Lstat(path); err == nil {
 		return nil
 	}
-	a.Tell(a.T("Kunci akar ditulis ke %s: cukup untuk latihan.", "The root key goes to %s: good enough to practise."), path)
+	a.Tell(a.T("Kunci induk ditulis ke %s: cukup untuk latihan.", "The root key goes to %s: good enough to practise."), path)
 	if err := node.NewRootKey(path); err != nil {
 		return exit.Usagef("--key", "%s", exit.Reason(err))
 	}
@@ -150,9 +150,9 @@ func (c *Settings) MakeKey(a *cli.App) error {
 func RootPassphrase(a *cli.App, file string) (words []byte, err error) {
 	const flag = "passphrase-file"
 	if a.RootKey == nil {
-		question := a.T("Sandi kunci akar", "Passphrase of the root key")
+		question := a.T("Sandi kunci induk", "Passphrase of the root key")
 		if a.CreatesRootKey {
-			a.Tell("%s", a.T("Sandi kunci akar diminta setiap kali simpul dinyalakan. Bila terlupa, lembar pemulihan dapat menggantinya.", "The passphrase of the root key is asked for at each start. If it is forgotten, the recovery sheet can replace it."))
+			a.Tell("%s", a.T("Sandi kunci induk diminta setiap kali server dinyalakan. Bila terlupa, lembar pemulihan dapat menggantinya.", "The passphrase of the root key is asked for at each start. If it is forgotten, the recovery sheet can replace it."))
 			a.RootKey, err = a.NewSecret(file, flag, question)
 		} else {
 			a.RootKey, err = a.Secret(file, flag, question)
@@ -243,7 +243,7 @@ func (c Settings) Save(dir string) error {
 func WarnOfSmallDisk(a *cli.App, cfg node.Config) {
 	if free, reserve, small := node.SmallDisk(cfg); small {
 		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(
-			a.T("Disk untuk %s hampir penuh: kosong %d MB, dan di bawah %d MB simpul tidak menulis apa-apa. Pakai disk lain (--dir), atau kecilkan batasnya (--min-free).",
+			a.T("Disk untuk %s hampir penuh: kosong %d MB, dan di bawah %d MB server tidak menulis apa-apa. Pakai disk lain (--dir), atau kecilkan batasnya (--min-free).",
 				"The disk for %s is nearly full: %d MB are free, and below %d MB a node writes nothing. Use another disk (--dir), or a lower limit (--min-free)."),
 			a.Dir, free/1e6, reserve/1e6)))
 	}

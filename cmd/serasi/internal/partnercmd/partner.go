@@ -24,7 +24,7 @@ func (a Commands) PartnerCommand() *cobra.Command {
 			}),
 		a.partnerDecideVerb("accept", a.T("Terima kiriman dan buka kasusnya", "Accept a referral and open its case")),
 		a.partnerDecideVerb("decline", a.T("Tolak kiriman", "Decline a referral")),
-		a.SignedInCommand("consent ID WHO", a.T("Catat siapa yang setuju mitra dikabari", "Record who agrees that the partner hears back"),
+		a.SignedInCommand("consent ID WHO", a.T("Catat siapa yang setuju mitra diberi tahu", "Record who agrees that the partner hears back"),
 			func(ctx context.Context, c *client.Client, args []string) error {
 				return a.showInbound(c.ConsentInbound(ctx, args[0], client.ReferralConsent{Agrees: args[1]}))
 			}),
@@ -111,11 +111,11 @@ func (a Commands) partnerAttachVerb() *cobra.Command {
 
 func (a Commands) partnerSettleVerb() *cobra.Command {
 	var in client.ReferralReading
-	cmd := a.SignedInCommand("settle ID", a.T("Kabar sudah dibaca atau disampaikan", "The news was read, or told"),
+	cmd := a.SignedInCommand("settle ID", a.T("Pesan sudah dibaca atau disampaikan", "The message was read, or told"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return a.showInbound(c.SettleInbound(ctx, args[0], in))
 		})
-	cmd.Flags().IntVar(&in.Seen, "seen", 0, a.T("jumlah kabar masuk menurut partner show", "the count of arrivals that partner show gave"))
+	cmd.Flags().IntVar(&in.Seen, "seen", 0, a.T("jumlah pesan masuk menurut partner show", "the count of arrivals that partner show gave"))
 	cmd.Flags().BoolVar(&in.Reviewed, "reviewed", false,
 		a.T("rujukan dari --filter review sudah diperiksa", "a referral from --filter review has been checked"))
 	return cmd
@@ -132,7 +132,7 @@ func (a Commands) partnerSentVerb() *cobra.Command {
 		CSV: func(ctx context.Context, c *client.Client) (io.ReadCloser, error) {
 			return c.ListInboundCSV(ctx, client.ListInboundCSVQuery{Filter: q.Filter, Partner: q.Partner, Number: q.Number})
 		},
-		Columns: a.Columns("ID|MITRA|NOMOR|KEADAAN|KASUS|KEWAJIBAN|BATAS", "ID|PARTNER|NUMBER|STATE|CASE|OWED|DUE"),
+		Columns: a.Columns("ID|MITRA|NOMOR|STATUS|KASUS|KEWAJIBAN|BATAS", "ID|PARTNER|NUMBER|STATE|CASE|OWED|DUE"),
 		Row: func(r client.InboundReferral) []string {
 			return []string{r.ID, r.PartnerName, r.Number, r.State, r.CaseNumber, r.Owed, format.Time(r.Due)}
 		},
@@ -150,7 +150,7 @@ func (a Commands) partnerEnterVerb() *cobra.Command {
 			in.Partner, in.Number = args[0], args[1]
 			return a.showInbound(c.EnterInbound(ctx, in))
 		})
-	cmd.Flags().StringVar(&in.Name, "name", "", a.T("nama orangnya", "name of the person"))
+	cmd.Flags().StringVar(&in.Name, "name", "", a.T("nama calon PM", "name of the person"))
 	cmd.Flags().StringVar(&in.Need, "need", "", a.T("yang dibutuhkan", "what is needed"))
 	cmd.Flags().StringVar(&in.Urgency, "urgency", "", "24h, 3d, normal")
 	cmd.Flags().StringVar(&in.Bidang, "bidang", "", "rehabilitasi, jaminan, pemberdayaan, kemiskinan")
@@ -174,7 +174,7 @@ func (a Commands) partnerDecideVerb(verb, short string) *cobra.Command {
 	}
 	cmd.Flags().StringVar(&in.Text, "text", "", a.T("jawaban untuk mitra", "the answer for the partner"))
 	cmd.Flags().StringVar(&in.Agrees, "agrees", "",
-		a.T("siapa yang setuju mitra dikabari", "who agrees that the partner hears back")+": person, guardian")
+		a.T("siapa yang setuju mitra diberi tahu", "who agrees that the partner hears back")+": person, guardian")
 	return cmd
 }
 
@@ -188,8 +188,8 @@ func (a Commands) showInbound(r client.InboundReferral, err error) error {
 		a.T("Nomor", "Number"), r.Number,
 		a.T("Nama", "Name"), r.Name,
 		a.T("Kebutuhan", "Need"), r.Need,
-		a.T("Keadaan", "State"), r.State + format.Either(r.Recalled, a.T(", lalu ditarik mitra", ", then withdrawn by the partner"), ""),
-		a.T("Kabar masuk", "Arrivals"), strconv.Itoa(r.Arrivals),
+		a.T("Status", "State"), r.State + format.Either(r.Recalled, a.T(", lalu ditarik mitra", ", then withdrawn by the partner"), ""),
+		a.T("Pesan masuk", "Arrivals"), strconv.Itoa(r.Arrivals),
 		a.T("Kasus", "Case"), r.CaseNumber,
 		a.T("Kewajiban", "Owed"), r.Owed,
 		a.T("Batas", "Due"), format.Time(r.Due),
@@ -232,7 +232,7 @@ func (a Commands) partnerAccountsVerb() *cobra.Command {
 			for _, u := range page.Items {
 				rows = append(rows, []string{u.ID, u.Login, u.Name, u.Role, format.Either(u.Disabled, a.T("ditutup", "closed"), "")})
 			}
-			return a.Show(page, a.Columns("ID|AKUN|NAMA|PERAN|KEADAAN", "ID|LOGIN|NAME|ROLE|STATE"), rows)
+			return a.Show(page, a.Columns("ID|AKUN|NAMA|PERAN|STATUS", "ID|LOGIN|NAME|ROLE|STATE"), rows)
 		})
 	cmd.Flags().BoolVar(&asCSV, "csv", false, a.T("seluruh daftar sebagai CSV", "the whole list as CSV"))
 	return cmd
@@ -256,7 +256,7 @@ func (a Commands) showPartnerAccount(u client.PartnerAccount, err error) error {
 	}
 	pairs := []string{"ID", u.ID, a.T("Akun", "Login"), u.Login + format.Either(u.Disabled, a.T(" (ditutup)", " (closed)"), "")}
 	if u.Link != nil {
-		pairs = append(pairs, a.T("Tautan di halaman umum", "Link at the public address"), "/meja/awal#"+u.Link.Code)
+		pairs = append(pairs, a.T("Tautan di halaman publik", "Link at the public address"), "/meja/awal#"+u.Link.Code)
 	}
 	return a.Facts(u, pairs...)
 }

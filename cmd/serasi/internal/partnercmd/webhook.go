@@ -14,7 +14,7 @@ import (
 func (a Commands) appWebhook() *cobra.Command {
 	var address, again string
 	var remove, renew bool
-	cmd := a.SignedInCommand("webhook PARTNER", a.T("Alamat tempat aplikasi dikabari: lihat atau ubah", "The address at which a program is told of changes: show or change it"),
+	cmd := a.SignedInCommand("webhook PARTNER", a.T("Alamat notifikasi aplikasi: lihat atau ubah", "The address at which a program is told of changes: show or change it"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			switch {
 			case address != "":
@@ -31,7 +31,7 @@ func (a Commands) appWebhook() *cobra.Command {
 	cmd.Flags().StringVar(&address, "address", "", a.T("catat alamat ini; yang terhenti berjalan lagi", "enter this address; one that was stopped goes on"))
 	cmd.Flags().BoolVar(&remove, "remove", false, a.T("hapus alamat dan kuncinya", "forget the address and its secret"))
 	cmd.Flags().BoolVar(&renew, "new-secret", false, a.T("ganti kunci tanda tangan", "replace the secret that signs"))
-	cmd.Flags().StringVar(&again, "again", "", a.T("kirim ulang kabar dengan id ini", "send the event with this id again"))
+	cmd.Flags().StringVar(&again, "again", "", a.T("kirim ulang notifikasi dengan id ini", "send the event with this id again"))
 	cmd.MarkFlagsMutuallyExclusive("address", "remove", "new-secret", "again")
 	return cmd
 }
@@ -47,7 +47,7 @@ func (a Commands) showWebhook(w client.Webhook, err error) error {
 
 func (a Commands) appDeliveries() *cobra.Command {
 	var q client.ListWebhookDeliveriesQuery
-	cmd := a.SignedInCommand("deliveries PARTNER", a.T("Kabar terakhir yang dikirim ke alamat itu", "The last events that were sent to that address"),
+	cmd := a.SignedInCommand("deliveries PARTNER", a.T("Notifikasi terakhir yang dikirim ke alamat itu", "The last events that were sent to that address"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			page, err := c.ListWebhookDeliveries(ctx, args[0], q)
 			if err != nil {
@@ -61,7 +61,7 @@ func (a Commands) appDeliveries() *cobra.Command {
 				}
 				rows = append(rows, []string{d.ID, format.Time(d.At), d.Kind, d.State, answer, format.Time(d.Next)})
 			}
-			return a.Show(page, a.Columns("ID|WAKTU|JENIS|KEADAAN|JAWABAN|BERIKUTNYA", "ID|TIME|KIND|STATE|ANSWER|NEXT"), rows)
+			return a.Show(page, a.Columns("ID|WAKTU|JENIS|STATUS|JAWABAN|BERIKUTNYA", "ID|TIME|KIND|STATE|ANSWER|NEXT"), rows)
 		})
 	cmd.Flags().StringVar(&q.State, "state", "", "waiting, delivered, failed")
 	return cmd

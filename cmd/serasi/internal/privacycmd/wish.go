@@ -51,13 +51,13 @@ func (a Commands) wishList() *cobra.Command {
 			}
 			return []string{w.ID, w.Kind, w.Number, w.From, format.Time(w.At), w.State, strings.Join(lines, ", ")}
 		},
-	}.Command(a.App, "list", a.T("Semua yang diteruskan, yang terbuka dahulu", "List the forwarded requests, open ones first"))
+	}.Command(a.App, "list", a.T("Semua pemberitahuan ke pihak lain, yang terbuka dahulu", "List the forwarded requests, open ones first"))
 	cmd.Flags().StringVar(&view, "view", "", "open, overdue, ended")
 	return cmd
 }
 
 func (a Commands) wishColumns() []string {
-	return a.Columns("JENIS|PEMEGANG|NAMA|LEWAT|KEADAAN|DASAR|TANGGAL|CADANGAN HABIS", "KIND|HOLDER|NAME|VIA|STATE|GROUND|WHEN|BACKUPS END")
+	return a.Columns("JENIS|PEMEGANG|NAMA|LEWAT|STATUS|DASAR|TANGGAL|CADANGAN HABIS", "KIND|HOLDER|NAME|VIA|STATE|GROUND|WHEN|BACKUPS END")
 }
 
 // wishRows begin with this balai's own part.
@@ -96,7 +96,7 @@ func (a Commands) showWish(v client.WishView, err error) error {
 }
 
 func (a Commands) wishShow() *cobra.Command {
-	return a.SignedInCommand("show WISH", a.T("Siapa sudah melakukan apa", "Who has done what"),
+	return a.SignedInCommand("show WISH", a.T("Tindak lanjut tiap pihak", "Who has done what"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return a.showWish(c.GetWish(ctx, args[0]))
 		})
@@ -105,7 +105,7 @@ func (a Commands) wishShow() *cobra.Command {
 func (a Commands) wishDecide() *cobra.Command {
 	var in client.WishDecision
 	cmd := a.SignedInCommand("decide WISH",
-		a.T("Laksanakan permintaan dari balai lain, atau tolak", "Carry out or refuse a request that another balai has forwarded"),
+		a.T("Laksanakan permohonan dari balai lain, atau tolak", "Carry out or refuse a request that another balai has forwarded"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return a.showWish(c.DecideWish(ctx, args[0], in))
 		})
@@ -139,7 +139,7 @@ func (a Commands) wishReply() *cobra.Command {
 }
 
 func (a Commands) wishSheet() *cobra.Command {
-	return a.SignedInCommand("sheet WISH", a.T("Lembar untuk orangnya", "The sheet for the person"),
+	return a.SignedInCommand("sheet WISH", a.T("Lembar untuk PM", "The sheet for the person"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			sheet, err := c.GetWishSheet(ctx, args[0])
 			if err != nil {

@@ -55,7 +55,7 @@ func (a Commands) showBalai(v any, balai []client.CountryBalai, total map[string
 	if len(total) > 0 {
 		rows = append(rows, append([]string{a.T("JUMLAH", "TOTAL"), "", "", ""}, flowTexts(total)...))
 	}
-	return a.Show(v, a.Columns("BALAI|KEADAAN|OLEH|VERSI|AWAL|MASUK|KELUAR|AKHIR", "BALAI|STATE|BY|REVISION|OPENING|IN|OUT|CLOSING"), rows)
+	return a.Show(v, a.Columns("BALAI|STATUS|OLEH|VERSI|AWAL|MASUK|KELUAR|AKHIR", "BALAI|STATE|BY|REVISION|OPENING|IN|OUT|CLOSING"), rows)
 }
 
 func (a Commands) nationalShow() *cobra.Command {
@@ -72,7 +72,7 @@ func (a Commands) nationalShow() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			defer a.Tell(a.T("%s: %d dari %d balai dijumlah. Sidik: %s", "%s: %d of %d balai are counted. Fingerprint: %s"),
+			defer a.Tell(a.T("%s: %d dari %d balai dijumlah. Kode verifikasi: %s", "%s: %d of %d balai are counted. Fingerprint: %s"),
 				country.Month, country.Total.Counted, country.Total.Expected, country.Fingerprint)
 			return a.showBalai(country, country.Balai, country.Total.Figures)
 		}),
@@ -130,7 +130,7 @@ func (a Commands) nationalCorrect() *cobra.Command {
 }
 
 func (a Commands) nationalEnter() *cobra.Command {
-	return a.SignedInCommand("enter MONTH FILE", a.T("Masukkan tabel dari balai tanpa simpul", "Enter the table of balai that have no node"),
+	return a.SignedInCommand("enter MONTH FILE", a.T("Masukkan tabel dari balai tanpa server", "Enter the table of balai that have no node"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			f, err := os.Open(args[1])
 			if err != nil {
@@ -156,15 +156,15 @@ func (a Commands) nationalVerify() *cobra.Command {
 	var federation, fingerprint string
 	cmd := &cobra.Command{
 		Use: "verify FILE", Args: cobra.ExactArgs(1),
-		Short: a.T("Periksa tanda tangan di berkas satu bulan, tanpa simpul",
+		Short: a.T("Periksa tanda tangan di berkas satu bulan, tanpa server",
 			"Check the signatures in a file of monthly reports, without a node"),
 		Long: a.T(
-			"Memeriksa setiap tanda tangan di berkas dari /nasional dan menjumlah lagi angkanya, tanpa simpul dan tanpa jaringan. Siapa pun bisa\nmendirikan federasi, jadi tambahkan --federation, atau --fingerprint dari halaman di balai mana pun, yang juga menunjukkan\nlaporan yang dihilangkan.",
+			"Memeriksa setiap tanda tangan di berkas dari /nasional dan menjumlah lagi angkanya, tanpa server dan tanpa jaringan. Siapa pun bisa\nmendirikan federasi, jadi tambahkan --federation, atau --fingerprint dari halaman di balai mana pun, yang juga menunjukkan\nlaporan yang dihilangkan.",
 			"Checks each signature in a file from /nasional and adds the figures up anew, with no node and no network. Anybody can found a\nfederation, so add --federation, or the --fingerprint from the page at any balai, which also shows a report that was left out."),
 		RunE: func(_ *cobra.Command, args []string) error { return a.verifyMonth(args[0], federation, fingerprint) },
 	}
-	cmd.Flags().StringVar(&federation, "federation", "", a.T("sidik federasi, dari serasi federation di balai mana pun", "fingerprint of the federation, from serasi federation at any balai"))
-	cmd.Flags().StringVar(&fingerprint, "fingerprint", "", a.T("sidik bulan itu, dari halaman atau cetakannya", "that of the month, from the page or its print"))
+	cmd.Flags().StringVar(&federation, "federation", "", a.T("kode verifikasi federasi, dari serasi federation di balai mana pun", "fingerprint of the federation, from serasi federation at any balai"))
+	cmd.Flags().StringVar(&fingerprint, "fingerprint", "", a.T("kode verifikasi bulan itu, dari halaman atau cetakannya", "that of the month, from the page or its print"))
 	return cmd
 }
 
@@ -187,7 +187,7 @@ func (a Commands) verifyMonth(path, federation, fingerprint string) error {
 	if digits := strings.NewReplacer("-", "", " ", ""); byMonth && !strings.EqualFold(digits.Replace(fingerprint), digits.Replace(v.Fingerprint)) {
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: fmt.Sprintf(a.T("sidik berkas ini %s: isinya lain dari yang ada di balai itu", "the fingerprint of this file is %s: it holds other reports than that balai"), v.Fingerprint),
+			Message: fmt.Sprintf(a.T("kode verifikasi berkas ini %s: isinya lain dari yang ada di balai itu", "the fingerprint of this file is %s: it holds other reports than that balai"), v.Fingerprint),
 			Hint:    a.T("Kalau sejak itu ada laporan atau ralat baru, unduh lagi berkasnya.", "If a report or a correction has come since, download the file again."),
 		}
 	}
@@ -203,7 +203,7 @@ func (a Commands) verifyMonth(path, federation, fingerprint string) error {
 }
 
 func (a Commands) tellVerified(v node.VerifiedMonth, anchored bool) {
-	a.Tell(a.T("%s: %d tanda tangan cocok dengan isinya. Sidik: %s", "%s: %d signatures fit what they sign. Fingerprint: %s"), v.Month, v.Statements, v.Fingerprint)
+	a.Tell(a.T("%s: %d tanda tangan cocok dengan isinya. Kode verifikasi: %s", "%s: %d signatures fit what they sign. Fingerprint: %s"), v.Month, v.Statements, v.Fingerprint)
 	if anchored {
 		a.Tell("%s", a.Paint(terminal.Green, a.T("Asli: kuncinya milik balai-balai itu.", "Genuine: the keys are those of the balai.")))
 	} else {

@@ -36,9 +36,9 @@ func (s *setup) ensureNode(ctx context.Context) error {
 		}
 		return s.startNode(ctx)
 	}
-	s.Tell(s.T("Folder %s sudah berisi simpul; setup melanjutkan dengan simpul itu.", "The folder %s holds a node; setup goes on with that one."), s.Dir)
+	s.Tell(s.T("Folder %s sudah berisi server; setup melanjutkan dengan server itu.", "The folder %s holds a node; setup goes on with that one."), s.Dir)
 	if s.in.restored || s.in.backup != "" {
-		s.Tell("%s", s.Paint(terminal.Amber, s.T("Tidak ada yang dipulihkan ke atasnya. Untuk itu, hentikan simpul dan pindahkan folder itu dahulu.",
+		s.Tell("%s", s.Paint(terminal.Amber, s.T("Tidak ada yang dipulihkan ke atasnya. Untuk itu, hentikan server dan pindahkan folder itu dahulu.",
 			"Nothing is restored over it. For that, stop the node and move that folder aside first.")))
 	}
 	return s.applySettings(ctx)
@@ -101,7 +101,7 @@ func (s *setup) prepareInit() ([]string, error) {
 			_, err := node.ParseOfficerPublic(string(text))
 			return err != nil || s.NoInput // nobody becomes an officer unseen
 		})
-		question := s.T("Berkas kunci publik para petugas federasi", "Public key files of the federation officers")
+		question := s.T("Berkas kunci publik admin pusat", "Public key files of the federation officers")
 		files, err := s.answer("", "officer", question, strings.Join(found, " "))
 		if err != nil {
 			return nil, err
@@ -109,11 +109,11 @@ func (s *setup) prepareInit() ([]string, error) {
 		s.in.officers = strings.Fields(strings.ReplaceAll(files, ",", " "))
 	}
 	if len(s.in.officers) == 0 {
-		return nil, exit.Usagef("--officer", "%s", s.T("tiap petugas federasi menjalankan serasi officer new di laptopnya, lalu mengirim berkas .pub",
+		return nil, exit.Usagef("--officer", "%s", s.T("tiap admin pusat menjalankan serasi officer new di laptopnya, lalu mengirim berkas .pub",
 			"each federation officer runs serasi officer new on their laptop, and sends the .pub file"))
 	}
 	if k, _ := s.Cmd.Flags().GetInt("k"); cmp.Or(k, len(s.in.officers)/2+1) >= len(s.in.officers) {
-		s.Tell("%s", s.Paint(terminal.Amber, s.T("Semua petugas harus menandatangani, jadi satu kunci yang hilang menghentikan semua keputusan.",
+		s.Tell("%s", s.Paint(terminal.Amber, s.T("Semua admin pusat harus menandatangani, jadi satu kunci yang hilang menghentikan semua keputusan.",
 			"All officers have to sign, so one lost key stops all decisions.")))
 	}
 	args := append([]string{"init"}, s.passOn("code", "zone", "k")...)
@@ -196,7 +196,7 @@ func (s *setup) startNode(ctx context.Context) error {
 		cancel()
 		return <-ended
 	}
-	late := &exit.Error{Code: exit.Unreachable, Message: s.T("simpul tidak menjawab", "the node does not answer"), Hint: s.CommandLine("doctor")}
+	late := &exit.Error{Code: exit.Unreachable, Message: s.T("server tidak menjawab", "the node does not answer"), Hint: s.CommandLine("doctor")}
 	return poll.Every(ctx, 100*time.Millisecond, 10*time.Minute, late, func() (bool, error) {
 		if len(ended) > 0 {
 			return true, errors.Join(s.stopNode(), ctx.Err())
@@ -208,7 +208,7 @@ func (s *setup) startNode(ctx context.Context) error {
 func (s *setup) startService(ctx context.Context, now nodeconfig.Settings) error {
 	name, kept := strings.CutPrefix(now.Key, "systemd:")
 	if kept && exec.Command("systemd-creds", "decrypt", "--name="+name, filepath.Join(systemd.CredentialDir, name), "-").Run() != nil {
-		s.Tell("%s", s.T("Komputer ini tidak punya kunci akar folder data ini.", "This machine does not have the root key of this data folder."))
+		s.Tell("%s", s.T("Komputer ini tidak punya kunci induk folder data ini.", "This machine does not have the root key of this data folder."))
 		return s.RunStep(ctx, append([]string{"recovery", "unlock"}, s.passOn("recovery")...)...)
 	}
 	if err := systemd.Control(s.App, "enable", "--now"); err != nil {
@@ -227,7 +227,7 @@ func (s *setup) applySettings(ctx context.Context) error {
 	case s.stopNode != nil:
 		err = s.stopNode()
 	case s.nodeAnswers(ctx):
-		words := s.T("setelan sudah ditulis; hentikan simpul agar setelan itu berlaku", "the settings are written; stop the node so that they take effect")
+		words := s.T("setelan sudah ditulis; hentikan server agar setelan itu berlaku", "the settings are written; stop the node so that they take effect")
 		err = &exit.Error{Code: exit.Unhealthy, Message: words, Hint: s.resumeHint()}
 	}
 	if err != nil {

@@ -115,7 +115,7 @@ func (s *setup) makeSheet(ctx context.Context) error {
 		sheet, err := backupcmd.New(s.App).ReplaceSheet(ctx, s.api, key, s.in.sheet)
 		return errors.Join(err, sheet.Discard())
 	}
-	atHand, err := s.askYes(s.T("Kunci pemulih dari brankas ada di tangan Anda?", "Do you have the recovery key from the safe at hand?"))
+	atHand, err := s.askYes(s.T("Kunci pemulihan dari brankas ada di tangan Anda?", "Do you have the recovery key from the safe at hand?"))
 	if err != nil || !atHand {
 		return err
 	}
@@ -166,7 +166,7 @@ func (s *setup) ensureHead(ctx context.Context) error {
 	}
 	certificate, err := s.api.GetCertificate(ctx)
 	if err == nil && certificate.Authority != nil {
-		s.Tell(s.T("Sebelum itu ia memasang sertifikat balai dari %s/sertifikat, dan mencocokkan SHA-256 ini:\n%s",
+		s.Tell(s.T("Sebelum itu kepala balai memasang sertifikat balai dari %s/sertifikat, dan mencocokkan SHA-256 ini:\n%s",
 			"Before that they install the balai's certificate from %s/sertifikat, and compare this SHA-256:\n%s"),
 			nodeconfig.StaffURL(now), certificate.Authority.Fingerprint)
 	}

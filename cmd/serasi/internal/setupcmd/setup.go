@@ -55,7 +55,7 @@ func (a Commands) SetupCommand() *cobra.Command {
 		Use: "setup [INVITATION | @FILE]", Aliases: []string{"siapkan"}, Args: cobra.MaximumNArgs(1),
 		Short: a.T("Siapkan balai baru atau yang dipulihkan, langkah demi langkah", "Set up a new or a restored balai, step by step"),
 		Long: a.T(
-			"Membuat simpul, menulis setelannya, lalu mengerjakan daftar kesiapan. Boleh dihentikan dan diulang kapan saja.\n"+
+			"Membuat server, menulis setelannya, lalu mengerjakan daftar kesiapan. Boleh dihentikan dan diulang kapan saja.\n"+
 				"Opsi menjawab pertanyaannya untuk skrip.\n\nKode keluar: 0 semua siap, 3 masih ada yang belum.",
 			"Makes the node, writes its settings, and works through the readiness list. You may interrupt and repeat it at any time.\n"+
 				"Flags answer its questions for scripts.\n\nExit codes: 0 all is ready, 3 something is still open."),
@@ -76,11 +76,11 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.String("code", "", s.T("balai pertama: kodenya, mis. SRK", "first balai: its code, such as SRK"))
 	f.String("zone", "", "WIB, WITA, WIT")
 	f.StringArrayVar(&s.in.officers, "officer", nil,
-		s.T("balai pertama: berkas kunci publik petugas federasi; boleh diulang", "first balai: a federation officer's public key file; may be repeated"))
-	f.Int("k", 0, s.T("berapa petugas harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
+		s.T("balai pertama: berkas kunci publik admin pusat; boleh diulang", "first balai: a federation officer's public key file; may be repeated"))
+	f.Int("k", 0, s.T("berapa admin pusat harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
 	f.StringVar(&s.in.backup, "backup", "", s.T("pemulihan: berkas cadangan", "restore: a backup file"))
-	f.String("recovery", "", s.T("pemulihan: berkas kunci pemulih", "restore: file of the recovery key"))
-	f.String("from", "", s.T("pemulihan: balai penyimpan yang salinannya berlaku", "restore: the backup peer whose copy counts"))
+	f.String("recovery", "", s.T("pemulihan: berkas kunci pemulihan", "restore: file of the recovery key"))
+	f.String("from", "", s.T("pemulihan: server cadangan yang salinannya berlaku", "restore: the backup peer whose copy counts"))
 	f.StringVar(&s.in.admin.Login, "login", "", s.T("nama akun admin IT", "login of the IT admin"))
 	f.StringVar(&s.in.admin.Name, "name", "", s.T("nama lengkap admin IT", "full name of the IT admin"))
 	f.StringVar(&s.in.admin.PasswordFile, "password-file", "", s.T("berkas sandi admin IT", "file of the IT admin's password"))
@@ -91,7 +91,7 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.StringVar(&s.in.alertsTo, "alerts-to", "", s.T("email atau nomor admin IT untuk peringatan", "the IT admin's mail address or number for alerts"))
 	backupcmd.New(s.App).SheetFlag(cmd, &s.in.sheet)
 	f.DurationVar(&s.in.wait, "wait", 30*time.Minute, s.T("lama menunggu orang dan balai lain", "how long to wait for other people and balai"))
-	f.BoolVar(&s.in.keepRunning, "run", false, s.T("tanpa paket Debian: terus jalankan simpul di sini", "without the Debian package: keep running the node here"))
+	f.BoolVar(&s.in.keepRunning, "run", false, s.T("tanpa paket Debian: terus jalankan server di sini", "without the Debian package: keep running the node here"))
 	nodeconfig.AddFlags(s.App, f)
 }
 
@@ -118,7 +118,7 @@ func (s *setup) run(ctx context.Context) error {
 	if s.in.keepRunning && (err == nil || s.Explain(err).Code == exit.Unhealthy) {
 		return nodecmd.New(s.App).Serve(ctx, s.Cmd)
 	}
-	s.Tell(s.T("Simpul hanya berjalan selama setup. Hidupkan: %s", "The node ran only during setup. Start it: %s"), s.CommandLine("run"))
+	s.Tell(s.T("Server hanya berjalan selama setup. Hidupkan: %s", "The node ran only during setup. Start it: %s"), s.CommandLine("run"))
 	return err
 }
 
@@ -158,7 +158,7 @@ func (s *setup) item(ctx context.Context, id node.ItemID) (node.ReadinessItem, e
 	}
 	i := slices.IndexFunc(checkup.Readiness, func(item node.ReadinessItem) bool { return item.ID == id })
 	if i < 0 {
-		return node.ReadinessItem{}, exit.New(s.T("simpul masih menjalankan rilis terdahulu; mulai ulang simpulnya", "the node still runs an earlier release; restart it"))
+		return node.ReadinessItem{}, exit.New(s.T("server masih menjalankan rilis terdahulu; mulai ulang servernya", "the node still runs an earlier release; restart it"))
 	}
 	return checkup.Readiness[i], nil
 }

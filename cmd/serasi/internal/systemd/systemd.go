@@ -70,7 +70,7 @@ func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 func WithNodeStopped(ctx context.Context, a *cli.App, fresh, looks bool, do func() error) error {
 	ran := exec.Command("systemctl", "is-active", "--quiet", Unit).Run() == nil
 	if ran && !fresh {
-		a.Tell("%s", a.T("Simpul berhenti selama perintah ini, lalu berjalan lagi.", "The node stops for this command, and then runs again."))
+		a.Tell("%s", a.T("Server berhenti selama perintah ini, lalu berjalan lagi.", "The node stops for this command, and then runs again."))
 		if err := Control(a, "stop"); err != nil {
 			return err
 		}
@@ -87,7 +87,7 @@ func WithNodeStopped(ctx context.Context, a *cli.App, fresh, looks bool, do func
 		return err
 	}
 	if !ran {
-		a.Tell("%s", a.Paint(terminal.Green, a.T("Simpul berjalan, juga sesudah komputer dinyalakan lagi.", "The node runs, also after this computer starts again.")))
+		a.Tell("%s", a.Paint(terminal.Green, a.T("Server berjalan, juga sesudah komputer dinyalakan lagi.", "The node runs, also after this computer starts again.")))
 	}
 	return nil
 }
@@ -107,7 +107,7 @@ func WaitForNode(ctx context.Context, a *cli.App) error {
 		if poll.Pause(ctx, 200*time.Millisecond) != nil {
 			return &exit.Error{
 				Code:    exit.Unreachable,
-				Message: a.T("simpul belum menjawab", "the node does not answer yet"),
+				Message: a.T("server belum menjawab", "the node does not answer yet"),
 				Hint:    "systemctl status serasi",
 				Cause:   err,
 			}
@@ -135,9 +135,9 @@ func EnsureCredential(a *cli.App, name string, fresh bool) error {
 	}
 	return &exit.Error{
 		Code:    exit.Failed,
-		Message: path + ": " + a.T("kunci akar simpul ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
+		Message: path + ": " + a.T("kunci induk server ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
 		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("recovery", "unlock") + "\n" +
-			a.T("Bila di brankas ada kunci akar, ketik itu, Enter, lalu Ctrl-D: ", "If the safe has a root key, type it, Enter, then Ctrl-D: ") +
+			a.T("Bila di brankas ada kunci induk, ketik itu, Enter, lalu Ctrl-D: ", "If the safe has a root key, type it, Enter, then Ctrl-D: ") +
 			"systemd-creds encrypt --name=" + name + " - " + path,
 	}
 }
@@ -149,7 +149,7 @@ func NewCredential(a *cli.App, name, path string) error {
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: a.T("systemd tidak dapat menyimpan kunci akar: ", "systemd cannot keep the root key: ") + strings.TrimSpace(string(out)),
+			Message: a.T("systemd tidak dapat menyimpan kunci induk: ", "systemd cannot keep the root key: ") + strings.TrimSpace(string(out)),
 			Hint:    a.SudoLine(),
 			Cause:   err,
 		}
@@ -165,7 +165,7 @@ func RunAsUnit(a *cli.App, name string) error {
 	if err != nil {
 		return &exit.Error{
 			Code:    exit.Failed,
-			Message: a.T("kunci akar disimpan systemd, yang tidak ada di sini", "systemd keeps the root key, and is not here"),
+			Message: a.T("kunci induk disimpan systemd, yang tidak ada di sini", "systemd keeps the root key, and is not here"),
 			Cause:   err,
 		}
 	}
