@@ -35,7 +35,7 @@ func headingsOfVerbs(help string) map[string]string {
 
 func TestEveryVerbIsInAGroup(t *testing.T) {
 	for lang, examples := range map[string]map[string]string{
-		"id": {"case": "Penanganan kasus:", "run": "Menjalankan simpul:", "invite": "Federasi:", "restore": "Gangguan dan pemulihan:"},
+		"id": {"case": "Penanganan kasus:", "run": "Menjalankan server:", "invite": "Federasi:", "restore": "Gangguan dan pemulihan:"},
 		"en": {"case": "Casework:", "run": "Running a node:", "invite": "The federation:", "restore": "Disasters and recovery:"},
 	} {
 		under := headingsOfVerbs(helpOf(t, "--lang", lang))

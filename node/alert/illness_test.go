@@ -26,7 +26,7 @@ func TestAnIllnessIsToldOnceAndSoIsItsEnd(t *testing.T) {
 	b.expect("Pesan uji")
 	are("iw")
 	b.now = b.now.Add(time.Hour)
-	b.expect("SERASI: gangguan gawat pada B0. Masuk di")
+	b.expect("SERASI: gangguan kritis pada B0. Masuk di")
 
 	b.restart()
 	are("??")
@@ -37,7 +37,7 @@ func TestAnIllnessIsToldOnceAndSoIsItsEnd(t *testing.T) {
 	b.expect("")
 	b.restart()
 	are("wi")
-	b.expect("SERASI: gangguan gawat pada B1; B0 sudah pulih.")
+	b.expect("SERASI: gangguan kritis pada B1; B0 sudah pulih.")
 
 	are("w") // the person watches it no more
 	b.expect("")
@@ -64,10 +64,10 @@ func TestACorrectedAddressHearsOfAnIllnessThatLasts(t *testing.T) {
 		return []alert.Ward{{Key: "MGL", Name: casework.Label{ID: "Antasena"}, Ill: true, Known: true}}, nil
 	}
 	b.restart()
-	b.expect("gawat pada Antasena")
+	b.expect("kritis pada Antasena")
 	b.person.Address.Phone = "+6280000000002"
 	if err := b.sender.Round(t.Context()); err != nil || !strings.Contains(strings.Join(b.drain(), ""), "Pesan uji") {
 		t.Fatal("no test message", err)
 	}
-	b.expect("gawat pada Antasena")
+	b.expect("kritis pada Antasena")
 }

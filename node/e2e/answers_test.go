@@ -210,7 +210,7 @@ func (d *day) onwardAndBack() {
 
 	from := d.at(d.here, "head")
 	from.visit("/kasus/" + string(h.Case))
-	from.see("Sudah diserahkan ke Antasena")
+	from.see("Sudah diserahkan ke Sentra Antasena")
 	beyond.visit("/rujukan/" + string(back))
 	beyond.see("Sudah diserahterimakan")
 }

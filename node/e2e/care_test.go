@@ -80,7 +80,7 @@ var carePages = []pageRow{
 	{name: "house", as: "head", path: "/hunian/asrama/{house}", says: "Ubah asrama"},
 	{name: "house, wrong", as: "head", path: "/hunian/asrama", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "settle on the spot", as: "worker", path: "/kasus/{case}/selesai", says: "kasus ditutup"},
-	{name: "ask around", as: "worker", path: "/kasus/{case}/tanya", says: "tanpa menyebut siapa orangnya"},
+	{name: "ask around", as: "worker", path: "/kasus/{case}/tanya", says: "tanpa menyebut identitas PM"},
 	{name: "asked around", as: "worker", path: "/kasus/{case}/tanya", says: "Pertanyaan dikirim", do: func(p *tab) { p.pick("to", "MGL"); p.submit() }},
 	{name: "questions of others", as: "head", path: "/pertanyaan", says: "Tidak ada pertanyaan"},
 	{name: "termination", as: "worker", path: "/kasus/{served}/terminasi", says: "1 tujuan belum ada hasilnya"},

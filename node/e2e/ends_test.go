@@ -30,7 +30,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 		steps             []step
 	}{
 		{"expired", "Ani", "Antasena tidak menjawab sampai tenggat", body{"answerIn": 3}, nil},
-		{"lapsed", "Budi", "Ia tidak tiba di balai tujuan", body{"arriveIn": 1}, []step{accept}},
+		{"lapsed", "Budi", "PM tidak tiba di balai tujuan", body{"arriveIn": 1}, []step{accept}},
 		{"declined", "Citra", "Antasena menolak rujukannya", nil, []step{{"offered", mgl, "decline", body{"reason": "penuh"}}}},
 		{"cancelled", "Dewi", "Rujukan dibatalkan", nil, []step{
 			accept, {"accepted", srk, "cancel", changed}, {"cancelling", mgl, "confirm-cancel", nil},
@@ -66,7 +66,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 				t.Errorf("%s: the %s still reads of it:\n%s", end.stage, role, sent)
 			}
 		}
-		from.see("tiba di Antasena") // news, and no errand
+		from.see("tiba di Sentra Antasena") // news, and no errand
 		namesSender := strings.Contains(to.text(), "SRK") || strings.Contains(received, "Soeharso")
 		if namesSender || role == "head" && !strings.Contains(received, "Fitri · Belum ada penanggung jawab") {
 			t.Errorf("the %s of the receiver reads:\n%s", role, to.text())

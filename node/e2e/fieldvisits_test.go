@@ -56,7 +56,7 @@ func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
 	p.waitFor("the stored form to go", noForm)
 
 	p.signIn("rudianto")
-	await("tertahan di peramban ini sampai ia masuk lagi: 1")
+	await("tertahan di peramban ini sampai rekan itu masuk lagi: 1")
 	p.visit("/lapangan")
 	p.waitFor("his own form", "!!await caches.match('/lapangan')")
 	p.must("localStorage.writer = 'a colleague, in another tab'", nil)

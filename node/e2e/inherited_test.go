@@ -88,7 +88,7 @@ func TestACaseThatCameWithEverythingIsEndedThere(t *testing.T) {
 	from, to := open(t, srk.Balai), open(t, mgl)
 	from.signIn("worker")
 	to.signIn("worker")
-	from.see("Diterima Antasena: atur keberangkatannya")
+	from.see("Diterima Sentra Antasena: atur keberangkatannya")
 	to.see("siapkan tempat tidur")
 	handOver(srk.Balai, mgl, h)
 

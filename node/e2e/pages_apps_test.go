@@ -81,7 +81,7 @@ func TestTheHeadConnectsAProgram(t *testing.T) {
 	}
 	p.connectProgram()
 	p.visit("/aplikasi")
-	p.see("1 tersambung, 1 mati")
+	p.see("1 tersambung, 1 nonaktif")
 	p.shootBoth("apps")
 	c.Check()
 }

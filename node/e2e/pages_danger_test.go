@@ -13,7 +13,7 @@ import (
 
 var dangerPages = []pageRow{
 	{name: "case in danger", as: "worker", path: "/kasus/{endangered}", says: "belum membaca"},
-	{name: "mark", as: "head", path: "/kasus/{endangered}/bahaya", says: "Mengapa ia ditandai"},
+	{name: "mark", as: "head", path: "/kasus/{endangered}/bahaya", says: "Dasar penandaan"},
 	{name: "mark, lowered without a reason", as: "head", path: "/kasus/{endangered}/bahaya", says: "Ada yang perlu diperbaiki", do: func(p *tab) {
 		p.leave(func() { p.hit(`[...document.querySelectorAll('main form button')].pop()`, "the button that lowers") })
 	}},
@@ -35,7 +35,7 @@ func (w *world) endanger() {
 	w.ids["endangered"], w.ids["reported"] = string(id), incident.ID
 }
 
-const suicidePlan = "Bahaya: punya rencana bunuh diri"
+const suicidePlan = "Risiko tinggi: punya rencana bunuh diri"
 
 // watchOver puts somebody on duty who reads no case, and opens a tab for each of those who must know.
 func watchOver(t *testing.T, b *nodetest.Balai) (worker, supervisor, duty *tab) {
@@ -116,7 +116,7 @@ func TestDangerShowsHereAndAtTheNextBalai(t *testing.T) {
 	worker.pick("kind", "kekerasan")
 	worker.fill("account", "Dipukul tamunya.")
 	worker.shootBoth("danger-incident-form")
-	worker.click("Simpan dan kabari")
+	worker.click("Simpan dan laporkan")
 	dutyThere.seesOnTop("ada kejadian serius")
 }
 
@@ -133,8 +133,8 @@ func TestANursesIncidentIsUrgentAndShowsItsWords(t *testing.T) {
 	nurse.pick("kind", "kecelakaan")
 	nurse.fill("account", "Jatuh, kepalanya terbentur, muntah.")
 	nurse.pick("serious", "1")
-	nurse.click("Simpan dan kabari")
-	nurse.see("Bahaya: ada kejadian serius")
+	nurse.click("Simpan dan laporkan")
+	nurse.see("Risiko tinggi: ada kejadian serius")
 	nurse.shootBoth("danger-nurse")
 
 	worker.signIn("worker")

@@ -27,7 +27,7 @@ func TestAGuardianDiesAndItWasAMistake(t *testing.T) {
 	p.shootBoth("tetap-di-sini")
 
 	p.visit("/kasus/" + surti + "/rencana")
-	p.click("Catat bahwa ia meninggal dunia")
+	p.click("Catat bahwa PM meninggal dunia")
 	p.shootBoth("kematian")
 	yesterday := time.Now().AddDate(0, 0, -1)
 	for part, layout := range map[string]string{"d": "2", "m": "1", "y": "2006"} {
@@ -37,7 +37,7 @@ func TestAGuardianDiesAndItWasAMistake(t *testing.T) {
 	p.see("Meninggal dunia pada", "Tutup kasus")
 	p.shootBoth("sesudah-kematian")
 	p.visit("/")
-	p.see("Ia meninggal dunia: tutup kasusnya", "Walinya meninggal dunia. Pastikan siapa yang mengurusnya sekarang")
+	p.see("PM meninggal dunia: tutup kasusnya", "Walinya meninggal dunia. Pastikan siapa yang mengurusnya sekarang")
 	p.shootBoth("hari-ini-kematian")
 	p.visit("/kasus/" + surti)
 	p.shootBoth("kasus-kematian")

@@ -166,7 +166,7 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	volunteer.see("Kunjungan sudah masuk")
 
 	worker.visit("/")
-	worker.see("Ada kabar dari mitra")
+	worker.see("Ada pesan dari mitra")
 	worker.visit("/kiriman/" + id)
 	worker.click("Sudah dibaca")
 	worker.see("Tersimpan")

@@ -18,7 +18,7 @@ var homePages = []pageRow{
 		p.leave(func() { p.hit(`document.querySelector('main a[href^="/permintaan/"]')`, "the first request") })
 	}},
 	{name: "code for a case", as: "worker", path: "/kasus/{case}/kode", says: "Keluarga dan yang merujuk"},
-	{name: "people around, asking", as: "worker", path: "/kasus/{case}/orang", says: "Cara ia menjawab", do: func(p *tab) {
+	{name: "people around, asking", as: "worker", path: "/kasus/{case}/orang", says: "Cara menjawab", do: func(p *tab) {
 		p.addSomeone()
 		p.click("Tanyakan")
 	}},

@@ -16,7 +16,7 @@ var professionPages = []pageRow{
 	{name: "today, of a nurse", as: "nurse", path: "/", says: "Yang Anda dampingi"},
 	{name: "my people", as: "nurse", path: "/dampingan", says: "Ani Contoh"},
 	{name: "brief", as: "nurse", path: "/dampingan/{case}", says: "Perlu Anda ketahui"},
-	{name: "field visit, only with network", as: "nurse", path: "/lapangan", says: "sebagai catatan di halaman orangnya"},
+	{name: "field visit, only with network", as: "nurse", path: "/lapangan", says: "sebagai catatan di halaman PM"},
 	{name: "field visit, not allowed offline", as: "nurse", path: "/lapangan/luring", says: "tidak mengizinkan"},
 	{name: "offline rule", as: "head", path: "/lapangan", says: "Izinkan tanpa jaringan"},
 	{name: "dispatch book", as: "head", path: "/ekspedisi", says: "Belum dikirim"},
@@ -82,9 +82,9 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 	p.must("dispatchEvent(new Event('online'))", nil)
 	await("Masuklah lagi")
 	p.signIn("rudianto")
-	await("Terkirim dan masuk berkas: 1. Terkirim, tetapi orangnya masih perlu dipilih: 1.")
+	await("Terkirim dan masuk berkas: 1. Terkirim, tetapi PM masih perlu dipilih: 1.")
 	p.visit("/lapangan")
-	p.click("Pilih orangnya")
+	p.click("Pilih PM")
 	p.fill("who", siti.Number)
 	p.submit()
 
@@ -99,7 +99,7 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 		texts = append(texts, n.Kind+" "+n.Profession+" "+n.Text)
 	}
 	slices.Sort(texts)
-	if got := strings.Join(texts, "; "); got != "visit pendamping Atapnya bocor; visit pendamping Cucunya demam" || p.says("Pilih orangnya") {
+	if got := strings.Join(texts, "; "); got != "visit pendamping Atapnya bocor; visit pendamping Cucunya demam" || p.says("Pilih PM") {
 		t.Errorf("the file holds %q, and the page says:\n%s", got, p.text())
 	}
 	passOverdueVisit(t, b, p)

@@ -13,7 +13,7 @@ var tracingPages = []pageRow{
 	{name: "tracing, asked", as: "worker", path: "/kasus/{found}/telusur", says: "Sudah ditanyakan ke 1 balai"},
 	{name: "tracing, notice", as: "worker", path: "/kasus/{found}/telusur/pengumuman?jenis=found", says: "Dilihat semua balai"},
 	{name: "tracing, joined", as: "worker", path: "/kasus/{found}/telusur/{joined}", says: "Rambut putih"},
-	{name: "tracing, deciding", as: "worker", path: "/kasus/{known}/telusur/{deciding}", says: "Amankah baginya"},
+	{name: "tracing, deciding", as: "worker", path: "/kasus/{known}/telusur/{deciding}", says: "Amankah bagi PM"},
 	{name: "notices", as: "desk", path: "/telusur", says: "Terakhir terlihat di Jawa Barat"},
 	{name: "notices, none", as: "desk", path: "/telusur?kelamin=L", says: "Tidak ada pengumuman"},
 	{name: "tracing, budgets", as: "dpo", path: "/telusur/jatah", says: "Hitungan tertinggi"},

@@ -59,10 +59,10 @@ func TestTheHeadKeepsAWebhook(t *testing.T) {
 	until("two that wait", func(w client.Webhook) bool { return w.Waiting == 2 })
 
 	p.visit("/")
-	p.see("Kabar ke aplikasi mitra terhenti")
+	p.see("Notifikasi ke aplikasi mitra terhenti")
 	p.shootBoth("webhook-today")
 	p.visit("/pemberitahuan")
-	p.click("Kabar ke aplikasi mitra terhenti")
+	p.click("Notifikasi ke aplikasi mitra terhenti")
 	p.see("alamat itu tidak dipakai lagi", "status 410", "Belum dicoba")
 	p.shootBoth("webhook-stopped")
 	p.faultless("id")

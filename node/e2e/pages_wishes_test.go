@@ -11,8 +11,8 @@ import (
 
 var wishPages = []pageRow{
 	{name: "holders", as: "head", path: "/kasus/{wished}/privasi/pemegang", says: "RSUD Contoh"},
-	{name: "wishes", as: "dpo", path: "/privasi/terusan", says: "Pembatasan data"},
-	{name: "wish", as: "dpo", path: "/privasi/terusan/{wish}", says: "Siapa sudah melakukan apa"},
+	{name: "wishes", as: "dpo", path: "/privasi/terusan", says: "Pembatasan pemrosesan"},
+	{name: "wish", as: "dpo", path: "/privasi/terusan/{wish}", says: "Tindak lanjut tiap pihak"},
 	{name: "wish, sheet", as: "dpo", path: "/privasi/terusan/{wish}/lembar", says: "atas data Anda"},
 	{name: "wish, letter", as: "dpo", path: "/privasi/terusan/{wish}/surat/M00001", says: "Pasal 11"},
 }
@@ -65,7 +65,7 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	here.click("Lihat pemegang data")
 	here.see("Antasena", "Berkas kasus", "RSUD Contoh")
 	here.shootBoth("pemegang")
-	here.click("Pembatasan data")
+	here.click("Pembatasan pemrosesan")
 	here.click("Buka suratnya")
 	here.see("Wati Contoh", "hanya disimpan")
 	here.click("Beri nomor surat")
@@ -93,15 +93,15 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	asked := w.wishOf(w.mgl, "erasure")
 	officer := w.tabOf(t, pageRow{as: "dpo", at: "mgl"}, "id")
 	officer.visit("/")
-	officer.see("Putuskan permintaan tentang data seseorang")
+	officer.see("Putuskan permohonan subjek data")
 	officer.shootBoth("hari-ini-terusan")
 	there.visit("/privasi/terusan/" + asked)
 	there.see("masih dilayani di sini")
 	there.shootBoth("terusan-putusan")
-	there.click("Tolak permintaan ini")
+	there.click("Tolak permohonan ini")
 	there.see("Ada yang perlu diperbaiki")
 	there.pick("refuse", "care")
-	there.click("Tolak permintaan ini")
+	there.click("Tolak permohonan ini")
 
 	erasure := w.wishOf(w.srk, "erasure")
 	c.WaitFor("the refusal", func() bool {
@@ -109,11 +109,11 @@ func TestFromAWishToTheSheet(t *testing.T) {
 		return err == nil && sheet.Refusals == 1 && !sheet.BackupsEnd.IsZero()
 	})
 	here.visit("/privasi")
-	here.click("Yang diteruskan")
+	here.click("Pemberitahuan ke pihak lain")
 	here.shootBoth("terusan-daftar")
 	here.click("Penghapusan data")
 	here.click("Buka lembarnya")
-	here.see("Orangnya masih dilayani", "Kepala balai", "cadangan terakhir habis", "Sudah dibatasi")
+	here.see("PM masih dilayani", "Kepala balai", "cadangan terakhir habis", "Sudah dibatasi")
 	here.shootBoth("lembar")
 	head := w.tabOf(t, pageRow{as: "head"}, "id")
 	head.visit("/surat/agenda")

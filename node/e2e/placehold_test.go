@@ -72,7 +72,7 @@ func TestOneClickOffersToABalaiThatSaidYes(t *testing.T) {
 		return err == nil && all.Items[0].Asked[1].End == "freed"
 	})
 	head.visit(page)
-	head.see("Rujukannya dikirim ke balai ini", "Sudah dikabari")
+	head.see("Rujukannya dikirim ke balai ini", "Sudah diberi tahu")
 	head.shootAs("hold-ended")
 	other.visit("/")
 	other.see("Tempat yang Anda tahan tidak diperlukan lagi")

@@ -48,7 +48,7 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	worker.pick("givenBy", "person")
 	worker.pick("how", "written")
 	worker.submit()
-	worker.see("apakah ia perlu tempat tidur")
+	worker.see("apakah PM perlu tempat tidur")
 	worker.pick("residential", "1")
 	worker.submit()
 	worker.see("Perlu tempat tidur", "sudah muncul di halaman Hari ini milik")

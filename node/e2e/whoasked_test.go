@@ -108,7 +108,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	worker.reads(c, "/", "Catat jawabannya")
 	worker.shootBoth("orang-today")
 	worker.follow(c, "Catat jawabannya")
-	worker.see("Bolehkah kami mengabari Rahma", "0800 0000 0142", "Belum dapat kabar", number)
+	worker.see("Bolehkah kami memberi tahu Rahma", "0800 0000 0142", "Belum mendapat informasi", number)
 	worker.shootBoth("orang-asking")
 	id := worker.part(2)
 	worker.answerFor("progress")
@@ -117,7 +117,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	worker.shootBoth("orang-answered")
 	worker.click("Ubah")
 	worker.shootBoth("orang-changing")
-	if worker.visit("/"); worker.says("boleh dikabari") {
+	if worker.visit("/"); worker.says("boleh diberi informasi") {
 		t.Errorf("the question still waits:\n%s", worker.text())
 	}
 	worker.giveBed(id)
@@ -131,7 +131,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 		t.Errorf("the page says too much:\n%s", family.text())
 	}
 	search(desk, "/kotak", "nomor")
-	desk.see("Sudah diteruskan ke Gau Mabaji")
+	desk.see("Sudah diteruskan ke Sentra Gau Mabaji")
 
 	worker.visit("/kasus/" + id + "/orang")
 	worker.click("Catat jawaban baru")
@@ -167,7 +167,7 @@ func TestAVolunteerHearsBack(t *testing.T) {
 
 	worker.signIn("worker")
 	worker.follow(c, "Catat jawabannya")
-	worker.see("Endah", "0271000318", "Bolehkah kami mengabari Puskesos Jebres", "17/PKS/XII")
+	worker.see("Endah", "0271000318", "Bolehkah kami memberi tahu Puskesos Jebres", "17/PKS/XII")
 	worker.shootBoth("orang-volunteer")
 	id := worker.part(2)
 	worker.answerFor("progress")

@@ -173,7 +173,7 @@ func TestOtherCasesOfThePersonCountToo(t *testing.T) {
 	w.is(second(w.Annex(ctx, ani, p.ID)), casework.Conflict)
 	w.put(table.Limits, secret.ID, string(secret.ID), struct{}{})
 	w.equal(casework.Indonesian.Words(must(w.Get(ctx, ani, p.ID)).People[0].Obstacle),
-		"orang ini meminta pemakaian datanya dibatasi; tanyakan kepada kepala balai")
+		"orang ini meminta pemrosesan datanya dibatasi; tanyakan kepada kepala balai")
 }
 
 func TestASecretCaseIsProposedLikeAnUnknownOne(t *testing.T) {

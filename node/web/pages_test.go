@@ -83,7 +83,7 @@ func TestErrorPages(t *testing.T) {
 	}{
 		casework.Forbidden:   {http.StatusForbidden, "Tidak diizinkan", "Not permitted", false},
 		casework.NotFound:    {http.StatusNotFound, "Tidak ditemukan", "Not found", false},
-		casework.Conflict:    {http.StatusConflict, "Keadaannya sudah berubah", "Things have changed", false},
+		casework.Conflict:    {http.StatusConflict, "Data sudah berubah", "Things have changed", false},
 		casework.Frozen:      {http.StatusLocked, "Kasus ini sedang dirujuk", "This case is being referred", false},
 		casework.TooMany:     {http.StatusTooManyRequests, "Terlalu banyak percobaan", "Too many tries", false},
 		casework.Unavailable: {http.StatusServiceUnavailable, "Belum bisa sekarang", "Not possible now", false},

@@ -84,7 +84,7 @@ func testAnUrgentOfferCausesOneCall(t *testing.T) {
 	expect("+6280000000003", trialCall)
 }
 
-const trialCall = "Pesan uji: SERASI akan mengabari Anda di sini"
+const trialCall = "Pesan uji: SERASI akan mengirim notifikasi ke sini"
 
 func saveNumberOnPage(t *testing.T, b *nodetest.Balai, number, says string) {
 	t.Helper()

@@ -37,14 +37,14 @@ func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
 		}
 		return false
 	})
-	if text := firstPage(t, srk); strings.Contains(text, "Mayoritas pemilih hilang") {
+	if text := firstPage(t, srk); strings.Contains(text, "Mayoritas server inti hilang") {
 		t.Error("nothing is lost, and the first page says so")
 	}
 	mgl.Stop()
 	c.Of("BKS").Stop()
 	c.WaitFor("the majority to be lost", func() bool { return srk.Checkup().Has("quorum.lost") })
 	text := firstPage(t, srk)
-	for _, want := range []string{"Mayoritas pemilih hilang", "Pekerjaan kasus di sini jalan terus", phone, "Pangudi Luhur", "serasi recover"} {
+	for _, want := range []string{"Mayoritas server inti hilang", "Pekerjaan kasus di sini jalan terus", phone, "Pangudi Luhur", "serasi recover"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the first page does not say %q", want)
 		}

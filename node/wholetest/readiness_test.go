@@ -160,7 +160,7 @@ func testABalaiBecomesReadyByEvidence(t *testing.T) {
 	}
 
 	mgl.Stop()
-	c.WaitFor("the admin of a backup peer to be told", func() bool { return calls.has("gangguan gawat pada Sentra Antasena") })
+	c.WaitFor("the admin of a backup peer to be told", func() bool { return calls.has("gangguan kritis pada Sentra Antasena") })
 	mgl.Start()
 	c.WaitFor("everything to work again, by itself", func() bool { return mgl.Checkup().Title == "Everything works." })
 }

@@ -37,7 +37,7 @@ func testThePageOfTheNodeShowsAllVersions(t *testing.T) {
 	page = adminPage(t, c.Of("SRK"), "/pantau/SRK")
 	for _, want := range []string{
 		versions["SRK"],
-		fmt.Sprintf("Buku besar: versi %d berlaku, program ini mengenal sampai %d.", ledger.Initial, ledger.Version),
+		fmt.Sprintf("Catatan antarbalai: versi %d berlaku, program ini mengenal sampai %d.", ledger.Initial, ledger.Version),
 		fmt.Sprintf("Format data: %d.", store.Format),
 	} {
 		if !strings.Contains(page, want) {

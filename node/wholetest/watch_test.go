@@ -138,7 +138,7 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	expect(trialCall)
 
 	free.Store(0)
-	expect("SERASI: gangguan gawat pada Sentra Antasena")
+	expect("SERASI: gangguan kritis pada Sentra Antasena")
 	gwa.Stop()
 	gwa.Start()
 	c.WaitFor("GWA to know again", func() bool { return watchAt(gwa).Balais[0].Finds("disk.full") != "" })
@@ -149,7 +149,7 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	}
 
 	c.Cut("GWA")
-	expect("SERASI: gangguan gawat pada sambungan GWA ke balai lain")
+	expect("SERASI: gangguan kritis pada sambungan GWA ke balai lain")
 	c.Heal("GWA")
 	expect("SERASI: sambungan GWA ke balai lain sudah pulih")
 	c.Check()

@@ -51,12 +51,12 @@ func TestPagesSayWhomAnAlertDoesNotReach(t *testing.T) {
 	}))
 	w.OK(store.Update(t.Context(), access.Duty{Users: []casework.UserID{webtest.Ani.User}}.Put))
 	w.See(w.Get("/piket"), "Ani Pekerja belum mengisi alamat")
-	w.See(w.Get("/akun"), "Anda tidak dikabari")
+	w.See(w.Get("/akun"), "Anda tidak menerima notifikasi")
 
 	_, err = accounts.SetAlerts(t.Context(), webtest.Ani, access.AlertAddress{Mail: "ani@balai.test"})
 	w.OK(err)
 	w.SeeNone(w.Get("/piket"), "Tidak semua yang piket")
-	w.SeeNone(w.Get("/akun"), "Anda tidak dikabari", "gagal terkirim")
+	w.SeeNone(w.Get("/akun"), "Anda tidak menerima notifikasi", "gagal terkirim")
 
 	accounts.NoteDeliveries(mail, map[casework.UserID]time.Time{webtest.Ani.User: webtest.Noon})
 	w.See(w.Get("/piket"), "Ani Pekerja belum menyatakan")
@@ -79,7 +79,7 @@ func TestPagesSayWhomAnAlertDoesNotReach(t *testing.T) {
 func TestAFearOfSelfHarmMarksThePersonAsSuch(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	at := "/kasus/" + string(w.OpenCase(casework.NotUrgent, webtest.Named("Siti")).ID)
-	const silent = "Rencana ini tidak mengabari siapa pun"
+	const silent = "Rencana ini tidak mengirim notifikasi kepada siapa pun"
 	w.See(w.Get(at+"/formulir/"+forms.SafetyPlan), silent, at+"/kejadian/baru")
 	w.See(w.Get(at+"/kejadian/baru"), `value="menyakiti diri"`)
 	w.See(w.Post(at+"/kejadian/baru", "kind", "menyakiti diri", "account", "Ia bilang ingin mati"), "Menyakiti diri, atau ingin melakukannya")

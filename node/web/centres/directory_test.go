@@ -106,7 +106,7 @@ func TestAllBalaiSeeInstitutionsWithAccreditationAndFreePlaces(t *testing.T) {
 		{"name":"LKS Harapan","grade":"A","total":9,"free":4,"counted":"2026-11-01"},
 		{"name":"LKS Lama","grade":"B","gradeUntil":"2020-01-01"}]}}`)
 	w.Put(table.Directory, casework.NodeOwner, "MGL", map[string]any{"owner": "MGL", "body": body})
-	w.See(w.Get("/direktori/lks"), "Akreditasi A", "4 kosong", "Akreditasi berakhir", "Lewat Antasena")
+	w.See(w.Get("/direktori/lks"), "Akreditasi A", "4 kosong", "Akreditasi berakhir", "Lewat Sentra Antasena")
 	if a := w.Get("/direktori/lks?lihat=akreditasi"); a.Has("LKS Lama") || !a.Has("LKS Harapan") {
 		t.Error("the filter does not go by the end of the accreditation")
 	}

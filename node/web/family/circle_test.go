@@ -29,16 +29,16 @@ func TestSomebodyIsAddedAskedAboutAndBarred(t *testing.T) {
 	id := w.OpenCase(casework.NotUrgent, webtest.Named("Slamet")).ID
 	at := "/kasus/" + string(id) + "/orang"
 	w.See(w.Post(at, "buat", "tambah", "phone", "0800 1"), "Ada yang perlu diperbaiki", "0800 1")
-	w.See(w.Post(at, "buat", "tambah", "name", "Sri", "phone", "0800 1"), "tel:08001", "Belum ada izin mengabari")
+	w.See(w.Post(at, "buat", "tambah", "name", "Sri", "phone", "0800 1"), "tel:08001", "Belum ada izin memberi informasi")
 	circle, err := w.Cases.Circle(t.Context(), webtest.Ani, id, casework.Indonesian)
 	w.OK(err)
 	sri := string(circle.People[0].ID)
 	asking := w.Get(at + "?tanya=" + sri)
-	if w.See(asking, "Tanyakan kepada Slamet", "Bolehkah kami mengabari Sri"); regexp.MustCompile(`<input[^>]* checked`).MatchString(asking.HTML) {
+	if w.See(asking, "Tanyakan kepada Slamet", "Bolehkah kami memberi tahu Sri"); regexp.MustCompile(`<input[^>]* checked`).MatchString(asking.HTML) {
 		t.Error("an answer is chosen beforehand")
 	}
 	answer := []string{"buat", "tanya", "orang", sri, "answer", "health", "givenBy", "person"}
-	w.See(w.Post(at, answer...), "Cara ia menjawab: pilih salah satu")
+	w.See(w.Post(at, answer...), "Cara menjawab: pilih salah satu")
 	given := w.Post(at, append(answer, "how", "spoken")...)
 	if w.See(given, "Sri boleh tahu juga kesehatannya", "lisan", "Beri kode"); given.Has("direkam") {
 		t.Error("a spoken consent reads as a recording")

@@ -26,7 +26,7 @@ func TestTheCounterAsksSixQuestionsAndLosesNoAnswer(t *testing.T) {
 	}
 	typed := []string{"name", "Rahmat", "f1.pelapor.nama", "Joko", "urgency", "normal", "basis", "consent", "standing", "stated"}
 	a := w.Post("/kasus/baru", append(typed, "cari", "1")...)
-	if w.See(a, known.Number, "Ini orangnya", `value="Joko"`); a.Has("Hidayatullah") || a.Has(`name="nik"`) {
+	if w.See(a, known.Number, "Orang yang sama", `value="Joko"`); a.Has("Hidayatullah") || a.Has(`name="nik"`) {
 		t.Error("looking somebody up shows the whole name, or the full form")
 	}
 	w.See(w.Post("/kasus/baru", append(typed, "lengkap", "1")...), `name="nik"`, `value="Rahmat"`, `value="Joko"`)

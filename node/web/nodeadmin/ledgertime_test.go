@@ -30,7 +30,7 @@ func TestThePageOfTheLedgersTime(t *testing.T) {
 		t.Errorf("the file: %v", a.Header)
 	}
 	w.Post(page+"/putusan", "signature", "{}")
-	if a := w.Prove("benar"); !a.Has("petugas lain menyusul") || !a.Has("1 dari 2") {
+	if a := w.Prove("benar"); !a.Has("admin pusat lain menyusul") || !a.Has("1 dari 2") {
 		t.Errorf("the first signature: %d %s", a.StatusCode, a.HTML)
 	}
 }

@@ -27,16 +27,16 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 	w := webtest.New(t, forAdmin(c))
 	w.SignIn()
 	page := w.Get("/pantau").HTML
-	saysInOrder(t, page, "<h1>Antasena dan Pangudi Luhur perlu segera ditolong", "Dari 41 balai: 2 gawat, 3 perlu diurus, 1 belum mengabarkan keadaannya, 35 sehat",
-		"/pantau/MGL", "100 %", "30 hari: 29 sehat, 0 perlu diurus, 1 gawat", "Disk penuh", `href="tel:0800`,
-		"/pantau/BKS", "Tidak terdengar", "sudah 14 jam", "Simpulnya tidak menjawab. Telepon balai itu", ">Belum ada<",
-		"Balai ini belum mengabarkan keadaannya", "35 sehat", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
-		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai", "Semua angka", "3 dari 5 pemilih harus hidup", "Salin laporan")
+	saysInOrder(t, page, "<h1>Antasena dan Pangudi Luhur mengalami gangguan", "Dari 41 balai: 2 gangguan, 3 perlu perhatian, 1 belum melaporkan statusnya, 35 normal",
+		"/pantau/MGL", "100 %", "30 hari: 29 normal, 0 perlu perhatian, 1 gangguan", "Disk penuh", `href="tel:0800`,
+		"/pantau/BKS", "Tidak terhubung", "sudah 14 jam", "Servernya tidak menjawab. Telepon balai itu", ">Belum ada<",
+		"Balai ini belum melaporkan statusnya", "35 normal", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
+		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai", "Semua angka", "3 dari 5 server inti harus aktif", "Salin laporan")
 	if table, _, _ := strings.Cut(page, "</table>"); strings.Count(table, "<tbody") != 7 || strings.Contains(page, "http-equiv") {
 		t.Errorf("%d rows stand open, or the page reloads unasked", strings.Count(table, "<tbody"))
 	}
 	saysInOrder(t, w.Get("/pantau?tiap=30").HTML, `http-equiv="refresh" content="30"`)
-	saysInOrder(t, w.Get("/pantau/MGL").HTML, "<h1>Antasena perlu segera ditolong", "Disk penuh", "tel:0800", "90 hari", "Salinan di ", "Utuh dan terkini")
+	saysInOrder(t, w.Get("/pantau/MGL").HTML, "<h1>Antasena mengalami gangguan", "Disk penuh", "tel:0800", "90 hari", "Salinan di ", "Utuh dan terkini")
 	saysInOrder(t, w.Get("/pantau/SRK").HTML, "[warning] BKS tidak menjawab", "13 hari", `href="/cadangan"`, `href="/jejak"`, `id="hijau"`, "12 s")
 	if a := w.Get("/pantau/XXX"); a.StatusCode != http.StatusNotFound {
 		t.Errorf("a balai that is none: %d", a.StatusCode)

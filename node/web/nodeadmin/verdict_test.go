@@ -19,7 +19,7 @@ func TestVerdict(t *testing.T) {
 		t.Errorf("the list leads nowhere: %s", a.HTML)
 	}
 	for act, says := range map[string]string{"": "72 jam", "?putusan=revoke": "undangan baru"} {
-		if a := w.Get("/anggota/BKS" + act); !a.Has(says) || !a.Has("0 dari 2") || !a.Has("Buku besar akan berhenti") {
+		if a := w.Get("/anggota/BKS" + act); !a.Has(says) || !a.Has("0 dari 2") || !a.Has("Sinkronisasi akan berhenti") {
 			t.Errorf("%q: %s", act, a.HTML)
 		}
 	}
@@ -38,7 +38,7 @@ func TestVerdict(t *testing.T) {
 	if a := send("BKS"); !a.Has("Masukkan kata sandi sekali lagi") {
 		t.Errorf("nobody asks again who it is: %d at %s", a.StatusCode, a.Request.URL)
 	}
-	if a := w.Prove("benar"); a.Request.URL.RequestURI() != "/anggota/BKS?putusan=revoke" || !a.Has("petugas lain menyusul") {
+	if a := w.Prove("benar"); a.Request.URL.RequestURI() != "/anggota/BKS?putusan=revoke" || !a.Has("admin pusat lain menyusul") {
 		t.Errorf("the first signature: %d at %s", a.StatusCode, a.Request.URL)
 	}
 	if a := send("MGL"); a.StatusCode != http.StatusUnprocessableEntity || !a.Has("bukan kode balai itu") {

@@ -18,14 +18,14 @@ func TestTracingOnItsPages(t *testing.T) {
 	w.Post(at+"/pengumuman", "kind", "found", "sex", "P", "age", "75+", "province", "33", "month", "2020-02")
 	w.See(w.Get(at), "Pertanyaan sedang dikirim", "Perempuan, 75 tahun ke atas", "Ditemukan di Jawa Tengah, Februari 2020")
 	w.Post(at+"/kehendak", "unwilling", "1")
-	w.See(w.Get(at), "Ia tidak mau dicari. Ia tidak ditanyakan")
+	w.See(w.Get(at), "PM menolak penelusuran. Datanya tidak ditanyakan")
 	w.See(w.Get("/telusur"), "Tidak ada pengumuman")
 }
 
 func TestAQuestionIsOfferedForSomebodyWithoutPapers(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	w.Post("/kasus/baru", "name", "Sutinah", "urgency", "normal", "basis", "vital interest", "standing", "stated")
-	w.See(w.Get("/kasus/terdaftar"), "Tanyakan apakah ia dikenal di balai lain", "/telusur")
+	w.See(w.Get("/kasus/terdaftar"), "Tanyakan apakah PM dikenal di balai lain", "/telusur")
 
 	nik := casework.Claim{Kind: casework.ClaimNIK, Value: "3372014107550001", Standing: casework.Documented}
 	for offered, c := range map[bool]casework.Case{true: w.OpenCase(casework.NotUrgent, webtest.Named("Karto")), false: w.OpenCase(casework.NotUrgent, webtest.Named("Wagirah"), nik)} {

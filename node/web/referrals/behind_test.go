@@ -55,6 +55,6 @@ func TestARelativeWhoMovedKeepsALine(t *testing.T) {
 	aunt.State, aunt.To, aunt.Ended = casework.HandedOver, "MGL", w.Now
 	w.Put(table.Cases, string(aunt.ID), string(aunt.ID), aunt)
 	page := w.Get(at + "/orang")
-	w.See(page, "walinya", "Dilayani di Antasena sejak 22 November 2026", "Sekarang tidak ada wali")
+	w.See(page, "walinya", "Dilayani di Sentra Antasena sejak 22 November 2026", "Sekarang tidak ada wali")
 	w.SeeNone(page, "Juga dilayani di sini")
 }

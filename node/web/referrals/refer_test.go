@@ -140,7 +140,7 @@ func TestReferringIsOnePage(t *testing.T) {
 			t.Errorf("%s is chosen for no reason", value)
 		}
 	}
-	w.See(send("buat", "kirim", "residential", ""), "apakah ia perlu tempat tidur")
+	w.See(send("buat", "kirim", "residential", ""), "apakah PM perlu tempat tidur")
 	w.See(send("buat", "kirim", "kind", "referral"), "hanya untuk pindah tanggung jawab")
 	w.See(send("buat", "kirim"), "Belum ada persetujuan untuk balai itu")
 	if a := send("buat", "kirim", "givenBy", "person", "how", "spoken", "reason", ""); a.Has("persetujuan sudah ada") {
@@ -156,5 +156,5 @@ func TestReferringIsOnePage(t *testing.T) {
 	if send("buat", "kirim", "givenBy", "person", "how", "spoken"); d.LastPrepared.Offer == nil || !d.LastPrepared.Ask || !d.LastPrepared.Offer.Residential {
 		t.Errorf("prepared %+v", d.LastPrepared)
 	}
-	w.See(w.Get(at), `value="MGL" checked`, "sudah ada untuk Sentra Antasena", "Sentra Antasena sudah dipilih: orangnya sudah menyetujui balai ini.")
+	w.See(w.Get(at), `value="MGL" checked`, "sudah ada untuk Sentra Antasena", "Sentra Antasena sudah dipilih: PM sudah menyetujui balai ini.")
 }

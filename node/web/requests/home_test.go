@@ -101,7 +101,7 @@ func TestAnybodyAsksOrComplains(t *testing.T) {
 		list := staff.Post("/permintaan", "nomor", shownCode.FindStringSubmatch(a.HTML)[1])
 		return staff.Get(regexp.MustCompile(`/permintaan/[0-9a-f]{32}`).FindString(list.HTML))
 	}
-	for relation, words := range map[string]string{"self": "orangnya sendiri", "neighbour": "tetangga", "volunteer": "relawan desa"} {
+	for relation, words := range map[string]string{"self": "diri sendiri", "neighbour": "tetangga", "volunteer": "relawan desa"} {
 		staff.See(opened(family.Post("/minta", "need", "tongkat", "asker", "Marni", "relation", relation)), "Marni · "+words)
 	}
 	complaint := family.Post("/adu", "topic", "petugas", "need", "dibentak")

@@ -44,7 +44,7 @@ func pageExamples(f *ui.Form) []example {
 		),
 		show("People around a person",
 			with(ui.Group("Keluarga", ui.GroupProps{}), with(ui.Circle(),
-				ui.Someone("Rahma", ui.SomeoneProps{Is: "anak", Hears: "Belum dapat kabar", Kind: ui.Wait, Phone: "0800 1", Dial: "tel:08001"}),
+				ui.Someone("Rahma", ui.SomeoneProps{Is: "anak", Hears: "Belum mendapat informasi", Kind: ui.Wait, Phone: "0800 1", Dial: "tel:08001"}),
 				ui.Someone("Darto", ui.SomeoneProps{Hears: "Jangan dihubungi", Kind: ui.Bad, Links: []ui.NavItem{{Href: "#", Label: "Ubah"}}}))),
 			ui.Given([]ui.Fact{{Label: "Hartono boleh tahu tempat dan tahap", Value: "8 Des, lisan"}}),
 		),
@@ -54,7 +54,7 @@ func pageExamples(f *ui.Form) []example {
 				ui.Pinned("Perempuan, 75 tahun ke atas", ui.PinnedProps{Tag: "Dicari", TagKind: ui.Wait, Note: "Jawa Barat, Desember 2026"}))),
 		),
 		show("Consent",
-			with(ui.Consent("Bolehkah kami mengabari Rahma tentang Anda?", ui.ConsentProps{Ask: "Tanyakan kepada Slamet", Hint: "Bisa ditarik kapan saja."}),
+			with(ui.Consent("Bolehkah kami memberi tahu Rahma tentang Anda?", ui.ConsentProps{Ask: "Tanyakan kepada Slamet", Hint: "Bisa ditarik kapan saja."}),
 				ui.Picks(f, "jawab", "Jawabannya", []ui.Option{{Value: "ya", Label: "Boleh"}, {Value: "tidak", Label: "Tidak boleh"}}, ui.FieldProps{})),
 		),
 		show("Emergency",
@@ -74,8 +74,8 @@ func pageExamples(f *ui.Form) []example {
 			ui.Warning("Kejang bila demam."), ui.Refusal("peran Anda tidak boleh melakukan ini"),
 			ui.FieldError("Pilih satu balai."), ui.Saved("Tersimpan 10.19"), ui.Empty("Belum ada catatan."),
 		),
-		show("Somebody in danger",
-			with(ui.Alarm("Bahaya: punya rencana bunuh diri. Jangan ditinggal sendiri.", ui.AlarmProps{
+		show("Somebody at high risk",
+			with(ui.Alarm("Risiko tinggi: punya rencana bunuh diri. Jangan ditinggal sendiri.", ui.AlarmProps{
 				ToldLabel: "Yang diberi tahu", Act: ui.PostTo("#", "Saya sudah tahu"),
 				Told: []ui.AlarmReader{{Who: "Maria, supervisor", State: "sudah tahu, 09.44", Knows: true}, {Who: "Joko, piket", State: "belum membaca"}},
 			}), ui.Hint("Sejak hari ini 09.40, dari asesmen cepat.")),
@@ -274,17 +274,17 @@ func paperExamples() []example {
 }
 
 func watchExamples() []example {
-	days := ui.Strip("--.......m.........GGmm.......", "30 hari: 23 sehat, 3 perlu diurus, 2 gawat")
+	days := ui.Strip("--.......m.........GGmm.......", "30 hari: 23 sehat, 3 perlu perhatian, 2 gawat")
 	return []example{
 		show("Balai that are watched",
-			ui.Watch("Keadaan balai", []string{"Balai", "Disk", "30 hari"}, []ui.WatchRow{
+			ui.Watch("Status balai", []string{"Balai", "Disk", "30 hari"}, []ui.WatchRow{
 				{Name: "Efata", Note: "Kupang", Href: "#", Kind: ui.Urgent, Cells: []ui.WatchCell{{Text: "100 %", Kind: ui.Urgent}}, Days: days,
 					Says: "Disk penuh. Tambah ruangnya.", Phone: "0800 1", Dial: "tel:08001"},
 				{Name: "2 sehat", Kind: ui.Good, Cells: []ui.WatchCell{{Text: "63 %", Note: "tertinggi"}}},
 			}, false),
 			ui.Tiles("Balai lainnya", []ui.WatchRow{{Name: "Abiseka", Note: "Langsung", Href: "#", Days: days}, {Name: "Abiyoso", Href: "#", Days: days}}),
-			ui.StripKey("Satu batang satu hari:", [4]string{"sehat", "perlu diurus", "gawat", "tidak diketahui"}),
-			with(ui.Abreast(), with(ui.Section("Rujukan telat"), ui.Hint("Tidak ada.")), with(ui.Section("Versi"), ui.Hint("Semua sama."))),
+			ui.StripKey("Satu batang satu hari:", [4]string{"sehat", "perlu perhatian", "gawat", "tidak diketahui"}),
+			with(ui.Abreast(), with(ui.Section("Rujukan terlambat"), ui.Hint("Tidak ada.")), with(ui.Section("Versi"), ui.Hint("Semua sama."))),
 		),
 	}
 }
