@@ -134,6 +134,8 @@ func (n *Node) restDoor(ops operations) (*api.API, error) {
 		Version: f.Config.Version,
 		Log:     f.Log,
 		Clock:   f.Clock,
+
+		UnitName: f.Config.UnitName,
 	})
 }
 
@@ -161,6 +163,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Zone:        f.Zone,
 		Secure:      !f.Config.InsecureHTTP || f.Config.PeopleURL != "",
 		HSTS:        f.Config.HSTS,
+		UnitName:    f.Config.UnitName,
 		Version:     f.Config.Version,
 		Clock:       f.Clock,
 		Log:         f.Log,

@@ -175,13 +175,16 @@ func ProposalState(state, lang string) string { return programme.StateName(state
 // ReadForm reads the JSON of a balai's own form. Its error names the line of a mistake.
 func ReadForm(raw []byte) (forms.Form, error) { return forms.Read(raw) }
 
+// A UnitName is what Indonesian text calls a centre: balai or sentra.
+type UnitName = casework.UnitName
+
 // ErrandWords say what waits and what it is about, as the pages do.
 func ErrandWords(l Language, e Errand) (what, about string) {
-	books, err := words.Open(time.Local)
+	books, err := words.OpenWithUnit(time.Local, l.Unit())
 	if err != nil {
 		return e.Kind, e.Words
 	}
-	ctx := words.With(context.Background(), books[l])
+	ctx := words.With(context.Background(), books[l.Base()])
 	what, about = words.Errand(ctx, e)
 	return what, words.Dotted(about, words.Advice(ctx, e.Kind))
 }

@@ -60,6 +60,7 @@ func groundConfig(host *folder.Folder) Config {
 		People:       "127.0.0.1:0",
 		InsecureHTTP: cfg.InsecureHTTP,
 		HSTS:         cfg.HSTS,
+		UnitName:     cfg.UnitName,
 		Clock:        cfg.Clock,
 		Profile:      cfg.Profile,
 		Version:      cfg.Version,

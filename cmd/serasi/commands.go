@@ -17,6 +17,7 @@ import (
 	"serasi/cmd/serasi/internal/installer"
 	"serasi/cmd/serasi/internal/intakecmd"
 	"serasi/cmd/serasi/internal/nodecmd"
+	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/partnercmd"
 	"serasi/cmd/serasi/internal/privacycmd"
 	"serasi/cmd/serasi/internal/reportcmd"
@@ -26,6 +27,7 @@ import (
 
 // addCommands adds every command, under the heading by which the help lists it.
 func addCommands(a *cli.App, root *cobra.Command) {
+	a.SetUnitName(nodeconfig.UnitName(a))
 	under := func(id, title string, commands ...*cobra.Command) {
 		root.AddGroup(&cobra.Group{ID: id, Title: title})
 		for _, command := range commands {

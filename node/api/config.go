@@ -25,6 +25,8 @@ type Config struct {
 	Log     *slog.Logger     // nil: discard
 	Clock   func() time.Time // nil: time.Now
 	MaxBody int64            // bytes of a JSON body; 0: 1 MiB. Documents have casework.MaxDocument
+
+	UnitName casework.UnitName // what Indonesian messages call a centre
 }
 
 // Calls are the calls of one room. A function such as OutreachCalls makes them.

@@ -38,7 +38,7 @@ func (a *API) serve(rw http.ResponseWriter, r *http.Request) {
 		url:   r.URL,
 		media: r.Header.Get("Content-Type"),
 		from:  address(r),
-		lang:  languageOf(r),
+		lang:  languageOf(r).WithUnit(a.cfg.UnitName),
 	}
 	w := &recorder{ResponseWriter: rw}
 	h := w.Header()

@@ -51,12 +51,12 @@ func SayFaults(l Language, err error) []Fault {
 // Words translates an English sentence into l. It is also for the words of warnings and of what
 // waits.
 func (l Language) Words(english string) string {
-	if l != Indonesian || english == "" {
+	if l.Base() != Indonesian || english == "" {
 		return english
 	}
 	t := sayings()
 	if s, ok := t.whole[english]; ok {
-		return s
+		return l.NameUnit(s)
 	}
 	for _, p := range t.patterns {
 		if said, ok := p.say(l, english); ok {
@@ -89,7 +89,7 @@ func (s saying) say(l Language, english string) (string, bool) {
 	for _, v := range values[1:] {
 		args = append(args, l.Words(v))
 	}
-	return fmt.Sprintf(s.format, args...), true
+	return fmt.Sprintf(l.NameUnit(s.format), args...), true
 }
 
 type sayingTable struct {

@@ -21,7 +21,7 @@ func TestTheConsoleIsLive(t *testing.T) {
 	mgl.Stop()
 	p.waitFor("the cause to be told", "document.getElementById('kabar').textContent.includes('Status jaringan berubah')")
 	var stays bool
-	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1')].some(n => n.innerText.includes('ditolong'))", &stays); !stays {
+	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1')].some(n => n.innerText.includes('mengalami gangguan'))", &stays); !stays {
 		t.Error("the page was loaded or painted again")
 	}
 	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
@@ -38,7 +38,7 @@ var networkPages = []pageRow{
 	{name: "watch", as: "admin", path: "/pantau", says: "Rujukan terlambat"},
 	{name: "watch, forbidden", as: "worker", path: "/pantau", says: "Tidak diizinkan"},
 	{name: "watch, a balai", as: "admin", path: "/pantau/MGL", says: "Terakhir terhubung"},
-	{name: "watch, this node", as: "admin", path: "/pantau/SRK", says: "Waktu prosesor"},
+	{name: "watch, this node", as: "admin", path: "/pantau/SRK", says: "Bisa bekerja sendiri"},
 	{name: "watch, messages", as: "admin", path: "/pantau/kabar", says: "Balai mana yang Anda pantau?"},
 	{name: "console, members", as: "admin", path: "/anggota", says: "Undang balai"},
 	{name: "console, wrong code", as: "admin", path: "/anggota", says: "Ada yang perlu diperbaiki", do: (*tab).submit},

@@ -16,6 +16,7 @@ import (
 func (f *Folder) LetterConfig() letter.Config {
 	return letter.Config{
 		Base:     f.Base(),
+		UnitName: f.Config.UnitName,
 		Handoffs: noHandoffs{},
 		Sign:     f.ID.SignBytes,
 		Keys:     func(casework.BalaiCode) []ed25519.PublicKey { return nil },

@@ -35,6 +35,8 @@ type Config struct {
 	Name func(code casework.BalaiCode, day string) string
 	// Defaults are the settings before anybody changed them.
 	Defaults Settings
+	// UnitName is what new drafts call a centre.
+	UnitName casework.UnitName
 }
 
 // Check returns all that is wrong with c.

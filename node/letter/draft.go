@@ -177,7 +177,7 @@ func (svc *Service) draft(by casework.Actor, b draftRequest, c *casework.Case, k
 		Nature:  OrdinaryLetter,
 		Subject: t.Subject,
 		Boxes:   t.Boxes,
-		Parts:   t.fill(known),
+		Parts:   t.withUnit(svc.cfg.UnitName).fill(known),
 		By:      by.User,
 		Created: now,
 		Changed: now,

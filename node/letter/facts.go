@@ -208,9 +208,9 @@ func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 		if h.Box == referral.In {
 			f.set("numberThere", s.Number)
 		}
-		f.set("dataKind", "Berkas kasus digital terenkripsi untuk balai tujuan, beserta lampirannya")
+		f.set("dataKind", "Berkas kasus digital terenkripsi untuk penerima rujukan, beserta lampirannya")
 		f.set("dataVolume", strconv.Itoa(s.Pages)+" dokumen, "+strconv.FormatInt(s.Bytes/1024, 10)+" KiB")
-		f.set("dataWay", "Dikirim langsung antarbalai, diperiksa terhadap kode verifikasi di catatan antarbalai")
+		f.set("dataWay", "Dikirim langsung antarserver, dan diperiksa dengan kode verifikasi")
 	}
 	for _, r := range h.Talk {
 		if r.Act != "receive" { // what was said to go along may not have arrived

@@ -123,7 +123,7 @@ func columnsOf(m Month) []described {
 // Columns returns the figures of a month in the order of the tables.
 func Columns(m Month, l casework.Language) (list []Column) {
 	for _, d := range columnsOf(m) {
-		list = append(list, Column{d.code, d.name.In(l), d.means.In(l)})
+		list = append(list, Column{d.code, l.NameUnit(d.name.In(l)), l.NameUnit(d.means.In(l))})
 	}
 	return list
 }

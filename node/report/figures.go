@@ -69,7 +69,7 @@ func (i Indicator) Name(l casework.Language) string {
 	if l == casework.English {
 		return i.EN
 	}
-	return i.ID
+	return l.NameUnit(i.ID)
 }
 
 // Indicators returns the figures of form F12 in its order. Numbers 6 to 9 are

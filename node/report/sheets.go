@@ -67,7 +67,7 @@ var headings = map[casework.Language]map[string][]string{
 }
 
 func sheets(r Report, l casework.Language) []Worksheet {
-	h := headings[l]
+	h := headings[l.Base()]
 	if h == nil {
 		l, h = casework.Indonesian, headings[casework.Indonesian]
 	}
@@ -152,7 +152,7 @@ func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, 
 	if err := casework.Faulty(faults...); err != nil {
 		return File{}, err
 	}
-	h := headings[l]
+	h := headings[l.Base()]
 	if h == nil {
 		h = headings[casework.Indonesian]
 	}

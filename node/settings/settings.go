@@ -23,6 +23,7 @@ type Settings struct {
 	Peers, Clock                string // files
 	Certificate, CertificateKey string // PEM files of the people's port
 	PeopleURL, PeopleProxy      string
+	UnitName                    string // balai or sentra
 	PasswordDays                int
 	InsecureHTTP, HSTS          bool
 	Rehearsal                   bool
@@ -85,6 +86,7 @@ func Defaults() Settings {
 		Listen:    "0.0.0.0:7400",
 		People:    "127.0.0.1:8400",
 		Profile:   "wan",
+		UnitName:  "balai",
 		LogLevel:  "info",
 		LogFormat: "text",
 		PerSecond: 500,
@@ -266,6 +268,12 @@ var keys = []Key{
 		ID:   "sesudah sekian hari pegawai harus mengganti kata sandinya; 0: tidak pernah",
 		EN:   "days after which staff must choose a new password; 0: never",
 		at:   func(s *Settings) value { return countOrOff{count{&s.PasswordDays, 3650}} },
+	},
+	{
+		Name: "unit-name",
+		ID:   "sebutan unit dalam teks berbahasa Indonesia: balai atau sentra",
+		EN:   "what Indonesian text calls a centre: balai or sentra",
+		at:   func(s *Settings) value { return choice{&s.UnitName, []string{"balai", "sentra"}} },
 	},
 	{
 		Name: "hsts",

@@ -12,7 +12,7 @@ const (
 var PartFiles = map[string]string{
 	"alarm.css":    "/aset/app-alarm.1b6594d89076.css",
 	"beds.css":     "/aset/app-beds.481e01581e80.css",
-	"charts.css":   "/aset/app-charts.aec2b3c9307c.css",
+	"charts.css":   "/aset/app-charts.bd98785087ca.css",
 	"circle.css":   "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":  "/aset/app-consent.aed0ead01675.css",
 	"country.css":  "/aset/app-country.bc45e81b6c5c.css",

@@ -36,6 +36,8 @@ type Config struct {
 	Practice bool           // these are the pages of its practice ground
 	Replaced func() bool    // reports whether this machine was replaced; nil: it never is
 
+	UnitName casework.UnitName // what Indonesian text calls a centre
+
 	Certificate func() trust.StaffCertificate // nil: plain HTTP
 
 	// Allowed reports whether somebody may ever do something, so that a page

@@ -44,8 +44,8 @@ func withLanguage(d casework.Display, r *http.Request) casework.Display {
 func (v *Visit) useDisplay(d casework.Display) {
 	if d != (casework.Display{}) {
 		v.display = withLanguage(d, v.Request)
-		v.Lang = v.display.Lang
-		v.Ctx = words.With(v.Ctx, v.site.books[v.Lang])
+		v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
+		v.Ctx = words.With(v.Ctx, v.site.books[v.display.Lang])
 	}
 }
 

@@ -57,7 +57,7 @@ func New(cfg Config) (*Site, error) {
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), pages: map[string]Route{}, ended: make(chan struct{})}
 	s.settings = map[string]func(*Visit) (ui.Setting, error){}
 	var err error
-	if s.books, err = words.Open(cfg.Zone); err != nil {
+	if s.books, err = words.OpenWithUnit(cfg.Zone, cfg.UnitName); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
 	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), pages: map[string]Route{}, isPublic: true}

@@ -25,7 +25,7 @@ func (v *Visit) formKey(draft string) string {
 	if draft == "" {
 		_, draft, _ = strings.Cut(v.route, " ")
 	}
-	return string(v.Lang) + " " + idIn.ReplaceAllString(draft, "")
+	return string(v.Lang.Base()) + " " + idIn.ReplaceAllString(draft, "")
 }
 
 // rememberTextLabels notes what a form calls its fields for text, so that an error page

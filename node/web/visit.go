@@ -84,8 +84,8 @@ func (v *Visit) serve(w http.ResponseWriter, r *http.Request, p func(*Visit) err
 		defer cancel()
 	}
 	v.Response, v.Request, v.display = w, r, v.site.displayOf(r)
-	v.Lang = v.display.Lang
-	v.Ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.site.books[v.Lang]), v.Now()), v.Opens)
+	v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
+	v.Ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.site.books[v.display.Lang]), v.Now()), v.Opens)
 	err := v.enter(k)
 	if err == nil {
 		err = v.once(p)

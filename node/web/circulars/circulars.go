@@ -128,7 +128,7 @@ func facts(v *web.Visit, c circular.CircularView) []ui.Fact {
 	if c.InUse != "" {
 		all = append(all, ui.Fact{Label: v.T("circular.form.used"), Value: whoseVersion(v, c.InUse), Href: "/formulir"})
 	}
-	return append(all, ui.Fact{Label: v.T("circular.print"), Value: words.InFours(c.ID)})
+	return all
 }
 
 func whoseVersion(v *web.Visit, ref forms.Ref) string {

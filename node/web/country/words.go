@@ -89,13 +89,24 @@ func (v *visit) monthChips(p sheet) (chips []ui.NavItem) {
 	return chips
 }
 
+// flowCodes are the figures of the headline: opening + in − out = closing.
+var flowCodes = []string{national.Opening, national.In, national.Out, national.Closing}
+
+// flowIsExact reports whether no balai hid a figure of the headline. Lower bounds do not add up.
+func flowIsExact(f national.Figures) bool {
+	return !slices.ContainsFunc(flowCodes, func(code string) bool { return f[code].Least })
+}
+
 func (v *visit) terms(p sheet) (terms []ui.Term) {
 	labels := []string{v.T("national.sum.opening"), v.T("report.sum.in"), v.T("report.sum.out"), v.T("national.sum.closing", "n", p.Total.Counted)}
 	signs := []string{"", "+ ", "− ", "= "}
-	for i, code := range []string{national.Opening, national.In, national.Out, national.Closing} {
+	if !flowIsExact(p.Total.Figures) {
+		clear(signs)
+	}
+	for i, code := range flowCodes {
 		c := p.Total.Figures[code]
-		if c.Least { // bounds do not add up
-			labels[i], signs[3] = words.Dotted(labels[i], v.T("national.least")), ""
+		if c.Least {
+			labels[i] = words.Dotted(labels[i], v.T("national.least"))
 		}
 		terms = append(terms, ui.Term{Label: labels[i], Value: signs[i] + v.number(c.N)})
 	}
@@ -112,15 +123,18 @@ func (v *visit) trend(p sheet) (spoken string, columns []ui.Bar) {
 	return v.T("national.trend", "n", p.TrendBalai) + ": " + strings.Join(said, ", "), columns
 }
 
-func (v *visit) lead(p sheet) string {
-	lead := v.T("national.lead", "n", p.Total.Counted, "all", p.Total.Expected)
-	switch bounded := func(m national.CountryMonth) bool { return m.Figures[national.Closing].Least }; {
-	case len(p.Trend) < 2:
-		return lead
-	case slices.ContainsFunc(p.Trend, bounded):
-		return words.Sentences(lead, v.T("national.lead.trend.least", "n", p.TrendBalai))
+// sumNote says why the headline's figures do not add up, and why the last bar differs from them.
+func (v *visit) sumNote(p sheet) string {
+	inexact := v.WordsIf(!flowIsExact(p.Total.Figures), "national.sum.inexact")
+	if len(p.Trend) < 2 {
+		return inexact
 	}
-	return words.Sentences(lead, v.T("national.lead.trend", "n", p.TrendBalai))
+	trend := v.T("national.lead.trend", "n", p.TrendBalai)
+	if p.TrendBalai < p.Total.Counted {
+		trend = v.T("national.lead.trend.fewer", "n", p.TrendBalai, "all", p.Total.Counted)
+	}
+	hides := slices.ContainsFunc(p.Trend, func(m national.CountryMonth) bool { return m.Figures[national.Closing].Least })
+	return words.Sentences(inexact, trend, v.WordsIf(hides, "national.lead.trend.least"))
 }
 
 // blobPlaces are where the circle and the name of each part of the country stand on the outline. Those

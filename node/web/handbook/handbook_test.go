@@ -244,7 +244,9 @@ func index(id, en context.Context) string {
 	var b strings.Builder
 	b.WriteString("<!-- Written by go generate from readers.go and the titles of the tasks. -->\n# Buku panduan · Handbook\n\n" +
 		"Setiap balai menyajikannya di `/bantuan`. Tugas bernomor dipelajari lebih dulu, berurutan.\n\n" +
-		"Each balai serves it at `/bantuan`. Learn the numbered tasks first, in their order. [doc.go](doc.go) says how to write one.\n")
+		"Each balai serves it at `/bantuan`. Learn the numbered tasks first, in their order. [doc.go](doc.go) says how to write one.\n\n" +
+		"Teks ini ditulis oleh model bahasa, dan belum ditinjau penutur asli. PM berarti penerima manfaat.\n\n" +
+		"A language model wrote the Indonesian, and no native speaker has reviewed it.\n")
 	for _, r := range handbook.Readers {
 		fmt.Fprintf(&b, "\n## %s\n\n| | Bahasa Indonesia | %s |\n|---|---|---|\n", words.T(id, "handbook.reader."+r.Name), words.T(en, "handbook.reader."+r.Name))
 		for i, task := range r.Tasks() {

@@ -35,8 +35,8 @@ var (
 
 // source is the Markdown of a task in the language of ctx, without its title.
 func source(ctx context.Context, task string) (title, rest string, err error) {
-	raw, err := files.ReadFile(string(words.Lang(ctx)) + "/" + task + ".md")
-	first, rest, _ := strings.Cut(string(raw), "\n")
+	raw, err := files.ReadFile(string(words.Lang(ctx).Base()) + "/" + task + ".md")
+	first, rest, _ := strings.Cut(words.Lang(ctx).NameUnit(string(raw)), "\n")
 	return strings.TrimPrefix(first, "# "), rest, err
 }
 

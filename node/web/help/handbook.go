@@ -37,7 +37,7 @@ func (v *visit) inHandbook(below string) string {
 	if v.Query("bahasa") == "" {
 		return "/bantuan" + below
 	}
-	return "/bantuan" + below + "?bahasa=" + string(v.Lang)
+	return "/bantuan" + below + "?bahasa=" + string(v.Lang.Base())
 }
 
 func (v *visit) taskAddress(task string) string { return v.inHandbook("/cara/" + task) }

@@ -26,7 +26,7 @@ func watchRoutes(r router) {
 	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
 	r.Page("GET "+watchingPath, web.Unfilled((*visit).showWatching), "getWatching", access.Watch)
 	r.Page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
-	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/{own}#hijau"} {
+	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/{own}"} {
 		r.Page("GET "+old, func(v *visit) error {
 			if _, err := v.watch(); err != nil {
 				return err
@@ -111,7 +111,6 @@ func (v *visit) watchedPage() error {
 		own = &ownNode{}
 		if own.Checkup, err = v.console.Checkup(v.Ctx, v.By); err == nil {
 			own.report, own.Checkup = own.Report(v.Lang, v.Zone), own.In(v.Lang)
-			own.used, err = v.console.Footprint(v.Ctx, v.By)
 		}
 	}
 	if err != nil {
@@ -125,7 +124,6 @@ func (v *visit) watchedPage() error {
 
 type ownNode struct {
 	health.Checkup
-	used   health.Footprint
 	report string // to send to whoever helps
 }
 

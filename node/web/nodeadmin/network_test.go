@@ -37,7 +37,7 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 	}
 	saysInOrder(t, w.Get("/pantau?tiap=30").HTML, `http-equiv="refresh" content="30"`)
 	saysInOrder(t, w.Get("/pantau/MGL").HTML, "<h1>Antasena mengalami gangguan", "Disk penuh", "tel:0800", "90 hari", "Salinan di ", "Utuh dan terkini")
-	saysInOrder(t, w.Get("/pantau/SRK").HTML, "[warning] BKS tidak menjawab", "13 hari", `href="/cadangan"`, `href="/jejak"`, `id="hijau"`, "12 s")
+	saysInOrder(t, w.Get("/pantau/SRK").HTML, "[warning] BKS tidak menjawab", "13 hari", `href="/cadangan"`, `href="/jejak"`)
 	if a := w.Get("/pantau/XXX"); a.StatusCode != http.StatusNotFound {
 		t.Errorf("a balai that is none: %d", a.StatusCode)
 	}
@@ -47,7 +47,7 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 		}
 	})
 	w.English()
-	saysInOrder(t, w.Get("/pantau").HTML, "<h1>This node hears no other balai", "Check the internet connection", "40 not heard from here",
+	saysInOrder(t, w.Get("/pantau").HTML, "<h1>This node hears no other balai", "Check the internet connection", "40 not connected",
 		"</table>")
 }
 
@@ -55,7 +55,7 @@ func TestOldAddressesLeadToTheWatch(t *testing.T) {
 	w := webtest.New(t, forAdmin(webtest.NewConsole()))
 	w.SignIn()
 	for path, want := range map[string]string{
-		"/simpul": "Dari 41 balai", "/simpul/MGL": "<h1>Antasena perlu", "/konsensus": `open id="konsensus"`, "/hijau": "Waktu prosesor",
+		"/simpul": "Dari 41 balai", "/simpul/MGL": "<h1>Antasena perlu", "/konsensus": `open id="konsensus"`, "/hijau": "Laporan untuk WhatsApp",
 	} {
 		if a := w.Get(path); !a.Has(want) {
 			t.Errorf("%s: %d, no %q", path, a.StatusCode, want)

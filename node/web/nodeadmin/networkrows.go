@@ -169,7 +169,9 @@ func (v *visit) howLong(d time.Duration) string {
 
 func (v *visit) strip(days string) templ.Component {
 	count := func(letter rune) int { return strings.Count(days, string(letter)) }
-	return ui.Strip(days, v.T("watch.strip", "all", len(days), "well", count(health.DayWell), "ailing", count(health.DayAiling), "ill", count(health.DayIll)))
+	well, ailing, ill := count(health.DayWell), count(health.DayAiling), count(health.DayIll)
+	unknown := len(days) - well - ailing - ill
+	return ui.Strip(days, v.T("watch.strip", "all", len(days), "well", well, "ailing", ailing, "ill", ill, "unknown", unknown))
 }
 
 func namesIn(w health.Watch, codes ...casework.BalaiCode) string {

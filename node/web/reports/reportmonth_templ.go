@@ -370,8 +370,11 @@ func reportSide(v *visit, r report.Report) templ.Component {
 			templ_7745c5c3_Err = ui.FactList([]ui.Fact{
 				{Label: v.T("report.signed.by"), Value: r.Signed.Name},
 				{Label: v.T("report.signed.at"), Value: words.Time(ctx, r.Signed.At)},
-				{Label: v.T("report.signed.hash"), Value: r.Signed.Hash},
 			}).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = ui.Checksum(v.T("report.signed.hash"), r.Signed.Hash, false).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -932,7 +932,7 @@ func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Hint(v.T("report.signed.hash")+": "+r.Hash).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Checksum(v.T("report.signed.hash"), r.Hash, false).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

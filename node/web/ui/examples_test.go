@@ -196,6 +196,7 @@ func pictureExamples() []example {
 	const island = "M60 70l140 -15 160 35 -20 35 -260 -20z"
 	return []example{
 		show("Sum, trend and bars",
+			ui.Checksum("Kode verifikasi", "9f86 d081 884c 7d65", false),
 			with(ui.Sum([]ui.Term{{Label: "awal", Value: "112"}, {Label: "masuk", Value: "+ 7"}, {Label: "sekarang", Value: "= 119"}}),
 				ui.Trend("Naik dari 112 ke 119", []ui.Bar{{Label: "Nov", Value: 112}, {Label: "Des", Value: 119}})),
 			ui.Bars("Layanan", "Tebal: Desember. Tipis: November.", []ui.Bar{{Label: "Terapi fisik", Value: 31, Last: 24}}),

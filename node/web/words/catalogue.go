@@ -11,6 +11,8 @@ import (
 
 	"github.com/nicksnyder/go-i18n/v2/i18n"
 	"golang.org/x/text/language"
+
+	"serasi/node/casework"
 )
 
 //go:embed catalogue/*.json
@@ -19,14 +21,20 @@ var catalogueFiles embed.FS
 // A lazyCatalogue hands a text to the library when it is first asked for. There a text takes ten
 // times its length, and a balai shows few of them in two languages.
 type lazyCatalogue struct {
+	unit   casework.UnitName
 	mu     sync.RWMutex // guards the two below
 	bundle *i18n.Bundle
 	unread map[language.Tag]map[string]json.RawMessage
 }
 
-// readCatalogue runs once: the catalogues are part of the program.
-var readCatalogue = sync.OnceValues(func() (*lazyCatalogue, error) {
-	c := &lazyCatalogue{bundle: i18n.NewBundle(language.Indonesian), unread: map[language.Tag]map[string]json.RawMessage{}}
+// Each catalogue is read once, when the first node needs it: its files are part of the program.
+var (
+	balaiCatalogue  = sync.OnceValues(func() (*lazyCatalogue, error) { return readCatalogue(casework.UnitBalai) })
+	sentraCatalogue = sync.OnceValues(func() (*lazyCatalogue, error) { return readCatalogue(casework.UnitSentra) })
+)
+
+func readCatalogue(unit casework.UnitName) (*lazyCatalogue, error) {
+	c := &lazyCatalogue{unit: unit, bundle: i18n.NewBundle(language.Indonesian), unread: map[language.Tag]map[string]json.RawMessage{}}
 	for lang, tag := range tags {
 		texts := map[string]json.RawMessage{}
 		names, err := fs.Glob(catalogueFiles, "catalogue/*."+string(lang)+".json") // care.id.json is the part of care in Indonesian
@@ -48,7 +56,7 @@ var readCatalogue = sync.OnceValues(func() (*lazyCatalogue, error) {
 		}
 	}
 	return c, nil
-})
+}
 
 // localize returns a text, and the language that has it.
 func (c *lazyCatalogue) localize(l *i18n.Localizer, tag language.Tag, ask *i18n.LocalizeConfig) (string, language.Tag, error) {
@@ -78,6 +86,9 @@ func (c *lazyCatalogue) read(tag language.Tag, id string) error {
 	}
 	if err := json.Unmarshal(raw, into); err != nil {
 		return fmt.Errorf("catalogue: %s: %w", id, err)
+	}
+	if tag == language.Indonesian { // which has no other plural form
+		m.Other = casework.Indonesian.WithUnit(c.unit).NameUnit(m.Other)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()

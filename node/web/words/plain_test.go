@@ -15,7 +15,7 @@ var forOperators = []string{"console", "ledgertime", "network", "operator", "wat
 // Caseworkers know no node and no ledger.
 func TestCaseworkersReadNoJargon(t *testing.T) {
 	for lang, pattern := range map[string]string{
-		"id": `(?i)simpul(nya)?\b|buku besar|konsensus`, "en": `(?i)\b(nodes?|ledger|consensus)\b`,
+		"id": `(?i)server inti\b|catatan antarbalai|konsensus`, "en": `(?i)\b(nodes?|ledger|consensus)\b`,
 	} {
 		jargon := regexp.MustCompile(pattern)
 		texts, files := catalogue(t, lang)
@@ -34,13 +34,13 @@ var givenUp = map[string]map[string]string{
 		`hunian|wisma`:                    "asrama",
 		`tandatangan\w*`:                  "tanda tangan, tanda tangani",
 		`tawaran(nya)?|sedang ditawarkan`: "rujukan",
-		`klien|(?-i:PM)`:                  "penerima manfaat",
+		`klien`:                           "penerima manfaat",
 		`(?-i:PJ)`:                        "penanggung jawab",
 		`penyelia`:                        "supervisor",
 		`admin TI|petugas IT`:             "admin IT",
 		`PPDP|(petugas pelindungan|pejabat pelindung|perlindungan) data`: "pejabat pelindungan data",
 		`keluhan anda|(kirim|sampaikan|jawab) keluhan`:                   "pengaduan",
-		`faktor kedua|kode masuk kedua`:                                  "kode kedua",
+		`faktor kedua|kode masuk kedua`:                                  "kode OTP",
 		`nama masuk`:                                                     "nama pengguna",
 		`penegasan|(di|men)?t?egaskan`:                                   "konfirmasi",
 		`antrean kirim`:                                                  "belum terkirim",
@@ -97,10 +97,6 @@ func TestOneThingHasOneName(t *testing.T) {
 		for other, name := range names {
 			says := regexp.MustCompile(`(?i)\b(` + other + `)\b`)
 			for key, forms := range texts {
-				// The monthly report has the ministry's own heads of columns.
-				if name == "penerima manfaat" && strings.HasPrefix(key, "report.") {
-					continue
-				}
 				if found := says.FindString(holder.ReplaceAllString(strings.Join(forms, " "), "")); found != "" {
 					t.Errorf("%s: %s says %q: it is called %s", files[key], key, found, name)
 				}

@@ -24,7 +24,7 @@ var storedPhrases = [][2]string{
 	{"Beri tahu *: persetujuan berbagi data ditarik", "Tell *: the consent to share data was withdrawn"},
 	{"menerima kembali PM yang dirujuk", "to take back the person who was referred"},
 	{"Asesmen dan layanan untuk kebutuhan tersebut.", "Assessment and services for this need."},
-	{"Kabar bahwa orangnya diterima, dilayani, dirujuk, atau selesai", "News that the person was accepted, served, referred, or has left"},
+	{"Kabar bahwa orangnya diterima, dilayani, dirujuk, atau selesai", "Updates that the person was accepted, served, referred, or has left"},
 	{
 		"Diubah di * sebelum balai itu tahu bahwa kasus sudah pindah. Periksa, lalu terapkan bila perlu.",
 		"Changed at * before that balai knew that the case had moved. Check it, and apply it if needed.",
@@ -34,13 +34,15 @@ var storedPhrases = [][2]string{
 // Stored translates those parts of a text's first line that are phrases of the program. The parts
 // are those of Dotted. All other text stays as it is.
 func Stored(ctx context.Context, text string) string {
-	if Lang(ctx) != casework.English {
-		return text
-	}
+	lang := Lang(ctx)
 	line, _, _ := strings.Cut(text, "\n")
 	parts := strings.Split(line, " · ")
 	for i, part := range parts {
-		parts[i] = storedInEnglish(part)
+		if lang == casework.English {
+			parts[i] = storedInEnglish(part)
+		} else if current, reworded := currentWording[part]; reworded {
+			parts[i] = lang.NameUnit(current)
+		}
 	}
 	return strings.Join(parts, " · ") + text[len(line):]
 }

@@ -23,6 +23,7 @@ import (
 type Book struct {
 	Lang  casework.Language
 	Zone  *time.Location // in which times are written
+	unit  casework.UnitName
 	all   *lazyCatalogue
 	texts *i18n.Localizer
 	print *message.Printer
@@ -33,14 +34,24 @@ type Book struct {
 type Books map[casework.Language]*Book
 
 // Open returns the books of a balai whose clocks show the time of zone.
-func Open(zone *time.Location) (Books, error) {
-	all, err := readCatalogue()
+func Open(zone *time.Location) (Books, error) { return OpenWithUnit(zone, casework.UnitBalai) }
+
+// OpenWithUnit is Open with the name that Indonesian text gives a centre.
+func OpenWithUnit(zone *time.Location, unit casework.UnitName) (Books, error) {
+	read := balaiCatalogue
+	if unit == casework.UnitSentra {
+		read = sentraCatalogue
+	}
+	all, err := read()
 	if err != nil {
 		return nil, err
 	}
 	books := Books{}
 	for l, tag := range tags {
-		books[l] = &Book{Lang: l, Zone: zone, all: all, texts: i18n.NewLocalizer(all.bundle, tag.String()), print: message.NewPrinter(tag)}
+		books[l] = &Book{
+			Lang: l, Zone: zone, unit: unit, all: all,
+			texts: i18n.NewLocalizer(all.bundle, tag.String()), print: message.NewPrinter(tag),
+		}
 	}
 	return books, nil
 }
@@ -88,8 +99,11 @@ func Of(ctx context.Context) *Book {
 	return books[casework.Indonesian]
 }
 
-// Lang returns the language of a context.
-func Lang(ctx context.Context) casework.Language { return Of(ctx).Lang }
+// Lang returns the language of a context, with its name for a centre.
+func Lang(ctx context.Context) casework.Language {
+	b := Of(ctx)
+	return b.Lang.WithUnit(b.unit)
+}
 
 // T returns the text with an id. Pairs are the names and values of its
 // placeholders: T(ctx, "care.until", "date", d).

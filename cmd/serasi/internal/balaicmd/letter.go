@@ -125,7 +125,7 @@ func (a Commands) tellVerdict(v node.LetterVerdict) error {
 		"revoked":     a.T("DICABUT", "REVOKED"),
 		"unknown":     a.T("TIDAK DIKENAL", "UNKNOWN"),
 	}[v.Result]
-	err := a.Facts(v, a.T("Hasil", "Result"), words, a.T("Sebab", "Why"), node.Words(a.Lang, v.Why), a.T("Nomor", "Number"), v.Number, a.T("Tanggal", "Date"), v.Date,
+	err := a.Facts(v, a.T("Hasil", "Result"), words, a.T("Sebab", "Why"), a.Translate(v.Why), a.T("Nomor", "Number"), v.Number, a.T("Tanggal", "Date"), v.Date,
 		a.T("Dari", "From"), string(v.From), a.T("Kepada", "To"), v.To, a.T("Kode", "Code"), v.Code, a.T("Digantikan oleh", "Replaced by"), v.Replaced,
 		a.T("Isi berkas", "Words of the file"), format.Either(v.File, a.T("ikut diperiksa", "compared too"), ""))
 	if err != nil || v.Result == "genuine" {

@@ -55,7 +55,7 @@ func (a Commands) showOverview(o client.Overview, err error) error {
 		a.T("Catatan, dokumen, persetujuan", "Notes, documents, consents"), fmt.Sprintf("%d, %d, %d", o.Notes, o.Documents, o.Consents),
 	}
 	if o.Held != "" {
-		facts = append(facts, a.T("Ditahan", "On hold"), node.Language(a.Lang).Words(o.Held))
+		facts = append(facts, a.T("Ditahan", "On hold"), a.Language().Words(o.Held))
 	}
 	if o.Case.Died != "" {
 		facts = append(facts, a.T("Meninggal dunia", "Died"), o.Case.Died)

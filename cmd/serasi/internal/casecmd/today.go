@@ -32,7 +32,7 @@ func (a Commands) showErrands(page node.Errands, err error) error {
 	}
 	var rows [][]string
 	for _, e := range page.Items {
-		what, about := node.ErrandWords(node.Language(a.Lang), e)
+		what, about := node.ErrandWords(a.Language(), e)
 		rows = append(rows, []string{a.Translate(string(e.Urgency)), format.Time(e.Due), what, about})
 	}
 	if len(rows) == 0 && !page.Partial && a.Output == "table" {

@@ -48,6 +48,8 @@ type App struct {
 	began  bool           // the command line was understood
 	caller *client.Client // carries the token of whoever asks, once a command has needed it
 
+	unitName node.UnitName
+
 	// FieldName names a field that the node refused as the person typed it; nil is FlagOf.
 	FieldName func(field string) string
 }
@@ -61,14 +63,22 @@ func New(args []string, stdin io.Reader, stdout, stderr io.Writer) *App {
 func Silent() *App { return New([]string{"--lang=en"}, strings.NewReader(""), io.Discard, io.Discard) }
 
 // Translate translates a coded value, such as offered, for people.
-func (a *App) Translate(word string) string { return node.Language(a.Lang).Words(word) }
+func (a *App) Translate(word string) string { return a.Language().Words(word) }
+
+// SetUnitName chooses what Indonesian output calls a centre.
+func (a *App) SetUnitName(name node.UnitName) {
+	a.unitName = name
+	a.NameUnit = a.Language().NameUnit
+}
+
+// Language returns the language of the output, with its name for a centre.
+func (a *App) Language() node.Language { return node.Language(a.Lang).WithUnit(a.unitName) }
 
 // Root is the whole tree of commands.
 func (a *App) Root() *cobra.Command {
 	root := &cobra.Command{
 		Use:           "serasi",
 		Short:         a.T("SERASI: satu pintu layanan sosial, tanpa pusat", "SERASI: one door to social services, without a centre"),
-		Long:          a.T(introID, introEN),
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return a.begin(cmd) },
 	}
@@ -87,7 +97,8 @@ func (a *App) Root() *cobra.Command {
 	f.BoolVar(&a.IsStep, "as-step", false, "") // a flag, because a step may run as a systemd unit
 	f.Lookup("as-step").Hidden = true
 	a.AddCommands(a, root)
-	root.InitDefaultHelpFlag() // before a verb is looked for: --help takes no value
+	root.Long = a.T(introID, introEN) // AddCommands has chosen the unit's name
+	root.InitDefaultHelpFlag()        // before a verb is looked for: --help takes no value
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return a.misused(cmd, err.Error()) })
 	a.explainArgErrors(root)
 	return root

@@ -70,7 +70,7 @@ func (a *App) Explain(err error) *exit.Error {
 	if errors.Is(err, context.Canceled) {
 		return exit.New(a.T("dihentikan", "interrupted"))
 	}
-	words, fields := node.Explain(a.Lang, err)
+	words, fields := node.Explain(string(a.Language()), err)
 	if words == "" {
 		return &exit.Error{Code: exit.Failed, Message: err.Error(), Cause: err}
 	}

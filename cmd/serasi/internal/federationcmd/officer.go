@@ -24,7 +24,7 @@ func (a Commands) OfficerCommand() *cobra.Command {
 func (a Commands) officerTerminal() officercmd.Terminal {
 	failWith := func(code int) func(string, error) error {
 		return func(name string, err error) error {
-			words, _ := node.Explain(a.Lang, err)
+			words, _ := node.Explain(string(a.Language()), err)
 			return &exit.Error{Code: code, Message: name + ": " + cmp.Or(words, exit.Reason(err)), Cause: err}
 		}
 	}

@@ -92,7 +92,7 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 	if len(found.Ailments) == 0 {
 		found.Title = "The node does not run, and nothing keeps it from starting."
 	}
-	found = found.In(node.Language(a.Lang))
+	found = found.In(a.Language())
 	if err := a.ShowCheckup(found); err != nil {
 		return err
 	}

@@ -98,7 +98,7 @@ func (a Commands) importLines(u client.Upload, rows []client.ImportRow) (lines [
 			if err != nil {
 				return nil, err
 			}
-			findings = strings.Join(upload.Findings(row, node.Language(a.Lang)), " | ")
+			findings = strings.Join(upload.Findings(row, a.Language()), " | ")
 		}
 		lines = append(lines, []string{upload.RowName(r.No), a.importWord(state), strings.Join(strings.Fields(what), " "), findings})
 	}

@@ -175,7 +175,7 @@ func (a Commands) verifyMonth(path, federation, fingerprint string) error {
 	}
 	v, keys, err := node.VerifyMonth(content)
 	if err != nil {
-		words, _ := node.Explain(a.Lang, err)
+		words, _ := node.Explain(string(a.Language()), err)
 		return &exit.Error{Code: exit.Failed, Message: words, Cause: err}
 	}
 	byFederation, byMonth := a.Cmd.Flags().Changed("federation"), a.Cmd.Flags().Changed("fingerprint")

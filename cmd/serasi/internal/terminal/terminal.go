@@ -30,6 +30,8 @@ type Terminal struct {
 	NoInput bool   // never ask
 	Yes     bool   // confirm everything
 
+	NameUnit func(text string) string // applies the setting unit-name to an Indonesian text; may be nil
+
 	ctx context.Context
 }
 
@@ -52,13 +54,8 @@ func (t *Terminal) SetContext(ctx context.Context) { t.ctx = ctx }
 // language is chosen before cobra parses the command line, because the help
 // depends on it: --lang, else the environment, else Indonesian.
 func language(args []string) string {
-	for i, arg := range args {
-		if arg == "--lang" && i+1 < len(args) {
-			return args[i+1]
-		}
-		if rest, ok := strings.CutPrefix(arg, "--lang="); ok {
-			return rest
-		}
+	if lang := FlagIn(args, "lang"); lang != "" {
+		return lang
 	}
 	for _, name := range []string{"SERASI_LANG", "LC_ALL", "LC_MESSAGES", "LANG"} {
 		if v := os.Getenv(name); v != "" {
@@ -71,10 +68,26 @@ func language(args []string) string {
 	return "id"
 }
 
+// FlagIn returns the value of a long flag in arguments that were not parsed yet, or "".
+func FlagIn(args []string, name string) string {
+	for i, arg := range args {
+		if arg == "--"+name && i+1 < len(args) {
+			return args[i+1]
+		}
+		if rest, ok := strings.CutPrefix(arg, "--"+name+"="); ok {
+			return rest
+		}
+	}
+	return ""
+}
+
 // T picks the words of the language.
 func (t *Terminal) T(id, en string) string {
 	if t.Lang == "en" {
 		return en
+	}
+	if t.NameUnit != nil {
+		return t.NameUnit(id)
 	}
 	return id
 }

@@ -51,7 +51,6 @@ type Console interface {
 	// VerifyTrail recomputes the chain of the audit trail and records that it
 	// was done.
 	VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error)
-	Footprint(ctx context.Context, by casework.Actor) (health.Footprint, error)
 	Backups(ctx context.Context, by casework.Actor) (health.Backups, error)
 	// BackUp makes one more. The error is Conflict before a recovery key is known.
 	BackUp(ctx context.Context, by casework.Actor) error

@@ -85,10 +85,6 @@ func (c *FakeConsole) VerifyTrail(context.Context, casework.Actor) (uint64, stri
 	return 1234, "0123456789abcdef0123", c.Err
 }
 
-func (c *FakeConsole) Footprint(context.Context, casework.Actor) (health.Footprint, error) {
-	return health.Footprint{Since: Noon, CPU: 12, Written: 3 << 20}, c.Err
-}
-
 func (c *FakeConsole) Backups(context.Context, casework.Actor) (health.Backups, error) {
 	return c.BackupState, c.Err
 }

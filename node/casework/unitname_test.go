@@ -1,0 +1,43 @@
+package casework_test
+
+import (
+	"testing"
+
+	"serasi/node/casework"
+)
+
+func TestTheUnitIsRenamedOnlyWhereItIsAWord(t *testing.T) {
+	sentra := casework.Indonesian.WithUnit(casework.UnitSentra)
+	for text, want := range map[string]string{
+		"Balai ini dan kepala balainya.":     "Sentra ini dan kepala sentranya.",
+		"antarbalai, balai-balai, BALAI|JAM": "antarsentra, sentra-sentra, SENTRA|JAM",
+		"Ke balai {{.balai}}":                "Ke sentra {{.balai}}",
+		"[balai](menyiapkan-balai.md)":       "[sentra](menyiapkan-balai.md)",
+	} {
+		if got := sentra.NameUnit(text); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+		for _, other := range []casework.Language{sentra.WithUnit(""), casework.English.WithUnit(casework.UnitSentra)} {
+			if got := other.NameUnit(text); got != text {
+				t.Errorf("%s changes %q to %q", other, text, got)
+			}
+		}
+	}
+	const typed = "{balai} balai.crt https://serasi.balai.example --balai “libur balai” `kepala balai` <!--role.kepala balai-->"
+	if got := sentra.NameUnit(typed); got != typed {
+		t.Errorf("what must be typed became %q", got)
+	}
+}
+
+func TestAnErrorRenamesTheUnitAndKeepsItsValues(t *testing.T) {
+	sentra := casework.Indonesian.WithUnit(casework.UnitSentra)
+	for english, want := range map[string]string{
+		"2 balai need help now":     "2 sentra mengalami gangguan",
+		"Balai Desa needs help now": "Balai Desa mengalami gangguan",
+		"ditulis di balai desa":     "ditulis di balai desa",
+	} {
+		if got := sentra.Words(english); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
