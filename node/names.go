@@ -175,9 +175,6 @@ func ProposalState(state, lang string) string { return programme.StateName(state
 // ReadForm reads the JSON of a balai's own form. Its error names the line of a mistake.
 func ReadForm(raw []byte) (forms.Form, error) { return forms.Read(raw) }
 
-// A UnitName is what Indonesian text calls a centre: balai or sentra.
-type UnitName = casework.UnitName
-
 // ErrandWords say what waits and what it is about, as the pages do.
 func ErrandWords(l Language, e Errand) (what, about string) {
 	books, err := words.OpenWithUnit(time.Local, l.Unit())

@@ -26,7 +26,7 @@ type Config struct {
 	Clock   func() time.Time // nil: time.Now
 	MaxBody int64            // bytes of a JSON body; 0: 1 MiB. Documents have casework.MaxDocument
 
-	UnitName casework.UnitName // what Indonesian messages call a centre
+	UnitName string // what Indonesian messages call a centre: balai (or empty), or sentra
 }
 
 // Calls are the calls of one room. A function such as OutreachCalls makes them.

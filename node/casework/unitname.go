@@ -5,14 +5,11 @@ import (
 	"strings"
 )
 
-// A UnitName is what Indonesian text calls a rehabilitation centre. The ministry renamed its
-// balai to sentra in 2022, and both words are in use. The zero value means UnitBalai.
-type UnitName string
-
-// The values of the setting unit-name.
+// The values of the setting unit-name: what Indonesian text calls a rehabilitation centre.
+// The ministry renamed its balai to sentra in 2022, and both words are in use.
 const (
-	UnitBalai  UnitName = "balai"
-	UnitSentra UnitName = "sentra"
+	unitBalai  = "balai"
+	unitSentra = "sentra"
 )
 
 // indonesianSentra is a variant of Indonesian, as a private-use tag of BCP 47. It is never stored or sent.
@@ -20,19 +17,19 @@ const indonesianSentra Language = "id-x-sentra"
 
 // WithUnit returns the variant of l that calls a centre by that name. English has no variants.
 // The choice travels with the language, so that nodes in one process can differ.
-func (l Language) WithUnit(name UnitName) Language {
-	if l.Base() == Indonesian && name == UnitSentra {
+func (l Language) WithUnit(name string) Language {
+	if l.Base() == Indonesian && name == unitSentra {
 		return indonesianSentra
 	}
 	return l.Base()
 }
 
 // Unit returns what l calls a centre.
-func (l Language) Unit() UnitName {
+func (l Language) Unit() string {
 	if l == indonesianSentra {
-		return UnitSentra
+		return unitSentra
 	}
-	return UnitBalai
+	return unitBalai
 }
 
 // Base returns l without its variant. Use it for comparisons, map keys, addresses and headers.

@@ -7,7 +7,7 @@ import (
 )
 
 func TestTheUnitIsRenamedOnlyWhereItIsAWord(t *testing.T) {
-	sentra := casework.Indonesian.WithUnit(casework.UnitSentra)
+	sentra := casework.Indonesian.WithUnit("sentra")
 	for text, want := range map[string]string{
 		"Balai ini dan kepala balainya.":     "Sentra ini dan kepala sentranya.",
 		"antarbalai, balai-balai, BALAI|JAM": "antarsentra, sentra-sentra, SENTRA|JAM",
@@ -17,7 +17,7 @@ func TestTheUnitIsRenamedOnlyWhereItIsAWord(t *testing.T) {
 		if got := sentra.NameUnit(text); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
-		for _, other := range []casework.Language{sentra.WithUnit(""), casework.English.WithUnit(casework.UnitSentra)} {
+		for _, other := range []casework.Language{sentra.WithUnit(""), casework.English.WithUnit("sentra")} {
 			if got := other.NameUnit(text); got != text {
 				t.Errorf("%s changes %q to %q", other, text, got)
 			}
@@ -30,7 +30,7 @@ func TestTheUnitIsRenamedOnlyWhereItIsAWord(t *testing.T) {
 }
 
 func TestAnErrorRenamesTheUnitAndKeepsItsValues(t *testing.T) {
-	sentra := casework.Indonesian.WithUnit(casework.UnitSentra)
+	sentra := casework.Indonesian.WithUnit("sentra")
 	for english, want := range map[string]string{
 		"2 balai need help now":     "2 sentra mengalami gangguan",
 		"Balai Desa needs help now": "Balai Desa mengalami gangguan",

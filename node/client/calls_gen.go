@@ -104,7 +104,7 @@ func (c *Client) VerifyAudit(ctx context.Context) (Chain, error) {
 }
 
 // GetBookingHours calls GET /api/v1/booking-hours.
-// The appointments that people can book from home.
+// The appointments that people can book online.
 func (c *Client) GetBookingHours(ctx context.Context) (BookingHours, error) {
 	return call[BookingHours](ctx, c, Request{Method: "GET", Path: "/api/v1/booking-hours"})
 }
@@ -230,7 +230,7 @@ func (c *Client) CloseCase(ctx context.Context, id string, version uint64, in Cl
 }
 
 // GiveCaseCode calls POST /api/v1/cases/{id}/codes.
-// Make a code with which somebody follows a case from home.
+// Make a code with which somebody follows a case online.
 func (c *Client) GiveCaseCode(ctx context.Context, id string, in CodeOrder) (IssuedCode, error) {
 	return call[IssuedCode](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/codes", Body: in})
 }
@@ -962,7 +962,7 @@ func (c *Client) GiveWorker(ctx context.Context, id string, in GiveWorkerInput) 
 }
 
 // GetCertificate calls GET /api/v1/certificate.
-// What the staff's port shows, and the authority that telephones install.
+// What the staff's port shows, and the authority that phones install.
 func (c *Client) GetCertificate(ctx context.Context) (StaffCertificate, error) {
 	return call[StaffCertificate](ctx, c, Request{Method: "GET", Path: "/api/v1/certificate"})
 }
@@ -1124,7 +1124,7 @@ func (c *Client) ListParticipantsCSV(ctx context.Context, row string) (io.ReadCl
 }
 
 // GetDay calls GET /api/v1/day.
-// Your first page: what waits in sections, the schedule of today, and news.
+// Your first page: what waits in sections, the schedule of today, and notifications.
 func (c *Client) GetDay(ctx context.Context) (Day, error) {
 	return call[Day](ctx, c, Request{Method: "GET", Path: "/api/v1/day"})
 }
@@ -1310,13 +1310,13 @@ func (c *Client) PreviewForm(ctx context.Context, in Form) (FormPreview, error) 
 }
 
 // ListGrants calls GET /api/v1/grants.
-// Who may see which secrecy group, now and in the past.
+// Who may see which confidentiality group, now and in the past.
 func (c *Client) ListGrants(ctx context.Context) (Page[Grant], error) {
 	return call[Page[Grant]](ctx, c, Request{Method: "GET", Path: "/api/v1/grants"})
 }
 
 // CreateGrant calls POST /api/v1/grants.
-// Let somebody see the cases of a secrecy group; kepala balai, with step-up.
+// Let somebody see the cases of a confidentiality group; kepala balai, with step-up.
 func (c *Client) CreateGrant(ctx context.Context, in NewGrant) (Grant, error) {
 	return call[Grant](ctx, c, Request{Method: "POST", Path: "/api/v1/grants", Body: in})
 }
@@ -1520,13 +1520,13 @@ func (c *Client) WriteInbound(ctx context.Context, id string, in NewPartnerMessa
 }
 
 // SettleInbound calls POST /api/v1/inbound/{id}/settle.
-// The reading or the news that was owed is done.
+// The reading or the update that was owed is done.
 func (c *Client) SettleInbound(ctx context.Context, id string, in ReferralReading) (InboundReferral, error) {
 	return call[InboundReferral](ctx, c, Request{Method: "POST", Path: "/api/v1/inbound/" + segment(id) + "/settle", Body: in})
 }
 
 // ListInbox calls GET /api/v1/inbox.
-// What came in by any door: what is urgent first, then by deadline.
+// What came in by any channel: what is urgent first, then by deadline.
 func (c *Client) ListInbox(ctx context.Context, q ListInboxQuery) (Items, error) {
 	return call[Items](ctx, c, Request{Method: "GET", Path: "/api/v1/inbox", Query: values(q)})
 }
@@ -1586,13 +1586,13 @@ func (c *Client) ListKeepers(ctx context.Context) (Keepers, error) {
 }
 
 // ChooseKeepers calls PUT /api/v1/keepers.
-// Choose the keepers, the space for others and the daily budget of documents.
+// Choose the backup peers, the space for others and the daily budget of documents.
 func (c *Client) ChooseKeepers(ctx context.Context, in KeeperChoice) (Keepers, error) {
 	return call[Keepers](ctx, c, Request{Method: "PUT", Path: "/api/v1/keepers", Body: in})
 }
 
 // GiveUpNewerCopy calls POST /api/v1/keepers/give-up.
-// After a restore from an old file: go on from there, and let the newer work that the keepers have end.
+// After a restore from an old file: go on from there, and let the newer work that the backup peers have end.
 func (c *Client) GiveUpNewerCopy(ctx context.Context) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/keepers/give-up"}, nil)
 }
@@ -1718,7 +1718,7 @@ func (c *Client) GetAlerts(ctx context.Context) (Alerts, error) {
 }
 
 // SetAlerts calls PUT /api/v1/me/alerts.
-// Give your mail address or telephone number for that; with step-up.
+// Give your mail address or phone number for that; with step-up.
 func (c *Client) SetAlerts(ctx context.Context, in AlertAddress) (Alerts, error) {
 	return call[Alerts](ctx, c, Request{Method: "PUT", Path: "/api/v1/me/alerts", Body: in})
 }
@@ -1742,7 +1742,7 @@ func (c *Client) SetDisplay(ctx context.Context, in Display) (Display, error) {
 }
 
 // GetWatching calls GET /api/v1/me/watching.
-// Of which balai you are told when they fall gravely ill, and are well again.
+// Of which balai you are told when they have a critical fault, and when they recover.
 func (c *Client) GetWatching(ctx context.Context) (Watching, error) {
 	return call[Watching](ctx, c, Request{Method: "GET", Path: "/api/v1/me/watching"})
 }
@@ -1970,13 +1970,13 @@ func (c *Client) DropNotice(ctx context.Context, notice string) error {
 }
 
 // GetOfflineRule calls GET /api/v1/offline.
-// Whether telephones may keep visits, and the key to seal them to.
+// Whether phones may keep visits, and the key to seal them to.
 func (c *Client) GetOfflineRule(ctx context.Context) (OfflineRule, error) {
 	return call[OfflineRule](ctx, c, Request{Method: "GET", Path: "/api/v1/offline"})
 }
 
 // SetOfflineRule calls PUT /api/v1/offline.
-// Allow or forbid that telephones keep visits.
+// Allow or forbid that phones keep visits.
 func (c *Client) SetOfflineRule(ctx context.Context, in OfflineSwitch) (OfflineRule, error) {
 	return call[OfflineRule](ctx, c, Request{Method: "PUT", Path: "/api/v1/offline", Body: in})
 }
@@ -2270,7 +2270,7 @@ func (c *Client) ListProposals(ctx context.Context, q ListProposalsQuery) (Propo
 }
 
 // ProposePeople calls POST /api/v1/proposals.
-// Add people to the draft for a programme and an office; a secret case gets its own.
+// Add people to the draft for a programme and an office; a confidential case gets its own.
 func (c *Client) ProposePeople(ctx context.Context, in NewProposal) (Page[Proposal], error) {
 	return call[Page[Proposal]](ctx, c, Request{Method: "POST", Path: "/api/v1/proposals", Body: in})
 }
@@ -2324,19 +2324,19 @@ func (c *Client) SwitchPublicPort(ctx context.Context, in PortSwitchBody) (Publi
 }
 
 // AcceptPublicRisk calls PUT /api/v1/public-port/risk.
-// Let visitors come through the carrier without a CAA record, or take that back.
+// Let visitors come through the relay without a CAA record, or take that back.
 func (c *Client) AcceptPublicRisk(ctx context.Context, in PublicRiskBody) (PublicPort, error) {
 	return call[PublicPort](ctx, c, Request{Method: "PUT", Path: "/api/v1/public-port/risk", Body: in})
 }
 
 // ListPublicRequests calls GET /api/v1/public-requests.
-// Requests and complaints from home, the oldest waiting first.
+// Online requests and complaints, the oldest waiting first.
 func (c *Client) ListPublicRequests(ctx context.Context, q ListPublicRequestsQuery) (PublicRequests, error) {
 	return call[PublicRequests](ctx, c, Request{Method: "GET", Path: "/api/v1/public-requests", Query: values(q)})
 }
 
 // TakeDownPublicRequest calls POST /api/v1/public-requests.
-// Enter one that came by telephone or from another system; the answer holds its code.
+// Enter one that came by phone or from another system; the answer holds its code.
 func (c *Client) TakeDownPublicRequest(ctx context.Context, in Submission) (IssuedCode, error) {
 	return call[IssuedCode](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests", Body: in})
 }
@@ -2840,7 +2840,7 @@ func (c *Client) ListWishes(ctx context.Context, q ListWishesQuery) (WishList, e
 }
 
 // GetWish calls GET /api/v1/wishes/{id}.
-// One wish, and what each holder has done.
+// One data subject request, and what each holder has done.
 func (c *Client) GetWish(ctx context.Context, id string) (WishView, error) {
 	return call[WishView](ctx, c, Request{Method: "GET", Path: "/api/v1/wishes/" + segment(id)})
 }
@@ -2864,7 +2864,7 @@ func (c *Client) NoteWishReply(ctx context.Context, id string, holder string, in
 }
 
 // GetWishSheet calls GET /api/v1/wishes/{id}/sheet.
-// The sheet for the person: all their wishes, and who has done what.
+// The sheet for the person: all their requests, and who has done what.
 func (c *Client) GetWishSheet(ctx context.Context, id string) (WishSheet, error) {
 	return call[WishSheet](ctx, c, Request{Method: "GET", Path: "/api/v1/wishes/" + segment(id) + "/sheet"})
 }

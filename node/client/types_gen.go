@@ -1774,7 +1774,7 @@ type Dispatch struct {
 
 // DispatchNote is the schema DispatchNote of the OpenAPI document.
 type DispatchNote struct {
-	Note string `json:"note"` // How it went out: the carrier, the receipt
+	Note string `json:"note"` // How it went out: the relay, the receipt
 }
 
 // Display is the schema Display of the OpenAPI document.
@@ -3261,8 +3261,8 @@ type ListDocumentsQuery struct {
 // ListErrandsQuery is the query of [Client.ListErrands].
 type ListErrandsQuery struct {
 	Case    string `url:"case"`    // Only what waits in this case, whoever is waited for
-	Kind    string `url:"kind"`    // Only errands of this kind; secrecy: each case of a secret category that is in no secrecy group
-	Section string `url:"section"` // Only errands of this section of GET /day
+	Kind    string `url:"kind"`    // Only tasks of this kind; secrecy: each case of a secret category that is in no confidentiality group
+	Section string `url:"section"` // Only tasks of this section of GET /day
 	Cursor  string `url:"cursor"`  // next of the page before
 	Limit   *int   `url:"limit"`
 }

@@ -50,7 +50,7 @@ type Config struct {
 	HSTS         bool // browsers remember for a year that this host name has HTTPS only, on every port
 	PasswordDays int  // after so many days staff must choose a new password; 0: never
 
-	UnitName casework.UnitName // what Indonesian text calls a centre
+	UnitName string // what Indonesian text calls a centre: balai (or empty), or sentra
 
 	PeopleURL   string // what staff type, for links and the node's own certificate; empty: made from People
 	PeopleProxy string // addresses or networks of proxies before People, with commas

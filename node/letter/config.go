@@ -36,7 +36,7 @@ type Config struct {
 	// Defaults are the settings before anybody changed them.
 	Defaults Settings
 	// UnitName is what new drafts call a centre.
-	UnitName casework.UnitName
+	UnitName string
 }
 
 // Check returns all that is wrong with c.

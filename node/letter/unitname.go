@@ -7,7 +7,7 @@ import (
 )
 
 // withUnit returns the template with the unit's name in its fixed texts. It applies to new drafts only.
-func (t kindTemplate) withUnit(name casework.UnitName) kindTemplate {
+func (t kindTemplate) withUnit(name string) kindTemplate {
 	lang := casework.Indonesian.WithUnit(name)
 	t.Parts = slices.Clone(t.Parts)
 	for i := range t.Parts {

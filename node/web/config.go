@@ -36,7 +36,7 @@ type Config struct {
 	Practice bool           // these are the pages of its practice ground
 	Replaced func() bool    // reports whether this machine was replaced; nil: it never is
 
-	UnitName casework.UnitName // what Indonesian text calls a centre
+	UnitName string // what Indonesian text calls a centre: balai (or empty), or sentra
 
 	Certificate func() trust.StaffCertificate // nil: plain HTTP
 

@@ -21,7 +21,7 @@ var catalogueFiles embed.FS
 // A lazyCatalogue hands a text to the library when it is first asked for. There a text takes ten
 // times its length, and a balai shows few of them in two languages.
 type lazyCatalogue struct {
-	unit   casework.UnitName
+	unit   string
 	mu     sync.RWMutex // guards the two below
 	bundle *i18n.Bundle
 	unread map[language.Tag]map[string]json.RawMessage
@@ -29,11 +29,11 @@ type lazyCatalogue struct {
 
 // Each catalogue is read once, when the first node needs it: its files are part of the program.
 var (
-	balaiCatalogue  = sync.OnceValues(func() (*lazyCatalogue, error) { return readCatalogue(casework.UnitBalai) })
-	sentraCatalogue = sync.OnceValues(func() (*lazyCatalogue, error) { return readCatalogue(casework.UnitSentra) })
+	balaiCatalogue  = sync.OnceValues(func() (*lazyCatalogue, error) { return readCatalogue("balai") })
+	sentraCatalogue = sync.OnceValues(func() (*lazyCatalogue, error) { return readCatalogue("sentra") })
 )
 
-func readCatalogue(unit casework.UnitName) (*lazyCatalogue, error) {
+func readCatalogue(unit string) (*lazyCatalogue, error) {
 	c := &lazyCatalogue{unit: unit, bundle: i18n.NewBundle(language.Indonesian), unread: map[language.Tag]map[string]json.RawMessage{}}
 	for lang, tag := range tags {
 		texts := map[string]json.RawMessage{}

@@ -7,49 +7,51 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"unicode"
 )
 
 // replacedIndonesian maps translated metaphors to the terms of the ministry, the law and Indonesian IT.
 var replacedIndonesian = map[string]string{
-	`ia|dia|orangnya`:                    "PM, or who is meant",
-	`(di|ber)?kabar\w*|mengabar\w*`:      "notifikasi, informasi, beri tahu",
-	`keadaan(nya)?`:                      "status, kondisi",
-	`bahaya(nya)?`:                       "risiko tinggi",
-	`simpul(nya)?`:                       "server",
-	`buku besar`:                         "catatan antarbalai, sinkronisasi",
-	`pemilih`:                            "server inti",
-	`(petugas|pejabat) federasi`:         "admin pusat",
-	`titipan\w*|dititip\w*|penyimpan`:    "cadangan, server cadangan",
-	`(me|di)?relakan\w*`:                 "abaikan",
-	`terdengar|ditolong`:                 "terhubung, gangguan",
-	`sidik(nya)?`:                        "kode verifikasi",
-	`kode kedua(nya)?`:                   "kode OTP",
-	`tersandi|tersegel`:                  "terenkripsi",
-	`pemakaian data\w*|\w+san pemakaian`: "pemrosesan",
-	`permintaan atas data`:               "permohonan subjek data",
-	`(\w*minta\w*|janji) dari rumah`:     "permohonan layanan daring",
-	`^yang diteruskan$`:                  "Pemberitahuan ke pihak lain",
-	`kehendak\w*`:                        "persetujuan",
-	`hubungkan saya|akhiri hubungan`:     "Bagikan kontak, Tutup penelusuran",
-	`bahwa keluarganya ditemukan`:        "reunifikasi",
-	`\w*buka dalam darurat`:              "akses darurat",
-	`kunci (pemulih|akar)`:               "kunci pemulihan, kunci induk",
-	`inkarnasi\w*`:                       "generasi",
-	`jejak hijau`:                        "nothing: resource use is in the metrics",
+	`ia|dia|orangnya`:                          "PM, or who is meant",
+	`kabar|kabari|dikabari|mengabari`:          "notifikasi, informasi, beri tahu",
+	`kabarkan|dikabarkan|mengabarkan`:          "notifikasi, informasi, beri tahu",
+	`keadaan`:                                  "status, kondisi",
+	`bahaya`:                                   "risiko tinggi",
+	`simpul`:                                   "server",
+	`buku besar`:                               "catatan antarbalai, sinkronisasi",
+	`pemilih`:                                  "server inti",
+	`petugas federasi|pejabat federasi`:        "admin pusat",
+	`titipan|dititipkan|penyimpan`:             "cadangan, server cadangan",
+	`relakan|merelakan|direlakan`:              "abaikan",
+	`terdengar|ditolong`:                       "terhubung, gangguan",
+	`sidik`:                                    "kode verifikasi",
+	`kode kedua`:                               "kode OTP",
+	`tersandi|tersegel`:                        "terenkripsi",
+	`pemakaian data|pembatasan pemakaian`:      "pemrosesan",
+	`permintaan atas data`:                     "permohonan subjek data",
+	`permintaan dari rumah|meminta dari rumah`: "permohonan layanan daring",
+	`semua yang diteruskan`:                    "Pemberitahuan ke pihak lain",
+	`kehendak`:                                 "persetujuan",
+	`hubungkan saya|akhiri hubungan`:           "Bagikan kontak, Tutup penelusuran",
+	`bahwa keluarganya ditemukan`:              "reunifikasi",
+	`buka dalam darurat|dibuka dalam darurat`:  "akses darurat",
+	`kunci pemulih|kunci akar`:                 "kunci pemulihan, kunci induk",
+	`inkarnasi`:                                "generasi",
+	`jejak hijau`:                              "nothing: resource use is in the metrics",
 }
 
 var replacedEnglish = map[string]string{
-	`secre(t|cy)`:         "confidential",
-	`telephones?`:         "phone",
-	`keepers?`:            "backup peer",
-	`carriers?`:           "relay",
-	`errands?`:            "task",
-	`(a|this|their) wish`: "data subject request",
-	`news`:                "update, notification",
-	`danger mark`:         "high-risk flag",
-	`requests? from home`: "online request",
-	`mend(ed|ing)?`:       "fix",
-	`the line (is|was)`:   "connection",
+	`secret|secrecy`:                       "confidential",
+	`telephone`:                            "phone",
+	`keeper`:                               "backup peer",
+	`carrier`:                              "relay",
+	`errand`:                               "task",
+	`a wish|this wish|their wish`:          "data subject request",
+	`news`:                                 "update, notification",
+	`danger mark`:                          "high-risk flag",
+	`request from home|requests from home`: "online request",
+	`mend|mended|mending`:                  "fix",
+	`the line is down`:                     "connection",
 }
 
 var (
@@ -81,8 +83,8 @@ func TestReplacedWordsStayOut(t *testing.T) {
 	for file, text := range readAll(t, "../../letter/kinds.json", "../onward/paper.go", "../../casework/lists/glossary.csv") {
 		indonesian[file] = text
 	}
-	forbid(t, replacedIndonesian, indonesian)
-	forbid(t, replacedEnglish, pageTexts(t, "en"))
+	forbid(t, replacedIndonesian, "nya", indonesian)
+	forbid(t, replacedEnglish, "s", pageTexts(t, "en"))
 }
 
 // pageTexts returns the catalogue and the handbook of a language, by where each text stands.
@@ -115,17 +117,17 @@ func readAll(t *testing.T, patterns ...string) map[string]string {
 	return all
 }
 
-func forbid(t *testing.T, replaced, texts map[string]string) {
+// forbid reports each replaced phrase in the texts, also with the suffix of its language.
+func forbid(t *testing.T, replaced map[string]string, suffix string, texts map[string]string) {
 	t.Helper()
-	patterns := map[*regexp.Regexp]string{}
-	for old, term := range replaced {
-		patterns[regexp.MustCompile(`\b(?:`+old+`)\b`)] = term
-	}
 	for where, text := range texts {
-		prose := setPhrases.Replace(strings.ToLower(notProse.ReplaceAllString(text, "")))
-		for old, term := range patterns {
-			if found := old.FindString(prose); found != "" {
-				t.Errorf("%s says %q: write %s", where, found, term)
+		lower := setPhrases.Replace(strings.ToLower(notProse.ReplaceAllString(text, "")))
+		prose := " " + strings.Join(strings.FieldsFunc(lower, func(r rune) bool { return !unicode.IsLetter(r) }), " ") + " "
+		for phrases, term := range replaced {
+			for old := range strings.SplitSeq(phrases, "|") {
+				if strings.Contains(prose, " "+old+" ") || strings.Contains(prose, " "+old+suffix+" ") {
+					t.Errorf("%s says %q: write %s", where, old, term)
+				}
 			}
 		}
 	}

@@ -23,7 +23,7 @@ import (
 type Book struct {
 	Lang  casework.Language
 	Zone  *time.Location // in which times are written
-	unit  casework.UnitName
+	unit  string
 	all   *lazyCatalogue
 	texts *i18n.Localizer
 	print *message.Printer
@@ -34,12 +34,12 @@ type Book struct {
 type Books map[casework.Language]*Book
 
 // Open returns the books of a balai whose clocks show the time of zone.
-func Open(zone *time.Location) (Books, error) { return OpenWithUnit(zone, casework.UnitBalai) }
+func Open(zone *time.Location) (Books, error) { return OpenWithUnit(zone, "balai") }
 
 // OpenWithUnit is Open with the name that Indonesian text gives a centre.
-func OpenWithUnit(zone *time.Location, unit casework.UnitName) (Books, error) {
+func OpenWithUnit(zone *time.Location, unit string) (Books, error) {
 	read := balaiCatalogue
-	if unit == casework.UnitSentra {
+	if unit == "sentra" {
 		read = sentraCatalogue
 	}
 	all, err := read()

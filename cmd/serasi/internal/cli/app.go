@@ -48,7 +48,7 @@ type App struct {
 	began  bool           // the command line was understood
 	caller *client.Client // carries the token of whoever asks, once a command has needed it
 
-	unitName node.UnitName
+	unitName string
 
 	// FieldName names a field that the node refused as the person typed it; nil is FlagOf.
 	FieldName func(field string) string
@@ -66,7 +66,7 @@ func Silent() *App { return New([]string{"--lang=en"}, strings.NewReader(""), io
 func (a *App) Translate(word string) string { return a.Language().Words(word) }
 
 // SetUnitName chooses what Indonesian output calls a centre.
-func (a *App) SetUnitName(name node.UnitName) {
+func (a *App) SetUnitName(name string) {
 	a.unitName = name
 	a.NameUnit = a.Language().NameUnit
 }

@@ -85,7 +85,7 @@ func (a Commands) showVoters(ctx context.Context, c *client.Client, _ []string) 
 		return err
 	}
 	return a.Facts(r.Quorum, a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"), format.Number(r.Quorum.Needed),
-		a.T("Terdengar", "Heard"), format.Number(r.Quorum.Heard), a.T("Boleh hilang", "May be lost"), format.Number(r.Quorum.Bears))
+		a.T("Terhubung", "Heard"), format.Number(r.Quorum.Heard), a.T("Boleh hilang", "May be lost"), format.Number(r.Quorum.Bears))
 }
 
 func (a Commands) SwitchCommand() *cobra.Command {

@@ -182,7 +182,7 @@ func (c Settings) NodeConfig(a *cli.App) (node.Config, error) {
 		InsecureHTTP: c.InsecureHTTP,
 		HSTS:         c.HSTS,
 		PasswordDays: c.PasswordDays,
-		UnitName:     node.UnitName(c.UnitName),
+		UnitName:     c.UnitName,
 		PeopleURL:    c.PeopleURL,
 		PeopleProxy:  c.PeopleProxy,
 		Version:      buildinfo.Version,

@@ -8,13 +8,12 @@ import (
 	"serasi/cmd/serasi/internal/buildinfo"
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/terminal"
-	"serasi/node"
 	"serasi/node/settings"
 )
 
 // UnitName returns the setting unit-name. It runs before the command line is parsed, because the help
 // depends on it. Faults in the settings are left to the commands that need them.
-func UnitName(a *cli.App) node.UnitName {
+func UnitName(a *cli.App) string {
 	dir := cmp.Or(terminal.FlagIn(a.Args, "dir"), a.Dir)
 	usual := filepath.Join(dir, FileName)
 	if buildinfo.IsPackageDir(dir) {
@@ -29,5 +28,5 @@ func UnitName(a *cli.App) node.UnitName {
 		src.Text, _ = os.ReadFile(src.File) // an unreadable file leaves the default
 	}
 	read, _ := settings.Read(src) // the other settings may be wrong
-	return node.UnitName(cmp.Or(terminal.FlagIn(a.Args, "unit-name"), read.UnitName))
+	return cmp.Or(terminal.FlagIn(a.Args, "unit-name"), read.UnitName)
 }
