@@ -13,21 +13,22 @@ type Decoded struct {
 }
 
 type decodedRow[T any] struct {
-	from   []byte
-	record T
+	from    []byte
+	record  T
+	sealKey KeyID // of a member: hashing its 1.2 KB for each offer would be slow
 }
 
 // Decode decodes the realm and the members of v, for [View.With].
 func (v View) Decode() *Decoded {
 	d := &Decoded{members: make(map[NodeID]*decodedRow[Member], v.decoded.count())}
 	if realm, ok := v.Realm(); ok {
-		d.realm = decodedRow[Realm]{bytes.Clone(v.r.Get(realmRow)), realm}
+		d.realm = decodedRow[Realm]{from: bytes.Clone(v.r.Get(realmRow)), record: realm}
 	}
 	v.r.Scan(row(rowMember), nil, func(k, b []byte) bool {
 		if known := v.decoded.rowOf(NodeID(k[1:]), b); known != nil {
 			d.members[known.record.Code] = known
 		} else if m, err := decodeMember(b); err == nil {
-			d.members[m.Code] = &decodedRow[Member]{bytes.Clone(b), m}
+			d.members[m.Code] = &decodedRow[Member]{from: bytes.Clone(b), record: m, sealKey: m.SealKey()}
 		}
 		return true
 	})
@@ -62,6 +63,16 @@ func (d *Decoded) rowOf(code NodeID, b []byte) *decodedRow[Member] {
 		return known
 	}
 	return nil
+}
+
+// sealKeyOf is m.SealKey().
+func (d *Decoded) sealKeyOf(m Member) KeyID {
+	if d != nil {
+		if known := d.members[m.Code]; known != nil && bytes.Equal(known.record.Seal, m.Seal) {
+			return known.sealKey
+		}
+	}
+	return m.SealKey()
 }
 
 func (d *Decoded) memberFrom(code NodeID, b []byte) (Member, error) {

@@ -41,7 +41,7 @@ func (x *turn) offer() (Outcome, Reason) {
 	if !ok || to.Standing != Active {
 		return Outcome{}, PeerNotActive
 	}
-	if to.SealKey() != b.SealKey {
+	if x.decoded.sealKeyOf(to) != b.SealKey {
 		return Outcome{}, OldSealKey
 	}
 	if h.Kind == Transfer {
@@ -152,7 +152,7 @@ func (x *turn) termsFit(h Handoff, b *StepBody) Reason {
 	if x.cmd.Actor == h.From {
 		other = h.To
 	}
-	if m, ok := x.Member(other); !ok || m.SealKey() != b.SealKey {
+	if m, ok := x.Member(other); !ok || x.decoded.sealKeyOf(m) != b.SealKey {
 		return OldSealKey
 	}
 	if x.countPayloads(h.ID) >= MaxWords {
