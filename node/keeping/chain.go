@@ -44,6 +44,8 @@ type chain struct {
 	Recipient string `json:"recipient"` // of pieces
 	Key       name   `json:"key"`       // piece that opens the others
 
+	Limit batchLimit `json:"limit,omitzero"`
+
 	Past   []position `json:"past,omitempty"`   // where the chains before it ended, the oldest first
 	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its keepers have not said yet that it lacks nothing
 }
@@ -76,10 +78,14 @@ type cutter struct {
 	chain  chain
 	named  map[string]bool // documents of the generation that are not gone
 	cutAt  time.Time       // of this run of the program
+
+	tick     time.Duration
+	tidiedAt time.Time
+	urgent   map[name]bool // documents of the generation that go first
 }
 
 func openCutter(f *folder.Folder) (c *cutter, err error) {
-	c = &cutter{folder: f}
+	c = &cutter{folder: f, tick: tickOf(f)}
 	if c.shelf, err = openShelf(filepath.Join(f.Config.Dir, ownFolder)); err != nil {
 		return nil, err
 	}
@@ -145,6 +151,7 @@ func (c *cutter) batch(ctx context.Context, evenEmpty bool) error {
 	}
 	l = l.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())
 	next.position, next.At = l.position(), cut.At
+	next.Limit = next.Limit.add(made, c.tick)
 	if err := c.commit(ctx, l, next); err != nil {
 		return err
 	}
@@ -273,7 +280,7 @@ func (c *cutter) base(ctx context.Context, next chain, fresh ...name) (err error
 			named[blob] = true
 		}
 	}
-	c.named = named
+	c.named, c.urgent = named, nil
 	return nil
 }
 
@@ -297,6 +304,7 @@ func (c *cutter) sealedParts() map[name]name {
 
 // tidy leaves the newest generation on the shelf, and for a day the batches before it, which a keeper may still lack.
 func (c *cutter) tidy() error {
+	c.tidiedAt = time.Now()
 	g, l, ok := c.generation()
 	if !ok {
 		return nil
@@ -323,6 +331,7 @@ type offer struct {
 	base    link
 	batches []link // of the chain, without a gap; some may be older than the base
 	pieces  []wanted
+	urgent  map[name]bool
 }
 
 func (c *cutter) offer() (*offer, bool) {
@@ -331,7 +340,7 @@ func (c *cutter) offer() (*offer, bool) {
 		c.named = nil
 		return nil, false
 	}
-	o := &offer{chain: c.chain, shelf: c.shelf, base: g.base, pieces: g.pieces(l)}
+	o := &offer{chain: c.chain, shelf: c.shelf, base: g.base, pieces: g.pieces(l), urgent: c.urgent}
 	for _, r := range c.shelf.records {
 		if !r.Base && r.Chain == c.chain.Chain {
 			o.batches = append(o.batches, r.link)
@@ -350,7 +359,10 @@ func (c *cutter) extend(o *offer) (*offer, bool) {
 		return c.offer()
 	}
 	// Whoever holds o never looks beyond its lengths.
-	return &offer{chain: c.chain, shelf: c.shelf, base: o.base, batches: append(o.batches, last), pieces: last.appendPieces(o.pieces)}, true
+	return &offer{
+		chain: c.chain, shelf: c.shelf, base: o.base, urgent: c.urgent,
+		batches: append(o.batches, last), pieces: last.appendPieces(o.pieces),
+	}, true
 }
 
 func (o *offer) batch(n uint64) (link, bool) {

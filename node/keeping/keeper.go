@@ -29,7 +29,7 @@ const (
 	basesAChain = 16 // a chain gets one in 28 days, and a new chain begins only after a mishap
 	basesAWard  = 1024
 	listsAWard  = 128 << 20 // bytes
-	weightAWard = 64 << 20  // of links: a batch each minute for 35 days has 26 MB
+	weightAWard = 64 << 20  // of links; schedule.go keeps a balai below it
 	filesAWard  = 1 << 20
 	linksACall  = 8
 )

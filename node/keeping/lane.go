@@ -38,6 +38,7 @@ type lane struct {
 	top     position // where its newest chain ends
 	base    name
 	filled  int64 // it has the pieces of that base's generation before this one
+	early   sentEarly
 	day     time.Time
 	spent   int64     // bytes of documents in the 24 hours from day
 	refuted time.Time // when it last gave a false proof
@@ -195,7 +196,7 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 		return err
 	}
 	if base != l.base || newest.Chain != l.top.Chain || newest.N < l.top.N { // or its own disk was put back
-		l.filled = 0
+		l.filled, l.early = 0, sentEarly{}
 	}
 	l.known, l.top, l.base = true, newest.position(), base
 	l.countWaiting(o)
@@ -306,10 +307,16 @@ func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields
 
 // fill sends the parts and documents that the keeper lacks.
 func (l *lane) fill(ctx context.Context, o *offer) error {
+	if l.filled == 0 { // the keeper may have lost them
+		l.early = sentEarly{}
+	}
 	for l.filled < int64(len(o.pieces)) && l.service.offer.Load().isOf(o) {
 		if l.filled > 0 && o.pieces[l.filled].link != nil { // a batch came with its link
 			l.filled++
 			continue
+		}
+		if err := l.sendUrgent(ctx, o); err != nil {
+			return err
 		}
 		if o.pieces[l.filled].document && !l.maySpend() {
 			break
@@ -332,7 +339,7 @@ func (l *lane) countWaiting(o *offer) {
 		o = newest
 	}
 	for _, p := range o.pieces[min(l.filled, int64(len(o.pieces))):] {
-		if p.document {
+		if p.document && !l.early.documents[p.name] {
 			waiting++
 		}
 	}
@@ -370,8 +377,20 @@ func (l *lane) fillSome(ctx context.Context, o *offer) error {
 			return err
 		}
 	}
+	return l.sendDocuments(ctx, o, documents, a.To)
+}
+
+// sendDocuments sends those that the keeper lacks before the piece end, as far as the daily limit allows.
+func (l *lane) sendDocuments(ctx context.Context, o *offer, documents []int64, end int64) error {
 	for _, i := range documents {
-		if l.filled = i; !l.maySpend() {
+		l.filled = i
+		if err := l.sendUrgent(ctx, o); err != nil {
+			return err
+		}
+		if l.early.documents[o.pieces[i].name] {
+			continue
+		}
+		if !l.maySpend() {
 			return nil
 		}
 		if err := l.send(ctx, o, o.pieces[i], nil, true); err != nil && !errors.Is(err, fs.ErrNotExist) { // removed or erased since
@@ -381,7 +400,7 @@ func (l *lane) fillSome(ctx context.Context, o *offer) error {
 			return err
 		}
 	}
-	l.filled = max(0, min(a.To, int64(len(o.pieces))))
+	l.filled = max(0, min(end, int64(len(o.pieces))))
 	return nil
 }
 

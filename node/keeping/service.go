@@ -2,7 +2,8 @@
 // stores backups for other balai, and restores a lost node from its peers. DESIGN.md says who can do what.
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
-//	lane.go    one keeper gets them, and proves each week that it has them
+//	schedule.go  when a batch is made
+//	lane.go    one keeper gets them, and proves each week that it has them; urgent.go puts handoffs first
 //	keeper.go  this node as a keeper
 //	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
 //	choice.go  who keeps this balai, and what people see of it; lag.go says how far each is behind
@@ -50,7 +51,7 @@ type Service struct {
 	folder     *folder.Folder
 	federation Federation
 	recovery   func() (string, error) // recipient of the recovery key; empty while there is none
-	every      time.Duration          // between batches; negative: this node takes no part
+	every      time.Duration          // between batches that no write starts; negative: this node takes no part
 	begun      time.Time
 
 	bell    chan struct{} // cut now
@@ -60,6 +61,7 @@ type Service struct {
 	goOn    atomic.Bool   // the head has given up what the keepers have beyond this node
 	failing atomic.Bool   // the last cut failed
 
+	schedule   *schedule
 	writes     writes
 	noes       atomic.Pointer[noList]
 	unrepeated atomic.Bool // a no that was heard could not be repeated
@@ -79,17 +81,20 @@ type Service struct {
 func New(f *folder.Folder, federation Federation, recovery func() (string, error), rules revocation.Rules) *Service {
 	s := &Service{
 		folder: f, federation: federation, recovery: recovery,
-		every: cmp.Or(f.Config.Tuning.KeepEvery, time.Minute), begun: time.Now(),
+		every: tickOf(f), begun: time.Now(),
 		bell: make(chan struct{}, 1), writes: writes{rules: rules, bell: make(chan struct{}, 1)},
-		lanes: map[casework.BalaiCode]*lane{}, wards: map[casework.BalaiCode]*ward{},
+		lanes: map[casework.BalaiCode]*lane{}, wards: map[casework.BalaiCode]*ward{}, schedule: newSchedule(),
 	}
 	if s.every > 0 && !f.Config.NoCases {
 		f.DB.Watch(s.writes.wrote)
+		f.DB.Watch(s.scheduleBatch)
 	}
 	return s
 }
 
-// Run cuts and sends at fixed times, and at once after a "no", until ctx ends.
+func tickOf(f *folder.Folder) time.Duration { return cmp.Or(f.Config.Tuning.KeepEvery, time.Minute) }
+
+// Run cuts and sends soon after each write and at fixed times, until ctx ends.
 func (s *Service) Run(ctx context.Context) {
 	if s.every < 0 {
 		return
@@ -102,6 +107,7 @@ func (s *Service) Run(ctx context.Context) {
 	all.Go(func() { s.repeat(ctx, min(s.every, 5*time.Second), s.look) })
 	all.Go(func() { s.repeat(ctx, min(s.every, 20*time.Second), func() { s.saveLags(ctx) }) })
 	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
+	all.Go(func() { s.runSchedule(ctx) })
 	var c *cutter
 	for range loop.Every(ctx, s.every, s.bell) {
 		var err error
@@ -180,15 +186,20 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 		}
 	}
 	c.chain.Unsure = c.chain.Unsure && !goOn && !s.sure.Load()
+	handoff := s.schedule.handoffWritten.Swap(false)
 	err := c.cut(ctx, recovery, quietTicks*s.every, rank)
+	s.schedule.paused.Store(c.chain.Limit.isReached(s.folder.Clock(), s.every))
+	if handoff {
+		c.markUrgent()
+	}
 	if err != nil { // the batch before a base that failed is offered all the same
 		s.rank.CompareAndSwap(0, rank)
 	}
-	if c.chain.Base == before.Base && c.chain.N == before.N && (err != nil || s.offer.Load() != nil) {
+	if c.chain.Base == before.Base && c.chain.N == before.N && (err != nil || s.offer.Load() != nil && !handoff) {
 		return err
 	}
 	last := s.offer.Load()
-	if c.chain.Base != before.Base || c.chain.N%64 == 0 {
+	if c.chain.Base != before.Base || c.chain.N%64 == 0 && time.Since(c.tidiedAt) >= 60*s.every {
 		last, err = nil, errors.Join(err, c.tidy())
 	}
 	if o, ok := c.extend(last); ok {

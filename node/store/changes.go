@@ -3,6 +3,8 @@ package store
 import (
 	"errors"
 	"slices"
+
+	"serasi/node/casework/table"
 )
 
 // A Point is how far a store had come. It means nothing to a store that was restored since.
@@ -99,5 +101,10 @@ func (db *DB) recallChanges(records []record, last uint64) {
 // notKept reports whether a key of the bucket rows stays out of bases and batches.
 func (db *DB) notKept(key string) bool {
 	t, owner, id := partsOfKey(key)
-	return t == "" || db.cfg.NoBackup(t, owner, id) || db.cfg.NotKept(t, owner, id)
+	return t == "" || !db.InBatches(t, owner, id)
+}
+
+// InBatches reports whether a row goes into bases and batches. A watcher may call it.
+func (db *DB) InBatches(t table.Name, owner, id string) bool {
+	return !db.cfg.NoBackup(t, owner, id) && !db.cfg.NotKept(t, owner, id)
 }

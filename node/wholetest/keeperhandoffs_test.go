@@ -2,6 +2,9 @@ package wholetest_test
 
 import (
 	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -41,15 +44,14 @@ func testHandoffsUnderWayOutliveAFire(t *testing.T) {
 	mgl.Must("head", http.MethodPut, "/keepers", health.KeeperChoice{BudgetMB: 1}, nil)
 	mgl.Document(mgl.Open("Suparmi", nil).ID, "other", "Pindaian", strings.Repeat("halaman ", 130_000))
 	mgl.WaitKept()
-	notKept := mgl.Offer(late, "SRK", nil).ID // its packed file waits for tomorrow's budget
+	before, _ := filepath.Glob(filepath.Join(mgl.Dir, "blobs", "*"))
+	notKept := mgl.Offer(late, "SRK", nil).ID // its packed file does not wait for tomorrow's budget
 	srk.WaitStage(notKept, "offered")
 	mgl.WaitStage(notKept, "offered")
-	mark, now := c.Mark(), mgl.Now()
-	c.WaitFor("the rows to be kept", func() bool {
-		all := mgl.Keepers().Keepers
-		return all[0].Until.After(now) && all[1].Until.After(now)
-	})
+	mark := c.Mark()
+	mgl.WaitKept()
 	c.Kill("MGL")
+	loseAtPeers(t, mgl, before, srk, c.Of("GWA"))
 	if got, err := mgl.ComeBack(nodetest.Comeback{Key: key, Inviter: srk, Kept: mark}); err != nil || got.Lacking != 1 {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
@@ -85,4 +87,17 @@ func testHandoffsUnderWayOutliveAFire(t *testing.T) {
 		}
 	}
 	c.Check()
+}
+
+// loseAtPeers removes the peers' copies of all files of b but the older ones.
+func loseAtPeers(t *testing.T, b *nodetest.Balai, older []string, peers ...*nodetest.Balai) {
+	t.Helper()
+	files, _ := filepath.Glob(filepath.Join(b.Dir, "blobs", "*"))
+	for _, file := range slices.DeleteFunc(files, func(file string) bool { return slices.Contains(older, file) }) {
+		for _, peer := range peers {
+			if err := os.Remove(filepath.Join(peer.Dir, "kept", b.Code, "pieces", filepath.Base(file))); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
 }
