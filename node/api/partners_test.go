@@ -67,6 +67,10 @@ func (exporter) HandoffsOf(casework.Tx, casework.CaseID) ([]referral.Handoff, er
 // exporter takes a case out of the store as it lies there.
 type exporter struct{}
 
+func (exporter) SummaryIn(*casework.Reader, casework.Actor, casework.Case, casework.Language) (caseload.Summary, error) {
+	return caseload.Summary{}, nil
+}
+
 func (exporter) Export(_ casework.Tx, r standing.Release) (caseload.Bundle, error) {
 	return caseload.Bundle{Case: r.Case()}, nil
 }

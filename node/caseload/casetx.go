@@ -152,6 +152,9 @@ func (f *caseTx) save(touched bool) error {
 			return err
 		}
 	}
+	if err := f.inheritIdentity(); err != nil {
+		return err
+	}
 	f.c.Revision++
 	f.c.Changed = f.now
 	if err := f.vacate(); err != nil {

@@ -134,6 +134,7 @@ func (cs *Cases) circleOf(
 	rows, err1 := records[care.Someone](tx, table.Circle, c.ID)
 	consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
+	err3 = cmp.Or(err3, intake.addAssessed(tx, c, rows, sees))
 	circle := Circle{People: intake.with(c, withConsentsOnly(c, rows, consents))}
 	if err := cmp.Or(err1, err2, err3, obeyPendingBans(tx, c, circle.People)); err != nil || len(circle.People) == 0 {
 		return circle, err

@@ -34,6 +34,7 @@ type AskedSection struct {
 	Asker   string            `json:"asker,omitempty" doc:"Name of the colleague who asks"`
 	Form    forms.Form        `json:"form" doc:"With that section only"`
 	Section forms.SectionView `json:"section"`
+	Known   forms.Values      `json:"-"` // see Summary.KnownAnswers
 }
 
 // AskForSection asks a colleague to fill in a section and to sign it. Until she has, she gets the narrow
@@ -233,6 +234,9 @@ func (fs *Forms) AskedSection(ctx context.Context, by casework.Actor, id casewor
 		asker, err := accountOf(tx, a.By)
 		v = AskedSection{Request: a.Request, Asker: asker.Name, Form: a.form, Section: sectionView(a.form, a.section, a.answer, a.answer.Version > 0)}
 		v.Form.Sections, v.Form.Scores = []forms.Section{a.section}, nil
+		if err == nil {
+			v.Known, err = knownToAsked(tx, c, a)
+		}
 		return err
 	})
 	return stored.UnlessFailed(v, err)

@@ -30,7 +30,8 @@ func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
 		return err
 	case !j.Cases[1].Among(all):
 		others, err := casework.CasesWithSecret(tx, j.Cases[1])
-		return errors.Join(err, f.dropAsksBetween(all, others))
+		a, b := j.Cases[0], j.Cases[1]
+		return errors.Join(err, f.dropAsksBetween(all, others), cs.dropInheritedIdentity(tx, a.ID, b), cs.dropInheritedIdentity(tx, b.ID, a))
 	case j.Apart || f.c.Died != "": // a third record may still join them
 		return nil
 	}

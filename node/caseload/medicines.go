@@ -12,6 +12,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -40,6 +41,8 @@ type MedicineChart struct {
 	Allergies *care.Record[care.Allergies] `json:"allergies,omitempty" doc:"Absent: nobody has asked"`
 	Keeps     bool                         `json:"keeps,omitempty" doc:"You may change the list and write doses now"`
 	InPart    bool                         `json:"inPart,omitempty" doc:"You would not see a medicine whose grant you lack; this does not say that there is one"`
+
+	Named []forms.NamedMedicine `json:"-"` // by an assessment, and not on the list; REST reads the assessment
 }
 
 // A NewPrescription is what a nurse writes on the list.
@@ -174,7 +177,8 @@ func (ms Medicines) chart(r *casework.Reader, by casework.Actor, c casework.Case
 	for _, r := range m.Brought(ms.cs.cfg.Balai, today) {
 		chart.Brought = append(chart.Brought, r.Data.Line)
 	}
-	return chart, nil
+	chart.Named, err = ms.cs.unlistedMedicines(r, by, c, chart)
+	return chart, err
 }
 
 // keep runs a change by somebody who keeps the list, with the doses of a day.

@@ -121,7 +121,7 @@ func (f *caseTx) enrol(by casework.Actor, in casework.Intake) (casework.Person, 
 // enrolAgain adds the case to the person of a former one, if by may read that, or if
 // the same colleague leads both. Else the person is somebody new, known by what was
 // typed; the two records are joined, as by says they are one, and nothing of the one
-// shows in the other. Whoever leads the former case is told, unless the new one is more secret.
+// shows in the other until inheritIdentity. Whoever leads the former case is told, unless the new one is more secret.
 //
 // A secret case shares no claims. It gives name, sex, birth and NIK to a new episode that is as
 // secret; any other needs a name of its own.
@@ -147,7 +147,7 @@ func (f *caseTx) enrolAgain(by casework.Actor, in casework.Intake) (casework.Per
 	p, known := append(slices.Clip(earlier), casework.Episodes{{Case: f.c, Own: typed}}...).PersonOf(f.c.ID), earlier.PersonOf(former.ID)
 	own := typed
 	if f.c.Covers(former) {
-		own.Claims = slices.Concat(identityFor(f.c, p, known), in.Claims)
+		own.Claims = slices.Concat(identityFor(f.c, p, known), keepingKnownName(in.Claims, earlier.PersonOf(f.c.ID)))
 	} else if hasName(known) && !hasName(p) {
 		return typed, casework.Faulty(casework.Fault{Field: "claims", Words: "needs a name: a new episode takes none from a confidential case"})
 	}

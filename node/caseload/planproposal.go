@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -15,14 +16,19 @@ import (
 const proposedMonths = 3
 
 // proposedGoals are the goals that the newest sheet of each form calls for, as far as by may read its
-// answers, and that the plan does not have yet.
+// answers, and that the plan does not have yet. Safety comes first. Their base is empty unless the person has a bed.
 func (k *Care) proposedGoals(tx casework.Tx, by casework.Actor, c casework.Case, plan care.PlanView) (goals []care.Goal, err error) {
 	proposals, err := k.cs.Forms().proposals(tx, by, c)
-	if err != nil || len(proposals) == 0 {
+	if err != nil || len(proposals) == 0 && c.Stage < casework.Planning {
 		return nil, err
 	}
+	mark, err := k.cs.markOf(tx, by, c, casework.ReadCase)
+	if err != nil {
+		return nil, err
+	}
+	proposals = append(safetyGoals(mark), proposals...)
 	stays, err := records[care.Stay](tx, table.Stays, c.ID)
-	base, today := "keluarga", k.cs.cfg.Today()
+	base, today := "", k.cs.cfg.Today()
 	if _, housed := care.CurrentStay(stays, k.cs.cfg.Balai); housed {
 		base = "residensial"
 	}
@@ -43,6 +49,28 @@ func (k *Care) proposedGoals(tx casework.Tx, by casework.Actor, c casework.Case,
 		}
 	}
 	return goals, err
+}
+
+// safetyGoals answer the standing risks of this case. Every reader of a case reads its plan, so they name
+// no cause, and a sign that may be confidential gives none.
+func safetyGoals(mark danger.Mark) (goals []forms.ProposedGoal) {
+	signs := slices.DeleteFunc(slices.Clone(mark.Signs), func(s danger.Sign) bool { return s.Secrecy != "" || s.Episode })
+	for _, kind := range danger.KindsOf(signs) {
+		goal := forms.ProposedGoal{
+			Problem: "Keselamatan perlu dijaga", Aim: "Tetap aman, dengan rencana keselamatan yang ditinjau setiap minggu",
+			Component: "K4b", Activity: "konseling",
+		}
+		switch kind {
+		case danger.Threat, danger.Violence, danger.Protection:
+			goal.Problem, goal.Aim = "Perlu perlindungan", "Terlindung dari kekerasan dan ancaman"
+			goal.Component, goal.Activity = "K2", "perlindungan"
+		case danger.Medical:
+			goal.Problem, goal.Aim = "Perlu pertolongan medis", "Mendapat pertolongan medis sampai kondisinya stabil"
+			goal.Component, goal.Activity = "K7", "akses ke layanan lain"
+		}
+		goals = append(goals, goal)
+	}
+	return goals
 }
 
 func (fs *Forms) proposals(tx casework.Tx, by casework.Actor, c casework.Case) (all []forms.ProposedGoal, err error) {

@@ -20,6 +20,8 @@ type Situation struct {
 	Readers  []casework.UserID // the colleagues whom a note may be for
 
 	Relatives []Relative
+	Summary   Summary
+	Earlier   *Summary // of the last case of somebody who has come back
 }
 
 // Situation tells how a case stands, with relations in a language. The error is NotFound or Forbidden.
@@ -42,7 +44,11 @@ func (cs *Cases) Situation(
 		if s.Dues, err = cs.Care().duesOf(tx, by, c); err != nil {
 			return err
 		}
-		if s.Contacts, err = cs.contacts(tx, by, c, lang); err != nil {
+		if s.Summary, err = cs.SummaryIn(tx, by, c, lang); err != nil {
+			return err
+		}
+		s.Contacts = s.Summary.Contacts
+		if s.Earlier, err = cs.earlierSummary(tx, by, c, lang); err != nil {
 			return err
 		}
 		if s.Relatives, err = cs.relatives(tx, by, c); err != nil {

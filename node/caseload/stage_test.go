@@ -283,6 +283,9 @@ func TestGoalsAreProposedFromTheAssessment(t *testing.T) {
 	if len(goals) != 1 || goals[0].Activity != "pengurusan dokumen" || goals[0].Until != "2026-06-02" {
 		t.Fatalf("proposed %+v", goals)
 	}
+	_, err = s.Care().SendPlan(ctx, worker, s.ID, 0, care.PlanHead{WithFamily: true}, goals)
+	kind(t, err, casework.Invalid) // nobody has said where the service is given
+	goals[0].Base = "komunitas"
 	_, err = s.Care().SendPlan(ctx, worker, s.ID, 0, care.PlanHead{}, goals)
 	kind(t, err, casework.Invalid) // made with nobody
 	_, err = s.Care().SendPlan(ctx, worker, s.ID, 0, care.PlanHead{WithFamily: true}, goals)

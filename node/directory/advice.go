@@ -106,9 +106,11 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		if b, err = d.fileToAskWith(tx, c); err != nil {
 			return err
 		}
-		if gate, ok := d.cfg.Gate.(caseload.Gate); ok && gate.MaySee(tx, by, c, casework.Specific, "") == nil {
-			a.Health = clip(b.Filled.Health(), referral.MaxLetter)
+		summary, err := d.cfg.Files.SummaryIn(tx, by, c, casework.Indonesian)
+		if err != nil {
+			return err
 		}
+		a.Health = clip(summary.HealthText(), referral.MaxLetter)
 		if person, err = standing.Of(tx, id); err != nil {
 			return err
 		}

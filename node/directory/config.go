@@ -33,6 +33,8 @@ type Gossip interface {
 type Files interface {
 	// Export returns the file of a case as it would travel now.
 	Export(tx casework.Tx, r standing.Release) (caseload.Bundle, error)
+	// SummaryIn returns what a reader of the case knows of the person.
+	SummaryIn(r *casework.Reader, by casework.Actor, c casework.Case, lang casework.Language) (caseload.Summary, error)
 	// HandoffsOf returns the handoffs of a case, in no order.
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }

@@ -76,6 +76,10 @@ func (t trail) Record(_ casework.Tx, l casework.Line) error {
 
 type files struct{}
 
+func (files) SummaryIn(*casework.Reader, casework.Actor, casework.Case, casework.Language) (caseload.Summary, error) {
+	return caseload.Summary{}, nil
+}
+
 func (files) Export(tx casework.Tx, r standing.Release) (b caseload.Bundle, err error) {
 	_, err = tx.Get(table.Persons, string(r.Case().ID), "bundle", &b)
 	return b, err

@@ -185,7 +185,7 @@ func (svc *Service) draft(by casework.Actor, b draftRequest, c *casework.Case, k
 	}
 	if c != nil {
 		l.CaseNumber = c.Number
-		if c.Urgency == casework.Within24h {
+		if c.Urgency == casework.Within24h || l.Kind == ReferralLetter && urgencyText(*c, b.h) != "" {
 			l.Nature = UrgentLetter
 		}
 		if c.NeedsGrant() {

@@ -47,6 +47,7 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 		return f, err
 	}
 	svc.ofCase(f, *c, p)
+	f.set("request", requestText(*c, b.h))
 	return f, errors.Join(svc.ofConsents(tx, c, f), svc.ofPapers(tx, c, f), svc.ofCare(tx, c, f), svc.ofReport(tx, by, c, f))
 }
 
@@ -71,7 +72,7 @@ func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
 		"alias":       p.Value(casework.ClaimAlias),
 		"nik":         p.Value(casework.ClaimNIK),
 		"sex":         sexWords[p.Value(casework.ClaimSex)],
-		"age":         p.AgeBand(now),
+		"age":         ageText(p, now),
 		"birthplace":  p.Value(casework.ClaimBirthplace),
 		"born":        SpellBirth(p.Value(casework.ClaimBorn)),
 		"mother":      p.Value(casework.ClaimMother),
@@ -85,11 +86,6 @@ func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
 		"opened":      svc.day(c.Opened),
 	} {
 		f.set(name, v)
-	}
-	if b, ok := p.Born(); ok {
-		if young, old := b.Age(now); young == old {
-			f.one["age"] = strconv.Itoa(young) + " tahun"
-		}
 	}
 	f.set("wanted", c.Need)
 	f.set("to", svc.cfg.Name(svc.cfg.Balai, svc.today()))

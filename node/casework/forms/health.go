@@ -7,38 +7,34 @@ import (
 	"serasi/node/casework"
 )
 
-// healthQuestions are what whoever takes a person over must know of their health: the form, the
-// section and its fields.
-var healthQuestions = [][]string{
-	{Rapid, "kesehatan", "sadar", "gejala", "hamil", "obat_apa", "menular"},
-	{Assessment, "biologis", "riwayat", "obat", "gizi", "alat", "adl"},
+// healthSentences say what whoever takes a person over must know of their health. The answer replaces "…".
+var healthSentences = []struct{ form, section, field, sentence string }{
+	{Rapid, "kesehatan", "sadar", "Saat asesmen cepat, kesadaran PM tercatat …."},
+	{Rapid, "kesehatan", "gejala", "Gejala yang ditemukan adalah …."},
+	{Rapid, "kesehatan", "hamil", "Saat asesmen, PM sedang hamil."},
+	{Rapid, "kesehatan", "menular", "Ada dugaan penyakit menular."},
+	{Assessment, "biologis", "riwayat", "Tentang riwayat penyakit, asesmen mencatat “…”."},
+	{Assessment, "biologis", "gizi", "Status gizi PM …."},
+	{Assessment, "biologis", "alat", "Alat bantu yang dipakai adalah …."},
+	{Assessment, "biologis", "adl", "Dalam kegiatan sehari-hari, PM …."},
 }
 
-// Health is what the newest assessments say of the health of a person, in lines for a letter. It
-// leaves out secret sections, and what was answered with "no" or is not known.
+// Health is what the newest assessments say of the health of a person, in sentences for a letter. It
+// leaves out medicines, confidential sections, and what was answered with "no" or is not known.
 func (f FilledForms) Health() string {
-	var lines []string
-	for _, names := range healthQuestions {
-		form, answer := f.newestAnswer(names[0], names[1])
-		section, _ := form.Section(names[1])
-		for _, field := range section.Fields {
-			silent := slices.Contains([]string{"", No, "tidak", casework.NotYet}, answer.Values.One(field.Key))
-			if !silent && answer.Secrecy == "" && slices.Contains(names[2:], field.Key) {
-				lines = append(lines, strings.TrimSuffix(field.Label.ID, "?")+": "+form.Read(field, answer.Values, casework.Indonesian))
-			}
+	var sentences []string
+	for _, q := range healthSentences {
+		a := f.newest(q.form, q.section)
+		field, _ := a.section.Field(q.field)
+		text := strings.TrimSuffix(a.text(q.field, casework.Indonesian), ".")
+		none := field.Kind == FieldMulti && slices.Equal(a.Values[q.field], []string{"tidak"})
+		if text == "" || none || a.Values.One(q.field) == No {
+			continue
 		}
-	}
-	return strings.Join(lines, "\n")
-}
-
-// newestAnswer is a section as the newest sheet of a form that has it answers it.
-func (f FilledForms) newestAnswer(code, section string) (Form, Answer) {
-	known := slices.Concat(f.Forms, builtInForms())
-	for _, s := range slices.SortedFunc(slices.Values(f.Sheets), CompareSheets) {
-		form, _ := casework.First(known, func(form Form) bool { return form.Ref() == s.Form })
-		if answer, found := Latest(f.Answers, s.ID)[section]; found && form.Code == code {
-			return form, answer
+		if len(a.form.options(field)) > 0 {
+			text = strings.ToLower(text)
 		}
+		sentences = append(sentences, strings.Replace(q.sentence, "…", text, 1))
 	}
-	return Form{}, Answer{}
+	return strings.Join(sentences, " ")
 }

@@ -1,0 +1,108 @@
+package caseload
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+)
+
+// The texts of this file go into letters and into the case file, so they are Indonesian.
+
+// HealthText describes health, allergies and medicines for a referral letter.
+func (s Summary) HealthText() string {
+	var sentences []string // what a cut must not lose comes first
+	if s.Allergies != nil {
+		for _, a := range care.AllergiesWithout([]care.Record[care.Allergies]{*s.Allergies}, s.reveals) {
+			if a.Data.To == "" {
+				sentences = append(sentences, "PM tidak memiliki alergi yang diketahui.")
+			} else {
+				sentences = append(sentences, "PM alergi terhadap "+a.Data.To+".")
+			}
+		}
+	}
+	if len(s.Medicines) > 0 {
+		sentences = append(sentences, "PM sedang menggunakan "+strings.Join(s.prescriptions(), "; ")+".")
+	}
+	if len(s.Named) > 0 {
+		sentences = append(sentences, "Asesmen menyebut obat yang belum dikonfirmasi, yaitu "+strings.Join(s.named(""), "; ")+".")
+	}
+	return strings.TrimSpace(strings.Join(append(sentences, s.Health), " "))
+}
+
+// MedicinesText lists the medicines for a handover record.
+func (s Summary) MedicinesText() string {
+	return strings.Join(slices.Concat(s.prescriptions(), s.named(" (belum dikonfirmasi)")), "; ")
+}
+
+func (s Summary) prescriptions() (list []string) {
+	for _, m := range s.Medicines {
+		list = append(list, m.InWords())
+	}
+	return list
+}
+
+func (s Summary) named(suffix string) (list []string) {
+	for _, m := range s.Named {
+		list = append(list, m.String()+suffix)
+	}
+	return list
+}
+
+// KnownAnswers returns what the case already knows of the questions of a section. A page shows them
+// in the empty section, and they count only once somebody saves it.
+func (s Summary) KnownAnswers(form, section string) forms.Values {
+	medicines := s.named("")
+	for _, m := range s.Medicines {
+		medicines = append(medicines, m.Name)
+	}
+	home := cmp.Or(s.Housing, s.Person.Value(casework.ClaimDomicile))
+	switch at := form + " " + section; {
+	case at == "F2 kesehatan" && len(medicines) > 0:
+		return forms.Values{"obat": {forms.Yes}, "obat_apa": {strings.Join(medicines, "; ")}}
+	case at == "F3 biologis" && len(medicines) > 0:
+		return forms.Values{"obat": {strings.Join(medicines, "\n")}}
+	case at == "F3 sosial" && home != "":
+		return forms.Values{"rumah": {home}}
+	case at == "F3 wgss":
+		return s.Abilities
+	}
+	return nil
+}
+
+// KnownAnswers adds to those of the summary whom the person's earlier case could call.
+func (s Situation) KnownAnswers(form, section string) forms.Values {
+	if form != forms.Rapid || section != "kebutuhan" || s.Earlier == nil || len(s.Summary.Contacts) > 0 {
+		return s.Summary.KnownAnswers(form, section)
+	}
+	var lines []string
+	for _, c := range s.Earlier.Contacts {
+		if !c.Reporter {
+			lines = append(lines, c.String())
+		}
+	}
+	return forms.Values{"kontak": {strings.Join(lines, "\n")}}
+}
+
+// String gives name, relation and phone, as far as they are known.
+func (c Contact) String() string {
+	parts := slices.DeleteFunc([]string{c.Name, c.Relation, c.Phone}, func(part string) bool { return part == "" })
+	return strings.Join(slices.Compact(parts), ", ")
+}
+
+// knownToAsked is KnownAnswers for a colleague who fills in one section. It uses only what needsToKnow shows that profession.
+func knownToAsked(tx casework.Tx, c casework.Case, a asked) (forms.Values, error) {
+	filled, err := answersFor(tx, c, seesAll)
+	var s Summary
+	if a.As == access.Nurse {
+		s.Named = filled.Medicines()
+	}
+	if slices.Contains(needsToKnow[a.As].answers, abilities) {
+		s.Abilities = filled.Findings(casework.Indonesian).Abilities
+	}
+	return s.KnownAnswers(a.form.Code, a.Section), err
+}
