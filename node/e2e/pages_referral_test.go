@@ -29,7 +29,7 @@ var referralPages = []pageRow{
 	{name: "outbox, nothing", as: "head", path: "/antrean?keadaan=rejected", says: "Semua sudah terkirim"},
 	{name: "directory", as: "worker", path: "/direktori", says: "balai tersambung"},
 	{name: "directory, one balai", as: "worker", path: "/direktori?balai=MGL", says: "Magelang"},
-	{name: "journey plan", as: "head", path: "/rujukan/{accepted}/jadwalkan", says: "Rencana berangkat"},
+	{name: "journey plan", as: "head", path: "/rujukan/{accepted}/jadwalkan", says: "Tanggal berangkat"},
 	{name: "driver", as: "head", path: "/rujukan/pengantar/{accepted}", says: "Yang diantar"},
 	{name: "own profile", as: "head", path: "/direktori/balai", says: "Simpan dan umumkan"},
 	{name: "own profile, wrong", as: "head", path: "/direktori/balai", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("name", ""); p.submit() }},

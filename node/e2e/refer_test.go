@@ -51,6 +51,9 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	worker.see("apakah PM perlu tempat tidur")
 	worker.pick("residential", "1")
 	worker.submit()
+	worker.see("Ada yang perlu diperbaiki", "Jenis kelamin") // a bed is in a house for women or for men
+	worker.pick("pm.sex", "P")
+	worker.submit()
 	worker.see("Perlu tempat tidur", "sudah muncul di halaman Hari ini milik")
 	head.signIn("head")
 	head.fromToday(2, worker.where(), head.submit)

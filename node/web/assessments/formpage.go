@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/web"
+	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/formparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -142,30 +143,23 @@ func (v *visit) sectionPage() error {
 	return v.openSection(view, i)
 }
 
-// saveSection stores one section and leads on to the next.
+// saveSection stores the sections of one page and leads on to the next.
 func (v *visit) saveSection() error {
 	view, i, err := v.sectionOf()
 	if err != nil {
 		return err
 	}
 	form := formparts.SectionForm(v.Visit, view, i)
-	again := formparts.FoldedSheet{SheetView: view, Current: i, Answers: form}
+	again := formparts.FoldedSheet{SheetView: view, Current: i, Answers: form, Joined: formparts.SentSections(view, i, form)}
 	if reshaped, err := formparts.Reshape(v.Visit, form); reshaped {
 		return err
 	}
 	if err := v.beginByAddress(); err != nil {
 		return err
 	}
-	s := view.Form.Sections[i]
-	_, err = v.forms.Save(v.Ctx, v.By, v.CaseID(), v.sheetID(), s.Key, v.Version(), formparts.AnswersOf(form, "", s))
-	if both, ok := casework.BothVersions(err); ok {
-		current, known := both.Current.(forms.Answer)
-		yours, same := both.Yours.(forms.Answer)
-		if !known || !same {
-			return err
-		}
-		web.Rebase(form, current.Version, v.ErrorText(err))
-		again.Conflicts = v.differing(view.Form, s, current.Values, yours.Values)
+	err = v.savePage(&again)
+	if _, stale := casework.BothVersions(err); stale {
+		form.Words = v.ErrorText(err)
 		return v.showSheet(http.StatusConflict, again)
 	}
 	if v.MarkFaults(form, err) {
@@ -174,13 +168,16 @@ func (v *visit) saveSection() error {
 	if err != nil {
 		return err
 	}
+	if err := caseparts.SaveSex(v.Visit, v.cases, form); err != nil {
+		return err
+	}
 	view.Sheet.ID = v.sheetID()
-	return v.afterSection(view, i, form)
+	return v.afterSection(view, i, again.LastOnPage(), form)
 }
 
-// afterSection leads from a section that was saved to the next one, and from the last one to the case.
-func (v *visit) afterSection(view forms.SheetView, i int, form *ui.Form) error {
-	next, following := v.CasePath("formulir", string(view.Sheet.ID)), formparts.SectionAfter(view, i)
+// afterSection leads from the saved sections i to last to the next one, and from the last one to the case.
+func (v *visit) afterSection(view forms.SheetView, i, last int, form *ui.Form) error {
+	next, following := v.CasePath("formulir", string(view.Sheet.ID)), formparts.SectionAfter(view, last)
 	switch {
 	case form.Value("lanjut") == "":
 	case form.Value("lanjut") == formparts.AndSign:
@@ -192,6 +189,9 @@ func (v *visit) afterSection(view forms.SheetView, i int, form *ui.Form) error {
 		next = v.sectionPath(view, following)
 	case !view.Form.Signed:
 		next = v.CasePath()
+	}
+	if last != i {
+		return v.FormDone(form, next, v.T("summary.answers.saved"))
 	}
 	return v.FormDone(form, next, v.T("form.saved", "section", view.Form.Sections[i].Title.In(v.Lang)))
 }

@@ -154,6 +154,9 @@ func (v *visit) filledAskedForm(a caseload.AskedSection) *ui.Form {
 	}
 	f.Action = careparts.OwnPath(v.Visit, "bagian", v.Part("row"))
 	formparts.FillAnswer(f, a.Form.Sections[0], a.Section.Answer)
+	if a.Section.Answer == nil {
+		formparts.FillKnown(f, "", a.Form.Sections[0], a.Known)
+	}
 	return f
 }
 

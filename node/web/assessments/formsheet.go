@@ -20,6 +20,10 @@ func (v *visit) showSheet(status int, s formparts.FoldedSheet) (err error) {
 	if s.File, err = caseparts.FileWithSituation(v.Visit, v.cases); err != nil {
 		return err
 	}
+	if status == http.StatusOK && s.Current != formparts.NoSection && s.Writable() {
+		s.Joined = formparts.JoinedSections(s.SheetView, s.Current)
+		s.Prefill()
+	}
 	page := ui.PageProps{Title: s.Form.Title.In(v.Lang), Form: s.Signature}
 	if s.Signature == nil {
 		s.Signature, page.Form = ui.NewForm(nil), s.Answers

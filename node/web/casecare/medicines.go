@@ -122,6 +122,9 @@ func (v *visit) showMedicines(sent *ui.Form) error {
 	add, allergies := ui.NewForm(nil), ui.NewForm(nil)
 	add.Action, allergies.Action = careparts.OwnPath(v.Visit, "obat"), careparts.OwnPath(v.Visit, "obat", "alergi")
 	add.SetDate("from", string(v.Today()))
+	if len(m.Named) > 0 {
+		add.Set("name", m.Named[0].Name)
+	}
 	if m.Allergies != nil {
 		allergies.Set("to", m.Allergies.Data.To)
 		allergies.SetVersion(m.Allergies.Data.Step)

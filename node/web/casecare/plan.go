@@ -79,6 +79,13 @@ func (v *visit) sendPlan(f *ui.Form) error {
 		head.Conference = file.Care.Conferences[n-1].ID
 	}
 	goals := slices.DeleteFunc(file.Proposed, func(g care.Goal) bool { return !f.Has("goals", g.Aim) })
+	for i := range goals {
+		goals[i].Base = cmp.Or(f.Value("base"), goals[i].Base)
+		if !slices.Contains(care.Bases, goals[i].Base) {
+			f.Faults = []casework.Fault{{Field: "base", Words: v.T("ui.chooseone")}}
+			return v.showPlanTab(f)
+		}
+	}
 	_, err = v.care.SendPlan(v.Ctx, v.By, v.CaseID(), v.Version(), head, goals)
 	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("plan.sent"))
 }
@@ -129,7 +136,7 @@ func (v *visit) goalPage(f *ui.Form, both []web.Difference) error {
 	return v.careForm(p)
 }
 
-// proposalKey names a proposed goal in an address, where the history of a shared computer keeps it.
+// proposalKey names a proposed goal in the addresses that earlier releases linked to.
 func proposalKey(g care.Goal) string {
 	sum := sha256.Sum256([]byte(g.Aim))
 	return hex.EncodeToString(sum[:4])

@@ -56,12 +56,25 @@ func TestAPlanWaitsOnlyOnceItIsSent(t *testing.T) {
 	w.SeeNone(a, "Kirim ke supervisor")
 }
 
-func TestAProposedGoalCanBeAdapted(t *testing.T) {
+func TestProposedGoalsBeginWithSafetyAndAskForTheirBase(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	sheet := w.Begun("F3")
-	w.Send(sheet+"/kebutuhan", sheet, "_versi", "0", "adminduk", "2")
-	link := webtest.Between(w.Ask(w.At+"/rencana").HTML, `href="`+w.At+"/rencana/tujuan?", `"`)
-	w.See(w.Ask(w.At+"/rencana/tujuan?"+link), "Punya NIK dan kartu keluarga", `value="pengurusan dokumen"`)
+	w.Post(w.Begun("F2")+"/keselamatan", "_versi", "0", "kekerasan", "yes")
+	w.Post(w.Begun("F3")+"/kebutuhan", "_versi", "0", "adminduk", "2")
+	const safety, papers = "Terlindung dari kekerasan dan ancaman", "Punya NIK dan kartu keluarga"
+	at := w.At + "/rencana"
+	page := w.Ask(at).HTML
+	if first, lists := webtest.Between(page, `name="goals" value="`, `"`), strings.Count(page, papers+"<"); first != safety || lists != 1 {
+		t.Errorf("the first goal is %q, and there are %d lists", first, lists)
+	}
+	w.See(w.Ask(at+"/tujuan?usul=96adfcf8"), papers, `value="pengurusan dokumen"`)
+	plan := []string{"_versi", "0", "kirim", "1", "withPerson", "1", "goals", safety}
+	w.See(w.Post(at, plan...), `href="#f-base"`)
+	w.Send(at, w.At, append(plan, "base", "komunitas")...)
+	file, err := w.Cases.Care().File(t.Context(), webtest.Ani, w.C.ID, care.PartPlan)
+	w.OK(err)
+	if goals := file.Plan.Draft.Data.Goals; len(goals) != 1 || goals[0].Base != "komunitas" {
+		t.Errorf("the goals are %+v", goals)
+	}
 }
 
 func TestAConferenceOnItsPage(t *testing.T) {

@@ -21,7 +21,7 @@ import (
 	"serasi/node/web/words"
 )
 
-// caseBody says how the case stands, what comes next and what was written last.
+// caseBody says how the case stands, what comes next, what is known of the person and what was written last.
 //
 //go:noinline
 func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
@@ -103,6 +103,10 @@ func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 				}
 			}
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " ")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = personSummary(v, f).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -430,6 +434,7 @@ func latestHistory(v *visit, f web.CaseFile) templ.Component {
 		ctx = templ.ClearChildren(ctx)
 		notes := f.MomentsOf("note")
 		story, events := f.LatestStory()
+		events = withoutDoubles(events)
 		templ_7745c5c3_Var16 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -477,7 +482,7 @@ func latestHistory(v *visit, f web.CaseFile) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Fold(v.T("front.events"), ui.FoldProps{Note: latest, Open: len(notes) == 0}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Fold(v.T("front.events"), ui.FoldProps{Note: latest}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -339,7 +339,7 @@ func TestWhoComesIsWrittenDownAsSaid(t *testing.T) {
 		t.Errorf("a place that is two: %d\n%s", a.StatusCode, a.HTML)
 	}
 	form[len(form)-1] = "2062"
-	if a = w.Post("/kasus/baru", form...); a.StatusCode != http.StatusUnprocessableEntity || !a.Has(`href="#f-born"`) {
+	if a = w.Post("/kasus/baru", form...); a.StatusCode != http.StatusUnprocessableEntity || !a.Has(`href="#f-age"`) {
 		t.Errorf("born in 2062: %d", a.StatusCode)
 	}
 }

@@ -74,7 +74,11 @@ func (v *visit) needHref(n casework.Need) string {
 }
 
 // claimsPage takes more of what is said of the person.
-func (v *visit) claimsPage() error { return v.showClaims(v.DraftForm("klaim", v.CaseID())) }
+func (v *visit) claimsPage() error {
+	form := v.DraftForm("klaim", v.CaseID())
+	form.Set("kind", v.Query("hal"))
+	return v.showClaims(form)
+}
 
 func (v *visit) showClaims(form *ui.Form) error {
 	f, err := v.CaseFile()
@@ -88,6 +92,9 @@ func (v *visit) showClaims(form *ui.Form) error {
 }
 
 func (v *visit) addClaim() error {
+	if v.Form().Value("sebelumnya") != "" {
+		return v.takeEarlierIdentity()
+	}
 	form := v.DraftForm("klaim", v.CaseID())
 	c := ui.Read[casework.Claim](form, "kind", "value", "standing", "source")
 	_, warnings, err := v.cases.AddClaims(v.Ctx, v.By, v.CaseID(), []casework.Claim{c})

@@ -17,6 +17,7 @@ import (
 	"serasi/node/counter"
 	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/formparts"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
@@ -57,6 +58,7 @@ func (v *visit) intakePage() error {
 }
 
 func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
+	joinOldAgeFields(form)
 	def, err := v.intakeForm()
 	if err != nil {
 		return err
@@ -92,6 +94,7 @@ func (v *visit) intakeForm() (forms.Form, error) {
 func (v *visit) intake() error { return v.intakeOf(v.DraftForm(v.intakeDraftName(), "")) }
 
 func (v *visit) intakeOf(form *ui.Form) error {
+	joinOldAgeFields(form)
 	if reshaped, err := formparts.Reshape(v.Visit, form); reshaped {
 		return err
 	}
@@ -222,6 +225,9 @@ func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 			add(kind, form.Trim(string(kind)))
 		}
 	}
+	if form.Trim("found") == "" {
+		add(casework.ClaimFound, format.Excerpt(format.JoinNonEmpty(form.Trim(foundPlaceField), form.Trim(foundTimeField)), casework.MaxValue-1))
+	}
 	born, estimated, err := v.born(form)
 	if err != nil {
 		return p, err
@@ -234,25 +240,6 @@ func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 		p.Claims = append(p.Claims, c)
 	}
 	return p, nil
-}
-
-// born is the birth date as far as it is known: a date, a month, a year, or the
-// years that an estimated age allows.
-func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
-	if value = form.Date("born"); value != "" {
-		if _, err := casework.ParseBorn(value); err != nil {
-			return "", false, casework.Faulty(casework.Fault{
-				Field: "born",
-				Words: "write a birth date as 2015-08-17, 2015-08, 2015 or 2013..2017",
-			})
-		}
-		return value, false, nil
-	}
-	if err := tidyAge(form); err != nil {
-		return "", false, err
-	}
-	value, err = v.bornOfAge(form.Trim("age"), form.Trim("age_to"))
-	return value, value != "", err
 }
 
 // roughAge is an age in years as people guess it: "70an", "sekitar 70", "70 th".
@@ -282,7 +269,7 @@ func (v *visit) bornOfAge(from, to string) (string, error) {
 	case err1 != nil || young < 0 || young > 130:
 		return "", errAge
 	case err2 != nil || old < young || old > 130:
-		return "", casework.Faulty(casework.Fault{Field: "age_to", Words: "must be a number of years, and not below the first age"})
+		return "", casework.Faulty(casework.Fault{Field: "age", Words: "must be a number of years, and not below the first age"})
 	}
 	year := v.Now().In(v.Zone).Year()
 	return fmt.Sprintf("%d..%d", year-old-1, year-young), nil
@@ -358,6 +345,9 @@ func (v *visit) claimField(form *ui.Form, fault string) string {
 	p, bad := v.firstPerson(form)
 	if err != nil || bad != nil || n >= len(p.Claims) {
 		return fault
+	}
+	if p.Claims[n].Kind == casework.ClaimBorn {
+		return "age"
 	}
 	return string(p.Claims[n].Kind)
 }
@@ -445,15 +435,4 @@ func (v *visit) openedLine(e openedCase) ui.LineProps {
 		p.Act = ui.GoTo(p.Href+"/rujuk", v.T("casefile.refer"))
 	}
 	return p
-}
-
-// inUse reports whether anything stands in the fields of a section, or is wrong
-// there: then its part of a long page is open.
-func inUse(form *ui.Form, prefix string) bool {
-	for key, values := range form.Values {
-		if strings.HasPrefix(key, prefix) && slices.ContainsFunc(values, func(s string) bool { return s != "" && s != "0" }) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(form.Faults, func(x casework.Fault) bool { return strings.HasPrefix(x.Field, prefix) })
 }

@@ -13,7 +13,7 @@ import (
 func TestAnIntakeOnItsPage(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
 	a := w.Ask("/kasus/baru?lengkap=1")
-	for _, s := range []string{"Nama sesuai dokumen", "Kelengkapan berkas", "Cara masuk", "Datang beberapa orang sekaligus"} {
+	for _, s := range []string{"Nama sesuai dokumen", "Berkas dan program", "Kedatangan dan rombongan", "Kategori dan putusan"} {
 		if !a.Has(s) {
 			t.Errorf("the form lacks %q", s)
 		}

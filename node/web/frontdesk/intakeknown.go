@@ -73,11 +73,7 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	for _, kind := range caseparts.ClaimKinds {
 		f.Add(v.Code("claim", string(kind)), form.Trim(string(kind)))
 	}
-	if born := form.Date("born"); born != "" {
-		f.Add(v.T("claim.born"), parts.BornWords(v.Visit, born))
-	}
-	f.Add(v.T("intake.age"), form.Trim("age"))
-	f.Add(v.T("intake.age.to"), form.Trim("age_to"))
+	f.Add(v.T("intake.age.or.born"), form.Trim("age"))
 	f.Add(v.T("claim.source"), form.Trim("standing_source"))
 	f.Add(v.T("intake.at"), words.Dotted(parts.AsWritten(v.Visit, form.Date("at")), form.Trim("at.t")))
 	f.Add(v.T("field.cluster"), parts.GroupNames(v.Visit, report.ByCluster, ui.Chosen[string](form, "cluster")...))

@@ -18,9 +18,9 @@ import (
 // broughtByField is the question of form F1 that the short form asks.
 const broughtByField = "f1.pelapor.nama"
 
-func asksWhoBrought(def forms.Form) bool {
+func asksInF1(def forms.Form, field string) bool {
 	return slices.ContainsFunc(def.Sections, func(s forms.Section) bool {
-		return slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return sectionPrefix(s)+f.Key == broughtByField })
+		return slices.ContainsFunc(s.Fields, func(f forms.Field) bool { return sectionPrefix(s)+f.Key == field })
 	})
 }
 
@@ -83,12 +83,6 @@ func (v *visit) continueWithKnown(form *ui.Form, id string) error {
 
 // openedSectionID marks the part of form F1 that was just asked for, so that the browser goes there.
 const openedSectionID = "bagian"
-
-// drawsPart reports whether the fields with a prefix were asked for, were on the page, or have a
-// fault. All parts together would make the page too heavy for a slow line.
-func drawsPart(form *ui.Form, prefix string) bool {
-	return form.Value("lengkap") == prefix || inUse(form, prefix) || form.Values.Has("bagian."+prefix)
-}
 
 // sectionPrefix begins the names of the fields of a part of form F1.
 func sectionPrefix(s forms.Section) string { return "f1." + s.Key + "." }

@@ -147,6 +147,9 @@ func (v *visit) stepPage() error {
 }
 
 func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
+	if s.Slug == departSlug {
+		return v.showDeparture(f, h)
+	}
 	show := func(f *ui.Form) error { return v.showAboutHandoff(f, h, s.Slug, stepBody(v, f, h, s)) }
 	fields := map[string]string{"form.time": "clock"}
 	if answer := answerOf[s.Slug]; answer != "" {
@@ -188,6 +191,7 @@ func (v *visit) step() error {
 	if err != nil {
 		return err
 	}
+	v.followDepartureButton()
 	if kind, asked := v.askedNote(h); asked {
 		return v.addHandoffNote(h, kind)
 	}

@@ -14,7 +14,7 @@ import (
 
 // noteSlugs are the words by which the notes on a handoff stand among its steps in an address.
 var noteSlugs = map[referral.NoteKind]string{
-	referral.NotePlanned:    "jadwalkan",
+	referral.NotePlanned:    planSlug,
 	referral.NoteArrived:    "tiba",
 	referral.NoteDiffers:    "berbeda",
 	referral.NoteReconciled: "cocokkan",
@@ -36,15 +36,15 @@ func (v *visit) askedNote(h referral.Handoff) (referral.NoteKind, bool) {
 
 // beginHandoffNote shows the form of a note. A journey's form begins with the note that it replaces.
 func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) error {
+	if kind == referral.NotePlanned {
+		return v.showDeparture(v.stepForm(h, departSlug), h)
+	}
 	f := v.Form()
-	if kind.OfJourney() {
+	if kind == referral.NoteArrived {
 		last := h.LastNote(kind)
 		when := cmp.Or(last.When, v.Now()).In(v.Zone)
 		f.SetDate("when", when.Format(time.DateOnly))
-		if kind == referral.NoteArrived || !last.When.IsZero() { // a plan for now would be late at once
-			f.Set("clock", when.Format("15.04"))
-		}
-		f.Set("escort", last.Escort)
+		f.Set("clock", when.Format("15.04"))
 		f.Set("text", last.Text)
 	}
 	return v.showHandoffNote(f, h, kind)
@@ -55,8 +55,11 @@ func (v *visit) showHandoffNote(f *ui.Form, h referral.Handoff, kind referral.No
 }
 
 func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err error) {
+	if kind == referral.NotePlanned {
+		return v.planJourney(h)
+	}
 	f, path := v.Form(), "/rujukan/"+string(h.ID)
-	in := referral.NewHandoffNote{Kind: kind, Escort: f.Trim("escort"), Text: f.Trim("text")}
+	in := referral.NewHandoffNote{Kind: kind, Text: f.Trim("text")}
 	if kind.OfJourney() {
 		typed := f.Date("when") + " " + parts.TypedTimeOfDay(f.Trim("clock"))
 		in.When, err = time.ParseInLocation("2006-01-02 15:04", typed, v.Zone)

@@ -168,7 +168,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	case h.Case != "" && (h.Box == referral.Out || received):
 		next = ui.GoTo(casePath, v.T("handoff.case.open"))
 	}
-	if h.mayNote(referral.NotePlanned) {
+	if h.mayNote(referral.NotePlanned) && !h.can(departSlug) { // both lead to one form
 		others = append(others, v.noteAct(h, referral.NotePlanned))
 	}
 	if needsDriver(h.Handoff) && v.May(casework.ReadCase) {

@@ -29,12 +29,15 @@ func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
 	}
 }
 
-// departureRecord is the sender's part of the handover record; nil if they wrote none.
+// departureRecord is the sender's part of the handover record, from the departure or else from its plan. It may be nil.
 func departureRecord(h referral.Handoff) map[string]string {
 	for _, r := range h.Talk {
 		if r.Act == "depart" {
 			return r.Form
 		}
+	}
+	if planned, _ := plannedRecord(h); planned["handedBy"] != "" {
+		return planned
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/directory"
 	"serasi/node/web"
+	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/consentparts"
 	"serasi/node/web/ui"
 )
@@ -173,6 +174,9 @@ func (v *visit) sendOffer(f *ui.Form) error {
 	}
 	o := v.offerOf(f)
 	err := casework.Faulty(v.offerFaults(f, o)...) // before a consent is kept for nothing
+	if err == nil {
+		err = caseparts.SaveSex(v.Visit, v.cases, f)
+	}
 	if err == nil {
 		err = v.consentHere(f, v.CaseID(), o.To)
 	}

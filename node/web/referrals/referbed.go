@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/ui"
 )
 
@@ -26,6 +27,8 @@ func bedFaults(f *ui.Form) []casework.Fault {
 		faults.Addf(bedField, "a bed there goes with a transfer: for one service the person stays in the care of this balai")
 	case !stays && answer != bedAnswer(true) && answer != bedAnswer(false):
 		faults.Addf(bedField, "say whether the person needs a bed there")
+	case answer == bedAnswer(true):
+		return caseparts.SexFaults(f)
 	}
 	return faults
 }

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/directory"
+	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/consentparts"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
@@ -25,6 +26,7 @@ type referView struct {
 	connected []directory.Choice // the best first
 	chosen    int                // index in connected, or -1
 	marks     []ui.Mark
+	lacksSex  bool
 }
 
 func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
@@ -32,7 +34,11 @@ func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
 	if err != nil {
 		return err
 	}
-	r := referView{Advice: a}
+	file, err := v.CaseFile()
+	if err != nil {
+		return err
+	}
+	r := referView{Advice: a, lacksSex: caseparts.LacksSex(file)}
 	r.connected = slices.DeleteFunc(slices.Clone(a.Choices), func(c directory.Choice) bool { return !c.Connected })
 	r.chosen = slices.IndexFunc(r.connected, func(c directory.Choice) bool { return f.Has("to", string(c.Code)) })
 	for i, c := range r.best() {

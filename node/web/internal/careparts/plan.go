@@ -26,6 +26,9 @@ func BaseVersion(p care.PlanView) uint64 {
 // PlanForm is the form that sends a plan to be approved.
 func PlanForm(v *web.Visit, file care.File, f *ui.Form) *ui.Form {
 	f.Action = v.CasePath("rencana")
+	if len(file.Proposed) > 0 {
+		f.Set("base", file.Proposed[0].Base)
+	}
 	if r := PlanBase(file.Plan); r != nil && !f.Bad() {
 		ui.Fill(f, r.Data, "withPerson", "withFamily")
 	}

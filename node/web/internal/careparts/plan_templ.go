@@ -93,6 +93,10 @@ func SendPlanForm(v *web.Visit, file care.File, f *ui.Form, withGoals bool) temp
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
+				templ_7745c5c3_Err = ui.Picks(f, "base", v.T("care.f.base"), v.Options("care.base", care.Bases...), ui.FieldProps{Hint: v.T("plan.base.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
 			}
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, " ")
 			if templ_7745c5c3_Err != nil {

@@ -38,6 +38,8 @@ type FoldedSheet struct {
 	Signature *ui.Form
 	Request   *ui.Form // that asks a colleague for a section, if it was sent
 	Conflicts []web.Difference
+	Joined    []int    // the sections that share the form of the current one
+	prefilled []string // keys of sections
 }
 
 // ShortSheet are the questions of a sheet, named by its id or code, if it is open and has only one
@@ -75,10 +77,10 @@ func SectionForm(v *web.Visit, view forms.SheetView, i int) *ui.Form {
 	return form
 }
 
-// SectionAfter is the next section that the reader may see.
+// SectionAfter is the next section that the reader may see, and that is not left to a colleague.
 func SectionAfter(view forms.SheetView, i int) int {
 	for i++; i < len(view.Sections); i++ {
-		if !view.Sections[i].Hidden {
+		if !view.Sections[i].Hidden && !leftToColleague(view, i) {
 			return i
 		}
 	}
@@ -90,13 +92,12 @@ const AndSign = "tanda-tangan"
 
 // onwardButton saves the open section and goes on: to the next one, to the signature, or to the case.
 func onwardButton(v *web.Visit, s FoldedSheet) ui.Act {
-	lacks := NextSection(s.SheetView)
 	switch {
-	case SectionAfter(s.SheetView, s.Current) != NoSection:
+	case SectionAfter(s.SheetView, s.LastOnPage()) != NoSection:
 	case !s.Form.Signed:
 		return ui.Press("lanjut", "1", v.T("plan.form.finish"))
 	case slices.ContainsFunc(s.Requests, forms.Request.IsOpen): // the signature would end what a colleague was asked
-	case s.File.Can(casework.WriteCase) && (lacks == NoSection || lacks == s.Current):
+	case s.File.Can(casework.WriteCase) && !s.lacksOffPage():
 		return ui.Press("lanjut", AndSign, v.T("plan.form.sign"))
 	}
 	return ui.Press("lanjut", "1", v.T("form.next"))

@@ -1,0 +1,140 @@
+package referrals
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/ui"
+)
+
+// One form plans a journey and records the departure. These are its two addresses.
+const (
+	planSlug   = "jadwalkan"
+	departSlug = "berangkat"
+)
+
+// planLabels begin the lines of a journey's note that hold a field of the handover record. They are stored.
+var planLabels = map[string]string{"belongings": "Barang bawaan: ", "documents": "Dokumen asli: ", "medicines": "Obat: "}
+
+// tooLongForRecord stands in the record, which is Indonesian, for a list that does not fit. Half a list of medicines would mislead.
+const tooLongForRecord = "Sesuai daftar dalam berkas kasus"
+
+// plannedRecord splits the newest plan of the journey into fields of the handover record and the rest of its text.
+func plannedRecord(h referral.Handoff) (record map[string]string, rest string) {
+	note := h.LastNote(referral.NotePlanned)
+	record = map[string]string{"handedBy": note.Escort}
+	lines := slices.DeleteFunc(strings.Split(note.Text, "\n"), func(line string) bool {
+		for key, label := range planLabels {
+			if text, found := strings.CutPrefix(line, label); found && record[key] == "" {
+				record[key] = strings.TrimSpace(text)
+				return true
+			}
+		}
+		return false
+	})
+	return record, strings.Join(lines, "\n")
+}
+
+// travellerSummary is empty for somebody who may act on the handoff, but not read the case.
+func (v *visit) travellerSummary(h referral.Handoff) (caseload.Summary, error) {
+	if h.Case == "" || !v.May(casework.ReadCase) {
+		return caseload.Summary{}, nil
+	}
+	s, err := v.cases.Summary(v.Ctx, v.By, h.Case, casework.Indonesian)
+	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
+		return s, nil
+	}
+	return s, err
+}
+
+// knownRecord is what the case knows of the fields of the handover record.
+func knownRecord(s caseload.Summary) map[string]string {
+	record := map[string]string{"belongings": s.Belongings, "documents": s.Originals, "medicines": s.MedicinesText()}
+	for key, text := range record {
+		if utf8.RuneCountInString(text) > casework.MaxValue {
+			record[key] = tooLongForRecord
+		}
+	}
+	return record
+}
+
+// showDeparture fills the fields that f lacks from the plan of the journey, and else from the case.
+func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
+	summary, err := v.travellerSummary(h)
+	if err != nil {
+		return err
+	}
+	known := knownRecord(summary)
+	planned, text := plannedRecord(h)
+	for _, key := range referral.DepartureFields {
+		f.Set("form."+key, cmp.Or(planned[key], known[key]))
+	}
+	f.Set("text", text)
+	if !h.Planned.IsZero() {
+		f.Set("clock", h.Planned.In(v.Zone).Format("15.04"))
+	}
+	f.SetDate("day", string(v.Today()))
+	body := departureForm(v, f, handoffView{Handoff: h, steps: stepsOf(h)}, summary.Withheld > 0)
+	return v.showAboutHandoff(f, h, departSlug, body)
+}
+
+// departureActs are the buttons of the form. The one that the address names comes first.
+func (v *visit) departureActs(h handoffView) (acts []ui.Act) {
+	if s, can := h.step(departSlug); can {
+		acts = append(acts, ui.Press("jadwal", "0", v.stepLabel(s)))
+	}
+	if h.mayNote(referral.NotePlanned) {
+		acts = append(acts, ui.Press("jadwal", "1", v.T("handoff.step.jadwalkan")))
+	}
+	if v.Part("langkah") == planSlug {
+		slices.Reverse(acts)
+	}
+	if len(acts) > 0 {
+		acts[0] = acts[0].Filled()
+	}
+	return acts
+}
+
+// followDepartureButton has the button that was pressed decide between plan and departure, whatever the address.
+func (v *visit) followDepartureButton() {
+	pressed := map[string]string{"0": departSlug, "1": planSlug}[v.Form().Value("jadwal")]
+	if slug := v.Part("langkah"); pressed != "" && (slug == planSlug || slug == departSlug) {
+		v.Request.SetPathValue("langkah", pressed)
+	}
+}
+
+// planJourney keeps in its note only what differs from the case, so that the departure shows the medicines of its own day.
+func (v *visit) planJourney(h referral.Handoff) error {
+	f, path := v.stepForm(h, departSlug), "/rujukan/"+string(h.ID)
+	f.Set("form.handedBy", f.Value("escort")) // an open page of an earlier release
+	f.SetDate("day", f.Date("when"))
+	summary, err := v.travellerSummary(h)
+	if err != nil {
+		return err
+	}
+	lines, known := []string{f.Trim("text")}, knownRecord(summary)
+	for _, key := range referral.DepartureFields {
+		if text := parts.LongText(f, "form."+key); planLabels[key] != "" && text != known[key] {
+			lines = append(lines, planLabels[key]+cmp.Or(strings.ReplaceAll(text, "\n", "; "), "-"))
+		}
+	}
+	in := referral.NewHandoffNote{Kind: referral.NotePlanned, Escort: f.Trim("form.handedBy")}
+	in.Text = strings.TrimSpace(strings.Join(lines, "\n"))
+	// A time that cannot be read stays zero, and is refused.
+	in.When, _ = time.ParseInLocation("2006-01-02 15:04", f.Date("day")+" "+parts.TypedTimeOfDay(f.Trim("clock")), v.Zone)
+	_, err = v.handoffs.AddNote(v.Ctx, v.By, h.ID, in)
+	if errors.Is(err, casework.Conflict) {
+		return v.Done(path, v.ErrorText(err))
+	}
+	fields := map[string]string{"when": "day", "escort": "form.handedBy"}
+	again := parts.WithFaultsAt(fields, func(f *ui.Form) error { return v.showDeparture(f, h) })
+	return v.Finish(f, err, again, path, v.T("handoff.note.done"))
+}
