@@ -1,19 +1,20 @@
 package e2e_test
 
-// answersOnFirstScreen writes a note on the page of a case, and measures where it comes to stand.
+// phoneHeight is the first screen of a small phone that is 360 px wide.
+const phoneHeight = 640
+
+// answersOnFirstScreen writes a note on the page of a case, and measures where the next step, the summary and the note stand.
 func (p *tab) answersOnFirstScreen() {
 	p.t.Helper()
 	p.fill("text", "Tenang, mau makan. Minta tidur dekat jendela.")
 	p.click("Simpan catatan")
 	p.visit(p.where()) // without the notice
-	for _, limit := range []struct{ width, note, height int64 }{{360, 1000, 4000}, {1280, 900, 2000}} {
-		p.width(limit.width)
-		var note, height int64
-		p.must("Math.round(document.querySelector('.story').getBoundingClientRect().top + scrollY)", &note)
-		p.must("document.documentElement.scrollHeight", &height)
-		if note >= limit.note || height >= limit.height {
-			p.t.Errorf("the last note begins at %d of %d pixels; the limits are %+v", note, height, limit)
-		}
+	for _, limit := range []struct{ width, note, height float64 }{{360, 1200, 4000}, {1280, 1100, 2000}} {
+		p.width(int64(limit.width))
+		p.endsAbove(phoneHeight, ".step .main")
+		p.endsAbove(900, "#tentang")
+		p.endsAbove(limit.note, "#riwayat h2")
+		p.endsAbove(limit.height, "footer")
 	}
 }
 

@@ -9,11 +9,12 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"serasi/node/access"
 	"serasi/node/nodetest"
 )
 
-// mostClicksToStage6 does not count the answers to questions.
-const mostClicksToStage6 = 30
+// mostClicksToStage6 counts the clicks of worker, psychologist and head, but not the answers to questions.
+const mostClicksToStage6 = 28
 
 // answer gives answers, which are no way through the pages and so no clicks.
 func (p *tab) answer(give func()) {
@@ -26,10 +27,10 @@ func (p *tab) answer(give func()) {
 func (p *tab) answerSection() {
 	p.t.Helper()
 	p.must(`(() => {
-		const form = document.querySelector('.fold.now form'), shown = q => [...form.querySelectorAll(q)].filter(e => e.checkVisibility());
+		const form = document.querySelector('main form[data-draft]'), shown = q => [...form.querySelectorAll(q)].filter(e => e.checkVisibility());
 		for (const text of shown('textarea')) text.value = 'Sesuai ceritanya.';
 		for (const name of new Set(shown('[type=radio]').map(e => e.name))) {
-			const all = shown('[name=' + name + ']'), liked = name === 'adminduk' ? ['1'] : ['no', 'tidak', '3', 'sedang'];
+			const all = shown('[name="' + name + '"]'), liked = name.endsWith('adminduk') ? ['1'] : ['no', 'tidak', '3', 'sedang'];
 			(liked.map(value => all.find(e => e.value === value)).find(Boolean) || all[0]).checked = true;
 		}
 		const awake = form.querySelector('[name=sadar]');
@@ -98,6 +99,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 		{"kind": "born", "value": strconv.Itoa(time.Now().Year() - 70), "standing": "stated"},
 	}})
 	joinTeam(b, "nurse", "perawat", c.ID)
+	b.Hire("maya", access.Psychologist)
 	at, p, head := "/kasus/"+string(c.ID), open(t, b).withoutScript(), open(t, b)
 	p.signIn("worker")
 	head.signIn("head")
@@ -123,7 +125,15 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	p.click("Simpan persetujuan")
 	p.atStage("Asesmen")
 
-	p.next("asesmen")
+	p.next("Minta pendapat")
+	p.click("Kirim permintaan")
+	psychologist := signedIn(t, b, "maya")
+	psychologist.click("Isi bagian Anda")
+	psychologist.answerSection()
+	psychologist.click("Simpan dan tanda tangani")
+	p.click("Ringkasan")
+	p.clicks++
+	p.leave(func() { p.hit(`document.querySelector('.step .main')`, "the way to the assessment") })
 	p.fillAndSign()
 	p.next("Adakan pembahasan kasus")
 	var nurse string
@@ -135,7 +145,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	p.see("1 keputusan menjadi tugas", "Urus KTP ke Dukcapil")
 
 	p.next("rencana")
-	p.answer(func() { p.pick("goals", "Punya NIK dan kartu keluarga"); p.pick("withPerson", "1") })
+	p.answer(func() { p.pick("goals", "Punya NIK dan kartu keluarga"); p.pick("base", "komunitas"); p.pick("withPerson", "1") })
 	p.shootBoth("plan")
 	p.click("Kirim ke supervisor")
 	p.see("Menunggu")
@@ -145,7 +155,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	head.shootBoth("approve")
 	head.click("Setujui rencana")
 
-	p.visit(at)
+	p.click("Ringkasan")
 	p.atStage("Implementasi")
 	p.next("Catat layanan pertama")
 	p.shootBoth("service")
@@ -156,7 +166,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	p.atStage("Monitoring")
 	p.see("asesmen cepat", "setuju dilayani", "ditandatangani", "disetujui", "dilayani sejak")
 	p.shootBoth("monitoring")
-	clicks := p.clicks + head.clicks
+	clicks := p.clicks + psychologist.clicks + head.clicks
 	if t.Logf("%d clicks", clicks); clicks > mostClicksToStage6 {
 		t.Errorf("stages 1 to 6 took %d clicks, want at most %d", clicks, mostClicksToStage6)
 	}
@@ -165,7 +175,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	p.see("Punya NIK dan kartu keluarga", "Asesmen komprehensif", "Rencana diteruskan", "Terminasi")
 	p.shootBoth("tab")
 	p.visit(at + "/rujuk")
-	if health := p.value("health"); !strings.Contains(health, "Riwayat penyakit: Sesuai ceritanya.") {
+	if health := p.value("health"); !strings.Contains(health, "riwayat penyakit, asesmen mencatat “Sesuai ceritanya”.") {
 		t.Errorf("the letter says of her health: %q", health)
 	}
 	p.quiet()
@@ -179,7 +189,7 @@ func TestStagesAndTabsOfACaseFitEveryWidth(t *testing.T) {
 	p := open(t, b)
 	p.signIn("worker")
 	p.visit("/kasus/" + string(b.Open("Sumirah Contoh", nil).ID))
-	for _, width := range []int64{320, 660, 780, 1024, 1280} {
+	for _, width := range []int64{320, 360, 660, 780, 1024, 1280} {
 		p.width(width)
 		var broken []string
 		p.must(`[...document.querySelectorAll('.stages b, .tabs a')].filter(e => getComputedStyle(e).clipPath === 'none').flatMap(e =>
@@ -187,6 +197,13 @@ func TestStagesAndTabsOfACaseFitEveryWidth(t *testing.T) {
 				const r = new Range(); r.setStart(n, word.index); r.setEnd(n, word.index + word[0].length);
 				return r.getClientRects().length > 1 || r.getBoundingClientRect().right > e.getBoundingClientRect().right + 1;
 			}).map(word => word[0])))`, &broken)
+		var gap float64
+		p.must(`Math.min(...[...document.querySelectorAll('.tabs a')].map(e => {
+			const r = new Range(); r.selectNodeContents(e); return r.getBoundingClientRect();
+		}).map((r, i, all) => i && r.top < all[i-1].bottom ? r.left - all[i-1].right : 1000))`, &gap)
+		if gap < 12 {
+			t.Errorf("at %d px two names of tabs are %.0f px apart", width, gap)
+		}
 		if len(broken) > 0 {
 			t.Errorf("at %d px these words are broken or run over: %q", width, broken)
 		}
