@@ -145,7 +145,11 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	p.see("1 keputusan menjadi tugas", "Urus KTP ke Dukcapil")
 
 	p.next("rencana")
-	p.answer(func() { p.pick("goals", "Punya NIK dan kartu keluarga"); p.pick("base", "komunitas"); p.pick("withPerson", "1") })
+	p.answer(func() {
+		p.pick("goals", "Punya NIK dan kartu keluarga")
+		p.pick("base", "komunitas")
+		p.pick("withPerson", "1")
+	})
 	p.shootBoth("plan")
 	p.click("Kirim ke supervisor")
 	p.see("Menunggu")
