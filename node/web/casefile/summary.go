@@ -156,7 +156,7 @@ func (v *visit) takeEarlierIdentity() error {
 	return v.Pressed(err, v.CasePath(), v.T("casefile.claimed"))
 }
 
-// withoutDoubles leaves out the signing of a form, which has a line of its own with the same date.
+// withoutDoubles leaves out a signed form, whose signing has a line of its own.
 func withoutDoubles(events []caseload.Moment) []caseload.Moment {
-	return slices.DeleteFunc(events, func(m caseload.Moment) bool { return m.Step != nil && m.Step.What == casework.FormSigned })
+	return slices.DeleteFunc(events, func(m caseload.Moment) bool { return m.Sheet != nil && !m.Sheet.Ended.IsZero() })
 }
