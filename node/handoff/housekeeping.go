@@ -100,6 +100,9 @@ func (svc *Service) forgetStrangers(ctx context.Context, due []record) error {
 	owners := make([]string, len(due))
 	for i, r := range due {
 		owners[i] = r.Held
+		if err := svc.withRecord(ctx, r.ID, noteConfidentiality); err != nil {
+			return err
+		}
 	}
 	if err := svc.cfg.Shred(ctx, owners...); err != nil {
 		return fmt.Errorf("destroy what was told of people who never came: %w", err)
@@ -162,6 +165,18 @@ func (svc *Service) dropPacket(ctx context.Context, r record) error {
 // over.
 func (svc *Service) forgettable(r record, now time.Time) bool {
 	return r.Box == referral.In && r.Case == "" && r.Held != "" && r.ended() && casework.Since(now, r.Ended) > svc.cfg.KeepSealed
+}
+
+// noteConfidentiality comes before the summary is destroyed, so that nobody sees the offer afterwards who could not before.
+func noteConfidentiality(tx casework.Tx, r record) error {
+	if r.Forgotten != "" {
+		return nil
+	}
+	r.Forgotten = referral.WasConfidential
+	if p, err := loadCorrespondence(tx, r); err == nil && p.Summary != nil && len(p.Summary.Groups()) == 0 {
+		r.Forgotten = referral.WasOrdinary
+	}
+	return putRecord(tx, r)
 }
 
 func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.HandoffID) error {

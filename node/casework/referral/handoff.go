@@ -1,6 +1,7 @@
 package referral
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -212,6 +213,24 @@ type Stored struct {
 	Handoff
 	Held   string          `json:"held"`             // owner of the correspondence
 	Worker casework.UserID `json:"worker,omitempty"` // destination: who looks after the person here
+
+	// Forgotten says how confidential the offer was, once its summary is due to be destroyed. It names no group.
+	Forgotten Forgotten `json:"forgotten,omitempty"`
+}
+
+// Forgotten is what remains of the secrecy groups of an offer after its retention period. The words are stored.
+type Forgotten string
+
+// The two things that an offer can have been.
+const (
+	WasOrdinary     Forgotten = "ordinary"
+	WasConfidential Forgotten = "confidential"
+)
+
+// needsAllGrants is also true for an offer that an earlier release forgot, because nothing says what it was.
+func (s Stored) needsAllGrants() bool {
+	isUnknown := s.Forgotten == "" && s.Box == In && s.Case == "" && s.Held == "" && !s.Ended.IsZero()
+	return s.Forgotten == WasConfidential || isUnknown
 }
 
 // Told is the part of a row of table.Correspondence that other rooms may read.
@@ -239,10 +258,15 @@ func About(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.U
 // StandIn has the secrecy groups of the case of a handoff that is not here yet, and nothing else.
 func StandIn(tx casework.Tx, h casework.HandoffID) (*casework.Case, error) {
 	p, err := stored.Row[Told](tx, table.Correspondence, h, h)
-	if p.Summary == nil {
-		return &casework.Case{}, err
+	if p.Summary != nil {
+		return &casework.Case{Secrecy: p.Summary.Groups()}, err
 	}
-	return &casework.Case{Secrecy: p.Summary.Groups()}, err
+	row, rowErr := stored.Row[Stored](tx, table.Handoffs, casework.NodeOwner, h)
+	c := &casework.Case{}
+	if row.needsAllGrants() {
+		c.Secrecy = slices.Clone(casework.Secrecies)
+	}
+	return c, cmp.Or(err, rowErr)
 }
 
 // Advised is what the other balai said when it redirected h.
