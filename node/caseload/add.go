@@ -240,12 +240,13 @@ func (c *cappedReader) Read(b []byte) (int, error) {
 // AddConsent adds one consent. While the case is on its way it counts as an
 // addendum. Whoever signs an offer may record the consent it rests on, that to
 // share the case with a balai. The errors are those of AddNote, but never Frozen.
+// A child's own consent is recorded as the child's opinion, and is returned with NeedsGuardian.
 func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.CaseID, c casework.Consent) (casework.Consent, error) {
 	return cs.addConsent(ctx, by, id, c, false)
 }
 
 // ConsentOnce is AddConsent for a form that is sent again after a fault or a fresh sign-in: it adds
-// no second consent to share with the same recipient.
+// no second consent to share with the same recipient. It refuses a child's own.
 func (cs *Cases) ConsentOnce(ctx context.Context, by casework.Actor, id casework.CaseID, c casework.Consent) error {
 	_, err := cs.addConsent(ctx, by, id, c, true)
 	return err
@@ -283,12 +284,16 @@ func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.
 			if err != nil || s.Agreed(standing.Partner(cs.cfg.Balai, c.Recipient, "", casework.ByConsent), now) {
 				return err
 			}
+			if err := f.checkGiver(c); err != nil {
+				return err
+			}
 		}
 		c.Handoff, f.newConsent = how.under, c.ID
 		if err := put(f.tx, table.Consents, id, string(c.ID), c); err != nil {
 			return err
 		}
-		return f.save(true)
+		c, err = f.withAge(c)
+		return cmp.Or(err, f.save(true))
 	})
 	return stored.UnlessFailed(c, err)
 }

@@ -132,7 +132,7 @@ func (cs *Cases) circleOf(
 	tx casework.Tx, c casework.Case, lang casework.Language, sees func(forms.Section, forms.Answer) bool,
 ) (Circle, error) {
 	rows, err1 := records[care.Someone](tx, table.Circle, c.ID)
-	consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
+	consents, err2 := standing.Consents(tx, c)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
 	err3 = cmp.Or(err3, intake.addAssessed(tx, c, rows, sees))
 	circle := Circle{People: intake.with(c, withConsentsOnly(c, rows, consents))}
@@ -271,6 +271,7 @@ func (cs *Cases) readAnswer(a *Around, person standing.Standing, consents []case
 		}
 		switch {
 		case s.Came == care.ByReferral && s.Answered.IsZero(): // each referral needs its own yes
+		case c.Withdrawn.IsZero() && (c.NeedsGuardian || c.HasLapsed(now)): // nobody has said no, so it is asked again
 		case !c.Valid(now) || !person.Agreed(standing.Outsider(o.isNamedIn, nil), now):
 			if a.Hears = HearsNothing; c.Withdrawn.After(a.Answered) {
 				a.Answered = c.Withdrawn

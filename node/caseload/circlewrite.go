@@ -130,12 +130,17 @@ func (cs *Cases) RecordAnswer(ctx context.Context, by casework.Actor, id casewor
 func (f *caseTx) agreeToNews(a Around, in NewsAnswer) error {
 	to := f.outsider(a.row)
 	was, _ := casework.First(a.held, to.isNamedIn)
+	fresh := f.stampConsent(to.Consent(in.GivenBy, in.How))
+	if in.Answer == HearsHealth {
+		fresh.Purpose = healthPurpose
+	}
+	renews, err := f.renews(fresh, was)
+	if err := cmp.Or(err, f.checkGiver(fresh)); err != nil {
+		return err
+	}
 	c := was
-	if was.ID == "" || HeardUnder(was) != in.Answer || a.Hears == HearsNothing {
-		if c = to.Consent(in.GivenBy, in.How); in.Answer == HearsHealth {
-			c.Purpose = healthPurpose
-		}
-		c = f.stampConsent(c)
+	if was.ID == "" || HeardUnder(was) != in.Answer || a.Hears == HearsNothing || renews {
+		c = fresh
 		earlier := slices.DeleteFunc(slices.Clone(a.held), func(c casework.Consent) bool { return !to.isNamedIn(c) })
 		if err := cmp.Or(f.withdrawAll(earlier), put(f.tx, table.Consents, f.c.ID, string(c.ID), c)); err != nil {
 			return err

@@ -2,12 +2,10 @@ package caseload
 
 import (
 	"cmp"
-	"errors"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
-	"serasi/node/room"
 )
 
 // What another balai that had the case has told, in whichever state the case is here. The caller has made
@@ -49,27 +47,4 @@ func (cs *Cases) TakeDeath(tx casework.Tx, id casework.CaseID, day casework.Day,
 	}
 	line := diedLabel + " pada " + day.In(time.UTC).Format("02-01-2006") + ". " + string(from)
 	return cmp.Or(f.writeHistory(line), f.noteDeath(day, f.now), f.recordAsNode(ofDeath))
-}
-
-// addOwnClaims is addClaims for what somebody here has typed. A name or a birth that takes the place of
-// another is a correction, which whoever was given the old one must hear of.
-func (f *caseTx) addOwnClaims(claims []casework.Claim) error {
-	before, err := casework.PersonOf(f.tx, f.c)
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(f.addClaims(claims), f.save(true)); err != nil {
-		return err
-	}
-	after, err := casework.PersonOf(f.tx, f.c)
-	wish := room.Wish{Kind: room.Correction, Cases: []casework.Case{f.c}}
-	for _, kind := range []casework.ClaimKind{casework.ClaimName, casework.ClaimBorn} {
-		if now, _ := after.Current(kind); before.Value(kind) != "" && after.Value(kind) != before.Value(kind) {
-			wish.Claims = append(wish.Claims, now)
-		}
-	}
-	if err != nil || wish.Claims == nil {
-		return err
-	}
-	return room.Raise(f.cfg.Facts, f.tx, wish)
 }

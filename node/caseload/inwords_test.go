@@ -48,6 +48,9 @@ var dropped = map[string]string{
 	"filled.sheets.signatures.section": "its key can tell of a secret; that node shows that she has signed",
 	"filled.sheets.signatures.version": "of that section",
 
+	"consents.needsGuardian": "never stored",
+	"consents.lapses":        "never stored",
+
 	"keepsAlert":      "about the packet, not the person",
 	"notes.corrected": "never stored",
 	"notes.went":      "never stored",

@@ -62,7 +62,7 @@ func (cs *Cases) openCase(
 	if err != nil {
 		return nil, p, err
 	}
-	return f, p, cmp.Or(f.defaultMode(), f.saveNew(), cs.notifyOfSearch(tx, by, unseen, f.c.ID))
+	return f, p, cmp.Or(f.defaultMode(), f.saveNew(), f.correctFormer(in.Again), cs.notifyOfSearch(tx, by, unseen, f.c.ID))
 }
 
 // stampClaims says who wrote the claims down, when and where. What is typed at the

@@ -169,6 +169,18 @@ type Nomination struct {
 	Sent      casework.Day       `json:"sent,omitempty"`
 	Due       casework.Day       `json:"due,omitempty"`
 	Earlier   []care.ID          `json:"earlier,omitempty"` // outcomes from before the letter, which cannot answer it
+
+	Signed *SignedEntry `json:"signed,omitempty"` // nil in a draft, and in what an earlier release signed
+}
+
+// A SignedEntry is what a signed list of names says of one person. It lies under the case, and is erased with it.
+type SignedEntry struct {
+	Claims map[casework.ClaimKind]string `json:"claims"`
+	Decile string                        `json:"decile,omitempty"`
+	Place  int                           `json:"place"` // in the list, from 1
+	Of     int                           `json:"of"`    // people in the list
+	At     time.Time                     `json:"at"`
+	Groups []casework.Secrecy            `json:"groups,omitempty"` // in which the case was then
 }
 
 // proposedTo reports whether a signed proposal named the person to a partner.

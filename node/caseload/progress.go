@@ -119,9 +119,22 @@ func (cs *Cases) ProgressConsent(tx casework.Tx, id casework.CaseID, to Outsider
 	if id == "" {
 		return "", nil
 	}
-	consents, err := stored.Rows[casework.Consent](casework.AsNode(tx), table.Consents, id)
-	found, _ := casework.First(consents, func(c casework.Consent) bool { return to.isNamedIn(c) && c.Valid(cs.now()) })
+	tx = casework.AsNode(tx)
+	c, err := casework.CaseOf(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	found, err := cs.consentFor(tx, c, to)
 	return found.ID, err
+}
+
+func (cs *Cases) consentFor(tx casework.Tx, c casework.Case, to Outsider) (casework.Consent, error) {
+	consents, err := standing.Consents(tx, c)
+	found, _ := casework.First(consents, func(c casework.Consent) bool { return to.isNamedIn(c) && c.Valid(cs.now()) })
+	return found, err
 }
 
 // strongDoubles returns the strong matches of the person of c, except those that staff found to be somebody else.
@@ -201,9 +214,14 @@ func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.Cas
 	if err := cmp.Or(casework.Faulty(c.Check()...), cs.checkInCareOrClosed(f.c)); err != nil {
 		return err
 	}
-	if to, ok := outsiderOf(c); ok {
-		first, err := cs.ProgressConsent(tx, id, to)
-		if err := cmp.Or(err, f.noteAgreed(to)); err != nil || first != "" {
+	counted, err := f.withAge(c)
+	if err != nil {
+		return err
+	}
+	if to, ok := outsiderOf(c); ok && !counted.NeedsGuardian { // after a child's own answer, the question stays open
+		first, err1 := cs.consentFor(tx, f.c, to)
+		renews, err2 := f.renews(c, first)
+		if err := cmp.Or(err1, err2, f.noteAgreed(to)); err != nil || first.ID != "" && !renews {
 			return err
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -73,7 +74,7 @@ func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, wh
 		return o, err
 	}
 	o.Beneficiary = casework.Beneficiary(steps)
-	o.Agreed, err = agreed(tx, c.ID, cs.now())
+	o.Agreed, err = agreed(tx, c, cs.now())
 	return o, err
 }
 
@@ -156,8 +157,8 @@ func (cs *Cases) Documents(ctx context.Context, by casework.Actor, id casework.C
 // withdrawn.
 func (cs *Cases) Consents(ctx context.Context, by casework.Actor, id casework.CaseID) ([]casework.Consent, error) {
 	var list []casework.Consent
-	err := cs.readOrFollowUp(ctx, by, ofConsents, id, func(tx casework.Tx, _ casework.Case, whole bool) (err error) {
-		list, err = stored.Rows[casework.Consent](tx, table.Consents, id)
+	err := cs.readOrFollowUp(ctx, by, ofConsents, id, func(tx casework.Tx, c casework.Case, whole bool) (err error) {
+		list, err = standing.Consents(tx, c)
 		if !whole {
 			list = slices.DeleteFunc(list, func(c casework.Consent) bool { return c.Scope != casework.ForSharing })
 			for i, c := range list {
@@ -240,7 +241,7 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 	for _, d := range documents {
 		add(string(d.ID), Moment{At: d.At, Document: &d})
 	}
-	consents, err4 := stored.Rows[casework.Consent](tx, table.Consents, id)
+	consents, err4 := standing.Consents(tx, c)
 	for _, c := range consents {
 		add(string(c.ID), Moment{At: c.At, Consent: &c})
 	}

@@ -100,7 +100,7 @@ func (f *caseTx) followWork() error {
 		return nil
 	}
 	if f.c.Stage > casework.Access { // spares reading all the work of a case that cannot move
-		if consents, err := agreed(f.tx, f.c.ID, f.now); err != nil || !consents {
+		if consents, err := agreed(f.tx, f.c, f.now); err != nil || !consents {
 			return err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -57,8 +58,8 @@ func (f *caseTx) work() (work, error) {
 }
 
 // agreed reports whether a consent to processing holds.
-func agreed(tx casework.Tx, id casework.CaseID, at time.Time) (bool, error) {
-	list, err := stored.Rows[casework.Consent](tx, table.Consents, id)
+func agreed(tx casework.Tx, c casework.Case, at time.Time) (bool, error) {
+	list, err := standing.Consents(tx, c)
 	return slices.ContainsFunc(list, func(c casework.Consent) bool { return agreesToService(c, at) }), err
 }
 
@@ -67,7 +68,7 @@ func agreesToService(c casework.Consent, at time.Time) bool {
 }
 
 func (f *caseTx) readConsentWork(w work) error {
-	list, err := stored.Rows[casework.Consent](f.tx, table.Consents, f.c.ID)
+	list, err := standing.Consents(f.tx, f.c)
 	for _, c := range list {
 		written := c.At
 		if c.ID == f.newConsent {

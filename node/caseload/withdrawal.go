@@ -3,6 +3,7 @@ package caseload
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -24,6 +25,7 @@ func (f *caseTx) withdraw(c *casework.Consent) error {
 }
 
 func (f *caseTx) endConsent(c *casework.Consent) error {
+	c.NeedsGuardian, c.Lapses = false, time.Time{} // never stored
 	c.Withdrawn = f.now
 	if c.At.After(f.now) { // the clock of a PC at the desk may have been ahead
 		c.Withdrawn = c.At

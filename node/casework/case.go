@@ -341,6 +341,10 @@ type Consent struct {
 	Balai     BalaiCode `json:"balai,omitempty"`   // where it was given
 	Handoff   HandoffID `json:"handoff,omitempty"` // the transfer under way when it was given, if any
 	Withdrawn time.Time `json:"withdrawn,omitzero"`
+
+	// Never stored: see Born.ApplyAge.
+	NeedsGuardian bool      `json:"needsGuardian,omitempty" doc:"A child gave it alone, so it allows nothing"`
+	Lapses        time.Time `json:"lapses,omitzero" doc:"It was given for a child, and ends then because the person has become an adult"`
 }
 
 // Outline is what somebody needs of c to withdraw it, and nothing that was written.
@@ -360,11 +364,19 @@ func (c Consent) Outline() Consent {
 		Balai:     c.Balai,
 		Handoff:   c.Handoff,
 		Withdrawn: c.Withdrawn,
+
+		NeedsGuardian: c.NeedsGuardian, // but not Lapses, which tells the birth date
 	}
 }
 
-// Valid reports whether c holds at t.
+// HasLapsed reports whether c was given for a child, and has ended at t because the person is an adult.
+func (c Consent) HasLapsed(t time.Time) bool { return !c.Lapses.IsZero() && !c.Lapses.After(t) }
+
+// Valid reports whether c holds at t. It counts the person's age only if c was read with standing.Consents.
 func (c Consent) Valid(t time.Time) bool {
+	if c.NeedsGuardian || c.HasLapsed(t) {
+		return false
+	}
 	return !c.At.After(t) && (c.Withdrawn.IsZero() || c.Withdrawn.After(t)) && (c.Until.IsZero() || c.Until.After(t))
 }
 

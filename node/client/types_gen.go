@@ -187,16 +187,18 @@ type Alone struct {
 
 // AnnexPerson is the schema AnnexPerson of the OpenAPI document.
 type AnnexPerson struct {
-	Number     string `json:"number"` // Of the case
-	Name       string `json:"name"`
-	Nik        string `json:"nik,omitempty"`
-	Kk         string `json:"kk,omitempty"`
-	Sex        string `json:"sex,omitempty"`
-	Birthplace string `json:"birthplace,omitempty"`
-	Born       string `json:"born,omitempty"`
-	Address    string `json:"address,omitempty"`
-	Mother     string `json:"mother,omitempty"` // For identity papers only
-	Decile     string `json:"decile,omitempty"` // Of DTSEN; not for identity papers
+	Number     string        `json:"number"` // Of the case
+	Name       string        `json:"name"`
+	Nik        string        `json:"nik,omitempty"`
+	Kk         string        `json:"kk,omitempty"`
+	Sex        string        `json:"sex,omitempty"`
+	Birthplace string        `json:"birthplace,omitempty"`
+	Born       string        `json:"born,omitempty"`
+	Address    string        `json:"address,omitempty"`
+	Mother     string        `json:"mother,omitempty"`  // For identity papers only
+	Decile     string        `json:"decile,omitempty"`  // Of DTSEN; not for identity papers
+	Place      int           `json:"place,omitempty"`   // In the signed list, from 1
+	Changes    []LaterChange `json:"changes,omitempty"` // What the case now says otherwise
 }
 
 // Announcement is the schema Announcement of the OpenAPI document.
@@ -1154,26 +1156,28 @@ type ConfirmTimeInput struct {
 
 // Consent is the schema Consent of the OpenAPI document.
 type Consent struct {
-	ID        string    `json:"id"`
-	Case      string    `json:"case"`
-	Scope     string    `json:"scope"`
-	Recipient string    `json:"recipient,omitempty"`
-	Partner   string    `json:"partner,omitempty"`
-	Purpose   string    `json:"purpose"`
-	How       string    `json:"how"`
-	GivenBy   string    `json:"givenBy"`
-	Name      string    `json:"name,omitempty"`
-	Witness   string    `json:"witness,omitempty"`
-	Text      string    `json:"text,omitempty"`
-	Language  string    `json:"language,omitempty"`
-	Means     string    `json:"means,omitempty"`
-	Why       string    `json:"why,omitempty"`
-	At        time.Time `json:"at"`
-	Until     time.Time `json:"until,omitzero"`
-	By        string    `json:"by"`
-	Balai     string    `json:"balai,omitempty"`
-	Handoff   string    `json:"handoff,omitempty"`
-	Withdrawn time.Time `json:"withdrawn,omitzero"`
+	ID            string    `json:"id"`
+	Case          string    `json:"case"`
+	Scope         string    `json:"scope"`
+	Recipient     string    `json:"recipient,omitempty"`
+	Partner       string    `json:"partner,omitempty"`
+	Purpose       string    `json:"purpose"`
+	How           string    `json:"how"`
+	GivenBy       string    `json:"givenBy"`
+	Name          string    `json:"name,omitempty"`
+	Witness       string    `json:"witness,omitempty"`
+	Text          string    `json:"text,omitempty"`
+	Language      string    `json:"language,omitempty"`
+	Means         string    `json:"means,omitempty"`
+	Why           string    `json:"why,omitempty"`
+	At            time.Time `json:"at"`
+	Until         time.Time `json:"until,omitzero"`
+	By            string    `json:"by"`
+	Balai         string    `json:"balai,omitempty"`
+	Handoff       string    `json:"handoff,omitempty"`
+	Withdrawn     time.Time `json:"withdrawn,omitzero"`
+	NeedsGuardian bool      `json:"needsGuardian,omitempty"` // A child gave it alone, so it allows nothing
+	Lapses        time.Time `json:"lapses,omitzero"`         // It was given for a child, and ends then because the person has become an adult
 }
 
 // ConsentInput is the schema ConsentInput of the OpenAPI document.
@@ -2924,6 +2928,13 @@ type LateHandoffs struct {
 	Since time.Time `json:"since"` // When the oldest was offered or, if overdue, was due; to the hour
 }
 
+// LaterChange is the schema LaterChange of the OpenAPI document.
+type LaterChange struct {
+	Label  string `json:"label"` // As on the paper
+	Signed string `json:"signed"`
+	Now    string `json:"now"` // Empty if it is no longer known
+}
+
 // Law is the schema Law of the OpenAPI document.
 type Law struct {
 	Code       string   `json:"code"` // As it is cited: Permensos 7/2021
@@ -3156,6 +3167,7 @@ type LetterView struct {
 	QR      string         `json:"qr,omitempty"`
 	Through []string       `json:"through,omitempty"`
 	Verdict *LetterVerdict `json:"verdict,omitempty"`
+	Changes []LaterChange  `json:"changes,omitempty"` // Of a signed letter: what the case now says otherwise
 }
 
 // Letterhead is the schema Letterhead of the OpenAPI document.
@@ -4718,6 +4730,7 @@ type ProposalAnnex struct {
 	Programme string        `json:"programme"`
 	Secret    bool          `json:"secret,omitempty"`
 	People    []AnnexPerson `json:"people"`
+	Omitted   int           `json:"omitted,omitempty"` // How many people of the signed list may no longer be named
 }
 
 // ProposalAnswer is the schema ProposalAnswer of the OpenAPI document.

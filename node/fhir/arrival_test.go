@@ -226,7 +226,7 @@ func TestARequestForApprovalIsAnsweredAsAtSatusehat(t *testing.T) {
 	}
 
 	declined, untold := w.refer(sample("approval", "PRS-2", "PRS-3", "Encounter/7", "Encounter/8")), w.refer(sample("approval", "PRS-2", "PRS-4", "Encounter/7", "Encounter/9"))
-	w.decide(declined, district.ReferralDecision{Text: "Penuh.", Agrees: "person"})
+	w.decide(declined, district.ReferralDecision{Text: "Penuh.", Agrees: "guardian"})
 	w.decide(untold, district.ReferralDecision{Accept: true})
 	w.get("/Task/"+declined).has("status", "completed", "output.0.valueCoding.code", "rejected", "statusReason.text", "Penuh.")
 	w.get("/Task/"+untold).has("status", "requested", "output", "")

@@ -90,7 +90,7 @@ func TestWithoutConsentEveryAnswerLooksTheSame(t *testing.T) {
 		func(w *world, id string) { w.decide(id, district.ReferralDecision{Text: "Penuh."}) },
 		func(w *world, id string) { w.decide(id, district.ReferralDecision{Accept: true}) },
 		func(w *world, id string) {
-			w.decide(id, district.ReferralDecision{Accept: true, Agrees: "person", Secrecy: []casework.Secrecy{casework.SecretTPPO}})
+			w.decide(id, district.ReferralDecision{Accept: true, Agrees: "guardian", Secrecy: []casework.Secrecy{casework.SecretTPPO}})
 		},
 		func(w *world, id string) {
 			w.changeCase(w.decide(id, acceptAndTell), func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretABH} })
@@ -141,7 +141,7 @@ func TestAHospitalFindsItsOwnReferralsOnly(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	ids := []string{w.refer(sample("referral")), w.refer(sample("approval")), w.refer(sample("referral", "RJK-1", "RJK,3", "TGS-1", "TGS-3"))}
-	w.decide(ids[0], district.ReferralDecision{Text: "Penuh.", Agrees: "person"})
+	w.decide(ids[0], district.ReferralDecision{Text: "Penuh.", Agrees: "guardian"})
 	for query, want := range map[string]string{
 		"Task":                               "[2 1 0]",
 		"Task?_sort=authored-on&_count=2":    "[0 1 2]",

@@ -303,6 +303,6 @@ func (w *world) decide(id string, in district.ReferralDecision) casework.CaseID 
 	return must(w.register.Decide(ctx, worker, district.ID(id), in)).Case
 }
 
-var acceptAndTell = district.ReferralDecision{Accept: true, Agrees: "person", Text: "Silakan datang."}
+var acceptAndTell = district.ReferralDecision{Accept: true, Agrees: "guardian", Text: "Silakan datang."}
 
 func (w *world) referrals() int { return w.store.Count(table.PartnerReferralCards) }

@@ -208,8 +208,8 @@ func offerHolders(tx casework.Tx, c casework.Case) (list []room.Holding, err err
 		}
 		h := room.Holding{Thing: room.Thing{Way: wayOffer, Ref: string(rec.ID)}, Holder: rec.To, Since: rec.Created, Unaware: p.hasUntoldSecret(c)}
 		h.Idle = rec.Kind == referral.Transfer || rec.ended() && rec.Stage != ledger.Closed.String()
-		if p.Summary != nil {
-			h.Initials, h.AgeBand = p.Summary.Initials, p.Summary.AgeBand
+		if s := p.Summary; s != nil {
+			h.Kinds = room.Outline{Initials: s.Initials, AgeBand: s.AgeBand, Sex: s.Sex, Region: s.Region}.Kinds()
 		}
 		list = append(list, h)
 	})
@@ -246,9 +246,10 @@ func hideOffer(tx casework.Tx, ref string) error {
 	})
 }
 
-func correctOffer(tx casework.Tx, ref, initials, ageBand string) error {
+func correctOffer(tx casework.Tx, ref string, right room.Outline) error {
 	return changeSummary(tx, ref, func(_ record, s *referral.Summary) {
-		s.Initials, s.AgeBand = cmp.Or(initials, s.Initials), cmp.Or(ageBand, s.AgeBand)
+		s.Initials, s.AgeBand = cmp.Or(right.Initials, s.Initials), cmp.Or(right.AgeBand, s.AgeBand)
+		s.Sex, s.Region = cmp.Or(right.Sex, s.Sex), cmp.Or(right.Region, s.Region)
 	})
 }
 

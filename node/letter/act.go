@@ -42,7 +42,8 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why strin
 			}
 		}
 		view = svc.view(f, by)
-		return nil
+		view.Changes, err = svc.laterChanges(f, by)
+		return err
 	})
 	return stored.UnlessFailed(view, err)
 }

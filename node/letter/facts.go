@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -249,7 +250,7 @@ func answering(act string) string {
 }
 
 func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, f facts) error {
-	list, err := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
+	list, err := standing.Consents(tx, *c)
 	if err != nil {
 		return err
 	}

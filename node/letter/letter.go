@@ -330,6 +330,8 @@ type View struct {
 	Through []Act `json:"through,omitempty"` // of check, initial and sign: those in a row that the reader may give at once
 
 	Verdict *Verdict `json:"verdict,omitempty"` // of a letter of another balai: whether its seal is genuine
+
+	Changes []LaterChange `json:"changes,omitempty" doc:"Of a signed letter: what the case now says otherwise"`
 }
 
 // A Query asks for a page of letters, newest change first.

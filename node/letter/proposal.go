@@ -11,7 +11,7 @@ import (
 const proposalKey = "proposal"
 
 // A Proposal is what the covering letter of a proposal for a programme says. It names nobody: the
-// list of people is made from their cases when it is printed, so an erasure breaks no seal.
+// entry of each person is stored under their case, so an erasure breaks no seal.
 type Proposal struct {
 	ID        ID // of the proposal, and of its letter
 	Programme string

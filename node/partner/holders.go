@@ -2,6 +2,9 @@ package partner
 
 import (
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -12,8 +15,11 @@ import (
 )
 
 // Shares say which partners have a letter about a person.
-func (*Register) Shares() []room.Share {
-	return []room.Share{{Way: wayLetter, Hears: room.WishKinds, Given: lettersOf}}
+func (r *Register) Shares() []room.Share {
+	return []room.Share{
+		{Way: wayLetter, Hears: room.WishKinds, Given: lettersOf},
+		{Way: wayLetter, Hears: []room.WishKind{room.Correction}, Given: r.addresseesOf},
+	}
 }
 
 const wayLetter = "letter"
@@ -22,6 +28,10 @@ const wayLetter = "letter"
 func lettersOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
 	sent, err1 := stored.Rows[referral.Outside](tx, table.Outsides, c.ID)
 	letters, err2 := stored.Rows[letter.Letter](tx, table.Letters, c.ID)
+	if len(sent) == 0 {
+		return nil, err1
+	}
+	p, err3 := casework.PersonOf(tx, c)
 	for _, o := range sent {
 		paper, signed := casework.First(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() })
 		if o.SignedLater && !signed && o.Reply == nil { // it has not left the office
@@ -30,7 +40,51 @@ func lettersOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
 		list = append(list, room.Holding{
 			Thing: room.Thing{Way: wayLetter, Ref: string(o.ID)}, Holder: o.Partner, Partner: o.Name, Since: o.At,
 			Paper: paper.Number, Idle: o.State == referral.OutsideRecalled, Unaware: c.NeedsGrant(),
+			Kinds: kindsIn(letters, o.ID, p), Basis: o.Letter.Basis,
 		})
 	}
-	return list, errors.Join(err1, err2)
+	return list, errors.Join(err1, err2, err3)
+}
+
+// kindsIn returns the kinds of claim in the letters of a referral. One without a stored letter named the person at least.
+func kindsIn(letters []letter.Letter, id casework.HandoffID, p casework.Person) []casework.ClaimKind {
+	var kinds []casework.ClaimKind
+	for _, l := range letters {
+		if l.Handoff == id && l.State.Final() {
+			kinds = append(kinds, l.Gave(p)...)
+		}
+	}
+	if len(kinds) == 0 {
+		return []casework.ClaimKind{casework.ClaimName, casework.ClaimBorn}
+	}
+	return kinds
+}
+
+// addresseesOf lists the offices that got a signed letter without a referral, such as a social report. Their typed
+// name may tell of the person, and a list of holders outlives an erasure. So each is called after its first letter.
+func (r *Register) addresseesOf(tx casework.Tx, c casework.Case) (list []room.Holding, _ error) {
+	letters, err := stored.Rows[letter.Letter](tx, table.Letters, c.ID)
+	letters = slices.DeleteFunc(letters, func(l letter.Letter) bool {
+		neverLeft := !l.State.Final() || !l.Revoked.IsZero() && l.State != letter.Delivered
+		return neverLeft || l.Handoff != "" || l.To.Private || l.Balai != r.cfg.Balai
+	})
+	if err != nil || len(letters) == 0 {
+		return nil, err
+	}
+	slices.SortStableFunc(letters, func(a, b letter.Letter) int { return a.Created.Compare(b.Created) })
+	p, err := casework.PersonOf(tx, c)
+	for _, l := range letters {
+		first, _ := casework.First(letters, func(other letter.Letter) bool { return strings.EqualFold(other.To.Name, l.To.Name) })
+		list = append(list, room.Holding{
+			Thing:   room.Thing{Way: wayLetter, Ref: string(l.ID)},
+			Holder:  casework.BalaiCode(strings.ToUpper(fmt.Sprintf("S%.7s", first.ID))),
+			Partner: "Penerima surat " + first.Number,
+			Since:   l.Signed(),
+			Paper:   l.Number,
+			Unaware: c.NeedsGrant(),
+			Kinds:   l.Gave(p),
+			Basis:   casework.ByPublicTask, // as the letter, which needed no consent
+		})
+	}
+	return list, err
 }

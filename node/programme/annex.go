@@ -8,11 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
-	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -24,6 +21,7 @@ type ProposalAnnex struct {
 	Programme string        `json:"programme"`
 	Secret    bool          `json:"secret,omitempty"`
 	People    []AnnexPerson `json:"people"`
+	Omitted   int           `json:"omitted,omitempty" doc:"How many people of the signed list may no longer be named"`
 }
 
 // An AnnexPerson is all that the office learns of a person: no category, need or diagnosis.
@@ -38,6 +36,9 @@ type AnnexPerson struct {
 	Address    string `json:"address,omitempty"`
 	Mother     string `json:"mother,omitempty" doc:"For identity papers only"`
 	Decile     string `json:"decile,omitempty" doc:"Of DTSEN; not for identity papers"`
+
+	Place   int                  `json:"place,omitempty" doc:"In the signed list, from 1"`
+	Changes []letter.LaterChange `json:"changes,omitempty" doc:"What the case now says otherwise"`
 }
 
 // printable reports whether the reader may print the list of names.
@@ -54,7 +55,7 @@ func (s *Service) printable(r *casework.Reader, b Batch, filed *letter.Card) (_ 
 
 func isValid(card letter.Filing) bool { return card.State.Final() && !card.Revoked }
 
-// Annex returns the list of names to print. It is made from the cases as they are now, and each case
+// Annex returns the list of names as it was signed, without those who may no longer be named. Each case
 // gets a line in the audit trail.
 func (s *Service) Annex(ctx context.Context, by casework.Actor, id string) (ProposalAnnex, error) {
 	return s.annex(ctx, by, casework.PrepareOffer, id)
@@ -82,14 +83,16 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 			if err := cmp.Or(refused, readErr, err); err != nil {
 				return err
 			}
-			person, err := s.annexPerson(r, by, b, release)
+			person, err := s.annexPerson(r, by, n, release.Case())
 			same, also := c.OwnCases(r)
 			if err := cmp.Or(err, also); err != nil {
 				return err
 			}
-			double := func(p AnnexPerson) bool { return p.NIK != "" && p.NIK == person.NIK && p.Name == person.Name }
-			if !listed[id] && !slices.ContainsFunc(a.People, double) {
+			if !listed[id] && !slices.ContainsFunc(a.People, person.isDoubleOf) {
 				a.People = append(a.People, person)
+			}
+			if n.Signed != nil {
+				a.Omitted = n.Signed.Of - len(a.People)
 			}
 			for _, one := range same {
 				listed[one.ID] = true
@@ -101,33 +104,6 @@ func (s *Service) annex(ctx context.Context, by casework.Actor, act casework.Act
 		return nil
 	})
 	return stored.UnlessFailed(a, err)
-}
-
-func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, b Batch, release standing.Release) (AnnexPerson, error) {
-	c := release.Case()
-	p, err := casework.PersonFor(r, s.cfg.Gate, by, c)
-	out := AnnexPerson{
-		Number:     c.Number,
-		Name:       p.Name(),
-		NIK:        p.Value(casework.ClaimNIK),
-		KK:         p.Value(casework.ClaimKK),
-		Sex:        p.Value(casework.ClaimSex),
-		Birthplace: p.Value(casework.ClaimBirthplace),
-		Born:       p.Value(casework.ClaimBorn),
-		Address:    cmp.Or(p.Value(casework.ClaimAddress), casework.Place(p.Value(casework.ClaimRegion))),
-	}
-	if err != nil || slices.Contains(care.CivilKinds, b.Programme) {
-		out.Mother = p.Value(casework.ClaimMother)
-		return out, err
-	}
-	known, err := caseload.OutcomesOf(r, c.ID, "DTSEN")
-	var newest casework.Day
-	for _, o := range known {
-		if o.Decile > 0 && o.Day >= newest {
-			out.Decile, newest = strconv.Itoa(o.Decile), o.Day
-		}
-	}
-	return out, err
 }
 
 // AnnexTable is the list of names as a file, for whoever may export. The office fills in its last
@@ -149,8 +125,11 @@ func (s *Service) AnnexTable(ctx context.Context, by casework.Actor, id string) 
 func (a ProposalAnnex) Parts() []letter.Part {
 	parts := []letter.Part{{Annex: true, Rows: []letter.Row{
 		{Name: "Diusulkan untuk", Value: a.Programme},
-		{Name: "Jumlah", Value: strconv.Itoa(len(a.People)) + " orang"},
+		{Name: "Jumlah", Value: strconv.Itoa(len(a.People)+a.Omitted) + " orang"},
 	}}}
+	if a.Omitted > 0 {
+		parts[0].Rows = append(parts[0].Rows, letter.Row{Name: "Tidak lagi dicantumkan", Value: strconv.Itoa(a.Omitted) + " orang"})
+	}
 	for i, p := range a.People {
 		rows := []letter.Row{
 			{Name: "NIK", Value: cmp.Or(p.NIK, "Belum ada")},
@@ -159,10 +138,10 @@ func (a ProposalAnnex) Parts() []letter.Part {
 			{Name: "Lahir", Value: strings.Trim(p.Birthplace+", "+letter.SpellBirth(p.Born), ", ")},
 			{Name: "Alamat", Value: p.Address},
 			{Name: "Nama ibu", Value: p.Mother},
-			{Name: "Desil DTSEN", Value: p.Decile},
+			{Name: decileLabel, Value: p.Decile},
 		}
 		parts = append(parts, letter.Part{
-			Title: fmt.Sprintf("%d. %s (%s)", i+1, p.Name, p.Number),
+			Title: fmt.Sprintf("%d. %s (%s)", cmp.Or(p.Place, i+1), p.Name, p.Number),
 			Annex: true,
 			Rows:  slices.DeleteFunc(rows, func(r letter.Row) bool { return r.Value == "" }),
 		})

@@ -3,6 +3,8 @@ package programme
 import (
 	"cmp"
 	"errors"
+	"maps"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
@@ -28,10 +30,14 @@ func (s *Service) proposalsOf(tx casework.Tx, c casework.Case) (list []room.Hold
 		var cover letter.CardRow
 		_, err1 := tx.Get(table.Proposals, casework.NodeOwner, n.Proposal, &b)
 		_, err2 := tx.Get(table.LetterCards, casework.NodeOwner, n.Proposal, &cover)
-		err = errors.Join(err, err1, err2)
+		p, err3 := casework.PersonOf(tx, c)
+		signed, err4 := s.signedEntry(tx, n, p)
+		err = errors.Join(err, err1, err2, err3, err4)
 		list = append(list, room.Holding{
 			Thing: room.Thing{Way: wayProposal, Ref: n.Proposal}, Holder: n.Partner, Partner: cmp.Or(b.Office, string(n.Partner)),
-			Since: n.Sent.In(s.cfg.Zone), Paper: cover.Number, Unaware: c.NeedsGrant(),
+			Since: signed.At, Paper: cover.Number, Unaware: c.NeedsGrant(),
+			Kinds: slices.Sorted(maps.Keys(signed.Claims)), Basis: n.Basis,
+			Entrusted: !c.Hidden && casework.Case{Secrecy: signed.Groups}.Covers(c),
 		})
 	}
 	return list, err

@@ -234,6 +234,9 @@ func (s *Service) send(tx *casework.Reader, by casework.Actor, b Batch) error {
 	if len(named) < len(ids) {
 		return casework.Forbidden.Because("this case needs a grant that you do not have")
 	}
+	if err := s.fixEntries(tx, by, named); err != nil {
+		return err
+	}
 	card, err := s.writeLetter(tx, by, b, named)
 	if err != nil {
 		return err

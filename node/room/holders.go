@@ -13,7 +13,7 @@ type WishKind string
 const (
 	Withdrawal  WishKind = "withdrawal" // of a consent
 	Restriction WishKind = "restriction"
-	Correction  WishKind = "correction" // of the name or the birth
+	Correction  WishKind = "correction" // of any kind of claim
 	Died        WishKind = "death"
 	Alive       WishKind = "alive" // the death was a mistake
 	Erasure     WishKind = "erasure"
@@ -34,6 +34,7 @@ type Wish struct {
 	Cases   []casework.Case  // in which it was recorded
 	Consent casework.Consent // that was withdrawn
 	Claims  []casework.Claim // that correct what was known
+	Before  casework.Person  // as known before that correction
 	Local   bool             // an erasure at the end of this balai's own term, which binds nobody else
 }
 
@@ -55,13 +56,15 @@ type Holding struct {
 	Partner string             `json:"partner,omitempty"` // its name; empty for a balai with a node
 	Since   time.Time          `json:"since"`
 
-	Paper    string    `json:"-"` // number of the letter that a partner got
-	Until    time.Time `json:"-"` // of a file: what was written later has not reached it. Zero: all has
-	Idle     bool      `json:"-"` // it came to nothing, so news of the person are not its business
-	Unaware  bool      `json:"-"` // the case has a secret that this holder was not given
-	Recalls  bool      `json:"-"` // its own room takes it back when the case is restricted or erased, and says no word why
-	Initials string    `json:"-"` // as given to a holder that has no name
-	AgeBand  string    `json:"-"`
+	Paper   string    `json:"-"` // number of the letter that a partner got
+	Until   time.Time `json:"-"` // of a file: what was written later has not reached it. Zero: all has
+	Idle    bool      `json:"-"` // it came to nothing, so news of the person are not its business
+	Unaware bool      `json:"-"` // the case has a secret that this holder was not given
+	Recalls bool      `json:"-"` // its own room takes it back when the case is restricted or erased, and says no word why
+
+	Kinds     []casework.ClaimKind `json:"-"` // that it was given: see Gave
+	Basis     casework.Basis       `json:"-"` // on which a partner got it; empty: consent
+	Entrusted bool                 `json:"-"` // a partner got it when the case was as confidential as it is now, so it may hear corrections
 }
 
 // Held is what this balai keeps of a thing that another gave it.
@@ -93,8 +96,8 @@ type Share struct {
 	Held func(tx casework.Tx, from casework.BalaiCode, t Thing) (*Held, error)
 	// Hide lets a thing that is no file need every grant. It may be nil.
 	Hide func(tx casework.Tx, ref string) error
-	// Correct replaces initials and age band, where they are not empty. It may be nil.
-	Correct func(tx casework.Tx, ref, initials, ageBand string) error
+	// Correct replaces the fields of an outline that are not empty, in the thing of a Held.Owner. It may be nil.
+	Correct func(tx casework.Tx, owner string, right Outline) error
 }
 
 // A Sharer is a room that lets something of a case leave for a balai or a partner. A test finds one that

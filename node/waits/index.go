@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/letter"
 )
 
 // Config is what an Index needs. Log and Shares may be left out.
@@ -191,6 +192,9 @@ var caseTables = map[table.Name]bool{
 
 // Wrote says that a row was written or removed.
 func (x *Index) Wrote(t table.Name, owner, id string) {
+	if t == table.Settings && id == letter.SettingsRow { // the letterhead is compared with the profile
+		id = profileRow.id
+	}
 	_, byItself := standaloneTables[t]
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == signedReports
 	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {

@@ -315,7 +315,11 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.waits = append(t.waits, unasked...)
+	renewals, err := r.ofConsents(c, t.age)
+	if err != nil {
+		return nil, err
+	}
+	t.waits = append(append(t.waits, unasked...), renewals...)
 	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t.waits, t.dues), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err

@@ -1,6 +1,7 @@
 package waits
 
 import (
+	"errors"
 	"strings"
 
 	"serasi/node/caseload"
@@ -158,5 +159,7 @@ func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
 	if err := decode(&p); err != nil {
 		return nil, err
 	}
-	return r.ofUncheckedSites(p)
+	sites, err1 := r.ofUncheckedSites(p)
+	letterhead, err2 := r.ofLetterhead(p)
+	return append(sites, letterhead...), errors.Join(err1, err2)
 }

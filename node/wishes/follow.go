@@ -225,37 +225,32 @@ func (s *Service) apply(tx casework.Tx, r *row) error {
 	left, err := s.besideTheCase(tx, *r)
 	for _, f := range left {
 		if r.Kind == room.Correction && f.share.Correct != nil {
-			err = errors.Join(err, f.share.Correct(tx, f.Ref, news.Initials, news.AgeBand))
+			err = errors.Join(err, f.share.Correct(tx, f.Owner, news.outline()))
 		}
 	}
 	if err != nil || r.Case == "" {
 		return err
 	}
-	return s.applyToCase(tx, r, news)
+	if r.Kind == room.Correction {
+		return s.applyCorrection(tx, r, news)
+	}
+	return s.applyDeath(tx, r, news)
 }
 
-func (s *Service) applyToCase(tx casework.Tx, r *row, news News) (err error) {
+func (s *Service) applyDeath(tx casework.Tx, r *row, news News) error {
 	o := occasion{news: news}
-	if r.Kind == room.Correction {
-		err = s.cfg.Cases.TakeClaims(tx, r.Case, news.Claims)
-	} else {
-		var earlier []row
-		earlier, err = rowsWhere(tx, func(e row) bool { return e.Case == r.Case && e.ID != r.ID && isOfLife(e) && e.State != Dropped })
-		for _, e := range earlier {
-			o.before = append(o.before, e.Lines...)
-		}
-		err = cmp.Or(err, s.dropAll(tx, earlier), r.put(tx)) // first, so that the fact finds it told
-		err = cmp.Or(err, s.cfg.Cases.TakeDeath(tx, r.Case, news.Died, r.From))
+	earlier, err := rowsWhere(tx, func(e row) bool { return e.Case == r.Case && e.ID != r.ID && isOfLife(e) && e.State != Dropped })
+	for _, e := range earlier {
+		o.before = append(o.before, e.Lines...)
 	}
-	if err != nil {
+	err = cmp.Or(err, s.dropAll(tx, earlier), r.put(tx)) // first, so that the fact finds it told
+	if err := cmp.Or(err, s.cfg.Cases.TakeDeath(tx, r.Case, news.Died, r.From)); err != nil {
 		return err
 	}
 	if o.c, err = casework.CaseOf(tx, r.Case); err != nil {
 		return err
 	}
-	p, err := casework.PersonOf(tx, o.c)
-	o.news = s.withOutline(news, p)
-	return cmp.Or(err, tx.Put(table.WishWords, r.Owner, r.ID, o.news), s.spreadFromCase(tx, r, o))
+	return s.spreadFromCase(tx, r, o)
 }
 
 // Keepers destroy the wishes that have passed their term.

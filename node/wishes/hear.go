@@ -200,7 +200,7 @@ func (s *Service) changes(tx casework.Tx, r *row, news News, found []find) (bool
 		case r.Kind == room.Died && f.Case.ID != "" && f.Case.Died != news.Died, r.Kind == room.Alive && f.Case.Died != "":
 			return true, nil
 		case r.Kind != room.Correction:
-		case f.share.Correct != nil && news.Initials+news.AgeBand != "":
+		case f.share.Correct != nil && news.outline() != room.Outline{}:
 			return true, nil
 		case f.Case.ID != "":
 			p, err := casework.PersonOf(tx, f.Case)

@@ -48,7 +48,8 @@ func (w word) check(today casework.Day) error {
 	f.NeedID("wire", w.Wire)
 	f.OneOf("kind", string(w.Kind), casework.StringsOf(room.WishKinds...)...)
 	f.ID("consent", string(w.Consent))
-	if len(w.Things) == 0 || max(len(w.Things), len(w.Told)) > maxThings || len(w.News.Claims) > 2 || w.At.Year() < 2000 {
+	tooManyClaims := len(w.News.Claims) > len(casework.ClaimKinds())
+	if len(w.Things) == 0 || max(len(w.Things), len(w.Told)) > maxThings || tooManyClaims || w.At.Year() < 2000 {
 		f.Addf("things", "is not in the list")
 	}
 	for i, t := range w.Things {
@@ -62,7 +63,6 @@ func (w word) check(today casework.Day) error {
 		f.NeedBalai("told", code)
 	}
 	for _, claim := range w.News.Claims {
-		f.OneOf("kind", string(claim.Kind), string(casework.ClaimName), string(casework.ClaimBorn))
 		f.Within("claims", claim.Check())
 	}
 	f.Text("initials", w.News.Initials, maxShort)

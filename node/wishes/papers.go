@@ -1,6 +1,7 @@
 package wishes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/room"
 )
@@ -111,7 +113,9 @@ func (s *Service) Letter(ctx context.Context, by casework.Actor, id string, hold
 		var err1, err2 error
 		paper.Head, err1 = s.cfg.Office.HeadToday(tx)
 		paper.Signer, err2 = s.cfg.Office.SignerToday(tx)
-		return errors.Join(err, err1, err2)
+		addressee, err3 := addresseeOf(tx, c, g)
+		paper.To.Name = cmp.Or(addressee, paper.To.Name)
+		return errors.Join(err, err1, err2, err3)
 	})
 	return stored.UnlessFailed(paper, err)
 }
@@ -126,10 +130,16 @@ func (s *Service) newsByLetter(tx casework.Tx, r *row, l WishLine) (News, error)
 		return News{}, err
 	}
 	news, _, err := r.news(tx)
-	if l.IsPartner || l.hasFile() {
-		return News{Claims: news.Claims, Died: news.Died}, err
+	return r.newsFor(l, news), err
+}
+
+// addresseeOf returns the name that was typed into the letter which a holder got, or "" if the holder is a partner.
+func addresseeOf(tx casework.Tx, c casework.Case, g given) (string, error) {
+	if c.ID == "" || !g.NeedsNoConsent {
+		return "", nil
 	}
-	return News{Initials: news.Initials, AgeBand: news.AgeBand}, err
+	l, err := stored.Row[letter.Letter](tx, table.Letters, c.ID, g.Things[0].Ref)
+	return l.To.Name, err
 }
 
 // stillHears reports whether news may go to the holder of a line now.

@@ -38,7 +38,7 @@ func (s *Service) answerWish(tx casework.Tx, w room.Wish) (err error) {
 		case room.Erasure:
 			err = errors.Join(err, s.beginErasure(tx, r, c, w.Local))
 		case room.Correction:
-			err = errors.Join(err, s.beginCorrection(tx, r, c, w.Claims))
+			err = errors.Join(err, s.beginCorrection(tx, r, c, w.Claims, w.Before))
 		default:
 			r.Consent, r.AllUse = w.Consent.ID, w.Consent.Scope == casework.ForProcessing
 			err = errors.Join(err, s.begin(tx, r, occasion{c: c, consent: w.Consent}))
@@ -70,37 +70,6 @@ func (s *Service) begin(tx casework.Tx, r *row, o occasion) error {
 		}
 	}
 	return s.save(tx, r)
-}
-
-// beginCorrection tells only of the claims that count in c: another episode may not know of them.
-func (s *Service) beginCorrection(tx casework.Tx, r *row, c casework.Case, claims []casework.Claim) error {
-	p, err := casework.PersonOf(tx, c)
-	if err != nil {
-		return err
-	}
-	var news News
-	for _, claim := range claims {
-		if p.Value(claim.Kind) == claim.Value {
-			claim.By = ""
-			news.Claims = append(news.Claims, claim)
-		}
-	}
-	if news.Claims == nil {
-		return nil
-	}
-	return s.begin(tx, r, occasion{c: c, news: s.withOutline(news, p)})
-}
-
-// withOutline adds what the claims change for those who know the person only by initials and age.
-func (s *Service) withOutline(n News, p casework.Person) News {
-	for _, claim := range n.Claims {
-		if claim.Kind == casework.ClaimName {
-			n.Initials = p.Initials()
-		} else {
-			n.AgeBand = p.AgeBand(s.cfg.Now())
-		}
-	}
-	return n
 }
 
 // beginErasure is the last moment at which the case can say who holds something. If another balai has

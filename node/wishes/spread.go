@@ -37,7 +37,8 @@ type occasion struct {
 	c       casework.Case
 	consent casework.Consent // that was withdrawn; zero if this balai never had it
 	news    News
-	before  []WishLine // of the death that is taken back or corrected
+	known   casework.Person // before a correction
+	before  []WishLine      // of the death that is taken back or corrected
 
 	erasing bool // the case is about to go
 
@@ -57,6 +58,9 @@ func (s *Service) spreadFromCase(tx casework.Tx, r *row, o occasion) error {
 	all = slices.DeleteFunc(all, func(h room.Holding) bool {
 		return isFile(h.Thing) && slices.Contains(r.Told, h.Holder) || !s.concerns(r, o, h)
 	})
+	if r.Kind == room.Correction {
+		o.narrow(all)
+	}
 	told := slices.DeleteFunc(slices.Clone(all), func(h room.Holding) bool { return h.Recalls })
 	err = s.spread(tx, r, told, func(l WishLine) bool { return s.mayHear(r, o, l) }, o.news)
 	for _, h := range all {
@@ -73,8 +77,7 @@ func (s *Service) concerns(r *row, o occasion, h room.Holding) bool {
 	case room.Withdrawal:
 		return r.AllUse || s.restsOn(o, h)
 	case room.Correction:
-		changed := o.news.Initials != "" && o.news.Initials != h.Initials || o.news.AgeBand != "" && o.news.AgeBand != h.AgeBand
-		return !h.Idle && (isFile(h.Thing) || h.Partner != "" || changed)
+		return !h.Idle && len(o.correctedFor(h)) > 0
 	case room.Died:
 		return !h.Idle
 	case room.Alive:
@@ -103,9 +106,19 @@ func (s *Service) recipient(holder casework.BalaiCode, partner string) standing.
 	return standing.Balai(holder, casework.ByConsent)
 }
 
-// mayHear lets news go to a partner only under a consent. For a balai the courier asks.
+// mayHear lets news go to a partner only under a consent. A correction also goes on the basis on which the wrong
+// data went, unless the person has withdrawn. For a balai the courier asks.
 func (s *Service) mayHear(r *row, o occasion, l WishLine) bool {
-	return !isNews(r.Kind) || !l.IsPartner || !o.person.Restricted && o.person.Agreed(s.recipient(l.Holder, l.Name), s.now())
+	to := s.recipient(l.Holder, l.Name)
+	switch {
+	case !isNews(r.Kind) || !l.IsPartner:
+		return true
+	case o.person.Restricted:
+		return false
+	case r.Given[l.Holder].NeedsNoConsent && !o.person.Secret:
+		return !o.person.Withdrew(to, s.now())
+	}
+	return o.person.Agreed(to, s.now())
 }
 
 // spread adds holdings to the lines of r, and tells each holder that has got one more.
@@ -152,6 +165,9 @@ func (r *row) add(h room.Holding) bool {
 	}
 	if g.Things = append(g.Things, h.Thing); h.Paper != "" {
 		g.Papers = append(g.Papers, h.Paper)
+	}
+	if r.Kind == room.Correction {
+		g.noteCorrected(h)
 	}
 	if r.Given == nil {
 		r.Given = map[casework.BalaiCode]given{}

@@ -53,12 +53,9 @@ func (s *Service) say(tx casework.Tx, r *row, holder casework.BalaiCode, news Ne
 
 func (s *Service) wordFor(r *row, l WishLine, news News) word {
 	w := word{Row: r.ID, Wire: r.Wire, Kind: r.Kind, At: r.At, Things: r.Given[l.Holder].Things, AllUse: r.AllUse}
-	if slices.ContainsFunc(l.Ways, func(way string) bool { return way != room.TheFile }) {
-		w.News.Initials, w.News.AgeBand = news.Initials, news.AgeBand
-	}
+	w.News = r.newsFor(l, news)
 	if l.hasFile() {
 		w.First, w.Told, w.Consent = r.First, append(slices.Clone(r.Told), s.cfg.Balai), r.Consent
-		w.News.Claims, w.News.Died = news.Claims, news.Died
 	}
 	if !l.OnlyHide {
 		return w

@@ -197,6 +197,9 @@ type given struct {
 	Letter letter.Numbered `json:"letter,omitzero"` // by which it is told
 	Said   time.Time       `json:"said,omitzero"`
 	Heard  []WishLine      `json:"heard,omitempty"` // of those whom it has told in turn
+
+	Kinds          []casework.ClaimKind `json:"kinds,omitempty"`     // of a correction: those that it was given
+	NeedsNoConsent bool                 `json:"noConsent,omitempty"` // it was given them on another basis
 }
 
 func (r *row) line(holder casework.BalaiCode) *WishLine {

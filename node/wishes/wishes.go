@@ -1,5 +1,5 @@
 // Package wishes forwards data subject requests and correction notices (wishes) to every recipient of a person's
-// data: a withdrawn consent, a restriction, a corrected name or birth, a death, an erasure.
+// data: a withdrawn consent, a restriction, a corrected claim, a death, an erasure.
 //
 // # From the wish to the sheet
 //

@@ -202,7 +202,10 @@ func (b *balai) NumberPrivacyLetter(casework.Tx) (letter.Numbered, error) {
 
 // writeToHospital has a letter lie there, with or without a consent to it.
 func (b *balai) writeToHospital(agreed bool) casework.Consent {
-	b.more = append(b.more, room.Holding{Thing: room.Thing{Way: "letter", Ref: "1"}, Holder: hospital, Partner: "RSUD", Paper: "7/2026", Since: b.now})
+	b.more = append(b.more, room.Holding{
+		Thing: room.Thing{Way: "letter", Ref: "1"}, Holder: hospital, Partner: "RSUD", Paper: "7/2026", Since: b.now,
+		Kinds: []casework.ClaimKind{casework.ClaimName, casework.ClaimBorn},
+	})
 	c := casework.Consent{ID: casework.ConsentID(strings.Repeat("e", 32)), Scope: casework.ForSharing, Recipient: hospital, Balai: b.code, At: b.now}
 	if agreed {
 		b.put(table.Consents, string(c.ID), c)

@@ -1,6 +1,8 @@
 package workshop
 
 import (
+	"cmp"
+
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
@@ -9,9 +11,10 @@ import (
 )
 
 // Shares say which workshops have the measures of a person. An order names nobody and needs no consent, and
-// a restriction or a death withdraws it by its own message. So only an erasure is left to tell.
+// a restriction or a death withdraws it by its own message. So only an erasure or a correction is left to tell.
 func (s *Service) Shares() []room.Share {
-	return []room.Share{{Way: wayOrder, Hears: []room.WishKind{room.Erasure}, Given: s.ordersOf, Held: heldOrder}}
+	hears := []room.WishKind{room.Erasure, room.Correction}
+	return []room.Share{{Way: wayOrder, Hears: hears, Given: s.ordersOf, Held: heldOrder, Correct: correctOrder}}
 }
 
 const wayOrder = "order"
@@ -26,6 +29,7 @@ func (s *Service) ordersOf(tx casework.Tx, c casework.Case) (list []room.Holding
 	for _, r := range all {
 		if h := orderAt(r.Data.Order); h.Ref != "" && r.Balai == s.cfg.Balai {
 			h.Since = r.Data.DayOf(care.Asked).In(s.cfg.Zone)
+			h.Kinds, h.Idle = []casework.ClaimKind{casework.ClaimBorn, casework.ClaimSex}, !IsOpen(r.Data.Order)
 			list = append(list, h)
 		}
 	}
@@ -38,4 +42,13 @@ func heldOrder(tx casework.Tx, from casework.BalaiCode, t room.Thing) (*room.Hel
 		return nil, err
 	}
 	return &room.Held{Owner: string(o.ID), Path: "/bengkel/" + string(o.ID), Busy: o.Data.IsAwaited(), Keys: []string{string(o.ID)}}, err
+}
+
+func correctOrder(tx casework.Tx, owner string, right room.Outline) error {
+	o, found, err := loadOrder(tx, care.ID(owner))
+	if !found || err != nil || !o.Data.IsAwaited() {
+		return err
+	}
+	o.AgeBand, o.Sex = cmp.Or(right.AgeBand, o.AgeBand), cmp.Or(right.Sex, o.Sex)
+	return putOrder(tx, o)
 }

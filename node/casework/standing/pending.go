@@ -6,7 +6,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/revocation"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -14,7 +13,7 @@ import (
 func ofOneCase(tx casework.Tx, c casework.Case) (Standing, error) {
 	var limit Source
 	restricted, err1 := tx.Get(table.Limits, string(c.ID), string(c.ID), &limit)
-	consents, err2 := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
+	consents, err2 := Consents(tx, c)
 	assessed, err3 := forms.AssessedGroups(tx, c.ID)
 	pending, err4 := revocation.PendingFor(tx, c.ID)
 	c.Assessed = assessed

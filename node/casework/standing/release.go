@@ -132,6 +132,9 @@ func (s Standing) refusalFor(to Recipient, now time.Time) error {
 	if obstacle == 0 || obstacle == NoConsent && to.basis != casework.ByConsent && !s.Secret {
 		return nil
 	}
+	if err := s.ageRefusal(to, now); err != nil && obstacle == NoConsent {
+		return refusal{err, obstacle}
+	}
 	words := "there is no consent to share this case with this partner; record one, or name another basis and why"
 	if to.kind == toBalai {
 		words = "there is no consent to share this case with " + string(to.code) + "; record one, or name another basis and why"
@@ -160,7 +163,7 @@ func (s Standing) consentTo(to Recipient, now time.Time) Obstacle {
 	case slices.ContainsFunc(s.consents, func(c casework.Consent) bool { return stands(c) && c.Valid(now) }):
 		return 0
 	case here.IsZero() && elsewhere.IsZero(),
-		slices.ContainsFunc(s.consents, func(c casework.Consent) bool { return stands(c) && c.At.After(here) }):
+		slices.ContainsFunc(s.consents, func(c casework.Consent) bool { return stands(c) && !c.NeedsGuardian && c.At.After(here) }):
 		return NoConsent
 	}
 	return Withdrawn

@@ -16,10 +16,10 @@ func (v *visit) saveAgreement() error {
 	c.Scope, c.Purpose, c.Text = casework.ForProcessing, agreedPurpose, consentparts.Text
 	var err error
 	if c.At, err = v.Moment(form, "at"); err == nil {
-		_, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
+		c, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
 	}
 	if v.MarkFaults(form, err) {
 		return v.Show(ui.PageProps{Title: v.T("front.do.agreement"), Form: form}, nextstep.AgreementForm(v.Visit, form))
 	}
-	return v.Pressed(err, v.CasePath(), v.T("consent.added"))
+	return v.Pressed(err, v.CasePath(), consentparts.Added(v.Visit, c))
 }

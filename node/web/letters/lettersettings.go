@@ -38,6 +38,9 @@ func (v *visit) showLetterSettings(f *ui.Form) error {
 	}
 	f.Action = "/surat/pengaturan"
 	f.Set("site", s.Site)
+	if name := v.Query("kop"); name != "" {
+		v.proposeLetterhead(f, s, name)
+	}
 	ui.Fill(f, s, "checked")
 	return v.Show(ui.PageProps{Title: v.T("letter.settings"), Form: f}, letterSettingsBody(v, f, s, people))
 }

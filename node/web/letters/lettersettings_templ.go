@@ -591,7 +591,7 @@ func letterSettingsForm(f *ui.Form, s letter.Settings, part, title string) templ
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Fold(title, ui.FoldProps{Open: f.Value("bagian") == part && f.Bad()}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var22), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Fold(title, ui.FoldProps{Open: f.Value("bagian") == part}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var22), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

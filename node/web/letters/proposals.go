@@ -254,5 +254,5 @@ func (v *visit) proposalAnnexPage() error {
 		return err
 	}
 	cover.Letter.Parts = append(cover.Letter.Parts, annex.Parts()...)
-	return v.Show(ui.PageProps{Title: v.T("proposal.annex"), OwnHead: true, Print: true}, proposalAnnexBody(v, cover))
+	return v.Show(ui.PageProps{Title: v.T("proposal.annex"), OwnHead: true, Print: true}, proposalAnnexBody(v, cover, annex))
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/room"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -90,7 +91,8 @@ func paperNews(n wishes.News) (facts []ui.Fact) {
 		}
 	}
 	for _, c := range n.Claims {
-		add(map[casework.ClaimKind]string{casework.ClaimName: "Nama yang benar", casework.ClaimBorn: "Lahir yang benar"}[c.Kind], c.Value)
+		row := letter.ClaimRow(c.Kind, c.Value)
+		add(row.Name+" yang benar", row.Value)
 	}
 	add("Inisial yang benar", n.Initials)
 	add("Kelompok umur", n.AgeBand)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/letter"
 	"serasi/node/room"
 	"serasi/node/web"
 	"serasi/node/web/ui"
@@ -170,10 +171,10 @@ func (v *visit) chips(counts map[string]int) []ui.NavItem {
 
 func (v *visit) newsFacts(n wishes.News) (facts []ui.Fact) {
 	for _, c := range n.Claims {
-		value := words.Dotted(c.Value, words.Code(v.Ctx, "standing", string(c.Standing)), c.Source)
-		facts = append(facts, ui.Fact{Label: words.Code(v.Ctx, "wish.right", string(c.Kind)), Value: value})
+		value := words.Dotted(letter.ClaimRow(c.Kind, c.Value).Value, words.Code(v.Ctx, "standing", string(c.Standing)), c.Source)
+		facts = append(facts, ui.Fact{Label: words.Code(v.Ctx, "claim", string(c.Kind)), Value: value})
 	}
-	if len(n.Claims) == 0 {
+	if !slices.ContainsFunc(n.Claims, func(c casework.Claim) bool { return c.Kind == casework.ClaimName || c.Kind == casework.ClaimBorn }) {
 		facts = append(facts, ui.Fact{Label: v.T("wish.right.initials"), Value: n.Initials}, ui.Fact{Label: v.T("wish.right.age"), Value: n.AgeBand})
 	}
 	if n.Died != "" {

@@ -18,6 +18,8 @@ import (
 func consentRoutes(r router) {
 	r.Page("GET /kasus/{id}/persetujuan", (*visit).consentPage, "listConsents", casework.ReadCase, casework.FollowUp)
 	r.Page("POST /kasus/{id}/persetujuan", (*visit).addConsent, "addConsent", casework.WriteCase, casework.Offer)
+	r.Page("GET /kasus/{id}/persetujuan/ulang", (*visit).renewalPage, "listConsents", casework.ReadCase)
+	r.Page("POST /kasus/{id}/persetujuan/ulang", (*visit).renew, "addConsent", casework.WriteCase)
 	r.Page("GET /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdrawPage, web.OnlyForm, casework.WriteCase)
 	r.Page("POST /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdraw, "withdrawConsent", casework.WriteCase)
 }
@@ -58,13 +60,13 @@ func (v *visit) addConsent() error {
 		c.Until, err = v.dayAfter(form, "until")
 	}
 	if err == nil {
-		_, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
+		c, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
 	}
 	next := v.CasePath(paths.ConsentPlace)
 	if c.Scope == casework.ForProcessing { // the work on the case goes on from it
 		next = v.CasePath()
 	}
-	return v.Finish(form, err, v.showConsent, next, v.T("consent.added"))
+	return v.Finish(form, err, v.showConsent, next, consentparts.Added(v.Visit, c))
 }
 
 // dayAfter is the end of the day that stands in a field, or zero.
@@ -109,6 +111,8 @@ func (v *visit) consentState(c casework.Consent) (kind, text string) {
 	switch {
 	case !c.Withdrawn.IsZero():
 		return ui.Bad, v.T("consent.is.withdrawn")
+	case c.NeedsGuardian:
+		return ui.Wait, v.T("consent.is.child")
 	case !c.Valid(v.Now()):
 		return ui.Plain, v.T("consent.over")
 	}

@@ -138,7 +138,11 @@ func (a Commands) caseConsent() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.Facts(out, a.T("Persetujuan", "Consent"), out.ID, a.T("Cakupan", "Scope"), out.Scope,
+			scope := out.Scope
+			if out.NeedsGuardian {
+				scope += a.T(" (belum berlaku: anak perlu --given-by guardian)", " (does not count: a child needs --given-by guardian)")
+			}
+			return a.Facts(out, a.T("Persetujuan", "Consent"), out.ID, a.T("Cakupan", "Scope"), scope,
 				a.T("Penerima", "Recipient"), out.Recipient, a.T("Ditarik", "Withdrawn"), format.Time(out.Withdrawn))
 		}),
 	}

@@ -24,6 +24,8 @@ func Words(v *web.Visit, partners *partner.Register, c casework.Consent) string 
 	parts = append(parts, v.Code("consent.way", caseload.WayOf(c)))
 	if !c.Withdrawn.IsZero() {
 		parts = append(parts, v.T("consent.withdrawn", "date", words.Date(v.Ctx, c.Withdrawn)))
+	} else if c.NeedsGuardian {
+		parts = append(parts, v.T("consent.is.child"))
 	} else if !c.Valid(v.Now()) {
 		parts = append(parts, v.T("consent.over"))
 	}

@@ -2,6 +2,7 @@ package consentparts
 
 import (
 	"cmp"
+	"slices"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -94,4 +95,22 @@ func ToAgree(v *web.Visit) Question {
 	q := ToBeServed(v)
 	q.words = v.T("consent.question.named")
 	return q
+}
+
+// ToRenew asks again about the matters that the form names. For a child, the child is not among the answers.
+func ToRenew(v *web.Visit, isChild bool) Question {
+	q := ToAgree(v)
+	if isChild {
+		q.Person = v.T("consent.renew.guardian")
+		q.givers = slices.DeleteFunc(slices.Clone(q.givers), func(giver string) bool { return giver == "person" })
+	}
+	return q
+}
+
+// Added says that a consent was recorded, and whether it counts.
+func Added(v *web.Visit, c casework.Consent) string {
+	if c.NeedsGuardian {
+		return v.T("consent.added.child")
+	}
+	return v.T("consent.added")
 }

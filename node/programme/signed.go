@@ -1,0 +1,135 @@
+package programme
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+)
+
+// listedClaims returns what the list of names for a programme says of a person.
+func listedClaims(programme string, p casework.Person) map[casework.ClaimKind]string {
+	kinds := []casework.ClaimKind{
+		casework.ClaimName, casework.ClaimNIK, casework.ClaimKK, casework.ClaimSex,
+		casework.ClaimBirthplace, casework.ClaimBorn, casework.ClaimAddress,
+	}
+	if p.Value(casework.ClaimName) == "" {
+		kinds = append(kinds, casework.ClaimAlias)
+	}
+	if p.Value(casework.ClaimAddress) == "" {
+		kinds = append(kinds, casework.ClaimRegion)
+	}
+	if slices.Contains(care.CivilKinds, programme) {
+		kinds = append(kinds, casework.ClaimMother)
+	}
+	claims := map[casework.ClaimKind]string{}
+	for _, kind := range kinds {
+		if value := p.Value(kind); value != "" || kind == casework.ClaimName { // the list always has something for a name
+			claims[kind] = value
+		}
+	}
+	return claims
+}
+
+// entryOn makes the entry of a person from what was known on a day.
+func (n Nomination) entryOn(tx casework.Tx, p casework.Person, day casework.Day) (caseload.SignedEntry, error) {
+	entry := caseload.SignedEntry{Claims: listedClaims(n.Programme, p)}
+	if slices.Contains(care.CivilKinds, n.Programme) {
+		return entry, nil
+	}
+	known, err := caseload.OutcomesOf(tx, n.Case, "DTSEN")
+	var newest casework.Day
+	for _, o := range known {
+		if o.Decile > 0 && o.Day >= newest && o.Day <= day {
+			entry.Decile, newest = strconv.Itoa(o.Decile), o.Day
+		}
+	}
+	return entry, err
+}
+
+// fixEntries gives each member the entry that the head signs. Two records of one person share a place.
+func (s *Service) fixEntries(tx casework.Tx, by casework.Actor, members []member) error {
+	var listed []AnnexPerson
+	for i, m := range members {
+		p, err1 := casework.PersonFor(tx, s.cfg.Gate, by, m.c)
+		entry, err2 := m.entryOn(tx, p, s.cfg.Today())
+		if err := cmp.Or(err1, err2); err != nil {
+			return err
+		}
+		person := annexPersonOf(entry)
+		entry.Place = slices.IndexFunc(listed, person.isDoubleOf) + 1
+		if entry.Place == 0 {
+			listed = append(listed, person)
+			entry.Place = len(listed)
+		}
+		entry.At, entry.Groups = s.cfg.Clock(), m.c.Groups()
+		members[i].Signed = &entry
+	}
+	for _, m := range members {
+		m.Signed.Of = len(listed)
+	}
+	return nil
+}
+
+// signedEntry returns the entry as it was signed. An earlier release stored none. Its entry is made from
+// the claims that were known when its letter was written.
+func (s *Service) signedEntry(tx casework.Tx, n Nomination, p casework.Person) (caseload.SignedEntry, error) {
+	if n.Signed != nil {
+		return *n.Signed, nil
+	}
+	cover, err1 := stored.Row[letter.Letter](casework.AsNode(tx), table.Letters, n.Proposal, n.Proposal)
+	at := cmp.Or(cover.Created, n.Sent.Plus(1).In(s.cfg.Zone).Add(-time.Second))
+	entry, err2 := n.entryOn(tx, p.AsOf(at), n.Sent)
+	entry.At = at
+	return entry, cmp.Or(err1, err2)
+}
+
+func annexPersonOf(e caseload.SignedEntry) AnnexPerson {
+	return AnnexPerson{
+		Place:      e.Place,
+		Name:       cmp.Or(e.Claims[casework.ClaimName], e.Claims[casework.ClaimAlias], casework.Person{}.Name()),
+		NIK:        e.Claims[casework.ClaimNIK],
+		KK:         e.Claims[casework.ClaimKK],
+		Sex:        e.Claims[casework.ClaimSex],
+		Birthplace: e.Claims[casework.ClaimBirthplace],
+		Born:       e.Claims[casework.ClaimBorn],
+		Address:    cmp.Or(e.Claims[casework.ClaimAddress], casework.Place(e.Claims[casework.ClaimRegion])),
+		Mother:     e.Claims[casework.ClaimMother],
+		Decile:     e.Decile,
+	}
+}
+
+func (p AnnexPerson) isDoubleOf(other AnnexPerson) bool {
+	return p.NIK != "" && p.NIK == other.NIK && p.Name == other.Name
+}
+
+// annexPerson returns a person as signed, with the changes since that by may know of.
+func (s *Service) annexPerson(r *casework.Reader, by casework.Actor, n Nomination, c casework.Case) (AnnexPerson, error) {
+	whole, err1 := casework.PersonOf(r, c)
+	p, err2 := casework.PersonFor(r, s.cfg.Gate, by, c)
+	signed, err3 := s.signedEntry(r, n, p)
+	now, err4 := n.entryOn(r, p, s.cfg.Today())
+	out := annexPersonOf(signed)
+	out.Number = c.Number
+	for _, kind := range casework.ClaimKinds() {
+		was, is := signed.Claims[kind], p.Value(kind)
+		isListed := was != "" || now.Claims[kind] != ""
+		if isListed && was != is && is == whole.Value(kind) {
+			row := letter.ClaimRow(kind, was)
+			out.Changes = append(out.Changes, letter.LaterChange{Label: row.Name, Signed: row.Value, Now: letter.ClaimRow(kind, is).Value})
+		}
+	}
+	if now.Decile != signed.Decile {
+		out.Changes = append(out.Changes, letter.LaterChange{Label: decileLabel, Signed: signed.Decile, Now: now.Decile})
+	}
+	return out, cmp.Or(err1, err2, err3, err4)
+}
+
+const decileLabel = "Desil DTSEN"

@@ -1,0 +1,52 @@
+package waits
+
+import (
+	"net/url"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/directory"
+	"serasi/node/letter"
+)
+
+// NewLetterhead is the kind of the task to enter a letterhead after the balai was renamed. Words holds the new name.
+const NewLetterhead = "letterhead"
+
+// ofLetterhead asks until the newest letterhead has the new name, or began after the renaming and lacks the old one.
+func (r *reader) ofLetterhead(p directory.Profile) ([]Wait, error) {
+	listed, _ := casework.First(directory.Sentras(), func(s directory.Sentra) bool { return s.Code == r.cfg.Balai })
+	old := directory.OldName{Name: listed.Name} // the first profile notes no earlier name
+	if len(p.Earlier) > 0 {
+		old = p.Earlier[0]
+	}
+	if old.Name == "" || p.Name == "" {
+		return nil, nil
+	}
+	settings, err := stored.Row[letter.Settings](r.tx, table.Settings, casework.NodeOwner, letter.SettingsRow)
+	if err != nil {
+		return nil, err
+	}
+	head := letter.Letterhead{Lines: []string{listed.Name}} // as the default settings have it
+	for _, h := range settings.Heads {
+		if h.From >= head.From {
+			head = h
+		}
+	}
+	text := strings.Join(head.Lines, " ")
+	hasOld := mentions(text, old.Name)
+	onlyWithinOld := hasOld && mentions(old.Name, p.Name) && !mentions(p.Name, old.Name)
+	isOlder := !old.Until.IsZero() && head.From < string(casework.DayOf(old.Until.In(r.cfg.Zone)))
+	if mentions(text, p.Name) && !onlyWithinOld || !hasOld && !isOlder {
+		return nil, nil
+	}
+	e := Errand{Kind: NewLetterhead, Words: p.Name, Since: old.Until, Path: "/surat/pengaturan?kop=" + url.QueryEscape(p.Name)}
+	return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.SetUp}}}, nil
+}
+
+// mentions ignores letter case, spaces and punctuation.
+func mentions(text, name string) bool {
+	bare := strings.NewReplacer(" ", "", ".", "", ",", "", `"`, "", "“", "", "”", "")
+	return strings.Contains(bare.Replace(strings.ToLower(text)), bare.Replace(strings.ToLower(name)))
+}

@@ -1,0 +1,41 @@
+package letters
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/letter"
+	"serasi/node/programme"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// changeFacts say what the case now has otherwise than the signed paper. whom is empty in a letter about one person.
+func (v *visit) changeFacts(whom string, changes []letter.LaterChange) (facts []ui.Fact) {
+	const unknown = "–"
+	for _, c := range changes {
+		value := v.T("letter.changed.from", "signed", cmp.Or(c.Signed, unknown), "now", cmp.Or(c.Now, unknown))
+		facts = append(facts, ui.Fact{Label: words.Dotted(whom, c.Label), Value: value})
+	}
+	return facts
+}
+
+func (v *visit) annexChanges(annex programme.ProposalAnnex) (facts []ui.Fact) {
+	for _, p := range annex.People {
+		facts = append(facts, v.changeFacts(p.Name, p.Changes)...)
+	}
+	return facts
+}
+
+// proposeLetterhead fills the form with today's letterhead under a new name.
+func (v *visit) proposeLetterhead(f *ui.Form, s letter.Settings, name string) {
+	head, _ := s.HeadOn(string(v.Today()))
+	above := head.Lines[:max(len(head.Lines)-1, 0)]
+	f.Set("bagian", partHead)
+	f.Set("kop.lines", strings.Join(slices.Concat(above, []string{strings.ToUpper(name)}), "\n"))
+	f.Set("kop.address", head.Address)
+	f.Set("kop.contact", head.Contact)
+	f.Set("kop.place", head.Place)
+	f.SetDate("kop.from", string(v.Today()))
+}
