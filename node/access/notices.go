@@ -191,6 +191,11 @@ func (a *Accounts) DropNotice(ctx context.Context, by casework.Actor, id string)
 		return casework.Unknown.Because("sign in first")
 	}
 	return a.guard.UpdateOwn(ctx, by, func(tx casework.Tx) error {
-		return tx.Delete(table.Notices, casework.NodeOwner, noticeRow(Notice{To: by.User, ID: id}))
+		return Notice{To: by.User, ID: id}.Drop(tx)
 	})
+}
+
+// Drop deletes the notice.
+func (n Notice) Drop(tx casework.Tx) error {
+	return tx.Delete(table.Notices, casework.NodeOwner, noticeRow(n))
 }

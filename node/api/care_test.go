@@ -38,6 +38,10 @@ func everyCareCall(w *world, do doer) {
 	if got := do(w, "budi", "GET", base+"/errands?limit=1", "", 200).Body.String(); !strings.Contains(got, `"due stage"`) {
 		t.Errorf("errands %s", got)
 	}
+	var errands struct{ Items []struct{ Key string } }
+	do(w, "budi", "GET", base+"/errands?kind=due+stage", "", 200).into(&errands)
+	do(w, "budi", "POST", base+"/errands/"+errands.Items[0].Key+"/acknowledge", "", 409)
+	do(w, "head", "POST", base+"/errands/"+errands.Items[0].Key+"/acknowledge", "", 204) // it is not on that list
 
 	// Emergency first, then a plan, its approval, a service under it.
 	do(w, "budi", "POST", at+"/services", `{"day":"2026-03-02","component":"K1","activity":"makan","base":"residensial"}`, 201)

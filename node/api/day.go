@@ -19,6 +19,8 @@ func (a dayCalls) dayRoutes() {
 	r := a.chapter("cases")
 	r.get("/day", "getDay", noRight).does("Your first page: what waits in sections, the schedule of today, and notifications",
 		passActor(a.waits.Day))
+	r.post("/errands/{id}/acknowledge", "acknowledgeErrand", noRight).does(
+		"Take a task off your own list after reading it or making its phone call; id is its key", passIDNoContent(a.waits.Acknowledge))
 	r.get("/worklist", "getWorklist", casework.Find).does("Open cases, the most urgent first, and how many each filter shows",
 		withParams(func(c call, q worklistQuery) (waits.Worklist, error) {
 			return a.waits.Worklist(c, c.by, into[waits.WorklistQuery](q))

@@ -21,6 +21,9 @@ func (a careCalls) taskRoutes() {
 	r.post("/cases/{id}/tasks/{task}/done", "finishTask", casework.AddToCase, taskETag).does(
 		"Say that something is done, also what came by itself",
 		withBody(func(c call, b taskDoneInBody) (care.Record[care.Task], error) {
+			if b.Visit {
+				return records.FinishVisit(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)
+			}
 			return records.FinishTask(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)
 		}))
 	r.get("/errands", "listErrands", noRight).does(
@@ -93,6 +96,7 @@ type taskInBody struct {
 
 type taskDoneInBody struct {
 	Result string `json:"result,omitempty"`
+	Visit  bool   `json:"visit,omitempty" doc:"The task was a visit: save the result as its note"`
 }
 
 type errandsQuery struct {

@@ -12,13 +12,24 @@ import (
 //
 // The error is NotFound or Forbidden.
 func (fs *Forms) Newest(ctx context.Context, by casework.Actor, id casework.CaseID, code string) (forms.SheetView, error) {
+	return fs.newest(ctx, by, id, code, false)
+}
+
+// Writable is Newest for somebody who wants to write. If the newest sheet is signed or was offered to another
+// balai, it returns the sheet that Begin would make, with the answers carried over.
+func (fs *Forms) Writable(ctx context.Context, by casework.Actor, id casework.CaseID, code string) (forms.SheetView, error) {
+	return fs.newest(ctx, by, id, code, true)
+}
+
+func (fs *Forms) newest(ctx context.Context, by casework.Actor, id casework.CaseID, code string, renew bool) (forms.SheetView, error) {
 	return read(ctx, fs.cs, by, ofAnswers, id, func(r *casework.Reader, c casework.Case) (forms.SheetView, error) {
 		f := fs.cs.caseIn(r, c, by.User)
 		last, err := f.lastSheet(code)
 		if err != nil {
 			return forms.SheetView{}, err
 		}
-		if last.ID != "" {
+		locked := !last.Ended().IsZero() || fs.writable(c, last) != nil
+		if last.ID != "" && (!renew || !locked || fs.cs.checkInCare(c) != nil) {
 			return fs.view(r, by, c, last.ID)
 		}
 		all, err := fs.cs.libraryFor(r, c)
@@ -30,6 +41,10 @@ func (fs *Forms) Newest(ctx context.Context, by casework.Actor, id casework.Case
 			return forms.SheetView{}, casework.NotFound.Because("there is no such form of this case")
 		}
 		blank := forms.Sheet{ID: forms.SheetID(code), Case: id, Form: form.Ref(), Balai: f.cfg.Balai, Handoff: f.outgoingTransfer()}
-		return fs.viewOf(r, by, c, blank, form)
+		answers, err := f.carriedAnswers(form, blank, last)
+		if err != nil {
+			return forms.SheetView{}, err
+		}
+		return fs.viewWith(r, by, c, blank, form, answers)
 	})
 }

@@ -252,9 +252,19 @@ func (f *caseTx) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, err
 
 // carryOver copies what the form still asks, as it was answered.
 func (f *caseTx) carryOver(form forms.Form, s, last forms.Sheet) error {
+	answers, err := f.carriedAnswers(form, s, last)
+	for _, a := range answers {
+		if err := put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+func (f *caseTx) carriedAnswers(form forms.Form, s, last forms.Sheet) (carried []forms.Answer, err error) {
 	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for key, a := range forms.Latest(all, last.ID) {
 		section, ok := form.Section(key)
@@ -270,9 +280,7 @@ func (f *caseTx) carryOver(form forms.Form, s, last forms.Sheet) error {
 			}
 		}
 		a.Sheet, a.Version, a.Values = s.ID, 1, values
-		if err := put(f.tx, table.FormAnswers, f.c.ID, a.RowID(), a); err != nil {
-			return err
-		}
+		carried = append(carried, a)
 	}
-	return nil
+	return carried, nil
 }

@@ -36,12 +36,18 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 }
 
 func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Form) (forms.SheetView, error) {
+	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
+	if err != nil {
+		return forms.SheetView{}, err
+	}
+	return fs.viewWith(tx, by, c, s, form, all)
+}
+
+func (fs *Forms) viewWith(
+	tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Form, all []forms.Answer,
+) (forms.SheetView, error) {
 	var v forms.SheetView
 	p, err := casework.PersonOf(tx, c)
-	if err != nil {
-		return v, err
-	}
-	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return v, err
 	}

@@ -1267,6 +1267,12 @@ func (c *Client) ListErrands(ctx context.Context, q ListErrandsQuery) (Errands, 
 	return call[Errands](ctx, c, Request{Method: "GET", Path: "/api/v1/errands", Query: values(q)})
 }
 
+// AcknowledgeErrand calls POST /api/v1/errands/{id}/acknowledge.
+// Take a task off your own list after reading it or making its phone call; id is its key.
+func (c *Client) AcknowledgeErrand(ctx context.Context, id string) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/errands/" + segment(id) + "/acknowledge"}, nil)
+}
+
 // Federation calls GET /api/v1/federation.
 // Who decides, who votes, what is in force, and which motions wait.
 func (c *Client) Federation(ctx context.Context) (Realm, error) {

@@ -1938,31 +1938,34 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind     string    `json:"kind"`               // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
-	Words    string    `json:"words,omitempty"`    // More about it, as somebody wrote it
-	Reason   string    `json:"reason,omitempty"`   // Coded reason of an offer that came to nothing
-	Case     string    `json:"case,omitempty"`     // Where it leads, if it is about a case
-	Number   string    `json:"number,omitempty"`   // Of the case
-	Name     string    `json:"name,omitempty"`     // Of the person, as you may see it
-	Age      string    `json:"age,omitempty"`      // Of the person, if you may read the case: 34, 9-11
-	Handoff  string    `json:"handoff,omitempty"`  // Where it leads, if it is about a handoff
-	Balai    string    `json:"balai,omitempty"`    // The other end
-	Path     string    `json:"path,omitempty"`     // The page it leads to, if elsewhere
-	Due      time.Time `json:"due,omitzero"`       // Deadline
-	At       time.Time `json:"at,omitzero"`        // When a task is to happen, if it has a time of day
-	Where    string    `json:"where,omitempty"`    // Where a task is to happen
-	Stage    uint8     `json:"stage,omitempty"`    // The stage that is to be finished
-	Version  uint64    `json:"version,omitempty"`  // Of a case without a worker, unless it is secret
-	Unit     string    `json:"unit,omitempty"`     // Of such a case
-	Since    time.Time `json:"since,omitzero"`     // Since when it waits
-	Urgency  string    `json:"urgency,omitempty"`  // 24h or 3d, if it is urgent
-	Groups   []string  `json:"groups,omitempty"`   // Secrecy groups that somebody has to decide about
-	Users    []string  `json:"users,omitempty"`    // Who is waited for, in the list of one case
-	Roles    []string  `json:"roles,omitempty"`    // Or whoever has one of these roles
-	Count    int       `json:"count,omitempty"`    // How many cases it is about, if it is about several: ask for this kind to have each
-	Secret   bool      `json:"secret,omitempty"`   // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
-	NeedsBed bool      `json:"needsBed,omitempty"` // The offer of another balai asks for a bed here
-	Dangers  []string  `json:"dangers,omitempty"`  // What is feared for the person
+	Kind        string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Words       string    `json:"words,omitempty"`       // More about it, as somebody wrote it
+	Reason      string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
+	Case        string    `json:"case,omitempty"`        // Where it leads, if it is about a case
+	Number      string    `json:"number,omitempty"`      // Of the case
+	Name        string    `json:"name,omitempty"`        // Of the person, as you may see it
+	Age         string    `json:"age,omitempty"`         // Of the person, if you may read the case: 34, 9-11
+	Handoff     string    `json:"handoff,omitempty"`     // Where it leads, if it is about a handoff
+	Balai       string    `json:"balai,omitempty"`       // The other end
+	Path        string    `json:"path,omitempty"`        // The page it leads to, if elsewhere
+	Due         time.Time `json:"due,omitzero"`          // Deadline
+	At          time.Time `json:"at,omitzero"`           // When a task is to happen, if it has a time of day
+	Where       string    `json:"where,omitempty"`       // Where a task is to happen
+	Stage       uint8     `json:"stage,omitempty"`       // The stage that is to be finished
+	Version     uint64    `json:"version,omitempty"`     // Of a case without a worker, unless it is secret
+	Unit        string    `json:"unit,omitempty"`        // Of such a case
+	Since       time.Time `json:"since,omitzero"`        // Since when it waits
+	Urgency     string    `json:"urgency,omitempty"`     // 24h or 3d, if it is urgent
+	Groups      []string  `json:"groups,omitempty"`      // Secrecy groups that somebody has to decide about
+	Users       []string  `json:"users,omitempty"`       // Who is waited for, in the list of one case
+	Roles       []string  `json:"roles,omitempty"`       // Or whoever has one of these roles
+	Count       int       `json:"count,omitempty"`       // How many cases it is about, if it is about several: ask for this kind to have each
+	Secret      bool      `json:"secret,omitempty"`      // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
+	NeedsBed    bool      `json:"needsBed,omitempty"`    // The offer of another balai asks for a bed here
+	Dangers     []string  `json:"dangers,omitempty"`     // What is feared for the person
+	Key         string    `json:"key,omitempty"`         // Identifies the task while it waits
+	Form        string    `json:"form,omitempty"`        // The page whose form ends the task; with acknowledge, the page that it is about
+	Acknowledge bool      `json:"acknowledge,omitempty"` // A phone call or reading ends it: say so with acknowledgeErrand
 }
 
 // Errands is the schema Errands of the OpenAPI document.
@@ -2080,6 +2083,7 @@ type FindDoublesInput struct {
 // FinishTaskInput is the schema TaskDoneInBody of the OpenAPI document.
 type FinishTaskInput struct {
 	Result string `json:"result,omitempty"`
+	Visit  bool   `json:"visit,omitempty"` // The task was a visit: save the result as its note
 }
 
 // FirstLinkInput is the schema FirstLinkInBody of the OpenAPI document.
@@ -2779,33 +2783,36 @@ type IssuedCode struct {
 
 // Item is the schema Item of the OpenAPI document.
 type Item struct {
-	Kind         string    `json:"kind"`               // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
-	Words        string    `json:"words,omitempty"`    // More about it, as somebody wrote it
-	Reason       string    `json:"reason,omitempty"`   // Coded reason of an offer that came to nothing
-	Case         string    `json:"case,omitempty"`     // Where it leads, if it is about a case
-	Number       string    `json:"number,omitempty"`   // Of the case
-	Name         string    `json:"name,omitempty"`     // Of the person, as you may see it
-	Age          string    `json:"age,omitempty"`      // Of the person, if you may read the case: 34, 9-11
-	Handoff      string    `json:"handoff,omitempty"`  // Where it leads, if it is about a handoff
-	Balai        string    `json:"balai,omitempty"`    // The other end
-	Path         string    `json:"path,omitempty"`     // The page it leads to, if elsewhere
-	Due          time.Time `json:"due,omitzero"`       // Deadline
-	At           time.Time `json:"at,omitzero"`        // When a task is to happen, if it has a time of day
-	Where        string    `json:"where,omitempty"`    // Where a task is to happen
-	Stage        uint8     `json:"stage,omitempty"`    // The stage that is to be finished
-	Version      uint64    `json:"version,omitempty"`  // Of a case without a worker, unless it is secret
-	Unit         string    `json:"unit,omitempty"`     // Of such a case
-	Since        time.Time `json:"since,omitzero"`     // Since when it waits
-	Urgency      string    `json:"urgency,omitempty"`  // 24h or 3d, if it is urgent
-	Groups       []string  `json:"groups,omitempty"`   // Secrecy groups that somebody has to decide about
-	Users        []string  `json:"users,omitempty"`    // Who is waited for, in the list of one case
-	Roles        []string  `json:"roles,omitempty"`    // Or whoever has one of these roles
-	Count        int       `json:"count,omitempty"`    // How many cases it is about, if it is about several: ask for this kind to have each
-	Secret       bool      `json:"secret,omitempty"`   // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
-	NeedsBed     bool      `json:"needsBed,omitempty"` // The offer of another balai asks for a bed here
-	Dangers      []string  `json:"dangers,omitempty"`  // What is feared for the person
-	Type         string    `json:"type"`               // request, complaint, referral, handoff, question, letter or prepared
-	ID           string    `json:"id,omitempty"`       // For the calls of its type; a complaint from the public page is a request
+	Kind         string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Words        string    `json:"words,omitempty"`       // More about it, as somebody wrote it
+	Reason       string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
+	Case         string    `json:"case,omitempty"`        // Where it leads, if it is about a case
+	Number       string    `json:"number,omitempty"`      // Of the case
+	Name         string    `json:"name,omitempty"`        // Of the person, as you may see it
+	Age          string    `json:"age,omitempty"`         // Of the person, if you may read the case: 34, 9-11
+	Handoff      string    `json:"handoff,omitempty"`     // Where it leads, if it is about a handoff
+	Balai        string    `json:"balai,omitempty"`       // The other end
+	Path         string    `json:"path,omitempty"`        // The page it leads to, if elsewhere
+	Due          time.Time `json:"due,omitzero"`          // Deadline
+	At           time.Time `json:"at,omitzero"`           // When a task is to happen, if it has a time of day
+	Where        string    `json:"where,omitempty"`       // Where a task is to happen
+	Stage        uint8     `json:"stage,omitempty"`       // The stage that is to be finished
+	Version      uint64    `json:"version,omitempty"`     // Of a case without a worker, unless it is secret
+	Unit         string    `json:"unit,omitempty"`        // Of such a case
+	Since        time.Time `json:"since,omitzero"`        // Since when it waits
+	Urgency      string    `json:"urgency,omitempty"`     // 24h or 3d, if it is urgent
+	Groups       []string  `json:"groups,omitempty"`      // Secrecy groups that somebody has to decide about
+	Users        []string  `json:"users,omitempty"`       // Who is waited for, in the list of one case
+	Roles        []string  `json:"roles,omitempty"`       // Or whoever has one of these roles
+	Count        int       `json:"count,omitempty"`       // How many cases it is about, if it is about several: ask for this kind to have each
+	Secret       bool      `json:"secret,omitempty"`      // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
+	NeedsBed     bool      `json:"needsBed,omitempty"`    // The offer of another balai asks for a bed here
+	Dangers      []string  `json:"dangers,omitempty"`     // What is feared for the person
+	Key          string    `json:"key,omitempty"`         // Identifies the task while it waits
+	Form         string    `json:"form,omitempty"`        // The page whose form ends the task; with acknowledge, the page that it is about
+	Acknowledge  bool      `json:"acknowledge,omitempty"` // A phone call or reading ends it: say so with acknowledgeErrand
+	Type         string    `json:"type"`                  // request, complaint, referral, handoff, question, letter or prepared
+	ID           string    `json:"id,omitempty"`          // For the calls of its type; a complaint from the public page is a request
 	Door         string    `json:"door"`
 	State        string    `json:"state"`            // waiting, ongoing or ended
 	Status       string    `json:"status,omitempty"` // The state or stage that the calls of its type give

@@ -78,6 +78,17 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 func (p *tab) errands() (lines string) {
 	p.t.Helper()
 	p.must(`[...document.querySelectorAll('main .rows h3')]
+		.filter(h => !h.closest('.group')?.querySelector('h2')?.textContent.includes('Untuk diketahui'))
 		.map(h => h.firstChild.textContent + ' · ' + h.nextElementSibling?.textContent).join('\n')`, &lines)
 	return lines
+}
+
+// openRow follows the title of the row of Hari ini that has some words, in lower case, and a number.
+func (p *tab) openRow(words, number string) {
+	p.t.Helper()
+	p.visit("/")
+	p.leave(func() {
+		p.hit(`[...document.querySelectorAll('main .rows h3')].find(h => h.innerText.toLowerCase().includes(`+quote(words)+
+			`) && h.innerText.includes(`+quote(number)+`))?.querySelector('a')`, words)
+	})
 }

@@ -65,7 +65,7 @@ func handoffInFewClicks(t *testing.T, script bool) {
 	if clicks := worker.clicks + from.clicks; clicks != 5 {
 		t.Errorf("handing over took %d clicks", clicks)
 	}
-	id := from.part(2)
+	id := string(srk.Handoffs("out", "")[0].ID)
 	mgl.WaitStage(casework.HandoffID(id), "offered")
 
 	var letters casework.Page[letter.Card]
@@ -129,9 +129,12 @@ func (p *tab) fromToday(clicks int, path string, do func()) {
 	p.t.Helper()
 	p.visit("/")
 	p.clicks = 1
-	p.leave(func() { p.hit("document.querySelector("+quote(`main a[href="`+path+`"]`)+")", path) })
+	p.leave(func() { p.hit("document.querySelector("+quote(`main a[href^="`+path+`?tugas="]`)+")", path) })
 	do()
 	p.proveAgain()
+	if p.where() != "/" {
+		p.t.Errorf("%s: saving led to %s", path, p.where())
+	}
 	if p.clicks != clicks {
 		p.t.Errorf("%s: %d clicks, not %d", path, p.clicks, clicks)
 	}
@@ -178,12 +181,14 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 	}
 	worker.see("RSUD Moewardi")
 	head.fromToday(2, worker.where(), head.submit)
-	head.see("Cetak dan serahkan", "RSUD Moewardi", "pemeriksaan tulang")
+	head.see("Ditandatangani")
 	srk.EnterDecree()
 	head.visit("/")
 	head.see("Tidak ada yang menunggu")
 	worker.visit("/")
 	worker.see("cetak dan serahkan", "RSUD Moewardi")
+	worker.click("Surat ke mitra sudah ditandatangani")
+	worker.see("RSUD Moewardi", "pemeriksaan tulang")
 	worker.quiet()
 	head.quiet()
 }

@@ -33,13 +33,11 @@ func (d *day) emergency() {
 	}
 	for _, login := range []string{"worker", "supervisor", "head"} {
 		w := d.at(d.here, login)
-		w.visit("/pemberitahuan")
-		w.click("Akses darurat ke berkas · " + c.Number)
+		w.openRow("akses darurat", c.Number)
 		w.see("Uji asing")
 	}
 	dpo := d.at(d.here, "dpo")
-	dpo.visit("/pemberitahuan")
-	dpo.click("Akses darurat ke berkas · " + c.Number)
+	dpo.openRow("akses darurat", c.Number)
 	dpo.see("kejang di depan loket", c.Number)
 	dpo.click("Apa yang dibuka")
 	dpo.see("Uji asing", "memakai akses darurat")
@@ -107,8 +105,7 @@ func (d *day) erased() {
 	if head.says("Konfirmasi dan hapus sekarang") {
 		d.Error("who asked may confirm")
 	}
-	dpo.visit("/pemberitahuan")
-	dpo.click("Penghapusan menunggu orang kedua · " + c.Number)
+	dpo.openRow("penghapusan", "")
 	dpo.click("Konfirmasi dan hapus sekarang")
 	dpo.proveAgain()
 	dpo.see("Surat keterangan penghapusan", "Cadangan terakhir")

@@ -57,7 +57,9 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	worker.see("Perlu tempat tidur", "sudah muncul di halaman Hari ini milik")
 	head.signIn("head")
 	head.fromToday(2, worker.where(), head.submit)
-	id := head.part(2)
+	var signed struct{ Sent []string }
+	srk.Must("head", "GET", "/prepared/"+worker.part(3), nil, &signed)
+	id := signed.Sent[0]
 	head.visit("/rujukan/" + id)
 	head.see("Perlu tempat tidur")
 

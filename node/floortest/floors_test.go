@@ -100,6 +100,7 @@ var floors = withPages(map[string][]string{
 	"node/e2e":                {},
 	"node/leaktest":           {},
 	"node/wholetest":          {},
+	"node/tasktest":           {},
 	"node/floortest":          {},
 	"node/client":             {},
 	"node/health":             {"node/casework"},

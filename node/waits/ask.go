@@ -128,7 +128,7 @@ func (x *Index) candidates(tx *casework.Reader, by casework.Actor, q ErrandQuery
 	default:
 		list = x.forWhom(by)
 	}
-	if q.Kind != "" {
+	if q.Kind != "" && q.Kind != InboundEmergency { // shown gives that kind
 		list = slices.DeleteFunc(list, func(f candidate) bool { return f.Kind != q.Kind && f.watch == nil })
 	}
 	return list, nil

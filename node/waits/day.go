@@ -16,6 +16,7 @@ import (
 const (
 	SectionEmergency = "emergency"
 	SectionUrgent    = "urgent"
+	SectionPriority  = "priority" // safety and legal duties, whatever their deadline
 	SectionLate      = "late"
 	SectionToday     = "today"
 	SectionSoon      = "soon"
@@ -27,12 +28,13 @@ const (
 	SectionHandoffs   = "handoffs"
 	SectionOther      = "other"
 
-	SectionResting = "resting"
+	SectionResting     = "resting"
+	SectionInformation = "information"
 )
 
 var sectionOrder = []string{
-	SectionDanger, SectionEmergency, SectionUrgent, SectionLate, SectionToday, SectionSoon, SectionUndated,
-	SectionUnassigned, SectionDeclined, SectionSign, SectionHandoffs, SectionOther, SectionResting,
+	SectionDanger, SectionEmergency, SectionUrgent, SectionPriority, SectionLate, SectionToday, SectionSoon, SectionUndated,
+	SectionUnassigned, SectionDeclined, SectionSign, SectionHandoffs, SectionOther, SectionResting, SectionInformation,
 }
 
 const (
@@ -133,6 +135,7 @@ func (x *Index) sections(tx *casework.Reader, by casework.Actor, list []candidat
 
 // sectionOf needs now in the zone of the balai.
 func sectionOf(e Errand, by casework.Actor, now time.Time) string {
+	harm := KindOf(e.Kind).Harm
 	switch {
 	case e.Kind == Resting:
 		return SectionResting
@@ -142,6 +145,12 @@ func sectionOf(e Errand, by casework.Actor, now time.Time) string {
 		return SectionEmergency
 	case e.Urgency == casework.Within3d:
 		return SectionUrgent
+	case harm < HarmCare:
+		return SectionPriority
+	case harm == HarmNone:
+		return SectionInformation
+	case harm == HarmRoutine && e.Due.After(now.AddDate(0, 0, monthDueDays)):
+		return SectionSoon
 	case isChief(by):
 		return sectionOfKind(e.Kind)
 	case e.Due.IsZero():

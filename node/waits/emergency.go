@@ -24,7 +24,10 @@ func (x *Index) EmergencyWaits(ctx context.Context, by casework.Actor) (bool, er
 	calls := func(f candidate) bool { return f.Urgency == casework.Within24h && slices.Contains(untaken, f.Kind) }
 	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool { return f.watch == nil && !calls(f) }) // shown gives a watch its kind
 	err := x.cfg.Plain(func(tx casework.Tx) (err error) {
-		list, err = x.shown(tx, by, list)
+		if list, err = x.shown(tx, by, list); err != nil {
+			return err
+		}
+		list, err = x.withoutDone(tx, by, list)
 		return err
 	})
 	return slices.ContainsFunc(list, calls), err

@@ -85,6 +85,10 @@ type Errand struct {
 
 	NeedsBed bool          `json:"needsBed,omitempty" doc:"The offer of another balai asks for a bed here"`
 	Dangers  []danger.Kind `json:"dangers,omitempty" doc:"What is feared for the person"`
+
+	Key         string `json:"key,omitempty" doc:"Identifies the task while it waits"`
+	Form        string `json:"form,omitempty" doc:"The page whose form ends the task; with acknowledge, the page that it is about"`
+	Acknowledge bool   `json:"acknowledge,omitempty" doc:"A phone call or reading ends it: say so with acknowledgeErrand"`
 }
 
 // An ErrandQuery asks for a page of what waits for somebody.
@@ -104,8 +108,8 @@ type Errands struct {
 	Partial bool     `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
 }
 
-// Place is where e stands among others, as text that sorts: what is urgent first, then
-// by deadline, those without one last, and what waits longest first.
+// Place is where e stands among others, as text that sorts: what is urgent first, then by harm,
+// then by deadline, those without one last, and what waits longest first.
 func (e Errand) Place() string { return string(e.appendPlace(nil)) }
 
 func (e *Errand) appendPlace(to []byte) []byte {
@@ -119,6 +123,7 @@ func (e *Errand) appendPlace(to []byte) []byte {
 	if e.isAlarm() {
 		rank = "!" // before every digit
 	}
+	rank += strconv.Itoa(int(KindOf(e.Kind).Harm - HarmSafety))
 	var times [16]byte
 	binary.BigEndian.PutUint64(times[:], uint64(max(due, 0)))
 	binary.BigEndian.PutUint64(times[8:], uint64(max(e.Since.Unix(), 0)))

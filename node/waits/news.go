@@ -109,6 +109,10 @@ func (x *Index) newsFor(by casework.Actor) (list []candidate) {
 // shownNews returns the first news that by may know of. Unlike an errand, news of a secret case
 // leaves no trace for the head.
 func (x *Index) shownNews(tx *casework.Reader, by casework.Actor, list []candidate) ([]Errand, error) {
+	list, err := x.withoutDone(tx, by, list)
+	if err != nil {
+		return nil, err
+	}
 	var shown []candidate
 	for ; len(list) > 0 && len(shown) < newsLines; list = list[1:] {
 		if err := x.may(tx, by, list[0]); err == nil {

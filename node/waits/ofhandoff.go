@@ -26,6 +26,9 @@ const ToTelephone = "telephone"
 
 const telephoneAfter = 15 * time.Minute
 
+// formsOfStages are the steps that have a page of their own and are the only way on.
+var formsOfStages = map[string]string{"asked": "/jawab", "in-service": "/lapor"}
+
 // ofHandoff returns what waits for this balai in a handoff. Here is the case, if there is one here.
 func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wait) {
 	e := Errand{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
@@ -84,6 +87,9 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 			if due := h.Arrived.Add(within); e.Due.IsZero() || due.Before(e.Due) {
 				e.Due = due
 			}
+		}
+		if step := formsOfStages[h.Stage]; step != "" {
+			e.Form = "/rujukan/" + string(h.ID) + step
 		}
 		if e.Kind == Travels || e.Kind == ToHandOver {
 			e.Path = "/rujukan/" + string(h.ID) + "/serah-terima"
@@ -164,8 +170,11 @@ func ofPrepared(p referral.Prepared, c *casework.Case, staff Staff) []Wait {
 		e.Kind = SentBack
 	case referral.PreparedDraft:
 		e.Kind = Unfinished
+		if offer := p.What.Offer; offer != nil && len(offer.Cases) == 1 {
+			e.Form = "/kasus/" + string(p.Case) + "/rujuk?siapan=" + p.ID
+		}
 	default:
 		return nil
 	}
-	return []Wait{{Errand: e, For: who}}
+	return []Wait{{Errand: e, For: who, Prepares: p.What.Handoff}}
 }

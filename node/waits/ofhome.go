@@ -71,7 +71,7 @@ const requestsShownSingly = 3
 // foldRequests replaces many requests by one line with the earliest deadline. Those that belong to a
 // case stay, because the gate has yet to see them.
 func foldRequests(list []candidate) []candidate {
-	kinds := []string{RequestWaits, RequestWithdrawn, RequestPassed, RequestComplains}
+	kinds := []string{RequestWaits, RequestWithdrawn, RequestComplains}
 	folds := func(f candidate) bool { return f.on.id == "" && slices.Contains(kinds, f.Kind) }
 	n, many := 0, Errand{Kind: ManyRequests, Path: "/kotak"}
 	for _, f := range list {

@@ -114,6 +114,7 @@ func ofSecond(s access.Second, staff Staff) []Wait {
 	}
 	list := []Wait{w}
 	if s.AskedBy != "" && !staff.confirms(s) {
+		w.Acknowledge = true // they can only know of it
 		w.Path, w.For.Roles = "/", slices.DeleteFunc(slices.Clone(access.Roles), func(r casework.Role) bool { return slices.Contains(seconds, r) })
 		list = append(list, w)
 	}
@@ -152,5 +153,5 @@ func ofNotice(n access.Notice, staff Staff) []Wait {
 	if n.Kind == access.NoticeHere {
 		e.Due, e.Urgency = n.At.Add(atCounter), urgent(n.Urgency)
 	}
-	return []Wait{{Errand: e, For: For{Users: []casework.UserID{n.To}}, visitOf: n.Case}}
+	return []Wait{{Errand: e, For: For{Users: []casework.UserID{n.To}}, Notice: &n, visitOf: n.Case}}
 }

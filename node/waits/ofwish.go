@@ -44,6 +44,10 @@ func (r *reader) ofWish(t *entry, w wishes.Wish) (list []Wait, err error) {
 		if e.Due, e.Words, e.Balai = l.Due, l.Name, ""; !l.IsPartner {
 			e.Balai = l.Holder
 		}
+		e.Form, e.Acknowledge = "", !l.IsPartner && l.State != wishes.ToWrite // a balai can only be called
+		if !e.Acknowledge && !secret {
+			e.Form = e.Path + "/surat/" + string(l.Holder)
+		}
 		if e.Kind = WishLate; l.State == wishes.ToWrite {
 			e.Kind = WishToWrite
 			add(e, time.Time{})

@@ -2,6 +2,7 @@ package waits
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -50,7 +51,12 @@ func (r *reader) endOfDay(d casework.Day) time.Time {
 
 func (r *reader) ofSiteCheck(c directory.SiteCheck) []Wait {
 	e := Errand{Kind: SiteToCheck, Words: c.Site, Path: "/direktori/lokasi", Due: r.endOfDay(c.Due())}
+	e.Form = siteCheckForm(c.Site)
 	return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.SetUp}, From: e.Due.AddDate(0, 0, -directory.SiteNoticeDays)}}
+}
+
+func siteCheckForm(site string) string {
+	return "/direktori/lokasi/periksa?site=" + url.QueryEscape(site)
 }
 
 // profileRow is the setting that holds the sites.
@@ -77,6 +83,7 @@ func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
 		}
 	}
 	e := Errand{Kind: SiteToCheck, Words: strings.Join(names, "; "), Path: "/direktori/lokasi?lihat=periksa"}
+	e.Form = siteCheckForm(names[0])
 	return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.SetUp}, From: began.AddDate(0, 3, 0)}}, err
 }
 

@@ -31,12 +31,18 @@ func (x *Index) look(ctx context.Context, by casework.Actor, f func(*casework.Re
 // shownToToken is shown, and reports whether the scopes of a token hide some of what waits
 // for its owner. Such a list must not pass for complete.
 func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, hides bool, err error) {
-	if out, err = x.shown(tx, by, list); err != nil || by.Token == "" || len(out) == len(list) {
-		return foldVisits(out), false, err
+	if out, err = x.shown(tx, by, list); err != nil {
+		return nil, false, err
 	}
-	by.Token = ""
-	all, err := x.shown(tx, by, list)
-	hides = len(all) > len(out)
+	if by.Token != "" && len(out) != len(list) {
+		by.Token = ""
+		all, err := x.shown(tx, by, list)
+		if err != nil {
+			return nil, false, err
+		}
+		hides = len(all) > len(out)
+	}
+	out, err = x.withoutDone(tx, by, out)
 	return foldVisits(out), hides, err
 }
 
@@ -158,6 +164,7 @@ func (x *Index) withPersons(tx *casework.Reader, by casework.Actor, list []candi
 		if err != nil {
 			return nil, err
 		}
+		e.Key, e.Form, e.Acknowledge = f.key(), formOf(f, by), f.isAcknowledged()
 		out = append(out, e)
 	}
 	return out, nil

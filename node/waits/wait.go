@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -13,6 +14,9 @@ type Wait struct {
 	For   For
 	From  time.Time // it waits from then on; zero: already
 	Until time.Time // and no longer than that; zero: until it is done
+
+	Notice   *access.Notice     // if the task is to read it
+	Prepares casework.HandoffID // whose next step waits for a signature
 
 	visitOf casework.CaseID // whose person is at the counter; never shown, see foldVisits
 }

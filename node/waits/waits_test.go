@@ -322,7 +322,8 @@ func TestADraftWaitsForItsWriter(t *testing.T) {
 	row := string(user(casework.Worker)) + " catatan"
 	b.put(table.Drafts, "c1", row, caseload.Draft{Form: "catatan", Case: "c1", By: user(casework.Worker), At: now})
 	list := b.asks(casework.Worker)
-	if want := []waits.Errand{{Kind: waits.HalfTyped, Path: "/draf?kasus=c1&nama=catatan", Since: now}}; !reflect.DeepEqual(list, want) {
+	const page = "/draf?kasus=c1&nama=catatan"
+	if want := []waits.Errand{{Kind: waits.HalfTyped, Path: page, Form: page, Key: list[0].Key, Since: now}}; !reflect.DeepEqual(list, want) {
 		t.Errorf("the writer reads %+v", list)
 	}
 	if rows, err := b.Drafts(t.Context(), user(casework.Worker)); err != nil || len(rows) != 1 || rows[0] != [2]string{"c1", row} {

@@ -37,7 +37,7 @@ func (v *Visit) KeepDraft(sent url.Values, page string) error {
 		fields[name] = []string{""}
 	}
 	for name, values := range sent {
-		if name != fieldBoxes && name != "_draf" && name != "_kasus" && name != FieldNumber {
+		if name != fieldBoxes && name != "_draf" && name != "_kasus" && name != FieldNumber && name != fieldTask {
 			fields[name] = values
 		}
 	}

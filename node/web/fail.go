@@ -22,7 +22,6 @@ func (v *Visit) fail(err error) {
 		v.Flash(v.ErrorText(err))
 		err = v.Redirect("/penegasan")
 	case errors.Is(err, errEnrol):
-		v.Flash(v.T("factor.must"))
 		err = v.Redirect("/akun/kode")
 	case errors.Is(err, access.ErrPasswordExpired):
 		err = v.Redirect("/akun/sandi")

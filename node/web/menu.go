@@ -110,6 +110,14 @@ func (v *Visit) drawMenu(p *ui.PageProps) {
 	p.Nav, p.Own = items[:onTop], append(items[onTop:], v.ownMenu(p.Here)...)
 }
 
+// InMenu reports whether the menu of one of the visitor's roles has a page, or the section that it belongs to.
+func (v *Visit) InMenu(href string, has caseload.Facilities) bool {
+	leadsThere := func(e *menuEntry) bool {
+		return e.href == href && (e != toBeds || has.Beds) || e == toActivities && slices.Contains(e.under, href)
+	}
+	return slices.ContainsFunc(v.By.Roles, func(role casework.Role) bool { return slices.ContainsFunc(menuOf(role, has.Mode), leadsThere) })
+}
+
 // menuItems marks the entry whose address is nearest to that of this page.
 func (v *Visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui.NavItem) {
 	nearest, length, here := -1, 0, cmp.Or(v.MenuPath, v.Request.URL.Path)

@@ -49,8 +49,8 @@ var repeatable = map[string]bool{
 
 var postForm = []byte(`<form method="post"`)
 
-// numberForms gives each form of a page that writes its number.
-func (s *Site) numberForms(page []byte) []byte {
+// numberForms gives each form of a page that writes its number, and the task that led to it.
+func (s *Site) numberForms(page []byte, task taskRef) []byte {
 	var out bytes.Buffer
 	number := s.formMark() + rand.Text()
 	for n := 0; ; n++ {
@@ -61,6 +61,7 @@ func (s *Site) numberForms(page []byte) []byte {
 		at += bytes.IndexByte(page[at:], '>') + 1 // in a value it is written as &gt;
 		out.Write(page[:at])
 		out.WriteString(`<input type="hidden" name="` + FieldNumber + `" value="` + number + strconv.Itoa(n) + `">`)
+		out.WriteString(task.hiddenField())
 		page = page[at:]
 	}
 	out.Write(page)
@@ -242,7 +243,7 @@ func (v *Visit) repeat(s *sending) error {
 		_, err := v.Response.Write(s.page)
 		return err
 	}
-	told, _ := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, "flash") // nobody saw it yet, if the browser hung up
+	told, _ := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, flashKey) // nobody saw it yet, if the browser hung up
 	v.Flash(cmp.Or(told, v.T("sent.already")))
 	return v.Redirect(s.led)
 }

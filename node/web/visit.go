@@ -52,6 +52,7 @@ type Visit struct {
 	shared   bool   // it came under the name that all balai had once
 	display  casework.Display
 	route    string
+	task     taskRef   // that the visitor is working on
 	led      string    // where the answer leads to
 	made     []byte    // the page that is ShownOnce
 	alert    string    // what must be known at once about the Subject
@@ -88,6 +89,7 @@ func (v *Visit) serve(w http.ResponseWriter, r *http.Request, p func(*Visit) err
 	v.Ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.site.books[v.display.Lang]), v.Now()), v.Opens)
 	err := v.enter(k)
 	if err == nil {
+		v.task = v.taskOfRequest()
 		err = v.once(p)
 	}
 	if err != nil {
@@ -244,12 +246,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 		if !v.Practice { // the script would touch what this browser keeps for the real balai
 			p.Account = string(v.By.User)
 		}
-		if flash, err := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, "flash"); err == nil {
-			p.Flash = flash
-		}
-		if p.Flash == "" && v.session.PasswordExpired { // no stored notice, which a background request could use up
-			p.Flash = v.T("account.password.expired")
-		}
+		p.Flash = v.takeFlash()
 	}
 	if err := ui.Body(body).Render(ctx, &inner); err != nil {
 		return err
@@ -259,7 +256,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	}
 	v.drainUpload()
 	v.rememberTextLabels(p.Form)
-	whole := v.site.numberForms(withParts(page.Bytes()))
+	whole := v.site.numberForms(withParts(page.Bytes()), v.task)
 	if v.ShownOnce {
 		v.made = whole
 	}
@@ -272,16 +269,10 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 // Redirect redirects after a form was sent.
 func (v *Visit) Redirect(path string) error {
 	v.drainUpload()
+	path = v.followingTask(path)
 	v.led = path
 	http.Redirect(v.Response, v.Request, path, http.StatusSeeOther)
 	return nil
-}
-
-// Flash keeps words for the next page.
-func (v *Visit) Flash(told string) {
-	if told != "" && v.cookie != "" {
-		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, "flash", told), "a notice could not be kept")
-	}
 }
 
 // RemoteHost is where the visitor comes from, for throttling sign-ins.

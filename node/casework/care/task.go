@@ -179,6 +179,9 @@ func (b *dueCollector) addDerived(kind string, step int, anchor string, due case
 	b.put(Due{ID: dueID(b.d.Case, kind, anchor), Kind: kind, Step: step, What: what, Due: due, For: who})
 }
 
+// GoalDueID returns the id of the task to record the result of a goal.
+func GoalDueID(c casework.Case, g Goal) ID { return dueID(c, DueGoal, string(g.ID)+string(g.Until)) }
+
 func dueID(c casework.Case, kind, anchor string) ID {
 	sum := sha256.Sum256([]byte(c.Handle + "\x00" + kind + "\x00" + anchor))
 	return ID(hex.EncodeToString(sum[:16]))
@@ -255,8 +258,7 @@ func (b *dueCollector) plan() {
 		if g.Outcome != "" {
 			continue
 		}
-		id := dueID(c, DueGoal, string(g.ID)+string(g.Until))
-		due := Due{ID: id, Kind: DueGoal, What: g.Activity, Due: g.Until, For: g.Lead}
+		due := Due{ID: GoalDueID(c, g), Kind: DueGoal, What: g.Activity, Due: g.Until, For: g.Lead}
 		if g.Base == "residensial" {
 			due.bed = &bedNeed{BedByPlan, g.From, g.Until}
 		}

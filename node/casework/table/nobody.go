@@ -12,6 +12,8 @@ var (
 	Audit    = ofNobody("audit", "casework.Line", holds(Colleagues), revokesNothing)             // 16 hex digits, counting up from 1
 	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues), revokesNothing)              // who works here, with certificates
 
+	Acknowledgements = ofNobody("acknowledgements", "waits.acknowledgements", holds(Colleagues), personal, revokesNothing) // UserID
+
 	PartnerUsers    = ofNobody(OfPartners+"users", "access.account", holds(Colleagues), revokes(EndedAccess))
 	PartnerSessions = ofNobody(OfPartners+"sessions", "access.session", holds(Colleagues), revokesNothing)
 	PartnerSettings = ofNobody(OfPartners+"settings", "any")

@@ -31,7 +31,7 @@ func formRoutes(r router) {
 
 // formOf leads to the newest sheet of a form. If there is none, it shows the first questions.
 func (v *visit) formOf(code string) error {
-	view, err := v.forms.Newest(v.Ctx, v.By, v.CaseID(), code)
+	view, err := formparts.SheetView(v.Visit, v.forms, code)
 	switch {
 	case err != nil:
 		return err
@@ -39,6 +39,8 @@ func (v *visit) formOf(code string) error {
 		return v.Redirect(v.CasePath("formulir", string(view.Sheet.ID)))
 	case !view.Open || !v.May(casework.AddToCase):
 		return v.Redirect(v.CasePath("rencana") + "#formulir")
+	case v.Query("minta") != "":
+		return v.openSection(view, formparts.NoSection)
 	}
 	return v.openSection(view, slices.IndexFunc(view.Sections, func(s forms.SectionView) bool { return !s.Hidden }))
 }

@@ -97,7 +97,8 @@ func (v *visit) addOwnNote() error {
 
 func (v *visit) finishOwnTask() error {
 	err := v.cases.Assistance().FinishTask(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")))
-	return v.Pressed(err, paths.Brief(v.CaseID()), v.T("assist.task.finished"))
+	back := paths.Local(cmp.Or(v.Form().Value("kembali"), paths.Brief(v.CaseID())))
+	return v.Pressed(err, back, v.T("assist.task.finished"))
 }
 
 func (v *visit) dispatchPage() error { return v.showDispatches(v.FilterForm("surat")) }

@@ -82,6 +82,7 @@ func (v *visit) recordPage(k careparts.Sheet, f *ui.Form, both []web.Difference)
 		p.version = all[i].Version
 	} else if v.Request.Method == http.MethodGet {
 		v.fillToday(f, k.Inputs)
+		f.Set("month", v.Query("bulan")) // the task of an aftercare visit says which one it is
 	}
 	return v.careForm(p)
 }

@@ -1,7 +1,6 @@
 package casecare
 
 import (
-	"cmp"
 	"net/http"
 
 	"serasi/node/casework"
@@ -29,6 +28,7 @@ func taskRoutes(r router) {
 	r.Page("GET /tugas", (*visit).toAllTasks, "listTasks", casework.Find)
 	r.LeadsTo("GET /kasus/{id}/tugas", paths.TasksPlace, "getTasks", casework.ReadCase)
 	r.Page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", casework.AddToCase)
+	r.Page("GET /kasus/{id}/tugas/{row}", (*visit).taskPage, "getTasks", casework.ReadCase)
 	r.Page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask, "finishTask", casework.AddToCase)
 }
 
@@ -42,10 +42,8 @@ func (v *visit) toAllTasks() error {
 func (v *visit) caseTaskLine(file care.File, d care.Due) ui.LineProps {
 	_, when := taskparts.Lateness(v.Visit, d)
 	line := ui.LineProps{What: format.JoinNonEmpty(v.Day(d.Due), taskparts.TaskDetails(v.Visit, d)), When: when, Late: d.Late > 0}
-	if d.Kind != care.DueTask && d.Kind != care.DueFeedback {
-		line.Href = taskparts.DuePage(d)
-	}
 	if file.Write == nil {
+		line.Href = taskparts.DueLink(v.Visit, d)
 		line.Act = ui.PostTo(paths.Case(file.Case.ID, "tugas/"+string(d.ID)+"/selesai"), v.T("care.task.finish"))
 	}
 	return line
@@ -74,12 +72,6 @@ func (v *visit) addTask() error {
 		_, err = v.care.AddTask(v.Ctx, v.By, v.CaseID(), t)
 	}
 	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("care.saved"))
-}
-
-func (v *visit) finishTask() error {
-	f := v.Form()
-	_, err := v.care.FinishTask(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), f.Trim("result"))
-	return v.Pressed(err, paths.Local(cmp.Or(f.Value("kembali"), v.CasePath(paths.TasksPlace))), v.T("care.task.done"))
 }
 
 // doneTasks are those that were done, the last one first.

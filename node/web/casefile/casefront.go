@@ -46,6 +46,9 @@ func (v *visit) casePage() error {
 	if f.ShortPath, err = v.shortPathOf(f); err != nil {
 		return err
 	}
+	if v.Query("lanjut") != "" {
+		return v.toStageWork(f)
+	}
 	note := v.DraftForm(noteDraft(""), v.CaseID())
 	note.Action = v.CasePath("catatan")
 	return v.Show(ui.PageProps{Title: v.T("casefile.title"), OwnHead: true}, caseBody(v, f, note))

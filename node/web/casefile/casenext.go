@@ -18,7 +18,6 @@ import (
 	"serasi/node/web/internal/nextstep"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/internal/taskparts"
-	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
@@ -35,6 +34,9 @@ func caseNextStep(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component 
 	})
 }
 
+// questionsToPerson must not hold up the case: somebody may be too ill to answer.
+var questionsToPerson = []string{waits.AskForFamily, waits.AskForPartner, waits.AskGuardian, waits.AskAdult}
+
 // caseTodos picks the next step, and returns what else waits. First comes what is urgent or waits
 // for the reader, then a task that is due, then the work of the stage, then what waits for others
 // and later tasks. A case that cannot be edited has no next step: its notice says why.
@@ -43,7 +45,7 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 	for _, e := range f.Waits.Items {
 		switch {
 		case strings.HasPrefix(e.Kind, waits.IsDue), e.Kind == waits.Resting, e.Kind == waits.HalfTyped:
-		case e.Kind == waits.AskForFamily, e.Kind == waits.AskForPartner: // somebody too ill to answer must not hold up the case
+		case slices.Contains(questionsToPerson, e.Kind):
 			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
 		case e.Urgency != "" || nextstep.IsWaitedFor(v.Visit, e) || e.Kind == waits.ToApprove && f.Next == casework.PlanApproved:
 			pressing = append(pressing, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
@@ -80,22 +82,29 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 	return all[0], append(messages, all[1:]...)
 }
 
+// toStageWork leads from the task to finish a stage to the form that the stage still needs.
+func (v *visit) toStageWork(f web.CaseFile) error {
+	todo := nextstep.StageTodo(v.Visit, v.care, v.people, f)
+	if todo.Href == "" || !todo.Press.IsZero() { // the case says why, or has the button
+		return v.Redirect(v.CasePath())
+	}
+	return v.Redirect(todo.Href)
+}
+
 func asksToRead(d care.Due, notes []caseload.Moment) bool {
 	return slices.ContainsFunc(notes, func(m caseload.Moment) bool { return care.ID(m.Note.ID) == d.ID })
 }
 
 func (v *visit) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
-	todo := nextstep.Todo{What: taskparts.DueWords(v.Visit, d), Day: words.Day(v.Ctx, d.Due.In(v.Zone)), Button: v.T("front.task")}
+	todo := nextstep.Todo{What: taskparts.DueWords(v.Visit, d), Day: words.Day(v.Ctx, d.Due.In(v.Zone)), Button: taskparts.DueLabel(v.Visit, d)}
 	todo.Detail = format.JoinNonEmpty(strings.Replace(d.At, ":", ".", 1), d.Place)
 	if d.For != v.By.User {
 		todo.Detail, todo.Button = words.Dotted(todo.Detail, f.Names[d.For]), v.T("front.open")
 	}
 	if f.Can(casework.AddToCase) {
-		todo.Href = taskparts.DuePage(d)
+		todo.Href = taskparts.DueLink(v.Visit, d)
 	}
 	switch {
-	case d.Kind == care.DueTask && d.For == v.By.User && f.MayAdd():
-		todo.Press = ui.PostTo(v.CasePath("tugas", string(d.ID), "selesai"), v.T("today.task.finish"), "kembali", v.CasePath())
 	case !f.MayEdit():
 	case d.Kind == care.DueConsent:
 		todo.Button, todo.Form = v.T("next.open.agreement"), func() (templ.Component, error) { return nextstep.AgreementInPlace(v.Visit) }

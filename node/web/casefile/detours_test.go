@@ -1,6 +1,7 @@
 package casefile_test
 
 import (
+	"strings"
 	"testing"
 
 	"serasi/node/caseload"
@@ -42,13 +43,14 @@ func TestADueTaskIsDoneOnItsCase(t *testing.T) {
 	c := w.OpenCase(casework.NotUrgent, webtest.Named("Paimin"))
 	at := "/kasus/" + string(c.ID)
 	w.AddTask(c, care.Task{What: "Telepon Dinsos", Due: "2026-11-22"})
-	task := webtest.Between(w.Ask(at).HTML, `action="`+at+"/tugas/", `"`)
-	if w.Send(at+"/tugas/"+task, at, "kembali", at).Has(task) {
+	task := at + "/tugas/" + webtest.Between(w.Ask(at).HTML, `href="`+at+"/tugas/", `"`)
+	page, _, _ := strings.Cut(task, "?")
+	if w.Send(page+"/selesai", at, webtest.WithHiddenFields(w.Ask(task))...).Has(page) {
 		t.Error("the task is still to be done")
 	}
 }
 
-// The menu has six entries. What else is daily work opens from the first page.
+// The menu has six entries. What else is daily work opens from the first page, the list of cases or the settings.
 func TestDailyWorkOpensFromTheDay(t *testing.T) {
 	for role, pages := range map[casework.Role][]string{
 		casework.Head:       {"/hunian", "/surat", "/usulan", "/izin", "/piket"},
@@ -57,7 +59,11 @@ func TestDailyWorkOpensFromTheDay(t *testing.T) {
 		casework.FrontDesk:  {"/loket", "/hunian", "/surat", "/piket"},
 	} {
 		w := webtest.NewStrict(t, webtest.Actor(0xa8, "Dian", role))
-		day := webtest.Answer{HTML: webtest.Between(w.Get("/").HTML, "<main", "</main>")}
+		day := w.Get("/")
+		if n := strings.Count(webtest.Between(day.HTML, `<ul class="links">`, "</ul>"), "<li>"); n == 0 || n > 5 {
+			t.Errorf("the %s has %d links to other work", role, n)
+		}
+		day.HTML += w.Get("/kasus").HTML + w.Get("/pengaturan").HTML
 		for _, page := range pages {
 			if !day.Has(`href="` + page + `"`) {
 				t.Errorf("the day of the %s has no way to %s", role, page)

@@ -26,8 +26,6 @@ func caseAccessRoutes(r router) {
 	r.Page("GET /izin", web.Unfilled((*visit).showGrants), "listGrants", casework.Oversee)
 	r.Page("POST /izin", (*visit).grant, "createGrant", casework.GrantSecrecy)
 	r.Page("POST /izin/cabut", (*visit).endGrant, "endGrant", casework.GrantSecrecy)
-	r.Page("GET /pemberitahuan", (*visit).noticesPage, "listNotices", web.NoRight)
-	r.Page("POST /pemberitahuan", (*visit).dropNotice, "dropNotice", web.NoRight)
 	r.Setting("/izin", (*visit).grantsState)
 }
 
@@ -162,58 +160,6 @@ func (v *visit) grant() error {
 func (v *visit) endGrant() error {
 	err := v.people.EndGrant(v.Ctx, v.By, v.Form().Value("izin"))
 	return v.Pressed(err, "/izin", v.T("grant.ended"))
-}
-
-func (v *visit) noticesPage() error {
-	all, err := v.people.Notices(v.Ctx, v.By)
-	page, next := parts.PageOf(v.Visit, all, func(n access.Notice) string { return n.ID })
-	return v.Present(err, ui.PageProps{Title: v.T("notice.title")}, noticesBody(v, page, next))
-}
-
-func (v *visit) dropNotice() error {
-	err := v.people.DropNotice(v.Ctx, v.By, v.Form().Value("id"))
-	return v.Pressed(err, "/pemberitahuan", "")
-}
-
-// noticePath is where a notice leads: to what it is about, for those who watch
-// over it, and else to the record of who looked at the case.
-func (v *visit) noticePath(n access.Notice) string {
-	watches := v.May(casework.Oversee)
-	switch {
-	case strings.HasPrefix(n.Kind, access.NoticeRefused):
-		return "/rujukan/" + n.About
-	case n.Kind == access.NoticeAsked && n.About != "": // what was opened stands there, to be joined
-		return "/kasus/" + string(n.Case) + "/ganda"
-	case n.Kind == access.NoticeIncident:
-		return "/privasi/insiden/" + n.About
-	case n.Kind == access.NoticeClosed:
-		return n.About
-	case n.Kind == access.NoticeFreed:
-		return "/pertanyaan/" + n.About
-	case n.Kind == access.NoticeWebhook, n.Kind == access.NoticeUndelivered:
-		return "/mitra/" + n.About + "/webhook"
-	case n.Kind == access.NoticeAdminAsked, n.Kind == access.NoticeAdminMade:
-		if v.May(casework.Confirm) {
-			return "/penegasan"
-		}
-	case n.Kind == access.NoticeCircular:
-		return "/edaran/" + n.About
-	case n.Kind == access.NoticeReport:
-		return "/laporan/" + n.About
-	case n.Kind == access.NoticeLetter:
-		return "/rujukan/luar/" + n.About
-	case n.Kind == access.NoticeErasure:
-		return "/privasi/hapus/" + n.About
-	case n.Kind == access.NoticeRequest && watches:
-		return "/privasi/permintaan/" + string(n.Case) + "/" + n.About
-	case n.Kind != access.NoticeGlass && n.Kind != access.NoticeMisused && n.Case != "":
-		return "/kasus/" + string(n.Case)
-	case watches:
-		return "/privasi/darurat/" + string(n.Case) + "/" + n.About
-	case n.Case != "":
-		return "/kasus/" + string(n.Case) + "/akses"
-	}
-	return "/pemberitahuan"
 }
 
 func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {

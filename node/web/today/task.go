@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/web"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/taskparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -75,10 +76,11 @@ func (v *visit) taskGroups(dues []care.Due) []taskGroup {
 	return slices.DeleteFunc(groups, func(g taskGroup) bool { return len(g.dues) == 0 })
 }
 
-// taskLine is a task among those of many cases: who, what and when, in three lines on a telephone.
+// taskLine is a task among those of many cases: who, what and when.
 func (v *visit) taskLine(d care.Due) ui.LineProps {
 	_, when := taskparts.Lateness(v.Visit, d)
-	line := ui.LineProps{Href: taskparts.DuePage(d), What: taskparts.DueWords(v.Visit, d), When: when, WhenNote: taskparts.TaskDetails(v.Visit, d), Late: d.Late > 0}
+	line := ui.LineProps{What: taskparts.DueWords(v.Visit, d), When: when, WhenNote: taskparts.TaskDetails(v.Visit, d), Late: d.Late > 0}
+	line.Href, line.Act = paths.Case(d.Case, ""), ui.GoTo(taskparts.DueLink(v.Visit, d), taskparts.DueLabel(v.Visit, d))
 	if line.Note = d.Number; d.Urgency != casework.NotUrgent && d.Urgency != "" {
 		line.Note = words.Code(v.Ctx, "urgency", string(d.Urgency))
 	}

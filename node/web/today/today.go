@@ -27,6 +27,14 @@ import (
 
 func todayRoutes(r router) {
 	r.Page("GET /{$}", (*visit).todayPage, "getDay listErrands listTasks", web.NoRight)
+	r.Page("GET /pemberitahuan", func(v *visit) error { return v.Redirect("/") }, "listNotices", web.NoRight)
+	r.Page("POST /pemberitahuan", (*visit).acknowledge, "acknowledgeErrand dropNotice", web.NoRight)
+}
+
+func (v *visit) acknowledge() error {
+	f := v.Form()
+	key := cmp.Or(f.Value("key"), waits.KeyOfNotice(f.Value("id"))) // the former page of notices sent an id
+	return v.Pressed(v.waits.Acknowledge(v.Ctx, v.By, key), paths.Local(f.Value("kembali")), "")
 }
 
 // mostLater is how many tasks of later days it shows.
@@ -72,38 +80,46 @@ func (v *visit) laterTasks() ([]care.Due, error) {
 	return v.care.NextTasks(v.Ctx, v.By, v.Today().Plus(waits.DaysAhead), mostLater)
 }
 
-// splitDay joins the sections of a day under three headings, so that rows fill the first screen.
-func splitDay(day waits.Day) (first, now, later []waits.DaySection) {
+// splitDay joins the sections of a day under four headings, so that rows fill the first screen.
+func splitDay(day waits.Day) (first, now, later, information []waits.DaySection) {
 	for _, s := range day.Sections {
 		switch s.Name {
-		case waits.SectionDanger, waits.SectionEmergency, waits.SectionUrgent:
+		case waits.SectionDanger, waits.SectionEmergency, waits.SectionUrgent, waits.SectionPriority:
 			first = append(first, s)
 		case waits.SectionSoon, waits.SectionResting:
 			later = append(later, s)
+		case waits.SectionInformation:
+			information = append(information, s)
 		default:
 			now = append(now, s)
 		}
 	}
-	return first, now, later
+	return first, now, later, information
 }
 
-// dailyWork are the pages that the visitor needs now and then, and that may have no place in the menu.
-func (v *visit) dailyWork(day waits.Day, offline bool) (links parts.NavLinks) {
+// inOrder merges the rows of some sections by harm and deadline.
+func inOrder(sections []waits.DaySection) (rows []waits.Errand) {
+	for _, s := range sections {
+		rows = append(rows, s.Items...)
+	}
+	slices.SortStableFunc(rows, func(a, b waits.Errand) int { return cmp.Compare(a.Place(), b.Place()) })
+	return rows
+}
+
+// dailyWork are the pages that the visitor needs now and then, and reaches neither by the menu nor by the settings.
+func (v *visit) dailyWork(day waits.Day) (links parts.NavLinks) {
+	has, _ := v.cases.Facilities() // drawMenu logs the error
+	add := func(needed bool, href, label string) { links.Add(needed && !v.InMenu(href, has), href, label) }
 	beds := day.Beds.Taken + day.Beds.Free
 	links.Add(beds > 0, "/hunian", v.T("today.beds.taken", "taken", day.Beds.Taken, "all", beds))
-	links.Add(beds == 0 && (parts.AtCounter(v.Visit) || v.May(casework.SetUp)), "/hunian", v.T("care.board"))
-	links.Add(!parts.AtCounter(v.Visit), "/loket", v.T("counter.open"))
-	links.Add(offline, paths.FieldVisit, v.T("today.work.visit"))
-	links.Add(true, "/surat", v.T("letter.nav"))
-	links.Add(v.May(casework.PrepareOffer), "/usulan", v.T("proposal.title"))
-	links.Add(true, "/izin", v.T("grant.title"))
-	links.Add(v.May(casework.Find), "/piket", v.T("today.work.duty"))
-	links.Add(v.May(access.Assist), "/laporan/saya", v.T("report.mine.nav"))
-	links.Add(!v.May(casework.SetUp), "/impor", v.T("import.nav"))
-	if has, err := v.cases.Facilities(); err == nil && (v.May(casework.Assign) || parts.AtCounter(v.Visit)) { // drawMenu logs the error
-		for _, activity := range v.Activities(has) {
-			links.Add(true, activity.Href, activity.Label)
-		}
+	add(beds == 0 && (parts.AtCounter(v.Visit) || v.May(casework.SetUp)), "/hunian", v.T("care.board"))
+	add(!v.May(casework.Register), "/loket", v.T("counter.open")) // the list of cases leads there
+	add(true, "/surat", v.T("letter.nav"))
+	add(v.May(casework.PrepareOffer), "/usulan", v.T("proposal.title"))
+	add(v.May(casework.Find) && !v.May(casework.SetDuty), "/piket", v.T("today.work.duty"))
+	add(!v.May(casework.SetUp), "/impor", v.T("import.nav"))
+	if activities := v.Activities(has); len(activities) > 0 {
+		add(v.May(casework.Assign) || parts.AtCounter(v.Visit), activities[0].Href, v.T("menu.activities"))
 	}
 	return links
 }
@@ -148,7 +164,7 @@ func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string,
 		Note: cmp.Or(v.YearsOld(e.Age), e.Number),
 		What: taskparts.ErrandDetail(v.Visit, v.directory, e),
 		Late: taskparts.IsLate(v.Visit, e),
-		Act:  ui.GoTo(errandActPath(e), taskparts.ErrandAct(v.Visit, e)),
+		Act:  taskparts.Button(v.Visit, e),
 	}
 	p.When, p.WhenNote = taskparts.ErrandWhen(v.Visit, e)
 	if title = taskparts.ErrandWhat(v.Visit, e); e.Name != "" {
@@ -156,6 +172,9 @@ func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string,
 	}
 	if e.Case != "" && e.Name != "" && !strings.HasSuffix(e.Path, "/piket") && e.Kind != waits.InDanger && e.Kind != waits.IncidentOpen { // whoever is on duty may not open the case
 		p.Href = "/kasus/" + string(e.Case)
+	}
+	if e.Acknowledge { // its button opens nothing
+		p.Href = e.Form
 	}
 	if w, found := suggestedWorker(e, workers); found {
 		label := v.T("today.give", "name", w.Name)
@@ -275,28 +294,8 @@ func (v *visit) graveAilments() []health.Ailment {
 	return slices.DeleteFunc(slices.Clone(c.Ailments), func(a health.Ailment) bool { return a.Severity != health.Grave })
 }
 
-// duePages are the pages of a case on which the tasks that the node made get done.
-var duePages = map[string]string{
-	care.DueStage:   "",
-	care.DueConsent: "/persetujuan?hal=" + casework.ForProcessing,
-	care.DueDouble:  "/ganda",
-	care.DueGoal:    "/rencana",
-	care.DueReview:  "/rencana",
-}
-
-// errandActPath is where the button of an errand leads.
-func errandActPath(e waits.Errand) string {
-	if e.Kind == waits.BedAhead {
-		return "/hunian"
-	}
-	if e.Kind == waits.NoBed && e.Case != "" {
-		return paths.Case(e.Case, "hunian/masuk")
-	}
-	kind, isDue := strings.CutPrefix(e.Kind, waits.IsDue+" ")
-	if page, known := duePages[kind]; isDue && known && e.Case != "" {
-		return "/kasus/" + string(e.Case) + page
-	}
-	return paths.Errand(e)
+func (v *visit) newsLine(e waits.Errand) (title string, p ui.LineProps) {
+	return v.newsWords(e), ui.LineProps{Href: e.Form, Note: e.Number, WhenNote: v.NearMoment(e.Since), Act: taskparts.Button(v.Visit, e)}
 }
 
 func (v *visit) newsWords(e waits.Errand) string {

@@ -39,7 +39,7 @@ func ownTaskLine(v *web.Visit, t OwnTask, withName bool) (string, ui.LineProps) 
 		When:     words.ShortDate(v.Ctx, t.Due.In(v.Zone)),
 		WhenNote: t.At,
 		Late:     t.Late > 0,
-		Act:      ui.PostTo(paths.Brief(t.of.Case)+"/tugas/"+string(t.ID), v.T("assist.task.finish")),
+		Act:      ui.PostTo(paths.Brief(t.of.Case)+"/tugas/"+string(t.ID), v.T("assist.task.finish"), "kembali", v.Here()),
 	}
 	if p.Late {
 		p.WhenNote = v.T("assist.task.late")

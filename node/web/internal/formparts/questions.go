@@ -19,6 +19,9 @@ func SheetView(v *web.Visit, formService *caseload.Forms, name string) (forms.Sh
 	if casework.IsID(name) {
 		return formService.Sheet(v.Ctx, v.By, v.CaseID(), forms.SheetID(name))
 	}
+	if name == forms.SafetyPlan { // every link to it by its code asks for a plan for today
+		return formService.Writable(v.Ctx, v.By, v.CaseID(), name)
+	}
 	return formService.Newest(v.Ctx, v.By, v.CaseID(), name)
 }
 

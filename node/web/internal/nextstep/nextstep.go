@@ -84,6 +84,12 @@ func ErrandTodo(v *web.Visit, formService *caseload.Forms, dir *directory.Direct
 	if sheet, isForm := strings.CutPrefix(todo.Href, v.CasePath("formulir")+"/"); isForm && f.MayAdd() && !strings.ContainsAny(sheet, "/?#") {
 		todo.Form = func() (templ.Component, error) { return formparts.ShortSheet(v, formService, f, sheet) }
 	}
+	if todo.Href != "" && IsWaitedFor(v, e) {
+		todo.Href = taskparts.Link(v, e)
+		if e.Acknowledge {
+			todo.Press, todo.Besides = taskparts.Button(v, e), []ui.NavItem{{Href: e.Form, Label: v.T("front.open")}}
+		}
+	}
 	return todo
 }
 
@@ -122,13 +128,14 @@ func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy
 		leadToForm(v, f, &todo, forms.Rapid)
 	case casework.Assessed, casework.FourDomains:
 		leadToForm(v, f, &todo, forms.Assessment)
+		askBeforeSigning(v, f, &todo)
 	case casework.ToBeServed:
 		todo.Href = v.CasePath("rujuk")
 		todo.OtherWays = []ui.NavItem{
 			{Href: v.CasePath("selesai"), Label: v.T("care.settle")}, {Href: v.CasePath("rencana") + "#formulir", Label: v.T("next.decide")},
 		}
 	case casework.Agreed:
-		todo.Href, todo.OtherWays = v.CasePath("persetujuan"), withReason
+		todo.Href, todo.OtherWays = v.CasePath("persetujuan")+"?hal="+casework.ForProcessing, withReason
 		todo.Form = func() (templ.Component, error) { return AgreementInPlace(v) }
 	case casework.Conferred:
 		todo.Href, todo.OtherWays = v.CasePath("konferensi", "baru"), withReason
@@ -151,6 +158,21 @@ func leadToForm(v *web.Visit, f web.CaseFile, todo *Todo, code string) {
 	todo.Href = v.CasePath("formulir", code)
 	if f.Reached[f.Next] || f.Next == casework.FourDomains {
 		todo.Press = ui.PostTo(v.CasePath("formulir"), todo.Button, "form", code)
+	}
+}
+
+// askBeforeSigning puts the request to a psychologist before the assessment. Her section cannot be added to
+// a signed sheet, which would have to be begun and signed again.
+func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
+	isPsychologist := func(c casework.Colleague) bool { return c.ID != v.By.User && slices.Contains(c.Roles, access.Psychologist) }
+	asked := slices.ContainsFunc(f.Waits.Items, func(e waits.Errand) bool { return strings.HasPrefix(e.Kind, "section ") })
+	if asked || f.Reached[casework.Assessed] || f.Reached[casework.TeamHeard] || !slices.ContainsFunc(f.Colleagues, isPsychologist) {
+		return
+	}
+	*todo = Todo{
+		What: v.T("front.do.team"), Detail: v.T("next.askfirst"),
+		Href: v.CasePath("asesmen") + "?minta=1#rekan", Button: v.T("next.open.team"),
+		OtherWays: []ui.NavItem{{Href: todo.Href, Label: v.T("next.withoutasking")}},
 	}
 }
 

@@ -74,17 +74,7 @@ func OwnIncident(id casework.CaseID) string { return Brief(id) + "/kejadian" }
 func Letter(id letter.ID) string { return "/surat/" + string(id) }
 
 // Errand is where an errand leads.
-func Errand(e waits.Errand) string {
-	switch {
-	case e.Path != "":
-		return e.Path
-	case e.Handoff != "":
-		return "/rujukan/" + string(e.Handoff)
-	case e.Case != "":
-		return "/kasus/" + string(e.Case)
-	}
-	return "/"
-}
+func Errand(e waits.Errand) string { return e.Page() }
 
 // WithQuery adds q to path, unless it is empty.
 func WithQuery(path string, q url.Values) string {

@@ -8,7 +8,6 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
-	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -40,21 +39,6 @@ func DueWords(v *web.Visit, d care.Due) string {
 		return v.T("care.due.aftercare.of", "n", format.Number(d.Step))
 	}
 	return words.Code(v.Ctx, "care.due", d.Kind)
-}
-
-// DuePage is the page on which a worker does a task that the node created.
-func DuePage(d care.Due) string {
-	page := map[string]string{
-		care.DueTask:      paths.TasksPlace,
-		care.DueStage:     "",
-		care.DueConsent:   "persetujuan",
-		care.DueReview:    "konferensi/baru",
-		care.DueGoal:      "rencana",
-		care.DueFeedback:  paths.TasksPlace,
-		care.DueDouble:    "ganda",
-		care.DueAftercare: "pascalayanan/baru",
-	}[d.Kind]
-	return paths.Case(d.Case, page)
 }
 
 // Lateness says how a deadline stands, and how that is shown.

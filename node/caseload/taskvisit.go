@@ -1,0 +1,55 @@
+package caseload
+
+import (
+	"context"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// FinishVisit is FinishTask for a visit: its result becomes a note of the case. The task keeps no copy,
+// which would outlive a correction of that note. The error is Conflict if the task is already done, so that
+// the result is neither lost nor written twice.
+func (k *Care) FinishVisit(
+	ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID, result string,
+) (r care.Record[care.Task], err error) {
+	var faults casework.Checker
+	faults.Need("result", result, casework.MaxText)
+	if err := casework.Faulty(faults...); err != nil {
+		return r, err
+	}
+	err = k.cs.write(ctx, by, casework.AddToCase, ofTask, id, func(f *caseTx) (err error) {
+		if _, err := f.tx.Get(table.Tasks, string(id), string(task), &r); err != nil {
+			return err
+		}
+		if !r.Data.Done.IsZero() {
+			return casework.Conflict.Because("this task is already done; write the visit as a note of the case")
+		}
+		if r, err = k.finishTask(f, by, task, ""); err != nil {
+			return err
+		}
+		return f.addVisitNote(by, result)
+	})
+	return stored.UnlessFailed(r, err)
+}
+
+func (f *caseTx) addVisitNote(by casework.Actor, text string) error {
+	how, err := f.addition(f.c, true)
+	if err != nil {
+		return err
+	}
+	n := casework.Note{
+		ID: casework.NoteID(f.cfg.NewID()), Case: f.c.ID, Kind: "visit", Text: text,
+		At: f.now, Written: f.now, By: by.User, Balai: f.cfg.Balai, Version: 1,
+		Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch,
+	}
+	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+		return err
+	}
+	if err := f.noteWritten(n); err != nil {
+		return err
+	}
+	return f.save(true)
+}

@@ -1,0 +1,91 @@
+package waits_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
+	"serasi/node/tracing"
+	"serasi/node/waits"
+)
+
+// taskOf returns the first task of a kind on the day of a role, and its section, which is "" if there is none.
+func (b *balai) taskOf(r casework.Role, kind string) (waits.Errand, string) {
+	for _, s := range b.day(r).Sections {
+		if i := slices.IndexFunc(s.Items, func(e waits.Errand) bool { return e.Kind == kind }); i >= 0 {
+			return s.Items[i], s.Name
+		}
+	}
+	return waits.Errand{}, ""
+}
+
+func (b *balai) acknowledge(r casework.Role, e waits.Errand) error {
+	return b.Acknowledge(b.t.Context(), casework.Actor{User: user(r), Roles: []casework.Role{r}, Unit: "anak"}, e.Key)
+}
+
+func TestHarmComesBeforeTheDeadline(t *testing.T) {
+	b := newBalai(t)
+	b.open("c1")
+	due := now.Add(72 * time.Hour)
+	b.put(table.Incidents, "", "b1", access.Breach{ID: "b1", Due: due})
+	b.put(table.Requests, "c1", "r1", access.SubjectRequest{At: now, Due: due})
+	b.put(table.TracingMatters, "", "m1", tracing.Matter{Case: "c1", Wants: tracing.WantsDecision, WantedSince: now})
+	b.put(table.Partners, "", "p1", partner.Partner{Details: partner.Details{GradeUntil: casework.DayOf(now).Plus(40)}})
+	var places []string
+	for _, want := range []struct {
+		role          casework.Role
+		kind, section string
+	}{
+		{casework.Worker, tracing.WantsDecision, waits.SectionPriority},
+		{casework.DPO, waits.ToTell, waits.SectionPriority},
+		{casework.DPO, waits.ToAnswerAsked, waits.SectionPriority},
+		{casework.Supervisor, waits.AccreditationEnds, waits.SectionSoon},
+	} {
+		task, section := b.taskOf(want.role, want.kind)
+		places = append(places, task.Place())
+		if section != want.section {
+			t.Errorf("%s stands under %q, want %q", want.kind, section, want.section)
+		}
+	}
+	if !slices.IsSorted(places) {
+		t.Errorf("not in the order of harm: %q", places)
+	}
+}
+
+func TestAnAcknowledgementIsOnesOwnAndReplacesNoForm(t *testing.T) {
+	b := newBalai(t)
+	b.put(table.Settings, "", access.SuspensionRow, access.Suspension{Since: now})
+	review, _ := b.taskOf(casework.Head, waits.ToReadmit)
+	if err := b.acknowledge(casework.Head, review); !errors.Is(err, casework.Conflict) {
+		t.Errorf("acknowledging a task that has a form: %v", err)
+	}
+	told, _ := b.taskOf(casework.Worker, waits.Suspended)
+	if err := b.acknowledge(casework.Worker, told); err != nil {
+		t.Fatal(err)
+	}
+	_, own := b.taskOf(casework.Worker, waits.Suspended)
+	_, colleagues := b.taskOf(casework.FrontDesk, waits.Suspended)
+	b.now = now.Add(25 * time.Hour)
+	_, tomorrow := b.taskOf(casework.Worker, waits.Suspended)
+	if own != "" || colleagues == "" || tomorrow == "" {
+		t.Errorf("it stands under %q, for a colleague under %q, and tomorrow under %q", own, colleagues, tomorrow)
+	}
+}
+
+func TestAnAnswerThatIsStuckInTheOutboxIsATaskAgain(t *testing.T) {
+	b := newBalai(t)
+	b.handoff(referral.In, referral.Transfer, "offered", false)
+	offer, _ := b.taskOf(casework.Head, waits.ToAnswer)
+	b.put(table.Outbox, "", "1", referral.Queued{Handoff: offer.Handoff, Act: "accept", Created: now})
+	_, sent := b.taskOf(casework.Head, waits.ToAnswer)
+	b.now = now.Add(16 * time.Minute)
+	if _, stuck := b.taskOf(casework.Head, waits.ToAnswer); sent != "" || stuck == "" {
+		t.Errorf("it stands under %q at first, and then under %q", sent, stuck)
+	}
+}

@@ -1,0 +1,248 @@
+package waits
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework/care"
+	"serasi/node/district"
+	"serasi/node/letter"
+	"serasi/node/tracing"
+)
+
+// Harm says what is at stake if a task is left undone. Lower values stand higher in a list.
+type Harm int
+
+// The ranks of harm. The first two never stand among the tasks that can wait.
+const (
+	HarmSafety  Harm = iota - 2 // somebody may be hurt, or stay lost
+	HarmRights                  // a legal duty or a person's right over their data
+	HarmCare                    // somebody waits for help or for an answer
+	HarmRoutine                 // administration
+	HarmNone                    // only information
+)
+
+// A Kind describes all tasks with one value of Errand.Kind.
+type Kind struct {
+	Harm Harm
+
+	// Acknowledged tasks are done outside the program, by a phone call or by reading. Each user ends
+	// theirs with Index.Acknowledge. All other tasks end with a form: see formOf.
+	Acknowledged bool
+	// ReturnsAfter is when an acknowledged task is shown again if its cause remains. Zero: after keptAcknowledged.
+	ReturnsAfter time.Duration
+
+	// LeadsOn is set if the user needs the page that follows the form, and so does not return to the list.
+	LeadsOn bool
+}
+
+var (
+	toRead    = Kind{Harm: HarmNone, Acknowledged: true}
+	toActOn   = Kind{Harm: HarmCare, Acknowledged: true}
+	toOversee = Kind{Harm: HarmRights, Acknowledged: true}
+	toWarn    = Kind{Harm: HarmSafety, Acknowledged: true}
+	toChase   = Kind{Harm: HarmRights, Acknowledged: true, ReturnsAfter: within}
+	toCallNow = Kind{Harm: HarmSafety, Acknowledged: true, ReturnsAfter: atOnce}
+)
+
+// kinds is the registry of tasks. Package tasktest fails unless each has a scenario.
+var kinds = map[string]Kind{
+	// Danger and health.
+	ToProtect:        {Harm: HarmSafety},
+	InDanger:         {Harm: HarmSafety},
+	ToReassess:       {Harm: HarmSafety},
+	IncidentOpen:     {Harm: HarmSafety},
+	ToCheckMedicines: {Harm: HarmSafety},
+	ToGiveDose:       {Harm: HarmCare},
+	DangerComes:      toWarn,
+	DangerUnheard:    toWarn,
+	RecordUnheard:    toWarn,
+
+	// Work in a case.
+	NoWorker:          {Harm: HarmCare},
+	WorkerLeft:        {Harm: HarmCare},
+	NoBed:             {Harm: HarmCare},
+	ToApprove:         {Harm: HarmCare},
+	LeftOver:          {Harm: HarmCare},
+	ToCloseAfterDeath: {Harm: HarmCare},
+	AskForFamily:      {Harm: HarmCare},
+	AskForPartner:     {Harm: HarmCare},
+	ToFillSection:     {Harm: HarmCare},
+	SectionSigned:     {Harm: HarmCare},
+	SectionGivenBack:  {Harm: HarmCare},
+	SectionStuck:      {Harm: HarmCare},
+	VisitUnfiled:      {Harm: HarmCare},
+	HalfTyped:         {Harm: HarmCare},
+	Resting:           {Harm: HarmCare},
+	IsDue:             {Harm: HarmCare},
+
+	dueKind(care.DueStage):     {Harm: HarmCare},
+	dueKind(care.DueConsent):   {Harm: HarmCare},
+	dueKind(care.DueReview):    {Harm: HarmCare},
+	dueKind(care.DueGoal):      {Harm: HarmCare},
+	dueKind(care.DueFeedback):  {Harm: HarmCare},
+	dueKind(care.DueDouble):    {Harm: HarmCare},
+	dueKind(care.DueAftercare): {Harm: HarmCare},
+
+	// Handoffs.
+	ToAnswer:       {Harm: HarmCare},
+	Answered:       {Harm: HarmCare},
+	Travels:        {Harm: HarmCare},
+	Serves:         {Harm: HarmCare},
+	ToArrange:      {Harm: HarmCare},
+	JourneyOut:     {Harm: HarmCare},
+	JourneyIn:      {Harm: HarmCare},
+	ToHandOver:     {Harm: HarmCare},
+	ToReconcile:    {Harm: HarmCare},
+	ToSign:         {Harm: HarmCare},
+	SentBack:       {Harm: HarmCare},
+	Unfinished:     {Harm: HarmCare},
+	ToTellOfDeath:  {Harm: HarmCare},
+	ToAnswerAround: {Harm: HarmCare},
+	AnsweredAround: {Harm: HarmCare, LeadsOn: true},
+	BedAhead:       toActOn,
+	NoteUnheard:    toActOn,
+	ToTelephone:    toCallNow,
+	Troubled:       {Harm: HarmCare, Acknowledged: true, ReturnsAfter: within},
+
+	Ended + "cancelled":  {Harm: HarmCare},
+	Ended + "declined":   {Harm: HarmCare},
+	Ended + "expired":    {Harm: HarmCare},
+	Ended + "redirected": {Harm: HarmCare},
+	Ended + "rejected":   {Harm: HarmCare},
+	Ended + "withdrawn":  {Harm: HarmCare},
+	Ended + "lapsed":     {Harm: HarmSafety},
+
+	// Letters, partners and programmes.
+	LetterWaits + string(letter.Draft):    {Harm: HarmCare},
+	LetterWaits + string(letter.Checking): {Harm: HarmCare},
+	LetterWaits + string(letter.Initials): {Harm: HarmCare},
+	LetterWaits + string(letter.Signing):  {Harm: HarmCare},
+	LetterWaits + string(letter.Signed):   {Harm: HarmCare},
+	LetterWaits + string(letter.Archived): {Harm: HarmCare},
+	OwedToPartner + district.OwesAnswer:   {Harm: HarmCare},
+	OwedToPartner + district.OwesReading:  {Harm: HarmCare},
+	OwedToPartner + district.OwesRefusal:  {Harm: HarmCare},
+	OwedToPartner + district.OwesNews:     {Harm: HarmCare},
+
+	ToBring:          {Harm: HarmCare},
+	PartnerSilent:    {Harm: HarmCare},
+	PartnerAnswered:  {Harm: HarmCare},
+	PartnerStranded:  {Harm: HarmCare, LeadsOn: true},
+	InboundToReview:  {Harm: HarmCare},
+	ProposalToSign:   {Harm: HarmCare},
+	ProposalSilent:   {Harm: HarmCare},
+	ProposalLeftOut:  {Harm: HarmCare},
+	InboundEmergency: toCallNow,
+
+	// The counter, requests and outreach.
+	VisitorWaits:     {Harm: HarmCare, LeadsOn: true},
+	VisitorLeft:      {Harm: HarmSafety},
+	VisitUnended:     {Harm: HarmCare},
+	RequestWaits:     {Harm: HarmCare},
+	RequestWithdrawn: {Harm: HarmCare},
+	RequestPassed:    {Harm: HarmCare, Acknowledged: true, ReturnsAfter: within},
+	RequestComplains: {Harm: HarmCare},
+	RequestCancelled: {Harm: HarmCare},
+	ManyRequests:     {Harm: HarmCare},
+	ToHear:           {Harm: HarmCare},
+	TripTeam:         {Harm: HarmCare},
+	TripPeople:       {Harm: HarmCare},
+	TripReport:       {Harm: HarmRoutine},
+	TripAhead:        toActOn,
+	TripUnheard:      toActOn,
+
+	// Family tracing.
+	tracing.WantsAnswer:   {Harm: HarmSafety},
+	tracing.WantsDecision: {Harm: HarmSafety},
+	tracing.WantsCall:     {Harm: HarmSafety},
+	tracing.WantsReading:  {Harm: HarmSafety},
+	tracing.WantsRenewal:  {Harm: HarmSafety},
+
+	// Devices and courses.
+	DeviceAsked:       {Harm: HarmCare},
+	DeviceDue:         {Harm: HarmCare},
+	DeviceAppointment: {Harm: HarmCare},
+	DeviceSent:        {Harm: HarmCare},
+	DeviceUnplaced:    {Harm: HarmCare},
+	DeviceStopped:     toActOn,
+	CourseResult:      {Harm: HarmRoutine},
+
+	// Data protection.
+	AskGuardian:             {Harm: HarmRights},
+	AskAdult:                {Harm: HarmRights},
+	ToStop:                  {Harm: HarmRights},
+	ToClass:                 {Harm: HarmRights},
+	ToJudge:                 {Harm: HarmRights},
+	ToAnswerAsked:           {Harm: HarmRights},
+	ToConfirm:               {Harm: HarmRights},
+	ToTell:                  {Harm: HarmRights},
+	WishToDecide:            {Harm: HarmRights},
+	WishToSee:               {Harm: HarmRights},
+	WishToWrite:             {Harm: HarmRights},
+	WishLate:                {Harm: HarmRights, ReturnsAfter: week},
+	Overdue + ToJudge:       toChase,
+	Overdue + ToAnswerAsked: toChase,
+	Overdue + ToTell:        toChase,
+
+	// Administration.
+	NewLetterhead:     {Harm: HarmRoutine},
+	MonthToSign:       {Harm: HarmRoutine},
+	DecreeMissing:     {Harm: HarmRoutine},
+	SiteToCheck:       {Harm: HarmRoutine},
+	AccreditationEnds: {Harm: HarmRoutine},
+	AgreementEnds:     {Harm: HarmRoutine},
+	ToSetUp:           {Harm: HarmRoutine},
+	ToImport:          {Harm: HarmRoutine, LeadsOn: true},
+	ToSecond:          {Harm: HarmCare, LeadsOn: true},
+	Seconded:          toActOn,
+	ToReadmit:         {Harm: HarmRights},
+	Suspended:         toChase,
+
+	// Notices.
+	ToKnow + access.NoticeGlass:       toOversee,
+	ToKnow + access.NoticeMisused:     toOversee,
+	ToKnow + access.NoticeErasure:     toOversee,
+	ToKnow + access.NoticeRequest:     toOversee,
+	ToKnow + access.NoticeIncident:    toOversee,
+	ToKnow + access.NoticeAdminAsked:  toOversee,
+	ToKnow + access.NoticeAdminMade:   toOversee,
+	ToKnow + access.NoticeHere:        toActOn,
+	ToKnow + access.NoticeAsked:       toActOn,
+	ToKnow + access.NoticeRefused:     toActOn,
+	ToKnow + access.NoticeLetter:      toActOn,
+	ToKnow + access.NoticeClosed:      toActOn,
+	ToKnow + access.NoticeWebhook:     toActOn,
+	ToKnow + access.NoticeUndelivered: toActOn,
+	ToKnow + access.NoticeTeam:        toRead,
+	ToKnow + access.NoticeEpisode:     toRead,
+	ToKnow + access.NoticeCircular:    toRead,
+	ToKnow + access.NoticeFreed:       toRead,
+	ToKnow + access.NoticeReport:      toRead,
+
+	// News.
+	NewsAccepted:     toRead,
+	NewsWaitlisted:   toRead,
+	NewsArrivedThere: toRead,
+	NewsArrivedHere:  toRead,
+	NewsPlan:         toRead,
+	NewsNote:         toRead,
+	NewsRegistered:   toRead,
+}
+
+// Kinds returns the names of all kinds of task, sorted. A name that ends in a space stands for all that begin with it.
+func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
+
+// KindOf describes a value of Errand.Kind.
+func KindOf(name string) Kind {
+	kind, registered := kinds[name]
+	if !registered && strings.HasPrefix(name, ToKnow) { // the act of a refused step, or a notice of a newer release
+		return toActOn
+	}
+	return kind
+}
+
+func dueKind(kind string) string { return IsDue + " " + kind }

@@ -1,0 +1,74 @@
+package casecare
+
+import (
+	"cmp"
+	"net/http"
+	"regexp"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// namesAVisit only proposes the tick on the form.
+var namesAVisit = regexp.MustCompile(`(?i)kunjung|ngunjung|visit`)
+
+func (v *visit) resultForm() *ui.Form {
+	f := v.DraftForm("task result "+v.Part("row"), v.CaseID())
+	f.Action = v.CasePath("tugas", v.Part("row"), "selesai")
+	return f
+}
+
+func (v *visit) taskPage() error { return v.showTask(v.resultForm()) }
+
+// showTask asks for the result of one task.
+func (v *visit) showTask(f *ui.Form) error {
+	file, err := careparts.ReadPart(v.Visit, v.care, care.PartTasks)
+	if err != nil {
+		return err
+	}
+	d, open := casework.First(file.Dues, func(d care.Due) bool { return string(d.ID) == v.Part("row") })
+	if !open {
+		return v.Done(v.CasePath(paths.TasksPlace), v.T("task.gone"))
+	}
+	if d.Kind == care.DueGoal {
+		return v.toGoalResult(d)
+	}
+	takesVisit := d.Kind == care.DueTask && file.Case.State != casework.Closed
+	if v.Request.Method == http.MethodGet && !f.Found && namesAVisit.MatchString(d.What) {
+		f.Set("visit", "1")
+	}
+	lead := words.Dotted(v.Day(d.Due), taskparts.TaskDetails(v.Visit, d))
+	if d.Kind == care.DueFeedback {
+		lead = words.Dotted(lead, v.TOf("agent.dial", "phone", v.directory.Phone(casework.BalaiCode(d.What))))
+	}
+	page := ui.PageProps{Title: v.T("today.act.due"), Head: words.Stored(v.Ctx, taskparts.DueWords(v.Visit, d)), Lead: lead, Form: f}
+	return v.Show(page, taskResultForm(v, f, takesVisit))
+}
+
+func (v *visit) toGoalResult(d care.Due) error {
+	file, err := careparts.ReadPart(v.Visit, v.care, care.PartPlan)
+	if err != nil {
+		return err
+	}
+	for _, g := range careparts.OpenGoals(file) {
+		if care.GoalDueID(file.Case, g) == d.ID {
+			return v.Redirect(paths.Goal(file, g) + "/hasil")
+		}
+	}
+	return v.Redirect(v.CasePath("rencana"))
+}
+
+func (v *visit) finishTask() error {
+	f, finish := v.resultForm(), v.care.FinishTask
+	if f.Value("visit") != "" {
+		finish = v.care.FinishVisit
+	}
+	_, err := finish(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), parts.LongText(f, "result"))
+	return v.Finish(f, err, v.showTask, paths.Local(cmp.Or(f.Value("kembali"), v.CasePath(paths.TasksPlace))), v.T("care.task.done"))
+}

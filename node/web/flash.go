@@ -1,0 +1,42 @@
+package web
+
+import (
+	"net/http"
+	"strings"
+)
+
+const flashKey = "flash"
+
+// Flash keeps a notice for the next page that the visitor sees.
+func (v *Visit) Flash(told string) {
+	if told != "" && v.cookie != "" && !v.inBackground() {
+		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, flashKey, told), "a notice could not be kept")
+	}
+}
+
+// takeFlash returns the notice for the top of this page.
+func (v *Visit) takeFlash() string {
+	if v.inBackground() {
+		return ""
+	}
+	told, err := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, flashKey)
+	switch {
+	case err == nil && told != "":
+		return told
+	case v.session.Enrol && v.Request.Method == http.MethodGet: // a POST may just have finished it
+		return v.T("factor.must")
+	case v.session.PasswordExpired:
+		return v.T("account.password.expired")
+	}
+	return ""
+}
+
+// inBackground reports whether nobody will see the answer: a script, an event stream, a picture or a
+// prefetch asks. It goes by Accept, because browsers send no Sec-Fetch-Dest over plain HTTP.
+func (v *Visit) inBackground() bool {
+	h := v.Request.Header
+	accept := h.Get("Accept")
+	return accept != "" && !strings.Contains(accept, "text/html") ||
+		v.Request.Method == http.MethodHead ||
+		strings.Contains(h.Get("Sec-Purpose")+h.Get("Purpose"), "prefetch")
+}

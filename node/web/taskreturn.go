@@ -1,0 +1,111 @@
+package web
+
+import (
+	"html"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/web/internal/paths"
+)
+
+// The link of a task names the task and the page that listed it. The frame passes both on through
+// redirects and forms. When a form has ended the task, its redirect leads to that page instead. So no
+// handler has to know of tasks, and a task may take several forms.
+const (
+	queryTask = "tugas"
+	fieldTask = "_tugas"
+)
+
+// A taskRef is the key of a task, followed by the address of the page that listed it.
+type taskRef string
+
+const taskKeyLength = 32
+
+// parseTaskRef returns "" unless text has a key and an address of this site.
+func parseTaskRef(text string) taskRef {
+	if len(text) <= taskKeyLength || len(text) > maxQuery/4 {
+		return ""
+	}
+	ref := taskRef(text)
+	if !casework.IsID(ref.key()) || paths.Local(ref.origin()) != ref.origin() {
+		return ""
+	}
+	return ref
+}
+
+func (r taskRef) key() string    { return string(r[:taskKeyLength]) }
+func (r taskRef) origin() string { return string(r[taskKeyLength:]) }
+
+func (r taskRef) addTo(address string) string {
+	u, err := url.Parse(address)
+	if err != nil || u.Host != "" {
+		return address
+	}
+	query := u.Query()
+	query.Set(queryTask, string(r))
+	u.RawQuery = query.Encode()
+	return u.String()
+}
+
+func (r taskRef) hiddenField() string {
+	if r == "" {
+		return ""
+	}
+	return `<input type="hidden" name="` + fieldTask + `" value="` + html.EscapeString(string(r)) + `">`
+}
+
+// TaskLink returns a link to the form of a task, from which the visitor returns to this page.
+func (v *Visit) TaskLink(form, key string) string {
+	if v.Request.Method != http.MethodGet {
+		return form
+	}
+	return taskRef(key + v.Here()).addTo(form)
+}
+
+// Here returns the address of this page, without the task that led to it.
+func (v *Visit) Here() string {
+	query := v.Request.URL.Query()
+	query.Del(queryTask)
+	return paths.WithQuery(v.Request.URL.Path, query)
+}
+
+// taskOfRequest returns the task that the visitor is working on, or "".
+func (v *Visit) taskOfRequest() taskRef {
+	if !v.SignedIn() || repeatable[v.route] {
+		return ""
+	}
+	if v.Request.Method == http.MethodPost {
+		ref := parseTaskRef(v.Request.PostForm.Get(fieldTask))
+		if ref == "" || !v.isOpen(ref) { // this form is other work, then
+			return ""
+		}
+		return ref
+	}
+	if ref := parseTaskRef(v.Query(queryTask)); ref != "" {
+		return ref
+	}
+	from, err := url.Parse(v.Request.Referer()) // a link on the page of the task
+	if err != nil || from.Host != v.Request.Host || v.Request.URL.Path == "/" {
+		return ""
+	}
+	return parseTaskRef(from.Query().Get(queryTask))
+}
+
+func (v *Visit) isOpen(ref taskRef) bool {
+	open, err := v.site.cfg.Waits.IsOpen(v.Ctx, v.By, ref.key(), v.CaseID())
+	v.WarnIf(err, "whether a task has ended is not known")
+	return open || err != nil
+}
+
+// followingTask returns where a redirect to address leads while the visitor works on a task.
+func (v *Visit) followingTask(address string) string {
+	switch {
+	case v.task == "", address == "/", address == v.task.origin(), strings.HasPrefix(address, "/masuk"):
+		return address
+	case v.Request.Method == http.MethodPost && !v.isOpen(v.task):
+		return v.task.origin()
+	}
+	return v.task.addTo(address)
+}
