@@ -90,7 +90,10 @@ func checkOffered(m membership.Matter) error {
 }
 
 // auditTrail lets people read and verify the audit trail. Doing so is a line of its own.
-type auditTrail struct{ folder *folder.Folder }
+type auditTrail struct {
+	folder *folder.Folder
+	member *member.Member
+}
 
 // Lines returns the lines that by may see, after the line about this read is durable.
 func (t auditTrail) Lines(
@@ -99,12 +102,21 @@ func (t auditTrail) Lines(
 	return t.folder.Trail().ListFor(ctx, t.folder.DB, by, access.Filter{Case: f.Case, User: f.User}, cursor, limit)
 }
 
-// VerifyTrail recomputes the chain of the audit trail.
+// VerifyTrail recomputes the chain of the audit trail, and compares it with the ledger. It is for whoever reads
+// the whole trail or runs the node.
 func (t auditTrail) VerifyTrail(ctx context.Context, by casework.Actor) (lines uint64, head string, err error) {
-	if err := t.folder.Allow(ctx, by, casework.ManageNode); err != nil {
+	act := casework.ReadAudit
+	if (access.Gate{}).Ever(by, casework.ManageNode) {
+		act = casework.ManageNode
+	}
+	if err := t.folder.Allow(ctx, by, act); err != nil {
 		return 0, "", err
 	}
-	lines, head, err = t.folder.Trail().Verify(t.folder.DB, 0)
+	anchor, err := t.member.AuditAnchor()
+	if err != nil {
+		return 0, "", err
+	}
+	lines, head, err = t.folder.Trail().VerifyAgainst(t.folder.DB, anchor)
 	if err != nil {
 		return lines, head, err
 	}

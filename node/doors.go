@@ -58,7 +58,7 @@ func (n *Node) Routes() []web.Route { return n.doors.site.Routes() }
 // openDoors puts REST and the pages on the staff's port, and the public pages on theirs.
 func (n *Node) openDoors() error {
 	n.folder.WriteToken()
-	ops := operations{n.monitor, n.backups, n.tail, auditTrail{n.folder}}
+	ops := operations{n.monitor, n.backups, n.tail, auditTrail{n.folder, n.member}}
 	n.addAreas(ops)
 	rest, err := n.restDoor(ops)
 	if err != nil {
@@ -84,7 +84,7 @@ func (n *Node) addAreas(ops operations) {
 	forms, care, logins := n.cases.Forms(), n.cases.Care(), n.accounts.Sessions()
 	admin := console{ops, n.folder, n.member}
 	n.doors.add(api.AccountCalls(n.privacy, logins), accounts.Pages(n.cases, n.privacy, logins))
-	n.doors.add(api.PrivacyCalls(n.cases, n.privacy, ops.auditTrail), privacy.Pages(n.cases, n.privacy, n.partners))
+	n.doors.add(api.PrivacyCalls(n.cases, n.privacy, ops.auditTrail), privacy.Pages(n.cases, n.privacy, n.partners, n.wishes))
 	n.doors.add(api.CaseCalls(n.cases, n.exchange, n.waits),
 		casefile.Pages(n.cases, forms, care, n.privacy, n.waits, n.directory, n.partners, n.letters, n.proposals, n.reports))
 	n.doors.add(api.FormCalls(forms), assessments.Pages(n.cases, forms, care, n.privacy))

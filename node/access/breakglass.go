@@ -132,7 +132,12 @@ func (a *Accounts) BreakGlass(ctx context.Context, by casework.Actor, id casewor
 // Emergencies returns the cases that were opened in an emergency: those not judged yet first, by
 // when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by casework.Actor) ([]Glass, error) {
-	list, err := oversee(ctx, a.guard, by, "emergencies", table.BreakGlass, func(g *Glass) { g.Why, g.Words = "", "" })
+	list, err := oversee(ctx, a.guard, by, "emergencies", table.BreakGlass, func(_ casework.Tx, c casework.Case, g *Glass) error {
+		if secrecyHides(by, c) {
+			g.Why, g.Words = "", ""
+		}
+		return nil
+	})
 	slices.SortFunc(list, func(x, y Glass) int {
 		if (x.Verdict == "") != (y.Verdict == "") {
 			return cmp.Compare(len(x.Verdict), len(y.Verdict))

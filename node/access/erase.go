@@ -41,6 +41,9 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 				return casework.Conflict.Because("somebody asked for this already; it waits for the second person")
 			}
 		}
+		if e.Due, err = touchRequestsToErase(tx, e.Cases...); err != nil {
+			return err
+		}
 		if err := putErasure(tx, e); err != nil {
 			return err
 		}
@@ -261,7 +264,11 @@ func (p *Privacy) DropErasure(ctx context.Context, by casework.Actor, id string)
 }
 
 func (p *Privacy) changeErasure(ctx context.Context, by casework.Actor, id, what string, change func(*Erasure)) error {
-	return p.guardBy(p.mayErase).Write(ctx, by, casework.Erase, what, func(r *casework.Reader) error {
+	by.TakesBack = true // it erases nothing, so it need not wait for an access review
+	return p.guard.WriteVia(ctx, by, casework.Erase, what, func(r *casework.Reader) error {
+		if err := cmp.Or(p.mayErase(r, by), r.May(casework.KeepPrivacy, nil)); err != nil {
+			return err
+		}
 		e, err := getErasure(r, id)
 		if err != nil {
 			return err
@@ -270,6 +277,9 @@ func (p *Privacy) changeErasure(ctx context.Context, by casework.Actor, id, what
 			return casework.Conflict.Because("this was decided already")
 		}
 		change(&e)
+		if _, err := touchRequestsToErase(r, e.Cases...); err != nil {
+			return err
+		}
 		r.Line.Why = "erasure " + id
 		return putErasure(r, e)
 	})

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 
 	"serasi/node/casework"
@@ -23,7 +24,8 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 	}
 	h := Hold{Case: id, Since: p.clock().UTC(), By: by.User, NewHold: in}
 	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "hold", id, func(tx *casework.Reader, _ casework.Case) error {
-		return tx.Put(table.Holds, string(id), string(id), h)
+		_, err := touchRequestsToErase(tx, id)
+		return cmp.Or(err, tx.Put(table.Holds, string(id), string(id), h))
 	})
 	return stored.UnlessFailed(h, err)
 }
@@ -31,7 +33,8 @@ func (p *Privacy) Hold(ctx context.Context, by casework.Actor, id casework.CaseI
 // EndHold lets a case be erased again; a second call changes nothing.
 func (p *Privacy) EndHold(ctx context.Context, by casework.Actor, id casework.CaseID) error {
 	return p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "hold ended", id, func(tx *casework.Reader, _ casework.Case) error {
-		return tx.Delete(table.Holds, string(id), string(id))
+		_, err := touchRequestsToErase(tx, id)
+		return cmp.Or(err, tx.Delete(table.Holds, string(id), string(id)))
 	})
 }
 
@@ -53,7 +56,7 @@ func (p *Privacy) Held(ctx context.Context, by casework.Actor, id casework.CaseI
 // InCare reports whether the person of a case is still served here or on the way, so that it cannot be erased yet.
 func (p *Privacy) InCare(ctx context.Context, by casework.Actor, id casework.CaseID) (served bool, err error) {
 	err = p.guard.ReadCase(ctx, by, casework.KeepPrivacy, "hold", id, func(_ *casework.Reader, c casework.Case) error {
-		served = c.State != casework.Closed && c.State != casework.HandedOver
+		served = isInCare(c)
 		return nil
 	})
 	return served, err

@@ -9,8 +9,10 @@ import (
 	"serasi/node/casework/table"
 )
 
-// oversee returns the rows of all cases in one table. veil takes the words out of a row whose case is secret to by.
-func oversee[T any](ctx context.Context, g casework.Guard, by casework.Actor, what string, t table.Name, veil func(*T)) (list []T, err error) {
+// oversee returns the rows of all cases in one table. prepare must take the words out of a row if secrecyHides its case.
+func oversee[T any](
+	ctx context.Context, g casework.Guard, by casework.Actor, what string, t table.Name, prepare func(casework.Tx, casework.Case, *T) error,
+) (list []T, err error) {
 	err = g.Read(ctx, by, casework.Oversee, what, func(r *casework.Reader) error {
 		ids, err := casesIn(r, t)
 		if err != nil {
@@ -26,8 +28,8 @@ func oversee[T any](ctx context.Context, g casework.Guard, by casework.Actor, wh
 				return err
 			}
 			for _, row := range rows {
-				if secrecyHides(by, c) {
-					veil(&row)
+				if err := prepare(r, c, &row); err != nil {
+					return err
 				}
 				list = append(list, row)
 			}

@@ -75,24 +75,33 @@ func (p *Privacy) AskRequest(ctx context.Context, by casework.Actor, id casework
 	return stored.UnlessFailed(r, err)
 }
 
-// AnswerRequest says what was done about a request. A second answer is a Conflict.
+// AnswerRequest says what was done about a request. A second answer is a Conflict, and so is one
+// that does not refuse although nothing was done. A request that ended by its restriction still takes its words.
 func (p *Privacy) AnswerRequest(
 	ctx context.Context, by casework.Actor, id casework.CaseID, request string, in SubjectAnswer,
 ) (r SubjectRequest, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return r, err
 	}
-	err = p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx *casework.Reader, _ casework.Case) error {
+	err = p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx *casework.Reader, c casework.Case) error {
 		found, err := tx.Get(table.Requests, string(id), request, &r)
 		switch {
 		case err != nil:
 			return fmt.Errorf("request: %w", err)
 		case !found:
 			return casework.NotFound.Because("there is no such request")
-		case !r.Done.IsZero():
+		case !r.Done.IsZero() && (r.Answer != "" || in.Refused):
 			return casework.Conflict.Because("this request has been answered already")
+		case r.Done.IsZero():
+			r.Done, r.DoneBy, r.Refused, r.CarriedOut = p.clock().UTC(), by.User, in.Refused, !in.Refused
+			if r.CarriedOut {
+				err = checkCarriedOut(tx, c, r, r.Done)
+			}
 		}
-		r.Done, r.DoneBy, r.Refused, r.Answer = p.clock().UTC(), by.User, in.Refused, in.Answer
+		if err != nil {
+			return err
+		}
+		r.Answer = in.Answer
 		return tx.Put(table.Requests, string(id), r.ID, r)
 	})
 	return stored.UnlessFailed(r, err)
@@ -101,7 +110,15 @@ func (p *Privacy) AnswerRequest(
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
 // others, newest first. It needs the right to oversee the balai.
 func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []SubjectRequest, err error) {
-	list, err = oversee(ctx, p.guard, by, "requests", table.Requests, func(r *SubjectRequest) { r.Words, r.Answer = "", "" })
+	list, err = oversee(ctx, p.guard, by, "requests", table.Requests, func(tx casework.Tx, c casework.Case, r *SubjectRequest) (err error) {
+		if secrecyHides(by, c) {
+			r.Words, r.Answer, r.Earlier.Answer = "", "", ""
+		}
+		if r.Done.IsZero() {
+			r.Next, _, err = NextStep(tx, c, *r)
+		}
+		return err
+	})
 	slices.SortFunc(list, func(x, y SubjectRequest) int {
 		switch {
 		case x.Done.IsZero() && y.Done.IsZero():
@@ -136,7 +153,7 @@ func readsWhy(by casework.Actor, c casework.Case) bool {
 }
 
 // Restrict lets nothing more of the person of a case leave the balai, and so ends what is under way.
-// Whoever holds something of them is told. A second call changes nothing.
+// Whoever holds something of them is told, and the requests for it end. A second call changes nothing.
 func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRestriction) (Restriction, error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return Restriction{}, err
@@ -144,6 +161,9 @@ func (p *Privacy) Restrict(ctx context.Context, by casework.Actor, id casework.C
 	by.TakesBack = true
 	r := Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
 	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "restriction", id, func(tx *casework.Reader, c casework.Case) error {
+		if err := endRequestsToRestrict(tx, r); err != nil {
+			return err
+		}
 		var was Restriction
 		found, err := tx.Get(table.Limits, string(id), string(id), &was)
 		if err != nil || found && was.From == "" {

@@ -111,6 +111,11 @@ func TestRequestsRunAgainstTheClock(t *testing.T) {
 		t.Error("overdue is wrong")
 	}
 	done := access.SubjectAnswer{Answer: "salinan diserahkan hari ini"}
+	_, err = o.AnswerRequest(ctx, o.dpo, wardCase, second.ID, done)
+	wants(t, "before the copy is made", err, casework.Conflict)
+	copied := o.dpo.Did(casework.Export, "archive subject")
+	copied.Case, copied.At = wardCase, o.clock.now()
+	record(t, o.store, copied)
 	if _, err := o.AnswerRequest(ctx, o.dpo, wardCase, second.ID, done); err != nil {
 		t.Fatal(err)
 	}

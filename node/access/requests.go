@@ -69,6 +69,17 @@ type SubjectRequest struct {
 	DoneBy  casework.UserID `json:"doneBy,omitempty"`
 	Refused bool            `json:"refused,omitempty"`
 	Answer  string          `json:"answer,omitempty"`
+
+	CarriedOut bool          `json:"carriedOut,omitempty" doc:"The node has a record of the work that ended it"`
+	Next       RequestStep   `json:"next,omitempty" doc:"In lists: copy, print, correct, restrict, held, close, erase, confirm or answer"`
+	Earlier    EarlierAnswer `json:"earlier,omitzero" doc:"An answer that said carried out although it was not"`
+}
+
+// An EarlierAnswer is kept with a request that was opened again.
+type EarlierAnswer struct {
+	At     time.Time       `json:"at"`
+	By     casework.UserID `json:"by"`
+	Answer string          `json:"answer,omitempty"`
 }
 
 // Overdue reports whether r was not answered in time.
@@ -182,6 +193,7 @@ type Erasure struct {
 	Letter    string            `json:"letter"`
 	Asked     time.Time         `json:"asked"`
 	AskedBy   casework.UserID   `json:"askedBy"`
+	Due       time.Time         `json:"due,omitzero" doc:"The deadline of the request that it answers"`
 	Confirmed time.Time         `json:"confirmed,omitzero"`
 	Second    casework.UserID   `json:"second,omitempty"` // who confirmed it
 	Done      time.Time         `json:"done,omitzero"`

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"errors"
 	"fmt"
 
 	"serasi/node/casework"
@@ -44,6 +45,32 @@ func (t Trail) Verify(store casework.Store, from uint64) (count uint64, head str
 		}
 	}
 	return w.next - 1, w.prev, nil
+}
+
+// An Anchor is the hash that a line of the trail had when the ledger recorded it. Zero lines: there is none.
+type Anchor struct {
+	Lines uint64
+	Hash  string
+}
+
+// VerifyAgainst verifies the whole trail, and compares it with an anchor. That also finds a trail whose
+// hashes were all computed anew, or whose end was cut off. The error is Conflict if the trail is broken.
+func (t Trail) VerifyAgainst(store casework.Store, anchor Anchor) (count uint64, head string, err error) {
+	count, head, err = t.Verify(store, 0)
+	if err == nil && anchor.Lines > 0 {
+		err = store.View(func(tx casework.Tx) error {
+			line, err := getLine(tx, anchor.Lines)
+			if err == nil && line.Hash != anchor.Hash {
+				return &Broken{anchor.Lines, "the ledger has another hash for it"}
+			}
+			return err
+		})
+	}
+	if broken, is := errors.AsType[*Broken](err); is {
+		err = errors.Join(casework.Conflict.Because(
+			"the audit trail was changed or has lost lines, at line %d or before; tell the head and record an incident", broken.Seq), err)
+	}
+	return count, head, err
 }
 
 // chainVerifier goes along the chain.

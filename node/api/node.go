@@ -42,7 +42,7 @@ func (a *API) nodeRoutes() {
 			return download{h, func(w io.Writer) error { return node.Backup(c, c.by, b.Recipient, w) }}, nil
 		}))
 	r.post("/audit/verify", "verifyAudit", casework.ReadAudit, or(casework.ManageNode)).does(
-		"Recompute the chain of the audit trail: whether a line was altered, lost or put in between",
+		"Recompute the chain of the audit trail and compare it with the ledger; 409 if a line was altered, lost or put in between",
 		noInput(func(c call) (chain, error) {
 			lines, head, err := node.VerifyTrail(c, c.by)
 			return chain{lines, head}, err

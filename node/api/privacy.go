@@ -25,12 +25,22 @@ func (a privacyCalls) privacyRoutes() {
 		passID(privacy.Looks))
 	r.post("/cases/{id}/requests", "askRequest", casework.KeepPrivacy, created).does(
 		"Write down what a person asks of their data; 3x24 hours run from then", passIDBody(privacy.AskRequest))
-	r.post("/cases/{id}/requests/{request}/answer", "answerRequest", casework.KeepPrivacy).does("Say what was done about a request",
+	r.post("/cases/{id}/requests/{request}/answer", "answerRequest", casework.KeepPrivacy).does(
+		"Refuse a request, or say what was done about it; 409 if the node knows that it was not done",
 		withBody(func(c call, b access.SubjectAnswer) (access.SubjectRequest, error) {
 			return privacy.AnswerRequest(c, c.by, c.caseID(), c.param("request"), b)
 		}))
 	r.get("/requests", "listRequests", casework.Oversee).does("What people asked of their data, the most urgent first",
 		passActor(privacy.Requests))
+	r.post("/data-subjects/search", "findDataSubject", casework.KeepPrivacy, readOnly).does(
+		"Find a case by its number without reading it, to record a request", passBody(privacy.FindSubject))
+	r.get("/withdrawals", "listWithdrawals", casework.Oversee).does(
+		"Withdrawn consents to be served that wait for a decision, the oldest first", passActor(a.cases.Withdrawals))
+	r.post("/cases/{id}/basis", "decideBasis", casework.WriteCase, or(casework.KeepPrivacy)).does(
+		"Continue the service on another legal basis after its consent was withdrawn",
+		withBody(func(c call, b caseload.BasisDecision) (noContent, error) {
+			return done(a.cases.DecideBasis(c, c.by, c.caseID(), b))
+		}))
 
 	r.get("/cases/{id}/restriction", "getRestriction", casework.ReadCase, or(casework.FollowUp, casework.KeepPrivacy)).does(
 		"Why the use of a case is restricted; not found if it is not",

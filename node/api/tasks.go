@@ -19,7 +19,7 @@ func (a careCalls) taskRoutes() {
 			return records.AddTask(c, c.by, c.caseID(), into[care.Task](b))
 		}))
 	r.post("/cases/{id}/tasks/{task}/done", "finishTask", casework.AddToCase, taskETag).does(
-		"Say that something is done, also what came by itself",
+		"Say that something is done; 409 for the kinds stage, consent, goal and double, which end with their work",
 		withBody(func(c call, b taskDoneInBody) (care.Record[care.Task], error) {
 			if b.Visit {
 				return records.FinishVisit(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)

@@ -270,9 +270,11 @@ func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 	}
 	page, err := k.Tasks(ctx, worker, care.TaskQuery{Whose: care.TasksAll, Kind: care.DueConsent})
 	ok(t, err)
-	if _, err := k.FinishTask(ctx, worker, other.ID, page.Items[0].ID, "wali menandatangani"); err != nil {
-		t.Fatalf("what came by itself cannot be done: %v", err)
-	}
+	_, err = k.FinishTask(ctx, worker, other.ID, page.Items[0].ID, "wali menandatangani")
+	kind(t, err, casework.Conflict)
+	signed := casework.Consent{Scope: casework.ForProcessing, Purpose: "layanan", How: "written", GivenBy: "guardian"}
+	_, err = d.AddConsent(ctx, worker, other.ID, signed)
+	ok(t, err)
 	_, err = k.FinishTask(ctx, worker, other.ID, id[care.ID]("9"), "")
 	kind(t, err, casework.NotFound)
 	if got := ask(care.TaskQuery{Whose: care.TasksAll}); !slices.Equal(got, []string{"stage 1", "stage 2"}) {

@@ -46,7 +46,7 @@ func (k *Care) AddTask(ctx context.Context, by casework.Actor, id casework.CaseI
 
 // FinishTask says that something is done, whether somebody wrote it down or the node derived it
 // from the case. A second call changes nothing. The error is NotFound if nothing of the kind is
-// due in the case, else those of AddTask.
+// due in the case, Conflict if care.EndsByRecord, else those of AddTask.
 func (k *Care) FinishTask(ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID, result string) (care.Record[care.Task], error) {
 	var r care.Record[care.Task]
 	if err := checkWords("result", result); err != nil {
@@ -71,8 +71,11 @@ func (k *Care) finishTask(f *caseTx, by casework.Actor, task care.ID, result str
 		if r, err = k.autoTask(f, by, task); err != nil {
 			return r, err
 		}
-	case !r.Data.Done.IsZero():
+	case !r.Data.Done.IsZero() && !care.EndsByRecord(r.Data.Kind):
 		return r, nil
+	}
+	if care.EndsByRecord(r.Data.Kind) {
+		return r, casework.Conflict.Because("this task ends by itself once its work is recorded in the case")
 	}
 	err = endRecord(f, table.Tasks, &r, r.Version, r.Data.EndedAs(care.Task{Done: f.now, DoneBy: by.User, Result: result}), "")
 	return r, err

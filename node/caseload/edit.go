@@ -69,6 +69,9 @@ func (f *caseTx) edit(by casework.Actor, act casework.Action, p casework.Patch) 
 	if err := casework.Faulty(f.c.Check(f.knownCodes())...); err != nil {
 		return err
 	}
+	if err := f.decideByEdit(); err != nil {
+		return err
+	}
 	return f.step(casework.Step{What: casework.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
 }
 

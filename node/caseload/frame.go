@@ -16,6 +16,9 @@ type Frame struct {
 	Bed     string // house, room and bed in words
 	Members []care.Record[care.HouseholdMember]
 	Counts  Counts
+
+	ConsentWithdrawn bool        // the consent to be served, and no other holds
+	Withdrawal       *Withdrawal // nil: none waits for a decision
 }
 
 // Counts say how much each tab of a case holds.
@@ -36,6 +39,12 @@ func (cs *Cases) Frame(ctx context.Context, by casework.Actor, id casework.CaseI
 			f.Bed = stay.Data.Place
 		}
 		if f.Members, err = records[care.HouseholdMember](tx, table.Members, id); err != nil {
+			return err
+		}
+		if _, f.ConsentWithdrawn, err = lastWithdrawn(tx, c); err != nil {
+			return err
+		}
+		if f.Withdrawal, err = UndecidedWithdrawal(tx, c); err != nil {
 			return err
 		}
 		f.Counts, err = cs.counts(tx, by, c)

@@ -100,7 +100,8 @@ func (f *caseTx) followWork() error {
 		return nil
 	}
 	if f.c.Stage > casework.Access { // spares reading all the work of a case that cannot move
-		if consents, err := agreed(f.tx, f.c, f.now); err != nil || !consents {
+		consents := work{}
+		if err := f.readConsentWork(consents); err != nil || !consents.has(casework.Agreed) {
 			return err
 		}
 	}

@@ -78,6 +78,13 @@ func (f *caseTx) readConsentWork(w work) error {
 			w.add(casework.Agreed, c.At, written)
 		}
 	}
+	if err != nil || len(list) == 0 || w.has(casework.Agreed) {
+		return err
+	}
+	decision, found, err := f.otherBasis()
+	if found {
+		w.add(casework.Agreed, decision.At, decision.At)
+	}
 	return err
 }
 

@@ -11,6 +11,8 @@ import (
 // Waits is the index of what waits in the balai. It reads the rows of all rooms,
 // so it stands above this one: see waits.Over.
 type Waits interface {
+	// AwaitingBasis returns the cases that have an UndecidedWithdrawal.
+	AwaitingBasis(ctx context.Context) ([]casework.CaseID, error)
 	Changed(id casework.CaseID) // one case must be read again
 	Stale()                     // all cases must be read again
 	Refresh(ctx context.Context) error
@@ -49,3 +51,5 @@ func (noWaits) Drafts(context.Context, casework.UserID) ([][2]string, error) { r
 func (noWaits) Told(context.Context, casework.Actor, casework.CaseID) ([]casework.Colleague, error) {
 	return nil, errNoWaits
 }
+
+func (noWaits) AwaitingBasis(context.Context) ([]casework.CaseID, error) { return nil, errNoWaits }

@@ -98,7 +98,7 @@ func (c *Client) Audit(ctx context.Context, q AuditQuery) (Page[Line], error) {
 }
 
 // VerifyAudit calls POST /api/v1/audit/verify.
-// Recompute the chain of the audit trail: whether a line was altered, lost or put in between.
+// Recompute the chain of the audit trail and compare it with the ledger; 409 if a line was altered, lost or put in between.
 func (c *Client) VerifyAudit(ctx context.Context) (Chain, error) {
 	return call[Chain](ctx, c, Request{Method: "POST", Path: "/api/v1/audit/verify"})
 }
@@ -185,6 +185,12 @@ func (c *Client) ArchiveCase(ctx context.Context, id string, in ArchiveCaseInput
 // Say who has the case; possible while it is on its way.
 func (c *Client) AssignCase(ctx context.Context, id string, version uint64, in AssignCaseInput) (Case, error) {
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/assign", IfMatch: ETag(version), Body: in})
+}
+
+// DecideBasis calls POST /api/v1/cases/{id}/basis.
+// Continue the service on another legal basis after its consent was withdrawn.
+func (c *Client) DecideBasis(ctx context.Context, id string, in BasisDecision) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/basis", Body: in}, nil)
 }
 
 // BreakGlass calls POST /api/v1/cases/{id}/break-glass.
@@ -746,7 +752,7 @@ func (c *Client) AskRequest(ctx context.Context, id string, in NewSubjectRequest
 }
 
 // AnswerRequest calls POST /api/v1/cases/{id}/requests/{request}/answer.
-// Say what was done about a request.
+// Refuse a request, or say what was done about it; 409 if the node knows that it was not done.
 func (c *Client) AnswerRequest(ctx context.Context, id string, request string, in SubjectAnswer) (SubjectRequest, error) {
 	return call[SubjectRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/requests/" + segment(request) + "/answer", Body: in})
 }
@@ -854,7 +860,7 @@ func (c *Client) AddTask(ctx context.Context, id string, in AddTaskInput) (Recor
 }
 
 // FinishTask calls POST /api/v1/cases/{id}/tasks/{task}/done.
-// Say that something is done, also what came by itself.
+// Say that something is done; 409 for the kinds stage, consent, goal and double, which end with their work.
 func (c *Client) FinishTask(ctx context.Context, id string, task string, in FinishTaskInput) (RecordTask, error) {
 	return call[RecordTask](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/tasks/" + segment(task) + "/done", Body: in})
 }
@@ -1121,6 +1127,12 @@ func (c *Client) ChangeCourse(ctx context.Context, row string, version uint64, i
 // The class list as a table, without names.
 func (c *Client) ListParticipantsCSV(ctx context.Context, row string) (io.ReadCloser, error) {
 	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/courses/" + segment(row) + "/participants.csv"})
+}
+
+// FindDataSubject calls POST /api/v1/data-subjects/search.
+// Find a case by its number without reading it, to record a request.
+func (c *Client) FindDataSubject(ctx context.Context, in SubjectQuery) (DataSubject, error) {
+	return call[DataSubject](ctx, c, Request{Method: "POST", Path: "/api/v1/data-subjects/search", Body: in})
 }
 
 // GetDay calls GET /api/v1/day.
@@ -2873,6 +2885,12 @@ func (c *Client) NoteWishReply(ctx context.Context, id string, holder string, in
 // The sheet for the person: all their requests, and who has done what.
 func (c *Client) GetWishSheet(ctx context.Context, id string) (WishSheet, error) {
 	return call[WishSheet](ctx, c, Request{Method: "GET", Path: "/api/v1/wishes/" + segment(id) + "/sheet"})
+}
+
+// ListWithdrawals calls GET /api/v1/withdrawals.
+// Withdrawn consents to be served that wait for a decision, the oldest first.
+func (c *Client) ListWithdrawals(ctx context.Context) (Page[Withdrawal], error) {
+	return call[Page[Withdrawal]](ctx, c, Request{Method: "GET", Path: "/api/v1/withdrawals"})
 }
 
 // GetWorklist calls GET /api/v1/worklist.

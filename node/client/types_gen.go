@@ -487,6 +487,12 @@ type Band struct {
 	EN   string  `json:"en"`
 }
 
+// BasisDecision is the schema BasisDecision of the OpenAPI document.
+type BasisDecision struct {
+	Basis string `json:"basis"`
+	Why   string `json:"why"` // At least 10 characters; it goes into the history of the case
+}
+
 // Bed is the schema Bed of the OpenAPI document.
 type Bed struct {
 	ID     string `json:"id,omitempty"`
@@ -1537,6 +1543,14 @@ type DangerView struct {
 	Lowered []DangerLowered `json:"lowered,omitempty"` // In this case, newest first, for whoever reads it
 }
 
+// DataSubject is the schema DataSubject of the OpenAPI document.
+type DataSubject struct {
+	Case     string   `json:"case"`
+	Number   string   `json:"number"`
+	Initials string   `json:"initials,omitempty"` // Absent for a confidential case whose grant you lack
+	Cases    []string `json:"cases"`              // The cases of this person that you may know of
+}
+
 // DataVersions is the schema DataVersions of the OpenAPI document.
 type DataVersions struct {
 	Ledger int `json:"ledger,omitempty"` // In force in the federation
@@ -1863,6 +1877,13 @@ type Duty struct {
 	Unreached []Unreached `json:"unreached,omitempty"` // Those of them whom an alert may not reach; the node sets it
 }
 
+// EarlierAnswer is the schema EarlierAnswer of the OpenAPI document.
+type EarlierAnswer struct {
+	At     time.Time `json:"at"`
+	By     string    `json:"by"`
+	Answer string    `json:"answer,omitempty"`
+}
+
 // EditReportEntriesInput is the schema EnterInBody of the OpenAPI document.
 type EditReportEntriesInput struct {
 	Values map[string]string `json:"values"` // By the code of the figure
@@ -1926,6 +1947,7 @@ type Erasure struct {
 	Letter    string    `json:"letter"`
 	Asked     time.Time `json:"asked"`
 	AskedBy   string    `json:"askedBy"`
+	Due       time.Time `json:"due,omitzero"` // The deadline of the request that it answers
 	Confirmed time.Time `json:"confirmed,omitzero"`
 	Second    string    `json:"second,omitempty"`
 	Done      time.Time `json:"done,omitzero"`
@@ -5914,21 +5936,29 @@ type SubjectKey struct {
 	Value  string `json:"value"`
 }
 
+// SubjectQuery is the schema SubjectQuery of the OpenAPI document.
+type SubjectQuery struct {
+	Number string `json:"number"` // Such as SRK-2026-00012. Letter case, separators and leading zeros do not matter
+}
+
 // SubjectRequest is the schema SubjectRequest of the OpenAPI document.
 type SubjectRequest struct {
-	ID      string    `json:"id"`
-	Case    string    `json:"case"`
-	Number  string    `json:"number"`
-	Kind    string    `json:"kind"`
-	From    string    `json:"from"`
-	Words   string    `json:"words"`
-	At      time.Time `json:"at"`
-	Due     time.Time `json:"due"`
-	By      string    `json:"by"`
-	Done    time.Time `json:"done,omitzero"`
-	DoneBy  string    `json:"doneBy,omitempty"`
-	Refused bool      `json:"refused,omitempty"`
-	Answer  string    `json:"answer,omitempty"`
+	ID         string        `json:"id"`
+	Case       string        `json:"case"`
+	Number     string        `json:"number"`
+	Kind       string        `json:"kind"`
+	From       string        `json:"from"`
+	Words      string        `json:"words"`
+	At         time.Time     `json:"at"`
+	Due        time.Time     `json:"due"`
+	By         string        `json:"by"`
+	Done       time.Time     `json:"done,omitzero"`
+	DoneBy     string        `json:"doneBy,omitempty"`
+	Refused    bool          `json:"refused,omitempty"`
+	Answer     string        `json:"answer,omitempty"`
+	CarriedOut bool          `json:"carriedOut,omitempty"` // The node has a record of the work that ended it
+	Next       string        `json:"next,omitempty"`       // In lists: copy, print, correct, restrict, held, close, erase, confirm or answer
+	Earlier    EarlierAnswer `json:"earlier,omitzero"`     // An answer that said carried out although it was not
 }
 
 // Submission is the schema Submission of the OpenAPI document.
@@ -6775,6 +6805,17 @@ type WishView struct {
 // WithdrawBalaiTableInput is the schema WithdrawTableInBody of the OpenAPI document.
 type WithdrawBalaiTableInput struct {
 	Balai string `json:"balai"` // Its id or name
+}
+
+// Withdrawal is the schema Withdrawal of the OpenAPI document.
+type Withdrawal struct {
+	Case       string    `json:"case"`
+	Number     string    `json:"number"`
+	Consent    string    `json:"consent"`
+	At         time.Time `json:"at"`
+	Due        time.Time `json:"due"`
+	OnOffer    bool      `json:"onOffer,omitempty"`    // The basis cannot change until the offer has ended
+	NeedsGrant bool      `json:"needsGrant,omitempty"` // The case is confidential and you lack its grant, so you cannot decide
 }
 
 // WordMeaning is the schema WordMeaning of the OpenAPI document.

@@ -40,6 +40,7 @@ func (w *world) restrictSomebody() {
 	w.writeToHospital(id)
 	w.srk.Must("head", http.MethodPut, "/cases/"+string(id)+"/restriction", map[string]string{"why": "atas permintaannya"}, nil)
 	w.ids["wished"], w.ids["wish"] = string(id), w.wishOf(w.srk, "restriction")
+	w.ids["withdrawn"] = string(openAndWithdraw(w.srk, "Tari Contoh").ID)
 }
 
 func TestFromAWishToTheSheet(t *testing.T) {

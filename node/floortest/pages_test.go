@@ -34,7 +34,7 @@ var pageAreas = map[string][]string{
 	"partners": {
 		"node/caseload", "node/directory", "node/district", "node/exchange", "node/partner", "node/request",
 	},
-	"privacy": {"node/caseload", "node/directory", "node/exchange", "node/partner"},
+	"privacy": {"node/caseload", "node/directory", "node/exchange", "node/partner", "node/wishes"},
 	"referrals": {
 		"node/caseload", "node/directory", "node/inbox", "node/letter", "node/partner", "node/report", "node/waits",
 	},

@@ -18,7 +18,7 @@ import (
 var replacedTerms = regexp.MustCompile(`(?i)\b(` + strings.Join([]string{
 	`keepers?`, `carriers?`, `carr(y|ies|ied) (for|by)`, `go-betweens?`, `noes`, `errands?`, `verbs?`, `incarnations?`,
 	`lamps?`, `ailments?`, `grave(ly)?`, `unwell`, `mend(s|ed|ing)?`, `reckon(s|ed)?`, `telephones?`, `doubles`,
-	`secret cases?`, `secrecy groups?`, `sealed cop(y|ies)`, `(this|its) door`, `(its|poor) line`, `a connection to|here)`,
+	`secret cases?`, `secrecy groups?`, `sealed cop(y|ies)`, `(this|its) door`, `(its|poor) line`, `line (to|here)`,
 	`(?-i:admin IT)`, `k officers`,
 }, "|") + `)\b`)
 

@@ -100,6 +100,7 @@ func (h *Housekeeper) buildIndex(ctx context.Context, namesFound func()) {
 func (h *Housekeeper) mend(ctx context.Context, namesFound <-chan struct{}) {
 	scrubbed := time.Now()
 	h.report(ctx, "an erasure could not be finished", h.Privacy.FinishErasures(ctx))
+	h.report(ctx, "a data subject request may wrongly count as carried out", h.Privacy.ReopenUnfulfilled(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.Privacy.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.Cases.TakeAlertsFromWords(ctx))
 	h.report(ctx, "rows of an earlier release may still hold words of cases", h.Keepers.Mend(ctx))

@@ -265,7 +265,7 @@ func (x *Index) inCase(id casework.CaseID, duty access.Duty) (list []candidate) 
 			waits = append(waits, ofClass(on))
 		}
 		for _, w := range waits {
-			if w.waitsAt(now) {
+			if w.waitsAt(now) && !w.isOversight() {
 				w.Users, w.Roles = w.For.Users, slices.DeleteFunc(slices.Clone(w.For.Roles), func(r casework.Role) bool { return r == Deputy || r == OnDuty })
 				if slices.Contains(w.For.Roles, OnDuty) {
 					w.Users = x.staff.active(append(slices.Clone(w.Users), duty.Users...)...)

@@ -19,7 +19,7 @@ func ofGlass(g access.Glass) []Wait {
 	if g.Verdict != "" {
 		return nil
 	}
-	e := Errand{Kind: ToJudge, Number: g.Number, Path: "/privasi", Due: g.Due, Since: g.At}
+	e := Errand{Kind: ToJudge, Number: g.Number, Path: "/privasi/darurat/" + string(g.Case) + "/" + g.ID, Due: g.Due, Since: g.At}
 	return append(overdue(e), Wait{Errand: e, For: For{Roles: reviewers, Not: g.User, May: casework.Review}})
 }
 
@@ -33,21 +33,13 @@ func overdue(e Errand) []Wait {
 	return []Wait{{Errand: e, For: For{Roles: []casework.Role{casework.Auditor}, May: casework.Oversee}, From: e.Due}}
 }
 
-// ofRequest returns who answers what a person asked of their data.
-func ofRequest(r access.SubjectRequest, staff Staff) []Wait {
-	if !r.Done.IsZero() {
-		return nil
-	}
-	return staff.privacyWaits(Errand{Kind: ToAnswerAsked, Number: r.Number, Path: "/privasi", Due: r.Due, Since: r.At})
-}
-
 // ofErasure returns who is the second person of an erasure.
 func ofErasure(e access.Erasure) []Wait {
 	if !e.Open() {
 		return nil
 	}
 	return []Wait{{
-		Errand: Errand{Kind: ToConfirm, Path: "/privasi/hapus/" + e.ID, Since: e.Asked},
+		Errand: Errand{Kind: ToConfirm, Path: "/privasi/hapus/" + e.ID, Due: e.Due, Since: e.Asked},
 		For:    For{Roles: erasers, Not: e.AskedBy, May: casework.KeepPrivacy},
 	}}
 }

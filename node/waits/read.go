@@ -305,6 +305,9 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	if t.age, err = r.ageGroupOf(c); err != nil {
 		return nil, err
 	}
+	if err := r.addWithdrawal(t, c); err != nil {
+		return nil, err
+	}
 	if err := r.addTeamWork(t, c, f.Since); err != nil {
 		return nil, err
 	}

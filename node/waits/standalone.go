@@ -46,7 +46,7 @@ var standaloneTables = map[table.Name]standalone{
 	table.Outsides:   {underCases: true, read: rowsBy((*reader).ofOutside)},
 	table.Provisions: {underCases: true, read: rowsBy((*reader).ofProvision)},
 	table.Nominees:   {underCases: true, read: rowsBy((*reader).ofNomination)},
-	table.Requests:   {underCases: true, read: rowsWithStaff(ofRequest)},
+	table.Requests:   {underCases: true, read: rowsBy((*reader).ofRequest)},
 	table.BreakGlass: {underCases: true, read: rowsAlone(ofGlass)},
 	table.Drafts:     {underCases: true, read: (*reader).ofDraft},
 	table.WorkOrders: {underCases: true, read: rowsBy(func(r *reader, _ *entry, o workshop.Order) ([]Wait, error) { return r.ofWorkOrder(o) })},

@@ -32,7 +32,7 @@ var caseTabs = []caseTab{
 	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f CaseFile) int { return f.Counts.Services }},
 	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan", "telusur"}, func(f CaseFile) int { return f.Counts.People }},
 	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f CaseFile) int { return f.Counts.Papers }},
-	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia"}, func(f CaseFile) int { return f.Counts.Privacy }},
+	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia", "dasar"}, func(f CaseFile) int { return f.Counts.Privacy }},
 }
 
 // unframed are the pages under a case for people who may not know yet whose it is.

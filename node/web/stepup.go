@@ -32,6 +32,8 @@ const (
 var stepUpActs = map[string]string{
 	"POST /rujukan/kolektif": "offer", "POST /kasus/{id}/rujuk": "offer", "POST /kasus/{id}/rujuk/tinjau": "offer", "POST /rujukan/disiapkan/{siapan}": "offer", "POST /kasus/{id}/rujuk/mitra": "offer",
 	"POST /rujukan/luar/{id}": "outside", "POST /kasus/{id}/tanya/rujuk": "offer", "POST /antrean": "queue", "POST /kasus/{id}/darurat": "emergency", "POST /rahasia": "secrecy", "POST /kasus/{id}/rahasia": "secrecy", "POST /izin": "grant", "POST /izin/cabut": "ungrant",
+	"POST /privasi/permintaan/{case}/{request}/hapus": "erase",
+
 	"POST /kasus/{id}/arsip": "archive", "POST /kasus/{id}/privasi/hapus": "erase", "POST /privasi/hapus/{erasure}": "confirmerase",
 	"POST /impor/{impor}/jalankan": "import", "POST /impor/{impor}/batalkan": "unimport", "POST /laporan/{bulan}/register": "register",
 	"POST /laporan/{bulan}/tandatangan": "sign", "POST /laporan/{bulan}/daftar": "list", "POST /anggota/{balai}": "member",

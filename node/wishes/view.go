@@ -129,27 +129,31 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (WishLis
 	if err := errors.Join(err, casework.Faulty(f...)); err != nil {
 		return WishList{}, err
 	}
-	var all []Wish
-	counts := map[string]int{}
-	err = s.cfg.Read(ctx, by, casework.Oversee, ofWishes, func(tx *casework.Reader) error {
-		return visible(tx, by, casework.Oversee, func(row) bool { return true }, func(r row, c casework.Case) {
-			w := r.shown(by, c)
-			views := s.viewsOf(w)
-			for _, view := range views {
-				counts[view]++
-			}
-			if q.View == "" || slices.Contains(views, q.View) {
-				all = append(all, w)
-			}
-		})
-	})
+	all, err := s.All(ctx, by)
 	if err != nil {
 		return WishList{}, err
 	}
+	counts := map[string]int{}
+	for _, w := range all {
+		for _, view := range s.viewsOf(w) {
+			counts[view]++
+		}
+	}
+	all = slices.DeleteFunc(all, func(w Wish) bool { return q.View != "" && !slices.Contains(s.viewsOf(w), q.View) })
 	page, err := listing.Cut(all, func(w Wish) listing.Key {
 		return listing.By.First(w.IsOpen()).Oldest(w.Deadline()).Newest(w.At).Text(w.ID)
 	}, q.Cursor, limit)
 	return WishList{page.Items, page.Next, counts}, err
+}
+
+// All is List without pages, the oldest first.
+func (s *Service) All(ctx context.Context, by casework.Actor) (all []Wish, err error) {
+	err = s.cfg.Read(ctx, by, casework.Oversee, ofWishes, func(tx *casework.Reader) error {
+		return visible(tx, by, casework.Oversee, func(row) bool { return true }, func(r row, c casework.Case) {
+			all = append(all, r.shown(by, c))
+		})
+	})
+	return stored.UnlessFailed(all, err)
 }
 
 // A WishView is a wish with what a person needs to decide it.

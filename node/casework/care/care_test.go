@@ -301,7 +301,11 @@ func TestWhatIsDue(t *testing.T) {
 			}
 			done := list[0]
 			d.Care.Tasks = append(slices.Clone(d.Care.Tasks), care.Record[care.Task]{ID: done.ID, Data: care.Task{Kind: done.Kind, Due: done.Due, Done: morning}})
-			if again := d.Dues(care.DefaultCalendar()); len(again) != len(list)-1 && done.Kind != care.DueTask {
+			left := len(list) - 1
+			if slices.Contains([]string{care.DueStage, care.DueConsent, care.DueGoal}, done.Kind) { // a stored tick is not their work
+				left++
+			}
+			if again := d.Dues(care.DefaultCalendar()); len(again) != left && done.Kind != care.DueTask {
 				t.Errorf("after %s was done %d are due, were %d", done.Kind, len(again), len(list))
 			}
 		})

@@ -27,6 +27,12 @@ const (
 // DueKinds are all of them.
 var DueKinds = []string{DueTask, DueStage, DueConsent, DueReview, DueGoal, DueFeedback, DueDouble, DueAftercare}
 
+// EndsByRecord reports whether the work of a kind of task is a record in the case, so that nobody can mark it as done.
+// Visits, meetings and phone calls happen outside the node, which has to believe whoever reports them.
+func EndsByRecord(kind string) bool {
+	return kind == DueStage || kind == DueConsent || kind == DueGoal || kind == DueDouble
+}
+
 // The days after arrival on which the balai a case came from is told how it
 // goes, and the months after the end in which the person is visited.
 var (
@@ -109,7 +115,7 @@ type Dossier struct {
 func (d Dossier) Dues(c Calendar) []Due {
 	b := dueCollector{d: d, c: c, done: map[ID]bool{}}
 	for _, r := range d.Care.Tasks {
-		if !r.Data.Done.IsZero() {
+		if !r.Data.Done.IsZero() && !EndsByRecord(r.Data.Kind) { // earlier releases let people mark any kind
 			b.done[r.ID] = true
 		}
 	}
@@ -228,13 +234,13 @@ func (b *dueCollector) stage() {
 }
 
 // consent is due where the work began on another ground and nobody has agreed
-// since.
+// since. A withdrawn consent has a task of its own.
 func (b *dueCollector) consent() {
 	c := b.d.Case
 	if c.Basis != casework.ByVitalInterest {
 		return
 	}
-	agreed := slices.ContainsFunc(b.d.Consents, func(x casework.Consent) bool { return x.Scope == casework.ForProcessing && x.Withdrawn.IsZero() })
+	agreed := slices.ContainsFunc(b.d.Consents, func(x casework.Consent) bool { return x.Scope == casework.ForProcessing })
 	if !agreed {
 		from := b.dayOf(c.Opened)
 		b.addDerived(DueConsent, 0, string(from), b.c.After(from, b.c.Deadlines.Consent), "", "")

@@ -52,6 +52,9 @@ type Standing struct {
 	elsewhere       []casework.Consent // of the others
 }
 
+// RestrictedByUs reports whether somebody at this balai has restricted a case of the person.
+func (s Standing) RestrictedByUs() bool { return s.restrictedByUs }
+
 // Source is the part of a restriction that says where the person asked for it.
 type Source struct {
 	From casework.BalaiCode `json:"from,omitempty" doc:"The person asked at this other balai. Until somebody here restricts the case too, what is for their care still leaves"`

@@ -44,6 +44,8 @@ func (v *visit) caseTaskLine(file care.File, d care.Due) ui.LineProps {
 	line := ui.LineProps{What: format.JoinNonEmpty(v.Day(d.Due), taskparts.TaskDetails(v.Visit, d)), When: when, Late: d.Late > 0}
 	if file.Write == nil {
 		line.Href = taskparts.DueLink(v.Visit, d)
+	}
+	if file.Write == nil && !care.EndsByRecord(d.Kind) {
 		line.Act = ui.PostTo(paths.Case(file.Case.ID, "tugas/"+string(d.ID)+"/selesai"), v.T("care.task.finish"))
 	}
 	return line

@@ -47,7 +47,7 @@ func (v *visit) facts(f web.CaseFile) []ui.Fact {
 		{Label: v.T("field.ppks"), Value: parts.GroupNames(v.Visit, report.ByPPKS, c.PPKS...)},
 		{Label: v.T("field.ragam"), Value: strings.Join(parts.Codes(v.Visit, "ragam", c.Ragam), ", ")},
 		{Label: v.T("field.source"), Value: words.Code(v.Ctx, "source", c.Source)},
-		{Label: v.T("field.basis"), Value: v.Code("basis", string(c.Basis))},
+		{Label: v.T("field.basis"), Value: v.BasisWords(f)},
 		{Label: v.T("field.mode"), Value: string(c.Mode)},
 		{Label: v.T("field.lead"), Value: f.Names[c.Lead]},
 		{Label: v.T("field.unit"), Value: c.Unit},

@@ -43,6 +43,9 @@ func (v *visit) stageLine(f web.CaseFile) (line []ui.Stage) {
 		if !stage.Skipped || s == f.Case.Stage {
 			stage.Note = v.stageNote(f, s, entered[s])
 		}
+		if s == casework.Agreement && f.ConsentWithdrawn {
+			stage.Skipped, stage.Note = true, v.T("withdrawal.stage")
+		}
 		line = append(line, stage)
 	}
 	return line

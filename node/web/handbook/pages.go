@@ -61,6 +61,7 @@ var tasksOfPages = map[string]string{
 	"/kasus/{id}/kematian":    "meninggal",
 	"/kasus/{id}/rahasia":     "kasus-rahasia",
 	"/kasus/{id}/darurat":     "kasus-rahasia",
+	"/kasus/{id}/dasar":       "persetujuan",
 	"/kasus/{id}/privasi":     "hak-data",
 	"/kasus/{id}/akses":       "hak-data",
 	"/kasus/{id}/arsip":       "hak-data",

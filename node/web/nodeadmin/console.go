@@ -24,7 +24,7 @@ func consoleRoutes(r router) {
 	r.Page("GET /konsensus/waktu/berkas", (*visit).motionFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
 	r.Page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
 	r.Page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode)
-	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode)
+	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode, casework.ReadAudit)
 	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups", casework.ManageNode)
 	r.Page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
 	r.Setting("/akun/kabar", (*visit).alertsState)
@@ -77,7 +77,11 @@ func (v *visit) verifyTrail() error {
 	if err != nil {
 		return err
 	}
-	return v.Done("/jejak", v.N("console.trail.good", int(lines), "head", head[:min(16, len(head))]))
+	back := "/privasi"
+	if v.May(casework.ManageNode) {
+		back = "/jejak"
+	}
+	return v.Done(back, v.N("console.trail.good", int(lines), "head", head[:min(16, len(head))]))
 }
 
 func (v *visit) showBackups(f *ui.Form) error {

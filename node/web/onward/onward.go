@@ -9,7 +9,8 @@ import (
 	"serasi/node/wishes"
 )
 
-const listPath = "/privasi/terusan"
+// listPath is the privacy desk, narrowed to the notices.
+const listPath = "/privasi?jenis=terusan"
 
 // Pages returns the pages of the wishes of room.
 func Pages(room *wishes.Service) web.Section {
@@ -30,7 +31,7 @@ type visit struct {
 	room *wishes.Service
 }
 
-func wishPath(id string) string { return listPath + "/" + id }
+func wishPath(id string) string { return "/privasi/terusan/" + id }
 
 func (v *visit) holdersPage() error {
 	all, err := v.room.Holders(v.Ctx, v.By, casework.CaseID(v.Part("id")))
@@ -40,14 +41,8 @@ func (v *visit) holdersPage() error {
 	return v.Show(ui.PageProps{Title: v.T("wish.holders"), Lead: v.T("wish.holders.about", "number", all.Number)}, holdersBody(v, all))
 }
 
-func (v *visit) listPage() error {
-	cursor, limit := v.Paging()
-	list, err := v.room.List(v.Ctx, v.By, wishes.Query{View: v.Query("lihat"), Cursor: cursor, Limit: limit})
-	if err != nil {
-		return err
-	}
-	return v.Show(ui.PageProps{Title: v.T("wish.title"), Lead: v.T("wish.about")}, listBody(v, list))
-}
+// listPage keeps the address of the list that the privacy desk has replaced.
+func (v *visit) listPage() error { return v.Redirect(listPath) }
 
 func (v *visit) wishPage() error { return v.showWish(v.Form()) }
 

@@ -159,16 +159,6 @@ func (v *visit) holderLine(w wishes.Wish, l wishes.WishLine) ui.LineProps {
 	return line
 }
 
-func (v *visit) chips(counts map[string]int) []ui.NavItem {
-	chips := []ui.NavItem{v.FilterChip("lihat", "", v.T("privacy.all"))}
-	for _, view := range wishes.Views {
-		chip := v.FilterChip("lihat", view, words.Code(v.Ctx, "wish.view", view))
-		chip.Count = counts[view]
-		chips = append(chips, chip)
-	}
-	return chips
-}
-
 func (v *visit) newsFacts(n wishes.News) (facts []ui.Fact) {
 	for _, c := range n.Claims {
 		value := words.Dotted(letter.ClaimRow(c.Kind, c.Value).Value, words.Code(v.Ctx, "standing", string(c.Standing)), c.Source)

@@ -7,6 +7,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/partner"
 	"serasi/node/web"
+	"serasi/node/wishes"
 )
 
 // visit is a request, with the services that these pages use.
@@ -15,17 +16,20 @@ type visit struct {
 	cases    *caseload.Cases
 	people   *access.Privacy
 	partners *partner.Register
+	notices  *wishes.Service // nil: the site has no other balai or partner to notify
 }
 
 type router = web.Router[*visit]
 
 // Pages returns the pages of this package.
-func Pages(cases *caseload.Cases, people *access.Privacy, partners *partner.Register) web.Section {
+func Pages(cases *caseload.Cases, people *access.Privacy, partners *partner.Register, notices *wishes.Service) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, people, partners}
+		return &visit{v, cases, people, partners, notices}
 	})
 	caseAccessRoutes(r)
 	consentRoutes(r)
 	privacyRoutes(r)
+	requestRoutes(r)
+	basisRoutes(r)
 	return r.Section()
 }

@@ -17,11 +17,10 @@ import (
 )
 
 func privacyRoutes(r router) {
-	r.Page("GET /privasi", (*visit).privacyPage, "listRequests listErasures listIncidents listEmergencies", casework.Oversee)
+	r.Page("GET /privasi", (*visit).privacyPage,
+		"listRequests listErasures listWithdrawals listWishes listIncidents listEmergencies", casework.Oversee)
 	r.Page("GET /privasi/darurat/{case}/{glass}", web.Unfilled((*visit).showGlassReview), "listEmergencies", casework.Oversee)
 	r.Page("POST /privasi/darurat/{case}/{glass}", (*visit).glassReview, "reviewEmergency", casework.Review)
-	r.Page("GET /privasi/permintaan/{case}/{request}", web.Unfilled((*visit).showRequest), "listRequests", casework.Oversee)
-	r.Page("POST /privasi/permintaan/{case}/{request}", (*visit).answerRequest, "answerRequest", casework.KeepPrivacy)
 	r.Page("GET /privasi/hapus/{erasure}", (*visit).erasurePage, "listErasures", casework.Oversee)
 	r.Page("POST /privasi/hapus/{erasure}", (*visit).decideErasure, "confirmErasure spareTraces dropErasure", casework.Erase)
 	r.Page("GET /privasi/insiden/baru", (*visit).newIncidentPage, web.OnlyForm, casework.KeepPrivacy)
@@ -31,7 +30,6 @@ func privacyRoutes(r router) {
 	r.Page("GET /privasi/insiden/{incident}/daftar", (*visit).affectedList, "listAffected", casework.KeepPrivacy)
 	r.Page("GET /kasus/{id}/privasi", web.Unfilled((*visit).showCasePrivacy),
 		"getRestriction listRequests listConsents", casework.ReadCase, casework.KeepPrivacy)
-	r.Page("POST /kasus/{id}/privasi/permintaan", (*visit).askRequest, "askRequest", casework.KeepPrivacy)
 	r.Page("POST /kasus/{id}/privasi/batasi", (*visit).restrict, "restrictCase", casework.KeepPrivacy)
 	r.Page("POST /kasus/{id}/privasi/cabut", (*visit).lift, "liftRestriction", casework.KeepPrivacy)
 	r.Page("POST /kasus/{id}/privasi/hapus", (*visit).askErasure, "askErasure", casework.Erase)
@@ -65,27 +63,13 @@ func (v *visit) glassReview() error {
 	return v.Finish(f, err, v.showGlassReview, "/privasi", v.T("review.done"))
 }
 
-func (v *visit) showRequest(f *ui.Form) error {
-	all, err := v.people.Requests(v.Ctx, v.By)
-	r, err := sliceutil.Find(all, err, casework.NotFound.Because("there is no such request"), func(r access.SubjectRequest) bool {
-		return string(r.Case) == v.Part("case") && r.ID == v.Part("request")
-	})
-	return v.Present(err, ui.PageProps{Title: v.T("request.title"), Lead: r.Number, Form: f}, requestBody(v, f, r))
-}
-
-func (v *visit) answerRequest() error {
-	f := v.Form()
-	_, err := v.people.AnswerRequest(v.Ctx, v.By, casework.CaseID(v.Part("case")), v.Part("request"),
-		access.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: f.Trim("answer")})
-	return v.Finish(f, err, v.showRequest, "/privasi", v.T("request.answered"))
-}
-
 // casePrivacy is what the tab Privasi shows.
 type casePrivacy struct {
 	restriction access.Restriction
 	restricted  bool
 	hold        access.Hold
 	inCare      bool
+	requests    []deskItem // those that are open
 
 	reads    bool // else the visitor keeps the rights of a person whose file is closed to them
 	file     web.CaseFile
@@ -101,6 +85,9 @@ func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
 		if p.hold, _, err = v.people.Held(v.Ctx, v.By, v.CaseID()); err != nil {
 			return err
 		}
+		if p.requests, err = v.openRequests(); err != nil {
+			return err
+		}
 		if p.inCare, err = v.people.InCare(v.Ctx, v.By, v.CaseID()); err != nil {
 			return err
 		}
@@ -113,21 +100,19 @@ func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
 			return err
 		}
 	}
-	return v.Show(ui.PageProps{Title: v.T("tab.privacy"), OwnHead: p.reads, Form: f}, casePrivacyBody(v, f, p))
+	page := ui.PageProps{Title: v.T("tab.privacy"), OwnHead: p.reads, Form: f}
+	if !p.reads && v.May(casework.Oversee) {
+		if page.Lead, err = v.whose(v.CaseID(), ""); err != nil {
+			return err
+		}
+	}
+	return v.Show(page, casePrivacyBody(v, f, p))
 }
 
 // toPrivacy leads back to the page of a case, or shows it again if the form must be
 // mended.
 func (v *visit) toPrivacy(f *ui.Form, err error, told string) error {
 	return v.Finish(f, err, v.showCasePrivacy, v.CasePath("privasi"), told)
-}
-
-func (v *visit) askRequest() error {
-	f := v.Form()
-	_, err := v.people.AskRequest(v.Ctx, v.By, v.CaseID(), access.NewSubjectRequest{
-		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: parts.DayIn(v.Visit, f, "at"),
-	})
-	return v.toPrivacy(f, err, v.T("request.made"))
 }
 
 func (v *visit) restrict() error {
@@ -168,7 +153,11 @@ func (v *visit) erasurePage() error {
 	}
 	f := v.Form()
 	f.Values["lain"] = e.Spared
-	return v.Show(ui.PageProps{Title: v.T("erase.title")}, erasureBody(v, f, e, names))
+	page := ui.PageProps{Title: v.T("erase.title")}
+	if e.Open() && len(e.Cases) > 0 {
+		page.Lead, err = v.whose(e.Cases[0], "")
+	}
+	return v.Present(err, page, erasureBody(v, f, e, names))
 }
 
 // traceOptions are the traces that wait for an answer, or those that do not.

@@ -15,101 +15,122 @@ import (
 	"serasi/node/web/words"
 )
 
-// A privacyMatter is one line of the privacy desk.
-type privacyMatter struct {
-	kind, title, href, what string
-	act                     string // the label of the next step, if the reader may take it
-	began, due              time.Time
-	outcome                 string // empty while it is open
-	misused                 bool
+// A matter is one line of the privacy desk: all that concerns one person, or one emergency access or incident.
+type matter struct {
+	items    []deskItem // never empty; sorted by compareItems
+	initials string
 }
 
-// privacyMatters returns emergencies, requests, incidents and erasures in one list.
-func (v *visit) privacyMatters() (all []privacyMatter, err error) {
-	glass, err := v.people.Emergencies(v.Ctx, v.By)
+func (m matter) isOpen() bool { return m.items[0].isOpen() }
+
+// next is the most urgent item that the reader can work on, or else the first.
+func (m matter) next() deskItem {
+	return m.items[max(0, slices.IndexFunc(m.items, func(i deskItem) bool { return i.isOpen() && i.act != "" }))]
+}
+
+func (m matter) title() string {
+	var titles []string
+	for _, item := range m.items {
+		titles = append(titles, item.titles...)
+	}
+	slices.Sort(titles)
+	return strings.Join(slices.Compact(titles), ", ")
+}
+
+// compareItems puts the open items first, by their deadline, and then the newest.
+func compareItems(a, b deskItem) int {
+	switch {
+	case a.isOpen() && b.isOpen():
+		return a.deadline().Compare(b.deadline())
+	case a.isOpen():
+		return -1
+	case b.isOpen():
+		return 1
+	}
+	return b.began.Compare(a.began)
+}
+
+// samePerson is a disjoint-set forest of cases. A case without an entry is a root.
+type samePerson map[casework.CaseID]casework.CaseID
+
+func (s samePerson) root(id casework.CaseID) casework.CaseID {
+	for s[id] != "" {
+		id = s[id]
+	}
+	return id
+}
+
+func (s samePerson) join(cases []casework.CaseID) {
+	for _, id := range cases {
+		if first, other := s.root(cases[0]), s.root(id); first != other {
+			s[other] = first
+		}
+	}
+}
+
+// groupByPerson returns the matters in the order of their first items.
+func groupByPerson(items []deskItem, subjects map[casework.CaseID]access.DataSubject) (all []matter) {
+	people := samePerson{}
+	for _, s := range subjects {
+		people.join(s.Cases)
+	}
+	for _, item := range items {
+		people.join(item.cases) // only its erasure still knows the cases of an erased person
+	}
+	slices.SortStableFunc(items, compareItems)
+	places := map[casework.CaseID]int{}
+	for _, item := range items {
+		if len(item.cases) == 0 {
+			all = append(all, matter{items: []deskItem{item}})
+			continue
+		}
+		person := people.root(item.cases[0])
+		if _, known := places[person]; !known {
+			places[person] = len(all)
+			all = append(all, matter{initials: subjects[item.cases[0]].Initials})
+		}
+		m := &all[places[person]]
+		m.items = append(m.items, item)
+	}
+	return all
+}
+
+func (v *visit) matters() ([]matter, error) {
+	items, err := v.deskItems()
 	if err != nil {
 		return nil, err
 	}
-	requests, errRequests := v.people.Requests(v.Ctx, v.By)
-	incidents, errIncidents := v.people.Incidents(v.Ctx, v.By)
-	erasures, errErasures := v.people.Erasures(v.Ctx, v.By)
-	all = slices.Concat(sliceutil.Map(glass, v.glassMatter), sliceutil.Map(requests, v.requestMatter), sliceutil.Map(incidents, v.incidentMatter), sliceutil.Map(erasures, v.erasureMatter))
-	return all, cmp.Or(errRequests, errIncidents, errErasures)
-}
-
-func (v *visit) glassMatter(g access.Glass) privacyMatter {
-	return privacyMatter{
-		kind:    "darurat",
-		title:   g.Number,
-		href:    "/privasi/darurat/" + string(g.Case) + "/" + g.ID,
-		what:    v.T("privacy.glass") + ": " + g.Name + ", " + v.Code("glassreason", g.Reason),
-		act:     v.WordsIf(v.May(casework.Review) && g.User != v.By.User, "privacy.act.judge"),
-		began:   g.At,
-		due:     g.Due,
-		misused: g.Verdict == access.Misused,
-		outcome: v.Code("verdict", g.Verdict),
+	var cases []casework.CaseID
+	for _, item := range items {
+		cases = append(cases, item.cases...)
 	}
+	slices.Sort(cases)
+	subjects, err := v.people.Subjects(v.Ctx, v.By, slices.Compact(cases)...)
+	return groupByPerson(items, subjects), err
 }
 
-func (v *visit) requestMatter(r access.SubjectRequest) privacyMatter {
-	return privacyMatter{
-		kind:    "permintaan",
-		title:   r.Number,
-		href:    "/privasi/permintaan/" + string(r.Case) + "/" + r.ID,
-		what:    words.Dotted(v.Code("subjectask", r.Kind), v.Code("subjectasker", r.From)),
-		act:     v.WordsIf(v.May(casework.KeepPrivacy), "privacy.act.answer"),
-		began:   r.At,
-		due:     r.Due,
-		outcome: v.WordsIf(!r.Done.IsZero(), "privacy.done"),
-	}
-}
-
-func (v *visit) incidentMatter(i access.Breach) privacyMatter {
-	return privacyMatter{
-		kind:    "insiden",
-		title:   words.Time(v.Ctx, i.Known),
-		href:    "/privasi/insiden/" + i.ID,
-		what:    v.T("incident.title") + ": " + strings.Join(parts.Codes(v.Visit, "breachkind", i.Kinds), ", "),
-		act:     v.WordsIf(v.May(casework.KeepPrivacy), "privacy.act.tell"),
-		began:   i.Known,
-		due:     i.Due,
-		outcome: v.WordsIf(i.Told(), "privacy.done"),
-	}
-}
-
-func (v *visit) erasureMatter(e access.Erasure) privacyMatter {
-	return privacyMatter{
-		kind:    "hapus",
-		title:   strings.Join(e.Numbers, ", "),
-		href:    "/privasi/hapus/" + e.ID,
-		what:    v.T("erase.title") + ": " + v.Code("erasurereason", e.Reason),
-		act:     v.WordsIf(v.May(casework.Erase) && e.AskedBy != v.By.User, "privacy.act.decide"),
-		began:   e.Asked,
-		outcome: v.WordsIf(!e.Done.IsZero(), "erase.state.done") + v.WordsIf(!e.Dropped.IsZero(), "erase.state.dropped"),
-	}
-}
-
-// deadline sorts a matter without one as if it had a week.
-func (m privacyMatter) deadline() time.Time {
-	if m.due.IsZero() {
-		return m.began.AddDate(0, 0, 7)
-	}
-	return m.due
-}
-
-func (v *visit) privacyLine(m privacyMatter) ui.LineProps {
-	line := ui.LineProps{Href: m.href, What: m.what, When: m.outcome, WhenNote: words.Date(v.Ctx, m.began.In(v.Zone)), Late: m.misused}
-	if m.outcome != "" {
+func (v *visit) itemLine(item deskItem) ui.LineProps {
+	line := ui.LineProps{Href: item.href, When: item.outcome, WhenNote: words.Date(v.Ctx, item.began.In(v.Zone)), Late: item.misused}
+	if !item.isOpen() {
 		return line
 	}
-	line.When, line.Act = v.T("erase.state.open"), ui.GoTo(m.href, m.act)
-	if !m.due.IsZero() {
-		kind, left := v.dueTag(false, m.due)
-		line.When, line.WhenNote, line.Late = left, words.Date(v.Ctx, m.due.In(v.Zone)), kind == ui.Bad
-		if casework.Left(v.Now(), m.due) < 24*time.Hour {
+	line.What, line.When, line.Act = item.step, v.T("erase.state.open"), ui.GoTo(item.href, item.act)
+	if !item.due.IsZero() {
+		kind, left := v.dueTag(false, item.due)
+		line.When, line.WhenNote, line.Late = left, words.Date(v.Ctx, item.due.In(v.Zone)), kind == ui.Bad
+		if casework.Left(v.Now(), item.due) < 24*time.Hour {
 			line.Act = line.Act.Filled()
 		}
 	}
+	return line
+}
+
+// matterLine has the reader's next step, and the earliest deadline of the whole matter.
+func (v *visit) matterLine(m matter) ui.LineProps {
+	next := m.next()
+	next.due = cmp.Or(m.items[0].due, next.due)
+	line := v.itemLine(next)
+	line.Note = m.initials
 	return line
 }
 
@@ -117,44 +138,55 @@ func (v *visit) privacyLine(m privacyMatter) ui.LineProps {
 type privacyDesk struct {
 	heading    string
 	chips      []ui.NavItem
-	open, done []privacyMatter
+	open, done []matter
 	next       string
 }
 
 func (v *visit) privacyPage() error {
-	all, err := v.privacyMatters()
+	all, err := v.matters()
 	if err != nil {
 		return err
 	}
-	d := privacyDesk{heading: v.T("privacy.clear")}
-	chosen, open := v.Query("jenis"), map[string]int{}
+	d := privacyDesk{heading: v.deskState(all), chips: v.deskChips(all)}
+	chosen := itemKind(v.Query("jenis"))
 	for _, m := range all {
-		list := &d.done
-		if m.outcome == "" {
-			list = &d.open
-			open[""]++
-			open[m.kind]++
-		}
-		if chosen == "" || chosen == m.kind {
-			*list = append(*list, m)
+		switch {
+		case chosen != "" && !slices.ContainsFunc(m.items, func(i deskItem) bool { return i.kind == chosen }):
+		case m.isOpen():
+			d.open = append(d.open, m)
+		default:
+			d.done = append(d.done, m)
 		}
 	}
-	if open[""] > 0 {
-		d.heading = v.N("privacy.waiting", open[""])
-	}
-	labels := map[string]string{"darurat": "privacy.glass", "permintaan": "privacy.requests", "insiden": "privacy.incidents", "hapus": "privacy.erasures"}
-	kinds := []string{"darurat", "permintaan", "insiden", "hapus"}
-	d.chips = parts.ChipsOf(v.Visit, "jenis", v.T("privacy.all"), kinds, open, func(kind string) string { return v.T(labels[kind]) })
-	slices.SortStableFunc(d.open, func(a, b privacyMatter) int { return a.deadline().Compare(b.deadline()) })
-	slices.SortStableFunc(d.done, func(a, b privacyMatter) int { return b.began.Compare(a.began) })
-	d.done, d.next = parts.PageOf(v.Visit, d.done, func(m privacyMatter) string { return path.Base(m.href) })
+	d.done, d.next = parts.PageOf(v.Visit, d.done, func(m matter) string { return path.Base(m.items[0].href) })
 	return v.Show(ui.PageProps{Title: v.T("privacy.title"), OwnHead: true}, privacyBody(v, d))
 }
 
-func (v *visit) privacyState() (ui.Setting, error) {
-	all, err := v.privacyMatters()
-	if open := sliceutil.Count(all, func(m privacyMatter) bool { return m.outcome == "" }); open > 0 {
-		return ui.Setting{State: v.N("privacy.waiting", open)}, err
+func (v *visit) deskChips(all []matter) []ui.NavItem {
+	labels := map[itemKind]string{
+		kindRequest: "privacy.requests", kindWithdrawal: "privacy.withdrawals", kindErasure: "privacy.erasures",
+		kindNotice: "wish.title", kindEmergency: "privacy.glass", kindIncident: "privacy.incidents",
 	}
-	return ui.Setting{State: v.T("privacy.clear")}, err
+	kinds := []itemKind{kindRequest, kindWithdrawal, kindErasure, kindNotice, kindEmergency, kindIncident}
+	counts := map[itemKind]int{}
+	for _, kind := range kinds {
+		counts[kind] = sliceutil.Count(all, func(m matter) bool {
+			return slices.ContainsFunc(m.items, func(i deskItem) bool { return i.kind == kind && i.isOpen() })
+		})
+	}
+	chips := parts.ChipsOf(v.Visit, "jenis", v.T("privacy.all"), kinds, counts, func(kind itemKind) string { return v.T(labels[kind]) })
+	chips[0].Count = sliceutil.Count(all, matter.isOpen) // one matter may be of several kinds
+	return chips
+}
+
+func (v *visit) deskState(all []matter) string {
+	if open := sliceutil.Count(all, matter.isOpen); open > 0 {
+		return v.N("privacy.waiting", open)
+	}
+	return v.T("privacy.clear")
+}
+
+func (v *visit) privacyState() (ui.Setting, error) {
+	all, err := v.matters()
+	return ui.Setting{State: v.deskState(all)}, err
 }

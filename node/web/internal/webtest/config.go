@@ -59,7 +59,7 @@ func (c Config) Site() (*web.Site, error) {
 	server.Sections = append([]web.Section{
 		accounts.Pages(c.Cases, c.People, c.Logins),
 		nodeadmin.Pages(c.People, c.Console),
-		privacy.Pages(c.Cases, c.People, c.Partners),
+		privacy.Pages(c.Cases, c.People, c.Partners, nil),
 		casefile.Pages(c.Cases, c.Forms, c.Care, c.People, c.Waits, c.Directory, c.Partners, c.Letters, c.Proposals, c.Reports),
 		family.Pages(c.Cases, c.Care, c.People, c.Partners, c.Requests),
 		casecare.Pages(c.Cases, c.Forms, c.Care, c.People, c.Waits, c.Handoffs, c.Directory, c.Letters, c.Proposals),

@@ -1,0 +1,202 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A Withdrawal is a withdrawn consent to be served about which nobody has decided yet (UU 27/2022 art. 40).
+// Another legal basis, a new consent or the end of the case settles it. It blocks no care.
+type Withdrawal struct {
+	Case       casework.CaseID    `json:"case"`
+	Number     string             `json:"number"`
+	Consent    casework.ConsentID `json:"consent"`
+	At         time.Time          `json:"at"`
+	Due        time.Time          `json:"due"`
+	OnOffer    bool               `json:"onOffer,omitempty" doc:"The basis cannot change until the offer has ended"`
+	NeedsGrant bool               `json:"needsGrant,omitempty" doc:"The case is confidential and you lack its grant, so you cannot decide"`
+}
+
+// OtherBases are the legal bases on which a service can go on without consent.
+var OtherBases = []casework.Basis{
+	casework.ByVitalInterest, casework.ByLegalDuty, casework.ByPublicTask, casework.ByContract, casework.ByLegitimate,
+}
+
+// basisWords go into the history of a case, which is Indonesian.
+var basisWords = map[casework.Basis]string{
+	casework.ByVitalInterest: "kepentingan vital",
+	casework.ByLegalDuty:     "kewajiban hukum",
+	casework.ByPublicTask:    "tugas pelayanan publik",
+	casework.ByContract:      "perjanjian",
+	casework.ByLegitimate:    "kepentingan yang sah",
+}
+
+// A BasisDecision continues a service after its consent was withdrawn.
+type BasisDecision struct {
+	Basis casework.Basis `json:"basis" enum:"vital interest,legal duty,public task,contract,legitimate interest"`
+	Why   string         `json:"why" doc:"At least 10 characters; it goes into the history of the case"`
+}
+
+func (d BasisDecision) check() error {
+	var f casework.Checker
+	f.OneOf("basis", string(d.Basis), casework.StringsOf(OtherBases...)...)
+	f.Reason("why", d.Why, 10)
+	if len(f) == 0 {
+		f.Text("why", d.Why, casework.MaxText/2) // its line in the history must fit too
+	}
+	return casework.Faulty(f...)
+}
+
+func isWithdrawnService(c casework.Consent) bool {
+	return c.Scope == casework.ForProcessing && !c.Withdrawn.IsZero()
+}
+
+// decisionID is the id of the history entry that decides about a withdrawn consent.
+// So the decision travels with the case, also through older releases, and depends on no clock.
+func decisionID(consent casework.ConsentID) string {
+	sum := sha256.Sum256([]byte("basis decision\x00" + consent))
+	return hex.EncodeToString(sum[:16])
+}
+
+// lastWithdrawn returns the consent to be served that was withdrawn last, unless another one outlasted it.
+func lastWithdrawn(tx casework.Tx, c casework.Case) (last casework.Consent, found bool, err error) {
+	consents, err := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
+	for _, one := range consents {
+		if isWithdrawnService(one) && one.Withdrawn.After(last.Withdrawn) {
+			last, found = one, true
+		}
+	}
+	outlasts := func(one casework.Consent) bool {
+		return one.Scope == casework.ForProcessing && one.Withdrawn.IsZero() && (one.Until.IsZero() || one.Until.After(last.Withdrawn))
+	}
+	return last, found && !slices.ContainsFunc(consents, outlasts), err
+}
+
+// UndecidedWithdrawal returns the withdrawal that waits for a decision in c, or nil. The caller has checked access.
+func UndecidedWithdrawal(tx casework.Tx, c casework.Case) (*Withdrawal, error) {
+	if c.State != casework.Open && c.State != casework.OnOffer || c.Died != "" {
+		return nil, nil
+	}
+	consent, found, err := lastWithdrawn(tx, c)
+	if !found || err != nil {
+		return nil, err
+	}
+	decided, err := tx.Get(table.Steps, string(c.ID), decisionID(consent.ID), new(stepRow))
+	if err != nil || decided && c.Basis != casework.ByConsent {
+		return nil, err
+	}
+	return &Withdrawal{
+		Case: c.ID, Number: c.Number, Consent: consent.ID, OnOffer: c.State == casework.OnOffer,
+		At: consent.Withdrawn, Due: consent.Withdrawn.Add(access.SubjectTime),
+	}, nil
+}
+
+// otherBasis returns the decision under which the service goes on without its consent. For the stages it stands in for that consent.
+func (f *caseTx) otherBasis() (decision stepRow, found bool, err error) {
+	consent, withdrawn, err := lastWithdrawn(f.tx, f.c)
+	if !withdrawn || err != nil || f.c.Basis == casework.ByConsent {
+		return decision, false, err
+	}
+	found, err = f.tx.Get(table.Steps, string(f.c.ID), decisionID(consent.ID), &decision)
+	return decision, found, err
+}
+
+// DecideBasis continues the service on another legal basis after its consent was withdrawn.
+// It is for whoever may write the case or keeps its privacy, and shows nothing of the case.
+//
+// The error is Conflict if no withdrawal waits, else one of Edit's.
+func (cs *Cases) DecideBasis(ctx context.Context, by casework.Actor, id casework.CaseID, in BasisDecision) error {
+	if err := in.check(); err != nil {
+		return err
+	}
+	act := casework.WriteCase
+	if (access.Gate{}).Ever(by, casework.KeepPrivacy) {
+		act = casework.KeepPrivacy
+	}
+	return cs.write(ctx, by, act, "basis", id, func(f *caseTx) error {
+		if act == casework.KeepPrivacy && lacksGrant(by, f.c) {
+			return errNoCase
+		}
+		waiting, err := UndecidedWithdrawal(f.tx, f.c)
+		if err != nil {
+			return err
+		}
+		if waiting == nil {
+			return casework.Conflict.Because("no withdrawn consent waits for a decision in this case")
+		}
+		if err := cs.editable(f.c); err != nil {
+			return err
+		}
+		f.c.Basis = in.Basis
+		return cmp.Or(f.writeDecision(*waiting, in.Why), f.save(true))
+	})
+}
+
+func lacksGrant(by casework.Actor, c casework.Case) bool {
+	return c.Lead != by.User && !c.OpensTo(by.Grants)
+}
+
+// decideByEdit counts an edit that names another legal basis as the decision about a withdrawal.
+func (f *caseTx) decideByEdit() error {
+	if f.c.Basis == f.was.Basis || f.c.Basis == casework.ByConsent {
+		return nil
+	}
+	waiting, err := UndecidedWithdrawal(f.tx, f.was)
+	if waiting == nil {
+		return err
+	}
+	return f.writeDecision(*waiting, "")
+}
+
+func (f *caseTx) writeDecision(w Withdrawal, why string) error {
+	step := casework.Step{
+		ID: decisionID(w.Consent), Case: f.c.ID, At: f.now, By: f.by, Balai: f.cfg.Balai, Stage: f.c.Stage, What: casework.WasEdited,
+		Words: strings.TrimSpace("Persetujuan layanan ditarik. Layanan dilanjutkan atas dasar " + basisWords[f.c.Basis] + ". " + why),
+	}
+	again, err := f.tx.Get(table.Steps, string(f.c.ID), step.ID, new(stepRow))
+	if err != nil {
+		return err
+	}
+	if again { // somebody had set the basis back to consent
+		step.ID = f.cfg.NewID()
+	}
+	return put(f.tx, table.Steps, f.c.ID, step.ID, f.withChanges(step))
+}
+
+// Withdrawals returns those that wait for a decision, the oldest first. It needs the right to oversee the balai.
+// Without the grant, only the data protection officer learns of one in a confidential case.
+func (cs *Cases) Withdrawals(ctx context.Context, by casework.Actor) (list []Withdrawal, err error) {
+	ids, err := cs.waits.AwaitingBasis(ctx)
+	if err != nil {
+		return nil, err
+	}
+	err = cs.cfg.Read(ctx, by, casework.Oversee, ofConsents, func(r *casework.Reader) error {
+		for _, id := range ids {
+			var waiting *Withdrawal
+			c, there, err := r.Listed(casework.Oversee, id)
+			if there && (!lacksGrant(by, c) || slices.Contains(by.Roles, casework.DPO)) {
+				waiting, err = UndecidedWithdrawal(r, c)
+			}
+			if err != nil {
+				return err
+			}
+			if waiting != nil {
+				waiting.NeedsGrant = lacksGrant(by, c)
+				list = append(list, *waiting)
+			}
+		}
+		return nil
+	})
+	slices.SortStableFunc(list, func(a, b Withdrawal) int { return a.At.Compare(b.At) })
+	return stored.UnlessFailed(list, err)
+}
