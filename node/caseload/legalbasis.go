@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -76,10 +77,14 @@ func lastWithdrawn(tx casework.Tx, c casework.Case) (last casework.Consent, foun
 			last, found = one, true
 		}
 	}
+	if !found || err != nil {
+		return last, false, err
+	}
+	consents, err = standing.Consents(tx, c) // reads the person too, which most cases are spared
 	outlasts := func(one casework.Consent) bool {
 		return one.Scope == casework.ForProcessing && one.Withdrawn.IsZero() && (one.Until.IsZero() || one.Until.After(last.Withdrawn))
 	}
-	return last, found && !slices.ContainsFunc(consents, outlasts), err
+	return last, !slices.ContainsFunc(consents, outlasts), err
 }
 
 // UndecidedWithdrawal returns the withdrawal that waits for a decision in c, or nil. The caller has checked access.
