@@ -22,11 +22,11 @@ func (k *Care) proposedGoals(tx casework.Tx, by casework.Actor, c casework.Case,
 	if err != nil || len(proposals) == 0 && c.Stage < casework.Planning {
 		return nil, err
 	}
-	mark, err := k.cs.markOf(tx, by, c, casework.ReadCase)
+	risks, err := DangersOf(tx, c, casework.ReadCase, k.cs.cfg.Balai)
 	if err != nil {
 		return nil, err
 	}
-	proposals = append(safetyGoals(mark), proposals...)
+	proposals = append(safetyGoals(risks.Travelling()), proposals...)
 	stays, err := records[care.Stay](tx, table.Stays, c.ID)
 	base, today := "", k.cs.cfg.Today()
 	if _, housed := care.CurrentStay(stays, k.cs.cfg.Balai); housed {
@@ -51,10 +51,9 @@ func (k *Care) proposedGoals(tx casework.Tx, by casework.Actor, c casework.Case,
 	return goals, err
 }
 
-// safetyGoals answer the standing risks of this case. Every reader of a case reads its plan, so they name
-// no cause, and a sign that may be confidential gives none.
-func safetyGoals(mark danger.Mark) (goals []forms.ProposedGoal) {
-	signs := slices.DeleteFunc(slices.Clone(mark.Signs), func(s danger.Sign) bool { return s.Secrecy != "" || s.Episode })
+// safetyGoals answer standing risks. Every reader of a case reads its plan, and it goes to other balai, so
+// they name no cause, and come only from signs that may go there too.
+func safetyGoals(signs []danger.Sign) (goals []forms.ProposedGoal) {
 	for _, kind := range danger.KindsOf(signs) {
 		goal := forms.ProposedGoal{
 			Problem: "Keselamatan perlu dijaga", Aim: "Tetap aman, dengan rencana keselamatan yang ditinjau setiap minggu",

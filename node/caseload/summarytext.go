@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/letter"
 )
 
 // The texts of this file go into letters and into the case file, so they are Indonesian.
@@ -39,9 +40,15 @@ func (s Summary) MedicinesText() string {
 	return strings.Join(slices.Concat(s.prescriptions(), s.named(" (belum dikonfirmasi)")), "; ")
 }
 
+// prescriptions give name, dose and times, with the days as a letter writes them.
 func (s Summary) prescriptions() (list []string) {
 	for _, m := range s.Medicines {
-		list = append(list, m.InWords())
+		text, _, _ := strings.Cut(m.InWords(), ". Mulai "+string(m.From))
+		text += ", mulai " + letter.SpellBirth(string(m.From))
+		if m.Until != "" {
+			text += " sampai " + letter.SpellBirth(string(m.Until))
+		}
+		list = append(list, text)
 	}
 	return list
 }

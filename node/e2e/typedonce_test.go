@@ -141,7 +141,8 @@ func registerAndAssess(p *tab, typed typedFacts) {
 	p.visit(at)
 	p.shootBoth("summary")
 	p.width(360)
-	p.endsAbove(phoneHeight, ".step .what") // even below the band of a risk
+	p.endsAbove(phoneHeight, `.alarm a[href*="/formulir/RK"]`) // the band of a risk has the next step itself
+	p.endsAbove(800, ".step .what")
 	p.width(1280)
 	p.click("Konfirmasi obat")
 	typed.give(p, "name", factMedicine)

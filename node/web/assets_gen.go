@@ -25,7 +25,7 @@ var PartFiles = map[string]string{
 	"onlyif.css":   "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":  "/aset/app-options.b245bb123898.css",
 	"papers.css":   "/aset/app-papers.817a823154b6.css",
-	"person.css":   "/aset/app-person.e203ef39f293.css",
+	"person.css":   "/aset/app-person.dd410cb89b97.css",
 	"pinboard.css": "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",

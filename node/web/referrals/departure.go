@@ -80,6 +80,7 @@ func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
 	f.Set("text", text)
 	if !h.Planned.IsZero() {
 		f.Set("clock", h.Planned.In(v.Zone).Format("15.04"))
+		f.SetDate("day", string(max(v.DayOf(h.Planned), v.Today()))) // changing the escort must not move the day
 	}
 	f.SetDate("day", string(v.Today()))
 	body := departureForm(v, f, handoffView{Handoff: h, steps: stepsOf(h)}, summary.Withheld > 0)

@@ -114,7 +114,7 @@ func departureForm(v *visit, f *ui.Form, h handoffView, medicinesWithheld bool) 
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			text.Hint = v.WordsIf(medicinesWithheld, "summary.medicines.withheld")
+			text.Rows, text.Hint = 4, v.WordsIf(medicinesWithheld, "summary.medicines.withheld")
 			templ_7745c5c3_Err = ui.TextArea(f, "form.medicines", v.T("f8.medicines"), text).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
