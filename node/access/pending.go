@@ -41,7 +41,7 @@ func obeyPending(tx casework.Tx, by casework.Actor, act casework.Action, c *case
 		return c, nil
 	}
 	pending, err := revocation.PendingFor(tx, c.ID)
-	if err != nil || !pending.Hides() {
+	if err != nil || !pending.Hides() && !pending.Has(table.Retraction) { // a wrong entry may be of a confidential case
 		return c, err
 	}
 	if pending.Has(table.Erasure) && act != casework.Erase && !by.TakesBack {

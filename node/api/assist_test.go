@@ -34,6 +34,7 @@ func everyProfessionCall(w *world, do doer) {
 	everyOwnPartCall(w, do, c)
 	everyDispatchCall(w, do, c)
 	everyDangerCall(w, do)
+	everyRetractionCall(w, do)
 }
 
 func everyDispatchCall(w *world, do doer, c casework.Case) {

@@ -18,6 +18,7 @@ func CaseCalls(cases *caseload.Cases, imports *exchange.Service, waits *waits.In
 		calls.caseRoutes()
 		calls.paperRoutes()
 		calls.dangerRoutes()
+		calls.retractionRoutes()
 	}
 }
 

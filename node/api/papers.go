@@ -107,7 +107,7 @@ type noteInput struct {
 	For          string    `json:"for,omitempty" doc:"Id of a colleague who may read the note; they get a task to do so"`
 	Confidential bool      `json:"confidential,omitempty"`
 	Addendum     bool      `json:"addendum,omitempty" doc:"You know that the case is on its way"`
-	Corrects     string    `json:"corrects,omitempty" doc:"A note of your own that this one takes the place of; it stays readable"`
+	Corrects     string    `json:"corrects,omitempty" doc:"A note of your own that this one takes the place of; it stays readable at this balai"`
 }
 
 type consentInput struct {

@@ -27,6 +27,7 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 		func() error { return m.filled(a.Filled) },
 		func() error { return m.care(a.Care) },
 		func() error { return m.letters(a.Letters) },
+		func() error { return m.retractions(a.Retractions) },
 	} {
 		if err := part(); err != nil {
 			return err

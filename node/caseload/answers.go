@@ -15,6 +15,7 @@ func (cs *Cases) Answers() room.Answers {
 		ClosedCase:      room.Follows(cs.answerClosedCase),
 		Joined:          room.Follows(cs.answerJoined),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives their tasks to the lead, and asks the chiefs for a new lead"),
+		Retracted:       room.Follows(cs.answerRetracted),
 		ChangedCalendar: room.Follows(cs.tellOfClosedDays),
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/revocation"
 	"serasi/node/letter"
 )
 
@@ -24,6 +25,8 @@ type Bundle struct {
 	Filled    forms.FilledForms   `json:"filled,omitzero"`
 	Care      care.Care           `json:"care,omitzero"`
 	Letters   []letter.Letter     `json:"letters,omitempty"` // signed ones, of whichever balai
+
+	Retractions []revocation.Retraction `json:"retractions,omitempty"`
 
 	// KeepsAlert is false if the sender's program drops Case.Alert: an empty one then deletes nothing.
 	KeepsAlert bool `json:"keepsAlert,omitempty"`
@@ -82,11 +85,14 @@ type Addenda struct {
 	Care    care.Care         `json:"care,omitzero"`
 	Letters []letter.Letter   `json:"letters,omitempty"` // signed until then
 	Claims  []casework.Claim  `json:"claims,omitempty"`  // what the person said meanwhile, if the transfer was forgotten
+
+	Retractions []revocation.Retraction `json:"retractions,omitempty"`
 }
 
 // Empty reports whether there is nothing to send.
 func (a Addenda) Empty() bool {
-	return len(a.Notes)+len(a.Documents)+len(a.Consents)+len(a.Letters)+len(a.Filled.Sheets)+len(a.Claims) == 0 && a.Care.IsZero()
+	rows := len(a.Notes) + len(a.Documents) + len(a.Consents) + len(a.Letters) + len(a.Filled.Sheets) + len(a.Claims) + len(a.Retractions)
+	return rows == 0 && a.Care.IsZero()
 }
 
 // Check returns what is wrong with b, which another balai made: ids, sizes and
@@ -125,6 +131,7 @@ func (b Bundle) Check() []casework.Fault {
 	}
 	return append(f, Addenda{
 		Notes: b.Notes, Documents: b.Documents, Consents: b.Consents, Filled: b.Filled, Care: b.Care, Letters: b.Letters,
+		Retractions: b.Retractions,
 	}.rows()...)
 }
 
@@ -162,6 +169,7 @@ func (a Addenda) rows() []casework.Fault {
 	}
 	f = append(f, a.Filled.Check()...)
 	f = append(f, a.Care.Check()...)
+	f = append(f, checkRetractions(a.Retractions)...)
 	if len(a.Letters) > casework.MaxRows {
 		f.Addf("letters", "are %d; at most %d are possible", len(a.Letters), casework.MaxRows)
 		return f

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -55,5 +56,5 @@ func (cs *Cases) TakeSigns(tx casework.Tx, id casework.CaseID, signs []danger.Si
 		}
 		isNew = isNew || added
 	}
-	return f.save(isNew)
+	return cmp.Or(f.enforceRetractions(nil), f.save(isNew))
 }

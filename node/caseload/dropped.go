@@ -85,7 +85,7 @@ var codeWords = map[string]map[string]string{
 		"queued": "belum sampai", "taken": "diterima", "sent": "dikirim", "declined": "ditolak",
 		"unsupported": "tidak sampai", "expired": "tidak dijawab", "withdrawn": "ditarik", "gone": "berakhir",
 	},
-	"clock": {"true": "jam server salah, periksa tanggalnya"},
+	"clock": {"true": "jam simpul salah, periksa tanggalnya"},
 }
 
 var placeholder = regexp.MustCompile(`\{[\w.]+\}`)

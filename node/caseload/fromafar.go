@@ -33,7 +33,7 @@ func (cs *Cases) TakeClaims(tx casework.Tx, id casework.CaseID, claims []casewor
 	if claims = p.Lacks(claims); err != nil || len(claims) == 0 {
 		return err
 	}
-	return cmp.Or(f.addClaims(claims), f.save(true), f.recordAsNode(ofClaims))
+	return cmp.Or(f.addClaims(claims), f.enforceRetractions(nil), f.save(true), f.recordAsNode(ofClaims))
 }
 
 // TakeDeath records the day on which the person died. An empty day takes a death back.

@@ -18,6 +18,7 @@ import (
 var nothingToEnd = map[table.Name]string{
 	table.Cases:       "the case itself is closed, which each test below does last",
 	table.Persons:     "claims are only added",
+	table.Retractions: "history",
 	table.Steps:       "history",
 	table.Notes:       "a later note corrects one",
 	table.Documents:   "a file as it was given",

@@ -31,6 +31,7 @@ var correctionPattern = regexp.MustCompile(`^\[Ralat: menggantikan catatan [^,\n
 // InWords returns b as it travels: its history ends with its alert and with what else 0.1.0 has no
 // field for, and each correction says which note it replaces.
 func (b Bundle) InWords() Bundle {
+	b = b.withoutEarlierVersions()
 	b.Notes, b.Steps = correctionsInWords(b.Notes), b.ownSteps()
 	say := func(at time.Time, words string) {
 		b.Steps = append(b.Steps, casework.Step{

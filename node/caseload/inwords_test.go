@@ -36,6 +36,8 @@ var dropped = map[string]string{
 	"care.members.balai": "about the row", "care.members.written": "about the row",
 	"care.members.handoff": "about the row", "care.members.version": "about the row",
 
+	"retractions": "the entries are not in the file, and a line of the history tells of each",
+
 	"care.more": "each record says itself: care.Worded",
 
 	"filled.forms.sections.fields.danger": "each sign that a rule has found says itself: Bundle.WithSigns",

@@ -98,6 +98,10 @@ func (r stepRow) changed() (names []string) {
 		name, _, _ := strings.Cut(line, ":")
 		names = append(names, name)
 	}
+	if tellsOfRetraction(r.Step) {
+		label, _, _ := strings.Cut(r.Words, ":")
+		names = append(names, label)
+	}
 	for _, name := range []string{alertLabel, diedLabel, deathUndoneLabel} {
 		if len(names) == 0 && strings.HasPrefix(r.Words, name) {
 			names = append(names, name)

@@ -152,6 +152,7 @@ func (m *merger) bundle(b Bundle, fresh bool) error {
 		func() error { return m.filled(b.Filled) },
 		func() error { return m.care(b.Care) },
 		func() error { return m.letters(b.Letters) },
+		func() error { return m.retractions(b.Retractions) },
 	} {
 		if err := part(); err != nil {
 			return err

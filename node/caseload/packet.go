@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -53,6 +54,9 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Care, err = care.Read(tx, id, table.OfRecords()...); err != nil {
 		return b, err
 	}
+	if b.Retractions, err = stored.Rows[revocation.Retraction](tx, table.Retractions, id); err != nil {
+		return b, err
+	}
 	b.Letters, err = signedLetters(tx, id)
 	return b, err
 }
@@ -61,7 +65,7 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 // Drafts do not travel: nobody has approved them yet.
 func signedLetters(tx casework.Tx, id casework.CaseID) ([]letter.Letter, error) {
 	list, err := stored.Rows[letter.Letter](tx, table.Letters, id)
-	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() }), err
+	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() || isRetractedLetter(l) }), err
 }
 
 // Addenda returns what another balai may lack of a case: what was written while a
@@ -73,7 +77,8 @@ func (cs *Cases) Addenda(tx casework.Tx, r standing.Release, of Owed) (Addenda, 
 	if err != nil {
 		return a, err
 	}
-	b.Notes = correctionsInWords(b.Notes)
+	b = b.withoutEarlierVersions()
+	b.Notes, a.Retractions = correctionsInWords(b.Notes), b.Retractions
 	a.Notes, a.Consents, a.Filled, a.Care = b.Notes, b.Consents, b.Filled, b.Care
 	if of.Since.IsZero() {
 		a.Notes = slices.DeleteFunc(b.Notes, func(n casework.Note) bool { return n.Handoff == "" })

@@ -27,11 +27,12 @@ const (
 	lostContactNote = "Ada orang yang tidak boleh dihubungi. Tanyakan lagi siapa, lalu tulis namanya di sini."
 )
 
-// RevocationRules returns the rules for bans on contact and for "do not look for me".
+// RevocationRules returns the rules for entries made in error, for bans on contact and for "do not look for me".
 func (cs *Cases) RevocationRules() revocation.Rules {
 	applyBans := cs.applyInCase((*caseTx).applyBans)
 	applyOptOut := cs.applyInCase((*caseTx).applyOptOut)
 	return revocation.Rules{
+		{Table: table.Retractions, Read: readRetraction, Apply: cs.applyInCase((*caseTx).repeatRetraction)},
 		{Table: table.Circle, Read: readBan, Apply: applyBans},
 		{Table: table.FormAnswers, Read: readIntakeBans, Apply: applyBans, PerCase: isFamilyAnswer},
 		{Table: table.TracingWishes, Read: readOptOut, Apply: applyOptOut, PerCase: func(string) bool { return true }},

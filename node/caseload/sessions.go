@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -164,7 +165,7 @@ func (a Assistance) mayTakeBack(by casework.Actor, r care.Record[care.Service]) 
 	return r.By == by.User && r.Balai == a.cs.cfg.Balai && r.Handoff == "" && written >= a.cs.cfg.Today().Plus(-1)
 }
 
-// TakeBackSession removes a service that was a slip. The error is NotFound, Forbidden, Frozen, or
+// TakeBackSession is Retract for a fresh service of by. The error is NotFound, Forbidden, Frozen, or
 // Conflict once the day after it was written is over.
 func (a Assistance) TakeBackSession(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID) error {
 	return a.cs.write(ctx, by, access.Assist, ofService, id, func(f *caseTx) error {
@@ -178,7 +179,9 @@ func (a Assistance) TakeBackSession(ctx context.Context, by casework.Actor, id c
 		case !a.mayTakeBack(by, r):
 			return casework.Conflict.Because("a service can be taken back until the end of the next day; correct it instead")
 		}
-		return errors.Join(f.tx.Delete(table.Services, string(id), string(row)), f.save(true))
+		entry := rowStamp{}.entry(revocation.RefOf(table.Services, string(row)))
+		_, err = f.retract(entry, NewRetraction{Reason: revocation.WrongContent})
+		return err
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/revocation"
 	"serasi/node/letter"
 )
 
@@ -29,6 +30,7 @@ func (b Bundle) withoutAuthors() Bundle {
 	b.Consents = clearedCopy(b.Consents, func(c *casework.Consent) { c.By = "" })
 	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) { s.By = "" })
 	b.Filled.Answers = clearedCopy(b.Filled.Answers, func(a *forms.Answer) { a.By = "" })
+	b.Retractions = clearedCopy(b.Retractions, func(r *revocation.Retraction) { r.By = "" })
 	b.Care = b.Care.WithoutAccounts()
 	b.Letters = clearedCopy(b.Letters, func(l *letter.Letter) { l.By, l.Steps = "", nil })
 	return b

@@ -391,6 +391,12 @@ func (c *Client) GetEnding(ctx context.Context, id string) (CareFile, error) {
 	return call[CareFile](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/ending"})
 }
 
+// ListEntries calls GET /api/v1/cases/{id}/entries.
+// The entries of a file that you may mark as entered in error, newest first.
+func (c *Client) ListEntries(ctx context.Context, id string, q ListEntriesQuery) (Page[FileEntry], error) {
+	return call[Page[FileEntry]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/entries", Query: values(q)})
+}
+
 // AskErasure calls POST /api/v1/cases/{id}/erasure.
 // Ask to erase the person of a case with all their cases here; the first of two people, with step-up.
 func (c *Client) AskErasure(ctx context.Context, id string, in NewErasure) (Erasure, error) {
@@ -773,6 +779,24 @@ func (c *Client) RestrictCase(ctx context.Context, id string, in NewRestriction)
 // Let offers and exports of a case be made again.
 func (c *Client) LiftRestriction(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/restriction"}, nil)
+}
+
+// ListRetractions calls GET /api/v1/cases/{id}/retractions.
+// What was marked as entered in error: who, when and why.
+func (c *Client) ListRetractions(ctx context.Context, id string) (Page[Retraction], error) {
+	return call[Page[Retraction]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/retractions"})
+}
+
+// RetractEntry calls POST /api/v1/cases/{id}/retractions.
+// Mark any entry as entered in error (its author or a supervisor); it leaves the file here and at other balai.
+func (c *Client) RetractEntry(ctx context.Context, id string, in NewRetraction) (Retraction, error) {
+	return call[Retraction](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/retractions", Body: in})
+}
+
+// ReviewRetraction calls POST /api/v1/cases/{id}/retractions/{row}/review.
+// Agree that an entry stays out, or bring it back, which takes two people within 30 days.
+func (c *Client) ReviewRetraction(ctx context.Context, id string, row string, in RetractionReview) (Retraction, error) {
+	return call[Retraction](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/retractions/" + segment(row) + "/review", Body: in})
 }
 
 // WithdrawSectionRequest calls DELETE /api/v1/cases/{id}/section-requests/{row}.

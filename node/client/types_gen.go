@@ -2084,6 +2084,19 @@ type Figure struct {
 	List   bool    `json:"list,omitempty"`
 }
 
+// FileEntry is the schema FileEntry of the OpenAPI document.
+type FileEntry struct {
+	ID      string    `json:"id"`   // For a note, a document or a record: its own id
+	Kind    string    `json:"kind"` // Its table, such as documents, notes, persons (a claim), allergies or form answers
+	Claim   string    `json:"claim,omitempty"`
+	Text    string    `json:"text,omitempty"` // Enough to recognise it; absent after a handover
+	Written time.Time `json:"written"`
+	By      string    `json:"by,omitempty"`
+	Balai   string    `json:"balai,omitempty"`
+	Movable bool      `json:"movable,omitempty"` // It can be moved to the right case
+	InOffer bool      `json:"inOffer,omitempty"` // Marking it withdraws the offer of the case, unless that is accepted
+}
+
 // FileFormat is the schema FileFormat of the OpenAPI document.
 type FileFormat struct {
 	Type      string `json:"type"` // xlsx, ods, html, csv, json or archive
@@ -3299,6 +3312,13 @@ type ListDocumentsQuery struct {
 	Limit  *int   `url:"limit"`
 }
 
+// ListEntriesQuery is the query of [Client.ListEntries].
+type ListEntriesQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+	Kind   string `url:"kind"` // Only the entries of this kind
+}
+
 // ListErrandsQuery is the query of [Client.ListErrands].
 type ListErrandsQuery struct {
 	Case    string `url:"case"`    // Only what waits in this case, whoever is waited for
@@ -3963,6 +3983,14 @@ type NewRestriction struct {
 	Why string `json:"why"` // At least 10 characters
 }
 
+// NewRetraction is the schema NewRetraction of the OpenAPI document.
+type NewRetraction struct {
+	Entry  string `json:"entry"`            // Its id in listEntries
+	MoveTo string `json:"moveTo,omitempty"` // Id or number of the case to which this note or document belongs
+	Reason string `json:"reason"`
+	Why    string `json:"why,omitempty"` // More words for the supervisor. They stay at this balai
+}
+
 // NewSectionRequest is the schema NewSectionRequest of the OpenAPI document.
 type NewSectionRequest struct {
 	Due      string `json:"due,omitempty"`      // Without it: in three working days
@@ -4075,7 +4103,7 @@ type NoteInput struct {
 	Addendum     bool      `json:"addendum,omitempty"` // You know that the case is on its way
 	At           time.Time `json:"at,omitzero"`        // When it happened; without it: now
 	Confidential bool      `json:"confidential,omitempty"`
-	Corrects     string    `json:"corrects,omitempty"` // A note of your own that this one takes the place of; it stays readable
+	Corrects     string    `json:"corrects,omitempty"` // A note of your own that this one takes the place of; it stays readable at this balai
 	Event        string    `json:"event,omitempty"`    // For kind incident: sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
 	FollowUp     string    `json:"followUp,omitempty"`
 	For          string    `json:"for,omitempty"`  // Id of a colleague who may read the note; they get a task to do so
@@ -5446,6 +5474,30 @@ type Result struct {
 	Known    bool    `json:"known"`
 }
 
+// Retraction is the schema Retraction of the OpenAPI document.
+type Retraction struct {
+	ID        string    `json:"id"`
+	Kind      string    `json:"kind"` // Of the entry
+	Claim     string    `json:"claim,omitempty"`
+	Written   time.Time `json:"written"`       // When the entry was written
+	Reason    string    `json:"reason"`        // wrong-person, wrong-content or duplicate
+	Why       string    `json:"why,omitempty"` // Only for those who could read the entry
+	At        time.Time `json:"at"`
+	By        string    `json:"by,omitempty"`
+	Balai     string    `json:"balai"`
+	State     string    `json:"state"`
+	Until     time.Time `json:"until"`               // It can be undone until then
+	UndoAsked string    `json:"undoAsked,omitempty"` // The first of the two people who undo it
+	Reviewer  string    `json:"reviewer,omitempty"`
+	MayAgree  bool      `json:"mayAgree,omitempty"`
+	MayUndo   bool      `json:"mayUndo,omitempty"`
+}
+
+// RetractionReview is the schema RetractionReview of the OpenAPI document.
+type RetractionReview struct {
+	Undo bool `json:"undo,omitempty"` // Ask to bring the entry back, or confirm that. Without it: agree that it stays out
+}
+
 // Return is the schema Return of the OpenAPI document.
 type Return struct {
 	At      time.Time `json:"at"`
@@ -6687,7 +6739,7 @@ type Whom struct {
 // Wish is the schema Wish of the OpenAPI document.
 type Wish struct {
 	ID         string     `json:"id"`
-	Kind       string     `json:"kind"`             // withdrawal, restriction, correction, death, alive, erasure or hide
+	Kind       string     `json:"kind"`             // withdrawal, restriction, correction, death, alive, erasure, hide, in error or reinstated
 	Case       string     `json:"case,omitempty"`   // It may be erased
 	Number     string     `json:"number,omitempty"` // Of the case, or of what another balai gave
 	Secret     bool       `json:"secret,omitempty"`
@@ -6721,6 +6773,7 @@ type WishLetter struct {
 	Number string       `json:"number,omitempty"` // Of the case here
 	Name   string       `json:"name,omitempty"`   // Of the person, as the holder was given it. Absent after an erasure: it is then written in by hand
 	News   WishNews     `json:"news,omitzero"`
+	Entry  string       `json:"entry,omitempty"` // What kind of entry was entered in error, and of which day, in Indonesian
 }
 
 // WishLine is the schema WishLine of the OpenAPI document.
@@ -6779,7 +6832,7 @@ type WishThing struct {
 // WishView is the schema WishView of the OpenAPI document.
 type WishView struct {
 	ID         string      `json:"id"`
-	Kind       string      `json:"kind"`             // withdrawal, restriction, correction, death, alive, erasure or hide
+	Kind       string      `json:"kind"`             // withdrawal, restriction, correction, death, alive, erasure, hide, in error or reinstated
 	Case       string      `json:"case,omitempty"`   // It may be erased
 	Number     string      `json:"number,omitempty"` // Of the case, or of what another balai gave
 	Secret     bool        `json:"secret,omitempty"`

@@ -70,7 +70,7 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 			svc.cfg.Log.Error("an event could not be carried out here", "event", s.N, "act", s.Act, "handoff", rec.ID, "err", err)
 		}
 	}
-	return putRecord(tx, rec)
+	return errors.Join(putRecord(tx, rec), svc.repeatRetractions(tx, rec, s))
 }
 
 // closeAnsweredRows closes the outbox rows that an event of this balai answers, and

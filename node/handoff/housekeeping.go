@@ -135,6 +135,9 @@ func (svc *Service) droppable(r record, now time.Time) bool {
 	if !r.ended() || r.Packed == nil && len(r.Ready) == 0 {
 		return false
 	}
+	if r.Outdated {
+		return true
+	}
 	revivable := []ledger.Stage{ledger.Withdrawn, ledger.Expired, ledger.Lapsed}
 	if r.Box == referral.Out && slices.Contains(revivable, r.asLedger().Stage) {
 		return casework.Since(now, r.Ended) > min(keepRevivable, svc.cfg.KeepSealed)
@@ -154,6 +157,7 @@ func (svc *Service) dropPacket(ctx context.Context, r record) error {
 		}
 	}
 	return svc.withRecord(ctx, r.ID, func(tx casework.Tx, now record) error {
+		now.Outdated = false
 		if now.Packed, now.Ready = nil, nil; now.Box == referral.Out {
 			now.Packet = packetGone
 		}

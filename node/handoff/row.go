@@ -77,6 +77,7 @@ type record struct {
 	Ready    map[string]sealedFile `json:"ready,omitempty"`    // parts sealed for the other end, by name
 	Basis    casework.Basis        `json:"basis,omitempty"`    // source: what the sending rests on
 	Erased   bool                  `json:"erased,omitempty"`   // its person was erased here
+	Outdated bool                  `json:"outdated,omitempty"` // a sealed part may hold an entry that was retracted since
 	Salt     string                `json:"salt"`               // of staff pseudonyms
 
 	Unheard  time.Time `json:"unheard,omitzero"`  // since when the newest note of this balai is known not to have arrived

@@ -86,6 +86,8 @@ func (svc *Service) releasePart(tx casework.Tx, rec record, part string, to case
 	switch {
 	case errors.Is(err, casework.NotFound): // lost or erased, which plainPart tells
 		return standing.WithoutCase(), nil
+	case part == partPacket && rec.Outdated:
+		return standing.Release{}, ErrLost
 	case part == partPacket && release.Case().Hidden: // it is from before the secrecy; that balai then asks for the copy, which has it
 		return standing.Release{}, ErrLost
 	}

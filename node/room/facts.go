@@ -81,14 +81,15 @@ type Answers struct {
 	ClosedAccount   Answer[ClosedAccount]
 	ChangedCalendar Answer[ChangedCalendar]
 
-	Wish Answer[Wish] `answer:"optional"` // a room's part in it is to be a Sharer
+	Wish      Answer[Wish]      `answer:"optional"` // a room's part in it is to be a Sharer
+	Retracted Answer[Retracted] `answer:"optional"`
 }
 
 // NothingFollows answers all facts with one reason.
 func NothingFollows(why string) Answers {
 	return Answers{
 		Nothing[Death](why), Nothing[Handover](why), Nothing[ClosedCase](why),
-		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Wish](why),
+		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Wish](why), Nothing[Retracted](why),
 	}
 }
 

@@ -17,12 +17,14 @@ const (
 	Died        WishKind = "death"
 	Alive       WishKind = "alive" // the death was a mistake
 	Erasure     WishKind = "erasure"
+	InError     WishKind = "in error"   // an entry of the file was entered in error
+	Reinstated  WishKind = "reinstated" // that was undone
 	// Hide takes the place of a withdrawal or a restriction for a holder that does not know the person's secret.
 	Hide WishKind = "hide"
 )
 
 // WishKinds lists them all.
-var WishKinds = []WishKind{Withdrawal, Restriction, Correction, Died, Alive, Erasure, Hide}
+var WishKinds = []WishKind{Withdrawal, Restriction, Correction, Died, Alive, Erasure, Hide, InError, Reinstated}
 
 // Wish is the fact that somebody here has recorded a withdrawal, a restriction or a correction, or that
 // two people have decided an erasure and the case is about to go. A death has a fact of its own.

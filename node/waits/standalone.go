@@ -42,6 +42,8 @@ var standaloneTables = map[table.Name]standalone{
 
 	table.Wishes: {read: rowsBy((*reader).ofWish)},
 
+	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetraction)},
+
 	table.Prepared:   {underCases: true, read: rowsBy((*reader).ofPrepared)},
 	table.Outsides:   {underCases: true, read: rowsBy((*reader).ofOutside)},
 	table.Provisions: {underCases: true, read: rowsBy((*reader).ofProvision)},

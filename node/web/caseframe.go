@@ -31,7 +31,7 @@ var caseTabs = []caseTab{
 	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "tugas", "terminasi", "pascalayanan", "kematian"}, func(f CaseFile) int { return f.Counts.Plan }},
 	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f CaseFile) int { return f.Counts.Services }},
 	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan", "telusur"}, func(f CaseFile) int { return f.Counts.People }},
-	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip"}, func(f CaseFile) int { return f.Counts.Papers }},
+	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip", "salah-input"}, func(f CaseFile) int { return f.Counts.Papers }},
 	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia", "dasar"}, func(f CaseFile) int { return f.Counts.Privacy }},
 }
 

@@ -75,7 +75,7 @@ func (s *Service) sayBack(tx casework.Tx, r *row, to asker) error {
 		return nil
 	}
 	w := word{Row: r.ID, Wire: r.Wire, Kind: r.Kind, At: r.At, Things: []room.Thing{file}, Back: true, Consent: r.Consent, AllUse: r.AllUse}
-	w.Signature = r.Signature
+	w.Signature, w.Retraction = r.Signature, r.Retraction
 	if err := s.sendIDs(tx, courier.Message{To: to.Balai, Kind: kindWord, About: "return of " + r.ID, Body: w}); !errors.Is(err, casework.Invalid) {
 		return err
 	}

@@ -24,7 +24,7 @@ const (
 // repeatOf returns the row that answers for a message which changes nothing here, once its sender has said
 // the same too often.
 func repeatOf(tx casework.Tx, from casework.BalaiCode, w word, found []find) (_ row, isRepeat bool, _ error) {
-	if isNews(w.Kind) || len(found) == 0 {
+	if isNews(w.Kind) || isRetraction(w.Kind) || len(found) == 0 {
 		return row{}, false, nil
 	}
 	file, _ := casework.First(found, func(f find) bool { return f.Case.ID != "" })
@@ -44,9 +44,9 @@ func repeatOf(tx casework.Tx, from casework.BalaiCode, w word, found []find) (_ 
 
 // isNewRevocation reports whether a message revokes something that is here, and is no mere repeat. It gets
 // through even if its sender's budget is spent. What a holder gives back after a restore can wait:
-// the backup peers have it too.
+// the backup peers have it too. Retractions are all different, so only the budget bounds them.
 func (s *Service) isNewRevocation(tx casework.Tx, from casework.BalaiCode, w word) bool {
-	if isNews(w.Kind) || w.Back || w.check(s.cfg.Today()) != nil {
+	if isNews(w.Kind) || isRetraction(w.Kind) || w.Back || w.check(s.cfg.Today()) != nil {
 		return false
 	}
 	found, _, err1 := s.find(tx, from, w)

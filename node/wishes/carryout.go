@@ -62,7 +62,7 @@ func (s *Service) carryOut(tx casework.Tx, r *row, from casework.BalaiCode, foun
 	effect := r.ownEffect()
 	for _, f := range found {
 		r.keep(from, f)
-		effect = cmp.Or(effectOn(f.Case, r.Kind, r.Consent, from), effect)
+		effect = cmp.Or(effectOn(f.Case, r.Kind, r.Consent, from), r.retractionEffect(f.Case), effect)
 	}
 	r.Outcome = Outcome{State: Agreed}
 	if r.Kind == room.Erasure {

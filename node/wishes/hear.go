@@ -119,7 +119,7 @@ func (s *Service) rowOf(from casework.BalaiCode, w word) row {
 	}
 	return row{
 		Wish: Wish{ID: w.name(from), Kind: w.Kind, From: from, At: at, Due: at.Add(access.SubjectTime)},
-		Wire: w.Wire, Consent: w.Consent, AllUse: w.AllUse, Told: slices.Clone(w.Told), Signature: w.Signature,
+		Wire: w.Wire, Consent: w.Consent, AllUse: w.AllUse, Told: slices.Clone(w.Told), Signature: w.Signature, Retraction: w.Retraction,
 	}
 }
 
@@ -179,6 +179,10 @@ func (r *row) keep(from casework.BalaiCode, f find) {
 func (s *Service) protect(tx casework.Tx, r *row, from casework.BalaiCode, f find, o *occasion) (err error) {
 	if r.Kind == room.Hide && f.share.Hide != nil {
 		return f.share.Hide(tx, f.Ref)
+	}
+	if isRetraction(r.Kind) {
+		o.entry, err = s.takeRetraction(tx, r, from, f.Case)
+		return err
 	}
 	switch effectOn(f.Case, r.Kind, r.Consent, from).Table {
 	case table.Cases:

@@ -39,6 +39,8 @@ type word struct {
 	AllUse bool `json:"allUse,omitempty"`
 	News   News `json:"news,omitzero"`
 
+	Retraction *revocation.Retraction `json:"retraction,omitempty"`
+
 	Signature revocation.Signature `json:"sig,omitzero"` // see record.go
 }
 
@@ -48,6 +50,7 @@ func (w word) check(today casework.Day) error {
 	f.NeedID("wire", w.Wire)
 	f.OneOf("kind", string(w.Kind), casework.StringsOf(room.WishKinds...)...)
 	f.ID("consent", string(w.Consent))
+	w.checkRetraction(&f)
 	tooManyClaims := len(w.News.Claims) > len(casework.ClaimKinds())
 	if len(w.Things) == 0 || max(len(w.Things), len(w.Told)) > maxThings || tooManyClaims || w.At.Year() < 2000 {
 		f.Addf("things", "is not in the list")

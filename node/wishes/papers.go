@@ -83,6 +83,7 @@ type WishLetter struct {
 	Number string            `json:"number,omitempty" doc:"Of the case here"`
 	Name   string            `json:"name,omitempty" doc:"Of the person, as the holder was given it. Absent after an erasure: it is then written in by hand"`
 	News   News              `json:"news,omitzero"`
+	Entry  string            `json:"entry,omitempty" doc:"What kind of entry was entered in error, and of which day, in Indonesian"`
 }
 
 // Letter returns the letter to a holder that no program can tell.
@@ -110,6 +111,7 @@ func (s *Service) Letter(ctx context.Context, by casework.Actor, id string, hold
 		if c.ID != "" && (l.IsPartner || l.hasFile()) {
 			paper.Name, err = nameAt(tx, c, g.Since)
 		}
+		paper.Entry = s.entryInWords(tx, r, c)
 		var err1, err2 error
 		paper.Head, err1 = s.cfg.Office.HeadToday(tx)
 		paper.Signer, err2 = s.cfg.Office.SignerToday(tx)

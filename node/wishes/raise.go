@@ -16,6 +16,7 @@ import (
 func (s *Service) Answers() room.Answers {
 	return room.Answers{
 		Wish:            room.Follows(s.answerWish),
+		Retracted:       room.Follows(s.answerRetracted),
 		Death:           room.Follows(s.answerDeath),
 		ClosedCase:      room.Follows(s.answerClosedCase),
 		Handover:        room.Follows(s.answerHandover),

@@ -19,6 +19,8 @@ var revocationKinds = map[room.WishKind]table.Revocation{
 	room.Restriction: table.Restriction,
 	room.Erasure:     table.Erasure,
 	room.Hide:        table.Secrecy,
+	room.InError:     table.Retraction,
+	room.Reinstated:  table.Retraction,
 }
 
 // saysAllUse marks the withdrawal of the consent to any processing. The words are signed.
@@ -34,6 +36,9 @@ func (w word) record(sender casework.BalaiCode) revocation.Record {
 	e := revocation.Effect{Owner: w.subject(sender), ID: string(w.Consent), Says: revocation.Ended}
 	if w.AllUse {
 		e.Says = saysAllUse
+	}
+	if w.Retraction != nil {
+		e.Says = w.Retraction.Encode()
 	}
 	return revocation.Record{Effect: e, Kind: revocationKinds[w.Kind], Nonce: w.Wire, Signature: w.Signature}
 }
@@ -64,6 +69,7 @@ func loadFor(tx casework.Tx, from casework.BalaiCode, w word) (row, bool, error)
 // originate names and signs a wish that was recorded here.
 func (s *Service) originate(r *row, c casework.Case) {
 	w := word{Wire: r.Wire, Kind: r.Kind, Things: []room.Thing{{Way: room.TheFile, Ref: c.Handle}}, Consent: r.Consent, AllUse: r.AllUse}
+	w.Retraction = r.Retraction
 	r.ID = w.name(s.cfg.Balai)
 	r.Signature = s.signed(w, r).Signature
 }

@@ -64,6 +64,9 @@ func (s *Service) Repeat(ctx context.Context, n revocation.Effect) error {
 	if r.ID != n.ID || !casework.IsID(r.ID) || isNews(r.Kind) || r.Given == nil && len(r.Lines) > 0 {
 		return nil
 	}
+	if isRetraction(r.Kind) && (r.Retraction == nil || len(r.Retraction.Check()) > 0) {
+		return nil
+	}
 	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		was, known, err1 := load(tx, r.ID)
 		restored, err2 := access.IsUnderReview(tx)

@@ -37,8 +37,9 @@ type occasion struct {
 	c       casework.Case
 	consent casework.Consent // that was withdrawn; zero if this balai never had it
 	news    News
-	known   casework.Person // before a correction
-	before  []WishLine      // of the death that is taken back or corrected
+	known   casework.Person  // before a correction
+	before  []WishLine       // of the death that is taken back or corrected
+	entry   room.EntryOrigin // that was entered in error
 
 	erasing bool // the case is about to go
 
@@ -78,6 +79,8 @@ func (s *Service) concerns(r *row, o occasion, h room.Holding) bool {
 		return r.AllUse || s.restsOn(o, h)
 	case room.Correction:
 		return !h.Idle && len(o.correctedFor(h)) > 0
+	case room.InError, room.Reinstated:
+		return wasGivenEntry(r, o, h)
 	case room.Died:
 		return !h.Idle
 	case room.Alive:
@@ -131,7 +134,7 @@ func (s *Service) spread(tx casework.Tx, r *row, all []room.Holding, mayHear fun
 		}
 	}
 	for _, holder := range fresh {
-		l, knows := r.line(holder), aware[holder] || r.Kind == room.Erasure || r.Kind == room.Hide
+		l, knows := r.line(holder), aware[holder] || r.Kind == room.Erasure || r.Kind == room.Hide || isRetraction(r.Kind)
 		l.Outcome, l.Due, l.OnlyHide = Outcome{State: Sent}, s.now().Add(access.SubjectTime), !knows && !isNews(r.Kind)
 		switch {
 		case !knows && isNews(r.Kind), mayHear != nil && !mayHear(*l):

@@ -57,6 +57,7 @@ func (s *Service) wordFor(r *row, l WishLine, news News) word {
 	if l.hasFile() {
 		w.First, w.Told, w.Consent = r.First, append(slices.Clone(r.Told), s.cfg.Balai), r.Consent
 	}
+	w.Retraction = r.Retraction
 	if !l.OnlyHide {
 		return w
 	}

@@ -84,7 +84,7 @@ type Outcome struct {
 // A Wish is one wish or correction about one case, as this balai knows it.
 type Wish struct {
 	ID     string             `json:"id"`
-	Kind   room.WishKind      `json:"kind" doc:"withdrawal, restriction, correction, death, alive, erasure or hide"`
+	Kind   room.WishKind      `json:"kind" doc:"withdrawal, restriction, correction, death, alive, erasure, hide, in error or reinstated"`
 	Case   casework.CaseID    `json:"case,omitempty" doc:"It may be erased"`
 	Number string             `json:"number,omitempty" doc:"Of the case, or of what another balai gave"`
 	Secret bool               `json:"secret,omitempty"`
@@ -154,6 +154,8 @@ type row struct {
 
 	Consent casework.ConsentID `json:"consent,omitempty"`
 	AllUse  bool               `json:"allUse,omitempty"` // that consent was to any processing
+
+	Retraction *revocation.Retraction `json:"retraction,omitempty"`
 
 	Things []keptThing          `json:"things,omitempty"` // that this balai holds of others
 	Proof  string               `json:"proof,omitempty"`  // that it had the file

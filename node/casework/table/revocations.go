@@ -13,6 +13,7 @@ const (
 	EndedAccess   Revocation = "ended access"
 	ContactBan    Revocation = "contact ban" // also a reporter who must stay unnamed
 	TracingOptOut Revocation = "tracing opt-out"
+	Retraction    Revocation = "retraction"   // of an entry that was entered in error
 	Notification  Revocation = "notification" // who must still be told of one of the others
 
 	// NoRevocation is for a table whose rows take nothing away. A table about people must say so.

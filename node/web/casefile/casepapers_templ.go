@@ -160,6 +160,10 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+			templ_7745c5c3_Err = ui.More(v.CasePath("salah-input"), v.T("retract.link")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			templ_7745c5c3_Err = otherWays(v.archiveLink(f)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -236,7 +240,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 					ctx = templ.InitializeContext(ctx)
 					for _, c := range slices.Backward(f.Person.Claims) {
 						said := words.Dotted(v.Code("claim", string(c.Kind)), v.Code("standing", string(c.Standing)), c.Source)
-						templ_7745c5c3_Err = ui.SideLine(v.claimValue(c), "", words.Dotted(said, caseparts.Author(v.Visit, f, c.By, c.Balai), words.ShortDate(ctx, c.At)), ui.Act{}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.SideLine(v.claimValue(c), "", words.Dotted(said, caseparts.Author(v.Visit, f, c.By, c.Balai), words.ShortDate(ctx, c.At)), v.retractClaim(f, c)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -349,6 +353,12 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 							}
 							if d.Addendum {
 								templ_7745c5c3_Err = ui.Tag(ui.Wait, v.T("casefile.addendum")).Render(ctx, templ_7745c5c3_Buffer)
+								if templ_7745c5c3_Err != nil {
+									return templ_7745c5c3_Err
+								}
+							}
+							for _, link := range v.retractLinks(f, string(d.ID), d.By) {
+								templ_7745c5c3_Err = ui.More(link.Href, link.Label).Render(ctx, templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}

@@ -51,5 +51,6 @@ func Pages(
 	dangerRoutes(r)
 	doubleRoutes(r)
 	dutyRoutes(r)
+	retractionRoutes(r)
 	return r.Section()
 }

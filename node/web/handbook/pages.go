@@ -58,6 +58,7 @@ var tasksOfPages = map[string]string{
 	"/kasus/{id}/rujuk/mitra": "merujuk-ke-mitra",
 	"/kasus/{id}/terminasi":   "mengakhiri",
 	"/kasus/{id}/selesai":     "mengakhiri",
+	"/kasus/{id}/salah-input": "salah-input",
 	"/kasus/{id}/kematian":    "meninggal",
 	"/kasus/{id}/rahasia":     "kasus-rahasia",
 	"/kasus/{id}/darurat":     "kasus-rahasia",

@@ -36,7 +36,7 @@ var Readers = []Reader{
 		Name:  "peksos",
 		First: strings.Fields("mulai tanpa-ktp kasus asesmen rencana layanan bahaya merujuk mengakhiri"),
 		Later: strings.Fields("kotak-masuk kiriman-mitra persetujuan keluarga telusur asrama mencari-tempat menjawab-rujukan serah-terima merujuk-ke-mitra " +
-			"menandatangani ganda kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan gangguan"),
+			"menandatangani ganda salah-input kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan gangguan"),
 		roles: []casework.Role{casework.Worker},
 	},
 	{

@@ -51,6 +51,15 @@ var paperAsks = map[room.WishKind][2]string{
 		"Ralat pemberitahuan",
 		"Pemberitahuan kami bahwa yang bersangkutan meninggal dunia ternyata keliru. Mohon maaf, dan mohon perbaiki catatan Saudara.",
 	},
+	room.InError: {
+		"Penarikan data yang salah input",
+		"Data yang disebut di atas ternyata salah input. Sesuai Pasal 29 Undang-Undang Nomor 27 Tahun 2022, " +
+			"mohon data itu dihapus dan tidak dipakai lagi.",
+	},
+	room.Reinstated: {
+		"Ralat penarikan data",
+		"Data yang disebut di atas pernah kami tarik karena salah input. Setelah diperiksa, data itu benar dan berlaku kembali.",
+	},
 	room.Erasure: {
 		"Penghapusan data",
 		"Sesuai Pasal 8 dan Pasal 43 Undang-Undang Nomor 27 Tahun 2022, mohon hapus atau musnahkan data yang kami berikan, termasuk salinannya.",
@@ -77,6 +86,9 @@ func (v *visit) paperAbout(p wishes.WishLetter) []ui.Fact {
 	}
 	if len(p.Papers) > 0 {
 		facts = append(facts, ui.Fact{Label: "Surat kami nomor", Value: strings.Join(p.Papers, ", ")})
+	}
+	if p.Entry != "" {
+		facts = append(facts, ui.Fact{Label: "Data", Value: p.Entry})
 	}
 	if !p.Since.IsZero() {
 		facts = append(facts, ui.Fact{Label: "Diberikan tanggal", Value: paperDay(v.DayOf(p.Since))})

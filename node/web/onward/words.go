@@ -201,6 +201,7 @@ func (v *visit) carryOut(w wishes.WishView, filled bool) []ui.Act {
 // effect says what has happened here by itself.
 func (v *visit) effect(w wishes.WishView) string {
 	switch {
+	case w.Kind == room.InError || w.Kind == room.Reinstated:
 	case !w.HasCase && w.Kind != room.Hide:
 		return words.Code(v.Ctx, "wish.effect.thing", string(w.Kind))
 	case w.Kind == room.Died || w.Kind == room.Alive:

@@ -1,0 +1,35 @@
+package api
+
+import (
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+type entriesParams struct {
+	Paging
+	Kind string `query:"kind" pattern:"^[a-z ]{0,40}$" doc:"Only the entries of this kind"`
+}
+
+func (a caseCalls) retractionRoutes() {
+	r, cases := a.chapter("entered in error"), a.cases
+	r.get("/cases/{id}/entries", "listEntries", casework.ReadCase, or(casework.FollowUp), or(access.Assist)).does(
+		"The entries of a file that you may mark as entered in error, newest first",
+		withParams(func(c call, q entriesParams) (casework.Page[caseload.FileEntry], error) {
+			return cases.Entries(c, c.by, c.caseID(), caseload.EntryQuery{Kind: table.Name(q.Kind), Cursor: q.Cursor, Limit: q.Limit})
+		}))
+	r.post("/cases/{id}/retractions", "retractEntry", casework.AddToCase, or(casework.Assign), or(access.Assist)).does(
+		"Mark any entry as entered in error (its author or a supervisor); it leaves the file here and at other balai",
+		passIDBody(cases.Retract))
+	r.get("/cases/{id}/retractions", "listRetractions", casework.ReadCase, or(casework.FollowUp), or(access.Assist)).does(
+		"What was marked as entered in error: who, when and why",
+		noInput(func(c call) (casework.Page[caseload.Retraction], error) {
+			return onePage(cases.Retractions(c, c.by, c.caseID()))
+		}))
+	r.post("/cases/{id}/retractions/{row}/review", "reviewRetraction", casework.Assign, or(casework.AddToCase), or(access.Assist)).does(
+		"Agree that an entry stays out, or bring it back, which takes two people within 30 days",
+		withBody(func(c call, b caseload.RetractionReview) (caseload.Retraction, error) {
+			return cases.ReviewRetraction(c, c.by, c.caseID(), string(c.row()), b)
+		}))
+}

@@ -1,0 +1,277 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/revocation"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A FileEntry is one thing in a case file that can be marked as entered in error.
+type FileEntry struct {
+	ID      string             `json:"id" doc:"For a note, a document or a record: its own id"`
+	Kind    table.Name         `json:"kind" doc:"Its table, such as documents, notes, persons (a claim), allergies or form answers"`
+	Claim   casework.ClaimKind `json:"claim,omitempty"`
+	Text    string             `json:"text,omitempty" doc:"Enough to recognise it; absent after a handover"`
+	Written time.Time          `json:"written"`
+	By      casework.UserID    `json:"by,omitempty"`
+	Balai   casework.BalaiCode `json:"balai,omitempty"`
+	Movable bool               `json:"movable,omitempty" doc:"It can be moved to the right case"`
+	InOffer bool               `json:"inOffer,omitempty" doc:"Marking it withdraws the offer of the case, unless that is accepted"`
+
+	rows       []revocation.RowRef // its own first
+	handoff    casework.HandoffID
+	hasOthers  bool // a colleague's work would go with it
+	visibility visibility
+}
+
+// visibility says who among the readers of a case may see an entry.
+type visibility struct {
+	Specific bool               `json:"specific,omitempty"`
+	Groups   []casework.Secrecy `json:"groups,omitempty"`
+}
+
+func (v *visibility) needs(groups ...casework.Secrecy) {
+	v.Specific = true
+	v.Groups = union(v.Groups, slices.DeleteFunc(slices.Clone(groups), func(g casework.Secrecy) bool { return g == "" }))
+}
+
+// rowStamp has the fields in which the rows of a case file say who wrote them.
+type rowStamp struct {
+	Written time.Time          `json:"written"`
+	Created time.Time          `json:"created"`
+	At      time.Time          `json:"at"`
+	By      casework.UserID    `json:"by"`
+	Balai   casework.BalaiCode `json:"balai"`
+	Handoff casework.HandoffID `json:"handoff"`
+}
+
+func (s rowStamp) time() time.Time { return cmp.Or(s.Written, s.Created, s.At) }
+
+func (s rowStamp) entry(row revocation.RowRef) FileEntry {
+	return FileEntry{
+		ID: row.Key, Kind: row.Table, Written: s.time(), By: s.By, Balai: s.Balai, rows: []revocation.RowRef{row}, handoff: s.Handoff,
+	}
+}
+
+// An entryKind says how the rows of one table are listed, taken out and put back.
+// A nil function does the plain thing, so a new table of records needs no entryKind.
+type entryKind struct {
+	title   string // in Indonesian
+	list    func(*caseTx, table.Name) ([]FileEntry, error)
+	takeOut func(r *removal, key string) error
+	putBack func(*caseTx, heldRow) error
+}
+
+func entryKindOf(t table.Name) entryKind {
+	switch t {
+	case table.Persons:
+		return entryKind{"Identitas", claimEntries, (*removal).claim, (*caseTx).putClaimBack}
+	case table.Notes:
+		return entryKind{"Catatan", noteEntries, (*removal).note, nil}
+	case table.Documents:
+		return entryKind{"Dokumen", documentEntries, nil, nil}
+	case table.Consents:
+		return entryKind{"Persetujuan", consentEntries, (*removal).consent, nil}
+	case table.Steps:
+		return entryKind{"Keterangan di riwayat", stepEntries, (*removal).stepWords, (*caseTx).putStepBack}
+	case table.Letters:
+		return entryKind{"Surat", letterEntries, (*removal).letter, nil}
+	case table.FormSheets:
+		return entryKind{"Formulir", sheetEntries, (*removal).sheet, nil}
+	case table.FormAnswers:
+		return entryKind{"Bagian formulir", answerEntries, (*removal).answer, nil}
+	case table.Medicines:
+		return entryKind{list: medicineEntries, takeOut: (*removal).medicine}
+	case table.Rounds:
+		return entryKind{list: roundEntries, putBack: (*caseTx).putDosesBack}
+	case table.Circle:
+		return entryKind{list: circleEntries, takeOut: (*removal).someone}
+	case table.Stays:
+		return entryKind{takeOut: (*removal).stay, putBack: (*caseTx).putStayBack}
+	case table.CareIncidents:
+		return entryKind{takeOut: (*removal).registeredIncident}
+	case table.Provisions:
+		return entryKind{putBack: (*caseTx).putProvisionBack}
+	}
+	return entryKind{}
+}
+
+// EntryTitle is what the file, which is Indonesian, calls an entry of a table. It is empty if the table has no entries.
+func EntryTitle(t table.Name) string { return cmp.Or(entryKindOf(t).title, care.KindOf(t).Title) }
+
+// EntryTables are the tables of a case file whose rows can be marked as entered in error.
+func EntryTables() (names []table.Name) {
+	for _, t := range table.All() {
+		if t.Travels() && EntryTitle(t.Name) != "" {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
+
+// entriesOf lists the rows of a table for which describe returns true.
+func entriesOf[T any](f *caseTx, t table.Name, describe func(T, *FileEntry) bool) (list []FileEntry, err error) {
+	err = stored.Each(f.tx, t, f.c.ID, "", func(id string, text json.RawMessage) error {
+		var row T
+		var stamp rowStamp
+		if err := errors.Join(json.Unmarshal(text, &row), json.Unmarshal(text, &stamp)); err != nil {
+			return err
+		}
+		entry := stamp.entry(revocation.RefOf(t, id))
+		if describe(row, &entry) {
+			list = append(list, entry)
+		}
+		return nil
+	})
+	return list, err
+}
+
+// entries lists what the case has in some tables, whoever asks.
+func (f *caseTx) entries(tables ...table.Name) (all []FileEntry, err error) {
+	var transfer HandoffLink
+	if f.c.State == casework.OnOffer {
+		if transfer, err = f.linkOf(f.c.Handoff); err != nil {
+			return nil, err
+		}
+	}
+	for _, t := range tables {
+		list := entryKindOf(t).list
+		if list == nil {
+			list = recordEntries
+		}
+		some, err := list(f, t)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, some...)
+	}
+	for i, e := range all {
+		isAddendum := e.handoff == f.c.Handoff && !e.Written.Before(transfer.At)
+		all[i].InOffer = f.c.State == casework.OnOffer && !isAddendum
+		all[i].Text = excerpt(e.Text)
+		if f.c.State == casework.HandedOver {
+			all[i].Text, all[i].Movable = "", false
+		}
+	}
+	return all, nil
+}
+
+func excerpt(text string) string {
+	letters := []rune(casework.Visible(text))
+	if len(letters) > messageExcerpt {
+		return string(letters[:messageExcerpt-1]) + "…"
+	}
+	return string(letters)
+}
+
+// An entryUser is somebody at work on the entries of one case.
+type entryUser struct {
+	*caseTx
+	actor      casework.Actor
+	supervises bool
+	reads      bool // the case, or did until it was handed over; else they know only their own entries
+}
+
+// The permissions that open the entries of a case. The first gives the refusal.
+var (
+	actsToListEntries = []casework.Action{casework.ReadCase, casework.FollowUp, access.Assist}
+	actsToRetract     = []casework.Action{casework.AddToCase, casework.Assign, access.Assist}
+	actsToMoveInto    = []casework.Action{casework.AddToCase, access.Assist}
+)
+
+func (cs *Cases) openEntries(r *casework.Reader, by casework.Actor, id casework.CaseID, acts []casework.Action) (entryUser, error) {
+	chosen := acts[0]
+	for _, act := range acts {
+		c, allowed, err := r.Listed(act, id)
+		if err != nil {
+			return entryUser{}, err
+		}
+		if allowed && (act != access.Assist || !hasEnded(c)) {
+			chosen = act
+			break
+		}
+	}
+	if r.Line.Case == "" {
+		r.Line.Act = string(chosen)
+	}
+	c, err := r.Case(chosen, id)
+	if err != nil {
+		return entryUser{}, err
+	}
+	supervises := cs.gate.Check(r, withoutToken(by), casework.Assign, &c) == nil
+	return entryUser{cs.caseIn(r, c, by.User), by, supervises, chosen != access.Assist}, nil
+}
+
+func (u entryUser) isAuthor(by casework.UserID, balai casework.BalaiCode) bool {
+	return by == u.actor.User && balai == u.cfg.Balai
+}
+
+func (u entryUser) sees(v visibility) bool {
+	lacks := func(group casework.Secrecy) bool {
+		return u.gate.MaySee(u.tx, u.actor, u.c, casework.Secret, group) != nil
+	}
+	return u.reads && (!v.Specific || !lacks("")) && !slices.ContainsFunc(v.Groups, lacks)
+}
+
+var errNoEntry = casework.NotFound.Because("there is no such record")
+
+func (u entryUser) mayRetract(e FileEntry) error {
+	isOwn := u.isAuthor(e.By, e.Balai) && !e.hasOthers
+	switch {
+	case isOwn:
+		return nil
+	case !u.sees(e.visibility):
+		return errNoEntry
+	case !u.supervises:
+		return casework.Forbidden.Because("a colleague wrote all or part of this; ask the supervisor to mark it as entered in error")
+	case e.Balai != u.cfg.Balai && (u.c.State == casework.HandedOver || u.c.State == casework.Arriving):
+		return casework.Conflict.Because("another balai wrote this; ask the balai that is responsible for the case")
+	}
+	return nil
+}
+
+// An EntryQuery asks for a page of entries.
+type EntryQuery struct {
+	Kind   table.Name // "": all
+	ID     string     // "": all
+	Cursor string
+	Limit  int
+}
+
+// Entries returns the entries of a case that by may mark as entered in error, newest first.
+// The error is Invalid, NotFound or Forbidden.
+func (cs *Cases) Entries(ctx context.Context, by casework.Actor, id casework.CaseID, q EntryQuery) (casework.Page[FileEntry], error) {
+	tables := EntryTables()
+	if q.Kind != "" {
+		var faults casework.Checker
+		faults.OneOf("kind", string(q.Kind), casework.StringsOf(tables...)...)
+		if len(faults) > 0 {
+			return casework.Page[FileEntry]{}, casework.Faulty(faults...)
+		}
+		tables = []table.Name{q.Kind}
+	}
+	key := func(e FileEntry) listing.Key { return newestFirst(e.Written, e.ID+string(e.Kind)) }
+	return pageOf(q.Cursor, q.Limit, key, func() (list []FileEntry, err error) {
+		err = cs.cfg.ForReading().ReadVia(ctx, by, casework.ReadCase, ofEntries, func(r *casework.Reader) error {
+			u, err := cs.openEntries(r, by, id, actsToListEntries)
+			if err != nil {
+				return err
+			}
+			list, err = u.entries(tables...)
+			list = slices.DeleteFunc(list, func(e FileEntry) bool { return q.ID != "" && e.ID != q.ID || u.mayRetract(e) != nil })
+			return err
+		})
+		return list, err
+	})
+}

@@ -1,0 +1,321 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/revocation"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/letter"
+	"serasi/node/room"
+)
+
+// To retract an entry is to mark it as entered in error ("salah input").
+//
+//   - entries.go lists the entries of a file, and says who may retract each.
+//   - removal.go moves its rows into table.RetractedRows.
+//   - retractreview.go has the supervisor's review, the undo, and the destruction after 30 days.
+//   - retracttravel.go applies retractions from other balai, from the backup peers, and from the person's other cases.
+
+// Words of the audit trail. They are stored: add, never rename.
+const (
+	ofEntries          = "entries"
+	ofRetraction       = "entered in error"
+	ofRetractionReview = "entered in error reviewed"
+	ofRetractionEnd    = "entered in error destroyed"
+)
+
+// Words that go into the file, which is Indonesian. Programs read the first two.
+const (
+	retractedLabel  = "Salah input"
+	undoneLabel     = retractedLabel + " dibatalkan"
+	askAfterAllergy = "Sebuah daftar alergi PM ditandai salah input. Periksa daftar alergi yang berlaku sekarang"
+	askAfterEnding  = "Entri tentang kematian atau terminasi ditandai salah input. Periksa status PM dan kasusnya"
+)
+
+var reasonWords = map[string]string{
+	revocation.WrongPerson:  "milik orang lain",
+	revocation.WrongContent: "isinya keliru",
+	revocation.Duplicate:    "tercatat dua kali",
+}
+
+// A RetractionRow is a row of table.Retractions. It is kept as long as its case, so that the entry cannot come back.
+type RetractionRow struct {
+	revocation.Retraction
+	Case       casework.CaseID    `json:"case"`
+	Why        string             `json:"why,omitempty"` // it may name the other person, so it stays at this balai
+	Origin     room.EntryOrigin   `json:"origin,omitzero"`
+	Visibility visibility         `json:"visibility,omitzero"`
+	Handoff    casework.HandoffID `json:"handoff,omitempty"` // the transfer that was under way
+
+	Until     time.Time       `json:"until,omitzero"` // the content is held; zero: this case never had it
+	Destroyed bool            `json:"destroyed,omitempty"`
+	ToReview  bool            `json:"toReview,omitempty"`
+	UndoAsked casework.UserID `json:"undoAsked,omitempty"`
+	Reviewer  casework.UserID `json:"reviewer,omitempty"`
+}
+
+func (row RetractionRow) put(tx casework.Tx) error {
+	return put(tx, table.Retractions, row.Case, row.ID, row)
+}
+
+func (row RetractionRow) fact(c casework.Case) room.Retracted {
+	return room.Retracted{Retraction: row.Retraction, Origin: row.Origin, Case: c}
+}
+
+// A NewRetraction marks one entry as entered in error.
+type NewRetraction struct {
+	Entry  string `json:"entry" doc:"Its id in listEntries"`
+	Reason string `json:"reason" enum:"wrong-person,wrong-content,duplicate"`
+	Why    string `json:"why,omitempty" doc:"More words for the supervisor. They stay at this balai"`
+	MoveTo string `json:"moveTo,omitempty" doc:"Id or number of the case to which this note or document belongs"`
+}
+
+func (in NewRetraction) check() error {
+	var f casework.Checker
+	f.NeedID("entry", in.Entry)
+	f.OneOf("reason", in.Reason, revocation.Reasons...)
+	f.Text("why", in.Why, casework.MaxValue)
+	f.Text("moveTo", in.MoveTo, casework.MaxValue)
+	return casework.Faulty(f...)
+}
+
+// Retract marks an entry as entered in error, for its author or a supervisor, in any state of the case.
+// A second call changes nothing. The error is Invalid with the fields, NotFound, Forbidden or Conflict.
+func (cs *Cases) Retract(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRetraction) (out Retraction, err error) {
+	move, err := cs.prepareMove(ctx, by, id, in)
+	if err != nil {
+		return out, err
+	}
+	err = cs.cfg.WriteVia(ctx, by, casework.AddToCase, ofRetraction, func(r *casework.Reader) error {
+		u, err := cs.openEntries(r, by, id, actsToRetract)
+		if err := cmp.Or(err, in.check()); err != nil {
+			return err
+		}
+		entry, found, err := u.entry(in.Entry)
+		if err != nil {
+			return err
+		}
+		if !found {
+			out, err = u.earlierRetraction(in.Entry)
+			return err
+		}
+		if err := u.checkLetterIsVoid(entry); err != nil {
+			return err
+		}
+		if err := move.carryOut(r, u, entry); err != nil {
+			return err
+		}
+		row, err := u.retract(entry, in)
+		out = u.show(row)
+		return err
+	})
+	return stored.UnlessFailed(out, err)
+}
+
+// entry finds an entry, and checks that the user may retract it.
+func (u entryUser) entry(id string) (_ FileEntry, found bool, _ error) {
+	all, err := u.entries(EntryTables()...)
+	e, found := casework.First(all, func(e FileEntry) bool { return e.ID == id })
+	if !found {
+		return e, false, err
+	}
+	return e, true, u.mayRetract(e)
+}
+
+func (u entryUser) earlierRetraction(entry string) (Retraction, error) {
+	rows, err := u.knownRetractions()
+	row, found := casework.First(rows, func(row RetractionRow) bool { return row.InForce() && row.Rows[0].Key == entry })
+	if !found {
+		return Retraction{}, cmp.Or(err, errNoEntry)
+	}
+	return u.show(row), nil
+}
+
+// checkLetterIsVoid refuses a letter of this balai that could still be signed, or that the register confirms as valid.
+func (f *caseTx) checkLetterIsVoid(e FileEntry) error {
+	if e.Kind != table.Letters || e.Balai != f.cfg.Balai {
+		return nil
+	}
+	l, err := stored.Row[letter.Letter](f.tx, table.Letters, f.c.ID, e.ID)
+	if err == nil && l.State != letter.Dropped && l.Revoked.IsZero() {
+		return casework.Conflict.Because("drop this draft, or have the head revoke this letter; then mark it as entered in error")
+	}
+	return err
+}
+
+// retract is for staff of this balai. The caller has checked that they may.
+func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
+	row := RetractionRow{Why: strings.TrimSpace(in.Why), Visibility: e.visibility, Retraction: revocation.Retraction{
+		Format: revocation.RetractionFormat, ID: f.cfg.NewID(), Rows: e.rows, Claim: e.Claim, Reason: in.Reason,
+		By: f.by, Balai: f.cfg.Balai, At: f.now,
+	}}
+	if slices.Contains(reusesIDs, e.Kind) { // the author's clock may have been ahead
+		row.At = later(f.now, e.Written)
+	}
+	if err := casework.Faulty(row.Check()...); err != nil {
+		return row, err
+	}
+	err := f.correcting(func() error { return f.applyRetraction(&row, room.Retracted{Notify: true, InOffer: e.InOffer}) })
+	return row, err
+}
+
+// applyRetraction carries out a retraction that is new to the case, and saves the case. It completes and raises fact.
+func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error {
+	before, err := f.work()
+	if err != nil {
+		return err
+	}
+	row.Case, row.Handoff = f.c.ID, f.outgoingTransfer()
+	r, err := f.removeAndHold(row, nil)
+	if err != nil {
+		return err
+	}
+	row.ToReview = row.ToReview && !fact.Shared
+	if fact.Notify {
+		row.Rows = union(row.Rows, r.signs)
+		row.Rows = row.Rows[:min(len(row.Rows), revocation.MaxRetractedRows)]
+	}
+	if err := cmp.Or(row.put(f.tx), f.rollStageBack(before), f.save(true), r.askAboutEnding(), r.askAboutMergedAllergies()); err != nil {
+		return err
+	}
+	for _, consent := range r.withdrawn {
+		if fact.Notify {
+			err = cmp.Or(err, raise(f, room.Wish{Kind: room.Withdrawal, Cases: []casework.Case{f.c}, Consent: consent}))
+		}
+	}
+	fact.Retraction, fact.Origin, fact.Case, fact.Claims = row.Retraction, row.Origin, f.c, r.claims
+	return cmp.Or(err, raise(f, fact))
+}
+
+// removeAndHold takes out what the file has of a retraction. The first copy of a row is held, unless an
+// undo has just restored a fuller one. The caller stores row and saves the case.
+func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal, error) {
+	r, err := f.takeOut(row.Retraction)
+	if err != nil || len(r.held) == 0 || row.Destroyed {
+		return r, err
+	}
+	if row.Until.IsZero() {
+		row.Until = f.now.AddDate(0, 0, table.RetractedRows.Days())
+		row.ToReview = f.c.State != casework.HandedOver || f.by != ""
+		row.Origin, err = r.origin()
+		err = cmp.Or(err, f.writeRetractionLine(row.Retraction))
+	}
+	held, failed := stored.Row[[]heldRow](f.tx, table.RetractedRows, f.c.ID, row.ID)
+	for _, h := range r.held {
+		if !slices.ContainsFunc(held, h.isCopyOf) || slices.ContainsFunc(restored, h.isCopyOf) {
+			held = append(held, h)
+		}
+	}
+	return r, cmp.Or(err, failed, put(f.tx, table.RetractedRows, f.c.ID, row.ID, held))
+}
+
+// writeRetractionLine puts who, when and why into the history. It has the same id at every balai, and earlier releases show it too.
+func (f *caseTx) writeRetractionLine(of revocation.Retraction) error {
+	title := EntryTitle(of.Rows[0].Table)
+	s := casework.Step{ID: signID("retracted", of.ID), Case: f.c.ID, What: casework.WasEdited, Stage: f.c.Stage}
+	if of.InForce() {
+		s.At, s.By, s.Balai = of.At, of.By, of.Balai
+		s.Words = retractedLabel + ": " + joinFilled(", ", title, reasonWords[of.Reason])
+	} else {
+		s.ID, s.At, s.By, s.Balai = signID("undone", of.ID), of.Undone, f.by, f.cfg.Balai
+		s.Words = undoneLabel + ": " + title
+	}
+	return put(f.tx, table.Steps, f.c.ID, s.ID, s)
+}
+
+func tellsOfRetraction(s casework.Step) bool {
+	return s.What == casework.WasEdited && (strings.HasPrefix(s.Words, retractedLabel+": ") || strings.HasPrefix(s.Words, undoneLabel+": "))
+}
+
+// origin says who wrote the oldest of the rows, and which letters quote them.
+func (r *removal) origin() (origin room.EntryOrigin, _ error) {
+	var texts []string
+	for _, h := range r.held {
+		var stamp rowStamp
+		if err := json.Unmarshal(h.Row, &stamp); err != nil {
+			return origin, err
+		}
+		if origin.Written.IsZero() || !stamp.time().IsZero() && stamp.time().Before(origin.Written) {
+			origin = room.EntryOrigin{Written: stamp.time(), By: stamp.By, Balai: stamp.Balai}
+		}
+		texts = append(texts, h.quotableTexts()...)
+	}
+	letters, err := stored.Rows[letter.Letter](r.tx, table.Letters, r.c.ID)
+	for _, l := range letters {
+		isQuoted := func(text string) bool { return quotes(l, text) }
+		isRetracted := r.of.Names(revocation.RefOf(table.Letters, string(l.ID)))
+		if l.Number != "" && (isRetracted || !l.Signed().Before(origin.Written) && slices.ContainsFunc(texts, isQuoted)) {
+			origin.Letters = append(origin.Letters, l.Number)
+		}
+	}
+	return origin, err
+}
+
+// quotableTexts are the texts of a row that a letter may have taken over. Short ones would be found by chance.
+func (h heldRow) quotableTexts() []string {
+	const shortest = 6
+	texts := textsAt(h.Row, "text", "title", "data.activity", "data.name", "data.to", "data.results", "data.destination", "data.goals.aim")
+	var answer forms.Answer
+	if h.Table == table.FormAnswers && json.Unmarshal(h.Row, &answer) == nil {
+		for _, values := range answer.Values {
+			texts = append(texts, values...)
+		}
+	}
+	return slices.DeleteFunc(texts, func(text string) bool { return len(text) < shortest })
+}
+
+func quotes(l letter.Letter, text string) bool {
+	inRow := func(row letter.Row) bool { return strings.Contains(row.Value, text) }
+	return slices.ContainsFunc(l.Parts, func(p letter.Part) bool {
+		return strings.Contains(p.Text, text) || slices.ContainsFunc(p.Rows, inRow)
+	})
+}
+
+// rollStageBack deletes the latest moves that followed the work, back to the first that has lost its ground.
+// A move that somebody made by hand stays, and so do all before it.
+func (f *caseTx) rollStageBack(before work) error {
+	if f.c.State != casework.Open && f.c.State != casework.OnOffer {
+		return nil
+	}
+	after, err1 := f.work()
+	moves, err2 := f.datedSteps()
+	if err := cmp.Or(err1, err2); err != nil {
+		return err
+	}
+	keep := len(moves)
+	for i := len(moves) - 1; i >= 0 && moves[i].ByWork; i-- {
+		left := moves[i].Stage - 1
+		_, lackedBefore := before.ending(left, time.Time{})
+		_, lacksNow := after.ending(left, time.Time{})
+		if lacksNow != "" && lacksNow != lackedBefore {
+			keep, f.c.Stage = i, left
+		}
+	}
+	for _, move := range moves[keep:] {
+		if err := f.tx.Delete(table.Steps, string(f.c.ID), move.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// askAboutEnding leaves it to a person whether a death or a closing goes with the record that told of it: it may be true all the same.
+func (r *removal) askAboutEnding() error {
+	toldOfEnding := slices.ContainsFunc(r.held, func(h heldRow) bool {
+		toldOfDeath := len(textsAt(h.Row, "data.died")) > 0 || slices.Contains(textsAt(h.Row, "data.left"), care.LeftByDeath)
+		return toldOfDeath && r.c.Died != "" || h.Table == table.Discharges && r.c.State == casework.Closed
+	})
+	if !toldOfEnding || r.c.State == casework.HandedOver {
+		return nil
+	}
+	return r.ask(askAfterEnding+r.of.ID, askAfterEnding)
+}

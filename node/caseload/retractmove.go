@@ -1,0 +1,139 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// An entryMove copies a note or a document into the right case, in the transaction that retracts it. The zero value does nothing.
+// Neither file says where the entry came from or went, because the other case may be confidential.
+type entryMove struct {
+	to   casework.CaseID
+	blob string // the document's content under the key of that case
+}
+
+var (
+	errNotMovable = casework.Faulty(casework.Fault{
+		Field: "moveTo", Words: "must stay empty: only a note or a document that can be read here can be moved",
+	})
+	errNoMoveTarget = casework.Faulty(casework.Fault{
+		Field: "moveTo", Words: "is not another open case that you work on; check the case number",
+	})
+)
+
+// prepareMove copies the content of a document, which cannot be done in a transaction. If the move
+// then fails, housekeeping removes the copy.
+func (cs *Cases) prepareMove(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRetraction) (m entryMove, _ error) {
+	target := strings.TrimSpace(in.MoveTo)
+	if target == "" {
+		return m, nil
+	}
+	m.to = casework.CaseID(target)
+	if !casework.IsID(target) {
+		m.to = Assistance{cs: cs}.CaseNumbered(by, target)
+	}
+	var d casework.Document
+	err := cs.cfg.ReadVia(ctx, by, casework.AddToCase, ofEntries, func(r *casework.Reader) error {
+		u, err := cs.openEntries(r, by, id, actsToRetract)
+		if err := cmp.Or(err, in.check()); err != nil {
+			return err
+		}
+		entry, found, err := u.entry(in.Entry)
+		if err != nil {
+			return err
+		}
+		if !found { // also the second time: an earlier retraction may have moved nothing
+			return errNoEntry
+		}
+		if _, _, err := m.open(r, u, entry); err != nil {
+			return err
+		}
+		d, err = stored.Row[casework.Document](r, table.Documents, id, entry.ID)
+		return err
+	})
+	if err != nil || d.ID == "" {
+		return m, err
+	}
+	content, err := cs.cfg.Blobs.OpenBlob(string(id), d.Blob)
+	if errors.Is(err, casework.NotFound) {
+		err = errContentLost
+	}
+	if err != nil {
+		return m, err
+	}
+	m.blob, _, _, err = cs.cfg.Blobs.PutBlob(ctx, string(m.to), content)
+	return m, errors.Join(err, content.Close())
+}
+
+func (m entryMove) open(r *casework.Reader, from entryUser, e FileEntry) (*caseTx, additionMode, error) {
+	if !e.Movable {
+		return nil, additionMode{}, errNotMovable
+	}
+	for _, act := range actsToMoveInto {
+		c, allowed, err := r.Listed(act, m.to)
+		if err != nil {
+			return nil, additionMode{}, err
+		}
+		how, refused := from.addition(c, true)
+		if allowed && refused == nil && c.ID != from.c.ID {
+			return from.caseIn(r, c, from.by), how, nil
+		}
+	}
+	return nil, additionMode{}, errNoMoveTarget
+}
+
+func (m entryMove) carryOut(r *casework.Reader, from entryUser, e FileEntry) error {
+	if m.to == "" {
+		return nil
+	}
+	to, how, err := m.open(r, from, e)
+	if err != nil {
+		return err
+	}
+	what := ofNotes
+	if e.Kind == table.Documents {
+		what, err = ofDocuments, m.copyDocument(from.c.ID, e.ID, to, how)
+	} else {
+		err = copyNote(from.c.ID, e, to, how)
+	}
+	return cmp.Or(err, to.save(true), to.record(r, from.actor, casework.AddToCase, what, to.c))
+}
+
+func (m entryMove) copyDocument(from casework.CaseID, id string, to *caseTx, how additionMode) error {
+	d, err := stored.Need[casework.Document](to.tx, table.Documents, from, id, errNoEntry)
+	if err != nil {
+		return err
+	}
+	d.ID, d.Case, d.Blob = casework.DocumentID(to.cfg.NewID()), to.c.ID, m.blob
+	d.At, d.By, d.Balai = to.now, to.by, to.cfg.Balai
+	d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
+	return put(to.tx, table.Documents, to.c.ID, string(d.ID), d)
+}
+
+// copyNote keeps the author and the day. A serious incident now marks the right person.
+func copyNote(from casework.CaseID, e FileEntry, to *caseTx, how additionMode) error {
+	sign := signID("raised", signID("incident", e.rows[len(e.rows)-1].Key))
+	n, err1 := stored.Need[casework.Note](to.tx, table.Notes, from, e.ID, errNoEntry)
+	mark, err2 := stored.Row[care.Record[danger.Entry]](to.tx, table.Dangers, from, sign)
+	if err := cmp.Or(err1, err2); err != nil {
+		return err
+	}
+	n.ID, n.Case, n.Written, n.Corrects, n.For = casework.NoteID(to.cfg.NewID()), to.c.ID, to.now, "", ""
+	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
+	if err := put(to.tx, table.Notes, to.c.ID, string(n.ID), n); err != nil || n.Kind != incidentNote {
+		return err
+	}
+	event, raised := n.Event, mark.Data.Raised
+	if raised != nil && raised.Kind == danger.SuicideThoughts {
+		event = selfHarm
+	}
+	return to.incidentWaits(string(n.ID), event, raised != nil)
+}

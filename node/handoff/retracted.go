@@ -1,0 +1,79 @@
+package handoff
+
+import (
+	"cmp"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+	"serasi/replication/ledger"
+)
+
+// A sealed file cannot be changed, because the ledger has its checksum. If one of its entries was entered in error:
+//
+//   - an offer that was not accepted yet is withdrawn, so that the file never leaves;
+//   - an accepted transfer goes on, and the destination is notified;
+//   - after the transfer the sealed file is dropped. A destination that has lost it gets a fresh copy.
+
+const withdrawnForRetraction = "Ada salah input di berkas yang sudah disegel. Rujukan perlu dikirim ulang."
+
+func (svc *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
+	if fact.Origin.Written.IsZero() {
+		return nil
+	}
+	if !fact.InForce() {
+		return svc.sendRestoredEntry(tx, fact)
+	}
+	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, fact.Case.ID)
+	for _, link := range links {
+		rec, _, failed := loadRecord(tx, link.Handoff)
+		if rec.Packed != nil || len(rec.Ready) > 0 {
+			rec.Outdated = true
+			failed = putRecord(tx, rec)
+		}
+		err = cmp.Or(err, failed)
+	}
+	if err != nil || !fact.InOffer {
+		return err
+	}
+	return svc.withdrawSealed(tx, fact.Case.Handoff)
+}
+
+func (svc *Service) withdrawSealed(tx casework.Tx, id casework.HandoffID) error {
+	rec, found, err := loadRecord(tx, id)
+	if !found || !rec.leaving() || !rec.canBeWithdrawn() {
+		return err
+	}
+	waiting, _, err := pendingAct(tx, id)
+	if err != nil || waiting.act() == ledger.Withdraw {
+		return err
+	}
+	err = svc.queueAct(tx, theNode, rec, ledger.Withdraw, referral.Said{Reason: "lainnya", Text: withdrawnForRetraction})
+	return cmp.Or(err, svc.audit(tx, casework.Offer, ledger.Withdraw.String(), rec))
+}
+
+// sendRestoredEntry has an entry follow a case that may have left without it.
+func (svc *Service) sendRestoredEntry(tx casework.Tx, fact room.Retracted) error {
+	if fact.Case.State != casework.HandedOver || !fact.Notify || fact.Origin.Written.IsZero() {
+		return nil
+	}
+	return svc.forwardAddenda(tx, fact.Case, fact.Origin.Written)
+}
+
+// repeatRetractions raises again what was retracted or restored since the file of rec was sealed. The destination
+// counts as a holder only from its acceptance on, and gets restored entries only after the handover.
+func (svc *Service) repeatRetractions(tx casework.Tx, rec record, s pulledEvent) error {
+	if rec.Box != referral.Out || rec.Case == "" || !slices.Contains([]ledger.Act{ledger.Accept, ledger.Receive}, s.Act) {
+		return nil
+	}
+	facts, err := caseload.RetractedDuring(tx, rec.Case, rec.ID)
+	for _, fact := range facts {
+		fact.Notify, fact.Shared = true, true
+		err = cmp.Or(err, room.Raise(svc.cfg.Facts, tx, fact))
+	}
+	return err
+}

@@ -1,0 +1,44 @@
+package waits
+
+import (
+	"serasi/node/caseload"
+	"serasi/node/casework"
+)
+
+// The kinds of task about an entry that was marked as entered in error.
+const (
+	RetractionToReview = "retraction review"
+	RetractionToUndo   = "retraction undo" // one person has asked to bring it back
+)
+
+// ofRetraction asks the supervisor, and after a week the head too. Where no other supervisor
+// is sure to see it, it asks the head at once.
+func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, error) {
+	waits, not := row.Waits()
+	if !waits {
+		return nil, nil
+	}
+	c, err := r.about(t, row.Case)
+	if c == nil {
+		return nil, err
+	}
+	e := Errand{
+		Kind: RetractionToReview, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/salah-input?tinjau=" + row.ID,
+		Since: row.At, Due: row.Until,
+	}
+	supervisors := Staff{}
+	if row.UndoAsked != "" {
+		e.Kind = RetractionToUndo
+	} else if c.Unit != "" && !c.NeedsGrant() {
+		for id, account := range r.staff {
+			if id != not && account.Unit == c.Unit {
+				supervisors[id] = account
+			}
+		}
+	}
+	list := supervisors.escalate(e, casework.Assign, casework.Supervisor, chiefs, row.At.Add(week))
+	for i := range list {
+		list[i].For.Not = not
+	}
+	return list, err
+}
