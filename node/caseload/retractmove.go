@@ -77,6 +77,9 @@ func (m entryMove) open(r *casework.Reader, from entryUser, e FileEntry) (*caseT
 	if !e.Movable {
 		return nil, additionMode{}, errNotMovable
 	}
+	if m.to == "" {
+		return nil, additionMode{}, errNoMoveTarget
+	}
 	for _, act := range actsToMoveInto {
 		c, allowed, err := r.Listed(act, m.to)
 		if err != nil {

@@ -278,12 +278,16 @@ func (f *caseTx) putProvisionBack(h heldRow) error {
 	if err := json.Unmarshal(h.Row, &provision); err != nil {
 		return err
 	}
-	order := &provision.Data.Order
-	placed, err := f.tx.Get(table.PlacedOrders, casework.NodeOwner, order.ID, new(struct{}))
-	if !placed && (order.State == "queued" || order.State == "taken") {
-		order.State = "withdrawn"
+	if order := &provision.Data.Order; order.ID != "" && (order.State == "queued" || order.State == "taken") {
+		placed, err := f.tx.Get(table.PlacedOrders, casework.NodeOwner, order.ID, new(struct{}))
+		if err != nil {
+			return err
+		}
+		if !placed {
+			order.State = "withdrawn"
+		}
 	}
-	return cmp.Or(err, put(f.tx, h.Table, f.c.ID, h.ID, provision))
+	return put(f.tx, h.Table, f.c.ID, h.ID, provision)
 }
 
 // SweepRetracted destroys the content that can no longer be brought back, except under a legal hold.
