@@ -50,9 +50,13 @@ type Renewal struct {
 	Consents []casework.Consent
 }
 
-// Renewal returns the consents of a case that must be asked for again now. The error is NotFound or Forbidden.
+// Renewal returns the consents of a case that must be asked for again now, to whoever may record them.
+// The error is NotFound or Forbidden.
 func (cs *Cases) Renewal(ctx context.Context, by casework.Actor, id casework.CaseID) (out Renewal, err error) {
 	err = cs.cfg.ReadCase(ctx, by, casework.ReadCase, ofConsents, id, func(tx *casework.Reader, c casework.Case) error {
+		if err := tx.May(casework.WriteCase, &c); err != nil {
+			return err
+		}
 		born, err := standing.BornOf(tx, c)
 		if err != nil {
 			return err

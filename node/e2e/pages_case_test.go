@@ -25,6 +25,7 @@ var casePages = []pageRow{
 	{name: "documents, none", as: "worker", path: "/kasus/{frozen}/dokumen", says: "Belum ada dokumen"},
 	{name: "consent", as: "worker", path: "/kasus/{case}/persetujuan", says: "Catat persetujuan"},
 	{name: "consent, wrong", as: "worker", path: "/kasus/{case}/persetujuan", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
+	{name: "consents to renew, none", as: "worker", path: "/kasus/{case}/persetujuan/ulang", says: "perlu diminta ulang"},
 	{name: "withdraw", as: "worker", path: "/kasus/{case}/persetujuan/{consent}/tarik", says: "Data yang belum terkirim"},
 	{name: "forms", as: "worker", path: "/kasus/{case}/formulir", says: "Formulir lain"},
 	{name: "forms, none", as: "worker", path: "/kasus/{frozen}/formulir", says: "Asesmen dan formulir"},

@@ -84,11 +84,22 @@ func (s *Service) signedEntry(tx casework.Tx, n Nomination, p casework.Person) (
 	if n.Signed != nil {
 		return *n.Signed, nil
 	}
-	cover, err1 := stored.Row[letter.Letter](casework.AsNode(tx), table.Letters, n.Proposal, n.Proposal)
-	at := cmp.Or(cover.Created, n.Sent.Plus(1).In(s.cfg.Zone).Add(-time.Second))
+	written, err1 := n.letterWritten(tx)
+	at := cmp.Or(written, n.Sent.Plus(1).In(s.cfg.Zone).Add(-time.Second))
 	entry, err2 := n.entryOn(tx, p.AsOf(at), n.Sent)
 	entry.At = at
 	return entry, cmp.Or(err1, err2)
+}
+
+// letterWritten is zero for a reader who may not find letters.
+func (n Nomination) letterWritten(tx casework.Tx) (at time.Time, err error) {
+	r, isReader := tx.(*casework.Reader)
+	if !isReader || r.Admit(casework.Find, n.Proposal, nil, nil) == nil { // the letter names nobody, and has a key of its own
+		var cover letter.Letter
+		cover, err = stored.Row[letter.Letter](tx, table.Letters, n.Proposal, n.Proposal)
+		at = cover.Created
+	}
+	return at, err
 }
 
 func annexPersonOf(e caseload.SignedEntry) AnnexPerson {

@@ -18,7 +18,7 @@ import (
 func consentRoutes(r router) {
 	r.Page("GET /kasus/{id}/persetujuan", (*visit).consentPage, "listConsents", casework.ReadCase, casework.FollowUp)
 	r.Page("POST /kasus/{id}/persetujuan", (*visit).addConsent, "addConsent", casework.WriteCase, casework.Offer)
-	r.Page("GET /kasus/{id}/persetujuan/ulang", (*visit).renewalPage, "listConsents", casework.ReadCase)
+	r.Page("GET /kasus/{id}/persetujuan/ulang", (*visit).renewalPage, web.OnlyForm, casework.WriteCase)
 	r.Page("POST /kasus/{id}/persetujuan/ulang", (*visit).renew, "addConsent", casework.WriteCase)
 	r.Page("GET /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdrawPage, web.OnlyForm, casework.WriteCase)
 	r.Page("POST /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdraw, "withdrawConsent", casework.WriteCase)

@@ -24,7 +24,8 @@ func (v *visit) showRenewal(form *ui.Form) error {
 		return err
 	}
 	if len(due.Consents) == 0 || !f.TakesConsent() {
-		return v.Redirect(v.CasePath(paths.ConsentPlace))
+		page := ui.PageProps{Title: v.T("consent.title"), Lead: v.T("consent.renew.none")}
+		return v.Show(page, ui.More(v.CasePath(paths.ConsentPlace), v.T("tab.privacy")))
 	}
 	page := ui.PageProps{Title: v.T("errand.ask adult"), Form: form}
 	page.Lead = v.T("consent.renew.adult", "date", words.Date(v.Ctx, due.GraceEnd))
