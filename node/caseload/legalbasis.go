@@ -82,6 +82,9 @@ func lastWithdrawn(tx casework.Tx, c casework.Case) (last casework.Consent, foun
 	}
 	consents, err = standing.Consents(tx, c) // reads the person too, which most cases are spared
 	outlasts := func(one casework.Consent) bool {
+		if one.NeedsGuardian || one.HasLapsed(last.Withdrawn) {
+			return false
+		}
 		return one.Scope == casework.ForProcessing && one.Withdrawn.IsZero() && (one.Until.IsZero() || one.Until.After(last.Withdrawn))
 	}
 	return last, !slices.ContainsFunc(consents, outlasts), err

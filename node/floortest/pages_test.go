@@ -30,7 +30,7 @@ var pageAreas = map[string][]string{
 	"letters":   {"node/caseload", "node/letter", "node/partner", "node/programme", "node/waits"},
 	"nodeadmin": {"node/health", "node/membership", "node/trust"},
 	"notices":   {"node/tracing"},
-	"onward":    {"node/wishes"},
+	"onward":    {"node/letter", "node/wishes"},
 	"partners": {
 		"node/caseload", "node/directory", "node/district", "node/exchange", "node/partner", "node/request",
 	},

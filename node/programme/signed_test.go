@@ -112,3 +112,16 @@ func TestAGuardiansConsentDoesNotOutliveTheAdultsWithdrawal(t *testing.T) {
 	refusal := casework.Faults(second(w.propose(ani, "PKH", id)))
 	w.equal([]any{strings.Contains(refusal[0].Words, "withdrew"), w.errands(ani, waits.AskAdult)}, "[true 0]")
 }
+
+func TestAChildsOwnConsentDoesNotHideTheGuardiansWithdrawal(t *testing.T) {
+	w := newWorld(t)
+	id := w.open(ani, "Rendi")
+	w.claim(id, casework.ClaimBorn, "2012")
+	for _, giver := range []string{"person", "guardian"} {
+		w.now = w.now.Add(time.Minute)
+		c := casework.Consent{Scope: casework.ForProcessing, Purpose: "layanan", How: "written", GivenBy: giver}
+		must(w.cases.AddConsent(t.Context(), ani, id, c))
+	}
+	w.withdrawConsent(id)
+	w.equal(w.errands(ani, waits.ToDecideBasis), "1")
+}

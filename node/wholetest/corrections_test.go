@@ -115,6 +115,8 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 		srk.Claim(first, casework.ClaimSex, "L", casework.Stated, "")
 		_, id := given(r.Cluster, srk, mgl, first)
 		mgl.Assign(id)
+		later := time.Now().Add(2 * time.Second) // a claim of the offer's own second counts as part of the file
+		r.WaitFor("a later second", func() bool { return time.Now().After(later) })
 		r.ok(errOf(mgl.As("worker").AskDevice(ctx, string(id), client.DeviceRequest{Device: "kruk", Measures: "90 cm", To: "GWA"})))
 		terms := client.Terms{To: "GWA", Reason: "uji", Wanted: "fisioterapi", Basis: "vital interest", BasisWhy: "darurat"}
 		h, err := mgl.As("head").OfferReferral(ctx, string(id), terms)
@@ -167,6 +169,13 @@ func TestTheRightPersonIsAskedForConsent(t *testing.T) {
 			}
 			urgent := client.Terms{To: "MGL", Reason: "uji", Wanted: "periksa", Basis: "vital interest", BasisWhy: "darurat"}
 			r.ok(errOf(srk.As("head").OfferReferral(ctx, string(id), urgent)))
+
+			aunt, err := srk.As("worker").AddSomeone(ctx, string(id), client.SomeoneDetails{Name: "Sumarni", Relation: "bibi"})
+			r.ok(err)
+			yes := client.NewsAnswer{Answer: "progress", GivenBy: "person", How: "spoken"}
+			if _, err := srk.As("worker").RecordNewsAnswer(ctx, string(id), aunt.ID, yes); (err == nil) != (tt.age >= 18) {
+				t.Errorf("at %d, the person's own yes to updates: %v", tt.age, err)
+			}
 
 			path := r.hasTasks(srk, "worker", tt.task, 1)
 			page(path, nil, `value="`+old.ID+`"`)
