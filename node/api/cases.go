@@ -87,6 +87,7 @@ func (a caseCalls) caseRoutes() {
 			return cases.Reopen(c, c.by, c.caseID(), c.version, orZero(b).Day)
 		}))
 	deathRoutes(r, cases)
+	sendBackRoutes(r, cases)
 	r.post("/cases/{id}/dates", "redateCase", casework.WriteCase, ifMatch, caseETag).does(
 		"Correct the day on which a step of a case happened, or on which the person came",
 		withBody(func(c call, b redateInBody) (casework.Case, error) {

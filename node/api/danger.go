@@ -18,6 +18,16 @@ func (a caseCalls) dangerRoutes() {
 		}))
 	r.post("/cases/{id}/danger/lower", "lowerDanger", casework.Assign).does(
 		"Take signs off the person, with a reason (supervisor or head); the answer is what is left", passIDBody(cases.LowerDanger))
+	r.post("/cases/{id}/danger/follow-up", "followUpDanger", casework.Assign).does(
+		"Say what was done about the signs of a closed case (supervisor or head); that ends their task",
+		withBody(func(c call, b caseload.RiskFollowUp) (noContent, error) {
+			return done(cases.FollowUpDanger(c, c.by, c.caseID(), b))
+		}))
+	r.post("/cases/{id}/warnings/{row}/end", "endWarning", casework.WriteCase).does(
+		"End a warning from another case of the person; the case lists them under protection",
+		withBody(func(c call, b warningEnd) (noContent, error) {
+			return done(cases.EndWarning(c, c.by, c.caseID(), string(c.row()), b.Why))
+		}))
 	r.post("/cases/{id}/incident-reports", "reportIncident", casework.AddToCase, or(access.Assist), created).does(
 		"Report an incident, whatever your profession; it waits for the social worker and the supervisor", passIDBody(cases.ReportIncident))
 	r.get("/cases/{id}/incident-reports", "listIncidentReports", casework.ReadCase).does(
@@ -30,6 +40,10 @@ func (a caseCalls) dangerRoutes() {
 		withBody(func(c call, b caseload.IncidentHandling) (caseload.ReportedIncident, error) {
 			return cases.HandleIncident(c, c.by, c.caseID(), string(c.row()), b)
 		}))
+}
+
+type warningEnd struct {
+	Why string `json:"why"`
 }
 
 type knownSigns struct {

@@ -22,10 +22,11 @@ func (cs *Cases) Answers() room.Answers {
 
 func (cs *Cases) answerHandover(tx casework.Tx, h room.Handover) error {
 	f := cs.caseIn(tx, h.Case, "")
-	return errors.Join(f.dropAsksWhichGoesOn(), f.askForThoseWhoStay())
+	return errors.Join(f.dropAsksWhichGoesOn(), f.askForThoseWhoStay(), f.askToPassOn(f.c, askToPassOnThere), f.endReview())
 }
 
 // answerClosedCase has no bed to free: vacate has done that.
 func (cs *Cases) answerClosedCase(tx casework.Tx, closed room.ClosedCase) error {
-	return cs.caseIn(tx, closed.Case, "").dropAsksWhichGoesOn()
+	f := cs.caseIn(tx, closed.Case, "")
+	return errors.Join(f.dropAsksWhichGoesOn(), f.endReview())
 }

@@ -20,6 +20,9 @@ const (
 	askWhichGoesOn  = "Orang ini juga punya kasus %s. Tentukan mana yang dilanjutkan, lalu tutup yang lain"
 	askAfterLoss    = "%s meninggal dunia. Pastikan siapa yang mengurusnya sekarang"
 	askAfterLeaving = "%s pindah ke balai lain. Pastikan siapa yang mengurusnya, dan bagaimana mereka tetap berhubungan"
+
+	askToPassOnHere  = "PM dilayani di kasus lain. Sampaikan alergi, peringatan, dan larangan kontak tanpa membuka kasus rahasia ini"
+	askToPassOnThere = "PM dipindahkan lewat kasus lain. Sampaikan alergi, peringatan, dan larangan kontak tanpa membuka kasus rahasia ini"
 )
 
 // idAbout is the id of the one row that the node writes in a case about a matter.

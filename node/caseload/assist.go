@@ -163,8 +163,11 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return b, err
 	}
-	b.Assisted = Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), As: as, Alert: c.Alert}
-	if b.Danger, err = a.cs.markOf(tx, by, c, access.Assist); err != nil {
+	b.Assisted = Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), As: as}
+	if b.Alert, err = warningOf(tx, c); err != nil {
+		return b, err
+	}
+	if b.Danger, err = a.cs.markOf(tx, by, c); err != nil {
 		return b, err
 	}
 	b.Age = casework.Card{}.Known(p, a.cs.cfg.Now()).Age

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -15,24 +16,31 @@ import (
 // The error is Invalid with all that is missing, else those of Cases.Close.
 func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, d care.Discharge) (casework.Case, error) {
 	return k.cs.change(ctx, by, ofClosing, id, version, k.cs.editable, func(f *caseTx) error {
-		all, err := records[care.Plan](f.tx, table.Plans, id)
-		faults, also := f.tryEventDay(d.Day)
-		if err := errors.Join(err, also); err != nil {
-			return err
-		}
-		var plan *care.Plan
-		if cur := care.PlanOf(all).Current; cur != nil {
-			plan = &cur.Data
-		}
-		if err := casework.Faulty(append(faults, d.ToClose(plan)...)...); err != nil {
-			return err
-		}
-		r := newRecord(f, d)
-		if err := put(f.tx, table.Discharges, id, string(r.ID), r); err != nil {
-			return err
-		}
-		return f.end(d.Reason)
+		return f.discharge(d)
 	})
+}
+
+func (f *caseTx) discharge(d care.Discharge) error {
+	faults, err := f.dischargeFaults(d)
+	if err := cmp.Or(err, casework.Faulty(faults...)); err != nil {
+		return err
+	}
+	r := newRecord(f, d)
+	if err := put(f.tx, table.Discharges, f.c.ID, string(r.ID), r); err != nil {
+		return err
+	}
+	return f.end(d.Reason)
+}
+
+// dischargeFaults returns what is missing before the case can end as d says, and sets the day of that.
+func (f *caseTx) dischargeFaults(d care.Discharge) (casework.Checker, error) {
+	all, err1 := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	faults, err2 := f.tryEventDay(d.Day)
+	var plan *care.Plan
+	if current := care.PlanOf(all).Current; current != nil {
+		plan = &current.Data
+	}
+	return append(faults, d.ToClose(plan)...), errors.Join(err1, err2)
 }
 
 // Settle ends a case on the spot: what was given is written down as a service of

@@ -21,7 +21,11 @@ func (k *Care) EditPlan(ctx context.Context, by casework.Actor, id casework.Case
 	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error { return f.setPlanHead(p, h) })
 }
 
+// setPlanHead also submits again a draft that was sent back.
 func (f *caseTx) setPlanHead(p *care.Plan, h care.PlanHead) error {
+	if err := f.changeReview(func(r *reviewRow) { r.dropObjection(ReviewPlan, "") }); err != nil {
+		return err
+	}
 	p.WithPerson, p.WithFamily, p.Conference = h.WithPerson, h.WithFamily, h.Conference
 	if h.Conference == "" {
 		return nil

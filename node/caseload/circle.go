@@ -70,6 +70,8 @@ type Around struct {
 
 	row  care.Record[care.Someone]
 	held []casework.Consent // that name them and hold now
+
+	inheritedBans []string // the keys of bans on them in other cases of the person
 }
 
 // A Door is a room through which people ask for a person and hear back.
@@ -135,8 +137,13 @@ func (cs *Cases) circleOf(
 	consents, err2 := standing.Consents(tx, c)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
 	err3 = cmp.Or(err3, intake.addAssessed(tx, c, rows, sees))
-	circle := Circle{People: intake.with(c, withConsentsOnly(c, rows, consents))}
-	if err := cmp.Or(err1, err2, err3, obeyPendingBans(tx, c, circle.People)); err != nil || len(circle.People) == 0 {
+	file, err4 := personFileOf(tx, c)
+	if err := cmp.Or(err1, err2, err3, err4); err != nil {
+		return Circle{}, err
+	}
+	people, err := file.withInheritedBans(intake.with(c, withConsentsOnly(c, rows, consents)))
+	circle := Circle{People: people}
+	if err := cmp.Or(err, obeyPendingBans(tx, c, circle.People)); err != nil || len(circle.People) == 0 {
 		return circle, err
 	}
 	person, err := standing.Of(tx, c.ID)

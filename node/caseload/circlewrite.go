@@ -63,6 +63,11 @@ func (cs *Cases) ChangeSomeone(
 			return err
 		}
 		a.row.Data.SomeoneDetails = a.changedTo(in)
+		if !in.Barred || in.Removed {
+			if err := f.endProtections(a.inheritedBans, ""); err != nil {
+				return err
+			}
+		}
 		if in.Barred || in.Removed {
 			if err := f.withdrawAll(a.held); err != nil {
 				return err

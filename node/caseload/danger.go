@@ -36,6 +36,8 @@ type DangerView struct {
 	Mark    danger.Mark      `json:"mark"`
 	Plan    []BriefFact      `json:"plan,omitempty" doc:"What the newest safety plan says, for the team"`
 	Lowered []danger.Lowered `json:"lowered,omitempty" doc:"In this case, newest first, for whoever reads it"`
+
+	FollowUps []RiskFollowedUp `json:"followUps,omitempty" doc:"What was done after the case was closed, newest first"`
 }
 
 var errNoMark = casework.NotFound.Because("this person has no mark of danger that you may know of")
@@ -48,7 +50,7 @@ func (cs *Cases) Danger(ctx context.Context, by casework.Actor, id casework.Case
 		if err != nil {
 			return err
 		}
-		file, err := DangersOf(r, c, act, cs.cfg.Balai)
+		file, err := DangersOf(r, c, cs.cfg.Balai)
 		if err != nil {
 			return err
 		}
@@ -76,8 +78,9 @@ func (cs *Cases) Danger(ctx context.Context, by casework.Actor, id casework.Case
 		}
 		if v.Reads {
 			v.Lowered = cs.loweredIn(r, by, file)
+			v.FollowUps, err = cs.followUpsFor(r, by, file)
 		}
-		return errors.Join(err1, err2, err3)
+		return errors.Join(err, err1, err2, err3)
 	})
 	return stored.UnlessFailed(v, err)
 }
@@ -123,9 +126,9 @@ func openForDanger(r *casework.Reader, by casework.Actor, id casework.CaseID, ac
 	return c, chosen, err
 }
 
-// markOf is the mark of a case that act has opened.
-func (cs *Cases) markOf(tx casework.Tx, by casework.Actor, c casework.Case, act casework.Action) (danger.Mark, error) {
-	file, err := DangersOf(tx, c, act, cs.cfg.Balai)
+// markOf is the mark of a case that by has opened.
+func (cs *Cases) markOf(tx casework.Tx, by casework.Actor, c casework.Case) (danger.Mark, error) {
+	file, err := DangersOf(tx, c, cs.cfg.Balai)
 	if err != nil {
 		return danger.Mark{}, err
 	}
@@ -133,7 +136,8 @@ func (cs *Cases) markOf(tx casework.Tx, by casework.Actor, c casework.Case, act 
 }
 
 func (cs *Cases) markFor(tx casework.Tx, by casework.Actor, file DangerFile) (m danger.Mark, err error) {
-	if m = file.For(tx, cs.gate, by); !m.Stands() {
+	m = file.For(tx, cs.gate, by)
+	if !m.Stands() || hasEnded(file.Case) {
 		return m, nil
 	}
 	m.MayLower = cs.checkInCare(file.Case) == nil && cs.gate.Check(tx, withStepUp(by), casework.Assign, &file.Case) == nil
@@ -222,11 +226,11 @@ func (cs *Cases) loweredIn(tx casework.Tx, by casework.Actor, file DangerFile) (
 // longer stands is passed over. The error is Forbidden or NotFound.
 func (cs *Cases) KnowDanger(ctx context.Context, by casework.Actor, id casework.CaseID, signs []string) error {
 	return cs.cfg.WriteVia(ctx, by, access.Assist, ofDangerKnown, func(r *casework.Reader) error {
-		c, act, err := openForDanger(r, by, id, access.Assist, casework.Assign, casework.Entrust, casework.PrepareAnswer)
+		c, _, err := openForDanger(r, by, id, access.Assist, casework.Assign, casework.Entrust, casework.PrepareAnswer)
 		if err != nil {
 			return err
 		}
-		file, err := DangersOf(r, c, act, cs.cfg.Balai)
+		file, err := DangersOf(r, c, cs.cfg.Balai)
 		if err != nil {
 			return err
 		}
@@ -258,7 +262,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by casework.Actor, id casework
 		if err := cmp.Or(cs.checkInCare(c), casework.Faulty(l.Check()...)); err != nil {
 			return err
 		}
-		file, err := DangersOf(r, c, casework.Assign, cs.cfg.Balai)
+		file, err := DangersOf(r, c, cs.cfg.Balai)
 		if err != nil {
 			return err
 		}
@@ -266,23 +270,27 @@ func (cs *Cases) LowerDanger(ctx context.Context, by casework.Actor, id casework
 		if len(chosen) != len(slices.Compact(slices.Sorted(slices.Values(l.Signs)))) {
 			return casework.Conflict.Because("the mark has changed meanwhile; look at it again")
 		}
-		if l.Reason == danger.Reassessed && !file.assessedAfter(chosen[len(chosen)-1].Sign) {
+		review, err := ReviewOf(r, id)
+		if err != nil {
+			return err
+		}
+		if l.Reason == danger.Reassessed && !file.assessedAfter(chosen[len(chosen)-1].Sign, review) {
 			return casework.Faulty(casework.Fault{Field: "reason", Words: "needs a new assessment that is signed; have one made first"})
 		}
 		veilLine(r, chosen)
 		if err := cs.writeLowering(r, by, file, chosen, l); err != nil {
 			return err
 		}
-		m, err = cs.markOf(r, by, c, casework.Assign)
+		m, err = cs.markOf(r, by, c)
 		return err
 	})
 	return stored.UnlessFailed(m, err)
 }
 
 // assessedAfter reports whether another form that looks for danger was signed in the case since a sign.
-func (d DangerFile) assessedAfter(s danger.Sign) bool {
+func (d DangerFile) assessedAfter(s danger.Sign, review CaseReview) bool {
 	return slices.ContainsFunc(d.episodes[0].sheets, func(sheet watchedSheet) bool {
-		return !sheet.isSafetyPlan() && string(sheet.ID) != s.Sheet && !sheet.Ended().Before(s.Since)
+		return !sheet.isSafetyPlan() && string(sheet.ID) != s.Sheet && !sheet.Ended().Before(s.Since) && !review.RejectsSheet(sheet.ID)
 	})
 }
 

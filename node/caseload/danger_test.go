@@ -196,7 +196,7 @@ func TestADangerousAnswerReachesThoseWhoMustAct(t *testing.T) {
 	w.edit(w.c.ID, func(c *casework.Case) { c.Died = "2026-03-09" })
 	w.asked(nobodyAsked)
 	w.edit(w.c.ID, func(c *casework.Case) { c.Died, c.State = "", casework.Closed })
-	w.asked(nobodyAsked)
+	w.asked("|danger closed||||danger closed")
 }
 
 func TestOnlyASupervisorLowersAMarkAndSaysWhy(t *testing.T) {
@@ -326,7 +326,7 @@ func TestASecretCaseOrSectionTellsNobodyElseOfItsDanger(t *testing.T) {
 
 func (w *ward) travelling() (signs []danger.Sign) {
 	ok(w.t, w.store.View(func(tx casework.Tx) error {
-		file, err := caseload.DangersOf(tx, surely(casework.CaseOf(tx, w.c.ID)), "", "SRK")
+		file, err := caseload.DangersOf(tx, surely(casework.CaseOf(tx, w.c.ID)), "SRK")
 		signs = file.Travelling()
 		return err
 	}))

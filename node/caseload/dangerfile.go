@@ -25,6 +25,10 @@ type DangerFile struct {
 	planner  casework.UserID
 	episodes []episodeSigns // that of the case first
 	readings []danger.Reading
+
+	// Of a closed case: see NeedsFollowUp.
+	continued  bool
+	followedUp []string
 }
 
 type episodeSigns struct {
@@ -42,53 +46,25 @@ func (e episodeSigns) showsTo(reads func(casework.Case) bool) bool {
 	return !e.apart || reads(e.of) && (!isOrdinary(e.of) || slices.ContainsFunc(e.bridges, reads))
 }
 
-// episodesOf returns all cases of the person of c, that one first, without their signs.
-func episodesOf(tx casework.Tx, c casework.Case) (list []episodeSigns, err error) {
-	all, err := casework.CasesWithSecret(tx, c)
-	own := all
-	if err == nil && slices.ContainsFunc(all, func(other casework.Case) bool { return !c.Covers(other) }) {
-		own, err = c.OwnCases(tx)
-	}
-	for _, other := range all {
-		list = append(list, episodeSigns{of: other, apart: other.ID != c.ID && (!isOrdinary(other) || !other.Among(own))})
-	}
-	for _, secret := range slices.DeleteFunc(slices.Clone(all), c.Covers) {
-		wider := c
-		wider.Secrecy = slices.Concat(c.Groups(), secret.WithSecrecy(casework.Case{}).Groups())
-		joined, failed := wider.OwnCases(tx)
-		err = errors.Join(err, failed)
-		for i, e := range list {
-			if e.apart && e.of.Among(joined) {
-				list[i].bridges = append(e.bridges, secret)
-			}
-		}
-	}
-	return list, err
-}
-
 // isOrdinary reports whether what c says of its person may be shown with any other case of theirs.
 func isOrdinary(c casework.Case) bool { return (casework.Case{}).Covers(c) }
 
-// DangersOf reads the danger file of a case. With a Reader, act is what opened that case: the mark is on
-// the person, so the same right shows the signs of their ordinary episodes. A secret episode is read only
-// for whoever may read it, and so is a record that only a secret case has joined.
-func DangersOf(tx casework.Tx, c casework.Case, act casework.Action, here casework.BalaiCode) (DangerFile, error) {
+// DangersOf reads the signs in the file of the person of c. With a Reader, a secret episode is read only for whoever
+// may read it, and so is a record that only a secret case has joined.
+func DangersOf(tx casework.Tx, c casework.Case, here casework.BalaiCode) (DangerFile, error) {
 	file := DangerFile{Case: c}
-	all, err := episodesOf(tx, c)
+	p, err := personFileOf(tx, c)
 	if err != nil {
 		return file, err
 	}
-	for _, e := range all {
-		other, opened := e.of, true
-		switch r, asks := tx.(*casework.Reader); {
-		case !asks || other.ID == c.ID:
-		case !e.apart:
-			err = r.Admit(act, string(other.ID), &c, errNoCase)
-		default:
-			_, opened, err = r.Listed(casework.ReadCase, other.ID)
+	for _, one := range p.Cases {
+		e := episodeSigns{of: one.Case, apart: one.ID != c.ID && (!one.Known || !isOrdinary(one.Case)), bridges: one.Links}
+		opened := true
+		if r, asks := tx.(*casework.Reader); asks && e.apart {
+			_, opened, err = r.Listed(casework.ReadCase, one.ID)
 		}
-		if opened && err == nil {
-			err = file.read(tx, e)
+		if opened {
+			err = file.read(p.Rows, e)
 		}
 		if err != nil {
 			return file, err
@@ -99,9 +75,15 @@ func DangersOf(tx casework.Tx, c casework.Case, act casework.Action, here casewo
 			file.Planned, file.planner = at, by
 		}
 	}
-	if file.HasSigns() {
-		file.readings, err = stored.Rows[danger.Reading](tx, table.DangerReadings, c.ID)
+	if !file.HasSigns() {
+		return file, nil
 	}
+	if c.State == casework.Closed {
+		review, err := reviewRowOf(tx, c.ID)
+		file.continued, file.followedUp = p.isContinued(), review.FollowedUp
+		return file, err
+	}
+	file.readings, err = stored.Rows[danger.Reading](tx, table.DangerReadings, c.ID)
 	return file, err
 }
 
@@ -238,8 +220,11 @@ func (d DangerFile) seenBy(tx casework.Tx, gate Gate, by casework.Actor) []seenS
 }
 
 // For returns the mark as by may know it, without who was told. The caller asks a token for its scope.
-// Nothing asks for somebody who has died, or whose case has ended.
+// Nothing asks for somebody who has died, or whose case was handed over.
 func (d DangerFile) For(tx casework.Tx, gate Gate, by casework.Actor) (m danger.Mark) {
+	if d.Case.State == casework.Closed {
+		return danger.Mark{Signs: plainSigns(d.toFollowUp(tx, gate, by))}
+	}
 	if isOver(d.Case) || !d.HasSigns() {
 		return m
 	}
@@ -269,11 +254,7 @@ func (f *caseTx) notePlanned(s forms.Sheet) error {
 	if err != nil || form.Code != forms.SafetyPlan {
 		return err
 	}
-	var act casework.Action
-	if r, asks := f.tx.(*casework.Reader); asks {
-		act = casework.Action(r.Line.Act)
-	}
-	file, err := DangersOf(f.tx, f.c, act, f.cfg.Balai)
+	file, err := DangersOf(f.tx, f.c, f.cfg.Balai)
 	if err != nil || file.Planned.Before(f.now) || !file.HasSigns() {
 		return err
 	}

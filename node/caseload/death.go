@@ -116,8 +116,7 @@ func (f *caseTx) setDied(day casework.Day) error {
 	return f.save(true)
 }
 
-// noticeDeathInCase finds a death in what was just saved: in the reason of closing, or in another case
-// of the person that was there before this one.
+// noticeDeathInCase finds a death in the reason for which the case was just closed.
 func (f *caseTx) noticeDeathInCase(was casework.Case) error {
 	switch closedBy, wasClosedBy := isClosedByDeath(f.c), isClosedByDeath(was); {
 	case closedBy && !wasClosedBy:
@@ -126,20 +125,9 @@ func (f *caseTx) noticeDeathInCase(was casework.Case) error {
 		return f.noteDeath(f.day(f.c.Ended), f.now)
 	case wasClosedBy && !closedBy && f.by != "":
 		return f.raiseDeath("", f.now)
-	case was.State != 0:
-		return nil
 	}
-	if last, err := f.tx.Last(table.Decisions, string(f.c.ID)); err != nil || last == "" && f.own != nil && len(f.own.Cases) == 1 {
-		return err // most people have one case, and an import must not read more
-	}
-	all, err := casework.CasesWithSecret(f.tx, f.c)
-	if dead, found := casework.First(all, hasDied); found {
-		return f.raiseDeath(dead.Died, f.now)
-	}
-	return err
+	return nil
 }
-
-func hasDied(c casework.Case) bool { return c.Died != "" }
 
 func isClosedByDeath(c casework.Case) bool {
 	return c.State == casework.Closed && c.Reason == care.EndedByDeath
@@ -187,12 +175,12 @@ func (f *caseTx) askToConfirmDeath(report string) error {
 
 // spreadDeath brings the day of death of one case into all others of the person.
 func (cs *Cases) spreadDeath(tx casework.Tx, d room.Death) error {
-	all, err := casework.CasesWithSecret(tx, d.Case)
+	p, err := personFileOf(tx, d.Case)
 	if err != nil {
 		return err
 	}
 	var changed []casework.Case
-	for _, c := range all[1:] {
+	for _, c := range p.Cases[1:] {
 		if c.Died == d.Case.Died {
 			continue
 		}
@@ -219,20 +207,13 @@ func (cs *Cases) followVerdictInDeath(tx casework.Tx, id casework.CaseID) error 
 	if err != nil {
 		return err
 	}
-	all, err := casework.CasesWithSecret(tx, f.c)
+	p, err := personFileOf(tx, f.c)
 	if err != nil {
 		return err
 	}
-	var day casework.Day
-	for _, c := range all {
-		if written, err := tx.Get(table.Deaths, string(c.ID), string(c.ID), new(deathRow)); err != nil {
-			return err
-		} else if written {
-			day = cmp.Or(day, c.Died)
-		}
-	}
-	if day == f.c.Died {
-		return nil
+	day, err := p.died()
+	if err != nil || day == f.c.Died {
+		return err
 	}
 	return errors.Join(f.raiseDeath(day, f.now), f.recordAsNode(ofDeath))
 }

@@ -91,7 +91,7 @@ func (f *caseTx) slotFor(m care.Medication, in NewDose) (care.Slot, error) {
 
 func (f *caseTx) addToRound(m care.Medication, day casework.Day, dose care.Dose) error {
 	r, found := casework.First(m.Rounds, func(r care.Record[care.Round]) bool {
-		return r.Balai == f.cfg.Balai && r.By == f.by && r.Data.Day == day
+		return r.Case == f.c.ID && r.Balai == f.cfg.Balai && r.By == f.by && r.Data.Day == day
 	})
 	round := care.Round{Day: day, Doses: append(slices.Clone(r.Data.Doses), dose)}
 	if err := casework.Faulty(round.Check()...); err != nil {

@@ -289,7 +289,8 @@ func (cs *Cases) relatedCards(tx casework.Tx, by casework.Actor, c casework.Case
 			continue
 		}
 		id, who := d.Other(c.Person)
-		joined, err := casework.EpisodesWithSecret(casework.AsNode(tx), casework.Case{ID: id, Person: who})
+		rows := withPersonRows(tx, func(casework.CaseID) bool { return true })
+		joined, err := casework.EpisodesWithSecret(rows, casework.Case{ID: id, Person: who})
 		if err != nil {
 			return nil, err
 		}

@@ -8,7 +8,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
@@ -237,14 +236,22 @@ func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseI
 	})
 }
 
-// end closes the case for a reason.
-func (f *caseTx) end(reason string) error {
+// checkEnding returns a Conflict if the case cannot end for a reason.
+func (f *caseTx) checkEnding(reason string) error {
 	if reason == casework.EndedReferred {
 		if ok, err := referred(f.tx, f.c.ID); err != nil {
 			return err
 		} else if !ok {
 			return casework.Conflict.Because("case %s has no referral that ended; close it when one has, or with another reason", f.c.Number)
 		}
+	}
+	return nil
+}
+
+// end closes the case for a reason.
+func (f *caseTx) end(reason string) error {
+	if err := f.checkEnding(reason); err != nil {
+		return err
 	}
 	next, err := f.c.Move(casework.Closed)
 	if err != nil {
@@ -257,17 +264,13 @@ func (f *caseTx) end(reason string) error {
 
 // Reopen opens a closed case again. Its stage stays the last one, from where
 // every earlier one can follow. The errors are those of Edit; Conflict also if
-// the case is not closed.
+// the case is not closed. If the person has another open case, a task asks which goes on.
 func (cs *Cases) Reopen(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (casework.Case, error) {
 	return cs.change(ctx, by, ofReopening, id, version, cs.reopenable, func(f *caseTx) (err error) {
 		if err := f.setEventDay(day); err != nil {
 			return err
 		}
-		if f.c, err = f.c.Move(casework.Open); err != nil {
-			return err
-		}
-		f.c.Ended, f.c.Reason = time.Time{}, ""
-		return f.step(casework.Step{What: casework.WasReopened})
+		return f.reopen()
 	})
 }
 

@@ -25,8 +25,12 @@ func (f *caseTx) raiseFacts(was casework.Case) error {
 		return err
 	}
 	switch {
-	case was.State == f.c.State || was.State == 0:
+	case was.State == 0:
+		return f.noticeOtherCases(false)
+	case was.State == f.c.State:
 		return nil
+	case was.State == casework.Closed && f.by != "":
+		return f.noticeOtherCases(true)
 	case f.c.State == casework.OnOffer:
 		return f.noteWhoStays()
 	case f.c.State == casework.HandedOver && was.State == casework.OnOffer:

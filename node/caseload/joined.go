@@ -35,7 +35,12 @@ func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
 	case j.Apart || f.c.Died != "": // a third record may still join them
 		return nil
 	}
-	return errors.Join(cs.leaveOneBed(tx, all), f.askWhichGoesOn(all))
+	for _, c := range j.Cases {
+		if !hasEnded(c) {
+			err = errors.Join(err, f.askToPassOn(c, askToPassOnHere))
+		}
+	}
+	return errors.Join(err, cs.leaveOneBed(tx, all), f.askWhichGoesOn(all, j.Reopened))
 }
 
 // leaveOneBed keeps the bed that was taken last.
@@ -65,11 +70,11 @@ func (cs *Cases) leaveOneBed(tx casework.Tx, all []casework.Case) error {
 }
 
 // askWhichGoesOn asks in the newer of two open cases, or in the one that is more secret.
-func (f *caseTx) askWhichGoesOn(all []casework.Case) error {
+func (f *caseTx) askWhichGoesOn(all []casework.Case, reopened bool) error {
 	open := slices.DeleteFunc(slices.Clone(all), func(c casework.Case) bool { return !isInCare(c) })
 	slices.SortFunc(open, func(a, b casework.Case) int { return cmp.Compare(a.Number, b.Number) })
-	wereJoined := func(a, b casework.Case) bool { return a.Person != b.Person }
-	return room.Doubles(f.tx, open, func(c casework.Case) casework.Case { return c }, wereJoined, func(c, first casework.Case) error {
+	compete := func(a, b casework.Case) bool { return reopened || a.Person != b.Person }
+	return room.Doubles(f.tx, open, func(c casework.Case) casework.Case { return c }, compete, func(c, first casework.Case) error {
 		return f.askIn(c.ID, twoCases(first), fmt.Sprintf(askWhichGoesOn, first.Number))
 	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/table"
 )
 
@@ -19,7 +20,8 @@ type Legacy struct {
 	Note   string         // what has no field of its own, with its headings
 	House  care.ID        // where the person gets a bed, or ""
 
-	Allergies string // "": the records do not say
+	Allergies string        // "": the records do not say
+	Dangers   []danger.Kind // they mark the person, unless the case has ended
 }
 
 // ofImport is the word of the audit trail for a case that came from a table.
@@ -69,6 +71,9 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 			return f.c, Mark{}, err
 		}
 	}
+	if err := f.raiseImported(l.Dangers); err != nil {
+		return f.c, Mark{}, err
+	}
 	if l.House != "" && f.c.State == casework.Open {
 		line, err := f.admitToHouse(l.House)
 		if err != nil {
@@ -83,6 +88,21 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	}
 	err = cs.record(tx, by, casework.Import, ofImport, f.c)
 	return f.c, Mark{Case: f.c.Revision, Person: p.Version}, err
+}
+
+// raiseImported leaves out ended cases: a register may be years old, and their warning still follows the person.
+func (f *caseTx) raiseImported(kinds []danger.Kind) error {
+	if len(kinds) == 0 || isOver(f.c) {
+		return nil
+	}
+	source := casework.Label{ID: "Daftar yang diimpor", EN: "Imported register"}
+	for _, kind := range kinds {
+		sign := danger.Sign{ID: signID(ofImport, f.c.Handle, kind), Kind: kind, Since: f.now, By: f.by, Balai: f.cfg.Balai, Form: source}
+		if _, err := f.raise(sign); err != nil {
+			return err
+		}
+	}
+	return f.save(true)
 }
 
 // writeLegacyHistory writes what is known of a case from before it was entered.

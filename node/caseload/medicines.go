@@ -43,6 +43,8 @@ type MedicineChart struct {
 	InPart    bool                         `json:"inPart,omitempty" doc:"You would not see a medicine whose grant you lack; this does not say that there is one"`
 
 	Named []forms.NamedMedicine `json:"-"` // by an assessment, and not on the list; REST reads the assessment
+
+	Allergic []care.ID `json:"allergic,omitempty" doc:"Lines that an allergy names: stop each, or change it with despiteAllergy"`
 }
 
 // A NewPrescription is what a nurse writes on the list.
@@ -53,12 +55,11 @@ type NewPrescription struct {
 
 // MedicationOf reads the medicines of a case with the doses from one day to another. It is for those who have asked the gate.
 func MedicationOf(tx casework.Tx, c casework.Case, here casework.BalaiCode, zone *time.Location, from, until casework.Day) (care.Medication, error) {
-	m := care.Medication{Zone: zone, Gone: c.Died != "" || c.State != casework.Open && c.State != casework.OnOffer}
-	steps, err := stored.Rows[care.Record[care.Medicine]](tx, table.Medicines, c.ID)
-	if len(steps) == 0 || err != nil {
+	m, err := medicinesAndDoses(tx, c.ID, from, until)
+	m.Zone, m.Gone = zone, c.Died != "" || !isInCare(c)
+	if len(m.Lines) == 0 || err != nil {
 		return m, err
 	}
-	m.Lines = care.MedicineLines(steps)
 	stays, err := records[care.Stay](tx, table.Stays, c.ID)
 	if err == nil {
 		m.Arrived, err = lastArrival(tx, c, here)
@@ -69,7 +70,37 @@ func MedicationOf(tx casework.Tx, c casework.Case, here casework.BalaiCode, zone
 	if stay, found := care.CurrentStay(stays, here); found {
 		m.Away = stay.Data.Away
 	}
-	err = tx.Each(table.Rounds, string(c.ID), care.RoundPrefix(from), func(id string, decode func(any) error) (bool, error) {
+	return withOtherCases(tx, c, m, from, until)
+}
+
+// withOtherCases counts the doses that the person got in their other cases. If two open cases list a dose, the one
+// whose list was written last asks for it. A confidential case always leaves that to an ordinary one, which cannot know of it.
+func withOtherCases(tx casework.Tx, c casework.Case, m care.Medication, from, until casework.Day) (care.Medication, error) {
+	p, err := personFileOf(tx, c)
+	if err != nil {
+		return m, err
+	}
+	for _, other := range p.Known()[1:] {
+		theirs, err := medicinesAndDoses(p.Rows, other.ID, from, until)
+		if err != nil {
+			return m, err
+		}
+		m.CountDosesOf(theirs)
+		isNewer := cmp.Or(theirs.LastChange().Compare(m.LastChange()), cmp.Compare(other.Number, c.Number)) > 0
+		if isInCare(other) && other.Lead != "" && (isNewer || !other.Covers(c)) {
+			m.AskedElsewhere = append(m.AskedElsewhere, theirs.Lines...)
+		}
+	}
+	return m, nil
+}
+
+func medicinesAndDoses(tx casework.Tx, of casework.CaseID, from, until casework.Day) (m care.Medication, _ error) {
+	steps, err := stored.Rows[care.Record[care.Medicine]](tx, table.Medicines, of)
+	if len(steps) == 0 || err != nil {
+		return m, err
+	}
+	m.Lines = care.MedicineLines(steps)
+	err = tx.Each(table.Rounds, string(of), care.RoundPrefix(from), func(id string, decode func(any) error) (bool, error) {
 		if id >= care.RoundPrefix(until.Plus(1)) {
 			return false, nil
 		}
@@ -158,21 +189,24 @@ func (ms Medicines) chart(r *casework.Reader, by casework.Actor, c casework.Case
 	today, now := ms.cs.cfg.Today(), ms.cs.now()
 	m, err1 := ms.cs.medication(r, c, day, day)
 	near, err2 := ms.cs.medication(r, c, today.Plus(-1), today)
-	allergies, err3 := records[care.Allergies](r, table.Allergies, c.ID)
+	allergies, err3 := allergyCheckOf(r, c)
 	if err := errors.Join(err1, err2, err3); err != nil {
 		return chart, err
 	}
-	if refused != nil {
-		closed := func(g casework.Secrecy) bool { return ms.cs.gate.MaySee(r, by, c, casework.Secret, g) != nil }
-		m.Lines = slices.DeleteFunc(m.Lines, func(line care.MedicineLine) bool { return line.Tells(closed) })
-		near.Lines, allergies = m.Lines, care.AllergiesWithout(allergies, closed)
+	closed := func(g casework.Secrecy) bool {
+		return refused != nil && ms.cs.gate.MaySee(r, by, c, casework.Secret, g) != nil
 	}
+	m.Lines = slices.DeleteFunc(m.Lines, func(line care.MedicineLine) bool { return line.Tells(closed) })
+	near.Lines = m.Lines
 	chart = MedicineChart{
-		Day: day, Rows: m.Chart(day, now), Open: near.Open(now), Allergies: care.LatestAllergies(allergies),
+		Day: day, Rows: m.Chart(day, now), Open: near.Open(now), Allergies: allergies.known.shown(closed),
 		Keeps: refused == nil && ms.cs.checkInCare(c) == nil, InPart: refused != nil && by.User != c.Lead,
 	}
 	for _, line := range m.Lines {
 		chart.List = append(chart.List, line.Now())
+		if x := line.Now().Data; chart.Keeps && !x.EndedBefore(today) && allergies.stops(x) {
+			chart.Allergic = append(chart.Allergic, x.Line)
+		}
 	}
 	for _, r := range m.Brought(ms.cs.cfg.Balai, today) {
 		chart.Brought = append(chart.Brought, r.Data.Line)
@@ -200,29 +234,37 @@ func (ms Medicines) keep(
 // Add puts a medicine on the list. The error is Invalid with the fields, also if it is on the list
 // already or the allergies name it; else NotFound, Forbidden, or Conflict if the case has ended.
 func (ms Medicines) Add(ctx context.Context, by casework.Actor, id casework.CaseID, in NewPrescription) (r care.Record[care.Medicine], err error) {
+	var checked []casework.CaseID
 	err = ms.keep(ctx, by, ofMedicines, id, ms.cs.cfg.Today(), func(f *caseTx, m care.Medication) error {
 		if f.c.Died != "" {
 			return casework.Conflict.Because("the person has died; nothing more is put on the list of medicines")
 		}
 		r = newRecord(f, care.Medicine{Step: 1})
 		r.Data.Line = r.ID
-		if r.Data.Prescription, err = f.prescribe(m, care.Medicine{}, in); err != nil {
+		checked, err = f.prescribe(m, &r.Data, in)
+		if err != nil {
 			return err
 		}
-		return saveRecord(f, table.Medicines, r)
+		return f.saveMedicine(r)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.UnlessFailed(r, cmp.Or(ms.cs.recordAllergyChecks(ctx, by, checked), err))
+}
+
+func (f *caseTx) saveMedicine(r care.Record[care.Medicine]) error {
+	r.Data.Prescription = r.Data.Encoded()
+	return saveRecord(f, table.Medicines, r)
 }
 
 // Change writes the next step of a medicine that the caller saw at a step. The errors are those of Add, and Stale.
 func (ms Medicines) Change(
 	ctx context.Context, by casework.Actor, id casework.CaseID, line care.ID, step uint64, in NewPrescription,
 ) (care.Record[care.Medicine], error) {
-	return ms.nextStep(ctx, by, id, line, step, func(f *caseTx, m care.Medication, x *care.Medicine) (err error) {
-		x.Prescription, err = f.prescribe(m, *x, in)
-		x.Stopped = ""
+	var checked []casework.CaseID
+	r, err := ms.nextStep(ctx, by, id, line, step, func(f *caseTx, m care.Medication, x *care.Medicine) (err error) {
+		checked, err = f.prescribe(m, x, in)
 		return err
 	})
+	return stored.UnlessFailed(r, cmp.Or(ms.cs.recordAllergyChecks(ctx, by, checked), err))
 }
 
 // Continue says that this balai goes on with a medicine that came with the person, as it is.
@@ -268,14 +310,40 @@ func (ms Medicines) nextStep(
 		}
 		next.Step++
 		r = newRecord(f, next)
-		return saveRecord(f, table.Medicines, r)
+		return f.saveMedicine(r)
 	})
 	return stored.UnlessFailed(r, err)
 }
 
-// prescribe completes and checks what is to stand in place of was, which is zero for a new medicine.
-func (f *caseTx) prescribe(m care.Medication, was care.Medicine, in NewPrescription) (care.Prescription, error) {
-	p, today := in.Prescription, f.day(f.now)
+// prescribe writes a prescription into x. It returns the confidential cases whose allergies name the medicine.
+func (f *caseTx) prescribe(m care.Medication, x *care.Medicine, in NewPrescription) (checked []casework.CaseID, _ error) {
+	allergies, err := allergyCheckOf(f.tx, f.c)
+	if err != nil {
+		return nil, err
+	}
+	p, faults := f.completePrescription(m, *x, in.Prescription)
+	if len(faults) > 0 { // only a real prescription is held against a confidential case
+		allergies.hidden = nil
+	}
+	isNew := p.Name != x.Name || x.Stopped != ""
+	isNamed := allergies.stops(care.Medicine{Prescription: p})
+	x.Prescription, x.Stopped = p, ""
+	x.DespiteAllergy = in.DespiteAllergy && isNamed || x.DespiteAllergy && !isNew
+	if isNamed && isNew && !in.DespiteAllergy {
+		faults.Addf("despiteAllergy", "the allergies of this person name this medicine; ask the prescriber first")
+	}
+	return allergies.hiddenCasesAgainst(p.Name), casework.Faulty(faults...)
+}
+
+// completePrescription completes and checks what is to stand in place of was, which is empty for a new medicine.
+func (f *caseTx) completePrescription(m care.Medication, was care.Medicine, p care.Prescription) (care.Prescription, casework.Checker) {
+	today := f.day(f.now)
+	switch {
+	case p.EveryDays == 0 && p.EveryMonths == 0 && len(p.Times) > 0: // a program that knows no interval must not make it daily
+		p.EveryDays, p.EveryMonths = was.EveryDays, was.EveryMonths
+	case p.EveryDays == 1 && p.EveryMonths == 0:
+		p.EveryDays = 0
+	}
 	p.Name, p.From = strings.TrimSpace(p.Name), cmp.Or(p.From, was.From, today)
 	p.Times = slices.Compact(slices.Sorted(slices.Values(p.Times)))
 	p.Secrecy = cmp.Or(p.Secrecy, care.SecrecyOfMedicine(p.Name), was.Secrecy)
@@ -283,41 +351,11 @@ func (f *caseTx) prescribe(m care.Medication, was care.Medicine, in NewPrescript
 	for _, line := range m.Lines {
 		other := line.Now().Data
 		sameTime := len(p.Times)+len(other.Times) == 0 || slices.ContainsFunc(p.Times, func(t string) bool { return slices.Contains(other.Times, t) })
-		sameDays := !other.EndedBefore(max(today, p.From)) && (p.Until == "" || other.From <= p.Until)
+		sameDays := !other.EndedBefore(max(today, p.From)) && (p.Until == "" || other.From <= p.Until) && p.SharesDayWith(other.Prescription)
 		if other.Line != was.Line && strings.EqualFold(other.Name, p.Name) && sameTime && sameDays {
 			faults.Addf("name", "is on the list already for that time; change that line")
 			break
 		}
 	}
-	allergies, err := records[care.Allergies](f.tx, table.Allergies, f.c.ID)
-	isNew := p.Name != was.Name || was.Stopped != ""
-	if a := care.LatestAllergies(allergies); a != nil && a.Data.Name(p.Name) && isNew && !in.DespiteAllergy {
-		faults.Addf("despiteAllergy", "the allergies of this person name this medicine; ask the prescriber first")
-	}
-	return p, cmp.Or(err, casework.Faulty(faults...))
-}
-
-// SetAllergies writes what the person does not bear; "" says that there is nothing. step is what the
-// caller saw, 0 if nobody had asked. The errors are those of Change.
-func (ms Medicines) SetAllergies(
-	ctx context.Context, by casework.Actor, id casework.CaseID, step uint64, to string,
-) (r care.Record[care.Allergies], err error) {
-	next := care.Allergies{To: strings.TrimSpace(to), Step: step + 1}
-	err = ms.keep(ctx, by, ofMedicines, id, ms.cs.cfg.Today(), func(f *caseTx, _ care.Medication) error {
-		all, err := records[care.Allergies](f.tx, table.Allergies, id)
-		if err := cmp.Or(err, casework.Faulty(next.Check()...)); err != nil {
-			return err
-		}
-		if last := care.LatestAllergies(all); last != nil {
-			if r = *last; r.Data.To == next.To {
-				return nil
-			}
-		}
-		if step != r.Data.Step {
-			return casework.Stale(r.Data, next)
-		}
-		r = newRecord(f, next)
-		return saveRecord(f, table.Allergies, r)
-	})
-	return stored.UnlessFailed(r, err)
+	return p, faults
 }

@@ -22,7 +22,9 @@ type Overview struct {
 	Also      []casework.Card `json:"also,omitempty"` // other cases of the same person, and of persons joined to it
 	Likely    int             `json:"likely,omitempty" doc:"For a case from another balai: how many here are likely of the same person and not decided about"`
 
-	Danger danger.Mark `json:"danger,omitzero"`
+	Danger     danger.Mark `json:"danger,omitzero"`
+	Protection Protection  `json:"protection,omitzero" doc:"From all cases of the person"`
+	Review     CaseReview  `json:"review,omitzero"`
 
 	SenderNumbers []string `json:"senderNumbers,omitempty" doc:"Under which an SLRT or another office sent the person"`
 

@@ -23,6 +23,10 @@ func (cs *Cases) Passenger(ctx context.Context, by casework.Actor, id casework.C
 			return Passenger{}, err
 		}
 		p, err := casework.PersonFor(r, cs.gate, by, c)
-		return Passenger{Number: c.Number, Released: true, Name: p.Name(), Alert: c.Alert}, err
+		if err != nil {
+			return Passenger{}, err
+		}
+		alert, err := warningOf(r, c)
+		return Passenger{Number: c.Number, Released: true, Name: p.Name(), Alert: alert}, err
 	})
 }

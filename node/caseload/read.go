@@ -49,7 +49,13 @@ func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, wh
 	if o.Person, err = casework.PersonFor(tx, cs.gate, by, c); err != nil {
 		return o, err
 	}
-	if o.Danger, err = cs.markOf(tx, by, c, casework.ReadCase); err != nil {
+	if o.Danger, err = cs.markOf(tx, by, c); err != nil {
+		return o, err
+	}
+	if o.Protection, err = cs.protectionFor(tx, by, c); err != nil {
+		return o, err
+	}
+	if o.Review, err = ReviewOf(tx, c.ID); err != nil {
 		return o, err
 	}
 	if o.Also, err = cs.relatedCards(tx, by, c); err != nil {

@@ -3,6 +3,7 @@ package exchange_test
 import (
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
 )
@@ -51,6 +53,28 @@ func TestAnImportedAllergyStopsTheMedicine(t *testing.T) {
 		t.Errorf("the prescription: %v", err)
 	}
 	if w.finished(w.desk.Undo(t.Context(), chief, u.ID, u.Version)).Undone != 1 || w.count(table.Allergies) != 0 {
+		t.Error("the import was not undone")
+	}
+}
+
+func TestAnImportedRiskMarksThePerson(t *testing.T) {
+	w := newWorld(t)
+	u := w.importNow("", `Nama;Risiko;Tgl Masuk;Tgl Keluar
+Tarno;Bunuh diri;20-01-2026;
+Karni;Tinggi;20-01-2026;
+Sukinem;tidak ada;20-01-2026;
+Parto;putus sekolah;20-01-2026;
+Wagiyem;Bunuh diri;20-01-2026;25-03-2026
+`)
+	rows := w.rows(u, "")
+	for i, want := range [][]danger.Kind{{danger.SuicideThoughts}, {danger.Other}, nil, nil, nil} {
+		view, err := w.cases.Danger(t.Context(), chief, rows[i].Case, casework.English)
+		w.must(err)
+		if got := view.Mark.Kinds(); !slices.Equal(got, want) {
+			t.Errorf("row %d is marked %v, want %v", i+1, got, want)
+		}
+	}
+	if w.finished(w.desk.Undo(t.Context(), chief, u.ID, u.Version)).Undone != len(rows) || w.count(table.Dangers) != 0 {
 		t.Error("the import was not undone")
 	}
 }

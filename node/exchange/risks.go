@@ -1,25 +1,36 @@
 package exchange
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 )
 
-// An import raises no mark of danger: that alerts the staff on duty, and a register may be years old. It fills the
-// case's warning and allergies, and marks the row.
+// A column of risks marks the person of an open case as in danger. Words in a note may be about anybody, so they
+// only mark the row.
 const (
-	markDanger  = "may tell of a danger; an import sets no mark of danger, so have the person assessed"
+	markRisk    = "marks this person as at high risk; the supervisor is told, and a safety plan is asked for"
+	markDanger  = "may tell of a risk; this sets no mark of high risk, so have the person assessed"
 	markAllergy = "may tell of an allergy that is not recorded; enter it with the person's medicines"
 )
 
 var (
-	dangerPhrases = []string{
-		"bunuh diri", "gantung diri", "melukai", "menyakiti diri", "mengakhiri hidup", "suicid", "suisid", "self harm", "self-harm",
-		"bahaya", "mengamuk", "agresif", "diancam", "mengancam", "ancaman", "kejang", "epilepsi",
+	phrasesOfDanger = map[danger.Kind][]string{
+		danger.SuicidePlan:    {"rencana bunuh diri"},
+		danger.SuicideAttempt: {"percobaan bunuh diri", "coba bunuh diri", "suicide attempt"},
+		danger.SuicideThoughts: {
+			"bunuh diri", "gantung diri", "melukai diri", "menyakiti diri", "mengakhiri hidup", "suicid", "suisid", "self harm", "self-harm",
+		},
+		danger.Threat: {"diancam", "ancaman"},
+		danger.Harm:   {"melukai", "mengamuk", "agresif", "mengancam"},
+		danger.Other:  {"bahaya", "kejang", "epilepsi"},
 	}
+	dangerPhrases  = slices.Concat(slices.Collect(maps.Values(phrasesOfDanger))...)
+	highRisk       = wordsOf("tinggi sangattinggi risikotinggi resikotinggi risti high veryhigh berat kritis darurat berisiko beresiko")
 	allergyPhrases = []string{"alergi", "allerg"}
 	riskHeadings   = wordsOf("risiko resiko berisiko beresiko risk risks danger peringatan warning kewaspadaan")
 	noRisk         = wordsOf(`aman rendah low normal disangkal tidakberisiko tidakadarisiko tidakalergi tidakadaalergi
@@ -74,13 +85,35 @@ func (r *rowReader) markRisks() {
 		r.column = c.column
 		cell := cellAt(r.row.Cells, c.column)
 		affirmed := (c.ofDanger || c.ofAllergy) && clean(cell) != "" && !deniesRisk(clean(cell))
-		if c.ofDanger && affirmed || mentions(cell, dangerPhrases) {
+		if c.ofDanger && affirmed {
+			r.readDanger(clean(cell))
+		} else if mentions(cell, dangerPhrases) {
 			r.doubt(markDanger)
 		}
 		if c.ofAllergy && affirmed || mentions(cell, allergyPhrases) {
 			r.doubt(markAllergy)
 		}
 	}
+}
+
+// readDanger is for a cell in a column of risks. One that names no known danger, such as "putus sekolah", only marks the row.
+func (r *rowReader) readDanger(cell string) {
+	kind, named := dangerIn(cell)
+	if !named && (saysYes(cell) || highRisk[foldKey(cell)]) {
+		kind, _ = dangerIn(strings.Join(foldWords(r.heading()), " "))
+		named = true
+	}
+	if !named || !r.legacy.Ended.IsZero() {
+		r.doubt(markDanger)
+		return
+	}
+	r.legacy.Dangers = danger.Sorted(append(r.legacy.Dangers, kind.Known()))
+	r.doubt(markRisk)
+}
+
+// dangerIn returns the gravest kind that a text mentions.
+func dangerIn(text string) (danger.Kind, bool) {
+	return casework.First(danger.Kinds, func(k danger.Kind) bool { return mentions(text, phrasesOfDanger[k]) })
 }
 
 func (r *rowReader) readAlert(cell string) {

@@ -26,14 +26,12 @@ type dangerMessage struct {
 	Handoff casework.HandoffID `json:"handoff"`
 }
 
-// withMark puts the mark of the person into the file of a case, and returns its signs.
+// withMark puts what protects the person into the file of a case, and returns the signs of danger.
 func (svc *Service) withMark(r *casework.Reader, b caseload.Bundle) (caseload.Bundle, *referral.DangerNews, error) {
-	file, err := caseload.DangersOf(r, b.Case, casework.Offer, svc.cfg.Balai)
-	signs := file.Travelling()
+	b, signs, err := b.WithProtection(r)
 	if err != nil || len(signs) == 0 {
 		return b, nil, err
 	}
-	b, err = b.WithSigns(signs)
 	return b, &referral.DangerNews{Signs: signs}, err
 }
 
@@ -61,7 +59,7 @@ func (svc *Service) dangerToTell(tx casework.Tx, rec record) (_ *referral.Danger
 		return nil, false, err
 	}
 	held = held || p.hasUntoldSecret(c) // those who read the offer need no grant for it
-	file, err := caseload.DangersOf(tx, c, "", svc.cfg.Balai)
+	file, err := caseload.DangersOf(tx, c, svc.cfg.Balai)
 	if err != nil {
 		return nil, false, err
 	}

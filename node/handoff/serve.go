@@ -310,6 +310,9 @@ func (svc *Service) plainCopy(rec record, to casework.BalaiCode) (func(io.Writer
 		if err == nil {
 			b, err = svc.cfg.Cases.Export(tx, release)
 		}
+		if err == nil {
+			b, err = b.WithProtectionAsSent(tx)
+		}
 		if b.Case.Hidden { // earlier releases know only the groups
 			b.Case.Secrecy = b.Case.Groups()
 		}

@@ -40,6 +40,8 @@ type ClosedCase struct{ Case casework.Case }
 type Joined struct {
 	Cases [2]casework.Case // of which it was said
 	Apart bool             // they are two people after all
+
+	Reopened bool // nothing was said: the first case is open again, beside another of its person
 }
 
 // ClosedAccount says that somebody can no longer sign in. The row of the account says so already.

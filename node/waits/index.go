@@ -185,6 +185,7 @@ var caseTables = map[table.Name]bool{
 	table.Teams:           true,
 	table.SectionRequests: true,
 	table.Medicines:       true,
+	table.Reviews:         true,
 	table.Rounds:          true,
 	table.Decisions:       true,
 	table.DangerReadings:  true,

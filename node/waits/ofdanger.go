@@ -35,7 +35,7 @@ const planWithin = 4 * time.Hour
 
 // isAlarm reports whether e stands above everything else.
 func (e Errand) isAlarm() bool {
-	return len(e.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen}, e.Kind)
+	return len(e.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen, ClosedAtRisk}, e.Kind)
 }
 
 // A watch is what a marked case asks, and of whom. Each reader sees other signs, so what waits for
@@ -47,7 +47,7 @@ type watch struct {
 
 // readDanger adds the mark and the incidents of an open case to its entry.
 func (r *reader) readDanger(t *entry, c casework.Case) error {
-	file, err := caseload.DangersOf(r.tx, c, "", r.cfg.Balai)
+	file, err := caseload.DangersOf(r.tx, c, r.cfg.Balai)
 	if err != nil {
 		return err
 	}
@@ -133,6 +133,8 @@ func (x *Index) ofMark(tx casework.Tx, by casework.Actor, f candidate) (_ candid
 	f.For.May, f.veiled, f.signs = reach, caseload.OnlyWatches(reach), m.Signs
 	answers := f.inCase || by.User == c.Lead || reach == casework.ReadCase && slices.Contains(by.Roles, casework.Supervisor)
 	switch review := m.Planned.Add(week); {
+	case c.State == casework.Closed:
+		f.Kind, f.Path, f.Since = ClosedAtRisk, at+"/bahaya", c.Ended
 	case answers && m.Planned.IsZero() && c.State != casework.Arriving:
 		f.Kind, f.Path, f.Due = ToProtect, at+"/formulir/"+forms.SafetyPlan, newest.Since.Add(planWithin)
 	case !f.inCase && file.KnownTo(by.User, m.Signs).IsZero():
@@ -144,7 +146,7 @@ func (x *Index) ofMark(tx casework.Tx, by casework.Actor, f candidate) (_ candid
 	default:
 		return f, false
 	}
-	if f.inCase && f.Kind == ToReassess {
+	if f.inCase && (f.Kind == ToReassess || f.Kind == ClosedAtRisk) {
 		f.Roles = chiefs
 	} else if f.inCase {
 		f.Users, f.Roles = slices.DeleteFunc([]casework.UserID{c.Lead}, func(u casework.UserID) bool { return u == "" }), []casework.Role{casework.Supervisor}
@@ -229,7 +231,7 @@ func (x *Index) markedFor(tx casework.Tx, by casework.Actor) map[casework.CaseID
 func (x *Index) markedOrder(marks map[casework.CaseID][]danger.Kind) caseOrder {
 	order := caseOrder{byDeadline: true}
 	for k := range x.marked {
-		if marks[k.id] != nil {
+		if marks[k.id] != nil && k.isOpenCase() {
 			order.insert(k)
 		}
 	}

@@ -257,7 +257,10 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 	}
 	t.inherits = r.staff.passDuesOn(t.dues, c.Lead)
 	if c.State == casework.HandedOver || c.State == casework.Closed {
-		if len(t.dues) == 0 && !t.unclassed {
+		if err := r.watchClosed(t, c); err != nil {
+			return nil, err
+		}
+		if t.watch == nil && len(t.dues) == 0 && !t.unclassed {
 			return nil, nil
 		}
 		t.waits = r.ofLeftOver(c, t.dues)
@@ -309,6 +312,9 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		return nil, err
 	}
 	if err := r.addTeamWork(t, c, f.Since); err != nil {
+		return nil, err
+	}
+	if err := r.addReview(t, c); err != nil {
 		return nil, err
 	}
 	if err := r.readDanger(t, c); err != nil {

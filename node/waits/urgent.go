@@ -26,7 +26,9 @@ func (x *Index) UrgentMarks(ctx context.Context, by casework.Actor) (marks []str
 		return err
 	})
 	for _, f := range list {
-		if f.watch != nil { // each new sign calls once
+		if f.Kind == ClosedAtRisk {
+			f.at = f.urgentMark()
+		} else if f.watch != nil { // each new sign calls once
 			f.at = candidate{Wait: Wait{Errand: Errand{Kind: InDanger, Path: f.signs[0].ID}}, on: f.on}.urgentMark()
 		}
 		if f.Urgency != "" {

@@ -97,6 +97,7 @@ func (v *Visit) AboutCase(id casework.CaseID) {
 		return
 	}
 	v.NameCase(o.Case, o.Person, o.Initials)
+	v.alert = o.Protection.Warning()
 }
 
 // MayRecover reports whether the reader can upload a lost document again although the case is closed.

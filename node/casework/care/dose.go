@@ -97,6 +97,8 @@ type Medication struct {
 	Zone   *time.Location
 
 	Arrived time.Time // when the person last came from another balai
+
+	AskedElsewhere []MedicineLine // of other open cases of the person, whose teams get the task for a dose that both list
 }
 
 // A ChartRow is one medicine on one day.
@@ -137,7 +139,7 @@ func (m Medication) Chart(day casework.Day, now time.Time) (rows []ChartRow) {
 	for _, line := range m.Lines {
 		row := ChartRow{Medicine: line.On(day, m.Zone)}
 		row.Slots = m.written(row.Medicine.Line, day)
-		if row.Medicine.TakenOn(day) {
+		if row.Medicine.DueOn(day) {
 			row.Slots = m.withTimes(row.Slots, row.Medicine.Times, day)
 		} else if len(row.Slots) == 0 {
 			continue
@@ -218,10 +220,12 @@ func (m Medication) stateOf(s Slot, line MedicineLine, day casework.Day, now tim
 		return last.Outcome
 	}
 	over, ofDay := s.At.Add(DoseLeeway), line.On(day, m.Zone)
+	// A rare dose that is listed later on its day is still asked for, or the person would wait for weeks.
+	isRare := ofDay.HasInterval() && line[0].Written.Before(day.Plus(1).In(m.Zone))
 	switch then := line.at(over); {
-	case !ofDay.TakenOn(day) || !slices.Contains(ofDay.Times, s.Time):
+	case !ofDay.DueOn(day) || !slices.Contains(ofDay.Times, s.Time):
 		return DoseSlip
-	case !then.Written.Before(over) || !slices.Contains(then.Data.Times, s.Time):
+	case isListedLate(then, s) && !isRare:
 		return DoseBefore
 	case m.Gone || slices.ContainsFunc(m.Away, func(a Absence) bool { return a.From <= day && (a.Until == "" || day < a.Until) }):
 		return DoseAway
@@ -233,6 +237,11 @@ func (m Medication) stateOf(s Slot, line MedicineLine, day casework.Day, now tim
 		return DoseLate
 	}
 	return DoseDue
+}
+
+// isListedLate reports whether the time of s was over before a step had it.
+func isListedLate(step Record[Medicine], s Slot) bool {
+	return !step.Written.Before(s.At.Add(DoseLeeway)) || !slices.Contains(step.Data.Times, s.Time)
 }
 
 // An OpenDose is a time at which medicines have to be given.
@@ -247,7 +256,7 @@ func (m Medication) Open(now time.Time) (list []OpenDose) {
 	for _, day := range []casework.Day{today.Plus(-1), today} {
 		for _, row := range m.Chart(day, now) {
 			for _, s := range row.Slots {
-				if !s.IsOpen() || now.After(s.At.Add(DoseWaits)) {
+				if !s.IsOpen() || now.After(s.At.Add(DoseWaits)) || m.isAskedElsewhere(row.Medicine.Name, day, s.Time, now) {
 					continue
 				}
 				i := slices.IndexFunc(list, func(o OpenDose) bool { return o.At.Equal(s.At) })

@@ -21,6 +21,9 @@ type Prescription struct {
 	From       casework.Day     `json:"from,omitempty" doc:"First day; without it: today"`
 	Until      casework.Day     `json:"until,omitempty" doc:"Last day; without it: until it is stopped"`
 	Secrecy    casework.Secrecy `json:"secrecy,omitempty" doc:"The group that it would give away; the node sets it for the names that it knows"`
+
+	EveryDays   int `json:"everyDays,omitempty" doc:"Days between doses, from the first day: 7 is weekly, 1 daily"`
+	EveryMonths int `json:"everyMonths,omitempty" doc:"Months between doses. Without both, a new medicine is daily and a change keeps the interval"`
 }
 
 // Check returns what is wrong with p.
@@ -38,6 +41,7 @@ func (p Prescription) Check() []casework.Fault {
 	f.Day("until", p.Until)
 	f.InOrder("until", p.From, p.Until)
 	f.OneOfOrEmpty("secrecy", string(p.Secrecy), casework.StringsOf(casework.Secrecies...)...)
+	p.checkInterval(&f)
 	return f
 }
 
@@ -48,6 +52,8 @@ type Medicine struct {
 	Line    ID     `json:"line"` // the id of the first step
 	Step    uint64 `json:"step"` // 1, 2, ...; the highest counts
 	Stopped string `json:"stopped,omitempty" doc:"Why it is not taken any more"`
+
+	DespiteAllergy bool `json:"despiteAllergy,omitempty" doc:"The prescriber knows that the allergies name it"`
 }
 
 // Check returns what is wrong with m.
@@ -109,7 +115,7 @@ func (c Care) WithoutMedicines(closed func(casework.Secrecy) bool) Care {
 	})
 }
 
-// MedicineLines sorts steps into their lines, in the order in which these were begun.
+// MedicineLines decodes stored steps and sorts them into their lines, in the order in which these were begun.
 func MedicineLines(steps []Record[Medicine]) (lines []MedicineLine) {
 	steps = slices.Clone(steps)
 	slices.SortFunc(steps, func(a, b Record[Medicine]) int {
@@ -117,6 +123,7 @@ func MedicineLines(steps []Record[Medicine]) (lines []MedicineLine) {
 	})
 	place := map[ID]int{}
 	for _, r := range steps {
+		r.Data.Prescription = r.Data.Decoded()
 		if _, known := place[r.Data.Line]; !known {
 			place[r.Data.Line], lines = len(lines), append(lines, nil)
 		}
@@ -160,12 +167,17 @@ func wordsOf(s string) []string {
 type Allergies struct {
 	To   string `json:"to,omitempty" doc:"Empty: it was asked, and there are none"`
 	Step uint64 `json:"step"`
+
+	Replaces []ID `json:"replaces,omitempty" hidden:"true"` // the lists of other cases of the person that its author saw
 }
 
 // Check returns what is wrong with a.
 func (a Allergies) Check() []casework.Fault {
 	var f casework.Checker
 	f.Text("to", a.To, casework.MaxValue)
+	for _, id := range a.Replaces {
+		f.NeedID("replaces", string(id))
+	}
 	return f
 }
 

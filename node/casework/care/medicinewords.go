@@ -16,9 +16,13 @@ func (m Medicine) InWords() string {
 	if m.Stopped != "" {
 		return m.Name + " dihentikan: " + m.Stopped
 	}
+	m.Prescription = m.Decoded()
 	when, until := "bila perlu", ""
 	if len(m.Times) > 0 {
 		when = "pukul " + strings.Join(m.Times, ", ")
+	}
+	if m.HasInterval() {
+		when = m.intervalInWords() + " " + when
 	}
 	if m.Until != "" {
 		until = " sampai " + string(m.Until)

@@ -37,6 +37,7 @@ var (
 	Visits        = ofCase("visits", "care.Visit", travels, aboutCase, revokesNothing)
 	CareIncidents = ofCase("care incidents", "care.Incident", travels, aboutCase, revokesNothing)
 	Dangers       = ofCase("dangers", "danger.Entry", travels, aboutPerson, revokesNothing)
+	Protections   = ofCase("protections", "care.ProtectionEntry", travels, aboutPerson, revokesNothing)
 	CivilPapers   = ofCase("civil papers", "care.CivilPaper", travels, aboutCase, revokesNothing)
 	Programmes    = ofCase("programmes", "care.Programme", travels, aboutCase, revokesNothing)
 	Circle        = ofCase("circle", "care.Someone", travels, aboutBoth, revokes(ContactBan))
@@ -66,6 +67,8 @@ var (
 	Holders = ofCase("holders", "room.Holding", aboutThisBalai, aboutCase, revokesNothing) // balai, way and thing
 	// Of the wish; without a case, under the key of the offer.
 	WishWords = ofCase("wish words", "wishes.News", aboutThisBalai, aboutCase, ownedBy(Varies), revokesNothing)
+
+	Reviews = ofCase("reviews", "caseload.reviewRow", aboutThisBalai, aboutCase, revokesNothing) // CaseID
 
 	DangerReadings = ofCase("danger readings", "danger.Reading", aboutThisBalai, aboutCase, revokesNothing) // UserID
 

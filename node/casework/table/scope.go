@@ -6,7 +6,7 @@ import (
 )
 
 // Scope says whom the rows of a case file are about. A person may have several cases, and
-// casework.PersonFileOf reads across them only those tables that are about the person.
+// package caseload reads across them only those tables that are about the person.
 type Scope string
 
 // The scopes.

@@ -17,6 +17,7 @@ func careRoutes(r router) {
 	taskRoutes(r)
 	stayRoutes(r)
 	endRoutes(r)
+	closureRoutes(r)
 	r.Page("GET /kalender", (*visit).calendarPage, "getCalendar", casework.ReadStatus)
 	r.Page("POST /kalender", (*visit).saveCalendar, "setCalendar listBooked", casework.SetUp)
 	r.Setting("/kalender", (*visit).calendarState)

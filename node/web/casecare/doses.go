@@ -36,6 +36,10 @@ func (v *visit) doseTable(m medicineDay) (caption, corner string, columns []ui.D
 		row := ui.DoseRow{Name: r.Medicine.Name, Note: r.Medicine.Dose}
 		if r.Medicine.Stopped != "" {
 			row.Note = v.T("dose.stopped")
+		} else if slices.Contains(m.Allergic, r.Medicine.Line) {
+			row.Note = v.T("medicine.allergic")
+		} else if r.Medicine.HasInterval() {
+			row.Note += ", " + v.MedicineTimes(r.Medicine.Prescription)
 		} else if len(r.Medicine.Times) == 0 {
 			row.Note += ", " + v.T("medicine.asneeded")
 			if m.Keeps && m.Day == v.Today() {
@@ -101,7 +105,7 @@ func (v *visit) dose(m medicineDay, r care.ChartRow, s care.Slot, withTime bool)
 		}
 		d.Note = words.Dotted(d.Note, v.doseAuthor(m, last), last.Remark)
 	}
-	if s.IsOpen() && d.Href != "" {
+	if s.IsOpen() && d.Href != "" && !slices.Contains(m.Allergic, r.Medicine.Line) {
 		click := func(outcome string) ui.Act {
 			return ui.PostTo(v.dosePath(r), v.T("dose.click."+outcome), "day", string(m.Day), "time", s.Time, "outcome", outcome)
 		}

@@ -30,7 +30,7 @@ var endInputs = []careparts.Input{
 
 func endRoutes(r router) {
 	r.Page("GET /kasus/{id}/terminasi", func(v *visit) error { return v.endPage(nil, nil) }, "getEnding", casework.ReadCase)
-	r.Page("POST /kasus/{id}/terminasi", (*visit).endCase, "dischargeCase", casework.WriteCase)
+	r.Page("POST /kasus/{id}/terminasi", (*visit).endCase, "dischargeCase requestClosure", casework.WriteCase)
 	r.Page("GET /kasus/{id}/selesai", (*visit).settlePage, web.OnlyForm, casework.WriteCase)
 	r.Page("POST /kasus/{id}/selesai", (*visit).settle, "settleCase", casework.WriteCase)
 }
@@ -44,6 +44,13 @@ func (v *visit) endPage(f *ui.Form, both []web.Difference) error {
 	if err != nil {
 		return err
 	}
+	frame, err := v.CaseFileWithWaits()
+	if err != nil {
+		return err
+	}
+	if f == nil && frame.Review.ClosureWaits() && needsApproval(frame) {
+		return v.showClosureRequest(v.Form(), frame)
+	}
 	if may := v.mayEndCase(); !may && f != nil { // the place to go on to is also that of success
 		return casework.Conflict.Because("someone else changed this meanwhile")
 	} else if !may {
@@ -54,13 +61,32 @@ func (v *visit) endPage(f *ui.Form, both []web.Difference) error {
 		if file.Case.Died != "" {
 			f.Set("reason", care.EndedByDeath)
 			f.SetDate("day", string(file.Case.Died))
+		} else if request := frame.Review.Closure; request != nil {
+			fillCare(f, endInputs, request.Discharge)
+			f.Set("contact", request.Contact)
+			f.SetDate("contactDay", string(request.ContactDay))
 		}
 	}
-	return v.ShowEdit(v.T("care.ending"), f, both, endBody(v, file, f, both))
+	return v.ShowEdit(v.T("care.ending"), f, both, endBody(v, file, frame, f, both))
+}
+
+func (v *visit) endButton(frame web.CaseFile) string {
+	if needsApproval(frame) && !frame.Can(casework.Assign) {
+		return v.T("closure.request")
+	}
+	return v.T("care.ending.go")
 }
 
 func (v *visit) endCase() error {
 	f := v.DraftForm("care ending", v.CaseID())
+	frame, err := v.CaseFile()
+	if err != nil {
+		return err
+	}
+	asks := needsApproval(frame) || f.Trim("contact")+f.Date("contactDay") != ""
+	if asks && f.Value("reason") != care.EndedByDeath {
+		return v.requestClosure(f, frame)
+	}
 	d, err := careparts.Read[care.Discharge](f, endInputs)
 	if err == nil {
 		_, err = v.care.Discharge(v.Ctx, v.By, v.CaseID(), v.Version(), d)
@@ -70,9 +96,12 @@ func (v *visit) endCase() error {
 
 // settlePage ends a case on the spot, the other main verb beside a handoff.
 func (v *visit) settlePage() error {
-	o, err := v.cases.Get(v.Ctx, v.By, v.CaseID())
+	o, err := v.CaseFile()
 	if err != nil {
 		return err
+	}
+	if needsApproval(o) {
+		return v.Redirect(v.CasePath("terminasi"))
 	}
 	f := v.DraftForm("selesai", v.CaseID())
 	f.SetVersion(o.Case.Version)
@@ -86,7 +115,15 @@ func (v *visit) showSettle(f *ui.Form) error {
 
 func (v *visit) settle() error {
 	f := v.DraftForm("selesai", v.CaseID())
-	_, err := v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), ui.Read[care.Settlement](f))
+	frame, err := v.CaseFile()
+	if err != nil {
+		return err
+	}
+	if needsApproval(frame) {
+		f.Words = v.T("closure.needed")
+		return v.showSettle(f)
+	}
+	_, err = v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), ui.Read[care.Settlement](f))
 	return v.Finish(f, err, v.showSettle, v.CasePath(), v.T("care.settle.done"))
 }
 

@@ -81,14 +81,11 @@ func spokenTimes(times []string) string {
 
 func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (string, ui.LineProps) {
 	d, at := r.Data, careparts.OwnPath(v.Visit, "obat", string(r.Data.Line))
-	when, period := v.T("medicine.asneeded"), v.T("medicine.from", "who", d.Prescriber, "from", v.Day(d.From))
-	if len(d.Times) > 0 {
-		when = v.T("medicine.at", "times", spokenTimes(d.Times))
-	}
+	when, period := v.MedicineTimes(d.Prescription), v.T("medicine.from", "who", d.Prescriber, "from", v.Day(d.From))
 	if d.Until != "" {
 		period = v.T("medicine.until", "who", d.Prescriber, "from", v.Day(d.From), "until", v.Day(d.Until))
 	}
-	p := ui.LineProps{What: words.Sentences(d.Dose+", "+when, period)}
+	p := ui.LineProps{What: words.Sentences(d.Dose+", "+when, v.nextDose(d), period)}
 	if d.Secrecy != "" {
 		p.Note = v.T("medicine.secret")
 	}
@@ -97,7 +94,7 @@ func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (strin
 	}
 	switch {
 	case !m.Keeps:
-	case slices.Contains(m.Brought, d.Line):
+	case slices.Contains(m.Brought, d.Line) && !slices.Contains(m.Allergic, d.Line):
 		p.Href, p.Act = at, ui.PostTo(at, v.T("medicine.continue"), "cara", "lanjut", "_versi", strconv.FormatUint(d.Step, 10))
 	case d.Stopped != "":
 		p.Act = ui.GoTo(at, v.T("medicine.again"))
@@ -121,6 +118,7 @@ func (v *visit) showMedicines(sent *ui.Form) error {
 	}
 	add, allergies := ui.NewForm(nil), ui.NewForm(nil)
 	add.Action, allergies.Action = careparts.OwnPath(v.Visit, "obat"), careparts.OwnPath(v.Visit, "obat", "alergi")
+	fillInterval(add, care.Prescription{})
 	add.SetDate("from", string(v.Today()))
 	if len(m.Named) > 0 {
 		add.Set("name", m.Named[0].Name)
@@ -161,7 +159,8 @@ func readPrescription(f *ui.Form) (in caseload.NewPrescription, err error) {
 	for _, typed := range strings.FieldsFunc(f.Value("other"), func(r rune) bool { return r == ',' || r == ';' || r == ' ' }) {
 		in.Times = append(in.Times, parts.TypedTimeOfDay(typed))
 	}
-	if f.Has("times", asNeeded) == (len(in.Times) > 0) {
+	err = readInterval(f, &in.Prescription)
+	if err == nil && f.Has("times", asNeeded) == (len(in.Times) > 0) {
 		checked := in.Prescription
 		checked.From = cmp.Or(checked.From, checked.Until, "2000-01-01") // the use case takes today
 		err = casework.Faulty(append(checked.Check(), casework.Fault{Field: "times", Words: "choose times, or else when needed"})...)
@@ -171,6 +170,7 @@ func readPrescription(f *ui.Form) (in caseload.NewPrescription, err error) {
 
 func fillPrescription(f *ui.Form, m care.Medicine) {
 	ui.Fill(f, m.Prescription, "name", "dose", "prescriber", "secrecy")
+	fillInterval(f, m.Prescription)
 	f.SetDate("from", string(m.From))
 	f.SetDate("until", string(m.Until))
 	f.Values["times"] = slices.Clone(m.Times)

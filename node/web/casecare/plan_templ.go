@@ -12,6 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"strconv"
 
+	"serasi/node/caseload"
 	"serasi/node/casework/care"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/format"
@@ -43,7 +44,7 @@ func planStep(v *visit, t planTab) templ.Component {
 		if errand, sent := t.file.PlanErrand(); sent && t.plan.Plan.Draft != nil && !t.form.Bad() {
 			if t.plan.Decide == nil {
 				approve := ui.PostTo(v.CasePath("rencana", "setujui"), v.T("care.plan.approve"), "_versi", strconv.FormatUint(t.plan.Plan.Draft.Version, 10))
-				templ_7745c5c3_Err = ui.NextStep(v.T("front.next"), v.T("care.plan.yours"), approve.Filled()).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.NextStep(v.T("front.next"), v.T("care.plan.yours"), approve.Filled(), ui.GoTo(v.SendBackPath(caseload.ReviewPlan, ""), v.T("sendback.plan"))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -67,7 +68,7 @@ func planStep(v *visit, t planTab) templ.Component {
 					var templ_7745c5c3_Var3 string
 					templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(nextstep.ErrandTodo(v.Visit, v.forms, v.directory, t.file, errand).Detail)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 22, Col: 82}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 23, Col: 82}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 					if templ_7745c5c3_Err != nil {
@@ -344,7 +345,7 @@ func goalLines(v *visit, file care.File, r *care.Record[care.Plan]) templ.Compon
 							var templ_7745c5c3_Var15 string
 							templ_7745c5c3_Var15, templ_7745c5c3_Err = templ.JoinStringErrs(" " + g.Result)
 							if templ_7745c5c3_Err != nil {
-								return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 75, Col: 22}
+								return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 76, Col: 22}
 							}
 							_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var15))
 							if templ_7745c5c3_Err != nil {

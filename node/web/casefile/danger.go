@@ -17,7 +17,7 @@ import (
 
 func dangerRoutes(r router) {
 	r.Page("GET /kasus/{id}/bahaya", web.Unfilled((*visit).showDanger), "getDanger", casework.ReadCase)
-	r.Page("POST /kasus/{id}/bahaya", (*visit).lowerDanger, "lowerDanger", casework.Assign)
+	r.Page("POST /kasus/{id}/bahaya", (*visit).lowerDanger, "lowerDanger followUpDanger", casework.Assign)
 	r.Page("GET /bahaya/{id}", (*visit).dangerNotice, "getDanger", casework.ReadCase, access.Assist, casework.Entrust)
 	r.Page("POST /bahaya/{id}", (*visit).knowDanger, "knowDanger", access.Assist, casework.Assign, casework.Entrust)
 }
@@ -33,7 +33,8 @@ func (v *visit) showDanger(form *ui.Form) error {
 	if len(form.Values) == 0 {
 		form.Values["signs"] = web.SignIDs(d.Mark)
 	}
-	return v.Show(ui.PageProps{Title: v.T("danger.title"), Form: form}, dangerBody(v, form, d))
+	f, err := v.CaseFile()
+	return v.Present(err, ui.PageProps{Title: v.T("danger.title"), Form: form}, dangerBody(v, form, f, d))
 }
 
 // dangerNotice says who is in danger, where, and what to do, to somebody who may know no more.
@@ -56,6 +57,9 @@ func (v *visit) knowDanger() error {
 
 func (v *visit) lowerDanger() error {
 	form := v.Form()
+	if form.Values.Has(followUpField) {
+		return v.followUpDanger(form)
+	}
 	l := ui.Read[danger.Lowering](form, "signs", "reason")
 	l.Words = parts.LongText(form, "words")
 	left, err := v.cases.LowerDanger(v.Ctx, v.By, v.CaseID(), l)

@@ -30,6 +30,15 @@ func (v *visit) showCollective(f *ui.Form) error {
 		return err
 	}
 	options := sliceutil.Map(page.Items, func(c casework.Card) ui.Option { return ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number} })
+	risks, err := v.RisksOf(sliceutil.Map(page.Items, func(c casework.Card) casework.CaseID { return c.ID })...)
+	if err != nil {
+		return err
+	}
+	for i, c := range page.Items {
+		if slices.ContainsFunc(risks, func(r caseload.Risk) bool { return r.ID == c.ID }) {
+			options[i].Hint += " · " + v.T("danger.tag")
+		}
+	}
 	parted := v.partingsOf(referral.HandoffKind(f.Value("kind")), ui.Chosen[casework.CaseID](f, "cases"))
 	return v.Show(ui.PageProps{Title: v.T("collective.title"), Form: f}, collectiveBody(v, f, options, askedForGround(f, options), parted))
 }

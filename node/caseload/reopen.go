@@ -1,0 +1,59 @@
+package caseload
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// OtherOpenCases returns the other cases of the person that are in care here, as far as this one may reveal them.
+// Whoever reopens a case is asked which goes on. The error is NotFound or Forbidden.
+func (cs *Cases) OtherOpenCases(ctx context.Context, by casework.Actor, id casework.CaseID) ([]CaseLink, error) {
+	return read(ctx, cs, by, ofCase, id, func(r *casework.Reader, c casework.Case) (links []CaseLink, _ error) {
+		p, err := personFileOf(r, c)
+		for _, other := range p.Known() {
+			if other.ID != c.ID && isInCare(other) {
+				links = append(links, CaseLink{other.ID, other.Number})
+			}
+		}
+		return links, err
+	})
+}
+
+func (f *caseTx) reopen() (err error) {
+	f.c, err = f.c.Move(casework.Open)
+	if err != nil {
+		return err
+	}
+	f.c.Ended, f.c.Reason = time.Time{}, ""
+	return f.step(casework.Step{What: casework.WasReopened})
+}
+
+// noticeOtherCases is for a case that has just been opened or reopened. It takes a death from the other cases of the
+// person. Tasks may follow in cases that the user may not know of, so they are written in answer to an event.
+func (f *caseTx) noticeOtherCases(reopened bool) error {
+	last, err := f.tx.Last(table.Decisions, string(f.c.ID))
+	if err != nil || last == "" && f.own != nil && len(f.own.Cases) == 1 {
+		return err // most people have one case, and an import must not read more
+	}
+	p, err := personFileOf(f.tx, f.c)
+	if err != nil {
+		return err
+	}
+	day, err := p.died()
+	if err != nil || f.c.Died != "" {
+		return err
+	}
+	if day != "" {
+		return f.raiseDeath(day, f.now)
+	}
+	i := slices.IndexFunc(p.Cases[1:], func(c personCase) bool { return !c.Known || reopened && isInCare(c.Case) })
+	if i < 0 {
+		return nil
+	}
+	return raise(f, room.Joined{Cases: [2]casework.Case{f.c, p.Cases[1+i].Case}, Reopened: reopened})
+}

@@ -1,0 +1,116 @@
+package care
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+)
+
+// The longest intervals between two days on which a medicine is due.
+const (
+	MaxEveryDays   = 366
+	MaxEveryMonths = 12
+)
+
+// HasInterval reports whether p is due less often than daily.
+func (p Prescription) HasInterval() bool { return p.EveryDays > 1 || p.EveryMonths > 0 }
+
+func (p Prescription) checkInterval(f *casework.Checker) {
+	switch {
+	case p.EveryDays < 0 || p.EveryDays > MaxEveryDays:
+		f.Addf("everyDays", "must be 1 to %d", MaxEveryDays)
+	case p.EveryMonths < 0 || p.EveryMonths > MaxEveryMonths:
+		f.Addf("everyMonths", "must be 1 to %d", MaxEveryMonths)
+	case p.EveryDays > 0 && p.EveryMonths > 0:
+		f.Addf("everyMonths", "cannot be combined with a number of days")
+	case p.HasInterval() && len(p.Times) == 0:
+		f.Addf("times", "needs a time of day, because this medicine is due on fixed days")
+	case p.HasInterval() && len(*f) == 0:
+		f.Text("dose", p.Dose, casework.MaxValue-len(p.intervalPrefix()))
+	}
+}
+
+// NextDay returns the first day, from day on, that fits the interval. It counts from p.From. In a month that is too
+// short, a monthly medicine is due on the last day.
+func (p Prescription) NextDay(day casework.Day) casework.Day {
+	switch {
+	case day <= p.From:
+		return p.From
+	case p.EveryMonths > 0:
+		from, to := p.From.In(time.UTC), day.In(time.UTC)
+		months := 12*(to.Year()-from.Year()) + int(to.Month()-from.Month())
+		months -= months % p.EveryMonths
+		if p.From.Months(months) < day {
+			months += p.EveryMonths
+		}
+		return p.From.Months(months)
+	case p.EveryDays > 1:
+		return day.Plus((p.EveryDays - p.From.Until(day)%p.EveryDays) % p.EveryDays)
+	}
+	return day
+}
+
+// DueOn reports whether m is to be given on a day.
+func (m Medicine) DueOn(day casework.Day) bool { return m.TakenOn(day) && m.NextDay(day) == day }
+
+// SharesDayWith is false for intervals that never meet, such as each Monday and each Thursday.
+func (p Prescription) SharesDayWith(other Prescription) bool {
+	return p.EveryDays < 2 || p.EveryDays != other.EveryDays || p.From.Until(other.From)%p.EveryDays == 0
+}
+
+// Earlier releases drop the fields of an interval, and would ask for the medicine daily at its times. So it is
+// stored and sent without times, and its dose begins with the schedule in words. Those releases schedule nothing, show
+// the words and pass them on. Programs read this wording, so it never changes.
+const intervalFormat = "[HANYA %s, pukul %s; BUKAN tiap hari atau bila perlu] "
+
+var intervalPattern = regexp.MustCompile(
+	`^\[HANYA tiap ([1-9]\d{0,2}) (hari|bulan), pukul ([\d: ]+); BUKAN tiap hari atau bila perlu\] `)
+
+func (p Prescription) intervalInWords() string {
+	if p.EveryMonths > 0 {
+		return fmt.Sprintf("tiap %d bulan", p.EveryMonths)
+	}
+	return fmt.Sprintf("tiap %d hari", p.EveryDays)
+}
+
+func (p Prescription) intervalPrefix() string {
+	return fmt.Sprintf(intervalFormat, p.intervalInWords(), strings.Join(p.Times, " "))
+}
+
+// Encoded returns p as it is stored and sent.
+func (p Prescription) Encoded() Prescription {
+	if p.HasInterval() {
+		p.Dose = p.intervalPrefix() + p.Dose
+		p.Times = nil
+	}
+	p.EveryDays, p.EveryMonths = 0, 0
+	return p
+}
+
+// Decoded undoes Encoded. Words that make no valid prescription stay in the dose.
+func (p Prescription) Decoded() Prescription {
+	match := intervalPattern.FindStringSubmatch(p.Dose)
+	if match == nil || p.HasInterval() {
+		return p
+	}
+	decoded := p
+	decoded.Dose = strings.TrimPrefix(p.Dose, match[0])
+	n, _ := strconv.Atoi(match[1]) // the pattern allows only digits
+	if match[2] == "bulan" {
+		decoded.EveryMonths = n
+	} else {
+		decoded.EveryDays = n
+	}
+	if len(p.Times) == 0 {
+		decoded.Times = slices.Compact(slices.Sorted(strings.FieldsSeq(match[3])))
+	}
+	if !decoded.HasInterval() || len(decoded.Check()) > 0 {
+		return p
+	}
+	return decoded
+}
