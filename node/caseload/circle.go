@@ -136,9 +136,16 @@ func (cs *Cases) circleOf(
 	rows, err1 := records[care.Someone](tx, table.Circle, c.ID)
 	consents, err2 := standing.Consents(tx, c)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
-	err3 = cmp.Or(err3, intake.addAssessed(tx, c, rows, sees))
 	file, err4 := personFileOf(tx, c)
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {
+		return Circle{}, err
+	}
+	banned, err := file.withInheritedBans(nil)
+	listed := slices.Clone(rows)
+	for _, a := range banned { // an assessment must not offer them as a contact
+		listed = append(listed, a.row)
+	}
+	if err := cmp.Or(err, intake.addAssessed(tx, c, listed, sees)); err != nil {
 		return Circle{}, err
 	}
 	people, err := file.withInheritedBans(intake.with(c, withConsentsOnly(c, rows, consents)))
