@@ -235,6 +235,24 @@ func (c *Client) CloseCase(ctx context.Context, id string, version uint64, in Cl
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/close", IfMatch: ETag(version), Body: in})
 }
 
+// RequestClosure calls POST /api/v1/cases/{id}/closure.
+// Ask the supervisor to close the case, with a follow-up contact; the case shows the request under review.
+func (c *Client) RequestClosure(ctx context.Context, id string, in NewClosure) (ClosureRequest, error) {
+	return call[ClosureRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/closure", Body: in})
+}
+
+// WithdrawClosure calls DELETE /api/v1/cases/{id}/closure.
+// Say that the case goes on, after its closure was requested or sent back.
+func (c *Client) WithdrawClosure(ctx context.Context, id string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/closure"}, nil)
+}
+
+// ApproveClosure calls POST /api/v1/cases/{id}/closure/{row}/approve.
+// Close the case as requested (supervisor or head); row is the id of the request.
+func (c *Client) ApproveClosure(ctx context.Context, id string, row string) (Case, error) {
+	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/closure/" + segment(row) + "/approve"})
+}
+
 // GiveCaseCode calls POST /api/v1/cases/{id}/codes.
 // Make a code with which somebody follows a case online.
 func (c *Client) GiveCaseCode(ctx context.Context, id string, in CodeOrder) (IssuedCode, error) {
@@ -305,6 +323,12 @@ func (c *Client) GetCustodySheet(ctx context.Context, id string) (CustodySheet, 
 // The mark of danger on the person, who knows of it, and the safety plan; also for the team and whoever is on duty.
 func (c *Client) GetDanger(ctx context.Context, id string) (DangerView, error) {
 	return call[DangerView](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/danger"})
+}
+
+// FollowUpDanger calls POST /api/v1/cases/{id}/danger/follow-up.
+// Say what was done about the signs of a closed case (supervisor or head); that ends their task.
+func (c *Client) FollowUpDanger(ctx context.Context, id string, in RiskFollowUp) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/danger/follow-up", Body: in}, nil)
 }
 
 // KnowDanger calls POST /api/v1/cases/{id}/danger/known.
@@ -805,6 +829,12 @@ func (c *Client) WithdrawSectionRequest(ctx context.Context, id string, row stri
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/section-requests/" + segment(row)}, nil)
 }
 
+// SendBack calls POST /api/v1/cases/{id}/send-back.
+// Send a plan, a signed assessment or a closure back with a reason (supervisor or head); a closed case is reopened.
+func (c *Client) SendBack(ctx context.Context, id string, in Objection) (SentBack, error) {
+	return call[SentBack](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/send-back", Body: in})
+}
+
 // ListServices calls GET /api/v1/cases/{id}/services.
 // List: a service that was given; before a plan is approved only K1; newest first.
 func (c *Client) ListServices(ctx context.Context, id string) (Page[RecordService], error) {
@@ -983,6 +1013,12 @@ func (c *Client) AddVisit(ctx context.Context, id string, in Visit) (RecordVisit
 // Correct a visit or call after the end of the service (form F11).
 func (c *Client) EditVisit(ctx context.Context, id string, row string, version uint64, in Visit) (RecordVisit, error) {
 	return call[RecordVisit](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/visits/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
+// EndWarning calls POST /api/v1/cases/{id}/warnings/{row}/end.
+// End a warning from another case of the person; the case lists them under protection.
+func (c *Client) EndWarning(ctx context.Context, id string, row string, in WarningEnd) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/warnings/" + segment(row) + "/end", Body: in}, nil)
 }
 
 // GiveWorker calls POST /api/v1/cases/{id}/worker.

@@ -170,8 +170,9 @@ type Alerts struct {
 
 // Allergies is the schema Allergies of the OpenAPI document.
 type Allergies struct {
-	To   string `json:"to,omitempty"` // Empty: it was asked, and there are none
-	Step uint64 `json:"step"`
+	To       string   `json:"to,omitempty"` // Empty: it was asked, and there are none
+	Step     uint64   `json:"step"`
+	Replaces []string `json:"replaces,omitempty"`
 }
 
 // AllergyInput is the schema AllergyInput of the OpenAPI document.
@@ -841,6 +842,18 @@ type CaseLine struct {
 	Dangers []string `json:"dangers,omitempty"` // What is feared for the person
 }
 
+// CaseLink is the schema CaseLink of the OpenAPI document.
+type CaseLink struct {
+	ID     string `json:"id"`
+	Number string `json:"number"`
+}
+
+// CaseReview is the schema CaseReview of the OpenAPI document.
+type CaseReview struct {
+	SentBack []SentBack      `json:"sentBack,omitempty"`
+	Closure  *ClosureRequest `json:"closure,omitempty"` // It waits for approval, unless it is among sentBack
+}
+
 // CatalogueLine is the schema CatalogueLine of the OpenAPI document.
 type CatalogueLine struct {
 	Component string `json:"component"`
@@ -1086,6 +1099,25 @@ type CloseCaseInput struct {
 	Reason string `json:"reason"`        // One of the endings, such as: tujuan tercapai
 }
 
+// ClosureRequest is the schema ClosureRequest of the OpenAPI document.
+type ClosureRequest struct {
+	Reason      string    `json:"reason"`
+	Outcome     string    `json:"outcome"`
+	Results     string    `json:"results,omitempty"`
+	Functioning int       `json:"functioning,omitempty"`
+	Destination string    `json:"destination"`
+	With        string    `json:"with,omitempty"`
+	Papers      []string  `json:"papers,omitempty"`
+	After       string    `json:"after,omitempty"`
+	NoAfter     string    `json:"noAfter,omitempty"`
+	Day         string    `json:"day,omitempty"` // When the person left; without it: today
+	Contact     string    `json:"contact"`       // Whom staff will contact afterwards, and how
+	ContactDay  string    `json:"contactDay"`    // When they will
+	ID          string    `json:"id"`            // Each new wording gets a new one
+	By          string    `json:"by"`
+	At          time.Time `json:"at"`
+}
+
 // CodeOrder is the schema CodeOrder of the OpenAPI document.
 type CodeOrder struct {
 	GivenBy string `json:"givenBy"`       // person or guardian
@@ -1223,6 +1255,12 @@ type Contact struct {
 	Astray    bool       `json:"astray,omitempty"`    // The leader finds that it does not follow the ledger
 	WayIn     *WayIn     `json:"wayIn,omitempty"`     // How it is reached; absent if it is dialled at its address
 	Said      *Statement `json:"said,omitempty"`      // What it last signed about its health; absent while it is silent
+}
+
+// ContactBan is the schema ContactBan of the OpenAPI document.
+type ContactBan struct {
+	Name     string `json:"name"`
+	Relation string `json:"relation,omitempty"`
 }
 
 // ContactPerson is the schema ContactPerson of the OpenAPI document.
@@ -1532,15 +1570,16 @@ type DangerTold struct {
 
 // DangerView is the schema DangerView of the OpenAPI document.
 type DangerView struct {
-	Case    string          `json:"case"`
-	Number  string          `json:"number"`
-	Name    string          `json:"name"` // Initials, for whoever is only on duty
-	Bed     string          `json:"bed,omitempty"`
-	Worker  string          `json:"worker,omitempty"` // Name of the social worker who leads the case
-	Reads   bool            `json:"reads,omitempty"`  // You may read the case
-	Mark    DangerMark      `json:"mark"`
-	Plan    []BriefFact     `json:"plan,omitempty"`    // What the newest safety plan says, for the team
-	Lowered []DangerLowered `json:"lowered,omitempty"` // In this case, newest first, for whoever reads it
+	Case      string           `json:"case"`
+	Number    string           `json:"number"`
+	Name      string           `json:"name"` // Initials, for whoever is only on duty
+	Bed       string           `json:"bed,omitempty"`
+	Worker    string           `json:"worker,omitempty"` // Name of the social worker who leads the case
+	Reads     bool             `json:"reads,omitempty"`  // You may read the case
+	Mark      DangerMark       `json:"mark"`
+	Plan      []BriefFact      `json:"plan,omitempty"`      // What the newest safety plan says, for the team
+	Lowered   []DangerLowered  `json:"lowered,omitempty"`   // In this case, newest first, for whoever reads it
+	FollowUps []RiskFollowedUp `json:"followUps,omitempty"` // What was done after the case was closed, newest first
 }
 
 // DataSubject is the schema DataSubject of the OpenAPI document.
@@ -3619,16 +3658,19 @@ type Matter struct {
 
 // Medicine is the schema Medicine of the OpenAPI document.
 type Medicine struct {
-	Name       string   `json:"name"`            // With its strength: Metformin 500 mg
-	Dose       string   `json:"dose"`            // How much at a time, and how: 1 tablet, after a meal
-	Times      []string `json:"times,omitempty"` // Times of day such as 07:00; none: only when needed
-	Prescriber string   `json:"prescriber"`
-	From       string   `json:"from,omitempty"`    // First day; without it: today
-	Until      string   `json:"until,omitempty"`   // Last day; without it: until it is stopped
-	Secrecy    string   `json:"secrecy,omitempty"` // The group that it would give away; the node sets it for the names that it knows
-	Line       string   `json:"line"`
-	Step       uint64   `json:"step"`
-	Stopped    string   `json:"stopped,omitempty"` // Why it is not taken any more
+	Name           string   `json:"name"`            // With its strength: Metformin 500 mg
+	Dose           string   `json:"dose"`            // How much at a time, and how: 1 tablet, after a meal
+	Times          []string `json:"times,omitempty"` // Times of day such as 07:00; none: only when needed
+	Prescriber     string   `json:"prescriber"`
+	From           string   `json:"from,omitempty"`        // First day; without it: today
+	Until          string   `json:"until,omitempty"`       // Last day; without it: until it is stopped
+	Secrecy        string   `json:"secrecy,omitempty"`     // The group that it would give away; the node sets it for the names that it knows
+	EveryDays      int      `json:"everyDays,omitempty"`   // Days between doses, from the first day: 7 is weekly, 1 daily
+	EveryMonths    int      `json:"everyMonths,omitempty"` // Months between doses. Without both, a new medicine is daily and a change keeps the interval
+	Line           string   `json:"line"`
+	Step           uint64   `json:"step"`
+	Stopped        string   `json:"stopped,omitempty"`        // Why it is not taken any more
+	DespiteAllergy bool     `json:"despiteAllergy,omitempty"` // The prescriber knows that the allergies name it
 }
 
 // MedicineChart is the schema MedicineChart of the OpenAPI document.
@@ -3641,6 +3683,7 @@ type MedicineChart struct {
 	Allergies *RecordAllergies `json:"allergies,omitempty"` // Absent: nobody has asked
 	Keeps     bool             `json:"keeps,omitempty"`     // You may change the list and write doses now
 	InPart    bool             `json:"inPart,omitempty"`    // You would not see a medicine whose grant you lack; this does not say that there is one
+	Allergic  []string         `json:"allergic,omitempty"`  // Lines that an allergy names: stop each, or change it with despiteAllergy
 }
 
 // MedicineStop is the schema MedicineStop of the OpenAPI document.
@@ -3831,6 +3874,22 @@ type NewBreach struct {
 	User     string    `json:"user,omitempty"`     // Account that was used; left out: any
 }
 
+// NewClosure is the schema NewClosure of the OpenAPI document.
+type NewClosure struct {
+	After       string   `json:"after,omitempty"`
+	Contact     string   `json:"contact"`       // Whom staff will contact afterwards, and how
+	ContactDay  string   `json:"contactDay"`    // When they will
+	Day         string   `json:"day,omitempty"` // When the person left; without it: today
+	Destination string   `json:"destination"`
+	Functioning int      `json:"functioning,omitempty"`
+	NoAfter     string   `json:"noAfter,omitempty"`
+	Outcome     string   `json:"outcome"`
+	Papers      []string `json:"papers,omitempty"`
+	Reason      string   `json:"reason"`
+	Results     string   `json:"results,omitempty"`
+	With        string   `json:"with,omitempty"`
+}
+
 // NewComplaint is the schema NewComplaint of the OpenAPI document.
 type NewComplaint struct {
 	At    time.Time `json:"at"`              // When it came
@@ -3961,6 +4020,8 @@ type NewPrepared struct {
 type NewPrescription struct {
 	DespiteAllergy bool     `json:"despiteAllergy,omitempty"` // The prescriber knows that the allergies name this medicine
 	Dose           string   `json:"dose"`                     // How much at a time, and how: 1 tablet, after a meal
+	EveryDays      int      `json:"everyDays,omitempty"`      // Days between doses, from the first day: 7 is weekly, 1 daily
+	EveryMonths    int      `json:"everyMonths,omitempty"`    // Months between doses. Without both, a new medicine is daily and a change keeps the interval
 	From           string   `json:"from,omitempty"`           // First day; without it: today
 	Name           string   `json:"name"`                     // With its strength: Metformin 500 mg
 	Prescriber     string   `json:"prescriber"`
@@ -4143,6 +4204,13 @@ type Numbering struct {
 	Pattern  string   `json:"pattern"`
 	Unit     string   `json:"unit,omitempty"`
 	Class    string   `json:"class,omitempty"`
+}
+
+// Objection is the schema Objection of the OpenAPI document.
+type Objection struct {
+	Reason  string `json:"reason"`          // What must change. Every reader of the case reads it
+	Sheet   string `json:"sheet,omitempty"` // Of an assessment: the signed sheet
+	Subject string `json:"subject"`
 }
 
 // OfferGroupInput is the schema GroupInBody of the OpenAPI document.
@@ -4339,6 +4407,8 @@ type Overview struct {
 	Also          []Card     `json:"also,omitempty"`
 	Likely        int        `json:"likely,omitempty"` // For a case from another balai: how many here are likely of the same person and not decided about
 	Danger        DangerMark `json:"danger,omitzero"`
+	Protection    Protection `json:"protection,omitzero"` // From all cases of the person
+	Review        CaseReview `json:"review,omitzero"`
 	SenderNumbers []string   `json:"senderNumbers,omitempty"` // Under which an SLRT or another office sent the person
 	Held          string     `json:"held,omitempty"`          // Why only addenda are possible now, though the case is open here
 	May           []string   `json:"may,omitempty"`
@@ -4567,6 +4637,13 @@ type PersonMet struct {
 	TakenBy    []string  `json:"takenBy,omitempty"` // Several, if they had not heard of each other
 	Case       string    `json:"case,omitempty"`    // Only if you may read it
 	CaseNumber string    `json:"caseNumber,omitempty"`
+}
+
+// PersonWarning is the schema PersonWarning of the OpenAPI document.
+type PersonWarning struct {
+	ID        string `json:"id,omitempty"` // Of an inherited warning, to end it
+	Text      string `json:"text"`
+	Inherited bool   `json:"inherited,omitempty"` // It was written in another case of the person
 }
 
 // PlaceAnswer is the schema PlaceAnswer of the OpenAPI document.
@@ -4819,6 +4896,14 @@ type ProposedGoal struct {
 	Aim       string   `json:"aim"`
 	Component string   `json:"component"` // K1, K2, K3, K4a, K4b, K4c, K5, K6 or K7
 	Activity  string   `json:"activity"`
+}
+
+// Protection is the schema Protection of the OpenAPI document.
+type Protection struct {
+	Warnings     []PersonWarning `json:"warnings,omitempty"`
+	Allergies    *Allergies      `json:"allergies,omitempty"`    // Absent: nobody has asked, or you do not work with health
+	Bans         []ContactBan    `json:"bans,omitempty"`         // Who must not be contacted
+	Confidential []CaseLink      `json:"confidential,omitempty"` // Confidential cases of the person that you may read, and that hold more
 }
 
 // Provision is the schema Provision of the OpenAPI document.
@@ -5528,6 +5613,20 @@ type ReviewLinksInput struct {
 	Token   string `json:"token"`             // From status.token in the data folder
 }
 
+// RiskFollowUp is the schema RiskFollowUp of the OpenAPI document.
+type RiskFollowUp struct {
+	Signs []string `json:"signs"` // Their ids
+	Words string   `json:"words"` // Who was contacted, how the person is, and who looks after them now
+}
+
+// RiskFollowedUp is the schema RiskFollowedUp of the OpenAPI document.
+type RiskFollowedUp struct {
+	Signs []string  `json:"signs"` // Their ids
+	Words string    `json:"words"` // Who was contacted, how the person is, and who looks after them now
+	By    string    `json:"by"`
+	At    time.Time `json:"at"`
+}
+
 // RotateKeyInput is the schema RotateInBody of the OpenAPI document.
 type RotateKeyInput struct {
 	Use string `json:"use"` // Which key
@@ -5681,6 +5780,17 @@ type SectionView struct {
 	Answer  *FormAnswer `json:"answer,omitempty"`
 	Missing []string    `json:"missing,omitempty"`
 	Scores  []Result    `json:"scores,omitempty"`
+}
+
+// SentBack is the schema SentBack of the OpenAPI document.
+type SentBack struct {
+	Subject string    `json:"subject"`
+	Sheet   string    `json:"sheet,omitempty"` // Of an assessment: the signed sheet
+	Reason  string    `json:"reason"`          // What must change. Every reader of the case reads it
+	Form    string    `json:"form,omitempty"`  // Of an assessment: the code of its form
+	Plan    string    `json:"plan,omitempty"`  // Of a plan: the draft
+	By      string    `json:"by"`
+	At      time.Time `json:"at"`
 }
 
 // Service is the schema Service of the OpenAPI document.
@@ -6611,6 +6721,11 @@ type Warning struct {
 	Code  string   `json:"code"`
 	Words string   `json:"words"`
 	Cases []string `json:"cases,omitempty"`
+}
+
+// WarningEnd is the schema WarningEnd of the OpenAPI document.
+type WarningEnd struct {
+	Why string `json:"why"`
 }
 
 // Watch is the schema Watch of the OpenAPI document.
