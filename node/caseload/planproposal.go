@@ -22,7 +22,7 @@ func (k *Care) proposedGoals(tx casework.Tx, by casework.Actor, c casework.Case,
 	if err != nil || len(proposals) == 0 && c.Stage < casework.Planning {
 		return nil, err
 	}
-	risks, err := DangersOf(tx, c, casework.ReadCase, k.cs.cfg.Balai)
+	risks, err := DangersOf(tx, c, k.cs.cfg.Balai)
 	if err != nil {
 		return nil, err
 	}

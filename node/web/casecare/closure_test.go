@@ -71,6 +71,7 @@ func TestThePagesOfAPersonWhoReturns(t *testing.T) {
 	c, _, _, err := w.Cases.Open(t.Context(), webtest.Ani, in)
 	w.OK(err)
 	at := "/kasus/" + string(c.ID)
+	w.See(w.Get(at), "Sering kejang", "amoksisilin", "Jangan dihubungi", "Warso Menantu")
 	w.See(w.Get(at+"/orang"), "Sering kejang", "Warso Menantu")
 	medicine := []string{"dose", "1 tablet", "times", "07:00", "prescriber", "dr. Laksmi", "every", "1", "unit", "week", "name"}
 	w.See(w.Post(at+"/obat", append(medicine, "Amoksisilin")...), `name="despiteAllergy"`)

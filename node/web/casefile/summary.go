@@ -53,6 +53,8 @@ func (v *visit) summaryFacts(f web.CaseFile) []ui.Fact {
 		add(v.T("summary.medicines"), v.medicineWords(s), v.CasePath("obat"), confirm)
 		add(v.T("summary.contacts"), v.contactWords(s), v.CasePath("orang"), ui.NavItem{})
 	}
+	banned := sliceutil.Map(f.Protection.Bans, func(b caseload.ContactBan) string { return b.Name })
+	facts.Add(v.T("protection.bans"), format.JoinNonEmpty(banned...))
 	add(v.T("summary.conclusion"), conclusionWords(s), "", v.conclusionLink(s))
 	add(v.T("summary.home"), v.homeWords(s), claimPath(casework.ClaimDomicile), ui.NavItem{})
 	if len(unknown) > 0 {
@@ -87,7 +89,11 @@ func (v *visit) allergyWords(s caseload.Summary) string {
 func (v *visit) medicineWords(s caseload.Summary) string {
 	var lines []string
 	for _, m := range s.Medicines {
-		lines = append(lines, format.JoinNonEmpty(m.Name, m.Dose))
+		line := format.JoinNonEmpty(m.Name, m.Dose)
+		if m.HasInterval() {
+			line = format.JoinNonEmpty(line, v.MedicineTimes(m.Prescription))
+		}
+		lines = append(lines, line)
 	}
 	for _, m := range s.Named {
 		lines = append(lines, v.T("summary.medicines.named", "medicine", format.Excerpt(m.String(), summaryLetters)))
