@@ -65,14 +65,18 @@ func EpisodesWithSecret(tx Tx, c Case) (Episodes, error) {
 	var all Episodes
 	tx = AsNode(tx)
 	for _, id := range this.Own.Cases {
-		e := this
-		if id != c.ID {
-			if e.Case, err = CaseOf(tx, id); errors.Is(err, NotFound) {
-				continue // erased since
-			} else if err == nil {
-				e, err = episodeOf(tx, e.Case)
-			}
+		if id == c.ID {
+			all = append(all, this)
+			continue
 		}
+		other, err := CaseOf(tx, id)
+		if errors.Is(err, NotFound) {
+			continue // erased since
+		}
+		if err != nil {
+			return nil, err
+		}
+		e, err := episodeOf(tx, other)
 		if err != nil {
 			return nil, err
 		}
