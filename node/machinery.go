@@ -59,8 +59,11 @@ func (n *Node) openAlerts() (err error) {
 // openMonitor builds the housekeeper and the backups, and the monitor that watches them with all else.
 func (n *Node) openMonitor() error {
 	n.house = &housekeeping.Housekeeper{
-		Folder: n.folder, Member: n.member, Index: n.index, Cases: n.cases, Waits: n.waits, Keepers: n.keepers, Privacy: n.privacy,
+		Folder: n.folder, Member: n.member, Cases: n.cases, Keepers: n.keepers, Privacy: n.privacy,
 		Accounts: n.accounts, Handoffs: n.handoffs,
+		Indexes: housekeeping.Indexes{
+			Checkpoint: housekeeping.NewCheckpoint(n.folder), Cases: n.cases, Names: n.index, Tasks: n.waits, Reports: n.reports,
+		},
 	}
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
 	repeat := func(ctx context.Context, e revocation.Effect) error { return n.privacy.Repeat(ctx, e, n.cases) }
@@ -87,7 +90,7 @@ func (n *Node) openMonitor() error {
 		Meter:    health.NewMeter(),
 		Accounts: n.accounts,
 		Names:    n.directory,
-		Indexed:  n.house.Indexed.Load,
+		Indexed:  n.house.Started.Load,
 		Started:  n.house.Started.Load,
 		Damage:   n.house.Damage.Load,
 		Lost:     n.house.LostDocuments.Load,

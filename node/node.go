@@ -106,9 +106,10 @@ func (n *Node) Run(ctx context.Context) error {
 	defer all.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	namesFound, started := make(chan struct{}), make(chan struct{})
-	all.Go(func() { n.house.Run(ctx, namesFound, started) })
-	all.Go(func() { n.runUntilReplaced(ctx, namesFound) })
+	load, started := n.house.Indexes.BeginLoad(), make(chan struct{})
+	n.handoffs.AlignAfter(started)
+	all.Go(func() { n.house.Run(ctx, load, started) })
+	all.Go(func() { n.runUntilReplaced(ctx, started) })
 	all.Go(func() { n.months.Run(ctx, started) })
 	all.Go(func() { n.people.Run(ctx, n.fail) })
 	all.Go(func() { n.monitor.Run(ctx) })
@@ -134,7 +135,7 @@ func (n *Node) Run(ctx context.Context) error {
 
 // runUntilReplaced runs what acts in the balai's name: towards other balai, partners, the public and the
 // folder of backups. A replaced machine must leave all that to the new one.
-func (n *Node) runUntilReplaced(ctx context.Context, namesFound <-chan struct{}) {
+func (n *Node) runUntilReplaced(ctx context.Context, started <-chan struct{}) {
 	if n.member.IsReplaced() {
 		return
 	}
@@ -147,7 +148,7 @@ func (n *Node) runUntilReplaced(ctx context.Context, namesFound <-chan struct{})
 	}
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.backups.Run(ctx) })
-	all.Go(func() { <-namesFound; n.keeping.Run(ctx) })
+	all.Go(func() { <-started; n.keeping.Run(ctx) })
 	all.Go(func() { n.releases.Run(ctx) })
 	select {
 	case <-ctx.Done():
@@ -165,7 +166,6 @@ func (n *Node) runUntilReplaced(ctx context.Context, namesFound <-chan struct{})
 func (n *Node) Close() error {
 	defer n.tracer.Close()
 	err := errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Close(), n.member.Close())
-	n.months.Stop()
 	return errors.Join(err, n.folder.Close())
 }
 

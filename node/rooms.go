@@ -272,13 +272,7 @@ func (n *Node) openReports() (err error) {
 		return fmt.Errorf("reports: %w", err)
 	}
 	f.DB.AfterShred(n.reports.Forget)
-	listener, err := n.reports.CaseListener()
-	if err != nil {
-		return fmt.Errorf("reports: %w", err)
-	}
-	n.waits.ShareCases(listener)
-	n.months = &report.Preparer{Service: n.reports, Aside: f.DB, Program: folder.ProgramDigest, Cases: n.index.Len, Log: f.Log}
-	n.months.Resume()
+	n.months = &report.Preparer{Service: n.reports, Cases: n.index.Len, Log: f.Log}
 	n.exchange, err = exchange.New(exchange.Config{
 		Base:    f.Base(),
 		Cases:   n.cases,

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"path/filepath"
 	"runtime"
@@ -18,6 +19,8 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/folder"
+	"serasi/node/housekeeping"
+	"serasi/node/report"
 	"serasi/node/search"
 	"serasi/node/vault"
 	"serasi/node/waits"
@@ -33,7 +36,7 @@ func (b Bench) Cases(ctx context.Context, writers []int) error {
 	people := inventPeople(150_000)
 	for i, w := range writers {
 		err := b.inScratch(func(dir string) error {
-			cases, f, err := openCases(dir)
+			cases, f, err := openCases(dir, search.New())
 			if err != nil {
 				return err
 			}
@@ -90,18 +93,21 @@ func (b Bench) opening(ctx context.Context, cases *caseload.Cases, f *folder.Fol
 // them by number, and until it can search them; and the memory it then holds.
 func (b Bench) start(ctx context.Context, dir string, cases int) error {
 	began := time.Now()
-	again, f, err := openCases(dir)
+	names := search.New()
+	again, f, err := openCases(dir, names)
 	if err != nil {
 		return err
 	}
 	opened := time.Since(began)
-	var ready time.Duration
-	err = again.Rebuild(ctx, func(int) { ready = time.Since(began) }) // the last time when all can be found
-	due := time.Since(began)
+	indexes, err := indexesOf(f, again, names)
+	if err == nil {
+		_, err = indexes.BeginLoad()(ctx)
+	}
+	ready := time.Since(began)
 	runtime.GC()
 	var mem runtime.MemStats
 	runtime.ReadMemStats(&mem)
-	runtime.KeepAlive(again) // the heap must include its index
+	runtime.KeepAlive(indexes) // the heap must include them
 	if err == nil {
 		b.Out(Figure{
 			Name:    "start with these cases",
@@ -110,14 +116,22 @@ func (b Bench) start(ctx context.Context, dir string, cases int) error {
 			PerSec:  float64(cases) / ready.Seconds(),
 			P50:     opened,
 			P99:     ready,
-			Note:    fmt.Sprintf("%d cases: p50 is until served, p99 until searched; what is due is known after %.1f s; heap %d MiB", cases, due.Seconds(), mem.HeapAlloc>>20),
+			Note:    fmt.Sprintf("%d cases: p50 is until served, p99 until searched, without a checkpoint; heap %d MiB", cases, mem.HeapAlloc>>20),
 		})
 	}
 	return errors.Join(err, f.Close())
 }
 
+func indexesOf(f *folder.Folder, cases *caseload.Cases, names *search.Index) (housekeeping.Indexes, error) {
+	noSheets := func(io.Writer, string, []report.Worksheet) error { return errors.ErrUnsupported }
+	reports, err := report.New(report.Config{Base: f.Base(), Spread: noSheets, Calendar: caseload.CalendarOf})
+	return housekeeping.Indexes{
+		Checkpoint: housekeeping.NewCheckpoint(f), Cases: cases, Names: names, Tasks: waits.Over(cases), Reports: reports,
+	}, err
+}
+
 // openCases opens a folder that has cases but no node.
-func openCases(dir string) (*caseload.Cases, *folder.Folder, error) {
+func openCases(dir string, names *search.Index) (*caseload.Cases, *folder.Folder, error) {
 	root := filepath.Join(dir, "root")
 	if err := vault.NewFile(root); err != nil && !errors.Is(err, fs.ErrExist) {
 		return nil, nil, err
@@ -126,8 +140,9 @@ func openCases(dir string) (*caseload.Cases, *folder.Folder, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	conf := f.CaseConfig(search.New())
-	conf.Balai, conf.Zone = "BNC", time.FixedZone("WIB", 7*3600)
+	f.Zone = time.FixedZone("WIB", 7*3600)
+	conf := f.CaseConfig(names)
+	conf.Balai = "BNC"
 	cases, err := caseload.New(conf)
 	if err != nil {
 		return nil, nil, errors.Join(err, f.Close())

@@ -33,10 +33,7 @@ func (Bench) FillServed(ctx context.Context, cfg folder.Config, n int, leadOf fu
 		return nil, err
 	}
 	people, now := inventPeople(n), f.Clock().In(f.Zone)
-	for i, p := range people[:min(n, 1000)] {
-		typed = append(typed, search.Misspell(p.name, uint64(i)))
-	}
-	return typed, inParallel(n, func(i int) error {
+	return misspeltNames(people), inParallel(n, func(i int) error {
 		by, in := newWorker(), intakeOf(people[i])
 		user, unit := leadOf(i)
 		by.User, by.Unit, in.At = casework.UserID(user), unit, now.AddDate(0, 0, -i%730)

@@ -25,6 +25,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/member"
 	"serasi/node/peer"
+	"serasi/node/search"
 	"serasi/node/tracing"
 	"serasi/replication/ledger"
 )
@@ -104,7 +105,7 @@ func (c *country) fill(ctx context.Context, dir string, n int) error {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return err
 	}
-	cases, f, err := openCases(dir)
+	cases, f, err := openCases(dir, search.New())
 	if err != nil {
 		return err
 	}
@@ -146,7 +147,7 @@ func (c *country) start(ctx context.Context, dir string, n int) error {
 		if err := copyFolder(own, filepath.Join(dir, "first")); err != nil {
 			return err
 		}
-		cases, f, err := openCases(own)
+		cases, f, err := openCases(own, search.New())
 		if t.folder = f; err != nil {
 			return err
 		}

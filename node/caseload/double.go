@@ -173,11 +173,16 @@ func (cs *Cases) decisionsFor(tx casework.Tx, by casework.Actor, c casework.Case
 	return all, decisions, err
 }
 
+// LooksForDoubles reports whether the tasks of c depend on the search index.
+func LooksForDoubles(c casework.Case) bool {
+	return c.From != "" && (c.State == casework.Arriving || c.State == casework.Open)
+}
+
 // likelyDoubles returns the cases that are likely of the person of c, and that nobody has decided about.
 // It looks only at a case that another balai sent: whoever opened a case here saw the possible
 // doubles then.
 func (cs *Cases) likelyDoubles(tx casework.Tx, c casework.Case) ([]Match, error) {
-	if c.From == "" || c.State != casework.Arriving && c.State != casework.Open {
+	if !LooksForDoubles(c) {
 		return nil, nil
 	}
 	tx = casework.AsNode(tx)

@@ -14,9 +14,6 @@ import (
 	"serasi/node/casework/table"
 )
 
-// progressEvery is how many cases pass between two calls of progress.
-const progressEvery = 1000
-
 func (cs *Cases) isReady() bool {
 	cs.freshMu.Lock()
 	defer cs.freshMu.Unlock()
@@ -36,42 +33,44 @@ func (cs *Cases) reindex(e casework.Entry) {
 	}
 }
 
-// Rebuild is RebuildIndex, and then reads what waits, so that the first request for tasks need not.
+// Rebuild reads all cases into the index, and then what waits. It is for small stores, such as the practice
+// ground: a node fills its indexes through package derived. progress, which may be nil, hears how many cases
+// are in. Cases that do not open are left out: all others can be found, and the error says how many cannot.
 func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
-	if err := cs.RebuildIndex(ctx, progress); err != nil {
+	if progress == nil {
+		progress = func(int) {}
+	}
+	var lost []error
+	err := cs.FillIndex(func() error {
+		var entries []casework.Entry
+		var err error
+		if entries, lost, err = cs.readEntries(ctx); err != nil {
+			return err
+		}
+		defer progress(len(entries) + len(lost))
+		return cs.cfg.Index.Load(slices.Values(entries))
+	})
+	if err != nil {
 		return err
 	}
+	if len(lost) > 0 {
+		return fmt.Errorf("rebuild the index: %d cases do not open: %w", len(lost), lost[0])
+	}
+	cs.waits.Stale() // earlier answers may have missed doubles
 	return cs.waits.Refresh(ctx)
 }
 
-// RebuildIndex reads all cases into the index. Other use cases go on meanwhile;
-// lists are Partial until it is done. progress, which may be nil, hears how
-// many cases are in. A second call waits for the first and does it again. Cases
-// that do not open are left out: all others can be found, and the error says how
-// many cannot.
-func (cs *Cases) RebuildIndex(ctx context.Context, progress func(done int)) error {
+// FillIndex runs load, which puts all cases into the index, and then corrects those that were written
+// meanwhile. Other use cases go on; lists are Partial until it is done. A second call waits for the first.
+func (cs *Cases) FillIndex(load func() error) error {
 	cs.rebuildMu.Lock()
 	defer cs.rebuildMu.Unlock()
 	cs.trackChanges(true)
 	defer cs.trackChanges(false)
-	if progress == nil {
-		progress = func(int) {}
-	}
-	done := 0
-	lost, err := cs.loadAll(func() error {
-		if done++; done%progressEvery == 0 {
-			progress(done)
-		}
-		return ctx.Err()
-	})
+	err := load()
 	for err == nil {
 		ids := cs.changedMeanwhile()
 		if len(ids) == 0 {
-			progress(done)
-			if lost != nil {
-				return lost
-			}
-			cs.waits.Stale() // earlier answers may have missed doubles
 			return nil
 		}
 		err = cs.reindexStored(ids)
@@ -93,75 +92,25 @@ func (cs *Cases) inShares(f func(tx casework.Tx, mine func(owner string) bool) e
 	return errors.Join(faults...)
 }
 
-// loadedCase is one case as a reader found it: what goes into the index, or why it
-// does not open.
-type loadedCase struct {
-	entry casework.Entry
-	err   error
-}
-
-// loadAll loads every case that opens; each is called after each one.
-func (cs *Cases) loadAll(each func() error) (lost, err error) {
-	cases, enough := make(chan []loadedCase, 4), make(chan struct{})
-	var readErr error
-	go func() {
-		defer close(cases)
-		readErr = cs.inShares(func(tx casework.Tx, mine func(string) bool) error { return readShare(tx, mine, cases, enough) })
-	}()
-	count := 0
-	loadErr := cs.cfg.Index.Load(func(yield func(casework.Entry) bool) {
-		for batch := range cases {
-			for _, r := range batch {
-				if r.err != nil {
-					count, lost = count+1, r.err
-				} else if !yield(r.entry) {
-					return
-				}
-				if err = each(); err != nil {
-					return
-				}
-			}
-		}
-	})
-	close(enough)
-	for range cases { // waits until all readers have ended
-	}
-	if lost != nil {
-		lost = fmt.Errorf("rebuild the index: %d cases do not open: %w", count, lost)
-	}
-	return lost, errors.Join(err, readErr, loadErr)
-}
-
-// readShare reads the cases that mine selects, until enough is closed.
-func readShare(tx casework.Tx, mine func(owner string) bool, to chan<- []loadedCase, enough <-chan struct{}) error {
-	const most = 256
-	batch := make([]loadedCase, 0, most)
-	pass := func() bool {
-		select {
-		case to <- batch:
-			batch = make([]loadedCase, 0, most)
-			return true
-		case <-enough:
-			return false
-		}
-	}
-	err := tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
-		if !mine(owner) {
-			return true, nil
-		}
-		var c casework.Case
-		var r loadedCase
-		if r.err = decode(&c); r.err == nil {
+// readEntries returns an entry for each case that opens, and an error for each other one.
+func (cs *Cases) readEntries(ctx context.Context) (entries []casework.Entry, lost []error, err error) {
+	err = cs.cfg.Store.View(func(tx casework.Tx) error {
+		return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+			var c casework.Case
 			var p casework.Person
-			if p, r.err = casework.PersonOf(tx, c); r.err == nil {
-				r.entry = casework.EntryOf(c, p)
+			err := decode(&c)
+			if err == nil {
+				p, err = casework.PersonOf(tx, c)
 			}
-		}
-		batch = append(batch, r)
-		return len(batch) < most || pass(), nil
+			if err != nil {
+				lost = append(lost, err)
+			} else {
+				entries = append(entries, casework.EntryOf(c, p))
+			}
+			return true, ctx.Err()
+		})
 	})
-	pass()
-	return err
+	return entries, lost, err
 }
 
 // trackChanges starts or ends the tracking of changed cases.

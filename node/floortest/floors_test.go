@@ -141,13 +141,14 @@ var floors = withPages(map[string][]string{
 	"node/district":  {"node/casework", "node/access", "node/caseload", "node/partner"},
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
-	"node/report":    {"node/casework", "node/outreach", "node/access", "node/partner"},
+	"node/derived":   {"node/casework"},
+	"node/report":    {"node/derived", "node/casework", "node/outreach", "node/access", "node/partner"},
 	"node/national":  {"node/casework", "node/access", "node/directory", "node/report", "node/spread", "replication/ledger"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},
 	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
 	"node/wishes":    {"node/casework", "node/access", "node/caseload", "node/courier", "node/letter"},
 	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
-	"node/waits":     {"node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
+	"node/waits":     {"node/derived", "node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme", "node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter", "node/report", "node/request"},
 
 	"node/fhir":       {"node/casework", "node/district", "node/doorway", "node/partnerapp"},
 	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
@@ -181,7 +182,7 @@ var floors = withPages(map[string][]string{
 	"node/peer":                  {"node/casework"},
 
 	"node/bench": {
-		"node/waits", "node/courier", "node/tracing", "federation/rpc",
+		"node/waits", "node/courier", "node/tracing", "federation/rpc", "node/housekeeping", "node/report",
 		"node/caseload", "node/casework", "node/folder", "node/member", "node/nodetest/cable", "node/search", "node/vault",
 		"federation/link", "replication", "replication/ledger",
 	},
@@ -191,7 +192,7 @@ var floors = withPages(map[string][]string{
 	},
 	"node/port":         {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once", "node/request", "node/trust", "federation/link"},
 	"node/backup":       {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership", "node/store", "replication/ledger"},
-	"node/housekeeping": {"node/access", "node/caseload", "node/casework", "node/folder", "node/member", "node/search", "node/waits"},
+	"node/housekeeping": {"node/derived", "node/report", "node/store", "node/access", "node/caseload", "node/casework", "node/folder", "node/member", "node/search", "node/waits"},
 	"node/keeping":      {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/store", "replication/ledger"},
 	"node/monitor": {
 		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/directory", "node/folder", "node/handoff", "node/health", "node/member",

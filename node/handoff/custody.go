@@ -134,11 +134,18 @@ func (svc *Service) contradictsLedger(here casework.State, k ledger.Custody) boo
 	return held != (k.Owner == ledger.NodeID(svc.cfg.Balai)) && here != casework.Arriving || here == casework.Open && !k.Open.IsZero()
 }
 
+// AlignAfter makes the comparison of all cases with the ledger wait until started is closed, because it would slow
+// the start down. Editable asks the ledger itself meanwhile. Call it before Run.
+func (svc *Service) AlignAfter(started <-chan struct{}) { svc.alignAfter = started }
+
 // alignIfNeeded corrects the cases that contradict the ledger, once Pull has caught up: after
 // a start, and after an event that could not be applied.
 func (svc *Service) alignIfNeeded(ctx context.Context) error {
 	if !svc.misaligned.Swap(false) {
 		return nil
+	}
+	if svc.alignAfter != nil {
+		<-svc.alignAfter
 	}
 	err := svc.alignAllCases(ctx)
 	if err != nil {

@@ -32,17 +32,18 @@ type Service struct {
 	addenda   *courier.Post
 	listed    follow.Extracts[record, listEntry]
 
-	arrivals     chan struct{} // rings when there may be a packet to fetch
-	housekeeping chan struct{} // rings when housekeeping cannot wait
-	diverged     atomic.Bool   // the ledger here is not the one the cursor comes from
-	restored     atomic.Bool   // back from a backup and not yet caught up with the ledger
-	misaligned   atomic.Bool   // a case here may contradict the ledger: see alignIfNeeded
-	heardEvent   atomic.Uint64 // the last event of the ledger here
-	heard        atomic.Int64  // its time, ms
-	heardAt      atomic.Int64  // when it came, in ns since opened
-	opened       time.Time     // with a monotonic reading
-	old          time.Time     // of a node that comes from a backup: when the last case in it was opened
-	past         *pastHistory  // what was followed before this node returned; nil else. Only Pull uses it once Run began
+	arrivals     chan struct{}   // rings when there may be a packet to fetch
+	housekeeping chan struct{}   // rings when housekeeping cannot wait
+	diverged     atomic.Bool     // the ledger here is not the one the cursor comes from
+	restored     atomic.Bool     // back from a backup and not yet caught up with the ledger
+	alignAfter   <-chan struct{} // see AlignAfter
+	misaligned   atomic.Bool     // a case here may contradict the ledger: see alignIfNeeded
+	heardEvent   atomic.Uint64   // the last event of the ledger here
+	heard        atomic.Int64    // its time, ms
+	heardAt      atomic.Int64    // when it came, in ns since opened
+	opened       time.Time       // with a monotonic reading
+	old          time.Time       // of a node that comes from a backup: when the last case in it was opened
+	past         *pastHistory    // what was followed before this node returned; nil else. Only Pull uses it once Run began
 
 	sealing sync.Map // parts being sealed for a peer, by packet name
 

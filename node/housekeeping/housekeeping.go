@@ -19,17 +19,14 @@ import (
 	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/room"
-	"serasi/node/search"
-	"serasi/node/waits"
 )
 
 // A Housekeeper is the parts that it looks after.
 type Housekeeper struct {
 	Folder  *folder.Folder
 	Member  *member.Member
-	Index   *search.Index
+	Indexes Indexes
 	Cases   *caseload.Cases
-	Waits   *waits.Index
 	Keepers room.Keepers
 	Privacy *access.Privacy
 
@@ -37,21 +34,27 @@ type Housekeeper struct {
 	Handoffs Handoffs
 
 	// What it tells the monitor.
-	Indexed atomic.Bool  // every readable case can be found
-	Started atomic.Bool  // and what waits is known
+	Started atomic.Bool  // every readable case can be found, and what waits is known
 	Damage  atomic.Int64 // faults that the last reading of the database found
 
 	LostDocuments atomic.Int64 // that nobody has brought again or given up
 }
 
-// Run works until ctx ends. It closes namesFound and then started, also if ctx ends first: other
-// passes over all cases wait for these, because people need them.
-func (h *Housekeeper) Run(ctx context.Context, namesFound, started chan struct{}) {
+// Run calls load, which comes from Indexes.BeginLoad, and works until ctx ends. It closes started after
+// the load, also if ctx ends first: other passes over all cases wait for that, because people need it.
+func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struct{}) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	all.Go(func() { h.readAhead(ctx) })
-	all.Go(func() { h.buildIndex(ctx, func() { close(namesFound) }); close(started) })
-	all.Go(func() { h.mend(ctx, namesFound) })
+	all.Go(func() {
+		h.loadIndexes(ctx, load)
+		close(started)
+		if h.Indexes.Names.Len() > checkpointFrom {
+			debug.FreeOSMemory() // loading took memory that is not needed again
+		}
+		h.Indexes.keepCheckpoint(ctx)
+	})
+	all.Go(func() { h.mend(ctx, started) })
 	all.Go(func() { <-started; h.watchDocuments(ctx) })
 	h.destroyOld(ctx)
 }
@@ -72,39 +75,29 @@ func (h *Housekeeper) readAhead(ctx context.Context) {
 	}
 }
 
-// buildIndex reads all cases, first for their names and then for what waits. It calls namesFound in
-// between, also if ctx ends first.
-func (h *Housekeeper) buildIndex(ctx context.Context, namesFound func()) {
-	err := h.Cases.RebuildIndex(ctx, nil)
-	namesFound()
-	if err == nil {
-		h.Indexed.Store(true)
-		err = h.Waits.Refresh(ctx)
-	}
+func (h *Housekeeper) loadIndexes(ctx context.Context, load LoadFunc) {
+	began := time.Now()
+	stats, err := load(ctx)
 	if err != nil && ctx.Err() == nil {
 		h.Folder.Log.Error("not every case can be found", "err", err) // work on all others goes on
 		h.scrub(ctx)
 	}
 	if ctx.Err() == nil {
 		h.Started.Store(true)
-		h.Indexed.Store(true)
-	}
-	// Reading every person took memory that is not needed again.
-	if h.Index.Len() > 1000 {
-		debug.FreeOSMemory()
+		h.Folder.Log.Info("the indexes are loaded", "reused", stats.Reused, "read", stats.Derived, "took", time.Since(began))
 	}
 }
 
 // mend finishes what an earlier start or release left. Once a week, and after a crash, it reads the
-// whole database; at a start, once names are found.
-func (h *Housekeeper) mend(ctx context.Context, namesFound <-chan struct{}) {
+// whole database; at a start, once the indexes are loaded.
+func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	scrubbed := time.Now()
 	h.report(ctx, "an erasure could not be finished", h.Privacy.FinishErasures(ctx))
 	h.report(ctx, "a data subject request may wrongly count as carried out", h.Privacy.ReopenUnfulfilled(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.Privacy.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.Cases.TakeAlertsFromWords(ctx))
 	h.report(ctx, "rows of an earlier release may still hold words of cases", h.Keepers.Mend(ctx))
-	if <-namesFound; ctx.Err() != nil {
+	if <-started; ctx.Err() != nil {
 		return
 	}
 	if h.Folder.DB.Stats().Unclean {

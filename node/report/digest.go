@@ -81,6 +81,10 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	return d, nil
 }
 
+func hasEnded(c casework.Case) bool {
+	return (c.State == casework.Closed || c.State == casework.HandedOver) && !c.Ended.IsZero()
+}
+
 func (k *marker) servedPerson() *servedPerson {
 	s := &servedPerson{first: k.first, last: k.last, spans: k.spans, born: birthOf(k.p), households: k.households()}
 	s.groups = k.groups(s.born.ageGroup(numberOfDay(k.spans[len(k.spans)-1].in.In(k.zone))))

@@ -26,7 +26,6 @@ var caseTables = append([]table.Name{table.Cases, table.Persons, table.Steps, ta
 type memory struct {
 	zone  *time.Location
 	balai casework.BalaiCode
-	ended endedCases
 
 	mu       sync.Mutex    // guards all below
 	moment   follow.Moment // up to which cases is current; zero before the first reading
@@ -102,7 +101,6 @@ func (svc *Service) Forget() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		if m.moment == 0 {
-			m.ended.take(tx) // it may name an erased case
 			return nil
 		}
 		err := m.catchUp(context.Background(), tx, m.horizon, m.calendar)
@@ -165,12 +163,8 @@ func (m *memory) noteKept(tx casework.Tx, t table.Name, likely string) error {
 }
 
 func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
-	ended := m.ended.take(tx)
 	var room slabs
-	err := tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
-		if last, noted := ended[casework.CaseID(owner)]; noted && last < m.horizon {
-			return true, nil
-		}
+	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c casework.Case
 		if err := cmp.Or(ctx.Err(), decode(&c)); err != nil {
 			return false, err

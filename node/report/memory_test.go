@@ -16,7 +16,6 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/report"
-	"serasi/node/waits"
 )
 
 // shown is what a service says about the year 2026.
@@ -160,16 +159,7 @@ func (v countingView) All(t table.Name, f func(string, string, func(any) error) 
 	})
 }
 
-// startedService is newService after the index of waits has read all cases, as it does at a start.
-func (w *world) startedService(store casework.Store) *report.Service {
-	svc, index := w.newService(store), waits.Over(w.cases)
-	listener, err := svc.CaseListener()
-	index.ShareCases(listener)
-	w.must(errors.Join(err, index.Refresh(w.Context())))
-	return svc
-}
-
-func TestTheFirstCountSkipsCasesThatEndedLongAgo(t *testing.T) {
+func TestTheFirstCountReadsCasesOnlyForMonthsLongAgo(t *testing.T) {
 	w := newWorld(t)
 	var ended []casework.Case
 	for _, day := range []string{"2021-01-05", "2021-01-06", "2023-12-05"} { // the last has a visit due in 2024-06
@@ -184,7 +174,7 @@ func TestTheFirstCountSkipsCasesThatEndedLongAgo(t *testing.T) {
 		month  report.Month
 		reopen bool // after the start has read the cases
 		reads  int64
-	}{{"2026-01", false, 2}, {"2024-06", false, 2}, {"2021-01", false, 4}, {"2026-01", true, 3}} {
+	}{{"2026-01", false, 0}, {"2024-06", false, 0}, {"2021-01", false, 4}, {"2026-01", true, 0}} {
 		store := &countingStore{Store: w.db}
 		started := w.startedService(store)
 		if c := ended[0]; tt.reopen {

@@ -1,9 +1,8 @@
 // Package search finds people by name and number, lists cases newest first,
 // and says who may be registered twice.
 //
-// Everything lives in memory and is built again at each start: nothing that can
-// be searched is ever on disk, because a stored index of names and population
-// numbers would give away what the encryption of the rows protects.
+// The index lives in memory and is built again at each start. This package writes nothing to disk, because a
+// readable index of names and population numbers would give away what the encryption of the rows protects.
 //
 // Names are compared as they sound, not as they are written: Soetedjo is
 // Sutejo, Noercholis is Nurkholis, Moh. is Muhammad (see Fold). Fuzzy matching

@@ -55,7 +55,7 @@ type DB struct {
 	spent   atomic.Bool           // the ballast was given back, and is not there again
 	owned   sync.Map              // tables that have rows of cases
 	history history
-	aside   atomic.Pointer[aside] // until it is taken
+	cacheMu sync.Mutex // keeps an erasure apart from the beginning and the end of WriteCache
 	erased  atomic.Pointer[func()]
 	watcher atomic.Pointer[func(t table.Name, owner, id string)]
 
@@ -233,9 +233,6 @@ func (db *DB) load() error {
 	if err := db.loadCachedMeta(); err != nil {
 		return err
 	}
-	if err := db.findAside(); err != nil {
-		return err
-	}
 	if err := db.loadBallast(); err != nil {
 		return err
 	}
@@ -244,10 +241,10 @@ func (db *DB) load() error {
 	return nil
 }
 
+// openFile keeps the list of free pages in the file. Otherwise a start after a crash would read every page.
 func openFile(c *Config, path string) (*bbolt.DB, error) {
 	file, err := bbolt.Open(path, 0o600, &bbolt.Options{
 		Timeout:         2 * time.Second,
-		NoFreelistSync:  true,
 		FreelistType:    bbolt.FreelistMapType,
 		InitialMmapSize: c.Mmap,
 	})
@@ -302,8 +299,7 @@ func (db *DB) Close() error {
 	return db.release(true)
 }
 
-// release closes the files. A store that ended in order leaves the list of free
-// pages in the file, so that the next start need not walk all pages.
+// release closes the files.
 func (db *DB) release(inOrder bool) error {
 	db.fileMu.Lock()
 	file := db.file
@@ -314,10 +310,6 @@ func (db *DB) release(inOrder bool) error {
 	}
 	var errs []error
 	inOrder = inOrder && db.broken() == nil
-	if file != nil && inOrder {
-		file.NoFreelistSync = false
-		errs = append(errs, file.Update(func(*bbolt.Tx) error { return nil }))
-	}
 	if file != nil {
 		errs = append(errs, file.Close())
 	}
@@ -325,9 +317,6 @@ func (db *DB) release(inOrder bool) error {
 		if j != nil {
 			errs = append(errs, j.f.Close())
 		}
-	}
-	if left := db.aside.Swap(nil); left != nil {
-		errs = append(errs, left.file.Close())
 	}
 	if db.pack != nil {
 		errs = append(errs, db.pack.close())

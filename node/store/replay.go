@@ -183,7 +183,7 @@ func (r *replaying) document(ctx context.Context, name string, no uint64, conten
 func Discard(dir, blobsTo string) error {
 	moved := filepath.Join(blobsTo, blobFolder)
 	err := errors.Join(os.RemoveAll(moved), os.Rename(filepath.Join(dir, blobFolder), moved))
-	for _, name := range append(journalNames[:], fileName, packFolder) {
+	for _, name := range append(journalNames[:], fileName, cacheName, packFolder) {
 		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
 	}
 	return err

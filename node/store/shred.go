@@ -58,6 +58,9 @@ func (db *DB) shred(owners []string) error {
 	if err := db.checkpointAll(); err != nil {
 		return err
 	}
+	db.cacheMu.Lock()
+	defer db.cacheMu.Unlock()
+	db.RemoveCache()
 	next, err := db.cfg.Vault.Prepare()
 	if err != nil {
 		return fmt.Errorf("store: %w", err)

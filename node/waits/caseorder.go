@@ -3,6 +3,7 @@ package waits
 import (
 	"slices"
 	"sort"
+	"sync"
 	"time"
 
 	"serasi/node/casework"
@@ -65,15 +66,33 @@ func (o *caseOrder) remove(t *kept) {
 	o.cases = slices.Delete(o.cases, n-1, n)
 }
 
+// sort works out each place once, because that follows pointers all over the memory.
+func (o *caseOrder) sort() {
+	type placed struct {
+		at listPlace
+		k  *kept
+	}
+	list := make([]placed, len(o.cases))
+	for i, k := range o.cases {
+		list[i] = placed{o.place(k), k}
+	}
+	slices.SortFunc(list, func(a, b placed) int { return a.at.compare(b.at) })
+	for i := range list {
+		o.cases[i] = list[i].k
+	}
+}
+
 // sortCases ends the loading of the tally. The caller holds x.mu, here and in the methods below.
 func (x *Index) sortCases() {
+	var sorting sync.WaitGroup
 	for _, groups := range x.tally.cases {
 		for _, g := range groups {
 			for _, o := range g.orders() {
-				slices.SortFunc(o.cases, func(a, b *kept) int { return o.place(a).compare(o.place(b)) })
+				sorting.Go(o.sort)
 			}
 		}
 	}
+	sorting.Wait()
 	x.tally.sorted = true
 }
 

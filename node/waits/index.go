@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"serasi/node/caseload"
@@ -40,9 +41,10 @@ type Config struct {
 type Index struct {
 	cfg Config
 
-	reading  sync.Mutex          // held by the one who reads the store
-	listener func(casework.Case) // see ShareCases; reading guards it
-	likes    likeWaits
+	reading sync.Mutex // held by the one who reads the store
+	likes   likeWaits
+
+	monthSigned atomic.Bool // signed must be read again
 
 	mu     sync.Mutex // guards those below
 	known  bool       // everything was read once
@@ -158,13 +160,6 @@ func Over(cases *caseload.Cases) *Index {
 	return x
 }
 
-// ShareCases makes the index call f, from several goroutines, with each case whenever it reads all of them.
-func (x *Index) ShareCases(f func(casework.Case)) {
-	x.reading.Lock()
-	defer x.reading.Unlock()
-	x.listener = f
-}
-
 // caseTables are the tables whose rows say what waits in the case that owns them.
 var caseTables = map[table.Name]bool{
 	table.Cases:        true,
@@ -196,8 +191,12 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	if t == table.Settings && id == letter.SettingsRow { // the letterhead is compared with the profile
 		id = profileRow.id
 	}
+	if t == signedReports {
+		x.monthSigned.Store(true)
+		return
+	}
 	_, byItself := standaloneTables[t]
-	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == signedReports
+	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises
 	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {
 		return
 	}
@@ -260,7 +259,7 @@ func (x *Index) Refresh(ctx context.Context) error {
 	switch {
 	case all:
 		err = x.readAll(ctx)
-	case len(rows) > 0:
+	case len(rows) > 0 || x.monthSigned.Load():
 		err = x.readSome(rows)
 	}
 	if err != nil {

@@ -1,12 +1,9 @@
 package waits
 
 import (
-	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
-	"sync"
 	"time"
 
 	"serasi/node/access"
@@ -32,101 +29,6 @@ func (x *Index) reader(tx casework.Tx, staff Staff) (*reader, error) {
 	return &reader{x, tx, staff, dues}, err
 }
 
-// readAll reads everything that can wait. What does not open is left out, and counted.
-func (x *Index) readAll(ctx context.Context) error {
-	found, lost := newKeptRows(), 0
-	var room slabs
-	var mu sync.Mutex // guards all three
-	keep := func(r row, t *entry, err error) error {
-		var k *kept
-		if err == nil {
-			k = x.likes.keep(r, t)
-		}
-		mu.Lock()
-		defer mu.Unlock()
-		switch {
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case err != nil:
-			lost++
-			x.cfg.Log("what waits because of a row is not known", "table", r.table, "err", err)
-		case k != nil:
-			found.set(r, room.copy(*k))
-		}
-		return nil
-	}
-	staff := Staff{}
-	var signed []string
-	var calendar care.Calendar
-	err := x.cfg.Store.View(func(tx casework.Tx) (err error) {
-		if calendar, err = caseload.CalendarOf(tx); err != nil {
-			return err
-		}
-		signed, err = signedMonths(tx)
-		if err := errors.Join(err, readStaff(tx, staff)); err != nil {
-			return err
-		}
-		read, err := x.reader(tx, staff)
-		if err != nil {
-			return err
-		}
-		for table, how := range standaloneTables {
-			each := func(owner, id string, decode func(any) error) (bool, error) {
-				r := row{table, owner, id}
-				t, err := read.ofRow(r, decode)
-				return true, keep(r, t, err)
-			}
-			if !how.underCases {
-				err = tx.Each(table, casework.NodeOwner, "", func(id string, decode func(any) error) (bool, error) { return each(casework.NodeOwner, id, decode) })
-			} else {
-				err = tx.All(table, each)
-			}
-			if err != nil {
-				return fmt.Errorf("read %s: %w", table, err)
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	err = x.cfg.Shares(func(tx casework.Tx, mine func(string) bool) error {
-		read, err := x.reader(tx, staff)
-		if err != nil {
-			return err
-		}
-		return tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
-			if !mine(owner) {
-				return true, ctx.Err()
-			}
-			var c casework.Case
-			err := decode(&c)
-			var t *entry
-			if err == nil {
-				t, err = read.ofCase(c)
-			}
-			if err == nil && x.listener != nil {
-				x.listener(c)
-			}
-			return true, keep(rowOf(casework.CaseID(owner)), t, err)
-		})
-	})
-	if err != nil {
-		return fmt.Errorf("read what waits in the cases: %w", err)
-	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.things, x.whom, x.about = found, newAudiences(), map[casework.CaseID]map[row]struct{}{}
-	x.unclassed, x.marked, x.cameIn = map[*kept]struct{}{}, map[*kept]struct{}{}, map[*kept]struct{}{}
-	x.tally = tally{cases: map[caseKind]map[caseTraits]*caseGroup{}, beds: map[care.ID]int{}}
-	for k := range found.all {
-		x.list(k.more().at, k)
-	}
-	x.sortCases()
-	x.staff, x.lost, x.signed, x.calendar = staff, lost, signed, calendar
-	return nil
-}
-
 // readSome reads rows again that were written, and those that rest on them.
 func (x *Index) readSome(rows map[row]struct{}) error {
 	staff := maps.Clone(x.staff)
@@ -135,8 +37,12 @@ func (x *Index) readSome(rows map[row]struct{}) error {
 		return err
 	}
 	fresh := map[row]*kept{}
+	signed, monthSigned := x.signed, x.monthSigned.Swap(false)
 	err = x.cfg.Store.View(func(tx casework.Tx) error {
 		read, err := x.reader(tx, staff)
+		if err == nil && monthSigned {
+			signed, err = signedMonths(tx)
+		}
 		if err != nil {
 			return err
 		}
@@ -170,7 +76,7 @@ func (x *Index) readSome(rows map[row]struct{}) error {
 	for r, k := range fresh {
 		x.put(r, k)
 	}
-	x.staff = staff
+	x.staff, x.signed = staff, signed
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 	"serasi/node/waits"
 )
 
@@ -60,6 +61,7 @@ func TestWhoeverLeavesMakesNobodyReadAllAgain(t *testing.T) {
 			cancel()
 		}
 		index.Changed("c1")
+		index.Wrote(table.Reports, casework.NodeOwner, "2026-01") // nor does whoever signs a monthly report
 		if err := index.Refresh(ctx); (err != nil) != (when == "before it") {
 			t.Errorf("the caller leaves %s: %v", when, err)
 		}

@@ -13,7 +13,7 @@ import (
 	monthly "serasi/node/report"
 )
 
-// After a kill and after a restore the node counts anew, so there a kept figure meets a fresh one.
+// After a restore the node counts anew, so there a kept figure meets a fresh one.
 func TestTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	virtual.Test(t, testTheReportIsTheSameAfterAStopAKillAndARestore)
 }
@@ -23,7 +23,7 @@ func testTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	srk := c.Of("SRK")
 	srk.Stop()
 	srk.Adjust(func(cfg *node.Config) {
-		if err := node.FillInvented(t.Context(), *cfg, 1001); err != nil { // with fewer, nothing is put aside
+		if err := node.FillInvented(t.Context(), *cfg, 1001); err != nil { // with fewer, there is no checkpoint
 			t.Fatal(err)
 		}
 	})
@@ -47,7 +47,7 @@ func testTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	saved := srk.Backup()
 	srk.Stop()
 	if _, err := os.Stat(filepath.Join(srk.Dir, "aside")); err != nil {
-		t.Errorf("nothing was put aside: %v", err)
+		t.Errorf("there is no checkpoint: %v", err)
 	}
 	srk.Start()
 	served("after a stop", 1)

@@ -1,0 +1,162 @@
+package housekeeping
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime/debug"
+	"sync"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/table"
+	"serasi/node/derived"
+	"serasi/node/folder"
+	"serasi/node/loop"
+	"serasi/node/report"
+	"serasi/node/search"
+	"serasi/node/store"
+	"serasi/node/waits"
+)
+
+// checkpointFrom is the number of cases from which a node keeps a checkpoint.
+const checkpointFrom = 1000
+
+// Indexes are what a node derives from all its cases and holds in memory: names, tasks and report figures.
+type Indexes struct {
+	Checkpoint *derived.Checkpoint
+	Cases      *caseload.Cases
+	Names      *search.Index
+	Tasks      *waits.Index
+	Reports    *report.Service
+}
+
+var programDigest = sync.OnceValues(folder.ProgramDigest)
+
+// NewCheckpoint returns the checkpoint of a folder.
+func NewCheckpoint(f *folder.Folder) *derived.Checkpoint {
+	c := &derived.Checkpoint{Store: f.DB, Program: programDigest, Zone: f.Zone, Clock: f.Clock, Log: f.Log, MinOwners: checkpointFrom}
+	f.DB.Watch(c.Wrote)
+	return c
+}
+
+// A LoadFunc fills the indexes. Cases that do not open are left out, and the error counts them.
+type LoadFunc func(context.Context) (derived.Stats, error)
+
+// BeginLoad makes whoever asks for tasks wait for the returned function, instead of reading all cases for
+// themselves. That function must be called once.
+func (x Indexes) BeginLoad() LoadFunc {
+	tasks := x.Tasks.BeginLoad()
+	return func(ctx context.Context) (derived.Stats, error) {
+		loader := tasks
+		tasks = nil // the caller may hold this function for long
+		return x.load(ctx, loader)
+	}
+}
+
+func (x Indexes) load(ctx context.Context, tasks *waits.Loader) (stats derived.Stats, err error) {
+	reports, began, err := x.newReportLoader()
+	if err != nil {
+		return stats, tasks.Finish(ctx, err)
+	}
+	var names nameLoader
+	err = x.Cases.FillIndex(func() error {
+		var passErr error
+		loadErr := x.Names.Load(func(yield func(casework.Entry) bool) {
+			names.yield = yield
+			stats, passErr = x.Checkpoint.Load(ctx, names.part(), tasks.Part(), reports.Part())
+		})
+		return errors.Join(passErr, loadErr)
+	})
+	if err == nil {
+		err = x.Checkpoint.Store.View(func(tx casework.Tx) error {
+			reports.Finish(tx)
+			x.forgetRemoved(tx, began)
+			return nil
+		})
+	}
+	return stats, errors.Join(tasks.Finish(ctx, err), names.err())
+}
+
+func (x Indexes) newReportLoader() (l *report.Loader, at follow.Moment, err error) {
+	err = x.Checkpoint.Store.View(func(tx casework.Tx) error {
+		l, at = x.Reports.NewLoader(tx), follow.MomentOf(tx)
+		return nil
+	})
+	return l, at, err
+}
+
+// forgetRemoved takes out the names of cases that were erased after the pass had read them.
+func (x Indexes) forgetRemoved(tx casework.Tx, since follow.Moment) {
+	since.Written(tx, table.Cases, func(owner, _ string) {
+		if exists, err := derived.HasRows(tx, table.Cases, owner); err == nil && !exists {
+			x.Names.Remove(casework.CaseID(owner))
+		}
+	})
+}
+
+// A nameLoader passes the entries of all cases to the search index.
+type nameLoader struct {
+	yield   func(casework.Entry) bool
+	refused bool
+	lost    int
+	lastErr error
+}
+
+func (l *nameLoader) part() *derived.Part {
+	return derived.Source[casework.Entry]{
+		Reader: func(tx casework.Tx) (func(derived.Owner) (*casework.Entry, error), error) {
+			return func(o derived.Owner) (*casework.Entry, error) {
+				if o.Case == nil {
+					return nil, nil
+				}
+				p, err := casework.PersonOf(tx, *o.Case)
+				return new(casework.EntryOf(*o.Case, p)), err
+			}, nil
+		},
+		Add:    func(_ string, e *casework.Entry) { l.refused = l.refused || !l.yield(*e) },
+		Failed: func(_ string, err error) { l.lost, l.lastErr = l.lost+1, err },
+	}.Part()
+}
+
+func (l *nameLoader) err() error {
+	if l.lost == 0 {
+		return nil
+	}
+	return fmt.Errorf("rebuild the index: %d cases do not open: %w", l.lost, l.lastErr)
+}
+
+// SaveIfDue brings the checkpoint up to date if that is worth its cost.
+func (x Indexes) SaveIfDue(ctx context.Context) (saved bool, err error) {
+	if x.Names.Len() < x.Checkpoint.MinOwners {
+		return false, nil
+	}
+	reports, _, err := x.newReportLoader()
+	if err != nil {
+		return false, err
+	}
+	parts := []*derived.Part{new(nameLoader).part(), x.Tasks.CheckpointPart(), reports.Part()}
+	if !x.Checkpoint.SaveIsDue(parts...) {
+		return false, nil
+	}
+	_, err = x.Checkpoint.Save(ctx, parts...)
+	return err == nil, err
+}
+
+// keepCheckpoint saves until ctx ends, and uses at most a twentieth of one core for that.
+func (x Indexes) keepCheckpoint(ctx context.Context) {
+	for pause := time.Minute; loop.Pause(ctx, pause, nil); {
+		began := time.Now()
+		saved, err := x.SaveIfDue(ctx)
+		pause = max(time.Minute, 20*time.Since(began))
+		switch {
+		case saved:
+			debug.FreeOSMemory()
+		case err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrErasedMeanwhile):
+			x.Checkpoint.Log.Warn("the checkpoint of the indexes was not saved, so the next start may be slow", "err", err)
+			pause = max(pause, time.Hour)
+		}
+	}
+}
