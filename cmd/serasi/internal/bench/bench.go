@@ -30,7 +30,8 @@ func (a Commands) BenchCommand() *cobra.Command {
 		a.benchOne("cases", "1,16,64", a.T("membuka kasus di antara 20.000, dengan pencarian data ganda",
 			"opening cases among 20,000, with the search for duplicates"), node.Bench.Cases),
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
-		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing())
+		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing(),
+		a.benchStart(), a.benchCheap())
 }
 
 func (a Commands) benchFlags(cmd *cobra.Command, b *bench) {

@@ -69,10 +69,8 @@ func (a Commands) withSeats(
 	if err != nil {
 		return nil, err
 	}
-	quiet := *a.App
-	quiet.Stderr = io.Discard
-	f := &Fleet{Seats: seats, Cluster: &demo.Cluster{App: &quiet, Dir: dir, Profile: profile, Processes: map[string]*demo.Process{}}}
-	f.news = func(n finding) { a.Tell("%s: %.2f %s", n.Name, n.N, n.Unit) }
+	f := a.newFleet(dir, profile)
+	f.Seats = seats
 	f.State = &demo.State{Password: demo.NewPassword(), Cases: map[string]string{}}
 	for i := range n {
 		f.State.Nodes = append(f.State.Nodes, &demo.Node{Code: fleetCode(i), Zone: "WIB"})
@@ -101,6 +99,15 @@ func (a Commands) withSeats(
 		return nil, err
 	}
 	return measure(f)
+}
+
+func (a Commands) newFleet(dir, profile string) *Fleet {
+	quiet := *a.App
+	quiet.Stderr = io.Discard
+	return &Fleet{
+		Cluster: &demo.Cluster{App: &quiet, Dir: dir, Profile: profile, Processes: map[string]*demo.Process{}},
+		news:    func(n finding) { a.Tell("%s: %.2f %s", n.Name, n.N, n.Unit) },
+	}
 }
 
 func fleetCode(i int) string { return fmt.Sprintf("N%02d", i+1) }

@@ -19,7 +19,7 @@ import (
 	"serasi/node/client"
 )
 
-// A benchOffice is one running node with staff and with invented cases that are all in service.
+// A benchOffice is one running node with staff and with invented cases.
 type benchOffice struct {
 	*Fleet
 	only             *demo.Node
@@ -34,9 +34,24 @@ const ownCases = 40
 func isBenchSupervisor(i int) bool { return i%25 == 24 }
 
 func (f *Fleet) newOffice(ctx context.Context, staff, cases int) (*benchOffice, error) {
+	o, err := f.fillOffice(ctx, officePlan{Staff: staff, Cases: cases})
+	if err != nil {
+		return nil, err
+	}
+	return o, o.startUp(ctx)
+}
+
+// An officePlan says what an invented balai holds.
+type officePlan struct {
+	Staff, Cases int
+	Years        bool // five years of mostly closed cases, instead of cases that are all in service
+}
+
+// fillOffice leaves the node stopped.
+func (f *Fleet) fillOffice(ctx context.Context, plan officePlan) (*benchOffice, error) {
 	o := &benchOffice{Fleet: f, only: f.State.Nodes[0]}
 	var leads []client.User
-	for i := range staff {
+	for i := range plan.Staff {
 		login, role := fmt.Sprint("petugas", i), demo.Worker
 		if isBenchSupervisor(i) {
 			role = "supervisor"
@@ -62,17 +77,21 @@ func (f *Fleet) newOffice(ctx context.Context, staff, cases int) (*benchOffice, 
 	if err != nil {
 		return nil, err
 	}
-	o.names, err = node.Bench{}.FillServed(ctx, cfg, cases, func(i int) (user, unit string) {
+	if plan.Years {
+		o.names, err = node.Bench{}.FillYears(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
+			u := leads[i%len(leads)]
+			return u.ID, u.Unit
+		})
+		return o, err
+	}
+	o.names, err = node.Bench{}.FillServed(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
 		if i < ownCases {
 			return leads[0].ID, leads[0].Unit
 		}
 		u := leads[1+i%(len(leads)-1)]
 		return u.ID, u.Unit
 	})
-	if err != nil {
-		return nil, err
-	}
-	return o, o.startUp(ctx)
+	return o, err
 }
 
 // startUp starts the node and waits until it knows names and what waits.
@@ -173,7 +192,7 @@ func (o *benchOffice) openCase(ctx context.Context) error {
 }
 
 // The lists from which workers and their superiors pick cases.
-const ownList, wholeList = "/kasus?milik=saya", "/kasus"
+const ownList, wholeList = "/kasus?milik=saya&keadaan=open", "/kasus"
 
 func monthPage() string {
 	return "/laporan/" + time.Now().In(time.FixedZone("WIB", 7*3600)).Format("2006-01")

@@ -35,6 +35,7 @@ type Cluster struct {
 	Production bool                      // nodes as in the field, not as in a rehearsal
 	LogLevel   string                    // of the nodes' logs; info if empty
 	Env        []string                  // of the nodes, beside one's own
+	Wrapper    []string                  // a command that runs each node, such as taskset
 	TimerSlack time.Duration             // by which the timers of the nodes may be late
 	program    func(balai string) string // the program that a node runs, if not this one
 	day        time.Time                 // the date on the nodes' clocks; today if zero

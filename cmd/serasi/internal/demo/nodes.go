@@ -58,6 +58,9 @@ func (c *Process) ExitReport() error {
 	return fmt.Errorf("%s: %w\n%s", c.Code, how, log[max(0, len(log)-1500):])
 }
 
+// UseProgram chooses the program that nodes run from their next start on; nil is this one.
+func (d *Cluster) UseProgram(of func(balai string) string) { d.program = of }
+
 // Start runs the node of a balai, and returns when it answers.
 func (d *Cluster) Start(ctx context.Context, n *Node) error {
 	program, err := os.Executable()
@@ -75,6 +78,9 @@ func (d *Cluster) Start(ctx context.Context, n *Node) error {
 	cmd.Args = []string{"serasi", "--dir", d.Folder(n.Code), "--lang", d.Lang, "run", "--log-level", cmp.Or(d.LogLevel, "info"), "--until-stdin-ends"}
 	if n.clock != "" {
 		cmd.Args = append(cmd.Args, "--clock", n.clock)
+	}
+	if len(d.Wrapper) > 0 {
+		cmd = exec.Command(d.Wrapper[0], slices.Concat(d.Wrapper[1:], []string{program}, cmd.Args[1:])...)
 	}
 	cmd.Stdout, cmd.Stderr, cmd.Env = log, log, append(os.Environ(), d.Env...)
 	cmd.Dir = d.Folder(n.Code)
