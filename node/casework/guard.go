@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"serasi/node/casework/auditbatch"
 )
 
 // A Guard runs use cases: the gate before them, their line in the trail with
@@ -17,6 +19,7 @@ type Guard struct {
 
 // Read runs f on a consistent copy, if by may do act to no case in particular, then records it.
 // What f found may be given out only if Read returns nil, which means that the line is durable.
+// Within an auditbatch.Batch, that holds once the batch is committed.
 func (g Guard) Read(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	return g.ReadVia(ctx, by, act, what, onNoCase(act, f))
 }
@@ -62,7 +65,7 @@ func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
 		return g.refuse(ctx, r, err)
 	}
-	return g.Store.Update(ctx, func(tx Tx) error { return g.recordAll(tx, r) })
+	return auditbatch.Write(ctx, g.Store, func(tx Tx) error { return g.recordAll(tx, r) })
 }
 
 // WriteVia is ReadVia for a change.
@@ -162,7 +165,7 @@ func (g Guard) Record(tx Tx, line Line) error {
 // other writers need not wait. That may be given out only if RecordApart returns nil.
 func (g Guard) RecordApart(ctx context.Context, lines ...Line) error {
 	for some := range slices.Chunk(lines, 200) {
-		if err := g.Store.Update(ctx, func(tx Tx) (err error) {
+		if err := auditbatch.Write(ctx, g.Store, func(tx Tx) (err error) {
 			for _, line := range some {
 				err = errors.Join(err, g.Record(tx, line))
 			}
@@ -192,7 +195,7 @@ func (g Guard) Deny(ctx context.Context, line Line, err error) error {
 // returns, even if ctx has ended: a caller must not escape the audit trail by disconnecting.
 func (g Guard) Refused(ctx context.Context, line Line) error {
 	line.Outcome = Denied
-	if err := g.RecordApart(context.WithoutCancel(ctx), line); err != nil {
+	if err := g.Store.Update(context.WithoutCancel(ctx), func(tx Tx) error { return g.Record(tx, line) }); err != nil {
 		return fmt.Errorf("record a denial: %w", err)
 	}
 	return nil

@@ -15,13 +15,14 @@ import (
 
 // ways around the gate, by how the compiler names them. Peek asks the gate but leaves no line.
 var ways = map[string]string{
-	"(serasi/node/casework.Store).View":   "store",
-	"(serasi/node/casework.Store).Update": "store",
-	"(*serasi/node/store.DB).View":        "store",
-	"(*serasi/node/store.DB).Update":      "store",
-	"serasi/node/room.Change":             "store",
-	"serasi/node/casework.AsNode":         "node",
-	"(serasi/node/casework.Guard).Peek":   "peek",
+	"serasi/node/casework/auditbatch.Write": "store",
+	"(serasi/node/casework.Store).View":     "store",
+	"(serasi/node/casework.Store).Update":   "store",
+	"(*serasi/node/store.DB).View":          "store",
+	"(*serasi/node/store.DB).Update":        "store",
+	"serasi/node/room.Change":               "store",
+	"serasi/node/casework.AsNode":           "node",
+	"(serasi/node/casework.Guard).Peek":     "peek",
 }
 
 // The node also works while somebody asks: it looks for secret doubles, counts beds, follows a fact.

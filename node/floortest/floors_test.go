@@ -162,8 +162,9 @@ var floors = withPages(map[string][]string{
 	"node/circular":              {"node/casework", "node/access", "node/council", "node/letter", "node/spread"},
 	"node/custody":               {"node/casework", "node/membership", "replication/ledger"},
 	"node/upgrade/upgradetest":   {"node/upgrade"},
-	"node/casework":              {"node/casework/lists", "node/casework/stored", "node/casework/table"},
+	"node/casework":              {"node/casework/auditbatch", "node/casework/lists", "node/casework/stored", "node/casework/table"},
 	"node/room/roomtest":         {"node/access", "node/casework", "node/casework/caseworktest"},
+	"node/casework/auditbatch":   {},
 	"node/casework/care":         {"node/casework"},
 	"node/casework/caseworktest": {"node/casework"},
 	"node/casework/danger":       {"node/casework"},
@@ -221,6 +222,7 @@ var forDoors = []string{
 
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
+	"node/casework/auditbatch",
 	"node/casework/listing",
 	"node/casework/danger",
 	"node/casework/follow",

@@ -61,6 +61,9 @@ const noTimeLimit time.Duration = -1
 func (s *Site) add(pattern string, p func(*Visit) error, calls string, k routeKind, right casework.Action, or ...casework.Action) {
 	method, path, _ := strings.Cut(pattern, " ")
 	s.pages[pattern] = Route{method, path, calls, append([]casework.Action{right}, or...), k.open, s.isPublic}
+	if oneCommitPages[pattern] {
+		p = withOneAuditCommit(p)
+	}
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if k.noCookies {
 			r.Header.Del("Cookie")

@@ -1,0 +1,69 @@
+// Package auditbatch collects the audit lines of several reads, so that they share one commit. On a slow disk,
+// a page otherwise waits for one sync after the other.
+//
+// Whoever begins a batch takes over the promise of casework.Guard: nothing that was read may be given out
+// until Commit has returned nil.
+package auditbatch
+
+import (
+	"context"
+	"errors"
+	"reflect"
+	"sync"
+)
+
+// Store is casework.Store, which this package cannot import.
+type Store[Tx any] interface {
+	Update(ctx context.Context, f func(Tx) error) error
+}
+
+// A Batch holds writes to one store.
+type Batch[Tx any] struct {
+	mu     sync.Mutex // guards all below
+	store  Store[Tx]
+	writes []func(Tx) error
+	closed bool
+}
+
+type batchKey struct{}
+
+// Begin returns a context under which Write adds to the batch.
+func Begin[Tx any](ctx context.Context) (context.Context, *Batch[Tx]) {
+	b := new(Batch[Tx])
+	return context.WithValue(ctx, batchKey{}, b), b
+}
+
+// Write adds write to the open batch of ctx. Without one, it commits write at once.
+func Write[Tx any](ctx context.Context, store Store[Tx], write func(Tx) error) error {
+	if b, ok := ctx.Value(batchKey{}).(*Batch[Tx]); ok && b.add(store, write) {
+		return nil
+	}
+	return store.Update(ctx, write)
+}
+
+func (b *Batch[Tx]) add(store Store[Tx], write func(Tx) error) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.closed || !reflect.ValueOf(store).Comparable() || b.store != nil && b.store != store {
+		return false
+	}
+	b.store, b.writes = store, append(b.writes, write)
+	return true
+}
+
+// Commit closes the batch and makes its writes durable.
+func (b *Batch[Tx]) Commit(ctx context.Context) error {
+	b.mu.Lock()
+	store, writes := b.store, b.writes
+	b.closed, b.writes = true, nil
+	b.mu.Unlock()
+	if len(writes) == 0 {
+		return nil
+	}
+	return store.Update(ctx, func(tx Tx) (err error) {
+		for _, write := range writes {
+			err = errors.Join(err, write(tx))
+		}
+		return err
+	})
+}

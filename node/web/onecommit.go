@@ -1,0 +1,64 @@
+package web
+
+import (
+	"bytes"
+	"maps"
+	"net/http"
+
+	"serasi/node/casework"
+	"serasi/node/casework/auditbatch"
+)
+
+// oneCommitPages are the pages that staff open most, and that make several audited reads. A page belongs
+// here only if what it reads goes nowhere but into its response.
+var oneCommitPages = map[string]bool{"GET /{$}": true, "GET /kasus": true, "GET /kasus/{id}": true, "GET /kotak": true}
+
+// withOneAuditCommit holds the response of a page back until the audit lines of all its reads are durable.
+func withOneAuditCommit(page func(*Visit) error) func(*Visit) error {
+	return func(v *Visit) error {
+		before, recorded := *v, false
+		defer func() {
+			if !recorded { // also after a panic: the error page must show nothing that was read
+				*v = before
+			}
+		}()
+		ctx, lines := auditbatch.Begin[casework.Tx](v.Ctx)
+		held := &heldResponse{header: v.Response.Header().Clone()}
+		v.Ctx, v.Response = ctx, held
+		pageErr := page(v)
+		if err := lines.Commit(ctx); err != nil {
+			return err
+		}
+		v.Response, recorded = before.Response, true
+		held.sendTo(v.Response)
+		return pageErr
+	}
+}
+
+type heldResponse struct {
+	header http.Header
+	status int // 0: nothing was written
+	body   bytes.Buffer
+}
+
+func (h *heldResponse) Header() http.Header { return h.header }
+
+func (h *heldResponse) WriteHeader(status int) {
+	if h.status == 0 {
+		h.status = status
+	}
+}
+
+func (h *heldResponse) Write(p []byte) (int, error) {
+	h.WriteHeader(http.StatusOK)
+	return h.body.Write(p)
+}
+
+func (h *heldResponse) sendTo(w http.ResponseWriter) {
+	clear(w.Header())
+	maps.Copy(w.Header(), h.header)
+	if h.status != 0 {
+		w.WriteHeader(h.status)
+		_, _ = h.body.WriteTo(w) // the reader has left
+	}
+}
