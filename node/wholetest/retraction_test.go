@@ -1,6 +1,7 @@
 package wholetest_test
 
 import (
+	"errors"
 	"net/http"
 	"testing"
 
@@ -108,5 +109,23 @@ func TestARetractionMeetsASealedFile(t *testing.T) {
 		srk.WaitStage(h.ID, "received")
 		r.undo(srk, id, neverSent)
 		r.hasNotes(gwa, there, 1)
+	})
+}
+
+// The real store refuses an empty id, which the store of the unit tests does not.
+func TestARetractionInACaseThatNeverTravelled(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.StartWithSeats(t, 1, nil, "SRK")
+		r, srk := wishRound{c, t}, c.Of("SRK")
+		wrong, right := srk.Open("Lestari Berkas", nil), srk.Open("Bambang Sebelah", nil)
+		in := client.NewRetraction{Entry: r.wrongNote(srk, wrong.ID), Reason: "wrong-person", MoveTo: "SRK-1999-9999"}
+		_, err := srk.As("worker").RetractEntry(t.Context(), string(wrong.ID), in)
+		if problem, _ := errors.AsType[*client.Problem](err); problem == nil || problem.Status != http.StatusUnprocessableEntity {
+			t.Fatalf("a move to a mistyped number: %v", err)
+		}
+		in.MoveTo = right.Number
+		r.ok(errOf(srk.As("worker").RetractEntry(t.Context(), string(wrong.ID), in)))
+		r.hasNotes(srk, wrong.ID, 0)
+		r.hasNotes(srk, right.ID, 1)
 	})
 }
