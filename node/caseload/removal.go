@@ -232,7 +232,18 @@ func (r *removal) stepWords(id string) error {
 	}
 	after := before
 	after.Words, after.Changes = "", nil
-	return r.replace(table.Steps, id, before, after)
+	return cmp.Or(r.replace(table.Steps, id, before, after), r.objection(before.Words))
+}
+
+// objection takes the words of a line in the history out of the objection that repeats them. The work stays sent back.
+func (r *removal) objection(line string) error {
+	return r.changeReview(func(review *reviewRow) {
+		for i, s := range review.SentBack {
+			if sentBackLabels[s.Subject]+s.Reason == line {
+				review.SentBack[i].Reason = retractedLabel
+			}
+		}
+	})
 }
 
 // letter keeps the number and the seal, to which the register of letters points.

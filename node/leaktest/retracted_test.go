@@ -15,6 +15,9 @@ import (
 // notInAnEntry are the texts of the chapter "care" that go into the case's own fields, or are no part of its file.
 var notInAnEntry = patternsOf("editCase*, judgeDouble.*, retractEntry.why")
 
+// namesOfCodeHolders stay in the record of the code, which says who could follow the case.
+var namesOfCodeHolders = patternsOf("giveCaseCode.holder, changeSomeone.name")
+
 // A case with a marker in every field is handed over. The next balai marks each of its entries as entered in error.
 func TestNoMarkerOfARetractedEntryIsLeft(t *testing.T) {
 	w := newWorld(t)
@@ -63,7 +66,8 @@ func TestNoMarkerOfARetractedEntryIsLeft(t *testing.T) {
 	}
 	left := map[string][]string{}
 	for h := range w.hits.all {
-		if wanted[h.written] {
+		recordsDisclosure := namesOfCodeHolders.match(h.written) && h.seen == "table public requests"
+		if wanted[h.written] && !recordsDisclosure {
 			left[h.written] = append(left[h.written], h.seen+" by "+h.by)
 		}
 	}
