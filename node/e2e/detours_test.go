@@ -58,6 +58,13 @@ func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
 		}
 	}
 	p.see("Nanti", "Kunjungi sekolah")
+	p.shootBoth("one-list")
 	p.click("Semua tugas")
 	p.see("Telepon Dinsos", "Kunjungi sekolah")
+	p.click("Catat hasil")
+	p.shootBoth("task-result")
+	p.faultless("id")
+	p.click("Tandai selesai")
+	p.see("Semua tugas", "Kunjungi sekolah")
+	p.lacks("Telepon Dinsos")
 }

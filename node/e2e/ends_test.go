@@ -29,9 +29,9 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 		terms             any
 		steps             []step
 	}{
-		{"expired", "Ani", "Antasena tidak menjawab sampai tenggat", body{"answerIn": 3}, nil},
+		{"expired", "Ani", "Sentra Antasena tidak menjawab sampai tenggat", body{"answerIn": 3}, nil},
 		{"lapsed", "Budi", "PM tidak tiba di balai tujuan", body{"arriveIn": 1}, []step{accept}},
-		{"declined", "Citra", "Antasena menolak rujukannya", nil, []step{{"offered", mgl, "decline", body{"reason": "penuh"}}}},
+		{"declined", "Citra", "Sentra Antasena menolak rujukannya", nil, []step{{"offered", mgl, "decline", body{"reason": "penuh"}}}},
 		{"cancelled", "Dewi", "Rujukan dibatalkan", nil, []step{
 			accept, {"accepted", srk, "cancel", changed}, {"cancelling", mgl, "confirm-cancel", nil},
 		}},

@@ -181,7 +181,7 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 	}
 	worker.see("RSUD Moewardi")
 	head.fromToday(2, worker.where(), head.submit)
-	head.see("Ditandatangani")
+	head.see("Cetak dan serahkan")
 	srk.EnterDecree()
 	head.visit("/")
 	head.see("Tidak ada yang menunggu")

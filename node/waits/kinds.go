@@ -51,6 +51,8 @@ var (
 // kinds is the registry of tasks. Package tasktest fails unless each has a scenario.
 var kinds = map[string]Kind{
 	// Danger and health.
+	ToApproveClosure: {Harm: HarmSafety},
+	ClosedAtRisk:     {Harm: HarmSafety},
 	ToProtect:        {Harm: HarmSafety},
 	InDanger:         {Harm: HarmSafety},
 	ToReassess:       {Harm: HarmSafety},
@@ -62,6 +64,7 @@ var kinds = map[string]Kind{
 	RecordUnheard:    toWarn,
 
 	// Work in a case.
+	WorkSentBack:      {Harm: HarmCare},
 	NoWorker:          {Harm: HarmCare},
 	WorkerLeft:        {Harm: HarmCare},
 	NoBed:             {Harm: HarmCare},
@@ -172,6 +175,11 @@ var kinds = map[string]Kind{
 	CourseResult:      {Harm: HarmRoutine},
 
 	// Data protection.
+	RetractionToUndo:        {Harm: HarmRights},
+	RetractionToReview:      {Harm: HarmRights},
+	ToDecideBasis:           {Harm: HarmRights},
+	ToCloseForErasure:       {Harm: HarmRights},
+	ToCorrect:               {Harm: HarmRights},
 	AskGuardian:             {Harm: HarmRights},
 	AskAdult:                {Harm: HarmRights},
 	ToStop:                  {Harm: HarmRights},
@@ -186,6 +194,7 @@ var kinds = map[string]Kind{
 	WishLate:                {Harm: HarmRights, ReturnsAfter: week},
 	Overdue + ToJudge:       toChase,
 	Overdue + ToAnswerAsked: toChase,
+	Overdue + ToDecideBasis: toChase,
 	Overdue + ToTell:        toChase,
 
 	// Administration.
