@@ -24,7 +24,7 @@ func TestAWrongDocumentIsGoneInThreeClicks(t *testing.T) {
 		w.See(w.Post(form), title, "Ada yang perlu diperbaiki")
 		w.See(w.Post(form, "reason", "wrong-person", "moveTo", moveTo), "Milik orang lain", "Minta dikembalikan")
 		for _, page := range []string{"", "/berkas", "/salah-input", "?semua=1"} {
-			w.SeeNone(w.Get(at+page), title)
+			w.SeeNone(w.Get(at+page), title, "{day}")
 		}
 	}
 	w.See(w.Get(at+"?semua=1"), "Salah input: Dokumen, milik orang lain")
