@@ -33,7 +33,7 @@ func TestAnErrorRenamesTheUnitAndKeepsItsValues(t *testing.T) {
 	sentra := casework.Indonesian.WithUnit("sentra")
 	for english, want := range map[string]string{
 		"2 balai need help now":     "2 sentra mengalami gangguan",
-		"Balai Desa needs help now": "Balai Desa mengalami gangguan",
+		"Balai Desa needs help now": "Server Balai Desa mengalami gangguan",
 		"ditulis di balai desa":     "ditulis di balai desa",
 	} {
 		if got := sentra.Words(english); got != want {

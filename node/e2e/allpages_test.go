@@ -135,7 +135,9 @@ func (p *tab) glance(w *world, row pageRow, lang string, turn int) {
 		p.axe(theme, slowRules...)
 		p.straight()
 	}
+	p.fitsDoubledText()
 	if !wide {
+		p.width(320)
 		p.narrow("320 px")
 		p.spaced()
 	}
@@ -174,6 +176,7 @@ func (p *tab) wellSaid(lang string) {
 	p.leadsOn()
 	p.lean()
 	p.wellMade()
+	p.readable()
 	p.discreet()
 }
 
@@ -193,6 +196,7 @@ func (p *tab) faultless(lang string) {
 		}
 		p.theme("light")
 	}
+	p.fitsDoubledText()
 	p.width(320)
 	if lang != "id" {
 		p.axe("320 px")
@@ -269,6 +273,11 @@ func TestFaultsAreNoticed(t *testing.T) {
 		"grey, dark":   {"document.querySelector('main').style.backgroundColor = '#888'", faint},
 		"too wide":     {"document.querySelector('h1').style.width = '2000px'", p.wide},
 		"cut text":     {"Object.assign(document.querySelector('h1').style, {height: '10px', overflow: 'hidden'})", p.cut},
+		"large text":   {"document.querySelector('h1').style.minWidth = '50rem'", p.wideWithDoubledText},
+		"skipped h2":   {"document.querySelector('main').innerHTML = '<h1>a</h1><h3>b</h3>'", p.skippedHeadings},
+		"cell's role":  {"document.querySelector('main').innerHTML = '<table><td role=cell>'", p.tableRoles},
+		"wrong sum":    {"document.querySelector('main').innerHTML = '<dl class=sum><dd>3.902<dd>+ 537<dd>− 426<dd>4.018'", p.wrongSums},
+		"bare hash":    {"document.querySelector('main').innerHTML = '<p>' + '9f86'.repeat(16)", p.unfoldedHashes},
 		"no heading":   {"document.querySelector('h1').remove()", p.violations},
 		"wrong colour": {"document.querySelector('main').style.backgroundColor = '#555'", p.violations},
 		"two ids":      {"document.querySelectorAll('main input').forEach(e => { e.id = 'x'; })", p.loose},

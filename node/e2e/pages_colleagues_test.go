@@ -193,6 +193,7 @@ func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Cas
 	}
 	yanti.shootBoth("nurse")
 	yanti.click("Catat diminum")
+	yanti.accessible()
 	wulan.click("Catat diminum")
 	wulan.see("Jangan diberikan lagi", "Uji yanti")
 	wulan.shootBoth("dose")

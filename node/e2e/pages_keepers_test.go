@@ -29,5 +29,6 @@ func TestTheHeadChoosesAKeeper(t *testing.T) {
 		t.Errorf("after the choice: %+v", k)
 	}
 	p.waitFor("both keepers", `document.body.innerText.includes("Salinan kita tersimpan di 2 balai lain")`)
+	p.accessible()
 	p.shootBoth("titipan")
 }

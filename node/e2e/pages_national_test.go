@@ -13,6 +13,7 @@ import (
 )
 
 var nationalPages = []pageRow{
+	{name: "country, with hidden figures", as: "ministry", path: "/nasional/2025-06", says: "tidak dapat dijumlahkan"},
 	{name: "the country", as: "ministry", path: "/nasional", says: "orang dalam layanan"},
 	{name: "the country on paper", as: "head", path: "/nasional/2025-06?semua=1", says: "Keterangan kolom"},
 	{name: "the country, no report", as: "head", path: "/nasional/2024-01", says: "belum ada laporan"},
