@@ -47,7 +47,7 @@ func sharedFields(c casework.Case) [][2]string {
 		state = "ditutup, " + c.Reason
 	}
 	return [][2]string{
-		{"Status kasus", state},
+		{"Keadaan kasus", state},
 		{"Tahap", fmt.Sprint(uint8(c.Stage))},
 		{"Urgensi", urgencyWords[c.Urgency]},
 		{"Model layanan", string(c.Mode)},

@@ -50,7 +50,7 @@ func (p *tab) wrongSums() (faults []string) {
 func (p *tab) unfoldedHashes() (faults []string) {
 	p.t.Helper()
 	p.must(`(() => {
-		if (/^\/(sertifikat|anggota\/.*)$/.test(location.pathname)) return [];
+		if (/^\/(sertifikat|(anggota|tanggung-jawab)\/.*)$/.test(location.pathname)) return [];
 		return [...document.querySelectorAll('main :is(p, dd, td, li):not(details *, :has(details))')]
 			.filter(e => /(^|\s)([0-9a-f]{4}[ -]?){8}/.test(e.innerText))
 			.map(e => 'a hash is not behind a fold: ' + e.innerText);

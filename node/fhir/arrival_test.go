@@ -85,7 +85,7 @@ func TestWhatHasNoFieldIsANoteAndNoRefusal(t *testing.T) {
 		"NIK: 337201":                         sample("referral", `"value": "`+nik, `"value": "337201`),
 		"Sebutan sementara: Ai":               sample("referral", "nickname", "anonymous"),
 		"Tercatat meninggal: ya":              sample("referral", `"gender"`, `"deceasedBoolean":true,"gender"`),
-		"Status di pengirim: draft":          sample("referral", `"active"`, `"draft"`),
+		"Keadaan di pengirim: draft":          sample("referral", `"active"`, `"draft"`),
 		"Catatan: Belum bisa ber jalan":       sample("referral", "berjalan", `ber\u0000\u202e\njalan`),
 		"Waktu: dari 2026-04 sampai 2026-05":  sample("referral", `"priority"`, `"occurrencePeriod":{"start":"2026-04","end":"2026-05"},"_status":{"id":"a"},"extension":[{"url":"urn:x","valueString":"y"}],"doNotPerform":false,"priority"`),
 		"Pemeriksaan: Berat, 20.50 kg, final": withEntries(`{"resourceType":"Observation","status":"final","code":{"text":"Berat"},"valueQuantity":{"value":20.50,"unit":"kg"}}`, `{"resourceType":"Provenance"}`, `null`),

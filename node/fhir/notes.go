@@ -13,7 +13,7 @@ var requestLines = map[string][]line{
 	"ServiceRequest": {
 		{"Diminta", "code"}, {"Rincian", "orderDetail"}, {"Alasan", "reasonCode"}, {"Alasan", "reasonReference"}, {"Catatan", "note"},
 		{"Bagian tubuh", "bodySite"}, {"Jumlah", "quantity"}, {"Waktu", "occurrence"}, {"Bila perlu", "asNeeded"}, {"Tenaga", "performerType"},
-		{"Petunjuk bagi pasien", "patientInstruction"}, {"Data pendukung", "supportingInfo"}, {"Perujuk", "requester"},
+		{"Petunjuk bagi orangnya", "patientInstruction"}, {"Data pendukung", "supportingInfo"}, {"Perujuk", "requester"},
 	},
 	"Task": {
 		{"Diminta", "description"}, {"Diminta", "focus"}, {"Alasan", "reasonCode"}, {"Alasan", "reasonReference"}, {"Catatan", "note"},
@@ -71,7 +71,7 @@ func (a *arrival) note(label, words string) {
 func (a *arrival) noteRequest(e *entry) {
 	isCopy := e.addressed() != "" // its status and requester are what the balai sent, and news compares its notes
 	if status := e.text("status"); !isCopy && !slices.Contains([]string{"", "active", "requested", "ready"}, status) {
-		a.note("Status di pengirim", status)
+		a.note("Keadaan di pengirim", status)
 	}
 	if intent := e.text("intent"); intent == "proposal" || intent == "option" {
 		a.note("Baru berupa usulan", intent)

@@ -26,6 +26,7 @@ var floors = withPages(map[string][]string{
 	"cmd/mutants/testdata/archive": {},
 
 	"cmd/serasi": commandsWith(
+		cliDir+"nodeconfig",
 		cliDir+"accountcmd", cliDir+"backupcmd", cliDir+"balaicmd", cliDir+"bench", cliDir+"casecmd",
 		cliDir+"demo", cliDir+"federationcmd", cliDir+"handoffcmd", cliDir+"healthcmd", cliDir+"importcmd",
 		cliDir+"installer", cliDir+"intakecmd", cliDir+"nodecmd", cliDir+"partnercmd", cliDir+"privacycmd",

@@ -13,7 +13,7 @@ import (
 
 // dangerWords are all ways in which a page or a call says that somebody is marked, in small letters.
 var dangerWords = func() []string {
-	all := []string{`"dangers":[`, `"signs":[`, "tanda risiko tinggi"}
+	all := []string{`"dangers":[`, `"signs":[`, "tanda bahaya", "tanda risiko tinggi"}
 	for _, kind := range danger.Kinds {
 		for _, lang := range []casework.Language{casework.Indonesian, casework.English} {
 			all = append(all, kind.Name().In(lang), strings.ToLower(danger.Advice([]danger.Kind{kind}, lang)))

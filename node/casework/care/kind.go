@@ -66,7 +66,7 @@ var kinds = []kind{
 	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat", Complete: true}),
 	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi", Complete: true}),
 	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat", Complete: true}),
-	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda risiko tinggi dan kejadian", Complete: true}),
+	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian", Complete: true}),
 	inMore[ProtectionEntry](Kind{Table: table.Protections, Title: "Peringatan dari kasus lain", Complete: true}),
 	inMore[Someone](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
 	inMore[TracingWish](Kind{Table: table.TracingWishes, Title: "Penelusuran antarbalai", Complete: true}),

@@ -93,10 +93,10 @@ func (s Someone) InWords() string {
 	}{
 		{!s.Barred, s.Phone},
 		{s.Guardian, "wali"},
-		{s.Came == ByRequest, "pemohon layanan daring"},
+		{s.Came == ByRequest, "meminta dari rumah"},
 		{s.Came == ByReferral, "merujuk"},
 		{s.Barred, "jangan dihubungi"},
-		{s.Refusal != nil, "tidak boleh diberi informasi"},
+		{s.Refusal != nil, "tidak boleh dikabari"},
 		{s.Removed, "sudah dihapus dari daftar"},
 	} {
 		if mark.holds {

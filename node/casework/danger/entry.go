@@ -2,6 +2,7 @@ package danger
 
 import (
 	"serasi/node/casework"
+	"strings"
 )
 
 // An Entry is one thing that happened to a mark or to an incident. One of its parts is set. Entries
@@ -62,9 +63,9 @@ func (e Entry) InWords() string {
 	case e.Raised != nil:
 		return Warning([]Kind{e.Raised.Kind}) + " Sejak " + e.Raised.Since.UTC().Format("02-01-2006 15.04 UTC") + "."
 	case e.Lowered != nil && e.Lowered.Reason == Slip:
-		return "Tanda risiko tinggi dicabut karena salah isi. " + e.Lowered.Words
+		return "Tanda bahaya dicabut karena salah isi. " + e.Lowered.Words
 	case e.Lowered != nil:
-		return "Tanda risiko tinggi dicabut sesudah asesmen baru. " + e.Lowered.Words
+		return "Tanda bahaya dicabut sesudah asesmen baru. " + e.Lowered.Words
 	case e.Handled != nil:
 		return "Kejadian sudah ditangani. " + e.Handled.Done
 	}
@@ -73,8 +74,14 @@ func (e Entry) InWords() string {
 
 // Warning says in one Indonesian line what is feared and what to do, for a node that knows no mark.
 func Warning(kinds []Kind) string {
-	return WarningLead + Names(kinds, casework.Indonesian) + ". " + Advice(kinds, casework.Indonesian)
+	return WarningLead + Names(kinds, casework.Indonesian) + ". " + releasedAdvice.Replace(Advice(kinds, casework.Indonesian))
 }
+
+// releasedAdvice restores the first wording, because nodes of every release recognise a Warning by its text.
+var releasedAdvice = strings.NewReplacer(
+	shield.ID, "Jangan beri tahu siapa pun di mana ia berada.",
+	keepWatch.ID, "Awasi ia dengan saksama.",
+)
 
 // WarningLead begins each Warning. Programs read it, so it never changes.
 const WarningLead = "BAHAYA: "
