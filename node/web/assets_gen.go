@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.83089472dabf.css"
+	styleFile  = "/aset/app.939590b37ad1.css"
 	scriptFile = "/aset/app.b9d4f750e55f.js"
 )
 
@@ -29,9 +29,9 @@ var PartFiles = map[string]string{
 	"pinboard.css": "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css": "/aset/app-practice.26cd88214516.css",
 	"queue.css":    "/aset/app-queue.2e6612a7f3c5.css",
-	"settings.css": "/aset/app-settings.b99c22abf9df.css",
+	"settings.css": "/aset/app-settings.6dfdc8f1affe.css",
 	"story.css":    "/aset/app-story.48809ddf1723.css",
 	"wall.css":     "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":      "/aset/app-wall.80f5e9816222.js",
-	"watch.css":    "/aset/app-watch.05fe71d19a3a.css",
+	"watch.css":    "/aset/app-watch.17cc88d1ee99.css",
 }

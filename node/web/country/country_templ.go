@@ -418,7 +418,7 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 							}
 							return nil
 						})
-						templ_7745c5c3_Err = ui.NewsItem(shortName(b.Name), ui.NewsProps{Note: v.whyLacking(b)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.NewsItem(b.Name, ui.NewsProps{Note: v.whyLacking(b)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -374,7 +374,7 @@ func reportSide(v *visit, r report.Report) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Checksum(v.T("report.signed.hash"), r.Signed.Hash, false).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Checksum(v.T("report.signed.hash"), r.Signed.Hash, v.Query("semua") != "").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
