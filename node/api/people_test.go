@@ -189,7 +189,8 @@ func everyPrivacyCall(w *world, do doer) {
 	do(w, "dpo", "POST", at+"/requests/"+r+"/answer", `{"answer":"salinan diserahkan langsung"}`, 409)
 	do(w, "dpo", "POST", at+"/requests/"+r+"/answer", `{"refused":true,"answer":"pemohon bukan walinya"}`, 200)
 	own := w.open()
-	consent := id(do(w, "budi", "POST", own+"/consents", `{"scope":"processing","purpose":"layanan","how":"written","givenBy":"guardian"}`, 201))
+	consent := id(do(w, "budi", "POST", own+"/consents",
+		`{"scope":"processing","purpose":"layanan","how":"written","givenBy":"guardian"}`, 201))
 	do(w, "budi", "POST", own+"/consents/"+consent+"/withdraw", "", 200)
 	var withdrawals struct{ Items []struct{ Number string } }
 	do(w, "dpo", "GET", base+"/withdrawals", "", 200).into(&withdrawals)

@@ -20,7 +20,7 @@ type Status struct {
 	Disk       DiskStatus         `json:"disk"`
 	Clock      ClockStatus        `json:"clock"`
 	Outbox     OutboxStatus       `json:"outbox"`
-	Cases      map[string]int     `json:"cases" doc:"How many cases are in each state, apart from secret ones. Complete once indexed is true"`
+	Cases      map[string]int     `json:"cases" doc:"How many cases are in each state, apart from confidential ones. Complete once indexed is true"`
 	Indexed    bool               `json:"indexed" doc:"The search index is complete"`
 	Ready      bool               `json:"ready"`
 	Lamp       health.Lamp        `json:"lamp" enum:"healthy,not sure,cut off" doc:"How the node finds itself"`

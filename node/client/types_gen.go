@@ -6038,7 +6038,7 @@ type Status struct {
 	Disk       DiskStatus     `json:"disk"`
 	Clock      ClockStatus    `json:"clock"`
 	Outbox     OutboxStatus   `json:"outbox"`
-	Cases      map[string]int `json:"cases"`   // How many cases are in each state, apart from secret ones. Complete once indexed is true
+	Cases      map[string]int `json:"cases"`   // How many cases are in each state, apart from confidential ones. Complete once indexed is true
 	Indexed    bool           `json:"indexed"` // The search index is complete
 	Ready      bool           `json:"ready"`
 	Lamp       string         `json:"lamp"`                // How the node finds itself

@@ -144,7 +144,7 @@ var help = map[Metric]string{
 	ClockOffset:    "Seconds this clock is ahead of the voters' median.",
 	Starts:         "Starts of the node within the last hour, this one included, without those that ended as people wanted.",
 	AuditLines:     "Lines of the audit trail.",
-	Indexed:        "Cases in the search index, apart from secret ones.",
+	Indexed:        "Cases in the search index, apart from confidential ones.",
 }
 
 // Meter counts what happens at the people's port, and serves all metrics.
@@ -225,9 +225,10 @@ var (
 	peerLamp = prometheus.NewDesc("serasi_peer_state", "1 for the state in which this node holds a balai.", []string{"balai", "state"}, nil)
 	peerTrip = prometheus.NewDesc("serasi_peer_round_trip_seconds", "To a balai's node and back; absent while unknown.", []string{"balai"}, nil)
 	peerSays = prometheus.NewDesc("serasi_peer_finding", "1 for each check by which a balai reports a critical fault; 0, without a code, if it reports none.", []string{"balai", "code"}, nil)
-	carried  = prometheus.NewDesc("serasi_carried_bytes_total", "Bytes that this node passed on to and from a balai as a relay.", []string{"balai"}, nil)
-	carriers = prometheus.NewDesc("serasi_carriers", "Members that carry for this node; 0 if it is dialled, or nobody does.", nil, nil)
-	cases    = prometheus.NewDesc("serasi_cases", "Cases by state, apart from secret ones.", []string{"state"}, nil)
+	carried  = prometheus.NewDesc("serasi_carried_bytes_total",
+		"Bytes that this node passed on to and from a balai as a relay.", []string{"balai"}, nil)
+	carriers = prometheus.NewDesc("serasi_carriers", "Members that relay for this node; 0 if it is dialled, or nobody does.", nil, nil)
+	cases    = prometheus.NewDesc("serasi_cases", "Cases by state, apart from confidential ones.", []string{"state"}, nil)
 	handoffs = prometheus.NewDesc("serasi_handoffs_open", "Open handoffs of this balai, by box (in or out) and stage.", []string{"box", "stage"}, nil)
 	bytes    = prometheus.NewDesc("serasi_port_bytes_total", "Bytes between balai.", []string{"protocol", "direction"}, nil)
 	refusals = prometheus.NewDesc("serasi_port_refused_total", "Handshakes refused.", []string{"reason"}, nil)

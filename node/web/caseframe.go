@@ -28,11 +28,13 @@ type caseTab struct {
 // caseTabs are in the order of the work. A page that none of them names belongs to the first.
 var caseTabs = []caseTab{
 	{"", "summary", nil, func(CaseFile) int { return 0 }},
-	{"rencana", "plan", []string{"asesmen", "formulir", "konferensi", "tugas", "terminasi", "pascalayanan", "kematian", "kembalikan", "buka-lagi"},
+	{"rencana", "plan",
+		[]string{"asesmen", "formulir", "konferensi", "tugas", "terminasi", "pascalayanan", "kematian", "kembalikan", "buka-lagi"},
 		func(f CaseFile) int { return f.Counts.Plan }},
 	{"layanan", "services", []string{"hunian", "kejadian", "alat", "program", "obat", "sesi"}, func(f CaseFile) int { return f.Counts.Services }},
 	{"orang", "people", []string{"anggota", "kerabat", "tim", "kode", "tugaskan", "telusur"}, func(f CaseFile) int { return f.Counts.People }},
-	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip", "salah-input"}, func(f CaseFile) int { return f.Counts.Papers }},
+	{"berkas", "papers", []string{"dokumen", "surat", "adminduk", "klaim", "ganda", "ubah", "tanggal", "arsip", "salah-input"},
+		func(f CaseFile) int { return f.Counts.Papers }},
 	{"privasi", "privacy", []string{"persetujuan", "akses", "rahasia", "dasar"}, func(f CaseFile) int { return f.Counts.Privacy }},
 }
 
@@ -129,7 +131,8 @@ func (v *Visit) personHead(f CaseFile) ui.PersonProps {
 	if f.Person.Unborn {
 		about = append(about, v.T("casefile.unborn"))
 	}
-	head.About, head.Care, head.Details = words.Sentences(about...), f.Protection.Warning(), words.Dotted(f.Case.Number, f.Bed, v.LedBy(f.Names[f.Case.Lead]))
+	head.About, head.Care, head.Details = words.Sentences(about...), f.Protection.Warning(),
+		words.Dotted(f.Case.Number, f.Bed, v.LedBy(f.Names[f.Case.Lead]))
 	if f.MayAdd() && f.Case.State != casework.Arriving {
 		head.Acts = append(head.Acts, ui.GoTo(v.CasePath("kejadian", "baru"), v.T("front.incident")))
 	}

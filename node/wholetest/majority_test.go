@@ -44,7 +44,8 @@ func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	c.Of("BKS").Stop()
 	c.WaitFor("the majority to be lost", func() bool { return srk.Checkup().Has("quorum.lost") })
 	text := firstPage(t, srk)
-	for _, want := range []string{"Mayoritas server inti hilang", "Pekerjaan kasus di sini jalan terus", phone, "Pangudi Luhur", "serasi recover"} {
+	for _, want := range []string{"Mayoritas server inti hilang", "Pekerjaan kasus di sini jalan terus", phone,
+		"Pangudi Luhur", "serasi recover"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the first page does not say %q", want)
 		}

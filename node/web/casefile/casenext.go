@@ -96,7 +96,8 @@ func asksToRead(d care.Due, notes []caseload.Moment) bool {
 }
 
 func (v *visit) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
-	todo := nextstep.Todo{What: taskparts.DueWords(v.Visit, d), Day: words.Day(v.Ctx, d.Due.In(v.Zone)), Button: taskparts.DueLabel(v.Visit, d)}
+	todo := nextstep.Todo{What: taskparts.DueWords(v.Visit, d), Day: words.Day(v.Ctx, d.Due.In(v.Zone)),
+		Button: taskparts.DueLabel(v.Visit, d)}
 	todo.Detail = format.JoinNonEmpty(strings.Replace(d.At, ":", ".", 1), d.Place)
 	if d.For != v.By.User {
 		todo.Detail, todo.Button = words.Dotted(todo.Detail, f.Names[d.For]), v.T("front.open")

@@ -257,7 +257,8 @@ func TestConsentOnItsPage(t *testing.T) {
 	}
 	a := w.Send(w.At+"/persetujuan", w.At+"/privasi", "scope", "sharing", "recipient", "MGL", "purpose", "fisioterapi", "how", "thumbprint", "givenBy", "guardian",
 		"name", "Nenek", "witness", "TKSK", "language", "Jawa", "means", "speech", "until.d", "31", "until.m", "12", "until.y", "2026")
-	for _, s := range []string{"Berbagi data dengan Sentra Antasena", "fisioterapi", "cap jempol", "saksi TKSK", "sampai 31 Desember 2026", "Berlaku"} {
+	for _, s := range []string{"Berbagi data dengan Sentra Antasena", "fisioterapi", "cap jempol", "saksi TKSK",
+		"sampai 31 Desember 2026", "Berlaku"} {
 		if !a.Has(s) {
 			t.Errorf("the list lacks %q", s)
 		}

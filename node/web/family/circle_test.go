@@ -34,7 +34,8 @@ func TestSomebodyIsAddedAskedAboutAndBarred(t *testing.T) {
 	w.OK(err)
 	sri := string(circle.People[0].ID)
 	asking := w.Get(at + "?tanya=" + sri)
-	if w.See(asking, "Tanyakan kepada Slamet", "Bolehkah kami memberi tahu Sri"); regexp.MustCompile(`<input[^>]* checked`).MatchString(asking.HTML) {
+	if w.See(asking, "Tanyakan kepada Slamet",
+		"Bolehkah kami memberi tahu Sri"); regexp.MustCompile(`<input[^>]* checked`).MatchString(asking.HTML) {
 		t.Error("an answer is chosen beforehand")
 	}
 	answer := []string{"buat", "tanya", "orang", sri, "answer", "health", "givenBy", "person"}

@@ -31,12 +31,14 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 		"/pantau/MGL", "100 %", "30 hari: 29 normal, 0 perlu perhatian, 1 gangguan", "Disk penuh", `href="tel:0800`,
 		"/pantau/BKS", "Tidak terhubung", "sudah 14 jam", "Servernya tidak menjawab. Telepon balai itu", ">Belum ada<",
 		"Balai ini belum melaporkan statusnya", "35 normal", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
-		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai", "Semua angka", "3 dari 5 server inti harus aktif", "Salin laporan")
+		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai",
+		"Semua angka", "3 dari 5 server inti harus aktif", "Salin laporan")
 	if table, _, _ := strings.Cut(page, "</table>"); strings.Count(table, "<tbody") != 7 || strings.Contains(page, "http-equiv") {
 		t.Errorf("%d rows stand open, or the page reloads unasked", strings.Count(table, "<tbody"))
 	}
 	saysInOrder(t, w.Get("/pantau?tiap=30").HTML, `http-equiv="refresh" content="30"`)
-	saysInOrder(t, w.Get("/pantau/MGL").HTML, "<h1>Server Antasena mengalami gangguan", "Disk penuh", "tel:0800", "90 hari", "Salinan di ", "Utuh dan terkini")
+	saysInOrder(t, w.Get("/pantau/MGL").HTML, "<h1>Server Antasena mengalami gangguan", "Disk penuh", "tel:0800", "90 hari",
+		"Salinan di ", "Utuh dan terkini")
 	saysInOrder(t, w.Get("/pantau/SRK").HTML, "[warning] BKS tidak menjawab", "13 hari", `href="/cadangan"`, `href="/jejak"`)
 	if a := w.Get("/pantau/XXX"); a.StatusCode != http.StatusNotFound {
 		t.Errorf("a balai that is none: %d", a.StatusCode)
@@ -55,7 +57,8 @@ func TestOldAddressesLeadToTheWatch(t *testing.T) {
 	w := webtest.New(t, forAdmin(webtest.NewConsole()))
 	w.SignIn()
 	for path, want := range map[string]string{
-		"/simpul": "Dari 41 balai", "/simpul/MGL": "<h1>Server Antasena mengalami", "/konsensus": `open id="konsensus"`, "/hijau": "Laporan untuk WhatsApp",
+		"/simpul": "Dari 41 balai", "/simpul/MGL": "<h1>Server Antasena mengalami", "/konsensus": `open id="konsensus"`,
+		"/hijau": "Laporan untuk WhatsApp",
 	} {
 		if a := w.Get(path); !a.Has(want) {
 			t.Errorf("%s: %d, no %q", path, a.StatusCode, want)

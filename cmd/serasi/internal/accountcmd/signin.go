@@ -197,7 +197,8 @@ func (a Commands) ShowLink(l client.AccountLink) error {
 		return terminal.WriteJSON(a.Stdout, l)
 	}
 	if l.Second != "" {
-		a.Tell(a.T("Pemilik akun juga memerlukan kode dari %s, yang mengonfirmasinya.", "They need the code of %s, too, who confirmed it."), l.Second)
+		a.Tell(a.T("Pemilik akun juga memerlukan kode dari %s, yang mengonfirmasinya.",
+			"They need the code of %s, too, who confirmed it."), l.Second)
 	}
 	a.Tell(a.T("Berlaku satu kali, sampai %s:", "Good once, until %s:"), format.Time(l.Expires))
 	_, err := a.Stdout.Write([]byte(l.Address + "\n"))

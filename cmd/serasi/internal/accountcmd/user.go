@@ -54,7 +54,8 @@ func (a Commands) userAdd() *cobra.Command {
 			}
 			var secret []byte
 			if !here && (pass != "" || !a.NoInput) {
-				if secret, err = a.NewSecret(pass, "password-file", a.T("Sandi baru (Enter: beri tautan, pemilik akun memilih sendiri)", "New password (Enter: give a link, they choose their own)")); err != nil {
+				if secret, err = a.NewSecret(pass, "password-file", a.T("Sandi baru (Enter: beri tautan, pemilik akun memilih sendiri)",
+					"New password (Enter: give a link, they choose their own)")); err != nil {
 					return err
 				}
 			}
@@ -97,7 +98,8 @@ func (a Commands) userLink() *cobra.Command {
 }
 
 func (a Commands) hereFlags(cmd *cobra.Command, here, stepUp *bool) {
-	cmd.Flags().BoolVar(here, "here", false, a.T("pemilik akun ada di sini untuk memilih sandi dan masuk, menggantikan Anda", "they are here: they choose a password and are signed in, in your place"))
+	cmd.Flags().BoolVar(here, "here", false, a.T("pemilik akun ada di sini untuk memilih sandi dan masuk, menggantikan Anda",
+		"they are here: they choose a password and are signed in, in your place"))
 	cmd.Flags().BoolVar(stepUp, "step-up", false, a.T("bersama --here: token yang boleh mengonfirmasi (kepala balai)", "with --here: a token that may confirm (kepala balai)"))
 }
 

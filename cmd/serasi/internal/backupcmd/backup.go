@@ -57,7 +57,8 @@ func (a Commands) BackupCommand() *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&recipient, "recipient", "", a.T("penerima age; tanpa ini kunci pemulihan server", "age recipient; without it the node's recovery key"))
+	cmd.Flags().StringVar(&recipient, "recipient", "",
+		a.T("penerima age; tanpa ini kunci pemulihan server", "age recipient; without it the node's recovery key"))
 	cmd.Flags().StringVar(&file, "recipient-file", "", a.T("berkas penerima, dari serasi recovery new", "file of the recipient, from serasi recovery new"))
 	cmd.AddCommand(a.backupStart(), a.backupList(), a.backupTest())
 	return cmd

@@ -88,7 +88,8 @@ func (a Commands) showKeepers(k client.Keepers, err error) error {
 		return err
 	}
 	for _, h := range k.HandedOut {
-		a.Tell(a.T("%s: %s menyerahkan salinan %s, sesudah persetujuan admin pusat.", "%s: %s handed out the copy of %s, after the officers approved."), format.Time(h.At), h.By, h.Balai)
+		a.Tell(a.T("%s: %s menyerahkan salinan %s, sesudah persetujuan admin pusat.",
+			"%s: %s handed out the copy of %s, after the officers approved."), format.Time(h.At), h.By, h.Balai)
 	}
 	if !k.Keyed {
 		a.Tell("%s", a.T("Tanpa kunci pemulihan tidak ada yang dicadangkan.", "Without a recovery key nothing is backed up."))

@@ -33,7 +33,8 @@ func (a Commands) RecoveryCommand() *cobra.Command {
 			}
 			a.Tell(a.T("%s membuka cadangan: cetak, simpan di brankas, lalu hapus dari sini. %s.pub membuat cadangan.",
 				"%s opens backups: print it, put it in the safe, and delete it here. %s.pub makes backups."), out, out)
-			a.Tell(a.T("Kode verifikasinya, untuk ditulis di sampingnya: %s", "Its fingerprint, to write beside it: %s"), node.KeyFingerprint(recipient))
+			a.Tell(a.T("Kode verifikasinya, untuk ditulis di sampingnya: %s", "Its fingerprint, to write beside it: %s"),
+				node.KeyFingerprint(recipient))
 			a.SuggestNext("backup", "start", "--recipient-file", out+".pub")
 			return nil
 		},
@@ -47,7 +48,8 @@ func (a Commands) RecoveryCommand() *cobra.Command {
 func (a Commands) recoveryShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show FILE", Args: cobra.ExactArgs(1),
-		Short: a.T("Kode verifikasi sebuah kunci pemulihan, dari berkas mana pun dari keduanya", "The fingerprint of a recovery key, from either of its files"),
+		Short: a.T("Kode verifikasi sebuah kunci pemulihan, dari berkas mana pun dari keduanya",
+			"The fingerprint of a recovery key, from either of its files"),
 		RunE: func(_ *cobra.Command, args []string) error {
 			text, err := a.readRecoveryKey("FILE", args[0])
 			if err != nil {

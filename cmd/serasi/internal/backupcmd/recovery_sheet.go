@@ -36,7 +36,8 @@ func (a Commands) writeSheet(balai, identity, path string) (sheet SheetFile, err
 	page := recoverysheet.Page{Balai: balai, Printed: time.Now(), Fingerprint: node.KeyFingerprint(sheet.recipient), Identity: identity}
 	text, err := page.Text()
 	if err != nil {
-		return sheet, exit.Usagef("--recovery", "%s", a.T("bukan bagian rahasia sebuah kunci pemulihan", "is not the secret half of a recovery key"))
+		return sheet,
+			exit.Usagef("--recovery", "%s", a.T("bukan bagian rahasia sebuah kunci pemulihan", "is not the secret half of a recovery key"))
 	}
 	if path == "" {
 		if sheet.scratch, err = os.MkdirTemp("/dev/shm", "serasi-"); err != nil {
@@ -126,9 +127,10 @@ func (a Commands) proveSheet(ctx context.Context, c *client.Client, identity str
 	answer, err := node.AnswerChallenge(identity, key.Challenge)
 	if err != nil {
 		return &exit.Error{
-			Code:    exit.Failed,
-			Message: a.T("cadangan dibuat untuk kunci lain, dengan kode verifikasi ", "backups are made for another key, with the fingerprint ") + key.Fingerprint,
-			Hint:    a.T("Bila lembar itu hilang: ", "If that sheet is lost: ") + a.CommandLine("recovery", "replace"),
+			Code: exit.Failed,
+			Message: a.T("cadangan dibuat untuk kunci lain, dengan kode verifikasi ",
+				"backups are made for another key, with the fingerprint ") + key.Fingerprint,
+			Hint: a.T("Bila lembar itu hilang: ", "If that sheet is lost: ") + a.CommandLine("recovery", "replace"),
 		}
 	}
 	if _, err := c.ProveRecoveryKey(ctx, client.RecoveryKeyProof{Answer: answer}); err != nil {
@@ -164,14 +166,16 @@ func (a Commands) AsOperator(do cli.Action[client.RecoveryKey]) cli.RunFunc {
 func (a Commands) recoveryCheck() *cobra.Command {
 	return &cobra.Command{
 		Use: "check", Args: cobra.NoArgs,
-		Short: a.T("Ketik lembar dari brankas, untuk membuktikan bahwa lembar itu berlaku", "Type the sheet from the safe, to prove that it is the one in force"),
-		RunE:  a.AsOperator(a.CheckSheet),
+		Short: a.T("Ketik lembar dari brankas, untuk membuktikan bahwa lembar itu berlaku",
+			"Type the sheet from the safe, to prove that it is the one in force"),
+		RunE: a.AsOperator(a.CheckSheet),
 	}
 }
 
 func (a Commands) CheckSheet(ctx context.Context, c *client.Client, key client.RecoveryKey) error {
 	if key.Fingerprint == "" {
-		return &exit.Error{Code: exit.Failed, Message: a.T("belum ada kunci pemulihan", "there is no recovery key yet"), Hint: a.CommandLine("setup")}
+		return &exit.Error{Code: exit.Failed, Message: a.T("belum ada kunci pemulihan", "there is no recovery key yet"),
+			Hint: a.CommandLine("setup")}
 	}
 	identity, err := a.askSheet()
 	if err != nil {
@@ -217,7 +221,8 @@ func (a Commands) recoveryReplace() *cobra.Command {
 	var path string
 	cmd := &cobra.Command{
 		Use: "replace", Args: cobra.NoArgs,
-		Short: a.T("Buat kunci pemulihan dan lembar yang baru, bila yang lama hilang", "Make a new recovery key and sheet, if the old one is lost"),
+		Short: a.T("Buat kunci pemulihan dan lembar yang baru, bila yang lama hilang",
+			"Make a new recovery key and sheet, if the old one is lost"),
 		RunE: a.AsOperator(func(ctx context.Context, c *client.Client, key client.RecoveryKey) error {
 			sheet, err := a.ReplaceSheet(ctx, c, key, path)
 			return errors.Join(err, sheet.Discard())

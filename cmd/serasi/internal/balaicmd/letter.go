@@ -57,7 +57,8 @@ func (a Commands) letterVerify() *cobra.Command {
 	f.StringVar(&p.Number, "number", "", a.T("nomor surat", "number of the letter"))
 	f.StringVar(&p.Code, "code", "", a.T("kode surat, misalnya SRK-7K3M9Q2X", "code of the letter, such as SRK-7K3M9Q2X"))
 	f.StringVar(&roster, "roster", "", a.T("berkas kunci balai", "file with the keys of balai"))
-	f.BoolVar(&offline, "offline", false, a.T("pakai catatan antarbalai di folder data, tanpa server", "use the ledger in the data folder, without a node"))
+	f.BoolVar(&offline, "offline", false,
+		a.T("pakai catatan antarbalai di folder data, tanpa server", "use the ledger in the data folder, without a node"))
 	return cmd
 }
 
@@ -85,7 +86,8 @@ func (a Commands) letterFile(path string) (string, error) {
 func (a Commands) verifyLetter(cmd *cobra.Command, p node.LetterProof, roster string, offline bool) (v node.LetterVerdict, err error) {
 	sealed := p.File != "" || p.QR != ""
 	if !sealed && (roster != "" || offline) {
-		return v, exit.Usagef("--code", "%s", a.T("nomor dan kode hanya dikenal server balai penerbit", "number and code are known to the node of the balai that wrote it"))
+		return v, exit.Usagef("--code", "%s",
+			a.T("nomor dan kode hanya dikenal server balai penerbit", "number and code are known to the node of the balai that wrote it"))
 	}
 	switch {
 	case roster != "":
@@ -125,7 +127,8 @@ func (a Commands) tellVerdict(v node.LetterVerdict) error {
 		"revoked":     a.T("DICABUT", "REVOKED"),
 		"unknown":     a.T("TIDAK DIKENAL", "UNKNOWN"),
 	}[v.Result]
-	err := a.Facts(v, a.T("Hasil", "Result"), words, a.T("Sebab", "Why"), a.Translate(v.Why), a.T("Nomor", "Number"), v.Number, a.T("Tanggal", "Date"), v.Date,
+	err := a.Facts(v, a.T("Hasil", "Result"), words, a.T("Sebab", "Why"), a.Translate(v.Why), a.T("Nomor", "Number"), v.Number,
+		a.T("Tanggal", "Date"), v.Date,
 		a.T("Dari", "From"), string(v.From), a.T("Kepada", "To"), v.To, a.T("Kode", "Code"), v.Code, a.T("Digantikan oleh", "Replaced by"), v.Replaced,
 		a.T("Isi berkas", "Words of the file"), format.Either(v.File, a.T("ikut diperiksa", "compared too"), ""))
 	if err != nil || v.Result == "genuine" {
@@ -137,7 +140,8 @@ func (a Commands) tellVerdict(v node.LetterVerdict) error {
 func (a Commands) letterRoster() *cobra.Command {
 	return &cobra.Command{
 		Use: "roster", Args: cobra.NoArgs,
-		Short: a.T("Kunci semua balai dari catatan antarbalai, untuk memeriksa surat tanpa server", "The keys of all balai from the ledger, to check letters without a node"),
+		Short: a.T("Kunci semua balai dari catatan antarbalai, untuk memeriksa surat tanpa server",
+			"The keys of all balai from the ledger, to check letters without a node"),
 		RunE: func(*cobra.Command, []string) error {
 			r, err := node.LedgerRoster(a.Dir)
 			if err != nil {

@@ -109,9 +109,10 @@ func (a Commands) benchCatchUp() *cobra.Command {
 	var events, day int
 	var worst cable.Poor
 	cmd := &cobra.Command{
-		Use:   "catchup",
-		Short: a.T("server yang absen menyusul catatan antarbalai: lewat log, dan lewat snapshot", "a node that was away catches up with the ledger: by log, and by snapshot"),
-		Args:  cobra.NoArgs,
+		Use: "catchup",
+		Short: a.T("server yang absen menyusul catatan antarbalai: lewat log, dan lewat snapshot",
+			"a node that was away catches up with the ledger: by log, and by snapshot"),
+		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			line, err := a.checkLine(worst)
 			if err := cmp.Or(exit.CheckRange("--events", events, 100, 1_000_000), exit.CheckRange("--day", day, 0, 100_000), err); err != nil {

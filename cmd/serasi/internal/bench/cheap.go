@@ -39,7 +39,8 @@ func (a Commands) benchCheap() *cobra.Command {
 	a.addOfficeFlags(cmd, &flags, 5_000, 1)
 	cmd.Flags().IntVar(&people, "people", 50, a.T("petugas yang bekerja", "people at work"))
 	cmd.Flags().IntVar(&seconds, "seconds", 60, a.T("lama mereka bekerja", "how long they work"))
-	cmd.Flags().IntVar(&think, "pause-ms", 5_000, a.T("jeda rata-rata antara dua klik seseorang", "mean pause between two clicks of one person"))
+	cmd.Flags().IntVar(&think, "pause-ms", 5_000,
+		a.T("jeda rata-rata antara dua klik seseorang", "mean pause between two clicks of one person"))
 	cmd.Flags().IntVar(&m.memoryMiB, "memory-limit-mib", 512, a.T("batas memori server; 0: tanpa batas", "the node's memory limit; 0: none"))
 	cmd.Flags().IntVar(&m.fsyncMS, "fsync-ms", 20, a.T("tambahan waktu tiap fsync; perlu strace", "time added to each fsync; needs strace"))
 	return a.benchFleet(cmd, &flags.in, func(ctx context.Context) (_ []finding, err error) {

@@ -89,7 +89,8 @@ func (a Commands) benchLine() *cobra.Command {
 
 // dayAway adds the flag that says how much a balai missed.
 func (a Commands) dayAway(cmd *cobra.Command, day *int) {
-	cmd.Flags().IntVar(day, "day", 300, a.T("kejadian catatan antarbalai selama satu balai absen sehari; 0: tidak diukur", "events of the ledger while a balai was away for a day; 0: not measured"))
+	cmd.Flags().IntVar(day, "day", 300, a.T("kejadian catatan antarbalai selama satu balai absen sehari; 0: tidak diukur",
+		"events of the ledger while a balai was away for a day; 0: not measured"))
 }
 
 // line puts the fleet on poor lines, as it runs in the field, and runs handoffs from offer

@@ -32,7 +32,8 @@ func (a Commands) benchStaff() *cobra.Command {
 	cmd.Flags().IntVar(&think, "pause-ms", 5_000, a.T("jeda rata-rata antara dua klik seseorang", "mean pause between two clicks of one person"))
 	cmd.Flags().IntVar(&hospitals.referrals, "fhir-referrals", 0, a.T("rujukan per detik dari rumah sakit sementara itu", "referrals a second that hospitals send meanwhile"))
 	cmd.Flags().IntVar(&hospitals.reads, "fhir-reads", 0, a.T("pembacaan per detik oleh rumah sakit itu", "reads a second by those hospitals"))
-	cmd.Flags().IntVar(&limit, "memory-limit-mib", 0, a.T("gagal bila server memakai memori lebih dari ini; 0: tanpa batas", "fail if the node takes more memory than this; 0: no limit"))
+	cmd.Flags().IntVar(&limit, "memory-limit-mib", 0, a.T("gagal bila server memakai memori lebih dari ini; 0: tanpa batas",
+		"fail if the node takes more memory than this; 0: no limit"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) ([]finding, error) {
 		err := cmp.Or(exit.CheckRange("--people", people, 3, 1000), exit.CheckRange("--cases", cases, ownCases+people, 2_000_000),
 			exit.CheckRange("--seconds", seconds, 1, 3600), exit.CheckRange("--pause-ms", think, 1, 1000*seconds),

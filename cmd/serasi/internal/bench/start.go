@@ -33,7 +33,8 @@ func (a Commands) benchStart() *cobra.Command {
 	cmd.Flags().BoolVar(&opt.clean, "clean", false, a.T("hentikan dengan tertib, bukan kill -9", "stop cleanly instead of kill -9"))
 	cmd.Flags().BoolVar(&opt.cold, "cold", false,
 		a.T("baca semua dari disk, seperti sesudah listrik padam", "read everything from the disk, as after a power cut"))
-	cmd.Flags().DurationVar(&opt.idle, "idle", 0, a.T("ukur juga memori setelah menganggur selama ini", "also measure memory after idling so long"))
+	cmd.Flags().DurationVar(&opt.idle, "idle", 0,
+		a.T("ukur juga memori setelah menganggur selama ini", "also measure memory after idling so long"))
 	return a.benchFleet(cmd, &flags.in, func(ctx context.Context) ([]finding, error) {
 		err := cmp.Or(exit.CheckRange("--cases", flags.cases, 10, 2_000_000), exit.CheckRange("--rounds", flags.rounds, 1, 1000))
 		if err != nil {

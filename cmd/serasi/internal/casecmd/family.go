@@ -55,7 +55,8 @@ func (a Commands) familyAdd() *cobra.Command {
 
 func (a Commands) familyChange() *cobra.Command {
 	var m client.HouseholdMember
-	return a.withMemberFlags(&m, a.SignedInCommand("change CASE ID", a.T("Ubah anggota, atau catat tanggal keluarnya", "Change a member, or note that they left"),
+	return a.withMemberFlags(&m, a.SignedInCommand("change CASE ID",
+		a.T("Ubah anggota, atau catat tanggal keluarnya", "Change a member, or note that they left"),
 		a.WithCaseIDs(1, func(ctx context.Context, c *client.Client, args []string) error {
 			page, err := c.ListHouseholdMembers(ctx, args[0])
 			if err != nil {

@@ -63,7 +63,8 @@ func tracingRows(f client.TracingFile) (rows [][]string) {
 }
 
 func (a Commands) tracingShow() *cobra.Command {
-	return a.tracingCaseVerb("show CASE", a.T("Pertanyaan, pengumuman, dan penelusuran dalam satu kasus", "The questions, notices and contacts of a case"),
+	return a.tracingCaseVerb("show CASE",
+		a.T("Pertanyaan, pengumuman, dan penelusuran dalam satu kasus", "The questions, notices and contacts of a case"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			f, err := c.GetTracing(ctx, args[0])
 			if err != nil {
@@ -132,13 +133,15 @@ func (a Commands) tracingJudge() *cobra.Command {
 		func(ctx context.Context, c *client.Client, args []string) error {
 			return c.JudgeTracingNotice(ctx, args[0], args[1], client.TracingJudgement{Balai: strings.ToUpper(args[2]), Notice: args[3], Maybe: maybe})
 		})
-	cmd.Flags().BoolVar(&maybe, "maybe", false, a.T("mungkin orang yang sama; tanpa ini: bukan", "it may be the same person; without this: it is not"))
+	cmd.Flags().BoolVar(&maybe, "maybe", false,
+		a.T("mungkin orang yang sama; tanpa ini: bukan", "it may be the same person; without this: it is not"))
 	return cmd
 }
 
 func (a Commands) tracingAgree() *cobra.Command {
 	var in client.TracingAgreement
-	cmd := a.tracingCaseVerb("agree CASE CONTACT", a.T("Bagikan kontak dengan rekan di balai lain", "Agree to a contact with a colleague at another balai"),
+	cmd := a.tracingCaseVerb("agree CASE CONTACT",
+		a.T("Bagikan kontak dengan rekan di balai lain", "Agree to a contact with a colleague at another balai"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			contact, err := c.AgreeToContact(ctx, args[0], args[1], in)
 			if err != nil {

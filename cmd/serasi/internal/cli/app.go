@@ -86,8 +86,10 @@ func (a *App) Root() *cobra.Command {
 	root.SetOut(a.Stdout)
 	root.SetErr(a.Stderr)
 	f := root.PersistentFlags()
-	f.StringVar(&a.Dir, "dir", cmp.Or(os.Getenv("SERASI_DIR"), buildinfo.DefaultDir()), a.T("folder data server ($SERASI_DIR)", "data folder of the node ($SERASI_DIR)"))
-	f.StringVar(&a.URL, "url", os.Getenv("SERASI_URL"), a.T("alamat server yang berjalan ($SERASI_URL)", "address of the running node ($SERASI_URL)"))
+	f.StringVar(&a.Dir, "dir", cmp.Or(os.Getenv("SERASI_DIR"), buildinfo.DefaultDir()),
+		a.T("folder data server ($SERASI_DIR)", "data folder of the node ($SERASI_DIR)"))
+	f.StringVar(&a.URL, "url", os.Getenv("SERASI_URL"),
+		a.T("alamat server yang berjalan ($SERASI_URL)", "address of the running node ($SERASI_URL)"))
 	f.StringVar(&a.TokenFile, "token-file", "", a.T("berkas token; - untuk stdin ($SERASI_TOKEN: token atau berkas)", "file of the token; - for stdin ($SERASI_TOKEN: token or file)"))
 	f.StringVarP(&a.Output, "output", "o", "table", a.T("table atau json", "table or json"))
 	f.String("lang", a.Lang, a.T("bahasa: id atau en", "language: id or en"))

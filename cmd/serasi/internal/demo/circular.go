@@ -30,7 +30,8 @@ func (d *Cluster) publishCircular(ctx context.Context, officers []node.OfficerKe
 		approval := officers[i].SignText(council.Council(all.Council).Text(circular.Purpose, text.String()))
 		_, err = c.SignCircular(ctx, client.CircularSignature{Text: text.String(), Approval: client.OfficerApproval(approval), File: []byte(demoLaws)})
 	}
-	d.scene(first, Admin, "%s", d.T("dua admin pusat menerbitkan edaran; semua kepala balai diberi tahu", "two officers publish a circular; every head is told"))
+	d.scene(first, Admin, "%s", d.T("dua admin pusat menerbitkan edaran; semua kepala balai diberi tahu",
+		"two officers publish a circular; every head is told"))
 	if err != nil {
 		return err
 	}

@@ -273,7 +273,8 @@ func (d *Cluster) stay(ctx context.Context) error {
 		for code, c := range d.Processes {
 			if c.ended() && !told[code] {
 				told[code] = true
-				d.Tell(d.T("Server %s berhenti (%v). Hidupkan lagi: serasi --dir %s run", "Node %s ended (%v). Start it again: serasi --dir %s run"), code, c.Err, d.Folder(code))
+				d.Tell(d.T("Server %s berhenti (%v). Hidupkan lagi: serasi --dir %s run", "Node %s ended (%v). Start it again: serasi --dir %s run"),
+					code, c.Err, d.Folder(code))
 			}
 		}
 	}

@@ -251,13 +251,15 @@ func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []node.Offi
 	if err != nil {
 		return err
 	}
-	d.scene(n.Code, Admin, d.T("bergabung dengan undangan; kode verifikasi %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
+	d.scene(n.Code, Admin,
+		d.T("bergabung dengan undangan; kode verifikasi %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
 	for _, o := range officers {
 		if err := d.Approve(ctx, d.As(host.Code, Admin), n, made, o); err != nil {
 			return err
 		}
 	}
-	d.scene(host.Code, d.T("admin pusat", "officers"), d.T("dua dari tiga admin pusat menyetujui %s", "two of three officers approve %s"), n.Code)
+	d.scene(host.Code, d.T("admin pusat", "officers"),
+		d.T("dua dari tiga admin pusat menyetujui %s", "two of three officers approve %s"), n.Code)
 	return d.StartWithAdmin(ctx, n, made)
 }
 

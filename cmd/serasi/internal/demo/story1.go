@@ -57,7 +57,8 @@ var story1 = []func(*stage){
 		s.reaches("SRK", "child", "offered")
 		s.showTicks(s.await("MGL", "child", "delivered", func(h client.Handoff) bool { return !h.Ticks.Delivered.IsZero() }))
 		s.act("SRK", Head, "child", "read", client.Said{})
-		s.say("SRK", Head, "membaca ringkasan terenkripsi: inisial, umur, kebutuhan; tanpa nama", "reads the sealed summary: initials, age, needs; no name")
+		s.say("SRK", Head, "membaca ringkasan terenkripsi: inisial, umur, kebutuhan; tanpa nama",
+			"reads the sealed summary: initials, age, needs; no name")
 		s.showTicks(s.await("MGL", "child", "read", func(h client.Handoff) bool { return !h.Ticks.Read.IsZero() }))
 	},
 	func(s *stage) {

@@ -50,8 +50,9 @@ func (a Commands) compareFingerprint(m node.Motion, v vote) error {
 	if v.fingerprint != "" {
 		if PlainHex(v.fingerprint) != PlainHex(m.Content) {
 			return &exit.Error{
-				Code:    exit.Failed,
-				Message: a.T("kode verifikasi tidak cocok: jangan setujui; ini bukan server yang menelepon", "the fingerprints differ: do not approve; this is not the node that called"),
+				Code: exit.Failed,
+				Message: a.T("kode verifikasi tidak cocok: jangan setujui; ini bukan server yang menelepon",
+					"the fingerprints differ: do not approve; this is not the node that called"),
 				Details: []string{m.Content},
 			}
 		}

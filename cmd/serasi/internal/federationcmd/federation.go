@@ -38,7 +38,8 @@ func (a Commands) showFederation(r client.Realm, err error) error {
 		a.T("Petugas", "Officers"), fmt.Sprintf(a.T("%d dari %d memutuskan", "%d of %d decide"), r.K, len(r.Officers)),
 		a.T("Kode verifikasi dewan", "Council fingerprint"), councilOfRealm(r).Fingerprint(),
 		a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Jumlah server inti", "Seats"), format.Number(r.Seats),
-		a.T("Mayoritas", "Majority"), fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), r.Quorum.Needed, r.Quorum.Voters, r.Quorum.Heard, r.Quorum.Bears))
+		a.T("Mayoritas", "Majority"), fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d",
+			"%d of %d must be there; %d heard, %d may be lost"), r.Quorum.Needed, r.Quorum.Voters, r.Quorum.Heard, r.Quorum.Bears))
 	if err != nil || a.Output == "json" {
 		return err
 	}
@@ -84,7 +85,8 @@ func (a Commands) showVoters(ctx context.Context, c *client.Client, _ []string) 
 	if err != nil {
 		return err
 	}
-	return a.Facts(r.Quorum, a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"), format.Number(r.Quorum.Needed),
+	return a.Facts(r.Quorum, a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"),
+		format.Number(r.Quorum.Needed),
 		a.T("Terhubung", "Heard"), format.Number(r.Quorum.Heard), a.T("Boleh hilang", "May be lost"), format.Number(r.Quorum.Bears))
 }
 
@@ -161,7 +163,8 @@ func (a Commands) reassign(ctx context.Context, c *client.Client, code string, h
 		return nil
 	}
 	if h.dry {
-		a.Tell(a.T("Terakhir terhubung %s; boleh sejak %s. Tidak ada yang diubah.", "Last heard %s; possible from %s on. Nothing was changed."), format.Time(e.Heard), format.Time(e.Free))
+		a.Tell(a.T("Terakhir terhubung %s; boleh sejak %s. Tidak ada yang diubah.",
+			"Last heard %s; possible from %s on. Nothing was changed."), format.Time(e.Heard), format.Time(e.Free))
 		return nil
 	}
 	if h.request != "" {

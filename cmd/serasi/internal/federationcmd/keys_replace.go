@@ -63,7 +63,8 @@ func (a Commands) replaceAllKeys(ctx context.Context, former client.RecoveryKey,
 		return err
 	}
 	if !buildinfo.IsPackageDir(a.Dir) {
-		left = append(left, a.T("Hentikan server, lalu ganti kunci induknya: ", "Stop the node, and replace its root key: ")+a.CommandLine("recovery", "unlock"))
+		left = append(left, a.T("Hentikan server, lalu ganti kunci induknya: ",
+			"Stop the node, and replace its root key: ")+a.CommandLine("recovery", "unlock"))
 	} else if err := a.RunStep(ctx, "recovery", "unlock", "--recovery", sheet.Path); err != nil {
 		return err
 	}

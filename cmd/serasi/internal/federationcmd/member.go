@@ -16,7 +16,8 @@ func (a Commands) MemberCommand() *cobra.Command {
 	return a.Group("member", a.T("Balai anggota federasi", "Members of the federation"),
 		a.memberList(), a.memberShow(),
 		a.memberVerdict("suspend", a.T("Bekukan anggota selama 72 jam (2 admin pusat)", "Suspend a member for 72 hours (2 federation officers)")),
-		a.memberVerdict("revoke", a.T("Keluarkan anggota untuk selamanya (k admin pusat)", "Revoke a member for good (federation officers decide)")),
+		a.memberVerdict("revoke",
+			a.T("Keluarkan anggota untuk selamanya (k admin pusat)", "Revoke a member for good (federation officers decide)")),
 		a.memberSuccessor(),
 		a.memberVoid(),
 	)
@@ -40,7 +41,8 @@ func (a Commands) memberList() *cobra.Command {
 			var rows [][]string
 			for _, m := range l.Items {
 				rows = append(rows, []string{
-					m.Code, a.Translate(m.Standing), a.raftRole(m), format.Either(m.Reachable, a.T("terhubung", "connected"), a.T("tidak terhubung", "not heard")),
+					m.Code, a.Translate(m.Standing), a.raftRole(m),
+					format.Either(m.Reachable, a.T("terhubung", "connected"), a.T("tidak terhubung", "not heard")),
 					format.IfPositive(m.Applied), a.wayTo(m), format.Either(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
 				})
 			}

@@ -121,7 +121,8 @@ func (a Commands) keysRotate() *cobra.Command {
 	var dry bool
 	cmd := &cobra.Command{
 		Use: "rotate sign|tls|seal", Args: cobra.ExactArgs(1), ValidArgs: []string{"sign", "tls", "seal"},
-		Short: a.T("Ganti satu kunci server ini sekarang; tls dan seal juga diganti sendiri", "Replace one key of this node now; tls and seal are also replaced by themselves"),
+		Short: a.T("Ganti satu kunci server ini sekarang; tls dan seal juga diganti sendiri",
+			"Replace one key of this node now; tls and seal are also replaced by themselves"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, m, err := a.ownMembership(cmd.Context(), a.UserClient)
 			if err != nil {
@@ -249,7 +250,8 @@ func (a Commands) reasonsToStay(why []string) string {
 		"orders":   a.T("ada pesanan alat bantu yang masih berjalan (serasi device list)", "orders of devices are open (serasi device list)"),
 		"requests": a.T("ada permintaan yang diteruskan dan belum dijawab (serasi request list)", "passed requests have no answer (serasi request list)"),
 		"lists":    a.T("ada daftar bencana yang belum ditutup (serasi trip list)", "a disaster list is not closed (serasi trip list)"),
-		"addenda":  a.T("ada catatan susulan yang belum sampai ke balai pemegang kasus", "addenda have not reached the balai that has their case"),
+		"addenda": a.T("ada catatan susulan yang belum sampai ke balai pemegang kasus",
+			"addenda have not reached the balai that has their case"),
 		"messages": a.T("ada pesan yang belum sampai ke balai lain", "messages have not reached another balai"),
 		"voter":    a.T("ini satu-satunya server inti (serasi voters)", "it is the only voter (serasi voters)"),
 		"version":  a.T("versi 2 belum berlaku (serasi switch 2)", "version 2 is not in force (serasi switch 2)"),

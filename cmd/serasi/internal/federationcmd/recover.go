@@ -43,7 +43,8 @@ func (a Commands) RecoverCommand() *cobra.Command {
 	f.StringArrayVar(&in.officers, "officer", nil, a.T("berkas kunci admin pusat; boleh diulang", "file of an officer key; may be repeated"))
 	f.StringArrayVar(&in.passes, "officer-passphrase-file", nil, a.T("berkas sandinya, urutannya sama; satu cukup bila sama semua", "file of its passphrase, in the same order; one if all are the same"))
 	f.StringArrayVar(&in.signatures, "signature", nil, a.T("berkas dari serasi officer sign; boleh diulang", "file from serasi officer sign; may be repeated"))
-	f.StringVar(&in.motionOut, "motion-out", "", a.T("seperti --request, untuk admin pusat dengan program lama", "like --request, for officers with an earlier program"))
+	f.StringVar(&in.motionOut, "motion-out", "",
+		a.T("seperti --request, untuk admin pusat dengan program lama", "like --request, for officers with an earlier program"))
 	a.requestFlag(cmd, &in.request)
 	a.DryRunFlag(cmd, &in.dry)
 	return cmd
@@ -93,7 +94,8 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if _, err := node.Recover(cmd.Context(), cfg, signatures); err != nil {
 		return err
 	}
-	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah server ini berjalan: serasi rejoin di setiap server lain.", "Recovered. Once this node runs: serasi rejoin at every other one.")))
+	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah server ini berjalan: serasi rejoin di setiap server lain.",
+		"Recovered. Once this node runs: serasi rejoin at every other one.")))
 	a.SuggestNext("run")
 	return nil
 }
@@ -128,9 +130,10 @@ func (a Commands) gatherSignatures(m node.Motion, in recoverFlags) (all []node.S
 	}
 	if len(all) < m.Need {
 		return nil, &exit.Error{
-			Code:    exit.Usage,
-			Message: fmt.Sprintf(a.T("--officer: perlu tanda tangan %d admin pusat, baru %d", "--officer: %d officers must sign, and %d have"), m.Need, len(all)),
-			Hint:    a.T("Admin pusat di tempat lain: ", "Officers elsewhere: ") + a.CommandLine("recover", "--request", "FILE"),
+			Code: exit.Usage,
+			Message: fmt.Sprintf(a.T("--officer: perlu tanda tangan %d admin pusat, baru %d",
+				"--officer: %d officers must sign, and %d have"), m.Need, len(all)),
+			Hint: a.T("Admin pusat di tempat lain: ", "Officers elsewhere: ") + a.CommandLine("recover", "--request", "FILE"),
 		}
 	}
 	return all, nil
@@ -162,7 +165,8 @@ func (a Commands) showRecovery(p node.Recovery) error {
 	for _, m := range p.Members {
 		silent = silent || !m.Answers
 		rows = append(rows, []string{
-			m.Code, format.Either(m.Voter, a.T("server inti", "voter"), ""), format.Either(m.Answers, a.T("menjawab", "answers"), a.T("diam", "silent")),
+			m.Code, format.Either(m.Voter, a.T("server inti", "voter"), ""),
+			format.Either(m.Answers, a.T("menjawab", "answers"), a.T("diam", "silent")),
 			format.Either(m.Answers, format.Number(m.Event), ""), m.Address,
 		})
 	}

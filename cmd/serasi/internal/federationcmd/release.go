@@ -52,12 +52,14 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 		signatures := format.Either(r.State == upgrade.Withdrawn, "", fmt.Sprintf("%d / %d", len(r.Approvals), all.Council.K))
 		rows = append(rows, []string{r.Version, format.Time(r.Made), states[r.State], signatures, format.List(r.Fetched), format.List(r.Running)})
 	}
-	err := a.Show(all, a.Columns("VERSI|DIBUAT|STATUS|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN", "VERSION|MADE|STATE|SIGNATURES|FETCHED BY|RUN BY"), rows)
+	err := a.Show(all,
+		a.Columns("VERSI|DIBUAT|STATUS|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN", "VERSION|MADE|STATE|SIGNATURES|FETCHED BY|RUN BY"), rows)
 	if len(rows) == 0 {
 		a.Tell("%s", a.T("Admin pusat belum menandatangani rilis.", "The federation officers have signed no release yet."))
 	}
 	a.WarnIfWithdrawn(all)
-	a.Tell(a.T("Kode verifikasi admin pusat, untuk dibacakan kepada balai lain: %s", "Fingerprint of the officers, to read out to another balai: %s"), CouncilOf(all).Fingerprint())
+	a.Tell(a.T("Kode verifikasi admin pusat, untuk dibacakan kepada balai lain: %s",
+		"Fingerprint of the officers, to read out to another balai: %s"), CouncilOf(all).Fingerprint())
 	return err
 }
 
@@ -104,7 +106,8 @@ func (a Commands) releaseSign() *cobra.Command {
 				a.Tell(a.T("Perlu %d tanda tangan lagi. Admin pusat lain, di server mana pun: serasi release sign %s", "%d more signatures are needed. Other officers, at any node: serasi release sign %s"),
 					all.Council.K-len(r.Approvals), r.Version)
 			} else {
-				a.Tell("%s", a.T("Rilis dikirim ke semua balai. Di sana seseorang memasangnya: serasi upgrade", "The release travels to every balai. There a person installs it: serasi upgrade"))
+				a.Tell("%s", a.T("Rilis dikirim ke semua balai. Di sana seseorang memasangnya: serasi upgrade",
+					"The release travels to every balai. There a person installs it: serasi upgrade"))
 			}
 			return err
 		}),
@@ -162,9 +165,10 @@ func (a Commands) manifestsOf(all client.ProgramReleases, name string) (texts []
 	}
 	if texts == nil {
 		return nil, &exit.Error{
-			Code:    exit.Usage,
-			Message: fmt.Sprintf(a.T("rilis %s tidak dikenal server ini, atau sudah ditarik", "this node knows no release %s, or it was withdrawn"), name),
-			Hint:    a.T("Lihat: ", "See: ") + a.CommandLine("release", "list"),
+			Code: exit.Usage,
+			Message: fmt.Sprintf(a.T("rilis %s tidak dikenal server ini, atau sudah ditarik",
+				"this node knows no release %s, or it was withdrawn"), name),
+			Hint: a.T("Lihat: ", "See: ") + a.CommandLine("release", "list"),
 		}
 	}
 	return texts, nil

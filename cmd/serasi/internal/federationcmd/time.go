@@ -18,8 +18,9 @@ func (a Commands) TimeCommand() *cobra.Command {
 	}
 	confirm := &cobra.Command{
 		Use: "confirm", Args: cobra.NoArgs,
-		Short: a.T("Konfirmasikan jam satu-satunya server inti setelah melompat lebih dari sehari", "Confirm the clock of the only voter after a leap of more than a day"),
-		RunE:  a.AsUser(a.confirmTime),
+		Short: a.T("Konfirmasikan jam satu-satunya server inti setelah melompat lebih dari sehari",
+			"Confirm the clock of the only voter after a leap of more than a day"),
+		RunE: a.AsUser(a.confirmTime),
 	}
 	return a.Group("time", a.T("Waktu catatan antarbalai", "The ledger's time"), show, confirm, a.timeSetBack())
 }

@@ -45,7 +45,8 @@ func (a Commands) voteFlags(cmd *cobra.Command, v *vote) {
 	a.officerFlags(cmd, v)
 	f := cmd.Flags()
 	f.StringVar(&v.signature, "signature", "", a.T("berkas dari serasi officer sign, di tempat --officer", "file from serasi officer sign, in place of --officer"))
-	f.StringVar(&v.motionOut, "motion-out", "", a.T("seperti --request, untuk admin pusat dengan program lama", "like --request, for officers with an earlier program"))
+	f.StringVar(&v.motionOut, "motion-out", "",
+		a.T("seperti --request, untuk admin pusat dengan program lama", "like --request, for officers with an earlier program"))
 	a.DryRunFlag(cmd, &v.dry)
 }
 
@@ -233,22 +234,26 @@ func (a Commands) previewEffect(m node.Motion) {
 		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(a.T("Kelompok server inti bertambah otomatis sampai %d server; kurangi dahulu: serasi council --seats N", "The voters grow again by themselves to %d seats; take some away first: serasi council --seats N"), e.Seats)))
 	}
 	if e.After.Heard < e.After.Needed {
-		a.Tell("%s", a.Paint(terminal.Red, a.T("Sesudah itu tidak ada mayoritas yang terhubung: sinkronisasi berhenti.", "After it no majority is heard: the ledger stands still.")))
+		a.Tell("%s", a.Paint(terminal.Red, a.T("Sesudah itu tidak ada mayoritas yang terhubung: sinkronisasi berhenti.",
+			"After it no majority is heard: the ledger stands still.")))
 	} else if e.After.Bears == 0 && e.Before.Bears > 0 {
-		a.Tell("%s", a.Paint(terminal.Amber, a.T("Sesudah itu satu server inti yang hilang menghentikan sinkronisasi.", "After it the loss of one voter stops the ledger.")))
+		a.Tell("%s", a.Paint(terminal.Amber,
+			a.T("Sesudah itu satu server inti yang hilang menghentikan sinkronisasi.", "After it the loss of one voter stops the ledger.")))
 	}
 }
 
 func (a Commands) effect(e node.Effect) []string {
 	quorum := func(q node.Quorum) string {
-		return fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"), q.Needed, q.Voters, q.Heard, q.Bears)
+		return fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"),
+			q.Needed, q.Voters, q.Heard, q.Bears)
 	}
 	facts := []string{a.T("Sekarang", "Now"), quorum(e.Before)}
 	if e.Before != e.After {
 		facts = append(facts, a.T("Sesudahnya", "After"), quorum(e.After))
 	}
 	return append(facts,
-		a.T("Menjadi server inti", "Gain a vote"), format.List(e.Gain), a.T("Tidak lagi menjadi server inti", "Lose it"), format.List(e.Lose), a.T("Tidak terhubung", "Not heard"), format.List(e.Silent),
+		a.T("Menjadi server inti", "Gain a vote"), format.List(e.Gain), a.T("Tidak lagi menjadi server inti", "Lose it"), format.List(e.Lose),
+		a.T("Tidak terhubung", "Not heard"), format.List(e.Silent),
 		a.T("Kasus yang dipegangnya", "Cases it answers for"), format.IfPositive(e.Cases),
 		a.T("Rujukan berjalan", "Handoffs under way"), format.IfPositive(e.Handoffs))
 }

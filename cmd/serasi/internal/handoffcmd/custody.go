@@ -53,7 +53,8 @@ func (a Commands) custodyVerify() *cobra.Command {
 		RunE:    func(_ *cobra.Command, args []string) error { return a.verifyCustody(args[0], federation, alone) },
 	}
 	f := cmd.Flags()
-	f.StringVar(&federation, "federation", "", a.T("kode verifikasi federasi, dari serasi federation di balai lain; wajib", "fingerprint of the federation, from serasi federation at another balai; needed"))
+	f.StringVar(&federation, "federation", "", a.T("kode verifikasi federasi, dari serasi federation di balai lain; wajib",
+		"fingerprint of the federation, from serasi federation at another balai; needed"))
 	f.BoolVar(&alone, "without-witness", false, a.T("terima berkas yang hanya ditandatangani penerbitnya", "accept a file that only its issuer has signed"))
 	return cmd
 }

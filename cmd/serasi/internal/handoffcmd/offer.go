@@ -71,7 +71,8 @@ func (a Commands) handoffOffer() *cobra.Command {
 // tellDrops warns of what the other node may drop of the file.
 func (a Commands) tellDrops(h client.Handoff) {
 	if len(h.Drops) > 0 {
-		a.Tell(a.T("%s: jika server %s memakai 0.1.0, ini tidak ikut sampai: %s", "%s: if the node of %s runs 0.1.0, this does not arrive: %s"), h.ID, h.To, strings.Join(h.Drops, ", "))
+		a.Tell(a.T("%s: jika server %s memakai 0.1.0, ini tidak ikut sampai: %s",
+			"%s: if the node of %s runs 0.1.0, this does not arrive: %s"), h.ID, h.To, strings.Join(h.Drops, ", "))
 	}
 }
 

@@ -119,8 +119,9 @@ func (a Commands) verdict(ready bool, lamp string, alone bool, faults []string, 
 	switch {
 	case alone:
 		return &exit.Error{
-			Code:    exit.NoQuorum,
-			Message: a.T("mayoritas server inti tidak terjangkau; kerja lokal tetap jalan", "no majority of the voters can be reached; local work goes on"),
+			Code: exit.NoQuorum,
+			Message: a.T("mayoritas server inti tidak terjangkau; kerja lokal tetap jalan",
+				"no majority of the voters can be reached; local work goes on"),
 			Details: faults,
 		}
 	case !ready || node.Lamp(lamp) != node.Healthy:

@@ -48,7 +48,8 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 	for _, b := range w.Balais {
 		rows = append(rows, a.watchRow(b, days))
 	}
-	head := a.Columns("BALAI|NAMA|STATUS|SAMBUNGAN|CADANGAN|DISK|JAM|VERSI|TERLAMBAT|HARI", "BALAI|NAME|CONDITION|LINE|BACKUP|DISK|CLOCK|VERSION|LATE|DAYS")
+	head := a.Columns("BALAI|NAMA|STATUS|SAMBUNGAN|CADANGAN|DISK|JAM|VERSI|TERLAMBAT|HARI",
+		"BALAI|NAME|CONDITION|LINE|BACKUP|DISK|CLOCK|VERSION|LATE|DAYS")
 	if err := a.Show(w, head, rows); err != nil {
 		return err
 	}
@@ -104,7 +105,8 @@ func (a Commands) showVitals(b client.Watched, alone bool) error {
 	backup, release := cmp.Or(v.Backup, &client.StatedBackup{}), cmp.Or(v.Release, &client.Release{})
 	facts := []string{
 		a.T("Angka ditandatangani", "Figures signed"), format.Time(b.Stated), a.T("Terakhir terhubung", "Last heard"), format.Time(b.Heard),
-		a.T("Peristiwa catatan antarbalai", "Event of the ledger"), fmt.Sprint(b.Event), a.T("Ruang disk tersisa", "Free on the disk"), fmt.Sprint(v.FreeMB, " MB"),
+		a.T("Peristiwa catatan antarbalai", "Event of the ledger"), fmt.Sprint(b.Event), a.T("Ruang disk tersisa", "Free on the disk"),
+		fmt.Sprint(v.FreeMB, " MB"),
 		a.T("Rilis yang sudah diambil", "Release fetched"), release.Fetched,
 		a.T("Belum terkirim sejak", "Unsent since"), format.Time(v.Outbox), a.T("Pesan menunggu sejak", "Messages wait since"), format.Time(v.Courier),
 		a.T("Sertifikat berakhir", "Certificate ends"), format.Time(v.Certificate), a.T("Sertifikat publik berakhir", "Public certificate ends"), format.Time(v.PublicCertificate),
@@ -138,7 +140,8 @@ func (a Commands) watchAdvice(w client.Watch) string {
 		"undelivered": a.T("belum sampai", "not arrived"), "unanswered": a.T("belum dijawab", "not answered"), "overdue": a.T("lewat tenggat", "past the deadline"),
 	}
 	for _, l := range w.Late {
-		fmt.Fprintf(&text, a.T("\nRujukan terlambat dari %s ke %s: %d %s, sejak %s\n", "\nLate handoffs from %s to %s: %d %s, since %s\n"), l.From, l.To, l.Count, cmp.Or(why[l.Why], l.Why), format.Time(l.Since))
+		fmt.Fprintf(&text, a.T("\nRujukan terlambat dari %s ke %s: %d %s, sejak %s\n", "\nLate handoffs from %s to %s: %d %s, since %s\n"),
+			l.From, l.To, l.Count, cmp.Or(why[l.Why], l.Why), format.Time(l.Since))
 	}
 	return text.String()
 }

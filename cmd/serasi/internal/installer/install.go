@@ -41,14 +41,17 @@ func (a Commands) conclude(ctx context.Context, s staging, t trial) error {
 		return errors.Join(s.clear(), &exit.Error{
 			Code:    exit.Failed,
 			Message: a.T("server tidak memulai percobaan; tidak ada yang dipasang", "the node has not begun the trial; nothing was installed"),
-			Hint:    fmt.Sprintf(a.T("Apakah server dijalankan dari %s, dan disknya tidak penuh?", "Does it run from %s, and has its disk room?"), s.program),
+			Hint: fmt.Sprintf(a.T("Apakah server dijalankan dari %s, dan disknya tidak penuh?",
+				"Does it run from %s, and has its disk room?"), s.program),
 		})
 	case o.State == trialBack:
 		return errors.Join(s.clear(), &exit.Error{
-			Code:    exit.Failed,
-			Message: fmt.Sprintf(a.T("%s tidak hidup; server berjalan lagi dengan %s, dan tidak ada yang hilang", "%s did not come up; the node is back on %s, and nothing is lost"), t.Version, buildinfo.Version),
+			Code: exit.Failed,
+			Message: fmt.Sprintf(a.T("%s tidak hidup; server berjalan lagi dengan %s, dan tidak ada yang hilang",
+				"%s did not come up; the node is back on %s, and nothing is lost"), t.Version, buildinfo.Version),
 			Details: plainLines(o.Why),
-			Hint:    a.T("Sampaikan baris di atas kepada admin pusat, yang dapat menarik rilis ini.", "Tell the officers the lines above: they can withdraw the release."),
+			Hint: a.T("Sampaikan baris di atas kepada admin pusat, yang dapat menarik rilis ini.",
+				"Tell the officers the lines above: they can withdraw the release."),
 		})
 	case o.State == trialStuck:
 		return a.stuck(t, o)
@@ -112,8 +115,9 @@ func (a Commands) install(ctx context.Context, s staging, t trial) error {
 	}
 	if err := put(); err != nil {
 		return &exit.Error{
-			Code:    exit.Failed,
-			Message: fmt.Sprintf(a.T("%s tidak dapat dipasang; server tetap menjalankannya", "%s could not be installed; the node goes on running it"), t.Version),
+			Code: exit.Failed,
+			Message: fmt.Sprintf(a.T("%s tidak dapat dipasang; server tetap menjalankannya",
+				"%s could not be installed; the node goes on running it"), t.Version),
 			Details: plainLines(err.Error()),
 			Hint:    a.T("Perbaiki itu, lalu selesaikan: ", "Fix that, then finish: ") + a.CommandLine("upgrade"),
 			Cause:   err,

@@ -49,14 +49,16 @@ func (a Commands) UpgradeCommand() *cobra.Command {
 	f.StringVar(&u.officers, "fingerprint", "",
 		a.T("kode verifikasi admin pusat, seperti dibacakan balai lain", "fingerprint of the federation officers, as another balai reads it out"))
 	f.DurationVar(&u.wait, "wait", 10*time.Minute, a.T("berapa lama program baru boleh bersiap", "how long the new program may take to come up"))
-	f.BoolVar(&u.noBackup, "no-backup", false, a.T("tanpa cadangan, untuk server tanpa kasus", "without a backup, for a node that holds no cases"))
+	f.BoolVar(&u.noBackup, "no-backup", false,
+		a.T("tanpa cadangan, untuk server tanpa kasus", "without a backup, for a node that holds no cases"))
 	a.DryRunFlag(cmd, &u.dry)
 	return cmd
 }
 
 func (a Commands) upgrade(ctx context.Context, u upgrading) error {
 	if a.URL != "" {
-		return exit.Usagef("--url", "%s", a.T("pembaruan dijalankan di komputer server itu, dengan --dir", "an upgrade runs on the node's own machine, with --dir"))
+		return exit.Usagef("--url", "%s",
+			a.T("pembaruan dijalankan di komputer server itu, dengan --dir", "an upgrade runs on the node's own machine, with --dir"))
 	}
 	if u.wait < time.Second {
 		return exit.Usagef("--wait", "%s", a.T("paling sedikit 1s", "is at least 1s"))
@@ -192,7 +194,8 @@ func (a Commands) choose(all client.ProgramReleases, installed time.Time) (*offe
 		}
 		o := offer{Manifest: m, officers: federationcmd.CouncilOf(all)}
 		if o.signed = len(o.officers.Valid(upgrade.ForRelease(o.officers), r.Text, approvals)); o.signed < max(o.officers.K, 1) {
-			waiting = exit.Errorf(a.T("%s baru ditandatangani %d dari %d admin pusat yang diperlukan", "%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
+			waiting = exit.Errorf(a.T("%s baru ditandatangani %d dari %d admin pusat yang diperlukan",
+				"%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
 			continue
 		}
 		var built bool
@@ -243,7 +246,8 @@ func (a Commands) badTime(s client.Status, members []client.Member) (warnings []
 		}
 	}
 	if len(down) > 0 {
-		warnings = append(warnings, fmt.Sprintf(a.T("Server inti lain sedang mati: %s. Lebih baik tunggu sampai kembali.", "Another voter is down: %s. Better wait until it is back."), format.List(down)))
+		warnings = append(warnings, fmt.Sprintf(a.T("Server inti lain sedang mati: %s. Lebih baik tunggu sampai kembali.",
+			"Another voter is down: %s. Better wait until it is back."), format.List(down)))
 	}
 	if votes && 2*(voters-len(down)-1) <= voters {
 		warnings = append(warnings, a.T("Tanpa server ini tidak ada mayoritas: rujukan semua balai menunggu sampai server ini aktif lagi.", "Without this node there is no majority: the handoffs of all balai wait until it is back."))
@@ -272,7 +276,8 @@ func (a Commands) prepareTrial(ctx context.Context, s staging, u upgrading) (t t
 		return t, err
 	}
 	if err := s.put(upgrade.PackageFile(a.Dir, o.build), o.build); errors.Is(err, upgrade.ErrChecksum) {
-		hint := fmt.Sprintf(a.T("Hapus %s; server mengambilnya lagi.", "Remove %s; the node fetches it again."), upgrade.PackageFile(a.Dir, o.build))
+		hint := fmt.Sprintf(a.T("Hapus %s; server mengambilnya lagi.", "Remove %s; the node fetches it again."),
+			upgrade.PackageFile(a.Dir, o.build))
 		return t, &exit.Error{Code: exit.Failed, Message: a.Explain(err).Message, Hint: hint}
 	} else if err != nil {
 		return t, err
@@ -376,7 +381,8 @@ func (a Commands) backUpFirst(ctx context.Context, c *client.Client) (string, er
 		if err != nil {
 			f.Details = []string{a.Explain(err).Message}
 		}
-		f.Hint = a.T("Untuk server tanpa kasus, atau sesudah serasi backup FILE: --no-backup", "For a node without cases, or after serasi backup FILE: --no-backup")
+		f.Hint = a.T("Untuk server tanpa kasus, atau sesudah serasi backup FILE: --no-backup",
+			"For a node without cases, or after serasi backup FILE: --no-backup")
 		return "", f
 	}
 	newest := slices.MaxFunc(made.Kept, func(x, y client.BackupOnDisk) int { return x.Made.Compare(y.Made) })

@@ -38,7 +38,8 @@ func (a Commands) CertificateCommand() *cobra.Command {
 	return a.Group("certificate", a.T("Otoritas balai, yang membuat telepon memercayai server",
 		"The balai's certificate authority, which staff install on their devices"),
 		show,
-		a.SignedInCommand("new", a.T("Siapkan otoritas baru untuk nama server sekarang; belum berlaku", "Prepare a new authority for the node's present names; it is not in force yet"),
+		a.SignedInCommand("new", a.T("Siapkan otoritas baru untuk nama server sekarang; belum berlaku",
+			"Prepare a new authority for the node's present names; it is not in force yet"),
 			func(ctx context.Context, c *client.Client, _ []string) error {
 				return a.showCertificate(c.PrepareAuthority(ctx))
 			}),

@@ -18,7 +18,8 @@ func (a Commands) ConfigCommand() *cobra.Command {
 func (a Commands) configCheck() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "check", Args: cobra.NoArgs,
-		Short: a.T("Periksa setelan dan berkas yang disebutnya, tanpa menjalankan server", "Check the settings and the files they name, without running the node"),
+		Short: a.T("Periksa setelan dan berkas yang disebutnya, tanpa menjalankan server",
+			"Check the settings and the files they name, without running the node"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, err := nodeconfig.Check(a.App, cmd)
 			if err == nil {

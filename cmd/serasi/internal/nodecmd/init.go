@@ -36,7 +36,8 @@ type initFlags struct {
 type origin struct{ from, recovery string }
 
 func (o *origin) flags(a Commands, f *pflag.FlagSet) {
-	f.StringVar(&o.from, "from", "", a.T("cadangan balai yang federasinya sudah tidak ada: server mulai dengan kasusnya", "backup of a balai whose federation is gone: the node begins with its cases"))
+	f.StringVar(&o.from, "from", "", a.T("cadangan balai yang federasinya sudah tidak ada: server mulai dengan kasusnya",
+		"backup of a balai whose federation is gone: the node begins with its cases"))
 	f.StringVar(&o.recovery, "recovery", "", a.T("berkas kunci pemulihan, bersama --from", "file of the recovery key, with --from"))
 }
 
@@ -52,10 +53,14 @@ func (a Commands) InitCommand() *cobra.Command {
 	nodeconfig.AddFlags(a.App, f)
 	f.StringVar(&in.code, "code", "", a.T("kode balai, mis. SRK", "code of the balai, such as SRK"))
 	f.StringVar(&in.zone, "zone", "", "WIB, WITA, WIT")
-	f.StringArrayVar(&in.officers, "officer", nil, a.T("berkas kunci publik admin pusat; boleh diulang", "file of an officer's public key; may be repeated"))
-	f.StringVar(&in.officerOut, "officer-out", "", a.T("tempat kunci admin pusat baru bila --officer tidak diberi", "where a new officer key goes without --officer"))
-	f.StringVar(&in.officerPass, "officer-passphrase-file", "", a.T("berkas sandi kunci admin pusat baru; - untuk stdin", "file of the new officer key's passphrase; - for stdin"))
-	f.IntVar(&in.k, "k", 0, a.T("berapa admin pusat harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
+	f.StringArrayVar(&in.officers, "officer", nil,
+		a.T("berkas kunci publik admin pusat; boleh diulang", "file of an officer's public key; may be repeated"))
+	f.StringVar(&in.officerOut, "officer-out", "",
+		a.T("tempat kunci admin pusat baru bila --officer tidak diberi", "where a new officer key goes without --officer"))
+	f.StringVar(&in.officerPass, "officer-passphrase-file", "",
+		a.T("berkas sandi kunci admin pusat baru; - untuk stdin", "file of the new officer key's passphrase; - for stdin"))
+	f.IntVar(&in.k, "k", 0,
+		a.T("berapa admin pusat harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
 	in.flags(a, f)
 	a.dryFlag(cmd)
 	a.runFlag(cmd)
@@ -132,7 +137,8 @@ func (a Commands) avoidBusyPorts(c *nodeconfig.Settings) {
 		at           *string
 	}{{"listen", "untuk balai lain", "for other balai", &c.Listen}, {"people", "untuk petugas", "for people", &c.People}} {
 		if free := freeFrom(*port.at); c.From(port.name) == "" && free != *port.at {
-			a.Tell(a.T("%s sudah dipakai di komputer ini; server ini memakai %s %s.", "%s is taken on this machine; this node uses %s %s."), *port.at, free, a.T(port.id, port.en))
+			a.Tell(a.T("%s sudah dipakai di komputer ini; server ini memakai %s %s.", "%s is taken on this machine; this node uses %s %s."),
+				*port.at, free, a.T(port.id, port.en))
 			*port.at = free
 		}
 	}

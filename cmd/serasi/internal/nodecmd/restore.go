@@ -145,7 +145,8 @@ func (a Commands) tellRestored(got node.Restored) {
 			warn(a.T("%s memberikan sesuatu yang tidak ditandatangani balai ini, atau tidak punya yang diakuinya. Beri tahu admin pusat.",
 				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the federation officers."), s.Balai)
 		case s.GivenUp:
-			warn(a.T("%s punya data lain, sampai %s; itu diabaikan.", "%s has other work, until %s; that is given up."), s.Balai, format.Time(s.Until))
+			warn(a.T("%s punya data lain, sampai %s; itu diabaikan.", "%s has other work, until %s; that is given up."),
+				s.Balai, format.Time(s.Until))
 		case s.Silent:
 			warn(a.T("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
 		case s.Until.IsZero():

@@ -49,7 +49,8 @@ func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
 		return err
 	}
 	if now.Key == "" || nodeconfig.CheckEmptyFolder(a.App) == nil { // a file written here would make init and join refuse the folder
-		return exit.Usagef("--key", "%s", a.T("folder ini belum berisi server: serasi init, atau serasi join", "this folder holds no node yet: serasi init, or serasi join"))
+		return exit.Usagef("--key", "%s", a.T("folder ini belum berisi server: serasi init, atau serasi join",
+			"this folder holds no node yet: serasi init, or serasi join"))
 	}
 	if a.RunAfterwards && now.From("log-level") == "" {
 		now.LogLevel = "warn" // the fingerprint and the link stay in sight
@@ -66,7 +67,8 @@ func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
 // runFlag is --run for a verb that makes a node: it goes on as serasi run does, in the
 // same terminal. The package's node runs by itself.
 func (a Commands) runFlag(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&a.RunAfterwards, "run", false, a.T("langsung jalankan servernya di terminal ini", "go on and run the node in this terminal"))
+	cmd.Flags().BoolVar(&a.RunAfterwards, "run", false,
+		a.T("langsung jalankan servernya di terminal ini", "go on and run the node in this terminal"))
 }
 
 // runner keeps one node running, with settings that may change meanwhile.

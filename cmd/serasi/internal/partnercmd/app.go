@@ -41,7 +41,8 @@ func (a Commands) appList() *cobra.Command {
 					strconv.Itoa(p.Use.Receipts), strconv.Itoa(p.Use.News), strconv.Itoa(p.Use.Errors), format.Time(p.Use.Last),
 				})
 			}
-			return a.Show(all, a.Columns("MITRA|NAMA|STATUS|IZIN|TANDA TERIMA|INFORMASI|GAGAL|TERAKHIR", "PARTNER|NAME|STATE|SCOPES|RECEIPTS|NEWS|ERRORS|LAST"), rows)
+			return a.Show(all, a.Columns("MITRA|NAMA|STATUS|IZIN|TANDA TERIMA|INFORMASI|GAGAL|TERAKHIR",
+				"PARTNER|NAME|STATE|SCOPES|RECEIPTS|NEWS|ERRORS|LAST"), rows)
 		})
 }
 
@@ -49,7 +50,8 @@ func (a Commands) showApp(p client.App, err error) error {
 	if err != nil {
 		return err
 	}
-	facts := []string{a.T("Mitra", "Partner"), p.Name, a.T("Status", "State"), a.appState(p), a.T("Tujuan", "Purpose"), p.Purpose, a.T("Izin", "Scopes"), strings.Join(p.Scopes, ",")}
+	facts := []string{a.T("Mitra", "Partner"), p.Name, a.T("Status", "State"), a.appState(p), a.T("Tujuan", "Purpose"), p.Purpose,
+		a.T("Izin", "Scopes"), strings.Join(p.Scopes, ",")}
 	for _, t := range p.Tokens {
 		facts = append(facts,
 			a.T("Kunci", "Token"), strings.TrimSpace(t.ID+a.T(" sampai ", " until ")+format.Time(t.Expires)+" "+t.Through),

@@ -14,7 +14,8 @@ import (
 func (a Commands) appWebhook() *cobra.Command {
 	var address, again string
 	var remove, renew bool
-	cmd := a.SignedInCommand("webhook PARTNER", a.T("Alamat notifikasi aplikasi: lihat atau ubah", "The address at which a program is told of changes: show or change it"),
+	cmd := a.SignedInCommand("webhook PARTNER",
+		a.T("Alamat notifikasi aplikasi: lihat atau ubah", "The address at which a program is told of changes: show or change it"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			switch {
 			case address != "":
@@ -47,7 +48,8 @@ func (a Commands) showWebhook(w client.Webhook, err error) error {
 
 func (a Commands) appDeliveries() *cobra.Command {
 	var q client.ListWebhookDeliveriesQuery
-	cmd := a.SignedInCommand("deliveries PARTNER", a.T("Notifikasi terakhir yang dikirim ke alamat itu", "The last events that were sent to that address"),
+	cmd := a.SignedInCommand("deliveries PARTNER",
+		a.T("Notifikasi terakhir yang dikirim ke alamat itu", "The last events that were sent to that address"),
 		func(ctx context.Context, c *client.Client, args []string) error {
 			page, err := c.ListWebhookDeliveries(ctx, args[0], q)
 			if err != nil {

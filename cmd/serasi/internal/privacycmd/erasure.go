@@ -179,7 +179,8 @@ func (a Commands) findErasure(ctx context.Context, c *client.Client, ref string)
 func (a Commands) showErasure(e client.Erasure) error {
 	defer a.tellTraces(e)
 	return a.Facts(e, "Id", e.ID, a.T("Kasus", "Cases"), strings.Join(e.Numbers, ", "), a.T("Alasan", "Reason"), e.Reason, a.T("Surat", "Letter"), e.Letter,
-		a.T("Diminta", "Asked"), format.Time(e.Asked), a.T("Status", "State"), a.erasureState(e), a.T("Hilang dari semua cadangan", "Gone from all backups"), format.Time(e.Gone))
+		a.T("Diminta", "Asked"), format.Time(e.Asked), a.T("Status", "State"), a.erasureState(e),
+		a.T("Hilang dari semua cadangan", "Gone from all backups"), format.Time(e.Gone))
 }
 
 func (a Commands) erasureState(e client.Erasure) string {

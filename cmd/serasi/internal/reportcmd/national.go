@@ -163,8 +163,10 @@ func (a Commands) nationalVerify() *cobra.Command {
 			"Checks each signature in a file from /nasional and adds the figures up anew, with no node and no network. Anybody can found a\nfederation, so add --federation, or the --fingerprint from the page at any balai, which also shows a report that was left out."),
 		RunE: func(_ *cobra.Command, args []string) error { return a.verifyMonth(args[0], federation, fingerprint) },
 	}
-	cmd.Flags().StringVar(&federation, "federation", "", a.T("kode verifikasi federasi, dari serasi federation di balai mana pun", "fingerprint of the federation, from serasi federation at any balai"))
-	cmd.Flags().StringVar(&fingerprint, "fingerprint", "", a.T("kode verifikasi bulan itu, dari halaman atau cetakannya", "that of the month, from the page or its print"))
+	cmd.Flags().StringVar(&federation, "federation", "", a.T("kode verifikasi federasi, dari serasi federation di balai mana pun",
+		"fingerprint of the federation, from serasi federation at any balai"))
+	cmd.Flags().StringVar(&fingerprint, "fingerprint", "",
+		a.T("kode verifikasi bulan itu, dari halaman atau cetakannya", "that of the month, from the page or its print"))
 	return cmd
 }
 
@@ -186,9 +188,11 @@ func (a Commands) verifyMonth(path, federation, fingerprint string) error {
 	}
 	if digits := strings.NewReplacer("-", "", " ", ""); byMonth && !strings.EqualFold(digits.Replace(fingerprint), digits.Replace(v.Fingerprint)) {
 		return &exit.Error{
-			Code:    exit.Failed,
-			Message: fmt.Sprintf(a.T("kode verifikasi berkas ini %s: isinya lain dari yang ada di balai itu", "the fingerprint of this file is %s: it holds other reports than that balai"), v.Fingerprint),
-			Hint:    a.T("Kalau sejak itu ada laporan atau ralat baru, unduh lagi berkasnya.", "If a report or a correction has come since, download the file again."),
+			Code: exit.Failed,
+			Message: fmt.Sprintf(a.T("kode verifikasi berkas ini %s: isinya lain dari yang ada di balai itu",
+				"the fingerprint of this file is %s: it holds other reports than that balai"), v.Fingerprint),
+			Hint: a.T("Kalau sejak itu ada laporan atau ralat baru, unduh lagi berkasnya.",
+				"If a report or a correction has come since, download the file again."),
 		}
 	}
 	shown, err := cli.Convert[struct {
@@ -203,7 +207,8 @@ func (a Commands) verifyMonth(path, federation, fingerprint string) error {
 }
 
 func (a Commands) tellVerified(v node.VerifiedMonth, anchored bool) {
-	a.Tell(a.T("%s: %d tanda tangan cocok dengan isinya. Kode verifikasi: %s", "%s: %d signatures fit what they sign. Fingerprint: %s"), v.Month, v.Statements, v.Fingerprint)
+	a.Tell(a.T("%s: %d tanda tangan cocok dengan isinya. Kode verifikasi: %s", "%s: %d signatures fit what they sign. Fingerprint: %s"),
+		v.Month, v.Statements, v.Fingerprint)
 	if anchored {
 		a.Tell("%s", a.Paint(terminal.Green, a.T("Asli: kuncinya milik balai-balai itu.", "Genuine: the keys are those of the balai.")))
 	} else {

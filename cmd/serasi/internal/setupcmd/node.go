@@ -36,7 +36,8 @@ func (s *setup) ensureNode(ctx context.Context) error {
 		}
 		return s.startNode(ctx)
 	}
-	s.Tell(s.T("Folder %s sudah berisi server; setup melanjutkan dengan server itu.", "The folder %s holds a node; setup goes on with that one."), s.Dir)
+	s.Tell(s.T("Folder %s sudah berisi server; setup melanjutkan dengan server itu.",
+		"The folder %s holds a node; setup goes on with that one."), s.Dir)
 	if s.in.restored || s.in.backup != "" {
 		s.Tell("%s", s.Paint(terminal.Amber, s.T("Tidak ada yang dipulihkan ke atasnya. Untuk itu, hentikan server dan pindahkan folder itu dahulu.",
 			"Nothing is restored over it. For that, stop the node and move that folder aside first.")))
@@ -196,7 +197,8 @@ func (s *setup) startNode(ctx context.Context) error {
 		cancel()
 		return <-ended
 	}
-	late := &exit.Error{Code: exit.Unreachable, Message: s.T("server tidak menjawab", "the node does not answer"), Hint: s.CommandLine("doctor")}
+	late := &exit.Error{Code: exit.Unreachable, Message: s.T("server tidak menjawab", "the node does not answer"),
+		Hint: s.CommandLine("doctor")}
 	return poll.Every(ctx, 100*time.Millisecond, 10*time.Minute, late, func() (bool, error) {
 		if len(ended) > 0 {
 			return true, errors.Join(s.stopNode(), ctx.Err())
@@ -227,7 +229,8 @@ func (s *setup) applySettings(ctx context.Context) error {
 	case s.stopNode != nil:
 		err = s.stopNode()
 	case s.nodeAnswers(ctx):
-		words := s.T("setelan sudah ditulis; hentikan server agar setelan itu berlaku", "the settings are written; stop the node so that they take effect")
+		words := s.T("setelan sudah ditulis; hentikan server agar setelan itu berlaku",
+			"the settings are written; stop the node so that they take effect")
 		err = &exit.Error{Code: exit.Unhealthy, Message: words, Hint: s.resumeHint()}
 	}
 	if err != nil {

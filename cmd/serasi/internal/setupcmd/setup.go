@@ -76,7 +76,8 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.String("code", "", s.T("balai pertama: kodenya, mis. SRK", "first balai: its code, such as SRK"))
 	f.String("zone", "", "WIB, WITA, WIT")
 	f.StringArrayVar(&s.in.officers, "officer", nil,
-		s.T("balai pertama: berkas kunci publik admin pusat; boleh diulang", "first balai: a federation officer's public key file; may be repeated"))
+		s.T("balai pertama: berkas kunci publik admin pusat; boleh diulang",
+			"first balai: a federation officer's public key file; may be repeated"))
 	f.Int("k", 0, s.T("berapa admin pusat harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
 	f.StringVar(&s.in.backup, "backup", "", s.T("pemulihan: berkas cadangan", "restore: a backup file"))
 	f.String("recovery", "", s.T("pemulihan: berkas kunci pemulihan", "restore: file of the recovery key"))
@@ -91,7 +92,8 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.StringVar(&s.in.alertsTo, "alerts-to", "", s.T("email atau nomor admin IT untuk peringatan", "the IT admin's mail address or number for alerts"))
 	backupcmd.New(s.App).SheetFlag(cmd, &s.in.sheet)
 	f.DurationVar(&s.in.wait, "wait", 30*time.Minute, s.T("lama menunggu orang dan balai lain", "how long to wait for other people and balai"))
-	f.BoolVar(&s.in.keepRunning, "run", false, s.T("tanpa paket Debian: terus jalankan server di sini", "without the Debian package: keep running the node here"))
+	f.BoolVar(&s.in.keepRunning, "run", false,
+		s.T("tanpa paket Debian: terus jalankan server di sini", "without the Debian package: keep running the node here"))
 	nodeconfig.AddFlags(s.App, f)
 }
 
@@ -158,7 +160,8 @@ func (s *setup) item(ctx context.Context, id node.ItemID) (node.ReadinessItem, e
 	}
 	i := slices.IndexFunc(checkup.Readiness, func(item node.ReadinessItem) bool { return item.ID == id })
 	if i < 0 {
-		return node.ReadinessItem{}, exit.New(s.T("server masih menjalankan rilis terdahulu; mulai ulang servernya", "the node still runs an earlier release; restart it"))
+		return node.ReadinessItem{}, exit.New(s.T("server masih menjalankan rilis terdahulu; mulai ulang servernya",
+			"the node still runs an earlier release; restart it"))
 	}
 	return checkup.Readiness[i], nil
 }

@@ -87,7 +87,8 @@ func WithNodeStopped(ctx context.Context, a *cli.App, fresh, looks bool, do func
 		return err
 	}
 	if !ran {
-		a.Tell("%s", a.Paint(terminal.Green, a.T("Server berjalan, juga sesudah komputer dinyalakan lagi.", "The node runs, also after this computer starts again.")))
+		a.Tell("%s", a.Paint(terminal.Green,
+			a.T("Server berjalan, juga sesudah komputer dinyalakan lagi.", "The node runs, also after this computer starts again.")))
 	}
 	return nil
 }
