@@ -36,7 +36,8 @@ func seeTheExchange(t *testing.T, f demoFile, said string) {
 	officer := browseAs(t, home, "ppdp", f.Password)
 	wait.For(t, "a withdrawal that a balai has done and a clinic has yet to hear of", func() bool {
 		var all string
-		for _, link := range regexp.MustCompile(`href="(/privasi/terusan/[0-9a-f]{32})"`).FindAllStringSubmatch(officer("/privasi?jenis=terusan"), -1) {
+		noticeLink := regexp.MustCompile(`href="(/privasi/terusan/[0-9a-f]{32})"`)
+		for _, link := range noticeLink.FindAllStringSubmatch(officer("/privasi?jenis=terusan"), -1) {
 			all += officer(link[1])
 		}
 		return !strings.Contains(all, "Belum menjawab") && strings.Contains(all, "Antasena") && strings.Contains(all, "Klinik Tumbuh Kembang") &&

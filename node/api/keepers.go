@@ -21,8 +21,8 @@ func KeeperCalls(keeping Keeping) Calls {
 		r := a.chapter("node")
 		r.get("/keepers", "listKeepers", casework.ReadStatus).does("Who keeps a sealed copy of this balai and how far, and whose copies it keeps",
 			passActor(keeping.Keepers))
-		r.put("/keepers", "chooseKeepers",
-			access.ChooseKeepers).does("Choose the backup peers, the space for others and the daily budget of documents",
+		r.put("/keepers", "chooseKeepers", access.ChooseKeepers).does(
+			"Choose the backup peers, the space for others and the daily budget of documents",
 			passBody(keeping.ChooseKeepers))
 		r.post("/keepers/give-up", "giveUpNewerCopy", access.ChooseKeepers).does(
 			"After a restore from an old file: go on from there, and let the newer work that the backup peers have end",

@@ -46,8 +46,8 @@ func (a requestCalls) publicRequestRoutes() {
 		passActor(requests.PublicPort))
 	r.put("/public-port", "switchPublicPort", access.OpenPublicPort).does("Open or close the public port",
 		withBody(func(c call, b portSwitchBody) (asking.PublicPort, error) { return requests.SwitchPort(c, c.by, b.On) }))
-	r.put("/public-port/risk", "acceptPublicRisk",
-		access.OpenPublicPort).does("Let visitors come through the relay without a CAA record, or take that back",
+	r.put("/public-port/risk", "acceptPublicRisk", access.OpenPublicPort).does(
+		"Let visitors come through the relay without a CAA record, or take that back",
 		withBody(func(c call, b publicRiskBody) (asking.PublicPort, error) {
 			return requests.AcceptRisk(c, c.by, b.Words)
 		}))

@@ -17,8 +17,8 @@ func wishRoutes(r chapter, room *wishes.Service) {
 	r.get("/wishes", "listWishes", casework.Oversee).does("Withdrawals, restrictions, corrections, deaths and erasures that travel, open ones first",
 		withParams(func(c call, q wishesQuery) (wishes.WishList, error) { return room.List(c, c.by, into[wishes.Query](q)) }))
 	r.get("/wishes/{id}", "getWish", casework.Oversee).does("One data subject request, and what each holder has done", passID(room.Get))
-	r.get("/wishes/{id}/sheet", "getWishSheet",
-		casework.Oversee).does("The sheet for the person: all their requests, and who has done what", passID(room.Sheet))
+	r.get("/wishes/{id}/sheet", "getWishSheet", casework.Oversee).does(
+		"The sheet for the person: all their requests, and who has done what", passID(room.Sheet))
 	r.post("/wishes/{id}/decision", "decideWish", casework.KeepPrivacy).does(
 		"Carry out what another balai has told of, or refuse it; a second person confirms the erasure of a case", passIDBody(room.Decide))
 	r.get("/wishes/{id}/letters/{holder}", "getWishLetter", casework.KeepPrivacy).does("The letter to a holder that no program can tell",

@@ -102,8 +102,8 @@ func (j *columnJudge) takeTicks() {
 			}
 		}
 		j.columns[i].settled, j.columns[i+1].settled = true, true
-		counts := namesSomebodyElse(a.words) || slices.Contains(a.words, "jumlah") || a.role != "" && j.name >= 0 &&
-			j.columns[j.name].role != a.role
+		counts := namesSomebodyElse(a.words) || slices.Contains(a.words, "jumlah") ||
+			a.role != "" && j.name >= 0 && j.columns[j.name].role != a.role
 		if !counts && (both <= 1 || 4*both <= len(j.rows)) {
 			tick := map[string]Target{"L": "male", "P": "female"}
 			j.take(i, tick[left])

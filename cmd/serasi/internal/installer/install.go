@@ -89,7 +89,8 @@ func (a Commands) stuck(t trial, o outcome) error {
 		Code:    exit.Unhealthy,
 		Message: fmt.Sprintf(a.T("%s tidak hidup, dan %s tidak dapat lagi membuka data", "%s did not come up, and %s cannot open the data any more"), t.Version, buildinfo.Version),
 		Details: append(plainLines(o.Why), buildinfo.Version+": "+format.Plain(o.Stuck)),
-		Hint: fmt.Sprintf(a.T(`1. Setiap kali server dinyalakan, %[1]s dicoba lagi tanpa batas waktu. Bila serasi status menjadi baik, selesaikan: serasi upgrade
+		Hint: fmt.Sprintf(a.T(`1. Setiap kali server dinyalakan, %[1]s dicoba lagi tanpa batas waktu.
+   Bila serasi status menjadi baik, selesaikan: serasi upgrade
 2. Bila tidak, minta rilis yang sudah diperbaiki kepada admin pusat, dan pasang secara manual. Dengan cara ini tidak ada yang hilang.
 3. Bila tidak dapat menunggu, kembali ke cadangan dari sebelum pembaruan. Yang ditulis sesudahnya hilang, dan akses perlu ditinjau:`,
 			`1. Each start of the node tries %[1]s again, without a time limit. If serasi status turns good, finish with: serasi upgrade
