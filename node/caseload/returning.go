@@ -72,12 +72,16 @@ func (f *caseTx) inheritIdentity() error {
 	if f.was.State != casework.Open || f.was.Lead != "" || f.c.Lead == "" {
 		return nil
 	}
-	tx := casework.AsNode(f.tx)
+	tx := f.tx
 	account, err1 := accountOf(tx, f.c.Lead)
 	lead := casework.Actor{User: f.c.Lead, Roles: account.Roles, Unit: account.Unit}
 	earlier, err2 := f.earlierCases(tx, lead, f.c)
 	former, found := casework.First(earlier, func(c casework.Case) bool { return c.Person != f.c.Person })
 	if err := cmp.Or(err1, err2); err != nil || !found {
+		return err
+	}
+	// Finding the earlier case opens its claims. Whoever assigns is shown none of them.
+	if _, findable, err := f.listed(tx, lead, casework.Find, former.ID); !findable {
 		return err
 	}
 	typed, err1 := casework.PersonOf(tx, f.c)
