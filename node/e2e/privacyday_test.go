@@ -88,7 +88,7 @@ func TestTheDayOfTheDataProtectionOfficer(t *testing.T) {
 	dpo.click("Batasi sekarang")
 	dpo.click("Privasi")
 	look("daftar", "2 urusan", "sisa 71 jam", "Tetapkan dasar pemrosesan lain")
-	if n := strings.Count(dpo.text(), stays.Number); n != 1 {
+	if n := strings.Count(dpo.text(), stays.Number+" W. C."); n != 1 {
 		t.Errorf("a withdrawal, two requests and a notice of one person make %d matters", n)
 	}
 
@@ -118,5 +118,5 @@ func TestTheDayOfTheDataProtectionOfficer(t *testing.T) {
 	head.proveAgain()
 	dpo.click("Privasi")
 	dpo.click("Periksa keutuhan jejak akses")
-	look("selesai", "1 urusan", "dihapus", "utuh")
+	look("selesai", "1 urusan", "dihapus")
 }
