@@ -50,8 +50,8 @@ func testHandoffsUnderWayOutliveAFire(t *testing.T) {
 	mgl.WaitStage(notKept, "offered")
 	mark := c.Mark()
 	mgl.WaitKept()
-	c.Kill("MGL")
 	loseAtPeers(t, mgl, before, srk, c.Of("GWA"))
+	c.Kill("MGL")
 	if got, err := mgl.ComeBack(nodetest.Comeback{Key: key, Inviter: srk, Kept: mark}); err != nil || got.Lacking != 1 {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
