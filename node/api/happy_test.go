@@ -143,6 +143,7 @@ func TestEveryCall(t *testing.T) {
 	t.Run("directory", func(t *testing.T) { everyDirectoryCall(w.in(t), do) })
 	t.Run("inbound", func(t *testing.T) { everyInboundCall(w.in(t), do) })
 	t.Run("partners", func(t *testing.T) { everyPartnerCall(w.in(t), do) })
+	t.Run("closure", func(t *testing.T) { everyClosureCall(newWorld(t), do) })
 	t.Run("proposals", func(t *testing.T) { everyProposalCall(newWorld(t), do) })
 	for path, ops := range document.Paths {
 		for method := range ops {

@@ -27,7 +27,7 @@ func closureRoutes(r router) {
 	r.Page("POST /kasus/{id}/terminasi/batal", (*visit).withdrawClosure, "withdrawClosure", casework.WriteCase)
 	r.Page("GET /kasus/{id}/kembalikan", (*visit).sendBackPage, web.OnlyForm, casework.Assign)
 	r.Page("POST /kasus/{id}/kembalikan", (*visit).sendBack, "sendBack", casework.Assign)
-	r.Page("GET /kasus/{id}/buka-lagi", web.Unfilled((*visit).showReopen), "getCase", casework.WriteCase)
+	r.Page("GET /kasus/{id}/buka-lagi", web.Unfilled((*visit).showReopen), "getCase", casework.ReadCase, casework.FollowUp)
 	r.Page("POST /kasus/{id}/buka-lagi", (*visit).reopen, "reopenCase", casework.WriteCase)
 }
 
@@ -112,6 +112,9 @@ func (v *visit) showReopen(f *ui.Form) error {
 	frame, err := v.CaseFile()
 	if err != nil {
 		return err
+	}
+	if !frame.Can(casework.WriteCase) && !f.Bad() {
+		return v.Redirect(v.CasePath())
 	}
 	others, err := v.cases.OtherOpenCases(v.Ctx, v.By, v.CaseID())
 	f.SetVersion(frame.Case.Version)

@@ -11,12 +11,15 @@ import (
 )
 
 func protectionRoutes(r router) {
-	r.Page("GET /kasus/{id}/peringatan", web.Unfilled((*visit).showWarnings), "getCase", casework.WriteCase)
+	r.Page("GET /kasus/{id}/peringatan", web.Unfilled((*visit).showWarnings), "getCase", casework.ReadCase, casework.FollowUp)
 	r.Page("POST /kasus/{id}/peringatan", (*visit).endWarning, "endWarning", casework.WriteCase)
 }
 
 func (v *visit) showWarnings(form *ui.Form) error {
 	f, err := v.CaseFile()
+	if err == nil && !f.Can(casework.WriteCase) && !form.Bad() {
+		return v.Redirect(v.CasePath())
+	}
 	var options []ui.Option
 	for _, w := range f.InheritedWarnings() {
 		options = append(options, ui.Option{Value: w.ID, Label: w.Text})
