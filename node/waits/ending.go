@@ -133,7 +133,29 @@ func (x *Index) withoutDone(tx casework.Tx, by casework.Actor, list []candidate)
 		return list, nil
 	}
 	taken, err := x.stepsUnderWay(tx, by)
+	if err != nil {
+		return nil, err
+	}
+	err = addCommittedSteps(tx, list, taken)
 	return slices.DeleteFunc(list, func(f candidate) bool { return f.isHandoffStep() && taken[f.Handoff] }), err
+}
+
+// addCommittedSteps adds the steps that have left the outbox since the index was refreshed. Their tasks
+// would otherwise seem open for a moment, just when the user has saved the form.
+func addCommittedSteps(tx casework.Tx, list []candidate, taken map[casework.HandoffID]bool) error {
+	for _, f := range list {
+		if !f.isHandoffStep() {
+			continue
+		}
+		var current referral.Stored
+		if _, err := tx.Get(table.Handoffs, casework.NodeOwner, string(f.Handoff), &current); err != nil {
+			return err
+		}
+		if nextErrandKind(current.Handoff) != f.Kind {
+			taken[f.Handoff] = true
+		}
+	}
+	return nil
 }
 
 var handoffSteps = []string{ToAnswer, Answered, Travels, Serves, ToArrange, JourneyOut, JourneyIn, ToHandOver}
@@ -142,22 +164,19 @@ func (f candidate) isHandoffStep() bool {
 	return f.Handoff != "" && slices.Contains(handoffSteps, f.Kind)
 }
 
-// queuedStep is the part of a row of table.Outbox that tells what somebody has decided.
-type queuedStep struct {
-	referral.Queued
-	Receipt bool `json:"receipt"` // the node sends it by itself
-}
+// receipts are the acts that a node sends by itself.
+var receipts = []string{"deliver", "read"}
 
 // stepsUnderWay returns the handoffs whose next step is on its way to the ledger, or to the head if by is
 // somebody else. If a step is stuck in the outbox, its task returns, and its page says why.
 func (x *Index) stepsUnderWay(tx casework.Tx, by casework.Actor) (map[casework.HandoffID]bool, error) {
-	queued, err := stored.Rows[queuedStep](tx, table.Outbox, casework.NodeOwner)
+	queued, err := stored.Rows[referral.Queued](tx, table.Outbox, casework.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
 	taken := map[casework.HandoffID]bool{}
 	for _, step := range queued {
-		if !step.Receipt && step.Created.Add(telephoneAfter).After(x.cfg.Clock()) {
+		if !slices.Contains(receipts, step.Act) && step.Created.Add(telephoneAfter).After(x.cfg.Clock()) {
 			taken[step.Handoff] = true
 		}
 	}

@@ -89,3 +89,16 @@ func TestAnAnswerThatIsStuckInTheOutboxIsATaskAgain(t *testing.T) {
 		t.Errorf("it stands under %q at first, and then under %q", sent, stuck)
 	}
 }
+
+func TestAStepThatCommitsAfterTheRefreshIsNoTask(t *testing.T) {
+	b := newBalai(t)
+	b.handoff(referral.In, referral.Transfer, "offered", false)
+	offer, _ := b.taskOf(casework.Head, waits.ToAnswer)
+	b.put(table.Outbox, "", "1", referral.Queued{Handoff: offer.Handoff, Act: "read", Created: now})
+	_, before := b.taskOf(casework.Head, waits.ToAnswer)
+	b.store.Wrote = func(table.Name, string, string) {} // the index has not heard of it yet
+	b.handoff(referral.In, referral.Transfer, "accepted", false)
+	if _, after := b.taskOf(casework.Head, waits.ToAnswer); before == "" || after != "" {
+		t.Errorf("it stands under %q before the answer, and under %q after it", before, after)
+	}
+}

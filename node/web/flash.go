@@ -9,14 +9,14 @@ const flashKey = "flash"
 
 // Flash keeps a notice for the next page that the visitor sees.
 func (v *Visit) Flash(told string) {
-	if told != "" && v.cookie != "" && !v.inBackground() {
+	if told != "" && v.cookie != "" && !inBackground(v.Request) {
 		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, flashKey, told), "a notice could not be kept")
 	}
 }
 
 // takeFlash returns the notice for the top of this page.
 func (v *Visit) takeFlash() string {
-	if v.inBackground() {
+	if inBackground(v.Request) {
 		return ""
 	}
 	told, err := v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, flashKey)
@@ -33,10 +33,10 @@ func (v *Visit) takeFlash() string {
 
 // inBackground reports whether nobody will see the answer: a script, an event stream, a picture or a
 // prefetch asks. It goes by Accept, because browsers send no Sec-Fetch-Dest over plain HTTP.
-func (v *Visit) inBackground() bool {
-	h := v.Request.Header
+func inBackground(r *http.Request) bool {
+	h := r.Header
 	accept := h.Get("Accept")
 	return accept != "" && !strings.Contains(accept, "text/html") ||
-		v.Request.Method == http.MethodHead ||
+		r.Method == http.MethodHead ||
 		strings.Contains(h.Get("Sec-Purpose")+h.Get("Purpose"), "prefetch")
 }

@@ -78,7 +78,7 @@ func (v *Visit) taskOfRequest() taskRef {
 	}
 	if v.Request.Method == http.MethodPost {
 		ref := parseTaskRef(v.Request.PostForm.Get(fieldTask))
-		if ref == "" || !v.isOpen(ref) { // this form is other work, then
+		if ref == "" || !ref.isOpen(v) { // this form is other work, then
 			return ""
 		}
 		return ref
@@ -93,19 +93,19 @@ func (v *Visit) taskOfRequest() taskRef {
 	return parseTaskRef(from.Query().Get(queryTask))
 }
 
-func (v *Visit) isOpen(ref taskRef) bool {
-	open, err := v.site.cfg.Waits.IsOpen(v.Ctx, v.By, ref.key(), v.CaseID())
+func (r taskRef) isOpen(v *Visit) bool {
+	open, err := v.site.cfg.Waits.IsOpen(v.Ctx, v.By, r.key(), v.CaseID())
 	v.WarnIf(err, "whether a task has ended is not known")
 	return open || err != nil
 }
 
-// followingTask returns where a redirect to address leads while the visitor works on a task.
-func (v *Visit) followingTask(address string) string {
+// redirectTarget returns where a redirect to address leads while the visitor works on a task.
+func (r taskRef) redirectTarget(v *Visit, address string) string {
 	switch {
-	case v.task == "", address == "/", address == v.task.origin(), strings.HasPrefix(address, "/masuk"):
+	case r == "", address == "/", address == r.origin(), strings.HasPrefix(address, "/masuk"):
 		return address
-	case v.Request.Method == http.MethodPost && !v.isOpen(v.task):
-		return v.task.origin()
+	case v.Request.Method == http.MethodPost && !r.isOpen(v):
+		return r.origin()
 	}
-	return v.task.addTo(address)
+	return r.addTo(address)
 }

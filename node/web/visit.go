@@ -269,7 +269,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 // Redirect redirects after a form was sent.
 func (v *Visit) Redirect(path string) error {
 	v.drainUpload()
-	path = v.followingTask(path)
+	path = v.task.redirectTarget(v, path)
 	v.led = path
 	http.Redirect(v.Response, v.Request, path, http.StatusSeeOther)
 	return nil
