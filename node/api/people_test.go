@@ -188,14 +188,6 @@ func everyPrivacyCall(w *world, do doer) {
 	do(w, "dpo", "GET", base+"/requests", "", 200)
 	do(w, "dpo", "POST", at+"/requests/"+r+"/answer", `{"answer":"salinan diserahkan langsung"}`, 409)
 	do(w, "dpo", "POST", at+"/requests/"+r+"/answer", `{"refused":true,"answer":"pemohon bukan walinya"}`, 200)
-	own := w.open()
-	consent := id(do(w, "budi", "POST", own+"/consents",
-		`{"scope":"processing","purpose":"layanan","how":"written","givenBy":"guardian"}`, 201))
-	do(w, "budi", "POST", own+"/consents/"+consent+"/withdraw", "", 200)
-	var withdrawals struct{ Items []struct{ Number string } }
-	do(w, "dpo", "GET", base+"/withdrawals", "", 200).into(&withdrawals)
-	do(w, "dpo", "POST", base+"/data-subjects/search", `{"number":"`+withdrawals.Items[0].Number+`"}`, 200)
-	do(w, "dpo", "POST", own+"/basis", `{"basis":"legal duty","why":"penetapan pengadilan"}`, 204)
 	w.do("dpo", "GET", at+"/restriction", "").want(404)
 	do(w, "dpo", "PUT", at+"/restriction", `{"why":"diminta oleh wali"}`, 200)
 	do(w, "dpo", "GET", at+"/restriction", "", 200)
@@ -230,6 +222,15 @@ func everyPrivacyCall(w *world, do doer) {
 		t.Errorf("erased: %+v", done)
 	}
 	do(w, "dpo", "GET", base+"/erasures", "", 200)
+
+	own := w.open()
+	consent := id(do(w, "budi", "POST", own+"/consents",
+		`{"scope":"processing","purpose":"layanan","how":"written","givenBy":"guardian"}`, 201))
+	do(w, "budi", "POST", own+"/consents/"+consent+"/withdraw", "", 200)
+	var withdrawals struct{ Items []struct{ Number string } }
+	do(w, "dpo", "GET", base+"/withdrawals", "", 200).into(&withdrawals)
+	do(w, "dpo", "POST", base+"/data-subjects/search", `{"number":"`+withdrawals.Items[0].Number+`"}`, 200)
+	do(w, "dpo", "POST", own+"/basis", `{"basis":"legal duty","why":"penetapan pengadilan"}`, 204)
 }
 
 func TestBadWordsOfPrivacy(t *testing.T) {
