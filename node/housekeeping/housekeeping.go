@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"runtime/debug"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -50,7 +49,7 @@ func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struc
 		h.loadIndexes(ctx, load)
 		close(started)
 		if h.Indexes.Names.Len() > checkpointFrom {
-			debug.FreeOSMemory() // loading took memory that is not needed again
+			freeMemoryWhenQuiet(ctx)
 		}
 		h.Indexes.keepCheckpoint(ctx)
 	})
