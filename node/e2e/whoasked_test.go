@@ -112,6 +112,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 	worker.shootBoth("orang-asking")
 	id := worker.part(2)
 	worker.answerFor("progress")
+	worker.visit("/kasus/" + id + "/orang")
 	worker.see("Rahma boleh tahu tempat dan tahap", "lisan")
 	worker.addSomeone()
 	worker.shootBoth("orang-answered")
