@@ -112,7 +112,8 @@ func (r *removal) claim(key string) error {
 	r.claims = append(r.claims, claim)
 	own.Claims = slices.DeleteFunc(own.Claims, isIt)
 	own.Version++
-	return cmp.Or(r.hold(table.Persons, key, claim), r.putPerson(own))
+	text, err := json.Marshal(claim) // only a part of its row
+	return cmp.Or(err, r.hold(table.Persons, key, json.RawMessage(text)), r.putPerson(own))
 }
 
 func (r *removal) note(id string) error {
