@@ -47,6 +47,8 @@ type Certificates struct {
 	shown    atomic.Pointer[tls.Certificate]
 	proxies  proxyChecks
 
+	switching sync.RWMutex // no handshake gets the old certificate once the new one is announced
+
 	mu            sync.Mutex // guards what follows
 	files         *pemFiles
 	old           *tls.Certificate // self-signed; nil once the operator has changed over
@@ -114,14 +116,29 @@ func (c *Certificates) show() error {
 	if err != nil || cert == c.shown.Load() {
 		return err
 	}
-	if err := c.announce(cert); err != nil {
+	if err := c.switchTo(cert); err != nil {
 		return err
 	}
-	c.shown.Store(cert)
 	if cert != c.server || c.old != nil {
 		return nil
 	}
 	return os.WriteFile(c.path(peopleFile), []byte(c.inForce.Describe().PEM), 0o644)
+}
+
+func (c *Certificates) switchTo(cert *tls.Certificate) error {
+	c.switching.Lock()
+	defer c.switching.Unlock()
+	if err := c.announce(cert); err != nil {
+		return err
+	}
+	c.shown.Store(cert)
+	return nil
+}
+
+func (c *Certificates) forHandshake(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+	c.switching.RLock()
+	defer c.switching.RUnlock()
+	return c.shown.Load(), nil
 }
 
 func (c *Certificates) choose(now time.Time) (*tls.Certificate, error) {

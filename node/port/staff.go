@@ -70,7 +70,7 @@ func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onSh
 // all suites of TLS 1.3 have.
 func (p *Staff) tlsConfig() *tls.Config {
 	return &tls.Config{
-		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return p.Certificates.shown.Load(), nil },
+		GetCertificate: p.Certificates.forHandshake,
 		MinVersion:     tls.VersionTLS12,
 		NextProtos:     []string{"h2", "http/1.1"},
 		CipherSuites: []uint16{

@@ -90,7 +90,7 @@ func (a *App) GuestClient() (*client.Client, error) {
 		}
 		lines := strings.Fields(string(b))
 		if len(lines) == 2 {
-			trust = client.Pinned(lines[1])
+			trust = pinnedBy(a.Path("people.url"), lines[1])
 		}
 		base = cmp.Or(lines...)
 	}
