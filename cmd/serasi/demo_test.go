@@ -183,7 +183,7 @@ func lookAround(t *testing.T, f demoFile) {
 		home := f.Nodes[0].URL
 		first := open(http.MethodGet, home+"/", nil)
 		scheduled := strings.Count(regexp.MustCompile(`class="agenda".*?</ol>`).FindString(first), "<li>")
-		if login == "peksos" && (scheduled == 0 || !strings.Contains(first, `class="news"`)) {
+		if login == "peksos" && (scheduled == 0 || !strings.Contains(first, "Untuk diketahui")) {
 			t.Errorf("the day of %s lacks its schedule or its news", login)
 		}
 		month := strings.Contains(first, "Tanda tangani laporan ")
