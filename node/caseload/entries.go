@@ -269,7 +269,9 @@ func (cs *Cases) Entries(ctx context.Context, by casework.Actor, id casework.Cas
 				return err
 			}
 			list, err = u.entries(tables...)
-			list = slices.DeleteFunc(list, func(e FileEntry) bool { return q.ID != "" && e.ID != q.ID || u.mayRetract(e) != nil })
+			list = slices.DeleteFunc(list, func(e FileEntry) bool {
+				return q.ID != "" && e.ID != q.ID || u.mayRetract(e) != nil || u.checkLetterIsVoid(e) != nil
+			})
 			return err
 		})
 		return list, err
