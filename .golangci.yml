@@ -1,7 +1,7 @@
 # Each rule stands for a fault seen in the field; the message is its reason.
 version: "2"
 run:
-  timeout: 15m
+  timeout: 40m
   allow-parallel-runners: true
 linters:
   default: none

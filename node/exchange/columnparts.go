@@ -94,13 +94,7 @@ func (j *columnJudge) takeTicks() {
 		if left == "" || right == "" || left == right {
 			continue
 		}
-		ticked := func(cells []string, k int) bool { s := clean(cellAt(cells, k)); return s != "" && !saysNo(s) }
-		both := 0
-		for _, cells := range j.rows {
-			if ticked(cells, i) && ticked(cells, i+1) {
-				both++
-			}
-		}
+		both := j.rowsTickingBoth(i)
 		j.columns[i].settled, j.columns[i+1].settled = true, true
 		counts := namesSomebodyElse(a.words) || slices.Contains(a.words, "jumlah") ||
 			a.role != "" && j.name >= 0 && j.columns[j.name].role != a.role
@@ -110,6 +104,18 @@ func (j *columnJudge) takeTicks() {
 			j.take(i+1, tick[right])
 		}
 	}
+}
+
+// rowsTickingBoth counts the rows that tick column i and the next.
+func (j *columnJudge) rowsTickingBoth(i int) int {
+	ticked := func(cells []string, k int) bool { s := clean(cellAt(cells, k)); return s != "" && !saysNo(s) }
+	both := 0
+	for _, cells := range j.rows {
+		if ticked(cells, i) && ticked(cells, i+1) {
+			both++
+		}
+	}
+	return both
 }
 
 // addressParts are in the order in which an address is written.
