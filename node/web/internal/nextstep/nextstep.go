@@ -164,7 +164,9 @@ func leadToForm(v *web.Visit, f web.CaseFile, todo *Todo, code string) {
 // askBeforeSigning puts the request to a psychologist before the assessment. Her section cannot be added to
 // a signed sheet, which would have to be begun and signed again.
 func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
-	isPsychologist := func(c casework.Colleague) bool { return c.ID != v.By.User && slices.Contains(c.Roles, access.Psychologist) }
+	isPsychologist := func(c casework.Colleague) bool {
+		return c.ID != v.By.User && slices.Contains(c.Roles, access.Psychologist)
+	}
 	asked := slices.ContainsFunc(f.Waits.Items, func(e waits.Errand) bool { return strings.HasPrefix(e.Kind, "section ") })
 	if asked || f.Reached[casework.Assessed] || f.Reached[casework.TeamHeard] || !slices.ContainsFunc(f.Colleagues, isPsychologist) {
 		return
