@@ -178,8 +178,8 @@ func TestTasksOnPages(t *testing.T) {
 		t.Errorf("tasks of whoever: %d", a.StatusCode)
 	}
 	finish := regexp.MustCompile(`action="(/kasus/[^"]*/selesai)"`).FindAllStringSubmatch(a.HTML, -1)
-	if len(finish) != 2 {
-		t.Fatalf("%d tasks can be finished, want the task and the stage", len(finish))
+	if len(finish) != 1 {
+		t.Fatalf("%d tasks can be finished, want the written one: a stage ends by its work", len(finish))
 	}
 	a = w.Send(finish[0][1], w.At+"/rencana")
 	if a.Has(finish[0][1]) || !a.Has("Sudah selesai") {

@@ -50,7 +50,7 @@ func TestADueTaskIsDoneOnItsCase(t *testing.T) {
 	}
 }
 
-// The menu has six entries. What else is daily work opens from the first page, the list of cases or the settings.
+// The menu has six entries. What else is daily work opens from the first page or the list of cases.
 func TestDailyWorkOpensFromTheDay(t *testing.T) {
 	for role, pages := range map[casework.Role][]string{
 		casework.Head:       {"/hunian", "/surat", "/usulan", "/izin", "/piket"},
@@ -63,7 +63,7 @@ func TestDailyWorkOpensFromTheDay(t *testing.T) {
 		if n := strings.Count(webtest.Between(day.HTML, `<ul class="links">`, "</ul>"), "<li>"); n == 0 || n > 5 {
 			t.Errorf("the %s has %d links to other work", role, n)
 		}
-		day.HTML += w.Get("/kasus").HTML + w.Get("/pengaturan").HTML
+		day.HTML += w.Get("/kasus").HTML
 		for _, page := range pages {
 			if !day.Has(`href="` + page + `"`) {
 				t.Errorf("the day of the %s has no way to %s", role, page)

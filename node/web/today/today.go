@@ -106,7 +106,7 @@ func inOrder(sections []waits.DaySection) (rows []waits.Errand) {
 	return rows
 }
 
-// dailyWork are the pages that the visitor needs now and then, and reaches neither by the menu nor by the settings.
+// dailyWork are the pages that the visitor needs now and then, and does not reach by the menu.
 func (v *visit) dailyWork(day waits.Day) (links parts.NavLinks) {
 	has, _ := v.cases.Facilities() // drawMenu logs the error
 	add := func(needed bool, href, label string) { links.Add(needed && !v.InMenu(href, has), href, label) }
@@ -116,7 +116,8 @@ func (v *visit) dailyWork(day waits.Day) (links parts.NavLinks) {
 	add(!v.May(casework.Register), "/loket", v.T("counter.open")) // the list of cases leads there
 	add(true, "/surat", v.T("letter.nav"))
 	add(v.May(casework.PrepareOffer), "/usulan", v.T("proposal.title"))
-	add(v.May(casework.Find) && !v.May(casework.SetDuty), "/piket", v.T("today.work.duty"))
+	add(v.May(casework.Oversee), "/izin", v.T("grant.title"))
+	add(v.May(casework.Find), "/piket", v.T("today.work.duty"))
 	add(!v.May(casework.SetUp), "/impor", v.T("import.nav"))
 	if activities := v.Activities(has); len(activities) > 0 {
 		add(v.May(casework.Assign) || parts.AtCounter(v.Visit), activities[0].Href, v.T("menu.activities"))
