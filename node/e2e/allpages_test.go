@@ -22,9 +22,8 @@ var thorough = os.Getenv("AXE") != ""
 // TestEveryPage looks at every page and state: under make proof in both languages,
 // in light, dark and high contrast, at 320 px, and with the spacing of WCAG 1.4.12.
 // The languages are looked at beside each other, in a world each: the language goes
-// with the account.
+// with the account. It is the longest test, so it runs before the parallel ones.
 func TestEveryPage(t *testing.T) {
-	t.Parallel()
 	wait.SideBySide(t, []string{"id", "en"}, lookAtEveryPage)
 }
 

@@ -200,7 +200,7 @@ func (b *pilotBalai) burn(inviter *pilotBalai) {
 	}
 }
 
-// awaitBackupPeers waits until they have all that was written so far. The guide promises nothing for the last minute.
+// awaitBackupPeers waits until they have all that was written so far.
 func (b *pilotBalai) awaitBackupPeers() {
 	now := time.Now()
 	b.until("the backup peers to have the last minute", func() bool {

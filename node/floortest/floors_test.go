@@ -81,6 +81,7 @@ var floors = withPages(map[string][]string{
 	"node":                    {"*"},
 	"node/nodetest":           {"*"},
 	"node/nodetest/cable":     {},
+	"node/nodetest/dom":       {},
 	"node/nodetest/guidepage": {},
 	"node/nodetest/hosts":     {"node/nodetest/wait"},
 	"node/nodetest/memnet":    {},

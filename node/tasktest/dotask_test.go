@@ -11,6 +11,7 @@ import (
 	"golang.org/x/net/html"
 
 	"serasi/node/casework/care"
+	"serasi/node/nodetest/dom"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
 )
@@ -101,9 +102,9 @@ func (w *world) findButton(u *user, task waits.Errand) (*html.Node, error) {
 		if button := u.buttonOf(task); button != nil {
 			return button, nil
 		}
-		for _, a := range elements(u.page, "a") {
-			if strings.Contains(attr(a, "href"), "&dari=") {
-				pages = append(pages, attr(a, "href"))
+		for _, a := range dom.Elements(u.page, "a") {
+			if strings.Contains(dom.Attr(a, "href"), "&dari=") {
+				pages = append(pages, dom.Attr(a, "href"))
 			}
 		}
 	}
@@ -111,10 +112,10 @@ func (w *world) findButton(u *user, task waits.Errand) (*html.Node, error) {
 }
 
 func (u *user) buttonOf(task waits.Errand) *html.Node {
-	for _, n := range elements(u.page, "a", "button") {
-		href, sent := attr(n, "href"), valuesOf(ancestor(n, "form"))
+	for _, n := range dom.Elements(u.page, "a", "button") {
+		href, sent := dom.Attr(n, "href"), dom.Values(dom.Ancestor(n, "form"))
 		switch {
-		case n.Data == "a" && !hasClass(n, "button"):
+		case n.Data == "a" && !dom.HasClass(n, "button"):
 		case strings.Contains(href, task.Key), sent.Get("key") == task.Key,
 			waits.KindOf(task.Kind).LeadsOn && href == task.Form,
 			task.Version != 0 && strings.HasPrefix(sent.Get("kasus"), string(task.Case)): // it assigns the proposed worker
@@ -129,19 +130,19 @@ func (w *world) doNextStep(u *user, answers []string) error {
 	if err := u.get(origin); err != nil {
 		return err
 	}
-	before := withClass(u.page, "step")
-	i := slices.IndexFunc(elements(before, "a", "button"), func(n *html.Node) bool { return hasClass(n, "main") })
+	before := dom.WithClass(u.page, "step")
+	i := slices.IndexFunc(dom.Elements(before, "a", "button"), func(n *html.Node) bool { return dom.HasClass(n, "main") })
 	if i < 0 {
 		return u.explain(errors.New("the next step has no button"))
 	}
-	button := elements(before, "a", "button")[i]
+	button := dom.Elements(before, "a", "button")[i]
 	if button.Data == "button" && answers != nil { // the form stands in place
 		button = nil
 	}
 	if err := w.finish(u, button, origin, answers); err != nil {
 		return err
 	}
-	if what := textOf(withClass(before, "what")); what == textOf(withClass(withClass(u.page, "step"), "what")) {
+	if what := dom.Text(dom.WithClass(before, "what")); what == dom.Text(dom.WithClass(dom.WithClass(u.page, "step"), "what")) {
 		return fmt.Errorf("the next step is still %q", what)
 	}
 	return nil
@@ -190,13 +191,13 @@ func (u *user) answer(line string) (bool, error) {
 	switch verb {
 	case "shows":
 		for name, want := range pairsOf(args) {
-			if got := valuesOf(u.page)[name]; !slices.Contains(got, want[0]) {
+			if got := dom.Values(u.page)[name]; !slices.Contains(got, want[0]) {
 				return true, u.explain(fmt.Errorf("%s is %q, want %q", name, got, want))
 			}
 		}
 		return true, nil
 	case "open", "press":
-		for _, n := range elements(u.page, map[string]string{"open": "a", "press": "button"}[verb]) {
+		for _, n := range dom.Elements(u.page, map[string]string{"open": "a", "press": "button"}[verb]) {
 			if slices.ContainsFunc(namesOf(n), func(name string) bool { return strings.HasSuffix(name, target) }) {
 				return true, u.press(n, pairsOf(fields))
 			}

@@ -19,6 +19,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/dom"
 	"serasi/node/nodetest/virtual"
 )
 
@@ -95,15 +96,15 @@ func (u *user) load(method, path string, fields url.Values) error {
 		return err
 	}
 	document, err := html.Parse(strings.NewReader(text))
-	if err != nil || elements(document, "main") == nil {
+	if err != nil || dom.Elements(document, "main") == nil {
 		return errors.Join(fmt.Errorf("%s is no page", path), err)
 	}
-	u.at, u.page = resp.Request.URL, elements(document, "main")[0]
+	u.at, u.page = resp.Request.URL, dom.Elements(document, "main")[0]
 	switch {
 	case resp.StatusCode != http.StatusOK:
 		return u.explain(errors.New(resp.Status))
 	case strings.HasPrefix(u.at.Path, "/masuk"):
-		fields := valuesOf(elements(u.page, "form")[0])
+		fields := dom.Values(dom.Elements(u.page, "form")[0])
 		fields.Set("login", u.login)
 		fields.Set("password", nodetest.Password)
 		return u.load(http.MethodPost, u.at.Path, fields)
@@ -124,36 +125,36 @@ func (u *user) post(path string, fields url.Values) error {
 func (u *user) press(n *html.Node, typed url.Values) error {
 	virtual.Sleep(50 * time.Millisecond)
 	if n.Data == "a" {
-		return u.get(attr(n, "href"))
+		return u.get(dom.Attr(n, "href"))
 	}
-	form := ancestor(n, "form")
-	fields := valuesOf(form)
+	form := dom.Ancestor(n, "form")
+	fields := dom.Values(form)
 	answerRequired(n, fields)
 	for name, values := range typed {
 		if err := typeInto(form, fields, name, values); err != nil {
 			return u.explain(err)
 		}
 	}
-	if name := attr(n, "name"); name != "" {
-		fields.Add(name, attr(n, "value"))
+	if name := dom.Attr(n, "name"); name != "" {
+		fields.Add(name, dom.Attr(n, "value"))
 	}
-	return u.load(http.MethodPost, attr(form, "action"), fields)
+	return u.load(http.MethodPost, dom.Attr(form, "action"), fields)
 }
 
 // explain adds what the page says and offers.
 func (u *user) explain(err error) error {
 	var offers []string
-	for _, n := range elements(u.page, "button", "a") {
-		if n.Data == "a" && !hasClass(n, "button") {
+	for _, n := range dom.Elements(u.page, "button", "a") {
+		if n.Data == "a" && !dom.HasClass(n, "button") {
 			continue
 		}
 		fields := map[string]bool{}
-		for _, control := range controlsOf(ancestor(n, "form")) {
-			fields[attr(control, "name")] = true
+		for _, control := range dom.Controls(dom.Ancestor(n, "form")) {
+			fields[dom.Attr(control, "name")] = true
 		}
-		offers = append(offers, fmt.Sprintf("%.30s: %s %.150s", textOf(n), namesOf(n), fmt.Sprint(slices.Sorted(maps.Keys(fields)))))
+		offers = append(offers, fmt.Sprintf("%.30s: %s %.150s", dom.Text(n), namesOf(n), fmt.Sprint(slices.Sorted(maps.Keys(fields)))))
 	}
-	says := cmp.Or(textOf(withClass(u.page, "bad")), textOf(u.page))
+	says := cmp.Or(dom.Text(dom.WithClass(u.page, "bad")), dom.Text(u.page))
 	return fmt.Errorf("%w\nat %s: %.400s\n%s", err, u.at.Path, says, strings.Join(offers[:min(len(offers), 12)], "\n"))
 }
 
