@@ -9,9 +9,11 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 const rest = "/api/v1"
@@ -34,8 +36,7 @@ type account struct {
 // visitor is somebody who has not signed in.
 func visitor(t *testing.T, name string, b *nodetest.Balai, origin string) *account {
 	jar, _ := cookiejar.New(nil) // fails for no options
-	line := &http.Transport{DisableCompression: true}
-	t.Cleanup(line.CloseIdleConnections)
+	line := virtual.Transport(t)
 	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	return &account{
 		t: t, name: name, balai: b, origin: origin,
@@ -115,6 +116,8 @@ func (a *account) send(method, address string, header http.Header, body []byte) 
 	if header != nil {
 		req.Header = header
 	}
+	req.Header.Set("Accept-Encoding", "identity")
+	virtual.Sleep(2 * time.Millisecond) // lists are sorted by time
 	sender := a.browser
 	if strings.HasPrefix(address, rest) {
 		if sender = a.program; a.token != "" {

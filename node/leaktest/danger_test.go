@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
+	"serasi/node/nodetest/virtual"
 )
 
 // dangerWords are all ways in which a page or a call says that somebody is marked, in small letters.
@@ -34,6 +35,10 @@ func dangersIn(body []byte) (found []string) {
 // Those whom a person is afraid of can be relatives, or know somebody at a partner. So the public port
 // has no word of a mark, and shows the same before and after it is lowered.
 func TestNoCodeAndNoPartnerShowsAMarkOfDanger(t *testing.T) {
+	virtual.Test(t, testNoCodeAndNoPartnerShowsAMarkOfDanger)
+}
+
+func testNoCodeAndNoPartnerShowsAMarkOfDanger(t *testing.T) {
 	w := newWorld(t)
 	p := w.newPerson(ordinaryEpisode, "in danger", true)
 	w.tell(p, "beds", "arrival", "care", "office", "side doors", "news of health")

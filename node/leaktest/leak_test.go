@@ -4,11 +4,15 @@ import (
 	"net/http"
 	"slices"
 	"testing"
+
+	"serasi/node/nodetest/virtual"
 )
 
 // Every text field gets a marker, every person a fate, and every role reads every route. Whatever
 // somebody sees although the fate hides it from them must stand in testdata/exceptions.txt.
-func TestNoMarkerGetsOut(t *testing.T) {
+func TestNoMarkerGetsOut(t *testing.T) { virtual.Test(t, testNoMarkerGetsOut) }
+
+func testNoMarkerGetsOut(t *testing.T) {
 	w := newWorld(t)
 	w.knocked = map[string]bool{}
 	srk, mgl := w.cluster.Of(home), w.cluster.Of(away)

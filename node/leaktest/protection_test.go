@@ -4,11 +4,17 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"serasi/node/nodetest/virtual"
 )
 
 // What protects a person reaches their next case and the next balai, but not from a confidential case. Its allergy
 // still stops a medicine, and the refusal is the same as for any other allergy.
 func TestAConfidentialAllergyOnlyStopsTheMedicine(t *testing.T) {
+	virtual.Test(t, testAConfidentialAllergyOnlyStopsTheMedicine)
+}
+
+func testAConfidentialAllergyOnlyStopsTheMedicine(t *testing.T) {
 	const medicine = `{"name":"Amoksisilin 500 mg","dose":"1 tablet","prescriber":"dr. Contoh"}`
 	w := newWorld(t)
 	var refusals []facts

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework/table"
+	"serasi/node/nodetest/virtual"
 )
 
 // notInAnEntry are the texts of the chapter "care" that go into the case's own fields, or are no part of its file.
@@ -20,6 +21,10 @@ var namesOfCodeHolders = patternsOf("giveCaseCode.holder, changeSomeone.name")
 
 // A case with a marker in every field is handed over. The next balai marks each of its entries as entered in error.
 func TestNoMarkerOfARetractedEntryIsLeft(t *testing.T) {
+	virtual.Test(t, testNoMarkerOfARetractedEntryIsLeft)
+}
+
+func testNoMarkerOfARetractedEntryIsLeft(t *testing.T) {
 	w := newWorld(t)
 	p := w.newPerson(ordinaryEpisode, "in error", false)
 	w.tell(p, "beds", "arrival")

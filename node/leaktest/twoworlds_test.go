@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/nodetest/virtual"
 	"serasi/node/web"
 )
 
@@ -39,7 +40,8 @@ func TestASecretCaseMakesNoDifference(t *testing.T) {
 	var pages []web.Route
 	var wires [2]facts
 	for i, name := range []string{"without", "with"} {
-		if !t.Run(name, func(t *testing.T) { worlds[i], pages, wires[i] = readWorld(t, name == "with") }) {
+		virtual.Run(t, name, func(t *testing.T) { worlds[i], pages, wires[i] = readWorld(t, name == "with") })
+		if t.Failed() {
 			return
 		}
 	}

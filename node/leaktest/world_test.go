@@ -56,7 +56,6 @@ type world struct {
 func proof() bool { return os.Getenv("PROOF") != "" }
 
 func newWorld(t *testing.T) *world {
-	nodetest.AvoidMidnight(5 * time.Minute) // tickets and appointments are of one day
 	w := &world{
 		t: t, cluster: nodetest.Start(t, nil, away, home), story: readStory(t),
 		values: readList(t, "values.txt"), unmarked: readList(t, "unmarked.txt"),
