@@ -42,11 +42,14 @@ QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest
 ## The nodes of the tests call fsync very often, so their folders are in memory if 4 GiB are free there.
 ## The tests of `make gate` use the disk.
 IN_MEMORY = $(shell findmnt -bno AVAIL,OPTIONS /dev/shm 2>/dev/null | awk 'END { if ($$1 > 4 * 2^30 && $$2 ~ /^rw/ && $$2 !~ /noexec/) print "TMPDIR=/dev/shm" }')
+## Go does not cache test programs, and linking them all takes two minutes of CPU. With -o it links only
+## those that have changed. They take about 2 GB, which `make clean` frees.
+KEEP_LINKED := -o bin/tests/
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
 ## processes come afterwards, because they run on the wall clock.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
-	$(IN_MEMORY) $(SUMMED) '$(DOORS)' -- $(TESTFLAGS) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
+	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) $(KEEP_LINKED) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	$(IN_MEMORY) $(SUMMED) '$(DOORS)' -- $(TESTFLAGS) $(KEEP_LINKED) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin

@@ -41,7 +41,7 @@ func Rehearsal() Tuning {
 		LetAnybodyKey:  true,
 		NoSecondFactor: true,
 		Patience:       5 * time.Second,
-		Password:       access.Cost{Time: 2, Memory: 19 << 10, Threads: 1},
+		Password:       access.Cost{Time: 2, Memory: min(19<<10, access.DefaultCost.Memory), Threads: 1},
 	}
 }
 
