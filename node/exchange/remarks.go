@@ -133,7 +133,8 @@ func (u *Upload) askAboutRemarks(examples [][]int) {
 			},
 		}
 		for _, g := range casework.StringsOf(casework.Secrecies...) {
-			q.Choices = append(q.Choices, AnswerChoice{Code: g, ID: "Rahasiakan semua baris itu: " + g, EN: "Keep all those rows secret: " + g})
+			choice := AnswerChoice{Code: g, ID: "Rahasiakan semua baris itu: " + g, EN: "Make all those rows confidential: " + g}
+			q.Choices = append(q.Choices, choice)
 		}
 		questions = append(questions, q)
 	}

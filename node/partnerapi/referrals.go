@@ -52,7 +52,7 @@ type NewReferral struct {
 	Urgency    string             `json:"urgency,omitempty" enum:"normal,3d,24h"`
 	Secrecy    []casework.Secrecy `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Few at the balai then read it, and you hear only that it was received"`
 	Recommends bool               `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
-	Agrees     string             `json:"agrees,omitempty" enum:"person,guardian" doc:"Who agreed, by your word, that you hear back. Staff ask again"`
+	Agrees     string             `json:"agrees,omitempty" enum:"person,guardian" doc:"Who agreed that you get replies. Staff ask again"`
 	AgreesHow  string             `json:"agreesHow,omitempty" doc:"written or spoken"`
 	By         string             `json:"by,omitempty" doc:"Name of who refers"`
 	Note       string             `json:"note,omitempty" maxLength:"2000" doc:"What has no field"`

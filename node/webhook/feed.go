@@ -24,7 +24,7 @@ type Event struct {
 	SpecVersion string    `json:"specversion" enum:"1.0"`
 	ID          string    `json:"id" doc:"An event may come twice, and has the same id then"`
 	Source      string    `json:"source" doc:"urn:serasi:balai:SRK"`
-	Type        string    `json:"type" doc:"id.serasi.referral. and then received, message, accepted, declined, served, referred, left or withdrawn. Pass over others"`
+	Type        string    `json:"type" doc:"id.serasi.referral. and then received, message, accepted, declined, served, referred, left or withdrawn. Ignore other types"`
 	Time        time.Time `json:"time" doc:"When the balai's server noticed that you may know it"`
 	Subject     string    `json:"subject" doc:"Id of the referral"`
 	ContentType string    `json:"datacontenttype" enum:"application/json"`

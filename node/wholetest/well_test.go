@@ -167,7 +167,7 @@ func testALeaderThatTakesNothingIsGrave(t *testing.T) {
 	c.WaitFor("MGL to say so no more", func() bool { return !mgl.Checkup().Has("group.unanswered") })
 }
 
-// Nothing is tuned here, so the log has the figure of deploy/guide/figures.md.
+// Nothing is tuned here, so the log has the delay with the shipped timings.
 func TestIllnessSpreadsAtTheCountrysPace(t *testing.T) {
 	virtual.Test(t, testIllnessSpreadsAtTheCountrysPace)
 }

@@ -46,23 +46,21 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 	for _, d := range table.All() {
 		switch {
 		case d.Travels():
-			travel = append(travel, string(d.Name))
+			travel = append(travel, explained(d.Name))
 		case d.Holds == table.Nothing:
-			nothing = append(nothing, string(d.Name))
+			nothing = append(nothing, explained(d.Name))
 		case d.Holds == table.Colleagues:
-			staff = append(staff, string(d.Name))
+			staff = append(staff, explained(d.Name))
 		default:
-			term := "with its key"
+			term := "no period of its own"
 			if d.Days > 0 {
-				term = fmt.Sprint(d.Days, " d")
+				term = fmt.Sprint(d.Days, " days")
 			}
-			rows += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", d.Name, d.Holds, d.Owner, term, cmp.Or(d.Stays, "it is no part of a case"))
+			reason := cmp.Or(d.Stays, "it is not part of a case")
+			rows += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", explained(d.Name), d.Holds, d.Owner, term, reason)
 		}
 	}
-	want := head + mark + "\n**The file of a case** lies under the key of the case, travels with it, and is in the person's copy: " + strings.Join(travel, ", ") +
-		".\n\n**These stay at the balai.** A term runs from the end of the matter.\n\n" +
-		"| table | holds | its key is of | kept | why it stays |\n|---|---|---|---|---|\n" + rows +
-		"\n**About staff**: " + strings.Join(staff, ", ") + ".\n\n**Nothing of a person** but ids, codes, days and numbers: " + strings.Join(nothing, ", ") + ".\n"
+	want := head + mark + fmt.Sprintf(tablesSection, strings.Join(travel, ", "), rows, strings.Join(staff, ", "), strings.Join(nothing, ", "))
 	if *update {
 		if err := os.WriteFile(file, []byte(want), 0o644); err != nil {
 			t.Fatal(err)
@@ -70,4 +68,51 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 	} else if string(page) != want {
 		t.Error("stored.md is out of date: run go test ./node/casework/table -update")
 	}
+}
+
+const tablesSection = `
+**The case file** is encrypted with the case's key. It moves with the case in a handoff, and the person can get a copy.
+It consists of these database tables: %s.
+
+**The following tables stay at the balai.** A retention period starts when the row's subject, such as a request, is closed.
+A row without such a period can be read until its encryption key is destroyed. An erasure destroys the key of a case.
+
+| table | has data about | encryption key | retention | why it stays |
+|---|---|---|---|---|
+%s
+**Tables about staff**: %s.
+
+**Tables without names or text about a person** hold only ids, codes, dates and numbers: %s.
+`
+
+// usualTerms explain the stored names that a reader would not understand. Those names are part of the format.
+var usualTerms = map[table.Name]string{
+	"circle":          "relatives and contacts",
+	"courier bodies":  "messages between balai",
+	"decisions":       "decisions on duplicates",
+	"glass":           "emergency access",
+	"handles":         "ledger ids of cases",
+	"heard inquiries": "requests for a place from other balai",
+	"holders":         "recipients of a case's data",
+	"holds":           "holds on erasure",
+	"inquiries":       "requests for a place",
+	"late words":      "notes that follow a handoff",
+	"limits":          "restrictions",
+	"nominees":        "nominations for benefits",
+	"outsides":        "referrals to partners",
+	"parcels":         "messages about a handoff",
+	"prepared":        "referrals that await approval",
+	"replays":         "answers kept for repeated API calls",
+	"requests":        "data subject requests",
+	"seconds":         "confirmations by a second person",
+	"stubs":           "where a case was handed over to",
+	"wish words":      "text of forwarded data subject requests",
+	"wishes":          "forwarded data subject requests",
+}
+
+func explained(name table.Name) string {
+	if term, found := usualTerms[name]; found {
+		return fmt.Sprintf("%s (`%s`)", term, name)
+	}
+	return string(name)
 }
