@@ -38,18 +38,21 @@ CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the 
 TESTFLAGS := -vet=off -count=1 -timeout 60m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
 LEAKS   := serasi/node/leaktest
-QUICK    = $$($(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(DOORS)))
+LIST_QUICK = $(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(DOORS))
+QUICK    = $$($(LIST_QUICK))
 ## The nodes of the tests call fsync very often, so their folders are in memory if 4 GiB are free there.
 ## The tests of `make gate` use the disk.
 IN_MEMORY = $(shell findmnt -bno AVAIL,OPTIONS /dev/shm 2>/dev/null | awk 'END { if ($$1 > 4 * 2^30 && $$2 ~ /^rw/ && $$2 !~ /noexec/) print "TMPDIR=/dev/shm" }')
 ## Go does not cache test programs, and linking them all takes two minutes of CPU. With -o it links only
-## those that have changed. They take about 2 GB, which `make clean` frees.
+## those that have changed. They take about 2 GB, which `make clean` frees. In one call no two packages
+## may have the same name, so those below cmd/ run in the second.
 KEEP_LINKED := -o bin/tests/
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
 ## processes come afterwards, because they run on the wall clock.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(QUICK)" -- $(TESTFLAGS) $(KEEP_LINKED) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
-	$(IN_MEMORY) $(SUMMED) '$(DOORS)' -- $(TESTFLAGS) $(KEEP_LINKED) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
+	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $$($(LIST_QUICK) | grep -v /cmd/)" -- \
+	  $(TESTFLAGS) $(KEEP_LINKED) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
