@@ -54,7 +54,7 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 		default:
 			term := "no period of its own"
 			if d.Days > 0 {
-				term = fmt.Sprint(d.Days, " days")
+				term = fmt.Sprint(d.Days)
 			}
 			reason := cmp.Or(d.Stays, "it is not part of a case")
 			rows += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", explained(d.Name), d.Holds, d.Owner, term, reason)
@@ -77,7 +77,7 @@ It consists of these database tables: %s.
 **The following tables stay at the balai.** A retention period starts when the row's subject, such as a request, is closed.
 A row without such a period can be read until its encryption key is destroyed. An erasure destroys the key of a case.
 
-| table | has data about | encryption key | retention | why it stays |
+| table | has data about | encryption key | retention in days | why it stays |
 |---|---|---|---|---|
 %s
 **Tables about staff**: %s.

@@ -70,7 +70,8 @@ func (s *setup) makeAdmin(ctx context.Context, guest *client.Client, link client
 		return err
 	}
 	if s.NoInput && account.Demands {
-		words := s.T("admin IT harus menghubungkan teleponnya, di tautan ini", "the IT admin has to connect their phone, at this link")
+		words := s.T("admin IT harus menghubungkan aplikasi autentikator di tautan ini",
+			"the IT admin must connect an authenticator app at this link")
 		return errors.Join(accountcmd.New(s.App).ShowLink(link), &exit.Error{Code: exit.Unhealthy, Message: words, Hint: s.resumeHint()})
 	}
 	s.in.admin.StepUp = true // for the test message
