@@ -44,7 +44,7 @@ QUICK    = $$($(LIST_QUICK))
 ## The tests of `make gate` use the disk.
 IN_MEMORY = $(shell findmnt -bno AVAIL,OPTIONS /dev/shm 2>/dev/null | awk 'END { if ($$1 > 4 * 2^30 && $$2 ~ /^rw/ && $$2 !~ /noexec/) print "TMPDIR=/dev/shm" }')
 ## Go does not cache test programs, and linking them all takes two minutes of CPU. With -o it links only
-## those that have changed. They take about 2 GB, which `make clean` frees. In one call no two packages
+## those that have changed. They take about 3 GB, which `make clean` frees. In one call no two packages
 ## may have the same name, so those below cmd/ run in the second.
 KEEP_LINKED := -o bin/tests/
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
