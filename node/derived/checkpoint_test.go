@@ -192,6 +192,9 @@ func TestNoCheckpointOutlivesAnErasure(t *testing.T) {
 		t.Errorf("a copy from before the erasure opens: %+v", stats)
 	}
 
+	// The erasure above has started a compaction, which waits for readers and holds up the next erasure.
+	// This one is made from inside a read, so it needs a store of its own.
+	f = newFixture(t)
 	f.put("8", "about to be erased")
 	erase := sync.OnceValue(func() error { return f.db.Shred(t.Context(), "8") })
 	f.whileDeriving = func(casework.Tx, string) error { return erase() }
