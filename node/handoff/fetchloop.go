@@ -163,10 +163,15 @@ func (svc *Service) TryNow(ctx context.Context, by casework.Actor) error {
 	if err != nil {
 		return err
 	}
+	svc.retryAll()
+	return nil
+}
+
+// retryAll ends the backoff of all commands and fetches.
+func (svc *Service) retryAll() {
 	svc.outbox.hurry(true)
 	svc.outbox.kick()
 	svc.retryFetches(func(fetchState) bool { return true })
-	return nil
 }
 
 func (svc *Service) fetchedOf(id casework.HandoffID) progress {

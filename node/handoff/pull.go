@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -62,7 +63,15 @@ func (svc *Service) Pull(ctx context.Context) error {
 			return err
 		}
 		svc.cfg.Point("pull.after")
+		if slices.ContainsFunc(events, mayLiftRefusal) {
+			svc.retryAll()
+		}
 	}
+}
+
+// mayLiftRefusal reports whether an event makes a balai active or puts a ledger version in force.
+func mayLiftRefusal(e ledger.Event) bool {
+	return e.Act == ledger.Activate || e.Act == ledger.Resume || e.Act == ledger.Switch
 }
 
 // sameHistory compares the ledger with the cursor.

@@ -171,8 +171,12 @@ func (s *sender) untilNext(rows []outRow) time.Duration {
 // same bytes.
 func (s *sender) try(ctx context.Context, r outRow) {
 	r, waits, err := s.sealAndSign(ctx, r)
-	if err != nil || waits != "" {
-		s.postpone(r, waits, err)
+	if err != nil {
+		s.postpone(r, "", err)
+		return
+	}
+	if waits != "" {
+		s.hold(r, waits)
 		return
 	}
 	s.cfg.Point("outbox.before-send")
@@ -193,6 +197,15 @@ func (s *sender) try(ctx context.Context, r outRow) {
 	default:
 		s.handleRefusal(ctx, r, res.Refused)
 	}
+}
+
+// hold keeps a row that waits for something at this node, such as a file. Looking again sends
+// nothing, so it does not back off and does not count as a try.
+func (s *sender) hold(r outRow, waits string) {
+	a := s.attempt(r.ID)
+	a.waits = waits
+	a.next = time.Now().Add(s.cfg.Poll)
+	s.note(r.ID, a)
 }
 
 // postpone schedules the next try of a row. err means that the outcome is unknown; waits says

@@ -1,0 +1,66 @@
+package handoff_test
+
+import (
+	"testing"
+	"time"
+
+	"serasi/node/casework/referral"
+	"serasi/node/handoff"
+	"serasi/node/nodetest/wait"
+	"serasi/replication/ledger"
+)
+
+// neverRetry restarts a node with a backoff that no test waits for.
+func (b *balai) neverRetry() {
+	b.waits = 1000 * time.Hour
+	b.restart()
+}
+
+func (b *balai) awaitQueued(why string) {
+	b.world.t.Helper()
+	b.world.until("a command that waits because "+why, func() bool {
+		rows := b.outbox(handoff.Pending)
+		return len(rows) == 1 && rows[0].Waits == why
+	})
+}
+
+func TestAnArrivalIsSentAsSoonAsItsFileIsHere(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 91, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		srk.neverRetry()
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(h, "offered")
+		mgl.cable(false)
+		srk.act(h, "accept", referral.Said{})
+		srk.sees(h, "accepted")
+		srk.act(h, "receive", referral.Said{})
+		srk.awaitQueued("the file is still on its way here")
+		idle()
+		w.wantEqual("tries of a command that was never sent", srk.outbox(handoff.Pending)[0].Tries, 0)
+
+		mgl.cable(true)
+		mgl.sees(h, "accepted")
+		srk.desk.Reached("MGL")
+		srk.sees(h, "received")
+		w.settled()
+	})
+}
+
+func TestAStepIsSentAsSoonAsASuspensionEnds(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 92, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		mgl.neverRetry()
+		id := mgl.open("SRK")
+		mgl.cable(false)
+		h := mgl.offer(letter("SRK", id))
+		w.decide(ledger.Suspend, "SRK")
+		mgl.cable(true)
+		mgl.awaitQueued("the other balai is not an active member now")
+
+		w.pass(73 * time.Hour)
+		srk.sees(h, "offered")
+		w.settled()
+	})
+}
