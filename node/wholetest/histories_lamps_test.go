@@ -114,6 +114,9 @@ func (h *history) watchLamps() {
 			if s.Outbox.Pending > 0 {
 				g.outbox = s.Outbox.Oldest
 			}
+			if !g.outbox.IsZero() && g.outbox.Equal(h.lamps.last[b.Code].oldest) {
+				h.logf("  %s is green, and its outbox still holds %+v", b.Code, b.Outbox("pending"))
+			}
 			all[b.Code] = g
 		}
 	}

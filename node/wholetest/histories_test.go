@@ -95,7 +95,7 @@ func chosenPlans(t *testing.T) iter.Seq[plan] {
 	}
 	end := time.Now().Add(okOf[time.Duration](t)(time.ParseDuration(os.Getenv("HISTORY"))))
 	return func(yield func(plan) bool) {
-		for time.Now().Before(end) && !t.Failed() && yield(newPlan(rand.Uint64N(1e9), true)) {
+		for time.Now().Before(end) && yield(newPlan(rand.Uint64N(1e9), true)) {
 		}
 	}
 }
