@@ -240,6 +240,7 @@ func garble(t *testing.T, file string) {
 	}
 }
 
+// On the wall clock: the diagnosis tries real ports.
 func TestWhyANodeDoesNotRun(t *testing.T) {
 	officer, err := node.NewOfficerKey()
 	if err != nil {
