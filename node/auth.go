@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/api"
 	"serasi/node/casework"
+	"serasi/node/courier"
 	"serasi/node/folder"
 	"serasi/node/health"
 	"serasi/node/port"
@@ -17,9 +18,10 @@ import (
 // password instead of a token, and the addresses of links.
 type auth struct {
 	*access.Accounts
-	folder *folder.Folder
-	meter  *health.Meter
-	people *port.Staff
+	folder  *folder.Folder
+	meter   *health.Meter
+	people  *port.Staff
+	courier *courier.Courier
 }
 
 func (a auth) Authenticate(ctx context.Context, bearer string) (casework.Actor, error) {
@@ -124,6 +126,9 @@ func (a auth) ReviewLinks(ctx context.Context, token string, putBack bool) ([]st
 		return nil, errNotFolderToken
 	}
 	links, err := a.Accounts.ReviewLinks(ctx, putBack)
+	if err == nil && putBack {
+		err = a.courier.NoteReverted(ctx, a.folder.Clock())
+	}
 	for i, code := range links {
 		l, _ := a.people.Addressed(access.AccountLink{Code: code}, nil) // it only passes an error on
 		links[i] = strings.Replace(l.Address, access.LinkPage+"#", access.ReviewPage+"#", 1)

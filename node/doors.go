@@ -126,7 +126,7 @@ func (n *Node) restDoor(ops operations) (*api.API, error) {
 	f := n.folder
 	return api.New(api.Config{
 		Rooms:   n.doors.calls,
-		Access:  auth{n.accounts, f, n.monitor.Meter, n.people},
+		Access:  auth{n.accounts, f, n.monitor.Meter, n.people, n.courier},
 		Imports: n.exchange,
 		Node:    ops,
 		Replays: n.once,

@@ -72,6 +72,7 @@ func (n *Node) openMonitor() error {
 		return err
 	}
 	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, rules)
+	n.keeping.OnGiveUp = n.courier.NoteReverted
 	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
 	n.doors.add(api.ReplacedCalls(n.privacy), replaced.Pages(n.privacy))
 	n.monitor = &monitor.Monitor{

@@ -16,7 +16,7 @@ import (
 )
 
 // kindAgain asks another balai to say again what it has open with this one. The ledger tells
-// of a new incarnation, but not of a data folder that was put back from a copy.
+// of a new incarnation, but not of a data folder that was put back from a copy, or a reverted machine.
 const kindAgain Kind = "say again"
 
 const lifeRow = "courier life" // in Settings
@@ -30,7 +30,8 @@ type Life struct {
 // storedLife is the row lifeRow.
 type storedLife struct {
 	Life
-	Since time.Time `json:"since,omitzero"` // zero for the first
+	Since  time.Time `json:"since,omitzero"`   // zero for the first
+	Revert string    `json:"revert,omitempty"` // a new id for each revert within this life
 }
 
 // Restored returns when this node last began anew, perhaps with less than it once had. It is zero
@@ -50,12 +51,34 @@ func (c *Courier) noteLife(tx casework.Tx) (time.Time, error) {
 	return now.Since, tx.Put(table.Settings, casework.NodeOwner, lifeRow, now)
 }
 
+// NoteReverted tells the courier that this node has lost work that it had at a given time. The courier
+// then acts as after a restore, unless a restore or an earlier call since that time has covered the loss.
+func (c *Courier) NoteReverted(ctx context.Context, hadAt time.Time) error {
+	return c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		since, err := c.noteLife(tx)
+		if err != nil || since.After(hadAt) {
+			return err
+		}
+		tx.After(func() { loop.Ring(c.look) })
+		life := storedLife{Life: c.cfg.Life, Since: c.cfg.Clock().UTC(), Revert: c.cfg.NewID()}
+		return tx.Put(table.Settings, casework.NodeOwner, lifeRow, life)
+	})
+}
+
 // A pairing is a row of CourierPeers: between whom all that is open was last said. It is written
 // after the last thing is queued, so a node that was off or crashed makes up for it.
 type pairing struct {
 	Ours   Life   `json:"ours"`
-	Theirs string `json:"theirs"`          // empty: it is no member, and all has ended
-	Asked  string `json:"asked,omitempty"` // the last kindAgain of that balai that was followed
+	Theirs string `json:"theirs"`           // empty: it is no member, and all has ended
+	Asked  string `json:"asked,omitempty"`  // the last kindAgain of that balai that was followed
+	Revert string `json:"revert,omitempty"` // as in storedLife
+}
+
+// lostUnseen reports whether this node may have lost work since was, in a way that the ledger does not show.
+func (p pairing) lostUnseen(was pairing) bool {
+	copied := was.Ours.Incarnation == p.Ours.Incarnation && was.Ours.Disk != p.Ours.Disk
+	reverted := p.Revert != "" && p.Revert != was.Revert
+	return copied || reverted
 }
 
 func askedRow(by casework.BalaiCode) string { return "courier asked by " + string(by) } // in Settings
@@ -114,12 +137,13 @@ func (c *Courier) planRounds(tx casework.Tx, members map[casework.BalaiCode]stri
 		known[casework.BalaiCode(id)] = p
 		return nil
 	})
-	if err != nil {
+	life, lifeErr := stored.Row[storedLife](tx, table.Settings, casework.NodeOwner, lifeRow)
+	if err := errors.Join(err, lifeErr); err != nil {
 		return err
 	}
 	fresh, admitted := map[casework.BalaiCode]*round{}, c.cfg.Members()
 	for code, was := range known {
-		want := pairing{Ours: c.cfg.Life, Theirs: members[code]}
+		want := pairing{Ours: c.cfg.Life, Theirs: members[code], Revert: life.Revert}
 		if _, err := tx.Get(table.Settings, casework.NodeOwner, askedRow(code), &want.Asked); err != nil {
 			return err
 		}
@@ -166,8 +190,7 @@ func (c *Courier) work(ctx context.Context, with casework.BalaiCode) (failed err
 		return failed
 	}
 	return c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		was, is := r.from.Ours, r.to.Ours
-		if r.to.Theirs != "" && was.Incarnation == is.Incarnation && was.Disk != is.Disk {
+		if r.to.Theirs != "" && r.to.lostUnseen(r.from) {
 			if err := c.send(tx, standing.NothingOfAPerson(), Message{To: with, Kind: kindAgain, About: string(kindAgain), Body: struct{}{}}); err != nil {
 				return err
 			}

@@ -25,6 +25,23 @@ var callerChecks = []check{
 		},
 	},
 	{
+		code:     "ledger.reverted",
+		severity: Grave,
+		causes:   []string{codeReplaced},
+		known:    peered,
+		impact:   "Work since the snapshot is missing, and accounts that were closed since may work again.",
+		step: "If this machine was reverted to a snapshot, run serasi review links --put-back once, and then serasi rejoin. " +
+			"If it was not, tell the federation officers.",
+		find: func(f Facts, _ *History) []finding {
+			for _, p := range f.Peers {
+				if p.Forgot {
+					return findingIf(true, "This server seems to have been reverted", fmt.Sprintf("%s remembers a later state of this node", p.Code))
+				}
+			}
+			return nil
+		},
+	},
+	{
 		code:     "budget.spent",
 		severity: Mild,
 		known:    grouped,

@@ -296,7 +296,7 @@ var groupChecks = []check{
 		step:     "Tell the federation officers and that balai at once: its disk or its administrator is not to be trusted.",
 		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
-			return findingIf(p.Odd || p.Forgot,
+			return findingIf(p.Odd,
 				fmt.Sprintf("The history of %s differs from ours", p.Code),
 				fmt.Sprintf("it says that it has event %d", p.Event))
 		}),

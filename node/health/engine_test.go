@@ -95,6 +95,7 @@ var faulty = map[string]func(*health.Facts){
 	"budget.spent":      func(f *health.Facts) { f.Peers[0].Budget.Spent = true },
 	"ledger.superseded": func(f *health.Facts) { f.Group.Superseded = true; f.Group.Halted = "superseded" },
 	"ledger.diverged":   func(f *health.Facts) { f.Group.Diverged = true },
+	"ledger.reverted":   func(f *health.Facts) { f.Peers[2].Forgot = true },
 	"peer.odd":          func(f *health.Facts) { f.Peers[2].Odd = true },
 	"version.old":       func(f *health.Facts) { f.Group.Newer = true },
 	"ledger.behind":     func(f *health.Facts) { f.Group.Newest = 5000 },

@@ -244,11 +244,24 @@ func (s *Service) GiveUpNewer(ctx context.Context, by casework.Actor) error {
 		}
 		return nil
 	})
+	if err == nil && s.OnGiveUp != nil {
+		err = s.OnGiveUp(ctx, s.newerUntil())
+	}
 	if err == nil {
 		s.goOn.Store(true)
 		loop.Ring(s.bell)
 	}
 	return err
+}
+
+// newerUntil is the time of the newest work that a keeper has and this node lacks.
+func (s *Service) newerUntil() (until time.Time) {
+	for _, l := range s.allLanes() {
+		if state := l.state(); state.newer && state.whole.made().After(until) {
+			until = state.whole.made()
+		}
+	}
+	return until
 }
 
 // Keepers says who keeps this balai and how far, and whom it keeps.

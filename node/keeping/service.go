@@ -48,6 +48,9 @@ type Federation interface {
 
 // A Service is both sides of keeping at one node.
 type Service struct {
+	// OnGiveUp, if set before Run, is called before the node gives up work that a keeper has until the given time.
+	OnGiveUp func(ctx context.Context, until time.Time) error
+
 	folder     *folder.Folder
 	federation Federation
 	recovery   func() (string, error) // recipient of the recovery key; empty while there is none

@@ -21,11 +21,23 @@ func (b *Balai) PassReview(end ...string) {
 }
 
 // ReviewCodes replaces the links of the review from the machine, and returns their codes.
-func (b *Balai) ReviewCodes() (codes [2]string) {
+func (b *Balai) ReviewCodes() [2]string {
+	b.c.T.Helper()
+	return b.reviewCodes(false)
+}
+
+// ReportRevert does what serasi review links --put-back does, and passes the review.
+func (b *Balai) ReportRevert() {
+	b.c.T.Helper()
+	b.reviewCodes(true)
+	b.PassReview()
+}
+
+func (b *Balai) reviewCodes(putBack bool) (codes [2]string) {
 	b.c.T.Helper()
 	token, err := os.ReadFile(filepath.Join(b.Dir, "status.token"))
 	b.require("read the token in the folder", err)
-	given, err := b.As("").ReviewLinks(background, client.ReviewLinksInput{Token: strings.TrimSpace(string(token))})
+	given, err := b.As("").ReviewLinks(background, client.ReviewLinksInput{Token: strings.TrimSpace(string(token)), PutBack: putBack})
 	b.require("get the links of the review", err)
 	for i, link := range given.Links {
 		_, codes[i], _ = strings.Cut(link, "#")

@@ -23,7 +23,11 @@ type postRound struct {
 
 func newPostRound(t *testing.T) *postRound {
 	t.Helper()
-	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	return postRoundOf(t, nodetest.Start(t, nil, "SRK", "MGL", "GWA"))
+}
+
+func postRoundOf(t *testing.T, c *nodetest.Cluster) *postRound {
+	t.Helper()
 	p := &postRound{c, t, c.Of("SRK"), c.Of("MGL")}
 	p.ok(errOf(p.mgl.As("head").SetPromises(t.Context(), 0, client.Promises{Items: []client.Promise{{Device: "kruk", Days: 9}}})))
 	return p

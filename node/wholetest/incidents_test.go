@@ -533,7 +533,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "address.refused", "address.lost")                              // in address_test.go
 	covered = append(covered, "certificate.ends", "public.untrusted")                         // in certificate_test.go
 	covered = append(covered, "acme.failed", "public.unpassed")                               // in acme_test.go
-	covered = append(covered, "ledger.replaced")                                              // in putback_test.go
+	covered = append(covered, "ledger.replaced", "ledger.reverted")                           // in putback_test.go
 	covered = append(covered, "budget.spent")                                                 // in callers_test.go
 	covered = append(covered, "backup.incomplete")                                            // in surroundings_test.go
 	covered = append(covered, "release.withdrawn")                                            // in release_test.go

@@ -73,3 +73,68 @@ func testPutBackBeforeItBeganAnew(t *testing.T) {
 	c.WaitLate()
 	c.Check()
 }
+
+// A reverted machine has the same incarnation and the same disk, so only people can tell the courier.
+func TestARevertedMachineGetsWhatItHasLostAgain(t *testing.T) {
+	t.Parallel()
+	virtual.Each(t, []string{"the admin reports it", "the head gives up the newer backup"}, func(t *testing.T, how string) {
+		p := postRoundOf(t, nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA"))
+		p.mgl.Backup()
+		var orders []string
+		for _, measures := range []string{"90 cm", "95 cm"} {
+			p.mgl.WaitKept()
+			p.mgl.Stop()
+			image := p.mgl.Image()
+			p.mgl.Start()
+			p.order(measures)
+			orders = append(orders, measures)
+			p.shows(p.mgl, "none", orders...)
+			p.mgl.WaitKept()
+
+			p.mgl.Stop()
+			p.mgl.PutBack(image)
+			p.mgl.Start()
+			p.WaitFor("the newer backup to be found", func() bool { return p.mgl.Checkup().Has("keeper.newer") })
+			if how == "the admin reports it" {
+				p.mgl.ReportRevert()
+				p.shows(p.mgl, "none", orders...)
+			}
+			p.ok(p.mgl.As("head").GiveUpNewerCopy(t.Context()))
+			p.shows(p.mgl, "none", orders...)
+		}
+		p.Check()
+	})
+}
+
+func TestARevertedMachineDoesNotBlameItsPeers(t *testing.T) {
+	virtual.Test(t, testARevertedMachineDoesNotBlameItsPeers)
+}
+
+func testARevertedMachineDoesNotBlameItsPeers(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+	srk, gwa := c.Of("SRK"), c.Of("GWA")
+	gwa.Stop()
+	image := gwa.Image()
+	gwa.Start()
+	given(c, srk, c.Of("MGL"), srk.Open("Sesudah snapshot", nil).ID)
+	gwa.WaitLevel()
+	gwa.Stop()
+	gwa.Start() // a node tells its position to the voters when it starts
+	gwa.WaitLevel()
+
+	gwa.Stop()
+	gwa.PutBack(image)
+	gwa.Start()
+	c.WaitFor("it to say so", func() bool { return gwa.Checkup().Has("ledger.reverted") })
+	if gwa.Checkup().Has("peer.odd") {
+		t.Error("it tells its admin not to trust the other balai")
+	}
+	gwa.ReportRevert()
+	gwa.Stop()
+	gwa.Rejoin()
+	gwa.Start()
+	gwa.WaitLevel()
+	c.WaitFor("the advice to help", func() bool { return !gwa.Checkup().Has("ledger.reverted") })
+	given(c, srk, gwa, srk.Open("Sesudah bergabung lagi", nil).ID)
+	c.Check()
+}
