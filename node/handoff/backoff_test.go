@@ -64,3 +64,23 @@ func TestAStepIsSentAsSoonAsASuspensionEnds(t *testing.T) {
 		w.settled()
 	})
 }
+
+func TestAFileComesSoonFromANodeThatWasNotReadyWhenItReturned(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 93, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		srk.configure = func(cfg *handoff.Config) { cfg.MaxBackoff = 0 } // as shipped
+		srk.restart()
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(h, "offered")
+		mgl.cable(false)
+		srk.act(h, "accept", referral.Said{})
+		<-time.After(5 * time.Minute)
+
+		srk.desk.Reached("MGL")
+		idle()
+		mgl.cable(true)
+		<-time.After(10 * time.Second)
+		w.wantEqual("the file", srk.get(h).Packet, "here")
+	})
+}

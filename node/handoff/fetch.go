@@ -33,7 +33,8 @@ func (svc *Service) fetchAll(ctx context.Context, id casework.HandoffID) (from c
 		if end(err); err != nil {
 			return from, fmt.Errorf("packet: %w", err)
 		}
-		svc.outbox.kick() // a receive may have waited for it
+		svc.outbox.hurry(false) // a receive may have waited for it
+		svc.outbox.kick()
 		if rec, err = svc.recordNow(id); err != nil {
 			return from, err
 		}

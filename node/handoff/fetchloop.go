@@ -142,13 +142,14 @@ func (svc *Service) Reached(balai casework.BalaiCode) {
 	svc.retryFetches(func(c fetchState) bool { return c.from == balai })
 }
 
-// retryFetches ends the backoff of the selected fetches.
+// retryFetches tries the selected fetches now. Their backoff starts over, because a node that has
+// just returned may not be ready for the first try.
 func (svc *Service) retryFetches(which func(fetchState) bool) {
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
 	for id, c := range svc.wanted {
 		if which(c) {
-			c.next, c.again = time.Time{}, c.running
+			c.next, c.tries, c.again = time.Time{}, 0, c.running
 			svc.wanted[id] = c
 		}
 	}

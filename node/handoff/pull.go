@@ -69,9 +69,9 @@ func (svc *Service) Pull(ctx context.Context) error {
 	}
 }
 
-// mayLiftRefusal reports whether an event makes a balai active or puts a ledger version in force.
+// mayLiftRefusal reports whether an event brings a balai back or puts a ledger version in force.
 func mayLiftRefusal(e ledger.Event) bool {
-	return e.Act == ledger.Activate || e.Act == ledger.Resume || e.Act == ledger.Switch
+	return e.Act == ledger.Activate || e.Act == ledger.Renew || e.Act == ledger.Resume || e.Act == ledger.Switch
 }
 
 // sameHistory compares the ledger with the cursor.

@@ -203,7 +203,7 @@ func (s *sender) try(ctx context.Context, r outRow) {
 // nothing, so it does not back off and does not count as a try.
 func (s *sender) hold(r outRow, waits string) {
 	a := s.attempt(r.ID)
-	a.waits = waits
+	a.waits, a.hears = waits, true
 	a.next = time.Now().Add(s.cfg.Poll)
 	s.note(r.ID, a)
 }
