@@ -43,6 +43,10 @@ func TestAnArrivalIsSentAsSoonAsItsFileIsHere(t *testing.T) {
 		mgl.sees(h, "accepted")
 		srk.desk.Reached("MGL")
 		srk.sees(h, "received")
+
+		// SRK may have asked for the addenda before MGL knew of the arrival, and here it never retries by itself.
+		mgl.sees(h, "received")
+		srk.desk.Reached("MGL")
 		w.settled()
 	})
 }
