@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"net/http"
 	"slices"
@@ -93,9 +94,12 @@ func (b *Balai) ComeBack(how Comeback) (got node.Restored, err error) {
 			b.approveAnew(how.Inviter, print)
 		}
 	}
+	// A restore waits for its approval without a limit, so a test needs its own.
+	ctx, cancel := context.WithTimeout(b.c.T.Context(), 40*time.Minute)
+	defer cancel()
 	// As an operator does: while a keeper is silent, the same command again.
 	b.c.WaitFor("the keepers of "+b.Code+" to answer", func() bool {
-		got, err = node.RestoreNewest(b.c.T.Context(), b.config, r)
+		got, err = node.RestoreNewest(ctx, b.config, r)
 		r.Waiting = nil
 		return how.WithFile || !errors.Is(err, casework.Unavailable)
 	})
