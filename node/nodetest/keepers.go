@@ -92,6 +92,7 @@ func (b *Balai) ComeBack(how Comeback) (got node.Restored, err error) {
 				how.Meanwhile()
 			}
 			b.approveAnew(how.Inviter, print)
+			r.Waiting = nil // only now: an earlier try may have ended before it asked the officers
 		}
 	}
 	// A restore waits for its approval without a limit, so a test needs its own.
@@ -100,7 +101,6 @@ func (b *Balai) ComeBack(how Comeback) (got node.Restored, err error) {
 	// As an operator does: while a keeper is silent, the same command again.
 	b.c.WaitFor("the keepers of "+b.Code+" to answer", func() bool {
 		got, err = node.RestoreNewest(ctx, b.config, r)
-		r.Waiting = nil
 		return how.WithFile || !errors.Is(err, casework.Unavailable)
 	})
 	if err == nil {
