@@ -77,6 +77,7 @@ func TestScripts(t *testing.T) {
 			e.Setenv("LANG", "en_US.UTF-8")
 			e.Setenv("TMPDIR", e.WorkDir)
 			e.Setenv("GOGC", os.Getenv("GOGC"))
+			e.Setenv("OTHERDAY_SHIFT", os.Getenv("OTHERDAY_SHIFT")) // of cmd/otherday
 			e.Setenv("TZ", "Asia/Jakarta")
 			e.Values[trafficKey{}], e.Values[testKey{}] = &traffic{}, e.T()
 			return nil

@@ -92,6 +92,9 @@ func TestATelephoneInstallsTheAuthorityAndWritesAVisitWithoutNetwork(t *testing.
 	if _, err := exec.LookPath("certutil"); err != nil {
 		t.Skip("not tried, for want of certutil (Debian: apt-get install libnss3-tools): the authority of a balai in a browser")
 	}
+	if clockShift != "" {
+		t.Skip("not tried, for want of the true date, by which Chromium checks certificates: the authority of a balai in a browser")
+	}
 	var origin string
 	b := nodetest.Start(t, func(cfg *node.Config) {
 		origin = "https://" + strings.Replace(cfg.People, "127.0.0.1", "serasi.balai.test", 1)

@@ -166,6 +166,7 @@ func openIn(t testing.TB, running context.Context, origin string) *tab {
 	ask(p, network.Enable, network.EnableParams{})
 	ask(p, log.Enable, cdp.Empty{})
 	ask(p, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
+	p.shiftClock()
 	p.width(1280)
 	return p
 }
