@@ -73,10 +73,10 @@ func (svc *Service) CheckingCustody(c casework.Case) bool {
 }
 
 // mayHaveLeft reports whether c may have left without this node knowing it, because the node
-// has not caught up with the ledger. After a restore only cases opened since are surely here;
+// has not caught up with the ledger. After a restore only cases entered since are surely here;
 // a node that returned with its own disk knows which never left.
 func (svc *Service) mayHaveLeft(c casework.Case) bool {
-	return c.Epoch != 0 || !svc.old.IsZero() && !c.Opened.After(svc.old)
+	return c.Epoch != 0 || svc.restoration.covers(c)
 }
 
 // silence is how long this node has not heard of the ledger. A clock that was set

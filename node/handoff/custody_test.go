@@ -2,14 +2,17 @@ package handoff_test
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/replication/ledger"
@@ -220,6 +223,55 @@ func TestRestoredWithoutALine(t *testing.T) {
 		mgl.note(kept, "and life goes on")
 		w.settled()
 	})
+}
+
+// After a restore, staff type lost intakes in again from paper, with their original dates.
+func TestBackdatedIntakeIsEditableAfterARestore(t *testing.T) {
+	for name, comeBack := range map[string]func(*balai){
+		"restored": func(b *balai) { b.restore(b.backup()) },
+		"copied":   func(b *balai) { b.turnBack(b.snapshot(), true) },
+		"restored by an earlier release": func(b *balai) {
+			disk := b.snapshot()
+			row := fmt.Appendf(nil, `{"old":%q}`, b.now().Format(time.RFC3339Nano))
+			disk.backup.rows[rowKey{table.Settings, casework.NodeOwner, "restored"}] = row
+			b.turnBack(disk, false)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			wait.Bubble(t, func(t *testing.T) {
+				w := found(t, 62, "MGL", "SRK", "GWA")
+				mgl := w.balai["MGL"]
+				before := []casework.CaseID{mgl.open(), mgl.openBackdated()}
+				w.settled()
+				mgl.cable(false)
+				comeBack(mgl)
+				retyped := mgl.openBackdated()
+				for range 2 {
+					mgl.note(retyped, "typed in from paper")
+					for _, id := range before {
+						if err := mgl.desk.Editable(mgl.theCase(id)); !errors.Is(err, casework.Frozen) {
+							t.Errorf("a case that may have left is not frozen: %v", err)
+						}
+					}
+					mgl.restart()
+				}
+			})
+		})
+	}
+}
+
+func (b *balai) openBackdated() casework.CaseID {
+	b.t.Helper()
+	c, _, _, err := b.cases.Open(b.t.Context(), head, casework.Intake{
+		Claims:  []casework.Claim{{Kind: casework.ClaimName, Value: canary}},
+		Urgency: casework.NotUrgent,
+		Basis:   casework.ByConsent,
+		At:      b.now().AddDate(0, 0, -3),
+	})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return c.ID
 }
 
 // A note that is written while a person is on their way reaches whoever cares for

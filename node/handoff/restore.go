@@ -51,15 +51,11 @@ func (svc *Service) holdRestored() error {
 		return err
 	}
 	return svc.cfg.Store.Update(context.Background(), func(tx casework.Tx) error {
-		if svc.old = since.Old; !since.Old.IsZero() { // started again: what waits now was said since
+		if svc.restoration, err = noteLastCase(tx, since); err != nil || since.Copied {
+			return err
+		}
+		if !since.Old.IsZero() { // started again: what waits now was said since
 			return nil
-		}
-		if since.Old, err = lastOpened(tx); err != nil {
-			return err
-		}
-		svc.old = since.Old
-		if err := tx.Put(table.Settings, casework.NodeOwner, restoredRow, since); err != nil || since.Copied {
-			return err
 		}
 		rows, err := pendingOf(tx, func(r outRow) bool { return r.State == Pending })
 		for i := 0; err == nil && i < len(rows); i++ {
@@ -75,15 +71,27 @@ func (svc *Service) holdRestored() error {
 	})
 }
 
-// lastOpened is when the newest case here was opened.
-func lastOpened(tx casework.Tx) (last time.Time, err error) {
-	last = time.Unix(0, 1)
-	err = eachCase(tx, func(c casework.Case) {
-		if c.Opened.After(last) {
-			last = c.Opened
+// noteLastCase stores the latest date and the highest number of the cases here, unless an earlier
+// start has done so.
+func noteLastCase(tx casework.Tx, r restoration) (restoration, error) {
+	if r.LastNumber != "" {
+		return r, nil
+	}
+	opened, number := time.Unix(0, 1), "0" // not zero, so that a backup without cases is noted too
+	err := eachCase(tx, func(c casework.Case) {
+		if c.Opened.After(opened) {
+			opened = c.Opened
 		}
+		number = max(number, c.Number)
 	})
-	return last, err
+	if err != nil {
+		return r, err
+	}
+	if r.Old.IsZero() {
+		r.Old = opened
+	}
+	r.LastNumber = number
+	return r, tx.Put(table.Settings, casework.NodeOwner, restoredRow, r)
 }
 
 // finishRestore ends a restore once the effects of all that was committed are

@@ -31,6 +31,15 @@ type restoration struct {
 	Returned bool      `json:"returned,omitempty"` // with its own disk: what waits was asked for and still holds
 	Copied   bool      `json:"copied,omitempty"`   // with a copy of its disk, perhaps of an earlier day; what waits still holds
 	Old      time.Time `json:"old,omitzero"`       // when the last case was opened that may have left since
+
+	LastNumber string `json:"lastNumber,omitempty"` // highest number of a case that may have left; earlier releases did not note it
+}
+
+// covers reports whether c was in the backup or copy. A later date or a higher number shows that it
+// was not. Neither is enough alone: an intake may be backdated, and the year in a number may be that
+// of a wrong clock.
+func (r restoration) covers(c casework.Case) bool {
+	return !r.Old.IsZero() && !c.Opened.After(r.Old) && c.Number <= r.LastNumber
 }
 
 // cursor says up to which event effects were written here. The hash tells

@@ -42,7 +42,7 @@ type Service struct {
 	heard        atomic.Int64    // its time, ms
 	heardAt      atomic.Int64    // when it came, in ns since opened
 	opened       time.Time       // with a monotonic reading
-	old          time.Time       // of a node that comes from a backup: when the last case in it was opened
+	restoration  restoration     // zero unless the node comes from a backup or a copy
 	past         *pastHistory    // what was followed before this node returned; nil else. Only Pull uses it once Run began
 
 	sealing sync.Map // parts being sealed for a peer, by packet name
