@@ -184,10 +184,13 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 	} else if err := poll.InParallel(d.State.Nodes, func(n *Node) error { return d.passReview(ctx, n) }); err != nil {
 		return err
 	}
+	if err := d.settle(ctx); err != nil {
+		return err
+	}
 	if err := errors.Join(d.OpenPublicPorts(ctx), d.askFromHome(ctx), d.publish()); err != nil {
 		return err
 	}
-	return errors.Join(d.settle(ctx), d.fillQueue(ctx))
+	return d.fillQueue(ctx)
 }
 
 // welcome prints where everything is, how to sign in, and what to do first.

@@ -383,16 +383,17 @@ func (d *Cluster) writeTokens() error {
 	return nil
 }
 
-// settle waits until all five follow one leader and see each other.
+// settle waits until all five are ready and see each other. A leader is not enough: a node in a
+// copied folder refuses edits and handoffs until it has compared its cases with the ledger.
 func (d *Cluster) settle(ctx context.Context) error {
-	return poll.Until(ctx, d.T("kelima server saling mengenal", "the five nodes know each other"), func() (bool, error) {
+	return poll.Until(ctx, d.T("kelima server siap dan saling mengenal", "the five nodes are ready and know each other"), func() (bool, error) {
 		for _, n := range d.State.Nodes {
 			c := d.As(n.Code, Admin)
 			s, err := c.NodeStatus(ctx)
 			if client.IsStatus(err, http.StatusUnauthorized) {
 				return false, err
 			}
-			if err != nil || s.Raft.Leader == "" || !s.Indexed {
+			if err != nil || !s.Ready || !s.Indexed {
 				return false, nil
 			}
 			if l, err := c.ListMembers(ctx); err != nil || len(l.Items) != len(d.State.Nodes) {
