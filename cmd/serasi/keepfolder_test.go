@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
@@ -52,9 +53,22 @@ func write(w io.Writer, b []byte) error {
 	return err
 }
 
+// folderLocks has a *sync.Mutex for each kept folder.
+var folderLocks sync.Map
+
+// useAlone keeps other tests from a kept folder until t ends. Its copies have the same ports and keys,
+// so one could take the port of the other's stopped node, and be taken for that node.
+func useAlone(t *testing.T, folder string) {
+	entry, _ := folderLocks.LoadOrStore(folder, new(sync.Mutex))
+	lock := entry.(*sync.Mutex)
+	lock.Lock()
+	t.Cleanup(lock.Unlock)
+}
+
 // unpack leaves holes where a file holds nothing: logs are as long as they may grow.
 func unpack(t *testing.T, from, dir string) {
 	t.Helper()
+	useAlone(t, from)
 	f, err := os.Open(from)
 	if err != nil {
 		t.Fatal(err)
