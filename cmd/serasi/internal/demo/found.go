@@ -386,7 +386,7 @@ func (d *Cluster) writeTokens() error {
 // settle waits until all five are ready and see each other. A leader is not enough: a node in a
 // copied folder refuses edits and handoffs until it has compared its cases with the ledger.
 func (d *Cluster) settle(ctx context.Context) error {
-	return poll.Until(ctx, d.T("kelima server siap dan saling mengenal", "the five nodes are ready and know each other"), func() (bool, error) {
+	return poll.Until(ctx, d.T("kelima server siap", "the five nodes are ready"), func() (bool, error) {
 		for _, n := range d.State.Nodes {
 			c := d.As(n.Code, Admin)
 			s, err := c.NodeStatus(ctx)
