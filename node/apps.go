@@ -5,7 +5,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/doorway"
 	"serasi/node/fhir"
-	"serasi/node/folder"
 	"serasi/node/hsds"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
@@ -35,7 +34,7 @@ func (n *Node) openApps() (err error) {
 		Country:   n.national.Published,
 	}))
 	n.doors.forPrograms(fhir.Door(fhir.Config{
-		Desk: n.district.Desk(), Balai: n.folder.ID.Balai(), Name: folder.BalaiName(n.folder.ID.Balai()), Zone: n.folder.Zone, Clock: n.folder.Clock,
+		Desk: n.district.Desk(), Balai: n.folder.ID.Balai(), Name: n.BalaiName, Zone: n.folder.Zone, Clock: n.folder.Clock,
 	}))
 	n.doors.forPrograms(fhir.TokenDoor(n.apps))
 	n.doors.forPrograms(n.webhooks.Door())

@@ -12,7 +12,6 @@ import (
 	"serasi/node/backup"
 	"serasi/node/casework"
 	"serasi/node/doorway"
-	"serasi/node/folder"
 	"serasi/node/monitor"
 	"serasi/node/store"
 	"serasi/node/waits"
@@ -159,7 +158,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Allowed:     f.Gate().Ever,
 		NeedsStepUp: access.NeedsStepUp,
 		Balai:       f.ID.Balai(),
-		Name:        folder.BalaiName(f.ID.Balai()),
+		Names:       &f.Names,
 		Zone:        f.Zone,
 		Secure:      !f.Config.InsecureHTTP || f.Config.PeopleURL != "",
 		HSTS:        f.Config.HSTS,
@@ -167,6 +166,8 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Version:     f.Config.Version,
 		Clock:       f.Clock,
 		Log:         f.Log,
+
+		OtherMembers: n.directory.OtherMembers,
 	})
 }
 

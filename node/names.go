@@ -211,3 +211,6 @@ func WriteFigure(w io.Writer, f Figure) {
 	}
 	_, _ = fmt.Fprintf(w, "%-34s %5d at once %10.0f /s   %-29s   %s\n", f.Name, f.Workers, f.PerSec, spread, f.Note)
 }
+
+// BalaiName returns what this node calls a balai now.
+func (n *Node) BalaiName(code BalaiCode) string { return n.folder.Names.Of(code).Name }

@@ -293,13 +293,14 @@ func (n *Node) openDirectory() (err error) {
 	conf := directory.Config{
 		Base:    f.Base(),
 		Files:   n.cases,
+		Names:   &f.Names,
 		Gossip:  n.member.Gossip,
 		Members: n.member.Codes,
 		Older:   n.member.RunsEarlierRelease,
 		Silent:  func() map[casework.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
 		Courier: n.courier,
 		TellFreed: func(tx casework.Tx, q directory.HeardInquiry) error {
-			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: folder.BalaiName(q.From)}, q.By)
+			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: n.BalaiName(q.From)}, q.By)
 		},
 	}
 	if every := f.Config.Tuning.GossipInterval; every > 0 {

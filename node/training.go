@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/directory"
 	"serasi/node/folder"
 	"serasi/node/member"
 	"serasi/node/training"
@@ -113,7 +114,8 @@ func createGroundFolder(ctx context.Context, cfg Config, keyFile, zone string) e
 	id, err := member.NewIdentity(ledger.NodeID(training.Balai), zone, "", f.Clock().UTC())
 	if err == nil {
 		_, _ = rand.Read(id.Federation[:]) // no real balai takes what is signed for this one
-		err = f.SaveIdentity(ctx, id)
+		invented := directory.BalaiIdentity{Name: "Sentra Latihan", Region: "34.71"}
+		err = errors.Join(f.CreateProfile(ctx, id, &invented), f.SaveIdentity(ctx, id))
 	}
 	return errors.Join(err, f.Close())
 }

@@ -30,6 +30,9 @@ func (a directoryCalls) directoryRoutes() {
 		withBody(func(c call, b directory.Profile) (directory.Profile, error) {
 			return dir.SetProfile(c, c.by, c.version, b)
 		}))
+	r.put("/directory/own/identity", "identifyBalai", casework.SetUp).does(
+		"Say which of the ministry's units this balai is, or give a new name; the rest of the profile stays",
+		withBody(func(c call, b directory.BalaiIdentity) (directory.Profile, error) { return dir.Identify(c, c.by, b) }))
 	r.get("/cases/{id}/advice", "advice", casework.PrepareOffer).does(
 		"Where a case could go, best first, with the reasons, and what the letter may begin with", passID(dir.Suggest))
 

@@ -110,12 +110,14 @@ func everyDirectoryCall(w *world, do doer) {
 		t.Errorf("found by its old name: %+v", old)
 	}
 	do(w, "budi", "GET", base+"/directory/own", "", 200)
+	do(w, "head", "PUT", base+"/directory/own/identity", `{"sentra":99}`, 422)
 	var own directory.Profile
 	body := `{"code":"SRK","name":"Sentra Terpadu","clusters":["disabilitas"],"places":[{"name":"Melati","total":10,"free":2}]}`
 	do(w, "head", "PUT", base+"/directory/own", body, 200, ifMatch(`"0"`)).into(&own)
 	if own.Version != 1 || own.PlacesAt.IsZero() {
 		t.Errorf("profile %+v", own)
 	}
+	do(w, "head", "PUT", base+"/directory/own/identity", `{"sentra":4}`, 200)
 	id := w.stored(w.users["budi"].ID)
 	var advice directory.Advice
 	do(w, "budi", "GET", base+"/cases/"+string(id)+"/advice", "", 200).into(&advice)

@@ -1249,6 +1249,12 @@ func (c *Client) SetOwnProfile(ctx context.Context, version uint64, in Profile) 
 	return call[Profile](ctx, c, Request{Method: "PUT", Path: "/api/v1/directory/own", IfMatch: ETag(version), Body: in})
 }
 
+// IdentifyBalai calls PUT /api/v1/directory/own/identity.
+// Say which of the ministry's units this balai is, or give a new name; the rest of the profile stays.
+func (c *Client) IdentifyBalai(ctx context.Context, in BalaiIdentity) (Profile, error) {
+	return call[Profile](ctx, c, Request{Method: "PUT", Path: "/api/v1/directory/own/identity", Body: in})
+}
+
 // CheckSite calls POST /api/v1/directory/own/sites.
 // Keep the yearly check of a site; it stands in the registers of the profile.
 func (c *Client) CheckSite(ctx context.Context, in SiteReport) (SiteCheck, error) {

@@ -474,6 +474,13 @@ type BalaiAuthority struct {
 	Pem         string    `json:"pem"`
 }
 
+// BalaiIdentity is the schema BalaiIdentity of the OpenAPI document.
+type BalaiIdentity struct {
+	Name   string `json:"name,omitempty"`   // Without sentra: a listed name, or a new one. With it: only if the unit was renamed
+	Region string `json:"region,omitempty"` // Name or code of its regency or city; required for a balai that is not listed
+	Sentra int    `json:"sentra,omitempty"` // Its number in the ministry's list, as the directory gives it
+}
+
 // BalaiTable is the schema BalaiTable of the OpenAPI document.
 type BalaiTable struct {
 	Balai   string         `json:"balai"`            // Its code or name
@@ -4787,6 +4794,9 @@ type Profile struct {
 	Updated      time.Time `json:"updated,omitzero"`
 	Version      uint64    `json:"version,omitempty"`
 	Registers    Registers `json:"registers,omitzero"`
+	Sentra       int       `json:"sentra,omitempty"`   // Its number in the ministry's list
+	Unlisted     bool      `json:"unlisted,omitempty"` // It has said that it is not in that list
+	Zone         string    `json:"zone,omitempty"`     // WIB, WITA or WIT
 }
 
 // ProgramRelease is the schema ProgramRelease of the OpenAPI document.

@@ -37,43 +37,6 @@ func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, erro
 	return all, nil
 }
 
-// candidates gathers the units of the ministry and the members.
-func (d *Directory) candidates() ([]Candidate, error) {
-	kept, err := d.storedEntries()
-	if err != nil {
-		return nil, err
-	}
-	own, err := d.ownProfile()
-	if err != nil {
-		return nil, err
-	}
-	var all []Candidate
-	members := d.cfg.Members()
-	for _, s := range Sentras() {
-		c := Candidate{
-			Profile: Profile{Code: s.Code, Name: s.Name, Region: s.Region}, Location: s.Location, Region: s.Region,
-			Connected: s.Code != "" && slices.Contains(members, s.Code), Former: unitsOf(s.No),
-		}
-		all = append(all, c)
-	}
-	for _, code := range members {
-		if _, ok := sentraOf(code); !ok {
-			all = append(all, Candidate{Profile: Profile{Code: code, Name: string(code)}, Connected: true})
-		}
-	}
-	for i, c := range all {
-		code := c.Profile.Code
-		switch p, said := d.profileOf(kept, code); {
-		case code == "":
-		case code == d.cfg.Balai && own.saysSomething():
-			all[i].Profile, all[i].Described = own, !own.onlyPhone()
-		case said:
-			all[i].Profile, all[i].Described = p, !p.onlyPhone()
-		}
-	}
-	return all, nil
-}
-
 // profileOf decodes the profile of another balai. It ignores an invalid one: its owner may run
 // another version, or mean harm.
 func (d *Directory) profileOf(kept map[casework.BalaiCode]Entry, code casework.BalaiCode) (p Profile, ok bool) {
@@ -164,17 +127,6 @@ func (d *Directory) othersAmong(all []Candidate) (others []Candidate, here strin
 		others = append(others, c)
 	}
 	return others, here
-}
-
-func sentraOf(code casework.BalaiCode) (Sentra, bool) {
-	return casework.First(sentras(), func(s Sentra) bool { return s.Code == code && code != "" })
-}
-
-func nameOf(code casework.BalaiCode) string {
-	if s, ok := sentraOf(code); ok {
-		return s.Name
-	}
-	return string(code)
 }
 
 // Phone is the number under which people of another balai can be reached, as that

@@ -39,10 +39,12 @@ type Files interface {
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Older, Silent, TellFreed and Poll is required.
+// Config is what a Directory needs. All but Names, Older, Silent, TellFreed and Poll is required.
 type Config struct {
 	room.Base
 	Files Files
+	// Names are kept current for those who needed them before the directory was open.
+	Names *Names
 	// Gossip returns the way to the others, or nil while this node has none.
 	Gossip func() Gossip
 	// Members returns the balai that have a node, by code.

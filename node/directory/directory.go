@@ -41,10 +41,12 @@ func Open(cfg Config) (*Directory, error) {
 		return nil, err
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
+	cfg.Names = cmp.Or(cfg.Names, new(Names))
 	d := &Directory{cfg: cfg, edited: make(chan struct{}, 1)}
 	d.post = cfg.Courier.Join("places", openSearches{d})
 	courier.Handle(d.post, kindPlace, courier.Handler[message]{Receive: d.receive, Done: d.done})
 	d.AddSource(d.fillSiteChecks)
+	d.reloadNames()
 	return d, nil
 }
 
@@ -53,6 +55,9 @@ func (d *Directory) now() time.Time { return d.cfg.Clock().UTC().Round(0) }
 // Run tells the others what this balai says of itself, keeps what they say, and
 // follows the searches for a place, until ctx ends.
 func (d *Directory) Run(ctx context.Context) {
+	if err := d.ensureProfile(ctx); err != nil {
+		d.cfg.Log.Warn("the profile could not be created", "err", err)
+	}
 	for range loop.Every(ctx, d.cfg.Poll, d.edited) {
 		if err := errors.Join(d.FollowSearches(ctx), d.Exchange(ctx)); err != nil && ctx.Err() == nil {
 			d.cfg.Log.Warn("the directory could not be kept", "err", err)
@@ -84,6 +89,9 @@ func (d *Directory) Exchange(ctx context.Context) error {
 			newer = append(newer, e)
 		}
 	}
+	if len(newer) > 0 || !slices.Equal(d.cfg.Members(), d.cfg.Names.known().members) {
+		defer d.reloadNames()
+	}
 	if len(newer) == 0 {
 		return nil
 	}
@@ -99,11 +107,7 @@ func (d *Directory) Exchange(ctx context.Context) error {
 
 // publish spreads this balai's profile if the others have another one.
 func (d *Directory) publish(gossip Gossip, heard []Entry, own Profile) error {
-	published := slices.ContainsFunc(heard, func(e Entry) bool { return e.Owner == d.cfg.Balai })
-	if !own.saysSomething() && !published {
-		return nil
-	}
-	body, err := encodeEntry(own)
+	body, err := encodeEntry(own.published())
 	if err != nil {
 		return fmt.Errorf("encode the profile: %w", err)
 	}
@@ -152,15 +156,8 @@ func (d *Directory) ownProfile() (p Profile, err error) {
 }
 
 func (d *Directory) loadOwnProfile(tx casework.Tx, readAwaited awaitedReader) (p Profile, err error) {
-	found, err := tx.Get(table.Settings, casework.NodeOwner, profileRow, &p)
-	if err != nil {
-		return p, fmt.Errorf("read the own profile: %w", err)
-	}
-	if !found {
-		p = Profile{Code: d.cfg.Balai, Name: nameOf(d.cfg.Balai)}
-		if s, ok := sentraOf(d.cfg.Balai); ok {
-			p.Region = s.Region
-		}
+	if p, err = d.storedProfile(tx); err != nil {
+		return p, err
 	}
 	p, _, err = d.withBeds(tx, p, readAwaited)
 	return p, err
@@ -207,14 +204,28 @@ func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version u
 		if p.PlacesAt.IsZero() || p.PlacesAt.After(d.now()) {
 			p.PlacesAt = d.now()
 		}
-		p = p.Renamed(now, d.now())
+		p.Sentra, p.Unlisted, p.Zone = now.Sentra, now.Unlisted, now.Zone
+		p = p.withSentra().Renamed(now, d.now())
 		p.Version, p.Updated = now.Version+1, d.now()
 		return tx.Put(table.Settings, casework.NodeOwner, profileRow, p)
 	})
 	if err != nil {
 		return Profile{}, err
 	}
-	loop.Ring(d.edited)
+	d.profileChanged()
 	p.Registers = d.ownRegisters()
 	return p, nil
+}
+
+// profileChanged makes this node use its new profile at once, and tell the others.
+func (d *Directory) profileChanged() {
+	d.reloadNames()
+	loop.Ring(d.edited)
+}
+
+// reloadNames keeps the names that it has if they cannot be read: a damaged profile must not stop the node.
+func (d *Directory) reloadNames() {
+	if err := d.loadNames(d.cfg.Members()); err != nil {
+		d.cfg.Log.Warn("the names of the balai cannot be read", "err", err)
+	}
 }

@@ -199,7 +199,7 @@ func TestProfilesSpread(t *testing.T) {
 		t.Errorf("published %d times", v)
 	}
 	known, err := mgl.Known()
-	if err != nil || len(known) != 1 || known[0].Owner != "SRK" {
+	if err != nil || !slices.ContainsFunc(known, func(e directory.Entry) bool { return e.Owner == "SRK" }) {
 		t.Fatalf("known after a restart: %+v %v", known, err)
 	}
 	all, err := mgl.All(t.Context(), worker)
@@ -237,7 +237,7 @@ func TestProfilesSpread(t *testing.T) {
 
 // What cannot be read, or was signed for another, is as if nothing was said.
 func TestBadProfilesAreLeftOut(t *testing.T) {
-	good, _ := json.Marshal(directory.Profile{Code: "SRK", Name: "Soeharso"})
+	good, _ := json.Marshal(directory.Profile{Code: "SRK", Name: "Soeharso", Components: []string{"K7"}})
 	long, _ := json.Marshal(directory.Profile{Code: "SRK", Name: strings.Repeat("x", 600)})
 	other, _ := json.Marshal(directory.Profile{Code: "GWA", Name: "Gau Mabaji"})
 	for name, tt := range map[string]struct {

@@ -20,11 +20,11 @@ func (p Profile) hasPhone() bool {
 	return digits >= fewestDigits
 }
 
-// onlyPhone reports whether p gives the duty phone number and says nothing yet of what the balai does.
-// That is how an IT admin leaves it, and the ministry's list should then still describe the balai.
-func (p Profile) onlyPhone() bool {
+// describesServices reports whether p says what the balai does. An IT admin gives only its name and phone
+// number, and the ministry's list should then still describe it.
+func (p Profile) describesServices() bool {
 	services := len(p.Clusters) + len(p.Components) + len(p.Capabilities) + len(p.Places) + len(p.Areas)
-	return p.Phone != "" && services == 0 && p.Mode == "" && p.Registers.IsZero()
+	return services > 0 || p.Mode != "" || !p.Registers.IsZero()
 }
 
 // HasOwnPhone reports whether this balai has given its duty phone number. It is for the node's own work.

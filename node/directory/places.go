@@ -18,7 +18,7 @@ import (
 // beds. Then places that somebody typed are not used.
 func (d *Directory) CountsBeds() (counts bool, err error) {
 	err = d.cfg.Store.View(func(tx casework.Tx) error {
-		_, counts, err = d.withBeds(tx, Profile{Code: d.cfg.Balai, Name: nameOf(d.cfg.Balai)}, d.awaitedResidents)
+		_, counts, err = d.withBeds(tx, Profile{Code: d.cfg.Balai, Name: d.cfg.Names.Of(d.cfg.Balai).Name}, d.awaitedResidents)
 		return err
 	})
 	return counts, err

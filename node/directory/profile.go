@@ -20,6 +20,7 @@ const (
 	maxSites        = 20
 	maxNames        = 20
 	maxCapabilities = 60
+	maxZone         = 20
 )
 
 // staleAfter is the age from which what a balai said of its free places is
@@ -69,6 +70,10 @@ type Profile struct {
 	Version      uint64    `json:"version,omitempty"` // at its owner, for a stale edit
 
 	Registers Registers `json:"registers,omitzero" readOnly:"true"`
+
+	Sentra   int    `json:"sentra,omitempty" readOnly:"true" doc:"Its number in the ministry's list"`
+	Unlisted bool   `json:"unlisted,omitempty" readOnly:"true" doc:"It has said that it is not in that list"`
+	Zone     string `json:"zone,omitempty" readOnly:"true" doc:"WIB, WITA or WIT"`
 }
 
 func (p Profile) saysSomething() bool { return p.Version > 0 || !p.Registers.IsZero() }
@@ -77,7 +82,7 @@ func (p Profile) saysSomething() bool { return p.Version > 0 || !p.Registers.IsZ
 // gives up is kept.
 func (p Profile) Renamed(before Profile, now time.Time) Profile {
 	p.Earlier = before.Earlier
-	if before.Name != p.Name && before.Version > 0 {
+	if before.Name != p.Name && before.Version > 0 && before.hasName() {
 		p.Earlier = append([]OldName{{before.Name, now}}, p.Earlier...)
 		p.Earlier = p.Earlier[:min(len(p.Earlier), maxNames)]
 	}
@@ -94,6 +99,7 @@ func (p Profile) Check() []casework.Fault {
 	f.OneOfOrEmpty("mode", string(p.Mode), casework.StringsOf(casework.SRP, casework.SEP, casework.OSS)...)
 	f.Text("address", p.Address, casework.MaxValue)
 	p.checkWhere(&f)
+	f.Text("zone", p.Zone, maxZone)
 	f.Text("opening", p.Opening, casework.MaxValue)
 	f.Text("phone", p.Phone, casework.MaxValue)
 	f.Prose("asks", p.Asks, referral.MaxLetter, false)

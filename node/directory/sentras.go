@@ -2,6 +2,8 @@ package directory
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"serasi/node/casework"
 	"serasi/node/casework/lists"
@@ -13,10 +15,10 @@ type Sentra struct {
 	Name      string
 	Form      string // sentra or sentra terpadu
 	Location  string
-	Region    string // Kemendagri code; of the province only where no more is sure
-	Zone      string // WIB, WITA or WIT
-	Certainty string // official, practice or assumed
-	Code      casework.BalaiCode
+	Region    string             // Kemendagri code; of the province only where no more is sure
+	Zone      string             // WIB, WITA or WIT
+	Certainty string             // official, practice or assumed
+	Code      casework.BalaiCode // that earlier releases took to mean this unit; see legacySentra
 }
 
 // A Unit is a technical unit of the ministry as it was called in 2020, with
@@ -37,6 +39,29 @@ type Unit struct {
 
 // Sentras returns the 31 units of 2022.
 func Sentras() []Sentra { return slices.Clone(sentras()) }
+
+// sentraNumbered returns the zero Sentra for a number that is not listed.
+func sentraNumbered(no int) Sentra {
+	s, _ := casework.First(sentras(), func(s Sentra) bool { return s.No == no })
+	return s
+}
+
+// sentraNamed returns the zero Sentra for a name that is not listed.
+func sentraNamed(name string) Sentra {
+	key := nameKey(name)
+	if key == "" {
+		return Sentra{}
+	}
+	s, _ := casework.First(sentras(), func(s Sentra) bool { return nameKey(s.Name) == key })
+	return s
+}
+
+// nameKey is equal for the ways to write one name: Sentra Terpadu "Kartini", or kartini.
+func nameKey(name string) string {
+	words := strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	words = slices.DeleteFunc(words, func(word string) bool { return word == "sentra" || word == "terpadu" })
+	return strings.Join(words, "")
+}
 
 // Units returns the forty units of 2020 that can be named.
 func Units() []Unit { return slices.Clone(units()) }

@@ -24,7 +24,7 @@ const (
 type Config struct {
 	Desk  *district.Desk
 	Balai casework.BalaiCode
-	Name  string // of the balai
+	Name  func(casework.BalaiCode) string
 	Zone  *time.Location
 	Clock func() time.Time
 }
@@ -93,7 +93,7 @@ func inJSON(serve func(*doorway.Call) (doorway.Answer, error)) func(*doorway.Cal
 	}
 }
 
-func (d *door) us() balai { return balai{d.Balai, d.Name} }
+func (d *door) us() balai { return balai{d.Balai, d.Name(d.Balai)} }
 
 func (d *door) heard(r district.InboundReferral, us balai) heard {
 	return heard{InboundReferral: r, labels: r.Labels(), sighting: d.sightings.of(r, d.Clock()), us: us}

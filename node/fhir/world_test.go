@@ -139,7 +139,8 @@ func newWorldWithoutIndex(t testing.TB) *world {
 // restart builds the door anew, so that it has nothing in memory.
 func (w *world) restart() {
 	clock := func() time.Time { return w.now }
-	w.door = fhir.Door(fhir.Config{Desk: w.register.Desk(), Balai: "SRK", Name: "Sentra Contoh", Zone: time.FixedZone("WIB", 7*3600), Clock: clock})
+	name := func(casework.BalaiCode) string { return "Sentra Contoh" }
+	w.door = fhir.Door(fhir.Config{Desk: w.register.Desk(), Balai: "SRK", Name: name, Zone: time.FixedZone("WIB", 7*3600), Clock: clock})
 	doors := []doorway.Door{w.door, fhir.TokenDoor(w.apps), partnerapi.Door(partnerapi.Config{Desk: w.register.Desk()})}
 	w.gate = doorway.New(doorway.Config{
 		Apps: w.apps, Doors: doors, Balai: "SRK", URL: func() string { return strings.TrimSuffix(base, "/fhir") }, Clock: clock,

@@ -18,6 +18,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/directory"
 	"serasi/node/handoff"
 	"serasi/node/room"
 	"serasi/node/store"
@@ -31,7 +32,8 @@ type Folder struct {
 	Log    *slog.Logger // never nil
 	Vault  *vault.Vault
 	DB     *store.DB
-	Facts  *room.Facts // set by the node, which has the rooms that answer
+	Facts  *room.Facts     // set by the node, which has the rooms that answer
+	Names  directory.Names // filled by the directory of a running node
 
 	// ID is the identity at the time of opening; Identity reads the current one.
 	// Create leaves ID and Zone empty.

@@ -3,7 +3,6 @@ package folder
 import (
 	"context"
 	"crypto/ed25519"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -20,8 +19,10 @@ func (f *Folder) LetterConfig() letter.Config {
 		Handoffs: noHandoffs{},
 		Sign:     f.ID.SignBytes,
 		Keys:     func(casework.BalaiCode) []ed25519.PublicKey { return nil },
-		Name:     balaiNameOn,
+		Name:     func(code casework.BalaiCode, day string) string { return f.Names.Of(code).NameOn(day) },
 		Defaults: defaultLetters(f.ID.Balai()),
+
+		UpdateHead: f.currentLetterhead,
 	}
 }
 
@@ -32,40 +33,17 @@ func (noHandoffs) Get(context.Context, casework.Actor, casework.HandoffID) (refe
 	return referral.Handoff{}, casework.NotFound.Because("there is no such handoff")
 }
 
-// BalaiName returns what a balai is called today.
-func BalaiName(code casework.BalaiCode) string {
-	for _, s := range directory.Sentras() {
-		if s.Code == code {
-			return s.Name
-		}
-	}
-	return string(code)
-}
-
-// balaiNameOn returns what a balai was called on a day, for old letters.
-func balaiNameOn(code casework.BalaiCode, day string) string {
-	if day <= directory.LastUnitDay {
-		for _, u := range directory.Units() {
-			if u.Code == code {
-				return u.Name
-			}
-		}
-	}
-	return BalaiName(code)
+// currentLetterhead lets the default letterhead follow the name of the balai, also once it was saved.
+func (f *Folder) currentLetterhead(head letter.Letterhead) letter.Letterhead {
+	head.Lines, head.Place = f.Names.Of(f.ID.Balai()).UpdateLetterhead(head.Lines, head.Place)
+	return head
 }
 
 // defaultLetters are the settings of letters until the office writes its own, so that
 // it can sign a letter on the first day.
 func defaultLetters(code casework.BalaiCode) letter.Settings {
-	head := letter.Letterhead{
-		Lines: []string{"KEMENTERIAN SOSIAL REPUBLIK INDONESIA", strings.ToUpper(BalaiName(code))},
-		Place: string(code),
-	}
-	for _, s := range directory.Sentras() {
-		if s.Code == code {
-			head.Place = strings.TrimPrefix(strings.TrimPrefix(s.Location, "Kota "), "Kabupaten ")
-		}
-	}
+	var head letter.Letterhead
+	head.Lines, head.Place = directory.Nameplate{Name: string(code)}.Letterhead() // currentLetterhead puts in the name
 	return letter.Settings{
 		Heads: []letter.Letterhead{head},
 		Numberings: []letter.Numbering{{

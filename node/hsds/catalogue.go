@@ -50,7 +50,7 @@ func newBalai(c directory.Candidate, t terms) *balai {
 	b := &balai{Profile: c.Profile, listed: c, terms: t, taken: map[string]int{}}
 	b.id = idOf("balai", cmp.Or(string(b.Code), b.Name))
 	b.Region = cmp.Or(b.Region, c.Region)
-	b.hours = hoursEast(b.Region)
+	b.hours = cmp.Or(map[string]int{"WIB": 7, "WITA": 8, "WIT": 9}[b.Zone], hoursEast(b.Region))
 	return b
 }
 

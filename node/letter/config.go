@@ -18,7 +18,7 @@ type Handoffs interface {
 	Get(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error)
 }
 
-// Config is what a Service needs; all of it is required but Defaults.
+// Config is what a Service needs; all of it is required but Defaults and UpdateHead.
 type Config struct {
 	room.Base
 	Handoffs Handoffs
@@ -35,6 +35,8 @@ type Config struct {
 	Name func(code casework.BalaiCode, day string) string
 	// Defaults are the settings before anybody changed them.
 	Defaults Settings
+	// UpdateHead puts the current name of the balai into a letterhead that is still in use.
+	UpdateHead func(Letterhead) Letterhead
 	// UnitName is what new drafts call a centre.
 	UnitName string
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
@@ -18,7 +19,14 @@ func (svc *Service) settings(tx casework.Tx) (Settings, error) {
 		return s, fmt.Errorf("read the settings of letters: %w", err)
 	}
 	if !found {
-		return svc.cfg.Defaults, nil
+		s = svc.cfg.Defaults
+		s.Heads = slices.Clone(s.Heads)
+	}
+	for i, head := range s.Heads {
+		isReplaced := slices.ContainsFunc(s.Heads, func(next Letterhead) bool { return head.From < next.From && next.From <= svc.today() })
+		if svc.cfg.UpdateHead != nil && !isReplaced {
+			s.Heads[i] = svc.cfg.UpdateHead(head)
+		}
 	}
 	return s, nil
 }

@@ -258,9 +258,6 @@ type directoryGossip struct{ *federation.Gossip }
 
 func (g directoryGossip) Entries() (list []directory.Entry) {
 	for _, e := range g.Directory() {
-		if g.NoCases(e.Owner) {
-			continue
-		}
 		list = append(list, directory.Entry{
 			Owner:   casework.BalaiCode(e.Owner),
 			Version: e.Version,

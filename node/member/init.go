@@ -162,6 +162,9 @@ func create(
 	if err != nil {
 		return Made{}, err
 	}
+	if err := f.CreateProfile(ctx, id, nil); err != nil {
+		return Made{}, err
+	}
 	if err := f.SaveIdentity(ctx, id); err != nil {
 		return Made{}, err
 	}

@@ -69,13 +69,10 @@ func (m *Monitor) Watch(ctx context.Context, by casework.Actor) (health.Watch, e
 
 func (m *Monitor) watch() health.Watch {
 	facts, _ := m.examine()
-	plates, err := m.Names.Nameplates()
-	if err != nil { // codes then stand for names
-		m.Folder.Log.Warn("the names of the balai cannot be read", "err", err)
-	}
 	names := map[casework.BalaiCode]health.Nameplate{}
-	for code, plate := range plates {
-		names[code] = health.Nameplate(plate)
+	for _, code := range m.members() {
+		plate := m.Folder.Names.Of(code)
+		names[code] = health.Nameplate{Name: plate.Short(), Town: plate.Town, Phone: plate.Phone}
 	}
 	late := m.countLedger(facts.Now).late
 	m.mu.Lock()
@@ -116,19 +113,19 @@ func (m *Monitor) members() []casework.BalaiCode {
 }
 
 // Wards returns what by watches, for the messages. Whoever watches any balai is also told if this node can no longer
-// see it, and if the ledger of all stands still. Names are the ministry's: no word of another node gets into a message.
+// see it, and if the ledger of all stands still.
 func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
-	here := m.Folder.ID.Balai()
+	here := m.Folder.Names.Of(m.Folder.ID.Balai()).ForAlert()
 	watching, err := m.watching(by.User)
 	if err != nil || !watching.All && len(watching.Balai) == 0 {
 		return nil, err
 	}
 	names := map[casework.BalaiCode]casework.Label{
-		health.OwnLine:    {ID: "sambungan " + string(here) + " ke balai lain", EN: "the line of " + string(here) + " to the other balai"},
+		health.OwnLine:    {ID: "sambungan " + here + " ke balai lain", EN: "the line of " + here + " to the other balai"},
 		health.Federation: {ID: "catatan antarbalai", EN: "the ledger of all balai"},
 	}
 	for _, code := range m.members() {
-		if name := folder.BalaiName(code); watching.Has(code) {
+		if name := m.Folder.Names.Of(code).ForAlert(); watching.Has(code) {
 			names[code] = casework.Label{ID: name, EN: name}
 		}
 	}
@@ -149,7 +146,8 @@ func (m *Monitor) handedOut() (wards []alert.Ward) {
 		return nil
 	}
 	for code, event := range facts.Backup.Keeping.Returned {
-		name := casework.Label{ID: folder.BalaiName(code), EN: folder.BalaiName(code)}
+		called := m.Folder.Names.Of(code).ForAlert()
+		name := casework.Label{ID: called, EN: called}
 		wards = append(wards, alert.Ward{Key: fmt.Sprint("copy of ", code, " ", event), Name: name, Ill: true, Known: true, HandedOut: true})
 	}
 	return wards

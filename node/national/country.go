@@ -214,12 +214,18 @@ func linesOf(r roll, now, before map[string]Statement) []CountryBalai {
 	lines, reported := []CountryBalai{}, map[string]bool{}
 	for _, st := range inOrder(now) {
 		known, found := r.find(st.Balai)
+		if _, hasOwn := now[known.id]; hasOwn && known.id != st.Balai {
+			continue // entered under its listed name, while it reported under another
+		}
 		if reported[known.id] = true; !found { // else the directory says which balai it is, whatever it calls itself
 			reported[slug(st.Name)] = true
 		}
 		b := CountryBalai{
 			ID: st.Balai, Name: st.Name, Region: st.Region, Node: known.node, Phone: known.phone,
 			State: Signed, Signer: st.Signer, Revision: st.Revision, At: st.At, Flaw: st.flaw(), Figures: st.Figures,
+		}
+		if known.node && known.name != known.id { // the statement has the name at the time of signing
+			b.Name, b.Region = known.name, cmp.Or(st.Region, known.region)
 		}
 		if b.Flaw != "" {
 			b.State, b.Figures = Flawed, nil

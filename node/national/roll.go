@@ -15,6 +15,7 @@ type listed struct {
 	id, name, region string
 	phone            string
 	node             bool
+	official         string // its name in the ministry's list, under which others entered its months before it joined
 }
 
 // A roll is all balai that the directory knows, each once.
@@ -24,7 +25,10 @@ func rollOf(all []directory.Candidate) (r roll) {
 	for _, c := range all {
 		p := c.Profile
 		name := []rune(cmp.Or(p.Name, string(p.Code)))
-		b := listed{string(p.Code), strings.TrimSpace(string(name[:min(len(name), maxName)])), cmp.Or(p.Region, c.Region), p.Phone, c.Connected}
+		b := listed{
+			id: string(p.Code), name: strings.TrimSpace(string(name[:min(len(name), maxName)])), region: cmp.Or(p.Region, c.Region),
+			phone: p.Phone, node: c.Connected, official: p.ListedName(),
+		}
 		if !casework.IsRegion(b.region) {
 			b.region = ""
 		}
@@ -53,7 +57,7 @@ func (r roll) find(text string) (listed, bool) {
 		return b, true
 	}
 	name := slug(text)
-	return casework.First(r, func(b listed) bool { return slug(b.name) == name })
+	return casework.First(r, func(b listed) bool { return slug(b.name) == name || b.official != "" && slug(b.official) == name })
 }
 
 // with adds the balai of these statements that are on no list. One that has left the federation is not expected again.

@@ -60,6 +60,8 @@ type clusterState struct {
 // the others are invited, ask, are approved and take their seats. The test may
 // adjust the settings of each node. Everything stops with the test.
 //
+// Without codes it runs TMG, KPG and PLU. Each balai has a name that the others know: see Balai.Name.
+//
 // A test that harms nobody is quicker with Shared.
 func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 	t.Helper()
@@ -87,6 +89,9 @@ func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ..
 // that the seats go to the codes that the test named first.
 func (c *Cluster) begin(codes []string) {
 	c.T.Helper()
+	if len(codes) == 0 {
+		codes = defaultCodes
+	}
 	c.wiring, c.passed = cables{}, map[string]int{}
 	if network := virtual.Network(c.T); network != nil {
 		c.wiring = inMemory{network}
@@ -109,6 +114,9 @@ func (c *Cluster) begin(codes []string) {
 	}
 	for _, b := range c.Balai {
 		c.WaitFor(b.Code+" to see all members", func() bool { return b.activeMembers() == len(codes) })
+	}
+	for _, b := range c.Balai {
+		c.WaitForName(b.Code, b.Name())
 	}
 	c.T.Logf("founded a federation of %d balai in %.1f s", len(codes), time.Since(begun).Seconds())
 }
@@ -225,6 +233,7 @@ func (b *Balai) found() {
 		b.c.T.Fatal(err)
 	}
 	b.first = made.FirstCode
+	b.giveName()
 	b.Start()
 	b.c.WaitFor(b.Code+" to lead", func() bool { s, err := b.Status(); return err == nil && s.Raft.Role == "leader" })
 	b.makePeople()
@@ -271,6 +280,7 @@ func (b *Balai) ask(inviter *Balai) (print string) {
 		return node.Join(b.c.T.Context(), b.config, b.zone(), invitation)
 	})
 	b.first, b.Way = made.FirstCode, made.Way
+	b.giveName()
 	b.Start()
 	return made.Fingerprint
 }

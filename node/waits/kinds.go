@@ -198,6 +198,7 @@ var kinds = map[string]Kind{
 	Overdue + ToTell:        toChase,
 
 	// Administration.
+	BalaiUnnamed:      {Harm: HarmRoutine},
 	NewLetterhead:     {Harm: HarmRoutine},
 	MonthToSign:       {Harm: HarmRoutine},
 	DecreeMissing:     {Harm: HarmRoutine},

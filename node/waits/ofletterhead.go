@@ -16,8 +16,7 @@ const NewLetterhead = "letterhead"
 
 // ofLetterhead asks until the newest letterhead has the new name, or began after the renaming and lacks the old one.
 func (r *reader) ofLetterhead(p directory.Profile) ([]Wait, error) {
-	listed, _ := casework.First(directory.Sentras(), func(s directory.Sentra) bool { return s.Code == r.cfg.Balai })
-	old := directory.OldName{Name: listed.Name} // the first profile notes no earlier name
+	old := directory.OldName{Name: p.ListedName()} // the first profile notes no earlier name
 	if len(p.Earlier) > 0 {
 		old = p.Earlier[0]
 	}
@@ -25,16 +24,17 @@ func (r *reader) ofLetterhead(p directory.Profile) ([]Wait, error) {
 		return nil, nil
 	}
 	settings, err := stored.Row[letter.Settings](r.tx, table.Settings, casework.NodeOwner, letter.SettingsRow)
-	if err != nil {
+	if err != nil || len(settings.Heads) == 0 { // the default letterhead follows the name
 		return nil, err
 	}
-	head := letter.Letterhead{Lines: []string{listed.Name}} // as the default settings have it
+	var head letter.Letterhead
 	for _, h := range settings.Heads {
 		if h.From >= head.From {
 			head = h
 		}
 	}
-	text := strings.Join(head.Lines, " ")
+	lines, _ := p.Nameplate().UpdateLetterhead(head.Lines, head.Place)
+	text := strings.Join(lines, " ")
 	hasOld := mentions(text, old.Name)
 	onlyWithinOld := hasOld && mentions(old.Name, p.Name) && !mentions(p.Name, old.Name)
 	isOlder := !old.Until.IsZero() && head.From < string(casework.DayOf(old.Until.In(r.cfg.Zone)))

@@ -65,6 +65,9 @@ var profileRow = row{table.Settings, casework.NodeOwner, caseload.ProfileRow}
 // ofUncheckedSites makes one errand, without a deadline, of all sites that were never checked. A new
 // node has more urgent work, so the errand begins three months after the first account was made.
 func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
+	if p.Version == 0 && p.Updated.IsZero() { // nobody has filled in the profile
+		return nil, nil
+	}
 	p.Registers.SiteChecks, err = stored.Rows[directory.SiteCheck](r.tx, table.SiteChecks, casework.NodeOwner)
 	var names []string
 	for _, c := range p.AllSites() {

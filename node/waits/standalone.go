@@ -2,6 +2,7 @@ package waits
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"serasi/node/caseload"
@@ -163,5 +164,5 @@ func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
 	}
 	sites, err1 := r.ofUncheckedSites(p)
 	letterhead, err2 := r.ofLetterhead(p)
-	return append(sites, letterhead...), errors.Join(err1, err2)
+	return slices.Concat(ofName(p), sites, letterhead), errors.Join(err1, err2)
 }

@@ -198,7 +198,7 @@ func (v *Visit) HouseholdWords(f CaseFile) string {
 func (v *Visit) offerState(c casework.Case) string {
 	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, c.Handoff)
 	if err == nil && (h.Stage == "accepted" || h.Stage == "departed") {
-		return v.T("casefile.frozen.accepted", "balai", BalaiWords(h.To))
+		return v.T("casefile.frozen.accepted", "balai", v.BalaiName(h.To))
 	}
 	return v.T("casefile.frozen")
 }

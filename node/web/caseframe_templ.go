@@ -20,8 +20,6 @@ import (
 )
 
 // caseFrame stands above every page of a case.
-//
-//go:noinline
 func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -106,8 +104,6 @@ func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 }
 
 // caseState says why a case cannot be written to, and what can be done.
-//
-//go:noinline
 func caseState(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -128,7 +124,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 		switch f.Case.State {
 		case casework.Open:
 			if f.Held != "" {
-				templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("casefile.held"), v.Lang.Words(f.Held)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("casefile.held"), v.Say(f.Held)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -175,7 +171,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("casefile.arriving"), v.T("casefile.arriving.more", "balai", SpokenBalai(f.Case.From))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("casefile.arriving"), v.T("casefile.arriving.more", "balai", v.SpokenBalai(f.Case.From))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -212,7 +208,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Plain, v.T("casefile.gone", "balai", SpokenBalai(f.Case.To)), v.T("casefile.gone.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Plain, v.T("casefile.gone", "balai", v.SpokenBalai(f.Case.To)), v.T("casefile.gone.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -244,7 +240,6 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
 func handoffLink(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -272,7 +267,6 @@ func handoffLink(v *Visit, f CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
 func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -353,8 +347,6 @@ func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem)
 }
 
 // caseDanger is the band on every tab of a case.
-//
-//go:noinline
 func caseDanger(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -383,8 +375,6 @@ func caseDanger(v *Visit, f CaseFile) templ.Component {
 }
 
 // deathNotice stands on every tab of a case whose person has died.
-//
-//go:noinline
 func deathNotice(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -57,7 +57,7 @@ func PeopleOptions(people []casework.Colleague, none string) []ui.Option {
 // NameOrBalai names a colleague here, or the other balai at which something was written.
 func (v *Visit) NameOrBalai(by casework.UserID, balai casework.BalaiCode) string {
 	if balai != v.Balai {
-		return SpokenBalai(balai)
+		return v.SpokenBalai(balai)
 	}
 	return v.NameOf(by)
 }

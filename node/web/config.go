@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/directory"
 	"serasi/node/exchange"
 	"serasi/node/once"
 	"serasi/node/training"
@@ -47,8 +48,10 @@ type Config struct {
 	// who one is.
 	NeedsStepUp func(err error) bool
 
+	Names        *directory.Names
+	OtherMembers func() []directory.Nameplate
+
 	Balai   casework.BalaiCode
-	Name    string         // of the balai
 	Zone    *time.Location // its clocks
 	Secure  bool           // served over HTTPS
 	HSTS    bool           // browsers remember that this host has HTTPS only
@@ -73,6 +76,9 @@ func (c Config) Check() error {
 		"NeedsStepUp": c.NeedsStepUp == nil,
 		"Balai":       c.Balai == "",
 		"Zone":        c.Zone == nil,
+		"Names":       c.Names == nil,
+
+		"OtherMembers": c.OtherMembers == nil,
 	})
 }
 

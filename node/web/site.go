@@ -51,9 +51,6 @@ func New(cfg Config) (*Site, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	if cfg.Name == "" {
-		cfg.Name = string(cfg.Balai)
-	}
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), pages: map[string]Route{}, ended: make(chan struct{})}
 	s.settings = map[string]func(*Visit) (ui.Setting, error){}
 	var err error

@@ -46,6 +46,7 @@ type Visit struct {
 	ShownOnce  bool   // the page shows what was just made, and is shown this once
 	FormStored bool   // what was typed into a form with a draft is stored
 
+	balaiNamer
 	site     *Site
 	session  access.Session
 	cookie   string // of a valid session
@@ -65,12 +66,13 @@ func (s *Site) newVisit() *Visit {
 	return &Visit{
 		RequestID:  strings.ToUpper(rand.Text()[:8]),
 		Balai:      s.cfg.Balai,
-		SiteName:   s.cfg.Name,
+		SiteName:   s.cfg.Names.Of(s.cfg.Balai).Name,
 		Zone:       s.cfg.Zone,
 		Log:        s.cfg.Log,
 		Secure:     s.cfg.Secure,
 		Practice:   s.cfg.Practice,
 		PublicPort: s.isPublic,
+		balaiNamer: balaiNamer{s.cfg.Names, s.cfg.OtherMembers},
 		site:       s,
 	}
 }
@@ -86,6 +88,7 @@ func (v *Visit) serve(w http.ResponseWriter, r *http.Request, p func(*Visit) err
 	}
 	v.Response, v.Request, v.display = w, r, v.site.displayOf(r)
 	v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
+	ctx = words.WithBalaiNames(ctx, v.site.cfg.Names)
 	v.Ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.site.books[v.display.Lang]), v.Now()), v.Opens)
 	err := v.enter(k)
 	if err == nil {
@@ -287,7 +290,7 @@ func (v *Visit) RemoteHost() string {
 // ErrorText is what the visitor may read of an error.
 func (v *Visit) ErrorText(err error) string {
 	_, said := casework.Say(v.Lang, err)
-	return said
+	return v.WithBalaiNames(said)
 }
 
 // ShowWall writes the page of a wall display, which has no frame.

@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/directory"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -65,11 +64,6 @@ func (v *Visit) DayAndTime(t time.Time) string {
 	return v.NearMoment(t) + " " + v.HourAndMinute(t)
 }
 
-// SpokenBalai is the short name of a balai. It keeps "Sentra", because many are named after a person.
-func SpokenBalai(code casework.BalaiCode) string {
-	return strings.Replace(BalaiWords(code), "Sentra Terpadu ", "Sentra ", 1)
-}
-
 // DaysUntil counts as people do: the 26th is seven days after the 19th.
 func (v *Visit) DaysUntil(t time.Time) int { return v.Today().Until(v.DayOf(t)) }
 
@@ -116,12 +110,6 @@ func (v *Visit) BandWords(band string) string {
 // HasText reports whether the catalogue has a text.
 func (v *Visit) HasText(id string) bool { return words.Has(v.Ctx, id) }
 
-// BalaiWords is a balai by its name, if it is one of the Sentra, and else its code.
-func BalaiWords(code casework.BalaiCode) string {
-	s, _ := casework.First(directory.Sentras(), func(s directory.Sentra) bool { return s.Code == code && code != "" })
-	return cmp.Or(s.Name, string(code))
-}
-
 // AgeAndSex writes what a card says of them.
 func (v *Visit) AgeAndSex(c casework.Card) string {
 	age := v.YearsOld(cmp.Or(c.Age, c.AgeBand))
@@ -149,6 +137,3 @@ func (v *Visit) BriefDay(d casework.Day) string {
 	}
 	return v.NearMoment(d.In(v.Zone))
 }
-
-// BalaiName is BalaiWords.
-func (v *Visit) BalaiName(code casework.BalaiCode) string { return BalaiWords(code) }

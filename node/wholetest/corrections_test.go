@@ -191,15 +191,20 @@ func TestRenamingTheBalaiAsksForANewLetterhead(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil, "SRK"), t}, t.Context()
 		srk := r.Of("SRK")
 		page := r.pagesOf(srk, "head")
+		setLetterhead := func(version int, lines string) {
+			page("/surat/pengaturan", url.Values{"bagian": {"kop"}, "_versi": {fmt.Sprint(version)}, "kop.lines": {lines}, "kop.place": {"Solo"}})
+		}
+		const ownWording = "KEMENTERIAN SOSIAL\n" // the default letterhead follows the name by itself
+		setLetterhead(0, ownWording+strings.ToUpper(srk.Name()))
 		for version, name := range []string{"Sentra Harapan Baru", "Sentra Harapan"} {
 			r.hasTasks(srk, "head", waits.NewLetterhead, 0)
 			p, err := srk.As("head").OwnProfile(ctx)
 			r.ok(err)
 			p.Name = name
 			r.ok(errOf(srk.As("head").SetOwnProfile(ctx, p.Version, p)))
-			lines := "KEMENTERIAN SOSIAL REPUBLIK INDONESIA\n" + strings.ToUpper(name)
+			lines := ownWording + strings.ToUpper(name)
 			page(r.hasTasks(srk, "head", waits.NewLetterhead, 1), nil, lines+"</textarea>")
-			page("/surat/pengaturan", url.Values{"bagian": {"kop"}, "_versi": {fmt.Sprint(version)}, "kop.lines": {lines}, "kop.place": {"Solo"}})
+			setLetterhead(version+1, lines)
 		}
 		r.hasTasks(srk, "head", waits.NewLetterhead, 0)
 	})

@@ -149,9 +149,9 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	}
 
 	c.Cut("GWA")
-	expect("SERASI: gangguan kritis pada sambungan GWA ke balai lain")
+	expect("SERASI: gangguan kritis pada sambungan Sentra Gau Mabaji ke balai lain")
 	c.Heal("GWA")
-	expect("SERASI: sambungan GWA ke balai lain sudah pulih")
+	expect("SERASI: sambungan Sentra Gau Mabaji ke balai lain sudah pulih")
 	c.Check()
 }
 

@@ -102,8 +102,8 @@ func (v *visit) useFacts(use partnerapp.AppUse) []ui.Fact {
 
 func (v *visit) callLine(call partnerapp.AppCall) ui.LineProps {
 	line := ui.LineProps{
-		Note: string(call.Balai), Tag: strconv.Itoa(call.Status), TagKind: ui.Plain, When: v.NearMoment(call.At),
-		What: words.Dotted(v.Lang.Words(call.Words), strings.Join(call.Fields, ", ")),
+		Note: v.SpokenBalai(call.Balai), Tag: strconv.Itoa(call.Status), TagKind: ui.Plain, When: v.NearMoment(call.At),
+		What: words.Dotted(v.Say(call.Words), strings.Join(call.Fields, ", ")),
 	}
 	if call.Status >= 400 {
 		line.TagKind = ui.Bad

@@ -59,7 +59,7 @@ func (v *visit) colleagueNote(s formparts.FoldedSheet, section forms.SectionView
 	}
 	for _, g := range s.Sheet.Signatures {
 		if g.Section == section.Key && section.Answer != nil && g.Version == section.Answer.Version {
-			return v.T("ask.signed", "name", cmp.Or(g.Signer, web.SpokenBalai(g.Balai)))
+			return v.T("ask.signed", "name", cmp.Or(g.Signer, v.SpokenBalai(g.Balai)))
 		}
 	}
 	return ""
@@ -120,7 +120,7 @@ func (v *visit) signatureWords(s formparts.FoldedSheet, g forms.Signature) strin
 	if g.TypedBy != "" {
 		return v.T("ask.typed", "name", g.Name, "profession", as, "who", g.TypedBy, "when", when)
 	}
-	said := words.Dotted(cmp.Or(g.Signer, g.Name, s.File.Names[g.By], web.SpokenBalai(g.Balai)), as, when)
+	said := words.Dotted(cmp.Or(g.Signer, g.Name, s.File.Names[g.By], v.SpokenBalai(g.Balai)), as, when)
 	i := slices.IndexFunc(s.Sections, func(section forms.SectionView) bool { return section.Key == g.Section })
 	if i < 0 || s.Sections[i].Hidden {
 		return said

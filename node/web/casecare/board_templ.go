@@ -17,13 +17,11 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
-	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,7 +102,7 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 						var templ_7745c5c3_Var5 string
 						templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(format.JoinNonEmpty(v.T("care.board.reason."+p.Reason), v.AgeAndSex(casework.Card{Age: p.Age, Sex: p.Sex})))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 30, Col: 117}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 29, Col: 117}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 						if templ_7745c5c3_Err != nil {
@@ -184,7 +182,6 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 	})
 }
 
-//go:noinline
 func housePlan(v *visit, h care.HouseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -260,7 +257,6 @@ func housePlan(v *visit, h care.HouseView) templ.Component {
 	})
 }
 
-//go:noinline
 func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -311,7 +307,7 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 					var templ_7745c5c3_Var13 string
 					templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(format.Number(free[limits]))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 69, Col: 36}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 68, Col: 36}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 					if templ_7745c5c3_Err != nil {
@@ -373,9 +369,9 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 			}
 			ctx = templ.InitializeContext(ctx)
 			for _, h := range expected {
-				templ_7745c5c3_Err = ui.NewsItem(cmp.Or(h.Summary.Initials, string(h.From)), ui.NewsProps{
+				templ_7745c5c3_Err = ui.NewsItem(cmp.Or(h.Summary.Initials, v.SpokenBalai(h.From)), ui.NewsProps{
 					Href: "/rujukan/" + string(h.ID),
-					Note: format.JoinNonEmpty(v.AgeAndSex(casework.Card{Sex: h.Summary.Sex}), web.BalaiWords(h.From)),
+					Note: format.JoinNonEmpty(v.AgeAndSex(casework.Card{Sex: h.Summary.Sex}), v.BalaiName(h.From)),
 				}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -425,7 +421,6 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 	})
 }
 
-//go:noinline
 func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

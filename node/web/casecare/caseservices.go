@@ -10,7 +10,6 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
@@ -74,7 +73,7 @@ func (v *visit) givenService(file care.File, r care.Record[care.Service], who ma
 		amount = strconv.Itoa(d.Amount) + " " + d.Unit
 	}
 	if r.Balai != file.Here {
-		elsewhere = web.SpokenBalai(r.Balai)
+		elsewhere = v.SpokenBalai(r.Balai)
 	} else if file.Write == nil && (file.Case.State != casework.OnOffer || r.Handoff == file.Case.Handoff) {
 		s.change = v.CasePath("layanan", string(r.ID))
 	}

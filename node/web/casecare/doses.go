@@ -10,7 +10,6 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
@@ -117,7 +116,7 @@ func (v *visit) dose(m medicineDay, r care.ChartRow, s care.Slot, withTime bool)
 func (v *visit) doseAuthor(m medicineDay, d care.WrittenDose) string {
 	name := m.who[d.By]
 	if d.Balai != v.Balai {
-		name = web.SpokenBalai(d.Balai)
+		name = v.SpokenBalai(d.Balai)
 	}
 	return format.JoinNonEmpty(name, v.NearMoment(d.At))
 }

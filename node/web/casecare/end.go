@@ -240,7 +240,7 @@ func (v *visit) lineFaults(list []casework.Fault) []casework.Fault {
 		if rest, ok := strings.CutPrefix(x.Field, "holidays."); ok {
 			at, _, _ := strings.Cut(rest, ".")
 			if n, err := strconv.Atoi(at); err == nil {
-				x.Words = v.T("care.line", "n", n+1, "what", v.Lang.Words(x.Words))
+				x.Words = v.T("care.line", "n", n+1, "what", v.Say(x.Words))
 			}
 			x.Field = "holidays"
 		}

@@ -81,7 +81,7 @@ func (v *visit) journey(f web.CaseFile) []referralparts.RouteStop {
 		case casework.WasOffered:
 			offeredTo = s.Other
 		case casework.WasReceived:
-			stops = append(stops, stopAt(ui.Done, web.BalaiWords(s.Other), until(s.At)))
+			stops = append(stops, stopAt(ui.Done, v.BalaiName(s.Other), until(s.At)))
 			since = words.ShortDate(v.Ctx, s.At)
 		}
 	}
@@ -90,11 +90,11 @@ func (v *visit) journey(f web.CaseFile) []referralparts.RouteStop {
 	switch c.State {
 	case casework.Arriving:
 		here.Progress, here.Note = ui.Later, v.T("front.expected")
-		return append(stops, stopAt(ui.Now, web.BalaiWords(c.From), v.T("front.responsible")), here)
+		return append(stops, stopAt(ui.Now, v.BalaiName(c.From), v.T("front.responsible")), here)
 	case casework.OnOffer:
-		return append(stops, here, stopAt(ui.Later, web.BalaiWords(offeredTo), v.T("front.offered")))
+		return append(stops, here, stopAt(ui.Later, v.BalaiName(offeredTo), v.T("front.offered")))
 	case casework.HandedOver:
-		return append(stops, left, stopAt(ui.Now, web.BalaiWords(c.To), ""))
+		return append(stops, left, stopAt(ui.Now, v.BalaiName(c.To), ""))
 	case casework.Closed:
 		return append(stops, left)
 	}

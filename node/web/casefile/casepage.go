@@ -52,7 +52,7 @@ func (v *visit) facts(f web.CaseFile) []ui.Fact {
 		{Label: v.T("field.mode"), Value: string(c.Mode)},
 		{Label: v.T("field.lead"), Value: f.Names[c.Lead]},
 		{Label: v.T("field.unit"), Value: c.Unit},
-		{Label: v.T("casefile.there", "balai", web.SpokenBalai(c.From)), Value: c.NumberThere},
+		{Label: v.T("casefile.there", "balai", v.SpokenBalai(c.From)), Value: c.NumberThere},
 	}
 	return sliceutil.Filter(facts, func(f ui.Fact) bool { return f.Value != "" || f.Body != nil })
 }

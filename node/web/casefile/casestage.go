@@ -109,7 +109,7 @@ func (v *visit) addClaim() error {
 	}
 	told := []string{v.T("casefile.claimed")}
 	for _, w := range warnings {
-		told = append(told, v.Lang.Words(w.Words)+".")
+		told = append(told, v.Say(w.Words)+".")
 	}
 	return v.FormDone(form, v.CasePath("berkas#orang"), strings.Join(told, " "))
 }

@@ -72,7 +72,7 @@ func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 		e.title, e.who = v.stepTitle(f, *m.Step), caseparts.Author(v.Visit, f, m.Step.By, m.Step.Balai)
 		e.title = cmp.Or(words.Sentences(parts.Codes(v.Visit, "story.changed", m.Changed())...), e.title)
 		if m.Step.What != casework.FormSigned {
-			e.text = words.Stored(v.Ctx, v.Lang.Words(m.Step.Words))
+			e.text = words.Stored(v.Ctx, v.Say(m.Step.Words))
 		}
 	case m.Document != nil:
 		e.title, e.who = v.T("story.document", "title", m.Document.Title), caseparts.Author(v.Visit, f, m.Document.By, m.Document.Balai)
@@ -82,7 +82,7 @@ func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 		e.text = consentparts.Words(v.Visit, v.partners, *m.Consent)
 	case m.Handoff != nil:
 		h := m.Handoff
-		e.title = v.T("story.handoff."+string(h.Kind), "from", web.SpokenBalai(h.From), "to", web.SpokenBalai(h.To))
+		e.title = v.T("story.handoff."+string(h.Kind), "from", v.SpokenBalai(h.From), "to", v.SpokenBalai(h.To))
 		e.text = words.Dotted(v.T("handoff.stage."+h.Stage), words.Reason(v.Ctx, h.Reason))
 		e.href = "/rujukan/" + string(h.ID)
 	case m.Sheet != nil:
@@ -125,7 +125,7 @@ func (v *visit) stepTitle(f web.CaseFile, s casework.Step) string {
 		}
 	}
 	if id := "story.with." + s.What; s.Other != "" && words.Has(v.Ctx, id) {
-		return v.T(id, "here", web.SpokenBalai(s.Balai), "other", web.SpokenBalai(s.Other))
+		return v.T(id, "here", v.SpokenBalai(s.Balai), "other", v.SpokenBalai(s.Other))
 	}
 	return words.Code(v.Ctx, "step", s.What)
 }

@@ -18,8 +18,6 @@ import (
 
 // goneBody is what stays of a case that was handed over: where it went, when, whom
 // to call, and what is left to do here.
-//
-//go:noinline
 func goneBody(v *visit, f web.CaseFile, late []casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -74,7 +72,7 @@ func goneBody(v *visit, f web.CaseFile, late []casework.Note) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = ui.Tag(ui.Good, v.TOf("casefile.went", "balai", web.SpokenBalai(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Tag(ui.Good, v.TOf("casefile.went", "balai", v.SpokenBalai(n.Went))).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

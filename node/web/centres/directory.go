@@ -23,6 +23,8 @@ func directoryRoutes(r router) {
 	r.Page("GET /direktori", (*visit).directoryPage, "directory", casework.ReadStatus)
 	r.Page("GET /direktori/balai", (*visit).profilePage, "ownProfile", casework.ReadStatus)
 	r.Page("POST /direktori/balai", (*visit).saveProfile, "setOwnProfile", casework.SetUp)
+	r.Page("GET /direktori/nama", (*visit).identityPage, web.OnlyForm, casework.SetUp)
+	r.Page("POST /direktori/nama", (*visit).saveIdentity, "identifyBalai", casework.SetUp)
 	r.Page("GET /direktori/lks", (*visit).institutionsPage, "directory", casework.ReadStatus)
 	r.Page("GET /direktori/lokasi", (*visit).sitesPage, "ownProfile listSitesCSV", casework.ReadStatus)
 	r.Page("GET /direktori/lokasi/periksa", (*visit).siteCheckPage, web.OnlyForm, casework.SetUp)
@@ -163,6 +165,7 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	p := c.Profile
 	f.Add(v.T("directory.location"), format.JoinNonEmpty(p.Address, c.Location, p.Postcode))
 	f.Add(v.T("directory.position"), positionOf(p))
+	f.Add(v.T("identity.zone"), p.Zone)
 	f.Add(v.T("field.mode"), v.Code("mode", string(p.Mode)))
 	f.Add(v.T("directory.phone"), p.Phone)
 	f.Add(v.T("directory.opening"), p.Opening)

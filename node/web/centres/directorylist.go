@@ -101,7 +101,7 @@ func (v *visit) arrangeDirectory(d *directoryView) {
 		case c.Gone:
 			d.gone = append(d.gone, c)
 		case c.Connected && len(d.top) < maxBesideMap:
-			mark.Label = format.TownOrCode(c.Profile.Code)
+			mark.Label = v.BalaiTown(c.Profile.Code)
 			if len(c.Profile.Places) > 0 {
 				mark.Label += " " + strconv.Itoa(freePlaces(c))
 			}

@@ -8,7 +8,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/directory"
-	"serasi/node/web"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -76,7 +75,7 @@ func (v *visit) institutionLine(i sharedInstitution) ui.LineProps {
 		grade = v.T("institutions.expired", "day", v.Day(i.GradeUntil))
 	}
 	line := ui.LineProps{Note: casework.Place(i.Region), What: words.Dotted(grade, i.Services)}
-	line.Act = ui.GoTo(balaiPath(i.balai), v.T("institutions.through", "balai", web.SpokenBalai(i.balai.Profile.Code)))
+	line.Act = ui.GoTo(balaiPath(i.balai), v.T("institutions.through", "balai", v.SpokenBalai(i.balai.Profile.Code)))
 	if i.Counted != "" {
 		line.When, line.WhenNote = v.T("institutions.free", "n", i.Free), v.BriefDay(i.Counted)
 	}

@@ -109,10 +109,10 @@ func signatures(v *web.Visit, c circular.Circular) string {
 	return v.T("circular.signed", "n", c.Signatures, "needed", c.Needed)
 }
 
-func spoken(codes []casework.BalaiCode) string {
+func spoken(v *web.Visit, codes []casework.BalaiCode) string {
 	var names []string
 	for _, code := range codes {
-		names = append(names, web.SpokenBalai(code))
+		names = append(names, v.SpokenBalai(code))
 	}
 	return strings.Join(names, ", ")
 }

@@ -397,7 +397,7 @@ func (v *visit) enterable(p sheet) []ui.Option {
 }
 
 func (v *visit) enteredLine(p sheet, b national.CountryBalai) ui.LineProps {
-	line := ui.LineProps{Note: v.T("national.entered.by", "balai", web.SpokenBalai(b.Signer)), When: words.ShortDate(v.Ctx, b.At)}
+	line := ui.LineProps{Note: v.T("national.entered.by", "balai", v.SpokenBalai(b.Signer)), When: words.ShortDate(v.Ctx, b.At)}
 	if b.State == national.Flawed {
 		line.What = v.flaw(b.Flaw)
 	} else if c := b.Figures[national.Closing]; !c.Least {

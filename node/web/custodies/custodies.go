@@ -52,13 +52,13 @@ func signer(v *web.Visit, sig membership.CustodySignature) string {
 	if sig.Balai == "" {
 		return v.T("custody.officer")
 	}
-	return web.SpokenBalai(sig.Balai) // a line each, so that several handovers fit on the sheet
+	return v.SpokenBalai(sig.Balai) // a line each, so that several handovers fit on the sheet
 }
 
 // proofFacts leave out the fingerprint of the federation, so that nobody takes it from the issuer.
 func proofFacts(v *web.Visit, s membership.CustodySheet) []ui.Fact {
 	return []ui.Fact{
-		{Label: v.T("custody.issuer"), Value: web.BalaiWords(s.Issuer)},
+		{Label: v.T("custody.issuer"), Value: v.BalaiName(s.Issuer)},
 		{Label: v.T("custody.holds"), Value: words.Time(v.Ctx, s.Until)},
 		{Label: v.T("custody.code"), Value: s.Code},
 		{Label: v.T("custody.handle"), Value: words.InFours(s.Handle)},
@@ -71,7 +71,7 @@ func answer(v *web.Visit, s membership.CustodySheet) string {
 	if !s.Closed.IsZero() {
 		id = "custody.lead.closed"
 	}
-	return v.T(id, "number", s.Number, "balai", web.BalaiWords(last.Balai))
+	return v.T(id, "number", s.Number, "balai", v.BalaiName(last.Balai))
 }
 
 // beginning is as much of a signature as people compare.

@@ -8,7 +8,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/room"
-	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/consentparts"
 	"serasi/node/web/internal/format"
@@ -120,7 +119,7 @@ func (v *visit) whatTheyHear(c circleView, a caseload.Around) (hears, note, kind
 	case a.Hears == caseload.HearsNothing:
 		note = v.T("front.since", "day", words.ShortDate(v.Ctx, a.Answered))
 	case a.AgreedAt != "":
-		note = v.T("circle.way.elsewhere", "balai", web.SpokenBalai(a.AgreedAt))
+		note = v.T("circle.way.elsewhere", "balai", v.SpokenBalai(a.AgreedAt))
 	case a.Follows && a.Came == care.ByReferral:
 		note = v.T("circle.way.desk")
 	case a.Follows:

@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/room"
-	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/format"
@@ -85,7 +84,7 @@ func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps 
 
 func (v *visit) howRelativeStands(r caseload.Relative) string {
 	if r.Stands == caseload.RelativeHandedOver && r.Card.To != "" {
-		return v.T("circle.relative.at", "day", v.Day(r.Since), "balai", web.SpokenBalai(r.Card.To))
+		return v.T("circle.relative.at", "day", v.Day(r.Since), "balai", v.SpokenBalai(r.Card.To))
 	}
 	return v.T("circle.stands."+r.Stands, "day", v.Day(r.Since), "number", r.Card.Number)
 }

@@ -109,6 +109,7 @@ var tasksOfPages = map[string]string{
 	"/laporan":               "menutup-bulan",
 	"/nasional":              "nasional",
 	"/pengaturan":            "menyiapkan-balai",
+	"/direktori/nama":        "menyiapkan-balai",
 	"/direktori/balai":       "menyiapkan-balai",
 	"/direktori/lokasi":      "menyiapkan-balai",
 	"/hunian/asrama":         "menyiapkan-balai",

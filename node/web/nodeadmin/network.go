@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/web"
+	"serasi/node/web/internal/healthparts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -41,7 +42,7 @@ func watchRoutes(r router) {
 // watch is how all balai are, in the visitor's language.
 func (v *visit) watch() (health.Watch, error) {
 	w, err := v.console.Watch(v.Ctx, v.By)
-	return w.In(v.Lang), err
+	return healthparts.WatchFor(v.Visit, w), err
 }
 
 // watchProps make a page follow the federation: it says when it is outdated, and reloads itself for a reader who asked.
@@ -110,14 +111,14 @@ func (v *visit) watchedPage() error {
 	if err == nil && b.Balai == w.Balai && v.May(casework.ManageNode) {
 		own = &ownNode{}
 		if own.Checkup, err = v.console.Checkup(v.Ctx, v.By); err == nil {
-			own.report, own.Checkup = own.Report(v.Lang, v.Zone), own.In(v.Lang)
+			own.report, own.Checkup = own.Report(v.Lang, v.Zone), healthparts.CheckupFor(v.Visit, own.Checkup)
 		}
 	}
 	if err != nil {
 		return err
 	}
 	p := v.watchProps(w)
-	p.Title, p.Head = p.Title+": "+string(b.Balai), v.conditionHeading(b)
+	p.Title, p.Head = p.Title+": "+b.Name, v.conditionHeading(b)
 	p.Lead = words.Dotted(b.Town, string(b.Balai))
 	return v.Show(p, watchedBody(v, w, b, own))
 }

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/membership"
-	"serasi/node/web"
 	"serasi/node/web/ui"
 )
 
@@ -28,7 +27,7 @@ func (v *visit) showVerdict(f *ui.Form) error {
 	}
 	return v.Show(ui.PageProps{
 		Title: v.T("verdict." + x.Act),
-		Head:  v.T("verdict."+x.Act) + ": " + web.BalaiWords(x.Code) + " (" + string(x.Code) + ")",
+		Head:  v.T("verdict."+x.Act) + ": " + v.BalaiName(x.Code) + " (" + string(x.Code) + ")",
 		Lead:  v.T("verdict." + x.Act + ".more"),
 		Form:  f,
 	}, verdictBody(v, f, x))

@@ -132,7 +132,7 @@ func (v *visit) post() error {
 func (v *visit) judge() error {
 	j, told := ui.Read[tracing.Judgement](v.Form()), v.T("tracing.pair.passed")
 	if j.Maybe {
-		told = v.T("tracing.pair.told", "balai", web.SpokenBalai(j.Balai))
+		told = v.T("tracing.pair.told", "balai", v.SpokenBalai(j.Balai))
 	}
 	return v.pressed(v.room.Judge(v.Ctx, v.By, v.caseID(), v.Part("matter"), j), told)
 }

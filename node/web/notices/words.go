@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/tracing"
-	"serasi/node/web"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -54,7 +53,7 @@ func (v *visit) notAsked(q tracing.Question) (sentences []string) {
 	for _, reach := range []string{tracing.Sending, tracing.Older, tracing.Refused, tracing.Unproven, tracing.Unreached} {
 		var names []string
 		for _, code := range q.Where(reach) {
-			names = append(names, web.SpokenBalai(code))
+			names = append(names, v.SpokenBalai(code))
 		}
 		if names != nil && (reach != tracing.Sending || len(q.Where(tracing.Asked)) > 0) {
 			sentences = append(sentences, v.T("tracing.reach."+reach, "balai", strings.Join(names, ", ")))
@@ -167,14 +166,14 @@ func (v *visit) pinned(t tracing.Traits, balai casework.BalaiCode) ui.PinnedProp
 	if p.Ours {
 		p.Tag, p.TagKind = v.T("tracing.ours."+t.Kind), ui.Plain
 	} else {
-		p.Note = words.Sentences(p.Note, v.T("tracing.slip.by", "balai", web.SpokenBalai(balai)))
+		p.Note = words.Sentences(p.Note, v.T("tracing.slip.by", "balai", v.SpokenBalai(balai)))
 	}
 	return p
 }
 
 func (v *visit) judgeAct(n tracing.Notice, pair tracing.Posted, label string, more ...string) ui.Act {
 	fields := append([]string{"balai", string(pair.Balai), "notice", pair.ID}, more...)
-	return ui.PostTo(v.path(n.ID, "nilai"), label, fields...).About(words.Dotted(v.slipWhere(pair.Traits), web.SpokenBalai(pair.Balai)))
+	return ui.PostTo(v.path(n.ID, "nilai"), label, fields...).About(words.Dotted(v.slipWhere(pair.Traits), v.SpokenBalai(pair.Balai)))
 }
 
 func (v *visit) postingPath(kind string) string { return v.path("pengumuman") + "?jenis=" + kind }
@@ -210,7 +209,7 @@ func (v *visit) contactTitle(c tracing.Contact) string {
 	if state == tracing.Deciding && c.Matched != nil {
 		state = "asked"
 	}
-	return v.T("tracing.contact.title."+state, "balai", web.SpokenBalai(c.Balai))
+	return v.T("tracing.contact.title."+state, "balai", v.SpokenBalai(c.Balai))
 }
 
 func (v *visit) contactWhat(c tracing.Contact) string {
@@ -224,9 +223,9 @@ func (v *visit) contactLine(c tracing.Contact) ui.LineProps {
 	line := ui.LineProps{Href: v.path(c.ID), What: v.contactWhat(c)}
 	switch c.State {
 	case tracing.Deciding:
-		line.Act = ui.GoTo(line.Href, v.T("today.act.tracing asked")).About(web.SpokenBalai(c.Balai))
+		line.Act = ui.GoTo(line.Href, v.T("today.act.tracing asked")).About(v.SpokenBalai(c.Balai))
 	case tracing.Joined:
-		line.Act = ui.GoTo(line.Href, v.T("today.act.tracing joined")).About(web.SpokenBalai(c.Balai))
+		line.Act = ui.GoTo(line.Href, v.T("today.act.tracing joined")).About(v.SpokenBalai(c.Balai))
 	}
 	return line
 }
@@ -253,7 +252,7 @@ func (v *visit) comparison(file tracing.File, c tracing.Contact) (rows [][3]stri
 }
 
 func (v *visit) themFacts(c tracing.Contact) []ui.Fact {
-	facts := []ui.Fact{{Label: v.T("tracing.balai"), Value: web.BalaiWords(c.Balai)}}
+	facts := []ui.Fact{{Label: v.T("tracing.balai"), Value: v.BalaiName(c.Balai)}}
 	if c.Them.Phone != "" {
 		dial := "tel:" + strings.NewReplacer(" ", "", "(", "", ")", "").Replace(c.Them.Phone)
 		facts = append(facts, ui.Fact{Label: v.T("tracing.colleague"), Value: c.Them.Name}, ui.Fact{Label: v.T("tracing.number"), Value: c.Them.Phone, Href: dial})

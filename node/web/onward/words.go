@@ -9,7 +9,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/room"
-	"serasi/node/web"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 	"serasi/node/wishes"
@@ -32,7 +31,7 @@ func (v *visit) origin(w wishes.Wish) string {
 	case w.From == "":
 		return words.Dotted(w.Number, v.T("wish.from.unnamed", "day", v.day(w.At)))
 	}
-	return words.Dotted(w.Number, v.T("wish.from", "balai", web.SpokenBalai(w.From), "day", v.day(w.At)))
+	return words.Dotted(w.Number, v.T("wish.from", "balai", v.SpokenBalai(w.From), "day", v.day(w.At)))
 }
 
 func (v *visit) holderName(code casework.BalaiCode, isPartner bool, name string) string {
@@ -42,7 +41,7 @@ func (v *visit) holderName(code casework.BalaiCode, isPartner bool, name string)
 	case code == "":
 		return v.T("wish.somebalai")
 	}
-	return web.BalaiWords(code)
+	return v.BalaiName(code)
 }
 
 func (v *visit) nameOf(l wishes.WishLine) string { return v.holderName(l.Holder, l.IsPartner, l.Name) }
@@ -63,7 +62,7 @@ func (v *visit) holds(l wishes.WishLine) string {
 	if l.Via == "" {
 		return v.ways(l.Ways)
 	}
-	return words.Dotted(v.ways(l.Ways), v.T("wish.via", "balai", web.SpokenBalai(l.Via)))
+	return words.Dotted(v.ways(l.Ways), v.T("wish.via", "balai", v.SpokenBalai(l.Via)))
 }
 
 // state is in the words of the kind, once it is done.

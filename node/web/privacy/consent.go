@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/directory"
 	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/consentparts"
@@ -97,13 +96,7 @@ func (v *visit) withdraw() error {
 
 // balaiOptions are the units that a file may be shared with.
 func (v *visit) balaiOptions() []ui.Option {
-	out := []ui.Option{{Label: v.T("casefile.notsaid")}}
-	for _, s := range directory.Sentras() {
-		if s.Code != "" && s.Code != v.Balai {
-			out = append(out, ui.Option{Value: string(s.Code), Label: s.Name + " (" + string(s.Code) + ")"})
-		}
-	}
-	return out
+	return append([]ui.Option{{Label: v.T("casefile.notsaid")}}, v.MemberOptions()...)
 }
 
 // consentState is how a consent stands, and how that is shown.

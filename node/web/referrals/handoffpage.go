@@ -11,7 +11,6 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/waits"
-	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/referralparts"
@@ -63,7 +62,7 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 			return err
 		}
 		h.counted, _ = v.directory.CountsBeds() // it only adds a hint
-		heading = v.T("answer.heading", "balai", web.BalaiWords(h.From))
+		heading = v.T("answer.heading", "balai", v.BalaiName(h.From))
 	}
 	if h.Box == referral.Out && h.Case != "" && h.Ended.IsZero() { // the other balai reads initials; here the person has a name
 		v.AboutCase(h.Case)
@@ -75,7 +74,7 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 func (v *visit) handoffHead(h referral.Handoff) string {
 	initials := cmp.Or(h.Summary, &referral.Summary{}).Initials
 	id := map[bool]string{true: "handoff.head.in", false: "handoff.head.out"}[h.Box == referral.In]
-	return strings.Join(strings.Fields(v.T(id, "initials", initials, "balai", web.BalaiWords(otherBalai(h)))), " ")
+	return strings.Join(strings.Fields(v.T(id, "initials", initials, "balai", v.BalaiName(otherBalai(h)))), " ")
 }
 
 // answerForm is the form of one answer to an offer. Its draft goes into f, from which the page draws all fields.
@@ -161,7 +160,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	case h.CameToNothing() && h.Aside.IsZero() && h.Case != "" && v.May(casework.PrepareOffer):
 		next = ui.GoTo(casePath+"/rujuk", v.T("handoff.other"))
 		if h.Redirect != "" {
-			next = ui.GoTo(casePath+"/rujuk", v.T("handoff.again", "balai", web.BalaiWords(h.Redirect)))
+			next = ui.GoTo(casePath+"/rujuk", v.T("handoff.again", "balai", v.BalaiName(h.Redirect)))
 		}
 	case len(steps) > 0 && !steps[0].givesUp():
 		next, steps = v.stepAct(h, steps[0]), steps[1:]
@@ -189,7 +188,7 @@ func (v *visit) standing(h referral.Handoff) string {
 	case h.Box == referral.In && v.HasText(over):
 		return v.T(over)
 	case h.Box == referral.Out && h.Stage == "offered":
-		return v.T("handoff.awaited", "balai", web.BalaiWords(h.To))
+		return v.T("handoff.awaited", "balai", v.BalaiName(h.To))
 	case h.Conditional && shownStage(h) == "accepted":
 		return v.T("handoff.fact.conditional")
 	}
@@ -201,7 +200,7 @@ func (v *visit) standingFacts(h referral.Handoff) (f parts.Facts) {
 	if h.Reason != "" {
 		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, h.Reason))
 	}
-	f.Add(v.T("handoff.fact.redirect"), web.BalaiWords(h.Redirect))
+	f.Add(v.T("handoff.fact.redirect"), v.BalaiName(h.Redirect))
 	f.At(v.T("handoff.fact.expected"), h.Expected)
 	if state := h.JourneyState(); state != "" {
 		f.At(v.T("handoff.note.when."+string(state)), cmp.Or(h.Arrived, h.Planned))
@@ -226,8 +225,8 @@ func (v *visit) handoffStops(h referral.Handoff) (stops []referralparts.RouteSto
 	}
 	// An answer shows that the offer came and was read, even if no receipt says so.
 	read := !h.Ticks.Read.IsZero() || !h.Ticks.Answered.IsZero() || h.Box == referral.In
-	add(v.T("handoff.way.made", "balai", web.BalaiWords(h.From)), h.Created, true)
-	add(v.T("handoff.way.delivered", "balai", web.BalaiWords(h.To)), h.Ticks.Delivered, read)
+	add(v.T("handoff.way.made", "balai", v.BalaiName(h.From)), h.Created, true)
+	add(v.T("handoff.way.delivered", "balai", v.BalaiName(h.To)), h.Ticks.Delivered, read)
 	add(v.T("handoff.way.read"), h.Ticks.Read, read)
 	add(v.T("handoff.way.answered"), h.Ticks.Answered, false)
 	if !h.Planned.IsZero() {

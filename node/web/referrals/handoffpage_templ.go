@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -193,7 +192,6 @@ func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Comp
 	})
 }
 
-//go:noinline
 func handoffTags(h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -231,7 +229,6 @@ func handoffTags(h referral.Handoff) templ.Component {
 	})
 }
 
-//go:noinline
 func handoffNotices(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -250,7 +247,7 @@ func handoffNotices(v *visit, h handoffView) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if h.Trouble != "" {
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.T("handoff.trouble"), v.Lang.Words(h.Trouble)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.T("handoff.trouble"), v.Say(h.Trouble)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -302,7 +299,7 @@ func handoffNotices(v *visit, h handoffView) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.NextStep(v.T("handoff.state"), v.T("handoff.pending", "balai", web.BalaiWords(otherBalai(h.Handoff))), ui.GoTo(h.path(), v.T("handoff.pending.look")).Filled()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(v.T("handoff.state"), v.T("handoff.pending", "balai", v.BalaiName(otherBalai(h.Handoff))), ui.GoTo(h.path(), v.T("handoff.pending.look")).Filled()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -311,7 +308,6 @@ func handoffNotices(v *visit, h handoffView) templ.Component {
 	})
 }
 
-//go:noinline
 func handoffNext(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -368,8 +364,6 @@ func handoffNext(v *visit, h handoffView) templ.Component {
 }
 
 // handoffSummary is all that the two balai have written to each other.
-//
-//go:noinline
 func handoffSummary(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -495,7 +489,7 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.StoryEntry(r.At, words.Dotted(web.BalaiWords(r.By), words.Of(ctx).Clock(r.At))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.StoryEntry(r.At, words.Dotted(v.BalaiName(r.By), words.Of(ctx).Clock(r.At))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -511,8 +505,6 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 }
 
 // answersToOffer are accept, ask and decline. What is filled in with one decides which step it is: see findStep.
-//
-//go:noinline
 func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -691,7 +683,6 @@ func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 	})
 }
 
-//go:noinline
 func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -765,7 +756,6 @@ func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Compone
 	})
 }
 
-//go:noinline
 func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -793,7 +783,6 @@ func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	})
 }
 
-//go:noinline
 func carerField(v *visit, f *ui.Form, id casework.HandoffID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -25,16 +25,16 @@ func (v *visit) textLabel(s stepLink) string {
 
 func preparedName(v *visit, p referral.Prepared) string {
 	if p.What.Act != "" {
-		return v.T("prepared.act."+p.What.Act, "balai", web.BalaiWords(p.To))
+		return v.T("prepared.act."+p.What.Act, "balai", v.BalaiName(p.To))
 	}
-	return v.T("prepared.offer", "balai", cmp.Or(p.Partner, web.BalaiWords(p.To)))
+	return v.T("prepared.offer", "balai", cmp.Or(p.Partner, v.BalaiName(p.To)))
 }
 
 // handoffFacts are what few need beside standingFacts.
 func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []ui.Fact {
 	var f parts.Facts
-	f.Add(v.T("handoff.fact.from"), web.BalaiWords(h.From))
-	f.Add(v.T("handoff.fact.to"), web.BalaiWords(h.To))
+	f.Add(v.T("handoff.fact.from"), v.BalaiName(h.From))
+	f.Add(v.T("handoff.fact.to"), v.BalaiName(h.To))
 	if h.Case != "" {
 		f.Link(v.T("handoff.fact.case"), v.T("handoff.case.open"), "/kasus/"+string(h.Case))
 	}
@@ -119,7 +119,7 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		f.Link(v.T("handoff.one"), v.T("handoff.open"), "/rujukan/"+string(w.Handoff))
 		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, w.Said.Reason))
 		f.Prose(v.T("handoff.text"), w.Said.Text)
-		f.Add(v.T("handoff.fact.redirect"), web.BalaiWords(w.Said.Redirect))
+		f.Add(v.T("handoff.fact.redirect"), v.BalaiName(w.Said.Redirect))
 		f.At(v.T("handoff.fact.expected"), w.Said.Expected)
 		f = append(f, v.recordFacts(w.Said.Form)...)
 	}

@@ -66,7 +66,7 @@ func (v *visit) showHeard(f *ui.Form) error {
 		ui.Fill(f, *q.Answer)
 	}
 	fillHours(f, q.Answer)
-	return v.Show(ui.PageProps{Title: v.T("around.one", "balai", web.BalaiWords(q.From)), Form: f}, templ.Join(holdState(v, q), heardOneBody(v, f, q)))
+	return v.Show(ui.PageProps{Title: v.T("around.one", "balai", v.BalaiName(q.From)), Form: f}, templ.Join(holdState(v, q), heardOneBody(v, f, q)))
 }
 
 func (v *visit) answerHeard() error {
@@ -105,7 +105,7 @@ func (v *visit) askedLine(a directory.Asked) ui.LineProps {
 		line.Tag += ", " + v.T("around.from", "day", v.Day(a.Answer.From))
 	}
 	if a.Answer.Answer != directory.HasNoRoom {
-		line.Act = ui.GoTo(v.CasePath("rujuk")+"?ke="+string(a.Balai), v.T("around.offer", "balai", web.SpokenBalai(a.Balai)))
+		line.Act = ui.GoTo(v.CasePath("rujuk")+"?ke="+string(a.Balai), v.T("around.offer", "balai", v.SpokenBalai(a.Balai)))
 	}
 	return line
 }

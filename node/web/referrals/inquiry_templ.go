@@ -12,13 +12,11 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
-	"serasi/node/web"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -62,7 +60,7 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, a := range q.Asked {
-						templ_7745c5c3_Err = ui.Line(web.BalaiWords(a.Balai), v.withOneClick(v.askedLine(a), a)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Line(v.BalaiName(a.Balai), v.withOneClick(v.askedLine(a), a)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -109,7 +107,7 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 		var templ_7745c5c3_Var5 string
 		templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("around.about"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/inquiry.templ`, Line: 25, Col: 25}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/inquiry.templ`, Line: 24, Col: 25}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 		if templ_7745c5c3_Err != nil {
@@ -152,7 +150,6 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 	})
 }
 
-//go:noinline
 func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -217,7 +214,6 @@ func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Componen
 	})
 }
 
-//go:noinline
 func heardAnswerForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -242,7 +238,7 @@ func heardAnswerForm(v *visit, f *ui.Form) templ.Component {
 		var templ_7745c5c3_Var10 string
 		templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("around.promise"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/inquiry.templ`, Line: 50, Col: 27}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/inquiry.templ`, Line: 49, Col: 27}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var10))
 		if templ_7745c5c3_Err != nil {

@@ -40,13 +40,13 @@ var queueStates = []string{"pending", "undecided", "rejected", "committed"}
 
 func (v *visit) outboxLineProps(q referral.Queued) ui.LineProps {
 	line := ui.LineProps{When: words.ShortDate(v.Ctx, q.Created), WhenNote: words.Of(v.Ctx).Clock(q.Created)}
-	line.Tag, line.What = v.Code("queue.state", q.State), words.Dotted(v.Lang.Words(q.Waits), v.Lang.Words(q.Reason))
+	line.Tag, line.What = v.Code("queue.state", q.State), words.Dotted(v.Say(q.Waits), v.Say(q.Reason))
 	line.TagKind = cmp.Or(map[string]string{"committed": ui.Good, "rejected": ui.Bad}[q.State], ui.Wait)
 	if q.Tries > 1 {
 		line.What = words.Dotted(line.What, v.T("queue.tries", "tries", q.Tries))
 	}
 	if q.Handoff != "" {
-		line.Href, line.Note = "/rujukan/"+string(q.Handoff), v.T("handoff.to", "balai", web.SpokenBalai(q.To))
+		line.Href, line.Note = "/rujukan/"+string(q.Handoff), v.T("handoff.to", "balai", v.SpokenBalai(q.To))
 	}
 	return line
 }

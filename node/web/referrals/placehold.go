@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
-	"serasi/node/web/internal/format"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -26,7 +25,7 @@ func (v *visit) withOneClick(line ui.LineProps, a directory.Asked) ui.LineProps 
 	case a.End == directory.Chosen:
 		line.Act = ui.Act{}
 	case v.saidYes(a) && v.May(casework.PrepareOffer):
-		line.Act = ui.PostTo(v.CasePath("tanya", "rujuk"), v.T("hold.offer", "balai", format.TownOrCode(a.Balai)), "to", string(a.Balai))
+		line.Act = ui.PostTo(v.CasePath("tanya", "rujuk"), v.T("hold.offer", "balai", v.BalaiTown(a.Balai)), "to", string(a.Balai))
 	}
 	return line
 }

@@ -79,7 +79,7 @@ func (v *visit) proposalWords(r referView) string {
 	if r.chosen < 0 || r.connected[r.chosen].Code != r.Proposed {
 		return ""
 	}
-	why := v.Lang.Words(r.Because)
+	why := v.Say(r.Because)
 	if strings.Contains(r.Because, ": ") { // it ends in codes
 		why = v.shortReason(r.Because)
 	}
@@ -118,7 +118,7 @@ func (v *visit) shortReason(reason string) string {
 	if short := "refer.why." + kind; v.HasText(short) {
 		return strings.TrimSpace(v.T(short) + " " + v.reasonSubjects(what))
 	}
-	return v.Lang.Words(reason)
+	return v.Say(reason)
 }
 
 // reasonSubjects names the components or clusters that a reason lists by their codes.

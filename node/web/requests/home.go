@@ -166,7 +166,7 @@ func (v *visit) appointmentAhead(st request.Status) bool {
 
 // statusAnswer is the heading of the status page and the sentence below it.
 func (v *visit) statusAnswer(st request.Status) (head, lead string) {
-	p, balai := st.Progress, cmp.Or(web.BalaiWords(st.Balai), v.SiteName)
+	p, balai := st.Progress, cmp.Or(v.BalaiName(st.Balai), v.SiteName)
 	since := func(day casework.Day) string { return v.T("home.since", "day", v.Day(day), "balai", balai) }
 	switch {
 	case st.Withdrawn:

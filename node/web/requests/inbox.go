@@ -250,7 +250,7 @@ func (v *visit) itemStatus(it inbox.Item) string {
 	case it.Kind != "" && (it.Type == "request" || it.Type == "referral"):
 		return v.Code("errand", it.Kind)
 	case it.Type == "request" && it.Balai != "" && it.Status == request.Passed:
-		return v.T("requests.at", "balai", web.SpokenBalai(it.Balai))
+		return v.T("requests.at", "balai", v.SpokenBalai(it.Balai))
 	case it.Type == "request" && slices.Contains(request.States, it.Status):
 		return v.Code("requests.state", it.Status)
 	}
@@ -274,7 +274,7 @@ func (v *visit) stageOfOptions() []ui.Option {
 func (v *visit) handoffOptions(list []inbox.Item) (options []ui.Option) {
 	for _, it := range list {
 		if it.Type == "handoff" {
-			options = append(options, ui.Option{Value: it.ID, Label: words.Dotted(requestparts.ItemTitle(v.Visit, it), it.Number, web.SpokenBalai(it.Balai))})
+			options = append(options, ui.Option{Value: it.ID, Label: words.Dotted(requestparts.ItemTitle(v.Visit, it), it.Number, v.SpokenBalai(it.Balai))})
 		}
 	}
 	return options

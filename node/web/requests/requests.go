@@ -82,7 +82,7 @@ func (v *visit) publicRequestFacts(r request.PublicRequest) []ui.Fact {
 	f.Add(v.T("requests.for"), v.Code("home.age", r.Said.Age))
 	f.Add(v.T("complaint.topic"), v.Code("complaint.topic", r.Said.Topic))
 	f.At(v.T("home.stage.received"), r.At)
-	f.Add(v.T("requests.from"), web.BalaiWords(r.From))
+	f.Add(v.T("requests.from"), v.BalaiName(r.From))
 	f.Add(cmp.Or(v.WordsIf(r.Confirmed, "requests.confirmed"), v.T("home.stage.appointment")), v.appointmentWords(r.Appointment))
 	f.Bidang(v.Visit, r.Bidang)
 	f.Add(v.T("requests.agreed"), consentparts.GivenWords(v.Visit, r.AgreedBy, r.AgreedHow))
@@ -178,7 +178,7 @@ func (v *visit) openCaseFromRequest(f *ui.Form, id request.ID) error {
 		next = "/kasus/" + string(opened.Case.ID)
 	}
 	for _, w := range opened.Warnings {
-		told = words.Dotted(told, v.Lang.Words(w.Words))
+		told = words.Dotted(told, v.Say(w.Words))
 	}
 	return v.Done(next, told)
 }

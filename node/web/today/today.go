@@ -3,7 +3,6 @@ package today
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,6 +16,7 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/healthparts"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
@@ -244,18 +244,6 @@ func checkupKind(c health.Checkup) string {
 	return ui.Good
 }
 
-var balaiCodes = regexp.MustCompile(`\b[A-Z][A-Z0-9]{2,7}\b`)
-
-// withBalaiNames calls the other balai in a finding of the node by their names.
-func withBalaiNames(c health.Checkup, text string) string {
-	return balaiCodes.ReplaceAllStringFunc(text, func(code string) string {
-		if slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return string(b.Balai) == code }) {
-			return web.BalaiWords(casework.BalaiCode(code))
-		}
-		return code
-	})
-}
-
 func (v *visit) onlyAssists() bool { return v.May(access.Assist) && !v.May(casework.ReadCase) }
 
 // ownDay is what the first page holds for somebody who reads no files.
@@ -279,7 +267,7 @@ func (v *visit) ownDay() (day ownDay, err error) {
 // checkup is the state of the node, in the visitor's language.
 func (v *visit) checkup() (health.Checkup, error) {
 	c, err := v.console.Checkup(v.Ctx, v.By)
-	return c.In(v.Lang), err
+	return healthparts.CheckupFor(v.Visit, c), err
 }
 
 // graveAilments are those of the node that stop work, for whoever runs it.
@@ -303,7 +291,7 @@ func (v *visit) newsWords(e waits.Errand) string {
 	if e.Kind == waits.NewsRegistered && e.Words == "" {
 		return v.T("news.unassigned", "name", e.Name)
 	}
-	return v.T("news."+e.Kind, "name", cmp.Or(e.Name, e.Number), "balai", web.SpokenBalai(e.Balai), "who", e.Words)
+	return v.T("news."+e.Kind, "name", cmp.Or(e.Name, e.Number), "balai", v.SpokenBalai(e.Balai), "who", e.Words)
 }
 
 // onlyWatches reports whether the visitor has no other work here.

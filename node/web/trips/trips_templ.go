@@ -15,12 +15,10 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/outreach"
-	"serasi/node/web"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func tripsBody(v *visit, list outreach.TripList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -84,7 +82,6 @@ func tripsBody(v *visit, list outreach.TripList) templ.Component {
 	})
 }
 
-//go:noinline
 func tripPlanBody(v *visit, f *ui.Form, t outreach.Trip, colleagues []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -224,7 +221,6 @@ func tripPlanBody(v *visit, f *ui.Form, t outreach.Trip, colleagues []ui.Option)
 	})
 }
 
-//go:noinline
 func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -283,7 +279,7 @@ func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList)
 					return templ_7745c5c3_Err
 				}
 			} else if works && len(t.Team) == 0 {
-				templ_7745c5c3_Err = ui.NextStep(v.T("front.next"), v.T("today.what.trip team", "balai", web.SpokenBalai(t.Host)), ui.GoTo(tripPath(t.ID)+"/ubah", v.tripPlanTitle(t)).Filled()).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.NextStep(v.T("front.next"), v.T("today.what.trip team", "balai", v.SpokenBalai(t.Host)), ui.GoTo(tripPath(t.ID)+"/ubah", v.tripPlanTitle(t)).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -438,7 +434,7 @@ func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList)
 									}
 									return nil
 								})
-								templ_7745c5c3_Err = ui.NewsItem(web.BalaiWords(share.Balai), ui.NewsProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
+								templ_7745c5c3_Err = ui.NewsItem(v.BalaiName(share.Balai), ui.NewsProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}
@@ -476,7 +472,6 @@ func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList)
 	})
 }
 
-//go:noinline
 func meetingForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -598,7 +593,6 @@ func meetingForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func peopleMet(v *visit, t outreach.Trip, people outreach.PeopleList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -685,7 +679,6 @@ func peopleMet(v *visit, t outreach.Trip, people outreach.PeopleList) templ.Comp
 	})
 }
 
-//go:noinline
 func personMetBody(v *visit, f *ui.Form, t outreach.Trip, p outreach.PersonMet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -809,7 +802,7 @@ func personMetBody(v *visit, f *ui.Form, t outreach.Trip, p outreach.PersonMet) 
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = ui.Notice(ui.Good, v.T("trip.takenby", "balai", takersOf(p))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Notice(ui.Good, v.T("trip.takenby", "balai", v.takersOf(p))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -858,7 +851,6 @@ func personMetBody(v *visit, f *ui.Form, t outreach.Trip, p outreach.PersonMet) 
 	})
 }
 
-//go:noinline
 func tripReportBody(v *visit, f *ui.Form, t outreach.Trip) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/outreach"
-	"serasi/node/web"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -25,7 +24,7 @@ func (v *visit) invitationOptions(t outreach.Trip) (options []ui.Option) {
 	seen := map[casework.BalaiCode]bool{}
 	for _, code := range append(v.room.OtherBalai(), t.Invited...) {
 		if !seen[code] {
-			seen[code], options = true, append(options, ui.Option{Value: string(code), Label: web.BalaiWords(code)})
+			seen[code], options = true, append(options, ui.Option{Value: string(code), Label: v.BalaiName(code)})
 		}
 	}
 	return options
@@ -83,7 +82,7 @@ func (v *visit) tripFacts(t outreach.Trip) []ui.Fact {
 		{Label: v.T("trip.with"), Value: t.With},
 	}
 	if t.Host != v.Balai {
-		facts = append(facts, ui.Fact{Label: v.T("trip.host"), Value: web.BalaiWords(t.Host)})
+		facts = append(facts, ui.Fact{Label: v.T("trip.host"), Value: v.BalaiName(t.Host)})
 	}
 	return slices.DeleteFunc(facts, func(f ui.Fact) bool { return f.Value == "" })
 }
@@ -99,10 +98,10 @@ func (v *visit) shareTag(s outreach.TripShare) (kind, text string) {
 	return ui.Bad, v.T("trip.share." + s.State)
 }
 
-func takersOf(p outreach.PersonMet) string {
+func (v *visit) takersOf(p outreach.PersonMet) string {
 	var names []string
 	for _, code := range p.TakenBy {
-		names = append(names, web.SpokenBalai(code))
+		names = append(names, v.SpokenBalai(code))
 	}
 	return strings.Join(names, ", ")
 }
@@ -121,11 +120,11 @@ func (v *visit) personMetLine(t outreach.Trip, p outreach.PersonMet) ui.LineProp
 			line.When = v.T("trip.view.urgent")
 		}
 	case len(p.TakenBy) > 1:
-		line.When, line.WhenNote, line.Late = v.T("trip.twice"), takersOf(p), true
+		line.When, line.WhenNote, line.Late = v.T("trip.twice"), v.takersOf(p), true
 	case p.CaseNumber != "":
 		line.WhenNote = p.CaseNumber
 	case len(t.Invited) > 0:
-		line.WhenNote = takersOf(p)
+		line.WhenNote = v.takersOf(p)
 	}
 	return line
 }

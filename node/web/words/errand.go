@@ -12,7 +12,7 @@ import (
 // command line tell it in the same words.
 func Errand(ctx context.Context, e waits.Errand) (what, about string) {
 	what = Code(ctx, "errand", e.Kind)
-	balai, more := string(e.Balai), e.Words
+	balai, more := Balai(ctx, e.Balai), e.Words
 	switch {
 	case e.Secret && e.Name != "": // whoever reads this gives the case a worker, and needs no grant
 		what = Dotted(T(ctx, "casefile.secret"), what)

@@ -148,7 +148,7 @@ func (v *visit) deviceLine(d workshop.Device) ui.LineProps {
 	case next == care.Measured: // measures have to be typed
 		line.Act = ui.GoTo(line.Href, v.T("workshop.do."+next))
 	case next == care.HandedOver && d.For != "": // cannot be taken back
-		line.Act = ui.GoTo(line.Href, v.T("workshop.send", "balai", format.TownOrCode(d.For)))
+		line.Act = ui.GoTo(line.Href, v.T("workshop.send", "balai", v.BalaiTown(d.For)))
 	default:
 		line.Act = ui.PostTo(line.Href, v.T("workshop.do."+next), "step", next, "_versi", strconv.FormatUint(d.Version, 10))
 	}

@@ -16,13 +16,11 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/web/internal/careparts"
-	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/referralparts"
 	"serasi/node/web/ui"
 	"serasi/node/workshop"
 )
 
-//go:noinline
 func workshopBody(v *visit, w workshopView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,7 +152,7 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 						var templ_7745c5c3_Var6 string
 						templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("workshop.none"))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `workshops/workshop.templ`, Line: 40, Col: 30}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `workshops/workshop.templ`, Line: 39, Col: 30}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 						if templ_7745c5c3_Err != nil {
@@ -211,7 +209,7 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				for _, p := range w.others {
-					templ_7745c5c3_Err = referralparts.WorkshopQueues(v.Visit, v.T("workshop.of", "balai", format.TownOrCode(p.Code)), p.Registers.Workshop).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = referralparts.WorkshopQueues(v.Visit, v.T("workshop.of", "balai", v.BalaiTown(p.Code)), p.Registers.Workshop).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -232,7 +230,6 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 	})
 }
 
-//go:noinline
 func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -304,7 +301,6 @@ func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.
 	})
 }
 
-//go:noinline
 func promisesBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,8 +367,6 @@ func promisesBody(v *visit, f *ui.Form) templ.Component {
 }
 
 // formForCase begins with the question whom it is for.
-//
-//go:noinline
 func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -440,7 +434,6 @@ func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.
 	})
 }
 
-//go:noinline
 func measuresField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -466,7 +459,6 @@ func measuresField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -524,7 +516,6 @@ func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Compo
 	})
 }
 
-//go:noinline
 func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -742,7 +733,6 @@ func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) tem
 	})
 }
 
-//go:noinline
 func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -793,8 +783,6 @@ func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option
 }
 
 // deviceForm is one of the forms of a device. The one that came back with faults is open.
-//
-//go:noinline
 func deviceForm(v *visit, f *ui.Form, name string, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

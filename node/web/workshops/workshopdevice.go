@@ -168,7 +168,7 @@ func (v *visit) deviceStepOptions(d workshop.Device) []ui.Option {
 	}
 	options := v.Options("workshop.step", care.DeviceSteps...)
 	if d.For != "" {
-		options[len(options)-1].Label = v.T("workshop.send", "balai", format.TownOrCode(d.For))
+		options[len(options)-1].Label = v.T("workshop.send", "balai", v.BalaiTown(d.For))
 	}
 	return append(append(options, v.Options("workshop.step", care.Cancelled)...), ui.Option{Label: v.T("workshop.nostep")})
 }
@@ -182,7 +182,7 @@ func (v *visit) deviceFacts(d workshop.Device) []ui.Fact {
 	f.Add(v.T("workshop.note"), d.Note)
 	f.Add(v.T("workshop.lead"), v.NameOf(d.Lead))
 	if other := cmp.Or(d.For, d.Order.Balai); other != "" {
-		f.Add(v.T("workshop.phone", "balai", format.TownOrCode(other)), v.directory.Phone(other))
+		f.Add(v.T("workshop.phone", "balai", v.BalaiTown(other)), v.directory.Phone(other))
 	}
 	return f
 }

@@ -17,13 +17,13 @@ import (
 func OrderWords(v *web.Visit, d workshop.Device) string {
 	switch {
 	case d.Stopped != "":
-		return v.T("workshop.stopped."+d.Stopped, "balai", format.TownOrCode(d.For))
+		return v.T("workshop.stopped."+d.Stopped, "balai", v.BalaiTown(d.For))
 	case d.Unheard:
-		return v.T("workshop.unheard", "balai", format.TownOrCode(d.For))
+		return v.T("workshop.unheard", "balai", v.BalaiTown(d.For))
 	case d.For != "":
-		return v.T("workshop.for", "balai", format.TownOrCode(d.For))
+		return v.T("workshop.for", "balai", v.BalaiTown(d.For))
 	case v.HasText("workshop.order." + d.Order.State):
-		return v.T("workshop.order."+d.Order.State, "balai", format.TownOrCode(d.Order.Balai))
+		return v.T("workshop.order."+d.Order.State, "balai", v.BalaiTown(d.Order.Balai))
 	}
 	return ""
 }

@@ -28,7 +28,7 @@ func FileWithSituation(v *web.Visit, cases *caseload.Cases) (web.CaseFile, error
 // Author names who wrote something: somebody here, or the balai it came from.
 func Author(v *web.Visit, f web.CaseFile, by casework.UserID, balai casework.BalaiCode) string {
 	if balai != "" && balai != v.Balai {
-		return web.SpokenBalai(balai)
+		return v.SpokenBalai(balai)
 	}
 	return f.Names[by]
 }

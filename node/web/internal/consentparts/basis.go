@@ -46,7 +46,7 @@ func Title(v *web.Visit, partners *partner.Register, c casework.Consent) string 
 	if name, ok := caseload.ProgressRecipient(c); ok {
 		return v.T("consent.hears."+caseload.HeardUnder(c), "name", name)
 	}
-	to := cmp.Or(referralparts.PartnerName(v, partners, partner.ConsentAt(v.Balai, c).Recipient), web.SpokenBalai(c.Recipient), c.Partner)
+	to := cmp.Or(referralparts.PartnerName(v, partners, partner.ConsentAt(v.Balai, c).Recipient), v.SpokenBalai(c.Recipient), c.Partner)
 	if to != "" && c.Scope == casework.ForSharing {
 		return v.T("consent.shared", "to", to)
 	}

@@ -2,7 +2,6 @@
 package format
 
 import (
-	"cmp"
 	"context"
 	"regexp"
 	"slices"
@@ -17,19 +16,8 @@ import (
 	"serasi/node/web/words"
 )
 
-// ShortTown cuts a location to the name that people say: "Cibinong, Kab. Bogor" is Cibinong.
-func ShortTown(location string) string {
-	if i := strings.IndexAny(location, ",("); i > 0 {
-		location = strings.TrimSpace(location[:i])
-	}
-	return strings.TrimPrefix(strings.TrimPrefix(location, "Kota "), "Kab. ")
-}
-
-// TownOrCode calls a balai by its town if it is one of the Sentra.
-func TownOrCode(code casework.BalaiCode) string {
-	s, _ := casework.First(directory.Sentras(), func(s directory.Sentra) bool { return s.Code == code && code != "" })
-	return cmp.Or(ShortTown(s.Location), string(code))
-}
+// ShortTown is directory.ShortTown.
+func ShortTown(location string) string { return directory.ShortTown(location) }
 
 // CountNote is a count behind a heading. Nothing is not counted.
 func CountNote(n int) string {

@@ -71,7 +71,7 @@ func remedy(v *web.Visit, a health.Ailment) ui.Act {
 	case a.Code == "outbox.old", a.Code == "packet.waiting":
 		return ui.PostTo("/antrean/sekarang", v.T("queue.now"))
 	case a.Balai != "" && page != v.Request.URL.Path:
-		return ui.GoTo(page, v.T("console.look", "balai", string(a.Balai)))
+		return ui.GoTo(page, v.T("console.look", "balai", v.SpokenBalai(a.Balai)))
 	case a.Page != "" && a.Page != v.Request.URL.Path:
 		return ui.GoTo(a.Page, v.T("console.go"))
 	}

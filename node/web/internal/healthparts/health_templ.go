@@ -19,8 +19,6 @@ import (
 )
 
 // ailmentSteps says what to do first, whom to telephone, and how the fault is known.
-//
-//go:noinline
 func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -62,9 +60,9 @@ func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 			}
 			if s.Phone != "" {
 				var templ_7745c5c3_Var3 string
-				templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("network.call", "balai", web.SpokenBalai(s.Balai)) + " ")
+				templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("network.call", "balai", v.SpokenBalai(s.Balai)) + " ")
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/healthparts/health.templ`, Line: 18, Col: 66}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/healthparts/health.templ`, Line: 18, Col: 64}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 				if templ_7745c5c3_Err != nil {
@@ -102,9 +100,9 @@ func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 				}
 			} else {
 				var templ_7745c5c3_Var6 string
-				templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("network.nophone", "balai", web.SpokenBalai(s.Balai)))
+				templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("network.nophone", "balai", v.SpokenBalai(s.Balai)))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/healthparts/health.templ`, Line: 21, Col: 63}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/healthparts/health.templ`, Line: 21, Col: 61}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 				if templ_7745c5c3_Err != nil {
@@ -161,8 +159,6 @@ func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 }
 
 // Ailment is one thing that is wrong, on a page about something else.
-//
-//go:noinline
 func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -211,8 +207,6 @@ func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 }
 
 // ReadinessList is the whole readiness list, the open items first. It starts unfolded if unfold is set and one is open.
-//
-//go:noinline
 func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -308,7 +302,6 @@ func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) temp
 	})
 }
 
-//go:noinline
 func readinessItem(v *web.Visit, item health.ReadinessItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

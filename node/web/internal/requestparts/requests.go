@@ -28,9 +28,9 @@ func ItemTitle(v *web.Visit, it inbox.Item) string {
 	case it.Door == inbox.Complaints:
 		return v.T("inbox.complaint." + cmp.Or(it.Topic, "lainnya"))
 	case it.Type == "prepared" && it.Handoff != "":
-		return v.T("inbox.answer", "balai", web.BalaiWords(it.Balai))
+		return v.T("inbox.answer", "balai", v.BalaiName(it.Balai))
 	case it.Type == "prepared":
-		return v.T("prepared.offer", "balai", cmp.Or(it.Words, web.BalaiWords(it.Balai)))
+		return v.T("prepared.offer", "balai", cmp.Or(it.Words, v.BalaiName(it.Balai)))
 	}
 	return cmp.Or(it.Name, v.T("inbox.unnamed."+it.Type))
 }
@@ -42,7 +42,7 @@ func ItemLine(v *web.Visit, it inbox.Item) (title string, p ui.LineProps) {
 	}
 	p = ui.LineProps{Href: it.Path, What: it.Words, Door: v.Code("inbox.door", it.Door), Late: taskparts.IsLate(v, it.Errand)}
 	p.Note = words.Dotted(format.JoinNonEmpty(v.Code("sex", it.Sex), v.YearsOld(it.Age)), requestNumbers(v, it.Number, it.Askers))
-	p.DoorNote = cmp.Or(it.Party, web.SpokenBalai(it.Balai), v.Code("complaint.way", it.Way))
+	p.DoorNote = cmp.Or(it.Party, v.SpokenBalai(it.Balai), v.Code("complaint.way", it.Way))
 	switch {
 	case it.Secret:
 		p.Href = ""

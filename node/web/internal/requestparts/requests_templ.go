@@ -22,7 +22,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func issuedCodeBody(v *web.Visit, requests *request.Service, issued request.IssuedCode, back ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -59,8 +58,6 @@ func issuedCodeBody(v *web.Visit, requests *request.Service, issued request.Issu
 }
 
 // CodeSlip is what somebody keeps or prints.
-//
-//go:noinline
 func CodeSlip(v *web.Visit, requests *request.Service, code, number string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -144,8 +141,6 @@ func CodeSlip(v *web.Visit, requests *request.Service, code, number string) temp
 }
 
 // WhereRequestWent answers a number whose request is not on the list any more.
-//
-//go:noinline
 func WhereRequestWent(v *web.Visit, dir *directory.Directory, to casework.BalaiCode, cases []casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -256,7 +251,7 @@ func WhereRequestWent(v *web.Visit, dir *directory.Directory, to casework.BalaiC
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.NextStep(v.T("requests.went"), v.T("requests.went.to", "balai", web.SpokenBalai(to)), parts.DialAct(phone, v.T("public.call"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.NextStep(v.T("requests.went"), v.T("requests.went.to", "balai", v.SpokenBalai(to)), parts.DialAct(phone, v.T("public.call"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -83,9 +83,9 @@ func ErrandWhat(v *web.Visit, e waits.Errand) string {
 	case e.Stage != 0:
 		return v.T("today.stage", "stage", parts.ShortStageName(v, e.Stage))
 	case words.Has(v.Ctx, "today.what."+e.Kind):
-		return v.T("today.what."+e.Kind, "balai", web.SpokenBalai(e.Balai))
+		return v.T("today.what."+e.Kind, "balai", v.SpokenBalai(e.Balai))
 	}
-	return words.Dotted(v.Code("errand", e.Kind), web.SpokenBalai(e.Balai))
+	return words.Dotted(v.Code("errand", e.Kind), v.SpokenBalai(e.Balai))
 }
 
 // ErrandDetail is what ErrandWhat leaves out.

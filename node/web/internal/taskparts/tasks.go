@@ -34,7 +34,7 @@ func DueWords(v *web.Visit, d care.Due) string {
 	case care.DueGoal:
 		return v.T("care.due.goal.of", "activity", d.What)
 	case care.DueFeedback:
-		return v.T("care.due.feedback.of", "n", format.Number(d.Step), "balai", web.BalaiWords(casework.BalaiCode(d.What)))
+		return v.T("care.due.feedback.of", "n", format.Number(d.Step), "balai", v.BalaiName(casework.BalaiCode(d.What)))
 	case care.DueAftercare:
 		return v.T("care.due.aftercare.of", "n", format.Number(d.Step))
 	}

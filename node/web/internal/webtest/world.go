@@ -58,9 +58,11 @@ func New(t *testing.T, change ...func(*Config)) *World {
 			NeedsStepUp: func(err error) bool { return errors.As(err, new(stepUpError)) },
 			Once:        once.New(&caseworktest.Store{}, w.Clock, nil),
 			Balai:       "SRK",
-			Name:        "Sentra Terpadu Soeharso",
+			Names:       w.Directory.Names(),
 			Zone:        WIB,
 			Clock:       w.Clock,
+
+			OtherMembers: w.Directory.OtherMembers,
 		},
 		Logins:    w.people.Sessions(),
 		Handoffs:  &FakeHandoffs{},

@@ -1,0 +1,56 @@
+package web
+
+import (
+	"cmp"
+
+	"serasi/node/casework"
+	"serasi/node/directory"
+	"serasi/node/web/ui"
+)
+
+// balaiNamer is the part of a Visit that names balai.
+type balaiNamer struct {
+	names        *directory.Names
+	otherMembers func() []directory.Nameplate
+}
+
+// Nameplate is the name, place, time zone and phone number of a balai.
+func (v balaiNamer) Nameplate(code casework.BalaiCode) directory.Nameplate {
+	return v.names.Of(code)
+}
+
+// BalaiName is the full name of a balai.
+func (v balaiNamer) BalaiName(code casework.BalaiCode) string { return v.Nameplate(code).Name }
+
+// SpokenBalai is the name of a balai for use in a sentence.
+func (v balaiNamer) SpokenBalai(code casework.BalaiCode) string { return v.Nameplate(code).Spoken() }
+
+// BalaiTown calls a balai by its town, where there is little room.
+func (v balaiNamer) BalaiTown(code casework.BalaiCode) string {
+	plate := v.Nameplate(code)
+	return cmp.Or(plate.Town, plate.Spoken())
+}
+
+// WithBalaiNames replaces the codes of balai by their names in a text that the program wrote.
+func (v balaiNamer) WithBalaiNames(text string) string { return v.names.InText(text) }
+
+// Say translates a sentence of a use case, and names the balai in it.
+func (v *Visit) Say(english string) string { return v.WithBalaiNames(v.Lang.Words(english)) }
+
+// MemberOptions are the other members, as the choices of a form.
+func (v balaiNamer) MemberOptions() (options []ui.Option) {
+	for _, member := range v.otherMembers() {
+		options = append(options, ui.Option{Value: string(member.Code), Label: member.Name})
+	}
+	return options
+}
+
+// BalaiWords knows only the names that earlier releases had built in.
+//
+// Deprecated: use Visit.BalaiName.
+func BalaiWords(code casework.BalaiCode) string { return new(directory.Names).Of(code).Name }
+
+// SpokenBalai knows only the names that earlier releases had built in.
+//
+// Deprecated: use Visit.SpokenBalai.
+func SpokenBalai(code casework.BalaiCode) string { return new(directory.Names).Spoken(code) }
