@@ -22,6 +22,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -182,6 +183,7 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 	})
 }
 
+//go:noinline
 func housePlan(v *visit, h care.HouseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -257,6 +259,7 @@ func housePlan(v *visit, h care.HouseView) templ.Component {
 	})
 }
 
+//go:noinline
 func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -421,6 +424,7 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 	})
 }
 
+//go:noinline
 func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -23,6 +23,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -195,6 +196,7 @@ func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -385,6 +387,7 @@ func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) tem
 	})
 }
 
+//go:noinline
 func importNotices(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -448,6 +451,7 @@ func importNotices(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -573,6 +577,7 @@ func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func importResult(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -635,6 +640,7 @@ func importResult(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 func importSide(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -786,6 +792,7 @@ func importSide(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -979,6 +986,7 @@ func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.Import
 	})
 }
 
+//go:noinline
 func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1016,6 +1024,7 @@ func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Comp
 	})
 }
 
+//go:noinline
 func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1064,6 +1073,7 @@ func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, title string, columns []int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1109,6 +1119,7 @@ func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, ti
 	})
 }
 
+//go:noinline
 func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.ImportRow]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1164,6 +1175,7 @@ func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.Imp
 	})
 }
 
+//go:noinline
 func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1264,6 +1276,7 @@ func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	})
 }
 
+//go:noinline
 func registerBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1369,6 +1382,7 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func archiveBody(v *visit, o caseload.Overview, restricted bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -24,6 +24,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -146,6 +147,7 @@ func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	})
 }
 
+//go:noinline
 func stopsAfterSending() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -175,6 +177,7 @@ func stopsAfterSending() templ.Component {
 	})
 }
 
+//go:noinline
 func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -450,6 +453,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 	})
 }
 
+//go:noinline
 func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -533,6 +537,8 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 }
 
 // preparedFields say which preparation a form changes, if any.
+//
+//go:noinline
 func preparedFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -568,6 +574,7 @@ func preparedFields(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func reasonFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -615,6 +622,7 @@ func reasonFields(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func kindFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -644,6 +652,8 @@ func kindFields(f *ui.Form) templ.Component {
 }
 
 // bedQuestion stands in the open. byPlan says that the plan speaks of residential care.
+//
+//go:noinline
 func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -676,6 +686,7 @@ func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
 	})
 }
 
+//go:noinline
 func moreLetterFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -754,6 +765,7 @@ func moreLetterFields(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func noteForHead(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

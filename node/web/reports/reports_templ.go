@@ -23,6 +23,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -177,6 +178,7 @@ func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 	})
 }
 
+//go:noinline
 func correctionTable(r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -256,6 +258,7 @@ func correctionTable(r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -348,6 +351,7 @@ func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	})
 }
 
+//go:noinline
 func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -444,6 +448,7 @@ func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 	})
 }
 
+//go:noinline
 func flowCell(r report.Report, by string, f report.Flow, column string, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -537,6 +542,7 @@ func flowCell(r report.Report, by string, f report.Flow, column string, n int) t
 	})
 }
 
+//go:noinline
 func behindBody(v *visit, b report.Behind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -737,6 +743,7 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 	})
 }
 
+//go:noinline
 func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -843,6 +850,7 @@ func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 func entryField(f *ui.Form, i report.Indicator) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -875,6 +883,7 @@ func entryField(f *ui.Form, i report.Indicator) templ.Component {
 	})
 }
 
+//go:noinline
 func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -977,6 +986,7 @@ func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 func companionBody(v *visit, f *ui.Form, c report.Companion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
