@@ -26,6 +26,7 @@ const (
 	wayCarries
 	wayNoCases
 	wayTakesPassed // it knows go-betweens
+	wayReadsRecords
 )
 
 // A Way is what a member states of how it is reached, and of what it does for others.
@@ -34,6 +35,8 @@ type Way struct {
 	Carries  bool     // it can be dialled, and carries for others
 	NoCases  bool     // it only carries and votes
 	Carriers []string // members to which it holds a line
+
+	ReadsRecords bool // it takes the record of a case first, and fetches the documents singly
 }
 
 func (w Way) encode() []byte {
@@ -42,6 +45,9 @@ func (w Way) encode() []byte {
 		if set {
 			b[1] |= 1 << bit
 		}
+	}
+	if w.ReadsRecords {
+		b[1] |= wayReadsRecords
 	}
 	for _, code := range w.Carriers {
 		b = append(append(b, byte(len(code))), code...)
@@ -55,6 +61,7 @@ func ParseWay(b []byte) (Way, error) {
 	r := link.Message{Rest: b}
 	version, flags, n := r.Byte(), r.Byte(), r.Byte()
 	w := Way{Closed: flags&wayClosed != 0, Carries: flags&wayCarries != 0, NoCases: flags&wayNoCases != 0}
+	w.ReadsRecords = flags&wayReadsRecords != 0
 	for range min(n, maxWayCarriers) {
 		w.Carriers = append(w.Carriers, r.Short())
 	}
@@ -93,6 +100,12 @@ func (g *Gossip) Closed(id string) bool {
 func (g *Gossip) NoCases(id string) bool {
 	w, _ := g.wayOf(id)
 	return w.NoCases
+}
+
+// ReadsRecords reports what a member states in Way.ReadsRecords, and whether its statement is known here.
+func (g *Gossip) ReadsRecords(id string) (reads, known bool) {
+	w, known := g.wayOf(id)
+	return w.ReadsRecords, known
 }
 
 // Carriers returns the members that offer to carry: those that are alive first, and for each

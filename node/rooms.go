@@ -242,7 +242,9 @@ func (n *Node) openHandoffs() (err error) {
 		Step:       func(id casework.HandoffID, name string) func(error) { return n.tracer.Step(string(id), name) },
 		MaxBackoff: f.Config.Tuning.RetryAtMost,
 
-		Incarnation: f.ID.Raft,
+		Incarnation:  f.ID.Raft,
+		ReadsRecords: n.member.ReadsRecords,
+		Relayed:      n.member.IsRelayed,
 	})
 	return inRoom("handoffs", err)
 }

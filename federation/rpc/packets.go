@@ -13,7 +13,7 @@ import (
 	"serasi/federation/federationpb"
 )
 
-const maxHandoffID = 64 // hex digits
+const maxHandoffID = 66 // hex digits: a handoff, a part and a document
 
 // A Packet is the open answer to a call that fetches by name.
 type Packet struct {

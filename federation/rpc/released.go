@@ -35,7 +35,7 @@ func (c *Client) orReleased(node string, call, released func() error) error {
 	return released()
 }
 
-// The names in Packets.Fetch are hex. That of a part of a case file has 32 or 34 digits.
+// The names in Packets.Fetch are hex. That of a part of a case file has 32, 34 or 66 digits.
 const (
 	custodyPrefix = "637573746f6479" // "custody"
 	tracingPrefix = "747261636521"   // "trace!"

@@ -25,7 +25,7 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 	now := p.clock().UTC()
 	e := Erasure{ID: sortableID(now), Reason: in.Reason, Letter: in.Letter, Asked: now, AskedBy: by.User}
 	err := p.guard.WriteCase(ctx, by, casework.Erase, "asked", id, func(tx *casework.Reader, c casework.Case) error {
-		all, err := casesWith(tx, by, id)
+		all, err := p.casesWith(tx, by, id)
 		if err != nil {
 			return err
 		}
@@ -110,7 +110,7 @@ func (p *Privacy) mayErase(tx casework.Tx, by casework.Actor) error {
 
 // casesWith returns all cases of the person of one, if by may erase them all, nobody
 // works with one, and no court needs one.
-func casesWith(r *casework.Reader, by casework.Actor, id casework.CaseID) ([]casework.Case, error) {
+func (p *Privacy) casesWith(r *casework.Reader, by casework.Actor, id casework.CaseID) ([]casework.Case, error) {
 	u, err := casework.UnopenedCase(r, id)
 	if err != nil {
 		return nil, err
@@ -130,6 +130,9 @@ func casesWith(r *casework.Reader, by casework.Actor, id casework.CaseID) ([]cas
 		}
 		if one.State != casework.Closed && one.State != casework.HandedOver {
 			return nil, casework.Conflict.Because("case %s is %s; only what is closed or handed over can be erased", one.Number, one.State)
+		}
+		if err := p.cfg.Keepers().MayErase(r, one); err != nil {
+			return nil, err
 		}
 		if h, held, err := holdOf(r, one.ID); err != nil {
 			return nil, err
@@ -182,7 +185,7 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 		if len(e.Cases) == 0 {
 			return casework.Conflict.Because("there is nothing left to erase")
 		}
-		all, err := casesWith(r, by, e.Cases[0])
+		all, err := p.casesWith(r, by, e.Cases[0])
 		if err != nil {
 			return err
 		}

@@ -327,6 +327,9 @@ func (cs *Cases) Release(tx casework.Tx, id casework.CaseID, h casework.HandoffI
 	if err != nil || !done {
 		return c, err
 	}
+	if err := stopAwaiting(tx, id, h, cs.now()); err != nil {
+		return c, err
+	}
 	return c, put(tx, table.Stubs, id, string(id), Stub{Case: id, Handoff: h, To: c.From, Epoch: c.Epoch, At: c.Changed})
 }
 

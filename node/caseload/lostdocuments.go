@@ -32,7 +32,8 @@ type LostDocument struct {
 }
 
 // MarkLostDocuments marks the documents whose content is not on the disk, unmarks those whose content is
-// there again, and returns all that are lost. Marking leaves the revision alone: the case may be on offer.
+// there again, and returns all that lack it. Marking leaves the revision alone: the case may be on offer.
+// A document that followed its case singly is awaited again, because its sender probably has it still.
 func (cs *Cases) MarkLostDocuments(ctx context.Context, hasBlob func(name string) bool) (lost []LostDocument, err error) {
 	var changed []LostDocument
 	err = cs.cfg.Store.View(func(tx casework.Tx) error {
@@ -44,7 +45,7 @@ func (cs *Cases) MarkLostDocuments(ctx context.Context, hasBlob func(name string
 			if missing {
 				lost = append(lost, ref)
 			}
-			if missing != isLost(d) {
+			if missing != lacksContent(d) {
 				changed = append(changed, ref)
 			}
 			return ctx.Err()
@@ -52,13 +53,15 @@ func (cs *Cases) MarkLostDocuments(ctx context.Context, hasBlob func(name string
 	})
 	return lost, errors.Join(err, cs.updateDocuments(ctx, changed, func(f *caseTx, d casework.Document) error {
 		switch there := hasBlob(d.Blob); {
-		case there && isLost(d):
+		case there != lacksContent(d):
+			return nil
+		case there:
 			return errors.Join(f.recoverDocument(&d, d.Blob), f.save(true))
-		case !there && !isLost(d):
-			d.Lost = f.now
+		case d.Sender != "" && f.c.State != casework.HandedOver:
+			d.Awaited = true
 			return put(f.tx, table.Documents, f.c.ID, string(d.ID), d)
 		}
-		return nil
+		return markLost(f.tx, d, f.now)
 	}))
 }
 
@@ -170,35 +173,39 @@ func (f *caseTx) recoverDocument(d *casework.Document, blob string) error {
 		task.Version++
 		err = put(f.tx, table.Tasks, f.c.ID, string(task.ID), task)
 	}
-	d.Blob, d.Lost = blob, time.Time{}
+	d.Blob, d.Lost, d.Awaited = blob, time.Time{}, false
 	return errors.Join(err, put(f.tx, table.Documents, f.c.ID, string(d.ID), *d))
 }
 
-// recoverableDocuments are the lost documents of c that an upload may bring back, also after c was closed.
+// recoverableDocuments are the lost or awaited documents of c that an upload may bring back, also after c was closed.
 func recoverableDocuments(tx casework.Tx, c casework.Case) ([]casework.Document, error) {
 	if c.State == casework.HandedOver {
 		return nil, nil
 	}
 	all, err := stored.Rows[casework.Document](tx, table.Documents, c.ID)
-	return slices.DeleteFunc(all, func(d casework.Document) bool { return !isLost(d) }), err
+	return slices.DeleteFunc(all, func(d casework.Document) bool { return !lacksContent(d) }), err
 }
 
 // withoutLostDocuments replaces each lost document by a line of the history, which every release can read.
 func (b Bundle) withoutLostDocuments() Bundle {
+	staysLost := func(d casework.Document) bool { return isLost(d) && !d.Awaited }
 	for _, d := range b.Documents {
-		if !isLost(d) {
-			continue
-		}
-		line := casework.Step{
-			ID: idOfWords(b.Case, d.Lost, string(d.ID)), Case: b.Case.ID, At: d.Lost, Balai: b.Balai,
-			What: casework.WasEdited, Stage: b.Case.Stage, Words: lostDocumentLine(d),
-		}
-		if !slices.ContainsFunc(b.Steps, func(s casework.Step) bool { return s.ID == line.ID }) { // it came back with the case
-			b.Steps = append(b.Steps, line)
+		if staysLost(d) {
+			b.addDocumentLine(d, d.Lost, lostDocumentLine(d))
 		}
 	}
-	b.Documents = slices.DeleteFunc(b.Documents, isLost)
+	b.Documents = slices.DeleteFunc(b.Documents, staysLost)
 	return b
+}
+
+func (b *Bundle) addDocumentLine(d casework.Document, at time.Time, words string) {
+	line := casework.Step{
+		ID: idOfWords(b.Case, at, string(d.ID)), Case: b.Case.ID, At: at, Balai: b.Balai,
+		What: casework.WasEdited, Stage: b.Case.Stage, Words: words,
+	}
+	if !slices.ContainsFunc(b.Steps, func(s casework.Step) bool { return s.ID == line.ID }) { // it came back with the case
+		b.Steps = append(b.Steps, line)
+	}
 }
 
 // lostDocumentLine is in Indonesian, as all of the file is.

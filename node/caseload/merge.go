@@ -3,7 +3,6 @@ package caseload
 import (
 	"errors"
 	"fmt"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -53,26 +52,7 @@ func (m *merger) notes(list []casework.Note) error {
 
 func (m *merger) documents(list []casework.Document) error {
 	for _, d := range list {
-		var have casework.Document
-		found, err := m.tx.Get(table.Documents, string(m.c.ID), string(d.ID), &have)
-		if err != nil {
-			return err
-		}
-		blob, ok := m.blobs[d.ID]
-		if ok && isLost(have) && have.Digest == d.Digest {
-			m.added = true
-			if err := m.recoverDocument(&have, blob); err != nil {
-				return err
-			}
-		}
-		if found {
-			continue
-		}
-		if !ok {
-			return casework.Invalid.Because("the packet lacks the content of one of its documents")
-		}
-		d.Case, d.Balai, d.Blob, d.Lost = m.c.ID, m.origin(d.Balai), blob, time.Time{}
-		if err := m.addIfMissing(table.Documents, string(d.ID), d); err != nil {
+		if err := m.document(d); err != nil {
 			return err
 		}
 	}

@@ -195,7 +195,7 @@ func (cs *Cases) OpenDocument(ctx context.Context, by casework.Actor, id casewor
 	}
 	content, err := cs.cfg.Blobs.OpenBlob(string(id), d.Blob)
 	if errors.Is(err, casework.NotFound) {
-		err = errContentLost
+		err = missingContent(d)
 	}
 	if err != nil {
 		return casework.Document{}, nil, err

@@ -64,7 +64,7 @@ func (cs *Cases) prepareMove(ctx context.Context, by casework.Actor, id casework
 	}
 	content, err := cs.cfg.Blobs.OpenBlob(string(id), d.Blob)
 	if errors.Is(err, casework.NotFound) {
-		err = errContentLost
+		err = missingContent(d)
 	}
 	if err != nil {
 		return m, err
@@ -118,6 +118,7 @@ func (m entryMove) copyDocument(from casework.CaseID, id string, to *caseTx, how
 	d.ID, d.Case, d.Blob = casework.DocumentID(to.cfg.NewID()), to.c.ID, m.blob
 	d.At, d.By, d.Balai = to.now, to.by, to.cfg.Balai
 	d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
+	d.Sender, d.SentWith = "", "" // its sender knows it only in the other case
 	return put(to.tx, table.Documents, to.c.ID, string(d.ID), d)
 }
 

@@ -25,7 +25,7 @@ const (
 
 // HasThumbnail reports whether Thumbnail can read documents like d.
 func HasThumbnail(d casework.Document) bool {
-	return !isLost(d) && (d.Media == "image/jpeg" || d.Media == "image/png")
+	return !lacksContent(d) && (d.Media == "image/jpeg" || d.Media == "image/png")
 }
 
 // Thumbnail returns a small JPEG of a document, or nil if that is no picture, is damaged or is too

@@ -317,6 +317,10 @@ type Document struct {
 	Handoff  HandoffID  `json:"handoff,omitempty"` // as in Note
 
 	Lost time.Time `json:"lost,omitzero" doc:"When the node found that the content is lost; uploading the same file brings it back"`
+
+	Awaited  bool      `json:"awaited,omitempty" doc:"The content is still on its way from the sender"`
+	Sender   BalaiCode `json:"sender,omitempty" doc:"The balai from which the content followed the record of the case"`
+	SentWith HandoffID `json:"sentWith,omitempty" doc:"The handoff under which it did"`
 }
 
 // A Consent is one tick of form F4: processing, or sharing with one recipient.

@@ -1867,7 +1867,17 @@ type Document struct {
 	Addendum bool      `json:"addendum,omitempty"`
 	Epoch    uint64    `json:"epoch,omitempty"`
 	Handoff  string    `json:"handoff,omitempty"`
-	Lost     time.Time `json:"lost,omitzero"` // When the node found that the content is lost; uploading the same file brings it back
+	Lost     time.Time `json:"lost,omitzero"`      // When the node found that the content is lost; uploading the same file brings it back
+	Awaited  bool      `json:"awaited,omitempty"`  // The content is still on its way from the sender
+	Sender   string    `json:"sender,omitempty"`   // The balai from which the content followed the record of the case
+	SentWith string    `json:"sentWith,omitempty"` // The handoff under which it did
+}
+
+// DocumentProgress is the schema DocumentProgress of the OpenAPI document.
+type DocumentProgress struct {
+	Total   int `json:"total"`
+	Arrived int `json:"arrived"`        // The destination has checked and stored them, or needs them no more
+	Lost    int `json:"lost,omitempty"` // The sender no longer had them
 }
 
 // DoseSlot is the schema DoseSlot of the OpenAPI document.
@@ -2437,48 +2447,49 @@ type HandedOut struct {
 
 // Handoff is the schema Handoff of the OpenAPI document.
 type Handoff struct {
-	ID           string        `json:"id"`
-	Kind         string        `json:"kind"`
-	Box          string        `json:"box"`
-	From         string        `json:"from"`
-	To           string        `json:"to"`
-	Case         string        `json:"case,omitempty"`
-	Handle       string        `json:"handle,omitempty"`
-	Group        string        `json:"group,omitempty"`
-	Stage        string        `json:"stage"`
-	Ticks        Ticks         `json:"ticks"`
-	Deadline     time.Time     `json:"deadline,omitzero"`
-	Expected     time.Time     `json:"expected,omitzero"`
-	Residential  bool          `json:"residential,omitempty"`
-	Conditional  bool          `json:"conditional,omitempty"`
-	Reason       string        `json:"reason,omitempty"`
-	Redirect     string        `json:"redirect,omitempty"`
-	Epoch        uint64        `json:"epoch,omitempty"`
-	Packet       string        `json:"packet,omitempty"`
-	Got          int64         `json:"got,omitempty"`
-	Of           int64         `json:"of,omitempty"`
-	Pending      string        `json:"pending,omitempty"`
-	Trouble      string        `json:"trouble,omitempty"`
-	Actions      []string      `json:"actions,omitempty"`
-	Prepares     []string      `json:"prepares,omitempty"`
-	Created      time.Time     `json:"created"`
-	Ended        time.Time     `json:"ended,omitzero"`
-	Talk         []Remark      `json:"talk,omitempty"`
-	Summary      *Summary      `json:"summary,omitempty"`
-	Event        uint64        `json:"event,omitempty"`
-	Staff        string        `json:"staff,omitempty"`
-	Follows      string        `json:"follows,omitempty"`
-	Next         string        `json:"next,omitempty"`
-	Aside        time.Time     `json:"aside,omitzero"`
-	Secret       bool          `json:"secret,omitempty"`      // It needs a grant that you do not have, and that you may give: only that it is there is told
-	Drops        []string      `json:"drops,omitempty"`       // Only in the answer to an offer. The other node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
-	Notes        []HandoffNote `json:"notes,omitempty"`       // What the two ends told each other outside the ledger
-	MayNote      []string      `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
-	Planned      time.Time     `json:"planned,omitzero"`      // When the person is to set out
-	Arrived      time.Time     `json:"arrived,omitzero"`      // When the person arrived; custody moves only with receive
-	Stopped      time.Time     `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
-	Died         bool          `json:"died,omitempty"`        // It is stopped because the person has died
-	Unreconciled time.Time     `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
+	ID           string            `json:"id"`
+	Kind         string            `json:"kind"`
+	Box          string            `json:"box"`
+	From         string            `json:"from"`
+	To           string            `json:"to"`
+	Case         string            `json:"case,omitempty"`
+	Handle       string            `json:"handle,omitempty"`
+	Group        string            `json:"group,omitempty"`
+	Stage        string            `json:"stage"`
+	Ticks        Ticks             `json:"ticks"`
+	Deadline     time.Time         `json:"deadline,omitzero"`
+	Expected     time.Time         `json:"expected,omitzero"`
+	Residential  bool              `json:"residential,omitempty"`
+	Conditional  bool              `json:"conditional,omitempty"`
+	Reason       string            `json:"reason,omitempty"`
+	Redirect     string            `json:"redirect,omitempty"`
+	Epoch        uint64            `json:"epoch,omitempty"`
+	Packet       string            `json:"packet,omitempty"`
+	Got          int64             `json:"got,omitempty"`
+	Of           int64             `json:"of,omitempty"`
+	Pending      string            `json:"pending,omitempty"`
+	Trouble      string            `json:"trouble,omitempty"`
+	Actions      []string          `json:"actions,omitempty"`
+	Prepares     []string          `json:"prepares,omitempty"`
+	Created      time.Time         `json:"created"`
+	Ended        time.Time         `json:"ended,omitzero"`
+	Talk         []Remark          `json:"talk,omitempty"`
+	Summary      *Summary          `json:"summary,omitempty"`
+	Event        uint64            `json:"event,omitempty"`
+	Staff        string            `json:"staff,omitempty"`
+	Follows      string            `json:"follows,omitempty"`
+	Next         string            `json:"next,omitempty"`
+	Aside        time.Time         `json:"aside,omitzero"`
+	Secret       bool              `json:"secret,omitempty"`      // It needs a grant that you do not have, and that you may give: only that it is there is told
+	Drops        []string          `json:"drops,omitempty"`       // Only in the answer to an offer. The other node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
+	Documents    *DocumentProgress `json:"documents,omitempty"`   // Absent if no documents follow the record singly
+	Notes        []HandoffNote     `json:"notes,omitempty"`       // What the two ends told each other outside the ledger
+	MayNote      []string          `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
+	Planned      time.Time         `json:"planned,omitzero"`      // When the person is to set out
+	Arrived      time.Time         `json:"arrived,omitzero"`      // When the person arrived; custody moves only with receive
+	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
+	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
+	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
 }
 
 // HandoffNote is the schema HandoffNote of the OpenAPI document.
@@ -3758,7 +3769,7 @@ type Membership struct {
 	Handoffs  int         `json:"handoffs"` // Handoffs with it that are not over
 	Waiting   int         `json:"waiting"`  // Commands that wait in its outbox
 	Files     int         `json:"files"`    // Cases that are open here
-	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), handoffs, outbox, orders, requests, lists, addenda, messages, voter, version; empty if it can
+	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version; empty if it can
 }
 
 // Memo is the schema Memo of the OpenAPI document.

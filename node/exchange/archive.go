@@ -69,6 +69,7 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 	}
 	b.Filled.Answers = slices.DeleteFunc(b.Filled.Answers, func(a forms.Answer) bool { return closed(a.Secrecy) })
 	b.Care = b.Care.WithoutMedicines(closed).WithoutDangers(func(e danger.Entry) bool { return closed(e.Group()) })
+	b = b.WithoutAwaitedDocuments()
 	if kind == SubjectCopy {
 		b = b.ForSubject()
 	}

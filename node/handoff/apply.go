@@ -70,6 +70,9 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 			svc.cfg.Log.Error("an event could not be carried out here", "event", s.N, "act", s.Act, "handoff", rec.ID, "err", err)
 		}
 	}
+	if err := svc.followDocuments(tx, &rec, s.Act); err != nil {
+		return err
+	}
 	return errors.Join(putRecord(tx, rec), svc.repeatRetractions(tx, rec, s))
 }
 
@@ -237,6 +240,9 @@ func (svc *Service) applyToCase(tx casework.Tx, rec *record, s pulledEvent) erro
 	if rec.Kind != referral.Transfer {
 		return nil
 	}
+	if s.Act == ledger.Accept { // also without the case, which may be rebuilt from the copy of the destination
+		rec.Accepted = true
+	}
 	if rec.Case == "" { // if it is here after all, alignIfNeeded corrects it
 		svc.misaligned.Store(true)
 		return nil
@@ -250,8 +256,6 @@ func (svc *Service) applyAtSource(tx casework.Tx, rec *record, s pulledEvent) er
 	}
 	stage := s.Outcome.Stage
 	switch {
-	case s.Act == ledger.Accept:
-		rec.Accepted = true
 	case s.Act == ledger.Deliver, s.Act == ledger.Read, s.Act == ledger.Fade, !stage.Ended():
 	case stage == ledger.Received:
 		if rec.Packet == packetLost {
@@ -348,8 +352,7 @@ func (svc *Service) applyAtDestination(tx casework.Tx, rec *record, s pulledEven
 		if rec.Case == "" {
 			return nil
 		}
-		_, err := svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
-		return err
+		return svc.releaseCopy(tx, *rec)
 	}
 	return nil
 }

@@ -76,10 +76,24 @@ type Moves interface {
 	SawEpoch(tx casework.Tx, id casework.CaseID, epoch uint64) error
 }
 
+// Contents completes the documents that follow the record of their case.
+type Contents interface {
+	// StoreAwaited gives an awaited document its content, and reports false if that is not needed any more.
+	StoreAwaited(tx casework.Tx, id casework.CaseID, doc casework.DocumentID, blob string) (bool, error)
+	// GiveUpAwaited marks as lost those of docs that are still awaited from a balai.
+	GiveUpAwaited(tx casework.Tx, from casework.BalaiCode, docs []caseload.LostDocument) error
+	// AskForLostDocuments makes their tasks, and calls askOtherBalai with their cases.
+	AskForLostDocuments(
+		ctx context.Context, lost []caseload.LostDocument, uploaders map[casework.UserID]casework.Actor,
+		askOtherBalai func(casework.Tx, []casework.Case) error,
+	) error
+}
+
 // Cases are the use cases on local cases. caseload.Cases is one.
 type Cases interface {
 	Packing
 	Moves
+	Contents
 	// Link notes a referral of a case for its timeline.
 	Link(tx casework.Tx, id casework.CaseID, h casework.HandoffID) error
 	// Entrust gives a case that is here or on its way to a worker.
@@ -170,6 +184,10 @@ type Config struct {
 	NoCases func(casework.BalaiCode) bool
 	// Older reports whether a member runs an earlier release; nil means that none does.
 	Older func(casework.BalaiCode) bool
+	// ReadsRecords reports whether a member fetches documents singly, and whether that is known; nil means that none does.
+	ReadsRecords func(casework.BalaiCode) (reads, known bool)
+	// Relayed reports whether calls to a member go through a relay; nil means that none do.
+	Relayed func(casework.BalaiCode) bool
 	// Sign completes a command (version, federation, actor, key) and signs it.
 	Sign func(ledger.Command) (ledger.Signed, error)
 	// TrailHead returns how many lines the audit trail has and the hash of the last, in hex.
@@ -235,6 +253,12 @@ func (c Config) withDefaults() Config {
 	c.AnchorEvery = cmp.Or(c.AnchorEvery, 24*time.Hour)
 	c.KeepSealed = cmp.Or(c.KeepSealed, time.Duration(table.Correspondence.Days())*24*time.Hour)
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
+	if c.ReadsRecords == nil {
+		c.ReadsRecords = func(casework.BalaiCode) (bool, bool) { return false, true }
+	}
+	if c.Relayed == nil {
+		c.Relayed = func(casework.BalaiCode) bool { return false }
+	}
 	if c.Point == nil {
 		c.Point = func(string) {}
 	}

@@ -21,6 +21,7 @@ var points = map[string]casework.BalaiCode{
 	"outbox.before-store": "MGL", "outbox.stored": "MGL", "outbox.before-send": "MGL", "outbox.after-send": "MGL",
 	"act.queued": "SRK", "pull.before": "SRK", "pull.after": "SRK",
 	"fetch.received": "SRK", "fetch.committed": "SRK", "fetch.unpacked": "SRK", "fetch.adopted": "SRK",
+	"document.sealed": "MGL", "document.unpacked": "SRK", "document.stored": "SRK",
 }
 
 // people do their work at both ends, again and again, as people do when the

@@ -2,6 +2,7 @@ package handoff
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -147,7 +148,7 @@ func (svc *Service) alignIfNeeded(ctx context.Context) error {
 	if svc.alignAfter != nil {
 		<-svc.alignAfter
 	}
-	err := svc.alignAllCases(ctx)
+	err := errors.Join(svc.alignAllCases(ctx), svc.rebuildForgotten(ctx))
 	if err != nil {
 		svc.misaligned.Store(true)
 	}

@@ -27,9 +27,11 @@
 //  5. Destination, fetch.go. fetchPacket calls download. The source answers in
 //     [Service.OpenPacket] (serve.go): mayFetch asks the ledger, and sealPart encrypts.
 //     unpack checks the digest against the offer, and adopt stores the case as arriving.
+//     The documents follow singly (documentfetch.go, documentserve.go), and the source asks
+//     until all are confirmed (confirmation.go). An earlier release gets them in the packet.
 //  6. Destination, act.go. The person arrives and somebody calls Act with "receive";
 //     writeLetter writes the handover record (BAST). The outbox holds the command until
-//     step 5 is done. Responsibility moves at the moment when the ledger commits it.
+//     the record is here. Responsibility moves at the moment when the ledger commits it.
 //  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
 //     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
 //     fetchAddenda then brings what the source wrote in the meantime.

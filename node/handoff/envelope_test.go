@@ -192,6 +192,7 @@ func FuzzReadPacket(f *testing.F) {
 	}
 	f.Add(packet)
 	f.Add(packet[:60])
+	f.Add(must(handoff.WriteRecord(b)))
 	f.Fuzz(func(t *testing.T, packet []byte) {
 		got, back, err := handoff.ReadPacket(packet)
 		if err != nil {
@@ -200,7 +201,10 @@ func FuzzReadPacket(f *testing.F) {
 		if len(got.Check()) > 0 || len(back) > len(got.Documents) {
 			t.Error("a packet was read that is not in order")
 		}
-		again, err := handoff.WritePacket(got, back)
+		again, err := handoff.WriteRecord(got)
+		if len(back) > 0 {
+			again, err = handoff.WritePacket(got, back)
+		}
 		if err != nil {
 			t.Fatal(err)
 		}

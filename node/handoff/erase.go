@@ -25,7 +25,7 @@ func (svc *Service) Keepers() []room.Keeper {
 	})
 	return []room.Keeper{
 		{Table: table.Correspondence, Search: search, Erase: svc.forget, Sweep: svc.forgetOld},
-		{Table: table.Handoffs, Files: packetFiles},
+		{Table: table.Handoffs, Files: packetFiles, Needs: svc.stillNeeds},
 	}
 }
 

@@ -77,6 +77,13 @@ func WritePacket(b caseload.Bundle, contents map[casework.DocumentID][]byte) ([]
 	return out.Bytes(), err
 }
 
+// WriteRecord writes a packet whose documents follow singly.
+func WriteRecord(b caseload.Bundle) ([]byte, error) {
+	var out bytes.Buffer
+	err := writeRecord(&out, packetLine, b)
+	return out.Bytes(), err
+}
+
 // ReadPacket reads a packet and the contents in it.
 func ReadPacket(packet []byte) (b caseload.Bundle, contents map[casework.DocumentID][]byte, err error) {
 	contents = map[casework.DocumentID][]byte{}

@@ -67,7 +67,7 @@ func (svc *Service) download(ctx context.Context, p incomingPart) (io.ReadCloser
 	if err != nil {
 		return nil, err
 	}
-	w := &appender{to: part, tell: func(got, of int64) { svc.progress(p.id, got, of) }}
+	w := &appender{to: part, tell: func(change func(*progress)) { svc.progress(p.id, change) }}
 	var digest [32]byte
 	_, err = svc.cfg.Peers.FetchPacket(ctx, p.from, p.name, part.Size(), w, func(size int64, sum [32]byte) error {
 		w.of, digest = size, sum
@@ -95,14 +95,18 @@ func (svc *Service) download(ctx context.Context, p incomingPart) (io.ReadCloser
 type appender struct {
 	to   Partial
 	of   int64
-	tell func(got, of int64)
+	tell func(change func(*progress))
 }
 
 func (a *appender) Write(p []byte) (int, error) {
 	if err := a.to.Append(a.to.Size(), p); err != nil {
 		return 0, err
 	}
-	a.tell(a.to.Size(), a.of)
+	got := a.to.Size()
+	a.tell(func(now *progress) {
+		now.got, now.of = got, a.of
+		now.moved += int64(len(p))
+	})
 	return len(p), nil
 }
 
@@ -259,6 +263,7 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 		return casework.Conflict.Because("the transfer has ended meanwhile")
 	}
 	a.Epoch = rec.Epoch
+	noteSender(b.Documents, a.Blobs, rec.From, rec.ID)
 	var c casework.Case
 	if rec.Stage == ledger.Received.String() {
 		c, err = svc.takeFile(tx, b, a)
@@ -273,8 +278,15 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 			return err
 		}
 	}
-	rec.Case, rec.Packet, rec.Trouble = c.ID, packetHere, ""
-	return putRecord(tx, rec)
+	rec.Case, rec.Packet, rec.Trouble, rec.Frozen = c.ID, packetHere, "", c.Revision
+	rec.Fetched = svc.fetchedOf(id).got
+	return svc.putWithDocuments(tx, rec, b.Documents)
+}
+
+// putWithDocuments stores rec after a packet with these documents has come, and fetches those that are awaited.
+func (svc *Service) putWithDocuments(tx casework.Tx, rec record, docs []casework.Document) error {
+	rec.expectDocuments(docs)
+	return errors.Join(putRecord(tx, rec), countDocuments(tx, rec.ID), svc.RequestAwaitedDocuments(tx, rec.Case))
 }
 
 // takeFile takes in a file of a case that was received long ago. The case opens if
@@ -376,12 +388,13 @@ func addendaFile(id casework.HandoffID) string {
 // here.
 func (svc *Service) finishAddenda(ctx context.Context, id casework.HandoffID, a *caseload.Addenda, blobs map[casework.DocumentID]string) error {
 	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
-		if a != nil && !a.Empty() {
-			if err := svc.attach(tx, rec.Case, rec.other(), *a, blobs); err != nil {
-				return err
-			}
-		}
 		rec.Follow = followHere
-		return putRecord(tx, rec)
+		if a == nil || a.Empty() {
+			return putRecord(tx, rec)
+		}
+		if err := svc.attach(tx, rec.Case, rec.other(), *a, blobs); err != nil {
+			return err
+		}
+		return svc.putWithDocuments(tx, rec, a.Documents)
 	})
 }

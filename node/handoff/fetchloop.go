@@ -45,8 +45,10 @@ func (svc *Service) fetchLoop(ctx context.Context) {
 	for {
 		for _, id := range svc.nowDue() {
 			all.Go(func() {
-				free <- struct{}{}
-				defer func() { <-free }()
+				if !isAboutDocuments(id) { // they can take hours, and no record must wait for them
+					free <- struct{}{}
+					defer func() { <-free }()
+				}
 				if ctx.Err() == nil {
 					svc.fetch(ctx, id)
 				}
@@ -127,7 +129,8 @@ func (svc *Service) fetch(ctx context.Context, id casework.HandoffID) {
 	}
 	next := fetchState{from: from}
 	if err != nil {
-		if next.tries = c.tries + 1; c.again || svc.fetched[id].got > had.got {
+		next.tries = c.tries + 1
+		if now := svc.fetched[id]; c.again || now.got > had.got || now.stored > had.stored {
 			next.tries = 1 // the connection may be poor, but it works
 		}
 		next.next = svc.nextTry(next.tries)
@@ -181,8 +184,25 @@ func (svc *Service) fetchedOf(id casework.HandoffID) progress {
 	return svc.fetched[id]
 }
 
-func (svc *Service) progress(id casework.HandoffID, got, of int64) {
+func (svc *Service) progress(id casework.HandoffID, change func(*progress)) {
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
-	svc.fetched[id] = progress{got, of}
+	p := svc.fetched[id]
+	change(&p)
+	svc.fetched[id] = p
+}
+
+// showProgress says how far the file of h has come. To programs, "here" has always meant that the documents
+// can be downloaded too, so the file counts as being fetched until the last of them has come.
+func (svc *Service) showProgress(h *referral.Handoff, rec record) {
+	switch {
+	case h.Packet == packetFetching:
+		p := svc.fetchedOf(h.ID)
+		h.Got, h.Of = p.got, p.of
+	case h.Packet == packetHere && h.Documents != nil && h.Documents.Pending() > 0:
+		p := svc.fetchedOf(partRequest{From: h.From, Handoff: h.ID, Part: partDocument}.fetchID())
+		h.Packet = packetFetching
+		h.Got = rec.Fetched + p.stored + p.got
+		h.Of = max(h.Got, rec.Fetched+p.expected)
+	}
 }

@@ -152,7 +152,7 @@ func (svc *Service) dropPacket(ctx context.Context, r record) error {
 		}
 	}
 	if r.Packed != nil {
-		if err := svc.cfg.Files.DropBlob(r.Packed.Blob); err != nil {
+		if err := svc.dropPacked(*r.Packed); err != nil {
 			return fmt.Errorf("drop a packet: %w", err)
 		}
 	}
@@ -197,7 +197,9 @@ func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.Handof
 func packetFiles(tx casework.Tx, keep func(name string)) error {
 	return eachRecord(tx, func(r record) (bool, error) {
 		if r.Packed != nil {
-			keep(r.Packed.Blob)
+			for _, name := range r.Packed.blobs() {
+				keep(name)
+			}
 		}
 		return true, nil
 	})

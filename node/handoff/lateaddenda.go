@@ -75,6 +75,20 @@ func (svc *Service) forwardAddenda(tx casework.Tx, c casework.Case, at time.Time
 	return errors.Join(putRecord(tx, known), svc.sendLate(tx, c.Handle, row))
 }
 
+// releaseCopy ends the arrival of a case that stays with its source, and forwards what was written into the copy. The
+// source fetches the addenda only once, and may have done so before this node came back from a backup.
+func (svc *Service) releaseCopy(tx casework.Tx, rec record) error {
+	before, err := casework.CaseOf(tx, rec.Case)
+	if err != nil {
+		return err
+	}
+	c, err := svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
+	if err != nil || c.State != casework.HandedOver || before.Revision == rec.Frozen {
+		return err
+	}
+	return errors.Join(putRecord(tx, rec), svc.forwardAddenda(tx, c, time.Time{}))
+}
+
 // Went returns the balai that has got the addenda written here since a case went on offer, or
 // "" while they are on their way.
 func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
@@ -225,7 +239,7 @@ func followedPacket(tx casework.Tx, row lateAddenda, to casework.BalaiCode) bool
 	}
 	took, _, err := loadRecord(tx, c.Handoff)
 	_, fetched := took.Ready[partAddenda]
-	return err == nil && fetched && took.To == to && row.Since.IsZero()
+	return err == nil && fetched && took.other() == to && row.Since.IsZero()
 }
 
 // handleOfLate returns the handle of the case that a notice is about, if its sender had that file.

@@ -21,7 +21,7 @@ func (svc *Service) RequestLostDocuments(tx casework.Tx, cases []casework.Case) 
 	var wanted []record
 	for _, c := range cases {
 		// A request for the whole file brings the documents too, and must not be replaced.
-		if !slices.ContainsFunc(pending, func(a partRequest) bool { return a.Handle == c.Handle && a.Part == partCopy }) {
+		if !slices.ContainsFunc(pending, func(a partRequest) bool { return a.Handle == c.Handle && a.For != "" }) {
 			var rec record
 			rec.Handle = c.Handle
 			wanted = append(wanted, rec)
@@ -45,18 +45,22 @@ func (svc *Service) takeLostDocuments(ctx context.Context, a partRequest, plain 
 	if err != nil {
 		return err
 	}
+	lost := map[casework.DocumentID]bool{}
+	for _, d := range here {
+		lost[d.ID] = !d.Lost.IsZero()
+	}
 	var b caseload.Bundle
 	found, blobs := caseload.Addenda{Handoff: a.Handoff}, map[casework.DocumentID]string{}
 	store := svc.blobStorer(ctx, owner, blobs)
 	err = readPacket(plain, packetLine, &b, checkedDocuments(&b, a.From, a.Handle), func(d casework.Document, content io.Reader) error {
-		if !slices.ContainsFunc(here, func(own casework.Document) bool { return own.ID == d.ID && !own.Lost.IsZero() }) {
+		if !lost[d.ID] {
 			_, err := io.Copy(io.Discard, content)
 			return err
 		}
-		found.Documents = append(found.Documents, d)
 		return store(d, content)
 	})
 	if err == nil {
+		found.Documents = slices.DeleteFunc(b.Documents, func(d casework.Document) bool { return !lost[d.ID] })
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.attach(tx, owner, a.From, found, blobs) })
 	}
 	if err != nil {

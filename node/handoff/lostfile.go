@@ -3,9 +3,12 @@ package handoff
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
 
@@ -108,4 +111,46 @@ func (svc *Service) recoverLostFile(tx casework.Tx, rec record) (string, error) 
 		return inWords(casework.Conflict.Because("the file was lost, and no other balai had it: register the person anew")), err
 	}
 	return inWords(casework.Conflict.Because("the file was lost; the balai that had it before are asked for their copies")), err
+}
+
+// rebuildForgotten asks for copies of the cases that this balai has offered and still answers for, but does not have.
+// A restore does so too, but a machine that was reverted to an earlier day does not know that it was.
+func (svc *Service) rebuildForgotten(ctx context.Context) error {
+	forgotten, err := svc.recordsNow(func(r record) bool { return r.Forgot && r.Accepted && r.Case == "" && r.Trouble == "" && !r.Erased })
+	if err != nil || len(forgotten) == 0 {
+		return err
+	}
+	var lost []record
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		for _, rec := range forgotten {
+			missing, err := svc.isMissingHere(tx, rec.Handle)
+			if err != nil {
+				return err
+			}
+			if missing {
+				lost = append(lost, rec)
+			}
+		}
+		return nil
+	})
+	if err != nil || len(lost) == 0 {
+		return err
+	}
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		_, err := svc.requestCopies(tx, lost...)
+		return err
+	})
+}
+
+// isMissingHere reports whether this balai answers for a case that is neither here nor being fetched.
+func (svc *Service) isMissingHere(tx casework.Tx, handle string) (bool, error) {
+	owner, err := svc.ownerOf(handle)
+	if err != nil || owner != svc.cfg.Balai {
+		return false, err
+	}
+	here, err1 := svc.caseOf(tx, handle)
+	comes, err2 := svc.awaitsNewerFile(tx, handle, 0)
+	requests, err3 := stored.Rows[partRequest](tx, table.FilesAsked, casework.NodeOwner)
+	asked := slices.ContainsFunc(requests, func(a partRequest) bool { return a.Handle == handle && a.For != "" })
+	return here == "" && !comes && !asked, errors.Join(err1, err2, err3)
 }

@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"io"
 	"time"
 
 	"serasi/node/caseload"
@@ -27,6 +26,9 @@ const (
 	partAddenda = "addenda"
 	partLate    = "late"
 	partCopy    = "copy"
+
+	partDocument     = "document"
+	partConfirmation = "confirmation" // it holds only counts, and is not sealed
 )
 
 // Limits of what the other side wrote, in characters.
@@ -256,16 +258,11 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 	if svc.cfg.Older != nil && svc.cfg.Older(o.To) {
 		dr.drops = b.Dropped()
 	}
-	p, err := svc.pack(ctx, id, packetLine, travelling(b), b.Documents)
-	if err != nil {
+	if err := svc.checkSize(o.To, b); err != nil {
 		return dr, err
 	}
-	dr.rec.Docs = make([]casework.DocumentID, 0, len(b.Documents))
-	for _, doc := range b.Documents {
-		dr.rec.Docs = append(dr.rec.Docs, doc.ID)
-	}
-	dr.rec.Packed, dr.rec.Content, dr.rec.Packet, dr.sum.Bytes = &p, p.Digest, packetSealed, p.Size
-	return dr, nil
+	err = svc.packDraft(ctx, &dr, b)
+	return dr, err
 }
 
 func newSalt() string {
@@ -297,7 +294,7 @@ func (svc *Service) dropDrafts(drafts []draft) {
 		if dr.rec.Packed == nil {
 			continue
 		}
-		if err := svc.cfg.Files.DropBlob(dr.rec.Packed.Blob); err != nil {
+		if err := svc.dropPacked(*dr.rec.Packed); err != nil {
 			svc.cfg.Log.Warn("a packet that was not offered stays behind", "err", err)
 		}
 	}
@@ -367,17 +364,10 @@ func (svc *Service) freeze(tx casework.Tx, by casework.Actor, dr *draft, terms *
 	if err != nil {
 		return fmt.Errorf("handle of case %s: %w", rec.Case, err)
 	}
-	terms.Case, terms.SizeBucket = handle, bucketOf(rec.Packed.Size)
+	terms.Case, terms.SizeBucket = handle, bucketOf(dr.sum.Bytes)
 	return svc.cfg.Ledger.View(func(v ledger.View) error {
 		c, _ := v.Custody(handle)
 		terms.CaseHead = c.Head
 		return nil
 	})
-}
-
-// openDoc opens the content of a document of a case here.
-func (svc *Service) openDoc(owner casework.CaseID) func(casework.Document) (io.ReadCloser, error) {
-	return func(doc casework.Document) (io.ReadCloser, error) {
-		return svc.cfg.Files.OpenBlob(string(owner), doc.Blob)
-	}
 }

@@ -3,7 +3,7 @@ package handoff
 import (
 	"bufio"
 	"bytes"
-	"context"
+	"compress/gzip"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
@@ -12,6 +12,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -21,12 +24,74 @@ import (
 // the length of its JSON and the JSON, then for each document in the order of
 // the JSON its size and content. Its SHA-256 stands in the ledger; the random
 // bytes keep anyone from testing a guess against it.
+//
+// In format 2 the line ends in 2, the JSON is compressed with gzip, and no contents follow. The
+// JSON has the digest of each document, so the ledger vouches for those that travel singly too.
 const (
 	packetLine  = "SERASI packet 1\n"
 	addendaLine = "SERASI addenda 1\n"
 	nonceSize   = 32
 	maxJSON     = 64 << 20
+	maxRecord   = 128 << 20 // of the JSON in format 2
 )
+
+// A packetFormat is stored, and stands in the line of a packet.
+type packetFormat int
+
+const (
+	formatWhole  packetFormat = 1
+	formatRecord packetFormat = 2
+)
+
+func recordLine(line string) string { return strings.TrimSuffix(line, "1\n") + "2\n" }
+
+func packetHead(line string, size int) []byte {
+	head := make([]byte, nonceSize, nonceSize+len(line)+8)
+	_, _ = rand.Read(head) // never fails
+	head = append(head, line...)
+	return binary.BigEndian.AppendUint64(head, uint64(size))
+}
+
+// packetWriter returns what writes v, which lists docs, as a packet.
+func (svc *Service) packetWriter(format packetFormat, line string, v any, docs []casework.Document) func(io.Writer) error {
+	if format == formatRecord {
+		return func(w io.Writer) error { return writeRecord(w, line, v) }
+	}
+	open := func(d casework.Document) (io.ReadCloser, error) {
+		return svc.cfg.Files.OpenBlob(string(d.Case), d.Blob)
+	}
+	return func(w io.Writer) error { return writePacket(w, line, v, docs, open) }
+}
+
+// writeRecord writes v as a packet of formatRecord.
+func writeRecord(w io.Writer, line string, v any) error {
+	text, err := json.Marshal(v)
+	if err != nil {
+		return fmt.Errorf("encode a packet: %w", err)
+	}
+	if len(text) > maxRecord {
+		return casework.Invalid.Because("the case is too large to travel in one packet")
+	}
+	if _, err := w.Write(packetHead(recordLine(line), len(text))); err != nil {
+		return err
+	}
+	compressed := gzip.NewWriter(w)
+	_, err = compressed.Write(text)
+	return errors.Join(err, compressed.Close())
+}
+
+// readRecord decodes the rest of a packet of formatRecord, to its end.
+func readRecord(in io.Reader, size uint64, v any) error {
+	compressed, err := gzip.NewReader(in)
+	if err != nil || size > maxRecord {
+		return errors.Join(errPacket, err)
+	}
+	text, err := io.ReadAll(io.LimitReader(compressed, int64(size)+1))
+	if err != nil || uint64(len(text)) != size || json.Unmarshal(text, v) != nil {
+		return errors.Join(errPacket, err)
+	}
+	return nil
+}
 
 // errPacket means that a packet does not decode.
 var errPacket = errors.New("handoff: the packet is malformed")
@@ -40,11 +105,7 @@ func writePacket(w io.Writer, line string, v any, docs []casework.Document, open
 	if len(text) > maxJSON {
 		return casework.Invalid.Because("the case is too large to travel in one packet")
 	}
-	head := make([]byte, nonceSize, nonceSize+len(line)+8)
-	_, _ = rand.Read(head) // never fails
-	head = append(head, line...)
-	head = binary.BigEndian.AppendUint64(head, uint64(len(text)))
-	if _, err := w.Write(append(head, text...)); err != nil {
+	if _, err := w.Write(append(packetHead(line, len(text)), text...)); err != nil {
 		return err
 	}
 	for _, d := range docs {
@@ -77,6 +138,7 @@ func writeContent(w io.Writer, d casework.Document, open func(casework.Document)
 // readPacket reads the JSON of a packet into v, a pointer, asks docs which
 // documents follow, and gives the content of each to keep. It reads r to its
 // end. An error of errPacket or of keep means that nothing of it may be used.
+// For a packet of formatRecord it never calls keep.
 func readPacket(r io.Reader, line string, v any, docs func() ([]casework.Document, error), keep func(casework.Document, io.Reader) error) error {
 	in := bufio.NewReaderSize(r, 64<<10)
 	head := make([]byte, nonceSize+len(line)+8)
@@ -84,6 +146,18 @@ func readPacket(r io.Reader, line string, v any, docs func() ([]casework.Documen
 		return packetOr(err)
 	}
 	size := binary.BigEndian.Uint64(head[len(head)-8:])
+	if string(head[nonceSize:len(head)-8]) == recordLine(line) {
+		if err := readRecord(in, size, v); err != nil {
+			return err
+		}
+		list, err := docs()
+		ids := idsOf(list)
+		slices.Sort(ids)
+		if err == nil && len(slices.Compact(ids)) != len(list) {
+			return errPacket
+		}
+		return err
+	}
 	if string(head[nonceSize:len(head)-8]) != line || size > maxJSON {
 		return errPacket
 	}
@@ -150,35 +224,6 @@ func (c *counter) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// packetInfo is a packet as it lies here, encrypted with the key of its case.
-type packetInfo struct {
-	Blob   string   `json:"blob"`
-	Size   int64    `json:"size"`
-	Digest [32]byte `json:"digest"` // SHA-256 of the plain packet
-}
-
-// pack writes a packet into a blob of a case. The file is durable before any
-// row names it.
-func (svc *Service) pack(ctx context.Context, owner casework.CaseID, line string, v any, docs []casework.Document) (packetInfo, error) {
-	r, w := io.Pipe()
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		w.CloseWithError(writePacket(w, line, v, docs, svc.openDoc(owner))) // nil becomes io.EOF
-	}()
-	name, size, digest, err := svc.cfg.Files.PutBlob(ctx, string(owner), r)
-	r.CloseWithError(io.ErrClosedPipe) // lets the writer go if the blob failed
-	<-done
-	if err != nil {
-		return packetInfo{}, fmt.Errorf("write a packet: %w", err)
-	}
-	p := packetInfo{Blob: name, Size: size}
-	if n, err := hex.Decode(p.Digest[:], []byte(digest)); err != nil || n != len(p.Digest) {
-		return packetInfo{}, fmt.Errorf("write a packet: %q is no digest", digest)
-	}
-	return p, nil
-}
-
 // travelling is b without what only this node can use, and with words for what an older one
 // drops. Documents are in the order in which their contents follow.
 func travelling(b caseload.Bundle) caseload.Bundle {
@@ -189,10 +234,18 @@ func travelling(b caseload.Bundle) caseload.Bundle {
 func withoutBlobs(docs []casework.Document) []casework.Document {
 	out := make([]casework.Document, len(docs))
 	for i, d := range docs {
-		d.Blob = ""
+		d.Blob, d.Lost, d.Sender, d.SentWith = "", time.Time{}, "", ""
 		out[i] = d
 	}
 	return out
+}
+
+func idsOf(docs []casework.Document) []casework.DocumentID {
+	ids := make([]casework.DocumentID, 0, len(docs))
+	for _, d := range docs {
+		ids = append(ids, d.ID)
+	}
+	return ids
 }
 
 // bucketOf is the rough size of a packet as the ledger has it: the least power

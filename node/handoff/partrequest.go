@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -24,9 +26,50 @@ type partRequest struct {
 	From    casework.BalaiCode `json:"from"`
 	Handoff casework.HandoffID `json:"handoff"` // a transfer of the case that it took part in
 	Handle  string             `json:"handle"`
-	Part    string             `json:"part"`          // late or copy
+	Part    string             `json:"part"`          // late, copy, document or confirmation
 	For     casework.HandoffID `json:"for,omitempty"` // of a copy: the handoff here whose file is lost; empty: only documents are
 	No      int                `json:"no,omitempty"`  // how often it said that there is none
+
+	Case       casework.CaseID       `json:"case,omitempty"`      // of documents
+	Progressed time.Time             `json:"progressed,omitzero"` // of documents: when the last one came
+	Current    casework.DocumentID   `json:"current,omitempty"`   // the document in askedFile, at either end
+	Sealed     *sealedFile           `json:"sealed,omitempty"`    // of a confirmation: that file
+	Listed     []casework.DocumentID `json:"listed,omitempty"`    // of a confirmation: documents that addenda or a copy listed
+	Version    uint64                `json:"version,omitempty"`   // grows when it is made again, so that an earlier answer does not end it
+}
+
+// fetchID names a in the fetch loop.
+func (a partRequest) fetchID() casework.HandoffID { return casework.HandoffID(askErrand + a.id()) }
+
+func (a partRequest) ledgerID() ledger.ID {
+	id, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
+	return id
+}
+
+func asksFor(id casework.HandoffID, part string) bool {
+	return strings.HasPrefix(string(id), askErrand+part+" ")
+}
+
+func isAboutDocuments(id casework.HandoffID) bool {
+	return asksFor(id, partDocument) || asksFor(id, partConfirmation)
+}
+
+// updateRequest changes a request, unless an erasure has ended it.
+func updateRequest(tx casework.Tx, id string, change func(*partRequest)) error {
+	var a partRequest
+	if found, err := tx.Get(table.FilesAsked, casework.NodeOwner, id, &a); err != nil || !found {
+		return err
+	}
+	before := a
+	change(&a)
+	if reflect.DeepEqual(before, a) {
+		return nil
+	}
+	return tx.Put(table.FilesAsked, casework.NodeOwner, id, a)
+}
+
+func (svc *Service) deleteRequest(tx casework.Tx, a partRequest) error {
+	return errors.Join(svc.cfg.Files.DropPacket(askedFile(a.id())), tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()))
 }
 
 func (a partRequest) id() string { return a.Part + " " + string(a.Handoff) + " " + string(a.From) }
@@ -44,7 +87,12 @@ const maxRefusals = 5
 
 // requestPart stores a request and wakes the fetch loop.
 func (svc *Service) requestPart(tx casework.Tx, a partRequest) error {
-	svc.scheduleFetch(tx, casework.HandoffID(askErrand+a.id()))
+	earlier, err := stored.Row[partRequest](tx, table.FilesAsked, casework.NodeOwner, a.id())
+	if err != nil {
+		return err
+	}
+	a.Version = earlier.Version + 1
+	svc.scheduleFetch(tx, a.fetchID())
 	return tx.Put(table.FilesAsked, casework.NodeOwner, a.id(), a)
 }
 
@@ -59,6 +107,12 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 	if !found { // an erasure ended the request while a piece was on its way
 		return a.From, svc.cfg.Files.DropPacket(file)
 	}
+	switch a.Part {
+	case partDocument:
+		return a.From, svc.fetchDocuments(ctx, a)
+	case partConfirmation:
+		return a.From, svc.fetchConfirmation(ctx, a)
+	}
 	p := incomingPart{
 		id:   casework.HandoffID(askErrand + id),
 		from: a.From,
@@ -72,8 +126,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 	if err != nil {
 		return a.From, fmt.Errorf("%s of a case: %w", a.Part, err)
 	}
-	hid, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
-	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(hid, a.From, svc.cfg.Balai, a.Part))
+	plain, err := openSealed(sealed, svc.keys(), svc.addressOf(a.ledgerID(), a.From, svc.cfg.Balai, a.Part))
 	if err == nil {
 		switch {
 		case a.Part == partLate:
@@ -99,10 +152,7 @@ func (svc *Service) refusedPart(ctx context.Context, a partRequest, why error) e
 		return svc.doneAsking(ctx, a)
 	}
 	return errors.Join(why, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if still, err := tx.Get(table.FilesAsked, casework.NodeOwner, a.id(), new(partRequest)); err != nil || !still {
-			return err
-		}
-		return tx.Put(table.FilesAsked, casework.NodeOwner, a.id(), a)
+		return updateRequest(tx, a.id(), func(now *partRequest) { now.No = a.No })
 	}))
 }
 
@@ -112,7 +162,7 @@ func (svc *Service) stopAsking(ctx context.Context, handle string) error {
 		all, err := stored.Rows[partRequest](tx, table.FilesAsked, casework.NodeOwner)
 		for _, a := range all {
 			if a.Handle == handle {
-				err = errors.Join(err, svc.cfg.Files.DropPacket(askedFile(a.id())), tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()))
+				err = errors.Join(err, svc.deleteRequest(tx, a))
 			}
 		}
 		return err
@@ -126,6 +176,10 @@ func (svc *Service) doneAsking(ctx context.Context, a partRequest) error {
 		return err
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		now, err := stored.Row[partRequest](tx, table.FilesAsked, casework.NodeOwner, a.id())
+		if err != nil || now.Version > a.Version {
+			return err
+		}
 		if err := tx.Delete(table.FilesAsked, casework.NodeOwner, a.id()); err != nil || a.For == "" {
 			return err
 		}
@@ -169,6 +223,7 @@ func (svc *Service) takeLate(ctx context.Context, a partRequest, plain io.Reader
 	blobs := map[casework.DocumentID]string{}
 	docs := func() ([]casework.Document, error) { return in.Documents, casework.Faulty(in.Check()...) }
 	if err = readPacket(plain, addendaLine, &in, docs, svc.blobStorer(ctx, owner, blobs)); err == nil {
+		in.Handoff = a.Handoff
 		err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.attach(tx, owner, a.From, in, blobs) })
 	}
 	if err != nil {
@@ -183,7 +238,11 @@ func (svc *Service) attach(tx casework.Tx, id casework.CaseID, from casework.Bal
 	if err != nil {
 		return err
 	}
+	noteSender(in.Documents, blobs, from, in.Handoff)
 	if err := svc.cfg.Cases.Attach(tx, id, from, in, blobs); err != nil {
+		return err
+	}
+	if err := svc.RequestAwaitedDocuments(tx, id); err != nil {
 		return err
 	}
 	after, err := casework.CaseOf(tx, id)
@@ -269,9 +328,10 @@ func (svc *Service) adoptCopy(tx casework.Tx, a partRequest, b caseload.Bundle, 
 	if err != nil {
 		return err
 	}
+	noteSender(b.Documents, in.Blobs, a.From, a.Handoff)
 	c, err := svc.takeFile(tx, b, in)
 	if err != nil {
 		return err
 	}
-	return svc.linkRebuiltCase(tx, rec, c.ID)
+	return errors.Join(svc.linkRebuiltCase(tx, rec, c.ID), svc.RequestAwaitedDocuments(tx, c.ID))
 }

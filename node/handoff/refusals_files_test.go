@@ -113,10 +113,10 @@ func TestNothingLeavesOnAnInconsistentRecord(t *testing.T) {
 // rewritePacket replaces the packet that MGL holds, and returns its new digest.
 func (s scene) rewritePacket(change func(*caseload.Bundle)) (digest ledger.Hash) {
 	s.mgl.editRecord(s.h, func(r *handoff.Record) {
-		bundle, contents, err := handoff.ReadPacket(s.mgl.drawer.blobs[r.Packed.Blob])
+		bundle, _, err := handoff.ReadPacket(s.mgl.drawer.blobs[r.Packed.Blob])
 		s.wantError(err, nil)
 		change(&bundle)
-		packet := must(handoff.WritePacket(bundle, contents))
+		packet := must(handoff.WriteRecord(bundle))
 		s.mgl.drawer.blobs[r.Packed.Blob], digest = packet, sha256.Sum256(packet)
 	})
 	return digest
@@ -242,7 +242,6 @@ func (f hookedFiles) PutPacket(ctx context.Context, name string, r io.Reader) (i
 func TestNothingIsSignedWithAMalformedDigest(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "received")
-		id := s.mgl.open("SRK")
 		for _, digits := range []int{62, 65} {
 			digest := strings.Repeat("0", digits)
 			s.mgl.pauseWith(func(cfg *handoff.Config) {
@@ -250,7 +249,6 @@ func TestNothingIsSignedWithAMalformedDigest(t *testing.T) {
 				cfg.TrailHead = func(casework.Tx) (uint64, string, error) { return 1000, digest, nil }
 				cfg.AnchorEvery = time.Nanosecond
 			})
-			s.wantText(s.mgl.tryOffer(letter("SRK", id)), "is no digest")
 			s.wantText(s.mgl.serve("SRK", s.h, theCopy), "is no digest")
 			s.wantText(s.mgl.desk.KeepHouse(t.Context()), "is no SHA-256")
 			s.wantEqual("commands that wait", must(s.mgl.desk.Status()).Pending, 0)

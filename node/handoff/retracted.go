@@ -22,6 +22,9 @@ import (
 const withdrawnForRetraction = "Ada salah input di berkas yang sudah disegel. Rujukan perlu dikirim ulang."
 
 func (svc *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
+	if err := svc.RequestAwaitedDocuments(tx, fact.Case.ID); err != nil { // an undo may have brought one back
+		return err
+	}
 	if fact.Origin.Written.IsZero() {
 		return nil
 	}

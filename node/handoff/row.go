@@ -77,7 +77,7 @@ type record struct {
 	Content  ledger.Hash           `json:"content"`
 	Packed   *packetInfo           `json:"packed,omitempty"`   // source: the packet as offered
 	Docs     []casework.DocumentID `json:"docs"`               // source: documents in it; nil: not known
-	Frozen   uint64                `json:"frozen,omitempty"`   // source: revision of the case once it was on offer
+	Frozen   uint64                `json:"frozen,omitempty"`   // revision of the case once it was on offer, or its file had come
 	Forgot   bool                  `json:"forgot,omitempty"`   // source: learned from the ledger, because this node comes from an older state
 	SealKey  ledger.KeyID          `json:"sealKey"`            // the key the offer names
 	Accepted bool                  `json:"accepted,omitempty"` // was accepted once
@@ -88,6 +88,8 @@ type record struct {
 	Erased   bool                  `json:"erased,omitempty"`   // its person was erased here
 	Outdated bool                  `json:"outdated,omitempty"` // a sealed part may hold an entry that was retracted since
 	Salt     string                `json:"salt"`               // of staff pseudonyms
+
+	Fetched int64 `json:"fetched,omitempty"` // destination: bytes of the sealed packet
 
 	Unheard  time.Time `json:"unheard,omitzero"`  // since when the newest note of this balai is known not to have arrived
 	Withheld time.Time `json:"withheld,omitzero"` // source: see newlyWithheld
@@ -110,6 +112,8 @@ type sealedFile struct {
 	Size   int64    `json:"size"`
 	Digest [32]byte `json:"digest"` // of the sealed bytes
 	Key    string   `json:"key"`    // id of the key it is sealed to
+
+	Revision uint64 `json:"revision,omitempty"` // of the case before it was sealed
 }
 
 // correspondence is a row of Correspondence: what people wrote and may read at this end.

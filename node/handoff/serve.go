@@ -1,12 +1,14 @@
 package handoff
 
 import (
+	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
-	"strings"
+	"slices"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -14,9 +16,6 @@ import (
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
 )
-
-// suffixes make the name of a part out of that of its handoff. The packet has none.
-var suffixes = map[string]string{partAddenda: "02", partLate: "03", partCopy: "04"}
 
 // ErrLost means that a part was here and will never be again.
 var ErrLost = errors.New("handoff: the packet was lost with the disk of its balai")
@@ -26,13 +25,28 @@ var ErrLost = errors.New("handoff: the packet was lost with the disk of its bala
 // accepted, or with the suffix 02 the addenda, once the transfer has ended. Whoever
 // has the case now, by the ledger, gets with 03 what was written of it since it
 // left, and with 04 the file as it lies here. The caller is the one whose key the
-// connection proved.
+// connection proved. With 05 and an id it gets one document that such a part listed; an empty
+// answer means "not yet". With 06 the sender of documents learns how many have arrived.
 //
 // The size and the SHA-256 are those of the sealed bytes. The error is NotFound
 // for all who may not have it, so that a guess learns nothing, Unavailable if it may
 // be had later, and ErrLost if it never will.
 func (svc *Service) OpenPacket(ctx context.Context, caller casework.BalaiCode, name string) (content io.ReadSeekCloser, size int64, digest [32]byte, err error) {
-	ready, err := svc.readyPart(ctx, caller, name)
+	asked, ok := parsePartName(name)
+	var ready sealedFile
+	switch {
+	case !ok:
+		err = errNoPacket
+	case asked.part == partConfirmation:
+		return plainAnswer(svc.giveConfirmation(caller, asked.handoff))
+	case asked.part == partDocument:
+		ready, err = svc.readyDocument(ctx, caller, asked)
+	default:
+		ready, err = svc.readyPart(ctx, caller, asked.handoff, asked.part)
+	}
+	if errors.Is(err, errNotYet) {
+		return plainAnswer(nil, nil)
+	}
 	if err != nil {
 		return nil, 0, digest, err
 	}
@@ -42,24 +56,28 @@ func (svc *Service) OpenPacket(ctx context.Context, caller casework.BalaiCode, n
 	return content, ready.Size, ready.Digest, nil
 }
 
-func (svc *Service) readyPart(ctx context.Context, caller casework.BalaiCode, name string) (sealedFile, error) {
-	id, part := name, partPacket
-	for p, suffix := range suffixes {
-		if handoff, is := strings.CutSuffix(name, suffix); is && len(name) > 2*len(ledger.ID{}) {
-			id, part = handoff, p
-		}
-	}
-	hid, err := ledger.ParseID(id)
+type inMemory struct{ *bytes.Reader }
+
+func (inMemory) Close() error { return nil }
+
+func plainAnswer(text []byte, err error) (io.ReadSeekCloser, int64, [32]byte, error) {
 	if err != nil {
-		return sealedFile{}, errNoPacket
+		return nil, 0, [32]byte{}, err
 	}
-	key, err := svc.mayFetch(caller, hid, part)
+	return inMemory{bytes.NewReader(text)}, int64(len(text)), sha256.Sum256(text), nil
+}
+
+func (svc *Service) readyPart(ctx context.Context, caller casework.BalaiCode, id ledger.ID, part string) (sealedFile, error) {
+	key, err := svc.mayFetch(caller, id, part)
+	if err != nil {
+		return sealedFile{}, err
+	}
+	rec, err := svc.recordNow(casework.HandoffID(id.String()))
 	if err != nil {
 		return sealedFile{}, err
 	}
-	rec, err := svc.recordNow(casework.HandoffID(id))
-	if err != nil {
-		return sealedFile{}, err
+	if part == partPacket && rec.Packed != nil && rec.Packed.Format == formatRecord && svc.needsWholePacket(caller) {
+		return sealedFile{}, ErrLost // it went back to an earlier release, which then asks for a new offer
 	}
 	var release standing.Release
 	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
@@ -99,12 +117,14 @@ func (svc *Service) sealedPart(ctx context.Context, release standing.Release, re
 	if !release.Reaches(key.code) {
 		return sealedFile{}, errors.New("handoff: the part was not released for this balai")
 	}
-	if ready, ok := rec.Ready[part]; ok && ready.Key == ledger.KeyIDOf(key.seal).String() {
+	ready, ok := rec.Ready[part]
+	isStale := (part == partCopy || part == partLate) && ready.Revision != release.Case().Revision
+	if ok && !isStale && ready.Key == ledger.KeyIDOf(key.seal).String() {
 		if content, err := svc.cfg.Files.Packet(ready.Name); err == nil {
 			return ready, content.Close()
 		}
 	}
-	return svc.sealPart(ctx, rec, part, key)
+	return svc.sealPart(ctx, rec, part, key, release.Case().Revision)
 }
 
 var errNoPacket = casework.NotFound.Because("there is no such packet for this balai")
@@ -147,28 +167,55 @@ func (svc *Service) mayFetch(caller casework.BalaiCode, id ledger.ID, part strin
 	if part == partLate || part == partCopy { // for the current owner of the case
 		ok = heldFile(h, self) && (has == other || part == partLate && svc.wasTold(h.Case, caller))
 	}
+	if part == partDocument { // releaseDocument decides about each
+		ok = heldFile(h, self) && (has == other || heldFile(h, other) || svc.awaitsConfirmation(id, caller))
+	}
 	if !known || !ok || h.Kind != ledger.Transfer {
 		return r, errNoPacket
 	}
 	return r, nil
 }
 
+var errBeingSealed = casework.Unavailable.Because("the packet is being sealed; ask again")
+
 // sealPart seals a part for the other end and keeps it, so that a fetch that was
 // cut off goes on with the same bytes.
-func (svc *Service) sealPart(ctx context.Context, rec record, part string, to recipient) (sealedFile, error) {
+func (svc *Service) sealPart(ctx context.Context, rec record, part string, to recipient, revision uint64) (sealedFile, error) {
 	file := "out-" + string(rec.ID) + "-" + part
 	if _, busy := svc.sealing.LoadOrStore(file, true); busy {
-		return sealedFile{}, casework.Unavailable.Because("the packet is being sealed; ask again")
+		return sealedFile{}, errBeingSealed
 	}
 	defer svc.sealing.Delete(file)
-	write, err := svc.plainPart(rec, part, to.code)
+	plain, err := svc.plainPart(rec, part, to.code)
 	if part == partPacket && errors.Is(err, ErrLost) { // a balai without a copy to give has lost nothing
 		err = errors.Join(err, svc.noteLostAtSource(ctx, rec.ID))
 	}
 	if err != nil {
 		return sealedFile{}, err
 	}
-	at := svc.addressOf(rec.id(), svc.cfg.Balai, to.code, part)
+	ready, err := svc.sealFile(ctx, file, plain.write, to, svc.addressOf(rec.id(), svc.cfg.Balai, to.code, part))
+	if err != nil {
+		return sealedFile{}, err
+	}
+	ready.Revision = revision
+	return ready, svc.withRecord(ctx, rec.ID, func(tx casework.Tx, rec record) error {
+		if rec.Ready == nil {
+			rec.Ready = map[string]sealedFile{}
+		}
+		rec.Ready[part] = ready
+		if len(plain.listed) > 0 || part == partPacket && rec.sendsDocumentsSingly() {
+			if err := svc.awaitConfirmation(tx, rec, to.code, plain.listed...); err != nil {
+				return err
+			}
+		}
+		return errors.Join(svc.audit(tx, "send file", part, rec), putRecord(tx, rec))
+	})
+}
+
+// sealFile keeps what write writes as a sealed file.
+func (svc *Service) sealFile(
+	ctx context.Context, file string, write func(io.Writer) error, to recipient, at envelopeAddress,
+) (sealedFile, error) {
 	plain, plainW := io.Pipe()
 	sealed, sealedW := io.Pipe()
 	done := make(chan struct{}, 2)
@@ -184,28 +231,22 @@ func (svc *Service) sealPart(ctx context.Context, rec record, part string, to re
 	<-done
 	<-done
 	if err != nil {
-		return sealedFile{}, fmt.Errorf("seal the %s of handoff %s: %w", part, rec.ID, err)
+		return sealedFile{}, fmt.Errorf("seal the %s of handoff %s: %w", at.Part, at.Handoff, err)
 	}
 	ready := sealedFile{Name: file, Size: size, Key: ledger.KeyIDOf(to.seal).String()}
 	if n, err := hex.Decode(ready.Digest[:], []byte(digest)); err != nil || n != len(ready.Digest) {
-		return sealedFile{}, fmt.Errorf("seal the %s of handoff %s: %q is no digest", part, rec.ID, digest)
+		return sealedFile{}, fmt.Errorf("seal the %s of handoff %s: %q is no digest", at.Part, at.Handoff, digest)
 	}
-	return svc.keepReady(ctx, rec.ID, part, ready)
+	return ready, nil
 }
 
-func (svc *Service) keepReady(ctx context.Context, id casework.HandoffID, part string, ready sealedFile) (sealedFile, error) {
-	err := svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
-		if rec.Ready == nil {
-			rec.Ready = map[string]sealedFile{}
-		}
-		rec.Ready[part] = ready
-		return errors.Join(svc.audit(tx, "send file", part, rec), putRecord(tx, rec))
-	})
-	return ready, err
+// An unsealedPart is a part in plain.
+type unsealedPart struct {
+	write  func(io.Writer) error
+	listed []casework.DocumentID // whose contents follow singly; those of the offer are in record.Docs
 }
 
-// plainPart returns what writes a part in plain.
-func (svc *Service) plainPart(rec record, part string, to casework.BalaiCode) (func(io.Writer) error, error) {
+func (svc *Service) plainPart(rec record, part string, to casework.BalaiCode) (unsealedPart, error) {
 	switch {
 	case part == partAddenda:
 		return svc.plainAddenda(rec, to)
@@ -214,45 +255,42 @@ func (svc *Service) plainPart(rec record, part string, to casework.BalaiCode) (f
 	case part == partCopy:
 		return svc.plainCopy(rec, to)
 	case rec.Packed == nil:
-		return nil, ErrLost
+		return unsealedPart{}, ErrLost
 	}
-	blob, err := svc.cfg.Files.OpenBlob(string(rec.Case), rec.Packed.Blob)
-	if errors.Is(err, casework.NotFound) {
-		return nil, ErrLost
+	write, err := svc.blobWriter(rec.Case, rec.Packed.blobs()...)
+	return unsealedPart{write: write}, err
+}
+
+// partOf makes a part out of v, which lists docs.
+func (svc *Service) partOf(format packetFormat, line string, v any, docs []casework.Document) (unsealedPart, error) {
+	part := unsealedPart{write: svc.packetWriter(format, line, v, docs)}
+	if format == formatRecord {
+		part.listed = idsOf(docs)
+	} else if slices.ContainsFunc(docs, isAwaited) {
+		return unsealedPart{}, errBeingSealed
 	}
-	if err == nil {
-		err = blob.Close() // it is opened again when it is sent
-	}
-	if err != nil {
-		return nil, fmt.Errorf("open the packet of handoff %s: %w", rec.ID, err)
-	}
-	return func(w io.Writer) error {
-		blob, err := svc.cfg.Files.OpenBlob(string(rec.Case), rec.Packed.Blob)
-		if err != nil {
-			return fmt.Errorf("open the packet of handoff %s: %w", rec.ID, err)
-		}
-		_, err = io.Copy(w, blob)
-		return errors.Join(err, blob.Close())
-	}, nil
+	return part, nil
 }
 
 // plainAddenda writes what was added here while the transfer was under way. It
 // is complete only once this node, too, has seen the transfer end.
-func (svc *Service) plainAddenda(rec record, to casework.BalaiCode) (func(io.Writer) error, error) {
+func (svc *Service) plainAddenda(rec record, to casework.BalaiCode) (unsealedPart, error) {
 	if !rec.ended() {
-		return nil, casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
+		return unsealedPart{}, casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
 	}
 	a := caseload.Addenda{Handoff: rec.ID}
-	if rec.Case != "" {
-		err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+	owner, err := svc.ownerOf(rec.Handle)
+	isHereAgain := owner == svc.cfg.Balai && svc.writable() == nil // what is added now is none of that balai's business
+	if err == nil && rec.Case != "" && !isHereAgain {
+		err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 			a, err = svc.addendaFor(tx, rec.Case, to, caseload.Owed{Handoff: rec.ID, Has: rec.Docs})
 			return err
 		})
-		if err != nil {
-			return nil, err
-		}
 	}
-	return svc.writeAddenda(rec.Case, a), nil
+	if err != nil {
+		return unsealedPart{}, err
+	}
+	return svc.addendaPart(to, a)
 }
 
 func (svc *Service) addendaFor(tx casework.Tx, id casework.CaseID, to casework.BalaiCode, of caseload.Owed) (caseload.Addenda, error) {
@@ -263,14 +301,14 @@ func (svc *Service) addendaFor(tx casework.Tx, id casework.CaseID, to casework.B
 	return svc.cfg.Cases.Addenda(tx, release, of)
 }
 
-func (svc *Service) writeAddenda(owner casework.CaseID, a caseload.Addenda) func(io.Writer) error {
+func (svc *Service) addendaPart(to casework.BalaiCode, a caseload.Addenda) (unsealedPart, error) {
 	docs := a.Documents
 	a.Documents = withoutBlobs(docs)
-	return func(w io.Writer) error { return writePacket(w, addendaLine, a, docs, svc.openDoc(owner)) }
+	return svc.partOf(svc.formatFor(to), addendaLine, a, docs)
 }
 
 // plainLate writes what came to a case after it had left.
-func (svc *Service) plainLate(rec record, to casework.BalaiCode) (func(io.Writer) error, error) {
+func (svc *Service) plainLate(rec record, to casework.BalaiCode) (unsealedPart, error) {
 	var row lateAddenda
 	var a caseload.Addenda
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
@@ -292,11 +330,14 @@ func (svc *Service) plainLate(rec record, to casework.BalaiCode) (func(io.Writer
 		a, err = svc.addendaFor(tx, row.Case, to, caseload.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
 		return err
 	})
-	return svc.writeAddenda(row.Case, a), err
+	if err != nil {
+		return unsealedPart{}, err
+	}
+	return svc.addendaPart(to, a)
 }
 
 // plainCopy writes the file of a case as it lies here.
-func (svc *Service) plainCopy(rec record, to casework.BalaiCode) (func(io.Writer) error, error) {
+func (svc *Service) plainCopy(rec record, to casework.BalaiCode) (unsealedPart, error) {
 	var b caseload.Bundle
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		id, err := svc.caseOf(tx, rec.Handle)
@@ -319,11 +360,17 @@ func (svc *Service) plainCopy(rec record, to casework.BalaiCode) (func(io.Writer
 		return err
 	})
 	if err != nil {
-		return nil, err
+		return unsealedPart{}, err
 	}
-	return func(w io.Writer) error {
-		return writePacket(w, packetLine, travelling(b), b.Documents, svc.openDoc(b.Case.ID))
-	}, nil
+	b.Documents = slices.DeleteFunc(b.Documents, func(d casework.Document) bool { // lost, and not marked so yet
+		_, err := svc.blobWriter(d.Case, d.Blob)
+		return !d.Awaited && errors.Is(err, ErrLost)
+	})
+	format := svc.formatFor(to)
+	if format == formatWhole {
+		b = b.WithoutAwaitedDocuments()
+	}
+	return svc.partOf(format, packetLine, travelling(b), b.Documents)
 }
 
 // wasTold reports whether a balai was told that there is more of a case.

@@ -46,6 +46,9 @@ type Service struct {
 	past         *pastHistory    // what was followed before this node returned; nil else. Only Pull uses it once Run began
 
 	sealing sync.Map // parts being sealed for a peer, by packet name
+	pace    documentPace
+
+	recordReaders atomic.Pointer[[]casework.BalaiCode] // as in recordReadersRow
 
 	standingMu    sync.Mutex    // held by FollowStanding, and guards the two below
 	standingSeen  follow.Moment // up to which writes were followed
@@ -57,7 +60,12 @@ type Service struct {
 }
 
 // progress is how far a packet has come.
-type progress struct{ got, of int64 }
+type progress struct {
+	got, of  int64
+	moved    int64 // bytes of all its tries and documents
+	stored   int64 // bytes of the documents that are complete
+	expected int64 // of those and the awaited ones
+}
 
 // Open returns the service of this node. It starts nothing: see Run. Rows that waited when the
 // backup was made from which this node was restored do not go out again by themselves: they
@@ -74,7 +82,8 @@ func Open(cfg Config) (*Service, error) {
 	d.outbox = newSender(d)
 	d.joinCourier()
 	d.joinStandings()
-	if err := d.holdRestored(); err != nil {
+	d.cfg.Courier.Join("documents", openDocuments{d})
+	if err := errors.Join(d.holdRestored(), d.loadRecordReaders()); err != nil {
 		return nil, fmt.Errorf("open the handoff desk: %w", err)
 	}
 	return d, nil
@@ -154,7 +163,7 @@ func (svc *Service) KeepHouse(ctx context.Context) error {
 		return err
 	}
 	// An earlier release refuses a late notice while its ledger lags, and the next event may be a day away.
-	return errors.Join(err, svc.readdressLate(ctx))
+	return errors.Join(err, svc.readdressLate(ctx), svc.saveRecordReaders(ctx))
 }
 
 // member returns what the ledger knows of a balai.

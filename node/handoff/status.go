@@ -92,7 +92,9 @@ func (svc *Service) Status() (s Status, err error) {
 			s.Awaited = append(s.Awaited, id)
 			s.Fetching++
 		case askErrand:
-			s.Fetching++
+			if !asksFor(id, partConfirmation) {
+				s.Fetching++
+			}
 		}
 	}
 	svc.fetchMu.Unlock()
@@ -105,6 +107,11 @@ func (svc *Service) Status() (s Status, err error) {
 		if err != nil {
 			return err
 		}
+		stalled, err := svc.stalledDocuments(tx)
+		if err != nil {
+			return err
+		}
+		s.Awaited = append(s.Awaited, stalled...)
 		s.Late = len(untold)
 		s.Cursor, s.Waiting = at.N, map[casework.BalaiCode]time.Time{}
 		rows, err := pendingOf(tx, func(outRow) bool { return true })

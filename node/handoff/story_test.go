@@ -491,8 +491,8 @@ func TestPacketGoesOnWhereItBroke(t *testing.T) {
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
 		srk.takes(h)
-		if n := calls.Load(); n < 5 || n > 6 {
-			t.Errorf("%d calls for a packet that comes in fifths", n)
+		if n := calls.Load(); n < 10 || n > 12 {
+			t.Errorf("%d calls for a record and a document that each come in fifths", n)
 		}
 		mgl.sees(h, "accepted")
 		w.settled()

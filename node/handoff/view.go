@@ -275,11 +275,7 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (
 			h.Trouble = inWords(errNotSentYet)
 		}
 	}
-	svc.fetchMu.Lock()
-	if p, ok := svc.fetched[rec.ID]; ok && h.Packet == packetFetching {
-		h.Got, h.Of = p.got, p.of
-	}
-	svc.fetchMu.Unlock()
+	svc.showProgress(&h, rec)
 	var acts []ledger.Act
 	switch {
 	case rec.Stage == stageQueued && waiting.act() == ledger.Offer:

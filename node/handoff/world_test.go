@@ -474,7 +474,8 @@ func (b *balai) start() {
 		Federation: b.fed, Ledger: port{b, alive}, Cases: cases, TrailHead: trail{}.Head, Files: f, Peers: peers{b, alive}, Sign: b.signs,
 		NewTimedID: func() ledger.ID { id, _ := ledger.ParseID(newID()); return id },
 		Tell:       tell, Courier: b.post,
-		Older: func(code casework.BalaiCode) bool { return code == "GWA" },
+		Older:        func(code casework.BalaiCode) bool { return code == "GWA" },
+		ReadsRecords: func(code casework.BalaiCode) (bool, bool) { return code != "GWA", true },
 		Point: func(name string) {
 			if point != nil && b.armed.Load() && alive.err() == nil && point(name) {
 				alive.dead.Store(true)

@@ -15,6 +15,7 @@ type Handoffs interface {
 	// Restoring reports whether the node has yet to hear from the ledger which of its cases have left.
 	Restoring() bool
 	RequestLostDocuments(casework.Tx, []casework.Case) error
+	RequestAwaitedDocuments(casework.Tx, casework.CaseID) error
 }
 
 // watchDocuments looks at each start and once a day for documents without content.
@@ -22,6 +23,7 @@ func (h *Housekeeper) watchDocuments(ctx context.Context) {
 	for range loop.Every(ctx, orphanAge, nil) {
 		lost, err := h.Cases.MarkLostDocuments(ctx, h.Folder.DB.HasBlob)
 		h.report(ctx, "not every document could be looked for", err)
+		h.report(ctx, "awaited documents could not be asked for", h.Cases.AskForAwaitedDocuments(ctx, lost, h.Handoffs.RequestAwaitedDocuments))
 		today, cancel := context.WithTimeout(ctx, orphanAge)
 		h.followLostDocuments(today, lost)
 		cancel()

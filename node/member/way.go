@@ -101,10 +101,25 @@ func (c *Connection) stateWay(gossip *federation.Gossip) {
 	offer := *c.way.offer.Load()
 	offer.Lines = offer.Lines && !c.closed()
 	c.port.SetOffer(offer)
-	way := federation.Way{Closed: c.closed(), Carries: offer.Lines, NoCases: c.cfg.NoCases, Carriers: c.port.Carriers()}
+	way := federation.Way{Closed: c.closed(), Carries: offer.Lines, NoCases: c.cfg.NoCases, Carriers: c.port.Carriers(), ReadsRecords: true}
 	if err := gossip.StateWay(way); err != nil {
 		c.log.Error("the others are not told how this node is reached", "err", err)
 	}
+}
+
+// ReadsRecords reports whether a member fetches documents singly, and whether it was heard to say so or not.
+func (m *Member) ReadsRecords(code casework.BalaiCode) (reads, known bool) {
+	c := m.Connection()
+	if c == nil || c.gossip.Load() == nil {
+		return false, false
+	}
+	return c.gossip.Load().ReadsRecords(string(code))
+}
+
+// IsRelayed reports whether calls to a member go through a relay.
+func (m *Member) IsRelayed(code casework.BalaiCode) bool {
+	c := m.Connection()
+	return c != nil && c.isClosed(ledger.NodeID(code))
 }
 
 // HoldsNoCases reports whether a member only carries and votes.

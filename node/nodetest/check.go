@@ -3,8 +3,10 @@ package nodetest
 import (
 	"fmt"
 	"net/http"
+	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/membership"
 )
 
@@ -28,9 +30,28 @@ func (c *Cluster) Check() {
 		head, same := c.commonHead()
 		return same && c.idleAt(head)
 	})
+	c.WaitDocuments()
 	c.sameChain()
 	c.nothingLost(c.oneCustodian())
 	c.rowsEnded()
+}
+
+// WaitDocuments waits until the documents of all handovers between running balai have arrived and are confirmed.
+func (c *Cluster) WaitDocuments() {
+	c.T.Helper()
+	isRunning := func(code string) bool {
+		return slices.ContainsFunc(c.running(), func(b *Balai) bool { return b.Code == code })
+	}
+	c.WaitFor("the documents of all handovers", func() bool {
+		for _, b := range c.running() {
+			for h := range client.All(b.handoffPages("", "received")) {
+				if p := h.Documents; p != nil && p.Arrived+p.Lost < p.Total && isRunning(h.From) && isRunning(h.To) {
+					return false
+				}
+			}
+		}
+		return true
+	})
 }
 
 // commonHead returns the head of the ledger, if all running balai have the same.

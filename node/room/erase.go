@@ -85,6 +85,19 @@ func (ks Keepers) Traces(tx casework.Tx, cases []casework.CaseID, spared []strin
 	return list, err
 }
 
+// MayErase returns the refusal of the first feature that still needs c.
+func (ks Keepers) MayErase(tx casework.Tx, c casework.Case) error {
+	for _, k := range ks {
+		if k.Needs == nil {
+			continue
+		}
+		if err := k.Needs(tx, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Erase takes the person of some cases out of all rows beside them, but for the traces that stay. It
 // returns the owners of further keys, which the caller must destroy with those of the cases. It may
 // be called again. links are the ids of things of the person that lie in no case here.

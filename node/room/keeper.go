@@ -30,6 +30,9 @@ type Keeper struct {
 	// Erase takes a person out of rows that must stay. It may be called again. nil: a row goes whole.
 	Erase func(ctx context.Context, erased Who, rows []Row) error
 
+	// Needs refuses the erasure of a case that must stay for now, and says why. It may be nil.
+	Needs func(tx casework.Tx, c casework.Case) error
+
 	// Sweep destroys what has been kept long enough, once a day. A table with a term needs it.
 	Sweep func(ctx context.Context) error
 	// Mend rewrites, at each start, what an earlier release stored. A restore may bring that back.

@@ -79,6 +79,8 @@ type Handoff struct {
 	Secret      bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have, and that you may give: only that it is there is told"`
 	Drops       []string           `json:"drops,omitempty" doc:"Only in the answer to an offer. The other node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared"`
 
+	Documents *DocumentProgress `json:"documents,omitempty" doc:"Absent if no documents follow the record singly"`
+
 	Notes        []HandoffNote `json:"notes,omitempty" doc:"What the two ends told each other outside the ledger"`
 	MayNote      []NoteKind    `json:"mayNote,omitempty" doc:"Kinds of notes that you may write now"`
 	Planned      time.Time     `json:"planned,omitzero" doc:"When the person is to set out"`

@@ -95,6 +95,7 @@ var _ = settings(
 	Setting{ID: "outbox counter", Row: "uint64"},
 	Setting{ID: "prepared counter", Row: "int"},
 	Setting{ID: "anchored", Row: "handoff.anchored"},
+	Setting{ID: "record readers", Row: "[]casework.BalaiCode"},
 	Setting{ID: "reconciled", Row: "handoff.Reconciled"},
 	Setting{ID: "past", Row: "handoff.pastHistory"},
 )

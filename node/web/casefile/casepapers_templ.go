@@ -332,7 +332,16 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
-							if !d.Lost.IsZero() {
+							if d.Awaited {
+								templ_7745c5c3_Err = ui.Tag(ui.Wait, v.T("doc.awaited")).Render(ctx, templ_7745c5c3_Buffer)
+								if templ_7745c5c3_Err != nil {
+									return templ_7745c5c3_Err
+								}
+								templ_7745c5c3_Err = ui.Hint(v.T("doc.awaited.more", "balai", web.BalaiWords(d.Sender))).Render(ctx, templ_7745c5c3_Buffer)
+								if templ_7745c5c3_Err != nil {
+									return templ_7745c5c3_Err
+								}
+							} else if !d.Lost.IsZero() {
 								templ_7745c5c3_Err = ui.Tag(ui.Bad, v.T("doc.lost")).Render(ctx, templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err

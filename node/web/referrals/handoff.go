@@ -286,7 +286,10 @@ func (v *visit) packetWords(h referral.Handoff) string {
 	switch h.Packet {
 	case "", "none":
 		return ""
-	case "fetching":
+	case "fetching", "here":
+		if h.Documents != nil && h.Documents.Arrived < h.Documents.Total {
+			return v.T("handoff.packet.record")
+		}
 		if h.Of > 0 {
 			return v.T("handoff.packet.part", "percent", int(100*h.Got/h.Of))
 		}

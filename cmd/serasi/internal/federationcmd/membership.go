@@ -250,6 +250,8 @@ func (a Commands) reasonsToStay(why []string) string {
 		"orders":   a.T("ada pesanan alat bantu yang masih berjalan (serasi device list)", "orders of devices are open (serasi device list)"),
 		"requests": a.T("ada permintaan yang diteruskan dan belum dijawab (serasi request list)", "passed requests have no answer (serasi request list)"),
 		"lists":    a.T("ada daftar bencana yang belum ditutup (serasi trip list)", "a disaster list is not closed (serasi trip list)"),
+		"documents": a.T("ada dokumen kasus yang belum dikonfirmasi balai penerima; biarkan server menyala",
+			"the next balai has not confirmed all documents of a case; keep the server on"),
 		"addenda": a.T("ada catatan susulan yang belum sampai ke balai pemegang kasus",
 			"addenda have not reached the balai that has their case"),
 		"messages": a.T("ada pesan yang belum sampai ke balai lain", "messages have not reached another balai"),

@@ -131,7 +131,7 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 		"Id", h.ID, a.T("Jenis", "Kind"), a.kind(h), a.T("Dari", "From"), h.From, a.T("Ke", "To"), h.To,
 		a.T("Tahap", "Stage"), a.stageOf(h), a.T("Antre, sampai, dibaca, dijawab", "Queued, delivered, read, answered"), ticks(h),
 		a.T("Kasus", "Case"), h.Case, a.T("Tenggat", "Deadline"), format.Time(h.Deadline), a.T("Perkiraan", "Expected"), format.Time(h.Expected),
-		a.T("Alasan", "Reason"), h.Reason, a.T("Dialihkan ke", "Redirected to"), h.Redirect, a.T("Berkas", "Packet"), packet(h),
+		a.T("Alasan", "Reason"), h.Reason, a.T("Dialihkan ke", "Redirected to"), h.Redirect, a.T("Berkas", "Packet"), a.packet(h),
 		"Epoch", format.IfPositive(h.Epoch),
 	}
 	if s := h.Summary; s != nil {
@@ -153,7 +153,10 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 	return err
 }
 
-func packet(h client.Handoff) string {
+func (a Commands) packet(h client.Handoff) string {
+	if p := h.Documents; p != nil && p.Arrived < p.Total {
+		return h.Packet + ", " + fmt.Sprintf(a.T("%d dari %d dokumen", "%d of %d documents"), p.Arrived, p.Total)
+	}
 	if h.Of > 0 && h.Got < h.Of {
 		return fmt.Sprintf("%s %d / %d", h.Packet, h.Got, h.Of)
 	}
