@@ -58,6 +58,7 @@ var solitary = []action{
 	{"a TLS key is rotated", func(h *history) func() { return h.rotate("tls") }},
 	{"the council changes", (*history).changeCouncil},
 	{"a replaced machine is used", (*history).useOldMachine},
+	{"a case is rebuilt from the copy of its destination", (*history).rebuildFromCopy},
 	{"a member floods another", (*history).flood},
 	{"a balai burns", func(h *history) func() { return h.burn(0) }},
 	{"a balai burns during an outage", func(h *history) func() { return h.burn(time.Duration(30+h.dice.IntN(240)) * time.Second) }},
@@ -78,6 +79,7 @@ var gaps = []action{
 var (
 	endFaults  = action{"all faults end", func(h *history) func() { h.endFaults(); return nil }}
 	makeCopies = action{"a backup and an image are made", (*history).makeCopies}
+	sendSlowly = action{"documents set out", (*history).sendDocumentsSlowly}
 	checkAll   = action{"all is checked", (*history).checkAll}
 )
 
@@ -98,7 +100,7 @@ func findAction(name string, among ...[]action) (action, bool) {
 }
 
 func (s step) find() (action, bool) {
-	return findAction(s.action, overlapping, solitary, opening, gaps, []action{endFaults, makeCopies, checkAll})
+	return findAction(s.action, overlapping, solitary, opening, gaps, []action{endFaults, makeCopies, sendSlowly, checkAll})
 }
 
 // newPlan has every action in a random order, or if it is not whole a few of the overlapping ones.
@@ -116,13 +118,16 @@ func newPlan(seed uint64, whole bool) plan {
 		add(10, opening...)
 	}
 	mayOverlap := false
-	for _, i := range order {
+	for n, i := range order {
 		overlaps := mayOverlap && i < len(overlapping)
 		if !overlaps {
 			add(dice.IntN(15), endFaults)
 		}
 		if !overlaps && whole && dice.IntN(5) == 0 {
 			add(0, makeCopies)
+		}
+		if !overlaps && n%4 == 0 {
+			add(0, sendSlowly)
 		}
 		add(5+dice.IntN(60), faults[i])
 		mayOverlap = !overlaps && i < len(overlapping)
