@@ -100,6 +100,9 @@ func (svc *Service) releasePart(tx casework.Tx, rec record, part string, to case
 		}
 		return release, errors.Join(err, also)
 	}
+	if rec.Case == "" { // it never came or was lost, which plainPart tells
+		return standing.WithoutCase(), nil
+	}
 	release, err := svc.toCustodian(tx, rec.Case, to)
 	switch {
 	case errors.Is(err, casework.NotFound): // lost or erased, which plainPart tells

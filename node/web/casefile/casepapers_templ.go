@@ -337,7 +337,7 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}
-								templ_7745c5c3_Err = ui.Hint(v.T("doc.awaited.more", "balai", web.BalaiWords(d.Sender))).Render(ctx, templ_7745c5c3_Buffer)
+								templ_7745c5c3_Err = ui.Hint(v.T("doc.awaited.more", "balai", v.BalaiName(d.Sender))).Render(ctx, templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}
