@@ -98,6 +98,7 @@ func (n *Node) addAreas(ops operations) {
 	n.doors.add(api.WorkshopCalls(n.workshop), workshops.Pages(n.cases, care, n.directory, n.workshop))
 	n.doors.add(api.HandoffCalls(n.handoffs, n.waits),
 		referrals.Pages(n.cases, care, n.waits, n.handoffs, n.directory, n.partners, n.letters))
+	n.doors.add(api.OpenHandoffCalls(n.handoffs), referrals.AdminPages(n.handoffs))
 	n.doors.add(api.DirectoryCalls(n.directory), centres.Pages(n.directory, n.requests))
 	n.doors.add(api.PartnerCalls(n.partners, n.district),
 		partners.Pages(n.cases, n.directory, n.partners, n.district, n.requests, n.exchange))

@@ -214,3 +214,12 @@ func WriteFigure(w io.Writer, f Figure) {
 
 // BalaiName returns what this node calls a balai now.
 func (n *Node) BalaiName(code BalaiCode) string { return n.folder.Names.Of(code).Name }
+
+// CauseWords say what a handoff with a balai waits for, as the pages do. since may be empty.
+func CauseWords(l Language, cause, balai, since string) string {
+	books, err := words.OpenWithUnit(time.Local, l.Unit())
+	if err != nil {
+		return cause
+	}
+	return words.Cause(words.With(context.Background(), books[l.Base()]), referral.Cause(cause), balai, since)
+}

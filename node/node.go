@@ -108,6 +108,14 @@ func (n *Node) Run(ctx context.Context) error {
 	defer stop()
 	load, started := n.house.Indexes.BeginLoad(), make(chan struct{})
 	n.handoffs.AlignAfter(started)
+	finishCheck := n.handoffs.BeginStartCheck()
+	all.Go(func() {
+		select {
+		case <-started: // reading all handoffs would slow the start down
+			finishCheck(ctx)
+		case <-ctx.Done():
+		}
+	})
 	all.Go(func() { n.house.Run(ctx, load, started) })
 	all.Go(func() { n.runUntilReplaced(ctx, started) })
 	all.Go(func() { n.months.Run(ctx, started) })

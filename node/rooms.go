@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/circular"
 	"serasi/node/counter"
@@ -187,7 +188,7 @@ func (n *Node) openCases() (err error) {
 	conf.Tell, conf.Off = n.accounts.TellLead, n.member.ClockIsOff
 	// Cases and handoffs call each other, and n.handoffs does not exist yet.
 	conf.Lets = func(c casework.Case) error { return n.handoffs.Editable(c) }
-	conf.CheckingCustody = func(c casework.Case) bool { return n.handoffs.CheckingCustody(c) }
+	conf.CheckingCustody = func(c casework.Case) bool { return n.handoffs.MayBeOutdated(c) }
 	conf.Went = func(tx casework.Tx, c casework.Case) casework.BalaiCode { return n.handoffs.Went(tx, c) }
 	if n.cases, err = caseload.New(conf); err != nil {
 		return fmt.Errorf("cases: %w", err)
@@ -233,6 +234,8 @@ func (n *Node) openHandoffs() (err error) {
 		NoCases:    n.member.HoldsNoCases,
 		Older:      n.member.RunsEarlierRelease,
 		Courier:    n.courier,
+		Outage:     n.outage,
+		BalaiName:  n.BalaiName,
 		Sign:       f.ID.SignCommand,
 		NewTimedID: folder.NewTimedID,
 		Tell:       n.accounts.Tell,
@@ -248,6 +251,9 @@ func (n *Node) openHandoffs() (err error) {
 	})
 	return inRoom("handoffs", err)
 }
+
+// outage is for the features that are opened before the monitor.
+func (n *Node) outage(code casework.BalaiCode) referral.Outage { return n.monitor.Outage(code) }
 
 // packetFiles adapts the store to package handoff.
 type packetFiles struct{ *store.DB }
@@ -284,6 +290,8 @@ func (n *Node) openReports() (err error) {
 		Copy:    n.cases.Export,
 		Report:  n.reports.Get,
 		Served:  n.reports.Served,
+
+		BalaiName: n.BalaiName,
 	})
 	return inRoom("exchange", err)
 }
@@ -301,6 +309,7 @@ func (n *Node) openDirectory() (err error) {
 		Older:   n.member.RunsEarlierRelease,
 		Silent:  func() map[casework.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
 		Courier: n.courier,
+		Outage:  n.outage,
 		TellFreed: func(tx casework.Tx, q directory.HeardInquiry) error {
 			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: n.BalaiName(q.From)}, q.By)
 		},

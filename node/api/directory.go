@@ -2,6 +2,7 @@ package api
 
 import (
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/directory"
 )
 
@@ -59,7 +60,7 @@ func (a directoryCalls) listBalai(c call, q directoryQuery) (list []listedBalai,
 		for _, u := range b.Former {
 			former = append(former, formerName{u.Name, u.Short, u.Location, u.Region, directory.LastUnitDay, u.Merged()})
 		}
-		list = append(list, listedBalai{b.Profile, b.Location, b.Connected, b.Described, former, b.Gone})
+		list = append(list, listedBalai{b.Profile, b.Location, b.Connected, b.Described, former, b.Gone, b.Outage})
 	}
 	return list, err
 }
@@ -75,6 +76,7 @@ type listedBalai struct {
 	Described bool              `json:"described" doc:"It has said what it does"`
 	Former    []formerName      `json:"former,omitempty" doc:"What it was called before, and what was merged into it"`
 	Gone      bool              `json:"gone,omitempty" doc:"It was merged, and into which balai is not known"`
+	Outage    referral.Outage   `json:"outage,omitzero" doc:"Why an offer would not be delivered now"`
 }
 
 type formerName struct {

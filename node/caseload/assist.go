@@ -190,8 +190,10 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 	return b, nil
 }
 
-// isOwnTask leaves out the deadlines of the case itself, which have no text.
-func isOwnTask(by casework.Actor, d care.Due) bool { return d.For == by.User && d.What != "" }
+// isOwnTask leaves out the deadlines of the case itself, whose text is empty or only the code of a balai.
+func isOwnTask(by casework.Actor, d care.Due) bool {
+	return d.For == by.User && d.What != "" && d.Kind != care.DueFeedback
+}
 
 // Brief returns what by needs of a case, with the notes from a cursor on. The error is NotFound,
 // Forbidden, or Invalid for the cursor.

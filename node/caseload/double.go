@@ -102,8 +102,7 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 	}
 	at := cs.cfg.Now()
 	card := casework.CardOf(c, p, full, at).Known(p, at)
-	active := c.State == casework.Open || c.State == casework.OnOffer
-	card.Checking = active && cs.cfg.CheckingCustody != nil && cs.cfg.CheckingCustody(c)
+	card.Checking = cs.cfg.CheckingCustody != nil && cs.cfg.CheckingCustody(c)
 	if !full {
 		if _, err = c.Unopened().Sees(tx, cs.gate, by); errors.Is(err, casework.Forbidden) {
 			card.Shut, err = true, nil

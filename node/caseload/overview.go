@@ -32,6 +32,8 @@ type Overview struct {
 	May         []casework.Action `json:"may,omitempty"` // what the reader may do to it, of caseActions
 	Agreed      bool              `json:"agreed"`        // there is an agreement
 	Beneficiary bool              `json:"beneficiary,omitempty" doc:"The person is or was a beneficiary (PM), not only a prospective one"`
+
+	Checking bool `json:"checking,omitempty" doc:"The node was restored or has just started, so the state of the case may be out of date"`
 }
 
 // caseActions are the actions that a page of a case offers.

@@ -34,6 +34,7 @@ func (cs *Cases) Get(ctx context.Context, by casework.Actor, id casework.CaseID)
 }
 
 func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, whole bool) (o Overview, err error) {
+	o.Checking = cs.cfg.CheckingCustody != nil && cs.cfg.CheckingCustody(c)
 	if err := cs.fillOutline(tx, by, c, &o); err != nil || !whole {
 		return o, err
 	}

@@ -2089,6 +2089,12 @@ func (c *Client) SetOpenData(ctx context.Context, in OpenDataInput) error {
 	return c.Do(ctx, Request{Method: "PUT", Path: "/api/v1/open-data", Body: in}, nil)
 }
 
+// ListOpenHandoffs calls GET /api/v1/open-handoffs.
+// Stage, age and cause of each open handoff, the oldest first; nothing about the person.
+func (c *Client) ListOpenHandoffs(ctx context.Context, q ListOpenHandoffsQuery) (Page[OpenHandoff], error) {
+	return call[Page[OpenHandoff]](ctx, c, Request{Method: "GET", Path: "/api/v1/open-handoffs", Query: values(q)})
+}
+
 // OpenAPI calls GET /api/v1/openapi.json.
 // This document.
 func (c *Client) OpenAPI(ctx context.Context) (io.ReadCloser, error) {

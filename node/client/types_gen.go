@@ -946,6 +946,7 @@ type Choice struct {
 	Distance  int             `json:"distance,omitempty"` // From this balai in a straight line, in km, roughly
 	Silent    bool            `json:"silent,omitempty"`   // Its node does not answer now: an offer waits until it does
 	Heard     time.Time       `json:"heard,omitzero"`     // When a silent node was last heard
+	Outage    Outage          `json:"outage,omitzero"`    // Why an offer would not be delivered now
 	Workshop  []WorkshopQueue `json:"workshop,omitempty"` // Its lists for what the person waits for, or else all its lists
 	Drops     []string        `json:"drops,omitempty"`    // Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
 	Courses   []OpenCourse    `json:"courses,omitempty"`  // Those with a free place, if the plan asks for training
@@ -1459,15 +1460,16 @@ type CreateTokenInput struct {
 
 // Custody is the schema Custody of the OpenAPI document.
 type Custody struct {
-	Case    string    `json:"case"`
-	Handle  string    `json:"handle"` // The case in the ledger
-	Owner   string    `json:"owner"`
-	Epoch   uint64    `json:"epoch"`          // Grows by one whenever the owner changes; 0: the ledger has never heard of the case
-	Open    string    `json:"open,omitempty"` // The transfer under way
-	Since   time.Time `json:"since,omitzero"`
-	AsOf    uint64    `json:"asOf"` // Number of the last event this answer rests on
-	Strong  bool      `json:"strong"`
-	Missing bool      `json:"missing,omitempty"` // Ours by the ledger, but the content is not here
+	Case     string    `json:"case"`
+	Handle   string    `json:"handle"` // The case in the ledger
+	Owner    string    `json:"owner"`
+	Epoch    uint64    `json:"epoch"`          // Grows by one whenever the owner changes; 0: the ledger has never heard of the case
+	Open     string    `json:"open,omitempty"` // The transfer under way
+	Since    time.Time `json:"since,omitzero"`
+	AsOf     uint64    `json:"asOf"` // Number of the last event this answer rests on
+	Strong   bool      `json:"strong"`
+	Missing  bool      `json:"missing,omitempty"`  // Ours by the ledger, but the content is not here
+	Checking bool      `json:"checking,omitempty"` // The node was restored or has just started, so this may be out of date
 }
 
 // CustodyPeriod is the schema CustodyPeriod of the OpenAPI document.
@@ -2483,6 +2485,8 @@ type Handoff struct {
 	Secret       bool              `json:"secret,omitempty"`      // It needs a grant that you do not have, and that you may give: only that it is there is told
 	Drops        []string          `json:"drops,omitempty"`       // Only in the answer to an offer. The other node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared
 	Documents    *DocumentProgress `json:"documents,omitempty"`   // Absent if no documents follow the record singly
+	Outage       Outage            `json:"outage,omitzero"`       // Why it cannot go on now, and whom to phone
+	Checking     bool              `json:"checking,omitempty"`    // The node was restored or has just started, so the stage may be out of date
 	Notes        []HandoffNote     `json:"notes,omitempty"`       // What the two ends told each other outside the ledger
 	MayNote      []string          `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
 	Planned      time.Time         `json:"planned,omitzero"`      // When the person is to set out
@@ -3460,6 +3464,12 @@ type ListNumber struct {
 	Number string `json:"number"`
 }
 
+// ListOpenHandoffsQuery is the query of [Client.ListOpenHandoffs].
+type ListOpenHandoffsQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
 // ListOutsideQuery is the query of [Client.ListOutside].
 type ListOutsideQuery struct {
 	State   string `url:"state"` // Without it: all
@@ -3617,6 +3627,7 @@ type ListedBalai struct {
 	Described bool         `json:"described"`        // It has said what it does
 	Former    []FormerName `json:"former,omitempty"` // What it was called before, and what was merged into it
 	Gone      bool         `json:"gone,omitempty"`   // It was merged, and into which balai is not known
+	Outage    Outage       `json:"outage,omitzero"`  // Why an offer would not be delivered now
 }
 
 // LogOut is the schema LogOut of the OpenAPI document.
@@ -4318,6 +4329,20 @@ type OpenDose struct {
 	Medicines int       `json:"medicines"`
 }
 
+// OpenHandoff is the schema OpenHandoff of the OpenAPI document.
+type OpenHandoff struct {
+	ID        string    `json:"id"`
+	Kind      string    `json:"kind"`
+	Box       string    `json:"box"`
+	Balai     string    `json:"balai"` // At the other end
+	BalaiName string    `json:"balaiName"`
+	Stage     string    `json:"stage"`
+	Created   time.Time `json:"created"`
+	Age       int64     `json:"age"`   // Seconds since it was created
+	Cause     string    `json:"cause"` // That of outage, or checking, trouble, undecided, sending, file, unread, their-turn, our-turn
+	Outage    Outage    `json:"outage,omitzero"`
+}
+
 // OpenMotion is the schema OpenMotion of the OpenAPI document.
 type OpenMotion struct {
 	Act     string   `json:"act"`
@@ -4350,6 +4375,13 @@ type Option struct {
 type OrderRequest struct {
 	Measures *string `json:"measures,omitempty"` // New measures, also for an order that is under way
 	To       string  `json:"to"`                 // Our own code withdraws the order
+}
+
+// Outage is the schema Outage of the OpenAPI document.
+type Outage struct {
+	Cause string    `json:"cause"`           // peer-off, peer-fault, offline (this node) or no-quorum
+	Since time.Time `json:"since,omitzero"`  // Absent if this node does not know, as when it was off itself
+	Phone string    `json:"phone,omitempty"` // Duty phone number of the other balai
 }
 
 // OutboxQuery is the query of [Client.Outbox].
@@ -4432,6 +4464,7 @@ type Overview struct {
 	May           []string   `json:"may,omitempty"`
 	Agreed        bool       `json:"agreed"`
 	Beneficiary   bool       `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
+	Checking      bool       `json:"checking,omitempty"`    // The node was restored or has just started, so the state of the case may be out of date
 }
 
 // OwnLaw is the schema OwnLaw of the OpenAPI document.

@@ -39,7 +39,7 @@ type Files interface {
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Names, Older, Silent, TellFreed and Poll is required.
+// Config is what a Directory needs. All but Names, Older, Silent, Outage, TellFreed and Poll is required.
 type Config struct {
 	room.Base
 	Files Files
@@ -53,6 +53,8 @@ type Config struct {
 	Older func(casework.BalaiCode) bool
 	// Silent returns the balai whose nodes nobody reaches now, and when each was last heard.
 	Silent func() map[casework.BalaiCode]time.Time
+	// Outage says why nothing reaches a balai now.
+	Outage func(casework.BalaiCode) referral.Outage
 	// Courier carries questions and answers.
 	Courier *courier.Courier
 	// TellFreed tells whoever answered a question that the place is not needed any more.

@@ -51,6 +51,8 @@ type Choice struct {
 	Silent   bool      `json:"silent,omitempty" doc:"Its node does not answer now: an offer waits until it does"`
 	Heard    time.Time `json:"heard,omitzero" doc:"When a silent node was last heard"`
 
+	Outage referral.Outage `json:"outage,omitzero" doc:"Why an offer would not be delivered now"`
+
 	Workshop []WorkshopQueue `json:"workshop,omitempty" doc:"Its lists for what the person waits for, or else all its lists"`
 	Drops    []string        `json:"drops,omitempty" doc:"Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared"`
 	Courses  []OpenCourse    `json:"courses,omitempty" doc:"Those with a free place, if the plan asks for training"`
@@ -85,6 +87,7 @@ type Candidate struct {
 	Described bool
 	Former    []Unit // what it was called before, and what was merged into it
 	Gone      bool   // it was merged, and into which balai is not known
+	Outage    referral.Outage
 
 	silent bool
 	heard  time.Time
@@ -148,7 +151,7 @@ func (c Candidate) judge(w Wish, now time.Time) Choice {
 	p := c.Profile
 	v := verdict{Choice{
 		Code: p.Code, Name: p.Name, Location: c.Location, Connected: c.Connected, Described: c.Described,
-		Phone: p.Phone, Opening: p.Opening, Asks: p.Asks, PlacesAt: p.PlacesAt,
+		Phone: p.Phone, Opening: p.Opening, Asks: p.Asks, PlacesAt: p.PlacesAt, Outage: c.Outage,
 	}}
 	if w.Advised != "" && w.Advised == p.Code {
 		v.yes(24, "the balai that was asked before advises it")

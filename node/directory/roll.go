@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 )
 
 // Roll returns the balai on the ministry's list and the members. It is for the node's own work, and
@@ -41,6 +42,7 @@ func (d *Directory) candidates() ([]Candidate, error) {
 	d.markNamesakes(plates, members)
 	for i, c := range all {
 		all[i].Profile.Name = plates[c.Profile.Code].Name
+		all[i].Outage = d.Outage(c.Profile.Code)
 	}
 	for _, s := range sentras() {
 		if !slices.ContainsFunc(all, func(c Candidate) bool { return c.Profile.Sentra == s.No }) {
@@ -69,3 +71,11 @@ func candidateOf(p Profile, isMember bool) Candidate {
 
 // ListedName returns what the ministry's list calls the balai, or "" if it is not listed.
 func (p Profile) ListedName() string { return sentraNumbered(p.withSentra().Sentra).Name }
+
+// Outage says why a referral to a balai would not be delivered now, so that staff can be told before they send it.
+func (d *Directory) Outage(code casework.BalaiCode) referral.Outage {
+	if d.cfg.Outage == nil {
+		return referral.Outage{}
+	}
+	return d.cfg.Outage(code)
+}

@@ -134,7 +134,7 @@ func (t *hashingWriter) Write(b []byte) (int, error) {
 func (svc *Service) pack(w io.Writer, b caseload.Bundle, kind string, at time.Time) error {
 	p := &packer{z: zip.NewWriter(w), at: at}
 	names := documentNames(b.Documents)
-	if err := p.put("index.html", func(w io.Writer) error { return writePage(w, b, kind, at, names) }); err != nil {
+	if err := p.put("index.html", func(w io.Writer) error { return svc.writePage(w, b, kind, at, names) }); err != nil {
 		return err
 	}
 	if err := p.put("kasus.json", func(w io.Writer) error { return writeJSON(w, b) }); err != nil {

@@ -51,6 +51,8 @@ type Config struct {
 	Doubles func(p casework.Person, limit int) []caseload.Match          // who may be registered as p already
 	Forget  func(casework.CaseID)                                        // takes a case out of the index
 	Copy    func(casework.Tx, standing.Release) (caseload.Bundle, error) // all that is kept of a case
+	// BalaiName is for the page of an archive; nil shows codes.
+	BalaiName func(casework.BalaiCode) string
 	// Report returns the report of a month, as outsiders may see it if outside, and Served whom it
 	// counts. Both return the errors of report.Service.
 	Report func(ctx context.Context, by casework.Actor, month report.Month, outside bool) (report.Report, error)

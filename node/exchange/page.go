@@ -76,15 +76,15 @@ dt{font-weight:bold}dd{margin:0 0 .5rem 1rem;white-space:pre-wrap;overflow-wrap:
 </html>
 `))
 
-func writePage(w io.Writer, b caseload.Bundle, kind string, at time.Time, names []string) error {
+func (svc *Service) writePage(w io.Writer, b caseload.Bundle, kind string, at time.Time, names []string) error {
 	p := page{Title: "Kasus " + b.Case.Number, Made: moment(at, at), Kind: "Salinan lengkap satu kasus."}
 	if kind == SubjectCopy {
 		p.Kind = "Salinan data untuk penerima manfaat (UU 27/2022). Catatan rahasia tentang orang lain tidak ikut."
 	}
-	p.Parts = append(p.Parts, caseParts(b, at)...)
-	p.Parts = append(p.Parts, paperParts(b, at, names)...)
-	p.Parts = append(p.Parts, formParts(b, at)...)
-	care, err := careParts(b.Care)
+	p.Parts = append(p.Parts, svc.caseParts(b, at)...)
+	p.Parts = append(p.Parts, svc.paperParts(b, at, names)...)
+	p.Parts = append(p.Parts, svc.formParts(b, at)...)
+	care, err := svc.careParts(b.Care)
 	if err != nil {
 		return err
 	}
@@ -117,10 +117,10 @@ func spoken[T ~string](list string, code T) string {
 
 func stageName(s casework.Stage) string { return spoken("stage", strconv.Itoa(int(s))) }
 
-func caseParts(b caseload.Bundle, at time.Time) []part {
+func (svc *Service) caseParts(b caseload.Bundle, at time.Time) []part {
 	c := b.Case
 	facts := [][2]string{
-		{"Nomor kasus", c.Number}, {"Nomor register", c.Register}, {"Balai", string(b.Balai)}, {"Tahap", stageName(c.Stage)},
+		{"Nomor kasus", c.Number}, {"Nomor register", c.Register}, {"Balai", svc.balaiName(b.Balai)}, {"Tahap", stageName(c.Stage)},
 		{"Klaster", report.GroupName(casework.Indonesian, report.ByCluster, c.Cluster)}, {"Ragam disabilitas", strings.Join(c.Ragam, ", ")},
 		{"Seberapa mendesak", spoken("urgency", c.Urgency)}, {"Cara masuk", c.Source}, {"Kebutuhan", c.Need}, {"Dibuka", moment(c.Opened, at)},
 		{"Ditutup", moment(c.Ended, at)}, {"Alasan", c.Reason},
@@ -135,7 +135,8 @@ func caseParts(b caseload.Bundle, at time.Time) []part {
 	}
 	steps := part{Title: "Perjalanan kasus", Columns: []string{"Waktu", "Balai", "Peristiwa", "Tahap", "Keterangan"}}
 	for _, s := range slices.SortedFunc(slices.Values(b.Steps), func(a, b casework.Step) int { return a.At.Compare(b.At) }) {
-		steps.Rows = append(steps.Rows, texts(moment(s.At, at), string(s.Balai), casework.Indonesian.Words(s.What), stageName(s.Stage), casework.Indonesian.Words(s.Words)))
+		steps.Rows = append(steps.Rows, texts(moment(s.At, at), svc.balaiName(s.Balai),
+			casework.Indonesian.Words(s.What), stageName(s.Stage), casework.Indonesian.Words(s.Words)))
 	}
 	return []part{{Title: "Kasus", Lists: []list{{Facts: facts}}}, identity, steps}
 }
@@ -148,10 +149,10 @@ func texts(list ...string) []cell {
 	return out
 }
 
-func paperParts(b caseload.Bundle, at time.Time, names []string) []part {
+func (svc *Service) paperParts(b caseload.Bundle, at time.Time, names []string) []part {
 	notes := part{Title: "Catatan", Columns: []string{"Waktu", "Balai", "Jenis", "Isi"}}
 	for _, n := range slices.SortedFunc(slices.Values(b.Notes), func(a, b casework.Note) int { return a.At.Compare(b.At) }) {
-		notes.Rows = append(notes.Rows, texts(moment(n.At, at), string(n.Balai), spoken("noteKind", n.Kind), n.Text))
+		notes.Rows = append(notes.Rows, texts(moment(n.At, at), svc.balaiName(n.Balai), spoken("noteKind", n.Kind), n.Text))
 	}
 	docs := part{Title: "Dokumen", Columns: []string{"Waktu", "Jenis", "Judul", "Berkas"}}
 	for i, x := range b.Documents {
@@ -163,7 +164,7 @@ func paperParts(b caseload.Bundle, at time.Time, names []string) []part {
 	}
 	for _, c := range b.Consents {
 		consents.Rows = append(consents.Rows, texts(
-			moment(c.At, at), spoken("scope", c.Scope), cmp.Or(string(c.Recipient), c.Partner), c.Purpose,
+			moment(c.At, at), spoken("scope", c.Scope), cmp.Or(svc.balaiName(c.Recipient), c.Partner), c.Purpose,
 			spoken("how", c.How), spoken("giver", c.GivenBy), moment(c.Withdrawn, at)))
 	}
 	return []part{notes, docs, consents}
@@ -171,7 +172,7 @@ func paperParts(b caseload.Bundle, at time.Time, names []string) []part {
 
 // formParts shows the newest answer of each section under the questions it was
 // given to.
-func formParts(b caseload.Bundle, at time.Time) (out []part) {
+func (svc *Service) formParts(b caseload.Bundle, at time.Time) (out []part) {
 	for _, sheet := range b.Filled.Sheets {
 		form, ok := formOf(b, sheet.Form)
 		if !ok {
@@ -198,7 +199,7 @@ func formParts(b caseload.Bundle, at time.Time) (out []part) {
 			p.Lists = append(p.Lists, l)
 		}
 		if len(sheet.Signatures) > 0 {
-			p.Lists = append(p.Lists, signatureList(sheet, at))
+			p.Lists = append(p.Lists, svc.signatureList(sheet, at))
 		}
 		out = append(out, p)
 	}
@@ -216,11 +217,11 @@ func formOf(b caseload.Bundle, ref forms.Ref) (forms.Form, bool) {
 
 // careParts shows each record in its own words, or else field by field as it is kept: new fields
 // appear by themselves, under their own names.
-func careParts(records care.Care) (out []part, err error) {
+func (svc *Service) careParts(records care.Care) (out []part, err error) {
 	for kind, rows := range records.All() {
 		p := part{Title: kind.Title}
 		for _, r := range rows {
-			l := list{Title: r.Written.Format("02-01-2006") + ", " + string(r.Balai)}
+			l := list{Title: r.Written.Format("02-01-2006") + ", " + svc.balaiName(r.Balai)}
 			var fields any
 			if data, worded := r.Data.(care.Worded); worded {
 				fields = map[string]any{"words": data.InWords()}
@@ -276,14 +277,21 @@ var fieldNames = map[string]string{
 }
 
 // signatureList tells a name that somebody typed from a signature.
-func signatureList(sheet forms.Sheet, at time.Time) list {
+func (svc *Service) signatureList(sheet forms.Sheet, at time.Time) list {
 	l := list{Title: "Tanda tangan"}
 	for _, g := range sheet.Signatures {
-		said := cmp.Or(g.Signer, string(g.Balai))
+		said := cmp.Or(g.Signer, svc.balaiName(g.Balai))
 		if g.Signer == "" && g.Name != "" {
-			said = g.Name + " (tidak menandatangani sendiri: nama diketik oleh " + cmp.Or(g.TypedBy, "petugas "+string(g.Balai)) + ")"
+			said = g.Name + " (tidak menandatangani sendiri: nama diketik oleh " + cmp.Or(g.TypedBy, "petugas "+svc.balaiName(g.Balai)) + ")"
 		}
 		l.Facts = append(l.Facts, [2]string{cmp.Or(string(g.Role), g.Profession), said + ", " + moment(g.At, at)})
 	}
 	return l
+}
+
+func (svc *Service) balaiName(code casework.BalaiCode) string {
+	if svc.cfg.BalaiName == nil {
+		return string(code)
+	}
+	return svc.cfg.BalaiName(code)
 }

@@ -188,6 +188,9 @@ type Config struct {
 	ReadsRecords func(casework.BalaiCode) (reads, known bool)
 	// Relayed reports whether calls to a member go through a relay; nil means that none do.
 	Relayed func(casework.BalaiCode) bool
+	// Outage says why nothing reaches a balai now, and BalaiName what it is called. Neither waits; both may be nil.
+	Outage    func(casework.BalaiCode) referral.Outage
+	BalaiName func(casework.BalaiCode) string
 	// Sign completes a command (version, federation, actor, key) and signs it.
 	Sign func(ledger.Command) (ledger.Signed, error)
 	// TrailHead returns how many lines the audit trail has and the hash of the last, in hex.

@@ -32,9 +32,10 @@ type Service struct {
 	addenda   *courier.Post
 	listed    follow.Extracts[record, listEntry]
 
-	arrivals     chan struct{}   // rings when there may be a packet to fetch
-	housekeeping chan struct{}   // rings when housekeeping cannot wait
-	diverged     atomic.Bool     // the ledger here is not the one the cursor comes from
+	arrivals     chan struct{} // rings when there may be a packet to fetch
+	housekeeping chan struct{} // rings when housekeeping cannot wait
+	diverged     atomic.Bool   // the ledger here is not the one the cursor comes from
+	start        startCheck
 	restored     atomic.Bool     // back from a backup and not yet caught up with the ledger
 	alignAfter   <-chan struct{} // see AlignAfter
 	misaligned   atomic.Bool     // a case here may contradict the ledger: see alignIfNeeded

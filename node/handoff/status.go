@@ -27,6 +27,7 @@ func (svc *Service) Custody(ctx context.Context, by casework.Actor, id casework.
 		r.Line.Person = "" // the lines of handoffs name the case alone
 		c = referral.Custody{Case: id, Handle: local.Handle, Owner: svc.cfg.Balai, Strong: strong}
 		c.Missing = local.State == casework.HandedOver
+		c.Checking = !strong && svc.MayBeOutdated(local)
 		return err
 	})
 	if err != nil {

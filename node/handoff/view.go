@@ -270,6 +270,7 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record) (
 	if err != nil {
 		return h, err
 	}
+	h.Outage, h.Checking = svc.outageOf(rec, busy), svc.isUnchecked(rec)
 	if busy {
 		if h.Pending = waiting.Act; takesBack(waiting.act()) && svc.writable() != nil {
 			h.Trouble = inWords(errNotSentYet)

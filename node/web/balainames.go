@@ -44,13 +44,3 @@ func (v balaiNamer) MemberOptions() (options []ui.Option) {
 	}
 	return options
 }
-
-// BalaiWords knows only the names that earlier releases had built in.
-//
-// Deprecated: use Visit.BalaiName.
-func BalaiWords(code casework.BalaiCode) string { return new(directory.Names).Of(code).Name }
-
-// SpokenBalai knows only the names that earlier releases had built in.
-//
-// Deprecated: use Visit.SpokenBalai.
-func SpokenBalai(code casework.BalaiCode) string { return new(directory.Names).Spoken(code) }

@@ -168,6 +168,7 @@ func (v *Visit) ShowAmongOthers(p ui.PageProps, body templ.Component) error {
 		{paths.Notices, "tracing.board.tab", casework.Find},
 		{"/mitra", "partner.title", casework.Find},
 		{"/direktori/lks", "others.institutions", casework.ReadStatus},
+		{paths.OpenHandoffs, "delay.list", access.Watch},
 		{"/antrean", "queue.title", casework.ReadStatus},
 	} {
 		if v.May(tab.right) {

@@ -80,6 +80,8 @@ type Handoff struct {
 	Drops       []string           `json:"drops,omitempty" doc:"Only in the answer to an offer. The other node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared"`
 
 	Documents *DocumentProgress `json:"documents,omitempty" doc:"Absent if no documents follow the record singly"`
+	Outage    Outage            `json:"outage,omitzero" doc:"Why it cannot go on now, and whom to phone"`
+	Checking  bool              `json:"checking,omitempty" doc:"The node was restored or has just started, so the stage may be out of date"`
 
 	Notes        []HandoffNote `json:"notes,omitempty" doc:"What the two ends told each other outside the ledger"`
 	MayNote      []NoteKind    `json:"mayNote,omitempty" doc:"Kinds of notes that you may write now"`

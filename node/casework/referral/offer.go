@@ -297,4 +297,6 @@ type Custody struct {
 	AsOf    uint64             `json:"asOf" doc:"Number of the last event this answer rests on"`
 	Strong  bool               `json:"strong"`
 	Missing bool               `json:"missing,omitempty" doc:"Ours by the ledger, but the content is not here"`
+
+	Checking bool `json:"checking,omitempty" doc:"The node was restored or has just started, so this may be out of date"`
 }

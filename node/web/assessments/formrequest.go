@@ -118,7 +118,7 @@ func (v *visit) askForSection() error {
 func (v *visit) signatureWords(s formparts.FoldedSheet, g forms.Signature) string {
 	as, when := v.Code("staff.profession", cmp.Or(string(g.Role), g.Profession)), words.Time(v.Ctx, g.At)
 	if g.TypedBy != "" {
-		return v.T("ask.typed", "name", g.Name, "profession", as, "who", g.TypedBy, "when", when)
+		return v.T("ask.typed", "name", g.Name, "profession", as, "who", v.WithBalaiNames(g.TypedBy), "when", when)
 	}
 	said := words.Dotted(cmp.Or(g.Signer, g.Name, s.File.Names[g.By], v.SpokenBalai(g.Balai)), as, when)
 	i := slices.IndexFunc(s.Sections, func(section forms.SectionView) bool { return section.Key == g.Section })

@@ -1,6 +1,8 @@
 package casefile
 
 import (
+	"strings"
+
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -94,6 +96,9 @@ func (v *visit) entryTitle(kind table.Name, claim casework.ClaimKind) string {
 }
 
 func (v *visit) entryLine(f web.CaseFile, e caseload.FileEntry, act ui.Act) ui.LineProps {
+	if i := strings.LastIndex(e.Text, ", "); e.Kind == table.Consents && i >= 0 { // it ends with the recipient
+		e.Text = e.Text[:i] + v.WithBalaiNames(e.Text[i:])
+	}
 	return ui.LineProps{What: e.Text, When: words.Time(v.Ctx, e.Written), WhenNote: caseparts.Author(v.Visit, f, e.By, e.Balai), Act: act}
 }
 

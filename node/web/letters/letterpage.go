@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/casework/referral"
 	"serasi/node/letter"
-	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/referralparts"
@@ -54,7 +53,7 @@ func (v *visit) letterHead(l letter.Letter, h referral.Handoff) (heading, lead s
 	lead = l.Number
 	for _, stop := range v.carrierStops(h) {
 		if stop.Progress == ui.Done {
-			lead = stop.Title + ": " + web.BalaiWords(h.To) + ", " + stop.Note
+			lead = stop.Title + ": " + v.BalaiName(h.To) + ", " + stop.Note
 		}
 	}
 	return v.T("letter.kind."+string(l.Kind)) + ": " + strings.ToLower(state), lead
@@ -64,7 +63,7 @@ func (v *visit) letterHead(l letter.Letter, h referral.Handoff) (heading, lead s
 func (v *visit) letterRoute(l letter.Letter, h referral.Handoff) (stops []referralparts.RouteStop) {
 	for _, s := range l.Steps {
 		if s.By == "" { // the node wrote these words
-			s.Words = v.Lang.Words(s.Words)
+			s.Words = v.Say(s.Words)
 		}
 		note := format.JoinNonEmpty(s.Name, words.Time(v.Ctx, s.At))
 		stops = append(stops, referralparts.RouteStop{

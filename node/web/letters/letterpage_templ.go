@@ -16,7 +16,6 @@ import (
 
 	"serasi/node/casework/referral"
 	"serasi/node/letter"
-	"serasi/node/web"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/referralparts"
 	"serasi/node/web/ui"
@@ -337,7 +336,7 @@ func letterForms(v *visit, f *ui.Form, got letter.View) templ.Component {
 				var templ_7745c5c3_Var13 string
 				templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("letter.correct.why"))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `letters/letterpage.templ`, Line: 78, Col: 33}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `letters/letterpage.templ`, Line: 77, Col: 33}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 				if templ_7745c5c3_Err != nil {
@@ -586,7 +585,7 @@ func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
 					var templ_7745c5c3_Var21 string
 					templ_7745c5c3_Var21, templ_7745c5c3_Err = templ.JoinStringErrs(paperCode)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `letters/letterpage.templ`, Line: 129, Col: 18}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `letters/letterpage.templ`, Line: 128, Col: 18}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var21))
 					if templ_7745c5c3_Err != nil {
@@ -599,7 +598,7 @@ func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
 					var templ_7745c5c3_Var22 string
 					templ_7745c5c3_Var22, templ_7745c5c3_Err = templ.JoinStringErrs(l.Code)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `letters/letterpage.templ`, Line: 129, Col: 31}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `letters/letterpage.templ`, Line: 128, Col: 31}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var22))
 					if templ_7745c5c3_Err != nil {
@@ -645,7 +644,7 @@ func letterNotices(v *visit, got letter.View) templ.Component {
 		ctx = templ.ClearChildren(ctx)
 		if got.Verdict != nil {
 			seal := cmp.Or(map[string]string{letter.Genuine: "genuine", letter.Forged: "forged"}[got.Verdict.Result], "unknown")
-			templ_7745c5c3_Err = ui.ShortNotice(map[string]string{"genuine": ui.Good, "forged": ui.Bad, "unknown": ui.Wait}[seal], v.T("letter.there", "balai", web.BalaiWords(got.Verdict.From)), v.T("letter.there."+seal)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(map[string]string{"genuine": ui.Good, "forged": ui.Bad, "unknown": ui.Wait}[seal], v.T("letter.there", "balai", v.BalaiName(got.Verdict.From)), v.T("letter.there."+seal)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -506,7 +506,7 @@ func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 							return templ_7745c5c3_Err
 						}
 						if n.Obstacle != "" {
-							templ_7745c5c3_Err = ui.Warning(v.T("proposal.obstacle", "why", v.Lang.Words(n.Obstacle))).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.Warning(v.T("proposal.obstacle", "why", v.Say(n.Obstacle))).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}

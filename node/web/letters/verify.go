@@ -62,7 +62,7 @@ func (v *visit) verdictFacts(x letter.Verdict) []ui.Fact {
 	f.Add(v.T("letter.what"), v.Code("letter.kind", string(x.Kind)))
 	f.Add(v.T("letter.number"), x.Number)
 	f.Add(v.T("letter.date"), v.Day(casework.Day(x.Date)))
-	f.Add(v.T("letter.from"), string(x.From))
+	f.Add(v.T("letter.from"), v.BalaiName(x.From))
 	f.Add(v.T("letter.to"), caseparts.LetterAddressee(v.Visit, x.To))
 	f.Add(v.T("letter.code"), x.Code)
 	f.Add(v.T("letter.replacedby"), x.Replaced)

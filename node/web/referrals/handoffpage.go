@@ -187,6 +187,8 @@ func (v *visit) standing(h referral.Handoff) string {
 	switch over := "handoff.over." + h.Stage; {
 	case h.Box == referral.In && v.HasText(over):
 		return v.T(over)
+	case h.Undelivered() && h.Outage.Cause != "":
+		return v.T("delay.unaware", "balai", v.BalaiName(h.To))
 	case h.Box == referral.Out && h.Stage == "offered":
 		return v.T("handoff.awaited", "balai", v.BalaiName(h.To))
 	case h.Conditional && shownStage(h) == "accepted":

@@ -253,6 +253,10 @@ func handoffNotices(v *visit, h handoffView) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
+		templ_7745c5c3_Err = delayNotices(v, h.Handoff).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
 		if h.Trouble != "" {
 			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.T("handoff.trouble"), v.Say(h.Trouble)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {

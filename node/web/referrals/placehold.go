@@ -26,6 +26,7 @@ func (v *visit) withOneClick(line ui.LineProps, a directory.Asked) ui.LineProps 
 		line.Act = ui.Act{}
 	case v.saidYes(a) && v.May(casework.PrepareOffer):
 		line.Act = ui.PostTo(v.CasePath("tanya", "rujuk"), v.T("hold.offer", "balai", v.BalaiTown(a.Balai)), "to", string(a.Balai))
+		line.What = words.Dotted(line.What, v.sendWarning(a.Balai))
 	}
 	return line
 }

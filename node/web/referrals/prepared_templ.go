@@ -16,7 +16,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/waits"
-	"serasi/node/web"
 	"serasi/node/web/internal/consentparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -46,6 +45,12 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 				return templ_7745c5c3_Err
 			}
 			templ_7745c5c3_Err = v.OfferedRiskBand(p.What.Handoff, p.Case).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
+		if p.Open() && p.Partner == "" {
+			templ_7745c5c3_Err = warnBeforeSending(v, p.To).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -226,7 +231,7 @@ func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 				return templ_7745c5c3_Err
 			}
 			if lacks {
-				templ_7745c5c3_Err = consentparts.Fields(v.Visit, f, cmp.Or(p.Partner, web.BalaiWords(p.To)), v.T("consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentparts.Fields(v.Visit, f, cmp.Or(p.Partner, v.BalaiName(p.To)), v.T("consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -13,7 +13,6 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/directory"
-	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/consentparts"
 	"serasi/node/web/ui"
@@ -69,7 +68,7 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 	if s := h.Summary; s != nil {
 		reason := s.Reason
 		if h.Redirect != "" {
-			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, web.BalaiWords(h.To), web.BalaiWords(h.Redirect), h.Advised()))
+			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, v.BalaiName(h.To), v.BalaiName(h.Redirect), h.Advised()))
 		}
 		if len([]rune(reason)) > referral.MaxLetter {
 			reason = s.Reason

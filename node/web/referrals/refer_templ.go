@@ -438,7 +438,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			for _, w := range r.Warnings {
-				templ_7745c5c3_Err = ui.Hint(v.T("refer.warning")+": "+v.Lang.Words(w)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(v.T("refer.warning")+": "+v.Say(w)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -514,8 +514,8 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if c.Silent {
-			templ_7745c5c3_Err = ui.OptionNote(v.silenceAdvice(c)).Render(ctx, templ_7745c5c3_Buffer)
+		if warning := v.sendWarning(c.Code); warning != "" {
+			templ_7745c5c3_Err = ui.OptionNote(warning).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -101,13 +101,6 @@ func (v *visit) silenceWords(c directory.Choice) string {
 	return v.T("refer.silent.since", "when", v.NearMoment(c.Heard))
 }
 
-func (v *visit) silenceAdvice(c directory.Choice) string {
-	if c.Phone == "" {
-		return v.T("refer.silent.more")
-	}
-	return words.Sentences(v.T("refer.silent.more"), v.T("directory.phone")+": "+c.Phone)
-}
-
 // shortReason says a reason of directory.Choice in two or three words, so that a balai takes
 // one line. A reason without short words is said in full.
 func (v *visit) shortReason(reason string) string {

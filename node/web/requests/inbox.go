@@ -108,6 +108,8 @@ type boxView struct {
 func (v *visit) inboxPage() (err error) {
 	b := boxView{Query: v.inboxQuery()}
 	switch {
+	case b.Box == inbox.Out && !v.WantsTable() && v.May(access.Watch) && !v.May(casework.PrepareAnswer):
+		return v.Redirect(paths.OpenHandoffs) // this list would be empty for an IT admin, whatever is open
 	case v.WantsTable() && b.Door == inbox.Home:
 		state := cmp.Or(b.Status, map[string]string{inbox.Waiting: request.Waiting, inbox.Ended: request.Answered}[b.View])
 		return v.TakeAway(v.requests.Table(v.Ctx, v.By, request.Query{State: state, Network: b.Network}, v.Lang))

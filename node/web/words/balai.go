@@ -2,6 +2,8 @@ package words
 
 import (
 	"context"
+	"regexp"
+	"strings"
 
 	"serasi/node/casework"
 )
@@ -27,10 +29,26 @@ func Balai(ctx context.Context, code casework.BalaiCode) string {
 	return string(code)
 }
 
-// NameBalaiIn replaces the codes of balai by their names in a text that the program wrote.
-func NameBalaiIn(ctx context.Context, text string) string {
-	if names, ok := ctx.Value(namesKey{}).(BalaiNames); ok {
-		return names.InText(text)
+// storedCodes finds the code of a balai in the sentences that the program writes into a case file. The file keeps
+// the code, so that the sentence follows a new name.
+var storedCodes = regexp.MustCompile(strings.ReplaceAll(`^(?:`+strings.Join([]string{
+	`Diubah di CODE sebelum balai itu tahu `,
+	`Telepon CODE: minta agar `,
+	`Saat kasus ini dirujuk, \d+ orang yang bergantung padanya dilayani di CODE\.`,
+	`Meninggal dunia pada [-\d]+\. CODE$`,
+	`Catatan kematian ditarik: CODE$`,
+	`Ditarik oleh CODE$`,
+	`CODE: Yang bersangkutan meminta `,
+}, "|")+`)`, "CODE", `[A-Z][A-Z0-9]{2,7}`))
+
+func nameStoredBalai(ctx context.Context, text string) string {
+	sentence := storedCodes.FindString(text)
+	if sentence == "" {
+		return text
 	}
-	return text
+	names, ok := ctx.Value(namesKey{}).(BalaiNames)
+	if !ok {
+		return text
+	}
+	return names.InText(sentence) + text[len(sentence):]
 }

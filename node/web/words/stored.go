@@ -38,6 +38,8 @@ func Stored(ctx context.Context, text string) string {
 	line, _, _ := strings.Cut(text, "\n")
 	parts := strings.Split(line, " · ")
 	for i, part := range parts {
+		part = nameStoredBalai(ctx, part)
+		parts[i] = part
 		if lang == casework.English {
 			parts[i] = storedInEnglish(part)
 		} else if current, reworded := currentWording[part]; reworded {

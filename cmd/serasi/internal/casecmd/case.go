@@ -49,7 +49,8 @@ func (a Commands) showOverview(o client.Overview, err error) error {
 	}
 	facts := []string{
 		a.T("Nomor", "Number"), o.Case.Number, "Id", o.Case.ID, a.T("Nama", "Name"), cmp.Or(o.Initials, person.Name()),
-		a.T("Status", "State"), a.Translate(o.Case.State), a.T("Tahap", "Stage"), fmt.Sprintf("%d %s", o.Case.Stage, a.stage(int(o.Case.Stage))),
+		a.T("Status", "State"), a.Translate(o.Case.State) + format.Either(o.Checking, a.T(" (masih diperiksa)", " (still being checked)"), ""),
+		a.T("Tahap", "Stage"), fmt.Sprintf("%d %s", o.Case.Stage, a.stage(int(o.Case.Stage))),
 		a.T("Urgensi", "Urgency"), a.Translate(o.Case.Urgency), a.T("Dasar", "Basis"), a.Translate(o.Case.Basis), a.T("Kebutuhan", "Need"), o.Case.Need,
 		"PPKS", strings.Join(o.Case.PPKS, ", "), a.T("Dari balai", "From balai"), o.Case.From, a.T("Ke balai", "To balai"), o.Case.To,
 		a.T("Serah terima", "Handoff"), o.Case.Handoff, a.T("Dibuka", "Opened"), format.Time(o.Case.Opened),

@@ -19,7 +19,7 @@ func (a Commands) DirectoryCommand() *cobra.Command {
 		a.SignedInCommand("list", a.T("Semua balai", "All balai"), a.listDirectory),
 		a.SignedInCommand("show CODE", a.T("Satu balai, dengan asrama dan bengkelnya", "One balai, with its houses and workshop"),
 			a.showListedBalai),
-		a.directorySet())
+		a.directorySet(), a.directoryName())
 }
 
 func (a Commands) listDirectory(ctx context.Context, c *client.Client, _ []string) error {
@@ -50,7 +50,10 @@ func (a Commands) showProfile(p client.Profile, err error) error {
 	if err != nil {
 		return err
 	}
-	pairs := []string{"balai", p.Name, "mode", p.Mode, a.T("kemampuan", "capabilities"), strings.Join(p.Capabilities, ", ")}
+	pairs := []string{
+		"balai", p.Name, "sentra", format.IfPositive(uint64(p.Sentra)), "mode", p.Mode,
+		a.T("kemampuan", "capabilities"), strings.Join(p.Capabilities, ", "),
+	}
 	for _, house := range p.Places {
 		pairs = append(pairs, house.Name, fmt.Sprintf(a.T("%d dari %d kosong", "%d of %d free"), house.Free, house.Total))
 	}
@@ -77,5 +80,20 @@ func (a Commands) directorySet() *cobra.Command {
 	cmd.Flags().StringVar(&in.Mode, "mode", "", "SRP, SEP, OSS")
 	cmd.Flags().StringSliceVar(&in.Capabilities, "capabilities", nil,
 		a.T("seluruh daftar, misalnya braille,hidroterapi", "the whole list, such as braille,hidroterapi"))
+	return cmd
+}
+
+func (a Commands) directoryName() *cobra.Command {
+	var in client.BalaiIdentity
+	short := a.T("Sebutkan balai mana ini, atau beri nama baru", "Say which balai this is, or give it a new name")
+	cmd := a.SignedInCommand("name NAME", short, func(ctx context.Context, c *client.Client, args []string) error {
+		in.Name = args[0]
+		return a.showProfile(c.IdentifyBalai(ctx, in))
+	})
+	cmd.Example = "  serasi directory name Kartini\n  serasi directory name \"Sentra Cenderawasih\" --region \"Kota Jayapura\""
+	cmd.Flags().IntVar(&in.Sentra, "sentra", 0,
+		a.T("nomornya di daftar kementerian, bila unit itu berganti nama", "its number in the ministry's list, if that unit was renamed"))
+	cmd.Flags().StringVar(&in.Region, "region", "",
+		a.T("kabupaten atau kota, untuk balai di luar daftar kementerian", "regency or city, for a balai outside the ministry's list"))
 	return cmd
 }

@@ -17,7 +17,7 @@ import (
 
 func (a Commands) HandoffCommand() *cobra.Command {
 	cmd := a.Group("handoff", a.T("Serah terima dan rujukan antarbalai", "Handoffs between balai"),
-		a.handoffOffer(), a.handoffList(), a.handoffShow(), a.handoffRead())
+		a.handoffOffer(), a.handoffList(), a.handoffShow(), a.handoffRead(), a.handoffWaiting())
 	for _, act := range acts {
 		cmd.AddCommand(a.handoffAct(act))
 	}
@@ -100,7 +100,7 @@ func (a Commands) stageOf(h client.Handoff) string {
 	if h.Pending != "" {
 		return a.notedStage(h) + " (" + h.Pending + " " + a.T("dalam antrean", "queued") + ")"
 	}
-	return a.notedStage(h)
+	return a.notedStage(h) + format.Either(h.Checking, a.T(" (masih diperiksa)", " (still being checked)"), "")
 }
 
 // ticks are the four signs of delivery: queued, at the node, read, answered.
@@ -132,6 +132,7 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 		a.T("Tahap", "Stage"), a.stageOf(h), a.T("Antre, sampai, dibaca, dijawab", "Queued, delivered, read, answered"), ticks(h),
 		a.T("Kasus", "Case"), h.Case, a.T("Tenggat", "Deadline"), format.Time(h.Deadline), a.T("Perkiraan", "Expected"), format.Time(h.Expected),
 		a.T("Alasan", "Reason"), h.Reason, a.T("Dialihkan ke", "Redirected to"), h.Redirect, a.T("Berkas", "Packet"), a.packet(h),
+		a.T("Tertahan", "Held up"), a.outageWords(format.Either(h.Box == "in", h.From, h.To), h.Outage),
 		"Epoch", format.IfPositive(h.Epoch),
 	}
 	if s := h.Summary; s != nil {

@@ -85,6 +85,7 @@ func (a Commands) offer(ctx context.Context, c *client.Client, l offerTerms, ref
 		}
 		ids = append(ids, id)
 	}
+	a.warnOfOutage(ctx, c, l.To)
 	if len(ids) == 1 {
 		offer := c.OfferTransfer
 		if l.referral {

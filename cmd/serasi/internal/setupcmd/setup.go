@@ -34,6 +34,7 @@ type setupFlags struct {
 	admin           accountcmd.NewAccount
 	oneTimeCode     string
 	head, headName  string
+	balai, region   string
 	phone, alertsTo string
 	sheet           string
 	wait            time.Duration
@@ -75,6 +76,9 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.BoolVar(&s.in.restored, "restore", false, s.T("pulihkan balai yang servernya hilang", "restore a balai whose server is lost"))
 	f.String("code", "", s.T("balai pertama: kodenya, mis. SRK", "first balai: its code, such as SRK"))
 	f.String("zone", "", "WIB, WITA, WIT")
+	f.StringVar(&s.in.balai, "balai", "", s.T("nama balai ini, mis. Kartini", "name of this balai, such as Kartini"))
+	f.StringVar(&s.in.region, "region", "",
+		s.T("kabupaten atau kota, untuk balai di luar daftar kementerian", "regency or city, for a balai outside the ministry's list"))
 	f.StringArrayVar(&s.in.officers, "officer", nil,
 		s.T("balai pertama: berkas kunci publik admin pusat; boleh diulang",
 			"first balai: a federation officer's public key file; may be repeated"))
@@ -132,7 +136,7 @@ func (s *setup) resumeHint() string {
 func (s *setup) walk(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
 		s.ensureNode, s.ensureAdmin, s.ensureCertificate, s.awaitReview,
-		s.ensureOutsideAddress,
+		s.ensureName, s.ensureOutsideAddress,
 		s.whenOpen(node.ItemRecoveryKey, s.makeSheet),
 		s.whenOpen(node.ItemTestMessage, s.sendTestMessage),
 		s.whenOpen(node.ItemPhone, s.enterPhone),

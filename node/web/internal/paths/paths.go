@@ -23,6 +23,7 @@ const (
 	Notices       = "/telusur" // the board of tracing notices
 	Questions     = "/pertanyaan"
 	Requests      = "/permintaan"
+	OpenHandoffs  = "/antrean/rujukan"
 	SentList      = "/direktori/keluar"
 )
 

@@ -1,0 +1,50 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/nodetest"
+)
+
+var _ = addAsking(map[string]askingVerb{
+	"directory name":  {casework.SetUp, "Kartini"},
+	"handoff waiting": {access.Watch, ""},
+})
+
+func TestSetupAsksOnceWhichBalaiThisIs(t *testing.T) {
+	t.Parallel()
+	for name, answers := range map[string][]string{
+		"Sentra Terpadu Kartini": {"99", "3"},
+		"Sentra Cenderawasih":    {"Sentra Cenderawasih", "Kota Jayapura"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			admin := &typist{t: t, dir: t.TempDir(), first: "export SERASI_LANG=en SERASI_DIR=node\n"}
+			ports := " --listen " + nodetest.FreePort(t) + " --people " + nodetest.FreePort(t)
+			admin.run("serasi init --code TMG --zone WIB --rehearsal --profile lan" + ports)
+			for _, isAsked := range []bool{true, false} {
+				setup := admin.open("serasi setup --sheet sheet.txt")
+				usual := setup.Answer
+				setup.Answer = func(question, screen string) (string, bool) {
+					if len(answers) == 0 || !strings.HasPrefix(question, "Which balai is this?") && !strings.Contains(question, "regency") {
+						return usual(question, screen)
+					}
+					next := answers[0]
+					answers = answers[1:]
+					return next, true
+				}
+				setup.Until("Line 1 of") // the step that follows
+				setup.Type("\x03")
+				screen := setup.Ends(exit.Failed)
+				for _, text := range []string{"23  Sentra Efata, Kupang", "This balai is called " + name} {
+					if strings.Contains(screen, text) != isAsked {
+						t.Errorf("%q should be shown: %v\n%s", text, isAsked, screen)
+					}
+				}
+			}
+		})
+	}
+}
