@@ -53,6 +53,8 @@ func TestAWaitingTransferSaysWhy(t *testing.T) {
 			page(form, nil, cause, "telepon dahulu", phone)
 		}
 
+		page("/kasus/"+string(urgent.ID)+"/rujuk", nil, "Rujukan ke 1 balai belum bisa sampai") // again, above the button
+
 		t.Log("staff and the admin see the cause")
 		h := tmg.Offer(urgent.ID, "KPG", nil)
 		tmg.WaitStage(h.ID, "offered")
@@ -61,6 +63,7 @@ func TestAWaitingTransferSaysWhy(t *testing.T) {
 			t.Errorf("off since %s, but %+v", stopped, o)
 		}
 		r.pagesOf(tmg, "admin")("/direktori/keluar", nil, "Ke Sentra Cendana", "0 menit", cause, phone)
+		r.pagesOf(tmg, "admin")("/pantau", nil, "/antrean/rujukan")
 		var list json.RawMessage
 		tmg.Must("admin", http.MethodGet, "/open-handoffs", nil, &list)
 		for _, personal := range []string{"Paimin", tmg.Handoff(h.ID).Summary.Initials, urgent.Number, string(urgent.ID), "24h"} {
