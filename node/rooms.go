@@ -263,6 +263,7 @@ func (f packetFiles) Partial(name string) (handoff.Partial, error) { return f.DB
 func (n *Node) openLetters() (err error) {
 	conf := n.folder.LetterConfig()
 	conf.Handoffs, conf.Keys, conf.KeyValidAt = n.handoffs, n.member.LetterKeys, n.member.KeyValidAt
+	conf.ReferralText = caseload.ReferralText
 	n.letters, err = letter.New(conf)
 	return inRoom("letters", err)
 }
@@ -313,6 +314,7 @@ func (n *Node) openDirectory() (err error) {
 		TellFreed: func(tx casework.Tx, q directory.HeardInquiry) error {
 			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: n.BalaiName(q.From)}, q.By)
 		},
+		Obstacles: n.handoffs.CaseObstacles,
 	}
 	if every := f.Config.Tuning.GossipInterval; every > 0 {
 		conf.Poll = 5 * every

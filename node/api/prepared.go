@@ -60,10 +60,12 @@ type preparedBody struct {
 	Said    *referral.Said       `json:"said,omitempty"`
 	Note    string               `json:"note,omitempty" doc:"For the head"`
 	Ask     bool                 `json:"ask,omitempty" doc:"It is ready: ask the head"`
+
+	Prefill *referral.CaseText `json:"prefill,omitempty" doc:"What advice gave when you wrote the text. With it, empty fields follow the case too"`
 }
 
 func (b preparedBody) prepared() referral.NewPrepared {
-	p := referral.NewPrepared{Outside: b.Outside, Case: b.Case, Handoff: b.Handoff, Act: b.Act}
+	p := referral.NewPrepared{Outside: b.Outside, Case: b.Case, Handoff: b.Handoff, Act: b.Act, Prefill: b.Prefill}
 	p.Said, p.Note, p.Ask = orZero(b.Said), b.Note, b.Ask
 	if b.Offer != nil {
 		p.Offer = new(offerOf(*b.Offer))
@@ -85,6 +87,9 @@ type preparedView struct {
 	Changed time.Time            `json:"changed"`
 	Talk    []referral.Aside     `json:"talk,omitempty"`
 	Sent    []casework.HandoffID `json:"sent,omitempty" doc:"Handoffs, or the letter to the partner"`
+
+	Updated   time.Time           `json:"updated,omitzero" doc:"When it last changed with its case, which makes a new version"`
+	Obstacles []referral.Obstacle `json:"obstacles,omitempty" doc:"Why it cannot be signed now; not in a list"`
 }
 
 func viewPrepared(p referral.Prepared) preparedView {
@@ -101,6 +106,9 @@ func viewPrepared(p referral.Prepared) preparedView {
 		Changed: p.Changed,
 		Talk:    p.Talk,
 		Sent:    p.Sent,
+
+		Updated:   p.Updated,
+		Obstacles: p.Obstacles,
 	}
 }
 

@@ -22,6 +22,9 @@ func (a caseCalls) retractionRoutes() {
 	r.post("/cases/{id}/retractions", "retractEntry", casework.AddToCase, or(casework.Assign), or(access.Assist)).does(
 		"Mark any entry as entered in error (its author or a supervisor); it leaves the file here and at other balai",
 		passIDBody(cases.Retract))
+	r.post("/cases/{id}/retractions/preview", "previewMove", casework.AddToCase, or(casework.Assign), or(access.Assist)).does(
+		"Whose case retractEntry would move the entry into; nothing changes",
+		passIDBody(cases.PreviewMove))
 	r.get("/cases/{id}/retractions", "listRetractions", casework.ReadCase, or(casework.FollowUp), or(access.Assist)).does(
 		"What was marked as entered in error: who, when and why",
 		noInput(func(c call) (casework.Page[caseload.Retraction], error) {

@@ -25,7 +25,7 @@ func (cs *Cases) Keepers() []room.Keeper {
 		{Table: table.BedNights, Mend: cs.noteEarlierNights},
 		{Table: table.Deaths, Mend: cs.raiseOldFacts},
 		{Table: table.Documents, Files: documentFiles},
-		{Table: table.RetractedRows, Files: retractedFiles, Sweep: cs.SweepRetracted},
+		{Table: table.RetractedRows, Files: retractedFiles, Sweep: cs.SweepRetracted, Mend: cs.clearEarlierMoves},
 		room.PointingTo(table.Decisions, func(d casework.PairDecision) []casework.CaseID { return d.Cases[:] }),
 		room.PointingTo(table.Relations, func(r Relation) []casework.CaseID { return []casework.CaseID{r.Other} }),
 		room.PointingTo(table.SenderNumbers, func(id casework.CaseID) []casework.CaseID { return []casework.CaseID{id} }),

@@ -22,6 +22,8 @@ import (
 //
 //   - entries.go lists the entries of a file, and says who may retract each.
 //   - removal.go moves its rows into table.RetractedRows.
+//   - retractmove.go puts a note or a document into the right case.
+//   - retractquotes.go finds the signed letters that quote the entry.
 //   - retractreview.go has the supervisor's review, the undo, and the destruction after 30 days.
 //   - retracttravel.go applies retractions from other balai, from the backup peers, and from the person's other cases.
 
@@ -50,9 +52,9 @@ var reasonWords = map[string]string{
 // A RetractionRow is a row of table.Retractions. It is kept as long as its case, so that the entry cannot come back.
 type RetractionRow struct {
 	revocation.Retraction
+	letter.Quoted
 	Case       casework.CaseID    `json:"case"`
 	Why        string             `json:"why,omitempty"` // it may name the other person, so it stays at this balai
-	Origin     room.EntryOrigin   `json:"origin,omitzero"`
 	Visibility visibility         `json:"visibility,omitzero"`
 	Handoff    casework.HandoffID `json:"handoff,omitempty"` // the transfer that was under way
 
@@ -61,6 +63,9 @@ type RetractionRow struct {
 	ToReview  bool            `json:"toReview,omitempty"`
 	UndoAsked casework.UserID `json:"undoAsked,omitempty"`
 	Reviewer  casework.UserID `json:"reviewer,omitempty"`
+
+	MoveKnown bool      `json:"moveKnown,omitempty"` // false in a row of an earlier release, which did not set Moved
+	Exposure  *Exposure `json:"exposure,omitempty"`
 }
 
 func (row RetractionRow) put(tx casework.Tx) error {
@@ -115,9 +120,15 @@ func (cs *Cases) Retract(ctx context.Context, by casework.Actor, id casework.Cas
 			return err
 		}
 		row, err := u.retract(entry, in)
-		out = u.show(row)
+		if err != nil {
+			return err
+		}
+		out, err = u.show(row)
 		return err
 	})
+	if err == nil && out.Moved {
+		cs.dropOriginal(move)
+	}
 	return stored.UnlessFailed(out, err)
 }
 
@@ -137,7 +148,7 @@ func (u entryUser) earlierRetraction(entry string) (Retraction, error) {
 	if !found {
 		return Retraction{}, cmp.Or(err, errNoEntry)
 	}
-	return u.show(row), nil
+	return u.show(row)
 }
 
 // checkLetterIsVoid refuses a letter of this balai that could still be signed, or that the register confirms as valid.
@@ -156,8 +167,9 @@ func (f *caseTx) checkLetterIsVoid(e FileEntry) error {
 func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 	row := RetractionRow{Why: strings.TrimSpace(in.Why), Visibility: e.visibility, Retraction: revocation.Retraction{
 		Format: revocation.RetractionFormat, ID: f.cfg.NewID(), Rows: e.rows, Claim: e.Claim, Reason: in.Reason,
-		By: f.by, Balai: f.cfg.Balai, At: f.now,
+		By: f.by, Balai: f.cfg.Balai, At: f.now, Moved: strings.TrimSpace(in.MoveTo) != "",
 	}}
+	row.MoveKnown = true
 	if slices.Contains(reusesIDs, e.Kind) { // the author's clock may have been ahead
 		row.At = later(f.now, e.Written)
 	}
@@ -177,6 +189,9 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error 
 	row.Case, row.Handoff = f.c.ID, f.outgoingTransfer()
 	r, err := f.removeAndHold(row, nil)
 	if err != nil {
+		return err
+	}
+	if fact.Phrases, err = r.findQuotes(row, fact.Phrases); err != nil {
 		return err
 	}
 	row.ToReview = row.ToReview && !fact.Shared
@@ -208,6 +223,10 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 		row.ToReview = f.c.State != casework.HandedOver || f.by != ""
 		row.Origin, err = r.origin()
 		err = cmp.Or(err, f.writeRetractionLine(row.Retraction))
+	}
+	if row.Moved && !isOnLegalHold(f.tx, f.c.ID) { // it is another person's, and their erasure would not reach it here
+		row.Destroyed = true
+		return r, cmp.Or(err, f.tx.Delete(table.RetractedRows, string(f.c.ID), row.ID))
 	}
 	held, failed := stored.Row[[]heldRow](f.tx, table.RetractedRows, f.c.ID, row.ID)
 	for _, h := range r.held {

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/copies"
 )
 
 // An entryMove copies a note or a document into the right case, in the transaction that retracts it. The zero value does nothing.
@@ -18,6 +19,9 @@ import (
 type entryMove struct {
 	to   casework.CaseID
 	blob string // the document's content under the key of that case
+
+	target   MoveTarget
+	original casework.Document // zero for a note
 }
 
 var (
@@ -27,20 +31,34 @@ var (
 	errNoMoveTarget = casework.Faulty(casework.Fault{
 		Field: "moveTo", Words: "is not another open case that you work on; check the case number",
 	})
+	errLessConfidential = casework.Faulty(casework.Fault{
+		Field: "moveTo", Words: "is less confidential than this case; ask the head to make it confidential, or mark the entry without moving it",
+	})
+	errMoveOnHold = casework.Faulty(casework.Fault{
+		Field: "moveTo", Words: "must stay empty while this case is under a legal hold; mark the entry without moving it",
+	})
 )
 
-// prepareMove copies the content of a document, which cannot be done in a transaction. If the move
-// then fails, housekeeping removes the copy.
-func (cs *Cases) prepareMove(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRetraction) (m entryMove, _ error) {
+// A MoveTarget is the case into which an entry would move.
+type MoveTarget struct {
+	Case   casework.CaseID `json:"case"`
+	Number string          `json:"number"`
+	Name   string          `json:"name"`
+}
+
+// PreviewMove says whose case Retract would move an entry into, and changes nothing. The error is that of Retract.
+func (cs *Cases) PreviewMove(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRetraction) (MoveTarget, error) {
+	m, err := cs.planMove(ctx, by, id, in)
+	return stored.UnlessFailed(m.target, err)
+}
+
+// planMove finds the target, and checks that the entry may go there.
+func (cs *Cases) planMove(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRetraction) (m entryMove, _ error) {
 	target := strings.TrimSpace(in.MoveTo)
-	if target == "" {
-		return m, nil
-	}
 	m.to = casework.CaseID(target)
 	if !casework.IsID(target) {
 		m.to = Assistance{cs: cs}.CaseNumbered(by, target)
 	}
-	var d casework.Document
 	err := cs.cfg.ReadVia(ctx, by, casework.AddToCase, ofEntries, func(r *casework.Reader) error {
 		u, err := cs.openEntries(r, by, id, actsToRetract)
 		if err := cmp.Or(err, in.check()); err != nil {
@@ -53,24 +71,58 @@ func (cs *Cases) prepareMove(ctx context.Context, by casework.Actor, id casework
 		if !found { // also the second time: an earlier retraction may have moved nothing
 			return errNoEntry
 		}
-		if _, _, err := m.open(r, u, entry); err != nil {
+		to, _, err := m.open(r, u, entry)
+		if err != nil {
 			return err
 		}
-		d, err = stored.Row[casework.Document](r, table.Documents, id, entry.ID)
-		return err
+		r.AlsoAbout(to.c.ID)
+		person, err1 := PersonForTeam(r, Assistance{cs: cs}.gate(), by, to.c)
+		original, err2 := stored.Row[casework.Document](r, table.Documents, id, entry.ID)
+		m.target, m.original = MoveTarget{Case: to.c.ID, Number: to.c.Number, Name: person.Name()}, original
+		return cmp.Or(err1, err2)
 	})
-	if err != nil || d.ID == "" {
+	return m, err
+}
+
+// prepareMove copies the content of a document, which cannot be done in a transaction. If the move
+// then fails, housekeeping removes the copy.
+func (cs *Cases) prepareMove(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRetraction) (entryMove, error) {
+	if strings.TrimSpace(in.MoveTo) == "" {
+		return entryMove{}, nil
+	}
+	m, err := cs.planMove(ctx, by, id, in)
+	if err != nil || m.original.ID == "" {
 		return m, err
 	}
-	content, err := cs.cfg.Blobs.OpenBlob(string(id), d.Blob)
+	content, err := cs.cfg.Blobs.OpenBlob(string(id), m.original.Blob)
 	if errors.Is(err, casework.NotFound) {
-		err = missingContent(d)
+		err = missingContent(m.original)
 	}
 	if err != nil {
 		return m, err
 	}
 	m.blob, _, _, err = cs.cfg.Blobs.PutBlob(ctx, string(m.to), content)
 	return m, errors.Join(err, content.Close())
+}
+
+// dropOriginal removes a moved document's content from the case that it left. If that fails, housekeeping does it.
+func (cs *Cases) dropOriginal(m entryMove) {
+	if m.original.Blob == "" {
+		return
+	}
+	if err := cs.cfg.Blobs.DropBlob(m.original.Blob); err != nil {
+		cs.cfg.Log.Warn("the original of a moved document stays until the next sweep", "err", err)
+	}
+}
+
+func (f *caseTx) checkMoveInto(to casework.Case) error {
+	switch {
+	case !copies.MayMove(f.c, to):
+		return errLessConfidential
+	case isOnLegalHold(f.tx, f.c.ID):
+		return errMoveOnHold
+	}
+	return nil
 }
 
 func (m entryMove) open(r *casework.Reader, from entryUser, e FileEntry) (*caseTx, additionMode, error) {
@@ -87,7 +139,7 @@ func (m entryMove) open(r *casework.Reader, from entryUser, e FileEntry) (*caseT
 		}
 		how, refused := from.addition(c, true)
 		if allowed && refused == nil && c.ID != from.c.ID {
-			return from.caseIn(r, c, from.by), how, nil
+			return from.caseIn(r, c, from.by), how, from.checkMoveInto(c)
 		}
 	}
 	return nil, additionMode{}, errNoMoveTarget

@@ -33,6 +33,10 @@ type Retraction struct {
 	Reviewer  casework.UserID `json:"reviewer,omitempty"`
 	MayAgree  bool            `json:"mayAgree,omitempty"`
 	MayUndo   bool            `json:"mayUndo,omitempty"`
+
+	Moved    bool            `json:"moved,omitempty" doc:"The entry is in another case now. To undo that, move it back from there"`
+	Letters  []QuotingLetter `json:"letters,omitempty" doc:"The signed letters that quote the entry"`
+	Exposure *Exposure       `json:"exposure,omitempty" doc:"A possible leak through a move by an earlier release"`
 }
 
 // Waits reports whether a supervisor has to look at row, and who cannot be that supervisor.
@@ -44,7 +48,7 @@ func (row RetractionRow) state() string {
 	switch {
 	case !row.InForce():
 		return "undone"
-	case row.Destroyed:
+	case row.Destroyed && !row.Moved:
 		return "destroyed"
 	case row.UndoAsked != "":
 		return "undo asked"
@@ -54,18 +58,20 @@ func (row RetractionRow) state() string {
 	return "retracted"
 }
 
-func (u entryUser) show(row RetractionRow) Retraction {
+func (u entryUser) show(row RetractionRow) (Retraction, error) {
+	letters, err := u.quotingLetters(row)
 	waits, _ := row.Waits()
 	out := Retraction{
 		ID: row.ID, Kind: row.Rows[0].Table, Claim: row.Claim, Written: row.Origin.Written, Reason: row.Reason,
 		At: row.At, By: row.By, Balai: row.Balai, State: row.state(), Until: row.Until, UndoAsked: row.UndoAsked, Reviewer: row.Reviewer,
 		MayAgree: waits && u.mayAgree(row) == nil,
 		MayUndo:  row.InForce() && row.UndoAsked != u.by && u.mayUndo(row) == nil,
+		Moved:    row.Moved, Letters: letters, Exposure: u.exposure(row),
 	}
 	if u.c.State != casework.HandedOver && (u.isAuthor(row.By, row.Balai) || u.sees(row.Visibility)) {
 		out.Why = row.Why
 	}
-	return out
+	return out, err
 }
 
 // knownRetractions are those that took something out here, and that the user may know of.
@@ -91,7 +97,11 @@ func (cs *Cases) Retractions(ctx context.Context, by casework.Actor, id casework
 		}
 		rows, err := u.knownRetractions()
 		for _, row := range rows {
-			list = append(list, u.show(row))
+			shown, err := u.show(row)
+			if err != nil {
+				return err
+			}
+			list = append(list, shown)
 		}
 		return err
 	})
@@ -114,6 +124,8 @@ func (u entryUser) mayUndo(row RetractionRow) error {
 	switch {
 	case !u.supervises && (isSecond || !mayAsk):
 		return errNeedsSecond
+	case row.Moved:
+		return casework.Conflict.Because("this entry was moved to another case; move it back from there")
 	case row.Destroyed || u.now.After(row.Until) && !isOnLegalHold(u.tx, u.c.ID):
 		return casework.Conflict.Because("the 30 days for undoing this are over; enter it again")
 	}
@@ -128,7 +140,8 @@ func isOnLegalHold(tx casework.Tx, id casework.CaseID) bool {
 
 // A RetractionReview is what somebody decides about a retraction.
 type RetractionReview struct {
-	Undo bool `json:"undo,omitempty" doc:"Ask to bring the entry back, or confirm that. Without it: agree that it stays out"`
+	Undo    bool `json:"undo,omitempty" doc:"Ask to bring the entry back, or confirm that. Without it: agree that it stays out"`
+	Checked bool `json:"checked,omitempty" doc:"Only note that you have looked into its exposure"`
 }
 
 // ReviewRetraction agrees to a retraction or undoes it. An undo takes two people, of whom the second is a
@@ -146,10 +159,16 @@ func (cs *Cases) ReviewRetraction(
 		if !found {
 			return cmp.Or(err, errNoEntry)
 		}
-		if row.InForce() {
+		switch {
+		case in.Checked:
+			err = u.checkExposure(&row)
+		case row.InForce():
 			err = u.review(&row, in.Undo)
 		}
-		out = u.show(row)
+		if err != nil {
+			return err
+		}
+		out, err = u.show(row)
 		return err
 	})
 	return stored.UnlessFailed(out, err)
@@ -161,6 +180,9 @@ func (u entryUser) review(row *RetractionRow, undo bool) error {
 			return err
 		}
 		row.ToReview, row.UndoAsked, row.Reviewer = false, "", u.by
+		if row.Moved { // the remark may name the entry's owner
+			row.Why = ""
+		}
 		return row.put(u.tx)
 	}
 	if err := u.mayUndo(*row); err != nil {
@@ -316,7 +338,7 @@ func (cs *Cases) SweepRetracted(ctx context.Context) error {
 }
 
 func (cs *Cases) isDueForDestruction(row RetractionRow) bool {
-	return row.InForce() && !row.Destroyed && !row.Until.IsZero() && cs.now().After(row.Until)
+	return row.InForce() && !row.Destroyed && !row.Until.IsZero() && (row.Moved || cs.now().After(row.Until))
 }
 
 // destroyHeldRows returns the blobs that no row names any more.

@@ -40,6 +40,9 @@ func (f *caseTx) rowFor(heard revocation.Retraction) (_ RetractionRow, isNews bo
 	if row.ID == "" {
 		return RetractionRow{Retraction: heard, Case: f.c.ID}, len(heard.Rows) > 0, err
 	}
+	if row.Moved { // only an earlier release would undo a move
+		return row, false, err
+	}
 	isNews = row.InForce() && !heard.InForce()
 	row.Undone = cmp.Or(row.Undone, heard.Undone)
 	return row, isNews, err
@@ -66,6 +69,10 @@ func (f *caseTx) admitRetraction(heard revocation.Retraction) (RetractionRow, bo
 		return slices.ContainsFunc(entries, func(e FileEntry) bool {
 			return e.Balai == f.cfg.Balai && !e.Written.Before(arrived) && slices.Contains(e.rows, ref)
 		})
+	})
+	// A move destroys at once, so another balai is believed only about its own notes and documents.
+	row.Moved = row.Moved && !slices.ContainsFunc(entries, func(e FileEntry) bool {
+		return row.Names(e.rows[0]) && (e.Balai != row.Balai || !isMovableKind(e.Kind))
 	})
 	return row, len(row.Rows) > 0, err
 }
@@ -218,5 +225,5 @@ func (f *caseTx) shareRetraction(fact room.Retracted) error {
 	if row.Origin.Written.IsZero() {
 		row.Origin = fact.Origin
 	}
-	return f.applyAsNode(&row, room.Retracted{Notify: true, Shared: true})
+	return f.applyAsNode(&row, room.Retracted{Notify: true, Shared: true, Phrases: fact.Phrases})
 }

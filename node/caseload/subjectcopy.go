@@ -43,3 +43,14 @@ func clearedCopy[T any](list []T, clear func(*T)) []T {
 	}
 	return list
 }
+
+// WithVisibleLetters returns b without what its letters copy from parts of the case that by may not see.
+func (b Bundle) WithVisibleLetters(tx casework.Tx, gate casework.Gate, by casework.Actor) (_ Bundle, err error) {
+	b.Letters = slices.Clone(b.Letters)
+	for i, l := range b.Letters {
+		if b.Letters[i].Parts, _, err = l.VisibleParts(tx, gate, by, b.Case); err != nil {
+			return Bundle{}, err
+		}
+	}
+	return b, nil
+}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
+	"serasi/node/internal/copies"
 )
 
 // A Summary is what is known of a person, as far as one reader may see it. It is derived on every read
@@ -25,6 +26,8 @@ type Summary struct {
 	Medicines []care.Medicine       // from the list, unless they have ended
 	Named     []forms.NamedMedicine // by an assessment, and not on the list yet
 	Withheld  int                   // medicines that the reader may see, but that are more confidential than the case
+
+	commonContacts []forms.NamedContact // from a section that every reader of the case sees
 }
 
 // Summary returns what is known of the person of a case. The error is NotFound or Forbidden.
@@ -45,6 +48,7 @@ func (cs *Cases) SummaryIn(r *casework.Reader, by casework.Actor, c casework.Cas
 		return Summary{}, err
 	}
 	s := Summary{Findings: filled.Findings(lang), Case: c, Person: person, Contacts: contacts, Allergies: chart.Allergies}
+	s.commonContacts = filled.Contacts()
 	s.Sensitive = cs.gate.MaySee(r, by, c, casework.Specific, "") == nil
 	if stay, housed := care.CurrentStay(stays, cs.cfg.Balai); housed {
 		s.Bed = stay.Data.Place
@@ -55,7 +59,7 @@ func (cs *Cases) SummaryIn(r *casework.Reader, by casework.Actor, c casework.Cas
 
 // reveals reports whether naming something of a group would tell more than every reader of the case knows.
 func (s Summary) reveals(group casework.Secrecy) bool {
-	return group != "" && !slices.Contains(s.Case.Secrecy, group)
+	return !copies.MayPrefill(s.Case, group)
 }
 
 func (s *Summary) addMedicines(chart MedicineChart) {

@@ -88,7 +88,10 @@ func (s Situation) KnownAnswers(form, section string) forms.Values {
 	}
 	var lines []string
 	for _, c := range s.Earlier.Contacts {
-		if !c.Reporter {
+		isCommon := slices.ContainsFunc(s.Earlier.commonContacts, func(n forms.NamedContact) bool {
+			return n.Name == c.Name && n.Phone == c.Phone
+		})
+		if !c.Reporter && isCommon { // the list of relatives is sensitive, and this section is not
 			lines = append(lines, c.String())
 		}
 	}

@@ -817,6 +817,12 @@ func (c *Client) RetractEntry(ctx context.Context, id string, in NewRetraction) 
 	return call[Retraction](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/retractions", Body: in})
 }
 
+// PreviewMove calls POST /api/v1/cases/{id}/retractions/preview.
+// Whose case retractEntry would move the entry into; nothing changes.
+func (c *Client) PreviewMove(ctx context.Context, id string, in NewRetraction) (MoveTarget, error) {
+	return call[MoveTarget](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/retractions/preview", Body: in})
+}
+
 // ReviewRetraction calls POST /api/v1/cases/{id}/retractions/{row}/review.
 // Agree that an entry stays out, or bring it back, which takes two people within 30 days.
 func (c *Client) ReviewRetraction(ctx context.Context, id string, row string, in RetractionReview) (Retraction, error) {

@@ -83,15 +83,16 @@ type Admitted struct {
 
 // Advice is the schema Advice of the OpenAPI document.
 type Advice struct {
-	Choices  []Choice `json:"choices"`
-	Proposed string   `json:"proposed,omitempty"`
-	Because  string   `json:"because,omitempty"`
-	Reason   string   `json:"reason,omitempty"`
-	Wanted   string   `json:"wanted,omitempty"`
-	Given    string   `json:"given,omitempty"`
-	Health   string   `json:"health,omitempty"` // From the assessments
-	After    string   `json:"after,omitempty"`
-	Warnings []string `json:"warnings,omitempty"`
+	Choices   []Choice   `json:"choices"`
+	Proposed  string     `json:"proposed,omitempty"`
+	Because   string     `json:"because,omitempty"`
+	Reason    string     `json:"reason,omitempty"`
+	Wanted    string     `json:"wanted,omitempty"`
+	Given     string     `json:"given,omitempty"`
+	Health    string     `json:"health,omitempty"` // From the assessments
+	After     string     `json:"after,omitempty"`
+	Warnings  []string   `json:"warnings,omitempty"`
+	Obstacles []Obstacle `json:"obstacles,omitempty"`
 }
 
 // Affected is the schema Affected of the OpenAPI document.
@@ -859,6 +860,14 @@ type CaseLink struct {
 type CaseReview struct {
 	SentBack []SentBack      `json:"sentBack,omitempty"`
 	Closure  *ClosureRequest `json:"closure,omitempty"` // It waits for approval, unless it is among sentBack
+}
+
+// CaseText is the schema CaseText of the OpenAPI document.
+type CaseText struct {
+	Given  string `json:"given,omitempty"`
+	Health string `json:"health,omitempty"`
+	Reason string `json:"reason,omitempty"`
+	Wanted string `json:"wanted,omitempty"`
 }
 
 // CatalogueLine is the schema CatalogueLine of the OpenAPI document.
@@ -2101,9 +2110,22 @@ type ExportBehindFigureInput struct {
 	Format string `json:"format"` // csv or xlsx
 }
 
+// Exposure is the schema Exposure of the OpenAPI document.
+type Exposure struct {
+	How     string `json:"how"`               // It went into a less confidential case, or an undo brought it back
+	Case    string `json:"case,omitempty"`    // The less confidential case, if you may find it
+	Checked bool   `json:"checked,omitempty"` // Somebody has looked into it
+}
+
 // FactorPolicy is the schema FactorPolicy of the OpenAPI document.
 type FactorPolicy struct {
 	Roles []string `json:"roles"`
+}
+
+// Fault is the schema Fault of the OpenAPI document.
+type Fault struct {
+	Field string `json:"field"`
+	Words string `json:"words"`
 }
 
 // FeedRegisterInput is the schema FeedInBody of the OpenAPI document.
@@ -3261,16 +3283,20 @@ type LetterVerdict struct {
 
 // LetterView is the schema LetterView of the OpenAPI document.
 type LetterView struct {
-	Letter  Letter         `json:"letter"`
-	Actions []string       `json:"actions"`
-	Edit    bool           `json:"edit"`
-	Attach  bool           `json:"attach"`
-	Correct bool           `json:"correct"`
-	Intact  bool           `json:"intact"`
-	QR      string         `json:"qr,omitempty"`
-	Through []string       `json:"through,omitempty"`
-	Verdict *LetterVerdict `json:"verdict,omitempty"`
-	Changes []LaterChange  `json:"changes,omitempty"` // Of a signed letter: what the case now says otherwise
+	Letter      Letter         `json:"letter"`
+	Actions     []string       `json:"actions"`
+	Edit        bool           `json:"edit"`
+	Attach      bool           `json:"attach"`
+	Correct     bool           `json:"correct"`
+	Intact      bool           `json:"intact"`
+	QR          string         `json:"qr,omitempty"`
+	Through     []string       `json:"through,omitempty"`
+	Verdict     *LetterVerdict `json:"verdict,omitempty"`
+	Changes     []LaterChange  `json:"changes,omitempty"`     // Of a signed letter: what the case now says otherwise
+	QuotesError bool           `json:"quotesError,omitempty"` // It is signed, and quotes an entry that was entered in error
+	Withheld    bool           `json:"withheld,omitempty"`    // A placeholder stands for the sensitive parts, which you may not see
+	Updated     time.Time      `json:"updated,omitzero"`      // When the draft last changed with its case, which makes a new version
+	Obstacles   []Fault        `json:"obstacles,omitempty"`   // Why it could not be signed now
 }
 
 // Letterhead is the schema Letterhead of the OpenAPI document.
@@ -3870,6 +3896,13 @@ type MoveStageInput struct {
 	Why   string `json:"why,omitempty"` // Kept with the step; from stage 3 on, why there can be no consent
 }
 
+// MoveTarget is the schema MoveTarget of the OpenAPI document.
+type MoveTarget struct {
+	Case   string `json:"case"`
+	Number string `json:"number"`
+	Name   string `json:"name"`
+}
+
 // NameOfficersInput is the schema NameOfficersInBody of the OpenAPI document.
 type NameOfficersInput struct {
 	Names []string `json:"names"` // The second line of each officer's .pub file. Those of other keys are skipped
@@ -4240,6 +4273,13 @@ type Objection struct {
 	Reason  string `json:"reason"`          // What must change. Every reader of the case reads it
 	Sheet   string `json:"sheet,omitempty"` // Of an assessment: the signed sheet
 	Subject string `json:"subject"`
+}
+
+// Obstacle is the schema Obstacle of the OpenAPI document.
+type Obstacle struct {
+	Case  string `json:"case,omitempty"`  // Absent if it is about the whole referral
+	Field string `json:"field,omitempty"` // The field to change, if that removes the obstacle
+	Words string `json:"words"`           // The cause and the remedy. It names nobody
 }
 
 // OfferGroupInput is the schema GroupInBody of the OpenAPI document.
@@ -4774,6 +4814,7 @@ type PreparedBody struct {
 	Note    string         `json:"note,omitempty"`    // For the head
 	Offer   *PreparedOffer `json:"offer,omitempty"`
 	Outside *NewOutside    `json:"outside,omitempty"` // Of a letter to a partner that runs no node
+	Prefill *CaseText      `json:"prefill,omitempty"` // What advice gave when you wrote the text. With it, empty fields follow the case too
 	Said    *Said          `json:"said,omitempty"`
 }
 
@@ -4800,18 +4841,20 @@ type PreparedOffer struct {
 
 // PreparedView is the schema PreparedView of the OpenAPI document.
 type PreparedView struct {
-	ID      string      `json:"id"`
-	Version uint64      `json:"version"`
-	State   string      `json:"state"` // draft, waiting, returned, sent or dropped
-	What    NewPrepared `json:"what"`  // answerIn and arriveIn in nanoseconds
-	Case    string      `json:"case,omitempty"`
-	To      string      `json:"to,omitempty"`      // The other balai, or the partner
-	Partner string      `json:"partner,omitempty"` // Name of the partner
-	By      string      `json:"by"`
-	Created time.Time   `json:"created"`
-	Changed time.Time   `json:"changed"`
-	Talk    []Aside     `json:"talk,omitempty"`
-	Sent    []string    `json:"sent,omitempty"` // Handoffs, or the letter to the partner
+	ID        string      `json:"id"`
+	Version   uint64      `json:"version"`
+	State     string      `json:"state"` // draft, waiting, returned, sent or dropped
+	What      NewPrepared `json:"what"`  // answerIn and arriveIn in nanoseconds
+	Case      string      `json:"case,omitempty"`
+	To        string      `json:"to,omitempty"`      // The other balai, or the partner
+	Partner   string      `json:"partner,omitempty"` // Name of the partner
+	By        string      `json:"by"`
+	Created   time.Time   `json:"created"`
+	Changed   time.Time   `json:"changed"`
+	Talk      []Aside     `json:"talk,omitempty"`
+	Sent      []string    `json:"sent,omitempty"`      // Handoffs, or the letter to the partner
+	Updated   time.Time   `json:"updated,omitzero"`    // When it last changed with its case, which makes a new version
+	Obstacles []Obstacle  `json:"obstacles,omitempty"` // Why it cannot be signed now; not in a list
 }
 
 // Profile is the schema Profile of the OpenAPI document.
@@ -5079,6 +5122,14 @@ type Quorum struct {
 	Needed int `json:"needed"` // A majority of the voters
 	Heard  int `json:"heard"`  // Voters that this node hears now, itself included
 	Bears  int `json:"bears"`  // Voters that may still be lost before the ledger stands still
+}
+
+// QuotingLetter is the schema QuotingLetter of the OpenAPI document.
+type QuotingLetter struct {
+	ID     string `json:"id"`
+	Number string `json:"number"`
+	Balai  string `json:"balai"`           // That wrote it, and alone can replace it
+	Valid  bool   `json:"valid,omitempty"` // It has been neither replaced nor revoked
 }
 
 // RaftStatus is the schema RaftStatus of the OpenAPI document.
@@ -5615,26 +5666,30 @@ type Result struct {
 
 // Retraction is the schema Retraction of the OpenAPI document.
 type Retraction struct {
-	ID        string    `json:"id"`
-	Kind      string    `json:"kind"` // Of the entry
-	Claim     string    `json:"claim,omitempty"`
-	Written   time.Time `json:"written"`       // When the entry was written
-	Reason    string    `json:"reason"`        // wrong-person, wrong-content or duplicate
-	Why       string    `json:"why,omitempty"` // Only for those who could read the entry
-	At        time.Time `json:"at"`
-	By        string    `json:"by,omitempty"`
-	Balai     string    `json:"balai"`
-	State     string    `json:"state"`
-	Until     time.Time `json:"until"`               // It can be undone until then
-	UndoAsked string    `json:"undoAsked,omitempty"` // The first of the two people who undo it
-	Reviewer  string    `json:"reviewer,omitempty"`
-	MayAgree  bool      `json:"mayAgree,omitempty"`
-	MayUndo   bool      `json:"mayUndo,omitempty"`
+	ID        string          `json:"id"`
+	Kind      string          `json:"kind"` // Of the entry
+	Claim     string          `json:"claim,omitempty"`
+	Written   time.Time       `json:"written"`       // When the entry was written
+	Reason    string          `json:"reason"`        // wrong-person, wrong-content or duplicate
+	Why       string          `json:"why,omitempty"` // Only for those who could read the entry
+	At        time.Time       `json:"at"`
+	By        string          `json:"by,omitempty"`
+	Balai     string          `json:"balai"`
+	State     string          `json:"state"`
+	Until     time.Time       `json:"until"`               // It can be undone until then
+	UndoAsked string          `json:"undoAsked,omitempty"` // The first of the two people who undo it
+	Reviewer  string          `json:"reviewer,omitempty"`
+	MayAgree  bool            `json:"mayAgree,omitempty"`
+	MayUndo   bool            `json:"mayUndo,omitempty"`
+	Moved     bool            `json:"moved,omitempty"`    // The entry is in another case now. To undo that, move it back from there
+	Letters   []QuotingLetter `json:"letters,omitempty"`  // The signed letters that quote the entry
+	Exposure  *Exposure       `json:"exposure,omitempty"` // A possible leak through a move by an earlier release
 }
 
 // RetractionReview is the schema RetractionReview of the OpenAPI document.
 type RetractionReview struct {
-	Undo bool `json:"undo,omitempty"` // Ask to bring the entry back, or confirm that. Without it: agree that it stays out
+	Checked bool `json:"checked,omitempty"` // Only note that you have looked into its exposure
+	Undo    bool `json:"undo,omitempty"`    // Ask to bring the entry back, or confirm that. Without it: agree that it stays out
 }
 
 // Return is the schema Return of the OpenAPI document.

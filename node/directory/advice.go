@@ -69,11 +69,9 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 		if b, err = d.fileToAskWith(tx, c); err != nil {
 			return err
 		}
-		summary, err := d.cfg.Files.SummaryIn(tx, by, c, casework.Indonesian)
-		if err != nil {
+		if err := d.prefill(tx, c, &a); err != nil {
 			return err
 		}
-		a.Health = clip(summary.HealthText(), referral.MaxLetter)
 		if person, err = standing.Of(tx, id); err != nil {
 			return err
 		}
@@ -107,9 +105,18 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	}
 	best, because := propose(a.Choices, a.Wish, saidNo)
 	a.Proposed, a.Because = best.Code, because
-	a.Reason, a.Wanted, a.Given = offerTextOf(b)
 	a.Warnings = a.Wish.Competence()
 	return a, nil
+}
+
+// prefill adds the text that a referral begins with, and what stands against any referral of the case.
+func (d *Directory) prefill(tx casework.Tx, c casework.Case, a *Advice) error {
+	text, err := caseload.ReferralText(tx, c, d.cfg.Balai, d.cfg.Now())
+	a.Reason, a.Wanted, a.Given, a.Health = text.Reason, text.Wanted, text.Given, text.Health
+	if err == nil && d.cfg.Obstacles != nil {
+		a.Obstacles, err = d.cfg.Obstacles(c)
+	}
+	return err
 }
 
 // othersAmong returns the other balai, each with whether its node answers, and the region of this one.

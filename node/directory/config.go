@@ -33,8 +33,6 @@ type Gossip interface {
 type Files interface {
 	// Export returns the file of a case as it would travel now.
 	Export(tx casework.Tx, r standing.Release) (caseload.Bundle, error)
-	// SummaryIn returns what a reader of the case knows of the person.
-	SummaryIn(r *casework.Reader, by casework.Actor, c casework.Case, lang casework.Language) (caseload.Summary, error)
 	// HandoffsOf returns the handoffs of a case, in no order.
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
@@ -55,6 +53,8 @@ type Config struct {
 	Silent func() map[casework.BalaiCode]time.Time
 	// Outage says why nothing reaches a balai now.
 	Outage func(casework.BalaiCode) referral.Outage
+	// Obstacles returns what stands against any referral of a case. It may be nil.
+	Obstacles func(casework.Case) ([]referral.Obstacle, error)
 	// Courier carries questions and answers.
 	Courier *courier.Courier
 	// TellFreed tells whoever answered a question that the place is not needed any more.

@@ -76,10 +76,6 @@ func (t trail) Record(_ casework.Tx, l casework.Line) error {
 
 type files struct{}
 
-func (files) SummaryIn(*casework.Reader, casework.Actor, casework.Case, casework.Language) (caseload.Summary, error) {
-	return caseload.Summary{}, nil
-}
-
 func (files) Export(tx casework.Tx, r standing.Release) (b caseload.Bundle, err error) {
 	_, err = tx.Get(table.Persons, string(r.Case().ID), "bundle", &b)
 	return b, err
@@ -296,7 +292,7 @@ func TestSuggest(t *testing.T) {
 	consent := casework.Consent{Scope: casework.ForSharing, Recipient: "SRK", At: start.Add(-time.Hour)}
 	err := mgl.store.Update(context.Background(), func(tx casework.Tx) error {
 		return errors.Join(tx.Put(table.Cases, string(id), string(id), b.Case), tx.Put(table.Persons, string(id), "bundle", b),
-			tx.Put(table.Consents, string(id), "k", consent))
+			tx.Put(table.Consents, string(id), "k", consent), tx.Put(table.Plans, string(id), "plan", b.Care.Plans[0]))
 	})
 	if err != nil {
 		t.Fatal(err)

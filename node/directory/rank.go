@@ -76,6 +76,8 @@ type Advice struct {
 	After casework.HandoffID `json:"after,omitempty"`
 	// Warnings are soft, such as that of competence (UU 23/2014); never a block.
 	Warnings []string `json:"warnings,omitempty"`
+	// Obstacles would refuse a transfer to any balai.
+	Obstacles []referral.Obstacle `json:"obstacles,omitempty"`
 }
 
 // Candidate is a balai to choose from.
@@ -361,58 +363,4 @@ func wishOf(b caseload.Bundle, at time.Time) Wish {
 		w.Residential = w.Residential || g.Base == "residensial" && g.Outcome == ""
 	}
 	return w
-}
-
-// wantedForNeed is what a letter asks for if the case has a need but no open goal. Letters
-// are Indonesian whatever the language of the page.
-const wantedForNeed = "Asesmen dan layanan untuk kebutuhan tersebut."
-
-// offerTextOf begins the letter of an offer (form F7) with what the file says: why,
-// what is wanted, what was given. Nothing that is known is typed again.
-func offerTextOf(b caseload.Bundle) (reason, wanted, given string) {
-	plan := care.PlanOf(b.Care.Plans).Best()
-	if plan == nil {
-		plan = &care.Plan{}
-	}
-	var why, what, done []string
-	for _, g := range plan.Goals {
-		if g.Outcome == "tercapai" {
-			done = append(done, g.Activity)
-			continue
-		}
-		why = append(why, g.Problem)
-		what = append(what, g.Activity+" ("+g.Aim+")")
-	}
-	for _, s := range b.Care.Services {
-		line := s.Data.Activity
-		if !slices.Contains(done, line) && len(done) < 20 {
-			done = append(done, line)
-		}
-	}
-	if len(why) == 0 {
-		why = []string{b.Case.Need}
-	}
-	if len(what) == 0 && b.Case.Need != "" {
-		what = []string{wantedForNeed}
-	}
-	return clip(strings.Join(unique(why), "\n"), referral.MaxLetter), clip(strings.Join(unique(what), "\n"), referral.MaxLetter), clip(strings.Join(done, "\n"), referral.MaxLetter)
-}
-
-func unique(list []string) (out []string) {
-	for _, s := range list {
-		if !slices.Contains(out, s) {
-			out = append(out, s)
-		}
-	}
-	return out
-}
-
-// clip cuts s to at most n runes.
-func clip(s string, n int) string {
-	for i := range s {
-		if n--; n < 0 {
-			return s[:i]
-		}
-	}
-	return s
 }

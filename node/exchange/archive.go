@@ -58,6 +58,9 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		if err == nil {
 			b, err = svc.cfg.Copy(r, release)
 		}
+		if err == nil {
+			b, err = b.WithVisibleLetters(r, svc.cfg.Gate, by)
+		}
 		return err
 	})
 	if err != nil {

@@ -59,30 +59,13 @@ func (svc *Service) Offer(ctx context.Context, by casework.Actor, o referral.New
 func (svc *Service) offer(
 	ctx context.Context, by casework.Actor, o referral.NewOffer, also func(*casework.Reader, []referral.Handoff) error,
 ) ([]referral.Handoff, error) {
-	o = o.WithDefaults()
-	var err error
-	if o.To, err = svc.successorOf(o.To); err != nil {
-		return nil, err
-	}
-	if err := errors.Join(casework.Faulty(o.Check(svc.cfg.Balai)...), svc.writable()); err != nil {
-		return nil, err
-	}
-	if err := svc.checkDestination(o.To); err != nil {
+	o, err := svc.checkOffer(ctx, by, o)
+	if err != nil {
 		return nil, err
 	}
 	group := ""
 	if len(o.Cases) > 1 {
 		group = svc.cfg.NewID()
-		err := svc.cfg.Peek(ctx, by, casework.Offer, string(o.Kind), func(r *casework.Reader) error {
-			r.Line.Case = o.Cases[0]
-			if err := openCases(r, casework.Offer, o.Cases...); err != nil {
-				return err
-			}
-			return svc.checkLegalBases(r, o)
-		})
-		if err != nil {
-			return nil, err
-		}
 	}
 	drafts := make([]draft, 0, len(o.Cases))
 	for _, id := range o.Cases {
@@ -210,8 +193,8 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 			return err
 		}
 		r.Line.Person = "" // the lines of handoffs name the case alone
-		if o.Kind == referral.Referral && c.State != casework.Open || c.State == casework.Closed {
-			return casework.Conflict.Because("case %s is %s", c.Number, c.State)
+		if err := svc.checkCaseState(c, o.Kind); err != nil {
+			return err
 		}
 		release, err := standing.MayLeave(r, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
 		if err == nil {
@@ -271,22 +254,6 @@ func newSalt() string {
 	return hex.EncodeToString(b[:])
 }
 
-// checkLegalBases reports every case of a collective offer that lacks a legal basis for
-// sharing, so that the user can fix all of them at once.
-func (svc *Service) checkLegalBases(tx casework.Tx, o referral.NewOffer) error {
-	var faults []casework.Fault
-	for _, id := range o.Cases {
-		_, err := standing.MayLeave(tx, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
-		if err != nil && !standing.ObstacleIn(err).LacksConsent() {
-			return err
-		}
-		for _, f := range casework.Faults(err) {
-			faults = append(faults, casework.Fault{Field: "grounds." + string(id) + ".basis", Words: f.Words})
-		}
-	}
-	return casework.Faulty(faults...)
-}
-
 // dropDrafts removes packets that no row refers to. One that stays behind because this fails
 // too is swept later.
 func (svc *Service) dropDrafts(drafts []draft) {
@@ -334,7 +301,7 @@ func (svc *Service) queueOffer(r *casework.Reader, by casework.Actor, o referral
 	} else if err := svc.cfg.Cases.Link(r, rec.Case, rec.ID); err != nil {
 		return err
 	}
-	if err := svc.linkToPrevious(r, by, *rec); err != nil {
+	if err := linkToPrevious(r, *rec); err != nil {
 		return err
 	}
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another

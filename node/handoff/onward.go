@@ -3,7 +3,6 @@ package handoff
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/casework"
@@ -81,7 +80,7 @@ func notSentOn(tx casework.Tx, rec record) error {
 }
 
 // linkToPrevious ties a new handoff to the one it goes on from.
-func (svc *Service) linkToPrevious(r *casework.Reader, by casework.Actor, rec record) error {
+func linkToPrevious(r *casework.Reader, rec record) error {
 	if rec.Follows == "" {
 		return nil
 	}
@@ -89,13 +88,7 @@ func (svc *Service) linkToPrevious(r *casework.Reader, by casework.Actor, rec re
 	if err != nil {
 		return err
 	}
-	if old.Case != rec.Case && errors.Is(svc.openToRead(r, by, old), casework.NotFound) {
-		return errNoHandoff
-	}
-	if old.Case != rec.Case || old.Box != referral.In || old.Stage != ledger.Received.String() {
-		return casework.Conflict.Because("only somebody who was received here can be sent back or on")
-	}
-	if err := notSentOn(r, old); err != nil {
+	if err := checkFollows(r, rec.Follows, rec.Case); err != nil {
 		return err
 	}
 	old.Next = rec.ID

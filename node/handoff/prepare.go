@@ -11,7 +11,6 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
@@ -65,12 +64,10 @@ func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in referral.
 func (svc *Service) ChangePrepared(ctx context.Context, by casework.Actor, id string, version uint64, in referral.NewPrepared) (referral.Prepared, error) {
 	return svc.keepPrepared(ctx, by, in, func(r *casework.Reader) (referral.Prepared, error) {
 		now, err := svc.openPrepared(r, by, id)
-		changed := now
-		changed.What = in
 		switch {
 		case err != nil:
-		case now.Version != version:
-			err = casework.Stale(now, changed)
+		case now.Version != version && !onlyFollowedSince(now, version, in):
+			err = svc.stalePrepared(r, by, now, &in)
 		case !now.Open():
 			err = casework.Conflict.Because("this was decided already")
 		}
@@ -78,25 +75,25 @@ func (svc *Service) ChangePrepared(ctx context.Context, by casework.Actor, id st
 	})
 }
 
+// onlyFollowedSince reports whether an edit of an earlier version is safe: no colleague has changed p since,
+// and the edit says what it took from the case.
+func onlyFollowedSince(p referral.Prepared, version uint64, in referral.NewPrepared) bool {
+	return in.Prefill != nil && p.Source != nil && p.Source.Saved <= version && version < p.Version
+}
+
 // keepPrepared checks in, and writes it into the preparation that target returns.
 func (svc *Service) keepPrepared(
 	ctx context.Context, by casework.Actor, in referral.NewPrepared, target func(*casework.Reader) (referral.Prepared, error),
 ) (referral.Prepared, error) {
-	if in.Offer != nil {
-		whole := in.Offer.WithDefaults()
-		var err error
-		if whole.To, err = svc.successorOf(whole.To); err != nil {
-			return referral.Prepared{}, err
-		}
-		in.Offer = &whole
-	}
 	if err := casework.Faulty(in.Check(svc.cfg.Balai)...); err != nil {
 		return referral.Prepared{}, err
 	}
 	if in.Offer != nil {
-		if err := svc.checkDestination(in.Offer.To); err != nil {
+		whole, err := svc.checkTerms(*in.Offer)
+		if err != nil {
 			return referral.Prepared{}, err
 		}
+		in.Offer = &whole
 	}
 	act := casework.PrepareOffer
 	if in.Handoff != "" {
@@ -111,35 +108,37 @@ func (svc *Service) keepPrepared(
 		if err := svc.openAbout(r, by, in.Handoff, in.About()); err != nil {
 			return err
 		}
+		if err := svc.openPrevious(r, by, in.Offer); err != nil {
+			return err
+		}
 		owner, err := svc.locatePrepared(r, &p, in)
 		if err != nil {
 			return err
 		}
 		r.Line.Case = p.Case
-		if err := svc.couldLeave(r, p, in); err != nil && (in.Complete || !errors.Is(err, casework.Invalid)) {
+		if p, err = svc.storeContent(r, owner, p, in); err != nil {
 			return err
 		}
-		p.What, p.Version, p.Changed, p.State = in, p.Version+1, svc.now(), referral.PreparedDraft
-		if in.Ask {
-			p.State = referral.PreparedWaiting
-		}
-		return putPrepared(r, owner, p)
+		p, err = svc.showPrepared(r, by, p)
+		return err
 	})
 	return stored.UnlessFailed(p, err)
 }
 
-// couldLeave returns what would refuse an offer or a letter, were it signed now.
-func (svc *Service) couldLeave(tx casework.Tx, p referral.Prepared, in referral.NewPrepared) (err error) {
-	switch o := in.Offer; {
-	case o != nil && len(o.Cases) > 1:
-		err = svc.checkLegalBases(tx, *o)
-	case o != nil:
-		_, err = standing.MayLeave(tx, p.Case, standing.Balai(o.To, o.Ground(p.Case).Basis), svc.now())
-	case in.Outside != nil:
-		to := standing.Partner(svc.cfg.Balai, p.To, p.Partner, cmp.Or(in.Outside.Basis, casework.ByConsent))
-		_, err = standing.MayLeave(tx, p.Case, to, svc.now())
+// storeContent writes in as the next version of p, unless the head could not sign that.
+func (svc *Service) storeContent(tx casework.Tx, owner string, p referral.Prepared, in referral.NewPrepared) (referral.Prepared, error) {
+	p, err := svc.withContent(tx, p, in)
+	if err != nil {
+		return p, err
 	}
-	return err
+	list := svc.preparedObstacles(tx, p)
+	if err := list.refusalToPrepare(in); err != nil {
+		return p, err
+	}
+	if p.Source != nil {
+		p.Source.LackedConsent = slices.ContainsFunc(list, obstacle.lacksConsent)
+	}
+	return p, putPrepared(tx, owner, p)
 }
 
 // steps are the names of all acts on a handoff that people take.
@@ -151,8 +150,7 @@ func steps() (all []string) {
 	return all
 }
 
-// locatePrepared returns the owner to store a preparation under, and checks an answer against
-// its handoff.
+// locatePrepared returns the owner to store a preparation under, and notes its case and recipient in p.
 func (svc *Service) locatePrepared(tx casework.Tx, p *referral.Prepared, in referral.NewPrepared) (owner string, err error) {
 	if in.Offer != nil {
 		p.Case, p.To = in.Offer.Cases[0], in.Offer.To
@@ -171,11 +169,8 @@ func (svc *Service) locatePrepared(tx casework.Tx, p *referral.Prepared, in refe
 	if _, mine := gates[a]; !ok || !mine {
 		return "", casework.Faulty(casework.Fault{Field: "act", Words: "must be one of: " + strings.Join(steps(), ", ")})
 	}
-	if !slices.Contains(rec.asLedger().Actions(ledger.NodeID(svc.cfg.Balai)), a) {
-		return "", casework.Conflict.Because("%s is not possible now: the handoff is %s", a, rec.Stage)
-	}
 	p.Case, p.To = rec.Case, rec.other()
-	return rec.Held, casework.Faulty(in.Said.Check(in.Act, rec.Handoff)...)
+	return rec.Held, nil
 }
 
 // openAbout opens each case of an offer, or the handoff that is answered.
@@ -207,14 +202,16 @@ func (svc *Service) openPrepared(r *casework.Reader, by casework.Actor, id strin
 	return loadPrepared(r, id)
 }
 
-// Prepared returns one preparation. It audits the read before it returns.
+// Prepared returns one preparation, brought up to date with its cases. It audits the read before it returns.
 func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) (p referral.Prepared, err error) {
 	err = svc.cfg.WriteVia(ctx, by, casework.ReadCase, "prepared handoff", func(r *casework.Reader) error {
 		if p, err = svc.openPrepared(r, by, id); err != nil {
 			return err
 		}
-		p.LacksConsent = p.Open() && errors.Is(svc.couldLeave(r, p, p.What), casework.Invalid)
-		p, err = svc.hideHandedOver(r, by, p)
+		if p, err = svc.followAndStore(r, p); err != nil {
+			return err
+		}
+		p, err = svc.showPrepared(r, by, p)
 		return err
 	})
 	return stored.UnlessFailed(p, err)
@@ -264,6 +261,7 @@ func (svc *Service) Preparations(ctx context.Context, by casework.Actor) (list [
 			switch p, err := svc.openPrepared(r, by, id); {
 			case err == nil:
 				p.What, p.Talk = referral.NewPrepared{Handoff: p.What.Handoff, Act: p.What.Act}, nil
+				p.Source = nil
 				list = append(list, p)
 			case !errors.Is(err, casework.NotFound) && !errors.Is(err, casework.Forbidden):
 				return err
@@ -279,7 +277,7 @@ func (svc *Service) Preparations(ctx context.Context, by casework.Actor) (list [
 
 // SignPrepared does what was prepared, in the name of the balai: the offer or the answer goes
 // out as if by had made it. Only somebody who may offer or answer may sign; all else is as for
-// Offer and Act.
+// Offer and Act. The error is Conflict if a case has changed what was shown at version.
 func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id string, version uint64) (referral.Prepared, error) {
 	var p referral.Prepared
 	err := svc.cfg.Peek(ctx, by, casework.Offer, "sign", func(r *casework.Reader) (err error) {
@@ -290,6 +288,9 @@ func (svc *Service) SignPrepared(ctx context.Context, by casework.Actor, id stri
 		return referral.Prepared{}, err
 	}
 	done := func(r *casework.Reader, sent ...casework.HandoffID) error {
+		if err := svc.checkCurrent(r, p); err != nil {
+			return err
+		}
 		return svc.decidePrepared(r, by, &p, version, referral.PreparedSent, sent)
 	}
 	switch w := p.What; {
@@ -359,10 +360,19 @@ func (svc *Service) decidePrepared(
 	case !now.Open():
 		return casework.Conflict.Because("this was decided already")
 	case now.Version != version:
-		return casework.Stale(now, *p)
+		return svc.stalePrepared(r, by, now, nil)
 	}
 	now.State, now.Version, now.Changed, now.Sent, now.Talk = state, now.Version+1, svc.now(), sent, append(now.Talk, p.Talk[min(len(now.Talk), len(p.Talk)):]...)
-	*p = now
+	if now.Source != nil {
+		now.Source.Saved = now.Version
+	}
+	if now.Source != nil && !now.Open() {
+		now.Source = &referral.PreparedSource{Groups: now.Source.Groups}
+	}
+	now.Blocked = false
+	if *p, err = svc.showPrepared(r, by, now); err != nil {
+		return err
+	}
 	owner, err := preparedPlaceOf(r, p.ID)
 	if err != nil {
 		return err

@@ -29,7 +29,7 @@ func TestEachUseCaseNeedsItsRight(t *testing.T) {
 		mgl.without(casework.ReadStatus)
 		mgl.asIs().refuses("the outbox", errorOf(mgl.desk.Outbox(ctx, head, "", "", 0)), casework.Forbidden)
 
-		offer := must(mgl.desk.Prepare(ctx, head, referral.NewPrepared{Offer: new(letter("GWA", s.here))}))
+		offer := must(mgl.desk.Prepare(ctx, head, referral.NewPrepared{Offer: new(letter("GWA", mgl.open("GWA")))}))
 		mgl.without(casework.ReadCase)
 		mgl.asIs().refuses("a drafted step", errorOf(mgl.desk.Prepared(ctx, head, prepared.ID)), casework.Forbidden)
 		mgl.asIs().refuses("a drafted offer", errorOf(mgl.desk.Prepared(ctx, head, offer.ID)), casework.Forbidden)

@@ -25,8 +25,8 @@ func (svc *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
 	if err := svc.RequestAwaitedDocuments(tx, fact.Case.ID); err != nil { // an undo may have brought one back
 		return err
 	}
-	if fact.Origin.Written.IsZero() {
-		return nil
+	if err := svc.followRetraction(tx, fact); err != nil || fact.Origin.Written.IsZero() {
+		return err
 	}
 	if !fact.InForce() {
 		return svc.sendRestoredEntry(tx, fact)

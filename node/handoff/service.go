@@ -105,6 +105,7 @@ func (svc *Service) Run(ctx context.Context) {
 	all.Go(func() { svc.fetchLoop(ctx) })
 	all.Go(func() { svc.housekeepingLoop(ctx) })
 	all.Go(func() { svc.standingLoop(ctx) })
+	all.Go(func() { svc.preparedLoop(ctx) })
 	all.Wait()
 }
 

@@ -252,7 +252,7 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return h, err
 	case s == whole:
-		return h, nil
+		return svc.withholdSensitive(tx, by, h)
 	}
 	h.Talk = slices.DeleteFunc(slices.Clone(p.Talk), func(r referral.Remark) bool { return r.Act != ledger.Receive.String() })
 	h.Notes = slices.DeleteFunc(slices.Clone(p.Notes), func(n referral.HandoffNote) bool { return n.Kind.OfJourney() })

@@ -1,6 +1,7 @@
 package letter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -12,40 +13,65 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Get returns a letter as its page shows it. It audits the read before it returns. The error
+// Get returns a letter as its page shows it, a draft brought up to date with its case.
+// It audits the read before it returns. The error
 // is NotFound or Forbidden.
 func (svc *Service) Get(ctx context.Context, by casework.Actor, id ID) (View, error) {
 	return svc.get(ctx, by, id, "")
 }
 
 // Print is Get by somebody who takes the letter out of the system, on paper or as a file; the
-// trail says so.
+// trail says so. It is Forbidden if parts of the letter are withheld from them.
 func (svc *Service) Print(ctx context.Context, by casework.Actor, id ID) (View, error) {
-	return svc.get(ctx, by, id, "print")
+	return svc.get(ctx, by, id, forPrinting)
 }
+
+const forPrinting = "print"
+
+// errBehindCase ends a read that has found a draft out of date. Most reads need not wait for the store's one writer.
+var errBehindCase = errors.New("letter: the draft is behind its case")
 
 func (svc *Service) get(ctx context.Context, by casework.Actor, id ID, why string) (View, error) {
 	var view View
-	err := svc.cfg.ReadVia(ctx, by, casework.ReadCase, ofLetter, func(r *casework.Reader) error {
-		r.Line.Why = why
-		f, err := open(r, id)
-		if err != nil {
-			return err
-		}
-		if f.l.Head == nil { // a draft shows how it would look today
-			s, err := svc.settings(r)
+	read := func(ifChanged func(*file) error) func(*casework.Reader) error {
+		return func(r *casework.Reader) error {
+			r.Line.Why = why
+			f, err := open(r, id)
 			if err != nil {
 				return err
 			}
-			if h, ok := s.HeadOn(svc.today()); ok {
-				f.l.Head = &h
+			changed, err := svc.follow(f)
+			if changed {
+				err = ifChanged(f)
 			}
+			if err != nil {
+				return err
+			}
+			view, err = svc.fullView(f, by)
+			if view.Withheld && why == forPrinting {
+				return errWithheld
+			}
+			return err
 		}
-		view = svc.view(f, by)
-		view.Changes, err = svc.laterChanges(f, by)
-		return err
-	})
+	}
+	err := svc.cfg.ReadVia(ctx, by, casework.ReadCase, ofLetter, read(func(*file) error { return errBehindCase }))
+	if errors.Is(err, errBehindCase) {
+		err = svc.cfg.WriteVia(ctx, by, casework.ReadCase, ofLetter, read((*file).save))
+	}
 	return stored.UnlessFailed(view, err)
+}
+
+// fullView adds to view the letterhead that a draft would get today, and how a signed letter differs from its case.
+func (svc *Service) fullView(f *file, by casework.Actor) (View, error) {
+	view := svc.view(f, by)
+	s, err1 := svc.settings(f.tx)
+	changes, err2 := svc.laterChanges(f, by)
+	quotes, err3 := f.quotesRetracted()
+	if head, found := s.HeadOn(svc.today()); found && f.l.Head == nil {
+		view.Letter.Head = &head
+	}
+	view.Changes, view.QuotesError = changes, quotes
+	return view, cmp.Or(err1, err2, err3)
 }
 
 // writeAndShow runs a use case that writes, and returns the letter that it ends with.
@@ -54,9 +80,14 @@ func (svc *Service) writeAndShow(ctx context.Context, by casework.Actor, why str
 	err := svc.cfg.WriteVia(ctx, by, casework.PrepareOffer, ofLetter, func(r *casework.Reader) error {
 		r.Line.Why = why
 		f, err := do(r)
-		if err == nil {
-			view = svc.view(f, by)
+		if err != nil {
+			return err
 		}
+		changed, err := svc.follow(f) // Begin and Correct may return a draft that was begun earlier
+		if changed {
+			err = f.save()
+		}
+		view = svc.view(f, by)
 		return err
 	})
 	return stored.UnlessFailed(view, err)
@@ -151,15 +182,17 @@ func (svc *Service) take(f *file, by casework.Actor, version uint64, act Act, wo
 		return err
 	}
 	if version != f.l.Version {
-		return casework.Stale(f.l, next)
+		shown, _ := svc.visibleTo(f, by)
+		next.Parts = shown.Parts
+		return casework.Stale(shown, next)
 	}
 	if act.NeedsWords() && words == "" {
 		return casework.Faulty(casework.Fault{Field: "words", Words: "is missing"})
 	}
-	if err := svc.checkComplete(f, act); err != nil {
+	if err := svc.checkSignable(f, act); err != nil {
 		return err
 	}
-	f.l = next
+	f.l.State = next.State
 	svc.addStep(f, by, act, words)
 	switch act {
 	case Sign:
@@ -179,6 +212,11 @@ func (svc *Service) take(f *file, by casework.Actor, version uint64, act Act, wo
 // may says whether by may do act to the letter of f. The author does not check, the
 // coordinator initials, and the head or a delegate signs.
 func (svc *Service) may(by casework.Actor, f *file, act Act) error {
+	if act.leadsToSignature() {
+		if err := svc.checkSeesAll(f, by); err != nil {
+			return err
+		}
+	}
 	switch act {
 	case Sign:
 		err := svc.maySign(by, f)
@@ -240,10 +278,7 @@ func (c stepUpError) Unwrap() error { return c.error }
 func (c stepUpError) StepUp() bool  { return true }
 
 // checkComplete reports what a letter still lacks, before it is submitted or signed.
-func (svc *Service) checkComplete(f *file, act Act) error {
-	if act != Submit && act != Sign {
-		return nil
-	}
+func (svc *Service) checkComplete(f *file) error {
 	var names []string
 	if f.c != nil {
 		p, err := casework.PersonOf(f.tx, *f.c)
@@ -261,7 +296,11 @@ func (svc *Service) checkComplete(f *file, act Act) error {
 
 // view is f as its page shows it to by.
 func (svc *Service) view(f *file, by casework.Actor) View {
-	v := View{Letter: f.l, Actions: []Act{}, Intact: f.l.Sound()}
+	v := View{Actions: []Act{}, Intact: f.l.Sound(), Obstacles: svc.obstacles(f)}
+	v.Letter, v.Withheld = svc.visibleTo(f, by)
+	if f.source != nil && f.followsCase() {
+		v.Updated = f.source.Updated
+	}
 	if svc.checkIssuer(f.l) != nil {
 		if f.l.Seal != nil {
 			said := foreignVerdict(svc.verifySeal(Proof{File: string(f.l.File())}), Proof{Code: f.l.Code})
@@ -275,7 +314,7 @@ func (svc *Service) view(f *file, by casework.Actor) View {
 		}
 	}
 	v.Through = svc.approvalsOf(f, by)
-	prepares := allowed(svc.mayPrepare(by, f)) && !f.l.IsProposal()
+	prepares := allowed(svc.mayPrepare(by, f)) && !f.l.IsProposal() && !v.Withheld
 	v.Edit = prepares && f.l.State == Draft
 	v.Attach = prepares && f.l.State.Final()
 	v.Correct = prepares && f.l.State.Final() && f.l.ReplacedBy == ""
@@ -324,7 +363,8 @@ func (svc *Service) Attach(ctx context.Context, by casework.Actor, id ID, versio
 		case !f.l.State.Final():
 			return casework.Conflict.Because("this letter is not signed yet")
 		case version != f.l.Version:
-			return casework.Stale(f.l, f.l)
+			shown, _ := svc.visibleTo(f, by)
+			return casework.Stale(shown, shown)
 		case f.c == nil:
 			return casework.Conflict.Because("there is no case here yet to keep the scan with")
 		}

@@ -37,6 +37,8 @@ type Config struct {
 	Defaults Settings
 	// UpdateHead puts the current name of the balai into a letterhead that is still in use.
 	UpdateHead func(Letterhead) Letterhead
+	// ReferralText returns what a referral is prefilled with. Without it, a draft keeps the text of its referral.
+	ReferralText func(casework.Tx, casework.Case, casework.BalaiCode, time.Time) (referral.CaseText, error)
 	// UnitName is what new drafts call a centre.
 	UnitName string
 }
@@ -68,7 +70,7 @@ func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
-	k, err := readKinds()
+	k, err := builtInKinds()
 	if err != nil {
 		return nil, err
 	}

@@ -160,6 +160,9 @@ func (svc *Service) begin(tx casework.Tx, by casework.Actor, b draftRequest) (*f
 			return nil, err
 		}
 	}
+	if err := svc.startFollowing(f, by); err != nil {
+		return nil, err
+	}
 	return f, f.save()
 }
 
@@ -223,7 +226,7 @@ func (svc *Service) Edit(ctx context.Context, by casework.Actor, id ID, version 
 		return View{}, err
 	}
 	return svc.write(ctx, by, id, string(Write), func(f *file) error {
-		if err := cmp.Or(svc.mayPrepare(by, f), f.l.checkRewritable()); err != nil {
+		if err := cmp.Or(svc.mayPrepare(by, f), svc.checkSeesAll(f, by), f.l.checkRewritable()); err != nil {
 			return err
 		}
 		if f.l.State != Draft {
@@ -235,6 +238,9 @@ func (svc *Service) Edit(ctx context.Context, by casework.Actor, id ID, version 
 		}
 		if version != f.l.Version {
 			return casework.Stale(f.l, yours)
+		}
+		if err := svc.markReviewed(f); err != nil {
+			return err
 		}
 		f.l = yours
 		svc.addStep(f, by, Write, "")
@@ -298,7 +304,7 @@ func (svc *Service) Correct(ctx context.Context, by casework.Actor, id ID) (View
 		if err != nil {
 			return nil, err
 		}
-		if err := cmp.Or(svc.mayPrepare(by, f), f.l.checkRewritable(), svc.checkIssuer(f.l)); err != nil {
+		if err := cmp.Or(svc.mayPrepare(by, f), svc.checkSeesAll(f, by), f.l.checkRewritable(), svc.checkIssuer(f.l)); err != nil {
 			return nil, err
 		}
 		return svc.correct(r, f, by)
@@ -351,5 +357,8 @@ func (svc *Service) correct(r *casework.Reader, f *file, by casework.Actor) (*fi
 		return nil, err
 	}
 	fresh := &file{tx: f.tx, owner: f.owner, l: l, c: f.c}
+	if err := svc.followCorrection(fresh, f); err != nil {
+		return nil, err
+	}
 	return fresh, fresh.save()
 }

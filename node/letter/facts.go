@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/copies"
 )
 
 // gatherFacts collects what is known and may be said in a letter, so that nobody
@@ -49,7 +50,7 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 	}
 	svc.ofCase(f, *c, p)
 	f.set("request", requestText(*c, b.h))
-	return f, errors.Join(svc.ofConsents(tx, c, f), svc.ofPapers(tx, c, f), svc.ofCare(tx, c, f), svc.ofReport(tx, by, c, f))
+	return f, errors.Join(svc.ofConsents(tx, c, f), svc.ofPapers(tx, c, f), svc.ofCare(tx, c, f), svc.ofReport(tx, c, f))
 }
 
 var sexWords = map[string]string{"L": "Laki-laki", "P": "Perempuan"}
@@ -359,9 +360,8 @@ func (svc *Service) ofCare(tx casework.Tx, c *casework.Case, f facts) error {
 // reportForm is the form a social report is written from.
 const reportForm = "F9"
 
-// ofReport takes the newest social report form. A section of a secrecy group goes only to
-// somebody who may see it.
-func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case, f facts) error {
+// ofReport takes the newest social report form, without the sections that are more confidential than the case.
+func (svc *Service) ofReport(tx casework.Tx, c *casework.Case, f facts) error {
 	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, c.ID)
 	if err != nil {
 		return err
@@ -385,7 +385,7 @@ func (svc *Service) ofReport(tx casework.Tx, by casework.Actor, c *casework.Case
 	}
 	for key, a := range forms.Latest(answers, last.ID) {
 		section, asked := form.Section(key)
-		if !asked || a.Secrecy != "" && !slices.Contains(by.Grants, a.Secrecy) {
+		if !asked || !copies.MayPrefill(*c, cmp.Or(section.Secrecy, a.Secrecy)) {
 			continue
 		}
 		for _, field := range section.Fields {

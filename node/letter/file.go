@@ -29,6 +29,9 @@ type file struct {
 	owner string
 	l     Letter
 	c     *casework.Case
+
+	source        *source
+	changedUnseen bool // the case has changed the text in this transaction
 }
 
 func cardOf(tx casework.Tx, id ID) (CardRow, error) {
@@ -41,11 +44,12 @@ func load(tx casework.Tx, id ID) (*file, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &file{tx: tx, owner: k.Owner}
-	found, err := tx.Get(table.Letters, k.Owner, string(id), &f.l)
+	var row letterRow
+	found, err := tx.Get(table.Letters, k.Owner, string(id), &row)
 	if err != nil {
 		return nil, fmt.Errorf("read letter %s: %w", id, err)
 	}
+	f := &file{tx: tx, owner: k.Owner, l: row.Letter, source: row.Source}
 	if f.c, err = caseOf(tx, f.l); !found || errors.Is(err, casework.NotFound) {
 		return nil, errNoLetter
 	}
@@ -106,10 +110,18 @@ func caseOf(tx casework.Tx, l Letter) (*casework.Case, error) {
 	return &c, err
 }
 
-// save writes the letter and its card.
+// save writes the letter as its next version.
 func (f *file) save() error {
 	f.l.Version++
-	if err := f.tx.Put(table.Letters, f.owner, string(f.l.ID), f.l); err != nil {
+	return f.put()
+}
+
+// put writes the letter and its card.
+func (f *file) put() error {
+	if f.l.State == Dropped {
+		f.source = nil
+	}
+	if err := f.tx.Put(table.Letters, f.owner, string(f.l.ID), letterRow{f.l, f.source}); err != nil {
 		return fmt.Errorf("write letter %s: %w", f.l.ID, err)
 	}
 	if err := f.tx.Put(table.LetterCards, casework.NodeOwner, string(f.l.ID), CardRow{

@@ -82,7 +82,7 @@ func (svc *Service) signNow(f *file, by casework.Actor, h referral.Handoff) erro
 		to = standing.Custodian(h.From)
 	}
 	release, err := svc.release(f, to)
-	if err := cmp.Or(err, svc.checkComplete(f, Sign)); err != nil {
+	if err := cmp.Or(err, svc.checkComplete(f)); err != nil {
 		return err
 	}
 	signed := *f // a refusal leaves the draft as it is

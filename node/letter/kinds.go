@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // kindsJSON is the wording of the letters: which parts a kind has, and which
@@ -43,6 +44,8 @@ type rowTemplate struct {
 	Name string `json:"name"`
 	Fact string `json:"fact"`
 }
+
+var builtInKinds = sync.OnceValues(readKinds)
 
 func readKinds() (k kinds, err error) {
 	if err := json.Unmarshal(kindsJSON, &k); err != nil {

@@ -332,6 +332,11 @@ type View struct {
 	Verdict *Verdict `json:"verdict,omitempty"` // of a letter of another balai: whether its seal is genuine
 
 	Changes []LaterChange `json:"changes,omitempty" doc:"Of a signed letter: what the case now says otherwise"`
+
+	QuotesError bool             `json:"quotesError,omitempty" doc:"It is signed, and quotes an entry that was entered in error"`
+	Withheld    bool             `json:"withheld,omitempty" doc:"A placeholder stands for the sensitive parts, which you may not see"`
+	Updated     time.Time        `json:"updated,omitzero" doc:"When the draft last changed with its case, which makes a new version"`
+	Obstacles   []casework.Fault `json:"obstacles,omitempty" doc:"Why it could not be signed now"`
 }
 
 // A Query asks for a page of letters, newest change first.

@@ -378,8 +378,8 @@ func TestNoNumberTwice(t *testing.T) {
 	_, err := w.SetUp(t.Context(), head, 0, s)
 	w.ok(err)
 	c := w.newCase("Rahmawati Contoh")
-	w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}))
 	v := w.toSign(w.begin(letter.NewLetter{Kind: letter.TerminationLetter, Case: c.ID}))
+	w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}))
 	_, err = w.Act(t.Context(), head, v.Letter.ID, v.Letter.Version, letter.Sign, "")
 	w.kind(err, casework.Conflict)
 }

@@ -72,7 +72,7 @@ func (svc *Service) sign(f *file, by casework.Actor, release standing.Release) e
 	day := svc.today()
 	head, ok := s.HeadOn(day)
 	if !ok {
-		return casework.Conflict.Because("no letterhead holds today; enter one in the settings of letters")
+		return errNoLetterhead
 	}
 	signer, ok := s.SignerFor(by.User, by.Name, slices.Contains(by.Roles, casework.Head), f.l.Kind, day)
 	if !ok && f.l.Kind == HandoverLetter { // whoever may record the arrival signs the record
@@ -99,13 +99,22 @@ func (svc *Service) sign(f *file, by casework.Actor, release standing.Release) e
 
 // number gives the letter the next number of its register and year.
 func (svc *Service) number(f *file, s Settings) error {
+	n, err := svc.nextNumber(f, s)
+	if err != nil {
+		return err
+	}
+	return n.write(f.tx)
+}
+
+// nextNumber puts that number into f, and returns the counters to store with it.
+func (svc *Service) nextNumber(f *file, s Settings) (n counters, _ error) {
 	numbering, ok := s.NumberingOn(f.l.Kind, f.l.Date)
 	if !ok {
-		return casework.Conflict.Because("no numbering holds today for this kind of letter; enter one in the settings of letters")
+		return n, casework.Conflict.Because("no numbering holds today for this kind of letter; enter one in the settings of letters")
 	}
 	n, err := readCounters(f.tx)
 	if err != nil {
-		return err
+		return n, err
 	}
 	year := f.l.Date[:4]
 	at := numbering.Register + "/" + year
@@ -114,12 +123,12 @@ func (svc *Service) number(f *file, s Settings) error {
 	f.l.Number, f.l.Register = numbering.Write(n.Last[at], class, svc.cfg.Balai, f.l.Date), rowOfSerial(numbering.Register, year, n.Last[at])
 	taken, err := svc.lookup(f.tx, numberKey(f.l.Number))
 	if err != nil {
-		return err
+		return n, err
 	}
 	if taken != "" {
-		return casework.Conflict.Because("another letter has the number %s already; fix the pattern in the settings of letters", f.l.Number)
+		return n, casework.Conflict.Because("another letter has the number %s already; fix the pattern in the settings of letters", f.l.Number)
 	}
-	return n.write(f.tx)
+	return n, nil
 }
 
 // addToRegister writes the letter into the register.

@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/copies"
 	"serasi/node/letter"
 )
 
@@ -136,7 +137,9 @@ func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.H
 	err = r.cfg.ReadVia(ctx, by, casework.ReadCase, toPartner, func(tx *casework.Reader) error {
 		var whole bool
 		o, whole, err = openOutside(tx, casework.ReadCase, id)
-		o = withVisibleText(o, whole)
+		if err == nil {
+			o, err = r.withVisibleText(tx, by, o, whole)
+		}
 		return err
 	})
 	if err != nil {
@@ -147,11 +150,23 @@ func (r *Register) Outside(ctx context.Context, by casework.Actor, id casework.H
 
 // withVisibleText leaves out what the letter said once the case was handed over: only the
 // answer is still to be read and closed.
-func withVisibleText(o referral.Outside, whole bool) referral.Outside {
+// Before that, it withholds the health text from those who may not see it in the case.
+func (r *Register) withVisibleText(tx casework.Tx, by casework.Actor, o referral.Outside, whole bool) (referral.Outside, error) {
 	if !whole {
 		o.Letter = referral.NewOutside{}
+		return o, nil
 	}
-	return o
+	c, err1 := casework.CaseOf(tx, o.Case)
+	letters, err2 := stored.Rows[letter.Letter](tx, table.Letters, o.Case)
+	var madeIn []casework.Secrecy
+	if slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.Secret() }) {
+		madeIn = casework.Secrecies
+	}
+	viewer := copies.Viewer{Tx: tx, Gate: r.cfg.Gate, By: by, Case: c}
+	if !viewer.SeesCopy(madeIn) {
+		o.Letter.Health = copies.Withhold(o.Letter.Health)
+	}
+	return o, cmp.Or(err1, err2)
 }
 
 // openOutside opens a referral for act, and reports whether the reader may see all of it.
@@ -306,8 +321,10 @@ func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id case
 			return err
 		}
 		o.Version++
-		err = putOutside(tx, o)
-		o = withVisibleText(o, whole)
+		if err := putOutside(tx, o); err != nil {
+			return err
+		}
+		o, err = r.withVisibleText(tx, by, o, whole)
 		if c, failed := casework.CaseOf(tx, o.Case); failed != nil || access.ClosedForReview(tx, c.Unopened()) {
 			o = referral.Outside{ID: o.ID, State: o.State, Version: o.Version}
 		}

@@ -11,9 +11,10 @@ import (
 // The file has changed already. A feature that keeps or has sent a copy of an entry answers it.
 type Retracted struct {
 	revocation.Retraction
-	Origin EntryOrigin
-	Case   casework.Case
-	Claims []casework.Claim // that were taken out
+	Origin  EntryOrigin
+	Case    casework.Case
+	Claims  []casework.Claim // that were taken out
+	Phrases []string         // of the entry, by which a text that quotes it is found
 
 	Notify  bool // this balai is the first to know, so it notifies the holders of the case
 	InOffer bool // staff here retracted it, and it is in the sealed file of the transfer that is under way

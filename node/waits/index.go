@@ -176,6 +176,7 @@ var caseTables = map[table.Name]bool{
 	table.CaseHandoffs: true,
 	table.Prepared:     true,
 	table.Outsides:     true,
+	table.Letters:      true,
 
 	table.Teams:           true,
 	table.SectionRequests: true,

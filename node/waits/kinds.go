@@ -101,6 +101,7 @@ var kinds = map[string]Kind{
 	ToHandOver:     {Harm: HarmCare},
 	ToReconcile:    {Harm: HarmCare},
 	ToSign:         {Harm: HarmCare},
+	Unsendable:     {Harm: HarmCare},
 	SentBack:       {Harm: HarmCare},
 	Unfinished:     {Harm: HarmCare},
 	ToTellOfDeath:  {Harm: HarmCare},
@@ -177,6 +178,8 @@ var kinds = map[string]Kind{
 	// Data protection.
 	RetractionToUndo:        {Harm: HarmRights},
 	RetractionToReview:      {Harm: HarmRights},
+	ToReplaceLetter:         {Harm: HarmRights, LeadsOn: true},
+	ToCheckExposure:         {Harm: HarmRights},
 	ToDecideBasis:           {Harm: HarmRights},
 	ToCloseForErasure:       {Harm: HarmRights},
 	ToCorrect:               {Harm: HarmRights},

@@ -43,7 +43,7 @@ var standaloneTables = map[table.Name]standalone{
 
 	table.Wishes: {read: rowsBy((*reader).ofWish)},
 
-	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetraction)},
+	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetractionAndCopies)},
 
 	table.Prepared:   {underCases: true, read: rowsBy((*reader).ofPrepared)},
 	table.Outsides:   {underCases: true, read: rowsBy((*reader).ofOutside)},
@@ -96,7 +96,7 @@ func (r *reader) ofPrepared(t *entry, p referral.Prepared) ([]Wait, error) {
 	if c == nil && err == nil && p.What.Handoff != "" {
 		err = r.applyHandoffSecrecy(t, p.What.Handoff)
 	}
-	return ofPrepared(p, c, r.staff), err
+	return append(ofPrepared(p, c, r.staff), ofBlocked(p, c, r.staff)...), err
 }
 
 func (r *reader) ofLetterCard(t *entry, l letter.Card) ([]Wait, error) {

@@ -33,6 +33,8 @@ type NewPrepared struct {
 
 	// Complete refuses what lacks a consent, instead of leaving that to the head, who never met the person.
 	Complete bool `json:"-"`
+	// Prefill is what the case said when the text was written. If it is nil, that is taken to be now.
+	Prefill *CaseText `json:"-"`
 }
 
 // About returns the cases that p would send somewhere; none for an answer.
@@ -64,6 +66,12 @@ type Prepared struct {
 	Sent    []casework.HandoffID `json:"sent,omitempty"` // handoffs, or the letter to the partner
 
 	LacksConsent bool `json:"lacksConsent,omitempty" doc:"It cannot be signed until a consent is recorded, or another basis is named"`
+
+	Obstacles []Obstacle      `json:"-"`                  // against signing it now
+	Blocked   bool            `json:"blocked,omitempty"`  // an obstacle has arisen while it waited for the head
+	Updated   time.Time       `json:"updated,omitzero"`   // when it last changed with its case
+	Outdated  []string        `json:"outdated,omitempty"` // fields that its writer must compare with the case
+	Source    *PreparedSource `json:"source,omitempty"`   // nil for an answer, and in a row of an earlier release
 }
 
 // An Aside is what two people of one balai said about what was prepared. The
@@ -92,6 +100,11 @@ func (p Prepared) Open() bool {
 func (p NewPrepared) Check(self casework.BalaiCode) []casework.Fault {
 	var f casework.Checker
 	f.Prose("note", p.Note, MaxLetter, false)
+	if p.Prefill != nil {
+		for _, name := range CaseTextFields {
+			f.Prose("prefill."+name, *p.Prefill.Field(name), MaxLetter, false)
+		}
+	}
 	switch {
 	case p.Offer != nil && p.Outside != nil, (p.Offer != nil || p.Outside != nil) && (p.Handoff != "" || p.Act != ""):
 		f.Addf("offer", "cannot go together with anything else: prepare one of them")

@@ -62,6 +62,7 @@ type Retraction struct {
 	Balai  casework.BalaiCode `json:"balai"`
 	At     time.Time          `json:"at"`
 	Undone time.Time          `json:"undone,omitzero"` // it is never cleared, so messages may come in any order
+	Moved  bool               `json:"moved,omitempty"` // the entry is in another case now, so nobody keeps its content for an undo
 }
 
 // InForce reports whether r was not undone.

@@ -22,7 +22,7 @@ var (
 	FormAnswers = ofCase("form answers", "forms.Answer", travels, aboutBoth, ownPlace, revokes(ContactBan))
 
 	// Letters travel once they are signed. Before there is a case, each has a key of its own.
-	Letters = ofCase("letters", "letter.Letter", travels, aboutCase, ownPlace, searched, revokesNothing)
+	Letters = ofCase("letters", "letter.letterRow", travels, aboutCase, ownPlace, searched, revokesNothing)
 )
 
 // The records of care. Each row is a care.Record of the type that is named: see care.kinds.

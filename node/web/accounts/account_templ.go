@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func accountBody(v *visit, u casework.User, alerts access.Alerts, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -155,7 +154,6 @@ func accountBody(v *visit, u casework.User, alerts access.Alerts, logins []acces
 	})
 }
 
-//go:noinline
 func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -237,8 +235,6 @@ func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 }
 
 // alertsBody also has the field of a way that is off while it holds an address, so that its owner can remove it.
-//
-//go:noinline
 func alertsBody(v *visit, f *ui.Form, a access.Alerts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -336,7 +332,6 @@ func alertsBody(v *visit, f *ui.Form, a access.Alerts) templ.Component {
 	})
 }
 
-//go:noinline
 func passwordBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -392,7 +387,6 @@ func passwordBody(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func factorBody(f *ui.Form, on bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -445,7 +439,6 @@ func factorBody(f *ui.Form, on bool) templ.Component {
 	})
 }
 
-//go:noinline
 func secretBody(f *ui.Form, secret access.SecondFactor) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -506,7 +499,6 @@ func secretBody(f *ui.Form, secret access.SecondFactor) templ.Component {
 	})
 }
 
-//go:noinline
 func firstCode(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -554,7 +546,6 @@ func firstCode(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func confirmBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -597,7 +588,6 @@ func confirmBody(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func newTokenBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -670,7 +660,6 @@ func newTokenBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func tokenBody(bearer string, t access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -731,7 +720,6 @@ func tokenBody(bearer string, t access.Token) templ.Component {
 	})
 }
 
-//go:noinline
 func failingAlerts(v *visit, a access.Alerts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,7 +21,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -212,7 +211,6 @@ func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) 
 	})
 }
 
-//go:noinline
 func policyBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -277,7 +275,6 @@ func policyBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func userFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -330,7 +327,6 @@ func userFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func unitField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -356,7 +352,6 @@ func unitField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func roleHelp(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -405,7 +400,6 @@ func roleHelp(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
 func newUserBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -537,7 +531,6 @@ func newUserBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -750,7 +743,6 @@ func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSessio
 	})
 }
 
-//go:noinline
 func signInHelp(v *visit, u casework.User, logins int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -835,8 +827,6 @@ func factorState(v *visit, u casework.User) string {
 }
 
 // tokenLines lists tokens that still work; each can be ended.
-//
-//go:noinline
 func tokenLines(v *visit, tokens []access.Token, action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -906,7 +896,6 @@ func tokenLines(v *visit, tokens []access.Token, action string) templ.Component 
 	})
 }
 
-//go:noinline
 func givenLinkBody(u casework.User, address string, l access.AccountLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

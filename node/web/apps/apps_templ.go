@@ -32,7 +32,6 @@ func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
 	return templ.Join(drawn...), nil
 }
 
-//go:noinline
 func portNotice(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -78,7 +77,6 @@ func portNotice(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
 func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -358,7 +356,6 @@ func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 	})
 }
 
-//go:noinline
 func termsFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -388,7 +385,6 @@ func termsFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -567,7 +563,6 @@ func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) tem
 	})
 }
 
-//go:noinline
 func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -883,7 +878,6 @@ func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) te
 	})
 }
 
-//go:noinline
 func keyBody(v *visit, app partnerapp.App, key partnerapp.AppToken, replaces bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,7 +22,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -183,7 +182,6 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 	})
 }
 
-//go:noinline
 func housePlan(v *visit, h care.HouseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -259,7 +257,6 @@ func housePlan(v *visit, h care.HouseView) templ.Component {
 	})
 }
 
-//go:noinline
 func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -424,7 +421,6 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 	})
 }
 
-//go:noinline
 func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,7 +21,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func endBody(v *visit, file care.File, frame web.CaseFile, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -200,7 +199,6 @@ func endBody(v *visit, file care.File, frame web.CaseFile, f *ui.Form, both []we
 	})
 }
 
-//go:noinline
 func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -361,7 +359,6 @@ func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []web.Difference) 
 	})
 }
 
-//go:noinline
 func settleBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

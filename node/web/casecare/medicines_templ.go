@@ -24,8 +24,6 @@ import (
 
 // medicinesGroup is the doses of today. m is nil for a reader who may not see medicines.
 // It says whose they are, because a link from Hari ini jumps past the name.
-//
-//go:noinline
 func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -128,8 +126,6 @@ func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
 }
 
 // namedMedicines are those that an assessment names. Nothing is due until somebody puts them on the list.
-//
-//go:noinline
 func namedMedicines(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -184,7 +180,6 @@ func namedMedicines(v *visit, m medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func allergyLine(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -225,7 +220,6 @@ func allergyLine(v *visit, m medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -258,7 +252,6 @@ func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -496,7 +489,6 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 	})
 }
 
-//go:noinline
 func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -562,7 +554,6 @@ func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) t
 	})
 }
 
-//go:noinline
 func prescriptionForm(v *visit, f *ui.Form, save string, allergic bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -748,7 +739,6 @@ func prescriptionForm(v *visit, f *ui.Form, save string, allergic bool) templ.Co
 	})
 }
 
-//go:noinline
 func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change, stop *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -881,7 +871,6 @@ func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change,
 	})
 }
 
-//go:noinline
 func doseBody(v *visit, f *ui.Form, m medicineDay, row care.ChartRow, slot care.Slot, beaten bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,8 +21,6 @@ import (
 )
 
 // goalsGroup has a button for each goal, and one form for a session of which there is more to say.
-//
-//go:noinline
 func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -131,7 +129,6 @@ func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	})
 }
 
-//go:noinline
 func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -240,8 +237,6 @@ func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Componen
 }
 
 // sessionLine is a service that was given. change is where it is corrected, if it may be.
-//
-//go:noinline
 func sessionLine(v *visit, s caseload.BriefSession, details, change string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -303,8 +298,6 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 }
 
 // ownWork is the goals and the sessions of a profession.
-//
-//go:noinline
 func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -385,7 +378,6 @@ func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -472,8 +464,6 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 }
 
 // ownRequests are the sections that the reader is asked for.
-//
-//go:noinline
 func ownRequests(v *visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -16,7 +16,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -101,7 +100,6 @@ func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component
 	})
 }
 
-//go:noinline
 func nextStepState(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,7 +170,6 @@ func nextStepState(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component
 	})
 }
 
-//go:noinline
 func otherWays(ways []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

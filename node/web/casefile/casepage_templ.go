@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -158,7 +157,6 @@ func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Compone
 	})
 }
 
-//go:noinline
 func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -206,7 +204,6 @@ func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
 func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -356,7 +353,6 @@ func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 	})
 }
 
-//go:noinline
 func claimForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -430,7 +426,6 @@ func claimForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func noteBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,8 +22,6 @@ import (
 )
 
 // papersBody has what is known of the person and the case, and what is on paper.
-//
-//go:noinline
 func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -267,7 +265,6 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 	})
 }
 
-//go:noinline
 func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[casework.Document]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -456,7 +453,6 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 	})
 }
 
-//go:noinline
 func documentForm(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

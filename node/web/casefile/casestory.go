@@ -72,7 +72,7 @@ func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 		e.title, e.who = v.stepTitle(f, *m.Step), caseparts.Author(v.Visit, f, m.Step.By, m.Step.Balai)
 		e.title = cmp.Or(words.Sentences(parts.Codes(v.Visit, "story.changed", m.Changed())...), e.title)
 		if m.Step.What != casework.FormSigned {
-			e.text = words.Stored(v.Ctx, v.Lang.Words(m.Step.Words))
+			e.text = words.Stored(v.Ctx, v.Say(m.Step.Words))
 		}
 	case m.Document != nil:
 		e.title, e.who = v.T("story.document", "title", m.Document.Title), caseparts.Author(v.Visit, f, m.Document.By, m.Document.Balai)

@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -177,7 +176,6 @@ func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) 
 	})
 }
 
-//go:noinline
 func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -223,7 +221,6 @@ func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
-//go:noinline
 func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -311,7 +308,6 @@ func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	})
 }
 
-//go:noinline
 func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -367,7 +363,6 @@ func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
-//go:noinline
 func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,7 +18,7 @@ import (
 func retractionRoutes(r router) {
 	r.Page("GET /kasus/{id}/salah-input", web.Unfilled((*visit).showRetractions), "listEntries listRetractions",
 		casework.ReadCase, casework.FollowUp, access.Assist)
-	r.Page("POST /kasus/{id}/salah-input", (*visit).retract, "retractEntry", casework.AddToCase, casework.Assign, access.Assist)
+	r.Page("POST /kasus/{id}/salah-input", (*visit).retract, "previewMove retractEntry", casework.AddToCase, casework.Assign, access.Assist)
 	r.Page("POST /kasus/{id}/salah-input/{row}", (*visit).reviewRetraction, "reviewRetraction",
 		casework.Assign, casework.AddToCase, access.Assist)
 }
@@ -71,6 +71,16 @@ func (v *visit) showRetractions(form *ui.Form) error {
 func (v *visit) retract() error {
 	form := v.Form()
 	in := caseload.NewRetraction{Entry: v.Query("entri"), Reason: form.Value("reason"), Why: form.Trim("why"), MoveTo: form.Trim("moveTo")}
+	if in.MoveTo != "" {
+		target, err := v.cases.PreviewMove(v.Ctx, v.By, v.CaseID(), in)
+		if err != nil {
+			return v.ShowFaults(form, err, v.showRetractions)
+		}
+		if form.Value("target") != string(target.Case) {
+			form.Action = v.retractPath(in.Entry)
+			return v.Show(ui.PageProps{Title: v.T("retract.title"), Form: form}, confirmMoveBody(v, form, target))
+		}
+	}
 	_, err := v.cases.Retract(v.Ctx, v.By, v.CaseID(), in)
 	said := v.T("retract.done")
 	if in.MoveTo != "" {
@@ -80,9 +90,24 @@ func (v *visit) retract() error {
 }
 
 func (v *visit) reviewRetraction() error {
-	in := caseload.RetractionReview{Undo: v.Form().Value("undo") != ""}
+	in := caseload.RetractionReview{Undo: v.Form().Value("undo") != "", Checked: v.Form().Value("checked") != ""}
 	r, err := v.cases.ReviewRetraction(v.Ctx, v.By, v.CaseID(), v.Part("row"), in)
-	return v.Pressed(err, v.CasePath("salah-input"), v.Code("retract.state", r.State))
+	return v.Pressed(err, v.CasePath("salah-input"), v.retractionState(r))
+}
+
+func (v *visit) retractionState(r caseload.Retraction) string {
+	return words.Sentences(v.WordsIf(r.Moved, "move.state"), v.Code("retract.state", r.State))
+}
+
+// quotingLinks lead to the signed letters that quote a retracted entry.
+func (v *visit) quotingLinks(r caseload.Retraction) []ui.NavItem {
+	return sliceutil.Map(r.Letters, func(l caseload.QuotingLetter) ui.NavItem {
+		label := v.T("quote.replaced", "number", l.Number)
+		if l.Valid {
+			label = v.T("quote.valid", "number", l.Number)
+		}
+		return ui.NavItem{Href: "/surat/" + string(l.ID), Label: label}
+	})
 }
 
 func (v *visit) entryTitle(kind table.Name, claim casework.ClaimKind) string {

@@ -22,7 +22,14 @@ func TestAWrongDocumentIsGoneInThreeClicks(t *testing.T) {
 		w.See(w.Get(at+"/berkas"), `href="`+form+`"`)
 		w.See(w.Get(form), title, `action="`+form+`"`, `value="wrong-person"`)
 		w.See(w.Post(form), title, "Ada yang perlu diperbaiki")
-		w.See(w.Post(form, "reason", "wrong-person", "moveTo", moveTo), "Milik orang lain", "Minta dikembalikan")
+		answer := w.Post(form, "reason", "wrong-person", "moveTo", moveTo)
+		if moveTo == "" {
+			w.See(answer, "Milik orang lain", "Minta dikembalikan")
+		} else { // a move first shows whose number was typed
+			w.See(answer, "Pindahkan entri ini ke berkas Bambang ("+right.Number+")?", `value="`+string(right.ID)+`"`)
+			w.SeeNone(w.Get("/kasus/"+string(right.ID)+"/berkas"), title)
+			w.See(w.Post(form, "reason", "wrong-person", "moveTo", moveTo, "target", string(right.ID)), "Dipindahkan ke kasus lain")
+		}
 		for _, page := range []string{"", "/berkas", "/salah-input", "?semua=1"} {
 			w.SeeNone(w.Get(at+page), title, "{day}")
 		}

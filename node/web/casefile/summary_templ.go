@@ -15,7 +15,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func personSummary(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -89,7 +88,6 @@ func personSummary(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
 func summaryText(text string, link ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -121,7 +119,6 @@ func summaryText(text string, link ui.NavItem) templ.Component {
 	})
 }
 
-//go:noinline
 func unknownFacts(facts []ui.NavItem, linked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -101,7 +100,6 @@ func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 	})
 }
 
-//go:noinline
 func group(v *web.Visit, title string, list []circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -147,7 +145,6 @@ func group(v *web.Visit, title string, list []circular.Circular) templ.Component
 	})
 }
 
-//go:noinline
 func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -390,8 +387,6 @@ func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 }
 
 // standing says what the circular means for this balai.
-//
-//go:noinline
 func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -451,7 +446,6 @@ func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	})
 }
 
-//go:noinline
 func changes(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

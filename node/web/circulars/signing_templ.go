@@ -16,7 +16,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func newBody(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -160,7 +159,6 @@ func newBody(v *web.Visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func signStep(v *web.Visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -213,8 +211,6 @@ func signStep(v *web.Visit) templ.Component {
 }
 
 // signingSteps tell how one more signature comes to a circular.
-//
-//go:noinline
 func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -362,7 +358,6 @@ func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 	})
 }
 
-//go:noinline
 func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -501,7 +496,6 @@ func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	})
 }
 
-//go:noinline
 func handInBody(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -25,8 +25,6 @@ import (
 )
 
 // circleBody says who is around the person, and what each may hear.
-//
-//go:noinline
 func circleBody(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -156,7 +154,6 @@ func circleBody(v *visit, c circleView) templ.Component {
 	})
 }
 
-//go:noinline
 func familyAndReferrers(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -316,7 +313,6 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 	})
 }
 
-//go:noinline
 func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -401,7 +397,6 @@ func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component 
 	})
 }
 
-//go:noinline
 func addSomeone(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -445,7 +440,6 @@ func addSomeone(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -539,8 +533,6 @@ func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 }
 
 // someoneFields leave out what is not shown of a.
-//
-//go:noinline
 func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -619,7 +611,6 @@ func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	})
 }
 
-//go:noinline
 func teamGroup(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

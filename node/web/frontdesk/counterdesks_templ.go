@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func counterDesksBody(v *visit, desks counter.DeskList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -149,7 +148,6 @@ func counterDesksBody(v *visit, desks counter.DeskList) templ.Component {
 	})
 }
 
-//go:noinline
 func counterDeskBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -240,7 +238,6 @@ func counterDeskBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func counterMonthBody(v *visit, desks []counter.DeskMonth, months []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -14,7 +14,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -125,7 +124,6 @@ func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	})
 }
 
-//go:noinline
 func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -288,7 +286,6 @@ func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 	})
 }
 
-//go:noinline
 func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -324,7 +321,6 @@ func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 	})
 }
 
-//go:noinline
 func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -360,7 +356,6 @@ func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	})
 }
 
-//go:noinline
 func handbookPartBody(v *visit, part handbook.Reader, contents []ui.NavItem, html map[string]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

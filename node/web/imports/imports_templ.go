@@ -23,7 +23,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -196,7 +195,6 @@ func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	})
 }
 
-//go:noinline
 func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -387,7 +385,6 @@ func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) tem
 	})
 }
 
-//go:noinline
 func importNotices(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -451,7 +448,6 @@ func importNotices(u exchange.Upload) templ.Component {
 	})
 }
 
-//go:noinline
 func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -577,7 +573,6 @@ func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func importResult(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -640,7 +635,6 @@ func importResult(u exchange.Upload) templ.Component {
 	})
 }
 
-//go:noinline
 func importSide(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -792,7 +786,6 @@ func importSide(u exchange.Upload) templ.Component {
 	})
 }
 
-//go:noinline
 func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -986,7 +979,6 @@ func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.Import
 	})
 }
 
-//go:noinline
 func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1024,7 +1016,6 @@ func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Comp
 	})
 }
 
-//go:noinline
 func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1073,7 +1064,6 @@ func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
 	})
 }
 
-//go:noinline
 func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, title string, columns []int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1119,7 +1109,6 @@ func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, ti
 	})
 }
 
-//go:noinline
 func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.ImportRow]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1175,7 +1164,6 @@ func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.Imp
 	})
 }
 
-//go:noinline
 func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1276,7 +1264,6 @@ func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	})
 }
 
-//go:noinline
 func registerBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1382,7 +1369,6 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func archiveBody(v *visit, o caseload.Overview, restricted bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -36,6 +36,7 @@ func (v *visit) editLetterPage() error {
 	}
 	f := v.letterForm(got.Letter.Case)
 	f.SetVersion(got.Letter.Version)
+	v.followLetter(f, got.Letter)
 	return v.showLetterForm(f, got)
 }
 
@@ -44,6 +45,7 @@ func (v *visit) showLetterForm(f *ui.Form, got letter.View) error {
 	fresh := !f.Values.Has("subject")
 	f.Action = paths.Letter(l.ID) + "/ubah"
 	ui.Fill(f, l, "nature", "subject", "enclosures", "class")
+	f.Set(shownField, encodeShown(l))
 	f.Set("to.name", l.To.Name)
 	f.Set("to.place", l.To.Place)
 	if l.To.Private && fresh {
@@ -89,10 +91,14 @@ func (v *visit) editLetter() error {
 		return err
 	}
 	f := v.letterForm(got.Letter.Case)
+	if got.Edit && v.followLetter(f, got.Letter) {
+		return v.showLetterForm(f, got)
+	}
 	told := v.T("letter.saved")
 	saved, err := v.letters.Edit(v.Ctx, v.By, v.letterID(), v.Version(), letterPatch(f, got.Letter))
 	if err == nil && f.Value("lanjut") != "" {
 		f.Values.Set("_versi", strconv.FormatUint(saved.Letter.Version, 10)) // it is saved, whatever comes of the next step
+		f.Values.Del(shownField)
 		got, told = saved, v.T("letter.done.submit")
 		_, err = v.letters.Act(v.Ctx, v.By, v.letterID(), saved.Letter.Version, letter.Submit, "")
 	}

@@ -115,6 +115,9 @@ func (v *visit) letterActs(got letter.View) (acts []ui.Act) {
 	if got.Edit {
 		acts = append(acts, ui.GoTo(paths.Letter(l.ID)+"/ubah", v.T("letter.edit")))
 	}
+	if len(got.Obstacles) > 0 && l.State != letter.Draft {
+		return acts
+	}
 	if n := len(got.Through); n > 1 {
 		label := v.T("letter.through." + string(got.Through[0]) + "." + string(got.Through[n-1]))
 		acts = append(acts, ui.PostTo(paths.Letter(l.ID), label, "_versi", version, "act", string(got.Through[n-1]), "sekaligus", "1").Filled())

@@ -2,6 +2,7 @@ package letters
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -134,6 +135,10 @@ func (v *visit) actOnLetter() (err error) {
 		_, err = v.letters.ActThrough(v.Ctx, v.By, v.letterID(), v.Version(), act)
 	} else {
 		_, err = v.letters.Act(v.Ctx, v.By, v.letterID(), v.Version(), act, f.Trim("words-"+string(act)))
+	}
+	if act == letter.Sign && errors.Is(err, casework.Conflict) {
+		f.Words = words.Sentences(v.T("prefill.unsigned"), v.ErrorText(err))
+		return v.showLetter(f)
 	}
 	return v.Finish(f, err, parts.WithFaultsAt(map[string]string{"words": "words-" + string(act)}, v.showLetter), paths.Letter(v.letterID()), v.T("letter.done."+string(act)))
 }

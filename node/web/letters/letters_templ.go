@@ -18,7 +18,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter.Card], counts map[letter.State]int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -168,7 +167,6 @@ func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter
 	})
 }
 
-//go:noinline
 func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -248,7 +246,6 @@ func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 	})
 }
 
-//go:noinline
 func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -307,7 +304,6 @@ func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -394,7 +390,6 @@ func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, next 
 	})
 }
 
-//go:noinline
 func registerRow(v *visit, e letter.RegisterEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

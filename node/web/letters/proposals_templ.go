@@ -24,7 +24,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -196,7 +195,6 @@ func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -436,7 +434,6 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -619,7 +616,6 @@ func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -728,7 +724,6 @@ func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	})
 }
 
-//go:noinline
 func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -846,7 +841,6 @@ func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Compon
 	})
 }
 
-//go:noinline
 func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnnex) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -948,7 +942,6 @@ func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnne
 	})
 }
 
-//go:noinline
 func ownListsBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,7 +19,6 @@ import (
 	"serasi/node/wishes"
 )
 
-//go:noinline
 func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -81,7 +80,6 @@ func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	})
 }
 
-//go:noinline
 func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -127,7 +125,6 @@ func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	})
 }
 
-//go:noinline
 func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -330,7 +327,6 @@ func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 	})
 }
 
-//go:noinline
 func ownLine(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -380,7 +376,6 @@ func ownLine(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
-//go:noinline
 func nextStep(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -441,7 +436,6 @@ func nextStep(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
-//go:noinline
 func step(title, what, more string, acts ...ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -498,7 +492,6 @@ func step(title, what, more string, acts ...ui.Act) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -686,7 +679,6 @@ func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -732,7 +724,6 @@ func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Comp
 	})
 }
 
-//go:noinline
 func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -897,7 +888,6 @@ func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	})
 }
 
-//go:noinline
 func letterPaper(v *visit, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -26,7 +26,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func agentDayBody(v *agentVisit, day district.Day) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -152,7 +151,6 @@ func agentDayBody(v *agentVisit, day district.Day) templ.Component {
 	})
 }
 
-//go:noinline
 func agentList(v *agentVisit, list []district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -269,7 +267,6 @@ func agentList(v *agentVisit, list []district.InboundReferral) templ.Component {
 	})
 }
 
-//go:noinline
 func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -363,7 +360,6 @@ func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) tem
 	})
 }
 
-//go:noinline
 func agentReferralBody(v *agentVisit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -535,7 +531,6 @@ func agentReferralBody(v *agentVisit, f *ui.Form, r district.InboundReferral) te
 	})
 }
 
-//go:noinline
 func agentNextStep(v *agentVisit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -716,8 +711,6 @@ func agentNextStep(v *agentVisit, r district.InboundReferral) templ.Component {
 
 // agentStepButtons take all steps in a row that are the agent's in one click. The first stays possible alone,
 // by the value single: a colleague may be meant to take the next.
-//
-//go:noinline
 func agentStepButtons(v *agentVisit, from district.State, single string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -779,7 +772,6 @@ func agentStepButtons(v *agentVisit, from district.State, single string) templ.C
 	})
 }
 
-//go:noinline
 func agentStepForms(v *agentVisit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -903,7 +895,6 @@ func agentStepForms(v *agentVisit, f *ui.Form, r district.InboundReferral) templ
 	})
 }
 
-//go:noinline
 func agentPaperBody(v *agentVisit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1024,7 +1015,6 @@ func agentPaperBody(v *agentVisit, r district.InboundReferral) templ.Component {
 	})
 }
 
-//go:noinline
 func agentAftercareBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,7 +17,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func agentSignInBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -140,7 +139,6 @@ func agentSignInBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func agentResendBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -188,7 +186,6 @@ func agentResendBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func agentLinkBody(v *visit, f *ui.Form, l access.LinkedAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -323,7 +320,6 @@ func agentLinkBody(v *visit, f *ui.Form, l access.LinkedAccount) templ.Component
 	})
 }
 
-//go:noinline
 func newPasswordFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -353,7 +349,6 @@ func newPasswordFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func agentPasswordBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -25,7 +25,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -100,8 +99,6 @@ func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component
 }
 
 // inboundFields ask about the person. Children stand before the folds.
-//
-//go:noinline
 func inboundFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -227,7 +224,6 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -271,7 +267,6 @@ func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -525,7 +520,6 @@ func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Op
 	})
 }
 
-//go:noinline
 func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -635,7 +629,6 @@ func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known
 	})
 }
 
-//go:noinline
 func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -765,7 +758,6 @@ func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ
 	})
 }
 
-//go:noinline
 func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -794,8 +786,6 @@ func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 }
 
 // inboundContent is what both sides have written, the latest first.
-//
-//go:noinline
 func inboundContent(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

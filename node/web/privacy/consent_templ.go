@@ -17,7 +17,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func consentForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,7 +162,6 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func consentLines(v *visit, f web.CaseFile, list []casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -235,7 +233,6 @@ func consentLines(v *visit, f web.CaseFile, list []casework.Consent) templ.Compo
 	})
 }
 
-//go:noinline
 func consentTag(v *visit, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -323,7 +320,6 @@ func consentTag(v *visit, c casework.Consent) templ.Component {
 	})
 }
 
-//go:noinline
 func withdrawBody(v *visit, form *ui.Form, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,7 +21,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func erasureTag(e access.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -59,7 +58,6 @@ func erasureTag(e access.Erasure) templ.Component {
 	})
 }
 
-//go:noinline
 func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -231,7 +229,6 @@ func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	})
 }
 
-//go:noinline
 func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.UserID]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -532,7 +529,6 @@ func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.User
 	})
 }
 
-//go:noinline
 func whenField(f *ui.Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -580,7 +576,6 @@ func whenField(f *ui.Form, name, legend string) templ.Component {
 	})
 }
 
-//go:noinline
 func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -678,7 +673,6 @@ func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
 func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected, all int, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1022,7 +1016,6 @@ func incidentFacts(v *visit, i access.Breach) (f parts.Facts) {
 	return f
 }
 
-//go:noinline
 func affectedCases(v *visit, i access.Breach, page []access.Affected, all int, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,7 +17,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func findBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -65,7 +64,6 @@ func findBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -264,7 +262,6 @@ func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act) temp
 	})
 }
 
-//go:noinline
 func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -313,8 +310,6 @@ func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component 
 }
 
 // requestForms offers the answer before a copy is made too, because a download does not reload the page.
-//
-//go:noinline
 func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -431,7 +426,6 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 	})
 }
 
-//go:noinline
 func answerForm(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -196,8 +195,6 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 
 // recordFields are the handover record, form F8. What the sender wrote stays in sight, so
 // that the receiver can check it.
-//
-//go:noinline
 func recordFields(f *ui.Form, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -305,7 +302,6 @@ func recordFields(f *ui.Form, h referral.Handoff) templ.Component {
 	})
 }
 
-//go:noinline
 func recordPairs(f *ui.Form, keys []string, optional bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -197,7 +196,6 @@ func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Comp
 	})
 }
 
-//go:noinline
 func handoffTags(h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -235,7 +233,6 @@ func handoffTags(h referral.Handoff) templ.Component {
 	})
 }
 
-//go:noinline
 func handoffNotices(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -319,7 +316,6 @@ func handoffNotices(v *visit, h handoffView) templ.Component {
 	})
 }
 
-//go:noinline
 func handoffNext(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -376,8 +372,6 @@ func handoffNext(v *visit, h handoffView) templ.Component {
 }
 
 // handoffSummary is all that the two balai have written to each other.
-//
-//go:noinline
 func handoffSummary(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -519,8 +513,6 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 }
 
 // answersToOffer are accept, ask and decline. What is filled in with one decides which step it is: see findStep.
-//
-//go:noinline
 func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -699,7 +691,6 @@ func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 	})
 }
 
-//go:noinline
 func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -773,7 +764,6 @@ func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Compone
 	})
 }
 
-//go:noinline
 func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -801,7 +791,6 @@ func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	})
 }
 
-//go:noinline
 func carerField(v *visit, f *ui.Form, id casework.HandoffID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

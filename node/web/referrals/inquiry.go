@@ -46,7 +46,7 @@ func (v *visit) showAround(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("around.title"), Form: f}, templ.Join(oneClickNote(v, letter), aroundBody(v, f, options, asked)))
+	return v.Show(ui.PageProps{Title: v.T("around.title"), Form: f}, templ.Join(oneClickNote(v, letter), aroundBody(v, f, options, asked, letter)))
 }
 
 func (v *visit) askAround() error {

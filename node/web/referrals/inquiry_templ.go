@@ -17,8 +17,7 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
-func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inquiry) templ.Component {
+func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inquiry, letter *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -61,7 +60,7 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, a := range q.Asked {
-						templ_7745c5c3_Err = ui.Line(v.BalaiName(a.Balai), v.withOneClick(v.askedLine(a), a)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Line(v.BalaiName(a.Balai), v.withOneClick(v.askedLine(a), a, letter)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -151,7 +150,6 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 	})
 }
 
-//go:noinline
 func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -216,7 +214,6 @@ func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Componen
 	})
 }
 
-//go:noinline
 func heardAnswerForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

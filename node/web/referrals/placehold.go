@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -20,13 +21,14 @@ func (v *visit) saidYes(a directory.Asked) bool {
 }
 
 // withOneClick gives the line of a balai that said yes the button that offers at once.
-func (v *visit) withOneClick(line ui.LineProps, a directory.Asked) ui.LineProps {
+func (v *visit) withOneClick(line ui.LineProps, a directory.Asked, letter *ui.Form) ui.LineProps {
 	switch {
 	case a.End == directory.Chosen:
 		line.Act = ui.Act{}
 	case v.saidYes(a) && v.May(casework.PrepareOffer):
-		line.Act = ui.PostTo(v.CasePath("tanya", "rujuk"), v.T("hold.offer", "balai", v.BalaiTown(a.Balai)), "to", string(a.Balai))
 		line.What = words.Dotted(line.What, v.sendWarning(a.Balai))
+		line.Act = ui.PostTo(v.CasePath("tanya", "rujuk"), v.T("hold.offer", "balai", v.BalaiTown(a.Balai)),
+			"to", string(a.Balai), shownField, digestOfLetter(letter))
 	}
 	return line
 }
@@ -90,10 +92,13 @@ func (v *visit) fillQuickLetter(f *ui.Form, advice directory.Advice) error {
 	for _, name := range letterFields {
 		if text := strings.Join(draft.Fields[name], ""); text != "" {
 			f.Set(name, text)
+			if prefill, found := draft.Fields[parts.PrefillField(name)]; found {
+				f.Values[parts.PrefillField(name)] = prefill
+			}
 		}
 	}
 	if advice.After != "" {
-		if err := v.fillRefused(f, advice.After); err != nil {
+		if err := v.fillRefused(f, advice); err != nil {
 			return err
 		}
 	}
@@ -132,6 +137,9 @@ func (v *visit) offerToYes() error {
 		return v.Done(v.CasePath("tanya"), v.T("hold.gone"))
 	}
 	consented := slices.ContainsFunc(advice.Choices, func(c directory.Choice) bool { return c.Consent && f.Has("to", string(c.Code)) })
+	if f.Values.Has(shownField) && f.Value(shownField) != digestOfLetter(f) {
+		f.Words = v.T("prefill.unsigned")
+	}
 	if !consented || v.letterFold(f).Open {
 		return v.showReferAgain(f)
 	}

@@ -15,8 +15,6 @@ import (
 )
 
 // oneClickNote says what the button beside a yes will send. It is absent without a letter.
-//
-//go:noinline
 func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -95,6 +93,10 @@ func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
+					templ_7745c5c3_Err = ui.FactList(v.prefilledFacts(letter)).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
 				}
 				return nil
 			})
@@ -108,8 +110,6 @@ func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 }
 
 // holdState says what has become of the question of another balai.
-//
-//go:noinline
 func holdState(v *visit, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -148,7 +148,6 @@ func holdState(v *visit, q directory.HeardInquiry) templ.Component {
 	})
 }
 
-//go:noinline
 func holdField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -1,13 +1,20 @@
 package referrals
 
 import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/waits"
 	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/taskparts"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 func (v *visit) preparedPage() error { return v.showPrepared(nil) }
@@ -22,14 +29,61 @@ func (v *visit) showPrepared(f *ui.Form) error {
 		f = v.DraftForm("siapan-"+p.ID, p.Case)
 	}
 	f.Case = p.Case
-	lacks := p.LacksConsent && len(p.What.About()) == 1 && v.May(casework.Offer)
+	lacks := p.LacksConsent && len(p.Obstacles) <= 1 && len(p.What.About()) == 1 && v.May(casework.Offer)
 	if h, err := v.handoffs.Get(v.Ctx, v.By, p.What.Handoff); p.What.Handoff != "" && err == nil {
 		v.Subject = v.HandoffSubject(h)
 	} else if p.Case != "" {
 		v.AboutCase(p.Case)
 	}
+	var people []casework.Card
+	if about := p.What.About(); len(about) > 0 && p.Open() {
+		if people, err = v.cases.Cards(v.Ctx, v.By, about); err != nil {
+			return err
+		}
+	}
 	page := ui.PageProps{Title: v.T("prepared.title"), Head: preparedName(v, p), Form: f}
-	return v.Show(page, preparedBody(v, f, p, lacks))
+	return v.Show(page, preparedBody(v, f, p, people, lacks))
+}
+
+// isBlocked reports whether p cannot be signed on its page, which can record one missing consent.
+func isBlocked(p referral.Prepared, asksConsent bool) bool {
+	return len(p.Obstacles) > 0 && !asksConsent
+}
+
+// peopleFacts show the signer whom the letter will name.
+func (v *visit) peopleFacts(people []casework.Card) []ui.Fact {
+	var f parts.Facts
+	for _, c := range people {
+		f.Link(c.Number, cmp.Or(c.Name, c.Number), paths.Case(c.ID, ""))
+	}
+	return f
+}
+
+// leaveOutActs let the rest of a group go without a person who cannot.
+func (v *visit) leaveOutActs(p referral.Prepared) []ui.Act {
+	rest := len(sendableCases(p))
+	if rest == 0 || rest == len(p.What.About()) || len(p.Outdated) > 0 {
+		return nil
+	}
+	return []ui.Act{ui.Press("buat", "tanpa", v.T("obstacle.leaveout"))}
+}
+
+// leaveOutBlocked takes the people with an obstacle out of a prepared group.
+func (v *visit) leaveOutBlocked(id string, version uint64) (referral.Prepared, error) {
+	p, err := v.handoffs.Prepared(v.Ctx, v.By, id)
+	if err != nil || p.What.Offer == nil {
+		return p, err
+	}
+	o := p.What.Offer
+	o.Cases = sendableCases(p)
+	maps.DeleteFunc(o.Grounds, func(id casework.CaseID, _ referral.Ground) bool { return !slices.Contains(o.Cases, id) })
+	return v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, p.What)
+}
+
+func sendableCases(p referral.Prepared) []casework.CaseID {
+	return slices.DeleteFunc(slices.Clone(p.What.About()), func(id casework.CaseID) bool {
+		return slices.ContainsFunc(p.Obstacles, func(o referral.Obstacle) bool { return o.Case == id })
+	})
 }
 
 // signPrepared sends what was prepared, once what it rests on is recorded: the
@@ -71,6 +125,12 @@ func (v *visit) preparedAct() (err error) {
 	switch f.Value("buat") {
 	case "kirim":
 		p, err = v.signPrepared(f, id, version)
+		if errors.Is(err, casework.Conflict) || errors.Is(err, casework.Frozen) {
+			f.Words = words.Sentences(v.T("prefill.unsigned"), v.ErrorText(err))
+			return v.showPrepared(f)
+		}
+	case "tanpa":
+		p, err = v.leaveOutBlocked(id, version)
 	case "kembalikan":
 		p, err = v.handoffs.ReturnPrepared(v.Ctx, v.By, id, version, f.Trim("text"))
 	case "batal":

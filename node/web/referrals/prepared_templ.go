@@ -21,8 +21,7 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
-func preparedBody(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.Component {
+func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.Card, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -39,7 +38,23 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
+		if isBlocked(p, lacks) {
+			templ_7745c5c3_Err = obstacleNotice(v, v.obstacleFacts(p.Obstacles, people)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		if p.Open() {
+			if !p.Updated.IsZero() && len(p.Outdated) == 0 {
+				templ_7745c5c3_Err = ui.Hint(v.T("prefill.followed", "time", words.Time(ctx, p.Updated))).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			templ_7745c5c3_Err = v.RiskBands(append([]casework.CaseID{p.Case}, p.What.About()...)...).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -54,6 +69,10 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+		}
+		templ_7745c5c3_Err = ui.FactList(v.peopleFacts(people)).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
 		}
 		templ_7745c5c3_Err = ui.FactList(v.preparedFacts(p, lacks)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
@@ -196,7 +215,6 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 	})
 }
 
-//go:noinline
 func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -236,11 +254,16 @@ func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if v.May(casework.Offer) {
+			if isBlocked(p, lacks) {
+				templ_7745c5c3_Err = ui.NextStep(v.T("handoff.next"), v.T("obstacle.next"), v.leaveOutActs(p)...).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			} else if v.May(casework.Offer) {
 				sign := ui.Press("buat", "kirim", v.T("prepared.sign"))
 				templ_7745c5c3_Err = ui.NextStep(v.T("handoff.next"), v.T("prepared.question"), sign.Filled()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
@@ -270,7 +293,7 @@ func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -316,7 +339,7 @@ func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -343,7 +366,7 @@ func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 						return templ_7745c5c3_Err
 					}
 				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, " ")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, " ")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -15,6 +15,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 )
 
@@ -27,15 +28,18 @@ func (v *visit) referPage() error {
 	if err != nil {
 		return err
 	}
+	if isUnreferable(advice) {
+		return v.showUnreferable(advice)
+	}
 	f := v.DraftForm(referDraft, v.CaseID())
 	drafted := f.Value("to")
 	if id := v.Query("siapan"); id != "" {
-		if err := v.fillPrepared(f, id); err != nil {
+		if err := v.fillPrepared(f, id, advice); err != nil {
 			return err
 		}
 	}
-	if advice.After != "" {
-		if err := v.fillRefused(f, advice.After); err != nil {
+	if advice.After != "" && f.Value("siapan") == "" {
+		if err := v.fillRefused(f, advice); err != nil {
 			return err
 		}
 	}
@@ -58,8 +62,8 @@ const adviceLine = "%s sudah ditanya dan menyarankan %s. %s"
 
 // fillRefused begins the letter with the one that was refused, and with the advice
 // of the balai that was asked, if it gave one: where to, and why.
-func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
-	h, err := v.handoffs.Get(v.Ctx, v.By, id)
+func (v *visit) fillRefused(f *ui.Form, a directory.Advice) error {
+	h, err := v.handoffs.Get(v.Ctx, v.By, a.After)
 	if err != nil {
 		return err
 	}
@@ -81,12 +85,12 @@ func (v *visit) fillRefused(f *ui.Form, id casework.HandoffID) error {
 			}
 		}
 	}
-	return nil
+	return v.reviewRefused(f, h, a)
 }
 
 // fillLetter puts what the file says into the fields that are still empty.
 func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
-	ui.Fill(f, a, letterFields...)
+	v.followCase(f, a)
 	f.Set("kind", string(referral.Transfer))
 	if a.Proposed != "" {
 		f.Set("to", string(a.Proposed))
@@ -97,13 +101,13 @@ func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 }
 
 // fillPrepared puts a letter that waits for the head back into the form.
-func (v *visit) fillPrepared(f *ui.Form, id string) error {
+func (v *visit) fillPrepared(f *ui.Form, id string, a directory.Advice) error {
 	p, err := v.handoffs.Prepared(v.Ctx, v.By, id)
 	if err != nil {
 		return err
 	}
 	if o := p.What.Offer; o != nil {
-		restorePrepared(f, p, *o, offerFields...)
+		v.restorePrepared(f, p, a, *o, offerFields...)
 		f.Values.Set(bedField, bedAnswer(o.Residential))
 		f.Values.Set("answerIn", strconv.Itoa(int(o.AnswerIn.Hours()/24)))
 	}
@@ -111,10 +115,22 @@ func (v *visit) fillPrepared(f *ui.Form, id string) error {
 }
 
 // restorePrepared puts the letter of a preparation into a form, over any draft.
-func restorePrepared(f *ui.Form, p referral.Prepared, letter any, names ...string) {
+func (v *visit) restorePrepared(f *ui.Form, p referral.Prepared, a directory.Advice, letter any, names ...string) {
 	stored := ui.NewForm(url.Values{"siapan": {p.ID}, "siapanVersi": {strconv.FormatUint(p.Version, 10)}})
 	ui.Fill(stored, letter, names...)
 	maps.Copy(f.Values, stored.Values)
+	for _, name := range referral.CaseTextFields {
+		f.Values.Del(parts.PrefillField(name))
+	}
+	f.Values.Del(groupField)
+	if len(p.What.About()) > 1 {
+		f.Values.Set(groupField, strconv.Itoa(len(p.What.About())))
+		a = directory.Advice{}
+	}
+	current := adviceText(a)
+	for _, name := range p.Outdated {
+		v.askToCompare(f, name, *current.Field(name))
+	}
 }
 
 // refer sends the letter, or takes it on to the form for a partner.
@@ -171,8 +187,18 @@ func (v *visit) sendOffer(f *ui.Form) error {
 	if consentparts.GivesConsent(f) {
 		f.Values.Set("basis", "")
 	}
+	prefill, err := v.recheckForm(f)
+	if err != nil {
+		return err
+	}
+	if f.Bad() {
+		return v.showReferAgain(f)
+	}
 	o := v.offerOf(f)
-	err := casework.Faulty(v.offerFaults(f, o)...) // before a consent is kept for nothing
+	if err := v.keepPreparedTerms(f, &o); err != nil {
+		return err
+	}
+	err = casework.Faulty(v.offerFaults(f, o)...) // before a consent is kept for nothing
 	if err == nil {
 		err = caseparts.SaveSex(v.Visit, v.cases, f)
 	}
@@ -180,7 +206,7 @@ func (v *visit) sendOffer(f *ui.Form) error {
 		err = v.consentHere(f, v.CaseID(), o.To)
 	}
 	if err == nil {
-		err = v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true})
+		err = v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true, Prefill: prefill})
 	}
 	return v.showConsentFaults(f, err, "consent.ask", v.showReferAgain)
 }
@@ -210,7 +236,7 @@ func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
 		return v.FormDone(f, "/rujukan/"+string(made[0].ID), v.T("refer.sent"))
 	}
 	p, err := v.prepare(f, what)
-	if err == nil && signs {
+	if err == nil && signs && p.Updated.IsZero() { // else the case has changed the text, and the head reads it first
 		f.Values.Set("siapanVersi", strconv.FormatUint(p.Version, 10)) // it is changed, whatever comes of the signature
 		p, err = v.handoffs.SignPrepared(v.Ctx, v.By, p.ID, p.Version)
 	}

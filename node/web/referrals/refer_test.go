@@ -63,7 +63,7 @@ func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 			t.Errorf("the letter lacks %q\n%s", s, a.HTML)
 		}
 	}
-	if a.Has("dari rencana") || a.Has(`value="BKS" checked`) {
+	if a.Has(">dari rencana") || a.Has(`value="BKS" checked`) {
 		t.Error("what the file says takes the place of the letter")
 	}
 	w.Post("/draf", "_draf", "rujuk", "_kasus", string(c.ID), "to", "BKS", "kind", string(referral.Transfer), "reason", "diketik sendiri", "wanted", "x")

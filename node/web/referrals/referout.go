@@ -33,12 +33,13 @@ func (v *visit) toOutside(f *ui.Form) error {
 		return err
 	}
 	fields, known := map[string][]string{}, ui.NewForm(url.Values{"bidang": {string(referral.Rehabilitation)}})
-	ui.Fill(known, advice, "reason", "wanted", "given")
+	ui.Fill(known, advice, referral.CaseTextFields...)
 	maps.Copy(fields, d.Fields)
 	typed := false
 	for _, name := range letterFields {
 		if text := parts.LongText(f, name); text != "" && text != known.Trim(name) {
 			fields[name], typed = []string{text}, true
+			fields[parts.PrefillField(name)] = []string{cmp.Or(f.Value(parts.PrefillField(name)), known.Value(name))}
 		}
 	}
 	if typed {
@@ -56,6 +57,9 @@ func (v *visit) newOutsidePage() error {
 	if err != nil {
 		return err
 	}
+	if isUnreferable(advice) {
+		return v.showUnreferable(advice)
+	}
 	f := v.DraftForm(outsideDraft, v.CaseID())
 	if id := v.Query("siapan"); id != "" {
 		p, err := v.handoffs.Prepared(v.Ctx, v.By, id)
@@ -63,11 +67,11 @@ func (v *visit) newOutsidePage() error {
 			return err
 		}
 		if o := p.What.Outside; o != nil {
-			restorePrepared(f, p, *o, append([]string{"partner", "basis", "basisWhy"}, letterFields...)...)
+			v.restorePrepared(f, p, advice, *o, append([]string{"partner", "basis", "basisWhy"}, letterFields...)...)
 			f.SetDate("answerBy", string(o.AnswerBy))
 		}
 	}
-	ui.Fill(f, advice, "reason", "wanted", "given")
+	v.followCase(f, advice)
 	return v.showOutsideForm(f)
 }
 
@@ -107,12 +111,19 @@ func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 // visitor may not, it asks the head to.
 func (v *visit) referOutside() error {
 	f := v.DraftForm(outsideDraft, v.CaseID())
-	err := casework.Faulty(ui.Read[referral.NewOutside](f).Check()...) // before a consent is kept for nobody
+	prefill, err := v.recheckForm(f)
+	if err != nil {
+		return err
+	}
+	if f.Bad() {
+		return v.showOutsideForm(f)
+	}
+	err = casework.Faulty(ui.Read[referral.NewOutside](f).Check()...) // before a consent is kept for nobody
 	if err == nil {
 		err = v.consentHere(f, v.CaseID(), casework.BalaiCode(f.Value("partner")))
 	}
 	if o := ui.Read[referral.NewOutside](f); err == nil {
-		err = v.sendReferral(f, referral.NewPrepared{Outside: &o, Case: v.CaseID(), Complete: true})
+		err = v.sendReferral(f, referral.NewPrepared{Outside: &o, Case: v.CaseID(), Complete: true, Prefill: prefill})
 	}
 	return v.showConsentFaults(f, err, "outside.consent.ask", v.showOutsideForm)
 }

@@ -16,7 +16,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func reportBody(v *visit, p monthPage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -253,7 +252,6 @@ func reportBody(v *visit, p monthPage) templ.Component {
 	})
 }
 
-//go:noinline
 func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -299,7 +297,6 @@ func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ
 	})
 }
 
-//go:noinline
 func reportSide(v *visit, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -474,8 +471,6 @@ func reportSide(v *visit, r report.Report) templ.Component {
 }
 
 // chapterFigures puts text below the table, because it does not fit a column of numbers.
-//
-//go:noinline
 func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -548,7 +543,6 @@ func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	})
 }
 
-//go:noinline
 func figureRow(v *visit, p monthPage, f report.Figure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

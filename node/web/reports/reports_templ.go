@@ -23,7 +23,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -178,7 +177,6 @@ func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 	})
 }
 
-//go:noinline
 func correctionTable(r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -258,7 +256,6 @@ func correctionTable(r report.Report) templ.Component {
 	})
 }
 
-//go:noinline
 func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -351,7 +348,6 @@ func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	})
 }
 
-//go:noinline
 func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -448,7 +444,6 @@ func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 	})
 }
 
-//go:noinline
 func flowCell(r report.Report, by string, f report.Flow, column string, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -542,7 +537,6 @@ func flowCell(r report.Report, by string, f report.Flow, column string, n int) t
 	})
 }
 
-//go:noinline
 func behindBody(v *visit, b report.Behind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -750,7 +744,6 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 	})
 }
 
-//go:noinline
 func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -857,7 +850,6 @@ func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	})
 }
 
-//go:noinline
 func entryField(f *ui.Form, i report.Indicator) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -890,7 +882,6 @@ func entryField(f *ui.Form, i report.Indicator) templ.Component {
 	})
 }
 
-//go:noinline
 func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -993,7 +984,6 @@ func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	})
 }
 
-//go:noinline
 func companionBody(v *visit, f *ui.Form, c report.Companion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,7 +22,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -181,7 +180,6 @@ func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component 
 	})
 }
 
-//go:noinline
 func submissionFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -231,7 +229,6 @@ func submissionFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -295,7 +292,6 @@ func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func ratherTalk(v *visit, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -389,7 +385,6 @@ func ratherTalk(v *visit, p directory.Profile) templ.Component {
 	})
 }
 
-//go:noinline
 func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -481,7 +476,6 @@ func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	})
 }
 
-//go:noinline
 func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -703,7 +697,6 @@ func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) te
 	})
 }
 
-//go:noinline
 func askerForms(v *visit, f *ui.Form, st request.Status) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

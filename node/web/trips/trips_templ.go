@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func tripsBody(v *visit, list outreach.TripList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -83,7 +82,6 @@ func tripsBody(v *visit, list outreach.TripList) templ.Component {
 	})
 }
 
-//go:noinline
 func tripPlanBody(v *visit, f *ui.Form, t outreach.Trip, colleagues []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -223,7 +221,6 @@ func tripPlanBody(v *visit, f *ui.Form, t outreach.Trip, colleagues []ui.Option)
 	})
 }
 
-//go:noinline
 func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -475,7 +472,6 @@ func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList)
 	})
 }
 
-//go:noinline
 func meetingForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -597,7 +593,6 @@ func meetingForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func peopleMet(v *visit, t outreach.Trip, people outreach.PeopleList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -684,7 +679,6 @@ func peopleMet(v *visit, t outreach.Trip, people outreach.PeopleList) templ.Comp
 	})
 }
 
-//go:noinline
 func personMetBody(v *visit, f *ui.Form, t outreach.Trip, p outreach.PersonMet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -857,7 +851,6 @@ func personMetBody(v *visit, f *ui.Form, t outreach.Trip, p outreach.PersonMet) 
 	})
 }
 
-//go:noinline
 func tripReportBody(v *visit, f *ui.Form, t outreach.Trip) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

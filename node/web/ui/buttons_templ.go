@@ -15,7 +15,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func buttons(acts []Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -57,8 +56,6 @@ func buttons(acts []Act) templ.Component {
 }
 
 // Button draws an Act.
-//
-//go:noinline
 func Button(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -187,7 +184,6 @@ func Button(a Act) templ.Component {
 	})
 }
 
-//go:noinline
 func actButton(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -289,7 +285,6 @@ func actButton(a Act) templ.Component {
 	})
 }
 
-//go:noinline
 func actLabel(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -350,8 +345,6 @@ func actLabel(a Act) templ.Component {
 }
 
 // PrintButton prints the page. It needs script, and is hidden without it.
-//
-//go:noinline
 func PrintButton(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -391,8 +384,6 @@ func PrintButton(label string) templ.Component {
 }
 
 // Submit is the main button of a form.
-//
-//go:noinline
 func Submit(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -432,8 +423,6 @@ func Submit(label string) templ.Component {
 }
 
 // SubmitAs is a button that says what is meant: name=value goes along.
-//
-//go:noinline
 func SubmitAs(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -499,8 +488,6 @@ func SubmitAs(name, value, label string) templ.Component {
 }
 
 // Danger is a button for what cannot be taken back.
-//
-//go:noinline
 func Danger(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -566,8 +553,6 @@ func Danger(name, value, label string) templ.Component {
 }
 
 // LinkButton leads to the page of the main action.
-//
-//go:noinline
 func LinkButton(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -622,8 +607,6 @@ func LinkButton(href, label string) templ.Component {
 }
 
 // Link is a link.
-//
-//go:noinline
 func Link(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -678,8 +661,6 @@ func Link(href, label string) templ.Component {
 }
 
 // Name is the name of what a link leads to. It stays where the link is of no use.
-//
-//go:noinline
 func Name(href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -735,8 +716,6 @@ func Name(href string) templ.Component {
 }
 
 // NamedLink is a Name of plain text.
-//
-//go:noinline
 func NamedLink(href, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -786,8 +765,6 @@ func NamedLink(href, name string) templ.Component {
 }
 
 // Back leads to where the reader came from.
-//
-//go:noinline
 func Back(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -842,8 +819,6 @@ func Back(href, label string) templ.Component {
 }
 
 // More is the link below a list that shows only its beginning. Without href it is absent.
-//
-//go:noinline
 func More(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -898,8 +873,6 @@ func More(href, label string) templ.Component {
 }
 
 // Links is a short list of other pages, and absent without any.
-//
-//go:noinline
 func Links(links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -966,8 +939,6 @@ func Links(links []NavItem) templ.Component {
 }
 
 // LinkSection is a Section of nothing but Links.
-//
-//go:noinline
 func LinkSection(title string, links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -13,8 +13,6 @@ import "serasi/node/web/words"
 
 // Head is the heading of a page that has PageProps.OwnHead. Its acts and children,
 // such as Search, stand at the right.
-//
-//go:noinline
 func Head(heading, lead string, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -136,7 +134,6 @@ func Head(heading, lead string, acts ...Act) templ.Component {
 	})
 }
 
-//go:noinline
 func columns(near bool, main, side string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -214,7 +211,6 @@ func columns(near bool, main, side string) templ.Component {
 	})
 }
 
-//go:noinline
 func side(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -263,8 +259,6 @@ func side(label string) templ.Component {
 }
 
 // SidePanel is a Side of one Panel.
-//
-//go:noinline
 func SidePanel(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -327,7 +321,6 @@ func SidePanel(title string) templ.Component {
 	})
 }
 
-//go:noinline
 func section(id, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -398,8 +391,6 @@ func section(id, title string) templ.Component {
 }
 
 // Panel is a Section on a quiet tint.
-//
-//go:noinline
 func Panel(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -455,7 +446,6 @@ type GroupProps struct {
 	Empty string // what a LineGroup without lines says
 }
 
-//go:noinline
 func group(title string, p GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -558,8 +548,6 @@ func group(title string, p GroupProps) templ.Component {
 }
 
 // ScreenOnly holds what is not printed.
-//
-//go:noinline
 func ScreenOnly() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -603,7 +591,6 @@ type FoldProps struct {
 	ID   string
 }
 
-//go:noinline
 func fold(title string, p FoldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -711,7 +698,6 @@ func fold(title string, p FoldProps) templ.Component {
 	})
 }
 
-//go:noinline
 func doneMark() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -751,8 +737,6 @@ type Fact struct {
 }
 
 // FactList says what is so, a line a fact. It is absent without any.
-//
-//go:noinline
 func FactList(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -9,7 +9,6 @@ package ui
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-//go:noinline
 func letterSheet(label, lang string, lines int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -111,8 +110,6 @@ func letterSheet(label, lang string, lines int) templ.Component {
 }
 
 // Letterhead names the sender below the bodies that it belongs to.
-//
-//go:noinline
 func Letterhead(above []string, sender, address string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -188,8 +185,6 @@ func Letterhead(above []string, sender, address string) templ.Component {
 }
 
 // LetterNumber is the number and subject of a letter, with its date at the right.
-//
-//go:noinline
 func LetterNumber(facts []Fact, date string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -237,8 +232,6 @@ func LetterNumber(facts []Fact, date string) templ.Component {
 }
 
 // LetterFacts is the table in the body of a letter.
-//
-//go:noinline
 func LetterFacts(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -272,7 +265,6 @@ func LetterFacts(facts []Fact) templ.Component {
 	})
 }
 
-//go:noinline
 func letterTable(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -335,8 +327,6 @@ func letterTable(facts []Fact) templ.Component {
 }
 
 // Signature ends a letter. Its children, a QR and its words, stand beside it.
-//
-//go:noinline
 func Signature(office, name, number string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -411,8 +401,6 @@ func Signature(office, name, number string) templ.Component {
 }
 
 // LetterCopies lists who gets a copy.
-//
-//go:noinline
 func LetterCopies(label string, recipients []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -477,8 +465,6 @@ func LetterCopies(label string, recipients []string) templ.Component {
 }
 
 // LetterPart is a passage of a letter; title may be empty. A QR among its children stands at the right.
-//
-//go:noinline
 func LetterPart(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -533,8 +519,6 @@ func LetterPart(title string) templ.Component {
 }
 
 // LetterStamp is one word across a letter that is no longer valid.
-//
-//go:noinline
 func LetterStamp(word string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -574,8 +558,6 @@ func LetterStamp(word string) templ.Component {
 }
 
 // LetterAnnex is printed on a sheet of its own, so that it can be sealed apart.
-//
-//go:noinline
 func LetterAnnex(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -624,8 +606,6 @@ func LetterAnnex(title string) templ.Component {
 }
 
 // SignatureBoxes leave room for the people who sign on the paper, above a blank for their names.
-//
-//go:noinline
 func SignatureBoxes(roles []string, blank string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

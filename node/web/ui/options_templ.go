@@ -22,8 +22,6 @@ type Reason struct {
 }
 
 // OptionCards holds OptionCard items: a choice that needs reasons.
-//
-//go:noinline
 func OptionCards(f *Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -77,8 +75,6 @@ func OptionCards(f *Form, name, legend string) templ.Component {
 }
 
 // OptionCard is one choice with its reasons. Children, such as Dots, stand at the right.
-//
-//go:noinline
 func OptionCard(f *Form, name string, o Option, reasons []Reason) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -256,8 +252,6 @@ func OptionCard(f *Form, name string, o Option, reasons []Reason) templ.Componen
 const maxDots = 40
 
 // Dots is a number, what it counts, and one dot for each.
-//
-//go:noinline
 func Dots(n int, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -342,8 +336,6 @@ func Dots(n int, label string) templ.Component {
 }
 
 // Answers holds Answer lines.
-//
-//go:noinline
 func Answers() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -383,8 +375,6 @@ func Answers() templ.Component {
 }
 
 // Answer is a field, its child, with a button of its own.
-//
-//go:noinline
 func Answer(act Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -428,8 +418,6 @@ func Answer(act Act) templ.Component {
 }
 
 // OptionNote follows an OptionCard, and shows while that is chosen.
-//
-//go:noinline
 func OptionNote(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,8 +15,6 @@ import (
 )
 
 // Page is the frame around every page.
-//
-//go:noinline
 func Page(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -600,7 +598,6 @@ func Page(p PageProps) templ.Component {
 	})
 }
 
-//go:noinline
 func topLine(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -706,8 +703,6 @@ func topLine(p PageProps) templ.Component {
 const kawung = "M11 11C4 11 3 7 3 3c4 0 8 1 8 8zm2 0c0-7 4-8 8-8 0 4-1 8-8 8zm-2 2c0 7-4 8-8 8 0-4 1-8 8-8zm2 0c7 0 8 4 8 8-4 0-8-1-8-8z"
 
 // menu draws twice the entries that only a wide screen has room for: in the line, and folded.
-//
-//go:noinline
 func menu(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -882,7 +877,6 @@ func menu(p PageProps) templ.Component {
 	})
 }
 
-//go:noinline
 func navLink(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -954,7 +948,6 @@ func navLink(n NavItem) templ.Component {
 	})
 }
 
-//go:noinline
 func navCount(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1008,7 +1001,6 @@ func navCount(n NavItem) templ.Component {
 	})
 }
 
-//go:noinline
 func errorSummary(f *Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

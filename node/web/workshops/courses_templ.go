@@ -21,7 +21,6 @@ import (
 	"serasi/node/workshop"
 )
 
-//go:noinline
 func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -79,7 +78,6 @@ func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.C
 	})
 }
 
-//go:noinline
 func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -300,7 +298,6 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 	})
 }
 
-//go:noinline
 func classList(v *visit, c workshop.CourseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -423,7 +420,6 @@ func classList(v *visit, c workshop.CourseView) templ.Component {
 	})
 }
 
-//go:noinline
 func courseFormBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

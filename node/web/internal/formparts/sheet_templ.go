@@ -21,7 +21,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func SectionClass(v *web.Visit, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -55,7 +54,6 @@ func SectionClass(v *web.Visit, section forms.Section) templ.Component {
 	})
 }
 
-//go:noinline
 func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,7 +161,6 @@ func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.
 	})
 }
 
-//go:noinline
 func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -223,7 +220,6 @@ func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Com
 	})
 }
 
-//go:noinline
 func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -283,7 +279,6 @@ func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix st
 	})
 }
 
-//go:noinline
 func AskAuthor(v *web.Visit, f web.CaseFile, a *forms.Answer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -1,0 +1,101 @@
+package letter
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/internal/copies"
+)
+
+var errWithheld = casework.Forbidden.Because("this letter has sensitive parts that you may not see; ask the lead of the case")
+
+// VisibleParts returns the parts of l without what they copy from parts of the case c that by may not see,
+// and whether anything is withheld. tx has opened the case.
+func (l Letter) VisibleParts(tx casework.Tx, gate casework.Gate, by casework.Actor, c casework.Case) (_ []Part, withheld bool, _ error) {
+	viewer := copies.Viewer{Tx: tx, Gate: gate, By: by, Case: c}
+	templates, err1 := builtInKinds()
+	closed, err2 := closedAnswers(viewer, l.Kind)
+	if err := cmp.Or(err1, err2); err != nil {
+		return nil, true, err
+	}
+	var madeIn []casework.Secrecy
+	if l.Secret() && (l.State.Final() || l.State == Dropped) { // a letter does not record which groups made it confidential
+		madeIn = casework.Secrecies
+	}
+	seesSensitive := viewer.SeesCopy(madeIn)
+	visible := func(fact, text string) string {
+		if text != "" && (copies.IsSensitive(fact) && !seesSensitive || copies.Derives(text, closed[fact])) {
+			withheld = true
+			return copies.Withheld
+		}
+		return text
+	}
+	parts := slices.Clone(l.Parts)
+	for i, part := range parts {
+		template, _ := casework.First(templates.Kinds[l.Kind].Parts, func(t partTemplate) bool { return t.Key == part.Key })
+		parts[i].Text = visible(template.Fact, part.Text)
+		parts[i].Rows = slices.Clone(part.Rows)
+		for j, row := range part.Rows {
+			place, _ := casework.First(template.Rows, func(t rowTemplate) bool { return t.Name == row.Name })
+			parts[i].Rows[j].Value = visible(cmp.Or(place.Fact, template.Fact), row.Value)
+		}
+	}
+	return parts, withheld, nil
+}
+
+// closedAnswers returns, by fact, all that the case's social report forms ever said in sections that the viewer
+// may not see. A balai's own version of the form can protect any of its sections.
+func closedAnswers(viewer copies.Viewer, kind Kind) (map[string]string, error) {
+	closed := map[string]string{}
+	if kind != ReportLetter {
+		return closed, nil
+	}
+	sheets, err1 := stored.Rows[forms.Sheet](viewer.Tx, table.FormSheets, viewer.Case.ID)
+	answers, err2 := stored.Rows[forms.Answer](viewer.Tx, table.FormAnswers, viewer.Case.ID)
+	for _, a := range answers {
+		sheet, _ := casework.First(sheets, func(s forms.Sheet) bool { return s.ID == a.Sheet })
+		if !strings.HasPrefix(string(sheet.Form), reportForm) {
+			continue
+		}
+		form, err := forms.OfCase(viewer.Tx, viewer.Case.ID, sheet.Form)
+		if err != nil {
+			return nil, err
+		}
+		section, _ := form.Section(a.Section)
+		group := cmp.Or(section.Secrecy, a.Secrecy)
+		if group == "" && cmp.Or(section.Class, casework.Common) == casework.Common || viewer.Sees(group) {
+			continue
+		}
+		for _, field := range section.Fields {
+			closed["f9."+field.Key] += form.Read(field, a.Values, casework.Indonesian) + "\n"
+		}
+	}
+	return closed, cmp.Or(err1, err2)
+}
+
+// visibleTo returns the letter of f as by may see it. If that cannot be decided, all its parts are withheld.
+func (svc *Service) visibleTo(f *file, by casework.Actor) (l Letter, withheld bool) {
+	l = f.l
+	if f.c == nil {
+		return l, false
+	}
+	var err error
+	l.Parts, withheld, err = l.VisibleParts(f.tx, svc.cfg.Gate, by, *f.c)
+	if err != nil {
+		svc.cfg.Log.Error("the protection of a letter could not be read", "err", err)
+	}
+	return l, withheld
+}
+
+// checkSeesAll keeps somebody from approving, rewriting or printing a text that they are not shown.
+func (svc *Service) checkSeesAll(f *file, by casework.Actor) error {
+	if _, withheld := svc.visibleTo(f, by); withheld {
+		return errWithheld
+	}
+	return nil
+}
