@@ -61,7 +61,7 @@ type preparedBody struct {
 	Note    string               `json:"note,omitempty" doc:"For the head"`
 	Ask     bool                 `json:"ask,omitempty" doc:"It is ready: ask the head"`
 
-	Prefill *referral.CaseText `json:"prefill,omitempty" doc:"What advice gave when you wrote the text. With it, empty fields follow the case too"`
+	Prefill *referral.CaseText `json:"prefill,omitempty" doc:"The advice that you wrote from. With it, empty fields follow the case too"`
 }
 
 func (b preparedBody) prepared() referral.NewPrepared {

@@ -121,6 +121,9 @@ func (f *file) put() error {
 	if f.l.State == Dropped {
 		f.source = nil
 	}
+	if f.source != nil && !f.followsCase() {
+		f.source.Parts = trimSource(f.source.Parts, f.l.Parts)
+	}
 	if err := f.tx.Put(table.Letters, f.owner, string(f.l.ID), letterRow{f.l, f.source}); err != nil {
 		return fmt.Errorf("write letter %s: %w", f.l.ID, err)
 	}

@@ -108,7 +108,7 @@ func (svc *Service) follow(f *file, retracted ...string) (changed bool, err erro
 			continue
 		}
 		current := partOf(now, part.Key)
-		merged, conflict := mergePart(partOf(f.source.Parts, part.Key), part, current)
+		merged, conflict := mergePart(untrim(partOf(f.source.Parts, part.Key), part, current), part, current)
 		f.l.Parts[i] = merged
 		if conflict || slices.Contains(f.source.Outdated, part.Key) || copies.QuotesRetracted(merged.values(), current.values(), retracted) {
 			next.Outdated = append(next.Outdated, part.Key)

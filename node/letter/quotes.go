@@ -93,7 +93,7 @@ func (svc *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
 		switch {
 		case changed:
 			failed = f.save()
-		case failed == nil && f.followsCase(): // its source may have held the entry
+		case failed == nil && f.source != nil && !f.l.State.Final(): // its source may have held the entry
 			failed = f.put()
 		}
 		err = cmp.Or(err, failed)

@@ -176,3 +176,15 @@ func TestADraftLetterOfAnEarlierRelease(t *testing.T) {
 		o.says(o.signLetter(v).Letter.Parts, "Ditemukan di pasar.", "!"+wrongNIK)
 	})
 }
+
+func TestACorrectionTakesWhatIsNewButNotWhatWasLeftOut(t *testing.T) {
+	inOffice(t, func(o office) {
+		onlyName := []letter.Row{{Name: "Nama", Value: "Lestari Contoh"}}
+		id, v := o.report(body{"key": "identity", "rows": onlyName}, body{"key": "claims"})
+		v = o.signLetter(v)
+		o.Claim(id, casework.ClaimAlias, "Tari Baru", casework.Stated, "")
+		var next letter.View
+		o.Must("worker", http.MethodPost, pathOf(v)+"/correction", nil, &next)
+		o.says(next.Letter.Parts, "Lestari Contoh", "Tari Baru", "!"+wrongNIK)
+	})
+}

@@ -47,6 +47,13 @@ func Derives(text, source string) bool {
 	return slices.ContainsFunc(split(source), split(text).resemble)
 }
 
+// Partition splits source into the sentences that text has, perhaps reworded, and the others.
+func Partition(source, text string) (used, unused string) {
+	all := split(source)
+	others := slices.DeleteFunc(slices.Clone(all), split(text).resemble)
+	return all.without(others).String(), others.String()
+}
+
 // Quotes reports whether text has the words of one of the phrases in a row, whatever their case and punctuation.
 func Quotes(text string, phrases ...string) bool {
 	spaced := func(s string) string { return " " + strings.Join(wordsOf(s), " ") + " " }

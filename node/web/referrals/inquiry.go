@@ -46,7 +46,8 @@ func (v *visit) showAround(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("around.title"), Form: f}, templ.Join(oneClickNote(v, letter), aroundBody(v, f, options, asked, letter)))
+	body := templ.Join(oneClickNote(v, letter), aroundBody(v, f, options, asked, letter))
+	return v.Show(ui.PageProps{Title: v.T("around.title"), Form: f}, body)
 }
 
 func (v *visit) askAround() error {
