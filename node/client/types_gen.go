@@ -4814,7 +4814,7 @@ type PreparedBody struct {
 	Note    string         `json:"note,omitempty"`    // For the head
 	Offer   *PreparedOffer `json:"offer,omitempty"`
 	Outside *NewOutside    `json:"outside,omitempty"` // Of a letter to a partner that runs no node
-	Prefill *CaseText      `json:"prefill,omitempty"` // What advice gave when you wrote the text. With it, empty fields follow the case too
+	Prefill *CaseText      `json:"prefill,omitempty"` // The advice that you wrote from. With it, empty fields follow the case too
 	Said    *Said          `json:"said,omitempty"`
 }
 
