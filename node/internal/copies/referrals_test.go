@@ -207,3 +207,28 @@ func TestAReferralPreparedByAnEarlierRelease(t *testing.T) {
 		o.ok(o.sign(current))
 	})
 }
+
+func TestThePartnersFormTakesNoPrefilledHealthAlong(t *testing.T) {
+	inOffice(t, func(o office) {
+		o.Must("head", http.MethodPost, "/partners", body{"name": "LKS Contoh", "kind": "lks"}, nil)
+		id := o.Open("Lestari Contoh", nil).ID
+		o.prescribe(id, "Haloperidol")
+		worker, path := o.browser("worker"), "/kasus/"+string(id)+"/rujuk"
+		o.says(worker(path, formOf(worker(path, nil), "reason", "perlu kursus", "buat", "mitra")), "LKS Contoh", "perlu kursus", "!Haloperidol")
+	})
+}
+
+func TestTheTextOfADeclinedReferralIsComparedWithTheCase(t *testing.T) {
+	inOffice(t, func(o office) {
+		id, kpg := o.Open("Lestari Contoh", nil).ID, o.cluster.Of("KPG")
+		o.prescribe(id, "Haloperidol")
+		h := o.Offer(id, "KPG", body{"health": o.advice(id).Health}).ID
+		kpg.WaitStage(h, "offered")
+		kpg.Act(h, "decline", body{"reason": "penuh"})
+		o.WaitStage(h, "declined")
+		worker, path := o.browser("worker"), "/kasus/"+string(id)+"/rujuk"
+		o.says(worker(path, nil), "Haloperidol", "!Bandingkan")
+		o.prescribe(id, "Amlodipin")
+		o.says(worker(path, nil), "Bandingkan", "Amlodipin")
+	})
+}

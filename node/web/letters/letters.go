@@ -137,7 +137,7 @@ func (v *visit) actOnLetter() (err error) {
 		_, err = v.letters.Act(v.Ctx, v.By, v.letterID(), v.Version(), act, f.Trim("words-"+string(act)))
 	}
 	if act == letter.Sign && errors.Is(err, casework.Conflict) {
-		f.Words = words.Sentences(v.T("prefill.unsigned"), v.ErrorText(err))
+		f.Words = words.Sentences(v.ErrorText(err), v.T("prefill.unsigned"))
 		return v.showLetter(f)
 	}
 	return v.Finish(f, err, parts.WithFaultsAt(map[string]string{"words": "words-" + string(act)}, v.showLetter), paths.Letter(v.letterID()), v.T("letter.done."+string(act)))

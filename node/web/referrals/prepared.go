@@ -126,7 +126,7 @@ func (v *visit) preparedAct() (err error) {
 	case "kirim":
 		p, err = v.signPrepared(f, id, version)
 		if errors.Is(err, casework.Conflict) || errors.Is(err, casework.Frozen) {
-			f.Words = words.Sentences(v.T("prefill.unsigned"), v.ErrorText(err))
+			f.Words = words.Sentences(v.ErrorText(err), v.T("prefill.unsigned"))
 			return v.showPrepared(f)
 		}
 	case "tanpa":

@@ -70,9 +70,11 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.C
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.FactList(v.peopleFacts(people)).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
+		if len(people) > 1 {
+			templ_7745c5c3_Err = ui.FactList(v.peopleFacts(people)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		}
 		templ_7745c5c3_Err = ui.FactList(v.preparedFacts(p, lacks)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
