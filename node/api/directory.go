@@ -26,6 +26,7 @@ func (a directoryCalls) directoryRoutes() {
 	r.get("/directory", "directory", casework.ReadStatus).does("All balai, with what they say of themselves; places are as of placesAt",
 		withParams(a.listBalai))
 	r.get("/directory/own", "ownProfile", casework.ReadStatus, profileETag).does("What this balai says of itself", passActor(dir.Profile))
+	r.get("/vacancies", "getVacancies", casework.Find).does("Free beds here, without those that are promised", passActor(dir.Vacancies))
 	r.put("/directory/own", "setOwnProfile", casework.SetUp, ifMatch, profileETag).does(
 		"Say it anew; the others hear of it by themselves",
 		withBody(func(c call, b directory.Profile) (directory.Profile, error) {

@@ -14,6 +14,7 @@ func HandoffCalls(handoffs referral.Service, waits *waits.Index) Calls {
 	return func(a *API) {
 		calls := handoffCalls{a, handoffs, waits}
 		calls.handoffRoutes()
+		calls.groupRoutes()
 		calls.preparedRoutes()
 	}
 }

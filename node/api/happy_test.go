@@ -249,6 +249,12 @@ func everyHandoffCall(w *world, do doer) {
 	if g.Group == "" || len(g.Handoffs) != 2 || g.Handoffs[1].To != "BTR" {
 		t.Errorf("group %+v", g)
 	}
+	family := base + "/groups/" + string(h.ID)
+	do(w, "head", "GET", family, "", 200)
+	for _, phase := range []string{"/answer", "/plan", "/departure", "/arrival"} {
+		do(w, "head", "POST", family+phase, `{"people":[{"handoff":"`+string(h.ID)+`"}]}`, 202)
+	}
+	do(w, "head", "GET", base+"/vacancies", "", 200)
 	do(w, "head", "GET", base+"/handoffs?box=out&state=open", "", 200)
 	do(w, "head", "GET", at, "", 200)
 	if err := w.store.Update(t.Context(), func(tx casework.Tx) error {

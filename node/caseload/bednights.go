@@ -26,7 +26,11 @@ func noteNights(tx casework.Tx, r care.Record[care.Stay]) error {
 	if here, err := tx.Get(table.Houses, casework.NodeOwner, string(r.Data.House), new(care.House)); err != nil || !here {
 		return err
 	}
-	return tx.Put(table.BedNights, casework.NodeOwner, string(r.Data.Bed)+"/"+string(r.ID), bedNights{r.Data.From, r.Data.Until})
+	var err error
+	for _, bed := range r.Data.Beds() {
+		err = errors.Join(err, tx.Put(table.BedNights, casework.NodeOwner, string(bed)+"/"+string(r.ID), bedNights{r.Data.From, r.Data.Until}))
+	}
+	return err
 }
 
 // nightsOfOthers returns when a bed was used, apart from one stay.
@@ -63,7 +67,14 @@ func freeSince(tx casework.Tx, bed care.ID) (day casework.Day, err error) {
 
 // checkNights refuses a stay for whose nights somebody else had the bed. The fault is at field.
 func checkNights(tx casework.Tx, r care.Record[care.Stay], field string) error {
-	others, err := nightsOfOthers(tx, r.Data.Bed, r.ID)
+	var others []bedNights
+	for _, bed := range r.Data.Beds() {
+		nights, err := nightsOfOthers(tx, bed, r.ID)
+		if err != nil {
+			return err
+		}
+		others = append(others, nights...)
+	}
 	for _, n := range others {
 		if n.overlaps(bedNights{r.Data.From, r.Data.Until}) {
 			var f casework.Checker
@@ -75,7 +86,7 @@ func checkNights(tx casework.Tx, r care.Record[care.Stay], field string) error {
 			return casework.Faulty(f...)
 		}
 	}
-	return err
+	return nil
 }
 
 // noteEarlierNights reads the stays once, at the first start after an upgrade.

@@ -18,7 +18,7 @@ var careParts = map[string][]table.Name{
 	care.PartServices:   {table.Plans, table.Services, table.Provisions, table.Stays, table.Programmes, table.CareIncidents},
 	care.PartConference: {table.Conferences},
 	care.PartTasks:      {table.Tasks},
-	care.PartStay:       {table.Stays},
+	care.PartStay:       {table.Stays, table.Members},
 	care.PartMembers:    {table.Members},
 	care.PartEnding:     {table.Plans, table.Discharges, table.Visits, table.Tasks, table.Provisions, table.CivilPapers, table.Programmes},
 	care.PartWelfare:    {table.CareIncidents, table.CivilPapers, table.Programmes},

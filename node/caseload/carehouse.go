@@ -24,6 +24,20 @@ func readHouses(tx casework.Tx) ([]care.House, error) {
 	return list, err
 }
 
+// TakenBeds tells which beds somebody has, whoever that is.
+func TakenBeds(tx casework.Tx) (map[care.ID]bool, error) {
+	taken := map[care.ID]bool{}
+	err := stored.Each(tx, table.Beds, casework.NodeOwner, "", func(bed string, use BedUse) error {
+		_, err := casework.UnopenedCase(tx, use.Case)
+		if errors.Is(err, casework.NotFound) { // erased, so the bed is free
+			return nil
+		}
+		taken[care.ID(bed)] = true
+		return err
+	})
+	return taken, err
+}
+
 func houseOfBed(tx casework.Tx, bed care.ID) (care.House, care.Bed, error) {
 	list, err := readHouses(tx)
 	if err != nil {
@@ -184,6 +198,10 @@ func (k *Care) bed(tx *casework.Reader, by casework.Actor, b care.Bed) (care.Bed
 	v.Sex, v.Age, v.OnOffer = card.Sex, card.Age, c.State == casework.OnOffer
 	if !card.Initials {
 		v.Name = card.Name
+	}
+	if slices.Contains(r.Data.FamilyBeds, b.ID) {
+		v.Family, v.Sex, v.Age = true, "", ""
+		return v, nil
 	}
 	if a := r.Data.NowAway(); a != nil {
 		v.Away = a.Kind

@@ -40,7 +40,7 @@ func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID,
 // no bed.
 func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
 	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
-		if now.Data.Bed == in.Bed {
+		if now.Data.Bed == in.Bed && slices.Equal(now.Data.FamilyBeds, in.FurtherBeds()) {
 			return casework.Conflict.Because("case %s has this bed already", f.c.Number)
 		}
 		if err := f.leave(now, in.From, "pindah kamar"); err != nil {
@@ -159,22 +159,19 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := casework.Faulty(faults...); err != nil {
 		return r, err
 	}
-	var taken BedUse
-	found, err := f.tx.Get(table.Beds, casework.NodeOwner, string(in.Bed), &taken)
-	switch {
-	case err != nil:
-		return r, fmt.Errorf("read who has a bed: %w", err)
-	case found && !caseErased(f.tx, taken.Case):
-		return r, casework.Conflict.Because("the bed %s is taken", bed.Name)
-	case bed.Closed:
-		return r, casework.Conflict.Because("the bed %s is out of use", bed.Name)
+	if err := checkBedIsFree(f.tx, bed); err != nil {
+		return r, err
 	}
-	place := strings.Join(slices.DeleteFunc([]string{h.Site, h.Name, bed.Room, bed.Name}, func(s string) bool { return s == "" }), ", ")
+	further, err := f.checkFamilyBeds(in, h)
+	if err != nil {
+		return r, err
+	}
+	place := strings.Join(append([]string{placeOfBed(h, bed)}, further...), "; ")
 	before, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err != nil {
 		return r, err
 	}
-	r = newRecord(f, care.Stay{House: h.ID, Bed: in.Bed, Place: place, From: in.From, Companion: in.Companion})
+	r = newRecord(f, care.Stay{House: h.ID, Bed: in.Bed, Place: place, From: in.From, Companion: in.Companion, FamilyBeds: in.FurtherBeds()})
 	for _, one := range before { // whoever saw the stay before has not seen this one
 		r.Version = max(r.Version, one.Version+1)
 		if one.Balai == f.cfg.Balai && in.From < one.Data.Until {
@@ -187,7 +184,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := checkNights(f.tx, r, "from"); err != nil {
 		return r, err
 	}
-	if err := put(f.tx, table.Beds, casework.NodeOwner, string(in.Bed), BedUse{f.c.ID, r.ID}); err != nil {
+	if err := f.takeBeds(r); err != nil {
 		return r, err
 	}
 	if err := saveRecord(f, table.Stays, r); err != nil {
@@ -195,6 +192,38 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	}
 	err = f.fitStay(&r)
 	return r, err
+}
+
+func checkBedIsFree(tx casework.Tx, bed care.Bed) error {
+	var taken BedUse
+	found, err := tx.Get(table.Beds, casework.NodeOwner, string(bed.ID), &taken)
+	switch {
+	case err != nil:
+		return fmt.Errorf("read who has a bed: %w", err)
+	case found && !caseErased(tx, taken.Case):
+		return casework.Conflict.Because("the bed %s is taken", bed.Name)
+	case bed.Closed:
+		return casework.Conflict.Because("the bed %s is out of use", bed.Name)
+	}
+	return nil
+}
+
+func placeOfBed(h care.House, bed care.Bed) string {
+	return strings.Join(slices.DeleteFunc([]string{h.Site, h.Name, bed.Room, bed.Name}, func(s string) bool { return s == "" }), ", ")
+}
+
+func (f *caseTx) takeBeds(r care.Record[care.Stay]) (err error) {
+	for _, bed := range r.Data.Beds() {
+		err = errors.Join(err, put(f.tx, table.Beds, casework.NodeOwner, string(bed), BedUse{f.c.ID, r.ID}))
+	}
+	return err
+}
+
+func (f *caseTx) freeBeds(s care.Stay) (err error) {
+	for _, bed := range s.Beds() {
+		err = errors.Join(err, f.tx.Delete(table.Beds, casework.NodeOwner, string(bed)))
+	}
+	return err
 }
 
 // caseErased reports whether a case was erased, and its stay with it.
@@ -224,7 +253,7 @@ func (f *caseTx) leave(r *care.Record[care.Stay], day casework.Day, why string) 
 	if err := casework.Faulty(faults...); err != nil {
 		return err
 	}
-	if err := f.tx.Delete(table.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
+	if err := f.freeBeds(s); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
 	return updateRecord(f, table.Stays, r, r.Version, s)
@@ -259,7 +288,7 @@ func (f *caseTx) vacate() error {
 		s.Away[n-1].Until = s.Until
 	}
 	r.Data, r.By, r.Version = s, f.by, r.Version+1
-	if err := f.tx.Delete(table.Beds, casework.NodeOwner, string(s.Bed)); err != nil {
+	if err := f.freeBeds(s); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
 	return put(f.tx, table.Stays, f.c.ID, string(r.ID), *r)

@@ -11,9 +11,6 @@ import (
 	"serasi/node/casework/table"
 )
 
-// maxUnhoused is how many people without a bed the board lists.
-const maxUnhoused = 20
-
 // BoardAndUnhoused returns what Board returns, and who may need a bed among the cases that by may
 // read, the most pressing first. It is one line in the trail.
 func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board care.Board, err error) {
@@ -32,7 +29,7 @@ func (k *Care) BoardAndUnhoused(ctx context.Context, by casework.Actor) (board c
 		}
 		seen := map[casework.CaseID]bool{}
 		for _, d := range dues {
-			if seen[d.Case] || len(board.Unhoused) == maxUnhoused {
+			if seen[d.Case] {
 				continue
 			}
 			seen[d.Case] = true
@@ -60,6 +57,10 @@ func (k *Care) unhoused(tx *casework.Reader, by casework.Actor, id casework.Case
 	if err != nil || slices.ContainsFunc(stays, func(r care.Record[care.Stay]) bool { return r.Balai == k.cs.cfg.Balai }) {
 		return nil, err
 	}
+	family, err := otherMembers(tx, c, k.cs.cfg.Today())
+	if err != nil {
+		return nil, err
+	}
 	card, err := k.cs.cardFor(tx, by, c)
 	return &care.Unhoused{
 		Case:   id,
@@ -67,6 +68,7 @@ func (k *Care) unhoused(tx *casework.Reader, by casework.Actor, id casework.Case
 		Name:   card.Name,
 		Sex:    card.Sex,
 		Age:    card.Age,
+		Family: len(family),
 		Admit:  k.writable(tx, by, c, care.PartStay) == nil,
 	}, err
 }

@@ -48,7 +48,7 @@ func (f *caseTx) freeImportedBed() error {
 	if err != nil || stay == nil {
 		return err
 	}
-	return f.tx.Delete(table.Beds, casework.NodeOwner, string(stay.Data.Bed))
+	return f.freeBeds(stay.Data)
 }
 
 // bedsDigest changes when somebody edits the house itself or one of these beds.

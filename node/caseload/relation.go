@@ -33,7 +33,8 @@ var besideKin = map[string]string{"guardian": " care", "ward": " care", "househo
 // A Relation says what the person of another case is to the person of this one.
 //
 // Only whoever may read both cases learns of it. It therefore changes neither case, has no limit
-// that a hidden one could reach, and stays out of the file that travels or is handed out.
+// that a hidden one could reach, and stays out of the file that travels or is handed out. Package handoff
+// sends it beside the offer if the destination has both people.
 type Relation struct {
 	Other casework.CaseID `json:"other"`
 	Kind  string          `json:"kind" enum:"parent,child,spouse,sibling,grandparent,grandchild,guardian,ward,relative,household,member"`

@@ -374,12 +374,16 @@ func (r *removal) stay(id string) error {
 	if err != nil || stay.Data.Bed == "" {
 		return cmp.Or(err, r.remove(table.Stays, id))
 	}
-	bed := string(stay.Data.Bed)
-	use, err := stored.Row[BedUse](r.tx, table.Beds, casework.NodeOwner, bed)
-	if use == (BedUse{r.c.ID, stay.ID}) {
-		err = r.tx.Delete(table.Beds, casework.NodeOwner, bed)
+	for _, bed := range stay.Data.Beds() {
+		use, err := stored.Row[BedUse](r.tx, table.Beds, casework.NodeOwner, bed)
+		if use == (BedUse{r.c.ID, stay.ID}) {
+			err = r.tx.Delete(table.Beds, casework.NodeOwner, string(bed))
+		}
+		if err := cmp.Or(err, r.tx.Delete(table.BedNights, casework.NodeOwner, string(bed)+"/"+id)); err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, r.tx.Delete(table.BedNights, casework.NodeOwner, bed+"/"+id), r.remove(table.Stays, id))
+	return r.remove(table.Stays, id)
 }
 
 // searchableNumbers are the senders' numbers in the file, by which a search finds the case.

@@ -286,7 +286,7 @@ func (f *caseTx) putStayBack(h heldRow) error {
 	if stay.Balai == f.cfg.Balai && stay.Data.Until == "" {
 		_, bed, missing := houseOfBed(f.tx, stay.Data.Bed)
 		if current == nil && !isOver(f.c) && missing == nil && !bed.Closed && checkNights(f.tx, stay, "from") == nil {
-			err = put(f.tx, table.Beds, casework.NodeOwner, string(stay.Data.Bed), BedUse{f.c.ID, stay.ID})
+			err = f.takeBeds(stay)
 		} else {
 			stay.Data.Until, stay.Data.Left, stay.Data.Away = stay.Data.From, "pindah kamar", nil
 		}

@@ -134,6 +134,9 @@ func (g Guard) recordAll(tx Tx, r *Reader) error {
 	for _, l := range r.further {
 		line := r.Line
 		line.Act, line.Case, line.Person, line.Document = l.Act, l.Case, l.Person, ""
+		if l.Handoff != "" {
+			line.Handoff = l.Handoff
+		}
 		err = errors.Join(err, g.Record(tx, line))
 	}
 	return err

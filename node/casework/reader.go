@@ -75,6 +75,15 @@ func (r *Reader) AlsoAbout(id CaseID) {
 	}
 }
 
+// AlsoAboutHandoff is AlsoAbout for a handoff, whose case may not be here yet.
+func (r *Reader) AlsoAboutHandoff(h HandoffID, id CaseID) {
+	if r.Line.Handoff == "" {
+		r.Line.Handoff, r.Line.Case = h, id
+		return
+	}
+	r.further = append(r.further, Line{Act: r.Line.Act, Case: id, Handoff: h})
+}
+
 // Admit opens the rows under a key that stands in for a case, such as that of an offer. The gate
 // judges c, which may be nil. If it is hidden the error is missing.
 func (r *Reader) Admit(act Action, owner string, c *Case, missing error) error {

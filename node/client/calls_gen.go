@@ -1423,6 +1423,36 @@ func (c *Client) OfferGroup(ctx context.Context, in OfferGroupInput) (Group, err
 	return call[Group](ctx, c, Request{Method: "POST", Path: "/api/v1/groups", Body: in})
 }
 
+// GetGroup calls GET /api/v1/groups/{id}.
+// The handoffs of a collective referral; with the id of a transfer, those of the person's family.
+func (c *Client) GetGroup(ctx context.Context, id string) (HandoffGroup, error) {
+	return call[HandoffGroup](ctx, c, Request{Method: "GET", Path: "/api/v1/groups/" + segment(id)})
+}
+
+// AnswerGroup calls POST /api/v1/groups/{id}/answer.
+// Answer for several people, all or none; 202, a repeat changes nothing.
+func (c *Client) AnswerGroup(ctx context.Context, id string, in GroupStep) (HandoffGroup, error) {
+	return call[HandoffGroup](ctx, c, Request{Method: "POST", Path: "/api/v1/groups/" + segment(id) + "/answer", Body: in})
+}
+
+// ReceiveGroup calls POST /api/v1/groups/{id}/arrival.
+// Record the handover of several people, all or none; 202, custody moves for each by itself.
+func (c *Client) ReceiveGroup(ctx context.Context, id string, in GroupStep) (HandoffGroup, error) {
+	return call[HandoffGroup](ctx, c, Request{Method: "POST", Path: "/api/v1/groups/" + segment(id) + "/arrival", Body: in})
+}
+
+// DepartGroup calls POST /api/v1/groups/{id}/departure.
+// Record that several people have set out, all or none; 202.
+func (c *Client) DepartGroup(ctx context.Context, id string, in GroupStep) (HandoffGroup, error) {
+	return call[HandoffGroup](ctx, c, Request{Method: "POST", Path: "/api/v1/groups/" + segment(id) + "/departure", Body: in})
+}
+
+// PlanGroup calls POST /api/v1/groups/{id}/plan.
+// Announce the journey of several people with when, form.handedBy and text; 202.
+func (c *Client) PlanGroup(ctx context.Context, id string, in GroupStep) (HandoffGroup, error) {
+	return call[HandoffGroup](ctx, c, Request{Method: "POST", Path: "/api/v1/groups/" + segment(id) + "/plan", Body: in})
+}
+
 // ListHandoffs calls GET /api/v1/handoffs.
 // Handoffs, newest first.
 func (c *Client) ListHandoffs(ctx context.Context, q ListHandoffsQuery) (Page[Handoff], error) {
@@ -2915,6 +2945,12 @@ func (c *Client) SetPassword(ctx context.Context, id string, in SetPasswordInput
 // Take a lost second factor off another's account; admin IT.
 func (c *Client) DropSecondFactor(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/users/" + segment(id) + "/second-factor"}, nil)
+}
+
+// GetVacancies calls GET /api/v1/vacancies.
+// Free beds here, without those that are promised.
+func (c *Client) GetVacancies(ctx context.Context) (Vacancies, error) {
+	return call[Vacancies](ctx, c, Request{Method: "GET", Path: "/api/v1/vacancies"})
 }
 
 // VerifyLetter calls POST /api/v1/verify.

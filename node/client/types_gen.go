@@ -12,6 +12,12 @@ type Absence struct {
 	Until string `json:"until,omitempty"`
 }
 
+// AccompanyingMember is the schema AccompanyingMember of the OpenAPI document.
+type AccompanyingMember struct {
+	Sex     string `json:"sex,omitempty"`
+	AgeBand string `json:"ageBand,omitempty"`
+}
+
 // AccountLink is the schema AccountLink of the OpenAPI document.
 type AccountLink struct {
 	Address string    `json:"address,omitempty"` // To be opened in a browser
@@ -69,9 +75,10 @@ type AdminRequest struct {
 
 // Admission is the schema Admission of the OpenAPI document.
 type Admission struct {
-	Bed       string `json:"bed"`
-	Companion bool   `json:"companion,omitempty"`
-	From      string `json:"from"`
+	Bed        string    `json:"bed"`
+	Companion  bool      `json:"companion,omitempty"`
+	FamilyBeds *[]string `json:"familyBeds,omitempty"` // Further beds, at most one for each other member of the family
+	From       string    `json:"from"`
 }
 
 // Admitted is the schema Admitted of the OpenAPI document.
@@ -529,6 +536,7 @@ type BedView struct {
 	OnOffer  bool   `json:"onOffer,omitempty"` // The case is offered to another balai
 	Since    string `json:"since,omitempty"`
 	Away     string `json:"away,omitempty"`
+	Family   bool   `json:"family,omitempty"` // A member of the family of this case has the bed
 }
 
 // BeginLetterInput is the schema BeginLetterInBody of the OpenAPI document.
@@ -2122,6 +2130,19 @@ type FactorPolicy struct {
 	Roles []string `json:"roles"`
 }
 
+// FamilyMember is the schema FamilyMember of the OpenAPI document.
+type FamilyMember struct {
+	Handoff       string       `json:"handoff,omitempty"` // Their transfer between the same two balai
+	Case          string       `json:"case,omitempty"`
+	Number        string       `json:"number,omitempty"` // Of their case; the sender's while it is not here
+	Initials      string       `json:"initials"`
+	AgeBand       string       `json:"ageBand,omitempty"`
+	Kinds         []string     `json:"kinds"` // What they are to this person, such as child or guardian
+	Prospect      string       `json:"prospect"`
+	ChildAndCarer bool         `json:"childAndCarer,omitempty"` // One of the two is a child whom the other cares for
+	Separations   []Separation `json:"separations,omitempty"`
+}
+
 // Fault is the schema Fault of the OpenAPI document.
 type Fault struct {
 	Field string `json:"field"`
@@ -2462,6 +2483,20 @@ type Group struct {
 	Handoffs []Handoff `json:"handoffs"`
 }
 
+// GroupPerson is the schema GroupPerson of the OpenAPI document.
+type GroupPerson struct {
+	Act     string `json:"act,omitempty"` // For an answer: accept (if left out), wait, decline or redirect
+	Handoff string `json:"handoff"`
+	Said    Said   `json:"said,omitzero"` // Each field takes the place of the same field of all
+}
+
+// GroupStep is the schema GroupStep of the OpenAPI document.
+type GroupStep struct {
+	All    Said          `json:"all,omitzero"`  // What holds for everybody, such as the escort in form.handedBy
+	People []GroupPerson `json:"people"`        // Whoever is left out stays as they are
+	When   time.Time     `json:"when,omitzero"` // For a plan: the time of the departure
+}
+
 // HandedOut is the schema HandedOut of the OpenAPI document.
 type HandedOut struct {
 	Balai string    `json:"balai"`
@@ -2516,6 +2551,14 @@ type Handoff struct {
 	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
+	Family       []FamilyMember    `json:"family,omitempty"`      // Relatives whose case or offer you may read; not in lists
+}
+
+// HandoffGroup is the schema HandoffGroup of the OpenAPI document.
+type HandoffGroup struct {
+	ID       string    `json:"id"`
+	Handoffs []Handoff `json:"handoffs"`
+	Beds     int       `json:"beds"` // How many beds the open handoffs in this list ask for
 }
 
 // HandoffNote is the schema HandoffNote of the OpenAPI document.
@@ -4557,7 +4600,7 @@ type PageHouseView struct {
 	Items    []HouseView `json:"items"`
 	Next     string      `json:"next,omitempty"`
 	Partial  bool        `json:"partial,omitempty"`
-	Unhoused []Unhoused  `json:"unhoused,omitempty"` // Up to 20 people who may need a bed, of the cases you may read
+	Unhoused []Unhoused  `json:"unhoused,omitempty"` // People who may need a bed, of the cases you may read
 }
 
 // PairDecision is the schema PairDecision of the OpenAPI document.
@@ -5771,6 +5814,7 @@ type Said struct {
 	Conditional bool              `json:"conditional,omitempty"` // For accept: there are conditions, which text names
 	Day         string            `json:"day,omitempty"`         // When the person set out or came, for depart and receive; without it: today
 	Worker      string            `json:"worker,omitempty"`      // For accept and receive: who looks after the person here. The other balai is not told
+	Separation  string            `json:"separation,omitempty"`  // Why an answer or a departure parts a child from their carer; kept only if it does
 }
 
 // SaveSectionInput is the schema SectionInBody of the OpenAPI document.
@@ -5900,6 +5944,13 @@ type SentBack struct {
 	Plan    string    `json:"plan,omitempty"`  // Of a plan: the draft
 	By      string    `json:"by"`
 	At      time.Time `json:"at"`
+}
+
+// Separation is the schema Separation of the OpenAPI document.
+type Separation struct {
+	Act    string `json:"act"`
+	By     string `json:"by"`
+	Reason string `json:"reason"`
 }
 
 // Service is the schema Service of the OpenAPI document.
@@ -6159,14 +6210,15 @@ type Status struct {
 
 // Stay is the schema Stay of the OpenAPI document.
 type Stay struct {
-	House     string    `json:"house"`
-	Bed       string    `json:"bed"`
-	Place     string    `json:"place"`
-	From      string    `json:"from"`
-	Until     string    `json:"until,omitempty"`
-	Companion bool      `json:"companion,omitempty"`
-	Away      []Absence `json:"away,omitempty"`
-	Left      string    `json:"left,omitempty"`
+	House      string    `json:"house"`
+	Bed        string    `json:"bed"`
+	Place      string    `json:"place"`
+	From       string    `json:"from"`
+	Until      string    `json:"until,omitempty"`
+	Companion  bool      `json:"companion,omitempty"`
+	Away       []Absence `json:"away,omitempty"`
+	Left       string    `json:"left,omitempty"`
+	FamilyBeds []string  `json:"familyBeds,omitempty"` // Further beds, for the members of a family that is one case
 }
 
 // Step is the schema Step of the OpenAPI document.
@@ -6247,27 +6299,28 @@ type Submission struct {
 
 // Summary is the schema Summary of the OpenAPI document.
 type Summary struct {
-	Initials string    `json:"initials"`
-	AgeBand  string    `json:"ageBand"`
-	Sex      string    `json:"sex"`
-	Cluster  string    `json:"cluster,omitempty"`
-	PPKS     []string  `json:"ppks,omitempty"`
-	Ragam    []string  `json:"ragam,omitempty"`
-	Region   string    `json:"region,omitempty"`
-	Urgency  string    `json:"urgency,omitempty"`
-	Basis    string    `json:"basis"`
-	Reason   string    `json:"reason,omitempty"`
-	Wanted   string    `json:"wanted,omitempty"`
-	Given    string    `json:"given,omitempty"`
-	Health   string    `json:"health,omitempty"`
-	Journey  string    `json:"journey,omitempty"`
-	Bidang   string    `json:"bidang,omitempty"`
-	Contact  string    `json:"contact,omitempty"`
-	Number   string    `json:"number,omitempty"`
-	Pages    int       `json:"pages,omitempty"`
-	Bytes    int64     `json:"bytes,omitempty"`
-	Secrecy  *[]string `json:"secrecy,omitempty"` // Secrecy groups of the case; left out by older programs
-	Dangers  []string  `json:"dangers,omitempty"` // What is feared for the person, as it stands now
+	Initials  string               `json:"initials"`
+	AgeBand   string               `json:"ageBand"`
+	Sex       string               `json:"sex"`
+	Cluster   string               `json:"cluster,omitempty"`
+	PPKS      []string             `json:"ppks,omitempty"`
+	Ragam     []string             `json:"ragam,omitempty"`
+	Region    string               `json:"region,omitempty"`
+	Urgency   string               `json:"urgency,omitempty"`
+	Basis     string               `json:"basis"`
+	Reason    string               `json:"reason,omitempty"`
+	Wanted    string               `json:"wanted,omitempty"`
+	Given     string               `json:"given,omitempty"`
+	Health    string               `json:"health,omitempty"`
+	Journey   string               `json:"journey,omitempty"`
+	Bidang    string               `json:"bidang,omitempty"`
+	Contact   string               `json:"contact,omitempty"`
+	Number    string               `json:"number,omitempty"`
+	Pages     int                  `json:"pages,omitempty"`
+	Bytes     int64                `json:"bytes,omitempty"`
+	Secrecy   *[]string            `json:"secrecy,omitempty"`   // Secrecy groups of the case; left out by older programs
+	Dangers   []string             `json:"dangers,omitempty"`   // What is feared for the person, as it stands now
+	Household []AccompanyingMember `json:"household,omitempty"` // Who else moves with a family that is one case; each needs a bed
 }
 
 // TakeBackDeathInput is the schema TakeBackDeathInBody of the OpenAPI document.
@@ -6675,8 +6728,9 @@ type Unhoused struct {
 	Sex    string `json:"sex,omitempty"`
 	Age    string `json:"age,omitempty"` // In years, or from and to: 34, 9-11
 	Reason string `json:"reason"`
-	Admit  bool   `json:"admit,omitempty"` // You may give this person a bed
-	Bed    string `json:"bed,omitempty"`   // A free bed that is known to suit
+	Admit  bool   `json:"admit,omitempty"`  // You may give this person a bed
+	Bed    string `json:"bed,omitempty"`    // A free bed that is known to suit
+	Family int    `json:"family,omitempty"` // How many other members of their family are in this case
 }
 
 // Unreached is the schema Unreached of the OpenAPI document.
@@ -6752,6 +6806,14 @@ type UserPatch struct {
 	Name     *string   `json:"name,omitempty"`
 	Roles    *[]string `json:"roles,omitempty"`
 	Unit     *string   `json:"unit,omitempty"`
+}
+
+// Vacancies is the schema Vacancies of the OpenAPI document.
+type Vacancies struct {
+	Free     int            `json:"free"`     // Empty beds that are promised to nobody
+	Promised int            `json:"promised"` // People who are expected, on the road, or here without a bed
+	Lacking  int            `json:"lacking"`  // Those of them for whom no suitable bed is empty
+	ByHouse  map[string]int `json:"byHouse"`  // Free beds, by the id of the house
 }
 
 // VerifyLetterInput is the schema VerifyLetterInBody of the OpenAPI document.

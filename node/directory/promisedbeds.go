@@ -34,9 +34,15 @@ func promiseOf(h referral.Stored) *bedPromise {
 	return &bedPromise{handoff: h.ID, held: h.Held, caseID: h.Case, offered: h.Created, arrived: h.Ended}
 }
 
+// awaited are the people for whom a bed is kept.
+type awaited struct {
+	people    []referral.Summary
+	transfers []casework.HandoffID
+}
+
 // awaitedResidents returns those who were promised a bed and have none yet, and those for whom
 // a yes holds one, always in the same order.
-func (d *Directory) awaitedResidents(tx casework.Tx) (people []referral.Summary, err error) {
+func (d *Directory) awaitedResidents(tx casework.Tx) (all awaited, err error) {
 	oldest := d.now().Add(-bedHeldFor)
 	promises, err := d.promises.Select(tx, table.Handoffs, promiseOf, func(p *bedPromise) bool {
 		return p != nil && (p.arrived.IsZero() || p.arrived.After(oldest))
@@ -47,27 +53,29 @@ func (d *Directory) awaitedResidents(tx casework.Tx) (people []referral.Summary,
 		if err == nil && needed {
 			var offer referral.Told
 			_, err = tx.Get(table.Correspondence, p.held, string(p.handoff), &offer)
-			people = append(people, *cmp.Or(offer.Summary, &referral.Summary{}))
+			all.people = append(all.people, cmp.Or(offer.Summary, &referral.Summary{}).People()...)
+			all.transfers = append(all.transfers, p.handoff)
 		}
 		if err != nil {
-			return nil, err
+			return awaited{}, err
 		}
 	}
 	held, heldErr := d.heldPlaces(tx)
-	return append(people, held...), cmp.Or(err, heldErr)
+	all.people = append(all.people, held...)
+	return all, cmp.Or(err, heldErr)
 }
 
-type awaitedReader func(casework.Tx) ([]referral.Summary, error)
+type awaitedReader func(casework.Tx) (awaited, error)
 
 // awaitedBeforeUpdate reads now what an update could only learn from all handoffs. A promise that is made
 // in between is not lost, because each reading of the profile counts the free places anew.
 func (d *Directory) awaitedBeforeUpdate() awaitedReader {
-	var people []referral.Summary
+	var people awaited
 	err := d.cfg.Store.View(func(tx casework.Tx) (err error) {
 		people, err = d.awaitedResidents(tx)
 		return err
 	})
-	return func(casework.Tx) ([]referral.Summary, error) { return people, err }
+	return func(casework.Tx) (awaited, error) { return people, err }
 }
 
 func (d *Directory) needsBed(tx casework.Tx, p *bedPromise) (bool, error) {
@@ -103,14 +111,17 @@ func housesFor(places []Places, who referral.Summary) (houses []*Places) {
 }
 
 // holdBeds takes one free bed for each person, in the emptiest house that fits. Whoever fits into
-// the fewest houses comes first.
-func holdBeds(places []Places, people []referral.Summary) {
+// the fewest houses comes first. It returns how many people get none.
+func holdBeds(places []Places, people []referral.Summary) (lacking int) {
 	slices.SortStableFunc(people, func(a, b referral.Summary) int {
 		return len(housesFor(places, a)) - len(housesFor(places, b))
 	})
 	for _, who := range people {
 		if houses := housesFor(places, who); len(houses) > 0 {
 			slices.MaxFunc(houses, func(a, b *Places) int { return a.Free - b.Free }).Free--
+		} else {
+			lacking++
 		}
 	}
+	return lacking
 }

@@ -64,6 +64,7 @@ var gates = map[ledger.Act]casework.Action{
 //   - the table of moves allows the step to this balai now (else Conflict)
 //   - for a receive, the file is not known to be lost (else Conflict)
 //   - in is well formed, with its day and its worker (else Invalid with the fields)
+//   - a step that parts a child from their carer states why (else Invalid with the field separation)
 func (svc *Service) Act(ctx context.Context, by casework.Actor, id casework.HandoffID, act string, in referral.Said) (referral.Handoff, error) {
 	return svc.act(ctx, by, id, act, in, func(*casework.Reader) error { return nil })
 }
@@ -146,6 +147,11 @@ const (
 )
 
 func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said) error {
+	return svc.queueActWith(tx, by, rec, a, in, nil)
+}
+
+// queueActWith is queueAct for a step that is taken together with others.
+func (svc *Service) queueActWith(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said, together plannedActs) error {
 	waiting, busy, err := pendingAct(tx, rec.ID)
 	if err != nil {
 		return err
@@ -183,14 +189,11 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 			return err
 		}
 	}
-	w := newMessage(a.String(), strings.TrimSpace(in.Text), in.Form)
-	if err := svc.setMessageDay(&w, in.Day, a, rec); err != nil {
+	w, err := svc.messageOf(tx, by, rec, a, in, together)
+	if err != nil {
 		return err
 	}
 	row.HasWord = w.said()
-	if err := checkPayloadSize(w); err != nil {
-		return err
-	}
 	if row.Step, err = stepOf(in, a, rec, w); err != nil {
 		return err
 	}
@@ -198,6 +201,24 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 		return err
 	}
 	return svc.putMessage(tx, row, w)
+}
+
+// messageOf returns what goes sealed with a step.
+func (svc *Service) messageOf(
+	tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said, together plannedActs,
+) (message, error) {
+	w := newMessage(a.String(), strings.TrimSpace(in.Text), in.Form)
+	if err := svc.setMessageDay(&w, in.Day, a, rec); err != nil {
+		return w, err
+	}
+	parted, err := svc.checkSeparation(tx, by, rec, a, in, together)
+	if err != nil {
+		return w, err
+	}
+	if err := svc.storeSeparations(tx, rec, &w, parted); err != nil {
+		return w, err
+	}
+	return w, checkPayloadSize(w)
 }
 
 // setMessageDay puts into w the day on which the person left or arrived: both balai count by

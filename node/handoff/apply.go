@@ -196,8 +196,12 @@ func (svc *Service) storeMessage(tx casework.Tx, rec record, s pulledEvent, own 
 	if err != nil {
 		return err
 	}
+	if err := storeFamilyNews(tx, rec, &p, s); err != nil {
+		return err
+	}
 	by := casework.BalaiCode(s.Actor)
 	switch {
+	case mine && !own.isRemark(), s.message != nil && s.message.said() && !s.message.isRemark():
 	case mine:
 		p.Talk = append(p.Talk, own.remark(by, s.Time))
 	case s.message != nil:
@@ -225,6 +229,7 @@ func clipSummary(s referral.Summary) referral.Summary {
 		*f = clip(*f, maxField)
 	}
 	s.PPKS, s.Ragam = s.PPKS[:min(len(s.PPKS), casework.MaxCodes)], s.Ragam[:min(len(s.Ragam), casework.MaxCodes)]
+	s.Household = clipHousehold(s.Household)
 	if s.Secrecy != nil { // nobody here could have a grant for a group that this program does not know
 		known := slices.DeleteFunc(slices.Clone(*s.Secrecy), func(g casework.Secrecy) bool { return !slices.Contains(casework.Secrecies, g) })
 		s.Secrecy = &known
@@ -340,7 +345,10 @@ func (svc *Service) applyAtDestination(tx casework.Tx, rec *record, s pulledEven
 		if err == nil {
 			_, err = svc.cfg.Cases.TakeOver(tx, rec.Case, rec.ID, s.Outcome.Epoch, svc.arrivalTime(*rec, p.Talk, s.Time.Time()))
 		}
-		return err
+		if err != nil {
+			return err
+		}
+		return svc.adoptLinks(tx, *rec)
 	case stage.Ended():
 		switch rec.Packet {
 		case packetLost:

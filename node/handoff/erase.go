@@ -52,7 +52,9 @@ func (svc *Service) forget(ctx context.Context, erased room.Who, rows []room.Row
 	if err := svc.removeFromPrepared(ctx, erased.Cases); err != nil {
 		return err
 	}
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error { return svc.redactCompanions(tx, erased.Cases, due) })
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		return errors.Join(svc.redactCompanions(tx, erased.Cases, due), eraseLinks(tx, erased.Cases, due))
+	})
 }
 
 // removeFromPrepared takes cases out of prepared collective offers that are stored under
@@ -238,6 +240,9 @@ func (names nameSet) redactHandoff(tx casework.Tx, r record) error {
 	for i := range p.Talk {
 		found = names.redactRemark(&p.Talk[i].Text, p.Talk[i].Form) || found
 	}
+	for i := range p.Separations {
+		found = names.redact(&p.Separations[i].Reason) || found
+	}
 	for i := range p.Notes {
 		found = names.redact(&p.Notes[i].Text, &p.Notes[i].Escort) || found
 	}
@@ -260,7 +265,7 @@ func (names nameSet) redactPrepared(tx casework.Tx, r record) error {
 		for _, p := range list {
 			found := names.redactOffer(p.What.Offer)
 			found = names.redactRemark(&p.What.Said.Text, p.What.Said.Form) || found
-			found = names.redact(&p.What.Note) || found
+			found = names.redact(&p.What.Note, &p.What.Said.Separation) || found
 			for i := range p.Talk {
 				found = names.redact(&p.Talk[i].Text) || found
 			}

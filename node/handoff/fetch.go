@@ -280,7 +280,7 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 	}
 	rec.Case, rec.Packet, rec.Trouble, rec.Frozen = c.ID, packetHere, "", c.Revision
 	rec.Fetched = svc.fetchedOf(id).got
-	return svc.putWithDocuments(tx, rec, b.Documents)
+	return errors.Join(svc.putWithDocuments(tx, rec, b.Documents), svc.adoptLinks(tx, rec))
 }
 
 // putWithDocuments stores rec after a packet with these documents has come, and fetches those that are awaited.

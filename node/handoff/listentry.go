@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -85,6 +86,7 @@ func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {
 		f.Other != "" && e.other != f.Other,
 		f.Case != "" && e.caseID != f.Case,
 		f.Group != "" && e.group != f.Group,
+		f.Among != nil && !slices.Contains(f.Among, e.id),
 		f.Staff != "" && e.staff != f.Staff,
 		(f.Late || f.Within > 0) && e.deadline.IsZero(),
 		f.Late && !e.deadline.Before(now),

@@ -63,10 +63,15 @@ type message struct {
 	Text string            `json:"text,omitempty"`
 	Form map[string]string `json:"form,omitempty"`
 	Day  casework.Day      `json:"day,omitempty"` // when the person set out or came
+
+	Family familyNews `json:"family,omitzero"`
 }
 
 // said reports whether there is anything in m that the other side should read.
-func (m message) said() bool { return m.Text != "" || len(m.Form) > 0 || m.Day != "" }
+func (m message) said() bool { return m.isRemark() || len(m.Family.Separations) > 0 }
+
+// isRemark reports whether m has something for every reader of the handoff.
+func (m message) isRemark() bool { return m.Text != "" || len(m.Form) > 0 || m.Day != "" }
 
 func newMessage(act, text string, form map[string]string) message {
 	return message{Salt: newSalt(), Act: act, Text: text, Form: form}

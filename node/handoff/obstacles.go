@@ -36,19 +36,23 @@ func (list *obstacles) add(of casework.CaseID, err error) {
 
 func (o obstacle) lacksConsent() bool { return standing.ObstacleIn(o.err).LacksConsent() }
 
-// refusal returns the first obstacle that no consent removes. Otherwise it reports all missing consents
-// of a group together, so that the user can fix them at once.
+// refusal reports all people of a group together, so that the user can fix them at once.
+// A missing legal basis is a fault at grounds.ID.basis, and anything else at cases.ID.
 func (list obstacles) refusal(people int) error {
-	var faults []casework.Fault
+	var refused refusals
 	for _, o := range list {
-		if !o.lacksConsent() || people == 1 {
+		if people == 1 || o.of == "" {
 			return o.err
 		}
-		for _, f := range casework.Faults(o.err) {
-			faults = append(faults, casework.Fault{Field: "grounds." + string(o.of) + ".basis", Words: f.Words})
+		field := "cases." + string(o.of)
+		if o.lacksConsent() {
+			field = "grounds." + string(o.of)
+		}
+		if err := refused.add(field, o.err); err != nil {
+			return err
 		}
 	}
-	return casework.Faulty(faults...)
+	return refused.err()
 }
 
 // describe puts the obstacles into words. It fails if one of them is a failure of the check itself.

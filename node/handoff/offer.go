@@ -72,7 +72,7 @@ func (svc *Service) offer(
 		dr, err := svc.draft(ctx, by, o, id)
 		if err != nil {
 			svc.dropDrafts(drafts)
-			return nil, err
+			return nil, refusalOfCase(o, id, err)
 		}
 		dr.rec.Group = group
 		drafts = append(drafts, dr)
@@ -89,7 +89,7 @@ func (svc *Service) offer(
 		}
 		for i := range drafts {
 			if err := svc.queueOffer(r, by, o, &drafts[i]); err != nil {
-				return err
+				return refusalOfCase(o, drafts[i].rec.Case, err)
 			}
 		}
 		list := queuedHandoffs(drafts)
@@ -271,6 +271,9 @@ func (svc *Service) dropDrafts(drafts []draft) {
 func (svc *Service) queueOffer(r *casework.Reader, by casework.Actor, o referral.NewOffer, dr *draft) error {
 	rec := &dr.rec
 	if _, err := svc.mayLeave(r, *rec); err != nil { // again: the person may have said "stop" while the file was packed
+		return err
+	}
+	if err := svc.addHousehold(r, dr); err != nil {
 		return err
 	}
 	usual, err := svc.cfg.Cases.AnswerIn(r, dr.sum.Urgency)

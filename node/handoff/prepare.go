@@ -115,6 +115,9 @@ func (svc *Service) keepPrepared(
 		if err != nil {
 			return err
 		}
+		if err := svc.checkPreparedSeparation(r, by, in); err != nil {
+			return err
+		}
 		r.Line.Case = p.Case
 		if p, err = svc.storeContent(r, owner, p, in); err != nil {
 			return err

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"serasi/node/casework"
-	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
@@ -109,7 +108,7 @@ type pulledEvent struct {
 	h       ledger.Handoff // as the ledger has it now, perhaps later than the event
 	step    ledger.StepBody
 	payload []byte
-	summary *referral.Summary
+	summary *sealedOffer
 	message *message
 	digest  ledger.Hash // of the text of message
 	closed  bool        // the payload did not open
@@ -212,7 +211,7 @@ func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 	at := svc.addressOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Balai, s.Act.String())
 	var err error
 	if s.Act == ledger.Offer {
-		at.Part, s.summary = partSummary, new(referral.Summary)
+		at.Part, s.summary = partSummary, new(sealedOffer)
 		_, err = openText(s.payload, keys, at, s.summary)
 	} else {
 		var text []byte

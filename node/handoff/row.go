@@ -125,6 +125,9 @@ type correspondence struct {
 
 	DangerTaken bool `json:"dangerTaken,omitempty"` // destination: the case has the signs of Danger
 	DangerHeld  bool `json:"dangerHeld,omitempty"`  // source: Danger may not leave yet
+
+	Links       []familyLink `json:"links,omitempty"` // destination
+	Separations []separation `json:"separations,omitempty"`
 }
 
 func (r record) id() ledger.ID {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/loop"
 	"serasi/replication"
@@ -313,7 +312,7 @@ func (s *sender) sealAndSign(ctx context.Context, r outRow) (outRow, string, err
 		if release, stop = s.releaseStep(tx, rec, r.act(), r.HasWord); stop != nil {
 			return stop
 		}
-		w, err = loadMessage(tx, r)
+		w, err = s.messageToSeal(tx, r)
 		return err
 	})
 	switch stopped := errors.Is(stop, casework.Forbidden) || errors.Is(stop, casework.Invalid); {
@@ -433,7 +432,7 @@ func (s *sender) command(r *outRow, w message, release standing.Release) (ledger
 }
 
 // summaryOf returns what goes sealed beside an offer.
-func (s *sender) summaryOf(r outRow) (sum referral.Summary, err error) {
+func (s *sender) summaryOf(r outRow) (sum sealedOffer, err error) {
 	err = s.cfg.Store.View(func(tx casework.Tx) error {
 		rec, err := needRecord(tx, r.Handoff)
 		if err != nil {
@@ -446,8 +445,8 @@ func (s *sender) summaryOf(r outRow) (sum referral.Summary, err error) {
 		if p.Summary == nil {
 			return fmt.Errorf("handoff %s has no summary", r.Handoff)
 		}
-		sum = p.Summary.InWords()
-		return nil
+		sum, err = s.withLinks(tx, rec, p.Summary.InWords())
+		return err
 	})
 	return sum, err
 }

@@ -248,6 +248,9 @@ func (svc *Service) view(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	}
 	h.Talk, h.Summary = p.Talk, p.Current()
 	h.Notes, h.MayNote = p.Notes, svc.possibleNotes(tx, by, rec, p)
+	if h.Family, err = svc.familyOf(tx, by, rec, p); err != nil {
+		return h, err
+	}
 	switch s, err := svc.visibilityOf(tx, by, rec); {
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return h, err

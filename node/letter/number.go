@@ -86,7 +86,7 @@ func (svc *Service) sign(f *file, by casework.Actor, release standing.Release) e
 	if f.l.Code, ok = newCode(svc.cfg.Balai, svc.cfg.NewID()); !ok {
 		return casework.Internal.Because("no code could be made for the letter")
 	}
-	if err := svc.number(f, s); err != nil {
+	if err := svc.numberInGroup(f, s); err != nil {
 		return err
 	}
 	a := f.l.Attest()

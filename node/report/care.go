@@ -226,10 +226,13 @@ func (k *marker) aftercareDue() {
 // stays marks the months on whose last night the person has a bed.
 func (k *marker) stays() {
 	for _, r := range k.care.stays {
-		bed, last := string(r.Data.House)+"/"+string(r.Data.Bed), forEver
+		last := forEver
 		if r.Data.Until != "" {
 			last = monthOfDay(r.Data.Until) - 1
 		}
-		k.put(mark{kind: housed, code: "occupied", about: bed, first: monthOfDay(r.Data.From), last: last, value: 1})
+		for _, bed := range r.Data.Beds() {
+			about := string(r.Data.House) + "/" + string(bed)
+			k.put(mark{kind: housed, code: "occupied", about: about, first: monthOfDay(r.Data.From), last: last, value: 1})
+		}
 	}
 }

@@ -63,6 +63,11 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 		if list, page.Partial, err = x.shownToToken(tx, by, list); err != nil {
 			return err
 		}
+		if q.Kind == "" {
+			if list, err = x.foldGroups(tx, by, list); err != nil {
+				return err
+			}
+		}
 		list = slices.DeleteFunc(list, func(f candidate) bool { return q.Kind != "" && f.Kind != q.Kind }) // a mark has its kind only now
 		if now := x.cfg.Clock().In(x.cfg.Zone); q.Section != "" {
 			list = slices.DeleteFunc(list, func(f candidate) bool { return sectionOf(f.Errand, by, now) != q.Section })

@@ -74,6 +74,9 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 		if errands, day.Partial, err = x.shownToToken(tx, by, errands); err != nil {
 			return err
 		}
+		if errands, err = x.foldGroups(tx, by, errands); err != nil {
+			return err
+		}
 		sortByPlace(errands)
 		if day.Sections, err = x.sections(tx, by, errands); err != nil {
 			return err

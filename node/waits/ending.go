@@ -113,7 +113,11 @@ func (x *Index) duesIn(id casework.CaseID) (list []candidate) {
 func (x *Index) find(ctx context.Context, by casework.Actor, key string, list []candidate) (task candidate, found bool, err error) {
 	err = x.look(ctx, by, func(tx *casework.Reader) error {
 		shown, _, err := x.shownToToken(tx, by, list)
-		task, found = casework.First(shown, func(f candidate) bool { return f.key() == key })
+		if err != nil {
+			return err
+		}
+		folded, err := x.foldGroups(tx, by, slices.Clone(shown))
+		task, found = casework.First(append(shown, folded...), func(f candidate) bool { return f.key() == key })
 		return err
 	})
 	return task, found, err

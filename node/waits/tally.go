@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
@@ -124,12 +125,16 @@ type BedCount struct {
 }
 
 func (x *Index) countBeds(tx casework.Tx) (n BedCount, err error) {
+	taken, err := caseload.TakenBeds(tx) // the index does not know the further beds of a family
+	if err != nil {
+		return n, err
+	}
 	houses, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, h := range houses {
 		for _, b := range h.Beds {
-			if x.tally.beds[b.ID] > 0 {
+			if x.tally.beds[b.ID] > 0 || taken[b.ID] {
 				n.Taken++
 			} else if !b.Closed {
 				n.Free++

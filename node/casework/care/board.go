@@ -11,7 +11,7 @@ import (
 // A Board is the houses of a balai, and the people who may need a bed in them.
 type Board struct {
 	casework.Page[HouseView]
-	Unhoused []Unhoused `json:"unhoused,omitempty" doc:"Up to 20 people who may need a bed, of the cases you may read"`
+	Unhoused []Unhoused `json:"unhoused,omitempty" doc:"People who may need a bed, of the cases you may read"`
 }
 
 // The reasons why a person may need a bed.
@@ -34,6 +34,7 @@ type Unhoused struct {
 	Reason string          `json:"reason" enum:"emergency,arrival,plan"`
 	Admit  bool            `json:"admit,omitempty" doc:"You may give this person a bed"`
 	Bed    ID              `json:"bed,omitempty" doc:"A free bed that is known to suit"`
+	Family int             `json:"family,omitempty" doc:"How many other members of their family are in this case"`
 }
 
 // A bedNeed says why a case may need a bed, and on which days.
@@ -118,6 +119,8 @@ type BedView struct {
 	OnOffer  bool            `json:"onOffer,omitempty" doc:"The case is offered to another balai"`
 	Since    casework.Day    `json:"since,omitempty"`
 	Away     string          `json:"away,omitempty"` // kind of the absence under way
+
+	Family bool `json:"family,omitempty" doc:"A member of the family of this case has the bed"`
 }
 
 // A HouseView is one house with who lives in it.

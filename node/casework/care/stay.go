@@ -114,6 +114,8 @@ type Stay struct {
 	Companion bool         `json:"companion,omitempty"`
 	Away      []Absence    `json:"away,omitempty"` // oldest first
 	Left      string       `json:"left,omitempty"` // one of LeavingKinds
+
+	FamilyBeds []ID `json:"familyBeds,omitempty" doc:"Further beds, for the members of a family that is one case"`
 }
 
 // Check returns what is wrong with s.
@@ -121,6 +123,9 @@ func (s Stay) Check() []casework.Fault {
 	var f casework.Checker
 	f.NeedID("house", string(s.House))
 	f.NeedID("bed", string(s.Bed))
+	for i, bed := range s.FamilyBeds {
+		f.NeedID(casework.Indexed("familyBeds", i), string(bed))
+	}
 	f.Text("place", s.Place, casework.MaxText)
 	f.NeedDay("from", s.From)
 	f.Day("until", s.Until)
@@ -169,4 +174,7 @@ type Admission struct {
 	Bed       ID           `json:"bed"`
 	From      casework.Day `json:"from"`
 	Companion bool         `json:"companion,omitempty"` // a carer stays with the person
+
+	// A pointer keeps the Go client's Admission comparable, as it was released.
+	FamilyBeds *[]ID `json:"familyBeds,omitempty" doc:"Further beds, at most one for each other member of the family"`
 }

@@ -25,6 +25,7 @@ func (t Told) Current() *Summary {
 
 // InWords returns s as it travels. An older node drops Dangers, and shows a line before Health.
 func (s Summary) InWords() Summary {
+	s.Journey = s.householdLine() + s.Journey
 	if len(s.Dangers) > 0 {
 		s.Health = danger.Warning(s.Dangers) + "\n" + s.Health
 	}
@@ -33,6 +34,7 @@ func (s Summary) InWords() Summary {
 
 // FromWords undoes InWords for a summary that another balai made.
 func (s Summary) FromWords() Summary {
+	s.Journey = strings.TrimPrefix(s.Journey, s.householdLine())
 	if s.Dangers = danger.Sorted(s.Dangers); len(s.Dangers) > 0 && strings.HasPrefix(s.Health, danger.WarningLead) {
 		_, s.Health, _ = strings.Cut(s.Health, "\n")
 	}

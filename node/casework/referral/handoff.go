@@ -90,6 +90,8 @@ type Handoff struct {
 	Stopped      time.Time     `json:"stopped,omitzero" doc:"Since when a restriction or a withdrawn consent stands against it"`
 	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
+
+	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
 }
 
 // Turns are the words for whose turn it is.
@@ -167,6 +169,8 @@ type Summary struct {
 
 	Secrecy *[]casework.Secrecy `json:"secrecy,omitempty" doc:"Secrecy groups of the case; left out by older programs"`
 	Dangers []danger.Kind       `json:"dangers,omitempty" doc:"What is feared for the person, as it stands now"`
+
+	Household []AccompanyingMember `json:"household,omitempty" doc:"Who else moves with a family that is one case; each needs a bed"`
 }
 
 // Groups are the secrecy groups whose grant it takes to read s: those of the case.
@@ -189,6 +193,8 @@ func (s Summary) Glance() *Summary {
 		Basis:    s.Basis,
 		Number:   s.Number,
 		Dangers:  s.Dangers,
+
+		Household: s.Household,
 	}
 }
 

@@ -174,6 +174,8 @@ type Said struct {
 	Conditional bool               `json:"conditional,omitempty" doc:"For accept: there are conditions, which text names"`
 	Day         casework.Day       `json:"day,omitempty" doc:"When the person set out or came, for depart and receive; without it: today"`
 	Worker      casework.UserID    `json:"worker,omitempty" doc:"For accept and receive: who looks after the person here. The other balai is not told"`
+
+	Separation string `json:"separation,omitempty" doc:"Why an answer or a departure parts a child from their carer; kept only if it does"`
 }
 
 // RecordFields are the fields of the handover record (form F8). The first
@@ -209,6 +211,7 @@ func ActReasons(act string) []string { return slices.Clone(actReasons[act]) }
 func (s Said) Check(act string, h Handoff) []casework.Fault {
 	var f casework.Checker
 	f.Prose("text", s.Text, MaxSaid, act == "ask" || act == "answer" || act == "accept" && s.Conditional)
+	f.Prose("separation", s.Separation, casework.MaxValue, false)
 	codes := actReasons[act]
 	switch {
 	case codes == nil && s.Reason != "":
@@ -284,6 +287,8 @@ type HandoffQuery struct {
 	Order  string             // empty: newest first; ByUrgency
 	Cursor string             // Next of the page before
 	Limit  int                // 1 to 100; 0: 50
+
+	Among []casework.HandoffID // only these; nil: any
 }
 
 // Custody says which balai is responsible for a case.

@@ -11,6 +11,7 @@ import (
 // about permissions itself and writes its audit line.
 type Service interface {
 	Preparations
+	Groups
 	// Offer puts cases on offer, each under a handoff of its own. It works without a network; the
 	// handoffs come back as they wait in the outbox.
 	Offer(ctx context.Context, by casework.Actor, o NewOffer) ([]Handoff, error)

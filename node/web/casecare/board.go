@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/directory"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
@@ -18,24 +19,54 @@ func (v *visit) boardPage() error {
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("care.board"), OwnHead: true}, boardBody(v, board, v.expectedResidents()))
+	vacancies, err := v.directory.Vacancies(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	body := boardBody(v, board, vacancies, v.expectedResidents(vacancies.Awaited, board.Unhoused))
+	return v.Show(ui.PageProps{Title: v.T("care.board"), OwnHead: true}, body)
 }
 
-// expectedResidents are the accepted offers of people who will live here. The beds are shown even
-// if these cannot be read.
-func (v *visit) expectedResidents() []referral.Handoff {
-	if !v.May(casework.ReadCase) {
+// expectedResidents are the transfers for which a bed is kept, as far as the reader may see them and the
+// page does not list them as unhoused. The beds are shown even if these cannot be read.
+func (v *visit) expectedResidents(awaited []casework.HandoffID, unhoused []care.Unhoused) (list []referral.Handoff) {
+	if !v.May(casework.ReadCase) || len(awaited) == 0 {
 		return nil
 	}
-	page, err := v.handoffs.List(v.Ctx, v.By, referral.HandoffQuery{Box: referral.In, State: "accepted"})
-	if err != nil && !errors.Is(err, casework.Forbidden) {
-		v.Log.Warn("the expected residents could not be read", "request", v.RequestID, "err", err)
+	for q := (referral.HandoffQuery{Among: awaited}); ; {
+		page, err := v.handoffs.List(v.Ctx, v.By, q)
+		if err != nil && !errors.Is(err, casework.Forbidden) {
+			v.Log.Warn("the expected residents could not be read", "request", v.RequestID, "err", err)
+		}
+		list = append(list, page.Items...)
+		q.Cursor = page.Next
+		if q.Cursor == "" {
+			break
+		}
 	}
-	return slices.DeleteFunc(page.Items, func(h referral.Handoff) bool { return !h.Residential || h.Secret || h.Summary == nil })
+	return slices.DeleteFunc(list, func(h referral.Handoff) bool {
+		return h.Secret || h.Summary == nil || slices.ContainsFunc(unhoused, func(p care.Unhoused) bool { return p.Case == h.Case })
+	})
+}
+
+// expectedWords say how far an expected resident has come, and how many beds a family needs.
+func (v *visit) expectedWords(h referral.Handoff) string {
+	stage := v.T("handoff.stage." + h.Stage)
+	if h.BedsNeeded() > 1 {
+		return format.JoinNonEmpty(stage, v.N("group.beds.needed", h.BedsNeeded()))
+	}
+	return stage
+}
+
+func (v *visit) houseCount(h care.HouseView, free int) string {
+	if promised := h.Free - free; promised > 0 {
+		return v.T("care.board.count.promised", "taken", h.Taken, "promised", promised, "free", free)
+	}
+	return v.T("care.board.count", "taken", h.Taken, "free", h.Free)
 }
 
 // boardHead says how many beds are free, and what became of the others.
-func (v *visit) boardHead(houses []care.HouseView) (heading, lead string) {
+func (v *visit) boardHead(houses []care.HouseView, vacancies directory.Vacancies) (heading, lead string) {
 	var all, taken, free int
 	for _, h := range houses {
 		all, taken, free = all+len(h.Beds), taken+h.Taken, free+h.Free
@@ -47,18 +78,24 @@ func (v *visit) boardHead(houses []care.HouseView) (heading, lead string) {
 	if closed := all - taken - free; closed > 0 {
 		lead += " " + v.T("care.board.closed", "n", closed)
 	}
-	if free == 0 {
+	if kept := vacancies.Promised - vacancies.Lacking; kept > 0 {
+		lead += " " + v.T("care.board.promised", "count", kept)
+	}
+	if vacancies.Lacking > 0 {
+		lead += " " + v.N("group.beds.lacking", vacancies.Lacking)
+	}
+	if vacancies.Free == 0 {
 		return v.T("care.board.full"), lead
 	}
-	return v.N("care.board.free", free), lead
+	return v.N("care.board.free", vacancies.Free), lead
 }
 
 // freeBedsByLimits adds up the free beds of houses that are for the same people.
-func (v *visit) freeBedsByLimits(houses []care.HouseView) map[string]int {
+func (v *visit) freeBedsByLimits(houses []care.HouseView, vacancies directory.Vacancies) map[string]int {
 	free := map[string]int{}
 	for _, h := range houses {
-		if h.Free > 0 {
-			free[v.limits(h.House)] += h.Free
+		if n := vacancies.ByHouse[h.House.ID]; n > 0 {
+			free[v.limits(h.House)] += n
 		}
 	}
 	return free
@@ -101,6 +138,9 @@ func (v *visit) bedTile(b care.BedView) (state ui.BedState, number, text, href s
 }
 
 func (v *visit) occupant(b care.BedView) string {
+	if b.Family {
+		return v.T("care.bed.family", "name", cmp.Or(b.Name, b.Initials))
+	}
 	return cmp.Or(b.Name, format.JoinNonEmpty(b.Initials, v.AgeAndSex(casework.Card{Age: b.Age, Sex: b.Sex})), v.T("care.bed.taken"))
 }
 
@@ -135,7 +175,7 @@ func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
 	}
 	form := paths.Case(p.Case, "hunian/masuk")
 	suggested := bedsWhere(houses, func(b care.BedView) bool { return b.Bed.ID == p.Bed })
-	if len(suggested) == 0 {
+	if len(suggested) == 0 || p.Family > 0 {
 		return []ui.Act{ui.GoTo(form, v.T("care.stay.admit")).Filled()}
 	}
 	year, month, day := v.Now().In(v.Zone).Date()

@@ -17,12 +17,13 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/directory"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
 
-func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
+func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -59,7 +60,7 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Head(v.boardHead(board.Items)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Head(v.boardHead(board.Items, vacancies)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -102,7 +103,7 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 						var templ_7745c5c3_Var5 string
 						templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(format.JoinNonEmpty(v.T("care.board.reason."+p.Reason), v.AgeAndSex(casework.Card{Age: p.Age, Sex: p.Sex})))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 29, Col: 117}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 30, Col: 117}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 						if templ_7745c5c3_Err != nil {
@@ -120,7 +121,7 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 					}
 				}
 				for _, h := range board.Items {
-					templ_7745c5c3_Err = housePlan(v, h).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = housePlan(v, h, vacancies.ByHouse[h.House.ID]).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -161,7 +162,7 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = boardSide(v, board, expected).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = boardSide(v, board, vacancies, expected).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -182,7 +183,7 @@ func boardBody(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 	})
 }
 
-func housePlan(v *visit, h care.HouseView) templ.Component {
+func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -249,7 +250,7 @@ func housePlan(v *visit, h care.HouseView) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.House(houseName(h.House), v.limits(h.House), v.T("care.board.count", "taken", h.Taken, "free", h.Free)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.House(houseName(h.House), v.limits(h.House), v.houseCount(h, free)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -257,7 +258,7 @@ func housePlan(v *visit, h care.HouseView) templ.Component {
 	})
 }
 
-func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Component {
+func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -274,7 +275,7 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		free := v.freeBedsByLimits(board.Items)
+		free := v.freeBedsByLimits(board.Items, vacancies)
 		templ_7745c5c3_Var11 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -307,7 +308,7 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 					var templ_7745c5c3_Var13 string
 					templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(format.Number(free[limits]))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 68, Col: 36}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 69, Col: 36}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 					if templ_7745c5c3_Err != nil {
@@ -370,6 +371,7 @@ func boardSide(v *visit, board care.Board, expected []referral.Handoff) templ.Co
 			ctx = templ.InitializeContext(ctx)
 			for _, h := range expected {
 				templ_7745c5c3_Err = ui.NewsItem(cmp.Or(h.Summary.Initials, v.SpokenBalai(h.From)), ui.NewsProps{
+					End:  v.expectedWords(h),
 					Href: "/rujukan/" + string(h.ID),
 					Note: format.JoinNonEmpty(v.AgeAndSex(casework.Card{Sex: h.Summary.Sex}), v.BalaiName(h.From)),
 				}).Render(ctx, templ_7745c5c3_Buffer)

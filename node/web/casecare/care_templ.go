@@ -348,6 +348,13 @@ func careField(v *visit, f *ui.Form, in careparts.Input, file care.File) templ.C
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+		case careparts.InFamilyBeds:
+			if beds, members := v.familyBedOptions(file); members > 0 {
+				templ_7745c5c3_Err = ui.Checks(f, in.Name, careparts.InputLabel(v.Visit, in), beds, ui.FieldProps{Hint: v.T("care.bed.family.hint", "count", members)}).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
 		case careparts.InCheck:
 			templ_7745c5c3_Err = ui.Check(f, in.Name, careparts.InputLabel(v.Visit, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {

@@ -34,7 +34,7 @@ func (v *visit) inputOptions(in careparts.Input, f care.File) []ui.Option {
 	case careparts.InUser:
 		return web.PeopleOptions(v.Colleagues(), v.T("care.lead"))
 	case careparts.InBed:
-		return v.bedOptions(f.Person)
+		return v.bedOptions(f)
 	case careparts.InGoal:
 		out = append(out, ui.Option{Label: v.T("care.goal.none")})
 		if f.Plan.Current != nil {

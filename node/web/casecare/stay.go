@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/format"
@@ -27,6 +28,7 @@ type stayStep struct {
 var (
 	bedInputs = []careparts.Input{
 		{Name: "bed", Kind: careparts.InBed},
+		{Name: "familyBeds", Kind: careparts.InFamilyBeds},
 		{Name: "from", Kind: careparts.InDay, Label: "sincewhen"},
 		{Name: "companion", Kind: careparts.InCheck},
 	}
@@ -103,6 +105,9 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error
 	if f == nil {
 		f = v.DraftForm("care stay "+step.path, v.CaseID())
 		v.fillToday(f, step.inputs)
+		if !f.Found {
+			f.Values["familyBeds"] = sliceutil.Strings(now.Data.FamilyBeds)
+		}
 	}
 	return v.careForm(careFormProps{
 		title:   v.T("care.stay." + step.words),
@@ -147,14 +152,16 @@ func (v *visit) stayWords(s care.Stay) [5]string {
 	return [5]string{s.Place, v.Day(s.From), strings.Join(away, "; "), v.Day(s.Until), words.Code(v.Ctx, "care.left", s.Left)}
 }
 
-// bedOptions are the free beds of the houses in which p may live.
-func (v *visit) bedOptions(p casework.Person) []ui.Option {
+// bedOptions are the free beds of the houses in which a person may live. The bed that they have
+// stays a choice if only their family is to move.
+func (v *visit) bedOptions(file care.File) []ui.Option {
+	hasFamily := v.familySize(file) > 0
 	out := []ui.Option{{Label: v.T("care.choose")}}
 	board, err := v.care.Board(v.Ctx, v.By)
 	v.WarnIf(err, "the beds could not be read")
 	for _, h := range board {
 		for _, b := range h.Beds {
-			if b.Free() && len(h.House.Suits(p, v.Now())) == 0 {
+			if (b.Free() || hasFamily && b.Case == file.Case.ID) && len(h.House.Suits(file.Person, v.Now())) == 0 {
 				out = append(out, ui.Option{
 					Value: string(b.Bed.ID),
 					Label: bedName(h.House, b.Bed) + " (" + v.limits(h.House) + ")",
@@ -166,6 +173,25 @@ func (v *visit) bedOptions(p casework.Person) []ui.Option {
 		out[0].Label = v.T("care.bed.nonefree")
 	}
 	return out
+}
+
+// familySize is how many other people are registered in a case.
+func (v *visit) familySize(file care.File) int {
+	return len(care.OthersInFamily(v.Today(), file.Person, file.Care.Members, referral.MaxHousehold))
+}
+
+// familyBedOptions are the free beds and those that the family has.
+func (v *visit) familyBedOptions(file care.File) (options []ui.Option, members int) {
+	members = v.familySize(file)
+	if members == 0 {
+		return nil, 0
+	}
+	board, err := v.care.Board(v.Ctx, v.By)
+	v.WarnIf(err, "the beds could not be read")
+	for _, b := range bedsWhere(board, func(b care.BedView) bool { return b.Free() || b.Case == file.Case.ID }) {
+		options = append(options, ui.Option{Value: string(b.Bed.ID), Label: b.place})
+	}
+	return options, members
 }
 
 // bedName is house, room and bed.

@@ -83,7 +83,7 @@ var tasksOfPages = map[string]string{
 	"/direktori":              "merujuk",
 	"/rujukan":                "merujuk",
 	"/rujukan/{id}":           "menjawab-rujukan",
-	"/rujukan/kelompok":       "menjawab-rujukan",
+	"/rujukan/kelompok":       "kelompok",
 	"/pertanyaan":             "menjawab-rujukan",
 	"/rujukan/{id}/{langkah}": "serah-terima",
 	"/rujukan/pengantar":      "serah-terima",

@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // collectivePage offers several people at once: one letter, an answer for each.
@@ -131,6 +132,28 @@ func (v *visit) markGroundFaults(f *ui.Form, err error) bool {
 	return true
 }
 
+// withNamesOfRefused turns the refusal of a collective offer into faults for its form, each with the name
+// of the person. The result is only for the page.
+func (v *visit) withNamesOfRefused(err error) error {
+	faults, named := slices.Clone(casework.Faults(err)), false
+	for i, x := range faults {
+		part, rest, _ := strings.Cut(x.Field, ".")
+		id, _, _ := strings.Cut(rest, ".")
+		if part != "cases" && part != "grounds" || !casework.IsID(id) {
+			continue
+		}
+		named = true
+		faults[i].Words = v.nameAndNumber(casework.CaseID(id)) + ": " + v.Say(x.Words)
+		if part == "cases" {
+			faults[i] = casework.Fault{Field: part, Words: words.Sentences(faults[i].Words, v.T("group.refused.remedy"))}
+		}
+	}
+	if !named {
+		return err
+	}
+	return casework.Faulty(faults...)
+}
+
 // collective sends the letter for all who were ticked, or asks the head to.
 func (v *visit) collective() error {
 	f := v.DraftForm("kolektif", "")
@@ -144,7 +167,7 @@ func (v *visit) collective() error {
 		f.Faults = []casework.Fault{{Field: careparts.FieldAnyway, Words: v.T("collective.behind.ask")}}
 		return v.showCollective(f)
 	}
-	err := v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true})
+	err := v.withNamesOfRefused(v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true}))
 	if errors.Is(err, casework.Conflict) {
 		f.Words = v.ErrorText(err)
 	}

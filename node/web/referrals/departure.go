@@ -78,11 +78,7 @@ func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
 		f.Set("form."+key, cmp.Or(planned[key], known[key]))
 	}
 	f.Set("text", text)
-	if !h.Planned.IsZero() {
-		f.Set("clock", h.Planned.In(v.Zone).Format("15.04"))
-		f.SetDate("day", string(max(v.DayOf(h.Planned), v.Today()))) // changing the escort must not move the day
-	}
-	f.SetDate("day", string(v.Today()))
+	v.fillDepartureTime(f, h.Planned)
 	body := departureForm(v, f, handoffView{Handoff: h, steps: stepsOf(h)}, summary.Withheld > 0)
 	return v.showAboutHandoff(f, h, departSlug, body)
 }
@@ -112,25 +108,35 @@ func (v *visit) followDepartureButton() {
 	}
 }
 
-// planJourney keeps in its note only what differs from the case, so that the departure shows the medicines of its own day.
+func (v *visit) fillDepartureTime(f *ui.Form, planned time.Time) {
+	if !planned.IsZero() {
+		f.Set("clock", planned.In(v.Zone).Format("15.04"))
+		f.SetDate("day", string(max(v.DayOf(planned), v.Today()))) // changing the escort must not move the day
+	}
+	f.SetDate("day", string(v.Today()))
+}
+
+// planText keeps only what differs from the case, so that the departure shows the medicines of its own day.
+func (v *visit) planText(f *ui.Form, h referral.Handoff, vehicle string) (string, error) {
+	summary, err := v.travellerSummary(h)
+	lines, known := []string{vehicle}, knownRecord(summary)
+	for _, key := range luggageFields {
+		if text := parts.LongText(f, "form."+key); text != known[key] {
+			lines = append(lines, planLabels[key]+cmp.Or(strings.ReplaceAll(text, "\n", "; "), "-"))
+		}
+	}
+	return strings.TrimSpace(strings.Join(lines, "\n")), err
+}
+
 func (v *visit) planJourney(h referral.Handoff) error {
 	f, path := v.stepForm(h, departSlug), "/rujukan/"+string(h.ID)
 	f.Set("form.handedBy", f.Value("escort")) // an open page of an earlier release
 	f.SetDate("day", f.Date("when"))
-	summary, err := v.travellerSummary(h)
+	text, err := v.planText(f, h, f.Trim("text"))
 	if err != nil {
 		return err
 	}
-	lines, known := []string{f.Trim("text")}, knownRecord(summary)
-	for _, key := range referral.DepartureFields {
-		if text := parts.LongText(f, "form."+key); planLabels[key] != "" && text != known[key] {
-			lines = append(lines, planLabels[key]+cmp.Or(strings.ReplaceAll(text, "\n", "; "), "-"))
-		}
-	}
-	in := referral.NewHandoffNote{Kind: referral.NotePlanned, Escort: f.Trim("form.handedBy")}
-	in.Text = strings.TrimSpace(strings.Join(lines, "\n"))
-	// A time that cannot be read stays zero, and is refused.
-	in.When, _ = time.ParseInLocation("2006-01-02 15:04", f.Date("day")+" "+parts.TypedTimeOfDay(f.Trim("clock")), v.Zone)
+	in := referral.NewHandoffNote{Kind: referral.NotePlanned, When: v.plannedTime(f), Escort: f.Trim("form.handedBy"), Text: text}
 	_, err = v.handoffs.AddNote(v.Ctx, v.By, h.ID, in)
 	if errors.Is(err, casework.Conflict) {
 		return v.Done(path, v.ErrorText(err))

@@ -150,7 +150,7 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 		return v.showDeparture(f, h)
 	}
 	show := func(f *ui.Form) error { return v.showAboutHandoff(f, h, s.Slug, stepBody(v, f, h, s)) }
-	fields := map[string]string{"form.time": "clock"}
+	fields := map[string]string{"form.time": "clock", "separation": separationName(s.Slug)}
 	if answer := answerOf[s.Slug]; answer != "" {
 		fields["text"] = answerTexts[answer]
 		f.Set(fields["text"], f.Value("text"))
@@ -170,6 +170,7 @@ func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, bo
 func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
 	in := ui.Read[referral.Said](f, "text", "reason", "redirect", "worker")
 	in.Text, in.Conditional = cmp.Or(f.Trim(answerTexts[answerOf[s.Slug]]), in.Text), s.Slug == "terima-bersyarat"
+	in.Separation = f.Trim(separationName(s.Slug))
 	if s.Act == "wait" { // who looks after the person is decided when a place is free
 		in.Worker = ""
 		in.Expected, _ = time.ParseInLocation(time.DateOnly, f.Date("expected"), v.Zone) // no day is refused as missing

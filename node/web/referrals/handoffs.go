@@ -22,6 +22,7 @@ type Handoffs interface {
 }
 
 func handoffRoutes(r router) {
+	groupRoutes(r)
 	r.Page("POST /rujukan", (*visit).handoffsBulk, "assignHandoffs readHandoff", casework.PrepareAnswer)
 	r.Page("GET /rujukan/kolektif", (*visit).collectivePage, "listCases directory", casework.Find)
 	r.Page("POST /rujukan/kolektif", (*visit).collective, "offerGroup prepare", casework.PrepareOffer, casework.Offer)
@@ -52,8 +53,7 @@ func handoffRoutes(r router) {
 	r.Page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", casework.PrepareOffer, casework.Offer)
 }
 
-// handoffsBulk does one thing to all handoffs that were ticked. Nobody accepts
-// or declines in bulk.
+// handoffsBulk does one thing to all handoffs that were ticked. Only a group is answered at once.
 func (v *visit) handoffsBulk() error {
 	f := v.Form()
 	ids := ui.Chosen[casework.HandoffID](f, "h")

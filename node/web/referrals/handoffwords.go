@@ -119,6 +119,7 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		f.Link(v.T("handoff.one"), v.T("handoff.open"), "/rujukan/"+string(w.Handoff))
 		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, w.Said.Reason))
 		f.Prose(v.T("handoff.text"), w.Said.Text)
+		f.Prose(v.T("group.separation"), w.Said.Separation)
 		f.Add(v.T("handoff.fact.redirect"), v.BalaiName(w.Said.Redirect))
 		f.At(v.T("handoff.fact.expected"), w.Said.Expected)
 		f = append(f, v.recordFacts(w.Said.Form)...)

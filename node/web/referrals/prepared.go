@@ -140,7 +140,7 @@ func (v *visit) preparedAct() (err error) {
 	}
 	f.Case = p.Case // the draft lies under the case, so that it is erased with it
 	if err != nil {
-		return v.ShowFaults(f, err, v.showPrepared)
+		return v.ShowFaults(f, v.withNamesOfRefused(err), v.showPrepared)
 	}
 	return v.donePrepared(f, p)
 }

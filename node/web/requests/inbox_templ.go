@@ -64,6 +64,19 @@ func inboxBody(v *visit, b boxView) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		if at := "/rujukan/kelompok/" + b.Group; b.Group != "" && b.count() > 0 {
+			if b.Box == inbox.In {
+				templ_7745c5c3_Err = ui.Buttons(ui.GoTo(at+"/jawab", v.T("group.title.answer")), ui.GoTo(at+"/tiba", v.T("group.title.arrival"))).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			} else {
+				templ_7745c5c3_Err = ui.Buttons(ui.GoTo(at+"/berangkat", v.T("group.title.departure"))).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
+		}
 		templ_7745c5c3_Err = ui.Filters(v.T("inbox.doors"), v.doorChips(b)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -276,7 +289,7 @@ func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 						var templ_7745c5c3_Var9 string
 						templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(" ")
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `requests/inbox.templ`, Line: 79, Col: 10}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `requests/inbox.templ`, Line: 86, Col: 10}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 						if templ_7745c5c3_Err != nil {

@@ -20,18 +20,19 @@ import (
 
 // The kinds of a Input.
 const (
-	inLine   = "" // the usual one
-	InText   = "text"
-	InLines  = "lines" // one entry a line
-	InDay    = "day"
-	InTime   = "time" // of the day
-	InPick   = "pick"
-	InNumber = "number"
-	InCheck  = "check"
-	InGoal   = "goal"   // a line of the plan in force
-	InUser   = "user"   // somebody who works here
-	InBed    = "bed"    // a free bed
-	InPeople = "people" // who took part
+	inLine       = "" // the usual one
+	InText       = "text"
+	InLines      = "lines" // one entry a line
+	InDay        = "day"
+	InTime       = "time" // of the day
+	InPick       = "pick"
+	InNumber     = "number"
+	InCheck      = "check"
+	InGoal       = "goal"        // a line of the plan in force
+	InUser       = "user"        // somebody who works here
+	InBed        = "bed"         // a free bed
+	InFamilyBeds = "family beds" // one for each other member of a family
+	InPeople     = "people"      // who took part
 )
 
 // A Input is one field of a form about care. Its name is that of the field
@@ -88,6 +89,8 @@ func Read[T any](f *ui.Form, inputs []Input) (T, error) {
 			fields[in.Name] = format.Entries(typed)
 		case InCheck:
 			fields[in.Name] = typed != ""
+		case InFamilyBeds:
+			fields[in.Name] = sliceutil.Filter(f.Values[in.Name], func(bed string) bool { return bed != "" })
 		case InPeople:
 			fields[in.Name] = ReadPeople(f)
 		case InNumber:

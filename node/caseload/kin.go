@@ -1,0 +1,155 @@
+package caseload
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// carerKinds are the relatives who are taken to care for a child.
+var carerKinds = []string{"parent", "guardian", "grandparent", "household"}
+
+// Kin is a relative's current case at this balai, with all that they are or were to a person.
+type Kin struct {
+	Case          casework.Case
+	Relations     []Relation
+	ChildAndCarer bool // one of the two is a child whom the other cares for
+}
+
+// Reversed returns r as the other person sees it, without the other case.
+func (r Relation) Reversed() Relation {
+	return Relation{Kind: cmp.Or(oppositeKinds[r.Kind], r.Kind), From: r.From, Until: r.Until}
+}
+
+// VisibleCase returns a case, or the zero Case if it was erased. If tx is a user's casework.Reader, that is
+// also the answer for a case that they may neither read nor follow up.
+func VisibleCase(tx casework.Tx, id casework.CaseID) (casework.Case, error) {
+	if r, forUser := tx.(*casework.Reader); forUser {
+		c, _, err := r.Seen(id)
+		return c, err
+	}
+	return stored.Row[casework.Case](tx, table.Cases, id, id)
+}
+
+// KinOf returns the living relatives of the person of a case, also from the person's earlier cases.
+// It knows only the cases that VisibleCase gives.
+func KinOf(tx casework.Tx, id casework.CaseID, now time.Time) ([]Kin, error) {
+	c, err := VisibleCase(tx, id)
+	if c.ID == "" {
+		return nil, err
+	}
+	own, err := c.OwnCases(tx)
+	if err != nil {
+		return nil, err
+	}
+	var list []Kin
+	for _, episode := range own {
+		rows, err := visibleRelations(tx, episode.ID)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range rows {
+			switch other, err := currentCase(tx, r.Other); {
+			case err != nil:
+				return nil, err
+			case other.ID != "" && other.Died == "" && !other.Among(own):
+				list = addKin(list, other, r)
+			}
+		}
+	}
+	for i, k := range list {
+		if list[i].ChildAndCarer, err = isChildAndCarer(tx, c, k, now); err != nil {
+			return nil, err
+		}
+	}
+	return list, nil
+}
+
+func visibleRelations(tx casework.Tx, id casework.CaseID) ([]Relation, error) {
+	if c, err := VisibleCase(tx, id); c.ID == "" {
+		return nil, err
+	}
+	return stored.Rows[Relation](tx, table.Relations, id)
+}
+
+func addKin(list []Kin, other casework.Case, r Relation) []Kin {
+	i := slices.IndexFunc(list, func(k Kin) bool { return k.Case.ID == other.ID })
+	if i < 0 {
+		return append(list, Kin{Case: other, Relations: []Relation{r}})
+	}
+	if !slices.ContainsFunc(list[i].Relations, func(have Relation) bool { return besideKin[have.Kind] == besideKin[r.Kind] }) {
+		list[i].Relations = append(list[i].Relations, r)
+	}
+	return list
+}
+
+// currentCase returns a case or, if that has ended here, the person's newer one. A relation of a
+// confidential case never passes to a case that more people may read.
+func currentCase(tx casework.Tx, id casework.CaseID) (casework.Case, error) {
+	noted, err := VisibleCase(tx, id)
+	if noted.ID == "" || isInCare(noted) {
+		return noted, err
+	}
+	all, err := casework.CasesWithSecret(tx, noted)
+	current := noted
+	for _, c := range all {
+		own, err1 := c.OwnCases(tx)
+		visible, err2 := VisibleCase(tx, c.ID)
+		switch err := cmp.Or(err1, err2); {
+		case err != nil:
+			return noted, err
+		case visible.ID == "" || !noted.Among(own):
+		case isInCare(c):
+			return c, nil
+		case c.State == casework.HandedOver && c.Ended.After(current.Ended):
+			current = c
+		}
+	}
+	return current, err
+}
+
+func isChildAndCarer(tx casework.Tx, c casework.Case, k Kin, now time.Time) (bool, error) {
+	ownIsChild, err1 := mayBeChild(tx, c, now)
+	otherIsChild, err2 := mayBeChild(tx, k.Case, now)
+	return slices.ContainsFunc(k.Relations, func(r Relation) bool {
+		cares := ownIsChild && slices.Contains(carerKinds, r.Kind) || otherIsChild && slices.Contains(carerKinds, oppositeKinds[r.Kind])
+		return cares && r.holdsOn(casework.DayOf(now))
+	}), cmp.Or(err1, err2)
+}
+
+// mayBeChild is also true without a date of birth: a needless question costs less than a baby left behind.
+func mayBeChild(tx casework.Tx, c casework.Case, now time.Time) (bool, error) {
+	const adultAge = 18
+	p, err := casework.PersonOf(tx, c)
+	born, known := p.Born()
+	if !known {
+		return true, err
+	}
+	youngest, _ := born.Age(now)
+	return youngest < adultAge, err
+}
+
+// IsWellFormed reports whether kind and days of a relation from another balai can be stored.
+func (r Relation) IsWellFormed() bool {
+	var f casework.Checker
+	f.OneOf("kind", r.Kind, RelationKinds...)
+	f.Day("from", r.From)
+	f.Day("until", r.Until)
+	f.InOrder("until", r.From, r.Until)
+	return len(f) == 0
+}
+
+// AdoptRelations stores the relations between two cases that came with a transfer.
+func AdoptRelations(tx casework.Tx, id, other casework.CaseID, relations []Relation) error {
+	err := makeRoomForKin(tx, id, other)
+	for _, r := range relations {
+		r.Other = other
+		err = errors.Join(err, putRelation(tx, id, r))
+	}
+	return err
+}
