@@ -32,6 +32,8 @@ var dropped = map[string]string{
 	"care.provisions.data.course":    "an id of that balai; item has the name",
 	"care.provisions.data.order.id":  "an id of that balai",
 
+	"care.stays.data.familyBeds": "ids of that balai; place names the beds",
+
 	"care.members.id": "about the row", "care.members.case": "about the row", "care.members.by": "about the row",
 	"care.members.balai": "about the row", "care.members.written": "about the row",
 	"care.members.handoff": "about the row", "care.members.version": "about the row",

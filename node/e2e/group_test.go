@@ -176,7 +176,8 @@ func TestTheBedFormHousesAFamilyInOneCase(t *testing.T) {
 	needBrowser(t)
 	kpg := startChecked(t, "KPG").Of("KPG")
 	var house client.House
-	kpg.Must("head", http.MethodPost, "/houses", client.HousePlan{Name: "Melati", Beds: []client.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}}}, &house)
+	plan := client.HousePlan{Name: "Melati", Beds: []client.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}}}
+	kpg.Must("head", http.MethodPost, "/houses", plan, &house)
 	id := string(kpg.Open("Marni Contoh", nil).ID)
 	kpg.Must("worker", http.MethodPost, "/cases/"+id+"/members", client.HouseholdMember{Name: "Arif", Role: "child", Since: "2020-01-02"}, nil)
 	worker := open(t, kpg)

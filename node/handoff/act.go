@@ -151,7 +151,9 @@ func (svc *Service) queueAct(tx casework.Tx, by casework.Actor, rec record, a le
 }
 
 // queueActWith is queueAct for a step that is taken together with others.
-func (svc *Service) queueActWith(tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said, together plannedActs) error {
+func (svc *Service) queueActWith(
+	tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said, together plannedActs,
+) error {
 	waiting, busy, err := pendingAct(tx, rec.ID)
 	if err != nil {
 		return err

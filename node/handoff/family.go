@@ -195,7 +195,8 @@ func (svc *Service) checkSeparation(
 	}
 	var f casework.Checker
 	if len(numbers) > 0 {
-		f.Addf("separation", "this parts a child from their carer (case %s); keep them together, or state the reason", strings.Join(numbers, ", "))
+		f.Addf("separation", "this parts a child from their carer (case %s); keep them together, or state the reason",
+			strings.Join(numbers, ", "))
 	}
 	return parted, cmp.Or(err, casework.Faulty(f...))
 }
@@ -212,6 +213,17 @@ func (svc *Service) checkPreparedSeparation(tx casework.Tx, by casework.Actor, i
 	a, _ := ledger.ParseAct(in.Act)
 	_, err = svc.checkSeparation(tx, by, rec, a, in.Said, nil)
 	return err
+}
+
+// visibleSeparation returns the reason in a proposed step only if by would be asked for one too.
+// To anybody else it would reveal the relative.
+func (svc *Service) visibleSeparation(tx casework.Tx, by casework.Actor, in referral.NewPrepared) string {
+	reason := in.Said.Separation
+	in.Said.Separation = ""
+	if reason == "" || !errors.Is(svc.checkPreparedSeparation(tx, by, in), casework.Invalid) {
+		return ""
+	}
+	return reason
 }
 
 // storeSeparations keeps the reasons, and puts into w those that the other balai may hear.

@@ -102,7 +102,9 @@ func (svc *Service) relativesTransfers(
 	return ids, true, err
 }
 
-func (svc *Service) viewGroup(r *casework.Reader, by casework.Actor, id string, members []casework.HandoffID) (referral.HandoffGroup, error) {
+func (svc *Service) viewGroup(
+	r *casework.Reader, by casework.Actor, id string, members []casework.HandoffID,
+) (referral.HandoffGroup, error) {
 	g := referral.HandoffGroup{ID: id}
 	for _, member := range members {
 		rec, err := needRecord(r, member)

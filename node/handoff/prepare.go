@@ -222,6 +222,7 @@ func (svc *Service) Prepared(ctx context.Context, by casework.Actor, id string) 
 
 // hideHandedOver leaves out of p what was written about people whom another balai has now.
 func (svc *Service) hideHandedOver(tx casework.Tx, by casework.Actor, p referral.Prepared) (referral.Prepared, error) {
+	p.What.Said.Separation = svc.visibleSeparation(tx, by, p.What)
 	about := p.What.About()
 	if len(about) == 0 && p.Case != "" {
 		about = []casework.CaseID{p.Case}

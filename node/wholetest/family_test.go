@@ -193,7 +193,8 @@ func TestRelativesWithSeparateOffersAreOneFamily(t *testing.T) {
 		second := m.offer(baby)[0]
 		m.accept(string(first.ID), second)
 		m.refused(m.to.TryAct(first.ID, "decline", client.Said{Reason: "penuh"}), "parts a child")
-		_, err := m.to.As("worker").Prepare(m.Context(), client.PreparedBody{Handoff: string(first.ID), Act: "decline", Said: &client.Said{Reason: "penuh"}})
+		_, err := m.to.As("worker").Prepare(m.Context(),
+			client.PreparedBody{Handoff: string(first.ID), Act: "decline", Said: &client.Said{Reason: "penuh"}})
 		m.refused(err, "parts a child")
 		m.receive(string(second.ID), second) // before the file of the offer without links is here
 		m.accept(string(first.ID), first)
@@ -248,7 +249,17 @@ func TestNoLinkRevealsAConfidentialCase(t *testing.T) {
 		hidden()
 		m.wantTasks(m.to, "supervisor", "answer 0")
 		m.accept(id, made...)
-		m.from.Act(made[0].ID, "depart", client.Said{Separation: "ibunya masih berobat"})
+		said := client.Said{Separation: "ibunya masih berobat"}
+		proposal, err := m.from.As("worker").Prepare(m.Context(), client.PreparedBody{Handoff: string(made[0].ID), Act: "depart", Said: &said})
+		m.ok(nil, err)
+		for login, want := range map[string]string{"head": said.Separation, "supervisor": ""} {
+			var seen referral.Prepared
+			m.from.Must(login, http.MethodGet, "/prepared/"+proposal.ID, nil, &seen)
+			if got := seen.What.Said.Separation; got != want {
+				m.Errorf("the %s reads the proposed reason as %q", login, got)
+			}
+		}
+		m.ok(m.from.As("head").SignPrepared(m.Context(), proposal.ID, proposal.Version))
 		m.wait("departed", made[0])
 		m.wantReason(m.to, made[0], "berobat")
 		hidden()

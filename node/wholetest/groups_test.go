@@ -73,7 +73,8 @@ func (m groupMove) wantLetters(b *nodetest.Balai, numbers, sheets int) {
 		m.Fatalf("%s has %d sheets under the numbers %v, want %d under %d: %v", b.Code, len(register.Items), seen, sheets, numbers, err)
 	}
 	last := register.Items[sheets-1]
-	if v, err := b.As("head").VerifyLetter(m.Context(), client.VerifyLetterInput{Code: last.Code, Number: last.Number}); err != nil || !v.Here {
+	v, err := b.As("head").VerifyLetter(m.Context(), client.VerifyLetterInput{Code: last.Code, Number: last.Number})
+	if err != nil || !v.Here {
 		m.Errorf("the last sheet is %+v, %v", v, err)
 	}
 }

@@ -44,7 +44,8 @@ func (v *visit) householdWords(h referral.Handoff) string {
 // togetherLink leads to the page that takes the next step of h for the whole group, or else for the family.
 func (v *visit) togetherLink(h referral.Handoff) (href, label string) {
 	id := h.Group
-	if id == "" && slices.ContainsFunc(h.Family, func(m referral.FamilyMember) bool { return m.Handoff != "" && m.Prospect != referral.Staying }) {
+	movesToo := func(m referral.FamilyMember) bool { return m.Handoff != "" && m.Prospect != referral.Staying }
+	if id == "" && slices.ContainsFunc(h.Family, movesToo) {
 		id = string(h.ID)
 	}
 	for _, phase := range groupPhases {

@@ -15,7 +15,9 @@ import (
 // groupPhases have a page each. The page of the departure also plans it.
 var groupPhases = []referral.Phase{referral.PhaseAnswer, referral.PhaseDeparture, referral.PhaseArrival}
 
-var phaseSlugs = map[referral.Phase]string{referral.PhaseAnswer: "jawab", referral.PhaseDeparture: "berangkat", referral.PhaseArrival: "tiba"}
+var phaseSlugs = map[referral.Phase]string{
+	referral.PhaseAnswer: "jawab", referral.PhaseDeparture: "berangkat", referral.PhaseArrival: "tiba",
+}
 
 func groupPath(id string, phase referral.Phase) string {
 	return "/rujukan/kelompok/" + id + "/" + phaseSlugs[phase]

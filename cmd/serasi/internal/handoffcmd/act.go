@@ -68,12 +68,19 @@ func (a Commands) handoffAct(x act) *cobra.Command {
 	if x.conditions {
 		f.BoolVar(&in.Conditional, "conditional", false, a.T("bersyarat; syaratnya di --text", "with conditions, which --text names"))
 	}
+	a.addFamilyFlags(cmd, x.name, &in)
 	return cmd
 }
 
 // act takes one step of a handoff. Without an argument it takes the only handoff that
 // waits for that step here.
 func (a Commands) act(step string, in *client.Said) cli.RunFunc {
+	return a.actWith(step, func(ctx context.Context, c *client.Client, id string) (client.Handoff, error) {
+		return c.ActOnHandoff(ctx, id, step, *in)
+	})
+}
+
+func (a Commands) actWith(step string, take func(ctx context.Context, c *client.Client, id string) (client.Handoff, error)) cli.RunFunc {
 	return a.AsUser(func(ctx context.Context, c *client.Client, args []string) (err error) {
 		var id string
 		if len(args) > 0 {
@@ -90,7 +97,7 @@ func (a Commands) act(step string, in *client.Said) cli.RunFunc {
 			}
 			return a.FlagOf(field)
 		}
-		return a.showHandoff(c.ActOnHandoff(ctx, id, step, *in))
+		return a.showHandoff(take(ctx, c, id))
 	})
 }
 

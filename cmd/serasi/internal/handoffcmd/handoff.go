@@ -141,6 +141,7 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 			a.T("Sebab", "Why"), s.Reason, a.T("Diminta", "Wanted"), s.Wanted, a.T("Sudah diberikan", "Given"), s.Given,
 			a.T("Kesehatan", "Health"), s.Health, a.T("Perjalanan", "Journey"), s.Journey, a.T("Kontak", "Contact"), s.Contact)
 	}
+	facts = append(facts, a.familyFacts(h)...)
 	for _, r := range h.Talk {
 		facts = append(facts, "  "+format.Time(r.At), fmt.Sprintf("%s %s: %s", r.By, r.Act, r.Text))
 	}
