@@ -138,9 +138,13 @@ func (b Bundle) WithoutAwaitedDocuments() Bundle {
 	b.Steps = slices.Clone(b.Steps)
 	for _, d := range b.Documents {
 		if d.Awaited {
-			b.addDocumentLine(d, d.At, "Dokumen belum tiba dari balai sebelumnya, tidak disertakan: "+d.Title)
+			b.addDocumentLine(d, d.At, awaitedDocumentLine(d))
 		}
 	}
 	b.Documents = slices.DeleteFunc(slices.Clone(b.Documents), func(d casework.Document) bool { return d.Awaited })
 	return b
+}
+
+func awaitedDocumentLine(d casework.Document) string {
+	return "Dokumen belum tiba dari balai sebelumnya, tidak disertakan: " + d.Title
 }

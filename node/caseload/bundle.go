@@ -135,12 +135,6 @@ func (b Bundle) Check() []casework.Fault {
 	}.rows()...)
 }
 
-// TooLong reports whether Check would refuse b for the number of its rows.
-func (b Bundle) TooLong() bool {
-	longest := max(len(b.Steps), len(b.Notes)+len(b.Documents)+len(b.Consents), len(b.Letters), len(b.Filled.Sheets)+len(b.Filled.Answers))
-	return max(longest, b.Care.Rows()) > casework.MaxRows || len(b.Person.Claims) > 10*casework.MaxClaims || len(b.Retractions) > maxRetractions
-}
-
 // Check returns what is wrong with a, which another balai made.
 func (a Addenda) Check() []casework.Fault {
 	var f casework.Checker

@@ -61,6 +61,10 @@ var dropped = map[string]string{
 	"notes.for":       "names an account, which means nothing at another balai",
 	"case.died":       "never taken over: the case of somebody who has died does not leave",
 	"case.clock":      "never taken over: each balai opens the case on its own day",
+
+	"documents.awaited":  "an older node gets a document only with its content",
+	"documents.sender":   "as documents.awaited",
+	"documents.sentWith": "as documents.awaited",
 }
 
 func TestEveryTravellingFieldIsDecided(t *testing.T) {

@@ -41,6 +41,7 @@ type Packing interface {
 	// Export returns the file of a case as it would travel now.
 	Export(tx casework.Tx, r standing.Release) (caseload.Bundle, error)
 	// MarkOf returns the mark that the file of a case has now.
+	SizeOf(tx casework.Tx, id casework.CaseID) (caseload.FileSize, error)
 	MarkOf(tx casework.Tx, id casework.CaseID) (caseload.Mark, error)
 	// Place returns the case here that has a handle, if it ever travelled.
 	Place(tx casework.Tx, handle string) (casework.CaseID, bool, error)

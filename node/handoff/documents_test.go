@@ -277,6 +277,8 @@ func TestDocumentsFollowAnOnwardTransfer(t *testing.T) {
 	inTheMiddle(t, func(s inFlight) {
 		s.arrive()
 		s.wantText(s.kpg.tryOffer(letter("GWA", s.there)), "needs them all at once")
+		draft := referral.NewPrepared{Offer: new(letter("GWA", s.there))}
+		s.wantText(errorOf(s.kpg.desk.Prepare(s.t.Context(), head, draft)), "needs them all at once")
 		_, atPLU := s.kpg.movesRecord(s.there, s.plu)
 		idle()
 		s.wantEqual("documents at the third balai", len(s.plu.contents(atPLU)), 2)

@@ -157,6 +157,7 @@ func (svc *Service) checkOffered(tx casework.Tx, o referral.NewOffer, id casewor
 		svc.checkCaseState(c, o.Kind),
 		checkFollows(tx, o.Follows, id),
 		svc.checkSummarySize(tx, o, c),
+		svc.checkSize(tx, o, c),
 		refused,
 	)
 }

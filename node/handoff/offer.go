@@ -241,9 +241,6 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 	if svc.cfg.Older != nil && svc.cfg.Older(o.To) {
 		dr.drops = b.Dropped()
 	}
-	if err := svc.checkSize(o.To, b); err != nil {
-		return dr, err
-	}
 	err = svc.packDraft(ctx, &dr, b)
 	return dr, err
 }

@@ -2,13 +2,11 @@ package handoff
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"slices"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/replication/ledger"
@@ -66,22 +64,25 @@ func (svc *Service) saveRecordReaders(ctx context.Context) error {
 }
 
 // checkSize refuses the file of a transfer that its destination could not take.
-func (svc *Service) checkSize(to casework.BalaiCode, b caseload.Bundle) error {
-	text, err := json.Marshal(b)
-	if err != nil {
-		return fmt.Errorf("measure a case file: %w", err)
-	}
-	if len(text) > maxRecord || b.TooLong() {
-		return casework.Conflict.Because("case %s has more entries than a transfer can take; close it, open a new case for the person, and transfer that one", b.Case.Number)
-	}
-	if svc.formatFor(to) == formatRecord {
+func (svc *Service) checkSize(tx casework.Tx, o referral.NewOffer, c casework.Case) error {
+	if o.Kind != referral.Transfer {
 		return nil
 	}
-	if int64(len(text))+sizeOf(b.Documents) > maxWholePacket || len(text) > maxJSON {
-		return casework.Conflict.Because("case %s is too large for the SERASI release at the other balai; ask its IT admin to upgrade and to keep the server on", b.Case.Number)
+	size, err := svc.cfg.Cases.SizeOf(tx, c.ID)
+	if err != nil {
+		return err
 	}
-	if slices.ContainsFunc(b.Documents, isAwaited) {
-		return casework.Conflict.Because("documents of case %s are still on their way here, and the other balai's SERASI release needs them all at once; wait for them, or ask its IT admin to upgrade", b.Case.Number)
+	if size.Record > maxRecord || size.TooManyRows {
+		return casework.Conflict.Because("case %s has more entries than a transfer can take; close it, open a new case for the person, and transfer that one", c.Number)
+	}
+	if svc.formatFor(o.To) == formatRecord {
+		return nil
+	}
+	if size.Record+size.Documents > maxWholePacket || size.Record > maxJSON {
+		return casework.Conflict.Because("case %s is too large for the SERASI release at the other balai; ask its IT admin to upgrade and to keep the server on", c.Number)
+	}
+	if size.AwaitsDocuments {
+		return casework.Conflict.Because("documents of case %s are still on their way here, and the other balai's SERASI release needs them all at once; wait for them, or ask its IT admin to upgrade", c.Number)
 	}
 	return nil
 }

@@ -44,7 +44,10 @@ func (c *Cluster) WaitDocuments() {
 	}
 	c.WaitFor("the documents of all handovers", func() bool {
 		for _, b := range c.running() {
-			for h := range client.All(b.handoffPages("", "received")) {
+			for h, err := range client.All(b.handoffPages("", "received")) {
+				if err != nil {
+					return false
+				}
 				if p := h.Documents; p != nil && p.Arrived+p.Lost < p.Total && isRunning(h.From) && isRunning(h.To) {
 					return false
 				}
