@@ -113,12 +113,7 @@ func (f *Fleet) measurePassage(ctx context.Context, w *network, way *passage, i,
 	if _, err := f.AttachTo(ctx, s, size); err != nil {
 		return err
 	}
-	moved := func() (n uint64) {
-		for _, c := range slices.Concat(w.of[s.from], w.of[s.to]) {
-			n += c.Carried()
-		}
-		return n
-	}
+	moved := func() uint64 { return w.carriedAt(s.from) + w.carriedAt(s.to) }
 	began, before := time.Now(), moved()
 	if _, err := (&Load{Fleet: f}).Journey(ctx, s); err != nil {
 		return err

@@ -136,12 +136,17 @@ func (l *Load) attach(ctx context.Context, size int) error {
 	return nil
 }
 
-func (f *Fleet) AttachTo(ctx context.Context, s Sending, size int) (client.Document, error) {
+// randomPicture cannot be compressed.
+func randomPicture(size int) client.File {
 	content := make([]byte, size)
 	_, _ = rand.Read(content)
 	copy(content, "\x89PNG\r\n\x1a\n")
+	return cli.DocumentFile("lampiran.png", content)
+}
+
+func (f *Fleet) AttachTo(ctx context.Context, s Sending, size int) (client.Document, error) {
 	in := client.AddDocumentInput{Kind: "medical", Title: "Lampiran"}
-	return f.As(s.from, demo.Worker).AddDocument(ctx, s.id, in, cli.DocumentFile("lampiran.png", content))
+	return f.As(s.from, demo.Worker).AddDocument(ctx, s.id, in, randomPicture(size))
 }
 
 // network is the poor lines between all nodes, and the goroutines that cut them.
@@ -218,6 +223,14 @@ func (w *network) close() {
 func (w *network) carried() (n uint64) {
 	for _, pair := range w.pairs {
 		n += pair[0].Carried() + pair[1].Carried()
+	}
+	return n
+}
+
+// carriedAt is how many bytes went to and from one node.
+func (w *network) carriedAt(code string) (n uint64) {
+	for _, c := range w.of[code] {
+		n += c.Carried()
 	}
 	return n
 }

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -104,5 +105,29 @@ func watchMemory(c *demo.Process, limitMiB int) (end func() ([]finding, error)) 
 			{"memory of its own, most", float64(most) / (1 << 20), "MiB", note},
 			{"memory of its own, at the end", float64(now.own) / (1 << 20), "MiB", note},
 		}, err
+	}
+}
+
+// watchMemory samples the memory of some nodes until its result is called, which returns the most that each has added, in MB.
+func (f *Fleet) watchMemory(ctx context.Context, codes ...string) (stop func() ([]float64, error)) {
+	ctx, cancel := context.WithCancel(ctx)
+	added, errs := make([]float64, len(codes)), make([]error, len(codes))
+	var sampling sync.WaitGroup
+	for i, code := range codes {
+		process := f.Processes[code]
+		first, err := resident(process)
+		sampling.Go(func() {
+			for err == nil && poll.Pause(ctx, 50*time.Millisecond) == nil {
+				var now residentMemory
+				now, err = resident(process)
+				added[i] = max(added[i], (float64(now.own)-float64(first.own))/1e6)
+			}
+			errs[i] = err
+		})
+	}
+	return func() ([]float64, error) {
+		cancel()
+		sampling.Wait()
+		return added, errors.Join(errs...)
 	}
 }

@@ -1,0 +1,75 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/folder"
+	"serasi/node/search"
+)
+
+var (
+	residentMedicines = []string{"Metformin 500 mg", "Amlodipin 5 mg", "Vitamin B kompleks", "Kalsium laktat 500 mg"}
+	residentDoseTimes = []string{"07:00", "13:00", "19:00"}
+)
+
+// FillResident writes the case of an invented resident into a stopped node: a note and twelve doses for each of so many
+// days until yesterday. It returns the id of the case.
+func (Bench) FillResident(ctx context.Context, cfg folder.Config, days int, lead, unit string) (string, error) {
+	return folder.Use(cfg, func(f *folder.Folder) (string, error) {
+		today, index := f.Clock().In(f.Zone), search.New()
+		by := newWorker()
+		by.User, by.Unit = casework.UserID(lead), unit
+		onDay := func(day int) (*caseload.Cases, error) {
+			evening := time.Date(today.Year(), today.Month(), today.Day()-days+day, 20, 0, 0, 0, f.Zone)
+			conf := f.CaseConfig(index)
+			conf.Clock = func() time.Time { return evening.Add(rand.N(time.Hour)) } // equal times would compress too well
+			return caseload.New(conf)
+		}
+		cases, err := onDay(-1)
+		if err != nil {
+			return "", err
+		}
+		c, _, _, err := cases.Open(ctx, by, intakeOf(person{"Sumirah Karangan", "P", "1950"}))
+		if err != nil {
+			return "", err
+		}
+		var lines []care.ID
+		for _, name := range residentMedicines {
+			p := care.Prescription{Name: name, Dose: "1 tablet", Times: residentDoseTimes, Prescriber: "dokter puskesmas"}
+			line, err := cases.Medicines().Add(ctx, by, c.ID, caseload.NewPrescription{Prescription: p})
+			if err != nil {
+				return "", fmt.Errorf("prescribe: %w", err)
+			}
+			lines = append(lines, line.ID)
+		}
+		return string(c.ID), inParallel(days, func(day int) error {
+			cases, err := onDay(day)
+			if err != nil {
+				return err
+			}
+			return writeResidentDay(ctx, cases, by, c.ID, lines)
+		})
+	})
+}
+
+func writeResidentDay(ctx context.Context, cases *caseload.Cases, by casework.Actor, id casework.CaseID, lines []care.ID) error {
+	for _, line := range lines {
+		for _, at := range residentDoseTimes {
+			dose := caseload.NewDose{Medicine: line, Time: at, Outcome: care.DoseTaken}
+			if _, err := cases.Medicines().WriteDose(ctx, by, id, dose); err != nil {
+				return fmt.Errorf("write a dose: %w", err)
+			}
+		}
+	}
+	words := strings.Fields(paragraph)
+	rand.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
+	_, err := cases.AddNote(ctx, by, id, casework.Note{Kind: "progress", Text: strings.Join(words, " ")})
+	return err
+}
