@@ -49,17 +49,24 @@ func (Bench) FillResident(ctx context.Context, cfg folder.Config, days int, lead
 			}
 			lines = append(lines, line.ID)
 		}
-		return string(c.ID), inParallel(days, func(day int) error {
-			cases, err := onDay(day)
-			if err != nil {
-				return err
-			}
-			return writeResidentDay(ctx, cases, by, c.ID, lines)
-		})
+		everyDay := func(write func(*caseload.Cases) error) error {
+			return inParallel(days, func(day int) error {
+				cases, err := onDay(day)
+				if err != nil {
+					return err
+				}
+				return write(cases)
+			})
+		}
+		// The doses come first, because each write reads the case's notes to derive its stage.
+		if err := everyDay(func(cases *caseload.Cases) error { return writeDoses(ctx, cases, by, c.ID, lines) }); err != nil {
+			return "", err
+		}
+		return string(c.ID), everyDay(func(cases *caseload.Cases) error { return writeDailyNote(ctx, cases, by, c.ID) })
 	})
 }
 
-func writeResidentDay(ctx context.Context, cases *caseload.Cases, by casework.Actor, id casework.CaseID, lines []care.ID) error {
+func writeDoses(ctx context.Context, cases *caseload.Cases, by casework.Actor, id casework.CaseID, lines []care.ID) error {
 	for _, line := range lines {
 		for _, at := range residentDoseTimes {
 			dose := caseload.NewDose{Medicine: line, Time: at, Outcome: care.DoseTaken}
@@ -68,6 +75,10 @@ func writeResidentDay(ctx context.Context, cases *caseload.Cases, by casework.Ac
 			}
 		}
 	}
+	return nil
+}
+
+func writeDailyNote(ctx context.Context, cases *caseload.Cases, by casework.Actor, id casework.CaseID) error {
 	words := strings.Fields(paragraph)
 	rand.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
 	_, err := cases.AddNote(ctx, by, id, casework.Note{Kind: "progress", Text: strings.Join(words, " ")})
