@@ -200,6 +200,22 @@ func (svc *Service) stillNeeds(tx casework.Tx, c casework.Case) error {
 	return err
 }
 
+// erasedAt ends the wait for confirmations once the responsible balai has erased the case. A balai in between
+// that is offline must not delay the erasure here.
+func (svc *Service) erasedAt(tx casework.Tx, balai casework.BalaiCode, handle string) error {
+	owner, err := svc.ownerOf(handle)
+	if err != nil || owner != balai {
+		return err
+	}
+	open, err := svc.unconfirmed(tx)
+	for _, a := range open {
+		if a.Handle == handle {
+			err = errors.Join(err, svc.deleteRequest(tx, a))
+		}
+	}
+	return err
+}
+
 // openDocuments tells the courier that this balai cannot leave yet. It sends no messages.
 type openDocuments struct{ *Service }
 

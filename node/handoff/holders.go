@@ -21,7 +21,10 @@ const wayOffer = "referral"
 // Shares say who holds the file of a case, and who an offer.
 func (svc *Service) Shares() []room.Share {
 	return []room.Share{
-		{Way: room.TheFile, Posts: []string{"notes", "marks"}, Hears: room.WishKinds, Given: svc.fileHolders, Held: svc.heldCase},
+		{
+			Way: room.TheFile, Posts: []string{"notes", "marks"}, Hears: room.WishKinds,
+			Given: svc.fileHolders, Held: svc.heldCase, ErasedAt: svc.erasedAt,
+		},
 		{Way: wayOffer, Hears: room.WishKinds, Given: offerHolders, Held: svc.heldOffer, Hide: hideOffer, Correct: correctOffer},
 	}
 }

@@ -271,7 +271,9 @@ func (svc *Service) checkAnswer(tx casework.Tx, in referral.NewPrepared) error {
 // refusalToPrepare ignores what ends without the worker: a node that is catching up and, unless
 // the caller wants a complete referral, a consent that the head can still record.
 func (list obstacles) refusalToPrepare(in referral.NewPrepared) error {
-	return slices.DeleteFunc(slices.Clone(list), func(o obstacle) bool {
-		return errors.Is(o.err, casework.Unavailable) || o.lacksConsent() && !in.Complete
-	}).refusal(max(len(in.About()), 1))
+	list = slices.DeleteFunc(slices.Clone(list), func(o obstacle) bool { return errors.Is(o.err, casework.Unavailable) })
+	if !in.Complete && !slices.ContainsFunc(list, func(o obstacle) bool { return !o.lacksConsent() }) {
+		return nil
+	}
+	return list.refusal(max(len(in.About()), 1))
 }

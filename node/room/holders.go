@@ -100,6 +100,8 @@ type Share struct {
 	Hide func(tx casework.Tx, ref string) error
 	// Correct replaces the fields of an outline that are not empty, in the thing of a Held.Owner. It may be nil.
 	Correct func(tx casework.Tx, owner string, right Outline) error
+	// ErasedAt learns that another balai has decided to erase its own copy of a thing. It may be nil.
+	ErasedAt func(tx casework.Tx, balai casework.BalaiCode, ref string) error
 }
 
 // A Sharer is a room that lets something of a case leave for a balai or a partner. A test finds one that

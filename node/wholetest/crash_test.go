@@ -26,9 +26,10 @@ import (
 var parts = map[string][]string{
 	"sender": {
 		"offer.packed", "offer.queued", "outbox.before-store", "outbox.stored", "outbox.before-send", "outbox.after-send",
-		"act.queued", "pull.before", "pull.after", "wal.append", "fsm.before-flush", "fsm.after-flush",
+		"act.queued", "pull.before", "pull.after", "wal.append", "fsm.before-flush", "fsm.after-flush", "document.sealed",
 	},
 	"receiver": {
+		"document.unpacked", "document.stored",
 		"fetch.received", "fetch.committed", "fetch.unpacked", "fetch.adopted", "outbox.before-store", "outbox.stored",
 		"outbox.before-send", "outbox.after-send", "act.queued", "pull.before", "pull.after", "fsm.before-flush", "fsm.after-flush",
 	},

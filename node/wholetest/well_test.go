@@ -128,7 +128,7 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 		s, err := bks.Status()
 		return err == nil && strings.HasSuffix(s.Reached, " SRK.") && !bks.Checkup().Has("address.lost")
 	})
-	waitShown(t, c, bks, "/pantau/BKS", "jadi dijangkau lewat SRK.", "Semuanya bergantung pada SRK")
+	waitShown(t, c, bks, "/pantau/BKS", "jadi dijangkau lewat", "Semuanya bergantung pada", "Prof. Dr. Soeharso")
 	waitShown(t, c, srk, "/pantau", "Lewat Prof. Dr. Soeharso")
 	waitShown(t, c, srk, "/pantau/SRK", "Diteruskan untuk balai lain")
 	if page := string(srk.Page("/metrics")); !strings.Contains(page, `serasi_carried_bytes_total{balai="BKS"} `) || strings.Contains(page, `serasi_carried_bytes_total{balai="BKS"} 0`) {

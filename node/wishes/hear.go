@@ -65,6 +65,9 @@ func (s *Service) hear(tx casework.Tx, from casework.BalaiCode, w word) (err err
 			return err
 		}
 	}
+	if err := noteErased(tx, from, w, found); err != nil {
+		return err
+	}
 	sender := asker{Balai: from, Row: w.Row, Name: w.name(from), First: w.First, Tells: w.Told, Unknown: unknown}
 	switch {
 	case known:
@@ -81,6 +84,19 @@ func (s *Service) hear(tx casework.Tx, from casework.BalaiCode, w word) (err err
 		r = s.rowOf(from, w)
 	}
 	return s.hearInRow(tx, &r, sender, w, found)
+}
+
+// noteErased acts only on the message of an erasure's origin. A balai that passes one on may keep its own copy.
+func noteErased(tx casework.Tx, from casework.BalaiCode, w word, found []find) (err error) {
+	if w.Kind != room.Erasure || !w.First || w.Back {
+		return nil
+	}
+	for _, f := range found {
+		if f.share.ErasedAt != nil {
+			err = errors.Join(err, f.share.ErasedAt(tx, from, f.Ref))
+		}
+	}
+	return err
 }
 
 func (s *Service) hearInRow(tx casework.Tx, r *row, sender asker, w word, found []find) (err error) {
